@@ -274,7 +274,14 @@ export {
   type KeyState,
   keyStates,
 } from './http/key-lookups.ts';
-export { problem, type Problem, problemTypes } from './http/problem.ts';
+export {
+  HELP_PATH,
+  problem,
+  type Problem,
+  problemFor,
+  problemOf,
+  problemTypes,
+} from './http/problem.ts';
 export {
   copyBody,
   type CopyBody,

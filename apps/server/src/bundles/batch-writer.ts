@@ -4,7 +4,7 @@
  * The changes are listed on disk first, so that a failure or a restart can undo them. Keys go first, since
  * they are the bulk and no code depends on them yet.
  */
-import type { Definition, VersionReference } from '@stormglass/control';
+import { type Definition, mapInSlices, type VersionReference } from '@stormglass/control';
 import {
   type Dag,
   fail,
@@ -17,10 +17,10 @@ import {
   spaceFull,
   succeed,
 } from '@stormglass/core';
+import { turns } from '@stormglass/node';
 import { failureOfRefusal } from '@stormglass/runtime';
 import { etagOfDefinition, newNonce } from '../catalog/definitions.ts';
 import type { DagDraft, FunctionDraft } from '../catalog/drafts.ts';
-import { mapInSlices } from '../http/map-in-slices.ts';
 import type { NamedBody } from '../triggers/check-trigger.ts';
 import {
   type BatchDependencies,
@@ -75,10 +75,9 @@ const countNew = (changes: readonly Change<unknown>[]): number =>
 /** The sizes of what the batch writes, and of what that replaces. */
 async function bytesOf({ keys, functions, dags, triggers }: Batch, deleted: readonly Definition[]) {
   const sizeOf = async (values: readonly unknown[]): Promise<number> =>
-    (await mapInSlices(values, (one) => Buffer.byteLength(JSON.stringify(one ?? '')))).reduce(
-      (sum, size) => sum + size,
-      0,
-    );
+    (
+      await mapInSlices(turns, values, (one) => Buffer.byteLength(JSON.stringify(one ?? '')))
+    ).reduce((sum, size) => sum + size, 0);
   const definitions = [...functions, ...dags];
   const writtenKeys = bytesOfKeys(keys.map(({ draft }) => draft));
   const replacedKeys = bytesOfKeys(keys.flatMap(({ before }) => before ?? []));
@@ -194,7 +193,7 @@ export class BatchWriter {
         before,
       })),
       dags: dags.map(({ draft: { name }, before }) => ({ name, before })),
-      keys: await mapInSlices(keys, ({ draft: { key, value }, before }) => ({
+      keys: await mapInSlices(turns, keys, ({ draft: { key, value }, before }) => ({
         name: key,
         digest: digestOf(value),
         before,

@@ -3,6 +3,7 @@
  * DAGs and triggers against the functions as they will be, so that they can change together.
  */
 import type { BundleImported, ConflictChoice } from '@stormglass/contract';
+import { mapInSlices } from '@stormglass/control';
 import {
   type Dag,
   dagsCalledBy,
@@ -21,7 +22,6 @@ import { turns } from '@stormglass/node';
 import { emptyDag, NOUNS } from '../catalog/catalog.ts';
 import { type DagDraft, type FunctionDraft, withCallees } from '../catalog/drafts.ts';
 import { areEqualDags, areEqualFunctions } from '../catalog/equal-versions.ts';
-import { mapInSlices } from '../http/map-in-slices.ts';
 import type { NamedBody } from '../triggers/check-trigger.ts';
 import { routeOf } from '../triggers/triggers.ts';
 import { type BatchDependencies, digestOfTrigger } from './batch-intent.ts';
@@ -132,14 +132,14 @@ export class ImportPlan {
 
   async make(): Promise<Result<Omit<Batch, 'keys'> & { readonly answer: BundleImported }>> {
     const { functions, dags, triggers, onConflict } = this.#drafts;
-    await mapInSlices(functions, (draft) =>
+    await mapInSlices(turns, functions, (draft) =>
       this.#functions.add(draft, (present) => areEqualFunctions(present, draft), onConflict),
     );
     // A DAG's turn comes after those of its sub-DAGs, whose copies it must name.
     const bundled = new Map(dags.map((draft) => [draft.name, draft]));
     const ordered = withSubDags(bundled.keys(), (name) => bundled.get(name));
-    await mapInSlices([...ordered.values()], (draft) => this.#addDag(draft));
-    await mapInSlices(triggers, (body) => this.#addTrigger(body));
+    await mapInSlices(turns, [...ordered.values()], (draft) => this.#addDag(draft));
+    await mapInSlices(turns, triggers, (body) => this.#addTrigger(body));
     const taken = this.#names(({ kept }) => kept);
     if (onConflict === undefined && taken.length > 0) return fail(namesTaken(taken));
     const failure =

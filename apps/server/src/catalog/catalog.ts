@@ -449,6 +449,14 @@ export class Catalog {
       : { kind: 'function', name: newest.name };
   };
 
+  /** Earlier releases stored the invoked version of a DAG only with the invocation, so it is archived now. */
+  async archiveUnversioned(target: InvocationTarget): Promise<Program> {
+    const unversioned = unversionedProgram(target);
+    if (target.kind === 'dag' && (await this.dags.version(unversioned)) === undefined)
+      await this.dags.archive(target.dag);
+    return unversioned;
+  }
+
   /** The parts of a draft have the version 0. */
   #programOfDraft(target: InvocationTarget, brought: BroughtDefinitions): Program {
     const find = this.lookup(brought);

@@ -1,6 +1,7 @@
 // Spaces below the routes: the real roles and isolates, called through the gateway.
 import { qualify, SPACE_LIMITS } from '@stormglass/core';
 import { expect, test } from 'vitest';
+import { eventBytesOf } from '../event-log/event-bytes.ts';
 import { EventLog } from '../event-log/event-log.ts';
 import { contentsOf, define, failureOf, refTo, requestOf, run } from '../testkit/space-calls.ts';
 import { startTestCluster } from '../testkit/test-cluster.ts';
@@ -45,7 +46,7 @@ test('[SPACE1] mail does not reach a function of another space', async () => {
 
 test('[SPACE2] failures and events have local names, and main sees none of the events', async () => {
   const { client, router, log: mainLog, whenLogged } = await startTestCluster();
-  const [log, space] = [new EventLog(), client.in('a')];
+  const [log, space] = [new EventLog(eventBytesOf), client.in('a')];
   router.add('a', log);
   const texts: string[] = [];
   const ofMain: string[] = [];

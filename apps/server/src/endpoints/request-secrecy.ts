@@ -3,8 +3,8 @@
  * replaced later, in all arguments of a run.
  */
 import querystring from 'node:querystring';
+import type { Unrecorded } from '@stormglass/control';
 import type { Failure } from '@stormglass/core';
-import type { Unrecorded } from '../outbound/masking.ts';
 import type { Secrets } from '../outbound/secrets.ts';
 import { cookiesOf } from './credentials.ts';
 import type { RequestParts } from './request-values.ts';

@@ -8,6 +8,7 @@ import {
 } from '@stormglass/contract';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { ClusterImage, type Image } from './cluster-image.ts';
+import { eventBytesOf } from './event-bytes.ts';
 import { EventLog } from './event-log.ts';
 import fc from 'fast-check';
 
@@ -104,7 +105,7 @@ test('an image equals the fold of all events, however few the log still has', ()
   fc.assert(
     fc.property(runs, fc.integer({ min: 1, max: 900 }), asks, (drawn, capacity, asked) => {
       const image = new ClusterImage({ add: (job) => Array.from(job) });
-      const log = new EventLog(capacity, image);
+      const log = new EventLog(eventBytesOf, capacity, image);
       image.follow(log);
       let expected: ClusterView = emptyClusterView;
       const append = (event: RuntimeEvent): void => {
@@ -134,7 +135,7 @@ test('an image equals the fold of all events, however few the log still has', ()
 
 test('no event is parsed until an image is asked for', () => {
   const image = new ClusterImage({ add: (job) => Array.from(job) });
-  const log = new EventLog(INVOCATIONS_IN_VIEW_MAX * 5, image);
+  const log = new EventLog(eventBytesOf, INVOCATIONS_IN_VIEW_MAX * 5, image);
   image.follow(log);
   const parse = vi.spyOn(JSON, 'parse');
   onTestFinished(() => parse.mockRestore());

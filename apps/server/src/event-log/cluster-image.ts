@@ -19,6 +19,7 @@ import {
 import { type InvocationId, must, type StorageId, type WorkerId } from '@stormglass/core';
 import { turns } from '@stormglass/node';
 import type { TurnQueue } from '@stormglass/runtime';
+import { eventBytesOf } from './event-bytes.ts';
 import { type EventHead, EventLog, type LogFollower, recordOf } from './event-log.ts';
 import type { RunSummary } from './run-summaries.ts';
 
@@ -237,7 +238,7 @@ export function createLogWithImages(
   readonly images: ImageSource;
 } {
   const images = new ClusterImage(turns);
-  const log = new EventLog(capacity, images, lengthMax);
+  const log = new EventLog(eventBytesOf, capacity, images, lengthMax);
   images.follow(log);
   return { log, images };
 }

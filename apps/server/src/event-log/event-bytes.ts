@@ -77,3 +77,5 @@ export class EventBytes {
     this.#end = end;
   }
 }
+
+export const eventBytesOf = (capacity: number): EventBytes => new EventBytes(capacity);

@@ -12,7 +12,6 @@ import {
   type LogEntry,
 } from '@stormglass/contract';
 import type { InvocationId } from '@stormglass/core';
-import { EventBytes } from './event-bytes.ts';
 import { RunSummaries, type RunSummary } from './run-summaries.ts';
 
 /** Roughly the events of 1,000 traced invocations of a five-node DAG. */
@@ -22,6 +21,13 @@ const EVENT_LOG_CAPACITY = 32_768;
  * siblings.
  */
 const EVENT_LOG_LENGTH_MAX = 16 * 1024 * 1024;
+
+/** Holds the texts of the events, numbered from 1, where they cost the garbage collector nothing. */
+export interface TextRing {
+  readonly push: (text: string) => void;
+  readonly at: (number: number) => string;
+  readonly dropOldest: () => void;
+}
 
 export interface LogFollower {
   /** Called just before an event is evicted, while the log still has it. */
@@ -49,7 +55,7 @@ export class EventLog {
   readonly runs = new RunSummaries();
   readonly #capacity: number;
   readonly #lengthMax: number;
-  readonly #bytes: EventBytes;
+  readonly #bytes: TextRing;
   readonly #at: Float64Array;
   readonly #kinds: Uint8Array;
   /** 1 + the index of a read's outcome; 0 for other events. */
@@ -70,6 +76,7 @@ export class EventLog {
   #length = 0;
 
   constructor(
+    ringOf: (capacity: number) => TextRing,
     capacity: number = EVENT_LOG_CAPACITY,
     follower?: LogFollower,
     lengthMax = EVENT_LOG_LENGTH_MAX,
@@ -77,7 +84,7 @@ export class EventLog {
     this.#capacity = capacity;
     this.#lengthMax = lengthMax;
     this.#follower = follower;
-    this.#bytes = new EventBytes(capacity);
+    this.#bytes = ringOf(capacity);
     this.#at = new Float64Array(capacity);
     this.#kinds = new Uint8Array(capacity);
     this.#reads = new Uint8Array(capacity);

@@ -5,7 +5,7 @@
 import type { LogEntry } from '@stormglass/contract';
 import { type Capsule, type Key, type MachineId, type SpaceId, spaceOf } from '@stormglass/core';
 import { PeerUnreachable } from '@stormglass/control';
-import type { MachineLinks, ServerHub } from '@stormglass/node';
+import { type MachineLinks, nodeTimers, type ServerHub } from '@stormglass/node';
 import { type ClusterView, CONTROLLER, logBatch, logSummary } from '@stormglass/runtime';
 import type { Logger } from 'pino';
 import { JointMerge } from './joint-merge.ts';
@@ -78,7 +78,7 @@ export class JointLog {
     }
     const space = spaceOf(key);
     const budget =
-      this.#budgets.get(space) ?? new ReplacedBudget(() => this.#budgets.delete(space));
+      this.#budgets.get(space) ?? new ReplacedBudget(nodeTimers, () => this.#budgets.delete(space));
     const bytes = budget.take(before);
     this.#budgets.set(space, budget);
     if (bytes !== undefined) this.#feed.addReplaced([key, before], bytes);

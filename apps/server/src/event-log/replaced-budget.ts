@@ -4,6 +4,7 @@
  */
 import { VALUE_PREVIEW_LENGTH_MAX } from '@stormglass/contract';
 import { type Capsule, encodedBytes, isDeleted } from '@stormglass/core';
+import type { Timers } from '@stormglass/runtime';
 
 const PERIOD_MS = 1_000;
 const PERIOD_BYTES_MAX = 1024 * 1024;
@@ -18,11 +19,13 @@ const mayExceedPreview = (capsule: Capsule): boolean =>
     : (capsule.kind === 'set' || capsule.kind === 'map') && !isDeleted(capsule);
 
 export class ReplacedBudget {
-  readonly #onRenewed: () => void;
+  readonly #timers: Pick<Timers, 'after'>;
+  readonly #onRenewed: (() => void) | undefined;
   #bytes = 0;
 
   /** @param onRenewed called a second after the first value that was charged */
-  constructor(onRenewed: () => void) {
+  constructor(timers: Pick<Timers, 'after'>, onRenewed?: () => void) {
+    this.#timers = timers;
     this.#onRenewed = onRenewed;
   }
 
@@ -36,13 +39,13 @@ export class ReplacedBudget {
   /** Whether something of this size is to be kept, such as a response. */
   takeBytes(bytes: number): boolean {
     if (this.#bytes >= PERIOD_BYTES_MAX || bytes > VALUE_BYTES_MAX) return false;
-    if (this.#bytes === 0) setTimeout(() => this.#renew(), PERIOD_MS).unref();
+    if (this.#bytes === 0) this.#timers.after(PERIOD_MS, () => this.#renew());
     this.#bytes += Math.max(bytes, ROW_BYTES_MIN);
     return true;
   }
 
   #renew(): void {
     this.#bytes = 0;
-    this.#onRenewed();
+    this.#onRenewed?.();
   }
 }

@@ -2,16 +2,11 @@
  * The ways to the runs that may match a filter: through the records, through the events of a key, or through
  * the events of a mark. A search takes the way that reads the fewest blocks.
  */
+import { type Mark, marksOf, type RunFilter } from '@stormglass/control';
 import type { BlockStore, EndedRun } from './block-store.ts';
 import { triggerTerm } from './block.ts';
 import { accessorsIn, blocksWithKey, type KeyFilter, keyFiltersOf } from './key-filter.ts';
-import {
-  hasRecordCondition,
-  type Mark,
-  marksOf,
-  type RunFilter,
-  textSearchesOf,
-} from './run-filter.ts';
+import { hasRecordCondition, textSearchesOf } from './run-filter.ts';
 import { markedRunsFinder } from './run-marks.ts';
 
 /** One step of a search, which goes from the newest block to the oldest. A run may come in several steps. */

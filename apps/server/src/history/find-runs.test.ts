@@ -1,11 +1,11 @@
 // Every way through the history finds the same runs, and takes the cheaper one.
+import type { RunFilter } from '@stormglass/control';
 import { REGISTRATION_PACE } from '@stormglass/runtime';
 import { expect, test } from 'vitest';
 import { fillHistory, type PlannedRun } from '../testkit/test-history.ts';
 import type { BlockStore } from './block-store.ts';
 import { countRuns, findRuns } from './find-runs.ts';
 import { latestRuns } from './latest-runs.ts';
-import type { RunFilter } from './run-filter.ts';
 
 type Filter = Partial<RunFilter>;
 

@@ -3,29 +3,25 @@
  * earlier block can have a run that started later than those it has found.
  */
 import type { EventRecord, RunTotal } from '@stormglass/contract';
-import { listed, type RunRecord } from '@stormglass/control';
+import {
+  isAboutNodes,
+  listed,
+  type Mark,
+  marksOf,
+  newestFirst,
+  type RunFilter,
+  type RunPage,
+  type RunRecord,
+} from '@stormglass/control';
 import { copyOfText, type InvocationId } from '@stormglass/core';
 import type { BlockStore, EndedRun } from './block-store.ts';
 import { candidatesOf, type Step } from './candidates.ts';
 import { accessorsIn, isAccess, type KeyFilter, keyFiltersOf } from './key-filter.ts';
 import { matchingNode } from './node-filter.ts';
 import { isPinned, pinnedIds, pinnedRun, pinnedTrace } from './pins.ts';
-import {
-  isAboutNodes,
-  type Mark,
-  marksOf,
-  newestFirst,
-  recordMatcher,
-  type RunFilter,
-} from './run-filter.ts';
+import { recordMatcher } from './run-filter.ts';
 import { markedAmong, marksOfRuns } from './run-marks.ts';
 import { blocksOfRuns, searchDeadline } from './stored-events.ts';
-
-export interface RunPage {
-  readonly runs: readonly RunRecord[];
-  /** The search has covered all runs from this ordinal upwards; 0 if no older runs remain. */
-  readonly reached: number;
-}
 
 /** The most runs whose events are searched together. The deadline is checked between two batches. */
 const BATCH_RUNS_MAX = 2_000;

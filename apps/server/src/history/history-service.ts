@@ -2,7 +2,7 @@
  * The operations that the server calls on the history's thread.
  */
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import type { DefinitionKind, RunRecord } from '@stormglass/control';
+import type { DefinitionKind, RunFilter, RunRecord } from '@stormglass/control';
 import { type InvocationId, type Key, must, oneAtATime } from '@stormglass/core';
 import { BlockStore } from './block-store.ts';
 import type { Block } from './block.ts';
@@ -14,7 +14,6 @@ import type { KeyVersionsQuery } from './key-versions.ts';
 import { addPastValues, findPastValue, type PastValue, trimPastValues } from './past-values.ts';
 import { portableText } from './portable-text.ts';
 import type { Trace } from './read-trace.ts';
-import type { RunFilter } from './run-filter.ts';
 import type { MarkedRun } from './run-marks.ts';
 import type { TrafficGraph } from './traffic-figures.ts';
 import type { OverviewQuery } from './traffic-overview.ts';

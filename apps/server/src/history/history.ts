@@ -6,7 +6,7 @@ import { mkdir, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import type { MessagePort } from 'node:worker_threads';
 import type { HistoryStatus, LogEntry } from '@stormglass/contract';
-import type { RunRecord } from '@stormglass/control';
+import type { HistoryPort, RunRecord } from '@stormglass/control';
 import type { Capsule, InvocationId, Key } from '@stormglass/core';
 import { type Store, StoreRefusal } from '@stormglass/runtime';
 import { createBirpc, type BirpcReturn } from 'birpc';
@@ -17,6 +17,8 @@ import { HistoryMirror } from './history-mirror.ts';
 import type { HistoryService, HistorySettings } from './history-service.ts';
 import { HistoryThread } from './history-thread.ts';
 import { PastValueBatch } from './past-value-batch.ts';
+import { recordMatcher } from './run-filter.ts';
+import { piecesOf } from './text-pieces.ts';
 
 /** How long a block stays open, and so how much `kill -9` can lose. Longer under load, to batch more. */
 const QUIET_DELAY_MS = 7;
@@ -60,7 +62,7 @@ interface OpenFile {
 const removeFile = (path: string): Promise<unknown> =>
   Promise.all([path, `${path}-wal`].map((file) => rm(file, { force: true })));
 
-export class RunHistory {
+export class RunHistory implements HistoryPort {
   readonly #deps: HistoryDependencies;
   readonly #thread: HistoryThread;
   /** `undefined` where nothing is recorded. */
@@ -270,6 +272,18 @@ export class RunHistory {
     this.#write();
     return this.#file?.service;
   }
+
+  readonly matcherOf = recordMatcher;
+
+  async find(id: InvocationId): Promise<RunRecord | undefined> {
+    const run = await this.reader()?.find(id);
+    return run && { ...run, output: await piecesOf(run.output) };
+  }
+
+  readonly trace: HistoryPort['trace'] = async (run, withKeys) => {
+    const trace = await this.reader()?.trace(run, withKeys);
+    return trace && { ...trace, events: await piecesOf(trace.events) };
+  };
 
   async status(): Promise<HistoryStatus> {
     const recorded = await this.reader()?.status();

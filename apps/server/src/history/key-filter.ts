@@ -2,10 +2,10 @@
  * The filters `read` and `wrote`, which only the events of a run can answer.
  */
 import type { EventRecord } from '@stormglass/contract';
+import type { RunFilter } from '@stormglass/control';
 import type { InvocationId, Key } from '@stormglass/core';
 import type { BlockStore } from './block-store.ts';
 import { keyTerm } from './block.ts';
-import type { RunFilter } from './run-filter.ts';
 import { type Access, eventsOfKeyIn, keyTextOf, type StoredEvent } from './stored-events.ts';
 
 export interface KeyFilter {

@@ -1,29 +1,9 @@
 /**
  * Finds the newest run of each of many DAGs in one pass over the search terms.
  */
-import { isTrial, type RunRecord } from '@stormglass/control';
-import { copyOfText } from '@stormglass/core';
+import { isTrial, keepIfLater, type LatestRuns, type RunRecord } from '@stormglass/control';
 import { BLOCKS_PER_SEGMENT, type BlockStore } from './block-store.ts';
 import { pinnedIds, pinnedRun } from './pins.ts';
-
-/** A run without its values, which may be large. */
-export type RunHead = Pick<RunRecord, 'id' | 'ordinal' | 'status' | 'startedAtMs' | 'durationUs'>;
-
-/** The id of a DAG → its newest run. */
-export type LatestRuns = Map<string, RunHead>;
-
-/** Copies the strings, because a slice would keep its whole block in memory. */
-export function keepIfLater(latest: LatestRuns, dag: string, run: RunHead): void {
-  const { id, ordinal, status, startedAtMs, durationUs } = run;
-  if (ordinal < (latest.get(dag)?.ordinal ?? 0)) return;
-  latest.set(copyOfText(dag), {
-    id: copyOfText(id),
-    ordinal,
-    status: copyOfText(status),
-    startedAtMs,
-    durationUs,
-  });
-}
 
 /** @param dags the ids of DAGs */
 export function latestRuns(store: BlockStore, dags: readonly string[]): LatestRuns {

@@ -1,10 +1,10 @@
 /**
  * The filters `node`, `nodeHad` and `nodeMinMs`, which only the events of a run can answer.
  */
+import type { RunFilter } from '@stormglass/control';
 import type { InvocationId } from '@stormglass/core';
 import type { BlockStore } from './block-store.ts';
 import { activitiesOf, judgeReads, type NodeActivity } from './node-activity.ts';
-import type { RunFilter } from './run-filter.ts';
 import type { LocatedRun } from './stored-events.ts';
 
 /** Those of the runs in which the node, or without `node` any one, ran as the filter says. */

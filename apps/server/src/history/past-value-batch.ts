@@ -2,6 +2,7 @@
  * Collects the replaced values and the responses that the history keeps, in batches of one second.
  */
 import { type Capsule, etagOf, type Key } from '@stormglass/core';
+import { nodeTimers } from '@stormglass/node';
 import { ReplacedBudget } from '../event-log/replaced-budget.ts';
 import { keyStateText } from './key-state-text.ts';
 import type { PastValue } from './past-values.ts';
@@ -11,7 +12,7 @@ const BATCH_MS = 1_000;
 export class PastValueBatch {
   readonly #save: (values: readonly PastValue[]) => void;
   #replaced: (readonly [Key, Capsule])[] = [];
-  readonly #budget = new ReplacedBudget(() => this.flush());
+  readonly #budget = new ReplacedBudget(nodeTimers, () => this.flush());
 
   #responses: PastValue[] = [];
   #timer: NodeJS.Timeout | undefined;

@@ -1,29 +1,17 @@
 /**
  * The trace of a run, put together from blocks.
  */
-import type { EventKind, EventRecord, HeldBefore } from '@stormglass/contract';
-import type { RunRecord } from '@stormglass/control';
+import type { EventRecord } from '@stormglass/contract';
+import type { RunRecord, TraceText } from '@stormglass/control';
 import type { Key, WorkerId } from '@stormglass/core';
 import type { BlockStore } from './block-store.ts';
 import { WORKER_END_TERM } from './block.ts';
 import { othersOf } from './others-events.ts';
 import { eventsOfRun, eventsWith, type StoredEvent } from './stored-events.ts';
 
-export interface Trace {
+export interface Trace extends Omit<TraceText, 'events' | 'kinds'> {
   /** In the order of the log. */
   readonly events: readonly (EventRecord & { readonly of?: 'others' })[];
-  /** When `at` was 0, in milliseconds since 1970. */
-  readonly epochMs?: number | undefined;
-  readonly before?: readonly HeldBefore[] | undefined;
-  readonly othersOmitted?: boolean | undefined;
-}
-
-/** A trace serialized on the history's thread, so that a long one costs the main thread little. */
-export interface TraceText<Text = string> extends Omit<Trace, 'events'> {
-  /** JSON text of the array. */
-  readonly events: Text;
-  /** The kinds of the run's own events. */
-  readonly kinds: readonly EventKind[];
 }
 
 export function textOfTrace(trace: Trace, withKeys: boolean): TraceText {

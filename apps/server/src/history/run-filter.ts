@@ -1,59 +1,8 @@
 /**
- * The filter of a search for runs.
+ * Tests the record of a run against the filter of a search.
  */
-import type { DefinitionKind, RunRecord } from '@stormglass/control';
-import { type Boundaries, TextSearch } from './text-search.ts';
-
-/** Matches the DAGs or functions with these ids. Several deleted ones can have had one name. */
-export interface TargetFilter {
-  readonly kind: DefinitionKind;
-  readonly ids: readonly string[];
-}
-
-export type Mark = 'stale' | 'siblings' | 'lost-update';
-
-/** The boundaries are those of `argument`. */
-export interface RunFilter extends Boundaries {
-  /** Only runs with a smaller ordinal. */
-  readonly before?: number | undefined;
-  readonly targets: readonly TargetFilter[];
-  readonly trigger?: readonly string[] | undefined;
-  readonly status?: readonly string[] | undefined;
-  readonly consistency?: readonly string[] | undefined;
-  readonly worker?: readonly string[] | undefined;
-  readonly version?: readonly number[] | undefined;
-  /** Milliseconds since 1970, both included. */
-  readonly from?: number | undefined;
-  readonly to?: number | undefined;
-  readonly minMs?: number | undefined;
-  readonly maxMs?: number | undefined;
-  /** Text to look for, as it was typed. */
-  readonly argument?: string | undefined;
-  readonly result?: string | undefined;
-  /** `key` or `key@etag`. */
-  readonly read?: string | undefined;
-  readonly wrote?: string | undefined;
-  /** A node that ran. The next two are about that node, or else about any one. */
-  readonly node?: string | undefined;
-  readonly nodeHad?: 'error' | 'hit' | 'miss' | 'stale' | undefined;
-  readonly nodeMinMs?: number | undefined;
-  readonly pinned?: boolean | undefined;
-  readonly restarted?: boolean | undefined;
-  readonly stale?: true | undefined;
-  readonly siblings?: true | undefined;
-  readonly 'lost-update'?: true | undefined;
-}
-
-export const isAboutNodes = ({ node, nodeHad, nodeMinMs }: RunFilter): boolean =>
-  (node ?? nodeHad ?? nodeMinMs) !== undefined;
-
-/** Whether the filter asks about what only the events of a run tell. */
-export const needsEvents = (filter: RunFilter): boolean =>
-  (filter.read ?? filter.wrote) !== undefined || isAboutNodes(filter) || marksOf(filter).length > 0;
-
-/** The marks that the filter asks for, the one that is cheaper to find first. */
-export const marksOf = (filter: RunFilter): readonly Mark[] =>
-  (['siblings', 'lost-update', 'stale'] as const).filter((mark) => filter[mark] === true);
+import type { RunFilter, RunRecord, TargetFilter } from '@stormglass/control';
+import { TextSearch } from './text-search.ts';
 
 /** Whether records can rule out runs, other than by the time of their start. */
 export const hasRecordCondition = (filter: RunFilter): boolean =>
@@ -113,5 +62,3 @@ export function recordMatcher(filter: RunFilter): (run: RunRecord) => boolean {
     (argument?.isInArguments(run) ?? true) &&
     (result?.isInOutput(run) ?? true);
 }
-
-export const newestFirst = (a: RunRecord, b: RunRecord): number => b.ordinal - a.ordinal;

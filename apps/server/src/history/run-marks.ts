@@ -3,14 +3,13 @@
  * so that recording costs nothing more and blocks of every release answer alike.
  */
 import type { EventRecord, RunMarks } from '@stormglass/contract';
-import type { RunRecord } from '@stormglass/control';
+import type { Mark, RunRecord } from '@stormglass/control';
 import { copyOfText, type InvocationId, type Key } from '@stormglass/core';
 import { LRUCache } from 'lru-cache';
 import type { BlockStore, EndedRun } from './block-store.ts';
 import { CommitReader } from './key-commits.ts';
 import { type LostUpdateMark, lostUpdatesIn, lostUpdatesOfTrace } from './lost-update-marks.ts';
 import { pinnedTrace } from './pins.ts';
-import type { Mark } from './run-filter.ts';
 import { isSettled, type RecordedRead, staleAmong, staleKeysOfTrace } from './stale-reads.ts';
 import {
   blocksOfRuns,

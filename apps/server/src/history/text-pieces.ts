@@ -3,7 +3,8 @@
  * it imports.
  */
 import { StringDecoder } from 'node:string_decoder';
-import { mapInSlices } from '../http/map-in-slices.ts';
+import { mapInSlices } from '@stormglass/control';
+import { turns } from '@stormglass/node';
 import type { PortableText } from './portable-text.ts';
 
 const SLICE_BYTES = 256 * 1024;
@@ -17,5 +18,7 @@ export async function piecesOf(text: PortableText): Promise<readonly string[]> {
     { length: Math.ceil(bytes.length / SLICE_BYTES) },
     (_, index) => index * SLICE_BYTES,
   );
-  return mapInSlices(starts, (start) => decoder.write(bytes.subarray(start, start + SLICE_BYTES)));
+  return mapInSlices(turns, starts, (start) =>
+    decoder.write(bytes.subarray(start, start + SLICE_BYTES)),
+  );
 }

@@ -5,15 +5,7 @@
 import { stripVTControlCharacters } from 'node:util';
 import { argumentsLine } from '@stormglass/contract';
 import { foldText } from '@stormglass/core';
-import type { RunRecord } from '@stormglass/control';
-
-/** Where a match must begin and end. */
-export interface Boundaries {
-  /** The text does not match the end of a longer name. */
-  readonly wholeName?: boolean | undefined;
-  /** A number at the end of the text does not match the beginning of a longer number. */
-  readonly wholeNumber?: boolean | undefined;
-}
+import type { Boundaries, RunRecord } from '@stormglass/control';
 
 /** Pages show any white space as one blank, and JSON means the same with blanks around its punctuation. */
 const comparable = (text: string): string =>

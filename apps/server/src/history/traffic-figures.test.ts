@@ -3,13 +3,12 @@
  */
 import { encodedEntry, type EventKind } from '@stormglass/contract';
 import { expect, test } from 'vitest';
-import { makeProgram } from '@stormglass/control';
+import { makeProgram, type RunFilter } from '@stormglass/control';
 import { BlockStore } from './block-store.ts';
 import { OpenBlock } from './block.ts';
 import { findCachedStates } from './cached-states.ts';
 import { Database } from './database.ts';
 import { countRuns } from './find-runs.ts';
-import type { RunFilter } from './run-filter.ts';
 import { trafficFigures } from './traffic-figures.ts';
 import { overviewFigures } from './traffic-overview.ts';
 

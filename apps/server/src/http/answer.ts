@@ -2,6 +2,7 @@
  * A route's answer as a value, and the one place that sends it as JSON or MessagePack.
  */
 import type { Problem } from '@stormglass/contract';
+import { mapInSlices } from '@stormglass/control';
 import { type Failure, type Result, totalLength } from '@stormglass/core';
 import type { ServerResponse } from 'node:http';
 import { Readable } from 'node:stream';
@@ -10,7 +11,6 @@ import type { FastifyReply, FastifyRequest } from 'fastify';
 import type { BodyCodec } from './body-codec.ts';
 import { asMsgpack } from './entity-tags.ts';
 import { prefersMsgpack } from './header-list.ts';
-import { mapInSlices } from './map-in-slices.ts';
 import { problemOf } from './problem-document.ts';
 import { prefixOf } from './public-address.ts';
 
@@ -70,6 +70,7 @@ export async function jsonWithList(
 ): Promise<HttpAnswer> {
   const opening = JSON.stringify({ ...head, [name]: [] }).slice(0, -']}'.length);
   const pieces = await mapInSlices(
+    turns,
     items,
     (item, index) => `${index === 0 ? '' : ','}${JSON.stringify(item)}`,
   );
@@ -146,8 +147,8 @@ function slicesOf(text: string): readonly string[] {
 async function inSlices(text: AnswerText): Promise<{ slices: readonly string[]; bytes: number }> {
   // Yield first: this turn has already received the text, and slicing flattens a concatenated string.
   await turns.nextTurn();
-  const slices = (await mapInSlices([text].flat(), slicesOf)).flat();
-  const sizes = await mapInSlices(slices, (slice) => Buffer.byteLength(slice));
+  const slices = (await mapInSlices(turns, [text].flat(), slicesOf)).flat();
+  const sizes = await mapInSlices(turns, slices, (slice) => Buffer.byteLength(slice));
   return { slices, bytes: sizes.reduce((sum, size) => sum + size, 0) };
 }
 

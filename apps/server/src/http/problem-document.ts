@@ -1,26 +1,10 @@
 /**
  * Builds problem documents (RFC 9457) from failures and schema errors.
  */
-import { type Problem, problemTypes } from '@stormglass/contract';
-import type { Failure, ProblemType } from '@stormglass/core';
+import { type Problem, problemFor } from '@stormglass/contract';
 import type * as z from 'zod';
 
-export const HELP_PATH = '/docs/errors';
-
-export function problemFor(
-  type: ProblemType,
-  detail: string,
-  fields: Readonly<Record<string, unknown>> = {},
-): Problem {
-  const { title, status } = problemTypes[type];
-  return { type, title, status, detail, help: `${HELP_PATH}/${type}`, ...fields };
-}
-
-export function problemOf(failure: Failure): Problem {
-  const { type, detail, ...fields } = failure;
-  // The only failure of this type is that of installing a package.
-  return problemFor(type, detail, type === 'role-needed' ? { needs: 'owner', ...fields } : fields);
-}
+export { HELP_PATH, problemFor, problemOf } from '@stormglass/contract';
 
 const VALUE_SHOWN_MAX = 80;
 

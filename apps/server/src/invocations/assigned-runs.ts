@@ -2,7 +2,14 @@
  * Runs the accepted invocations that the controller gives to this machine. One that comes again, after a
  * broken link or from the next controller, gets the first answer, unless that was a fault of the platform.
  */
-import type { Machines } from '@stormglass/control';
+import {
+  ASSIGN,
+  type Assignment,
+  CANCEL_ASSIGNED,
+  type ControlCluster,
+  LIST_ASSIGNED,
+  type Machines,
+} from '@stormglass/control';
 import type { Failure, InvocationId } from '@stormglass/core';
 import {
   differingParts,
@@ -13,10 +20,7 @@ import {
   isPlatformFault,
   keyReused,
 } from '@stormglass/runtime';
-import * as z from 'zod';
-import type { Cluster } from '../cluster/cluster.ts';
 import { failedAnswer } from './invocation-record.ts';
-import { answerCodec, type Assignment, assignmentCodec, encoded, TOPICS } from './peer-topics.ts';
 
 /** Unlike `unavailable`, this failure does not make the invocation run again. */
 const ANSWER_LOST: Failure = {
@@ -34,28 +38,34 @@ type Ended = Pick<InvocationAnswer, 'attempts' | 'failure'>;
 
 export class AssignedRuns {
   readonly #isReady: () => boolean;
-  readonly #client: Cluster['client'];
+  readonly #client: ControlCluster['client'];
   readonly #running = new Map<InvocationId, Run>();
   /** The ids that the scheduler may remember, oldest first. Storage has no record of a transient failure. */
   readonly #ended = new Map<InvocationId, Ended>();
   #lookingUp = 0;
-  #isClosed = false;
-  readonly #stops: readonly (() => void)[];
+  readonly #signal: AbortSignal;
 
-  /** @param isReady whether the machine has all that a function may ask for */
-  constructor({ peers }: Machines, client: Cluster['client'], isReady: () => boolean) {
+  /**
+   * Answers the controller until `signal` aborts.
+   * @param isReady whether the machine has all that a function may ask for
+   */
+  constructor(
+    { calls }: Machines,
+    client: ControlCluster['client'],
+    signal: AbortSignal,
+    isReady: () => boolean,
+  ) {
     this.#isReady = isReady;
     this.#client = client;
-    this.#stops = [
-      peers.serve(TOPICS.assign, (body) => this.#take(assignmentCodec.decode(encoded.parse(body)))),
-      peers.serve(TOPICS.assigned, () => [...this.#running.keys()]),
-      peers.serve(TOPICS.cancelAssigned, (id) => this.#cancel(z.string().parse(id))),
-    ];
+    this.#signal = signal;
+    calls.serve(ASSIGN, (assignment) => this.#take(assignment), signal);
+    calls.serve(LIST_ASSIGNED, () => [...this.#running.keys()], signal);
+    calls.serve(CANCEL_ASSIGNED, (id) => this.#cancel(id), signal);
   }
 
   /** Whether this machine runs the invocation, and has not closed. */
   has(id: InvocationId): boolean {
-    return !this.#isClosed && this.#running.has(id);
+    return !this.#signal.aborted && this.#running.has(id);
   }
 
   /** Whether the controller had responses of the invocation when it gave it to this machine. */
@@ -63,12 +73,7 @@ export class AssignedRuns {
     return this.#running.get(id)?.hasResponses === true;
   }
 
-  close(): void {
-    this.#isClosed = true;
-    for (const stop of this.#stops) stop();
-  }
-
-  async #take(assignment: Assignment): Promise<Uint8Array | null> {
+  #take(assignment: Assignment): Promise<InvocationAnswer> | null {
     const id = assignment.invocation;
     let run = this.#running.get(id);
     if (run === undefined) {
@@ -78,7 +83,7 @@ export class AssignedRuns {
       this.#running.set(id, run);
     }
     if (assignment.isCancelled) this.#cancel(id);
-    return answerCodec.encode(await run.answer);
+    return run.answer;
   }
 
   /** Those that are being looked up may reach the scheduler too. */

@@ -4,7 +4,6 @@
  * An invocation stays with a machine whose link is down, since it may be running there. If it runs twice all
  * the same, its idempotency record lets only one of the runs take effect.
  */
-import { setTimeout as sleep } from 'node:timers/promises';
 import { type InvocationId, type MachineId, must } from '@stormglass/core';
 import {
   type InvocationAnswer,
@@ -12,10 +11,15 @@ import {
   INVOCATIONS_MAX,
   type MachinePeer,
 } from '@stormglass/runtime';
-import * as z from 'zod';
-import { ignoreUnreachable, type Machines, PEER_RETRY_MS } from '@stormglass/control';
+import {
+  ASSIGN,
+  CANCEL_ASSIGNED,
+  LIST_ASSIGNED,
+  type Machines,
+  repeat,
+  type Scope,
+} from '@stormglass/control';
 import type { Schedulers } from './durable-queue.ts';
-import { answerCodec, assignmentCodec, encoded, TOPICS, unlessSilent } from './peer-topics.ts';
 
 interface Assigned {
   /** `undefined` between two machines. */
@@ -29,10 +33,11 @@ export class Assigner implements Schedulers {
   /** The invocations that each machine has from here. Its own count is as old as its last beat. */
   readonly #counts = new Map<MachineId, number>();
   readonly #hasResponses: (id: InvocationId) => boolean;
-  #isClosed = false;
+  readonly #scope: Scope;
 
-  constructor(machines: Machines, hasResponses: (id: InvocationId) => boolean) {
+  constructor(machines: Machines, scope: Scope, hasResponses: (id: InvocationId) => boolean) {
     this.#machines = machines;
+    this.#scope = scope;
     this.#hasResponses = hasResponses;
   }
 
@@ -46,13 +51,12 @@ export class Assigner implements Schedulers {
 
   /** Asks which invocations an earlier controller has left running, so that they stay where they are. */
   async findRunning(): Promise<void> {
-    const { peers, view } = this.#machines;
+    const { calls, view } = this.#machines;
     const serving = view().machines.filter(({ state }) => state !== 'joining');
     await Promise.all(
       serving.map(async (machine) => {
-        const ids = await unlessSilent(peers.call(machine.id, TOPICS.assigned, null));
-        for (const id of z.array(z.string()).parse(ids ?? []))
-          this.#assigned.set(id, { machine, isCancelled: false });
+        const ids = await calls.call(machine.id, LIST_ASSIGNED, null);
+        for (const id of ids ?? []) this.#assigned.set(id, { machine, isCancelled: false });
       }),
     );
   }
@@ -66,27 +70,22 @@ export class Assigner implements Schedulers {
     this.#assigned.set(id, assigned);
     let isRepeated = assigned.machine !== undefined;
     let request: InvocationRequest | undefined;
-    try {
-      while (!this.#isClosed) {
-        if (assigned.machine === undefined || !this.#isMember(assigned.machine)) {
-          assigned.machine = this.#leastBusy();
-          request = undefined;
-        }
-        if (assigned.machine !== undefined) {
-          request ??= requestNow();
-          isRepeated ||= request.earlier !== undefined;
-          const reply = await this.#assign(assigned.machine.id, request, assigned, isRepeated);
-          if (reply === null) assigned.machine = undefined;
-          else if (reply === undefined) isRepeated = true;
-          else return answerCodec.decode(encoded.parse(reply));
-        }
-        await sleep(PEER_RETRY_MS);
+    const attempt = async (): Promise<InvocationAnswer | undefined> => {
+      if (assigned.machine === undefined || !this.#isMember(assigned.machine)) {
+        assigned.machine = this.#leastBusy();
+        request = undefined;
       }
-    } finally {
-      this.#assigned.delete(id);
-    }
+      if (assigned.machine === undefined) return undefined;
+      request ??= requestNow();
+      isRepeated ||= request.earlier !== undefined;
+      const reply = await this.#assign(assigned.machine.id, request, assigned, isRepeated);
+      if (reply === null) assigned.machine = undefined;
+      else if (reply === undefined) isRepeated = true;
+      return reply ?? undefined;
+    };
+    const answer = await repeat(this.#scope, attempt).finally(() => this.#assigned.delete(id));
     // The next controller finds it in the queue.
-    return new Promise(() => undefined);
+    return answer ?? new Promise(() => undefined);
   }
 
   /** Returns false if no machine has had the invocation. */
@@ -95,33 +94,23 @@ export class Assigner implements Schedulers {
     if (assigned === undefined) return false;
     assigned.isCancelled = true;
     if (assigned.machine !== undefined)
-      this.#machines.peers.notify(assigned.machine.id, TOPICS.cancelAssigned, id);
+      this.#machines.calls.notify(assigned.machine.id, CANCEL_ASSIGNED, id);
     return true;
   }
 
-  close(): void {
-    this.#isClosed = true;
-  }
-
-  /** Resolves with `undefined` if the link breaks. */
+  /** Resolves with `null` if the machine has no room, and with `undefined` if the link breaks. */
   async #assign(
     machine: MachineId,
-    request: InvocationRequest,
+    { recordsOnlyWrites: _onlyForCallers, ...request }: InvocationRequest,
     { isCancelled }: Assigned,
     isRepeated: boolean,
-  ): Promise<unknown> {
+  ): Promise<InvocationAnswer | null | undefined> {
     const identity = must(request.identity, 'an accepted invocation has an identity');
     const hasResponses = this.#hasResponses(request.invocation);
-    const body = assignmentCodec.encode({
-      ...request,
-      identity,
-      isRepeated,
-      isCancelled,
-      hasResponses,
-    });
+    const assignment = { ...request, identity, isRepeated, isCancelled, hasResponses };
     this.#counts.set(machine, this.#countOf(machine) + 1);
     try {
-      return await this.#machines.peers.call(machine, TOPICS.assign, body).catch(ignoreUnreachable);
+      return await this.#machines.calls.call(machine, ASSIGN, assignment);
     } finally {
       this.#counts.set(machine, this.#countOf(machine) - 1);
     }

@@ -9,8 +9,7 @@ import type { Cluster } from '../cluster/cluster.ts';
 import { clusterOfSpace } from '../cluster/space-cluster.ts';
 import { makeTestApp, type TestApp } from '../testkit/test-app.ts';
 import { startTestCluster, type TestCluster } from '../testkit/test-cluster.ts';
-import { makeTestService, requestFor } from '../testkit/test-service.ts';
-import { DurableQueue } from './durable-queue.ts';
+import { makeTestQueue, makeTestService, requestFor } from '../testkit/test-service.ts';
 
 const path = '/api/v1/functions/add/invocations';
 const LATER = { prefer: 'respond-async' };
@@ -89,7 +88,7 @@ test('an invocation that cannot be stored is not accepted', async () => {
 
 /** Accepts an invocation without a key, and records an answer under its default identity. */
 async function endWithDefaultIdentity(cluster: Cluster) {
-  const queue = new DurableQueue(cluster);
+  const queue = makeTestQueue(cluster);
   const identity = acceptedIdentity('i1');
   const target = { kind: 'function', name: 'one' } as const;
   await queue.accept({ id: 'i1', target, startedAtMs: 0, consistency: 'lww' });
@@ -202,7 +201,7 @@ test('cancelling a queued invocation is durable and frees its key', async () => 
   expect(await cancel(id)).toMatchObject({ failure: { type: 'cancelled' }, attempts: 0 });
   expect(running()).toEqual(['a', 'b']);
   expect(await accept('c')).not.toBe(id);
-  const records = await new DurableQueue(cluster).load();
+  const records = await makeTestQueue(cluster).load();
   expect(records.find((record) => record.id === id)?.answer?.failure?.type).toBe('cancelled');
 });
 

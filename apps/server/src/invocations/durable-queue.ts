@@ -5,28 +5,28 @@
  * takes effect once and can be looked up even if every process dies in between. It waits for capacity
  * instead of being refused. Its record stays until the history has the run, or the service evicts it.
  */
-import { allLevels, type InvocationId, MAIN_SPACE } from '@stormglass/core';
-import { nodeTimers, storedCodec } from '@stormglass/node';
+import { type InvocationId, MAIN_SPACE } from '@stormglass/core';
 import {
   acceptedIdentity,
   type ArgumentMap,
   type Cancel,
+  type Codec,
   failureOfRefusal,
   ignoreRefusal,
   type InvocationAnswer,
   INVOCATIONS_MAX,
   type Store,
-  storedAnswer,
-  storedDag,
-  storedFunction,
-  storedIdentity,
   type StoreEntry,
   StoreRefusal,
-  type Timers,
 } from '@stormglass/runtime';
-import * as z from 'zod';
-import type { Program } from '@stormglass/control';
-import type { Cluster } from '../cluster/cluster.ts';
+import {
+  type AcceptedInvocation,
+  acceptedInvocation,
+  type ControlCluster,
+  type Program,
+  repeat,
+  type Scope,
+} from '@stormglass/control';
 import { lengthOfArguments } from './invocation-record.ts';
 
 const PREFIX = 'accepted/';
@@ -34,59 +34,6 @@ const PREFIX = 'accepted/';
 const WAITING_MAX = 10_000;
 /** The queue is also full when the waiting arguments have this many characters. */
 const WAITING_CHARACTERS_MAX = 256 * 1024 * 1024;
-/** A full scheduler is asked again after this time, because the runs of other spaces end unnoticed. */
-const RETRY_MS = 100;
-
-const storedArgument = z.union([z.object({ value: z.string() }), z.object({ ref: z.string() })]);
-export const storedArguments = z.map(z.string(), z.map(z.string(), storedArgument));
-
-/** The fields that the stored request has in common with its assignment to a machine. */
-export const trialFields = {
-  definitions: z
-    .object({ functions: z.array(storedFunction), dags: z.array(storedDag) })
-    .optional(),
-  isDryRun: z.boolean().optional(),
-  keepsResults: z.boolean().optional(),
-};
-
-const target = z.discriminatedUnion('kind', [
-  z.object({ kind: z.literal('dag'), dag: storedDag }),
-  z.object({ kind: z.literal('function'), name: z.string() }),
-]);
-
-const acceptedInvocation = z.object({
-  id: z.string(),
-  /** The DAG or function at the time of the request. */
-  target,
-  /** Milliseconds since 1970. */
-  startedAtMs: z.number(),
-  consistency: z.enum(allLevels),
-  trigger: z.string().optional(),
-  /** These two outlast `request`, for the history. */
-  draft: z.object({ sent: z.string(), details: z.string() }).optional(),
-  isDryRun: z.boolean().optional(),
-  /** Absent once the invocation has ended. */
-  request: z
-    .object({
-      arguments: storedArguments,
-      identity: storedIdentity,
-      sessionToken: z.string().optional(),
-      store: z.string().optional(),
-      timeoutMs: z.number().optional(),
-      trace: z.boolean(),
-      traceparent: z.string().optional(),
-      ...trialFields,
-    })
-    .optional(),
-  answer: storedAnswer.optional(),
-  /** The next three are for the history; earlier releases omit them. `arguments` is saved with the answer. */
-  program: z.string().optional(),
-  ordinal: z.number().optional(),
-  arguments: storedArguments.optional(),
-});
-export type AcceptedInvocation = z.infer<typeof acceptedInvocation>;
-
-const codec = storedCodec((value) => acceptedInvocation.parse(value));
 
 type Accepted = Omit<AcceptedInvocation, 'request'>;
 
@@ -104,8 +51,8 @@ export interface Schedulers {
 }
 
 export class DurableQueue {
-  readonly #store: Store;
-  readonly #cluster: Cluster;
+  readonly #cluster: ControlCluster;
+  readonly #codec: Codec<AcceptedInvocation>;
   readonly #schedulers: Schedulers;
   /** For each scheduler. */
   readonly #runningMax: number;
@@ -117,31 +64,34 @@ export class DurableQueue {
   readonly #waiting = new Map<InvocationId, QueueEntry>();
   /** They wait too, and join the others when their pause ends. */
   readonly #paused = new Map<InvocationId, QueueEntry & { readonly cancel: Cancel }>();
-  readonly #timers: Pick<Timers, 'after'>;
+  readonly #scope: Scope;
   #waitingCharacters = 0;
   #running = 0;
-  #retry: NodeJS.Timeout | undefined;
+  #isRetrying = false;
 
   /**
+   * @param scope no pause ends after it. The next controller finds those invocations in the store.
    * @param capacity how many invocations a scheduler takes at a time
    * @param schedulers by default the one of this machine
-   * @param timers end the pauses
    */
   constructor(
-    cluster: Cluster,
+    cluster: ControlCluster,
+    scope: Scope,
     capacity = INVOCATIONS_MAX,
     schedulers?: Schedulers,
-    timers: Pick<Timers, 'after'> = nodeTimers,
   ) {
-    const { ownStore, client, space } = cluster;
-    this.#timers = timers;
-    this.#store = ownStore;
+    const { client, space, ports } = cluster;
+    this.#scope = scope;
+    this.#codec = ports.codecOf((value) => acceptedInvocation.parse(value));
     this.#cluster = cluster;
     this.#schedulers = schedulers ?? {
       count: () => 1,
       hasRoom: () => client.unansweredInvocations < capacity,
     };
     this.#runningMax = space === MAIN_SPACE ? capacity / 2 : 1;
+    scope.signal.addEventListener('abort', () => {
+      for (const { cancel } of this.#paused.values()) cancel();
+    });
   }
 
   static async hasRecords(store: Store): Promise<boolean> {
@@ -159,7 +109,7 @@ export class DurableQueue {
   /** Loads the records from before the restart, oldest first. */
   async load(): Promise<readonly AcceptedInvocation[]> {
     const range = { prefix: PREFIX, limit: Number.MAX_SAFE_INTEGER };
-    const found = (await this.#store.scan(range)).map(({ bytes }) => codec.decode(bytes));
+    const found = (await this.#store.scan(range)).map(({ bytes }) => this.#codec.decode(bytes));
     for (const accepted of found) this.#remember(accepted, Promise.resolve());
     return found.toSorted((a, b) => a.startedAtMs - b.startedAtMs || (a.id < b.id ? -1 : 1));
   }
@@ -168,7 +118,7 @@ export class DurableQueue {
   async find(id: InvocationId): Promise<AcceptedInvocation | undefined> {
     await this.#accepted.get(id)?.durable;
     const bytes = await this.#store.load(`${PREFIX}${id}`);
-    return bytes && codec.decode(bytes);
+    return bytes && this.#codec.decode(bytes);
   }
 
   /**
@@ -203,18 +153,13 @@ export class DurableQueue {
         this.dispatch();
       };
       if (pauseMs === 0) this.#waiting.set(id, entry);
-      else this.#paused.set(id, { ...entry, cancel: this.#timers.after(pauseMs, wake) });
-      queueMicrotask(() => this.dispatch());
+      else this.#paused.set(id, { ...entry, cancel: this.#scope.timers.after(pauseMs, wake) });
+      void Promise.resolve().then(() => this.dispatch());
     });
   }
 
   isWaiting(id: InvocationId): boolean {
     return this.#waiting.has(id) || this.#paused.has(id);
-  }
-
-  /** No pause ends any more. The next start finds those invocations in the store. */
-  close(): void {
-    for (const { cancel } of this.#paused.values()) cancel();
   }
 
   /** Returns whether the invocation was still waiting. */
@@ -231,16 +176,12 @@ export class DurableQueue {
    * most half of the capacity, so that synchronous callers are still served.
    */
   dispatch(): void {
-    for (const [id, entry] of this.#waiting) {
-      if (this.#running >= this.#runningMax * this.#schedulers.count()) return;
-      if (!this.#schedulers.hasRoom()) {
-        this.#retry ??= setTimeout(() => this.dispatch(), RETRY_MS).unref();
-        this.#retry.refresh();
-        return;
-      }
-      this.#dequeue(id, entry);
-      entry.resolve(this.#run(entry));
-    }
+    if (this.#startWaiting() || this.#isRetrying) return;
+    // A full scheduler is asked again, because the runs of other spaces end unnoticed.
+    void repeat(this.#scope, () => {
+      this.#isRetrying = !this.#startWaiting();
+      return this.#isRetrying ? undefined : true;
+    });
   }
 
   /** Replaces the stored request by its answer. Resolves when that is durable, or the disk has refused. */
@@ -268,6 +209,21 @@ export class DurableQueue {
     this.#cluster.gateway.discardAnswer(acceptedIdentity(id).key);
   }
 
+  get #store(): Store {
+    return this.#cluster.ownStore;
+  }
+
+  /** Returns false if an invocation has to wait because no scheduler has room. */
+  #startWaiting(): boolean {
+    for (const [id, entry] of this.#waiting) {
+      if (this.#running >= this.#runningMax * this.#schedulers.count()) return true;
+      if (!this.#schedulers.hasRoom()) return false;
+      this.#dequeue(id, entry);
+      entry.resolve(this.#run(entry));
+    }
+    return true;
+  }
+
   #dequeue(id: InvocationId, { characters }: QueueEntry): void {
     this.#waiting.delete(id);
     this.#paused.get(id)?.cancel();
@@ -289,7 +245,7 @@ export class DurableQueue {
   }
 
   #save(accepted: AcceptedInvocation, others: readonly StoreEntry[] = []): Promise<void> {
-    const bytes = codec.encode(accepted);
+    const bytes = this.#codec.encode(accepted);
     const refused = accepted.request && this.#store.reserve?.(bytes.length);
     if (refused !== undefined) return Promise.reject(new StoreRefusal(refused));
     return this.#store.save([{ key: `${PREFIX}${accepted.id}`, bytes }, ...others]);

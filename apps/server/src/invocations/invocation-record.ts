@@ -2,7 +2,7 @@
  * The server's in-memory record of an invocation, and its conversion for the history. Values stay JSON
  * text.
  */
-import type { EmittedEvent } from '@stormglass/contract';
+import { type EmittedEvent, problemOf } from '@stormglass/contract';
 import type { InvocationTarget, Program, RunRecord } from '@stormglass/control';
 import {
   type ConsistencyLevel,
@@ -12,7 +12,6 @@ import {
   type SpaceId,
 } from '@stormglass/core';
 import type { Argument, ArgumentMap, InvocationAnswer } from '@stormglass/runtime';
-import { problemOf } from '../http/problem-document.ts';
 
 /** Ended invocations that stay in memory without a history. */
 export const INVOCATIONS_RETAINED_MAX = 10_000;
@@ -185,4 +184,16 @@ export function lengthOfArguments(args: ArgumentMap | undefined): number {
       if ('value' in argument) length += argument.value.length;
   }
   return length;
+}
+
+export function mapArguments(args: ArgumentMap, change: (json: string) => string): ArgumentMap {
+  const changed: ArgumentMap = new Map();
+  for (const [node, parameters] of args) {
+    const entries = Array.from(
+      parameters,
+      ([name, one]) => [name, 'ref' in one ? one : { ...one, value: change(one.value) }] as const,
+    );
+    changed.set(node, new Map(entries));
+  }
+  return changed;
 }

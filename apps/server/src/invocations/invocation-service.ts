@@ -5,11 +5,16 @@
  * evicted first. A running invocation is never evicted.
  */
 import {
+  type AcceptedInvocation,
   boundsOf,
+  type ControlCluster,
   type InvocationTarget,
   parseProgram,
   type Program,
   refusalOfLevel,
+  type RunMasking,
+  type RunRecorder,
+  type Unrecorded,
 } from '@stormglass/control';
 import {
   type ConsistencyLevel,
@@ -38,16 +43,9 @@ import {
   type RequestIdentity,
   type StoreEntry,
 } from '@stormglass/runtime';
-import { type Catalog, unversionedProgram } from '../catalog/catalog.ts';
-import type { Cluster } from '../cluster/cluster.ts';
-import type { RunHistory } from '../history/history.ts';
-import type { OnRun } from '../http/awaited-run.ts';
-import type { OnClose } from '../http/on-close.ts';
-import { traceparentOf } from '../http/traceparent.ts';
-import { mapArguments, type Masking, type Unrecorded } from '../outbound/masking.ts';
 import { AcceptedRun } from './accepted-run.ts';
 import type { Assigner } from './assigner.ts';
-import type { AcceptedInvocation, DurableQueue } from './durable-queue.ts';
+import type { DurableQueue } from './durable-queue.ts';
 import { invocationId, startedAtMsOf } from './invocation-id.ts';
 import {
   failedAnswer,
@@ -55,6 +53,7 @@ import {
   type InvocationRecord,
   INVOCATIONS_RETAINED_MAX,
   lengthOfArguments,
+  mapArguments,
   RESULT_CHARACTERS_RETAINED_MAX,
   runOf,
 } from './invocation-record.ts';
@@ -80,20 +79,11 @@ interface SubmitOptions {
   /** Entries of `ownStore` that become durable together with the request, if it is accepted under `id`. */
   readonly savedWith?: readonly StoreEntry[];
   /** A synchronous call whose caller hangs up before it has begun is dropped. */
-  readonly onClose?: OnClose;
+  readonly onClose?: (listener: () => void) => () => void;
   /** A synchronous call has begun. */
-  readonly onRun?: OnRun;
+  readonly onRun?: (id: InvocationId) => void;
   /** Only for a synchronous call. */
   readonly unrecorded?: Unrecorded | undefined;
-}
-
-/** Lets the run continue the OpenTelemetry trace that the request's header `traceparent` names. */
-export function inTraceOf(
-  header: string | readonly string[] | undefined,
-  bound: Result<BoundRequest>,
-): Result<BoundRequest> {
-  const traceparent = traceparentOf(header);
-  return traceparent === undefined || !bound.ok ? bound : succeed({ ...bound.value, traceparent });
 }
 
 /** The state of a request when its caller is answered. */
@@ -113,16 +103,22 @@ interface Run {
 
 type RefusalOf = (target: InvocationRequest['target']) => Failure | undefined;
 
+interface RunCatalog {
+  readonly programOf: (target: InvocationTarget, brought?: BoundRequest['definitions']) => Program;
+  readonly targetOf: (program: Program) => InvocationTarget | undefined;
+  readonly archiveUnversioned: (target: InvocationTarget) => Promise<Program>;
+}
+
 interface ServiceDependencies {
-  readonly cluster: Cluster;
+  readonly cluster: ControlCluster;
   readonly queue: DurableQueue;
   /** On the controller of a cluster, for `main`: runs the accepted invocations on any machine. */
   readonly assigner?: Assigner | undefined;
   /** Set in the services that each machine of a cluster has; its ids and ordinals then name the machine. */
   readonly machine?: MachineId | undefined;
-  readonly catalog: Catalog;
-  readonly history: RunHistory;
-  readonly masking: Masking;
+  readonly catalog: RunCatalog;
+  readonly history: RunRecorder;
+  readonly masking: RunMasking;
   /** Milliseconds since 1970. */
   readonly nowMs: () => number;
   readonly onBug: (error: unknown) => void;
@@ -236,7 +232,8 @@ export class InvocationService {
   }
 
   newId(): InvocationId {
-    const id = invocationId(Math.floor(this.#deps.nowMs()), Math.random(), this.#deps.machine);
+    const { cluster, nowMs, machine } = this.#deps;
+    const id = invocationId(Math.floor(nowMs()), cluster.ports.random.next(), machine);
     return this.#records.has(id) ? this.newId() : id;
   }
 
@@ -518,7 +515,7 @@ export class InvocationService {
         if (request.trace) cluster.emit(finishedEvent(id, cluster.space, answer));
       },
       nowMs,
-      random: Math.random,
+      random: cluster.ports.random.next,
     });
     this.#acceptedRuns.set(id, run);
     const { answer, isWithdrawn } = await run.untilEnd(fault);
@@ -610,9 +607,12 @@ export class InvocationService {
     turn?: Promise<unknown>,
     fault?: InvocationAnswer,
   ): Promise<void> {
-    const { cluster, history } = this.#deps;
+    const { catalog, cluster, history } = this.#deps;
     const { id, target, startedAtMs, consistency, trigger, draft, isDryRun, request } = accepted;
-    const program = await this.#programOf(accepted);
+    const program =
+      accepted.program === undefined
+        ? await catalog.archiveUnversioned(target)
+        : parseProgram(accepted.program);
     const arrival = {
       id,
       startedAtMs,
@@ -654,16 +654,6 @@ export class InvocationService {
       },
     });
     if (!resumed.ok) await end(failedAnswer(accepted, resumed.failure));
-  }
-
-  /** Earlier releases stored the invoked version of a DAG only in this record, so it is archived now. */
-  async #programOf({ program, target }: AcceptedInvocation): Promise<Program> {
-    const { catalog } = this.#deps;
-    if (program !== undefined) return parseProgram(program);
-    const unversioned = unversionedProgram(target);
-    if (target.kind === 'dag' && (await catalog.dags.version(unversioned)) === undefined)
-      await catalog.dags.archive(target.dag);
-    return unversioned;
   }
 
   /** Waiting duplicates get the answer. Without one, the first of them runs. */

@@ -3,43 +3,25 @@
  * not send again after a restart or on another machine, and in the history for Step and the Lab.
  */
 import type { RecordedResponse } from '@stormglass/contract';
-import type { InvocationId } from '@stormglass/core';
-import { storedCodec } from '@stormglass/node';
 import {
+  type ControlPorts,
+  type RunMasking,
+  type RunRecorder,
+  storedResponse,
+} from '@stormglass/control';
+import type { InvocationId } from '@stormglass/core';
+import {
+  type Codec,
   type FetchOutcome,
   ignoreRefusal,
   type ResponseKeeper,
   type ResponseRecord,
   type Store,
 } from '@stormglass/runtime';
-import * as z from 'zod';
 import { ReplacedBudget } from '../event-log/replaced-budget.ts';
-import type { RunHistory } from '../history/history.ts';
-import type { Masking } from '../outbound/masking.ts';
 
 const PREFIX = 'responses/';
 const ALL = { limit: Number.MAX_SAFE_INTEGER, onDamaged: () => undefined };
-
-const storedResponse = z.object({
-  key: z.string(),
-  ordinal: z.number(),
-  outcome: z.discriminatedUnion('type', [
-    z.object({
-      type: z.literal('response'),
-      status: z.number(),
-      statusText: z.string(),
-      url: z.string(),
-      isRedirected: z.boolean(),
-      headers: z.array(z.tuple([z.string(), z.string()])),
-      body: z.string(),
-      isBase64Encoded: z.boolean(),
-      bytes: z.number(),
-    }),
-    z.object({ type: z.literal('error'), code: z.string(), message: z.string() }),
-  ]),
-});
-
-export const responseCodec = storedCodec<ResponseRecord>((value) => storedResponse.parse(value));
 
 function changeTexts(record: ResponseRecord, change: (text: string) => string): ResponseRecord {
   const { outcome } = record;
@@ -80,10 +62,11 @@ export const archivedText = (outcome: FetchOutcome, budget: ReplacedBudget): str
     : undefined;
 
 interface KeptResponsesDependencies {
+  readonly ports: Pick<ControlPorts, 'codecOf' | 'timers'>;
   readonly store: Store;
   /** Absent if values must stay out of the history. */
-  readonly history: Pick<RunHistory, 'addResponse'> | undefined;
-  readonly masking: Masking;
+  readonly history: Pick<RunRecorder, 'addResponse'> | undefined;
+  readonly masking: RunMasking;
   /** Whether the invocation is accepted and has not ended. */
   readonly isDurable: (id: InvocationId) => boolean;
   readonly onBug: (error: unknown) => void;
@@ -93,10 +76,13 @@ export class KeptResponses implements ResponseKeeper {
   readonly #deps: KeptResponsesDependencies;
   /** The keys in the store, by invocation. */
   readonly #keys = new Map<InvocationId, Set<string>>();
-  readonly #budget = new ReplacedBudget(() => undefined);
+  readonly #budget: ReplacedBudget;
+  readonly #codec: Codec<ResponseRecord>;
 
   constructor(deps: KeptResponsesDependencies) {
     this.#deps = deps;
+    this.#budget = new ReplacedBudget(deps.ports.timers);
+    this.#codec = deps.ports.codecOf((value) => storedResponse.parse(value));
   }
 
   /** Call before the accepted invocations are resumed. */
@@ -118,23 +104,19 @@ export class KeptResponses implements ResponseKeeper {
 
   async load(id: InvocationId): Promise<readonly ResponseRecord[]> {
     const { onBug } = this.#deps;
-    return this.loadEncoded(id)
-      .then((all) => all.map((bytes) => responseCodec.decode(bytes)))
-      .catch((error: unknown) => {
-        onBug(error);
-        return [];
-      });
+    return this.read(id).catch((error: unknown) => {
+      onBug(error);
+      return [];
+    });
   }
 
-  async loadEncoded(id: InvocationId): Promise<readonly Uint8Array[]> {
+  /** Like `load`, but rejects if the store refuses. */
+  async read(id: InvocationId): Promise<readonly ResponseRecord[]> {
     if (!this.has(id)) return [];
     const stored = await this.#deps.store.scan({ ...ALL, prefix: `${PREFIX}${id}/` });
     const { unseal, readable } = this.#deps.masking;
-    return stored.map(({ bytes }) =>
-      readable === undefined
-        ? bytes
-        : responseCodec.encode(changeTexts(responseCodec.decode(bytes), unseal)),
-    );
+    const records = stored.map(({ bytes }) => this.#codec.decode(bytes));
+    return readable === undefined ? records : records.map((one) => changeTexts(one, unseal));
   }
 
   /** On a full disk the run goes on without the record, and may send again after a restart. */
@@ -142,7 +124,7 @@ export class KeptResponses implements ResponseKeeper {
     const { store, isDurable, onBug } = this.#deps;
     if (!isDurable(id)) return;
     const key = `${PREFIX}${id}/${record.key}`;
-    const bytes = responseCodec.encode(changeTexts(record, this.#deps.masking.seal));
+    const bytes = this.#codec.encode(changeTexts(record, this.#deps.masking.seal));
     if (store.reserve?.(bytes.length) !== undefined) return;
     this.#note(id, key);
     await store.save([{ key, bytes }]).catch(ignoreRefusal).catch(onBug);

@@ -1,57 +1,60 @@
 /**
  * In a cluster the controller keeps the responses of `main`, whichever machine has sent the requests.
  */
-import { setTimeout as sleep } from 'node:timers/promises';
 import type { InvocationId } from '@stormglass/core';
 import type { FetchOutcome, ResponseKeeper, ResponseRecord } from '@stormglass/runtime';
-import * as z from 'zod';
-import { ignoreUnreachable, type Machines, PEER_RETRY_MS } from '@stormglass/control';
+import {
+  ARCHIVE_RESPONSE,
+  LOAD_RESPONSES,
+  type Machines,
+  repeat,
+  type RunMasking,
+  SAVE_RESPONSE,
+  type Scope,
+  type Topic,
+  within,
+} from '@stormglass/control';
 import { ReplacedBudget } from '../event-log/replaced-budget.ts';
-import type { Masking } from '../outbound/masking.ts';
 import type { AssignedRuns } from './assigned-runs.ts';
-import { archivedText, type KeptResponses, responseCodec } from './kept-responses.ts';
-import { encoded, TOPICS } from './peer-topics.ts';
+import { archivedText, type KeptResponses } from './kept-responses.ts';
 
 /** A run does not time out for the loss of the controller: it goes on, and its record follows later. */
 const SAVE_WAIT_MS = 1_000;
 
-const saved = z.object({ id: z.string(), record: encoded });
-const archived = z.object({ id: z.string(), ordinal: z.number(), text: z.string() });
-
-/** Answers the machines until the returned function is called. */
-export function serveResponses({ peers }: Machines, kept: KeptResponses): () => void {
-  const stops = [
-    peers.serve(TOPICS.loadResponses, (id) => kept.loadEncoded(z.string().parse(id))),
-    peers.serve(TOPICS.saveResponse, async (body) => {
-      const { id, record } = saved.parse(body);
-      await kept.save(id, responseCodec.decode(record));
-      return null;
-    }),
-    peers.serve(TOPICS.archiveResponse, (body) => {
-      const { id, ordinal, text } = archived.parse(body);
-      kept.archiveText(id, ordinal, text);
-    }),
-  ];
-  return () => {
-    for (const stop of stops) stop();
-  };
+/** Answers the machines until `signal` aborts. */
+export function serveResponses(
+  { calls }: Machines,
+  kept: KeptResponses,
+  signal: AbortSignal,
+): void {
+  calls.serve(LOAD_RESPONSES, (id) => kept.read(id), signal);
+  calls.serve(SAVE_RESPONSE, ({ id, record }) => kept.save(id, record).then(() => null), signal);
+  calls.serve(
+    ARCHIVE_RESPONSE,
+    ({ id, ordinal, text }) => kept.archiveText(id, ordinal, text),
+    signal,
+  );
 }
 
 export class RemoteResponses implements ResponseKeeper {
   readonly #machines: Machines;
   readonly #assigned: AssignedRuns;
-  readonly #masking: Masking;
+  readonly #masking: RunMasking;
   readonly #onBug: (error: unknown) => void;
-  readonly #budget = new ReplacedBudget(() => undefined);
+  readonly #scope: Scope;
+  readonly #budget: ReplacedBudget;
   /** Saves that have waited for {@link SAVE_WAIT_MS}, and still do. */
   #overdue = 0;
 
   constructor(
     machines: Machines,
     assigned: AssignedRuns,
-    masking: Masking,
+    masking: RunMasking,
+    scope: Scope,
     onBug: (error: unknown) => void,
   ) {
+    this.#scope = scope;
+    this.#budget = new ReplacedBudget(scope.timers);
     this.#masking = masking;
     this.#machines = machines;
     this.#assigned = assigned;
@@ -60,19 +63,14 @@ export class RemoteResponses implements ResponseKeeper {
 
   async load(id: InvocationId): Promise<readonly ResponseRecord[]> {
     if (!this.#assigned.hasResponses(id)) return [];
-    const all = await this.#ask(id, TOPICS.loadResponses, id);
-    return z
-      .array(encoded)
-      .parse(all ?? [])
-      .map((bytes) => responseCodec.decode(bytes));
+    return (await this.#ask(id, LOAD_RESPONSES, id)) ?? [];
   }
 
   async save(id: InvocationId, record: ResponseRecord): Promise<void> {
     if (!this.#assigned.has(id)) return;
-    const saving = this.#ask(id, TOPICS.saveResponse, { id, record: responseCodec.encode(record) });
+    const saving = this.#ask(id, SAVE_RESPONSE, { id, record }).then(() => true);
     if (this.#overdue > 0) return;
-    const late = sleep(SAVE_WAIT_MS, 'late', { ref: false });
-    if ((await Promise.race([saving, late])) !== 'late') return;
+    if ((await within(this.#scope.timers, SAVE_WAIT_MS, saving)) === true) return;
     this.#overdue += 1;
     void saving.finally(() => {
       this.#overdue -= 1;
@@ -83,7 +81,7 @@ export class RemoteResponses implements ResponseKeeper {
     const controller = this.#machines.controller();
     const text = archivedText(outcome, this.#budget);
     if (controller !== undefined && text !== undefined)
-      this.#machines.peers.notify(controller, TOPICS.archiveResponse, {
+      this.#machines.calls.notify(controller, ARCHIVE_RESPONSE, {
         id,
         ordinal,
         text: this.#masking.inJson(id, text),
@@ -91,20 +89,19 @@ export class RemoteResponses implements ResponseKeeper {
   }
 
   /** Waits for a controller as long as the invocation runs here. */
-  async #ask(id: InvocationId, topic: string, body: unknown): Promise<unknown> {
-    const machines = this.#machines;
-    while (this.#assigned.has(id)) {
-      const controller = machines.controller();
-      const answer =
-        controller === undefined
-          ? undefined
-          : await machines.peers
-              .call(controller, topic, body)
-              .catch(ignoreUnreachable)
-              .catch(this.#onBug);
-      if (answer !== undefined) return answer;
-      await sleep(PEER_RETRY_MS);
-    }
-    return undefined;
+  #ask<Request, Answer>(
+    id: InvocationId,
+    topic: Topic<Request, Answer>,
+    request: Request,
+  ): Promise<Answer | null | undefined> {
+    return repeat(this.#scope, async () => {
+      if (!this.#assigned.has(id)) return null;
+      const controller = this.#machines.controller();
+      if (controller === undefined) return undefined;
+      return this.#machines.calls.call(controller, topic, request).catch((error: unknown) => {
+        this.#onBug(error);
+        return undefined;
+      });
+    });
   }
 }

@@ -4,10 +4,15 @@
  */
 import type { LogEntry } from '@stormglass/contract';
 import {
-  ignoreUnreachable,
+  AWAIT_RUN,
+  CANCEL_RUN,
+  LIST_RUNNING,
   type Machines,
-  parseRuns,
+  type RunBatch,
+  type RunningQuery,
   type RunRecord,
+  type RunRecorder,
+  RUNS_ENDED,
   runText,
 } from '@stormglass/control';
 import {
@@ -20,18 +25,16 @@ import {
 } from '@stormglass/core';
 import { ignoreRefusal, isPlatformFault } from '@stormglass/runtime';
 import * as z from 'zod';
-import type { RunHistory } from '../history/history.ts';
 import type { DurableQueue } from './durable-queue.ts';
 import { machineOfInvocation } from './invocation-id.ts';
 import { INVOCATIONS_RETAINED_MAX, RESULT_CHARACTERS_RETAINED_MAX } from './invocation-record.ts';
-import { runBatch, type runningQuery, TOPICS, unlessSilent } from './peer-topics.ts';
 
 /** More than all machines run at a time. The oldest are then of runs whose record or events were lost. */
 const STARTS_MAX = 100_000;
 
 export interface RemoteRunsDependencies {
   readonly machines: Machines;
-  readonly history: RunHistory;
+  readonly history: RunRecorder;
   readonly queue: DurableQueue;
   /** The run's record has arrived. */
   readonly onEnded: (id: InvocationId) => void;
@@ -63,22 +66,15 @@ export class RemoteRuns {
   readonly #retained = new Map<InvocationId, RunRecord>();
   #retainedLength = 0;
   readonly #awaited = new Map<InvocationId, Promise<unknown>>();
-  #stop: (() => void) | undefined;
 
   constructor(deps: RemoteRunsDependencies) {
     this.#deps = deps;
   }
 
-  /** Call when the history is open. The machines keep their records until then. */
-  start(): void {
-    this.#stop = this.#deps.machines.peers.serve(TOPICS.ended, async (body) => {
-      await this.#onBatch(runBatch.parse(body));
-      return true;
-    });
-  }
-
-  close(): void {
-    this.#stop?.();
+  /** Takes records until `signal` aborts. Call when the history is open: the machines keep them until then. */
+  start(signal: AbortSignal): void {
+    const take = (batch: RunBatch) => this.#onBatch(batch).then(() => true as const);
+    this.#deps.machines.calls.serve(RUNS_ENDED, take, signal);
   }
 
   /** Call before the history gets the event. */
@@ -116,9 +112,8 @@ export class RemoteRuns {
     if (machine === undefined) return undefined;
     const settled =
       this.#awaited.get(id) ??
-      this.#deps.machines.peers
-        .call(machine, TOPICS.settled, id)
-        .catch(ignoreUnreachable)
+      this.#deps.machines.calls
+        .call(machine, AWAIT_RUN, id)
         .finally(() => this.#awaited.delete(id));
     this.#awaited.set(id, settled);
     return settled;
@@ -126,7 +121,7 @@ export class RemoteRuns {
 
   cancel(id: InvocationId): void {
     const machine = this.#machineOf(id);
-    if (machine !== undefined) this.#deps.machines.peers.notify(machine, TOPICS.cancel, id);
+    if (machine !== undefined) this.#deps.machines.calls.notify(machine, CANCEL_RUN, id);
   }
 
   #machineOf(id: InvocationId): MachineId | undefined {
@@ -134,22 +129,17 @@ export class RemoteRuns {
     return this.#deps.machines.view().machines.find((machine) => machine.id === named)?.id;
   }
 
-  async #ask(machine: MachineId, query: z.infer<typeof runningQuery>): Promise<RunRecord[]> {
-    const text = await unlessSilent(this.#deps.machines.peers.call(machine, TOPICS.running, query));
-    return parseRuns(z.string().parse(text ?? '')).map((run) => ({
+  async #ask(machine: MachineId, query: RunningQuery): Promise<RunRecord[]> {
+    const runs = (await this.#deps.machines.calls.call(machine, LIST_RUNNING, query)) ?? [];
+    return runs.map((run) => ({
       ...run,
       firstBlock: this.#startOf(run.id, run.ordinal).firstBlock,
     }));
   }
 
-  async #onBatch({
-    runs: text,
-    duplicates,
-    isRepeated,
-    lost,
-  }: z.infer<typeof runBatch>): Promise<void> {
+  async #onBatch({ runs: all, duplicates, isRepeated, lost }: RunBatch): Promise<void> {
     const { history, queue, adopt } = this.#deps;
-    const runs = parseRuns(text).filter(({ id }) => !duplicates.includes(id) || queue.has(id));
+    const runs = all.filter(({ id }) => !duplicates.includes(id) || queue.has(id));
     const ids = isRepeated ? runs.map(({ id }) => id) : undefined;
     const known = new Set(ids && (await history.reader()?.known(ids).catch(ignoreRefusal)));
     const adopted: Promise<void>[] = [];

@@ -4,22 +4,24 @@
  */
 import type { RunMarks, RunTotal } from '@stormglass/contract';
 import {
+  type ControlPorts,
   type DefinitionKind,
+  type HistoryPort,
   isTrial,
+  keepIfLater,
+  type LatestRuns,
   listed,
+  mapInSlices,
+  needsEvents,
+  newestFirst,
   type Program,
+  type RunFilter,
+  type RunPage,
   type RunRecord,
+  type TraceText,
 } from '@stormglass/control';
 import { type InvocationId, oneAtATime } from '@stormglass/core';
-import { ignoreRefusal } from '@stormglass/runtime';
-import type { Cluster } from '../cluster/cluster.ts';
-import type { RunPage } from '../history/find-runs.ts';
-import type { RunHistory } from '../history/history.ts';
-import { keepIfLater, type LatestRuns } from '../history/latest-runs.ts';
-import { piecesOf } from '../history/text-pieces.ts';
-import type { TraceText } from '../history/read-trace.ts';
-import { needsEvents, newestFirst, recordMatcher, type RunFilter } from '../history/run-filter.ts';
-import { mapInSlices } from '../http/map-in-slices.ts';
+import { ignoreRefusal, type Store } from '@stormglass/runtime';
 import type { EventLog } from '../event-log/event-log.ts';
 import type { InvocationService } from './invocation-service.ts';
 import { runOf, statusOf, type InvocationRecord } from './invocation-record.ts';
@@ -31,13 +33,15 @@ export interface RunDirectoryDependencies {
   readonly invocations: InvocationService;
   /** On the controller of a cluster, for `main`. */
   readonly remote?: RemoteRuns | undefined;
-  readonly history: RunHistory;
-  readonly log: EventLog;
-  readonly store: Cluster['ownStore'];
+  readonly history: HistoryPort;
+  readonly log: Pick<EventLog, 'trace'>;
+  readonly turns: ControlPorts['turns'];
+  readonly store: Store;
   readonly pinsMax: number | undefined;
   /** When `at` of the log's events was 0, in milliseconds since 1970. */
   readonly epochMs: number;
-  readonly whenLogged: Cluster['whenLogged'];
+  /** Resolves when the log has the events of every invocation answered so far. */
+  readonly whenLogged: () => Promise<void>;
   readonly onBug: (error: unknown) => void;
 }
 
@@ -97,19 +101,14 @@ export class RunDirectory {
   }
 
   async find(id: InvocationId): Promise<RunRecord | undefined> {
-    const { invocations, remote } = this.#deps;
+    const { invocations, history, remote } = this.#deps;
     const record = invocations.find(id);
-    let run = record === undefined ? await this.#recorded(id) : runOf(record);
-    if (remote !== undefined) run ??= (await remote.find(id)) ?? (await this.#recorded(id));
+    let run = record === undefined ? await history.find(id) : runOf(record);
+    if (remote !== undefined) run ??= (await remote.find(id)) ?? (await history.find(id));
     // The service may have taken it over from its machine meanwhile.
     const adopted = run === undefined ? invocations.find(id) : undefined;
     if (adopted !== undefined) run = runOf(adopted);
     return run && this.#withEarlyPin(run);
-  }
-
-  async #recorded(id: InvocationId): Promise<RunRecord | undefined> {
-    const run = await this.#deps.history.reader()?.find(id);
-    return run && { ...run, output: await piecesOf(run.output) };
   }
 
   async list(filter: RunFilter, limit: number): Promise<RunPage> {
@@ -176,16 +175,16 @@ export class RunDirectory {
       return [];
     }
     const runs: RunRecord[] = [];
-    const matches = recordMatcher(filter);
+    const matches = this.#deps.history.matcherOf(filter);
     const offer = (offered: RunRecord): void => {
       const run = this.#withEarlyPin(offered);
       const { isPinned = false } = run;
       if (matches(run) && isPinned === (filter.pinned ?? isPinned)) runs.push(run);
     };
-    await mapInSlices(this.#deps.invocations.all(), (record) => {
+    await mapInSlices(this.#deps.turns, this.#deps.invocations.all(), (record) => {
       if (runs.length < limit) offer(runOf(record));
     });
-    await mapInSlices(elsewhere, offer);
+    await mapInSlices(this.#deps.turns, elsewhere, offer);
     return runs.toSorted(newestFirst).slice(0, limit);
   }
 
@@ -231,11 +230,10 @@ export class RunDirectory {
   ): Promise<TraceText<readonly string[]>> {
     const { history, log, epochMs } = this.#deps;
     await this.#deps.whenLogged();
-    const recorded = await history.reader()?.trace({ id, firstBlock }, withKeys);
-    if (recorded !== undefined && recorded.kinds.length > 0)
-      return { ...recorded, events: await piecesOf(recorded.events) };
+    const recorded = await history.trace({ id, firstBlock }, withKeys);
+    if (recorded !== undefined && recorded.kinds.length > 0) return recorded;
     const events = log.trace(id);
-    const texts = await mapInSlices(events, ({ text }) => text());
+    const texts = await mapInSlices(this.#deps.turns, events, ({ text }) => text());
     return {
       epochMs: events.length === 0 ? undefined : epochMs,
       kinds: events.map(({ kind }) => kind),

@@ -2,19 +2,23 @@
  * Tells the controller of a machine's synchronous invocations: sends the records of those that have ended,
  * in batches, and answers questions about those that run. Records wait while there is no controller.
  */
-import { setTimeout as sleep } from 'node:timers/promises';
-import * as z from 'zod';
 import {
-  ignoreUnreachable,
+  AWAIT_RUN,
+  CANCEL_RUN,
+  LIST_RUNNING,
   listed,
   type Machines,
-  PEER_RETRY_MS,
-  RECORD_SEPARATOR,
-  runText,
+  QUESTION_TIMEOUT_MS,
+  repeat,
+  type RunningQuery,
+  type RunRecord,
+  RUNS_ENDED,
+  type Scope,
+  within,
 } from '@stormglass/control';
+import type { Cancel } from '@stormglass/runtime';
 import { type InvocationRecord, runOf } from './invocation-record.ts';
 import type { InvocationService } from './invocation-service.ts';
-import { runningQuery, TOPICS, unlessSilent } from './peer-topics.ts';
 
 /** How long a record waits for others, and so how much the history loses with this machine. */
 const BATCH_DELAY_MS = 20;
@@ -28,29 +32,34 @@ export class RunReporter {
   readonly #machines: Machines;
   readonly #invocations: InvocationService;
   readonly #onBug: (error: unknown) => void;
-  readonly #stops: readonly (() => void)[];
+  readonly #scope: Scope;
   readonly #backlog: InvocationRecord[] = [];
   #backlogLength = 0;
   #lost = 0;
-  #timer: NodeJS.Timeout | undefined;
+  #cancelTimer: Cancel | undefined;
   /** Resolves when the last flush that was asked for is over. */
   #flushed: Promise<void> = Promise.resolve();
   /** That flush has not begun, so it will take whatever is added. */
   #isFlushDue = false;
-  #isClosed = false;
 
-  constructor(machines: Machines, invocations: InvocationService, onBug: (error: unknown) => void) {
+  /** Answers the controller until the scope ends. */
+  constructor(
+    machines: Machines,
+    invocations: InvocationService,
+    scope: Scope,
+    onBug: (error: unknown) => void,
+  ) {
     this.#machines = machines;
     this.#invocations = invocations;
     this.#onBug = onBug;
-    const { peers } = machines;
-    this.#stops = [
-      peers.serve(TOPICS.running, (body) => this.#running(runningQuery.parse(body))),
-      peers.serve(TOPICS.settled, async (id) => {
-        await invocations.whenSettled(z.string().parse(id));
-      }),
-      peers.serve(TOPICS.cancel, (id) => invocations.cancel(z.string().parse(id))),
-    ];
+    this.#scope = scope;
+    const { calls } = machines;
+    const awaitRun = async (id: string): Promise<void> => {
+      await invocations.whenSettled(id);
+    };
+    calls.serve(LIST_RUNNING, (query) => this.#running(query), scope.signal);
+    calls.serve(AWAIT_RUN, awaitRun, scope.signal);
+    calls.serve(CANCEL_RUN, (id) => invocations.cancel(id), scope.signal);
   }
 
   add(record: InvocationRecord): void {
@@ -60,28 +69,26 @@ export class RunReporter {
     }
     this.#backlog.push(record);
     this.#backlogLength += RECORD_LENGTH + record.weight;
-    this.#timer ??= setTimeout(() => void this.#flush(), BATCH_DELAY_MS);
+    this.#cancelTimer ??= this.#scope.timers.after(BATCH_DELAY_MS, () => void this.#flush());
   }
 
-  /** Gives the last records a moment to reach the controller. */
-  async close(): Promise<void> {
-    await unlessSilent(this.#flush());
-    this.#isClosed = true;
-    for (const stop of this.#stops) stop();
+  /** Gives the last records a moment to reach the controller. Call it before the scope ends. */
+  async drain(): Promise<void> {
+    await within(this.#scope.timers, QUESTION_TIMEOUT_MS, this.#flush());
   }
 
-  async #running({ id, hasWholeArguments }: z.infer<typeof runningQuery>): Promise<string> {
+  async #running({ id, hasWholeArguments }: RunningQuery): Promise<readonly RunRecord[]> {
     // Taken before the flush: a run that ends in between is then told of twice, and not missed.
     const records = id ? [this.#invocations.find(id) ?? []].flat() : this.#invocations.all();
     const runs = records.map((record) => runOf(record));
     await this.#flush();
-    return (id || hasWholeArguments ? runs : runs.map(listed)).map(runText).join(RECORD_SEPARATOR);
+    return id || hasWholeArguments ? runs : runs.map(listed);
   }
 
   /** Resolves when the controller has the records that were added so far. */
   #flush(): Promise<void> {
-    clearTimeout(this.#timer);
-    this.#timer = undefined;
+    this.#cancelTimer?.();
+    this.#cancelTimer = undefined;
     if (this.#isFlushDue || this.#backlog.length === 0) return this.#flushed;
     this.#isFlushDue = true;
     this.#flushed = this.#flushed.then(() => this.#sendBacklog()).catch(this.#onBug);
@@ -105,20 +112,18 @@ export class RunReporter {
 
   async #send(records: readonly InvocationRecord[]): Promise<void> {
     const batch = {
-      runs: records.map((record) => runText(runOf(record))).join(RECORD_SEPARATOR),
+      runs: records.map((record) => runOf(record)),
       duplicates: records.filter(({ isDuplicate }) => isDuplicate).map(({ id }) => id),
       isRepeated: false,
       lost: this.#lost,
     };
     this.#lost = 0;
-    while (!this.#isClosed) {
+    await repeat(this.#scope, () => {
       const controller = this.#machines.controller();
-      if (controller !== undefined) {
-        const call = this.#machines.peers.call(controller, TOPICS.ended, { ...batch });
-        if ((await call.catch(ignoreUnreachable)) === true) return;
-        batch.isRepeated = true;
-      }
-      await sleep(PEER_RETRY_MS);
-    }
+      if (controller === undefined) return undefined;
+      const call = this.#machines.calls.call(controller, RUNS_ENDED, { ...batch });
+      batch.isRepeated = true;
+      return call;
+    });
   }
 }

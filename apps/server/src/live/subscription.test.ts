@@ -4,6 +4,7 @@
 import { encodedEntry, logEntry, type RuntimeEvent } from '@stormglass/contract';
 import { expect, test } from 'vitest';
 import { ClusterImage } from '../event-log/cluster-image.ts';
+import { eventBytesOf } from '../event-log/event-bytes.ts';
 import { EventLog } from '../event-log/event-log.ts';
 import { type Filter, RECORDS_IN_FRAME_MAX, Subscription } from './subscription.ts';
 
@@ -23,7 +24,7 @@ const joined = (id: string): RuntimeEvent => ({
 
 function makeLog(capacity: number, lengthMax?: number) {
   const image = new ClusterImage({ add: (job) => Array.from(job) });
-  const log = new EventLog(capacity, image, lengthMax);
+  const log = new EventLog(eventBytesOf, capacity, image, lengthMax);
   image.follow(log);
   const subscribe = (filter: Filter, since?: number) => {
     let hasImage = false;

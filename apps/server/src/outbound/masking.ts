@@ -3,6 +3,7 @@
  * changes nothing that a function or its caller gets, except by {@link Masking.withPlaceholders}.
  */
 import { encodedEntry, logEntry, type LogEntry } from '@stormglass/contract';
+import { mapArguments, type RunMasking, type Unrecorded } from '@stormglass/control';
 import {
   type Failure,
   type InvocationId,
@@ -17,14 +18,6 @@ import {
 } from '@stormglass/core';
 import type { ArgumentMap, InvocationAnswer, ReadableSecrets } from '@stormglass/runtime';
 import type { OpenSecret, Secrets } from './secrets.ts';
-
-/** The parts of one run that the history must not keep. */
-export interface Unrecorded {
-  /** The caller's own tokens, passwords and cookies. */
-  readonly credentials: readonly string[];
-  /** Whether arguments and results are left out. */
-  readonly bodies: boolean;
-}
 
 type SecretsToMask = Pick<Secrets, 'opened' | 'placeholderOf' | 'isCurrent' | 'whenCurrent'>;
 
@@ -57,18 +50,6 @@ const TEXT_FIELDS = new Set(['text', 'url', 'message', 'stack', 'detail', 'cause
 const maskOf = (masked: readonly Masked[]): Mask | undefined =>
   masked.length === 0 ? undefined : new Mask(masked);
 
-export function mapArguments(args: ArgumentMap, change: (json: string) => string): ArgumentMap {
-  const changed: ArgumentMap = new Map();
-  for (const [node, parameters] of args) {
-    const entries = Array.from(
-      parameters,
-      ([name, one]) => [name, 'ref' in one ? one : { ...one, value: change(one.value) }] as const,
-    );
-    changed.set(node, new Map(entries));
-  }
-  return changed;
-}
-
 /** @param field the name under which the value stands; all members of `arguments` count as that */
 function maskFields(
   value: unknown,
@@ -93,7 +74,7 @@ function maskFields(
   );
 }
 
-export class Masking {
+export class Masking implements RunMasking {
   readonly #secrets: SecretsToMask;
   readonly #nowMs: () => number;
   readonly #runs = new Map<InvocationId, OfRun>();

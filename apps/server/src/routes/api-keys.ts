@@ -2,9 +2,10 @@
  * `/api/v1/api-keys`: the credentials for HTTP endpoints and Lambda Invoke.
  */
 import { apiKeyBody, apiKeyCreated, apiKeyList } from '@stormglass/contract';
+import { mapInSlices } from '@stormglass/control';
+import { turns } from '@stormglass/node';
 import { answerResult, jsonWithList, NO_CONTENT, privateJson } from '../http/answer.ts';
 import { bodyEndpoint, endpoint, type Endpoint } from '../http/endpoint.ts';
-import { mapInSlices } from '../http/map-in-slices.ts';
 import type { ServerContext } from './server-context.ts';
 
 const tag = 'Triggers';
@@ -35,7 +36,9 @@ export const apiKeyRoutes = ({ apiKeys }: ServerContext): readonly Endpoint[] =>
     answers: { 200: { description: 'Oldest first, without their secrets.', schema: apiKeyList } },
     problems: [],
     handle: async ({ headers }) => {
-      const details = await mapInSlices(apiKeys.all(), (key) => apiKeys.detailOf(key, headers));
+      const details = await mapInSlices(turns, apiKeys.all(), (key) =>
+        apiKeys.detailOf(key, headers),
+      );
       return jsonWithList(200, {}, 'apiKeys', details);
     },
   }),

@@ -2,6 +2,7 @@
  * `/api/v1/dags`: registers and lists DAGs.
  */
 import { dagBody, dagDetail, type DagDetail, dagList } from '@stormglass/contract';
+import { mapInSlices } from '@stormglass/control';
 import {
   type Dag,
   type DagProblem,
@@ -10,11 +11,11 @@ import {
   sinksOf,
   sourcesOf,
 } from '@stormglass/core';
+import { turns } from '@stormglass/node';
 import { emptyDag, invalidName } from '../catalog/catalog.ts';
 import { etagOfDefinition } from '../catalog/definitions.ts';
 import { jsonWithList, refuse, refuseFailure } from '../http/answer.ts';
 import { bodyEndpoint, endpoint, type Endpoint } from '../http/endpoint.ts';
-import { mapInSlices } from '../http/map-in-slices.ts';
 import { preconditionHeaders, tagged } from '../http/preconditions.ts';
 import { problemFor } from '../http/problem-document.ts';
 import { contractHeader, readableRows } from '../http/released-clients.ts';
@@ -134,7 +135,7 @@ export function dagRoutes(context: ServerContext): readonly Endpoint[] {
       answers: { 200: { description: 'All of them, by name.', schema: dagList } },
       problems: [],
       handle: async ({ headers }) => {
-        const details = await mapInSlices(catalog.dags.all(), dagDetailOf);
+        const details = await mapInSlices(turns, catalog.dags.all(), dagDetailOf);
         return jsonWithList(200, {}, 'dags', readableRows(headers, details));
       },
     }),

@@ -2,11 +2,15 @@
  * `GET /api/v1/invocations`: finds runs.
  */
 import { invocationList, invocationStatus } from '@stormglass/contract';
-import { type DefinitionKind, LISTED_LENGTH_MAX, unpublishedId } from '@stormglass/control';
+import {
+  type DefinitionKind,
+  LISTED_LENGTH_MAX,
+  type TargetFilter,
+  unpublishedId,
+} from '@stormglass/control';
 import { allLevels, KEY_LENGTH_MAX } from '@stormglass/core';
 import * as z from 'zod';
 import { idOf } from '../catalog/definitions.ts';
-import type { TargetFilter } from '../history/run-filter.ts';
 import { jsonText } from '../http/answer.ts';
 import { queryEndpoint, type Endpoint } from '../http/endpoint.ts';
 import { cursorText, pageQuery } from '../http/page-query.ts';

@@ -29,18 +29,14 @@ import {
 } from '../http/idempotency-key.ts';
 import { parseQuery } from '../http/parse-query.ts';
 import { problemOf } from '../http/problem-document.ts';
-import { traceparentHeader } from '../http/traceparent.ts';
+import { inTraceOf, traceparentHeader } from '../http/traceparent.ts';
 import {
   bindDagArguments,
   bindFunctionArguments,
   withActionParameters,
 } from '../invocations/bind-arguments.ts';
 import { outputOf, resultsBeside } from '../invocations/invocation-record.ts';
-import {
-  type BoundRequest,
-  inTraceOf,
-  type Submission,
-} from '../invocations/invocation-service.ts';
+import type { BoundRequest, Submission } from '../invocations/invocation-service.ts';
 import { bindDraft, type BoundDraft, type SentDraft } from './bind-draft.ts';
 import type { MachineContext } from './server-context.ts';
 

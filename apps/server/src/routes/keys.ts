@@ -13,7 +13,7 @@ import {
   toVersionVectors,
   valuePreviewOf,
 } from '@stormglass/contract';
-import { refusalDuringUpgrade } from '@stormglass/control';
+import { mapInSlices, refusalDuringUpgrade } from '@stormglass/control';
 import {
   type Capsule,
   containing,
@@ -31,6 +31,7 @@ import {
   valueExpiryMs,
   versionOf,
 } from '@stormglass/core';
+import { turns } from '@stormglass/node';
 import { failureOfRefusal, type KeyWrite } from '@stormglass/runtime';
 import * as z from 'zod';
 import type { Cluster } from '../cluster/cluster.ts';
@@ -56,7 +57,6 @@ import {
   requestIdentityOf,
 } from '../http/idempotency-key.ts';
 import { cursorOf, keyOf, keyPageQuery } from '../http/key-page-query.ts';
-import { mapInSlices } from '../http/map-in-slices.ts';
 import { pageQuery } from '../http/page-query.ts';
 import {
   conflictAnswer,
@@ -220,7 +220,7 @@ function listRoute({ cluster, nowMs }: MachineContext): Endpoint {
         });
         const matching = entries.filter(([key]) => isSought(key));
         const taken = matching.slice(0, limit - keys.length);
-        keys.push(...(await mapInSlices(taken, summaryOf)));
+        keys.push(...(await mapInSlices(turns, taken, summaryOf)));
         if (taken.length < matching.length) after = taken.at(-1)?.[0];
         else after = complete ? undefined : entries.at(-1)?.[0];
       } while (after !== undefined && keys.length < limit && nowMs() < untilMs);

@@ -2,11 +2,12 @@
  * `/api/v1/triggers`: HTTP endpoints and schedules.
  */
 import { triggerBody, triggerDetail, triggerList } from '@stormglass/contract';
+import { mapInSlices } from '@stormglass/control';
 import type { Failure } from '@stormglass/core';
+import { turns } from '@stormglass/node';
 import { type HttpAnswer, jsonWithList, NO_CONTENT, refuseFailure } from '../http/answer.ts';
 import { bodyEndpoint, endpoint, type Endpoint, type EndpointInput } from '../http/endpoint.ts';
 import { etagHeader } from '../http/entity-tags.ts';
-import { mapInSlices } from '../http/map-in-slices.ts';
 import {
   conflictAnswer,
   NOT_MODIFIED,
@@ -101,7 +102,9 @@ export const triggerRoutes = ({ triggers }: ServerContext): readonly Endpoint[] 
     answers: { 200: { description: 'All of them, by name.', schema: triggerList } },
     problems: [],
     handle: async ({ headers }) => {
-      const details = await mapInSlices(triggers.all(), (one) => triggers.detailOf(one, headers));
+      const details = await mapInSlices(turns, triggers.all(), (one) =>
+        triggers.detailOf(one, headers),
+      );
       return jsonWithList(200, {}, 'triggers', readableRows(headers, details));
     },
   }),

@@ -4,7 +4,7 @@
  * `main`, whose other keys are private.
  */
 import type { EventRecord } from '@stormglass/contract';
-import type { RunRecord } from '@stormglass/control';
+import { mapInSlices, type RunRecord } from '@stormglass/control';
 import {
   type Capsule,
   fail,
@@ -20,7 +20,6 @@ import { turns } from '@stormglass/node';
 import { bytesOfKeys, type KeyValue, keyValueOf } from '../bundles/key-values.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { TracedKeys } from '../history/read-trace.ts';
-import { mapInSlices } from '../http/map-in-slices.ts';
 import { isReference } from '../http/read-body.ts';
 import type { Original } from './copies.ts';
 import { scanKeys } from './scan-keys.ts';
@@ -57,7 +56,7 @@ async function tracedKeysOf(
   if (recorded !== undefined && recorded.length > 0) return recorded;
   const keys = new Set<Key>();
   let length = 0;
-  await mapInSlices(cluster.log.trace(id), (event) => {
+  await mapInSlices(turns, cluster.log.trace(id), (event) => {
     const text = event.text();
     const record: EventRecord = JSON.parse(text);
     if ('key' in record && record.key !== undefined) keys.add(record.key);
@@ -76,7 +75,7 @@ async function select(
     if (!run.isTraced || run.status !== 'succeeded' || length > TRACES_LENGTH_MAX) continue;
     const traced = await tracedKeysOf(services, run);
     length += traced.length;
-    await mapInSlices(traced.keys, (key) => selection.keys.add(key));
+    await mapInSlices(turns, traced.keys, (key) => selection.keys.add(key));
   }
   if (length === 0 && services.cluster.space !== MAIN_SPACE)
     return { keys: new Set(), prefixes: new Set(['']) };

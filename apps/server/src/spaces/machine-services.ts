@@ -19,16 +19,19 @@ export function manageMachineServices(deps: ServicesDependencies): ManagedServic
       services.invocations.release([record.id]);
     },
   });
-  const reporter = new RunReporter(machines, services.invocations, onBug);
+  const running = new AbortController();
+  const scope = { timers: cluster.ports.timers, signal: running.signal };
+  const reporter = new RunReporter(machines, services.invocations, scope, onBug);
   // Without its hosts and secrets a function's `fetch` would fail, and with it the run.
   const assigned = new AssignedRuns(
     machines,
     cluster.client,
+    scope.signal,
     () => services.outboundHosts.isCurrent && services.secrets.isCurrent,
   );
   cluster.client.outbound.keepWith(
     MAIN_SPACE,
-    new RemoteResponses(machines, assigned, services.masking, onBug),
+    new RemoteResponses(machines, assigned, services.masking, scope, onBug),
   );
   const stopMasking = cluster.router.maskWith(MAIN_SPACE, services.masking.inEvent);
   return {
@@ -41,8 +44,8 @@ export function manageMachineServices(deps: ServicesDependencies): ManagedServic
     close: async () => {
       services.triggers.close();
       services.apiKeys.close();
-      await reporter.close();
-      assigned.close();
+      await reporter.drain();
+      running.abort();
       stopMasking();
       services.outboundHosts.close();
       services.secrets.close();

@@ -94,11 +94,11 @@ interface OfMachine {
 
 interface MadeServices {
   readonly services: SpaceServices;
-  /** These two exist on the controller of a cluster, for `main`. Other spaces run on its machine alone. */
-  readonly assigner: Assigner | undefined;
+  /** Exists on the controller of a cluster, for `main`. Other spaces run on its machine alone. */
   readonly remote: RemoteRuns | undefined;
   readonly responses: KeptResponses;
-  readonly queue: DurableQueue;
+  /** Ends the queue's pauses and the assigner's tries. */
+  readonly queueing: AbortController;
 }
 
 export function makeServices(deps: ServicesDependencies, ofMachine?: OfMachine): MadeServices {
@@ -115,8 +115,15 @@ export function makeServices(deps: ServicesDependencies, ofMachine?: OfMachine):
   });
   const machines =
     ofMachine === undefined && cluster.space === MAIN_SPACE ? cluster.machines : undefined;
-  const assigner = machines && new Assigner(machines, (id) => responses.has(id));
-  const queue = new DurableQueue(cluster, INVOCATIONS_MAX, assigner, deps.timers);
+  const queueing = new AbortController();
+  const scope = { timers: cluster.ports.timers, signal: queueing.signal };
+  const assigner = machines && new Assigner(machines, scope, (id) => responses.has(id));
+  const queue = new DurableQueue(
+    cluster,
+    { ...scope, timers: deps.timers ?? scope.timers },
+    INVOCATIONS_MAX,
+    assigner,
+  );
   const onEnded = (id: InvocationId): void => {
     if (history.isRecording) runs.onAdded(id);
     else invocations.release([id]);
@@ -146,6 +153,7 @@ export function makeServices(deps: ServicesDependencies, ofMachine?: OfMachine):
     },
   });
   const responses: KeptResponses = new KeptResponses({
+    ports: cluster.ports,
     store: cluster.ownStore,
     history: cluster.valueChanges && history,
     masking,
@@ -158,6 +166,7 @@ export function makeServices(deps: ServicesDependencies, ofMachine?: OfMachine):
     history,
     log,
     store: cluster.ownStore,
+    turns: cluster.ports.turns,
     pinsMax: bounds?.pins,
     epochMs,
     whenLogged,
@@ -200,12 +209,12 @@ export function makeServices(deps: ServicesDependencies, ofMachine?: OfMachine):
     masking,
     cipher: deps.cipher,
   };
-  return { services, assigner, remote, responses, queue };
+  return { services, remote, responses, queueing };
 }
 
 /** Begins to open the history at once. */
 export function manageServices(deps: ServicesDependencies): ManagedServices {
-  const { services, assigner, remote, responses, queue } = makeServices(deps);
+  const { services, remote, responses, queueing } = makeServices(deps);
   const { cluster, catalog, history, invocations, runs, batches } = services;
   const { log } = cluster;
   const stopMasking = cluster.router.maskWith(cluster.space, services.masking.inEvent);
@@ -216,9 +225,10 @@ export function manageServices(deps: ServicesDependencies): ManagedServices {
   cluster.valueChanges?.on(`replaced in ${cluster.space}`, history.addReplaced);
   // In a cluster the machines' own services answer for `main`, and ask these once they have resumed.
   const machines = remote && cluster.machines;
-  let stopKeeping = machines
+  const stopKeeping = machines
     ? undefined
     : cluster.client.outbound.keepWith(cluster.space, responses);
+  const serving = new AbortController();
   const opened = deps.history && history.open(deps.history);
   const schedules = new Schedules({ ...deps, ...services, timers: deps.timers ?? nodeTimers });
   return {
@@ -234,15 +244,14 @@ export function manageServices(deps: ServicesDependencies): ManagedServices {
       await batches.undoInterrupted();
       await responses.open();
       await invocations.resume();
-      if (machines !== undefined) stopKeeping = serveResponses(machines, responses);
+      if (machines !== undefined) serveResponses(machines, responses, serving.signal);
       responses.forgetEnded();
-      remote?.start();
+      remote?.start(serving.signal);
       await runs.resumePins();
       await schedules.start();
     },
     close: async () => {
-      assigner?.close();
-      queue.close();
+      queueing.abort();
       await schedules.close();
       services.apiKeys.close();
       stopKeeping?.();
@@ -250,7 +259,7 @@ export function manageServices(deps: ServicesDependencies): ManagedServices {
       services.outboundHosts.close();
       services.secrets.close();
       await Promise.all([cluster.whenLogged(), opened]);
-      remote?.close();
+      serving.abort();
       stopListening();
       stopMasking();
       cluster.valueChanges?.off(`replaced in ${cluster.space}`, history.addReplaced);

@@ -2,6 +2,7 @@
  * An invocation service without history or workers. Invocations of its function wait at the scheduler until
  * they are cancelled.
  */
+import type { ControlCluster } from '@stormglass/control';
 import { succeed } from '@stormglass/core';
 import type { ArgumentMap } from '@stormglass/runtime';
 import { Catalog } from '../catalog/catalog.ts';
@@ -27,6 +28,13 @@ export const requestFor = (name: string, args: ArgumentMap = new Map()) =>
     trace: false,
   });
 
+export const makeTestQueue = (cluster: ControlCluster, capacity?: number): DurableQueue =>
+  new DurableQueue(
+    cluster,
+    { timers: cluster.ports.timers, signal: new AbortController().signal },
+    capacity,
+  );
+
 export async function makeTestService(
   capacity?: number,
   listeners: Partial<
@@ -45,7 +53,7 @@ export async function makeTestService(
     timeoutMs: 60_000,
     memoryMb: 8,
   });
-  const queue = new DurableQueue(cluster, capacity);
+  const queue = makeTestQueue(cluster, capacity);
   const service = new InvocationService({
     masking: new Masking(NO_SECRETS, () => 0),
     cluster,

@@ -2,10 +2,9 @@
  * Measures for how long the platform stands still, so that a run which a fault has held up is not taken for
  * a slow function. Leases notice a fault only after seconds, and a schedule may be due every second.
  */
-import { ignoreUnreachable } from '@stormglass/control';
+import { LIST_ASSIGNED } from '@stormglass/control';
 import { type Cancel, failureOfRefusal, type Timers } from '@stormglass/runtime';
 import type { Cluster } from '../cluster/cluster.ts';
-import { TOPICS } from '../invocations/peer-topics.ts';
 
 /** The pause between probes. A run that is shorter causes none. */
 const PROBE_MS = 250;
@@ -14,7 +13,7 @@ const PROBE_MS = 250;
 export async function probeCluster({ ownStore, machines }: Cluster): Promise<boolean> {
   const serving = machines?.view().machines.filter(({ state }) => state === 'ready') ?? [];
   const asked = serving.map(async ({ id }) =>
-    machines?.peers.call(id, TOPICS.assigned, null).catch(ignoreUnreachable),
+    machines?.calls.call(id, LIST_ASSIGNED, null, Infinity),
   );
   const loaded = ownStore.load('probe').then(() => undefined, failureOfRefusal);
   const [refusal, answers] = await Promise.all([loaded, Promise.all(asked)]);

@@ -2,7 +2,7 @@
  * RFC 9457 problem documents: the title and status of each problem type (see docs/errors.md).
  */
 import * as z from 'zod';
-import type { ProblemType } from '@stormglass/core';
+import type { Failure, ProblemType } from '@stormglass/core';
 
 export const problemTypes = {
   'malformed-json': { status: 400, title: 'The body is not valid JSON' },
@@ -108,3 +108,20 @@ export const problem = z.looseObject({
   errors: z.array(z.object({ field: z.string(), message: z.string() })).optional(),
 });
 export type Problem = z.infer<typeof problem>;
+
+export const HELP_PATH = '/docs/errors';
+
+export function problemFor(
+  type: ProblemType,
+  detail: string,
+  fields: Readonly<Record<string, unknown>> = {},
+): Problem {
+  const { title, status } = problemTypes[type];
+  return { type, title, status, detail, help: `${HELP_PATH}/${type}`, ...fields };
+}
+
+export function problemOf(failure: Failure): Problem {
+  const { type, detail, ...fields } = failure;
+  // The only failure of this type is that of installing a package.
+  return problemFor(type, detail, type === 'role-needed' ? { needs: 'owner', ...fields } : fields);
+}

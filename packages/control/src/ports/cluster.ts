@@ -2,7 +2,7 @@
  * The part of a running cluster that the services of one space may see.
  */
 import type { Failure, SpaceId } from '@stormglass/core';
-import type { ServerRoles, SpaceGateway, Store } from '@stormglass/runtime';
+import type { EventSink, ServerRoles, SpaceGateway, Store } from '@stormglass/runtime';
 import type { Machines } from './machines.ts';
 import type { ControlPorts } from './ports.ts';
 
@@ -18,11 +18,22 @@ export interface Folder extends Disk {
   readonly drop: (storeKeys: ReadonlySet<string>) => Promise<void>;
 }
 
+/** Signs the session tokens that clients get, so that none can be forged. */
+interface TokenSigner {
+  readonly sign: (token: string, startedAtMs?: number, isReadOnly?: boolean) => string;
+  /** The token inside; for a bad one, a text that the scheduler refuses. */
+  readonly verify: (signed: string) => string;
+  readonly refusalOf: (signed: string) => Failure | undefined;
+}
+
 export interface ControlCluster extends Pick<ServerRoles, 'client'> {
   readonly ports: ControlPorts;
   /** The space to which `gateway` and `ownStore` belong. */
   readonly space: SpaceId;
   readonly gateway: SpaceGateway;
+  readonly signer: TokenSigner;
+  /** Adds an event of this process. */
+  readonly emit: EventSink['emit'];
   /** The server's own durable state. It holds no user keys. */
   readonly ownStore: Store;
   /** Absent on an engine, and if the stores are in memory. */

@@ -1,7 +1,8 @@
-import { turns } from '@stormglass/node';
+import type { ControlPorts } from '../ports/ports.ts';
 
 /** Maps a list, yielding to the event loop regularly so that other requests are served. */
 export async function mapInSlices<From, To>(
+  turns: ControlPorts['turns'],
   items: readonly From[],
   map: (item: From, index: number) => To,
 ): Promise<readonly To[]> {

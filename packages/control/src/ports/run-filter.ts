@@ -1,0 +1,66 @@
+/**
+ * The filter of a search for runs.
+ */
+import type { DefinitionKind } from '../protocol/program.ts';
+import type { RunRecord } from '../protocol/run-record.ts';
+
+/** Where a match must begin and end. */
+export interface Boundaries {
+  /** The text does not match the end of a longer name. */
+  readonly wholeName?: boolean | undefined;
+  /** A number at the end of the text does not match the beginning of a longer number. */
+  readonly wholeNumber?: boolean | undefined;
+}
+
+/** Matches the DAGs or functions with these ids. Several deleted ones can have had one name. */
+export interface TargetFilter {
+  readonly kind: DefinitionKind;
+  readonly ids: readonly string[];
+}
+
+export type Mark = 'stale' | 'siblings' | 'lost-update';
+
+/** The boundaries are those of `argument`. */
+export interface RunFilter extends Boundaries {
+  /** Only runs with a smaller ordinal. */
+  readonly before?: number | undefined;
+  readonly targets: readonly TargetFilter[];
+  readonly trigger?: readonly string[] | undefined;
+  readonly status?: readonly string[] | undefined;
+  readonly consistency?: readonly string[] | undefined;
+  readonly worker?: readonly string[] | undefined;
+  readonly version?: readonly number[] | undefined;
+  /** Milliseconds since 1970, both included. */
+  readonly from?: number | undefined;
+  readonly to?: number | undefined;
+  readonly minMs?: number | undefined;
+  readonly maxMs?: number | undefined;
+  /** Text to look for, as it was typed. */
+  readonly argument?: string | undefined;
+  readonly result?: string | undefined;
+  /** `key` or `key@etag`. */
+  readonly read?: string | undefined;
+  readonly wrote?: string | undefined;
+  /** A node that ran. The next two are about that node, or else about any one. */
+  readonly node?: string | undefined;
+  readonly nodeHad?: 'error' | 'hit' | 'miss' | 'stale' | undefined;
+  readonly nodeMinMs?: number | undefined;
+  readonly pinned?: boolean | undefined;
+  readonly restarted?: boolean | undefined;
+  readonly stale?: true | undefined;
+  readonly siblings?: true | undefined;
+  readonly 'lost-update'?: true | undefined;
+}
+
+export const isAboutNodes = ({ node, nodeHad, nodeMinMs }: RunFilter): boolean =>
+  (node ?? nodeHad ?? nodeMinMs) !== undefined;
+
+/** Whether the filter asks about what only the events of a run tell. */
+export const needsEvents = (filter: RunFilter): boolean =>
+  (filter.read ?? filter.wrote) !== undefined || isAboutNodes(filter) || marksOf(filter).length > 0;
+
+/** The marks that the filter asks for, the one that is cheaper to find first. */
+export const marksOf = (filter: RunFilter): readonly Mark[] =>
+  (['siblings', 'lost-update', 'stale'] as const).filter((mark) => filter[mark] === true);
+
+export const newestFirst = (a: RunRecord, b: RunRecord): number => b.ordinal - a.ordinal;

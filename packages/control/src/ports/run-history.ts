@@ -1,0 +1,91 @@
+/**
+ * The history of one space's runs. A query sees everything that was added before it.
+ */
+import type { EventKind, HeldBefore, RunMarks, RunTotal } from '@stormglass/contract';
+import { copyOfText, type InvocationId } from '@stormglass/core';
+import type { Program } from '../protocol/program.ts';
+import type { RunRecord } from '../protocol/run-record.ts';
+import type { RunFilter } from './run-filter.ts';
+
+export interface RunPage {
+  readonly runs: readonly RunRecord[];
+  /** The search has covered all runs from this ordinal upwards; 0 if no older runs remain. */
+  readonly reached: number;
+}
+
+/** A run without its values, which may be large. */
+type RunHead = Pick<RunRecord, 'id' | 'ordinal' | 'status' | 'startedAtMs' | 'durationUs'>;
+
+/** The id of a DAG → its newest run. */
+export type LatestRuns = Map<string, RunHead>;
+
+/** Copies the strings, because a slice would keep its whole block in memory. */
+export function keepIfLater(latest: LatestRuns, dag: string, run: RunHead): void {
+  const { id, ordinal, status, startedAtMs, durationUs } = run;
+  if (ordinal < (latest.get(dag)?.ordinal ?? 0)) return;
+  latest.set(copyOfText(dag), {
+    id: copyOfText(id),
+    ordinal,
+    status: copyOfText(status),
+    startedAtMs,
+    durationUs,
+  });
+}
+
+/** A trace serialized on the history's thread, so that a long one costs the main thread little. */
+export interface TraceText<Text = string> {
+  /** JSON text of the array. */
+  readonly events: Text;
+  /** The kinds of the run's own events. */
+  readonly kinds: readonly EventKind[];
+  /** When `at` was 0, in milliseconds since 1970. */
+  readonly epochMs?: number | undefined;
+  readonly before?: readonly HeldBefore[] | undefined;
+  readonly othersOmitted?: boolean | undefined;
+}
+
+/** Each query rejects with a `StoreRefusal` if the history cannot be read. */
+export interface RunQueries {
+  /** Those of the ids whose runs are recorded. */
+  readonly known: (ids: readonly InvocationId[]) => Promise<readonly InvocationId[]>;
+  readonly list: (filter: RunFilter, limit: number) => Promise<RunPage>;
+  /** @param others matching runs that count too, and may be recorded as well */
+  readonly count: (filter: RunFilter, others: readonly InvocationId[]) => Promise<RunTotal>;
+  readonly latest: (dags: readonly string[]) => Promise<LatestRuns>;
+  readonly programs: () => Promise<readonly Program[]>;
+  readonly marks: (
+    runs: readonly Pick<RunRecord, 'id' | 'firstBlock' | 'startedAtMs'>[],
+  ) => Promise<readonly RunMarks[]>;
+  readonly pin: (id: InvocationId, isPinned: boolean) => Promise<unknown>;
+}
+
+/** The part of the history that running needs. */
+export interface RunRecorder {
+  readonly isRecording: boolean;
+  /** The last block could not be written. */
+  readonly isFailing: boolean;
+  readonly lastOrdinal: number;
+  /** @returns the run's first block */
+  readonly addStart: (id: InvocationId, ordinal: number) => number;
+  /** Call before a run with this ordinal is added, if its start was noted without one. */
+  readonly addOrdinal: (ordinal: number) => void;
+  readonly addRun: (run: RunRecord) => void;
+  /** Counts runs whose records another machine has dropped. */
+  readonly addLost: (runs: number) => void;
+  /** Keeps what a request of the run got. */
+  readonly addResponse: (id: InvocationId, request: number, text: string) => void;
+  /** `undefined` if nothing is recorded. */
+  readonly reader: () => Pick<RunQueries, 'known'> | undefined;
+}
+
+export interface HistoryPort extends RunRecorder {
+  readonly reader: () => RunQueries | undefined;
+  readonly find: (id: InvocationId) => Promise<RunRecord | undefined>;
+  /** The JSON text of the events comes in pieces. */
+  readonly trace: (
+    run: Pick<RunRecord, 'id' | 'firstBlock'>,
+    withKeys: boolean,
+  ) => Promise<TraceText<readonly string[]> | undefined>;
+  /** The test that `list` puts a record to, for runs that are not recorded yet. */
+  readonly matcherOf: (filter: RunFilter) => (run: RunRecord) => boolean;
+}

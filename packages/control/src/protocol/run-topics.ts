@@ -1,0 +1,163 @@
+/**
+ * The calls about invocations between controller and machines (docs/protocol.md#the-controller).
+ */
+import { allLevels, type InvocationId } from '@stormglass/core';
+import {
+  earlierAttempts,
+  type InvocationAnswer,
+  readableSecrets,
+  type ResponseRecord,
+  storedAnswer,
+  storedIdentity,
+} from '@stormglass/runtime';
+import * as z from 'zod';
+import { storedArguments, storedResponse, trialFields } from './accepted-records.ts';
+import { parseRuns, RECORD_SEPARATOR, type RunRecord, runText } from './run-record.ts';
+import { encoded, QUESTION_TIMEOUT_MS, topic } from './topic.ts';
+
+const bytes = z.instanceof(Uint8Array);
+
+const textOfRuns = (runs: readonly RunRecord[]): string => runs.map(runText).join(RECORD_SEPARATOR);
+
+const runBatch = z.object({
+  /** Records in their stored form. */
+  runs: z.string(),
+  /** The ids of those for which `isDuplicate` holds. */
+  duplicates: z.array(z.string()),
+  /** A controller may have received the batch already. */
+  isRepeated: z.boolean(),
+  /** Runs for which the machine had no room while it waited for a controller. */
+  lost: z.number(),
+});
+export type RunBatch = Omit<z.infer<typeof runBatch>, 'runs'> & {
+  readonly runs: readonly RunRecord[];
+};
+
+/** To the controller: the records of synchronous invocations. Answered with `true` once it has them. */
+export const RUNS_ENDED = topic({
+  name: 'runs.ended',
+  request: encoded({
+    body: runBatch,
+    encode: (batch: RunBatch) => ({ ...batch, runs: textOfRuns(batch.runs) }),
+    decode: (batch): RunBatch => ({ ...batch, runs: parseRuns(batch.runs) }),
+  }),
+  answer: z.literal(true),
+});
+
+const runningQuery = z.object({
+  /** Only this run, with all of its arguments. */
+  id: z.string().nullish(),
+  /** By default they are cut as in a list. */
+  hasWholeArguments: z.boolean().nullish(),
+});
+export type RunningQuery = z.infer<typeof runningQuery>;
+
+/** To a machine. Answered with its synchronous runs, once the records of ended ones are sent. */
+export const LIST_RUNNING = topic({
+  name: 'runs.running',
+  request: runningQuery,
+  answer: encoded({ body: z.string(), encode: textOfRuns, decode: parseRuns }),
+  timeoutMs: QUESTION_TIMEOUT_MS,
+});
+
+/** To a machine: an id. Answered when that synchronous invocation has ended. */
+export const AWAIT_RUN = topic({ name: 'runs.settled', request: z.string(), answer: z.void() });
+
+/** A notice to a machine: the id of a synchronous invocation. */
+export const CANCEL_RUN = topic({ name: 'runs.cancel', request: z.string(), answer: z.void() });
+
+const assignment = z.object({
+  invocation: z.string(),
+  target: z.union([z.object({ dag: z.string() }), z.object({ function: z.string() })]),
+  arguments: storedArguments,
+  identity: storedIdentity,
+  consistency: z.enum(allLevels).optional(),
+  sessionToken: z.string().optional(),
+  store: z.string().optional(),
+  timeoutMs: z.number().optional(),
+  trace: z.boolean(),
+  traceparent: z.string().optional(),
+  ...trialFields,
+  /** The controller sends it again after a fault of the platform. Earlier releases do not. */
+  isAccepted: z.boolean().optional(),
+  earlier: earlierAttempts.optional(),
+  secrets: readableSecrets.optional(),
+  /** Another machine had it, and may have committed it. */
+  isRepeated: z.boolean(),
+  /** It was cancelled while no machine could be told. */
+  isCancelled: z.boolean(),
+  /** The controller has responses to requests that it sent before. */
+  hasResponses: z.boolean().optional(),
+});
+export type Assignment = z.infer<typeof assignment>;
+
+/**
+ * To a machine: an accepted invocation. Answered with its answer, or `null` if the scheduler is full. Both
+ * hold maps, so they travel as records.
+ */
+export const ASSIGN = topic({
+  name: 'accepted.assign',
+  request: encoded<Assignment, Uint8Array>({
+    body: bytes,
+    records: [assignment],
+    encode: (value, records) => records(assignment).encode(value),
+    decode: (body, records) => records(assignment).decode(body),
+  }),
+  answer: encoded<InvocationAnswer | null, Uint8Array | null>({
+    body: bytes.nullable(),
+    records: [storedAnswer],
+    encode: (value, records) => value && records(storedAnswer).encode(value),
+    decode: (body, records) => body && records(storedAnswer).decode(body),
+  }),
+});
+
+/** To a machine. Answered with the ids of the accepted invocations that it runs. */
+export const LIST_ASSIGNED = topic({
+  name: 'accepted.assigned',
+  request: z.null(),
+  answer: z.array(z.string()),
+  timeoutMs: QUESTION_TIMEOUT_MS,
+});
+
+/** A notice to a machine: the id of an accepted invocation. */
+export const CANCEL_ASSIGNED = topic({
+  name: 'accepted.cancel',
+  request: z.string(),
+  answer: z.void(),
+});
+
+/** To the controller: the id of an accepted invocation. Answered with its recorded responses. */
+export const LOAD_RESPONSES = topic({
+  name: 'responses.load',
+  request: z.string(),
+  answer: encoded<readonly ResponseRecord[], Uint8Array[]>({
+    body: z.array(bytes),
+    records: [storedResponse],
+    encode: (all, records) => all.map((one) => records(storedResponse).encode(one)),
+    decode: (all, records) => all.map((one) => records(storedResponse).decode(one)),
+  }),
+});
+
+interface Saved<Record> {
+  readonly id: InvocationId;
+  readonly record: Record;
+}
+
+/** To the controller: a response of an accepted invocation. Answered when it is durable. */
+export const SAVE_RESPONSE = topic({
+  name: 'responses.save',
+  request: encoded<Saved<ResponseRecord>, Saved<Uint8Array>>({
+    body: z.object({ id: z.string(), record: bytes }),
+    records: [storedResponse],
+    encode: ({ id, record }, records) => ({ id, record: records(storedResponse).encode(record) }),
+    decode: ({ id, record }, records) => ({ id, record: records(storedResponse).decode(record) }),
+  }),
+  answer: z.null(),
+});
+
+/** A notice to the controller: a response for the history. */
+export const ARCHIVE_RESPONSE = topic({
+  name: 'responses.archive',
+  request: z.object({ id: z.string(), ordinal: z.number(), text: z.string() }),
+  answer: z.void(),
+});
