@@ -1,6 +1,9 @@
 /**
  * The control plane: the controller's services, and their counterparts on every machine.
  */
+export { type EventHead, EventLog, type LogFollower, recordOf } from './log/event-log.ts';
+export { ReplacedBudget } from './log/replaced-budget.ts';
+export type { RunSummary } from './log/run-summaries.ts';
 export { Calls } from './ports/calls.ts';
 export type { ControlCluster } from './ports/cluster.ts';
 export {
@@ -18,7 +21,6 @@ export {
   isAboutNodes,
   type Mark,
   marksOf,
-  needsEvents,
   newestFirst,
   type RunFilter,
   type TargetFilter,
@@ -28,15 +30,8 @@ export {
   keepIfLater,
   type LatestRuns,
   type RunPage,
-  type RunRecorder,
   type TraceText,
 } from './ports/run-history.ts';
-export { within } from './ports/within.ts';
-export {
-  acceptedInvocation,
-  type AcceptedInvocation,
-  storedResponse,
-} from './protocol/accepted-records.ts';
 export {
   type Answered,
   ARE_ENDPOINTS_NEEDED,
@@ -65,28 +60,33 @@ export {
   parseRuns,
   RECORD_SEPARATOR,
   type RecordedDraft,
-  type Retry,
   runPieces,
   type RunRecord,
   runText,
 } from './protocol/run-record.ts';
+export { LIST_ASSIGNED } from './protocol/run-topics.ts';
+export type { Topic } from './protocol/topic.ts';
+export { AssignedRuns } from './runs/assigned-runs.ts';
+export { Assigner } from './runs/assigner.ts';
+export { DurableQueue } from './runs/durable-queue.ts';
 export {
-  ARCHIVE_RESPONSE,
-  ASSIGN,
-  type Assignment,
-  AWAIT_RUN,
-  CANCEL_ASSIGNED,
-  CANCEL_RUN,
-  LIST_ASSIGNED,
-  LIST_RUNNING,
-  LOAD_RESPONSES,
-  type RunBatch,
-  type RunningQuery,
-  RUNS_ENDED,
-  SAVE_RESPONSE,
-} from './protocol/run-topics.ts';
-export { QUESTION_TIMEOUT_MS, type Topic } from './protocol/topic.ts';
+  type InvocationRecord,
+  lengthOfArguments,
+  mapArguments,
+  outputOf,
+  resultsBeside,
+  statusOf,
+} from './runs/invocation-record.ts';
+export {
+  type BoundRequest,
+  InvocationService,
+  type Submission,
+} from './runs/invocation-service.ts';
+export { KeptResponses } from './runs/kept-responses.ts';
+export { RemoteResponses, serveResponses } from './runs/remote-responses.ts';
+export { RemoteRuns } from './runs/remote-runs.ts';
+export { RunDirectory } from './runs/run-directory.ts';
+export { RunReporter } from './runs/run-reporter.ts';
 export { mapInSlices } from './service/map-in-slices.ts';
-export { repeat, type Scope } from './service/repeat.ts';
 export { boundReached, boundsOf, SPACE_BOUNDS } from './service/space-bounds.ts';
 export { refusalDuringUpgrade, refusalOfLevel, upgradeOf } from './service/upgrade.ts';

@@ -1,8 +1,8 @@
 // Spaces below the routes: the real roles and isolates, called through the gateway.
+import { EventLog } from '@stormglass/control';
 import { qualify, SPACE_LIMITS } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { eventBytesOf } from '../event-log/event-bytes.ts';
-import { EventLog } from '../event-log/event-log.ts';
 import { contentsOf, define, failureOf, refTo, requestOf, run } from '../testkit/space-calls.ts';
 import { startTestCluster } from '../testkit/test-cluster.ts';
 

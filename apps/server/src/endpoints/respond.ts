@@ -4,10 +4,10 @@
  */
 import type { ServerResponse } from 'node:http';
 import { problemTypes } from '@stormglass/contract';
+import { outputOf } from '@stormglass/control';
 import type { Failure, ProblemType } from '@stormglass/core';
 import type { InvocationAnswer } from '@stormglass/runtime';
 import { writeProblem } from '../http/answer.ts';
-import { outputOf } from '../invocations/invocation-record.ts';
 import { responseOfResult, responseOfSinks, type ResultResponse } from './result-response.ts';
 import type { Route } from './route-table.ts';
 

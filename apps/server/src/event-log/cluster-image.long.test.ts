@@ -7,9 +7,9 @@ import {
   type RuntimeEvent,
 } from '@stormglass/contract';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { EventLog } from '@stormglass/control';
 import { ClusterImage, type Image } from './cluster-image.ts';
 import { eventBytesOf } from './event-bytes.ts';
-import { EventLog } from './event-log.ts';
 import fc from 'fast-check';
 
 const ofNode = (invocation: string) =>

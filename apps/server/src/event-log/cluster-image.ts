@@ -16,12 +16,17 @@ import {
   type LogEntry,
   reduceClusterView,
 } from '@stormglass/contract';
+import {
+  type EventHead,
+  EventLog,
+  type LogFollower,
+  recordOf,
+  type RunSummary,
+} from '@stormglass/control';
 import { type InvocationId, must, type StorageId, type WorkerId } from '@stormglass/core';
 import { turns } from '@stormglass/node';
 import type { TurnQueue } from '@stormglass/runtime';
 import { eventBytesOf } from './event-bytes.ts';
-import { type EventHead, EventLog, type LogFollower, recordOf } from './event-log.ts';
-import type { RunSummary } from './run-summaries.ts';
 
 /** The start and end of a run. */
 const outlineKinds: ReadonlySet<EventKind> = new Set(['invocation.started', 'invocation.finished']);

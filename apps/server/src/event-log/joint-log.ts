@@ -3,15 +3,14 @@
  * is the controller itself (docs/protocol.md#the-joint-log).
  */
 import type { LogEntry } from '@stormglass/contract';
+import { PeerUnreachable, ReplacedBudget } from '@stormglass/control';
 import { type Capsule, type Key, type MachineId, type SpaceId, spaceOf } from '@stormglass/core';
-import { PeerUnreachable } from '@stormglass/control';
 import { type MachineLinks, nodeTimers, type ServerHub } from '@stormglass/node';
 import { type ClusterView, CONTROLLER, logBatch, logSummary } from '@stormglass/runtime';
 import type { Logger } from 'pino';
 import { JointMerge } from './joint-merge.ts';
 import { type FeedTarget, type LogBatch, LogFeed } from './log-feed.ts';
 import { type LogItem, readItems, writeItems } from './log-items.ts';
-import { ReplacedBudget } from './replaced-budget.ts';
 import { within } from './within.ts';
 
 const OPEN = 'log.open';

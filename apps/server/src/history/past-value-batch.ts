@@ -3,7 +3,7 @@
  */
 import { type Capsule, etagOf, type Key } from '@stormglass/core';
 import { nodeTimers } from '@stormglass/node';
-import { ReplacedBudget } from '../event-log/replaced-budget.ts';
+import { ReplacedBudget } from '@stormglass/control';
 import { keyStateText } from './key-state-text.ts';
 import type { PastValue } from './past-values.ts';
 

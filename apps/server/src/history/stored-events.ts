@@ -8,7 +8,7 @@ import {
   type EventRecord,
   encodedEntry,
 } from '@stormglass/contract';
-import type { RunRecord } from '@stormglass/control';
+import { recordOf, type RunRecord } from '@stormglass/control';
 import type { InvocationId, Key } from '@stormglass/core';
 // The history's thread loads only the limits, and none of the roles.
 import {
@@ -16,7 +16,6 @@ import {
   REGISTRATION_PACE,
   SILENT_ATTEMPT_TIMEOUTS,
 } from '@stormglass/runtime/limits';
-import { recordOf } from '../event-log/event-log.ts';
 import type { BlockStore } from './block-store.ts';
 import { keyTerm, type Block } from './block.ts';
 

@@ -1,6 +1,7 @@
 /**
  * Accepted invocations: recovery after a restart, and waiting for capacity.
  */
+import { DurableQueue } from '@stormglass/control';
 import { type InvocationId, MAIN_SPACE, succeed } from '@stormglass/core';
 import { acceptedIdentity, type ArgumentMap, StoreRefusal } from '@stormglass/runtime';
 import { pino } from 'pino';

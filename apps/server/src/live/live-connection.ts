@@ -11,13 +11,13 @@ import {
   up,
   type Up,
 } from '@stormglass/contract';
+import type { EventLog } from '@stormglass/control';
 import type { InvocationId } from '@stormglass/core';
 import { turns } from '@stormglass/node';
 import { Lane } from '@stormglass/runtime';
 import type { WebSocket } from 'ws';
 import type { ClassConnection, ClassStream } from '../class/class-stream.ts';
 import type { ImageSource } from '../event-log/cluster-image.ts';
-import type { EventLog } from '../event-log/event-log.ts';
 import { problemFor, schemaProblem } from '../http/problem-document.ts';
 import type { TrafficFeed } from '../traffic/traffic-feed.ts';
 import { Subscription } from './subscription.ts';

@@ -3,9 +3,9 @@
  */
 import { encodedEntry, logEntry, type RuntimeEvent } from '@stormglass/contract';
 import { expect, test } from 'vitest';
+import { EventLog } from '@stormglass/control';
 import { ClusterImage } from '../event-log/cluster-image.ts';
 import { eventBytesOf } from '../event-log/event-bytes.ts';
-import { EventLog } from '../event-log/event-log.ts';
 import { type Filter, RECORDS_IN_FRAME_MAX, Subscription } from './subscription.ts';
 
 const line = (invocation: string, text: string): RuntimeEvent => ({

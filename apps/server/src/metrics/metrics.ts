@@ -4,8 +4,7 @@
  */
 import type { ClusterStatus, LogEntry } from '@stormglass/contract';
 import { LRUCache } from 'lru-cache';
-import { type DefinitionKind, isTrial } from '@stormglass/control';
-import { statusOf, type InvocationRecord } from '../invocations/invocation-record.ts';
+import { type DefinitionKind, type InvocationRecord, isTrial, statusOf } from '@stormglass/control';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { MachineScaling } from '../scaling/machine-scaling.ts';
 import { AnswerCounts } from './answer-counts.ts';

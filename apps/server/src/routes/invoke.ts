@@ -8,7 +8,14 @@ import {
   invocationAccepted,
   invocationResult,
 } from '@stormglass/contract';
-import { type InvocationTarget, refusalDuringUpgrade } from '@stormglass/control';
+import {
+  type BoundRequest,
+  type InvocationTarget,
+  outputOf,
+  refusalDuringUpgrade,
+  resultsBeside,
+  type Submission,
+} from '@stormglass/control';
 import {
   type ConsistencyLevel,
   fail,
@@ -35,8 +42,6 @@ import {
   bindFunctionArguments,
   withActionParameters,
 } from '../invocations/bind-arguments.ts';
-import { outputOf, resultsBeside } from '../invocations/invocation-record.ts';
-import type { BoundRequest, Submission } from '../invocations/invocation-service.ts';
 import { bindDraft, type BoundDraft, type SentDraft } from './bind-draft.ts';
 import type { MachineContext } from './server-context.ts';
 

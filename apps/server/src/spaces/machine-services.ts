@@ -2,10 +2,8 @@
  * The services that every machine of a cluster has, for synchronous invocations and keys of `main`. They store
  * nothing: definitions come from the scheduler's registry, and runs go to the controller's history.
  */
+import { AssignedRuns, RemoteResponses, RunReporter } from '@stormglass/control';
 import { MAIN_SPACE, must } from '@stormglass/core';
-import { AssignedRuns } from '../invocations/assigned-runs.ts';
-import { RemoteResponses } from '../invocations/remote-responses.ts';
-import { RunReporter } from '../invocations/run-reporter.ts';
 import { makeServices, type ManagedServices, type ServicesDependencies } from './space-services.ts';
 
 /** The machine answers the controller from now on. `close` hands it the last run records. */

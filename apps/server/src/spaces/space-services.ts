@@ -2,7 +2,17 @@
  * The services that each space has of its own, `main` included. They know only their space's view of the
  * cluster, so none of them can reach another space.
  */
-import { boundsOf, refusalDuringUpgrade } from '@stormglass/control';
+import {
+  Assigner,
+  boundsOf,
+  DurableQueue,
+  InvocationService,
+  KeptResponses,
+  refusalDuringUpgrade,
+  RemoteRuns,
+  RunDirectory,
+  serveResponses,
+} from '@stormglass/control';
 import { type InvocationId, MAIN_SPACE, type MachineId } from '@stormglass/core';
 import { nodeTimers } from '@stormglass/node';
 import { INVOCATIONS_MAX, type Timers } from '@stormglass/runtime';
@@ -17,13 +27,6 @@ import { type ExampleCatalog, makeExampleCatalog } from '../examples/example-cat
 import type { HistorySettings } from '../history/history-service.ts';
 import type { HistoryThread } from '../history/history-thread.ts';
 import { RunHistory } from '../history/history.ts';
-import { Assigner } from '../invocations/assigner.ts';
-import { DurableQueue } from '../invocations/durable-queue.ts';
-import { InvocationService } from '../invocations/invocation-service.ts';
-import { KeptResponses } from '../invocations/kept-responses.ts';
-import { serveResponses } from '../invocations/remote-responses.ts';
-import { RemoteRuns } from '../invocations/remote-runs.ts';
-import { RunDirectory } from '../invocations/run-directory.ts';
 import type { Metrics } from '../metrics/metrics.ts';
 import { TrafficReader } from '../traffic/traffic-reader.ts';
 import { ApiKeys } from '../triggers/api-keys.ts';

@@ -4,7 +4,7 @@
  */
 import { rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { SPACE_BOUNDS } from '@stormglass/control';
+import { DurableQueue, SPACE_BOUNDS } from '@stormglass/control';
 import { fail, type Failure, oneAtATime, SPACE_LIMITS, succeed } from '@stormglass/core';
 import { nodeTimers } from '@stormglass/node';
 import { failureOfRefusal, type Store, StoreRefusal } from '@stormglass/runtime';
@@ -15,7 +15,6 @@ import type { Cluster } from '../cluster/cluster.ts';
 import { clusterOfSpace, storeOfSpace } from '../cluster/space-cluster.ts';
 import { historyFileOfSpace } from '../data/folder-layout.ts';
 import type { HistorySettings } from '../history/history-service.ts';
-import { DurableQueue } from '../invocations/durable-queue.ts';
 import { TrafficFeed } from '../traffic/traffic-feed.ts';
 import { ApiKeys } from '../triggers/api-keys.ts';
 import { SPACES_SEGMENT } from '../triggers/path-pattern.ts';

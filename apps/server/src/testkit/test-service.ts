@@ -2,13 +2,16 @@
  * An invocation service without history or workers. Invocations of its function wait at the scheduler until
  * they are cancelled.
  */
-import type { ControlCluster } from '@stormglass/control';
+import {
+  type BoundRequest,
+  type ControlCluster,
+  DurableQueue,
+  InvocationService,
+} from '@stormglass/control';
 import { succeed } from '@stormglass/core';
 import type { ArgumentMap } from '@stormglass/runtime';
 import { Catalog } from '../catalog/catalog.ts';
 import { RunHistory } from '../history/history.ts';
-import { DurableQueue } from '../invocations/durable-queue.ts';
-import { type BoundRequest, InvocationService } from '../invocations/invocation-service.ts';
 import { startTestCluster } from './test-cluster.ts';
 import { Masking } from '../outbound/masking.ts';
 

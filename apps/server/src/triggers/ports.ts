@@ -2,7 +2,7 @@
  * Fills the open ports of a function or DAG: the parameters that no edge fills. One value fills all ports of
  * its name.
  */
-import type { InvocationTarget } from '@stormglass/control';
+import { type BoundRequest, type InvocationTarget, lengthOfArguments } from '@stormglass/control';
 import {
   type ConsistencyLevel,
   fail,
@@ -20,8 +20,6 @@ import {
 import type { Argument, ArgumentMap } from '@stormglass/runtime';
 import { type Catalog, notFound } from '../catalog/catalog.ts';
 import { ARGUMENTS_TOO_LARGE } from '../http/read-content.ts';
-import { lengthOfArguments } from '../invocations/invocation-record.ts';
-import type { BoundRequest } from '../invocations/invocation-service.ts';
 
 export interface Port {
   readonly node: NodeId;

@@ -5,14 +5,13 @@
  * or neither, and no due time runs twice, also when its idempotency record has long expired.
  */
 import type { ScheduleTrigger } from '@stormglass/contract';
-import { boundsOf, makeProgram } from '@stormglass/control';
+import { boundsOf, type InvocationService, makeProgram } from '@stormglass/control';
 import type { Failure, InvocationId } from '@stormglass/core';
 import { storedCodec, turns } from '@stormglass/node';
 import { ignoreRefusal, type StoreEntry, type Timers } from '@stormglass/runtime';
 import * as z from 'zod';
 import type { Catalog } from '../catalog/catalog.ts';
 import type { Cluster } from '../cluster/cluster.ts';
-import type { InvocationService } from '../invocations/invocation-service.ts';
 import { ambiguousZoneOf, type DueTimes, dueTimesOf, prepareDueTimes } from './due-times.ts';
 import { probeCluster, StallMeter } from './stall-meter.ts';
 import { scheduledEventOf } from './scheduled-event.ts';

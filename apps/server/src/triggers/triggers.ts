@@ -7,6 +7,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { ScheduleTrigger, TriggerDetail } from '@stormglass/contract';
 import {
   boundReached,
+  type BoundRequest,
   boundsOf,
   type Definition,
   type DefinitionKind,
@@ -28,7 +29,6 @@ import { idOf, newId, newNonce } from '../catalog/definitions.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { prefixOfTable, SharedTable, type TableDependencies } from '../cluster/shared-table.ts';
 import { digestOf, isReference } from '../http/read-body.ts';
-import type { BoundRequest } from '../invocations/invocation-service.ts';
 import { checkTrigger, isRecord, type NamedBody, type Targets } from './check-trigger.ts';
 import type { EndpointsAccess } from './endpoints-access.ts';
 import { parsePath, shapeOf } from './path-pattern.ts';

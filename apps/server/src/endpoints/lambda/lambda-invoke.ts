@@ -4,6 +4,7 @@
  */
 import { randomUUID } from 'node:crypto';
 import type { IncomingHttpHeaders, IncomingMessage, ServerResponse } from 'node:http';
+import { type BoundRequest, outputOf } from '@stormglass/control';
 import { fail, type FunctionDefinition, must, type Result } from '@stormglass/core';
 import { failureOfRefusal, type InvocationAnswer, type RequestIdentity } from '@stormglass/runtime';
 import { notFound } from '../../catalog/catalog.ts';
@@ -14,8 +15,6 @@ import { shown } from '../../http/problem-document.ts';
 import { digestOf } from '../../http/read-body.ts';
 import { onCloseOf } from '../../http/on-close.ts';
 import { inTraceOf } from '../../http/traceparent.ts';
-import { outputOf } from '../../invocations/invocation-record.ts';
-import type { BoundRequest } from '../../invocations/invocation-service.ts';
 import type { SpaceServices } from '../../spaces/space-services.ts';
 import type { ApiKey } from '../../triggers/api-keys.ts';
 import { LAMBDA_SEGMENT, SPACES_SEGMENT } from '../../triggers/path-pattern.ts';

@@ -19,14 +19,10 @@ import {
   type StoreEntry,
   StoreRefusal,
 } from '@stormglass/runtime';
-import {
-  type AcceptedInvocation,
-  acceptedInvocation,
-  type ControlCluster,
-  type Program,
-  repeat,
-  type Scope,
-} from '@stormglass/control';
+import type { ControlCluster } from '../ports/cluster.ts';
+import { type AcceptedInvocation, acceptedInvocation } from '../protocol/accepted-records.ts';
+import type { Program } from '../protocol/program.ts';
+import { repeat, type Scope } from '../service/repeat.ts';
 import { lengthOfArguments } from './invocation-record.ts';
 
 const PREFIX = 'accepted/';

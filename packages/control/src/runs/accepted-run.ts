@@ -4,7 +4,7 @@
  */
 import type { Failure } from '@stormglass/core';
 import { type EarlierAttempts, type InvocationAnswer, isPlatformFault } from '@stormglass/runtime';
-import type { Retry } from '@stormglass/control';
+import type { Retry } from '../protocol/run-record.ts';
 
 const FIRST_PAUSE_MS = 500;
 /** Pauses double up to this length, so that a run follows the end of a short outage soon. */

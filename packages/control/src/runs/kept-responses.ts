@@ -3,12 +3,10 @@
  * not send again after a restart or on another machine, and in the history for Step and the Lab.
  */
 import type { RecordedResponse } from '@stormglass/contract';
-import {
-  type ControlPorts,
-  type RunMasking,
-  type RunRecorder,
-  storedResponse,
-} from '@stormglass/control';
+import type { RunMasking } from '../ports/masking.ts';
+import type { ControlPorts } from '../ports/ports.ts';
+import type { RunRecorder } from '../ports/run-history.ts';
+import { storedResponse } from '../protocol/accepted-records.ts';
 import type { InvocationId } from '@stormglass/core';
 import {
   type Codec,
@@ -18,7 +16,7 @@ import {
   type ResponseRecord,
   type Store,
 } from '@stormglass/runtime';
-import { ReplacedBudget } from '../event-log/replaced-budget.ts';
+import { ReplacedBudget } from '../log/replaced-budget.ts';
 
 const PREFIX = 'responses/';
 const ALL = { limit: Number.MAX_SAFE_INTEGER, onDamaged: () => undefined };

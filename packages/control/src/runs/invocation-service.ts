@@ -4,18 +4,13 @@
  * Without a history, ended invocations are retained up to a number and a size; those that ended first are
  * evicted first. A running invocation is never evicted.
  */
-import {
-  type AcceptedInvocation,
-  boundsOf,
-  type ControlCluster,
-  type InvocationTarget,
-  parseProgram,
-  type Program,
-  refusalOfLevel,
-  type RunMasking,
-  type RunRecorder,
-  type Unrecorded,
-} from '@stormglass/control';
+import type { ControlCluster } from '../ports/cluster.ts';
+import type { RunMasking, Unrecorded } from '../ports/masking.ts';
+import type { RunRecorder } from '../ports/run-history.ts';
+import type { AcceptedInvocation } from '../protocol/accepted-records.ts';
+import { type InvocationTarget, parseProgram, type Program } from '../protocol/program.ts';
+import { boundsOf } from '../service/space-bounds.ts';
+import { refusalOfLevel } from '../service/upgrade.ts';
 import {
   type ConsistencyLevel,
   copyOfText,

@@ -3,7 +3,8 @@
  * text.
  */
 import { type EmittedEvent, problemOf } from '@stormglass/contract';
-import type { InvocationTarget, Program, RunRecord } from '@stormglass/control';
+import type { InvocationTarget, Program } from '../protocol/program.ts';
+import type { RunRecord } from '../protocol/run-record.ts';
 import {
   type ConsistencyLevel,
   type Failure,

@@ -2,20 +2,18 @@
  * Tells the controller of a machine's synchronous invocations: sends the records of those that have ended,
  * in batches, and answers questions about those that run. Records wait while there is no controller.
  */
+import type { Machines } from '../ports/machines.ts';
+import { within } from '../ports/within.ts';
+import { listed, type RunRecord } from '../protocol/run-record.ts';
 import {
   AWAIT_RUN,
   CANCEL_RUN,
   LIST_RUNNING,
-  listed,
-  type Machines,
-  QUESTION_TIMEOUT_MS,
-  repeat,
   type RunningQuery,
-  type RunRecord,
   RUNS_ENDED,
-  type Scope,
-  within,
-} from '@stormglass/control';
+} from '../protocol/run-topics.ts';
+import { QUESTION_TIMEOUT_MS } from '../protocol/topic.ts';
+import { repeat, type Scope } from '../service/repeat.ts';
 import type { Cancel } from '@stormglass/runtime';
 import { type InvocationRecord, runOf } from './invocation-record.ts';
 import type { InvocationService } from './invocation-service.ts';

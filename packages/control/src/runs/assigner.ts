@@ -11,14 +11,9 @@ import {
   INVOCATIONS_MAX,
   type MachinePeer,
 } from '@stormglass/runtime';
-import {
-  ASSIGN,
-  CANCEL_ASSIGNED,
-  LIST_ASSIGNED,
-  type Machines,
-  repeat,
-  type Scope,
-} from '@stormglass/control';
+import type { Machines } from '../ports/machines.ts';
+import { ASSIGN, CANCEL_ASSIGNED, LIST_ASSIGNED } from '../protocol/run-topics.ts';
+import { repeat, type Scope } from '../service/repeat.ts';
 import type { Schedulers } from './durable-queue.ts';
 
 interface Assigned {

@@ -2,14 +2,9 @@
  * Runs the accepted invocations that the controller gives to this machine. One that comes again, after a
  * broken link or from the next controller, gets the first answer, unless that was a fault of the platform.
  */
-import {
-  ASSIGN,
-  type Assignment,
-  CANCEL_ASSIGNED,
-  type ControlCluster,
-  LIST_ASSIGNED,
-  type Machines,
-} from '@stormglass/control';
+import type { ControlCluster } from '../ports/cluster.ts';
+import type { Machines } from '../ports/machines.ts';
+import { ASSIGN, type Assignment, CANCEL_ASSIGNED, LIST_ASSIGNED } from '../protocol/run-topics.ts';
 import type { Failure, InvocationId } from '@stormglass/core';
 import {
   differingParts,

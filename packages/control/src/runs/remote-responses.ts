@@ -3,18 +3,13 @@
  */
 import type { InvocationId } from '@stormglass/core';
 import type { FetchOutcome, ResponseKeeper, ResponseRecord } from '@stormglass/runtime';
-import {
-  ARCHIVE_RESPONSE,
-  LOAD_RESPONSES,
-  type Machines,
-  repeat,
-  type RunMasking,
-  SAVE_RESPONSE,
-  type Scope,
-  type Topic,
-  within,
-} from '@stormglass/control';
-import { ReplacedBudget } from '../event-log/replaced-budget.ts';
+import type { Machines } from '../ports/machines.ts';
+import type { RunMasking } from '../ports/masking.ts';
+import { within } from '../ports/within.ts';
+import { ARCHIVE_RESPONSE, LOAD_RESPONSES, SAVE_RESPONSE } from '../protocol/run-topics.ts';
+import type { Topic } from '../protocol/topic.ts';
+import { repeat, type Scope } from '../service/repeat.ts';
+import { ReplacedBudget } from '../log/replaced-budget.ts';
 import type { AssignedRuns } from './assigned-runs.ts';
 import { archivedText, type KeptResponses } from './kept-responses.ts';
 

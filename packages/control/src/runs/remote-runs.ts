@@ -3,18 +3,17 @@
  * that have ended to the history, and asks for those that run. A machine that does not answer is left out.
  */
 import type { LogEntry } from '@stormglass/contract';
+import type { Machines } from '../ports/machines.ts';
+import type { RunRecorder } from '../ports/run-history.ts';
+import { type RunRecord, runText } from '../protocol/run-record.ts';
 import {
   AWAIT_RUN,
   CANCEL_RUN,
   LIST_RUNNING,
-  type Machines,
   type RunBatch,
   type RunningQuery,
-  type RunRecord,
-  type RunRecorder,
   RUNS_ENDED,
-  runText,
-} from '@stormglass/control';
+} from '../protocol/run-topics.ts';
 import {
   copyOfText,
   type Failure,

@@ -3,26 +3,21 @@
  * in the history.
  */
 import type { RunMarks, RunTotal } from '@stormglass/contract';
+import type { ControlPorts } from '../ports/ports.ts';
+import { needsEvents, newestFirst, type RunFilter } from '../ports/run-filter.ts';
 import {
-  type ControlPorts,
-  type DefinitionKind,
   type HistoryPort,
-  isTrial,
   keepIfLater,
   type LatestRuns,
-  listed,
-  mapInSlices,
-  needsEvents,
-  newestFirst,
-  type Program,
-  type RunFilter,
   type RunPage,
-  type RunRecord,
   type TraceText,
-} from '@stormglass/control';
+} from '../ports/run-history.ts';
+import type { DefinitionKind, Program } from '../protocol/program.ts';
+import { isTrial, listed, type RunRecord } from '../protocol/run-record.ts';
+import { mapInSlices } from '../service/map-in-slices.ts';
 import { type InvocationId, oneAtATime } from '@stormglass/core';
 import { ignoreRefusal, type Store } from '@stormglass/runtime';
-import type { EventLog } from '../event-log/event-log.ts';
+import type { EventLog } from '../log/event-log.ts';
 import type { InvocationService } from './invocation-service.ts';
 import { runOf, statusOf, type InvocationRecord } from './invocation-record.ts';
 import type { RemoteRuns } from './remote-runs.ts';
