@@ -11,7 +11,6 @@ export {
   ignoreUnreachable,
   MachineEnded,
   type Machines,
-  PEER_RETRY_MS,
 } from './ports/machines.ts';
 export type { RunMasking, Unrecorded } from './ports/masking.ts';
 export { type Peers, PeerUnreachable } from './ports/peers.ts';
@@ -90,3 +89,17 @@ export { RunReporter } from './runs/run-reporter.ts';
 export { mapInSlices } from './service/map-in-slices.ts';
 export { boundReached, boundsOf, SPACE_BOUNDS } from './service/space-bounds.ts';
 export { refusalDuringUpgrade, refusalOfLevel, upgradeOf } from './service/upgrade.ts';
+export { TABLES } from './tables/all-tables.ts';
+export type {
+  Invitation,
+  LeadRecord,
+  Question,
+  SignIn,
+  StoredLesson,
+  StoredSolution,
+  Votes,
+} from './tables/class-records.ts';
+export { WRITE_RETRY_MS } from './tables/late-writes.ts';
+export type { ApiKey, Misses, SecretRecord, Wanted } from './tables/records.ts';
+export { hasRecordsOf, Table, type TableChanges, type TableCluster } from './tables/table.ts';
+export { type Trigger, triggerRecord } from './tables/trigger-record.ts';
