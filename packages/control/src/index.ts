@@ -17,8 +17,8 @@ export { type Peers, PeerUnreachable } from './ports/peers.ts';
 export type { ControlPorts } from './ports/ports.ts';
 export {
   type Boundaries,
+  type FilterMark,
   isAboutNodes,
-  type Mark,
   marksOf,
   newestFirst,
   type RunFilter,
@@ -100,6 +100,6 @@ export type {
   Votes,
 } from './tables/class-records.ts';
 export { WRITE_RETRY_MS } from './tables/late-writes.ts';
-export type { ApiKey, Misses, SecretRecord, Wanted } from './tables/records.ts';
+export type { ApiKey, Mark, Misses, SecretRecord, Wanted } from './tables/records.ts';
 export { hasRecordsOf, Table, type TableChanges, type TableCluster } from './tables/table.ts';
 export { type Trigger, triggerRecord } from './tables/trigger-record.ts';

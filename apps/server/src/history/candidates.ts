@@ -2,7 +2,7 @@
  * The ways to the runs that may match a filter: through the records, through the events of a key, or through
  * the events of a mark. A search takes the way that reads the fewest blocks.
  */
-import { type Mark, marksOf, type RunFilter } from '@stormglass/control';
+import { type FilterMark, marksOf, type RunFilter } from '@stormglass/control';
 import type { BlockStore, EndedRun } from './block-store.ts';
 import { triggerTerm } from './block.ts';
 import { accessorsIn, blocksWithKey, type KeyFilter, keyFiltersOf } from './key-filter.ts';
@@ -87,7 +87,12 @@ function eventBlocks(store: BlockStore, filter: RunFilter) {
   };
 }
 
-function* byMark(store: BlockStore, filter: RunFilter, mark: Mark, first = 0): Generator<Step> {
+function* byMark(
+  store: BlockStore,
+  filter: RunFilter,
+  mark: FilterMark,
+  first = 0,
+): Generator<Step> {
   const range = eventBlocks(store, filter);
   if (range === undefined) return;
   const markedIn = markedRunsFinder(store, mark);
@@ -141,7 +146,7 @@ function* byStretches(store: BlockStore, filter: RunFilter): Generator<Step> {
 export function candidatesOf(
   store: BlockStore,
   filter: RunFilter,
-): { readonly steps: Generator<Step>; readonly marks: readonly Mark[] } {
+): { readonly steps: Generator<Step>; readonly marks: readonly FilterMark[] } {
   const marks = marksOf(filter);
   if (keyFiltersOf(filter).length > 0) return { steps: byStretches(store, filter), marks };
   // No term tells of a mark, so its way reads the events of every block.

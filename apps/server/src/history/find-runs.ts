@@ -6,7 +6,7 @@ import type { EventRecord, RunTotal } from '@stormglass/contract';
 import {
   isAboutNodes,
   listed,
-  type Mark,
+  type FilterMark,
   marksOf,
   newestFirst,
   type RunFilter,
@@ -30,7 +30,7 @@ const BATCH_BLOCKS_MAX = 64;
 const hasAccessed = (records: readonly EventRecord[], filters: readonly KeyFilter[]): boolean =>
   filters.every((filter) => records.some((record) => isAccess(record, filter)));
 
-const hasMarks = (store: BlockStore, run: RunRecord, wanted: readonly Mark[]): boolean =>
+const hasMarks = (store: BlockStore, run: RunRecord, wanted: readonly FilterMark[]): boolean =>
   wanted.length === 0 ||
   marksOfRuns(store, [run]).every((marks) =>
     wanted.every((mark) => (marks[mark]?.length ?? 0) > 0),
@@ -88,7 +88,7 @@ function withEvents(
   store: BlockStore,
   runs: readonly EndedRun[],
   keys: readonly KeyFilter[],
-  marks: readonly Mark[],
+  marks: readonly FilterMark[],
   filter: RunFilter,
 ): readonly EndedRun[] {
   let left = runs;

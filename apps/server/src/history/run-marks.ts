@@ -3,7 +3,7 @@
  * so that recording costs nothing more and blocks of every release answer alike.
  */
 import type { EventRecord, RunMarks } from '@stormglass/contract';
-import type { Mark, RunRecord } from '@stormglass/control';
+import type { FilterMark, RunRecord } from '@stormglass/control';
 import { copyOfText, type InvocationId, type Key } from '@stormglass/core';
 import { LRUCache } from 'lru-cache';
 import type { BlockStore, EndedRun } from './block-store.ts';
@@ -226,7 +226,7 @@ function lostUpdateRunsUpTo(
 /** For one search: a function from a written block to the runs that its events give the mark. */
 export function markedRunsFinder(
   store: BlockStore,
-  mark: Mark,
+  mark: FilterMark,
 ): (block: number) => readonly InvocationId[] {
   let batch: ReadonlyMap<number, readonly InvocationId[]> = new Map();
   const reader = new CommitReader(store);
@@ -242,7 +242,7 @@ export function markedRunsFinder(
 export function markedAmong(
   store: BlockStore,
   runs: readonly EndedRun[],
-  mark: Mark,
+  mark: FilterMark,
 ): readonly InvocationId[] {
   const blocks = blocksOfRuns(store, runs);
   if (mark === 'siblings') return blocks.flatMap((block) => runsWithSiblingsIn(store, block));

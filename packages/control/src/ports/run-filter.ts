@@ -18,7 +18,7 @@ export interface TargetFilter {
   readonly ids: readonly string[];
 }
 
-export type Mark = 'stale' | 'siblings' | 'lost-update';
+export type FilterMark = 'stale' | 'siblings' | 'lost-update';
 
 /** The boundaries are those of `argument`. */
 export interface RunFilter extends Boundaries {
@@ -60,7 +60,7 @@ export const needsEvents = (filter: RunFilter): boolean =>
   (filter.read ?? filter.wrote) !== undefined || isAboutNodes(filter) || marksOf(filter).length > 0;
 
 /** The marks that the filter asks for, the one that is cheaper to find first. */
-export const marksOf = (filter: RunFilter): readonly Mark[] =>
+export const marksOf = (filter: RunFilter): readonly FilterMark[] =>
   (['siblings', 'lost-update', 'stale'] as const).filter((mark) => filter[mark] === true);
 
 export const newestFirst = (a: RunRecord, b: RunRecord): number => b.ordinal - a.ordinal;
