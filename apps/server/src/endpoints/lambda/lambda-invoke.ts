@@ -4,18 +4,17 @@
  */
 import { randomUUID } from 'node:crypto';
 import type { IncomingHttpHeaders, IncomingMessage, ServerResponse } from 'node:http';
-import type { ApiKey } from '@stormglass/control';
+import { type ApiKey, type BoundRequest, outputOf } from '@stormglass/control';
 import { fail, type FunctionDefinition, must, type Result } from '@stormglass/core';
 import { failureOfRefusal, type InvocationAnswer, type RequestIdentity } from '@stormglass/runtime';
 import { notFound } from '../../catalog/catalog.ts';
 import { referenceTo } from '../../catalog/definitions.ts';
 import { onRunOf } from '../../http/awaited-run.ts';
 import type { BodyCodec } from '../../http/body-codec.ts';
+import { onCloseOf } from '../../http/on-close.ts';
 import { shown } from '../../http/problem-document.ts';
 import { digestOf } from '../../http/read-body.ts';
-import { onCloseOf } from '../../http/on-close.ts';
-import { outputOf } from '../../invocations/invocation-record.ts';
-import { type BoundRequest, inTraceOf } from '../../invocations/invocation-service.ts';
+import { inTraceOf } from '../../http/traceparent.ts';
 import type { SpaceServices } from '../../spaces/space-services.ts';
 import { LAMBDA_SEGMENT, SPACES_SEGMENT } from '../../triggers/path-pattern.ts';
 import { ARGUMENTS_BYTES_MAX, bindPorts, eventPortOf } from '../../triggers/ports.ts';
