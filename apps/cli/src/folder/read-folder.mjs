@@ -1,0 +1,254 @@
+// Makes a bundle of a folder, and finds the file and line that a refusal of that bundle means.
+import { posix } from 'node:path';
+import { unreadable } from '../base/command-failure.mjs';
+import { functionAt, languageOf, SETTINGS_FILE } from './folder-layout.mjs';
+import { FunctionImports, resolversOf, tableOf } from './imports.mjs';
+import { findPassedOver } from './passed-over.mjs';
+import { environmentNamed, readSettings } from './settings.mjs';
+import { isObject, placeAt, withFields, wrongFieldOf } from '../base/user-text.mjs';
+
+/**
+ * @typedef {import('./folder-reader.mjs').FolderReader} FolderReader
+ * @typedef {import('../base/command-failure.mjs').Problem} Problem
+ * @typedef {import('./settings.mjs').FunctionSettings} Settings
+ */
+
+const LISTS = ['functions', 'dags', 'triggers'];
+
+/**
+ * The path of each function's source, by name.
+ *
+ * @param {FolderReader} reader
+ * @param {Settings} settings
+ */
+function findEntries(reader, settings) {
+  /** @type {Map<string, string>} */
+  const entries = new Map();
+  for (const path of reader.list('functions').flatMap((one) => [one, ...reader.list(one)])) {
+    const name = functionAt(path);
+    if (name === undefined || reader.kindOf(path) !== 'file') continue;
+    if (settings.get(name)?.['main'] !== undefined) continue;
+    if (entries.has(name)) {
+      const detail = `${entries.get(name)} is the function ${name} too. Remove or rename one.`;
+      throw unreadable(detail, { file: path });
+    }
+    entries.set(name, path);
+  }
+  for (const [name, { main }] of settings) {
+    if (typeof main === 'string' && reader.kindOf(main) === 'file')
+      entries.set(name, posix.normalize(main));
+    if (entries.has(name)) continue;
+    const file = main === undefined ? `functions/${name}.js or .ts` : JSON.stringify(main);
+    const place = reader.placeOf(SETTINGS_FILE, ['functions', name]);
+    throw unreadable(`There is no file ${file}. Correct the name, or remove its settings.`, place);
+  }
+  return entries;
+}
+
+/** The ways to export a function, those first that the server prefers. */
+const EXPORTS = [
+  /\bexport\s+default\b/u,
+  /\bexport\b.*\b(?:handler|main)\b|\b(?:module\.)?exports\.(?:handler|main)\b/u,
+  /\b(?:export|(?:module\.)?exports)\b/u,
+];
+
+/** @param {string} source */
+const placeOfExport = (source) =>
+  placeAt(source, EXPORTS.map((form) => source.search(form)).find((at) => at !== -1) ?? 0);
+
+export class FolderBundle {
+  #reader;
+  #settings;
+  #entries;
+  /** @type {Map<string, FunctionImports>} */
+  #imports = new Map();
+  /** @type {Set<string>} The paths of the files that are sent. */
+  #used = new Set();
+  /** @type {string[][]} The paths in stormglass.json of the variables of all functions; the last wins. */
+  #sharedEnvs = [['env']];
+  /** @type {Record<string, string[]>} The items of each list, as JSON text. */
+  lists;
+
+  /**
+   * @param {FolderReader} reader
+   * @param {string} [environment]
+   */
+  constructor(reader, environment) {
+    this.#reader = reader;
+    if (LISTS.every((list) => reader.kindOf(list) !== 'folder')) {
+      const what = reader.kindOf('.') === 'folder' ? 'has no folder functions/' : 'is no folder';
+      const name = reader.folder === '.' ? 'This folder' : reader.folder;
+      throw unreadable(`${name} ${what}. \`stormglass init\` starts one.`);
+    }
+    const { functions, environments } = readSettings(reader);
+    this.#settings = functions;
+    if (environment !== undefined)
+      this.#sharedEnvs.push([
+        'environments',
+        environmentNamed(environments, environment).name,
+        'env',
+      ]);
+    this.#entries = findEntries(reader, this.#settings);
+    const resolvers = resolversOf(reader);
+    this.lists = {
+      functions: Array.from(this.#entries, ([name, entry]) =>
+        JSON.stringify(this.#functionOf(name, entry, resolvers)),
+      ),
+      dags: this.#bodiesIn('dags'),
+      triggers: this.#bodiesIn('triggers'),
+    };
+  }
+
+  get passedOver() {
+    return findPassedOver(this.#reader, this.#used);
+  }
+
+  /** The bundle as JSON. */
+  get text() {
+    const lists = LISTS.map((list) => `"${list}":[${this.lists[list]?.join(',')}]`);
+    return `{"stormglass":1,${lists.join(',')}}`;
+  }
+
+  /**
+   * @param {string} name
+   * @param {string} entry
+   * @param {ReturnType<typeof resolversOf>} resolvers
+   */
+  #functionOf(name, entry, resolvers) {
+    const reader = this.#reader;
+    const {
+      timeoutMs,
+      memoryMb,
+      objective,
+      needs,
+      export: exported,
+      form,
+    } = this.#settings.get(name) ?? {};
+    const source = reader.text(entry);
+    if (source.trim() === '')
+      throw unreadable('The file is empty.', { file: entry, line: 1, column: 1 });
+    const imports = new FunctionImports(resolvers, entry, {
+      packages: reader.objectAt(SETTINGS_FILE, ['functions', name, 'packages']),
+      project: reader.objectAt(SETTINGS_FILE, ['functions', name, 'project']),
+    });
+    this.#imports.set(name, imports);
+    for (const file of ['', ...imports.files.keys()]) this.#used.add(imports.pathOf(file));
+    return {
+      name,
+      source,
+      language: languageOf(entry),
+      timeoutMs,
+      memoryMb,
+      objective,
+      env:
+        tableOf(
+          this.#envsOf(name).flatMap((path) =>
+            Object.entries(reader.objectAt(SETTINGS_FILE, path)),
+          ),
+        ) ?? this.#settings.get(name)?.['env'],
+      needs,
+      export: exported,
+      form,
+      packages: tableOf(imports.ranges),
+      files: tableOf(imports.files),
+      project: imports.project,
+    };
+  }
+
+  /** @param {string} name */
+  #envsOf(name) {
+    return [...this.#sharedEnvs, ['functions', name, 'env']];
+  }
+
+  /** @param {string} list */
+  #bodiesIn(list) {
+    const reader = this.#reader;
+    return reader
+      .list(list)
+      .filter((path) => path.endsWith('.json') && reader.kindOf(path) === 'file')
+      .map((path) => {
+        reader.object(path);
+        this.#used.add(path);
+        return withFields(reader.text(path), { name: posix.basename(path, '.json') });
+      });
+  }
+
+  /**
+   * The problem with the place of its cause in the folder.
+   *
+   * @param {Problem} problem
+   * @returns {Problem}
+   */
+  locate(problem) {
+    const [list, index, ...field] = wrongFieldOf(problem);
+    const isInList = LISTS.includes(list ?? '') && index !== undefined;
+    const path = isInList ? field : wrongFieldOf(problem);
+    const told = isInList ? problem.detail.replace(`${list}/${index}/`, '') : problem.detail;
+    // That advice is for callers of the API.
+    const detail = told
+      .replace(/ (?:PUT it first|Send it in `files`)\.$/u, ' Check the name, or add its file.')
+      .replace(/or delete that trigger\.$/u, 'or remove its file and deploy with --prune.');
+    return { ...problem, detail, ...this.#placeOf(problem, path) };
+  }
+
+  /**
+   * @param {Problem} problem
+   * @param {readonly string[]} path of the wrong field in its function, DAG or trigger
+   */
+  #placeOf(problem, path) {
+    const { trigger, dag, function: name = '', node, edge } = problem;
+    const file = trigger === undefined ? `dags/${dag}.json` : `triggers/${trigger}.json`;
+    if ((trigger ?? dag) === undefined) return this.#placeInFunction(problem, name, path);
+    if (this.#reader.kindOf(file) !== 'file') return {};
+    const { nodes } = this.#reader.object(file);
+    const nodeAt = Array.isArray(nodes) ? nodes.findLastIndex((one) => one?.id === node) : -1;
+    const guesses = [
+      path,
+      edge === undefined ? [] : ['edges', String(edge)],
+      nodeAt < 0 ? [] : ['nodes', String(nodeAt)],
+      // A detail may begin with its field, such as `schedule/cron`.
+      /^[a-z]+(?:\/\w+)+/u.exec(problem.detail)?.[0].split('/') ?? [],
+      [FIELDS_OF_PROBLEMS.get(problem.type) ?? ''],
+    ];
+    return this.#reader.placeOf(file, guesses.find(({ length }) => length > 0) ?? []);
+  }
+
+  /**
+   * @param {Problem} problem
+   * @param {string} name
+   * @param {readonly string[]} fieldPath
+   */
+  #placeInFunction({ file, line, column, package: dependency, error }, name, fieldPath) {
+    const entry = this.#entries.get(name);
+    if (entry === undefined) return {};
+    const isOfRange = dependency !== undefined && line === undefined;
+    const path = isOfRange ? ['packages', dependency] : fieldPath;
+    const [field = '', member = ''] = path;
+    const envPath = this.#envsOf(name).findLast((one) =>
+      Object.hasOwn(this.#reader.objectAt(SETTINGS_FILE, one), member),
+    );
+    if (field === 'env' && envPath !== undefined)
+      return this.#reader.placeOf(SETTINGS_FILE, [...envPath, member]);
+    const setting = this.#settings.get(name)?.[field];
+    const isOwn = isObject(setting) && member in setting;
+    const declared = this.#imports.get(name)?.declarations.get(member);
+    if (field === 'packages' && !isOwn && declared !== undefined)
+      return this.#reader.placeOf(declared.file, declared.field);
+    if (setting !== undefined)
+      return this.#reader.placeOf(SETTINGS_FILE, ['functions', name, ...path]);
+    // An export that is no function fails where no line of the source runs.
+    if (line === undefined && error?.name === 'TypeError')
+      return { file: entry, ...placeOfExport(this.#reader.text(entry)) };
+    return { file: file === undefined ? entry : posix.join(entry, '..', file), line, column };
+  }
+}
+
+/** The field of a DAG or trigger that a problem of this type is about. */
+const FIELDS_OF_PROBLEMS = new Map([
+  ['dag-cycle', 'edges'],
+  ['dag-empty', 'nodes'],
+  ['unknown-function', 'function'],
+  ['unknown-dag', 'dag'],
+  ['unknown-parameter', 'arguments'],
+  ['route-taken', 'http'],
+]);

@@ -1,0 +1,200 @@
+/**
+ * The server's in-memory record of an invocation, and its conversion for the history. Values stay JSON
+ * text.
+ */
+import { type EmittedEvent, problemOf } from '@stormglass/contract';
+import type { InvocationTarget, Program } from '../protocol/program.ts';
+import type { RunRecord } from '../protocol/run-record.ts';
+import {
+  type ConsistencyLevel,
+  type Failure,
+  type InvocationId,
+  MAIN_SPACE,
+  type SpaceId,
+} from '@stormglass/core';
+import type { Argument, ArgumentMap, InvocationAnswer } from '@stormglass/runtime';
+
+/** Ended invocations that stay in memory without a history. */
+export const INVOCATIONS_RETAINED_MAX = 10_000;
+/** Characters of JSON text over all retained arguments and results. */
+export const RESULT_CHARACTERS_RETAINED_MAX = 64 * 1024 * 1024;
+
+export interface InvocationRecord {
+  readonly id: InvocationId;
+  readonly ordinal: RunRecord['ordinal'];
+  readonly firstBlock: RunRecord['firstBlock'];
+  readonly program: Program;
+  /** `undefined` if the invocation was recovered from a record without arguments. */
+  readonly arguments: ArgumentMap | undefined;
+  /** The DAG or function as it was when it was invoked. */
+  readonly target: InvocationTarget;
+  readonly trigger: RunRecord['trigger'];
+  readonly draft?: RunRecord['draft'];
+  readonly isDryRun?: RunRecord['isDryRun'];
+  readonly consistency: ConsistencyLevel;
+  /** Milliseconds since 1970. */
+  readonly startedAtMs: number;
+  readonly traced: boolean;
+  /** Characters of JSON text that arguments and answer hold. */
+  readonly weight: number;
+  /** `undefined` until the invocation ends. The session token in the answer is signed. */
+  readonly answer: InvocationAnswer | undefined;
+  /**
+   * A request with its idempotency key was first on another machine, so this run had no effect and has that
+   * one's answer. It is kept only if a 202 has named it.
+   */
+  readonly isDuplicate: boolean;
+  readonly retry?: RunRecord['retry'];
+}
+
+/** The answer of an invocation that failed before any attempt. */
+export const failedAnswer = (
+  { id, consistency }: Pick<InvocationRecord, 'id' | 'consistency'>,
+  failure: Failure,
+): InvocationAnswer => ({
+  invocation: id,
+  consistency,
+  attempts: 0,
+  durationUs: 0,
+  results: new Map(),
+  sessionToken: '',
+  failure,
+});
+
+export type InvocationStatusName = 'running' | 'succeeded' | 'failed' | 'cancelled';
+
+function endOf({ failure }: InvocationAnswer): Exclude<InvocationStatusName, 'running'> {
+  if (failure === undefined) return 'succeeded';
+  return failure.type === 'cancelled' ? 'cancelled' : 'failed';
+}
+
+export const statusOf = ({ answer }: InvocationRecord): InvocationStatusName =>
+  answer === undefined ? 'running' : endOf(answer);
+
+/** The last event of a run that has not ended in a scheduler. */
+export function finishedEvent(
+  id: InvocationId,
+  space: SpaceId,
+  answer: InvocationAnswer,
+): EmittedEvent {
+  const { failure, durationUs, attempts } = answer;
+  return {
+    kind: 'invocation.finished',
+    space: space === MAIN_SPACE ? undefined : space,
+    invocation: id,
+    status: endOf(answer),
+    durationUs,
+    attempts,
+    ...(failure && { heardFrom: [], error: { type: failure.type, detail: failure.detail } }),
+  };
+}
+
+type Output = Pick<RunRecord, 'outputField' | 'output' | 'onlySink'>;
+const NO_OUTPUT: Output = { outputField: '', output: [] };
+
+/** Small results are joined into pieces of up to this many characters. */
+const JOINED_RESULT_LENGTH_MAX = 64 * 1024;
+
+/**
+ * `error` for a failure, `result` if one sink has succeeded, else `results`. Undefined results are left out.
+ */
+export function outputOf({ failure, results, hasOtherSinks = false }: InvocationAnswer): Output {
+  if (failure !== undefined)
+    return { outputField: 'error', output: [JSON.stringify(problemOf(failure))] };
+  if (results.size <= 1) {
+    const [onlySink, value] = results.entries().next().value ?? [];
+    if (value !== undefined)
+      return { outputField: 'result', output: [value], ...(hasOtherSinks && { onlySink }) };
+    if (!hasOtherSinks) return NO_OUTPUT;
+  }
+  const output: string[] = [];
+  let text = '{';
+  let separator = '';
+  for (const [sink, value] of results) {
+    if (value === undefined) continue;
+    text += `${separator}${JSON.stringify(sink)}:`;
+    separator = ',';
+    if (text.length + value.length <= JOINED_RESULT_LENGTH_MAX) text += value;
+    else {
+      output.push(text, value);
+      text = '';
+    }
+  }
+  output.push(`${text}}`);
+  return { outputField: 'results', output };
+}
+
+/** The field `results` beside a `result` that is the only one of several sinks; otherwise nothing. */
+export const resultsBeside = ({ onlySink, output }: Output): readonly string[] =>
+  onlySink === undefined ? [] : [`,"results":{"${onlySink}":`, ...output, '}'];
+
+function parametersText(parameters: ReadonlyMap<string, Argument> | undefined): string {
+  let text = '';
+  for (const [name, argument] of parameters ?? []) {
+    const value = 'ref' in argument ? `{"$ref":${JSON.stringify(argument.ref)}}` : argument.value;
+    text += `${text === '' ? '' : ','}"${name}":${value}`;
+  }
+  return `{${text}}`;
+}
+
+/** The arguments as JSON, in the shape of the request. Node and parameter names need no escaping. */
+function argumentsText({ target, arguments: args }: InvocationRecord): string {
+  if (args === undefined) return '';
+  if (target.kind === 'function') return parametersText(args.values().next().value);
+  let text = '';
+  for (const [node, parameters] of args) {
+    if (parameters.size > 0)
+      text += `${text === '' ? '' : ','}"${node}":${parametersText(parameters)}`;
+  }
+  return `{${text}}`;
+}
+
+export function runOf(record: InvocationRecord, isAccepted = false): RunRecord {
+  const { answer } = record;
+  const { outputField, output, onlySink } = answer === undefined ? NO_OUTPUT : outputOf(answer);
+  return {
+    id: record.id,
+    ordinal: record.ordinal,
+    program: record.program,
+    trigger: record.trigger,
+    draft: record.draft,
+    isDryRun: record.isDryRun,
+    consistency: record.consistency,
+    status: statusOf(record),
+    startedAtMs: record.startedAtMs,
+    durationUs: answer?.durationUs ?? 0,
+    attempts: answer?.attempts ?? Math.max(1, record.retry?.attempts ?? 0),
+    workers: answer?.workers ?? [],
+    isTraced: record.traced,
+    isAccepted,
+    firstBlock: record.firstBlock,
+    arguments: argumentsText(record),
+    outputField,
+    output,
+    ...(onlySink !== undefined && { onlySink }),
+    session: answer?.sessionToken ?? '',
+    retry: answer === undefined ? record.retry : undefined,
+  };
+}
+
+/** Characters of JSON text. */
+export function lengthOfArguments(args: ArgumentMap | undefined): number {
+  let length = 0;
+  for (const parameters of args?.values() ?? []) {
+    for (const argument of parameters.values())
+      if ('value' in argument) length += argument.value.length;
+  }
+  return length;
+}
+
+export function mapArguments(args: ArgumentMap, change: (json: string) => string): ArgumentMap {
+  const changed: ArgumentMap = new Map();
+  for (const [node, parameters] of args) {
+    const entries = Array.from(
+      parameters,
+      ([name, one]) => [name, 'ref' in one ? one : { ...one, value: change(one.value) }] as const,
+    );
+    changed.set(node, new Map(entries));
+  }
+  return changed;
+}

@@ -1,0 +1,242 @@
+/**
+ * Finds, lists, pins and traces runs, whether they are in the invocation service, on another machine, or
+ * in the history.
+ */
+import type { RunMarks, RunTotal } from '@stormglass/contract';
+import type { ControlPorts } from '../ports/ports.ts';
+import { needsEvents, newestFirst, type RunFilter } from '../ports/run-filter.ts';
+import {
+  type HistoryPort,
+  keepIfLater,
+  type LatestRuns,
+  type RunPage,
+  type TraceText,
+} from '../ports/run-history.ts';
+import type { DefinitionKind, Program } from '../protocol/program.ts';
+import { isTrial, listed, type RunRecord } from '../protocol/run-record.ts';
+import { mapInSlices } from '../service/map-in-slices.ts';
+import { type InvocationId, oneAtATime } from '@stormglass/core';
+import { ignoreRefusal, type Store } from '@stormglass/runtime';
+import type { EventLog } from '../log/event-log.ts';
+import type { InvocationService } from './invocation-service.ts';
+import { runOf, statusOf, type InvocationRecord } from './invocation-record.ts';
+import type { RemoteRuns } from './remote-runs.ts';
+
+const EARLY_PIN_PREFIX = 'pinned/';
+
+export interface RunDirectoryDependencies {
+  readonly invocations: InvocationService;
+  /** On the controller of a cluster, for `main`. */
+  readonly remote?: RemoteRuns | undefined;
+  readonly history: HistoryPort;
+  readonly log: Pick<EventLog, 'trace'>;
+  readonly turns: ControlPorts['turns'];
+  readonly store: Store;
+  readonly pinsMax: number | undefined;
+  /** When `at` of the log's events was 0, in milliseconds since 1970. */
+  readonly epochMs: number;
+  /** Resolves when the log has the events of every invocation answered so far. */
+  readonly whenLogged: () => Promise<void>;
+  readonly onBug: (error: unknown) => void;
+}
+
+export class RunDirectory {
+  readonly #inTurn = oneAtATime();
+  readonly #deps: RunDirectoryDependencies;
+  /** Invocations pinned while running. The history pins them when they end. */
+  readonly #pinnedEarly = new Set<InvocationId>();
+
+  constructor(deps: RunDirectoryDependencies) {
+    this.#deps = deps;
+  }
+
+  /** Call at start-up, after the accepted invocations have been recovered. */
+  async resumePins(): Promise<void> {
+    const range = { prefix: EARLY_PIN_PREFIX, limit: Number.MAX_SAFE_INTEGER };
+    for (const { key } of await this.#deps.store.scan(range)) {
+      const id = key.slice(EARLY_PIN_PREFIX.length);
+      this.#pinnedEarly.add(id);
+      await this.pin(id, true).catch(ignoreRefusal);
+    }
+  }
+
+  /** Hands an ended invocation to the history. `isAccepted`: it was answered with 202. */
+  onSettled(record: InvocationRecord, isAccepted: boolean): void {
+    const { invocations, history } = this.#deps;
+    const { id } = record;
+    if (record.isDuplicate && !isAccepted) {
+      invocations.release([id]);
+      return;
+    }
+    if (!history.isRecording) return;
+    history.addRun(runOf(record, isAccepted));
+    // Accepted invocations stay in memory until their block is on disk. While writes fail, all stay.
+    if (!isAccepted && !history.isFailing) invocations.release([id]);
+    this.onAdded(id);
+  }
+
+  /** The history has been given the run's record. */
+  onAdded(id: InvocationId): void {
+    if (this.#pinnedEarly.has(id)) this.pin(id, true).catch(ignoreRefusal).catch(this.#deps.onBug);
+  }
+
+  /** Resolves when the invocation ends; `undefined` if it is known not to run. */
+  readonly whenSettled = (id: InvocationId): Promise<unknown> | undefined =>
+    this.#deps.invocations.whenSettled(id) ?? this.#deps.remote?.whenSettled(id);
+
+  /** Does nothing if the invocation has ended or is unknown. */
+  cancel(id: InvocationId): void {
+    this.#deps.invocations.cancel(id);
+    this.#deps.remote?.cancel(id);
+  }
+
+  /** Resolves when the history has been given the record of every run answered so far, on any machine. */
+  async whenReported(): Promise<void> {
+    await this.#deps.remote?.recent();
+  }
+
+  async find(id: InvocationId): Promise<RunRecord | undefined> {
+    const { invocations, history, remote } = this.#deps;
+    const record = invocations.find(id);
+    let run = record === undefined ? await history.find(id) : runOf(record);
+    if (remote !== undefined) run ??= (await remote.find(id)) ?? (await history.find(id));
+    // The service may have taken it over from its machine meanwhile.
+    const adopted = run === undefined ? invocations.find(id) : undefined;
+    if (adopted !== undefined) run = runOf(adopted);
+    return run && this.#withEarlyPin(run);
+  }
+
+  async list(filter: RunFilter, limit: number): Promise<RunPage> {
+    const recent = (await this.#inMemory(filter, limit + 1)).map(listed);
+    const recorded = (await this.#deps.history.reader()?.list(filter, limit)) ?? {
+      runs: [],
+      reached: 0,
+    };
+    const byId = new Map([...recent, ...recorded.runs].map((run) => [run.id, run]));
+    const all = [...byId.values()]
+      .filter(({ ordinal }) => ordinal >= recorded.reached)
+      .toSorted(newestFirst);
+    const runs = all.slice(0, limit);
+    return { runs, reached: all.length > limit ? (runs.at(-1)?.ordinal ?? 0) : recorded.reached };
+  }
+
+  async count(filter: RunFilter): Promise<RunTotal> {
+    const ids = (await this.#inMemory(filter, Infinity)).map(({ id }) => id);
+    const total = await this.#deps.history.reader()?.count(filter, ids);
+    return total ?? { runs: ids.length, exact: true };
+  }
+
+  /** The newest run of each of the DAGs with these ids. */
+  async latestOf(dags: readonly string[]): Promise<LatestRuns> {
+    const { invocations, history, remote } = this.#deps;
+    const elsewhere = (await remote?.recent()) ?? [];
+    // Taken first, because a run leaves the memory when it ends.
+    const recent = invocations.all();
+    const recorded = await history.reader()?.latest(dags);
+    const latest: LatestRuns = new Map();
+    for (const record of recent) {
+      if (record.program.kind !== 'dag' || latest.has(record.program.id) || isTrial(record))
+        continue;
+      const durationUs = record.answer?.durationUs ?? 0;
+      keepIfLater(latest, record.program.id, { ...record, status: statusOf(record), durationUs });
+    }
+    for (const run of elsewhere)
+      if (run.program.kind === 'dag' && !isTrial(run)) keepIfLater(latest, run.program.id, run);
+    for (const [dag, run] of recorded ?? []) keepIfLater(latest, dag, run);
+    return latest;
+  }
+
+  /** The programs of the kept runs of DAGs, or of functions called alone. */
+  async programsOf(kind: DefinitionKind): Promise<readonly Program[]> {
+    const { invocations, history, remote } = this.#deps;
+    const elsewhere = (await remote?.recent()) ?? [];
+    const recent = new Set([...invocations.all(), ...elsewhere].map(({ program }) => program));
+    const recorded = (await history.reader()?.programs()) ?? [];
+    return [...recent, ...recorded].filter((program) => program.kind === kind);
+  }
+
+  /** The marks of each run, in the same order; `undefined` where nothing is recorded. */
+  async marksOf(runs: readonly RunRecord[]): Promise<readonly RunMarks[] | undefined> {
+    return this.#deps.history
+      .reader()
+      ?.marks(runs.map(({ id, firstBlock, startedAtMs }) => ({ id, firstBlock, startedAtMs })));
+  }
+
+  /** The matching runs that the history may lack. If only events can tell, none, once the log has them. */
+  async #inMemory(filter: RunFilter, limit: number): Promise<readonly RunRecord[]> {
+    const elsewhere = (await this.#deps.remote?.recent(filter.argument !== undefined)) ?? [];
+    if (needsEvents(filter)) {
+      await this.#deps.whenLogged();
+      return [];
+    }
+    const runs: RunRecord[] = [];
+    const matches = this.#deps.history.matcherOf(filter);
+    const offer = (offered: RunRecord): void => {
+      const run = this.#withEarlyPin(offered);
+      const { isPinned = false } = run;
+      if (matches(run) && isPinned === (filter.pinned ?? isPinned)) runs.push(run);
+    };
+    await mapInSlices(this.#deps.turns, this.#deps.invocations.all(), (record) => {
+      if (runs.length < limit) offer(runOf(record));
+    });
+    await mapInSlices(this.#deps.turns, elsewhere, offer);
+    return runs.toSorted(newestFirst).slice(0, limit);
+  }
+
+  /** Returns false if the space has too many pins. */
+  async pinIfRoom(id: InvocationId): Promise<boolean> {
+    const { pinsMax } = this.#deps;
+    if (pinsMax !== undefined) return this.#inTurn(() => this.#countAndPin(id, pinsMax));
+    await this.pin(id, true);
+    return true;
+  }
+
+  async #countAndPin(id: InvocationId, pinsMax: number): Promise<boolean> {
+    // A run that has just ended may not be pinned in the history yet.
+    const pinned = new Set(this.#pinnedEarly);
+    const { runs } = await this.list({ targets: [], pinned: true }, pinsMax);
+    for (const run of runs) pinned.add(run.id);
+    if (pinned.add(id).size > pinsMax) return false;
+    await this.pin(id, true);
+    return true;
+  }
+
+  async pin(id: InvocationId, pinned: boolean): Promise<void> {
+    const { invocations, history, remote, store } = this.#deps;
+    const key = `${EARLY_PIN_PREFIX}${id}`;
+    // Its record may arrive right behind the answer that it runs.
+    if (pinned && remote !== undefined) this.#pinnedEarly.add(id);
+    const isElsewhere = remote !== undefined && (await remote.find(id))?.status === 'running';
+    if (!isElsewhere && invocations.whenSettled(id) === undefined) {
+      await this.#deps.whenLogged();
+      await history.reader()?.pin(id, pinned);
+    } else if (pinned) {
+      this.#pinnedEarly.add(id);
+      await store.save([{ key, bytes: Uint8Array.of(1) }]);
+      return;
+    }
+    if (this.#pinnedEarly.delete(id)) await store.remove([key]);
+  }
+
+  /** The run's trace, with the JSON text of its events in pieces. */
+  async trace(
+    { id, firstBlock }: RunRecord,
+    withKeys: boolean,
+  ): Promise<TraceText<readonly string[]>> {
+    const { history, log, epochMs } = this.#deps;
+    await this.#deps.whenLogged();
+    const recorded = await history.trace({ id, firstBlock }, withKeys);
+    if (recorded !== undefined && recorded.kinds.length > 0) return recorded;
+    const events = log.trace(id);
+    const texts = await mapInSlices(this.#deps.turns, events, ({ text }) => text());
+    return {
+      epochMs: events.length === 0 ? undefined : epochMs,
+      kinds: events.map(({ kind }) => kind),
+      events: ['[', texts.join(','), ']'],
+    };
+  }
+
+  #withEarlyPin(run: RunRecord): RunRecord {
+    return this.#pinnedEarly.has(run.id) ? { ...run, isPinned: true } : run;
+  }
+}

@@ -1,0 +1,127 @@
+/**
+ * Tells the controller of a machine's synchronous invocations: sends the records of those that have ended,
+ * in batches, and answers questions about those that run. Records wait while there is no controller.
+ */
+import type { Machines } from '../ports/machines.ts';
+import { within } from '../ports/within.ts';
+import { listed, type RunRecord } from '../protocol/run-record.ts';
+import {
+  AWAIT_RUN,
+  CANCEL_RUN,
+  LIST_RUNNING,
+  type RunningQuery,
+  RUNS_ENDED,
+} from '../protocol/run-topics.ts';
+import { QUESTION_TIMEOUT_MS } from '../protocol/topic.ts';
+import { repeat, type Scope } from '../service/repeat.ts';
+import type { Cancel } from '@stormglass/runtime';
+import { type InvocationRecord, runOf } from './invocation-record.ts';
+import type { InvocationService } from './invocation-service.ts';
+
+/** How long a record waits for others, and so how much the history loses with this machine. */
+const BATCH_DELAY_MS = 20;
+const BATCH_LENGTH_MAX = 512 * 1024;
+/** Characters waiting for a controller. Further records are dropped, because answers must not wait. */
+const BACKLOG_LENGTH_MAX = 128 * 1024 * 1024;
+/** The length of a record beside its arguments and its answer. */
+const RECORD_LENGTH = 200;
+
+export class RunReporter {
+  readonly #machines: Machines;
+  readonly #invocations: InvocationService;
+  readonly #onBug: (error: unknown) => void;
+  readonly #scope: Scope;
+  readonly #backlog: InvocationRecord[] = [];
+  #backlogLength = 0;
+  #lost = 0;
+  #cancelTimer: Cancel | undefined;
+  /** Resolves when the last flush that was asked for is over. */
+  #flushed: Promise<void> = Promise.resolve();
+  /** That flush has not begun, so it will take whatever is added. */
+  #isFlushDue = false;
+
+  /** Answers the controller until the scope ends. */
+  constructor(
+    machines: Machines,
+    invocations: InvocationService,
+    scope: Scope,
+    onBug: (error: unknown) => void,
+  ) {
+    this.#machines = machines;
+    this.#invocations = invocations;
+    this.#onBug = onBug;
+    this.#scope = scope;
+    const { calls } = machines;
+    const awaitRun = async (id: string): Promise<void> => {
+      await invocations.whenSettled(id);
+    };
+    calls.serve(LIST_RUNNING, (query) => this.#running(query), scope.signal);
+    calls.serve(AWAIT_RUN, awaitRun, scope.signal);
+    calls.serve(CANCEL_RUN, (id) => invocations.cancel(id), scope.signal);
+  }
+
+  add(record: InvocationRecord): void {
+    if (this.#backlogLength > BACKLOG_LENGTH_MAX) {
+      this.#lost += 1;
+      return;
+    }
+    this.#backlog.push(record);
+    this.#backlogLength += RECORD_LENGTH + record.weight;
+    this.#cancelTimer ??= this.#scope.timers.after(BATCH_DELAY_MS, () => void this.#flush());
+  }
+
+  /** Gives the last records a moment to reach the controller. Call it before the scope ends. */
+  async drain(): Promise<void> {
+    await within(this.#scope.timers, QUESTION_TIMEOUT_MS, this.#flush());
+  }
+
+  async #running({ id, hasWholeArguments }: RunningQuery): Promise<readonly RunRecord[]> {
+    // Taken before the flush: a run that ends in between is then told of twice, and not missed.
+    const records = id ? [this.#invocations.find(id) ?? []].flat() : this.#invocations.all();
+    const runs = records.map((record) => runOf(record));
+    await this.#flush();
+    return id || hasWholeArguments ? runs : runs.map(listed);
+  }
+
+  /** Resolves when the controller has the records that were added so far. */
+  #flush(): Promise<void> {
+    this.#cancelTimer?.();
+    this.#cancelTimer = undefined;
+    if (this.#isFlushDue || this.#backlog.length === 0) return this.#flushed;
+    this.#isFlushDue = true;
+    this.#flushed = this.#flushed.then(() => this.#sendBacklog()).catch(this.#onBug);
+    return this.#flushed;
+  }
+
+  async #sendBacklog(): Promise<void> {
+    this.#isFlushDue = false;
+    const records = this.#backlog.splice(0);
+    let batch: InvocationRecord[] = [];
+    let length = 0;
+    for (const record of records) {
+      batch.push(record);
+      length += RECORD_LENGTH + record.weight;
+      if (length < BATCH_LENGTH_MAX && record !== records.at(-1)) continue;
+      await this.#send(batch);
+      this.#backlogLength -= length;
+      [batch, length] = [[], 0];
+    }
+  }
+
+  async #send(records: readonly InvocationRecord[]): Promise<void> {
+    const batch = {
+      runs: records.map((record) => runOf(record)),
+      duplicates: records.filter(({ isDuplicate }) => isDuplicate).map(({ id }) => id),
+      isRepeated: false,
+      lost: this.#lost,
+    };
+    this.#lost = 0;
+    await repeat(this.#scope, () => {
+      const controller = this.#machines.controller();
+      if (controller === undefined) return undefined;
+      const call = this.#machines.calls.call(controller, RUNS_ENDED, { ...batch });
+      batch.isRepeated = true;
+      return call;
+    });
+  }
+}
