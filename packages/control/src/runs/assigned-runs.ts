@@ -1,0 +1,132 @@
+/**
+ * Runs the accepted invocations that the controller gives to this machine. One that comes again, after a
+ * broken link or from the next controller, gets the first answer, unless that was a fault of the platform.
+ */
+import type { ControlCluster } from '../ports/cluster.ts';
+import type { Machines } from '../ports/machines.ts';
+import { ASSIGN, type Assignment, CANCEL_ASSIGNED, LIST_ASSIGNED } from '../protocol/run-topics.ts';
+import type { Failure, InvocationId } from '@stormglass/core';
+import {
+  differingParts,
+  ENDED_ATTEMPTS_MAX,
+  failureOfRefusal,
+  type InvocationAnswer,
+  INVOCATIONS_MAX,
+  isPlatformFault,
+  keyReused,
+} from '@stormglass/runtime';
+import { failedAnswer } from './invocation-record.ts';
+
+/** Unlike `unavailable`, this failure does not make the invocation run again. */
+const ANSWER_LOST: Failure = {
+  type: 'internal',
+  detail: 'It has ended, but its answer was lost with the controller. Check what it wrote.',
+};
+
+interface Run {
+  readonly answer: Promise<InvocationAnswer>;
+  readonly hasResponses: boolean;
+  isCancelled: boolean;
+}
+
+type Ended = Pick<InvocationAnswer, 'attempts' | 'failure'>;
+
+export class AssignedRuns {
+  readonly #isReady: () => boolean;
+  readonly #client: ControlCluster['client'];
+  readonly #running = new Map<InvocationId, Run>();
+  /** The ids that the scheduler may remember, oldest first. Storage has no record of a transient failure. */
+  readonly #ended = new Map<InvocationId, Ended>();
+  #lookingUp = 0;
+  readonly #signal: AbortSignal;
+
+  /**
+   * Answers the controller until `signal` aborts.
+   * @param isReady whether the machine has all that a function may ask for
+   */
+  constructor(
+    { calls }: Machines,
+    client: ControlCluster['client'],
+    signal: AbortSignal,
+    isReady: () => boolean,
+  ) {
+    this.#isReady = isReady;
+    this.#client = client;
+    this.#signal = signal;
+    calls.serve(ASSIGN, (assignment) => this.#take(assignment), signal);
+    calls.serve(LIST_ASSIGNED, () => [...this.#running.keys()], signal);
+    calls.serve(CANCEL_ASSIGNED, (id) => this.#cancel(id), signal);
+  }
+
+  /** Whether this machine runs the invocation, and has not closed. */
+  has(id: InvocationId): boolean {
+    return !this.#signal.aborted && this.#running.has(id);
+  }
+
+  /** Whether the controller had responses of the invocation when it gave it to this machine. */
+  hasResponses(id: InvocationId): boolean {
+    return this.#running.get(id)?.hasResponses === true;
+  }
+
+  #take(assignment: Assignment): Promise<InvocationAnswer> | null {
+    const id = assignment.invocation;
+    let run = this.#running.get(id);
+    if (run === undefined) {
+      if (!this.#hasRoom() || !this.#isReady()) return null;
+      const answer = this.#run(assignment).finally(() => this.#running.delete(id));
+      run = { answer, hasResponses: assignment.hasResponses === true, isCancelled: false };
+      this.#running.set(id, run);
+    }
+    if (assignment.isCancelled) this.#cancel(id);
+    return run.answer;
+  }
+
+  /** Those that are being looked up may reach the scheduler too. */
+  #hasRoom(): boolean {
+    return this.#client.unansweredInvocations + this.#lookingUp < INVOCATIONS_MAX;
+  }
+
+  #cancel(id: InvocationId): void {
+    const run = this.#running.get(id);
+    if (run === undefined) return;
+    run.isCancelled = true;
+    this.#client.cancel(id);
+  }
+
+  async #run(assignment: Assignment): Promise<InvocationAnswer> {
+    const id = assignment.invocation;
+    if (assignment.isRepeated || this.#ended.has(id)) {
+      const first = await this.#earlierAnswer(assignment);
+      if (first !== undefined) return first;
+    }
+    // A new controller does not know of the attempts here, and this scheduler takes no number twice.
+    const { attempts = 0, failure } = this.#ended.get(id) ?? {};
+    const isAhead = failure !== undefined && attempts > (assignment.earlier?.attempts ?? 0);
+    const earlier = isAhead ? { attempts, cause: failure.detail } : assignment.earlier;
+    const invoked = this.#client.invokeUnlocked({ ...assignment, earlier });
+    if (this.#running.get(id)?.isCancelled === true) this.#client.cancel(id);
+    const answer = await invoked;
+    this.#ended.delete(id);
+    this.#ended.set(id, { attempts: Math.max(attempts, answer.attempts), failure: answer.failure });
+    if (this.#ended.size > 2 * ENDED_ATTEMPTS_MAX)
+      for (const old of this.#ended.keys().take(ENDED_ATTEMPTS_MAX)) this.#ended.delete(old);
+    return answer;
+  }
+
+  async #earlierAnswer(assignment: Assignment): Promise<InvocationAnswer | undefined> {
+    const { invocation: id, identity, consistency = 'lww' } = assignment;
+    const failed = (failure: Failure): InvocationAnswer =>
+      failedAnswer({ id, consistency }, failure);
+    this.#lookingUp += 1;
+    const found = await this.#client.recall(identity.key, id).catch(failureOfRefusal);
+    this.#lookingUp -= 1;
+    if (found === undefined) {
+      const ended = this.#ended.get(id);
+      const mayRunAgain = assignment.isAccepted === true && isPlatformFault(ended?.failure);
+      return ended === undefined || mayRunAgain ? undefined : failed(ended.failure ?? ANSWER_LOST);
+    }
+    if ('detail' in found) return failed(found);
+    const differs = differingParts(found.identity, identity);
+    return differs.length > 0 ? failed(keyReused(identity.key, differs)) : found.answer;
+  }
+}

@@ -1,0 +1,155 @@
+/**
+ * Keeps what the `fetch` of a space's runs got: with an accepted invocation until it ends, so that it does
+ * not send again after a restart or on another machine, and in the history for Step and the Lab.
+ */
+import type { RecordedResponse } from '@stormglass/contract';
+import type { RunMasking } from '../ports/masking.ts';
+import type { ControlPorts } from '../ports/ports.ts';
+import type { RunRecorder } from '../ports/run-history.ts';
+import { storedResponse } from '../protocol/accepted-records.ts';
+import type { InvocationId } from '@stormglass/core';
+import {
+  type Codec,
+  type FetchOutcome,
+  ignoreRefusal,
+  type ResponseKeeper,
+  type ResponseRecord,
+  type Store,
+} from '@stormglass/runtime';
+import { ReplacedBudget } from '../log/replaced-budget.ts';
+
+const PREFIX = 'responses/';
+const ALL = { limit: Number.MAX_SAFE_INTEGER, onDamaged: () => undefined };
+
+function changeTexts(record: ResponseRecord, change: (text: string) => string): ResponseRecord {
+  const { outcome } = record;
+  if (outcome.type === 'error')
+    return { ...record, outcome: { ...outcome, message: change(outcome.message) } };
+  const changed: FetchOutcome = {
+    ...outcome,
+    statusText: change(outcome.statusText),
+    url: change(outcome.url),
+    headers: outcome.headers.map(([name, value]) => [name, change(value)]),
+    body: change(outcome.body),
+  };
+  return { ...record, outcome: changed };
+}
+
+function publicFormOf(outcome: FetchOutcome): RecordedResponse {
+  if (outcome.type === 'error') return { error: { code: outcome.code, message: outcome.message } };
+  const { status, statusText, url, isRedirected, body, isBase64Encoded } = outcome;
+  const byName = Map.groupBy(outcome.headers, ([name]) => name.toLowerCase());
+  const headers = Array.from(byName, ([name, pairs]) => {
+    const values = pairs.map(([, value]) => value);
+    return [name, values.length === 1 ? values.join('') : values] as const;
+  });
+  return {
+    status,
+    statusText,
+    redirectedTo: isRedirected ? url : undefined,
+    headers: Object.fromEntries(headers),
+    body,
+    isBase64Encoded,
+  };
+}
+
+/** The text for the history; `undefined` if the budget has no room for the response. */
+export const archivedText = (outcome: FetchOutcome, budget: ReplacedBudget): string | undefined =>
+  budget.takeBytes(outcome.type === 'error' ? 0 : outcome.bytes)
+    ? JSON.stringify(publicFormOf(outcome))
+    : undefined;
+
+interface KeptResponsesDependencies {
+  readonly ports: Pick<ControlPorts, 'codecOf' | 'timers'>;
+  readonly store: Store;
+  /** Absent if values must stay out of the history. */
+  readonly history: Pick<RunRecorder, 'addResponse'> | undefined;
+  readonly masking: RunMasking;
+  /** Whether the invocation is accepted and has not ended. */
+  readonly isDurable: (id: InvocationId) => boolean;
+  readonly onBug: (error: unknown) => void;
+}
+
+export class KeptResponses implements ResponseKeeper {
+  readonly #deps: KeptResponsesDependencies;
+  /** The keys in the store, by invocation. */
+  readonly #keys = new Map<InvocationId, Set<string>>();
+  readonly #budget: ReplacedBudget;
+  readonly #codec: Codec<ResponseRecord>;
+
+  constructor(deps: KeptResponsesDependencies) {
+    this.#deps = deps;
+    this.#budget = new ReplacedBudget(deps.ports.timers);
+    this.#codec = deps.ports.codecOf((value) => storedResponse.parse(value));
+  }
+
+  /** Call before the accepted invocations are resumed. */
+  async open(): Promise<void> {
+    const { store } = this.#deps;
+    const note = (key: string): void => this.#note(key.split('/')[1] ?? '', key);
+    const range = { ...ALL, prefix: PREFIX, isKnown: () => true, onDamaged: note };
+    for (const { key } of await store.scan(range)) note(key);
+  }
+
+  /** Call once they are resumed. Removes what a crash has left of ended ones. */
+  forgetEnded(): void {
+    for (const id of this.#keys.keys()) if (!this.#deps.isDurable(id)) this.forget(id);
+  }
+
+  has(id: InvocationId): boolean {
+    return this.#keys.has(id);
+  }
+
+  async load(id: InvocationId): Promise<readonly ResponseRecord[]> {
+    const { onBug } = this.#deps;
+    return this.read(id).catch((error: unknown) => {
+      onBug(error);
+      return [];
+    });
+  }
+
+  /** Like `load`, but rejects if the store refuses. */
+  async read(id: InvocationId): Promise<readonly ResponseRecord[]> {
+    if (!this.has(id)) return [];
+    const stored = await this.#deps.store.scan({ ...ALL, prefix: `${PREFIX}${id}/` });
+    const { unseal, readable } = this.#deps.masking;
+    const records = stored.map(({ bytes }) => this.#codec.decode(bytes));
+    return readable === undefined ? records : records.map((one) => changeTexts(one, unseal));
+  }
+
+  /** On a full disk the run goes on without the record, and may send again after a restart. */
+  async save(id: InvocationId, record: ResponseRecord): Promise<void> {
+    const { store, isDurable, onBug } = this.#deps;
+    if (!isDurable(id)) return;
+    const key = `${PREFIX}${id}/${record.key}`;
+    const bytes = this.#codec.encode(changeTexts(record, this.#deps.masking.seal));
+    if (store.reserve?.(bytes.length) !== undefined) return;
+    this.#note(id, key);
+    await store.save([{ key, bytes }]).catch(ignoreRefusal).catch(onBug);
+  }
+
+  archive(id: InvocationId, ordinal: number, outcome: FetchOutcome): void {
+    const text = this.#deps.history && archivedText(outcome, this.#budget);
+    if (text !== undefined) this.archiveText(id, ordinal, text);
+  }
+
+  archiveText(id: InvocationId, ordinal: number, text: string): void {
+    this.#deps.history?.addResponse(id, ordinal, this.#deps.masking.inJson(id, text));
+  }
+
+  /** Call when an accepted invocation has ended. */
+  forget(id: InvocationId): void {
+    const keys = this.#keys.get(id);
+    if (keys === undefined) return;
+    this.#keys.delete(id);
+    const { store, onBug } = this.#deps;
+    store
+      .remove([...keys])
+      .catch(ignoreRefusal)
+      .catch(onBug);
+  }
+
+  #note(id: InvocationId, key: string): void {
+    this.#keys.set(id, (this.#keys.get(id) ?? new Set<string>()).add(key));
+  }
+}
