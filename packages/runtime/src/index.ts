@@ -250,7 +250,6 @@ export {
   type Resume,
   waitsIn,
   withResume,
-} from './segments/next-segment.ts';
+} from './idempotency/next-segment.ts';
 export { isNoteId } from './messaging/note-id.ts';
 export type { ChangeNote, Note, NoteCursor, StartNote, Watch } from './protocol/values/note.ts';
-} from './idempotency/next-segment.ts';

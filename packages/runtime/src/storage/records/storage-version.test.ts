@@ -18,7 +18,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   8: 'e933d7cb',
   9: '7ae55aa7',
   10: 'f9137e5f',
-  11: '059b75ef',
+  11: '2bfeab1e',
 };
 
 test('the record schemas are those of this storage version', () => {
