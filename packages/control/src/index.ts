@@ -5,7 +5,9 @@ export { type EventHead, EventLog, type LogFollower, recordOf } from './log/even
 export { ReplacedBudget } from './log/replaced-budget.ts';
 export type { RunSummary } from './log/run-summaries.ts';
 export { Calls } from './ports/calls.ts';
+export type { ValueCipher } from './ports/cipher.ts';
 export type { ControlCluster } from './ports/cluster.ts';
+export type { Endpoints } from './ports/endpoints.ts';
 export {
   type EngineStatus,
   ignoreUnreachable,
@@ -86,7 +88,11 @@ export { RemoteResponses, serveResponses } from './runs/remote-responses.ts';
 export { RemoteRuns } from './runs/remote-runs.ts';
 export { RunDirectory } from './runs/run-directory.ts';
 export { RunReporter } from './runs/run-reporter.ts';
+export { areSameDigests, base64Of, base64UrlOf, sha256Of } from './service/digests.ts';
+export { isRecord, isReference, shown } from './service/json-values.ts';
 export { mapInSlices } from './service/map-in-slices.ts';
+export { randomBase64Url, randomHex } from './service/random-ids.ts';
+export type { Scope } from './service/repeat.ts';
 export { boundReached, boundsOf, SPACE_BOUNDS } from './service/space-bounds.ts';
 export { refusalDuringUpgrade, refusalOfLevel, upgradeOf } from './service/upgrade.ts';
 export { TABLES } from './tables/all-tables.ts';

@@ -738,6 +738,9 @@ importers:
 
   packages/control:
     dependencies:
+      '@noble/hashes':
+        specifier: 'catalog:'
+        version: 2.5.1
       '@stormglass/contract':
         specifier: workspace:*
         version: link:../contract
@@ -747,6 +750,9 @@ importers:
       '@stormglass/runtime':
         specifier: workspace:*
         version: link:../runtime
+      croner:
+        specifier: 'catalog:'
+        version: 11.2.0
       zod:
         specifier: 'catalog:'
         version: 4.6.7

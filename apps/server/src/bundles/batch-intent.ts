@@ -2,8 +2,13 @@
  * The stored list of a batch's changes, with what they replace, and their undoing. A definition or key that
  * somebody has changed meanwhile stays. The list is kept until all others are undone.
  */
-import { hash } from 'node:crypto';
-import { type Definition, triggerRecord } from '@stormglass/control';
+import {
+  base64Of,
+  type ControlCluster,
+  type Definition,
+  sha256Of,
+  triggerRecord,
+} from '@stormglass/control';
 import {
   canonicalJson,
   capsuleKinds,
@@ -12,8 +17,8 @@ import {
   type ProblemType,
   type Result,
 } from '@stormglass/core';
-import { storedCodec } from '@stormglass/node';
 import {
+  type Codec,
   failureOfRefusal,
   ignoreRefusal,
   type Store,
@@ -28,7 +33,6 @@ import {
   newNonce,
   referenceTo,
 } from '../catalog/definitions.ts';
-import type { Cluster } from '../cluster/cluster.ts';
 import type { NamedBody } from '../triggers/check-trigger.ts';
 import type { Triggers } from '../triggers/triggers.ts';
 import type { HistoryChange } from './deploy-history.ts';
@@ -71,7 +75,6 @@ const batchIntent = z.object({
   deleted: z.object({ functions: z.array(storedFunction), dags: z.array(storedDag) }).optional(),
 });
 export type Intent = z.infer<typeof batchIntent>;
-const codec = storedCodec((stored) => batchIntent.parse(stored));
 
 /** An undoing that fails in one of these ways is not tried again. */
 const FINAL: ReadonlySet<ProblemType> = new Set([
@@ -83,7 +86,7 @@ const FINAL: ReadonlySet<ProblemType> = new Set([
   'damaged-record',
 ]);
 
-export const digestOf = (content: string): string => hash('sha256', content, 'base64');
+export const digestOf = (content: string): string => base64Of(sha256Of(content));
 
 export const digestOfTrigger = (body: Omit<NamedBody, 'name'>): string => {
   const { function: name, dag, http, schedule, arguments: args = {}, consistency, enabled } = body;
@@ -94,7 +97,7 @@ const isUnchanged = (made: z.infer<typeof change>, etag: string, content: string
   made.etag === undefined ? made.digest === digestOf(content) : made.etag === etag;
 
 export interface BatchDependencies {
-  readonly cluster: Cluster;
+  readonly cluster: ControlCluster;
   readonly catalog: Catalog;
   readonly triggers: Triggers;
 }
@@ -134,10 +137,12 @@ const failureOf = (done: Promise<Result<unknown> | undefined>): Promise<Failure 
 
 export class BatchIntent {
   readonly #deps: BatchDependencies;
+  readonly #codec: Codec<Intent>;
   #notUndone: Intent | undefined;
 
   constructor(deps: BatchDependencies) {
     this.#deps = deps;
+    this.#codec = deps.cluster.ports.codecOf((stored) => batchIntent.parse(stored));
   }
 
   static async isIn(store: Store): Promise<boolean> {
@@ -145,7 +150,9 @@ export class BatchIntent {
   }
 
   save(intent: Intent): Promise<void> {
-    return this.#deps.cluster.ownStore.save([{ key: INTENT_KEY, bytes: codec.encode(intent) }]);
+    return this.#deps.cluster.ownStore.save([
+      { key: INTENT_KEY, bytes: this.#codec.encode(intent) },
+    ]);
   }
 
   /** @param history is saved in the same write, so a deploy is either remembered or undone */
@@ -160,7 +167,7 @@ export class BatchIntent {
   async recover(): Promise<void> {
     const bytes = await this.#deps.cluster.ownStore.load(INTENT_KEY).catch(ignoreRefusal);
     if (bytes === undefined) return;
-    const intent = codec.decode(bytes);
+    const intent = this.#codec.decode(bytes);
     if (this.#isComplete(intent)) await this.remove().catch(ignoreRefusal);
     else await this.undo(intent);
   }
@@ -194,7 +201,7 @@ export class BatchIntent {
 
   /** A new function or sub-DAG can be deleted only when no DAG uses it any more. */
   async #undoDefinitions(intent: Intent): Promise<(Failure | undefined)[]> {
-    const { catalog } = this.#deps;
+    const { catalog, cluster } = this.#deps;
     const made = {
       function: stillMade(catalog.functions, intent.functions, intent.nonce),
       dag: stillMade(catalog.dags, intent.dags ?? [], intent.nonce),
@@ -204,7 +211,8 @@ export class BatchIntent {
       functions: [...goneOf(catalog.functions, deleted?.functions), ...replacedOf(made.function)],
       dags: [...goneOf(catalog.dags, deleted?.dags), ...replacedOf(made.dag)],
     };
-    const restored = catalog.putTogether({ ...replaced, nonce: newNonce(), isUndo: true });
+    const nonce = newNonce(cluster.ports.random);
+    const restored = catalog.putTogether({ ...replaced, nonce, isUndo: true });
     const failures = [await failureOf(restored), await failureOf(this.#undoTriggers(intent))];
     for (const kind of ['dag', 'function'] as const) {
       for (const { name, before, precondition } of made[kind].toReversed())

@@ -4,7 +4,12 @@
  * The changes are listed on disk first, so that a failure or a restart can undo them. Keys go first, since
  * they are the bulk and no code depends on them yet.
  */
-import { type Definition, mapInSlices, type VersionReference } from '@stormglass/control';
+import {
+  type ControlPorts,
+  type Definition,
+  mapInSlices,
+  type VersionReference,
+} from '@stormglass/control';
 import {
   type Dag,
   fail,
@@ -17,8 +22,7 @@ import {
   spaceFull,
   succeed,
 } from '@stormglass/core';
-import { turns } from '@stormglass/node';
-import { failureOfRefusal } from '@stormglass/runtime';
+import { failureOfRefusal, utf8BytesOf } from '@stormglass/runtime';
 import { etagOfDefinition, newNonce } from '../catalog/definitions.ts';
 import type { DagDraft, FunctionDraft } from '../catalog/drafts.ts';
 import type { NamedBody } from '../triggers/check-trigger.ts';
@@ -73,11 +77,16 @@ const countNew = (changes: readonly Change<unknown>[]): number =>
   changes.filter(({ before }) => before === undefined).length;
 
 /** The sizes of what the batch writes, and of what that replaces. */
-async function bytesOf({ keys, functions, dags, triggers }: Batch, deleted: readonly Definition[]) {
+async function bytesOf(
+  turns: ControlPorts['turns'],
+  { keys, functions, dags, triggers }: Batch,
+  deleted: readonly Definition[],
+) {
   const sizeOf = async (values: readonly unknown[]): Promise<number> =>
-    (
-      await mapInSlices(turns, values, (one) => Buffer.byteLength(JSON.stringify(one ?? '')))
-    ).reduce((sum, size) => sum + size, 0);
+    (await mapInSlices(turns, values, (one) => utf8BytesOf(JSON.stringify(one ?? '')))).reduce(
+      (sum, size) => sum + size,
+      0,
+    );
   const definitions = [...functions, ...dags];
   const writtenKeys = bytesOfKeys(keys.map(({ draft }) => draft));
   const replacedKeys = bytesOfKeys(keys.flatMap(({ before }) => before ?? []));
@@ -120,7 +129,11 @@ export class BatchWriter {
       const batch = planned.value;
       const count = [batch.keys, batch.functions, batch.dags, batch.triggers].flat().length;
       if (count === 0 && batch.history === undefined) return succeed(batch.answer);
-      const bytes = await bytesOf(batch, Object.values(this.#deletedBy(batch)).flat());
+      const bytes = await bytesOf(
+        this.#deps.cluster.ports.turns,
+        batch,
+        Object.values(this.#deletedBy(batch)).flat(),
+      );
       const { folder, disk = folder } = this.#deps.cluster;
       // With room for the undoing too, a disk seldom fills half way.
       const needed = bytes.written + 2 * bytes.replaced + count * RECORD_BYTES;
@@ -184,9 +197,10 @@ export class BatchWriter {
 
   async #save(batch: Batch): Promise<Failure | undefined> {
     const { functions, dags, keys } = batch;
+    const { random, turns } = this.#deps.cluster.ports;
     const intent = {
       ...this.#endOf(batch),
-      nonce: newNonce(),
+      nonce: newNonce(random),
       functions: functions.map(({ draft: { name, source }, before }) => ({
         name,
         digest: digestOf(source),

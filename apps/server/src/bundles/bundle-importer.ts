@@ -2,7 +2,13 @@
  * Brings a bundle into a space. Everything is checked and built before the first write.
  */
 import type { bundleBody, BundleImported, FunctionBody } from '@stormglass/contract';
-import { boundReached, boundsOf, refusalDuringUpgrade } from '@stormglass/control';
+import {
+  boundReached,
+  boundsOf,
+  type Endpoints,
+  refusalDuringUpgrade,
+  shown,
+} from '@stormglass/control';
 import {
   fail,
   type Failure,
@@ -14,18 +20,13 @@ import {
   spaceFull,
   succeed,
 } from '@stormglass/core';
-import { turns } from '@stormglass/node';
+import { utf8BytesOf } from '@stormglass/runtime';
 import type * as z from 'zod';
 import { invalidName } from '../catalog/catalog.ts';
 import { draftOf, type FunctionDraft } from '../catalog/drafts.ts';
 import { areEqualFunctions } from '../catalog/equal-versions.ts';
-import type { DraftOptions, FunctionDrafter } from '../catalog/function-drafter.ts';
-import { shown } from '../http/problem-document.ts';
-import type { Masking } from '../outbound/masking.ts';
-import type { Secrets } from '../outbound/secrets.ts';
+import type { DraftOptions, FunctionDrafter, FunctionLoader } from '../catalog/function-ports.ts';
 import { fewAtATime } from '../packages/few-at-a-time.ts';
-import type { LoadBuilder } from '../packages/load-builder.ts';
-import type { EndpointsAccess } from '../triggers/endpoints-access.ts';
 import { type BatchDependencies, digestOf } from './batch-intent.ts';
 import type { Batch, BatchWriter, Change } from './batch-writer.ts';
 import { loweredIn, packagesOf, withinLimits } from './deploy-notes.ts';
@@ -40,11 +41,9 @@ type Body = z.output<typeof bundleBody>;
 interface ImporterDependencies extends BatchDependencies {
   readonly batches: BatchWriter;
   readonly draftFunction: FunctionDrafter;
-  readonly loadBuilder: LoadBuilder;
-  readonly endpoints: EndpointsAccess;
-  readonly secrets: Secrets;
-  readonly masking: Masking;
-  readonly nowMs: () => number;
+  readonly loadFunctions: FunctionLoader;
+  readonly endpoints: Endpoints;
+  readonly hasSecret: (name: string) => boolean;
 }
 
 interface ImportOptions extends DraftOptions {
@@ -161,7 +160,7 @@ export class BundleImporter {
         const where = { [kind]: name.slice(0, 200) };
         if (!NAME_PATTERN.test(name)) return { ...invalidName(name), ...where };
         if (seen.has(name)) return invalid(`The bundle has ${kind}s/${name} twice`, where);
-        if (bytesMax !== undefined && Buffer.byteLength(JSON.stringify(item)) > bytesMax)
+        if (bytesMax !== undefined && utf8BytesOf(JSON.stringify(item)) > bytesMax)
           return { ...boundReached('body'), ...where };
         seen.add(name);
       }
@@ -199,9 +198,7 @@ export class BundleImporter {
     const answer = {
       ...planned.value.answer,
       keys: written + kept > 0 ? { written, replaced, kept } : undefined,
-      missingSecrets: unlessEmpty(
-        [...named].filter((name) => this.#deps.secrets.get(name) === undefined),
-      ),
+      missingSecrets: unlessEmpty([...named].filter((name) => !this.#deps.hasSecret(name))),
     };
     const batch = { ...planned.value, keys: changes, answer };
     return body.deploy === true ? this.#asDeploy(body, drafts, batch) : succeed(batch);
@@ -210,17 +207,16 @@ export class BundleImporter {
   /** Resolves to the changed functions that loaded only in part. */
   async #load({ functions }: Batch): Promise<Result<readonly string[]>> {
     if (functions.length === 0) return succeed([]);
-    const { loadBuilder, masking, secrets } = this.#deps;
+    const { loadFunctions, hasSecret } = this.#deps;
     const definitions = functions.map(({ draft, before }) => ({
       ...draft,
       version: (before?.version ?? 0) + 1,
     }));
-    const { loadCheck } = await loadBuilder();
-    const loaded = await loadCheck.run({ definitions, secrets: [...(masking.readable ?? [])] });
+    const loaded = await loadFunctions(definitions);
     if (loaded.ok) return loaded;
     const { failure } = loaded;
     const causes = secretsNamedBy(definitions.filter(({ name }) => name === failure.function))
-      .filter((name) => secrets.get(name) === undefined)
+      .filter((name) => !hasSecret(name))
       .map((name) => ` The secret ${name} is not set, which may be the cause.`);
     return fail({ ...failure, detail: failure.detail + causes.join('') });
   }
@@ -260,6 +256,7 @@ export class BundleImporter {
     body: FunctionBody & { readonly name: string },
     options: DraftOptions,
   ): Promise<Result<Built>> {
+    const { turns } = this.#deps.cluster.ports;
     if (turns.isSliceOver()) await turns.nextTurn();
     const digest = digestOf(JSON.stringify(body));
     const present = this.#deps.catalog.functions.named(body.name);
@@ -271,6 +268,7 @@ export class BundleImporter {
 
   /** Leaves out the keys that have expired since the export. */
   async #entriesOf(data: NonNullable<Body['data']>): Promise<Result<readonly KeyValue[]>> {
+    const { turns, nowMs: readMs } = this.#deps.cluster.ports;
     const entries = new Map<string, KeyValue>();
     for (const { key, kind = 'register', value, expiresAt } of data) {
       if (turns.isSliceOver()) await turns.nextTurn();
@@ -282,18 +280,18 @@ export class BundleImporter {
       if (entries.has(key)) return fail(invalid(`The bundle has ${shown(key)} twice`, { key }));
       entries.set(key, entry);
     }
-    const nowMs = this.#deps.nowMs();
+    const nowMs = readMs();
     return succeed(
       [...entries.values()].filter(({ expiresAtMs = Infinity }) => expiresAtMs > nowMs),
     );
   }
 
   async #compareKeys(entries: readonly KeyValue[], overwrites: boolean) {
-    const { gateway } = this.#deps.cluster;
+    const { gateway, ports } = this.#deps.cluster;
     const changes: Change<KeyValue>[] = [];
     let kept = 0;
     for (const part of inParts(entries)) {
-      await turns.nextTurn();
+      await ports.turns.nextTurn();
       const held = await Promise.all(part.map(({ key }) => gateway.get(key)));
       for (const [at, draft] of part.entries()) {
         const before = keyValueOf(draft.key, held[at]);

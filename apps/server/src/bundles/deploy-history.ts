@@ -1,10 +1,9 @@
 /**
  * The last deploys of a space. Each has what its names meant just before it, which a rollback brings back.
  */
-import { storedCodec } from '@stormglass/node';
 import type { Store, StoreEntry } from '@stormglass/runtime';
 import * as z from 'zod';
-import { triggerRecord } from '@stormglass/control';
+import { type ControlCluster, triggerRecord } from '@stormglass/control';
 
 const PREFIX = 'deploy/';
 const DEPLOYS_KEPT = 20;
@@ -31,7 +30,9 @@ const deployRecord = z.object({
   ),
 });
 export type Deploy = z.infer<typeof deployRecord>;
-const codec = storedCodec((stored) => deployRecord.parse(stored));
+
+const codecIn = ({ ports }: ControlCluster) =>
+  ports.codecOf((stored) => deployRecord.parse(stored));
 
 /** Changes of the server's own store, saved in one write with the end of a batch. */
 export interface HistoryChange {
@@ -45,25 +46,28 @@ const keysIn = async (store: Store): Promise<readonly string[]> =>
     ({ key }) => key,
   );
 
-export async function changeAdding(store: Store, deploy: Deploy): Promise<HistoryChange> {
-  const keys = await keysIn(store);
+export async function changeAdding(
+  cluster: ControlCluster,
+  deploy: Deploy,
+): Promise<HistoryChange> {
+  const keys = await keysIn(cluster.ownStore);
   const number = Number(keys.at(-1)?.slice(PREFIX.length) ?? 0) + 1;
   const key = PREFIX + String(number).padStart(NUMBER_DIGITS, '0');
   return {
-    saved: [{ key, bytes: codec.encode(deploy) }],
+    saved: [{ key, bytes: codecIn(cluster).encode(deploy) }],
     removed: keys.slice(0, -(DEPLOYS_KEPT - 1)),
   };
 }
 
 /** The newest deploy, and the change that forgets it. `undefined` if there is nothing to go back to. */
 export async function lastDeployIn(
-  store: Store,
+  cluster: ControlCluster,
 ): Promise<{ readonly deploy: Deploy; readonly change: HistoryChange } | undefined> {
-  const keys = await keysIn(store);
+  const keys = await keysIn(cluster.ownStore);
   const key = keys.at(-1);
-  const bytes = key === undefined ? undefined : await store.load(key);
+  const bytes = key === undefined ? undefined : await cluster.ownStore.load(key);
   if (key === undefined || bytes === undefined) return undefined;
-  const deploy = codec.decode(bytes);
+  const deploy = codecIn(cluster).decode(bytes);
   const names = [...deploy.functions, ...deploy.dags, ...deploy.triggers];
   // Going back before the first deploy would only delete the service.
   if (keys.length === 1 && names.every(({ before }) => !before)) return undefined;

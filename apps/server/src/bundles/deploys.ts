@@ -41,7 +41,7 @@ export function historyOfDeploy(
     return { name, before: before && referenceTo(before) };
   };
   const states = new Map(batch.triggers.map(({ name, enabled }) => [name, enabled]));
-  return changeAdding(cluster.ownStore, {
+  return changeAdding(cluster, {
     functions: namesIn('functions').map(noted(catalog.functions.named)),
     dags: namesIn('dags').map(noted(catalog.dags.named)),
     triggers: namesIn('triggers').map((name) => {
@@ -97,7 +97,7 @@ export async function planRollback(
   deps: BatchDependencies,
 ): Promise<Result<Batch & { readonly answer: BundleImported }>> {
   const { cluster, catalog, triggers } = deps;
-  const last = await lastDeployIn(cluster.ownStore);
+  const last = await lastDeployIn(cluster);
   if (last === undefined) return fail(NOTHING_BEFORE);
   const { deploy, change } = last;
   const functions = await versionsOf(catalog.functions, deploy.functions);

@@ -18,7 +18,6 @@ import {
   validateDag,
   withSubDags,
 } from '@stormglass/core';
-import { turns } from '@stormglass/node';
 import { emptyDag, NOUNS } from '../catalog/catalog.ts';
 import { type DagDraft, type FunctionDraft, withCallees } from '../catalog/drafts.ts';
 import { areEqualDags, areEqualFunctions } from '../catalog/equal-versions.ts';
@@ -132,6 +131,7 @@ export class ImportPlan {
 
   async make(): Promise<Result<Omit<Batch, 'keys'> & { readonly answer: BundleImported }>> {
     const { functions, dags, triggers, onConflict } = this.#drafts;
+    const { turns } = this.#deps.cluster.ports;
     await mapInSlices(turns, functions, (draft) =>
       this.#functions.add(draft, (present) => areEqualFunctions(present, draft), onConflict),
     );
@@ -274,6 +274,7 @@ export class ImportPlan {
     }
     const affected = equal.filter(({ name }) => touched.has(name));
     for (const draft of [...this.#changedDags().map((change) => change.draft), ...affected]) {
+      const { turns } = this.#deps.cluster.ports;
       if (turns.isSliceOver()) await turns.nextTurn();
       const dag = [...this.#dags.copies].find(([, to]) => to === draft.name)?.[0] ?? draft.name;
       if (draft.nodes.length === 0) return { ...emptyDag, dag };

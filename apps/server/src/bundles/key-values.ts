@@ -14,7 +14,7 @@ import {
   valueExpiryMs,
   valueOf,
 } from '@stormglass/core';
-import type { SpaceGateway } from '@stormglass/runtime';
+import { type SpaceGateway, utf8BytesOf } from '@stormglass/runtime';
 
 export interface KeyValue {
   readonly key: Key;
@@ -27,7 +27,7 @@ export interface KeyValue {
 }
 
 export const bytesOfKeys = (keys: readonly KeyValue[]): number =>
-  keys.reduce((sum, { key, value }) => sum + Buffer.byteLength(key) + Buffer.byteLength(value), 0);
+  keys.reduce((sum, { key, value }) => sum + utf8BytesOf(key) + utf8BytesOf(value), 0);
 
 /** `undefined` for a key that is absent or deleted. */
 export function keyValueOf(key: Key, capsule: Capsule | undefined): KeyValue | undefined {

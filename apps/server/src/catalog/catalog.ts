@@ -4,6 +4,7 @@
  * A rename takes several durable steps. Its intent is stored first, so that a restart can finish it.
  */
 import {
+  type ControlCluster,
   type Definition,
   type DefinitionKind,
   type InvocationTarget,
@@ -43,15 +44,16 @@ import {
   withCallee,
   withSubDags,
 } from '@stormglass/core';
-import { storedCodec } from '@stormglass/node';
 import {
   type BroughtDefinitions,
+  type Codec,
   ignoreRefusal,
   storedDag,
   storedFunction,
+  utf8BytesOf,
 } from '@stormglass/runtime';
 import * as z from 'zod';
-import { type Cluster, dropDamagedRecords } from '../cluster/cluster.ts';
+import { dropDamagedRecords } from './damaged-records.ts';
 import {
   Definitions,
   etagOfDefinition,
@@ -72,7 +74,6 @@ const renameIntent = z.object({
   to: z.string(),
 });
 type Rename = z.infer<typeof renameIntent>;
-const renameCodec = storedCodec((stored) => renameIntent.parse(stored));
 
 export const NOUNS = { dag: 'DAG', function: 'function' } as const;
 
@@ -137,17 +138,17 @@ interface Changes {
 export class Catalog {
   readonly dags: Definitions<Dag>;
   readonly functions: Definitions<FunctionDefinition>;
-  readonly #cluster: Cluster;
-  readonly #nowMs: () => number;
+  readonly #cluster: ControlCluster;
+  readonly #renameCodec: Codec<Rename>;
   readonly #programs = new WeakMap<Definition, Program>();
   /** A rename that failed half way. It is finished before the next change. */
   #unfinished: Rename | undefined;
   readonly #inTurn = oneAtATime();
   #removalGuard: RemovalGuard | undefined;
 
-  constructor(cluster: Cluster, nowMs: () => number) {
+  constructor(cluster: ControlCluster) {
     this.#cluster = cluster;
-    this.#nowMs = nowMs;
+    this.#renameCodec = cluster.ports.codecOf((stored) => renameIntent.parse(stored));
     const { registry } = cluster.gateway;
     this.dags = new Definitions(
       'dag',
@@ -174,7 +175,8 @@ export class Catalog {
   async load(): Promise<void> {
     await Promise.all([this.dags.load(), this.functions.load()]);
     const intent = await this.#cluster.ownStore.load(RENAME_KEY).catch(ignoreRefusal);
-    if (intent !== undefined) await this.#finish(renameCodec.decode(intent)).catch(ignoreRefusal);
+    if (intent !== undefined)
+      await this.#finish(this.#renameCodec.decode(intent)).catch(ignoreRefusal);
   }
 
   of(kind: DefinitionKind): Definitions<Dag> | Definitions<FunctionDefinition> {
@@ -392,7 +394,9 @@ export class Catalog {
       const { folder, disk = folder } = this.#cluster;
       const refused = disk?.reserve(this.#bytesOf(intent));
       if (refused !== undefined) return fail(refused);
-      await this.#cluster.ownStore.save([{ key: RENAME_KEY, bytes: renameCodec.encode(intent) }]);
+      await this.#cluster.ownStore.save([
+        { key: RENAME_KEY, bytes: this.#renameCodec.encode(intent) },
+      ]);
       await this.#finish(intent);
       return succeed(undefined);
     });
@@ -513,11 +517,12 @@ export class Catalog {
     before: Definition | undefined,
     deleted?: VersionReference,
   ): Pick<Definition, 'id' | 'version' | 'savedAtMs' | 'nonce'> {
+    const { random, nowMs } = this.#cluster.ports;
     return {
-      id: before === undefined ? (deleted?.id ?? newId()) : idOf(before),
+      id: before === undefined ? (deleted?.id ?? newId(random)) : idOf(before),
       version: before === undefined && deleted !== undefined ? deleted.version + 1 : 0,
-      savedAtMs: Math.max(this.#nowMs(), before?.savedAtMs ?? 0),
-      nonce: newNonce(),
+      savedAtMs: Math.max(nowMs(), before?.savedAtMs ?? 0),
+      nonce: newNonce(random),
     };
   }
 
@@ -534,9 +539,7 @@ export class Catalog {
   /** Estimates the bytes that a rename writes. They are reserved first, so that it does not fail half way. */
   #bytesOf({ kind, from }: Rename): number {
     const users = this.dags.all().filter(({ nodes }) => nodes.some((node) => node[kind] === from));
-    return (
-      RENAME_BYTES_MIN + 2 * Buffer.byteLength(JSON.stringify([this.of(kind).named(from), users]))
-    );
+    return RENAME_BYTES_MIN + 2 * utf8BytesOf(JSON.stringify([this.of(kind).named(from), users]));
   }
 
   /** Runs the steps of a rename, skipping those that were done before a crash. */

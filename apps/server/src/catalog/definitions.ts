@@ -2,33 +2,35 @@
  * All versions of the DAGs, or of the functions. The scheduler's registry has the newest version under each
  * name; earlier versions and former names are in the server's own store. Callers must serialize changes.
  */
-import { randomBytes } from 'node:crypto';
 import {
   boundsOf,
+  type ControlCluster,
   type Definition,
   type DefinitionKind,
+  randomBase64Url,
+  randomHex,
   type VersionReference,
 } from '@stormglass/control';
 import { fail, type Failure, type Result, succeed } from '@stormglass/core';
-import { storedCodec, turns } from '@stormglass/node';
 import {
+  type Codec,
   ignoreRefusal,
+  type Random,
   type RegistryChange,
   type Store,
   storeKeyOf,
   StoreRefusal,
 } from '@stormglass/runtime';
-import { type Cluster, dropDamagedRecords } from '../cluster/cluster.ts';
-import { describeDamage } from '../data/open-stores.ts';
+import { dropDamagedRecords } from './damaged-records.ts';
 import { ChangeCounter } from './equal-versions.ts';
 
 /** Definitions saved by earlier releases have no id; their name serves as the id. */
 export const idOf = ({ id, name }: Definition): string => id ?? name;
 
 /** Names cannot contain a dot, so an id never collides with a name. */
-export const newId = (): string => `.${randomBytes(8).toString('base64url')}`;
+export const newId = (random: Random): string => `.${randomBase64Url(random, 8)}`;
 
-export const newNonce = (): string => randomBytes(6).toString('hex');
+export const newNonce = (random: Random): string => randomHex(random, 6);
 
 /**
  * The version number alone may come twice: after a restore, or for a recreated definition. What an earlier
@@ -68,11 +70,10 @@ const TRIMMED_SHARE = 0.75;
 
 export class Definitions<T extends Definition> {
   readonly kind: DefinitionKind;
-  readonly changes = new ChangeCounter<T>((newest, below) => this.versionsBelow(newest, below));
+  readonly changes: ChangeCounter<T>;
   readonly #registry: RegistryAccess<T>;
-  readonly #store: Store;
-  readonly #cluster: Cluster;
-  readonly #codec: ReturnType<typeof storedCodec<T>>;
+  readonly #cluster: ControlCluster;
+  readonly #codec: Codec<T>;
   /** Former name → id. */
   readonly #aliases = new Map<string, string>();
   /** At least the size of the archived versions. Unknown until the archive is first trimmed. */
@@ -80,12 +81,14 @@ export class Definitions<T extends Definition> {
   /** The newest archived version of each id. Read when first asked for, and again after a delete. */
   #lastArchived: Promise<readonly Deleted[]> | undefined;
 
-  constructor(kind: DefinitionKind, registry: RegistryAccess<T>, cluster: Cluster) {
+  constructor(kind: DefinitionKind, registry: RegistryAccess<T>, cluster: ControlCluster) {
     this.kind = kind;
     this.#registry = registry;
-    this.#store = cluster.ownStore;
+    this.changes = new ChangeCounter(cluster.ports.turns, (newest, below) =>
+      this.versionsBelow(newest, below),
+    );
     this.#cluster = cluster;
-    this.#codec = storedCodec(registry.parse);
+    this.#codec = cluster.ports.codecOf(registry.parse);
   }
 
   async load(): Promise<void> {
@@ -94,7 +97,7 @@ export class Definitions<T extends Definition> {
       prefix,
       limit: Number.MAX_SAFE_INTEGER,
     })) {
-      this.#aliases.set(key.slice(prefix.length), Buffer.from(bytes).toString());
+      this.#aliases.set(key.slice(prefix.length), new TextDecoder().decode(bytes));
     }
   }
 
@@ -138,8 +141,9 @@ export class Definitions<T extends Definition> {
   /** The failure to report if the record under this name is damaged. */
   damageOf(name: string): Failure | undefined {
     const storeKey = this.#registryKey(name);
-    if (this.#cluster.folder?.damaged().includes(storeKey) !== true) return undefined;
-    return { type: 'damaged-record', detail: describeDamage(storeKey), [this.kind]: name };
+    const { folder } = this.#cluster;
+    if (folder?.damaged().includes(storeKey) !== true) return undefined;
+    return { type: 'damaged-record', detail: folder.describeDamage(storeKey), [this.kind]: name };
   }
 
   /** `undefined` if the definition has been deleted. */
@@ -241,7 +245,7 @@ export class Definitions<T extends Definition> {
         .take(Math.max(0, excess)),
     ];
     await this.#store.save(
-      [{ key: this.#aliasKey(from), bytes: Buffer.from(id) }],
+      [{ key: this.#aliasKey(from), bytes: new TextEncoder().encode(id) }],
       dropped.map((name) => this.#aliasKey(name)),
     );
     for (const name of dropped) this.#aliases.delete(name);
@@ -279,6 +283,7 @@ export class Definitions<T extends Definition> {
   /** Reads one version of each id, which is its newest, and skips the others. */
   async #readLastArchived(): Promise<readonly Deleted[]> {
     const range = { prefix: `version/${this.kind}/`, limit: 1 };
+    const { turns } = this.#cluster.ports;
     const found: Deleted[] = [];
     let [entry] = await this.#store.scan(range);
     while (entry !== undefined) {
@@ -289,6 +294,10 @@ export class Definitions<T extends Definition> {
       [entry] = await this.#store.scan({ ...range, after: `${this.#versionPrefix(idOf(last))}~` });
     }
     return found.toSorted((a, b) => (b.savedAtMs ?? 0) - (a.savedAtMs ?? 0));
+  }
+
+  get #store(): Store {
+    return this.#cluster.ownStore;
   }
 
   #registryKey(name: string): string {

@@ -2,17 +2,29 @@
  * Tells the versions that changed something from those that only saved the same again. It compares the
  * archived versions, so it also holds for what earlier releases saved.
  */
-import { hash } from 'node:crypto';
-import { posix } from 'node:path';
-import { isDeepStrictEqual } from 'node:util';
-import type { Definition } from '@stormglass/control';
+import { base64Of, type ControlPorts, type Definition, sha256Of } from '@stormglass/control';
 import { isAdapted, canonicalJson, type InTurn, oneAtATime } from '@stormglass/core';
-import { turns } from '@stormglass/node';
 import type { DagDraft, FunctionDraft } from './drafts.ts';
 import { projectTextOf } from './function-project.ts';
 
 /** The versions of a definition below a number, newest first. */
 type VersionsBelow<T> = (newest: T, below: number) => AsyncIterable<T>;
+
+/** For plain values in nested arrays. */
+const areEqual = (a: unknown, b: unknown): boolean =>
+  Array.isArray(a) && Array.isArray(b)
+    ? a.length === b.length && a.every((one, at) => areEqual(one, b[at]))
+    : Object.is(a, b);
+
+/** A path within a function's folder, without its `.`, `..` and empty steps. */
+function normalPathOf(path: string): string {
+  const steps: string[] = [];
+  for (const step of path.split('/')) {
+    if (step === '..') steps.pop();
+    else if (step !== '.' && step !== '') steps.push(step);
+  }
+  return steps.join('/');
+}
 
 const inAnyOrder = (items: Iterable<readonly unknown[]>): readonly string[] =>
   Array.from(items, (item) => JSON.stringify(item)).toSorted();
@@ -35,12 +47,12 @@ const codeOf = (draft: FunctionDraft) => [
 
 /** Whether the author's text is the same, and is built in the same way. */
 export const haveEqualCode = (a: FunctionDraft, b: FunctionDraft): boolean =>
-  isDeepStrictEqual(codeOf(a), codeOf(b));
+  areEqual(codeOf(a), codeOf(b));
 
 function contentOfFunction(draft: FunctionDraft): readonly unknown[] {
   const { source, language, files = {}, timeoutMs, memoryMb, packages, env } = draft;
   // A folder has `./a.js` as `a.js`, and deploying an export must change nothing.
-  const texts = Object.entries(files).map(([path, text]) => [posix.normalize(path), text]);
+  const texts = Object.entries(files).map(([path, text]) => [normalPathOf(path), text]);
   const tables = [inAnyOrder(texts), inOneOrder(packages), inOneOrder(env), objectiveOf(draft)];
   const entry = [draft.export, draft.form, projectTextOf(draft)];
   return [source, language, timeoutMs, memoryMb, draft.needs?.toSorted(), ...entry, ...tables];
@@ -48,7 +60,7 @@ function contentOfFunction(draft: FunctionDraft): readonly unknown[] {
 
 /** Whether saving one in place of the other would change nothing. Names and versions do not count. */
 export const areEqualFunctions = (a: FunctionDraft, b: FunctionDraft): boolean =>
-  isDeepStrictEqual(contentOfFunction(a), contentOfFunction(b));
+  areEqual(contentOfFunction(a), contentOfFunction(b));
 
 /** Equal for DAGs that run alike. Of several edges into one parameter, the order counts. */
 export function graphOf({ nodes, edges }: Pick<DagDraft, 'nodes' | 'edges'>): readonly unknown[] {
@@ -71,13 +83,13 @@ function contentOfDag(dag: DagDraft): readonly unknown[] {
 }
 
 export const areEqualDags = (a: DagDraft, b: DagDraft): boolean =>
-  isDeepStrictEqual(contentOfDag(a), contentOfDag(b));
+  areEqual(contentOfDag(a), contentOfDag(b));
 
 const contentOf = (definition: Definition): readonly unknown[] =>
   'nodes' in definition ? contentOfDag(definition) : contentOfFunction(definition);
 
 const digestOf = (definition: Definition): string =>
-  hash('sha256', JSON.stringify(contentOf(definition)));
+  base64Of(sha256Of(JSON.stringify(contentOf(definition))));
 
 /** Consecutive versions with the same content. */
 export interface EqualVersions {
@@ -88,6 +100,7 @@ export interface EqualVersions {
 
 /** @param versions newest first; `savedAtMs` of a group is that of its newest */
 export async function* foldEqual(
+  turns: ControlPorts['turns'],
   versions: AsyncIterable<Definition>,
 ): AsyncGenerator<EqualVersions> {
   let group: (EqualVersions & { readonly digest: string }) | undefined;
@@ -116,10 +129,12 @@ interface Comparison {
 
 /** Counts changes. It reads the archive only as far back as it is asked, and once for each newest version. */
 export class ChangeCounter<T extends Definition> {
+  readonly #turns: ControlPorts['turns'];
   readonly #versionsBelow: VersionsBelow<T>;
   readonly #comparisons = new WeakMap<T, Comparison>();
 
-  constructor(versionsBelow: VersionsBelow<T>) {
+  constructor(turns: ControlPorts['turns'], versionsBelow: VersionsBelow<T>) {
+    this.#turns = turns;
     this.#versionsBelow = versionsBelow;
   }
 
@@ -142,7 +157,7 @@ export class ChangeCounter<T extends Definition> {
   async #readDownTo(version: number, newest: T, comparison: Comparison): Promise<void> {
     if (comparison.isComplete || comparison.oldest <= version) return;
     for await (const older of this.#versionsBelow(newest, comparison.oldest)) {
-      if (turns.isSliceOver()) await turns.nextTurn();
+      if (this.#turns.isSliceOver()) await this.#turns.nextTurn();
       const digest = digestOf(older);
       if (digest !== comparison.oldestDigest) comparison.replaced.push(older.version);
       comparison.oldest = older.version;

@@ -21,21 +21,8 @@ import type { FunctionDraft } from './drafts.ts';
 import { haveEqualCode } from './equal-versions.ts';
 import type { FunctionAnalyzer } from './function-analyzer.ts';
 import { refusalOfFields, refusalOfSize } from './function-fields.ts';
+import type { DraftOptions, FunctionDrafter } from './function-ports.ts';
 import { projectOf, projectTextOf, withProject } from './function-project.ts';
-
-export interface DraftOptions {
-  /** Whether the caller is the owner. Others get `role-needed` for a package that is not installed. */
-  readonly mayInstall: boolean;
-  /** The body comes from a folder, whose locked versions must fit its ranges. */
-  readonly isDeploy?: boolean | undefined;
-}
-
-/** The function that has this name now keeps the versions of its packages. A failure names the function. */
-export type FunctionDrafter = (
-  name: string,
-  body: FunctionBody,
-  options: DraftOptions,
-) => Promise<Result<FunctionDraft>>;
 
 interface Dependencies {
   readonly cluster: Cluster;

@@ -7,14 +7,7 @@ import type { ClusterStatus } from '@stormglass/contract';
 import type { ControlCluster, EventLog } from '@stormglass/control';
 import { type Capsule, type Key, type SpaceId, unqualify } from '@stormglass/core';
 import type { Supervisor } from '@stormglass/node';
-import {
-  type EventSink,
-  isUserStoreKey,
-  parseStoreKey,
-  type ServerRoles,
-  StoreRefusal,
-  withoutLayer,
-} from '@stormglass/runtime';
+import type { EventSink, ServerRoles } from '@stormglass/runtime';
 import type { Conditions } from '../data/conditions.ts';
 import type { DataFolder } from '../data/data-folder.ts';
 import type { ImageSource } from '../event-log/cluster-image.ts';
@@ -95,21 +88,4 @@ export async function healthOfCluster(
     ...(conditions.length > 0 && { conditions }),
     ...(damagedRecords > 0 && { damagedRecords }),
   };
-}
-
-/** Removes damaged records for good. Rejects with a {@link StoreRefusal} if the disk refuses. */
-export async function dropDamagedRecords(
-  { client, folder }: Cluster,
-  storeKeys: readonly string[],
-): Promise<void> {
-  if (folder === undefined) return;
-  // User keys are deleted through storage, which counts them and notifies the caches.
-  for (const recordKey of storeKeys) {
-    const storeKey = withoutLayer(recordKey);
-    if (!isUserStoreKey(storeKey) || !folder.damaged().includes(recordKey)) continue;
-    const { space, name } = unqualify(parseStoreKey(storeKey).key);
-    const deleted = await client.in(space).delete(name);
-    if (!deleted.ok) throw new StoreRefusal(deleted.failure);
-  }
-  await folder.drop(new Set(storeKeys));
 }

@@ -18,7 +18,7 @@ import type { Conditions } from './conditions.ts';
 import { DataLock, LOCK_FILE, PID_FILE } from './data-lock.ts';
 import { identityOf, makePrivate, makeTreePrivate } from './files.ts';
 import { BACKUP_FOLDER, DATA_ENTRIES, PACKAGES_FOLDER } from './folder-layout.ts';
-import { DAMAGE_REMEDY, openStores, type FolderSettings } from './open-stores.ts';
+import { DAMAGE_REMEDY, describeDamage, type FolderSettings, openStores } from './open-stores.ts';
 import { Purge } from './purge.ts';
 import { finishRestore } from './restore.ts';
 import { ADDRESS_FILE, writeAddress } from './server-address.ts';
@@ -203,6 +203,8 @@ export class DataFolder {
   damaged(): readonly string[] {
     return this.#opened.flatMap(({ store }) => store.damaged());
   }
+
+  readonly describeDamage = describeDamage;
 
   /** Removes the listed records if they are still damaged. */
   async drop(storeKeys: ReadonlySet<string>): Promise<void> {

@@ -7,6 +7,7 @@ import { fail, type Failure, type Result, succeed } from '@stormglass/core';
 import { identifyRequest, type RequestIdentity } from '@stormglass/runtime';
 import { digestOf } from '../http/read-body.ts';
 import { type Content, keyOf } from '../http/read-content.ts';
+import { apiKeySecretsIn } from './api-key-headers.ts';
 import type { Address } from './endpoint-address.ts';
 import { type RequestParts, valueInHead } from './request-values.ts';
 import type { Route } from './route-table.ts';
@@ -75,7 +76,7 @@ export async function identityOf(
     const mayBeShown = route.idempotencyPath !== undefined || isPublic;
     return mayBeShown ? succeed(identityWith(shared)) : fail(OF_UNKNOWN_CALLER);
   }
-  const apiKey = apiKeys.keyForTrigger(request.headers, route.trigger)?.id ?? null;
+  const apiKey = apiKeys.keyForTrigger(apiKeySecretsIn(request.headers), route.trigger)?.id ?? null;
   const scope = digestOf([apiKey, credentials, parts.method, [...parts.params]]);
   return succeed(identityWith(`${shared}\n${scope}`));
 }

@@ -8,6 +8,7 @@ import { isSameSecret } from '../access/secrets.ts';
 import type { BodyCodec } from '../http/body-codec.ts';
 import { isApiKeySecret } from '../triggers/api-keys.ts';
 import { isReserved, LAMBDA_SEGMENT } from '../triggers/path-pattern.ts';
+import { apiKeySecretsIn } from './api-key-headers.ts';
 import { type CallDependencies, callEndpoint } from './call-endpoint.ts';
 import { allowsOrigin, answerPreflight, preflightMethodOf, setCorsHeaders } from './cors.ts';
 import { type Address, addressOf, NOTHING_HERE, type Spaces } from './endpoint-address.ts';
@@ -144,7 +145,8 @@ export class EndpointsApp {
     if (!trigger.enabled) refuse(response, NOTHING_HERE.type, NOTHING_HERE.detail);
     else if (
       http.auth === 'none' ||
-      address.services.apiKeys.keyForTrigger(request.headers, trigger) !== undefined
+      address.services.apiKeys.keyForTrigger(apiKeySecretsIn(request.headers), trigger) !==
+        undefined
     )
       return route;
     else refuse(response.setHeader('www-authenticate', 'Bearer'), 'unauthorized', NEEDS_KEY);

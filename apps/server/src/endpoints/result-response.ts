@@ -1,8 +1,8 @@
 /**
  * Turns the result of a run into an HTTP response.
  */
+import { isRecord } from '@stormglass/control';
 import { validateHeaderName, validateHeaderValue } from '../http/node-http.ts';
-import { isRecord } from '../triggers/check-trigger.ts';
 import { isStudioCookie } from './credentials.ts';
 
 export interface ResultResponse {

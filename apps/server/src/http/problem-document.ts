@@ -2,22 +2,10 @@
  * Builds problem documents (RFC 9457) from failures and schema errors.
  */
 import { type Problem, problemFor } from '@stormglass/contract';
+import { shown } from '@stormglass/control';
 import type * as z from 'zod';
 
 export { HELP_PATH, problemFor, problemOf } from '@stormglass/contract';
-
-const VALUE_SHOWN_MAX = 80;
-
-/** Describes a received value briefly, for an error message. */
-export function shown(value: unknown): string {
-  if (value === undefined) return 'nothing';
-  if (Array.isArray(value)) return 'an array';
-  if (typeof value === 'object' && value !== null) return 'an object';
-  const text =
-    JSON.stringify(typeof value === 'string' ? value.slice(0, VALUE_SHOWN_MAX) : value) ??
-    typeof value;
-  return text.length <= VALUE_SHOWN_MAX ? text : `${text.slice(0, VALUE_SHOWN_MAX)}…`;
-}
 
 function valueAt(root: unknown, path: readonly PropertyKey[]): unknown {
   let value = root;

@@ -6,6 +6,7 @@
  * has to traverse them.
  */
 import { createHash } from 'node:crypto';
+import { isRecord, isReference } from '@stormglass/control';
 import {
   canonicalJson,
   decodeText,
@@ -111,12 +112,6 @@ function unpack(bytes: Uint8Array, depthMax: number): unknown {
     throw new Refusal('malformed-msgpack', detail);
   }
 }
-
-const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
-
-export const isReference = (value: unknown): value is { readonly $ref: unknown } =>
-  isRecord(value) && Object.hasOwn(value, '$ref') && Object.keys(value).length === 1;
 
 function checkName(text: unknown): void {
   if (typeof text !== 'string' || text.length <= NAME_LENGTH_MAX) return;

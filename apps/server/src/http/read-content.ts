@@ -3,7 +3,8 @@
  * come out, as JSON text. For large bodies this runs on a separate thread (body-codec-main.ts).
  */
 import { isUtf8 } from 'node:buffer';
-import { fail, type Failure, parseJsonText, type Result, succeed } from '@stormglass/core';
+import { fail, parseJsonText, type Result, succeed } from '@stormglass/core';
+import { ARGUMENTS_TOO_LARGE } from '../triggers/ports.ts';
 import { digestOf, VALUE_DEPTH_MAX } from './read-body.ts';
 import { readMultipart, readUrlEncoded } from './read-form.ts';
 
@@ -41,11 +42,6 @@ const TEXT_TYPE =
 
 /** `request` and `body` are two more levels. */
 const DEPTH_MAX = VALUE_DEPTH_MAX - 1;
-
-export const ARGUMENTS_TOO_LARGE: Failure = {
-  type: 'body-too-large',
-  detail: 'As JSON, the arguments from this request would take more than 40 MB. Send it in parts.',
-};
 
 /** By its value, what a byte of UTF-8 takes in a JSON string. */
 const ESCAPED_BYTES = Uint8Array.from({ length: 256 }, (_, byte) =>

@@ -3,9 +3,10 @@
  * on a delete, a misspelt filter, a precondition that nothing evaluates.
  */
 import type { Problem } from '@stormglass/contract';
+import { shown } from '@stormglass/control';
 import type { FastifyRequest } from 'fastify';
 import type { EndpointDescription } from './endpoint-description.ts';
-import { FIELDS_NAMED_MAX, pointer, problemFor, shown } from './problem-document.ts';
+import { FIELDS_NAMED_MAX, pointer, problemFor } from './problem-document.ts';
 
 const PRECONDITIONS = ['If-Match', 'If-None-Match'];
 

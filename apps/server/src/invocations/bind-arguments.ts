@@ -2,6 +2,7 @@
  * Binds a request's arguments to the parameters of the functions registered now. Each argument becomes JSON
  * text, or a reference to the key from which it is read.
  */
+import { isReference, shown } from '@stormglass/control';
 import {
   calleeOf,
   type Dag,
@@ -21,8 +22,6 @@ import {
   succeed,
 } from '@stormglass/core';
 import type { Argument, ArgumentMap } from '@stormglass/runtime';
-import { shown } from '../http/problem-document.ts';
-import { isReference } from '../http/read-body.ts';
 
 type FindFunction = (name: FunctionName) => FunctionDefinition | undefined;
 

@@ -3,12 +3,11 @@
  * and outlast a class. An uploaded lesson hides a built-in one with the same id until it is deleted.
  */
 import type { LessonSummary } from '@stormglass/contract';
-import { type StoredLesson, Table, type TableCluster, TABLES } from '@stormglass/control';
+import { shown, type StoredLesson, Table, type TableCluster, TABLES } from '@stormglass/control';
 import { fail, must, type Result, succeed } from '@stormglass/core';
 import { digestOf } from '@stormglass/lessons';
 import { builtInLessons, type LessonFile } from '@stormglass/lessons/built-in';
 import { parseStoredLesson } from '@stormglass/lessons/read';
-import { shown } from '../http/problem-document.ts';
 import { LessonChecker } from './lesson-checker.ts';
 
 const UPLOADED_MAX = 100;

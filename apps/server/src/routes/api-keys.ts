@@ -11,7 +11,7 @@ import type { ServerContext } from './server-context.ts';
 const tag = 'Triggers';
 const path = '/api/v1/api-keys';
 
-export const apiKeyRoutes = ({ apiKeys }: ServerContext): readonly Endpoint[] => [
+export const apiKeyRoutes = ({ apiKeys, endpoints }: ServerContext): readonly Endpoint[] => [
   bodyEndpoint({
     method: 'POST',
     path,
@@ -25,7 +25,7 @@ export const apiKeyRoutes = ({ apiKeys }: ServerContext): readonly Endpoint[] =>
     problems: ['trigger-not-found', 'unknown-function', 'unavailable'],
     handle: async ({ headers }, body) =>
       answerResult(await apiKeys.create(body), ({ key, secret }) =>
-        privateJson(201, { ...apiKeys.detailOf(key, headers), secret }),
+        privateJson(201, { ...apiKeys.detailOf(key, () => endpoints.urlOf(headers)), secret }),
       ),
   }),
   endpoint({
@@ -37,7 +37,7 @@ export const apiKeyRoutes = ({ apiKeys }: ServerContext): readonly Endpoint[] =>
     problems: [],
     handle: async ({ headers }) => {
       const details = await mapInSlices(turns, apiKeys.all(), (key) =>
-        apiKeys.detailOf(key, headers),
+        apiKeys.detailOf(key, () => endpoints.urlOf(headers)),
       );
       return jsonWithList(200, {}, 'apiKeys', details);
     },

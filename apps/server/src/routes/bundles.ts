@@ -8,6 +8,7 @@ import {
   expiryFactsOf,
   type Problem,
 } from '@stormglass/contract';
+import { isRecord } from '@stormglass/control';
 import * as z from 'zod';
 import { bundledDag, bundledFunction, bundledTrigger, byName } from '../bundles/bundled-bodies.ts';
 import { secretsNamedBy } from '../bundles/secret-names.ts';
@@ -26,7 +27,6 @@ import { EACH_ITEM } from '../http/read-body.ts';
 import { valueInSlices } from '../http/value-in-slices.ts';
 import { originalOfDag } from '../spaces/originals.ts';
 import { scanKeys } from '../spaces/scan-keys.ts';
-import { isRecord } from '../triggers/check-trigger.ts';
 import type { ServerContext } from './server-context.ts';
 
 const tag = 'Bundles';

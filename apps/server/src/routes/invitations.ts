@@ -8,7 +8,7 @@ import {
   invitationList,
   invitationPatch,
 } from '@stormglass/contract';
-import type { Invitation } from '@stormglass/control';
+import { type Invitation, shown } from '@stormglass/control';
 import * as z from 'zod';
 import { untilOf } from '../access/invitations.ts';
 import { mayManage, roleNeeded } from '../access/role-needed.ts';
@@ -22,7 +22,7 @@ import {
   type EndpointInput,
   queryEndpoint,
 } from '../http/endpoint.ts';
-import { problemFor, shown } from '../http/problem-document.ts';
+import { problemFor } from '../http/problem-document.ts';
 
 const path = '/api/v1/invitations';
 const common = { path, tag: 'Class', needs: 'present', action: 'Inviting' } as const;

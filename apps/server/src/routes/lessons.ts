@@ -11,6 +11,7 @@ import {
   solutionsQuery,
   uploadedLesson,
 } from '@stormglass/contract';
+import { shown } from '@stormglass/control';
 import { formatSolutionList, type LessonProblem } from '@stormglass/lessons';
 import { isLessonId, LESSON_LENGTH_MAX, parseLesson } from '@stormglass/lessons/read';
 import {
@@ -30,7 +31,7 @@ import {
 } from '../http/endpoint.ts';
 import { wantsJsonOnly } from '../http/header-list.ts';
 import { conflictAnswer, existenceConflict, existenceHeaders } from '../http/preconditions.ts';
-import { problemFor, shown } from '../http/problem-document.ts';
+import { problemFor } from '../http/problem-document.ts';
 import type { LessonStore } from '../lessons/lesson-store.ts';
 import type { ServerContext } from './server-context.ts';
 

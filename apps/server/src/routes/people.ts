@@ -2,14 +2,14 @@
  * `/api/v1/people`: everybody who came with an invitation.
  */
 import { personList, personPatch, personSummary } from '@stormglass/contract';
-import type { SignIn } from '@stormglass/control';
+import { shown, type SignIn } from '@stormglass/control';
 import { cleanName } from '../access/person-names.ts';
 import { mayManage, roleNeeded } from '../access/role-needed.ts';
 import type { SignIns } from '../access/sign-ins.ts';
 import type { Classroom } from '../class/classroom.ts';
 import { type HttpAnswer, NO_CONTENT, privateJson, refuse } from '../http/answer.ts';
 import { bodyEndpoint, endpoint, type Endpoint, type EndpointInput } from '../http/endpoint.ts';
-import { problemFor, shown } from '../http/problem-document.ts';
+import { problemFor } from '../http/problem-document.ts';
 
 const path = '/api/v1/people';
 const common = {

@@ -8,13 +8,13 @@ import {
   questionDetail,
   questionPatch,
 } from '@stormglass/contract';
-import type { Question } from '@stormglass/control';
+import { type Question, shown } from '@stormglass/control';
 import { type Result, succeed } from '@stormglass/core';
 import type { Classroom } from '../class/classroom.ts';
 import { questionFor } from '../class/question.ts';
 import { answerResult, type HttpAnswer, privateJson, refuse } from '../http/answer.ts';
 import { bodyEndpoint, endpoint, type Endpoint, type EndpointInput } from '../http/endpoint.ts';
-import { problemFor, shown } from '../http/problem-document.ts';
+import { problemFor } from '../http/problem-document.ts';
 
 const path = '/api/v1/questions';
 const detailAnswer = {

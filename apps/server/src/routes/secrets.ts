@@ -8,6 +8,7 @@ import {
   secretDetail,
   secretList,
 } from '@stormglass/contract';
+import { shown } from '@stormglass/control';
 import { NAME_PATTERN } from '@stormglass/core';
 import { invalidName } from '../catalog/catalog.ts';
 import {
@@ -19,7 +20,7 @@ import {
   refuseFailure,
 } from '../http/answer.ts';
 import { bodyEndpoint, endpoint, type Endpoint } from '../http/endpoint.ts';
-import { problemFor, shown } from '../http/problem-document.ts';
+import { problemFor } from '../http/problem-document.ts';
 import { normalEntry } from '../outbound/host-pattern.ts';
 import { canBeFound } from '../outbound/redaction.ts';
 import { secretNotFound } from '../outbound/secrets.ts';

@@ -11,7 +11,7 @@ import {
   type SpaceDetail,
   spaceList,
 } from '@stormglass/contract';
-import type { SignIn } from '@stormglass/control';
+import { shown, type SignIn } from '@stormglass/control';
 import { isSpaceId } from '@stormglass/core';
 import type { SpaceUsage } from '@stormglass/runtime';
 import { roleNeeded } from '../access/role-needed.ts';
@@ -19,7 +19,7 @@ import { PERSONAL_SPACE_PREFIX } from '../access/sign-ins.ts';
 import { type HttpAnswer, json, NO_CONTENT, refuse } from '../http/answer.ts';
 import { bodyEndpoint, endpoint, type Endpoint, type EndpointInput } from '../http/endpoint.ts';
 import { conflictAnswer, existenceConflict, existenceHeaders } from '../http/preconditions.ts';
-import { problemFor, shown } from '../http/problem-document.ts';
+import { problemFor } from '../http/problem-document.ts';
 import { refusalOf } from '../spaces/space-rights.ts';
 import type { Space } from '../spaces/space.ts';
 import type { ServerContext } from './server-context.ts';

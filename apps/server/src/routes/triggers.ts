@@ -2,7 +2,7 @@
  * `/api/v1/triggers`: HTTP endpoints and schedules.
  */
 import { triggerBody, triggerDetail, triggerList } from '@stormglass/contract';
-import { mapInSlices } from '@stormglass/control';
+import { isRecord, mapInSlices, type Trigger } from '@stormglass/control';
 import type { Failure } from '@stormglass/core';
 import { turns } from '@stormglass/node';
 import { type HttpAnswer, jsonWithList, NO_CONTENT, refuseFailure } from '../http/answer.ts';
@@ -16,18 +16,23 @@ import {
   revalidationHeader,
   tagged,
 } from '../http/preconditions.ts';
-import { isRecord } from '../triggers/check-trigger.ts';
-import { triggerNotFound, type Triggers } from '../triggers/triggers.ts';
+import { triggerNotFound } from '../triggers/triggers.ts';
 import { contractHeader, readableRows } from '../http/released-clients.ts';
 import type { ServerContext } from './server-context.ts';
 
 const tag = 'Triggers';
 const path = '/api/v1/triggers/{name}';
 
-function read(triggers: Triggers, { param, headers }: EndpointInput): HttpAnswer {
-  const trigger = triggers.get(param('name'));
+const detailOf = (
+  { triggers, endpoints }: ServerContext,
+  trigger: Trigger,
+  headers: EndpointInput['headers'],
+) => triggers.detailOf(trigger, () => endpoints.urlOf(headers));
+
+function read(context: ServerContext, { param, headers }: EndpointInput): HttpAnswer {
+  const trigger = context.triggers.get(param('name'));
   if (trigger === undefined) return refuseFailure(triggerNotFound(param('name')));
-  const detail = triggers.detailOf(trigger, headers);
+  const detail = detailOf(context, trigger, headers);
   return {
     kind: 'json',
     status: 200,
@@ -37,9 +42,9 @@ function read(triggers: Triggers, { param, headers }: EndpointInput): HttpAnswer
   };
 }
 
-const refuseWrite = (triggers: Triggers, input: EndpointInput, failure: Failure): HttpAnswer =>
+const refuseWrite = (context: ServerContext, input: EndpointInput, failure: Failure): HttpAnswer =>
   failure.type === 'version-conflict'
-    ? conflictAnswer(input, failure, read(triggers, input))
+    ? conflictAnswer(input, failure, read(context, input))
     : refuseFailure(failure);
 
 /** From the raw body, where each value is JSON text, because a schema drops an entry called `__proto__`. */
@@ -54,7 +59,7 @@ function argumentsIn(rawBody: unknown): Record<string, unknown> | undefined {
   );
 }
 
-const putTrigger = (triggers: Triggers): Endpoint =>
+const putTrigger = (context: ServerContext): Endpoint =>
   bodyEndpoint({
     method: 'PUT',
     path,
@@ -83,15 +88,15 @@ const putTrigger = (triggers: Triggers): Endpoint =>
     ],
     handle: async (input, body) => {
       const named = { ...body, name: input.param('name'), arguments: argumentsIn(input.rawBody) };
-      const saved = await triggers.put(named, preconditionOf(input));
-      if (!saved.ok) return refuseWrite(triggers, input, saved.failure);
+      const saved = await context.triggers.put(named, preconditionOf(input));
+      if (!saved.ok) return refuseWrite(context, input, saved.failure);
       const { trigger, created } = saved.value;
-      return tagged(created ? 201 : 200, triggers.detailOf(trigger, input.headers));
+      return tagged(created ? 201 : 200, detailOf(context, trigger, input.headers));
     },
   });
 
-export const triggerRoutes = ({ triggers }: ServerContext): readonly Endpoint[] => [
-  putTrigger(triggers),
+export const triggerRoutes = (context: ServerContext): readonly Endpoint[] => [
+  putTrigger(context),
   endpoint({
     method: 'GET',
     path: '/api/v1/triggers',
@@ -102,8 +107,8 @@ export const triggerRoutes = ({ triggers }: ServerContext): readonly Endpoint[] 
     answers: { 200: { description: 'All of them, by name.', schema: triggerList } },
     problems: [],
     handle: async ({ headers }) => {
-      const details = await mapInSlices(turns, triggers.all(), (one) =>
-        triggers.detailOf(one, headers),
+      const details = await mapInSlices(turns, context.triggers.all(), (one) =>
+        detailOf(context, one, headers),
       );
       return jsonWithList(200, {}, 'triggers', readableRows(headers, details));
     },
@@ -116,7 +121,7 @@ export const triggerRoutes = ({ triggers }: ServerContext): readonly Endpoint[] 
     headers: [revalidationHeader],
     answers: { 200: { description: 'With `ETag`.', schema: triggerDetail }, ...NOT_MODIFIED },
     problems: ['trigger-not-found'],
-    handle: (input) => read(triggers, input),
+    handle: (input) => read(context, input),
   }),
   endpoint({
     method: 'DELETE',
@@ -128,8 +133,8 @@ export const triggerRoutes = ({ triggers }: ServerContext): readonly Endpoint[] 
     answers: { 204: { description: 'Deleted.' } },
     problems: ['trigger-not-found', 'version-conflict'],
     handle: async (input) => {
-      const removed = await triggers.remove(input.param('name'), preconditionOf(input));
-      return removed.ok ? NO_CONTENT : refuseWrite(triggers, input, removed.failure);
+      const removed = await context.triggers.remove(input.param('name'), preconditionOf(input));
+      return removed.ok ? NO_CONTENT : refuseWrite(context, input, removed.failure);
     },
   }),
 ];

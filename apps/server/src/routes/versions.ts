@@ -2,8 +2,9 @@
  * The versions of DAGs and functions, also of deleted ones.
  */
 import { deletedList, functionArtifact, versionList, type VersionList } from '@stormglass/contract';
-import type { Definition, DefinitionKind } from '@stormglass/control';
+import { type Definition, type DefinitionKind, shown } from '@stormglass/control';
 import { compareTexts, type FunctionDefinition } from '@stormglass/core';
+import { turns } from '@stormglass/node';
 import * as z from 'zod';
 import { notFound, NOUNS } from '../catalog/catalog.ts';
 import { type Definitions, idOf, referenceTo } from '../catalog/definitions.ts';
@@ -11,7 +12,7 @@ import { foldEqual } from '../catalog/equal-versions.ts';
 import { type HttpAnswer, json, refuse, refuseFailure } from '../http/answer.ts';
 import { type Endpoint, queryEndpoint } from '../http/endpoint.ts';
 import { pageQuery } from '../http/page-query.ts';
-import { problemFor, shown } from '../http/problem-document.ts';
+import { problemFor } from '../http/problem-document.ts';
 import type { Resource } from './definitions.ts';
 import type { ServerContext } from './server-context.ts';
 
@@ -107,7 +108,7 @@ export function versionRoutes<T extends Definition>(
           await runs.whenReported();
           const counts = await history.reader()?.runCounts(kind, idOf(newest));
           const page: VersionList = { versions: [], deleted: isDeleted || undefined };
-          for await (const equal of foldEqual(definitions.versionsBelow(newest, cursor))) {
+          for await (const equal of foldEqual(turns, definitions.versionsBelow(newest, cursor))) {
             const [version, ...earlier] = equal.versions;
             if (page.versions.length === limit)
               return json(200, { ...page, cursor: String(version + 1) });

@@ -2,13 +2,13 @@
  * Copies a DAG with its sub-DAGs, functions and keys into a space, all or nothing. Nothing is overwritten.
  */
 import type { CopyMade } from '@stormglass/contract';
+import type { ControlCluster } from '@stormglass/control';
 import { type Key, type Result, succeed, valueOf } from '@stormglass/core';
 import type { BatchWriter } from '../bundles/batch-writer.ts';
 import { freeName } from '../bundles/free-name.ts';
 import { bytesOfKeys, type KeyValue } from '../bundles/key-values.ts';
 import type { Catalog } from '../catalog/catalog.ts';
 import { type DagDraft, type FunctionDraft, withCallees } from '../catalog/drafts.ts';
-import type { Cluster } from '../cluster/cluster.ts';
 
 export interface Original {
   readonly dag: DagDraft;
@@ -27,11 +27,11 @@ interface Plan extends Original {
 const asNew = <Draft>(draft: Draft) => ({ draft });
 
 export class Copies {
-  readonly #cluster: Cluster;
+  readonly #cluster: ControlCluster;
   readonly #catalog: Catalog;
   readonly #batches: BatchWriter;
 
-  constructor(cluster: Cluster, catalog: Catalog, batches: BatchWriter) {
+  constructor(cluster: ControlCluster, catalog: Catalog, batches: BatchWriter) {
     this.#cluster = cluster;
     this.#catalog = catalog;
     this.#batches = batches;

@@ -4,7 +4,7 @@
  * `main`, whose other keys are private.
  */
 import type { EventRecord } from '@stormglass/contract';
-import { mapInSlices, type RunRecord } from '@stormglass/control';
+import { isReference, mapInSlices, type RunRecord } from '@stormglass/control';
 import {
   type Capsule,
   fail,
@@ -20,7 +20,6 @@ import { turns } from '@stormglass/node';
 import { bytesOfKeys, type KeyValue, keyValueOf } from '../bundles/key-values.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { TracedKeys } from '../history/read-trace.ts';
-import { isReference } from '../http/read-body.ts';
 import type { Original } from './copies.ts';
 import { scanKeys } from './scan-keys.ts';
 import type { SpaceServices } from './space-services.ts';

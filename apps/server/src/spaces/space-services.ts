@@ -14,13 +14,13 @@ import {
   serveResponses,
 } from '@stormglass/control';
 import { type InvocationId, MAIN_SPACE, type MachineId } from '@stormglass/core';
-import { nodeTimers } from '@stormglass/node';
 import { INVOCATIONS_MAX, type Timers } from '@stormglass/runtime';
 import { BatchWriter } from '../bundles/batch-writer.ts';
 import { BundleImporter } from '../bundles/bundle-importer.ts';
 import { Catalog } from '../catalog/catalog.ts';
 import type { FunctionAnalyzer } from '../catalog/function-analyzer.ts';
-import { type FunctionDrafter, makeFunctionDrafter } from '../catalog/function-drafter.ts';
+import { makeFunctionDrafter } from '../catalog/function-drafter.ts';
+import type { FunctionDrafter, FunctionLoader } from '../catalog/function-ports.ts';
 import type { Cipher } from '../cluster/cipher.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { type ExampleCatalog, makeExampleCatalog } from '../examples/example-catalog.ts';
@@ -108,7 +108,7 @@ export function makeServices(deps: ServicesDependencies, ofMachine?: OfMachine):
   const { cluster, analyzeFunction, metrics, nowMs, onBug } = deps;
   const { startedAtMs: epochMs, whenLogged, log } = cluster;
   const bounds = boundsOf(cluster);
-  const catalog = new Catalog(cluster, nowMs);
+  const catalog = new Catalog(cluster);
   const history: RunHistory = new RunHistory({
     epochMs,
     thread: deps.historyThread,
@@ -181,8 +181,12 @@ export function makeServices(deps: ServicesDependencies, ofMachine?: OfMachine):
     analyzeFunction,
   );
   const { endpoints } = deps;
-  const triggers = new Triggers({ cluster, catalog, endpoints, nowMs });
+  const triggers = new Triggers({ cluster, catalog, endpoints });
   const draftFunction = makeFunctionDrafter({ ...deps, catalog });
+  const loadFunctions: FunctionLoader = async (definitions) => {
+    const { loadCheck } = await deps.loadBuilder();
+    return loadCheck.run({ definitions, secrets: [...(masking.readable ?? [])] });
+  };
   const parts = { cluster, catalog, triggers };
   const batches = new BatchWriter(parts);
   const services = {
@@ -202,7 +206,14 @@ export function makeServices(deps: ServicesDependencies, ofMachine?: OfMachine):
     examples,
     batches,
     copies: new Copies(cluster, catalog, batches),
-    bundles: new BundleImporter({ ...deps, ...parts, batches, draftFunction, secrets, masking }),
+    bundles: new BundleImporter({
+      ...parts,
+      batches,
+      endpoints,
+      draftFunction,
+      loadFunctions,
+      hasSecret: (name) => secrets.get(name) !== undefined,
+    }),
     triggers,
     apiKeys: new ApiKeys({ ...deps, catalog, triggers }),
     endpoints,
@@ -233,10 +244,15 @@ export function manageServices(deps: ServicesDependencies): ManagedServices {
   const serving = new AbortController();
   const opened = deps.history && history.open(deps.history);
   const term = new AbortController();
-  const schedules = new Schedules({ ...deps, ...services, timers: deps.timers ?? nodeTimers });
+  const schedules = new Schedules({ ...services, timers: deps.timers });
+  const scheduling = new AbortController();
+  const stopSchedules = (): Promise<void> => {
+    scheduling.abort();
+    return schedules.whenStopped();
+  };
   return {
     services,
-    stopSchedules: () => schedules.close(),
+    stopSchedules,
     start: async () => {
       await Promise.all([
         services.outboundHosts.lead(term.signal),
@@ -254,11 +270,11 @@ export function manageServices(deps: ServicesDependencies): ManagedServices {
       responses.forgetEnded();
       remote?.start(serving.signal);
       await runs.resumePins();
-      await schedules.start(term.signal);
+      await schedules.start(scheduling.signal);
     },
     close: async () => {
       queueing.abort();
-      await schedules.close();
+      await stopSchedules();
       term.abort();
       stopKeeping?.();
       await Promise.all([cluster.whenLogged(), opened]);

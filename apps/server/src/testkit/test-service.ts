@@ -45,7 +45,7 @@ export async function makeTestService(
   > = {},
 ) {
   const cluster = await startTestCluster({ workers: 0 });
-  const catalog = new Catalog(cluster, Date.now);
+  const catalog = new Catalog(cluster);
   const source = 'export default () => 1';
   await catalog.putFunction({
     name: 'one',

@@ -2,48 +2,48 @@
  * The API keys of a space. Each lists the ids of its triggers and functions, so it follows a rename and never
  * opens something else that takes a name later. On a machine of a cluster this is a copy, which only reads.
  */
-import { randomBytes, timingSafeEqual } from 'node:crypto';
-import type { IncomingHttpHeaders } from 'node:http';
 import type { ApiKeyBody, ApiKeyDetail } from '@stormglass/contract';
 import {
   type ApiKey,
+  areSameDigests,
+  base64Of,
   boundReached,
   boundsOf,
+  type ControlCluster,
+  type Endpoints,
+  randomHex,
   refusalDuringUpgrade,
+  sha256Of,
+  shown,
   Table,
   TABLES,
   type Trigger,
+  type ValueCipher,
 } from '@stormglass/control';
 import { fail, type FunctionDefinition, type Result, succeed } from '@stormglass/core';
-import { digestOf } from '../access/secrets.ts';
-import { bearerOf } from '../access/sign-ins.ts';
+import type { Random } from '@stormglass/runtime';
 import type { Catalog } from '../catalog/catalog.ts';
 import { idOf } from '../catalog/definitions.ts';
-import type { Cipher } from '../cluster/cipher.ts';
-import type { Cluster } from '../cluster/cluster.ts';
-import { shown } from '../http/problem-document.ts';
-import type { EndpointsAccess } from './endpoints-access.ts';
 import { triggerNotFound, type Triggers } from './triggers.ts';
 
 /** Twenty capitals and digits, like an access key id of AWS. */
-const newKeyId = (): string => `SGAK${randomBytes(8).toString('hex').toUpperCase()}`;
+const newKeyId = (random: Random): string => `SGAK${randomHex(random, 8).toUpperCase()}`;
 
 /** Hexadecimal, so that a double click selects it whole and no shell reads anything into it. */
-const newSecret = (): string => `sgk_${randomBytes(24).toString('hex')}`;
+const newSecret = (random: Random): string => `sgk_${randomHex(random, 24)}`;
 
 /** Judges by the form, so that revoked secrets and those of other spaces count too. */
 export const isApiKeySecret = (text: string): boolean => /^sgk_[\da-f]{48}$/u.test(text);
 
 /** The start of a digest finds the key; the whole is then compared in constant time. */
-const indexOf = (digest: Uint8Array): string => Buffer.from(digest).toString('hex', 0, 12);
+const indexOf = (digest: Uint8Array): string => base64Of(digest.subarray(0, 12));
 
 interface ApiKeysDependencies {
-  readonly cluster: Cluster;
+  readonly cluster: ControlCluster;
   readonly catalog: Catalog;
   readonly triggers: Triggers;
-  readonly cipher: Cipher;
-  readonly endpoints: EndpointsAccess;
-  readonly nowMs: () => number;
+  readonly cipher: ValueCipher;
+  readonly endpoints: Endpoints;
 }
 
 export class ApiKeys {
@@ -85,23 +85,23 @@ export class ApiKeys {
     return this.#table.get(id);
   }
 
-  /** @param headers of the request that is answered, whose address decides `url` */
-  detailOf(key: ApiKey, headers: IncomingHttpHeaders): ApiKeyDetail {
-    const { catalog, triggers, endpoints } = this.#deps;
+  /** @param urlOf gives the address under which the caller reaches the space's endpoints */
+  detailOf(key: ApiKey, urlOf: () => string): ApiKeyDetail {
+    const { catalog, triggers } = this.#deps;
     return {
       id: key.id,
       name: key.name,
       triggers: key.triggers.flatMap(({ id, name }) => (triggers.get(name)?.id === id ? name : [])),
       functions: key.functions.flatMap((listed) => catalog.functions.newest(listed)?.name ?? []),
-      url: endpoints.urlOf(headers),
+      url: urlOf(),
       createdAt: new Date(key.createdAtMs).toISOString(),
     };
   }
 
-  /** The key that lists the trigger, and whose secret is in `Authorization: Bearer` or `X-Api-Key`. */
-  keyForTrigger(headers: IncomingHttpHeaders, trigger: Trigger): ApiKey | undefined {
-    return [bearerOf(headers), headers['x-api-key']]
-      .map((secret) => (typeof secret === 'string' ? this.#withSecret(secret.trim()) : undefined))
+  /** The first key that has one of the secrets, and lists the trigger. */
+  keyForTrigger(secrets: readonly string[], trigger: Trigger): ApiKey | undefined {
+    return secrets
+      .map((secret) => this.#withSecret(secret))
       .find((key) => key?.triggers.some(({ id }) => id === trigger.id));
   }
 
@@ -116,7 +116,7 @@ export class ApiKeys {
   async create(
     body: ApiKeyBody,
   ): Promise<Result<{ readonly key: ApiKey; readonly secret: string }>> {
-    const secret = newSecret();
+    const secret = newSecret(this.#deps.cluster.ports.random);
     const made = await this.#recordOf(body, secret);
     if (!made.ok) return made;
     const key = made.value;
@@ -139,20 +139,20 @@ export class ApiKeys {
   }
 
   async #recordOf(body: ApiKeyBody, secret: string): Promise<Result<ApiKey>> {
-    const { cluster, cipher, nowMs } = this.#deps;
+    const { cluster, cipher } = this.#deps;
     const listed = this.#listedIn(body);
     if (!listed.ok) return listed;
     const refusal = refusalDuringUpgrade(cluster, TABLES.apiKeys.title, 19);
     if (refusal !== undefined) return fail(refusal);
-    const id = newKeyId();
+    const id = newKeyId(cluster.ports.random);
     const encrypted = await cipher.encrypt(secret, this.#contextOf(id));
     if (!encrypted.ok) return encrypted;
     return succeed({
       id,
       name: body.name || undefined,
-      createdAtMs: nowMs(),
+      createdAtMs: cluster.ports.nowMs(),
       ...listed.value,
-      digest: new Uint8Array(digestOf(secret)),
+      digest: sha256Of(secret),
       encrypted: encrypted.value,
     });
   }
@@ -178,9 +178,9 @@ export class ApiKeys {
 
   #withSecret(secret: string): ApiKey | undefined {
     this.#byDigest ??= new Map(this.#table.sorted().map(([, key]) => [indexOf(key.digest), key]));
-    const digest = digestOf(secret);
+    const digest = sha256Of(secret);
     const key = this.#byDigest.get(indexOf(digest));
-    return key !== undefined && timingSafeEqual(key.digest, digest) ? key : undefined;
+    return key !== undefined && areSameDigests(key.digest, digest) ? key : undefined;
   }
 
   #contextOf(id: string): string {

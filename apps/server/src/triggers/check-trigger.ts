@@ -2,14 +2,12 @@
  * Checks what the schema of a trigger cannot: its target, its arguments, and the parts of an HTTP endpoint.
  */
 import type { HttpTrigger, triggerBody } from '@stormglass/contract';
-import type { DefinitionKind } from '@stormglass/control';
+import { type DefinitionKind, isRecord, isReference, shown } from '@stormglass/control';
 import { fail, type Failure, NAME_PATTERN, type Result, succeed } from '@stormglass/core';
 import type * as z from 'zod';
 import { invalidName } from '../catalog/catalog.ts';
 import type { DagDraft, FunctionDraft } from '../catalog/drafts.ts';
 import { originOf } from '../config/setting-texts.ts';
-import { shown } from '../http/problem-document.ts';
-import { isReference } from '../http/read-body.ts';
 import { bindDagArguments, bindFunctionArguments } from '../invocations/bind-arguments.ts';
 import { parsePath } from './path-pattern.ts';
 import { parseRequestPath } from './request-path.ts';
@@ -32,9 +30,6 @@ const invalid = (what: string): Failure => ({
 
 const unexpected = (field: string, expected: string, came: unknown): Failure =>
   invalid(`${field}: expected ${expected}, got ${shown(came)}`);
-
-export const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 const mapValues = (record: object, change: (value: unknown) => unknown): object =>
   Object.fromEntries(Object.entries(record).map(([name, value]) => [name, change(value)]));

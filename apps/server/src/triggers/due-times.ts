@@ -2,10 +2,10 @@
  * The times at which a schedule is due, in milliseconds since 1970.
  */
 import type { ScheduleTrigger } from '@stormglass/contract';
+import { shown } from '@stormglass/control';
 import { fail, type Failure, must, type Result, succeed } from '@stormglass/core';
 import type * as Croner from 'croner';
 import * as z from 'zod';
-import { shown } from '../http/problem-document.ts';
 
 export interface DueTimes {
   /** Set if the schedule is due only once. */

@@ -6,8 +6,9 @@ import { type BoundRequest, type InvocationTarget, lengthOfArguments } from '@st
 import {
   type ConsistencyLevel,
   fail,
-  functionForms,
+  type Failure,
   type FunctionDefinition,
+  functionForms,
   hasDefault,
   invocationLevel,
   type NodeId,
@@ -17,9 +18,8 @@ import {
   type Result,
   succeed,
 } from '@stormglass/core';
-import type { Argument, ArgumentMap } from '@stormglass/runtime';
+import { type Argument, type ArgumentMap, utf8BytesOf } from '@stormglass/runtime';
 import { type Catalog, notFound } from '../catalog/catalog.ts';
-import { ARGUMENTS_TOO_LARGE } from '../http/read-content.ts';
 
 export interface Port {
   readonly node: NodeId;
@@ -126,13 +126,19 @@ export function formWarningOf({ ports }: OpenPorts): string | undefined {
 
 /** A body grows by escapes, and with each port that gets it. The message to a worker has 64 MB at most. */
 export const ARGUMENTS_BYTES_MAX = 40 * 1024 * 1024;
+
+export const ARGUMENTS_TOO_LARGE: Failure = {
+  type: 'body-too-large',
+  detail: 'As JSON, the arguments from this request would take more than 40 MB. Send it in parts.',
+};
+
 const BYTES_PER_CHARACTER_MAX = 3;
 
 function isTooLarge(args: ArgumentMap): boolean {
   if (lengthOfArguments(args) * BYTES_PER_CHARACTER_MAX <= ARGUMENTS_BYTES_MAX) return false;
   let bytes = 0;
   for (const argument of args.values().flatMap((parameters) => parameters.values())) {
-    if ('value' in argument) bytes += Buffer.byteLength(argument.value);
+    if ('value' in argument) bytes += utf8BytesOf(argument.value);
     if (bytes > ARGUMENTS_BYTES_MAX) return true;
   }
   return false;

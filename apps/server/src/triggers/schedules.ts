@@ -7,18 +7,19 @@
 import type { ScheduleTrigger } from '@stormglass/contract';
 import {
   boundsOf,
+  type ControlCluster,
+  type ControlPorts,
   type InvocationService,
   makeProgram,
   type Mark,
+  type Scope,
   Table,
   TABLES,
   type Trigger,
 } from '@stormglass/control';
-import type { Failure, InvocationId } from '@stormglass/core';
-import { turns } from '@stormglass/node';
-import { ignoreRefusal, type Timers } from '@stormglass/runtime';
+import { type Failure, type InvocationId, must } from '@stormglass/core';
+import { ignoreRefusal } from '@stormglass/runtime';
 import type { Catalog } from '../catalog/catalog.ts';
-import type { Cluster } from '../cluster/cluster.ts';
 import { ambiguousZoneOf, type DueTimes, dueTimesOf, prepareDueTimes } from './due-times.ts';
 import { scheduledEventOf } from './scheduled-event.ts';
 import { probeCluster, StallMeter } from './stall-meter.ts';
@@ -39,13 +40,12 @@ interface Plan {
 }
 
 interface SchedulesDependencies {
-  readonly cluster: Cluster;
+  readonly cluster: ControlCluster;
   readonly catalog: Catalog;
   readonly triggers: Triggers;
   readonly invocations: InvocationService;
-  readonly nowMs: () => number;
-  readonly timers: Pick<Timers, 'after'>;
-  readonly onBug: (error: unknown) => void;
+  /** Wake the schedules; by default those of the ports. */
+  readonly timers?: Scope['timers'] | undefined;
 }
 
 const dueAfterOf = ({ dueAfterMs, savedAtMs }: Trigger): number => dueAfterMs ?? savedAtMs;
@@ -61,34 +61,39 @@ export class Schedules implements ScheduleHooks {
   readonly #awaited = new WeakSet<Promise<unknown>>();
   /** Those of them that were seen to wait in the queue, or for another try. */
   readonly #heldUp = new WeakSet<Promise<unknown>>();
-  readonly #stalls: StallMeter;
+  readonly #ports: ControlPorts;
+  /** Set by `start`. */
+  #started: (Scope & { readonly stalls: StallMeter }) | undefined;
   #cancelTimer: (() => void) | undefined;
   #looking: Promise<void> | undefined;
   #hasChanged = false;
   #isLookWanted = false;
-  #isClosed = false;
 
   constructor(deps: SchedulesDependencies) {
     this.#deps = deps;
     this.#marks = new Table(deps.cluster, TABLES.scheduleMarks);
-    this.#stalls = new StallMeter({ ...deps, probe: () => probeCluster(deps.cluster) });
+    this.#ports = deps.cluster.ports;
     deps.triggers.useSchedules(this);
   }
 
-  /** Call this when the triggers are loaded, and the accepted invocations resumed. */
-  async start(term: AbortSignal): Promise<void> {
-    const { triggers } = this.#deps;
-    await this.#marks.lead(term);
+  /**
+   * Call this when the triggers are loaded, and the accepted invocations resumed. No look begins after
+   * `signal` has aborted.
+   */
+  async start(signal: AbortSignal): Promise<void> {
+    const { cluster, triggers, timers = this.#ports.timers } = this.#deps;
+    const { nowMs } = this.#ports;
+    const stalls = new StallMeter({ timers, signal, nowMs, probe: () => probeCluster(cluster) });
+    this.#started = { timers, signal, stalls };
+    signal.addEventListener('abort', () => this.#cancelTimer?.());
+    await this.#marks.lead(signal);
     for (const { schedule } of triggers.all()) if (schedule) await prepareDueTimes(schedule);
     triggers.onChange(() => this.#onChange());
     this.#onChange();
   }
 
-  /** Resolves when no further run can start. */
-  async close(): Promise<void> {
-    this.#isClosed = true;
-    this.#stalls.close();
-    this.#cancelTimer?.();
+  /** Once the signal has aborted, resolves when no further run can start. */
+  async whenStopped(): Promise<void> {
     await this.#looking;
   }
 
@@ -106,7 +111,7 @@ export class Schedules implements ScheduleHooks {
   nextRunAt(trigger: Trigger): string | undefined {
     const plan = this.#planOf(trigger);
     if (plan === undefined || plan.nextMs === Infinity) return undefined;
-    const nowMs = Math.floor(this.#deps.nowMs());
+    const nowMs = Math.floor(this.#ports.nowMs());
     const nextMs = plan.nextMs > nowMs ? plan.nextMs : (plan.times.after(nowMs) ?? nowMs);
     return new Date(nextMs).toISOString();
   }
@@ -118,7 +123,7 @@ export class Schedules implements ScheduleHooks {
     if (this.#plans.has(trigger)) return this.#plans.get(trigger);
     const times = dueTimesOf(schedule);
     // It was checked when it was saved, but this machine may know other time zones.
-    if (!times.ok) this.#deps.onBug(new Error(`${trigger.name}: ${times.failure.detail}`));
+    if (!times.ok) this.#ports.onBug(new Error(`${trigger.name}: ${times.failure.detail}`));
     const plan = times.ok
       ? { trigger, times: times.value, nextMs: this.#nextOf(trigger, times.value) }
       : undefined;
@@ -148,8 +153,8 @@ export class Schedules implements ScheduleHooks {
 
   #lookIn(delayMs: number): void {
     this.#cancelTimer?.();
-    if (this.#isClosed) return;
-    this.#cancelTimer = this.#deps.timers.after(delayMs, () => {
+    if (this.#started?.signal.aborted !== false) return;
+    this.#cancelTimer = this.#started.timers.after(delayMs, () => {
       this.#looking = this.#lookAndWait();
     });
   }
@@ -157,18 +162,19 @@ export class Schedules implements ScheduleHooks {
   async #lookAndWait(): Promise<void> {
     this.#isLookWanted = false;
     const wakeMs = await this.#look().catch((error: unknown) => {
-      this.#deps.onBug(error);
+      this.#ports.onBug(error);
       return Number.MAX_SAFE_INTEGER;
     });
     this.#looking = undefined;
     if (this.#isLookWanted) this.#lookIn(0);
     else if (wakeMs !== undefined)
-      this.#lookIn(Math.max(0, Math.min(LOOK_MS_MAX, Math.ceil(wakeMs - this.#deps.nowMs()))));
+      this.#lookIn(Math.max(0, Math.min(LOOK_MS_MAX, Math.ceil(wakeMs - this.#ports.nowMs()))));
   }
 
   /** Serves the schedules that are due. Resolves with the next due time, or `undefined` if none is left. */
   async #look(): Promise<number | undefined> {
-    const { triggers, nowMs, onBug } = this.#deps;
+    const { triggers } = this.#deps;
+    const { nowMs, onBug, turns } = this.#ports;
     if (this.#hasChanged) {
       this.#hasChanged = false;
       await this.#removeMarksOfDeleted().catch(ignoreRefusal);
@@ -178,7 +184,8 @@ export class Schedules implements ScheduleHooks {
     const served: Promise<void>[] = [];
     for (const trigger of triggers.all()) {
       if (turns.isSliceOver()) await turns.nextTurn();
-      const isCurrent = !this.#isClosed && triggers.get(trigger.name) === trigger;
+      const isCurrent =
+        this.#started?.signal.aborted === false && triggers.get(trigger.name) === trigger;
       const plan = isCurrent ? this.#planOf(trigger) : undefined;
       if (plan === undefined || plan.nextMs === Infinity) continue;
       plans.push(plan);
@@ -219,12 +226,13 @@ export class Schedules implements ScheduleHooks {
 
   /** Notes whether the run outlasts its schedule's interval without a fault of the platform. */
   async #time({ trigger, times }: Plan, dueMs: number, id: InvocationId): Promise<void> {
-    const { invocations, nowMs } = this.#deps;
+    const { invocations } = this.#deps;
+    const { nowMs } = this.#ports;
     const [startedMs, followingMs] = [nowMs(), times.after(dueMs)];
     const settled = invocations.whenSettled(id);
     const followsSlowRun = this.#slowRuns.delete(trigger.id);
     if (settled === undefined || followingMs === undefined) return;
-    const endMeasurement = this.#stalls.measure();
+    const endMeasurement = must(this.#started, 'a run has started').stalls.measure();
     const { attempts } = await settled;
     // A stall counts twice, for the take-over or the new connections that follow it.
     const ownMs = nowMs() - startedMs - 2 * endMeasurement();
@@ -264,7 +272,7 @@ export class Schedules implements ScheduleHooks {
     if (invocation !== id) return this.#pass(plan, dueMs, invocation);
     staged.apply();
     this.#advance(plan);
-    this.#time(plan, dueMs, id).catch(this.#deps.onBug);
+    this.#time(plan, dueMs, id).catch(this.#ports.onBug);
   }
 
   /** Marks the times up to `dueMs` as done, without starting a run. */
@@ -279,7 +287,7 @@ export class Schedules implements ScheduleHooks {
   #advance(plan: Plan): void {
     const { trigger, times } = plan;
     plan.nextMs = this.#nextOf(trigger, times);
-    if (plan.nextMs <= this.#deps.nowMs()) this.#lookSoon();
+    if (plan.nextMs <= this.#ports.nowMs()) this.#lookSoon();
     // A PUT may have replaced the trigger while the mark was saved.
     const current = this.#deps.triggers.get(trigger.name);
     if (current !== undefined && current !== trigger) this.#plans.delete(current);

@@ -2,15 +2,14 @@
  * Measures for how long the platform stands still, so that a run which a fault has held up is not taken for
  * a slow function. Leases notice a fault only after seconds, and a schedule may be due every second.
  */
-import { LIST_ASSIGNED } from '@stormglass/control';
-import { type Cancel, failureOfRefusal, type Timers } from '@stormglass/runtime';
-import type { Cluster } from '../cluster/cluster.ts';
+import { type ControlCluster, LIST_ASSIGNED, type Scope } from '@stormglass/control';
+import { type Cancel, failureOfRefusal } from '@stormglass/runtime';
 
 /** The pause between probes. A run that is shorter causes none. */
 const PROBE_MS = 250;
 
 /** Whether the store and every machine answer. Hangs for as long as one of them does. */
-export async function probeCluster({ ownStore, machines }: Cluster): Promise<boolean> {
+export async function probeCluster({ ownStore, machines }: ControlCluster): Promise<boolean> {
   const serving = machines?.view().machines.filter(({ state }) => state === 'ready') ?? [];
   const asked = serving.map(async ({ id }) =>
     machines?.calls.call(id, LIST_ASSIGNED, null, Infinity),
@@ -20,10 +19,9 @@ export async function probeCluster({ ownStore, machines }: Cluster): Promise<boo
   return refusal === undefined && !answers.includes(undefined);
 }
 
-interface StallMeterDependencies {
+interface StallMeterDependencies extends Scope {
   readonly probe: () => Promise<boolean>;
   readonly nowMs: () => number;
-  readonly timers: Pick<Timers, 'after'>;
 }
 
 export class StallMeter {
@@ -35,10 +33,10 @@ export class StallMeter {
   #wellAtMs = 0;
   #cancelTimer: Cancel | undefined;
   #isProbing = false;
-  #isClosed = false;
 
   constructor(deps: StallMeterDependencies) {
     this.#deps = deps;
+    deps.signal.addEventListener('abort', () => this.#cancelTimer?.());
   }
 
   /** Begins a measurement. The returned function ends it, and gives the milliseconds of stalls in it. */
@@ -56,18 +54,13 @@ export class StallMeter {
     };
   }
 
-  close(): void {
-    this.#isClosed = true;
-    this.#cancelTimer?.();
-  }
-
   /** A timer that is late counts like a probe that is, since this process may be the one that was paused. */
   #totalMs(): number {
     return this.#stalledMs + Math.max(0, this.#deps.nowMs() - this.#wellAtMs - PROBE_MS);
   }
 
   #probeLater(): void {
-    if (this.#isProbing || this.#isClosed || this.#measurements === 0) return;
+    if (this.#isProbing || this.#deps.signal.aborted || this.#measurements === 0) return;
     this.#cancelTimer = this.#deps.timers.after(PROBE_MS, () => void this.#probe());
   }
 

@@ -2,22 +2,27 @@
  * The triggers of a space. They are saved in the catalog's turn, so no target is deleted between the check of
  * a trigger and its save. On a machine of a cluster this is a copy, which only reads.
  */
-import type { IncomingHttpHeaders } from 'node:http';
-import { isDeepStrictEqual } from 'node:util';
 import type { ScheduleTrigger, TriggerDetail } from '@stormglass/contract';
 import {
+  base64UrlOf,
   boundReached,
   type BoundRequest,
   boundsOf,
+  type ControlCluster,
   type Definition,
   type DefinitionKind,
+  type Endpoints,
+  isRecord,
+  isReference,
   refusalDuringUpgrade,
   refusalOfLevel,
+  sha256Of,
   Table,
   TABLES,
   type Trigger,
 } from '@stormglass/control';
 import {
+  canonicalJson,
   fail,
   type Failure,
   must,
@@ -29,18 +34,14 @@ import {
 import type { Argument } from '@stormglass/runtime';
 import { type Catalog, notFound, NOUNS } from '../catalog/catalog.ts';
 import { idOf, newId, newNonce } from '../catalog/definitions.ts';
-import type { Cluster } from '../cluster/cluster.ts';
-import { digestOf, isReference } from '../http/read-body.ts';
-import { checkTrigger, isRecord, type NamedBody, type Targets } from './check-trigger.ts';
-import type { EndpointsAccess } from './endpoints-access.ts';
+import { checkTrigger, type NamedBody, type Targets } from './check-trigger.ts';
 import { parsePath, shapeOf } from './path-pattern.ts';
 import { fillPorts, formWarningOf, type OpenPorts, openPortsOf, type PortValues } from './ports.ts';
 
 interface TriggersDependencies {
-  readonly cluster: Cluster;
+  readonly cluster: ControlCluster;
   readonly catalog: Catalog;
-  readonly endpoints: EndpointsAccess;
-  readonly nowMs: () => number;
+  readonly endpoints: Endpoints;
 }
 
 /** Questions that only the part which fires schedules can answer. */
@@ -168,15 +169,15 @@ export class Triggers {
     };
   }
 
-  /** @param headers of the request that is answered, whose address decides `url` */
-  detailOf(trigger: Trigger, headers: IncomingHttpHeaders): TriggerDetail {
+  /** @param urlOf gives the address under which the caller reaches the space's endpoints */
+  detailOf(trigger: Trigger, urlOf: () => string): TriggerDetail {
     const { name, http, schedule, enabled } = trigger;
     const open = this.portsOf(trigger);
     return {
       name,
       etag: this.#etagOf(trigger),
       ...this.bodyOf(trigger),
-      url: http && this.#deps.endpoints.urlOf(headers) + http.path,
+      url: http && urlOf() + http.path,
       nextRunAt: schedule && enabled ? this.#schedules?.nextRunAt(trigger) : undefined,
       warning: open.ok ? formWarningOf(open.value) : undefined,
     };
@@ -282,16 +283,19 @@ export class Triggers {
   }
 
   #recordOf(body: NamedBody, formerId?: string): Trigger {
-    const { catalog, nowMs } = this.#deps;
+    const { catalog, cluster } = this.#deps;
+    const { nowMs, random } = cluster.ports;
     const { name, dag, http, schedule, consistency, enabled = true } = body;
     const kind = dag === undefined ? 'function' : 'dag';
     const target = must(catalog.of(kind).find(dag ?? body.function ?? ''), 'it was checked');
     const before = this.get(name);
-    const goesOn = before?.enabled === true && isDeepStrictEqual(before.schedule, schedule);
+    const goesOn =
+      before?.enabled === true &&
+      canonicalJson(before.schedule ?? null) === canonicalJson(schedule ?? null);
     return {
       name,
-      id: before?.id ?? formerId ?? newId(),
-      nonce: newNonce(),
+      id: before?.id ?? formerId ?? newId(random),
+      nonce: newNonce(random),
       savedAtMs: nowMs(),
       dueAfterMs: schedule && (goesOn ? before.dueAfterMs : nowMs()),
       target: { kind, id: idOf(target), name: target.name },
@@ -341,7 +345,8 @@ export class Triggers {
 
   /** A rename of the target changes the answer, and so the tag. */
   #etagOf(trigger: Trigger): string {
-    return `${trigger.nonce}-${digestOf(this.#targetOf(trigger)?.name ?? '').slice(0, 6)}`;
+    const digest = sha256Of(canonicalJson(this.#targetOf(trigger)?.name ?? ''));
+    return `${trigger.nonce}-${base64UrlOf(digest).slice(0, 6)}`;
   }
 
   /** `undefined` if its record is damaged. */

@@ -14,6 +14,8 @@ export interface Disk {
 export interface Folder extends Disk {
   /** The store keys of the records that cannot be read. */
   readonly damaged: () => readonly string[];
+  /** Names a damaged record and the remedy, for a refusal. */
+  readonly describeDamage: (storeKey: string) => string;
   /** Removes damaged records for good. */
   readonly drop: (storeKeys: ReadonlySet<string>) => Promise<void>;
 }

@@ -4,7 +4,7 @@
  */
 import { randomUUID } from 'node:crypto';
 import type { IncomingHttpHeaders, IncomingMessage, ServerResponse } from 'node:http';
-import { type ApiKey, type BoundRequest, outputOf } from '@stormglass/control';
+import { type ApiKey, type BoundRequest, outputOf, shown } from '@stormglass/control';
 import { fail, type FunctionDefinition, must, type Result } from '@stormglass/core';
 import { failureOfRefusal, type InvocationAnswer, type RequestIdentity } from '@stormglass/runtime';
 import { notFound } from '../../catalog/catalog.ts';
@@ -12,7 +12,6 @@ import { referenceTo } from '../../catalog/definitions.ts';
 import { onRunOf } from '../../http/awaited-run.ts';
 import type { BodyCodec } from '../../http/body-codec.ts';
 import { onCloseOf } from '../../http/on-close.ts';
-import { shown } from '../../http/problem-document.ts';
 import { digestOf } from '../../http/read-body.ts';
 import { inTraceOf } from '../../http/traceparent.ts';
 import type { SpaceServices } from '../../spaces/space-services.ts';

@@ -1,0 +1,8 @@
+import type { Result } from '@stormglass/core';
+
+/** Encrypts values at rest. `context` names a value's place, so that it cannot be decrypted in another. */
+export interface ValueCipher {
+  /** Only on the controller. Resolves once every machine can decrypt the value. */
+  readonly encrypt: (value: string, context: string) => Promise<Result<Uint8Array<ArrayBuffer>>>;
+  readonly decrypt: (encrypted: Uint8Array, context: string) => Promise<Result<string>>;
+}
