@@ -437,9 +437,6 @@ importers:
       cookie:
         specifier: 'catalog:'
         version: 2.0.2
-      croner:
-        specifier: 'catalog:'
-        version: 11.2.0
       events:
         specifier: 'catalog:'
         version: 3.3.0

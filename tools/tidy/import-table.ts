@@ -258,7 +258,6 @@ const serverPackages = [
   'msgpackr',
   'birpc',
   'cookie',
-  'croner',
   '@remix-run/multipart-parser',
   'ipaddr.js',
   'lru-cache',

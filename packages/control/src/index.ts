@@ -1,11 +1,35 @@
 /**
  * The control plane: the controller's services, and their counterparts on every machine.
  */
+export { BatchIntent } from './batches/batch-intent.ts';
+export { BatchWriter } from './batches/batch-writer.ts';
+export { BundleImporter } from './batches/bundle-importer.ts';
+export { bundledDag, bundledFunction, bundledTrigger, byName } from './batches/bundled-bodies.ts';
+export { Copies, type Original } from './batches/copies.ts';
+export { withinLimits } from './batches/deploy-notes.ts';
+export { bytesOfKeys, type KeyValue, keyValueOf } from './batches/key-values.ts';
+export { secretsNamedBy } from './batches/secret-names.ts';
+export {
+  bindDagArguments,
+  bindFunctionArguments,
+  withActionParameters,
+} from './catalog/bind-arguments.ts';
+export { Catalog, emptyDag, invalidName, notFound, NOUNS } from './catalog/catalog.ts';
+export { Definitions, etagOfDefinition, idOf, referenceTo } from './catalog/definitions.ts';
+export {
+  type DagDraft,
+  draftOf,
+  type FunctionDraft,
+  withCallees,
+  withLimitsOf,
+} from './catalog/drafts.ts';
+export { foldEqual, graphOf, haveEqualCode } from './catalog/equal-versions.ts';
+export type { DraftOptions, FunctionDrafter, FunctionLoader } from './catalog/function-ports.ts';
+export { projectOf, projectTextOf, withProject } from './catalog/function-project.ts';
 export { type EventHead, EventLog, type LogFollower, recordOf } from './log/event-log.ts';
 export { ReplacedBudget } from './log/replaced-budget.ts';
 export type { RunSummary } from './log/run-summaries.ts';
 export { Calls } from './ports/calls.ts';
-export type { ValueCipher } from './ports/cipher.ts';
 export type { ControlCluster } from './ports/cluster.ts';
 export type { Endpoints } from './ports/endpoints.ts';
 export {
@@ -65,14 +89,12 @@ export {
   type RunRecord,
   runText,
 } from './protocol/run-record.ts';
-export { LIST_ASSIGNED } from './protocol/run-topics.ts';
 export type { Topic } from './protocol/topic.ts';
 export { AssignedRuns } from './runs/assigned-runs.ts';
 export { Assigner } from './runs/assigner.ts';
 export { DurableQueue } from './runs/durable-queue.ts';
 export {
   type InvocationRecord,
-  lengthOfArguments,
   mapArguments,
   outputOf,
   resultsBeside,
@@ -88,13 +110,11 @@ export { RemoteResponses, serveResponses } from './runs/remote-responses.ts';
 export { RemoteRuns } from './runs/remote-runs.ts';
 export { RunDirectory } from './runs/run-directory.ts';
 export { RunReporter } from './runs/run-reporter.ts';
-export { areSameDigests, base64Of, base64UrlOf, sha256Of } from './service/digests.ts';
+export { fewAtATime } from './service/few-at-a-time.ts';
 export { isRecord, isReference, shown } from './service/json-values.ts';
 export { mapInSlices } from './service/map-in-slices.ts';
-export { randomBase64Url, randomHex } from './service/random-ids.ts';
-export type { Scope } from './service/repeat.ts';
 export { boundReached, boundsOf, SPACE_BOUNDS } from './service/space-bounds.ts';
-export { refusalDuringUpgrade, refusalOfLevel, upgradeOf } from './service/upgrade.ts';
+export { refusalDuringUpgrade, upgradeOf } from './service/upgrade.ts';
 export { TABLES } from './tables/all-tables.ts';
 export type {
   Invitation,
@@ -106,6 +126,28 @@ export type {
   Votes,
 } from './tables/class-records.ts';
 export { WRITE_RETRY_MS } from './tables/late-writes.ts';
-export type { ApiKey, Mark, Misses, SecretRecord, Wanted } from './tables/records.ts';
+export type { ApiKey, Misses, SecretRecord, Wanted } from './tables/records.ts';
 export { hasRecordsOf, Table, type TableChanges, type TableCluster } from './tables/table.ts';
-export { type Trigger, triggerRecord } from './tables/trigger-record.ts';
+export type { Trigger } from './tables/trigger-record.ts';
+export { ApiKeys, isApiKeySecret } from './triggers/api-keys.ts';
+export {
+  ARGUMENTS_BYTES_MAX,
+  ARGUMENTS_TOO_LARGE,
+  bindPorts,
+  eventPortOf,
+  fillPorts,
+  type Port,
+  type PortValues,
+} from './triggers/open-ports.ts';
+export {
+  decodeSegment,
+  isReserved,
+  LAMBDA_SEGMENT,
+  parsePath,
+  type Segment,
+  SPACES_SEGMENT,
+  splitPath,
+} from './triggers/path-pattern.ts';
+export { parseRequestPath } from './triggers/request-path.ts';
+export { Schedules } from './triggers/schedules.ts';
+export { triggerNotFound, Triggers } from './triggers/triggers.ts';

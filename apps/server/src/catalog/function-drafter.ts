@@ -2,7 +2,18 @@
  * Turns the body of a function's PUT into a checked and built draft. It saves nothing.
  */
 import type { FunctionBody } from '@stormglass/contract';
-import { refusalDuringUpgrade } from '@stormglass/control';
+import {
+  type Catalog,
+  type DraftOptions,
+  type FunctionDraft,
+  type FunctionDrafter,
+  haveEqualCode,
+  projectOf,
+  projectTextOf,
+  referenceTo,
+  refusalDuringUpgrade,
+  withProject,
+} from '@stormglass/control';
 import {
   canonicalJson,
   fail,
@@ -15,14 +26,8 @@ import {
 import type { BuildPlan } from '@stormglass/functions/source';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { LoadBuilder } from '../packages/load-builder.ts';
-import type { Catalog } from './catalog.ts';
-import { referenceTo } from './definitions.ts';
-import type { FunctionDraft } from './drafts.ts';
-import { haveEqualCode } from './equal-versions.ts';
 import type { FunctionAnalyzer } from './function-analyzer.ts';
 import { refusalOfFields, refusalOfSize } from './function-fields.ts';
-import type { DraftOptions, FunctionDrafter } from './function-ports.ts';
-import { projectOf, projectTextOf, withProject } from './function-project.ts';
 
 interface Dependencies {
   readonly cluster: Cluster;

@@ -3,9 +3,8 @@
  */
 import { posix } from 'node:path';
 import { type FunctionBody, SOURCE_LENGTH_MAX } from '@stormglass/contract';
-import { shown } from '@stormglass/control';
+import { type FunctionDraft, shown } from '@stormglass/control';
 import { type Failure, NAME_PATTERN } from '@stormglass/core';
-import type { FunctionDraft } from './drafts.ts';
 
 const PATH_LENGTH_MAX = 512;
 const ENV_LENGTH_MAX = 64 * 1024;

@@ -3,19 +3,11 @@
  */
 import { isIP } from 'node:net';
 import { fileURLToPath } from 'node:url';
+import { originOf } from '@stormglass/control';
 import { LABEL_PATTERN, type Labels, WORKERS_PER_MACHINE_MAX } from '@stormglass/core';
 import { QUEUE_MS_DEFAULT } from '@stormglass/runtime/limits';
 import * as z from 'zod';
-import {
-  bare,
-  entriesOf,
-  folderOf,
-  hostOf,
-  networkOf,
-  originOf,
-  TOKEN_LENGTH_MIN,
-  tokenFault,
-} from './setting-texts.ts';
+import { bare, entriesOf, folderOf, hostOf, networkOf, TOKEN_LENGTH_MIN, tokenFault } from './setting-texts.ts';
 import { readTelemetrySettings, type TelemetrySettings } from './telemetry-settings.ts';
 
 /** A list whose entries `read` puts into their usual form, or refuses. */

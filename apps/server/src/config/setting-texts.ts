@@ -50,14 +50,6 @@ export function hostOf(text: string): string | undefined {
   return name !== undefined && /^(?:\w[\w.-]*|\[.+\])$/u.test(name) ? name : undefined;
 }
 
-/** The origin as a browser sends it; `undefined` if the text lacks scheme or host, or has a wildcard. */
-export function originOf(text: string): string | undefined {
-  // Sandboxed frames and local files send this.
-  if (text === 'null') return text;
-  const url = text.includes('*') ? null : URL.parse(text);
-  return url === null || url.host === '' ? undefined : `${url.protocol}//${url.host}`;
-}
-
 /** The text if it is an IP address, alone or with the length of a prefix. */
 export function networkOf(text: string): string | undefined {
   const [, address = '', bits = 0] = /^([^/%]+)(?:\/(\d+))?$/u.exec(text) ?? [];

@@ -2,6 +2,7 @@
  * Runs the trigger of an HTTP endpoint for one request that may call it.
  */
 import type { ServerResponse } from 'node:http';
+import { ARGUMENTS_BYTES_MAX, fillPorts, type Port, type PortValues } from '@stormglass/control';
 import { type FunctionDefinition, succeed } from '@stormglass/core';
 import { ENDPOINT_HEADER } from '../forwarding/destination.ts';
 import { onRunOf } from '../http/awaited-run.ts';
@@ -10,7 +11,6 @@ import { onCloseOf } from '../http/on-close.ts';
 import type { Content, ContentToRead } from '../http/read-content.ts';
 import { inTraceOf, traceparentOf } from '../http/traceparent.ts';
 import type { MachineTracing } from '../telemetry/machine-tracing.ts';
-import { ARGUMENTS_BYTES_MAX, fillPorts, type Port, type PortValues } from '../triggers/ports.ts';
 import { headersForFunction } from './credentials.ts';
 import { type Address, NOTHING_HERE } from './endpoint-address.ts';
 import { identityOf, isInBody } from './endpoint-identity.ts';

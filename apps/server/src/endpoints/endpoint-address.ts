@@ -1,10 +1,10 @@
 /**
  * Reads the address of a request to the endpoints' port: its space, and its path within that space.
  */
+import { decodeSegment, SPACES_SEGMENT, splitPath } from '@stormglass/control';
 import { fail, type Result, succeed } from '@stormglass/core';
 import type { SpaceServices } from '../spaces/space-services.ts';
 import type { Space } from '../spaces/space.ts';
-import { decodeSegment, SPACES_SEGMENT, splitPath } from '../triggers/path-pattern.ts';
 
 export interface Address {
   readonly services: SpaceServices;

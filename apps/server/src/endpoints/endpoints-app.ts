@@ -3,11 +3,10 @@
  * knows nothing of the API.
  */
 import type { IncomingMessage, ServerResponse } from 'node:http';
+import { isApiKeySecret, isReserved, LAMBDA_SEGMENT } from '@stormglass/control';
 import { StoreRefusal } from '@stormglass/runtime';
 import { isSameSecret } from '../access/secrets.ts';
 import type { BodyCodec } from '../http/body-codec.ts';
-import { isApiKeySecret } from '../triggers/api-keys.ts';
-import { isReserved, LAMBDA_SEGMENT } from '../triggers/path-pattern.ts';
 import { apiKeySecretsIn } from './api-key-headers.ts';
 import { type CallDependencies, callEndpoint } from './call-endpoint.ts';
 import { allowsOrigin, answerPreflight, preflightMethodOf, setCorsHeaders } from './cors.ts';

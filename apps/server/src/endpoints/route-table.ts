@@ -3,10 +3,7 @@
  * one path a named method wins over `ANY`.
  */
 import type { HttpTrigger } from '@stormglass/contract';
-import type { Trigger } from '@stormglass/control';
-import { originOf } from '../config/setting-texts.ts';
-import { parsePath, type Segment } from '../triggers/path-pattern.ts';
-import { parseRequestPath } from '../triggers/request-path.ts';
+import { originOf, parsePath, parseRequestPath, type Segment, type Trigger } from '@stormglass/control';
 
 export interface Route {
   readonly trigger: Trigger;

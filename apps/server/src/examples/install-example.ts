@@ -4,11 +4,16 @@
  * the example's, its keys get a prefix, in the store and in its code.
  */
 import { dagBody, type DagBody, type ExampleInstalled } from '@stormglass/contract';
+import {
+  type Catalog,
+  type DagDraft,
+  draftOf,
+  type FunctionDraft,
+  graphOf,
+  withCallees,
+} from '@stormglass/control';
 import { type Key, type Precondition, type Result, succeed, valueOf } from '@stormglass/core';
 import type { KeyWrite, SpaceGateway } from '@stormglass/runtime';
-import type { Catalog } from '../catalog/catalog.ts';
-import { type DagDraft, draftOf, type FunctionDraft, withCallees } from '../catalog/drafts.ts';
-import { graphOf } from '../catalog/equal-versions.ts';
 import type { FunctionAnalyzer } from '../catalog/function-analyzer.ts';
 import type { ExampleDefinition } from './example-definition.ts';
 import { keyPrefixAt, keyPrefixOf, sourcesOf, withKeyPrefix } from './example-sources.ts';

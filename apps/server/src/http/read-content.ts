@@ -4,7 +4,7 @@
  */
 import { isUtf8 } from 'node:buffer';
 import { fail, parseJsonText, type Result, succeed } from '@stormglass/core';
-import { ARGUMENTS_TOO_LARGE } from '../triggers/ports.ts';
+import { ARGUMENTS_TOO_LARGE } from '@stormglass/control';
 import { digestOf, VALUE_DEPTH_MAX } from './read-body.ts';
 import { readMultipart, readUrlEncoded } from './read-form.ts';
 

@@ -2,9 +2,14 @@
  * A run as the API shows it. Values are spliced in as the JSON text they came as.
  */
 import { type EventKind, type RunMarks, VALUE_PREVIEW_LENGTH_MAX } from '@stormglass/contract';
-import { beginningOf, type Program, resultsBeside, type RunRecord } from '@stormglass/control';
+import {
+  beginningOf,
+  type Catalog,
+  type Program,
+  resultsBeside,
+  type RunRecord,
+} from '@stormglass/control';
 import { totalLength } from '@stormglass/core';
-import type { Catalog } from '../catalog/catalog.ts';
 import { problemOf } from '../http/problem-document.ts';
 
 /** The field `dag` or `function`, with the current name. */

@@ -5,6 +5,7 @@
 import { hash } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
+import { fewAtATime } from '@stormglass/control';
 import { type Artifact, fail, must, type Result, succeed } from '@stormglass/core';
 import { LRUCache } from 'lru-cache';
 import { CODE_PATHS } from '../cluster/code-paths.ts';
@@ -14,7 +15,6 @@ import {
   type BuildTask,
   unsupported,
 } from './build/build-task.ts';
-import { fewAtATime } from './few-at-a-time.ts';
 import type { JailedNode } from './jailed-node.ts';
 
 const ENTRY = fileURLToPath(new URL('build/build-main.ts', import.meta.url));

@@ -10,7 +10,7 @@ import {
   succeed,
 } from '@stormglass/core';
 import type { LoadOutcome } from '@stormglass/functions';
-import { fewAtATime } from './few-at-a-time.ts';
+import { fewAtATime } from '@stormglass/control';
 import type { JailedNode } from './jailed-node.ts';
 import type { LoadTask } from './load/load-task.ts';
 

@@ -21,7 +21,7 @@ import { join } from 'node:path';
 import { canonicalJson, fail, type Result, succeed } from '@stormglass/core';
 import validVersion from 'semver/functions/valid.js';
 import maxSatisfying from 'semver/ranges/max-satisfying.js';
-import { fewAtATime } from './few-at-a-time.ts';
+import { fewAtATime } from '@stormglass/control';
 import { fitsLock, type LockedPackage, parseId, rangeOf, type Tree, treeOf } from './lock.ts';
 import { INSTALL_MS_MAX, npmInstall, unavailable } from './npm-install.ts';
 import { allows, isTag } from './package-ranges.ts';

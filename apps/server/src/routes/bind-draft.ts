@@ -4,14 +4,21 @@
  */
 import { createHash } from 'node:crypto';
 import type { dagInvocationBody, InvocationProgram } from '@stormglass/contract';
-import { type RecordedDraft, refusalDuringUpgrade } from '@stormglass/control';
+import {
+  type Catalog,
+  draftOf,
+  emptyDag,
+  type FunctionDraft,
+  idOf,
+  invalidName,
+  type RecordedDraft,
+  refusalDuringUpgrade,
+  withCallees,
+  withinLimits,
+} from '@stormglass/control';
 import { type Dag, type FunctionDefinition, NAME_PATTERN, validateDag } from '@stormglass/core';
 import type { BroughtDefinitions } from '@stormglass/runtime';
 import * as z from 'zod';
-import { withinLimits } from '../bundles/deploy-notes.ts';
-import { type Catalog, emptyDag, invalidName } from '../catalog/catalog.ts';
-import { idOf } from '../catalog/definitions.ts';
-import { draftOf, type FunctionDraft, withCallees } from '../catalog/drafts.ts';
 import { type HttpAnswer, refuseFailure } from '../http/answer.ts';
 import type { EndpointInput } from '../http/endpoint.ts';
 import { dagDetailOf, refuseDag } from './dags.ts';

@@ -8,10 +8,15 @@ import {
   expiryFactsOf,
   type Problem,
 } from '@stormglass/contract';
-import { isRecord } from '@stormglass/control';
+import {
+  bundledDag,
+  bundledFunction,
+  bundledTrigger,
+  byName,
+  isRecord,
+  secretsNamedBy,
+} from '@stormglass/control';
 import * as z from 'zod';
-import { bundledDag, bundledFunction, bundledTrigger, byName } from '../bundles/bundled-bodies.ts';
-import { secretsNamedBy } from '../bundles/secret-names.ts';
 import {
   answerResult,
   type HttpAnswer,

@@ -2,15 +2,13 @@
  * `POST …/copies`: takes a copy of a DAG or of a lesson.
  */
 import { copyBody, copyMade } from '@stormglass/contract';
-import { shown } from '@stormglass/control';
+import { invalidName, type Original, shown } from '@stormglass/control';
 import { NAME_PATTERN, type Result } from '@stormglass/core';
 import * as z from 'zod';
-import { invalidName } from '../catalog/catalog.ts';
 import { answerResult, type HttpAnswer, json, refuse, refuseFailure } from '../http/answer.ts';
 import { bodyEndpoint, type Endpoint } from '../http/endpoint.ts';
 import { parseQuery } from '../http/parse-query.ts';
 import { problemFor } from '../http/problem-document.ts';
-import type { Original } from '../spaces/copies.ts';
 import { originalOfDag, originalOfLesson } from '../spaces/originals.ts';
 import type { ServerContext } from './server-context.ts';
 

@@ -2,7 +2,14 @@
  * `/api/v1/dags`: registers and lists DAGs.
  */
 import { dagBody, dagDetail, type DagDetail, dagList } from '@stormglass/contract';
-import { mapInSlices } from '@stormglass/control';
+import {
+  draftOf,
+  emptyDag,
+  etagOfDefinition,
+  invalidName,
+  mapInSlices,
+  withCallees,
+} from '@stormglass/control';
 import {
   type Dag,
   type DagProblem,
@@ -12,15 +19,12 @@ import {
   sourcesOf,
 } from '@stormglass/core';
 import { turns } from '@stormglass/node';
-import { emptyDag, invalidName } from '../catalog/catalog.ts';
-import { etagOfDefinition } from '../catalog/definitions.ts';
 import { jsonWithList, refuse, refuseFailure } from '../http/answer.ts';
 import { bodyEndpoint, endpoint, type Endpoint } from '../http/endpoint.ts';
 import { preconditionHeaders, tagged } from '../http/preconditions.ts';
 import { problemFor } from '../http/problem-document.ts';
 import { contractHeader, readableRows } from '../http/released-clients.ts';
 import type { ServerContext } from './server-context.ts';
-import { draftOf, withCallees } from '../catalog/drafts.ts';
 import { definitionRoutes, refuseWrite, targetOfPut, type Resource } from './definitions.ts';
 import { versionRoutes } from './versions.ts';
 

@@ -2,11 +2,9 @@
  * The routes that DAGs and functions have in common: reading, deleting and renaming.
  */
 import { renameBody } from '@stormglass/contract';
-import type { Definition } from '@stormglass/control';
+import { type Definition, type Definitions, notFound, NOUNS } from '@stormglass/control';
 import type { Failure, Precondition } from '@stormglass/core';
 import type * as z from 'zod';
-import { notFound, NOUNS } from '../catalog/catalog.ts';
-import type { Definitions } from '../catalog/definitions.ts';
 import { NO_CONTENT, refuseFailure, type HttpAnswer } from '../http/answer.ts';
 import { bodyEndpoint, endpoint, type Endpoint, type EndpointInput } from '../http/endpoint.ts';
 import { etagHeader } from '../http/entity-tags.ts';

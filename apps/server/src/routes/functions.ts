@@ -9,11 +9,9 @@ import {
   functionSaved,
   type FunctionSummary,
 } from '@stormglass/contract';
+import { etagOfDefinition, projectOf, withLimitsOf } from '@stormglass/control';
 import { type FunctionDefinition } from '@stormglass/core';
 import * as z from 'zod';
-import { etagOfDefinition } from '../catalog/definitions.ts';
-import { withLimitsOf } from '../catalog/drafts.ts';
-import { projectOf } from '../catalog/function-project.ts';
 import { exampleOfFunction } from '../examples/example-catalog.ts';
 import { json, refuse, refuseFailure } from '../http/answer.ts';
 import { bodyEndpoint, endpoint, type Endpoint } from '../http/endpoint.ts';

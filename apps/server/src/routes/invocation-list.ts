@@ -4,13 +4,13 @@
 import { invocationList, invocationStatus } from '@stormglass/contract';
 import {
   type DefinitionKind,
+  idOf,
   LISTED_LENGTH_MAX,
   type TargetFilter,
   unpublishedId,
 } from '@stormglass/control';
 import { allLevels, KEY_LENGTH_MAX } from '@stormglass/core';
 import * as z from 'zod';
-import { idOf } from '../catalog/definitions.ts';
 import { jsonText } from '../http/answer.ts';
 import { queryEndpoint, type Endpoint } from '../http/endpoint.ts';
 import { cursorText, pageQuery } from '../http/page-query.ts';

@@ -9,11 +9,10 @@ import {
   invocationTrace,
   recordedResponse,
 } from '@stormglass/contract';
-import { boundReached, boundsOf, type RunRecord } from '@stormglass/control';
+import { boundReached, boundsOf, type Catalog, type RunRecord } from '@stormglass/control';
 import type { Dag } from '@stormglass/core';
 import { turns } from '@stormglass/node';
 import * as z from 'zod';
-import type { Catalog } from '../catalog/catalog.ts';
 import { type HttpAnswer, jsonText, jsonWithList, refuse, refuseFailure } from '../http/answer.ts';
 import {
   bodyEndpoint,

@@ -9,12 +9,15 @@ import {
   invocationResult,
 } from '@stormglass/contract';
 import {
+  bindDagArguments,
+  bindFunctionArguments,
   type BoundRequest,
   type InvocationTarget,
   outputOf,
   refusalDuringUpgrade,
   resultsBeside,
   type Submission,
+  withActionParameters,
 } from '@stormglass/control';
 import {
   type ConsistencyLevel,
@@ -37,11 +40,6 @@ import {
 import { parseQuery } from '../http/parse-query.ts';
 import { problemOf } from '../http/problem-document.ts';
 import { inTraceOf, traceparentHeader } from '../http/traceparent.ts';
-import {
-  bindDagArguments,
-  bindFunctionArguments,
-  withActionParameters,
-} from '../invocations/bind-arguments.ts';
 import { bindDraft, type BoundDraft, type SentDraft } from './bind-draft.ts';
 import type { MachineContext } from './server-context.ts';
 

@@ -3,7 +3,7 @@
  */
 import { latestInvocations } from '@stormglass/contract';
 import * as z from 'zod';
-import { idOf } from '../catalog/definitions.ts';
+import { idOf } from '@stormglass/control';
 import { json } from '../http/answer.ts';
 import { type Endpoint, queryEndpoint } from '../http/endpoint.ts';
 import { contractHeader, readableRows } from '../http/released-clients.ts';

@@ -8,9 +8,8 @@ import {
   secretDetail,
   secretList,
 } from '@stormglass/contract';
-import { shown } from '@stormglass/control';
+import { invalidName, shown } from '@stormglass/control';
 import { NAME_PATTERN } from '@stormglass/core';
-import { invalidName } from '../catalog/catalog.ts';
 import {
   answerResult,
   type HttpAnswer,

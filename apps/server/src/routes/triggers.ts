@@ -2,7 +2,7 @@
  * `/api/v1/triggers`: HTTP endpoints and schedules.
  */
 import { triggerBody, triggerDetail, triggerList } from '@stormglass/contract';
-import { isRecord, mapInSlices, type Trigger } from '@stormglass/control';
+import { isRecord, mapInSlices, type Trigger, triggerNotFound } from '@stormglass/control';
 import type { Failure } from '@stormglass/core';
 import { turns } from '@stormglass/node';
 import { type HttpAnswer, jsonWithList, NO_CONTENT, refuseFailure } from '../http/answer.ts';
@@ -16,7 +16,6 @@ import {
   revalidationHeader,
   tagged,
 } from '../http/preconditions.ts';
-import { triggerNotFound } from '../triggers/triggers.ts';
 import { contractHeader, readableRows } from '../http/released-clients.ts';
 import type { ServerContext } from './server-context.ts';
 

@@ -2,13 +2,20 @@
  * The versions of DAGs and functions, also of deleted ones.
  */
 import { deletedList, functionArtifact, versionList, type VersionList } from '@stormglass/contract';
-import { type Definition, type DefinitionKind, shown } from '@stormglass/control';
+import {
+  type Definition,
+  type DefinitionKind,
+  type Definitions,
+  foldEqual,
+  idOf,
+  notFound,
+  NOUNS,
+  referenceTo,
+  shown,
+} from '@stormglass/control';
 import { compareTexts, type FunctionDefinition } from '@stormglass/core';
 import { turns } from '@stormglass/node';
 import * as z from 'zod';
-import { notFound, NOUNS } from '../catalog/catalog.ts';
-import { type Definitions, idOf, referenceTo } from '../catalog/definitions.ts';
-import { foldEqual } from '../catalog/equal-versions.ts';
 import { type HttpAnswer, json, refuse, refuseFailure } from '../http/answer.ts';
 import { type Endpoint, queryEndpoint } from '../http/endpoint.ts';
 import { pageQuery } from '../http/page-query.ts';

@@ -4,7 +4,15 @@
  * `main`, whose other keys are private.
  */
 import type { EventRecord } from '@stormglass/contract';
-import { isReference, mapInSlices, type RunRecord } from '@stormglass/control';
+import {
+  bytesOfKeys,
+  isReference,
+  type KeyValue,
+  keyValueOf,
+  mapInSlices,
+  type Original,
+  type RunRecord,
+} from '@stormglass/control';
 import {
   type Capsule,
   fail,
@@ -17,10 +25,8 @@ import {
   succeed,
 } from '@stormglass/core';
 import { turns } from '@stormglass/node';
-import { bytesOfKeys, type KeyValue, keyValueOf } from '../bundles/key-values.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { TracedKeys } from '../history/read-trace.ts';
-import type { Original } from './copies.ts';
 import { scanKeys } from './scan-keys.ts';
 import type { SpaceServices } from './space-services.ts';
 

@@ -2,14 +2,17 @@
  * Reads the original of a copy from a space or from a lesson.
  */
 import { dagBody } from '@stormglass/contract';
-import { SPACE_BOUNDS } from '@stormglass/control';
+import {
+  draftOf,
+  type FunctionDraft,
+  idOf,
+  notFound,
+  type Original,
+  SPACE_BOUNDS,
+} from '@stormglass/control';
 import { fail, type Result, succeed } from '@stormglass/core';
 import { installationOf, type Lesson } from '@stormglass/lessons';
-import { notFound } from '../catalog/catalog.ts';
-import { idOf } from '../catalog/definitions.ts';
-import { draftOf, type FunctionDraft } from '../catalog/drafts.ts';
 import type { FunctionAnalyzer } from '../catalog/function-analyzer.ts';
-import type { Original } from './copies.ts';
 import { keysOfDag } from './dag-keys.ts';
 import type { SpaceServices } from './space-services.ts';
 

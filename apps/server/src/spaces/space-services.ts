@@ -3,24 +3,29 @@
  * cluster, so none of them can reach another space.
  */
 import {
+  ApiKeys,
   Assigner,
+  BatchWriter,
   boundsOf,
+  BundleImporter,
+  Catalog,
+  Copies,
   DurableQueue,
+  type FunctionDrafter,
+  type FunctionLoader,
   InvocationService,
   KeptResponses,
   refusalDuringUpgrade,
   RemoteRuns,
   RunDirectory,
+  Schedules,
   serveResponses,
+  Triggers,
 } from '@stormglass/control';
 import { type InvocationId, MAIN_SPACE, type MachineId } from '@stormglass/core';
 import { INVOCATIONS_MAX, type Timers } from '@stormglass/runtime';
-import { BatchWriter } from '../bundles/batch-writer.ts';
-import { BundleImporter } from '../bundles/bundle-importer.ts';
-import { Catalog } from '../catalog/catalog.ts';
 import type { FunctionAnalyzer } from '../catalog/function-analyzer.ts';
 import { makeFunctionDrafter } from '../catalog/function-drafter.ts';
-import type { FunctionDrafter, FunctionLoader } from '../catalog/function-ports.ts';
 import type { Cipher } from '../cluster/cipher.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { type ExampleCatalog, makeExampleCatalog } from '../examples/example-catalog.ts';
@@ -29,15 +34,11 @@ import type { HistoryThread } from '../history/history-thread.ts';
 import { RunHistory } from '../history/history.ts';
 import type { Metrics } from '../metrics/metrics.ts';
 import { TrafficReader } from '../traffic/traffic-reader.ts';
-import { ApiKeys } from '../triggers/api-keys.ts';
 import type { EndpointsAccess } from '../triggers/endpoints-access.ts';
-import { Schedules } from '../triggers/schedules.ts';
-import { Triggers } from '../triggers/triggers.ts';
 import { Masking } from '../outbound/masking.ts';
 import { OutboundHosts } from '../outbound/outbound-hosts.ts';
 import { Secrets } from '../outbound/secrets.ts';
 import type { LoadBuilder } from '../packages/load-builder.ts';
-import { Copies } from './copies.ts';
 
 export interface SpaceServices {
   readonly cluster: Cluster;

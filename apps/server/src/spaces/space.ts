@@ -4,19 +4,24 @@
  */
 import { rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { DurableQueue, hasRecordsOf, SPACE_BOUNDS, TABLES } from '@stormglass/control';
+import {
+  BatchIntent,
+  DurableQueue,
+  hasRecordsOf,
+  SPACE_BOUNDS,
+  SPACES_SEGMENT,
+  TABLES,
+} from '@stormglass/control';
 import { fail, type Failure, oneAtATime, SPACE_LIMITS, succeed } from '@stormglass/core';
 import { nodeTimers } from '@stormglass/node';
 import { failureOfRefusal, type Store, StoreRefusal } from '@stormglass/runtime';
 import type { Logger } from 'pino';
-import { BatchIntent } from '../bundles/batch-intent.ts';
 import type { FunctionAnalyzer } from '../catalog/function-analyzer.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { clusterOfSpace, storeOfSpace } from '../cluster/space-cluster.ts';
 import { historyFileOfSpace } from '../data/folder-layout.ts';
 import type { HistorySettings } from '../history/history-service.ts';
 import { TrafficFeed } from '../traffic/traffic-feed.ts';
-import { SPACES_SEGMENT } from '../triggers/path-pattern.ts';
 import { RECORD_PREFIX, recordCodec, type SpaceRecord } from './space-record.ts';
 import {
   type ManagedServices,

@@ -4,13 +4,13 @@
  */
 import {
   type BoundRequest,
+  Catalog,
   type ControlCluster,
   DurableQueue,
   InvocationService,
 } from '@stormglass/control';
 import { succeed } from '@stormglass/core';
 import type { ArgumentMap } from '@stormglass/runtime';
-import { Catalog } from '../catalog/catalog.ts';
 import { RunHistory } from '../history/history.ts';
 import { startTestCluster } from './test-cluster.ts';
 import { Masking } from '../outbound/masking.ts';

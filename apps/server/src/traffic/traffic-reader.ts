@@ -3,10 +3,9 @@
  * that are silent. Also asks the history for the overview of a space.
  */
 import { type DagTraffic, TRAFFIC_SECONDS_MAX, type TrafficOverview } from '@stormglass/contract';
+import { type Catalog, idOf, notFound, referenceTo } from '@stormglass/control';
 import { type Dag, fail, type Failure, type Result, succeed } from '@stormglass/core';
 import { failureOfRefusal } from '@stormglass/runtime';
-import { type Catalog, notFound } from '../catalog/catalog.ts';
-import { idOf, referenceTo } from '../catalog/definitions.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { askAllMachines, LIST_WORKERS } from '../cluster/machine-calls.ts';
 import type { RunHistory } from '../history/history.ts';

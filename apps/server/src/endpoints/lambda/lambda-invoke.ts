@@ -4,19 +4,27 @@
  */
 import { randomUUID } from 'node:crypto';
 import type { IncomingHttpHeaders, IncomingMessage, ServerResponse } from 'node:http';
-import { type ApiKey, type BoundRequest, outputOf, shown } from '@stormglass/control';
+import {
+  type ApiKey,
+  ARGUMENTS_BYTES_MAX,
+  bindPorts,
+  type BoundRequest,
+  eventPortOf,
+  LAMBDA_SEGMENT,
+  notFound,
+  outputOf,
+  referenceTo,
+  shown,
+  SPACES_SEGMENT,
+} from '@stormglass/control';
 import { fail, type FunctionDefinition, must, type Result } from '@stormglass/core';
 import { failureOfRefusal, type InvocationAnswer, type RequestIdentity } from '@stormglass/runtime';
-import { notFound } from '../../catalog/catalog.ts';
-import { referenceTo } from '../../catalog/definitions.ts';
 import { onRunOf } from '../../http/awaited-run.ts';
 import type { BodyCodec } from '../../http/body-codec.ts';
 import { onCloseOf } from '../../http/on-close.ts';
 import { digestOf } from '../../http/read-body.ts';
 import { inTraceOf } from '../../http/traceparent.ts';
 import type { SpaceServices } from '../../spaces/space-services.ts';
-import { LAMBDA_SEGMENT, SPACES_SEGMENT } from '../../triggers/path-pattern.ts';
-import { ARGUMENTS_BYTES_MAX, bindPorts, eventPortOf } from '../../triggers/ports.ts';
 import type { Address } from '../endpoint-address.ts';
 import { authenticate, type Authenticated, UNKNOWN_KEY } from './authenticate.ts';
 import { parseFunctionName } from './function-name.ts';

@@ -2,13 +2,14 @@
  * Checks what the schema of a trigger cannot: its target, its arguments, and the parts of an HTTP endpoint.
  */
 import type { HttpTrigger, triggerBody } from '@stormglass/contract';
-import { type DefinitionKind, isRecord, isReference, shown } from '@stormglass/control';
+import type { DefinitionKind } from '../protocol/program.ts';
+import { isRecord, isReference, shown } from '../service/json-values.ts';
 import { fail, type Failure, NAME_PATTERN, type Result, succeed } from '@stormglass/core';
 import type * as z from 'zod';
 import { invalidName } from '../catalog/catalog.ts';
 import type { DagDraft, FunctionDraft } from '../catalog/drafts.ts';
-import { originOf } from '../config/setting-texts.ts';
-import { bindDagArguments, bindFunctionArguments } from '../invocations/bind-arguments.ts';
+import { bindDagArguments, bindFunctionArguments } from '../catalog/bind-arguments.ts';
+import { originOf } from '../service/origin.ts';
 import { parsePath } from './path-pattern.ts';
 import { parseRequestPath } from './request-path.ts';
 

@@ -1,4 +1,4 @@
-import type { ControlCluster } from '@stormglass/control';
+import type { ControlCluster } from '../ports/cluster.ts';
 import { unqualify } from '@stormglass/core';
 import { isUserStoreKey, parseStoreKey, StoreRefusal, withoutLayer } from '@stormglass/runtime';
 

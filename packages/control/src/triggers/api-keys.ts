@@ -3,23 +3,18 @@
  * opens something else that takes a name later. On a machine of a cluster this is a copy, which only reads.
  */
 import type { ApiKeyBody, ApiKeyDetail } from '@stormglass/contract';
-import {
-  type ApiKey,
-  areSameDigests,
-  base64Of,
-  boundReached,
-  boundsOf,
-  type ControlCluster,
-  type Endpoints,
-  randomHex,
-  refusalDuringUpgrade,
-  sha256Of,
-  shown,
-  Table,
-  TABLES,
-  type Trigger,
-  type ValueCipher,
-} from '@stormglass/control';
+import type { ValueCipher } from '../ports/cipher.ts';
+import type { ControlCluster } from '../ports/cluster.ts';
+import type { Endpoints } from '../ports/endpoints.ts';
+import { areSameDigests, base64Of, sha256Of } from '../service/digests.ts';
+import { shown } from '../service/json-values.ts';
+import { randomHex } from '../service/random-ids.ts';
+import { boundReached, boundsOf } from '../service/space-bounds.ts';
+import { refusalDuringUpgrade } from '../service/upgrade.ts';
+import { TABLES } from '../tables/all-tables.ts';
+import type { ApiKey } from '../tables/records.ts';
+import { Table } from '../tables/table.ts';
+import type { Trigger } from '../tables/trigger-record.ts';
 import { fail, type FunctionDefinition, type Result, succeed } from '@stormglass/core';
 import type { Random } from '@stormglass/runtime';
 import type { Catalog } from '../catalog/catalog.ts';

@@ -4,12 +4,9 @@
  * The changes are listed on disk first, so that a failure or a restart can undo them. Keys go first, since
  * they are the bulk and no code depends on them yet.
  */
-import {
-  type ControlPorts,
-  type Definition,
-  mapInSlices,
-  type VersionReference,
-} from '@stormglass/control';
+import type { ControlPorts } from '../ports/ports.ts';
+import type { Definition, VersionReference } from '../protocol/program.ts';
+import { mapInSlices } from '../service/map-in-slices.ts';
 import {
   type Dag,
   fail,

@@ -2,11 +2,11 @@
  * Copies a DAG with its sub-DAGs, functions and keys into a space, all or nothing. Nothing is overwritten.
  */
 import type { CopyMade } from '@stormglass/contract';
-import type { ControlCluster } from '@stormglass/control';
+import type { ControlCluster } from '../ports/cluster.ts';
 import { type Key, type Result, succeed, valueOf } from '@stormglass/core';
-import type { BatchWriter } from '../bundles/batch-writer.ts';
-import { freeName } from '../bundles/free-name.ts';
-import { bytesOfKeys, type KeyValue } from '../bundles/key-values.ts';
+import type { BatchWriter } from './batch-writer.ts';
+import { freeName } from './free-name.ts';
+import { bytesOfKeys, type KeyValue } from './key-values.ts';
 import type { Catalog } from '../catalog/catalog.ts';
 import { type DagDraft, type FunctionDraft, withCallees } from '../catalog/drafts.ts';
 

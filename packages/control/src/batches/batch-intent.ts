@@ -2,13 +2,10 @@
  * The stored list of a batch's changes, with what they replace, and their undoing. A definition or key that
  * somebody has changed meanwhile stays. The list is kept until all others are undone.
  */
-import {
-  base64Of,
-  type ControlCluster,
-  type Definition,
-  sha256Of,
-  triggerRecord,
-} from '@stormglass/control';
+import type { ControlCluster } from '../ports/cluster.ts';
+import type { Definition } from '../protocol/program.ts';
+import { base64Of, sha256Of } from '../service/digests.ts';
+import { triggerRecord } from '../tables/trigger-record.ts';
 import {
   canonicalJson,
   capsuleKinds,

@@ -2,13 +2,10 @@
  * Brings a bundle into a space. Everything is checked and built before the first write.
  */
 import type { bundleBody, BundleImported, FunctionBody } from '@stormglass/contract';
-import {
-  boundReached,
-  boundsOf,
-  type Endpoints,
-  refusalDuringUpgrade,
-  shown,
-} from '@stormglass/control';
+import type { Endpoints } from '../ports/endpoints.ts';
+import { shown } from '../service/json-values.ts';
+import { boundReached, boundsOf } from '../service/space-bounds.ts';
+import { refusalDuringUpgrade } from '../service/upgrade.ts';
 import {
   fail,
   type Failure,
@@ -26,7 +23,7 @@ import { invalidName } from '../catalog/catalog.ts';
 import { draftOf, type FunctionDraft } from '../catalog/drafts.ts';
 import { areEqualFunctions } from '../catalog/equal-versions.ts';
 import type { DraftOptions, FunctionDrafter, FunctionLoader } from '../catalog/function-ports.ts';
-import { fewAtATime } from '../packages/few-at-a-time.ts';
+import { fewAtATime } from '../service/few-at-a-time.ts';
 import { type BatchDependencies, digestOf } from './batch-intent.ts';
 import type { Batch, BatchWriter, Change } from './batch-writer.ts';
 import { loweredIn, packagesOf, withinLimits } from './deploy-notes.ts';

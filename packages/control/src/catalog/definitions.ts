@@ -2,15 +2,10 @@
  * All versions of the DAGs, or of the functions. The scheduler's registry has the newest version under each
  * name; earlier versions and former names are in the server's own store. Callers must serialize changes.
  */
-import {
-  boundsOf,
-  type ControlCluster,
-  type Definition,
-  type DefinitionKind,
-  randomBase64Url,
-  randomHex,
-  type VersionReference,
-} from '@stormglass/control';
+import type { ControlCluster } from '../ports/cluster.ts';
+import type { Definition, DefinitionKind, VersionReference } from '../protocol/program.ts';
+import { randomBase64Url, randomHex } from '../service/random-ids.ts';
+import { boundsOf } from '../service/space-bounds.ts';
 import { fail, type Failure, type Result, succeed } from '@stormglass/core';
 import {
   type Codec,

@@ -3,7 +3,7 @@
  * DAGs and triggers against the functions as they will be, so that they can change together.
  */
 import type { BundleImported, ConflictChoice } from '@stormglass/contract';
-import { mapInSlices } from '@stormglass/control';
+import { mapInSlices } from '../service/map-in-slices.ts';
 import {
   type Dag,
   dagsCalledBy,

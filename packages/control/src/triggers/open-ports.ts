@@ -2,7 +2,9 @@
  * Fills the open ports of a function or DAG: the parameters that no edge fills. One value fills all ports of
  * its name.
  */
-import { type BoundRequest, type InvocationTarget, lengthOfArguments } from '@stormglass/control';
+import type { InvocationTarget } from '../protocol/program.ts';
+import { lengthOfArguments } from '../runs/invocation-record.ts';
+import type { BoundRequest } from '../runs/invocation-service.ts';
 import {
   type ConsistencyLevel,
   fail,

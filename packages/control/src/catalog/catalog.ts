@@ -3,18 +3,17 @@
  *
  * A rename takes several durable steps. Its intent is stored first, so that a restart can finish it.
  */
+import type { ControlCluster } from '../ports/cluster.ts';
 import {
-  type ControlCluster,
   type Definition,
   type DefinitionKind,
   type InvocationTarget,
   makeProgram,
   type Program,
-  refusalDuringUpgrade,
-  refusalOfLevel,
   unpublishedId,
   type VersionReference,
-} from '@stormglass/control';
+} from '../protocol/program.ts';
+import { refusalDuringUpgrade, refusalOfLevel } from '../service/upgrade.ts';
 import {
   artifactBytesOf,
   breaksDag,

@@ -1,7 +1,7 @@
 import type { Dag } from '@stormglass/core';
 import { expect, test, vi } from 'vitest';
 import type { Catalog } from '../catalog/catalog.ts';
-import { openPortsOf } from './ports.ts';
+import { openPortsOf } from './open-ports.ts';
 
 test('a sub-DAG is searched for handlers once, however many paths lead to it', () => {
   const isHandler = vi.fn<() => boolean>(() => false);

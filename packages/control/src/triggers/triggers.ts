@@ -3,24 +3,17 @@
  * a trigger and its save. On a machine of a cluster this is a copy, which only reads.
  */
 import type { ScheduleTrigger, TriggerDetail } from '@stormglass/contract';
-import {
-  base64UrlOf,
-  boundReached,
-  type BoundRequest,
-  boundsOf,
-  type ControlCluster,
-  type Definition,
-  type DefinitionKind,
-  type Endpoints,
-  isRecord,
-  isReference,
-  refusalDuringUpgrade,
-  refusalOfLevel,
-  sha256Of,
-  Table,
-  TABLES,
-  type Trigger,
-} from '@stormglass/control';
+import type { ControlCluster } from '../ports/cluster.ts';
+import type { Endpoints } from '../ports/endpoints.ts';
+import type { Definition, DefinitionKind } from '../protocol/program.ts';
+import type { BoundRequest } from '../runs/invocation-service.ts';
+import { base64UrlOf, sha256Of } from '../service/digests.ts';
+import { isRecord, isReference } from '../service/json-values.ts';
+import { boundReached, boundsOf } from '../service/space-bounds.ts';
+import { refusalDuringUpgrade, refusalOfLevel } from '../service/upgrade.ts';
+import { TABLES } from '../tables/all-tables.ts';
+import { Table } from '../tables/table.ts';
+import type { Trigger } from '../tables/trigger-record.ts';
 import {
   canonicalJson,
   fail,
@@ -36,7 +29,13 @@ import { type Catalog, notFound, NOUNS } from '../catalog/catalog.ts';
 import { idOf, newId, newNonce } from '../catalog/definitions.ts';
 import { checkTrigger, type NamedBody, type Targets } from './check-trigger.ts';
 import { parsePath, shapeOf } from './path-pattern.ts';
-import { fillPorts, formWarningOf, type OpenPorts, openPortsOf, type PortValues } from './ports.ts';
+import {
+  fillPorts,
+  formWarningOf,
+  type OpenPorts,
+  openPortsOf,
+  type PortValues,
+} from './open-ports.ts';
 
 interface TriggersDependencies {
   readonly cluster: ControlCluster;

@@ -2,7 +2,9 @@
  * Tells the versions that changed something from those that only saved the same again. It compares the
  * archived versions, so it also holds for what earlier releases saved.
  */
-import { base64Of, type ControlPorts, type Definition, sha256Of } from '@stormglass/control';
+import type { ControlPorts } from '../ports/ports.ts';
+import type { Definition } from '../protocol/program.ts';
+import { base64Of, sha256Of } from '../service/digests.ts';
 import { isAdapted, canonicalJson, type InTurn, oneAtATime } from '@stormglass/core';
 import type { DagDraft, FunctionDraft } from './drafts.ts';
 import { projectTextOf } from './function-project.ts';

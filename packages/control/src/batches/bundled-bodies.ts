@@ -3,7 +3,7 @@
  * fixed order. So equal spaces give equal text.
  */
 import { type Bundle, dagEdge, dagNode } from '@stormglass/contract';
-import type { Trigger } from '@stormglass/control';
+import type { Trigger } from '../tables/trigger-record.ts';
 import { compareTexts } from '@stormglass/core';
 import type { DagDraft, FunctionDraft } from '../catalog/drafts.ts';
 import { projectOf } from '../catalog/function-project.ts';

@@ -2,7 +2,9 @@
  * Measures for how long the platform stands still, so that a run which a fault has held up is not taken for
  * a slow function. Leases notice a fault only after seconds, and a schedule may be due every second.
  */
-import { type ControlCluster, LIST_ASSIGNED, type Scope } from '@stormglass/control';
+import type { ControlCluster } from '../ports/cluster.ts';
+import { LIST_ASSIGNED } from '../protocol/run-topics.ts';
+import type { Scope } from '../service/repeat.ts';
 import { type Cancel, failureOfRefusal } from '@stormglass/runtime';
 
 /** The pause between probes. A run that is shorter causes none. */

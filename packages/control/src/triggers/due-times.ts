@@ -2,7 +2,7 @@
  * The times at which a schedule is due, in milliseconds since 1970.
  */
 import type { ScheduleTrigger } from '@stormglass/contract';
-import { shown } from '@stormglass/control';
+import { shown } from '../service/json-values.ts';
 import { fail, type Failure, must, type Result, succeed } from '@stormglass/core';
 import type * as Croner from 'croner';
 import * as z from 'zod';

@@ -3,7 +3,8 @@
  */
 import type { Store, StoreEntry } from '@stormglass/runtime';
 import * as z from 'zod';
-import { type ControlCluster, triggerRecord } from '@stormglass/control';
+import type { ControlCluster } from '../ports/cluster.ts';
+import { triggerRecord } from '../tables/trigger-record.ts';
 
 const PREFIX = 'deploy/';
 const DEPLOYS_KEPT = 20;

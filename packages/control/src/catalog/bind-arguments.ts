@@ -2,7 +2,7 @@
  * Binds a request's arguments to the parameters of the functions registered now. Each argument becomes JSON
  * text, or a reference to the key from which it is read.
  */
-import { isReference, shown } from '@stormglass/control';
+import { isReference, shown } from '../service/json-values.ts';
 import {
   calleeOf,
   type Dag,

@@ -5,18 +5,16 @@
  * or neither, and no due time runs twice, also when its idempotency record has long expired.
  */
 import type { ScheduleTrigger } from '@stormglass/contract';
-import {
-  boundsOf,
-  type ControlCluster,
-  type ControlPorts,
-  type InvocationService,
-  makeProgram,
-  type Mark,
-  type Scope,
-  Table,
-  TABLES,
-  type Trigger,
-} from '@stormglass/control';
+import type { ControlCluster } from '../ports/cluster.ts';
+import type { ControlPorts } from '../ports/ports.ts';
+import { makeProgram } from '../protocol/program.ts';
+import type { InvocationService } from '../runs/invocation-service.ts';
+import type { Scope } from '../service/repeat.ts';
+import { boundsOf } from '../service/space-bounds.ts';
+import { TABLES } from '../tables/all-tables.ts';
+import type { Mark } from '../tables/records.ts';
+import { Table } from '../tables/table.ts';
+import type { Trigger } from '../tables/trigger-record.ts';
 import { type Failure, type InvocationId, must } from '@stormglass/core';
 import { ignoreRefusal } from '@stormglass/runtime';
 import type { Catalog } from '../catalog/catalog.ts';

@@ -2,7 +2,7 @@
  * Deploys and rollbacks: what a deploy remembers and reports, and the plan that takes it back.
  */
 import type { BundleImported } from '@stormglass/contract';
-import type { Definition } from '@stormglass/control';
+import type { Definition } from '../protocol/program.ts';
 import { fail, type Failure, type Result, succeed } from '@stormglass/core';
 import { NOUNS } from '../catalog/catalog.ts';
 import { type Definitions, referenceTo } from '../catalog/definitions.ts';
