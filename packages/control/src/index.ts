@@ -113,6 +113,7 @@ export { RunReporter } from './runs/run-reporter.ts';
 export { fewAtATime } from './service/few-at-a-time.ts';
 export { isRecord, isReference, shown } from './service/json-values.ts';
 export { mapInSlices } from './service/map-in-slices.ts';
+export { originOf } from './service/origin.ts';
 export { boundReached, boundsOf, SPACE_BOUNDS } from './service/space-bounds.ts';
 export { refusalDuringUpgrade, upgradeOf } from './service/upgrade.ts';
 export { TABLES } from './tables/all-tables.ts';
