@@ -31,6 +31,8 @@ export {
   type RunPage,
   type TraceText,
 } from './ports/run-history.ts';
+export { within } from './ports/within.ts';
+export { FLUSH_FEED, OFFER_BATCH, OPEN_FEED } from './protocol/log-topics.ts';
 export {
   type Answered,
   ARE_ENDPOINTS_NEEDED,
@@ -87,6 +89,7 @@ export { RemoteRuns } from './runs/remote-runs.ts';
 export { RunDirectory } from './runs/run-directory.ts';
 export { RunReporter } from './runs/run-reporter.ts';
 export { mapInSlices } from './service/map-in-slices.ts';
+export { repeat, type Scope } from './service/repeat.ts';
 export { boundReached, boundsOf, SPACE_BOUNDS } from './service/space-bounds.ts';
 export { refusalDuringUpgrade, refusalOfLevel, upgradeOf } from './service/upgrade.ts';
 export { TABLES } from './tables/all-tables.ts';

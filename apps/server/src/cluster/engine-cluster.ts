@@ -6,14 +6,7 @@ import { hash, randomBytes } from 'node:crypto';
 import { EventEmitter } from 'node:events';
 import { Calls, MachineEnded, type Machines } from '@stormglass/control';
 import { type MachineId, MAIN_SPACE } from '@stormglass/core';
-import {
-  EngineClock,
-  Lending,
-  nodeTimers,
-  startMemoryTrimmer,
-  storedCodec,
-  type Tunnels,
-} from '@stormglass/node';
+import { EngineClock, Lending, startMemoryTrimmer, type Tunnels } from '@stormglass/node';
 import {
   type ClusterView,
   CONTROLLER,
@@ -179,16 +172,15 @@ async function startOn(
     onEvent: (entry) => jointLog.add(router.append(entry)),
     onReplaced: config.hasPreviews ? (key, before) => jointLog.addReplaced(key, before) : undefined,
   });
-  const calls = new Calls(() => connections.links.self.id, connections.links, {
-    timers: nodeTimers,
-    codecOf: storedCodec,
-    warn: (error, message) => logger.warn({ err: error }, message),
-  });
+  const ports = nodePorts(logger, () => Math.floor(clock.wallMs()));
+  const calls = new Calls(() => connections.links.self.id, connections.links, ports);
   const jointLog: JointLog = new JointLog({
     hub: host.hub,
     links: connections.links,
+    calls,
+    ports,
     nowUs: () => clock.nowUs(),
-    logger,
+    onSkipped: (runs) => logger.warn({ runs }, 'the log was too far behind for the traces of runs'),
   });
   const changes: MembershipChanges = new EventEmitter();
   // Each space of the controller listens.
@@ -266,7 +258,7 @@ async function startOn(
     client,
     ring,
     compactor,
-    ports: nodePorts(logger, () => Math.floor(clock.wallMs())),
+    ports,
     space: MAIN_SPACE,
     gateway: client,
     startedAtMs: originMs,

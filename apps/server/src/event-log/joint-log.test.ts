@@ -4,6 +4,8 @@ import { MachineLinks, ServerHub } from '@stormglass/node';
 import { CONTROLLER, type MachineView } from '@stormglass/runtime';
 import { pino } from 'pino';
 import { expect, onTestFinished, test } from 'vitest';
+import { nodePorts } from '../cluster/node-ports.ts';
+import { testCalls } from '../testkit/test-calls.ts';
 import { JointLog } from './joint-log.ts';
 
 const logger = pino({ level: 'silent' });
@@ -34,7 +36,14 @@ async function machine(id: string, next: string) {
   const links = await MachineLinks.listen({ host: '127.0.0.1', port: 0, log: logger });
   onTestFinished(() => links.close());
   const hub = new ServerHub({ clock, log: logger, onEvent: (entry) => log.add(entry) });
-  const log: JointLog = new JointLog({ hub, links, nowUs: clock.nowUs, logger });
+  const log: JointLog = new JointLog({
+    hub,
+    links,
+    calls: testCalls(id, links),
+    ports: nodePorts(logger),
+    nowUs: clock.nowUs,
+    onSkipped: () => undefined,
+  });
   const address = `127.0.0.1:${links.port}`;
   const view: MachineView = {
     id,

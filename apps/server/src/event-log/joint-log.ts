@@ -3,28 +3,50 @@
  * is the controller itself (docs/protocol.md#the-joint-log).
  */
 import type { LogEntry } from '@stormglass/contract';
-import { PeerUnreachable, ReplacedBudget } from '@stormglass/control';
+import {
+  type Calls,
+  type ControlPorts,
+  FLUSH_FEED,
+  OFFER_BATCH,
+  OPEN_FEED,
+  type Peers,
+  ReplacedBudget,
+  within,
+} from '@stormglass/control';
 import { type Capsule, type Key, type MachineId, type SpaceId, spaceOf } from '@stormglass/core';
-import { type MachineLinks, nodeTimers, type ServerHub } from '@stormglass/node';
-import { type ClusterView, CONTROLLER, logBatch, logSummary } from '@stormglass/runtime';
-import type { Logger } from 'pino';
+import { type ClusterView, CONTROLLER, type MachinePeer } from '@stormglass/runtime';
 import { JointMerge } from './joint-merge.ts';
-import { type FeedTarget, type LogBatch, LogFeed } from './log-feed.ts';
-import { type LogItem, readItems, writeItems } from './log-items.ts';
-import { within } from './within.ts';
+import { type FeedTarget, LogFeed } from './log-feed.ts';
+import type { LogItem } from './log-items.ts';
 
-const OPEN = 'log.open';
-const OFFER = 'log.offer';
-const FLUSH = 'log.flush';
 /** Time-out of `whenLogged`: a machine may be stopped, or far behind. */
 const WAIT_MS_MAX = 2_000;
 
+/** The place where the events of this machine's processes meet. */
+interface Hub {
+  /** Runs `step` at this point of the machine's events. */
+  readonly inEventOrder: (step: () => void) => void;
+  readonly whenLogged: () => Promise<unknown>;
+  readonly setLogBehind: (isBehind: boolean) => void;
+}
+
+interface MarkedLinks extends Pick<Peers, 'onLink'> {
+  readonly self: Pick<MachinePeer, 'id'>;
+  readonly carryMarks: (listener: {
+    readonly onSent: (mark: number) => void;
+    readonly onReceived: (from: MachinePeer, mark: number) => void;
+  }) => void;
+}
+
 export interface JointLogOptions {
-  readonly hub: Pick<ServerHub, 'inEventOrder' | 'whenLogged' | 'setLogBehind'>;
-  readonly links: Pick<MachineLinks, 'self' | 'call' | 'serve' | 'onLink' | 'carryMarks'>;
+  readonly hub: Hub;
+  readonly links: MarkedLinks;
+  readonly calls: Calls;
+  readonly ports: Pick<ControlPorts, 'timers' | 'turns'>;
   /** Microseconds since the cluster started. */
   readonly nowUs: () => number;
-  readonly logger: Pick<Logger, 'warn'>;
+  /** Receives the number of runs whose traces were left out, because the log was too far behind. */
+  readonly onSkipped: (runs: number) => void;
 }
 
 /** Where the controller puts what all machines feed it. */
@@ -36,7 +58,7 @@ export interface JointOutput {
 interface Collecting {
   readonly merge: JointMerge;
   readonly output: JointOutput;
-  readonly stops: readonly (() => void)[];
+  readonly term: AbortController;
 }
 
 export class JointLog {
@@ -49,12 +71,12 @@ export class JointLog {
   #collecting: Collecting | undefined;
 
   constructor(options: JointLogOptions) {
-    const { hub, links, logger } = options;
+    const { hub, links, calls, ports, onSkipped } = options;
     this.#options = options;
     this.#feed = new LogFeed({
       onBehind: (isBehind) => hub.setLogBehind(isBehind),
-      onSkipped: (runs) =>
-        logger.warn({ runs }, 'the log was too far behind for the traces of runs'),
+      timers: ports.timers,
+      onSkipped,
     });
     const add = (item: LogItem): void => hub.inEventOrder(() => this.#feed.add(item));
     links.carryMarks({
@@ -62,7 +84,7 @@ export class JointLog {
       onReceived: ({ id, incarnation }, mark) =>
         add({ type: 'received', machine: id, incarnation, mark }),
     });
-    links.serve(FLUSH, () => this.#flush());
+    calls.serve(FLUSH_FEED, () => this.#flush());
   }
 
   /** Takes the next event of this machine, from its hub. */
@@ -77,7 +99,8 @@ export class JointLog {
     }
     const space = spaceOf(key);
     const budget =
-      this.#budgets.get(space) ?? new ReplacedBudget(nodeTimers, () => this.#budgets.delete(space));
+      this.#budgets.get(space) ??
+      new ReplacedBudget(this.#options.ports.timers, () => this.#budgets.delete(space));
     const bytes = budget.take(before);
     this.#budgets.set(space, budget);
     if (bytes !== undefined) this.#feed.addReplaced([key, before], bytes);
@@ -96,20 +119,25 @@ export class JointLog {
 
   /** Begins to merge, on the controller. Until then the machines keep their events. */
   collect(output: JointOutput): void {
-    const { links, nowUs } = this.#options;
-    const merge = new JointMerge({ admit: output.onEvent, nowUs });
+    const { links, calls, ports, nowUs } = this.#options;
+    const term = new AbortController();
+    const { signal } = term;
+    const merge = new JointMerge({ ...ports, signal, admit: output.onEvent, nowUs });
     merge.setMembers(this.#members);
-    const stops = [
-      links.serve(OPEN, (body, from) => merge.open(from, readItems(logSummary.parse(body).lines))),
-      links.serve(OFFER, (body, from) => {
-        const { number, lines, replaced } = logBatch.parse(body);
-        return this.#take(from, { number, replaced }, () => readItems(lines));
-      }),
-      links.onLink((machine, isUp) => {
-        if (!isUp) merge.onUnreachable(machine);
-      }),
-    ];
-    this.#collecting = { merge, output, stops };
+    calls.serve(OPEN_FEED, (summary, from) => merge.open(from, summary), signal);
+    calls.serve(
+      OFFER_BATCH,
+      ({ number, read, replaced }, from) => {
+        for (const [key, before] of replaced) output.onReplaced(key, before);
+        return merge.offer(from, number, read);
+      },
+      signal,
+    );
+    const stopListening = links.onLink((machine, isUp) => {
+      if (!isUp) merge.onUnreachable(machine);
+    });
+    signal.addEventListener('abort', stopListening);
+    this.#collecting = { merge, output, term };
     this.#feedController();
   }
 
@@ -119,14 +147,15 @@ export class JointLog {
    */
   readonly whenLogged = async (): Promise<void> => {
     if (this.#collecting === undefined) return;
-    await within(WAIT_MS_MAX, Promise.all(this.#members.map(({ id }) => this.#ask(id, FLUSH))));
+    const { calls, ports } = this.#options;
+    const flushes = this.#members.map(({ id }) => calls.call(id, FLUSH_FEED, undefined));
+    await within(ports.timers, WAIT_MS_MAX, Promise.all(flushes));
   };
 
   /** Logs what has happened so far. The machines keep all later events for the next controller. */
   async stopCollecting(): Promise<void> {
     await this.whenLogged();
-    for (const stop of this.#collecting?.stops ?? []) stop();
-    this.#collecting?.merge.close();
+    this.#collecting?.term.abort();
     this.#collecting = undefined;
   }
 
@@ -134,7 +163,7 @@ export class JointLog {
   async close(): Promise<void> {
     await this.stopCollecting();
     if (this.#controller !== undefined && this.#controller !== this.#options.links.self.id)
-      await within(WAIT_MS_MAX, this.#flush());
+      await within(this.#options.ports.timers, WAIT_MS_MAX, this.#flush());
     this.#feed.feed(undefined);
   }
 
@@ -148,38 +177,12 @@ export class JointLog {
   }
 
   #targetAt(controller: MachineId): FeedTarget {
-    // The controller's own events need no other form.
-    if (controller === this.#options.links.self.id)
-      return {
-        open: (summary) =>
-          Promise.resolve(this.#collecting?.merge.open(controller, summary) ?? false),
-        offer: (batch) => this.#take(controller, batch, () => batch.items),
-      };
+    const { calls } = this.#options;
     return {
-      open: (summary) => this.#ask(controller, OPEN, { lines: writeItems(summary) }),
-      offer: ({ number, items, replaced }) =>
-        this.#ask(controller, OFFER, { number, lines: writeItems(items), replaced }),
+      open: async (summary) => (await calls.call(controller, OPEN_FEED, summary)) === true,
+      offer: async ({ number, items, replaced }) =>
+        (await calls.call(controller, OFFER_BATCH, { number, read: () => items, replaced })) ===
+        true,
     };
-  }
-
-  #take(
-    from: MachineId,
-    { number, replaced }: Omit<LogBatch, 'items'>,
-    read: () => readonly LogItem[],
-  ): Promise<boolean> {
-    if (this.#collecting === undefined) return Promise.resolve(false);
-    const { merge, output } = this.#collecting;
-    for (const [key, before] of replaced) output.onReplaced(key, before);
-    return merge.offer(from, number, read);
-  }
-
-  /** Resolves with whether the machine has answered `true`. */
-  async #ask(machine: MachineId, topic: string, body?: unknown): Promise<boolean> {
-    try {
-      return (await this.#options.links.call(machine, topic, body)) === true;
-    } catch (error) {
-      if (error instanceof PeerUnreachable) return false;
-      throw error;
-    }
   }
 }

@@ -1,6 +1,7 @@
 import { logEntry } from '@stormglass/contract';
 import type { MachineView } from '@stormglass/runtime';
 import { expect, test } from 'vitest';
+import { makeTestPorts } from '../../../../packages/control/src/testkit/test-ports.ts';
 import { JointMerge } from './joint-merge.ts';
 import type { LogItem } from './log-items.ts';
 
@@ -23,16 +24,22 @@ const received = (machine: string, mark: number, incarnation = 1): LogItem => ({
   mark,
 });
 
-/** By default nobody is given up while a test runs. */
-function merging(silenceMs = 3_600_000) {
+function merging() {
   const logged: number[] = [];
-  const merge = new JointMerge({ admit: ({ at }) => logged.push(at), nowUs: () => 0, silenceMs });
+  const { ports, endTimers } = makeTestPorts();
+  const term = new AbortController();
+  const merge = new JointMerge({
+    ...ports,
+    signal: term.signal,
+    admit: ({ at }) => logged.push(at),
+    nowUs: () => 0,
+  });
   const members = ['m1', 'm2', 'm3'].map((id) => member(id));
   merge.setMembers(members);
   for (const { id } of members) merge.open(id, []);
   const offer = (machine: string, number: number, ...items: LogItem[]) =>
     merge.offer(machine, number, () => items);
-  return { merge, logged, offer };
+  return { merge, logged, offer, term, endTimers };
 }
 
 test('a feed stops at a mark until its sender has passed it, and holds up no other', async () => {
@@ -57,11 +64,13 @@ test('a batch that comes again after a broken link is logged once', async () => 
 });
 
 test('a silent machine is given up, but not one that only waits for it', async () => {
-  const { logged, offer } = merging(40);
-  await Promise.all([
+  const { logged, offer, endTimers } = merging();
+  const offers = Promise.all([
     offer('m1', 1, received('m2', 1), event(2)),
     offer('m2', 1, received('m3', 1), event(1), sent(1)),
   ]);
+  while (logged.length < 2) await endTimers();
+  await offers;
   expect(logged).toEqual([1, 2]);
 });
 
@@ -77,10 +86,10 @@ test('the marks of an ended machine are not waited for, and do not count for the
 });
 
 test('a merge that closes leaves no batch in part', async () => {
-  const { merge, logged, offer } = merging();
+  const { term, logged, offer } = merging();
   const offers = [offer('m1', 1, event(1), received('m2', 1), event(2)), offer('m1', 2, event(3))];
   await expect.poll(() => logged).toEqual([1]);
-  merge.close();
+  term.abort();
   expect(await Promise.all(offers)).toEqual([true, false]);
   expect(logged).toEqual([1, 2]);
 });

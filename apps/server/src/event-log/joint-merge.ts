@@ -3,24 +3,25 @@
  * and stops at a received mark until the sender's feed has passed that mark.
  */
 import { logEntry, type LogEntry } from '@stormglass/contract';
+import type { ControlPorts, Scope } from '@stormglass/control';
 import type { MachineId } from '@stormglass/core';
-import { turns } from '@stormglass/node';
-import type { MachineView } from '@stormglass/runtime';
+import type { Cancel, MachineView } from '@stormglass/runtime';
 import { isEntry, type LogItem, type ReceivedMark } from './log-items.ts';
 import { MachineWorkers } from './machine-workers.ts';
 
 /** The items of one feed that are logged before the next feed has its turn. */
 const ITEMS_PER_STEP = 100;
+/** How long the marks of a machine that sends nothing are waited for. */
 const SILENCE_MS = 2_000;
 /** The silence is counted in ticks, so that a controller that was busy blames nobody. */
 const SILENT_TICKS = 8;
 
-export interface JointMergeOptions {
+/** At the scope's end the batches that are partly logged are finished, and the others left to the next. */
+export interface JointMergeOptions extends Scope {
+  readonly turns: Pick<ControlPorts['turns'], 'add'>;
   readonly admit: (entry: LogEntry) => void;
   /** Microseconds since the cluster started. */
   readonly nowUs: () => number;
-  /** How long the marks of a machine that sends nothing are waited for. */
-  readonly silenceMs?: number;
 }
 
 interface Queued {
@@ -54,12 +55,12 @@ export class JointMerge {
   readonly #options: JointMergeOptions;
   readonly #feeds = new Map<MachineId, Feed>();
   #members: readonly MachineView[] = [];
-  #tick: NodeJS.Timeout | undefined;
+  #cancelTick: Cancel | undefined;
   #isWorking = false;
-  #isClosed = false;
 
   constructor(options: JointMergeOptions) {
     this.#options = options;
+    options.signal.addEventListener('abort', () => this.#close());
   }
 
   /** Ends the feeds and the workers of the machines that are not among these. */
@@ -81,7 +82,7 @@ export class JointMerge {
   /** Returns false if the machine is no member. The summary counts only the first time. */
   open(machine: MachineId, summary: readonly LogItem[]): boolean {
     const member = this.#members.find(({ id }) => id === machine);
-    if (member === undefined || this.#isClosed) return false;
+    if (member === undefined || this.#options.signal.aborted) return false;
     const feed = this.#feedOf(machine);
     feed.silentTicks = 0;
     if (feed.open !== undefined) return true;
@@ -94,16 +95,14 @@ export class JointMerge {
   offer(machine: MachineId, number: number, read: () => readonly LogItem[]): Promise<boolean> {
     const feed = this.#feedOf(machine);
     const { open } = feed;
-    if (open === undefined || this.#isClosed) return Promise.resolve(false);
+    if (open === undefined || this.#options.signal.aborted) return Promise.resolve(false);
     const isNew = number > open.lastBatch;
     if (isNew) open.lastBatch = number;
     return this.#enqueue(feed, open.incarnation, isNew ? read : () => []);
   }
 
-  /** Finishes the batches that are partly logged, and leaves the others to the next controller. */
-  close(): void {
-    this.#isClosed = true;
-    clearTimeout(this.#tick);
+  #close(): void {
+    this.#cancelTick?.();
     for (const { queue } of this.#feeds.values()) {
       for (const { items = [], next, done } of queue.splice(0)) {
         if (next > 0)
@@ -125,7 +124,7 @@ export class JointMerge {
 
   #end(machine: MachineId, hasLeft: boolean): void {
     const feed = this.#feedOf(machine);
-    if (feed.open === undefined || this.#isClosed) return;
+    if (feed.open === undefined || this.#options.signal.aborted) return;
     const change = hasLeft ? 'worker-left' : 'worker-crashed';
     const detail = `Its machine ${machine} ${hasLeft ? 'has left' : 'was lost'}`;
     void this.#enqueue(feed, feed.open.incarnation, () =>
@@ -144,9 +143,9 @@ export class JointMerge {
   }
 
   #wake(): void {
-    if (this.#isWorking || this.#isClosed) return;
+    if (this.#isWorking || this.#options.signal.aborted) return;
     this.#isWorking = true;
-    turns.add(this.#work());
+    this.#options.turns.add(this.#work());
   }
 
   *#work(): Generator<undefined> {
@@ -159,13 +158,15 @@ export class JointMerge {
     } finally {
       this.#isWorking = false;
     }
-    if (this.#isClosed || !this.#feeds.values().some(({ queue }) => queue.length > 0)) return;
-    const { silenceMs = SILENCE_MS } = this.#options;
-    this.#tick ??= setTimeout(() => this.#onTick(), silenceMs / SILENT_TICKS).unref();
+    if (this.#options.signal.aborted || !this.#feeds.values().some(({ queue }) => queue.length > 0))
+      return;
+    this.#cancelTick ??= this.#options.timers.after(SILENCE_MS / SILENT_TICKS, () =>
+      this.#onTick(),
+    );
   }
 
   #onTick(): void {
-    this.#tick = undefined;
+    this.#cancelTick = undefined;
     for (const feed of new Set(this.#feeds.values().map(({ awaited }) => awaited)))
       if (feed !== undefined) feed.silentTicks += 1;
     this.#wake();

@@ -1,5 +1,6 @@
 import { type EmittedEvent, logEntry } from '@stormglass/contract';
 import { expect, test } from 'vitest';
+import { makeTestPorts } from '../../../../packages/control/src/testkit/test-ports.ts';
 import { LogFeed } from './log-feed.ts';
 import { isEntry, type LogItem } from './log-items.ts';
 
@@ -31,7 +32,9 @@ const line = (invocation: string): EmittedEvent => ({
 /** Its traces are thinned from ten events on. */
 function feeding() {
   const reports: unknown[] = [];
+  const { ports, endTimers } = makeTestPorts();
   const feed = new LogFeed({
+    timers: ports.timers,
     onBehind: (isBehind) => reports.push(isBehind),
     onSkipped: (runs) => reports.push(runs),
     thinLength: 10 * logEntry(0, line('')).length,
@@ -39,7 +42,7 @@ function feeding() {
   const add = (...events: EmittedEvent[]): void => {
     for (const event of events) feed.add(logEntry(0, event));
   };
-  return { feed, add, reports };
+  return { feed, add, reports, endTimers };
 }
 
 test('without a controller a feed thins traces, then leaves out whole runs, and stays bounded', async () => {
@@ -72,7 +75,7 @@ test('without a controller a feed thins traces, then leaves out whole runs, and 
 });
 
 test('a batch that fails is offered again, after a summary with the last mark that was logged', async () => {
-  const { feed, add } = feeding();
+  const { feed, add, endTimers } = feeding();
   const calls: unknown[] = [];
   const answers = [true, false, true];
   feed.feed({
@@ -85,6 +88,9 @@ test('a batch that fails is offered again, after a summary with the last mark th
   feed.add({ type: 'sent', mark: 4 });
   await feed.whenLogged();
   add(line('run'));
-  await feed.whenLogged();
+  const logged = feed.whenLogged();
+  await endTimers();
+  await endTimers();
+  await logged;
   expect(calls).toEqual([[{ type: 'sent', mark: 0 }], 1, 2, [{ type: 'sent', mark: 4 }], 2]);
 });

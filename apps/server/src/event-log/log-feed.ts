@@ -3,6 +3,7 @@
  * it, so the next controller gets what the last one has missed. Nothing ever waits for room here.
  */
 import type { LogEntry } from '@stormglass/contract';
+import { repeat, type Scope } from '@stormglass/control';
 import type { InvocationId } from '@stormglass/core';
 import type { ReplacedValue } from '@stormglass/runtime';
 import { isEntry, type LogItem } from './log-items.ts';
@@ -11,7 +12,6 @@ import { MachineWorkers } from './machine-workers.ts';
 const MEGABYTE = 1024 * 1024;
 /** Items wait this long for others to share their batch. */
 const BATCH_MS = 20;
-const RETRY_MS = 100;
 /** Lengths are in characters. */
 const BATCH_LENGTH_MAX = 256 * 1024;
 const UNDER_WAY_LENGTH_MAX = 2 * MEGABYTE;
@@ -37,6 +37,7 @@ export interface FeedTarget {
 }
 
 export interface LogFeedOptions {
+  readonly timers: Scope['timers'];
   readonly onBehind: (isBehind: boolean) => void;
   /** Called with the number of runs that were left out, once the feed has caught up. */
   readonly onSkipped: (runs: number) => void;
@@ -51,6 +52,7 @@ interface Kept extends LogBatch {
 /** Lasts from an `open` to the first failure. */
 interface Attempt {
   readonly target: FeedTarget;
+  readonly end: (nothing: undefined) => void;
   isOpen: boolean;
   /** How many of the kept batches are under way, and their length. */
   sent: number;
@@ -72,7 +74,9 @@ export class LogFeed {
   readonly #loggedWorkers = new MachineWorkers();
   #loggedMark = 0;
   #attempt: Attempt | undefined;
-  #timer: NodeJS.Timeout | undefined;
+  /** Aborts when the feed turns to another controller. */
+  #feeding: AbortController | undefined;
+  #isSendDue = false;
 
   constructor(options: LogFeedOptions) {
     this.#options = options;
@@ -81,8 +85,13 @@ export class LogFeed {
 
   /** Turns to another controller, or to none. */
   feed(target: FeedTarget | undefined): void {
-    this.#attempt = target && { target, isOpen: false, sent: 0, sentLength: 0 };
-    if (this.#attempt !== undefined) void this.#open(this.#attempt);
+    this.#feeding?.abort();
+    this.#attempt?.end(undefined);
+    this.#attempt = undefined;
+    if (target === undefined) return;
+    this.#feeding = new AbortController();
+    const scope = { timers: this.#options.timers, signal: this.#feeding.signal };
+    void repeat(scope, () => this.#feedUntilFailure(target));
   }
 
   readonly add = (item: LogItem): void => {
@@ -139,7 +148,8 @@ export class LogFeed {
       this.#lastNumber += 1;
       this.#filling = { number: this.#lastNumber, items: [], replaced: [], length: 0, waiters: [] };
       this.#kept.push(this.#filling);
-      this.#timer ??= setTimeout(this.#onTimer, BATCH_MS).unref();
+      if (!this.#isSendDue) this.#options.timers.after(BATCH_MS, this.#onTimer);
+      this.#isSendDue = true;
     }
     this.#filling.length += length;
     this.#length += length;
@@ -148,7 +158,7 @@ export class LogFeed {
   }
 
   readonly #onTimer = (): void => {
-    this.#timer = undefined;
+    this.#isSendDue = false;
     this.#send();
   };
 
@@ -159,18 +169,15 @@ export class LogFeed {
     this.#skippedCount = 0;
   }
 
-  async #open(attempt: Attempt): Promise<void> {
+  async #feedUntilFailure(target: FeedTarget): Promise<undefined> {
+    const { promise: ended, resolve: end } = Promise.withResolvers<undefined>();
+    const attempt = { target, end, isOpen: false, sent: 0, sentLength: 0 };
+    this.#attempt = attempt;
     const mark: LogItem = { type: 'sent', mark: this.#loggedMark };
-    attempt.isOpen = await attempt.target.open([...this.#loggedWorkers.changes.values(), mark]);
-    if (attempt.isOpen) this.#send();
-    else this.#retry(attempt);
-  }
-
-  #retry(attempt: Attempt): void {
-    attempt.isOpen = false;
-    setTimeout(() => {
-      if (this.#attempt === attempt) this.feed(attempt.target);
-    }, RETRY_MS).unref();
+    attempt.isOpen = await target.open([...this.#loggedWorkers.changes.values(), mark]);
+    if (!attempt.isOpen) return undefined;
+    this.#send();
+    return ended;
   }
 
   #send(): void {
@@ -190,14 +197,15 @@ export class LogFeed {
     const isLogged = await attempt.target.offer(batch);
     if (this.#attempt !== attempt) return;
     if (!isLogged || this.#kept[0] !== batch) {
-      this.#retry(attempt);
+      attempt.isOpen = false;
+      attempt.end(undefined);
       return;
     }
     attempt.sent -= 1;
     attempt.sentLength -= batch.length;
     this.#release(batch);
     // A timer that is set will send the rest, in larger batches.
-    if (this.#timer === undefined) this.#send();
+    if (!this.#isSendDue) this.#send();
   }
 
   #release(batch: Kept): void {

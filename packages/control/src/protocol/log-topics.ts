@@ -1,0 +1,51 @@
+/**
+ * The calls that bring each machine's events into the joint log (docs/protocol.md#the-joint-log).
+ */
+import { logBatch, logSummary, type ReplacedValue } from '@stormglass/runtime';
+import * as z from 'zod';
+import {
+  type LogItem,
+  readItems,
+  writeItems,
+} from '../../../../apps/server/src/event-log/log-items.ts';
+import { encoded, topic } from './topic.ts';
+
+/** To the controller: the summary of what was logged before. Answered with whether the feed is open. */
+export const OPEN_FEED = topic({
+  name: 'log.open',
+  request: encoded({
+    body: logSummary,
+    encode: (summary: readonly LogItem[]) => ({ lines: writeItems(summary) }),
+    decode: ({ lines }) => readItems(lines),
+  }),
+  answer: z.boolean(),
+});
+
+interface Offer {
+  readonly number: number;
+  /** Called when the batch has its turn, and not at all for one that comes again. */
+  readonly read: () => readonly LogItem[];
+  readonly replaced: ReplacedValue[];
+}
+
+/** To the controller: a batch. Answered with whether it is in the log. */
+export const OFFER_BATCH = topic({
+  name: 'log.offer',
+  request: encoded({
+    body: logBatch,
+    encode: ({ number, read, replaced }: Offer) => ({
+      number,
+      lines: writeItems(read()),
+      replaced,
+    }),
+    decode: ({ number, lines, replaced }): Offer => ({
+      number,
+      read: () => readItems(lines),
+      replaced,
+    }),
+  }),
+  answer: z.boolean(),
+});
+
+/** To a machine. Answered when its events so far are in the log. */
+export const FLUSH_FEED = topic({ name: 'log.flush', request: z.void(), answer: z.void() });
