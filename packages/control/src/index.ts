@@ -2,6 +2,8 @@
  * The control plane: the controller's services, and their counterparts on every machine.
  */
 export { type EventHead, EventLog, type LogFollower, recordOf } from './log/event-log.ts';
+export { EventRouter } from './log/event-router.ts';
+export { JointLog } from './log/joint-log.ts';
 export { ReplacedBudget } from './log/replaced-budget.ts';
 export type { RunSummary } from './log/run-summaries.ts';
 export { Calls } from './ports/calls.ts';
@@ -31,8 +33,6 @@ export {
   type RunPage,
   type TraceText,
 } from './ports/run-history.ts';
-export { within } from './ports/within.ts';
-export { FLUSH_FEED, OFFER_BATCH, OPEN_FEED } from './protocol/log-topics.ts';
 export {
   type Answered,
   ARE_ENDPOINTS_NEEDED,
@@ -89,7 +89,6 @@ export { RemoteRuns } from './runs/remote-runs.ts';
 export { RunDirectory } from './runs/run-directory.ts';
 export { RunReporter } from './runs/run-reporter.ts';
 export { mapInSlices } from './service/map-in-slices.ts';
-export { repeat, type Scope } from './service/repeat.ts';
 export { boundReached, boundsOf, SPACE_BOUNDS } from './service/space-bounds.ts';
 export { refusalDuringUpgrade, refusalOfLevel, upgradeOf } from './service/upgrade.ts';
 export { TABLES } from './tables/all-tables.ts';

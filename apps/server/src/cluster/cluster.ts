@@ -4,7 +4,7 @@
  */
 import type { EventEmitter } from 'node:events';
 import type { ClusterStatus } from '@stormglass/contract';
-import type { ControlCluster, EventLog } from '@stormglass/control';
+import type { ControlCluster, EventLog, EventRouter } from '@stormglass/control';
 import { type Capsule, type Key, type SpaceId, unqualify } from '@stormglass/core';
 import type { Supervisor } from '@stormglass/node';
 import {
@@ -18,7 +18,6 @@ import {
 import type { Conditions } from '../data/conditions.ts';
 import type { DataFolder } from '../data/data-folder.ts';
 import type { ImageSource } from '../event-log/cluster-image.ts';
-import type { EventRouter } from '../event-log/event-router.ts';
 import type { Eras } from './eras.ts';
 import type { SessionTokenSigner } from './session-token-signer.ts';
 

@@ -3,6 +3,7 @@
  * in a process of its own.
  */
 import { EventEmitter } from 'node:events';
+import { EventRouter } from '@stormglass/control';
 import { MAIN_SPACE, type StorageId } from '@stormglass/core';
 import {
   monotonicNs,
@@ -23,7 +24,6 @@ import type { Config } from '../config/config.ts';
 import { Conditions } from '../data/conditions.ts';
 import { DataFolder } from '../data/data-folder.ts';
 import { createLogWithImages } from '../event-log/cluster-image.ts';
-import { EventRouter } from '../event-log/event-router.ts';
 import { announceIn, type Cluster, type ValueChanges } from './cluster.ts';
 import { Eras } from './eras.ts';
 import { Incarnations, SERVER_NAME } from './incarnations.ts';

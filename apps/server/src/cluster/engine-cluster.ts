@@ -4,7 +4,7 @@
  */
 import { hash, randomBytes } from 'node:crypto';
 import { EventEmitter } from 'node:events';
-import { Calls, MachineEnded, type Machines } from '@stormglass/control';
+import { Calls, EventRouter, JointLog, MachineEnded, type Machines } from '@stormglass/control';
 import { type MachineId, MAIN_SPACE } from '@stormglass/core';
 import { EngineClock, Lending, startMemoryTrimmer, type Tunnels } from '@stormglass/node';
 import {
@@ -23,8 +23,6 @@ import type { Config, EngineConfig } from '../config/config.ts';
 import type { Conditions } from '../data/conditions.ts';
 import { makeScratchFolder, refuseEmbeddedData } from '../data/scratch-folder.ts';
 import { createLogWithImages } from '../event-log/cluster-image.ts';
-import { EventRouter } from '../event-log/event-router.ts';
-import { JointLog } from '../event-log/joint-log.ts';
 import { watchBacklog } from './backlog.ts';
 import { announceIn, type Cluster, type ValueChanges } from './cluster.ts';
 import { connectMachine, type MachineConnections } from './connections.ts';

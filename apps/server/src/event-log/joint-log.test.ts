@@ -1,4 +1,5 @@
 import type { EmittedEvent, LogEntry } from '@stormglass/contract';
+import { JointLog } from '@stormglass/control';
 import { must } from '@stormglass/core';
 import { MachineLinks, ServerHub } from '@stormglass/node';
 import { CONTROLLER, type MachineView } from '@stormglass/runtime';
@@ -6,7 +7,6 @@ import { pino } from 'pino';
 import { expect, onTestFinished, test } from 'vitest';
 import { nodePorts } from '../cluster/node-ports.ts';
 import { testCalls } from '../testkit/test-calls.ts';
-import { JointLog } from './joint-log.ts';
 
 const logger = pino({ level: 'silent' });
 const clock = { nowUs: () => 7, wallMs: () => 0 };

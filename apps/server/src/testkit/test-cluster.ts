@@ -3,6 +3,7 @@
  * cache and one executor on the server's own transport.
  */
 import type { WorkerStatus } from '@stormglass/contract';
+import { EventRouter } from '@stormglass/control';
 import { MAIN_SPACE, type WorkerId } from '@stormglass/core';
 import { createIsolateHost, decodeForIsolates } from '@stormglass/functions';
 import {
@@ -34,7 +35,6 @@ import { nodePorts } from '../cluster/node-ports.ts';
 import { SessionTokenSigner } from '../cluster/session-token-signer.ts';
 import { Conditions } from '../data/conditions.ts';
 import { createLogWithImages } from '../event-log/cluster-image.ts';
-import { EventRouter } from '../event-log/event-router.ts';
 
 const STORAGE = 's1';
 

@@ -3,11 +3,7 @@
  */
 import { logBatch, logSummary, type ReplacedValue } from '@stormglass/runtime';
 import * as z from 'zod';
-import {
-  type LogItem,
-  readItems,
-  writeItems,
-} from '../../../../apps/server/src/event-log/log-items.ts';
+import { type LogItem, readItems, writeItems } from './log-items.ts';
 import { encoded, topic } from './topic.ts';
 
 /** To the controller: the summary of what was logged before. Answered with whether the feed is open. */

@@ -1,8 +1,8 @@
 import { type EmittedEvent, logEntry } from '@stormglass/contract';
 import { expect, test } from 'vitest';
-import { makeTestPorts } from '../../../../packages/control/src/testkit/test-ports.ts';
+import { makeTestPorts } from '../testkit/test-ports.ts';
 import { LogFeed } from './log-feed.ts';
-import { isEntry, type LogItem } from './log-items.ts';
+import { isEntry, type LogItem } from '../protocol/log-items.ts';
 
 const started = (invocation: string): EmittedEvent => ({
   kind: 'invocation.started',

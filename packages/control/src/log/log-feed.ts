@@ -3,10 +3,10 @@
  * it, so the next controller gets what the last one has missed. Nothing ever waits for room here.
  */
 import type { LogEntry } from '@stormglass/contract';
-import { repeat, type Scope } from '@stormglass/control';
+import { repeat, type Scope } from '../service/repeat.ts';
 import type { InvocationId } from '@stormglass/core';
 import type { ReplacedValue } from '@stormglass/runtime';
-import { isEntry, type LogItem } from './log-items.ts';
+import { isEntry, type LogItem } from '../protocol/log-items.ts';
 import { MachineWorkers } from './machine-workers.ts';
 
 const MEGABYTE = 1024 * 1024;

@@ -3,21 +3,17 @@
  * is the controller itself (docs/protocol.md#the-joint-log).
  */
 import type { LogEntry } from '@stormglass/contract';
-import {
-  type Calls,
-  type ControlPorts,
-  FLUSH_FEED,
-  OFFER_BATCH,
-  OPEN_FEED,
-  type Peers,
-  ReplacedBudget,
-  within,
-} from '@stormglass/control';
-import { type Capsule, type Key, type MachineId, type SpaceId, spaceOf } from '@stormglass/core';
-import { type ClusterView, CONTROLLER, type MachinePeer } from '@stormglass/runtime';
+import type { Calls } from '../ports/calls.ts';
+import type { Peers } from '../ports/peers.ts';
+import type { ControlPorts } from '../ports/ports.ts';
+import { within } from '../ports/within.ts';
+import type { LogItem } from '../protocol/log-items.ts';
+import { FLUSH_FEED, OFFER_BATCH, OPEN_FEED } from '../protocol/log-topics.ts';
 import { JointMerge } from './joint-merge.ts';
 import { type FeedTarget, LogFeed } from './log-feed.ts';
-import type { LogItem } from './log-items.ts';
+import { ReplacedBudget } from './replaced-budget.ts';
+import { type Capsule, type Key, type MachineId, type SpaceId, spaceOf } from '@stormglass/core';
+import { type ClusterView, CONTROLLER, type MachinePeer } from '@stormglass/runtime';
 
 /** Time-out of `whenLogged`: a machine may be stopped, or far behind. */
 const WAIT_MS_MAX = 2_000;

@@ -4,7 +4,7 @@
  */
 import { isMachineChange, logEntry, type LogEntry } from '@stormglass/contract';
 import { MAIN_SPACE, type SpaceId } from '@stormglass/core';
-import type { EventLog } from '@stormglass/control';
+import type { EventLog } from './event-log.ts';
 
 export class EventRouter {
   readonly #main: EventLog | undefined;

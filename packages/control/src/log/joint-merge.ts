@@ -3,10 +3,11 @@
  * and stops at a received mark until the sender's feed has passed that mark.
  */
 import { logEntry, type LogEntry } from '@stormglass/contract';
-import type { ControlPorts, Scope } from '@stormglass/control';
+import type { ControlPorts } from '../ports/ports.ts';
+import type { Scope } from '../service/repeat.ts';
 import type { MachineId } from '@stormglass/core';
 import type { Cancel, MachineView } from '@stormglass/runtime';
-import { isEntry, type LogItem, type ReceivedMark } from './log-items.ts';
+import { isEntry, type LogItem, type ReceivedMark } from '../protocol/log-items.ts';
 import { MachineWorkers } from './machine-workers.ts';
 
 /** The items of one feed that are logged before the next feed has its turn. */

@@ -1,9 +1,9 @@
 import { logEntry } from '@stormglass/contract';
 import type { MachineView } from '@stormglass/runtime';
 import { expect, test } from 'vitest';
-import { makeTestPorts } from '../../../../packages/control/src/testkit/test-ports.ts';
+import { makeTestPorts } from '../testkit/test-ports.ts';
 import { JointMerge } from './joint-merge.ts';
-import type { LogItem } from './log-items.ts';
+import type { LogItem } from '../protocol/log-items.ts';
 
 const member = (id: string, incarnation = 1): MachineView => ({
   id,
