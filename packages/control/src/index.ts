@@ -33,6 +33,7 @@ export {
   type RunPage,
   type TraceText,
 } from './ports/run-history.ts';
+export { within } from './ports/within.ts';
 export {
   type Answered,
   ARE_ENDPOINTS_NEEDED,
