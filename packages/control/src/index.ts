@@ -27,6 +27,8 @@ export { foldEqual, graphOf, haveEqualCode } from './catalog/equal-versions.ts';
 export type { DraftOptions, FunctionDrafter, FunctionLoader } from './catalog/function-ports.ts';
 export { projectOf, projectTextOf, withProject } from './catalog/function-project.ts';
 export { type EventHead, EventLog, type LogFollower, recordOf } from './log/event-log.ts';
+export { EventRouter } from './log/event-router.ts';
+export { JointLog } from './log/joint-log.ts';
 export { ReplacedBudget } from './log/replaced-budget.ts';
 export type { RunSummary } from './log/run-summaries.ts';
 export { Calls } from './ports/calls.ts';
@@ -57,6 +59,7 @@ export {
   type RunPage,
   type TraceText,
 } from './ports/run-history.ts';
+export { within } from './ports/within.ts';
 export {
   type Answered,
   ARE_ENDPOINTS_NEEDED,
