@@ -119,7 +119,7 @@ export { mapInSlices } from './service/map-in-slices.ts';
 export { originOf } from './service/origin.ts';
 export { boundReached, boundsOf, SPACE_BOUNDS } from './service/space-bounds.ts';
 export { refusalDuringUpgrade, upgradeOf } from './service/upgrade.ts';
-export { TABLES } from './tables/all-tables.ts';
+export { RECORDS, TABLES } from './tables/all-tables.ts';
 export type {
   Invitation,
   LeadRecord,

@@ -4,27 +4,17 @@
  * never makes their names again.
  */
 import { randomInt } from 'node:crypto';
+import { RECORDS } from '@stormglass/control';
 import { storedCodec } from '@stormglass/node';
 import type { Store } from '@stormglass/runtime';
-import * as z from 'zod';
+import type * as z from 'zod';
 
-export const ERA_PREFIX = 'era/';
+export const ERA_PREFIX = RECORDS.eras.prefix;
 const RADIX = 36;
 export const ERA_NAME_LENGTH = 6;
 
-const era = z.object({
-  name: z.string(),
-  /** The number of the server's start in which the era began. */
-  start: z.number(),
-  /** Milliseconds since 1970. */
-  sinceMs: z.number(),
-  /** The era is a cluster's generation, and its session tokens have a time. */
-  isTimed: z.boolean().optional(),
-  /** In a timed era that is over: the engine had no later write. */
-  untilMs: z.number().optional(),
-});
-type Era = z.infer<typeof era>;
-const codec = storedCodec((stored) => era.parse(stored));
+type Era = z.infer<typeof RECORDS.eras.schema>;
+const codec = storedCodec((stored) => RECORDS.eras.schema.parse(stored));
 
 export class Eras {
   readonly #store: Store;

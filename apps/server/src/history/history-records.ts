@@ -13,7 +13,7 @@ const bytes = z.custom<Uint8Array>((value) => value instanceof Uint8Array);
 /** The columns of a row, in the order of its table in `database.ts`. */
 const row = z.array(z.union([z.null(), z.number(), z.string(), bytes]));
 
-const historyRecord = z.discriminatedUnion('kind', [
+export const historyRecord = z.discriminatedUnion('kind', [
   z.object({
     kind: z.literal('block'),
     id: z.number(),

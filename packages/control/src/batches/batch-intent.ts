@@ -5,24 +5,16 @@
 import type { ControlCluster } from '../ports/cluster.ts';
 import type { Definition } from '../protocol/program.ts';
 import { base64Of, sha256Of } from '../service/digests.ts';
-import { triggerRecord } from '../tables/trigger-record.ts';
+import { RECORDS } from '../tables/all-tables.ts';
+import type { Intent, KeyChange, MadeChange } from '../tables/change-records.ts';
 import {
   canonicalJson,
-  capsuleKinds,
   etagOf,
   type Failure,
   type ProblemType,
   type Result,
 } from '@stormglass/core';
-import {
-  type Codec,
-  failureOfRefusal,
-  ignoreRefusal,
-  type Store,
-  storedDag,
-  storedFunction,
-} from '@stormglass/runtime';
-import * as z from 'zod';
+import { type Codec, failureOfRefusal, ignoreRefusal, type Store } from '@stormglass/runtime';
 import type { Catalog } from '../catalog/catalog.ts';
 import {
   type Definitions,
@@ -35,43 +27,7 @@ import type { Triggers } from '../triggers/triggers.ts';
 import type { HistoryChange } from './deploy-history.ts';
 import { IF_ABSENT, inParts, keyValueOf, writeValue } from './key-values.ts';
 
-const INTENT_KEY = 'copy';
-
-/** Before its write a change is known by the digest of its content, and afterwards by its etag. */
-const change = z.object({
-  name: z.string(),
-  digest: z.string().optional(),
-  etag: z.string().optional(),
-});
-const keyChange = change.extend({
-  before: z
-    .object({
-      key: z.string(),
-      kind: z.enum(capsuleKinds).optional(),
-      value: z.string(),
-      expiresAtMs: z.number().optional(),
-    })
-    .optional(),
-});
-export type KeyChange = z.infer<typeof keyChange>;
-
-/** The release before reads and writes the intent of a copy too, without the optional fields. */
-const batchIntent = z.object({
-  /** The DAG that is saved last, if there is one. */
-  dag: z.string().default(''),
-  /** The nonce of all functions and DAGs that the batch saves. */
-  nonce: z.string().optional(),
-  functions: z.array(change.extend({ before: storedFunction.optional() })),
-  dags: z.array(change.extend({ before: storedDag.optional() })).optional(),
-  keys: z.array(keyChange).readonly(),
-  /** One of the triggers. They are saved last and all at once, so they never need undoing. */
-  trigger: change.optional(),
-  /** A deploy goes on after its triggers, and lists them here instead. One without a digest is deleted. */
-  triggers: z.array(change.extend({ before: triggerRecord.optional() })).optional(),
-  /** The definitions that a deploy deletes, in that order. */
-  deleted: z.object({ functions: z.array(storedFunction), dags: z.array(storedDag) }).optional(),
-});
-export type Intent = z.infer<typeof batchIntent>;
+const { prefix: INTENT_KEY, schema: batchIntent } = RECORDS.batchIntent;
 
 /** An undoing that fails in one of these ways is not tried again. */
 const FINAL: ReadonlySet<ProblemType> = new Set([
@@ -90,7 +46,7 @@ export const digestOfTrigger = (body: Omit<NamedBody, 'name'>): string => {
   return digestOf(canonicalJson({ name, dag, http, schedule, args, consistency, enabled }));
 };
 
-const isUnchanged = (made: z.infer<typeof change>, etag: string, content: string): boolean =>
+const isUnchanged = (made: MadeChange, etag: string, content: string): boolean =>
   made.etag === undefined ? made.digest === digestOf(content) : made.etag === etag;
 
 export interface BatchDependencies {
@@ -102,7 +58,7 @@ export interface BatchDependencies {
 /** The changes of an intent whose version is still the newest. */
 function stillMade<T extends Definition>(
   definitions: Definitions<T>,
-  changes: readonly (z.infer<typeof change> & { readonly before?: T | undefined })[],
+  changes: readonly (MadeChange & { readonly before?: T | undefined })[],
   nonce: string | undefined,
 ) {
   return changes.flatMap((made) => {

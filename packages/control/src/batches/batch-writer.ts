@@ -22,15 +22,9 @@ import {
 import { failureOfRefusal, utf8BytesOf } from '@stormglass/runtime';
 import { etagOfDefinition, newNonce } from '../catalog/definitions.ts';
 import type { DagDraft, FunctionDraft } from '../catalog/drafts.ts';
+import type { Intent, KeyChange } from '../tables/change-records.ts';
 import type { NamedBody } from '../triggers/check-trigger.ts';
-import {
-  type BatchDependencies,
-  BatchIntent,
-  digestOf,
-  digestOfTrigger,
-  type Intent,
-  type KeyChange,
-} from './batch-intent.ts';
+import { type BatchDependencies, BatchIntent, digestOf, digestOfTrigger } from './batch-intent.ts';
 import type { HistoryChange } from './deploy-history.ts';
 import { bytesOfKeys, IF_ABSENT, inParts, type KeyValue, writeValue } from './key-values.ts';
 

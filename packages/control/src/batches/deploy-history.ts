@@ -2,35 +2,13 @@
  * The last deploys of a space. Each has what its names meant just before it, which a rollback brings back.
  */
 import type { Store, StoreEntry } from '@stormglass/runtime';
-import * as z from 'zod';
 import type { ControlCluster } from '../ports/cluster.ts';
-import { triggerRecord } from '../tables/trigger-record.ts';
+import { RECORDS } from '../tables/all-tables.ts';
+import type { Deploy } from '../tables/change-records.ts';
 
-const PREFIX = 'deploy/';
+const { prefix: PREFIX, schema: deployRecord } = RECORDS.deploys;
 const DEPLOYS_KEPT = 20;
 const NUMBER_DIGITS = 10;
-
-/** Without `before` the name was free. The archive has the version. */
-const definitions = z.array(
-  z.object({
-    name: z.string(),
-    before: z.object({ id: z.string(), name: z.string(), version: z.number() }).optional(),
-  }),
-);
-
-const deployRecord = z.object({
-  functions: definitions,
-  dags: definitions,
-  triggers: z.array(
-    z.object({
-      name: z.string(),
-      before: triggerRecord.optional(),
-      /** The deploy switched the trigger on or off. */
-      isSwitched: z.boolean().optional(),
-    }),
-  ),
-});
-export type Deploy = z.infer<typeof deployRecord>;
 
 const codecIn = ({ ports }: ControlCluster) =>
   ports.codecOf((stored) => deployRecord.parse(stored));

@@ -6,9 +6,10 @@ import type { Definition } from '../protocol/program.ts';
 import { fail, type Failure, type Result, succeed } from '@stormglass/core';
 import { NOUNS } from '../catalog/catalog.ts';
 import { type Definitions, referenceTo } from '../catalog/definitions.ts';
+import type { Deploy } from '../tables/change-records.ts';
 import type { BatchDependencies } from './batch-intent.ts';
 import type { Batch, Change, Names } from './batch-writer.ts';
-import { changeAdding, type Deploy, type HistoryChange, lastDeployIn } from './deploy-history.ts';
+import { changeAdding, type HistoryChange, lastDeployIn } from './deploy-history.ts';
 import { type Drafts, ImportPlan } from './import-plan.ts';
 
 type Named = readonly { readonly name: string }[];

@@ -51,7 +51,8 @@ import {
   storedFunction,
   utf8BytesOf,
 } from '@stormglass/runtime';
-import * as z from 'zod';
+import { RECORDS } from '../tables/all-tables.ts';
+import type { Rename } from '../tables/change-records.ts';
 import { dropDamagedRecords } from './damaged-records.ts';
 import {
   Definitions,
@@ -65,14 +66,8 @@ import {
 } from './definitions.ts';
 import { type DagDraft, type FunctionDraft, withLimitsOf } from './drafts.ts';
 
-const RENAME_KEY = 'rename';
+const { prefix: RENAME_KEY, schema: renameIntent } = RECORDS.rename;
 const RENAME_BYTES_MIN = 64 * 1024;
-const renameIntent = z.object({
-  kind: z.enum(['dag', 'function']),
-  from: z.string(),
-  to: z.string(),
-});
-type Rename = z.infer<typeof renameIntent>;
 
 export const NOUNS = { dag: 'DAG', function: 'function' } as const;
 

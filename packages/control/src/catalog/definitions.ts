@@ -16,6 +16,7 @@ import {
   storeKeyOf,
   StoreRefusal,
 } from '@stormglass/runtime';
+import { RECORDS } from '../tables/all-tables.ts';
 import { dropDamagedRecords } from './damaged-records.ts';
 import { ChangeCounter } from './equal-versions.ts';
 
@@ -260,7 +261,7 @@ export class Definitions<T extends Definition> {
 
   /** Drops the oldest versions. Refusing to save would be a dead end: users cannot delete versions. */
   async #trimArchive(bytesMax: number): Promise<void> {
-    const range = { prefix: `version/${this.kind}/`, limit: Number.MAX_SAFE_INTEGER };
+    const range = { prefix: this.#archivePrefix, limit: Number.MAX_SAFE_INTEGER };
     const newestFirst = (await this.#store.scan(range))
       .map(({ key, bytes }) => ({ key, bytes, atMs: this.#codec.decode(bytes).savedAtMs ?? 0 }))
       .toSorted((a, b) => b.atMs - a.atMs);
@@ -277,7 +278,7 @@ export class Definitions<T extends Definition> {
 
   /** Reads one version of each id, which is its newest, and skips the others. */
   async #readLastArchived(): Promise<readonly Deleted[]> {
-    const range = { prefix: `version/${this.kind}/`, limit: 1 };
+    const range = { prefix: this.#archivePrefix, limit: 1 };
     const { turns } = this.#cluster.ports;
     const found: Deleted[] = [];
     let [entry] = await this.#store.scan(range);
@@ -295,16 +296,20 @@ export class Definitions<T extends Definition> {
     return this.#cluster.ownStore;
   }
 
+  get #archivePrefix(): string {
+    return RECORDS[`${this.kind}Versions`].prefix;
+  }
+
   #registryKey(name: string): string {
     return storeKeyOf(`${this.kind}s`, name);
   }
 
   #aliasKey(name: string): string {
-    return `alias/${this.kind}/${name}`;
+    return `${RECORDS.formerNames.prefix}${this.kind}/${name}`;
   }
 
   #versionPrefix(id: string): string {
-    return `version/${this.kind}/${id}/`;
+    return `${this.#archivePrefix}${id}/`;
   }
 
   #versionKey(id: string, version: number): string {

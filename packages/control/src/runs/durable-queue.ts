@@ -23,9 +23,10 @@ import type { ControlCluster } from '../ports/cluster.ts';
 import { type AcceptedInvocation, acceptedInvocation } from '../protocol/accepted-records.ts';
 import type { Program } from '../protocol/program.ts';
 import { repeat, type Scope } from '../service/repeat.ts';
+import { RECORDS } from '../tables/all-tables.ts';
 import { lengthOfArguments } from './invocation-record.ts';
 
-const PREFIX = 'accepted/';
+const PREFIX = RECORDS.accepted.prefix;
 /** The queue is full when this many invocations wait. */
 const WAITING_MAX = 10_000;
 /** The queue is also full when the waiting arguments have this many characters. */

@@ -17,8 +17,9 @@ import {
   type Store,
 } from '@stormglass/runtime';
 import { ReplacedBudget } from '../log/replaced-budget.ts';
+import { RECORDS } from '../tables/all-tables.ts';
 
-const PREFIX = 'responses/';
+const PREFIX = RECORDS.responses.prefix;
 const ALL = { limit: Number.MAX_SAFE_INTEGER, onDamaged: () => undefined };
 
 function changeTexts(record: ResponseRecord, change: (text: string) => string): ResponseRecord {

@@ -18,11 +18,12 @@ import { mapInSlices } from '../service/map-in-slices.ts';
 import { type InvocationId, oneAtATime } from '@stormglass/core';
 import { ignoreRefusal, type Store } from '@stormglass/runtime';
 import type { EventLog } from '../log/event-log.ts';
+import { RECORDS } from '../tables/all-tables.ts';
 import type { InvocationService } from './invocation-service.ts';
 import { runOf, statusOf, type InvocationRecord } from './invocation-record.ts';
 import type { RemoteRuns } from './remote-runs.ts';
 
-const EARLY_PIN_PREFIX = 'pinned/';
+const EARLY_PIN_PREFIX = RECORDS.earlyPins.prefix;
 
 export interface RunDirectoryDependencies {
   readonly invocations: InvocationService;

@@ -1,7 +1,10 @@
 /**
- * Every table of a space's own store.
+ * The tables and the other records of a space's own store. Their format is part of `STORAGE_VERSION`.
  */
+import { storedDag, storedFunction } from '@stormglass/runtime';
 import * as z from 'zod';
+import { acceptedInvocation, storedResponse } from '../protocol/accepted-records.ts';
+import { batchIntent, deployRecord, renameIntent } from './change-records.ts';
 import {
   invitationRecord,
   leadRecord,
@@ -12,10 +15,12 @@ import {
 } from './class-records.ts';
 import {
   apiKeyRecord,
+  eraRecord,
   markSchema,
   missesRecord,
   secretRecord,
   settingsRecord,
+  spaceRecord,
   wantedRecord,
 } from './records.ts';
 import type { TableDefinition } from './table.ts';
@@ -66,3 +71,20 @@ export const TABLES = {
   lessons: optimistic('lessons/', 'Lessons', storedLesson),
   solutions: optimistic('solutions/', 'Solutions', storedSolution),
 };
+
+/** The records that no `Table` keeps: they are too many for memory, or are read only at a start. */
+export const RECORDS = {
+  accepted: { prefix: 'accepted/', schema: acceptedInvocation },
+  responses: { prefix: 'responses/', schema: storedResponse },
+  dagVersions: { prefix: 'version/dag/', schema: storedDag },
+  functionVersions: { prefix: 'version/function/', schema: storedFunction },
+  deploys: { prefix: 'deploy/', schema: deployRecord },
+  spaces: { prefix: 'space/', schema: spaceRecord },
+  eras: { prefix: 'era/', schema: eraRecord },
+  // Each of these two is one record, whose key is the prefix.
+  rename: { prefix: 'rename', schema: renameIntent },
+  batchIntent: { prefix: 'copy', schema: batchIntent },
+  // These two have no codec. A former name's value is an id as text, and a pin's is one byte.
+  formerNames: { prefix: 'alias/' },
+  earlyPins: { prefix: 'pinned/' },
+} as const;

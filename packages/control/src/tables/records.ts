@@ -1,5 +1,5 @@
 /**
- * The stored records of API keys, secrets, schedules and scaling.
+ * The stored records of API keys, secrets, schedules, scaling, spaces and eras.
  */
 import { shownObjective } from '@stormglass/contract';
 import * as z from 'zod';
@@ -52,3 +52,28 @@ export type Wanted = z.infer<typeof wantedRecord>;
 /** `day` counts from 1970. */
 export const missesRecord = z.array(z.object({ day: z.number(), missedMs: z.number() }));
 export type Misses = z.infer<typeof missesRecord>;
+
+export const spaceRecord = z.object({
+  /** Names the space in the runtime and on disk. A new space of the same name has another id. */
+  id: z.string(),
+  name: z.string(),
+  kind: z.enum(['main', 'class', 'personal', 'shared']),
+  title: z.string().optional(),
+  /** The invited person whose space it is, or who created it. */
+  holder: z.string().optional(),
+  people: z.array(z.string()),
+  /** The space is gone for its users, and its data is still being removed. */
+  isDeleted: z.boolean().optional(),
+});
+
+export const eraRecord = z.object({
+  name: z.string(),
+  /** The number of the server's start in which the era began. */
+  start: z.number(),
+  /** Milliseconds since 1970. */
+  sinceMs: z.number(),
+  /** The era is a cluster's generation, and its session tokens have a time. */
+  isTimed: z.boolean().optional(),
+  /** In a timed era that is over: the engine had no later write. */
+  untilMs: z.number().optional(),
+});

@@ -1,4 +1,3 @@
-import { deserialize, serialize } from 'node:v8';
 import { fail, succeed } from '@stormglass/core';
 import { CONTROLLER, memoryStore, type Store, StoreRefusal } from '@stormglass/runtime';
 import { expect, test } from 'vitest';
@@ -6,6 +5,7 @@ import * as z from 'zod';
 import { Calls } from '../ports/calls.ts';
 import type { Machines } from '../ports/machines.ts';
 import { PeerUnreachable } from '../ports/peers.ts';
+import { makeTestPorts } from '../testkit/test-ports.ts';
 import { Table } from './table.ts';
 
 const SIZES = { prefix: 'table/sizes/', title: 'Sizes', schema: z.number() };
@@ -13,13 +13,7 @@ const FULL = { type: 'storage-full', detail: 'No room.' } as const;
 
 /** Tables on one store. Their timers end when the test says so. */
 function start(ownStore: Store = memoryStore(), protocol = 19) {
-  const timers = new Set<() => void>();
-  const warnings: string[] = [];
-  const ports = {
-    timers: { after: (_ms, wake) => (timers.add(wake), () => timers.delete(wake)) },
-    codecOf: (parse) => ({ encode: serialize, decode: (bytes) => parse(deserialize(bytes)) }),
-    warn: (_error, message) => warnings.push(message),
-  };
+  const { ports, endTimers, waiting: timers, warnings } = makeTestPorts();
   const view = { protocol, holders: new Map(), machines: [] };
   const handlers = new Map();
   const links = { breaks: 0, called: [] };
@@ -58,12 +52,9 @@ function start(ownStore: Store = memoryStore(), protocol = 19) {
     };
     return { ...made, lead, follow: () => made.table.follow(made.life.signal) };
   };
-  /** Ends the timers, until none is left or ten rounds have passed. */
+  /** Ten rounds are enough for the retries of these tests. */
   const settle = async () => {
-    for (let round = 0; round < 10; round += 1) {
-      await new Promise(setImmediate);
-      for (const wake of [...timers]) if (timers.delete(wake)) wake();
-    }
+    for (let round = 0; round < 10; round += 1) await endTimers();
   };
   return { ownStore, view, links, timers, warnings, open, join, settle };
 }

@@ -23,5 +23,5 @@ export function makeTestPorts() {
     await new Promise(setImmediate);
   };
   const ports = { timers: { after }, turns: TurnQueue.of(globalThis), codecOf, warn };
-  return { ports, endTimers, warnings };
+  return { ports, endTimers, waiting, warnings };
 }

@@ -9,8 +9,8 @@
  * MessagePack with field names. A record that older code would misread must have another byte, because older
  * code refuses one that it does not know. So far that is 2 for the head of a set or map, and 1 for all else.
  *
- * To change a schema: raise the version, add a line below and a fingerprint in `storage-version.test.ts`,
- * and record a data folder for `e2e/contract/recorded-data`.
+ * To change a schema: raise the version, add a line below and a fingerprint in each test that names
+ * `STORAGE_VERSION`, and record a data folder for `e2e/contract/recorded-data`.
  *
  * 1: capsules, commit records, idempotency records, definitions, accepted invocations.
  * 2: commit records in parts.

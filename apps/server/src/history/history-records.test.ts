@@ -1,0 +1,13 @@
+import { STORAGE_VERSION } from '@stormglass/runtime';
+import { fingerprintOf } from '@stormglass/runtime/fingerprint';
+import { expect, test } from 'vitest';
+import { historyRecord } from './history-records.ts';
+
+/** The hash of each version's schema. Never change a line: raise `STORAGE_VERSION` and add one. */
+const fingerprints: Readonly<Record<number, string>> = {
+  10: '37c906a9',
+};
+
+test("the schema of the history's records is that of this storage version", () => {
+  expect(fingerprintOf([historyRecord])).toBe(fingerprints[STORAGE_VERSION]);
+});

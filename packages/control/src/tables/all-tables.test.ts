@@ -1,0 +1,26 @@
+import { STORAGE_VERSION } from '@stormglass/runtime';
+import { fingerprintOf } from '@stormglass/runtime/fingerprint';
+import { expect, test } from 'vitest';
+import * as z from 'zod';
+import { RECORDS, TABLES } from './all-tables.ts';
+
+/** The hash of each version's prefixes and schemas. Never change a line: raise `STORAGE_VERSION` and add one. */
+const fingerprints: Readonly<Record<number, string>> = {
+  10: '7c4e70f8',
+};
+
+const all = [...Object.values(TABLES), ...Object.values(RECORDS)];
+
+test("the controller's prefixes and schemas are those of this storage version", () => {
+  const schemas = all
+    .toSorted((a, b) => (a.prefix < b.prefix ? -1 : 1))
+    .flatMap((one) => [z.literal(one.prefix), ...('schema' in one ? [one.schema] : [])]);
+  expect(fingerprintOf(schemas)).toBe(fingerprints[STORAGE_VERSION]);
+});
+
+test('no key belongs to two kinds of record', () => {
+  const overlaps = all.flatMap((outer) =>
+    all.filter((inner) => inner !== outer && inner.prefix.startsWith(outer.prefix)),
+  );
+  expect(overlaps).toEqual([]);
+});

@@ -1,0 +1,73 @@
+/**
+ * The stored records of changes that take several writes: renames, batches and deploys.
+ */
+import { capsuleKinds } from '@stormglass/core';
+import { storedDag, storedFunction } from '@stormglass/runtime';
+import * as z from 'zod';
+import { triggerRecord } from './trigger-record.ts';
+
+export const renameIntent = z.object({
+  kind: z.enum(['dag', 'function']),
+  from: z.string(),
+  to: z.string(),
+});
+export type Rename = z.infer<typeof renameIntent>;
+
+/** Before its write a change is known by the digest of its content, and afterwards by its etag. */
+const change = z.object({
+  name: z.string(),
+  digest: z.string().optional(),
+  etag: z.string().optional(),
+});
+export type MadeChange = z.infer<typeof change>;
+const keyChange = change.extend({
+  before: z
+    .object({
+      key: z.string(),
+      kind: z.enum(capsuleKinds).optional(),
+      value: z.string(),
+      expiresAtMs: z.number().optional(),
+    })
+    .optional(),
+});
+export type KeyChange = z.infer<typeof keyChange>;
+
+/** The release before reads and writes the intent of a copy too, without the optional fields. */
+export const batchIntent = z.object({
+  /** The DAG that is saved last, if there is one. */
+  dag: z.string().default(''),
+  /** The nonce of all functions and DAGs that the batch saves. */
+  nonce: z.string().optional(),
+  functions: z.array(change.extend({ before: storedFunction.optional() })),
+  dags: z.array(change.extend({ before: storedDag.optional() })).optional(),
+  keys: z.array(keyChange).readonly(),
+  /** One of the triggers. They are saved last and all at once, so they never need undoing. */
+  trigger: change.optional(),
+  /** A deploy goes on after its triggers, and lists them here instead. One without a digest is deleted. */
+  triggers: z.array(change.extend({ before: triggerRecord.optional() })).optional(),
+  /** The definitions that a deploy deletes, in that order. */
+  deleted: z.object({ functions: z.array(storedFunction), dags: z.array(storedDag) }).optional(),
+});
+export type Intent = z.infer<typeof batchIntent>;
+
+/** Without `before` the name was free. The archive has the version. */
+const definitions = z.array(
+  z.object({
+    name: z.string(),
+    before: z.object({ id: z.string(), name: z.string(), version: z.number() }).optional(),
+  }),
+);
+
+export const deployRecord = z.object({
+  functions: definitions,
+  dags: definitions,
+  triggers: z.array(
+    z.object({
+      name: z.string(),
+      before: triggerRecord.optional(),
+      /** The deploy switched the trigger on or off. */
+      isSwitched: z.boolean().optional(),
+    }),
+  ),
+});
+export type Deploy = z.infer<typeof deployRecord>;
