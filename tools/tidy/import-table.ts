@@ -266,7 +266,6 @@ const serverPackages = [
   'msgpackr',
   'birpc',
   'cookie',
-  'croner',
   '@remix-run/multipart-parser',
   'ipaddr.js',
   'lru-cache',

@@ -4,16 +4,9 @@
  */
 import { hash, randomBytes } from 'node:crypto';
 import { EventEmitter } from 'node:events';
-import { Calls, MachineEnded, type Machines } from '@stormglass/control';
+import { Calls, EventRouter, JointLog, MachineEnded, type Machines } from '@stormglass/control';
 import { type MachineId, MAIN_SPACE } from '@stormglass/core';
-import {
-  EngineClock,
-  Lending,
-  nodeTimers,
-  startMemoryTrimmer,
-  storedCodec,
-  type Tunnels,
-} from '@stormglass/node';
+import { EngineClock, Lending, startMemoryTrimmer, type Tunnels } from '@stormglass/node';
 import {
   type ClusterView,
   CONTROLLER,
@@ -30,8 +23,6 @@ import type { Config, EngineConfig } from '../config/config.ts';
 import type { Conditions } from '../data/conditions.ts';
 import { makeScratchFolder, refuseEmbeddedData } from '../data/scratch-folder.ts';
 import { createLogWithImages } from '../event-log/cluster-image.ts';
-import { EventRouter } from '../event-log/event-router.ts';
-import { JointLog } from '../event-log/joint-log.ts';
 import { watchBacklog } from './backlog.ts';
 import { announceIn, type Cluster, type ValueChanges } from './cluster.ts';
 import { connectMachine, type MachineConnections } from './connections.ts';
@@ -179,16 +170,15 @@ async function startOn(
     onEvent: (entry) => jointLog.add(router.append(entry)),
     onReplaced: config.hasPreviews ? (key, before) => jointLog.addReplaced(key, before) : undefined,
   });
-  const calls = new Calls(() => connections.links.self.id, connections.links, {
-    timers: nodeTimers,
-    codecOf: storedCodec,
-    warn: (error, message) => logger.warn({ err: error }, message),
-  });
+  const ports = nodePorts(logger, () => Math.floor(clock.wallMs()));
+  const calls = new Calls(() => connections.links.self.id, connections.links, ports);
   const jointLog: JointLog = new JointLog({
     hub: host.hub,
     links: connections.links,
+    calls,
+    ports,
     nowUs: () => clock.nowUs(),
-    logger,
+    onSkipped: (runs) => logger.warn({ runs }, 'the log was too far behind for the traces of runs'),
   });
   const changes: MembershipChanges = new EventEmitter();
   // Each space of the controller listens.
@@ -266,7 +256,7 @@ async function startOn(
     client,
     ring,
     compactor,
-    ports: nodePorts(logger, () => Math.floor(clock.wallMs())),
+    ports,
     space: MAIN_SPACE,
     gateway: client,
     startedAtMs: originMs,

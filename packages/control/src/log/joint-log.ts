@@ -1,0 +1,184 @@
+/**
+ * One machine's part in the joint log: it feeds its events to the controller, and merges all feeds while it
+ * is the controller itself (docs/protocol.md#the-joint-log).
+ */
+import type { LogEntry } from '@stormglass/contract';
+import type { Calls } from '../ports/calls.ts';
+import type { Peers } from '../ports/peers.ts';
+import type { ControlPorts } from '../ports/ports.ts';
+import { within } from '../ports/within.ts';
+import type { LogItem } from '../protocol/log-items.ts';
+import { FLUSH_FEED, OFFER_BATCH, OPEN_FEED } from '../protocol/log-topics.ts';
+import { JointMerge } from './joint-merge.ts';
+import { type FeedTarget, LogFeed } from './log-feed.ts';
+import { ReplacedBudget } from './replaced-budget.ts';
+import { type Capsule, type Key, type MachineId, type SpaceId, spaceOf } from '@stormglass/core';
+import { type ClusterView, CONTROLLER, type MachinePeer } from '@stormglass/runtime';
+
+/** Time-out of `whenLogged`: a machine may be stopped, or far behind. */
+const WAIT_MS_MAX = 2_000;
+
+/** The place where the events of this machine's processes meet. */
+interface Hub {
+  /** Runs `step` at this point of the machine's events. */
+  readonly inEventOrder: (step: () => void) => void;
+  readonly whenLogged: () => Promise<unknown>;
+  readonly setLogBehind: (isBehind: boolean) => void;
+}
+
+interface MarkedLinks extends Pick<Peers, 'onLink'> {
+  readonly self: Pick<MachinePeer, 'id'>;
+  readonly carryMarks: (listener: {
+    readonly onSent: (mark: number) => void;
+    readonly onReceived: (from: MachinePeer, mark: number) => void;
+  }) => void;
+}
+
+export interface JointLogOptions {
+  readonly hub: Hub;
+  readonly links: MarkedLinks;
+  readonly calls: Calls;
+  readonly ports: Pick<ControlPorts, 'timers' | 'turns'>;
+  /** Microseconds since the cluster started. */
+  readonly nowUs: () => number;
+  /** Receives the number of runs whose traces were left out, because the log was too far behind. */
+  readonly onSkipped: (runs: number) => void;
+}
+
+/** Where the controller puts what all machines feed it. */
+export interface JointOutput {
+  readonly onEvent: (entry: LogEntry) => void;
+  readonly onReplaced: (key: Key, before: Capsule) => void;
+}
+
+interface Collecting {
+  readonly merge: JointMerge;
+  readonly output: JointOutput;
+  readonly term: AbortController;
+}
+
+export class JointLog {
+  readonly #options: JointLogOptions;
+  readonly #feed: LogFeed;
+  readonly #budgets = new Map<SpaceId, ReplacedBudget>();
+  #members: ClusterView['machines'] = [];
+  #controller: MachineId | undefined;
+  #term: number | undefined;
+  #collecting: Collecting | undefined;
+
+  constructor(options: JointLogOptions) {
+    const { hub, links, calls, ports, onSkipped } = options;
+    this.#options = options;
+    this.#feed = new LogFeed({
+      onBehind: (isBehind) => hub.setLogBehind(isBehind),
+      timers: ports.timers,
+      onSkipped,
+    });
+    const add = (item: LogItem): void => hub.inEventOrder(() => this.#feed.add(item));
+    links.carryMarks({
+      onSent: (mark) => add({ type: 'sent', mark }),
+      onReceived: ({ id, incarnation }, mark) =>
+        add({ type: 'received', machine: id, incarnation, mark }),
+    });
+    calls.serve(FLUSH_FEED, () => this.#flush());
+  }
+
+  /** Takes the next event of this machine, from its hub. */
+  add(entry: LogEntry): void {
+    this.#feed.add(entry);
+  }
+
+  addReplaced(key: Key, before: Capsule): void {
+    if (this.#collecting !== undefined) {
+      this.#collecting.output.onReplaced(key, before);
+      return;
+    }
+    const space = spaceOf(key);
+    const budget =
+      this.#budgets.get(space) ??
+      new ReplacedBudget(this.#options.ports.timers, () => this.#budgets.delete(space));
+    const bytes = budget.take(before);
+    this.#budgets.set(space, budget);
+    if (bytes !== undefined) this.#feed.addReplaced([key, before], bytes);
+  }
+
+  /** Call this at each change of the membership. */
+  follow({ machines, holders }: Pick<ClusterView, 'machines' | 'holders'>): void {
+    this.#members = machines;
+    this.#collecting?.merge.setMembers(machines);
+    const holder = holders.get(CONTROLLER);
+    if (holder?.machine === this.#controller && holder?.term === this.#term) return;
+    this.#controller = holder?.machine;
+    this.#term = holder?.term;
+    this.#feedController();
+  }
+
+  /** Begins to merge, on the controller. Until then the machines keep their events. */
+  collect(output: JointOutput): void {
+    const { links, calls, ports, nowUs } = this.#options;
+    const term = new AbortController();
+    const { signal } = term;
+    const merge = new JointMerge({ ...ports, signal, admit: output.onEvent, nowUs });
+    merge.setMembers(this.#members);
+    calls.serve(OPEN_FEED, (summary, from) => merge.open(from, summary), signal);
+    calls.serve(
+      OFFER_BATCH,
+      ({ number, read, replaced }, from) => {
+        for (const [key, before] of replaced) output.onReplaced(key, before);
+        return merge.offer(from, number, read);
+      },
+      signal,
+    );
+    const stopListening = links.onLink((machine, isUp) => {
+      if (!isUp) merge.onUnreachable(machine);
+    });
+    signal.addEventListener('abort', stopListening);
+    this.#collecting = { merge, output, term };
+    this.#feedController();
+  }
+
+  /**
+   * Resolves when the log has the events of every invocation that any machine has answered so far, or
+   * after two seconds. On a machine that does not collect, it resolves at once.
+   */
+  readonly whenLogged = async (): Promise<void> => {
+    if (this.#collecting === undefined) return;
+    const { calls, ports } = this.#options;
+    const flushes = this.#members.map(({ id }) => calls.call(id, FLUSH_FEED, undefined));
+    await within(ports.timers, WAIT_MS_MAX, Promise.all(flushes));
+  };
+
+  /** Logs what has happened so far. The machines keep all later events for the next controller. */
+  async stopCollecting(): Promise<void> {
+    await this.whenLogged();
+    this.#collecting?.term.abort();
+    this.#collecting = undefined;
+  }
+
+  /** Gives the controller this machine's last events, within two seconds. */
+  async close(): Promise<void> {
+    await this.stopCollecting();
+    if (this.#controller !== undefined && this.#controller !== this.#options.links.self.id)
+      await within(this.#options.ports.timers, WAIT_MS_MAX, this.#flush());
+    this.#feed.feed(undefined);
+  }
+
+  async #flush(): Promise<void> {
+    await this.#options.hub.whenLogged();
+    await this.#feed.whenLogged();
+  }
+
+  #feedController(): void {
+    this.#feed.feed(this.#controller === undefined ? undefined : this.#targetAt(this.#controller));
+  }
+
+  #targetAt(controller: MachineId): FeedTarget {
+    const { calls } = this.#options;
+    return {
+      open: async (summary) => (await calls.call(controller, OPEN_FEED, summary)) === true,
+      offer: async ({ number, items, replaced }) =>
+        (await calls.call(controller, OFFER_BATCH, { number, read: () => items, replaced })) ===
+        true,
+    };
+  }
+}
