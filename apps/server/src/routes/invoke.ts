@@ -8,7 +8,14 @@ import {
   invocationAccepted,
   invocationResult,
 } from '@stormglass/contract';
-import { type InvocationTarget, refusalDuringUpgrade } from '@stormglass/control';
+import {
+  type BoundRequest,
+  type InvocationTarget,
+  outputOf,
+  refusalDuringUpgrade,
+  resultsBeside,
+  type Submission,
+} from '@stormglass/control';
 import {
   type ConsistencyLevel,
   fail,
@@ -29,18 +36,12 @@ import {
 } from '../http/idempotency-key.ts';
 import { parseQuery } from '../http/parse-query.ts';
 import { problemOf } from '../http/problem-document.ts';
-import { traceparentHeader } from '../http/traceparent.ts';
+import { inTraceOf, traceparentHeader } from '../http/traceparent.ts';
 import {
   bindDagArguments,
   bindFunctionArguments,
   withActionParameters,
 } from '../invocations/bind-arguments.ts';
-import { outputOf, resultsBeside } from '../invocations/invocation-record.ts';
-import {
-  type BoundRequest,
-  inTraceOf,
-  type Submission,
-} from '../invocations/invocation-service.ts';
 import { bindDraft, type BoundDraft, type SentDraft } from './bind-draft.ts';
 import type { MachineContext } from './server-context.ts';
 

@@ -1,0 +1,102 @@
+/**
+ * In a cluster the controller keeps the responses of `main`, whichever machine has sent the requests.
+ */
+import type { InvocationId } from '@stormglass/core';
+import type { FetchOutcome, ResponseKeeper, ResponseRecord } from '@stormglass/runtime';
+import type { Machines } from '../ports/machines.ts';
+import type { RunMasking } from '../ports/masking.ts';
+import { within } from '../ports/within.ts';
+import { ARCHIVE_RESPONSE, LOAD_RESPONSES, SAVE_RESPONSE } from '../protocol/run-topics.ts';
+import type { Topic } from '../protocol/topic.ts';
+import { repeat, type Scope } from '../service/repeat.ts';
+import { ReplacedBudget } from '../log/replaced-budget.ts';
+import type { AssignedRuns } from './assigned-runs.ts';
+import { archivedText, type KeptResponses } from './kept-responses.ts';
+
+/** A run does not time out for the loss of the controller: it goes on, and its record follows later. */
+const SAVE_WAIT_MS = 1_000;
+
+/** Answers the machines until `signal` aborts. */
+export function serveResponses(
+  { calls }: Machines,
+  kept: KeptResponses,
+  signal: AbortSignal,
+): void {
+  calls.serve(LOAD_RESPONSES, (id) => kept.read(id), signal);
+  calls.serve(SAVE_RESPONSE, ({ id, record }) => kept.save(id, record).then(() => null), signal);
+  calls.serve(
+    ARCHIVE_RESPONSE,
+    ({ id, ordinal, text }) => kept.archiveText(id, ordinal, text),
+    signal,
+  );
+}
+
+export class RemoteResponses implements ResponseKeeper {
+  readonly #machines: Machines;
+  readonly #assigned: AssignedRuns;
+  readonly #masking: RunMasking;
+  readonly #onBug: (error: unknown) => void;
+  readonly #scope: Scope;
+  readonly #budget: ReplacedBudget;
+  /** Saves that have waited for {@link SAVE_WAIT_MS}, and still do. */
+  #overdue = 0;
+
+  constructor(
+    machines: Machines,
+    assigned: AssignedRuns,
+    masking: RunMasking,
+    scope: Scope,
+    onBug: (error: unknown) => void,
+  ) {
+    this.#scope = scope;
+    this.#budget = new ReplacedBudget(scope.timers);
+    this.#masking = masking;
+    this.#machines = machines;
+    this.#assigned = assigned;
+    this.#onBug = onBug;
+  }
+
+  async load(id: InvocationId): Promise<readonly ResponseRecord[]> {
+    if (!this.#assigned.hasResponses(id)) return [];
+    return (await this.#ask(id, LOAD_RESPONSES, id)) ?? [];
+  }
+
+  async save(id: InvocationId, record: ResponseRecord): Promise<void> {
+    if (!this.#assigned.has(id)) return;
+    const saving = this.#ask(id, SAVE_RESPONSE, { id, record }).then(() => true);
+    if (this.#overdue > 0) return;
+    if ((await within(this.#scope.timers, SAVE_WAIT_MS, saving)) === true) return;
+    this.#overdue += 1;
+    void saving.finally(() => {
+      this.#overdue -= 1;
+    });
+  }
+
+  archive(id: InvocationId, ordinal: number, outcome: FetchOutcome): void {
+    const controller = this.#machines.controller();
+    const text = archivedText(outcome, this.#budget);
+    if (controller !== undefined && text !== undefined)
+      this.#machines.calls.notify(controller, ARCHIVE_RESPONSE, {
+        id,
+        ordinal,
+        text: this.#masking.inJson(id, text),
+      });
+  }
+
+  /** Waits for a controller as long as the invocation runs here. */
+  #ask<Request, Answer>(
+    id: InvocationId,
+    topic: Topic<Request, Answer>,
+    request: Request,
+  ): Promise<Answer | null | undefined> {
+    return repeat(this.#scope, async () => {
+      if (!this.#assigned.has(id)) return null;
+      const controller = this.#machines.controller();
+      if (controller === undefined) return undefined;
+      return this.#machines.calls.call(controller, topic, request).catch((error: unknown) => {
+        this.#onBug(error);
+        return undefined;
+      });
+    });
+  }
+}
