@@ -29,6 +29,7 @@ import {
   type FunctionDefinition,
   functionsCalledBy,
   hasOwnWaits,
+  hasWaits,
   isFlow,
   MAIN_SPACE,
   NAME_PATTERN,
@@ -288,6 +289,20 @@ export class Catalog {
     const names = new Set([dag, ...dags].flatMap(functionsCalledBy));
     return { dags, functions: [...names].flatMap((name) => find.function(name) ?? []) };
   }
+
+  /** Whether a run of the target can be suspended. */
+  readonly mayWait = (target: InvocationTarget, brought?: BroughtDefinitions): boolean =>
+    target.kind === 'dag' && hasWaits(target.dag, (name) => this.lookup(brought).dag(name));
+
+  /** The DAG, followed by its sub-DAGs, and their functions; `undefined` unless it has a wait. */
+  readonly waitingDefinitionsOf = (
+    target: InvocationTarget,
+    brought?: BroughtDefinitions,
+  ): BroughtDefinitions | undefined => {
+    if (target.kind !== 'dag' || !this.mayWait(target, brought)) return undefined;
+    const { dags, functions } = this.partsOf(target.dag, this.lookup(brought));
+    return { dags: [target.dag, ...dags], functions: [...functions] };
+  };
 
   /** Finds definitions by their current names, those that a request brings first. */
   lookup(brought?: BroughtDefinitions): Lookup {

@@ -8,25 +8,57 @@ import {
   storedDag,
   storedFunction,
   storedIdentity,
+  storedOutcomes,
 } from '@stormglass/runtime';
 import * as z from 'zod';
 
 const storedArgument = z.union([z.object({ value: z.string() }), z.object({ ref: z.string() })]);
 export const storedArguments = z.map(z.string(), z.map(z.string(), storedArgument));
 
+export const storedDefinitions = z.object({
+  functions: z.array(storedFunction),
+  dags: z.array(storedDag),
+});
+
 /** The fields that the stored request has in common with its assignment to a machine. */
 export const trialFields = {
-  definitions: z
-    .object({ functions: z.array(storedFunction), dags: z.array(storedDag) })
-    .optional(),
+  definitions: storedDefinitions.optional(),
   isDryRun: z.boolean().optional(),
   keepsResults: z.boolean().optional(),
+  program: storedDefinitions.optional(),
+  given: storedOutcomes.optional(),
+  only: z.array(z.string()).readonly().optional(),
+  isTokenBinding: z.boolean().optional(),
 };
 
 const target = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('dag'), dag: storedDag }),
   z.object({ kind: z.literal('function'), name: z.string() }),
 ]);
+
+/** The state of a run that can be suspended. Its `request` is that of the segment that runs, or comes next. */
+const waitingState = z.object({
+  /** Counts from 1. */
+  segment: z.number(),
+  /** When the segment was queued, in milliseconds since 1970. */
+  segmentAtMs: z.number(),
+  /** The history's block with the beginning of the run's trace. */
+  firstBlock: z.number(),
+  /** Names the kept definitions. Absent if the request has them, or the run does not wait. */
+  programKey: z.string().optional(),
+  /** By path, the values for waits that no segment has been given yet. */
+  kept: z
+    .map(z.string(), z.object({ value: z.string(), by: z.enum(['request', 'link', 'timeout']) }))
+    .readonly(),
+  /** The first segment is not queued before this time. */
+  startAtMs: z.number().optional(),
+  /** While the run is suspended: the time under which the index has it. */
+  dueMs: z.number().optional(),
+  isCancelled: z.boolean().optional(),
+  unrecorded: z
+    .object({ credentials: z.array(z.string()).readonly(), bodies: z.boolean() })
+    .optional(),
+});
 
 export const acceptedInvocation = z.object({
   id: z.string(),
@@ -52,6 +84,7 @@ export const acceptedInvocation = z.object({
       ...trialFields,
     })
     .optional(),
+  waiting: waitingState.optional(),
   answer: storedAnswer.optional(),
   /** The next three are for the history; earlier releases omit them. `arguments` is saved with the answer. */
   program: z.string().optional(),
@@ -59,6 +92,19 @@ export const acceptedInvocation = z.object({
   arguments: storedArguments.optional(),
 });
 export type AcceptedInvocation = z.infer<typeof acceptedInvocation>;
+
+/** A run that can be suspended, and has not ended. */
+export type WaitingRun = AcceptedInvocation & {
+  readonly [Field in 'request' | 'waiting' | 'program' | 'ordinal']-?: NonNullable<
+    AcceptedInvocation[Field]
+  >;
+};
+
+export const isWaitingRun = (one: AcceptedInvocation): one is WaitingRun =>
+  [one.request, one.waiting, one.program, one.ordinal].every((field) => field !== undefined);
+
+/** A suspended run as a list shows it: the stored form of its record, and its waits as JSON text. */
+export const listedRun = z.object({ run: z.string(), waits: z.string() });
 
 export const storedResponse: z.ZodType<ResponseRecord> = z.object({
   key: z.string(),

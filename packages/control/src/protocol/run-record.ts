@@ -1,6 +1,7 @@
 /**
  * A run's record in the history, and its stored form. Values stay JSON text.
  */
+import type { OpenWait } from '@stormglass/contract';
 import type { Failure, InvocationId, WorkerId } from '@stormglass/core';
 import { parseProgram, type Program } from './program.ts';
 
@@ -55,6 +56,8 @@ export interface RunRecord {
   readonly isPinned?: boolean | undefined;
   /** Only until the run ends, and so not stored. */
   readonly retry?: Retry | undefined;
+  /** Only while the run is suspended. */
+  readonly waits?: readonly OpenWait[] | undefined;
 }
 
 /** ASCII's separators of records and of units: JSON text has neither. */
@@ -67,6 +70,9 @@ const headText = (run: RunRecord): string =>
   `${run.outputField}${run.onlySink === undefined ? '' : `:${run.onlySink}`} ` +
   `${Number(run.isAccepted)}${run.trigger === undefined ? '' : ` ${run.trigger}`}` +
   `${UNIT}${run.program.text}${UNIT}`;
+
+export const hasRunEnded = ({ status }: Pick<RunRecord, 'status'>): boolean =>
+  status !== 'running' && status !== 'suspended';
 
 /** Whether the run only tried something out. Such runs are not traffic. */
 export const isTrial = ({ draft, isDryRun }: Pick<RunRecord, 'draft' | 'isDryRun'>): boolean =>

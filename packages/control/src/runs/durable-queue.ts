@@ -5,7 +5,7 @@
  * takes effect once and can be looked up even if every process dies in between. It waits for capacity
  * instead of being refused. Its record stays until the history has the run, or the service evicts it.
  */
-import { type InvocationId, MAIN_SPACE } from '@stormglass/core';
+import { type InvocationId, MAIN_SPACE, segmentIdOf } from '@stormglass/core';
 import {
   acceptedIdentity,
   type ArgumentMap,
@@ -24,6 +24,8 @@ import { type AcceptedInvocation, acceptedInvocation } from '../protocol/accepte
 import type { Program } from '../protocol/program.ts';
 import { repeat, type Scope } from '../service/repeat.ts';
 import { lengthOfArguments } from './invocation-record.ts';
+import { userKeyOf } from './kept-programs.ts';
+import { hasSuspended } from './suspended-store.ts';
 
 const PREFIX = 'accepted/';
 /** The queue is full when this many invocations wait. */
@@ -91,7 +93,11 @@ export class DurableQueue {
   }
 
   static async hasRecords(store: Store): Promise<boolean> {
-    return (await store.count(PREFIX)) > 0;
+    return (await store.count(PREFIX)) > 0 || hasSuspended(store);
+  }
+
+  get scope(): Scope {
+    return this.#scope;
   }
 
   get waiting(): number {
@@ -128,6 +134,22 @@ export class DurableQueue {
     this.#remember(accepted, durable);
     durable.catch(() => this.#accepted.delete(accepted.id));
     return durable;
+  }
+
+  /** Saves a record in place of any earlier one, in one write with other changes of the store. */
+  async replace(
+    accepted: AcceptedInvocation,
+    others?: readonly StoreEntry[],
+    removed?: readonly string[],
+  ): Promise<void> {
+    await this.#save(accepted, others, removed);
+    this.#remember(accepted, Promise.resolve());
+  }
+
+  /** Removes a record, in one write with the entries that take its place. */
+  async moveOut(id: InvocationId, entries: readonly StoreEntry[]): Promise<void> {
+    await this.#store.save(entries, [`${PREFIX}${id}`]);
+    this.#accepted.delete(id);
   }
 
   /**
@@ -184,7 +206,13 @@ export class DurableQueue {
   async saveAnswer(answer: InvocationAnswer, args: ArgumentMap, program: Program): Promise<void> {
     const known = this.#accepted.get(answer.invocation);
     if (known === undefined) return;
-    const ended = { ...known.accepted, program: program.text, answer };
+    // The caller's credentials and unused values must not outlast the run.
+    const waiting = known.accepted.waiting && {
+      ...known.accepted.waiting,
+      kept: new Map(),
+      unrecorded: undefined,
+    };
+    const ended = { ...known.accepted, waiting, program: program.text, answer };
     // A full disk must not change the result. Without the arguments the record fits into the reserve.
     await this.#save({ ...ended, arguments: args })
       .catch((error: unknown) => ignoreRefusal(error) ?? this.#save(ended))
@@ -197,10 +225,20 @@ export class DurableQueue {
 
   /** Removes the record once the history has the run, or the service has evicted it. */
   async forget(id: InvocationId): Promise<void> {
+    const { segment = 1, programKey } = this.#accepted.get(id)?.accepted.waiting ?? {};
     if (!this.#accepted.delete(id)) return;
-    const refused = await this.#store.remove([`${PREFIX}${id}`]).catch(failureOfRefusal);
+    const keys = [
+      `${PREFIX}${id}`,
+      ...(programKey === undefined ? [] : [userKeyOf(programKey, id)]),
+    ];
+    const refused = await this.#store.remove(keys).catch(failureOfRefusal);
+    if (refused === undefined) this.discardAnswer(segmentIdOf(id, segment));
+  }
+
+  /** Call once no stored record leads to a run of the invocation or segment. */
+  discardAnswer(id: InvocationId): void {
     // In a cluster, a second run may be under way on another machine.
-    if (refused !== undefined || this.#cluster.machines !== undefined) return;
+    if (this.#cluster.machines !== undefined) return;
     // Only now can no restart run the invocation again, which is all that its default identity prevents.
     this.#cluster.gateway.discardAnswer(acceptedIdentity(id).key);
   }
@@ -240,10 +278,15 @@ export class DurableQueue {
     this.#accepted.set(accepted.id, { accepted, durable });
   }
 
-  #save(accepted: AcceptedInvocation, others: readonly StoreEntry[] = []): Promise<void> {
+  #save(
+    accepted: AcceptedInvocation,
+    others: readonly StoreEntry[] = [],
+    removed?: readonly string[],
+  ): Promise<void> {
     const bytes = this.#codec.encode(accepted);
-    const refused = accepted.request && this.#store.reserve?.(bytes.length);
+    const length = others.reduce((sum, one) => sum + one.bytes.length, bytes.length);
+    const refused = accepted.request && this.#store.reserve?.(length);
     if (refused !== undefined) return Promise.reject(new StoreRefusal(refused));
-    return this.#store.save([{ key: `${PREFIX}${accepted.id}`, bytes }, ...others]);
+    return this.#store.save([{ key: `${PREFIX}${accepted.id}`, bytes }, ...others], removed);
   }
 }

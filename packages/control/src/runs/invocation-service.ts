@@ -7,7 +7,11 @@
 import type { ControlCluster } from '../ports/cluster.ts';
 import type { RunMasking, Unrecorded } from '../ports/masking.ts';
 import type { RunRecorder } from '../ports/run-history.ts';
-import type { AcceptedInvocation } from '../protocol/accepted-records.ts';
+import {
+  type AcceptedInvocation,
+  isWaitingRun,
+  type WaitingRun,
+} from '../protocol/accepted-records.ts';
 import { type InvocationTarget, parseProgram, type Program } from '../protocol/program.ts';
 import { boundsOf } from '../service/space-bounds.ts';
 import { refusalOfLevel } from '../service/upgrade.ts';
@@ -23,6 +27,7 @@ import {
   must,
   numberOfMachine,
   type Result,
+  segmentOfId,
   SPACE_LIMITS,
   spaceFull,
   succeed,
@@ -35,8 +40,10 @@ import {
   type InvocationAnswer,
   type InvocationRequest,
   isPlatformFault,
+  keptGiven,
   type RequestIdentity,
   type StoreEntry,
+  StoreRefusal,
 } from '@stormglass/runtime';
 import { AcceptedRun } from './accepted-run.ts';
 import type { Assigner } from './assigner.ts';
@@ -52,6 +59,8 @@ import {
   RESULT_CHARACTERS_RETAINED_MAX,
   runOf,
 } from './invocation-record.ts';
+import { mapGiven } from './waiting-record.ts';
+import { type WaitingCatalog, WaitingRuns } from './waiting-runs.ts';
 
 /** A request whose target exists and whose arguments fit the target. */
 export interface BoundRequest extends Omit<
@@ -64,6 +73,8 @@ export interface BoundRequest extends Omit<
   readonly trigger?: string | undefined;
   /** The draft that `definitions` were made from. */
   readonly draft?: InvocationRecord['draft'];
+  /** The run is suspended until then, in milliseconds since 1970. */
+  readonly startAtMs?: number | undefined;
   /** Whether a run that has written nothing uses up its idempotency key. By default each one does. */
   readonly usesUpKey?: ((answer: InvocationAnswer) => boolean) | undefined;
 }
@@ -81,13 +92,15 @@ interface SubmitOptions {
   readonly unrecorded?: Unrecorded | undefined;
 }
 
-/** The state of a request when its caller is answered. */
+/** The state of a request when its caller is answered. A run that has been suspended counts as accepted. */
 export type Submission =
   | { readonly status: 'accepted'; readonly invocation: InvocationId }
   | { readonly status: 'ended' | 'replayed'; readonly answer: InvocationAnswer };
 
 /** Assigned when an invocation arrives. An accepted invocation keeps it over a restart. */
-type Arrival = Pick<InvocationRecord, 'id' | 'startedAtMs' | 'ordinal' | 'program'>;
+type Arrival = Pick<InvocationRecord, 'id' | 'startedAtMs' | 'ordinal' | 'program'> & {
+  readonly firstBlock?: number | undefined;
+};
 
 /** An invocation that is tracked, and has not ended. */
 interface Run {
@@ -98,7 +111,7 @@ interface Run {
 
 type RefusalOf = (target: InvocationRequest['target']) => Failure | undefined;
 
-interface RunCatalog {
+interface RunCatalog extends WaitingCatalog {
   readonly programOf: (target: InvocationTarget, brought?: BoundRequest['definitions']) => Program;
   readonly targetOf: (program: Program) => InvocationTarget | undefined;
   readonly archiveUnversioned: (target: InvocationTarget) => Promise<Program>;
@@ -121,6 +134,8 @@ interface ServiceDependencies {
   readonly refusalBySla?: RefusalOf | undefined;
   /** The refusal of a call while the event loop lags. Only the calls of `main` can be so many. */
   readonly refusalByLag?: RefusalOf | undefined;
+  /** A segment of a run that waits has ended, under this id. */
+  readonly onSegmentEnded?: ((segment: InvocationId) => void) | undefined;
   /** `isAccepted`: the invocation was answered with 202. */
   readonly onSettled: (record: InvocationRecord, isAccepted: boolean) => void;
 }
@@ -163,6 +178,8 @@ function weightOf({ failure, sessionToken, results }: InvocationAnswer): number 
 }
 
 export class InvocationService {
+  /** Only for the controller. */
+  readonly waits: WaitingRuns;
   readonly #deps: ServiceDependencies;
   readonly #queue: DurableQueue;
   readonly #bounds: ReturnType<typeof boundsOf>;
@@ -170,6 +187,8 @@ export class InvocationService {
   readonly #pending = new InFlightMap<InvocationId, Promise<InvocationAnswer>>();
   /** The accepted ones among those that have not ended. */
   readonly #acceptedRuns = new InFlightMap<InvocationId, AcceptedRun>();
+  /** The callers that wait for an accepted run, and get its id at its first fault. */
+  readonly #onFault = new Map<InvocationId, () => void>();
   /** In order of completion, so a long invocation can still be looked up after it ends. */
   #ended: InvocationId[] = [];
   /** How many entries at the front of `#ended` are evicted already. */
@@ -183,6 +202,17 @@ export class InvocationService {
     this.#deps = deps;
     this.#queue = deps.queue;
     this.#bounds = boundsOf(deps.cluster);
+    this.waits = new WaitingRuns({
+      ...deps,
+      runSegment: (run) => this.#runSegment(run),
+      onCheckpoint: (id, segment) => {
+        this.#records.delete(id);
+        this.#pending.delete(id);
+        this.#acceptedRuns.delete(id);
+        deps.masking.endRun(id);
+        deps.onSegmentEnded?.(segment);
+      },
+    });
   }
 
   /** How many accepted invocations wait for the scheduler. */
@@ -205,18 +235,20 @@ export class InvocationService {
     if (identity === undefined) return this.#run(bound, id, undefined, isAsync, options);
     return this.#deps.cluster.gateway.idempotency.runOnce<Submission>(identity, id, {
       run: () => this.#run(bound, id, identity, isAsync, options),
-      replay: (answer) => ({
-        status: 'replayed',
-        answer: this.#forClient(answer.invocation, answer),
-      }),
+      replay: (answer) =>
+        answer.checkpoint === undefined
+          ? { status: 'replayed', answer: this.#forClient(answer.invocation, answer) }
+          : { status: 'accepted', invocation: answer.invocation },
       join:
         isAsync && bound.ok
-          ? (running) =>
-              this.#accept(
-                bound.value,
-                this.find(running) ?? this.#arrive(running, bound.value),
-                identity,
-              )
+          ? async (running) =>
+              this.#mayWait(bound.value)
+                ? this.#whenAccepted(running)
+                : this.#accept(
+                    bound.value,
+                    this.find(running) ?? this.#arrive(running, bound.value),
+                    identity,
+                  )
           : undefined,
     });
   }
@@ -246,10 +278,11 @@ export class InvocationService {
 
   /** Ends the invocation with the failure `cancelled`. Does nothing if it has ended or is unknown. */
   cancel(id: InvocationId): void {
+    const segment = this.waits.segmentIdOf(id);
     this.#acceptedRuns.get(id)?.noteCancelled();
     // The scheduler knows the invocations of all spaces.
-    if (!this.#pending.has(id) || this.#deps.assigner?.cancel(id) === true) return;
-    if (!this.#queue.withdraw(id)) this.#deps.cluster.gateway.cancel(id);
+    if (!this.#pending.has(id) || this.#deps.assigner?.cancel(segment) === true) return;
+    if (!this.#queue.withdraw(id)) this.#deps.cluster.gateway.cancel(segment);
   }
 
   /** Resolves when every invocation has ended. */
@@ -262,9 +295,17 @@ export class InvocationService {
     return this.#records.get(id);
   }
 
-  /** Resolves when the invocation ends; `undefined` if it has ended or is unknown. */
+  /** Resolves when the invocation ends or is suspended; `undefined` if it does not run. */
   readonly whenSettled = (id: InvocationId): Promise<InvocationAnswer> | undefined =>
     this.#pending.get(id);
+
+  /** Whether this is an accepted invocation that has not ended, or the current segment of one. */
+  isDurable(segment: InvocationId): boolean {
+    const { run } = segmentOfId(segment);
+    return (
+      this.#queue.has(run) && this.#pending.has(run) && this.waits.segmentIdOf(run) === segment
+    );
+  }
 
   /** Whether the accepted invocation waits in the queue, or has met a fault of the platform. */
   isHeldUp(id: InvocationId): boolean {
@@ -286,6 +327,11 @@ export class InvocationService {
    * all can be looked up.
    */
   async resume(): Promise<void> {
+    await this.#resumeQueue();
+    await this.waits.start();
+  }
+
+  async #resumeQueue(): Promise<void> {
     const all = await this.#queue.load();
     if (all.length === 0) return;
     await this.#deps.assigner?.findRunning();
@@ -317,9 +363,14 @@ export class InvocationService {
     id: InvocationId,
     identity: RequestIdentity | undefined,
     isAsync: boolean,
-    { savedWith, onClose, onRun, unrecorded }: SubmitOptions = {},
+    options: SubmitOptions = {},
   ): Promise<Result<Submission>> {
+    const { savedWith, onClose, onRun, unrecorded } = options;
     const { masking } = this.#deps;
+    // A run that is suspended until its start has no answer that a repeated request would find.
+    if (identity !== undefined && options.id !== undefined && (await this.#isKnown(id, identity)))
+      return succeed({ status: 'accepted', invocation: id });
+    const mayWait = bound.ok && this.#mayWait(bound.value);
     const late = masking.isReady ? undefined : await masking.whenReady();
     // A schedule, whose mark is saved with the request, has no caller who could try again.
     const refusal =
@@ -327,13 +378,14 @@ export class InvocationService {
         ? this.#deps.refusalBySla?.(nameOf(bound.value.target))
         : undefined;
     const failure = late ?? refusal;
-    const admitted = failure === undefined ? this.#admit(bound, isAsync) : fail(failure);
+    const admitted = failure === undefined ? this.#admit(bound, isAsync, mayWait) : fail(failure);
     if (!admitted.ok) {
       this.#unlock(identity);
       return admitted;
     }
     const request = changeArguments(admitted.value, masking.withPlaceholders);
     const arrival = this.#arrive(id, request);
+    if (mayWait) return this.#runWaiting(request, arrival, identity, isAsync, options);
     if (!isAsync) {
       if (unrecorded !== undefined) masking.beginRun(id, unrecorded);
       const started = this.#start(request, arrival, identity);
@@ -363,7 +415,98 @@ export class InvocationService {
     }
   }
 
-  #admit(bound: Result<BoundRequest>, isAsync: boolean): Result<BoundRequest> {
+  #mayWait({ target, definitions, isDryRun, startAtMs }: BoundRequest): boolean {
+    return (
+      startAtMs !== undefined ||
+      (isDryRun !== true && this.#deps.catalog.mayWait(target, definitions))
+    );
+  }
+
+  /** Releases the lock of the idempotency key, unless the run is new. */
+  async #isKnown(id: InvocationId, identity: RequestIdentity): Promise<boolean> {
+    let isKnown = true;
+    try {
+      isKnown = (await this.waits.has(id)) || this.#records.has(id);
+      return isKnown;
+    } finally {
+      if (isKnown) this.#unlock(identity);
+    }
+  }
+
+  /** Answers a duplicate of a request that may wait, once the first is durable. */
+  async #whenAccepted(id: InvocationId): Promise<Submission> {
+    if ((await this.waits.has(id)) || this.#records.has(id))
+      return { status: 'accepted', invocation: id };
+    throw new StoreRefusal({
+      type: 'unavailable',
+      detail: 'An equal request is under way. Try again.',
+    });
+  }
+
+  /** A run that can be suspended is accepted even if its caller waits, who gets its id at a checkpoint. */
+  async #runWaiting(
+    { usesUpKey: _usesUpKey, startAtMs, ...request }: BoundRequest,
+    { id, ...arrived }: Arrival,
+    given: RequestIdentity | undefined,
+    isAsync: boolean,
+    { savedWith, unrecorded, onRun }: SubmitOptions,
+  ): Promise<Result<Submission>> {
+    const { history, masking } = this.#deps;
+    const identity = given ?? acceptedIdentity(id);
+    const firstBlock = history.addStart(id, arrived.ordinal);
+    const arrival = { id, ...arrived, firstBlock };
+    const accepted = succeed({ status: 'accepted', invocation: id } as const);
+    this.#accepting += 1;
+    try {
+      const state = { firstBlock, startAtMs, unrecorded };
+      await this.waits.accept(
+        this.#acceptedOf(request, arrival, identity),
+        arrival.program,
+        state,
+        savedWith,
+      );
+    } catch (error) {
+      this.#unlock(given);
+      throw error;
+    } finally {
+      this.#accepting -= 1;
+    }
+    if (startAtMs !== undefined) {
+      this.#unlock(given);
+      return accepted;
+    }
+    if (unrecorded !== undefined) masking.beginRun(id, unrecorded);
+    const started = this.#start(request, arrival, identity);
+    if (isAsync) return accepted;
+    onRun?.(id);
+    const faulted = new Promise<void>((resolve) => this.#onFault.set(id, resolve));
+    const answer = await Promise.race([started, faulted]);
+    this.#onFault.delete(id);
+    if (answer === undefined || answer.checkpoint !== undefined) return accepted;
+    return succeed({ status: answer.invocation === id ? 'ended' : 'replayed', answer });
+  }
+
+  /** @param recorded the answer that storage has for the segment */
+  #runSegment(run: WaitingRun, recorded?: InvocationAnswer): void {
+    const { id, startedAtMs, ordinal, request, waiting } = run;
+    const { firstBlock, unrecorded } = waiting;
+    if (unrecorded !== undefined) this.#deps.masking.beginRun(id, unrecorded);
+    const arrival = { id, startedAtMs, ordinal, firstBlock, program: parseProgram(run.program) };
+    void this.#start(this.#boundOf(run, request), arrival, request.identity, recorded);
+    if (waiting.isCancelled === true) this.cancel(id);
+  }
+
+  #boundOf(
+    { target, consistency, trigger, draft }: AcceptedInvocation,
+    request: NonNullable<AcceptedInvocation['request']>,
+  ): BoundRequest {
+    const { unseal } = this.#deps.masking;
+    const given = request.given && mapGiven(request.given, unseal);
+    const args = mapArguments(request.arguments, unseal);
+    return { ...request, arguments: args, given, target, consistency, trigger, draft };
+  }
+
+  #admit(bound: Result<BoundRequest>, isAsync: boolean, mayWait: boolean): Result<BoundRequest> {
     if (!bound.ok) return bound;
     if (
       this.#bounds !== undefined &&
@@ -372,7 +515,9 @@ export class InvocationService {
       return fail(spaceFull('runs'));
     const tooEarly = refusalOfLevel(this.#deps.cluster, bound.value.consistency);
     if (tooEarly !== undefined) return fail(tooEarly);
-    if (!isAsync) return bound;
+    const noRoom = mayWait ? this.waits.refusal() : undefined;
+    if (noRoom !== undefined) return fail(noRoom);
+    if (!isAsync && !mayWait) return bound;
     // The scheduler would refuse the token only after the 202, which its caller may never look behind.
     const { sessionToken } = bound.value;
     const refusal = sessionToken && this.#deps.cluster.signer.refusalOf(sessionToken);
@@ -381,15 +526,25 @@ export class InvocationService {
   }
 
   async #accept(
-    { target, consistency, trigger, draft, ...options }: BoundRequest,
-    { id, startedAtMs, ordinal, program }: Arrival,
+    request: BoundRequest,
+    arrival: Arrival,
     identity: RequestIdentity,
     savedWith?: SubmitOptions['savedWith'],
   ): Promise<Submission> {
+    await this.#queue.accept(this.#acceptedOf(request, arrival, identity), savedWith);
+    return { status: 'accepted', invocation: arrival.id };
+  }
+
+  #acceptedOf(
+    { target, consistency, trigger, draft, ...options }: BoundRequest,
+    { id, startedAtMs, ordinal, program }: Arrival,
+    identity: RequestIdentity,
+  ): Omit<WaitingRun, 'waiting'> {
     const { withPlaceholders, seal } = this.#deps.masking;
     const sealed = mapArguments(withPlaceholders(options.arguments), seal);
-    const request = { ...options, arguments: sealed, identity };
-    const accepted = {
+    const given = options.given && mapGiven(options.given, seal);
+    const request = { ...options, arguments: sealed, identity, ...(given && { given }) };
+    return {
       id,
       ordinal,
       target,
@@ -401,8 +556,6 @@ export class InvocationService {
       isDryRun: options.isDryRun,
       request,
     };
-    await this.#queue.accept(accepted, savedWith);
-    return { status: 'accepted', invocation: id };
   }
 
   /**
@@ -428,8 +581,12 @@ export class InvocationService {
     let answer: InvocationAnswer;
     let first: InvocationAnswer | undefined;
     try {
-      const reply = await (queue.has(id) ? this.#runAccepted(run, fault) : this.#runForCaller(run));
+      let reply = await (queue.has(id) ? this.#runAccepted(run, fault) : this.#runForCaller(run));
       queue.dispatch();
+      if (this.waits.isActive(id)) {
+        reply = await this.waits.onAnswer(id, reply);
+        if (reply.checkpoint !== undefined) return reply;
+      }
       if (reply.invocation !== id) first = this.#forClient(reply.invocation, reply);
       answer = this.#forClient(id, reply);
       // A synchronous invocation is in the queue too if a duplicate was answered with 202 meanwhile.
@@ -448,6 +605,11 @@ export class InvocationService {
     const ended = this.#end(this.#tracked(id), answer, first !== undefined);
     this.#pending.delete(id);
     this.#acceptedRuns.delete(id);
+    if (this.waits.isActive(id)) {
+      this.#deps.onSegmentEnded?.(this.waits.segmentIdOf(id));
+      this.#deps.masking.endRun(id);
+      this.waits.onEnded(id);
+    }
     try {
       this.#deps.onSettled(ended, queue.has(id));
     } catch (error) {
@@ -487,27 +649,34 @@ export class InvocationService {
   ): Promise<InvocationAnswer> {
     const { id } = record;
     const { assigner, cluster, nowMs } = this.#deps;
+    const segment = this.waits.segmentIdOf(id);
     const send = (earlier: EarlierAttempts | undefined): Promise<InvocationAnswer> => {
       const requestNow = (): InvocationRequest => ({
         ...this.#requestOf(id, this.#retarget(id, request), identity),
+        ...this.waits.segmentOf(id),
         isAccepted: true,
         earlier,
       });
-      return assigner?.run(id, requestNow) ?? cluster.gateway.invokeUnlocked(requestNow());
+      return assigner?.run(segment, requestNow) ?? cluster.gateway.invokeUnlocked(requestNow());
     };
     const run: AcceptedRun = new AcceptedRun({
       send: (earlier, pauseMs) => {
         if (pauseMs > 0) this.#records.set(id, { ...this.#tracked(id), retry: run.retry });
-        return this.#queue.enqueue(id, request.arguments, () => send(earlier), pauseMs);
+        if (pauseMs > 0) this.#onFault.get(id)?.();
+        const enqueue = () =>
+          this.#queue.enqueue(id, request.arguments, () => send(earlier), pauseMs);
+        return this.#pinIfWaits(id, request)?.then(enqueue) ?? enqueue();
       },
       recall: async () => {
         const found =
-          identity && (await cluster.gateway.recall(identity.key, id).catch(ignoreRefusal));
-        return found?.answer.invocation === id ? found.answer : undefined;
+          identity && (await cluster.gateway.recall(identity.key, segment).catch(ignoreRefusal));
+        return found?.answer.invocation === segment ? found.answer : undefined;
       },
       failedAnswer: (failure) => failedAnswer(record, failure),
       onEndedHere: (answer) => {
-        if (request.trace) cluster.emit(finishedEvent(id, cluster.space, answer));
+        if (!request.trace || answer.checkpoint !== undefined) return;
+        const given = answer.failure && keptGiven(request.given);
+        cluster.emit({ ...finishedEvent(segment, cluster.space, answer), ...given });
       },
       nowMs,
       random: cluster.ports.random.next,
@@ -518,13 +687,34 @@ export class InvocationService {
     return answer;
   }
 
+  /** A queued run follows the changes of its DAG, and one of them may have brought a wait. */
+  #pinIfWaits(
+    id: InvocationId,
+    { definitions, isDryRun }: BoundRequest,
+  ): Promise<void> | undefined {
+    const { catalog } = this.#deps;
+    const record = this.#tracked(id);
+    if (record.target.kind !== 'dag' || isDryRun === true || this.waits.isPinned(id))
+      return undefined;
+    const target = catalog.targetOf(record.program);
+    if (target === undefined || !catalog.mayWait(target, definitions)) return undefined;
+    if (definitions !== undefined && record.program.version === 0) return undefined;
+    const now = { ...record, target, program: catalog.programOf(target, definitions) };
+    this.#records.set(id, now);
+    // Without the pin the scheduler refuses the run, which then comes here again.
+    return this.waits.pinLate(id, now).catch(ignoreRefusal);
+  }
+
   #requestOf(
     invocation: InvocationId,
     request: BoundRequest,
     identity: RequestIdentity | undefined,
   ): InvocationRequest {
     const { signer } = this.#deps.cluster;
-    const { sessionToken } = request;
+    const { sessionToken: signed, isTokenBinding } = request;
+    // After a restore, every version that is left is as new as a checkpoint's.
+    const isLost = isTokenBinding === true && signer.refusalOf(signed ?? '') !== undefined;
+    const sessionToken = isLost ? undefined : signed;
     return {
       invocation,
       identity,
@@ -540,6 +730,9 @@ export class InvocationService {
       definitions: request.definitions,
       isDryRun: request.isDryRun,
       keepsResults: request.keepsResults,
+      given: request.given,
+      only: request.only,
+      isTokenBinding,
       secrets: this.#deps.masking.readable,
     };
   }
@@ -557,7 +750,7 @@ export class InvocationService {
         results.set(sink, value === undefined ? value : copyOfText(value));
       sessionToken = this.#deps.cluster.signer.sign(
         answer.sessionToken,
-        startedAtMsOf(invocation),
+        this.waits.segmentAtMsOf(invocation) ?? startedAtMsOf(invocation),
         answer.isReadOnly,
       );
     }
@@ -578,13 +771,14 @@ export class InvocationService {
   #retarget(id: InvocationId, request: BoundRequest): BoundRequest {
     const { catalog, history } = this.#deps;
     const record = this.#tracked(id);
+    if (this.waits.isPinned(id)) return { ...request, target: record.target };
     const { definitions } = request;
     // A draft names its parts as they were called when it was sent.
     const isBrought = definitions !== undefined && record.program.version === 0;
     const target = isBrought ? request.target : catalog.targetOf(record.program);
     if (target === undefined) return request;
     // After a fault the trace goes on from its earlier attempts.
-    const hasBegun = (record.retry?.attempts ?? 0) > 0;
+    const hasBegun = (record.retry?.attempts ?? 0) > 0 || this.waits.isActive(id);
     const firstBlock = hasBegun ? record.firstBlock : history.addStart(id, record.ordinal);
     const program = catalog.programOf(target, definitions);
     this.#records.set(id, { ...record, target, program, firstBlock });
@@ -602,6 +796,7 @@ export class InvocationService {
     turn?: Promise<unknown>,
     fault?: InvocationAnswer,
   ): Promise<void> {
+    if (isWaitingRun(accepted)) return this.#resumeSegment(accepted, turn);
     const { catalog, cluster, history } = this.#deps;
     const { id, target, startedAtMs, consistency, trigger, draft, isDryRun, request } = accepted;
     const program =
@@ -613,6 +808,7 @@ export class InvocationService {
       startedAtMs,
       program,
       ordinal: accepted.ordinal ?? this.#nextOrdinal(startedAtMs),
+      firstBlock: accepted.waiting?.firstBlock,
     };
     const restore = (answer: InvocationAnswer, args: ArgumentMap | undefined): void => {
       // Marked as traced, so that its trace reports the events as lost.
@@ -629,8 +825,7 @@ export class InvocationService {
     if (request === undefined) return;
     // The invocation may have committed just before the crash. Then storage has its answer.
     const { identity } = request;
-    const args = mapArguments(request.arguments, this.#deps.masking.unseal);
-    const bound = { ...request, arguments: args, target, consistency, trigger, draft };
+    const bound = this.#boundOf(accepted, request);
     const start = async (): Promise<void> => {
       await turn;
       void this.#start(bound, arrival, identity, fault);
@@ -649,6 +844,26 @@ export class InvocationService {
       },
     });
     if (!resumed.ok) await end(failedAnswer(accepted, resumed.failure));
+  }
+
+  /** The segment may have committed just before the crash. Then storage has its answer. */
+  async #resumeSegment(run: WaitingRun, turn: Promise<unknown> | undefined): Promise<void> {
+    const { id, request } = run;
+    await this.waits.reopen(run);
+    const start = async (recorded?: InvocationAnswer): Promise<void> => {
+      await turn;
+      this.#runSegment(this.waits.runOf(id) ?? run, recorded);
+    };
+    const { idempotency } = this.#deps.cluster.gateway;
+    const resumed = await idempotency
+      .runOnce<void>(request.identity, this.waits.segmentIdOf(id), {
+        run: () => start().then(succeed),
+        replay: start,
+        join: () => start(),
+      })
+      // Storage lets only one commit of the segment take effect, also if it cannot tell of it now.
+      .catch((error: unknown) => ignoreRefusal(error) ?? start().then(succeed));
+    if (!resumed.ok) await start(failedAnswer(run, resumed.failure));
   }
 
   /** Waiting duplicates get the answer. Without one, the first of them runs. */
@@ -691,12 +906,12 @@ export class InvocationService {
       readonly trace: boolean;
       readonly trigger?: string | undefined;
     },
-    { id, startedAtMs, ordinal, program }: Arrival,
+    { id, startedAtMs, ordinal, program, firstBlock }: Arrival,
   ): InvocationRecord {
     const record: InvocationRecord = {
       id,
       ordinal,
-      firstBlock: this.#deps.history.addStart(id, ordinal),
+      firstBlock: firstBlock ?? this.#deps.history.addStart(id, ordinal),
       program,
       arguments: request.arguments && this.#deps.masking.inArguments(id, request.arguments),
       target: request.target,

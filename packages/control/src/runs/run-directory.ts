@@ -23,6 +23,8 @@ import { runOf, statusOf, type InvocationRecord } from './invocation-record.ts';
 import type { RemoteRuns } from './remote-runs.ts';
 
 const EARLY_PIN_PREFIX = 'pinned/';
+/** The latest run of a DAG is looked for among this many of the newest suspended runs. */
+const RECENT_SUSPENDED_MAX = 500;
 
 export interface RunDirectoryDependencies {
   readonly invocations: InvocationService;
@@ -84,8 +86,24 @@ export class RunDirectory {
   readonly whenSettled = (id: InvocationId): Promise<unknown> | undefined =>
     this.#deps.invocations.whenSettled(id) ?? this.#deps.remote?.whenSettled(id);
 
-  /** Does nothing if the invocation has ended or is unknown. */
-  cancel(id: InvocationId): void {
+  /** Calls the listener when the run ends, however often it is suspended, or at once if it does not run. */
+  onEnd(id: InvocationId, listener: () => void): () => void {
+    const { waits } = this.#deps.invocations;
+    const settled = this.whenSettled(id);
+    const stop = waits.onEnd(id, listener);
+    const unlessWaiting = async (): Promise<void> => {
+      if (await waits.has(id)) return;
+      await settled;
+      // A queued run may have come to wait.
+      if (!(await waits.has(id))) listener();
+    };
+    unlessWaiting().catch(listener);
+    return stop;
+  }
+
+  /** Does nothing if the invocation has ended or is unknown. For a run that waits it is durable. */
+  async cancel(id: InvocationId): Promise<void> {
+    await this.#deps.invocations.waits.cancel(id);
     this.#deps.invocations.cancel(id);
     this.#deps.remote?.cancel(id);
   }
@@ -99,31 +117,62 @@ export class RunDirectory {
     const { invocations, history, remote } = this.#deps;
     const record = invocations.find(id);
     let run = record === undefined ? await history.find(id) : runOf(record);
-    if (remote !== undefined) run ??= (await remote.find(id)) ?? (await history.find(id));
-    // The service may have taken it over from its machine meanwhile.
+    run ??= (await invocations.waits.find(id)) ?? (await remote?.find(id));
+    // The service may have taken it over meanwhile, from its machine or from among the suspended ones.
     const adopted = run === undefined ? invocations.find(id) : undefined;
     if (adopted !== undefined) run = runOf(adopted);
+    run ??= (await history.find(id)) ?? (await invocations.waits.find(id));
     return run && this.#withEarlyPin(run);
   }
 
   async list(filter: RunFilter, limit: number): Promise<RunPage> {
     const recent = (await this.#inMemory(filter, limit + 1)).map(listed);
+    const suspended = await this.#suspended(filter, limit + 1);
     const recorded = (await this.#deps.history.reader()?.list(filter, limit)) ?? {
       runs: [],
       reached: 0,
     };
-    const byId = new Map([...recent, ...recorded.runs].map((run) => [run.id, run]));
+    const reached = Math.max(recorded.reached, suspended.reached);
+    const byId = new Map(
+      [...recent, ...suspended.runs, ...recorded.runs].map((run) => [run.id, run]),
+    );
     const all = [...byId.values()]
-      .filter(({ ordinal }) => ordinal >= recorded.reached)
+      .filter(({ ordinal }) => ordinal >= reached)
       .toSorted(newestFirst);
     const runs = all.slice(0, limit);
-    return { runs, reached: all.length > limit ? (runs.at(-1)?.ordinal ?? 0) : recorded.reached };
+    return { runs, reached: all.length > limit ? (runs.at(-1)?.ordinal ?? 0) : reached };
+  }
+
+  async #suspended(filter: RunFilter, limit: number): Promise<RunPage> {
+    if (filter.status?.includes('suspended') === false || needsEvents(filter))
+      return { runs: [], reached: 0 };
+    const matches = this.#deps.history.matcherOf(filter);
+    const isWanted = (run: RunRecord): boolean =>
+      matches(run) &&
+      (filter.pinned ?? this.#pinnedEarly.has(run.id)) === this.#pinnedEarly.has(run.id);
+    const { runs, reached } = await this.#deps.invocations.waits.list(
+      filter.before,
+      isWanted,
+      limit,
+    );
+    return { runs: runs.map((run) => this.#withEarlyPin(run)), reached };
+  }
+
+  async #countSuspended(filter: RunFilter): Promise<RunTotal> {
+    const { status, targets, ...others } = filter;
+    const isAll = targets.length === 0 && Object.values(others).every((one) => one === undefined);
+    if (isAll && status?.includes('suspended') !== false)
+      return { runs: await this.#deps.invocations.waits.countAll(), exact: true };
+    const { runs, reached } = await this.#suspended(filter, Infinity);
+    return { runs: runs.length, exact: reached === 0 };
   }
 
   async count(filter: RunFilter): Promise<RunTotal> {
     const ids = (await this.#inMemory(filter, Infinity)).map(({ id }) => id);
     const total = await this.#deps.history.reader()?.count(filter, ids);
-    return total ?? { runs: ids.length, exact: true };
+    const { runs, exact } = total ?? { runs: ids.length, exact: true };
+    const suspended = await this.#countSuspended(filter);
+    return { runs: runs + suspended.runs, exact: exact && suspended.exact };
   }
 
   /** The newest run of each of the DAGs with these ids. */
@@ -140,7 +189,8 @@ export class RunDirectory {
       const durationUs = record.answer?.durationUs ?? 0;
       keepIfLater(latest, record.program.id, { ...record, status: statusOf(record), durationUs });
     }
-    for (const run of elsewhere)
+    const suspended = await this.#suspended({ targets: [] }, RECENT_SUSPENDED_MAX);
+    for (const run of [...elsewhere, ...suspended.runs])
       if (run.program.kind === 'dag' && !isTrial(run)) keepIfLater(latest, run.program.id, run);
     for (const [dag, run] of recorded ?? []) keepIfLater(latest, dag, run);
     return latest;
@@ -150,7 +200,10 @@ export class RunDirectory {
   async programsOf(kind: DefinitionKind): Promise<readonly Program[]> {
     const { invocations, history, remote } = this.#deps;
     const elsewhere = (await remote?.recent()) ?? [];
-    const recent = new Set([...invocations.all(), ...elsewhere].map(({ program }) => program));
+    const suspended = await this.#suspended({ targets: [] }, RECENT_SUSPENDED_MAX);
+    const recent = new Set(
+      [...invocations.all(), ...elsewhere, ...suspended.runs].map(({ program }) => program),
+    );
     const recorded = (await history.reader()?.programs()) ?? [];
     return [...recent, ...recorded].filter((program) => program.kind === kind);
   }
@@ -207,7 +260,11 @@ export class RunDirectory {
     // Its record may arrive right behind the answer that it runs.
     if (pinned && remote !== undefined) this.#pinnedEarly.add(id);
     const isElsewhere = remote !== undefined && (await remote.find(id))?.status === 'running';
-    if (!isElsewhere && invocations.whenSettled(id) === undefined) {
+    if (
+      !isElsewhere &&
+      !(await invocations.waits.has(id)) &&
+      invocations.whenSettled(id) === undefined
+    ) {
       await this.#deps.whenLogged();
       await history.reader()?.pin(id, pinned);
     } else if (pinned) {

@@ -19,7 +19,9 @@ export const hasOwnWaits = ({ nodes }: Nodes): boolean =>
 
 /** Whether a run of the DAG can be suspended. */
 export const hasWaits = (dag: Nodes, dagOf: NodesOf): boolean =>
-  hasOwnWaits(dag) || withSubDags(dagsCalledBy(dag), dagOf).values().some(hasOwnWaits);
+  hasOwnWaits(dag) ||
+  (dag.nodes.some((node) => node.dag !== undefined) &&
+    withSubDags(dagsCalledBy(dag), dagOf).values().some(hasOwnWaits));
 
 const PART = /^(?<id>[^[]+)(?:\[(?<index>0|[1-9]\d{0,4})\])?$/u;
 

@@ -288,6 +288,7 @@ const invokeOptions = {
   keepsResults: z.boolean().optional(),
   /** The versions that a run began with. They hide `definitions`, but not from `cloud.invoke`. */
   program: broughtDefinitions.optional(),
+  /** A DAG that waits needs it, if only as an empty map, unless the run is dry. */
   given: givenOutcomes.optional(),
   /** The nodes whose results are the run's, in place of the sinks. */
   only: z.array(z.string()).readonly().optional(),

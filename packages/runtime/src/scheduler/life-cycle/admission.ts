@@ -45,6 +45,11 @@ export const admit = (
   if (request.sessionToken !== undefined && !mayBeSessionToken(request.sessionToken)) {
     return fail(unreadableToken(request.sessionToken));
   }
+  // Its sender has not kept the run's versions, and would take a checkpoint for the end.
+  if (plan.hasWaits && request.given === undefined && request.isDryRun !== true) {
+    const detail = `${plan.label} has a wait, which its caller did not know of. Try again.`;
+    return fail({ type: 'unavailable', detail });
+  }
   if (request.store !== undefined && plan.sinks.length > 1) {
     return fail({
       type: 'invalid-request',

@@ -23,8 +23,6 @@ import { deadlineUsOf, type Invocation } from '../state/invocation.ts';
 import { executorsOf, type Placement, workersOf } from '../state/placement.ts';
 import type { Fleet } from '../workers/fleet.ts';
 
-const NOTHING_GIVEN = new Map<never, never>();
-
 export interface DispatcherOptions {
   readonly ports: Ports;
   readonly fleet: Fleet;
@@ -128,7 +126,7 @@ export class Dispatcher {
         keepsResults: request.keepsResults,
         isTokenBinding: request.isTokenBinding,
         only: request.only,
-        given: request.given ?? (plan.hasWaits ? NOTHING_GIVEN : undefined),
+        given: request.given,
         trace: request.trace,
       };
       return [executorAddress(executor), message] as const;

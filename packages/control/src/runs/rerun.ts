@@ -1,0 +1,136 @@
+/**
+ * Turns `rerun` into the outcomes that a new run is given. It is pure: the history supplies the earlier run.
+ */
+import type { EventRecord, Rerun } from '@stormglass/contract';
+import {
+  type DagShape,
+  fail,
+  type Failure,
+  isNestedPath,
+  isProblemType,
+  type NodeId,
+  type Result,
+  succeed,
+  takenEdges,
+} from '@stormglass/core';
+import { type Given, type GivenOutcomes, parseKeptGiven } from '@stormglass/runtime';
+
+/** The outcome of a node in an earlier run. It is `cut` if the trace has only the beginning of the result. */
+type Past = Exclude<Given, { status: 'waiting' }> | { readonly status: 'cut' };
+
+export interface PastRun {
+  readonly outcomes: ReadonlyMap<NodeId, Past>;
+  /** What the last segment of a failed run was given; `undefined` if that was not kept. */
+  readonly given: GivenOutcomes | undefined;
+}
+
+const MARKS = { isNew: true, isMock: true } as const;
+const SKIPPED = { status: 'skipped' } as const;
+
+export const mocked = (value: string | undefined): Given => ({
+  status: 'returned',
+  value,
+  ...MARKS,
+});
+
+/** A number that was cut would still parse, but none is as long as a preview. */
+function isWhole(text: string): boolean {
+  try {
+    JSON.parse(text);
+    return text !== '"[not kept]"';
+  } catch {
+    return false;
+  }
+}
+
+function pastOf({
+  status,
+  result,
+  error,
+  node,
+}: Extract<EventRecord, { kind: 'function.finished' }>): Past | undefined {
+  if (status === 'succeeded')
+    return result === undefined || isWhole(result)
+      ? { status: 'returned', value: result }
+      : { status: 'cut' };
+  if (error === undefined || !isProblemType(error.type)) return undefined;
+  const { type, name, message, stack = '' } = error;
+  return {
+    status: 'failed',
+    failure: { type, detail: message, node, error: { name, message, stack } },
+  };
+}
+
+/** Of each segment only the last attempt counts. */
+export function pastRunOf(events: readonly EventRecord[]): PastRun {
+  const attempts = new Map<number | undefined, number>();
+  for (const event of events)
+    if (event.kind === 'invocation.started') attempts.set(event.segment, event.attempt);
+  const outcomes = new Map<NodeId, Past>();
+  for (const event of events) {
+    if (event.kind !== 'function.finished' && event.kind !== 'function.skipped') continue;
+    const { node = '', segment, attempt } = event;
+    if (isNestedPath(node) || attempt !== (attempts.get(segment) ?? attempt)) continue;
+    const past = event.kind === 'function.skipped' ? SKIPPED : pastOf(event);
+    if (past !== undefined) outcomes.set(node, past);
+  }
+  const end = events.findLast((event) => event.kind === 'invocation.finished');
+  return { outcomes, given: end && parseKeptGiven(end.given ?? '[]') };
+}
+
+const notKept = (node: NodeId | undefined, what: string): Failure => ({
+  type: 'result-not-kept',
+  node,
+  detail: `The history lacks ${what}. It keeps up to 256 KB for a traced run with "keepResults": true.`,
+});
+
+function withAllBehind(nodes: readonly NodeId[], { edges }: DagShape): ReadonlySet<NodeId> {
+  const edgesFrom = Map.groupBy(edges, ({ from }) => from);
+  const reached = new Set(nodes);
+  for (const node of reached) for (const { to } of edgesFrom.get(node) ?? []) reached.add(to);
+  return reached;
+}
+
+/** @param mocks need no outcome from the earlier run */
+export function givenOfRerun(
+  { only, from }: Rerun,
+  past: PastRun,
+  dag: DagShape,
+  mocks: GivenOutcomes,
+): Result<GivenOutcomes> {
+  const named = only ?? from;
+  if (named === undefined) return retried(past);
+  const unknown = named.find((node) => dag.nodes.every(({ id }) => id !== node));
+  if (unknown !== undefined) {
+    const detail = `"rerun" names the node ${JSON.stringify(unknown.slice(0, 100))}, which the DAG does not have.`;
+    return fail({ type: 'unknown-node', node: unknown, detail });
+  }
+  const running = only === undefined ? withAllBehind(named, dag) : new Set(only);
+  const edgesFrom = Map.groupBy(dag.edges, (edge) => edge.from);
+  const given = new Map<NodeId, Given>();
+  for (const { id } of dag.nodes.filter((node) => !running.has(node.id) && !mocks.has(node.id))) {
+    const edges = edgesFrom.get(id) ?? [];
+    const isInput = edges.some(({ to }) => running.has(to));
+    const outcome = past.outcomes.get(id);
+    const isResult = only === undefined && edges.length === 0 && outcome !== undefined;
+    if (!isInput && !isResult) given.set(id, SKIPPED);
+    else if (outcome === undefined || outcome.status === 'cut')
+      return fail(notKept(id, `the result of ${id}`));
+    else if (outcome.status === 'returned') given.set(id, mocked(outcome.value));
+    else {
+      // A failure that none of the running nodes is there to handle must not fail the new run.
+      const isHandled = takenEdges(edges, outcome)
+        .keys()
+        .some(({ to }) => running.has(to));
+      given.set(id, outcome.status === 'failed' && isHandled ? { ...outcome, ...MARKS } : SKIPPED);
+    }
+  }
+  return succeed(given);
+}
+
+/** The waits that were open begin anew. */
+function retried({ given }: PastRun): Result<GivenOutcomes> {
+  if (given === undefined)
+    return fail(notKept(undefined, 'the outcomes that the failed segment began with'));
+  return succeed(new Map([...given].filter(([, { status }]) => status !== 'waiting')));
+}

@@ -1,0 +1,116 @@
+/**
+ * The records of suspended runs, with an index by due time and one for lists. Nothing of them is in memory.
+ */
+import type { InvocationId } from '@stormglass/core';
+import type { Codec, Store, StoreEntry } from '@stormglass/runtime';
+import type * as z from 'zod';
+import type { ControlCluster } from '../ports/cluster.ts';
+import type { RunPage } from '../ports/run-history.ts';
+import {
+  type AcceptedInvocation,
+  acceptedInvocation,
+  isWaitingRun,
+  listedRun,
+  type WaitingRun,
+} from '../protocol/accepted-records.ts';
+import { listed, parseRuns, type RunRecord, runText } from '../protocol/run-record.ts';
+
+const PREFIX = 'suspended/';
+const DUE_PREFIX = 'suspended-due/';
+const LIST_PREFIX = 'suspended-list/';
+const DIGITS = 16;
+const PAGE = 500;
+/** One search looks at this many runs, and then gives a cursor. */
+const SEARCHED_MAX = 20_000;
+
+export const MARK = Uint8Array.of(1);
+
+const sortable = (number: number): string =>
+  String(Math.max(0, Math.ceil(number))).padStart(DIGITS, '0');
+const dueKeyOf = ({ id, waiting }: WaitingRun): string =>
+  `${DUE_PREFIX}${sortable(waiting.dueMs ?? 0)}/${id}`;
+/** The newest comes first. */
+const listKeyOf = (ordinal: number): string =>
+  LIST_PREFIX + sortable(Number.MAX_SAFE_INTEGER - ordinal);
+
+export const countSuspended = (store: Store): Promise<number> => store.count(PREFIX);
+
+export const hasSuspended = async (store: Store): Promise<boolean> =>
+  (await store.scan({ prefix: DUE_PREFIX, limit: 1 })).length > 0;
+
+export interface Due {
+  readonly key: string;
+  readonly id: InvocationId;
+  readonly dueMs: number;
+}
+
+export class SuspendedStore {
+  readonly #cluster: ControlCluster;
+  readonly #codec: Codec<AcceptedInvocation>;
+  readonly #listCodec: Codec<z.infer<typeof listedRun>>;
+
+  constructor(cluster: ControlCluster) {
+    this.#cluster = cluster;
+    this.#codec = cluster.ports.codecOf((value) => acceptedInvocation.parse(value));
+    this.#listCodec = cluster.ports.codecOf((value) => listedRun.parse(value));
+  }
+
+  /** @param shown the run as a list has it */
+  entriesOf(run: WaitingRun, shown: RunRecord): readonly StoreEntry[] {
+    const row = { run: runText(listed(shown)), waits: JSON.stringify(shown.waits) };
+    return [
+      { key: PREFIX + run.id, bytes: this.#codec.encode(run) },
+      { key: dueKeyOf(run), bytes: MARK },
+      { key: listKeyOf(run.ordinal), bytes: this.#listCodec.encode(row) },
+    ];
+  }
+
+  keysOf(run: WaitingRun): readonly string[] {
+    return [PREFIX + run.id, dueKeyOf(run), listKeyOf(run.ordinal)];
+  }
+
+  async load(id: InvocationId): Promise<WaitingRun | undefined> {
+    // A longer text is no id, and no key of the store either.
+    const bytes = id.length > 100 ? undefined : await this.#cluster.ownStore.load(PREFIX + id);
+    const run = bytes && this.#codec.decode(bytes);
+    return run && isWaitingRun(run) ? run : undefined;
+  }
+
+  /** The runs that are due first, in that order. */
+  async firstDue(limit: number, after?: string): Promise<readonly Due[]> {
+    const entries = await this.#cluster.ownStore.scan({ prefix: DUE_PREFIX, after, limit });
+    return entries.map(({ key }) => {
+      const [dueMs, id = ''] = key.slice(DUE_PREFIX.length).split('/');
+      return { key, id, dueMs: Number(dueMs) };
+    });
+  }
+
+  /** Up to `limit` matching runs with an ordinal below `before`, newest first. */
+  async list(
+    before: number | undefined,
+    matches: (run: RunRecord) => boolean,
+    limit: number,
+  ): Promise<RunPage> {
+    const { ownStore: store, ports } = this.#cluster;
+    const runs: RunRecord[] = [];
+    let after = before === undefined ? undefined : listKeyOf(before);
+    let reached = 0;
+    for (let searched = 0; searched < SEARCHED_MAX;) {
+      const pageSize = searched === 0 ? Math.min(limit, PAGE) : PAGE;
+      const page = await store.scan({ prefix: LIST_PREFIX, after, limit: pageSize });
+      for (const { bytes } of page) {
+        if (ports.turns.isSliceOver()) await ports.turns.nextTurn();
+        const row = this.#listCodec.decode(bytes);
+        for (const run of parseRuns(row.run)) {
+          reached = run.ordinal;
+          if (matches(run)) runs.push({ ...run, waits: JSON.parse(row.waits) });
+        }
+        if (runs.length === limit) return { runs, reached };
+      }
+      if (page.length === 0) return { runs, reached: 0 };
+      searched += page.length;
+      after = page.at(-1)?.key;
+    }
+    return { runs, reached };
+  }
+}

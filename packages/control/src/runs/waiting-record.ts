@@ -1,0 +1,87 @@
+/**
+ * Converts the stored record of a run that waits: to the step between segments, and to what users see.
+ */
+import { type OpenWait, PREVIEW_LENGTH_MAX } from '@stormglass/contract';
+import { type Given, type GivenOutcomes, type Progress, waitsIn } from '@stormglass/runtime';
+import type { RunMasking } from '../ports/masking.ts';
+import type { WaitingRun } from '../protocol/accepted-records.ts';
+import { parseProgram } from '../protocol/program.ts';
+import type { RunRecord } from '../protocol/run-record.ts';
+import { mapArguments, runOf } from './invocation-record.ts';
+
+/** Events and lists show this many waits of a run. */
+const SHOWN_WAITS_MAX = 100;
+
+export function mapGiven(given: GivenOutcomes, change: (text: string) => string): GivenOutcomes {
+  const changed = (one: Given): Given => {
+    if (one.status === 'returned') return { ...one, value: one.value && change(one.value) };
+    if (one.status === 'waiting') return { ...one, question: one.question && change(one.question) };
+    if (one.status === 'skipped') return one;
+    const { detail, error } = one.failure;
+    const thrown = error && {
+      ...error,
+      message: change(error.message),
+      stack: change(error.stack),
+    };
+    return { ...one, failure: { ...one.failure, detail: change(detail), error: thrown } };
+  };
+  return new Map(Array.from(given, ([path, one]) => [path, changed(one)]));
+}
+
+export const progressOf = ({ request, waiting }: WaitingRun): Progress => ({
+  given: request.given ?? new Map(),
+  kept: waiting.kept,
+});
+
+export const withProgress = (run: WaitingRun, { given, kept }: Progress): WaitingRun => ({
+  ...run,
+  request: { ...run.request, given },
+  waiting: { ...run.waiting, kept },
+});
+
+export const withState = (run: WaitingRun, state: Partial<WaitingRun['waiting']>): WaitingRun => ({
+  ...run,
+  waiting: { ...run.waiting, ...state },
+});
+
+/** @param isShort leaves out long questions, and all but the first waits */
+export function openWaitsOf(run: WaitingRun, masking: RunMasking, isShort: boolean): OpenWait[] {
+  const { given, kept } = progressOf(run);
+  const open = waitsIn(given).filter(([node]) => !kept.has(node));
+  const lengthMax = isShort ? PREVIEW_LENGTH_MAX : Infinity;
+  const isKept = run.waiting.unrecorded?.bodies !== true || !isShort;
+  return open.slice(0, isShort ? SHOWN_WAITS_MAX : undefined).map(([node, wait]) => {
+    const { prompt, question: text, untilMs } = wait;
+    const isShown = text !== undefined && text.length <= lengthMax && isKept;
+    const question: unknown = isShown
+      ? JSON.parse(masking.inJson(run.id, masking.unseal(text)))
+      : undefined;
+    return { node, prompt, question, until: new Date(untilMs).toISOString() };
+  });
+}
+
+export function suspendedRecordOf(
+  run: WaitingRun,
+  masking: RunMasking,
+  isShort: boolean,
+): RunRecord {
+  const { id, request, waiting } = run;
+  if (waiting.unrecorded !== undefined) masking.beginRun(id, waiting.unrecorded);
+  const record = runOf(
+    {
+      ...run,
+      firstBlock: waiting.firstBlock,
+      program: parseProgram(run.program),
+      arguments: masking.inArguments(id, mapArguments(request.arguments, masking.unseal)),
+      trigger: run.trigger,
+      traced: request.trace,
+      weight: 0,
+      answer: undefined,
+      isDuplicate: false,
+    },
+    true,
+  );
+  const waits = openWaitsOf(run, masking, isShort);
+  masking.endRun(id);
+  return { ...record, status: 'suspended', waits };
+}
