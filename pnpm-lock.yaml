@@ -437,9 +437,6 @@ importers:
       cookie:
         specifier: 'catalog:'
         version: 2.0.2
-      croner:
-        specifier: 'catalog:'
-        version: 11.2.0
       events:
         specifier: 'catalog:'
         version: 3.3.0
@@ -714,6 +711,9 @@ importers:
 
   packages/control:
     dependencies:
+      '@noble/hashes':
+        specifier: 'catalog:'
+        version: 2.5.1
       '@stormglass/contract':
         specifier: workspace:*
         version: link:../contract
@@ -723,6 +723,9 @@ importers:
       '@stormglass/runtime':
         specifier: workspace:*
         version: link:../runtime
+      croner:
+        specifier: 'catalog:'
+        version: 11.2.0
       zod:
         specifier: 'catalog:'
         version: 4.6.7

@@ -1,0 +1,191 @@
+/**
+ * Fills the open ports of a function or DAG: the parameters that no edge fills. One value fills all ports of
+ * its name.
+ */
+import type { InvocationTarget } from '../protocol/program.ts';
+import { lengthOfArguments } from '../runs/invocation-record.ts';
+import type { BoundRequest } from '../runs/invocation-service.ts';
+import {
+  type ConsistencyLevel,
+  fail,
+  type Failure,
+  type FunctionDefinition,
+  functionForms,
+  hasDefault,
+  invocationLevel,
+  type NodeId,
+  planDag,
+  plannedFunction,
+  type PlannedNode,
+  type Result,
+  succeed,
+} from '@stormglass/core';
+import { type Argument, type ArgumentMap, utf8BytesOf } from '@stormglass/runtime';
+import { type Catalog, notFound } from '../catalog/catalog.ts';
+
+export interface Port {
+  readonly node: NodeId;
+  readonly name: string;
+  readonly required: boolean;
+  /** The function whose event the port is: a Lambda handler, or one behind an adapter. */
+  readonly eventOf: FunctionDefinition | undefined;
+  /** The trigger's own value, which wins over the caller's. */
+  readonly fixed: Argument | undefined;
+}
+
+export interface OpenPorts {
+  readonly target: InvocationTarget;
+  readonly ports: readonly Port[];
+}
+
+/** The value of a port as JSON text; `undefined` if the caller has none. */
+export type PortValues = (port: Port) => string | undefined;
+
+type FixedArguments = (node: NodeId, parameter: string) => Argument | undefined;
+
+function nodesOf(
+  { functions, dags }: Catalog,
+  target: InvocationTarget,
+): Result<Iterable<PlannedNode>> {
+  if (target.kind === 'dag') {
+    const plan = planDag(target.dag, functions.named, dags.named);
+    return plan.ok ? succeed(plan.value.values()) : plan;
+  }
+  const definition = functions.named(target.name);
+  return definition === undefined
+    ? fail(notFound('function', target.name))
+    : succeed([plannedFunction(definition)]);
+}
+
+/** By sub-DAG, its ports that lead to a handler. The paths to a sub-DAG multiply with each level. */
+const eventPorts = new WeakMap<object, ReadonlyMap<string, FunctionDefinition>>();
+
+/** The port that gets all of a request or a payload, if the function has one. */
+export const eventPortOf = ({
+  isHandler,
+  runsAs,
+  parameters,
+}: FunctionDefinition): string | undefined =>
+  isHandler === true || runsAs === 'openwhisk' ? parameters[0]?.name : undefined;
+
+function eventOf(
+  { definition, subDag }: PlannedNode,
+  port: string,
+): FunctionDefinition | undefined {
+  if (subDag === undefined)
+    return definition && eventPortOf(definition) === port ? definition : undefined;
+  let known = eventPorts.get(subDag);
+  if (known === undefined) {
+    const events = subDag.ports.flatMap(({ node, name }) => {
+      const inner = subDag.plan.get(node);
+      const found = inner && eventOf(inner, name);
+      return found === undefined ? [] : [[name, found] as const];
+    });
+    known = new Map(events);
+    eventPorts.set(subDag, known);
+  }
+  return known.get(port);
+}
+
+/** Fails if a DAG no longer fits its functions. */
+export function openPortsOf(
+  catalog: Catalog,
+  target: InvocationTarget,
+  fixedOf?: FixedArguments,
+): Result<OpenPorts> {
+  const nodes = nodesOf(catalog, target);
+  if (!nodes.ok) return nodes;
+  const ports: Port[] = [];
+  for (const planned of nodes.value) {
+    const { id: node, parameters, fromEdges } = planned;
+    for (const { name, required } of parameters) {
+      if (fromEdges.has(name)) continue;
+      ports.push({
+        node,
+        name,
+        required: required && !hasDefault(planned.node, name),
+        eventOf: eventOf(planned, name),
+        fixed: fixedOf?.(node, name),
+      });
+    }
+  }
+  return succeed({ target, ports });
+}
+
+/** Parameters with these names are most likely those of another platform's signature. */
+const OF_PLATFORMS: ReadonlySet<string> = new Set(['context', 'req', 'callback', 'params']);
+
+/** Says which forms exist, if the target needs a port that no caller is likely to fill. */
+export function formWarningOf({ ports }: OpenPorts): string | undefined {
+  const port = ports.find(
+    ({ name, required, fixed }) => required && !fixed && OF_PLATFORMS.has(name),
+  );
+  return (
+    port &&
+    `${port.node} needs a value for its port ${port.name}, and does not run without one. If it was written for ` +
+      `another platform, name its "form". The forms are ${functionForms.join(', ')}.`
+  );
+}
+
+/** A body grows by escapes, and with each port that gets it. The message to a worker has 64 MB at most. */
+export const ARGUMENTS_BYTES_MAX = 40 * 1024 * 1024;
+
+export const ARGUMENTS_TOO_LARGE: Failure = {
+  type: 'body-too-large',
+  detail: 'As JSON, the arguments from this request would take more than 40 MB. Send it in parts.',
+};
+
+const BYTES_PER_CHARACTER_MAX = 3;
+
+function isTooLarge(args: ArgumentMap): boolean {
+  if (lengthOfArguments(args) * BYTES_PER_CHARACTER_MAX <= ARGUMENTS_BYTES_MAX) return false;
+  let bytes = 0;
+  for (const argument of args.values().flatMap((parameters) => parameters.values())) {
+    if ('value' in argument) bytes += utf8BytesOf(argument.value);
+    if (bytes > ARGUMENTS_BYTES_MAX) return true;
+  }
+  return false;
+}
+
+/** A caller's value is always data, also if it looks like `{"$ref": key}`. */
+export function fillPorts(
+  { target, ports }: OpenPorts,
+  valueOf: PortValues,
+  options: {
+    readonly consistency?: ConsistencyLevel | undefined;
+    readonly trigger?: string | undefined;
+  } = {},
+): Result<BoundRequest> {
+  const args: ArgumentMap = new Map();
+  if (target.kind === 'function') args.set(target.name, new Map());
+  for (const port of ports) {
+    const { node, name, required, fixed } = port;
+    const value = fixed === undefined ? valueOf(port) : undefined;
+    const argument = value === undefined ? fixed : { value };
+    if (argument !== undefined)
+      args.set(node, (args.get(node) ?? new Map<string, Argument>()).set(name, argument));
+    else if (required) {
+      const detail = `${node} needs a value for ${name}.`;
+      return fail({ type: 'missing-argument', detail, node, parameter: name });
+    }
+  }
+  if (isTooLarge(args)) return fail(ARGUMENTS_TOO_LARGE);
+  const dag = target.kind === 'dag' ? target.dag : undefined;
+  return succeed({
+    target,
+    arguments: args,
+    consistency: invocationLevel(options.consistency, dag),
+    timeoutMs: dag?.timeoutMs,
+    trace: true,
+    trigger: options.trigger,
+  });
+}
+
+export function bindPorts(
+  catalog: Catalog,
+  target: InvocationTarget,
+  valueOf: PortValues,
+): Result<BoundRequest> {
+  const open = openPortsOf(catalog, target);
+  return open.ok ? fillPorts(open.value, valueOf) : open;
+}

@@ -1,0 +1,309 @@
+/**
+ * Starts the runs of a space's schedules. Only the controller does that.
+ *
+ * A due time's mark and the durable queue's record of its run are saved in one write. So a crash leaves both
+ * or neither, and no due time runs twice, also when its idempotency record has long expired.
+ */
+import type { ScheduleTrigger } from '@stormglass/contract';
+import type { ControlCluster } from '../ports/cluster.ts';
+import type { ControlPorts } from '../ports/ports.ts';
+import { makeProgram } from '../protocol/program.ts';
+import type { InvocationService } from '../runs/invocation-service.ts';
+import type { Scope } from '../service/repeat.ts';
+import { boundsOf } from '../service/space-bounds.ts';
+import { TABLES } from '../tables/all-tables.ts';
+import type { Mark } from '../tables/records.ts';
+import { Table } from '../tables/table.ts';
+import type { Trigger } from '../tables/trigger-record.ts';
+import { type Failure, type InvocationId, must } from '@stormglass/core';
+import { ignoreRefusal } from '@stormglass/runtime';
+import type { Catalog } from '../catalog/catalog.ts';
+import { ambiguousZoneOf, type DueTimes, dueTimesOf, prepareDueTimes } from './due-times.ts';
+import { scheduledEventOf } from './scheduled-event.ts';
+import { probeCluster, StallMeter } from './stall-meter.ts';
+import type { ScheduleHooks, Triggers } from './triggers.ts';
+
+/** Timers do not notice a clock that is set or a computer that slept, so the clock is read this often. */
+const LOOK_MS_MAX = 1_000;
+/** Missed times all run in turn while the oldest is at most this late. Otherwise only the newest does. */
+const CATCH_UP_MS_MAX = 5 * 60_000;
+/** As in Vixie cron, a clock that goes back further was wrong before, and its new time counts at once. */
+const SET_BACK_MS_MAX = 3 * 3_600_000;
+
+interface Plan {
+  readonly trigger: Trigger;
+  readonly times: DueTimes;
+  /** The first due time that has neither run nor been skipped; `Infinity` if there is none. */
+  nextMs: number;
+}
+
+interface SchedulesDependencies {
+  readonly cluster: ControlCluster;
+  readonly catalog: Catalog;
+  readonly triggers: Triggers;
+  readonly invocations: InvocationService;
+  /** Wake the schedules; by default those of the ports. */
+  readonly timers?: Scope['timers'] | undefined;
+}
+
+const dueAfterOf = ({ dueAfterMs, savedAtMs }: Trigger): number => dueAfterMs ?? savedAtMs;
+
+export class Schedules implements ScheduleHooks {
+  readonly #deps: SchedulesDependencies;
+  /** By the trigger's id. A mark is here once it is durable. */
+  readonly #marks: Table<Mark>;
+  readonly #plans = new WeakMap<Trigger, Plan | undefined>();
+  /** By the trigger's id, if its last run was longer than its interval. */
+  readonly #slowRuns = new Map<string, { readonly skipsUntilMs: number }>();
+  /** The ends of runs that a due time waits for. */
+  readonly #awaited = new WeakSet<Promise<unknown>>();
+  /** Those of them that were seen to wait in the queue, or for another try. */
+  readonly #heldUp = new WeakSet<Promise<unknown>>();
+  readonly #ports: ControlPorts;
+  /** Set by `start`. */
+  #started: (Scope & { readonly stalls: StallMeter }) | undefined;
+  #cancelTimer: (() => void) | undefined;
+  #looking: Promise<void> | undefined;
+  #hasChanged = false;
+  #isLookWanted = false;
+
+  constructor(deps: SchedulesDependencies) {
+    this.#deps = deps;
+    this.#marks = new Table(deps.cluster, TABLES.scheduleMarks);
+    this.#ports = deps.cluster.ports;
+    deps.triggers.useSchedules(this);
+  }
+
+  /**
+   * Call this when the triggers are loaded, and the accepted invocations resumed. No look begins after
+   * `signal` has aborted.
+   */
+  async start(signal: AbortSignal): Promise<void> {
+    const { cluster, triggers, timers = this.#ports.timers } = this.#deps;
+    const { nowMs } = this.#ports;
+    const stalls = new StallMeter({ timers, signal, nowMs, probe: () => probeCluster(cluster) });
+    this.#started = { timers, signal, stalls };
+    signal.addEventListener('abort', () => this.#cancelTimer?.());
+    await this.#marks.lead(signal);
+    for (const { schedule } of triggers.all()) if (schedule) await prepareDueTimes(schedule);
+    triggers.onChange(() => this.#onChange());
+    this.#onChange();
+  }
+
+  /** Once the signal has aborted, resolves when no further run can start. */
+  async whenStopped(): Promise<void> {
+    await this.#looking;
+  }
+
+  async check(schedule: ScheduleTrigger): Promise<Failure | undefined> {
+    await prepareDueTimes(schedule);
+    const times = dueTimesOf(schedule);
+    const failure = times.ok ? ambiguousZoneOf(schedule) : times.failure;
+    if (failure !== undefined) return failure;
+    const everyMsMin = boundsOf(this.#deps.cluster)?.everyMsMin ?? 0;
+    if (!('everyMs' in schedule) || schedule.everyMs >= everyMsMin) return undefined;
+    const detail = `schedule/everyMs has to be at least ${everyMsMin} in a space; got ${schedule.everyMs}.`;
+    return { type: 'invalid-request', detail };
+  }
+
+  nextRunAt(trigger: Trigger): string | undefined {
+    const plan = this.#planOf(trigger);
+    if (plan === undefined || plan.nextMs === Infinity) return undefined;
+    const nowMs = Math.floor(this.#ports.nowMs());
+    const nextMs = plan.nextMs > nowMs ? plan.nextMs : (plan.times.after(nowMs) ?? nowMs);
+    return new Date(nextMs).toISOString();
+  }
+
+  /** `undefined` unless the trigger is an enabled schedule. */
+  #planOf(trigger: Trigger): Plan | undefined {
+    const { schedule, enabled } = trigger;
+    if (schedule === undefined || !enabled) return undefined;
+    if (this.#plans.has(trigger)) return this.#plans.get(trigger);
+    const times = dueTimesOf(schedule);
+    // It was checked when it was saved, but this machine may know other time zones.
+    if (!times.ok) this.#ports.onBug(new Error(`${trigger.name}: ${times.failure.detail}`));
+    const plan = times.ok
+      ? { trigger, times: times.value, nextMs: this.#nextOf(trigger, times.value) }
+      : undefined;
+    this.#plans.set(trigger, plan);
+    return plan;
+  }
+
+  #nextOf(trigger: Trigger, { onlyMs, after }: DueTimes): number {
+    if (onlyMs === undefined) return after(this.#doneUntilMs(trigger)) ?? Infinity;
+    return this.#marks.get(trigger.id)?.dueMs === onlyMs ? Infinity : onlyMs;
+  }
+
+  #doneUntilMs(trigger: Trigger): number {
+    const mark = this.#marks.get(trigger.id);
+    return mark?.dueAfterMs === dueAfterOf(trigger) ? mark.dueMs : dueAfterOf(trigger);
+  }
+
+  #onChange(): void {
+    this.#hasChanged = true;
+    this.#lookSoon();
+  }
+
+  #lookSoon(): void {
+    this.#isLookWanted = true;
+    if (this.#looking === undefined) this.#lookIn(0);
+  }
+
+  #lookIn(delayMs: number): void {
+    this.#cancelTimer?.();
+    if (this.#started?.signal.aborted !== false) return;
+    this.#cancelTimer = this.#started.timers.after(delayMs, () => {
+      this.#looking = this.#lookAndWait();
+    });
+  }
+
+  async #lookAndWait(): Promise<void> {
+    this.#isLookWanted = false;
+    const wakeMs = await this.#look().catch((error: unknown) => {
+      this.#ports.onBug(error);
+      return Number.MAX_SAFE_INTEGER;
+    });
+    this.#looking = undefined;
+    if (this.#isLookWanted) this.#lookIn(0);
+    else if (wakeMs !== undefined)
+      this.#lookIn(Math.max(0, Math.min(LOOK_MS_MAX, Math.ceil(wakeMs - this.#ports.nowMs()))));
+  }
+
+  /** Serves the schedules that are due. Resolves with the next due time, or `undefined` if none is left. */
+  async #look(): Promise<number | undefined> {
+    const { triggers } = this.#deps;
+    const { nowMs, onBug, turns } = this.#ports;
+    if (this.#hasChanged) {
+      this.#hasChanged = false;
+      await this.#removeMarksOfDeleted().catch(ignoreRefusal);
+    }
+    const lookedMs = nowMs();
+    const plans: Plan[] = [];
+    const served: Promise<void>[] = [];
+    for (const trigger of triggers.all()) {
+      if (turns.isSliceOver()) await turns.nextTurn();
+      const isCurrent =
+        this.#started?.signal.aborted === false && triggers.get(trigger.name) === trigger;
+      const plan = isCurrent ? this.#planOf(trigger) : undefined;
+      if (plan === undefined || plan.nextMs === Infinity) continue;
+      plans.push(plan);
+      const serving = this.#serve(plan, lookedMs);
+      if (serving !== undefined) served.push(serving.catch(ignoreRefusal).catch(onBug));
+    }
+    await Promise.all(served);
+    if (plans.length === 0) return undefined;
+    // What is still due has to wait, and is tried again at the next look.
+    return plans.reduce(
+      (ms, { nextMs }) => (nextMs > lookedMs ? Math.min(ms, nextMs) : ms),
+      Infinity,
+    );
+  }
+
+  #serve(plan: Plan, nowMs: number): Promise<void> | undefined {
+    const { trigger, times } = plan;
+    const isRepeating = times.onlyMs === undefined;
+    if (isRepeating && this.#doneUntilMs(trigger) > nowMs + SET_BACK_MS_MAX)
+      return this.#pass(plan, nowMs);
+    if (plan.nextMs > nowMs) return undefined;
+    const { invocations } = this.#deps;
+    const last = this.#marks.get(trigger.id)?.invocation;
+    const settled = last === undefined ? undefined : invocations.whenSettled(last);
+    if (last !== undefined && settled !== undefined) {
+      // The time must not wait for the next look after that, or a schedule could never catch up.
+      if (!this.#awaited.has(settled)) void settled.then(() => this.#lookSoon());
+      this.#awaited.add(settled);
+      if (invocations.isHeldUp(last)) this.#heldUp.add(settled);
+      return undefined;
+    }
+    const skipsUntilMs = this.#slowRuns.get(trigger.id)?.skipsUntilMs ?? -Infinity;
+    if (isRepeating && skipsUntilMs >= plan.nextMs)
+      return this.#pass(plan, times.upTo(Math.min(skipsUntilMs, nowMs)) ?? plan.nextMs);
+    if (nowMs - plan.nextMs <= CATCH_UP_MS_MAX) return this.#run(plan, plan.nextMs);
+    return this.#run(plan, Math.max(plan.nextMs, times.upTo(nowMs) ?? -Infinity));
+  }
+
+  /** Notes whether the run outlasts its schedule's interval without a fault of the platform. */
+  async #time({ trigger, times }: Plan, dueMs: number, id: InvocationId): Promise<void> {
+    const { invocations } = this.#deps;
+    const { nowMs } = this.#ports;
+    const [startedMs, followingMs] = [nowMs(), times.after(dueMs)];
+    const settled = invocations.whenSettled(id);
+    const followsSlowRun = this.#slowRuns.delete(trigger.id);
+    if (settled === undefined || followingMs === undefined) return;
+    const endMeasurement = must(this.#started, 'a run has started').stalls.measure();
+    const { attempts } = await settled;
+    // A stall counts twice, for the take-over or the new connections that follow it.
+    const ownMs = nowMs() - startedMs - 2 * endMeasurement();
+    if (attempts > 1 || this.#heldUp.has(settled) || ownMs < followingMs - dueMs) return;
+    // One slow run among the missed ones may be a cold start. Two show that they cannot be caught up.
+    const skips = followingMs > startedMs || followsSlowRun;
+    this.#slowRuns.set(trigger.id, { skipsUntilMs: skips ? nowMs() : -Infinity });
+  }
+
+  async #run(plan: Plan, dueMs: number): Promise<void> {
+    const { triggers, invocations } = this.#deps;
+    const { trigger } = plan;
+    const time = new Date(dueMs).toISOString();
+    const bound = triggers.bind(trigger, ({ name, eventOf }) => {
+      if (eventOf !== undefined)
+        return JSON.stringify(scheduledEventOf(eventOf, trigger.name, time));
+      return name === 'scheduledAt' ? JSON.stringify(time) : undefined;
+    });
+    if (!bound.ok) {
+      await this.#pass(plan, dueMs);
+      const { type, detail } = bound.failure;
+      const advice = type === 'missing-argument' ? ` Add it to the trigger's "arguments".` : '';
+      this.#recordFailure(trigger, { ...bound.failure, detail: detail + advice });
+      return;
+    }
+    const id = invocations.newId();
+    const mark = { dueMs, dueAfterMs: dueAfterOf(trigger), invocation: id };
+    // No header has a line break, so the key is none of the API's.
+    const identity = { key: `schedule\n${trigger.name}\n${time}`, digests: new Map() };
+    const staged = this.#marks.stage(trigger.id, mark);
+    const options = { id, savedWith: [staged.entry] };
+    const submitted = await invocations.submit(bound, identity, true, options);
+    // The queue has no room.
+    if (!submitted.ok) return;
+    const { value } = submitted;
+    const invocation = value.status === 'accepted' ? value.invocation : value.answer.invocation;
+    if (invocation !== id) return this.#pass(plan, dueMs, invocation);
+    staged.apply();
+    this.#advance(plan);
+    this.#time(plan, dueMs, id).catch(this.#ports.onBug);
+  }
+
+  /** Marks the times up to `dueMs` as done, without starting a run. */
+  async #pass(plan: Plan, dueMs: number, last?: InvocationId): Promise<void> {
+    const { trigger } = plan;
+    const invocation = last ?? this.#marks.get(trigger.id)?.invocation;
+    const mark = { dueMs, dueAfterMs: dueAfterOf(trigger), invocation };
+    await this.#marks.set(trigger.id, mark);
+    this.#advance(plan);
+  }
+
+  #advance(plan: Plan): void {
+    const { trigger, times } = plan;
+    plan.nextMs = this.#nextOf(trigger, times);
+    if (plan.nextMs <= this.#ports.nowMs()) this.#lookSoon();
+    // A PUT may have replaced the trigger while the mark was saved.
+    const current = this.#deps.triggers.get(trigger.name);
+    if (current !== undefined && current !== trigger) this.#plans.delete(current);
+  }
+
+  /** No caller is there to be refused, so the failure is shown as a run. */
+  #recordFailure({ name, target: reference, consistency }: Trigger, failure: Failure): void {
+    const { catalog, invocations } = this.#deps;
+    const { kind, ...named } = reference;
+    const target = catalog.targetOf(makeProgram(kind, { ...named, version: 0 }, []));
+    if (target !== undefined)
+      invocations.recordRefused(target, { trigger: name, consistency }, failure);
+  }
+
+  async #removeMarksOfDeleted(): Promise<void> {
+    const ids = new Set(this.#deps.triggers.all().map(({ id }) => id));
+    const deleted = this.#marks.entries().flatMap(([id]) => (ids.has(id) ? [] : id));
+    await this.#marks.delete(deleted);
+    for (const id of deleted) this.#slowRuns.delete(id);
+  }
+}
