@@ -106,6 +106,11 @@ export class SessionTokenSigner {
     return token === UNREADABLE || token === LOST_TOKEN ? unreadableToken(token) : undefined;
   }
 
+  /** The signature of a link that resumes a run. No token begins like this text. */
+  signLink(text: string): string {
+    return this.#signatureOf(`link ${text}`);
+  }
+
   #timeOf(startedAtMs: number, isReadOnly: boolean): string {
     const hasWritten = !isReadOnly && Number.isFinite(startedAtMs);
     if (hasWritten) this.#writtenMs = Math.max(this.#writtenMs, startedAtMs);

@@ -25,7 +25,7 @@ import {
   requestText,
 } from './request-values.ts';
 import { refusalOfPlaceholder, replaceSecrets, unrecordedOf } from './request-secrecy.ts';
-import { isSuccess, refuseRequest, respondWithRun } from './respond.ts';
+import { isSuccess, refuseRequest, respondWithJson, respondWithRun } from './respond.ts';
 import { paramsOf, type Route } from './route-table.ts';
 
 export interface CallDependencies {
@@ -166,7 +166,10 @@ export async function callEndpoint(
     return identity.ok ? invocations.submit(request, identity.value, false, options) : identity;
   });
   if (!submitted.ok) refuseRequest(response, submitted.failure);
-  else if ('answer' in submitted.value) {
+  else if (submitted.value.status === 'accepted') {
+    const { invocation } = submitted.value;
+    respondWithJson(response, 202, invocation, { invocation });
+  } else {
     const { answer, status } = submitted.value;
     const handler = kind === 'function' ? ports[0]?.eventOf : undefined;
     const nothing = handler !== undefined && answersNull(handler) ? 'null' : '';

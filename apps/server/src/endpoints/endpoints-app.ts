@@ -19,6 +19,7 @@ import {
   refuseLambdaWithoutSpace,
 } from './lambda/lambda-invoke.ts';
 import { refuse, refuseRequest } from './respond.ts';
+import { answerResumeLink, isResumeLink } from './resume-link.ts';
 import { enabledRoutesOf, matchPaths, type Route, routeFor, type Routes } from './route-table.ts';
 
 type Asked = Pick<IncomingMessage, 'method' | 'url' | 'headers'>;
@@ -43,6 +44,12 @@ function pathsAt({ services: { triggers }, parts }: Address): readonly Routes[] 
     const open = triggers.portsOf(trigger);
     return open.ok && open.value.ports.some(({ eventOf }) => eventOf && takesSubPaths(eventOf));
   });
+}
+
+/** The controller has the runs that wait. */
+function mayWait({ services: { triggers, catalog } }: Address, route: Route | undefined): boolean {
+  const open = route && triggers.portsOf(route.trigger);
+  return open?.ok === true && catalog.mayWait(open.value.target);
 }
 
 /** For a request whose method no endpoint of the path has. */
@@ -108,6 +115,7 @@ export class EndpointsApp {
       return false;
     if (isLambda(address.value)) return isLambdaForMachine(address.value, request);
     const route = routeFor(pathsAt(address.value), request.method ?? '');
+    if (isResumeLink(address.value) || mayWait(address.value, route)) return false;
     return route?.idempotencyPath === undefined && keyHeaderOf(request) === undefined;
   };
 
@@ -119,6 +127,8 @@ export class EndpointsApp {
       if (type !== NOTHING_HERE.type || !refuseLambdaWithoutSpace(response))
         refuse(response, type, detail);
     } else if (isLambda(address.value)) await answerLambda(this.#options, address.value, response);
+    else if (isResumeLink(address.value))
+      await answerResumeLink(this.#options.codec, address.value, response);
     else {
       const route = this.#admit(address.value, request, response);
       if (route !== undefined) await callEndpoint(this.#calls, address.value, route, response);

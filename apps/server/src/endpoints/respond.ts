@@ -66,6 +66,25 @@ function write(
   response.writeHead(status).end(isBodiless ? undefined : body);
 }
 
+/** An answer about a run that has not ended. It has no `Location`, which would lead into the API. */
+export function respondWithJson(
+  response: ServerResponse,
+  status: number,
+  invocation: string,
+  body: object,
+): void {
+  if (response.headersSent) return;
+  const text = JSON.stringify(body);
+  response
+    .writeHead(status, {
+      'content-type': 'application/json; charset=utf-8',
+      'content-length': Buffer.byteLength(text),
+      'x-content-type-options': 'nosniff',
+      'x-invocation-id': invocation,
+    })
+    .end(text);
+}
+
 function responseOf(answer: InvocationAnswer, nothing = ''): ReturnType<typeof responseOfResult> {
   const { outputField, output } = outputOf(answer);
   return (outputField === 'results' ? responseOfSinks : responseOfResult)(

@@ -74,6 +74,20 @@ function hasHit({ event, worker }: WorkerEnd, own: readonly StoredEvent[]): bool
 
 const inLogOrder = (a: EventRecord, b: EventRecord): number => a.seq - b.seq;
 
+/**
+ * A run that waits may outlast the server's start, and with it the log. Its later events are counted on from
+ * the earlier ones.
+ */
+function inOneLog(own: readonly StoredEvent[], first: StoredEvent): EventRecord[] {
+  let { seq } = first;
+  return own.map(({ record, epochMs, timeUs }) => {
+    seq = epochMs === first.epochMs ? record().seq : seq + 1;
+    return epochMs === first.epochMs
+      ? record()
+      : { ...record(), seq, at: first.record().at + timeUs - first.timeUs };
+  });
+}
+
 export function readTrace(
   store: BlockStore,
   run: Pick<RunRecord, 'id' | 'firstBlock'>,
@@ -90,7 +104,7 @@ export function readTrace(
     end?.block ?? store.newest,
   ).filter(({ event }) => event.epochMs === first.epochMs);
   const events = [
-    ...own.map(({ record }) => record()),
+    ...inOneLog(own, first),
     ...workerEnds
       .filter((ended) => ended.isCrash && hasHit(ended, own))
       .map(({ event }) => ({ ...event.record(), invocation: run.id })),

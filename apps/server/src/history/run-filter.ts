@@ -34,7 +34,8 @@ function isInTime(
   run: RunRecord,
   { before = Infinity, from, to, minMs, maxMs }: RunFilter,
 ): boolean {
-  if (run.status === 'running' && (minMs ?? maxMs) !== undefined) return false;
+  if ((run.status === 'running' || run.status === 'suspended') && (minMs ?? maxMs) !== undefined)
+    return false;
   return (
     run.ordinal < before &&
     isWithin(run.startedAtMs, from, to) &&

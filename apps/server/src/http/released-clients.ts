@@ -10,7 +10,7 @@ export const contractHeader = {
   name: 'Stormglass-Contract',
   description:
     "The client's contract version. Without it, rows with a value that is newer than version 16 are left out. " +
-    'Below 18, so are DAGs with a sub-DAG or an edge without a parameter.',
+    'Below 18, so are DAGs with a sub-DAG or an edge without a parameter, and below 19 those with a wait.',
 };
 
 type Enumeration = keyof typeof releasedValues;
@@ -26,14 +26,20 @@ const isReadable = (
 
 /** The first version whose clients take a node without `function`, and an edge without `parameter`. */
 const FLOWS_CONTRACT = 18;
+const WAITS_CONTRACT = 19;
 
 export const hasReadableShapes = (
   headers: IncomingHttpHeaders,
   { nodes = [], edges = [] }: Graph,
-): boolean =>
-  Number(headers[CONTRACT_HEADER]) >= FLOWS_CONTRACT ||
-  (nodes.every((node) => node.dag === undefined) &&
-    edges.every((edge) => edge.parameter !== undefined));
+): boolean => {
+  const version = Number(headers[CONTRACT_HEADER]);
+  if (nodes.some((node) => node.wait !== undefined)) return version >= WAITS_CONTRACT;
+  return (
+    version >= FLOWS_CONTRACT ||
+    (nodes.every((node) => node.dag === undefined) &&
+      edges.every((edge) => edge.parameter !== undefined))
+  );
+};
 
 type Graph = Partial<Pick<Dag, 'nodes' | 'edges'>>;
 

@@ -4,6 +4,7 @@
 import { type EventKind, type RunMarks, VALUE_PREVIEW_LENGTH_MAX } from '@stormglass/contract';
 import {
   beginningOf,
+  hasRunEnded,
   type Catalog,
   type Program,
   resultsBeside,
@@ -30,6 +31,7 @@ export function headOf(catalog: Catalog, run: RunRecord): object {
     isDraft: run.draft && true,
     isDryRun: run.isDryRun,
     status,
+    waits: run.waits,
     retry: retry && { at: new Date(retry.atMs).toISOString(), error: problemOf(retry.failure) },
     consistency,
     dagVersion: program.kind === 'dag' ? program.version : undefined,
@@ -61,7 +63,7 @@ export async function statusText(
   lengthMax = Infinity,
   marks?: RunMarks,
 ): Promise<readonly string[]> {
-  const hasEnded = run.status !== 'running';
+  const hasEnded = hasRunEnded(run);
   const head = JSON.stringify({
     ...headOf(catalog, run),
     ...(await sinceThen(catalog, run)),
@@ -104,14 +106,18 @@ export interface TraceFacts {
 
 /** Explains an incomplete trace: an empty one must not look like a run in which nothing happened. */
 export function missingOfTrace(
-  { isTraced, status, attempts }: RunRecord,
+  run: RunRecord,
   { kinds, nodes, isOfThisStart }: TraceFacts,
 ): string | undefined {
+  const { isTraced, status, attempts } = run;
   if (!isTraced) return UNTRACED;
   if (attempts === 0) return 'It ended before anything ran.';
-  if (kinds.length === 0) return status === 'running' ? undefined : NONE_LEFT;
+  if (kinds.length === 0)
+    return status === 'running' || (status === 'suspended' && run.waits?.length === 0)
+      ? undefined
+      : NONE_LEFT;
   if (kinds[0] !== 'invocation.started') return FIRST_GONE;
-  if (status !== 'running' && !kinds.includes('invocation.finished'))
+  if (hasRunEnded(run) && !kinds.includes('invocation.finished'))
     return isOfThisStart ? ON_THEIR_WAY : CUT_OFF;
   const ends = kinds.filter(
     (kind) => kind === 'function.finished' || kind === 'function.skipped',

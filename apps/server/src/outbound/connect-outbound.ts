@@ -13,6 +13,8 @@ import type {
   OutboundResult,
 } from '@stormglass/runtime';
 import type { Cluster } from '../cluster/cluster.ts';
+import { resumePathOf } from '../endpoints/resume-link.ts';
+import type { EndpointsAccess } from '../triggers/endpoints-access.ts';
 
 function outcomeOf(result: OutboundResult<OutboundResponse>): FetchOutcome {
   if (!result.ok) return { type: 'error', code: result.code, message: result.message };
@@ -49,8 +51,9 @@ const inTrace = (
 
 /** Call it before any run starts in this process. A later call replaces an earlier one. */
 export function connectOutbound(
-  { client }: Pick<Cluster, 'client'>,
+  { client, signer }: Pick<Cluster, 'client' | 'signer'>,
   outbound: Outbound,
+  endpoints: EndpointsAccess,
   traceparentOf?: (invocation: InvocationId) => string | undefined,
 ): void {
   client.outbound.connect({
@@ -67,6 +70,10 @@ export function connectOutbound(
         { ...limits, signal: aborter.signal },
       );
       return { outcome: sent.then(outcomeOf), abort: () => aborter.abort() };
+    },
+    resumeUrl: async (space, run, path) => {
+      await endpoints.reopen();
+      return endpoints.urlOf({}) + resumePathOf(signer, space, run, path);
     },
     hmac: async (space, request) => {
       const result = await outbound.hmac(space, request);

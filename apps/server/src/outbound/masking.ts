@@ -13,6 +13,7 @@ import {
   type Masked,
   maskFailure,
   PLACEHOLDER_TAG_LENGTH,
+  segmentOfId,
   spellingsOf,
   tracesOf,
 } from '@stormglass/core';
@@ -59,6 +60,8 @@ function maskFields(
 ): unknown {
   if (typeof value === 'string') {
     if (bodies && (field === 'arguments' || field === 'result')) return NOT_KEPT;
+    // A retry must not go on with masked values.
+    if (field === 'given') return '';
     if (JSON_FIELDS.has(field)) return masks.reduce((json, mask) => mask.inJson(json), value);
     return TEXT_FIELDS.has(field)
       ? masks.reduce((text, mask) => mask.inText(text, true), value)
@@ -114,6 +117,8 @@ export class Masking implements RunMasking {
     const masked = credentials.flatMap((one) =>
       spellingsOf(one).map((text) => [text, CREDENTIAL_MARK] as const),
     );
+    // A run that waits begins again with each segment.
+    this.#ended.delete(id);
     this.#runs.set(id, { mask: new Mask(masked), bodies });
   }
 
@@ -135,7 +140,8 @@ export class Masking implements RunMasking {
     if (run === undefined && this.#current().recorded === undefined) return entry;
     const raw = entry.rawText();
     const masks = this.#masksOf(run).filter((mask) => mask.mayBeIn(raw));
-    const bodies = run?.bodies === true && kind.startsWith('function.');
+    const bodies =
+      run?.bodies === true && (kind.startsWith('function.') || kind === 'invocation.finished');
     if (masks.length === 0 && !bodies) return entry;
     const text = JSON.stringify(maskFields(entry.event(), '', masks, bodies));
     if (text === entry.text()) return entry;
@@ -164,7 +170,10 @@ export class Masking implements RunMasking {
   }
 
   inJson(id: InvocationId, json: string): string {
-    return this.#masksOf(this.#runs.get(id)).reduce((text, mask) => mask.inJson(text), json);
+    return this.#masksOf(this.#runs.get(segmentOfId(id).run)).reduce(
+      (text, mask) => mask.inJson(text),
+      json,
+    );
   }
 
   /** For text that is saved, and that a function needs whole after a restart. {@link unseal} undoes it. */

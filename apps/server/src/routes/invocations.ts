@@ -10,7 +10,7 @@ import {
   recordedResponse,
 } from '@stormglass/contract';
 import { boundReached, boundsOf, type Catalog, type RunRecord } from '@stormglass/control';
-import type { Dag } from '@stormglass/core';
+import { type Dag, segmentIdOf } from '@stormglass/core';
 import { turns } from '@stormglass/node';
 import * as z from 'zod';
 import { type HttpAnswer, jsonText, jsonWithList, refuse, refuseFailure } from '../http/answer.ts';
@@ -29,6 +29,7 @@ import { dagDetailOf } from './dags.ts';
 import { functionDetailOf } from './functions.ts';
 import { invocationListRoute } from './invocation-list.ts';
 import { latestInvocationsRoute } from './latest-invocations.ts';
+import { resumeRoute } from './resume.ts';
 import type { ServerContext } from './server-context.ts';
 
 const tag = 'Invocations';
@@ -77,11 +78,11 @@ async function statusAfter(
   input: EndpointInput,
   delayMs: number,
 ): Promise<HttpAnswer> {
-  const settled = delayMs > 0 ? context.runs.whenSettled(input.param('id')) : undefined;
-  if (settled !== undefined) {
+  if (delayMs > 0) {
     const { promise, resolve } = Promise.withResolvers<void>();
-    const cancels = [context.after(delayMs, resolve), input.onClose(resolve)];
-    await Promise.race([promise, settled]);
+    const onEnd = context.runs.onEnd(input.param('id'), resolve);
+    const cancels = [onEnd, context.after(delayMs, resolve), input.onClose(resolve)];
+    await promise;
     for (const cancel of cancels) cancel();
   }
   return withRun(context, input, async (run) =>
@@ -117,9 +118,15 @@ function traceRoute(context: ServerContext): Endpoint {
         const { events, kinds, epochMs, ...ofKeys } = await runs.trace(run, query.with === 'keys');
         const { nodes, edges } = await graphOf(catalog, run);
         const isOfThisStart = (epochMs ?? 0) >= cluster.startedAtMs;
+        // A retry has no events of the nodes that its earlier run has ended.
+        const hasGiven = events.some((piece) => piece.includes('"given":true'));
         const head = JSON.stringify({
           ...headOf(catalog, run),
-          missing: missingOfTrace(run, { kinds, nodes: nodes.length, isOfThisStart }),
+          missing: missingOfTrace(run, {
+            kinds,
+            nodes: hasGiven ? 0 : nodes.length,
+            isOfThisStart,
+          }),
           clusterStartedAt: epochMs === undefined ? undefined : new Date(epochMs).toISOString(),
           nodes,
           edges,
@@ -134,19 +141,23 @@ const NO_RESPONSE =
   'The history does not have this response. It keeps the recent ones of traced runs, up to 256 KB each.';
 
 function responseRoute(context: ServerContext): Endpoint {
-  return endpoint({
+  return queryEndpoint({
     method: 'GET',
     path: `${path}/responses/{request}`,
     tag,
     summary: 'What a `fetch` of an invocation got',
-    description: '`request` is the number in the event `fetch.finished`.',
+    description: '`request` and `segment` are those of the event `fetch.finished`.',
+    query: z.object({ segment: z.coerce.number().int().min(1).optional() }),
     isForEditors: true,
     isCompressed: true,
     answers: { 200: { description: 'The response, or the error.', schema: recordedResponse } },
     problems: ['invocation-not-found', 'not-found'],
-    handle: (input) =>
+    handle: (input, { segment = 1 }) =>
       withRun(context, input, async ({ id }) => {
-        const text = await context.history.response(id, input.param('request'));
+        const text = await context.history.response(
+          segmentIdOf(id, segment),
+          input.param('request'),
+        );
         return text === undefined
           ? refuse(problemFor('not-found', NO_RESPONSE))
           : jsonText(200, [text]);
@@ -206,6 +217,7 @@ export function invocationRoutes(context: ServerContext): readonly Endpoint[] {
     }),
     traceRoute(context),
     responseRoute(context),
+    resumeRoute(context, (input, then) => withRun(context, input, then)),
     endpoint({
       method: 'GET',
       path: `${path}/program`,
@@ -244,8 +256,8 @@ export function invocationRoutes(context: ServerContext): readonly Endpoint[] {
       description: 'One that has ended stays as it is.',
       answers: { 200: { description: 'Its state after that.', schema: invocationStatus } },
       problems: ['invocation-not-found'],
-      handle: (input) => {
-        runs.cancel(input.param('id'));
+      handle: async (input) => {
+        await runs.cancel(input.param('id'));
         return statusAfter(context, input, CANCEL_WAIT_MS_MAX);
       },
     }),

@@ -7,6 +7,7 @@ import {
   functionInvocationBody,
   invocationAccepted,
   invocationResult,
+  type Rerun,
 } from '@stormglass/contract';
 import {
   bindDagArguments,
@@ -41,6 +42,7 @@ import { parseQuery } from '../http/parse-query.ts';
 import { problemOf } from '../http/problem-document.ts';
 import { inTraceOf, traceparentHeader } from '../http/traceparent.ts';
 import { bindDraft, type BoundDraft, type SentDraft } from './bind-draft.ts';
+import { bindGiven, type BoundGiven } from './bind-given.ts';
 import type { MachineContext } from './server-context.ts';
 
 interface Options {
@@ -51,6 +53,8 @@ interface Options {
   readonly trace?: 'full' | 'off' | undefined;
   readonly keepResults?: boolean | undefined;
   readonly draft?: SentDraft | undefined;
+  readonly mockResults?: unknown;
+  readonly rerun?: Rerun | undefined;
 }
 
 type Bind = (
@@ -59,6 +63,7 @@ type Bind = (
   rawBody: unknown,
   options: Options,
   brought: BoundDraft['definitions'] | undefined,
+  given?: BoundGiven,
 ) => Result<BoundRequest>;
 
 const query = z.object({
@@ -87,13 +92,13 @@ function resultText(answer: InvocationAnswer): readonly string[] {
   ];
 }
 
-function httpAnswerOf(submitted: Result<Submission>): HttpAnswer {
+function httpAnswerOf(submitted: Result<Submission>, isAsync: boolean): HttpAnswer {
   if (!submitted.ok) return refuseFailure(submitted.failure);
   if (submitted.value.status === 'accepted') {
     const { invocation } = submitted.value;
     return jsonText(202, `{"invocation":"${invocation}"}`, {
       location: `/api/v1/invocations/${invocation}`,
-      'preference-applied': 'respond-async',
+      ...(isAsync && { 'preference-applied': 'respond-async' }),
     });
   }
   const { status, answer } = submitted.value;
@@ -114,10 +119,12 @@ function invoke(
   const request = inTraceOf(input.header('traceparent'), bound);
   return invocations
     .submit(request, identity.value, isAsync, { onClose: input.onClose, onRun: input.onRun })
-    .then(httpAnswerOf);
+    .then((submitted) => httpAnswerOf(submitted, isAsync));
 }
 
-/** The way of a request with a draft or `dryRun`, which the hot path is spared. */
+const hasGiven = ({ mockResults, rerun }: Options): boolean => (mockResults ?? rerun) !== undefined;
+
+/** The way of a request with a draft, given outcomes or `dryRun`, which the hot path is spared. */
 async function invokeTrial(
   context: MachineContext,
   input: EndpointInput,
@@ -130,7 +137,12 @@ async function invokeTrial(
   if (tooEarly !== undefined) return refuseFailure(tooEarly);
   const drafted = options.draft && (await bindDraft(context, input, options.draft));
   if (drafted !== undefined && 'kind' in drafted) return drafted;
-  const bound = bind(context, input.param('name'), input.rawBody, options, drafted?.definitions);
+  const { rawBody } = input;
+  const [name, brought] = [input.param('name'), drafted?.definitions];
+  const dag = hasGiven(options) ? (brought?.dags[0] ?? context.catalog.dags.find(name)) : undefined;
+  const given = dag && (await bindGiven(context, dag, { rawBody, rerun: options.rerun, brought }));
+  const bound =
+    given?.ok === false ? given : bind(context, name, rawBody, options, brought, given?.value);
   // An idempotency key must not answer a real request with the result of a dry run.
   return invoke(
     context,
@@ -147,7 +159,7 @@ const handlerOf =
     const name = input.param('name');
     const path = `/api/v1/${collection}/${name}`;
     const namesDryRun = typeof rawQuery === 'object' && rawQuery !== null && 'dryRun' in rawQuery;
-    return namesDryRun || options.draft !== undefined
+    return namesDryRun || options.draft !== undefined || hasGiven(options)
       ? invokeTrial(context, input, { path, options, bind })
       : invoke(context, input, path, bind(context, name, rawBody, options, undefined));
   };
@@ -210,7 +222,10 @@ const problems: readonly ProblemType[] = [
 
 const answers = {
   200: { description: 'It succeeded.', schema: invocationResult },
-  202: { description: 'With `Prefer: respond-async`: it runs.', schema: invocationAccepted },
+  202: {
+    description: 'It runs, with `Prefer: respond-async`; or it is suspended.',
+    schema: invocationAccepted,
+  },
 };
 
 const description =
@@ -231,15 +246,20 @@ const headers = [
   traceparentHeader,
 ];
 
-const bindDag: Bind = ({ catalog }, name, rawBody, options, brought) => {
+const bindDag: Bind = ({ catalog }, name, rawBody, options, brought, given) => {
   const dag = brought?.dags[0] ?? catalog.dags.find(name);
   if (dag === undefined) {
     const detail = `No DAG is called ${name}. PUT /api/v1/dags/${name} first.`;
     return fail(catalog.dags.damageOf(name) ?? { type: 'dag-not-found', detail, dag: name });
   }
   const find = catalog.lookup(brought);
-  const bound = bindDagArguments(dag, rawArguments(rawBody), find.function, find.dag);
-  return bound.ok ? succeed(requestOf({ kind: 'dag', dag }, bound.value, options)) : bound;
+  const input = given === undefined ? rawArguments(rawBody) : given.arguments;
+  const bound = bindDagArguments(dag, input, find.function, find.dag, given?.given);
+  if (!bound.ok) return bound;
+  const request = requestOf({ kind: 'dag', dag }, bound.value, options);
+  if (given === undefined) return succeed(request);
+  const consistency = options.consistency ?? given.consistency ?? request.consistency;
+  return succeed({ ...request, consistency, given: given.given, only: given.only });
 };
 
 const bindFunction: Bind = ({ catalog }, name, rawBody, options, brought) => {
@@ -281,6 +301,9 @@ export function invokeRoutes(context: MachineContext): readonly Endpoint[] {
         'unknown-dag',
         'duplicate-node',
         'invalid-condition',
+        'invocation-not-found',
+        'result-not-kept',
+        'nested-wait',
       ],
       refusalOf: refusalOfUnread(context, 'dag'),
       handle: handlerOf(context, 'dags', bindDag),

@@ -3,7 +3,7 @@
  */
 import { latestInvocations } from '@stormglass/contract';
 import * as z from 'zod';
-import { idOf } from '@stormglass/control';
+import { hasRunEnded, idOf } from '@stormglass/control';
 import { json } from '../http/answer.ts';
 import { type Endpoint, queryEndpoint } from '../http/endpoint.ts';
 import { contractHeader, readableRows } from '../http/released-clients.ts';
@@ -46,7 +46,7 @@ export function latestInvocationsRoute({ catalog, history, runs }: ServerContext
           dag: dag.name,
           status: run.status,
           startedAt: new Date(run.startedAtMs).toISOString(),
-          durationMs: run.status === 'running' ? undefined : run.durationUs / 1_000,
+          durationMs: hasRunEnded(run) ? run.durationUs / 1_000 : undefined,
         };
       });
       return json(200, { invocations: readableRows(headers, invocations), history: status });

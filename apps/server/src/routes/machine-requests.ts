@@ -23,5 +23,8 @@ export function isForMachine(
   if (name === undefined || hasPreference(headers['prefer']?.toString(), 'respond-async'))
     return false;
   // Only the controller knows former names.
-  return (kind === 'dags' ? catalog.dags : catalog.functions).follow(name);
+  if (kind !== 'dags') return catalog.functions.follow(name);
+  const dag = catalog.dags.follow(name) ? catalog.dags.find(name) : undefined;
+  // The controller has the runs that wait.
+  return dag !== undefined && !catalog.mayWait({ kind: 'dag', dag });
 }

@@ -213,12 +213,16 @@ export const getRecordedResponse = (
   client: Client,
   id: string,
   request: number,
-  options?: RequestOptions,
+  options?: RequestOptions & { readonly segment?: number | undefined },
 ): Promise<ApiResult<RecordedResponse>> =>
-  client.request('GET', `${path(id)}/responses/${request}`, {
-    ...options,
-    schema: recordedResponse,
-  });
+  client.request(
+    'GET',
+    `${path(id)}/responses/${request}${queryText({ segment: options?.segment })}`,
+    {
+      ...options,
+      schema: recordedResponse,
+    },
+  );
 
 /** Ends a wait with this value. Resolves when that is durable. A wait that has not begun keeps it. */
 export const resumeInvocation = (

@@ -52,7 +52,7 @@ export const functionFinished = z.object({
 export const functionSkipped = z.object({
   kind: z.literal('function.skipped'),
   ...ofNode,
-  /** `no-edge-taken`, `no-after-edge-taken`, or `missing-parameter` with `parameter`. */
+  /** `no-edge-taken`, `no-after-edge-taken`, `not-rerun`, or `missing-parameter` with `parameter`. */
   because: z.string(),
   parameter: z.string().optional(),
 });

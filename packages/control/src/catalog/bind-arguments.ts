@@ -88,6 +88,7 @@ export function bindDagArguments(
   input: unknown,
   findFunction: FindFunction,
   findDag?: (name: string) => Dag | undefined,
+  given?: Pick<ReadonlySet<NodeId>, 'has'>,
 ): Result<ArgumentMap> {
   const plan = planDag(dag, findFunction, findDag);
   if (!plan.ok) return plan;
@@ -103,6 +104,9 @@ export function bindDagArguments(
   const map: ArgumentMap = new Map();
   for (const node of plan.value.values()) {
     const bound = bindNode(node, byNode.get(node.id));
+    // A node whose outcome is given is not called.
+    if (!bound.ok && bound.failure.type === 'missing-argument' && given?.has(node.id) === true)
+      continue;
     if (!bound.ok) return bound;
     if (bound.value.size > 0) map.set(node.id, new Map(bound.value));
   }

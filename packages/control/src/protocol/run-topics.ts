@@ -9,6 +9,7 @@ import {
   type ResponseRecord,
   storedAnswer,
   storedIdentity,
+  storedOutcomes,
 } from '@stormglass/runtime';
 import * as z from 'zod';
 import { storedArguments, storedResponse, trialFields } from './accepted-records.ts';
@@ -65,6 +66,33 @@ export const AWAIT_RUN = topic({ name: 'runs.settled', request: z.string(), answ
 
 /** A notice to a machine: the id of a synchronous invocation. */
 export const CANCEL_RUN = topic({ name: 'runs.cancel', request: z.string(), answer: z.void() });
+
+const pastRun = z.object({
+  kind: z.enum(['dag', 'function']),
+  status: z.string(),
+  consistency: z.string(),
+  /** JSON text. */
+  arguments: z.string(),
+  /** Of the DAG's own nodes, as far as the trace has them. */
+  outcomes: storedOutcomes,
+  /** The nodes of whose results the trace has only the beginning. */
+  cut: z.array(z.string()),
+  /** What the last segment of a failed run was given; absent if that was not kept. */
+  given: storedOutcomes.optional(),
+});
+export type PastRun = z.infer<typeof pastRun>;
+
+/** To the controller: an id. Answered with all that a rerun needs of that run, or `null` if it is unknown. */
+export const FIND_PAST_RUN = topic({
+  name: 'runs.past',
+  request: z.string(),
+  answer: encoded<PastRun | null, Uint8Array | null>({
+    body: bytes.nullable(),
+    records: [pastRun],
+    encode: (value, records) => value && records(pastRun).encode(value),
+    decode: (body, records) => body && records(pastRun).decode(body),
+  }),
+});
 
 const assignment = z.object({
   invocation: z.string(),

@@ -326,9 +326,8 @@ export class InvocationService {
    * Recovers the invocations accepted before a restart, and queues the unfinished ones again. Resolves when
    * all can be looked up.
    */
-  async resume(): Promise<void> {
-    await this.#resumeQueue();
-    await this.waits.start();
+  resume(): Promise<void> {
+    return this.waits.start(() => this.#resumeQueue());
   }
 
   async #resumeQueue(): Promise<void> {

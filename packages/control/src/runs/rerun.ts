@@ -14,18 +14,11 @@ import {
   takenEdges,
 } from '@stormglass/core';
 import { type Given, type GivenOutcomes, parseKeptGiven } from '@stormglass/runtime';
-
-/** The outcome of a node in an earlier run. It is `cut` if the trace has only the beginning of the result. */
-type Past = Exclude<Given, { status: 'waiting' }> | { readonly status: 'cut' };
-
-export interface PastRun {
-  readonly outcomes: ReadonlyMap<NodeId, Past>;
-  /** What the last segment of a failed run was given; `undefined` if that was not kept. */
-  readonly given: GivenOutcomes | undefined;
-}
+import type { PastRun } from '../protocol/run-topics.ts';
+import type { RunRecord } from '../protocol/run-record.ts';
 
 const MARKS = { isNew: true, isMock: true } as const;
-const SKIPPED = { status: 'skipped' } as const;
+const SKIPPED = { status: 'skipped', ...MARKS } as const;
 
 export const mocked = (value: string | undefined): Given => ({
   status: 'returned',
@@ -48,11 +41,8 @@ function pastOf({
   result,
   error,
   node,
-}: Extract<EventRecord, { kind: 'function.finished' }>): Past | undefined {
-  if (status === 'succeeded')
-    return result === undefined || isWhole(result)
-      ? { status: 'returned', value: result }
-      : { status: 'cut' };
+}: Extract<EventRecord, { kind: 'function.finished' }>): Given | undefined {
+  if (status === 'succeeded') return { status: 'returned', value: result };
   if (error === undefined || !isProblemType(error.type)) return undefined;
   const { type, name, message, stack = '' } = error;
   return {
@@ -62,11 +52,11 @@ function pastOf({
 }
 
 /** Of each segment only the last attempt counts. */
-export function pastRunOf(events: readonly EventRecord[]): PastRun {
+export function pastRunOf(run: RunRecord, events: readonly EventRecord[]): PastRun {
   const attempts = new Map<number | undefined, number>();
   for (const event of events)
     if (event.kind === 'invocation.started') attempts.set(event.segment, event.attempt);
-  const outcomes = new Map<NodeId, Past>();
+  const outcomes = new Map<NodeId, Given>();
   for (const event of events) {
     if (event.kind !== 'function.finished' && event.kind !== 'function.skipped') continue;
     const { node = '', segment, attempt } = event;
@@ -74,8 +64,13 @@ export function pastRunOf(events: readonly EventRecord[]): PastRun {
     const past = event.kind === 'function.skipped' ? SKIPPED : pastOf(event);
     if (past !== undefined) outcomes.set(node, past);
   }
+  const cut = [...outcomes].flatMap(([node, one]) =>
+    one.status === 'returned' && !isWhole(one.value ?? 'null') ? node : [],
+  );
   const end = events.findLast((event) => event.kind === 'invocation.finished');
-  return { outcomes, given: end && parseKeptGiven(end.given ?? '[]') };
+  const { status, consistency, arguments: args, program } = run;
+  const given = end && parseKeptGiven(end.given ?? '[]');
+  return { kind: program.kind, status, consistency, arguments: args, outcomes, cut, given };
 }
 
 const notKept = (node: NodeId | undefined, what: string): Failure => ({
@@ -114,7 +109,7 @@ export function givenOfRerun(
     const outcome = past.outcomes.get(id);
     const isResult = only === undefined && edges.length === 0 && outcome !== undefined;
     if (!isInput && !isResult) given.set(id, SKIPPED);
-    else if (outcome === undefined || outcome.status === 'cut')
+    else if (outcome === undefined || outcome.status === 'waiting' || past.cut.includes(id))
       return fail(notKept(id, `the result of ${id}`));
     else if (outcome.status === 'returned') given.set(id, mocked(outcome.value));
     else {
@@ -129,8 +124,12 @@ export function givenOfRerun(
 }
 
 /** The waits that were open begin anew. */
-function retried({ given }: PastRun): Result<GivenOutcomes> {
+function retried({ given, status }: PastRun): Result<GivenOutcomes> {
+  if (status !== 'failed' && status !== 'cancelled') {
+    const detail = `Only a run that has failed can be retried, and this one is "${status}". Name "only" or "from".`;
+    return fail({ type: 'invalid-request', detail });
+  }
   if (given === undefined)
     return fail(notKept(undefined, 'the outcomes that the failed segment began with'));
-  return succeed(new Map([...given].filter(([, { status }]) => status !== 'waiting')));
+  return succeed(new Map([...given].filter(([, one]) => one.status !== 'waiting')));
 }

@@ -14,6 +14,7 @@ import {
 } from '../ports/run-history.ts';
 import type { DefinitionKind, Program } from '../protocol/program.ts';
 import { isTrial, listed, type RunRecord } from '../protocol/run-record.ts';
+import type { PastRun } from '../protocol/run-topics.ts';
 import { mapInSlices } from '../service/map-in-slices.ts';
 import { type InvocationId, oneAtATime } from '@stormglass/core';
 import { ignoreRefusal, type Store } from '@stormglass/runtime';
@@ -21,6 +22,7 @@ import type { EventLog } from '../log/event-log.ts';
 import type { InvocationService } from './invocation-service.ts';
 import { runOf, statusOf, type InvocationRecord } from './invocation-record.ts';
 import type { RemoteRuns } from './remote-runs.ts';
+import { pastRunOf } from './rerun.ts';
 
 const EARLY_PIN_PREFIX = 'pinned/';
 /** The latest run of a DAG is looked for among this many of the newest suspended runs. */
@@ -291,6 +293,14 @@ export class RunDirectory {
       kinds: events.map(({ kind }) => kind),
       events: ['[', texts.join(','), ']'],
     };
+  }
+
+  /** All that a rerun needs of a run; `null` if it is unknown. */
+  async findPast(id: InvocationId): Promise<PastRun | null> {
+    const run = await this.find(id);
+    if (run === undefined) return null;
+    const { events } = await this.trace(run, false);
+    return pastRunOf(run, JSON.parse(events.join('')));
   }
 
   #withEarlyPin(run: RunRecord): RunRecord {

@@ -85,3 +85,11 @@ export function suspendedRecordOf(
   masking.endRun(id);
   return { ...record, status: 'suspended', waits };
 }
+
+/** A value from outside as it is saved: like an argument, it must not bring a secret into the store. */
+export function sealedValue(value: string, { withPlaceholders, seal }: RunMasking): string {
+  const masked = withPlaceholders(new Map([['', new Map([['', { value }]])]]))
+    .get('')
+    ?.get('');
+  return seal(masked !== undefined && 'value' in masked ? masked.value : value);
+}

@@ -6,6 +6,7 @@
  * suspended ones. One write moves it. All changes of a run take turns, so of a resume, a time-out and a
  * cancellation the first that is saved counts.
  */
+import type { OpenWait } from '@stormglass/contract';
 import {
   fail,
   type Failure,
@@ -47,6 +48,7 @@ import type { InvocationTarget, Program } from '../protocol/program.ts';
 import type { RunRecord } from '../protocol/run-record.ts';
 import { repeat } from '../service/repeat.ts';
 import { boundsOf } from '../service/space-bounds.ts';
+import { refusalDuringUpgrade } from '../service/upgrade.ts';
 import { DueTimer } from './due-timer.ts';
 import type { DurableQueue } from './durable-queue.ts';
 import { failedAnswer, finishedEvent } from './invocation-record.ts';
@@ -56,6 +58,7 @@ import {
   mapGiven,
   openWaitsOf,
   progressOf,
+  sealedValue,
   suspendedRecordOf,
   withProgress,
   withState,
@@ -68,6 +71,12 @@ const REFUSED_MS = 1_000;
 const CANCELLED: Failure = {
   type: 'cancelled',
   detail: 'It was cancelled between two of its segments.',
+};
+
+const NOT_LEADING: Failure = {
+  type: 'unavailable',
+  detail:
+    'Only the controller takes a run that waits. Try again; send a draft with "Prefer: respond-async".',
 };
 
 export interface WaitingCatalog {
@@ -120,6 +129,7 @@ export class WaitingRuns {
   readonly #listeners = new Map<InvocationId, Set<() => void>>();
   /** The runs that have not ended. It counts those of earlier starts only in a limited space. */
   #count = 0;
+  #isLeading = false;
 
   constructor(deps: WaitingRunsDependencies) {
     const { cluster, queue, nowMs } = deps;
@@ -141,15 +151,25 @@ export class WaitingRuns {
     });
   }
 
-  /** Call once the queue's invocations are resumed. Overdue waits end at once. */
-  async start(): Promise<void> {
+  /** Whether this machine is the controller, and so has the runs. */
+  get isLeading(): boolean {
+    return this.#isLeading;
+  }
+
+  /** Overdue waits end as soon as the queue's invocations are resumed. */
+  async start(resumeQueue: () => Promise<void>): Promise<void> {
     const { cluster } = this.#deps;
     if (boundsOf(cluster) !== undefined) this.#count += await countSuspended(cluster.ownStore);
+    await resumeQueue();
+    this.#isLeading = true;
     await Promise.all([this.#programs.open(), this.#timer.start()]);
   }
 
   /** The reason not to take one more run. */
   refusal(): Failure | undefined {
+    if (!this.#isLeading) return NOT_LEADING;
+    const tooEarly = refusalDuringUpgrade(this.#deps.cluster, 'Waits', 22);
+    if (tooEarly !== undefined) return tooEarly;
     const isFull =
       boundsOf(this.#deps.cluster) !== undefined && this.#count >= SPACE_LIMITS.suspendedRuns;
     return isFull ? spaceFull('suspended') : undefined;
@@ -247,9 +267,10 @@ export class WaitingRuns {
     return segmentIdOf(id, this.#active.get(id)?.run.waiting.segment ?? 1);
   }
 
-  /** When the run's current segment was queued; `undefined` for any other invocation. */
+  /** When the run's current segment was queued; `undefined` unless that is a later one. */
   segmentAtMsOf(id: InvocationId): number | undefined {
-    return this.#active.get(id)?.run.waiting.segmentAtMs;
+    const { segment = 1, segmentAtMs } = this.#active.get(id)?.run.waiting ?? {};
+    return segment > 1 ? segmentAtMs : undefined;
   }
 
   /** The fields in which a segment's request differs from that of an invocation. */
@@ -314,7 +335,7 @@ export class WaitingRuns {
       const progress = withResume(
         progressOf(run),
         node,
-        { value: masking.seal(value), by },
+        { value: sealedValue(value, masking), by },
         nowMs(),
       );
       if (!progress.ok) return progress;
@@ -341,6 +362,20 @@ export class WaitingRuns {
         await this.#deps.queue.replace(cancelled);
         active.run = cancelled;
       }
+    });
+  }
+
+  /** The wait as a link shows it: `undefined` if it has ended, and without `until` if it has not begun. */
+  findWait(id: InvocationId, node: string): Promise<Partial<OpenWait> | undefined> {
+    const { masking, nowMs } = this.#deps;
+    return this.#inTurn(id, async () => {
+      const active = this.#active.get(id);
+      const run = active?.run ?? (await this.#store.load(id));
+      if (run === undefined || active?.hasEnded === true || run.waiting.isCancelled === true)
+        return undefined;
+      const resumed = withResume(progressOf(run), node, { value: '', by: 'link' }, nowMs());
+      if (!resumed.ok) return undefined;
+      return openWaitsOf(run, masking, false).find((wait) => wait.node === node) ?? { node };
     });
   }
 

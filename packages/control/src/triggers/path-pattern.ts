@@ -13,7 +13,8 @@ export type ParsedPath =
 
 export const SPACES_SEGMENT = 's';
 export const LAMBDA_SEGMENT = '2015-03-31';
-const RESERVED: ReadonlySet<string> = new Set([SPACES_SEGMENT, 'resume', LAMBDA_SEGMENT]);
+export const RESUME_SEGMENT = 'resume';
+const RESERVED: ReadonlySet<string> = new Set([SPACES_SEGMENT, RESUME_SEGMENT, LAMBDA_SEGMENT]);
 
 const PARAMETER = /^\{(?<name>[\p{L}_$][\p{L}\p{N}_$-]*)(?<rest>\+)?\}$/u;
 

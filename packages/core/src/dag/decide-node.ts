@@ -11,7 +11,7 @@ export interface DecidedEdge {
 }
 
 export type SkipReason =
-  | { readonly because: 'no-edge-taken' | 'no-after-edge-taken' }
+  | { readonly because: 'no-edge-taken' | 'no-after-edge-taken' | 'not-rerun' }
   | { readonly because: 'missing-parameter'; readonly parameter: string };
 
 export type NodeDecision =

@@ -166,7 +166,8 @@ export class NodeRunner {
     }
     const known = given?.get(node);
     const decision = local.decide(node, triggers);
-    if (known?.status === 'skipped') this.#skip(readyIf(false), session, undefined);
+    if (known?.status === 'skipped')
+      this.#skip(readyIf(false), session, isNew(known) ? { because: 'not-rerun' } : undefined);
     else if (known !== undefined)
       this.#run(readyIf(true), session, decision.kind === 'run' ? decision.values : new Map());
     else if (decision.kind === 'skip') this.#skip(readyIf(false), session, decision);
@@ -176,7 +177,7 @@ export class NodeRunner {
     }
   }
 
-  /** @param reason absent if the node is given as skipped */
+  /** @param reason absent if an earlier segment has skipped the node */
   #skip(ready: ReadyNode, session: Session, reason: SkipReason | undefined): void {
     const { ports, worker, executor } = this.#options;
     const { local, node, timer, caught } = ready;

@@ -19,7 +19,7 @@ const given = z.discriminatedUnion('status', [
   /** `value` is JSON text. It is also absent if no edge needs it any more. */
   z.object({ status: z.literal('returned'), value: z.string().optional(), ...marks }),
   z.object({ status: z.literal('failed'), failure, ...marks }),
-  z.object({ status: z.literal('skipped') }),
+  z.object({ status: z.literal('skipped'), ...marks }),
   z.object({
     status: z.literal('waiting'),
     /** When the wait times out, in milliseconds since 1970. */

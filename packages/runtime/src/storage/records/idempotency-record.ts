@@ -52,7 +52,7 @@ export const storedOutcomes: z.ZodType<GivenOutcomes> = z.map(
   z.discriminatedUnion('status', [
     z.object({ status: z.literal('returned'), value: z.string().optional(), ...marks }),
     z.object({ status: z.literal('failed'), failure, ...marks }),
-    z.object({ status: z.literal('skipped') }),
+    z.object({ status: z.literal('skipped'), ...marks }),
     z.object({
       status: z.literal('waiting'),
       untilMs: z.number(),

@@ -1,0 +1,138 @@
+/**
+ * Turns `mockResults` and `rerun` into the outcomes that a run is given, and the arguments of an earlier run.
+ */
+import type { Rerun } from '@stormglass/contract';
+import {
+  FIND_PAST_RUN,
+  givenOfRerun,
+  isReference,
+  mocked,
+  type PastRun,
+  refusalDuringUpgrade,
+  shown,
+} from '@stormglass/control';
+import {
+  allLevels,
+  type ConsistencyLevel,
+  type Dag,
+  fail,
+  type Failure,
+  FLOW_LIMITS,
+  nodeAtPath,
+  type Result,
+  succeed,
+} from '@stormglass/core';
+import {
+  type BroughtDefinitions,
+  type Given,
+  type GivenOutcomes,
+  lengthOfGiven,
+} from '@stormglass/runtime';
+import type { MachineContext } from './server-context.ts';
+
+export interface BoundGiven {
+  readonly given: GivenOutcomes;
+  readonly only: readonly string[] | undefined;
+  /** Node → parameter → value, as `readBody` makes it. */
+  readonly arguments: unknown;
+  /** That of the earlier run. */
+  readonly consistency: ConsistencyLevel | undefined;
+}
+
+const entriesOf = (value: unknown): [string, unknown][] =>
+  typeof value === 'object' && value !== null ? Object.entries(value) : [];
+
+const TOO_LARGE: Failure = {
+  type: 'value-too-large',
+  detail: `The results that a run is given may take ${FLOW_LIMITS.checkpointLengthMax / 2 ** 20} MB as JSON.`,
+};
+
+async function findPast(
+  { invocations, runs, cluster }: MachineContext,
+  id: string,
+): Promise<Result<PastRun>> {
+  const controller = cluster.machines?.controller();
+  const past = invocations.waits.isLeading
+    ? await runs.findPast(id)
+    : await (controller === undefined
+        ? undefined
+        : cluster.machines?.calls.call(controller, FIND_PAST_RUN, id));
+  if (past === undefined)
+    return fail({ type: 'unavailable', detail: 'The controller cannot be reached. Try again.' });
+  if (past === null)
+    return fail({
+      type: 'invocation-not-found',
+      detail: `No invocation ${shown(id)} is known here.`,
+    });
+  if (past.kind === 'dag') return succeed(past);
+  return fail({
+    type: 'invalid-request',
+    detail: `"rerun" takes a run of a DAG, and ${id} has run a function.`,
+  });
+}
+
+/** The earlier run's arguments, beneath those of the request. */
+function argumentsOf(
+  { arguments: text }: PastRun,
+  sent: unknown,
+  dag: Dag,
+  given: GivenOutcomes,
+): Result<unknown> {
+  const merged = new Map(
+    entriesOf(sent).map(([node, values]) => [node, new Map(entriesOf(values))]),
+  );
+  for (const [node, values] of entriesOf(JSON.parse(text || '{}'))) {
+    if (given.has(node) || dag.nodes.every(({ id }) => id !== node)) continue;
+    const own = merged.get(node) ?? new Map<string, unknown>();
+    for (const [parameter, value] of entriesOf(values).filter(([name]) => !own.has(name))) {
+      if (value === '[not kept]') {
+        const detail = `The history has not kept ${parameter} of ${node}. Add it to "arguments".`;
+        return fail({ type: 'result-not-kept', node, parameter, detail });
+      }
+      own.set(parameter, isReference(value) ? value : JSON.stringify(value));
+    }
+    merged.set(node, own);
+  }
+  return succeed(
+    Object.fromEntries(Array.from(merged, ([node, values]) => [node, Object.fromEntries(values)])),
+  );
+}
+
+/** @param rawBody a schema would drop an entry called `__proto__` */
+export async function bindGiven(
+  context: MachineContext,
+  dag: Dag,
+  {
+    rawBody,
+    rerun,
+    brought,
+  }: { rawBody: unknown; rerun: Rerun | undefined; brought: BroughtDefinitions | undefined },
+): Promise<Result<BoundGiven>> {
+  const tooEarly = refusalDuringUpgrade(context.cluster, '`mockResults` and `rerun`', 22);
+  if (tooEarly !== undefined) return fail(tooEarly);
+  const body = new Map(entriesOf(rawBody));
+  const mocks = new Map<string, Given>();
+  for (const [node, value] of entriesOf(body.get('mockResults'))) {
+    if (nodeAtPath(dag, node, context.catalog.lookup(brought).dag) === undefined) {
+      const detail = `"mockResults" names ${shown(node)}, which is no node of ${dag.name} and no path into one.`;
+      return fail({ type: 'unknown-node', node, detail });
+    }
+    mocks.set(node, mocked(JSON.stringify(value)));
+  }
+  const past = rerun && (await findPast(context, rerun.invocation));
+  if (past?.ok === false) return past;
+  const before = rerun && past && givenOfRerun(rerun, past.value, dag, mocks);
+  if (before?.ok === false) return before;
+  const given = new Map([...(before?.value ?? []), ...mocks]);
+  if (lengthOfGiven(given) > FLOW_LIMITS.checkpointLengthMax) return fail(TOO_LARGE);
+  const sent = body.get('arguments');
+  const args = past === undefined ? succeed(sent) : argumentsOf(past.value, sent, dag, given);
+  if (!args.ok) return args;
+  const consistency = allLevels.find((level) => level === past?.value.consistency);
+  return succeed({
+    given,
+    only: rerun?.only && [...new Set(rerun.only)],
+    arguments: args.value,
+    consistency,
+  });
+}
