@@ -58,7 +58,12 @@ export async function buildMachineApp(
     onBug,
   });
   let tracing: MachineTracing | undefined;
-  connectOutbound(dependencies.cluster, outbound, (run) => tracing?.traceparentOf(run));
+  connectOutbound(
+    dependencies.cluster,
+    outbound,
+    (run) => tracing?.traceparentOf(run),
+    services.endpoints,
+  );
   if (dependencies.telemetry !== undefined) {
     const { traceOnMachine } = await import('./telemetry/machine-tracing.ts');
     tracing = traceOnMachine(dependencies.telemetry, dependencies.cluster);

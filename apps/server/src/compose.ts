@@ -350,7 +350,7 @@ export async function buildApp(dependencies: AppDependencies): Promise<FastifyIn
     onBug: (err) => dependencies.logger.error({ err }, 'bug'),
   });
   const term = new AbortController();
-  connectOutbound(context.cluster, outbound, traces?.tracing?.traceparentOf);
+  connectOutbound(context.cluster, outbound, traces?.tracing?.traceparentOf, context.endpoints);
   app.addHook('onClose', async () => {
     context.cluster.client.outbound.close();
     await Promise.all([context.spaces.close(), context.lessons.close(), context.solutions.close()]);

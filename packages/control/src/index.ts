@@ -82,6 +82,7 @@ export {
 } from './protocol/program.ts';
 export {
   beginningOf,
+  hasRunEnded,
   isTrial,
   listed,
   LISTED_LENGTH_MAX,
@@ -92,6 +93,7 @@ export {
   type RunRecord,
   runText,
 } from './protocol/run-record.ts';
+export { FIND_PAST_RUN, type PastRun } from './protocol/run-topics.ts';
 export type { Topic } from './protocol/topic.ts';
 export { AssignedRuns } from './runs/assigned-runs.ts';
 export { Assigner } from './runs/assigner.ts';
@@ -111,8 +113,10 @@ export {
 export { KeptResponses } from './runs/kept-responses.ts';
 export { RemoteResponses, serveResponses } from './runs/remote-responses.ts';
 export { RemoteRuns } from './runs/remote-runs.ts';
+export { givenOfRerun, mocked } from './runs/rerun.ts';
 export { RunDirectory } from './runs/run-directory.ts';
 export { RunReporter } from './runs/run-reporter.ts';
+export { hasWaitAt, unknownWait } from './runs/waiting-runs.ts';
 export { fewAtATime } from './service/few-at-a-time.ts';
 export { isRecord, isReference, shown } from './service/json-values.ts';
 export { mapInSlices } from './service/map-in-slices.ts';
@@ -148,6 +152,7 @@ export {
   isReserved,
   LAMBDA_SEGMENT,
   parsePath,
+  RESUME_SEGMENT,
   type Segment,
   SPACES_SEGMENT,
   splitPath,

@@ -53,8 +53,8 @@ const inTrace = (
 export function connectOutbound(
   { client, signer }: Pick<Cluster, 'client' | 'signer'>,
   outbound: Outbound,
-  endpoints: EndpointsAccess,
   traceparentOf?: (invocation: InvocationId) => string | undefined,
+  endpoints?: EndpointsAccess,
 ): void {
   client.outbound.connect({
     digest,
@@ -71,10 +71,12 @@ export function connectOutbound(
       );
       return { outcome: sent.then(outcomeOf), abort: () => aborter.abort() };
     },
-    resumeUrl: async (space, run, path) => {
-      await endpoints.reopen();
-      return endpoints.urlOf({}) + resumePathOf(signer, space, run, path);
-    },
+    resumeUrl:
+      endpoints &&
+      (async (space, run, path) => {
+        await endpoints.reopen();
+        return endpoints.urlOf({}) + resumePathOf(signer, space, run, path);
+      }),
     hmac: async (space, request) => {
       const result = await outbound.hmac(space, request);
       return result.ok

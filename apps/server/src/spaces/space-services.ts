@@ -11,6 +11,7 @@ import {
   Catalog,
   Copies,
   DurableQueue,
+  FIND_PAST_RUN,
   type FunctionDrafter,
   type FunctionLoader,
   InvocationService,
@@ -149,6 +150,8 @@ export function makeServices(deps: ServicesDependencies, ofMachine?: OfMachine):
     refusalBySla: bounds === undefined ? (target) => metrics.scaling?.admit(target) : undefined,
     refusalByLag:
       bounds === undefined ? (target) => metrics.scaling?.admitUnread(target) : undefined,
+    endpoints: deps.endpoints,
+    onSegmentEnded: (segment) => responses.forget(segment),
     onSettled: (record, isAccepted) => {
       if (isAccepted) responses.forget(record.id);
       metrics.countInvocation(record, bounds === undefined);
@@ -160,7 +163,7 @@ export function makeServices(deps: ServicesDependencies, ofMachine?: OfMachine):
     store: cluster.ownStore,
     history: cluster.valueChanges && history,
     masking,
-    isDurable: (id) => queue.has(id) && invocations.whenSettled(id) !== undefined,
+    isDurable: (id) => invocations.isDurable(id),
     onBug,
   });
   const runs: RunDirectory = new RunDirectory({
@@ -268,6 +271,7 @@ export function manageServices(deps: ServicesDependencies): ManagedServices {
       await responses.open();
       await invocations.resume();
       if (machines !== undefined) serveResponses(machines, responses, serving.signal);
+      machines?.calls.serve(FIND_PAST_RUN, (id) => runs.findPast(id), serving.signal);
       responses.forgetEnded();
       remote?.start(serving.signal);
       await runs.resumePins();

@@ -291,6 +291,9 @@ export class Catalog {
     return { dags, functions: [...names].flatMap((name) => find.function(name) ?? []) };
   }
 
+  readonly hasWaitNodes = (): boolean =>
+    this.dags.all().some(({ nodes }) => nodes.some(({ wait }) => wait !== undefined));
+
   /** Whether a run of the target can be suspended. */
   readonly mayWait = (target: InvocationTarget, brought?: BroughtDefinitions): boolean =>
     target.kind === 'dag' && hasWaits(target.dag, (name) => this.lookup(brought).dag(name));

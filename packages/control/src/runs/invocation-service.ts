@@ -5,6 +5,7 @@
  * evicted first. A running invocation is never evicted.
  */
 import type { ControlCluster } from '../ports/cluster.ts';
+import type { Endpoints } from '../ports/endpoints.ts';
 import type { RunMasking, Unrecorded } from '../ports/masking.ts';
 import type { RunRecorder } from '../ports/run-history.ts';
 import {
@@ -134,6 +135,8 @@ interface ServiceDependencies {
   readonly refusalBySla?: RefusalOf | undefined;
   /** The refusal of a call while the event loop lags. Only the calls of `main` can be so many. */
   readonly refusalByLag?: RefusalOf | undefined;
+  /** Opened for the links of runs that wait. */
+  readonly endpoints?: Pick<Endpoints, 'reopen'> | undefined;
   /** A segment of a run that waits has ended, under this id. */
   readonly onSegmentEnded?: ((segment: InvocationId) => void) | undefined;
   /** `isAccepted`: the invocation was answered with 202. */

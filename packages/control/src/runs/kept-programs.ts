@@ -108,9 +108,11 @@ export class KeptPrograms {
     });
   }
 
-  /** Call at the start. */
-  async open(): Promise<void> {
-    if ((await this.#cluster.ownStore.count(PREFIX)) > 0) this.sweepLater();
+  /** Call at the start. Resolves with whether there is a copy. */
+  async open(): Promise<boolean> {
+    const hasCopies = (await this.#cluster.ownStore.count(PREFIX)) > 0;
+    if (hasCopies) this.sweepLater();
+    return hasCopies;
   }
 
   async #sweep(): Promise<void> {

@@ -37,6 +37,7 @@ import {
   withResume,
 } from '@stormglass/runtime';
 import type { ControlCluster } from '../ports/cluster.ts';
+import type { Endpoints } from '../ports/endpoints.ts';
 import type { RunMasking, Unrecorded } from '../ports/masking.ts';
 import type { RunPage } from '../ports/run-history.ts';
 import {
@@ -80,6 +81,7 @@ const NOT_LEADING: Failure = {
 };
 
 export interface WaitingCatalog {
+  readonly hasWaitNodes: () => boolean;
   /** The DAG with its sub-DAGs and functions; `undefined` unless it has a wait. */
   readonly waitingDefinitionsOf: (
     target: InvocationTarget,
@@ -93,6 +95,7 @@ interface WaitingRunsDependencies {
   readonly queue: DurableQueue;
   readonly catalog: WaitingCatalog;
   readonly masking: RunMasking;
+  readonly endpoints?: Pick<Endpoints, 'reopen'> | undefined;
   readonly nowMs: () => number;
   /** Queues the run's segment. */
   readonly runSegment: (run: WaitingRun) => void;
@@ -158,11 +161,12 @@ export class WaitingRuns {
 
   /** Overdue waits end as soon as the queue's invocations are resumed. */
   async start(resumeQueue: () => Promise<void>): Promise<void> {
-    const { cluster } = this.#deps;
+    const { cluster, catalog, endpoints } = this.#deps;
     if (boundsOf(cluster) !== undefined) this.#count += await countSuspended(cluster.ownStore);
     await resumeQueue();
     this.#isLeading = true;
-    await Promise.all([this.#programs.open(), this.#timer.start()]);
+    const [hasPrograms] = await Promise.all([this.#programs.open(), this.#timer.start()]);
+    if (hasPrograms || catalog.hasWaitNodes()) await endpoints?.reopen();
   }
 
   /** The reason not to take one more run. */
@@ -460,6 +464,9 @@ export class WaitingRuns {
         : withState(run, { programKey: kept.key });
     this.#active.set(run.id, { run: pinned, definitions, hasEnded: false });
     await save(pinned, kept?.unsaved ?? []);
+    // On a cluster, this has every machine open its port for the links.
+    if (kept?.unsaved.length !== 0)
+      this.#deps.endpoints?.reopen().catch(this.#deps.cluster.ports.onBug);
     if (kept !== undefined) this.#programs.onSaved(program, kept);
   }
 

@@ -30,7 +30,9 @@ export interface FetchService {
   ) => SentRequest;
   readonly hmac: (space: SpaceId, request: HmacRequest) => Promise<HmacOutcome>;
   /** The link that resumes the wait at this path. Absent where no link can be followed. */
-  readonly resumeUrl?: (space: SpaceId, run: InvocationId, path: string) => Promise<string>;
+  readonly resumeUrl?:
+    | ((space: SpaceId, run: InvocationId, path: string) => Promise<string>)
+    | undefined;
   /** A text that only equal requests share. */
   readonly digest: (request: FetchRequest) => string;
 }
