@@ -65,8 +65,7 @@ export interface Cluster extends Pick<ServerRoles, 'client' | 'ring' | 'compacto
   readonly folder?: DataFolder;
   /** Takes the place of `folder` in a space other than `main`. */
   readonly disk?: Pick<DataFolder, 'reserve'> | undefined;
-  /** Absent without an engine. */
-  readonly machines?: Machines | undefined;
+  readonly machines: Machines;
   readonly conditions: Conditions;
   /** The writes of user keys that this machine's storage nodes have taken, by their role for the key. */
   readonly merges: Readonly<Record<'owner' | 'replica', number>>;

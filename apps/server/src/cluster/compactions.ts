@@ -69,9 +69,9 @@ export class Compactions {
     this.#dueSinceMs ??= nowMs();
     const longest = [...(await askAllMachines(cluster, LONGEST_ATTEMPT, null)).values()];
     // A joining machine runs nothing, and may lack its links for long.
-    const serving = cluster.machines?.view().machines.filter(({ state }) => state !== 'joining');
+    const serving = cluster.machines.view().machines.filter(({ state }) => state !== 'joining');
     const isCalm =
-      longest.length >= (serving?.length ?? 1) && longest.every((ms) => ms < COMPACTION_GRACE_MS);
+      longest.length >= serving.length && longest.every((ms) => ms < COMPACTION_GRACE_MS);
     if (this.#isClosed || (!isCalm && nowMs() - this.#dueSinceMs < PATIENCE_MS)) return;
     if (!(await this.compact()).ok) this.#notBeforeMs = nowMs() + RETRY_MS;
   }

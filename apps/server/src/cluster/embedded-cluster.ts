@@ -29,6 +29,7 @@ import { Eras } from './eras.ts';
 import { Incarnations, SERVER_NAME } from './incarnations.ts';
 import { addWorkers, RoleHost } from './role-host.ts';
 import { SECRET_REPLACED, SessionTokenSigner } from './session-token-signer.ts';
+import { soleMachine } from './sole-machine.ts';
 
 /** Smaller clock errors are not logged. */
 const CLOCK_ERROR_MS_MIN = 5_000;
@@ -140,6 +141,7 @@ export async function startEmbeddedCluster(config: Config, logger: Logger): Prom
     eras,
     ownStore,
     folder,
+    machines: soleMachine(roles.ring.nodes, startedAtMs),
     conditions,
     merges,
     log,

@@ -222,9 +222,10 @@ async function startOn(
   connections.links.onTunnel((tunnel, from) => lending.accept(tunnel, from), 'worker');
   const stopTrimming = startMemoryTrimmer(logger);
   let isStopping = false;
-  const machines: EngineCluster['cluster']['machines'] = {
+  const machines: Cluster['machines'] = {
     self: id,
     incarnation,
+    isAlone: false,
     view: machine.view,
     onChange: (listener) => {
       changes.on('change', listener);

@@ -16,7 +16,6 @@ import {
   GET_STATUS,
   machineIdsOf,
   type OwnStatus,
-  selfOf,
   statusOfMachine,
 } from './machine-calls.ts';
 import { releaseOf } from './release.ts';
@@ -72,7 +71,7 @@ function onlyMachine(main: Cluster, { workers }: OwnStatus): MachineStatus {
   const busy = used / Math.max(1, executors.length);
   const labels = [...(main.labels ?? [])];
   return {
-    id: selfOf(main),
+    id: main.machines.self,
     state: 'ready',
     isController: true,
     release: releaseOf(),
@@ -84,7 +83,8 @@ function onlyMachine(main: Cluster, { workers }: OwnStatus): MachineStatus {
 /** @param inSpace the space whose keys and bytes the storage nodes report */
 export async function statusOfCluster(main: Cluster, inSpace: Cluster): Promise<ClusterStatus> {
   const { machines, ring } = main;
-  if (machines === undefined) {
+  const engine = machines.engine();
+  if (engine === undefined) {
     const own = await statusOfMachine(main, inSpace.space);
     const generation = main.compactor.generation();
     return { ...own, generation, machines: [onlyMachine(main, own)] };
@@ -123,7 +123,7 @@ export async function statusOfCluster(main: Cluster, inSpace: Cluster): Promise<
     epoch: view.epoch,
     generation: view.generation,
     ...upgradeOf(view),
-    engine: machines.engine(),
+    engine,
     workers: all.flatMap(({ workers }) => workers),
     spares: all.flatMap(({ spares }) => spares),
     ...(failedStarts !== undefined && { failedStarts }),

@@ -8,7 +8,6 @@ import {
   type Failure,
   fail,
   type MachineId,
-  machineIdOf,
   machineOfWorker,
   succeed,
   type Result,
@@ -43,19 +42,16 @@ const machineCall = <Request, Answer>(
   call: MachineCall<Request, Answer>,
 ): MachineCall<Request, Answer> => call;
 
-export const selfOf = ({ machines }: Cluster): MachineId => machines?.self ?? machineIdOf(1);
-
 export const machineIdsOf = (cluster: Cluster): readonly MachineId[] =>
-  cluster.machines?.view().machines.map(({ id }) => id) ?? [selfOf(cluster)];
+  cluster.machines.view().machines.map(({ id }) => id);
 
 /** The machine that would have a worker of this name; `undefined` if that is no member. */
 export function homeOf(cluster: Cluster, worker: WorkerId): MachineId | undefined {
-  if (cluster.machines === undefined) return selfOf(cluster);
+  if (cluster.machines.isAlone) return cluster.machines.self;
   return machineIdsOf(cluster).find((id) => id === machineOfWorker(worker));
 }
 
 function heldNodesOf({ machines, ring }: Cluster): readonly StorageId[] {
-  if (machines === undefined) return ring.nodes;
   const { holders } = machines.view();
   return ring.nodes.filter((id) => holders.get(id)?.machine === machines.self);
 }
@@ -67,15 +63,15 @@ export type OwnStatus = z.infer<typeof ownStatus>;
 /** Asks no other machine. @param space the space whose keys and bytes the storage nodes report */
 export async function statusOfMachine(cluster: Cluster, space: SpaceId): Promise<OwnStatus> {
   const { client, ring, machines } = cluster;
-  const machine = selfOf(cluster);
+  const machine = machines.self;
   const health = await healthOfCluster(cluster);
   const [shares, { running, waiting, completed }] = await Promise.all([
-    machines === undefined
+    machines.isAlone
       ? client.usageByNode(space)
       : client.usageOfNodes(space, heldNodesOf(cluster), USAGE_WAIT_MS),
     client.schedulerStatus(),
   ]);
-  const scheduler = machines === undefined ? 'scheduler' : `scheduler/${machine}`;
+  const scheduler = machines.isAlone ? 'scheduler' : `scheduler/${machine}`;
   return {
     ...health,
     workers: health.workers.map((worker) =>
@@ -175,8 +171,8 @@ export const END_MACHINE = machineCall({
   answer: z.null(),
   waitMs: CHANGE_WAIT_MS,
   handle: ({ machines }, signal) => {
-    if (signal === 'kill') machines?.kill();
-    else machines?.stop();
+    if (signal === 'kill') machines.kill();
+    else machines.stop();
     return null;
   },
 });
@@ -191,7 +187,7 @@ export const serveWhileStarting = (peers: Pick<Peers, 'serve'>): (() => void) =>
 /** Answers the controller's calls from now on. */
 export function serveMachineCalls(cluster: Cluster): void {
   const serve = <Request, Answer>({ topic, request, handle }: MachineCall<Request, Answer>) =>
-    cluster.machines?.peers.serve(topic, (body) => handle(cluster, request.parse(body)));
+    cluster.machines.peers.serve(topic, (body) => handle(cluster, request.parse(body)));
   serve(GET_STATUS);
   serve(LIST_WORKERS);
   serve(ADD_WORKER);
@@ -214,8 +210,7 @@ export async function askMachine<Request, Answer>(
   request: Request,
 ): Promise<Result<Answer>> {
   const { machines } = cluster;
-  if (machines === undefined || machine === machines.self)
-    return succeed(await call.handle(cluster, request));
+  if (machine === machines.self) return succeed(await call.handle(cluster, request));
   const timeout = Promise.withResolvers<never>();
   const cancel = nodeTimers.after(call.waitMs, () => timeout.reject(new PeerUnreachable()));
   try {

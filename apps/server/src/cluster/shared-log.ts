@@ -21,17 +21,17 @@ interface LogDefinition<T> {
 const pairs = z.array(z.tuple([z.string(), z.unknown()]));
 
 export class SharedLog<T> {
-  readonly #machines: LogMachines | undefined;
+  readonly #machines: LogMachines;
   readonly #definition: LogDefinition<T>;
   #entries = new Map<string, T>();
 
-  constructor(machines: LogMachines | undefined, definition: LogDefinition<T>) {
+  constructor(machines: LogMachines, definition: LogDefinition<T>) {
     this.#machines = machines;
     this.#definition = definition;
-    machines?.peers.serve(`${definition.name}.put`, (body) => {
+    machines.peers.serve(`${definition.name}.put`, (body) => {
       for (const [key, entry] of this.#parse(body)) this.#set(key, entry);
     });
-    machines?.peers.serve(`${definition.name}.all`, () => [...this.#entries]);
+    machines.peers.serve(`${definition.name}.all`, () => [...this.#entries]);
     void this.#copy();
   }
 
@@ -43,7 +43,7 @@ export class SharedLog<T> {
   put(key: string, entry: T): void {
     this.#set(key, entry);
     for (const id of this.#others())
-      this.#machines?.peers.notify(id, `${this.#definition.name}.put`, [[key, entry]]);
+      this.#machines.peers.notify(id, `${this.#definition.name}.put`, [[key, entry]]);
   }
 
   #set(key: string, entry: T): void {
@@ -61,17 +61,15 @@ export class SharedLog<T> {
   }
 
   #others(): readonly string[] {
-    const members = this.#machines?.view().machines ?? [];
-    return members.map(({ id }) => id).filter((id) => id !== this.#machines?.self);
+    const members = this.#machines.view().machines;
+    return members.map(({ id }) => id).filter((id) => id !== this.#machines.self);
   }
 
   /** Asks all, since some may be as new as this machine. An entry sent meanwhile is the newer one. */
   async #copy(): Promise<void> {
     const { name, entriesMax } = this.#definition;
     const copyFrom = async (id: string): Promise<void> => {
-      const all = await this.#machines?.peers
-        .call(id, `${name}.all`, null)
-        .catch(ignoreUnreachable);
+      const all = await this.#machines.peers.call(id, `${name}.all`, null).catch(ignoreUnreachable);
       const joined = new Map([...this.#parse(all), ...this.#entries]);
       this.#entries = new Map([...joined].slice(-entriesMax));
     };

@@ -25,7 +25,7 @@ import { type StoredChanges, TableFollower, TablePublisher } from './table-copie
 const CURRENT_WAIT_MS = 10_000;
 
 export interface TableDependencies {
-  readonly cluster: Pick<Cluster, 'space' | 'ownStore' | 'machines'>;
+  readonly cluster: Pick<Cluster, 'space' | 'ownStore'> & Partial<Pick<Cluster, 'machines'>>;
   /** The table belongs to a machine's own app: it follows the controller's, and cannot be changed. */
   readonly isCopy: boolean;
   readonly warn: (error: unknown, message: string) => void;

@@ -263,7 +263,7 @@ export class DurableQueue {
     if (!this.#accepted.delete(id)) return;
     const refused = await this.#store.remove([`${PREFIX}${id}`]).catch(failureOfRefusal);
     // In a cluster, a second run may be under way on another machine.
-    if (refused !== undefined || this.#cluster.machines !== undefined) return;
+    if (refused !== undefined || !this.#cluster.machines.isAlone) return;
     // Only now can no restart run the invocation again, which is all that its default identity prevents.
     this.#cluster.gateway.discardAnswer(acceptedIdentity(id).key);
   }

@@ -691,10 +691,9 @@ export class InvocationService {
       (startedAtMs - ORDINAL_EPOCH_MS) * 1_000,
     );
     const own = machine === undefined ? 0 : numberOfMachine(machine);
-    this.#lastOrdinal =
-      cluster.machines === undefined
-        ? least
-        : Math.ceil((least - own) / ORDINAL_STEP) * ORDINAL_STEP + own;
+    this.#lastOrdinal = cluster.machines.isAlone
+      ? least
+      : Math.ceil((least - own) / ORDINAL_STEP) * ORDINAL_STEP + own;
     return this.#lastOrdinal;
   }
 

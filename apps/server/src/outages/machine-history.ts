@@ -51,14 +51,14 @@ export class MachineHistory {
       entriesMax: REPORTS_MAX,
     });
     this.#stops.push(router.onAppend(this.#onEvent));
-    this.#meter = machines && this.#measure(machines);
+    this.#meter = machines.isAlone ? undefined : this.#measure(machines);
   }
 
   read(): ClusterHistory {
     const { cluster, countsCutOff = false } = this.#deps;
     const { machines } = cluster;
-    const members = machines?.view().machines.map(memberOf) ?? [];
-    const self = machines && memberOf({ id: machines.self, incarnation: machines.incarnation });
+    const members = machines.view().machines.map(memberOf);
+    const self = memberOf({ id: machines.self, incarnation: machines.incarnation });
     return {
       changes: this.#changes.values().toSorted((a, b) => Date.parse(a.at) - Date.parse(b.at)),
       outages: outagesOf(this.#reports.values(), members, self),

@@ -8,10 +8,7 @@ import { endpoint, type Endpoint } from '../http/endpoint.ts';
 import { takeLiveBackup } from '../spaces/live-backup.ts';
 import type { ServerContext } from './server-context.ts';
 
-export const backupRoute = ({
-  cluster: { folder, eras, machines },
-  spaces,
-}: ServerContext): Endpoint =>
+export const backupRoute = ({ cluster: { folder, eras }, spaces }: ServerContext): Endpoint =>
   endpoint({
     method: 'POST',
     path: '/api/v1/backups',
@@ -24,10 +21,8 @@ export const backupRoute = ({
     answers: { 200: { description: 'The backup, as `application/octet-stream`.' } },
     problems: ['unavailable'],
     handle: async () => {
-      if (machines !== undefined)
-        return refuseFailure({ type: 'unavailable', detail: BACK_UP_THE_ENGINE });
       if (folder === undefined)
-        return refuseFailure({ type: 'unavailable', detail: 'This server has no data folder.' });
+        return refuseFailure({ type: 'unavailable', detail: BACK_UP_THE_ENGINE });
       return {
         kind: 'bytes',
         fileName: 'stormglass.backup',

@@ -25,7 +25,6 @@ import {
   homeOf,
   LIST_WORKERS,
   machineIdsOf,
-  selfOf,
 } from '../cluster/machine-calls.ts';
 import { type HttpAnswer, json, refuseFailure } from '../http/answer.ts';
 import { endpoint, type Endpoint, queryEndpoint } from '../http/endpoint.ts';
@@ -55,11 +54,11 @@ const NO_ENGINE: Failure = {
 
 /** The machine with the fewest workers, among those that answer and stay. */
 async function machineForWorker(cluster: Cluster): Promise<MachineId> {
-  const ready = cluster.machines?.view().machines.filter(({ state }) => state === 'ready') ?? [];
+  const ready = cluster.machines.view().machines.filter(({ state }) => state === 'ready');
   const [fewest] = [...(await askAllMachines(cluster, LIST_WORKERS, null))]
     .filter(([machine]) => ready.some(({ id }) => id === machine))
     .toSorted(([, a], [, b]) => a.length - b.length);
-  return fewest?.[0] ?? selfOf(cluster);
+  return fewest?.[0] ?? cluster.machines.self;
 }
 
 async function endWorker(
@@ -112,7 +111,7 @@ const endMachine = (cluster: Cluster): Endpoint =>
     handle: async ({ param }, { signal }) => {
       const id = param('id');
       if (!machineIdsOf(cluster).includes(id)) return refuseFailure(noMachine(id));
-      if (cluster.machines === undefined) return refuseFailure(NO_ENGINE);
+      if (cluster.machines.isAlone) return refuseFailure(NO_ENGINE);
       const ended = await askMachine(cluster, id, END_MACHINE, signal);
       return ended.ok
         ? json(202, { id, state: signal === 'kill' ? 'killed' : 'draining' })

@@ -54,7 +54,7 @@ export function healthRoutes(
         const conditions = isOwner ? found : found && withoutDetails(found);
         const degradation =
           conditions && withReadableConditions(headers, { conditions, damagedRecords });
-        const absence = cluster.machines && whyAbsent(cluster.machines);
+        const absence = whyAbsent(cluster.machines);
         if (absence !== undefined) return refuse(problemFor('unavailable', absence, degradation));
         const missing = conditions?.find(({ type }) => type === 'data-missing');
         if (missing === undefined && workers.some(({ state }) => state === 'running')) {

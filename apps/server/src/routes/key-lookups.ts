@@ -71,7 +71,7 @@ export const keyLookupRoute = (context: ServerContext): Endpoint =>
     handle: async (_input, { keys }) => {
       const { cluster } = context;
       // A value that another machine has replaced comes with its events.
-      if (cluster.machines !== undefined && keys.some(({ etag }) => etag !== undefined))
+      if (!cluster.machines.isAlone && keys.some(({ etag }) => etag !== undefined))
         await cluster.whenLogged();
       const states: string[] = [];
       let lengthLeft = ANSWER_MB_MAX * 1024 * 1024;

@@ -12,7 +12,6 @@ import { refusalDuringUpgrade } from '@stormglass/control';
 import { type Key, MAIN_SPACE, versionOf } from '@stormglass/core';
 import { failureOfRefusal } from '@stormglass/runtime';
 import type { Cluster } from '../cluster/cluster.ts';
-import { selfOf } from '../cluster/machine-calls.ts';
 import { type HttpAnswer, json, refuse, refuseFailure } from '../http/answer.ts';
 import { bodyEndpoint, endpoint, type Endpoint } from '../http/endpoint.ts';
 import { problemFor } from '../http/problem-document.ts';
@@ -49,7 +48,7 @@ async function answerReplicas(
   const found = await cluster.gateway.replicas(key, count).catch(failureOfRefusal);
   if (found === undefined) return missingKey(key);
   if ('detail' in found) return refuseFailure(found);
-  const holders = cluster.machines?.view().holders;
+  const { holders } = cluster.machines.view();
   return json(200, {
     key,
     tier: found.wasInMemory ? 'memory' : 'engine',
@@ -57,7 +56,7 @@ async function answerReplicas(
     count: found.count,
     replicas: found.holders.map(({ node, value }) => ({
       storage: node,
-      machine: holders === undefined ? selfOf(cluster) : holders.get(node)?.machine,
+      machine: holders.get(node)?.machine,
       version: toVersionVector(versionOf(value)),
       preview: valuePreviewOf(value),
     })),

@@ -165,7 +165,7 @@ export class Autoscaler {
       this.#machines.set(machine, { threads: report.threads, pool: report.pool });
       if (report.spanMs <= SPAN_MS_MAX) this.#open.add(machine, report, weight);
     });
-    const epoch = this.#deps.cluster.machines?.view().epoch;
+    const epoch = this.#deps.cluster.machines.view().epoch;
     this.#open.hasMoves ||= epoch !== this.#epoch;
     this.#epoch = epoch;
     const { ids } = this.#peers;
@@ -225,7 +225,7 @@ export class Autoscaler {
         this.#last.hasMoves ||
         this.#open.hasMoves ||
         Math.max(load.workers / this.#threads(), load.storage) > CROWDED * this.#peers.serving,
-      saveMs: machines?.engine().saveMs,
+      saveMs: machines.engine()?.saveMs,
     };
     return subjectsOf(client.registry, this.#records.settings.objective).map((subject) => {
       const call = callAt([this.#last, this.#open], subject.of, percentileOf(subject.objective));
@@ -250,7 +250,7 @@ export class Autoscaler {
       objectives: judged.flatMap(({ state }) => state ?? []),
     };
     const plan = planCluster(snapshot, this.#records.settings);
-    if (this.#deps.cluster.machines !== undefined || plan.wanted === 1) return plan;
+    if (!this.#deps.cluster.machines.isAlone || plan.wanted === 1) return plan;
     const alone = `${plan.wanted} machines are wanted, but this server runs without \`ENGINE\`, so none can join it.`;
     return { ...plan, unmet: [alone, ...plan.unmet] };
   }
@@ -266,7 +266,7 @@ export class Autoscaler {
     for (const action of actions) this.#note({ ...action, at: this.#now(), wanted });
     const { cluster, wallMs } = this.#deps;
     // Nothing follows the plan of a single server, and its released viewers would get a gap under load.
-    if (cluster.machines === undefined) return;
+    if (cluster.machines.isAlone) return;
     const total = (part: keyof Report['pool']): number =>
       this.#machines.values().reduce((sum, { pool }) => sum + pool[part], 0);
     const snapshot = {

@@ -100,8 +100,8 @@ export class MachineScaling {
         () => undefined,
       );
     });
-    machines?.peers.serve(TOPICS.report, () => this.report());
-    machines?.peers.serve(TOPICS.verdict, (body) => {
+    machines.peers.serve(TOPICS.report, () => this.report());
+    machines.peers.serve(TOPICS.verdict, (body) => {
       this.follow(verdict.parse(body));
       return null;
     });

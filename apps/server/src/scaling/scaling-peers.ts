@@ -5,7 +5,6 @@ import { refusalDuringUpgrade } from '@stormglass/control';
 import type { MachineId } from '@stormglass/core';
 import { nodeTimers } from '@stormglass/node';
 import type { Cluster } from '../cluster/cluster.ts';
-import { selfOf } from '../cluster/machine-calls.ts';
 import type { MachineScaling } from './machine-scaling.ts';
 import { type Report, report, TOPICS, type Verdict } from './reports.ts';
 
@@ -33,32 +32,34 @@ export class ScalingPeers {
 
   /** The number of machines that serve and stay. */
   get serving(): number {
-    const members = this.#cluster.machines?.view().machines ?? [];
+    const members = this.#cluster.machines.view().machines;
     return Math.max(1, members.filter(({ state }) => state === 'ready').length);
   }
 
   /** This machine, and the others that may be called. */
   get ids(): readonly MachineId[] {
-    return [selfOf(this.#cluster), ...this.#others()];
+    return [this.#cluster.machines.self, ...this.#others()];
   }
 
   /** A late report still reaches `take`, because its machine has begun to count anew. */
   async gather(take: (machine: MachineId, report: Report, weight: number) => void): Promise<void> {
     const calls = this.#others().map(async (id) => {
-      const answer = await this.#cluster.machines?.peers.call(id, TOPICS.report, null);
+      const answer = await this.#cluster.machines.peers.call(id, TOPICS.report, null);
       take(id, report.parse(answer), 1);
     });
     const others = inTime(calls);
-    take(selfOf(this.#cluster), await this.#own.report(), this.#isUpgrading() ? this.serving : 1);
+    take(
+      this.#cluster.machines.self,
+      await this.#own.report(),
+      this.#isUpgrading() ? this.serving : 1,
+    );
     await others;
   }
 
   tell(verdictFor: (machine: MachineId) => Verdict): Promise<void> {
-    this.#own.follow(verdictFor(selfOf(this.#cluster)));
-    const peers = this.#cluster.machines?.peers;
-    return inTime(
-      this.#others().map(async (id) => peers?.call(id, TOPICS.verdict, verdictFor(id))),
-    );
+    this.#own.follow(verdictFor(this.#cluster.machines.self));
+    const peers = this.#cluster.machines.peers;
+    return inTime(this.#others().map(async (id) => peers.call(id, TOPICS.verdict, verdictFor(id))));
   }
 
   #isUpgrading(): boolean {
@@ -67,7 +68,7 @@ export class ScalingPeers {
 
   #others(): readonly MachineId[] {
     const { machines } = this.#cluster;
-    if (machines === undefined || this.#isUpgrading()) return [];
+    if (this.#isUpgrading()) return [];
     const members = machines.view().machines.filter(({ state }) => state !== 'joining');
     return members.map(({ id }) => id).filter((id) => id !== machines.self);
   }

@@ -42,7 +42,7 @@ const crossed = ({ machinesMin, machinesMax }: ScalingSettings): Failure => ({
 });
 
 export class ScalingRecords {
-  readonly #cluster: TableDependencies['cluster'];
+  readonly #cluster: Pick<Cluster, 'machines'>;
   readonly #settings: SharedTable<ScalingSettings>;
   readonly #wanted: SharedTable<z.infer<typeof wantedRecord>>;
   readonly #misses: SharedTable<Misses>;
@@ -90,14 +90,15 @@ export class ScalingRecords {
   /** The last controller's decision, unless the whole cluster has started since. */
   get wanted(): number | undefined {
     const saved = this.#wanted.get(KEY);
-    return saved?.generation === this.#cluster.machines?.view().generation
-      ? saved?.wanted
+    return saved?.generation === this.#cluster.machines.view().generation
+      ? saved.wanted
       : undefined;
   }
 
   async saveWanted(wanted: number): Promise<void> {
-    const generation = this.#cluster.machines?.view().generation;
-    if (generation === undefined) return;
+    const { isAlone, view } = this.#cluster.machines;
+    if (isAlone) return;
+    const { generation } = view();
     const saved = this.#wanted.get(KEY);
     if (saved?.wanted === wanted && saved.generation === generation) return;
     await this.#change(this.#wanted, () => succeed([[KEY, { wanted, generation }]]));

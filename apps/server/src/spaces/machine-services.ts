@@ -2,7 +2,7 @@
  * The services that every machine of a cluster has, for synchronous invocations and keys of `main`. They store
  * nothing: definitions come from the scheduler's registry, and runs go to the controller's history.
  */
-import { MAIN_SPACE, must } from '@stormglass/core';
+import { MAIN_SPACE } from '@stormglass/core';
 import { AssignedRuns } from '../invocations/assigned-runs.ts';
 import { RemoteResponses } from '../invocations/remote-responses.ts';
 import { RunReporter } from '../invocations/run-reporter.ts';
@@ -11,7 +11,7 @@ import { makeServices, type ManagedServices, type ServicesDependencies } from '.
 /** The machine answers the controller from now on. `close` hands it the last run records. */
 export function manageMachineServices(deps: ServicesDependencies): ManagedServices {
   const { cluster, onBug } = deps;
-  const machines = must(cluster.machines, 'only a cluster on an engine has machine services');
+  const { machines } = cluster;
   const { services } = makeServices(deps, {
     machine: machines.self,
     onSettled: (record) => {

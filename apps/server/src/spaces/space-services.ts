@@ -109,12 +109,14 @@ export function makeServices(deps: ServicesDependencies, ofMachine?: OfMachine):
   const history: RunHistory = new RunHistory({
     epochMs,
     thread: deps.historyThread,
-    engine: cluster.machines && { store: cluster.ownStore, nowMs },
+    engine: cluster.machines.isAlone ? undefined : { store: cluster.ownStore, nowMs },
     onRecorded: (ids) => invocations.release(ids),
     onCondition: (detail) => cluster.conditions.set('history-unavailable', detail),
   });
   const machines =
-    ofMachine === undefined && cluster.space === MAIN_SPACE ? cluster.machines : undefined;
+    ofMachine === undefined && cluster.space === MAIN_SPACE && !cluster.machines.isAlone
+      ? cluster.machines
+      : undefined;
   const assigner = machines && new Assigner(machines, (id) => responses.has(id));
   const queue = new DurableQueue(cluster, INVOCATIONS_MAX, assigner, deps.timers);
   const onEnded = (id: InvocationId): void => {

@@ -87,7 +87,8 @@ function usualBanner(url: string, { host }: Config): readonly string[] {
 
 function describeCluster({ machines, ring }: Cluster, config: Config): readonly string[] {
   const parts = [count(config.workers, 'worker'), count(ring.nodes.length, 'storage node')];
-  if (machines === undefined)
+  const engine = machines.engine();
+  if (engine === undefined)
     return [
       `${parts.join(', ')}, data in ${config.dataDir}. Ctrl-C stops everything.`,
       ...(hasLocalCluster(config.dataDir) ? localClusterNotice(config.dataDir) : []),
@@ -95,7 +96,7 @@ function describeCluster({ machines, ring }: Cluster, config: Config): readonly 
   return [
     `This is machine ${machines.self}, with ${parts[0]}. The cluster has ` +
       `${count(machines.view().machines.length, 'machine')} and ${parts[1]}.`,
-    `Its data is in PostgreSQL ${machines.engine().version}. Ctrl-C hands over and stops this machine.`,
+    `Its data is in PostgreSQL ${engine.version}. Ctrl-C hands over and stops this machine.`,
   ];
 }
 
@@ -238,7 +239,7 @@ export async function runServer(variables: NodeJS.ProcessEnv): Promise<void> {
     const { forClass } = progress;
     const { url, cluster } = progress.server;
     // Only the controller knows the secret of its own link.
-    const hasOwnerLink = cluster.machines?.controller() === cluster.machines?.self;
+    const hasOwnerLink = cluster.machines.controller() === cluster.machines.self;
     const banner = (hasOwnerLink ? forClass?.bannerOf(url) : undefined) ?? usualBanner(url, config);
     announce([...banner, ...describeCluster(cluster, config)]);
   } catch (error) {

@@ -106,21 +106,26 @@ export function exportTraces(
 ): TraceExport {
   const { router, startedAtMs, whenLogged, machines } = cluster;
   const ids = new RunIds();
-  const provider = makeProvider(settings, logger, ids, machines?.self);
+  const provider = makeProvider(
+    settings,
+    logger,
+    ids,
+    machines.isAlone ? undefined : machines.self,
+  );
   if (typeof provider === 'string') {
     logger.error(`${provider}, so no traces are exported`);
     return { tracing: undefined, close: () => Promise.resolve() };
   }
   const spans = new RunSpans(provider.getTracer('stormglass'), startedAtMs, ids, isScheduled);
   const stopListening = router.onAppend(spans.add);
-  const stopServing = machines?.peers.serve(ANSWERED, async (body) => {
+  const stopServing = machines.peers.serve(ANSWERED, async (body) => {
     spans.addAnswer(answered.parse(body));
     return null;
   });
   const close = async (): Promise<void> => {
     await whenLogged();
     stopListening();
-    stopServing?.();
+    stopServing();
     spans.close();
     const timeUp = new Promise((resolve) => void setTimeout(resolve, CLOSE_MS_MAX).unref());
     // The exporter has logged a failure already.

@@ -37,8 +37,8 @@ export function traceOnMachine(
   const sampler = samplerOf(settings);
   if (sampler === undefined) return undefined;
   const toController = (facts: Answered): void => {
-    const controller = machines?.controller();
-    if (controller !== undefined) machines?.peers.notify(controller, ANSWERED, facts);
+    const controller = machines.controller();
+    if (controller !== undefined) machines.peers.notify(controller, ANSWERED, facts);
   };
   return {
     traceparentOf: (invocation) => {

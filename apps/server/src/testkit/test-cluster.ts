@@ -31,6 +31,7 @@ import type { Cluster } from '../cluster/cluster.ts';
 import { Eras } from '../cluster/eras.ts';
 import { Incarnations } from '../cluster/incarnations.ts';
 import { SessionTokenSigner } from '../cluster/session-token-signer.ts';
+import { soleMachine } from '../cluster/sole-machine.ts';
 import { Conditions } from '../data/conditions.ts';
 import { createLogWithImages } from '../event-log/cluster-image.ts';
 import { EventRouter } from '../event-log/event-router.ts';
@@ -217,6 +218,7 @@ export async function startTestCluster({
     eras,
     ownStore,
     nodeStore,
+    machines: soleMachine(roles.ring.nodes, startedAtMs),
     conditions: new Conditions(logger),
     log,
     router,

@@ -6,7 +6,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Machines } from '@stormglass/control';
-import { firstNumberOf, MAIN_SPACE, must } from '@stormglass/core';
+import { firstNumberOf, MAIN_SPACE } from '@stormglass/core';
 import {
   EngineClock,
   MachineLinks,
@@ -97,6 +97,7 @@ async function joinCluster(engine: Engine, onController: (store: Store) => void)
   const machines: Machines = {
     self: id,
     incarnation,
+    isAlone: false,
     view: machine.view,
     onChange: () => nothing,
     controller: () => machine.view().holders.get(CONTROLLER)?.machine,
@@ -154,7 +155,7 @@ export async function startTestMachines(count: number, { hasHistory = true } = {
     const held = Promise.withResolvers<Store>();
     const cluster = await joinCluster(engine, held.resolve);
     const settings = { ...TEST_SETTINGS, metrics: new Metrics(), nowMs: Date.now };
-    const path = join(folder, must(cluster.machines, 'it has joined').self, 'history.sqlite');
+    const path = join(folder, cluster.machines.self, 'history.sqlite');
     const history = hasHistory ? { path, bytesMax: 16 * 1024 * 1024 } : undefined;
     let own: Promise<FastifyInstance> | undefined;
     void held.promise.then(async (ownStore) => {

@@ -124,8 +124,9 @@ export class TrafficReader {
     const { cluster, history } = this.#deps;
     const askedAt = Math.floor(history.nowMs() / 1_000);
     const answers = await askAllMachines(cluster, LIST_WORKERS, null);
-    const silentMachines = (cluster.machines?.view().machines ?? [])
-      .filter(({ id, state }) => state !== 'joining' && !answers.has(id))
+    const silentMachines = cluster.machines
+      .view()
+      .machines.filter(({ id, state }) => state !== 'joining' && !answers.has(id))
       .map(({ id }) => id);
     if (silentMachines.length > 0) this.#silentSeconds.add(askedAt - 1).add(askedAt);
     for (const second of this.#silentSeconds)

@@ -12,9 +12,9 @@ const PROBE_MS = 250;
 
 /** Whether the store and every machine answer. Hangs for as long as one of them does. */
 export async function probeCluster({ ownStore, machines }: Cluster): Promise<boolean> {
-  const serving = machines?.view().machines.filter(({ state }) => state === 'ready') ?? [];
+  const serving = machines.view().machines.filter(({ state }) => state === 'ready');
   const asked = serving.map(async ({ id }) =>
-    machines?.peers.call(id, TOPICS.assigned, null).catch(ignoreUnreachable),
+    machines.peers.call(id, TOPICS.assigned, null).catch(ignoreUnreachable),
   );
   const loaded = ownStore.load('probe').then(() => undefined, failureOfRefusal);
   const [refusal, answers] = await Promise.all([loaded, Promise.all(asked)]);

@@ -1,5 +1,5 @@
 /**
- * The other machines, as the server of a cluster on an engine sees them.
+ * The machines of the cluster, as one of them sees them. A single server has `soleMachine`.
  */
 import type { InvocationId, MachineId } from '@stormglass/core';
 import type { ClusterView, MachineWaits } from '@stormglass/runtime';
@@ -17,6 +17,8 @@ export interface EngineStatus {
 export interface Machines {
   readonly self: MachineId;
   readonly incarnation: number;
+  /** This is a single server: it has no engine, so no machine can join it. */
+  readonly isAlone: boolean;
   readonly view: () => ClusterView;
   /** Listens until the returned function is called. */
   readonly onChange: (listener: (view: ClusterView, before: ClusterView) => void) => () => void;
@@ -34,7 +36,7 @@ export interface Machines {
   /** The bytes that wait on this machine's links to all others. */
   readonly backlogBytes: () => number;
   readonly peers: Peers;
-  readonly engine: () => EngineStatus;
+  readonly engine: () => EngineStatus | undefined;
   readonly isStopping: () => boolean;
   /** Makes this machine stop in order, as SIGTERM does. */
   readonly stop: () => void;
