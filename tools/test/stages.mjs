@@ -37,6 +37,7 @@ export const UNIT_FOLDERS = [
   'packages/runtime',
   'packages/control',
   'packages/simulator',
+  'packages/lab',
   'packages/lessons',
   'packages/functions',
   'packages/node',

@@ -4,9 +4,16 @@
  */
 import { hash, randomBytes } from 'node:crypto';
 import { EventEmitter } from 'node:events';
-import { MachineEnded, type Machines } from '@stormglass/control';
+import { Calls, MachineEnded, type Machines } from '@stormglass/control';
 import { type MachineId, MAIN_SPACE } from '@stormglass/core';
-import { EngineClock, Lending, startMemoryTrimmer, type Tunnels } from '@stormglass/node';
+import {
+  EngineClock,
+  Lending,
+  nodeTimers,
+  startMemoryTrimmer,
+  storedCodec,
+  type Tunnels,
+} from '@stormglass/node';
 import {
   type ClusterView,
   CONTROLLER,
@@ -34,6 +41,7 @@ import { loansOf } from './loans.ts';
 import { serveMachineCalls, serveWhileStarting } from './machine-calls.ts';
 import { emitMachineChanges } from './machine-events.ts';
 import { logLosses } from './machine-losses.ts';
+import { nodePorts } from './node-ports.ts';
 import { releaseOf } from './release.ts';
 import { addWorkers, RoleHost } from './role-host.ts';
 import { WATERMARK_AHEAD_MS, watermarkedEngine } from './watermarked-engine.ts';
@@ -171,6 +179,11 @@ async function startOn(
     onEvent: (entry) => jointLog.add(router.append(entry)),
     onReplaced: config.hasPreviews ? (key, before) => jointLog.addReplaced(key, before) : undefined,
   });
+  const calls = new Calls(() => connections.links.self.id, connections.links, {
+    timers: nodeTimers,
+    codecOf: storedCodec,
+    warn: (error, message) => logger.warn({ err: error }, message),
+  });
   const jointLog: JointLog = new JointLog({
     hub: host.hub,
     links: connections.links,
@@ -195,7 +208,7 @@ async function startOn(
     changes,
     onController,
   });
-  const endStarting = serveWhileStarting(connections.links);
+  const endStarting = serveWhileStarting(calls);
   const { id, incarnation, founding, client, ring, compactor, ownStore } = await join(machine);
   options.onJoined(id);
   const { generation, originMs } = machine.view();
@@ -241,6 +254,7 @@ async function startOn(
     backlogBytes: () =>
       machine.view().machines.reduce((sum, one) => sum + connections.links.backlogBytes(one.id), 0),
     peers: connections.links,
+    calls,
     engine: () => ({ ...connections.engineStatus(), saveMs: options.meter.saveMs() }),
     isStopping: () => isStopping,
     stop: options.onStop,
@@ -253,6 +267,7 @@ async function startOn(
     client,
     ring,
     compactor,
+    ports: nodePorts(logger, () => Math.floor(clock.wallMs())),
     space: MAIN_SPACE,
     gateway: client,
     startedAtMs: originMs,
@@ -287,7 +302,7 @@ async function startOn(
     cluster,
     whenController: controller.promise.then((store) => controlOf(cluster, store, jointLog, config)),
     scratchFolder: scratch.path,
-    nowMs: () => Math.floor(clock.wallMs()),
+    nowMs: cluster.ports.nowMs,
     drain: async () => {
       isStopping = true;
       await Promise.all([machine.drain(), lending.drain()]);

@@ -7,17 +7,11 @@ import {
   condition,
   type MachineStatus,
 } from '@stormglass/contract';
-import { type Machines, upgradeOf } from '@stormglass/control';
+import { type Machines, type OwnStatus, upgradeOf } from '@stormglass/control';
 import type { MachineId, StorageId } from '@stormglass/core';
 import { CONTROLLER } from '@stormglass/runtime';
 import type { Cluster } from './cluster.ts';
-import {
-  askAllMachines,
-  GET_STATUS,
-  machineIdsOf,
-  type OwnStatus,
-  statusOfMachine,
-} from './machine-calls.ts';
+import { askAllMachines, GET_STATUS, machineIdsOf, statusOfMachine } from './machine-calls.ts';
 import { releaseOf } from './release.ts';
 
 type NodeStatus = ClusterStatus['storage'][number];

@@ -69,7 +69,10 @@ export class SharedTable<T> {
   async load(): Promise<void> {
     const { cluster, isCopy, warn } = this.#deps;
     const { name } = this.#definition;
-    const machines = cluster.space === MAIN_SPACE ? cluster.machines : undefined;
+    const machines =
+      cluster.space === MAIN_SPACE && cluster.machines?.isAlone === false
+        ? cluster.machines
+        : undefined;
     const warnOfCopies = (error: unknown): void => warn(error, `${name} cannot be copied`);
     if (isCopy && machines !== undefined) {
       this.#follower = new TableFollower(machines, name, this.#apply);

@@ -3,7 +3,13 @@
  * never ends.
  */
 import { machineIdOf, type StorageId } from '@stormglass/core';
-import { type Machines, type Peers, PeerUnreachable } from '@stormglass/control';
+import {
+  Calls,
+  type ControlPorts,
+  type Machines,
+  type Peers,
+  PeerUnreachable,
+} from '@stormglass/control';
 import { type ClusterView, CONTROLLER, PROTOCOL_VERSION } from '@stormglass/runtime';
 
 import { releaseOf } from './release.ts';
@@ -13,29 +19,19 @@ const NO_WAITS = { engineMs: 0, storageMs: 0 };
 
 const nothing = (): undefined => undefined;
 
-/** A call goes straight to its handler, without encoding. */
-function directPeers(): Peers {
-  const handlers = new Map<string, Parameters<Peers['serve']>[1]>();
-  return {
-    call: async (_machine, topic, body) => {
-      const handler = handlers.get(topic);
-      if (handler === undefined) throw new PeerUnreachable();
-      return handler(body, SELF);
-    },
-    notify: (_machine, topic, body) => {
-      handlers.get(topic)?.(body, SELF);
-      return true;
-    },
-    serve: (topic, handler) => {
-      handlers.set(topic, handler);
-      return () => void (handlers.get(topic) === handler && handlers.delete(topic));
-    },
-    onLink: () => nothing,
-  };
-}
+const NOBODY: Peers = {
+  call: () => Promise.reject(new PeerUnreachable()),
+  notify: () => false,
+  serve: () => nothing,
+  onLink: () => nothing,
+};
 
 /** @param originMs when `at` of events was 0, in milliseconds since 1970 */
-export function soleMachine(storageNodes: readonly StorageId[], originMs: number): Machines {
+export function soleMachine(
+  storageNodes: readonly StorageId[],
+  originMs: number,
+  ports: ControlPorts,
+): Machines {
   const self = { id: SELF, incarnation: 1, address: '', release: releaseOf(), leaseMs: Infinity };
   const view: ClusterView = {
     epoch: 1,
@@ -59,7 +55,8 @@ export function soleMachine(storageNodes: readonly StorageId[], originMs: number
     isLinked: () => true,
     isQuiet: () => false,
     backlogBytes: () => 0,
-    peers: directPeers(),
+    peers: NOBODY,
+    calls: new Calls(() => SELF, undefined, ports),
     engine: nothing,
     isStopping: () => false,
     stop: nothing,

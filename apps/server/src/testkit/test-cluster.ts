@@ -30,6 +30,7 @@ import { onTestFinished } from 'vitest';
 import type { Cluster } from '../cluster/cluster.ts';
 import { Eras } from '../cluster/eras.ts';
 import { Incarnations } from '../cluster/incarnations.ts';
+import { nodePorts } from '../cluster/node-ports.ts';
 import { SessionTokenSigner } from '../cluster/session-token-signer.ts';
 import { soleMachine } from '../cluster/sole-machine.ts';
 import { Conditions } from '../data/conditions.ts';
@@ -210,6 +211,7 @@ export async function startTestCluster({
     client: roles.client,
     ring: roles.ring,
     compactor: roles.compactor,
+    ports: nodePorts(logger),
     space: MAIN_SPACE,
     gateway: roles.client,
     startedAtMs,
@@ -218,7 +220,7 @@ export async function startTestCluster({
     eras,
     ownStore,
     nodeStore,
-    machines: soleMachine(roles.ring.nodes, startedAtMs),
+    machines: soleMachine(roles.ring.nodes, startedAtMs, nodePorts(logger)),
     conditions: new Conditions(logger),
     log,
     router,

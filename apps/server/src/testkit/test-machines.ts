@@ -27,6 +27,7 @@ import type { FastifyInstance } from 'fastify';
 import { onTestFinished, vi } from 'vitest';
 import type { Cluster } from '../cluster/cluster.ts';
 import { foundGeneration, readFounding } from '../cluster/founding.ts';
+import { nodePorts } from '../cluster/node-ports.ts';
 import { buildMachineApp } from '../compose-machine.ts';
 import { buildApp } from '../compose.ts';
 import { Conditions } from '../data/conditions.ts';
@@ -34,6 +35,7 @@ import { createLogWithImages } from '../event-log/cluster-image.ts';
 import { EventRouter } from '../event-log/event-router.ts';
 import { Metrics } from '../metrics/metrics.ts';
 import { senderTo, TEST_SETTINGS, type TestApp } from './test-app.ts';
+import { testCalls } from './test-calls.ts';
 import { inProcessSupervisor } from './test-cluster.ts';
 
 const { logger } = TEST_SETTINGS;
@@ -109,6 +111,7 @@ async function joinCluster(engine: Engine, onController: (store: Store) => void)
     isQuiet: links.isQuiet,
     backlogBytes: () => 0,
     peers: links,
+    calls: testCalls(id, links),
     engine: () => ({ kind: 'postgres', version: '', standbys: 0, saveMs: 0 }),
     isStopping: () => false,
     stop: nothing,
@@ -127,6 +130,7 @@ async function joinCluster(engine: Engine, onController: (store: Store) => void)
   const cluster: Cluster = {
     ...founded,
     ...{ client, ring, compactor, supervisor, ownStore, machines, log, router, images },
+    ports: nodePorts(logger),
     space: MAIN_SPACE,
     gateway: client,
     startedAtMs: machine.view().originMs,

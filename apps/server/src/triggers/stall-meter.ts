@@ -12,7 +12,9 @@ const PROBE_MS = 250;
 
 /** Whether the store and every machine answer. Hangs for as long as one of them does. */
 export async function probeCluster({ ownStore, machines }: Cluster): Promise<boolean> {
-  const serving = machines.view().machines.filter(({ state }) => state === 'ready');
+  const serving = machines
+    .view()
+    .machines.filter(({ id, state }) => state === 'ready' && id !== machines.self);
   const asked = serving.map(async ({ id }) =>
     machines.peers.call(id, TOPICS.assigned, null).catch(ignoreUnreachable),
   );
