@@ -235,7 +235,7 @@ async function startOn(
   connections.links.onTunnel((tunnel, from) => lending.accept(tunnel, from), 'worker');
   const stopTrimming = startMemoryTrimmer(logger);
   let isStopping = false;
-  const machines: Cluster['machines'] = {
+  const machines: EngineCluster['cluster']['machines'] = {
     self: id,
     incarnation,
     isAlone: false,
