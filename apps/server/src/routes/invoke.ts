@@ -8,7 +8,17 @@ import {
   invocationAccepted,
   invocationResult,
 } from '@stormglass/contract';
-import { type InvocationTarget, refusalDuringUpgrade } from '@stormglass/control';
+import {
+  bindDagArguments,
+  bindFunctionArguments,
+  type BoundRequest,
+  type InvocationTarget,
+  outputOf,
+  refusalDuringUpgrade,
+  resultsBeside,
+  type Submission,
+  withActionParameters,
+} from '@stormglass/control';
 import {
   type ConsistencyLevel,
   fail,
@@ -29,18 +39,7 @@ import {
 } from '../http/idempotency-key.ts';
 import { parseQuery } from '../http/parse-query.ts';
 import { problemOf } from '../http/problem-document.ts';
-import { traceparentHeader } from '../http/traceparent.ts';
-import {
-  bindDagArguments,
-  bindFunctionArguments,
-  withActionParameters,
-} from '../invocations/bind-arguments.ts';
-import { outputOf, resultsBeside } from '../invocations/invocation-record.ts';
-import {
-  type BoundRequest,
-  inTraceOf,
-  type Submission,
-} from '../invocations/invocation-service.ts';
+import { inTraceOf, traceparentHeader } from '../http/traceparent.ts';
 import { bindDraft, type BoundDraft, type SentDraft } from './bind-draft.ts';
 import type { MachineContext } from './server-context.ts';
 

@@ -8,8 +8,8 @@ import {
   secretDetail,
   secretList,
 } from '@stormglass/contract';
+import { invalidName, shown } from '@stormglass/control';
 import { NAME_PATTERN } from '@stormglass/core';
-import { invalidName } from '../catalog/catalog.ts';
 import {
   answerResult,
   type HttpAnswer,
@@ -19,7 +19,7 @@ import {
   refuseFailure,
 } from '../http/answer.ts';
 import { bodyEndpoint, endpoint, type Endpoint } from '../http/endpoint.ts';
-import { problemFor, shown } from '../http/problem-document.ts';
+import { problemFor } from '../http/problem-document.ts';
 import { normalEntry } from '../outbound/host-pattern.ts';
 import { canBeFound } from '../outbound/redaction.ts';
 import { secretNotFound } from '../outbound/secrets.ts';

@@ -2,39 +2,43 @@
  * The services that each space has of its own, `main` included. They know only their space's view of the
  * cluster, so none of them can reach another space.
  */
-import { boundsOf, refusalDuringUpgrade } from '@stormglass/control';
+import {
+  ApiKeys,
+  Assigner,
+  BatchWriter,
+  boundsOf,
+  BundleImporter,
+  Catalog,
+  Copies,
+  DurableQueue,
+  type FunctionDrafter,
+  type FunctionLoader,
+  InvocationService,
+  KeptResponses,
+  refusalDuringUpgrade,
+  RemoteRuns,
+  RunDirectory,
+  Schedules,
+  serveResponses,
+  Triggers,
+} from '@stormglass/control';
 import { type InvocationId, MAIN_SPACE, type MachineId } from '@stormglass/core';
-import { nodeTimers } from '@stormglass/node';
 import { INVOCATIONS_MAX, type Timers } from '@stormglass/runtime';
-import { BatchWriter } from '../bundles/batch-writer.ts';
-import { BundleImporter } from '../bundles/bundle-importer.ts';
-import { Catalog } from '../catalog/catalog.ts';
 import type { FunctionAnalyzer } from '../catalog/function-analyzer.ts';
-import { type FunctionDrafter, makeFunctionDrafter } from '../catalog/function-drafter.ts';
+import { makeFunctionDrafter } from '../catalog/function-drafter.ts';
 import type { Cipher } from '../cluster/cipher.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { type ExampleCatalog, makeExampleCatalog } from '../examples/example-catalog.ts';
 import type { HistorySettings } from '../history/history-service.ts';
 import type { HistoryThread } from '../history/history-thread.ts';
 import { RunHistory } from '../history/history.ts';
-import { Assigner } from '../invocations/assigner.ts';
-import { DurableQueue } from '../invocations/durable-queue.ts';
-import { InvocationService } from '../invocations/invocation-service.ts';
-import { KeptResponses } from '../invocations/kept-responses.ts';
-import { serveResponses } from '../invocations/remote-responses.ts';
-import { RemoteRuns } from '../invocations/remote-runs.ts';
-import { RunDirectory } from '../invocations/run-directory.ts';
 import type { Metrics } from '../metrics/metrics.ts';
 import { TrafficReader } from '../traffic/traffic-reader.ts';
-import { ApiKeys } from '../triggers/api-keys.ts';
 import type { EndpointsAccess } from '../triggers/endpoints-access.ts';
-import { Schedules } from '../triggers/schedules.ts';
-import { Triggers } from '../triggers/triggers.ts';
 import { Masking } from '../outbound/masking.ts';
 import { OutboundHosts } from '../outbound/outbound-hosts.ts';
 import { Secrets } from '../outbound/secrets.ts';
 import type { LoadBuilder } from '../packages/load-builder.ts';
-import { Copies } from './copies.ts';
 
 export interface SpaceServices {
   readonly cluster: Cluster;
@@ -94,18 +98,18 @@ interface OfMachine {
 
 interface MadeServices {
   readonly services: SpaceServices;
-  /** These two exist on the controller of a cluster, for `main`. Other spaces run on its machine alone. */
-  readonly assigner: Assigner | undefined;
+  /** Exists on the controller of a cluster, for `main`. Other spaces run on its machine alone. */
   readonly remote: RemoteRuns | undefined;
   readonly responses: KeptResponses;
-  readonly queue: DurableQueue;
+  /** Ends the queue's pauses and the assigner's tries. */
+  readonly queueing: AbortController;
 }
 
 export function makeServices(deps: ServicesDependencies, ofMachine?: OfMachine): MadeServices {
   const { cluster, analyzeFunction, metrics, nowMs, onBug } = deps;
   const { startedAtMs: epochMs, whenLogged, log } = cluster;
   const bounds = boundsOf(cluster);
-  const catalog = new Catalog(cluster, nowMs);
+  const catalog = new Catalog(cluster);
   const history: RunHistory = new RunHistory({
     epochMs,
     thread: deps.historyThread,
@@ -117,8 +121,15 @@ export function makeServices(deps: ServicesDependencies, ofMachine?: OfMachine):
     ofMachine === undefined && cluster.space === MAIN_SPACE && !cluster.machines.isAlone
       ? cluster.machines
       : undefined;
-  const assigner = machines && new Assigner(machines, (id) => responses.has(id));
-  const queue = new DurableQueue(cluster, INVOCATIONS_MAX, assigner, deps.timers);
+  const queueing = new AbortController();
+  const scope = { timers: cluster.ports.timers, signal: queueing.signal };
+  const assigner = machines && new Assigner(machines, scope, (id) => responses.has(id));
+  const queue = new DurableQueue(
+    cluster,
+    { ...scope, timers: deps.timers ?? scope.timers },
+    INVOCATIONS_MAX,
+    assigner,
+  );
   const onEnded = (id: InvocationId): void => {
     if (history.isRecording) runs.onAdded(id);
     else invocations.release([id]);
@@ -147,6 +158,7 @@ export function makeServices(deps: ServicesDependencies, ofMachine?: OfMachine):
     },
   });
   const responses: KeptResponses = new KeptResponses({
+    ports: cluster.ports,
     store: cluster.ownStore,
     history: cluster.valueChanges && history,
     masking,
@@ -159,6 +171,7 @@ export function makeServices(deps: ServicesDependencies, ofMachine?: OfMachine):
     history,
     log,
     store: cluster.ownStore,
+    turns: cluster.ports.turns,
     pinsMax: bounds?.pins,
     epochMs,
     whenLogged,
@@ -171,8 +184,12 @@ export function makeServices(deps: ServicesDependencies, ofMachine?: OfMachine):
     analyzeFunction,
   );
   const { endpoints } = deps;
-  const triggers = new Triggers({ cluster, catalog, endpoints, nowMs });
+  const triggers = new Triggers({ cluster, catalog, endpoints });
   const draftFunction = makeFunctionDrafter({ ...deps, catalog });
+  const loadFunctions: FunctionLoader = async (definitions) => {
+    const { loadCheck } = await deps.loadBuilder();
+    return loadCheck.run({ definitions, secrets: [...(masking.readable ?? [])] });
+  };
   const parts = { cluster, catalog, triggers };
   const batches = new BatchWriter(parts);
   const services = {
@@ -192,7 +209,14 @@ export function makeServices(deps: ServicesDependencies, ofMachine?: OfMachine):
     examples,
     batches,
     copies: new Copies(cluster, catalog, batches),
-    bundles: new BundleImporter({ ...deps, ...parts, batches, draftFunction, secrets, masking }),
+    bundles: new BundleImporter({
+      ...parts,
+      batches,
+      endpoints,
+      draftFunction,
+      loadFunctions,
+      hasSecret: (name) => secrets.get(name) !== undefined,
+    }),
     triggers,
     apiKeys: new ApiKeys({ ...deps, catalog, triggers }),
     endpoints,
@@ -201,12 +225,12 @@ export function makeServices(deps: ServicesDependencies, ofMachine?: OfMachine):
     masking,
     cipher: deps.cipher,
   };
-  return { services, assigner, remote, responses, queue };
+  return { services, remote, responses, queueing };
 }
 
 /** Begins to open the history at once. */
 export function manageServices(deps: ServicesDependencies): ManagedServices {
-  const { services, assigner, remote, responses, queue } = makeServices(deps);
+  const { services, remote, responses, queueing } = makeServices(deps);
   const { cluster, catalog, history, invocations, runs, batches } = services;
   const { log } = cluster;
   const stopMasking = cluster.router.maskWith(cluster.space, services.masking.inEvent);
@@ -217,15 +241,21 @@ export function manageServices(deps: ServicesDependencies): ManagedServices {
   cluster.valueChanges?.on(`replaced in ${cluster.space}`, history.addReplaced);
   // In a cluster the machines' own services answer for `main`, and ask these once they have resumed.
   const machines = remote && cluster.machines;
-  let stopKeeping = machines
+  const stopKeeping = machines
     ? undefined
     : cluster.client.outbound.keepWith(cluster.space, responses);
+  const serving = new AbortController();
   const opened = deps.history && history.open(deps.history);
   const term = new AbortController();
-  const schedules = new Schedules({ ...deps, ...services, timers: deps.timers ?? nodeTimers });
+  const schedules = new Schedules({ ...services, timers: deps.timers });
+  const scheduling = new AbortController();
+  const stopSchedules = (): Promise<void> => {
+    scheduling.abort();
+    return schedules.whenStopped();
+  };
   return {
     services,
-    stopSchedules: () => schedules.close(),
+    stopSchedules,
     start: async () => {
       await Promise.all([
         services.outboundHosts.lead(term.signal),
@@ -239,20 +269,19 @@ export function manageServices(deps: ServicesDependencies): ManagedServices {
       await batches.undoInterrupted();
       await responses.open();
       await invocations.resume();
-      if (machines !== undefined) stopKeeping = serveResponses(machines, responses);
+      if (machines !== undefined) serveResponses(machines, responses, serving.signal);
       responses.forgetEnded();
-      remote?.start();
+      remote?.start(serving.signal);
       await runs.resumePins();
-      await schedules.start(term.signal);
+      await schedules.start(scheduling.signal);
     },
     close: async () => {
-      assigner?.close();
-      queue.close();
-      await schedules.close();
+      queueing.abort();
+      await stopSchedules();
       term.abort();
       stopKeeping?.();
       await Promise.all([cluster.whenLogged(), opened]);
-      remote?.close();
+      serving.abort();
       stopListening();
       stopMasking();
       cluster.valueChanges?.off(`replaced in ${cluster.space}`, history.addReplaced);

@@ -3,6 +3,7 @@
  * cache and one executor on the server's own transport.
  */
 import type { WorkerStatus } from '@stormglass/contract';
+import { EventRouter } from '@stormglass/control';
 import { MAIN_SPACE, type WorkerId } from '@stormglass/core';
 import { createIsolateHost, decodeForIsolates } from '@stormglass/functions';
 import {
@@ -35,7 +36,6 @@ import { SessionTokenSigner } from '../cluster/session-token-signer.ts';
 import { soleMachine } from '../cluster/sole-machine.ts';
 import { Conditions } from '../data/conditions.ts';
 import { createLogWithImages } from '../event-log/cluster-image.ts';
-import { EventRouter } from '../event-log/event-router.ts';
 
 const STORAGE = 's1';
 

@@ -2,12 +2,16 @@
  * An invocation service without history or workers. Invocations of its function wait at the scheduler until
  * they are cancelled.
  */
+import {
+  type BoundRequest,
+  Catalog,
+  type ControlCluster,
+  DurableQueue,
+  InvocationService,
+} from '@stormglass/control';
 import { succeed } from '@stormglass/core';
 import type { ArgumentMap } from '@stormglass/runtime';
-import { Catalog } from '../catalog/catalog.ts';
 import { RunHistory } from '../history/history.ts';
-import { DurableQueue } from '../invocations/durable-queue.ts';
-import { type BoundRequest, InvocationService } from '../invocations/invocation-service.ts';
 import { startTestCluster } from './test-cluster.ts';
 import { Masking } from '../outbound/masking.ts';
 
@@ -27,6 +31,13 @@ export const requestFor = (name: string, args: ArgumentMap = new Map()) =>
     trace: false,
   });
 
+export const makeTestQueue = (cluster: ControlCluster, capacity?: number): DurableQueue =>
+  new DurableQueue(
+    cluster,
+    { timers: cluster.ports.timers, signal: new AbortController().signal },
+    capacity,
+  );
+
 export async function makeTestService(
   capacity?: number,
   listeners: Partial<
@@ -34,7 +45,7 @@ export async function makeTestService(
   > = {},
 ) {
   const cluster = await startTestCluster({ workers: 0 });
-  const catalog = new Catalog(cluster, Date.now);
+  const catalog = new Catalog(cluster);
   const source = 'export default () => 1';
   await catalog.putFunction({
     name: 'one',
@@ -45,7 +56,7 @@ export async function makeTestService(
     timeoutMs: 60_000,
     memoryMb: 8,
   });
-  const queue = new DurableQueue(cluster, capacity);
+  const queue = makeTestQueue(cluster, capacity);
   const service = new InvocationService({
     masking: new Masking(NO_SECRETS, () => 0),
     cluster,

@@ -1,0 +1,59 @@
+// Runs one of the commands of docs/cli.md. They only speak HTTP, and need nothing installed.
+import { createApiKey, deleteApiKey, listApiKeys } from './api-keys.mjs';
+import { exportSpace, importBundle } from './bundles.mjs';
+import { helpOf, isCommand, listOfGroup, readCall, usageOf } from './command-call.mjs';
+import { EXIT_CODES, failureOf } from '../base/command-failure.mjs';
+import { deploy, rollback } from './deploy.mjs';
+import { addHosts, listHosts, removeHosts } from './hosts.mjs';
+import { init } from './init.mjs';
+import { invoke } from './invoke.mjs';
+import { get, put } from './keys.mjs';
+import { logs } from './logs.mjs';
+import { endWithReader, print, remark, report } from '../base/output.mjs';
+import { deleteSecret, listSecrets, setSecret } from './secrets.mjs';
+
+const RUNNERS = {
+  init,
+  deploy,
+  rollback,
+  invoke,
+  logs,
+  get,
+  put,
+  export: exportSpace,
+  import: importBundle,
+  'secret set': setSecret,
+  'secret list': listSecrets,
+  'secret delete': deleteSecret,
+  'host add': addHosts,
+  'host list': listHosts,
+  'host remove': removeHosts,
+  'api-key create': createApiKey,
+  'api-key list': listApiKeys,
+  'api-key delete': deleteApiKey,
+};
+
+/**
+ * @param {string} name of a command, or of a group such as `secret`
+ * @param {readonly string[]} args
+ * @returns {Promise<number>} the exit code
+ */
+export async function runCommand(name, args) {
+  endWithReader();
+  if (!isCommand(name)) {
+    const isAsked = args.includes('--help') || args.includes('-h');
+    await (isAsked ? print : remark)(`Usage: stormglass ${name} ACTION …\n\n${listOfGroup(name)}`);
+    return isAsked ? 0 : EXIT_CODES.wrongInput;
+  }
+  try {
+    const call = readCall(name, args, process.env);
+    await (call === 'help' ? print(helpOf(name)) : RUNNERS[name](call));
+    return 0;
+  } catch (error) {
+    const failure = failureOf(error);
+    await report(failure, args.includes('--json'));
+    if (failure.problem.type === 'wrong-usage')
+      await remark(`${usageOf(name)}\n\`stormglass ${name} --help\` tells more.`);
+    return failure.exitCode;
+  }
+}

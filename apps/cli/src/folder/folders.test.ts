@@ -1,0 +1,352 @@
+// Folders as people have them, and exports that deploy as they were.
+import {
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { readCall } from '../commands/command-call.mjs';
+import { FolderReader } from './folder-reader.mjs';
+import { planFolder } from './plan-folder.mjs';
+import { FolderBundle } from './read-folder.mjs';
+import { writeFolder } from './write-folder.mjs';
+
+type Files = Readonly<Record<string, string | Buffer>>;
+
+function folderWith(files: Files): string {
+  const folder = mkdtempSync(join(tmpdir(), 'stormglass-folder-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  for (const [path, content] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    writeFileSync(join(folder, path), content);
+  }
+  return folder;
+}
+
+const bundleIn = (folder: string) => new FolderBundle(new FolderReader(folder));
+const read = (folder: string) => JSON.parse(bundleIn(folder).text);
+const F = 'export default () => 1';
+
+test('only functions are functions, each with the files and packages that it imports', () => {
+  const source = `import { z } from 'zod/mini';\r\nimport { m } from '../lib/money.js';\r\n${F}`;
+  const strays = [
+    'a.test.ts',
+    'b.spec.js',
+    'c.d.ts',
+    '.#a.ts',
+    'a.ts~',
+    '#a.ts#',
+    'a.ts.swp',
+    'README.md',
+    'node_modules/index.js',
+    '__tests__/index.js',
+    'shared/x.js',
+  ];
+  const folder = folderWith({
+    ...Object.fromEntries(strays.map((name) => [`functions/${name}`, '('])),
+    'functions/a.ts': `\uFEFF${source}`,
+    'functions/cart/index.cjs': Buffer.from(`\uFEFFrequire(/* own */ "./data")`, 'utf16le'),
+    'functions/cart/data.json': '{}',
+    'lib/money.ts': `export * from './rates'`,
+    'lib/rates/index.ts': '// 1',
+    'lib/unused.ts': '',
+    'dags/d.json': '\uFEFF{"name": "other", "nodes": []}\r\n',
+    'package.json': '{"dependencies": {"zod": "^4", "stormglass": "git+https://example.org/s"}}',
+    'stormglass.json': '{"functions": {"cart": {"timeoutMs": 5}}}',
+  });
+  expect(read(folder)).toEqual({
+    stormglass: 1,
+    functions: [
+      {
+        name: 'a',
+        source,
+        language: 'typescript',
+        packages: { zod: '^4' },
+        files: { '../lib/money.ts': `export * from './rates'`, '../lib/rates/index.ts': '// 1' },
+        project: {},
+      },
+      {
+        name: 'cart',
+        source: `require(/* own */ "./data")`,
+        language: 'javascript',
+        timeoutMs: 5,
+        files: { 'data.json': '{}' },
+        project: {},
+      },
+    ],
+    dags: [{ name: 'd', nodes: [] }],
+    triggers: [],
+  });
+});
+
+test.each([
+  [{ 'dags/d.json': '{\n "nodes": [1,]}' }, /^dags\/d\.json:2:14: .*comma/u],
+  [{ 'dags/d.json': '{"a": tru }' }, /^dags\/d\.json:1:10: /u],
+  [{ 'dags/d.json': '{\n // why\n}' }, /^dags\/d\.json:2:2: .*comments/u],
+  [{ 'dags/d.json': '{"a": "b' }, /^dags\/d\.json:1:9: .*ends too early/u],
+  [{ 'triggers/t.json': ' []' }, /^triggers\/t\.json:1:2: .*object/u],
+  [{ 'functions/a.ts': F }, /^functions\/a\.ts: functions\/a\.js is the function a too/u],
+  [{ 'functions/b.js': Buffer.from('\n// Köln', 'latin1') }, /^functions\/b\.js:2:5: .*UTF-8/u],
+  [{ 'stormglass.json': '{"functions": {\n"a": {"timeout": 1}}}' }, /^stormglass\.json:2:7: /u],
+  [{ 'stormglass.json': '{"functions": {"a": {},\n "b": {}}}' }, /^stormglass\.json:2:2: .*b\.js/u],
+])('%j is a mistake with a place', (files, message) => {
+  expect(() => read(folderWith({ 'functions/a.js': F, ...files }))).toThrow(message);
+});
+
+test.each([
+  [{ function: 'a', file: '../lib/m.ts', line: 3, column: 9 }, 'lib/m.ts 3 9'],
+  [
+    { function: 'a', errors: [{ field: '/functions/0/memoryMb', message: '' }] },
+    'stormglass.json 2 3',
+  ],
+  [{ dag: 'd', errors: [{ field: '/dags/0/nodes/1/id', message: '' }] }, 'dags/d.json 2 2'],
+  [{ dag: 'd', function: 'none', node: 'b' }, 'dags/d.json 2 1'],
+])('the refusal %j is located', (fields, place) => {
+  const folder = folderWith({
+    'functions/a.js': F,
+    'dags/d.json': '{"nodes": [{"id": "a", "x": [{"id": "]"}]},\n{"id": "b"}]}',
+    'stormglass.json': '{"functions": {"a": {\n  "memoryMb": 1}}}',
+  });
+  const { file, line, column } = bundleIn(folder).locate({ type: '', detail: '', ...fields });
+  expect(`${file} ${line} ${column}`).toBe(place);
+});
+
+/** The first function of a folder, which imports these names. Objects are written as JSON. */
+function importing(names: readonly string[], files: Record<string, unknown>, below = '') {
+  const texts = Object.entries(files).map(([path, one]) => [
+    path,
+    typeof one === 'string' ? one : JSON.stringify(one),
+  ]);
+  const source = `${names.map((one) => `import '${one}';`).join('')}${F}`;
+  const folder = folderWith({ ...Object.fromEntries(texts), [`${below}functions/a.js`]: source });
+  return read(join(folder, below)).functions[0];
+}
+
+test('a name that means own code is that code, or is refused', () => {
+  const own = {
+    '@/m': '../lib/m.ts',
+    config: '../lib/config/index.ts',
+    '#x/m.js': '../lib/m.ts',
+    '#dep': 'ms',
+    '@shop/ui/button': '../../ui/src/button.js',
+    linked: '../vendor/main.js',
+  };
+  const missing = ['@/none', '#none', 'unbuilt', 'git'];
+  const { project, files } = importing(
+    [...Object.keys(own), ...missing, 'zod'],
+    {
+      'package.json': { workspaces: ['*'] },
+      'base.json':
+        '{"compilerOptions": {"baseUrl": "app/lib", /* why */ "paths": {"@/*": ["./*"],}}}',
+      'ui/package.json': {
+        name: '@shop/ui',
+        exports: { './*': { types: './x', import: './src/*.js' } },
+      },
+      'ui/src/button.js': '',
+      'unbuilt/package.json': { name: 'unbuilt', main: 'dist/index.js' },
+      'app/package.json': {
+        imports: { '#x/*': './lib/*', '#dep': 'ms' },
+        dependencies: { linked: 'file:vendor', git: 'user/repo' },
+      },
+      'app/tsconfig.json': { extends: '../base' },
+      'app/lib/m.ts': '',
+      'app/lib/config/index.ts': '',
+      'app/vendor/package.json': { main: 'main.js' },
+      'app/vendor/main.js': '',
+    },
+    'app/',
+  );
+  expect(project.aliases).toEqual({ '': own });
+  expect(Object.keys(project.refused)).toEqual(missing);
+  expect(Object.keys(files)).toHaveLength(4);
+});
+
+const MID = { version: '1.0.0', dependencies: { leaf: '^1' } };
+const DECLARED = { 'package.json': { devDependencies: { mid: '^1.0.0' } } };
+
+test.each<Record<string, unknown>>([
+  {
+    'package-lock.json': {
+      packages: {
+        'node_modules/mid': MID,
+        'node_modules/leaf': { version: '2.0.0' },
+        'node_modules/mid/node_modules/leaf': { version: '1.0.1' },
+      },
+    },
+  },
+  {
+    'package-lock.json': {
+      dependencies: {
+        mid: { version: '1.0.0', requires: { leaf: '^1' } },
+        leaf: { version: '1.0.1' },
+      },
+    },
+  },
+  {
+    'yarn.lock': '',
+    'node_modules/mid/package.json': { name: 'mid', ...MID },
+    'node_modules/leaf/package.json': { name: 'leaf', version: '1.0.1' },
+  },
+])('the versions are those that run in the folder: %#', (files) => {
+  const { packages, project } = importing(['mid'], { ...DECLARED, ...files });
+  expect([packages, project]).toEqual([
+    { mid: '^1.0.0' },
+    {
+      packages: { mid: 'mid@1.0.0' },
+      lock: { 'mid@1.0.0': { dependencies: { leaf: 'leaf@1.0.1' } }, 'leaf@1.0.1': {} },
+    },
+  ]);
+});
+
+test.each([
+  [{ 'package-lock.json': { packages: {} } }, /does not have mid/u],
+  [{ 'pnpm-lock.yaml': '' }, /pnpm-lock\.yaml .* node_modules/u],
+  [{ 'package.json': { dependencies: { mid: '1' }, overrides: { leaf: '1' } } }, /overrides/u],
+  [
+    {
+      'package-lock.json': {
+        packages: {
+          'node_modules/mid': MID,
+          'node_modules/leaf': { version: '1.0.0', resolved: 'git+ssh://x' },
+        },
+      },
+    },
+    /mid needs leaf, which does not come from a registry/u,
+  ],
+])('versions that the server cannot have are refused: %j', (files, reason) => {
+  expect(importing(['mid'], { ...DECLARED, ...files }).project.refused.mid).toMatch(reason);
+});
+
+test('without a lock file, the nearest package.json has the range', () => {
+  const nearer = { 'functions/package.json': { peerDependencies: { mid: '1.2.0' } } };
+  expect(importing(['mid'], { ...DECLARED, ...nearer }).packages).toEqual({ mid: '1.2.0' });
+});
+
+test('code and definitions that are not sent are named, but no test, note or hidden file', () => {
+  const named = [
+    'stormglass.jsonc',
+    'functions/orders/create.ts',
+    'functions/page.tsx',
+    'functions/pay/handler.js',
+    'dags/old/d.json',
+    'triggers/a.yaml',
+    'lib/unused.ts',
+  ];
+  const quiet = [
+    'lib/used.ts',
+    'functions/a.test.tsx',
+    'functions/.b.js',
+    'dags/notes.txt',
+    'stormglass.d.ts',
+  ];
+  const files = Object.fromEntries([...named, ...quiet].map((path) => [path, '']));
+  const folder = folderWith({ ...files, 'functions/a.js': `import '../lib/used'; ${F}` });
+  expect(bundleIn(folder).passedOver.map(({ file }) => file)).toEqual(named);
+});
+
+const WITH_ENVIRONMENTS = {
+  'functions/a.js': F,
+  'functions/b.js': F,
+  'stormglass.json': `{
+    // For all functions
+    "env": {"BASE": "http://all/*", "MODE": "test", "OWN": "all"},
+    "environments": {"live": {"url": "https://live.example", "env": {"MODE": "live", "OWN": "live"}}},
+    "functions": {"b": {"env": {"OWN": "b"} /* wins */,},},
+  }`,
+};
+
+test("a function has the variables of all, then the environment's, then its own", () => {
+  const folder = folderWith(WITH_ENVIRONMENTS);
+  const live = JSON.parse(new FolderBundle(new FolderReader(folder), 'live').text);
+  expect(
+    [...read(folder).functions, ...live.functions].map(({ env }) => Object.values(env)),
+  ).toEqual([
+    ['http://all/*', 'test', 'all'],
+    ['http://all/*', 'test', 'b'],
+    ['http://all/*', 'live', 'live'],
+    ['http://all/*', 'live', 'b'],
+  ]);
+  const functions = live.functions.map((one: object) => ({
+    ...one,
+    timeoutMs: 10_000,
+    memoryMb: 64,
+  }));
+  const plan = planFolder(new FolderReader(folder), { ...live, functions }, 'live');
+  expect(writeFolder(folder, plan)).toEqual([]);
+});
+
+test('--env chooses the server, also from a folder further down', () => {
+  const folder = join(folderWith(WITH_ENVIRONMENTS), 'functions');
+  const call = (...args: string[]) =>
+    readCall('deploy', [folder, ...args], { STORMGLASS_URL: 'http://other' });
+  expect(call('--env', 'live')).toMatchObject({ server: { address: 'https://live.example' } });
+  expect(call('--env=live', '--url=host:1')).toMatchObject({
+    server: { address: 'http://host:1' },
+  });
+  expect(() => call('--env', 'life')).toThrow('no environment life, only live');
+});
+
+function bundled(name: string, files?: Record<string, string>, zod?: string) {
+  const imports = [...Object.keys(files ?? {}).map((file) => `./${file}`), ...(zod ? ['zod'] : [])];
+  const source = `${imports.map((one) => `import '${one}';`).join('')}${F}`;
+  return {
+    name,
+    source,
+    language: 'javascript',
+    files,
+    packages: zod ? { zod } : undefined,
+    project: {},
+  };
+}
+
+function exportTo(folder: string, functions: readonly ReturnType<typeof bundled>[]) {
+  const whole = functions.map((one) => ({ timeoutMs: 10_000, memoryMb: 64, ...one }));
+  const plan = planFolder(new FolderReader(folder), { functions: whole, dags: [], triggers: [] });
+  return writeFolder(folder, plan);
+}
+
+test('an export deploys as it was, whatever the paths of its files, and stays in its folder', () => {
+  const functions = [
+    bundled('a', { '../lib/money.ts': '// 1' }, '4.1.0'),
+    bundled('b', { '../lib/money.ts': '// 2' }, '4.2.0'),
+    bundled('c', { 'storage.js': '\uFEFF// 3\r\n', '../../lib/money.ts': '// 1' }),
+    bundled('d', { '../../../outside.js': '', 'index.js': '' }),
+    bundled('e', { '../package.json': '{}', '../dags/x.json': '{}' }),
+    bundled('f', { '../lib/money.ts': '// 1', '../other.js': '' }),
+    {
+      ...bundled('g', { '../lib/back.js': 'import "../functions/tax"', 'tax.js': '// 4' }),
+      source: `import '../lib/back.js';${F}`,
+    },
+    bundled('node_modules', { 'x.js': '' }),
+  ];
+  const parent = folderWith({
+    'export/functions/a.ts': F,
+    'export/package.json': '{"name": "mine"}',
+  });
+  const folder = join(parent, 'export');
+  expect(exportTo(folder, functions)).toEqual(
+    expect.arrayContaining(['functions/a.js', 'lib/money.ts', 'functions/c/storage.js']),
+  );
+  const deployed = read(folder);
+  expect(deployed.functions).toEqual(expect.arrayContaining(functions));
+  expect([deployed.functions.length, deployed.dags]).toEqual([functions.length, []]);
+  expect(exportTo(folder, functions)).toEqual([]);
+  expect(readdirSync(parent)).toEqual(['export']);
+  expect(readFileSync(join(folder, 'package.json'), 'utf8')).toContain('mine');
+});
+
+test('an export writes neither through a link nor into git', () => {
+  const [folder, outside] = [folderWith({}), folderWith({})];
+  symlinkSync(outside, join(folder, 'lib'));
+  expect(() => exportTo(folder, [bundled('a', { '../lib/x.js': '' })])).toThrow(
+    /^lib\/x\.js: A link/u,
+  );
+  expect(() => exportTo(folder, [bundled('a', { '../.git/config': '' })])).toThrow(/no folder/u);
+  expect([readdirSync(outside), readdirSync(join(folder, 'functions'))]).toEqual([[], []]);
+});

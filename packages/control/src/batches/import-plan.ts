@@ -1,0 +1,336 @@
+/**
+ * Compares the definitions of a bundle with those of a space, and decides what becomes of each. It checks
+ * DAGs and triggers against the functions as they will be, so that they can change together.
+ */
+import type { BundleImported, ConflictChoice } from '@stormglass/contract';
+import { mapInSlices } from '../service/map-in-slices.ts';
+import {
+  type Dag,
+  dagsCalledBy,
+  describeDagProblem,
+  fail,
+  type Failure,
+  type FunctionDefinition,
+  functionsCalledBy,
+  isNoteName,
+  type Result,
+  succeed,
+  validateDag,
+  withSubDags,
+} from '@stormglass/core';
+import { emptyDag, NOUNS } from '../catalog/catalog.ts';
+import { type DagDraft, type FunctionDraft, withCallees } from '../catalog/drafts.ts';
+import { areEqualDags, areEqualFunctions } from '../catalog/equal-versions.ts';
+import type { NamedBody } from '../triggers/check-trigger.ts';
+import { routeOf } from '../triggers/triggers.ts';
+import { type BatchDependencies, digestOfTrigger } from './batch-intent.ts';
+import type { Batch, Change, Names } from './batch-writer.ts';
+import { freeName } from './free-name.ts';
+
+export interface Drafts {
+  readonly functions: readonly FunctionDraft[];
+  readonly dags: readonly DagDraft[];
+  readonly triggers: readonly NamedBody[];
+  /** The names to delete, none of which the drafts have. */
+  readonly removed?: Names | undefined;
+  readonly onConflict?: ConflictChoice | undefined;
+  readonly enableTriggers?: boolean | undefined;
+}
+
+interface Named {
+  readonly name: string;
+}
+
+/** The fate of one list of a bundle. */
+class ListPlan<Draft extends Named, Present extends Named> {
+  readonly changes = new Map<string, Change<Draft, Present>>();
+  readonly equal: Draft[] = [];
+  /** The names with other content, of which the server's stays. */
+  readonly kept: string[] = [];
+  readonly copies = new Map<string, string>();
+  readonly list: string;
+  readonly #names: ReadonlySet<string>;
+  readonly #find: (name: string) => Present | undefined;
+
+  constructor(
+    list: string,
+    bundled: readonly Named[],
+    find: (name: string) => Present | undefined,
+  ) {
+    this.list = list;
+    this.#names = new Set(bundled.map(({ name }) => name));
+    this.#find = find;
+  }
+
+  /** The name that a reference in the bundle comes to; `undefined` if the bundle has no such entry. */
+  nameOf(name: string): string | undefined {
+    return this.copies.get(name) ?? (this.#names.has(name) ? name : undefined);
+  }
+
+  drafts(): ReadonlyMap<string, Draft> {
+    return new Map(Array.from(this.changes, ([name, { draft }]) => [name, draft]));
+  }
+
+  add(draft: Draft, isEqual: (present: Present) => boolean, choice: ConflictChoice = 'keep'): void {
+    const { name } = draft;
+    const before = this.#find(name);
+    if (before !== undefined && isEqual(before)) this.equal.push(draft);
+    else if (before === undefined || choice === 'replace')
+      this.changes.set(name, { draft, before });
+    else if (choice === 'keep') this.kept.push(name);
+    else {
+      const free = freeName(
+        name,
+        (one) => this.#names.has(one) || this.changes.has(one) || this.#find(one) !== undefined,
+      );
+      this.copies.set(name, free);
+      this.changes.set(free, { draft: { ...draft, name: free } });
+    }
+  }
+}
+
+const NAMES_SHOWN_MAX = 5;
+
+function namesTaken(names: readonly string[]): Failure {
+  const more = names.length - NAMES_SHOWN_MAX;
+  const listed = names.slice(0, NAMES_SHOWN_MAX).join(', ') + (more > 0 ? ` and ${more} more` : '');
+  const detail =
+    `The server has ${listed} with other content, so nothing was imported. ` +
+    'Set "onConflict" to keep, replace or copy.';
+  return { type: 'names-taken', detail, names };
+}
+
+export const unlessEmpty = <T>(list: T[]): T[] | undefined => (list.length > 0 ? list : undefined);
+
+/** Such as `functions/charge`. */
+export const pathsOf = (names: Partial<Names> = {}): string[] =>
+  Object.entries(names).flatMap(([list, ofList]) => ofList.map((name) => `${list}/${name}`));
+
+export class ImportPlan {
+  readonly #deps: BatchDependencies;
+  readonly #drafts: Drafts;
+  readonly #functions;
+  readonly #dags;
+  readonly #triggers;
+
+  constructor(deps: BatchDependencies, drafts: Drafts) {
+    const { catalog, triggers } = deps;
+    this.#deps = deps;
+    this.#drafts = drafts;
+    this.#functions = new ListPlan<FunctionDraft, FunctionDefinition>(
+      'functions',
+      drafts.functions,
+      catalog.functions.named,
+    );
+    this.#dags = new ListPlan<DagDraft, Dag>('dags', drafts.dags, catalog.dags.named);
+    this.#triggers = new ListPlan<NamedBody, NamedBody>('triggers', drafts.triggers, (name) => {
+      const trigger = triggers.get(name);
+      return trigger && { ...triggers.bodyOf(trigger), name };
+    });
+  }
+
+  async make(): Promise<Result<Omit<Batch, 'keys'> & { readonly answer: BundleImported }>> {
+    const { functions, dags, triggers, onConflict } = this.#drafts;
+    const { turns } = this.#deps.cluster.ports;
+    await mapInSlices(turns, functions, (draft) =>
+      this.#functions.add(draft, (present) => areEqualFunctions(present, draft), onConflict),
+    );
+    // A DAG's turn comes after those of its sub-DAGs, whose copies it must name.
+    const bundled = new Map(dags.map((draft) => [draft.name, draft]));
+    const ordered = withSubDags(bundled.keys(), (name) => bundled.get(name));
+    await mapInSlices(turns, [...ordered.values()], (draft) => this.#addDag(draft));
+    await mapInSlices(turns, triggers, (body) => this.#addTrigger(body));
+    const taken = this.#names(({ kept }) => kept);
+    if (onConflict === undefined && taken.length > 0) return fail(namesTaken(taken));
+    const failure =
+      this.#checkRemoved() ?? (await this.#checkDags()) ?? (await this.#checkTriggers());
+    if (failure !== undefined) return fail(failure);
+    return succeed({
+      functions: [...this.#functions.changes.values()],
+      dags: this.#changedDags(),
+      triggers: this.#changedTriggers(),
+      removed: this.#removedInOrder(),
+      answer: this.#answer(),
+    });
+  }
+
+  /** A name outside the bundle may be a former one. */
+  #functionName(name: string): string {
+    return this.#functions.nameOf(name) ?? this.#deps.catalog.functions.find(name)?.name ?? name;
+  }
+
+  #dagName(name: string): string {
+    return this.#dags.nameOf(name) ?? this.#deps.catalog.dags.find(name)?.name ?? name;
+  }
+
+  readonly #functionAfter = (name: string): FunctionDefinition | undefined => {
+    const draft = this.#functions.changes.get(name)?.draft;
+    return draft === undefined
+      ? this.#deps.catalog.functions.named(name)
+      : { ...draft, version: 0 };
+  };
+
+  readonly #dagAfter = (name: string): DagDraft | undefined =>
+    this.#dags.changes.get(name)?.draft ?? this.#deps.catalog.dags.named(name);
+
+  /** Each after its sub-DAGs, also those that it contains through a DAG outside the bundle. */
+  #changedDags(): Batch['dags'] {
+    const { changes } = this.#dags;
+    const ordered = withSubDags(changes.keys(), this.#dagAfter);
+    return [...ordered.keys()].flatMap((name) => changes.get(name) ?? []);
+  }
+
+  #addDag(bundled: DagDraft): void {
+    const nodes = withCallees(bundled.nodes, {
+      function: (name) => this.#functionName(name),
+      dag: (name) => this.#dagName(name),
+    });
+    const ids = new Set(nodes.map(({ id }) => id));
+    const present = this.#deps.catalog.dags.named(bundled.name)?.layout;
+    const layout =
+      bundled.layout ??
+      (present && new Map([...present].filter(([id]) => ids.has(id) || isNoteName(id))));
+    const draft = { ...bundled, nodes, ...(layout && { layout }) };
+    this.#dags.add(draft, (before) => areEqualDags(before, draft), this.#drafts.onConflict);
+  }
+
+  #addTrigger(bundled: NamedBody): void {
+    const { onConflict, enableTriggers = false } = this.#drafts;
+    const present = this.#deps.triggers.get(bundled.name);
+    // Only `replace` switches on what is here, or else a second import would not find its own triggers equal.
+    const state =
+      onConflict === 'replace' || enableTriggers || bundled.enabled === false
+        ? bundled.enabled
+        : undefined;
+    const body = {
+      ...bundled,
+      function: bundled.function && this.#functionName(bundled.function),
+      dag: bundled.dag && this.#dagName(bundled.dag),
+      enabled: state ?? present?.enabled,
+    };
+    const isNew = present === undefined || onConflict === 'copy';
+    const enabled = isNew ? enableTriggers && bundled.enabled !== false : body.enabled;
+    // A copy would need the route of its original.
+    const hasSameRoute = body.http !== undefined && routeOf(body) === routeOf(present ?? {});
+    this.#triggers.add(
+      { ...body, enabled },
+      (before) => digestOfTrigger(before) === digestOfTrigger(body),
+      onConflict === 'copy' && hasSameRoute ? 'keep' : onConflict,
+    );
+  }
+
+  #changedTriggers(): readonly NamedBody[] {
+    return Array.from(this.#triggers.changes.values(), ({ draft }) => draft);
+  }
+
+  /** Each DAG before its sub-DAGs. */
+  #removedInOrder(): Names | undefined {
+    const { removed } = this.#drafts;
+    if (removed === undefined) return undefined;
+    const ordered = [...withSubDags(removed.dags, this.#deps.catalog.dags.named).keys()];
+    return { ...removed, dags: ordered.filter((name) => removed.dags.includes(name)).toReversed() };
+  }
+
+  /** Finds a DAG or trigger that stays, and runs something that goes. */
+  #checkRemoved(): Failure | undefined {
+    const { removed } = this.#drafts;
+    if (removed === undefined) return undefined;
+    const { catalog, triggers } = this.#deps;
+    const gone = new Set(pathsOf(removed));
+    const dags = new Map([
+      ...catalog.dags.all().map((one) => [one.name, one] as const),
+      ...this.#dags.drafts(),
+    ]);
+    const bodies = new Map<string, Pick<NamedBody, 'function' | 'dag'>>([
+      ...triggers.all().map((one) => [one.name, triggers.bodyOf(one)] as const),
+      ...this.#triggers.drafts(),
+    ]);
+    const uses = [
+      ...[...dags].flatMap(([name, { nodes }]) =>
+        nodes.map((callee) => ({ user: 'dag' as const, name, callee })),
+      ),
+      ...Array.from(bodies, ([name, callee]) => ({ user: 'trigger' as const, name, callee })),
+    ];
+    for (const { user, name, callee } of uses) {
+      const kind = callee.dag === undefined ? 'function' : 'dag';
+      if (gone.has(`${user}s/${name}`) || !gone.has(`${kind}s/${callee[kind]}`)) continue;
+      const detail = `The ${NOUNS[kind]} ${callee[kind]} would be deleted, but ${user}s/${name} runs it. Nothing has changed.`;
+      return { type: `${kind}-in-use`, detail, [kind]: callee[kind], [user]: name };
+    }
+    return undefined;
+  }
+
+  /** A DAG that is broken on the server already may come back as it is. */
+  async #checkDags(): Promise<Failure | undefined> {
+    const { changes, equal } = this.#dags;
+    const touched = new Set(changes.keys());
+    const names = equal.map(({ name }) => name);
+    for (const [name, dag] of withSubDags(names, this.#dagAfter)) {
+      if (
+        functionsCalledBy(dag).some((one) => this.#functions.changes.has(one)) ||
+        dagsCalledBy(dag).some((one) => touched.has(one))
+      )
+        touched.add(name);
+    }
+    const affected = equal.filter(({ name }) => touched.has(name));
+    for (const draft of [...this.#changedDags().map((change) => change.draft), ...affected]) {
+      const { turns } = this.#deps.cluster.ports;
+      if (turns.isSliceOver()) await turns.nextTurn();
+      const dag = [...this.#dags.copies].find(([, to]) => to === draft.name)?.[0] ?? draft.name;
+      if (draft.nodes.length === 0) return { ...emptyDag, dag };
+      const [problem] = validateDag(draft, this.#functionAfter, this.#dagAfter);
+      if (problem !== undefined) return { ...problem, detail: describeDagProblem(problem), dag };
+    }
+    return undefined;
+  }
+
+  #checkTriggers(): Promise<Failure | undefined> {
+    const changes = { function: this.#functions.changes, dag: this.#dags.changes };
+    const affected = this.#triggers.equal.filter(({ function: name = '', dag }) =>
+      dag === undefined ? changes.function.has(name) : changes.dag.has(dag),
+    );
+    return this.#deps.triggers.check(
+      [...affected, ...this.#changedTriggers()],
+      {
+        function: (name) => changes.function.get(name)?.draft,
+        dag: (name) => changes.dag.get(name)?.draft,
+      },
+      this.#drafts.removed?.triggers,
+    );
+  }
+
+  #names(select: (plan: ListPlan<Named, Named>) => readonly string[]): string[] {
+    return this.#lists().flatMap((plan) => select(plan).map((name) => `${plan.list}/${name}`));
+  }
+
+  #lists(): readonly ListPlan<Named, Named>[] {
+    return [this.#functions, this.#dags, this.#triggers];
+  }
+
+  #answer(): BundleImported {
+    const changed = (isNew: boolean): string[] =>
+      this.#names(({ changes }) =>
+        [...changes].flatMap(([name, { before }]) =>
+          (before === undefined) === isNew ? name : [],
+        ),
+      );
+    const copies = this.#lists().flatMap(({ list, copies: made }) =>
+      Array.from(made, ([from, to]) => [`${list}/${from}`, `${list}/${to}`] as const),
+    );
+    const { removed } = this.#drafts;
+    const broken = this.#deps.catalog
+      .brokenBy({ functions: this.#functions.drafts(), dags: this.#dags.drafts() })
+      .filter(
+        (name) => this.#dags.nameOf(name) === undefined && removed?.dags.includes(name) !== true,
+      );
+    return {
+      created: changed(true),
+      updated: changed(false),
+      unchanged: this.#names(({ equal, kept }) => [...equal.map(({ name }) => name), ...kept]),
+      kept: unlessEmpty(this.#names(({ kept }) => kept)),
+      copies: copies.length > 0 ? Object.fromEntries(copies) : undefined,
+      deleted: unlessEmpty(pathsOf(removed)),
+      breaks: unlessEmpty(broken),
+    };
+  }
+}

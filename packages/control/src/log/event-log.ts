@@ -1,0 +1,240 @@
+/**
+ * A ring of the newest events, addressed by sequence number. Each reader has its own cursor, so a slow
+ * reader costs the log nothing, and events are parsed only on demand.
+ */
+import {
+  type CountedRead,
+  type EventKind,
+  eventKinds,
+  type EventRecord,
+  encodedEntry,
+  type ReadOutcome,
+  type LogEntry,
+} from '@stormglass/contract';
+import type { InvocationId } from '@stormglass/core';
+import { RunSummaries, type RunSummary } from './run-summaries.ts';
+
+/** Roughly the events of 1,000 traced invocations of a five-node DAG. */
+const EVENT_LOG_CAPACITY = 32_768;
+/**
+ * Characters of all events. Reached only with huge events, such as those of a key with thousands of
+ * siblings.
+ */
+const EVENT_LOG_LENGTH_MAX = 16 * 1024 * 1024;
+
+/** Holds the texts of the events, numbered from 1, where they cost the garbage collector nothing. */
+export interface TextRing {
+  readonly push: (text: string) => void;
+  readonly at: (number: number) => string;
+  readonly dropOldest: () => void;
+}
+
+export interface LogFollower {
+  /** Called just before an event is evicted, while the log still has it. */
+  readonly evicting: (seq: number, head: EventHead) => void;
+}
+
+/** Stays readable after the log has evicted the event. */
+export interface TracedEvent {
+  readonly kind: EventKind;
+  /** JSON text of the record. */
+  readonly text: () => string;
+}
+
+/** The metadata of an event, available without parsing it. */
+export interface EventHead extends Pick<LogEntry, 'kind' | 'invocation' | 'read' | 'mergedAt'> {
+  readonly run: RunSummary | undefined;
+}
+
+const numberOfKind = new Map(eventKinds.map((kind, number) => [kind, number]));
+const outcomes: readonly ReadOutcome[] = ['hit', 'miss', 'upstream'];
+const NO_READ = 0;
+const SERVER = 'server';
+
+export class EventLog {
+  readonly runs = new RunSummaries();
+  readonly #capacity: number;
+  readonly #lengthMax: number;
+  readonly #bytes: TextRing;
+  readonly #at: Float64Array;
+  readonly #kinds: Uint8Array;
+  /** 1 + the index of a read's outcome; 0 for other events. */
+  readonly #reads: Uint8Array;
+  /** Index into `#placeNames`: the emitting worker, or the storage node of a merge. */
+  readonly #places: Uint16Array;
+  readonly #lengths: Uint32Array;
+  /** Each event's run, or only its id if the run has no summary. */
+  readonly #owners: (RunSummary | InvocationId | undefined)[] = [];
+  readonly #placeNames: string[] = [SERVER];
+  /** JSON text of records, made when one is first read and shared by all readers. */
+  readonly #texts = new Map<number, string>();
+  readonly #listeners = new Set<(entry: LogEntry) => void>();
+  readonly #follower: LogFollower | undefined;
+  #newest = 0;
+  #oldest = 1;
+  /** Characters of all events in the ring. */
+  #length = 0;
+
+  constructor(
+    ringOf: (capacity: number) => TextRing,
+    capacity: number = EVENT_LOG_CAPACITY,
+    follower?: LogFollower,
+    lengthMax = EVENT_LOG_LENGTH_MAX,
+  ) {
+    this.#capacity = capacity;
+    this.#lengthMax = lengthMax;
+    this.#follower = follower;
+    this.#bytes = ringOf(capacity);
+    this.#at = new Float64Array(capacity);
+    this.#kinds = new Uint8Array(capacity);
+    this.#reads = new Uint8Array(capacity);
+    this.#places = new Uint16Array(capacity);
+    this.#lengths = new Uint32Array(capacity);
+  }
+
+  /** The sequence number of the newest event, 0 before the first. */
+  get newest(): number {
+    return this.#newest;
+  }
+
+  /**
+   * The smallest sequence number that can still be read; one beyond the newest when the log is
+   * empty.
+   */
+  get oldest(): number {
+    return this.#oldest;
+  }
+
+  readonly append = (entry: LogEntry): void => {
+    while (this.#isFullFor(entry)) this.#dropOldest();
+    const { kind, invocation, read, length } = entry;
+    this.#newest += 1;
+    this.#length += length;
+    const at = this.#newest % this.#capacity;
+    this.#at[at] = entry.at;
+    this.#kinds[at] = numberOfKind.get(kind) ?? 0;
+    this.#reads[at] = read === undefined ? NO_READ : 1 + outcomes.indexOf(read.outcome);
+    const place = read?.worker ?? entry.mergedAt ?? entry.worker ?? SERVER;
+    this.#places[at] = this.#numberOfPlace(place);
+    this.#lengths[at] = length;
+    this.#bytes.push(entry.rawText());
+    this.#owners[at] = this.runs.count(entry) ?? invocation;
+    for (const listener of this.#listeners) listener(entry);
+  };
+
+  readonly head = (seq: number): EventHead | undefined =>
+    this.#has(seq) ? this.#head(seq) : undefined;
+
+  readonly entry = (seq: number): LogEntry | undefined =>
+    this.#has(seq) ? this.#entry(seq) : undefined;
+
+  /** JSON text of the record. */
+  readonly text = (seq: number): string | undefined => {
+    if (!this.#has(seq)) return undefined;
+    const known = this.#texts.get(seq);
+    if (known !== undefined) return known;
+    const text = textOf(seq, this.#entry(seq));
+    this.#texts.set(seq, text);
+    return text;
+  };
+
+  /** Every event of an invocation that the log has now, in order; its text is made on demand. */
+  readonly trace = (invocation: InvocationId): readonly TracedEvent[] =>
+    this.#seqsOf(invocation).map((seq) => {
+      const entry = this.#entry(seq);
+      return { kind: entry.kind, text: () => this.text(seq) ?? textOf(seq, entry) };
+    });
+
+  /** Calls `listener` after every append. Returns a function that removes the listener. */
+  readonly onAppend = (listener: (entry: LogEntry) => void): (() => void) => {
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
+  };
+
+  #has(seq: number): boolean {
+    return seq >= this.#oldest && seq <= this.#newest;
+  }
+
+  /** Scans the ring: few traces are read from here, and an index would cost every event. */
+  #seqsOf(invocation: InvocationId): readonly number[] {
+    const seqs: number[] = [];
+    for (let seq = this.#oldest; seq <= this.#newest; seq += 1) {
+      if (this.#invocationAt(seq % this.#capacity) === invocation) seqs.push(seq);
+    }
+    return seqs;
+  }
+
+  #head(seq: number): EventHead {
+    const at = seq % this.#capacity;
+    const kind = this.#kindAt(at);
+    const mergedAt = kind === 'storage.merged' ? this.#placeAt(at) : undefined;
+    const owner = this.#owners[at];
+    const run = typeof owner === 'object' && !owner.isForgotten ? owner : undefined;
+    return { kind, invocation: this.#invocationAt(at), read: this.#readAt(at), mergedAt, run };
+  }
+
+  #invocationAt(at: number): InvocationId | undefined {
+    const owner = this.#owners[at];
+    return typeof owner === 'object' ? owner.invocation : owner;
+  }
+
+  #kindAt(at: number): EventKind {
+    return eventKinds[this.#kinds[at] ?? 0] ?? 'log';
+  }
+
+  #readAt(at: number): CountedRead | undefined {
+    const read = this.#reads[at] ?? NO_READ;
+    // V8 looks a negative index up as a name, which is slow.
+    const outcome = read === NO_READ ? undefined : outcomes[read - 1];
+    return outcome === undefined ? undefined : { worker: this.#placeAt(at), outcome };
+  }
+
+  #placeAt(at: number): string {
+    return this.#placeNames[this.#places[at] ?? 0] ?? SERVER;
+  }
+
+  #numberOfPlace(place: string): number {
+    const known = this.#placeNames.indexOf(place);
+    return known >= 0 ? known : this.#placeNames.push(place) - 1;
+  }
+
+  #entry(seq: number): LogEntry {
+    const at = seq % this.#capacity;
+    const encoded = {
+      at: this.#at[at] ?? 0,
+      kind: this.#kindAt(at),
+      invocation: this.#invocationAt(at),
+      outcome: this.#readAt(at)?.outcome,
+      text: this.#bytes.at(seq),
+    };
+    return encodedEntry(encoded, this.#placeAt(at));
+  }
+
+  #isFullFor(entry: LogEntry): boolean {
+    const records = this.#newest - this.#oldest + 1;
+    if (records >= this.#capacity) return true;
+    return records > 0 && this.#length + entry.length > this.#lengthMax;
+  }
+
+  #dropOldest(): void {
+    const seq = this.#oldest;
+    const at = seq % this.#capacity;
+    const head = this.#head(seq);
+    this.#follower?.evicting(seq, head);
+    if (head.kind === 'invocation.finished' && head.run !== undefined) this.runs.forget(head.run);
+    this.#oldest += 1;
+    this.#length -= this.#lengths[at] ?? 0;
+    this.#owners[at] = undefined;
+    this.#texts.delete(seq);
+    this.#bytes.dropOldest();
+  }
+}
+
+const textOf = (seq: number, entry: LogEntry): string =>
+  `{"seq":${seq},"at":${entry.at},${entry.text().slice(1)}`;
+
+export const recordOf = (seq: number, entry: LogEntry): EventRecord => ({
+  seq,
+  at: entry.at,
+  ...entry.event(),
+});
