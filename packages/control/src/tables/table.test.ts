@@ -35,7 +35,7 @@ function start(ownStore: Store = memoryStore(), protocol = 19) {
     const controller = () => view.holders.get(CONTROLLER)?.machine;
     return { self, view: () => view, controller, calls: new Calls(() => self, peers, ports) };
   };
-  const make = (options: object, machines?: Machines) => {
+  const make = (options: object, machines = machinesOf('m1')) => {
     const cluster = { space: 'main', ownStore, ports, machines };
     const table = new Table<number>(cluster, { ...SIZES, ...options });
     const life = new AbortController();
