@@ -902,7 +902,11 @@ const zones: readonly Zone[] = [
 ];
 
 const testTools = ['vitest', 'vitest/node', 'fast-check'];
-const testkits = ['@stormglass/core/testkit', '@stormglass/runtime/testkit'];
+const testkits = [
+  '@stormglass/core/testkit',
+  '@stormglass/runtime/testkit',
+  '@stormglass/runtime/fingerprint',
+];
 
 /** A test may use what its folder may, test tools, and everything its own package is made of. */
 function testZone(path: string): Zone | undefined {
@@ -934,6 +938,7 @@ function testZone(path: string): Zone | undefined {
             '@stormglass/lab',
           ]
         : []),
+      ...(owner[0] === 'packages/control/' ? ['@stormglass/runtime'] : []),
       ...(owner[0] === 'packages/node/' ? ['@stormglass/functions'] : []),
       ...(owner[0] === 'apps/studio/' ? ['@stormglass/lessons/read'] : []),
       ...(owner[0] === 'apps/cli/' ? ['vite'] : []),

@@ -1,7 +1,6 @@
 /**
  * The roles and the ports they stand on.
  */
-export { utf8BytesOf } from './encoding/capsule-size.ts';
 export { Cache, type CacheStatistics } from './cache/cache.ts';
 export type { WriteClocks } from './cache/writer.ts';
 export { compactedEvent, compactServer, type ServerCompaction } from './cluster/compaction.ts';

@@ -18,8 +18,9 @@ import {
   SPACE_LIMITS,
   spaceFull,
   succeed,
+  utf8BytesOf,
 } from '@stormglass/core';
-import { failureOfRefusal, utf8BytesOf } from '@stormglass/runtime';
+import { failureOfRefusal } from '@stormglass/runtime';
 import { etagOfDefinition, newNonce } from '../catalog/definitions.ts';
 import type { DagDraft, FunctionDraft } from '../catalog/drafts.ts';
 import type { Intent, KeyChange } from '../tables/change-records.ts';

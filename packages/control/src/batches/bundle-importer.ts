@@ -3,6 +3,7 @@
  */
 import type { bundleBody, BundleImported, FunctionBody } from '@stormglass/contract';
 import type { Endpoints } from '../ports/endpoints.ts';
+import { parseTime } from '../service/calendar.ts';
 import { shown } from '../service/json-values.ts';
 import { boundReached, boundsOf } from '../service/space-bounds.ts';
 import { refusalDuringUpgrade } from '../service/upgrade.ts';
@@ -16,8 +17,8 @@ import {
   SPACE_LIMITS,
   spaceFull,
   succeed,
+  utf8BytesOf,
 } from '@stormglass/core';
-import { utf8BytesOf } from '@stormglass/runtime';
 import type * as z from 'zod';
 import { invalidName } from '../catalog/catalog.ts';
 import { draftOf, type FunctionDraft } from '../catalog/drafts.ts';
@@ -269,7 +270,7 @@ export class BundleImporter {
     const entries = new Map<string, KeyValue>();
     for (const { key, kind = 'register', value, expiresAt } of data) {
       if (turns.isSliceOver()) await turns.nextTurn();
-      const expiresAtMs = expiresAt === undefined ? undefined : Date.parse(expiresAt);
+      const expiresAtMs = expiresAt === undefined ? undefined : parseTime(expiresAt);
       const entry = typeof value === 'string' && normalized({ key, kind, value, expiresAtMs });
       if (!entry) return fail(invalid(`The key ${shown(key)} needs ${EXPECTED[kind]}`, { key }));
       if (entry.expiresAtMs !== expiresAtMs)

@@ -11,10 +11,11 @@ import {
   NO_DEPENDENCIES,
   type Precondition,
   type Result,
+  utf8BytesOf,
   valueExpiryMs,
   valueOf,
 } from '@stormglass/core';
-import { type SpaceGateway, utf8BytesOf } from '@stormglass/runtime';
+import type { SpaceGateway } from '@stormglass/runtime';
 
 export interface KeyValue {
   readonly key: Key;

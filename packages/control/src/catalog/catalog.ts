@@ -38,6 +38,7 @@ import {
   SPACE_LIMITS,
   spaceFull,
   succeed,
+  utf8BytesOf,
   validateDag,
   versionConflict,
   withCallee,
@@ -49,7 +50,6 @@ import {
   ignoreRefusal,
   storedDag,
   storedFunction,
-  utf8BytesOf,
 } from '@stormglass/runtime';
 import { RECORDS } from '../tables/all-tables.ts';
 import type { Rename } from '../tables/change-records.ts';

@@ -20,7 +20,7 @@ export type FunctionDrafter = (
   options: DraftOptions,
 ) => Promise<Result<FunctionDraft>>;
 
-/** Runs the top level of each function. Resolves to those that loaded only up to a request which they await. */
+/** Runs each function's top level. Resolves to those that loaded only up to a request which they await. */
 export type FunctionLoader = (
   definitions: readonly FunctionDefinition[],
 ) => Promise<Result<readonly string[]>>;

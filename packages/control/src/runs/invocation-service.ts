@@ -9,6 +9,7 @@ import type { RunMasking, Unrecorded } from '../ports/masking.ts';
 import type { RunRecorder } from '../ports/run-history.ts';
 import type { AcceptedInvocation } from '../protocol/accepted-records.ts';
 import { type InvocationTarget, parseProgram, type Program } from '../protocol/program.ts';
+import { startOfYearMs } from '../service/calendar.ts';
 import { boundsOf } from '../service/space-bounds.ts';
 import { refusalOfLevel } from '../service/upgrade.ts';
 import {
@@ -151,7 +152,7 @@ const RESUMED_AT_ONCE_MAX = 200;
 const isRefusal = (answer: InvocationAnswer): answer is InvocationAnswer & { failure: Failure } =>
   answer.attempts === 0 && answer.failure?.type === 'overloaded';
 
-const ORDINAL_EPOCH_MS = Date.UTC(2020, 0);
+const ORDINAL_EPOCH_MS = startOfYearMs(2020);
 /** In a cluster, an ordinal modulo this is its machine's number, or 0 on the controller: none repeats. */
 const ORDINAL_STEP = 40;
 

@@ -5,11 +5,12 @@ import type { ClusterStatus } from '@stormglass/contract';
 import type { Machines } from '../ports/machines.ts';
 import { type ConsistencyLevel, type Failure } from '@stormglass/core';
 import { type ClusterView, PROTOCOL_VERSION } from '@stormglass/runtime';
+import { isoTimeOf } from './calendar.ts';
 
 /** The field of the cluster's status that tells of a pending upgrade, or no field. */
 export function upgradeOf({ protocol, upgradeAtMs }: ClusterView): Pick<ClusterStatus, 'upgrade'> {
   if (protocol >= PROTOCOL_VERSION) return {};
-  const endsAt = upgradeAtMs === undefined ? undefined : new Date(upgradeAtMs).toISOString();
+  const endsAt = upgradeAtMs === undefined ? undefined : isoTimeOf(upgradeAtMs);
   return { upgrade: { from: protocol, to: PROTOCOL_VERSION, endsAt } };
 }
 

@@ -6,6 +6,7 @@ import type { ApiKeyBody, ApiKeyDetail } from '@stormglass/contract';
 import type { ValueCipher } from '../ports/cipher.ts';
 import type { ControlCluster } from '../ports/cluster.ts';
 import type { Endpoints } from '../ports/endpoints.ts';
+import { isoTimeOf } from '../service/calendar.ts';
 import { areSameDigests, base64Of, sha256Of } from '../service/digests.ts';
 import { shown } from '../service/json-values.ts';
 import { randomHex } from '../service/random-ids.ts';
@@ -89,7 +90,7 @@ export class ApiKeys {
       triggers: key.triggers.flatMap(({ id, name }) => (triggers.get(name)?.id === id ? name : [])),
       functions: key.functions.flatMap((listed) => catalog.functions.newest(listed)?.name ?? []),
       url: urlOf(),
-      createdAt: new Date(key.createdAtMs).toISOString(),
+      createdAt: isoTimeOf(key.createdAtMs),
     };
   }
 

@@ -2,6 +2,7 @@
  * The times at which a schedule is due, in milliseconds since 1970.
  */
 import type { ScheduleTrigger } from '@stormglass/contract';
+import { dateAt, parseTime, startOfYearMs } from '../service/calendar.ts';
 import { shown } from '../service/json-values.ts';
 import { fail, type Failure, must, type Result, succeed } from '@stormglass/core';
 import type * as Croner from 'croner';
@@ -17,7 +18,7 @@ export interface DueTimes {
 }
 
 /** Later times have no year of four digits. */
-const TIME_MS_MAX = Date.UTC(10_000, 0) - 1;
+const TIME_MS_MAX = startOfYearMs(10_000) - 1;
 
 const ISO_TIME =
   /^(?<date>\d{4}-\d\d-\d\d)(?:T(?<time>\d\d:\d\d(?::\d\d(?:\.\d+)?)?)(?<offset>Z|[+-]\d\d:?\d\d)?)?$/u;
@@ -27,8 +28,8 @@ const invalid = (field: string, detail: string): Result<never> =>
 
 function once(at: string): Result<DueTimes> {
   const { date, time = '00:00', offset = 'Z' } = ISO_TIME.exec(at)?.groups ?? {};
-  const atMs = Date.parse(`${date}T${time}${offset}`);
-  // `Date.parse` takes 30 February for a day in March.
+  const atMs = parseTime(`${date}T${time}${offset}`);
+  // `parseTime` takes 30 February for a day in March.
   if (Number.isNaN(atMs) || !z.iso.date().safeParse(date).success)
     return invalid('at', `takes ISO 8601, such as 2030-01-31T07:00:00Z; got ${shown(at)}.`);
   return succeed({
@@ -46,6 +47,7 @@ function every(everyMs: number): Result<DueTimes> {
 
 function isTimeZone(timeZone: string): boolean {
   try {
+    // oxlint-disable-next-line no-restricted-globals -- croner takes its time zones from there
     return Intl.DateTimeFormat('en', { timeZone }).resolvedOptions().timeZone !== '';
   } catch {
     return false;
@@ -93,11 +95,11 @@ function byCron(pattern: string, timezone = 'UTC'): Result<DueTimes> {
   } as const;
   try {
     const cron = new Cron(pattern, options);
-    if (cron.nextRun(new Date(0)) === null)
+    if (cron.nextRun(dateAt(0)) === null)
       return invalid('cron', `is never due: no year has the day that ${shown(pattern)} names.`);
     return succeed({
-      after: (ms) => cron.nextRun(new Date(ms))?.getTime(),
-      upTo: (ms) => cron.previousRuns(1, new Date(Math.floor(ms) + 1))[0]?.getTime(),
+      after: (ms) => cron.nextRun(dateAt(ms))?.getTime(),
+      upTo: (ms) => cron.previousRuns(1, dateAt(Math.floor(ms) + 1))[0]?.getTime(),
     });
   } catch (error) {
     const reason = error instanceof Error ? error.message.replace(/^Cron\w*: /u, '') : '';

@@ -19,8 +19,9 @@ import {
   type PlannedNode,
   type Result,
   succeed,
+  utf8BytesOf,
 } from '@stormglass/core';
-import { type Argument, type ArgumentMap, utf8BytesOf } from '@stormglass/runtime';
+import type { Argument, ArgumentMap } from '@stormglass/runtime';
 import { type Catalog, notFound } from '../catalog/catalog.ts';
 
 export interface Port {

@@ -9,6 +9,7 @@ import type { ControlCluster } from '../ports/cluster.ts';
 import type { ControlPorts } from '../ports/ports.ts';
 import { makeProgram } from '../protocol/program.ts';
 import type { InvocationService } from '../runs/invocation-service.ts';
+import { isoTimeOf } from '../service/calendar.ts';
 import type { Scope } from '../service/repeat.ts';
 import { boundsOf } from '../service/space-bounds.ts';
 import { TABLES } from '../tables/all-tables.ts';
@@ -111,7 +112,7 @@ export class Schedules implements ScheduleHooks {
     if (plan === undefined || plan.nextMs === Infinity) return undefined;
     const nowMs = Math.floor(this.#ports.nowMs());
     const nextMs = plan.nextMs > nowMs ? plan.nextMs : (plan.times.after(nowMs) ?? nowMs);
-    return new Date(nextMs).toISOString();
+    return isoTimeOf(nextMs);
   }
 
   /** `undefined` unless the trigger is an enabled schedule. */
@@ -243,7 +244,7 @@ export class Schedules implements ScheduleHooks {
   async #run(plan: Plan, dueMs: number): Promise<void> {
     const { triggers, invocations } = this.#deps;
     const { trigger } = plan;
-    const time = new Date(dueMs).toISOString();
+    const time = isoTimeOf(dueMs);
     const bound = triggers.bind(trigger, ({ name, eventOf }) => {
       if (eventOf !== undefined)
         return JSON.stringify(scheduledEventOf(eventOf, trigger.name, time));

@@ -19,9 +19,9 @@ import {
   spaceFull,
   type SpaceId,
   spaceOf,
+  utf8BytesOf,
   valueOf,
 } from '@stormglass/core';
-import { utf8BytesOf } from '../../encoding/capsule-size.ts';
 import type { Codec } from '../../ports/codec.ts';
 import { ignoreRefusal, type Store, type StoreEntry } from '../../ports/store.ts';
 import { DELETED_PREFIX, parseStoreKey, SPACES_PREFIX } from '../records/store-key.ts';

@@ -21,6 +21,7 @@ import {
   NO_DEPENDENCIES,
   partOf,
   setSum,
+  utf8BytesOf,
   versionConflict,
   versionOf,
   withDependencies,
@@ -29,7 +30,7 @@ import { KEY_BYTES_MAX } from '../../limits.ts';
 import type { Codec } from '../../ports/codec.ts';
 import type { Store } from '../../ports/store.ts';
 import type { WriteCondition } from '../../protocol/to-storage.ts';
-import { partCountOf, utf8BytesOf } from '../../encoding/capsule-size.ts';
+import { partCountOf } from '../../encoding/capsule-size.ts';
 import type { MergeRequest, PrepareRequest } from './storage-requests.ts';
 
 const MEGABYTE = 1024 * 1024;
