@@ -3,7 +3,13 @@
  * one path a named method wins over `ANY`.
  */
 import type { HttpTrigger } from '@stormglass/contract';
-import { originOf, parsePath, parseRequestPath, type Segment, type Trigger } from '@stormglass/control';
+import {
+  originOf,
+  parsePath,
+  parseRequestPath,
+  type Segment,
+  type Trigger,
+} from '@stormglass/control';
 
 export interface Route {
   readonly trigger: Trigger;

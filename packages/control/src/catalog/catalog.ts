@@ -40,6 +40,7 @@ import {
   SPACE_LIMITS,
   spaceFull,
   succeed,
+  utf8BytesOf,
   validateDag,
   versionConflict,
   withCallee,
@@ -51,9 +52,9 @@ import {
   ignoreRefusal,
   storedDag,
   storedFunction,
-  utf8BytesOf,
 } from '@stormglass/runtime';
-import * as z from 'zod';
+import { RECORDS } from '../tables/all-tables.ts';
+import type { Rename } from '../tables/change-records.ts';
 import { dropDamagedRecords } from './damaged-records.ts';
 import {
   Definitions,
@@ -67,14 +68,8 @@ import {
 } from './definitions.ts';
 import { type DagDraft, type FunctionDraft, withLimitsOf } from './drafts.ts';
 
-const RENAME_KEY = 'rename';
+const { prefix: RENAME_KEY, schema: renameIntent } = RECORDS.rename;
 const RENAME_BYTES_MIN = 64 * 1024;
-const renameIntent = z.object({
-  kind: z.enum(['dag', 'function']),
-  from: z.string(),
-  to: z.string(),
-});
-type Rename = z.infer<typeof renameIntent>;
 
 export const NOUNS = { dag: 'DAG', function: 'function' } as const;
 

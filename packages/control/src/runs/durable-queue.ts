@@ -23,11 +23,12 @@ import type { ControlCluster } from '../ports/cluster.ts';
 import { type AcceptedInvocation, acceptedInvocation } from '../protocol/accepted-records.ts';
 import type { Program } from '../protocol/program.ts';
 import { repeat, type Scope } from '../service/repeat.ts';
+import { RECORDS } from '../tables/all-tables.ts';
 import { lengthOfArguments } from './invocation-record.ts';
 import { userKeyOf } from './kept-programs.ts';
 import { hasSuspended } from './suspended-store.ts';
 
-const PREFIX = 'accepted/';
+const PREFIX = RECORDS.accepted.prefix;
 /** The queue is full when this many invocations wait. */
 const WAITING_MAX = 10_000;
 /** The queue is also full when the waiting arguments have this many characters. */
@@ -238,7 +239,7 @@ export class DurableQueue {
   /** Call once no stored record leads to a run of the invocation or segment. */
   discardAnswer(id: InvocationId): void {
     // In a cluster, a second run may be under way on another machine.
-    if (this.#cluster.machines !== undefined) return;
+    if (!this.#cluster.machines.isAlone) return;
     // Only now can no restart run the invocation again, which is all that its default identity prevents.
     this.#cluster.gateway.discardAnswer(acceptedIdentity(id).key);
   }

@@ -19,12 +19,13 @@ import { mapInSlices } from '../service/map-in-slices.ts';
 import { type InvocationId, oneAtATime } from '@stormglass/core';
 import { ignoreRefusal, type Store } from '@stormglass/runtime';
 import type { EventLog } from '../log/event-log.ts';
+import { RECORDS } from '../tables/all-tables.ts';
 import type { InvocationService } from './invocation-service.ts';
 import { runOf, statusOf, type InvocationRecord } from './invocation-record.ts';
 import type { RemoteRuns } from './remote-runs.ts';
 import { pastRunOf } from './rerun.ts';
 
-const EARLY_PIN_PREFIX = 'pinned/';
+const EARLY_PIN_PREFIX = RECORDS.earlyPins.prefix;
 /** The latest run of a DAG is looked for among this many of the newest suspended runs. */
 const RECENT_SUSPENDED_MAX = 500;
 

@@ -12,9 +12,11 @@ const PROBE_MS = 250;
 
 /** Whether the store and every machine answer. Hangs for as long as one of them does. */
 export async function probeCluster({ ownStore, machines }: ControlCluster): Promise<boolean> {
-  const serving = machines?.view().machines.filter(({ state }) => state === 'ready') ?? [];
+  const serving = machines
+    .view()
+    .machines.filter(({ id, state }) => state === 'ready' && id !== machines.self);
   const asked = serving.map(async ({ id }) =>
-    machines?.calls.call(id, LIST_ASSIGNED, null, Infinity),
+    machines.calls.call(id, LIST_ASSIGNED, null, Infinity),
   );
   const loaded = ownStore.load('probe').then(() => undefined, failureOfRefusal);
   const [refusal, answers] = await Promise.all([loaded, Promise.all(asked)]);
