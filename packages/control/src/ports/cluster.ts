@@ -42,6 +42,5 @@ export interface ControlCluster extends Pick<ServerRoles, 'client'> {
   readonly folder?: Folder | undefined;
   /** Takes the place of `folder` in a space other than `main`. */
   readonly disk?: Disk | undefined;
-  /** Absent without an engine. */
-  readonly machines?: Machines | undefined;
+  readonly machines: Machines;
 }
