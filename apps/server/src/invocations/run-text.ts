@@ -23,11 +23,12 @@ export const targetField = (
 
 /** The fields that status and trace begin with. */
 export function headOf(catalog: Catalog, run: RunRecord): object {
-  const { id, program, trigger, status, consistency, retry } = run;
+  const { id, program, trigger, startedBy, status, consistency, retry } = run;
   return {
     invocation: id,
     ...targetField(catalog, program),
     trigger,
+    startedBy,
     isDraft: run.draft && true,
     isDryRun: run.isDryRun,
     status,

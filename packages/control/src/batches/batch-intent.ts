@@ -42,8 +42,17 @@ const FINAL: ReadonlySet<ProblemType> = new Set([
 export const digestOf = (content: string): string => base64Of(sha256Of(content));
 
 export const digestOfTrigger = (body: Omit<NamedBody, 'name'>): string => {
-  const { function: name, dag, http, schedule, arguments: args = {}, consistency, enabled } = body;
-  return digestOf(canonicalJson({ name, dag, http, schedule, args, consistency, enabled }));
+  const {
+    function: name,
+    dag,
+    http,
+    schedule,
+    key,
+    arguments: args = {},
+    consistency,
+    enabled,
+  } = body;
+  return digestOf(canonicalJson({ name, dag, http, schedule, key, args, consistency, enabled }));
 };
 
 const isUnchanged = (made: MadeChange, etag: string, content: string): boolean =>

@@ -12,7 +12,10 @@ import {
 } from '@stormglass/runtime';
 import * as z from 'zod';
 
-const storedArgument = z.union([z.object({ value: z.string() }), z.object({ ref: z.string() })]);
+const storedArgument = z.union([
+  z.object({ value: z.string() }),
+  z.object({ ref: z.string(), change: z.string().optional() }),
+]);
 export const storedArguments = z.map(z.string(), z.map(z.string(), storedArgument));
 
 export const storedDefinitions = z.object({
@@ -29,6 +32,7 @@ export const trialFields = {
   given: storedOutcomes.optional(),
   only: z.array(z.string()).readonly().optional(),
   isTokenBinding: z.boolean().optional(),
+  depth: z.number().optional(),
 };
 
 const target = z.discriminatedUnion('kind', [
@@ -68,6 +72,8 @@ export const acceptedInvocation = z.object({
   startedAtMs: z.number(),
   consistency: z.enum(allLevels),
   trigger: z.string().optional(),
+  /** Set if a note has led to the run. `change` names the trigger and key that wait for its end. */
+  note: z.object({ by: z.string().optional(), change: z.string().optional() }).optional(),
   /** These two outlast `request`, for the history. */
   draft: z.object({ sent: z.string(), details: z.string() }).optional(),
   isDryRun: z.boolean().optional(),

@@ -28,6 +28,8 @@ export interface RunRecord {
   readonly program: Program;
   /** The name of the trigger that started the run. */
   readonly trigger?: string | undefined;
+  /** The run that called `cloud.start`, or that changed the key of `trigger`. */
+  readonly startedBy?: InvocationId | undefined;
   readonly draft?: RecordedDraft | undefined;
   readonly isDryRun?: boolean | undefined;
   readonly consistency: string;
@@ -64,11 +66,16 @@ export interface RunRecord {
 export const RECORD_SEPARATOR = '\u001E';
 const UNIT = '\u001F';
 
+function originText({ trigger, startedBy }: RunRecord): string {
+  if (startedBy !== undefined) return ` ${trigger ?? ''} ${startedBy}`;
+  return trigger === undefined ? '' : ` ${trigger}`;
+}
+
 const headText = (run: RunRecord): string =>
   `${run.id} ${run.ordinal} ${run.consistency} ${run.status} ${run.startedAtMs} ${run.durationUs} ` +
   `${run.attempts} ${run.workers.join(',')} ${Number(run.isTraced)} ${run.firstBlock} ` +
   `${run.outputField}${run.onlySink === undefined ? '' : `:${run.onlySink}`} ` +
-  `${Number(run.isAccepted)}${run.trigger === undefined ? '' : ` ${run.trigger}`}` +
+  `${Number(run.isAccepted)}${originText(run)}` +
   `${UNIT}${run.program.text}${UNIT}`;
 
 export const hasRunEnded = ({ status }: Pick<RunRecord, 'status'>): boolean =>
@@ -124,7 +131,8 @@ export function parseRuns(text: string): readonly RunRecord[] {
       outputField,
       ...(onlySink !== undefined && { onlySink }),
       isAccepted: word(11) === '1',
-      ...(words.length > 12 && { trigger: word(12) }),
+      ...(word(12) !== '' && { trigger: word(12) }),
+      ...(words.length > 13 && { startedBy: word(13) }),
       ...(dryRun === '1' && { isDryRun: true }),
       ...(sent !== undefined && { draft: { sent, details } }),
       program,

@@ -3,6 +3,7 @@
  * text.
  */
 import { type EmittedEvent, problemOf } from '@stormglass/contract';
+import type { AcceptedInvocation } from '../protocol/accepted-records.ts';
 import type { InvocationTarget, Program } from '../protocol/program.ts';
 import type { RunRecord } from '../protocol/run-record.ts';
 import {
@@ -29,6 +30,7 @@ export interface InvocationRecord {
   /** The DAG or function as it was when it was invoked. */
   readonly target: InvocationTarget;
   readonly trigger: RunRecord['trigger'];
+  readonly note?: AcceptedInvocation['note'];
   readonly draft?: RunRecord['draft'];
   readonly isDryRun?: RunRecord['isDryRun'];
   readonly consistency: ConsistencyLevel;
@@ -128,10 +130,16 @@ export function outputOf({ failure, results, hasOtherSinks = false }: Invocation
 export const resultsBeside = ({ onlySink, output }: Output): readonly string[] =>
   onlySink === undefined ? [] : [`,"results":{"${onlySink}":`, ...output, '}'];
 
+/** The run itself reads the value of a change, so the history has a reference in its place. */
+function referenceText({ ref, change }: Extract<Argument, { ref: string }>): string {
+  const reference = `{"$ref":${JSON.stringify(ref)}}`;
+  return change === undefined ? reference : `${change.slice(0, -1)},"value":${reference}}`;
+}
+
 function parametersText(parameters: ReadonlyMap<string, Argument> | undefined): string {
   let text = '';
   for (const [name, argument] of parameters ?? []) {
-    const value = 'ref' in argument ? `{"$ref":${JSON.stringify(argument.ref)}}` : argument.value;
+    const value = 'ref' in argument ? referenceText(argument) : argument.value;
     text += `${text === '' ? '' : ','}"${name}":${value}`;
   }
   return `{${text}}`;
@@ -157,6 +165,7 @@ export function runOf(record: InvocationRecord, isAccepted = false): RunRecord {
     ordinal: record.ordinal,
     program: record.program,
     trigger: record.trigger,
+    startedBy: record.note?.by,
     draft: record.draft,
     isDryRun: record.isDryRun,
     consistency: record.consistency,

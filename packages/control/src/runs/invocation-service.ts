@@ -73,6 +73,7 @@ export interface BoundRequest extends Omit<
   readonly consistency: ConsistencyLevel;
   /** The name of the trigger that starts the run. */
   readonly trigger?: string | undefined;
+  readonly note?: InvocationRecord['note'];
   /** The draft that `definitions` were made from. */
   readonly draft?: InvocationRecord['draft'];
   /** The run is suspended until then, in milliseconds since 1970. */
@@ -278,6 +279,27 @@ export class InvocationService {
     const request = { target, consistency, trigger, arguments: new Map(), trace: true };
     const record = this.#track(request, this.#arrive(this.newId(), request));
     this.#deps.onSettled(this.#end(record, failedAnswer(record, failure)), false);
+  }
+
+  /** Like {@link recordRefused}, under an id that someone may have. Resolves when the record is durable. */
+  async recordFailed(
+    id: InvocationId,
+    origin: Pick<BoundRequest, 'target' | 'consistency' | 'trigger' | 'note'>,
+    failure: Failure,
+  ): Promise<void> {
+    const request = { ...origin, arguments: new Map(), trace: true };
+    const arrival = this.#arrive(id, request);
+    const answer = failedAnswer({ id, ...origin }, failure);
+    await this.#queue.accept({ ...origin, ...arrival, program: arrival.program.text, answer });
+    this.#deps.onSettled(this.#end(this.#track(request, arrival), answer), true);
+  }
+
+  /** Those of the ids that belong to runs which have ended, or are in the queue. */
+  async known(ids: readonly InvocationId[]): Promise<ReadonlySet<InvocationId>> {
+    // Taken first, because a run leaves the memory for the history.
+    const inMemory = ids.filter((id) => this.#records.has(id));
+    const recorded = await this.#deps.history.reader()?.known(ids).catch(ignoreRefusal);
+    return new Set([...inMemory, ...(recorded ?? [])]);
   }
 
   /** Ends the invocation with the failure `cancelled`. Does nothing if it has ended or is unknown. */
@@ -500,13 +522,13 @@ export class InvocationService {
   }
 
   #boundOf(
-    { target, consistency, trigger, draft }: AcceptedInvocation,
+    { target, consistency, trigger, note, draft }: AcceptedInvocation,
     request: NonNullable<AcceptedInvocation['request']>,
   ): BoundRequest {
     const { unseal } = this.#deps.masking;
     const given = request.given && mapGiven(request.given, unseal);
     const args = mapArguments(request.arguments, unseal);
-    return { ...request, arguments: args, given, target, consistency, trigger, draft };
+    return { ...request, arguments: args, given, target, consistency, trigger, note, draft };
   }
 
   #admit(bound: Result<BoundRequest>, isAsync: boolean, mayWait: boolean): Result<BoundRequest> {
@@ -539,7 +561,7 @@ export class InvocationService {
   }
 
   #acceptedOf(
-    { target, consistency, trigger, draft, ...options }: BoundRequest,
+    { target, consistency, trigger, note, draft, ...options }: BoundRequest,
     { id, startedAtMs, ordinal, program }: Arrival,
     identity: RequestIdentity,
   ): Omit<WaitingRun, 'waiting'> {
@@ -555,6 +577,7 @@ export class InvocationService {
       startedAtMs,
       consistency,
       trigger,
+      note,
       draft,
       isDryRun: options.isDryRun,
       request,
@@ -733,6 +756,7 @@ export class InvocationService {
       definitions: request.definitions,
       isDryRun: request.isDryRun,
       keepsResults: request.keepsResults,
+      depth: request.depth,
       given: request.given,
       only: request.only,
       isTokenBinding,
@@ -801,7 +825,8 @@ export class InvocationService {
   ): Promise<void> {
     if (isWaitingRun(accepted)) return this.#resumeSegment(accepted, turn);
     const { catalog, cluster, history } = this.#deps;
-    const { id, target, startedAtMs, consistency, trigger, draft, isDryRun, request } = accepted;
+    const { id, target, startedAtMs, consistency, trigger, note, draft, isDryRun, request } =
+      accepted;
     const program =
       accepted.program === undefined
         ? await catalog.archiveUnversioned(target)
@@ -817,7 +842,7 @@ export class InvocationService {
       // Marked as traced, so that its trace reports the events as lost.
       const record = this.#end(
         this.#track(
-          { target, consistency, trigger, draft, isDryRun, arguments: args, trace: true },
+          { target, consistency, trigger, note, draft, isDryRun, arguments: args, trace: true },
           arrival,
         ),
         answer,
@@ -903,7 +928,7 @@ export class InvocationService {
   #track(
     request: Pick<
       InvocationRecord,
-      'target' | 'arguments' | 'consistency' | 'draft' | 'isDryRun'
+      'target' | 'arguments' | 'consistency' | 'note' | 'draft' | 'isDryRun'
     > & {
       readonly trace: boolean;
       readonly trigger?: string | undefined;
@@ -918,6 +943,7 @@ export class InvocationService {
       arguments: request.arguments && this.#deps.masking.inArguments(id, request.arguments),
       target: request.target,
       trigger: request.trigger,
+      note: request.note,
       draft: request.draft,
       isDryRun: request.isDryRun,
       consistency: request.consistency,

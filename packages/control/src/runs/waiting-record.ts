@@ -74,6 +74,7 @@ export function suspendedRecordOf(
       program: parseProgram(run.program),
       arguments: masking.inArguments(id, mapArguments(request.arguments, masking.unseal)),
       trigger: run.trigger,
+      note: run.note,
       traced: request.trace,
       weight: 0,
       answer: undefined,

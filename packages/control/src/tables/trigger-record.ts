@@ -19,6 +19,7 @@ export const triggerRecord = z.object({
   target: z.object({ kind: z.enum(['dag', 'function']), id: z.string(), name: z.string() }),
   http: triggerDetail.shape.http,
   schedule: triggerDetail.shape.schedule,
+  key: triggerDetail.shape.key,
   /** JSON text. */
   arguments: z.string().optional(),
   consistency: z.enum(allLevels).optional(),

@@ -107,13 +107,15 @@ export function checkTrigger(
   body: NamedBody,
   targets: Targets,
 ): Result<{ readonly kind: DefinitionKind; readonly name: string }> {
-  const { dag, http, schedule, arguments: args = {} } = body;
+  const { dag, http, schedule, key, arguments: args = {} } = body;
   if (!NAME_PATTERN.test(body.name)) return fail(invalidName(body.name));
   const name = dag ?? body.function;
   if (name === undefined || (dag !== undefined && body.function !== undefined))
     return fail(invalid('A trigger has either "function" or "dag"'));
-  if ((http === undefined) === (schedule === undefined))
-    return fail(invalid('A trigger has either "http" or "schedule"'));
+  if ([http, schedule, key].filter((kind) => kind !== undefined).length !== 1)
+    return fail(invalid('A trigger has either "http" or "schedule" or "key"'));
+  if (key?.prefix.isWellFormed() === false)
+    return fail(unexpected('key/prefix', 'text without a lone surrogate', key.prefix));
   const failure = http && httpFailure(http);
   if (failure !== undefined) return fail(failure);
   if (JSON.stringify(args).length > ARGUMENTS_LENGTH_MAX)

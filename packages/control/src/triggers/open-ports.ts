@@ -39,8 +39,8 @@ export interface OpenPorts {
   readonly ports: readonly Port[];
 }
 
-/** The value of a port as JSON text; `undefined` if the caller has none. */
-export type PortValues = (port: Port) => string | undefined;
+/** The value of a port as JSON text, or its argument; `undefined` if the caller has none. */
+export type PortValues = (port: Port) => string | Argument | undefined;
 
 type FixedArguments = (node: NodeId, parameter: string) => Argument | undefined;
 
@@ -162,7 +162,7 @@ export function fillPorts(
   for (const port of ports) {
     const { node, name, required, fixed } = port;
     const value = fixed === undefined ? valueOf(port) : undefined;
-    const argument = value === undefined ? fixed : { value };
+    const argument = typeof value === 'string' ? { value } : (value ?? fixed);
     if (argument !== undefined)
       args.set(node, (args.get(node) ?? new Map<string, Argument>()).set(name, argument));
     else if (required) {

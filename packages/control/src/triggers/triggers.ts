@@ -28,6 +28,7 @@ import type { Argument } from '@stormglass/runtime';
 import { type Catalog, notFound, NOUNS } from '../catalog/catalog.ts';
 import { idOf, newId, newNonce } from '../catalog/definitions.ts';
 import { checkTrigger, type NamedBody, type Targets } from './check-trigger.ts';
+import { KeyWatches } from './key-watches.ts';
 import { parsePath, shapeOf } from './path-pattern.ts';
 import {
   fillPorts,
@@ -49,6 +50,9 @@ export interface ScheduleHooks {
   /** ISO 8601; `undefined` if no due time is left. Asked only of enabled schedules. */
   readonly nextRunAt: (trigger: Trigger) => string | undefined;
 }
+
+/** By name; `undefined` deletes. */
+type Changes = readonly (readonly [string, Trigger | undefined])[];
 
 interface PutOptions {
   /** The triggers that are deleted in the same write. */
@@ -96,6 +100,7 @@ export function routeOf({ http }: Pick<NamedBody, 'http'>): string | undefined {
 }
 
 export class Triggers {
+  readonly watches: KeyWatches;
   readonly #deps: TriggersDependencies;
   readonly #table: Table<Trigger>;
   /** The last known name of each renamed target, which saves a search by its id. */
@@ -109,6 +114,11 @@ export class Triggers {
     this.#table = new Table(deps.cluster, TABLES.triggers);
     this.#table.onChange(() => {
       this.#all = this.#table.sorted().map(([, trigger]) => trigger);
+    });
+    this.watches = new KeyWatches({
+      cluster: deps.cluster,
+      inTurn: (work) => deps.catalog.inTurn(work),
+      saved: () => this.#all,
     });
     deps.catalog.guardRemovals((kind, definition) => this.#useOf(kind, definition));
   }
@@ -157,11 +167,12 @@ export class Triggers {
 
   /** The body with the target's name in the record. */
   savedBodyOf(trigger: Trigger): SavedBody {
-    const { target, http, schedule, consistency, enabled } = trigger;
+    const { target, http, schedule, key, consistency, enabled } = trigger;
     return {
       [target.kind]: target.name,
       http,
       schedule,
+      key,
       arguments: argumentsOf(trigger),
       consistency,
       enabled,
@@ -218,6 +229,7 @@ export class Triggers {
       const checked = checkTrigger(body, targets);
       const failure = checked.ok
         ? (refusalOfLevel(this.#deps.cluster, body.consistency) ??
+          (body.key && refusalDuringUpgrade(this.#deps.cluster, 'Key triggers', 22)) ??
           (body.schedule && (await this.#schedules?.check(body.schedule))))
         : checked.failure;
       if (failure !== undefined) return { ...failure, trigger: body.name };
@@ -255,7 +267,7 @@ export class Triggers {
         const opened = await this.#deps.endpoints.open();
         if (!opened.ok) return opened;
       }
-      return succeed([
+      return this.#watched([
         ...bodies.map((body) => [body.name, this.#recordOf(body, ids?.get(body.name))] as const),
         ...removed.map((name) => [name, undefined] as const),
       ]);
@@ -263,10 +275,8 @@ export class Triggers {
   }
 
   /** Puts back records as they were, without a check; `undefined` deletes. Needs the catalog's turn. */
-  restore(
-    records: readonly (readonly [string, Trigger | undefined])[],
-  ): Promise<Result<undefined>> {
-    return this.#table.change(() => succeed(records));
+  restore(records: Changes): Promise<Result<undefined>> {
+    return this.#table.change(() => this.#watched(records));
   }
 
   remove(name: string, precondition?: Precondition): Promise<Result<undefined>> {
@@ -281,10 +291,16 @@ export class Triggers {
     );
   }
 
+  /** The changes, once storage watches the keys of their triggers. */
+  async #watched(changes: Changes): Promise<Result<Changes>> {
+    const failure = await this.watches.add(changes.flatMap(([, trigger]) => trigger ?? []));
+    return failure === undefined ? succeed(changes) : fail(failure);
+  }
+
   #recordOf(body: NamedBody, formerId?: string): Trigger {
     const { catalog, cluster } = this.#deps;
     const { nowMs, random } = cluster.ports;
-    const { name, dag, http, schedule, consistency, enabled = true } = body;
+    const { name, dag, http, schedule, key, consistency, enabled = true } = body;
     const kind = dag === undefined ? 'function' : 'dag';
     const target = must(catalog.of(kind).find(dag ?? body.function ?? ''), 'it was checked');
     const before = this.get(name);
@@ -300,6 +316,7 @@ export class Triggers {
       target: { kind, id: idOf(target), name: target.name },
       http,
       schedule,
+      key,
       arguments: body.arguments && JSON.stringify(body.arguments),
       consistency,
       enabled,

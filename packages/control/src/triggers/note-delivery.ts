@@ -1,0 +1,85 @@
+/**
+ * Brings the notes of all storage nodes to their spaces, and has them removed when they have done their work.
+ * Only the controller does that. It keeps nothing, since a note stays in its node until it is removed.
+ */
+import { type SpaceId, spaceOf, type StorageId } from '@stormglass/core';
+import { type Note, type NoteCursor, StoreRefusal } from '@stormglass/runtime';
+import type { ControlCluster } from '../ports/cluster.ts';
+import { repeat, type Scope, sleep } from '../service/repeat.ts';
+import { refusalDuringUpgrade } from '../service/upgrade.ts';
+import type { NoteRuns } from './note-runs.ts';
+
+/** Runs `work` while the space's services are up. Resolves with false if there is no such space. */
+export type InSpace = (space: SpaceId, work: (runs: NoteRuns) => Promise<void>) => Promise<boolean>;
+
+const PAUSE_MS = 1_000;
+const REMOVED_AT_ONCE_MAX = 500;
+
+const spaceOfNote = (note: Note): SpaceId =>
+  note.kind === 'start' ? note.space : spaceOf(note.key);
+
+/** Returns the function that has a note removed from the node. Notes that come meanwhile go together. */
+function removerOf({ client, ports }: ControlCluster, scope: Scope, node: StorageId) {
+  const due: Note[] = [];
+  let isRemoving = false;
+  const removeAll = async (): Promise<void> => {
+    while (due.length > 0 && !scope.signal.aborted) {
+      const notes = due.splice(0, REMOVED_AT_ONCE_MAX);
+      const remove = async () =>
+        (await client.notes.remove(node, notes)) === undefined || undefined;
+      await repeat(scope, remove, PAUSE_MS);
+    }
+    isRemoving = false;
+  };
+  return (note: Note): void => {
+    due.push(note);
+    if (isRemoving) return;
+    isRemoving = true;
+    removeAll().catch(ports.onBug);
+  };
+}
+
+async function follow(
+  cluster: ControlCluster,
+  inSpace: InSpace,
+  scope: Scope,
+  node: StorageId,
+): Promise<void> {
+  const remove = removerOf(cluster, scope, node);
+  const deliver = async ([space, notes]: readonly [SpaceId, readonly Note[]]): Promise<void> => {
+    if (!(await inSpace(space, (runs) => runs.take(notes, remove))))
+      for (const note of notes) remove(note);
+  };
+  let cursor: NoteCursor | undefined;
+  let hasMissed = false;
+  for (;;) {
+    const page = await cluster.client.notes.take(node, cursor);
+    if (scope.signal.aborted) return;
+    const outcomes = await Promise.allSettled(
+      Array.from(Map.groupBy(page.notes, spaceOfNote), deliver),
+    );
+    const failed = outcomes.find((outcome) => outcome.status === 'rejected');
+    if (failed !== undefined && !(failed.reason instanceof StoreRefusal))
+      cluster.ports.onBug(failed.reason);
+    hasMissed ||= failed !== undefined;
+    ({ cursor } = page);
+    if (!hasMissed || cursor.after !== undefined) continue;
+    // The notes that were not taken are still in the store, where a reader without a cursor begins.
+    await sleep(scope, PAUSE_MS);
+    cursor = undefined;
+    hasMissed = false;
+  }
+}
+
+/** Works in the background until `signal` ends. Call when the controller's services of `main` have started. */
+export function deliverNotes(cluster: ControlCluster, inSpace: InSpace, signal: AbortSignal): void {
+  const { client, ports } = cluster;
+  const scope = { timers: ports.timers, signal };
+  const start = async (): Promise<void> => {
+    // An older machine knows no notes, and none are made while there is one.
+    const mayAsk = () => refusalDuringUpgrade(cluster, 'Notes', 22) === undefined || undefined;
+    if (await repeat(scope, mayAsk, PAUSE_MS))
+      await Promise.all(client.notes.nodes.map((node) => follow(cluster, inSpace, scope, node)));
+  };
+  start().catch(ports.onBug);
+}

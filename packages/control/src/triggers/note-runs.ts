@@ -1,0 +1,270 @@
+/**
+ * Turns the notes of one space into accepted invocations (docs/protocol.md#notes). A run has its note's id, and
+ * so does its idempotency key, so a note that comes twice runs once.
+ */
+import {
+  fail,
+  type Failure,
+  type InvocationId,
+  invocationLevel,
+  localName,
+  MAIN_SPACE,
+  oneAtATime,
+  type Result,
+  START_LIMITS,
+} from '@stormglass/core';
+import {
+  acceptedIdentity,
+  type ChangeNote,
+  failureOfRefusal,
+  type Note,
+  type StartNote,
+} from '@stormglass/runtime';
+import type { Catalog } from '../catalog/catalog.ts';
+import type { ControlCluster } from '../ports/cluster.ts';
+import { type InvocationTarget, makeProgram } from '../protocol/program.ts';
+import type { BoundRequest, InvocationService } from '../runs/invocation-service.ts';
+import { repeat, type Scope } from '../service/repeat.ts';
+import type { Trigger } from '../tables/trigger-record.ts';
+import { bindPorts } from './open-ports.ts';
+import type { Triggers } from './triggers.ts';
+
+interface NoteRunsDependencies {
+  readonly cluster: ControlCluster;
+  readonly catalog: Catalog;
+  readonly triggers: Triggers;
+  readonly invocations: InvocationService;
+}
+
+/** Takes a note that has done its work. */
+export type OnDone = (note: Note) => void;
+
+interface Change {
+  readonly note: ChangeNote;
+  /** Its run was accepted before. */
+  readonly isKnown: boolean;
+  readonly onDone: OnDone;
+}
+
+/** One trigger and key, while a run for them is under way. */
+interface Slot {
+  current: InvocationId;
+  next?: Change | undefined;
+}
+
+/** The run that a note asks for, or why it can only fail. */
+interface Plan {
+  readonly origin: Pick<BoundRequest, 'target' | 'consistency' | 'trigger' | 'note'>;
+  readonly bound: Result<BoundRequest>;
+}
+
+const TRIGGER_LOOP: Failure = {
+  type: 'trigger-loop',
+  detail:
+    `Runs have started each other ${START_LIMITS.depthMax} deep, through cloud.start or key triggers, so this ` +
+    'one does not run. Write outside the watched prefix, or start with an "at" a second or more ahead.',
+};
+
+const pauseMsAfter = (failures: number): number => Math.min(10 * 2 ** failures, 1_000);
+
+const slotNameOf = ({ trigger, key }: ChangeNote): string => `${trigger} ${key}`;
+
+export class NoteRuns {
+  readonly #deps: NoteRunsDependencies;
+  readonly #slots = new Map<string, Slot>();
+  /** Of the notes that wait for room, only the first asks again. */
+  readonly #inTurn = oneAtATime();
+  readonly #submitting = new Set<Promise<unknown>>();
+  readonly #started = Promise.withResolvers<Scope>();
+  #waiting = 0;
+  #byId: ReadonlyMap<string, Trigger> = new Map();
+
+  constructor(deps: NoteRunsDependencies) {
+    this.#deps = deps;
+  }
+
+  /** Call when the triggers are loaded, and the accepted invocations resumed. */
+  start(signal: AbortSignal): void {
+    const { cluster, triggers, invocations } = this.#deps;
+    const scope = { timers: cluster.ports.timers, signal };
+    const index = (): void => {
+      const before = this.#byId;
+      this.#byId = new Map(
+        triggers.all().flatMap((one) => (one.key && one.enabled ? [[one.id, one]] : [])),
+      );
+      const hasEnded = ({ id, key }: Trigger): boolean =>
+        this.#byId.get(id)?.key?.prefix !== key?.prefix;
+      if (before.values().some(hasEnded)) triggers.watches.trim(signal);
+    };
+    signal.addEventListener('abort', triggers.onChange(index));
+    index();
+    // The note of a run that has outlived the last controller may be replaced already.
+    for (const { id, note, answer } of invocations.all()) {
+      if (note?.change === undefined || answer !== undefined || this.#slots.has(note.change))
+        continue;
+      const slot = { current: id };
+      this.#slots.set(note.change, slot);
+      this.#drain(scope, note.change, slot).catch(cluster.ports.onBug);
+    }
+    this.#started.resolve(scope);
+  }
+
+  /** Resolves when no further run can start. Call after the signal has ended. */
+  async whenStopped(): Promise<void> {
+    await Promise.allSettled(this.#submitting);
+  }
+
+  /**
+   * Resolves when each note has its run, or waits for an earlier run of its key. In `main` that may take as
+   * long as the queue is full.
+   */
+  async take(notes: readonly Note[], onDone: OnDone): Promise<void> {
+    const { cluster, invocations } = this.#deps;
+    const scope = await this.#started.promise;
+    const known = await invocations.known(notes.map(({ id }) => id));
+    await Promise.all(
+      notes.map(async (note) => {
+        const isKnown = known.has(note.id);
+        if (note.kind === 'start') {
+          if (isKnown || (await this.#submit(scope, note))) onDone(note);
+          return;
+        }
+        const submitted = this.#takeChange(scope, { note, isKnown, onDone });
+        // The changes of a full space must not hold back the other spaces, and it has few keys.
+        if (cluster.space === MAIN_SPACE) await submitted;
+      }),
+    );
+  }
+
+  #takeChange(scope: Scope, change: Change): Promise<unknown> | undefined {
+    const { note } = change;
+    const name = slotNameOf(note);
+    const slot = this.#slots.get(name);
+    if (slot !== undefined) {
+      // One run stands for both changes, so the end of a loop must not swallow a change from outside.
+      const waiting = slot.next?.isKnown === false ? slot.next.note.depth : Infinity;
+      const isKnown = change.isKnown || note.id === slot.current;
+      slot.next = { ...change, isKnown, note: { ...note, depth: Math.min(note.depth, waiting) } };
+      return undefined;
+    }
+    const { promise, resolve } = Promise.withResolvers<void>();
+    const first = { current: '', next: change };
+    this.#slots.set(name, first);
+    this.#drain(scope, name, first, resolve).catch(this.#deps.cluster.ports.onBug).finally(resolve);
+    return promise;
+  }
+
+  /** Runs the changes of a key one after another. A note goes only after its run, or the checkpoint of it. */
+  async #drain(scope: Scope, name: string, slot: Slot, onSubmitted?: () => void): Promise<void> {
+    const { invocations } = this.#deps;
+    try {
+      await invocations.whenSettled(slot.current);
+      while (slot.next !== undefined) {
+        const { note, isKnown, onDone } = slot.next;
+        slot.current = note.id;
+        slot.next = undefined;
+        if (!isKnown && !(await this.#submit(scope, note))) return;
+        onSubmitted?.();
+        await invocations.whenSettled(note.id);
+        onDone(note);
+      }
+    } finally {
+      this.#slots.delete(name);
+    }
+  }
+
+  /** Resolves with true once the note needs no further try, and with false if the scope ends first. */
+  async #submit(scope: Scope, note: Note): Promise<boolean> {
+    const attempt = async (): Promise<true | undefined> => {
+      if (scope.signal.aborted) return undefined;
+      const tried = this.#try(scope, note).catch((error: unknown) => void failureOfRefusal(error));
+      this.#submitting.add(tried);
+      try {
+        return await tried;
+      } finally {
+        this.#submitting.delete(tried);
+      }
+    };
+    // A start in a space fails if there is no room, so it need not wait behind the changes.
+    const mayPass = this.#waiting === 0 || (note.kind === 'start' && note.space !== MAIN_SPACE);
+    if (mayPass && (await attempt()) === true) return true;
+    this.#waiting += 1;
+    try {
+      return (await this.#inTurn(() => repeat(scope, attempt, pauseMsAfter))) === true;
+    } finally {
+      this.#waiting -= 1;
+    }
+  }
+
+  async #try(scope: Scope, note: Note): Promise<true | undefined> {
+    const { triggers, invocations } = this.#deps;
+    const { id, depth } = note;
+    const plan = note.kind === 'start' ? this.#planOfStart(note) : this.#planOfChange(note);
+    if (plan === undefined) {
+      triggers.watches.trim(scope.signal);
+      return true;
+    }
+    const { origin } = plan;
+    const bound = depth > START_LIMITS.depthMax ? fail(TRIGGER_LOOP) : plan.bound;
+    // A request with `savedWith` has no caller, so no SLA refuses it.
+    const submitted = bound.ok
+      ? await invocations.submit(
+          { ...bound, value: { ...bound.value, ...origin, depth } },
+          acceptedIdentity(id),
+          true,
+          { id, savedWith: [] },
+        )
+      : bound;
+    if (submitted.ok) return true;
+    const { type, limit } = submitted.failure;
+    const isForGood = type === 'space-full' && (note.kind === 'start' || limit !== 'runs');
+    if (bound.ok && !isForGood) return undefined;
+    // Without a history, an earlier delivery may have left a run that only storage still knows.
+    const earlier = await this.#deps.cluster.gateway.recall(acceptedIdentity(id).key, id);
+    if (earlier === undefined && !(await invocations.waits.has(id)))
+      await invocations.recordFailed(id, origin, submitted.failure);
+    return true;
+  }
+
+  #planOfStart({ name, values, by, consistency: starters, atMs }: StartNote): Plan {
+    const { catalog, cluster } = this.#deps;
+    const { functions, dags } = catalog;
+    const found =
+      functions.named(name) ?? dags.named(name) ?? functions.find(name) ?? dags.find(name);
+    const dag = found !== undefined && 'nodes' in found ? found : undefined;
+    const target: InvocationTarget = dag
+      ? { kind: 'dag', dag }
+      : { kind: 'function', name: found?.name ?? name };
+    const origin = { target, consistency: dag?.consistency ?? starters, note: { by } };
+    const bound = bindPorts(catalog, target, (port) => values.get(port.name));
+    if (!bound.ok || atMs === undefined || atMs <= cluster.ports.nowMs()) return { origin, bound };
+    return { origin, bound: { ...bound, value: { ...bound.value, startAtMs: atMs } } };
+  }
+
+  /** `undefined` if no trigger watches the key any more. */
+  #planOfChange(note: ChangeNote): Plan | undefined {
+    const { catalog, triggers } = this.#deps;
+    const { by } = note;
+    const key = localName(note.key);
+    const trigger = this.#byId.get(note.trigger);
+    if (trigger?.key === undefined || !key.startsWith(trigger.key.prefix)) return undefined;
+    const { kind, ...named } = trigger.target;
+    const found = catalog.targetOf(makeProgram(kind, { ...named, version: 0 }, []));
+    const target = found ?? { kind: 'function', name: named.name };
+    const consistency = invocationLevel(
+      trigger.consistency,
+      target.kind === 'dag' ? target.dag : undefined,
+    );
+    const origin = {
+      target,
+      consistency,
+      trigger: trigger.name,
+      note: { by, change: slotNameOf(note) },
+    };
+    const change = { ref: key, change: JSON.stringify({ key, by }) };
+    const bound = triggers.bind(trigger, ({ name, eventOf }) =>
+      name === 'change' || eventOf !== undefined ? change : undefined,
+    );
+    return { origin, bound };
+  }
+}
