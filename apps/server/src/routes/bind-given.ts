@@ -5,6 +5,7 @@ import type { Rerun } from '@stormglass/contract';
 import {
   FIND_PAST_RUN,
   givenOfRerun,
+  isRecord,
   isReference,
   mocked,
   type PastRun,
@@ -21,11 +22,13 @@ import {
   nodeAtPath,
   type Result,
   succeed,
+  valueOf,
 } from '@stormglass/core';
 import {
   type BroughtDefinitions,
   type Given,
   type GivenOutcomes,
+  isNoteId,
   lengthOfGiven,
 } from '@stormglass/runtime';
 import type { MachineContext } from './server-context.ts';
@@ -47,6 +50,23 @@ const TOO_LARGE: Failure = {
   detail: `The results that a run is given may take ${FLOW_LIMITS.checkpointLengthMax / 2 ** 20} MB as JSON.`,
 };
 
+/** The history has a reference in place of the value of a key trigger's change. A rerun gets today's value. */
+async function withChangedValues(
+  gateway: MachineContext['cluster']['gateway'],
+  past: PastRun,
+): Promise<PastRun> {
+  const args: unknown = JSON.parse(past.arguments || '{}');
+  for (const [, change] of entriesOf(args).flatMap(([, values]) => entriesOf(values))) {
+    if (!isRecord(change)) continue;
+    const { key, value } = change;
+    if (typeof key !== 'string' || !isReference(value) || value.$ref !== key) continue;
+    const found = await gateway.get(key);
+    const text = found && valueOf(found);
+    Object.assign(change, { value: text === undefined ? undefined : JSON.parse(text) });
+  }
+  return { ...past, arguments: JSON.stringify(args) };
+}
+
 async function findPast(
   { invocations, runs, cluster }: MachineContext,
   id: string,
@@ -64,7 +84,8 @@ async function findPast(
       type: 'invocation-not-found',
       detail: `No invocation ${shown(id)} is known here.`,
     });
-  if (past.kind === 'dag') return succeed(past);
+  if (past.kind === 'dag')
+    return succeed(isNoteId(id) ? await withChangedValues(cluster.gateway, past) : past);
   return fail({
     type: 'invalid-request',
     detail: `"rerun" takes a run of a DAG, and ${id} has run a function.`,

@@ -66,6 +66,7 @@ async function withRun(
   then: (run: RunRecord) => HttpAnswer | Promise<HttpAnswer>,
 ): Promise<HttpAnswer> {
   const id = param('id');
+  await context.runs.whenDelivered(id);
   const run = await context.runs.find(id);
   if (run !== undefined) return then(runWithContact(run, () => context.signIns.ownerName()));
   const detail = `No invocation ${id} is known here. ${await whyUnknown(context)}`;
@@ -79,6 +80,7 @@ async function statusAfter(
   delayMs: number,
 ): Promise<HttpAnswer> {
   if (delayMs > 0) {
+    await context.runs.whenDelivered(input.param('id'));
     const { promise, resolve } = Promise.withResolvers<void>();
     const onEnd = context.runs.onEnd(input.param('id'), resolve);
     const cancels = [onEnd, context.after(delayMs, resolve), input.onClose(resolve)];
@@ -257,6 +259,7 @@ export function invocationRoutes(context: ServerContext): readonly Endpoint[] {
       answers: { 200: { description: 'Its state after that.', schema: invocationStatus } },
       problems: ['invocation-not-found'],
       handle: async (input) => {
+        await runs.whenDelivered(input.param('id'));
         await runs.cancel(input.param('id'));
         return statusAfter(context, input, CANCEL_WAIT_MS_MAX);
       },

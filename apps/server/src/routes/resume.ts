@@ -46,6 +46,7 @@ export const resumeRoute = (context: ServerContext, withRun: WithRun): Endpoint 
     handle: async (input, { node, value }) => {
       const invocation = input.param('id');
       const resume = { value: typeof value === 'string' ? value : 'null', by: 'request' } as const;
+      await context.runs.whenDelivered(invocation);
       const resumed = await context.invocations.waits.resume(invocation, node, resume);
       if (resumed === undefined)
         return withRun(input, async (run) => refuseFailure(await refusalOf(context, run, node)));

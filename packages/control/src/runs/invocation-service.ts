@@ -220,6 +220,10 @@ export class InvocationService {
     });
   }
 
+  get scope(): DurableQueue['scope'] {
+    return this.#queue.scope;
+  }
+
   /** How many accepted invocations wait for the scheduler. */
   get queued(): number {
     return this.#queue.waiting;

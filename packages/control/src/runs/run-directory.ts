@@ -17,7 +17,8 @@ import { isTrial, listed, type RunRecord } from '../protocol/run-record.ts';
 import type { PastRun } from '../protocol/run-topics.ts';
 import { mapInSlices } from '../service/map-in-slices.ts';
 import { type InvocationId, oneAtATime } from '@stormglass/core';
-import { ignoreRefusal, type Store } from '@stormglass/runtime';
+import { sleep } from '../service/repeat.ts';
+import { ignoreRefusal, isNoteId, type Store } from '@stormglass/runtime';
 import type { EventLog } from '../log/event-log.ts';
 import { RECORDS } from '../tables/all-tables.ts';
 import type { InvocationService } from './invocation-service.ts';
@@ -28,6 +29,8 @@ import { pastRunOf } from './rerun.ts';
 const EARLY_PIN_PREFIX = RECORDS.earlyPins.prefix;
 /** The latest run of a DAG is looked for among this many of the newest suspended runs. */
 const RECENT_SUSPENDED_MAX = 500;
+
+const DELIVERY_PAUSES_MS = [5, 10, 20, 40, 80, 160, 320, 640, 1_000];
 
 export interface RunDirectoryDependencies {
   readonly invocations: InvocationService;
@@ -114,6 +117,19 @@ export class RunDirectory {
   /** Resolves when the history has been given the record of every run answered so far, on any machine. */
   async whenReported(): Promise<void> {
     await this.#deps.remote?.recent();
+  }
+
+  /**
+   * A starter has the id of a run a moment before its note is delivered. Resolves when such a run can be found,
+   * or after a while.
+   */
+  async whenDelivered(id: InvocationId): Promise<void> {
+    if (!isNoteId(id)) return;
+    const { scope } = this.#deps.invocations;
+    for (const pauseMs of DELIVERY_PAUSES_MS) {
+      if ((await this.find(id)) !== undefined) return;
+      await sleep(scope, pauseMs);
+    }
   }
 
   async find(id: InvocationId): Promise<RunRecord | undefined> {

@@ -100,7 +100,7 @@ export const cloudMembers = {
     type: '(name: string, values?: Record<string, Value | undefined>, options?: { at?: string }): Promise<string>',
     description:
       'Starts the function of this name, or else the DAG, as a run of its own, and gives its id. The run starts once, and only if this call’s writes commit; with at, a time in ISO 8601, not before then.',
-    example: "await cloud.start('sendReceipt', { order: 7 })",
+    example: 'await cloud.start(name, { reminder: true }, { at })',
     request: { hasEffect: false, isMail: false, step: 'start', verb: 'starts' },
   },
   resumeUrl: {
