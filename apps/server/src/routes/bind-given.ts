@@ -51,12 +51,12 @@ async function findPast(
   { invocations, runs, cluster }: MachineContext,
   id: string,
 ): Promise<Result<PastRun>> {
-  const controller = cluster.machines?.controller();
+  const controller = cluster.machines.controller();
   const past = invocations.waits.isLeading
     ? await runs.findPast(id)
     : await (controller === undefined
         ? undefined
-        : cluster.machines?.calls.call(controller, FIND_PAST_RUN, id));
+        : cluster.machines.calls.call(controller, FIND_PAST_RUN, id));
   if (past === undefined)
     return fail({ type: 'unavailable', detail: 'The controller cannot be reached. Try again.' });
   if (past === null)

@@ -76,7 +76,7 @@ export function finishedEvent(
   id: InvocationId,
   space: SpaceId,
   answer: InvocationAnswer,
-): EmittedEvent {
+): Extract<EmittedEvent, { kind: 'invocation.finished' }> {
   const { failure, durationUs, attempts } = answer;
   return {
     kind: 'invocation.finished',

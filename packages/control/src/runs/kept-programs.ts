@@ -13,9 +13,10 @@ import type { ControlCluster } from '../ports/cluster.ts';
 import { storedDefinitions } from '../protocol/accepted-records.ts';
 import type { Program } from '../protocol/program.ts';
 import { type Scope, sleep } from '../service/repeat.ts';
+import { RECORDS } from '../tables/all-tables.ts';
 
-const PREFIX = 'program/';
-const USER_PREFIX = 'program-user/';
+const PREFIX = RECORDS.programs.prefix;
+const USER_PREFIX = RECORDS.programUsers.prefix;
 const SWEEP_MS = 10 * 60_000;
 /** Copies that stay decoded. The scheduler plans each of them once. */
 const LOADED_MAX = 16;

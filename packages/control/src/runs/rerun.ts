@@ -3,7 +3,7 @@
  */
 import type { EventRecord, Rerun } from '@stormglass/contract';
 import {
-  type DagShape,
+  type Dag,
   fail,
   type Failure,
   isNestedPath,
@@ -16,6 +16,8 @@ import {
 import { type Given, type GivenOutcomes, parseKeptGiven } from '@stormglass/runtime';
 import type { PastRun } from '../protocol/run-topics.ts';
 import type { RunRecord } from '../protocol/run-record.ts';
+
+type DagShape = Pick<Dag, 'nodes' | 'edges'>;
 
 const MARKS = { isNew: true, isMock: true } as const;
 const SKIPPED = { status: 'skipped', ...MARKS } as const;

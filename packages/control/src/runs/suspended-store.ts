@@ -14,10 +14,11 @@ import {
   type WaitingRun,
 } from '../protocol/accepted-records.ts';
 import { listed, parseRuns, type RunRecord, runText } from '../protocol/run-record.ts';
+import { RECORDS } from '../tables/all-tables.ts';
 
-const PREFIX = 'suspended/';
-const DUE_PREFIX = 'suspended-due/';
-const LIST_PREFIX = 'suspended-list/';
+const PREFIX = RECORDS.suspended.prefix;
+const DUE_PREFIX = RECORDS.suspendedDue.prefix;
+const LIST_PREFIX = RECORDS.suspendedList.prefix;
 const DIGITS = 16;
 const PAGE = 500;
 /** One search looks at this many runs, and then gives a cursor. */

@@ -3,7 +3,12 @@
  */
 import { storedDag, storedFunction } from '@stormglass/runtime';
 import * as z from 'zod';
-import { acceptedInvocation, storedResponse } from '../protocol/accepted-records.ts';
+import {
+  acceptedInvocation,
+  listedRun,
+  storedDefinitions,
+  storedResponse,
+} from '../protocol/accepted-records.ts';
 import { batchIntent, deployRecord, renameIntent } from './change-records.ts';
 import {
   invitationRecord,
@@ -75,6 +80,9 @@ export const TABLES = {
 /** The records that no `Table` keeps: they are too many for memory, or are read only at a start. */
 export const RECORDS = {
   accepted: { prefix: 'accepted/', schema: acceptedInvocation },
+  suspended: { prefix: 'suspended/', schema: acceptedInvocation },
+  suspendedList: { prefix: 'suspended-list/', schema: listedRun },
+  programs: { prefix: 'program/', schema: storedDefinitions },
   responses: { prefix: 'responses/', schema: storedResponse },
   dagVersions: { prefix: 'version/dag/', schema: storedDag },
   functionVersions: { prefix: 'version/function/', schema: storedFunction },
@@ -84,7 +92,9 @@ export const RECORDS = {
   // Each of these two is one record, whose key is the prefix.
   rename: { prefix: 'rename', schema: renameIntent },
   batchIntent: { prefix: 'copy', schema: batchIntent },
-  // These two have no codec. A former name's value is an id as text, and a pin's is one byte.
+  // These have no codec. A former name's value is an id as text, and that of the others is one byte.
   formerNames: { prefix: 'alias/' },
   earlyPins: { prefix: 'pinned/' },
+  suspendedDue: { prefix: 'suspended-due/' },
+  programUsers: { prefix: 'program-user/' },
 } as const;
