@@ -75,6 +75,8 @@ export interface InvocationRequest {
    */
   readonly isAccepted?: boolean | undefined;
   readonly secrets?: ReadableSecrets | undefined;
+  /** The `depth` of the note that has led to the run. */
+  readonly depth?: number | undefined;
 }
 
 /** Keys that `clear` deletes together. Definitions go one by one, since all spaces share the registrar. */
@@ -152,6 +154,7 @@ export class SpaceGateway {
       isTokenBinding: invocation.isTokenBinding,
       isAccepted: invocation.isAccepted,
       secrets: invocation.secrets,
+      depth: invocation.depth,
     });
   }
 
@@ -262,7 +265,7 @@ export class SpaceGateway {
   }
 
   /**
-   * Deletes the space's DAGs, functions, keys and answers, and cancels its invocations. The caller must send
+   * Deletes the space's DAGs, functions, keys, answers and notes, and cancels its invocations. The caller must send
    * nothing more to the space. After a failure or a crash, a second call finishes the work.
    */
   async clear(): Promise<Result<void>> {
@@ -329,7 +332,8 @@ function qualifyReferences(space: SpaceId | undefined, args: ArgumentMap): Argum
     for (const [parameter, argument] of parameters) {
       if (!('ref' in argument)) continue;
       const ref = qualify(space, argument.ref);
-      if (ref !== argument.ref) (changed ??= new Map(parameters)).set(parameter, { ref });
+      if (ref !== argument.ref)
+        (changed ??= new Map(parameters)).set(parameter, { ...argument, ref });
     }
     if (changed !== undefined) (qualified ??= new Map(args)).set(node, changed);
   }

@@ -35,6 +35,7 @@
  * 10: a function may name its `export` and `form`, and say which form it `runsAs`.
  * 11: a DAG may wait, and an answer may be a checkpoint. The server's own store has the suspended runs, their
  *    indexes, and the definitions that they began with.
+ *    A store may have notes and watches. A trigger may watch keys; a run may have a `depth` and `startedBy`.
  */
 export const STORAGE_VERSION = 11;
 
