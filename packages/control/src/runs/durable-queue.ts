@@ -14,6 +14,7 @@ import {
   failureOfRefusal,
   ignoreRefusal,
   type InvocationAnswer,
+  type InvocationRequest,
   INVOCATIONS_MAX,
   type Store,
   type StoreEntry,
@@ -45,7 +46,25 @@ export interface Schedulers {
   readonly count: () => number;
   /** Whether one of them would take another invocation. */
   readonly hasRoom: () => boolean;
+  /** Finds the invocations that an earlier controller has left running. */
+  readonly findRunning: () => Promise<void>;
+  /** Resolves when the invocation has ended. `requestNow` is called whenever it is sent anew. */
+  readonly run: (id: InvocationId, requestNow: () => InvocationRequest) => Promise<InvocationAnswer>;
+  /** Returns false if the invocation is left to this machine's gateway, or has not been sent. */
+  readonly cancel: (id: InvocationId) => boolean;
 }
+
+/** The scheduler of this machine alone. @param capacity how many invocations it takes at a time */
+export const localSchedulers = (
+  cluster: Pick<ControlCluster, 'client' | 'gateway'>,
+  capacity = INVOCATIONS_MAX,
+): Schedulers => ({
+  count: () => 1,
+  hasRoom: () => cluster.client.unansweredInvocations < capacity,
+  findRunning: () => Promise.resolve(),
+  run: (_id, requestNow) => cluster.gateway.invokeUnlocked(requestNow()),
+  cancel: () => false,
+});
 
 export class DurableQueue {
   readonly #cluster: ControlCluster;
@@ -69,22 +88,18 @@ export class DurableQueue {
   /**
    * @param scope no pause ends after it. The next controller finds those invocations in the store.
    * @param capacity how many invocations a scheduler takes at a time
-   * @param schedulers by default the one of this machine
    */
   constructor(
     cluster: ControlCluster,
     scope: Scope,
+    schedulers: Schedulers,
     capacity = INVOCATIONS_MAX,
-    schedulers?: Schedulers,
   ) {
-    const { client, space, ports } = cluster;
+    const { space, ports } = cluster;
     this.#scope = scope;
     this.#codec = ports.codecOf((value) => acceptedInvocation.parse(value));
     this.#cluster = cluster;
-    this.#schedulers = schedulers ?? {
-      count: () => 1,
-      hasRoom: () => client.unansweredInvocations < capacity,
-    };
+    this.#schedulers = schedulers;
     this.#runningMax = space === MAIN_SPACE ? capacity / 2 : 1;
     scope.signal.addEventListener('abort', () => {
       for (const { cancel } of this.#paused.values()) cancel();

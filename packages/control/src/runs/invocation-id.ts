@@ -1,6 +1,6 @@
 /**
  * Invocation ids. They sort by time of start, and do not repeat over restarts. In a cluster, the id of a
- * synchronous invocation ends with the machine that runs it, unless the controller's own services do.
+ * synchronous invocation ends with the machine that runs it, in the space `main`.
  */
 import type { InvocationId, MachineId } from '@stormglass/core';
 

@@ -39,8 +39,7 @@ import {
   type StoreEntry,
 } from '@stormglass/runtime';
 import { AcceptedRun } from './accepted-run.ts';
-import type { Assigner } from './assigner.ts';
-import type { DurableQueue } from './durable-queue.ts';
+import type { DurableQueue, Schedulers } from './durable-queue.ts';
 import { invocationId, startedAtMsOf } from './invocation-id.ts';
 import {
   failedAnswer,
@@ -96,7 +95,7 @@ interface Run {
   readonly identity: RequestIdentity | undefined;
 }
 
-type RefusalOf = (target: InvocationRequest['target']) => Failure | undefined;
+export type RefusalOf = (target: InvocationRequest['target']) => Failure | undefined;
 
 interface RunCatalog {
   readonly programOf: (target: InvocationTarget, brought?: BoundRequest['definitions']) => Program;
@@ -107,9 +106,9 @@ interface RunCatalog {
 interface ServiceDependencies {
   readonly cluster: ControlCluster;
   readonly queue: DurableQueue;
-  /** On the controller of a cluster, for `main`: runs the accepted invocations on any machine. */
-  readonly assigner?: Assigner | undefined;
-  /** Set in the services that each machine of a cluster has; its ids and ordinals then name the machine. */
+  /** Runs the accepted invocations. */
+  readonly assigner: Schedulers;
+  /** Set where every machine has this service: ordinals and the ids of synchronous runs name the machine. */
   readonly machine?: MachineId | undefined;
   readonly catalog: RunCatalog;
   readonly history: RunRecorder;
@@ -152,7 +151,7 @@ const isRefusal = (answer: InvocationAnswer): answer is InvocationAnswer & { fai
   answer.attempts === 0 && answer.failure?.type === 'overloaded';
 
 const ORDINAL_EPOCH_MS = Date.UTC(2020, 0);
-/** In a cluster, an ordinal modulo this is its machine's number, or 0 on the controller: none repeats. */
+/** In a cluster, an ordinal modulo this is its machine's number, so none repeats. */
 const ORDINAL_STEP = 40;
 
 function weightOf({ failure, sessionToken, results }: InvocationAnswer): number {
@@ -201,7 +200,7 @@ export class InvocationService {
     isAsync: boolean,
     options?: SubmitOptions,
   ): Promise<Result<Submission>> {
-    const id = options?.id ?? this.newId();
+    const id = options?.id ?? this.newId(!isAsync);
     if (identity === undefined) return this.#run(bound, id, undefined, isAsync, options);
     return this.#deps.cluster.gateway.idempotency.runOnce<Submission>(identity, id, {
       run: () => this.#run(bound, id, identity, isAsync, options),
@@ -226,10 +225,12 @@ export class InvocationService {
     return this.#deps.refusalByLag?.(target);
   }
 
-  newId(): InvocationId {
-    const { cluster, nowMs, machine } = this.#deps;
+  /** @param isSynchronous the run stays on this machine, so its id may name it */
+  newId(isSynchronous = false): InvocationId {
+    const { cluster, nowMs } = this.#deps;
+    const machine = isSynchronous ? this.#deps.machine : undefined;
     const id = invocationId(Math.floor(nowMs()), cluster.ports.random.next(), machine);
-    return this.#records.has(id) ? this.newId() : id;
+    return this.#records.has(id) ? this.newId(isSynchronous) : id;
   }
 
   /** Records a failed run for a request that cannot start, and has no caller who could be told. */
@@ -248,7 +249,7 @@ export class InvocationService {
   cancel(id: InvocationId): void {
     this.#acceptedRuns.get(id)?.noteCancelled();
     // The scheduler knows the invocations of all spaces.
-    if (!this.#pending.has(id) || this.#deps.assigner?.cancel(id) === true) return;
+    if (!this.#pending.has(id) || this.#deps.assigner.cancel(id)) return;
     if (!this.#queue.withdraw(id)) this.#deps.cluster.gateway.cancel(id);
   }
 
@@ -288,7 +289,7 @@ export class InvocationService {
   async resume(): Promise<void> {
     const all = await this.#queue.load();
     if (all.length === 0) return;
-    await this.#deps.assigner?.findRunning();
+    await this.#deps.assigner.findRunning();
     const ids = all.map(({ id }) => id);
     const recorded = new Set(await this.#deps.history.reader()?.known(ids).catch(ignoreRefusal));
     await Promise.all(Array.from(recorded, (id) => this.#queue.forget(id)));
@@ -493,7 +494,7 @@ export class InvocationService {
         isAccepted: true,
         earlier,
       });
-      return assigner?.run(id, requestNow) ?? cluster.gateway.invokeUnlocked(requestNow());
+      return assigner.run(id, requestNow);
     };
     const run: AcceptedRun = new AcceptedRun({
       send: (earlier, pauseMs) => {
@@ -669,14 +670,14 @@ export class InvocationService {
 
   /** Microseconds since 2020, raised where needed to grow strictly, also over restarts. */
   #nextOrdinal(startedAtMs: number): number {
-    const { cluster, history, machine } = this.#deps;
+    const { history, machine } = this.#deps;
     const least = Math.max(
       this.#lastOrdinal + 1,
       history.lastOrdinal + 1,
       (startedAtMs - ORDINAL_EPOCH_MS) * 1_000,
     );
     const own = machine === undefined ? 0 : numberOfMachine(machine);
-    this.#lastOrdinal = cluster.machines.isAlone
+    this.#lastOrdinal = machine === undefined
       ? least
       : Math.ceil((least - own) / ORDINAL_STEP) * ORDINAL_STEP + own;
     return this.#lastOrdinal;

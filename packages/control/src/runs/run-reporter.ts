@@ -15,6 +15,7 @@ import {
 import { QUESTION_TIMEOUT_MS } from '../protocol/topic.ts';
 import { repeat, type Scope } from '../service/repeat.ts';
 import type { Cancel } from '@stormglass/runtime';
+import { machineOfInvocation } from './invocation-id.ts';
 import { type InvocationRecord, runOf } from './invocation-record.ts';
 import type { InvocationService } from './invocation-service.ts';
 
@@ -78,7 +79,7 @@ export class RunReporter {
   async #running({ id, hasWholeArguments }: RunningQuery): Promise<readonly RunRecord[]> {
     // Taken before the flush: a run that ends in between is then told of twice, and not missed.
     const records = id ? [this.#invocations.find(id) ?? []].flat() : this.#invocations.all();
-    const runs = records.map((record) => runOf(record));
+    const runs = records.flatMap((one) => (machineOfInvocation(one.id) ? runOf(one) : []));
     await this.#flush();
     return id || hasWholeArguments ? runs : runs.map(listed);
   }

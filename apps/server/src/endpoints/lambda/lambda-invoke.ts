@@ -176,7 +176,7 @@ async function run(
   request: IncomingMessage,
 ): Promise<LambdaResponse> {
   const wantsTail = request.headers[LOG_TYPE] === 'Tail';
-  const id = invocations.newId();
+  const id = invocations.newId(true);
   const tail = wantsTail ? new LogTail(cluster, id, version) : undefined;
   try {
     const submitted = await invocations.submit(bound, undefined, false, {

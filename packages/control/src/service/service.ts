@@ -1,0 +1,61 @@
+/**
+ * The one way in which services start and stop: in a list, in order and in reverse.
+ */
+import { oneAtATime } from '@stormglass/core';
+
+export interface Service {
+  /** @param signal aborts right after `stop`, or without it if the whole list is aborted */
+  readonly start?: (signal: AbortSignal) => unknown;
+  /** Finishes the service's work in order. It is called only after `start` has succeeded. */
+  readonly stop?: () => unknown;
+}
+
+export class ServiceList implements Service {
+  readonly #services: readonly Service[];
+  /** One for each service whose start has begun, and that has not been stopped. */
+  readonly #lives: AbortController[] = [];
+  #startedCount = 0;
+  readonly #inTurn = oneAtATime();
+  #isStopped = false;
+
+  constructor(services: readonly Service[]) {
+    this.#services = services;
+  }
+
+  /**
+   * Resolves when all have started. After a failure, another call goes on with the service that has failed.
+   * @param signal ends all services at once, as a crash does
+   */
+  readonly start = (signal?: AbortSignal): Promise<void> => {
+    signal?.addEventListener('abort', () => {
+      for (const life of this.#lives.toReversed()) life.abort();
+    });
+    return this.#inTurn(async () => {
+      for (const service of this.#services.slice(this.#startedCount)) {
+        if (this.#isStopped || signal?.aborted === true) return;
+        const life = (this.#lives[this.#startedCount] ??= new AbortController());
+        await service.start?.(life.signal);
+        this.#startedCount += 1;
+      }
+    });
+  };
+
+  /**
+   * Waits for a start that is under way. No service starts afterwards. After a failure, another
+   * call goes on with the service that has failed.
+   */
+  readonly stop = (): Promise<void> =>
+    this.#inTurn(async () => {
+      this.#isStopped = true;
+      while (this.#lives.length > 0) {
+        const index = this.#lives.length - 1;
+        if (index < this.#startedCount) await this.#services[index]?.stop?.();
+        this.#lives.pop()?.abort();
+      }
+    });
+}
+
+/** A service that is only a registration. `listen` returns the function that ends it. */
+export const listening = (listen: () => () => void): Service => ({
+  start: (signal) => signal.addEventListener('abort', listen()),
+});

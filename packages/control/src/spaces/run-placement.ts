@@ -1,0 +1,98 @@
+/**
+ * Where the runs of a space take place: on any machine, or on the controller's alone.
+ */
+import type { InvocationId, MachineId } from '@stormglass/core';
+import type { ControlCluster } from '../ports/cluster.ts';
+import type { RunMasking } from '../ports/masking.ts';
+import type { RunRecorder } from '../ports/run-history.ts';
+import { AssignedRuns } from '../runs/assigned-runs.ts';
+import { Assigner } from '../runs/assigner.ts';
+import { type DurableQueue, localSchedulers, type Schedulers } from '../runs/durable-queue.ts';
+import type { InvocationRecord } from '../runs/invocation-record.ts';
+import type { InvocationService } from '../runs/invocation-service.ts';
+import type { KeptResponses } from '../runs/kept-responses.ts';
+import { RemoteResponses, serveResponses } from '../runs/remote-responses.ts';
+import { RemoteRuns } from '../runs/remote-runs.ts';
+import { RunReporter } from '../runs/run-reporter.ts';
+import type { Scope } from '../service/repeat.ts';
+import { listening, type Service } from '../service/service.ts';
+
+interface PlacementDependencies {
+  readonly cluster: ControlCluster;
+  readonly history: RunRecorder;
+  readonly masking: RunMasking;
+  readonly responses: KeptResponses;
+  /** Whether the machine has all that a function may ask for. */
+  readonly isReady: () => boolean;
+  /** Ends the assigner's tries. */
+  readonly queueing: Scope;
+}
+
+interface PlacedServices {
+  readonly queue: DurableQueue;
+  readonly invocations: InvocationService;
+  /** The record of a machine's run has arrived. */
+  readonly onEnded: (id: InvocationId) => void;
+}
+
+interface PlacedRuns {
+  readonly remote?: RemoteRuns;
+  /** Takes an ended run whose id names this machine. */
+  readonly report?: (record: InvocationRecord) => void;
+  readonly onMachine: Service;
+  /** Starts when the accepted invocations have been resumed. */
+  readonly onController: Service;
+}
+
+export interface RunPlacement {
+  readonly assigner: Schedulers;
+  /** The machine that the ids of synchronous runs name. */
+  readonly machine?: MachineId;
+  readonly connect: (services: PlacedServices) => PlacedRuns;
+}
+
+/** Nothing has to be assigned, reported or fetched, so a call costs no more than the gateway's work. */
+export const onController = ({ cluster, responses }: PlacementDependencies): RunPlacement => ({
+  assigner: localSchedulers(cluster),
+  connect: () => ({
+    onMachine: listening(() => cluster.client.outbound.keepWith(cluster.space, responses)),
+    onController: {},
+  }),
+});
+
+export function onAnyMachine(deps: PlacementDependencies): RunPlacement {
+  const { cluster, history, masking, responses } = deps;
+  const { machines, client, ports } = cluster;
+  const connect = ({ queue, invocations, onEnded }: PlacedServices): PlacedRuns => {
+    const adopt: InvocationService['adopt'] = (...run) => invocations.adopt(...run);
+    const remote = new RemoteRuns({ machines, history, queue, onEnded, adopt });
+    let reporter: RunReporter | undefined;
+    const drain = async (): Promise<void> => reporter?.drain();
+    return {
+      remote,
+      report: (record) => {
+        reporter?.add(record);
+        invocations.release([record.id]);
+      },
+      onMachine: {
+        start: (signal) => {
+          const scope = { timers: ports.timers, signal };
+          reporter = new RunReporter(machines, invocations, scope, ports.onBug);
+          const assigned = new AssignedRuns(machines, client, signal, deps.isReady);
+          const keeper = new RemoteResponses(machines, assigned, masking, scope, ports.onBug);
+          client.outbound.keepWith(cluster.space, keeper);
+        },
+        stop: drain,
+      },
+      onController: {
+        start: (signal) => {
+          serveResponses(machines, responses, signal);
+          remote.start(signal);
+        },
+        stop: drain,
+      },
+    };
+  };
+  const assigner = new Assigner(machines, deps.queueing, (id) => responses.has(id));
+  return { assigner, machine: machines.self, connect };
+}

@@ -1,0 +1,181 @@
+/**
+ * Puts together the control services of one space, and lists them in the order of their start. The server and
+ * the simulator start these same lists. Every machine makes those of `main`; other spaces exist only on the
+ * controller.
+ */
+import type { LogEntry } from '@stormglass/contract';
+import { type InvocationId, MAIN_SPACE } from '@stormglass/core';
+import { BatchWriter } from '../batches/batch-writer.ts';
+import { Catalog } from '../catalog/catalog.ts';
+import type { ValueCipher } from '../ports/cipher.ts';
+import type { ControlCluster } from '../ports/cluster.ts';
+import type { Endpoints } from '../ports/endpoints.ts';
+import type { RunMasking } from '../ports/masking.ts';
+import type { HistoryPort } from '../ports/run-history.ts';
+import { DurableQueue } from '../runs/durable-queue.ts';
+import { machineOfInvocation } from '../runs/invocation-id.ts';
+import type { InvocationRecord } from '../runs/invocation-record.ts';
+import { InvocationService, type RefusalOf } from '../runs/invocation-service.ts';
+import { KeptResponses } from '../runs/kept-responses.ts';
+import { RunDirectory, type RunDirectoryDependencies } from '../runs/run-directory.ts';
+import type { Scope } from '../service/repeat.ts';
+import { type Service, ServiceList } from '../service/service.ts';
+import { boundsOf } from '../service/space-bounds.ts';
+import { ApiKeys } from '../triggers/api-keys.ts';
+import { Schedules } from '../triggers/schedules.ts';
+import { Triggers } from '../triggers/triggers.ts';
+import { onAnyMachine, onController } from './run-placement.ts';
+
+/** The owner of a table that the machines have copies of. */
+interface Copied {
+  readonly isCurrent: boolean;
+  readonly follow: (signal: AbortSignal) => void;
+  readonly lead: (term: AbortSignal) => Promise<void>;
+}
+
+export interface SpaceControlDependencies
+  extends Pick<RunDirectoryDependencies, 'log' | 'epochMs' | 'whenLogged'> {
+  /** Its `ownStore` is not used before `ofController` starts. */
+  readonly cluster: ControlCluster;
+  readonly history: HistoryPort;
+  /** Whether the history may have the responses to `fetch`. */
+  readonly keepsValues: boolean;
+  readonly masking: RunMasking;
+  readonly cipher: ValueCipher;
+  readonly endpoints: Endpoints;
+  /** The tables that functions need. A machine takes no accepted invocation until they are current. */
+  readonly settings: readonly Copied[];
+  /** Resolves when runs may be resumed: the workers have joined, and the history is open. */
+  readonly whenAble: () => Promise<unknown>;
+  /** Wakes the schedules and the paused runs; by default the cluster's timers. */
+  readonly timers?: Scope['timers'] | undefined;
+  readonly refusalBySla?: RefusalOf | undefined;
+  readonly refusalByLag?: RefusalOf | undefined;
+  /** An invocation of this machine's service has ended. */
+  readonly onSettled?: (record: InvocationRecord) => void;
+}
+
+export interface SpaceControl {
+  readonly catalog: Catalog;
+  readonly invocations: InvocationService;
+  readonly runs: RunDirectory;
+  readonly triggers: Triggers;
+  readonly apiKeys: ApiKeys;
+  readonly batches: BatchWriter;
+  /** Call with each event of the space's log, before the history gets it. */
+  readonly onEvent: (entry: LogEntry) => void;
+  /** Start it when the machine has joined, and stop it last. */
+  readonly ofMachine: ServiceList;
+  /** Start it when the term begins. It loads the stored state, and resumes the interrupted work. */
+  readonly ofController: ServiceList;
+  /** Resolves when the services start no more runs by themselves. Stopping `ofController` includes it. */
+  readonly stopSchedules: () => Promise<void>;
+}
+
+/** Makes the tables copies of the controller's. A machine that is the controller already will lead them. */
+export const following = (
+  { machines }: Pick<ControlCluster, 'machines'>,
+  tables: readonly Pick<Copied, 'follow'>[],
+): Service => ({
+  start: (signal) => {
+    if (machines.controller() !== machines.self) for (const table of tables) table.follow(signal);
+  },
+});
+
+const leading = (tables: readonly Copied[]): Service => ({
+  start: (term) => Promise.all(tables.map((table) => table.lead(term))),
+});
+
+const abortedWithList = (controller: AbortController): Service => ({
+  start: (signal) => signal.addEventListener('abort', () => controller.abort()),
+});
+
+function makeRunServices(deps: SpaceControlDependencies, catalog: Catalog, signal: AbortSignal) {
+  const { cluster, history, masking, settings } = deps;
+  const { ports, ownStore: store } = cluster;
+  const { nowMs, onBug } = ports;
+  const responses: KeptResponses = new KeptResponses({
+    ports,
+    store,
+    history: deps.keepsValues ? history : undefined,
+    masking,
+    isDurable: (id) => queue.has(id) && invocations.whenSettled(id) !== undefined,
+    onBug,
+  });
+  const isSpread = cluster.space === MAIN_SPACE && !cluster.machines.isAlone;
+  const { assigner, machine, connect } = (isSpread ? onAnyMachine : onController)({
+    ...{ cluster, history, masking, responses },
+    isReady: () => settings.every(({ isCurrent }) => isCurrent),
+    queueing: { timers: ports.timers, signal },
+  });
+  const queue = new DurableQueue(cluster, { timers: deps.timers ?? ports.timers, signal }, assigner);
+  const invocations: InvocationService = new InvocationService({
+    ...{ cluster, queue, assigner, machine, catalog, history, masking, nowMs, onBug },
+    refusalBySla: deps.refusalBySla,
+    refusalByLag: deps.refusalByLag,
+    onSettled: (record, isAccepted) => {
+      if (isAccepted) responses.forget(record.id);
+      deps.onSettled?.(record);
+      const { report } = placed;
+      if (report && !isAccepted && machineOfInvocation(record.id) !== undefined) report(record);
+      else runs.onSettled(record, isAccepted);
+    },
+  });
+  const onEnded = (id: InvocationId): void => {
+    if (history.isRecording) runs.onAdded(id);
+    else invocations.release([id]);
+  };
+  const placed = connect({ queue, invocations, onEnded });
+  const runs: RunDirectory = new RunDirectory({
+    ...deps,
+    ...{ invocations, store, onBug },
+    remote: placed.remote,
+    turns: ports.turns,
+    pinsMax: boundsOf(cluster)?.pins,
+  });
+  return { responses, invocations, runs, placed };
+}
+
+/** Touches neither the store nor the other machines, until a list is started. */
+export function makeSpaceControl(deps: SpaceControlDependencies): SpaceControl {
+  const { cluster, endpoints, cipher, settings, timers } = deps;
+  const [queueing, scheduling] = [new AbortController(), new AbortController()];
+  const catalog = new Catalog(cluster);
+  const { responses, invocations, runs, placed } = makeRunServices(deps, catalog, queueing.signal);
+  const triggers = new Triggers({ cluster, catalog, endpoints });
+  const apiKeys = new ApiKeys({ cluster, catalog, triggers, cipher, endpoints });
+  const batches = new BatchWriter({ cluster, catalog, triggers });
+  const schedules = new Schedules({ cluster, catalog, triggers, invocations, timers });
+  const stopSchedules = (): Promise<void> => {
+    scheduling.abort();
+    return schedules.whenStopped();
+  };
+  const ofMachine = new ServiceList([
+    placed.onMachine,
+    following(cluster, [triggers, apiKeys, ...settings]),
+  ]);
+  const ofController = new ServiceList([
+    abortedWithList(queueing),
+    abortedWithList(scheduling),
+    leading(settings),
+    // A machine that has just become the controller is still loading the registry.
+    { start: () => placed.remote && cluster.client.whenRegistryIsCurrent() },
+    { start: () => Promise.all([deps.whenAble(), catalog.load()]) },
+    leading([triggers]),
+    leading([apiKeys]),
+    { start: () => batches.undoInterrupted() },
+    { start: () => responses.open() },
+    { start: () => invocations.resume() },
+    placed.onController,
+    { start: () => responses.forgetEnded(), stop: deps.whenLogged },
+    { start: () => runs.resumePins() },
+    { start: () => schedules.start(scheduling.signal), stop: stopSchedules },
+    // The next controller finds the waiting invocations in the store.
+    { stop: () => queueing.abort() },
+  ]);
+  return {
+    ...{ catalog, invocations, runs, triggers, apiKeys, batches },
+    ...{ ofMachine, ofController, stopSchedules },
+    onEvent: (entry) => placed.remote?.onEvent(entry),
+  };
+}
