@@ -1,9 +1,11 @@
 /**
- * The composition root: wires services, routes and the live stream to a running cluster.
+ * The composition root: wires services, routes and the live stream to a running cluster. Every machine has
+ * this app. The controller's services start when its term begins, which on a single server is at once.
  */
 import { randomUUID } from 'node:crypto';
 import type { Server } from 'node:http';
 import type { RuntimeEvent } from '@stormglass/contract';
+import { following, type Service, ServiceList } from '@stormglass/control';
 import { MAIN_SPACE } from '@stormglass/core';
 import type { Timers } from '@stormglass/runtime';
 import type { Logger } from 'pino';
@@ -16,12 +18,13 @@ import type { Cluster } from './cluster/cluster.ts';
 import { addEndpointsApp, ownEndpointsPort } from './endpoints/add-endpoints.ts';
 import type { ProxySettings } from './config/config.ts';
 import type { TelemetrySettings } from './config/telemetry-settings.ts';
+import { type DestinationOf, destinationsOf } from './forwarding/destination.ts';
 import type { HistorySettings } from './history/history-service.ts';
 import type { HistoryThread } from './history/history-thread.ts';
 import { addEndpoint, type Endpoint } from './http/endpoint.ts';
 import { LessonStore } from './lessons/lesson-store.ts';
 import { Solutions } from './lessons/solutions.ts';
-import { addLiveStream } from './live/socket.ts';
+import { liveStream } from './live/socket.ts';
 import type { AnswerCounts } from './metrics/answer-counts.ts';
 import { Metrics } from './metrics/metrics.ts';
 import { Compactions } from './cluster/compactions.ts';
@@ -79,6 +82,15 @@ import type { EndpointsAccess } from './triggers/endpoints-access.ts';
 import type { FastifyInstance } from 'fastify';
 import { makeApp } from './make-app.ts';
 
+declare module 'fastify' {
+  interface FastifyInstance {
+    /** Tells whether a request is for this machine or for the controller. */
+    readonly destinationOf: DestinationOf;
+    /** Resolves if this machine becomes the controller, when that one's services have started. */
+    readonly whenControlling: Promise<void>;
+  }
+}
+
 export interface AppDependencies {
   readonly cluster: Cluster;
   readonly analyzeFunction: FunctionAnalyzer;
@@ -104,7 +116,7 @@ export interface AppDependencies {
   readonly history?: HistorySettings | undefined;
   /** For the history of `main`; by default a new one. */
   readonly historyThread?: HistoryThread;
-  /** Milliseconds since 1970; by default the system's time. */
+  /** Milliseconds since 1970; by default the cluster's time. */
   readonly nowMs?: () => number;
   /** Wakes the schedules and the paused runs; by default Node's timers. */
   readonly timers?: Pick<Timers, 'after'>;
@@ -116,7 +128,7 @@ export interface AppDependencies {
   readonly scalingClock?: ScalingClock | undefined;
   /** Given if the caller lets it count the events; see {@link countEvents}. */
   readonly metrics?: Metrics;
-  /** Given on a machine of a cluster, whose two apps share it. */
+  /** Given if the caller lets it measure outages. It closes with the app. */
   readonly machineHistory?: MachineHistory;
   /** The answers of the caller's ports, for an app that makes its own metrics. */
   readonly answers?: AnswerCounts;
@@ -136,18 +148,22 @@ function logClusterChange(logger: Logger, event: RuntimeEvent): void {
   logger[level]({ change, id, machine, detail }, 'cluster changed');
 }
 
-/** Counts the events of `cluster` and logs its changes, until the returned function is called. */
-export const countEvents = ({ router }: Cluster, metrics: Metrics, logger: Logger): (() => void) =>
-  router.onAppend((entry) => {
+/** Counts this machine's events and logs its changes, until the returned function is called. */
+export const countEvents = (
+  { ownEvents }: Cluster,
+  metrics: Metrics,
+  logger: Logger,
+): (() => void) =>
+  ownEvents.router.onAppend((entry) => {
     metrics.countEvent(entry);
     if (entry.kind === 'cluster.changed' && entry.space === undefined)
       logClusterChange(logger, entry.event());
   });
 
-/** Creates the services behind the routes, and subscribes the metrics to the events. */
-function makeContext(dependencies: AppDependencies, endpoints: EndpointsAccess) {
+/** Creates the services behind the routes, without starting them. */
+function makeContext(dependencies: AppDependencies, endpoints: EndpointsAccess): ServerContext {
   const { cluster, analyzeFunction, loadBuilder, logger, security, history } = dependencies;
-  const { metrics = new Metrics(dependencies.answers), nowMs = () => Date.now() } = dependencies;
+  const { metrics = new Metrics(dependencies.answers), nowMs = cluster.ports.nowMs } = dependencies;
   const onBug = (err: unknown): void => {
     logger.error({ err }, 'bug');
   };
@@ -174,7 +190,6 @@ function makeContext(dependencies: AppDependencies, endpoints: EndpointsAccess) 
       nowMs,
       timers: dependencies.timers,
       onBug,
-      warn: cluster.ports.warn,
     },
     signIns,
   );
@@ -182,8 +197,6 @@ function makeContext(dependencies: AppDependencies, endpoints: EndpointsAccess) 
   classHooks.add({ onClosed, onPersonLeft, exportFields: () => exportSpaces(context) });
   const solutions = new Solutions(cluster, signIns);
   classHooks.add(solutions);
-  const stopListening =
-    dependencies.metrics === undefined ? countEvents(cluster, metrics, logger) : undefined;
   const context: ServerContext = {
     ...spaces.main.services,
     spaces,
@@ -195,13 +208,13 @@ function makeContext(dependencies: AppDependencies, endpoints: EndpointsAccess) 
     nowMs,
     after,
   };
-  return { context, close: stopListening };
+  return context;
 }
 
 function liveDependenciesOf(
   { spaces, cluster, nowMs }: ServerContext,
   { stream }: Classroom,
-): Parameters<typeof addLiveStream>[1] {
+): Parameters<typeof liveStream>[1] {
   const start = randomUUID();
   // Event times use a monotonic clock, so changes of the wall clock do not affect them.
   const startMs = performance.now() - (nowMs() - cluster.startedAtMs);
@@ -257,146 +270,167 @@ const CLASS_ROUTES = [
   questionRoutes,
 ];
 
-async function openClassroom(
-  app: FastifyInstance,
-  { cluster, signIns, classHooks, lessons, nowMs }: ServerContext,
-  { ownerSecret }: SecurityConfig,
-  term: AbortSignal,
-): Promise<Classroom> {
-  const classroom = new Classroom({
-    signIns,
-    classHooks,
-    ownerSecret,
-    nowMs,
-    server: app.server,
-    cluster,
-    lessons,
-  });
-  app.addHook('preClose', (done) => {
-    classroom.polls.close();
-    done();
-  });
-  app.addHook('onClose', () => classroom.shutDown());
-  await classroom.load(term);
-  return classroom;
-}
-
-function addAutoscaler(
-  app: FastifyInstance,
-  { cluster, metrics, nowMs }: ServerContext,
-  dependencies: AppDependencies,
-): Autoscaler {
-  metrics.scaling ??= new MachineScaling(dependencies);
-  const warn = (err: unknown, message: string): void => dependencies.logger.warn({ err }, message);
-  const autoscaler = new Autoscaler({ cluster, own: metrics.scaling, wallMs: nowMs, warn });
-  app.addHook('onClose', () => autoscaler.close());
-  return autoscaler;
-}
-
-function addMachineHistory(app: FastifyInstance, context: ServerContext): MachineHistory {
-  const history = new MachineHistory(context);
-  app.addHook('onClose', async () => history.close());
-  return history;
-}
-
-function watchTombstones(
-  app: FastifyInstance,
-  { cluster, spaces, nowMs }: ServerContext,
-  logger: AppDependencies['logger'],
-): Compactions {
+function makeCompactions({ cluster, spaces, nowMs }: ServerContext, logger: Logger): Compactions {
   const keysOfSpaces = async (): Promise<number> => {
     const ids = spaces.all().flatMap((space) => (space === spaces.main ? [] : space.record.id));
     const usageOf = await cluster.client.usageOfAll(ids);
     return ids.reduce((sum, id) => sum + usageOf(id).keys, 0);
   };
-  const compactions = new Compactions({ cluster, logger, nowMs, keysOfSpaces });
-  compactions.watch();
-  app.addHook('onClose', async () => compactions.close());
-  return compactions;
+  return new Compactions({ cluster, logger, nowMs, keysOfSpaces });
 }
 
-async function startTraceExport(
+/** Loads the modules of OpenTelemetry, which are slow to load. */
+async function makeTelemetry(
   { cluster, spaces }: ServerContext,
-  telemetry: TelemetrySettings,
+  settings: TelemetrySettings,
   logger: Logger,
 ) {
-  const { exportTraces } = await import('./telemetry/export-traces.ts');
-  return exportTraces(telemetry, cluster, logger, (space, invocation) => {
-    const services = spaces.findById(space)?.openedServices;
-    const trigger = services?.invocations.find(invocation)?.trigger;
-    return trigger !== undefined && services?.triggers.get(trigger)?.schedule !== undefined;
-  });
+  const [{ traceOnMachine }, { exportTraces }] = await Promise.all([
+    import('./telemetry/machine-tracing.ts'),
+    import('./telemetry/export-traces.ts'),
+  ]);
+  const startExport = () =>
+    exportTraces(settings, cluster, logger, (space, invocation) => {
+      const services = spaces.findById(space)?.openedServices;
+      const trigger = services?.invocations.find(invocation)?.trigger;
+      return trigger !== undefined && services?.triggers.get(trigger)?.schedule !== undefined;
+    });
+  return { tracing: traceOnMachine(settings, cluster), startExport };
 }
 
-export async function buildApp(dependencies: AppDependencies): Promise<FastifyInstance> {
-  const { app, codec, addLastRoutes } = makeApp(dependencies);
-  const { context, close } = makeContext(
-    dependencies,
-    dependencies.endpoints ?? ownEndpointsPort(app),
-  );
-  const { telemetry, logger } = dependencies;
-  const traces = telemetry && (await startTraceExport(context, telemetry, logger));
-  addEndpointsApp(app, {
-    tracing: traces?.tracing,
-    spaces: { main: context.spaces.main.services, find: (name) => context.spaces.find(name) },
-    codec,
-    token: dependencies.security.token,
-    nowMs: context.nowMs,
-  });
+/** The services that exist once in the server, beside those that all routes get. */
+async function makeParts(app: FastifyInstance, context: ServerContext, deps: AppDependencies) {
+  const { cluster, metrics, nowMs } = context;
+  const { logger, security } = deps;
+  const stopCounting = deps.metrics ? undefined : countEvents(cluster, metrics, logger);
+  const machineHistory = deps.machineHistory ?? new MachineHistory(context);
+  metrics.scaling = new MachineScaling(deps);
+  const telemetry = deps.telemetry && (await makeTelemetry(context, deps.telemetry, logger));
   const outbound = new ServerOutbound({
-    proxies: dependencies.proxies,
+    proxies: deps.proxies,
     server: app.server,
     settingsOf: (space) => outboundSettingsOf(context.spaces, space),
-    onBug: (err) => dependencies.logger.error({ err }, 'bug'),
+    onBug: cluster.ports.onBug,
   });
-  const term = new AbortController();
-  connectOutbound(context.cluster, outbound, traces?.tracing?.traceparentOf);
-  app.addHook('onClose', async () => {
-    context.cluster.client.outbound.close();
-    await Promise.all([context.spaces.close(), context.lessons.close(), context.solutions.close()]);
-    await outbound.close();
-    term.abort();
-    close?.();
-  });
-  if (traces !== undefined) app.addHook('onClose', traces.close);
-  const autoscaler = addAutoscaler(app, context, dependencies);
-  const { signIns } = context;
-  await Promise.all([
-    signIns.load(term.signal),
-    context.cipher.lead(term.signal),
-    context.lessons.load(term.signal),
-    context.solutions.load(term.signal),
-  ]);
-  const classroom = await openClassroom(app, context, dependencies.security, term.signal);
-  const guard = addSecurity(app, dependencies.security, signIns);
+  const { warn } = cluster.ports;
+  return {
+    ...{ stopCounting, machineHistory, telemetry, outbound },
+    classroom: new Classroom({ ...context, ownerSecret: security.ownerSecret, server: app.server }),
+    autoscaler: new Autoscaler({ cluster, own: metrics.scaling, wallMs: nowMs, warn }),
+    compactions: makeCompactions(context, logger),
+  };
+}
 
+type Parts = Awaited<ReturnType<typeof makeParts>>;
+
+function allRoutes(context: ServerContext, parts: Parts): readonly Endpoint[] {
+  const { classroom } = parts;
   const { own, prefixed } = inSpaces(context, routesOfSpace);
-  const endpoints: readonly Endpoint[] = [
+  return [
     ...own,
     ...clusterRoutes(context),
-    clusterHistoryRoute(dependencies.machineHistory ?? addMachineHistory(app, context)),
-    ...scalingRoutes(autoscaler),
-    compactionRoute(watchTombstones(app, context, dependencies.logger)),
+    clusterHistoryRoute(parts.machineHistory),
+    ...scalingRoutes(parts.autoscaler),
+    compactionRoute(parts.compactions),
     backupRoute(context),
     ...spaceRoutes(context),
     ...lessonRoutes(context),
     ...eventRoutes(),
     ...CLASS_ROUTES.flatMap((routesOf) => routesOf(classroom)),
     ...classRoutes(classroom, context.cluster),
-    ...healthRoutes(context, signIns),
+    ...healthRoutes(context),
     ...inSpaces(context, (inSpace) => [copyRoute(inSpace)]).prefixed,
     ...prefixed,
   ];
-  for (const endpoint of endpoints) addEndpoint(app, endpoint, codec);
-  addOpenApi(app, endpoints);
-  addLiveStream(app, liveDependenciesOf(context, classroom), {
-    guard,
-    signIns,
-    onSpacesChange: context.spaces.onChange,
+}
+
+const servicesOfMachine = (
+  { cluster, cipher, spaces }: ServerContext,
+  { outbound, telemetry, machineHistory, stopCounting }: Parts,
+): readonly Service[] => [
+  { stop: () => stopCounting?.() },
+  { stop: () => machineHistory.close() },
+  {
+    start: () => connectOutbound(cluster, outbound, telemetry?.tracing?.traceparentOf),
+    stop: () => {
+      cluster.client.outbound.close();
+      return outbound.close();
+    },
+  },
+  following(cluster, [cipher]),
+  spaces.main.ofMachine,
+];
+
+function servicesOfController(
+  { cluster, signIns, cipher, lessons, solutions, spaces }: ServerContext,
+  { classroom, telemetry, autoscaler, compactions }: Parts,
+): readonly Service[] {
+  let stopExport: (() => Promise<void>) | undefined;
+  return [
+    { start: () => (stopExport = telemetry?.startExport()) },
+    {
+      start: (term) =>
+        Promise.all([
+          cipher.lead(term),
+          ...[signIns, lessons, solutions].map((tables) => tables.load(term)),
+        ]),
+      stop: () => Promise.all([lessons.close(), solutions.close()]),
+    },
+    { start: (term) => classroom.load(term) },
+    { start: () => spaces.load(), stop: () => spaces.close() },
+    // These end before the spaces, although they have to start before them.
+    { stop: () => cluster.client.outbound.close() },
+    { stop: () => stopExport?.() },
+    { stop: () => classroom.shutDown() },
+    { start: (term) => autoscaler.start(term), stop: () => autoscaler.close() },
+    { start: () => compactions.watch(), stop: () => compactions.close() },
+  ];
+}
+
+/** Resolves when the machine's services have started, and the controller's if it is the controller. */
+export async function buildApp(dependencies: AppDependencies): Promise<FastifyInstance> {
+  const { cluster, security } = dependencies;
+  const { app, codec, addLastRoutes } = makeApp(dependencies);
+  const context = makeContext(dependencies, dependencies.endpoints ?? ownEndpointsPort(app));
+  const { spaces, signIns } = context;
+  // Any machine may be the next controller, and starting this thread is most of that one's work.
+  if (dependencies.history !== undefined) context.history.prepare();
+  const parts = await makeParts(app, context, dependencies);
+  const ofMachine = new ServiceList(servicesOfMachine(context, parts));
+  // A machine is a member by now, and the controller's changes wait for its answer.
+  await ofMachine.start();
+
+  addEndpointsApp(app, {
+    tracing: parts.telemetry?.tracing,
+    spaces: { main: spaces.main.services, find: (name) => spaces.find(name) },
+    codec,
+    token: security.token,
+    nowMs: context.nowMs,
   });
+  const guard = addSecurity(app, security, signIns);
+  const routes = allRoutes(context, parts);
+  for (const route of routes) addEndpoint(app, route, codec);
+  addOpenApi(app, routes);
   await addLastRoutes();
+  const { isForMachine } = app.endpoints;
+  app.decorate('destinationOf', destinationsOf(routes, signIns.hasToken, isForMachine));
+
+  const admission = { guard, signIns, onSpacesChange: spaces.onChange };
+  // They stop before the HTTP server, which would wait for their connections.
+  const ofViewers = new ServiceList([
+    liveStream(app, liveDependenciesOf(context, parts.classroom), admission),
+    { stop: () => parts.classroom.polls.close() },
+    cluster.logCollector,
+  ]);
+  const ofController = new ServiceList([...servicesOfController(context, parts), ofViewers]);
+  app.addHook('preClose', () => ofViewers.stop());
+  app.addHook('onClose', () => ofController.stop().then(ofMachine.stop));
   // Not in Fastify's `onReady` hook, which times out after ten seconds.
-  await context.spaces.load();
-  await autoscaler.start(term.signal);
+  app.decorate(
+    'whenControlling',
+    cluster.whenController.then(() => ofController.start()),
+  );
+  const { controller, self } = cluster.machines;
+  await (controller() === self ? app.whenControlling : cluster.whenWorkersJoined());
   return app;
 }

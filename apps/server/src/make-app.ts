@@ -1,5 +1,5 @@
 /**
- * The base of every app of the server: problem documents, bodies, compression and the studio's files.
+ * The base of the server's app: problem documents, bodies, compression and the studio's files.
  */
 import type { Server } from 'node:http';
 import fastify, {
@@ -50,8 +50,7 @@ function makeFastify({ logger, server }: AppSettings): FastifyInstance {
     requestIdHeader: false,
     forceCloseConnections: true,
     frameworkErrors: onFrameworkError,
-    // Two apps may share a server, and one answer is enough.
-    clientErrorHandler: server?.listenerCount('clientError') ? () => undefined : onClientError,
+    clientErrorHandler: onClientError,
     schemaController: {
       compilersFactory: { buildValidator: noCompiler, buildSerializer: noCompiler },
     },

@@ -2,7 +2,6 @@
  * The control plane: the controller's services, and their counterparts on every machine.
  */
 export { BatchIntent } from './batches/batch-intent.ts';
-export { BatchWriter } from './batches/batch-writer.ts';
 export { BundleImporter } from './batches/bundle-importer.ts';
 export { bundledDag, bundledFunction, bundledTrigger, byName } from './batches/bundled-bodies.ts';
 export { Copies, type Original } from './batches/copies.ts';
@@ -93,9 +92,7 @@ export {
   runText,
 } from './protocol/run-record.ts';
 export type { Topic } from './protocol/topic.ts';
-export { AssignedRuns } from './runs/assigned-runs.ts';
-export { Assigner } from './runs/assigner.ts';
-export { DurableQueue } from './runs/durable-queue.ts';
+export { DurableQueue, localSchedulers } from './runs/durable-queue.ts';
 export {
   type InvocationRecord,
   mapArguments,
@@ -108,17 +105,14 @@ export {
   InvocationService,
   type Submission,
 } from './runs/invocation-service.ts';
-export { KeptResponses } from './runs/kept-responses.ts';
-export { RemoteResponses, serveResponses } from './runs/remote-responses.ts';
-export { RemoteRuns } from './runs/remote-runs.ts';
-export { RunDirectory } from './runs/run-directory.ts';
-export { RunReporter } from './runs/run-reporter.ts';
 export { fewAtATime } from './service/few-at-a-time.ts';
 export { isRecord, isReference, shown } from './service/json-values.ts';
 export { mapInSlices } from './service/map-in-slices.ts';
 export { originOf } from './service/origin.ts';
+export { listening, type Service, ServiceList } from './service/service.ts';
 export { boundReached, boundsOf, SPACE_BOUNDS } from './service/space-bounds.ts';
 export { refusalDuringUpgrade, upgradeOf } from './service/upgrade.ts';
+export { following, makeSpaceControl, type SpaceControl } from './spaces/space-control.ts';
 export { RECORDS, TABLES } from './tables/all-tables.ts';
 export type {
   Invitation,
@@ -133,7 +127,7 @@ export { WRITE_RETRY_MS } from './tables/late-writes.ts';
 export type { ApiKey, Misses, SecretRecord, Wanted } from './tables/records.ts';
 export { hasRecordsOf, Table, type TableChanges, type TableCluster } from './tables/table.ts';
 export type { Trigger } from './tables/trigger-record.ts';
-export { ApiKeys, isApiKeySecret } from './triggers/api-keys.ts';
+export { isApiKeySecret } from './triggers/api-keys.ts';
 export {
   ARGUMENTS_BYTES_MAX,
   ARGUMENTS_TOO_LARGE,
@@ -153,5 +147,4 @@ export {
   splitPath,
 } from './triggers/path-pattern.ts';
 export { parseRequestPath } from './triggers/request-path.ts';
-export { Schedules } from './triggers/schedules.ts';
-export { triggerNotFound, Triggers } from './triggers/triggers.ts';
+export { triggerNotFound } from './triggers/triggers.ts';

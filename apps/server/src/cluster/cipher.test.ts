@@ -7,15 +7,18 @@ import { pino } from 'pino';
 import { expect, onTestFinished, test } from 'vitest';
 import { Cipher } from './cipher.ts';
 import { nodePorts } from './node-ports.ts';
+import { soleMachine } from './sole-machine.ts';
 
 function makeFolder() {
   const dataDir = mkdtempSync(join(tmpdir(), 'stormglass-cipher-'));
   onTestFinished(() => rmSync(dataDir, { recursive: true }));
   const start = async (givenKey?: string): Promise<Cipher> => {
+    const ports = nodePorts(pino({ level: 'silent' }));
     const cluster = {
       space: 'main',
+      machines: soleMachine([], 0, ports),
       ownStore: memoryStore(),
-      ports: nodePorts(pino({ level: 'silent' })),
+      ports,
     };
     const cipher = new Cipher({ cluster, dataDir, givenKey });
     await cipher.lead(new AbortController().signal);

@@ -4,7 +4,7 @@
  */
 import type { EventEmitter } from 'node:events';
 import type { ClusterStatus } from '@stormglass/contract';
-import type { ControlCluster, EventLog, EventRouter } from '@stormglass/control';
+import type { ControlCluster, EventLog, EventRouter, Service } from '@stormglass/control';
 import { type Capsule, type Key, type SpaceId, unqualify } from '@stormglass/core';
 import type { Supervisor } from '@stormglass/node';
 import type { EventSink, ServerRoles } from '@stormglass/runtime';
@@ -53,6 +53,12 @@ export interface Cluster extends ControlCluster, Pick<ServerRoles, 'ring' | 'com
   /** The events of all processes, in causal order. */
   readonly log: EventLog;
   readonly router: EventRouter;
+  /** This machine's events. `log`, `router` and `whenLogged` are of all machines, and only on the controller. */
+  readonly ownEvents: Pick<Cluster, 'router' | 'whenLogged'>;
+  /** Resolves if this machine becomes the controller, which it stays. `ownStore` works from then on. */
+  readonly whenController: Promise<unknown>;
+  /** The controller starts it once its services listen to the log. The machines keep their events meanwhile. */
+  readonly logCollector: Service;
   readonly images: ImageSource;
   /** Adds an event of this process. */
   readonly emit: EventSink['emit'];

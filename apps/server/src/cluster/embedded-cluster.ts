@@ -30,7 +30,7 @@ import { Incarnations, SERVER_NAME } from './incarnations.ts';
 import { nodePorts } from './node-ports.ts';
 import { addWorkers, RoleHost } from './role-host.ts';
 import { SECRET_REPLACED, SessionTokenSigner } from './session-token-signer.ts';
-import { soleMachine } from './sole-machine.ts';
+import { soleController, soleMachine } from './sole-machine.ts';
 
 /** Smaller clock errors are not logged. */
 const CLOCK_ERROR_MS_MIN = 5_000;
@@ -148,11 +148,10 @@ export async function startEmbeddedCluster(config: Config, logger: Logger): Prom
     conditions,
     merges,
     log,
-    router: deps.router,
     images,
     valueChanges: deps.valueChanges,
     emit: hub.events.emit,
-    whenLogged: () => hub.whenLogged(),
+    ...soleController({ router: deps.router, whenLogged: () => hub.whenLogged() }),
     whenWorkersJoined: () => joined,
     close: async () => {
       stopTrimming();

@@ -22,6 +22,7 @@ import { CannotStart } from '../config/cannot-start.ts';
 import type { Config, EngineConfig } from '../config/config.ts';
 import type { Conditions } from '../data/conditions.ts';
 import { makeScratchFolder, refuseEmbeddedData } from '../data/scratch-folder.ts';
+import { termStore } from '../data/term-store.ts';
 import { createLogWithImages } from '../event-log/cluster-image.ts';
 import { watchBacklog } from './backlog.ts';
 import { announceIn, type Cluster, type ValueChanges } from './cluster.ts';
@@ -41,24 +42,10 @@ const LINK_KEY_BYTES = 32;
 /** Time for the answer to a request to kill this machine, which may have to pass two machines. */
 const KILL_DELAY_MS = 100;
 
-interface Control {
-  /** The cluster as the controller's services see it: with their store, and the events of all machines. */
-  readonly cluster: Cluster;
-  /** Call this once the services listen to the log. The machines keep their events until then. */
-  readonly openLog: () => Promise<void>;
-  /** Call this before the services close. The machines keep later events for the next controller. */
-  readonly closeLog: () => Promise<void>;
-}
-
 export interface EngineCluster {
-  /** With this machine's own store. Its router has this machine's events, and its log only the controller fills. */
   readonly cluster: Cluster & { readonly machines: Machines & { readonly peers: Tunnels } };
-  /** Resolves if this machine becomes the controller. */
-  readonly whenController: Promise<Control>;
   /** An empty folder that only this machine uses. */
   readonly scratchFolder: string;
-  /** By the engine's clock, in milliseconds since 1970. */
-  readonly nowMs: () => number;
   /** Begins to stop in order. Resolves when the storage nodes have moved, and lent workers are back. */
   readonly drain: () => Promise<void>;
 }
@@ -140,18 +127,29 @@ async function join(machine: Machine): Promise<ReadyMachine> {
     : new MachineEnded(started.detail);
 }
 
-function controlOf(cluster: Cluster, ownStore: Store, jointLog: JointLog, config: Config): Control {
-  const router = new EventRouter(cluster.log);
-  const valueChanges: ValueChanges | undefined = config.hasPreviews
-    ? new EventEmitter()
-    : undefined;
+/** The parts of the cluster that work once this machine is the controller. */
+function controlOf(
+  whenHeld: Promise<Store>,
+  log: Cluster['log'],
+  jointLog: JointLog,
+  { hasPreviews }: Config,
+) {
+  let held: Store | undefined;
+  const router = new EventRouter(log);
+  const valueChanges: ValueChanges | undefined = hasPreviews ? new EventEmitter() : undefined;
   return {
-    cluster: { ...cluster, ownStore, router, valueChanges, whenLogged: jointLog.whenLogged },
-    openLog: () => {
-      jointLog.collect({ onEvent: router.append, onReplaced: announceIn(valueChanges) });
-      return jointLog.whenLogged();
+    ownStore: termStore(() => held),
+    whenController: whenHeld.then((store) => (held = store)),
+    router,
+    valueChanges,
+    whenLogged: jointLog.whenLogged,
+    logCollector: {
+      start: () => {
+        jointLog.collect({ onEvent: router.append, onReplaced: announceIn(valueChanges) });
+        return jointLog.whenLogged();
+      },
+      stop: () => jointLog.stopCollecting(),
     },
-    closeLog: () => jointLog.stopCollecting(),
   };
 }
 
@@ -263,15 +261,14 @@ async function startOn(
     startedAtMs: originMs,
     supervisor,
     labels: config.labels,
-    ownStore,
+    ...controlOf(controller.promise, log, jointLog, config),
     machines,
     conditions,
     merges: host.merges,
     log,
-    router,
     images,
     emit: host.hub.events.emit,
-    whenLogged: () => host.hub.whenLogged(),
+    ownEvents: { router, whenLogged: () => host.hub.whenLogged() },
     whenWorkersJoined: () => joined,
     close: async () => {
       stopTrimming();
@@ -290,9 +287,7 @@ async function startOn(
   emitMachineChanges(machines, (change) => host.hub.events.emit(change));
   return {
     cluster,
-    whenController: controller.promise.then((store) => controlOf(cluster, store, jointLog, config)),
     scratchFolder: scratch.path,
-    nowMs: cluster.ports.nowMs,
     drain: async () => {
       isStopping = true;
       await Promise.all([machine.drain(), lending.drain()]);

@@ -12,6 +12,7 @@ import {
 } from '@stormglass/control';
 import { type ClusterView, CONTROLLER, PROTOCOL_VERSION } from '@stormglass/runtime';
 
+import type { Cluster } from './cluster.ts';
 import { releaseOf } from './release.ts';
 
 const SELF = machineIdOf(1);
@@ -63,3 +64,13 @@ export function soleMachine(
     kill: nothing,
   };
 }
+
+/** A single server is the controller from its start, and its own events are all that there are. */
+export const soleController = (
+  events: Cluster['ownEvents'],
+): Pick<Cluster, 'router' | 'whenLogged' | 'ownEvents' | 'whenController' | 'logCollector'> => ({
+  ...events,
+  ownEvents: events,
+  whenController: Promise.resolve(),
+  logCollector: {},
+});

@@ -22,7 +22,7 @@ export interface Address {
 export interface Spaces {
   readonly main: SpaceServices;
   /** Finds the other spaces, which only the controller serves. */
-  readonly find?: ((name: string) => Space | undefined) | undefined;
+  readonly find: (name: string) => Space | undefined;
 }
 
 const runNow = <T>(work: () => Promise<T>): Promise<T> => work();
@@ -49,7 +49,7 @@ export function addressOf(url: string, spaces: Spaces): Result<Address> {
   if (first !== SPACES_SEGMENT || name === undefined)
     return succeed({ services: spaces.main, use: runNow, prefix: '', path, parts, queryText });
   // A space with a trigger or an API key has started, so a stranger's request starts none.
-  const space = spaces.find?.(name);
+  const space = spaces.find(name);
   const services = space?.openedServices;
   if (space === undefined || services === undefined || services === spaces.main)
     return fail(NOTHING_HERE);

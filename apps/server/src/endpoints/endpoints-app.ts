@@ -104,8 +104,9 @@ export class EndpointsApp {
   readonly isForMachine = (request: Asked): boolean => {
     const { spaces } = this.#options;
     const address = addressOf(request.url ?? '/', spaces);
-    if (!address.ok || !spaces.main.triggers.isCurrent || !spaces.main.apiKeys.isCurrent)
-      return false;
+    const { main } = spaces;
+    if (!address.ok || address.value.services !== main) return false;
+    if (!main.triggers.isCurrent || !main.apiKeys.isCurrent) return false;
     if (isLambda(address.value)) return isLambdaForMachine(address.value, request);
     const route = routeFor(pathsAt(address.value), request.method ?? '');
     return route?.idempotencyPath === undefined && keyHeaderOf(request) === undefined;

@@ -3,20 +3,19 @@
  */
 import type { IncomingMessage } from 'node:http';
 import { readCookie } from '../access/sign-in-cookie.ts';
+import type { EndpointDescription } from '../http/endpoint-description.ts';
 
 export interface Destination {
-  /** `controller-if-here` is for what each machine can report, and the controller knows more of. */
-  readonly by: 'machine' | 'controller' | 'controller-if-here';
-  /**
-   * Without a lease, what a machine knows may be outdated. Only files and reports on its state do
-   * without.
-   */
+  readonly by: 'machine' | 'controller';
   readonly needsLease: boolean;
 }
 
+type Placed = Pick<
+  EndpointDescription,
+  'method' | 'path' | 'isRouted' | 'on' | 'needsController' | 'needsLease'
+>;
+
 const FILE: Destination = { by: 'machine', needsLease: false };
-const OWN_REPORT: Destination = { by: 'controller-if-here', needsLease: false };
-const CLUSTER_REPORT: Destination = { by: 'controller', needsLease: false };
 const MACHINE: Destination = { by: 'machine', needsLease: true };
 const CONTROLLER: Destination = { by: 'controller', needsLease: true };
 
@@ -43,23 +42,50 @@ export const isCall = (request: Asked): boolean =>
   isForEndpoint(request) ||
   (request.method === 'POST' && /^[^?]*\/invocations\/?(?:\?|$)/u.test(request.url ?? ''));
 
-/** Whether the machine's own app can serve a request of the owner to the API, or one to an endpoint. */
-export type IsForMachine = (request: Asked) => boolean;
+/** Whether this machine can answer a request to the endpoints' port. */
+type IsEndpointForMachine = (request: Asked) => boolean;
 
-/** @param hasToken without a token everybody is the owner, and a cookie means nothing */
-export function destinationOf(
-  request: Asked,
+export type DestinationOf = (request: Asked) => Destination;
+
+const patternOf = (path: string): RegExp =>
+  new RegExp(
+    `^${path.replace(/\{\w+\.\.\.\}/u, '.+').replace(/\{\w+\}/u, '(?<name>[^/]+)')}/?$`,
+    'u',
+  );
+
+/**
+ * Reads from the API's operations who answers a request.
+ * @param hasToken without a token everybody is the owner, and a cookie means nothing
+ */
+export function destinationsOf(
+  operations: readonly Placed[],
   hasToken: boolean,
-  isForMachine: IsForMachine,
-): Destination {
-  if (isForEndpoint(request)) return isForMachine(request) ? MACHINE : CONTROLLER;
-  const { method, url = '/', headers } = request;
-  // Only the controller knows who is signed in.
-  const isSignedIn = hasToken && headers.cookie !== undefined && readCookie(headers) !== undefined;
-  if (isForMachine(request)) return isSignedIn ? CONTROLLER : MACHINE;
-  const [path = ''] = url.split('?', 1);
-  if (/^\/(?:healthz|readyz|metrics)\/?$/u.test(path)) return OWN_REPORT;
-  if (method === 'GET' && /^\/api\/v1\/cluster(?:\/history)?$/u.test(path))
-    return isSignedIn ? CLUSTER_REPORT : OWN_REPORT;
-  return NO_FILE.test(path) ? CONTROLLER : FILE;
+  isEndpointForMachine: IsEndpointForMachine,
+): DestinationOf {
+  const byMethod = Map.groupBy(
+    operations
+      .filter(({ on, isRouted }) => on === 'any' && isRouted !== false)
+      .map((operation) => ({ operation, pattern: patternOf(operation.path) })),
+    ({ operation }): string | undefined => operation.method,
+  );
+  return (request) => {
+    if (isForEndpoint(request)) return isEndpointForMachine(request) ? MACHINE : CONTROLLER;
+    const { method, url = '/', headers } = request;
+    const [path = ''] = url.split('?', 1);
+    for (const { operation, pattern } of byMethod.get(method === 'HEAD' ? 'GET' : method) ?? []) {
+      const match = pattern.exec(path);
+      if (match === null) continue;
+      const { needsLease = true, needsController } = operation;
+      // Only the controller knows who is signed in. Probes and metrics are about the machine that is asked.
+      const isSignedIn =
+        hasToken &&
+        headers.cookie !== undefined &&
+        path.startsWith('/api/') &&
+        readCookie(headers) !== undefined;
+      const isForController =
+        isSignedIn || needsController?.({ path, name: match.groups?.['name'] ?? '', headers });
+      return { by: isForController === true ? 'controller' : 'machine', needsLease };
+    }
+    return NO_FILE.test(path) ? CONTROLLER : FILE;
+  };
 }

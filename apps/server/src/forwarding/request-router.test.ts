@@ -12,11 +12,23 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { WebSocketServer } from 'ws';
 import { onRunOf } from '../http/awaited-run.ts';
 import { testCalls } from '../testkit/test-calls.ts';
+import { destinationsOf } from './destination.ts';
 import { Forwarder } from './forwarder.ts';
 import { RequestRouter } from './request-router.ts';
 
 const HOST = '127.0.0.1';
 const log = pino({ level: 'silent' });
+const destinationOf = destinationsOf(
+  [
+    { method: 'GET', path: '/api/v1/keys/{key...}', on: 'any' },
+    { method: 'PUT', path: '/api/v1/keys/{key...}', on: 'any' },
+    { method: 'GET', path: '/api/v1/cluster', on: 'any', needsLease: false },
+    { method: 'GET', path: '/readyz', on: 'any', needsLease: false },
+    { method: 'GET', path: '/api/v1/dags' },
+  ],
+  true,
+  () => false,
+);
 
 async function startMachine(id, cluster) {
   const links = await MachineLinks.listen({ host: HOST, port: 0, log });
@@ -38,7 +50,6 @@ async function startMachine(id, cluster) {
   };
   const router = new RequestRouter({
     server,
-    hasToken: true,
     onForwarded: () => undefined,
     machines: {
       self: id,
@@ -59,8 +70,11 @@ async function startMachine(id, cluster) {
     if (request.headers['x-hold'] === id) state.held.push(answer);
     else answer();
   };
-  const app = (name) => (request, response) => void serve(name, request, response);
-  router.useMachineApp({ route: app('app'), isForMachine: ({ url }) => url === '/api/v1/keys/k' });
+  const route = (request, response) => {
+    const name = destinationOf(request).by === 'controller' ? 'controller' : 'app';
+    void serve(name, request, response);
+  };
+  router.useApp({ route, destinationOf });
   server.on('request', router.route).on('upgrade', router.upgrade);
   server.on('request', () => (state.received += 1));
   await once(server.listen(0, HOST), 'listening');
@@ -73,7 +87,7 @@ async function startMachine(id, cluster) {
   const url = `http://${HOST}:${server.address().port}`;
   const control = () => {
     cluster.holder = { machine: id, term: cluster.holder.term + 1 };
-    router.useControllerApp(app('controller'));
+    router.beginTerm();
   };
   const ask = async (path, init) => (await fetch(url + path, init)).text();
   return { peer, links, linked, server, router, state, url, kill, control, ask };

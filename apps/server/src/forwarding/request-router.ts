@@ -1,6 +1,6 @@
 /**
- * Receives every request of a machine in a cluster, and gives it to the machine's own app, to the
- * controller's app if that runs here, or through a tunnel to the machine where it does.
+ * Receives every request of a machine in a cluster, and gives it to the machine's app, or through a tunnel
+ * to the controller's.
  */
 import type { IncomingMessage, RequestListener, Server, ServerResponse } from 'node:http';
 import type { Duplex } from 'node:stream';
@@ -12,13 +12,7 @@ import type { Tunnels } from '@stormglass/node';
 import { writeProblem } from '../http/answer.ts';
 import { runAwaitedBy } from '../http/awaited-run.ts';
 import { problemFor } from '../http/problem-document.ts';
-import {
-  type Destination,
-  destinationOf,
-  ENDPOINT_HEADER,
-  type IsForMachine,
-  isRead,
-} from './destination.ts';
+import { type Destination, type DestinationOf, ENDPOINT_HEADER, isRead } from './destination.ts';
 import { Forwarder, MACHINE_HEADER } from './forwarder.ts';
 import { StalledRequests } from './stalled-requests.ts';
 
@@ -71,7 +65,6 @@ class Unanswered {
 export interface RequestRouterOptions {
   readonly server: Server;
   readonly machines: Machines & { readonly peers: Tunnels };
-  readonly hasToken: boolean;
   readonly onForwarded: () => void;
   /** A client has sent a request to this machine. */
   readonly onRequest?: RequestListener;
@@ -79,13 +72,13 @@ export interface RequestRouterOptions {
   readonly onTunnel?: (tunnel: Duplex) => void;
 }
 
-export interface MachineApp {
+interface App {
   readonly route: RequestListener;
-  readonly isForMachine: IsForMachine;
+  readonly destinationOf: DestinationOf;
 }
 
 export class RequestRouter {
-  /** The requests of clients, and those that the controller's app has from anywhere. */
+  /** The requests of clients, and those for the controller that this machine has from anywhere. */
   readonly ofClients = new Unanswered();
   readonly atController = new Unanswered();
   readonly #forwarded = new Unanswered();
@@ -93,8 +86,8 @@ export class RequestRouter {
   readonly #forwarder: Forwarder;
   readonly #stalled: StalledRequests;
   readonly #tunnels = new WeakSet<Duplex>();
-  #controllerApp: RequestListener | undefined;
-  #machineApp: MachineApp | undefined;
+  #app: App | undefined;
+  #isController = false;
   #closedTerm = 0;
 
   constructor(options: RequestRouterOptions) {
@@ -119,12 +112,13 @@ export class RequestRouter {
   }
 
   /** Call this before the first request is routed. */
-  useMachineApp(app: MachineApp): void {
-    this.#machineApp = app;
+  useApp(app: App): void {
+    this.#app = app;
   }
 
-  useControllerApp(app: RequestListener): void {
-    this.#controllerApp = app;
+  /** Call this when the controller's services have started on this machine. */
+  beginTerm(): void {
+    this.#isController = true;
   }
 
   /** For the API's port, where only another machine can say that a request is for an endpoint. */
@@ -135,7 +129,7 @@ export class RequestRouter {
   };
 
   readonly routeAsMarked = (request: IncomingMessage, response: ServerResponse): void => {
-    const { machines, hasToken } = this.#options;
+    const { machines } = this.#options;
     if (!this.#tunnels.has(request.socket)) {
       response.setHeader(MACHINE_HEADER, machines.self);
       // The client then connects anew, and its load balancer picks another machine.
@@ -143,7 +137,7 @@ export class RequestRouter {
       this.ofClients.add(request, response);
       this.#options.onRequest?.(request, response);
     }
-    const destination = destinationOf(request, hasToken, this.#ownApp.isForMachine);
+    const destination = this.#ownApp.destinationOf(request);
     if (!destination.needsLease || machines.hasLease()) this.#pass(destination, request, response);
     else void this.#passWithLease(destination, request, response);
   };
@@ -159,7 +153,7 @@ export class RequestRouter {
   /** Makes the other machines keep their requests for the next controller, and finishes those under way. */
   async closeController(deadlineMs: number): Promise<void> {
     const { machines } = this.#options;
-    if (this.#controllerApp === undefined) return;
+    if (!this.#isController) return;
     const { holders, machines: members } = machines.view();
     const body = {
       term: holders.get(CONTROLLER)?.term ?? 0,
@@ -175,18 +169,19 @@ export class RequestRouter {
     this.#stalled.close();
   }
 
-  get #ownApp(): MachineApp {
-    return must(this.#machineApp, 'requests wait until the app is ready');
+  get #ownApp(): App {
+    return must(this.#app, 'requests wait until the app is ready');
   }
 
   #pass({ by, needsLease }: Destination, request: IncomingMessage, response: ServerResponse): void {
-    const isForwarded = by === 'controller' && this.#controllerApp === undefined;
+    const isForwarded = by === 'controller' && !this.#isController;
     if (needsLease) this.#stalled.watch(response, () => this.#waitsElsewhere(request, isForwarded));
-    if (by !== 'machine' && this.#controllerApp !== undefined) {
-      this.atController.add(request, response);
-      this.#controllerApp(request, response);
-    } else if (by === 'controller') void this.#passToController(request, response);
-    else this.#ownApp.route(request, response);
+    if (isForwarded) {
+      void this.#passToController(request, response);
+      return;
+    }
+    if (by === 'controller') this.atController.add(request, response);
+    this.#ownApp.route(request, response);
   }
 
   /**
@@ -226,7 +221,7 @@ export class RequestRouter {
   async #passToController(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const deadlineMs = performance.now() + CONTROLLER_WAIT_MS;
     while (!response.closed) {
-      if (this.#controllerApp !== undefined) {
+      if (this.#isController) {
         this.#pass({ by: 'controller', needsLease: true }, request, response);
         return;
       }

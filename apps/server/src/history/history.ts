@@ -98,6 +98,11 @@ export class RunHistory implements HistoryPort {
     this.#delayMs = this.#quietDelayMs;
   }
 
+  /** Starts the thread ahead of {@link open}. */
+  prepare(): void {
+    this.#thread.prepare();
+  }
+
   /** Where the file cannot be opened, the failure is reported and the server runs without a history. */
   async open(settings: HistorySettings): Promise<void> {
     // Whatever is there is from another cluster or an earlier term, and so are the folders of spaces in it.

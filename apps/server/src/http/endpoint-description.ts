@@ -1,6 +1,7 @@
 /**
  * The declaration of an API operation, without its handler: what it takes, who may call it, and its answers.
  */
+import type { IncomingHttpHeaders } from 'node:http';
 import type { AccessRole } from '@stormglass/contract';
 import type { ProblemType } from '@stormglass/core';
 import type * as z from 'zod';
@@ -15,6 +16,14 @@ export interface EndpointDescription {
   readonly path: string;
   /** False where another endpoint's route takes its requests and passes them on. */
   readonly isRouted?: boolean | undefined;
+  /** The machine that answers; by default the controller. `any` holds for the owner's requests to `main`. */
+  readonly on?: 'any' | 'controller' | undefined;
+  /** Picks the requests that go to the controller despite `on: 'any'`. `name` is the path's parameter. */
+  readonly needsController?:
+    | ((request: { path: string; name: string; headers: IncomingHttpHeaders }) => boolean)
+    | undefined;
+  /** False for a report on the state, which a machine gives even if what it knows may be outdated. */
+  readonly needsLease?: boolean | undefined;
   /** The lowest role that may call it; by default `owner`. With `nothing` the caller is not identified. */
   readonly needs?: AccessRole | 'nothing' | undefined;
   /** For the OpenAPI document, where every space refuses `needs`: the lowest role that one admits. */

@@ -4,9 +4,9 @@
 import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
 import type { PersonDetail, Problem } from '@stormglass/contract';
+import { type EventRouter, listening, type Service } from '@stormglass/control';
 import type { FastifyInstance } from 'fastify';
 import { WebSocketServer } from 'ws';
-import type { EventRouter } from '@stormglass/control';
 import type { SignIns } from '../access/sign-ins.ts';
 import { problemFor } from '../http/problem-document.ts';
 import type { Guard } from '../plugins/security.ts';
@@ -48,12 +48,12 @@ function wantsImages(query: URLSearchParams, caller: PersonDetail | undefined): 
   return asked === null ? caller?.role !== 'follow' : asked === 'true';
 }
 
-/** Handles the upgrade requests of `app`'s server. They bypass the router and its hooks. */
-export function addLiveStream(
+/** Handles the upgrade requests of `app`'s server while it runs. They bypass the router and its hooks. */
+export function liveStream(
   app: FastifyInstance,
   deps: LiveDependencies & Pick<EventRouter, 'onAppend'>,
   { guard, signIns, onSpacesChange }: Admission,
-): void {
+): Service {
   const viewers = new Viewers((error) => {
     app.log.error({ err: error }, 'bug');
   });
@@ -84,17 +84,17 @@ export function addLiveStream(
       viewers.add(webSocket, { ...deps, space }, identify);
     });
   };
-  app.server.on('upgrade', onUpgrade);
   signIns.onChange(viewers.reviewAccess);
   onSpacesChange(viewers.reviewAccess);
-  const stop = deps.onAppend(viewers.onAppend);
-  const pinging = setInterval(viewers.ping, PING_INTERVAL_MS);
-  pinging.unref();
-  app.addHook('preClose', (done) => {
-    app.server.off('upgrade', onUpgrade);
-    stop();
-    clearInterval(pinging);
-    viewers.close();
-    done();
+  return listening(() => {
+    app.server.on('upgrade', onUpgrade);
+    const stop = deps.onAppend(viewers.onAppend);
+    const pinging = setInterval(viewers.ping, PING_INTERVAL_MS).unref();
+    return () => {
+      app.server.off('upgrade', onUpgrade);
+      stop();
+      clearInterval(pinging);
+      viewers.close();
+    };
   });
 }

@@ -10,7 +10,6 @@ import {
   isMachineChange,
   type LogEntry,
 } from '@stormglass/contract';
-import type { Machines } from '@stormglass/control';
 import type { Cluster } from '../cluster/cluster.ts';
 import { SharedLog } from '../cluster/shared-log.ts';
 import { isCall } from '../forwarding/destination.ts';
@@ -22,8 +21,7 @@ const REPORTS_MAX = 1_000;
 const LOOK_MS = 500;
 
 interface Dependencies {
-  /** With this machine's own events. */
-  readonly cluster: Pick<Cluster, 'machines' | 'router'>;
+  readonly cluster: Pick<Cluster, 'machines' | 'ownEvents'>;
   /** Milliseconds since 1970. */
   readonly nowMs: () => number;
   /** Whether the load balancer calls {@link MachineHistory.countCutOff}. */
@@ -34,11 +32,11 @@ export class MachineHistory {
   readonly #deps: Dependencies;
   readonly #changes: SharedLog<ClusterChange>;
   readonly #reports: SharedLog<OutageReport>;
-  readonly #meter: OutageMeter | undefined;
+  #meter: OutageMeter | undefined;
   readonly #stops: (() => void)[] = [];
 
   constructor(deps: Dependencies) {
-    const { machines, router } = deps.cluster;
+    const { machines, ownEvents } = deps.cluster;
     this.#deps = deps;
     this.#changes = new SharedLog(machines, {
       name: 'machine-changes',
@@ -50,8 +48,7 @@ export class MachineHistory {
       schema: outageReport,
       entriesMax: REPORTS_MAX,
     });
-    this.#stops.push(router.onAppend(this.#onEvent));
-    this.#meter = machines.isAlone ? undefined : this.#measure(machines);
+    this.#stops.push(ownEvents.router.onAppend(this.#onEvent));
   }
 
   read(): ClusterHistory {
@@ -84,7 +81,9 @@ export class MachineHistory {
     for (const stop of this.#stops) stop();
   }
 
-  #measure(machines: Machines): OutageMeter {
+  /** Measures outages from now on, by the requests that are given to {@link watch}. */
+  measure(): void {
+    const { machines } = this.#deps.cluster;
     const meter = new OutageMeter({
       self: { id: machines.self, incarnation: machines.incarnation },
       view: machines.view,
@@ -98,7 +97,7 @@ export class MachineHistory {
       machines.onChange((view, before) => meter.onChange(view, before)),
       machines.peers.onLink((machine, isUp) => meter.onLink(machine, isUp)),
     );
-    return meter;
+    this.#meter = meter;
   }
 
   readonly #onEvent = (entry: LogEntry): void => {

@@ -23,7 +23,7 @@ import { type HttpAnswer, refuseFailure } from '../http/answer.ts';
 import type { EndpointInput } from '../http/endpoint.ts';
 import { dagDetailOf, refuseDag } from './dags.ts';
 import { functionDetailOf } from './functions.ts';
-import type { MachineContext } from './server-context.ts';
+import type { ServerContext } from './server-context.ts';
 
 export type SentDraft = NonNullable<z.output<typeof dagInvocationBody>['draft']>;
 
@@ -47,7 +47,7 @@ function broughtFunction({ functions }: Catalog, draft: FunctionDraft): Function
 }
 
 function broughtDag(
-  { catalog: { dags, functions }, cluster }: MachineContext,
+  { catalog: { dags, functions }, cluster }: ServerContext,
   name: string,
   body: NonNullable<SentDraft['dag']>,
   drafted: readonly FunctionDefinition[],
@@ -72,7 +72,7 @@ function detailsOf({ dags: [dag], functions }: BroughtDefinitions): DraftDetails
 
 /** @returns the answer to send if the draft is refused */
 export async function bindDraft(
-  context: MachineContext,
+  context: ServerContext,
   { caller, param, rawBody }: EndpointInput,
   sent: SentDraft,
 ): Promise<BoundDraft | HttpAnswer> {

@@ -153,6 +153,8 @@ export const clusterStatusRoute = (status: () => Promise<ClusterStatus>): Endpoi
   endpoint({
     method: 'GET',
     path: '/api/v1/cluster',
+    on: 'any',
+    needsLease: false,
     tag,
     summary: 'Machines, workers, storage nodes and schedulers',
     headers: [contractHeader],
@@ -165,6 +167,8 @@ export const clusterHistoryRoute = (history: MachineHistory): Endpoint =>
   endpoint({
     method: 'GET',
     path: '/api/v1/cluster/history',
+    on: 'any',
+    needsLease: false,
     needs: 'follow',
     tag,
     summary: 'The machines that came and went, and what each outage has cost the callers',

@@ -3,7 +3,6 @@
  */
 import { readiness } from '@stormglass/contract';
 import * as z from 'zod';
-import type { SignIns } from '../access/sign-ins.ts';
 import { healthOfCluster } from '../cluster/cluster.ts';
 import { statusOfMachine } from '../cluster/machine-calls.ts';
 import { whyAbsent } from '../cluster/readiness.ts';
@@ -13,19 +12,23 @@ import { endpoint, type Endpoint } from '../http/endpoint.ts';
 import { problemFor } from '../http/problem-document.ts';
 import { contractHeader, withReadableConditions } from '../http/released-clients.ts';
 import { METRICS_TYPE } from '../metrics/metrics.ts';
-import type { MachineContext } from './server-context.ts';
+import type { ServerContext } from './server-context.ts';
 
 const tag = 'Health';
+const OWN_REPORT = { on: 'any', needsLease: false } as const;
 const alive = z.object({ status: z.literal('ok') });
 
-export function healthRoutes(
-  { invocations, cluster, metrics }: MachineContext,
-  signIns: SignIns,
-): readonly Endpoint[] {
+export function healthRoutes({
+  invocations,
+  cluster,
+  metrics,
+  signIns,
+}: ServerContext): readonly Endpoint[] {
   return [
     endpoint({
       method: 'GET',
       path: '/healthz',
+      ...OWN_REPORT,
       needs: 'nothing',
       tag,
       summary: 'The process answers',
@@ -36,6 +39,7 @@ export function healthRoutes(
     endpoint({
       method: 'GET',
       path: '/readyz',
+      ...OWN_REPORT,
       needs: 'nothing',
       tag,
       summary: 'At least one worker takes work, and the data folder is in place',
@@ -73,6 +77,7 @@ export function healthRoutes(
     endpoint({
       method: 'GET',
       path: '/metrics',
+      ...OWN_REPORT,
       tag,
       summary: 'Metrics for Prometheus',
       answers: { 200: { description: 'In its text format.' } },

@@ -69,7 +69,7 @@ function inSpace(
   };
   return {
     ...ofMain,
-    ...(hasPrefix && { path: pathIn('{space}', ofMain.path), tag: 'In a space' }),
+    ...(hasPrefix && { path: pathIn('{space}', ofMain.path), tag: 'In a space', on: 'controller' }),
     needs: ofMain.needs ?? 'follow',
     spacesNeed: action === 'change' && ofMain.needs === undefined ? 'edit' : undefined,
     problems: [

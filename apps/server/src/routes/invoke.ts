@@ -41,7 +41,7 @@ import { parseQuery } from '../http/parse-query.ts';
 import { problemOf } from '../http/problem-document.ts';
 import { inTraceOf, traceparentHeader } from '../http/traceparent.ts';
 import { bindDraft, type BoundDraft, type SentDraft } from './bind-draft.ts';
-import type { MachineContext } from './server-context.ts';
+import type { ServerContext } from './server-context.ts';
 
 interface Options {
   readonly consistency?: ConsistencyLevel | undefined;
@@ -54,7 +54,7 @@ interface Options {
 }
 
 type Bind = (
-  context: MachineContext,
+  context: ServerContext,
   name: string,
   rawBody: unknown,
   options: Options,
@@ -103,7 +103,7 @@ function httpAnswerOf(submitted: Result<Submission>): HttpAnswer {
 }
 
 function invoke(
-  { invocations }: MachineContext,
+  { invocations }: ServerContext,
   input: EndpointInput,
   path: string,
   bound: Result<BoundRequest>,
@@ -119,7 +119,7 @@ function invoke(
 
 /** The way of a request with a draft or `dryRun`, which the hot path is spared. */
 async function invokeTrial(
-  context: MachineContext,
+  context: ServerContext,
   input: EndpointInput,
   { path, options, bind }: { path: string; options: Options; bind: Bind },
 ): Promise<HttpAnswer> {
@@ -141,7 +141,7 @@ async function invokeTrial(
 }
 
 const handlerOf =
-  (context: MachineContext, collection: 'dags' | 'functions', bind: Bind) =>
+  (context: ServerContext, collection: 'dags' | 'functions', bind: Bind) =>
   (input: EndpointInput, options: Options): HttpAnswer | Promise<HttpAnswer> => {
     const { rawQuery, rawBody } = input;
     const name = input.param('name');
@@ -153,7 +153,7 @@ const handlerOf =
   };
 
 const refusalOfUnread =
-  ({ invocations }: MachineContext, kind: InvocationTarget['kind']): Endpoint['refusalOf'] =>
+  ({ invocations }: ServerContext, kind: InvocationTarget['kind']): Endpoint['refusalOf'] =>
   (request) => {
     if (hasPreference(request.headers['prefer']?.toString(), 'respond-async')) return undefined;
     const name = paramOf(request, 'name');
@@ -259,11 +259,22 @@ const bindFunction: Bind = ({ catalog }, name, rawBody, options, brought) => {
     : bound;
 };
 
-export function invokeRoutes(context: MachineContext): readonly Endpoint[] {
+/** Only the controller has the queue, and knows former names. */
+const placeOf = (
+  { catalog }: ServerContext,
+  kind: 'dag' | 'function',
+): Pick<Endpoint, 'on' | 'needsController'> => ({
+  on: 'any',
+  needsController: ({ name, headers: { prefer } }) =>
+    hasPreference(prefer?.toString(), 'respond-async') || !catalog.of(kind).follow(name),
+});
+
+export function invokeRoutes(context: ServerContext): readonly Endpoint[] {
   return [
     bodyEndpoint({
       method: 'POST',
       path: '/api/v1/dags/{name}/invocations',
+      ...placeOf(context, 'dag'),
       tag: 'Invocations',
       summary: 'Run a DAG',
       description,
@@ -288,6 +299,7 @@ export function invokeRoutes(context: MachineContext): readonly Endpoint[] {
     bodyEndpoint({
       method: 'POST',
       path: '/api/v1/functions/{name}/invocations',
+      ...placeOf(context, 'function'),
       tag: 'Invocations',
       summary: 'Run a function',
       description,

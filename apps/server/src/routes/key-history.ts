@@ -25,7 +25,7 @@ import { askAllMachines, LIST_WORKERS } from '../cluster/machine-calls.ts';
 import type { KeyVersions } from '../history/key-versions.ts';
 import type { pageQuery } from '../http/page-query.ts';
 import { targetField } from '../invocations/run-text.ts';
-import type { MachineContext } from './server-context.ts';
+import type { ServerContext } from './server-context.ts';
 import type * as z from 'zod';
 
 /** The newest version comes with its whole value up to this size. */
@@ -72,7 +72,7 @@ async function locateKey(cluster: Cluster, key: Key) {
 
 /** @param stored the key's state in storage when the request arrived */
 export async function historyOfKey(
-  { catalog, cluster, history, runs, nowMs }: MachineContext,
+  { catalog, cluster, history, runs, nowMs }: ServerContext,
   key: Key,
   stored: Capsule | undefined,
   { cursor, limit }: z.output<typeof pageQuery>,

@@ -17,7 +17,7 @@ import { bodyEndpoint, endpoint, type Endpoint } from '../http/endpoint.ts';
 import { problemFor } from '../http/problem-document.ts';
 import { withKeyInQuery } from './key-in-query.ts';
 import { checkKey, missingKey } from './keys.ts';
-import type { MachineContext } from './server-context.ts';
+import type { ServerContext } from './server-context.ts';
 
 const common = {
   path: '/api/v1/key-replicas/{key...}',
@@ -63,7 +63,7 @@ async function answerReplicas(
   } satisfies KeyReplicas);
 }
 
-export function keyReplicaRoutes({ cluster }: MachineContext): readonly Endpoint[] {
+export function keyReplicaRoutes({ cluster }: ServerContext): readonly Endpoint[] {
   const routes = [
     endpoint({
       ...common,

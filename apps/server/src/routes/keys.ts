@@ -69,7 +69,7 @@ import { problemFor } from '../http/problem-document.ts';
 import { valueInSlices } from '../http/value-in-slices.ts';
 import { historyOfKey } from './key-history.ts';
 import { withKeyInQuery } from './key-in-query.ts';
-import type { MachineContext } from './server-context.ts';
+import type { ServerContext } from './server-context.ts';
 
 const tag = 'Keys';
 const path = '/api/v1/keys/{key...}';
@@ -135,11 +135,7 @@ const getKey = (
 /** The tag follows the value. A browser's cache would show an outdated `version` and `dependencies`. */
 const NOT_CACHED = { 'cache-control': 'no-store' };
 
-async function readKey(
-  { cluster }: MachineContext,
-  key: Key,
-  replica?: 'any',
-): Promise<HttpAnswer> {
+async function readKey({ cluster }: ServerContext, key: Key, replica?: 'any'): Promise<HttpAnswer> {
   const found = await getKey(cluster, key, replica);
   if (!found.ok) return refuseFailure(found.failure);
   const capsule = found.value;
@@ -154,7 +150,7 @@ async function readKey(
 
 /** With an `Idempotency-Key` the write happens once, and retries get the same answer. */
 async function writeKey(
-  context: MachineContext,
+  context: ServerContext,
   input: EndpointInput,
   { method, key, value, ttlMs }: KeyWrite & { readonly method: 'PUT' | 'DELETE' },
 ): Promise<HttpAnswer> {
@@ -194,10 +190,11 @@ const summaryOf = ([key, capsule]: readonly [Key, Capsule]) => ({
 });
 type KeySummary = ReturnType<typeof summaryOf>;
 
-function listRoute({ cluster, nowMs }: MachineContext): Endpoint {
+function listRoute({ cluster, nowMs }: ServerContext): Endpoint {
   return queryEndpoint({
     method: 'GET',
     path: '/api/v1/keys',
+    on: 'any',
     tag,
     summary: 'Keys with a prefix, in order, in pages',
     description:
@@ -232,11 +229,13 @@ function listRoute({ cluster, nowMs }: MachineContext): Endpoint {
 const HISTORY_SUFFIX = '/history';
 
 /** Keys may contain slashes, so one route serves both `{key}` and `{key}/history`. */
-function readRoutes(context: MachineContext): readonly Endpoint[] {
+function readRoutes(context: ServerContext): readonly Endpoint[] {
   const { cluster } = context;
   const value = queryEndpoint({
     method: 'GET',
     path,
+    on: 'any',
+    needsController: (request) => request.path.endsWith(HISTORY_SUFFIX),
     tag,
     summary: 'The value of a key, its siblings and its version',
     headers: [revalidationHeader],
@@ -284,10 +283,11 @@ function readRoutes(context: MachineContext): readonly Endpoint[] {
   return [{ ...value, run }, versions, withKeyInQuery(value), withKeyInQuery(versions)];
 }
 
-function putRoute(context: MachineContext): Endpoint {
+function putRoute(context: ServerContext): Endpoint {
   return bodyEndpoint({
     method: 'PUT',
     path,
+    on: 'any',
     tag,
     summary: 'Write a key',
     description:
@@ -324,12 +324,13 @@ function putRoute(context: MachineContext): Endpoint {
   });
 }
 
-export function keyRoutes(context: MachineContext): readonly Endpoint[] {
+export function keyRoutes(context: ServerContext): readonly Endpoint[] {
   const writes = [
     putRoute(context),
     endpoint({
       method: 'DELETE',
       path,
+      on: 'any',
       tag,
       summary: 'Delete a key',
       description: `Writes a tombstone, ordered like any other write. ${ONCE}`,

@@ -9,14 +9,10 @@ import type { Metrics } from '../metrics/metrics.ts';
 import type { SpaceDirectory } from '../spaces/space-directory.ts';
 import type { SpaceServices } from '../spaces/space-services.ts';
 
-/** Enough for the routes that every machine of a cluster answers itself. */
-export interface MachineContext extends SpaceServices {
+export interface ServerContext extends SpaceServices {
   readonly metrics: Metrics;
   /** Milliseconds since 1970. */
   readonly nowMs: () => number;
-}
-
-export interface ServerContext extends MachineContext {
   readonly spaces: SpaceDirectory;
   readonly signIns: SignIns;
   readonly classHooks: ClassHooks;

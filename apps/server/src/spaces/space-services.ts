@@ -3,27 +3,18 @@
  * cluster, so none of them can reach another space.
  */
 import {
-  ApiKeys,
-  Assigner,
-  BatchWriter,
-  boundsOf,
   BundleImporter,
-  Catalog,
   Copies,
-  DurableQueue,
   type FunctionDrafter,
   type FunctionLoader,
-  InvocationService,
-  KeptResponses,
+  listening,
+  makeSpaceControl,
   refusalDuringUpgrade,
-  RemoteRuns,
-  RunDirectory,
-  Schedules,
-  serveResponses,
-  Triggers,
+  ServiceList,
+  type SpaceControl,
 } from '@stormglass/control';
-import { type InvocationId, MAIN_SPACE, type MachineId } from '@stormglass/core';
-import { INVOCATIONS_MAX, type Timers } from '@stormglass/runtime';
+import { MAIN_SPACE } from '@stormglass/core';
+import type { Timers } from '@stormglass/runtime';
 import type { FunctionAnalyzer } from '../catalog/function-analyzer.ts';
 import { makeFunctionDrafter } from '../catalog/function-drafter.ts';
 import type { Cipher } from '../cluster/cipher.ts';
@@ -40,22 +31,21 @@ import { OutboundHosts } from '../outbound/outbound-hosts.ts';
 import { Secrets } from '../outbound/secrets.ts';
 import type { LoadBuilder } from '../packages/load-builder.ts';
 
-export interface SpaceServices {
+type ControlServices = Omit<
+  SpaceControl,
+  'onEvent' | 'ofMachine' | 'ofController' | 'stopSchedules'
+>;
+
+export interface SpaceServices extends ControlServices {
   readonly cluster: Cluster;
   /** Checks a source's syntax and extracts its parameters, without running it. */
   readonly analyzeFunction: FunctionAnalyzer;
   readonly draftFunction: FunctionDrafter;
-  readonly invocations: InvocationService;
-  readonly catalog: Catalog;
   readonly history: RunHistory;
-  readonly runs: RunDirectory;
   readonly traffic: TrafficReader;
   readonly examples: ExampleCatalog;
-  readonly batches: BatchWriter;
   readonly copies: Copies;
   readonly bundles: BundleImporter;
-  readonly triggers: Triggers;
-  readonly apiKeys: ApiKeys;
   readonly endpoints: EndpointsAccess;
   readonly outboundHosts: OutboundHosts;
   readonly secrets: Secrets;
@@ -78,214 +68,98 @@ export interface ServicesDependencies {
   /** Wakes the schedules and the paused runs; by default Node's timers. */
   readonly timers?: Pick<Timers, 'after'> | undefined;
   readonly onBug: (error: unknown) => void;
-  readonly warn: (error: unknown, message: string) => void;
 }
 
-export interface ManagedServices {
+export interface ManagedServices extends Pick<
+  SpaceControl,
+  'ofMachine' | 'ofController' | 'stopSchedules'
+> {
   readonly services: SpaceServices;
-  /** Loads the stored state, and resumes the work that a restart interrupted. */
-  readonly start: () => Promise<void>;
-  /** Resolves when the services start no more runs by themselves. `close` includes it. */
-  readonly stopSchedules?: () => Promise<void>;
-  readonly close: () => Promise<void>;
 }
 
-/** How the services of a cluster's machine differ from the controller's. */
-interface OfMachine {
-  readonly machine: MachineId;
-  readonly onSettled: RunDirectory['onSettled'];
-}
-
-interface MadeServices {
-  readonly services: SpaceServices;
-  /** Exists on the controller of a cluster, for `main`. Other spaces run on its machine alone. */
-  readonly remote: RemoteRuns | undefined;
-  readonly responses: KeptResponses;
-  /** Ends the queue's pauses and the assigner's tries. */
-  readonly queueing: AbortController;
-}
-
-export function makeServices(deps: ServicesDependencies, ofMachine?: OfMachine): MadeServices {
-  const { cluster, analyzeFunction, metrics, nowMs, onBug } = deps;
-  const { startedAtMs: epochMs, whenLogged, log } = cluster;
-  const bounds = boundsOf(cluster);
-  const catalog = new Catalog(cluster);
-  const history: RunHistory = new RunHistory({
-    epochMs,
-    thread: deps.historyThread,
-    engine: cluster.machines.isAlone ? undefined : { store: cluster.ownStore, nowMs },
-    onRecorded: (ids) => invocations.release(ids),
-    onCondition: (detail) => cluster.conditions.set('history-unavailable', detail),
-  });
-  const machines =
-    ofMachine === undefined && cluster.space === MAIN_SPACE && !cluster.machines.isAlone
-      ? cluster.machines
-      : undefined;
-  const queueing = new AbortController();
-  const scope = { timers: cluster.ports.timers, signal: queueing.signal };
-  const assigner = machines && new Assigner(machines, scope, (id) => responses.has(id));
-  const queue = new DurableQueue(
-    cluster,
-    { ...scope, timers: deps.timers ?? scope.timers },
-    INVOCATIONS_MAX,
-    assigner,
-  );
-  const onEnded = (id: InvocationId): void => {
-    if (history.isRecording) runs.onAdded(id);
-    else invocations.release([id]);
-  };
-  const adopt: InvocationService['adopt'] = (...run) => invocations.adopt(...run);
-  const remote = machines && new RemoteRuns({ machines, history, queue, onEnded, adopt });
-  const secrets = new Secrets(cluster, deps.cipher);
-  const masking = new Masking(secrets, nowMs);
-  const invocations: InvocationService = new InvocationService({
-    masking,
-    cluster,
-    queue,
-    assigner,
-    machine: ofMachine?.machine,
-    catalog,
-    history,
-    nowMs,
-    onBug,
-    refusalBySla: bounds === undefined ? (target) => metrics.scaling?.admit(target) : undefined,
-    refusalByLag:
-      bounds === undefined ? (target) => metrics.scaling?.admitUnread(target) : undefined,
-    onSettled: (record, isAccepted) => {
-      if (isAccepted) responses.forget(record.id);
-      metrics.countInvocation(record, bounds === undefined);
-      (ofMachine ?? runs).onSettled(record, isAccepted);
-    },
-  });
-  const responses: KeptResponses = new KeptResponses({
-    ports: cluster.ports,
-    store: cluster.ownStore,
-    history: cluster.valueChanges && history,
-    masking,
-    isDurable: (id) => queue.has(id) && invocations.whenSettled(id) !== undefined,
-    onBug,
-  });
-  const runs: RunDirectory = new RunDirectory({
-    invocations,
-    remote,
-    history,
-    log,
-    store: cluster.ownStore,
-    turns: cluster.ports.turns,
-    pinsMax: bounds?.pins,
-    epochMs,
-    whenLogged,
-    onBug,
-  });
+/** Adds the services that only the HTTP API uses. */
+function withApiServices(
+  deps: ServicesDependencies,
+  parts: ControlServices & Pick<SpaceServices, 'history' | 'outboundHosts' | 'secrets' | 'masking'>,
+): SpaceServices {
+  const { cluster, analyzeFunction, endpoints, cipher } = deps;
+  const { catalog, triggers, batches, runs, history, secrets, masking } = parts;
   const replicasMax = () =>
     refusalDuringUpgrade(cluster, 'Replicas', 19) === undefined ? cluster.ring.nodes.length : 1;
-  const examples = makeExampleCatalog(
-    { catalog, gateway: cluster.gateway, replicasMax },
-    analyzeFunction,
-  );
-  const { endpoints } = deps;
-  const triggers = new Triggers({ cluster, catalog, endpoints });
   const draftFunction = makeFunctionDrafter({ ...deps, catalog });
   const loadFunctions: FunctionLoader = async (definitions) => {
     const { loadCheck } = await deps.loadBuilder();
     return loadCheck.run({ definitions, secrets: [...(masking.readable ?? [])] });
   };
-  const parts = { cluster, catalog, triggers };
-  const batches = new BatchWriter(parts);
-  const services = {
-    cluster,
-    analyzeFunction,
-    draftFunction,
-    invocations,
-    catalog,
-    history,
-    runs,
-    traffic: new TrafficReader({
-      cluster,
-      catalog,
-      history,
-      whenReported: () => runs.whenReported(),
-    }),
-    examples,
-    batches,
+  const whenReported = (): Promise<void> => runs.whenReported();
+  return {
+    ...parts,
+    ...{ cluster, analyzeFunction, draftFunction, endpoints, cipher },
+    traffic: new TrafficReader({ cluster, catalog, history, whenReported }),
+    examples: makeExampleCatalog(
+      { catalog, gateway: cluster.gateway, replicasMax },
+      analyzeFunction,
+    ),
     copies: new Copies(cluster, catalog, batches),
     bundles: new BundleImporter({
-      ...parts,
-      batches,
-      endpoints,
-      draftFunction,
-      loadFunctions,
+      ...{ cluster, catalog, triggers, batches, endpoints, draftFunction, loadFunctions },
       hasSecret: (name) => secrets.get(name) !== undefined,
     }),
-    triggers,
-    apiKeys: new ApiKeys({ ...deps, catalog, triggers }),
-    endpoints,
-    outboundHosts: new OutboundHosts(cluster),
-    secrets,
-    masking,
-    cipher: deps.cipher,
   };
-  return { services, remote, responses, queueing };
 }
 
-/** Begins to open the history at once. */
+/** Gives the space's control services their adapters. Nothing happens until a list is started. */
 export function manageServices(deps: ServicesDependencies): ManagedServices {
-  const { services, remote, responses, queueing } = makeServices(deps);
-  const { cluster, catalog, history, invocations, runs, batches } = services;
-  const { log } = cluster;
-  const stopMasking = cluster.router.maskWith(cluster.space, services.masking.inEvent);
-  const stopListening = log.onAppend((entry) => {
-    remote?.onEvent(entry);
-    history.addEvent(log.newest, entry);
+  const { cluster, metrics, nowMs } = deps;
+  const { startedAtMs: epochMs, whenLogged, log, space, valueChanges } = cluster;
+  const isMain = space === MAIN_SPACE;
+  const history: RunHistory = new RunHistory({
+    epochMs,
+    thread: deps.historyThread,
+    engine: cluster.machines.isAlone ? undefined : { store: cluster.ownStore, nowMs },
+    onRecorded: (ids) => control.invocations.release(ids),
+    onCondition: (detail) => cluster.conditions.set('history-unavailable', detail),
   });
-  cluster.valueChanges?.on(`replaced in ${cluster.space}`, history.addReplaced);
-  // In a cluster the machines' own services answer for `main`, and ask these once they have resumed.
-  const machines = remote && cluster.machines;
-  const stopKeeping = machines
-    ? undefined
-    : cluster.client.outbound.keepWith(cluster.space, responses);
-  const serving = new AbortController();
-  const opened = deps.history && history.open(deps.history);
-  const term = new AbortController();
-  const schedules = new Schedules({ ...services, timers: deps.timers });
-  const scheduling = new AbortController();
-  const stopSchedules = (): Promise<void> => {
-    scheduling.abort();
-    return schedules.whenStopped();
+  const outboundHosts = new OutboundHosts(cluster);
+  const secrets = new Secrets(cluster, deps.cipher);
+  const masking = new Masking(secrets, nowMs);
+  let opened: Promise<void> | undefined;
+  const { onEvent, ofMachine, ofController, stopSchedules, ...control } = makeSpaceControl({
+    ...deps,
+    ...{ history, masking, log, epochMs, whenLogged },
+    keepsValues: valueChanges !== undefined,
+    settings: [outboundHosts, secrets],
+    whenAble: () => Promise.all([cluster.whenWorkersJoined(), opened]),
+    refusalBySla: isMain ? (target) => metrics.scaling?.admit(target) : undefined,
+    refusalByLag: isMain ? (target) => metrics.scaling?.admitUnread(target) : undefined,
+    onSettled: (record) => metrics.countInvocation(record, isMain),
+  });
+  const record = (): (() => void) => {
+    valueChanges?.on(`replaced in ${space}`, history.addReplaced);
+    const stopListening = log.onAppend((entry) => {
+      onEvent(entry);
+      history.addEvent(log.newest, entry);
+    });
+    return () => {
+      stopListening();
+      valueChanges?.off(`replaced in ${space}`, history.addReplaced);
+    };
   };
   return {
-    services,
+    services: withApiServices(deps, { ...control, history, outboundHosts, secrets, masking }),
     stopSchedules,
-    start: async () => {
-      await Promise.all([
-        services.outboundHosts.lead(term.signal),
-        services.secrets.lead(term.signal),
-      ]);
-      // A machine that has just become the controller is still loading the registry.
-      if (remote !== undefined) await cluster.client.whenRegistryIsCurrent();
-      await Promise.all([cluster.whenWorkersJoined(), catalog.load(), opened]);
-      await services.triggers.lead(term.signal);
-      await services.apiKeys.lead(term.signal);
-      await batches.undoInterrupted();
-      await responses.open();
-      await invocations.resume();
-      if (machines !== undefined) serveResponses(machines, responses, serving.signal);
-      responses.forgetEnded();
-      remote?.start(serving.signal);
-      await runs.resumePins();
-      await schedules.start(scheduling.signal);
-    },
-    close: async () => {
-      queueing.abort();
-      await stopSchedules();
-      term.abort();
-      stopKeeping?.();
-      await Promise.all([cluster.whenLogged(), opened]);
-      serving.abort();
-      stopListening();
-      stopMasking();
-      cluster.valueChanges?.off(`replaced in ${cluster.space}`, history.addReplaced);
-      await history.close();
-    },
+    ofMachine: new ServiceList([
+      listening(() => cluster.ownEvents.router.maskWith(space, masking.inEvent)),
+      ofMachine,
+    ]),
+    ofController: new ServiceList([
+      {
+        start: () => void (opened = deps.history && history.open(deps.history)),
+        stop: () => Promise.resolve(opened).then(() => history.close()),
+      },
+      listening(() => cluster.router.maskWith(space, masking.inEvent)),
+      listening(record),
+      ofController,
+    ]),
   };
 }

@@ -108,6 +108,11 @@ export class Space {
     return this.#manage().services;
   }
 
+  /** The services that need no controller. Every machine starts those of `main`. */
+  get ofMachine(): ManagedServices['ofMachine'] {
+    return this.#manage().ofMachine;
+  }
+
   /** `undefined` until the services are first needed. */
   get openedServices(): SpaceServices | undefined {
     return this.#managed?.services;
@@ -167,7 +172,7 @@ export class Space {
   /** Ends the runs and the services of a space that is marked as deleted. Can be repeated. */
   async stop(): Promise<void> {
     const cancelRuns = () => this.#managed?.services.invocations.cancelAll();
-    await this.#managed?.stopSchedules?.();
+    await this.#managed?.stopSchedules();
     await cancelRuns();
     await Promise.allSettled(this.#uses);
     // A request that was under way may have started another run.
@@ -190,13 +195,15 @@ export class Space {
 
   async close(): Promise<void> {
     this.trafficFeed.close();
-    await this.#managed?.close();
+    await this.#managed?.ofController.stop();
+    await this.#managed?.ofMachine.stop();
     this.#deps.cluster.router.remove(this.#record.id);
   }
 
   async #start(): Promise<SpaceServices> {
     if (!this.#isStored) await this.update({});
-    await this.#manage().start();
+    await this.ofMachine.start();
+    await this.#manage().ofController.start();
     return this.services;
   }
 

@@ -3,7 +3,6 @@
  *
  * The process ends on Ctrl-C or SIGTERM, and when its launcher is gone, so that it is never orphaned.
  */
-import type { Server } from 'node:http';
 import { MachineEnded } from '@stormglass/control';
 import { openJail, SILENT_LOG, tuneV8 } from '@stormglass/node';
 import { StoreRefusal } from '@stormglass/runtime';
@@ -18,11 +17,10 @@ import { Conditions } from '../data/conditions.ts';
 import { hasLocalCluster, localClusterNotice } from '../data/local-cluster-folder.ts';
 import { StoreFailed } from '../data/store-failed.ts';
 import { until } from '../forwarding/request-router.ts';
-import type { AnswerCounts } from '../metrics/answer-counts.ts';
 import { prepareClass } from './class-start.ts';
 import { importedTokenOf } from './imported-token.ts';
-import { serveEmbedded } from './serve-embedded.ts';
-import { serve, type RunningServer, type ServeOptions, type Service } from './serve.ts';
+import { serveMachine, type StartCluster } from './serve-machine.ts';
+import type { RunningServer, ServeOptions } from './serve.ts';
 import { answersWhileStarting, obstaclesIn } from './starting-answers.ts';
 
 /** How long a stop waits for the start of a machine that is joining, which can hand over only afterwards. */
@@ -164,6 +162,7 @@ function installShutdownHandlers(logger: Logger, progress: Progress): End {
   return end;
 }
 
+/** The one fork: the stores come from a data folder, or from an engine. */
 function start(options: ServeOptions, progress: Progress, end: End): Promise<RunningServer> {
   const { config, logger } = options;
   const { engine: settings } = config;
@@ -173,13 +172,17 @@ function start(options: ServeOptions, progress: Progress, end: End): Promise<Run
   };
   if (settings === undefined) {
     const own = prepared();
-    return serveEmbedded({ ...own, startCluster: () => startEmbeddedCluster(own.config, logger) });
+    return serveMachine(own, async () => ({
+      cluster: await startEmbeddedCluster(own.config, logger),
+      options: own,
+      folder: config.dataDir,
+    }));
   }
   const conditions = new Conditions(logger);
-  const startMachine = async (server: Server, answers: AnswerCounts): Promise<Service> => {
-    const { serveMachine } = await import('./serve-machine.ts');
+  const join: StartCluster = async (server, answers) => {
+    const { joinCluster } = await import('./join-cluster.ts');
     const token = config.isClass ? await importedTokenOf(config, conditions, logger) : undefined;
-    return serveMachine(server, {
+    return joinCluster(server, {
       ...prepared(token),
       answers,
       settings,
@@ -195,7 +198,7 @@ function start(options: ServeOptions, progress: Progress, end: End): Promise<Run
       },
     });
   };
-  return serve(options, startMachine, answersWhileStarting(config, conditions));
+  return serveMachine(options, join, answersWhileStarting(config, conditions));
 }
 
 /** Runs before the start, so that a machine does not join its cluster only to leave it again. */

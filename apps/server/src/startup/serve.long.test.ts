@@ -7,8 +7,17 @@ import { expect, test, vi } from 'vitest';
 import { makeFunctionAnalyzer } from '../catalog/function-analyzer.ts';
 import { type Config, readConfig } from '../config/config.ts';
 import { startTestCluster, type TestCluster } from '../testkit/test-cluster.ts';
-import { type EmbeddedOptions, serveEmbedded } from './serve-embedded.ts';
-import { CannotListen } from './serve.ts';
+import { serveMachine } from './serve-machine.ts';
+import { CannotListen, type ServeOptions } from './serve.ts';
+
+type EmbeddedOptions = ServeOptions & { readonly startCluster: () => Promise<TestCluster> };
+
+const serveEmbedded = (options: EmbeddedOptions) =>
+  serveMachine(options, async () => ({
+    cluster: await options.startCluster(),
+    options,
+    folder: options.config.dataDir,
+  }));
 
 function configOf(environment: Record<string, string>): Config {
   const result = readConfig(environment);

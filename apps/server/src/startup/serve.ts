@@ -45,7 +45,7 @@ export interface Service {
   readonly upgrade?: UpgradeListener;
   /** Hands over to other machines what they can take, and lets the rest end. */
   readonly finish?: () => Promise<void>;
-  /** Closes the apps, but not the cluster. */
+  /** Closes the app, but not the cluster. */
   readonly close: () => Promise<void>;
 }
 

@@ -17,7 +17,6 @@ import type { Logger } from 'pino';
 import type { Cluster } from '../cluster/cluster.ts';
 import { releaseOf } from '../cluster/release.ts';
 import type { TelemetrySettings } from '../config/telemetry-settings.ts';
-import { type MachineTracing, traceOnMachine } from './machine-tracing.ts';
 import { RunIds, samplerOf } from './run-context.ts';
 import { type IsScheduled, RunSpans } from './run-spans.ts';
 
@@ -92,19 +91,13 @@ function makeProvider(
   return new TracerProvider({ resource, sampler, idGenerator, spanProcessors: [processor] });
 }
 
-export interface TraceExport {
-  readonly tracing: MachineTracing | undefined;
-  /** Sends the last spans. */
-  readonly close: () => Promise<void>;
-}
-
-/** Exports the runs of all spaces. */
+/** Exports the runs of all spaces until the returned function is called, which sends the last spans. */
 export function exportTraces(
   settings: TelemetrySettings,
   cluster: Cluster,
   logger: Logger,
   isScheduled: IsScheduled,
-): TraceExport {
+): () => Promise<void> {
   const { router, startedAtMs, whenLogged, machines } = cluster;
   const ids = new RunIds();
   const provider = makeProvider(
@@ -115,7 +108,7 @@ export function exportTraces(
   );
   if (typeof provider === 'string') {
     logger.error(`${provider}, so no traces are exported`);
-    return { tracing: undefined, close: () => Promise.resolve() };
+    return () => Promise.resolve();
   }
   const spans = new RunSpans(provider.getTracer('stormglass'), startedAtMs, ids, isScheduled);
   const stopListening = router.onAppend(spans.add);
@@ -123,7 +116,7 @@ export function exportTraces(
     spans.addAnswer(facts);
     return null;
   });
-  const close = async (): Promise<void> => {
+  return async () => {
     await whenLogged();
     stopListening();
     stopServing();
@@ -132,5 +125,4 @@ export function exportTraces(
     // The exporter has logged a failure already.
     await Promise.race([provider.shutdown().catch(() => undefined), timeUp]);
   };
-  return { tracing: traceOnMachine(settings, cluster, spans.addAnswer), close };
 }

@@ -15,14 +15,10 @@ export interface MachineTracing {
   readonly onAnswered: (facts: Answered, traceparent: string | undefined) => void;
 }
 
-/**
- * `undefined` if the sampler is unusable, which the exporter logs.
- * @param toExporter given where the exporter is in the same app
- */
+/** `undefined` if the sampler is unusable, which the exporter logs. */
 export function traceOnMachine(
   settings: TelemetrySettings,
   { client, machines }: Pick<Cluster, 'client' | 'machines'>,
-  toExporter?: (facts: Answered) => void,
 ): MachineTracing | undefined {
   const sampler = samplerOf(settings);
   if (sampler === undefined) return undefined;
@@ -38,8 +34,7 @@ export function traceOnMachine(
       return contextOfRun(sampler, invocation, run.traceparent).traceparent;
     },
     onAnswered: (facts, traceparent) => {
-      if (contextOfRun(sampler, facts.invocation, traceparent).isSampled)
-        (toExporter ?? toController)(facts);
+      if (contextOfRun(sampler, facts.invocation, traceparent).isSampled) toController(facts);
     },
   };
 }

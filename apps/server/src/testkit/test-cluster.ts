@@ -33,7 +33,7 @@ import { Eras } from '../cluster/eras.ts';
 import { Incarnations } from '../cluster/incarnations.ts';
 import { nodePorts } from '../cluster/node-ports.ts';
 import { SessionTokenSigner } from '../cluster/session-token-signer.ts';
-import { soleMachine } from '../cluster/sole-machine.ts';
+import { soleController, soleMachine } from '../cluster/sole-machine.ts';
 import { Conditions } from '../data/conditions.ts';
 import { createLogWithImages } from '../event-log/cluster-image.ts';
 
@@ -223,10 +223,9 @@ export async function startTestCluster({
     machines: soleMachine(roles.ring.nodes, startedAtMs, nodePorts(logger)),
     conditions: new Conditions(logger),
     log,
-    router,
     images,
     emit: events.emit,
-    whenLogged: () => hub.whenLogged(),
+    ...soleController({ router, whenLogged: () => hub.whenLogged() }),
     merges: { owner: 0, replica: 0 },
     whenWorkersJoined: async () => joined,
     close,

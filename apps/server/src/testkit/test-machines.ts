@@ -27,12 +27,12 @@ import type { FastifyInstance } from 'fastify';
 import { onTestFinished, vi } from 'vitest';
 import type { Cluster } from '../cluster/cluster.ts';
 import { foundGeneration, readFounding } from '../cluster/founding.ts';
+import { soleController } from '../cluster/sole-machine.ts';
 import { nodePorts } from '../cluster/node-ports.ts';
-import { buildMachineApp } from '../compose-machine.ts';
 import { buildApp } from '../compose.ts';
 import { Conditions } from '../data/conditions.ts';
 import { createLogWithImages } from '../event-log/cluster-image.ts';
-import { Metrics } from '../metrics/metrics.ts';
+import { termStore } from '../data/term-store.ts';
 import { senderTo, TEST_SETTINGS, type TestApp } from './test-app.ts';
 import { testCalls } from './test-calls.ts';
 import { inProcessSupervisor } from './test-cluster.ts';
@@ -67,7 +67,9 @@ const SETTINGS = {
   },
 } satisfies Partial<MachineOptions>;
 
-async function joinCluster(engine: Engine, onController: (store: Store) => void) {
+async function joinCluster(engine: Engine) {
+  const term = Promise.withResolvers<Store>();
+  let held: Store | undefined;
   const links = await MachineLinks.listen({ host: HOST, port: 0, log: logger });
   const clock = new EngineClock();
   const { log, images } = createLogWithImages();
@@ -88,13 +90,13 @@ async function joinCluster(engine: Engine, onController: (store: Store) => void)
     network: links,
     address: `${HOST}:${links.port}`,
     onEngineTime: clock.follow,
-    onController,
+    onController: term.resolve,
     renewWorkers: async () => started.supervisor?.renewWorkers(),
   });
   hub.relayWith(machine);
   const ready = await machine.start();
   if ('reason' in ready) throw new Error(ready.detail);
-  const { id, incarnation, founding, client, ring, compactor, ownStore } = ready;
+  const { id, incarnation, founding, client, ring, compactor } = ready;
   const machines: Machines = {
     self: id,
     incarnation,
@@ -128,14 +130,16 @@ async function joinCluster(engine: Engine, onController: (store: Store) => void)
   started.supervisor = supervisor;
   const cluster: Cluster = {
     ...founded,
-    ...{ client, ring, compactor, supervisor, ownStore, machines, log, router, images },
+    ...{ client, ring, compactor, supervisor, machines, log, images },
+    ...soleController({ router, whenLogged: () => hub.whenLogged() }),
+    ownStore: termStore(() => held),
+    whenController: term.promise.then((store) => (held = store)),
     ports: nodePorts(logger),
     space: MAIN_SPACE,
     gateway: client,
     startedAtMs: machine.view().originMs,
     conditions: new Conditions(logger),
     emit: events.emit,
-    whenLogged: () => hub.whenLogged(),
     merges,
     whenWorkersJoined: async () => undefined,
     close: async () => {
@@ -155,29 +159,22 @@ export async function startTestMachines(count: number, { hasHistory = true } = {
   const machines: TestMachine[] = [];
   let controller: FastifyInstance | undefined;
   const start = async (): Promise<TestMachine> => {
-    const held = Promise.withResolvers<Store>();
-    const cluster = await joinCluster(engine, held.resolve);
-    const settings = { ...TEST_SETTINGS, metrics: new Metrics(), nowMs: Date.now };
+    const cluster = await joinCluster(engine);
     const path = join(folder, cluster.machines.self, 'history.sqlite');
     const history = hasHistory ? { path, bytesMax: 16 * 1024 * 1024 } : undefined;
-    let own: Promise<FastifyInstance> | undefined;
-    void held.promise.then(async (ownStore) => {
-      own = buildApp({ ...settings, history, cluster: { ...cluster, ownStore } });
-      controller = await own;
-    });
-    const { app, isForMachine } = await buildMachineApp({ ...settings, cluster });
+    const app = await buildApp({ ...TEST_SETTINGS, history, cluster });
+    void app.whenControlling.then(() => (controller = app));
     const send: TestApp['send'] = async (method, url, body, headers = {}) => {
-      const isOwn = isForMachine({ method, url, headers });
-      const to = isOwn
-        ? app
-        : await vi.waitUntil(() => controller, { timeout: 10_000, interval: 5 });
+      const to =
+        app.destinationOf({ method, url, headers }).by === 'machine'
+          ? app
+          : await vi.waitUntil(() => controller, { timeout: 10_000, interval: 5 });
       return senderTo(to)(method, url, body, headers);
     };
     let ended: Promise<void> | undefined;
     const end = async (): Promise<void> => {
-      if (own !== undefined) controller = undefined;
+      if (controller === app) controller = undefined;
       await app.close();
-      await (await own)?.close();
       await cluster.close();
     };
     return { cluster, send, end: () => (ended ??= end()) };

@@ -8,6 +8,7 @@ import {
   type ControlCluster,
   DurableQueue,
   InvocationService,
+  localSchedulers,
 } from '@stormglass/control';
 import { succeed } from '@stormglass/core';
 import type { ArgumentMap } from '@stormglass/runtime';
@@ -35,6 +36,7 @@ export const makeTestQueue = (cluster: ControlCluster, capacity?: number): Durab
   new DurableQueue(
     cluster,
     { timers: cluster.ports.timers, signal: new AbortController().signal },
+    localSchedulers(cluster, capacity),
     capacity,
   );
 
@@ -61,6 +63,7 @@ export async function makeTestService(
     masking: new Masking(NO_SECRETS, () => 0),
     cluster,
     queue,
+    assigner: localSchedulers(cluster),
     catalog,
     history: new RunHistory({
       epochMs: 0,

@@ -72,6 +72,7 @@ export class Definitions<T extends Definition> {
   readonly #codec: Codec<T>;
   /** Former name → id. */
   readonly #aliases = new Map<string, string>();
+  #isLoaded = false;
   /** At least the size of the archived versions. Unknown until the archive is first trimmed. */
   #archivedBytes = Infinity;
   /** The newest archived version of each id. Read when first asked for, and again after a delete. */
@@ -89,12 +90,11 @@ export class Definitions<T extends Definition> {
 
   async load(): Promise<void> {
     const prefix = this.#aliasKey('');
-    for (const { key, bytes } of await this.#store.scan({
-      prefix,
-      limit: Number.MAX_SAFE_INTEGER,
-    })) {
+    const stored = await this.#store.scan({ prefix, limit: Number.MAX_SAFE_INTEGER });
+    this.#aliases.clear();
+    this.#isLoaded = true;
+    for (const { key, bytes } of stored)
       this.#aliases.set(key.slice(prefix.length), new TextDecoder().decode(bytes));
-    }
   }
 
   all(): readonly T[] {
@@ -118,7 +118,7 @@ export class Definitions<T extends Definition> {
    */
   follow(name: string): boolean {
     const named = this.named(name);
-    if (named !== undefined) this.#aliases.set(name, idOf(named));
+    if (named !== undefined && !this.#isLoaded) this.#aliases.set(name, idOf(named));
     return named !== undefined;
   }
 

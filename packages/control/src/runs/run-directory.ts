@@ -181,7 +181,9 @@ export class RunDirectory {
       if (runs.length < limit) offer(runOf(record));
     });
     await mapInSlices(this.#deps.turns, elsewhere, offer);
-    return runs.toSorted(newestFirst).slice(0, limit);
+    // This machine's service has its synchronous runs, and reports them like any other machine.
+    const byId = new Map(runs.map((run) => [run.id, run]));
+    return [...byId.values()].toSorted(newestFirst).slice(0, limit);
   }
 
   /** Returns false if the space has too many pins. */

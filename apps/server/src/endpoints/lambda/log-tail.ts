@@ -20,7 +20,7 @@ export class LogTail {
     this.#cluster = cluster;
     this.#id = id;
     this.#text = `START RequestId: ${id} Version: ${version}\n`;
-    this.stop = cluster.router.onAppend((entry) => {
+    this.stop = cluster.ownEvents.router.onAppend((entry) => {
       if (entry.invocation !== id || entry.kind !== 'log') return;
       const event = entry.event();
       if (event.kind !== 'log' || (entry.space ?? MAIN_SPACE) !== cluster.space) return;
@@ -31,7 +31,7 @@ export class LogTail {
 
   /** The last 4 KB in base64, from the start of a character. Call it once, when the run has been answered. */
   async end(durationUs: number): Promise<string> {
-    await this.#cluster.whenLogged();
+    await this.#cluster.ownEvents.whenLogged();
     const duration = `Duration: ${(durationUs / 1_000).toFixed(2)} ms`;
     this.#add(`END RequestId: ${this.#id}\nREPORT RequestId: ${this.#id}\t${duration}\t\n`);
     const bytes = Buffer.from(this.#text);

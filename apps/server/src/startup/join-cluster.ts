@@ -1,0 +1,119 @@
+/**
+ * Starts a machine on an engine: it joins the cluster, passes requests on to the controller, and hands over
+ * before it stops.
+ */
+import type { RequestListener, Server } from 'node:http';
+import { Server as TcpServer } from 'node:net';
+import { setTimeout as delay } from 'node:timers/promises';
+import type { FastifyInstance } from 'fastify';
+import {
+  type EngineCluster,
+  type EngineClusterOptions,
+  startEngineCluster,
+} from '../cluster/engine-cluster.ts';
+import { countEvents } from '../compose.ts';
+import type { EndpointsPort } from '../endpoints/endpoints-port.ts';
+import { followController, MachinePorts } from '../endpoints/machine-ports.ts';
+import { isForEndpoint } from '../forwarding/destination.ts';
+import { RequestRouter, until } from '../forwarding/request-router.ts';
+import { HistoryThread } from '../history/history-thread.ts';
+import type { AnswerCounts } from '../metrics/answer-counts.ts';
+import { Metrics } from '../metrics/metrics.ts';
+import { MachineHistory } from '../outages/machine-history.ts';
+import { onCutOffCall } from './cut-off-calls.ts';
+import type { Front, StartedCluster } from './serve-machine.ts';
+import { portOf, type ServeOptions } from './serve.ts';
+
+/** How long a machine that stops waits for its runs and requests. */
+const FINISH_MS_MAX = 25_000;
+/** A machine that stops takes new connections for at least this long, for its load balancer to notice. */
+const NOTICE_MS = 1_000;
+/** How long open connections may still begin a request after that. */
+const LINGER_MS = 300;
+
+const listenerOf =
+  (app: FastifyInstance): RequestListener =>
+  (request, response) => {
+    if (isForEndpoint(request)) app.endpoints.route(request, response);
+    else app.routing(request, response);
+  };
+
+async function handOver(
+  { cluster: { client }, drain }: EngineCluster,
+  router: RequestRouter,
+  server: Server,
+  endpoints: EndpointsPort,
+): Promise<void> {
+  const deadlineMs = performance.now() + FINISH_MS_MAX;
+  const timeUp = delay(FINISH_MS_MAX);
+  await Promise.race([Promise.all([drain(), delay(NOTICE_MS)]), timeUp]);
+  // The HTTP server's own `close` would reset connections on which a client is about to send.
+  const unconnected = new Promise(
+    (resolve) => void TcpServer.prototype.close.call(server, resolve),
+  );
+  const endpointsUnconnected = new Promise<void>((resolve) => endpoints.stopListening(resolve));
+  await Promise.race([Promise.all([unconnected, endpointsUnconnected]), delay(LINGER_MS)]);
+  await router.ofClients.whenOver(deadlineMs);
+  // Runs that the controller's requests wait for keep coming until it closes.
+  await until(() => client.unansweredInvocations <= router.atController.changes, deadlineMs);
+  await Promise.race([router.closeController(deadlineMs), timeUp]);
+  await router.ofClients.whenOver(deadlineMs);
+  // A client that kept a connection unused until now would reach an app that is closing.
+  server.closeIdleConnections();
+  endpoints.server.closeIdleConnections();
+}
+
+export async function joinCluster(
+  server: Server,
+  options: ServeOptions & Omit<EngineClusterOptions, 'meter'> & { readonly answers: AnswerCounts },
+): Promise<StartedCluster> {
+  const { config, logger, answers } = options;
+  const metrics = new Metrics(answers);
+  const joined = await startEngineCluster({ ...options, meter: metrics.machine });
+  const { cluster } = joined;
+  const { machines } = cluster;
+  metrics.machine.watch(machines);
+  const countsCutOff = config.isOfLocalCluster;
+  const machineHistory = new MachineHistory({ cluster, nowMs: cluster.ports.nowMs, countsCutOff });
+  machineHistory.measure();
+  const stopCounting = countsCutOff ? onCutOffCall(machineHistory.countCutOff) : undefined;
+  const router = new RequestRouter({
+    server,
+    machines,
+    onForwarded: () => metrics.countForwarded(),
+    onRequest: machineHistory.watch,
+    onTunnel: (tunnel) => answers.leaveOut(tunnel),
+  });
+  countEvents(cluster, metrics, logger);
+  const frontOf = (endpoints: EndpointsPort): Front => {
+    const following = followController(machines, endpoints, portOf(server));
+    const ports = new MachinePorts(machines, endpoints);
+    const open: Front['open'] = async (app) => {
+      router.useApp({ route: listenerOf(app), destinationOf: app.destinationOf });
+      endpoints.serve(router.routeAsMarked);
+      // A later failure is unhandled, and ends the process: another machine then becomes the controller.
+      const whenControlling = app.whenControlling.then(() => {
+        router.beginTerm();
+        logger.info({ machine: machines.self }, 'this machine is the controller');
+      });
+      const stopFollowing = await following;
+      if (machines.controller() === machines.self) await whenControlling;
+      return {
+        route: router.route,
+        upgrade: router.upgrade,
+        finish: () => handOver(joined, router, server, endpoints),
+        close: async () => {
+          stopFollowing();
+          stopCounting?.();
+          ports.close();
+          endpoints.close();
+          await app.close();
+          router.close();
+        },
+      };
+    };
+    const historyThread = new HistoryThread();
+    return { settings: { endpoints: ports, metrics, machineHistory, historyThread }, open };
+  };
+  return { cluster, options, folder: joined.scratchFolder, frontOf };
+}
