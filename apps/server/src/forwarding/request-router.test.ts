@@ -135,7 +135,10 @@ test('a request that announces a trailer and cannot have one is passed on', asyn
 
 test('a client can finish sending a body that the controller has refused unread', async () => {
   const [m1, m2] = await startCluster();
-  m1.router.useControllerApp((_request, response) => void response.writeHead(413).end());
+  m1.router.useApp({
+    destinationOf,
+    route: (_request, response) => void response.writeHead(413).end(),
+  });
   const socket = connect(m2.server.address().port, HOST);
   const body = Buffer.alloc(32 * 1024 * 1024);
   socket.write(`PUT /api/v1/dags/d HTTP/1.1\r\nhost: a\r\ncontent-length: ${body.length}\r\n\r\n`);
