@@ -6,6 +6,7 @@ import { historyRecord } from './history-records.ts';
 /** The hash of each version's schema. Never change a line: raise `STORAGE_VERSION` and add one. */
 const fingerprints: Readonly<Record<number, string>> = {
   10: '37c906a9',
+  11: '37c906a9',
 };
 
 test("the schema of the history's records is that of this storage version", () => {

@@ -28,7 +28,7 @@ import {
   type GivenOutcomes,
   lengthOfGiven,
 } from '@stormglass/runtime';
-import type { MachineContext } from './server-context.ts';
+import type { ServerContext } from './server-context.ts';
 
 export interface BoundGiven {
   readonly given: GivenOutcomes;
@@ -48,7 +48,7 @@ const TOO_LARGE: Failure = {
 };
 
 async function findPast(
-  { invocations, runs, cluster }: MachineContext,
+  { invocations, runs, cluster }: ServerContext,
   id: string,
 ): Promise<Result<PastRun>> {
   const controller = cluster.machines.controller();
@@ -100,7 +100,7 @@ function argumentsOf(
 
 /** @param rawBody a schema would drop an entry called `__proto__` */
 export async function bindGiven(
-  context: MachineContext,
+  context: ServerContext,
   dag: Dag,
   {
     rawBody,
