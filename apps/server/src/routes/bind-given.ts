@@ -31,7 +31,7 @@ import {
   isNoteId,
   lengthOfGiven,
 } from '@stormglass/runtime';
-import type { MachineContext } from './server-context.ts';
+import type { ServerContext } from './server-context.ts';
 
 export interface BoundGiven {
   readonly given: GivenOutcomes;
@@ -68,15 +68,15 @@ async function withChangedValues(
 }
 
 async function findPast(
-  { invocations, runs, cluster }: MachineContext,
+  { invocations, runs, cluster }: ServerContext,
   id: string,
 ): Promise<Result<PastRun>> {
-  const controller = cluster.machines?.controller();
+  const controller = cluster.machines.controller();
   const past = invocations.waits.isLeading
     ? await runs.findPast(id)
     : await (controller === undefined
         ? undefined
-        : cluster.machines?.calls.call(controller, FIND_PAST_RUN, id));
+        : cluster.machines.calls.call(controller, FIND_PAST_RUN, id));
   if (past === undefined)
     return fail({ type: 'unavailable', detail: 'The controller cannot be reached. Try again.' });
   if (past === null)
@@ -121,7 +121,7 @@ function argumentsOf(
 
 /** @param rawBody a schema would drop an entry called `__proto__` */
 export async function bindGiven(
-  context: MachineContext,
+  context: ServerContext,
   dag: Dag,
   {
     rawBody,
