@@ -5,7 +5,7 @@
 import { randomUUID } from 'node:crypto';
 import type { Server } from 'node:http';
 import type { RuntimeEvent } from '@stormglass/contract';
-import { following, type Service, ServiceList } from '@stormglass/control';
+import { deliverNotes, following, type Service, ServiceList } from '@stormglass/control';
 import { MAIN_SPACE } from '@stormglass/core';
 import type { Timers } from '@stormglass/runtime';
 import type { Logger } from 'pino';
@@ -351,7 +351,8 @@ const servicesOfMachine = (
   { stop: () => stopCounting?.() },
   { stop: () => machineHistory.close() },
   {
-    start: () => connectOutbound(cluster, outbound, telemetry?.tracing?.traceparentOf, context.endpoints),
+    start: () =>
+      connectOutbound(cluster, outbound, telemetry?.tracing?.traceparentOf, context.endpoints),
     stop: () => {
       cluster.client.outbound.close();
       return outbound.close();
@@ -378,6 +379,7 @@ function servicesOfController(
     },
     { start: (term) => classroom.load(term) },
     { start: () => spaces.load(), stop: () => spaces.close() },
+    { start: (term) => deliverNotes(cluster, spaces.withNoteRuns, term) },
     // These end before the spaces, although they have to start before them.
     { stop: () => cluster.client.outbound.close() },
     { stop: () => stopExport?.() },

@@ -81,6 +81,7 @@ export {
 } from './protocol/program.ts';
 export {
   beginningOf,
+  hasRunEnded,
   isTrial,
   listed,
   LISTED_LENGTH_MAX,
@@ -91,6 +92,7 @@ export {
   type RunRecord,
   runText,
 } from './protocol/run-record.ts';
+export { FIND_PAST_RUN, type PastRun } from './protocol/run-topics.ts';
 export type { Topic } from './protocol/topic.ts';
 export { DurableQueue, localSchedulers } from './runs/durable-queue.ts';
 export {
@@ -105,6 +107,8 @@ export {
   InvocationService,
   type Submission,
 } from './runs/invocation-service.ts';
+export { givenOfRerun, mocked } from './runs/rerun.ts';
+export { hasWaitAt, unknownWait } from './runs/waiting-runs.ts';
 export { fewAtATime } from './service/few-at-a-time.ts';
 export { isRecord, isReference, shown } from './service/json-values.ts';
 export { mapInSlices } from './service/map-in-slices.ts';
@@ -128,6 +132,7 @@ export type { ApiKey, Misses, SecretRecord, Wanted } from './tables/records.ts';
 export { hasRecordsOf, Table, type TableChanges, type TableCluster } from './tables/table.ts';
 export type { Trigger } from './tables/trigger-record.ts';
 export { isApiKeySecret } from './triggers/api-keys.ts';
+export { deliverNotes, type InSpace } from './triggers/note-delivery.ts';
 export {
   ARGUMENTS_BYTES_MAX,
   ARGUMENTS_TOO_LARGE,
@@ -142,6 +147,7 @@ export {
   isReserved,
   LAMBDA_SEGMENT,
   parsePath,
+  RESUME_SEGMENT,
   type Segment,
   SPACES_SEGMENT,
   splitPath,

@@ -52,7 +52,7 @@ const TOO_LARGE: Failure = {
 
 /** The history has a reference in place of the value of a key trigger's change. A rerun gets today's value. */
 async function withChangedValues(
-  gateway: MachineContext['cluster']['gateway'],
+  gateway: ServerContext['cluster']['gateway'],
   past: PastRun,
 ): Promise<PastRun> {
   const args: unknown = JSON.parse(past.arguments || '{}');

@@ -3,6 +3,7 @@
  * records are stored at their first use, and after a delete they start again empty.
  */
 import { hasRole, type PersonDetail, type Problem } from '@stormglass/contract';
+import type { InSpace } from '@stormglass/control';
 import { MAIN_SPACE, type SpaceId } from '@stormglass/core';
 import { ignoreRefusal, StoreRefusal } from '@stormglass/runtime';
 import type { SignIns } from '../access/sign-ins.ts';
@@ -71,6 +72,12 @@ export class SpaceDirectory {
   findById(id: SpaceId): Space | undefined {
     return this.#byName.values().find(({ record }) => record.id === id);
   }
+
+  readonly withNoteRuns: InSpace = async (id, work) => {
+    const space = this.findById(id);
+    await space?.use(({ noteRuns }) => work(noteRuns));
+    return space !== undefined;
+  };
 
   all(): readonly Space[] {
     const personal = this.#editors().map(({ space }) => space);

@@ -23,6 +23,7 @@ import type { Scope } from '../service/repeat.ts';
 import { type Service, ServiceList } from '../service/service.ts';
 import { boundsOf } from '../service/space-bounds.ts';
 import { ApiKeys } from '../triggers/api-keys.ts';
+import { NoteRuns } from '../triggers/note-runs.ts';
 import { Schedules } from '../triggers/schedules.ts';
 import { Triggers } from '../triggers/triggers.ts';
 import { onAnyMachine, onController } from './run-placement.ts';
@@ -34,8 +35,10 @@ interface Copied {
   readonly lead: (term: AbortSignal) => Promise<void>;
 }
 
-export interface SpaceControlDependencies
-  extends Pick<RunDirectoryDependencies, 'log' | 'epochMs' | 'whenLogged'> {
+export interface SpaceControlDependencies extends Pick<
+  RunDirectoryDependencies,
+  'log' | 'epochMs' | 'whenLogged'
+> {
   /** Its `ownStore` is not used before `ofController` starts. */
   readonly cluster: ControlCluster;
   readonly history: HistoryPort;
@@ -61,6 +64,7 @@ export interface SpaceControl {
   readonly invocations: InvocationService;
   readonly runs: RunDirectory;
   readonly triggers: Triggers;
+  readonly noteRuns: NoteRuns;
   readonly apiKeys: ApiKeys;
   readonly batches: BatchWriter;
   /** Call with each event of the space's log, before the history gets it. */
@@ -109,7 +113,11 @@ function makeRunServices(deps: SpaceControlDependencies, catalog: Catalog, signa
     isReady: () => settings.every(({ isCurrent }) => isCurrent),
     queueing: { timers: ports.timers, signal },
   });
-  const queue = new DurableQueue(cluster, { timers: deps.timers ?? ports.timers, signal }, assigner);
+  const queue = new DurableQueue(
+    cluster,
+    { timers: deps.timers ?? ports.timers, signal },
+    assigner,
+  );
   const invocations: InvocationService = new InvocationService({
     ...{ cluster, queue, assigner, machine, catalog, history, masking, nowMs, onBug },
     endpoints: deps.endpoints,
@@ -149,9 +157,10 @@ export function makeSpaceControl(deps: SpaceControlDependencies): SpaceControl {
   const apiKeys = new ApiKeys({ cluster, catalog, triggers, cipher, endpoints });
   const batches = new BatchWriter({ cluster, catalog, triggers });
   const schedules = new Schedules({ cluster, catalog, triggers, invocations, timers });
-  const stopSchedules = (): Promise<void> => {
+  const noteRuns = new NoteRuns({ cluster, catalog, triggers, invocations });
+  const stopSchedules = async (): Promise<void> => {
     scheduling.abort();
-    return schedules.whenStopped();
+    await Promise.all([schedules.whenStopped(), noteRuns.whenStopped()]);
   };
   const ofMachine = new ServiceList([
     placed.onMachine,
@@ -170,15 +179,22 @@ export function makeSpaceControl(deps: SpaceControlDependencies): SpaceControl {
     { start: () => responses.open() },
     { start: () => invocations.resume() },
     placed.onController,
-    { start: (term) => void (placed.remote && cluster.machines.calls.serve(FIND_PAST_RUN, (id) => runs.findPast(id), term)) },
+    {
+      start: (term) =>
+        void (
+          placed.remote &&
+          cluster.machines.calls.serve(FIND_PAST_RUN, (id) => runs.findPast(id), term)
+        ),
+    },
     { start: () => responses.forgetEnded(), stop: deps.whenLogged },
     { start: () => runs.resumePins() },
+    { start: () => noteRuns.start(scheduling.signal) },
     { start: () => schedules.start(scheduling.signal), stop: stopSchedules },
     // The next controller finds the waiting invocations in the store.
     { stop: () => queueing.abort() },
   ]);
   return {
-    ...{ catalog, invocations, runs, triggers, apiKeys, batches },
+    ...{ catalog, invocations, runs, triggers, noteRuns, apiKeys, batches },
     ...{ ofMachine, ofController, stopSchedules },
     onEvent: (entry) => placed.remote?.onEvent(entry),
   };
