@@ -345,13 +345,13 @@ function allRoutes(context: ServerContext, parts: Parts): readonly Endpoint[] {
 }
 
 const servicesOfMachine = (
-  { cluster, cipher, spaces }: ServerContext,
+  { cluster, cipher, spaces, endpoints }: ServerContext,
   { outbound, telemetry, machineHistory, stopCounting }: Parts,
 ): readonly Service[] => [
   { stop: () => stopCounting?.() },
   { stop: () => machineHistory.close() },
   {
-    start: () => connectOutbound(cluster, outbound, telemetry?.tracing?.traceparentOf, context.endpoints),
+    start: () => connectOutbound(cluster, outbound, telemetry?.tracing?.traceparentOf, endpoints),
     stop: () => {
       cluster.client.outbound.close();
       return outbound.close();

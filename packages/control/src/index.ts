@@ -81,6 +81,7 @@ export {
 } from './protocol/program.ts';
 export {
   beginningOf,
+  hasRunEnded,
   isTrial,
   listed,
   LISTED_LENGTH_MAX,
@@ -91,6 +92,7 @@ export {
   type RunRecord,
   runText,
 } from './protocol/run-record.ts';
+export { FIND_PAST_RUN, type PastRun } from './protocol/run-topics.ts';
 export type { Topic } from './protocol/topic.ts';
 export { DurableQueue, localSchedulers } from './runs/durable-queue.ts';
 export {
@@ -105,6 +107,8 @@ export {
   InvocationService,
   type Submission,
 } from './runs/invocation-service.ts';
+export { givenOfRerun, mocked } from './runs/rerun.ts';
+export { hasWaitAt, unknownWait } from './runs/waiting-runs.ts';
 export { fewAtATime } from './service/few-at-a-time.ts';
 export { isRecord, isReference, shown } from './service/json-values.ts';
 export { mapInSlices } from './service/map-in-slices.ts';
@@ -142,6 +146,7 @@ export {
   isReserved,
   LAMBDA_SEGMENT,
   parsePath,
+  RESUME_SEGMENT,
   type Segment,
   SPACES_SEGMENT,
   splitPath,

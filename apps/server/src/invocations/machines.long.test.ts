@@ -220,3 +220,35 @@ test('a former name is invoked through any machine', async () => {
   await a.send('PATCH', '/api/v1/functions/count', { name: 'tally' });
   expect((await invoke(b, 3)).json()).toMatchObject({ result: 3 });
 });
+
+test('the next controller resumes the suspended runs, on any machine, with one effect each', async () => {
+  const [a, b, c] = await withCount(3);
+  await addWorkers(a, b, c);
+  await a.send('PUT', '/api/v1/dags/d', {
+    nodes: [
+      { id: 'before', function: 'count' },
+      { id: 'ok', wait: {} },
+      { id: 'after', function: 'count' },
+    ],
+    edges: [
+      { from: 'before', to: 'ok', parameter: 'question' },
+      { from: 'ok', to: 'after', parameter: 'n' },
+    ],
+  });
+  const suspend = async (machine: TestMachine) =>
+    (await machine.send('POST', '/api/v1/dags/d/invocations', {})).json<Run>().invocation;
+  const ids = await Promise.all([a, b, c, a, b, c].map(suspend));
+  const resume = (id: string) =>
+    b.send('POST', `/api/v1/invocations/${id}/resume`, { node: 'ok', value: 10 });
+  expect(await list(c, 'status=suspended')).toHaveLength(6);
+  await Promise.all(ids.slice(0, 3).map(resume));
+  await a.end();
+  await Promise.all(ids.slice(3).map(resume));
+  expect(await ends(b, ids)).toEqual(Array(6).fill('succeeded'));
+  await expect.poll(() => counted(c)).toBe(66);
+  expect(await list(c)).toHaveLength(6);
+  const rerun = { rerun: { invocation: ids[5], only: ['before'] } };
+  expect((await c.send('POST', '/api/v1/dags/d/invocations', rerun)).json()).toMatchObject({
+    result: 1,
+  });
+});

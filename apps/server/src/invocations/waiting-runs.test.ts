@@ -122,7 +122,9 @@ test('a wait times out, also if that was due while the server was down', async (
   const second = await start();
   const overdue = await second.suspend();
   await second.server.app.close();
-  expect(await (await start(second.cluster, 2 * DAY_MS)).endOf(overdue)).toMatchObject(timedOut);
+  const third = await start(second.cluster, 2 * DAY_MS);
+  await third.advance(0);
+  expect(await third.endOf(overdue)).toMatchObject(timedOut);
 });
 
 test('a run keeps its versions over changes and a restart', async () => {
