@@ -1,7 +1,8 @@
 /**
  * The ports of the controller's services, on Node and the server's log.
  */
-import type { ControlPorts } from '@stormglass/control';
+import { availableParallelism } from 'node:os';
+import type { ControlPorts, ScalingClock } from '@stormglass/control';
 import { nodeTimers, storedCodec, systemRandom, turns } from '@stormglass/node';
 import type { Logger } from 'pino';
 
@@ -15,3 +16,17 @@ export const nodePorts = (logger: Logger, nowMs = (): number => Date.now()): Con
   warn: (err, message) => logger.warn({ err }, message),
   onBug: (err) => logger.error({ err }, 'bug'),
 });
+
+export const systemScalingClock: ScalingClock = {
+  nowMs: () => performance.now(),
+  cpuMs: () => {
+    const { user, system } = process.threadCpuUsage();
+    return (user + system) / 1_000;
+  },
+  cores: availableParallelism,
+  atEndOfTurn: (then) => void setImmediate(then),
+  after: (delayMs, wake) => {
+    const timer = setTimeout(() => void wake(), delayMs).unref();
+    return () => clearTimeout(timer);
+  },
+};

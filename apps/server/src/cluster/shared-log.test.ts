@@ -1,8 +1,9 @@
-import { PeerUnreachable } from '@stormglass/control';
-import type { PeerHandler } from '@stormglass/node';
+import { Calls, type PeerHandler, PeerUnreachable } from '@stormglass/control';
 import type { ClusterView } from '@stormglass/runtime';
 import { expect, test } from 'vitest';
 import * as z from 'zod';
+import { makeTestPorts } from '../../../../packages/control/src/testkit/test-ports.ts';
+import { topicsOfSharedLog } from '../scaling/reports.ts';
 import { SharedLog } from './shared-log.ts';
 
 function makeMachines() {
@@ -26,7 +27,11 @@ function makeMachines() {
       },
     };
     const view = () => ({ machines: [...members].map((id) => ({ id })) }) as unknown as ClusterView;
-    return new SharedLog({ self, view, peers }, { name: 'log', schema, entriesMax: 3 });
+    return new SharedLog(
+      { self, view, calls: new Calls(() => self, peers, makeTestPorts().ports) },
+      topicsOfSharedLog('log', schema),
+      3,
+    );
   };
   return { start, members };
 }

@@ -2,7 +2,6 @@
  * The controller's part in scaling: it gathers what the machines measure, judges the objectives, and asks
  * the policy once a period how many machines are wanted (docs/scaling.md).
  */
-import { randomUUID } from 'node:crypto';
 import {
   logEntry,
   type LogEntry,
@@ -11,9 +10,9 @@ import {
   type ScalingSettingsBody,
   type ScalingStatus,
 } from '@stormglass/contract';
+import type { ControlCluster, EventRouter } from '@stormglass/control';
 import { type MachineId, oneAtATime, type Result, succeed } from '@stormglass/core';
 import { type ClusterPlan, PEAK_WINDOW_MS, PLAN_PERIOD_MS, planCluster } from '@stormglass/runtime';
-import type { Cluster } from '../cluster/cluster.ts';
 import type { MachineScaling } from './machine-scaling.ts';
 import {
   judge,
@@ -63,11 +62,12 @@ const byTime = (a: { at: string }, b: { at: string }): number =>
 type Judged = Judgement & { readonly subject: Subject };
 
 interface Dependencies {
-  readonly cluster: Cluster;
+  readonly cluster: ControlCluster & {
+    readonly router: Pick<EventRouter, 'append' | 'onAppend'>;
+    /** The origin of the events' `at`, in milliseconds since 1970. */
+    readonly startedAtMs: number;
+  };
   readonly own: MachineScaling;
-  /** Milliseconds since 1970. */
-  readonly wallMs: () => number;
-  readonly warn: (error: unknown, message: string) => void;
 }
 
 export class Autoscaler {
@@ -87,9 +87,8 @@ export class Autoscaler {
   #machinesMost = 1;
   #why = '';
   #asked: Promise<ScalingStatus> | undefined;
-  #stopListening: (() => void) | undefined;
+  #term: AbortSignal | undefined;
   #cancelTimer: (() => void) | undefined;
-  #isClosed = false;
 
   constructor(deps: Dependencies) {
     this.#deps = deps;
@@ -99,22 +98,19 @@ export class Autoscaler {
 
   async start(term: AbortSignal): Promise<void> {
     const { cluster, own } = this.#deps;
+    this.#term = term;
     await this.#records.load(term);
     this.#decided = this.#records.wanted;
     // What the machines have counted so far belongs to no period.
     await this.#gather();
     this.#startedAtMs = own.clock.nowMs();
     this.#open = new Period(this.#startedAtMs);
-    this.#stopListening = cluster.router.onAppend(this.#onEvent);
+    if (term.aborted) return;
+    term.addEventListener('abort', cluster.router.onAppend(this.#onEvent));
+    term.addEventListener('abort', () => this.#cancelTimer?.());
     this.#decide();
     void this.#publish();
     this.#wakeLater();
-  }
-
-  close(): void {
-    this.#isClosed = true;
-    this.#cancelTimer?.();
-    this.#stopListening?.();
   }
 
   /** With the calls up to now. Callers that wait together share one round of the machines. */
@@ -147,7 +143,6 @@ export class Autoscaler {
   }
 
   #wakeLater(): void {
-    if (this.#isClosed) return;
     this.#cancelTimer = this.#deps.own.clock.after(PLAN_PERIOD_MS, async () => {
       this.#wakeLater();
       await this.#inTurn(() => this.#endPeriod())
@@ -157,7 +152,8 @@ export class Autoscaler {
   }
 
   readonly #warn = (error: unknown): void => {
-    if (!this.#isClosed) this.#deps.warn(error, 'a round of scaling has failed');
+    if (this.#term?.aborted !== true)
+      this.#deps.cluster.ports.warn(error, 'a round of scaling has failed');
   };
 
   async #gather(): Promise<void> {
@@ -186,7 +182,7 @@ export class Autoscaler {
     const judged = this.#judge(load).filter(({ state }) => state !== undefined);
     const { serving: machines } = this.#peers;
     const slow = callAt([period], CLUSTER, 99);
-    this.#deps.own.samples.put(randomUUID(), {
+    this.#deps.own.samples.put(this.#newKey(), {
       at: this.#now(),
       callsPerSecond: rounded((period.calls * 1_000) / spanMs),
       ...(slow && { p99Ms: msOf(slow.elapsedUs) }),
@@ -203,7 +199,8 @@ export class Autoscaler {
     });
     await this.#publish();
     const missed = judged.filter(({ status }) => !status.isMet).map(({ subject }) => subject.id);
-    return () => this.#records.charge(missed, Math.min(spanMs, SPAN_MS_MAX), this.#deps.wallMs());
+    return () =>
+      this.#records.charge(missed, Math.min(spanMs, SPAN_MS_MAX), this.#deps.cluster.ports.nowMs());
   }
 
   /** Until the first decision or setting, the machines that were started count as wanted. */
@@ -264,7 +261,7 @@ export class Autoscaler {
     if (this.#decided !== undefined) this.#records.saveWanted(this.#decided).catch(this.#warn);
     if (actions.length === 0) return;
     for (const action of actions) this.#note({ ...action, at: this.#now(), wanted });
-    const { cluster, wallMs } = this.#deps;
+    const { cluster } = this.#deps;
     // Nothing follows the plan of a single server, and its released viewers would get a gap under load.
     if (cluster.machines === undefined) return;
     const total = (part: keyof Report['pool']): number =>
@@ -282,7 +279,10 @@ export class Autoscaler {
       snapshot,
     };
     cluster.router.append(
-      logEntry(Math.max(0, Math.round((wallMs() - cluster.startedAtMs) * 1_000)), event),
+      logEntry(
+        Math.max(0, Math.round((cluster.ports.nowMs() - cluster.startedAtMs) * 1_000)),
+        event,
+      ),
     );
   }
 
@@ -326,7 +326,7 @@ export class Autoscaler {
       unmet: [...this.#plan(load, judged).unmet, ...refusing],
       objectives: judged.map(({ subject, status }) => ({
         ...status,
-        budgetLeft: this.#records.budgetLeft(subject.id, this.#deps.wallMs()),
+        budgetLeft: this.#records.budgetLeft(subject.id, this.#deps.cluster.ports.nowMs()),
       })),
       settings: this.#records.settings,
     };
@@ -341,10 +341,14 @@ export class Autoscaler {
   };
 
   #note(decision: ScalingDecision): void {
-    this.#deps.own.decisions.put(randomUUID(), decision);
+    this.#deps.own.decisions.put(this.#newKey(), decision);
+  }
+
+  #newKey(): string {
+    return this.#deps.cluster.ports.random.next().toString(36).slice(2);
   }
 
   #now(): string {
-    return new Date(this.#deps.wallMs()).toISOString();
+    return new Date(this.#deps.cluster.ports.nowMs()).toISOString();
   }
 }

@@ -2,27 +2,10 @@
  * A histogram of latencies that merges over machines and periods. Each bucket also sums the parts of its
  * calls' time, so a percentile comes with its causes.
  */
-import * as z from 'zod';
+import type { CallTimes } from './reports.ts';
 
 /** Buckets for each doubling: a percentile is off by less than 2.2 %. */
 const RESOLUTION = 32;
-
-const callTimes = z.object({
-  calls: z.number(),
-  elapsedUs: z.number(),
-  computingUs: z.number(),
-  readingUs: z.number(),
-  storingUs: z.number(),
-  /** Sleeping, and waiting for a response or a message. */
-  outsideUs: z.number(),
-  /** The function that computed longest in a call; the name is that of the first. */
-  heaviest: z.string(),
-  heaviestUs: z.number(),
-});
-/** Sums over `calls`. */
-export type CallTimes = z.infer<typeof callTimes>;
-
-export const latencyBuckets = z.array(callTimes);
 
 const SUMS = [
   'elapsedUs',

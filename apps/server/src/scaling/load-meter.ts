@@ -6,8 +6,8 @@
  */
 import type { MessageOf } from '@stormglass/runtime';
 import { LRUCache } from 'lru-cache';
-import { type CallTimes, Latencies } from './latencies.ts';
-import { CLUSTER, type Report } from './reports.ts';
+import { Latencies } from './latencies.ts';
+import { type CallTimes, CLUSTER, type Report } from './reports.ts';
 
 /** The functions and DAGs whose cost is remembered. */
 const COSTS_MAX = 4_096;

@@ -2,23 +2,24 @@
  * One machine's part in scaling: it measures its calls for the controller, and refuses those above its share
  * of the rate of an SLA that is missed, or above what the server's thread can take.
  */
-import { availableParallelism } from 'node:os';
-import {
-  type Objective,
-  type ScalingDecision,
-  scalingDecision,
-  type ScalingSample,
-  scalingSample,
-} from '@stormglass/contract';
+import type { Objective, ScalingDecision, ScalingSample, WorkerStatus } from '@stormglass/contract';
+import type { ControlCluster } from '@stormglass/control';
 import type { Failure } from '@stormglass/core';
 import { type InvocationRequest, PLAN_PERIOD_MS, QUEUE_MS_DEFAULT } from '@stormglass/runtime';
-import type { Cluster } from '../cluster/cluster.ts';
 import { SharedLog } from '../cluster/shared-log.ts';
 import { LoadMeter } from './load-meter.ts';
 import { LoopGuard } from './loop-guard.ts';
 import { areEqualObjectives } from './objectives.ts';
-import { CLUSTER, type Report, TOPICS, type Verdict, verdict } from './reports.ts';
-import { type ScalingClock, systemScalingClock } from './scaling-clock.ts';
+import {
+  CLUSTER,
+  DECISION_TOPICS,
+  GET_REPORT,
+  type Report,
+  SAMPLE_TOPICS,
+  TELL_VERDICT,
+  type Verdict,
+} from './reports.ts';
+import type { ScalingClock } from './scaling-clock.ts';
 
 /** Without news from a controller for this long, a machine refuses nothing and reports no verdict. */
 const VERDICT_MS = 4 * PLAN_PERIOD_MS;
@@ -37,10 +38,12 @@ interface Limit {
 }
 
 interface Dependencies {
-  readonly cluster: Pick<Cluster, 'client' | 'supervisor' | 'machines'>;
+  readonly cluster: Pick<ControlCluster, 'client' | 'machines'> & {
+    readonly supervisor: { readonly workers: () => readonly Pick<WorkerStatus, 'thread'>[] };
+  };
   readonly workers?: number | undefined;
   readonly queueMs?: number | undefined;
-  readonly scalingClock?: ScalingClock | undefined;
+  readonly clock: ScalingClock;
 }
 
 const nameOf = (target: Target): string =>
@@ -70,17 +73,9 @@ export class MachineScaling {
   constructor(deps: Dependencies) {
     const { client, machines } = deps.cluster;
     this.#deps = deps;
-    this.samples = new SharedLog(machines, {
-      name: 'scaling.samples',
-      schema: scalingSample,
-      entriesMax: SAMPLES_MAX,
-    });
-    this.decisions = new SharedLog(machines, {
-      name: 'scaling.decisions',
-      schema: scalingDecision,
-      entriesMax: DECISIONS_MAX,
-    });
-    this.clock = deps.scalingClock ?? systemScalingClock;
+    this.samples = new SharedLog(machines, SAMPLE_TOPICS, SAMPLES_MAX);
+    this.decisions = new SharedLog(machines, DECISION_TOPICS, DECISIONS_MAX);
+    this.clock = deps.clock;
     this.#reported = { atMs: this.clock.nowMs(), cpuMs: this.clock.cpuMs() };
     this.#loop = new LoopGuard(this.clock, deps.queueMs ?? QUEUE_MS_DEFAULT);
     client.observeCalls(({ space, target, isAccepted, definitions }, answered) => {
@@ -100,9 +95,9 @@ export class MachineScaling {
         () => undefined,
       );
     });
-    machines?.peers.serve(TOPICS.report, () => this.report());
-    machines?.peers.serve(TOPICS.verdict, (body) => {
-      this.follow(verdict.parse(body));
+    machines.calls.serve(GET_REPORT, () => this.report());
+    machines.calls.serve(TELL_VERDICT, (verdict) => {
+      this.follow(verdict);
       return null;
     });
   }
@@ -155,7 +150,7 @@ export class MachineScaling {
       spanMs: this.#reported.atMs - before.atMs,
       storageMs: this.#reported.cpuMs - before.cpuMs,
       // The workers that the pool adds are for long calls, and share the same cores.
-      threads: Math.max(1, Math.min(this.#deps.workers ?? workers.length, availableParallelism())),
+      threads: Math.max(1, Math.min(this.#deps.workers ?? workers.length, this.clock.cores())),
       pool: {
         workers: workers.length,
         computing: workers.filter(({ thread }) => thread !== 'free').length,

@@ -2,8 +2,8 @@
  * The reports of all machines over one period.
  */
 import type { MachineId } from '@stormglass/core';
-import { type CallTimes, Latencies } from './latencies.ts';
-import type { Report } from './reports.ts';
+import { Latencies } from './latencies.ts';
+import type { CallTimes, Report } from './reports.ts';
 
 interface Subject {
   readonly latencies: Latencies;

@@ -1,17 +1,30 @@
 /**
  * The messages between the controller and the machines about scaling.
  */
-import { shownObjective } from '@stormglass/contract';
+import { scalingDecision, scalingSample, shownObjective } from '@stormglass/contract';
+import { encoded, topic } from '@stormglass/control';
 import * as z from 'zod';
-import { latencyBuckets } from './latencies.ts';
 
 /** The subject that all calls of `main` have, beside `functions/NAME` or `dags/NAME`. */
 export const CLUSTER = 'cluster';
 
-export const TOPICS = { report: 'scaling.report', verdict: 'scaling.verdict' } as const;
+const callTimes = z.object({
+  calls: z.number(),
+  elapsedUs: z.number(),
+  computingUs: z.number(),
+  readingUs: z.number(),
+  storingUs: z.number(),
+  /** Sleeping, and waiting for a response or a message. */
+  outsideUs: z.number(),
+  /** The function that computed longest in a call; the name is that of the first. */
+  heaviest: z.string(),
+  heaviestUs: z.number(),
+});
+/** Sums over `calls`. */
+export type CallTimes = z.infer<typeof callTimes>;
 
 /** A machine's measurements since its last report. */
-export const report = z.object({
+const report = z.object({
   spanMs: z.number(),
   /** The calls that have arrived, refused ones too. */
   calls: z.number(),
@@ -23,15 +36,63 @@ export const report = z.object({
   pool: z.object({ workers: z.number(), computing: z.number(), waiting: z.number() }),
   /** The cluster, and what has an objective. `offered` and `refused` count at the gate of SLAs. */
   subjects: z.array(
-    z.object({ of: z.string(), offered: z.number(), refused: z.number(), buckets: latencyBuckets }),
+    z.object({
+      of: z.string(),
+      offered: z.number(),
+      refused: z.number(),
+      buckets: z.array(callTimes),
+    }),
   ),
 });
 export type Report = z.infer<typeof report>;
 
-export const verdict = z.object({
+const verdict = z.object({
   wanted: z.number(),
   objectives: z.array(z.object({ of: z.string(), isMet: z.boolean() })),
   /** The SLAs that refuse calls, each with the receiver's share of its rate. */
   limits: z.array(z.object({ of: z.string(), objective: shownObjective, share: z.number() })),
 });
 export type Verdict = z.infer<typeof verdict>;
+
+/** A machine that hangs must not hold up the others' figures. */
+export const SCALING_TIMEOUT_MS = 750;
+
+/** To a machine, which then begins to count anew. */
+export const GET_REPORT = topic({
+  name: 'scaling.report',
+  request: z.null(),
+  answer: report,
+  timeoutMs: SCALING_TIMEOUT_MS,
+});
+
+export const TELL_VERDICT = topic({
+  name: 'scaling.verdict',
+  request: verdict,
+  answer: z.null(),
+  timeoutMs: SCALING_TIMEOUT_MS,
+});
+
+/** The topics of a log that every machine keeps in memory. */
+export function topicsOfSharedLog<T>(name: string, entry: z.ZodType<T>) {
+  const entries = encoded<
+    readonly (readonly [string, T])[],
+    readonly (readonly [string, unknown])[]
+  >({
+    body: z.array(z.tuple([z.string(), z.unknown()])),
+    records: [entry],
+    encode: (all) => all,
+    // Leaves out the entries of a later release that this one cannot read.
+    decode: (all) =>
+      all.flatMap(([key, value]) => {
+        const { data } = entry.safeParse(value);
+        return data === undefined ? [] : [[key, data] as const];
+      }),
+  });
+  return {
+    put: topic({ name: `${name}.put`, request: entries, answer: z.void() }),
+    all: topic({ name: `${name}.all`, request: z.null(), answer: entries }),
+  };
+}
+
+export const SAMPLE_TOPICS = topicsOfSharedLog('scaling.samples', scalingSample);
+export const DECISION_TOPICS = topicsOfSharedLog('scaling.decisions', scalingDecision);

@@ -1,26 +1,18 @@
 /**
  * The controller's calls to the machines about scaling. During an upgrade it calls only its own.
  */
-import { refusalDuringUpgrade } from '@stormglass/control';
+import { type ControlCluster, refusalDuringUpgrade, within } from '@stormglass/control';
 import type { MachineId } from '@stormglass/core';
-import { nodeTimers } from '@stormglass/node';
-import type { Cluster } from '../cluster/cluster.ts';
-import { selfOf } from '../cluster/machine-calls.ts';
 import type { MachineScaling } from './machine-scaling.ts';
-import { type Report, report, TOPICS, type Verdict } from './reports.ts';
+import {
+  GET_REPORT,
+  type Report,
+  SCALING_TIMEOUT_MS,
+  TELL_VERDICT,
+  type Verdict,
+} from './reports.ts';
 
-/** A machine that hangs must not hold up the others' figures. */
-const ANSWER_MS = 750;
-
-/** Resolves when the calls have ended, or the time for them is over. */
-async function inTime(calls: readonly Promise<unknown>[]): Promise<void> {
-  if (calls.length === 0) return;
-  const late = Promise.withResolvers<void>();
-  const cancel = nodeTimers.after(ANSWER_MS, late.resolve);
-  // A machine that is still starting refuses the topic, and has nothing to tell.
-  await Promise.race([Promise.allSettled(calls), late.promise]);
-  cancel();
-}
+type Cluster = Pick<ControlCluster, 'machines' | 'ports'>;
 
 export class ScalingPeers {
   readonly #cluster: Cluster;
@@ -33,32 +25,32 @@ export class ScalingPeers {
 
   /** The number of machines that serve and stay. */
   get serving(): number {
-    const members = this.#cluster.machines?.view().machines ?? [];
+    const members = this.#cluster.machines.view().machines;
     return Math.max(1, members.filter(({ state }) => state === 'ready').length);
   }
 
   /** This machine, and the others that may be called. */
   get ids(): readonly MachineId[] {
-    return [selfOf(this.#cluster), ...this.#others()];
+    return [this.#cluster.machines.self, ...this.#others()];
   }
 
   /** A late report still reaches `take`, because its machine has begun to count anew. */
   async gather(take: (machine: MachineId, report: Report, weight: number) => void): Promise<void> {
+    const { machines, ports } = this.#cluster;
     const calls = this.#others().map(async (id) => {
-      const answer = await this.#cluster.machines?.peers.call(id, TOPICS.report, null);
-      take(id, report.parse(answer), 1);
+      const report = await machines.calls.call(id, GET_REPORT, null, Infinity);
+      // A machine that is still starting has nothing to tell.
+      if (report !== undefined) take(id, report, 1);
     });
-    const others = inTime(calls);
-    take(selfOf(this.#cluster), await this.#own.report(), this.#isUpgrading() ? this.serving : 1);
+    const others = within(ports.timers, SCALING_TIMEOUT_MS, Promise.allSettled(calls));
+    take(machines.self, await this.#own.report(), this.#isUpgrading() ? this.serving : 1);
     await others;
   }
 
-  tell(verdictFor: (machine: MachineId) => Verdict): Promise<void> {
-    this.#own.follow(verdictFor(selfOf(this.#cluster)));
-    const peers = this.#cluster.machines?.peers;
-    return inTime(
-      this.#others().map(async (id) => peers?.call(id, TOPICS.verdict, verdictFor(id))),
-    );
+  async tell(verdictFor: (machine: MachineId) => Verdict): Promise<void> {
+    const { self, calls } = this.#cluster.machines;
+    this.#own.follow(verdictFor(self));
+    await Promise.all(this.#others().map((id) => calls.call(id, TELL_VERDICT, verdictFor(id))));
   }
 
   #isUpgrading(): boolean {
@@ -67,7 +59,7 @@ export class ScalingPeers {
 
   #others(): readonly MachineId[] {
     const { machines } = this.#cluster;
-    if (machines === undefined || this.#isUpgrading()) return [];
+    if (this.#isUpgrading()) return [];
     const members = machines.view().machines.filter(({ state }) => state !== 'joining');
     return members.map(({ id }) => id).filter((id) => id !== machines.self);
   }

@@ -26,7 +26,13 @@ async function start(restarts?: TestCluster, wallMs = Date.now()) {
     wake = next;
     return () => undefined;
   };
-  const scalingClock = { nowMs: () => nowMs, cpuMs: () => 0, atEndOfTurn: setImmediate, after };
+  const scalingClock = {
+    nowMs: () => nowMs,
+    cpuMs: () => 0,
+    cores: () => 2,
+    atEndOfTurn: setImmediate,
+    after,
+  };
   const server = await makeTestApp({ cluster, scalingClock, nowMs: () => wallMs + nowMs });
   const [observe] = must(observing.mock.calls[0], 'the app observes the calls');
   const invoke = (name = 'f') => server.send('POST', `/api/v1/functions/${name}/invocations`, {});

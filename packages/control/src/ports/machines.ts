@@ -4,7 +4,7 @@
 import type { InvocationId, MachineId } from '@stormglass/core';
 import type { ClusterView, MachineWaits } from '@stormglass/runtime';
 import type { Calls } from './calls.ts';
-import { type Peers, PeerUnreachable } from './peers.ts';
+import type { Peers } from './peers.ts';
 
 export interface EngineStatus {
   readonly kind: 'postgres';
@@ -43,15 +43,6 @@ export interface Machines {
   /** Ends this process with SIGKILL, once the answer to the request has had time to leave. */
   readonly kill: () => void;
 }
-
-/** The pause before a call to another machine is repeated. */
-export const PEER_RETRY_MS = 100;
-
-/** Resolves with `undefined` if the machine cannot be reached. */
-export const ignoreUnreachable = (error: unknown): undefined => {
-  if (error instanceof PeerUnreachable) return undefined;
-  throw error;
-};
 
 /** The machine was ended while it joined. Its process has to end, and a new one may well succeed. */
 export class MachineEnded extends Error {

@@ -1,0 +1,62 @@
+import { readdirSync } from 'node:fs';
+import { PROTOCOL_VERSION } from '@stormglass/runtime';
+import { fingerprintOf } from '@stormglass/runtime/testkit';
+import { expect, test } from 'vitest';
+import * as z from 'zod';
+import { topicsOfTable } from './table-topics.ts';
+import { isEncoded, type Payload, type Topic } from './topic.ts';
+
+/**
+ * The hash of the topics, under the protocol version from which on it holds. When a schema changes, raise
+ * `PROTOCOL_VERSION`, describe the change in its history, and add a line here. Never change the line of a
+ * released version.
+ */
+const fingerprints: Readonly<Record<number, string>> = { 21: '' };
+
+const isTopic = (value: unknown): value is Topic<unknown, unknown> =>
+  typeof value === 'object' && value !== null && 'request' in value && 'answer' in value;
+
+/** The topics in a module's exports, at any depth. */
+function topicsIn(value: unknown): readonly Topic<unknown, unknown>[] {
+  if (isTopic(value)) return [value];
+  return typeof value === 'object' && value !== null ? Object.values(value).flatMap(topicsIn) : [];
+}
+
+const files = readdirSync(import.meta.dirname).filter((file) => file.endsWith('-topics.ts'));
+const modules: unknown[] = await Promise.all(files.map((file) => import(`./${file}`)));
+const topics = topicsIn([...modules, topicsOfTable('NAME')]).toSorted((a, b) =>
+  a.name < b.name ? -1 : 1,
+);
+
+const schemasOf = (payload: Payload<unknown>) => (isEncoded(payload) ? payload.schemas : [payload]);
+
+test('the topics between machines are those of this protocol version', () => {
+  const schemas = topics.flatMap(({ name, request, answer }) => [
+    z.literal(name),
+    ...schemasOf(request),
+    ...schemasOf(answer),
+  ]);
+  const since = Math.max(...Object.keys(fingerprints).map(Number));
+  expect(fingerprintOf(schemas)).toBe(fingerprints[since]);
+  expect(since).toBeLessThanOrEqual(PROTOCOL_VERSION);
+});
+
+test('no two topics have one name, and none that a release asks is gone', () => {
+  const byPrefix = Object.groupBy(topics, ({ name }) => name.slice(0, name.indexOf('.')));
+  const lines = Object.entries(byPrefix).map(
+    ([prefix, all = []]) =>
+      `${prefix}: ${all.map(({ name }) => name.slice(prefix.length + 1)).join(' ')}`,
+  );
+  expect(lines).toEqual([
+    'accepted: assign assigned cancel',
+    'controller: closing',
+    'endpoints: needed open',
+    'log: flush offer open',
+    'machine: add-worker end end-worker longest-attempt prepare-compaction status workers',
+    'responses: archive load save',
+    'runs: cancel ended running settled',
+    'scaling: decisions.all decisions.put report samples.all samples.put verdict',
+    'table: NAME.change NAME.fetch',
+    'telemetry: answered',
+  ]);
+});
