@@ -34,14 +34,9 @@ export type { RunSummary } from './log/run-summaries.ts';
 export { Calls } from './ports/calls.ts';
 export type { ControlCluster } from './ports/cluster.ts';
 export type { Endpoints } from './ports/endpoints.ts';
-export {
-  type EngineStatus,
-  ignoreUnreachable,
-  MachineEnded,
-  type Machines,
-} from './ports/machines.ts';
+export { type EngineStatus, MachineEnded, type Machines } from './ports/machines.ts';
 export type { RunMasking, Unrecorded } from './ports/masking.ts';
-export { type Peers, PeerUnreachable } from './ports/peers.ts';
+export { type PeerHandler, type Peers, PeerUnreachable } from './ports/peers.ts';
 export type { ControlPorts } from './ports/ports.ts';
 export {
   type Boundaries,
@@ -92,7 +87,7 @@ export {
   type RunRecord,
   runText,
 } from './protocol/run-record.ts';
-export type { Topic } from './protocol/topic.ts';
+export { encoded, topic, type Topic } from './protocol/topic.ts';
 export { AssignedRuns } from './runs/assigned-runs.ts';
 export { Assigner } from './runs/assigner.ts';
 export { DurableQueue } from './runs/durable-queue.ts';

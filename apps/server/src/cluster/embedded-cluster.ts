@@ -30,6 +30,7 @@ import { Incarnations, SERVER_NAME } from './incarnations.ts';
 import { nodePorts } from './node-ports.ts';
 import { addWorkers, RoleHost } from './role-host.ts';
 import { SECRET_REPLACED, SessionTokenSigner } from './session-token-signer.ts';
+import { soleMachine } from './sole-machine.ts';
 
 /** Smaller clock errors are not logged. */
 const CLOCK_ERROR_MS_MIN = 5_000;
@@ -127,12 +128,13 @@ export async function startEmbeddedCluster(config: Config, logger: Logger): Prom
   folder.watch();
   const { hub, roles, supervisor, merges } = await startParts(config, logger, deps);
   const joined = addWorkers(supervisor, config.workers);
+  const ports = nodePorts(logger);
   const stopTrimming = startMemoryTrimmer(logger);
   return {
     client: roles.client,
     ring: roles.ring,
     compactor: roles.compactor,
-    ports: nodePorts(logger),
+    ports,
     space: MAIN_SPACE,
     gateway: roles.client,
     startedAtMs,
@@ -142,6 +144,7 @@ export async function startEmbeddedCluster(config: Config, logger: Logger): Prom
     eras,
     ownStore,
     folder,
+    machines: soleMachine(roles.ring.nodes, startedAtMs, ports),
     conditions,
     merges,
     log,

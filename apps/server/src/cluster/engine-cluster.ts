@@ -228,6 +228,7 @@ async function startOn(
   const machines: EngineCluster['cluster']['machines'] = {
     self: id,
     incarnation,
+    isAlone: false,
     view: machine.view,
     onChange: (listener) => {
       changes.on('change', listener);

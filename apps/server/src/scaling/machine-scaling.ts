@@ -10,15 +10,7 @@ import { SharedLog } from '../cluster/shared-log.ts';
 import { LoadMeter } from './load-meter.ts';
 import { LoopGuard } from './loop-guard.ts';
 import { areEqualObjectives } from './objectives.ts';
-import {
-  CLUSTER,
-  DECISION_TOPICS,
-  GET_REPORT,
-  type Report,
-  SAMPLE_TOPICS,
-  TELL_VERDICT,
-  type Verdict,
-} from './reports.ts';
+import { CLUSTER, DECISION_TOPICS, GET_REPORT, type Report, SAMPLE_TOPICS, TELL_VERDICT, type Verdict } from './reports.ts';
 import type { ScalingClock } from './scaling-clock.ts';
 
 /** Without news from a controller for this long, a machine refuses nothing and reports no verdict. */

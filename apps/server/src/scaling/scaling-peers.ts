@@ -4,13 +4,7 @@
 import { type ControlCluster, refusalDuringUpgrade, within } from '@stormglass/control';
 import type { MachineId } from '@stormglass/core';
 import type { MachineScaling } from './machine-scaling.ts';
-import {
-  GET_REPORT,
-  type Report,
-  SCALING_TIMEOUT_MS,
-  TELL_VERDICT,
-  type Verdict,
-} from './reports.ts';
+import { GET_REPORT, type Report, SCALING_TIMEOUT_MS, TELL_VERDICT, type Verdict } from './reports.ts';
 
 type Cluster = Pick<ControlCluster, 'machines' | 'ports'>;
 

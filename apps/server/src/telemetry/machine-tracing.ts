@@ -27,8 +27,8 @@ export function traceOnMachine(
   const sampler = samplerOf(settings);
   if (sampler === undefined) return undefined;
   const toController = (facts: Answered): void => {
-    const controller = machines?.controller();
-    if (controller !== undefined) machines?.calls.notify(controller, ENDPOINT_ANSWERED, facts);
+    const controller = machines.controller();
+    if (controller !== undefined) machines.calls.notify(controller, ENDPOINT_ANSWERED, facts);
   };
   return {
     traceparentOf: (invocation) => {

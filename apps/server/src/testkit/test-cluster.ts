@@ -33,6 +33,7 @@ import { Eras } from '../cluster/eras.ts';
 import { Incarnations } from '../cluster/incarnations.ts';
 import { nodePorts } from '../cluster/node-ports.ts';
 import { SessionTokenSigner } from '../cluster/session-token-signer.ts';
+import { soleMachine } from '../cluster/sole-machine.ts';
 import { Conditions } from '../data/conditions.ts';
 import { createLogWithImages } from '../event-log/cluster-image.ts';
 
@@ -219,6 +220,7 @@ export async function startTestCluster({
     eras,
     ownStore,
     nodeStore,
+    machines: soleMachine(roles.ring.nodes, startedAtMs, nodePorts(logger)),
     conditions: new Conditions(logger),
     log,
     router,

@@ -74,7 +74,7 @@ export class Table<T> {
     const { space, machines } = cluster;
     const { copiedAs: name } = definition;
     // Other spaces run on the controller alone.
-    if (name === undefined || machines === undefined || space !== MAIN_SPACE) return;
+    if (name === undefined || space !== MAIN_SPACE) return;
     this.#replication = new Replication(machines, cluster.ports.timers, name, {
       whole: () => this.#encode(this.#records),
       apply: this.#apply,
