@@ -8,6 +8,7 @@ import type { FastifyInstance } from 'fastify';
 import { SignIns } from './access/sign-ins.ts';
 import { Cipher } from './cluster/cipher.ts';
 import { statusOfCluster } from './cluster/joint-status.ts';
+import { systemScalingClock } from './cluster/node-ports.ts';
 import type { AppDependencies } from './compose.ts';
 import { addEndpointsApp, ownEndpointsPort } from './endpoints/add-endpoints.ts';
 import type { IsForMachine } from './forwarding/destination.ts';
@@ -30,7 +31,10 @@ export async function buildMachineApp(
   dependencies: AppDependencies & { readonly metrics: Metrics; readonly nowMs: () => number },
 ): Promise<{ readonly app: FastifyInstance; readonly isForMachine: IsForMachine }> {
   const { security, logger, metrics, nowMs, machineHistory } = dependencies;
-  metrics.scaling ??= new MachineScaling(dependencies);
+  metrics.scaling ??= new MachineScaling({
+    ...dependencies,
+    clock: dependencies.scalingClock ?? systemScalingClock,
+  });
   const { app, codec, addLastRoutes } = makeApp(dependencies);
   const onBug = (err: unknown): void => logger.error({ err }, 'bug');
   const warn = (err: unknown, message: string): void => logger.warn({ err }, message);

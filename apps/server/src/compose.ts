@@ -13,6 +13,7 @@ import { ClassHooks } from './class/class-hooks.ts';
 import { Classroom } from './class/classroom.ts';
 import { Cipher } from './cluster/cipher.ts';
 import type { Cluster } from './cluster/cluster.ts';
+import { systemScalingClock } from './cluster/node-ports.ts';
 import { addEndpointsApp, ownEndpointsPort } from './endpoints/add-endpoints.ts';
 import type { ProxySettings } from './config/config.ts';
 import type { TelemetrySettings } from './config/telemetry-settings.ts';
@@ -281,16 +282,15 @@ async function openClassroom(
   return classroom;
 }
 
-function addAutoscaler(
-  app: FastifyInstance,
-  { cluster, metrics, nowMs }: ServerContext,
+function makeAutoscaler(
+  { cluster, metrics }: ServerContext,
   dependencies: AppDependencies,
 ): Autoscaler {
-  metrics.scaling ??= new MachineScaling(dependencies);
-  const warn = (err: unknown, message: string): void => dependencies.logger.warn({ err }, message);
-  const autoscaler = new Autoscaler({ cluster, own: metrics.scaling, wallMs: nowMs, warn });
-  app.addHook('onClose', () => autoscaler.close());
-  return autoscaler;
+  metrics.scaling ??= new MachineScaling({
+    ...dependencies,
+    clock: dependencies.scalingClock ?? systemScalingClock,
+  });
+  return new Autoscaler({ cluster, own: metrics.scaling });
 }
 
 function addMachineHistory(app: FastifyInstance, context: ServerContext): MachineHistory {
@@ -359,7 +359,7 @@ export async function buildApp(dependencies: AppDependencies): Promise<FastifyIn
     close?.();
   });
   if (traces !== undefined) app.addHook('onClose', traces.close);
-  const autoscaler = addAutoscaler(app, context, dependencies);
+  const autoscaler = makeAutoscaler(context, dependencies);
   const { signIns } = context;
   await Promise.all([
     signIns.load(term.signal),

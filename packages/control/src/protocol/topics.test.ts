@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { PROTOCOL_VERSION } from '@stormglass/runtime';
-import { fingerprintOf } from '@stormglass/runtime/testkit';
+import { fingerprintOf } from '@stormglass/runtime/fingerprint';
 import { expect, test } from 'vitest';
 import * as z from 'zod';
 import { topicsOfTable } from './table-topics.ts';

@@ -4,4 +4,3 @@
 export { describeEngineContract } from './describe-engine-contract.ts';
 export { describeStoreContract } from './describe-store-contract.ts';
 export { describeTransportContract } from './describe-transport-contract.ts';
-export { fingerprintOf } from './schema-fingerprint.ts';
