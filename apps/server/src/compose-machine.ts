@@ -3,6 +3,7 @@
  * the cluster's status and history, health, metrics and the studio's files. The controller's app, of
  * `compose.ts`, answers the rest.
  */
+import { MachineScaling } from '@stormglass/control';
 import { MAIN_SPACE } from '@stormglass/core';
 import type { FastifyInstance } from 'fastify';
 import { SignIns } from './access/sign-ins.ts';
@@ -23,7 +24,6 @@ import { healthRoutes } from './routes/health.ts';
 import { invokeRoutes } from './routes/invoke.ts';
 import { keyRoutes } from './routes/keys.ts';
 import { isForMachine } from './routes/machine-requests.ts';
-import { MachineScaling } from './scaling/machine-scaling.ts';
 import { manageMachineServices } from './spaces/machine-services.ts';
 import type { MachineTracing } from './telemetry/machine-tracing.ts';
 

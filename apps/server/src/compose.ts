@@ -4,6 +4,7 @@
 import { randomUUID } from 'node:crypto';
 import type { Server } from 'node:http';
 import type { RuntimeEvent } from '@stormglass/contract';
+import { Autoscaler, MachineScaling, type ScalingClock } from '@stormglass/control';
 import { MAIN_SPACE } from '@stormglass/core';
 import type { Timers } from '@stormglass/runtime';
 import type { Logger } from 'pino';
@@ -70,9 +71,6 @@ import { exportSpaces } from './routes/spaces-export.ts';
 import { spaceRoutes } from './routes/spaces.ts';
 import { trafficOverviewRoute, trafficRoute } from './routes/traffic.ts';
 import { triggerRoutes } from './routes/triggers.ts';
-import { Autoscaler } from './scaling/autoscaler.ts';
-import { MachineScaling } from './scaling/machine-scaling.ts';
-import type { ScalingClock } from './scaling/scaling-clock.ts';
 import { clusterStatusIn } from './spaces/cluster-status.ts';
 import { outboundSettingsOf } from './spaces/outbound-settings.ts';
 import { SpaceDirectory } from './spaces/space-directory.ts';

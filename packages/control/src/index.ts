@@ -36,7 +36,7 @@ export type { ControlCluster } from './ports/cluster.ts';
 export type { Endpoints } from './ports/endpoints.ts';
 export { type EngineStatus, MachineEnded, type Machines } from './ports/machines.ts';
 export type { RunMasking, Unrecorded } from './ports/masking.ts';
-export { type PeerHandler, type Peers, PeerUnreachable } from './ports/peers.ts';
+export { type Peers, PeerUnreachable } from './ports/peers.ts';
 export type { ControlPorts } from './ports/ports.ts';
 export {
   type Boundaries,
@@ -54,6 +54,7 @@ export {
   type RunPage,
   type TraceText,
 } from './ports/run-history.ts';
+export type { ScalingClock } from './ports/scaling-clock.ts';
 export { within } from './ports/within.ts';
 export {
   type Answered,
@@ -87,7 +88,8 @@ export {
   type RunRecord,
   runText,
 } from './protocol/run-record.ts';
-export { encoded, topic, type Topic } from './protocol/topic.ts';
+export type { Verdict } from './protocol/scaling-topics.ts';
+export type { Topic } from './protocol/topic.ts';
 export { AssignedRuns } from './runs/assigned-runs.ts';
 export { Assigner } from './runs/assigner.ts';
 export { DurableQueue } from './runs/durable-queue.ts';
@@ -108,6 +110,9 @@ export { RemoteResponses, serveResponses } from './runs/remote-responses.ts';
 export { RemoteRuns } from './runs/remote-runs.ts';
 export { RunDirectory } from './runs/run-directory.ts';
 export { RunReporter } from './runs/run-reporter.ts';
+export { Autoscaler } from './scaling/autoscaler.ts';
+export { MachineScaling } from './scaling/machine-scaling.ts';
+export { SharedLog } from './scaling/shared-log.ts';
 export { fewAtATime } from './service/few-at-a-time.ts';
 export { isRecord, isReference, shown } from './service/json-values.ts';
 export { mapInSlices } from './service/map-in-slices.ts';
@@ -125,8 +130,8 @@ export type {
   Votes,
 } from './tables/class-records.ts';
 export { WRITE_RETRY_MS } from './tables/late-writes.ts';
-export type { ApiKey, Misses, SecretRecord, Wanted } from './tables/records.ts';
-export { hasRecordsOf, Table, type TableChanges, type TableCluster } from './tables/table.ts';
+export type { ApiKey, SecretRecord } from './tables/records.ts';
+export { hasRecordsOf, Table, type TableCluster } from './tables/table.ts';
 export type { Trigger } from './tables/trigger-record.ts';
 export { ApiKeys, isApiKeySecret } from './triggers/api-keys.ts';
 export {

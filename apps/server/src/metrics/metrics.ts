@@ -4,9 +4,14 @@
  */
 import type { ClusterStatus, LogEntry } from '@stormglass/contract';
 import { LRUCache } from 'lru-cache';
-import { type DefinitionKind, type InvocationRecord, isTrial, statusOf } from '@stormglass/control';
+import {
+  type DefinitionKind,
+  type InvocationRecord,
+  isTrial,
+  type MachineScaling,
+  statusOf,
+} from '@stormglass/control';
 import type { Cluster } from '../cluster/cluster.ts';
-import type { MachineScaling } from '../scaling/machine-scaling.ts';
 import { AnswerCounts } from './answer-counts.ts';
 import { clusterMetrics } from './cluster-metrics.ts';
 import { counter, Counts, Durations, histogram } from './exposition.ts';

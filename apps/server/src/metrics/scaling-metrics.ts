@@ -1,7 +1,7 @@
 /**
  * The controller's last verdict as gauges, which are the same on every machine.
  */
-import type { Verdict } from '../scaling/reports.ts';
+import type { Verdict } from '@stormglass/control';
 import { gauge } from './exposition.ts';
 
 export function scalingMetrics(verdict: Verdict | undefined): string {

@@ -10,9 +10,8 @@ import {
   isMachineChange,
   type LogEntry,
 } from '@stormglass/contract';
-import type { Machines } from '@stormglass/control';
+import { type Machines, SharedLog } from '@stormglass/control';
 import type { Cluster } from '../cluster/cluster.ts';
-import { SharedLog } from '../cluster/shared-log.ts';
 import { isCall } from '../forwarding/destination.ts';
 import { OutageMeter } from './outage-meter.ts';
 import { memberOf, type OutageReport, outageReport, outagesOf } from './outage-report.ts';

@@ -2,9 +2,9 @@
  * `/api/v1/cluster/scaling`: objectives, and how many machines the cluster wants.
  */
 import { scalingHistory, scalingSettingsBody, scalingStatus } from '@stormglass/contract';
+import type { Autoscaler } from '@stormglass/control';
 import { json, refuseFailure } from '../http/answer.ts';
 import { bodyEndpoint, endpoint, type Endpoint } from '../http/endpoint.ts';
-import type { Autoscaler } from '../scaling/autoscaler.ts';
 
 const tag = 'Cluster';
 const path = '/api/v1/cluster/scaling';

@@ -3,7 +3,7 @@
  */
 import type { Objective, ObjectiveStatus } from '@stormglass/contract';
 import type { ObjectiveState, RegistryView } from '@stormglass/runtime';
-import { type CallTimes, CLUSTER } from './reports.ts';
+import { type CallTimes, CLUSTER } from '../protocol/scaling-topics.ts';
 
 export interface Subject {
   readonly of: string;

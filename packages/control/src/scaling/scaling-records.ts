@@ -3,15 +3,10 @@
  * it wants, and the time for which each objective was missed.
  */
 import type { ScalingSettings, ScalingSettingsBody } from '@stormglass/contract';
-import {
-  type Misses,
-  refusalDuringUpgrade,
-  Table,
-  type TableChanges,
-  type TableCluster,
-  TABLES,
-  type Wanted,
-} from '@stormglass/control';
+import { refusalDuringUpgrade } from '../service/upgrade.ts';
+import { TABLES } from '../tables/all-tables.ts';
+import type { Misses, Wanted } from '../tables/records.ts';
+import { Table, type TableChanges, type TableCluster } from '../tables/table.ts';
 import { fail, type Failure, MACHINES_MAX, type Result, succeed } from '@stormglass/core';
 
 const DAY_MS = 86_400_000;

@@ -5,7 +5,7 @@
  * Once turns have been long for `QUEUE_MS`, each function or DAG gets as many calls in a turn as would have kept
  * the last one short. A burst or a single pause therefore refuses nothing.
  */
-import type { ScalingClock } from './scaling-clock.ts';
+import type { ScalingClock } from '../ports/scaling-clock.ts';
 
 /** The share of `QUEUE_MS` above which a turn is long. A call takes several turns. */
 const TURN_SHARE_MAX = 1 / 10;

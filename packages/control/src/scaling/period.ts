@@ -3,7 +3,7 @@
  */
 import type { MachineId } from '@stormglass/core';
 import { Latencies } from './latencies.ts';
-import type { CallTimes, Report } from './reports.ts';
+import type { CallTimes, Report } from '../protocol/scaling-topics.ts';
 
 interface Subject {
   readonly latencies: Latencies;

@@ -7,7 +7,7 @@
 import type { MessageOf } from '@stormglass/runtime';
 import { LRUCache } from 'lru-cache';
 import { Latencies } from './latencies.ts';
-import { type CallTimes, CLUSTER, type Report } from './reports.ts';
+import { type CallTimes, CLUSTER, type Report } from '../protocol/scaling-topics.ts';
 
 /** The functions and DAGs whose cost is remembered. */
 const COSTS_MAX = 4_096;

@@ -10,7 +10,8 @@ import {
   type ScalingSettingsBody,
   type ScalingStatus,
 } from '@stormglass/contract';
-import type { ControlCluster, EventRouter } from '@stormglass/control';
+import type { EventRouter } from '../log/event-router.ts';
+import type { ControlCluster } from '../ports/cluster.ts';
 import { type MachineId, oneAtATime, type Result, succeed } from '@stormglass/core';
 import { type ClusterPlan, PEAK_WINDOW_MS, PLAN_PERIOD_MS, planCluster } from '@stormglass/runtime';
 import type { MachineScaling } from './machine-scaling.ts';
@@ -23,7 +24,7 @@ import {
   subjectsOf,
 } from './objectives.ts';
 import { callAt, Period, shareOf } from './period.ts';
-import { CLUSTER, type Report } from './reports.ts';
+import { CLUSTER, type Report } from '../protocol/scaling-topics.ts';
 import { ScalingPeers } from './scaling-peers.ts';
 import { ScalingRecords } from './scaling-records.ts';
 import { SlaGuard } from './sla-guard.ts';

@@ -1,9 +1,10 @@
-import { Calls, type PeerHandler, PeerUnreachable } from '@stormglass/control';
+import { Calls } from '../ports/calls.ts';
+import { type PeerHandler, PeerUnreachable } from '../ports/peers.ts';
 import type { ClusterView } from '@stormglass/runtime';
 import { expect, test } from 'vitest';
 import * as z from 'zod';
-import { makeTestPorts } from '../../../../packages/control/src/testkit/test-ports.ts';
-import { topicsOfSharedLog } from '../scaling/reports.ts';
+import { makeTestPorts } from '../testkit/test-ports.ts';
+import { topicsOfSharedLog } from '../protocol/scaling-topics.ts';
 import { SharedLog } from './shared-log.ts';
 
 function makeMachines() {

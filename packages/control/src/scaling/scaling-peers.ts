@@ -1,10 +1,18 @@
 /**
  * The controller's calls to the machines about scaling. During an upgrade it calls only its own.
  */
-import { type ControlCluster, refusalDuringUpgrade, within } from '@stormglass/control';
+import type { ControlCluster } from '../ports/cluster.ts';
+import { within } from '../ports/within.ts';
+import { refusalDuringUpgrade } from '../service/upgrade.ts';
 import type { MachineId } from '@stormglass/core';
 import type { MachineScaling } from './machine-scaling.ts';
-import { GET_REPORT, type Report, SCALING_TIMEOUT_MS, TELL_VERDICT, type Verdict } from './reports.ts';
+import {
+  GET_REPORT,
+  type Report,
+  SCALING_TIMEOUT_MS,
+  TELL_VERDICT,
+  type Verdict,
+} from '../protocol/scaling-topics.ts';
 
 type Cluster = Pick<ControlCluster, 'machines' | 'ports'>;
 

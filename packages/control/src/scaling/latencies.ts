@@ -2,7 +2,7 @@
  * A histogram of latencies that merges over machines and periods. Each bucket also sums the parts of its
  * calls' time, so a percentile comes with its causes.
  */
-import type { CallTimes } from './reports.ts';
+import type { CallTimes } from '../protocol/scaling-topics.ts';
 
 /** Buckets for each doubling: a percentile is off by less than 2.2 %. */
 const RESOLUTION = 32;

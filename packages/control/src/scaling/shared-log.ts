@@ -2,9 +2,9 @@
  * Recent entries that every machine keeps in memory, so that they last for as long as any machine does.
  * Each entry has one author, who sends it to the others. Nothing is saved, so it works without the engine.
  */
-import type { Machines } from '@stormglass/control';
+import type { Machines } from '../ports/machines.ts';
 import { must } from '@stormglass/core';
-import type { topicsOfSharedLog } from '../scaling/reports.ts';
+import type { topicsOfSharedLog } from '../protocol/scaling-topics.ts';
 
 type LogMachines = Pick<Machines, 'self' | 'view' | 'calls'>;
 type Topics<T> = ReturnType<typeof topicsOfSharedLog<T>>;

@@ -3,15 +3,23 @@
  * of the rate of an SLA that is missed, or above what the server's thread can take.
  */
 import type { Objective, ScalingDecision, ScalingSample, WorkerStatus } from '@stormglass/contract';
-import type { ControlCluster } from '@stormglass/control';
+import type { ControlCluster } from '../ports/cluster.ts';
 import type { Failure } from '@stormglass/core';
 import { type InvocationRequest, PLAN_PERIOD_MS, QUEUE_MS_DEFAULT } from '@stormglass/runtime';
-import { SharedLog } from '../cluster/shared-log.ts';
+import { SharedLog } from './shared-log.ts';
 import { LoadMeter } from './load-meter.ts';
 import { LoopGuard } from './loop-guard.ts';
 import { areEqualObjectives } from './objectives.ts';
-import { CLUSTER, DECISION_TOPICS, GET_REPORT, type Report, SAMPLE_TOPICS, TELL_VERDICT, type Verdict } from './reports.ts';
-import type { ScalingClock } from './scaling-clock.ts';
+import {
+  CLUSTER,
+  DECISION_TOPICS,
+  GET_REPORT,
+  type Report,
+  SAMPLE_TOPICS,
+  TELL_VERDICT,
+  type Verdict,
+} from '../protocol/scaling-topics.ts';
+import type { ScalingClock } from '../ports/scaling-clock.ts';
 
 /** Without news from a controller for this long, a machine refuses nothing and reports no verdict. */
 const VERDICT_MS = 4 * PLAN_PERIOD_MS;

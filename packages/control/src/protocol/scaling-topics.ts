@@ -2,7 +2,7 @@
  * The messages between the controller and the machines about scaling.
  */
 import { scalingDecision, scalingSample, shownObjective } from '@stormglass/contract';
-import { encoded, topic } from '@stormglass/control';
+import { encoded, topic } from './topic.ts';
 import * as z from 'zod';
 
 /** The subject that all calls of `main` have, beside `functions/NAME` or `dags/NAME`. */
