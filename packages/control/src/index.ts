@@ -31,6 +31,7 @@ export { EventRouter } from './log/event-router.ts';
 export { JointLog } from './log/joint-log.ts';
 export { ReplacedBudget } from './log/replaced-budget.ts';
 export type { RunSummary } from './log/run-summaries.ts';
+export { SharedLog } from './log/shared-log.ts';
 export { Calls } from './ports/calls.ts';
 export type { ControlCluster } from './ports/cluster.ts';
 export type { Endpoints } from './ports/endpoints.ts';
@@ -89,6 +90,12 @@ export {
   runText,
 } from './protocol/run-record.ts';
 export type { Verdict } from './protocol/scaling-topics.ts';
+export {
+  CHANGE_TOPICS,
+  OUTAGE_TOPICS,
+  type OutageReport,
+  type TimedCall,
+} from './protocol/shared-log-topics.ts';
 export type { Topic } from './protocol/topic.ts';
 export { AssignedRuns } from './runs/assigned-runs.ts';
 export { Assigner } from './runs/assigner.ts';
@@ -112,7 +119,6 @@ export { RunDirectory } from './runs/run-directory.ts';
 export { RunReporter } from './runs/run-reporter.ts';
 export { Autoscaler } from './scaling/autoscaler.ts';
 export { MachineScaling } from './scaling/machine-scaling.ts';
-export { SharedLog } from './scaling/shared-log.ts';
 export { fewAtATime } from './service/few-at-a-time.ts';
 export { isRecord, isReference, shown } from './service/json-values.ts';
 export { mapInSlices } from './service/map-in-slices.ts';

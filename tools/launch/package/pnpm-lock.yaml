@@ -726,6 +726,9 @@ importers:
       croner:
         specifier: 'catalog:'
         version: 11.2.0
+      lru-cache:
+        specifier: 'catalog:'
+        version: 11.6.6
       zod:
         specifier: 'catalog:'
         version: 4.6.7

@@ -5,16 +5,21 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import {
   type ClusterChange,
-  clusterChange,
   type ClusterHistory,
   isMachineChange,
   type LogEntry,
 } from '@stormglass/contract';
-import { type Machines, SharedLog } from '@stormglass/control';
+import {
+  CHANGE_TOPICS,
+  type Machines,
+  OUTAGE_TOPICS,
+  type OutageReport,
+  SharedLog,
+} from '@stormglass/control';
 import type { Cluster } from '../cluster/cluster.ts';
 import { isCall } from '../forwarding/destination.ts';
 import { OutageMeter } from './outage-meter.ts';
-import { memberOf, type OutageReport, outageReport, outagesOf } from './outage-report.ts';
+import { memberOf, outagesOf } from './outage-report.ts';
 
 const CHANGES_MAX = 2_000;
 const REPORTS_MAX = 1_000;
@@ -39,16 +44,8 @@ export class MachineHistory {
   constructor(deps: Dependencies) {
     const { machines, router } = deps.cluster;
     this.#deps = deps;
-    this.#changes = new SharedLog(machines, {
-      name: 'machine-changes',
-      schema: clusterChange,
-      entriesMax: CHANGES_MAX,
-    });
-    this.#reports = new SharedLog(machines, {
-      name: 'outage-reports',
-      schema: outageReport,
-      entriesMax: REPORTS_MAX,
-    });
+    this.#changes = new SharedLog(machines, CHANGE_TOPICS, CHANGES_MAX);
+    this.#reports = new SharedLog(machines, OUTAGE_TOPICS, REPORTS_MAX);
     this.#stops.push(router.onAppend(this.#onEvent));
     this.#meter = machines.isAlone ? undefined : this.#measure(machines);
   }

@@ -1,7 +1,8 @@
+import type { OutageReport } from '@stormglass/control';
 import type { ClusterView, MachineView } from '@stormglass/runtime';
 import { expect, test } from 'vitest';
 import { OutageMeter } from './outage-meter.ts';
-import { type OutageReport, outagesOf } from './outage-report.ts';
+import { outagesOf } from './outage-report.ts';
 
 const member = (id: string, state: MachineView['state'] = 'ready') =>
   ({ id, incarnation: 1, state, leaseMs: 8_000 }) as MachineView;

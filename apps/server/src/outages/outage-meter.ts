@@ -1,10 +1,11 @@
 /**
  * Measures on one machine since when another is silent, and what that costs the callers of this one.
  */
+import type { OutageReport, TimedCall } from '@stormglass/control';
 import type { MachineId } from '@stormglass/core';
 import { type ClusterView, CONTROLLER, type MachineView } from '@stormglass/runtime';
 import { lostBetween } from '../cluster/machine-events.ts';
-import { type Call, longestOf, memberOf, type OutageReport } from './outage-report.ts';
+import { longestOf, memberOf } from './outage-report.ts';
 
 /** A call that takes less has not waited. */
 const WAIT_MS_MIN = 1_000;
@@ -15,7 +16,7 @@ const EARLY_MS = 250;
 const OUTAGES_MAX = 32;
 const UNCLAIMED_MAX = 1_000;
 
-type EndedCall = Call & { readonly toMs: number };
+type EndedCall = TimedCall & { readonly toMs: number };
 
 interface Measured {
   readonly leaseMs: number;
@@ -89,7 +90,7 @@ export class OutageMeter {
     this.look();
   }
 
-  /** Call this a few times a second. It publishes the reports that have changed. */
+  /** TimedCall this a few times a second. It publishes the reports that have changed. */
   look(): void {
     const { view, nowMs, isQuiet, self } = this.#deps;
     const others = view().machines.filter(({ id, state }) => id !== self.id && state === 'ready');
@@ -152,7 +153,7 @@ export class OutageMeter {
 
   #publish(outage: Measured): void {
     const toMs = this.#deps.nowMs();
-    const waiting: Call[] = [];
+    const waiting: TimedCall[] = [];
     // The set has the oldest first.
     for (const { fromMs } of this.#underWay) {
       if (toMs - fromMs < WAIT_MS_MIN) break;

@@ -2,41 +2,16 @@
  * One machine's report on the silence of another, and the joining of all reports into outages.
  */
 import type { Outage } from '@stormglass/contract';
-import * as z from 'zod';
-
-/** The calls of each outcome that a report or an outage lists. */
-const LISTED_MAX = 4;
-
-const call = z.object({ fromMs: z.number(), toMs: z.number().nullish(), isFailed: z.boolean() });
-export type Call = z.infer<typeof call>;
-
-/** Times are milliseconds since 1970. `Outage` explains the fields. */
-export const outageReport = z.object({
-  machine: z.string(),
-  /** The silent process and the reporting one, each as `m2.1`. */
-  member: z.string(),
-  reporter: z.string(),
-  /** The machine was heard again, or had only stopped in order. */
-  isWithdrawn: z.boolean(),
-  silentAtMs: z.number(),
-  lostAtMs: z.number().nullish(),
-  movedAtMs: z.number().nullish(),
-  wasController: z.boolean(),
-  waiting: z.number(),
-  waited: z.number(),
-  failed: z.number(),
-  longestMs: z.number(),
-  calls: z.array(call),
-});
-export type OutageReport = z.infer<typeof outageReport>;
+import type { OutageReport, TimedCall } from '@stormglass/control';
 
 export const memberOf = (one: { readonly id: string; readonly incarnation: number }): string =>
   `${one.id}.${one.incarnation}`;
 
-const isWaiting = ({ toMs }: Call): boolean => typeof toMs !== 'number';
-const lengthOf = ({ fromMs, toMs }: Call): number => (toMs ?? Number.MAX_SAFE_INTEGER) - fromMs;
+const isWaiting = ({ toMs }: TimedCall): boolean => typeof toMs !== 'number';
+const lengthOf = ({ fromMs, toMs }: TimedCall): number =>
+  (toMs ?? Number.MAX_SAFE_INTEGER) - fromMs;
 
-export const longestOf = (calls: readonly Call[]): Call[] =>
+export const longestOf = (calls: readonly TimedCall[]): TimedCall[] =>
   [...Map.groupBy(calls, ({ isFailed }) => isFailed).values()].flatMap((some) =>
     some.toSorted((a, b) => lengthOf(b) - lengthOf(a)).slice(0, LISTED_MAX),
   );

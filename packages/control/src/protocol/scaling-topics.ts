@@ -1,8 +1,8 @@
 /**
  * The messages between the controller and the machines about scaling.
  */
-import { scalingDecision, scalingSample, shownObjective } from '@stormglass/contract';
-import { encoded, topic } from './topic.ts';
+import { shownObjective } from '@stormglass/contract';
+import { topic } from './topic.ts';
 import * as z from 'zod';
 
 /** The subject that all calls of `main` have, beside `functions/NAME` or `dags/NAME`. */
@@ -71,28 +71,3 @@ export const TELL_VERDICT = topic({
   answer: z.null(),
   timeoutMs: SCALING_TIMEOUT_MS,
 });
-
-/** The topics of a log that every machine keeps in memory. */
-export function topicsOfSharedLog<T>(name: string, entry: z.ZodType<T>) {
-  const entries = encoded<
-    readonly (readonly [string, T])[],
-    readonly (readonly [string, unknown])[]
-  >({
-    body: z.array(z.tuple([z.string(), z.unknown()])),
-    records: [entry],
-    encode: (all) => all,
-    // Leaves out the entries of a later release that this one cannot read.
-    decode: (all) =>
-      all.flatMap(([key, value]) => {
-        const { data } = entry.safeParse(value);
-        return data === undefined ? [] : [[key, data] as const];
-      }),
-  });
-  return {
-    put: topic({ name: `${name}.put`, request: entries, answer: z.void() }),
-    all: topic({ name: `${name}.all`, request: z.null(), answer: entries }),
-  };
-}
-
-export const SAMPLE_TOPICS = topicsOfSharedLog('scaling.samples', scalingSample);
-export const DECISION_TOPICS = topicsOfSharedLog('scaling.decisions', scalingDecision);

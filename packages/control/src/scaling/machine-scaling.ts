@@ -6,16 +6,15 @@ import type { Objective, ScalingDecision, ScalingSample, WorkerStatus } from '@s
 import type { ControlCluster } from '../ports/cluster.ts';
 import type { Failure } from '@stormglass/core';
 import { type InvocationRequest, PLAN_PERIOD_MS, QUEUE_MS_DEFAULT } from '@stormglass/runtime';
-import { SharedLog } from './shared-log.ts';
+import { DECISION_TOPICS, SAMPLE_TOPICS } from '../protocol/shared-log-topics.ts';
+import { SharedLog } from '../log/shared-log.ts';
 import { LoadMeter } from './load-meter.ts';
 import { LoopGuard } from './loop-guard.ts';
 import { areEqualObjectives } from './objectives.ts';
 import {
   CLUSTER,
-  DECISION_TOPICS,
   GET_REPORT,
   type Report,
-  SAMPLE_TOPICS,
   TELL_VERDICT,
   type Verdict,
 } from '../protocol/scaling-topics.ts';

@@ -4,7 +4,7 @@ import type { ClusterView } from '@stormglass/runtime';
 import { expect, test } from 'vitest';
 import * as z from 'zod';
 import { makeTestPorts } from '../testkit/test-ports.ts';
-import { topicsOfSharedLog } from '../protocol/scaling-topics.ts';
+import { topicsOfSharedLog } from '../protocol/shared-log-topics.ts';
 import { SharedLog } from './shared-log.ts';
 
 function makeMachines() {

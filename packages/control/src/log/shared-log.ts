@@ -4,7 +4,7 @@
  */
 import type { Machines } from '../ports/machines.ts';
 import { must } from '@stormglass/core';
-import type { topicsOfSharedLog } from '../protocol/scaling-topics.ts';
+import type { topicsOfSharedLog } from '../protocol/shared-log-topics.ts';
 
 type LogMachines = Pick<Machines, 'self' | 'view' | 'calls'>;
 type Topics<T> = ReturnType<typeof topicsOfSharedLog<T>>;
