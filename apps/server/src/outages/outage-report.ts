@@ -4,6 +4,9 @@
 import type { Outage } from '@stormglass/contract';
 import type { OutageReport, TimedCall } from '@stormglass/control';
 
+/** The calls of each outcome that a report or an outage lists. */
+const LISTED_MAX = 4;
+
 export const memberOf = (one: { readonly id: string; readonly incarnation: number }): string =>
   `${one.id}.${one.incarnation}`;
 

@@ -5,9 +5,6 @@ import { clusterChange, scalingDecision, scalingSample } from '@stormglass/contr
 import * as z from 'zod';
 import { encoded, topic } from './topic.ts';
 
-/** The calls of each outcome that a report or an outage lists. */
-const LISTED_MAX = 4;
-
 const call = z.object({ fromMs: z.number(), toMs: z.number().nullish(), isFailed: z.boolean() });
 export type TimedCall = z.infer<typeof call>;
 
