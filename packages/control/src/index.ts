@@ -30,15 +30,11 @@ export { EventRouter } from './log/event-router.ts';
 export { JointLog } from './log/joint-log.ts';
 export { ReplacedBudget } from './log/replaced-budget.ts';
 export type { RunSummary } from './log/run-summaries.ts';
+export { SharedLog } from './log/shared-log.ts';
 export { Calls } from './ports/calls.ts';
 export type { ControlCluster } from './ports/cluster.ts';
 export type { Endpoints } from './ports/endpoints.ts';
-export {
-  type EngineStatus,
-  ignoreUnreachable,
-  MachineEnded,
-  type Machines,
-} from './ports/machines.ts';
+export { type EngineStatus, MachineEnded, type Machines } from './ports/machines.ts';
 export type { RunMasking, Unrecorded } from './ports/masking.ts';
 export { type Peers, PeerUnreachable } from './ports/peers.ts';
 export type { ControlPorts } from './ports/ports.ts';
@@ -58,6 +54,7 @@ export {
   type RunPage,
   type TraceText,
 } from './ports/run-history.ts';
+export type { ScalingClock } from './ports/scaling-clock.ts';
 export { within } from './ports/within.ts';
 export {
   type Answered,
@@ -81,7 +78,6 @@ export {
 } from './protocol/program.ts';
 export {
   beginningOf,
-  hasRunEnded,
   isTrial,
   listed,
   LISTED_LENGTH_MAX,
@@ -92,7 +88,13 @@ export {
   type RunRecord,
   runText,
 } from './protocol/run-record.ts';
-export { FIND_PAST_RUN, type PastRun } from './protocol/run-topics.ts';
+export type { Verdict } from './protocol/scaling-topics.ts';
+export {
+  CHANGE_TOPICS,
+  OUTAGE_TOPICS,
+  type OutageReport,
+  type TimedCall,
+} from './protocol/shared-log-topics.ts';
 export type { Topic } from './protocol/topic.ts';
 export { DurableQueue, localSchedulers } from './runs/durable-queue.ts';
 export {
@@ -107,8 +109,8 @@ export {
   InvocationService,
   type Submission,
 } from './runs/invocation-service.ts';
-export { givenOfRerun, mocked } from './runs/rerun.ts';
-export { hasWaitAt, unknownWait } from './runs/waiting-runs.ts';
+export { Autoscaler } from './scaling/autoscaler.ts';
+export { MachineScaling } from './scaling/machine-scaling.ts';
 export { fewAtATime } from './service/few-at-a-time.ts';
 export { isRecord, isReference, shown } from './service/json-values.ts';
 export { mapInSlices } from './service/map-in-slices.ts';
@@ -128,8 +130,8 @@ export type {
   Votes,
 } from './tables/class-records.ts';
 export { WRITE_RETRY_MS } from './tables/late-writes.ts';
-export type { ApiKey, Misses, SecretRecord, Wanted } from './tables/records.ts';
-export { hasRecordsOf, Table, type TableChanges, type TableCluster } from './tables/table.ts';
+export type { ApiKey, SecretRecord } from './tables/records.ts';
+export { hasRecordsOf, Table, type TableCluster } from './tables/table.ts';
 export type { Trigger } from './tables/trigger-record.ts';
 export { isApiKeySecret } from './triggers/api-keys.ts';
 export {
@@ -146,7 +148,6 @@ export {
   isReserved,
   LAMBDA_SEGMENT,
   parsePath,
-  RESUME_SEGMENT,
   type Segment,
   SPACES_SEGMENT,
   splitPath,

@@ -51,7 +51,10 @@ export interface Schedulers {
   /** Finds the invocations that an earlier controller has left running. */
   readonly findRunning: () => Promise<void>;
   /** Resolves when the invocation has ended. `requestNow` is called whenever it is sent anew. */
-  readonly run: (id: InvocationId, requestNow: () => InvocationRequest) => Promise<InvocationAnswer>;
+  readonly run: (
+    id: InvocationId,
+    requestNow: () => InvocationRequest,
+  ) => Promise<InvocationAnswer>;
   /** Returns false if the invocation is left to this machine's gateway, or has not been sent. */
   readonly cancel: (id: InvocationId) => boolean;
 }

@@ -34,8 +34,10 @@ interface Copied {
   readonly lead: (term: AbortSignal) => Promise<void>;
 }
 
-export interface SpaceControlDependencies
-  extends Pick<RunDirectoryDependencies, 'log' | 'epochMs' | 'whenLogged'> {
+export interface SpaceControlDependencies extends Pick<
+  RunDirectoryDependencies,
+  'log' | 'epochMs' | 'whenLogged'
+> {
   /** Its `ownStore` is not used before `ofController` starts. */
   readonly cluster: ControlCluster;
   readonly history: HistoryPort;
@@ -109,7 +111,11 @@ function makeRunServices(deps: SpaceControlDependencies, catalog: Catalog, signa
     isReady: () => settings.every(({ isCurrent }) => isCurrent),
     queueing: { timers: ports.timers, signal },
   });
-  const queue = new DurableQueue(cluster, { timers: deps.timers ?? ports.timers, signal }, assigner);
+  const queue = new DurableQueue(
+    cluster,
+    { timers: deps.timers ?? ports.timers, signal },
+    assigner,
+  );
   const invocations: InvocationService = new InvocationService({
     ...{ cluster, queue, assigner, machine, catalog, history, masking, nowMs, onBug },
     endpoints: deps.endpoints,
