@@ -78,6 +78,7 @@ export {
 } from './protocol/program.ts';
 export {
   beginningOf,
+  hasRunEnded,
   isTrial,
   listed,
   LISTED_LENGTH_MAX,
@@ -88,6 +89,7 @@ export {
   type RunRecord,
   runText,
 } from './protocol/run-record.ts';
+export { FIND_PAST_RUN, type PastRun } from './protocol/run-topics.ts';
 export type { Verdict } from './protocol/scaling-topics.ts';
 export {
   CHANGE_TOPICS,
@@ -109,6 +111,8 @@ export {
   InvocationService,
   type Submission,
 } from './runs/invocation-service.ts';
+export { givenOfRerun, mocked } from './runs/rerun.ts';
+export { hasWaitAt, unknownWait } from './runs/waiting-runs.ts';
 export { Autoscaler } from './scaling/autoscaler.ts';
 export { MachineScaling } from './scaling/machine-scaling.ts';
 export { fewAtATime } from './service/few-at-a-time.ts';
@@ -148,6 +152,7 @@ export {
   isReserved,
   LAMBDA_SEGMENT,
   parsePath,
+  RESUME_SEGMENT,
   type Segment,
   SPACES_SEGMENT,
   splitPath,

@@ -11,7 +11,7 @@ import { isEncoded, type Payload, type Topic } from './topic.ts';
  * `PROTOCOL_VERSION`, describe the change in its history, and add a line here. Never change the line of a
  * released version.
  */
-const fingerprints: Readonly<Record<number, string>> = { 21: 'a0a62cec' };
+const fingerprints: Readonly<Record<number, string>> = { 21: 'a0a62cec', 22: '68aad1ec' };
 
 const isTopic = (value: unknown): value is Topic<unknown, unknown> =>
   typeof value === 'object' && value !== null && 'request' in value && 'answer' in value;
@@ -56,7 +56,7 @@ test('no two topics have one name, and none that a release asks is gone', () => 
     'machine: add-worker end end-worker longest-attempt prepare-compaction status workers',
     'outage-reports: all put',
     'responses: archive load save',
-    'runs: cancel ended running settled',
+    'runs: cancel ended past running settled',
     'scaling: decisions.all decisions.put report samples.all samples.put verdict',
     'table: NAME.change NAME.fetch',
     'telemetry: answered',
