@@ -12,6 +12,7 @@ import {
   type RunRecord,
 } from '@stormglass/control';
 import type { InvocationId } from '@stormglass/core';
+import { isNoteId } from '@stormglass/runtime';
 import { LRUCache } from 'lru-cache';
 import { keyTermsOf, type Block } from './block.ts';
 import { compress, decompress, type Database } from './database.ts';
@@ -256,13 +257,24 @@ export class BlockStore {
     return runs.filter(({ firstBlock, isAccepted }) => isAccepted || firstBlock >= oldest);
   }
 
-  /** Ids begin with the start time, so the first candidate block usually has the run. */
+  /** The ids of the recorded runs among these. The ids of notes, which are mostly new, are looked up together. */
+  known(ids: readonly InvocationId[]): readonly InvocationId[] {
+    const { oldest: first, newest: last } = this;
+    const sought = ids.filter(isNoteId).map((id) => ({ term: endTerm(id), first, last }));
+    const blocks = [...this.withAnyTerm(sought)];
+    const ofNotes = new Set(blocks.flatMap((block) => this.runsOf(block).map(({ id }) => id)));
+    return ids.filter((id) => (isNoteId(id) ? ofNotes.has(id) : this.find(id) !== undefined));
+  }
+
+  /** Most ids begin with the start time, so the first candidate block usually has the run. */
   find(id: InvocationId): EndedRun | undefined {
     const select = this.database.statement(
       'SELECT id FROM blocks WHERE max_id >= ? AND min_id <= ? ORDER BY max_id',
     );
-    for (const row of select.iterate(id, id)) {
-      const block = Number(row['id']);
+    const candidates = isNoteId(id)
+      ? this.withTerm(endTerm(id))
+      : select.iterate(id, id).map((row) => Number(row['id']));
+    for (const block of candidates) {
       const run = this.runsOf(block).find((one) => one.id === id);
       if (run !== undefined) return { run, block };
     }

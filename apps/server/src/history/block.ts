@@ -4,6 +4,7 @@
  */
 import type { LogEntry } from '@stormglass/contract';
 import { type InvocationId, totalLength } from '@stormglass/core';
+import { isNoteId } from '@stormglass/runtime';
 import { RECORD_SEPARATOR, runPieces, type RunRecord } from '@stormglass/control';
 import { TextChunks, type Chunks } from './text-chunks.ts';
 
@@ -42,6 +43,9 @@ export interface Block {
 export const WORKER_END_TERM = 'worker-crashed';
 
 export const triggerTerm = (name: string): string => `trigger ${name}`;
+
+/** The term of the block with the record of a run whose id holds no time. No block's bounds cover such an id. */
+export const endTerm = (id: InvocationId): string => `end ${id}`;
 
 /** @param keyText the key as JSON text */
 export const keyTerm = (access: 'read' | 'change', keyText: string): string =>
@@ -140,6 +144,7 @@ export class OpenBlock {
     this.#terms.add(program.id).add(run.status).add(run.consistency);
     for (const worker of run.workers) this.#terms.add(worker);
     if (run.trigger !== undefined) this.#terms.add(triggerTerm(run.trigger));
+    if (isNoteId(id)) this.#terms.add(endTerm(id));
     this.#needsSync ||= run.isAccepted;
     this.#widen(run);
   }
@@ -165,16 +170,19 @@ export class OpenBlock {
 
   #widen({ id, ordinal, startedAtMs, durationUs }: RunRecord): void {
     this.#bounds ??= {
-      minId: id,
-      maxId: id,
+      // A range that holds no id.
+      minId: '~',
+      maxId: '',
       minOrdinal: ordinal,
       minStartedMs: startedAtMs,
       maxStartedMs: startedAtMs,
       maxDurationUs: durationUs,
     };
     const bounds = this.#bounds;
-    if (id < bounds.minId) bounds.minId = id;
-    if (id > bounds.maxId) bounds.maxId = id;
+    if (!isNoteId(id)) {
+      if (id < bounds.minId) bounds.minId = id;
+      if (id > bounds.maxId) bounds.maxId = id;
+    }
     bounds.minOrdinal = Math.min(bounds.minOrdinal, ordinal);
     bounds.minStartedMs = Math.min(bounds.minStartedMs, startedAtMs);
     bounds.maxStartedMs = Math.max(bounds.maxStartedMs, startedAtMs);

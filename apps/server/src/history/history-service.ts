@@ -99,7 +99,7 @@ export function makeHistoryService(settings: HistorySettings) {
     status: () => store.status(),
     runCounts: (kind: DefinitionKind, id: string) => store.runCounts(kind, id),
     programs: () => store.programs(),
-    known: (ids: readonly InvocationId[]) => ids.filter((id) => store.find(id) !== undefined),
+    known: (ids: readonly InvocationId[]) => store.known(ids),
     find: async (id: InvocationId): Promise<PortableRun | undefined> => {
       const run = (await readers()).pinnedRun(store, id) ?? store.find(id)?.run;
       return run && { ...run, output: portableText(run.output.join('')) };
