@@ -14,7 +14,7 @@ import {
 import type { InvocationId } from '@stormglass/core';
 import { isNoteId } from '@stormglass/runtime';
 import { LRUCache } from 'lru-cache';
-import { keyTermsOf, type Block } from './block.ts';
+import { type Block, endTerm, keyTermsOf } from './block.ts';
 import { compress, decompress, type Database } from './database.ts';
 import { bytesOf } from './text-chunks.ts';
 
