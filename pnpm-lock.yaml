@@ -961,6 +961,9 @@ importers:
 
   tools/bench:
     devDependencies:
+      '@stormglass/client':
+        specifier: workspace:*
+        version: link:../../packages/client
       '@stormglass/contract':
         specifier: workspace:*
         version: link:../../packages/contract

@@ -1,79 +1,20 @@
-/**
- * The steps of a test against the API, through `@stormglass/client`. A step that the server refuses
- * throws, so a broken set-up fails where it happens. Tests of refusals and of HTTP itself use `http`.
- */
+/** The steps of a test against the API. Tests of refusals and of HTTP itself use `http`. */
 import * as sdk from '@stormglass/client';
-import { type FunctionOptions, type InvokeOptions, RawHttp, type StreamEvent } from './raw-http.ts';
+import { ApiSteps } from '../tools/bench/harness/api-steps.ts';
+import { RawHttp, type StreamEvent } from './raw-http.ts';
 
-type DagArguments = sdk.DagInvocationBody['arguments'];
-type FunctionArguments = sdk.FunctionInvocationBody['arguments'];
-
-export class ApiDriver {
+export class ApiDriver extends ApiSteps {
   readonly url: string;
-  readonly client: sdk.Client;
   readonly http: RawHttp;
 
   /** @param space applies to the steps, not to `http` */
   constructor(url: string, space?: string) {
+    super(sdk.createClient({ url, space }));
     this.url = url;
-    this.client = sdk.createClient({ url, space });
     this.http = new RawHttp(url);
-  }
-
-  installExample(id: string) {
-    return sdk.unwrap(sdk.installExample(this.client, id));
-  }
-
-  putFunction(name: string, source: string, options?: FunctionOptions) {
-    return sdk.unwrap(sdk.putFunction(this.client, name, { source, ...options }));
-  }
-
-  putDag(name: string, dag: sdk.DagBody) {
-    return sdk.unwrap(sdk.putDag(this.client, name, dag));
-  }
-
-  invokeDag(name: string, args?: DagArguments, options?: InvokeOptions) {
-    return sdk.unwrap(sdk.invokeDag(this.client, name, { arguments: args, ...options }));
-  }
-
-  invokeFunction(name: string, args?: FunctionArguments, options?: InvokeOptions) {
-    return sdk.unwrap(sdk.invokeFunction(this.client, name, { arguments: args, ...options }));
-  }
-
-  /** Resolves to the invocation's id without waiting for its end. */
-  async startDag(name: string, args?: DagArguments, options?: InvokeOptions) {
-    const body = { arguments: args, ...options };
-    return (await sdk.unwrap(sdk.startDag(this.client, name, body))).invocation;
-  }
-
-  async startFunction(name: string, args?: FunctionArguments, options?: InvokeOptions) {
-    const body = { arguments: args, ...options };
-    return (await sdk.unwrap(sdk.startFunction(this.client, name, body))).invocation;
-  }
-
-  /** The invocation's status when it has ended, or after `waitMs`. */
-  awaitInvocation(id: string, waitMs = 20_000) {
-    return sdk.unwrap(sdk.getInvocation(this.client, id, { wait: waitMs }));
   }
 
   async trace(id: string) {
     return (await sdk.unwrap(sdk.getTrace(this.client, id))).events as readonly StreamEvent[];
-  }
-
-  putKey(key: string, value: unknown) {
-    return sdk.unwrap(sdk.putKey(this.client, key, value));
-  }
-
-  key(key: string) {
-    return sdk.unwrap(sdk.getKey(this.client, key));
-  }
-
-  /** Resolves to `undefined` if the key is absent. */
-  findKey(key: string) {
-    return sdk.unwrap(sdk.getKey(this.client, key).then(sdk.orAbsent));
-  }
-
-  cluster() {
-    return sdk.unwrap(sdk.getCluster(this.client));
   }
 }

@@ -5,8 +5,6 @@
 import type {
   DagBody,
   DagDetail,
-  DagInvocationBody,
-  FunctionBody,
   FunctionSummary,
   InvocationResult,
   KeyWritten,
@@ -14,6 +12,7 @@ import type {
   Problem,
 } from '@stormglass/client';
 import type { VersionVector } from '@stormglass/contract';
+import type { FunctionOptions, InvokeOptions } from '../tools/bench/harness/api-steps.ts';
 
 /** An event of any kind, loosely typed so that assertions need not narrow by `kind`. */
 export interface StreamEvent {
@@ -39,9 +38,6 @@ export interface RawResponse<Body> {
   readonly headers: Headers;
   readonly body: Body;
 }
-
-export type InvokeOptions = Omit<DagInvocationBody, 'arguments'>;
-export type FunctionOptions = Omit<FunctionBody, 'source'>;
 
 export const keyPath = (key: string): string => `/api/v1/keys/${encodeURIComponent(key)}`;
 

@@ -1,8 +1,8 @@
 /**
- * `npm run bench`: what an invocation costs beside a bare HTTP route that computes the same, in one run.
- * Ratios are the message; absolute times depend on the machine. A word chooses another bench:
- * `npm run bench -- help` lists them.
+ * The entry of `npm run bench` and `npm run evaluate`. The first argument says which. A further word chooses a
+ * bench: `npm run bench -- help` lists them.
  */
+import { abandonable, runAndExit } from './harness/runner.ts';
 import { measureClass } from './measurements/class.ts';
 import { measureCluster } from './measurements/cluster.ts';
 import { compareCompositions } from './evaluations/composition-table.ts';
@@ -10,41 +10,11 @@ import { measureDeploys } from './measurements/deploys.ts';
 import { measureGrowth } from './measurements/growth.ts';
 import { measureMerges } from './measurements/merges.ts';
 import { measureSpaces } from './measurements/spaces.ts';
-import { fillStormglass, originFor, requests } from './harness/workloads.ts';
 import { measureNeighbours } from './measurements/neighbours.ts';
-import { reportLatency, measureLatency } from './harness/one-client.ts';
 import { measureOverload } from './measurements/overload.ts';
 import { measureRatios } from './measurements/ratios.ts';
 import { measureRetwis } from './measurements/retwis.ts';
-import { startContestant, startStormglass } from './harness/servers.ts';
-
-async function measureWaiting(): Promise<void> {
-  const bare = await startContestant('bare');
-  const stormglass = await startStormglass();
-  try {
-    await fillStormglass(stormglass.url);
-    const { composition, lookup } = requests;
-    const own = (name: string, request: ReturnType<typeof lookup>) => ({
-      name,
-      server: stormglass,
-      request,
-    });
-    const atEndpoint = requests.compositionAtEndpoint();
-    const endpoints = { url: await originFor(stormglass.url, atEndpoint) };
-    const figures = await measureLatency([
-      { name: 'bare Fastify route', server: bare, request: composition() },
-      own('square(increment(x)), traced', composition()),
-      { name: 'the same at an HTTP endpoint', server: endpoints, request: atEndpoint },
-      own('square(increment(x)), trace off', composition({ trace: 'off' })),
-      own('one function, one cached read', lookup()),
-      own('the same at causal', lookup({ consistency: 'causal' })),
-    ]);
-    reportLatency(figures);
-  } finally {
-    await bare.end();
-    await stormglass.end();
-  }
-}
+import { measureWaiting } from './measurements/waiting.ts';
 
 interface Bench {
   readonly does: string;
@@ -82,16 +52,16 @@ const benches: ReadonlyMap<string, Bench> = new Map([
   ],
 ]);
 
-const [name = 'waiting', ...args] = process.argv.slice(2);
-const bench = benches.get(name);
-if (bench === undefined) {
+async function bench([name = 'waiting', ...args]: readonly string[]): Promise<void> {
+  const chosen = benches.get(name);
+  if (chosen !== undefined) return chosen.run(args);
   console.log('npm run bench -- BENCH [its options, which stand at the top of its file]');
   for (const [known, { does }] of benches) console.log(`  ${known.padEnd(12)} ${does}`);
-  process.exit(name === 'help' || name === '--help' ? 0 : 2);
+  if (name !== 'help' && name !== '--help') process.exitCode = 2;
 }
-try {
-  await bench.run(args);
-} catch (error) {
-  console.error(error instanceof Error ? error.message : error);
-  process.exitCode = 1;
-}
+
+const [script, ...args] = process.argv.slice(2);
+// The evaluations load Vega and the simulator, for which a bench need not wait.
+const command =
+  script === 'evaluate' ? (await import('./evaluations/evaluate.ts')).evaluate : abandonable(bench);
+await runAndExit(command, args);

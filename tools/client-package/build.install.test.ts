@@ -41,7 +41,7 @@ test('the package has its licence and needs no private package', () => {
 
 test('the examples print what their comments say', async () => {
   const server = await startStormglass();
-  onTestFinished(server.end);
+  onTestFinished(() => server.dispose());
   const examples = readmeExamples().replaceAll('http://localhost:4600', server.url);
   writeFileSync(join(project, 'examples.mjs'), examples);
   const output = execFileSync(usersNode, ['examples.mjs'], inProject);

@@ -782,6 +782,7 @@ const appZones: readonly Zone[] = [
     own: [
       /^tools\/test\/browsers\.mjs$/u,
       findPostgres,
+      /^tools\/bench\/harness\/(?:api-steps|child-server|process-tree)\.ts$/u,
       /^packages\/node\/src\/(?:free-port|stores\/local-postgres)\.ts$/u,
     ],
     outside: [
@@ -802,6 +803,7 @@ const appZones: readonly Zone[] = [
 
 const benchPackages = [
   ...domainPackages,
+  '@stormglass/client',
   '@stormglass/node',
   '@stormglass/simulator',
   '@stormglass/simulator/',

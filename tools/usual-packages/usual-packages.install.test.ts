@@ -8,7 +8,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { type ServerProcess, startStormglass } from '../bench/harness/servers.ts';
+import type { ChildServer } from '../bench/harness/child-server.ts';
+import { startStormglass } from '../bench/harness/servers.ts';
 import { startMockServices } from './mock-services.ts';
 import { environmentFor, SAMPLES } from './samples.ts';
 
@@ -20,7 +21,7 @@ const dependencies = Object.fromEntries(
   SAMPLES.flatMap(({ packages }) => Object.entries(packages)),
 );
 const mock = await startMockServices();
-let server: ServerProcess;
+let server: ChildServer;
 
 async function send(method: string, path: string, body: object): Promise<unknown> {
   const headers = { 'content-type': 'application/json' };
@@ -51,7 +52,7 @@ beforeAll(async () => {
 
 afterAll(async () => {
   mock.close();
-  await server.end();
+  await server.dispose();
   rmSync(project, { recursive: true });
 }, 60_000);
 

@@ -5,7 +5,7 @@
 import { createServer, type Http2ServerRequest, type Http2ServerResponse } from 'node:http2';
 import { createRequire } from 'node:module';
 import { setTimeout } from 'node:timers/promises';
-import { freePort } from '../harness/servers.ts';
+import { freePort } from '../../../packages/node/src/free-port.ts';
 import { listen } from './serve.ts';
 import { supervise } from './supervise.ts';
 

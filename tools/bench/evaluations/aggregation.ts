@@ -100,10 +100,10 @@ function findingOf(bars: readonly Bar[]): string {
 
 async function run(context: Context): Promise<Result> {
   const api = context.clientOf(await context.stormglass());
-  await api.send('PUT', 'functions/pushSum', { source: await exampleSource('pushSum') });
+  await api.putFunction('pushSum', await exampleSource('pushSum'));
   await api.register({ gather: String(gather) });
   for (const name of ['pushSum', 'gather'])
-    await api.send('PUT', `dags/${name}`, {
+    await api.putDag(name, {
       nodes: members.map(({ id }) => ({ id, function: name })),
     });
   const redis = await context.contestant(REDIS, 'redis-functions');

@@ -8,7 +8,8 @@ import { sources } from './sources.ts';
 import { compareTimes, figure, listOf } from '../report/wording.ts';
 import type { Contestant } from '../harness/measure.ts';
 import { checkedPost } from '../harness/one-client.ts';
-import { freePort, type ContestantName } from '../harness/servers.ts';
+import { freePort } from '../../../packages/node/src/free-port.ts';
+import type { ContestantName } from '../harness/servers.ts';
 import { fillStormglass, requests } from '../harness/workloads.ts';
 
 const IN_MEMORY = 'Results in memory';

@@ -97,7 +97,7 @@ async function measureLatencies(context: Context, measured: number): Promise<Bar
   const api = context.clientOf(await context.stormglass());
   await api.register({ step: STEP });
   for (const { name, nodes, edges } of scenario.dags)
-    await api.send('PUT', `dags/${name}`, { nodes, edges });
+    await api.putDag(name, { nodes: [...nodes], edges: [...edges] });
   context.progress(`The levels take turns, ${figure(measured)} runs each`);
   const turns = await context.inTurns(
     consistencyLevels.map((level) => new LevelClients(level, api)),

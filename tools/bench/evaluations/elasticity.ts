@@ -37,7 +37,7 @@ async function measureStep(
     `A load step of ${times.busySeconds} s, with cluster local --min 1 --max ${machinesMax}`,
   );
   const cluster = await startLocalCluster(machinesMax, { WORKERS: '1', WORKERS_MAX: '1' });
-  context.defer(cluster.end);
+  context.defer(() => cluster.dispose());
   const step = await runLoadStep(context.clientOf(cluster), times, earlier);
   await context.end();
   return step;

@@ -1,9 +1,7 @@
 /** `npm run evaluate`: runs the evaluations, and writes their page and their JSON. */
 import { mkdir, writeFile } from 'node:fs/promises';
-import { constants } from 'node:os';
 import { dirname, join } from 'node:path';
 import { evaluations } from './all.ts';
-import { endAllServers } from '../harness/servers.ts';
 import { reasonOf } from '../harness/context.ts';
 import { updateManual } from '../report/manual.ts';
 import { parseOptions, usageOf, type Options } from './options.ts';
@@ -12,36 +10,32 @@ import { readReport, type Report } from '../report/report.ts';
 import { runEvaluations } from './run-evaluations.ts';
 
 /** Saves the JSON after each evaluation. Returns `undefined` if none was finished. */
-async function measure({ chosen, quick, out }: Options): Promise<Report | undefined> {
-  const interruption = new AbortController();
-  const { signal } = interruption;
-  const stop = (exitCode: number, cause: unknown): void => {
-    if (signal.aborted) return;
-    interruption.abort();
-    process.exitCode = exitCode;
-    console.error(cause, '\nStopping the servers and removing their data …');
-  };
-  for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
-    process.on(name, () => stop(128 + constants.signals[name], '\nInterrupted.'));
-  }
-  // This also keeps requests that lose their server in the clean-up from cutting it short.
-  process.on('uncaughtException', (error) => stop(1, error));
-
+async function measure(
+  { chosen, quick, out }: Options,
+  signal: AbortSignal,
+): Promise<Report | undefined> {
   let last: Report | undefined;
-  try {
-    for await (last of runEvaluations(chosen, { quick, signal, print: console.log })) {
-      await writeFile(`${out}.json`, `${JSON.stringify(last, undefined, 2)}\n`);
-    }
-  } finally {
-    await endAllServers();
+  for await (last of runEvaluations(chosen, { quick, signal, print: console.log })) {
+    await writeFile(`${out}.json`, `${JSON.stringify(last, undefined, 2)}\n`);
   }
   return last;
 }
 
-async function evaluate(options: Options): Promise<void> {
+function optionsOrExit(args: readonly string[]): Options {
+  try {
+    return parseOptions(args, process.env, evaluations);
+  } catch (error) {
+    console.error(`${reasonOf(error)}\n\n${usageOf(evaluations)}`);
+    return process.exit(2);
+  }
+}
+
+export async function evaluate(args: readonly string[], signal: AbortSignal): Promise<void> {
+  const options = optionsOrExit(args);
+  if (options.help) return console.log(usageOf(evaluations));
   const { out, from, docs } = options;
   await mkdir(dirname(out), { recursive: true });
-  const report = await (from === undefined ? measure(options) : readReport(from));
+  const report = await (from === undefined ? measure(options, signal) : readReport(from));
   if (report === undefined) return;
   await writeFile(`${out}.html`, await pageOf(report));
   console.log();
@@ -59,23 +53,3 @@ async function evaluate(options: Options): Promise<void> {
   await updateManual(manual, report, evaluations);
   console.log(`Manual:  ${manual}`);
 }
-
-function optionsOrExit(): Options {
-  try {
-    return parseOptions(process.argv.slice(2), process.env, evaluations);
-  } catch (error) {
-    console.error(`${reasonOf(error)}\n\n${usageOf(evaluations)}`);
-    return process.exit(2);
-  }
-}
-
-const options = optionsOrExit();
-try {
-  if (options.help) console.log(usageOf(evaluations));
-  else await evaluate(options);
-} catch (error) {
-  console.error(reasonOf(error));
-  process.exitCode ??= 1;
-}
-// An interrupted evaluation may still have timers.
-process.exit();

@@ -1,5 +1,6 @@
 /** Data locality: the sum of ten arrays from a cache beside the function, from storage, and from Redis. */
 import { randomBytes, randomUUID } from 'node:crypto';
+import { deleteKey, unwrap } from '@stormglass/client';
 import { Redis } from 'ioredis';
 import type { ApiClient } from '../harness/api-client.ts';
 import { barOf, type Context } from '../harness/context.ts';
@@ -41,14 +42,12 @@ function newInput(bytes: number): Input {
 
 async function store(api: ApiClient, { arrays }: Input): Promise<void> {
   await Promise.all(
-    [...arrays].map(([key, bytes]) =>
-      api.send('PUT', `keys/${key}`, { value: { $bytes: bytes.toString('base64') } }),
-    ),
+    [...arrays].map(([key, bytes]) => api.putKey(key, { $bytes: bytes.toString('base64') })),
   );
 }
 
 async function callSum(api: ApiClient, route: string, { keys, sum }: Input): Promise<void> {
-  const { result } = await api.invoke(route, { keys });
+  const { result } = await api.invokeFunction(route, { keys });
   if (result !== sum) throw new Error(`answered ${JSON.stringify(result)} instead of ${sum}`);
 }
 
@@ -63,7 +62,7 @@ async function timeCold(api: ApiClient, bytes: number, calls: number): Promise<n
   }
   // Otherwise they would push the hot arrays out of the caches.
   for (const { keys } of inputs)
-    await Promise.all(keys.map((key) => api.send('DELETE', `keys/${key}`)));
+    await Promise.all(keys.map((key) => unwrap(deleteKey(api.client, key))));
   return durations;
 }
 

@@ -26,8 +26,8 @@ const asJson = (bytes: Buffer) => ({ $bytes: bytes.toString('base64') });
 async function install(api: ApiClient, weights: Buffer): Promise<void> {
   const stages = { resize: String(resize), infer: String(infer), combine: String(combine) };
   await api.register(stages);
-  await api.send('PUT', 'keys/model', { value: asJson(weights) });
-  await api.send('PUT', 'dags/predict', {
+  await api.putKey('model', asJson(weights));
+  await api.putDag('predict', {
     nodes: Object.keys(stages).map((id) => ({ id, function: id })),
     edges: [
       { from: 'resize', to: 'infer', parameter: 'patches' },

@@ -2,13 +2,14 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { putKeyReplicas, unwrap } from '@stormglass/client';
 import { Redis } from 'ioredis';
 import { open } from 'lmdb';
 import { Memcache } from 'memcache';
 import type { ApiClient } from '../harness/api-client.ts';
 import type { Context } from '../harness/context.ts';
 import { readMetric } from '../harness/metrics.ts';
-import { freePort } from '../harness/servers.ts';
+import { freePort } from '../../../packages/node/src/free-port.ts';
 
 export interface Store {
   readonly name: string;
@@ -27,12 +28,12 @@ interface StormglassStore extends Store {
 
 export const STORAGE_NODES = 3;
 
-const untraced = { trace: 'off' };
+const untraced = { trace: 'off' } as const;
 
 const throughFunctions = (name: string, api: ApiClient): Store => ({
   name,
-  put: (key, value) => api.invoke('put', { key, value }, untraced),
-  get: async (key) => (await api.invoke('get', { key }, untraced)).result,
+  put: (key, value) => api.invokeFunction('put', { key, value }, untraced),
+  get: async (key) => (await api.invokeFunction('get', { key }, untraced)).result,
 });
 
 /** Reads and writes through functions, because a `PUT` over HTTP always goes to the key's owner. */
@@ -45,11 +46,8 @@ export async function openStormglass(context: Context, name: string): Promise<St
   });
   return {
     ...throughFunctions(name, api),
-    getNewest: async (key) => {
-      const stored: { value: unknown } = JSON.parse(await api.send('GET', `keys/${key}`));
-      return stored.value;
-    },
-    replicate: (key) => api.send('PUT', `key-replicas/${key}`, { count: STORAGE_NODES }),
+    getNewest: async (key) => (await api.key(key)).value,
+    replicate: (key) => unwrap(putKeyReplicas(api.client, key, STORAGE_NODES)),
     writesOf: (role) => readMetric(server.url, `stormglass_storage_merges_total{role="${role}"}`),
   };
 }

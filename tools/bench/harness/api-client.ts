@@ -1,84 +1,65 @@
 /**
- * A minimal client for benches that read responses; any failure throws. It avoids the `fetch` and
- * validation of `@stormglass/client`, whose CPU time would compete with the server's.
+ * The API steps of a bench. They go over a pool of connections and are not validated: `fetch` and the
+ * schemas would compete with the server for the cores, and the contestants give only a part of each answer.
  */
+import { type Client, ProblemError, type Problem } from '@stormglass/client';
 import { Pool } from 'undici';
+import { ApiSteps, type FunctionOptions } from './api-steps.ts';
 
-export interface InvokeOptions {
-  readonly consistency?: string | undefined;
-  readonly session?: string | undefined;
-  readonly trace?: string | undefined;
-  readonly timeoutMs?: number | undefined;
-}
+const API_ROOT = '/api/v1';
 
-export interface Invoked {
-  readonly result: unknown;
-  readonly session: string;
-  readonly attempts: number;
-}
+/** A request rejects if the connection fails. */
+const clientOver = (pool: Pool, root: string): Client => ({
+  async request(method, path, { body }) {
+    const response = await pool.request({
+      method,
+      path: root + path.slice(API_ROOT.length),
+      ...(body !== undefined && {
+        headers: { 'content-type': 'application/json' },
+        body: JSON.stringify(body),
+      }),
+    });
+    const text = await response.body.text();
+    const status = response.statusCode;
+    if (status < 300) return { ok: true, value: text === '' ? undefined : JSON.parse(text) };
+    const detail = `${method} ${path} answered ${status}: ${text.slice(0, 300)}`;
+    const problem: Problem = { type: 'refused', title: 'Refused', status, detail };
+    return { ok: false, problem };
+  },
+});
 
-export class RequestError extends Error {
-  override readonly name = 'RequestError';
-  readonly status: number;
+/** Whether the error is an answer with one of these statuses. */
+export const hasStatus = (error: unknown, ...statuses: readonly number[]): boolean =>
+  error instanceof ProblemError && statuses.includes(error.problem.status);
 
-  constructor(request: string, status: number, text: string) {
-    super(`${request} answered ${status}: ${text.slice(0, 300)}`);
-    this.status = status;
-  }
-}
-
-export class ApiClient {
+export class ApiClient extends ApiSteps {
   readonly #pool: Pool;
 
   constructor(url: string) {
-    this.#pool = new Pool(url);
+    const pool = new Pool(url);
+    super(clientOver(pool, API_ROOT));
+    this.#pool = pool;
   }
 
-  /**
-   * @param path below `/api/v1/`
-   * @returns the body of the answer
-   */
-  async send(method: string, path: string, body?: object): Promise<string> {
-    const response = await this.#pool.request({
-      method,
-      path: `/api/v1/${path}`,
-      ...(body && { headers: { 'content-type': 'application/json' }, body: JSON.stringify(body) }),
-    });
-    const text = await response.body.text();
-    if (response.statusCode >= 300)
-      throw new RequestError(`${method} ${path}`, response.statusCode, text);
-    return text;
+  /** The steps in a space, over the same connections. */
+  inSpace(space: string): ApiSteps {
+    return new ApiSteps(clientOver(this.#pool, `${API_ROOT}/spaces/${space}`));
   }
 
-  async invoke(name: string, args: object, options: InvokeOptions = {}): Promise<Invoked> {
-    const body = { arguments: args, ...options };
-    const invoked: Invoked = JSON.parse(
-      await this.send('POST', `functions/${name}/invocations`, body),
-    );
-    return invoked;
-  }
-
-  /**
-   * @param args node → parameter → value
-   * @returns the result of the only sink, or those of several by node
-   */
-  async resultOfDag<Result>(
-    name: string,
-    args: object,
-    options: InvokeOptions = {},
-  ): Promise<Result> {
-    const body = { arguments: args, ...options };
-    const invoked: { result: Result } | { results: Result } = JSON.parse(
-      await this.send('POST', `dags/${name}/invocations`, body),
-    );
-    return 'result' in invoked ? invoked.result : invoked.results;
+  /** The result of the only sink, or those of several by node. */
+  async resultOfDag<Result>(...call: Parameters<ApiSteps['invokeDag']>): Promise<Result> {
+    const { result, results } = await this.invokeDag(...call);
+    // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the caller wrote the DAG's functions
+    return (result === undefined ? results : result) as Result;
   }
 
   /** @param functions name → the expression that its module exports */
-  async register(functions: Readonly<Record<string, string>>, limits: object = {}): Promise<void> {
-    for (const [name, code] of Object.entries(functions)) {
-      await this.send('PUT', `functions/${name}`, { source: `export default ${code}`, ...limits });
-    }
+  async register(
+    functions: Readonly<Record<string, string>>,
+    limits?: FunctionOptions,
+  ): Promise<void> {
+    for (const [name, code] of Object.entries(functions))
+      await this.putFunction(name, `export default ${code}`, limits);
   }
 
   close(): Promise<void> {

@@ -4,12 +4,8 @@
  */
 import { ApiClient } from './api-client.ts';
 import { quantile, timeBatch, type Contestant } from './measure.ts';
-import {
-  startContestant,
-  startStormglass,
-  type ContestantName,
-  type ServerProcess,
-} from './servers.ts';
+import type { ChildServer } from './child-server.ts';
+import { startContestant, startStormglass, type ContestantName } from './servers.ts';
 import { isStormglass, type Bar } from './plot.ts';
 
 export interface LeftOut {
@@ -61,14 +57,14 @@ export class Context {
   }
 
   /** A client that is closed with the evaluation. */
-  clientOf({ url }: ServerProcess): ApiClient {
+  clientOf({ url }: ChildServer): ApiClient {
     const api = new ApiClient(url);
     this.defer(() => api.close());
     return api;
   }
 
   /** Starts a Stormglass with an empty store. */
-  stormglass(env: NodeJS.ProcessEnv = {}): Promise<ServerProcess> {
+  stormglass(env: NodeJS.ProcessEnv = {}): Promise<ChildServer> {
     return this.#own(startStormglass(undefined, env));
   }
 
@@ -82,7 +78,7 @@ export class Context {
     name: string,
     file: ContestantName,
     env: NodeJS.ProcessEnv = {},
-  ): Promise<ServerProcess | undefined> {
+  ): Promise<ChildServer | undefined> {
     this.progress(`Starting ${name}`);
     return this.attempt(name, () => this.#own(startContestant(file, env)));
   }
@@ -161,9 +157,9 @@ export class Context {
     }
   }
 
-  async #own(starting: Promise<ServerProcess>): Promise<ServerProcess> {
+  async #own(starting: Promise<ChildServer>): Promise<ChildServer> {
     const server = await starting;
-    this.defer(server.end);
+    this.defer(() => server.dispose());
     return server;
   }
 }

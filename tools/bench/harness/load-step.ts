@@ -3,7 +3,8 @@
  * are timed from when they were due, so a slow cluster does not slow its clients down.
  */
 import { setTimeout as delay } from 'node:timers/promises';
-import { type ApiClient, RequestError } from './api-client.ts';
+import { getScaling, unwrap } from '@stormglass/client';
+import { type ApiClient, hasStatus } from './api-client.ts';
 import { quantile } from './measure.ts';
 
 export const CALL_MS = 20;
@@ -72,13 +73,7 @@ async function calibrate(api: ApiClient): Promise<number> {
 
 /** A counter has no key if all its calls failed. */
 async function countOf(api: ApiClient, counter: string): Promise<number> {
-  try {
-    const key: { value: number } = JSON.parse(await api.send('GET', `keys/${counter}`));
-    return key.value;
-  } catch (error) {
-    if (error instanceof RequestError && error.status === 404) return 0;
-    throw error;
-  }
+  return Number((await api.findKey(counter))?.value ?? 0);
 }
 
 interface Addition {
@@ -97,8 +92,7 @@ async function checkCounters(api: ApiClient, additions: readonly Addition[]): Pr
 }
 
 async function machinesOf(api: ApiClient): Promise<number> {
-  const status: { machines: number } = JSON.parse(await api.send('GET', 'cluster/scaling'));
-  return status.machines;
+  return (await unwrap(getScaling(api.client))).machines;
 }
 
 export interface LoadStep {
@@ -114,7 +108,7 @@ export async function runLoadStep(
   earlier?: LoadStep,
 ): Promise<LoadStep> {
   await api.register({ work: WORK });
-  await api.send('PUT', 'dags/work', {
+  await api.putDag('work', {
     nodes: [{ id: 'work', function: 'work' }],
     objective: { p99Ms: OBJECTIVE_MS },
   });
@@ -131,7 +125,7 @@ export async function runLoadStep(
     sent += 1;
     const counter = `calls:${sent % COUNTERS}`;
     const answer = await work(api, steps, counter).catch((error: unknown) => {
-      if (error instanceof RequestError && [503, 504].includes(error.status)) return undefined;
+      if (hasStatus(error, 503, 504)) return undefined;
       throw error;
     });
     additions.push({ counter, isAcknowledged: answer !== undefined });

@@ -4,14 +4,14 @@
 import { Client } from 'undici';
 import type { BenchRequest } from './closed-loop.ts';
 import { measure, type Contestant, type Figures } from './measure.ts';
-import type { ServerProcess } from './servers.ts';
+import type { ChildServer } from './child-server.ts';
 
 /** A bare route took up to 1,400 calls until its time no longer changed. */
 const CALLS = { calls: 3_000, batch: 1_000, settle: 1_500 };
 
 export interface Target {
   readonly name: string;
-  readonly server: Pick<ServerProcess, 'url'>;
+  readonly server: Pick<ChildServer, 'url'>;
   /** The result of the request must be 25. */
   readonly request: BenchRequest;
 }

@@ -27,22 +27,6 @@ export function anonymousMb(pid: number): number {
   }
 }
 
-/** The pids of all direct and indirect children. */
-export function descendantsOf(pid: number): number[] {
-  const found: number[] = [];
-  for (const name of namesIn('/proc')) {
-    if (!/^\d+$/u.test(name)) continue;
-    try {
-      const stat = readFileSync(`/proc/${name}/stat`, 'latin1');
-      const parent = Number(stat.slice(stat.lastIndexOf(')') + 2).split(' ')[1]);
-      if (parent === pid) found.push(Number(name), ...descendantsOf(Number(name)));
-    } catch {
-      // The process has just ended.
-    }
-  }
-  return found;
-}
-
 function namesIn(folder: string): readonly string[] {
   try {
     return readdirSync(folder);

@@ -1,6 +1,7 @@
 /**
  * The benches' workloads: the functions, DAGs and keys to register, and the requests to send.
  */
+import { putTrigger, unwrap } from '@stormglass/client';
 import { ApiClient } from './api-client.ts';
 import { put, type BenchRequest } from './closed-loop.ts';
 
@@ -64,12 +65,10 @@ export async function fillStormglass(url: string): Promise<void> {
 export async function originFor(url: string, { path, endpointOf }: BenchRequest): Promise<string> {
   if (endpointOf === undefined) return url;
   const api = new ApiClient(url);
-  const body = { dag: endpointOf, http: { method: 'POST', path, auth: 'none' } };
-  const trigger: { url: string } = JSON.parse(
-    await api.send('PUT', `triggers/${endpointOf}`, body),
-  );
+  const http = { method: 'POST', path, auth: 'none' } as const;
+  const trigger = await unwrap(putTrigger(api.client, endpointOf, { dag: endpointOf, http }));
   await api.close();
-  return new URL(trigger.url).origin;
+  return new URL(trigger.url ?? '').origin;
 }
 
 type Options = { readonly consistency?: string; readonly trace?: 'off' };

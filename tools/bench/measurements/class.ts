@@ -14,7 +14,9 @@ import { parseArgs } from 'node:util';
 import { call, Follower, type Headers } from './class-follower.ts';
 import { quantile } from '../harness/measure.ts';
 import { anonymousMb, cpuNs } from '../harness/process-usage.ts';
-import { freePort, type ServerProcess, startStormglass } from '../harness/servers.ts';
+import { freePort } from '../../../packages/node/src/free-port.ts';
+import type { ChildServer } from '../harness/child-server.ts';
+import { startStormglass } from '../harness/servers.ts';
 
 const STEPS_PER_MINUTE = 6;
 const REPORTS_PER_STEP = 5;
@@ -79,17 +81,14 @@ function printDelays(name: string, delaysMs: readonly number[]): void {
 }
 
 interface Room {
-  readonly server: ServerProcess;
+  readonly server: ChildServer;
   readonly owner: Headers;
   readonly followers: readonly Follower[];
   readonly cut: () => void;
 }
 
 async function play({ server, owner, followers, cut }: Room, minutes: number): Promise<void> {
-  const {
-    url,
-    child: { pid = 0 },
-  } = server;
+  const { url, pid } = server;
   let step = 0;
   const leadOn = async (): Promise<readonly number[]> => {
     step += 1;
@@ -159,6 +158,6 @@ export async function measureClass(args: readonly string[]): Promise<void> {
     await play({ server, owner, followers, cut }, minutes);
   } finally {
     for (const follower of followers) follower.leave();
-    await server.end();
+    await server.dispose();
   }
 }

@@ -13,8 +13,10 @@ import { LocalPostgres } from '../../../packages/node/src/stores/local-postgres.
 import { findPostgres, POSTGRES_ADVICE } from '../../launch/find-postgres.mjs';
 import { type BenchRequest, drive, put } from '../harness/closed-loop.ts';
 import { quantile } from '../harness/measure.ts';
-import { cpuNs, descendantsOf } from '../harness/process-usage.ts';
-import { type ServerProcess, startStormglass } from '../harness/servers.ts';
+import { descendantsOf } from '../harness/process-tree.ts';
+import { cpuNs } from '../harness/process-usage.ts';
+import type { ChildServer } from '../harness/child-server.ts';
+import { startStormglass } from '../harness/servers.ts';
 import { fillStormglass, requests } from '../harness/workloads.ts';
 
 const CLIENTS = 32;
@@ -32,7 +34,7 @@ const calls: readonly (readonly [name: string, request: BenchRequest])[] = [
 
 interface Setup {
   readonly name: string;
-  readonly servers: readonly ServerProcess[];
+  readonly servers: readonly ChildServer[];
 }
 
 interface Round {
@@ -72,10 +74,7 @@ async function measureRound(
   seconds: number,
 ): Promise<Round> {
   const { servers } = setup;
-  const [own, engine] = [
-    servers.flatMap(({ child }) => familyOf(child.pid ?? 0)),
-    familyOf(enginePid),
-  ];
+  const [own, engine] = [servers.flatMap(({ pid }) => familyOf(pid)), familyOf(enginePid)];
   const requestsBefore = await engineRequestsOf(setup);
   const [ownUs, engineUs] = [watchCpuUs(own), watchCpuUs(engine)];
   const runs = await Promise.all(
@@ -118,8 +117,8 @@ function report(taken: ReadonlyMap<Setup, readonly Round[]>): void {
   }
 }
 
-async function measureKill([first, , last]: readonly ServerProcess[]): Promise<void> {
-  last?.child.kill('SIGKILL');
+async function measureKill([first, , last]: readonly ChildServer[]): Promise<void> {
+  last?.signal('SIGKILL');
   const killedMs = performance.now();
   await Promise.all(
     Array.from({ length: PROBED_KEYS }, (_, n) =>
@@ -151,7 +150,7 @@ async function measureSnapshot(
   );
 }
 
-async function startSetups(postgres: LocalPostgres, started: ServerProcess[]): Promise<Setup[]> {
+async function startSetups(postgres: LocalPostgres, started: ChildServer[]): Promise<Setup[]> {
   const setups: Setup[] = [];
   for (const [name, machines] of [
     ['single server', 0],
@@ -185,7 +184,7 @@ export async function measureCluster(args: readonly string[]): Promise<void> {
   if (programs.length === 0) throw new Error(POSTGRES_ADVICE);
   const folder = await mkdtemp(join(tmpdir(), 'stormglass-bench-'));
   const postgres = await LocalPostgres.start({ folder, programs });
-  const started: ServerProcess[] = [];
+  const started: ChildServer[] = [];
   try {
     const [pid] = (await readFile(join(folder, 'data/postmaster.pid'), 'utf8')).split('\n');
     const setups = await startSetups(postgres, started);
@@ -207,7 +206,7 @@ export async function measureCluster(args: readonly string[]): Promise<void> {
     if (oneMachine !== undefined) await measureSnapshot(postgres, oneMachine, Number(pid), seconds);
     await measureKill(setups.at(-1)?.servers ?? []);
   } finally {
-    await Promise.all(started.map((server) => server.end()));
+    await Promise.all(started.map((server) => server.dispose()));
     await postgres.stop('SIGQUIT');
     await rm(folder, { recursive: true, force: true });
   }

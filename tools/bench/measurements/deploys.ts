@@ -53,7 +53,7 @@ async function msUntilLive(api: ApiClient, name: string, value: number): Promise
   const startMs = performance.now();
   while (performance.now() - startMs < WAIT_MS_MAX) {
     // The function does not exist before the first deployment.
-    const invoked = await api.invoke(name, {}).catch(() => undefined);
+    const invoked = await api.invokeFunction(name, {}).catch(() => undefined);
     if (invoked?.result === value) return performance.now() - startMs;
     await delay(POLL_MS);
   }
@@ -80,7 +80,7 @@ export async function measureDeploys(): Promise<void> {
   } finally {
     watcher.kill('SIGINT');
     await api.close();
-    await server.end();
+    await server.dispose();
     await rm(folder, { recursive: true, force: true });
   }
 }

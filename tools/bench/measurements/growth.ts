@@ -9,7 +9,8 @@
 import { randomUUID } from 'node:crypto';
 import { parseArgs } from 'node:util';
 import { ApiClient } from '../harness/api-client.ts';
-import { anonymousMb, cpuNs, descendantsOf } from '../harness/process-usage.ts';
+import { descendantsOf } from '../harness/process-tree.ts';
+import { anonymousMb, cpuNs } from '../harness/process-usage.ts';
 import { startStormglass } from '../harness/servers.ts';
 
 const LEVELS = [
@@ -19,7 +20,7 @@ const LEVELS = [
   'multi-key-causal',
   'causal',
   'causal-cut',
-];
+] as const;
 const ROWS = 10;
 const ITEMS = 1_000;
 
@@ -35,7 +36,10 @@ const functions = {
   read: 'async (keys, cloud) => (await cloud.get(keys)).length',
 };
 
-type Mix = (client: number, level: string) => readonly (readonly [string, object])[];
+type Mix = (
+  client: number,
+  level: string,
+) => readonly (readonly [string, Record<string, unknown>])[];
 
 const ordinaryMix: Mix = (client, level) => {
   const item = (): string => `${level}:item:${Math.floor(Math.random() * ITEMS)}`;
@@ -73,7 +77,7 @@ async function callUntil(
   while (performance.now() < endMs) {
     for (const consistency of LEVELS) {
       for (const [name, args] of callsAt(consistency)) {
-        const answer = await api.invoke(name, args, {
+        const answer = await api.invokeFunction(name, args, {
           consistency,
           session: sessions.get(consistency),
         });
@@ -105,7 +109,7 @@ export async function measureGrowth(args: readonly string[]): Promise<void> {
   const mix = values['new-keys'] ? mixWithNewKeys : ordinaryMix;
   const server = await startStormglass();
   const api = new ApiClient(server.url);
-  const pid = server.child.pid ?? 0;
+  const pid = server.pid;
   const sessions = Array.from({ length: clients }, () => new Map<string, string>());
   try {
     await api.register(functions);
@@ -131,9 +135,7 @@ export async function measureGrowth(args: readonly string[]): Promise<void> {
         (sum, one) => sum + cpuNs(one) - (before.get(one) ?? 0),
         0,
       );
-      const shared: { siblings: unknown[]; version: object } = JSON.parse(
-        await api.send('GET', 'keys/causal:shared'),
-      );
+      const shared = await api.key('causal:shared');
       row(
         calls,
         spentNs / calls / 1_000,
@@ -147,6 +149,6 @@ export async function measureGrowth(args: readonly string[]): Promise<void> {
     }
   } finally {
     await api.close();
-    await server.end();
+    await server.dispose();
   }
 }

@@ -7,8 +7,10 @@
  */
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
+import type { ConsistencyLevel } from '@stormglass/core';
 import { ApiClient } from '../harness/api-client.ts';
-import { cpuNs, descendantsOf } from '../harness/process-usage.ts';
+import { descendantsOf } from '../harness/process-tree.ts';
+import { cpuNs } from '../harness/process-usage.ts';
 import { startStormglass } from '../harness/servers.ts';
 
 const SMALL = 100;
@@ -28,7 +30,7 @@ const functions = {
 
 interface Case {
   readonly name: string;
-  readonly consistency: string;
+  readonly consistency: ConsistencyLevel;
   readonly callers: number;
   /** Keys that each call puts too, so that its commit is prepared on several storage nodes. */
   readonly also: readonly string[];
@@ -80,7 +82,7 @@ class Merger {
     const from = this.#members;
     this.#members += count;
     const args = { kind: this.#kind, key, from, count, also: of?.also ?? [] };
-    await this.#api.invoke('add', args, { consistency: of?.consistency });
+    await this.#api.invokeFunction('add', args, { consistency: of?.consistency });
   }
 }
 
@@ -118,13 +120,13 @@ export async function measureMerges(args: readonly string[]): Promise<void> {
     await api.register(functions);
     row('CPU µs a call', `${SMALL} members`, `${members}`, 'ratio');
     for (const kind of ['map', 'set']) {
-      const merger = new Merger(api, server.child.pid ?? 0, kind);
+      const merger = new Merger(api, server.pid, kind);
       const large = await merger.fill(members);
       for (const of of cases)
         row(`${kind}, ${of.name}`, ...(await compare(merger, large, calls, of)));
     }
   } finally {
     await api.close();
-    await server.end();
+    await server.dispose();
   }
 }

@@ -5,6 +5,7 @@
 import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parentPort, workerData } from 'node:worker_threads';
+import { getFunction, unwrap } from '@stormglass/client';
 import { ApiClient } from '../harness/api-client.ts';
 
 const PAUSE_MS = 5;
@@ -16,9 +17,9 @@ export type NeighbourTimes = Readonly<Record<'server' | 'call' | 'write', readon
 if (parentPort === null) throw new Error('neighbours.ts starts this as a thread.');
 const api = new ApiClient(String(workerData));
 const requests = {
-  server: () => api.send('GET', 'functions/square'),
-  call: () => api.invoke('square', { x: 5 }),
-  write: () => api.invoke('replace', { key: 'neighbour' }, { consistency: 'causal' }),
+  server: () => unwrap(getFunction(api.client, 'square')),
+  call: () => api.invokeFunction('square', { x: 5 }),
+  write: () => api.invokeFunction('replace', { key: 'neighbour' }, { consistency: 'causal' }),
 };
 for (const request of Object.values(requests)) {
   for (let n = 0; n < WARM_UP_REQUESTS; n += 1) await request();

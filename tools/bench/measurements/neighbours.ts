@@ -12,7 +12,9 @@ import { resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { Worker } from 'node:worker_threads';
-import { ApiClient, RequestError, type Invoked } from '../harness/api-client.ts';
+import { type InvocationResult, ProblemError } from '@stormglass/client';
+import { allLevels, type ConsistencyLevel } from '@stormglass/core';
+import { ApiClient, hasStatus } from '../harness/api-client.ts';
 import type { NeighbourTimes } from './neighbour-main.ts';
 import { startStormglass } from '../harness/servers.ts';
 
@@ -44,7 +46,11 @@ const functions = {
 interface Caller {
   readonly api: ApiClient;
   /** Invokes at the load's consistency level, with a long time-out. */
-  readonly invoke: (name: string, args: object, session?: string) => Promise<Invoked>;
+  readonly invoke: (
+    name: string,
+    args: Record<string, unknown>,
+    session?: string,
+  ) => Promise<InvocationResult>;
 }
 
 interface Load {
@@ -62,14 +68,14 @@ const atOnce = (callers: number, call: (caller: number) => Promise<unknown>): Pr
   Promise.all(Array.from({ length: callers }, (_, caller) => call(caller)));
 
 function expectTimeout(error: unknown): void {
-  if (!(error instanceof RequestError && error.status === 504)) throw error;
+  if (!hasStatus(error, 504)) throw error;
 }
 
 function expectFailure(error: unknown): void {
-  if (!(error instanceof RequestError)) throw error;
+  if (!(error instanceof ProblemError)) throw error;
 }
 
-const putKeys = ({ invoke }: Caller, batch: number, session?: string): Promise<Invoked> =>
+const putKeys = ({ invoke }: Caller, batch: number, session?: string): Promise<InvocationResult> =>
   invoke('putMany', { from: batch * 10_000, count: 10_000, length: 10 }, session);
 
 /** The first node makes a text, and five more pass it on. */
@@ -92,13 +98,13 @@ const loads: readonly Load[] = [
     name: 'four endless loops',
     run: ({ api }) =>
       atOnce(4, () =>
-        api.invoke('compute', { ms: 1e9 }, { timeoutMs: 6_000 }).catch(expectTimeout),
+        api.invokeFunction('compute', { ms: 1e9 }, { timeoutMs: 6_000 }).catch(expectTimeout),
       ),
   },
   {
     name: 'four endless loops that read',
     run: ({ api }) =>
-      atOnce(4, () => api.invoke('poll', {}, { timeoutMs: 6_000 }).catch(expectTimeout)),
+      atOnce(4, () => api.invokeFunction('poll', {}, { timeoutMs: 6_000 }).catch(expectTimeout)),
   },
   {
     name: 'loops, and memory that runs out',
@@ -110,7 +116,7 @@ const loads: readonly Load[] = [
       const untilMs = performance.now() + 6_000;
       return atOnce(4, async (caller) => {
         while (performance.now() < untilMs)
-          await api.invoke(caller % 2 === 0 ? 'loop' : 'hoard', {}).catch(expectFailure);
+          await api.invokeFunction(caller % 2 === 0 ? 'loop' : 'hoard', {}).catch(expectFailure);
       });
     },
   },
@@ -130,8 +136,7 @@ const loads: readonly Load[] = [
   },
   {
     name: 'a call gets 100 MB',
-    prepare: ({ api }) =>
-      repeat(100, (n) => api.send('PUT', `keys/key-${n}`, { value: 'v'.repeat(MB) })),
+    prepare: ({ api }) => repeat(100, (n) => api.putKey(`key-${n}`, 'v'.repeat(MB))),
     run: ({ invoke }) => repeat(2, () => invoke('getMany', { count: 100, together: 100 })),
   },
   {
@@ -147,8 +152,8 @@ const loads: readonly Load[] = [
     run: ({ api, invoke }) =>
       repeat(3, async () => {
         const value = 'v'.repeat(16 * MB);
-        await api.send('PUT', 'keys/large', { value });
-        await api.send('GET', 'keys/large');
+        await api.putKey('large', value);
+        await api.key('large');
         await invoke('echo', { value });
       }),
   },
@@ -168,10 +173,10 @@ const loads: readonly Load[] = [
   },
   {
     name: 'four chains pass on 10 MB',
-    prepare: ({ api }) => api.send('PUT', 'dags/chain', chainOfText),
+    prepare: ({ api }) => api.putDag('chain', chainOfText),
     run: ({ api }) => {
-      const body = { arguments: { n0: { length: 10 * MB } }, timeoutMs: LIMITS.timeoutMs };
-      return atOnce(4, () => repeat(2, () => api.send('POST', 'dags/chain/invocations', body)));
+      const [args, { timeoutMs }] = [{ n0: { length: 10 * MB } }, LIMITS];
+      return atOnce(4, () => repeat(2, () => api.invokeDag('chain', args, { timeoutMs })));
     },
   },
   {
@@ -181,7 +186,7 @@ const loads: readonly Load[] = [
     run: ({ api, invoke }) =>
       repeat(5, async (n) => {
         await invoke('addMany', { from: 250_000 + n, count: 1 });
-        await api.send('GET', 'keys/set');
+        await api.key('set');
       }),
   },
   {
@@ -214,7 +219,7 @@ function summary(timesMs: readonly number[]): string {
 
 async function measureLoad(
   { name, prepare, run }: Load,
-  consistency: string,
+  consistency: ConsistencyLevel,
   checkout?: string,
 ): Promise<void> {
   const server = await startStormglass(checkout);
@@ -223,7 +228,7 @@ async function measureLoad(
   const caller: Caller = {
     api,
     invoke: (called, args, session) =>
-      api.invoke(called, args, { consistency, session, timeoutMs }),
+      api.invokeFunction(called, args, { consistency, session, timeoutMs }),
   };
   let neighbour: Worker | undefined;
   try {
@@ -242,13 +247,13 @@ async function measureLoad(
     const times: NeighbourTimes = (await once(neighbour, 'message'))[0];
     row(name, `${seconds.toFixed(1)} s`, ...[times.server, times.call, times.write].map(summary));
   } catch (error) {
-    if (!(error instanceof RequestError)) throw error;
+    if (!(error instanceof ProblemError)) throw error;
     console.log(`${name}: ${error.message}`);
     process.exitCode = 1;
   } finally {
     await neighbour?.terminate();
     await api.close();
-    await server.end();
+    await server.dispose();
   }
 }
 
@@ -258,15 +263,13 @@ export async function measureNeighbours(args: readonly string[]): Promise<void> 
     allowPositionals: true,
     options: { level: { type: 'string', default: 'causal' }, against: { type: 'string' } },
   });
+  const level = allLevels.find((one) => one === values.level);
+  if (level === undefined) throw new Error(`--level takes one of ${allLevels.join(', ')}.`);
   const words = positionals.join(' ').toLowerCase();
   row('p95 / p99 / longest, in ms', 'the load took', 'server alone', 'small call', 'get and put');
   for (const load of loads.filter(({ name }) => name.toLowerCase().includes(words))) {
-    await measureLoad(load, values.level);
+    await measureLoad(load, level);
     if (values.against !== undefined)
-      await measureLoad(
-        { ...load, name: `  ${values.against}` },
-        values.level,
-        resolve(values.against),
-      );
+      await measureLoad({ ...load, name: `  ${values.against}` }, level, resolve(values.against));
   }
 }

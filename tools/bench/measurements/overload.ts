@@ -145,7 +145,7 @@ async function measureLoad(
     console.log(`  of ${BURST} at once, ${burst.filter(isServed).length} were served`);
   } finally {
     await Promise.all([api, ofBusy, ofSmall, ofHealth].map((client) => client.close()));
-    await server.end();
+    await server.dispose();
   }
 }
 

@@ -10,15 +10,16 @@
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { drive, type BenchRequest, type LoadResult } from '../harness/closed-loop.ts';
-import { cpuNs, descendantsOf } from '../harness/process-usage.ts';
+import { descendantsOf } from '../harness/process-tree.ts';
+import { cpuNs } from '../harness/process-usage.ts';
 import { fillStormglass, originFor, requests } from '../harness/workloads.ts';
+import type { ChildServer } from '../harness/child-server.ts';
 import {
   contestants,
   missingFor,
   startContestant,
   startStormglass,
   type ContestantName,
-  type ServerProcess,
 } from '../harness/servers.ts';
 
 /** One warm-up round. V8 optimises after a number of calls, not after a time. */
@@ -159,11 +160,10 @@ interface Round extends LoadResult {
 }
 
 async function measureRound(
-  { child, url }: ServerProcess,
+  { pid, url }: ChildServer,
   request: BenchRequest,
   until: { readonly clients: number; readonly seconds: number },
 ): Promise<Round> {
-  const pid = child.pid ?? 0;
   const workers = descendantsOf(pid);
   const ofWorkers = (): number => workers.reduce((sum, worker) => sum + cpuNs(worker), 0);
   const origin = await originFor(url, request);
@@ -228,24 +228,24 @@ function report(name: string, side: string, own: RatioFigures, beside: RatioFigu
 }
 
 class Servers {
-  readonly #running = new Map<ServerName, Promise<ServerProcess>>();
+  readonly #running = new Map<ServerName, Promise<ChildServer>>();
   readonly #checkout: string | undefined;
 
   constructor(checkout: string | undefined) {
     this.#checkout = checkout;
   }
 
-  get(name: ServerName): Promise<ServerProcess> {
+  get(name: ServerName): Promise<ChildServer> {
     const running = this.#running.get(name) ?? this.#start(name);
     this.#running.set(name, running);
     return running;
   }
 
   async end(): Promise<void> {
-    for (const running of this.#running.values()) await (await running).end();
+    for (const running of this.#running.values()) await (await running).dispose();
   }
 
-  async #start(name: ServerName): Promise<ServerProcess> {
+  async #start(name: ServerName): Promise<ChildServer> {
     if (isContestant(name)) return startContestant(name);
     const server = await startStormglass(
       name === 'another checkout' ? this.#checkout : undefined,

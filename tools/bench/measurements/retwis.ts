@@ -12,9 +12,11 @@ import { parseArgs } from 'node:util';
 import { Client } from 'undici';
 import { exampleSource } from '../contestants/functions/examples.ts';
 import { follow, type Follows } from '../contestants/functions/stateful.ts';
-import { cpuNs, descendantsOf } from '../harness/process-usage.ts';
+import { descendantsOf } from '../harness/process-tree.ts';
+import { cpuNs } from '../harness/process-usage.ts';
 import { Ledger, type Tweet } from './retwis-ledger.ts';
-import { startStormglass, type ServerProcess } from '../harness/servers.ts';
+import type { ChildServer } from '../harness/child-server.ts';
+import { startStormglass } from '../harness/servers.ts';
 import { zipf } from '../harness/zipf.ts';
 
 const SKEW = 1.5;
@@ -107,7 +109,7 @@ export interface Quarter {
 
 export class Network {
   readonly #level: string | undefined;
-  readonly #process: ServerProcess;
+  readonly #process: ChildServer;
   readonly #options: Workload;
   readonly #random = randomFrom(1);
   readonly #connections: readonly Client[];
@@ -120,7 +122,7 @@ export class Network {
   readonly #ledger: Ledger;
 
   /** @param level `undefined` for a server that has no levels */
-  constructor(level: string | undefined, process: ServerProcess, options: Workload) {
+  constructor(level: string | undefined, process: ChildServer, options: Workload) {
     this.#level = level;
     this.#process = process;
     this.#options = options;
@@ -171,7 +173,7 @@ export class Network {
 
   async run(seconds: number): Promise<void> {
     const { quarter } = this;
-    const pid = this.#process.child.pid ?? 0;
+    const pid = this.#process.pid;
     const pids = [pid, ...descendantsOf(pid)];
     const cpuOfAll = (): number => pids.reduce((sum, one) => sum + cpuNs(one), 0);
     const cpuBefore = cpuOfAll();
@@ -294,7 +296,7 @@ export class Network {
 
   async end(): Promise<void> {
     await this.disconnect();
-    await this.#process.end();
+    await this.#process.dispose();
   }
 }
 

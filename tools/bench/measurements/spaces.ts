@@ -4,8 +4,10 @@
  */
 import { setTimeout as delay } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
-import { ApiClient, type Invoked, RequestError } from '../harness/api-client.ts';
-import { anonymousMb, descendantsOf } from '../harness/process-usage.ts';
+import { deleteSpace, putSpace, unwrap } from '@stormglass/client';
+import { ApiClient, hasStatus } from '../harness/api-client.ts';
+import { descendantsOf } from '../harness/process-tree.ts';
+import { anonymousMb } from '../harness/process-usage.ts';
 import { startStormglass } from '../harness/servers.ts';
 
 const LOOP = 'export default () => { for (;;); }';
@@ -44,16 +46,12 @@ const CASES = [
 ];
 
 async function fill(api: ApiClient, space: string): Promise<void> {
-  const root = `spaces/${space}`;
-  if (space !== 'main') await api.send('PUT', root, {});
-  await api.send('PUT', `${root}/keys/name`, { value: space });
-  await api.send('PUT', `${root}/functions/read`, {
-    source: "export default (cloud) => cloud.get('name')",
-  });
-  await api.send('PUT', `${root}/functions/sign`, {
-    source: `export default (name) => name + ' ${space}'`,
-  });
-  await api.send('PUT', `${root}/dags/greet`, {
+  if (space !== 'main') await unwrap(putSpace(api.client, space));
+  const own = api.inSpace(space);
+  await own.putKey('name', space);
+  await own.putFunction('read', "export default (cloud) => cloud.get('name')");
+  await own.putFunction('sign', `export default (name) => name + ' ${space}'`);
+  await own.putDag('greet', {
     nodes: ['read', 'sign'].map((id) => ({ id, function: id })),
     edges: [{ from: 'read', to: 'sign', parameter: 'name' }],
   });
@@ -62,9 +60,7 @@ async function fill(api: ApiClient, space: string): Promise<void> {
 /** @returns the milliseconds until the answer, which must have the space's own key and code */
 async function greet(api: ApiClient, space: string): Promise<number> {
   const startMs = performance.now();
-  const { result }: Invoked = JSON.parse(
-    await api.send('POST', `spaces/${space}/dags/greet/invocations`, {}),
-  );
+  const { result } = await api.inSpace(space).invokeDag('greet');
   if (result !== `${space} ${space}`) throw new Error(`${space} got ${JSON.stringify(result)}`);
   return performance.now() - startMs;
 }
@@ -76,16 +72,16 @@ async function loop(
   { source, nodes }: (typeof CASES)[number],
   stop: AbortSignal,
 ): Promise<void> {
-  const root = `spaces/${space}`;
+  const own = api.inSpace(space);
   try {
-    await api.send('PUT', root, {});
+    await unwrap(putSpace(api.client, space));
     for (let round = 0; !stop.aborted; round += 1) {
-      await api.send('PUT', `${root}/functions/read`, { source: `${source} // ${round}` });
-      await api.send('PUT', `${root}/dags/greet`, {
+      await own.putFunction('read', `${source} // ${round}`);
+      await own.putDag('greet', {
         nodes: Array.from({ length: nodes }, (_, index) => ({ id: `n${index}`, function: 'read' })),
       });
-      await api.send('POST', `${root}/dags/greet/invocations`, {}).catch((error: unknown) => {
-        if (!(error instanceof RequestError && error.status === 504)) throw error;
+      await own.invokeDag('greet').catch((error: unknown) => {
+        if (!hasStatus(error, 504)) throw error;
       });
     }
   } catch (error) {
@@ -123,7 +119,7 @@ export async function measureSpaces(args: readonly string[]): Promise<void> {
   const spaces = Array.from({ length: Number(values.spaces) }, (_, index) => `s${index}`);
   const server = await startStormglass();
   const api = new ApiClient(server.url);
-  const { pid = 0 } = server.child;
+  const { pid } = server;
   const memoryText = (): string => {
     const pids = [pid, ...descendantsOf(pid)];
     return `${Math.round(pids.reduce((sum, one) => sum + anonymousMb(one), 0))} MB in ${pids.length} processes`;
@@ -142,12 +138,12 @@ export async function measureSpaces(args: readonly string[]): Promise<void> {
       const report = async (): Promise<void> => {
         const texts = await Promise.all([watch(api, ['main'], stop), watch(api, spaces, stop)]);
         console.log(`${one.name.padEnd(32)}${texts.join('')}   ${memoryText()}`);
-        await Promise.all(looping.map((space) => api.send('DELETE', `spaces/${space}`)));
+        await Promise.all(looping.map((space) => unwrap(deleteSpace(api.client, space))));
       };
       await Promise.all([report(), ...looping.map((space) => loop(api, space, one, stop))]);
     }
   } finally {
     await api.close();
-    await server.end();
+    await server.dispose();
   }
 }
