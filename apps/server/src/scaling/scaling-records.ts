@@ -73,14 +73,15 @@ export class ScalingRecords {
   /** The last controller's decision, unless the whole cluster has started since. */
   get wanted(): number | undefined {
     const saved = this.#wanted.get(KEY);
-    return saved?.generation === this.#cluster.machines?.view().generation
-      ? saved?.wanted
+    return saved?.generation === this.#cluster.machines.view().generation
+      ? saved.wanted
       : undefined;
   }
 
   async saveWanted(wanted: number): Promise<void> {
-    const generation = this.#cluster.machines?.view().generation;
-    if (generation === undefined) return;
+    const { isAlone, view } = this.#cluster.machines;
+    if (isAlone) return;
+    const { generation } = view();
     const saved = this.#wanted.get(KEY);
     if (saved?.wanted === wanted && saved.generation === generation) return;
     await this.#change(this.#wanted, () => succeed([[KEY, { wanted, generation }]]));

@@ -3,13 +3,13 @@
  * nothing: definitions come from the scheduler's registry, and runs go to the controller's history.
  */
 import { AssignedRuns, RemoteResponses, RunReporter } from '@stormglass/control';
-import { MAIN_SPACE, must } from '@stormglass/core';
+import { MAIN_SPACE } from '@stormglass/core';
 import { makeServices, type ManagedServices, type ServicesDependencies } from './space-services.ts';
 
 /** The machine answers the controller from now on. `close` hands it the last run records. */
 export function manageMachineServices(deps: ServicesDependencies): ManagedServices {
   const { cluster, onBug } = deps;
-  const machines = must(cluster.machines, 'only a cluster on an engine has machine services');
+  const { machines } = cluster;
   const { services } = makeServices(deps, {
     machine: machines.self,
     onSettled: (record) => {

@@ -3,6 +3,7 @@
  * cache and one executor on the server's own transport.
  */
 import type { WorkerStatus } from '@stormglass/contract';
+import { EventRouter } from '@stormglass/control';
 import { MAIN_SPACE, type WorkerId } from '@stormglass/core';
 import { createIsolateHost, decodeForIsolates } from '@stormglass/functions';
 import {
@@ -32,9 +33,9 @@ import { Eras } from '../cluster/eras.ts';
 import { Incarnations } from '../cluster/incarnations.ts';
 import { nodePorts } from '../cluster/node-ports.ts';
 import { SessionTokenSigner } from '../cluster/session-token-signer.ts';
+import { soleMachine } from '../cluster/sole-machine.ts';
 import { Conditions } from '../data/conditions.ts';
 import { createLogWithImages } from '../event-log/cluster-image.ts';
-import { EventRouter } from '../event-log/event-router.ts';
 
 const STORAGE = 's1';
 
@@ -219,6 +220,7 @@ export async function startTestCluster({
     eras,
     ownStore,
     nodeStore,
+    machines: soleMachine(roles.ring.nodes, startedAtMs, nodePorts(logger)),
     conditions: new Conditions(logger),
     log,
     router,

@@ -14,6 +14,8 @@ export interface Disk {
 export interface Folder extends Disk {
   /** The store keys of the records that cannot be read. */
   readonly damaged: () => readonly string[];
+  /** Names a damaged record and the remedy, for a refusal. */
+  readonly describeDamage: (storeKey: string) => string;
   /** Removes damaged records for good. */
   readonly drop: (storeKeys: ReadonlySet<string>) => Promise<void>;
 }
@@ -40,6 +42,5 @@ export interface ControlCluster extends Pick<ServerRoles, 'client'> {
   readonly folder?: Folder | undefined;
   /** Takes the place of `folder` in a space other than `main`. */
   readonly disk?: Disk | undefined;
-  /** Absent without an engine. */
-  readonly machines?: Machines | undefined;
+  readonly machines: Machines;
 }
