@@ -1,6 +1,7 @@
 /**
  * The app over a test cluster, with shorthands for requests.
  */
+import { Calls } from '@stormglass/control';
 import { planFunction } from '@stormglass/functions/source';
 import type { FastifyInstance, LightMyRequestResponse } from 'fastify';
 import { pino } from 'pino';
@@ -61,7 +62,13 @@ export async function makeTestApp(
   options: Partial<Omit<AppDependencies, 'cluster'>> & { readonly cluster?: TestCluster } = {},
 ): Promise<TestApp> {
   const { cluster = await startTestCluster(), logger = TEST_SETTINGS.logger } = options;
-  Object.assign(cluster, { ports: nodePorts(logger, options.nowMs) });
+  const ports = nodePorts(logger, options.nowMs);
+  // An earlier app may still be open on this cluster, and a topic has only one handler.
+  const calls = new Calls(() => cluster.machines.self, undefined, ports);
+  Object.assign(cluster, {
+    ports,
+    ...(cluster.machines.isAlone && { machines: { ...cluster.machines, calls } }),
+  });
   const app = await buildApp({ ...TEST_SETTINGS, ...options, cluster });
   const send = senderTo(app);
   const put = async (path: string, body: unknown): Promise<void> => {

@@ -14,6 +14,7 @@ import type { EventRouter } from '../log/event-router.ts';
 import type { ControlCluster } from '../ports/cluster.ts';
 import { type MachineId, oneAtATime, type Result, succeed } from '@stormglass/core';
 import { type ClusterPlan, PEAK_WINDOW_MS, PLAN_PERIOD_MS, planCluster } from '@stormglass/runtime';
+import { isoTimeOf, parseTime } from '../service/calendar.ts';
 import type { MachineScaling } from './machine-scaling.ts';
 import {
   judge,
@@ -57,8 +58,7 @@ const loadOf = ({ calls, workMs, storageMs }: Period, spanMs: number): Load => (
 
 const rounded = (value: number): number => Math.round(value * 1_000) / 1_000;
 
-const byTime = (a: { at: string }, b: { at: string }): number =>
-  Date.parse(a.at) - Date.parse(b.at);
+const byTime = (a: { at: string }, b: { at: string }): number => parseTime(a.at) - parseTime(b.at);
 
 type Judged = Judgement & { readonly subject: Subject };
 
@@ -350,6 +350,6 @@ export class Autoscaler {
   }
 
   #now(): string {
-    return new Date(this.#deps.cluster.ports.nowMs()).toISOString();
+    return isoTimeOf(this.#deps.cluster.ports.nowMs());
   }
 }
