@@ -4,9 +4,14 @@
  */
 import type { ClusterStatus, LogEntry } from '@stormglass/contract';
 import { LRUCache } from 'lru-cache';
-import { type DefinitionKind, type InvocationRecord, isTrial, statusOf } from '@stormglass/control';
+import {
+  type DefinitionKind,
+  type InvocationRecord,
+  isTrial,
+  type MachineScaling,
+  statusOf,
+} from '@stormglass/control';
 import type { Cluster } from '../cluster/cluster.ts';
-import type { MachineScaling } from '../scaling/machine-scaling.ts';
 import { AnswerCounts } from './answer-counts.ts';
 import { clusterMetrics } from './cluster-metrics.ts';
 import { counter, Counts, Durations, histogram } from './exposition.ts';
@@ -36,8 +41,7 @@ const byName = (): LRUCache<string, Invocations> =>
 
 export class Metrics {
   readonly machine = new MachineMetrics();
-  /** Set by the first app of this machine, and shared with the controller's. */
-  scaling: MachineScaling | undefined;
+  #scaling: Pick<MachineScaling, 'refused' | 'verdict'> | undefined;
   readonly #all = new Invocations();
   readonly #of = { dag: byName(), function: byName() };
   readonly #failures = new Counts('type', [
@@ -88,6 +92,10 @@ export class Metrics {
     if (event.kind === 'cluster.changed' && event.change === 'worker-crashed') this.#crashes += 1;
   }
 
+  watchScaling(scaling: Pick<MachineScaling, 'refused' | 'verdict'>): void {
+    this.#scaling = scaling;
+  }
+
   countForwarded(): void {
     this.#forwarded += 1;
   }
@@ -119,7 +127,7 @@ export class Metrics {
       counter(
         'stormglass_invocations_refused_total',
         'Calls answered with overloaded, by what had no room for them.',
-        Object.entries(this.scaling?.refused ?? {}).map(([reason, count]) => [{ reason }, count]),
+        Object.entries(this.#scaling?.refused ?? {}).map(([reason, count]) => [{ reason }, count]),
       ),
       this.#named('dag', 'Invocations of a DAG'),
       this.#named('function', 'Invocations of a function, and of DAGs that use it'),
@@ -151,7 +159,7 @@ export class Metrics {
       this.#answers.read(),
       clusterMetrics(status, acceptedWaiting),
       this.machine.read(),
-      scalingMetrics(this.scaling?.verdict()),
+      scalingMetrics(this.#scaling?.verdict()),
     ].join('');
   }
 

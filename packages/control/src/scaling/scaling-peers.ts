@@ -1,25 +1,20 @@
 /**
  * The controller's calls to the machines about scaling. During an upgrade it calls only its own.
  */
-import { refusalDuringUpgrade } from '@stormglass/control';
+import type { ControlCluster } from '../ports/cluster.ts';
+import { within } from '../ports/within.ts';
+import { refusalDuringUpgrade } from '../service/upgrade.ts';
 import type { MachineId } from '@stormglass/core';
-import { nodeTimers } from '@stormglass/node';
-import type { Cluster } from '../cluster/cluster.ts';
 import type { MachineScaling } from './machine-scaling.ts';
-import { type Report, report, TOPICS, type Verdict } from './reports.ts';
+import {
+  GET_REPORT,
+  type Report,
+  SCALING_TIMEOUT_MS,
+  TELL_VERDICT,
+  type Verdict,
+} from '../protocol/scaling-topics.ts';
 
-/** A machine that hangs must not hold up the others' figures. */
-const ANSWER_MS = 750;
-
-/** Resolves when the calls have ended, or the time for them is over. */
-async function inTime(calls: readonly Promise<unknown>[]): Promise<void> {
-  if (calls.length === 0) return;
-  const late = Promise.withResolvers<void>();
-  const cancel = nodeTimers.after(ANSWER_MS, late.resolve);
-  // A machine that is still starting refuses the topic, and has nothing to tell.
-  await Promise.race([Promise.allSettled(calls), late.promise]);
-  cancel();
-}
+type Cluster = Pick<ControlCluster, 'machines' | 'ports'>;
 
 export class ScalingPeers {
   readonly #cluster: Cluster;
@@ -43,23 +38,21 @@ export class ScalingPeers {
 
   /** A late report still reaches `take`, because its machine has begun to count anew. */
   async gather(take: (machine: MachineId, report: Report, weight: number) => void): Promise<void> {
+    const { machines, ports } = this.#cluster;
     const calls = this.#others().map(async (id) => {
-      const answer = await this.#cluster.machines.peers.call(id, TOPICS.report, null);
-      take(id, report.parse(answer), 1);
+      const report = await machines.calls.call(id, GET_REPORT, null, Infinity);
+      // A machine that is still starting has nothing to tell.
+      if (report !== undefined) take(id, report, 1);
     });
-    const others = inTime(calls);
-    take(
-      this.#cluster.machines.self,
-      await this.#own.report(),
-      this.#isUpgrading() ? this.serving : 1,
-    );
+    const others = within(ports.timers, SCALING_TIMEOUT_MS, Promise.allSettled(calls));
+    take(machines.self, await this.#own.report(), this.#isUpgrading() ? this.serving : 1);
     await others;
   }
 
-  tell(verdictFor: (machine: MachineId) => Verdict): Promise<void> {
-    this.#own.follow(verdictFor(this.#cluster.machines.self));
-    const peers = this.#cluster.machines.peers;
-    return inTime(this.#others().map(async (id) => peers.call(id, TOPICS.verdict, verdictFor(id))));
+  async tell(verdictFor: (machine: MachineId) => Verdict): Promise<void> {
+    const { self, calls } = this.#cluster.machines;
+    this.#own.follow(verdictFor(self));
+    await Promise.all(this.#others().map((id) => calls.call(id, TELL_VERDICT, verdictFor(id))));
   }
 
   #isUpgrading(): boolean {
