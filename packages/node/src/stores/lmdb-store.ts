@@ -72,11 +72,15 @@ function bytesOf(stats: object): number {
   return pages * statOf(stats, 'pageSize');
 }
 
-/** Subtracts the keys outside the prefix from the total, which is fast when most keys have the prefix. */
+const FEW_KEYS = 1_000;
+
+/** Fast when few keys have the prefix, or most: then it subtracts those outside from the total. */
 function countOf(database: RootDatabase<Buffer, Buffer>, prefix: string): number {
   const total = statOf(database.getStats(), 'entryCount');
   if (prefix === '') return total;
   const start = encodeKey(prefix);
+  const first = [...database.getKeys({ start, end: endOf(start), limit: FEW_KEYS })];
+  if (first.length < FEW_KEYS) return first.length;
   const before = database.getKeysCount({ end: start });
   const after = database.getKeysCount({ start: endOf(start) });
   return total - before - after;

@@ -72,6 +72,11 @@ export function describeStoreContract(
       expect(store.bytes()).toBeGreaterThanOrEqual(10_000);
       await store.remove(['p/1']);
       expect(await store.count('p/')).toBe(1);
+      await savePairs(
+        store,
+        Object.fromEntries(Array.from({ length: 1_000 }, (_, at) => [`p/n${at}`, ''])),
+      );
+      expect(await store.count('p/')).toBe(1_001);
     });
 
     test('a scan stops at its byte limit, but returns at least one entry', async () => {
