@@ -6,6 +6,7 @@ import { randomUUID } from 'node:crypto';
 import type { Server } from 'node:http';
 import type { RuntimeEvent } from '@stormglass/contract';
 import {
+  deliverNotes,
   Autoscaler,
   following,
   MachineScaling,
@@ -392,6 +393,7 @@ function servicesOfController(
     },
     { start: (term) => classroom.load(term) },
     { start: () => spaces.load(), stop: () => spaces.close() },
+    { start: (term) => deliverNotes(cluster, spaces.withNoteRuns, term) },
     // These end before the spaces, although they have to start before them.
     { stop: () => cluster.client.outbound.close() },
     { stop: () => stopExport?.() },
