@@ -13,8 +13,11 @@ export interface PerTest {
 }
 
 export interface PerWorker {
-  readonly server: Pick<ServerProcess, 'url' | 'dataDir'>;
+  readonly server: Pick<ServerProcess, 'url'>;
 }
+
+/** Set by `cluster-contract.long.spec.ts`, whose cluster then takes the place of the server. */
+const CLUSTER_URL = process.env['STORMGLASS_E2E_CLUSTER'];
 
 let named = 0;
 
@@ -22,8 +25,9 @@ export const test = base.extend<PerTest, PerWorker>({
   server: [
     // oxlint-disable-next-line no-empty-pattern -- Playwright reads this pattern
     async ({}, use) => {
+      if (CLUSTER_URL !== undefined) return use({ url: CLUSTER_URL });
       await using server = await ServerProcess.start();
-      await use({ url: server.url, dataDir: server.dataDir });
+      return use({ url: server.url });
     },
     { scope: 'worker', timeout: 60_000 },
   ],

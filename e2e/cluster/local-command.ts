@@ -38,10 +38,10 @@ export class LocalCommand {
     return new LocalCommand(await freePort(), await mkdtemp(join(tmpdir(), 'stormglass-local-')));
   }
 
-  async start(options: readonly string[] = []): Promise<void> {
+  async start(options: readonly string[] = [], variables: NodeJS.ProcessEnv = {}): Promise<void> {
     const args = ['--input-type=module', '-e', launcher, ...this.#args, ...options];
     // One worker a machine starts sooner.
-    const env = { ...process.env, ENGINE: undefined, WORKERS: '1', WORKERS_MAX: '4' };
+    const env = { ...process.env, ENGINE: undefined, WORKERS: '1', WORKERS_MAX: '4', ...variables };
     const child = spawn(process.execPath, args, { cwd: PROJECT, env, stdio: 'pipe' });
     this.#child = child;
     this.output = '';
