@@ -98,6 +98,8 @@ export interface AppDependencies {
   readonly security: SecurityConfig;
   /** The variable `SECRETS_KEY`. */
   readonly secretsKey?: string | undefined;
+  /** Keeps the key that is made without that variable. By default a table does. */
+  readonly keyFolder?: string | undefined;
   /** If absent, functions' requests go to their hosts directly. */
   readonly proxies?: ProxySettings | undefined;
   /** Folder of the built studio. */
@@ -167,13 +169,13 @@ function makeContext(dependencies: AppDependencies, endpoints: EndpointsAccess):
   const onBug = (err: unknown): void => {
     logger.error({ err }, 'bug');
   };
-  const requestPurge = cluster.folder?.requestPurge;
+  const { requestPurge } = cluster.disk;
   const signIns = new SignIns({ cluster, token: security.token, nowMs, requestPurge });
   const classHooks = new ClassHooks();
-  classHooks.add({ onClosed: async () => requestPurge?.() });
+  classHooks.add({ onClosed: () => requestPurge() });
   const cipher = new Cipher({
     cluster,
-    dataDir: cluster.folder?.path,
+    dataDir: dependencies.keyFolder,
     givenKey: dependencies.secretsKey,
   });
   const spaces = new SpaceDirectory(

@@ -31,7 +31,7 @@ export { JointLog } from './log/joint-log.ts';
 export { ReplacedBudget } from './log/replaced-budget.ts';
 export type { RunSummary } from './log/run-summaries.ts';
 export { Calls } from './ports/calls.ts';
-export type { ControlCluster } from './ports/cluster.ts';
+export { type ControlCluster, type Disk, NO_DISK } from './ports/cluster.ts';
 export type { Endpoints } from './ports/endpoints.ts';
 export {
   type EngineStatus,

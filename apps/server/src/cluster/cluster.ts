@@ -4,7 +4,14 @@
  */
 import type { EventEmitter } from 'node:events';
 import type { ClusterStatus } from '@stormglass/contract';
-import type { ControlCluster, EventLog, EventRouter, Service } from '@stormglass/control';
+import {
+  type ControlCluster,
+  type Disk,
+  type EventLog,
+  type EventRouter,
+  NO_DISK,
+  type Service,
+} from '@stormglass/control';
 import { type Capsule, type Key, type SpaceId, unqualify } from '@stormglass/core';
 import type { Supervisor } from '@stormglass/node';
 import type { EventSink, ServerRoles } from '@stormglass/runtime';
@@ -45,8 +52,9 @@ export interface Cluster extends ControlCluster, Pick<ServerRoles, 'ring' | 'com
   >;
   readonly signer: SessionTokenSigner;
   readonly eras: Eras;
-  /** Absent if the stores are in memory. */
-  readonly folder?: DataFolder;
+  readonly disk: Disk & Pick<DataFolder, 'refreshConditions' | 'requestPurge'>;
+  /** Absent on an engine, and if the stores are in memory. */
+  readonly folder?: DataFolder | undefined;
   readonly conditions: Conditions;
   /** The writes of user keys that this machine's storage nodes have taken, by their role for the key. */
   readonly merges: Readonly<Record<'owner' | 'replica', number>>;
@@ -75,15 +83,22 @@ export interface Cluster extends ControlCluster, Pick<ServerRoles, 'ring' | 'com
   readonly close: () => Promise<void>;
 }
 
+/** For a cluster without a data folder. */
+export const WITHOUT_FOLDER: Cluster['disk'] = {
+  ...NO_DISK,
+  refreshConditions: () => undefined,
+  requestPurge: () => Promise.resolve(),
+};
+
 /** The part of the status that this process knows without asking scheduler and storage nodes. */
 export async function healthOfCluster(
   cluster: Cluster,
 ): Promise<Omit<ClusterStatus, 'storage' | 'schedulers'>> {
-  const { supervisor, folder } = cluster;
+  const { supervisor, disk } = cluster;
   await supervisor.refresh();
-  folder?.refreshConditions();
+  disk.refreshConditions();
   const conditions = cluster.conditions.all();
-  const damagedRecords = folder?.damaged().length ?? 0;
+  const damagedRecords = disk.damaged().length;
   const failedStarts = supervisor.failedStarts();
   return {
     startedAt: new Date(cluster.startedAtMs).toISOString(),

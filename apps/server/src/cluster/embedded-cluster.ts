@@ -144,6 +144,7 @@ export async function startEmbeddedCluster(config: Config, logger: Logger): Prom
     eras,
     ownStore,
     folder,
+    disk: folder,
     machines: soleMachine(roles.ring.nodes, startedAtMs, ports),
     conditions,
     merges,

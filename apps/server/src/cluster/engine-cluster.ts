@@ -25,7 +25,7 @@ import { makeScratchFolder, refuseEmbeddedData } from '../data/scratch-folder.ts
 import { termStore } from '../data/term-store.ts';
 import { createLogWithImages } from '../event-log/cluster-image.ts';
 import { watchBacklog } from './backlog.ts';
-import { announceIn, type Cluster, type ValueChanges } from './cluster.ts';
+import { announceIn, type Cluster, type ValueChanges, WITHOUT_FOLDER } from './cluster.ts';
 import { connectMachine, type MachineConnections } from './connections.ts';
 import { foundGeneration, readFounding } from './founding.ts';
 import { Incarnations } from './incarnations.ts';
@@ -262,6 +262,7 @@ async function startOn(
     supervisor,
     labels: config.labels,
     ...controlOf(controller.promise, log, jointLog, config),
+    disk: WITHOUT_FOLDER,
     machines,
     conditions,
     merges: host.merges,

@@ -8,7 +8,7 @@ import type { Logger } from 'pino';
 import { Conditions } from '../data/conditions.ts';
 import { prefixedStore } from '../data/prefixed-store.ts';
 import { createLogWithImages } from '../event-log/cluster-image.ts';
-import type { Cluster } from './cluster.ts';
+import { type Cluster, WITHOUT_FOLDER } from './cluster.ts';
 
 export const SPACE_DATA_PREFIX = 'space-data/';
 export const storePrefixOf = (space: SpaceId): string => `${SPACE_DATA_PREFIX}${space}/`;
@@ -18,14 +18,14 @@ export const storeOfSpace = (main: Cluster, space: SpaceId): Store =>
 
 /** The space's log receives events until it is removed from the router. */
 export function clusterOfSpace(main: Cluster, space: SpaceId, logger: Logger): Cluster {
-  // The data folder reports on the records of all spaces, so only `main` has it.
-  const { folder, ...shared } = main;
   const { log, images } = createLogWithImages(SPACE_BOUNDS.logEvents, SPACE_BOUNDS.logLength);
   main.router.add(space, log);
   return {
-    ...shared,
+    ...main,
     space,
-    disk: folder,
+    // The data folder reports on the records of all spaces, so only `main` has it.
+    folder: undefined,
+    disk: { ...WITHOUT_FOLDER, reserve: (bytes) => main.disk.reserve(bytes) },
     gateway: main.client.in(space),
     ownStore: storeOfSpace(main, space),
     conditions: new Conditions(logger),

@@ -184,24 +184,24 @@ test('the next controller goes on with a run that a fault has ended on a machine
 });
 
 test("a fault does not end a machine's own run whose duplicate was answered with 202", async () => {
-  const [a, b] = await withCount(2);
+  const [a] = await withCount(1);
   await a.send('PUT', '/api/v1/functions/count', { source: COUNT_ONCE_OPEN });
   const send = (headers = {}) =>
-    b.send(
+    a.send(
       'POST',
       '/api/v1/functions/count/invocations',
       {},
       { 'idempotency-key': 'k', ...headers },
     );
   const first = send();
-  await expect.poll(() => running(b)).toBe(1);
+  await expect.poll(() => running(a)).toBe(1);
   const { invocation } = (await send(ASYNC)).json<Run>();
-  await loseAllAttempts(b.cluster);
-  await addWorkers(a, b);
-  expect((await first).json()).toMatchObject({ status: 503, invocation });
+  await loseAllAttempts(a.cluster);
   expect(await get(a, `invocations/${invocation}`)).toMatchObject({ status: 'running' });
   await a.send('PUT', '/api/v1/keys/open', { value: true });
+  expect((await first).json()).toMatchObject({ invocation });
   expect(await ends(a, [invocation])).toEqual(['succeeded']);
+  expect(await list(a)).toHaveLength(1);
   expect(await counted(a)).toBe(1);
 });
 

@@ -184,7 +184,7 @@ export class Space {
   async erase(): Promise<void> {
     const { cluster } = this.#deps;
     const { id } = this.#record;
-    await cluster.folder?.requestPurge(id);
+    await cluster.disk.requestPurge(id);
     const cleared = await cluster.client.in(id).clear();
     if (!cleared.ok) throw new StoreRefusal(cleared.failure);
     await removeAll(this.#store());

@@ -280,7 +280,7 @@ test('the export has the keys of every space but main', async () => {
 
 test('a rename in a space does not begin on a full disk', async () => {
   await using room = await makeTestClass();
-  Object.assign(room.cluster, { folder: { reserve: () => NO_ROOM } });
+  Object.assign(room.cluster, { disk: { ...room.cluster.disk, reserve: () => NO_ROOM } });
   const { send } = await room.join('edit', 'Ann');
   await send('PUT', '/functions/one', ONE);
   expect((await send('PATCH', '/functions/one', { name: 'two' })).json().type).toBe('storage-full');

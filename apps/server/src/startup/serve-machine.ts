@@ -75,6 +75,7 @@ async function startService(
       ...appSettingsOf(options, folder),
       ...front.settings,
       ...{ cluster, server, answers },
+      keyFolder: cluster.folder?.path,
     });
     await app.ready();
     return { cluster, ...(await front.open(app)) };

@@ -28,7 +28,7 @@ import {
 } from '@stormglass/runtime';
 import { pino } from 'pino';
 import { onTestFinished } from 'vitest';
-import type { Cluster } from '../cluster/cluster.ts';
+import { type Cluster, WITHOUT_FOLDER } from '../cluster/cluster.ts';
 import { Eras } from '../cluster/eras.ts';
 import { Incarnations } from '../cluster/incarnations.ts';
 import { nodePorts } from '../cluster/node-ports.ts';
@@ -220,6 +220,7 @@ export async function startTestCluster({
     eras,
     ownStore,
     nodeStore,
+    disk: WITHOUT_FOLDER,
     machines: soleMachine(roles.ring.nodes, startedAtMs, nodePorts(logger)),
     conditions: new Conditions(logger),
     log,

@@ -25,7 +25,7 @@ import {
 } from '@stormglass/runtime';
 import type { FastifyInstance } from 'fastify';
 import { onTestFinished, vi } from 'vitest';
-import type { Cluster } from '../cluster/cluster.ts';
+import { type Cluster, WITHOUT_FOLDER } from '../cluster/cluster.ts';
 import { foundGeneration, readFounding } from '../cluster/founding.ts';
 import { soleController } from '../cluster/sole-machine.ts';
 import { nodePorts } from '../cluster/node-ports.ts';
@@ -136,6 +136,7 @@ async function joinCluster(engine: Engine) {
     whenController: term.promise.then((store) => (held = store)),
     ports: nodePorts(logger),
     space: MAIN_SPACE,
+    disk: WITHOUT_FOLDER,
     gateway: client,
     startedAtMs: machine.view().originMs,
     conditions: new Conditions(logger),

@@ -126,12 +126,12 @@ export class BatchWriter {
         batch,
         Object.values(this.#deletedBy(batch)).flat(),
       );
-      const { folder, disk = folder } = this.#deps.cluster;
+      const { disk } = this.#deps.cluster;
       // With room for the undoing too, a disk seldom fills half way.
       const needed = bytes.written + 2 * bytes.replaced + count * RECORD_BYTES;
       const failure =
         (await this.#checkLimits(batch, bytes)) ??
-        (isDryRun ? undefined : (disk?.reserve(needed) ?? (await this.#save(batch))));
+        (isDryRun ? undefined : (disk.reserve(needed) ?? (await this.#save(batch))));
       return failure === undefined ? succeed(batch.answer) : fail(failure);
     });
   }

@@ -385,8 +385,8 @@ export class Catalog {
         return fail({ type: 'name-taken', detail, [kind]: to });
       }
       const intent = { kind, from, to };
-      const { folder, disk = folder } = this.#cluster;
-      const refused = disk?.reserve(this.#bytesOf(intent));
+      const { disk } = this.#cluster;
+      const refused = disk.reserve(this.#bytesOf(intent));
       if (refused !== undefined) return fail(refused);
       await this.#cluster.ownStore.save([
         { key: RENAME_KEY, bytes: this.#renameCodec.encode(intent) },
@@ -399,7 +399,7 @@ export class Catalog {
   /** Drops damaged records of every kind. Runs as a change, so that it cannot race with a save. */
   dropDamaged(): Promise<readonly string[]> {
     return this.#change(async () => {
-      const damaged = this.#cluster.folder?.damaged() ?? [];
+      const damaged = this.#cluster.disk.damaged();
       await dropDamagedRecords(this.#cluster, damaged);
       return damaged;
     });

@@ -4,17 +4,16 @@ import { isUserStoreKey, parseStoreKey, StoreRefusal, withoutLayer } from '@stor
 
 /** Removes damaged records for good. Rejects with a {@link StoreRefusal} if the disk refuses. */
 export async function dropDamagedRecords(
-  { client, folder }: ControlCluster,
+  { client, disk }: ControlCluster,
   storeKeys: readonly string[],
 ): Promise<void> {
-  if (folder === undefined) return;
   // User keys are deleted through storage, which counts them and notifies the caches.
   for (const recordKey of storeKeys) {
     const storeKey = withoutLayer(recordKey);
-    if (!isUserStoreKey(storeKey) || !folder.damaged().includes(recordKey)) continue;
+    if (!isUserStoreKey(storeKey) || !disk.damaged().includes(recordKey)) continue;
     const { space, name } = unqualify(parseStoreKey(storeKey).key);
     const deleted = await client.in(space).delete(name);
     if (!deleted.ok) throw new StoreRefusal(deleted.failure);
   }
-  await folder.drop(new Set(storeKeys));
+  await disk.drop(new Set(storeKeys));
 }

@@ -137,9 +137,9 @@ export class Definitions<T extends Definition> {
   /** The failure to report if the record under this name is damaged. */
   damageOf(name: string): Failure | undefined {
     const storeKey = this.#registryKey(name);
-    const { folder } = this.#cluster;
-    if (folder?.damaged().includes(storeKey) !== true) return undefined;
-    return { type: 'damaged-record', detail: folder.describeDamage(storeKey), [this.kind]: name };
+    const { disk } = this.#cluster;
+    if (!disk.damaged().includes(storeKey)) return undefined;
+    return { type: 'damaged-record', detail: disk.describeDamage(storeKey), [this.kind]: name };
   }
 
   /** `undefined` if the definition has been deleted. */

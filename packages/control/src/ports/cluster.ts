@@ -6,12 +6,10 @@ import type { EventSink, ServerRoles, SpaceGateway, Store } from '@stormglass/ru
 import type { Machines } from './machines.ts';
 import type { ControlPorts } from './ports.ts';
 
+/** The room and the damage of the stores. */
 export interface Disk {
   /** Reserves room for a change of several writes, or returns why it cannot. */
   readonly reserve: (bytes: number) => Failure | undefined;
-}
-
-export interface Folder extends Disk {
   /** The store keys of the records that cannot be read. */
   readonly damaged: () => readonly string[];
   /** Names a damaged record and the remedy, for a refusal. */
@@ -19,6 +17,14 @@ export interface Folder extends Disk {
   /** Removes damaged records for good. */
   readonly drop: (storeKeys: ReadonlySet<string>) => Promise<void>;
 }
+
+/** For an engine, which has a backup for damage and refuses each write by itself, and for stores in memory. */
+export const NO_DISK: Disk = {
+  reserve: () => undefined,
+  damaged: () => [],
+  describeDamage: (storeKey) => storeKey,
+  drop: () => Promise.resolve(),
+};
 
 /** Signs the session tokens that clients get, so that none can be forged. */
 interface TokenSigner {
@@ -38,9 +44,6 @@ export interface ControlCluster extends Pick<ServerRoles, 'client'> {
   readonly emit: EventSink['emit'];
   /** The server's own durable state. It holds no user keys. */
   readonly ownStore: Store;
-  /** Absent on an engine, and if the stores are in memory. */
-  readonly folder?: Folder | undefined;
-  /** Takes the place of `folder` in a space other than `main`. */
-  readonly disk?: Disk | undefined;
+  readonly disk: Disk;
   readonly machines: Machines;
 }

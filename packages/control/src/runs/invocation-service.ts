@@ -306,14 +306,6 @@ export class InvocationService {
     await last;
   }
 
-  /** Goes on with a machine's synchronous run that was accepted meanwhile, and has ended with a fault. */
-  async adopt(id: InvocationId, attempts: number, fault: Failure): Promise<void> {
-    const accepted = await this.#queue.find(id).catch(ignoreRefusal);
-    if (accepted === undefined || this.#records.has(id)) return;
-    const answer = { ...failedAnswer(accepted, fault), attempts };
-    await this.#resume(accepted, undefined, answer).catch(ignoreRefusal);
-  }
-
   async #run(
     bound: Result<BoundRequest>,
     id: InvocationId,
@@ -407,30 +399,26 @@ export class InvocationService {
     return { status: 'accepted', invocation: id };
   }
 
-  /**
-   * Resolves when the invocation has ended. A bug on the way becomes the failure `internal`.
-   * @param fault the answer that an accepted invocation has had elsewhere
-   */
+  /** Resolves when the invocation has ended. A bug on the way becomes the failure `internal`. */
   #start(
     request: BoundRequest,
     arrival: Arrival,
     identity: RequestIdentity | undefined,
-    fault?: InvocationAnswer,
   ): Promise<InvocationAnswer> {
     const record = this.#track(request, arrival);
-    const pending = this.#execute({ record, request, identity }, fault);
+    const pending = this.#execute({ record, request, identity });
     this.#pending.set(record.id, pending);
     return pending;
   }
 
-  async #execute(run: Run, fault: InvocationAnswer | undefined): Promise<InvocationAnswer> {
+  async #execute(run: Run): Promise<InvocationAnswer> {
     const { record, request } = run;
     const { id } = record;
     const queue = this.#queue;
     let answer: InvocationAnswer;
     let first: InvocationAnswer | undefined;
     try {
-      const reply = await (queue.has(id) ? this.#runAccepted(run, fault) : this.#runForCaller(run));
+      const reply = await (queue.has(id) ? this.#runAccepted(run) : this.#runForCaller(run));
       queue.dispatch();
       if (reply.invocation !== id) first = this.#forClient(reply.invocation, reply);
       answer = this.#forClient(id, reply);
@@ -485,7 +473,7 @@ export class InvocationService {
   /** Holds the lock of the idempotency key over all faults, and releases it at the end. */
   async #runAccepted(
     { record, request, identity }: Run,
-    fault: InvocationAnswer | undefined,
+    fault?: InvocationAnswer,
   ): Promise<InvocationAnswer> {
     const { id } = record;
     const { assigner, cluster, nowMs } = this.#deps;
@@ -599,11 +587,7 @@ export class InvocationService {
   }
 
   /** @param turn the invocation is queued when this has resolved */
-  async #resume(
-    accepted: AcceptedInvocation,
-    turn?: Promise<unknown>,
-    fault?: InvocationAnswer,
-  ): Promise<void> {
+  async #resume(accepted: AcceptedInvocation, turn?: Promise<unknown>): Promise<void> {
     const { catalog, cluster, history } = this.#deps;
     const { id, target, startedAtMs, consistency, trigger, draft, isDryRun, request } = accepted;
     const program =
@@ -635,7 +619,7 @@ export class InvocationService {
     const bound = { ...request, arguments: args, target, consistency, trigger, draft };
     const start = async (): Promise<void> => {
       await turn;
-      void this.#start(bound, arrival, identity, fault);
+      void this.#start(bound, arrival, identity);
     };
     const end = async (recorded: InvocationAnswer): Promise<void> => {
       const answer = this.#forClient(id, recorded);
@@ -678,9 +662,8 @@ export class InvocationService {
       (startedAtMs - ORDINAL_EPOCH_MS) * 1_000,
     );
     const own = machine === undefined ? 0 : numberOfMachine(machine);
-    this.#lastOrdinal = machine === undefined
-      ? least
-      : Math.ceil((least - own) / ORDINAL_STEP) * ORDINAL_STEP + own;
+    this.#lastOrdinal =
+      machine === undefined ? least : Math.ceil((least - own) / ORDINAL_STEP) * ORDINAL_STEP + own;
     return this.#lastOrdinal;
   }
 

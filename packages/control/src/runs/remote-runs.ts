@@ -14,17 +14,8 @@ import {
   type RunningQuery,
   RUNS_ENDED,
 } from '../protocol/run-topics.ts';
-import {
-  copyOfText,
-  type Failure,
-  type InvocationId,
-  isProblemType,
-  type MachineId,
-  type ProblemType,
-} from '@stormglass/core';
-import { ignoreRefusal, isPlatformFault } from '@stormglass/runtime';
-import * as z from 'zod';
-import type { DurableQueue } from './durable-queue.ts';
+import { copyOfText, type InvocationId, type MachineId } from '@stormglass/core';
+import { ignoreRefusal } from '@stormglass/runtime';
 import { machineOfInvocation } from './invocation-id.ts';
 import { INVOCATIONS_RETAINED_MAX, RESULT_CHARACTERS_RETAINED_MAX } from './invocation-record.ts';
 
@@ -34,19 +25,8 @@ const STARTS_MAX = 100_000;
 export interface RemoteRunsDependencies {
   readonly machines: Machines;
   readonly history: RunRecorder;
-  readonly queue: DurableQueue;
   /** The run's record has arrived. */
   readonly onEnded: (id: InvocationId) => void;
-  /** Goes on with a run that a fault has ended, after a duplicate of its request was answered with 202. */
-  readonly adopt: (id: InvocationId, attempts: number, fault: Failure) => Promise<void>;
-}
-
-const storedProblem = z.object({ type: z.custom<ProblemType>(isProblemType), detail: z.string() });
-
-function platformFaultOf({ outputField, output }: RunRecord): Failure | undefined {
-  if (outputField !== 'error') return undefined;
-  const failure = storedProblem.safeParse(JSON.parse(output.join(''))).data;
-  return isPlatformFault(failure) ? failure : undefined;
 }
 
 /** A run's record and its events travel apart, and either may come first. */
@@ -137,28 +117,21 @@ export class RemoteRuns {
   }
 
   async #onBatch({ runs: all, duplicates, isRepeated, lost }: RunBatch): Promise<void> {
-    const { history, queue, adopt } = this.#deps;
-    const runs = all.filter(({ id }) => !duplicates.includes(id) || queue.has(id));
+    const { history } = this.#deps;
+    const runs = all.filter(({ id }) => !duplicates.includes(id));
     const ids = isRepeated ? runs.map(({ id }) => id) : undefined;
     const known = new Set(ids && (await history.reader()?.known(ids).catch(ignoreRefusal)));
-    const adopted: Promise<void>[] = [];
-    for (const run of runs.filter(({ id }) => !known.has(id))) {
-      const fault = queue.has(run.id) ? platformFaultOf(run) : undefined;
-      if (fault === undefined) this.#add(run);
-      else adopted.push(adopt(run.id, run.attempts, fault));
-    }
+    for (const run of runs) if (!known.has(run.id)) this.#add(run);
     history.addLost(lost);
-    await Promise.all(adopted);
   }
 
   #add(ended: RunRecord): void {
-    const { history, queue, onEnded } = this.#deps;
+    const { history, onEnded } = this.#deps;
     const { id } = ended;
     const start = this.#startOf(id, ended.ordinal);
     start.expected = ended.isTraced ? ended.attempts : 0;
     if (start.events >= start.expected) this.#starts.delete(id);
-    // It is in the queue if a duplicate was answered with 202 meanwhile.
-    const run = { ...ended, firstBlock: start.firstBlock, isAccepted: queue.has(id) };
+    const run = { ...ended, firstBlock: start.firstBlock };
     if (history.isRecording) history.addRun(run);
     if (!history.isRecording || history.isFailing) this.#retain(run);
     onEnded(id);

@@ -101,9 +101,6 @@ export class RunDirectory {
     const record = invocations.find(id);
     let run = record === undefined ? await history.find(id) : runOf(record);
     if (remote !== undefined) run ??= (await remote.find(id)) ?? (await history.find(id));
-    // The service may have taken it over from its machine meanwhile.
-    const adopted = run === undefined ? invocations.find(id) : undefined;
-    if (adopted !== undefined) run = runOf(adopted);
     return run && this.#withEarlyPin(run);
   }
 

@@ -7,7 +7,7 @@ import type { RunMasking } from '../ports/masking.ts';
 import type { RunRecorder } from '../ports/run-history.ts';
 import { AssignedRuns } from '../runs/assigned-runs.ts';
 import { Assigner } from '../runs/assigner.ts';
-import { type DurableQueue, localSchedulers, type Schedulers } from '../runs/durable-queue.ts';
+import { localSchedulers, type Schedulers } from '../runs/durable-queue.ts';
 import type { InvocationRecord } from '../runs/invocation-record.ts';
 import type { InvocationService } from '../runs/invocation-service.ts';
 import type { KeptResponses } from '../runs/kept-responses.ts';
@@ -29,7 +29,6 @@ interface PlacementDependencies {
 }
 
 interface PlacedServices {
-  readonly queue: DurableQueue;
   readonly invocations: InvocationService;
   /** The record of a machine's run has arrived. */
   readonly onEnded: (id: InvocationId) => void;
@@ -63,9 +62,8 @@ export const onController = ({ cluster, responses }: PlacementDependencies): Run
 export function onAnyMachine(deps: PlacementDependencies): RunPlacement {
   const { cluster, history, masking, responses } = deps;
   const { machines, client, ports } = cluster;
-  const connect = ({ queue, invocations, onEnded }: PlacedServices): PlacedRuns => {
-    const adopt: InvocationService['adopt'] = (...run) => invocations.adopt(...run);
-    const remote = new RemoteRuns({ machines, history, queue, onEnded, adopt });
+  const connect = ({ invocations, onEnded }: PlacedServices): PlacedRuns => {
+    const remote = new RemoteRuns({ machines, history, onEnded });
     let reporter: RunReporter | undefined;
     const drain = async (): Promise<void> => reporter?.drain();
     return {
