@@ -8,6 +8,7 @@ import {
   type FunctionDrafter,
   type FunctionLoader,
   listening,
+  type MachineScaling,
   makeSpaceControl,
   refusalDuringUpgrade,
   ServiceList,
@@ -64,6 +65,7 @@ export interface ServicesDependencies {
   readonly cipher: Cipher;
   readonly endpoints: EndpointsAccess;
   readonly metrics: Metrics;
+  readonly scaling: Pick<MachineScaling, 'admit' | 'admitUnread'>;
   readonly nowMs: () => number;
   /** Wakes the schedules and the paused runs; by default Node's timers. */
   readonly timers?: Pick<Timers, 'after'> | undefined;
@@ -130,8 +132,8 @@ export function manageServices(deps: ServicesDependencies): ManagedServices {
     keepsValues: valueChanges !== undefined,
     settings: [outboundHosts, secrets],
     whenAble: () => Promise.all([cluster.whenWorkersJoined(), opened]),
-    refusalBySla: isMain ? (target) => metrics.scaling?.admit(target) : undefined,
-    refusalByLag: isMain ? (target) => metrics.scaling?.admitUnread(target) : undefined,
+    refusalBySla: isMain ? (target) => deps.scaling.admit(target) : undefined,
+    refusalByLag: isMain ? (target) => deps.scaling.admitUnread(target) : undefined,
     onSettled: (record) => metrics.countInvocation(record, isMain),
   });
   const record = (): (() => void) => {
