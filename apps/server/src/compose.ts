@@ -84,7 +84,7 @@ import { triggerRoutes } from './routes/triggers.ts';
 import { deletedRoute } from './routes/versions.ts';
 import { clusterStatusIn } from './spaces/cluster-status.ts';
 import { outboundSettingsOf } from './spaces/outbound-settings.ts';
-import { SpaceDirectory } from './spaces/space-directory.ts';
+import { ServerSpaces } from './spaces/server-spaces.ts';
 import type { EndpointsAccess } from './triggers/endpoints-access.ts';
 
 declare module 'fastify' {
@@ -187,7 +187,7 @@ function makeContext(
     dataDir: dependencies.keyFolder,
     givenKey: dependencies.secretsKey,
   });
-  const spaces = new SpaceDirectory(
+  const spaces = new ServerSpaces(
     {
       cluster,
       analyzeFunction,

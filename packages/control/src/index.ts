@@ -1,7 +1,6 @@
 /**
  * The control plane: the controller's services, and their counterparts on every machine.
  */
-export { BatchIntent } from './batches/batch-intent.ts';
 export { BundleImporter } from './batches/bundle-importer.ts';
 export { bundledDag, bundledFunction, bundledTrigger, byName } from './batches/bundled-bodies.ts';
 export { Copies, type Original } from './batches/copies.ts';
@@ -119,6 +118,14 @@ export { listening, type Service, ServiceList } from './service/service.ts';
 export { boundReached, boundsOf, SPACE_BOUNDS } from './service/space-bounds.ts';
 export { refusalDuringUpgrade, upgradeOf } from './service/upgrade.ts';
 export { following, makeSpaceControl, type SpaceControl } from './spaces/space-control.ts';
+export { SpaceDirectory } from './spaces/space-directory.ts';
+export { type ManagedServices, SpaceLife } from './spaces/space-life.ts';
+export {
+  CLASS_SPACE,
+  spaceNotFound,
+  type SpaceRecord,
+  storeOfSpace,
+} from './spaces/space-record.ts';
 export { RECORDS, TABLES } from './tables/all-tables.ts';
 export type {
   Invitation,
@@ -131,7 +138,7 @@ export type {
 } from './tables/class-records.ts';
 export { WRITE_RETRY_MS } from './tables/late-writes.ts';
 export type { ApiKey, SecretRecord } from './tables/records.ts';
-export { hasRecordsOf, Table, type TableCluster } from './tables/table.ts';
+export { Table, type TableCluster } from './tables/table.ts';
 export type { Trigger } from './tables/trigger-record.ts';
 export { isApiKeySecret } from './triggers/api-keys.ts';
 export {

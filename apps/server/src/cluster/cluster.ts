@@ -52,7 +52,7 @@ export interface Cluster extends ControlCluster, Pick<ServerRoles, 'ring' | 'com
   >;
   readonly signer: SessionTokenSigner;
   readonly eras: Eras;
-  readonly disk: Disk & Pick<DataFolder, 'refreshConditions' | 'requestPurge'>;
+  readonly disk: Disk & Pick<DataFolder, 'refreshConditions'>;
   /** Absent on an engine, and if the stores are in memory. */
   readonly folder?: DataFolder | undefined;
   readonly conditions: Conditions;
@@ -87,7 +87,6 @@ export interface Cluster extends ControlCluster, Pick<ServerRoles, 'ring' | 'com
 export const WITHOUT_FOLDER: Cluster['disk'] = {
   ...NO_DISK,
   refreshConditions: () => undefined,
-  requestPurge: () => Promise.resolve(),
 };
 
 /** The part of the status that this process knows without asking scheduler and storage nodes. */

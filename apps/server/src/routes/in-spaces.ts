@@ -10,7 +10,7 @@ import { type HttpAnswer, refuse } from '../http/answer.ts';
 import { type Endpoint, paramOf } from '../http/endpoint.ts';
 import { problemOf } from '../http/problem-document.ts';
 import { withContact } from '../spaces/contact.ts';
-import type { Admission } from '../spaces/space-directory.ts';
+import type { Admission } from '../spaces/server-spaces.ts';
 import type { SpaceServices } from '../spaces/space-services.ts';
 import type { ServerContext } from './server-context.ts';
 

@@ -6,14 +6,14 @@ import type { ClassHooks } from '../class/class-hooks.ts';
 import type { LessonStore } from '../lessons/lesson-store.ts';
 import type { Solutions } from '../lessons/solutions.ts';
 import type { Metrics } from '../metrics/metrics.ts';
-import type { SpaceDirectory } from '../spaces/space-directory.ts';
+import type { ServerSpaces } from '../spaces/server-spaces.ts';
 import type { SpaceServices } from '../spaces/space-services.ts';
 
 export interface ServerContext extends SpaceServices {
   readonly metrics: Metrics;
   /** Milliseconds since 1970. */
   readonly nowMs: () => number;
-  readonly spaces: SpaceDirectory;
+  readonly spaces: ServerSpaces;
   readonly signIns: SignIns;
   readonly classHooks: ClassHooks;
   readonly lessons: LessonStore;

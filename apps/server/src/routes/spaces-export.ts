@@ -2,10 +2,11 @@
  * The spaces' part of the class's export: the sources, DAGs and keys that closing deletes. They are read as
  * fast as the client takes them.
  */
+import { spaceNotFound } from '@stormglass/control';
 import { valueOf } from '@stormglass/core';
 import { StoreRefusal } from '@stormglass/runtime';
 import { scanKeys } from '../spaces/scan-keys.ts';
-import { type Space, spaceNotFound } from '../spaces/space.ts';
+import type { Space } from '../spaces/space.ts';
 import { dagDetailOf } from './dags.ts';
 import { functionDetailOf } from './functions.ts';
 import type { ServerContext } from './server-context.ts';

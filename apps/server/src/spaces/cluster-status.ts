@@ -4,12 +4,12 @@
 import type { ClusterStatus } from '@stormglass/contract';
 import type { InvocationId } from '@stormglass/core';
 import { statusOfCluster } from '../cluster/joint-status.ts';
-import type { SpaceDirectory } from './space-directory.ts';
+import type { ServerSpaces } from './server-spaces.ts';
 import type { SpaceServices } from './space-services.ts';
 
 export async function clusterStatusIn(
   { cluster, invocations }: SpaceServices,
-  spaces: SpaceDirectory,
+  spaces: ServerSpaces,
 ): Promise<ClusterStatus> {
   const status = await statusOfCluster(spaces.main.cluster, cluster);
   const isMain = cluster === spaces.main.cluster;

@@ -13,7 +13,7 @@ import type { Eras } from '../cluster/eras.ts';
 import type { DataFolder } from '../data/data-folder.ts';
 import { BACKUP_FOLDER } from '../data/folder-layout.ts';
 import type { HistoryFiles, Snapshot } from '../data/snapshot.ts';
-import type { SpaceDirectory } from './space-directory.ts';
+import type { ServerSpaces } from './server-spaces.ts';
 import type { Space } from './space.ts';
 
 /** The path of each of a history's files, and that of its copy. */
@@ -106,7 +106,7 @@ class HistoryCopier {
 export async function takeLiveBackup(
   folder: DataFolder,
   eras: Eras,
-  spaces: SpaceDirectory,
+  spaces: ServerSpaces,
 ): Promise<Readable> {
   const copier = new HistoryCopier(folder.path);
   let snapshot: Snapshot | undefined;

@@ -2,14 +2,14 @@
  * The hosts and secrets that the functions of a space may use. A space other than `main` also has the hosts
  * of `class`, so that the owner lists a service once for everybody.
  */
+import { CLASS_SPACE } from '@stormglass/control';
 import type { SpaceId } from '@stormglass/core';
 import { ignoreRefusal } from '@stormglass/runtime';
 import type { OutboundSettings } from '../outbound/server-outbound.ts';
-import type { SpaceDirectory } from './space-directory.ts';
-import { CLASS_SPACE } from './space-record.ts';
+import type { ServerSpaces } from './server-spaces.ts';
 
 export async function outboundSettingsOf(
-  spaces: SpaceDirectory,
+  spaces: ServerSpaces,
   id: SpaceId,
 ): Promise<OutboundSettings | undefined> {
   const space = spaces.findById(id);

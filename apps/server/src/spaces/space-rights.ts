@@ -2,8 +2,8 @@
  * Decides who may do what in a space (docs/spaces.md).
  */
 import { hasRole, type PersonDetail, type Problem } from '@stormglass/contract';
+import type { SpaceRecord } from '@stormglass/control';
 import { roleNeeded } from '../access/role-needed.ts';
-import type { SpaceRecord } from './space-record.ts';
 
 /** `change` includes running. `manage` sets the title and the people, or deletes the space. */
 export type SpaceAction = 'read' | 'change' | 'manage';

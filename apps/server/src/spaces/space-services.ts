@@ -10,6 +10,7 @@ import {
   listening,
   type MachineScaling,
   makeSpaceControl,
+  type ManagedServices,
   refusalDuringUpgrade,
   ServiceList,
   type SpaceControl,
@@ -72,13 +73,6 @@ export interface ServicesDependencies {
   readonly onBug: (error: unknown) => void;
 }
 
-export interface ManagedServices extends Pick<
-  SpaceControl,
-  'ofMachine' | 'ofController' | 'stopSchedules'
-> {
-  readonly services: SpaceServices;
-}
-
 /** Adds the services that only the HTTP API uses. */
 function withApiServices(
   deps: ServicesDependencies,
@@ -111,7 +105,7 @@ function withApiServices(
 }
 
 /** Gives the space's control services their adapters. Nothing happens until a list is started. */
-export function manageServices(deps: ServicesDependencies): ManagedServices {
+export function manageServices(deps: ServicesDependencies): ManagedServices<SpaceServices> {
   const { cluster, metrics, nowMs } = deps;
   const { startedAtMs: epochMs, whenLogged, log, space, valueChanges } = cluster;
   const isMain = space === MAIN_SPACE;

@@ -14,6 +14,8 @@ export interface Disk {
   readonly damaged: () => readonly string[];
   /** Names a damaged record and the remedy, for a refusal. */
   readonly describeDamage: (storeKey: string) => string;
+  /** Has the next start wipe what is left of deleted records. */
+  readonly requestPurge: (deletedSpace?: SpaceId) => Promise<void>;
   /** Removes damaged records for good. */
   readonly drop: (storeKeys: ReadonlySet<string>) => Promise<void>;
 }
@@ -23,6 +25,7 @@ export const NO_DISK: Disk = {
   reserve: () => undefined,
   damaged: () => [],
   describeDamage: (storeKey) => storeKey,
+  requestPurge: () => Promise.resolve(),
   drop: () => Promise.resolve(),
 };
 

@@ -2,56 +2,58 @@
  * The durable directory of spaces. `class` and the personal spaces exist without being created: their
  * records are stored at their first use, and after a delete they start again empty.
  */
-import { hasRole, type PersonDetail, type Problem } from '@stormglass/contract';
+import { hasRole, type PersonDetail } from '@stormglass/contract';
 import { MAIN_SPACE, type SpaceId } from '@stormglass/core';
 import { ignoreRefusal, StoreRefusal } from '@stormglass/runtime';
-import type { SignIns } from '../access/sign-ins.ts';
-import { HistoryThread } from '../history/history-thread.ts';
-import { problemOf } from '../http/problem-document.ts';
+import type { ControlCluster } from '../ports/cluster.ts';
 import { SpaceEraser } from './space-eraser.ts';
+import type { SpaceLife } from './space-life.ts';
 import {
   CLASS_SPACE,
   newRecord,
   RECORD_PREFIX,
-  recordCodec,
+  recordCodecOf,
   type SpaceRecord,
 } from './space-record.ts';
-import { refusalOf, type SpaceAction } from './space-rights.ts';
-import { Space, type SpaceDependencies, spaceNotFound } from './space.ts';
 
 const SHARED_SPACES_MAX = 1_000;
 const ABANDONED_SPACES_MAX = 500;
 const MAIN_RECORD: SpaceRecord = { id: MAIN_SPACE, name: MAIN_SPACE, kind: 'main', people: [] };
 
-export type Admission =
-  | { readonly ok: true; readonly space: Space }
-  | { readonly ok: false; readonly problem: Problem };
+/** The people who are signed in. */
+interface People {
+  readonly find: (person: string) => PersonDetail | undefined;
+  readonly invited: () => readonly PersonDetail[];
+}
 
-export class SpaceDirectory {
+type MakeSpace<Space> = (record: SpaceRecord, isStored: boolean) => Space;
+
+export class SpaceDirectory<Space extends SpaceLife<unknown>> {
   readonly main: Space;
-  readonly #deps: SpaceDependencies;
-  readonly #signIns: SignIns;
+  readonly #cluster: ControlCluster;
+  readonly #people: People;
+  readonly #makeSpace: MakeSpace<Space>;
+  readonly #erasing = new AbortController();
   readonly #eraser: SpaceEraser;
   readonly #byName = new Map<string, Space>();
   readonly #listeners = new Set<() => void>();
 
-  constructor(deps: SpaceDependencies, signIns: SignIns) {
-    this.main = new Space(deps, MAIN_RECORD, true);
+  constructor(cluster: ControlCluster, people: People, makeSpace: MakeSpace<Space>) {
+    this.main = makeSpace(MAIN_RECORD, true);
     this.#byName.set(MAIN_SPACE, this.main);
-    // The history of `main` keeps a thread to itself.
-    this.#deps = { ...deps, historyThread: new HistoryThread() };
-    this.#signIns = signIns;
-    this.#eraser = new SpaceEraser(deps.logger);
+    this.#cluster = cluster;
+    this.#people = people;
+    this.#makeSpace = makeSpace;
+    this.#eraser = new SpaceEraser(cluster.ports, this.#erasing.signal);
   }
 
   /** Starts `main` and loads the other records. Interrupted deletes go on in the background. */
   async load(): Promise<void> {
     await this.main.resume();
     const range = { prefix: RECORD_PREFIX, limit: Number.MAX_SAFE_INTEGER };
-    const stored = await this.#deps.cluster.ownStore.scan(range);
-    const spaces = stored.map(
-      ({ bytes }) => new Space(this.#deps, recordCodec.decode(bytes), true),
-    );
+    const stored = await this.#cluster.ownStore.scan(range);
+    const codec = recordCodecOf(this.#cluster.ports);
+    const spaces = stored.map(({ bytes }) => this.#makeSpace(codec.decode(bytes), true));
     const live = spaces.filter(({ record }) => record.isDeleted !== true);
     for (const space of live) this.#byName.set(space.record.name, space);
     await Promise.all(live.map((space) => space.resume().catch(ignoreRefusal)));
@@ -61,11 +63,9 @@ export class SpaceDirectory {
   find(name: string): Space | undefined {
     const known = this.#byName.get(name);
     if (known !== undefined) return known;
-    if (name === CLASS_SPACE) return this.#add(newRecord({ name, kind: 'class' }));
+    if (name === CLASS_SPACE) return this.#add({ name, kind: 'class' });
     const holder = this.#editors().find(({ space }) => space === name)?.person;
-    return holder === undefined
-      ? undefined
-      : this.#add(newRecord({ name, kind: 'personal', holder }));
+    return holder === undefined ? undefined : this.#add({ name, kind: 'personal', holder });
   }
 
   findById(id: SpaceId): Space | undefined {
@@ -78,13 +78,6 @@ export class SpaceDirectory {
     return [...names].flatMap((name) => this.find(name) ?? []);
   }
 
-  admit(caller: PersonDetail, name: string, action: SpaceAction): Admission {
-    const space = this.find(name);
-    if (space === undefined) return { ok: false, problem: problemOf(spaceNotFound(name)) };
-    const problem = refusalOf(caller, space.record, action);
-    return problem === undefined ? { ok: true, space } : { ok: false, problem };
-  }
-
   /** Creates a shared space under a name that is free. */
   async create(name: string, fields: Partial<SpaceRecord>): Promise<Space> {
     if (this.all().filter(({ record }) => record.kind === 'shared').length >= SHARED_SPACES_MAX) {
@@ -92,7 +85,7 @@ export class SpaceDirectory {
       throw new StoreRefusal({ type: 'space-full', limit: 'spaces', detail });
     }
     // Requests find the space before it is stored, and its creator must not be a stranger to it then.
-    const space = this.#add(newRecord({ name, kind: 'shared', holder: fields.holder }));
+    const space = this.#add({ name, kind: 'shared', holder: fields.holder });
     try {
       await space.update(fields);
     } catch (error) {
@@ -136,13 +129,11 @@ export class SpaceDirectory {
     const isJoined = ({ record }: Space): boolean =>
       record.holder === person || record.people.includes(person);
     const joined = this.#personal().filter(isJoined);
-    const usageOf = await this.#deps.cluster.client.usageOfAll(
-      joined.map(({ record }) => record.id),
-    );
+    const usageOf = await this.#cluster.client.usageOfAll(joined.map(({ record }) => record.id));
     // Only now, because people may have been added or spaces deleted while storage was asked.
     const personal = this.#personal();
     const abandoned = personal.filter(({ record }) =>
-      this.peopleOf(record).every((id) => this.#signIns.find(id)?.role === 'owner'),
+      this.peopleOf(record).every((id) => this.#people.find(id)?.role === 'owner'),
     );
     const unwanted = abandoned.filter((space) => {
       if (!joined.includes(space)) return false;
@@ -159,7 +150,7 @@ export class SpaceDirectory {
   /** The ids of a space's people who are still in the class, its holder first. */
   peopleOf({ holder, people }: SpaceRecord): string[] {
     const ids = new Set(holder === undefined ? people : [holder, ...people]);
-    return [...ids].filter((id) => this.#signIns.find(id) !== undefined);
+    return [...ids].filter((id) => this.#people.find(id) !== undefined);
   }
 
   /** Calls back when a space was deleted or its people have changed. */
@@ -168,7 +159,7 @@ export class SpaceDirectory {
   };
 
   async close(): Promise<void> {
-    this.#eraser.close();
+    this.#erasing.abort();
     await Promise.all(Array.from(this.#byName.values(), (space) => space.close()));
   }
 
@@ -177,11 +168,12 @@ export class SpaceDirectory {
   }
 
   #editors(): readonly PersonDetail[] {
-    return this.#signIns.invited().filter((person) => hasRole(person, 'edit'));
+    return this.#people.invited().filter((person) => hasRole(person, 'edit'));
   }
 
-  #add(record: SpaceRecord): Space {
-    const space = new Space(this.#deps, record, false);
+  #add(fields: Parameters<typeof newRecord>[1]): Space {
+    const record = newRecord(this.#cluster.ports, fields);
+    const space = this.#makeSpace(record, false);
     this.#byName.set(record.name, space);
     return space;
   }
