@@ -121,6 +121,8 @@ export interface AppDependencies {
   readonly telemetry?: TelemetrySettings | undefined;
   /** If absent, no history is recorded. */
   readonly history?: HistorySettings | undefined;
+  /** Whether the controller's store keeps the history, because the next controller lacks this one's files. */
+  readonly mirrorsHistory?: boolean;
   /** For the history of `main`; by default a new one. */
   readonly historyThread?: HistoryThread;
   /** Milliseconds since 1970; by default the cluster's time. */
@@ -193,6 +195,7 @@ function makeContext(
       analyzeFunction,
       loadBuilder,
       history,
+      mirrorsHistory: dependencies.mirrorsHistory === true,
       ...(dependencies.historyThread && { historyThread: dependencies.historyThread }),
       endpoints,
       cipher,

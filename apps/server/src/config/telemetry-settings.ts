@@ -13,6 +13,8 @@ export interface TelemetrySettings {
   readonly batchSpansMax: string | undefined;
   readonly queueSpansMax: string | undefined;
   readonly exportTimeoutMs: string | undefined;
+  /** The member of a cluster that exports. A single server is known by its process. */
+  readonly machine?: string;
 }
 
 /** `undefined` if no traces are to be exported. A wrong value stops no start, as OpenTelemetry asks. */

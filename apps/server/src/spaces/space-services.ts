@@ -62,6 +62,7 @@ export interface ServicesDependencies {
   readonly loadBuilder: LoadBuilder;
   /** If absent, no history is recorded. */
   readonly history: HistorySettings | undefined;
+  readonly mirrorsHistory: boolean;
   readonly historyThread?: HistoryThread;
   readonly cipher: Cipher;
   readonly endpoints: EndpointsAccess;
@@ -112,7 +113,7 @@ export function manageServices(deps: ServicesDependencies): ManagedServices<Spac
   const history: RunHistory = new RunHistory({
     epochMs,
     thread: deps.historyThread,
-    engine: cluster.machines.isAlone ? undefined : { store: cluster.ownStore, nowMs },
+    engine: deps.mirrorsHistory ? { store: cluster.ownStore, nowMs } : undefined,
     onRecorded: (ids) => control.invocations.release(ids),
     onCondition: (detail) => cluster.conditions.set('history-unavailable', detail),
   });

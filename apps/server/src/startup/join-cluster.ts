@@ -112,8 +112,13 @@ export async function joinCluster(
         },
       };
     };
-    const historyThread = new HistoryThread();
-    return { settings: { endpoints: ports, metrics, machineHistory, historyThread }, open };
+    const settings = {
+      ...{ endpoints: ports, metrics, machineHistory },
+      historyThread: new HistoryThread(),
+      mirrorsHistory: true,
+      telemetry: config.telemetry && { ...config.telemetry, machine: machines.self },
+    };
+    return { settings, open };
   };
   return { cluster, options, folder: joined.scratchFolder, frontOf };
 }

@@ -22,7 +22,7 @@ import {
 export interface Front {
   readonly settings: Pick<
     AppDependencies,
-    'endpoints' | 'metrics' | 'machineHistory' | 'historyThread'
+    'endpoints' | 'metrics' | 'machineHistory' | 'historyThread' | 'mirrorsHistory' | 'telemetry'
   >;
   /** Call when the app is ready. The service closes the app. */
   readonly open: (app: FastifyInstance) => Promise<Omit<Service, 'cluster'>>;

@@ -58,7 +58,6 @@ function makeProvider(
   settings: TelemetrySettings,
   logger: Logger,
   idGenerator: RunIds,
-  machine: string | undefined,
 ): TracerProvider | string {
   const { url, protocol } = settings;
   const Exporter = EXPORTERS.get(protocol);
@@ -83,7 +82,7 @@ function makeProvider(
   const service = {
     'service.name': 'stormglass',
     'service.version': releaseOf(),
-    'service.instance.id': `${hostname()}/${machine ?? process.pid}`,
+    'service.instance.id': `${hostname()}/${settings.machine ?? process.pid}`,
   };
   const resource = defaultResource()
     .merge(resourceFromAttributes(service))
@@ -100,12 +99,7 @@ export function exportTraces(
 ): () => Promise<void> {
   const { router, startedAtMs, whenLogged, machines } = cluster;
   const ids = new RunIds();
-  const provider = makeProvider(
-    settings,
-    logger,
-    ids,
-    machines.isAlone ? undefined : machines.self,
-  );
+  const provider = makeProvider(settings, logger, ids);
   if (typeof provider === 'string') {
     logger.error(`${provider}, so no traces are exported`);
     return () => Promise.resolve();

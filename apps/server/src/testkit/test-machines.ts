@@ -163,7 +163,7 @@ export async function startTestMachines(count: number, { hasHistory = true } = {
     const cluster = await joinCluster(engine);
     const path = join(folder, cluster.machines.self, 'history.sqlite');
     const history = hasHistory ? { path, bytesMax: 16 * 1024 * 1024 } : undefined;
-    const app = await buildApp({ ...TEST_SETTINGS, history, cluster });
+    const app = await buildApp({ ...TEST_SETTINGS, history, mirrorsHistory: true, cluster });
     void app.whenControlling.then(() => (controller = app));
     const send: TestApp['send'] = async (method, url, body, headers = {}) => {
       const to =

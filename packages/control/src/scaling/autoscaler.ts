@@ -259,12 +259,12 @@ export class Autoscaler {
     const { wanted, why, actions, unmet } = this.#plan(load, this.#judge(load));
     this.#why = why;
     if (actions.length > 0) this.#decided = wanted;
-    if (this.#decided !== undefined) this.#records.saveWanted(this.#decided).catch(this.#warn);
-    if (actions.length === 0) return;
     for (const action of actions) this.#note({ ...action, at: this.#now(), wanted });
     const { cluster } = this.#deps;
     // Nothing follows the plan of a single server, and its released viewers would get a gap under load.
     if (cluster.machines.isAlone) return;
+    if (this.#decided !== undefined) this.#records.saveWanted(this.#decided).catch(this.#warn);
+    if (actions.length === 0) return;
     const total = (part: keyof Report['pool']): number =>
       this.#machines.values().reduce((sum, { pool }) => sum + pool[part], 0);
     const snapshot = {

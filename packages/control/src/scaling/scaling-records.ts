@@ -74,9 +74,7 @@ export class ScalingRecords {
   }
 
   async saveWanted(wanted: number): Promise<void> {
-    const { isAlone, view } = this.#cluster.machines;
-    if (isAlone) return;
-    const { generation } = view();
+    const { generation } = this.#cluster.machines.view();
     const saved = this.#wanted.get(KEY);
     if (saved?.wanted === wanted && saved.generation === generation) return;
     await this.#change(this.#wanted, () => succeed([[KEY, { wanted, generation }]]));
