@@ -122,9 +122,11 @@ export { SpaceDirectory } from './spaces/space-directory.ts';
 export { type ManagedServices, SpaceLife } from './spaces/space-life.ts';
 export {
   CLASS_SPACE,
+  SPACE_DATA_PREFIX,
   spaceNotFound,
   type SpaceRecord,
   storeOfSpace,
+  storePrefixOf,
 } from './spaces/space-record.ts';
 export { RECORDS, TABLES } from './tables/all-tables.ts';
 export type {
