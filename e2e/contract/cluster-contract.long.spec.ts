@@ -7,7 +7,6 @@ import { once } from 'node:events';
 import { readdirSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
-import { text } from 'node:stream/consumers';
 import { expect, test } from '@playwright/test';
 import { LocalCommand } from '../cluster/local-command.ts';
 import { withoutPostgres } from '../cluster/test-engine.ts';
@@ -29,11 +28,11 @@ test('the quick contract tests pass through the port of cluster local', async ()
     const run = spawn(process.execPath, [PLAYWRIGHT, 'test', ...options, output, ...QUICK_SPECS], {
       cwd: join(import.meta.dirname, '..'),
       env: { ...process.env, STORMGLASS_E2E_CLUSTER: command.url },
-      stdio: ['ignore', 'pipe', 'inherit'],
+      stdio: 'inherit',
     });
-    const [report] = await Promise.all([text(run.stdout), once(run, 'exit')]);
-    expect(run.exitCode, report).toBe(0);
-    expect(report).toMatch(/\d+ passed/u);
+    await once(run, 'exit');
+    // Playwright also fails if it finds no test.
+    expect(run.exitCode, 'The report above names the tests that have failed').toBe(0);
   } finally {
     await command.dispose();
   }
