@@ -397,7 +397,7 @@ function servicesOfController(
     { stop: () => stopExport?.() },
     { stop: () => classroom.shutDown() },
     { start: (term) => autoscaler.start(term) },
-    { start: () => compactions.watch(), stop: () => compactions.close() },
+    { start: (term) => compactions.watch(term) },
   ];
 }
 

@@ -115,6 +115,7 @@ export { fewAtATime } from './service/few-at-a-time.ts';
 export { isRecord, isReference, shown } from './service/json-values.ts';
 export { mapInSlices } from './service/map-in-slices.ts';
 export { originOf } from './service/origin.ts';
+export { repeat, sleep } from './service/repeat.ts';
 export { listening, type Service, ServiceList } from './service/service.ts';
 export { boundReached, boundsOf, SPACE_BOUNDS } from './service/space-bounds.ts';
 export { refusalDuringUpgrade, upgradeOf } from './service/upgrade.ts';

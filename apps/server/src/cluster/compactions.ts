@@ -3,10 +3,9 @@
  * on the controller; the compaction itself is the runtime's (docs/protocol.md#compaction).
  */
 import type { Compaction } from '@stormglass/contract';
-import { refusalDuringUpgrade } from '@stormglass/control';
+import { refusalDuringUpgrade, repeat, sleep } from '@stormglass/control';
 import { fail, MAIN_SPACE, type Result } from '@stormglass/core';
-import { nodeTimers } from '@stormglass/node';
-import { type Cancel, COMPACTION_GRACE_MS } from '@stormglass/runtime';
+import { COMPACTION_GRACE_MS } from '@stormglass/runtime';
 import type { Logger } from 'pino';
 import type { Cluster } from './cluster.ts';
 import { askAllMachines, LONGEST_ATTEMPT, PREPARE_COMPACTION } from './machine-calls.ts';
@@ -33,8 +32,7 @@ export class Compactions {
   #underWay: Promise<Result<Compaction>> | undefined;
   #dueSinceMs: number | undefined;
   #notBeforeMs = 0;
-  #cancelCheck: Cancel | undefined;
-  #isClosed = false;
+  #term: AbortSignal | undefined;
 
   constructor(options: CompactionsOptions) {
     this.#options = options;
@@ -48,14 +46,13 @@ export class Compactions {
     return this.#underWay;
   }
 
-  /** Calls {@link check} at intervals, until {@link close}. */
-  watch(): void {
-    if (this.#isClosed) return;
-    this.#cancelCheck = nodeTimers.after(CHECK_MS, () => {
-      void this.check()
-        .catch((err: unknown) => this.#options.logger.error({ err }, 'bug'))
-        .then(() => this.watch());
-    });
+  /** Calls {@link check} at intervals, until the term ends. */
+  watch(term: AbortSignal): void {
+    this.#term = term;
+    const { timers, onBug } = this.#options.cluster.ports;
+    const scope = { timers, signal: term };
+    const check = (): Promise<void> => this.check().catch(onBug);
+    void sleep(scope, CHECK_MS).then(() => repeat(scope, check, CHECK_MS));
   }
 
   /** Compacts if that is due, and the moment is good or has been awaited for a day. */
@@ -72,13 +69,12 @@ export class Compactions {
     const serving = cluster.machines.view().machines.filter(({ state }) => state !== 'joining');
     const isCalm =
       longest.length >= serving.length && longest.every((ms) => ms < COMPACTION_GRACE_MS);
-    if (this.#isClosed || (!isCalm && nowMs() - this.#dueSinceMs < PATIENCE_MS)) return;
+    if (this.#isOver || (!isCalm && nowMs() - this.#dueSinceMs < PATIENCE_MS)) return;
     if (!(await this.compact()).ok) this.#notBeforeMs = nowMs() + RETRY_MS;
   }
 
-  close(): void {
-    this.#isClosed = true;
-    this.#cancelCheck?.();
+  get #isOver(): boolean {
+    return this.#term?.aborted === true;
   }
 
   async #isDue(): Promise<boolean> {
@@ -100,7 +96,7 @@ export class Compactions {
     const refusal = this.#refusal();
     if (refusal !== undefined) return fail(refusal);
     await askAllMachines(cluster, PREPARE_COMPACTION, null);
-    if (this.#isClosed) return fail({ type: 'unavailable', detail: 'The server stops.' });
+    if (this.#isOver) return fail({ type: 'unavailable', detail: 'The server stops.' });
     const result = await cluster.compactor.compact();
     if (result.ok) logger.info(result.value, 'the cluster was compacted');
     else logger.warn(result.failure.detail);
