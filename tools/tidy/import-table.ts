@@ -781,6 +781,7 @@ const appZones: readonly Zone[] = [
     own: [
       /^tools\/test\/browsers\.mjs$/u,
       findPostgres,
+      /^tools\/bench\/harness\/(?:api-steps|child-server|process-tree)\.ts$/u,
       /^packages\/node\/src\/(?:free-port|stores\/local-postgres)\.ts$/u,
     ],
     outside: [
@@ -801,6 +802,7 @@ const appZones: readonly Zone[] = [
 
 const benchPackages = [
   ...domainPackages,
+  '@stormglass/client',
   '@stormglass/node',
   '@stormglass/simulator',
   '@stormglass/simulator/',
