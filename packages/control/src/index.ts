@@ -1,7 +1,6 @@
 /**
  * The control plane: the controller's services, and their counterparts on every machine.
  */
-export { BatchIntent } from './batches/batch-intent.ts';
 export { BundleImporter } from './batches/bundle-importer.ts';
 export { bundledDag, bundledFunction, bundledTrigger, byName } from './batches/bundled-bodies.ts';
 export { Copies, type Original } from './batches/copies.ts';
@@ -32,7 +31,7 @@ export { ReplacedBudget } from './log/replaced-budget.ts';
 export type { RunSummary } from './log/run-summaries.ts';
 export { SharedLog } from './log/shared-log.ts';
 export { Calls } from './ports/calls.ts';
-export type { ControlCluster } from './ports/cluster.ts';
+export { type ControlCluster, type Disk, NO_DISK } from './ports/cluster.ts';
 export type { Endpoints } from './ports/endpoints.ts';
 export { type EngineStatus, MachineEnded, type Machines } from './ports/machines.ts';
 export type { RunMasking, Unrecorded } from './ports/masking.ts';
@@ -119,10 +118,21 @@ export { fewAtATime } from './service/few-at-a-time.ts';
 export { isRecord, isReference, shown } from './service/json-values.ts';
 export { mapInSlices } from './service/map-in-slices.ts';
 export { originOf } from './service/origin.ts';
+export { repeat, sleep } from './service/repeat.ts';
 export { listening, type Service, ServiceList } from './service/service.ts';
 export { boundReached, boundsOf, SPACE_BOUNDS } from './service/space-bounds.ts';
 export { refusalDuringUpgrade, upgradeOf } from './service/upgrade.ts';
 export { following, makeSpaceControl, type SpaceControl } from './spaces/space-control.ts';
+export { SpaceDirectory } from './spaces/space-directory.ts';
+export { type ManagedServices, SpaceLife } from './spaces/space-life.ts';
+export {
+  CLASS_SPACE,
+  SPACE_DATA_PREFIX,
+  spaceNotFound,
+  type SpaceRecord,
+  storeOfSpace,
+  storePrefixOf,
+} from './spaces/space-record.ts';
 export { RECORDS, TABLES } from './tables/all-tables.ts';
 export type {
   Invitation,
@@ -135,7 +145,7 @@ export type {
 } from './tables/class-records.ts';
 export { WRITE_RETRY_MS } from './tables/late-writes.ts';
 export type { ApiKey, SecretRecord } from './tables/records.ts';
-export { hasRecordsOf, Table, type TableCluster } from './tables/table.ts';
+export { Table, type TableCluster } from './tables/table.ts';
 export type { Trigger } from './tables/trigger-record.ts';
 export { isApiKeySecret } from './triggers/api-keys.ts';
 export { deliverNotes, type InSpace } from './triggers/note-delivery.ts';
