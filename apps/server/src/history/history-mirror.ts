@@ -4,7 +4,7 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type InvocationId, oneAtATime } from '@stormglass/core';
-import { type Store, StoreRefusal } from '@stormglass/runtime';
+import { isNoteId, type Store, StoreRefusal } from '@stormglass/runtime';
 import type { BirpcReturn } from 'birpc';
 import * as z from 'zod';
 import {
@@ -116,7 +116,10 @@ export class HistoryMirror {
     if (this.#isComplete || UNGATED.has(method)) return true;
     const oldest = this.#oldest;
     if (oldest === undefined) return false;
-    const isLoaded = (id: InvocationId): boolean => id > oldest.lastRun;
+    // The id of a note may be in any block. `known` must not hold up a new controller, and a run that it misses
+    // still has its idempotency record.
+    const isLoaded = (id: InvocationId): boolean =>
+      isNoteId(id) ? method === 'known' : id > oldest.lastRun;
     return (
       runsRead(method, args)?.every(isLoaded) ?? (firstBlockRead(method, args) ?? 0) >= oldest.id
     );
