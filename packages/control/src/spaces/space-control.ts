@@ -131,7 +131,7 @@ function makeRunServices(deps: SpaceControlDependencies, catalog: Catalog, signa
     if (history.isRecording) runs.onAdded(id);
     else invocations.release([id]);
   };
-  const placed = connect({ queue, invocations, onEnded });
+  const placed = connect({ invocations, onEnded });
   const runs: RunDirectory = new RunDirectory({
     ...deps,
     ...{ invocations, store, onBug },
