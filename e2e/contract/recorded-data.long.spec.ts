@@ -272,7 +272,7 @@ testRecorded('format 10: a named export, and a function behind an adapter', 10, 
 // The run waits at `first`, for a year, and has the value of `second`. `ship` has been replaced since it began.
 // A started run was suspended for another half minute.
 testRecorded('format 11: a suspended run, a start and a key trigger', 11, async (api) => {
-  const [{ invocation }] = (await read(api, 'invocations?dag=approval')).invocations;
+  const invocation = 'imy8c8wf1qgdxm';
   await api.http.send('POST', `/api/v1/invocations/${invocation}/resume`, { node: 'first' });
   expect(await api.awaitInvocation(invocation)).toMatchObject({ result: 'tea: early' });
   expect((await api.key('asked')).value).toBe(1);

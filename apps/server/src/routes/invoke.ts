@@ -291,7 +291,9 @@ const placeOf = (
 ): Pick<Endpoint, 'on' | 'needsController'> => ({
   on: 'any',
   needsController: ({ name, headers: { prefer } }) =>
-    hasPreference(prefer?.toString(), 'respond-async') || !catalog.of(kind).follow(name) || (kind === 'dag' && mayWait(catalog, name)),
+    hasPreference(prefer?.toString(), 'respond-async') ||
+    !catalog.of(kind).follow(name) ||
+    (kind === 'dag' && mayWait(catalog, name)),
 });
 
 export function invokeRoutes(context: ServerContext): readonly Endpoint[] {

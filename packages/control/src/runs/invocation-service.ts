@@ -601,7 +601,9 @@ export class InvocationService {
     let answer: InvocationAnswer;
     let first: InvocationAnswer | undefined;
     try {
-      let reply = await (queue.has(id) ? this.#runAccepted(run, recorded) : this.#runForCaller(run));
+      let reply = await (queue.has(id)
+        ? this.#runAccepted(run, recorded)
+        : this.#runForCaller(run));
       queue.dispatch();
       if (this.waits.isActive(id)) {
         reply = await this.waits.onAnswer(id, reply);

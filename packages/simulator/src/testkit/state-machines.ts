@@ -171,7 +171,10 @@ export function dagsOfMachine(name: string, machine: Machine): readonly Scenario
       { id: 'loop', dag: `${name}-states`, repeat },
       { id: 'leave', function: 'leave' },
     ],
-    edges: [{ from: 'first', to: 'loop', parameter: 'from' }, { from: 'loop', to: 'leave', parameter: 'end', value: 'result.trail' }],
+    edges: [
+      { from: 'first', to: 'loop', parameter: 'from' },
+      { from: 'loop', to: 'leave', parameter: 'end', value: 'result.trail' },
+    ],
   };
   return [...dags, { name: `${name}-states`, nodes, edges }, whole];
 }

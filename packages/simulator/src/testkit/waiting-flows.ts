@@ -79,7 +79,9 @@ function drawDag(
     const ports = node.wait === undefined ? ['a', 'b'] : ['question'];
     for (const parameter of [...ports.filter((port) => port !== node.each), undefined]) {
       if (!drawChance(random, 0.45)) continue;
-      const when = drawChance(random, 0.5) ? undefined : drawOne(random, ['result > 30', 'else', 'error']);
+      const when = drawChance(random, 0.5)
+        ? undefined
+        : drawOne(random, ['result > 30', 'else', 'error']);
       const { id: from } = drawOne(random, nodes);
       edges.push({ from, to: node.id, parameter, when, ...(when === 'error' && { value: '0' }) });
       if (when !== 'error' && drawChance(random, 0.5))
