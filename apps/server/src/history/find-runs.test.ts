@@ -122,3 +122,16 @@ test('two filters are at most a few times the work of the cheaper one', () => {
     expect.soft(ratio, JSON.stringify(filter)).toBeLessThan(filter.stale ? 8 : 5);
   }
 });
+
+test('a run whose id holds no time is found, and keeps the bounds of its block narrow', () => {
+  const idOf = (at: number): string => `s${String((at * 7) % 20).padStart(18, '0')}`;
+  const runs = Array.from({ length: 40 }, (_, at): PlannedRun => ({
+    ...{ dag: 'd', arguments: {}, reads: [] },
+    ...(at % 2 === 1 && { id: idOf((at - 1) / 2) }),
+  }));
+  const store = fillHistory(runs, 4)();
+  expect([store.find(idOf(3))?.block, store.find('r000000038')?.block]).toEqual([2, 10]);
+  const ids = [idOf(19), 'r000000002'];
+  expect(store.known([...ids, `s${'z'.repeat(18)}`])).toEqual(ids);
+  expect(store.database.value('SELECT max(max_id) FROM blocks')).toBe('r000000038');
+});

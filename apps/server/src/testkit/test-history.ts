@@ -8,6 +8,7 @@ import { OpenBlock } from '../history/block.ts';
 import { Database } from '../history/database.ts';
 
 export interface PlannedRun {
+  readonly id?: string;
   readonly dag: string;
   readonly arguments: unknown;
   readonly reads: readonly string[];
@@ -88,7 +89,7 @@ export function fillHistory(runs: readonly PlannedRun[], runsPerBlock: number) {
   };
   for (const [at, run] of runs.entries()) {
     const { dag, reads, writes = [], endsAfter = 0, readsAfter = 0 } = run;
-    const id = `r${String(at).padStart(9, '0')}`;
+    const { id = `r${String(at).padStart(9, '0')}` } = run;
     const first = 1 + Math.floor(at / runsPerBlock);
     blockAt(first).addStart(id);
     emit(first, { kind: 'invocation.started', invocation: id, attempt: 1 });

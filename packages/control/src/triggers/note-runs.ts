@@ -74,6 +74,8 @@ export class NoteRuns {
   readonly #slots = new Map<string, Slot>();
   /** Of the notes that wait for room, only the first asks again. */
   readonly #inTurn = oneAtATime();
+  /** A request counts against a space's room while it is saved, also one that is then suspended. */
+  readonly #admitted: <T>(work: () => Promise<T>) => Promise<T>;
   readonly #submitting = new Set<Promise<unknown>>();
   readonly #started = Promise.withResolvers<Scope>();
   #waiting = 0;
@@ -81,6 +83,7 @@ export class NoteRuns {
 
   constructor(deps: NoteRunsDependencies) {
     this.#deps = deps;
+    this.#admitted = deps.cluster.space === MAIN_SPACE ? (work) => work() : oneAtATime();
   }
 
   /** Call when the triggers are loaded, and the accepted invocations resumed. */
@@ -176,8 +179,9 @@ export class NoteRuns {
   /** Resolves with true once the note needs no further try, and with false if the scope ends first. */
   async #submit(scope: Scope, note: Note): Promise<boolean> {
     const attempt = async (): Promise<true | undefined> => {
-      if (scope.signal.aborted) return undefined;
-      const tried = this.#try(scope, note).catch((error: unknown) => void failureOfRefusal(error));
+      const tried = this.#admitted(() => this.#try(scope, note)).catch(
+        (error: unknown) => void failureOfRefusal(error),
+      );
       this.#submitting.add(tried);
       try {
         return await tried;
@@ -198,6 +202,7 @@ export class NoteRuns {
 
   async #try(scope: Scope, note: Note): Promise<true | undefined> {
     const { triggers, invocations } = this.#deps;
+    if (scope.signal.aborted) return undefined;
     const { id, depth } = note;
     const plan = note.kind === 'start' ? this.#planOfStart(note) : this.#planOfChange(note);
     if (plan === undefined) {

@@ -1,0 +1,143 @@
+// Runs that `cloud.start` or a change of a key leads to, through the API.
+import { SPACE_LIMITS, START_LIMITS } from '@stormglass/core';
+import { expect, onTestFinished, test } from 'vitest';
+import { makeTestApp } from '../testkit/test-app.ts';
+import { makeTestClass } from '../testkit/test-class.ts';
+import { startTestCluster } from '../testkit/test-cluster.ts';
+
+const STARTING = `export default async (cloud, name, values, at = undefined, times = 1) => {
+  await cloud.put('written', 'before');
+  const ids = Array.from({ length: times }, () => cloud.start(name, values, { at }));
+  return (await Promise.all(ids)).at(-1);
+}`;
+/** A run for the value `held` goes on until the key `free` is written. */
+const MIRRORING = `export default async (cloud, change) => {
+  while (change.value === 'held' && !(await cloud.get('free'))) await cloud.sleep(1);
+  return change;
+}`;
+
+async function start(restarts?) {
+  const cluster = await startTestCluster({ restarts });
+  const server = await makeTestApp({ cluster });
+  onTestFinished(() => server.app.close());
+  const send = async (method, path: string, body?: unknown) => {
+    const answer = await server.send(method, `/api/v1/${path}`, body);
+    return { code: answer.statusCode, ...(answer.body === '' ? {} : answer.json()) };
+  };
+  const put = async (path: string, body: unknown) =>
+    expect(await send('PUT', path, body)).not.toHaveProperty('detail');
+  if (restarts === undefined) {
+    await put('functions/starter', { source: STARTING });
+    await put('functions/reads', { source: `export default (cloud, key) => cloud.get(key)` });
+    await put('functions/mirror', { source: MIRRORING });
+  }
+  /** Oldest first. */
+  const runsOf = async (trigger: string) =>
+    (await send('GET', `invocations?trigger=${trigger}`)).invocations.toReversed();
+  return {
+    ...{ cluster, server, send, put, runsOf },
+    invoke: (args: object) => send('POST', 'functions/starter/invocations', { arguments: args }),
+    untilStatuses: (trigger: string, statuses: readonly string[]) =>
+      expect
+        .poll(async () => (await runsOf(trigger)).map(({ status }) => status), {
+          interval: 5,
+          timeout: 20_000,
+        })
+        .toEqual(statuses),
+  };
+}
+
+test('a started run is found at once, names its starter, and can be cancelled until its time', async () => {
+  const { send, put, invoke } = await start();
+  const nodes = [{ id: 'n', function: 'reads' }];
+  await put('dags/d', { nodes, edges: [], consistency: 'causal' });
+  const values = { key: 'written' };
+  const { invocation: startedBy, result: id } = await invoke({ name: 'd', values });
+  expect(await send('GET', `invocations/${id}?wait=10000`)).toMatchObject({
+    ...{ startedBy, dag: 'd', consistency: 'causal' },
+    ...{ status: 'succeeded', result: 'before' },
+  });
+  expect((await invoke({ name: 'reads', values: {} })).detail).toMatch(/needs a value for key/u);
+
+  const at = new Date(Date.now() + 3_600_000).toISOString();
+  const { result: later } = await invoke({ name: 'reads', values, at });
+  expect(await send('GET', `invocations/${later}`)).toMatchObject({
+    status: 'suspended',
+    waits: [],
+  });
+  expect(await send('DELETE', `invocations/${later}`)).toMatchObject({ status: 'cancelled' });
+});
+
+test('changes during a key’s run become one further run, also over a restart', async () => {
+  const first = await start();
+  await first.put('triggers/t', { function: 'mirror', key: { prefix: 'order:' } });
+  await first.put('keys/order:1', { value: 'held' });
+  await first.untilStatuses('t', ['running']);
+  await first.server.app.close();
+  const { put, send, runsOf, untilStatuses } = await start(first.cluster);
+  await untilStatuses('t', ['running']);
+  await put('keys/order:2', { value: 'other' });
+  await untilStatuses('t', ['running', 'succeeded']);
+  for (const value of [1, 2, 3]) await put('keys/order:1', { value });
+  await send('DELETE', 'keys/order:2');
+  await untilStatuses('t', ['running', 'succeeded', 'succeeded']);
+  await put('keys/free', { value: true });
+  await untilStatuses('t', ['succeeded', 'succeeded', 'succeeded', 'succeeded']);
+  expect((await runsOf('t')).map(({ result }) => result)).toEqual([
+    { key: 'order:1', value: 'held' },
+    { key: 'order:2', value: 'other' },
+    { key: 'order:2' },
+    { key: 'order:1', value: 3 },
+  ]);
+});
+
+test('a trigger that changes its own key ends with trigger-loop', async () => {
+  const { put, runsOf, untilStatuses } = await start();
+  const source = `export default (cloud, change) => cloud.put(change.key, change.value + 1)`;
+  await put('functions/loop', { source });
+  await put('triggers/t', { function: 'loop', key: { prefix: 'n' } });
+  await put('keys/n', { value: 0 });
+  const chain = Array.from({ length: START_LIMITS.depthMax }, () => 'succeeded');
+  await untilStatuses('t', [...chain, 'failed']);
+  const [last, failed] = (await runsOf('t')).slice(-2);
+  expect(failed).toMatchObject({ startedBy: last.invocation, error: { type: 'trigger-loop' } });
+});
+
+test('a disabled trigger misses its changes, and a bundle carries the prefix', async () => {
+  const { put, send, runsOf, untilStatuses } = await start();
+  const body = { function: 'mirror', key: { prefix: 'a' } };
+  const both = { ...body, schedule: { everyMs: 1_000 } };
+  expect(await send('PUT', 'triggers/t', both)).toMatchObject({ type: 'invalid-request' });
+  await put('triggers/t', body);
+  await put('triggers/t', { ...body, enabled: false });
+  await put('keys/a1', { value: 1 });
+  const triggers = [{ ...body, name: 't', key: { prefix: 'b' }, enabled: true }];
+  const bundle = { stormglass: 1, triggers, onConflict: 'replace', enableTriggers: true };
+  expect(await send('POST', 'bundles', bundle)).not.toHaveProperty('detail');
+  expect(await send('GET', 'triggers/t')).toMatchObject({ key: { prefix: 'b' }, enabled: true });
+  for (const key of ['a2', 'b1']) await put(`keys/${key}`, { value: 1 });
+  await untilStatuses('t', ['succeeded']);
+  expect(await runsOf('t')).toMatchObject([{ result: { key: 'b1' } }]);
+});
+
+test('in a space, starts count as calls, and one that finds no room is a failed run', async () => {
+  const { owner } = await makeTestClass();
+  await owner.send('PUT', '/spaces/team', {});
+  await owner.send('PUT', '/spaces/team/functions/starter', { source: STARTING });
+  await owner.send('PUT', '/spaces/team/functions/idle', { source: 'export default () => 1' });
+  const at = new Date(Date.now() + 3_600_000).toISOString();
+  const invoke = (times: number) =>
+    owner.json('POST', '/spaces/team/functions/starter/invocations', {
+      arguments: { name: 'idle', values: {}, at, times },
+    });
+  expect(await invoke(SPACE_LIMITS.calls + 1)).toMatchObject({ limit: 'calls' });
+  await invoke(SPACE_LIMITS.suspendedRuns + 3);
+  const statuses = async (status: string) =>
+    (await owner.json('GET', `/spaces/team/invocations?status=${status}&function=idle`))[
+      'invocations'
+    ];
+  await expect.poll(() => statuses('suspended')).toHaveLength(SPACE_LIMITS.suspendedRuns);
+  await expect
+    .poll(() => statuses('failed'))
+    .toMatchObject(Array.from({ length: 3 }, () => ({ error: { limit: 'suspended' } })));
+});
