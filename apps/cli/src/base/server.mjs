@@ -112,7 +112,7 @@ export class Server {
     const headers = {
       accept: 'application/json',
       // The commands pass on values that they do not know, so the server may list everything.
-      'stormglass-contract': '18',
+      'stormglass-contract': '19',
       ...(body !== undefined && { 'content-type': 'application/json' }),
       ...(this.#token !== undefined && { authorization: `Bearer ${this.#token}` }),
       ...more,

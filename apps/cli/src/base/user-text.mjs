@@ -100,6 +100,15 @@ export function parseJson(text, file, advice = '') {
   }
 }
 
+/**
+ * Parses a value that was typed in a shell, which takes the quotes off a text.
+ *
+ * @param {string} text
+ * @param {string} file for messages
+ */
+export const parseJsonValue = (text, file) =>
+  parseJson(text, file, /^\s*[^\s"[{]/u.test(text) ? ` A text needs quotes: '"…"'.` : '');
+
 const TEXT = String.raw`"(?:[^"\\\n]|\\.)*"`;
 const COMMENT = new RegExp(String.raw`${TEXT}|//.*|/\*[^]*?\*/`, 'gu');
 const LAST_COMMA = new RegExp(String.raw`${TEXT}|,(?=\s*[\]}])`, 'gu');

@@ -68,7 +68,7 @@ FOLDER is the current one by default:
   functions/NAME.ts   a function: .js, .mjs, .cjs or .ts; or NAME/index.js
   lib/                shared code, which functions import by its path
   dags/NAME.json      a DAG
-  triggers/NAME.json  an HTTP endpoint or a schedule
+  triggers/NAME.json  an HTTP endpoint, a schedule or a key trigger
   package.json        npm packages; their versions come from the lock file
   stormglass.json     {"env": {…}, "environments": {NAME: {"url", "env"}}, "functions": {NAME:
                        {"timeoutMs", "memoryMb", "objective", "env", "needs", "export", "form"}}}`,
@@ -89,7 +89,7 @@ remembers 20 deploys, and each rollback goes one further back. FOLDER matters on
     operands: 'NAME [JSON]',
     summary: 'run a function or a DAG, and print its result',
     details: `NAME is a function, else a DAG; dags/NAME chooses the DAG. JSON has the arguments, and
-- reads them from standard input:
+- reads them from standard input. For a run that is suspended, it prints the id.
 
   stormglass invoke hello '{"name": "Ada"}'
   stormglass invoke dags/welcome '{"greet": {"name": "Ada"}}'    (by node)`,
@@ -97,6 +97,13 @@ remembers 20 deploys, and each rollback goes one further back. FOLDER matters on
       '--consistency LEVEL': 'such as lww or causal',
       '--async': "print the run's id, and do not wait for its end",
     },
+  },
+  resume: {
+    operands: 'ID NODE [JSON]',
+    summary: 'end a wait of a run, with JSON as its result',
+    details: `NODE is the path of the wait. JSON is null by default, and - reads it from standard input:
+
+  stormglass resume ID approve '{"ok": true}'`,
   },
   logs: {
     operands: '[NAME]',

@@ -1,6 +1,6 @@
 // `stormglass invoke`: runs a function or a DAG.
 import { failureOf } from '../base/command-failure.mjs';
-import { print, printValue } from '../base/output.mjs';
+import { print, printValue, remark } from '../base/output.mjs';
 import { withTarget } from './target.mjs';
 import { parseJsonObject, readJsonArgument, withFields } from '../base/user-text.mjs';
 
@@ -20,7 +20,9 @@ export async function invoke({ server, operands: [name = '', json = '{}'], optio
       }),
   );
   if (options.json) return print(text);
-  /** @type {{ invocation: string, result?: unknown, results?: unknown }} */
-  const { invocation, result, results } = JSON.parse(text);
-  return options.async ? print(invocation) : printValue(results ?? result);
+  /** @type {{ invocation: string, attempts?: number, result?: unknown, results?: unknown }} */
+  const { invocation, attempts, result, results } = JSON.parse(text);
+  if (attempts !== undefined && !options.async) return printValue(results ?? result);
+  await print(invocation);
+  if (!options.async) await remark('The run is suspended. `stormglass resume` ends a wait.');
 }

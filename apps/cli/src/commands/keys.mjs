@@ -1,7 +1,7 @@
 // `stormglass get` and `stormglass put`.
 import { wrongUsage } from '../base/command-failure.mjs';
 import { print, printValue, remark } from '../base/output.mjs';
-import { parseJson, readJsonArgument, withFields } from '../base/user-text.mjs';
+import { parseJsonValue, readJsonArgument, withFields } from '../base/user-text.mjs';
 
 /** @typedef {import('./command-call.mjs').CommandCall} CommandCall */
 
@@ -19,9 +19,7 @@ export async function put({ server, operands: [key = '', json = ''], options }) 
   const { 'ttl-ms': ttl } = options;
   if (ttl !== undefined && !/^\d+$/u.test(ttl))
     throw wrongUsage(`--ttl-ms takes a whole number of milliseconds, not '${ttl}'.`);
-  const value = await readJsonArgument(json, (text, file) =>
-    parseJson(text, file, /^\s*[^\s"[{]/u.test(text) ? ` A text needs quotes: '"…"'.` : ''),
-  );
+  const value = await readJsonArgument(json, parseJsonValue);
   const body = withFields(`{"value":${value}}`, { ttlMs: ttl && Number(ttl) });
   const text = await server.send('PUT', pathOf(key), body);
   return options.json ? print(text) : remark(`Wrote ${key}.`);

@@ -10,6 +10,7 @@ import { invoke } from './invoke.mjs';
 import { get, put } from './keys.mjs';
 import { logs } from './logs.mjs';
 import { endWithReader, print, remark, report } from '../base/output.mjs';
+import { resume } from './resume.mjs';
 import { deleteSecret, listSecrets, setSecret } from './secrets.mjs';
 
 const RUNNERS = {
@@ -17,6 +18,7 @@ const RUNNERS = {
   deploy,
   rollback,
   invoke,
+  resume,
   logs,
   get,
   put,

@@ -104,3 +104,28 @@ test(
     expect(warehouse.received).toMatchObject([sent, sent]);
   },
 );
+
+test('the order waits for its approval, by command or by link, and a refusal frees its items', async () => {
+  await using server = await makeTestApp();
+  const home = await deploy(server, join(EXAMPLES, 'order-approval'));
+  const url = await server.listen();
+  const run = async (...args: string[]) =>
+    (await promisify(execFile)(process.execPath, [COMMAND, ...args, '--url', url])).stdout.trim();
+  const endOf = async (id: string) =>
+    (await server.send('GET', `/api/v1/invocations/${id}?wait=30000`)).json();
+  const reserved = async () => (await server.send('GET', '/api/v1/keys/reserved/pot')).json().value;
+  const order = { card: 'valid', basket: { samovar: 1, pot: 1 } };
+
+  const approved = await run('invoke', 'order', JSON.stringify({ take: order }));
+  const ordered = await call(`${home}/orders`, postJson(order));
+  const { invocation: refused } = ordered.json as { invocation: string };
+  expect([ordered.status, await reserved()]).toEqual([202, 2]);
+
+  await run('resume', approved, 'approve', '{"ok": true}');
+  await expect(run('resume', approved, 'approve')).rejects.toThrow('already-resumed');
+  const link = /approve at (\S+)/u.exec(await run('logs', refused))![1]!;
+  expect((await call(link, postJson({ ok: false, message: 'Too much.' }))).status).toBe(202);
+  expect(await endOf(refused)).toMatchObject({ result: 'Not sold: Too much.' });
+  expect(await endOf(approved)).toMatchObject({ result: 'Shipped for 505 EUR' });
+  expect(await reserved()).toBe(1);
+});
