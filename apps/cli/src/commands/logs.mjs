@@ -113,7 +113,11 @@ class LogReader {
   #show;
   /** @type {Map<string, RunList>} by filter */
   #lists = new Map();
-  /** @type {Map<string, { shown: Set<string>, pollsAfterEnd: number }>} Runs that may log more. */
+  /**
+   * The runs that may log more.
+   *
+   * @type {Map<string, { shown: Set<string>, pollsAfterEnd: number, isSuspended?: boolean }>}
+   */
   #open = new Map();
   #polls = 0;
   /** A further filter for the lists that are added while following. It leaves out their past. */
@@ -189,7 +193,10 @@ class LogReader {
   }
 
   async #showOpen() {
-    const open = [...this.#open];
+    // Suspended runs may be many, and seldom change.
+    const open = [...this.#open].filter(
+      ([, run]) => run.isSuspended !== true || this.#polls % LATE_POLLS === 0,
+    );
     while (open.length > 0) {
       const part = open.splice(0, TRACES_AT_ONCE);
       /** @type {(Trace | undefined)[]} */
@@ -199,7 +206,8 @@ class LogReader {
       for (const [index, [invocation, run]] of part.entries()) {
         const trace = traces[index];
         if (trace !== undefined) await this.#showLines(invocation, trace, run.shown);
-        if (trace?.status === 'running') continue;
+        run.isSuspended = trace?.status === 'suspended';
+        if (trace?.status === 'running' || run.isSuspended) continue;
         run.pollsAfterEnd += 1;
         const isWhole = trace?.events.some(({ kind }) => kind === 'invocation.finished') ?? true;
         if (isWhole || run.pollsAfterEnd > LATE_POLLS) this.#open.delete(invocation);
