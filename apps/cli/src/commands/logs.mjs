@@ -10,7 +10,7 @@ const PAGE_SIZE = 200;
 const TRACES_AT_ONCE = 8;
 /** In a cluster a run may enter the list after later ones, and its last events may follow its end. */
 const LATE_POLLS = 8;
-const RUN_ID = /^i[\da-z]{6,}(?:-\w+)?$/u;
+const RUN_ID = /^[is][\da-z]{6,}(?:-\w+)?$/u;
 
 /**
  * @typedef {import('../base/server.mjs').Server} Server
