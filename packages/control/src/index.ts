@@ -1,17 +1,61 @@
 /**
  * The control plane: the controller's services, and their counterparts on every machine.
  */
+export { BatchIntent } from './batches/batch-intent.ts';
+export { BundleImporter } from './batches/bundle-importer.ts';
+export { bundledDag, bundledFunction, bundledTrigger, byName } from './batches/bundled-bodies.ts';
+export { Copies, type Original } from './batches/copies.ts';
+export { withinLimits } from './batches/deploy-notes.ts';
+export { bytesOfKeys, type KeyValue, keyValueOf } from './batches/key-values.ts';
+export { secretsNamedBy } from './batches/secret-names.ts';
+export {
+  bindDagArguments,
+  bindFunctionArguments,
+  withActionParameters,
+} from './catalog/bind-arguments.ts';
+export { Catalog, emptyDag, invalidName, notFound, NOUNS } from './catalog/catalog.ts';
+export { Definitions, etagOfDefinition, idOf, referenceTo } from './catalog/definitions.ts';
+export {
+  type DagDraft,
+  draftOf,
+  type FunctionDraft,
+  withCallees,
+  withLimitsOf,
+} from './catalog/drafts.ts';
+export { foldEqual, graphOf, haveEqualCode } from './catalog/equal-versions.ts';
+export type { DraftOptions, FunctionDrafter, FunctionLoader } from './catalog/function-ports.ts';
+export { projectOf, projectTextOf, withProject } from './catalog/function-project.ts';
+export { type EventHead, EventLog, type LogFollower, recordOf } from './log/event-log.ts';
+export { EventRouter } from './log/event-router.ts';
+export { JointLog } from './log/joint-log.ts';
+export { ReplacedBudget } from './log/replaced-budget.ts';
+export type { RunSummary } from './log/run-summaries.ts';
+export { SharedLog } from './log/shared-log.ts';
 export { Calls } from './ports/calls.ts';
 export type { ControlCluster } from './ports/cluster.ts';
-export {
-  type EngineStatus,
-  ignoreUnreachable,
-  MachineEnded,
-  type Machines,
-  PEER_RETRY_MS,
-} from './ports/machines.ts';
+export type { Endpoints } from './ports/endpoints.ts';
+export { type EngineStatus, MachineEnded, type Machines } from './ports/machines.ts';
+export type { RunMasking, Unrecorded } from './ports/masking.ts';
 export { type Peers, PeerUnreachable } from './ports/peers.ts';
 export type { ControlPorts } from './ports/ports.ts';
+export {
+  type Boundaries,
+  type FilterMark,
+  isAboutNodes,
+  marksOf,
+  newestFirst,
+  type RunFilter,
+  type TargetFilter,
+} from './ports/run-filter.ts';
+export {
+  type HistoryPort,
+  keepIfLater,
+  type LatestRuns,
+  type RunPage,
+  type TraceText,
+} from './ports/run-history.ts';
+export type { ScalingClock } from './ports/scaling-clock.ts';
+export { within } from './ports/within.ts';
 export {
   type Answered,
   ARE_ENDPOINTS_NEEDED,
@@ -34,21 +78,52 @@ export {
 } from './protocol/program.ts';
 export {
   beginningOf,
+  hasRunEnded,
   isTrial,
   listed,
   LISTED_LENGTH_MAX,
   parseRuns,
   RECORD_SEPARATOR,
   type RecordedDraft,
-  type Retry,
   runPieces,
   type RunRecord,
   runText,
 } from './protocol/run-record.ts';
+export { FIND_PAST_RUN, type PastRun } from './protocol/run-topics.ts';
+export type { Verdict } from './protocol/scaling-topics.ts';
+export {
+  CHANGE_TOPICS,
+  OUTAGE_TOPICS,
+  type OutageReport,
+  type TimedCall,
+} from './protocol/shared-log-topics.ts';
 export type { Topic } from './protocol/topic.ts';
+export { DurableQueue, localSchedulers } from './runs/durable-queue.ts';
+export {
+  type InvocationRecord,
+  mapArguments,
+  outputOf,
+  resultsBeside,
+  statusOf,
+} from './runs/invocation-record.ts';
+export {
+  type BoundRequest,
+  InvocationService,
+  type Submission,
+} from './runs/invocation-service.ts';
+export { givenOfRerun, mocked } from './runs/rerun.ts';
+export { hasWaitAt, unknownWait } from './runs/waiting-runs.ts';
+export { Autoscaler } from './scaling/autoscaler.ts';
+export { MachineScaling } from './scaling/machine-scaling.ts';
+export { fewAtATime } from './service/few-at-a-time.ts';
+export { isRecord, isReference, shown } from './service/json-values.ts';
+export { mapInSlices } from './service/map-in-slices.ts';
+export { originOf } from './service/origin.ts';
+export { listening, type Service, ServiceList } from './service/service.ts';
 export { boundReached, boundsOf, SPACE_BOUNDS } from './service/space-bounds.ts';
-export { refusalDuringUpgrade, refusalOfLevel, upgradeOf } from './service/upgrade.ts';
-export { TABLES } from './tables/all-tables.ts';
+export { refusalDuringUpgrade, upgradeOf } from './service/upgrade.ts';
+export { following, makeSpaceControl, type SpaceControl } from './spaces/space-control.ts';
+export { RECORDS, TABLES } from './tables/all-tables.ts';
 export type {
   Invitation,
   LeadRecord,
@@ -59,6 +134,28 @@ export type {
   Votes,
 } from './tables/class-records.ts';
 export { WRITE_RETRY_MS } from './tables/late-writes.ts';
-export type { ApiKey, Mark, Misses, SecretRecord, Wanted } from './tables/records.ts';
-export { hasRecordsOf, Table, type TableChanges, type TableCluster } from './tables/table.ts';
-export { type Trigger, triggerRecord } from './tables/trigger-record.ts';
+export type { ApiKey, SecretRecord } from './tables/records.ts';
+export { hasRecordsOf, Table, type TableCluster } from './tables/table.ts';
+export type { Trigger } from './tables/trigger-record.ts';
+export { isApiKeySecret } from './triggers/api-keys.ts';
+export {
+  ARGUMENTS_BYTES_MAX,
+  ARGUMENTS_TOO_LARGE,
+  bindPorts,
+  eventPortOf,
+  fillPorts,
+  type Port,
+  type PortValues,
+} from './triggers/open-ports.ts';
+export {
+  decodeSegment,
+  isReserved,
+  LAMBDA_SEGMENT,
+  parsePath,
+  RESUME_SEGMENT,
+  type Segment,
+  SPACES_SEGMENT,
+  splitPath,
+} from './triggers/path-pattern.ts';
+export { parseRequestPath } from './triggers/request-path.ts';
+export { triggerNotFound } from './triggers/triggers.ts';

@@ -3,6 +3,7 @@
  * in a process of its own.
  */
 import { EventEmitter } from 'node:events';
+import { EventRouter } from '@stormglass/control';
 import { MAIN_SPACE, type StorageId } from '@stormglass/core';
 import {
   monotonicNs,
@@ -23,13 +24,13 @@ import type { Config } from '../config/config.ts';
 import { Conditions } from '../data/conditions.ts';
 import { DataFolder } from '../data/data-folder.ts';
 import { createLogWithImages } from '../event-log/cluster-image.ts';
-import { EventRouter } from '../event-log/event-router.ts';
 import { announceIn, type Cluster, type ValueChanges } from './cluster.ts';
 import { Eras } from './eras.ts';
 import { Incarnations, SERVER_NAME } from './incarnations.ts';
 import { nodePorts } from './node-ports.ts';
 import { addWorkers, RoleHost } from './role-host.ts';
 import { SECRET_REPLACED, SessionTokenSigner } from './session-token-signer.ts';
+import { soleController, soleMachine } from './sole-machine.ts';
 
 /** Smaller clock errors are not logged. */
 const CLOCK_ERROR_MS_MIN = 5_000;
@@ -127,12 +128,13 @@ export async function startEmbeddedCluster(config: Config, logger: Logger): Prom
   folder.watch();
   const { hub, roles, supervisor, merges } = await startParts(config, logger, deps);
   const joined = addWorkers(supervisor, config.workers);
+  const ports = nodePorts(logger);
   const stopTrimming = startMemoryTrimmer(logger);
   return {
     client: roles.client,
     ring: roles.ring,
     compactor: roles.compactor,
-    ports: nodePorts(logger),
+    ports,
     space: MAIN_SPACE,
     gateway: roles.client,
     startedAtMs,
@@ -142,14 +144,14 @@ export async function startEmbeddedCluster(config: Config, logger: Logger): Prom
     eras,
     ownStore,
     folder,
+    machines: soleMachine(roles.ring.nodes, startedAtMs, ports),
     conditions,
     merges,
     log,
-    router: deps.router,
     images,
     valueChanges: deps.valueChanges,
     emit: hub.events.emit,
-    whenLogged: () => hub.whenLogged(),
+    ...soleController({ router: deps.router, whenLogged: () => hub.whenLogged() }),
     whenWorkersJoined: () => joined,
     close: async () => {
       stopTrimming();

@@ -4,16 +4,9 @@
  */
 import { hash, randomBytes } from 'node:crypto';
 import { EventEmitter } from 'node:events';
-import { Calls, MachineEnded, type Machines } from '@stormglass/control';
+import { Calls, EventRouter, JointLog, MachineEnded, type Machines } from '@stormglass/control';
 import { type MachineId, MAIN_SPACE } from '@stormglass/core';
-import {
-  EngineClock,
-  Lending,
-  nodeTimers,
-  startMemoryTrimmer,
-  storedCodec,
-  type Tunnels,
-} from '@stormglass/node';
+import { EngineClock, Lending, startMemoryTrimmer, type Tunnels } from '@stormglass/node';
 import {
   type ClusterView,
   CONTROLLER,
@@ -29,9 +22,8 @@ import { CannotStart } from '../config/cannot-start.ts';
 import type { Config, EngineConfig } from '../config/config.ts';
 import type { Conditions } from '../data/conditions.ts';
 import { makeScratchFolder, refuseEmbeddedData } from '../data/scratch-folder.ts';
+import { termStore } from '../data/term-store.ts';
 import { createLogWithImages } from '../event-log/cluster-image.ts';
-import { EventRouter } from '../event-log/event-router.ts';
-import { JointLog } from '../event-log/joint-log.ts';
 import { watchBacklog } from './backlog.ts';
 import { announceIn, type Cluster, type ValueChanges } from './cluster.ts';
 import { connectMachine, type MachineConnections } from './connections.ts';
@@ -50,24 +42,10 @@ const LINK_KEY_BYTES = 32;
 /** Time for the answer to a request to kill this machine, which may have to pass two machines. */
 const KILL_DELAY_MS = 100;
 
-interface Control {
-  /** The cluster as the controller's services see it: with their store, and the events of all machines. */
-  readonly cluster: Cluster;
-  /** Call this once the services listen to the log. The machines keep their events until then. */
-  readonly openLog: () => Promise<void>;
-  /** Call this before the services close. The machines keep later events for the next controller. */
-  readonly closeLog: () => Promise<void>;
-}
-
 export interface EngineCluster {
-  /** With this machine's own store. Its router has this machine's events, and its log only the controller fills. */
   readonly cluster: Cluster & { readonly machines: Machines & { readonly peers: Tunnels } };
-  /** Resolves if this machine becomes the controller. */
-  readonly whenController: Promise<Control>;
   /** An empty folder that only this machine uses. */
   readonly scratchFolder: string;
-  /** By the engine's clock, in milliseconds since 1970. */
-  readonly nowMs: () => number;
   /** Begins to stop in order. Resolves when the storage nodes have moved, and lent workers are back. */
   readonly drain: () => Promise<void>;
 }
@@ -149,18 +127,29 @@ async function join(machine: Machine): Promise<ReadyMachine> {
     : new MachineEnded(started.detail);
 }
 
-function controlOf(cluster: Cluster, ownStore: Store, jointLog: JointLog, config: Config): Control {
-  const router = new EventRouter(cluster.log);
-  const valueChanges: ValueChanges | undefined = config.hasPreviews
-    ? new EventEmitter()
-    : undefined;
+/** The parts of the cluster that work once this machine is the controller. */
+function controlOf(
+  whenHeld: Promise<Store>,
+  log: Cluster['log'],
+  jointLog: JointLog,
+  { hasPreviews }: Config,
+) {
+  let held: Store | undefined;
+  const router = new EventRouter(log);
+  const valueChanges: ValueChanges | undefined = hasPreviews ? new EventEmitter() : undefined;
   return {
-    cluster: { ...cluster, ownStore, router, valueChanges, whenLogged: jointLog.whenLogged },
-    openLog: () => {
-      jointLog.collect({ onEvent: router.append, onReplaced: announceIn(valueChanges) });
-      return jointLog.whenLogged();
+    ownStore: termStore(() => held),
+    whenController: whenHeld.then((store) => (held = store)),
+    router,
+    valueChanges,
+    whenLogged: jointLog.whenLogged,
+    logCollector: {
+      start: () => {
+        jointLog.collect({ onEvent: router.append, onReplaced: announceIn(valueChanges) });
+        return jointLog.whenLogged();
+      },
+      stop: () => jointLog.stopCollecting(),
     },
-    closeLog: () => jointLog.stopCollecting(),
   };
 }
 
@@ -179,16 +168,15 @@ async function startOn(
     onEvent: (entry) => jointLog.add(router.append(entry)),
     onReplaced: config.hasPreviews ? (key, before) => jointLog.addReplaced(key, before) : undefined,
   });
-  const calls = new Calls(() => connections.links.self.id, connections.links, {
-    timers: nodeTimers,
-    codecOf: storedCodec,
-    warn: (error, message) => logger.warn({ err: error }, message),
-  });
+  const ports = nodePorts(logger, () => Math.floor(clock.wallMs()));
+  const calls = new Calls(() => connections.links.self.id, connections.links, ports);
   const jointLog: JointLog = new JointLog({
     hub: host.hub,
     links: connections.links,
+    calls,
+    ports,
     nowUs: () => clock.nowUs(),
-    logger,
+    onSkipped: (runs) => logger.warn({ runs }, 'the log was too far behind for the traces of runs'),
   });
   const changes: MembershipChanges = new EventEmitter();
   // Each space of the controller listens.
@@ -238,6 +226,7 @@ async function startOn(
   const machines: EngineCluster['cluster']['machines'] = {
     self: id,
     incarnation,
+    isAlone: false,
     view: machine.view,
     onChange: (listener) => {
       changes.on('change', listener);
@@ -266,21 +255,20 @@ async function startOn(
     client,
     ring,
     compactor,
-    ports: nodePorts(logger, () => Math.floor(clock.wallMs())),
+    ports,
     space: MAIN_SPACE,
     gateway: client,
     startedAtMs: originMs,
     supervisor,
     labels: config.labels,
-    ownStore,
+    ...controlOf(controller.promise, log, jointLog, config),
     machines,
     conditions,
     merges: host.merges,
     log,
-    router,
     images,
     emit: host.hub.events.emit,
-    whenLogged: () => host.hub.whenLogged(),
+    ownEvents: { router, whenLogged: () => host.hub.whenLogged() },
     whenWorkersJoined: () => joined,
     close: async () => {
       stopTrimming();
@@ -299,9 +287,7 @@ async function startOn(
   emitMachineChanges(machines, (change) => host.hub.events.emit(change));
   return {
     cluster,
-    whenController: controller.promise.then((store) => controlOf(cluster, store, jointLog, config)),
     scratchFolder: scratch.path,
-    nowMs: cluster.ports.nowMs,
     drain: async () => {
       isStopping = true;
       await Promise.all([machine.drain(), lending.drain()]);

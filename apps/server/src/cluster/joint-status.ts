@@ -11,13 +11,7 @@ import { type Machines, type OwnStatus, upgradeOf } from '@stormglass/control';
 import type { MachineId, StorageId } from '@stormglass/core';
 import { CONTROLLER } from '@stormglass/runtime';
 import type { Cluster } from './cluster.ts';
-import {
-  askAllMachines,
-  GET_STATUS,
-  machineIdsOf,
-  selfOf,
-  statusOfMachine,
-} from './machine-calls.ts';
+import { askAllMachines, GET_STATUS, machineIdsOf, statusOfMachine } from './machine-calls.ts';
 import { releaseOf } from './release.ts';
 
 type NodeStatus = ClusterStatus['storage'][number];
@@ -71,7 +65,7 @@ function onlyMachine(main: Cluster, { workers }: OwnStatus): MachineStatus {
   const busy = used / Math.max(1, executors.length);
   const labels = [...(main.labels ?? [])];
   return {
-    id: selfOf(main),
+    id: main.machines.self,
     state: 'ready',
     isController: true,
     release: releaseOf(),
@@ -83,7 +77,8 @@ function onlyMachine(main: Cluster, { workers }: OwnStatus): MachineStatus {
 /** @param inSpace the space whose keys and bytes the storage nodes report */
 export async function statusOfCluster(main: Cluster, inSpace: Cluster): Promise<ClusterStatus> {
   const { machines, ring } = main;
-  if (machines === undefined) {
+  const engine = machines.engine();
+  if (engine === undefined) {
     const own = await statusOfMachine(main, inSpace.space);
     const generation = main.compactor.generation();
     return { ...own, generation, machines: [onlyMachine(main, own)] };
@@ -122,7 +117,7 @@ export async function statusOfCluster(main: Cluster, inSpace: Cluster): Promise<
     epoch: view.epoch,
     generation: view.generation,
     ...upgradeOf(view),
-    engine: machines.engine(),
+    engine,
     workers: all.flatMap(({ workers }) => workers),
     spares: all.flatMap(({ spares }) => spares),
     ...(failedStarts !== undefined && { failedStarts }),

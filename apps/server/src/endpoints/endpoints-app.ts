@@ -3,11 +3,11 @@
  * knows nothing of the API.
  */
 import type { IncomingMessage, ServerResponse } from 'node:http';
+import { isApiKeySecret, isReserved, LAMBDA_SEGMENT } from '@stormglass/control';
 import { StoreRefusal } from '@stormglass/runtime';
 import { isSameSecret } from '../access/secrets.ts';
 import type { BodyCodec } from '../http/body-codec.ts';
-import { isApiKeySecret } from '../triggers/api-keys.ts';
-import { isReserved, LAMBDA_SEGMENT } from '../triggers/path-pattern.ts';
+import { apiKeySecretsIn } from './api-key-headers.ts';
 import { type CallDependencies, callEndpoint } from './call-endpoint.ts';
 import { allowsOrigin, answerPreflight, preflightMethodOf, setCorsHeaders } from './cors.ts';
 import { type Address, addressOf, NOTHING_HERE, type Spaces } from './endpoint-address.ts';
@@ -19,6 +19,7 @@ import {
   refuseLambdaWithoutSpace,
 } from './lambda/lambda-invoke.ts';
 import { refuse, refuseRequest } from './respond.ts';
+import { answerResumeLink, isResumeLink } from './resume-link.ts';
 import { enabledRoutesOf, matchPaths, type Route, routeFor, type Routes } from './route-table.ts';
 
 type Asked = Pick<IncomingMessage, 'method' | 'url' | 'headers'>;
@@ -43,6 +44,12 @@ function pathsAt({ services: { triggers }, parts }: Address): readonly Routes[] 
     const open = triggers.portsOf(trigger);
     return open.ok && open.value.ports.some(({ eventOf }) => eventOf && takesSubPaths(eventOf));
   });
+}
+
+/** The controller has the runs that wait. */
+function mayWait({ services: { triggers, catalog } }: Address, route: Route | undefined): boolean {
+  const open = route && triggers.portsOf(route.trigger);
+  return open?.ok === true && catalog.mayWait(open.value.target);
 }
 
 /** For a request whose method no endpoint of the path has. */
@@ -104,10 +111,12 @@ export class EndpointsApp {
   readonly isForMachine = (request: Asked): boolean => {
     const { spaces } = this.#options;
     const address = addressOf(request.url ?? '/', spaces);
-    if (!address.ok || !spaces.main.triggers.isCurrent || !spaces.main.apiKeys.isCurrent)
-      return false;
+    const { main } = spaces;
+    if (!address.ok || address.value.services !== main) return false;
+    if (!main.triggers.isCurrent || !main.apiKeys.isCurrent) return false;
     if (isLambda(address.value)) return isLambdaForMachine(address.value, request);
     const route = routeFor(pathsAt(address.value), request.method ?? '');
+    if (isResumeLink(address.value) || mayWait(address.value, route)) return false;
     return route?.idempotencyPath === undefined && keyHeaderOf(request) === undefined;
   };
 
@@ -119,6 +128,8 @@ export class EndpointsApp {
       if (type !== NOTHING_HERE.type || !refuseLambdaWithoutSpace(response))
         refuse(response, type, detail);
     } else if (isLambda(address.value)) await answerLambda(this.#options, address.value, response);
+    else if (isResumeLink(address.value))
+      await answerResumeLink(this.#options.codec, address.value, response);
     else {
       const route = this.#admit(address.value, request, response);
       if (route !== undefined) await callEndpoint(this.#calls, address.value, route, response);
@@ -144,7 +155,8 @@ export class EndpointsApp {
     if (!trigger.enabled) refuse(response, NOTHING_HERE.type, NOTHING_HERE.detail);
     else if (
       http.auth === 'none' ||
-      address.services.apiKeys.keyForTrigger(request.headers, trigger) !== undefined
+      address.services.apiKeys.keyForTrigger(apiKeySecretsIn(request.headers), trigger) !==
+        undefined
     )
       return route;
     else refuse(response.setHeader('www-authenticate', 'Bearer'), 'unauthorized', NEEDS_KEY);

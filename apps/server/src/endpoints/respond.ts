@@ -4,10 +4,10 @@
  */
 import type { ServerResponse } from 'node:http';
 import { problemTypes } from '@stormglass/contract';
+import { outputOf } from '@stormglass/control';
 import type { Failure, ProblemType } from '@stormglass/core';
 import type { InvocationAnswer } from '@stormglass/runtime';
 import { writeProblem } from '../http/answer.ts';
-import { outputOf } from '../invocations/invocation-record.ts';
 import { responseOfResult, responseOfSinks, type ResultResponse } from './result-response.ts';
 import type { Route } from './route-table.ts';
 
@@ -64,6 +64,25 @@ function write(
   if (!headers.has('x-content-type-options'))
     response.setHeader('x-content-type-options', 'nosniff');
   response.writeHead(status).end(isBodiless ? undefined : body);
+}
+
+/** An answer about a run that has not ended. It has no `Location`, which would lead into the API. */
+export function respondWithJson(
+  response: ServerResponse,
+  status: number,
+  invocation: string,
+  body: object,
+): void {
+  if (response.headersSent) return;
+  const text = JSON.stringify(body);
+  response
+    .writeHead(status, {
+      'content-type': 'application/json; charset=utf-8',
+      'content-length': Buffer.byteLength(text),
+      'x-content-type-options': 'nosniff',
+      'x-invocation-id': invocation,
+    })
+    .end(text);
 }
 
 function responseOf(answer: InvocationAnswer, nothing = ''): ReturnType<typeof responseOfResult> {

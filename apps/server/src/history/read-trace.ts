@@ -1,29 +1,17 @@
 /**
  * The trace of a run, put together from blocks.
  */
-import type { EventKind, EventRecord, HeldBefore } from '@stormglass/contract';
-import type { RunRecord } from '@stormglass/control';
+import type { EventRecord } from '@stormglass/contract';
+import type { RunRecord, TraceText } from '@stormglass/control';
 import type { Key, WorkerId } from '@stormglass/core';
 import type { BlockStore } from './block-store.ts';
 import { WORKER_END_TERM } from './block.ts';
 import { othersOf } from './others-events.ts';
 import { eventsOfRun, eventsWith, type StoredEvent } from './stored-events.ts';
 
-export interface Trace {
+export interface Trace extends Omit<TraceText, 'events' | 'kinds'> {
   /** In the order of the log. */
   readonly events: readonly (EventRecord & { readonly of?: 'others' })[];
-  /** When `at` was 0, in milliseconds since 1970. */
-  readonly epochMs?: number | undefined;
-  readonly before?: readonly HeldBefore[] | undefined;
-  readonly othersOmitted?: boolean | undefined;
-}
-
-/** A trace serialized on the history's thread, so that a long one costs the main thread little. */
-export interface TraceText<Text = string> extends Omit<Trace, 'events'> {
-  /** JSON text of the array. */
-  readonly events: Text;
-  /** The kinds of the run's own events. */
-  readonly kinds: readonly EventKind[];
 }
 
 export function textOfTrace(trace: Trace, withKeys: boolean): TraceText {
@@ -86,6 +74,20 @@ function hasHit({ event, worker }: WorkerEnd, own: readonly StoredEvent[]): bool
 
 const inLogOrder = (a: EventRecord, b: EventRecord): number => a.seq - b.seq;
 
+/**
+ * A run that waits may outlast the server's start, and with it the log. Its later events are counted on from
+ * the earlier ones.
+ */
+function inOneLog(own: readonly StoredEvent[], first: StoredEvent): EventRecord[] {
+  let { seq } = first;
+  return own.map(({ record, epochMs, timeUs }) => {
+    seq = epochMs === first.epochMs ? record().seq : seq + 1;
+    return epochMs === first.epochMs
+      ? record()
+      : { ...record(), seq, at: first.record().at + timeUs - first.timeUs };
+  });
+}
+
 export function readTrace(
   store: BlockStore,
   run: Pick<RunRecord, 'id' | 'firstBlock'>,
@@ -102,7 +104,7 @@ export function readTrace(
     end?.block ?? store.newest,
   ).filter(({ event }) => event.epochMs === first.epochMs);
   const events = [
-    ...own.map(({ record }) => record()),
+    ...inOneLog(own, first),
     ...workerEnds
       .filter((ended) => ended.isCrash && hasHit(ended, own))
       .map(({ event }) => ({ ...event.record(), invocation: run.id })),

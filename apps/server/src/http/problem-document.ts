@@ -1,39 +1,11 @@
 /**
  * Builds problem documents (RFC 9457) from failures and schema errors.
  */
-import { type Problem, problemTypes } from '@stormglass/contract';
-import type { Failure, ProblemType } from '@stormglass/core';
+import { type Problem, problemFor } from '@stormglass/contract';
+import { shown } from '@stormglass/control';
 import type * as z from 'zod';
 
-export const HELP_PATH = '/docs/errors';
-
-export function problemFor(
-  type: ProblemType,
-  detail: string,
-  fields: Readonly<Record<string, unknown>> = {},
-): Problem {
-  const { title, status } = problemTypes[type];
-  return { type, title, status, detail, help: `${HELP_PATH}/${type}`, ...fields };
-}
-
-export function problemOf(failure: Failure): Problem {
-  const { type, detail, ...fields } = failure;
-  // The only failure of this type is that of installing a package.
-  return problemFor(type, detail, type === 'role-needed' ? { needs: 'owner', ...fields } : fields);
-}
-
-const VALUE_SHOWN_MAX = 80;
-
-/** Describes a received value briefly, for an error message. */
-export function shown(value: unknown): string {
-  if (value === undefined) return 'nothing';
-  if (Array.isArray(value)) return 'an array';
-  if (typeof value === 'object' && value !== null) return 'an object';
-  const text =
-    JSON.stringify(typeof value === 'string' ? value.slice(0, VALUE_SHOWN_MAX) : value) ??
-    typeof value;
-  return text.length <= VALUE_SHOWN_MAX ? text : `${text.slice(0, VALUE_SHOWN_MAX)}…`;
-}
+export { HELP_PATH, problemFor, problemOf } from '@stormglass/contract';
 
 function valueAt(root: unknown, path: readonly PropertyKey[]): unknown {
   let value = root;

@@ -184,19 +184,20 @@ test('the next controller goes on with a run that a fault has ended on a machine
 });
 
 test("a fault does not end a machine's own run whose duplicate was answered with 202", async () => {
-  const [a] = await withCount(1);
+  const [a, b] = await withCount(2);
   await a.send('PUT', '/api/v1/functions/count', { source: COUNT_ONCE_OPEN });
   const send = (headers = {}) =>
-    a.send(
+    b.send(
       'POST',
       '/api/v1/functions/count/invocations',
       {},
       { 'idempotency-key': 'k', ...headers },
     );
   const first = send();
-  await expect.poll(() => running(a)).toBe(1);
+  await expect.poll(() => running(b)).toBe(1);
   const { invocation } = (await send(ASYNC)).json<Run>();
-  await loseAllAttempts(a.cluster);
+  await loseAllAttempts(b.cluster);
+  await addWorkers(a, b);
   expect((await first).json()).toMatchObject({ status: 503, invocation });
   expect(await get(a, `invocations/${invocation}`)).toMatchObject({ status: 'running' });
   await a.send('PUT', '/api/v1/keys/open', { value: true });
@@ -218,4 +219,36 @@ test('a former name is invoked through any machine', async () => {
   await addWorkers(a);
   await a.send('PATCH', '/api/v1/functions/count', { name: 'tally' });
   expect((await invoke(b, 3)).json()).toMatchObject({ result: 3 });
+});
+
+test('the next controller resumes the suspended runs, on any machine, with one effect each', async () => {
+  const [a, b, c] = await withCount(3);
+  await addWorkers(a, b, c);
+  await a.send('PUT', '/api/v1/dags/d', {
+    nodes: [
+      { id: 'before', function: 'count' },
+      { id: 'ok', wait: {} },
+      { id: 'after', function: 'count' },
+    ],
+    edges: [
+      { from: 'before', to: 'ok', parameter: 'question' },
+      { from: 'ok', to: 'after', parameter: 'n' },
+    ],
+  });
+  const suspend = async (machine: TestMachine) =>
+    (await machine.send('POST', '/api/v1/dags/d/invocations', {})).json<Run>().invocation;
+  const ids = await Promise.all([a, b, c, a, b, c].map(suspend));
+  const resume = (id: string) =>
+    b.send('POST', `/api/v1/invocations/${id}/resume`, { node: 'ok', value: 10 });
+  expect(await list(c, 'status=suspended')).toHaveLength(6);
+  await Promise.all(ids.slice(0, 3).map(resume));
+  await a.end();
+  await Promise.all(ids.slice(3).map(resume));
+  expect(await ends(b, ids)).toEqual(Array(6).fill('succeeded'));
+  await expect.poll(() => counted(c)).toBe(66);
+  expect(await list(c)).toHaveLength(6);
+  const rerun = { rerun: { invocation: ids[5], only: ['before'] } };
+  expect((await c.send('POST', '/api/v1/dags/d/invocations', rerun)).json()).toMatchObject({
+    result: 1,
+  });
 });

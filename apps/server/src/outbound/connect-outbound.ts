@@ -13,6 +13,8 @@ import type {
   OutboundResult,
 } from '@stormglass/runtime';
 import type { Cluster } from '../cluster/cluster.ts';
+import { resumePathOf } from '../endpoints/resume-link.ts';
+import type { EndpointsAccess } from '../triggers/endpoints-access.ts';
 
 function outcomeOf(result: OutboundResult<OutboundResponse>): FetchOutcome {
   if (!result.ok) return { type: 'error', code: result.code, message: result.message };
@@ -49,9 +51,10 @@ const inTrace = (
 
 /** Call it before any run starts in this process. A later call replaces an earlier one. */
 export function connectOutbound(
-  { client }: Pick<Cluster, 'client'>,
+  { client, signer }: Pick<Cluster, 'client' | 'signer'>,
   outbound: Outbound,
   traceparentOf?: (invocation: InvocationId) => string | undefined,
+  endpoints?: EndpointsAccess,
 ): void {
   client.outbound.connect({
     digest,
@@ -68,6 +71,12 @@ export function connectOutbound(
       );
       return { outcome: sent.then(outcomeOf), abort: () => aborter.abort() };
     },
+    resumeUrl:
+      endpoints &&
+      (async (space, run, path) => {
+        await endpoints.reopen();
+        return endpoints.urlOf({}) + resumePathOf(signer, space, run, path);
+      }),
     hmac: async (space, request) => {
       const result = await outbound.hmac(space, request);
       return result.ok

@@ -3,6 +3,7 @@
  * changes nothing that a function or its caller gets, except by {@link Masking.withPlaceholders}.
  */
 import { encodedEntry, logEntry, type LogEntry } from '@stormglass/contract';
+import { mapArguments, type RunMasking, type Unrecorded } from '@stormglass/control';
 import {
   type Failure,
   type InvocationId,
@@ -12,19 +13,12 @@ import {
   type Masked,
   maskFailure,
   PLACEHOLDER_TAG_LENGTH,
+  segmentOfId,
   spellingsOf,
   tracesOf,
 } from '@stormglass/core';
 import type { ArgumentMap, InvocationAnswer, ReadableSecrets } from '@stormglass/runtime';
 import type { OpenSecret, Secrets } from './secrets.ts';
-
-/** The parts of one run that the history must not keep. */
-export interface Unrecorded {
-  /** The caller's own tokens, passwords and cookies. */
-  readonly credentials: readonly string[];
-  /** Whether arguments and results are left out. */
-  readonly bodies: boolean;
-}
 
 type SecretsToMask = Pick<Secrets, 'opened' | 'placeholderOf' | 'isCurrent' | 'whenCurrent'>;
 
@@ -57,18 +51,6 @@ const TEXT_FIELDS = new Set(['text', 'url', 'message', 'stack', 'detail', 'cause
 const maskOf = (masked: readonly Masked[]): Mask | undefined =>
   masked.length === 0 ? undefined : new Mask(masked);
 
-export function mapArguments(args: ArgumentMap, change: (json: string) => string): ArgumentMap {
-  const changed: ArgumentMap = new Map();
-  for (const [node, parameters] of args) {
-    const entries = Array.from(
-      parameters,
-      ([name, one]) => [name, 'ref' in one ? one : { ...one, value: change(one.value) }] as const,
-    );
-    changed.set(node, new Map(entries));
-  }
-  return changed;
-}
-
 /** @param field the name under which the value stands; all members of `arguments` count as that */
 function maskFields(
   value: unknown,
@@ -78,6 +60,8 @@ function maskFields(
 ): unknown {
   if (typeof value === 'string') {
     if (bodies && (field === 'arguments' || field === 'result')) return NOT_KEPT;
+    // A retry must not go on with masked values.
+    if (field === 'given') return '';
     if (JSON_FIELDS.has(field)) return masks.reduce((json, mask) => mask.inJson(json), value);
     return TEXT_FIELDS.has(field)
       ? masks.reduce((text, mask) => mask.inText(text, true), value)
@@ -93,7 +77,7 @@ function maskFields(
   );
 }
 
-export class Masking {
+export class Masking implements RunMasking {
   readonly #secrets: SecretsToMask;
   readonly #nowMs: () => number;
   readonly #runs = new Map<InvocationId, OfRun>();
@@ -133,6 +117,8 @@ export class Masking {
     const masked = credentials.flatMap((one) =>
       spellingsOf(one).map((text) => [text, CREDENTIAL_MARK] as const),
     );
+    // A run that waits begins again with each segment.
+    this.#ended.delete(id);
     this.#runs.set(id, { mask: new Mask(masked), bodies });
   }
 
@@ -154,7 +140,8 @@ export class Masking {
     if (run === undefined && this.#current().recorded === undefined) return entry;
     const raw = entry.rawText();
     const masks = this.#masksOf(run).filter((mask) => mask.mayBeIn(raw));
-    const bodies = run?.bodies === true && kind.startsWith('function.');
+    const bodies =
+      run?.bodies === true && (kind.startsWith('function.') || kind === 'invocation.finished');
     if (masks.length === 0 && !bodies) return entry;
     const text = JSON.stringify(maskFields(entry.event(), '', masks, bodies));
     if (text === entry.text()) return entry;
@@ -183,7 +170,10 @@ export class Masking {
   }
 
   inJson(id: InvocationId, json: string): string {
-    return this.#masksOf(this.#runs.get(id)).reduce((text, mask) => mask.inJson(text), json);
+    return this.#masksOf(this.#runs.get(segmentOfId(id).run)).reduce(
+      (text, mask) => mask.inJson(text),
+      json,
+    );
   }
 
   /** For text that is saved, and that a function needs whole after a restart. {@link unseal} undoes it. */

@@ -4,19 +4,26 @@
  */
 import { createHash } from 'node:crypto';
 import type { dagInvocationBody, InvocationProgram } from '@stormglass/contract';
-import { type RecordedDraft, refusalDuringUpgrade } from '@stormglass/control';
+import {
+  type Catalog,
+  draftOf,
+  emptyDag,
+  type FunctionDraft,
+  idOf,
+  invalidName,
+  type RecordedDraft,
+  refusalDuringUpgrade,
+  withCallees,
+  withinLimits,
+} from '@stormglass/control';
 import { type Dag, type FunctionDefinition, NAME_PATTERN, validateDag } from '@stormglass/core';
 import type { BroughtDefinitions } from '@stormglass/runtime';
 import * as z from 'zod';
-import { withinLimits } from '../bundles/deploy-notes.ts';
-import { type Catalog, emptyDag, invalidName } from '../catalog/catalog.ts';
-import { idOf } from '../catalog/definitions.ts';
-import { draftOf, type FunctionDraft, withCallees } from '../catalog/drafts.ts';
 import { type HttpAnswer, refuseFailure } from '../http/answer.ts';
 import type { EndpointInput } from '../http/endpoint.ts';
 import { dagDetailOf, refuseDag } from './dags.ts';
 import { functionDetailOf } from './functions.ts';
-import type { MachineContext } from './server-context.ts';
+import type { ServerContext } from './server-context.ts';
 
 export type SentDraft = NonNullable<z.output<typeof dagInvocationBody>['draft']>;
 
@@ -40,7 +47,7 @@ function broughtFunction({ functions }: Catalog, draft: FunctionDraft): Function
 }
 
 function broughtDag(
-  { catalog: { dags, functions }, cluster }: MachineContext,
+  { catalog: { dags, functions }, cluster }: ServerContext,
   name: string,
   body: NonNullable<SentDraft['dag']>,
   drafted: readonly FunctionDefinition[],
@@ -65,7 +72,7 @@ function detailsOf({ dags: [dag], functions }: BroughtDefinitions): DraftDetails
 
 /** @returns the answer to send if the draft is refused */
 export async function bindDraft(
-  context: MachineContext,
+  context: ServerContext,
   { caller, param, rawBody }: EndpointInput,
   sent: SentDraft,
 ): Promise<BoundDraft | HttpAnswer> {

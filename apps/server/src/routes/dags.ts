@@ -3,6 +3,14 @@
  */
 import { dagBody, dagDetail, type DagDetail, dagList } from '@stormglass/contract';
 import {
+  draftOf,
+  emptyDag,
+  etagOfDefinition,
+  invalidName,
+  mapInSlices,
+  withCallees,
+} from '@stormglass/control';
+import {
   type Dag,
   type DagProblem,
   describeDagProblem,
@@ -10,16 +18,13 @@ import {
   sinksOf,
   sourcesOf,
 } from '@stormglass/core';
-import { emptyDag, invalidName } from '../catalog/catalog.ts';
-import { etagOfDefinition } from '../catalog/definitions.ts';
+import { turns } from '@stormglass/node';
 import { jsonWithList, refuse, refuseFailure } from '../http/answer.ts';
 import { bodyEndpoint, endpoint, type Endpoint } from '../http/endpoint.ts';
-import { mapInSlices } from '../http/map-in-slices.ts';
 import { preconditionHeaders, tagged } from '../http/preconditions.ts';
 import { problemFor } from '../http/problem-document.ts';
 import { contractHeader, readableRows } from '../http/released-clients.ts';
 import type { ServerContext } from './server-context.ts';
-import { draftOf, withCallees } from '../catalog/drafts.ts';
 import { definitionRoutes, refuseWrite, targetOfPut, type Resource } from './definitions.ts';
 import { versionRoutes } from './versions.ts';
 
@@ -134,7 +139,7 @@ export function dagRoutes(context: ServerContext): readonly Endpoint[] {
       answers: { 200: { description: 'All of them, by name.', schema: dagList } },
       problems: [],
       handle: async ({ headers }) => {
-        const details = await mapInSlices(catalog.dags.all(), dagDetailOf);
+        const details = await mapInSlices(turns, catalog.dags.all(), dagDetailOf);
         return jsonWithList(200, {}, 'dags', readableRows(headers, details));
       },
     }),

@@ -7,8 +7,19 @@ import {
   functionInvocationBody,
   invocationAccepted,
   invocationResult,
+  type Rerun,
 } from '@stormglass/contract';
-import { type InvocationTarget, refusalDuringUpgrade } from '@stormglass/control';
+import {
+  bindDagArguments,
+  bindFunctionArguments,
+  type BoundRequest,
+  type InvocationTarget,
+  outputOf,
+  refusalDuringUpgrade,
+  resultsBeside,
+  type Submission,
+  withActionParameters,
+} from '@stormglass/control';
 import {
   type ConsistencyLevel,
   fail,
@@ -29,20 +40,10 @@ import {
 } from '../http/idempotency-key.ts';
 import { parseQuery } from '../http/parse-query.ts';
 import { problemOf } from '../http/problem-document.ts';
-import { traceparentHeader } from '../http/traceparent.ts';
-import {
-  bindDagArguments,
-  bindFunctionArguments,
-  withActionParameters,
-} from '../invocations/bind-arguments.ts';
-import { outputOf, resultsBeside } from '../invocations/invocation-record.ts';
-import {
-  type BoundRequest,
-  inTraceOf,
-  type Submission,
-} from '../invocations/invocation-service.ts';
+import { inTraceOf, traceparentHeader } from '../http/traceparent.ts';
 import { bindDraft, type BoundDraft, type SentDraft } from './bind-draft.ts';
-import type { MachineContext } from './server-context.ts';
+import { bindGiven, type BoundGiven } from './bind-given.ts';
+import type { ServerContext } from './server-context.ts';
 
 interface Options {
   readonly consistency?: ConsistencyLevel | undefined;
@@ -52,14 +53,17 @@ interface Options {
   readonly trace?: 'full' | 'off' | undefined;
   readonly keepResults?: boolean | undefined;
   readonly draft?: SentDraft | undefined;
+  readonly mockResults?: unknown;
+  readonly rerun?: Rerun | undefined;
 }
 
 type Bind = (
-  context: MachineContext,
+  context: ServerContext,
   name: string,
   rawBody: unknown,
   options: Options,
   brought: BoundDraft['definitions'] | undefined,
+  given?: BoundGiven,
 ) => Result<BoundRequest>;
 
 const query = z.object({
@@ -88,13 +92,13 @@ function resultText(answer: InvocationAnswer): readonly string[] {
   ];
 }
 
-function httpAnswerOf(submitted: Result<Submission>): HttpAnswer {
+function httpAnswerOf(submitted: Result<Submission>, isAsync: boolean): HttpAnswer {
   if (!submitted.ok) return refuseFailure(submitted.failure);
   if (submitted.value.status === 'accepted') {
     const { invocation } = submitted.value;
     return jsonText(202, `{"invocation":"${invocation}"}`, {
       location: `/api/v1/invocations/${invocation}`,
-      'preference-applied': 'respond-async',
+      ...(isAsync && { 'preference-applied': 'respond-async' }),
     });
   }
   const { status, answer } = submitted.value;
@@ -104,7 +108,7 @@ function httpAnswerOf(submitted: Result<Submission>): HttpAnswer {
 }
 
 function invoke(
-  { invocations }: MachineContext,
+  { invocations }: ServerContext,
   input: EndpointInput,
   path: string,
   bound: Result<BoundRequest>,
@@ -115,12 +119,14 @@ function invoke(
   const request = inTraceOf(input.header('traceparent'), bound);
   return invocations
     .submit(request, identity.value, isAsync, { onClose: input.onClose, onRun: input.onRun })
-    .then(httpAnswerOf);
+    .then((submitted) => httpAnswerOf(submitted, isAsync));
 }
 
-/** The way of a request with a draft or `dryRun`, which the hot path is spared. */
+const hasGiven = ({ mockResults, rerun }: Options): boolean => (mockResults ?? rerun) !== undefined;
+
+/** The way of a request with a draft, given outcomes or `dryRun`, which the hot path is spared. */
 async function invokeTrial(
-  context: MachineContext,
+  context: ServerContext,
   input: EndpointInput,
   { path, options, bind }: { path: string; options: Options; bind: Bind },
 ): Promise<HttpAnswer> {
@@ -131,7 +137,12 @@ async function invokeTrial(
   if (tooEarly !== undefined) return refuseFailure(tooEarly);
   const drafted = options.draft && (await bindDraft(context, input, options.draft));
   if (drafted !== undefined && 'kind' in drafted) return drafted;
-  const bound = bind(context, input.param('name'), input.rawBody, options, drafted?.definitions);
+  const { rawBody } = input;
+  const [name, brought] = [input.param('name'), drafted?.definitions];
+  const dag = hasGiven(options) ? (brought?.dags[0] ?? context.catalog.dags.find(name)) : undefined;
+  const given = dag && (await bindGiven(context, dag, { rawBody, rerun: options.rerun, brought }));
+  const bound =
+    given?.ok === false ? given : bind(context, name, rawBody, options, brought, given?.value);
   // An idempotency key must not answer a real request with the result of a dry run.
   return invoke(
     context,
@@ -142,19 +153,19 @@ async function invokeTrial(
 }
 
 const handlerOf =
-  (context: MachineContext, collection: 'dags' | 'functions', bind: Bind) =>
+  (context: ServerContext, collection: 'dags' | 'functions', bind: Bind) =>
   (input: EndpointInput, options: Options): HttpAnswer | Promise<HttpAnswer> => {
     const { rawQuery, rawBody } = input;
     const name = input.param('name');
     const path = `/api/v1/${collection}/${name}`;
     const namesDryRun = typeof rawQuery === 'object' && rawQuery !== null && 'dryRun' in rawQuery;
-    return namesDryRun || options.draft !== undefined
+    return namesDryRun || options.draft !== undefined || hasGiven(options)
       ? invokeTrial(context, input, { path, options, bind })
       : invoke(context, input, path, bind(context, name, rawBody, options, undefined));
   };
 
 const refusalOfUnread =
-  ({ invocations }: MachineContext, kind: InvocationTarget['kind']): Endpoint['refusalOf'] =>
+  ({ invocations }: ServerContext, kind: InvocationTarget['kind']): Endpoint['refusalOf'] =>
   (request) => {
     if (hasPreference(request.headers['prefer']?.toString(), 'respond-async')) return undefined;
     const name = paramOf(request, 'name');
@@ -211,7 +222,10 @@ const problems: readonly ProblemType[] = [
 
 const answers = {
   200: { description: 'It succeeded.', schema: invocationResult },
-  202: { description: 'With `Prefer: respond-async`: it runs.', schema: invocationAccepted },
+  202: {
+    description: 'It runs, with `Prefer: respond-async`; or it is suspended.',
+    schema: invocationAccepted,
+  },
 };
 
 const description =
@@ -232,15 +246,20 @@ const headers = [
   traceparentHeader,
 ];
 
-const bindDag: Bind = ({ catalog }, name, rawBody, options, brought) => {
+const bindDag: Bind = ({ catalog }, name, rawBody, options, brought, given) => {
   const dag = brought?.dags[0] ?? catalog.dags.find(name);
   if (dag === undefined) {
     const detail = `No DAG is called ${name}. PUT /api/v1/dags/${name} first.`;
     return fail(catalog.dags.damageOf(name) ?? { type: 'dag-not-found', detail, dag: name });
   }
   const find = catalog.lookup(brought);
-  const bound = bindDagArguments(dag, rawArguments(rawBody), find.function, find.dag);
-  return bound.ok ? succeed(requestOf({ kind: 'dag', dag }, bound.value, options)) : bound;
+  const input = given === undefined ? rawArguments(rawBody) : given.arguments;
+  const bound = bindDagArguments(dag, input, find.function, find.dag, given?.given);
+  if (!bound.ok) return bound;
+  const request = requestOf({ kind: 'dag', dag }, bound.value, options);
+  if (given === undefined) return succeed(request);
+  const consistency = options.consistency ?? given.consistency ?? request.consistency;
+  return succeed({ ...request, consistency, given: given.given, only: given.only });
 };
 
 const bindFunction: Bind = ({ catalog }, name, rawBody, options, brought) => {
@@ -260,11 +279,27 @@ const bindFunction: Bind = ({ catalog }, name, rawBody, options, brought) => {
     : bound;
 };
 
-export function invokeRoutes(context: MachineContext): readonly Endpoint[] {
+function mayWait(catalog: ServerContext['catalog'], name: string): boolean {
+  const dag = catalog.dags.find(name);
+  return dag !== undefined && catalog.mayWait({ kind: 'dag', dag });
+}
+
+/** Only the controller has the queue and the runs that wait, and knows former names. */
+const placeOf = (
+  { catalog }: ServerContext,
+  kind: 'dag' | 'function',
+): Pick<Endpoint, 'on' | 'needsController'> => ({
+  on: 'any',
+  needsController: ({ name, headers: { prefer } }) =>
+    hasPreference(prefer?.toString(), 'respond-async') || !catalog.of(kind).follow(name) || (kind === 'dag' && mayWait(catalog, name)),
+});
+
+export function invokeRoutes(context: ServerContext): readonly Endpoint[] {
   return [
     bodyEndpoint({
       method: 'POST',
       path: '/api/v1/dags/{name}/invocations',
+      ...placeOf(context, 'dag'),
       tag: 'Invocations',
       summary: 'Run a DAG',
       description,
@@ -282,6 +317,9 @@ export function invokeRoutes(context: MachineContext): readonly Endpoint[] {
         'unknown-dag',
         'duplicate-node',
         'invalid-condition',
+        'invocation-not-found',
+        'result-not-kept',
+        'nested-wait',
       ],
       refusalOf: refusalOfUnread(context, 'dag'),
       handle: handlerOf(context, 'dags', bindDag),
@@ -289,6 +327,7 @@ export function invokeRoutes(context: MachineContext): readonly Endpoint[] {
     bodyEndpoint({
       method: 'POST',
       path: '/api/v1/functions/{name}/invocations',
+      ...placeOf(context, 'function'),
       tag: 'Invocations',
       summary: 'Run a function',
       description,

@@ -5,11 +5,12 @@ import type { ClusterStatus } from '@stormglass/contract';
 import type { Machines } from '../ports/machines.ts';
 import { type ConsistencyLevel, type Failure } from '@stormglass/core';
 import { type ClusterView, PROTOCOL_VERSION } from '@stormglass/runtime';
+import { isoTimeOf } from './calendar.ts';
 
 /** The field of the cluster's status that tells of a pending upgrade, or no field. */
 export function upgradeOf({ protocol, upgradeAtMs }: ClusterView): Pick<ClusterStatus, 'upgrade'> {
   if (protocol >= PROTOCOL_VERSION) return {};
-  const endsAt = upgradeAtMs === undefined ? undefined : new Date(upgradeAtMs).toISOString();
+  const endsAt = upgradeAtMs === undefined ? undefined : isoTimeOf(upgradeAtMs);
   return { upgrade: { from: protocol, to: PROTOCOL_VERSION, endsAt } };
 }
 
@@ -19,11 +20,11 @@ export function upgradeOf({ protocol, upgradeAtMs }: ClusterView): Pick<ClusterS
  * @param needed the protocol that brought the feature
  */
 export function refusalDuringUpgrade(
-  { machines }: { readonly machines?: Pick<Machines, 'view'> | undefined },
+  { machines }: { readonly machines: Pick<Machines, 'view'> },
   what: string,
   needed = PROTOCOL_VERSION,
 ): Failure | undefined {
-  if (machines === undefined || machines.view().protocol >= needed) return undefined;
+  if (machines.view().protocol >= needed) return undefined;
   return {
     type: 'unavailable',
     detail: `${what} cannot be used until the cluster's upgrade has ended, ten minutes after its last older machine has left.`,

@@ -55,6 +55,7 @@ function blindSpotOf(request: CloudRequest): BlindSpot | undefined {
     case 'delete':
     case 'flush':
     case 'invoke':
+    case 'start':
     case 'sleep':
     case 'hmac':
     case 'resumeUrl':

@@ -46,6 +46,8 @@
  * 22: waits. An invocation may bring its `program` and `given` outcomes, and its token may be binding.
  *     A trigger may be pending; triggers and sinks carry `outcomes`, and an answer may be a `checkpoint`.
  *     `cloud.resumeUrl` asks the gateway.
+ *     Notes: a session has `starts` and may be fresh; `scheduler.check-start`; the messages of the outbox.
+ *     Invocations, commits and merges may have a `depth`, and an argument may be a `change`.
  */
 export const PROTOCOL_VERSION = 22;
 

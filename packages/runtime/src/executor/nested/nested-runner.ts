@@ -28,7 +28,7 @@ import { STATE, textOf } from '../../protocol/values/given.ts';
 import { shareIdOf } from '../../protocol/values/shares.ts';
 import type { SubDag } from '../../protocol/values/sub-dag.ts';
 import { Pieces } from '../../turns/pieces.ts';
-import { absentReference } from '../argument-sources.ts';
+import { absentReference, referredValue } from '../argument-sources.ts';
 import { type Abort, type CallEnd, type CallOutcome, STOPPED } from '../call-end.ts';
 import type { CallRunner } from '../call-runner.ts';
 import { CallTally } from '../call-tally.ts';
@@ -109,16 +109,17 @@ export class NestedRunner {
     if (!this.#give(node, step, session, then)) this.#runNode(node, step, session, then);
   }
 
-  /** The server of the call's `cloud.invoke` requests. */
+  /** The server of the call's `cloud.invoke` and `cloud.start` requests. */
   callingsOf(call: Call): Callings {
-    const { calls, strategies: given } = this.#options;
+    const { calls, ports, strategies: given } = this.#options;
     // In a sequential attempt a callee overlaps only with its caller, which has chosen not to await it.
     const strategies: ProtocolStrategies =
       call.local.start.isSequential === true
         ? { ...given, mergeSessions: (sessions) => given.mergeSessions(sessions, true) }
         : given;
     const runnerOf = (node: DagNode): RunStep => this.#nestedNode(node);
-    return new Invokes({ calls, strategies, requests: this.requests, runnerOf }, call);
+    const { requests } = this;
+    return new Invokes({ calls, strategies, requests, runnerOf, clock: ports.clock }, call);
   }
 
   /** Runs a share of another executor's list, and answers with its results. */
@@ -128,8 +129,8 @@ export class NestedRunner {
     if (local.shares.has(node)) return;
     const tally = new CallTally({ left: message.traceRoom });
     const frame = this.#outermostFrame(local, new CallTimer(ports.clock, [], undefined), tally);
-    const sources = message.sources.map(({ parameter, value, ref }) =>
-      ref === undefined ? { parameter, value } : { parameter, ref },
+    const sources = message.sources.map(({ parameter, value, ref, change }) =>
+      ref === undefined ? { parameter, value } : { parameter, ref, change },
     );
     const step = { frame, id: callIdOf(node), sources, mayDrop: false };
     const chains = new Chains(this.#listOf(local.nodeOf(node), step), message, (end) => {
@@ -381,7 +382,8 @@ export class NestedRunner {
         outer.end({ outcome: STOPPED, session });
       } else if (failure !== undefined) outer.refuse(failure, session);
       else {
-        cloud.withArgumentValues(local, result, keys, (values) => {
+        cloud.withArgumentValues(local, result, keys, ([read]) => {
+          const values = [referredValue(source, read)];
           const absent = absentReference(id.path, [port], [source], values);
           if (absent === undefined) then(values[0], session);
           else outer.refuse(absent, session);

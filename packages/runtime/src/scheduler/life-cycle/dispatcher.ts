@@ -23,8 +23,6 @@ import { deadlineUsOf, type Invocation } from '../state/invocation.ts';
 import { executorsOf, type Placement, workersOf } from '../state/placement.ts';
 import type { Fleet } from '../workers/fleet.ts';
 
-const NOTHING_GIVEN = new Map<never, never>();
-
 export interface DispatcherOptions {
   readonly ports: Ports;
   readonly fleet: Fleet;
@@ -92,7 +90,8 @@ export class Dispatcher {
     const { id, attempt, level, plan, request, minimumVersions } = invocation;
     const { schedule, sliceMs, reportsStart } = placement;
     const { dag, nodes, edges, subDags, withoutCloud, versions } = plan.start;
-    const isPlain = pinned === undefined && minimumVersions.size === 0;
+    const isPlain =
+      pinned === undefined && minimumVersions.size === 0 && request.depth === undefined;
     const session = isPlain
       ? emptySession(id, attempt.number, level)
       : (pinned ?? this.#constrainedSession(invocation));
@@ -128,7 +127,7 @@ export class Dispatcher {
         keepsResults: request.keepsResults,
         isTokenBinding: request.isTokenBinding,
         only: request.only,
-        given: request.given ?? (plan.hasWaits ? NOTHING_GIVEN : undefined),
+        given: request.given,
         trace: request.trace,
       };
       return [executorAddress(executor), message] as const;
@@ -169,7 +168,7 @@ export class Dispatcher {
       request.sessionToken === undefined || longTokenOf(invocation) !== undefined
         ? undefined
         : decodeSessionToken(request.sessionToken, this.#options.clusterStart());
-    return startSession({
+    const session = startSession({
       invocation: id,
       attempt: attempt.number,
       level,
@@ -177,6 +176,8 @@ export class Dispatcher {
       isTokenBinding: request.isTokenBinding,
       minimumVersions,
     });
+    // A note has no versions: 10,000 starts would each carry those of all their starter's writes.
+    return request.depth === undefined ? session : { ...session, isFresh: true };
   }
 
   #unsentDefinitions(plan: Plan, schedule: Schedule, executor: ExecutorId): FunctionDefinition[] {

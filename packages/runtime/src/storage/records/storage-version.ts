@@ -9,8 +9,8 @@
  * MessagePack with field names. A record that older code would misread must have another byte, because older
  * code refuses one that it does not know. So far that is 2 for the head of a set or map, and 1 for all else.
  *
- * To change a schema: raise the version, add a line below and a fingerprint in `storage-version.test.ts`,
- * and record a data folder for `e2e/contract/recorded-data`.
+ * To change a schema: raise the version, add a line below and a fingerprint in each test that names
+ * `STORAGE_VERSION`, and record a data folder for `e2e/contract/recorded-data`.
  *
  * 1: capsules, commit records, idempotency records, definitions, accepted invocations.
  * 2: commit records in parts.
@@ -35,6 +35,7 @@
  * 10: a function may name its `export` and `form`, and say which form it `runsAs`.
  * 11: a DAG may wait, and an answer may be a checkpoint. The server's own store has the suspended runs, their
  *    indexes, and the definitions that they began with.
+ *    A store may have notes and watches. A trigger may watch keys; a run may have a `depth` and `startedBy`.
  */
 export const STORAGE_VERSION = 11;
 

@@ -1,0 +1,171 @@
+/**
+ * Tells the versions that changed something from those that only saved the same again. It compares the
+ * archived versions, so it also holds for what earlier releases saved.
+ */
+import type { ControlPorts } from '../ports/ports.ts';
+import type { Definition } from '../protocol/program.ts';
+import { base64Of, sha256Of } from '../service/digests.ts';
+import { isAdapted, canonicalJson, type InTurn, oneAtATime } from '@stormglass/core';
+import type { DagDraft, FunctionDraft } from './drafts.ts';
+import { projectTextOf } from './function-project.ts';
+
+/** The versions of a definition below a number, newest first. */
+type VersionsBelow<T> = (newest: T, below: number) => AsyncIterable<T>;
+
+/** For plain values in nested arrays. */
+const areEqual = (a: unknown, b: unknown): boolean =>
+  Array.isArray(a) && Array.isArray(b)
+    ? a.length === b.length && a.every((one, at) => areEqual(one, b[at]))
+    : Object.is(a, b);
+
+/** A path within a function's folder, without its `.`, `..` and empty steps. */
+function normalPathOf(path: string): string {
+  const steps: string[] = [];
+  for (const step of path.split('/')) {
+    if (step === '..') steps.pop();
+    else if (step !== '.' && step !== '') steps.push(step);
+  }
+  return steps.join('/');
+}
+
+const inAnyOrder = (items: Iterable<readonly unknown[]>): readonly string[] =>
+  Array.from(items, (item) => JSON.stringify(item)).toSorted();
+
+const inOneOrder = (table: object | undefined) => table && inAnyOrder(Object.entries(table));
+
+const objectiveOf = ({ objective }: DagDraft | FunctionDraft) => [
+  objective?.p95Ms,
+  objective?.p99Ms,
+  objective?.rate,
+];
+
+const codeOf = (draft: FunctionDraft) => [
+  draft.source,
+  draft.language,
+  inOneOrder(draft.files),
+  draft.export,
+  isAdapted(draft.runsAs) && draft.runsAs,
+];
+
+/** Whether the author's text is the same, and is built in the same way. */
+export const haveEqualCode = (a: FunctionDraft, b: FunctionDraft): boolean =>
+  areEqual(codeOf(a), codeOf(b));
+
+function contentOfFunction(draft: FunctionDraft): readonly unknown[] {
+  const { source, language, files = {}, timeoutMs, memoryMb, packages, env } = draft;
+  // A folder has `./a.js` as `a.js`, and deploying an export must change nothing.
+  const texts = Object.entries(files).map(([path, text]) => [normalPathOf(path), text]);
+  const tables = [inAnyOrder(texts), inOneOrder(packages), inOneOrder(env), objectiveOf(draft)];
+  const entry = [draft.export, draft.form, projectTextOf(draft)];
+  return [source, language, timeoutMs, memoryMb, draft.needs?.toSorted(), ...entry, ...tables];
+}
+
+/** Whether saving one in place of the other would change nothing. Names and versions do not count. */
+export const areEqualFunctions = (a: FunctionDraft, b: FunctionDraft): boolean =>
+  areEqual(contentOfFunction(a), contentOfFunction(b));
+
+/** Equal for DAGs that run alike. Of several edges into one parameter, the order counts. */
+export function graphOf({ nodes, edges }: Pick<DagDraft, 'nodes' | 'edges'>): readonly unknown[] {
+  const joins = Map.groupBy(edges, ({ to, parameter }) => JSON.stringify([to, parameter]));
+  return [
+    nodes.map((node) => canonicalJson(node)).toSorted(),
+    inAnyOrder(Array.from(joins.values(), (joined) => joined.map((edge) => canonicalJson(edge)))),
+  ];
+}
+
+function contentOfDag(dag: DagDraft): readonly unknown[] {
+  const { layout = [], consistency, timeoutMs } = dag;
+  return [
+    ...graphOf(dag),
+    inAnyOrder(Array.from(layout, ([node, { x, y }]) => [node, x, y])),
+    consistency,
+    timeoutMs,
+    objectiveOf(dag),
+  ];
+}
+
+export const areEqualDags = (a: DagDraft, b: DagDraft): boolean =>
+  areEqual(contentOfDag(a), contentOfDag(b));
+
+const contentOf = (definition: Definition): readonly unknown[] =>
+  'nodes' in definition ? contentOfDag(definition) : contentOfFunction(definition);
+
+const digestOf = (definition: Definition): string =>
+  base64Of(sha256Of(JSON.stringify(contentOf(definition))));
+
+/** Consecutive versions with the same content. */
+export interface EqualVersions {
+  readonly savedAtMs: number | undefined;
+  /** Newest first. */
+  readonly versions: [number, ...number[]];
+}
+
+/** @param versions newest first; `savedAtMs` of a group is that of its newest */
+export async function* foldEqual(
+  turns: ControlPorts['turns'],
+  versions: AsyncIterable<Definition>,
+): AsyncGenerator<EqualVersions> {
+  let group: (EqualVersions & { readonly digest: string }) | undefined;
+  for await (const definition of versions) {
+    if (turns.isSliceOver()) await turns.nextTurn();
+    const digest = digestOf(definition);
+    if (group?.digest === digest) group.versions.push(definition.version);
+    else {
+      if (group !== undefined) yield group;
+      group = { digest, savedAtMs: definition.savedAtMs, versions: [definition.version] };
+    }
+  }
+  if (group !== undefined) yield group;
+}
+
+/** The progress of comparing each version with the next, from the newest down. */
+interface Comparison {
+  oldest: number;
+  oldestDigest: string;
+  /** True once the archive has nothing older. */
+  isComplete: boolean;
+  /** The versions that their successor differs from. */
+  readonly replaced: number[];
+  readonly inTurn: InTurn;
+}
+
+/** Counts changes. It reads the archive only as far back as it is asked, and once for each newest version. */
+export class ChangeCounter<T extends Definition> {
+  readonly #turns: ControlPorts['turns'];
+  readonly #versionsBelow: VersionsBelow<T>;
+  readonly #comparisons = new WeakMap<T, Comparison>();
+
+  constructor(turns: ControlPorts['turns'], versionsBelow: VersionsBelow<T>) {
+    this.#turns = turns;
+    this.#versionsBelow = versionsBelow;
+  }
+
+  /** The versions after `version` that differ from the one before. A forgotten one counts as differing. */
+  async since(version: number, newest: T): Promise<number> {
+    if (version === 0 || version >= newest.version) return 0;
+    const comparison = this.#comparisons.get(newest) ?? {
+      oldest: newest.version,
+      oldestDigest: digestOf(newest),
+      isComplete: false,
+      replaced: [],
+      inTurn: oneAtATime(),
+    };
+    this.#comparisons.set(newest, comparison);
+    await comparison.inTurn(() => this.#readDownTo(version, newest, comparison));
+    const forgotten = Math.max(0, comparison.oldest - version);
+    return forgotten + comparison.replaced.filter((one) => one >= version).length;
+  }
+
+  async #readDownTo(version: number, newest: T, comparison: Comparison): Promise<void> {
+    if (comparison.isComplete || comparison.oldest <= version) return;
+    for await (const older of this.#versionsBelow(newest, comparison.oldest)) {
+      if (this.#turns.isSliceOver()) await this.#turns.nextTurn();
+      const digest = digestOf(older);
+      if (digest !== comparison.oldestDigest) comparison.replaced.push(older.version);
+      comparison.oldest = older.version;
+      comparison.oldestDigest = digest;
+      if (older.version <= version) return;
+    }
+    comparison.isComplete = true;
+  }
+}

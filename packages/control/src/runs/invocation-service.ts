@@ -1,0 +1,977 @@
+/**
+ * Takes an invocation from the route to the gateway, and tracks it until the history has it.
+ *
+ * Without a history, ended invocations are retained up to a number and a size; those that ended first are
+ * evicted first. A running invocation is never evicted.
+ */
+import type { ControlCluster } from '../ports/cluster.ts';
+import type { Endpoints } from '../ports/endpoints.ts';
+import type { RunMasking, Unrecorded } from '../ports/masking.ts';
+import type { RunRecorder } from '../ports/run-history.ts';
+import {
+  type AcceptedInvocation,
+  isWaitingRun,
+  type WaitingRun,
+} from '../protocol/accepted-records.ts';
+import { type InvocationTarget, parseProgram, type Program } from '../protocol/program.ts';
+import { startOfYearMs } from '../service/calendar.ts';
+import { boundsOf } from '../service/space-bounds.ts';
+import { refusalOfLevel } from '../service/upgrade.ts';
+import {
+  type ConsistencyLevel,
+  copyOfText,
+  fail,
+  type Failure,
+  InFlightMap,
+  type InvocationId,
+  invocationLevel,
+  type MachineId,
+  must,
+  numberOfMachine,
+  type Result,
+  segmentOfId,
+  SPACE_LIMITS,
+  spaceFull,
+  succeed,
+} from '@stormglass/core';
+import {
+  acceptedIdentity,
+  type ArgumentMap,
+  type EarlierAttempts,
+  ignoreRefusal,
+  type InvocationAnswer,
+  type InvocationRequest,
+  isPlatformFault,
+  keptGiven,
+  type RequestIdentity,
+  type StoreEntry,
+  StoreRefusal,
+} from '@stormglass/runtime';
+import { AcceptedRun } from './accepted-run.ts';
+import type { DurableQueue, Schedulers } from './durable-queue.ts';
+import { invocationId, startedAtMsOf } from './invocation-id.ts';
+import {
+  failedAnswer,
+  finishedEvent,
+  type InvocationRecord,
+  INVOCATIONS_RETAINED_MAX,
+  lengthOfArguments,
+  mapArguments,
+  RESULT_CHARACTERS_RETAINED_MAX,
+  runOf,
+} from './invocation-record.ts';
+import { mapGiven } from './waiting-record.ts';
+import { type WaitingCatalog, WaitingRuns } from './waiting-runs.ts';
+
+/** A request whose target exists and whose arguments fit the target. */
+export interface BoundRequest extends Omit<
+  InvocationRequest,
+  'invocation' | 'target' | 'identity' | 'earlier' | 'recordsOnlyWrites' | 'secrets'
+> {
+  readonly target: InvocationTarget;
+  readonly consistency: ConsistencyLevel;
+  /** The name of the trigger that starts the run. */
+  readonly trigger?: string | undefined;
+  /** The draft that `definitions` were made from. */
+  readonly draft?: InvocationRecord['draft'];
+  /** The run is suspended until then, in milliseconds since 1970. */
+  readonly startAtMs?: number | undefined;
+  /** Whether a run that has written nothing uses up its idempotency key. By default each one does. */
+  readonly usesUpKey?: ((answer: InvocationAnswer) => boolean) | undefined;
+}
+
+interface SubmitOptions {
+  /** From {@link InvocationService.newId}, for a caller that has to know it beforehand. */
+  readonly id?: InvocationId;
+  /** Entries of `ownStore` that become durable together with the request, if it is accepted under `id`. */
+  readonly savedWith?: readonly StoreEntry[];
+  /** A synchronous call whose caller hangs up before it has begun is dropped. */
+  readonly onClose?: (listener: () => void) => () => void;
+  /** A synchronous call has begun. */
+  readonly onRun?: (id: InvocationId) => void;
+  /** Only for a synchronous call. */
+  readonly unrecorded?: Unrecorded | undefined;
+}
+
+/** The state of a request when its caller is answered. A run that has been suspended counts as accepted. */
+export type Submission =
+  | { readonly status: 'accepted'; readonly invocation: InvocationId }
+  | { readonly status: 'ended' | 'replayed'; readonly answer: InvocationAnswer };
+
+/** Assigned when an invocation arrives. An accepted invocation keeps it over a restart. */
+type Arrival = Pick<InvocationRecord, 'id' | 'startedAtMs' | 'ordinal' | 'program'> & {
+  readonly firstBlock?: number | undefined;
+};
+
+/** An invocation that is tracked, and has not ended. */
+interface Run {
+  readonly record: InvocationRecord;
+  readonly request: BoundRequest;
+  readonly identity: RequestIdentity | undefined;
+}
+
+export type RefusalOf = (target: InvocationRequest['target']) => Failure | undefined;
+
+interface RunCatalog extends WaitingCatalog {
+  readonly programOf: (target: InvocationTarget, brought?: BoundRequest['definitions']) => Program;
+  readonly targetOf: (program: Program) => InvocationTarget | undefined;
+  readonly archiveUnversioned: (target: InvocationTarget) => Promise<Program>;
+}
+
+interface ServiceDependencies {
+  readonly cluster: ControlCluster;
+  readonly queue: DurableQueue;
+  /** Runs the accepted invocations. */
+  readonly assigner: Schedulers;
+  /** Set where every machine has this service: ordinals and the ids of synchronous runs name the machine. */
+  readonly machine?: MachineId | undefined;
+  readonly catalog: RunCatalog;
+  readonly history: RunRecorder;
+  readonly masking: RunMasking;
+  /** Milliseconds since 1970. */
+  readonly nowMs: () => number;
+  readonly onBug: (error: unknown) => void;
+  /** The refusal of a call above the rate of an SLA that is missed. Only `main` has SLAs. */
+  readonly refusalBySla?: RefusalOf | undefined;
+  /** The refusal of a call while the event loop lags. Only the calls of `main` can be so many. */
+  readonly refusalByLag?: RefusalOf | undefined;
+  /** Opened for the links of runs that wait. */
+  readonly endpoints?: Pick<Endpoints, 'reopen'> | undefined;
+  /** A segment of a run that waits has ended, under this id. */
+  readonly onSegmentEnded?: ((segment: InvocationId) => void) | undefined;
+  /** `isAccepted`: the invocation was answered with 202. */
+  readonly onSettled: (record: InvocationRecord, isAccepted: boolean) => void;
+}
+
+const QUEUE_FULL: Failure = {
+  type: 'overloaded',
+  detail: 'As many accepted invocations wait for their turn as there is room for. Try again later.',
+};
+const BUG: Failure = {
+  type: 'internal',
+  detail: 'The server made a mistake with this invocation; its log says which. Please report it.',
+};
+
+const nameOf = (target: InvocationTarget): InvocationRequest['target'] =>
+  target.kind === 'dag' ? { dag: target.dag.name } : { function: target.name };
+
+function changeArguments(
+  request: BoundRequest,
+  change: (args: ArgumentMap) => ArgumentMap,
+): BoundRequest {
+  const args = change(request.arguments);
+  return args === request.arguments ? request : { ...request, arguments: args };
+}
+
+const RESUMED_AT_ONCE_MAX = 200;
+
+/** The scheduler had no room for the call. Nine calls in ten may end so, and none of them leaves a run. */
+const isRefusal = (answer: InvocationAnswer): answer is InvocationAnswer & { failure: Failure } =>
+  answer.attempts === 0 && answer.failure?.type === 'overloaded';
+
+const ORDINAL_EPOCH_MS = startOfYearMs(2020);
+/** In a cluster, an ordinal modulo this is its machine's number, so none repeats. */
+const ORDINAL_STEP = 40;
+
+function weightOf({ failure, sessionToken, results }: InvocationAnswer): number {
+  if (failure !== undefined) return failure.detail.length + (failure.error?.stack.length ?? 0);
+  let weight = sessionToken.length;
+  for (const value of results.values()) weight += value?.length ?? 0;
+  return weight;
+}
+
+export class InvocationService {
+  /** Only for the controller. */
+  readonly waits: WaitingRuns;
+  readonly #deps: ServiceDependencies;
+  readonly #queue: DurableQueue;
+  readonly #bounds: ReturnType<typeof boundsOf>;
+  readonly #records = new InFlightMap<InvocationId, InvocationRecord>();
+  readonly #pending = new InFlightMap<InvocationId, Promise<InvocationAnswer>>();
+  /** The accepted ones among those that have not ended. */
+  readonly #acceptedRuns = new InFlightMap<InvocationId, AcceptedRun>();
+  /** The callers that wait for an accepted run, and get its id at its first fault. */
+  readonly #onFault = new Map<InvocationId, () => void>();
+  /** In order of completion, so a long invocation can still be looked up after it ends. */
+  #ended: InvocationId[] = [];
+  /** How many entries at the front of `#ended` are evicted already. */
+  #evicted = 0;
+  #lastOrdinal = 0;
+  #weight = 0;
+  /** Asynchronous invocations whose request is being made durable. */
+  #accepting = 0;
+
+  constructor(deps: ServiceDependencies) {
+    this.#deps = deps;
+    this.#queue = deps.queue;
+    this.#bounds = boundsOf(deps.cluster);
+    this.waits = new WaitingRuns({
+      ...deps,
+      runSegment: (run) => this.#runSegment(run),
+      onCheckpoint: (id, segment) => {
+        this.#records.delete(id);
+        this.#pending.delete(id);
+        this.#acceptedRuns.delete(id);
+        deps.masking.endRun(id);
+        deps.onSegmentEnded?.(segment);
+      },
+    });
+  }
+
+  /** How many accepted invocations wait for the scheduler. */
+  get queued(): number {
+    return this.#queue.waiting;
+  }
+
+  /**
+   * Resolves when the invocation has ended or, with `isAsync`, when it is durably queued. A failure means
+   * that this request started nothing.
+   * @param bound may be a failure, because a retry gets the recorded answer even if its target has changed
+   */
+  submit(
+    bound: Result<BoundRequest>,
+    identity: RequestIdentity | undefined,
+    isAsync: boolean,
+    options?: SubmitOptions,
+  ): Promise<Result<Submission>> {
+    const id = options?.id ?? this.newId(!isAsync && !(bound.ok && this.#mayWait(bound.value)));
+    if (identity === undefined) return this.#run(bound, id, undefined, isAsync, options);
+    return this.#deps.cluster.gateway.idempotency.runOnce<Submission>(identity, id, {
+      run: () => this.#run(bound, id, identity, isAsync, options),
+      replay: (answer) =>
+        answer.checkpoint === undefined
+          ? { status: 'replayed', answer: this.#forClient(answer.invocation, answer) }
+          : { status: 'accepted', invocation: answer.invocation },
+      join:
+        isAsync && bound.ok
+          ? async (running) =>
+              this.#mayWait(bound.value)
+                ? this.#whenAccepted(running)
+                : this.#accept(
+                    bound.value,
+                    this.find(running) ?? this.#arrive(running, bound.value),
+                    identity,
+                  )
+          : undefined,
+    });
+  }
+
+  /** Ask once for each synchronous call, before its body is read. */
+  refusalOfUnread(target: InvocationRequest['target']): Failure | undefined {
+    return this.#deps.refusalByLag?.(target);
+  }
+
+  /** @param isSynchronous the run stays on this machine, so its id may name it */
+  newId(isSynchronous = false): InvocationId {
+    const { cluster, nowMs } = this.#deps;
+    const machine = isSynchronous ? this.#deps.machine : undefined;
+    const id = invocationId(Math.floor(nowMs()), cluster.ports.random.next(), machine);
+    return this.#records.has(id) ? this.newId(isSynchronous) : id;
+  }
+
+  /** Records a failed run for a request that cannot start, and has no caller who could be told. */
+  recordRefused(
+    target: InvocationTarget,
+    { trigger, consistency: asked }: { trigger: string; consistency: ConsistencyLevel | undefined },
+    failure: Failure,
+  ): void {
+    const consistency = invocationLevel(asked, target.kind === 'dag' ? target.dag : undefined);
+    const request = { target, consistency, trigger, arguments: new Map(), trace: true };
+    const record = this.#track(request, this.#arrive(this.newId(), request));
+    this.#deps.onSettled(this.#end(record, failedAnswer(record, failure)), false);
+  }
+
+  /** Ends the invocation with the failure `cancelled`. Does nothing if it has ended or is unknown. */
+  cancel(id: InvocationId): void {
+    const segment = this.waits.segmentIdOf(id);
+    this.#acceptedRuns.get(id)?.noteCancelled();
+    // The scheduler knows the invocations of all spaces.
+    if (!this.#pending.has(id) || this.#deps.assigner.cancel(segment)) return;
+    if (!this.#queue.withdraw(id)) this.#deps.cluster.gateway.cancel(segment);
+  }
+
+  /** Resolves when every invocation has ended. */
+  async cancelAll(): Promise<void> {
+    for (const { id } of this.all()) this.cancel(id);
+    await Promise.all(this.#pending.values());
+  }
+
+  find(id: InvocationId): InvocationRecord | undefined {
+    return this.#records.get(id);
+  }
+
+  /** Resolves when the invocation ends or is suspended; `undefined` if it does not run. */
+  readonly whenSettled = (id: InvocationId): Promise<InvocationAnswer> | undefined =>
+    this.#pending.get(id);
+
+  /** Whether this is an accepted invocation that has not ended, or the current segment of one. */
+  isDurable(segment: InvocationId): boolean {
+    const { run } = segmentOfId(segment);
+    return (
+      this.#queue.has(run) && this.#pending.has(run) && this.waits.segmentIdOf(run) === segment
+    );
+  }
+
+  /** Whether the accepted invocation waits in the queue, or has met a fault of the platform. */
+  isHeldUp(id: InvocationId): boolean {
+    return this.#queue.isWaiting(id) || this.#acceptedRuns.get(id)?.retry !== undefined;
+  }
+
+  /** Newest first. */
+  all(): readonly InvocationRecord[] {
+    return [...this.#records.values()].toSorted((a, b) => b.ordinal - a.ordinal);
+  }
+
+  /** Drops ended invocations that the history has taken over. */
+  release(ids: readonly InvocationId[]): void {
+    for (const id of ids) this.#drop(id);
+  }
+
+  /**
+   * Recovers the invocations accepted before a restart, and queues the unfinished ones again. Resolves when
+   * all can be looked up.
+   */
+  resume(): Promise<void> {
+    return this.waits.start(() => this.#resumeQueue());
+  }
+
+  async #resumeQueue(): Promise<void> {
+    const all = await this.#queue.load();
+    if (all.length === 0) return;
+    await this.#deps.assigner.findRunning();
+    const ids = all.map(({ id }) => id);
+    const recorded = new Set(await this.#deps.history.reader()?.known(ids).catch(ignoreRefusal));
+    await Promise.all(Array.from(recorded, (id) => this.#queue.forget(id)));
+    const unrecorded = all.filter(({ id }) => !recorded.has(id));
+    // Their answers are looked up together, and they enter the queue in their order.
+    let last: Promise<unknown> = Promise.resolve();
+    for (const [index, accepted] of unrecorded.entries()) {
+      // One record that cannot be resumed must not fail this start, and every later one.
+      const resumed = this.#resume(accepted, last).catch(ignoreRefusal).catch(this.#deps.onBug);
+      last = Promise.all([last, resumed]);
+      if ((index + 1) % RESUMED_AT_ONCE_MAX === 0) await last;
+    }
+    await last;
+  }
+
+  /** Goes on with a machine's synchronous run that was accepted meanwhile, and has ended with a fault. */
+  async adopt(id: InvocationId, attempts: number, fault: Failure): Promise<void> {
+    const accepted = await this.#queue.find(id).catch(ignoreRefusal);
+    if (accepted === undefined || this.#records.has(id)) return;
+    const answer = { ...failedAnswer(accepted, fault), attempts };
+    await this.#resume(accepted, undefined, answer).catch(ignoreRefusal);
+  }
+
+  async #run(
+    bound: Result<BoundRequest>,
+    id: InvocationId,
+    identity: RequestIdentity | undefined,
+    isAsync: boolean,
+    options: SubmitOptions = {},
+  ): Promise<Result<Submission>> {
+    const { savedWith, onClose, onRun, unrecorded } = options;
+    const { masking } = this.#deps;
+    // A run that is suspended until its start has no answer that a repeated request would find.
+    if (identity !== undefined && options.id !== undefined && (await this.#isKnown(id, identity)))
+      return succeed({ status: 'accepted', invocation: id });
+    const mayWait = bound.ok && this.#mayWait(bound.value);
+    const late = masking.isReady ? undefined : await masking.whenReady();
+    // A schedule, whose mark is saved with the request, has no caller who could try again.
+    const refusal =
+      bound.ok && savedWith === undefined && bound.value.draft === undefined
+        ? this.#deps.refusalBySla?.(nameOf(bound.value.target))
+        : undefined;
+    const failure = late ?? refusal;
+    const admitted = failure === undefined ? this.#admit(bound, isAsync, mayWait) : fail(failure);
+    if (!admitted.ok) {
+      this.#unlock(identity);
+      return admitted;
+    }
+    const request = changeArguments(admitted.value, masking.withPlaceholders);
+    const arrival = this.#arrive(id, request);
+    if (mayWait) return this.#runWaiting(request, arrival, identity, isAsync, options);
+    if (!isAsync) {
+      if (unrecorded !== undefined) masking.beginRun(id, unrecorded);
+      const started = this.#start(request, arrival, identity);
+      onRun?.(id);
+      const stopListening = onClose?.(() => {
+        // A duplicate of the request may have been answered with 202.
+        if (!this.#queue.has(id)) this.#deps.cluster.gateway.abandon(id);
+      });
+      const answer = await started;
+      masking.endRun(id);
+      stopListening?.();
+      if (isRefusal(answer)) return fail(answer.failure);
+      return succeed({ status: answer.invocation === id ? 'ended' : 'replayed', answer });
+    }
+    // The identity keeps a restart from running the invocation a second time.
+    const durableIdentity = identity ?? acceptedIdentity(id);
+    this.#accepting += 1;
+    try {
+      const accepted = await this.#accept(request, arrival, durableIdentity, savedWith);
+      void this.#start(request, arrival, durableIdentity);
+      return succeed(accepted);
+    } catch (error) {
+      this.#unlock(identity);
+      throw error;
+    } finally {
+      this.#accepting -= 1;
+    }
+  }
+
+  #mayWait({ target, definitions, isDryRun, startAtMs }: BoundRequest): boolean {
+    return (
+      startAtMs !== undefined ||
+      (isDryRun !== true && this.#deps.catalog.mayWait(target, definitions))
+    );
+  }
+
+  /** Releases the lock of the idempotency key, unless the run is new. */
+  async #isKnown(id: InvocationId, identity: RequestIdentity): Promise<boolean> {
+    let isKnown = true;
+    try {
+      isKnown = (await this.waits.has(id)) || this.#records.has(id);
+      return isKnown;
+    } finally {
+      if (isKnown) this.#unlock(identity);
+    }
+  }
+
+  /** Answers a duplicate of a request that may wait, once the first is durable. */
+  async #whenAccepted(id: InvocationId): Promise<Submission> {
+    if ((await this.waits.has(id)) || this.#records.has(id))
+      return { status: 'accepted', invocation: id };
+    throw new StoreRefusal({
+      type: 'unavailable',
+      detail: 'An equal request is under way. Try again.',
+    });
+  }
+
+  /** A run that can be suspended is accepted even if its caller waits, who gets its id at a checkpoint. */
+  async #runWaiting(
+    { usesUpKey: _usesUpKey, startAtMs, ...request }: BoundRequest,
+    { id, ...arrived }: Arrival,
+    given: RequestIdentity | undefined,
+    isAsync: boolean,
+    { savedWith, unrecorded, onRun }: SubmitOptions,
+  ): Promise<Result<Submission>> {
+    const { history, masking } = this.#deps;
+    const identity = given ?? acceptedIdentity(id);
+    const firstBlock = history.addStart(id, arrived.ordinal);
+    const arrival = { id, ...arrived, firstBlock };
+    const accepted = succeed({ status: 'accepted', invocation: id } as const);
+    this.#accepting += 1;
+    try {
+      const state = { firstBlock, startAtMs, unrecorded };
+      await this.waits.accept(
+        this.#acceptedOf(request, arrival, identity),
+        arrival.program,
+        state,
+        savedWith,
+      );
+    } catch (error) {
+      this.#unlock(given);
+      throw error;
+    } finally {
+      this.#accepting -= 1;
+    }
+    if (startAtMs !== undefined) {
+      this.#unlock(given);
+      return accepted;
+    }
+    if (unrecorded !== undefined) masking.beginRun(id, unrecorded);
+    const started = this.#start(request, arrival, identity);
+    if (isAsync) return accepted;
+    onRun?.(id);
+    const faulted = new Promise<void>((resolve) => this.#onFault.set(id, resolve));
+    const answer = await Promise.race([started, faulted]);
+    this.#onFault.delete(id);
+    if (answer === undefined || answer.checkpoint !== undefined) return accepted;
+    return succeed({ status: answer.invocation === id ? 'ended' : 'replayed', answer });
+  }
+
+  /** @param recorded the answer that storage has for the segment */
+  #runSegment(run: WaitingRun, recorded?: InvocationAnswer): void {
+    const { id, startedAtMs, ordinal, request, waiting } = run;
+    const { firstBlock, unrecorded } = waiting;
+    if (unrecorded !== undefined) this.#deps.masking.beginRun(id, unrecorded);
+    const arrival = { id, startedAtMs, ordinal, firstBlock, program: parseProgram(run.program) };
+    void this.#start(this.#boundOf(run, request), arrival, request.identity, recorded);
+    if (waiting.isCancelled === true) this.cancel(id);
+  }
+
+  #boundOf(
+    { target, consistency, trigger, draft }: AcceptedInvocation,
+    request: NonNullable<AcceptedInvocation['request']>,
+  ): BoundRequest {
+    const { unseal } = this.#deps.masking;
+    const given = request.given && mapGiven(request.given, unseal);
+    const args = mapArguments(request.arguments, unseal);
+    return { ...request, arguments: args, given, target, consistency, trigger, draft };
+  }
+
+  #admit(bound: Result<BoundRequest>, isAsync: boolean, mayWait: boolean): Result<BoundRequest> {
+    if (!bound.ok) return bound;
+    if (
+      this.#bounds !== undefined &&
+      this.#pending.size + this.#accepting > SPACE_LIMITS.waitingRuns
+    )
+      return fail(spaceFull('runs'));
+    const tooEarly = refusalOfLevel(this.#deps.cluster, bound.value.consistency);
+    if (tooEarly !== undefined) return fail(tooEarly);
+    const noRoom = mayWait ? this.waits.refusal() : undefined;
+    if (noRoom !== undefined) return fail(noRoom);
+    if (!isAsync && !mayWait) return bound;
+    // The scheduler would refuse the token only after the 202, which its caller may never look behind.
+    const { sessionToken } = bound.value;
+    const refusal = sessionToken && this.#deps.cluster.signer.refusalOf(sessionToken);
+    if (refusal) return fail(refusal);
+    return this.#queue.isFull ? fail(QUEUE_FULL) : bound;
+  }
+
+  async #accept(
+    request: BoundRequest,
+    arrival: Arrival,
+    identity: RequestIdentity,
+    savedWith?: SubmitOptions['savedWith'],
+  ): Promise<Submission> {
+    await this.#queue.accept(this.#acceptedOf(request, arrival, identity), savedWith);
+    return { status: 'accepted', invocation: arrival.id };
+  }
+
+  #acceptedOf(
+    { target, consistency, trigger, draft, ...options }: BoundRequest,
+    { id, startedAtMs, ordinal, program }: Arrival,
+    identity: RequestIdentity,
+  ): Omit<WaitingRun, 'waiting'> {
+    const { withPlaceholders, seal } = this.#deps.masking;
+    const sealed = mapArguments(withPlaceholders(options.arguments), seal);
+    const given = options.given && mapGiven(options.given, seal);
+    const request = { ...options, arguments: sealed, identity, ...(given && { given }) };
+    return {
+      id,
+      ordinal,
+      target,
+      program: program.text,
+      startedAtMs,
+      consistency,
+      trigger,
+      draft,
+      isDryRun: options.isDryRun,
+      request,
+    };
+  }
+
+  /**
+   * Resolves when the invocation has ended. A bug on the way becomes the failure `internal`.
+   * @param fault the answer that an accepted invocation has had elsewhere
+   */
+  #start(
+    request: BoundRequest,
+    arrival: Arrival,
+    identity: RequestIdentity | undefined,
+    fault?: InvocationAnswer,
+  ): Promise<InvocationAnswer> {
+    const record = this.#track(request, arrival);
+    const pending = this.#execute({ record, request, identity }, fault);
+    this.#pending.set(record.id, pending);
+    return pending;
+  }
+
+  async #execute(run: Run, fault: InvocationAnswer | undefined): Promise<InvocationAnswer> {
+    const { record, request } = run;
+    const { id } = record;
+    const queue = this.#queue;
+    let answer: InvocationAnswer;
+    let first: InvocationAnswer | undefined;
+    try {
+      let reply = await (queue.has(id) ? this.#runAccepted(run, fault) : this.#runForCaller(run));
+      queue.dispatch();
+      if (this.waits.isActive(id)) {
+        reply = await this.waits.onAnswer(id, reply);
+        if (reply.checkpoint !== undefined) return reply;
+      }
+      if (reply.invocation !== id) first = this.#forClient(reply.invocation, reply);
+      answer = this.#forClient(id, reply);
+      // A synchronous invocation is in the queue too if a duplicate was answered with 202 meanwhile.
+      if (queue.has(id))
+        await this.#saveAnswer(answer, request.arguments, this.#tracked(id).program);
+    } catch (error) {
+      this.#deps.onBug(error);
+      queue.dispatch();
+      answer = failedAnswer(record, BUG);
+    }
+    if (isRefusal(answer) && !queue.has(id)) {
+      this.#records.delete(id);
+      this.#pending.delete(id);
+      return answer;
+    }
+    const ended = this.#end(this.#tracked(id), answer, first !== undefined);
+    this.#pending.delete(id);
+    this.#acceptedRuns.delete(id);
+    if (this.waits.isActive(id)) {
+      this.#deps.onSegmentEnded?.(this.waits.segmentIdOf(id));
+      this.#deps.masking.endRun(id);
+      this.waits.onEnded(id);
+    }
+    try {
+      this.#deps.onSettled(ended, queue.has(id));
+    } catch (error) {
+      // The invocation has taken effect, so its answer stands. Nobody awaits an accepted invocation, and
+      // an unhandled rejection would end the server.
+      this.#deps.onBug(error);
+    }
+    return first ?? answer;
+  }
+
+  #saveAnswer(answer: InvocationAnswer, args: ArgumentMap, program: Program): Promise<void> {
+    const { masking } = this.#deps;
+    const masked = masking.inArguments(answer.invocation, args);
+    return this.#queue.saveAnswer(masking.inAnswer(answer), masked, program);
+  }
+
+  /** Releases the lock of the idempotency key. */
+  #runForCaller(run: Run): Promise<InvocationAnswer> {
+    const { record, request, identity } = run;
+    const { gateway } = this.#deps.cluster;
+    const invoked = gateway.invokeUnlocked(this.#requestOf(record.id, request, identity));
+    if (identity === undefined) return invoked;
+    return invoked.then(async ({ type: _type, request: _request, isUnrecorded, ...answer }) => {
+      if (this.#queue.has(record.id) && isPlatformFault(answer.failure))
+        return this.#runAccepted(run, answer);
+      const isKeyFree = isUnrecorded === true && request.usesUpKey?.(answer) === false;
+      if (isUnrecorded === true && !isKeyFree) await gateway.recordAnswer(identity, answer);
+      this.#unlock(identity, isKeyFree ? undefined : answer);
+      return answer;
+    });
+  }
+
+  /** Holds the lock of the idempotency key over all faults, and releases it at the end. */
+  async #runAccepted(
+    { record, request, identity }: Run,
+    fault: InvocationAnswer | undefined,
+  ): Promise<InvocationAnswer> {
+    const { id } = record;
+    const { assigner, cluster, nowMs } = this.#deps;
+    const segment = this.waits.segmentIdOf(id);
+    const send = (earlier: EarlierAttempts | undefined): Promise<InvocationAnswer> => {
+      const requestNow = (): InvocationRequest => ({
+        ...this.#requestOf(id, this.#retarget(id, request), identity),
+        ...this.waits.segmentOf(id),
+        isAccepted: true,
+        earlier,
+      });
+      return assigner.run(segment, requestNow);
+    };
+    const run: AcceptedRun = new AcceptedRun({
+      send: (earlier, pauseMs) => {
+        if (pauseMs > 0) this.#records.set(id, { ...this.#tracked(id), retry: run.retry });
+        if (pauseMs > 0) this.#onFault.get(id)?.();
+        const enqueue = () =>
+          this.#queue.enqueue(id, request.arguments, () => send(earlier), pauseMs);
+        return this.#pinIfWaits(id, request)?.then(enqueue) ?? enqueue();
+      },
+      recall: async () => {
+        const found =
+          identity && (await cluster.gateway.recall(identity.key, segment).catch(ignoreRefusal));
+        return found?.answer.invocation === segment ? found.answer : undefined;
+      },
+      failedAnswer: (failure) => failedAnswer(record, failure),
+      onEndedHere: (answer) => {
+        if (!request.trace || answer.checkpoint !== undefined) return;
+        const given = answer.failure && keptGiven(request.given);
+        cluster.emit({ ...finishedEvent(segment, cluster.space, answer), ...given });
+      },
+      nowMs,
+      random: cluster.ports.random.next,
+    });
+    this.#acceptedRuns.set(id, run);
+    const { answer, isWithdrawn } = await run.untilEnd(fault);
+    this.#unlock(identity, isWithdrawn ? undefined : answer);
+    return answer;
+  }
+
+  /** A queued run follows the changes of its DAG, and one of them may have brought a wait. */
+  #pinIfWaits(
+    id: InvocationId,
+    { definitions, isDryRun }: BoundRequest,
+  ): Promise<void> | undefined {
+    const { catalog } = this.#deps;
+    const record = this.#tracked(id);
+    if (record.target.kind !== 'dag' || isDryRun === true || this.waits.isPinned(id))
+      return undefined;
+    const target = catalog.targetOf(record.program);
+    if (target === undefined || !catalog.mayWait(target, definitions)) return undefined;
+    if (definitions !== undefined && record.program.version === 0) return undefined;
+    const now = { ...record, target, program: catalog.programOf(target, definitions) };
+    this.#records.set(id, now);
+    // Without the pin the scheduler refuses the run, which then comes here again.
+    return this.waits.pinLate(id, now).catch(ignoreRefusal);
+  }
+
+  #requestOf(
+    invocation: InvocationId,
+    request: BoundRequest,
+    identity: RequestIdentity | undefined,
+  ): InvocationRequest {
+    const { signer } = this.#deps.cluster;
+    const { sessionToken: signed, isTokenBinding } = request;
+    // After a restore, every version that is left is as new as a checkpoint's.
+    const isLost = isTokenBinding === true && signer.refusalOf(signed ?? '') !== undefined;
+    const sessionToken = isLost ? undefined : signed;
+    return {
+      invocation,
+      identity,
+      recordsOnlyWrites: request.usesUpKey && identity && true,
+      target: nameOf(request.target),
+      arguments: request.arguments,
+      consistency: request.consistency,
+      sessionToken: sessionToken === undefined ? undefined : signer.verify(sessionToken),
+      store: request.store,
+      timeoutMs: request.timeoutMs,
+      trace: request.trace,
+      traceparent: request.traceparent,
+      definitions: request.definitions,
+      isDryRun: request.isDryRun,
+      keepsResults: request.keepsResults,
+      given: request.given,
+      only: request.only,
+      isTokenBinding,
+      secrets: this.#deps.masking.readable,
+    };
+  }
+
+  /** Signs the session token, and copies the results so that they do not retain the frame they came in. */
+  #forClient(
+    invocation: InvocationId,
+    answer: InvocationAnswer & { readonly isReadOnly?: boolean | undefined },
+  ): InvocationAnswer {
+    const { consistency, attempts, durationUs, failure, workers } = answer;
+    const results: InvocationAnswer['results'] = new Map();
+    let sessionToken = '';
+    if (failure === undefined) {
+      for (const [sink, value] of answer.results)
+        results.set(sink, value === undefined ? value : copyOfText(value));
+      sessionToken = this.#deps.cluster.signer.sign(
+        answer.sessionToken,
+        this.waits.segmentAtMsOf(invocation) ?? startedAtMsOf(invocation),
+        answer.isReadOnly,
+      );
+    }
+    return {
+      invocation,
+      consistency,
+      attempts,
+      durationUs,
+      results,
+      ...(answer.hasOtherSinks === true && { hasOtherSinks: true }),
+      sessionToken,
+      failure,
+      workers,
+    };
+  }
+
+  /** Follows a change or rename of the target that happened while the invocation was queued. */
+  #retarget(id: InvocationId, request: BoundRequest): BoundRequest {
+    const { catalog, history } = this.#deps;
+    const record = this.#tracked(id);
+    if (this.waits.isPinned(id)) return { ...request, target: record.target };
+    const { definitions } = request;
+    // A draft names its parts as they were called when it was sent.
+    const isBrought = definitions !== undefined && record.program.version === 0;
+    const target = isBrought ? request.target : catalog.targetOf(record.program);
+    if (target === undefined) return request;
+    // After a fault the trace goes on from its earlier attempts.
+    const hasBegun = (record.retry?.attempts ?? 0) > 0 || this.waits.isActive(id);
+    const firstBlock = hasBegun ? record.firstBlock : history.addStart(id, record.ordinal);
+    const program = catalog.programOf(target, definitions);
+    this.#records.set(id, { ...record, target, program, firstBlock });
+    if (target.kind === 'dag') return { ...request, target };
+    // A function runs as a single node that has the function's name.
+    const args: ArgumentMap = new Map(
+      Array.from(request.arguments.values(), (parameters) => [target.name, parameters]),
+    );
+    return { ...request, target, arguments: args };
+  }
+
+  /** @param turn the invocation is queued when this has resolved */
+  async #resume(
+    accepted: AcceptedInvocation,
+    turn?: Promise<unknown>,
+    fault?: InvocationAnswer,
+  ): Promise<void> {
+    if (isWaitingRun(accepted)) return this.#resumeSegment(accepted, turn);
+    const { catalog, cluster, history } = this.#deps;
+    const { id, target, startedAtMs, consistency, trigger, draft, isDryRun, request } = accepted;
+    const program =
+      accepted.program === undefined
+        ? await catalog.archiveUnversioned(target)
+        : parseProgram(accepted.program);
+    const arrival = {
+      id,
+      startedAtMs,
+      program,
+      ordinal: accepted.ordinal ?? this.#nextOrdinal(startedAtMs),
+      firstBlock: accepted.waiting?.firstBlock,
+    };
+    const restore = (answer: InvocationAnswer, args: ArgumentMap | undefined): void => {
+      // Marked as traced, so that its trace reports the events as lost.
+      const record = this.#end(
+        this.#track(
+          { target, consistency, trigger, draft, isDryRun, arguments: args, trace: true },
+          arrival,
+        ),
+        answer,
+      );
+      if (history.isRecording) history.addRun(runOf(record, true));
+    };
+    if (accepted.answer !== undefined) restore(accepted.answer, accepted.arguments);
+    if (request === undefined) return;
+    // The invocation may have committed just before the crash. Then storage has its answer.
+    const { identity } = request;
+    const bound = this.#boundOf(accepted, request);
+    const start = async (): Promise<void> => {
+      await turn;
+      void this.#start(bound, arrival, identity, fault);
+    };
+    const end = async (recorded: InvocationAnswer): Promise<void> => {
+      const answer = this.#forClient(id, recorded);
+      await this.#saveAnswer(answer, bound.arguments, program);
+      restore(answer, bound.arguments);
+    };
+    const resumed = await cluster.gateway.idempotency.runOnce<void>(identity, id, {
+      run: () => start().then(succeed),
+      replay: end,
+      // A repeated request may have come before the queue was loaded. Storage lets only one take effect.
+      join: async (running) => {
+        if (running !== id) await start();
+      },
+    });
+    if (!resumed.ok) await end(failedAnswer(accepted, resumed.failure));
+  }
+
+  /** The segment may have committed just before the crash. Then storage has its answer. */
+  async #resumeSegment(run: WaitingRun, turn: Promise<unknown> | undefined): Promise<void> {
+    const { id, request } = run;
+    await this.waits.reopen(run);
+    const start = async (recorded?: InvocationAnswer): Promise<void> => {
+      await turn;
+      this.#runSegment(this.waits.runOf(id) ?? run, recorded);
+    };
+    const { idempotency } = this.#deps.cluster.gateway;
+    const resumed = await idempotency
+      .runOnce<void>(request.identity, this.waits.segmentIdOf(id), {
+        run: () => start().then(succeed),
+        replay: start,
+        join: () => start(),
+      })
+      // Storage lets only one commit of the segment take effect, also if it cannot tell of it now.
+      .catch((error: unknown) => ignoreRefusal(error) ?? start().then(succeed));
+    if (!resumed.ok) await start(failedAnswer(run, resumed.failure));
+  }
+
+  /** Waiting duplicates get the answer. Without one, the first of them runs. */
+  #unlock(identity: RequestIdentity | undefined, answer?: InvocationAnswer): void {
+    if (identity !== undefined)
+      this.#deps.cluster.gateway.idempotency.release(identity.key, answer);
+  }
+
+  #arrive(id: InvocationId, { target, definitions }: BoundRequest): Arrival {
+    const startedAtMs = Math.floor(this.#deps.nowMs());
+    return {
+      id,
+      startedAtMs,
+      ordinal: this.#nextOrdinal(startedAtMs),
+      program: this.#deps.catalog.programOf(target, definitions),
+    };
+  }
+
+  /** Microseconds since 2020, raised where needed to grow strictly, also over restarts. */
+  #nextOrdinal(startedAtMs: number): number {
+    const { history, machine } = this.#deps;
+    const least = Math.max(
+      this.#lastOrdinal + 1,
+      history.lastOrdinal + 1,
+      (startedAtMs - ORDINAL_EPOCH_MS) * 1_000,
+    );
+    const own = machine === undefined ? 0 : numberOfMachine(machine);
+    this.#lastOrdinal =
+      machine === undefined ? least : Math.ceil((least - own) / ORDINAL_STEP) * ORDINAL_STEP + own;
+    return this.#lastOrdinal;
+  }
+
+  #track(
+    request: Pick<
+      InvocationRecord,
+      'target' | 'arguments' | 'consistency' | 'draft' | 'isDryRun'
+    > & {
+      readonly trace: boolean;
+      readonly trigger?: string | undefined;
+    },
+    { id, startedAtMs, ordinal, program, firstBlock }: Arrival,
+  ): InvocationRecord {
+    const record: InvocationRecord = {
+      id,
+      ordinal,
+      firstBlock: firstBlock ?? this.#deps.history.addStart(id, ordinal),
+      program,
+      arguments: request.arguments && this.#deps.masking.inArguments(id, request.arguments),
+      target: request.target,
+      trigger: request.trigger,
+      draft: request.draft,
+      isDryRun: request.isDryRun,
+      consistency: request.consistency,
+      startedAtMs,
+      traced: request.trace,
+      answer: undefined,
+      isDuplicate: false,
+      weight: 0,
+    };
+    this.#records.set(id, record);
+    return record;
+  }
+
+  #tracked(id: InvocationId): InvocationRecord {
+    return must(this.#records.get(id), 'a running invocation is never evicted');
+  }
+
+  #end(started: InvocationRecord, answer: InvocationAnswer, isDuplicate = false): InvocationRecord {
+    const { draft } = started;
+    const lengthOfDraft = draft === undefined ? 0 : draft.sent.length + draft.details.length;
+    const record = {
+      ...started,
+      answer: this.#deps.masking.inAnswer(answer),
+      isDuplicate,
+      weight: weightOf(answer) + lengthOfArguments(started.arguments) + lengthOfDraft,
+    };
+    this.#records.set(record.id, record);
+    this.#ended.push(record.id);
+    this.#weight += record.weight;
+    this.#evict();
+    return record;
+  }
+
+  #drop(id: InvocationId): void {
+    this.#weight -= this.#records.get(id)?.weight ?? 0;
+    this.#records.delete(id);
+    if (this.#queue.has(id)) this.#queue.forget(id).catch(this.#deps.onBug);
+  }
+
+  #evict(): void {
+    for (let id = this.#ended[this.#evicted]; id !== undefined; id = this.#ended[this.#evicted]) {
+      if (this.#records.has(id) && this.#isWithinLimits()) break;
+      this.#evicted += 1;
+      this.#drop(id);
+    }
+    if (this.#evicted < INVOCATIONS_RETAINED_MAX) return;
+    this.#ended = this.#ended.slice(this.#evicted);
+    this.#evicted = 0;
+  }
+
+  #isWithinLimits(): boolean {
+    return (
+      this.#records.size <= (this.#bounds?.retainedRuns ?? INVOCATIONS_RETAINED_MAX) &&
+      this.#weight <= (this.#bounds?.retainedLength ?? RESULT_CHARACTERS_RETAINED_MAX)
+    );
+  }
+}

@@ -1,0 +1,68 @@
+/**
+ * The controller's calls to the machines about scaling. During an upgrade it calls only its own.
+ */
+import type { ControlCluster } from '../ports/cluster.ts';
+import { within } from '../ports/within.ts';
+import { refusalDuringUpgrade } from '../service/upgrade.ts';
+import type { MachineId } from '@stormglass/core';
+import type { MachineScaling } from './machine-scaling.ts';
+import {
+  GET_REPORT,
+  type Report,
+  SCALING_TIMEOUT_MS,
+  TELL_VERDICT,
+  type Verdict,
+} from '../protocol/scaling-topics.ts';
+
+type Cluster = Pick<ControlCluster, 'machines' | 'ports'>;
+
+export class ScalingPeers {
+  readonly #cluster: Cluster;
+  readonly #own: MachineScaling;
+
+  constructor(cluster: Cluster, own: MachineScaling) {
+    this.#cluster = cluster;
+    this.#own = own;
+  }
+
+  /** The number of machines that serve and stay. */
+  get serving(): number {
+    const members = this.#cluster.machines.view().machines;
+    return Math.max(1, members.filter(({ state }) => state === 'ready').length);
+  }
+
+  /** This machine, and the others that may be called. */
+  get ids(): readonly MachineId[] {
+    return [this.#cluster.machines.self, ...this.#others()];
+  }
+
+  /** A late report still reaches `take`, because its machine has begun to count anew. */
+  async gather(take: (machine: MachineId, report: Report, weight: number) => void): Promise<void> {
+    const { machines, ports } = this.#cluster;
+    const calls = this.#others().map(async (id) => {
+      const report = await machines.calls.call(id, GET_REPORT, null, Infinity);
+      // A machine that is still starting has nothing to tell.
+      if (report !== undefined) take(id, report, 1);
+    });
+    const others = within(ports.timers, SCALING_TIMEOUT_MS, Promise.allSettled(calls));
+    take(machines.self, await this.#own.report(), this.#isUpgrading() ? this.serving : 1);
+    await others;
+  }
+
+  async tell(verdictFor: (machine: MachineId) => Verdict): Promise<void> {
+    const { self, calls } = this.#cluster.machines;
+    this.#own.follow(verdictFor(self));
+    await Promise.all(this.#others().map((id) => calls.call(id, TELL_VERDICT, verdictFor(id))));
+  }
+
+  #isUpgrading(): boolean {
+    return refusalDuringUpgrade(this.#cluster, 'Scaling', 19) !== undefined;
+  }
+
+  #others(): readonly MachineId[] {
+    const { machines } = this.#cluster;
+    if (this.#isUpgrading()) return [];
+    const members = machines.view().machines.filter(({ state }) => state !== 'joining');
+    return members.map(({ id }) => id).filter((id) => id !== machines.self);
+  }
+}
