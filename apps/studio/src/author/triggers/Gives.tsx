@@ -15,6 +15,7 @@ const SOURCE_WORDS: Readonly<Record<Exclude<PortSource, 'none'>, (name: string) 
   path: (name) => `{${name}} in the path`,
   caller: (name) => `${name} in the body or query`,
   time: () => 'the due time',
+  change: () => 'the key and its value',
 };
 
 interface GivesProps {

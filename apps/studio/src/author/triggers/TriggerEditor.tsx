@@ -17,6 +17,7 @@ import { bodyOf, errorsOf, formOf, type TriggerForm } from './trigger-form.ts';
 import {
   AddressFields,
   CallerFields,
+  KeyFields,
   RunFields,
   ScheduleFields,
   TargetField,
@@ -173,7 +174,9 @@ export function TriggerEditor(props: TriggerEditorProps) {
           </Row>
         )}
         {choosesTarget && <TargetField {...fields} />}
-        {form.kind === 'http' ? <AddressFields {...fields} /> : <ScheduleFields {...fields} />}
+        {form.kind === 'http' && <AddressFields {...fields} />}
+        {form.kind === 'schedule' && <ScheduleFields {...fields} />}
+        {form.kind === 'key' && <KeyFields {...fields} />}
         {ports && form.target && <Gives form={form} ports={ports} />}
         {form.kind === 'http' && <CallerFields {...fields} />}
         <RunFields {...fields} />

@@ -220,6 +220,20 @@ export function ScheduleFields(props: FieldsProps) {
   );
 }
 
+export const KeyFields = (props: FieldsProps) => (
+  <TextRow
+    {...props}
+    name="prefix"
+    label="Key prefix"
+    placeholder="order:"
+    hint={
+      props.form.prefix === ''
+        ? 'Without a prefix, a change of any key starts a run.'
+        : 'Each put, merge, delete or expiry of such a key starts a run. Changes during that run become one more.'
+    }
+  />
+);
+
 const levelChoices = [
   { id: 'default', label: 'Default level' } as const,
   ...levels.map(({ level, words }) => ({ id: level, label: words })),

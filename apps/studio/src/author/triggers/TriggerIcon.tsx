@@ -1,6 +1,9 @@
-import { CalendarClock, Webhook } from 'lucide-react';
+import { CalendarClock, Database, Webhook } from 'lucide-react';
+import type { TriggerKind } from './trigger-texts.ts';
 
-export function TriggerIcon({ isHttp }: { readonly isHttp: boolean }) {
-  const Icon = isHttp ? Webhook : CalendarClock;
+const ICONS = { http: Webhook, schedule: CalendarClock, key: Database };
+
+export function TriggerIcon({ kind }: { readonly kind: TriggerKind }) {
+  const Icon = ICONS[kind];
   return <Icon size={16} aria-hidden />;
 }

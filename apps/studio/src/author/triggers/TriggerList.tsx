@@ -3,7 +3,7 @@ import type { TriggerDetail } from '@stormglass/contract';
 import { countText } from '../../base/text/format-amount.ts';
 import { timeText } from '../../base/text/time-text.ts';
 import { TriggerIcon } from './TriggerIcon.tsx';
-import { targetOf, targetText, triggerText } from './trigger-texts.ts';
+import { kindOf, targetOf, targetText, triggerText } from './trigger-texts.ts';
 import { useNow, useRunsToday } from './use-triggers.ts';
 import styles from './Triggers.module.css';
 
@@ -13,8 +13,9 @@ const COUNTED_MAX = 20;
 function CallsToday({ trigger }: { readonly trigger: TriggerDetail }) {
   const { total } = useRunsToday(trigger);
   if (total === undefined) return null;
-  if (total.runs === 0) return 'no call today';
-  return `${total.exact ? '' : 'over '}${countText(total.runs, 'call')} today`;
+  const noun = trigger.http === undefined ? 'run' : 'call';
+  if (total.runs === 0) return `no ${noun} today`;
+  return `${total.exact ? '' : 'over '}${countText(total.runs, noun)} today`;
 }
 
 function stateText({ enabled, schedule, nextRunAt }: TriggerDetail, now: Date): string | undefined {
@@ -42,7 +43,7 @@ export function TriggerList({ triggers, chosen, showsTargets, onChoose }: Trigge
             data-testid={`trigger-${trigger.name}`}
             onClick={() => onChoose(trigger.name)}
           >
-            <TriggerIcon isHttp={trigger.http !== undefined} />
+            <TriggerIcon kind={kindOf(trigger)} />
             <span className={styles['what']}>
               <code>{triggerText(trigger, now)}</code>{' '}
               <span>

@@ -12,7 +12,7 @@ import { useDocument } from '../../base/document/document-store.ts';
 import { useFunctions } from '../../base/document/function-store.ts';
 import { clearSelection } from '../../base/document/selection-store.ts';
 import { openPortsOf, sourceOf } from './open-ports.ts';
-import { nearestRunText, triggerText } from './trigger-texts.ts';
+import { kindOf, nearestRunText, triggerText } from './trigger-texts.ts';
 import { TriggerIcon } from './TriggerIcon.tsx';
 import { useNow, useRunsToday, useTriggers } from './use-triggers.ts';
 import styles from './TriggerPills.module.css';
@@ -52,7 +52,7 @@ function Pill({ trigger, isChosen, from, ends }: PillProps) {
           changeQuery({ trigger: trigger.name });
         }}
       >
-        <TriggerIcon isHttp={trigger.http !== undefined} />
+        <TriggerIcon kind={kindOf(trigger)} />
         <code>{text}</code>
         <span>{nearestRunText(trigger, last, now)}</span>
       </button>

@@ -17,8 +17,9 @@ import { useTriggers } from './use-triggers.ts';
 import styles from './Triggers.module.css';
 
 const kinds = [
-  { id: 'http', title: 'HTTP endpoint', icon: <TriggerIcon isHttp /> },
-  { id: 'schedule', title: 'Schedule', icon: <TriggerIcon isHttp={false} /> },
+  { id: 'http', title: 'HTTP endpoint', icon: <TriggerIcon kind="http" /> },
+  { id: 'schedule', title: 'Schedule', icon: <TriggerIcon kind="schedule" /> },
+  { id: 'key', title: 'Key trigger', icon: <TriggerIcon kind="key" /> },
 ] as const;
 
 /** The key of a new trigger's draft. No trigger has this name. */
@@ -97,7 +98,7 @@ export function TriggersPanel({ subject, onClose }: TriggersPanelProps) {
         {shown?.length === 0 && !drafts.has(NEW) && (
           <p className={styles['empty']}>
             No trigger yet. An HTTP endpoint gives {subject?.name ?? 'a DAG or a function'} a URL of
-            its own, and a schedule runs it at set times.
+            its own, a schedule runs it at set times, and a key trigger when a key changes.
           </p>
         )}
         {(saved !== undefined || drafts.has(NEW)) && (

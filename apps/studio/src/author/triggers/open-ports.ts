@@ -17,8 +17,16 @@ export interface OpenPort {
   readonly isEvent: boolean;
 }
 
-/** `none`: a schedule has no value for the port. */
-export type PortSource = 'fixed' | 'event' | 'request' | 'path' | 'caller' | 'time' | 'none';
+/** `none`: a schedule or a key trigger has no value for the port. */
+export type PortSource =
+  | 'fixed'
+  | 'event'
+  | 'request'
+  | 'path'
+  | 'caller'
+  | 'time'
+  | 'change'
+  | 'none';
 
 /** A handler that an earlier release has saved shows only by its one parameter `event`, with a default. */
 const takesEvent = (summary: FunctionSummary | undefined): boolean =>
@@ -45,7 +53,7 @@ export function openPortsOf(
   });
 }
 
-type Sourced = Pick<TriggerDetail, 'dag' | 'arguments'> & {
+type Sourced = Pick<TriggerDetail, 'dag' | 'arguments' | 'key'> & {
   readonly http?: { readonly path: string } | undefined;
 };
 
@@ -55,6 +63,7 @@ const hasMember = (value: unknown, name: string): boolean =>
 export function sourceOf({ node, name, isEvent }: OpenPort, trigger: Sourced): PortSource {
   const { dag, http, arguments: fixed } = trigger;
   if (hasMember(dag === undefined ? fixed : fixed?.[node], name)) return 'fixed';
+  if (trigger.key !== undefined) return isEvent || name === 'change' ? 'change' : 'none';
   if (http === undefined) return isEvent || name === 'scheduledAt' ? 'time' : 'none';
   if (isEvent) return 'event';
   if (name === 'request') return 'request';

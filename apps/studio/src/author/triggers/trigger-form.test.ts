@@ -22,6 +22,8 @@ test.each<Omit<TriggerDetail, keyof typeof saved>>([
   },
   { dag: 'd', schedule: { cron: '0 7 * * *' } },
   { dag: 'd', schedule: { everyMs: 1_001 } },
+  { function: 'f', key: { prefix: 'my order: ' } },
+  { function: 'f', key: { prefix: '' } },
   { dag: 'd', schedule: { at: '2027-01-04T12:00:00+02:00' } },
 ])('the form saves %j as it was', (body) => {
   const form = formOf({ ...saved, ...body }, now);

@@ -7,9 +7,7 @@ import type {
 } from '@stormglass/contract';
 import { type ConsistencyLevel, NAME_PATTERN, parseJsonText } from '@stormglass/core';
 import type { Subject } from '../../base/address/addresses.ts';
-import { targetOf } from './trigger-texts.ts';
-
-type TriggerKind = 'http' | 'schedule';
+import { kindOf, targetOf, type TriggerKind } from './trigger-texts.ts';
 
 export interface TriggerForm {
   readonly name: string;
@@ -27,6 +25,7 @@ export interface TriggerForm {
   readonly timezone: string;
   readonly everySeconds: string;
   readonly at: string;
+  readonly prefix: string;
   /** JSON text. */
   readonly arguments: string;
   readonly consistency: ConsistencyLevel | 'default';
@@ -35,6 +34,7 @@ export interface TriggerForm {
 export type FormErrors = Partial<Record<keyof TriggerForm, string>>;
 
 const HOUR_MS = 3_600_000;
+const DEFAULT_NAMES = { http: 'endpoint', schedule: 'schedule', key: 'changes' };
 
 function unusedName(base: string, taken: readonly string[]): string {
   const stem = base.slice(0, 60);
@@ -49,7 +49,7 @@ export function newForm(
   taken: readonly string[],
   now: Date,
 ): TriggerForm {
-  const base = target?.name ?? (kind === 'http' ? 'endpoint' : 'schedule');
+  const base = target?.name ?? DEFAULT_NAMES[kind];
   const name = unusedName(base, taken);
   const nextHour = new Date((Math.floor(now.getTime() / HOUR_MS) + 1) * HOUR_MS);
   return {
@@ -57,6 +57,7 @@ export function newForm(
     ...{ origins: '', idempotencyKey: '', timing: 'cron', cron: '0 7 * * 1-5', everySeconds: '60' },
     timezone: new Intl.DateTimeFormat().resolvedOptions().timeZone,
     at: nextHour.toISOString().replace('.000', ''),
+    prefix: '',
     arguments: '',
     consistency: 'default',
   };
@@ -70,9 +71,9 @@ function scheduleFields(schedule: ScheduleTrigger): Partial<TriggerForm> {
 }
 
 export function formOf(trigger: TriggerDetail, now: Date): TriggerForm {
-  const { name, http, schedule, consistency = 'default' } = trigger;
+  const { name, http, schedule, key, consistency = 'default' } = trigger;
   return {
-    ...newForm(http === undefined ? 'schedule' : 'http', targetOf(trigger), [], now),
+    ...newForm(kindOf(trigger), targetOf(trigger), [], now),
     ...(http && {
       method: http.method,
       path: http.path,
@@ -82,6 +83,7 @@ export function formOf(trigger: TriggerDetail, now: Date): TriggerForm {
       keepBodies: http.keepBodies,
     }),
     ...(schedule && scheduleFields(schedule)),
+    ...key,
     name,
     arguments: trigger.arguments === undefined ? '' : JSON.stringify(trigger.arguments),
     consistency,
@@ -139,7 +141,10 @@ export const errorsOf = (form: TriggerForm): FormErrors => ({
 
 export const bodyOf = (form: TriggerForm, enabled: boolean): TriggerBody => ({
   ...(form.target && { [form.target.kind]: form.target.name }),
-  ...(form.kind === 'http' ? { http: httpOf(form) } : { schedule: scheduleOf(form) }),
+  ...(form.kind === 'http' && { http: httpOf(form) }),
+  ...(form.kind === 'schedule' && { schedule: scheduleOf(form) }),
+  // Not trimmed, since a key may have spaces.
+  ...(form.kind === 'key' && { key: { prefix: form.prefix } }),
   arguments: unlessBlank(form.arguments) === undefined ? undefined : fixedArgumentsOf(form),
   consistency: form.consistency === 'default' ? undefined : form.consistency,
   enabled,

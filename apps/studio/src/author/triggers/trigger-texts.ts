@@ -4,6 +4,13 @@ import type { Subject } from '../../base/address/addresses.ts';
 import { ageText } from '../../base/text/format-amount.ts';
 import { scheduleText } from '../../base/text/schedule-text.ts';
 
+export type TriggerKind = 'http' | 'schedule' | 'key';
+
+export function kindOf({ http, key }: TriggerDetail): TriggerKind {
+  if (key !== undefined) return 'key';
+  return http === undefined ? 'schedule' : 'http';
+}
+
 export const targetOf = (trigger: Pick<TriggerDetail, 'dag' | 'function'>): Subject =>
   trigger.dag === undefined
     ? { kind: 'function', name: trigger.function ?? '' }
@@ -12,9 +19,11 @@ export const targetOf = (trigger: Pick<TriggerDetail, 'dag' | 'function'>): Subj
 export const targetText = ({ kind, name }: Subject): string =>
   kind === 'dag' ? name : `${name}()`;
 
-/** `POST /orders`, `weekdays 07:00` */
-export const triggerText = ({ http, schedule }: TriggerDetail, now: Date): string =>
-  schedule === undefined ? `${http?.method} ${http?.path}` : scheduleText(schedule, now);
+/** `POST /orders`, `weekdays 07:00`, `keys order:…` */
+export function triggerText({ http, schedule, key }: TriggerDetail, now: Date): string {
+  if (key !== undefined) return key.prefix === '' ? 'all keys' : `keys ${key.prefix}…`;
+  return schedule === undefined ? `${http?.method} ${http?.path}` : scheduleText(schedule, now);
+}
 
 function distanceText(at: string, now: Date): string {
   const aheadMs = Date.parse(at) - now.getTime();
@@ -37,7 +46,7 @@ export function nearestRunText(
 /** The status that the caller got; `undefined` while the run goes on, or if a list cut its result. */
 export function httpStatusOf(run: InvocationStatus): number | undefined {
   const { status, error, result, results, resultPreview } = run;
-  if (status === 'running') return undefined;
+  if (status === 'running' || status === 'suspended') return undefined;
   if (error !== undefined) return error.status === 503 ? 503 : 500;
   if (resultPreview !== undefined) {
     const stated = /^\{"statusCode":"?(?<code>\d{3})/u.exec(resultPreview)?.groups?.['code'];
