@@ -138,6 +138,7 @@ export type { ApiKey, SecretRecord } from './tables/records.ts';
 export { hasRecordsOf, Table, type TableCluster } from './tables/table.ts';
 export type { Trigger } from './tables/trigger-record.ts';
 export { isApiKeySecret } from './triggers/api-keys.ts';
+export { deliverNotes, type InSpace } from './triggers/note-delivery.ts';
 export {
   ARGUMENTS_BYTES_MAX,
   ARGUMENTS_TOO_LARGE,
