@@ -10,6 +10,8 @@ import { openSubDag } from '../../author/canvas/sub-dag-navigation.ts';
 import type { Output } from '../../base/document/outputs.ts';
 import { removeOutput, removeSelected } from '../../author/canvas/gestures.ts';
 import { interact } from '../../author/canvas/interaction-store.ts';
+import { useRun } from '../../base/backend/run-store.ts';
+import { Rerun } from '../../base/run/again/Rerun.tsx';
 import { Button, IconButton } from '../../base/ui/Button.tsx';
 import { useDocument } from '../../base/document/document-store.ts';
 import { clearSelection, selectionStore } from '../../base/document/selection-store.ts';
@@ -45,13 +47,11 @@ function SubDagCode({ dag }: { readonly dag: string }) {
 function ToWorkbench() {
   useCommandKeys({ 'run-alone': () => openWorkbench('run') });
   return (
-    <p className={styles['toWorkbench']}>
-      <Button data-testid="open-workbench" onPress={() => openWorkbench('focus')}>
-        <Code size={14} aria-hidden />
-        Open the code
-        <Shortcut keys={commands.code.keys[0]} />
-      </Button>
-    </p>
+    <Button data-testid="open-workbench" onPress={() => openWorkbench('focus')}>
+      <Code size={14} aria-hidden />
+      Open the code
+      <Shortcut keys={commands.code.keys[0]} />
+    </Button>
   );
 }
 
@@ -103,7 +103,11 @@ function NodeHead({ of }: { readonly of: DagNode }) {
       </h2>
       <span
         className={styles['inspectorKind']}
-        title={`${of.dag === undefined ? 'Function' : 'DAG'} ${callee}`}
+        title={
+          of.wait === undefined
+            ? `${of.dag === undefined ? 'Function' : 'DAG'} ${callee}`
+            : undefined
+        }
       >
         {callee === node ? null : <code>{callee}</code>}
       </span>
@@ -134,6 +138,7 @@ export function SelectionInspector() {
   const selection = useStore(selectionStore);
   const { selectedNode } = selection;
   const document = useDocument();
+  const run = useRun(({ outcome }) => outcome);
   const { nodes, edges } = document;
   const output = selectedOutput(document, selection);
   const node = nodes.find(({ id }) => id === selectedNode);
@@ -143,7 +148,10 @@ export function SelectionInspector() {
     return (
       <>
         <NodeHead of={node} />
-        {node.dag === undefined && <ToWorkbench />}
+        <p className={styles['toWorkbench']}>
+          {node.function !== undefined && <ToWorkbench />}
+          <Rerun run={run} from={node.id} />
+        </p>
         <NodeInspector
           edges={edges}
           node={node.id}

@@ -111,11 +111,12 @@ function enterOptions(node: NodeId): void {
   openOptions();
 }
 
-/** Opens what is selected: an output's condition, a sub-DAG, or a function's code. */
+/** Opens what is selected: an output's condition, a wait's options, a sub-DAG, or a function's code. */
 function enter(): void {
   const node = getDocument().nodes.find(({ id }) => id === selectionStore.getState().selectedNode);
   const output = selectedOutput();
   if (node !== undefined && output !== undefined) editOutput(node.id, output);
+  else if (node?.wait !== undefined) enterOptions(node.id);
   else if (node?.dag === undefined) openWorkbench('focus');
   else openSubDag(node);
 }
@@ -193,6 +194,7 @@ export function CanvasKeys({ region }: { readonly region: CanvasRef }) {
         interact({ kind: 'editing-port', node, parameter: undefined }),
       ),
       options: onSelected(enterOptions),
+      mock: onSelected((node) => interact({ kind: 'mocking', node })),
       remove: removeSelection,
       'select-all': selectAll,
       duplicate: () => duplicateSelected(backend),

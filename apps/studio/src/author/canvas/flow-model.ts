@@ -76,7 +76,10 @@ function problemOf(node: DagNode, { ports }: NodeFace, input: FlowInput): string
 }
 
 function describe({ node, ports, after, outputs, options, problem }: FunctionNodeData): string {
-  const callee = node.dag === undefined ? `function ${node.function}` : `DAG ${node.dag}`;
+  const callee =
+    node.wait === undefined
+      ? `${node.dag === undefined ? 'function' : 'DAG'} ${calleeOf(node)}`
+      : 'a wait';
   const inputs = ports.map(({ name, from, isEach, fixed }) => {
     const open = fixed === undefined ? 'not connected' : `is ${fixed}`;
     return `${isEach ? 'each ' : ''}${name} ${from.length === 0 ? open : `from ${from.join(' or ')}`}`;

@@ -7,7 +7,7 @@ import { edgeKey, type EdgeKey } from '../../base/document/document.ts';
 import { type Output, outputId, outputText, RESULT_PORT } from '../../base/document/outputs.ts';
 import { type OutputKind, outputKindOf, shortExpression } from '../../base/text/conditions.ts';
 import type { GraphNode } from '../../base/graph/graph-model.ts';
-import { countText } from '../../base/text/format-amount.ts';
+import { countText, ttlText } from '../../base/text/format-amount.ts';
 
 export interface PortModel {
   readonly name: string;
@@ -36,7 +36,7 @@ export interface NodeFace {
   readonly outputs: readonly OutputModel[];
   /** The last rows. */
   readonly options: readonly {
-    readonly kind: 'retry' | 'time' | 'repeat';
+    readonly kind: 'retry' | 'time' | 'repeat' | 'wait';
     readonly text: string;
   }[];
   readonly rows: number;
@@ -77,8 +77,12 @@ function portsOf({ node, ports, inputs }: GraphNode<DagNode>, callee: Callee | u
   });
 }
 
-function optionsOf({ retry, timeoutMs, repeat }: DagNode): NodeFace['options'] {
+function optionsOf({ retry, timeoutMs, repeat, wait }: DagNode): NodeFace['options'] {
   const options: NodeFace['options'][number][] = [];
+  if (wait !== undefined) {
+    const time = wait.timeoutMs === undefined ? 'a year' : ttlText(wait.timeoutMs);
+    options.push({ kind: 'wait', text: `waits up to ${time}` });
+  }
   if (retry !== undefined)
     options.push({
       kind: 'retry',
@@ -88,6 +92,8 @@ function optionsOf({ retry, timeoutMs, repeat }: DagNode): NodeFace['options'] {
     options.push({ kind: 'time', text: `at most ${timeoutMs / 1000} s` });
   if (repeat !== undefined)
     options.push({ kind: 'repeat', text: `while ${shortExpression(repeat.while)}` });
+  if (repeat?.waitMs !== undefined)
+    options.push({ kind: 'wait', text: `${ttlText(repeat.waitMs)} between rounds` });
   return options;
 }
 

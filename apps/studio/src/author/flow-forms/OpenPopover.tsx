@@ -2,6 +2,7 @@
 import { useEffect } from 'react';
 import { type Interaction, stopInteraction } from '../canvas/interaction-store.ts';
 import { useDocument } from '../../base/document/document-store.ts';
+import { MockPopover } from './MockPopover.tsx';
 import { AddOutputPopover, OutputPopover } from './OutputPopover.tsx';
 import { PortPopover } from './PortPopover.tsx';
 import { RepeatPopover } from './RepeatPopover.tsx';
@@ -22,6 +23,8 @@ export function OpenPopover({ interaction }: { readonly interaction: AtNode }) {
       return <OutputPopover {...interaction} />;
     case 'editing-port':
       return <PortPopover node={node} parameter={interaction.parameter} />;
+    case 'mocking':
+      return <MockPopover node={node.id} />;
     case 'repeating':
       return <RepeatPopover backEdge={interaction.backEdge} />;
   }

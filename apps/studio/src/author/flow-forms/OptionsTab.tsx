@@ -1,17 +1,19 @@
-/** The Options tab: a node's retries, time-out and rounds, and the way to its ports and outputs. */
-import { type DagNode, FLOW_LIMITS } from '@stormglass/core';
+/** The Options tab: a node's wait or retries, its rounds, and the way to its ports and outputs. */
+import { type DagNode, FLOW_LIMITS, type Wait } from '@stormglass/core';
 import { Plus } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import { interact } from '../canvas/interaction-store.ts';
 import { performGesture } from '../../base/document/document-store.ts';
 import { type NodeOptions, optionsOf } from '../../base/document/document.ts';
 import { onOptionsOpened } from '../../base/document/inspector-tab-store.ts';
+import { ttlText } from '../../base/text/format-amount.ts';
 import { Button } from '../../base/ui/Button.tsx';
 import { Select } from '../../base/ui/Select.tsx';
 import { optionsProblem } from './expression-problem.ts';
 import { KeptField } from './KeptField.tsx';
 import { countError, countOf } from './port-form.ts';
 import { usePorts } from './use-ports.ts';
+import { waitMsOf, waitTimeError } from './wait-time.ts';
 import styles from './Forms.module.css';
 
 interface NodeProps {
@@ -27,6 +29,42 @@ function change(node: DagNode, subject: string, changed: NodeOptions): void {
     id: node.id,
     options,
   });
+}
+
+const timeText = (ms: number | undefined) => (ms === undefined ? undefined : ttlText(ms));
+
+function WaitFields({ node, wait }: NodeProps & { readonly wait: Wait }) {
+  const set = (subject: string, changed: Wait) =>
+    performGesture(`Change the ${subject} of ${node.id}`, {
+      type: 'set-options',
+      id: node.id,
+      options: optionsOf(node),
+      wait: { ...wait, ...changed },
+    });
+  const lengthMax = FLOW_LIMITS.promptLengthMax;
+  return (
+    <section className={styles['section']}>
+      <h3 className={styles['heading']}>The run waits here until it is resumed</h3>
+      <KeptField
+        node={node.id}
+        label="Prompt"
+        placeholder="May this order go on?"
+        hint="Whoever resumes sees it, with the value of the port question."
+        value={wait.prompt}
+        check={(text) => (text.length > lengthMax ? `At most ${lengthMax} characters.` : undefined)}
+        onKeep={(prompt) => set('prompt', { prompt })}
+      />
+      <KeptField
+        node={node.id}
+        label="Time-out"
+        placeholder="a year"
+        hint="Such as 30 s or 3 d. After it, or at the time in the port until, the result is null."
+        value={timeText(wait.timeoutMs)}
+        check={waitTimeError}
+        onKeep={(text = '') => set('time-out', { timeoutMs: waitMsOf(text) })}
+      />
+    </section>
+  );
 }
 
 function RetryFields({ node }: NodeProps) {
@@ -123,6 +161,17 @@ function RepeatFields({ node }: NodeProps) {
           />
         </div>
       )}
+      {repeat !== undefined && (
+        <KeptField
+          node={node.id}
+          label="Pause between rounds"
+          placeholder="none"
+          hint="Such as 30 s or 1 h. The run commits what it has written, and is suspended meanwhile."
+          value={timeText(repeat.waitMs)}
+          check={waitTimeError}
+          onKeep={(text = '') => set({ ...repeat, waitMs: waitMsOf(text) })}
+        />
+      )}
     </section>
   );
 }
@@ -133,7 +182,11 @@ export function OptionsTab({ node }: NodeProps) {
   useEffect(() => onOptionsOpened(() => form.current?.querySelector('input')?.focus()), []);
   return (
     <div ref={form} data-testid="node-options">
-      <RetryFields node={node} />
+      {node.wait === undefined ? (
+        <RetryFields node={node} />
+      ) : (
+        <WaitFields node={node} wait={node.wait} />
+      )}
       <RepeatFields node={node} />
       {ports.length > 0 && (
         <section className={styles['section']}>

@@ -13,6 +13,7 @@ import { useRequest } from '../../base/backend/queries.ts';
 import { useFunctions } from '../../base/document/function-store.ts';
 import type { Texts } from '../../base/document/run-form-store.ts';
 import { onRequest } from '../../base/document/workbench-store.ts';
+import { Rerun } from '../../base/run/again/Rerun.tsx';
 import { Button, IconButton } from '../../base/ui/Button.tsx';
 import { commands, useCommandKeys } from '../../base/ui/commands.ts';
 import { Notice } from '../../base/ui/Notice.tsx';
@@ -163,6 +164,9 @@ function Loaded(props: WorkbenchProps & { readonly saved: FunctionDetail }) {
           <span className={styles['quiet']}>
             {maySend(source) ? 'writes no key, but fetch does send' : 'writes nothing'}
           </span>
+          {place !== undefined && origin?.record.dag === place.dag && (
+            <Rerun run={origin.record} from={place.node.id} />
+          )}
           <Button
             variant="primary"
             data-testid="run-alone"

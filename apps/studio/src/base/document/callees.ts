@@ -58,10 +58,9 @@ export const withCalleeKeys = ({ nodes, edges }: Pick<Dag, 'nodes' | 'edges'>) =
 });
 
 export function calleesOf(functions: Callees, dags: Dags | undefined): Callees {
-  if (dags === undefined) return functions;
-  const dagOf = (name: DagName) => dags.get(name);
+  const dagOf = (name: DagName) => dags?.get(name);
   const signatureOf = signaturesOf(signatureIn(functions), dagOf);
-  const ofDags = [...dags.keys()].map((dag): [string, Callee] => {
+  const ofDags = [...(dags?.keys() ?? [])].map((dag): [string, Callee] => {
     const ports = signatureOf({ id: dag, dag })?.parameters ?? [];
     const called = [...withSubDags([dag], dagOf).values()].flatMap(functionsCalledBy);
     return [

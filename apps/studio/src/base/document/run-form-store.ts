@@ -13,6 +13,8 @@ export interface RunForm {
   readonly texts: Texts;
   /** The inputs that are kept under a name. */
   readonly saved: ReadonlyMap<string, Texts>;
+  /** The results of the nodes that a run shall not call, by {@link mockId}. */
+  readonly mocks: Texts;
   /** `undefined` selects the DAG's default level. */
   readonly level: ConsistencyLevel | undefined;
   readonly continuesSession: boolean;
@@ -22,12 +24,16 @@ export interface RunForm {
 const EMPTY_FORM: RunForm = {
   texts: new Map(),
   saved: new Map(),
+  mocks: new Map(),
   level: undefined,
   continuesSession: false,
   traces: true,
 };
 
 export const fieldId = (node: NodeId, parameter: string): string => `${node}-${parameter}`;
+
+/** A field without a parameter, so that a mock follows its node's rename as an argument does. */
+export const mockId = (node: NodeId): string => fieldId(node, '');
 
 /** A node's name may have hyphens, a parameter's has none. */
 function splitFieldId(id: string): readonly [node: NodeId, parameter: string] {
@@ -86,10 +92,11 @@ export function renameFields(
     for (const { to, text } of moves) texts.set(to, text);
     return texts;
   };
-  const { texts, saved } = formOf(dag);
-  if (texts.size + saved.size === 0) return;
+  const { texts, saved, mocks } = formOf(dag);
+  if (texts.size + saved.size + mocks.size === 0) return;
   changeForm(dag, {
     texts: moved(texts),
+    mocks: moved(mocks),
     saved: new Map([...saved].map(([name, kept]) => [name, moved(kept)])),
   });
 }
@@ -115,6 +122,7 @@ function parseForm(stored: unknown): RunForm {
     saved: new Map(
       entriesOf('saved' in stored && stored.saved).map(([name, kept]) => [name, textsOf(kept)]),
     ),
+    mocks: textsOf('mocks' in stored && stored.mocks),
     level: isConsistencyLevel(level) ? level : undefined,
     continuesSession: 'continuesSession' in stored && stored.continuesSession === true,
     traces: !('traces' in stored) || stored.traces !== false,

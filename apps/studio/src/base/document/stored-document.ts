@@ -59,7 +59,9 @@ const commandChecks: {
     places.every((entry) => Array.isArray(entry) && isText(entry[0]) && isPlace(entry[1])),
   'rename-node': (value) => isText(value['from']) && isText(value['to']),
   'set-note': (note) => typeof note['id'] === 'number' && isText(note['text']) && isPlace(note),
-  'set-options': ({ id, options }) => isRecord(options) && isNode({ ...options, id, function: id }),
+  'set-options': ({ id, options, wait }) =>
+    isRecord(options) &&
+    isNode({ ...options, id, ...(wait === undefined ? { function: id } : { wait }) }),
   'set-output': ({ node, before, after }) => isText(node) && [before, after].every(isOutputIfAny),
 };
 

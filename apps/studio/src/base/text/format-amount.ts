@@ -20,7 +20,7 @@ const TTL_UNITS = [
 
 /** In the largest unit that is exact: `1500 ms`, `90 s`, `7 d`. */
 export function ttlText(ttlMs: number): string {
-  const [unit, unitMs] = TTL_UNITS.find(([, ms]) => ttlMs % ms === 0) ?? ['ms', 1];
+  const [unit, unitMs] = TTL_UNITS.find(([, ms]) => ttlMs >= ms && ttlMs % ms === 0) ?? ['ms', 1];
   return `${ttlMs / unitMs} ${unit}`;
 }
 

@@ -55,6 +55,7 @@ export const commands = {
   'next-output': { title: 'Next output', scope: 'canvas', keys: ['o'] },
   'edit-port': { title: 'Port: each, default', scope: 'canvas', keys: ['e'] },
   options: { title: 'Retry, time-out, repeat', scope: 'canvas', keys: ['r'] },
+  mock: { title: 'Mock a result', scope: 'canvas', keys: ['p'] },
   disconnect: { title: 'Disconnect the parameters', scope: 'canvas', keys: ['x'] },
   remove: { title: 'Delete the selection', scope: 'canvas', keys: ['Delete', 'Backspace'] },
   'select-all': { title: 'Select everything', scope: 'canvas', keys: ['$mod+a'] },

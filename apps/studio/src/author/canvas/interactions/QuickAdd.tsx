@@ -1,8 +1,8 @@
 /**
- * Adding by typing: a name finds a function or a DAG, or makes a new function where the list opened.
+ * Adding by typing: a name finds a function, a DAG or the wait, or makes a new function where the list opened.
  */
 import { withSubDags } from '@stormglass/core';
-import { Plus, Workflow } from 'lucide-react';
+import { Hourglass, Plus, Workflow } from 'lucide-react';
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
 import { useBackend } from '../../../base/backend/backend.ts';
 import { createFunction, nameErrorOf } from '../../library/create-function.ts';
@@ -10,6 +10,7 @@ import { matchFunctions } from '../../library/match-functions.ts';
 import { useCallees, useDags } from '../../../base/document/callee-store.ts';
 import { calleeKey } from '../../../base/document/callees.ts';
 import { useOpenDocument } from '../../../base/document/document-store.ts';
+import { openTab } from '../../../base/document/inspector-tab-store.ts';
 import { useFunctions } from '../../../base/document/function-store.ts';
 import { addNodeOf, edgeWithKey, insertNode } from '../gestures.ts';
 import { useReveal } from '../viewport.ts';
@@ -26,8 +27,16 @@ interface Option {
   readonly name: string;
   readonly isNew: boolean;
   readonly isDag?: true;
+  readonly isWait?: true;
   readonly signature: string;
 }
+
+const WAIT: Option = {
+  name: 'wait',
+  isNew: false,
+  isWait: true,
+  signature: 'for a resume or a time',
+};
 
 /** The DAGs whose name has the text, except those that contain the open one. */
 function useDagOptions(text: string): readonly Option[] {
@@ -58,10 +67,18 @@ function useOptions(text: string): readonly Option[] {
     }));
   const canCreate = name !== '' && nameErrorOf(backend, name) === undefined;
   const created = canCreate ? [{ name, isNew: true, signature: 'new function' }] : [];
-  const dags = useDagOptions(name);
-  // DAGs come before the new function only under their whole name, so that Enter still creates.
+  const others = [
+    ...useDagOptions(name),
+    ...(WAIT.name.startsWith(name.toLowerCase()) ? [WAIT] : []),
+  ];
+  // These come before the new function only under their whole name, so that Enter still creates.
   const isNamed = (option: Option) => option.name === name;
-  return [...found, ...dags.filter(isNamed), ...created, ...dags.filter((dag) => !isNamed(dag))];
+  return [
+    ...found,
+    ...others.filter(isNamed),
+    ...created,
+    ...others.filter((one) => !isNamed(one)),
+  ];
 }
 
 function QuickAddList({ adding }: { readonly adding: Adding }) {
@@ -82,7 +99,8 @@ function QuickAddList({ adding }: { readonly adding: Adding }) {
     const problem = option.isNew ? await createFunction(backend, option.name) : undefined;
     setError(problem);
     if (problem !== undefined) return;
-    const callee = option.isDag ? { dag: option.name } : { function: option.name };
+    const named = option.isDag ? { dag: option.name } : { function: option.name };
+    const callee = option.isWait ? { wait: {} } : named;
     const edge = edgeWithKey(adding.edge);
     const id =
       edge === undefined
@@ -90,6 +108,7 @@ function QuickAddList({ adding }: { readonly adding: Adding }) {
         : insertNode(backend, callee, adding.place, edge);
     stopInteraction();
     if (option.isNew) openWorkbench();
+    if (option.isWait) openTab('options');
     requestAnimationFrame(() => reveal(id));
   }
 
@@ -151,7 +170,7 @@ function QuickAddList({ adding }: { readonly adding: Adding }) {
             data-testid={
               option.isNew
                 ? 'quick-add-new'
-                : `quick-add-${option.isDag ? 'dag-' : ''}${option.name}`
+                : `quick-add-${option.isDag ? 'dag-' : ''}${option.isWait ? 'node-' : ''}${option.name}`
             }
             onPointerMove={() => setActive(index)}
             onMouseDown={(event) => event.preventDefault()}
@@ -159,6 +178,7 @@ function QuickAddList({ adding }: { readonly adding: Adding }) {
           >
             {option.isNew ? <Plus size={14} aria-hidden /> : null}
             {option.isDag ? <Workflow size={14} aria-hidden /> : null}
+            {option.isWait ? <Hourglass size={14} aria-hidden /> : null}
             <span className={styles['name']}>{option.name}</span>
             <span className={styles['signature']}>{option.signature}</span>
           </div>

@@ -89,19 +89,22 @@ const edgeItem = (edge: DagEdge, { at }: MenuPlace): MenuItem => ({
   },
 });
 
-function nodeMenu(backend: Backend, { id, dag }: DagNode, where: MenuPlace): MenuModel {
+function nodeMenu(backend: Backend, { id, dag, wait }: DagNode, where: MenuPlace): MenuModel {
   const result = runOfNode(runStoreOf(backend).state.getState(), id)?.result;
   const inputs = getDocument().edges.filter(({ to }) => to === id);
   return {
     label: `Node ${id}`,
     groups: [
       [
-        command('code', dag === undefined ? 'Open the code' : `Open the DAG ${dag}`),
+        ...(wait === undefined
+          ? [command('code', dag === undefined ? 'Open the code' : `Open the DAG ${dag}`)]
+          : []),
         ...(result === undefined
           ? []
           : [{ title: 'Show its result', run: () => showResult(id, result) }]),
         command('rename'),
-        command('options'),
+        wait === undefined ? command('options') : command('options', 'Prompt and time-out'),
+        command('mock', 'Mock its result…'),
       ],
       [
         command('connect', 'Connect its result…'),

@@ -1,12 +1,23 @@
 /**
- * A function or a sub-DAG on the canvas: its name, one port for each parameter on the left, its outputs on
+ * A function, a sub-DAG or a wait on the canvas: its name, one port for each parameter on the left, its outputs on
  * the right, its options and its run below.
  */
 import { calleeOf } from '@stormglass/core';
 import { type NodeProps, useUpdateNodeInternals } from '@xyflow/react';
-import { Database, Repeat, RotateCw, Timer, TriangleAlert, Workflow } from 'lucide-react';
+import {
+  Database,
+  Hourglass,
+  Repeat,
+  RotateCw,
+  Timer,
+  TriangleAlert,
+  Workflow,
+} from 'lucide-react';
 import { memo, useEffect, useRef } from 'react';
+import { useStore } from 'zustand';
+import { documentStore } from '../../../base/document/document-store.ts';
 import { openTab } from '../../../base/document/inspector-tab-store.ts';
+import { mockId, runFormStore } from '../../../base/document/run-form-store.ts';
 import { NodeRunBody } from '../../../base/run/marks/NodeRunBody.tsx';
 import type { FlowNode } from '../flow-model.ts';
 import { interact, useInteraction } from '../interaction-store.ts';
@@ -17,7 +28,7 @@ import { PortRow, TitlePort } from './PortRow.tsx';
 import { withBreaks } from '../../../base/ui/with-breaks.tsx';
 import styles from './FunctionNode.module.css';
 
-const OPTION_ICONS = { retry: RotateCw, time: Timer, repeat: Repeat };
+const OPTION_ICONS = { retry: RotateCw, time: Timer, repeat: Repeat, wait: Hourglass };
 
 /** Ten characters and an ellipsis. Less of a name tells nothing. */
 const NAME_LENGTH_MIN = 11;
@@ -75,7 +86,7 @@ function NodeTitle({ data }: Pick<FlowNode, 'data'>) {
           {withBreaks(id)}
         </span>
       )}
-      {callee === id || isRenaming ? null : (
+      {callee === id || node.wait !== undefined || isRenaming ? null : (
         <span
           className={styles['function']}
           title={`${node.dag === undefined ? 'Function' : 'DAG'} ${callee}`}
@@ -110,6 +121,9 @@ function FunctionNodeView({ id, data, selected }: NodeProps<FlowNode>) {
       (interaction.kind === 'picking-target' && interaction.from === id) ||
       (interaction.kind === 'dragging-link' && interaction.from.node === id),
   );
+  const isMocked = useStore(runFormStore, (forms) =>
+    forms.get(documentStore.getState().name)?.mocks.has(mockId(id)),
+  );
   useMeasuredHandles(id, data);
   const { ports, outputs, options, rows, connected, isSink, problem } = data;
   return (
@@ -121,6 +135,7 @@ function FunctionNodeView({ id, data, selected }: NodeProps<FlowNode>) {
       data-source={isLinkSource}
       data-each={data.node.each !== undefined || undefined}
     >
+      {isMocked === true && <span className={styles['mock']}>mocked</span>}
       <NodeTitle data={data} />
       <div className={styles['ports']}>
         {Array.from({ length: rows - options.length }, (_, row) => {
@@ -143,7 +158,7 @@ function FunctionNodeView({ id, data, selected }: NodeProps<FlowNode>) {
           const Icon = OPTION_ICONS[kind];
           return (
             <button
-              key={kind}
+              key={text}
               type="button"
               tabIndex={-1}
               className={styles['option']}

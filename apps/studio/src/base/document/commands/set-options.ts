@@ -1,7 +1,7 @@
 /**
  * Setting how a node is called: its fixed values, retries, time-out, items and rounds.
  */
-import type { NodeId } from '@stormglass/core';
+import type { NodeId, Wait } from '@stormglass/core';
 import { calleeFieldOf, type DagDocument, nodeBody, type NodeOptions } from '../document.ts';
 
 export interface SetOptions {
@@ -9,12 +9,15 @@ export interface SetOptions {
   readonly id: NodeId;
   /** Replaces all options of the node. */
   readonly options: NodeOptions;
+  /** Replaces the settings of a wait node. */
+  readonly wait?: Wait | undefined;
 }
 
-export function setOptions(document: DagDocument, { id, options }: SetOptions): DagDocument {
+export function setOptions(document: DagDocument, { id, options, wait }: SetOptions): DagDocument {
   const before = document.nodes.find((node) => node.id === id);
   if (before === undefined) return document;
-  const after = nodeBody({ ...options, id, ...calleeFieldOf(before) });
+  const callee = before.wait !== undefined && wait !== undefined ? { wait } : calleeFieldOf(before);
+  const after = nodeBody({ ...options, id, ...callee });
   if (JSON.stringify(after) === JSON.stringify(nodeBody(before))) return document;
   return { ...document, nodes: document.nodes.map((node) => (node === before ? after : node)) };
 }

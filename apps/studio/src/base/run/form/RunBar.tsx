@@ -17,8 +17,15 @@ import { argumentFieldsOf, type FieldErrors } from './invocation-form.ts';
 import { levelWords } from '../../text/levels.ts';
 import { ProblemNote } from '../result/ProblemNote.tsx';
 import { outerDagsQuery, runAddress } from '../../address/addresses.ts';
-import { changeForm, formOf, openForm, runFormStore } from '../../document/run-form-store.ts';
+import {
+  changeForm,
+  formOf,
+  mockId,
+  openForm,
+  runFormStore,
+} from '../../document/run-form-store.ts';
 import { useRun } from '../../backend/run-store.ts';
+import { useOfferedDraft } from './editor-draft.ts';
 import { type RunRequest, startRun } from './start-run.ts';
 import { textsOfRun } from './texts-of-run.ts';
 import { Suspense } from '../../ui/Suspense.tsx';
@@ -48,6 +55,8 @@ const RunOptions = lazy(async () => {
   return { default: component };
 });
 
+const MockNote = lazy(async () => ({ default: (await import('./MockNote.tsx')).MockNote }));
+
 const NO_ERRORS: FieldErrors = new Map();
 
 export function RunBar(props: RunBarProps) {
@@ -67,6 +76,8 @@ function RunForm({ dag, functions, isDraft, prepare, children }: RunBarProps) {
   const session = useRun((run) => (run.dag === name ? run.outcome?.session : undefined));
   const level = form.level ?? dag.consistency ?? 'lww';
   const isEmpty = dag.nodes.length === 0;
+  const mocked = dag.nodes.map(({ id }) => id).filter((id) => form.mocks.has(mockId(id)));
+  useOfferedDraft(name, prepare);
 
   useEffect(() => {
     openForm(name);
@@ -88,6 +99,7 @@ function RunForm({ dag, functions, isDraft, prepare, children }: RunBarProps) {
     const start = await startRun(backend, {
       level,
       session: form.continuesSession ? session : undefined,
+      mocked,
       prepare,
     });
     setIsStarting(false);
@@ -183,6 +195,13 @@ function RunForm({ dag, functions, isDraft, prepare, children }: RunBarProps) {
           </Button>
         </div>
       </form>
+      {mocked.length > 0 && (
+        <div className={styles['problem']}>
+          <Suspense>
+            <MockNote dag={name} nodes={mocked} />
+          </Suspense>
+        </div>
+      )}
       {problem !== undefined && (
         <div className={styles['problem']}>
           <ProblemNote

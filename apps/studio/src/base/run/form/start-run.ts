@@ -4,15 +4,16 @@
  */
 import { startDag } from '@stormglass/client';
 import type { DagInvocationBody, Draft, Problem } from '@stormglass/contract';
-import type { ConsistencyLevel, DagName, InvocationId } from '@stormglass/core';
+import type { ConsistencyLevel, DagName, InvocationId, NodeId } from '@stormglass/core';
 import type { Backend } from '../../backend/backend.ts';
 import {
   type ArgumentField,
   argumentsOf,
   type FieldErrors,
   fieldErrorsOf,
+  readTyped,
 } from './invocation-form.ts';
-import { formOf, type RunForm } from '../../document/run-form-store.ts';
+import { formOf, mockId, type RunForm } from '../../document/run-form-store.ts';
 import { rememberOwnRun } from './own-run.ts';
 
 /** The DAG after the check of its draft, which may have renamed parameters, or found the DAG renamed. */
@@ -26,6 +27,8 @@ export interface RunRequest {
   readonly level: ConsistencyLevel;
   /** The token of the session to continue, when there is one. */
   readonly session: string | undefined;
+  /** The nodes of the DAG that have a mock in the form. */
+  readonly mocked?: readonly NodeId[];
   /** Resolves to `undefined` if the draft is refused. */
   readonly prepare: () => Promise<PreparedDag | undefined>;
 }
@@ -48,6 +51,12 @@ export const invocationBodyOf = (
   ...(session !== undefined && { session }),
 });
 
+function mockResultOf(form: RunForm, node: NodeId): [NodeId, unknown] {
+  const typed = readTyped(form.mocks.get(mockId(node)) ?? '');
+  if (typed.kind === 'reference') return [node, { $ref: typed.key }];
+  return [node, 'value' in typed ? typed.value : null];
+}
+
 export async function startRun(backend: Backend, request: RunRequest): Promise<RunStart> {
   const prepared = await request.prepare();
   if (prepared === undefined) return { status: 'invalid-draft' };
@@ -57,7 +66,13 @@ export async function startRun(backend: Backend, request: RunRequest): Promise<R
   const args = argumentsOf(fields, form.texts);
   if (!args.ok) return { status: 'incomplete', errors: args.errors };
 
-  const body = { ...invocationBodyOf(form, args.arguments, request), draft, keepResults: true };
+  const mocks = request.mocked?.map((node) => mockResultOf(form, node)) ?? [];
+  const body = {
+    ...invocationBodyOf(form, args.arguments, request),
+    ...(mocks.length > 0 && { mockResults: Object.fromEntries(mocks) }),
+    draft,
+    keepResults: true,
+  };
   const response = await startDag(backend, name, body);
   if (response.ok) {
     rememberOwnRun(response.value.invocation);
