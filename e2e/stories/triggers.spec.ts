@@ -5,6 +5,7 @@ import { expectLegible } from '../legibility.ts';
 import { switchTo } from '../switch-to.ts';
 
 test('an HTTP endpoint is made, called while a draft is tried, switched off and deleted', async ({
+  api,
   page,
   saved,
   studio,
@@ -88,4 +89,15 @@ test('an HTTP endpoint is made, called while a draft is tried, switched off and 
   await press('Delete');
   await press('Delete trigger');
   await expect(page.getByTestId('triggers')).toContainText('No trigger yet');
+
+  await test.step('a key trigger runs the DAG when a key changes', async () => {
+    await press('New trigger');
+    await page.getByRole('menuitem', { name: 'Key trigger' }).click();
+    await page.getByRole('textbox', { name: 'Key prefix' }).fill(`${saved.dag}:`);
+    await press('Create trigger');
+    await expect(page.getByTestId(`trigger-${saved.dag}`)).toContainText(`keys ${saved.dag}:`);
+    await api.putKey(`${saved.dag}:1`, 1);
+    await expect(runs.getByRole('row').first()).toContainText(/done.*"draft",0/u);
+    await expectLegible(page, 'a key trigger');
+  });
 });

@@ -15,6 +15,7 @@ import { currentDocument, perform, startHistory } from '../../base/document/undo
 import { argumentFieldsOf } from '../../base/run/form/invocation-form.ts';
 import { loopOf, loopRefusal, repeatCommands } from './loop-plan.ts';
 import { portErrorsOf, portFormOf, withPortForm } from './port-form.ts';
+import { waitMsOf, waitTimeError } from './wait-time.ts';
 import { completed, membersFor, type PastOutcome, verdictOf } from './would-have.ts';
 
 const functions = new Map([
@@ -162,4 +163,23 @@ describe('recent runs', () => {
     ]);
     expect(membersFor('result.total', outcomes)).toStrictEqual([]);
   });
+});
+
+test('a wait is added and changed, and its undo history is stored', () => {
+  const wait = { timeoutMs: 0, prompt: 'Go on?' };
+  const commands: Command[] = [
+    { type: 'add-node', id: 'w', wait: {}, place: { x: 0, y: 0 } },
+    { type: 'set-options', id: 'w', options: {}, wait },
+    { type: 'set-options', id: 'w', options: { each: 'question' } },
+  ];
+  const history = perform(startHistory(EMPTY_DOCUMENT), { label: 'Wait', commands });
+  const restored = parseStored(printStored({ history, saved: undefined }))!;
+  expect(currentDocument(restored.history).nodes).toEqual([{ id: 'w', wait, each: 'question' }]);
+});
+
+test('the length of a wait is read as people type it', () => {
+  const typed = ['0', '250 ms', ' 1.5H ', '90 seconds', '3 d', '2 weeks'];
+  expect(typed.map(waitMsOf)).toEqual([0, 250, 5_400_000, 90_000, 259_200_000, 1_209_600_000]);
+  for (const text of ['30', '-1 s', '1 month', 'soon']) expect(waitTimeError(text)).toContain('unit');
+  expect(waitTimeError('400 d')).toBe('At most a year.');
 });
