@@ -165,7 +165,7 @@ describe('recent runs', () => {
   });
 });
 
-test('a wait is added and changed, and its undo history is stored', () => {
+test('a wait is added, changed and pasted, and its undo history is stored', () => {
   const wait = { timeoutMs: 0, prompt: 'Go on?' };
   const commands: Command[] = [
     { type: 'add-node', id: 'w', wait: {}, place: { x: 0, y: 0 } },
@@ -174,12 +174,16 @@ test('a wait is added and changed, and its undo history is stored', () => {
   ];
   const history = perform(startHistory(EMPTY_DOCUMENT), { label: 'Wait', commands });
   const restored = parseStored(printStored({ history, saved: undefined }))!;
-  expect(currentDocument(restored.history).nodes).toEqual([{ id: 'w', wait, each: 'question' }]);
+  const document = currentDocument(restored.history);
+  expect(document.nodes).toEqual([{ id: 'w', wait, each: 'question' }]);
+  const pasted = pasteOf(EMPTY_DOCUMENT, document, calleesOf(functions, undefined));
+  expect(apply(EMPTY_DOCUMENT, pasted.commands).nodes).toEqual(document.nodes);
 });
 
 test('the length of a wait is read as people type it', () => {
   const typed = ['0', '250 ms', ' 1.5H ', '90 seconds', '3 d', '2 weeks'];
   expect(typed.map(waitMsOf)).toEqual([0, 250, 5_400_000, 90_000, 259_200_000, 1_209_600_000]);
-  for (const text of ['30', '-1 s', '1 month', 'soon']) expect(waitTimeError(text)).toContain('unit');
+  for (const text of ['30', '-1 s', '1 month', 'soon'])
+    expect(waitTimeError(text)).toContain('unit');
   expect(waitTimeError('400 d')).toBe('At most a year.');
 });
