@@ -268,3 +268,15 @@ testRecorded('format 10: a named export, and a function behind an adapter', 10, 
   expect(await read(api, 'functions/greet')).toMatchObject({ runsAs: 'google' });
   expect((await api.invokeFunction('greet', { event: { name: 'Ada' } })).result).toBe('Hello, Ada');
 });
+
+// The run waits at `first`, for a year, and has the value of `second`. `ship` has been replaced since it began.
+// A started run was suspended for another half minute.
+testRecorded('format 11: a suspended run, a start and a key trigger', 11, async (api) => {
+  const invocation = 'imy8c8wf1qgdxm';
+  await api.http.send('POST', `/api/v1/invocations/${invocation}/resume`, { node: 'first' });
+  expect(await api.awaitInvocation(invocation)).toMatchObject({ result: 'tea: early' });
+  expect((await api.key('asked')).value).toBe(1);
+  await api.putKey('order:1', 'milk');
+  const valueOf = async (key: string) => (await api.findKey(key))?.value;
+  await expect.poll(() => Promise.all(['copy', 'reminded'].map(valueOf))).toEqual(['milk', true]);
+});

@@ -137,9 +137,9 @@ export class RunDirectory {
     const record = invocations.find(id);
     let run = record === undefined ? await history.find(id) : runOf(record);
     run ??= (await invocations.waits.find(id)) ?? (await remote?.find(id));
-    // The service may have taken it over meanwhile, from its machine or from among the suspended ones.
-    const adopted = run === undefined ? invocations.find(id) : undefined;
-    if (adopted !== undefined) run = runOf(adopted);
+    // Its next segment may have begun meanwhile.
+    const resumed = run === undefined ? invocations.find(id) : undefined;
+    if (resumed !== undefined) run = runOf(resumed);
     run ??= (await history.find(id)) ?? (await invocations.waits.find(id));
     return run && this.#withEarlyPin(run);
   }
