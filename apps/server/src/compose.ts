@@ -84,7 +84,7 @@ import { triggerRoutes } from './routes/triggers.ts';
 import { deletedRoute } from './routes/versions.ts';
 import { clusterStatusIn } from './spaces/cluster-status.ts';
 import { outboundSettingsOf } from './spaces/outbound-settings.ts';
-import { SpaceDirectory } from './spaces/space-directory.ts';
+import { ServerSpaces } from './spaces/server-spaces.ts';
 import type { EndpointsAccess } from './triggers/endpoints-access.ts';
 
 declare module 'fastify' {
@@ -103,6 +103,8 @@ export interface AppDependencies {
   readonly security: SecurityConfig;
   /** The variable `SECRETS_KEY`. */
   readonly secretsKey?: string | undefined;
+  /** Keeps the key that is made without that variable. By default a table does. */
+  readonly keyFolder?: string | undefined;
   /** If absent, functions' requests go to their hosts directly. */
   readonly proxies?: ProxySettings | undefined;
   /** Folder of the built studio. */
@@ -119,6 +121,8 @@ export interface AppDependencies {
   readonly telemetry?: TelemetrySettings | undefined;
   /** If absent, no history is recorded. */
   readonly history?: HistorySettings | undefined;
+  /** Whether the controller's store keeps the history, because the next controller lacks this one's files. */
+  readonly mirrorsHistory?: boolean;
   /** For the history of `main`; by default a new one. */
   readonly historyThread?: HistoryThread;
   /** Milliseconds since 1970; by default the cluster's time. */
@@ -176,21 +180,22 @@ function makeContext(
   const onBug = (err: unknown): void => {
     logger.error({ err }, 'bug');
   };
-  const requestPurge = cluster.folder?.requestPurge;
+  const { requestPurge } = cluster.disk;
   const signIns = new SignIns({ cluster, token: security.token, nowMs, requestPurge });
   const classHooks = new ClassHooks();
-  classHooks.add({ onClosed: async () => requestPurge?.() });
+  classHooks.add({ onClosed: () => requestPurge() });
   const cipher = new Cipher({
     cluster,
-    dataDir: cluster.folder?.path,
+    dataDir: dependencies.keyFolder,
     givenKey: dependencies.secretsKey,
   });
-  const spaces = new SpaceDirectory(
+  const spaces = new ServerSpaces(
     {
       cluster,
       analyzeFunction,
       loadBuilder,
       history,
+      mirrorsHistory: dependencies.mirrorsHistory === true,
       ...(dependencies.historyThread && { historyThread: dependencies.historyThread }),
       endpoints,
       cipher,
@@ -397,7 +402,7 @@ function servicesOfController(
     { stop: () => stopExport?.() },
     { stop: () => classroom.shutDown() },
     { start: (term) => autoscaler.start(term) },
-    { start: () => compactions.watch(), stop: () => compactions.close() },
+    { start: (term) => compactions.watch(term) },
   ];
 }
 
