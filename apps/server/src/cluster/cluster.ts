@@ -61,11 +61,17 @@ export interface Cluster extends ControlCluster, Pick<ServerRoles, 'ring' | 'com
   /** The events of all processes, in causal order. */
   readonly log: EventLog;
   readonly router: EventRouter;
-  /** This machine's events. `log`, `router` and `whenLogged` are of all machines, and only on the controller. */
+  /**
+   * This machine's events. `log`, `router` and `whenLogged` are of all machines, and only on the
+   * controller.
+   */
   readonly ownEvents: Pick<Cluster, 'router' | 'whenLogged'>;
   /** Resolves if this machine becomes the controller, which it stays. `ownStore` works from then on. */
   readonly whenController: Promise<unknown>;
-  /** The controller starts it once its services listen to the log. The machines keep their events meanwhile. */
+  /**
+   * The controller starts it once its services listen to the log. The machines keep their events
+   * meanwhile.
+   */
   readonly logCollector: Service;
   readonly images: ImageSource;
   /** Adds an event of this process. */

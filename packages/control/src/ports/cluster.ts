@@ -20,7 +20,10 @@ export interface Disk {
   readonly drop: (storeKeys: ReadonlySet<string>) => Promise<void>;
 }
 
-/** For an engine, which has a backup for damage and refuses each write by itself, and for stores in memory. */
+/**
+ * For an engine, which has a backup for damage and refuses each write by itself, and for stores in
+ * memory.
+ */
 export const NO_DISK: Disk = {
   reserve: () => undefined,
   damaged: () => [],
