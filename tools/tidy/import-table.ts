@@ -185,7 +185,7 @@ const runtimeZones: readonly Zone[] = [
   {
     name: 'runtime records',
     pattern: records,
-    own: [encoding, /^packages\/runtime\/src\/ports\/codec\.ts$/u],
+    own: [encoding, /^packages\/runtime\/src\/(?:ports\/codec|protocol\/values\/given)\.ts$/u],
     outside: ['@stormglass/core', 'zod'],
   },
   ...schedulerZones,
@@ -207,7 +207,7 @@ const runtimeZones: readonly Zone[] = [
     name: 'runtime messaging',
     pattern: messaging,
     own: [protocol, ports, limits],
-    outside: ['@stormglass/core', '@stormglass/contract'],
+    outside: ['@stormglass/core', '@stormglass/contract', 'murmurhash'],
   },
   {
     name: 'runtime index',

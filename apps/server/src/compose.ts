@@ -28,6 +28,7 @@ import { Compactions } from './cluster/compactions.ts';
 import { systemScalingClock } from './cluster/node-ports.ts';
 import type { ProxySettings } from './config/config.ts';
 import type { TelemetrySettings } from './config/telemetry-settings.ts';
+import { resumeUrlsOf } from './endpoints/resume-link.ts';
 import { addEndpointsApp, ownEndpointsPort } from './endpoints/add-endpoints.ts';
 import { type DestinationOf, destinationsOf } from './forwarding/destination.ts';
 import type { HistorySettings } from './history/history-service.ts';
@@ -371,7 +372,13 @@ const servicesOfMachine = (
   { stop: () => stopCounting?.() },
   { stop: () => machineHistory.close() },
   {
-    start: () => connectOutbound(cluster, outbound, telemetry?.tracing?.traceparentOf, endpoints),
+    start: () =>
+      connectOutbound(
+        cluster,
+        outbound,
+        telemetry?.tracing?.traceparentOf,
+        resumeUrlsOf(cluster.signer, endpoints),
+      ),
     stop: () => {
       cluster.client.outbound.close();
       return outbound.close();

@@ -9,6 +9,7 @@ import { isSameSecret } from '../access/secrets.ts';
 import type { SessionTokenSigner } from '../cluster/session-token-signer.ts';
 import type { BodyCodec } from '../http/body-codec.ts';
 import { BODY_BYTES_MAX } from '../plugins/problems.ts';
+import type { EndpointsAccess } from '../triggers/endpoints-access.ts';
 import { type Address, NOTHING_HERE } from './endpoint-address.ts';
 import { receiveBody } from './receive-body.ts';
 import { refuse, refuseRequest, respondWithJson } from './respond.ts';
@@ -25,15 +26,15 @@ function signedParts(
   return [RESUME_SEGMENT, run, wait, signer.signLink(`${space} ${run} ${wait}`)];
 }
 
-export function resumePathOf(
-  signer: Signer,
-  space: SpaceId,
-  run: InvocationId,
-  path: string,
-): string {
-  const parts = signedParts(signer, space, run, Buffer.from(path).toString('base64url'));
-  return `/${[...(space === MAIN_SPACE ? [] : [SPACES_SEGMENT, space]), ...parts].join('/')}`;
-}
+/** Makes the links of `cloud.resumeUrl`, and opens their port. */
+export const resumeUrlsOf =
+  (signer: Signer, endpoints: EndpointsAccess) =>
+  async (space: SpaceId, run: InvocationId, path: string): Promise<string> => {
+    await endpoints.reopen();
+    const parts = signedParts(signer, space, run, Buffer.from(path).toString('base64url'));
+    const prefix = space === MAIN_SPACE ? [] : [SPACES_SEGMENT, space];
+    return [endpoints.urlOf({}), ...prefix, ...parts].join('/');
+  };
 
 export const isResumeLink = ({ parts }: Address): boolean =>
   parts.length > 1 && parts[0] === RESUME_SEGMENT;

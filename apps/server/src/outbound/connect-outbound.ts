@@ -4,7 +4,7 @@
  */
 import { isUtf8 } from 'node:buffer';
 import { createHash } from 'node:crypto';
-import type { InvocationId } from '@stormglass/core';
+import type { InvocationId, SpaceId } from '@stormglass/core';
 import type {
   FetchOutcome,
   FetchRequest,
@@ -13,8 +13,6 @@ import type {
   OutboundResult,
 } from '@stormglass/runtime';
 import type { Cluster } from '../cluster/cluster.ts';
-import { resumePathOf } from '../endpoints/resume-link.ts';
-import type { EndpointsAccess } from '../triggers/endpoints-access.ts';
 
 function outcomeOf(result: OutboundResult<OutboundResponse>): FetchOutcome {
   if (!result.ok) return { type: 'error', code: result.code, message: result.message };
@@ -51,10 +49,10 @@ const inTrace = (
 
 /** Call it before any run starts in this process. A later call replaces an earlier one. */
 export function connectOutbound(
-  { client, signer }: Pick<Cluster, 'client' | 'signer'>,
+  { client }: Pick<Cluster, 'client'>,
   outbound: Outbound,
   traceparentOf?: (invocation: InvocationId) => string | undefined,
-  endpoints?: EndpointsAccess,
+  resumeUrl?: (space: SpaceId, run: InvocationId, path: string) => Promise<string>,
 ): void {
   client.outbound.connect({
     digest,
@@ -71,12 +69,7 @@ export function connectOutbound(
       );
       return { outcome: sent.then(outcomeOf), abort: () => aborter.abort() };
     },
-    resumeUrl:
-      endpoints &&
-      (async (space, run, path) => {
-        await endpoints.reopen();
-        return endpoints.urlOf({}) + resumePathOf(signer, space, run, path);
-      }),
+    resumeUrl,
     hmac: async (space, request) => {
       const result = await outbound.hmac(space, request);
       return result.ok

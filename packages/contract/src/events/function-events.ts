@@ -19,7 +19,7 @@ export const functionStarted = z.object({
   dag: z.string().optional(),
   /** The length of the list that the node goes through. */
   items: z.number().optional(),
-  /** Nothing runs: the outcome is a mock, that of an earlier run, or the value that a wait was resumed with. */
+  /** Nothing runs: the outcome is a mock, that of an earlier run, or the value of a wait. */
   given: z.literal(true).optional(),
 });
 

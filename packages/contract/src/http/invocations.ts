@@ -31,7 +31,7 @@ export type Draft = z.input<typeof functionDraft> & { dag?: DagBody | undefined 
 
 const nodeIds = z.array(z.string()).min(1).max(2_000);
 
-/** Takes arguments and outcomes from an earlier run. With neither list, it repeats the segment that failed. */
+/** Takes arguments and outcomes from an earlier run. With neither list, it repeats the failed segment. */
 const rerun = z
   .strictObject({
     invocation: z.string(),

@@ -100,7 +100,7 @@ export interface InvocationSummary {
 export interface RunView {
   /** `undefined` until an `invocation.started` record is folded. */
   readonly summary: InvocationSummary | undefined;
-  /** The nodes of the newest attempt, and those that earlier segments have ended. A node without any record is not in the map. */
+  /** The nodes that have a record in the newest attempt, and those that earlier segments have ended. */
   readonly nodes: ReadonlyMap<NodeId, NodeRun>;
 }
 

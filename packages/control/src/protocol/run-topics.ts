@@ -73,11 +73,11 @@ const pastRun = z.object({
   consistency: z.string(),
   /** JSON text. */
   arguments: z.string(),
-  /** Of the DAG's own nodes, as far as the trace has them. */
+  /** The outcomes of the DAG's own nodes, as far as the trace has them. */
   outcomes: storedOutcomes,
   /** The nodes of whose results the trace has only the beginning. */
   cut: z.array(z.string()),
-  /** What the last segment of a failed run was given; absent if that was not kept. */
+  /** The outcomes that the last segment of a failed run was given; absent if they were not kept. */
   given: storedOutcomes.optional(),
 });
 export type PastRun = z.infer<typeof pastRun>;

@@ -53,7 +53,7 @@ function pastOf({
   };
 }
 
-/** Of each segment only the last attempt counts. */
+/** Only the last attempt of each segment counts. */
 export function pastRunOf(run: RunRecord, events: readonly EventRecord[]): PastRun {
   const attempts = new Map<number | undefined, number>();
   for (const event of events)

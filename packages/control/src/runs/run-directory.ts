@@ -120,8 +120,8 @@ export class RunDirectory {
   }
 
   /**
-   * A starter has the id of a run a moment before its note is delivered. Resolves when such a run can be found,
-   * or after a while.
+   * A starter has the id of a run a moment before its note is delivered. Resolves when such a run can be
+   * found, or after a while.
    */
   async whenDelivered(id: InvocationId): Promise<void> {
     if (!isNoteId(id)) return;

@@ -1,6 +1,6 @@
 /**
- * Turns the notes of one space into accepted invocations (docs/protocol.md#notes). A run has its note's id, and
- * so does its idempotency key, so a note that comes twice runs once.
+ * Turns the notes of one space into accepted invocations (docs/protocol.md#notes). A run has its note's id,
+ * and so does its idempotency key, so a note that comes twice runs once.
  */
 import {
   fail,
@@ -72,7 +72,7 @@ const slotNameOf = ({ trigger, key }: ChangeNote): string => `${trigger} ${key}`
 export class NoteRuns {
   readonly #deps: NoteRunsDependencies;
   readonly #slots = new Map<string, Slot>();
-  /** Of the notes that wait for room, only the first asks again. */
+  /** Only the first of the notes that wait for room asks again. */
   readonly #inTurn = oneAtATime();
   readonly #submitting = new Set<Promise<unknown>>();
   readonly #started = Promise.withResolvers<Scope>();

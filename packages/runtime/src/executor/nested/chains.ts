@@ -65,7 +65,7 @@ export class Chains {
   readonly #running = new Set<Chain>();
   readonly #sessions: Session[] = [];
   readonly #results: EncodedValue[] = [];
-  /** What the pending items have left for the checkpoint. */
+  /** The outcomes that the pending items have left for the checkpoint. */
   readonly #pending: GivenOutcomes[] = [];
   /** Places that no chain has, since a sequential attempt has one chain. */
   #sparePlaces: number;

@@ -35,7 +35,7 @@ export type Waiting = Extract<Given, { status: 'waiting' }>;
 export type GivenOutcomes = ReadonlyMap<string, Given>;
 export const givenOutcomes: z.ZodType<GivenOutcomes> = z.map(z.string(), given);
 
-/** Of two entries for one path, the one that still has its value counts. */
+/** If a path has two entries, the one that still has its value counts. */
 export function joinGiven(
   a: GivenOutcomes | undefined,
   b: GivenOutcomes | undefined,

@@ -1,7 +1,7 @@
 /**
  * Hands a node's notes to their reader. The reader first goes through the store, and then follows the notes
- * that have become ready since, which are in memory. If those outgrow their room, or the term changes, it goes
- * through the store again. So it gets every note at least once, and a backlog costs no memory.
+ * that have become ready since, which are in memory. If those outgrow their room, or the term changes, it
+ * goes through the store again. So it gets every note at least once, and a backlog costs no memory.
  */
 import { totalLength } from '@stormglass/core';
 import type { Codec } from '../../ports/codec.ts';
