@@ -4,12 +4,15 @@
 import type { SimHistory } from '../history/history.ts';
 import type { Scenario, InvokeStep } from '../schedule/scenario.ts';
 import { additionsIn, COUNTER } from '../workload/drawn-plan.ts';
+import { checkAccepted } from './check-accepted.ts';
+import { checkBatches, checkCopies } from './check-changes.ts';
 import { checkExpiries } from './check-expiries.ts';
 import { checkFetches } from './check-fetches.ts';
 import { checkFlows } from './check-flows.ts';
 import { findViolations } from './check-history.ts';
 import { checkLists } from './check-lists.ts';
 import { checkLiveness } from './check-liveness.ts';
+import { checkSchedules } from './check-schedules.ts';
 import { checkSpace } from './check-space.ts';
 import { withNestedSessions } from './nested-sessions.ts';
 import { outcomesOf } from './outcomes.ts';
@@ -34,6 +37,10 @@ const violationsOfKept = (history: SimHistory, scenario: Scenario): readonly Vio
   ...checkLiveness(history, scenario),
   ...checkLists(history),
   ...checkSpace(history, scenario),
+  ...checkAccepted(history),
+  ...checkSchedules(history, scenario),
+  ...checkCopies(history),
+  ...checkBatches(history),
 ];
 
 /**

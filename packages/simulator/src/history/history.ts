@@ -21,6 +21,7 @@ import type {
   WorkerId,
 } from '@stormglass/core';
 import type { Outcome, WriteOperation } from '@stormglass/runtime';
+import type { ControllerEntry } from './controller-entries.ts';
 import { hashOfPlainData } from './plain-data-hash.ts';
 import type { ServiceEntry } from './service-entries.ts';
 
@@ -323,7 +324,8 @@ export type HistoryEntry =
   | ReplicasEntry
   | FaultEntry
   | StartEntry
-  | ServiceEntry;
+  | ServiceEntry
+  | ControllerEntry;
 
 export type SimHistory = readonly HistoryEntry[];
 

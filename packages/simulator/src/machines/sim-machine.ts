@@ -19,8 +19,9 @@ import type { Planted } from '../cluster/planted.ts';
 import { SimEnvironment } from '../cluster/sim-environment.ts';
 import type { HistoryEntry } from '../history/history.ts';
 import { MessageRecorder, observerOf } from '../history/message-recorder.ts';
-import type { Host, MachinesPlan } from '../schedule/machines-plan.ts';
+import type { Host, MachinesPlan, Moment } from '../schedule/machines-plan.ts';
 import type { Scenario } from '../schedule/scenario.ts';
+import { EFFECT_FUNCTION } from '../schedule/service-steps.ts';
 import type { Tracer } from '../trace/trace-step.ts';
 import type { EventQueue } from '../world/event-queue.ts';
 import type { FaultCounter } from '../world/fault-counter.ts';
@@ -57,6 +58,8 @@ export interface MachineWorld {
   readonly record: (entry: HistoryEntry) => void;
   /** Sees each message just before a role gets it. It may crash the machine. */
   readonly onDelivery: (host: Host, to: Address, message: RoleMessage) => void;
+  /** Sees the steps of the controller's services that faults are aimed at. */
+  readonly onMoment: (moment: Moment, host?: Host) => void;
   readonly machineOn: (host: Host) => SimMachine | undefined;
   readonly onEnd: (machine: SimMachine, end: MachineEnd) => void;
 }
@@ -242,7 +245,7 @@ export class SimMachine {
       planted,
       observe: observerOf(recorder.record, () => queue.nowUs),
       steering: {
-        hostOf: ({ machine }, scripted) => this.#guarded(machine, recorder.hostOf(scripted)),
+        hostOf: ({ machine }, scripted) => this.#guarded(machine, scripted),
       },
       network: this.network,
       codecs: undefined,
@@ -259,6 +262,7 @@ export class SimMachine {
         needs === undefined || labelsOf(plan, host) !== undefined,
         () => `${call.id} runs on ${host}, which lacks its label`,
       );
+      if (call.definition.name === EFFECT_FUNCTION) this.#world.onMoment('called', this.host);
       inner.start(call, listener);
     };
     return { ...inner, start };

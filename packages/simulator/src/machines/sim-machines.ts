@@ -20,6 +20,7 @@ import {
 } from '@stormglass/runtime';
 import { heldOnDisk } from '../cluster/sim-storage.ts';
 import { type Host, hostsOf } from '../schedule/machines-plan.ts';
+import { isServiceKey } from '../schedule/service-steps.ts';
 import { SimDisk } from '../world/sim-store.ts';
 import { SimEngine, type SimEngineOptions } from './sim-engine.ts';
 import { SimMachineLinks, type SimMachineLinksOptions } from './sim-machine-links.ts';
@@ -35,7 +36,7 @@ const START_KEY = startEntry(0).key;
 
 export interface SimMachinesOptions extends Omit<
   MachineWorld,
-  'engine' | 'links' | 'founded' | 'codecOf' | 'onDelivery' | 'onEnd' | 'machineOn'
+  'engine' | 'links' | 'founded' | 'codecOf' | 'onDelivery' | 'onMoment' | 'onEnd' | 'machineOn'
 > {
   readonly onDelivery: ((to: Address, message: RoleMessage) => void) | undefined;
   readonly onStatement: SimEngineOptions['onStatement'];
@@ -60,6 +61,7 @@ export class SimMachines {
   #generation = 0;
   #isCalm = false;
   #watch: (host: Host) => void = () => undefined;
+  #onMoment: MachineWorld['onMoment'] = () => undefined;
 
   constructor(options: SimMachinesOptions) {
     const { queue, random, scenario, faults, planted, trace, messageCodec } = options;
@@ -92,6 +94,7 @@ export class SimMachines {
         this.#watch(host);
         options.onDelivery?.(to, message);
       },
+      onMoment: (moment, host) => this.#onMoment(moment, host),
       machineOn: (host) => this.on(host),
       onEnd: (machine, end) => this.#onEnd(machine, end),
     };
@@ -202,7 +205,7 @@ export class SimMachines {
     );
   }
 
-  /** The user keys in the engine, in the form of that generation. */
+  /** The user keys in the engine but those of service steps, in the form of that generation. */
   async stored(generation = this.#generation): Promise<ReadonlyMap<Key, Capsule>> {
     const { scenario, codecOf } = this.#world;
     const all = { prefix: '', limit: Infinity };
@@ -219,12 +222,17 @@ export class SimMachines {
       const { key, node } = parseReplicaKey(entry.key);
       if (node !== undefined) held.set(key, joinCopies(held.get(key), codec.decode(entry.bytes)));
     }
+    for (const key of held.keys()) if (isServiceKey(key)) held.delete(key);
     return held;
   }
 
   /** Calls `watch` just before a role on the host gets a message. It may crash the machine. */
   watchDeliveries(watch: (host: Host) => void): void {
     this.#watch = watch;
+  }
+
+  watchMoments(watch: MachineWorld['onMoment']): void {
+    this.#onMoment = watch;
   }
 
   /** No message is lost, repeated, overtaken or slow any more. */
@@ -276,12 +284,18 @@ export class SimMachines {
     );
   }
 
-  #recordStored({ entries }: Batch): void {
-    const { queue, record, codecOf } = this.#world;
+  #recordStored({ store, entries }: Batch): void {
+    const { queue, record, codecOf, plan } = this.#world;
+    if (store === CONTROLLER && plan.hasServices === true) {
+      record({ kind: 'controller-saved', atUs: queue.nowUs, keys: entries.map(({ key }) => key) });
+      this.#onMoment('saved');
+    }
     const disk = new SimDisk();
     for (const { key, bytes } of entries) disk.entries.set(key, bytes);
-    for (const [key, capsule] of heldOnDisk(disk, codecOf(parseStoredCapsule), this.#generation))
-      record({ kind: 'stored', atUs: queue.nowUs, key, capsule });
+    for (const [key, capsule] of heldOnDisk(disk, codecOf(parseStoredCapsule), this.#generation)) {
+      if (isServiceKey(key)) this.#onMoment('committed');
+      else record({ kind: 'stored', atUs: queue.nowUs, key, capsule });
+    }
   }
 
   /**

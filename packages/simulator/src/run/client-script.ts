@@ -11,6 +11,7 @@ import {
   type Failure,
   type InvocationId,
   type Key,
+  must,
   type Precondition,
   valueOf,
   versionOf,
@@ -42,6 +43,7 @@ import type {
 } from '../schedule/scenario.ts';
 import type { WaitedEntry } from '../history/service-entries.ts';
 import { dagOf, definitionOf } from '../schedule/definitions.ts';
+import { isServiceKey, isServiceStep, type ServiceStep } from '../schedule/service-steps.ts';
 import { tryOf } from '../schedule/tries.ts';
 import type { EventQueue } from '../world/event-queue.ts';
 import type { SimEventLog } from '../world/sim-event-sink.ts';
@@ -81,6 +83,8 @@ export interface ClientCluster extends Pick<SimCluster, 'leftovers' | 'probeCach
   readonly entrances: () => readonly { readonly name: string; readonly client: ClientGateway }[];
   /** The user keys in the engine, if there is one. */
   readonly inEngine?: () => Promise<ReadonlyMap<Key, Capsule>>;
+  /** Does a request to the controller's services, if the machines have them. */
+  readonly serve?: ((client: number, step: ServiceStep) => Promise<void>) | undefined;
   readonly network: Pick<SimCluster['network'], 'hold' | 'cut' | 'heal'>;
 }
 
@@ -200,7 +204,9 @@ export class ClientScripts {
       if (step.do === 'invoke') {
         const continued = step.continuesSession === true ? sessionToken : undefined;
         sessionToken = (await this.#invoke(client, step, continued)) ?? sessionToken;
-      } else await this.#do(client, step);
+      } else if (isServiceStep(step))
+        await must(this.#options.cluster.serve, 'The machines have services')(client, step);
+      else await this.#do(client, step);
     }
   }
 
@@ -275,7 +281,7 @@ export class ClientScripts {
     return UNANSWERED;
   }
 
-  async #do(client: number, step: Exclude<ClientStep, InvokeStep>): Promise<void> {
+  async #do(client: number, step: Exclude<ClientStep, InvokeStep | ServiceStep>): Promise<void> {
     const { network } = this.#options.cluster;
     switch (step.do) {
       case 'put':
@@ -373,8 +379,9 @@ export class ClientScripts {
           after: found.at(-1)?.[0],
           limit,
         });
-        found.push(...entries);
-        if (complete) return new Map(found);
+        const own = entries.filter(([key]) => !isServiceKey(key));
+        found.push(...own);
+        if (complete || own.length < entries.length) return new Map(found);
       }
     });
     const asked = await queue.settleDuring(scanning);

@@ -126,16 +126,9 @@ export class MachineClients implements ClientCluster {
       invoke: async (asked) =>
         this.#noted(await request.ask((gateway) => gateway.invoke(asked)), asked.invocation),
       invokeOnce: async (asked) => {
-        const own = asked.invocation;
-        const accepted = `accepted-${stepOfTry(own)}`;
-        const isAccepted = step?.isAccepted === true && machine.recorder.takeTry(accepted, own);
-        const result = await request.ask((gateway) =>
-          gateway.invokeOnce(isAccepted ? { ...asked, invocation: accepted } : asked),
-        );
-        if (!result.ok) return result;
-        const answer =
-          result.value.invocation === accepted ? ofTry(result.value, own) : result.value;
-        return { ...result, value: this.#noted(answer, own) };
+        const result = await request.ask((gateway) => gateway.invokeOnce(asked));
+        if (result.ok) this.#noted(result.value, asked.invocation);
+        return result;
       },
     };
     return { client, lost: request.lost };
@@ -164,13 +157,6 @@ export class MachineClients implements ClientCluster {
       ),
     );
   }
-}
-
-/** The functions of an accepted invocation return the name of their try. A failure counts as that of `own`. */
-function ofTry(answer: InvocationAnswer, own: InvocationId): InvocationAnswer {
-  const [result] = answer.results.values();
-  const name: unknown = answer.failure === undefined ? JSON.parse(result ?? 'null') : own;
-  return { ...answer, invocation: String(name) };
 }
 
 /** A request that the client has given up may still take effect, but its answer reaches nobody. */

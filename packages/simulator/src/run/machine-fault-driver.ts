@@ -2,10 +2,10 @@
  * Injects the faults of a cluster of machines: begins each at its moment, and ends it after its time or when
  * everything heals.
  */
-import type { Cancel } from '@stormglass/runtime';
+import { type Cancel, CONTROLLER } from '@stormglass/runtime';
 import type { DisturbanceEntry } from '../history/service-entries.ts';
 import type { SimMachines } from '../machines/sim-machines.ts';
-import type { Host, MachineFault } from '../schedule/machines-plan.ts';
+import type { Host, MachineFault, Moment } from '../schedule/machines-plan.ts';
 import type { Tracer } from '../trace/trace-step.ts';
 import type { EventQueue } from '../world/event-queue.ts';
 import type { FaultCounter } from '../world/fault-counter.ts';
@@ -25,25 +25,36 @@ function durationOf(fault: MachineFault): number {
   return fault.durationMs + (['slow', 'late', 'deposed'].includes(fault.manner) ? fault.lateMs : 0);
 }
 
+/** The two hosts change places, so that a partition still has two sides. */
+function aimedAt(fault: MachineFault, host = fault.host): MachineFault {
+  if (fault.kind !== 'partition') return { ...fault, host };
+  return { ...fault, host, peers: fault.peers.map((peer) => (peer === host ? fault.host : peer)) };
+}
+
 export class MachineFaultDriver {
   readonly #options: MachineFaultDriverOptions;
   readonly #timers: Cancel[] = [];
   /** The faults that are due → the number of messages that each still waits for. */
   readonly #due = new Map<MachineFault, number>();
+  /** The aimed faults that are due → the number of moments that each still waits for. */
+  readonly #aimed = new Map<MachineFault, number>();
+  #runner: Host | undefined;
   /** The functions that end the active faults. */
   readonly #ends = new Set<() => void>();
 
   constructor(options: MachineFaultDriverOptions) {
     this.#options = options;
     options.machines.watchDeliveries((host) => this.#onDelivery(host));
+    options.machines.watchMoments((moment, host) => this.onMoment(moment, host));
   }
 
   /** Arms faults; their `atMs` counts from now. */
   plan(faults: readonly MachineFault[]): void {
     for (const fault of faults) {
-      const { atMs, afterMessages } = fault;
+      const { atMs, afterMessages, aim } = fault;
       this.#later(atMs, () => {
-        if (afterMessages === undefined) this.#begin(fault);
+        if (aim !== undefined) this.#aimed.set(fault, aim.count);
+        else if (afterMessages === undefined) this.#begin(fault);
         else this.#due.set(fault, afterMessages);
       });
     }
@@ -55,7 +66,24 @@ export class MachineFaultDriver {
     for (const end of this.#ends) end();
     this.#ends.clear();
     this.#due.clear();
+    this.#aimed.clear();
     this.#trace('everything heals');
+  }
+
+  /** @param host where a function is called */
+  onMoment(moment: Moment, host?: Host): void {
+    this.#runner = host ?? this.#runner;
+    for (const [fault, left] of this.#aimed) {
+      if (fault.aim?.moment !== moment) continue;
+      this.#aimed.set(fault, left - 1);
+      if (left > 1) continue;
+      this.#aimed.delete(fault);
+      const controller = this.#options.machines.holderOf(CONTROLLER)?.host;
+      const hit = aimedAt(fault, fault.aim.at === 'runner' ? this.#runner : controller);
+      // Not a turn later, when a save that the answer did not wait for would be under way.
+      if (moment === 'answered' && hit.kind === 'crash') this.#begin(hit);
+      else this.#later(0, () => this.#begin(hit));
+    }
   }
 
   #onDelivery(host: Host): void {

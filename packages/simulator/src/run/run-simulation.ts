@@ -33,6 +33,7 @@ import { seededRandom } from '../world/seeded-random.ts';
 import { SimEventLog } from '../world/sim-event-sink.ts';
 import { simFetchService } from '../world/sim-fetch-service.ts';
 import { StrictLinks } from '../world/strict-links.ts';
+import { entryBesideServices } from './beside-services.ts';
 import { type ClientCluster, ClientScripts } from './client-script.ts';
 import { FaultDriver } from './fault-driver.ts';
 import { probe } from './probes.ts';
@@ -155,15 +156,19 @@ export async function simulate(
   const log = new SimEventLog(queue, neededEventKinds(scenario, options));
   // The probes change keys whose final state is recorded already.
   let isProbing = false;
+  const besideServices = (entry: HistoryEntry): HistoryEntry | undefined =>
+    scenario.machines?.hasServices === true ? entryBesideServices(entry) : entry;
   log.watch((event) => {
-    const entry = isProbing ? undefined : entryOfEvent(queue.nowUs, event);
+    const made = isProbing ? undefined : entryOfEvent(queue.nowUs, event);
+    const entry = made && besideServices(made);
     if (entry !== undefined) history.push(entry);
     // The public form words every read decision, so it is built only for a listener.
     options.onEvent?.(publicEventOf(event));
     trace?.({ kind: 'event', atUs: queue.nowUs, event: publicEventOf(event) });
   });
   const record = (made: HistoryEntry): void => {
-    const entry = scenario.space === undefined ? made : entryBesideSpace(made);
+    const kept = besideServices(made);
+    const entry = kept && (scenario.space === undefined ? kept : entryBesideSpace(kept));
     if (entry === undefined || isProbing) return;
     history.push(entry);
     trace?.({ kind: 'entry', atUs: queue.nowUs, entry });

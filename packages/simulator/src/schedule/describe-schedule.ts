@@ -61,7 +61,7 @@ function stepLines(step: ClientStep): readonly string[] {
     case 'invoke': {
       const session = step.continuesSession === true ? ', in the session before' : '';
       return [
-        `calls ${step.dag} as ${step.invocation} at ${step.level}${session}${step.isAccepted === true ? ', accepted' : ''}`,
+        `calls ${step.dag} as ${step.invocation} at ${step.level}${session}`,
         ...placesOf(step),
         ...plansOf(step).map(
           ({ node, actions }) => `${node}: ${actions.map(describeAction).join(', ')}`,

@@ -78,6 +78,23 @@ interface Compaction {
   readonly kind: 'compaction';
 }
 
+/**
+ * - `answered`: a request to the controller's services is answered.
+ * - `saved`: the engine takes a batch of the controller's store.
+ * - `called`: the function of an accepted invocation or a due time starts.
+ * - `committed`: the engine takes a key that such a run, or a batch, has written.
+ */
+export type Moment = 'answered' | 'saved' | 'called' | 'committed';
+
+/** Makes a fault wait for a step of the controller's services, and hit the machine that is at work. */
+export interface Aim {
+  readonly moment: Moment;
+  /** The fault begins at the n-th such moment. */
+  readonly count: number;
+  /** `runner`: the host of the last `called`. Without such a machine, the fault hits its own host. */
+  readonly at: 'controller' | 'runner';
+}
+
 export type MachineFault = {
   /** Unique in the scenario. */
   readonly id: string;
@@ -89,6 +106,8 @@ export type MachineFault = {
    * way.
    */
   readonly afterMessages?: number | undefined;
+  /** In place of `afterMessages`. */
+  readonly aim?: Aim | undefined;
 } & (Crash | Drain | Join | Pause | Partition | EngineFault | WorkerCrash | Compaction);
 
 export interface MachinesPlan {
@@ -105,6 +124,8 @@ export interface MachinesPlan {
    * placement.
    */
   readonly homes?: readonly Key[] | undefined;
+  /** Whether the machines start the services of `packages/control`, which service steps need. */
+  readonly hasServices?: boolean | undefined;
   /** The hosts that have a label, and lend workers to the others. */
   readonly labelled?: readonly Host[] | undefined;
 }

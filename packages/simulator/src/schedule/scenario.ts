@@ -22,6 +22,7 @@ import { EXACT_CLOCK, type ClockError } from '../world/sim-clock.ts';
 import type { NetworkOptions } from '../world/sim-network.ts';
 import type { MachineFault, MachinesPlan } from './machines-plan.ts';
 import type { PlannedFault } from './planned-fault.ts';
+import type { ServiceStep } from './service-steps.ts';
 
 export interface ScenarioWorker {
   readonly id: WorkerId;
@@ -66,11 +67,6 @@ export interface InvokeStep {
   readonly continuesSession?: boolean | undefined;
   /** If set, the client retries unanswered requests under this key. */
   readonly idempotencyKey?: string | undefined;
-  /**
-   * With machines and an idempotency key: every try has the same id, as those of an accepted invocation
-   * have.
-   */
-  readonly isAccepted?: boolean | undefined;
 }
 
 export interface WriteStep {
@@ -93,6 +89,7 @@ export interface SpaceStep {
 export type ClientStep =
   | InvokeStep
   | SpaceStep
+  | ServiceStep
   | ({ readonly do: 'put'; readonly value: unknown } & WriteStep)
   | ({ readonly do: 'delete' } & WriteStep)
   /** Reads the key's tag, and puts all values at once on the condition that it still has that tag. */

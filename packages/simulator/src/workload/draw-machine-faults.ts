@@ -8,6 +8,7 @@ import {
   type Host,
   hostsOf,
   type MachineFault,
+  type Moment,
 } from '../schedule/machines-plan.ts';
 import { drawChance, drawInteger, drawOne } from '../world/draws.ts';
 
@@ -124,6 +125,31 @@ export function drawMachineFaults(
         : undefined;
       return { id, host, atMs, afterMessages, ...draw(own, targets, host) };
     });
+  });
+}
+
+/** The most moments of each kind that a burst of the services' clients brings. */
+const MOMENTS_MAX: Readonly<Record<Moment, number>> = {
+  answered: 6,
+  saved: 12,
+  called: 4,
+  committed: 8,
+};
+
+/** Most are crashes, since only those make the services go on from what is durable. */
+export function drawAimedFaults(random: Random, targets: MachineTargets): readonly MachineFault[] {
+  const others = [drain, pause, partition, engine('lost answer'), engine('late'), engine('full')];
+  return Array.from({ length: drawOne(random, [0, 1, 1, 1, 2]) }, (_, index) => {
+    const id = `aimed fault ${index + 1}`;
+    const own = random.fork(id);
+    const host = drawOne(own, hostsOf(targets.count));
+    const moment = drawOne<Moment>(own, ['answered', 'saved', 'saved', 'called', 'committed']);
+    const count = drawInteger(own, { min: 1, max: MOMENTS_MAX[moment] });
+    const isOfRun = moment === 'called' || moment === 'committed';
+    const at = isOfRun && drawChance(own, 0.5) ? 'runner' : 'controller';
+    const draw = drawChance(own, 0.6) ? crash : drawOne(own, others);
+    const atMs = drawOne(own, targets.burstsAtMs);
+    return { id, host, atMs, aim: { moment, count, at }, ...draw(own, targets, host) };
   });
 }
 

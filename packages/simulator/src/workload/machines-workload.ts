@@ -97,17 +97,15 @@ const racesAt = (burstsAtMs: readonly number[]): readonly ClientStep[] =>
     }),
   ]);
 
-/** Adds what only several machines can get wrong: reads through another machine, and accepted invocations. */
+/** Adds what only several machines can get wrong: reads through another machine. */
 function withVariations(
   random: Random,
   steps: readonly ClientStep[],
   keys: readonly Key[],
 ): readonly ClientStep[] {
-  return steps.flatMap((step): readonly ClientStep[] => {
-    const canRepeat = step.do === 'invoke' && step.idempotencyKey !== undefined;
-    const varied = canRepeat && drawChance(random, 0.3) ? { ...step, isAccepted: true } : step;
-    return drawChance(random, 0.3) ? [varied, { do: 'get', key: drawOne(random, keys) }] : [varied];
-  });
+  return steps.flatMap((step): readonly ClientStep[] =>
+    drawChance(random, 0.3) ? [step, { do: 'get', key: drawOne(random, keys) }] : [step],
+  );
 }
 
 /**

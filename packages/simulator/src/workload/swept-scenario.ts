@@ -18,6 +18,7 @@ import {
 import { withFlows } from './with-flows.ts';
 import { withReplicas } from './with-replicas.ts';
 import { withRequests } from './with-requests.ts';
+import { withServices } from './with-services.ts';
 import { withTransactions } from './with-transactions.ts';
 import { NARROW, WIDE } from './workload-shapes.ts';
 import { drawScenario } from './workload.ts';
@@ -79,5 +80,6 @@ export function drawSweptScenario(
   add('lent workers', withLentWorkers);
   if (hasReplicas !== false) add('hot keys', withHotKeys);
   if (hasReplicas ?? has('replicas')) scenario = withReplicas(seed, level, scenario);
-  return withRequests(seed, hasCompactions(seed) ? withCompactions(seed, scenario) : scenario);
+  if (hasCompactions(seed)) scenario = withCompactions(seed, scenario);
+  return withServices(seed, level, withRequests(seed, scenario));
 }

@@ -27,6 +27,7 @@ import {
   type PlanStyle,
 } from './drawn-plan.ts';
 import { homeOf, settleHomesOn, stayHome, stayHomeDagOn } from './home-keys.ts';
+import { leaveEffect } from './leave-effect.ts';
 import { NARROW, type WorkloadShape } from './workload-shapes.ts';
 
 /** The storage nodes of most drawn scenarios. */
@@ -60,6 +61,7 @@ export const workloadFunctions: readonly ScenarioFunction[] = [
   perform,
   performOnLabelled,
   performWithLeft,
+  leaveEffect,
 ];
 
 /** Equal seeds and levels give equal scenarios. */

@@ -16,13 +16,18 @@ interface OwnId {
   readonly type: 'id';
 }
 
+/** Reads the clock. The host answers at once. */
+interface Now {
+  readonly type: 'now';
+}
+
 /** Suspends the script until `resume` is called. */
 interface Pause {
   readonly type: 'pause';
   readonly until: (resume: () => void) => void;
 }
 
-export type ScriptStep = CloudRequest | Work | Pause | OwnId;
+export type ScriptStep = CloudRequest | Work | Pause | OwnId | Now;
 export type ScriptRun<Result = unknown> = Generator<ScriptStep, Result, CloudReply>;
 
 /** Arguments in the order of the parameters, decoded; the result is JSON data. */
@@ -46,7 +51,7 @@ export class RefusedRequest extends Error {
 const decode = (value: EncodedValue | undefined): unknown =>
   value === undefined ? undefined : JSON.parse(value);
 
-function* valuesOf(request: CloudRequest | OwnId): ScriptRun<readonly unknown[]> {
+function* valuesOf(request: CloudRequest | OwnId | Now): ScriptRun<readonly unknown[]> {
   const reply = yield request;
   return reply.status === 'values' ? reply.values.map(decode) : [];
 }
@@ -60,6 +65,12 @@ export function* get(key: Key): ScriptRun {
 export function* callId(): ScriptRun<string> {
   const [id] = yield* valuesOf({ type: 'id' });
   return String(id);
+}
+
+/** Microseconds of virtual time. */
+export function* nowUs(): ScriptRun<number> {
+  const [now] = yield* valuesOf({ type: 'now' });
+  return Number(now);
 }
 
 /** Several keys in one round trip, in their order. */

@@ -121,8 +121,9 @@ export class SimFunctionHost implements FunctionHost {
         step.value.until(() => this.#later(0, call, () => this.#advance(call, { reply: DONE })));
         return;
       }
-      resumption =
-        step.value.type === 'id' ? { reply: idOf(call) } : this.#request(call, step.value);
+      if (step.value.type === 'id') resumption = replyWith(call.id);
+      else if (step.value.type === 'now') resumption = replyWith(this.#options.queue.nowUs);
+      else resumption = this.#request(call, step.value);
     }
   }
 
@@ -204,7 +205,9 @@ export class SimFunctionHost implements FunctionHost {
   }
 }
 
-const idOf = ({ id }: Call): CloudReply => ({ status: 'values', values: [JSON.stringify(id)] });
+const replyWith = (value: unknown): Resumption => ({
+  reply: { status: 'values', values: [JSON.stringify(value)] },
+});
 
 const decodeArgument = (value: EncodedValue | undefined): unknown =>
   value === undefined ? undefined : JSON.parse(value);

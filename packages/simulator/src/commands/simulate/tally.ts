@@ -73,6 +73,12 @@ function countHistory(tally: Tally, history: SimHistory): void {
       case 'replicas':
         if (entry.holders.length > 1) add(tally.features, 'keys with replicas at rest', 1);
         break;
+      case 'requested':
+        if (entry.outcome === 'ok') add(tally.features, `requests to ${entry.what}`, 1);
+        break;
+      case 'service-call':
+        if (entry.scheduledAt !== undefined) add(tally.features, 'calls for due times', 1);
+        break;
       case 'probe':
         add(tally.features, 'requests after healing', 1);
         break;

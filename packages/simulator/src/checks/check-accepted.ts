@@ -1,0 +1,66 @@
+/**
+ * The promise of a 202: the invocation is durable, can be looked up from then on, succeeds, and takes effect
+ * once and whole (ADR 31).
+ */
+import type { EffectsEntry, LookedUpEntry, RequestedEntry } from '../history/controller-entries.ts';
+import type { SimHistory } from '../history/history.ts';
+import { effectKeysOf } from '../schedule/service-steps.ts';
+import type { Violation } from './violation.ts';
+
+export const queueKeyOf = (run: string): string => `accepted/${run}`;
+
+/** How often the runs of this name have taken effect, and what is wrong with their writes. */
+export function effectOf({ values }: EffectsEntry, name: string) {
+  const [count, left, right] = effectKeysOf(name).map((key) => values.get(key));
+  const isWhole = left === right && (left === undefined) === (count === undefined);
+  const torn = `${name} has left the count ${count} and the marks ${left} and ${right}`;
+  return { count: Number(count ?? 0), mark: left, torn: isWhole ? [] : [torn] };
+}
+
+export function checkAccepted(history: SimHistory): readonly Violation[] {
+  const effects = history.find((entry) => entry.kind === 'effects');
+  if (effects === undefined) return [];
+  const requests = history
+    .filter((entry) => entry.kind === 'requested')
+    .filter(({ what }) => what === 'accept' || what === 'twin');
+  const lookUps = history.filter((entry) => entry.kind === 'looked-up');
+  const ofKind = (kind: string) => (sentence: string) => ({ kind, sentence });
+  return [
+    ...requests.flatMap((one) => earlyAnswer(one, history)).map(ofKind('accepted-early')),
+    ...[...Map.groupBy(requests, ({ name }) => name)]
+      .flatMap(([name, own]) => wrongEffect(name, own, effects))
+      .map(ofKind('accepted-effect')),
+    ...lookUps.flatMap((one) => wrongStatus(one, effects)).map(ofKind('accepted-status')),
+  ];
+}
+
+function earlyAnswer(request: RequestedEntry, history: SimHistory): readonly string[] {
+  const { name, run = '', isAccepted = false } = request;
+  if (!isAccepted) return [];
+  const isSaved = history
+    .slice(0, history.indexOf(request))
+    .some((entry) => entry.kind === 'controller-saved' && entry.keys.includes(queueKeyOf(run)));
+  return isSaved ? [] : [`${name} was accepted as ${run} before the engine had its record`];
+}
+
+function wrongEffect(
+  name: string,
+  requests: readonly RequestedEntry[],
+  effects: EffectsEntry,
+): readonly string[] {
+  const { count, torn } = effectOf(effects, name);
+  const isPromised = requests.some(({ outcome }) => outcome === 'ok');
+  const isRight = count === 1 || (count === 0 && !isPromised);
+  return isRight ? torn : [`${name} has taken effect ${count} times`];
+}
+
+function wrongStatus(
+  { name, run, status, output, isLast }: LookedUpEntry,
+  effects: EffectsEntry,
+): readonly string[] {
+  if (status === undefined) return [`${name} was accepted as ${run}, which is not found`];
+  if (status === 'running' && !isLast) return [];
+  if (status !== 'succeeded') return [`${name} was accepted as ${run}, and is ${status}: ${output}`];
+  const { mark } = effectOf(effects, name);
+  return output === mark ? [] : [`${name} has the result ${output}, but the writes of ${mark}`];
+}

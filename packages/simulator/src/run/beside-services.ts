@@ -1,0 +1,18 @@
+/**
+ * Keeps the runs and keys of the controller's services out of the history that the checkers judge.
+ */
+import { parseCallAddress } from '@stormglass/core';
+import type { HistoryEntry } from '../history/history.ts';
+import { isServiceKey, isServiceRun } from '../schedule/service-steps.ts';
+
+/** The entry as the history takes it; `undefined` if it is left out. */
+export function entryBesideServices(entry: HistoryEntry): HistoryEntry | undefined {
+  if (entry.kind === 'waited') return entry;
+  if ('key' in entry && isServiceKey(entry.key)) return undefined;
+  if ('invocation' in entry) return isServiceRun(entry.invocation ?? '') ? undefined : entry;
+  const place = 'call' in entry ? parseCallAddress(entry.call) : undefined;
+  if (place === undefined || !isServiceRun(place.invocation)) return entry;
+  if (entry.kind !== 'called') return undefined;
+  const [name = '', , scheduledAt] = entry.values.map((text) => text && String(JSON.parse(text)));
+  return { kind: 'service-call', atUs: entry.atUs, run: place.invocation, name, scheduledAt };
+}

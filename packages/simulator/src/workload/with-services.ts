@@ -1,0 +1,122 @@
+/**
+ * Gives a scenario with machines the clients of the controller's services, and faults that are aimed at the
+ * moments between two of their durable steps.
+ */
+import type { ConsistencyLevel } from '@stormglass/core';
+import type { Random } from '@stormglass/runtime';
+import type { ClientStep, Scenario } from '../schedule/scenario.ts';
+import type { AcceptStep, Copied } from '../schedule/service-steps.ts';
+import { drawChance, drawInteger, drawOne } from '../world/draws.ts';
+import { seededRandom } from '../world/seeded-random.ts';
+import { drawAimedFaults } from './draw-machine-faults.ts';
+import { leaveEffect } from './leave-effect.ts';
+
+type Client = readonly ClientStep[];
+
+const times = <Item>(length: number, make: (index: number) => Item): Item[] =>
+  Array.from({ length }, (_, index) => make(index));
+
+const waitUntil = (durationMs: number): ClientStep => ({
+  do: 'wait',
+  durationMs,
+  isFromStart: true,
+});
+
+/** The level is part of the seed, so that the levels of a sweep aim at different moments. */
+export function withServices(seed: string, level: ConsistencyLevel, scenario: Scenario): Scenario {
+  const { machines } = scenario;
+  if (machines === undefined) return scenario;
+  const random = seededRandom(`${seed}/${level}/services`);
+  const draws = random.fork('moments');
+  // The clients act just before the planned faults, so that those meet their work.
+  const planned = [0, ...machines.faults.map(({ atMs }) => atMs)];
+  const burstsAtMs = times(3, () =>
+    Math.max(0, drawOne(draws, planned) - drawOne(draws, [0, 0, 5, 50])),
+  ).toSorted((a, b) => a - b);
+  const part = (name: string, share: number, draw: (own: Random) => readonly Client[]) =>
+    drawChance(random.fork(`has ${name}`), share) ? draw(random.fork(name)) : [];
+  const clients = [
+    ...part('accepted', 0.8, (own) => drawAccepted(own, level, burstsAtMs)),
+    ...part('schedules', 0.6, (own) => drawSchedules(own, level, burstsAtMs)),
+    ...part('changes', 0.6, (own) => drawChanges(own, burstsAtMs)),
+    ...part('batches', 0.5, (own) => drawBatches(own, burstsAtMs)),
+  ];
+  const targets = { ...machines, workers: scenario.workers.length, burstsAtMs };
+  const faults = [...machines.faults, ...drawAimedFaults(random.fork('faults'), targets)];
+  return {
+    ...scenario,
+    functions: [...scenario.functions, leaveEffect],
+    clients: [...scenario.clients, ...clients],
+    machines: { ...machines, faults, hasServices: true },
+  };
+}
+
+function drawAccepted(
+  random: Random,
+  level: ConsistencyLevel,
+  burstsAtMs: readonly number[],
+): readonly Client[] {
+  const accept = (name: string): AcceptStep => {
+    const hasKey = drawChance(random, 0.6);
+    const sometimes = (choices: readonly number[]): number | undefined =>
+      hasKey && drawChance(random, 0.3) ? drawOne(random, choices) : undefined;
+    return {
+      do: 'accept',
+      name,
+      level,
+      // The longest outlasts a change of controller.
+      workMs: drawOne(random, [1, 1, 20, 300, 300, 6_000]),
+      hasKey,
+      againAfterMs: sometimes([0, 30, 1_000]),
+      twinBeforeMs: sometimes([0, 2, 100]),
+    };
+  };
+  return times(2, (client) =>
+    burstsAtMs.flatMap((atMs, burst) => [
+      waitUntil(atMs),
+      ...times(drawInteger(random, { min: 1, max: 2 }), (index) =>
+        accept(`accepted${client}-${burst}-${index}`),
+      ),
+    ]),
+  );
+}
+
+/** A schedule that is put again has to go on from where it was. */
+function drawSchedules(
+  random: Random,
+  level: ConsistencyLevel,
+  burstsAtMs: readonly number[],
+): readonly Client[] {
+  const common = { do: 'schedule', level, workMs: drawOne(random, [1, 20, 200]) } as const;
+  const due = { everyMs: drawOne(random, [1_000, 2_000, 3_000]) };
+  const every = { ...common, name: 'every', due };
+  const again = drawChance(random, 0.3) ? [waitUntil(drawOne(random, burstsAtMs)), every] : [];
+  const once = { ...common, name: 'once', due: { onceInMs: drawOne(random, [0, 10, 2_000]) } };
+  return [
+    [every, ...again],
+    [waitUntil(drawOne(random, burstsAtMs)), once],
+  ];
+}
+
+function drawChanges(random: Random, burstsAtMs: readonly number[]): readonly Client[] {
+  const subjects: readonly Copied[] = ['trigger', drawOne(random, ['trigger', 'function'])];
+  return subjects.map((subject, client) =>
+    burstsAtMs.flatMap((atMs, burst) => [
+      waitUntil(atMs),
+      ...times(2, (index): ClientStep => {
+        const version = index > 0 && drawChance(random, 0.4) ? null : 2 * burst + index + 1;
+        return { do: 'change', subject, name: `changed${client}`, version };
+      }),
+    ]),
+  );
+}
+
+function drawBatches(random: Random, burstsAtMs: readonly number[]): readonly Client[] {
+  const endsWith = drawOne(random, ['dag', 'triggers', 'history'] as const);
+  return [
+    burstsAtMs.flatMap((atMs, burst) => [
+      waitUntil(atMs),
+      { do: 'batch', name: 'batch', version: burst + 1, endsWith },
+    ]),
+  ];
+}
