@@ -310,6 +310,7 @@ const simulatorZone: Zone = {
   outside: [
     '@stormglass/checker',
     '@stormglass/control',
+    '@stormglass/control/peer-calls',
     '@stormglass/core',
     '@stormglass/contract',
     '@stormglass/contract/lab',
@@ -458,7 +459,7 @@ const nodeBase = /^packages\/node\/src\/(?!index)[^/]+\.ts$/u;
 const links = /^packages\/node\/src\/links\//u;
 const processes = /^packages\/node\/src\/processes\//u;
 const stores = /^packages\/node\/src\/stores\//u;
-const nodePackages = [...domainPackages, '@stormglass/control/peers', 'node:', 'msgpackr'];
+const nodePackages = [...domainPackages, '@stormglass/control/peer-calls', '@stormglass/control/peers', 'node:', 'msgpackr'];
 
 const nodeZones: readonly Zone[] = [
   { name: 'node base', pattern: nodeBase, own: [], outside: nodePackages },

@@ -4,6 +4,7 @@
  */
 import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
+import { type FrameRoute, PeerCalls } from '@stormglass/control/peer-calls';
 import { type PeerHandler, PeerUnreachable } from '@stormglass/control/peers';
 import { assert, type MachineId, must, numberOfMachine } from '@stormglass/core';
 import {
@@ -21,7 +22,6 @@ import {
 import type { Log } from '../log.ts';
 import { MachineLink } from './machine-link.ts';
 import { type Caller, type ListenOptions, MachineSockets, reasonOf } from './machine-sockets.ts';
-import { type FrameRoute, PeerCalls } from './peer-calls.ts';
 import type { LinkedPeers } from './peers.ts';
 
 const SILENCE_MS = 4_000;
@@ -83,7 +83,7 @@ export class MachineLinks implements MachineNetwork, LinkedPeers {
     this.#sockets = sockets;
     this.#log = log;
     this.#silenceMs = silenceMs ?? SILENCE_MS;
-    this.#calls = new PeerCalls(log);
+    this.#calls = new PeerCalls((from, reason) => log.error({ from, reason }, 'a request of another machine failed'));
   }
 
   /** Rejects with an error that names the remedy if the port cannot be bound. */

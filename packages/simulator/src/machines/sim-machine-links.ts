@@ -1,12 +1,16 @@
 /**
- * The MachineNetwork port between simulated hosts. Two machines have a connection while each lists the
- * other. It delivers once and in order until it breaks, which each end notices after a delay.
+ * The MachineNetwork and Peers ports between simulated hosts. Two machines have a connection while each lists
+ * the other. It delivers once and in order until it breaks, which each end notices after a delay.
  */
+import { type Peers, PeerUnreachable } from '@stormglass/control';
+import { type FrameRoute, PeerCalls } from '@stormglass/control/peer-calls';
+import { must } from '@stormglass/core';
 import type {
   Address,
   MachineNetwork,
   MachineNetworkListener,
   MachinePeer,
+  PeerFrame,
   Random,
   RoleMessage,
 } from '@stormglass/runtime';
@@ -28,13 +32,14 @@ interface Endpoint {
   readonly lifetime: SimLifetime;
   readonly self: MachinePeer;
   readonly listener: MachineNetworkListener;
+  readonly calls: PeerCalls;
   peers: readonly MachinePeer[];
   /** Machine id → this end of the connection, while this machine takes it for open. */
   readonly sockets: Map<string, Socket>;
 }
 
 /** One end of a connection. */
-interface Socket {
+interface Socket extends FrameRoute {
   readonly own: Endpoint;
   readonly other: Endpoint;
   /** The parcels that the other end has sent, oldest first; `undefined` is the end of the stream. */
@@ -46,10 +51,12 @@ interface Socket {
   remote: Socket | undefined;
 }
 
-interface Parcel {
-  readonly to: Address;
-  readonly message: RoleMessage;
-  readonly sentUs: number;
+type Parcel =
+  | { readonly to: Address; readonly message: RoleMessage; readonly sentUs: number }
+  | { readonly frame: PeerFrame };
+
+export interface SimLinksPort extends MachineNetwork, Peers {
+  readonly isLinked: (machine: string) => boolean;
 }
 
 export interface SimMachineLinksOptions {
@@ -83,14 +90,48 @@ export class SimMachineLinks {
     this.#slowShare = options.network.slowShare;
   }
 
-  portOf(host: Host, lifetime: SimLifetime): MachineNetwork {
+  /** A handler that throws stops the run. */
+  portOf(host: Host, lifetime: SimLifetime): SimLinksPort {
+    const { queue } = this.#options;
     let endpoint: Endpoint | undefined;
+    const calls = new PeerCalls((_from, reason) => {
+      if (lifetime.isAlive) queue.throwSoon(new Error(reason));
+    });
+    const linkListeners = new Set<MachineNetworkListener['onLink']>();
+    const toSelf: FrameRoute = {
+      send: (frame) => {
+        const receive = (): void => calls.receive(frame, must(endpoint, 'open').self.id, toSelf);
+        queue.after(0, () => lifetime.run(queue, receive));
+      },
+    };
+    const routeTo = (machine: string): FrameRoute | undefined =>
+      machine === endpoint?.self.id ? toSelf : endpoint?.sockets.get(machine);
     return {
-      open: (self, _key, listener) => {
+      open: (self, _key, given) => {
         if (!lifetime.isAlive) return;
-        endpoint = { host, lifetime, self, listener, peers: [], sockets: new Map() };
+        const onLink: typeof given.onLink = (machine, isUp) => {
+          for (const told of [given.onLink, ...linkListeners]) told(machine, isUp);
+        };
+        const listener = { ...given, onLink };
+        endpoint = { host, lifetime, self, listener, calls, peers: [], sockets: new Map() };
         this.#endpoints.set(host, endpoint);
       },
+      call: (machine, topic, body) => {
+        const route = routeTo(machine);
+        if (route !== undefined) return calls.call(route, topic, body);
+        return Promise.reject(new PeerUnreachable(`There is no link to ${machine}`));
+      },
+      notify: (machine, topic, body) => {
+        const route = routeTo(machine);
+        route?.send({ type: 'request', topic, body });
+        return route !== undefined;
+      },
+      serve: (topic, handler) => calls.serve(topic, handler),
+      onLink: (listener) => {
+        linkListeners.add(listener);
+        return () => void linkListeners.delete(listener);
+      },
+      isLinked: (machine) => routeTo(machine) !== undefined,
       setPeers: (peers) => {
         if (endpoint !== undefined) this.#setPeers(endpoint, peers);
       },
@@ -151,6 +192,7 @@ export class SimMachineLinks {
     for (const [machine, socket] of endpoint.sockets) {
       if (lists(endpoint, socket.other)) continue;
       endpoint.sockets.delete(machine);
+      endpoint.calls.onBroken(socket, `${machine} is no member any more`);
       this.#hangUp(socket);
     }
     this.#options.queue.after(this.#delayUs(), () => this.#dialAll());
@@ -190,7 +232,7 @@ export class SimMachineLinks {
     // A new connection tells the other end that its old one is broken.
     const stale = other.sockets.get(own.self.id);
     if (stale !== undefined) this.#drop(stale);
-    const [here, there] = [socketOf(own, other), socketOf(other, own)];
+    const [here, there] = [this.#socketOf(own, other), this.#socketOf(other, own)];
     here.remote = there;
     there.remote = here;
     own.sockets.set(other.self.id, here);
@@ -205,6 +247,16 @@ export class SimMachineLinks {
     own.listener.onLink(other.self.id, true);
     if (isOpen(there)) other.listener.onLink(own.self.id, true);
     return true;
+  }
+
+  #socketOf(own: Endpoint, other: Endpoint): Socket {
+    const send = (frame: PeerFrame): void => {
+      if (socket.remote !== undefined && own.lifetime.isAlive)
+        this.#transmit(socket.remote, { frame });
+    };
+    const empty = { inbox: [], arrived: 0, arrivedUntilUs: 0, remote: undefined };
+    const socket: Socket = { own, other, send, ...empty };
+    return socket;
   }
 
   #send({ own, other, remote }: Socket, to: Address, sent: RoleMessage): void {
@@ -246,6 +298,10 @@ export class SimMachineLinks {
         this.#drop(socket);
         return;
       }
+      if ('frame' in parcel) {
+        own.calls.receive(parcel.frame, other.self.id, socket);
+        return;
+      }
       const route = { from: other.self.id, fromMachine: other.host, toMachine: own.host };
       trace?.({ kind: 'message', atUs: queue.nowUs, outcome: 'arrived', ...route, ...parcel });
       own.listener.onMessage(other.self.id, parcel.to, parcel.message);
@@ -278,6 +334,7 @@ export class SimMachineLinks {
     const { own, other } = socket;
     if (!isOpen(socket)) return;
     own.sockets.delete(other.self.id);
+    own.calls.onBroken(socket, `The link to ${other.self.id} broke`);
     own.listener.onLink(other.self.id, false);
     this.#dialLater();
   }
@@ -290,12 +347,3 @@ export class SimMachineLinks {
 const NOTHING: RoleMessage = { type: 'storage.forget', cache: '' };
 
 const isOpen = (socket: Socket): boolean => socket.own.sockets.get(socket.other.self.id) === socket;
-
-const socketOf = (own: Endpoint, other: Endpoint): Socket => ({
-  own,
-  other,
-  inbox: [],
-  arrived: 0,
-  arrivedUntilUs: 0,
-  remote: undefined,
-});

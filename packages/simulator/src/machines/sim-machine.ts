@@ -220,10 +220,7 @@ export class SimMachine {
       },
       renewWorkers: async () => this.workers?.renew(),
       onEnd: (end) => onEnd(this, end),
-      onStoreFailure: (_storage, cause) =>
-        void queue.after(0, () => {
-          throw cause;
-        }),
+      onStoreFailure: (_storage, cause) => queue.throwSoon(cause),
       onEngineTime: () => undefined,
       onChange: () => undefined,
       onController: () => undefined,

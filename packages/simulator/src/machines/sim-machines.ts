@@ -277,11 +277,7 @@ export class SimMachines {
 
   /** A rejection stops the run, as an exception in a turn does. */
   #watchOver(work: Promise<void>): void {
-    work.catch((thrown: unknown) =>
-      this.#world.queue.after(0, () => {
-        throw thrown;
-      }),
-    );
+    work.catch(this.#world.queue.throwSoon);
   }
 
   #recordStored({ store, entries }: Batch): void {

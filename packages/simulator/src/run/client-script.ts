@@ -11,7 +11,6 @@ import {
   type Failure,
   type InvocationId,
   type Key,
-  must,
   type Precondition,
   valueOf,
   versionOf,
@@ -43,7 +42,7 @@ import type {
 } from '../schedule/scenario.ts';
 import type { WaitedEntry } from '../history/service-entries.ts';
 import { dagOf, definitionOf } from '../schedule/definitions.ts';
-import { isServiceKey, isServiceStep, type ServiceStep } from '../schedule/service-steps.ts';
+import type { ServiceStep } from '../schedule/service-steps.ts';
 import { tryOf } from '../schedule/tries.ts';
 import type { EventQueue } from '../world/event-queue.ts';
 import type { SimEventLog } from '../world/sim-event-sink.ts';
@@ -83,8 +82,8 @@ export interface ClientCluster extends Pick<SimCluster, 'leftovers' | 'probeCach
   readonly entrances: () => readonly { readonly name: string; readonly client: ClientGateway }[];
   /** The user keys in the engine, if there is one. */
   readonly inEngine?: () => Promise<ReadonlyMap<Key, Capsule>>;
-  /** Does a request to the controller's services, if the machines have them. */
-  readonly serve?: ((client: number, step: ServiceStep) => Promise<void>) | undefined;
+  /** Only machines have the controller's services. */
+  readonly serve?: (client: number, step: ServiceStep) => Promise<void>;
   readonly network: Pick<SimCluster['network'], 'hold' | 'cut' | 'heal'>;
 }
 
@@ -204,9 +203,7 @@ export class ClientScripts {
       if (step.do === 'invoke') {
         const continued = step.continuesSession === true ? sessionToken : undefined;
         sessionToken = (await this.#invoke(client, step, continued)) ?? sessionToken;
-      } else if (isServiceStep(step))
-        await must(this.#options.cluster.serve, 'The machines have services')(client, step);
-      else await this.#do(client, step);
+      } else await this.#do(client, step);
     }
   }
 
@@ -281,7 +278,7 @@ export class ClientScripts {
     return UNANSWERED;
   }
 
-  async #do(client: number, step: Exclude<ClientStep, InvokeStep | ServiceStep>): Promise<void> {
+  async #do(client: number, step: Exclude<ClientStep, InvokeStep>): Promise<void> {
     const { network } = this.#options.cluster;
     switch (step.do) {
       case 'put':
@@ -333,6 +330,9 @@ export class ClientScripts {
       case 'crash-storage':
         this.#options.cluster.crashStorage(step.storage, step.restartAfterMs);
         break;
+      default:
+        assert(this.#options.cluster.serve !== undefined, 'The cluster has services');
+        await this.#options.cluster.serve(client, step);
     }
   }
 
@@ -379,9 +379,8 @@ export class ClientScripts {
           after: found.at(-1)?.[0],
           limit,
         });
-        const own = entries.filter(([key]) => !isServiceKey(key));
-        found.push(...own);
-        if (complete || own.length < entries.length) return new Map(found);
+        found.push(...entries);
+        if (complete) return new Map(found);
       }
     });
     const asked = await queue.settleDuring(scanning);

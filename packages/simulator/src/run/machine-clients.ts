@@ -10,15 +10,18 @@ import {
   machineOfWorker,
   must,
 } from '@stormglass/core';
-import { CONTROLLER, type Gateway, type InvocationAnswer } from '@stormglass/runtime';
+import { CONTROLLER, type InvocationAnswer } from '@stormglass/runtime';
 import type { SimWorker } from '../cluster/sim-worker.ts';
 import type { HistoryEntry } from '../history/history.ts';
 import type { SimMachine } from '../machines/sim-machine.ts';
 import type { SimMachines } from '../machines/sim-machines.ts';
 import type { InvokeStep, Scenario } from '../schedule/scenario.ts';
+import { isServiceKey, type ServiceStep } from '../schedule/service-steps.ts';
 import { isSpaceRun, stepOfTry, tryOf } from '../schedule/tries.ts';
 import type { EventQueue } from '../world/event-queue.ts';
 import type { ClientCluster, ClientGateway, RequestSubject } from './client-script.ts';
+import { MachineRequest } from './machine-request.ts';
+import type { ServiceClients } from './service-clients.ts';
 
 const POLL_MS = 20;
 /** Later tries wait for their answer, so that a request that hangs is noticed. */
@@ -27,6 +30,7 @@ const IMPATIENT_TRIES = [1, 2];
 export interface MachineClientsOptions {
   readonly queue: EventQueue;
   readonly machines: SimMachines;
+  readonly services: ServiceClients;
   readonly scenario: Scenario;
   readonly record: (entry: HistoryEntry) => void;
 }
@@ -51,6 +55,10 @@ export class MachineClients implements ClientCluster {
     cut: (from, to) => this.#options.machines.links.partition(`${from} ${to}`, 'cut', from, [to]),
     heal: (from, to) => this.#options.machines.links.heal(`${from} ${to}`),
   };
+
+  serve(client: number, step: ServiceStep): Promise<void> {
+    return this.#options.services.do(client, step);
+  }
 
   /** Crashes the machine that holds the node. */
   crashStorage(storage: string, restartAfterMs: number): void {
@@ -110,7 +118,11 @@ export class MachineClients implements ClientCluster {
     const client: ClientGateway = {
       register: (change) => request.ask((gateway) => gateway.register(change)),
       get: (key) => request.ask((gateway) => gateway.get(key)),
-      scan: (range) => request.ask((gateway) => gateway.scan(range)),
+      scan: async (range) => {
+        const page = await request.ask((gateway) => gateway.scan(range));
+        const entries = page.entries.filter(([key]) => !isServiceKey(key));
+        return { ...page, entries, complete: page.complete || entries.length < page.entries.length };
+      },
       put: (key, value) => request.ask((gateway) => gateway.put(key, value)),
       delete: (key) => request.ask((gateway) => gateway.delete(key)),
       write: (write, identity) => request.ask((gateway) => gateway.write(write, identity)),
@@ -156,35 +168,5 @@ export class MachineClients implements ClientCluster {
         (workers?.live ?? []).map((one) => [recorder.workerName(one.declared.id), one] as const),
       ),
     );
-  }
-}
-
-/** A request that the client has given up may still take effect, but its answer reaches nobody. */
-class MachineRequest {
-  readonly lost: Promise<'lost'>;
-  readonly giveUp: () => void;
-  readonly #machine: SimMachine;
-  readonly #queue: EventQueue;
-  #isLost = false;
-
-  constructor(machine: SimMachine, queue: EventQueue) {
-    const { promise, resolve } = Promise.withResolvers<'lost'>();
-    this.#machine = machine;
-    this.#queue = queue;
-    this.lost = promise;
-    this.giveUp = () => {
-      this.#isLost = true;
-      resolve('lost');
-    };
-    void machine.lost.then(this.giveUp);
-  }
-
-  async ask<Answer>(send: (gateway: Gateway) => Promise<Answer>): Promise<Answer> {
-    const machine = this.#machine;
-    await new Promise<void>((resolve) => machine.lifetime.run(this.#queue, resolve));
-    machine.requests += 1;
-    const answer = await send(must(machine.serving, 'The machine serves').client);
-    machine.requests -= 1;
-    return this.#isLost || !machine.lifetime.isAlive ? new Promise(() => undefined) : answer;
   }
 }

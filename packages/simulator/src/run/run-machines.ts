@@ -7,10 +7,12 @@ import type { Scenario } from '../schedule/scenario.ts';
 import { EventQueue } from '../world/event-queue.ts';
 import { seededRandom } from '../world/seeded-random.ts';
 import { StrictLinks } from '../world/strict-links.ts';
+import { entryBesideServices } from './beside-services.ts';
 import type { ClientScripts } from './client-script.ts';
 import { MachineClients } from './machine-clients.ts';
 import { MachineFaultDriver } from './machine-fault-driver.ts';
-import { simulate, type Simulation, type SimulationOptions } from './run-simulation.ts';
+import { type PlayedCluster, type Recording, simulate, type Simulation, type SimulationOptions } from './run-simulation.ts';
+import { ServiceClients } from './service-clients.ts';
 
 /** Gives a scripted scenario access to the running cluster. */
 export interface MachinesHandle {
@@ -42,7 +44,7 @@ export function runMachines(
 ): Promise<Simulation> {
   const { isStrict = true, trace, onDelivery, onStatement, onLinkMessage } = options;
   const plan = must(scenario.machines, 'The scenario has machines');
-  return simulate(scenario, options, new SettlingQueue(), (recording) => {
+  const build = (recording: Recording): PlayedCluster => {
     const { queue, faults, record } = recording;
     const machines = new SimMachines({
       ...recording,
@@ -55,8 +57,10 @@ export function runMachines(
       onStatement,
       onLinkMessage,
     });
-    const clients = new MachineClients({ queue, machines, scenario, record });
     const driver = new MachineFaultDriver({ queue, machines, faults, trace, record });
+    const onAnswer = (): void => driver.onMoment('answered');
+    const services = new ServiceClients({ queue, machines, scenario, record, onAnswer });
+    const clients = new MachineClients({ queue, machines, services, scenario, record });
     const play = async (scripts: ClientScripts): Promise<void> => {
       await machines.start();
       await scripts.register();
@@ -69,10 +73,13 @@ export function runMachines(
       driver.stop();
       machines.calm();
       await machines.whenWhole();
+      if (plan.hasServices === true) await services.recordRest();
     };
     const mayLose =
       (scenario.network.lossShare ?? 0) > 0 ||
       plan.faults.some((fault) => fault.kind === 'partition' && fault.manner === 'cut');
     return { cluster: clients, play, mayLose };
-  });
+  };
+  const kept = plan.hasServices === true ? entryBesideServices : undefined;
+  return simulate(scenario, options, new SettlingQueue(), build, kept);
 }

@@ -33,7 +33,6 @@ import { seededRandom } from '../world/seeded-random.ts';
 import { SimEventLog } from '../world/sim-event-sink.ts';
 import { simFetchService } from '../world/sim-fetch-service.ts';
 import { StrictLinks } from '../world/strict-links.ts';
-import { entryBesideServices } from './beside-services.ts';
 import { type ClientCluster, ClientScripts } from './client-script.ts';
 import { FaultDriver } from './fault-driver.ts';
 import { probe } from './probes.ts';
@@ -145,30 +144,30 @@ export function runSimulation(
   });
 }
 
+/** @param kept gives an entry as the history takes it, or `undefined` to leave it out */
 export async function simulate(
   scenario: Scenario,
   options: Omit<SimulationOptions, 'steer'>,
   queue: EventQueue,
   build: (recording: Recording) => PlayedCluster,
+  kept = (entry: HistoryEntry): HistoryEntry | undefined => entry,
 ): Promise<Simulation> {
   const { trace } = options;
   const history: HistoryEntry[] = [];
   const log = new SimEventLog(queue, neededEventKinds(scenario, options));
   // The probes change keys whose final state is recorded already.
   let isProbing = false;
-  const besideServices = (entry: HistoryEntry): HistoryEntry | undefined =>
-    scenario.machines?.hasServices === true ? entryBesideServices(entry) : entry;
   log.watch((event) => {
     const made = isProbing ? undefined : entryOfEvent(queue.nowUs, event);
-    const entry = made && besideServices(made);
+    const entry = made && kept(made);
     if (entry !== undefined) history.push(entry);
     // The public form words every read decision, so it is built only for a listener.
     options.onEvent?.(publicEventOf(event));
     trace?.({ kind: 'event', atUs: queue.nowUs, event: publicEventOf(event) });
   });
   const record = (made: HistoryEntry): void => {
-    const kept = besideServices(made);
-    const entry = kept && (scenario.space === undefined ? kept : entryBesideSpace(kept));
+    const own = scenario.space === undefined ? made : entryBesideSpace(made);
+    const entry = own && kept(own);
     if (entry === undefined || isProbing) return;
     history.push(entry);
     trace?.({ kind: 'entry', atUs: queue.nowUs, entry });

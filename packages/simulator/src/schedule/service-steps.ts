@@ -52,11 +52,6 @@ export interface BatchStep {
 
 export type ServiceStep = AcceptStep | ScheduleStep | ChangeStep | BatchStep;
 
-const SERVICE_STEPS: ReadonlySet<string> = new Set(['accept', 'schedule', 'change', 'batch']);
-
-export const isServiceStep = (step: { readonly do: string }): step is ServiceStep =>
-  SERVICE_STEPS.has(step.do);
-
 /** The function of accepted invocations and schedules. */
 export const EFFECT_FUNCTION = 'leaveEffect';
 

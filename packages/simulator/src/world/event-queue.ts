@@ -47,6 +47,13 @@ export class EventQueue {
     return this.at(this.#nowUs + delayUs, run);
   }
 
+  /** Stops the run from outside a turn, as an exception in a turn does. */
+  readonly throwSoon = (thrown: unknown): void => {
+    this.after(0, () => {
+      throw thrown;
+    });
+  };
+
   /** Resolves after this much virtual time. */
   wait(durationMs: number): Promise<void> {
     return new Promise((resolve) => {

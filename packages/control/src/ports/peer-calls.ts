@@ -1,11 +1,10 @@
 /**
- * The calls and notices between machines: their handlers, and the calls that wait for a reply.
+ * The calls and notices between machines: their handlers, and the calls that wait for a reply. Real and
+ * simulated links implement `Peers` with it.
  */
 import { assert, type MachineId } from '@stormglass/core';
 import type { PeerFrame } from '@stormglass/runtime';
-import type { Log } from '../log.ts';
-import { reasonOf } from './machine-sockets.ts';
-import { type PeerHandler, PeerUnreachable } from '@stormglass/control/peers';
+import { type PeerHandler, PeerUnreachable } from './peers.ts';
 
 /** One link. A reply takes the link of its request, so it never reaches a later incarnation. */
 export interface FrameRoute {
@@ -19,13 +18,14 @@ interface Waiting {
 }
 
 export class PeerCalls {
-  readonly #log: Log;
+  readonly #onFailed: (from: MachineId, reason: string) => void;
   readonly #handlers = new Map<string, PeerHandler>();
   readonly #waiting = new Map<number, Waiting>();
   #lastNumber = 0;
 
-  constructor(log: Log) {
-    this.#log = log;
+  /** @param onFailed is told of a handler that has thrown */
+  constructor(onFailed: (from: MachineId, reason: string) => void) {
+    this.#onFailed = onFailed;
   }
 
   serve(topic: string, handler: PeerHandler): () => void {
@@ -77,8 +77,8 @@ export class PeerCalls {
         return;
       }
     } catch (cause) {
-      reason = `The handler of ${topic} failed: ${reasonOf(cause)}`;
-      this.#log.error({ from, reason }, 'a request of another machine failed');
+      reason = `The handler of ${topic} failed: ${cause instanceof Error ? cause.message : String(cause)}`;
+      this.#onFailed(from, reason);
     }
     if (number !== undefined) route.send({ type: 'no-reply', number, reason });
   }
