@@ -8,7 +8,6 @@ import type { Failure, InvocationId, Key } from '@stormglass/core';
 export interface RequestedEntry {
   readonly kind: 'requested';
   readonly atUs: number;
-  readonly sinceUs: number;
   /** The `do` of its step, or `twin` for the synchronous call beside an accepted one. */
   readonly what: 'accept' | 'twin' | 'schedule' | 'unschedule' | 'change' | 'batch';
   readonly name: string;

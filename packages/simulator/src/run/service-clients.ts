@@ -1,0 +1,255 @@
+/**
+ * The clients of the controller's services. Each request goes to the controller, as the server forwards it.
+ */
+import type { RunRecord, Submission } from '@stormglass/control';
+import { fail, type InvocationId, must, type Result, succeed, valueOf } from '@stormglass/core';
+import { CONTROLLER, failureOfRefusal } from '@stormglass/runtime';
+import type { RequestedEntry } from '../history/controller-entries.ts';
+import type { HistoryEntry } from '../history/history.ts';
+import type { SimMachine } from '../machines/sim-machine.ts';
+import type { SimMachines } from '../machines/sim-machines.ts';
+import type { Services } from '../machines/sim-services.ts';
+import type { Scenario } from '../schedule/scenario.ts';
+import {
+  type AcceptStep,
+  type BatchStep,
+  type ChangeStep,
+  SERVICE_KEYS,
+  type ScheduleStep,
+  type ServiceStep,
+} from '../schedule/service-steps.ts';
+import type { EventQueue } from '../world/event-queue.ts';
+import { WALL_START_MS } from '../world/sim-clock.ts';
+import { MachineRequest } from './machine-request.ts';
+import { change, copyOf, planBatch, scheduleOf, submit } from './service-requests.ts';
+
+const POLL_MS = 20;
+const REST_POLL_MS = 250;
+const TRIES_MAX = 5;
+/** How long a client waits for a controller, and for its answer. */
+const PATIENCE_MS = 60_000;
+/** At rest a run may still have its longest pause before it, then a time-out, and then its own time. */
+const RUNS_END_MS_MAX = 45_000;
+const KEYS_MAX = 1_000;
+
+export interface ServiceClientsOptions {
+  readonly queue: EventQueue;
+  readonly machines: SimMachines;
+  readonly scenario: Scenario;
+  readonly record: (entry: HistoryEntry) => void;
+  /** Called as soon as a request has been answered. It may crash the machine. */
+  readonly onAnswer: () => void;
+}
+
+type Send<Answer> = (services: Services) => Promise<Result<Answer>>;
+type Subject = Pick<RequestedEntry, 'what' | 'name' | 'version'> & { readonly client: number };
+
+const runOf = (submission: Submission): Pick<RequestedEntry, 'run' | 'isAccepted'> =>
+  submission.status === 'accepted'
+    ? { run: submission.invocation, isAccepted: true }
+    : { run: submission.answer.invocation };
+
+export class ServiceClients {
+  readonly #options: ServiceClientsOptions;
+  /** The invocations that were answered with 202 → the names of their steps. */
+  readonly #accepted = new Map<InvocationId, string>();
+  #twins = 0;
+
+  constructor(options: ServiceClientsOptions) {
+    this.#options = options;
+  }
+
+  do(client: number, step: ServiceStep): Promise<void> {
+    if (step.do === 'accept') return this.#accept(client, step);
+    if (step.do === 'schedule') return this.#schedule(client, step);
+    return step.do === 'change' ? this.#change(client, step) : this.#batch(client, step);
+  }
+
+  /** Call when all faults have healed. Ends the schedules, waits for all runs, and records the state. */
+  async recordRest(): Promise<void> {
+    const { queue, scenario, record } = this.#options;
+    const healedAtMs = this.#nowMs();
+    const steps = [...new Map(scenario.clients.flat().map((step) => [nameOf(step), step])).values()];
+    const schedules = steps.filter((step) => step.do === 'schedule');
+    await Promise.all(schedules.map((step) => this.#endSchedule(step, healedAtMs)));
+    await this.#untilRuns((runs) => runs.every(({ status }) => status !== 'running'));
+    for (const [run, name] of this.#accepted) await this.#lookUp(name, run, true);
+    for (const step of steps) {
+      if (step.do === 'change') this.#recordCopies(step, true);
+      if (step.do === 'batch') await this.#read((services) => this.#planBatch(services, step));
+    }
+    const range = { prefix: SERVICE_KEYS, limit: KEYS_MAX };
+    const page = await this.#read(({ cluster }) => cluster.gateway.scan(range));
+    const values = must(page, 'The cluster answers at rest').entries.map(
+      ([key, capsule]) => [key, must(valueOf(capsule), 'a scan has no deleted key')] as const,
+    );
+    record({ kind: 'effects', atUs: queue.nowUs, healedAtMs, values: new Map(values) });
+  }
+
+  async #accept(client: number, step: AcceptStep): Promise<void> {
+    const { queue, machines } = this.#options;
+    const { name, twinBeforeMs, againAfterMs } = step;
+    const send = async (): Promise<void> => {
+      for (let number = 1; number <= (step.hasKey ? TRIES_MAX : 1); number += 1) {
+        const subject = { client, what: 'accept', name } as const;
+        const answer = await this.#request(subject, (own) => submit(own, step, true), runOf);
+        if (answer === undefined) continue;
+        if (answer.ok && answer.value.status === 'accepted') {
+          this.#accepted.set(answer.value.invocation, name);
+          await this.#lookUp(name, answer.value.invocation, false);
+        }
+        return;
+      }
+    };
+    let twin: Promise<unknown> | undefined;
+    const machine = machines.serving[this.#twins % machines.serving.length];
+    if (twinBeforeMs !== undefined && machine !== undefined) {
+      this.#twins += 1;
+      const subject = { what: 'twin', name } as const;
+      twin = this.#ask(machine, (own) => submit(own, step, false)).then((answer) => {
+        const isDone = answer?.ok === true && 'answer' in answer.value;
+        const outcome = isDone && answer.value.answer.failure === undefined ? 'ok' : 'unanswered';
+        const { nowUs } = queue;
+        this.#options.record({ kind: 'requested', atUs: nowUs, ...subject, outcome });
+      });
+      await queue.wait(twinBeforeMs);
+    }
+    await send();
+    if (againAfterMs !== undefined) await queue.wait(againAfterMs).then(send);
+    await twin;
+  }
+
+  async #lookUp(name: string, run: InvocationId, isLast: boolean): Promise<void> {
+    const { queue, record } = this.#options;
+    await this.#read(async ({ runs }) => {
+      const found = await runs.find(run);
+      return { status: found?.status, output: found?.output.join('') };
+    }).then((found) => {
+      if (found) record({ kind: 'looked-up', atUs: queue.nowUs, name, run, ...found, isLast });
+    });
+  }
+
+  async #schedule(client: number, step: ScheduleStep): Promise<void> {
+    const body = scheduleOf(step, this.#nowMs());
+    const subject = { client, what: 'schedule', name: step.name } as const;
+    for (let number = 1; number <= TRIES_MAX; number += 1)
+      if (await this.#request(subject, ({ triggers }) => triggers.put(body))) return;
+  }
+
+  /** Waits until the schedule has gone on after the last fault, and removes it. */
+  async #endSchedule({ name, due }: ScheduleStep, healedAtMs: number): Promise<void> {
+    if (!(await this.#read(async ({ triggers }) => triggers.get(name)))) return;
+    const isLateEnough = ({ trigger, arguments: text }: RunRecord): boolean =>
+      trigger === name &&
+      (!('everyMs' in due) || Date.parse(/\d{4}-[^"]+Z/u.exec(text)?.[0] ?? '') > healedAtMs);
+    await this.#untilRuns((runs) => runs.some(isLateEnough));
+    const subject = { client: 0, what: 'unschedule', name } as const;
+    await this.#request(subject, ({ triggers }) => triggers.remove(name));
+    // A due time may just be on its way into the queue.
+    await this.#options.queue.wait(REST_POLL_MS);
+  }
+
+  /** Gives up silently, since the checks say what is missing. */
+  async #untilRuns(holds: (runs: readonly RunRecord[]) => boolean): Promise<void> {
+    for (let waitedMs = 0; waitedMs < RUNS_END_MS_MAX; waitedMs += REST_POLL_MS) {
+      const page = await this.#read(({ runs }) => runs.list({ targets: [] }, KEYS_MAX));
+      if (page !== undefined && holds(page.runs)) return;
+      await this.#options.queue.wait(REST_POLL_MS);
+    }
+  }
+
+  async #change(client: number, step: ChangeStep): Promise<void> {
+    const { name, version } = step;
+    // Removing what a lost request has not made is refused, and leaves what the client wanted.
+    const send: Send<unknown> = async (services) => {
+      const changed = await change(services, step);
+      const isGone = !changed.ok && changed.failure.type.endsWith('-not-found');
+      return isGone ? succeed('gone') : changed;
+    };
+    const answer = await this.#request({ client, what: 'change', name, version }, send, (value) =>
+      value === 'gone' ? { outcome: 'unanswered' } : {},
+    );
+    if (answer !== undefined) this.#recordCopies(step, false);
+  }
+
+  /** A machine without a lease lets no request through. */
+  #recordCopies(step: ChangeStep, isLast: boolean): void {
+    const { machines, queue, record } = this.#options;
+    const versions = machines.live.flatMap(({ name, services, serving, machine }) => {
+      const isServing = serving !== undefined && machine.hasLease();
+      const version = services && isServing ? copyOf(services.all, step) : undefined;
+      return version === undefined ? [] : [[name, version] as const];
+    });
+    record({ kind: 'copies', atUs: queue.nowUs, name: step.name, versions, isLast });
+  }
+
+  async #batch(client: number, step: BatchStep): Promise<void> {
+    const { name, version } = step;
+    await this.#request({ client, what: 'batch', name, version }, (services) =>
+      services.batches.write(async () =>
+        succeed({ ...(await this.#planBatch(services, step)), answer: undefined }),
+      ),
+    );
+  }
+
+  async #planBatch(services: Services, step: BatchStep) {
+    const { queue, record } = this.#options;
+    const { batch, versions } = await planBatch(services, step);
+    record({ kind: 'batch-parts', atUs: queue.nowUs, name: step.name, versions });
+    return batch;
+  }
+
+  /** Sends a request and records it. Resolves with `undefined` if no answer comes. */
+  async #request<Answer>(
+    { client, ...subject }: Subject,
+    send: Send<Answer>,
+    detailsOf: (answer: Answer) => Partial<RequestedEntry> = () => ({}),
+  ): Promise<Result<Answer> | undefined> {
+    const { queue, record, onAnswer } = this.#options;
+    const sinceUs = queue.nowUs;
+    const answer = await this.#ask(await this.#controller(), send);
+    const atUs = queue.nowUs;
+    const failure = answer?.ok === false ? answer.failure : undefined;
+    const isAnswered = answer !== undefined;
+    record({ kind: 'waited', atUs, sinceUs, client, key: subject.name, isAnswered, failure });
+    const outcome = failure?.type ?? (isAnswered ? 'ok' : 'unanswered');
+    record({ kind: 'requested', atUs, ...subject, outcome, ...(answer?.ok && detailsOf(answer.value)) });
+    if (isAnswered) onAnswer();
+    return answer;
+  }
+
+  /** Resolves with `undefined` if no answer comes, or a refusal. */
+  async #read<Answer>(read: (services: Services) => Promise<Answer>): Promise<Answer | undefined> {
+    const answer = await this.#ask(await this.#controller(), (own) => read(own).then(succeed));
+    return answer?.ok === true ? answer.value : undefined;
+  }
+
+  async #ask<Answer>(machine: SimMachine, send: Send<Answer>): Promise<Result<Answer> | undefined> {
+    const { queue } = this.#options;
+    const request = new MachineRequest(machine, queue);
+    const cancel = queue.after(PATIENCE_MS * 1000, request.giveUp);
+    const { all } = must(machine.services, 'The machines have services');
+    const answer = await Promise.race([
+      request.ask(() => send(all).catch((error: unknown) => fail(failureOfRefusal(error)))),
+      request.lost,
+    ]);
+    cancel();
+    return answer === 'lost' ? undefined : answer;
+  }
+
+  async #controller(): Promise<SimMachine> {
+    const { machines, queue } = this.#options;
+    for (let waitedMs = 0; waitedMs < PATIENCE_MS; waitedMs += POLL_MS) {
+      const machine = machines.holderOf(CONTROLLER);
+      if (machine?.services?.isLeading === true) return machine;
+      await queue.wait(POLL_MS);
+    }
+    throw new Error(`No controller has started its services in ${PATIENCE_MS} ms`);
+  }
+
+  #nowMs(): number {
+    return WALL_START_MS + Math.floor(this.#options.queue.nowUs / 1000);
+  }
+}
+
+const nameOf = (step: object): unknown => ('name' in step ? step.name : undefined);
