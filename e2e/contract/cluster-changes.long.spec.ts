@@ -12,8 +12,8 @@ import { RawStream } from '../raw-stream.ts';
 import { RawHttp } from '../raw-http.ts';
 import { ServerProcess } from '../server-process.ts';
 
-/** Each machine twice. The simulator's C11 has twenty rounds. */
-const REPLACEMENTS = 6;
+/** The fewest after which new writer ids would break the bound below. The simulator's C11 has sixty. */
+const REPLACEMENTS = 4;
 
 const shared = shareCluster();
 

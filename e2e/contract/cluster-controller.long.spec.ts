@@ -1,5 +1,6 @@
 /**
- * The services of the controller: the catalog, accepted invocations, the list of runs, and spaces.
+ * The services of the controller on real machines, with their history, routes and endpoints. The simulator has
+ * their rules (packages/simulator/src/scenarios/controller.sim.long.test.ts).
  */
 import { expect, test } from '@playwright/test';
 import {
@@ -17,7 +18,7 @@ import { RawHttp } from '../raw-http.ts';
 
 const shared = shareCluster();
 
-const ACCEPTED = 1_000;
+const ACCEPTED = 100;
 const ASYNC = { prefer: 'respond-async' };
 /** Waits, so that runs are under way whenever a machine dies. */
 const COUNT = `export default async (key, ms, cloud) => {
@@ -104,42 +105,11 @@ test('C7: accepted invocations and due times take effect once and are found, alt
   reportWait('longest request', http.longestWaitMs);
 });
 
-test('C8: no machine runs a function that was replaced, renamed or deleted', async () => {
-  const { cluster } = shared();
-  const http = cluster.roaming();
-  const everywhere = (name: string) =>
-    Promise.all(
-      cluster.machines.map(async (_, index) => {
-        const { status, body } = await cluster.api(index).http.invokeFunction(name);
-        return status === 200 ? body.result : status;
-      }),
-    );
-  const expectAll = async (name: string, result: unknown) =>
-    expect(await everywhere(name)).toEqual([result, result, result]);
-  const put = async (name: string, text: string) => {
-    await http.putFunction(name, `export default () => '${text}'`);
-    await expectAll(name, text);
-  };
-  for (let round = 0; round < 5; round += 1) {
-    await put('first', `made ${round}`);
-    await put('first', `replaced ${round}`);
-    await http.send('PATCH', '/api/v1/functions/first', { name: 'second' });
-    await put('second', `renamed ${round}`);
-    await expectAll('first', `renamed ${round}`);
-    await http.send('DELETE', '/api/v1/functions/second');
-    await expectAll('second', 404);
-    await expectAll('first', 404);
-    if (round !== 2) continue;
-    await (await cluster.controller()).killEverything();
-    await cluster.startAll();
-  }
-});
-
 test('an idempotency key gives one effect and one answer through all machines at once', async () => {
   const { cluster } = shared();
   await cluster.roaming().putFunction('count', COUNT);
   const all = cluster.machines.map((_, index) => cluster.api(index).http);
-  await inLanes(100, async (at) => {
+  await inLanes(6, async (at) => {
     const answers = await Promise.all(
       all.map((http) => count(http, 'once', at % 3, { 'idempotency-key': `once-${at}` })),
     );
@@ -152,7 +122,7 @@ test('an idempotency key gives one effect and one answer through all machines at
       expect.arrayContaining(['invocation.started', 'storage.merged', 'invocation.finished']),
     );
   });
-  expect(await valueOf(cluster.roaming(), 'once')).toBe(100);
+  expect(await valueOf(cluster.roaming(), 'once')).toBe(6);
 });
 
 test('a space and all endpoints come back on the next controller, with functions, keys, runs and limits', async () => {

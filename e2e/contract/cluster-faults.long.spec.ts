@@ -1,5 +1,6 @@
 /**
- * Three machines under load, on a primary with two standbys, while machines and the primary fail.
+ * Three machines under load, on a primary with two standbys, meet one real fault of each kind. The simulator
+ * has the rules under many more (packages/simulator/src/scenarios/machines.sim.long.test.ts).
  */
 import { writeFile } from 'node:fs/promises';
 import { setTimeout as delay } from 'node:timers/promises';
@@ -43,18 +44,20 @@ async function dependenciesAreDropped(cluster: TestCluster): Promise<number> {
   return performance.now() - startedMs;
 }
 
-test('C1, C6: each machine is killed in turn; commits stay whole, and every level keeps its promises', async () => {
+test('C1, C6, C15: a machine with a replica is killed; commits stay whole, and every level keeps its promises', async () => {
   const { cluster } = shared();
   const client = cluster.roaming();
   const load = await CountingLoad.start(client);
+  const path = `/api/v1/key-replicas/${encodeURIComponent(load.counters[0]!)}`;
+  await client.send('PUT', path, { count: 3 });
+  const { replicas } = (await client.get<KeyReplicas>(path)).body;
+  expect(new Set(replicas.map(({ machine }) => machine)).size).toBe(3);
   const run = await recordDuring(cluster.api(), client, consistencyLevels, async () => {
-    for (const machine of cluster.machines) {
-      await load.progress();
-      await machine.killEverything();
-      await cluster.whenSettled();
-      await load.progress();
-      await cluster.startAll();
-    }
+    await load.progress();
+    await (await cluster.controller()).killEverything();
+    await cluster.whenSettled();
+    await load.progress();
+    await cluster.startAll();
     await load.finish();
   });
   reportWait('longest wait', client.longestWaitMs);
@@ -109,132 +112,6 @@ test('C2: a machine that was paused past its lease answers nothing old, saves no
   await expect.poll(() => paused.exitCode).toBe(75);
   await load.finish();
   for (const key of keys) expect((await elsewhere.key(key)).value).toBe('new');
-});
-
-test('C3, C4: a machine dies amid commits that race with puts of another kind; none is torn, and no key stays bound', async () => {
-  const { cluster } = shared();
-  const client = cluster.roaming();
-  const source = `export default async (keys, cloud) => {
-    for (const key of keys) await cloud.merge(key, cloud.lattice.counter(1))
-  }`;
-  await client.putFunction('countAll', source);
-  const groups: { keys: string[]; put: number }[] = [];
-  const victim = cluster.machines[1]!;
-  const race = async (lane: number) => {
-    for (let round = 0; cluster.running.includes(victim); round += 1) {
-      const keys = namesOf(`kinds/${lane}/${round}`, 4);
-      // The commit is not repeated, so it may die with its scheduler after the prepare.
-      const [, { status }] = await Promise.all([
-        cluster
-          .api(lane)
-          .http.invokeFunction('countAll', { keys })
-          .catch(() => undefined),
-        client.putKey(keys[3]!, 'text'),
-      ]);
-      groups.push({ keys, put: status });
-    }
-  };
-  const racing = Promise.all(Array.from({ length: 12 }, (_, lane) => race(lane)));
-  await expect.poll(() => groups.length, { timeout: 30_000 }).toBeGreaterThan(60);
-  await victim.killEverything();
-  await racing;
-  await cluster.whenSettled();
-
-  const valuesOf = (keys: string[]) =>
-    Promise.all(keys.map(async (key) => (await client.get<KeyDetail>(keyPath(key))).body.value));
-  const create = async (key: string) =>
-    (await client.send('PUT', keyPath(key), { value: 'text' }, { 'if-none-match': '*' })).status;
-  for (const { keys, put } of groups.slice(-60)) {
-    // A put may also be refused for the sake of a commit that then dies.
-    const whole = put === 200 ? /^,,,text$/u : /^(?:1,1,1,1|,,,)$/u;
-    await expect.poll(async () => (await valuesOf(keys)).join(), keys[0]).toMatch(whole);
-    const [first] = await valuesOf(keys);
-    const status = first === undefined ? 200 : 412;
-    expect(await Promise.all(keys.slice(0, 3).map(create))).toEqual([status, status, status]);
-  }
-  reportWait('longest wait', client.longestWaitMs);
-});
-
-test('C5: of two writes with one tag, through two machines, one succeeds', async () => {
-  const { cluster } = shared();
-  let longestWaitMs = 0;
-  const race = async (key: string) => {
-    let { etag } = await cluster.api().putKey(key, 'first');
-    for (let round = 0; round < 100; round += 1) {
-      const startedMs = performance.now();
-      const answers = await Promise.all(
-        [round, round + 1].map((index) =>
-          cluster
-            .api(index)
-            .http.send<{ etag: string }>(
-              'PUT',
-              keyPath(key),
-              { value: index },
-              { 'if-match': `"${etag}"` },
-            ),
-        ),
-      );
-      longestWaitMs = Math.max(longestWaitMs, performance.now() - startedMs);
-      expect(answers.map(({ status }) => status).toSorted((a, b) => a - b)).toEqual([200, 412]);
-      ({ etag } = answers.find(({ status }) => status === 200)!.body);
-    }
-    expect((await cluster.api().key(key)).etag).toBe(etag);
-  };
-  await Promise.all(namesOf('raced', 20).map(race));
-  reportWait('longest wait', longestWaitMs);
-});
-
-test('C15, C16: a replica dies under load; the count is exact, and a delete brings nothing back', async () => {
-  const { cluster } = shared();
-  const client = cluster.roaming();
-  const path = '/api/v1/key-replicas/likes';
-  const replicas = async () => (await client.get<KeyReplicas>(path)).body.replicas;
-  const value = async () => (await client.get<KeyDetail>(keyPath('likes'))).body.value;
-  await client.putFunction(
-    'like',
-    `export default (cloud) => cloud.merge('likes', cloud.lattice.counter(1))`,
-  );
-  let likes = 0;
-  const like = async (): Promise<void> => {
-    likes += 1;
-    const once = { 'idempotency-key': `like-${likes}` };
-    const body = { consistency: consistencyLevels[likes % consistencyLevels.length] };
-    const { status } = await client.send('POST', '/api/v1/functions/like/invocations', body, once);
-    expect(status).toBe(200);
-  };
-  const likeUntil = async (total: number): Promise<void> => {
-    const lane = async (): Promise<void> => {
-      if (likes < total) await like().then(lane);
-    };
-    await Promise.all(Array.from({ length: 12 }, lane));
-  };
-  const whenEqual = () =>
-    expect
-      .poll(async () => (await replicas()).map(({ preview }) => preview), { intervals: [10] })
-      .toEqual([`${likes}`, `${likes}`, `${likes}`]);
-  await like();
-  await client.send('PUT', path, { count: 3 });
-  const holders = (await replicas()).map(({ machine }) => machine);
-  expect(new Set(holders).size).toBe(3);
-
-  await likeUntil(200);
-  const lastMs = performance.now();
-  await whenEqual();
-  reportWait('equal after', performance.now() - lastMs);
-  const ids = await Promise.all(cluster.machines.map((machine) => cluster.idOf(machine)));
-  const load = likeUntil(500);
-  await expect.poll(() => likes, { intervals: [5] }).toBeGreaterThan(250);
-  await cluster.machine(ids.indexOf(holders[1]!)).killEverything();
-  await load;
-  expect(await value()).toBe(500);
-  await whenEqual();
-
-  await like();
-  expect((await client.send('DELETE', keyPath('likes'))).status).toBe(200);
-  await client.putKey('likes', 'text');
-  await client.send('PUT', path, { count: 3 });
-  expect((await replicas()).map(({ preview }) => preview)).toEqual(['"text"', '"text"', '"text"']);
-  expect(await value()).toBe('text');
 });
 
 test('C9: the primary dies and a standby is promoted 25 s later; no machine ends, nothing is lost', async () => {

@@ -9,7 +9,6 @@ import {
 import { describe, expect, test } from 'vitest';
 import { violationsIn } from '../checks/check-workload.ts';
 import { type MachinesHandle, type MachinesOptions, runMachines } from '../run/run-machines.ts';
-import { definitionOf } from '../schedule/definitions.ts';
 import { hostsOf, type MachineFault } from '../schedule/machines-plan.ts';
 import { CALM_SCENARIO, type ClientStep, type Scenario } from '../schedule/scenario.ts';
 import { COUNTER, perform } from '../workload/drawn-plan.ts';
@@ -31,7 +30,7 @@ const calling = (invocation: string, level: ConsistencyLevel, plan: readonly unk
   }) satisfies ClientStep;
 
 /** Two clients, whose calls each add 1 and write two more keys. */
-const loadOf = (calls: number, level: ConsistencyLevel = 'causal', isAccepted = false) =>
+const loadOf = (calls: number, level: ConsistencyLevel = 'causal') =>
   ['a', 'b'].map((own) =>
     Array.from({ length: calls }, (_, index): readonly ClientStep[] => {
       const name = `${own}${index}`;
@@ -42,7 +41,7 @@ const loadOf = (calls: number, level: ConsistencyLevel = 'causal', isAccepted = 
         { put: 'c', value: `${name}c` },
       ];
       return [
-        { ...calling(name, level, plan), isAccepted },
+        calling(name, level, plan),
         { do: 'wait', durationMs: PAUSE_MS },
       ];
     }).flat(),
@@ -109,8 +108,8 @@ describe('a machine dies', () => {
     },
   );
 
-  test('C7: an accepted invocation that runs on several machines takes effect once', async () => {
-    const scenario = scenarioOf(loadOf(8, 'causal', true), crashesInTurn.slice(0, 1));
+  test('a request with an idempotency key that runs on several machines takes effect once', async () => {
+    const scenario = scenarioOf(loadOf(8), crashesInTurn.slice(0, 1));
     const played = await play({ ...scenario, machines: { ...scenario.machines!, patienceMs: 1 } });
     expect(played.history.filter(({ kind }) => kind === 'attempt').length).toBeGreaterThan(20);
     expect([played.failures, valueOf(played.counter!)]).toEqual([[], '16']);
@@ -134,6 +133,71 @@ describe('a machine dies', () => {
     expect(answered).not.toContain('"old"');
     expect(played.faults).toMatchObject({ 'machine ended': 1 });
   });
+});
+
+test('C5: of two writes with one tag, through two machines, one succeeds', async () => {
+  const races = Array.from({ length: 4 }, (_, client) =>
+    Array.from({ length: 50 }, (_unused, round): ClientStep => {
+      const values = [`left ${round}`, `right ${round}`];
+      return { do: 'race', key: `raced${client}`, values };
+    }),
+  );
+  const { history } = await play(scenarioOf(races));
+  const puts = history.filter((entry) => entry.kind === 'put');
+  const pairs = [...Map.groupBy(puts, ({ key, ifTag }) => `${key} ${ifTag}`).values()];
+  expect(pairs.map((pair) => pair.map(({ failure }) => failure ?? 'ok').toSorted())).toEqual(
+    Array.from({ length: 200 }, () => ['ok', 'version-conflict']),
+  );
+  for (const { key, version } of history.filter((entry) => entry.kind === 'final'))
+    expect(version).toEqual(puts.findLast((put) => put.key === key && !put.failure)?.version);
+});
+
+test('C15, C16: a replica dies under load; the count is exact, and a delete brings nothing back', async () => {
+  const steerMachines = async ({ machines, queue }: MachinesHandle): Promise<void> => {
+    let likes = 0;
+    const gateway = (at = 0) => machines.serving[at % machines.serving.length]!.serving!.client;
+    const like = async (): Promise<void> => {
+      likes += 1;
+      const { failure } = await gateway(likes).invoke({
+        invocation: `like${likes}`,
+        target: { dag: CROWD_DAG.name },
+        arguments: new Map([['n1', new Map([['plan', { value: '[{"add":"likes"}]' }]])]]),
+        consistency: consistencyLevels[likes % consistencyLevels.length],
+        trace: false,
+      });
+      expect(failure).toBeUndefined();
+    };
+    const likeAtOnce = (length: number) => Promise.all(Array.from({ length }, like));
+    const expectReplicas = async (value: string) => {
+      await queue.wait(PAUSE_MS);
+      const { holders } = (await gateway().replicas('likes'))!;
+      expect(holders.map((holder) => valueOf(holder.value))).toEqual([value, value, value]);
+      return holders.map(({ node }) => machines.holderOf(node)!);
+    };
+    await like();
+    await gateway().replicas('likes', 3);
+    await likeAtOnce(30);
+    const holders = await expectReplicas('31');
+    expect(new Set(holders).size).toBe(3);
+
+    // Its last likes are acknowledged, and have not reached the other holders yet.
+    await likeAtOnce(30);
+    machines.crash(holders[1]!.host, 0);
+    await likeAtOnce(30);
+    expect(valueOf((await gateway().get('likes'))!)).toBe('91');
+    await machines.whenWhole();
+    await expectReplicas('91');
+
+    await like();
+    expect(await gateway(1).delete('likes')).toMatchObject({ ok: true });
+    await gateway(2).put('likes', '"text"');
+    await gateway().replicas('likes', 3);
+    await expectReplicas('"text"');
+    expect(valueOf((await gateway(1).get('likes'))!)).toBe('"text"');
+  };
+  const options = { steerMachines, isStrict: false, recordsRest: false };
+  const { faults } = await runMachines('1', scenarioOf([]), options);
+  expect(faults.get('machine crash')).toBe(1);
 });
 
 describe('the engine and the links', () => {
@@ -198,32 +262,6 @@ describe('planned changes', () => {
     expect(clockSizes.at(-1)).toBe(clockSizes[30]);
   });
 
-  test('C8: after the answer to a change, every machine has it, also while one dies', async () => {
-    const steerMachines = async ({ machines, clients }: MachinesHandle): Promise<void> => {
-      const definition = { ...definitionOf(perform), name: 'changed' };
-      for (const source of ['first', 'second', undefined, 'again']) {
-        const controller = machines.holderOf('controller');
-        if (source === 'second')
-          machines.crash(machines.serving.find((one) => one !== controller)!.host, 0);
-        if (source === 'again') machines.crash(controller!.host, 0);
-        const { client } = await clients.connect();
-        const { failure } = await client.register(
-          source === undefined
-            ? { type: 'delete-function', name: definition.name }
-            : { type: 'put-function', definition: { ...definition, source } },
-        );
-        expect(failure).toBeUndefined();
-        for (const { serving } of machines.serving) {
-          const found = serving!.client.registry.functions().find(({ name }) => name === 'changed');
-          expect(found?.source).toBe(source);
-        }
-        await machines.whenWhole();
-      }
-    };
-    expect((await play(scenarioOf([]), { steerMachines })).faults).toMatchObject({
-      'machine crash': 2,
-    });
-  });
 });
 
 describe('a commit is interrupted after its keys were promised', () => {

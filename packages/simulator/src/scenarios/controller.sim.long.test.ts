@@ -1,0 +1,111 @@
+// The controller's services on three machines, while the controller dies.
+import { succeed } from '@stormglass/core';
+import { CONTROLLER } from '@stormglass/runtime';
+import { expect, test } from 'vitest';
+import { violationsIn } from '../checks/check-workload.ts';
+import { type MachinesHandle, type MachinesOptions, runMachines } from '../run/run-machines.ts';
+import { definitionOf } from '../schedule/definitions.ts';
+import type { MachineFault } from '../schedule/machines-plan.ts';
+import { CALM_SCENARIO, type ClientStep, type Scenario } from '../schedule/scenario.ts';
+import { leaveEffect } from '../workload/leave-effect.ts';
+
+/** Plays the clients, which must break no rule. */
+async function play(
+  clients: Scenario['clients'],
+  faults: readonly MachineFault[],
+  options: MachinesOptions = {},
+) {
+  const scenario: Scenario = {
+    ...CALM_SCENARIO,
+    storages: ['s1', 's2', 's3', 's4', 's5', 's6'],
+    functions: [leaveEffect],
+    clients,
+    machines: { count: 3, leaseMs: 4_000, faults, hasServices: true },
+  };
+  const played = await runMachines('1', scenario, { isStrict: false, ...options });
+  expect(violationsIn(played.history, scenario)).toEqual([]);
+  return played;
+}
+
+const crashAt = (aim: MachineFault['aim']): MachineFault => ({
+  ...{ id: 'crash', host: 'h1', atMs: 0, aim },
+  ...{ kind: 'crash', isSilent: false, restartAfterMs: 1_000 },
+});
+
+test('C7: accepted invocations and due times take effect once and are found, although the controller dies', async () => {
+  // The first ones end before the crash, the next outlast the controller's move, and the last come after it.
+  const lanes = Array.from({ length: 10 }, (_, lane) =>
+    Array.from({ length: 20 }, (_unused, at): readonly ClientStep[] => {
+      const [name, workMs] = [`accepted${lane}-${at}`, (at % 5) ** 2 * 400];
+      return [
+        { do: 'accept', name, level: 'lww', workMs, hasKey: true },
+        { do: 'wait', durationMs: 100 },
+      ];
+    }).flat(),
+  );
+  const due = { everyMs: 1_000 };
+  const ticks: ClientStep = { do: 'schedule', name: 'tick', level: 'lww', workMs: 1, due };
+  let listed: unknown;
+  const steerMachines = async ({ machines, queue }: MachinesHandle): Promise<void> => {
+    await queue.wait(25_000);
+    const { runs } = machines.holderOf(CONTROLLER)!.services!.all;
+    const all = (await runs.list({ targets: [] }, 1_000)).runs.filter(({ trigger }) => !trigger);
+    const hosts = all.map(({ workers }) => Math.floor(Number(workers[0]?.slice(1)) / 16));
+    listed = { runs: all.length, machines: new Set(hosts).size };
+  };
+  const crash = crashAt({ moment: 'answered', count: 120, at: 'controller' });
+  const { history, faults } = await play([...lanes, [ticks]], [crash], { steerMachines });
+  expect(faults.get('machine crash')).toBe(1);
+  expect(history.filter((entry) => entry.kind === 'looked-up' && entry.isLast)).toHaveLength(200);
+  expect(listed).toEqual({ runs: 200, machines: 3 });
+});
+
+test('C8: no machine runs a function that was replaced, renamed or deleted, also while one dies', async () => {
+  const steerMachines = async ({ machines, queue }: MachinesHandle): Promise<void> => {
+    const catalog = async () => {
+      while (machines.holderOf(CONTROLLER)?.services?.isLeading !== true) await queue.wait(20);
+      return machines.holderOf(CONTROLLER)!.services!.all.catalog;
+    };
+    const expectAll = (name: string, source: string | undefined): void => {
+      expect(machines.serving.length).toBeGreaterThan(1);
+      for (const { serving } of machines.serving)
+        expect(serving!.client.registry.function(name)?.source).toBe(source);
+    };
+    const put = async (name: string, source: string): Promise<void> => {
+      const saved = await (await catalog()).putFunction({ ...definitionOf(leaveEffect), name, source });
+      expect(saved.ok).toBe(true);
+      expectAll(name, source);
+    };
+    for (const dying of ['nobody', 'another', 'controller']) {
+      const controller = machines.holderOf(CONTROLLER);
+      const victim = machines.serving.find((one) => (one === controller) === (dying === 'controller'));
+      await put('first', `made before ${dying} dies`);
+      if (dying !== 'nobody') machines.crash(victim!.host, 0);
+      await put('first', 'replaced');
+      expect(await (await catalog()).rename('function', 'first', 'second')).toEqual(succeed(undefined));
+      await put('second', 'renamed');
+      expectAll('first', undefined);
+      const { functions } = await catalog();
+      expect(functions.find('first')?.source).toBe('renamed');
+      expect((await (await catalog()).remove('function', 'second')).ok).toBe(true);
+      expectAll('second', undefined);
+      expect(functions.find('first')).toBeUndefined();
+      await machines.whenWhole();
+    }
+  };
+  expect((await play([], [], { steerMachines })).faults.get('machine crash')).toBe(2);
+});
+
+test.each([1, 2, 3, 4, 5, 6, 7, 8])(
+  'a batch is whole or undone if the controller dies at its save %i',
+  async (count) => {
+    const clients = (['dag', 'triggers', 'history'] as const).map((endsWith): ClientStep[] => [
+      { do: 'batch', name: endsWith, version: 1, endsWith },
+      { do: 'wait', durationMs: 1_000, isFromStart: true },
+      { do: 'batch', name: endsWith, version: 2, endsWith },
+    ]);
+    const crash = { ...crashAt({ moment: 'saved', count, at: 'controller' }), atMs: 1_000 };
+    const { history } = await play(clients, [crash]);
+    expect(history).toContainEqual(expect.objectContaining({ what: 'batch', outcome: 'unanswered' }));
+  },
+);
