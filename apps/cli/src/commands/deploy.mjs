@@ -1,0 +1,134 @@
+// `stormglass deploy` sends a folder as one bundle, and `stormglass rollback` takes the last one back.
+//
+// `--watch` polls the files that the last deployment looked at. Unlike the system's notifications, that also
+// sees a save by rename, a new folder, an import from outside the folder, and a container's mount.
+import { setTimeout as delay } from 'node:timers/promises';
+import { CommandFailure, EXIT_CODES, failureOf, isPassing } from '../base/command-failure.mjs';
+import { FolderReader } from '../folder/folder-reader.mjs';
+import { endOnSignal, print, remark, report } from '../base/output.mjs';
+import { FolderBundle } from '../folder/read-folder.mjs';
+import { DRY_RUN, post, printOutcomes, remarksOn, tell } from './send-bundle.mjs';
+import { readSettings } from '../folder/settings.mjs';
+import { withFields } from '../base/user-text.mjs';
+
+const POLL_MS = 100;
+/** An editor saves in several steps, and git changes many files. */
+const QUIET_MS = 30;
+const RETRY_MS = 500;
+
+/** @typedef {import('./command-call.mjs').CommandCall} CommandCall */
+
+/**
+ * Without `--env`, the server of an environment would get its functions without its variables.
+ *
+ * @param {CommandCall} call
+ * @param {FolderReader} reader
+ */
+function remarksOnEnvironment({ server, options }, reader) {
+  const { environments } = readSettings(reader);
+  const meant = environments.filter(
+    ({ url, env }) => Object.keys(env).length > 0 && url.replace(/\/+$/u, '') === server.address,
+  );
+  return (options.env === undefined ? meant : []).map(
+    ({ name }) =>
+      `This is the server of the environment ${name}, whose "env" counts only with --env ${name}.`,
+  );
+}
+
+/**
+ * @param {CommandCall} call
+ * @param {FolderReader} reader
+ * @param {readonly string[]} [told] the remarks of the deploy before, while the folder is watched
+ * @returns {Promise<readonly string[]>} the remarks of this one
+ */
+async function deployOnce(call, reader, told) {
+  const { options } = call;
+  const bundle = new FolderBundle(reader, options.env);
+  const { passedOver } = bundle;
+  const ofFolder = [
+    ...passedOver.map(({ file, reason }) => `${file} is not deployed: ${reason}.`),
+    ...remarksOnEnvironment(call, reader),
+  ];
+  /** @param {readonly string[]} sentences */
+  const remarkNew = async (sentences) => {
+    for (const sentence of sentences) if (told?.includes(sentence) !== true) await remark(sentence);
+  };
+  const choices = {
+    onConflict: 'replace',
+    enableTriggers: true,
+    deploy: true,
+    prune: options.prune,
+  };
+  const answer = await post(call, '/bundles', withFields(bundle.text, choices)).catch(
+    async (error) => {
+      const { exitCode, problem } = failureOf(error);
+      if (exitCode !== EXIT_CODES.refused) throw error;
+      // A file that was passed over may be what the refusal misses.
+      if (!options.watch) await remarkNew(ofFolder);
+      throw new CommandFailure(exitCode, bundle.locate(problem));
+    },
+  );
+  if (options.json) {
+    await print(JSON.stringify({ ...answer, ...(passedOver.length > 0 && { passedOver }) }));
+    return [];
+  }
+  await printOutcomes(call, answer, told === undefined);
+  const remarks = [...ofFolder, ...remarksOn(call, answer)];
+  await remarkNew(remarks);
+  if (options['dry-run']) await remark(DRY_RUN);
+  return remarks;
+}
+
+/**
+ * @param {FolderReader} reader
+ * @param {number} waitMsMax
+ */
+async function whenChanged(reader, waitMsMax) {
+  let state = reader.stateThen;
+  for (let ms = 0; state === reader.stateThen && ms < waitMsMax; ms += POLL_MS) {
+    await delay(POLL_MS);
+    state = reader.stateNow();
+  }
+  for (let before = reader.stateThen; state !== before; state = reader.stateNow()) {
+    before = state;
+    await delay(QUIET_MS);
+  }
+}
+
+/**
+ * @param {CommandCall} call
+ * @param {string} folder
+ */
+async function watch(call, folder) {
+  endOnSignal();
+  await remark(`Deploying to ${call.server.address} at each save, until Ctrl-C.`);
+  /** @type {readonly string[] | undefined} */
+  let told;
+  for (let waitsFor = ''; ;) {
+    const reader = new FolderReader(folder);
+    const outcome = await deployOnce(call, reader, told).catch(failureOf);
+    const failure = outcome instanceof CommandFailure ? outcome : undefined;
+    const retries = failure !== undefined && isPassing(failure);
+    if (failure !== undefined && failure.problem.type !== waitsFor) {
+      await report(failure, call.options.json === true);
+      if (retries) await remark('Trying again until it works.');
+    }
+    waitsFor = retries ? failure.problem.type : '';
+    if (!(outcome instanceof CommandFailure)) told = outcome;
+    await whenChanged(reader, retries ? RETRY_MS : Infinity);
+  }
+}
+
+/** @param {CommandCall} call */
+export async function deploy(call) {
+  const [folder = '.'] = call.operands;
+  const reader = new FolderReader(folder);
+  // Watching a mistyped name would wait for ever.
+  const watches = call.options.watch === true && reader.kindOf('.') === 'folder';
+  await (watches ? watch(call, folder) : deployOnce(call, reader));
+}
+
+/** @param {CommandCall} call */
+export async function rollback(call) {
+  await tell(call, await post(call, '/bundles/rollback', '{}'));
+}

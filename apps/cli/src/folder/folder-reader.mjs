@@ -1,0 +1,134 @@
+// Reads files of a folder, and remembers what it looked at: only a change there can change a deployment.
+import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { unreadable } from '../base/command-failure.mjs';
+import { isIgnored, mayHaveComments } from './folder-layout.mjs';
+import {
+  decodeText,
+  isObject,
+  parseJsonObject,
+  placeOfField,
+  withoutComments,
+} from '../base/user-text.mjs';
+
+/**
+ * A folder's state is its names, so that an editor's swap file changes nothing.
+ *
+ * @param {string} path
+ * @returns {{ kind: 'file' | 'folder' | 'none', state: string, names?: string[] }}
+ */
+function look(path) {
+  try {
+    const stats = statSync(path);
+    if (stats.isDirectory()) {
+      const names = readdirSync(path).filter((name) => !isIgnored(name));
+      return { kind: 'folder', state: `/${names.toSorted().join('/')}`, names: names.toSorted() };
+    }
+    const state = [stats.ino, stats.size, stats.mtimeMs, stats.ctimeMs].join(' ');
+    return { kind: stats.isFile() ? 'file' : 'none', state };
+  } catch (error) {
+    const code = error instanceof Error && 'code' in error ? error.code : undefined;
+    return { kind: 'none', state: String(code) };
+  }
+}
+
+export class FolderReader {
+  /** @type {Map<string, ReturnType<typeof look>>} */
+  #seen = new Map();
+  /** @type {Map<string, string>} */
+  #texts = new Map();
+  /** @type {Map<string, Record<string, unknown>>} */
+  #objects = new Map();
+
+  /** @param {string} folder */
+  constructor(folder) {
+    this.folder = folder;
+  }
+
+  /** @param {string} path */
+  #look(path) {
+    const seen = this.#seen.get(path) ?? look(join(this.folder, path));
+    this.#seen.set(path, seen);
+    // Taking it for absent would deploy a part of the folder.
+    if (seen.state === 'EACCES') throw unreadable('You may not read this.', { file: path });
+    return seen;
+  }
+
+  /** @param {string} path */
+  kindOf(path) {
+    return this.#look(path).kind;
+  }
+
+  /**
+   * The paths in a folder, sorted; none if it is missing.
+   *
+   * @param {string} path
+   */
+  list(path) {
+    return (this.#look(path).names ?? []).map((name) => `${path}/${name}`);
+  }
+
+  /** @param {string} path */
+  text(path) {
+    this.#look(path);
+    const text = this.#texts.get(path) ?? decodeText(readFileSync(join(this.folder, path)), path);
+    this.#texts.set(path, text);
+    return text;
+  }
+
+  /**
+   * An empty object if the file is missing.
+   *
+   * @param {string} path
+   */
+  object(path) {
+    if (this.kindOf(path) !== 'file') return {};
+    const object = this.#objects.get(path) ?? parseJsonObject(this.#json(path), path);
+    this.#objects.set(path, object);
+    return object;
+  }
+
+  /** @param {string} path */
+  #json(path) {
+    return mayHaveComments(path) ? withoutComments(this.text(path)) : this.text(path);
+  }
+
+  /**
+   * The place of a field in a JSON file.
+   *
+   * @param {string} file
+   * @param {readonly string[]} path
+   */
+  placeOf(file, path) {
+    return { file, ...placeOfField(this.#json(file), path) };
+  }
+
+  /**
+   * The object at a path in a JSON file; an empty one if the file or the field is missing.
+   *
+   * @param {string} file
+   * @param {readonly string[]} path
+   * @param {readonly string[]} [fields] refuses any other
+   * @returns {Record<string, unknown>}
+   */
+  objectAt(file, path, fields) {
+    const name = path.at(-1);
+    const { [name ?? '']: value = {} } =
+      name === undefined ? { '': this.object(file) } : this.objectAt(file, path.slice(0, -1));
+    if (!isObject(value))
+      throw unreadable(`"${name}" must be an object: { … }.`, this.placeOf(file, path));
+    const unknown = Object.keys(value).find((field) => fields?.includes(field) === false);
+    if (unknown === undefined) return value;
+    const detail = `There is no field "${unknown}" here, only ${fields?.join(', ')}.`;
+    throw unreadable(detail, this.placeOf(file, [...path, unknown]));
+  }
+
+  /** The state of all that was looked at, as it was then. */
+  get stateThen() {
+    return Array.from(this.#seen.values(), ({ state }) => state).join('\n');
+  }
+
+  stateNow() {
+    return Array.from(this.#seen.keys(), (path) => look(join(this.folder, path)).state).join('\n');
+  }
+}
