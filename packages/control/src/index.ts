@@ -1,6 +1,9 @@
 /**
  * The control plane: the controller's services, and their counterparts on every machine.
  */
+export { type EventHead, EventLog, type LogFollower, recordOf } from './log/event-log.ts';
+export { ReplacedBudget } from './log/replaced-budget.ts';
+export type { RunSummary } from './log/run-summaries.ts';
 export { Calls } from './ports/calls.ts';
 export type { ControlCluster } from './ports/cluster.ts';
 export {
@@ -8,10 +11,26 @@ export {
   ignoreUnreachable,
   MachineEnded,
   type Machines,
-  PEER_RETRY_MS,
 } from './ports/machines.ts';
+export type { RunMasking, Unrecorded } from './ports/masking.ts';
 export { type Peers, PeerUnreachable } from './ports/peers.ts';
 export type { ControlPorts } from './ports/ports.ts';
+export {
+  type Boundaries,
+  type FilterMark,
+  isAboutNodes,
+  marksOf,
+  newestFirst,
+  type RunFilter,
+  type TargetFilter,
+} from './ports/run-filter.ts';
+export {
+  type HistoryPort,
+  keepIfLater,
+  type LatestRuns,
+  type RunPage,
+  type TraceText,
+} from './ports/run-history.ts';
 export {
   type Answered,
   ARE_ENDPOINTS_NEEDED,
@@ -40,12 +59,34 @@ export {
   parseRuns,
   RECORD_SEPARATOR,
   type RecordedDraft,
-  type Retry,
   runPieces,
   type RunRecord,
   runText,
 } from './protocol/run-record.ts';
+export { LIST_ASSIGNED } from './protocol/run-topics.ts';
 export type { Topic } from './protocol/topic.ts';
+export { AssignedRuns } from './runs/assigned-runs.ts';
+export { Assigner } from './runs/assigner.ts';
+export { DurableQueue } from './runs/durable-queue.ts';
+export {
+  type InvocationRecord,
+  lengthOfArguments,
+  mapArguments,
+  outputOf,
+  resultsBeside,
+  statusOf,
+} from './runs/invocation-record.ts';
+export {
+  type BoundRequest,
+  InvocationService,
+  type Submission,
+} from './runs/invocation-service.ts';
+export { KeptResponses } from './runs/kept-responses.ts';
+export { RemoteResponses, serveResponses } from './runs/remote-responses.ts';
+export { RemoteRuns } from './runs/remote-runs.ts';
+export { RunDirectory } from './runs/run-directory.ts';
+export { RunReporter } from './runs/run-reporter.ts';
+export { mapInSlices } from './service/map-in-slices.ts';
 export { boundReached, boundsOf, SPACE_BOUNDS } from './service/space-bounds.ts';
 export { refusalDuringUpgrade, refusalOfLevel, upgradeOf } from './service/upgrade.ts';
 export { TABLES } from './tables/all-tables.ts';

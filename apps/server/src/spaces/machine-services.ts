@@ -2,10 +2,8 @@
  * The services that every machine of a cluster has, for synchronous invocations and keys of `main`. They store
  * nothing: definitions come from the scheduler's registry, and runs go to the controller's history.
  */
+import { AssignedRuns, RemoteResponses, RunReporter } from '@stormglass/control';
 import { MAIN_SPACE, must } from '@stormglass/core';
-import { AssignedRuns } from '../invocations/assigned-runs.ts';
-import { RemoteResponses } from '../invocations/remote-responses.ts';
-import { RunReporter } from '../invocations/run-reporter.ts';
 import { makeServices, type ManagedServices, type ServicesDependencies } from './space-services.ts';
 
 /** The machine answers the controller from now on. `close` hands it the last run records. */
@@ -19,16 +17,19 @@ export function manageMachineServices(deps: ServicesDependencies): ManagedServic
       services.invocations.release([record.id]);
     },
   });
-  const reporter = new RunReporter(machines, services.invocations, onBug);
+  const running = new AbortController();
+  const scope = { timers: cluster.ports.timers, signal: running.signal };
+  const reporter = new RunReporter(machines, services.invocations, scope, onBug);
   // Without its hosts and secrets a function's `fetch` would fail, and with it the run.
   const assigned = new AssignedRuns(
     machines,
     cluster.client,
+    scope.signal,
     () => services.outboundHosts.isCurrent && services.secrets.isCurrent,
   );
   cluster.client.outbound.keepWith(
     MAIN_SPACE,
-    new RemoteResponses(machines, assigned, services.masking, onBug),
+    new RemoteResponses(machines, assigned, services.masking, scope, onBug),
   );
   const stopMasking = cluster.router.maskWith(MAIN_SPACE, services.masking.inEvent);
   const life = new AbortController();
@@ -41,8 +42,8 @@ export function manageMachineServices(deps: ServicesDependencies): ManagedServic
     },
     close: async () => {
       life.abort();
-      await reporter.close();
-      assigned.close();
+      await reporter.drain();
+      running.abort();
       stopMasking();
     },
   };

@@ -5,16 +5,23 @@
  * or neither, and no due time runs twice, also when its idempotency record has long expired.
  */
 import type { ScheduleTrigger } from '@stormglass/contract';
-import { boundsOf, makeProgram, type Mark, Table, TABLES, type Trigger } from '@stormglass/control';
+import {
+  boundsOf,
+  type InvocationService,
+  makeProgram,
+  type Mark,
+  Table,
+  TABLES,
+  type Trigger,
+} from '@stormglass/control';
 import type { Failure, InvocationId } from '@stormglass/core';
 import { turns } from '@stormglass/node';
 import { ignoreRefusal, type Timers } from '@stormglass/runtime';
 import type { Catalog } from '../catalog/catalog.ts';
 import type { Cluster } from '../cluster/cluster.ts';
-import type { InvocationService } from '../invocations/invocation-service.ts';
 import { ambiguousZoneOf, type DueTimes, dueTimesOf, prepareDueTimes } from './due-times.ts';
-import { probeCluster, StallMeter } from './stall-meter.ts';
 import { scheduledEventOf } from './scheduled-event.ts';
+import { probeCluster, StallMeter } from './stall-meter.ts';
 import type { ScheduleHooks, Triggers } from './triggers.ts';
 
 /** Timers do not notice a clock that is set or a computer that slept, so the clock is read this often. */
