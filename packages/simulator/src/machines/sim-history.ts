@@ -1,0 +1,110 @@
+/**
+ * The history of runs in a simulated cluster. Like the server's, it shows a run at once, and saves it in the
+ * controller's store a moment later. It keeps no events, and its lists know only the filter of the status.
+ */
+import {
+  type HistoryPort,
+  parseRuns,
+  type RunFilter,
+  type RunQueries,
+  type RunRecord,
+  runText,
+} from '@stormglass/control';
+import { type InvocationId, oneAtATime } from '@stormglass/core';
+import { type Codec, ignoreRefusal, type Store, type Timers } from '@stormglass/runtime';
+
+const PREFIX = 'history/';
+const BLOCK_DELAY_MS = 100;
+
+export interface SimHistoryOptions {
+  readonly store: Store;
+  readonly timers: Timers;
+  readonly codec: Codec<string>;
+  /** The store has these runs. */
+  readonly onRecorded: (ids: readonly InvocationId[]) => void;
+}
+
+const notSimulated = (): never => {
+  throw new Error('The simulated history cannot answer this query');
+};
+
+export class SimRunHistory implements HistoryPort {
+  isRecording = false;
+  isFailing = false;
+  lastOrdinal = 0;
+  readonly #options: SimHistoryOptions;
+  readonly #runs = new Map<InvocationId, RunRecord>();
+  readonly #block: RunRecord[] = [];
+  readonly #inTurn = oneAtATime();
+
+  constructor(options: SimHistoryOptions) {
+    this.#options = options;
+  }
+
+  async open(): Promise<void> {
+    const { store, codec } = this.#options;
+    const stored = await store.scan({ prefix: PREFIX, limit: Number.MAX_SAFE_INTEGER });
+    for (const run of stored.flatMap(({ bytes }) => parseRuns(codec.decode(bytes)))) {
+      this.#runs.set(run.id, run);
+      this.addOrdinal(run.ordinal);
+    }
+    this.isRecording = true;
+  }
+
+  async close(): Promise<void> {
+    await this.#write();
+    this.isRecording = false;
+  }
+
+  readonly addStart = (_id: InvocationId, ordinal: number): number => {
+    this.addOrdinal(ordinal);
+    return 1;
+  };
+
+  readonly addOrdinal = (ordinal: number): void => {
+    this.lastOrdinal = Math.max(this.lastOrdinal, ordinal);
+  };
+
+  readonly addRun = (run: RunRecord): void => {
+    this.#runs.set(run.id, run);
+    if (this.#block.push(run) === 1)
+      this.#options.timers.after(BLOCK_DELAY_MS, () => void this.#write());
+  };
+
+  readonly addLost = (): void => undefined;
+  readonly addResponse = (): void => undefined;
+  readonly trace = async (): Promise<undefined> => undefined;
+  readonly find = async (id: InvocationId): Promise<RunRecord | undefined> => this.#runs.get(id);
+
+  readonly matcherOf =
+    ({ status }: RunFilter) =>
+    (run: RunRecord): boolean =>
+      status?.includes(run.status) ?? true;
+
+  readonly reader = (): RunQueries | undefined => (this.isRecording ? this.#queries : undefined);
+
+  readonly #queries: RunQueries = {
+    known: async (ids) => ids.filter((id) => this.#runs.has(id)),
+    list: async (filter) => ({
+      runs: [...this.#runs.values()].filter(this.matcherOf(filter)),
+      reached: 0,
+    }),
+    count: notSimulated,
+    latest: notSimulated,
+    programs: notSimulated,
+    marks: notSimulated,
+    pin: notSimulated,
+  };
+
+  #write(): Promise<void> {
+    const { store, codec, onRecorded } = this.#options;
+    const runs = this.#block.splice(0);
+    const entries = runs.map((run) => ({ key: PREFIX + run.id, bytes: codec.encode(runText(run)) }));
+    return this.#inTurn(async () => {
+      if (runs.length === 0) return;
+      const isSaved = await store.save(entries).then(() => true, ignoreRefusal);
+      this.isFailing = isSaved !== true;
+      if (isSaved === true) onRecorded(runs.map(({ id }) => id));
+    });
+  }
+}
