@@ -1,0 +1,578 @@
+/**
+ * Saves, renames and deletes DAGs and functions, one change at a time, and keeps every version.
+ *
+ * A rename takes several durable steps. Its intent is stored first, so that a restart can finish it.
+ */
+import type { ControlCluster } from '../ports/cluster.ts';
+import {
+  type Definition,
+  type DefinitionKind,
+  type InvocationTarget,
+  makeProgram,
+  type Program,
+  unpublishedId,
+  type VersionReference,
+} from '../protocol/program.ts';
+import { refusalDuringUpgrade, refusalOfLevel } from '../service/upgrade.ts';
+import {
+  artifactBytesOf,
+  breaksDag,
+  calleeKindOf,
+  calleeOf,
+  type Dag,
+  type DagNode,
+  type DagProblem,
+  dagsCalledBy,
+  describeDagProblem,
+  fail,
+  type Failure,
+  type FunctionDefinition,
+  functionsCalledBy,
+  isFlow,
+  MAIN_SPACE,
+  NAME_PATTERN,
+  oneAtATime,
+  type Precondition,
+  type Result,
+  signaturesOf,
+  SPACE_LIMITS,
+  spaceFull,
+  succeed,
+  validateDag,
+  versionConflict,
+  withCallee,
+  withSubDags,
+} from '@stormglass/core';
+import {
+  type BroughtDefinitions,
+  type Codec,
+  ignoreRefusal,
+  storedDag,
+  storedFunction,
+  utf8BytesOf,
+} from '@stormglass/runtime';
+import * as z from 'zod';
+import { dropDamagedRecords } from './damaged-records.ts';
+import {
+  Definitions,
+  etagOfDefinition,
+  idOf,
+  mustSucceed,
+  newId,
+  newNonce,
+  referenceTo,
+  type Registration,
+} from './definitions.ts';
+import { type DagDraft, type FunctionDraft, withLimitsOf } from './drafts.ts';
+
+const RENAME_KEY = 'rename';
+const RENAME_BYTES_MIN = 64 * 1024;
+const renameIntent = z.object({
+  kind: z.enum(['dag', 'function']),
+  from: z.string(),
+  to: z.string(),
+});
+type Rename = z.infer<typeof renameIntent>;
+
+export const NOUNS = { dag: 'DAG', function: 'function' } as const;
+
+export const notFound = (kind: DefinitionKind, name: string): Failure => ({
+  type: `${kind}-not-found`,
+  detail: `No ${NOUNS[kind]} is called ${name}. PUT it first.`,
+  [kind]: name,
+});
+
+export const invalidName = (name: string): Failure => ({
+  type: 'invalid-name',
+  detail:
+    'A name starts with a letter or _ and has at most 64 letters, digits, _ and -; ' +
+    `this one is ${JSON.stringify(name.slice(0, 200))}.`,
+});
+
+export const emptyDag: Failure = {
+  type: 'dag-empty',
+  detail: 'A DAG needs at least one node; "nodes" is empty. Add one.',
+};
+
+export interface Saved<T> extends Registration {
+  readonly definition: T;
+}
+
+interface SaveOptions {
+  /** The tag of the version that is sent back. If that is of a deleted definition, this one continues it. */
+  readonly restores?: string | undefined;
+}
+
+/** The reason why a definition may not be deleted. */
+type RemovalGuard = (kind: DefinitionKind, definition: Definition) => Failure | undefined;
+
+/** A draft, and the precondition on the definition that has its name. */
+export interface Conditional<Draft> {
+  readonly draft: Draft;
+  readonly precondition: Precondition;
+  /** The last version of a deleted definition, whose id and numbers this one goes on with. */
+  readonly continues?: VersionReference | undefined;
+}
+
+export interface DefinitionBatch {
+  readonly functions: readonly Conditional<FunctionDraft>[];
+  /** Each after its sub-DAGs. */
+  readonly dags: readonly Conditional<DagDraft>[];
+  /** All versions of the batch get it, so that they can be recognised after a crash. */
+  readonly nonce: string;
+  /** The drafts are former versions, which come back even if they do not fit each other. */
+  readonly isUndo?: boolean;
+}
+
+interface Lookup {
+  readonly function: (name: string) => FunctionDefinition | undefined;
+  readonly dag: (name: string) => Dag | undefined;
+}
+
+interface Changes {
+  readonly functions: ReadonlyMap<string, FunctionDraft>;
+  readonly dags: ReadonlyMap<string, DagDraft>;
+}
+
+export class Catalog {
+  readonly dags: Definitions<Dag>;
+  readonly functions: Definitions<FunctionDefinition>;
+  readonly #cluster: ControlCluster;
+  readonly #renameCodec: Codec<Rename>;
+  readonly #programs = new WeakMap<Definition, Program>();
+  /** A rename that failed half way. It is finished before the next change. */
+  #unfinished: Rename | undefined;
+  readonly #inTurn = oneAtATime();
+  #removalGuard: RemovalGuard | undefined;
+
+  constructor(cluster: ControlCluster) {
+    this.#cluster = cluster;
+    this.#renameCodec = cluster.ports.codecOf((stored) => renameIntent.parse(stored));
+    const { registry } = cluster.gateway;
+    this.dags = new Definitions(
+      'dag',
+      {
+        all: registry.dags,
+        find: registry.dag,
+        changeOf: (dag) => ({ type: 'put-dag', dag }),
+        parse: (stored) => storedDag.parse(stored),
+      },
+      cluster,
+    );
+    this.functions = new Definitions(
+      'function',
+      {
+        all: registry.functions,
+        find: registry.function,
+        changeOf: (definition) => ({ type: 'put-function', definition }),
+        parse: (stored) => storedFunction.parse(stored),
+      },
+      cluster,
+    );
+  }
+
+  async load(): Promise<void> {
+    await Promise.all([this.dags.load(), this.functions.load()]);
+    const intent = await this.#cluster.ownStore.load(RENAME_KEY).catch(ignoreRefusal);
+    if (intent !== undefined)
+      await this.#finish(this.#renameCodec.decode(intent)).catch(ignoreRefusal);
+  }
+
+  of(kind: DefinitionKind): Definitions<Dag> | Definitions<FunctionDefinition> {
+    return kind === 'dag' ? this.dags : this.functions;
+  }
+
+  readonly putDag = (
+    draft: DagDraft,
+    precondition?: Precondition,
+    { restores }: SaveOptions = {},
+  ): Promise<Result<Saved<Dag>>> =>
+    this.#change(async () => {
+      const functionIds = draft.nodes.map((node) => this.#idOfCallee(node));
+      const stamp = await this.#stampOfSave(this.dags, draft.name, restores);
+      // The scheduler does not check a DAG that brings its version, and a function may just have gone.
+      const [problem] = stamp.version === 0 ? [] : this.problemsOf(draft);
+      if (problem !== undefined) return fail({ ...problem, detail: describeDagProblem(problem) });
+      return this.#put(this.dags, { ...draft, functionIds, ...stamp }, precondition);
+    });
+
+  readonly putFunction = (
+    draft: FunctionDraft,
+    precondition?: Precondition,
+    { restores, keepsLimits = false }: SaveOptions & { readonly keepsLimits?: boolean } = {},
+  ): Promise<Result<Saved<FunctionDefinition>>> =>
+    this.#change(async () => {
+      const next = keepsLimits ? withLimitsOf(this.functions.named(draft.name), draft) : draft;
+      const noRoom = await this.refusalOfArtifacts([draft]);
+      if (noRoom !== undefined) return fail(noRoom);
+      const stamp = await this.#stampOfSave(this.functions, draft.name, restores);
+      return this.#put(this.functions, { ...next, ...stamp }, precondition);
+    });
+
+  /**
+   * Saves functions and DAGs so that a run sees all of them or none. After a crash, or a refusal by storage,
+   * some may be saved: `BatchWriter` undoes those.
+   */
+  putTogether({ functions, dags, nonce, isUndo }: DefinitionBatch): Promise<Result<undefined>> {
+    return this.#change(async () => {
+      const all = [
+        ...functions.map((one) => ({ ...one, definitions: this.functions })),
+        ...dags.map((one) => ({ ...one, definitions: this.dags })),
+      ];
+      for (const { definitions, draft, precondition } of all) {
+        const conflict =
+          this.conflictOf(definitions.kind, draft.name, precondition) ??
+          this.#refusalDuringUpgrade(draft);
+        if (conflict !== undefined) return fail(conflict);
+      }
+      const saved = new Map(
+        functions.map(({ draft, continues }) => {
+          const stamp = this.#stampAfter(this.functions.named(draft.name), continues);
+          return [draft.name, { ...draft, ...stamp, nonce }];
+        }),
+      );
+      const savedDags = new Map<string, Dag>();
+      const idOfCallee = (node: DagNode): string =>
+        (node.dag === undefined ? saved : savedDags).get(calleeOf(node))?.id ??
+        this.#idOfCallee(node);
+      const [first, ...more] = [
+        ...saved.values().map((definition) => ({ type: 'put-function', definition }) as const),
+        ...dags.map(({ draft, continues }) => {
+          const before = this.dags.named(draft.name);
+          const stamp = this.#stampAfter(before, continues);
+          // The scheduler does not check a DAG that brings its version.
+          const version =
+            isUndo === true && before !== undefined ? before.version + 1 : stamp.version;
+          const functionIds = draft.nodes.map(idOfCallee);
+          const dag = { ...draft, ...stamp, version, nonce, functionIds };
+          savedDags.set(dag.name, dag);
+          return { type: 'put-dag', dag } as const;
+        }),
+      ];
+      if (first === undefined) return succeed(undefined);
+      const archive = <T extends Definition>(definitions: Definitions<T>, name: string) =>
+        definitions.archive(definitions.named(name));
+      for (const { draft } of functions) await archive(this.functions, draft.name);
+      for (const { draft } of dags) await archive(this.dags, draft.name);
+      const { failure } = await this.#cluster.gateway.register(first, more);
+      if (failure !== undefined) return fail(failure);
+      for (const { definitions, draft } of all) await definitions.dropFormerName(draft.name);
+      return succeed(undefined);
+    });
+  }
+
+  /** The reasons why a DAG does not fit the functions and DAGs that are saved now. */
+  problemsOf(draft: DagDraft): readonly DagProblem[] {
+    return validateDag(draft, this.functions.named, this.dags.named);
+  }
+
+  /** The saved DAGs that would stop working with these definitions in place of those of their names. */
+  brokenBy(next: Pick<Changes, 'functions'> & Partial<Changes>): readonly string[] {
+    const before = signaturesOf(this.functions.named, this.dags.named);
+    const after = signaturesOf(
+      (name) => next.functions.get(name) ?? this.functions.named(name),
+      (name) => next.dags?.get(name) ?? this.dags.named(name),
+    );
+    return this.dags.all().flatMap((dag) => (breaksDag(dag, before, after) ? dag.name : []));
+  }
+
+  /** The DAG's sub-DAGs at any depth, each after its own, and the functions of all of them. */
+  partsOf(
+    dag: Dag,
+    find: Lookup = this.lookup(),
+  ): {
+    readonly dags: readonly Dag[];
+    readonly functions: readonly FunctionDefinition[];
+  } {
+    const dags = [...withSubDags(dagsCalledBy(dag), find.dag).values()];
+    const names = new Set([dag, ...dags].flatMap(functionsCalledBy));
+    return { dags, functions: [...names].flatMap((name) => find.function(name) ?? []) };
+  }
+
+  /** Finds definitions by their current names, those that a request brings first. */
+  lookup(brought?: BroughtDefinitions): Lookup {
+    if (brought === undefined) return { function: this.functions.named, dag: this.dags.named };
+    const functions = new Map(brought.functions.map((one) => [one.name, one]));
+    return {
+      function: (name) => functions.get(name) ?? this.functions.named(name),
+      dag: (name) => brought.dags.find((one) => one.name === name) ?? this.dags.named(name),
+    };
+  }
+
+  #idOfCallee(node: DagNode): string {
+    const callee = this.of(calleeKindOf(node)).named(calleeOf(node));
+    return callee?.id ?? calleeOf(node);
+  }
+
+  /** The bytes of artifacts that these add, in place of the functions that have their names. */
+  artifactGrowthOf(drafts: readonly FunctionDraft[]): number {
+    const replaced = drafts.flatMap(({ name }) => this.functions.named(name) ?? []);
+    return artifactBytesOf(drafts) - artifactBytesOf(replaced);
+  }
+
+  #refusalDuringUpgrade(draft: DagDraft | FunctionDraft): Failure | undefined {
+    const cluster = this.#cluster;
+    const ofFlow =
+      'nodes' in draft && isFlow(draft)
+        ? refusalDuringUpgrade(cluster, 'Conditions, retries, lists and sub-DAGs', 20)
+        : undefined;
+    const ofLevel = 'nodes' in draft ? refusalOfLevel(cluster, draft.consistency) : undefined;
+    return (
+      ofFlow ?? ofLevel ?? (draft.objective && refusalDuringUpgrade(cluster, 'Objectives', 19))
+    );
+  }
+
+  /** A limited space must have room for the artifacts that these add. */
+  async refusalOfArtifacts(drafts: readonly FunctionDraft[]): Promise<Failure | undefined> {
+    const { space, client } = this.#cluster;
+    const added = this.artifactGrowthOf(drafts);
+    if (space === MAIN_SPACE || added <= 0) return undefined;
+    const { bytes } = await client.usageOf(space);
+    return bytes + added > SPACE_LIMITS.bytes ? spaceFull('bytes') : undefined;
+  }
+
+  /** Checks a precondition against the definition that has this name now; `undefined` if it holds. */
+  conflictOf(
+    kind: DefinitionKind,
+    name: string,
+    precondition: Precondition = {},
+  ): Failure | undefined {
+    const current = this.of(kind).named(name);
+    const conflict = versionConflict(
+      precondition,
+      current && etagOfDefinition(current),
+      `The ${NOUNS[kind]} ${name}`,
+    );
+    return conflict && { ...conflict, [kind]: name };
+  }
+
+  /**
+   * Former names do not resolve here: deleting the old name after a rename must not delete the definition.
+   */
+  remove(
+    kind: DefinitionKind,
+    name: string,
+    precondition?: Precondition,
+  ): Promise<Result<undefined>> {
+    return this.#change(async () => {
+      const current = this.of(kind).named(name);
+      const refusal =
+        current &&
+        (this.conflictOf(kind, name, precondition) ?? this.#removalGuard?.(kind, current));
+      return refusal === undefined ? this.of(kind).remove(name) : fail(refusal);
+    });
+  }
+
+  guardRemovals(guard: RemovalGuard): void {
+    this.#removalGuard = guard;
+  }
+
+  /** Runs `work` while no definition changes. It must not wait for a change of the catalog. */
+  inTurn<T>(work: () => Promise<T>): Promise<T> {
+    return this.#change(work);
+  }
+
+  rename(
+    kind: DefinitionKind,
+    name: string,
+    to: string,
+    precondition?: Precondition,
+  ): Promise<Result<undefined>> {
+    return this.#change(async () => {
+      const from = this.of(kind).find(name)?.name;
+      if (from === undefined) return fail(notFound(kind, name));
+      const conflict = this.conflictOf(kind, from, precondition);
+      if (conflict !== undefined) return fail(conflict);
+      if (from === to) return succeed(undefined);
+      if (!NAME_PATTERN.test(to)) return fail(invalidName(to));
+      if (this.of(kind).named(to) !== undefined) {
+        const detail = `Another ${NOUNS[kind]} is called ${to}. Choose another name, or delete that one.`;
+        return fail({ type: 'name-taken', detail, [kind]: to });
+      }
+      const intent = { kind, from, to };
+      const { folder, disk = folder } = this.#cluster;
+      const refused = disk?.reserve(this.#bytesOf(intent));
+      if (refused !== undefined) return fail(refused);
+      await this.#cluster.ownStore.save([
+        { key: RENAME_KEY, bytes: this.#renameCodec.encode(intent) },
+      ]);
+      await this.#finish(intent);
+      return succeed(undefined);
+    });
+  }
+
+  /** Drops damaged records of every kind. Runs as a change, so that it cannot race with a save. */
+  dropDamaged(): Promise<readonly string[]> {
+    return this.#change(async () => {
+      const damaged = this.#cluster.folder?.damaged() ?? [];
+      await dropDamagedRecords(this.#cluster, damaged);
+      return damaged;
+    });
+  }
+
+  /** Repairs an old DAG version whose nodes' names have since been taken by other functions or DAGs. */
+  restorable(dag: Dag): Dag {
+    const nodes = dag.nodes.map((node, index) => {
+      const name = calleeOf(node);
+      const definitions = this.of(calleeKindOf(node));
+      const meant = definitions.newest({ name, id: dag.functionIds?.[index] ?? name });
+      return meant === undefined || meant === definitions.find(name)
+        ? node
+        : withCallee(node, meant.name);
+    });
+    return { ...dag, nodes };
+  }
+
+  /** How many versions after this one changed something; 0 if the definition has been deleted. */
+  async changesSince(kind: DefinitionKind, reference: VersionReference): Promise<number> {
+    const count = <T extends Definition>(definitions: Definitions<T>) => {
+      const newest = definitions.newest(reference);
+      return newest === undefined ? 0 : definitions.changes.since(reference.version, newest);
+    };
+    return kind === 'dag' ? count(this.dags) : count(this.functions);
+  }
+
+  /** The versions that run if the target is invoked now. */
+  readonly programOf = (target: InvocationTarget, brought?: BroughtDefinitions): Program => {
+    if (brought !== undefined) return this.#programOfDraft(target, brought);
+    if (target.kind === 'dag') return this.#programOf('dag', target.dag);
+    const definition = this.functions.named(target.name);
+    return definition === undefined
+      ? unversionedProgram(target)
+      : this.#programOf('function', definition);
+  };
+
+  /** The newest version of a program's DAG or function, under its current name; `undefined` if deleted. */
+  readonly targetOf = (program: Program): InvocationTarget | undefined => {
+    const definitions = this.of(program.kind);
+    const newest = definitions.newest(program) ?? definitions.named(program.name);
+    if (newest === undefined) return undefined;
+    return 'nodes' in newest
+      ? { kind: 'dag', dag: newest }
+      : { kind: 'function', name: newest.name };
+  };
+
+  /** Earlier releases stored the invoked version of a DAG only with the invocation, so it is archived now. */
+  async archiveUnversioned(target: InvocationTarget): Promise<Program> {
+    const unversioned = unversionedProgram(target);
+    if (target.kind === 'dag' && (await this.dags.version(unversioned)) === undefined)
+      await this.dags.archive(target.dag);
+    return unversioned;
+  }
+
+  /** The parts of a draft have the version 0. */
+  #programOfDraft(target: InvocationTarget, brought: BroughtDefinitions): Program {
+    const find = this.lookup(brought);
+    const definition = target.kind === 'dag' ? target.dag : find.function(target.name);
+    if (definition === undefined) return unversionedProgram(target);
+    const { functions, dags } =
+      'nodes' in definition
+        ? this.partsOf(definition, find)
+        : { functions: [definition], dags: [] };
+    const shown = (one: Definition): VersionReference =>
+      one.version > 0
+        ? referenceTo(one)
+        : { id: one.id ?? unpublishedId(one.name), name: one.name, version: 0 };
+    return makeProgram(target.kind, shown(definition), functions.map(shown), dags.map(shown));
+  }
+
+  #programOf(kind: DefinitionKind, definition: Definition): Program {
+    const known = this.#programs.get(definition);
+    if (
+      known !== undefined &&
+      known.functions.every(
+        ({ name, version }) => this.functions.named(name)?.version === version,
+      ) &&
+      known.subDags.every(({ name, version }) => this.dags.named(name)?.version === version)
+    )
+      return known;
+    const { functions, dags } =
+      'nodes' in definition ? this.partsOf(definition) : { functions: [definition], dags: [] };
+    const program = makeProgram(
+      kind,
+      referenceTo(definition),
+      functions.map(referenceTo),
+      dags.map(referenceTo),
+    );
+    this.#programs.set(definition, program);
+    return program;
+  }
+
+  async #put<T extends Definition>(
+    definitions: Definitions<T>,
+    definition: T,
+    precondition: Precondition | undefined,
+  ): Promise<Result<Saved<T>>> {
+    const conflict =
+      this.conflictOf(definitions.kind, definition.name, precondition) ??
+      this.#refusalDuringUpgrade(definition);
+    const registered = conflict === undefined ? await definitions.put(definition) : fail(conflict);
+    if (!registered.ok) return registered;
+    const { version, created } = registered.value;
+    return succeed({ version, created, definition: { ...definition, version } });
+  }
+
+  #stampAfter(
+    before: Definition | undefined,
+    deleted?: VersionReference,
+  ): Pick<Definition, 'id' | 'version' | 'savedAtMs' | 'nonce'> {
+    const { random, nowMs } = this.#cluster.ports;
+    return {
+      id: before === undefined ? (deleted?.id ?? newId(random)) : idOf(before),
+      version: before === undefined && deleted !== undefined ? deleted.version + 1 : 0,
+      savedAtMs: Math.max(nowMs(), before?.savedAtMs ?? 0),
+      nonce: newNonce(random),
+    };
+  }
+
+  async #stampOfSave<T extends Definition>(
+    definitions: Definitions<T>,
+    name: string,
+    restores: string | undefined,
+  ): Promise<Pick<Definition, 'id' | 'version' | 'savedAtMs'>> {
+    const before = definitions.named(name);
+    if (before !== undefined || restores === undefined) return this.#stampAfter(before);
+    return this.#stampAfter(undefined, await definitions.deletedWith(name, restores));
+  }
+
+  /** Estimates the bytes that a rename writes. They are reserved first, so that it does not fail half way. */
+  #bytesOf({ kind, from }: Rename): number {
+    const users = this.dags.all().filter(({ nodes }) => nodes.some((node) => node[kind] === from));
+    return RENAME_BYTES_MIN + 2 * utf8BytesOf(JSON.stringify([this.of(kind).named(from), users]));
+  }
+
+  /** Runs the steps of a rename, skipping those that were done before a crash. */
+  async #finish({ kind, from, to }: Rename): Promise<void> {
+    this.#unfinished = { kind, from, to };
+    const definitions = this.of(kind);
+    await definitions.beginRename(from, to);
+    for (const dag of this.dags.all()) {
+      if (dag.nodes.every((node) => node[kind] !== from)) continue;
+      const nodes = dag.nodes.map((node) => (node[kind] === from ? withCallee(node, to) : node));
+      mustSucceed(
+        await this.dags.put({ ...dag, nodes, ...this.#stampAfter(dag), version: dag.version + 1 }),
+      );
+    }
+    if (definitions.named(from) !== undefined) mustSucceed(await definitions.remove(from));
+    await this.#cluster.ownStore.remove([RENAME_KEY]);
+    this.#unfinished = undefined;
+  }
+
+  #change<T>(change: () => Promise<T>): Promise<T> {
+    return this.#inTurn(async () => {
+      // If the rename finished later, it would remove a definition saved under the old name meanwhile.
+      if (this.#unfinished !== undefined) await this.#finish(this.#unfinished);
+      return change();
+    });
+  }
+}
+
+/** The program of a run whose function versions were not recorded. */
+export const unversionedProgram = (target: InvocationTarget): Program =>
+  makeProgram(
+    target.kind,
+    target.kind === 'dag'
+      ? referenceTo(target.dag)
+      : { id: target.name, name: target.name, version: 0 },
+    [],
+  );
