@@ -468,7 +468,13 @@ const nodeBase = /^packages\/node\/src\/(?!index)[^/]+\.ts$/u;
 const links = /^packages\/node\/src\/links\//u;
 const processes = /^packages\/node\/src\/processes\//u;
 const stores = /^packages\/node\/src\/stores\//u;
-const nodePackages = [...domainPackages, '@stormglass/control/peer-calls', '@stormglass/control/peers', 'node:', 'msgpackr'];
+const nodePackages = [
+  ...domainPackages,
+  '@stormglass/control/peer-calls',
+  '@stormglass/control/peers',
+  'node:',
+  'msgpackr',
+];
 
 const nodeZones: readonly Zone[] = [
   { name: 'node base', pattern: nodeBase, own: [], outside: nodePackages },

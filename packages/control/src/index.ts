@@ -2,10 +2,11 @@
  * The control plane: the controller's services, and their counterparts on every machine.
  */
 export { BatchIntent } from './batches/batch-intent.ts';
-export { BatchWriter } from './batches/batch-writer.ts';
+export { type Batch, BatchWriter } from './batches/batch-writer.ts';
 export { BundleImporter } from './batches/bundle-importer.ts';
 export { bundledDag, bundledFunction, bundledTrigger, byName } from './batches/bundled-bodies.ts';
 export { Copies, type Original } from './batches/copies.ts';
+export { changeAdding } from './batches/deploy-history.ts';
 export { withinLimits } from './batches/deploy-notes.ts';
 export { bytesOfKeys, type KeyValue, keyValueOf } from './batches/key-values.ts';
 export { secretsNamedBy } from './batches/secret-names.ts';
@@ -57,6 +58,7 @@ export {
   keepIfLater,
   type LatestRuns,
   type RunPage,
+  type RunQueries,
   type TraceText,
 } from './ports/run-history.ts';
 export { within } from './ports/within.ts';
@@ -134,6 +136,7 @@ export type { ApiKey, Misses, SecretRecord, Wanted } from './tables/records.ts';
 export { hasRecordsOf, Table, type TableChanges, type TableCluster } from './tables/table.ts';
 export type { Trigger } from './tables/trigger-record.ts';
 export { ApiKeys, isApiKeySecret } from './triggers/api-keys.ts';
+export type { NamedBody } from './triggers/check-trigger.ts';
 export {
   ARGUMENTS_BYTES_MAX,
   ARGUMENTS_TOO_LARGE,

@@ -83,7 +83,9 @@ export class MachineLinks implements MachineNetwork, LinkedPeers {
     this.#sockets = sockets;
     this.#log = log;
     this.#silenceMs = silenceMs ?? SILENCE_MS;
-    this.#calls = new PeerCalls((from, reason) => log.error({ from, reason }, 'a request of another machine failed'));
+    this.#calls = new PeerCalls((from, reason) =>
+      log.error({ from, reason }, 'a request of another machine failed'),
+    );
   }
 
   /** Rejects with an error that names the remedy if the port cannot be bound. */

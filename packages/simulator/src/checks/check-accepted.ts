@@ -60,7 +60,8 @@ function wrongStatus(
 ): readonly string[] {
   if (status === undefined) return [`${name} was accepted as ${run}, which is not found`];
   if (status === 'running' && !isLast) return [];
-  if (status !== 'succeeded') return [`${name} was accepted as ${run}, and is ${status}: ${output}`];
+  if (status !== 'succeeded')
+    return [`${name} was accepted as ${run}, and is ${status}: ${output}`];
   const { mark } = effectOf(effects, name);
   return output === mark ? [] : [`${name} has the result ${output}, but the writes of ${mark}`];
 }

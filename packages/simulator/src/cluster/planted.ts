@@ -1,6 +1,7 @@
 /**
  * The hooks for planting a defect: replaced protocol decisions, and wrappers around roles and ports.
  */
+import type { Peers } from '@stormglass/control';
 import type { Key, ProtocolStrategies } from '@stormglass/core';
 import type {
   Address,
@@ -40,6 +41,10 @@ export interface Planted {
   readonly compaction?: ((parts: ServerCompaction) => ServerCompaction) | undefined;
   /** With machines: wraps the engine itself, behind the network. */
   readonly engine?: ((engine: Engine) => Engine) | undefined;
+  /** With services: wraps the store that a controller gives them. */
+  readonly controllerStore?: ((store: Store) => Store) | undefined;
+  /** With services: wraps the calls of each machine to the others. */
+  readonly peers?: ((peers: Peers) => Peers) | undefined;
   /** With machines: creates each one, with wrapped ports or inside a wrapper. */
   readonly machine?:
     | ((options: MachineOptions, create: (options: MachineOptions) => Machine) => Machine)

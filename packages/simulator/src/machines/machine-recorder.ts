@@ -31,10 +31,7 @@ export class MachineRecorder {
     const emit = (event: EmittedEvent, at?: number): void => {
       if (this.isMuted) return;
       const isOfCache = event.kind === 'cache.read' || event.kind === 'cache.write';
-      sink.emit(
-        isOfCache ? { ...event, worker: this.workerName(event.worker) } : event,
-        at,
-      );
+      sink.emit(isOfCache ? { ...event, worker: this.workerName(event.worker) } : event, at);
     };
     return { ...sink, emit };
   }

@@ -99,7 +99,10 @@ export class SimRunHistory implements HistoryPort {
   #write(): Promise<void> {
     const { store, codec, onRecorded } = this.#options;
     const runs = this.#block.splice(0);
-    const entries = runs.map((run) => ({ key: PREFIX + run.id, bytes: codec.encode(runText(run)) }));
+    const entries = runs.map((run) => ({
+      key: PREFIX + run.id,
+      bytes: codec.encode(runText(run)),
+    }));
     return this.#inTurn(async () => {
       if (runs.length === 0) return;
       const isSaved = await store.save(entries).then(() => true, ignoreRefusal);

@@ -1,5 +1,6 @@
 /**
- * One life of a machine on a simulated host: the production `Machine` in its server, and its workers.
+ * One life of a machine on a simulated host: the production `Machine` and services in its server, and its
+ * workers.
  */
 import { assert, machineOfWorker, must } from '@stormglass/core';
 import {
@@ -14,6 +15,7 @@ import {
   type ReadyMachine,
   type Role,
   type RoleMessage,
+  type Store,
 } from '@stormglass/runtime';
 import type { Planted } from '../cluster/planted.ts';
 import { SimEnvironment } from '../cluster/sim-environment.ts';
@@ -33,9 +35,11 @@ import type { MessageCodec } from '../world/sim-network.ts';
 import { HubNetwork } from './hub-network.ts';
 import { MachineRecorder } from './machine-recorder.ts';
 import { MachineWorkers, workersOn } from './machine-workers.ts';
+import { simControlPorts } from './sim-control-ports.ts';
 import type { SimEngine } from './sim-engine.ts';
 import { labelsOf, SimLoans } from './sim-loans.ts';
-import type { SimMachineLinks } from './sim-machine-links.ts';
+import type { SimLinksPort, SimMachineLinks } from './sim-machine-links.ts';
+import { SimServices } from './sim-services.ts';
 
 const SERVER: Address = 'server';
 
@@ -85,6 +89,8 @@ export class SimMachine {
   /** Set once the workers have started. */
   serving: ReadyMachine | undefined;
   workers: MachineWorkers | undefined;
+  /** Set with `serving`, if the plan has them. */
+  services: SimServices | undefined;
   isDraining = false;
   /** The clients' requests under way. */
   requests = 0;
@@ -94,6 +100,8 @@ export class SimMachine {
   readonly #roles = new Map<Address, Role>();
   readonly #messages: MessageRecorder;
   readonly #lose: (lost: 'lost') => void;
+  readonly #links: SimLinksPort;
+  readonly #controllerStore = Promise.withResolvers<Store>();
   #id: string | undefined;
 
   /** @param life counts the machines of this host */
@@ -123,6 +131,7 @@ export class SimMachine {
       },
     });
     this.loans = new SimLoans(world, this);
+    this.#links = world.links.portOf(host, this.lifetime);
     const options = this.#optionsOf();
     this.machine = planted.machine?.(options, createMachine) ?? createMachine(options);
   }
@@ -152,7 +161,24 @@ export class SimMachine {
       onCrash: (worker) => this.#recordCrash(this.recorder.workerName(worker)),
     });
     await this.workers.start();
+    if (this.#world.plan.hasServices === true) this.#startServices(started);
     this.serving = started;
+  }
+
+  #startServices(ready: ReadyMachine): void {
+    const { queue, random, planted } = this.#world;
+    const ports = simControlPorts(queue, this.lifetime, random.fork(`services of ${this.name}`));
+    const services = new SimServices({
+      ports,
+      machine: this.machine,
+      ready,
+      links: { ...this.#links, ...planted.peers?.(this.#links) },
+      isStopping: () => this.isDraining,
+    });
+    this.services = services;
+    this.#controllerStore.promise
+      .then((store) => services.lead(planted.controllerStore?.(store) ?? store))
+      .catch(ports.onBug);
   }
 
   /** Workers exit with their server. */
@@ -170,9 +196,9 @@ export class SimMachine {
   }
 
   #optionsOf(): MachineOptions {
-    const { queue, random, scenario, plan, engine, links, log, codecOf, onEnd } = this.#world;
+    const { queue, random, scenario, plan, engine, log, codecOf, onEnd } = this.#world;
     const { host, lifetime } = this;
-    const network = links.portOf(host, lifetime);
+    const network = this.#links;
     return {
       ports: {
         clock: simClock(queue, new WallClock(queue, EXACT_CLOCK)),
@@ -223,7 +249,7 @@ export class SimMachine {
       onStoreFailure: (_storage, cause) => queue.throwSoon(cause),
       onEngineTime: () => undefined,
       onChange: () => undefined,
-      onController: () => undefined,
+      onController: this.#controllerStore.resolve,
       onCondition: () => undefined,
       onDrained: (worker) => this.workers?.endLent(worker, { isDrained: true }),
     };

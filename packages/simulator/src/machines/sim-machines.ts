@@ -244,13 +244,23 @@ export class SimMachines {
 
   async #drain(one: SimMachine, restartAfterMs: number): Promise<void> {
     const { queue } = this.#world;
-    const { machine, lifetime } = one;
+    const { machine, lifetime, serving, services } = one;
     await machine.drain();
-    const isNeeded = (): boolean =>
-      one.requests > 0 || this.live.some(({ loans }) => loans.hasWorkerOf(one));
-    for (let waitedMs = 0; isNeeded() && waitedMs < DRAIN_MS; waitedMs += POLL_MS)
-      await queue.wait(POLL_MS);
-    await new Promise<void>((resolve) => lifetime.run(queue, resolve));
+    const deadlineUs = queue.nowUs + DRAIN_MS * 1000;
+    const waitWhile = async (isNeeded: () => boolean): Promise<void> => {
+      while (isNeeded() && queue.nowUs < deadlineUs) await queue.wait(POLL_MS);
+      await new Promise<void>((resolve) => lifetime.run(queue, resolve));
+    };
+    const isRunning = (): boolean =>
+      services !== undefined && (serving?.client.unansweredInvocations ?? 0) > 0;
+    await waitWhile(
+      () =>
+        one.requests > 0 || isRunning() || this.live.some(({ loans }) => loans.hasWorkerOf(one)),
+    );
+    if (services !== undefined) {
+      services.isLeading = false;
+      await services.close();
+    }
     one.relaunchMs = restartAfterMs;
     await machine.leave();
     if (lifetime.isAlive) this.#replace(one, restartAfterMs, false);

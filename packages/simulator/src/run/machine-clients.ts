@@ -121,7 +121,11 @@ export class MachineClients implements ClientCluster {
       scan: async (range) => {
         const page = await request.ask((gateway) => gateway.scan(range));
         const entries = page.entries.filter(([key]) => !isServiceKey(key));
-        return { ...page, entries, complete: page.complete || entries.length < page.entries.length };
+        return {
+          ...page,
+          entries,
+          complete: page.complete || entries.length < page.entries.length,
+        };
       },
       put: (key, value) => request.ask((gateway) => gateway.put(key, value)),
       delete: (key) => request.ask((gateway) => gateway.delete(key)),

@@ -11,7 +11,13 @@ import { entryBesideServices } from './beside-services.ts';
 import type { ClientScripts } from './client-script.ts';
 import { MachineClients } from './machine-clients.ts';
 import { MachineFaultDriver } from './machine-fault-driver.ts';
-import { type PlayedCluster, type Recording, simulate, type Simulation, type SimulationOptions } from './run-simulation.ts';
+import {
+  type PlayedCluster,
+  type Recording,
+  simulate,
+  type Simulation,
+  type SimulationOptions,
+} from './run-simulation.ts';
 import { ServiceClients } from './service-clients.ts';
 
 /** Gives a scripted scenario access to the running cluster. */

@@ -69,7 +69,9 @@ export class ServiceClients {
   async recordRest(): Promise<void> {
     const { queue, scenario, record } = this.#options;
     const healedAtMs = this.#nowMs();
-    const steps = [...new Map(scenario.clients.flat().map((step) => [nameOf(step), step])).values()];
+    const steps = [
+      ...new Map(scenario.clients.flat().map((step) => [nameOf(step), step])).values(),
+    ];
     const schedules = steps.filter((step) => step.do === 'schedule');
     await Promise.all(schedules.map((step) => this.#endSchedule(step, healedAtMs)));
     await this.#untilRuns((runs) => runs.every(({ status }) => status !== 'running'));
@@ -106,7 +108,7 @@ export class ServiceClients {
     if (twinBeforeMs !== undefined && machine !== undefined) {
       this.#twins += 1;
       const subject = { what: 'twin', name } as const;
-      twin = this.#ask(machine, (own) => submit(own, step, false)).then((answer) => {
+      twin = this.#ask(machine, (own) => submit(own, step, false), true).then((answer) => {
         const isDone = answer?.ok === true && 'answer' in answer.value;
         const outcome = isDone && answer.value.answer.failure === undefined ? 'ok' : 'unanswered';
         const { nowUs } = queue;
@@ -177,7 +179,7 @@ export class ServiceClients {
     const { machines, queue, record } = this.#options;
     const versions = machines.live.flatMap(({ name, services, serving, machine }) => {
       const isServing = serving !== undefined && machine.hasLease();
-      const version = services && isServing ? copyOf(services.all, step) : undefined;
+      const version = services && isServing ? copyOf(services.own, step) : undefined;
       return version === undefined ? [] : [[name, version] as const];
     });
     record({ kind: 'copies', atUs: queue.nowUs, name: step.name, versions, isLast });
@@ -213,7 +215,13 @@ export class ServiceClients {
     const isAnswered = answer !== undefined;
     record({ kind: 'waited', atUs, sinceUs, client, key: subject.name, isAnswered, failure });
     const outcome = failure?.type ?? (isAnswered ? 'ok' : 'unanswered');
-    record({ kind: 'requested', atUs, ...subject, outcome, ...(answer?.ok && detailsOf(answer.value)) });
+    record({
+      kind: 'requested',
+      atUs,
+      ...subject,
+      outcome,
+      ...(answer?.ok && detailsOf(answer.value)),
+    });
     if (isAnswered) onAnswer();
     return answer;
   }
@@ -224,11 +232,15 @@ export class ServiceClients {
     return answer?.ok === true ? answer.value : undefined;
   }
 
-  async #ask<Answer>(machine: SimMachine, send: Send<Answer>): Promise<Result<Answer> | undefined> {
+  async #ask<Answer>(
+    machine: SimMachine,
+    send: Send<Answer>,
+    isOwn = false,
+  ): Promise<Result<Answer> | undefined> {
     const { queue } = this.#options;
     const request = new MachineRequest(machine, queue);
     const cancel = queue.after(PATIENCE_MS * 1000, request.giveUp);
-    const { all } = must(machine.services, 'The machines have services');
+    const all = must(machine.services, 'The machines have services')[isOwn ? 'own' : 'all'];
     const answer = await Promise.race([
       request.ask(() => send(all).catch((error: unknown) => fail(failureOfRefusal(error)))),
       request.lost,

@@ -37,7 +37,10 @@ export function submit({ invocations }: Services, step: AcceptStep, isAsync: boo
   return invocations.submit(succeed(request), identity, isAsync);
 }
 
-export const scheduleOf = ({ name, level, workMs, due }: ScheduleStep, nowMs: number): NamedBody => ({
+export const scheduleOf = (
+  { name, level, workMs, due }: ScheduleStep,
+  nowMs: number,
+): NamedBody => ({
   name,
   function: EFFECT_FUNCTION,
   schedule: 'everyMs' in due ? due : { at: new Date(nowMs + due.onceInMs).toISOString() },
@@ -106,12 +109,16 @@ export async function planBatch(services: Services, { name, version, endsWith }:
   const dag = { draft, before: catalog.dags.named(name) };
   const triggers = endsWith === 'dag' ? [] : names.map((one) => triggerOf(one, version, one));
   const deploy = { functions: [], dags: [], triggers: [] };
-  const history = endsWith === 'history' ? await changeAdding(cluster.ownStore, deploy) : undefined;
+  const history = endsWith === 'history' ? await changeAdding(cluster, deploy) : undefined;
   const batch: Batch = { keys, functions, dags: [dag], triggers, history };
   const versions: (readonly [part: string, version: number | null])[] = [
-    ...keys.map(({ draft: { key }, before }) => [key, before ? Number(before.value) : null] as const),
+    ...keys.map(
+      ({ draft: { key }, before }) => [key, before ? Number(before.value) : null] as const,
+    ),
     ...[...functions, dag].map((one) => [one.draft.name, one.before?.timeoutMs ?? null] as const),
-    ...triggers.map((one) => [`trigger ${one.name}`, versionOfTrigger(services, one.name)] as const),
+    ...triggers.map(
+      (one) => [`trigger ${one.name}`, versionOfTrigger(services, one.name)] as const,
+    ),
   ];
   return { batch, versions };
 }

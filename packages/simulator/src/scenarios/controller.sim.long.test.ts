@@ -72,17 +72,23 @@ test('C8: no machine runs a function that was replaced, renamed or deleted, also
         expect(serving!.client.registry.function(name)?.source).toBe(source);
     };
     const put = async (name: string, source: string): Promise<void> => {
-      const saved = await (await catalog()).putFunction({ ...definitionOf(leaveEffect), name, source });
+      const saved = await (
+        await catalog()
+      ).putFunction({ ...definitionOf(leaveEffect), name, source });
       expect(saved.ok).toBe(true);
       expectAll(name, source);
     };
     for (const dying of ['nobody', 'another', 'controller']) {
       const controller = machines.holderOf(CONTROLLER);
-      const victim = machines.serving.find((one) => (one === controller) === (dying === 'controller'));
+      const victim = machines.serving.find(
+        (one) => (one === controller) === (dying === 'controller'),
+      );
       await put('first', `made before ${dying} dies`);
       if (dying !== 'nobody') machines.crash(victim!.host, 0);
       await put('first', 'replaced');
-      expect(await (await catalog()).rename('function', 'first', 'second')).toEqual(succeed(undefined));
+      expect(await (await catalog()).rename('function', 'first', 'second')).toEqual(
+        succeed(undefined),
+      );
       await put('second', 'renamed');
       expectAll('first', undefined);
       const { functions } = await catalog();
@@ -106,6 +112,8 @@ test.each([1, 2, 3, 4, 5, 6, 7, 8])(
     ]);
     const crash = { ...crashAt({ moment: 'saved', count, at: 'controller' }), atMs: 1_000 };
     const { history } = await play(clients, [crash]);
-    expect(history).toContainEqual(expect.objectContaining({ what: 'batch', outcome: 'unanswered' }));
+    expect(history).toContainEqual(
+      expect.objectContaining({ what: 'batch', outcome: 'unanswered' }),
+    );
   },
 );

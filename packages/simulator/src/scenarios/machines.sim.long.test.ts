@@ -40,10 +40,7 @@ const loadOf = (calls: number, level: ConsistencyLevel = 'causal') =>
         { put: own, value: name },
         { put: 'c', value: `${name}c` },
       ];
-      return [
-        calling(name, level, plan),
-        { do: 'wait', durationMs: PAUSE_MS },
-      ];
+      return [calling(name, level, plan), { do: 'wait', durationMs: PAUSE_MS }];
     }).flat(),
   );
 
@@ -261,7 +258,6 @@ describe('planned changes', () => {
     expect(played.faults).not.toHaveProperty('machine ended');
     expect(clockSizes.at(-1)).toBe(clockSizes[30]);
   });
-
 });
 
 describe('a commit is interrupted after its keys were promised', () => {
