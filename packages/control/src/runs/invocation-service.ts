@@ -510,7 +510,7 @@ export class InvocationService {
         if (request.trace) cluster.emit(finishedEvent(id, cluster.space, answer));
       },
       nowMs,
-      random: cluster.ports.random.next,
+      random: () => cluster.ports.random.next(),
     });
     this.#acceptedRuns.set(id, run);
     const { answer, isWithdrawn } = await run.untilEnd(fault);

@@ -288,7 +288,12 @@ export class SimMachine {
       if (call.definition.name === EFFECT_FUNCTION) this.#world.onMoment('called', this.host);
       inner.start(call, listener);
     };
-    return { ...inner, start };
+    return {
+      start,
+      cancel: (id) => inner.cancel(id),
+      pinnedFunctions: () => inner.pinnedFunctions(),
+      close: () => inner.close(),
+    };
   }
 
   #isOnWorker(to: Address): boolean {
