@@ -113,12 +113,14 @@ export function makeServices(deps: ServicesDependencies, ofMachine?: OfMachine):
   const history: RunHistory = new RunHistory({
     epochMs,
     thread: deps.historyThread,
-    engine: cluster.machines && { store: cluster.ownStore, nowMs },
+    engine: cluster.machines.isAlone ? undefined : { store: cluster.ownStore, nowMs },
     onRecorded: (ids) => invocations.release(ids),
     onCondition: (detail) => cluster.conditions.set('history-unavailable', detail),
   });
   const machines =
-    ofMachine === undefined && cluster.space === MAIN_SPACE ? cluster.machines : undefined;
+    ofMachine === undefined && cluster.space === MAIN_SPACE && !cluster.machines.isAlone
+      ? cluster.machines
+      : undefined;
   const queueing = new AbortController();
   const scope = { timers: cluster.ports.timers, signal: queueing.signal };
   const assigner = machines && new Assigner(machines, scope, (id) => responses.has(id));

@@ -23,9 +23,10 @@ import type { ControlCluster } from '../ports/cluster.ts';
 import { type AcceptedInvocation, acceptedInvocation } from '../protocol/accepted-records.ts';
 import type { Program } from '../protocol/program.ts';
 import { repeat, type Scope } from '../service/repeat.ts';
+import { RECORDS } from '../tables/all-tables.ts';
 import { lengthOfArguments } from './invocation-record.ts';
 
-const PREFIX = 'accepted/';
+const PREFIX = RECORDS.accepted.prefix;
 /** The queue is full when this many invocations wait. */
 const WAITING_MAX = 10_000;
 /** The queue is also full when the waiting arguments have this many characters. */
@@ -200,7 +201,7 @@ export class DurableQueue {
     if (!this.#accepted.delete(id)) return;
     const refused = await this.#store.remove([`${PREFIX}${id}`]).catch(failureOfRefusal);
     // In a cluster, a second run may be under way on another machine.
-    if (refused !== undefined || this.#cluster.machines !== undefined) return;
+    if (refused !== undefined || !this.#cluster.machines.isAlone) return;
     // Only now can no restart run the invocation again, which is all that its default identity prevents.
     this.#cluster.gateway.discardAnswer(acceptedIdentity(id).key);
   }

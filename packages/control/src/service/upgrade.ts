@@ -19,11 +19,11 @@ export function upgradeOf({ protocol, upgradeAtMs }: ClusterView): Pick<ClusterS
  * @param needed the protocol that brought the feature
  */
 export function refusalDuringUpgrade(
-  { machines }: { readonly machines?: Pick<Machines, 'view'> | undefined },
+  { machines }: { readonly machines: Pick<Machines, 'view'> },
   what: string,
   needed = PROTOCOL_VERSION,
 ): Failure | undefined {
-  if (machines === undefined || machines.view().protocol >= needed) return undefined;
+  if (machines.view().protocol >= needed) return undefined;
   return {
     type: 'unavailable',
     detail: `${what} cannot be used until the cluster's upgrade has ended, ten minutes after its last older machine has left.`,
