@@ -266,7 +266,7 @@ export function manageServices(deps: ServicesDependencies): ManagedServices {
       await Promise.all([cluster.whenWorkersJoined(), catalog.load(), opened]);
       await services.triggers.lead(term.signal);
       await services.apiKeys.lead(term.signal);
-      await batches.undoInterrupted();
+      await batches.undoInterrupted(term.signal);
       await responses.open();
       await invocations.resume();
       if (machines !== undefined) serveResponses(machines, responses, serving.signal);

@@ -135,6 +135,11 @@ export class BatchIntent {
     return last !== undefined && (nonce === undefined || last.nonce === nonce);
   }
 
+  /** Whether the last undoing has failed in a way that may pass. */
+  get isHalfUndone(): boolean {
+    return this.#notUndone !== undefined;
+  }
+
   /** Must succeed before the next {@link save}, which replaces the list. */
   async retryUndo(): Promise<Failure | undefined> {
     return this.#notUndone && (await this.undo(this.#notUndone));

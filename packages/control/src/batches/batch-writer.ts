@@ -7,6 +7,7 @@
 import type { ControlPorts } from '../ports/ports.ts';
 import type { Definition, VersionReference } from '../protocol/program.ts';
 import { mapInSlices } from '../service/map-in-slices.ts';
+import { repeat } from '../service/repeat.ts';
 import {
   type Dag,
   fail,
@@ -58,6 +59,9 @@ const RECORD_BYTES = 256;
 /** The intent is one record, and has all that the batch replaces. */
 const REPLACED_BYTES_MAX = 64 * 1024 * 1024;
 
+/** Each try reads all keys of the batch, so the pauses grow. */
+const undoPauseMs = (failures: number): number => Math.min(500 * 2 ** failures, 60_000);
+
 const conditional = <Draft>({ draft, before, continues }: Change<Draft, Definition>) => ({
   draft,
   continues,
@@ -93,15 +97,19 @@ export class BatchWriter {
   readonly #deps: BatchDependencies;
   readonly #intent: BatchIntent;
   readonly #inTurn = oneAtATime();
+  #term: AbortSignal | undefined;
+  #isUndoing = false;
 
   constructor(deps: BatchDependencies) {
     this.#deps = deps;
     this.#intent = new BatchIntent(deps);
   }
 
-  /** Call before the space takes requests. */
-  undoInterrupted(): Promise<void> {
-    return this.#intent.recover();
+  /** Call before the space takes requests. An undoing that fails is tried again until `term` aborts. */
+  async undoInterrupted(term: AbortSignal): Promise<void> {
+    this.#term = term;
+    await this.#intent.recover();
+    this.#keepUndoing();
   }
 
   /**
@@ -131,8 +139,21 @@ export class BatchWriter {
       const failure =
         (await this.#checkLimits(batch, bytes)) ??
         (isDryRun ? undefined : (disk?.reserve(needed) ?? (await this.#save(batch))));
+      this.#keepUndoing();
       return failure === undefined ? succeed(batch.answer) : fail(failure);
     });
+  }
+
+  /** A full disk refuses the undoing too. Half of the batch must not stay once there is room again. */
+  #keepUndoing(): void {
+    if (this.#isUndoing || this.#term === undefined || !this.#intent.isHalfUndone) return;
+    this.#isUndoing = true;
+    const { timers, onBug } = this.#deps.cluster.ports;
+    const undo = async (): Promise<true | undefined> => {
+      this.#isUndoing = (await this.#intent.retryUndo()) !== undefined;
+      return this.#isUndoing ? undefined : true;
+    };
+    repeat({ timers, signal: this.#term }, () => this.#inTurn(undo), undoPauseMs).catch(onBug);
   }
 
   async #checkLimits(
