@@ -45,10 +45,14 @@ export interface ServiceCallEntry {
   readonly scheduledAt?: string | undefined;
 }
 
+/** The simulated history has one record for each run that has ended, under this and the run's id. */
+export const HISTORY_PREFIX = 'history/';
+
 /** The engine has taken a batch of the controller's store. */
 export interface ControllerSavedEntry {
   readonly kind: 'controller-saved';
   readonly atUs: number;
+  readonly term: number;
   readonly keys: readonly string[];
 }
 

@@ -12,8 +12,8 @@ import {
 } from '@stormglass/control';
 import { type InvocationId, oneAtATime } from '@stormglass/core';
 import { type Codec, ignoreRefusal, type Store, type Timers } from '@stormglass/runtime';
+import { HISTORY_PREFIX } from '../history/controller-entries.ts';
 
-const PREFIX = 'history/';
 const BLOCK_DELAY_MS = 100;
 
 export interface SimHistoryOptions {
@@ -43,7 +43,7 @@ export class SimRunHistory implements HistoryPort {
 
   async open(): Promise<void> {
     const { store, codec } = this.#options;
-    const stored = await store.scan({ prefix: PREFIX, limit: Number.MAX_SAFE_INTEGER });
+    const stored = await store.scan({ prefix: HISTORY_PREFIX, limit: Number.MAX_SAFE_INTEGER });
     for (const run of stored.flatMap(({ bytes }) => parseRuns(codec.decode(bytes)))) {
       this.#runs.set(run.id, run);
       this.addOrdinal(run.ordinal);
@@ -100,7 +100,7 @@ export class SimRunHistory implements HistoryPort {
     const { store, codec, onRecorded } = this.#options;
     const runs = this.#block.splice(0);
     const entries = runs.map((run) => ({
-      key: PREFIX + run.id,
+      key: HISTORY_PREFIX + run.id,
       bytes: codec.encode(runText(run)),
     }));
     return this.#inTurn(async () => {

@@ -290,10 +290,11 @@ export class SimMachines {
     work.catch(this.#world.queue.throwSoon);
   }
 
-  #recordStored({ store, entries }: Batch): void {
+  #recordStored({ store, term, entries }: Batch): void {
     const { queue, record, codecOf, plan } = this.#world;
     if (store === CONTROLLER && plan.hasServices === true) {
-      record({ kind: 'controller-saved', atUs: queue.nowUs, keys: entries.map(({ key }) => key) });
+      const keys = entries.map(({ key }) => key);
+      record({ kind: 'controller-saved', atUs: queue.nowUs, term, keys });
       this.#onMoment('saved');
     }
     const disk = new SimDisk();

@@ -167,7 +167,7 @@ export class SimServices {
     await all.cluster.client.whenRegistryIsCurrent();
     await Promise.all([all.catalog.load(), all.history.open()]);
     await all.triggers.lead(signal);
-    await all.batches.undoInterrupted();
+    await all.batches.undoInterrupted(signal);
     await all.invocations.resume();
     all.remote?.start(signal);
     await this.#schedules.start(signal);

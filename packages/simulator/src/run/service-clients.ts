@@ -29,7 +29,7 @@ const TRIES_MAX = 5;
 /** How long a client waits for a controller, and for its answer. */
 const PATIENCE_MS = 60_000;
 /** At rest a run may still have its longest pause before it, then a time-out, and then its own time. */
-const RUNS_END_MS_MAX = 45_000;
+const REST_MS_MAX = 45_000;
 const KEYS_MAX = 1_000;
 
 export interface ServiceClientsOptions {
@@ -78,7 +78,7 @@ export class ServiceClients {
     for (const [run, name] of this.#accepted) await this.#lookUp(name, run, true);
     for (const step of steps) {
       if (step.do === 'change') this.#recordCopies(step, true);
-      if (step.do === 'batch') await this.#read((services) => this.#planBatch(services, step));
+      if (step.do === 'batch') await this.#recordLastParts(step);
     }
     const range = { prefix: SERVICE_KEYS, limit: KEYS_MAX };
     const page = await this.#read(({ cluster }) => cluster.gateway.scan(range));
@@ -151,11 +151,14 @@ export class ServiceClients {
     await this.#options.queue.wait(REST_POLL_MS);
   }
 
+  #untilRuns(holds: (runs: readonly RunRecord[]) => boolean): Promise<void> {
+    return this.#until(async ({ runs }) => holds((await runs.list({ targets: [] }, KEYS_MAX)).runs));
+  }
+
   /** Gives up silently, since the checks say what is missing. */
-  async #untilRuns(holds: (runs: readonly RunRecord[]) => boolean): Promise<void> {
-    for (let waitedMs = 0; waitedMs < RUNS_END_MS_MAX; waitedMs += REST_POLL_MS) {
-      const page = await this.#read(({ runs }) => runs.list({ targets: [] }, KEYS_MAX));
-      if (page !== undefined && holds(page.runs)) return;
+  async #until(holds: (services: Services) => Promise<boolean>): Promise<void> {
+    for (let waitedMs = 0; waitedMs < REST_MS_MAX; waitedMs += REST_POLL_MS) {
+      if ((await this.#read(holds)) === true) return;
       await this.#options.queue.wait(REST_POLL_MS);
     }
   }
@@ -192,6 +195,15 @@ export class ServiceClients {
         succeed({ ...(await this.#planBatch(services, step)), answer: undefined }),
       ),
     );
+  }
+
+  /** The controller may still be in the pause before it tries an undoing again. */
+  async #recordLastParts(step: BatchStep): Promise<void> {
+    await this.#until(async (services) => {
+      const { versions } = await planBatch(services, step);
+      return new Set(versions.map(([, version]) => version)).size === 1;
+    });
+    await this.#read((services) => this.#planBatch(services, step));
   }
 
   async #planBatch(services: Services, step: BatchStep) {
