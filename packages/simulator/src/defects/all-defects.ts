@@ -9,6 +9,7 @@ import { putDefects } from './put-defects.ts';
 import { readDefects } from './read-defects.ts';
 import { replicaDefects } from './replica-defects.ts';
 import { requestDefects } from './request-defects.ts';
+import { serviceDefects } from './service-defects.ts';
 import { sessionDefects } from './session-defects.ts';
 import { startDefects } from './start-defects.ts';
 import { storeDefects } from './store-defects.ts';
@@ -25,6 +26,7 @@ export const allDefects: readonly Defect[] = [
   ...valueDefects,
   ...putDefects,
   ...machineDefects,
+  ...serviceDefects,
   ...livenessDefects,
   ...replicaDefects,
   ...requestDefects,

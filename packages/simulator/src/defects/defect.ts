@@ -21,6 +21,8 @@ export interface Defect {
   readonly plant: Plant;
   /** Whether only schedules with several machines can show it. */
   readonly hasMachines?: boolean | undefined;
+  /** Whether only the clients of the controller's services can show it. Needs `hasMachines`. */
+  readonly hasServices?: boolean | undefined;
   /** Whether only schedules with replicas can show it. */
   readonly hasReplicas?: boolean | undefined;
   /** Whether only schedules with a compaction can show it. */

@@ -123,6 +123,7 @@ export const machineDefects: readonly Defect[] = [
     name: 'commit-without-machine',
     source: 'accepted invocations',
     what: 'two runs of an accepted invocation share a commit id',
+    hasServices: true,
     plant: () => ({ machine: plainOrdinals }),
   },
 ];

@@ -9,6 +9,7 @@ import { withCompactions } from '../workload/draw-compactions.ts';
 import { withFlows } from '../workload/with-flows.ts';
 import { withReplicas } from '../workload/with-replicas.ts';
 import { withRequests } from '../workload/with-requests.ts';
+import { withServices } from '../workload/with-services.ts';
 import { withTransactions } from '../workload/with-transactions.ts';
 import { drawMachinesScenario } from '../workload/machines-workload.ts';
 import { drawScenario } from '../workload/workload.ts';
@@ -30,6 +31,7 @@ function scenarioFor(defect: Defect, seed: string): Scenario {
   const { level, hasMachines, hasReplicas, hasCompactions } = defect;
   const plain =
     hasMachines === true ? drawMachinesScenario(seed, level) : drawScenario(seed, level);
+  if (defect.hasServices === true) return withServices(seed, level, { ...plain, clients: [] });
   const flowing = defect.hasFlows === true ? withFlows(seed, level, plain) : plain;
   const drawn =
     defect.hasTransactions === true

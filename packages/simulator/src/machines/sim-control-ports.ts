@@ -1,7 +1,7 @@
 /**
  * The ports of `packages/control` on a simulated machine, but for its links and its history.
  */
-import type { ControlCluster, ControlPorts, Endpoints, RunMasking } from '@stormglass/control';
+import type { ControlCluster, ControlPorts, Endpoints, RunMasking, ValueCipher } from '@stormglass/control';
 import { succeed } from '@stormglass/core';
 import { plainDataCodec, type Random } from '@stormglass/runtime';
 import type { EventQueue } from '../world/event-queue.ts';
@@ -69,4 +69,9 @@ export const NO_SECRETS: RunMasking = {
 export const NO_ENDPOINTS: Endpoints = {
   open: async () => succeed(undefined),
   reopen: async () => undefined,
+};
+
+export const NO_CIPHER: ValueCipher = {
+  encrypt: async (value) => succeed(new TextEncoder().encode(value)),
+  decrypt: async (bytes) => succeed(new TextDecoder().decode(bytes)),
 };

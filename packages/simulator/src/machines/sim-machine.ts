@@ -5,6 +5,7 @@
 import { assert, machineOfWorker, must } from '@stormglass/core';
 import {
   type Address,
+  type ClusterView,
   createMachine,
   failureOfRefusal,
   type FunctionHost,
@@ -102,6 +103,7 @@ export class SimMachine {
   readonly #lose: (lost: 'lost') => void;
   readonly #links: SimLinksPort;
   readonly #controllerStore = Promise.withResolvers<Store>();
+  readonly #viewListeners = new Set<(view: ClusterView, before: ClusterView) => void>();
   #id: string | undefined;
 
   /** @param life counts the machines of this host */
@@ -161,11 +163,11 @@ export class SimMachine {
       onCrash: (worker) => this.#recordCrash(this.recorder.workerName(worker)),
     });
     await this.workers.start();
-    if (this.#world.plan.hasServices === true) this.#startServices(started);
+    if (this.#world.plan.hasServices === true) await this.#startServices(started);
     this.serving = started;
   }
 
-  #startServices(ready: ReadyMachine): void {
+  async #startServices(ready: ReadyMachine): Promise<void> {
     const { queue, random, planted } = this.#world;
     const ports = simControlPorts(queue, this.lifetime, random.fork(`services of ${this.name}`));
     const services = new SimServices({
@@ -173,8 +175,13 @@ export class SimMachine {
       machine: this.machine,
       ready,
       links: { ...this.#links, ...planted.peers?.(this.#links) },
+      onChange: (listener) => {
+        this.#viewListeners.add(listener);
+        return () => void this.#viewListeners.delete(listener);
+      },
       isStopping: () => this.isDraining,
     });
+    await services.all.ofMachine.start();
     this.services = services;
     this.#controllerStore.promise
       .then((store) => services.lead(planted.controllerStore?.(store) ?? store))
@@ -248,7 +255,9 @@ export class SimMachine {
       onEnd: (end) => onEnd(this, end),
       onStoreFailure: (_storage, cause) => queue.throwSoon(cause),
       onEngineTime: () => undefined,
-      onChange: () => undefined,
+      onChange: (view, before) => {
+        if (before !== undefined) for (const listener of this.#viewListeners) listener(view, before);
+      },
       onController: this.#controllerStore.resolve,
       onCondition: () => undefined,
       onDrained: (worker) => this.workers?.endLent(worker, { isDrained: true }),

@@ -257,10 +257,7 @@ export class SimMachines {
       () =>
         one.requests > 0 || isRunning() || this.live.some(({ loans }) => loans.hasWorkerOf(one)),
     );
-    if (services !== undefined) {
-      services.isLeading = false;
-      await services.close();
-    }
+    if (services !== undefined) await services.close();
     one.relaunchMs = restartAfterMs;
     await machine.leave();
     if (lifetime.isAlive) this.#replace(one, restartAfterMs, false);

@@ -1,32 +1,19 @@
 /**
- * The services of `packages/control` on one simulated machine.
+ * The services of `main` on one simulated machine: the server's own lists, on simulated ports.
  */
 import {
-  AssignedRuns,
-  Assigner,
-  BatchWriter,
   Calls,
-  Catalog,
   type ControlCluster,
   type ControlPorts,
-  DurableQueue,
-  InvocationService,
   type Machines,
-  RemoteRuns,
-  RunDirectory,
-  RunReporter,
-  Schedules,
-  Triggers,
+  makeSpaceControl,
+  ServiceList,
+  type SpaceControl,
+  termStore,
 } from '@stormglass/control';
 import { MAIN_SPACE } from '@stormglass/core';
-import {
-  CONTROLLER,
-  INVOCATIONS_MAX,
-  type Machine,
-  type ReadyMachine,
-  type Store,
-} from '@stormglass/runtime';
-import { NO_ENDPOINTS, NO_SECRETS, NO_SIGNATURES } from './sim-control-ports.ts';
+import { CONTROLLER, type Machine, type ReadyMachine, type Store } from '@stormglass/runtime';
+import { NO_CIPHER, NO_ENDPOINTS, NO_SECRETS, NO_SIGNATURES } from './sim-control-ports.ts';
 import { SimRunHistory } from './sim-history.ts';
 import type { SimLinksPort } from './sim-machine-links.ts';
 
@@ -35,150 +22,88 @@ export interface SimServicesOptions {
   readonly machine: Machine;
   readonly ready: ReadyMachine;
   readonly links: SimLinksPort;
+  readonly onChange: Machines['onChange'];
   readonly isStopping: () => boolean;
 }
 
-function make(
-  cluster: ControlCluster,
-  machines: Machines,
-  signal: AbortSignal,
-  onOwn?: (record: any) => void,
-) {
-  const { ports } = cluster;
-  const { onBug, nowMs } = ports;
-  const scope = { timers: ports.timers, signal };
-  const catalog = new Catalog(cluster);
-  const history = new SimRunHistory({
-    store: cluster.ownStore,
-    timers: ports.timers,
-    codec: ports.codecOf(String),
-    onRecorded: (ids) => invocations.release(ids),
-  });
-  const assigner = onOwn ? undefined : new Assigner(machines, scope, () => false);
-  const queue = new DurableQueue(cluster, scope, INVOCATIONS_MAX, assigner);
-  const remote = onOwn
-    ? undefined
-    : new RemoteRuns({
-        machines,
-        history,
-        queue,
-        onEnded: (id) => runs.onAdded(id),
-        adopt: (...run) => invocations.adopt(...run),
-      });
-  const invocations: InvocationService = new InvocationService({
-    masking: NO_SECRETS,
-    cluster,
-    queue,
-    assigner,
-    machine: onOwn && machines.self,
-    catalog,
-    history,
-    nowMs,
-    onBug,
-    onSettled: (record, isAccepted) => (onOwn ? onOwn(record) : runs.onSettled(record, isAccepted)),
-  });
-  const runs: RunDirectory = new RunDirectory({
-    invocations,
-    remote,
-    history,
-    log: { trace: () => [] },
-    store: cluster.ownStore,
-    turns: ports.turns,
-    pinsMax: undefined,
-    epochMs: 0,
-    whenLogged: async () => undefined,
-    onBug,
-  });
-  const triggers = new Triggers({ cluster, catalog, endpoints: NO_ENDPOINTS });
+export interface Services extends SpaceControl {
+  readonly cluster: ControlCluster;
+}
+
+const nothing = (): undefined => undefined;
+
+function machinesOf({ ports, machine, ready, links, ...own }: SimServicesOptions): Machines {
+  const { view, hasLease, waits, isRunning, isIsolated } = machine;
   return {
-    cluster,
-    catalog,
-    history,
-    remote,
-    invocations,
-    runs,
-    triggers,
-    batches: new BatchWriter({ cluster, catalog, triggers }),
+    ...{ view, hasLease, waits, isRunning, isIsolated, ...own },
+    self: ready.id,
+    incarnation: ready.incarnation,
+    isAlone: false,
+    controller: () => view().holders.get(CONTROLLER)?.machine,
+    isLinked: links.isLinked,
+    isQuiet: () => false,
+    backlogBytes: () => 0,
+    peers: links,
+    calls: new Calls(() => ready.id, links, ports),
+    engine: nothing,
+    stop: nothing,
+    kill: nothing,
   };
 }
 
-export type Services = ReturnType<typeof make>;
-
 export class SimServices {
+  readonly all: Services;
   /** Whether the controller's services take requests. */
   isLeading = false;
-  all: Services;
-  readonly own: Services;
-  readonly #life = new AbortController();
-  readonly #machines: Machines;
-  readonly #reporter: RunReporter;
-  #schedules: Schedules | undefined;
+  readonly #ofController: ServiceList;
+  #store: Store | undefined;
+  #isClosed = false;
 
-  constructor({ ports, machine, ready, links, isStopping }: SimServicesOptions) {
-    const { id, incarnation, client, ownStore } = ready;
-    const nothing = (): undefined => undefined;
-    const machines: Machines = {
-      ...machine,
-      self: id,
-      incarnation,
-      onChange: () => nothing,
-      controller: () => machine.view().holders.get(CONTROLLER)?.machine,
-      isLinked: links.isLinked,
-      isQuiet: () => false,
-      backlogBytes: () => 0,
-      peers: links,
-      calls: new Calls(() => id, links, ports),
-      engine: () => ({ kind: 'postgres', version: '', standbys: 0, saveMs: 0 }),
-      isStopping,
-      stop: nothing,
-      kill: nothing,
-    };
-    this.#machines = machines;
-    const { signal } = this.#life;
-    const cluster = {
-      ports,
+  constructor(options: SimServicesOptions) {
+    const { ports, ready } = options;
+    const { client } = ready;
+    const ownStore = termStore(() => this.#store);
+    const cluster: ControlCluster = {
+      ...{ ports, client, ownStore },
       space: MAIN_SPACE,
       gateway: client,
-      client,
       signer: NO_SIGNATURES,
       emit: nothing,
-      ownStore,
-      machines,
+      machines: machinesOf(options),
     };
-    this.own = make(cluster, machines, signal, (record) => {
-      this.#reporter.add(record);
-      this.own.invocations.release([record.id]);
+    const history = new SimRunHistory({
+      store: ownStore,
+      timers: ports.timers,
+      codec: ports.codecOf(String),
+      onRecorded: (ids) => this.all.invocations.release(ids),
     });
-    this.all = this.own;
-    this.#reporter = new RunReporter(
-      machines,
-      this.own.invocations,
-      { timers: ports.timers, signal },
-      ports.onBug,
-    );
-    void new AssignedRuns(machines, client, signal, () => true);
-    this.own.triggers.follow(signal);
+    const control = makeSpaceControl({
+      ...{ cluster, history },
+      masking: NO_SECRETS,
+      cipher: NO_CIPHER,
+      endpoints: NO_ENDPOINTS,
+      settings: [],
+      keepsValues: false,
+      whenAble: () => history.open(),
+      log: { trace: () => [] },
+      epochMs: 0,
+      whenLogged: async () => undefined,
+    });
+    this.all = { ...control, cluster };
+    this.#ofController = new ServiceList([{ stop: () => history.close() }, control.ofController]);
   }
 
-  async lead(ownStore: Store): Promise<void> {
-    const { signal } = this.#life;
-    const all = make({ ...this.own.cluster, ownStore }, this.#machines, signal);
-    this.#schedules = new Schedules(all);
-    await all.cluster.client.whenRegistryIsCurrent();
-    await Promise.all([all.catalog.load(), all.history.open()]);
-    await all.triggers.lead(signal);
-    await all.batches.undoInterrupted(signal);
-    await all.invocations.resume();
-    all.remote?.start(signal);
-    await this.#schedules.start(signal);
-    this.all = all;
-    this.isLeading = !signal.aborted;
+  /** Call when the machine has become the controller. */
+  async lead(store: Store): Promise<void> {
+    this.#store = store;
+    await this.#ofController.start();
+    this.isLeading = !this.#isClosed;
   }
 
   async close(): Promise<void> {
-    await this.#reporter.drain();
-    this.#life.abort();
-    await this.#schedules?.whenStopped();
-    await this.all.history.close();
+    this.#isClosed = true;
+    this.isLeading = false;
+    await this.#ofController.stop();
+    await this.all.ofMachine.stop();
   }
 }

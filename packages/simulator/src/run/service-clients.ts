@@ -108,7 +108,7 @@ export class ServiceClients {
     if (twinBeforeMs !== undefined && machine !== undefined) {
       this.#twins += 1;
       const subject = { what: 'twin', name } as const;
-      twin = this.#ask(machine, (own) => submit(own, step, false), true).then((answer) => {
+      twin = this.#ask(machine, (own) => submit(own, step, false)).then((answer) => {
         const isDone = answer?.ok === true && 'answer' in answer.value;
         const outcome = isDone && answer.value.answer.failure === undefined ? 'ok' : 'unanswered';
         const { nowUs } = queue;
@@ -182,7 +182,7 @@ export class ServiceClients {
     const { machines, queue, record } = this.#options;
     const versions = machines.live.flatMap(({ name, services, serving, machine }) => {
       const isServing = serving !== undefined && machine.hasLease();
-      const version = services && isServing ? copyOf(services.own, step) : undefined;
+      const version = services && isServing ? copyOf(services.all, step) : undefined;
       return version === undefined ? [] : [[name, version] as const];
     });
     record({ kind: 'copies', atUs: queue.nowUs, name: step.name, versions, isLast });
@@ -247,12 +247,11 @@ export class ServiceClients {
   async #ask<Answer>(
     machine: SimMachine,
     send: Send<Answer>,
-    isOwn = false,
   ): Promise<Result<Answer> | undefined> {
     const { queue } = this.#options;
     const request = new MachineRequest(machine, queue);
     const cancel = queue.after(PATIENCE_MS * 1000, request.giveUp);
-    const all = must(machine.services, 'The machines have services')[isOwn ? 'own' : 'all'];
+    const { all } = must(machine.services, 'The machines have services');
     const answer = await Promise.race([
       request.ask(() => send(all).catch((error: unknown) => fail(failureOfRefusal(error)))),
       request.lost,

@@ -8,7 +8,7 @@ import {
   keyValueOf,
   type NamedBody,
 } from '@stormglass/control';
-import { type Result, succeed } from '@stormglass/core';
+import { fail, type Result, succeed } from '@stormglass/core';
 import type { Services } from '../machines/sim-services.ts';
 import { dagOf, definitionOf } from '../schedule/definitions.ts';
 import {
@@ -70,9 +70,30 @@ function versionOfTrigger({ triggers }: Services, name: string): number | null {
   return trigger === undefined ? null : Number(triggers.bodyOf(trigger).arguments?.['workMs']);
 }
 
+/** An API key never changes, so each version is a key of its own. Oldest first. */
+const apiKeysOf = ({ apiKeys }: Services, name: string) =>
+  apiKeys
+    .all()
+    .filter((key) => key.name?.startsWith(`${name} `))
+    .map((key) => ({ id: key.id, version: Number(key.name?.slice(name.length)) }))
+    .toSorted((a, b) => a.version - b.version);
+
+async function removeApiKeys(services: Services, name: string): Promise<Result<unknown>> {
+  let removed: Result<unknown> = fail({ type: 'api-key-not-found', detail: name });
+  for (const { id } of apiKeysOf(services, name)) {
+    removed = await services.apiKeys.remove(id);
+    if (!removed.ok) break;
+  }
+  return removed;
+}
+
 export function change(services: Services, step: ChangeStep): Promise<Result<unknown>> {
   const { triggers, catalog } = services;
   const { name, version } = step;
+  if (step.subject === 'API key')
+    return version === null
+      ? removeApiKeys(services, name)
+      : services.apiKeys.create({ name: `${name} ${version}`, functions: [EFFECT_FUNCTION] });
   if (step.subject === 'trigger')
     return version === null ? triggers.remove(name) : triggers.put(triggerOf(name, version));
   return version === null
@@ -86,6 +107,10 @@ export function copyOf(
   { subject, name }: Pick<ChangeStep, 'subject' | 'name'>,
 ): number | null | undefined {
   if (subject === 'function') return services.catalog.functions.named(name)?.timeoutMs ?? null;
+  if (subject === 'API key')
+    return services.apiKeys.isCurrent
+      ? (apiKeysOf(services, name).at(-1)?.version ?? null)
+      : undefined;
   return services.triggers.isCurrent ? versionOfTrigger(services, name) : undefined;
 }
 

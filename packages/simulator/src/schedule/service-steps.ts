@@ -30,7 +30,7 @@ export interface ScheduleStep {
 }
 
 /** The things of which every machine has a copy. */
-export type Copied = 'trigger' | 'function';
+export type Copied = 'trigger' | 'API key' | 'function';
 
 /** Puts or removes one entry. Only one client names it, with rising versions. */
 export interface ChangeStep {

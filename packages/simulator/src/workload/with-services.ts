@@ -99,7 +99,7 @@ function drawSchedules(
 }
 
 function drawChanges(random: Random, burstsAtMs: readonly number[]): readonly Client[] {
-  const subjects: readonly Copied[] = ['trigger', drawOne(random, ['trigger', 'function'])];
+  const subjects: readonly Copied[] = ['trigger', drawOne(random, ['API key', 'function'])];
   return subjects.map((subject, client) =>
     burstsAtMs.flatMap((atMs, burst) => [
       waitUntil(atMs),

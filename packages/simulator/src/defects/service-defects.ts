@@ -1,0 +1,142 @@
+/**
+ * Defects of the controller's services. Each takes away one of their durable steps, or the wait for it.
+ */
+import type { Store, StoreEntry } from '@stormglass/runtime';
+import type { Plant } from '../cluster/planted.ts';
+import { isServiceRun } from '../schedule/service-steps.ts';
+import type { Defect } from './defect.ts';
+
+const withStore =
+  (replace: (store: Store) => Partial<Store>): Plant =>
+  () => ({ controllerStore: (store) => ({ ...forwarding(store), ...replace(store) }) });
+
+const forwarding = (store: Store): Store => ({
+  load: (key) => store.load(key),
+  save: (entries, removed) => store.save(entries, removed),
+  remove: (keys) => store.remove(keys),
+  scan: (range) => store.scan(range),
+  count: (prefix) => store.count(prefix),
+  bytes: () => store.bytes(),
+  close: () => store.close(),
+});
+
+const isOfQueue = ({ key }: StoreEntry): boolean => key.startsWith('accepted/');
+const isMark = ({ key }: StoreEntry): boolean => key.startsWith('schedule/');
+
+const answersFirst = withStore((store) => ({
+  save: async (entries, removed) => {
+    const saved = store.save(entries, removed);
+    if (entries.every(isOfQueue)) saved.catch(() => undefined);
+    else await saved;
+  },
+}));
+
+const withoutQueue = withStore((store) => ({
+  scan: async (range) => (await store.scan(range)).filter((entry) => !isOfQueue(entry)),
+}));
+
+const marksLater = withStore((store) => ({
+  save: async (entries, removed) => {
+    if (!entries.some(isOfQueue) || !entries.some(isMark)) return store.save(entries, removed);
+    await store.save(entries.filter(isOfQueue), removed);
+    return store.save(entries.filter(isMark));
+  },
+}));
+
+/** The first mark that a controller saves is its last, since that save never ends. */
+const stuckAfterTakeOver = withStore((store) => {
+  let hasFoundMarks = false;
+  return {
+    scan: async (range) => {
+      const found = await store.scan(range);
+      hasFoundMarks ||= found.some(isMark);
+      return found;
+    },
+    save: (entries, removed) =>
+      hasFoundMarks && entries.some(isMark)
+        ? new Promise(() => undefined)
+        : store.save(entries, removed),
+  };
+});
+
+const withoutIntent = withStore((store) => ({
+  load: async (key) => (key === 'copy' ? undefined : store.load(key)),
+}));
+
+/** Each machine records the answer under a key of its own. */
+const keyOfMachine: Plant = () => ({
+  machine: (options, create) => {
+    const { ports, address } = options;
+    const send: typeof ports.transport.send = (to, message) => {
+      const isOfService = message.type === 'scheduler.invoke' && isServiceRun(message.invocation);
+      if (!isOfService || message.identity === undefined) return ports.transport.send(to, message);
+      const identity = { ...message.identity, key: `${message.identity.key} on ${address}` };
+      return ports.transport.send(to, { ...message, identity });
+    };
+    return create({ ...options, ports: { ...ports, transport: { send } } });
+  },
+});
+
+const sentOnce: Plant = () => ({
+  peers: (peers) => ({
+    ...peers,
+    call: (machine, topic, body) => {
+      const answer = peers.call(machine, topic, body);
+      return /^table\..+\.change$/u.test(topic) ? answer.catch(() => true) : answer;
+    },
+  }),
+});
+
+const ofServices = { level: 'lww', hasMachines: true, hasServices: true, isRare: true } as const;
+
+export const serviceDefects: readonly Defect[] = [
+  {
+    ...ofServices,
+    name: 'early-202',
+    source: 'CTL1',
+    what: 'an invocation is accepted before its record is durable',
+    plant: answersFirst,
+  },
+  {
+    ...ofServices,
+    name: 'forgotten-queue',
+    source: 'CTL1',
+    what: 'a new controller does not resume the accepted invocations',
+    plant: withoutQueue,
+  },
+  {
+    ...ofServices,
+    name: 'key-of-machine',
+    source: 'CTL1',
+    what: 'an accepted invocation has another idempotency key on each machine',
+    plant: keyOfMachine,
+  },
+  {
+    ...ofServices,
+    name: 'late-mark',
+    source: 'CTL2',
+    what: "a due time's mark is saved after the record of its run",
+    plant: marksLater,
+  },
+  {
+    ...ofServices,
+    name: 'stopped-schedule',
+    source: 'CTL2',
+    what: 'a schedule does not go on under the next controller',
+    plant: stuckAfterTakeOver,
+  },
+  {
+    ...ofServices,
+    name: 'change-sent-once',
+    source: 'CTL3',
+    what: "a table's change is not sent again after a link has broken",
+    plant: sentOnce,
+  },
+  {
+    ...ofServices,
+    name: 'forgotten-intent',
+    source: 'CTL4',
+    what: 'a new controller does not undo the batch that was interrupted',
+    plant: withoutIntent,
+  },
+];
