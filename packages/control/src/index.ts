@@ -2,9 +2,11 @@
  * The control plane: the controller's services, and their counterparts on every machine.
  */
 export { BatchIntent } from './batches/batch-intent.ts';
+export type { Batch } from './batches/batch-writer.ts';
 export { BundleImporter } from './batches/bundle-importer.ts';
 export { bundledDag, bundledFunction, bundledTrigger, byName } from './batches/bundled-bodies.ts';
 export { Copies, type Original } from './batches/copies.ts';
+export { changeAdding } from './batches/deploy-history.ts';
 export { withinLimits } from './batches/deploy-notes.ts';
 export { bytesOfKeys, type KeyValue, keyValueOf } from './batches/key-values.ts';
 export { secretsNamedBy } from './batches/secret-names.ts';
@@ -31,6 +33,7 @@ export { JointLog } from './log/joint-log.ts';
 export { ReplacedBudget } from './log/replaced-budget.ts';
 export type { RunSummary } from './log/run-summaries.ts';
 export { Calls } from './ports/calls.ts';
+export type { ValueCipher } from './ports/cipher.ts';
 export type { ControlCluster } from './ports/cluster.ts';
 export type { Endpoints } from './ports/endpoints.ts';
 export {
@@ -56,6 +59,7 @@ export {
   keepIfLater,
   type LatestRuns,
   type RunPage,
+  type RunQueries,
   type TraceText,
 } from './ports/run-history.ts';
 export { within } from './ports/within.ts';
@@ -111,6 +115,7 @@ export { mapInSlices } from './service/map-in-slices.ts';
 export { originOf } from './service/origin.ts';
 export { listening, type Service, ServiceList } from './service/service.ts';
 export { boundReached, boundsOf, SPACE_BOUNDS } from './service/space-bounds.ts';
+export { termStore } from './service/term-store.ts';
 export { refusalDuringUpgrade, upgradeOf } from './service/upgrade.ts';
 export { following, makeSpaceControl, type SpaceControl } from './spaces/space-control.ts';
 export { RECORDS, TABLES } from './tables/all-tables.ts';
@@ -128,6 +133,7 @@ export type { ApiKey, Misses, SecretRecord, Wanted } from './tables/records.ts';
 export { hasRecordsOf, Table, type TableChanges, type TableCluster } from './tables/table.ts';
 export type { Trigger } from './tables/trigger-record.ts';
 export { isApiKeySecret } from './triggers/api-keys.ts';
+export type { NamedBody } from './triggers/check-trigger.ts';
 export {
   ARGUMENTS_BYTES_MAX,
   ARGUMENTS_TOO_LARGE,

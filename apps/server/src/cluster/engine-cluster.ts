@@ -4,7 +4,14 @@
  */
 import { hash, randomBytes } from 'node:crypto';
 import { EventEmitter } from 'node:events';
-import { Calls, EventRouter, JointLog, MachineEnded, type Machines } from '@stormglass/control';
+import {
+  Calls,
+  EventRouter,
+  JointLog,
+  MachineEnded,
+  type Machines,
+  termStore,
+} from '@stormglass/control';
 import { type MachineId, MAIN_SPACE } from '@stormglass/core';
 import { EngineClock, Lending, startMemoryTrimmer, type Tunnels } from '@stormglass/node';
 import {
@@ -22,7 +29,6 @@ import { CannotStart } from '../config/cannot-start.ts';
 import type { Config, EngineConfig } from '../config/config.ts';
 import type { Conditions } from '../data/conditions.ts';
 import { makeScratchFolder, refuseEmbeddedData } from '../data/scratch-folder.ts';
-import { termStore } from '../data/term-store.ts';
 import { createLogWithImages } from '../event-log/cluster-image.ts';
 import { watchBacklog } from './backlog.ts';
 import { announceIn, type Cluster, type ValueChanges } from './cluster.ts';

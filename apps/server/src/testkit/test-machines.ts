@@ -5,7 +5,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { EventRouter, type Machines } from '@stormglass/control';
+import { EventRouter, type Machines, termStore } from '@stormglass/control';
 import { firstNumberOf, MAIN_SPACE } from '@stormglass/core';
 import {
   EngineClock,
@@ -32,7 +32,6 @@ import { nodePorts } from '../cluster/node-ports.ts';
 import { buildApp } from '../compose.ts';
 import { Conditions } from '../data/conditions.ts';
 import { createLogWithImages } from '../event-log/cluster-image.ts';
-import { termStore } from '../data/term-store.ts';
 import { senderTo, TEST_SETTINGS, type TestApp } from './test-app.ts';
 import { testCalls } from './test-calls.ts';
 import { inProcessSupervisor } from './test-cluster.ts';

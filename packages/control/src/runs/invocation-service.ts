@@ -678,9 +678,8 @@ export class InvocationService {
       (startedAtMs - ORDINAL_EPOCH_MS) * 1_000,
     );
     const own = machine === undefined ? 0 : numberOfMachine(machine);
-    this.#lastOrdinal = machine === undefined
-      ? least
-      : Math.ceil((least - own) / ORDINAL_STEP) * ORDINAL_STEP + own;
+    this.#lastOrdinal =
+      machine === undefined ? least : Math.ceil((least - own) / ORDINAL_STEP) * ORDINAL_STEP + own;
     return this.#lastOrdinal;
   }
 

@@ -33,8 +33,10 @@ interface Copied {
   readonly lead: (term: AbortSignal) => Promise<void>;
 }
 
-export interface SpaceControlDependencies
-  extends Pick<RunDirectoryDependencies, 'log' | 'epochMs' | 'whenLogged'> {
+export interface SpaceControlDependencies extends Pick<
+  RunDirectoryDependencies,
+  'log' | 'epochMs' | 'whenLogged'
+> {
   /** Its `ownStore` is not used before `ofController` starts. */
   readonly cluster: ControlCluster;
   readonly history: HistoryPort;
@@ -108,7 +110,11 @@ function makeRunServices(deps: SpaceControlDependencies, catalog: Catalog, signa
     isReady: () => settings.every(({ isCurrent }) => isCurrent),
     queueing: { timers: ports.timers, signal },
   });
-  const queue = new DurableQueue(cluster, { timers: deps.timers ?? ports.timers, signal }, assigner);
+  const queue = new DurableQueue(
+    cluster,
+    { timers: deps.timers ?? ports.timers, signal },
+    assigner,
+  );
   const invocations: InvocationService = new InvocationService({
     ...{ cluster, queue, assigner, machine, catalog, history, masking, nowMs, onBug },
     refusalBySla: deps.refusalBySla,
@@ -163,7 +169,7 @@ export function makeSpaceControl(deps: SpaceControlDependencies): SpaceControl {
     { start: () => Promise.all([deps.whenAble(), catalog.load()]) },
     leading([triggers]),
     leading([apiKeys]),
-    { start: () => batches.undoInterrupted() },
+    { start: (term) => batches.undoInterrupted(term) },
     { start: () => responses.open() },
     { start: () => invocations.resume() },
     placed.onController,

@@ -14,7 +14,7 @@ const PROBE_MS = 250;
 export async function probeCluster({ ownStore, machines }: ControlCluster): Promise<boolean> {
   const serving = machines
     .view()
-  // A machine that drains still has runs and storage nodes.
+    // A machine that drains still has runs and storage nodes.
     .machines.filter(({ id, state }) => state !== 'joining' && id !== machines.self);
   const asked = serving.map(async ({ id }) =>
     machines.calls.call(id, LIST_ASSIGNED, null, Infinity),

@@ -2,7 +2,12 @@
  * The promises of a schedule: each due time runs once, and the schedule goes on after every fault
  * (docs/triggers.md#schedules).
  */
-import { type ControllerSavedEntry, type EffectsEntry, HISTORY_PREFIX, type ServiceCallEntry } from '../history/controller-entries.ts';
+import {
+  type ControllerSavedEntry,
+  type EffectsEntry,
+  HISTORY_PREFIX,
+  type ServiceCallEntry,
+} from '../history/controller-entries.ts';
 import type { SimHistory } from '../history/history.ts';
 import type { Scenario } from '../schedule/scenario.ts';
 import { dueNameOf, type ScheduleStep } from '../schedule/service-steps.ts';

@@ -1,6 +1,7 @@
 /**
  * Defects of the controller's services. Each takes away one of their durable steps, or the wait for it.
  */
+import { termStore } from '@stormglass/control';
 import type { Store, StoreEntry } from '@stormglass/runtime';
 import type { Plant } from '../cluster/planted.ts';
 import { isServiceRun } from '../schedule/service-steps.ts';
@@ -8,17 +9,7 @@ import type { Defect } from './defect.ts';
 
 const withStore =
   (replace: (store: Store) => Partial<Store>): Plant =>
-  () => ({ controllerStore: (store) => ({ ...forwarding(store), ...replace(store) }) });
-
-const forwarding = (store: Store): Store => ({
-  load: (key) => store.load(key),
-  save: (entries, removed) => store.save(entries, removed),
-  remove: (keys) => store.remove(keys),
-  scan: (range) => store.scan(range),
-  count: (prefix) => store.count(prefix),
-  bytes: () => store.bytes(),
-  close: () => store.close(),
-});
+  () => ({ controllerStore: (store) => ({ ...termStore(() => store), ...replace(store) }) });
 
 const isOfQueue = ({ key }: StoreEntry): boolean => key.startsWith('accepted/');
 const isMark = ({ key }: StoreEntry): boolean => key.startsWith('schedule/');
@@ -43,7 +34,7 @@ const marksLater = withStore((store) => ({
   },
 }));
 
-/** The first mark that a controller saves is its last, since that save never ends. */
+/** A controller that has found marks never finishes the save of another. */
 const stuckAfterTakeOver = withStore((store) => {
   let hasFoundMarks = false;
   return {

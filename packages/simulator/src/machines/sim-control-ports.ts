@@ -1,7 +1,13 @@
 /**
  * The ports of `packages/control` on a simulated machine, but for its links and its history.
  */
-import type { ControlCluster, ControlPorts, Endpoints, RunMasking, ValueCipher } from '@stormglass/control';
+import type {
+  ControlCluster,
+  ControlPorts,
+  Endpoints,
+  RunMasking,
+  ValueCipher,
+} from '@stormglass/control';
 import { succeed } from '@stormglass/core';
 import { plainDataCodec, type Random } from '@stormglass/runtime';
 import type { EventQueue } from '../world/event-queue.ts';

@@ -256,7 +256,8 @@ export class SimMachine {
       onStoreFailure: (_storage, cause) => queue.throwSoon(cause),
       onEngineTime: () => undefined,
       onChange: (view, before) => {
-        if (before !== undefined) for (const listener of this.#viewListeners) listener(view, before);
+        if (before !== undefined)
+          for (const listener of this.#viewListeners) listener(view, before);
       },
       onController: this.#controllerStore.resolve,
       onCondition: () => undefined,

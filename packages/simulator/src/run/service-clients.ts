@@ -152,7 +152,9 @@ export class ServiceClients {
   }
 
   #untilRuns(holds: (runs: readonly RunRecord[]) => boolean): Promise<void> {
-    return this.#until(async ({ runs }) => holds((await runs.list({ targets: [] }, KEYS_MAX)).runs));
+    return this.#until(async ({ runs }) =>
+      holds((await runs.list({ targets: [] }, KEYS_MAX)).runs),
+    );
   }
 
   /** Gives up silently, since the checks say what is missing. */
@@ -244,10 +246,7 @@ export class ServiceClients {
     return answer?.ok === true ? answer.value : undefined;
   }
 
-  async #ask<Answer>(
-    machine: SimMachine,
-    send: Send<Answer>,
-  ): Promise<Result<Answer> | undefined> {
+  async #ask<Answer>(machine: SimMachine, send: Send<Answer>): Promise<Result<Answer> | undefined> {
     const { queue } = this.#options;
     const request = new MachineRequest(machine, queue);
     const cancel = queue.after(PATIENCE_MS * 1000, request.giveUp);
