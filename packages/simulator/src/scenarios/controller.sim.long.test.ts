@@ -57,7 +57,8 @@ test('C7: accepted invocations and due times take effect once and are found, alt
   const { history, faults } = await play([...lanes, [ticks]], [crash], { steerMachines });
   expect(faults.get('machine crash')).toBe(1);
   expect(history.filter((entry) => entry.kind === 'looked-up' && entry.isLast)).toHaveLength(200);
-  expect(listed).toEqual({ runs: 200, machines: 3 });
+  // The crashed machine's successor has a number of its own.
+  expect(listed).toEqual({ runs: 200, machines: 4 });
 });
 
 test('C8: no machine runs a function that was replaced, renamed or deleted, also while one dies', async () => {

@@ -135,7 +135,7 @@ describe('a machine dies', () => {
 test('C5: of two writes with one tag, through two machines, one succeeds', async () => {
   const races = Array.from({ length: 4 }, (_, client) =>
     Array.from({ length: 50 }, (_unused, round): ClientStep => {
-      const values = [`left ${round}`, `right ${round}`];
+      const values = [`left ${client}.${round}`, `right ${client}.${round}`];
       return { do: 'race', key: `raced${client}`, values };
     }),
   );
