@@ -5,9 +5,17 @@
 import { randomUUID } from 'node:crypto';
 import type { Server } from 'node:http';
 import type { RuntimeEvent } from '@stormglass/contract';
-import { following, type Service, ServiceList } from '@stormglass/control';
+import {
+  Autoscaler,
+  following,
+  MachineScaling,
+  type ScalingClock,
+  type Service,
+  ServiceList,
+} from '@stormglass/control';
 import { MAIN_SPACE } from '@stormglass/core';
 import type { Timers } from '@stormglass/runtime';
+import type { FastifyInstance } from 'fastify';
 import type { Logger } from 'pino';
 import { SignIns } from './access/sign-ins.ts';
 import type { FunctionAnalyzer } from './catalog/function-analyzer.ts';
@@ -15,9 +23,11 @@ import { ClassHooks } from './class/class-hooks.ts';
 import { Classroom } from './class/classroom.ts';
 import { Cipher } from './cluster/cipher.ts';
 import type { Cluster } from './cluster/cluster.ts';
-import { addEndpointsApp, ownEndpointsPort } from './endpoints/add-endpoints.ts';
+import { Compactions } from './cluster/compactions.ts';
+import { systemScalingClock } from './cluster/node-ports.ts';
 import type { ProxySettings } from './config/config.ts';
 import type { TelemetrySettings } from './config/telemetry-settings.ts';
+import { addEndpointsApp, ownEndpointsPort } from './endpoints/add-endpoints.ts';
 import { type DestinationOf, destinationsOf } from './forwarding/destination.ts';
 import type { HistorySettings } from './history/history-service.ts';
 import type { HistoryThread } from './history/history-thread.ts';
@@ -25,9 +35,9 @@ import { addEndpoint, type Endpoint } from './http/endpoint.ts';
 import { LessonStore } from './lessons/lesson-store.ts';
 import { Solutions } from './lessons/solutions.ts';
 import { liveStream } from './live/socket.ts';
+import { makeApp } from './make-app.ts';
 import type { AnswerCounts } from './metrics/answer-counts.ts';
 import { Metrics } from './metrics/metrics.ts';
-import { Compactions } from './cluster/compactions.ts';
 import { MachineHistory } from './outages/machine-history.ts';
 import { connectOutbound } from './outbound/connect-outbound.ts';
 import { ServerOutbound } from './outbound/server-outbound.ts';
@@ -41,12 +51,11 @@ import {
   cachedKeysRoute,
   clusterHistoryRoute,
   clusterRoutes,
-  compactionRoute,
   clusterStatusRoute,
+  compactionRoute,
 } from './routes/cluster.ts';
 import { copyRoute } from './routes/copies.ts';
 import { dagRoutes } from './routes/dags.ts';
-import { deletedRoute } from './routes/versions.ts';
 import { eventRoutes } from './routes/events.ts';
 import { exampleRoutes } from './routes/examples.ts';
 import { functionRoutes } from './routes/functions.ts';
@@ -59,8 +68,8 @@ import { keyLookupRoute } from './routes/key-lookups.ts';
 import { keyReplicaRoutes } from './routes/key-replicas.ts';
 import { keyRoutes } from './routes/keys.ts';
 import { leadRoutes } from './routes/lead.ts';
-import { meRoutes, personalLinkRoutes } from './routes/me.ts';
 import { lessonRoutes } from './routes/lessons.ts';
+import { meRoutes, personalLinkRoutes } from './routes/me.ts';
 import { addOpenApi } from './routes/openapi.ts';
 import { peopleRoutes } from './routes/people.ts';
 import { questionRoutes } from './routes/questions.ts';
@@ -72,15 +81,11 @@ import { exportSpaces } from './routes/spaces-export.ts';
 import { spaceRoutes } from './routes/spaces.ts';
 import { trafficOverviewRoute, trafficRoute } from './routes/traffic.ts';
 import { triggerRoutes } from './routes/triggers.ts';
-import { Autoscaler } from './scaling/autoscaler.ts';
-import { MachineScaling } from './scaling/machine-scaling.ts';
-import type { ScalingClock } from './scaling/scaling-clock.ts';
+import { deletedRoute } from './routes/versions.ts';
 import { clusterStatusIn } from './spaces/cluster-status.ts';
 import { outboundSettingsOf } from './spaces/outbound-settings.ts';
 import { SpaceDirectory } from './spaces/space-directory.ts';
 import type { EndpointsAccess } from './triggers/endpoints-access.ts';
-import type { FastifyInstance } from 'fastify';
-import { makeApp } from './make-app.ts';
 
 declare module 'fastify' {
   interface FastifyInstance {
@@ -161,7 +166,11 @@ export const countEvents = (
   });
 
 /** Creates the services behind the routes, without starting them. */
-function makeContext(dependencies: AppDependencies, endpoints: EndpointsAccess): ServerContext {
+function makeContext(
+  dependencies: AppDependencies,
+  scaling: MachineScaling,
+  endpoints: EndpointsAccess,
+): ServerContext {
   const { cluster, analyzeFunction, loadBuilder, logger, security, history } = dependencies;
   const { metrics = new Metrics(dependencies.answers), nowMs = cluster.ports.nowMs } = dependencies;
   const onBug = (err: unknown): void => {
@@ -186,6 +195,7 @@ function makeContext(dependencies: AppDependencies, endpoints: EndpointsAccess):
       endpoints,
       cipher,
       metrics,
+      scaling,
       logger,
       nowMs,
       timers: dependencies.timers,
@@ -299,12 +309,17 @@ async function makeTelemetry(
 }
 
 /** The services that exist once in the server, beside those that all routes get. */
-async function makeParts(app: FastifyInstance, context: ServerContext, deps: AppDependencies) {
-  const { cluster, metrics, nowMs } = context;
+async function makeParts(
+  app: FastifyInstance,
+  context: ServerContext,
+  scaling: MachineScaling,
+  deps: AppDependencies,
+) {
+  const { cluster, metrics } = context;
   const { logger, security } = deps;
   const stopCounting = deps.metrics ? undefined : countEvents(cluster, metrics, logger);
   const machineHistory = deps.machineHistory ?? new MachineHistory(context);
-  metrics.scaling = new MachineScaling(deps);
+  metrics.watchScaling(scaling);
   const telemetry = deps.telemetry && (await makeTelemetry(context, deps.telemetry, logger));
   const outbound = new ServerOutbound({
     proxies: deps.proxies,
@@ -312,11 +327,10 @@ async function makeParts(app: FastifyInstance, context: ServerContext, deps: App
     settingsOf: (space) => outboundSettingsOf(context.spaces, space),
     onBug: cluster.ports.onBug,
   });
-  const { warn } = cluster.ports;
   return {
     ...{ stopCounting, machineHistory, telemetry, outbound },
     classroom: new Classroom({ ...context, ownerSecret: security.ownerSecret, server: app.server }),
-    autoscaler: new Autoscaler({ cluster, own: metrics.scaling, wallMs: nowMs, warn }),
+    autoscaler: new Autoscaler({ cluster, own: scaling }),
     compactions: makeCompactions(context, logger),
   };
 }
@@ -382,7 +396,7 @@ function servicesOfController(
     { stop: () => cluster.client.outbound.close() },
     { stop: () => stopExport?.() },
     { stop: () => classroom.shutDown() },
-    { start: (term) => autoscaler.start(term), stop: () => autoscaler.close() },
+    { start: (term) => autoscaler.start(term) },
     { start: () => compactions.watch(), stop: () => compactions.close() },
   ];
 }
@@ -391,11 +405,17 @@ function servicesOfController(
 export async function buildApp(dependencies: AppDependencies): Promise<FastifyInstance> {
   const { cluster, security } = dependencies;
   const { app, codec, addLastRoutes } = makeApp(dependencies);
-  const context = makeContext(dependencies, dependencies.endpoints ?? ownEndpointsPort(app));
+  const clock = dependencies.scalingClock ?? systemScalingClock;
+  const scaling = new MachineScaling({ ...dependencies, clock });
+  const context = makeContext(
+    dependencies,
+    scaling,
+    dependencies.endpoints ?? ownEndpointsPort(app),
+  );
   const { spaces, signIns } = context;
   // Any machine may be the next controller, and starting this thread is most of that one's work.
   if (dependencies.history !== undefined) context.history.prepare();
-  const parts = await makeParts(app, context, dependencies);
+  const parts = await makeParts(app, context, scaling, dependencies);
   const ofMachine = new ServiceList(servicesOfMachine(context, parts));
   // A machine is a member by now, and the controller's changes wait for its answer.
   await ofMachine.start();

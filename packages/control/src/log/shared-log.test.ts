@@ -1,8 +1,10 @@
-import { PeerUnreachable } from '@stormglass/control';
-import type { PeerHandler } from '@stormglass/node';
+import { Calls } from '../ports/calls.ts';
+import { type PeerHandler, PeerUnreachable } from '../ports/peers.ts';
 import type { ClusterView } from '@stormglass/runtime';
 import { expect, test } from 'vitest';
 import * as z from 'zod';
+import { makeTestPorts } from '../testkit/test-ports.ts';
+import { topicsOfSharedLog } from '../protocol/shared-log-topics.ts';
 import { SharedLog } from './shared-log.ts';
 
 function makeMachines() {
@@ -26,7 +28,11 @@ function makeMachines() {
       },
     };
     const view = () => ({ machines: [...members].map((id) => ({ id })) }) as unknown as ClusterView;
-    return new SharedLog({ self, view, peers }, { name: 'log', schema, entriesMax: 3 });
+    return new SharedLog(
+      { self, view, calls: new Calls(() => self, peers, makeTestPorts().ports) },
+      topicsOfSharedLog('log', schema),
+      3,
+    );
   };
   return { start, members };
 }
