@@ -1,12 +1,12 @@
 /**
- * The simulator: a whole cluster from one seed, with the production roles, in Node or in a page.
+ * The simulator: a whole cluster from one seed, with the production roles, in Node or in a page. Machines
+ * have an entry of their own, so that no page loads `packages/control`.
  */
 export { placeAsPlanned } from './cluster/planned-placement.ts';
 export type { Planted } from './cluster/planted.ts';
 export { SimCluster } from './cluster/sim-cluster.ts';
 export type { Steering } from './cluster/sim-environment.ts';
 export { lacksReplicas, replicaSteering, withCollected } from './cluster/steered-replicas.ts';
-export { type MachinesHandle, runMachines } from './run/run-machines.ts';
 export { runSimulation } from './run/run-simulation.ts';
 export {
   CALM_SCENARIO,

@@ -2,6 +2,7 @@
  * The promises of a schedule: each due time runs once, and the schedule goes on after every fault
  * (docs/triggers.md#schedules).
  */
+import { isoTimeOf, parseTime } from '@stormglass/control';
 import {
   type ControllerSavedEntry,
   type EffectsEntry,
@@ -68,14 +69,16 @@ function notGoingOn(
 ): readonly Violation[] {
   const alarm = (kind: string, what: string): Violation => ({ kind, sentence: `${name} ${what}` });
   if (!('everyMs' in due)) return calls.length > 0 ? [] : [alarm('stopped', 'has never run')];
-  const runs = new Map(calls.map(({ scheduledAt = '', run }) => [Date.parse(scheduledAt), run]));
+  const runs = new Map(calls.map(({ scheduledAt = '', run }) => [parseTime(scheduledAt), run]));
   const lastMs = Math.max(...runs.keys());
   const beforeGaps = [...runs].filter(
     ([ms, run]) => ms < lastMs && !runs.has(ms + due.everyMs) && !wasSlow(run, due.everyMs, saves),
   );
   return [
-    ...beforeGaps.map(([ms]) => alarm('skipped', `has skipped the time after ${timeOf(ms)}`)),
-    ...(lastMs > healedAtMs ? [] : [alarm('stopped', `has not run after ${timeOf(healedAtMs)}`)]),
+    ...beforeGaps.map(([ms]) => alarm('skipped', `has skipped the time after ${isoTimeOf(ms)}`)),
+    ...(lastMs > healedAtMs
+      ? []
+      : [alarm('stopped', `has not run after ${isoTimeOf(healedAtMs)}`)]),
   ];
 }
 
@@ -89,5 +92,3 @@ function wasSlow(run: string, everyMs: number, saves: readonly ControllerSavedEn
     saves.some((save) => save.term === accepted.term && save.atUs >= slowUs && hasMark(save))
   );
 }
-
-const timeOf = (ms: number): string => new Date(ms).toISOString();

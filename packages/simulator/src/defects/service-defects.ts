@@ -2,7 +2,7 @@
  * Defects of the controller's services. Each takes away one of their durable steps, or the wait for it.
  */
 import { termStore } from '@stormglass/control';
-import type { Store, StoreEntry } from '@stormglass/runtime';
+import { type Store, type StoreEntry, StoreRefusal } from '@stormglass/runtime';
 import type { Plant } from '../cluster/planted.ts';
 import { isServiceRun } from '../schedule/service-steps.ts';
 import type { Defect } from './defect.ts';
@@ -34,7 +34,7 @@ const marksLater = withStore((store) => ({
   },
 }));
 
-/** A controller that has found marks never finishes the save of another. */
+/** A controller that has found marks saves no further one. */
 const stuckAfterTakeOver = withStore((store) => {
   let hasFoundMarks = false;
   return {
@@ -45,7 +45,7 @@ const stuckAfterTakeOver = withStore((store) => {
     },
     save: (entries, removed) =>
       hasFoundMarks && entries.some(isMark)
-        ? new Promise(() => undefined)
+        ? Promise.reject(new StoreRefusal({ type: 'storage-full', detail: 'Planted.' }))
         : store.save(entries, removed),
   };
 });

@@ -1,7 +1,7 @@
 /**
  * The clients of the controller's services. Each request goes to the controller, as the server forwards it.
  */
-import type { RunRecord, Submission } from '@stormglass/control';
+import { parseTime, type RunRecord, type Submission } from '@stormglass/control';
 import { fail, type InvocationId, must, type Result, succeed, valueOf } from '@stormglass/core';
 import { CONTROLLER, failureOfRefusal } from '@stormglass/runtime';
 import type { RequestedEntry } from '../history/controller-entries.ts';
@@ -143,7 +143,7 @@ export class ServiceClients {
     if (!(await this.#read(async ({ triggers }) => triggers.get(name)))) return;
     const isLateEnough = ({ trigger, arguments: text }: RunRecord): boolean =>
       trigger === name &&
-      (!('everyMs' in due) || Date.parse(/\d{4}-[^"]+Z/u.exec(text)?.[0] ?? '') > healedAtMs);
+      (!('everyMs' in due) || parseTime(/\d{4}-[^"]+Z/u.exec(text)?.[0] ?? '') > healedAtMs);
     await this.#untilRuns((runs) => runs.some(isLateEnough));
     const subject = { client: 0, what: 'unschedule', name } as const;
     await this.#request(subject, ({ triggers }) => triggers.remove(name));

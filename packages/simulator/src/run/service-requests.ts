@@ -5,6 +5,7 @@ import {
   type Batch,
   type BoundRequest,
   changeAdding,
+  isoTimeOf,
   keyValueOf,
   type NamedBody,
 } from '@stormglass/control';
@@ -43,7 +44,7 @@ export const scheduleOf = (
 ): NamedBody => ({
   name,
   function: EFFECT_FUNCTION,
-  schedule: 'everyMs' in due ? due : { at: new Date(nowMs + due.onceInMs).toISOString() },
+  schedule: 'everyMs' in due ? due : { at: isoTimeOf(nowMs + due.onceInMs) },
   arguments: { name, workMs },
   consistency: level,
   enabled: true,

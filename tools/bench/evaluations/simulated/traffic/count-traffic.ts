@@ -2,12 +2,8 @@
  * Counts the messages and the engine's statements that calls cause in a calm cluster of machines.
  */
 import { must } from '@stormglass/core';
-import {
-  CALM_SCENARIO,
-  type MachinesHandle,
-  runMachines,
-  type Scenario,
-} from '@stormglass/simulator';
+import { CALM_SCENARIO, type Scenario } from '@stormglass/simulator';
+import { type MachinesHandle, runMachines } from '@stormglass/simulator/machines';
 import { get, merge, put } from '@stormglass/simulator/script';
 
 export const LOADS = ['idle', 'read', 'write', 'write 3 keys', 'hot counter'] as const;
