@@ -1,6 +1,6 @@
 /**
- * The services of the controller on real machines, with their history, routes and endpoints. The simulator has
- * their rules (packages/simulator/src/scenarios/controller.sim.long.test.ts).
+ * The services of the controller on real machines, with their history, routes and endpoints.
+ * The simulator has their rules (packages/simulator/src/scenarios/controller.sim.long.test.ts).
  */
 import { expect, test } from '@playwright/test';
 import {

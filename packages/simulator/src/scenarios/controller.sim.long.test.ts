@@ -118,3 +118,55 @@ test.each([1, 2, 3, 4, 5, 6, 7, 8])(
     );
   },
 );
+
+test('a batch whose undoing a full engine has refused is undone when there is room', async () => {
+  const batchOf = (version: number): ClientStep => ({
+    do: 'batch',
+    name: 'b',
+    version,
+    endsWith: 'history',
+  });
+  const waitUntil = (durationMs: number): ClientStep => ({
+    do: 'wait',
+    durationMs,
+    isFromStart: true,
+  });
+  const full: MachineFault = {
+    ...{ id: 'full', host: 'h1', atMs: 1_000, durationMs: 2_000 },
+    ...{ kind: 'engine', manner: 'full', hitsAll: true, share: 1, lateMs: 0 },
+    aim: { moment: 'committed', count: 3, at: 'controller' },
+  };
+  const { history } = await play(
+    [[batchOf(1), waitUntil(1_100), batchOf(2), waitUntil(4_000)]],
+    [full],
+  );
+  expect(history).toContainEqual(expect.objectContaining({ version: 2, outcome: 'storage-full' }));
+});
+
+test('a schedule skips no time because a machine that drains has held up its run', async () => {
+  const due = { everyMs: 1_000 };
+  const ticks: ClientStep = { do: 'schedule', name: 'tick', level: 'lww', workMs: 200, due };
+  const steerMachines = async ({ machines, queue }: MachinesHandle): Promise<void> => {
+    const isRunner = (one: (typeof machines.serving)[number]): boolean =>
+      one !== machines.holderOf(CONTROLLER) && one.serving!.client.unansweredInvocations > 0;
+    while (!machines.serving.some(isRunner)) await queue.wait(10);
+    const { host } = machines.serving.find(isRunner)!;
+    machines.drain(host, 0);
+    await queue.wait(100);
+    machines.pause(host, 2_500);
+    await queue.wait(6_000);
+  };
+  // This keeps the controller busy, so that another machine gets the due times.
+  const busy: ClientStep = {
+    do: 'accept',
+    name: 'busy',
+    level: 'lww',
+    workMs: 5_000,
+    hasKey: false,
+  };
+  const { history } = await play([[busy, ticks]], [], { steerMachines });
+  const timesMs = history.flatMap((entry) =>
+    entry.kind === 'service-call' && entry.scheduledAt ? Date.parse(entry.scheduledAt) : [],
+  );
+  expect(timesMs).toEqual(timesMs.map((_, at) => timesMs[0]! + at * due.everyMs));
+});
