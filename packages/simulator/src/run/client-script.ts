@@ -42,6 +42,7 @@ import type {
 } from '../schedule/scenario.ts';
 import type { WaitedEntry } from '../history/service-entries.ts';
 import { dagOf, definitionOf } from '../schedule/definitions.ts';
+import type { ServiceStep } from '../schedule/service-steps.ts';
 import { tryOf } from '../schedule/tries.ts';
 import type { EventQueue } from '../world/event-queue.ts';
 import type { SimEventLog } from '../world/sim-event-sink.ts';
@@ -81,6 +82,8 @@ export interface ClientCluster extends Pick<SimCluster, 'leftovers' | 'probeCach
   readonly entrances: () => readonly { readonly name: string; readonly client: ClientGateway }[];
   /** The user keys in the engine, if there is one. */
   readonly inEngine?: () => Promise<ReadonlyMap<Key, Capsule>>;
+  /** Only machines have the controller's services. */
+  readonly serve?: (client: number, step: ServiceStep) => Promise<void>;
   readonly network: Pick<SimCluster['network'], 'hold' | 'cut' | 'heal'>;
 }
 
@@ -327,6 +330,9 @@ export class ClientScripts {
       case 'crash-storage':
         this.#options.cluster.crashStorage(step.storage, step.restartAfterMs);
         break;
+      default:
+        assert(this.#options.cluster.serve !== undefined, 'The cluster has services');
+        await this.#options.cluster.serve(client, step);
     }
   }
 

@@ -1,0 +1,111 @@
+/**
+ * The services of `main` on one simulated machine: the server's own lists, on simulated ports.
+ */
+import {
+  Calls,
+  type ControlCluster,
+  type ControlPorts,
+  type Machines,
+  makeSpaceControl,
+  NO_DISK,
+  ServiceList,
+  type SpaceControl,
+  termStore,
+} from '@stormglass/control';
+import { MAIN_SPACE } from '@stormglass/core';
+import { CONTROLLER, type Machine, type ReadyMachine, type Store } from '@stormglass/runtime';
+import { NO_CIPHER, NO_ENDPOINTS, NO_SECRETS, NO_SIGNATURES } from './sim-control-ports.ts';
+import { SimRunHistory } from './sim-history.ts';
+import type { SimLinksPort } from './sim-machine-links.ts';
+
+export interface SimServicesOptions {
+  readonly ports: ControlPorts;
+  readonly machine: Machine;
+  readonly ready: ReadyMachine;
+  readonly links: SimLinksPort;
+  readonly onChange: Machines['onChange'];
+  readonly isStopping: () => boolean;
+}
+
+export interface Services extends SpaceControl {
+  readonly cluster: ControlCluster;
+}
+
+const nothing = (): undefined => undefined;
+
+function machinesOf({ ports, machine, ready, links, ...own }: SimServicesOptions): Machines {
+  const { view, hasLease, waits, isRunning, isIsolated } = machine;
+  return {
+    ...{ view, hasLease, waits, isRunning, isIsolated, ...own },
+    self: ready.id,
+    incarnation: ready.incarnation,
+    isAlone: false,
+    controller: () => view().holders.get(CONTROLLER)?.machine,
+    isLinked: links.isLinked,
+    isQuiet: () => false,
+    backlogBytes: () => 0,
+    peers: links,
+    calls: new Calls(() => ready.id, links, ports),
+    engine: nothing,
+    stop: nothing,
+    kill: nothing,
+  };
+}
+
+export class SimServices {
+  readonly all: Services;
+  /** Whether the controller's services take requests. */
+  isLeading = false;
+  readonly #ofController: ServiceList;
+  #store: Store | undefined;
+  #isClosed = false;
+
+  constructor(options: SimServicesOptions) {
+    const { ports, ready } = options;
+    const { client } = ready;
+    const ownStore = termStore(() => this.#store);
+    const cluster: ControlCluster = {
+      ...{ ports, client, ownStore },
+      space: MAIN_SPACE,
+      gateway: client,
+      signer: NO_SIGNATURES,
+      emit: nothing,
+      disk: NO_DISK,
+      machines: machinesOf(options),
+    };
+    const history = new SimRunHistory({
+      store: ownStore,
+      timers: ports.timers,
+      codec: ports.codecOf(String),
+      onRecorded: (ids) => this.all.invocations.release(ids),
+    });
+    const control = makeSpaceControl({
+      ...{ cluster, history },
+      masking: NO_SECRETS,
+      cipher: NO_CIPHER,
+      endpoints: NO_ENDPOINTS,
+      settings: [],
+      keepsValues: false,
+      whenAble: () => history.open(),
+      log: { trace: () => [] },
+      epochMs: 0,
+      whenLogged: async () => undefined,
+    });
+    this.all = { ...control, cluster };
+    this.#ofController = new ServiceList([{ stop: () => history.close() }, control.ofController]);
+  }
+
+  /** Call when the machine has become the controller. */
+  async lead(store: Store): Promise<void> {
+    this.#store = store;
+    await this.#ofController.start();
+    this.isLeading = !this.#isClosed;
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    this.isLeading = false;
+    await this.#ofController.stop();
+    await this.all.ofMachine.stop();
+  }
+}
