@@ -175,7 +175,7 @@ export function makeSpaceControl(deps: SpaceControlDependencies): SpaceControl {
     { start: () => Promise.all([deps.whenAble(), catalog.load()]) },
     leading([triggers]),
     leading([apiKeys]),
-    { start: () => batches.undoInterrupted() },
+    { start: (term) => batches.undoInterrupted(term) },
     { start: () => responses.open() },
     { start: () => invocations.resume() },
     placed.onController,
