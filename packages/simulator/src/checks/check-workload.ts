@@ -12,6 +12,7 @@ import { checkFlows } from './check-flows.ts';
 import { findViolations } from './check-history.ts';
 import { checkLists } from './check-lists.ts';
 import { checkLiveness } from './check-liveness.ts';
+import { checkNotes } from './check-notes.ts';
 import { checkSchedules } from './check-schedules.ts';
 import { checkSpace } from './check-space.ts';
 import { withNestedSessions } from './nested-sessions.ts';
@@ -39,6 +40,7 @@ const violationsOfKept = (history: SimHistory, scenario: Scenario): readonly Vio
   ...checkSpace(history, scenario),
   ...checkAccepted(history),
   ...checkSchedules(history, scenario),
+  ...checkNotes(history, scenario),
   ...checkCopies(history),
   ...checkBatches(history),
 ];

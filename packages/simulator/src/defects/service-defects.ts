@@ -78,6 +78,21 @@ const sentOnce: Plant = () => ({
   }),
 });
 
+const withoutRecords =
+  (prefix: string): Plant =>
+  () => ({
+    engine: (engine) => ({
+      ...engine,
+      save: (batches) =>
+        engine.save(
+          batches.map((batch) => ({
+            ...batch,
+            entries: batch.entries.filter(({ key }) => !key.startsWith(prefix)),
+          })),
+        ),
+    }),
+  });
+
 const ofServices = { level: 'lww', hasMachines: true, hasServices: true, isRare: true } as const;
 
 export const serviceDefects: readonly Defect[] = [
@@ -129,5 +144,26 @@ export const serviceDefects: readonly Defect[] = [
     source: 'SVC4',
     what: 'a new controller does not undo the batch that was interrupted',
     plant: withoutIntent,
+  },
+  {
+    ...ofServices,
+    name: 'lost-note',
+    source: 'SVC7',
+    what: "a start's note is only in the memory of its storage node",
+    plant: withoutRecords('!note/main/start/'),
+  },
+  {
+    ...ofServices,
+    name: 'lost-change',
+    source: 'SVC8',
+    what: "a change's note is only in the memory of its storage node",
+    plant: withoutRecords('!note/main/change/'),
+  },
+  {
+    ...ofServices,
+    name: 'forgotten-watch',
+    source: 'SVC8',
+    what: 'a storage node that is taken over watches no prefix',
+    plant: withoutRecords('!watches/'),
   },
 ];

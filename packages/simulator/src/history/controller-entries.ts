@@ -3,13 +3,21 @@
  * of what machines copy, and batches.
  */
 import type { Failure, InvocationId, Key } from '@stormglass/core';
+import type { NoteStep } from '../schedule/note-steps.ts';
 
 /** A request to the services has ended. */
 export interface RequestedEntry {
   readonly kind: 'requested';
   readonly atUs: number;
   /** The `do` of its step, or `twin` for the synchronous call beside an accepted one. */
-  readonly what: 'accept' | 'twin' | 'schedule' | 'unschedule' | 'change' | 'batch';
+  readonly what:
+    | 'accept'
+    | 'twin'
+    | 'schedule'
+    | 'unschedule'
+    | 'change'
+    | 'batch'
+    | NoteStep['do'];
   readonly name: string;
   /** `unanswered`: the controller was lost, and the request may have taken effect. */
   readonly outcome: 'ok' | 'unanswered' | Failure['type'];

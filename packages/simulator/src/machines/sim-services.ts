@@ -6,6 +6,8 @@ import {
   type ControlCluster,
   type ControlPorts,
   type Machines,
+  deliverNotes,
+  type InSpace,
   makeSpaceControl,
   NO_DISK,
   ServiceList,
@@ -92,7 +94,13 @@ export class SimServices {
       whenLogged: async () => undefined,
     });
     this.all = { ...control, cluster };
-    this.#ofController = new ServiceList([{ stop: () => history.close() }, control.ofController]);
+    // Other spaces have no services here, and their functions start nothing.
+    const inMain: InSpace = (_space, work) => work(control.noteRuns).then(() => true);
+    this.#ofController = new ServiceList([
+      { stop: () => history.close() },
+      control.ofController,
+      { start: (term) => deliverNotes(cluster, inMain, term) },
+    ]);
   }
 
   /** Call when the machine has become the controller. */

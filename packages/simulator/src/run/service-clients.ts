@@ -4,11 +4,13 @@
 import { parseTime, type RunRecord, type Submission } from '@stormglass/control';
 import { fail, type InvocationId, must, type Result, succeed, valueOf } from '@stormglass/core';
 import { CONTROLLER, failureOfRefusal } from '@stormglass/runtime';
+import { violationsOfNotes } from '../checks/check-notes.ts';
 import type { RequestedEntry } from '../history/controller-entries.ts';
 import type { HistoryEntry } from '../history/history.ts';
 import type { SimMachine } from '../machines/sim-machine.ts';
 import type { SimMachines } from '../machines/sim-machines.ts';
 import type { Services } from '../machines/sim-services.ts';
+import type { NoteStep } from '../schedule/note-steps.ts';
 import type { Scenario } from '../schedule/scenario.ts';
 import {
   type AcceptStep,
@@ -21,6 +23,7 @@ import {
 import type { EventQueue } from '../world/event-queue.ts';
 import { WALL_START_MS } from '../world/sim-clock.ts';
 import { MachineRequest } from './machine-request.ts';
+import { sendNoteStep } from './note-requests.ts';
 import { change, copyOf, planBatch, scheduleOf, submit } from './service-requests.ts';
 
 const POLL_MS = 20;
@@ -49,10 +52,19 @@ const runOf = (submission: Submission): Pick<RequestedEntry, 'run' | 'isAccepted
     ? { run: submission.invocation, isAccepted: true }
     : { run: submission.answer.invocation };
 
+async function valuesOf({ cluster }: Services): Promise<ReadonlyMap<string, string>> {
+  const { entries } = await cluster.gateway.scan({ prefix: SERVICE_KEYS, limit: KEYS_MAX });
+  return new Map(
+    entries.map(([key, capsule]) => [key, must(valueOf(capsule), 'a scan has no deleted key')]),
+  );
+}
+
 export class ServiceClients {
   readonly #options: ServiceClientsOptions;
   /** The invocations that were answered with 202 → the names of their steps. */
   readonly #accepted = new Map<InvocationId, string>();
+  /** The key triggers whose request was answered with success. */
+  readonly #watching = new Set<string>();
   #twins = 0;
 
   constructor(options: ServiceClientsOptions) {
@@ -62,6 +74,8 @@ export class ServiceClients {
   do(client: number, step: ServiceStep): Promise<void> {
     if (step.do === 'accept') return this.#accept(client, step);
     if (step.do === 'schedule') return this.#schedule(client, step);
+    if (step.do === 'start' || step.do === 'watch' || step.do === 'touch')
+      return this.#note(client, step);
     return step.do === 'change' ? this.#change(client, step) : this.#batch(client, step);
   }
 
@@ -74,18 +88,27 @@ export class ServiceClients {
     ];
     const schedules = steps.filter((step) => step.do === 'schedule');
     await Promise.all(schedules.map((step) => this.#endSchedule(step, healedAtMs)));
+    // A note that is on its way has no run yet.
+    await this.#until(async (own) => violationsOfNotes(scenario, await valuesOf(own)).length === 0);
     await this.#untilRuns((runs) => runs.every(({ status }) => status !== 'running'));
     for (const [run, name] of this.#accepted) await this.#lookUp(name, run, true);
     for (const step of steps) {
       if (step.do === 'change') this.#recordCopies(step, true);
       if (step.do === 'batch') await this.#recordLastParts(step);
     }
-    const range = { prefix: SERVICE_KEYS, limit: KEYS_MAX };
-    const page = await this.#read(({ cluster }) => cluster.gateway.scan(range));
-    const values = must(page, 'The cluster answers at rest').entries.map(
-      ([key, capsule]) => [key, must(valueOf(capsule), 'a scan has no deleted key')] as const,
-    );
-    record({ kind: 'effects', atUs: queue.nowUs, healedAtMs, values: new Map(values) });
+    const values = must(await this.#read(valuesOf), 'The cluster answers at rest');
+    record({ kind: 'effects', atUs: queue.nowUs, healedAtMs, values });
+  }
+
+  async #note(client: number, step: NoteStep): Promise<void> {
+    const { do: what, name } = step;
+    if (what === 'touch' && !this.#watching.has(name.slice(0, name.indexOf('/')))) return;
+    for (let tries = what === 'watch' ? TRIES_MAX : 1; tries > 0; tries -= 1) {
+      const answer = await this.#request({ client, what, name }, (own) => sendNoteStep(own, step));
+      if (answer?.ok !== true) continue;
+      if (what === 'watch') this.#watching.add(name);
+      return;
+    }
   }
 
   async #accept(client: number, step: AcceptStep): Promise<void> {

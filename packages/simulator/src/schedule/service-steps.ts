@@ -2,7 +2,9 @@
  * The requests that clients make to the controller's services, as plain data. Their runs and keys have checks
  * of their own, and stay out of the history that the checkers judge.
  */
-import type { ConsistencyLevel, InvocationId, Key } from '@stormglass/core';
+import { type ConsistencyLevel, type InvocationId, type Key, segmentOfId } from '@stormglass/core';
+import { isNoteId } from '@stormglass/runtime';
+import type { NoteStep } from './note-steps.ts';
 
 /** Asks for a 202, and looks the invocation up. */
 export interface AcceptStep {
@@ -50,7 +52,7 @@ export interface BatchStep {
   readonly endsWith: 'dag' | 'triggers' | 'history';
 }
 
-export type ServiceStep = AcceptStep | ScheduleStep | ChangeStep | BatchStep;
+export type ServiceStep = AcceptStep | ScheduleStep | ChangeStep | BatchStep | NoteStep;
 
 /** The function of accepted invocations and schedules. */
 export const EFFECT_FUNCTION = 'leaveEffect';
@@ -63,7 +65,7 @@ export const isServiceKey = (key: Key | undefined): boolean =>
 
 /** Whether the invocation service has given the id. All other runs have the names of their steps. */
 export const isServiceRun = (invocation: InvocationId): boolean =>
-  /^i[\da-z]{13}(?:-m\d+)?$/u.test(invocation);
+  /^i[\da-z]{13}(?:-m\d+)?$/u.test(invocation) || isNoteId(segmentOfId(invocation).run);
 
 /** The name under which the run of a due time leaves its effects. */
 export const dueNameOf = (schedule: string, time: string): string => `${schedule}@${time}`;

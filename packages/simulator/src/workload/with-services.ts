@@ -9,7 +9,9 @@ import type { AcceptStep, Copied } from '../schedule/service-steps.ts';
 import { drawChance, drawInteger, drawOne } from '../world/draws.ts';
 import { seededRandom } from '../world/seeded-random.ts';
 import { drawAimedFaults } from './draw-machine-faults.ts';
+import { drawStarts, drawWatches } from './draw-notes.ts';
 import { leaveEffect } from './leave-effect.ts';
+import { noteFunctions } from './note-functions.ts';
 
 type Client = readonly ClientStep[];
 
@@ -40,12 +42,14 @@ export function withServices(seed: string, level: ConsistencyLevel, scenario: Sc
     ...part('schedules', 0.6, (own) => drawSchedules(own, level, burstsAtMs)),
     ...part('changes', 0.6, (own) => drawChanges(own, burstsAtMs)),
     ...part('batches', 0.5, (own) => drawBatches(own, burstsAtMs)),
+    ...part('starts', 0.5, (own) => drawStarts(own, level, burstsAtMs.map(waitUntil))),
+    ...part('watches', 0.5, (own) => drawWatches(own, level, burstsAtMs.map(waitUntil))),
   ];
   const targets = { ...machines, workers: scenario.workers.length, burstsAtMs };
   const faults = [...machines.faults, ...drawAimedFaults(random.fork('faults'), targets)];
   return {
     ...scenario,
-    functions: [...scenario.functions, leaveEffect],
+    functions: [...scenario.functions, leaveEffect, ...noteFunctions],
     clients: [...scenario.clients, ...clients],
     machines: { ...machines, faults, hasServices: true },
   };
