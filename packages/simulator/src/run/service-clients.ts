@@ -88,9 +88,12 @@ export class ServiceClients {
     ];
     const schedules = steps.filter((step) => step.do === 'schedule');
     await Promise.all(schedules.map((step) => this.#endSchedule(step, healedAtMs)));
+    const untilEnded = () =>
+      this.#untilRuns((runs) => runs.every(({ status }) => status !== 'running'));
+    await untilEnded();
     // A note that is on its way has no run yet.
     await this.#until(async (own) => violationsOfNotes(scenario, await valuesOf(own)).length === 0);
-    await this.#untilRuns((runs) => runs.every(({ status }) => status !== 'running'));
+    await untilEnded();
     for (const [run, name] of this.#accepted) await this.#lookUp(name, run, true);
     for (const step of steps) {
       if (step.do === 'change') this.#recordCopies(step, true);

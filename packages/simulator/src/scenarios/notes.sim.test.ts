@@ -1,5 +1,5 @@
 // Commits and changes leave notes in the storage nodes' outboxes. The tests stand in for the controller.
-import { allLevels } from '@stormglass/core';
+import { allLevels, valueOf } from '@stormglass/core';
 import {
   HashRing,
   type InvocationAnswer,
@@ -243,6 +243,16 @@ test('[NOTE3] clearing a space removes its notes and watches', async () => {
     await client.in('ann').put('k', '1');
     expect(await allNotes(handle)).toMatchObject([{ trigger: 'ben' }]);
   });
+});
+
+test('[NOTE4] a started run’s put replaces one from a clock that is ahead', async () => {
+  const workers = [{ id: 'w1', executors: 1, clock: { skewMs: -500, driftPpm: 0 } }];
+  const steer = async (handle: SimulationHandle): Promise<void> => {
+    await handle.cluster.client.put(here, '1');
+    await run(handle, 'puts', { depth: 1 });
+    expect(valueOf(handle.cluster.stored().get(here)!)).toBe('2');
+  };
+  await play({ puts: () => put(here, 2) }, steer, { workers });
 });
 
 test.each(allLevels)('[NOTE4] %s: a started run reads past a stale cache', async (consistency) => {
