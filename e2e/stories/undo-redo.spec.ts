@@ -1,8 +1,9 @@
 /**
  * Every edit can be undone and redone, also after a reload. So can the parts of a flow.
  */
-import { getDag, unwrap } from '@stormglass/client';
+import { getDag, resumeInvocation, unwrap } from '@stormglass/client';
 import { expectAccessible } from '../accessibility.ts';
+import { expectLegible } from '../legibility.ts';
 import { drawOrderDag, orderDagOf, saveOrderParts } from '../order-dag.ts';
 import { expect, test } from '../studio-fixture.ts';
 
@@ -73,5 +74,48 @@ test('add, link, move, delete: back and forth', async ({ api, page, studio, uniq
     await page.getByTestId('expression').fill('result.total = 5');
     await expect(page.getByRole('dialog').getByRole('alert')).toContainText('At character 14');
     await expectAccessible(page, 'a condition with its error');
+  });
+
+  await test.step('a run waits twice, is resumed by its form and from outside, and ends', async () => {
+    const dag = unique('approval');
+    await api.putDag(dag, {
+      nodes: [
+        { id: 'take', function: source },
+        { id: 'approve', wait: { timeoutMs: 259_200_000, prompt: 'May this order go on?' } },
+        { id: 'confirm', wait: { timeoutMs: 3_600_000 } },
+        { id: 'ship', function: target },
+      ],
+      edges: [
+        { from: 'take', to: 'approve', parameter: 'question' },
+        { from: 'approve', to: 'confirm', parameter: 'question' },
+        { from: 'confirm', to: 'ship', parameter: 'x' },
+      ],
+    });
+    await studio.openDag(dag);
+    const run = await studio.run();
+    await studio.expectStatus('approve', 'suspended');
+    await expect(page.getByTestId('node-approve-waits')).toContainText(/(?:2 d 23|3 d 0) h left/u);
+    await expect(page.getByTestId('committed')).toHaveText('Committed at checkpoint 1');
+    const form = page.getByRole('group', { name: 'The wait approve' });
+    await expect(form).toContainText('May this order go on?');
+    await form.getByRole('textbox').fill('yes');
+    await form.getByRole('button', { name: 'Resume' }).click();
+    await expect(form.getByRole('alert')).toContainText('This is not JSON');
+    await expectAccessible(page, 'a suspended run');
+    await expectLegible(page, 'a suspended run');
+    await form.getByRole('textbox').fill('"approved"');
+    await form.getByRole('button', { name: 'Resume' }).click();
+    await expect(page.getByRole('group', { name: 'The wait confirm' })).toContainText('"approved"');
+
+    await page.getByRole('link', { name: 'Live', exact: true }).click();
+    await page.getByTestId('live-node-confirm').getByRole('link', { name: '1 waiting' }).click();
+    await expect(page.getByRole('row').filter({ hasText: 'waits at confirm' })).toHaveCount(1);
+    await page.getByTestId(`run-${run}`).click();
+    await studio.expectStatus('confirm', 'suspended');
+    await unwrap(resumeInvocation(api.client, run, 'confirm', 7));
+    await studio.expectSucceeded('take', 'approve', 'confirm', 'ship');
+    await expect(page.getByTestId('result-value')).toHaveText('7');
+    await page.getByRole('link', { name: 'Step through this run' }).click();
+    await expect(page.getByTestId('folded-wait')).toHaveText([/^waits \d/u, /^waits \d/u]);
   });
 });

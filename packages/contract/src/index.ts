@@ -343,6 +343,7 @@ export { up, type Up } from './live/up.ts';
 export { callOf, causesOf } from './step/causes.ts';
 export { type Conflict, conflictKindsOf, conflictsOf, hasSiblings } from './step/conflicts.ts';
 export { causalFutureOf, causalPastOf, chainOf } from './step/happened-before.ts';
+export { foldedWaitsOf, waitedUsAt } from './step/folded-waits.ts';
 export { heldAt, type Holding, THIS_RUN } from './step/held-at.ts';
 export { type KeyThreads, keyThreadsOf } from './step/key-threads.ts';
 export { type Staleness, stalenessOf, writesBehind } from './step/read-origin.ts';

@@ -97,7 +97,13 @@ function withApiServices(
   return {
     ...parts,
     ...{ cluster, analyzeFunction, draftFunction, endpoints, cipher },
-    traffic: new TrafficReader({ cluster, catalog, history, whenReported }),
+    traffic: new TrafficReader({
+      cluster,
+      catalog,
+      history,
+      whenReported,
+      countSuspended: (dag, node) => invocations.waits.countAt(dag, node),
+    }),
     examples: makeExampleCatalog(
       { catalog, gateway: cluster.gateway, replicasMax },
       analyzeFunction,

@@ -2,7 +2,12 @@
  * Puts a DAG's traffic together: the history's figures, the places of its hottest keys, and the machines
  * that are silent. Also asks the history for the overview of a space.
  */
-import { type DagTraffic, TRAFFIC_SECONDS_MAX, type TrafficOverview } from '@stormglass/contract';
+import {
+  type DagTraffic,
+  TRAFFIC_SECONDS_MAX,
+  type TrafficNode,
+  type TrafficOverview,
+} from '@stormglass/contract';
 import { type Catalog, idOf, notFound, referenceTo } from '@stormglass/control';
 import { type Dag, fail, type Failure, type Result, succeed } from '@stormglass/core';
 import { failureOfRefusal } from '@stormglass/runtime';
@@ -27,6 +32,7 @@ interface TrafficDependencies {
   readonly history: RunHistory;
   /** Resolves when the history has the record of every run answered so far. */
   readonly whenReported: () => Promise<void>;
+  readonly countSuspended: (dagId: string, node: string) => Promise<number>;
 }
 
 function graphOf({ nodes, edges }: Dag): TrafficGraph {
@@ -110,6 +116,7 @@ export class TrafficReader {
     return succeed({
       dag: dag.name,
       ...figures,
+      nodes: await Promise.all(figures.nodes.map((node) => this.#withSuspended(dag, node))),
       series: figures.series.map((one, at) =>
         this.#silentSeconds.has(last - seconds + 1 + at) ? { ...one, incomplete: true } : one,
       ),
@@ -117,6 +124,13 @@ export class TrafficReader {
       ...(silentMachines.length > 0 && { silentMachines }),
       ...(silent.length > 0 && { silentWorkers: [...silent] }),
     });
+  }
+
+  async #withSuspended(dag: Dag, figures: TrafficNode): Promise<TrafficNode> {
+    const node = dag.nodes.find(({ id }) => id === figures.id);
+    if ((node?.wait ?? node?.dag ?? node?.repeat) === undefined) return figures;
+    const suspended = await this.#deps.countSuspended(idOf(dag), figures.id);
+    return suspended === 0 ? figures : { ...figures, suspended };
   }
 
   async #askMachines() {

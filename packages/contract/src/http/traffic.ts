@@ -37,6 +37,8 @@ const trafficNode = z.object({
   errors: z.number().optional(),
   p95Ms: z.number().optional(),
   ...reads,
+  /** The runs that now wait here or in a nested call, whenever they began. Absent if there are none. */
+  suspended: z.number().optional(),
   /** The keys of which this node's puts caused updates to be lost. */
   lostUpdates: z.array(z.object({ key: z.string(), updates: z.number() })).optional(),
 });

@@ -47,6 +47,8 @@ class ControlFlow {
   readonly #triggers = new Multimap<number>();
   readonly #mail = new Multimap<number>();
   readonly #merges = new Multimap<number>();
+  /** The checkpoint and the resumes of each run that is between two segments. */
+  readonly #between = new Multimap<number>();
 
   causesOf(record: EventRecord, index: number): Found {
     switch (record.kind) {
@@ -54,6 +56,14 @@ class ControlFlow {
         return this.#start(record, index);
       case 'invocation.finished':
         return this.#finish(record);
+      case 'invocation.suspended':
+        return this.#suspend(record, index);
+      case 'invocation.resumed':
+        this.#between.add(record.invocation, index);
+        return this.#between
+          .get(record.invocation)
+          .slice(0, 1)
+          .filter((one) => one !== index);
       case 'function.triggered':
         this.#attemptOf(record)?.ends.delete(record.from);
         this.#attemptOf(record)?.open.delete(record.from);
@@ -149,7 +159,9 @@ class ControlFlow {
       ends: new Map(),
       setbacks: [],
     });
-    return before === undefined ? [] : this.#giveUp(before, record.heardFrom);
+    return before === undefined
+      ? this.#between.get(record.invocation).splice(0)
+      : this.#giveUp(before, record.heardFrom);
   }
 
   #giveUp({ record, start, setbacks }: Attempt, heardFrom: readonly string[] = []): Found {
@@ -162,10 +174,23 @@ class ControlFlow {
   #finish({ invocation, status, heardFrom }: RecordOf<'invocation.finished'>): Found {
     const attempt = this.#attempts.get(invocation);
     this.#attempts.delete(invocation);
-    if (attempt === undefined) return [];
+    if (attempt === undefined) return this.#between.get(invocation).splice(0);
     const { start, ends } = attempt;
     if (status !== 'succeeded') return this.#giveUp(attempt, heardFrom);
     return ends.size === 0 ? [start] : [...ends.values(), ...this.#merges.get(invocation)];
+  }
+
+  #suspend({ invocation }: RecordOf<'invocation.suspended'>, index: number): Found {
+    const attempt = this.#attempts.get(invocation);
+    this.#attempts.delete(invocation);
+    this.#between.add(invocation, index);
+    if (attempt === undefined) return [];
+    const { start, record } = attempt;
+    // The checkpoint comes when no node can go on, so it follows them all.
+    const calls = Object.keys(record.schedule).map((node) =>
+      this.#lastOfCall.get(callId(record, node)),
+    );
+    return [start, ...calls, ...this.#merges.get(invocation).splice(0)];
   }
 
   #crash(worker: string, index: number): Found {

@@ -65,6 +65,8 @@ function trackOf({ record }: Moment): string | undefined {
     case 'storage.gossip':
     case 'commit.refused':
     case 'invocation.started':
+    case 'invocation.suspended':
+    case 'invocation.resumed':
     case 'invocation.finished':
       return record.kind;
     default:

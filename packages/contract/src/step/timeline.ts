@@ -6,6 +6,7 @@ import { droppedWritesOf } from '../events/dropped-writes.ts';
 import type { EventRecord } from '../events/runtime-event.ts';
 import type { HeldBefore } from '../http/invocations.ts';
 import { causesOf } from './causes.ts';
+import { type FoldedWait, foldedWaitsOf } from './folded-waits.ts';
 import { type Loss, lossesOf } from './lost-writes.ts';
 import { Multimap } from './multimap.ts';
 import { stalenessOf } from './read-origin.ts';
@@ -36,8 +37,9 @@ export interface Timeline {
   readonly transfers: ReadonlyMap<string, readonly Moment[]>;
   /** The storage nodes of each key that has replicas, the owner first. */
   readonly replicas: ReadonlyMap<string, readonly string[]>;
-  /** Starts of attempts, crashes, and the end. */
+  /** Starts of attempts, crashes, checkpoints, resumes, and the end. */
   readonly breaks: readonly Moment[];
+  readonly waits: readonly FoldedWait[];
   readonly before: ReadonlyMap<string, readonly HeldBefore[]>;
   readonly initial: ReadonlyMap<string, readonly HeldBefore[]>;
 }
@@ -81,6 +83,7 @@ export function timelineOf(trace: Trace): Timeline {
     steps,
     breaks,
     ownRecords,
+    waits: foldedWaitsOf(ownRecords),
     replicas,
     losses: lossesOf(moments),
     calls: callsOf(moments, breaks),
@@ -138,7 +141,7 @@ export function placeOf(record: EventRecord): string | undefined {
   if (record.kind !== 'function.triggered' && !('node' in record && 'worker' in record))
     return undefined;
   const path = record.kind === 'function.triggered' ? record.from : (record.node ?? '');
-  return `${record.invocation} ${record.attempt} ${topNodeOf(path)} ${record.worker}`;
+  return `${record.invocation} ${record.segment ?? 1} ${record.attempt} ${topNodeOf(path)} ${record.worker}`;
 }
 
 /** The end after which no call among these moments is under way or waits for its retry. */
@@ -158,7 +161,9 @@ function lastEndOf(moments: Step): Moment | undefined {
 }
 
 function callsOf(moments: readonly Moment[], breaks: readonly Moment[]): readonly Call[] {
-  const ofCalls = moments.filter(({ isOwn, record }) => isOwn && 'node' in record);
+  const ofCalls = moments.filter(
+    ({ isOwn, record }) => isOwn && 'node' in record && 'attempt' in record,
+  );
   return [...Map.groupBy(ofCalls, ({ record }) => placeOf(record)).values()].flatMap(
     ([first, ...rest]): Call[] => {
       if (first === undefined || !('node' in first.record && 'attempt' in first.record)) return [];

@@ -1,8 +1,8 @@
 /**
- * The records of suspended runs, with an index by due time and one for lists. Nothing of them is in memory.
+ * The records of suspended runs, with indexes by due time, by node and for lists. No run is in memory.
  */
-import type { InvocationId } from '@stormglass/core';
-import type { Codec, Store, StoreEntry } from '@stormglass/runtime';
+import { type InvocationId, type NodeId, topNodeOf } from '@stormglass/core';
+import { type Codec, type Store, type StoreEntry, waitsIn } from '@stormglass/runtime';
 import type * as z from 'zod';
 import type { ControlCluster } from '../ports/cluster.ts';
 import type { RunPage } from '../ports/run-history.ts';
@@ -13,16 +13,21 @@ import {
   listedRun,
   type WaitingRun,
 } from '../protocol/accepted-records.ts';
+import { parseProgram } from '../protocol/program.ts';
 import { listed, parseRuns, type RunRecord, runText } from '../protocol/run-record.ts';
 import { RECORDS } from '../tables/all-tables.ts';
+import { progressOf } from './waiting-record.ts';
 
 const PREFIX = RECORDS.suspended.prefix;
 const DUE_PREFIX = RECORDS.suspendedDue.prefix;
 const LIST_PREFIX = RECORDS.suspendedList.prefix;
+const NODE_PREFIX = RECORDS.suspendedAt.prefix;
 const DIGITS = 16;
 const PAGE = 500;
 /** One search looks at this many runs, and then gives a cursor. */
 const SEARCHED_MAX = 20_000;
+/** A count reads an index entry of each run, so it is kept longer as it grows: ten seconds for 100,000. */
+const COUNT_KEPT_MS_PER_RUN = 0.1;
 
 export const MARK = Uint8Array.of(1);
 
@@ -33,6 +38,14 @@ const dueKeyOf = ({ id, waiting }: WaitingRun): string =>
 /** The newest comes first. */
 const listKeyOf = (ordinal: number): string =>
   LIST_PREFIX + sortable(Number.MAX_SAFE_INTEGER - ordinal);
+const nodePrefixOf = (dag: string, node: NodeId): string => `${NODE_PREFIX}${dag}/${node}/`;
+
+/** One key for each node of the run's own DAG that has an open wait at any depth. */
+function nodeKeysOf(run: WaitingRun): readonly string[] {
+  const { id: dag } = parseProgram(run.program);
+  const nodes = new Set(waitsIn(progressOf(run).given).map(([path]) => topNodeOf(path)));
+  return Array.from(nodes, (node) => nodePrefixOf(dag, node) + run.id);
+}
 
 export const countSuspended = (store: Store): Promise<number> => store.count(PREFIX);
 
@@ -49,6 +62,8 @@ export class SuspendedStore {
   readonly #cluster: ControlCluster;
   readonly #codec: Codec<AcceptedInvocation>;
   readonly #listCodec: Codec<z.infer<typeof listedRun>>;
+  /** The counts that are still fresh, by prefix. */
+  readonly #counts = new Map<string, { readonly runs: number; readonly untilMs: number }>();
 
   constructor(cluster: ControlCluster) {
     this.#cluster = cluster;
@@ -63,11 +78,24 @@ export class SuspendedStore {
       { key: PREFIX + run.id, bytes: this.#codec.encode(run) },
       { key: dueKeyOf(run), bytes: MARK },
       { key: listKeyOf(run.ordinal), bytes: this.#listCodec.encode(row) },
+      ...nodeKeysOf(run).map((key) => ({ key, bytes: MARK })),
     ];
   }
 
   keysOf(run: WaitingRun): readonly string[] {
-    return [PREFIX + run.id, dueKeyOf(run), listKeyOf(run.ordinal)];
+    return [PREFIX + run.id, dueKeyOf(run), listKeyOf(run.ordinal), ...nodeKeysOf(run)];
+  }
+
+  /** @param dag its id */
+  async countAt(dag: string, node: NodeId, nowMs: number): Promise<number> {
+    for (const [prefix, { untilMs }] of this.#counts)
+      if (untilMs <= nowMs) this.#counts.delete(prefix);
+    const prefix = nodePrefixOf(dag, node);
+    const known = this.#counts.get(prefix);
+    if (known !== undefined) return known.runs;
+    const runs = await this.#cluster.ownStore.count(prefix);
+    this.#counts.set(prefix, { runs, untilMs: nowMs + Math.floor(runs * COUNT_KEPT_MS_PER_RUN) });
+    return runs;
   }
 
   async load(id: InvocationId): Promise<WaitingRun | undefined> {

@@ -407,6 +407,11 @@ export class WaitingRuns {
     return this.#store.list(before, matches, limit);
   }
 
+  /** The suspended runs of the DAG with this id that wait at the node, or in a call below it. */
+  countAt(dag: string, node: string): Promise<number> {
+    return this.#store.countAt(dag, node, this.#deps.nowMs());
+  }
+
   countAll(): Promise<number> {
     return countSuspended(this.#deps.cluster.ownStore);
   }

@@ -96,5 +96,6 @@ export const RECORDS = {
   formerNames: { prefix: 'alias/' },
   earlyPins: { prefix: 'pinned/' },
   suspendedDue: { prefix: 'suspended-due/' },
+  suspendedAt: { prefix: 'suspended-at/' },
   programUsers: { prefix: 'program-user/' },
 } as const;

@@ -9,7 +9,7 @@ import { Dialog } from '../../base/ui/Dialog.tsx';
 import { changeQuery, useAddressQuery } from '../../base/address/use-address-query.ts';
 import { CancelButton } from '../../base/run/result/CancelButton.tsx';
 import { dagAddress } from '../../base/address/addresses.ts';
-import { shownStatus, useRun } from '../../base/backend/run-store.ts';
+import { isOpen, shownStatus, useRun } from '../../base/backend/run-store.ts';
 import { PinButton } from '../../inspect/runs/PinButton.tsx';
 import { timeText } from '../../base/text/time-text.ts';
 import { RunChanges } from './RunChanges.tsx';
@@ -23,7 +23,7 @@ export function PastBand({ run }: { readonly run: PastRun }) {
   const mayChange = useMayChange();
   const { invocation, dag, startedAt, ranAs, deleted = false, isDraft = false } = run.record;
   const { changes } = useAddressQuery();
-  const isRunning = useRun(shownStatus) === 'running';
+  const mayCancel = isOpen(useRun(shownStatus));
   const behind = versionsBehind(run);
   const isBesideDraft = mayChange && dag !== undefined && behind === 0 && !deleted && !isDraft;
   return (
@@ -46,7 +46,7 @@ export function PastBand({ run }: { readonly run: PastRun }) {
         </Button>
       )}
       <span className={styles['end']}>
-        {isRunning && <CancelButton key={`cancel ${invocation}`} invocation={invocation} />}
+        {mayCancel && <CancelButton key={`cancel ${invocation}`} invocation={invocation} />}
         <PinButton key={invocation} run={run.record} />
         {!deleted && dag !== undefined && (
           <Link href={dagAddress(dag)}>{mayChange ? 'Edit' : 'View'} today’s version</Link>

@@ -12,6 +12,7 @@ import { IconButton } from '../../base/ui/Button.tsx';
 import { clearSelection } from '../../base/document/selection-store.ts';
 import { loadCodeEditor } from '../../author/editor/load-code-editor.ts';
 import { NodeInspector } from '../../inspect/inspector/NodeInspector.tsx';
+import { OpenWaits } from '../../base/run/waits/OpenWaits.tsx';
 import { Suspense } from '../../base/ui/Suspense.tsx';
 import editorStyles from '../workspace/Workspace.module.css';
 import styles from './Past.module.css';
@@ -39,7 +40,7 @@ function PastCode({ node, ran }: { readonly node: NodeId; readonly ran: Function
 interface PastNodeProps {
   readonly edges: readonly DagEdge[];
   readonly node: NodeId;
-  /** A node has run either a function or a sub-DAG. */
+  /** A node has run a function or a sub-DAG, or else it is a wait. */
   readonly ran: FunctionDetail | undefined;
   readonly subDag: string | undefined;
 }
@@ -47,14 +48,17 @@ interface PastNodeProps {
 export function PastNode({ node, ran, subDag, edges }: PastNodeProps) {
   const record = useRun((run) => run.outcome);
   const mayChange = useMayChange();
-  const name = ran?.name ?? subDag;
+  const name = ran?.name ?? subDag ?? 'wait';
   const note =
     ran === undefined
       ? 'read-only'
       : `${ran.version === 0 ? 'draft' : `v${ran.version}`}, read-only`;
   const code =
     ran === undefined ? (
-      <p className={editorStyles['subDag']}>This node ran the DAG {subDag}.</p>
+      <div className={editorStyles['subDag']}>
+        <p>{subDag === undefined ? 'This node is a wait.' : `This node ran the DAG ${subDag}.`}</p>
+        <OpenWaits node={node} />
+      </div>
     ) : (
       <PastCode node={node} ran={ran} />
     );

@@ -1,8 +1,8 @@
-/** The parts that the editor's canvas and that of a past run share: routes, values on edges, and notes. */
+/** The parts that the editor's canvas and that of a past run share: routes, values, notes and waits. */
 import type { Note } from '@stormglass/core';
 import { lazy } from 'react';
 import { useStore } from 'zustand';
-import { useRun } from '../../base/backend/run-store.ts';
+import { isOpen, type RunState, shownStatus, useRun } from '../../base/backend/run-store.ts';
 import { valueStore } from '../../base/run/marks/value-store.ts';
 import { EdgeValues } from './edges/EdgeValues.tsx';
 import { useRoutes } from './edges/use-routes.ts';
@@ -19,6 +19,16 @@ const ValueDialog = lazy(async () => ({
   default: (await import('../../base/run/marks/ValueDialog.tsx')).ValueDialog,
 }));
 
+const WaitsLayer = lazy(async () => ({
+  default: (await import('./waits/WaitsLayer.tsx')).WaitsLayer,
+}));
+
+/** An open run has an outcome only once it has waited. Without a trace, no event tells of a wait. */
+const mayWait = (run: RunState): boolean =>
+  run.outcome === undefined
+    ? run.trace?.events.length === 0 && isOpen(shownStatus(run))
+    : isOpen(run.outcome.status);
+
 interface CanvasLayersProps extends Flow {
   readonly notes: readonly Note[] | undefined;
   readonly detail: Detail;
@@ -29,6 +39,7 @@ interface CanvasLayersProps extends Flow {
 export function CanvasLayers(props: CanvasLayersProps) {
   const { nodes, edges, notes = [], detail, isDragging = false, isReadOnly = false } = props;
   const hasRun = useRun((run) => run.nodes.size > 0);
+  const isWatched = useRun(mayWait);
   const isWriting = useInteraction(({ interaction }) => interaction.kind === 'writing-note');
   const value = useStore(valueStore, ({ open }) => open);
   useRoutes({ nodes, edges }, isDragging);
@@ -38,6 +49,7 @@ export function CanvasLayers(props: CanvasLayersProps) {
       <Suspense>
         {(notes.length > 0 || isWriting) && <StickyNotes notes={notes} isReadOnly={isReadOnly} />}
       </Suspense>
+      <Suspense>{isWatched && <WaitsLayer nodes={nodes} />}</Suspense>
       <Suspense>{value && <ValueDialog {...value} />}</Suspense>
     </>
   );

@@ -182,7 +182,9 @@ function appendRecords(
     next.delete(invocation);
     next.set(invocation, {
       records: before === undefined ? records : [...before.records, ...records],
-      isComplete: before?.isComplete ?? records[0]?.kind === 'invocation.started',
+      isComplete:
+        before?.isComplete ??
+        (records[0]?.kind === 'invocation.started' && records[0].segment === undefined),
     });
   }
   let count = 0;

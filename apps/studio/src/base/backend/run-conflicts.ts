@@ -7,7 +7,7 @@ import type { Conflict, EventRecord, Timeline } from '@stormglass/contract';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { type Backend, perBackend, useBackend } from './backend.ts';
-import { DWELL_MS, type RunState, runStoreOf, shownStatus } from './run-store.ts';
+import { isOpen, DWELL_MS, type RunState, runStoreOf, shownStatus } from './run-store.ts';
 
 export interface RunConflicts {
   /** `undefined` until the run has ended and its trace has loaded. */
@@ -39,7 +39,7 @@ function endedRunOf(state: RunState): string | undefined {
   const hasKeys = state.nodes
     .values()
     .some(({ reads, writes }) => reads.length + writes.length > 0);
-  return hasKeys && (shownStatus(state) ?? 'running') !== 'running' ? state.invocation : undefined;
+  return hasKeys && !isOpen(shownStatus(state) ?? 'running') ? state.invocation : undefined;
 }
 
 async function loadConflicts(backend: Backend, invocation: string): Promise<RunConflicts> {

@@ -49,6 +49,7 @@ function start() {
   const live = createStore<LiveState>(() => ({ ...INITIAL_LIVE_STATE, cluster: 'c1' }));
   const traces = new Map<string, InvocationTrace>();
   const requested: string[] = [];
+  const changes: Partial<InvocationStatus> = {};
   let nowMs = 0;
   let timers: { atMs: number; wake: () => void }[] = [];
   const outcome = (invocation: string): ApiResult<InvocationStatus> => ({
@@ -63,6 +64,7 @@ function start() {
       dag: 'd',
       ...(invocation.endsWith('draft') && { isDraft: true }),
       ...(invocation === 'dry' && { isDryRun: true }),
+      ...changes,
     },
   });
   const listeners = new Set<(message: Down) => void>();
@@ -90,6 +92,7 @@ function start() {
     run,
     requested,
     traces,
+    changes,
     emit: (message: Down) => listeners.forEach((listener) => listener(message)),
     receiveEvents: (...events: EventRecord[]) => {
       live.setState(applyMessages(live.getState(), [{ type: 'events', events }]), true);
@@ -358,4 +361,25 @@ test('following keeps a finished run until the trace of one from a gap has loade
     summary: { status: 'succeeded' },
   });
   expect(requested.filter((one) => one === 'trace i2')).toHaveLength(1);
+});
+
+test('a suspended run has its waits, and is followed to its end also without events', async () => {
+  const { run, changes, receiveEvents, pass, settle } = start();
+  const waits = [{ node: 'a', until: '2026-11-26T10:00:00Z' }];
+  Object.assign(changes, { status: 'suspended', waits });
+  run.show('d', 'i1');
+  receiveEvents(
+    started(1, 'i1'),
+    record(2, { kind: 'invocation.suspended', invocation: 'i1', waits }),
+  );
+  pass(VIEW_INTERVAL_MS);
+  await settle();
+  expect(shownStatus(run.state.getState())).toBe('suspended');
+  expect(run.state.getState().outcome?.waits).toEqual(waits);
+
+  for (const status of ['running', 'succeeded'] as const) {
+    Object.assign(changes, { status, waits: undefined });
+    await run.reload();
+    expect(shownStatus(run.state.getState())).toBe(status);
+  }
 });

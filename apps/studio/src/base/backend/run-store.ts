@@ -34,7 +34,7 @@ export interface RunState {
   readonly nodes: ReadonlyMap<NodeId, NodeRun>;
   /** Loaded only if the streamed records are incomplete. */
   readonly trace: InvocationTrace | undefined;
-  /** The full result or problem, loaded once the invocation has ended. */
+  /** The full result or problem, loaded once the invocation has ended, and its waits while it has any. */
   readonly outcome: InvocationStatus | undefined;
   readonly isLoading: boolean;
   /** Why the invocation cannot be shown. */
@@ -73,12 +73,17 @@ export const DWELL_MS = 1_000;
 
 type Known = Pick<RunState, 'summary' | 'outcome' | 'trace'>;
 
-/** The shown invocation's status, if known. A final status from any source wins over `running`. */
+export const isOpen = (status: RunStatus | undefined): boolean =>
+  status === 'running' || status === 'suspended';
+
+/** The shown invocation's status, if known. A final one from any source wins, and else the freshest. */
 export function shownStatus({ summary, outcome, trace }: Known): RunStatus | undefined {
-  const known = [summary?.status, outcome?.status, trace?.status];
+  const folded = summary?.waitsAt === undefined ? summary?.status : 'suspended';
+  const known = [folded, outcome?.status, trace?.status];
   return (
-    known.find((status) => status !== undefined && status !== 'running') ??
-    known.find((status) => status !== undefined)
+    known.find((status) => status !== undefined && !isOpen(status)) ??
+    outcome?.status ??
+    (trace?.status === 'suspended' ? trace.status : (folded ?? trace?.status))
   );
 }
 
@@ -97,10 +102,22 @@ export interface RunStoreDependencies extends Timers {
 /** The requests already made for an invocation, so that a failed one is not repeated on every refresh. */
 interface Requested {
   readonly trace: boolean;
-  readonly outcome: boolean;
+  /** The {@link stageOf} the run at the last request. */
+  readonly outcome: string | undefined;
 }
 
-const NOTHING_REQUESTED: Requested = { trace: false, outcome: false };
+const ENDED = 'ended';
+
+/** Changes whenever the outcome must be loaded: at each checkpoint, with each later segment, and at the end. */
+function stageOf(known: Known): string | undefined {
+  const status = shownStatus(known);
+  if (!isOpen(status)) return status && ENDED;
+  const { segment, waitsAt } = known.summary ?? {};
+  const hasWaited = status === 'suspended' || (segment ?? waitsAt) !== undefined;
+  return hasWaited ? `${segment} ${waitsAt?.length}` : undefined;
+}
+
+const NOTHING_REQUESTED: Requested = { trace: false, outcome: undefined };
 
 export class RunStore {
   readonly state: StoreApi<RunState> = createStore(() => INITIAL_RUN_STATE);
@@ -112,6 +129,8 @@ export class RunStore {
   #waiting: { invocation: InvocationId; sinceMs: number; isLoading?: true } | undefined;
   readonly #cursor = new RunCursor();
   #requested = NOTHING_REQUESTED;
+  /** The numbers of the newest request for an outcome, and of the newest that was answered. */
+  readonly #outcomeLoads = { sent: 0, answered: 0 };
   /** The status from which `nodes` was last derived. */
   #drawnStatus: RunStatus | undefined;
   /** The records shown when the server restarted. They stay until the new server supplies any. */
@@ -158,6 +177,12 @@ export class RunStore {
 
   readonly selectRecord = (selectedSeq: number | undefined): void => {
     this.state.setState({ selectedSeq });
+  };
+
+  /** Asks for the state of a run that has not ended. Not every change of its waits has an event. */
+  readonly reload = async (): Promise<void> => {
+    const { invocation } = this.state.getState();
+    if (invocation !== undefined) await this.#loadOutcome(invocation);
   };
 
   /** Handles restarts and gaps. Returns whether the shown run needs a refresh. */
@@ -263,9 +288,9 @@ export class RunStore {
       this.#requested = { ...this.#requested, trace: true };
       void this.#loadTrace(invocation);
     }
-    const status = shownStatus(this.state.getState());
-    if (status !== undefined && status !== 'running' && !this.#requested.outcome) {
-      this.#requested = { ...this.#requested, outcome: true };
+    const stage = stageOf(this.state.getState());
+    if (stage !== undefined && stage !== this.#requested.outcome) {
+      this.#requested = { ...this.#requested, outcome: stage };
       void this.#loadOutcome(invocation);
     }
   }
@@ -291,9 +316,16 @@ export class RunStore {
   }
 
   async #loadOutcome(invocation: InvocationId): Promise<void> {
+    const loads = this.#outcomeLoads;
+    const number = (loads.sent += 1);
     const response = await this.#deps.loadOutcome(invocation);
-    if (this.state.getState().invocation === invocation && response.ok) {
-      this.#requested = { ...this.#requested, outcome: true };
+    const { invocation: shown, outcome: before } = this.state.getState();
+    if (shown === invocation && response.ok && number > loads.answered) {
+      loads.answered = number;
+      if (!isOpen(response.value.status)) this.#requested = { ...this.#requested, outcome: ENDED };
+      // The stream may have missed the segments in between.
+      if (isOpen(before?.status) && before?.status !== response.value.status)
+        this.#requested = { ...this.#requested, trace: false };
       const { isDraft, isDryRun } = response.value;
       if (isDraft === true && !this.#isForeign.has(invocation))
         this.#isForeign.set(invocation, true);

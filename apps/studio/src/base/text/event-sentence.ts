@@ -74,8 +74,9 @@ const nodeAt = (address: string): string => parseCallAddress(address)?.node ?? a
 
 const describers: { readonly [K in EventKind]: (record: RecordOf<K>, isOwn: boolean) => Sentence } =
   {
-    'invocation.started': ({ attempt, cause = 'it was placed anew', schedule }) => {
+    'invocation.started': ({ attempt, segment, cause = 'it was placed anew', schedule }) => {
       if (attempt > 1) return [`The run restarts: ${cause}`];
+      if (segment !== undefined) return [`The run goes on with segment ${segment}`];
       const workers = Object.values(schedule).map(({ worker }) => worker);
       return [
         `The run starts: ${countText(workers.length, 'node')} on ${countText(new Set(workers).size, 'worker')}`,
@@ -83,7 +84,7 @@ const describers: { readonly [K in EventKind]: (record: RecordOf<K>, isOwn: bool
     },
     'commit.refused': ({ key, because }) => ['The commit is refused: ', { key }, refusals[because]],
     'invocation.suspended': ({ waits }) => [
-      `The run is suspended at ${waits.map(({ node }) => node).join(', ')}`,
+      `The run commits a checkpoint, and is suspended at ${namesText(waits.map(({ node }) => node))}`,
     ],
     'invocation.resumed': ({ node, by }) => [
       by === 'timeout' ? `${node} times out` : `${node} is resumed by a ${by}`,
@@ -94,10 +95,13 @@ const describers: { readonly [K in EventKind]: (record: RecordOf<K>, isOwn: bool
       if (status === 'cancelled') return [`The run is cancelled ${after}`];
       return [`The run fails ${after}${error === undefined ? '' : `: ${stripAnsi(error.detail)}`}`];
     },
-    'function.started': ({ node, worker, retry, items }) => [
-      `${node} starts${retry === undefined ? '' : ' again'} on ${worker}`,
-      ...(items === undefined ? [] : [`, with ${countText(items, 'item')}`]),
-    ],
+    'function.started': ({ node, worker, retry, items, given }) =>
+      given === true
+        ? [`${node} is given its result`]
+        : [
+            `${node} starts${retry === undefined ? '' : ' again'} on ${worker}`,
+            ...(items === undefined ? [] : [`, with ${countText(items, 'item')}`]),
+          ],
     'function.finished': ({ node, status, error }) => {
       if (status === 'failed')
         return [`${node} fails${error === undefined ? '' : `: ${stripAnsi(error.message)}`}`];

@@ -7,8 +7,9 @@ import { fitEnlarged, fitGraph, type NodeSize } from '../../base/graph/fit-graph
 import { type GraphNode, graphModelOf } from '../../base/graph/graph-model.ts';
 import { GraphPicture, type NodeLook } from '../../base/graph/GraphPicture.tsx';
 import type { Box } from '../../base/ui/use-box.ts';
+import { FigureLink } from './FigureLink.tsx';
 import { NodeRows } from './NodeRows.tsx';
-import { nodeFiguresOf, wireWidthsOf } from './node-figures.ts';
+import { nodeFiguresOf, suspendedOf, wireWidthsOf } from './node-figures.ts';
 import styles from './LiveGraph.module.css';
 
 export interface PlacedDag {
@@ -40,12 +41,24 @@ export function LiveGraph({ dag, traffic, isPresenting }: LiveGraphProps) {
   );
   const nodeLook = ({ node: { id } }: GraphNode<DagNode>, { form }: NodeSize): NodeLook => {
     const figures = traffic && nodeFiguresOf(traffic, id);
+    const suspended = traffic && suspendedOf(traffic, id);
     const isFailing =
       figures?.status === 'called' && (figures.lost ?? figures.errors.href) !== undefined;
     return {
       status: isFailing ? 'failed' : undefined,
       testId: `live-node-${id}`,
-      rows: figures && <NodeRows figures={figures} isCompact={form === 'compact'} />,
+      rows: figures && (
+        <>
+          <NodeRows figures={figures} isCompact={form === 'compact'} />
+          {suspended && (
+            <FigureLink
+              figure={suspended}
+              part="suspended"
+              title="Runs that are suspended here now"
+            />
+          )}
+        </>
+      ),
     };
   };
   const widthOf = traffic && wireWidthsOf(traffic);

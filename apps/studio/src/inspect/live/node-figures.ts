@@ -1,6 +1,7 @@
 /** The figures on one node of the Live view. Pure. */
 import type { Query } from '@stormglass/client';
 import type { DagTraffic, TrafficNode } from '@stormglass/contract';
+import { runsAddress } from '../../base/address/addresses.ts';
 import {
   type Figure,
   isSampled,
@@ -100,6 +101,14 @@ export function nodeFiguresOf(traffic: DagTraffic, id: string): NodeFigures {
     },
     lost: lostOf(traffic, node),
   };
+}
+
+/** The runs that wait at the node now. Unlike the other figures, it does not depend on the time shown. */
+export function suspendedOf({ dag, nodes }: DagTraffic, id: string): Figure | undefined {
+  const count = nodes.find((one) => one.id === id)?.suspended;
+  if (count === undefined) return undefined;
+  const href = runsAddress({ dag, status: 'suspended' });
+  return { text: `${count.toLocaleString('en')} waiting`, href };
 }
 
 const WIRE_WIDTH = { idle: 1.5, busiest: 7 };

@@ -46,7 +46,7 @@ export const filterNames = [
 ];
 
 const statusChoices = [
-  ...(['succeeded', 'failed', 'cancelled', 'running'] as const).map((id) => ({
+  ...(['succeeded', 'failed', 'cancelled', 'running', 'suspended'] as const).map((id) => ({
     id,
     label: statusWords[id],
   })),

@@ -53,7 +53,7 @@ export function RunMarks({ run }: { readonly run: InvocationStatus }) {
         );
       })}
       {attempts > 1 && <span className={page['badge']}>{countText(attempts - 1, 'restart')}</span>}
-      {marks?.incomplete === true && status !== 'running' && (
+      {marks?.incomplete === true && status !== 'running' && status !== 'suspended' && (
         <span
           className={page['quiet']}
           title="Its trace is off, incomplete or still on its way, so it may have lost updates, stale reads or siblings that are not marked."

@@ -14,6 +14,7 @@ import { RunMarks } from './RunMarks.tsx';
 import { inputText, outputText } from '../../base/text/run-texts.ts';
 import { listedRunAddress } from '../../base/address/addresses.ts';
 import { dateTimeText } from '../../base/text/time-text.ts';
+import { waitingText } from '../../base/text/wait-texts.ts';
 import page from '../../base/page/Page.module.css';
 import styles from './Runs.module.css';
 
@@ -23,7 +24,11 @@ function RunRowView({ run }: { readonly run: InvocationStatus }) {
   const name = run.dag ?? `${run.function}()`;
   const version =
     run.dag === undefined ? Object.values(run.functionVersions ?? {})[0] : run.dagVersion;
-  const [input, output, level] = [inputText(run), outputText(run), levelWords(run.consistency)];
+  const [input, output, level] = [
+    inputText(run),
+    run.waits === undefined ? outputText(run) : waitingText(run.waits),
+    levelWords(run.consistency),
+  ];
   return (
     <LinkedRow href={href}>
       <td>
@@ -54,7 +59,9 @@ function RunRowView({ run }: { readonly run: InvocationStatus }) {
         <code>{input}</code>
       </td>
       <td title={output}>
-        {run.error === undefined ? (
+        {run.waits !== undefined ? (
+          <span className={page['quiet']}>{output}</span>
+        ) : run.error === undefined ? (
           <code>{output}</code>
         ) : (
           <span className={styles['failure']}>{output}</span>
@@ -95,7 +102,9 @@ export function RunTable({ runs }: { readonly runs: readonly InvocationStatus[] 
               Started
             </th>
             <th style={{ width: '16%' }}>DAG</th>
-            <th style={{ width: 100 }}>Status</th>
+            <th style={{ width: runs.some(({ status }) => status === 'suspended') ? 124 : 100 }}>
+              Status
+            </th>
             <th style={{ width: runs.some(isMarked) ? '15%' : 80 }}>Marks</th>
             <th>Input</th>
             <th>Result</th>

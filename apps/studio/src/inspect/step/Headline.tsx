@@ -4,6 +4,7 @@ import type { DagEdge } from '@stormglass/core';
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import { useBackend } from '../../base/backend/backend.ts';
+import { isOpen } from '../../base/backend/run-store.ts';
 import { announce } from '../../base/class/announce.ts';
 import { isWithPresenter, useClass } from '../../base/class/class-store.ts';
 import { sentenceText } from '../../base/text/event-sentence.ts';
@@ -38,7 +39,7 @@ export function Headline({
   const backend = useBackend();
   const { timeline, head, followed, pair } = scene;
   const isLost = useStore(backend.connection, (now) => now.status === 'reconnecting');
-  const isRunning = trace.status === 'running';
+  const isRunning = isOpen(trace.status);
   const isLive = isRunning && isAtLive && !isLost;
   const sentence =
     pair === undefined ? stepSentence(timeline, head, followed, edges) : pairSentence(pair);

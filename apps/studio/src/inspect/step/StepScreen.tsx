@@ -146,7 +146,7 @@ function reasonOf({ run, problem }: ReturnType<typeof useSteppedRun>): Words | u
   }
   if (run === undefined) return undefined;
   const { status, missing } = run.trace;
-  return status === 'running' && missing === undefined
+  return (status === 'running' || status === 'suspended') && missing === undefined
     ? ['Nothing to step through yet', 'The run has told no event so far.']
     : ['The server has no events of this run', missing ?? 'It ran without a trace.'];
 }

@@ -53,7 +53,7 @@ export function Stepper({ run, timeline, head, keys, position, findings, onChang
   );
   const scene = { timeline, head, followed, threads, anchor, pair };
   const moves = movesOf(scene, landmarks, onChange);
-  const isRunning = run.trace.status === 'running';
+  const isRunning = run.trace.status === 'running' || run.trace.status === 'suspended';
   const player = usePlayer(scene, moves, isRunning);
   const follow = useStable(moves.follow);
   const togglePlay = useStable(player.toggle);

@@ -87,15 +87,24 @@ export function stepSentence(
         ];
       if (record.status !== 'succeeded') return plain;
       if (next.length > 0) return [...plain, ` and hands its result to ${namesText(next)}`];
-      const isLast = timeline.calls.every(
-        ({ end }) => end !== undefined && end.index <= head.index,
+      const isSuspendedLater = timeline.breaks.some(
+        ({ index, record: { kind } }) => index > head.index && kind === 'invocation.suspended',
       );
+      const isLast =
+        !isSuspendedLater &&
+        timeline.calls.every(({ end }) => end !== undefined && end.index <= head.index);
       return isLast ? [...plain, ': the run has its result'] : plain;
     }
     case 'storage.merged':
       return isOwn && step.length > 1 && (record.key !== followed || record.lattice === undefined)
         ? [`The run commits its ${step.length} writes at once`]
         : plain;
+    case 'invocation.resumed': {
+      const wait = timeline.waits.find(({ end }) => end === record);
+      return wait === undefined
+        ? plain
+        : [...plain, `, ${spanText(wait.to - wait.from)} after the checkpoint`];
+    }
     case 'storage.gossip':
       return haveConverged(timeline, head) ? [...plain, ': the replicas are equal'] : plain;
     case 'cluster.changed': {
@@ -157,6 +166,8 @@ const actionNames: Partial<Record<EventKind, string>> = {
   'commit.refused': 'refusal',
   'function.triggered': 'hand-over',
   'invocation.started': 'start',
+  'invocation.suspended': 'checkpoint',
+  'invocation.resumed': 'resume',
   'invocation.finished': 'end',
   'message.sent': 'message',
   'message.received': 'receipt',

@@ -1,4 +1,5 @@
 /** Plays the steps one after the other. */
+import { type Moment, waitedUsAt } from '@stormglass/contract';
 import { useEffect, useEffectEvent, useState } from 'react';
 import type { Moves } from './moves.ts';
 import type { Scene } from './scene.ts';
@@ -26,12 +27,19 @@ export function useSpeed(names: readonly string[]) {
   };
 }
 
-export function usePlayer({ timeline: { steps }, head }: Scene, moves: Moves, isRunning: boolean) {
+export function usePlayer(
+  { timeline: { steps, waits }, head }: Scene,
+  moves: Moves,
+  isRunning: boolean,
+) {
   const [isPlaying, setPlaying] = useState(false);
   const { stepMs, ...speed } = useSpeed(speedNames);
   const next = steps[head.step + 1]?.[0];
+  const foldedUs = ({ atUs, record }: Moment) => atUs - waitedUsAt(waits, record.at);
   const waitMs =
-    next === undefined ? 0 : (stepMs ?? Math.max(FRAME_MS, (next.atUs - head.atUs) / 1_000));
+    next === undefined
+      ? 0
+      : (stepMs ?? Math.max(FRAME_MS, (foldedUs(next) - foldedUs(head)) / 1_000));
   const advance = useEffectEvent(() => {
     if (next === undefined) {
       setPlaying(false);

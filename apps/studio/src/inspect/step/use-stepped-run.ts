@@ -72,7 +72,7 @@ function followRun(
     if (isStopped) return;
     show(trace.ok ? { run } : { run, problem: trace.problem });
     if (!trace.ok && trace.problem.status === 404) return;
-    if (trace.ok && trace.value.status !== 'running') {
+    if (trace.ok && trace.value.status !== 'running' && trace.value.status !== 'suspended') {
       if (gossipReloads === GOSSIP_RELOADS_MAX || !lacksGossip(trace.value)) return;
       hasUpdates = gossipReloads === 0;
       gossipReloads += 1;

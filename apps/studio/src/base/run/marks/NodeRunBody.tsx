@@ -9,7 +9,7 @@ import {
   PREVIEW_LENGTH_MAX,
 } from '@stormglass/contract';
 import type { NodeId } from '@stormglass/core';
-import type { ReactNode } from 'react';
+import { lazy, type ReactNode } from 'react';
 import stripAnsi from 'strip-ansi';
 import { useBackend } from '../../backend/backend.ts';
 import { selectNode, useSelectedNode } from '../../document/selection-store.ts';
@@ -27,13 +27,18 @@ import { valueWithin } from '../../text/short-value.ts';
 import { StateMark } from './StateMark.tsx';
 import { capital, namesText, skipReason } from '../../text/event-sentence.ts';
 import { handlersOf, retriesText, stackOf } from '../../text/flow-texts.ts';
-import { callWord, failureWord } from '../../text/status-words.ts';
+import { callWord, failureWord, statusWords } from '../../text/status-words.ts';
 import { useRunningDuration } from '../../backend/use-running-duration.ts';
 import { useRun } from '../../backend/run-store.ts';
 import { useSteadyHeight } from './use-steady-height.ts';
+import { Suspense } from '../../ui/Suspense.tsx';
+import { openWaitsOf } from '../waits/open-waits.ts';
 import styles from './NodeRunBody.module.css';
 
 const useChips = deferredModule(() => import('./AccessChip.tsx'));
+const NodeWaits = lazy(async () => ({
+  default: (await import('../waits/NodeWaits.tsx')).NodeWaits,
+}));
 
 interface NodeRunBodyProps {
   readonly node: NodeId;
@@ -46,22 +51,23 @@ export function NodeRunBody({ node, isSink }: NodeRunBodyProps) {
   useChips();
   const ref = useSteadyHeight(useRun(({ chosen }) => chosen === undefined));
   const kinds = useRunConflicts((state) => state.kinds);
+  const isSuspended = useRun((state) => openWaitsOf(state, run?.node ?? node).length > 0);
   if (run === undefined) return null;
   const conflicts = [
     ...new Set([...run.reads, ...run.writes].flatMap((one) => conflictKindOf(kinds, one) ?? [])),
   ];
-  const look = outcomeLookOf(run, conflicts.length > 0);
+  const look = isSuspended ? 'suspended' : outcomeLookOf(run, conflicts.length > 0);
   return (
     <div
       ref={ref}
       className={styles['body']}
       data-testid={`node-${node}-status`}
-      data-status={run.status}
+      data-status={isSuspended ? 'suspended' : run.status}
       data-skipped={run.skipped !== undefined || undefined}
       data-attempt={run.attempt}
       data-look={look}
     >
-      <StateLine run={run} conflicts={conflicts}>
+      <StateLine run={run} conflicts={conflicts} isSuspended={isSuspended}>
         {(look === 'hit' || look === 'miss' || look === 'upstream') && (
           <span className={styles['read']} title={markShapes[look].words}>
             <Mark kind={look} />
@@ -74,10 +80,15 @@ export function NodeRunBody({ node, isSink }: NodeRunBodyProps) {
           {stripAnsi(run.error.message)}
         </p>
       )}
+      {isSuspended && (
+        <Suspense>
+          <NodeWaits node={run.node} />
+        </Suspense>
+      )}
       <FlowLine run={run} />
       <Counts run={run} />
       <AccessStripView node={node} run={run} />
-      <Facts run={run} />
+      {!isSuspended && <Facts run={run} />}
     </div>
   );
 }
@@ -187,15 +198,17 @@ function Counts({ run }: { readonly run: NodeRun }) {
 interface StateLineProps {
   readonly run: NodeRun;
   readonly conflicts: readonly MarkKind[];
+  readonly isSuspended: boolean;
   /** The result, which takes the place of the status word. */
   readonly children: ReactNode;
 }
 
-function StateLine({ run, conflicts, children }: StateLineProps) {
-  const word = run.status === 'failed' ? failureWord(run) : callWord(run);
+function StateLine({ run, conflicts, isSuspended, children }: StateLineProps) {
+  const ownWord = run.status === 'failed' ? failureWord(run) : callWord(run);
+  const word = isSuspended ? statusWords.suspended : ownWord;
   return (
     <p className={styles['state']}>
-      <StateMark status={run.status} />
+      <StateMark status={isSuspended ? 'suspended' : run.status} />
       {conflicts.map((kind) => (
         <span
           key={kind}

@@ -1,9 +1,10 @@
-/** Cancels the shown invocation while it runs. */
+/** Cancels the shown invocation while it runs or is suspended. */
 import { cancelInvocation } from '@stormglass/client';
 import type { InvocationId } from '@stormglass/core';
 import { Square } from 'lucide-react';
 import { useState } from 'react';
 import { useBackend } from '../../backend/backend.ts';
+import { runStoreOf } from '../../backend/run-store.ts';
 import { useMayChange } from '../../backend/use-rights.ts';
 import { Button } from '../../ui/Button.tsx';
 
@@ -18,6 +19,7 @@ export function CancelButton({ invocation }: CancelButtonProps) {
   const cancel = async () => {
     const response = await cancelInvocation(backend, invocation);
     setRefusal(response.ok ? undefined : response.problem.detail);
+    await runStoreOf(backend).reload();
   };
   if (!mayChange) return null;
   return (

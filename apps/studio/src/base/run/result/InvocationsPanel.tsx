@@ -101,11 +101,17 @@ function useListed(dag: DagName) {
   const [requestedAtMs, setRequestedAtMs] = useState(0);
   useEffect(() => {
     let isMounted = true;
+    let suspended: readonly string[] = [];
     const load = async () => {
       const sentAtMs = performance.now();
       const response = await listInvocations(backend, { dag });
       if (!isMounted) return;
-      if (response.ok) setRequestedAtMs(sentAtMs);
+      if (response.ok) {
+        setRequestedAtMs(sentAtMs);
+        suspended = response.value.invocations.flatMap((run) =>
+          run.status === 'suspended' ? run.invocation : [],
+        );
+      }
       // Poll until the running invocations have their results.
       if (response.ok && response.value.invocations.some(({ status }) => status === 'running'))
         loadSoon();
@@ -117,7 +123,10 @@ function useListed(dag: DagName) {
     loadSoon();
     const stop = backend.live.subscribe((now, before) => {
       const isNewer = now.newestOf.get(dag) !== before.newestOf.get(dag);
-      if (isNewer || now.cluster !== before.cluster) loadSoon();
+      const hasGoneOn = suspended.some(
+        (id) => now.invocations.get(id) !== before.invocations.get(id),
+      );
+      if (isNewer || hasGoneOn || now.cluster !== before.cluster) loadSoon();
     });
     return () => {
       isMounted = false;

@@ -20,6 +20,7 @@ import { StateMark } from '../marks/StateMark.tsx';
 import { dagAddress } from '../../address/addresses.ts';
 import { failureHeadline, type RunFailure, runFailureOf } from '../../text/run-failure.ts';
 import {
+  isOpen,
   type RunState,
   runStoreOf,
   shownDurationUs,
@@ -58,7 +59,7 @@ export function ProvenanceBand() {
         </span>
       )}
       <span className={styles['end']}>
-        {run.invocation !== undefined && shownStatus(run) === 'running' && (
+        {run.invocation !== undefined && isOpen(shownStatus(run)) && (
           <CancelButton key={run.invocation} invocation={run.invocation} />
         )}
         <Button
@@ -99,7 +100,7 @@ type Provenance = 'EDITING' | 'LIVE' | 'RECORDED' | 'LAST KNOWN STATE' | 'LOADIN
 function provenanceOf(run: RunState, isLive: boolean): Provenance {
   if (run.invocation === undefined) return 'EDITING';
   const status = shownStatus(run);
-  if (status === 'running') return isLive ? 'LIVE' : 'LAST KNOWN STATE';
+  if (isOpen(status)) return isLive ? 'LIVE' : 'LAST KNOWN STATE';
   if (status === undefined && run.isLoading) return 'LOADING';
   if (status === undefined && run.problem?.status === 404) return 'NOT FOUND';
   return 'RECORDED';
@@ -117,11 +118,9 @@ function FailureHeadline({ failure }: { readonly failure: RunFailure }) {
 
 function RunWords({ run }: { readonly run: RunState }) {
   const { summary, invocation, records, nodes, problem } = run;
-  const runningUs = useRunningDuration(
-    summary?.status === 'running' ? summary.startedAt : undefined,
-  );
-  const durationUs = shownDurationUs(run) ?? runningUs;
   const status = shownStatus(run);
+  const runningUs = useRunningDuration(status === 'running' ? summary?.startedAt : undefined);
+  const durationUs = shownDurationUs(run) ?? runningUs;
   const counts = useMemo(() => outcomeCountsOf(nodes.values()), [nodes]);
   const { ran, handled } = useMemo(() => flowSummaryOf(nodes), [nodes]);
   return (

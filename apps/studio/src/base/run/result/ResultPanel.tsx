@@ -1,4 +1,5 @@
 /** The result of the shown run, or its failure. */
+import { lazy } from 'react';
 import { nowOf, useBackend } from '../../backend/backend.ts';
 import { shownDurationUs, shownStatus, useRun } from '../../backend/run-store.ts';
 import { CopyButton } from '../../ui/CopyButton.tsx';
@@ -12,7 +13,12 @@ import { runFailureOf } from '../../text/run-failure.ts';
 import { type SinkResult, sinkResultsOf } from '../../text/sink-results.ts';
 import { statusWords } from '../../text/status-words.ts';
 import { dateTimeText } from '../../text/time-text.ts';
+import { Suspense } from '../../ui/Suspense.tsx';
 import styles from './ResultPanel.module.css';
+
+const OpenWaits = lazy(async () => ({
+  default: (await import('../waits/OpenWaits.tsx')).OpenWaits,
+}));
 
 export function ResultPanel() {
   const backend = useBackend();
@@ -47,8 +53,14 @@ export function ResultPanel() {
       {run.problem !== undefined && run.records.length === 0 && (
         <ProblemNote problem={run.problem} />
       )}
+      {status === 'suspended' && (
+        <Suspense>
+          <OpenWaits />
+        </Suspense>
+      )}
       {failure !== undefined && <FailureReport failure={failure} />}
       {failure === undefined &&
+        status !== 'suspended' &&
         results.map((result) => <Result key={result.node ?? ''} result={result} />)}
       {status === 'running' && results.length === 0 && (
         <p className={styles['empty']}>The result appears here when the last function returns.</p>

@@ -1,12 +1,15 @@
-/** The trigger and the input of the shown run, and the keys that it used. */
+/** The trigger, the starter and the input of the shown run, and the keys that it used. */
+import { getInvocation } from '@stormglass/client';
 import { useMemo } from 'react';
 import { Link } from 'wouter';
-import { subjectOf, triggersAddress } from '../../address/addresses.ts';
+import { listedRunAddress, subjectOf, triggersAddress } from '../../address/addresses.ts';
 import { KeyLink } from '../marks/KeyLink.tsx';
-import { inputText } from '../../text/run-texts.ts';
+import { inputText, shortId } from '../../text/run-texts.ts';
 import { countText } from '../../text/format-amount.ts';
 import { Mark } from '../marks/Mark.tsx';
 import { accessPreview, markOfRead, markOfWrite } from '../marks/read-outcome.ts';
+import { useBackend } from '../../backend/backend.ts';
+import { useRequest } from '../../backend/queries.ts';
 import { useRun } from '../../backend/run-store.ts';
 import styles from './RunOverview.module.css';
 
@@ -56,6 +59,28 @@ function UsedKeys() {
   );
 }
 
+/** A run's address has the name of its DAG or function, which only its own record tells. */
+function StartedBy({ invocation }: { readonly invocation: string }) {
+  const backend = useBackend();
+  const { value: run, problem } = useRequest(['starter', invocation], () =>
+    getInvocation(backend, invocation),
+  );
+  const id = <code title={invocation}>{shortId(invocation)}</code>;
+  return (
+    <p data-testid="run-started-by">
+      <strong>Started by</strong>{' '}
+      {run === undefined ? (
+        id
+      ) : (
+        <Link href={listedRunAddress(run)}>
+          {subjectOf(run).name}, run {id}
+        </Link>
+      )}
+      {problem !== undefined && ` ${problem.detail}`}
+    </p>
+  );
+}
+
 export function RunFacts() {
   const record = useRun((run) => run.outcome);
   if (record === undefined) return null;
@@ -69,6 +94,7 @@ export function RunFacts() {
           </Link>
         </p>
       )}
+      {record.startedBy !== undefined && <StartedBy invocation={record.startedBy} />}
       {record.arguments !== undefined && (
         <details data-testid="run-input">
           <summary>

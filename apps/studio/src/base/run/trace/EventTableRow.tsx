@@ -14,6 +14,8 @@ interface EventTableRowProps {
   readonly record: EventRecord;
   readonly rowIndex: number;
   readonly afterUs: number;
+  /** The time of the wait that ends with this event. `afterUs` leaves it out. */
+  readonly waitedUs: number | undefined;
   readonly isSelected: boolean;
   readonly isUncommitted: boolean;
   readonly conflict: Conflict['kind'] | undefined;
@@ -33,9 +35,11 @@ function EventTableRowView(props: EventTableRowProps) {
   const isUsersText = level !== undefined || row.state === 'failed';
   const opens =
     isUsersText && (row.sentence.length > UNCUT_LENGTH_MAX || row.sentence.includes('\n'));
+  const detail =
+    props.waitedUs === undefined ? row.detail : `waited ${durationText(props.waitedUs)}`;
   const words = (
     <>
-      {row.sentence} <span className={styles['detail']}>{row.detail}</span>
+      {row.sentence} <span className={styles['detail']}>{detail}</span>
     </>
   );
   return (
@@ -73,7 +77,7 @@ function EventTableRowView(props: EventTableRowProps) {
       <td
         className={styles['sentence']}
         data-level={level}
-        title={[row.sentence, row.detail].join('\n')}
+        title={[row.sentence, detail].join('\n')}
       >
         <span className={styles['shape']}>
           {row.mark !== undefined && <Mark kind={row.mark} />}

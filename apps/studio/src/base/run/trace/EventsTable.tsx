@@ -1,7 +1,7 @@
 /**
  * A run's events as a virtualised, filterable table. It is the accessible form of the canvas and the lanes.
  */
-import type { EventRecord, NodeRun } from '@stormglass/contract';
+import { type EventRecord, foldedWaitsOf, type NodeRun, waitedUsAt } from '@stormglass/contract';
 import { type NodeId, topNodeOf } from '@stormglass/core';
 import { useDeferredValue, useEffect, useEffectEvent, useMemo, useState } from 'react';
 import type { RunConflicts } from '../../backend/run-conflicts.ts';
@@ -62,6 +62,7 @@ export function EventsTable(props: EventsTableProps) {
   const query = useDeferredValue(typed);
   const [opened, setOpened] = useState<EventRecord>();
   const found = useMemo(() => searchEvents(records, query, conflicts), [records, query, conflicts]);
+  const waits = useMemo(() => foldedWaitsOf(records), [records]);
   const shown = useMemo(() => filtered(found, group, node), [found, group, node]);
   const leftOut = useMemo(() => (group === 'main' ? housekeepingWords(found) : ''), [found, group]);
   const { first, last, scrollRef, onScroll, reveal } = useRowWindow(
@@ -152,7 +153,10 @@ export function EventsTable(props: EventsTableProps) {
                   key={record.seq}
                   record={record}
                   rowIndex={first + index + 2}
-                  afterUs={record.at - startedAt}
+                  afterUs={record.at - startedAt - waitedUsAt(waits, record.at)}
+                  waitedUs={
+                    waits.flatMap(({ from, to, end }) => (end === record ? to - from : []))[0]
+                  }
                   isSelected={record.seq === selectedSeq}
                   isUncommitted={isUncommitted(record, nodes)}
                   conflict={conflicts.get(record.seq)}

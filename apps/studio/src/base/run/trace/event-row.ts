@@ -23,7 +23,7 @@ export interface EventRow {
   /** The figures that the sentence leaves out. */
   readonly detail?: string | undefined;
   readonly mark?: MarkKind | undefined;
-  readonly state?: NodeStatus | undefined;
+  readonly state?: NodeStatus | 'suspended' | undefined;
   readonly node?: string | undefined;
   readonly key?: string | undefined;
   readonly value?: string | undefined;
@@ -87,6 +87,8 @@ function particularsOf(record: EventRecord): Omit<EventRow, 'sentence'> {
         state: 'running',
         detail: record.attempt === 1 ? levelWords(record.consistency) : `attempt ${record.attempt}`,
       };
+    case 'invocation.suspended':
+      return { state: 'suspended' };
     case 'invocation.finished':
       return { state: record.status };
     case 'function.started':

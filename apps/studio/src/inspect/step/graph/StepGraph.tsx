@@ -63,7 +63,7 @@ export function StepGraph({ graph, scene, lead, moves, isPresenting = false }: S
     () => cursor.seek(progress.filter(({ step }) => step <= head.step).map(({ record }) => record)),
     [cursor, progress, head.step],
   );
-  const attempt = view.summary?.attempt ?? 1;
+  const { attempt = 1, segment = 1 } = view.summary ?? {};
   const { calls, triggers } = useMemo(
     () => ({
       calls: new Map(
@@ -76,13 +76,15 @@ export function StepGraph({ graph, scene, lead, moves, isPresenting = false }: S
       triggers: new Map(
         timeline.moments.flatMap((moment) => {
           const { record } = moment;
-          return record.kind === 'function.triggered' && record.attempt === attempt
+          if (record.kind !== 'function.triggered') return [];
+          const behind = segment - (record.segment ?? 1);
+          return behind > 0 || (behind === 0 && record.attempt === attempt)
             ? [[`${record.from} ${record.to}`, moment]]
             : [];
         }),
       ),
     }),
-    [timeline, attempt],
+    [timeline, attempt, segment],
   );
   const accesses = lastAccessesOf(scene, view);
   const letters = lettersOf(scene);
@@ -95,7 +97,7 @@ export function StepGraph({ graph, scene, lead, moves, isPresenting = false }: S
     const { id } = placed.node;
     const run = view.nodes.get(id);
     const access = accesses.get(id);
-    const state = nodeStateOf(run, calls.get(id), placed.inputs, head);
+    const state = nodeStateOf(run, calls.get(id), placed.inputs, head, view.summary?.waitsAt);
     const stateRow = <StateRow {...state} worker={run?.worker} attempt={attempt} />;
     const accessMark = access && <Mark kind={markOf(access) ?? 'hit'} size={14} isSpoken />;
     return {

@@ -38,7 +38,7 @@ interface AccessRowProps extends Pick<NodeState, 'status'> {
 
 export const AccessRow = memo(({ status, followed, result, access, timeline }: AccessRowProps) => {
   if (access !== undefined) return <Access access={access} timeline={timeline} />;
-  const isOpen = status === 'waiting' || status === 'running';
+  const isOpen = status === 'waiting' || status === 'running' || status === 'suspended';
   const unused = isOpen ? 'has not used it yet' : `does not use ${followed}`;
   const text = followed === undefined ? result && `→\u00A0${result}` : unused;
   return (

@@ -12,11 +12,11 @@ import { type DagEdge, topNodeOf } from '@stormglass/core';
 import { namesText } from '../../../base/text/event-sentence.ts';
 import { durationText } from '../../../base/text/format-amount.ts';
 import { retriesText, stackOf } from '../../../base/text/flow-texts.ts';
-import { callWord } from '../../../base/text/status-words.ts';
+import { callWord, statusWords } from '../../../base/text/status-words.ts';
 import { isCrash, type Scene } from '../scene.ts';
 
 export interface NodeState {
-  readonly status: NodeStatus;
+  readonly status: NodeStatus | 'suspended';
   readonly word: string;
   readonly detail: string;
 }
@@ -26,7 +26,10 @@ export function nodeStateOf(
   call: Call | undefined,
   inputs: readonly DagEdge[],
   head: Moment,
+  waitsAt: readonly string[] = [],
 ): NodeState {
+  if (waitsAt.some((path) => topNodeOf(path) === run?.node))
+    return { status: 'suspended', word: statusWords.suspended, detail: '' };
   if (run === undefined) return { status: 'waiting', word: 'waits', detail: 'for the start' };
   const { status, startedAt = 0, durationUs } = run;
   if (call?.end !== undefined && isCrash(call.end) && call.end.step <= head.step) {

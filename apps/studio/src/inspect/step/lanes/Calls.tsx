@@ -4,6 +4,7 @@ import { Skull } from 'lucide-react';
 import { isCrash } from '../scene.ts';
 import type { Drawing } from './Marks.tsx';
 import { GUTTER } from './viewport.ts';
+import { durationText } from '../../../base/text/format-amount.ts';
 import styles from './Lanes.module.css';
 
 const CHARACTER_WIDTH = 7.5;
@@ -162,12 +163,31 @@ function Break({ moment, layout, scene, view }: Drawing & { readonly moment: Mom
           <path d={`M-11 0V${layout.height}m3 0V0`} className={styles['wire']} />
         )}
         <circle cy={y} r={5} className={styles['client']} data-filled />
-        {hasRoom && !isNearEnd && (
+        {hasRoom && !isNearEnd && (record.segment === undefined || record.attempt > 1) && (
           <text x={14} y={y + 4} className={styles['quiet']}>
             {record.attempt > 1 ? `attempt ${record.attempt}` : 'starts the run'}
           </text>
         )}
       </>
+    );
+  }
+  if (record.kind === 'invocation.resumed')
+    return <circle cy={y} r={5} className={styles['client']} data-filled />;
+  if (record.kind === 'invocation.suspended') {
+    const wait = scene.timeline.waits.find(({ from }) => from === record.at);
+    const x = view.stepWidth / 2;
+    return (
+      <g data-testid="folded-wait">
+        <path
+          d={`M${x - 2} ${y + 9}V${layout.height}m4 0V${y + 9}`}
+          className={styles['wire']}
+          strokeDasharray="4 3"
+        />
+        <circle cy={y} r={5} className={styles['client']} />
+        <text x={-12} y={y + 4} textAnchor="end" className={styles['quiet']}>
+          {wait === undefined ? 'suspended' : `waits ${durationText(wait.to - wait.from)}`}
+        </text>
+      </g>
     );
   }
   if (record.kind === 'invocation.finished') {

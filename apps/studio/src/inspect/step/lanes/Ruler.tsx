@@ -1,5 +1,5 @@
 /** The whole run as a slider, with its conflicts and crashes. */
-import type { Step } from '@stormglass/contract';
+import { type Timeline, waitedUsAt } from '@stormglass/contract';
 import { type KeyboardEvent, type PointerEvent, useMemo } from 'react';
 import { sentenceText } from '../../../base/text/event-sentence.ts';
 import type { Landmarks, Moves } from '../moves.ts';
@@ -15,15 +15,19 @@ const Y = 25;
 const TIME_JUMP_US = 3_000;
 const DIGIT_WIDTH = 7;
 
-/** Time labels, placed after jumps in time where there is room. Simulated time `isEven`: it has no jumps. */
-function timesOf(steps: readonly Step[], left: number, pitch: number, isEven: boolean) {
+/**
+ * Time labels without the run's waits, placed after jumps in time where there is room. Simulated time
+ * `isEven`: it has no jumps.
+ */
+function timesOf({ steps, waits }: Timeline, left: number, pitch: number, isEven: boolean) {
   const times: { x: number; text: string; atUs: number }[] = [];
-  for (const [index, [{ atUs }]] of steps.entries()) {
+  const folded = steps.map(([{ atUs, record }]) => atUs - waitedUsAt(waits, record.at));
+  for (const [index, atUs] of folded.entries()) {
     const x = left + (index + 0.5) * pitch;
     const text = String(Math.round(atUs / 1_000)).replace('-', '−');
     const last = times.at(-1);
     const isDense = isEven || pitch < DIGIT_WIDTH;
-    const sinceUs = atUs - ((isDense ? last : steps[index - 1]?.[0])?.atUs ?? 0);
+    const sinceUs = atUs - ((isDense ? last?.atUs : folded[index - 1]) ?? 0);
     if (
       last === undefined ||
       (sinceUs > TIME_JUMP_US && x - last.x > (text.length + (isDense ? 8 : 1)) * DIGIT_WIDTH)
@@ -69,7 +73,10 @@ export function Ruler({
   };
   const radius = Math.max(11, (String(number).length * DIGIT_WIDTH) / 2 + 5);
   const isEven = openEnd !== undefined;
-  const times = useMemo(() => timesOf(steps, left, pitch, isEven), [steps, left, pitch, isEven]);
+  const times = useMemo(
+    () => timesOf(timeline, left, pitch, isEven),
+    [timeline, left, pitch, isEven],
+  );
   const ticks = useMemo(() => {
     const pathOf = (kind: keyof Landmarks, shape: string) =>
       [

@@ -1,0 +1,108 @@
+/** The open waits of the shown run, each with its question and a form to resume it. */
+import { resumeInvocation } from '@stormglass/client';
+import type { OpenWait } from '@stormglass/contract';
+import type { InvocationId, NodeId } from '@stormglass/core';
+import { useState } from 'react';
+import { useBackend } from '../../backend/backend.ts';
+import { runStoreOf, useRun } from '../../backend/run-store.ts';
+import { useMayChange } from '../../backend/use-rights.ts';
+import { isPause, promptOf } from '../../text/wait-texts.ts';
+import { Button } from '../../ui/Button.tsx';
+import { Field } from '../../ui/Field.tsx';
+import { openWaitsOf } from './open-waits.ts';
+import { TimeLeft } from './TimeLeft.tsx';
+import styles from './Waits.module.css';
+
+const PAGE = 10;
+
+/** @param node leaves out the waits of all other nodes */
+export function OpenWaits({ node }: { readonly node?: NodeId }) {
+  const run = useRun((state) => state);
+  const mayChange = useMayChange();
+  const [shown, setShown] = useState(PAGE);
+  const waits = openWaitsOf(run, node);
+  const { outcome } = run;
+  if (outcome?.waits === undefined) return null;
+  if (outcome.waits.length === 0)
+    return <p className={styles['quiet']}>It was started for a later time, and has not begun.</p>;
+  return (
+    <div className={styles['waits']}>
+      {waits.slice(0, shown).map((wait) => (
+        <div
+          key={`${outcome.invocation} ${wait.node}`}
+          role="group"
+          aria-label={`The wait ${wait.node}`}
+          className={styles['wait']}
+        >
+          <p className={styles['head']}>
+            <code>{wait.node}</code> <TimeLeft wait={wait} />
+          </p>
+          {promptOf(wait) !== undefined && <p className={styles['prompt']}>{promptOf(wait)}</p>}
+          {wait.question !== undefined && (
+            <pre tabIndex={0} className={styles['question']}>
+              {JSON.stringify(wait.question, undefined, 2)}
+            </pre>
+          )}
+          {mayChange && <ResumeForm invocation={outcome.invocation} wait={wait} />}
+        </div>
+      ))}
+      {waits.length > shown && (
+        <Button onPress={() => setShown(shown + PAGE)}>
+          Show more of the {waits.length.toLocaleString('en')} waits
+        </Button>
+      )}
+    </div>
+  );
+}
+
+function ResumeForm({
+  invocation,
+  wait,
+}: {
+  readonly invocation: InvocationId;
+  readonly wait: OpenWait;
+}) {
+  const backend = useBackend();
+  const [text, setText] = useState('');
+  const [refusal, setRefusal] = useState<string>();
+  const [isSending, setSending] = useState(false);
+  const resume = async () => {
+    if (isSending) return;
+    let value: unknown;
+    try {
+      value = text.trim() === '' ? null : JSON.parse(text);
+    } catch {
+      setRefusal('This is not JSON. A text needs quotes, as in "yes".');
+      return;
+    }
+    setSending(true);
+    const response = await resumeInvocation(backend, invocation, wait.node, value);
+    setRefusal(response.ok ? undefined : response.problem.detail);
+    if (response.ok) await runStoreOf(backend).reload();
+    setSending(false);
+  };
+  return (
+    <>
+      {!isPause(wait) && (
+        <Field
+          label="Its result, as JSON"
+          hint="Empty means null, as after a time-out."
+          isMono
+          rows={2}
+          value={text}
+          onChange={setText}
+        />
+      )}
+      {refusal !== undefined && (
+        <p role="alert" className={styles['refusal']}>
+          {refusal}
+        </p>
+      )}
+      <div>
+        <Button variant="primary" onPress={() => void resume()}>
+          Resume
+        </Button>
+      </div>
+    </>
+  );
+}
