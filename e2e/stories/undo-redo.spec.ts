@@ -108,6 +108,7 @@ test('add, link, move, delete: back and forth', async ({ api, page, studio, uniq
     await expect(page.getByRole('group', { name: 'The wait confirm' })).toContainText('"approved"');
 
     await page.getByRole('link', { name: 'Live', exact: true }).click();
+    await expect(page.getByRole('link', { name: /^\d+ waiting$/u })).toHaveCount(1);
     await page.getByTestId('live-node-confirm').getByRole('link', { name: '1 waiting' }).click();
     await expect(page.getByRole('row').filter({ hasText: 'waits at confirm' })).toHaveCount(1);
     await page.getByTestId(`run-${run}`).click();

@@ -28,7 +28,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   16: '38ba74b6',
   17: '619faffe',
   18: '7cac0277',
-  19: '202fb9dd',
+  19: '7be8f2bd',
 };
 
 /** FNV-1a over UTF-16 code units. */

@@ -187,7 +187,7 @@ export class RunStore {
 
   /** Handles restarts and gaps. Returns whether the shown run needs a refresh. */
   #onLiveChange(now: LiveState, before: LiveState): boolean {
-    const { invocation, dag } = this.state.getState();
+    const { invocation, dag, trace } = this.state.getState();
     const isNewCluster = now.cluster !== before.cluster;
     if (isNewCluster && before.cluster !== undefined) {
       this.#recordsBeforeRestart = this.state.getState().records;
@@ -196,11 +196,14 @@ export class RunStore {
       this.state.setState({ trace: undefined });
     }
     // After a gap the trace must be loaded again.
-    if (now.skipped !== before.skipped) this.#requested = { ...this.#requested, trace: false };
+    const hasEvents =
+      invocation !== undefined &&
+      now.invocations.get(invocation) !== before.invocations.get(invocation);
+    if (now.skipped !== before.skipped || (hasEvents && hasCheckpoint(trace)))
+      this.#requested = { ...this.#requested, trace: false };
     return (
       isNewCluster ||
-      (invocation !== undefined &&
-        now.invocations.get(invocation) !== before.invocations.get(invocation)) ||
+      hasEvents ||
       (dag !== undefined && now.newestOf.get(dag) !== before.newestOf.get(dag))
     );
   }
@@ -211,7 +214,9 @@ export class RunStore {
     if (invocation === undefined) return;
     const streamed = this.#live.getState().invocations.get(invocation);
     const state = this.state.getState();
-    const known = mergeRecords(state.trace?.events ?? [], streamed?.records ?? []);
+    const isStreamUsed =
+      streamed !== undefined && (streamed.isComplete || !hasCheckpoint(state.trace));
+    const known = mergeRecords(state.trace?.events ?? [], isStreamUsed ? streamed.records : []);
     const records = known.length === 0 ? this.#recordsBeforeRestart : known;
     const isRestarted = known.length > 0 && this.#recordsBeforeRestart.length > 0;
     if (isRestarted) this.#recordsBeforeRestart = [];
@@ -284,7 +289,9 @@ export class RunStore {
   #loadMissing(invocation: InvocationId, isStreamed: boolean): void {
     // Before the first hello it is unknown whether the stream will replay the invocation.
     const isStreamKnown = this.#live.getState().cluster !== undefined;
-    if (isStreamKnown && !isStreamed && !this.#requested.trace) {
+    const { trace, isLoading } = this.state.getState();
+    const isBusy = isLoading && hasCheckpoint(trace);
+    if (isStreamKnown && !isStreamed && !isBusy && !this.#requested.trace) {
       this.#requested = { ...this.#requested, trace: true };
       void this.#loadTrace(invocation);
     }
@@ -336,6 +343,13 @@ export class RunStore {
     }
   }
 }
+
+/**
+ * Such a trace may span several starts of the server, and then numbers its events unlike the stream. So it is
+ * loaded again instead of being merged.
+ */
+const hasCheckpoint = (trace: InvocationTrace | undefined): boolean =>
+  trace?.events.some(({ kind }) => kind === 'invocation.suspended') === true;
 
 /** The events of a dry run are those of a run that has succeeded. */
 const withoutCommit = (nodes: RunState['nodes']): RunState['nodes'] =>

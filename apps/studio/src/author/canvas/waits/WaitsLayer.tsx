@@ -1,5 +1,4 @@
 /** The canvas of a run that may wait: it keeps the waits fresh, frames what is committed, and has the forms. */
-import { hasEnded } from '@stormglass/contract';
 import { ViewportPortal } from '@xyflow/react';
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
@@ -32,7 +31,11 @@ function Frames({ nodes }: Pick<Flow, 'nodes'>) {
   const { committed = [], ahead = [] } = Object.groupBy(nodes, ({ id }) => {
     const { status = 'waiting', nested } = runOfNode(run, id) ?? {};
     if (status === 'skipped') return 'neither';
-    if (hasEnded(status) || nested?.values().some((call) => call.status === 'succeeded') === true)
+    if (
+      status === 'succeeded' ||
+      status === 'failed' ||
+      nested?.values().some((call) => call.status === 'succeeded') === true
+    )
       return 'committed';
     return openWaitsOf(run, id).length > 0 ? 'neither' : 'ahead';
   });
