@@ -102,7 +102,7 @@ function withApiServices(
       catalog,
       history,
       whenReported,
-      countSuspended: (dag, node) => invocations.waits.countAt(dag, node),
+      countSuspended: (dag, node) => parts.invocations.waits.countAt(dag, node),
     }),
     examples: makeExampleCatalog(
       { catalog, gateway: cluster.gateway, replicasMax },

@@ -81,7 +81,7 @@ function runningByExecutor(
 ): ReadonlyMap<string, readonly string[]> {
   const running = new Map<string, string[]>();
   for (const invocation of view.invocations) {
-    if (invocation.status !== 'running') continue;
+    if (invocation.status !== 'running' || invocation.waitsAt !== undefined) continue;
     for (const [node, { status, worker: at, executor }] of Object.entries(invocation.nodes)) {
       if (status !== 'running' || at !== worker || executor === undefined) continue;
       running.set(executor, [...(running.get(executor) ?? []), node]);

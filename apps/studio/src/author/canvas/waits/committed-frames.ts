@@ -31,6 +31,6 @@ export function committedFrames(
   if (committed.length === 0) return [];
   const whole = around(committed);
   return ahead.some((box) => overlap(box, whole))
-    ? committed.map((box) => around([box])).toSorted((a, b) => a.y - b.y || a.x - b.x)
+    ? committed.map((box) => around([box])).toSorted((a, b) => a.x - b.x || b.y - a.y)
     : [whole];
 }

@@ -40,10 +40,13 @@ export function earlierInvocationsOf(
   return [...newer, ...older].toSorted((a, b) => (b.startedAtMs ?? 0) - (a.startedAtMs ?? 0));
 }
 
+const statusOf = ({ status, waitsAt }: InvocationView) =>
+  waitsAt === undefined ? status : 'suspended';
+
 function fromStream(known: InvocationView, clusterStartMs: number | undefined): EarlierInvocation {
   return {
     invocation: known.invocation,
-    status: known.status,
+    status: statusOf(known),
     consistency: known.consistency,
     startedAtMs:
       clusterStartMs === undefined ? undefined : clusterStartMs + known.startedAt / 1_000,
@@ -59,7 +62,7 @@ function fromList(status: InvocationStatus, known: InvocationView | undefined): 
   return {
     invocation: status.invocation,
     record: status,
-    status: known?.status ?? status.status,
+    status: known === undefined ? status.status : statusOf(known),
     consistency: status.consistency,
     startedAtMs: Date.parse(status.startedAt),
     durationUs: known?.durationUs ?? listedUs,

@@ -29,7 +29,7 @@ export function EventsPanel() {
       nodes={run.nodes}
       conflicts={conflicts}
       invocation={run.invocation}
-      missing={run.trace?.missing}
+      missing={run.outcome?.waits?.length === 0 ? 'The run has not begun.' : run.trace?.missing}
       startedAt={run.summary?.startedAt}
       isRunning={shownStatus(run) === 'running'}
       selectedSeq={run.selectedSeq}

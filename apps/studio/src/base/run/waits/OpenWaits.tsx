@@ -14,6 +14,13 @@ import { TimeLeft } from './TimeLeft.tsx';
 import styles from './Waits.module.css';
 
 const PAGE = 10;
+/** A short question takes few lines, so that its form stays in view. */
+const UNINDENTED_LENGTH_MAX = 120;
+
+function questionText(question: unknown): string {
+  const text = JSON.stringify(question);
+  return text.length <= UNINDENTED_LENGTH_MAX ? text : JSON.stringify(question, undefined, 2);
+}
 
 /** @param node leaves out the waits of all other nodes */
 export function OpenWaits({ node }: { readonly node?: NodeId }) {
@@ -40,7 +47,7 @@ export function OpenWaits({ node }: { readonly node?: NodeId }) {
           {promptOf(wait) !== undefined && <p className={styles['prompt']}>{promptOf(wait)}</p>}
           {wait.question !== undefined && (
             <pre tabIndex={0} className={styles['question']}>
-              {JSON.stringify(wait.question, undefined, 2)}
+              {questionText(wait.question)}
             </pre>
           )}
           {mayChange && <ResumeForm invocation={outcome.invocation} wait={wait} />}
@@ -83,26 +90,26 @@ function ResumeForm({
   };
   return (
     <>
-      {!isPause(wait) && (
-        <Field
-          label="Its result, as JSON"
-          hint="Empty means null, as after a time-out."
-          isMono
-          rows={2}
-          value={text}
-          onChange={setText}
-        />
-      )}
+      <div className={styles['form']}>
+        {!isPause(wait) && (
+          <Field
+            label="Its result, as JSON"
+            placeholder="null"
+            isMono
+            rows={1}
+            value={text}
+            onChange={setText}
+          />
+        )}
+        <Button variant="primary" onPress={() => void resume()}>
+          Resume
+        </Button>
+      </div>
       {refusal !== undefined && (
         <p role="alert" className={styles['refusal']}>
           {refusal}
         </p>
       )}
-      <div>
-        <Button variant="primary" onPress={() => void resume()}>
-          Resume
-        </Button>
-      </div>
     </>
   );
 }
