@@ -185,7 +185,7 @@ const runtimeZones: readonly Zone[] = [
   {
     name: 'runtime records',
     pattern: records,
-    own: [encoding, /^packages\/runtime\/src\/ports\/codec\.ts$/u],
+    own: [encoding, /^packages\/runtime\/src\/(?:ports\/codec|protocol\/values\/given)\.ts$/u],
     outside: ['@stormglass/core', 'zod'],
   },
   ...schedulerZones,
@@ -207,7 +207,7 @@ const runtimeZones: readonly Zone[] = [
     name: 'runtime messaging',
     pattern: messaging,
     own: [protocol, ports, limits],
-    outside: ['@stormglass/core', '@stormglass/contract'],
+    outside: ['@stormglass/core', '@stormglass/contract', 'murmurhash'],
   },
   {
     name: 'runtime index',
@@ -789,6 +789,7 @@ const appZones: readonly Zone[] = [
     own: [
       /^tools\/test\/browsers\.mjs$/u,
       findPostgres,
+      /^tools\/bench\/harness\/(?:api-steps|child-server|process-tree)\.ts$/u,
       /^packages\/node\/src\/(?:free-port|stores\/local-postgres)\.ts$/u,
     ],
     outside: [
@@ -809,6 +810,7 @@ const appZones: readonly Zone[] = [
 
 const benchPackages = [
   ...domainPackages,
+  '@stormglass/client',
   '@stormglass/node',
   '@stormglass/simulator',
   '@stormglass/simulator/',

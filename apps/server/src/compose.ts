@@ -28,6 +28,7 @@ import { Compactions } from './cluster/compactions.ts';
 import { systemScalingClock } from './cluster/node-ports.ts';
 import type { ProxySettings } from './config/config.ts';
 import type { TelemetrySettings } from './config/telemetry-settings.ts';
+import { resumeUrlsOf } from './endpoints/resume-link.ts';
 import { addEndpointsApp, ownEndpointsPort } from './endpoints/add-endpoints.ts';
 import { type DestinationOf, destinationsOf } from './forwarding/destination.ts';
 import type { HistorySettings } from './history/history-service.ts';
@@ -85,7 +86,7 @@ import { triggerRoutes } from './routes/triggers.ts';
 import { deletedRoute } from './routes/versions.ts';
 import { clusterStatusIn } from './spaces/cluster-status.ts';
 import { outboundSettingsOf } from './spaces/outbound-settings.ts';
-import { SpaceDirectory } from './spaces/space-directory.ts';
+import { ServerSpaces } from './spaces/server-spaces.ts';
 import type { EndpointsAccess } from './triggers/endpoints-access.ts';
 
 declare module 'fastify' {
@@ -104,6 +105,8 @@ export interface AppDependencies {
   readonly security: SecurityConfig;
   /** The variable `SECRETS_KEY`. */
   readonly secretsKey?: string | undefined;
+  /** Keeps the key that is made without that variable. By default a table does. */
+  readonly keyFolder?: string | undefined;
   /** If absent, functions' requests go to their hosts directly. */
   readonly proxies?: ProxySettings | undefined;
   /** Folder of the built studio. */
@@ -120,6 +123,8 @@ export interface AppDependencies {
   readonly telemetry?: TelemetrySettings | undefined;
   /** If absent, no history is recorded. */
   readonly history?: HistorySettings | undefined;
+  /** Whether the controller's store keeps the history, because the next controller lacks this one's files. */
+  readonly mirrorsHistory?: boolean;
   /** For the history of `main`; by default a new one. */
   readonly historyThread?: HistoryThread;
   /** Milliseconds since 1970; by default the cluster's time. */
@@ -177,21 +182,22 @@ function makeContext(
   const onBug = (err: unknown): void => {
     logger.error({ err }, 'bug');
   };
-  const requestPurge = cluster.folder?.requestPurge;
+  const { requestPurge } = cluster.disk;
   const signIns = new SignIns({ cluster, token: security.token, nowMs, requestPurge });
   const classHooks = new ClassHooks();
-  classHooks.add({ onClosed: async () => requestPurge?.() });
+  classHooks.add({ onClosed: () => requestPurge() });
   const cipher = new Cipher({
     cluster,
-    dataDir: cluster.folder?.path,
+    dataDir: dependencies.keyFolder,
     givenKey: dependencies.secretsKey,
   });
-  const spaces = new SpaceDirectory(
+  const spaces = new ServerSpaces(
     {
       cluster,
       analyzeFunction,
       loadBuilder,
       history,
+      mirrorsHistory: dependencies.mirrorsHistory === true,
       ...(dependencies.historyThread && { historyThread: dependencies.historyThread }),
       endpoints,
       cipher,
@@ -366,7 +372,13 @@ const servicesOfMachine = (
   { stop: () => stopCounting?.() },
   { stop: () => machineHistory.close() },
   {
-    start: () => connectOutbound(cluster, outbound, telemetry?.tracing?.traceparentOf, endpoints),
+    start: () =>
+      connectOutbound(
+        cluster,
+        outbound,
+        telemetry?.tracing?.traceparentOf,
+        resumeUrlsOf(cluster.signer, endpoints),
+      ),
     stop: () => {
       cluster.client.outbound.close();
       return outbound.close();
@@ -399,7 +411,7 @@ function servicesOfController(
     { stop: () => stopExport?.() },
     { stop: () => classroom.shutDown() },
     { start: (term) => autoscaler.start(term) },
-    { start: () => compactions.watch(), stop: () => compactions.close() },
+    { start: (term) => compactions.watch(term) },
   ];
 }
 

@@ -4,7 +4,14 @@
  */
 import type { EventEmitter } from 'node:events';
 import type { ClusterStatus } from '@stormglass/contract';
-import type { ControlCluster, EventLog, EventRouter, Service } from '@stormglass/control';
+import {
+  type ControlCluster,
+  type Disk,
+  type EventLog,
+  type EventRouter,
+  NO_DISK,
+  type Service,
+} from '@stormglass/control';
 import { type Capsule, type Key, type SpaceId, unqualify } from '@stormglass/core';
 import type { Supervisor } from '@stormglass/node';
 import type { EventSink, ServerRoles } from '@stormglass/runtime';
@@ -45,19 +52,26 @@ export interface Cluster extends ControlCluster, Pick<ServerRoles, 'ring' | 'com
   >;
   readonly signer: SessionTokenSigner;
   readonly eras: Eras;
-  /** Absent if the stores are in memory. */
-  readonly folder?: DataFolder;
+  readonly disk: Disk & Pick<DataFolder, 'refreshConditions'>;
+  /** Absent on an engine, and if the stores are in memory. */
+  readonly folder?: DataFolder | undefined;
   readonly conditions: Conditions;
   /** The writes of user keys that this machine's storage nodes have taken, by their role for the key. */
   readonly merges: Readonly<Record<'owner' | 'replica', number>>;
   /** The events of all processes, in causal order. */
   readonly log: EventLog;
   readonly router: EventRouter;
-  /** This machine's events. `log`, `router` and `whenLogged` are of all machines, and only on the controller. */
+  /**
+   * This machine's events. `log`, `router` and `whenLogged` are of all machines, and only on the
+   * controller.
+   */
   readonly ownEvents: Pick<Cluster, 'router' | 'whenLogged'>;
   /** Resolves if this machine becomes the controller, which it stays. `ownStore` works from then on. */
   readonly whenController: Promise<unknown>;
-  /** The controller starts it once its services listen to the log. The machines keep their events meanwhile. */
+  /**
+   * The controller starts it once its services listen to the log. The machines keep their events
+   * meanwhile.
+   */
   readonly logCollector: Service;
   readonly images: ImageSource;
   /** Adds an event of this process. */
@@ -75,15 +89,21 @@ export interface Cluster extends ControlCluster, Pick<ServerRoles, 'ring' | 'com
   readonly close: () => Promise<void>;
 }
 
+/** For a cluster without a data folder. */
+export const WITHOUT_FOLDER: Cluster['disk'] = {
+  ...NO_DISK,
+  refreshConditions: () => undefined,
+};
+
 /** The part of the status that this process knows without asking scheduler and storage nodes. */
 export async function healthOfCluster(
   cluster: Cluster,
 ): Promise<Omit<ClusterStatus, 'storage' | 'schedulers'>> {
-  const { supervisor, folder } = cluster;
+  const { supervisor, disk } = cluster;
   await supervisor.refresh();
-  folder?.refreshConditions();
+  disk.refreshConditions();
   const conditions = cluster.conditions.all();
-  const damagedRecords = folder?.damaged().length ?? 0;
+  const damagedRecords = disk.damaged().length;
   const failedStarts = supervisor.failedStarts();
   return {
     startedAt: new Date(cluster.startedAtMs).toISOString(),

@@ -10,6 +10,7 @@ import {
   listening,
   type MachineScaling,
   makeSpaceControl,
+  type ManagedServices,
   refusalDuringUpgrade,
   ServiceList,
   type SpaceControl,
@@ -61,6 +62,7 @@ export interface ServicesDependencies {
   readonly loadBuilder: LoadBuilder;
   /** If absent, no history is recorded. */
   readonly history: HistorySettings | undefined;
+  readonly mirrorsHistory: boolean;
   readonly historyThread?: HistoryThread;
   readonly cipher: Cipher;
   readonly endpoints: EndpointsAccess;
@@ -70,13 +72,6 @@ export interface ServicesDependencies {
   /** Wakes the schedules and the paused runs; by default Node's timers. */
   readonly timers?: Pick<Timers, 'after'> | undefined;
   readonly onBug: (error: unknown) => void;
-}
-
-export interface ManagedServices extends Pick<
-  SpaceControl,
-  'ofMachine' | 'ofController' | 'stopSchedules'
-> {
-  readonly services: SpaceServices;
 }
 
 /** Adds the services that only the HTTP API uses. */
@@ -117,14 +112,14 @@ function withApiServices(
 }
 
 /** Gives the space's control services their adapters. Nothing happens until a list is started. */
-export function manageServices(deps: ServicesDependencies): ManagedServices {
+export function manageServices(deps: ServicesDependencies): ManagedServices<SpaceServices> {
   const { cluster, metrics, nowMs } = deps;
   const { startedAtMs: epochMs, whenLogged, log, space, valueChanges } = cluster;
   const isMain = space === MAIN_SPACE;
   const history: RunHistory = new RunHistory({
     epochMs,
     thread: deps.historyThread,
-    engine: cluster.machines.isAlone ? undefined : { store: cluster.ownStore, nowMs },
+    engine: deps.mirrorsHistory ? { store: cluster.ownStore, nowMs } : undefined,
     onRecorded: (ids) => control.invocations.release(ids),
     onCondition: (detail) => cluster.conditions.set('history-unavailable', detail),
   });

@@ -120,8 +120,8 @@ export class RunDirectory {
   }
 
   /**
-   * A starter has the id of a run a moment before its note is delivered. Resolves when such a run can be found,
-   * or after a while.
+   * A starter has the id of a run a moment before its note is delivered. Resolves when such a run can be
+   * found, or after a while.
    */
   async whenDelivered(id: InvocationId): Promise<void> {
     if (!isNoteId(id)) return;
@@ -137,9 +137,9 @@ export class RunDirectory {
     const record = invocations.find(id);
     let run = record === undefined ? await history.find(id) : runOf(record);
     run ??= (await invocations.waits.find(id)) ?? (await remote?.find(id));
-    // The service may have taken it over meanwhile, from its machine or from among the suspended ones.
-    const adopted = run === undefined ? invocations.find(id) : undefined;
-    if (adopted !== undefined) run = runOf(adopted);
+    // Its next segment may have begun meanwhile.
+    const resumed = run === undefined ? invocations.find(id) : undefined;
+    if (resumed !== undefined) run = runOf(resumed);
     run ??= (await history.find(id)) ?? (await invocations.waits.find(id));
     return run && this.#withEarlyPin(run);
   }
