@@ -23,7 +23,9 @@ export function checkAccepted(history: SimHistory): readonly Violation[] {
   const requests = history
     .filter((entry) => entry.kind === 'requested')
     .filter(({ what }) => what === 'accept' || what === 'twin');
-  const lookUps = history.filter((entry) => entry.kind === 'looked-up');
+  const lookUps = history
+    .filter((entry) => entry.kind === 'looked-up')
+    .filter(({ name }) => requests.some((one) => one.name === name));
   const ofKind = (kind: string) => (sentence: string) => ({ kind, sentence });
   return [
     ...requests.flatMap((one) => earlyAnswer(one, history)).map(ofKind('accepted-early')),

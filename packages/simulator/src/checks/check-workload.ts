@@ -5,6 +5,7 @@ import type { SimHistory } from '../history/history.ts';
 import type { Scenario, InvokeStep } from '../schedule/scenario.ts';
 import { additionsIn, COUNTER } from '../workload/drawn-plan.ts';
 import { checkAccepted } from './check-accepted.ts';
+import { checkApprovals } from './check-approvals.ts';
 import { checkBatches, checkCopies } from './check-changes.ts';
 import { checkExpiries } from './check-expiries.ts';
 import { checkFetches } from './check-fetches.ts';
@@ -38,6 +39,7 @@ const violationsOfKept = (history: SimHistory, scenario: Scenario): readonly Vio
   ...checkLists(history),
   ...checkSpace(history, scenario),
   ...checkAccepted(history),
+  ...checkApprovals(history, scenario),
   ...checkSchedules(history, scenario),
   ...checkCopies(history),
   ...checkBatches(history),

@@ -54,6 +54,14 @@ const withoutIntent = withStore((store) => ({
   load: async (key) => (key === 'copy' ? undefined : store.load(key)),
 }));
 
+const staysSuspended = withStore((store) => ({
+  save: (entries, removed) =>
+    store.save(
+      entries,
+      removed?.filter((key) => !key.startsWith('suspended/')),
+    ),
+}));
+
 /** Each machine records the answer under a key of its own. */
 const keyOfMachine: Plant = () => ({
   machine: (options, create) => {
@@ -129,5 +137,12 @@ export const serviceDefects: readonly Defect[] = [
     source: 'SVC4',
     what: 'a new controller does not undo the batch that was interrupted',
     plant: withoutIntent,
+  },
+  {
+    ...ofServices,
+    name: 'doubled-resume',
+    source: 'CTL5',
+    what: 'a resumed run keeps its suspended record, and so takes a second value',
+    plant: staysSuspended,
   },
 ];

@@ -8,8 +8,16 @@ import type { Failure, InvocationId, Key } from '@stormglass/core';
 export interface RequestedEntry {
   readonly kind: 'requested';
   readonly atUs: number;
-  /** The `do` of its step, or `twin` for the synchronous call beside an accepted one. */
-  readonly what: 'accept' | 'twin' | 'schedule' | 'unschedule' | 'change' | 'batch';
+  /** The `do` of its step, `twin` for the synchronous call beside an accepted one, or `resume`. */
+  readonly what:
+    | 'accept'
+    | 'twin'
+    | 'approve'
+    | 'resume'
+    | 'schedule'
+    | 'unschedule'
+    | 'change'
+    | 'batch';
   readonly name: string;
   /** `unanswered`: the controller was lost, and the request may have taken effect. */
   readonly outcome: 'ok' | 'unanswered' | Failure['type'];

@@ -12,6 +12,7 @@ import type { Services } from '../machines/sim-services.ts';
 import type { Scenario } from '../schedule/scenario.ts';
 import {
   type AcceptStep,
+  type ApproveStep,
   type BatchStep,
   type ChangeStep,
   SERVICE_KEYS,
@@ -21,7 +22,15 @@ import {
 import type { EventQueue } from '../world/event-queue.ts';
 import { WALL_START_MS } from '../world/sim-clock.ts';
 import { MachineRequest } from './machine-request.ts';
-import { change, copyOf, planBatch, scheduleOf, submit } from './service-requests.ts';
+import {
+  change,
+  copyOf,
+  planBatch,
+  resume,
+  scheduleOf,
+  submit,
+  submitWaiting,
+} from './service-requests.ts';
 
 const POLL_MS = 20;
 const REST_POLL_MS = 250;
@@ -61,6 +70,7 @@ export class ServiceClients {
 
   do(client: number, step: ServiceStep): Promise<void> {
     if (step.do === 'accept') return this.#accept(client, step);
+    if (step.do === 'approve') return this.#approve(client, step);
     if (step.do === 'schedule') return this.#schedule(client, step);
     return step.do === 'change' ? this.#change(client, step) : this.#batch(client, step);
   }
@@ -74,7 +84,9 @@ export class ServiceClients {
     ];
     const schedules = steps.filter((step) => step.do === 'schedule');
     await Promise.all(schedules.map((step) => this.#endSchedule(step, healedAtMs)));
-    await this.#untilRuns((runs) => runs.every(({ status }) => status !== 'running'));
+    await this.#untilRuns((runs) =>
+      runs.every(({ status }) => status !== 'running' && status !== 'suspended'),
+    );
     for (const [run, name] of this.#accepted) await this.#lookUp(name, run, true);
     for (const step of steps) {
       if (step.do === 'change') this.#recordCopies(step, true);
@@ -119,6 +131,25 @@ export class ServiceClients {
     await send();
     if (againAfterMs !== undefined) await queue.wait(againAfterMs).then(send);
     await twin;
+  }
+
+  async #approve(client: number, step: ApproveStep): Promise<void> {
+    const { name, timeoutMs, resumesAfterMs } = step;
+    const untilMs = this.#nowMs() + timeoutMs;
+    const send: Send<Submission> = (own) => submitWaiting(own, step, untilMs);
+    let answer: Result<Submission> | undefined;
+    for (let number = 1; number <= TRIES_MAX; number += 1)
+      answer ??= await this.#request({ client, what: 'approve', name }, send, runOf);
+    const run = answer?.ok === true ? runOf(answer.value).run : undefined;
+    if (run === undefined) return;
+    this.#accepted.set(run, name);
+    const resumes = resumesAfterMs.map(async (afterMs, version) => {
+      await this.#options.queue.wait(afterMs);
+      await this.#lookUp(name, run, false);
+      const subject = { client, what: 'resume', name, version } as const;
+      await this.#request(subject, (own) => resume(own, run, version));
+    });
+    await Promise.all(resumes);
   }
 
   async #lookUp(name: string, run: InvocationId, isLast: boolean): Promise<void> {

@@ -9,34 +9,59 @@ import {
   keyValueOf,
   type NamedBody,
 } from '@stormglass/control';
-import { fail, type Result, succeed } from '@stormglass/core';
+import { fail, must, type Result, succeed } from '@stormglass/core';
 import type { Services } from '../machines/sim-services.ts';
 import { dagOf, definitionOf } from '../schedule/definitions.ts';
 import {
   type AcceptStep,
+  type ApproveStep,
   type BatchStep,
   type ChangeStep,
   EFFECT_FUNCTION,
   SERVICE_KEYS,
   type ScheduleStep,
 } from '../schedule/service-steps.ts';
-import { leaveEffect } from '../workload/leave-effect.ts';
+import { effectsAroundWait, leaveEffect } from '../workload/leave-effect.ts';
 
 const KEYS_OF_BATCH = 3;
 
+const valuesOf = (values: object) =>
+  new Map(Object.entries(values).map(([name, value]) => [name, { value: JSON.stringify(value) }]));
+
 export function submit({ invocations }: Services, step: AcceptStep, isAsync: boolean) {
-  const values = Object.entries({ name: step.name, workMs: step.workMs }).map(
-    ([parameter, value]) => [parameter, { value: JSON.stringify(value) }] as const,
-  );
   const request: BoundRequest = {
     target: { kind: 'function', name: EFFECT_FUNCTION },
-    arguments: new Map([[EFFECT_FUNCTION, new Map(values)]]),
+    arguments: new Map([[EFFECT_FUNCTION, valuesOf({ name: step.name, workMs: step.workMs })]]),
     consistency: step.level,
     trace: false,
   };
   const identity = step.hasKey ? { key: step.name, digests: new Map() } : undefined;
   return invocations.submit(succeed(request), identity, isAsync);
 }
+
+export function submitWaiting(
+  { invocations, catalog }: Services,
+  step: ApproveStep,
+  untilMs: number,
+) {
+  const { name, workMs, level } = step;
+  const dag = must(catalog.dags.named(effectsAroundWait.name), 'The scenario has the DAG');
+  const request: BoundRequest = {
+    target: { kind: 'dag', dag },
+    arguments: new Map([
+      ['before', valuesOf({ name: `${name}/before`, workMs })],
+      ['ok', valuesOf({ until: isoTimeOf(untilMs) })],
+      ['after', valuesOf({ name: `${name}/after`, workMs })],
+    ]),
+    consistency: level,
+    trace: false,
+  };
+  return invocations.submit(succeed(request), { key: name, digests: new Map() }, true);
+}
+
+export const resume = async ({ invocations }: Services, run: string, index: number) =>
+  (await invocations.waits.resume(run, 'ok', { value: `"${index}"`, by: 'request' })) ??
+  fail({ type: 'already-resumed', detail: 'Its run has ended.' });
 
 export const scheduleOf = (
   { name, level, workMs, due }: ScheduleStep,

@@ -50,7 +50,19 @@ export interface BatchStep {
   readonly endsWith: 'dag' | 'triggers' | 'history';
 }
 
-export type ServiceStep = AcceptStep | ScheduleStep | ChangeStep | BatchStep;
+/** Starts a run that waits between two effects, with an idempotency key, and sends it values. */
+export interface ApproveStep {
+  readonly do: 'approve';
+  /** Unique in the scenario. */
+  readonly name: string;
+  readonly level: ConsistencyLevel;
+  readonly workMs: number;
+  readonly timeoutMs: number;
+  /** When each value is sent, from the 202 on. The values are their indices, as text. */
+  readonly resumesAfterMs: readonly number[];
+}
+
+export type ServiceStep = AcceptStep | ApproveStep | ScheduleStep | ChangeStep | BatchStep;
 
 /** The function of accepted invocations and schedules. */
 export const EFFECT_FUNCTION = 'leaveEffect';
@@ -63,7 +75,7 @@ export const isServiceKey = (key: Key | undefined): boolean =>
 
 /** Whether the invocation service has given the id. All other runs have the names of their steps. */
 export const isServiceRun = (invocation: InvocationId): boolean =>
-  /^i[\da-z]{13}(?:-m\d+)?$/u.test(invocation);
+  /^i[\da-z]{13}(?:-m\d+|~\d+)?$/u.test(invocation);
 
 /** The name under which the run of a due time leaves its effects. */
 export const dueNameOf = (schedule: string, time: string): string => `${schedule}@${time}`;

@@ -1,7 +1,7 @@
 /**
  * The function of accepted invocations and schedules.
  */
-import type { ScenarioFunction } from '../schedule/scenario.ts';
+import type { ScenarioDag, ScenarioFunction } from '../schedule/scenario.ts';
 import { dueNameOf, EFFECT_FUNCTION, effectKeysOf } from '../schedule/service-steps.ts';
 import { merge, nowUs, put, work } from '../world/script.ts';
 
@@ -19,4 +19,18 @@ export const leaveEffect: ScenarioFunction = {
     yield* put(right, mark);
     return mark;
   },
+};
+
+/** The value of the wait becomes a part of the name under which `after` leaves its effects. */
+export const effectsAroundWait: ScenarioDag = {
+  name: 'effectsAroundWait',
+  nodes: [
+    { id: 'before', function: EFFECT_FUNCTION },
+    { id: 'ok', wait: {} },
+    { id: 'after', function: EFFECT_FUNCTION },
+  ],
+  edges: [
+    { from: 'before', to: 'ok', parameter: 'question' },
+    { from: 'ok', to: 'after', parameter: 'scheduledAt' },
+  ],
 };

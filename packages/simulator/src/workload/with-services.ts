@@ -9,7 +9,7 @@ import type { AcceptStep, Copied } from '../schedule/service-steps.ts';
 import { drawChance, drawInteger, drawOne } from '../world/draws.ts';
 import { seededRandom } from '../world/seeded-random.ts';
 import { drawAimedFaults } from './draw-machine-faults.ts';
-import { leaveEffect } from './leave-effect.ts';
+import { effectsAroundWait, leaveEffect } from './leave-effect.ts';
 
 type Client = readonly ClientStep[];
 
@@ -40,12 +40,14 @@ export function withServices(seed: string, level: ConsistencyLevel, scenario: Sc
     ...part('schedules', 0.6, (own) => drawSchedules(own, level, burstsAtMs)),
     ...part('changes', 0.6, (own) => drawChanges(own, burstsAtMs)),
     ...part('batches', 0.5, (own) => drawBatches(own, burstsAtMs)),
+    ...part('waits', 0.6, (own) => drawApprovals(own, level, burstsAtMs)),
   ];
   const targets = { ...machines, workers: scenario.workers.length, burstsAtMs };
   const faults = [...machines.faults, ...drawAimedFaults(random.fork('faults'), targets)];
   return {
     ...scenario,
     functions: [...scenario.functions, leaveEffect],
+    dags: [...scenario.dags, effectsAroundWait],
     clients: [...scenario.clients, ...clients],
     machines: { ...machines, faults, hasServices: true },
   };
@@ -79,6 +81,27 @@ function drawAccepted(
       ),
     ]),
   );
+}
+
+/** Values come before their wait, together, around its time-out, or after the run's end. */
+function drawApprovals(
+  random: Random,
+  level: ConsistencyLevel,
+  burstsAtMs: readonly number[],
+): readonly Client[] {
+  return burstsAtMs.map((atMs, burst) => [
+    waitUntil(Math.max(0, atMs - drawOne(random, [0, 0, 300]))),
+    {
+      do: 'approve',
+      name: `approved${burst}`,
+      level,
+      workMs: drawOne(random, [1, 20, 300]),
+      timeoutMs: drawOne(random, [0, 300, 2_000, 8_000]),
+      resumesAfterMs: times(drawInteger(random, { min: 0, max: 3 }), () =>
+        drawOne(random, [0, 0, 300, 300, 2_000]),
+      ),
+    },
+  ]);
 }
 
 /** A schedule that is put again has to go on from where it was. */
