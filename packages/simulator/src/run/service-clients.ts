@@ -147,7 +147,11 @@ export class ServiceClients {
       await this.#options.queue.wait(afterMs);
       await this.#lookUp(name, run, false);
       const subject = { client, what: 'resume', name, version } as const;
-      await this.#request(subject, (own) => resume(own, run, version));
+      await this.#request(
+        subject,
+        (own) => resume(own, run, version),
+        (isTaken) => (isTaken ? {} : { outcome: 'already-resumed' }),
+      );
     });
     await Promise.all(resumes);
   }

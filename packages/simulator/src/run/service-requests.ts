@@ -59,9 +59,16 @@ export function submitWaiting(
   return invocations.submit(succeed(request), { key: name, digests: new Map() }, true);
 }
 
-export const resume = async ({ invocations }: Services, run: string, index: number) =>
-  (await invocations.waits.resume(run, 'ok', { value: `"${index}"`, by: 'request' })) ??
-  fail({ type: 'already-resumed', detail: 'Its run has ended.' });
+/** Says whether the value was taken. */
+export async function resume(
+  { invocations }: Services,
+  run: string,
+  index: number,
+): Promise<Result<boolean>> {
+  const resumed = await invocations.waits.resume(run, 'ok', { value: `"${index}"`, by: 'request' });
+  if (resumed?.ok === false && resumed.failure.type !== 'already-resumed') return resumed;
+  return succeed(resumed?.ok === true);
+}
 
 export const scheduleOf = (
   { name, level, workMs, due }: ScheduleStep,
