@@ -153,7 +153,7 @@ export default defineConfig({
     },
     {
       // The sources of the examples are user functions: their default export is the function.
-      files: ['**/*.config.ts', 'tools/lint/house.js', 'apps/server/src/examples/*/*.js'],
+      files: ['**/*.config.ts', 'tools/lint/house.js', 'apps/server/src/spaces/examples/*/*.js'],
       rules: { 'import/no-default-export': 'off' },
     },
   ],

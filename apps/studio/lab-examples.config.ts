@@ -1,7 +1,7 @@
 // Provides the server's examples as modules `virtual:lab-example/<id>`, so the Lab has them without a server.
 import type { Plugin } from 'vite';
 
-const SOURCE = new URL('../server/src/examples/lab-examples.ts', import.meta.url);
+const SOURCE = new URL('../server/src/spaces/examples/lab-examples.ts', import.meta.url);
 const PREFIX = /^.?virtual:lab-example\//u;
 
 export const labExamples: Plugin = {

@@ -5,7 +5,7 @@ import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 
-const MAIN = join(import.meta.dirname, '../../apps/server/src/cluster-commands/cluster-main.ts');
+const MAIN = join(import.meta.dirname, '../../apps/server/src/commands/cluster/cluster-main.ts');
 
 /** Resolves with the output. Rejects with the command's message if it fails. */
 export async function transfer(

@@ -31,7 +31,7 @@ export async function runClusterCommand(root, { verb, argument, env }, server) {
     return 1;
   }
   const machine = verb === 'local' ? [...V8_FLAGS, join(root, await server())] : [];
-  const main = join(root, 'apps/server/src/cluster-commands/cluster-main.ts');
+  const main = join(root, 'apps/server/src/commands/cluster/cluster-main.ts');
   const child = startProcess(
     join(root, NODE_BINARY),
     ['--disable-warning=ExperimentalWarning', main, verb, argument, ...machine],

@@ -69,7 +69,7 @@ export async function ensureInstalled() {
 function builtApp(app, result) {
   const folders = [`apps/${app}`, ...packageFolders.map((folder) => `${folder}/src`)];
   // The Lab's start page has the server's examples built in, and the studio has the manual.
-  if (app === 'studio') folders.push('apps/server/src/examples', 'lessons', 'docs');
+  if (app === 'studio') folders.push('apps/server/src/spaces/examples', 'lessons', 'docs');
   return {
     root: projectRoot,
     files: [...manifests, ...folders.flatMap((folder) => sourcesBelow(projectRoot, folder))],

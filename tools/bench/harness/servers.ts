@@ -101,7 +101,7 @@ export async function startLocalCluster(
   machinesMax: number,
   env: NodeJS.ProcessEnv,
 ): Promise<ChildServer> {
-  const main = join(projectRoot, 'apps/server/src/cluster-commands/cluster-main.ts');
+  const main = join(projectRoot, 'apps/server/src/commands/cluster/cluster-main.ts');
   const machine = await serverArgumentsOf(projectRoot);
   return start(
     ['--disable-warning=ExperimentalWarning', main, 'local', `1-${machinesMax}`, ...machine],

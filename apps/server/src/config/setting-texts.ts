@@ -55,3 +55,5 @@ export function networkOf(text: string): string | undefined {
   const [, address = '', bits = 0] = /^([^/%]+)(?:\/(\d+))?$/u.exec(text) ?? [];
   return isIP(address) !== 0 && Number(bits) <= (isIPv6(address) ? 128 : 32) ? text : undefined;
 }
+
+export const isWildcard = (host: string): boolean => host === '0.0.0.0' || host === '::';

@@ -3,7 +3,7 @@
  */
 import type { ClusterStatus } from '@stormglass/contract';
 import type { InvocationId } from '@stormglass/core';
-import { statusOfCluster } from '../cluster/joint-status.ts';
+import { statusOfCluster } from '../adapters/cluster/joint-status.ts';
 import type { ServerSpaces } from './server-spaces.ts';
 import type { SpaceServices } from './space-services.ts';
 

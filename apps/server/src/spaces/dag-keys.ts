@@ -25,8 +25,8 @@ import {
   succeed,
 } from '@stormglass/core';
 import { turns } from '@stormglass/node';
-import type { Cluster } from '../cluster/cluster.ts';
-import type { TracedKeys } from '../history/read-trace.ts';
+import type { Cluster } from '../adapters/cluster/cluster.ts';
+import type { TracedKeys } from '../adapters/history/read-trace.ts';
 import { scanKeys } from './scan-keys.ts';
 import type { SpaceServices } from './space-services.ts';
 

@@ -9,7 +9,7 @@ import { copyFile, mkdir, mkdtemp, readdir, rm } from 'node:fs/promises';
 import { basename, dirname, join, relative } from 'node:path';
 import { Readable } from 'node:stream';
 import { ignoreRefusal } from '@stormglass/runtime';
-import type { Eras } from '../cluster/eras.ts';
+import type { Eras } from '../adapters/cluster/eras.ts';
 import type { DataFolder } from '../data/data-folder.ts';
 import { BACKUP_FOLDER } from '../data/folder-layout.ts';
 import type { HistoryFiles, Snapshot } from '../data/snapshot.ts';

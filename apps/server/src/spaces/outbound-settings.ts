@@ -5,7 +5,7 @@
 import { CLASS_SPACE } from '@stormglass/control';
 import type { SpaceId } from '@stormglass/core';
 import { ignoreRefusal } from '@stormglass/runtime';
-import type { OutboundSettings } from '../outbound/server-outbound.ts';
+import type { OutboundSettings } from '../adapters/outbound/server-outbound.ts';
 import type { ServerSpaces } from './server-spaces.ts';
 
 export async function outboundSettingsOf(

@@ -17,21 +17,21 @@ import {
 } from '@stormglass/control';
 import { MAIN_SPACE } from '@stormglass/core';
 import type { Timers } from '@stormglass/runtime';
-import type { FunctionAnalyzer } from '../catalog/function-analyzer.ts';
-import { makeFunctionDrafter } from '../catalog/function-drafter.ts';
-import type { Cipher } from '../cluster/cipher.ts';
-import type { Cluster } from '../cluster/cluster.ts';
-import { type ExampleCatalog, makeExampleCatalog } from '../examples/example-catalog.ts';
-import type { HistorySettings } from '../history/history-service.ts';
-import type { HistoryThread } from '../history/history-thread.ts';
-import { RunHistory } from '../history/history.ts';
-import type { Metrics } from '../metrics/metrics.ts';
-import { TrafficReader } from '../traffic/traffic-reader.ts';
-import type { EndpointsAccess } from '../triggers/endpoints-access.ts';
-import { Masking } from '../outbound/masking.ts';
-import { OutboundHosts } from '../outbound/outbound-hosts.ts';
-import { Secrets } from '../outbound/secrets.ts';
-import type { LoadBuilder } from '../packages/load-builder.ts';
+import type { FunctionAnalyzer } from '../adapters/packages/function-analyzer.ts';
+import { makeFunctionDrafter } from '../adapters/packages/function-drafter.ts';
+import type { Cipher } from '../adapters/cluster/cipher.ts';
+import type { Cluster } from '../adapters/cluster/cluster.ts';
+import { type ExampleCatalog, makeExampleCatalog } from './examples/example-catalog.ts';
+import type { HistorySettings } from '../adapters/history/history-service.ts';
+import type { HistoryThread } from '../adapters/history/history-thread.ts';
+import { RunHistory } from '../adapters/history/history.ts';
+import type { Metrics } from '../adapters/metrics/metrics.ts';
+import { TrafficReader } from '../adapters/traffic/traffic-reader.ts';
+import type { EndpointsAccess } from './endpoints-access.ts';
+import { Masking } from '../adapters/outbound/masking.ts';
+import { OutboundHosts } from '../adapters/outbound/outbound-hosts.ts';
+import { Secrets } from '../adapters/outbound/secrets.ts';
+import type { LoadBuilder } from '../adapters/packages/load-builder.ts';
 
 type ControlServices = Omit<
   SpaceControl,

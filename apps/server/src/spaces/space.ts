@@ -14,12 +14,12 @@ import { fail, oneAtATime, SPACE_LIMITS, succeed } from '@stormglass/core';
 import { nodeTimers } from '@stormglass/node';
 import { failureOfRefusal } from '@stormglass/runtime';
 import type { Logger } from 'pino';
-import type { FunctionAnalyzer } from '../catalog/function-analyzer.ts';
-import type { Cluster } from '../cluster/cluster.ts';
-import { clusterOfSpace } from '../cluster/space-cluster.ts';
+import type { FunctionAnalyzer } from '../adapters/packages/function-analyzer.ts';
+import type { Cluster } from '../adapters/cluster/cluster.ts';
+import { clusterOfSpace } from '../adapters/cluster/space-cluster.ts';
 import { historyFileOfSpace } from '../data/folder-layout.ts';
-import type { HistorySettings } from '../history/history-service.ts';
-import { TrafficFeed } from '../traffic/traffic-feed.ts';
+import type { HistorySettings } from '../adapters/history/history-service.ts';
+import { TrafficFeed } from '../adapters/traffic/traffic-feed.ts';
 import { manageServices, type ServicesDependencies, type SpaceServices } from './space-services.ts';
 
 /** The dependencies of `main`, from which each space derives its own. */

@@ -1,4 +1,4 @@
-import { EndpointsPort } from '../endpoints/endpoints-port.ts';
+import { EndpointsPort } from '../api/endpoints/endpoints-port.ts';
 import { openFront } from './open-front.ts';
 import type { ServeOptions } from './serve.ts';
 

@@ -3,8 +3,8 @@
  */
 import { CONTROLLER } from '@stormglass/runtime';
 import type { Logger } from 'pino';
-import { awaitEngine } from '../cluster/connections.ts';
-import { untilAnswered } from '../cluster/watermarked-engine.ts';
+import { awaitEngine } from '../adapters/cluster/connections.ts';
+import { untilAnswered } from '../adapters/cluster/watermarked-engine.ts';
 import type { Config } from '../config/config.ts';
 import type { Conditions } from '../data/conditions.ts';
 import { TOKEN_KEY } from '../data/token-file.ts';

@@ -10,16 +10,16 @@ import {
   type EngineCluster,
   type EngineClusterOptions,
   startEngineCluster,
-} from '../cluster/engine-cluster.ts';
-import { countEvents } from '../compose.ts';
-import type { EndpointsPort } from '../endpoints/endpoints-port.ts';
-import { followController, MachinePorts } from '../endpoints/machine-ports.ts';
-import { isForEndpoint } from '../forwarding/destination.ts';
-import { RequestRouter, until } from '../forwarding/request-router.ts';
-import { HistoryThread } from '../history/history-thread.ts';
-import type { AnswerCounts } from '../metrics/answer-counts.ts';
-import { Metrics } from '../metrics/metrics.ts';
-import { MachineHistory } from '../outages/machine-history.ts';
+} from '../adapters/cluster/engine-cluster.ts';
+import { countEvents } from './compose.ts';
+import type { EndpointsPort } from '../api/endpoints/endpoints-port.ts';
+import { followController, MachinePorts } from '../api/endpoints/machine-ports.ts';
+import { isForEndpoint } from '../api/forwarding/destination.ts';
+import { RequestRouter, until } from '../api/forwarding/request-router.ts';
+import { HistoryThread } from '../adapters/history/history-thread.ts';
+import type { AnswerCounts } from '../adapters/metrics/answer-counts.ts';
+import { Metrics } from '../adapters/metrics/metrics.ts';
+import { MachineHistory } from '../api/outages/machine-history.ts';
 import { onCutOffCall } from './cut-off-calls.ts';
 import type { Front, StartedCluster } from './serve-machine.ts';
 import { portOf, type ServeOptions } from './serve.ts';

@@ -3,11 +3,11 @@
  */
 import type { Server } from 'node:http';
 import type { FastifyInstance } from 'fastify';
-import { isWildcard } from '../access/network-addresses.ts';
-import type { Cluster } from '../cluster/cluster.ts';
-import type { AppDependencies } from '../compose.ts';
-import type { EndpointsPort } from '../endpoints/endpoints-port.ts';
-import type { AnswerCounts } from '../metrics/answer-counts.ts';
+import { isWildcard } from '../config/setting-texts.ts';
+import type { Cluster } from '../adapters/cluster/cluster.ts';
+import type { AppDependencies } from './compose.ts';
+import type { EndpointsPort } from '../api/endpoints/endpoints-port.ts';
+import type { AnswerCounts } from '../adapters/metrics/answer-counts.ts';
 import type { EarlyAnswer } from './starting-answers.ts';
 import {
   appSettingsOf,
@@ -65,7 +65,7 @@ async function startService(
     cluster.folder?.announce(urlOf(server, isWildcard(host) ? '127.0.0.1' : host));
     // Imported late, so that loading overlaps with the start of the worker processes.
     const [{ buildApp }, { endpointsPortOf }] = await Promise.all([
-      import('../compose.ts'),
+      import('./compose.ts'),
       import('./endpoints-port-of.ts'),
     ]);
     endpoints = endpointsPortOf(options);

@@ -5,13 +5,13 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Condition } from '@stormglass/contract';
 import { ENGINE_STORE_TIMEOUT_MS } from '@stormglass/runtime';
-import { isSameSecret } from '../access/secrets.ts';
-import { bearerOf } from '../access/sign-ins.ts';
+import { isSameSecret } from '../class/access/secrets.ts';
+import { bearerOf } from '../class/access/sign-ins.ts';
 import type { Config } from '../config/config.ts';
 import { type Conditions, withoutDetails } from '../data/conditions.ts';
 import { writeProblem } from '../http/answer.ts';
 import { problemFor } from '../http/problem-document.ts';
-import { hostName } from '../plugins/security.ts';
+import { hostName } from '../api/plugins/security.ts';
 
 /** Until a start has met an obstacle or has lasted this long, probes wait for its end like other requests. */
 const PROBE_WAIT_MS = 10_000;

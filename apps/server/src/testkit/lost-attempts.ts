@@ -1,7 +1,7 @@
 /**
  * Makes runs use up their attempts, as when one worker after another is killed.
  */
-import type { Cluster } from '../cluster/cluster.ts';
+import type { Cluster } from '../adapters/cluster/cluster.ts';
 
 /** Counts once the key `open` is set. */
 export const COUNT_ONCE_OPEN = `export default async (cloud) => {

@@ -28,14 +28,14 @@ import {
 } from '@stormglass/runtime';
 import { pino } from 'pino';
 import { onTestFinished } from 'vitest';
-import { type Cluster, WITHOUT_FOLDER } from '../cluster/cluster.ts';
-import { Eras } from '../cluster/eras.ts';
-import { Incarnations } from '../cluster/incarnations.ts';
-import { nodePorts } from '../cluster/node-ports.ts';
-import { SessionTokenSigner } from '../cluster/session-token-signer.ts';
-import { soleController, soleMachine } from '../cluster/sole-machine.ts';
+import { type Cluster, WITHOUT_FOLDER } from '../adapters/cluster/cluster.ts';
+import { Eras } from '../adapters/cluster/eras.ts';
+import { Incarnations } from '../adapters/cluster/incarnations.ts';
+import { nodePorts } from '../adapters/cluster/node-ports.ts';
+import { SessionTokenSigner } from '../adapters/cluster/session-token-signer.ts';
+import { soleController, soleMachine } from '../adapters/cluster/sole-machine.ts';
 import { Conditions } from '../data/conditions.ts';
-import { createLogWithImages } from '../event-log/cluster-image.ts';
+import { createLogWithImages } from '../adapters/cluster/cluster-image.ts';
 
 const STORAGE = 's1';
 

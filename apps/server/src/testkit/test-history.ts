@@ -3,9 +3,9 @@
  */
 import { encodedEntry } from '@stormglass/contract';
 import { makeProgram, type RunRecord } from '@stormglass/control';
-import { BlockStore } from '../history/block-store.ts';
-import { OpenBlock } from '../history/block.ts';
-import { Database } from '../history/database.ts';
+import { BlockStore } from '../adapters/history/block-store.ts';
+import { OpenBlock } from '../adapters/history/block.ts';
+import { Database } from '../adapters/history/database.ts';
 
 export interface PlannedRun {
   readonly dag: string;

@@ -12,9 +12,9 @@ import {
 } from '@stormglass/control';
 import { succeed } from '@stormglass/core';
 import type { ArgumentMap } from '@stormglass/runtime';
-import { RunHistory } from '../history/history.ts';
+import { RunHistory } from '../adapters/history/history.ts';
 import { startTestCluster } from './test-cluster.ts';
-import { Masking } from '../outbound/masking.ts';
+import { Masking } from '../adapters/outbound/masking.ts';
 
 const NONE: readonly never[] = [];
 const NO_SECRETS = {

@@ -9,7 +9,7 @@ export const code: RuleCode = { defineFunction, loadRule, PageFunctions };
 
 /** Loaded at run time, because the server is no dependency of the simulator. */
 export async function loadTimeline(): Promise<Experiment> {
-  const path = '../../../../apps/server/src/examples/timeline/timeline-experiment.ts';
+  const path = '../../../../apps/server/src/spaces/examples/timeline/timeline-experiment.ts';
   const { timelineExperiment } = await import(new URL(path, import.meta.url).href);
   return experiment.parse(await timelineExperiment());
 }

@@ -3,7 +3,7 @@
  */
 import { readFile } from 'node:fs/promises';
 
-const EXAMPLES = new URL('../../../../apps/server/src/examples/', import.meta.url);
+const EXAMPLES = new URL('../../../../apps/server/src/spaces/examples/', import.meta.url);
 
 export const exampleFiles = {
   postTweet: new URL('retwis/post-tweet.js', EXAMPLES),

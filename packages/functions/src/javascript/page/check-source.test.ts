@@ -111,7 +111,7 @@ describe.each(LANGUAGES)('in %s', (language) => {
     const inLessons = textsOf('lessons/*.md')
       .flatMap((text) => [...text.matchAll(/^```js.*\n(?<code>[^]*?)^```/gmu)])
       .map((match) => match[1] ?? '');
-    const sources = [...textsOf('apps/server/src/examples/*/*.js'), ...inLessons];
+    const sources = [...textsOf('apps/server/src/spaces/examples/*/*.js'), ...inLessons];
     expect(sources.length).toBeGreaterThan(40);
     for (const source of sources) expect(marksIn(source, language), source).toEqual([]);
   });

@@ -1,0 +1,164 @@
+/**
+ * Starts the cluster of `npm start`: storage nodes, scheduler and gateway in this process, and each worker
+ * in a process of its own.
+ */
+import { EventEmitter } from 'node:events';
+import { EventRouter } from '@stormglass/control';
+import { MAIN_SPACE, type StorageId } from '@stormglass/core';
+import {
+  monotonicNs,
+  type ServerHub,
+  startMemoryTrimmer,
+  type Supervisor,
+  systemClock,
+} from '@stormglass/node';
+import {
+  type Clock,
+  createServerRoles,
+  lastStartOf,
+  type ServerRoles,
+  type Store,
+} from '@stormglass/runtime';
+import type { Logger } from 'pino';
+import type { Config } from '../../config/config.ts';
+import { Conditions } from '../../data/conditions.ts';
+import { DataFolder } from '../../data/data-folder.ts';
+import { createLogWithImages } from './cluster-image.ts';
+import { announceIn, type Cluster, type ValueChanges } from './cluster.ts';
+import { Eras } from './eras.ts';
+import { Incarnations, SERVER_NAME } from './incarnations.ts';
+import { nodePorts } from './node-ports.ts';
+import { addWorkers, RoleHost } from './role-host.ts';
+import { SECRET_REPLACED, SessionTokenSigner } from './session-token-signer.ts';
+import { soleController, soleMachine } from './sole-machine.ts';
+
+/** Smaller clock errors are not logged. */
+const CLOCK_ERROR_MS_MIN = 5_000;
+
+interface PartDependencies {
+  readonly startedAtNs: bigint;
+  readonly startedAtWallMs: number;
+  readonly clock: Clock;
+  readonly stores: ReadonlyMap<StorageId, Store>;
+  readonly incarnations: Incarnations;
+  /** The number of this start. */
+  readonly boot: number;
+  /** The era in the writer ids of this start. */
+  readonly era: string | undefined;
+  readonly placeholderKey: string;
+  readonly conditions: Conditions;
+  readonly router: EventRouter;
+  readonly valueChanges: ValueChanges | undefined;
+}
+
+interface ClusterParts extends Pick<Cluster, 'merges'> {
+  readonly hub: ServerHub;
+  readonly roles: ServerRoles;
+  readonly supervisor: Supervisor;
+}
+
+async function startParts(
+  config: Config,
+  logger: Logger,
+  deps: PartDependencies,
+): Promise<ClusterParts> {
+  const { startedAtNs, startedAtWallMs, stores, incarnations, boot, era } = deps;
+  const host = new RoleHost(config, logger, {
+    ...deps,
+    onEvent: deps.router.append,
+    onReplaced: announceIn(deps.valueChanges),
+  });
+  const { hub } = host;
+  const supervisor = await host.openSupervisor({
+    storageNodes: [...stores.keys()],
+    startedAtNs,
+    startedAtWallMs,
+    era,
+    placeholderKey: deps.placeholderKey,
+    nextIncarnation: (worker) => incarnations.next(worker),
+    takeFamily: (worker) => roles.client.takeFamily(worker),
+  });
+  const roles: ServerRoles = createServerRoles({
+    ...host.roleOptions,
+    stores,
+    incarnation: boot,
+    era,
+  });
+  for (const role of roles.all) hub.transport.add(role);
+  await roles.start();
+  return { hub, roles, supervisor, merges: host.merges };
+}
+
+/** Resolves when storage has recovered. The workers are still starting then. */
+export async function startEmbeddedCluster(config: Config, logger: Logger): Promise<Cluster> {
+  const conditions = new Conditions(logger);
+  const folder = await DataFolder.open(config, conditions, logger);
+  const startedAtNs = monotonicNs();
+  const startedAtMs = Date.now();
+  const startedAtWallMs = folder.wallMsAt(startedAtMs);
+  if (Math.abs(startedAtWallMs - startedAtMs) > CLOCK_ERROR_MS_MIN) {
+    const time = new Date(startedAtWallMs).toISOString();
+    logger.warn(
+      `Timestamps go on from ${time}, the time of the last write. Check this machine's clock.`,
+    );
+  }
+  const clock = systemClock(startedAtNs, startedAtWallMs);
+  const { own: ownStore, nodes: stores } = folder.stores(clock);
+  const incarnations = new Incarnations(ownStore);
+  const boot = await incarnations.next(SERVER_NAME, await lastStartOf(stores.values()));
+  const eras = await Eras.load(ownStore, boot);
+  const era = await eras.begin(startedAtMs);
+  const signer = await SessionTokenSigner.open(ownStore, eras, () => logger.error(SECRET_REPLACED));
+  const { log, images } = createLogWithImages();
+  const deps: PartDependencies = {
+    valueChanges: config.hasPreviews ? new EventEmitter() : undefined,
+    router: new EventRouter(log),
+    startedAtNs,
+    startedAtWallMs,
+    clock,
+    stores,
+    incarnations,
+    boot,
+    // No backup is older than the first start, so its writer ids cannot come again.
+    era: boot === 1 ? undefined : era,
+    placeholderKey: signer.placeholderKey,
+    conditions,
+  };
+  // Start watching before recovery, so that a commit blocked by a full disk is reported.
+  folder.watch();
+  const { hub, roles, supervisor, merges } = await startParts(config, logger, deps);
+  const joined = addWorkers(supervisor, config.workers);
+  const ports = nodePorts(logger);
+  const stopTrimming = startMemoryTrimmer(logger);
+  return {
+    client: roles.client,
+    ring: roles.ring,
+    compactor: roles.compactor,
+    ports,
+    space: MAIN_SPACE,
+    gateway: roles.client,
+    startedAtMs,
+    supervisor,
+    labels: config.labels,
+    signer,
+    eras,
+    ownStore,
+    folder,
+    disk: folder,
+    machines: soleMachine(roles.ring.nodes, startedAtMs, ports),
+    conditions,
+    merges,
+    log,
+    images,
+    valueChanges: deps.valueChanges,
+    emit: hub.events.emit,
+    ...soleController({ router: deps.router, whenLogged: () => hub.whenLogged() }),
+    whenWorkersJoined: () => joined,
+    close: async () => {
+      stopTrimming();
+      await supervisor.close();
+      for (const role of roles.all) role.close();
+      await folder.close();
+    },
+  };
+}

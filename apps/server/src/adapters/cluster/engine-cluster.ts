@@ -1,0 +1,309 @@
+/**
+ * Starts this server as one machine of the cluster in `ENGINE`: it joins, gets its share of the storage
+ * nodes, and starts its workers.
+ */
+import { hash, randomBytes } from 'node:crypto';
+import { EventEmitter } from 'node:events';
+import { Calls, EventRouter, JointLog, MachineEnded, type Machines } from '@stormglass/control';
+import { type MachineId, MAIN_SPACE } from '@stormglass/core';
+import { EngineClock, Lending, startMemoryTrimmer, type Tunnels } from '@stormglass/node';
+import {
+  type ClusterView,
+  CONTROLLER,
+  createMachine,
+  type EngineMeter,
+  type Machine,
+  type MachineEnd,
+  type ReadyMachine,
+  type Store,
+} from '@stormglass/runtime';
+import type { Logger } from 'pino';
+import { CannotStart } from '../../config/cannot-start.ts';
+import type { Config, EngineConfig } from '../../config/config.ts';
+import type { Conditions } from '../../data/conditions.ts';
+import { makeScratchFolder, refuseEmbeddedData } from '../../data/scratch-folder.ts';
+import { termStore } from '../../data/term-store.ts';
+import { createLogWithImages } from './cluster-image.ts';
+import { watchBacklog } from './backlog.ts';
+import { announceIn, type Cluster, type ValueChanges, WITHOUT_FOLDER } from './cluster.ts';
+import { connectMachine, type MachineConnections } from './connections.ts';
+import { foundGeneration, readFounding } from './founding.ts';
+import { Incarnations } from './incarnations.ts';
+import { loansOf } from './loans.ts';
+import { serveMachineCalls, serveWhileStarting } from './machine-calls.ts';
+import { emitMachineChanges } from './machine-events.ts';
+import { logLosses } from './machine-losses.ts';
+import { nodePorts } from './node-ports.ts';
+import { releaseOf } from './release.ts';
+import { addWorkers, RoleHost } from './role-host.ts';
+import { WATERMARK_AHEAD_MS, watermarkedEngine } from './watermarked-engine.ts';
+
+const LINK_KEY_BYTES = 32;
+/** Time for the answer to a request to kill this machine, which may have to pass two machines. */
+const KILL_DELAY_MS = 100;
+
+export interface EngineCluster {
+  readonly cluster: Cluster & { readonly machines: Machines & { readonly peers: Tunnels } };
+  /** An empty folder that only this machine uses. */
+  readonly scratchFolder: string;
+  /** Begins to stop in order. Resolves when the storage nodes have moved, and lent workers are back. */
+  readonly drain: () => Promise<void>;
+}
+
+export interface EngineClusterOptions {
+  readonly config: Config;
+  readonly settings: EngineConfig;
+  readonly logger: Logger;
+  /** While the machine starts, they say what it waits for. */
+  readonly conditions: Conditions;
+  readonly meter: EngineMeter & { readonly saveMs: () => number };
+  /** The engine is reached. From now on this machine may be a member, and hold storage nodes. */
+  readonly onJoining: () => void;
+  readonly onJoined: (id: MachineId) => void;
+  /** Somebody has asked this machine to stop in order. */
+  readonly onStop: () => void;
+  /** This machine is no member any more, and its process has to end. */
+  readonly onEnd: (end: MachineEnd) => void;
+}
+
+type MembershipChanges = EventEmitter<{ change: [view: ClusterView, before: ClusterView] }>;
+
+interface Parts {
+  readonly connections: MachineConnections;
+  readonly clock: EngineClock;
+  readonly conditions: Conditions;
+  readonly host: RoleHost;
+  readonly jointLog: JointLog;
+  readonly changes: MembershipChanges;
+  readonly onController: (store: Store) => void;
+}
+
+function makeMachine(options: EngineClusterOptions, parts: Parts): Machine {
+  const { config, settings, logger } = options;
+  const { connections, clock, conditions, host, changes } = parts;
+  const engine = watermarkedEngine(connections.engine, clock);
+  const machine: Machine = createMachine({
+    ...host.roleOptions,
+    roles: host.hub.transport,
+    loans: loansOf({
+      links: connections.links,
+      view: () => machine.view(),
+      supervisor: () => host.supervisor,
+    }),
+    engine,
+    meter: options.meter,
+    network: connections.links,
+    address: connections.address,
+    release: releaseOf(),
+    settings: {
+      storageNodes: settings.storageNodes,
+      tokenDigest: config.token === undefined ? '' : hash('sha256', `cluster ${config.token}`),
+    },
+    leaseMs: settings.leaseMs,
+    monotonicMs: () => performance.now(),
+    newLinkKey: randomBytes(LINK_KEY_BYTES).toString('hex'),
+    onEngineTime: clock.follow,
+    found: (store, generation) =>
+      engine.withWatermark([...machine.view().holders.keys()], (watermarkMs) =>
+        foundGeneration(store, generation, { nowMs: clock.wallMs(), watermarkMs }, logger),
+      ),
+    onChange: (view, before) => {
+      parts.jointLog.follow(view);
+      if (before !== undefined) changes.emit('change', view, before);
+    },
+    onController: parts.onController,
+    onCondition: (condition, detail) => conditions.set(condition, detail),
+    onEnd: options.onEnd,
+  });
+  host.hub.relayWith(machine);
+  return machine;
+}
+
+async function join(machine: Machine): Promise<ReadyMachine> {
+  const started = await machine.start();
+  if (!('reason' in started)) return started;
+  throw started.reason === 'refused'
+    ? new CannotStart(started.detail)
+    : new MachineEnded(started.detail);
+}
+
+/** The parts of the cluster that work once this machine is the controller. */
+function controlOf(
+  whenHeld: Promise<Store>,
+  log: Cluster['log'],
+  jointLog: JointLog,
+  { hasPreviews }: Config,
+) {
+  let held: Store | undefined;
+  const router = new EventRouter(log);
+  const valueChanges: ValueChanges | undefined = hasPreviews ? new EventEmitter() : undefined;
+  return {
+    ownStore: termStore(() => held),
+    whenController: whenHeld.then((store) => (held = store)),
+    router,
+    valueChanges,
+    whenLogged: jointLog.whenLogged,
+    logCollector: {
+      start: () => {
+        jointLog.collect({ onEvent: router.append, onReplaced: announceIn(valueChanges) });
+        return jointLog.whenLogged();
+      },
+      stop: () => jointLog.stopCollecting(),
+    },
+  };
+}
+
+async function startOn(
+  connections: MachineConnections,
+  options: EngineClusterOptions,
+): Promise<EngineCluster> {
+  const { config, conditions, logger } = options;
+  const scratch = makeScratchFolder(config.dataDir);
+  const clock = new EngineClock();
+  const { log, images } = createLogWithImages();
+  const router = new EventRouter();
+  const host = new RoleHost(config, logger, {
+    clock,
+    conditions,
+    onEvent: (entry) => jointLog.add(router.append(entry)),
+    onReplaced: config.hasPreviews ? (key, before) => jointLog.addReplaced(key, before) : undefined,
+  });
+  const ports = nodePorts(logger, () => Math.floor(clock.wallMs()));
+  const calls = new Calls(() => connections.links.self.id, connections.links, ports);
+  const jointLog: JointLog = new JointLog({
+    hub: host.hub,
+    links: connections.links,
+    calls,
+    ports,
+    nowUs: () => clock.nowUs(),
+    onSkipped: (runs) => logger.warn({ runs }, 'the log was too far behind for the traces of runs'),
+  });
+  const changes: MembershipChanges = new EventEmitter();
+  // Each space of the controller listens.
+  changes.setMaxListeners(0);
+  changes.on(
+    'change',
+    logLosses(logger, () => performance.now()),
+  );
+  const controller = Promise.withResolvers<Store>();
+  const onController = controller.resolve;
+  const machine = makeMachine(options, {
+    connections,
+    clock,
+    conditions,
+    host,
+    jointLog,
+    changes,
+    onController,
+  });
+  const endStarting = serveWhileStarting(calls);
+  const { id, incarnation, founding, client, ring, compactor, ownStore } = await join(machine);
+  options.onJoined(id);
+  const { generation, originMs } = machine.view();
+  const { eras, signer, watermarkMs } = await readFounding(founding, generation);
+  clock.goOnFrom(watermarkMs - WATERMARK_AHEAD_MS);
+  const incarnations = new Incarnations(ownStore);
+  const supervisor = await host.openSupervisor({
+    machine: id,
+    engineClock: clock,
+    clusterProtocol: () => machine.view().protocol,
+    storageNodes: ring.nodes,
+    era: founding.era,
+    placeholderKey: signer.placeholderKey,
+    nextIncarnation: (worker) => incarnations.next(worker),
+    takeFamily: (worker) => client.takeFamily(worker),
+  });
+  const joined = addWorkers(supervisor, config.workers);
+  const lending = new Lending({
+    takeProcess: () => supervisor.takeProcess(),
+    engineClock: clock,
+    lentMax: config.workersMax,
+    log: logger,
+  });
+  connections.links.onTunnel((tunnel, from) => lending.accept(tunnel, from), 'worker');
+  const stopTrimming = startMemoryTrimmer(logger);
+  let isStopping = false;
+  const machines: EngineCluster['cluster']['machines'] = {
+    self: id,
+    incarnation,
+    isAlone: false,
+    view: machine.view,
+    onChange: (listener) => {
+      changes.on('change', listener);
+      return () => changes.off('change', listener);
+    },
+    controller: () => machine.view().holders.get(CONTROLLER)?.machine,
+    hasLease: machine.hasLease,
+    waits: machine.waits,
+    isRunning: machine.isRunning,
+    isIsolated: machine.isIsolated,
+    isLinked: connections.links.isLinked,
+    isQuiet: connections.links.isQuiet,
+    backlogBytes: () =>
+      machine.view().machines.reduce((sum, one) => sum + connections.links.backlogBytes(one.id), 0),
+    peers: connections.links,
+    calls,
+    engine: () => ({ ...connections.engineStatus(), saveMs: options.meter.saveMs() }),
+    isStopping: () => isStopping,
+    stop: options.onStop,
+    kill: () => setTimeout(() => process.kill(process.pid, 'SIGKILL'), KILL_DELAY_MS),
+  };
+  const stopWatching = watchBacklog(machines, conditions);
+  const cluster: EngineCluster['cluster'] = {
+    eras,
+    signer,
+    client,
+    ring,
+    compactor,
+    ports,
+    space: MAIN_SPACE,
+    gateway: client,
+    startedAtMs: originMs,
+    supervisor,
+    labels: config.labels,
+    ...controlOf(controller.promise, log, jointLog, config),
+    disk: WITHOUT_FOLDER,
+    machines,
+    conditions,
+    merges: host.merges,
+    log,
+    images,
+    emit: host.hub.events.emit,
+    ownEvents: { router, whenLogged: () => host.hub.whenLogged() },
+    whenWorkersJoined: () => joined,
+    close: async () => {
+      stopTrimming();
+      stopWatching();
+      lending.close();
+      await supervisor.close();
+      await jointLog.close();
+      await machine.leave();
+      machine.close();
+      await connections.close();
+      scratch.remove();
+    },
+  };
+  endStarting();
+  serveMachineCalls(cluster);
+  emitMachineChanges(machines, (change) => host.hub.events.emit(change));
+  return {
+    cluster,
+    scratchFolder: scratch.path,
+    drain: async () => {
+      isStopping = true;
+      await Promise.all([machine.drain(), lending.drain()]);
+    },
+  };
+}
+
+/**
+ * Resolves when the machine is ready; its workers are still starting then. Throws {@link CannotStart} with
+ * the remedy, or {@link MachineEnded}.
+ */
+export async function startEngineCluster(options: EngineClusterOptions): Promise<EngineCluster> {
+  const { config, settings, conditions, logger } = options;
+  refuseEmbeddedData(config.dataDir);
+  const connections = await connectMachine(settings, conditions, logger);
+  options.onJoining();
+  return startOn(connections, options);
+}

@@ -1,0 +1,50 @@
+/**
+ * The records that the founder of a generation gives to those that join it: the eras, the secret of session
+ * tokens, and the watermark. They are records of stores that only their holder may read.
+ */
+import { type Founding, memoryStore, type Store } from '@stormglass/runtime';
+import type { Logger } from 'pino';
+import * as z from 'zod';
+import { latestWatermark, watermarkEntry } from '../../data/time-watermark.ts';
+import { ERA_PREFIX, Eras } from './eras.ts';
+import { SECRET_KEY, SECRET_REPLACED, SessionTokenSigner } from './session-token-signer.ts';
+
+const sharedRecords = z.array(z.tuple([z.string(), z.base64()]));
+
+export async function foundGeneration(
+  store: Store,
+  generation: number,
+  { nowMs, watermarkMs }: { readonly nowMs: number; readonly watermarkMs: number },
+  logger: Logger,
+): Promise<Founding> {
+  const eras = await Eras.load(store, generation);
+  await eras.endLast(watermarkMs);
+  const era = await eras.begin(nowMs, { isTimed: true });
+  await SessionTokenSigner.open(store, eras, () => logger.error(SECRET_REPLACED));
+  const found = await Promise.all(
+    [ERA_PREFIX, SECRET_KEY].map((prefix) =>
+      store.scan({ prefix, limit: Number.MAX_SAFE_INTEGER }),
+    ),
+  );
+  const records = [...found.flat(), watermarkEntry(watermarkMs)].map(({ key, bytes }) => [
+    key,
+    Buffer.from(bytes).toString('base64'),
+  ]);
+  return { era, shared: JSON.stringify(records) };
+}
+
+export async function readFounding(
+  { shared }: Founding,
+  generation: number,
+): Promise<{
+  readonly eras: Eras;
+  readonly signer: SessionTokenSigner;
+  readonly watermarkMs: number;
+}> {
+  const store = memoryStore();
+  const records = sharedRecords.parse(JSON.parse(shared));
+  await store.save(records.map(([key, text]) => ({ key, bytes: Buffer.from(text, 'base64') })));
+  const eras = await Eras.load(store, generation);
+  const signer = await SessionTokenSigner.open(store, eras);
+  return { eras, signer, watermarkMs: await latestWatermark([store]) };
+}

@@ -1,0 +1,198 @@
+/**
+ * Makes one HTTP exchange with given addresses of a host, or through a proxy. It follows no redirect.
+ * Functions get only a share of the process's sockets, so that the server can still take connections.
+ */
+import { readFileSync } from 'node:fs';
+import { isIP, type LookupFunction } from 'node:net';
+import type { HeaderList } from '@stormglass/runtime';
+import { type Dispatcher, Pool, ProxyAgent } from 'undici';
+import { orUndefined } from '../../data/files.ts';
+import { ResponseBodies } from './response-bodies.ts';
+import { Semaphore } from './semaphore.ts';
+import type { Parts } from './substitution.ts';
+
+/** A pool without requests has no connections after a few seconds, so only its object is kept. */
+const POOLS_MAX = 256;
+const REQUESTS_MAX = 4_096;
+/** One origin that hangs leaves the rest of the requests to others. */
+const ORIGIN_SHARE = 0.75;
+/** An idle connection is closed after this time, whatever its host offers. */
+const IDLE_MS_MAX = 10_000;
+
+/** With the idle connections, that leaves a quarter of the process's files to the server. */
+function requestsMaxOfSystem(): number {
+  const limits = orUndefined(() => readFileSync('/proc/self/limits', 'utf8')) ?? '';
+  const files = Number(
+    /^Max open files +(?<soft>\d+)/mu.exec(limits)?.groups?.['soft'] ?? Infinity,
+  );
+  return Math.min(REQUESTS_MAX, Math.floor(files / 2));
+}
+
+export interface Exchange extends Parts {
+  readonly origin: string;
+  readonly addresses: readonly string[];
+  /** The URL of the proxy, which then finds the host's addresses itself. */
+  readonly proxy: string | undefined;
+  readonly method: string;
+  readonly signal: AbortSignal;
+}
+
+/** Whoever has one must call `read` or `discard`. */
+export interface Incoming {
+  readonly status: number;
+  readonly statusText: string;
+  /** Names are in lower case. Values have one character for each byte. */
+  readonly headers: HeaderList;
+  /** The body, decompressed. */
+  readonly read: (bytesMax: number) => Promise<Buffer>;
+  readonly discard: () => void;
+}
+
+const lookupOf =
+  (addresses: readonly string[]): LookupFunction =>
+  (_host, _options, found) =>
+    found(
+      null,
+      addresses.map((address) => ({ address, family: isIP(address) })),
+    );
+
+/** The only form in which a `ProxyAgent` takes a header that repeats. */
+function byName(headers: HeaderList): Record<string, string> {
+  const joined = new Map<string, string>();
+  for (const [name, value] of headers)
+    joined.set(name, joined.has(name) ? `${joined.get(name)}, ${value}` : value);
+  return Object.fromEntries(joined);
+}
+
+const POOL_OPTIONS = {
+  allowH2: false,
+  // The request's signal is its only time-out.
+  headersTimeout: 0,
+  bodyTimeout: 0,
+  keepAliveMaxTimeout: IDLE_MS_MAX,
+};
+
+function openPool({ origin, addresses, proxy }: Exchange): Dispatcher {
+  if (proxy !== undefined) {
+    const factory = (to: string | URL, options: object): Pool =>
+      new Pool(to, { ...options, ...POOL_OPTIONS });
+    return new ProxyAgent({ ...POOL_OPTIONS, uri: proxy, factory, requestTls: { allowH2: false } });
+  }
+  // Asks `lookup` for all addresses, and takes the first that answers.
+  const connect = { lookup: lookupOf(addresses), autoSelectFamily: true };
+  return new Pool(origin, { ...POOL_OPTIONS, connect });
+}
+
+export class Connections {
+  /** By origin and addresses, so that no request takes a connection that only another was allowed. */
+  readonly #pools = new Map<string, Dispatcher>();
+  readonly #bodies = new ResponseBodies();
+  readonly #requestsMax: number;
+  readonly #slots: Semaphore;
+  /** The origins with requests that wait or are under way. */
+  readonly #origins = new Map<string, { readonly slots: Semaphore; requests: number }>();
+  #underWay = 0;
+  #sockets = 0;
+  #isClosed = false;
+
+  constructor(requestsMax = requestsMaxOfSystem()) {
+    this.#requestsMax = requestsMax;
+    this.#slots = new Semaphore(requestsMax);
+  }
+
+  /** Waits while too many requests are under way. */
+  async send(exchange: Exchange): Promise<Incoming> {
+    const { signal } = exchange;
+    const release = await this.#acquire(exchange);
+    const response = await this.#request(exchange).catch((error: unknown) => {
+      release();
+      throw error;
+    });
+    const encoding = String(response.headers['content-encoding'] ?? '');
+    return {
+      status: response.statusCode,
+      statusText: response.statusText,
+      headers: Object.entries(response.headers).flatMap(([name, values = []]) =>
+        [values].flat().map((value) => [name, value] as const),
+      ),
+      read: (bytesMax) =>
+        this.#bodies.read(response.body, encoding, { bytesMax, signal }).finally(release),
+      // A short body is read to its end, which keeps the connection.
+      discard: () =>
+        void response.body
+          .dump({ limit: 64 * 1024, signal })
+          .catch(() => undefined)
+          .finally(release),
+    };
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    const pools = [...this.#pools.values()];
+    this.#pools.clear();
+    await Promise.all(pools.map((pool) => pool.destroy()));
+  }
+
+  /** Resolves with the function that gives the slots back. */
+  async #acquire({ origin, signal }: Exchange): Promise<() => void> {
+    const ofOrigin = this.#origins.get(origin) ?? {
+      slots: new Semaphore(Math.floor(this.#requestsMax * ORIGIN_SHARE)),
+      requests: 0,
+    };
+    this.#origins.set(origin, ofOrigin);
+    ofOrigin.requests += 1;
+    const held: Semaphore[] = [];
+    const leave = (): void => {
+      for (const slots of held) slots.release();
+      ofOrigin.requests -= 1;
+      if (ofOrigin.requests === 0) this.#origins.delete(origin);
+    };
+    try {
+      for (const slots of [ofOrigin.slots, this.#slots]) {
+        await slots.acquire(signal);
+        held.push(slots);
+      }
+    } catch (error) {
+      leave();
+      throw error;
+    }
+    this.#underWay += 1;
+    return () => {
+      this.#underWay -= 1;
+      leave();
+    };
+  }
+
+  async #request(exchange: Exchange): Promise<Dispatcher.ResponseData> {
+    if (this.#isClosed) throw new Error('The server stops');
+    const { method, path, query, headers, body = null, signal } = exchange;
+    // Idle connections are sockets too, so with many of them each is closed after its request.
+    const isCrowded = Math.max(this.#sockets, this.#underWay) > this.#requestsMax / 2;
+    return this.#poolOf(exchange).request({
+      origin: exchange.origin,
+      method,
+      path: path + query,
+      headers: exchange.proxy === undefined ? headers.flat() : byName(headers),
+      body,
+      signal,
+      ...(isCrowded && { reset: true }),
+    });
+  }
+
+  #poolOf(exchange: Exchange): Dispatcher {
+    const key = [exchange.origin, ...exchange.addresses.toSorted()].join(' ');
+    const pool =
+      this.#pools.get(key) ??
+      openPool(exchange)
+        .on('connect', () => (this.#sockets += 1))
+        .on('disconnect', () => (this.#sockets -= 1));
+    this.#pools.delete(key);
+    this.#pools.set(key, pool);
+    const [oldest] = this.#pools;
+    if (oldest !== undefined && this.#pools.size > POOLS_MAX) {
+      this.#pools.delete(oldest[0]);
+      oldest[1].close().catch(() => undefined);
+    }
+    return pool;
+  }
+}

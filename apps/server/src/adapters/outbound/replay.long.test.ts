@@ -1,0 +1,194 @@
+import { EventEmitter } from 'node:events';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { Outbound, OutboundLimits } from '@stormglass/runtime';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import type { Cluster } from '../cluster/cluster.ts';
+import { makeTestApp, type TestApp } from '../../testkit/test-app.ts';
+import { makeTestClass } from '../../testkit/test-class.ts';
+import { startTestCluster } from '../../testkit/test-cluster.ts';
+import { startTestMachines } from '../../testkit/test-machines.ts';
+import { connectOutbound } from './connect-outbound.ts';
+
+const FUNCTION = '/api/v1/functions/f';
+const ASYNC = { prefer: 'respond-async' };
+const MEGABYTE = 1024 * 1024;
+const until = <T>(check: () => T) => vi.waitUntil(check, { timeout: 10_000, interval: 2 });
+
+/** Answers with the request's number. A path that begins with `held` waits for `release`. */
+class Service implements Outbound {
+  readonly sent: string[] = [];
+  readonly limits: OutboundLimits[] = [];
+  readonly #held: (() => void)[] = [];
+
+  readonly send: Outbound['send'] = async (_space, { method, url }, limits) => {
+    const { pathname, searchParams } = new URL(url);
+    const number = this.sent.push(`${method} ${pathname.slice(1)}`);
+    this.limits.push(limits);
+    if (pathname.startsWith('/held')) await new Promise<void>((end) => this.#held.push(end));
+    const body = Buffer.from(String(number).padEnd(Number(searchParams.get('size'))));
+    const head = { status: 200, statusText: 'OK', url, isRedirected: false };
+    return { ok: true, value: { ...head, headers: [['x-a', 'b']], body } };
+  };
+
+  readonly hmac: Outbound['hmac'] = async () => ({ ok: true, value: '' });
+
+  release(): void {
+    for (const end of this.#held.splice(0)) end();
+  }
+}
+
+const sourceOf = (body: string) => ({
+  source: `const ask = (path, init) => fetch('https://a.example/' + path, init).then((r) => r.json(), (e) => e.code ?? e.name);
+    const post = (path, init) => ask(path, { method: 'POST', ...init });
+    export default async (cloud) => { ${body} }`,
+});
+
+async function start(body: string, restarts?: TestApp, service = new Service()) {
+  const cluster = await startTestCluster({ ...(restarts && { restarts: restarts.cluster }) });
+  // The app connects its own sender, after which it resumes the accepted invocations.
+  connectOutbound(cluster, service);
+  vi.spyOn(cluster.client.outbound, 'connect').mockReturnValue();
+  const server = await makeTestApp({ cluster });
+  onTestFinished(() => server.app.close());
+  if (restarts === undefined) await server.send('PUT', FUNCTION, sourceOf(body));
+  return { ...server, service };
+}
+
+const accept = async ({ send }: Pick<TestApp, 'send'>): Promise<string> =>
+  (await send('POST', `${FUNCTION}/invocations`, {}, ASYNC)).json().invocation;
+
+const resultOf = async ({ send }: Pick<TestApp, 'send'>, id: string): Promise<unknown> => {
+  const { result, error } = (await send('GET', `/api/v1/invocations/${id}?wait=10000`)).json();
+  return error ?? result;
+};
+
+async function replaceWorker({ supervisor }: Cluster): Promise<void> {
+  for (const { id } of supervisor.workers()) supervisor.killWorker(id);
+  await supervisor.addWorker();
+}
+
+test('[FETCH1] a new attempt gets the recorded responses, and waits for one under way', async () => {
+  const server = await start(`
+    const { attempt } = cloud.invocation;
+    const same = [await post('same'), await post('same')];
+    const names = attempt === 1 ? ['a', 'b'] : ['b', 'a'];
+    const both = Object.fromEntries(await Promise.all(names.map(async (n) => [n, await post(n)])));
+    return [same, both, await post('new', { body: attempt }), await post('held'), cloud.invocation]`);
+  const { service } = server;
+  const id = await accept(server);
+  await until(() => service.sent.length === 6);
+  await replaceWorker(server.cluster);
+  await until(() => service.sent.length === 7);
+  service.release();
+  const invocation = { id, node: 'f', attempt: 2, retry: 0 };
+  expect(await resultOf(server, id)).toEqual([[1, 2], { a: 3, b: 4 }, 7, 6, invocation]);
+  expect(service.sent).toHaveLength(7);
+  const { events } = (await server.send('GET', `/api/v1/invocations/${id}/trace`)).json();
+  expect(events.findLast(({ kind }: { kind: string }) => kind === 'fetch.finished')).toMatchObject({
+    method: 'POST',
+    url: 'https://a.example/held',
+    status: 200,
+    bytes: 1,
+    replayed: true,
+    request: 6,
+  });
+});
+
+test('[FETCH2, FETCH3] an accepted invocation keeps its responses over a restart, up to 1 MB', async () => {
+  const first = await start(`return [
+    await post('kept?size=${MEGABYTE}'), await post('large?size=${MEGABYTE + 1}'),
+    await ask('large?size=${MEGABYTE + 1}'), await post('held')]`);
+  const { service } = first;
+  const id = await accept(first);
+  await until(() => service.sent.length === 4);
+  const second = await start('', first, service);
+  await until(() => service.sent.length === 6);
+  service.release();
+  expect(await resultOf(second, id)).toEqual([1, 'fetch-failed', 5, 6]);
+  await expect.poll(() => second.cluster.ownStore.count('responses/')).toBe(0);
+});
+
+test('a server that stops leaves a request under way to its next start', async () => {
+  const first = await start(`return post('held')`);
+  const { service } = first;
+  const id = await accept(first);
+  await until(() => service.sent.length === 1);
+  await first.app.close();
+  expect(service.limits[0]?.signal?.aborted).toBe(true);
+  const second = await start('', first, service);
+  await until(() => service.sent.length === 2);
+  service.release();
+  expect(await resultOf(second, id)).toBe(2);
+});
+
+test('[FETCH3] an aborted request is closed, and only a safe one is sent again', async () => {
+  const server = await start(`
+    const soon = () => ({ signal: AbortSignal.timeout(1) });
+    const timeOut = (method) => fetch('https://a.example/held', { method, ...soon() }).catch((e) => e.name);
+    const first = [await timeOut('GET'), cloud.invocation.attempt === 1 ? await timeOut('POST') : await post('held')];
+    await post('held-last');
+    return first`);
+  const { service } = server;
+  const id = await accept(server);
+  await until(() => service.sent.length === 3);
+  expect(service.limits.map(({ signal }) => signal?.aborted)).toEqual([true, true, false]);
+  await replaceWorker(server.cluster);
+  await until(() => service.limits[3]?.signal?.aborted);
+  service.release();
+  expect(await resultOf(server, id)).toEqual(['TimeoutError', 'fetch-failed']);
+  expect(service.sent).toEqual(['GET held', 'POST held', 'POST held-last', 'GET held']);
+});
+
+test('[FETCH2] an accepted invocation takes its responses to another machine and controller', async () => {
+  const [first, second] = await startTestMachines(2, { hasHistory: false });
+  const service = new Service();
+  await second!.send('PUT', FUNCTION, sourceOf(`return [await post('a'), await post('held')]`));
+  const id = await accept(second!);
+  const isOnFirst = await until(() => {
+    const counts = [first, second].map((one) => one!.cluster.client.unansweredInvocations);
+    return counts.includes(1) && { value: counts[0] === 1 };
+  });
+  const [lost, left] = isOnFirst.value ? [first!, second!] : [second!, first!];
+  connectOutbound(lost.cluster, service);
+  await lost.cluster.supervisor.addWorker();
+  await until(() => service.sent.length === 2);
+  await lost.end();
+  await until(() => left.cluster.client.unansweredInvocations === 1);
+  connectOutbound(left.cluster, service);
+  await left.cluster.supervisor.addWorker();
+  await until(() => service.sent.length === 3);
+  service.release();
+  expect(await resultOf(left, id)).toEqual([1, 3]);
+});
+
+test('[FETCH5] a space has limits, and shows its responses only to those who may change it', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'stormglass-responses-'));
+  const history = { path: join(folder, 'history.sqlite'), bytesMax: 16 * MEGABYTE };
+  const cluster = { ...(await startTestCluster()), valueChanges: new EventEmitter() };
+  const server = await makeTestClass(cluster, undefined, { history });
+  onTestFinished(async () => {
+    await server.app.close();
+    rmSync(folder, { recursive: true, force: true });
+  });
+  const { owner } = server;
+  const reader = await server.join('edit', 'Ann');
+  const service = new Service();
+  connectOutbound(cluster, service);
+  const body = `return [await post('a', { body: 'ü'.repeat(${MEGABYTE / 2 + 1}) }),
+    ...(await Promise.all(Array.from({ length: 11 }, () => post('a'))))]`;
+  await owner.send('PUT', '/spaces/class/functions/f', sourceOf(body));
+  const { result, invocation } = await owner.json('POST', '/spaces/class/functions/f/invocations');
+  expect(result).toEqual(['fetch-failed', 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 'fetch-failed']);
+  expect(service.limits[0]).toMatchObject({ responseBytesMax: MEGABYTE });
+  const run = `/spaces/class/invocations/${String(invocation)}`;
+  expect(await owner.json('GET', `${run}/responses/2`)).toMatchObject({
+    status: 200,
+    headers: { 'x-a': 'b' },
+    body: '2',
+  });
+  expect(await owner.json('GET', `${run}/responses/11`)).toMatchObject({ type: 'not-found' });
+  expect((await reader.send('GET', `${run}/trace`)).statusCode).toBe(200);
+  expect(await reader.json('GET', `${run}/responses/2`)).toMatchObject({ type: 'role-needed' });
+});

@@ -1,0 +1,283 @@
+/**
+ * Sends a function's request and follows its redirects. Each hop is checked before its host is contacted:
+ * against the list of hosts, the hosts of the secrets that it names, and the rule for addresses.
+ *
+ * A hop has placeholders, unless its whole URL is a secret. Only the connection gets the values.
+ */
+import { networkInterfaces } from 'node:os';
+import type {
+  HeaderList,
+  OutboundLimits,
+  OutboundRequest,
+  OutboundResponse,
+  OutboundResult,
+} from '@stormglass/runtime';
+import type { ProxySettings } from '../../config/config.ts';
+import { orUndefined } from '../../data/files.ts';
+import { judgeAddress } from './address-rule.ts';
+import { Connections, type Incoming } from './connections.ts';
+import { FetchError } from './fetch-error.ts';
+import { addressOfHost, entryOf, isListed, type Target, targetOf } from './host-pattern.ts';
+import { NameResolver } from './name-resolver.ts';
+import { proxyFor } from './proxies.ts';
+import { RequestSecrets } from './request-secrets.ts';
+import { remainingCodings, staysCompressed } from './response-bodies.ts';
+import type { OpenSecret } from './secrets.ts';
+import { TEXT_TYPE, typeOf } from './substitution.ts';
+
+const REDIRECTS_MAX = 20;
+const REDIRECT_STATUSES = new Set([301, 302, 303, 307, 308]);
+/** These belong to the connection. Another `Host` would reach another site at the same address. */
+const CONNECTION_HEADER =
+  /^(?:host|connection|keep-alive|content-length|transfer-encoding|te|trailer|upgrade|expect)$/u;
+const BODY_HEADER = /^content-(?:type|encoding|language|location)$/u;
+const CREDENTIAL_HEADER = /^(?:authorization|proxy-authorization|cookie)$/u;
+const DEFAULT_HEADERS: HeaderList = [
+  ['accept', '*/*'],
+  ['accept-encoding', 'gzip, deflate, br'],
+  ['user-agent', 'stormglass'],
+];
+
+/** The hosts and secrets that the functions of one space may use. */
+export interface Permissions {
+  readonly hosts: readonly string[];
+  readonly secrets: readonly OpenSecret[];
+  readonly placeholderOf: (name: string) => string;
+}
+
+export interface SenderOptions {
+  /** The port of the server's API, once it listens. */
+  readonly ownPort: () => number | undefined;
+  /** The addresses of a name. By default a {@link NameResolver} gives them. */
+  readonly resolve?: ((name: string) => Promise<readonly string[]>) | undefined;
+  /** Requests under way; further ones wait. By default it follows from the limit on open files. */
+  readonly requestsMax?: number | undefined;
+  readonly proxies?: ProxySettings | undefined;
+}
+
+interface Hop {
+  readonly method: string;
+  readonly url: URL;
+  readonly headers: HeaderList;
+  readonly body: OutboundRequest['body'];
+}
+
+interface Sending {
+  readonly hosts: readonly string[];
+  readonly secrets: RequestSecrets;
+  readonly signal: AbortSignal;
+}
+
+const failed = (message: string): FetchError => new FetchError('fetch-failed', message);
+
+const ownAddresses = (): readonly string[] =>
+  Object.values(networkInterfaces()).flatMap((all = []) => all.map(({ address }) => address));
+
+/** A look-up is shared with others, and a request that waits for its connection does not hear its signal. */
+async function unlessAborted<T>(signal: AbortSignal, work: Promise<T>): Promise<T> {
+  const aborted = Promise.withResolvers<never>();
+  const abort = (): void => aborted.reject(signal.reason);
+  if (signal.aborted) abort();
+  signal.addEventListener('abort', abort);
+  try {
+    return await Promise.race([aborted.promise, work]);
+  } finally {
+    signal.removeEventListener('abort', abort);
+  }
+}
+
+function firstHop(
+  { method, url: text, headers: given, body }: OutboundRequest,
+  secrets: RequestSecrets,
+): Hop {
+  const url = URL.parse(secrets.revealUrl(text));
+  if (url === null) throw failed('The URL cannot be read.');
+  if (method.toUpperCase() === 'CONNECT') throw failed('CONNECT cannot be sent.');
+  const headers = given
+    .map(([name, value]) => [name.toLowerCase(), value] as const)
+    .filter(([name]) => !CONNECTION_HEADER.test(name));
+  const missing = DEFAULT_HEADERS.filter(([name]) => headers.every(([other]) => other !== name));
+  return { method, url, headers: [...headers, ...missing], body };
+}
+
+/** Follows the Fetch standard, except that a header with a secret is left to that secret's hosts. */
+function nextHop(hop: Hop, status: number, location: string, secrets: RequestSecrets): Hop {
+  const url = URL.parse(
+    secrets.revealUrl(Buffer.from(location, 'latin1').toString()),
+    hop.url.href,
+  );
+  if (url === null) throw failed(`${hop.url.host} redirects to a URL that cannot be read.`);
+  const becomesGet = status === 303 ? hop.method !== 'HEAD' : status < 303 && hop.method === 'POST';
+  const headers = hop.headers.filter(([name, value]) => {
+    if (becomesGet && BODY_HEADER.test(name)) return false;
+    const isForOrigin = CREDENTIAL_HEADER.test(name) && !secrets.hasPlaceholder(value);
+    return !isForOrigin || url.origin === hop.url.origin;
+  });
+  const body = becomesGet ? undefined : hop.body;
+  const texts = [
+    location,
+    url.href,
+    ...headers.map(([, value]) => value),
+    Buffer.from(body ?? '').toString(),
+  ];
+  const losesTls = hop.url.protocol === 'https:' && url.protocol === 'http:';
+  if (losesTls && texts.some((text) => secrets.hasPlaceholder(text))) {
+    const message = `${hop.url.host} redirects from HTTPS to HTTP, where a secret would not be encrypted.`;
+    throw new FetchError('secret-not-allowed', message);
+  }
+  return { method: becomesGet ? 'GET' : hop.method, url, headers, body };
+}
+
+function responseOf(
+  { status, statusText, headers: sent }: Incoming,
+  read: Buffer,
+  secrets: RequestSecrets,
+): Omit<OutboundResponse, 'url' | 'isRedirected'> {
+  const body = secrets.hideInBody(read, TEXT_TYPE.test(typeOf(sent)));
+  // The function may pass the response on, so its headers describe the body as it is now.
+  const headers = sent.flatMap(([name, value]): HeaderList => {
+    if (read.length > 0 && name === 'content-encoding') {
+      if (secrets.hidesAny && staysCompressed(value))
+        throw failed(
+          "The server cannot undo the response's Content-Encoding to search it for secrets.",
+        );
+      const remaining = remainingCodings(value).join(', ');
+      return remaining === '' ? [] : [[name, secrets.hide(remaining, { ignoresCase: true })]];
+    }
+    if (read.length > 0 && name === 'content-length') return [[name, String(body.length)]];
+    return [[secrets.hide(name, { ignoresCase: true }).toLowerCase(), secrets.hide(value)]];
+  });
+  return { status, statusText: hideInText(statusText, secrets), headers, body };
+}
+
+const hideInText = (text: string, secrets: RequestSecrets): string =>
+  secrets.hideInBody(Buffer.from(text)).toString();
+
+function reasonOf(error: unknown): string {
+  // Each address that was tried has an error of its own.
+  const cause: unknown = error instanceof AggregateError ? error.errors[0] : error;
+  return (cause instanceof Error ? cause.message : String(cause)).trim().replace(/[.:]$/u, '');
+}
+
+export class Sender {
+  readonly #options: SenderOptions;
+  readonly #connections: Connections;
+  readonly #names = new NameResolver();
+
+  constructor(options: SenderOptions) {
+    this.#options = options;
+    this.#connections = new Connections(options.requestsMax);
+  }
+
+  /** Never rejects. */
+  async send(
+    request: OutboundRequest,
+    { hosts, secrets: all, placeholderOf }: Permissions,
+    { timeoutMs, responseBytesMax, signal: cancel }: OutboundLimits,
+  ): Promise<OutboundResult<OutboundResponse>> {
+    const secrets = new RequestSecrets(all, placeholderOf, responseBytesMax);
+    const aborter = new AbortController();
+    const { signal } = aborter;
+    const timer = setTimeout(
+      () => aborter.abort(failed(`The request took longer than ${timeoutMs} ms.`)),
+      timeoutMs,
+    );
+    const giveUp = (): void => aborter.abort(failed('The request was aborted.'));
+    if (cancel?.aborted === true) giveUp();
+    cancel?.addEventListener('abort', giveUp);
+    try {
+      const response = this.#follow(request, { hosts, secrets, signal }, responseBytesMax);
+      return { ok: true, value: await unlessAborted(signal, response) };
+    } catch (error) {
+      if (error instanceof FetchError)
+        return { ok: false, code: error.code, message: error.message };
+      const message = `The request failed: ${orUndefined(() => hideInText(reasonOf(error), secrets)) ?? 'its reason cannot be shown'}.`;
+      return { ok: false, code: 'fetch-failed', message };
+    } finally {
+      clearTimeout(timer);
+    }
+  }
+
+  close(): Promise<void> {
+    return this.#connections.close();
+  }
+
+  async #follow(
+    request: OutboundRequest,
+    sending: Sending,
+    bytesMax: number,
+  ): Promise<OutboundResponse> {
+    const { secrets } = sending;
+    let hop = firstHop(request, secrets);
+    let isSecretUrl = !URL.canParse(request.url);
+    for (let redirects = 0; redirects <= REDIRECTS_MAX; redirects += 1) {
+      const incoming = await this.#exchange(hop, sending);
+      const location = REDIRECT_STATUSES.has(incoming.status)
+        ? incoming.headers.find(([name]) => name === 'location')?.[1]
+        : undefined;
+      if (location === undefined || request.redirect === 'manual') {
+        const response = responseOf(incoming, await incoming.read(bytesMax), secrets);
+        const href = hop.url.href.replace(/#.*/u, '');
+        const url = isSecretUrl ? secrets.hide(href) : href;
+        return { ...response, url, isRedirected: redirects > 0 };
+      }
+      incoming.discard();
+      if (request.redirect === 'error')
+        throw failed(`${hop.url.host} redirects, and the request has redirect: 'error'.`);
+      // A value in the location becomes its placeholder, so the next host gets it only if it may.
+      const hidden = secrets.hideInLocation(location);
+      isSecretUrl ||= hidden !== location;
+      hop = nextHop(hop, incoming.status, hidden, secrets);
+    }
+    throw failed(`The request was redirected more than ${REDIRECTS_MAX} times.`);
+  }
+
+  async #exchange({ method, url, headers, body }: Hop, sending: Sending): Promise<Incoming> {
+    const { hosts, secrets, signal } = sending;
+    const target = targetOf(url);
+    if (target === undefined) throw failed('Only URLs of http: and https: can be fetched.');
+    if (!isListed(hosts, target)) {
+      const message =
+        `${entryOf(target)} is not an outbound host. The owner can add it in the studio's settings, ` +
+        'with `stormglass host add`, or with PUT /api/v1/outbound-hosts.';
+      throw new FetchError('host-not-allowed', message);
+    }
+    if (url.username !== '' || url.password !== '')
+      throw failed('A URL cannot have a user or a password. Use the header Authorization.');
+    const parts = secrets.reveal({ path: url.pathname, query: url.search, headers, body }, target);
+    const { proxies, ownPort } = this.#options;
+    const proxy = proxies && proxyFor(proxies, url.protocol, target);
+    // Behind a proxy the server may be unable to resolve names, and the proxy decides where they lead.
+    const isLocal =
+      addressOfHost(target.host) !== undefined || /(?:^|\.)localhost$/u.test(target.host);
+    const isJudged = proxy === undefined || isLocal || target.port === ownPort();
+    const addresses = isJudged ? await this.#addressesOf(target, hosts) : [];
+    signal.throwIfAborted();
+    return this.#connections.send({
+      ...parts,
+      origin: url.origin,
+      addresses,
+      proxy,
+      method,
+      signal,
+    });
+  }
+
+  /** Resolves a name once: the connection is made to these addresses, whatever the name gives later. */
+  async #addressesOf({ host, port }: Target, hosts: readonly string[]): Promise<readonly string[]> {
+    const { ownPort, resolve = this.#names.resolve } = this.#options;
+    const literal = addressOfHost(host);
+    const found = literal === undefined ? await resolve(host) : [literal];
+    const rule = { hosts, ownPort: ownPort(), ownAddresses };
+    const allowed = found.filter((address) => judgeAddress(address, port, rule) === 'allowed');
+    if (allowed.length > 0) return allowed;
+    const first = found.find((address) => !address.includes(':')) ?? found[0];
+    if (first === undefined) throw failed(`${host} has no address.`);
+    const entry = `${first.includes(':') ? `[${first}]` : first}:${port}`;
+    const message =
+      judgeAddress(first, port, rule) === 'own-port'
+        ? `Port ${port} is the server's own, which no function may call at ${host}.`
+        : `${host} leads to an address outside the public internet. To allow that, add ${entry} to the outbound hosts too.`;
+    throw new FetchError('host-not-allowed', message);
+  }
+}

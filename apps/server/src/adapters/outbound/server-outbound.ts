@@ -1,0 +1,92 @@
+/**
+ * The `Outbound` port over the hosts and secrets of the server's spaces.
+ */
+import type { Server } from 'node:http';
+import type { SpaceId } from '@stormglass/core';
+import type { Outbound, OutboundResult } from '@stormglass/runtime';
+import type { ProxySettings } from '../../config/config.ts';
+import { FetchError } from './fetch-error.ts';
+import { hmacOf } from './hmac.ts';
+import type { OutboundHosts } from './outbound-hosts.ts';
+import { type Secrets, valueOfSecret } from './secrets.ts';
+import type { Sender } from './sender.ts';
+
+export interface OutboundSettings {
+  /** The space may call the hosts of all these lists. */
+  readonly hosts: readonly OutboundHosts[];
+  readonly secrets: Secrets;
+}
+
+export interface OutboundDependencies {
+  readonly proxies: ProxySettings | undefined;
+  /** The server of the API, which no function may call. */
+  readonly server: Pick<Server, 'address'>;
+  /** `undefined` if the space is gone. */
+  readonly settingsOf: (space: SpaceId) => Promise<OutboundSettings | undefined>;
+  readonly onBug: (error: unknown) => void;
+}
+
+const failed = (message: string) => ({ ok: false, code: 'fetch-failed', message }) as const;
+
+export class ServerOutbound implements Outbound {
+  readonly #deps: OutboundDependencies;
+  /** Loaded with the first request, since its libraries would slow every start. */
+  #sender: Promise<Sender> | undefined;
+  /** Remembered, because a server that drains has no address and still answers on open connections. */
+  #ownPort: number | undefined;
+
+  constructor(deps: OutboundDependencies) {
+    this.#deps = deps;
+    this.#findOwnPort();
+  }
+
+  readonly send: Outbound['send'] = (space, request, limits) =>
+    this.#withSettings(space, async (settings) => {
+      this.#sender ??= import('./sender.ts').then(
+        (module) =>
+          new module.Sender({ ownPort: () => this.#findOwnPort(), proxies: this.#deps.proxies }),
+      );
+      const sender = await this.#sender;
+      const permissions = {
+        hosts: settings.hosts.flatMap((list) => list.all()),
+        secrets: settings.secrets.opened(true),
+        placeholderOf: settings.secrets.placeholderOf,
+      };
+      return sender.send(request, permissions, limits);
+    });
+
+  readonly hmac: Outbound['hmac'] = (space, request) =>
+    this.#withSettings(space, async ({ secrets }) => {
+      const opened = secrets.opened(true);
+      const valueOf = (name: string): string => valueOfSecret(opened, name);
+      return { ok: true, value: hmacOf(request, valueOf, secrets.placeholderOf) };
+    });
+
+  async close(): Promise<void> {
+    await (await this.#sender)?.close();
+  }
+
+  #findOwnPort(): number | undefined {
+    const address = this.#deps.server.address();
+    if (typeof address === 'object' && address !== null) this.#ownPort = address.port;
+    return this.#ownPort;
+  }
+
+  async #withSettings<T>(
+    space: SpaceId,
+    work: (settings: OutboundSettings) => Promise<OutboundResult<T>>,
+  ): Promise<OutboundResult<T>> {
+    try {
+      const settings = await this.#deps.settingsOf(space);
+      if (settings === undefined) return failed('The space has been deleted.');
+      const tables = [...settings.hosts, settings.secrets];
+      const late = (await Promise.all(tables.map((table) => table.whenCurrent()))).find(Boolean);
+      return late === undefined ? await work(settings) : failed(late.detail);
+    } catch (error) {
+      if (error instanceof FetchError)
+        return { ok: false, code: error.code, message: error.message };
+      this.#deps.onBug(error);
+      return failed('The server made a mistake with this request; its log says which.');
+    }
+  }
+}

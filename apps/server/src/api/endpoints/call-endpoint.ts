@@ -1,0 +1,188 @@
+/**
+ * Runs the trigger of an HTTP endpoint for one request that may call it.
+ */
+import type { ServerResponse } from 'node:http';
+import { ARGUMENTS_BYTES_MAX, fillPorts, type Port, type PortValues } from '@stormglass/control';
+import { type FunctionDefinition, succeed } from '@stormglass/core';
+import { ENDPOINT_HEADER } from '../forwarding/destination.ts';
+import { onRunOf } from '../../http/awaited-run.ts';
+import type { BodyCodec } from '../../http/body-codec.ts';
+import { onCloseOf } from '../../http/on-close.ts';
+import type { Content, ContentToRead } from '../../http/read-content.ts';
+import { inTraceOf, traceparentOf } from '../../http/traceparent.ts';
+import type { MachineTracing } from '../../adapters/telemetry/machine-tracing.ts';
+import { headersForFunction } from './credentials.ts';
+import { type Address, NOTHING_HERE } from './endpoint-address.ts';
+import { identityOf, isInBody } from './endpoint-identity.ts';
+import { answersNull, getsInBase64 } from './handler-rules.ts';
+import { receiveBody } from './receive-body.ts';
+import {
+  base64Of,
+  gatewayEventText,
+  lazily,
+  parseQuery,
+  type RequestParts,
+  requestText,
+} from './request-values.ts';
+import { refusalOfPlaceholder, replaceSecrets, unrecordedOf } from './request-secrecy.ts';
+import { isSuccess, refuseRequest, respondWithJson, respondWithRun } from './respond.ts';
+import { paramsOf, type Route } from './route-table.ts';
+
+export interface CallDependencies {
+  readonly codec: BodyCodec;
+  /** Whether a text is an API key's secret or the server's token. */
+  readonly isCredential: (text: string) => boolean;
+  readonly nowMs: () => number;
+  readonly tracing?: MachineTracing | undefined;
+}
+
+const WHOLE_REQUEST = 'request';
+/** The room that a request's headers and address get beside its body. */
+const HEAD_BYTES = 64 * 1024;
+
+function partsOf(
+  { isCredential }: CallDependencies,
+  { prefix, path, parts, queryText, services }: Address,
+  route: Route,
+  { req: request }: ServerResponse,
+): RequestParts {
+  return {
+    method: request.method ?? 'GET',
+    path,
+    queryText,
+    params: paramsOf(route, parts),
+    query: lazily(() => parseQuery(queryText)),
+    headers: lazily(() => {
+      const headers = headersForFunction(request.headers, isCredential);
+      replaceSecrets(headers, services.secrets);
+      if (prefix !== '')
+        headers.set('x-forwarded-prefix', (headers.get('x-forwarded-prefix') ?? '') + prefix);
+      return headers;
+    }),
+  };
+}
+
+function whatToRead(
+  ports: readonly Port[],
+  { idempotencyPath }: Route,
+  bytes: Uint8Array,
+  contentType = '',
+): ContentToRead {
+  const open = ports.filter(({ fixed }) => fixed === undefined);
+  const fields = open.filter(({ eventOf }) => eventOf === undefined).map(({ name }) => name);
+  const needsRaw = fields.length < open.length;
+  const copies = open.filter(
+    ({ name, eventOf }) => eventOf !== undefined || name === WHOLE_REQUEST,
+  ).length;
+  return {
+    bytes,
+    contentType,
+    // A handler parses the body itself, and decides what to answer to a broken one.
+    isParsed: !needsRaw || fields.length > 0 || idempotencyPath?.[0] === 'body',
+    fields,
+    needsWhole: fields.includes(WHOLE_REQUEST),
+    needsRaw,
+    keyPath: isInBody(idempotencyPath) ? idempotencyPath : undefined,
+    jsonBytesMax: ARGUMENTS_BYTES_MAX / Math.max(1, copies) - HEAD_BYTES,
+  };
+}
+
+function valuesOf(
+  parts: RequestParts,
+  content: Content,
+  event: (handler: FunctionDefinition) => string,
+): PortValues {
+  const whole = lazily(() => requestText(parts, content));
+  return ({ name, eventOf }) => {
+    if (eventOf !== undefined) return event(eventOf);
+    if (name === WHOLE_REQUEST) return whole();
+    const param = parts.params.get(name);
+    if (param !== undefined) return JSON.stringify(param);
+    return content.fields.get(name) ?? JSON.stringify(parts.query().get(name));
+  };
+}
+
+export async function callEndpoint(
+  deps: CallDependencies,
+  address: Address,
+  route: Route,
+  response: ServerResponse,
+): Promise<void> {
+  const { headers, httpVersion } = response.req;
+  const { triggers, cluster, invocations } = address.services;
+  const { kind, name: called } = route.trigger.target;
+  const refusal = invocations.refusalOfUnread(
+    kind === 'dag' ? { dag: called } : { function: called },
+  );
+  if (refusal !== undefined) {
+    refuseRequest(response, refusal);
+    return;
+  }
+  const bytes = await receiveBody(response, cluster);
+  // The trigger may have been deleted or disabled while the body arrived.
+  if (triggers.get(route.trigger.name)?.enabled !== true) {
+    refuseRequest(response, NOTHING_HERE);
+    return;
+  }
+  const open = triggers.portsOf(route.trigger);
+  const ports = open.ok ? open.value.ports : [];
+  const content = bytes.ok
+    ? await deps.codec.readContent(whatToRead(ports, route, bytes.value, headers['content-type']))
+    : bytes;
+  const parts = partsOf(deps, address, route, response);
+  const body = bytes.ok ? bytes.value : undefined;
+  const forged = refusalOfPlaceholder(headers, parts, body, address.services.secrets);
+  if (forged !== undefined) {
+    refuseRequest(response, forged);
+    return;
+  }
+  const bind = (read: Content) => {
+    const eventWith = (raw: Content['raw']): string => {
+      const sourceIp = String(headers[ENDPOINT_HEADER]);
+      return gatewayEventText(parts, raw, route, { sourceIp, httpVersion, nowMs: deps.nowMs() });
+    };
+    const asItCame = lazily(() => eventWith(read.raw));
+    const inBase64 = lazily(() =>
+      eventWith(read.raw && bytes.ok ? base64Of(bytes.value) : undefined),
+    );
+    const event = (handler: FunctionDefinition): string =>
+      (getsInBase64(handler, headers['content-type']) ? inBase64 : asItCame)();
+    const { consistency, name } = route.trigger;
+    return open.ok
+      ? fillPorts(open.value, valuesOf(parts, read, event), { consistency, trigger: name })
+      : open;
+  };
+  // A repeated request gets the first response even if it could not run itself.
+  const bound = inTraceOf(headers['traceparent'], content.ok ? bind(content.value) : content);
+  // After a failure or a refusal the sender may try again, and a forged request uses up no key.
+  const request = bound.ok ? succeed({ ...bound.value, usesUpKey: isSuccess }) : bound;
+  const submitted = await address.use(async () => {
+    const identity = await identityOf({ address, route, request: response.req, parts, content });
+    const options = {
+      onClose: onCloseOf(response.req),
+      onRun: onRunOf(response.req),
+      unrecorded: unrecordedOf(parts, headers, route),
+    };
+    return identity.ok ? invocations.submit(request, identity.value, false, options) : identity;
+  });
+  if (!submitted.ok) refuseRequest(response, submitted.failure);
+  else if (submitted.value.status === 'accepted') {
+    const { invocation } = submitted.value;
+    respondWithJson(response, 202, invocation, { invocation });
+  } else {
+    const { answer, status } = submitted.value;
+    const handler = kind === 'function' ? ports[0]?.eventOf : undefined;
+    const nothing = handler !== undefined && answersNull(handler) ? 'null' : '';
+    respondWithRun(response, route, answer, { isReplayed: status === 'replayed', nothing });
+    if (status === 'replayed') return;
+    deps.tracing?.onAnswered(
+      {
+        invocation: answer.invocation,
+        method: parts.method,
+        route: route.http.path,
+        status: response.statusCode,
+      },
+      traceparentOf(headers['traceparent']),
+    );
+  }
+}

@@ -1,0 +1,65 @@
+/**
+ * Reads the address of a request to the endpoints' port: its space, and its path within that space.
+ */
+import { decodeSegment, SPACES_SEGMENT, splitPath } from '@stormglass/control';
+import { fail, type Result, succeed } from '@stormglass/core';
+import type { SpaceServices } from '../../spaces/space-services.ts';
+import type { Space } from '../../spaces/space.ts';
+
+export interface Address {
+  readonly services: SpaceServices;
+  /** Runs `work` while the space's data cannot be removed. Rejects if the space has been deleted. */
+  readonly use: <T>(work: () => Promise<T>) => Promise<T>;
+  /** `/s/{space}`, or empty for `main`. */
+  readonly prefix: string;
+  /** After the prefix, still encoded. */
+  readonly path: string;
+  /** The decoded segments of `path`. */
+  readonly parts: readonly string[];
+  readonly queryText: string;
+}
+
+export interface Spaces {
+  readonly main: SpaceServices;
+  /** Finds the other spaces, which only the controller serves. */
+  readonly find: (name: string) => Space | undefined;
+}
+
+const runNow = <T>(work: () => Promise<T>): Promise<T> => work();
+
+/** A request through a forward proxy names scheme and host too. */
+const ABSOLUTE = /^https?:\/\/[^/?]*/iu;
+
+export const NOTHING_HERE = {
+  type: 'not-found',
+  detail: 'There is no endpoint at this address.',
+} as const;
+
+export function addressOf(url: string, spaces: Spaces): Result<Address> {
+  const target = url.startsWith('/') ? url : url.replace(ABSOLUTE, '');
+  const queryAt = target.indexOf('?');
+  const path = (queryAt < 0 ? target : target.slice(0, queryAt)) || '/';
+  const queryText = queryAt < 0 ? '' : target.slice(queryAt + 1);
+  if (!path.startsWith('/')) return fail(NOTHING_HERE);
+  const encoded = splitPath(path);
+  const parts = encoded.map(decodeSegment);
+  if (!parts.every((part) => part !== undefined))
+    return fail({ type: 'invalid-request', detail: 'The percent-encoding of the path is broken.' });
+  const [first, name] = parts;
+  if (first !== SPACES_SEGMENT || name === undefined)
+    return succeed({ services: spaces.main, use: runNow, prefix: '', path, parts, queryText });
+  // A space with a trigger or an API key has started, so a stranger's request starts none.
+  const space = spaces.find(name);
+  const services = space?.openedServices;
+  if (space === undefined || services === undefined || services === spaces.main)
+    return fail(NOTHING_HERE);
+  const prefix = `/${encoded.slice(0, 2).join('/')}`;
+  return succeed({
+    services,
+    use: (work) => space.use(work),
+    prefix: `/${SPACES_SEGMENT}/${name}`,
+    path: path.slice(prefix.length) || '/',
+    parts: parts.slice(2),
+    queryText,
+  });
+}

@@ -1,0 +1,128 @@
+// To whom an endpoint's idempotency key belongs, and what uses it up.
+import { storedCodec } from '@stormglass/node';
+import { expect, test } from 'vitest';
+import { keyOf } from '../../http/read-content.ts';
+import { makeTestApp } from '../../testkit/test-app.ts';
+import { call, endpointsOf, postJson } from '../../testkit/test-endpoints.ts';
+
+const BY_ID = { idempotencyKey: 'request.body.id' };
+const isReplayed = ({ headers }) => headers['idempotent-replayed'] === 'true';
+
+const STEPS = `async (steps, cloud) => {
+  if (steps.includes('write')) await cloud.merge('count', cloud.lattice.counter(1));
+  if (steps.includes('flush')) await cloud.flush();
+  if (steps.includes('throw')) throw new Error('no mail');
+  if (steps.includes('refuse')) return { statusCode: 401 };
+  if (steps.includes('garble')) return { statusCode: 200, headers: { 'no name': 1 } };
+  return steps.includes('redirect') ? { statusCode: 303 } : steps;
+}`;
+
+test('a success or a write uses up the key, and nothing else does', async () => {
+  await using server = await makeTestApp();
+  const base = await endpointsOf(server.send).serve('hook', STEPS, BY_ID);
+  const hook = (id: string, steps: string) => call(`${base}/hook`, postJson({ id, steps }));
+  const free = { throw: 500, 'write throw': 500, refuse: 401, garble: 500 };
+  for (const [steps, status] of Object.entries(free)) {
+    expect((await hook(steps, steps)).status).toBe(status);
+    const again = [await hook(steps, 'write'), await hook(steps, 'write')];
+    expect(again.map(({ text }) => text)).toEqual(['write', 'write']);
+    expect(again.map(isReplayed)).toEqual([false, true]);
+  }
+  const used = { read: 200, redirect: 303, 'write refuse': 401, 'write flush throw': 500 };
+  for (const [steps, status] of Object.entries(used)) {
+    const both = [await hook(steps, steps), await hook(steps, 'write')];
+    expect(both.map((answer) => answer.status)).toEqual([status, status]);
+    expect(both.map(isReplayed)).toEqual([false, true]);
+  }
+  expect((await server.send('GET', '/api/v1/keys/count')).json().value).toBe(6);
+});
+
+test('a request that has waited behind a refused one runs itself', async () => {
+  await using server = await makeTestApp();
+  const base = await endpointsOf(server.send).serve('hook', STEPS, BY_ID);
+  const hook = (steps: string) => call(`${base}/hook`, postJson({ id: 1, steps }));
+  const { client, supervisor } = server.cluster;
+  supervisor.killWorker('w1');
+  const forged = hook('refuse');
+  await expect.poll(() => client.unansweredInvocations).toBe(1);
+  const real = hook('write');
+  await call(`${base}/nothing`);
+  await supervisor.addWorker();
+  expect(await Promise.all([forged, real])).toMatchObject([{ status: 401 }, { text: 'write' }]);
+});
+
+test.for([{}, BY_ID])('a key belongs to one caller, method and path (%o)', async (http) => {
+  await using server = await makeTestApp();
+  const { serve } = endpointsOf(server.send);
+  const base = await serve('orders', '() => 1', { path: '/orders/{order}', ...http });
+  const newSecret = async () =>
+    (await server.send('POST', '/api/v1/api-keys', { triggers: ['orders'] })).json().secret;
+  const [shop, other] = [await newSecret(), await newSecret()];
+  const replays = async (headers: object, order = 'a', method = 'POST') => {
+    const init = postJson({ id: 1 }, { 'idempotency-key': '1', ...headers });
+    return isReplayed(await call(`${base}/orders/${order}`, { ...init, method }));
+  };
+  const callers = [
+    {},
+    ...['ann', 'ben'].flatMap((name) => [
+      { authorization: `Bearer ${name}` },
+      { cookie: `session=${name}` },
+      { 'x-api-key': name },
+    ]),
+    { 'x-api-key': shop },
+    { 'x-api-key': other },
+  ];
+  for (const caller of callers)
+    expect([await replays(caller), await replays(caller)]).toEqual([false, true]);
+  expect(await replays({ authorization: `Bearer ${shop}`, 'x-signature': 'new' })).toBe(true);
+  expect([await replays({}, 'b'), await replays({}, 'a', 'PUT')]).toEqual([false, false]);
+});
+
+test('the header does not count for a read', async () => {
+  await using server = await makeTestApp();
+  const base = await endpointsOf(server.send).serve('f', '(x) => x');
+  const get = (x: string) => call(`${base}/f?x=${x}`, { headers: { 'idempotency-key': '1' } });
+  expect([await get('a'), await get('b')]).toMatchObject([{ text: 'a' }, { text: 'b' }]);
+});
+
+test('an answer that an earlier release has stored for all callers still prevents a second run', async () => {
+  await using server = await makeTestApp();
+  const { serve, trigger } = endpointsOf(server.send);
+  const base = await serve('hook', '() => "new"', BY_ID);
+  await trigger('plain', {}, { function: 'hook' });
+  const { gateway, ownStore } = server.cluster;
+  const records = await ownStore.scan({ prefix: '', limit: 1_000 });
+  const idOf = (name: string) =>
+    records
+      .filter(({ key }) => key.includes('triggers') && key.endsWith(name))
+      .map(({ bytes }) => storedCodec((value) => value).decode(bytes).id)[0];
+  const store = (name: string, key: string | undefined, failure?: object) =>
+    gateway.recordAnswer(
+      { key: `endpoint\n${idOf(name)}\n${key}`, digests: new Map() },
+      {
+        invocation: `i${name}${failure === undefined ? 1 : 2}`,
+        consistency: 'lww',
+        attempts: 1,
+        durationUs: 1,
+        results: new Map([['hook', '"old"']]),
+        sessionToken: '',
+        failure,
+      },
+    );
+  await store('hook', keyOf('paid'));
+  await store('hook', keyOf('failed'), { type: 'function-failed', detail: '' });
+  await store('plain', 'k');
+  const ann = { authorization: 'Basic ann' };
+  const keyed = { 'idempotency-key': 'k' };
+  expect([
+    await call(`${base}/hook`, postJson({ id: 'paid' }, ann)),
+    await call(`${base}/hook`, postJson({ id: 'failed' })),
+    await call(`${base}/plain`, postJson({}, keyed)),
+    await call(`${base}/plain`, postJson({}, { ...keyed, ...ann })),
+  ]).toMatchObject([
+    { text: 'old' },
+    { text: 'new' },
+    { text: 'old' },
+    { json: { type: 'idempotency-key-reused' } },
+  ]);
+});

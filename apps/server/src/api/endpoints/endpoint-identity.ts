@@ -1,0 +1,82 @@
+/**
+ * The idempotency key of a request to an HTTP endpoint (docs/triggers.md#idempotent-webhooks). A key belongs
+ * to one caller, one method and one path, because a replay skips the function's own checks.
+ */
+import type { IncomingMessage } from 'node:http';
+import { fail, type Failure, type Result, succeed } from '@stormglass/core';
+import { identifyRequest, type RequestIdentity } from '@stormglass/runtime';
+import { digestOf } from '../../http/read-body.ts';
+import { type Content, keyOf } from '../../http/read-content.ts';
+import { apiKeySecretsIn } from './api-key-headers.ts';
+import type { Address } from './endpoint-address.ts';
+import { type RequestParts, valueInHead } from './request-values.ts';
+import type { Route } from './route-table.ts';
+
+/** The headers by which a function may tell its callers apart. */
+const CREDENTIALS = ['authorization', 'x-api-key', 'cookie'];
+
+const OF_UNKNOWN_CALLER: Failure = {
+  type: 'idempotency-key-reused',
+  detail:
+    'A request with this Idempotency-Key has run before the server was upgraded. Its caller is not known, ' +
+    'so its response is not shown. Use a new key for a new request.',
+};
+
+export const isInBody = (path: readonly string[] | undefined): boolean =>
+  path?.[0] === 'body' || path?.[0] === 'text';
+
+/** A read always runs, so that it gets the current state. */
+export const keyHeaderOf = ({
+  method,
+  headers,
+}: Pick<IncomingMessage, 'method' | 'headers'>): string | undefined =>
+  method === 'GET' || method === 'HEAD' ? undefined : headers['idempotency-key']?.toString();
+
+export interface KeyedRequest {
+  readonly address: Address;
+  readonly route: Route;
+  readonly request: Pick<IncomingMessage, 'method' | 'headers'>;
+  readonly parts: RequestParts;
+  readonly content: Result<Content>;
+}
+
+function sentKeyOf({
+  route: { idempotencyPath },
+  request,
+  parts,
+  content,
+}: KeyedRequest): Result<string | undefined> {
+  if (idempotencyPath === undefined) {
+    const identity = identifyRequest(keyHeaderOf(request), '', new Map(), String);
+    return identity.ok ? succeed(identity.value?.key) : identity;
+  }
+  if (!isInBody(idempotencyPath)) return succeed(keyOf(valueInHead(parts, idempotencyPath)));
+  return succeed(content.ok ? content.value.key : undefined);
+}
+
+/** Without digests, a request with the same key is the same request, whatever else differs. */
+const identityWith = (key: string): RequestIdentity => ({ key, digests: new Map() });
+
+/** `undefined` for a request without a key. Rejects with a `StoreRefusal` if a record is damaged. */
+export async function identityOf(
+  keyed: KeyedRequest,
+): Promise<Result<RequestIdentity | undefined>> {
+  const sent = sentKeyOf(keyed);
+  if (!sent.ok) return sent;
+  if (sent.value === undefined) return succeed(undefined);
+  const { address, route, request, parts } = keyed;
+  const { apiKeys, cluster } = address.services;
+  const credentials = CREDENTIALS.map((name) => parts.headers().get(name) ?? null);
+  // No header has a line break, so the key is none of the API's.
+  const shared = `endpoint\n${route.trigger.id}\n${sent.value}`;
+  // Earlier releases stored one answer for all callers, and a sender may still repeat such a request.
+  const earlier = await cluster.gateway.recall(shared);
+  if (earlier !== undefined && earlier.answer.failure === undefined) {
+    const isPublic = credentials.every((one) => one === null) && parts.params.size === 0;
+    const mayBeShown = route.idempotencyPath !== undefined || isPublic;
+    return mayBeShown ? succeed(identityWith(shared)) : fail(OF_UNKNOWN_CALLER);
+  }
+  const apiKey = apiKeys.keyForTrigger(apiKeySecretsIn(request.headers), route.trigger)?.id ?? null;
+  const scope = digestOf([apiKey, credentials, parts.method, [...parts.params]]);
+  return succeed(identityWith(`${shared}\n${scope}`));
+}

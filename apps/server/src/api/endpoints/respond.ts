@@ -1,0 +1,126 @@
+/**
+ * Writes the responses of HTTP endpoints. Callers are strangers, so a problem tells nothing of the code
+ * behind the endpoint, and has no link into the API.
+ */
+import type { ServerResponse } from 'node:http';
+import { problemTypes } from '@stormglass/contract';
+import { outputOf } from '@stormglass/control';
+import type { Failure, ProblemType } from '@stormglass/core';
+import type { InvocationAnswer } from '@stormglass/runtime';
+import { writeProblem } from '../../http/answer.ts';
+import { responseOfResult, responseOfSinks, type ResultResponse } from './result-response.ts';
+import type { Route } from './route-table.ts';
+
+export function refuse(
+  response: ServerResponse,
+  type: ProblemType,
+  detail: string,
+  fields: Readonly<Record<string, unknown>> = {},
+): void {
+  const { title, status } = problemTypes[type];
+  writeProblem(response, { type, title, status, detail, ...fields });
+}
+
+/** The failures that are the caller's own, and whose words are the server's. */
+const OF_THE_REQUEST: ReadonlySet<ProblemType> = new Set([
+  'body-too-large',
+  'idempotency-key-reused',
+  'invalid-idempotency-key',
+  'invalid-request',
+  'malformed-json',
+  'not-found',
+  'request-timeout',
+  'space-full',
+  'unsupported-media-type',
+]);
+
+const TRY_AGAIN = 'The request cannot be served at the moment. Try again.';
+
+/** For a request that has started no run. */
+export function refuseRequest(response: ServerResponse, failure: Failure): void {
+  const { type, detail, parameter, limit } = failure;
+  if (type === 'missing-argument') {
+    const how = 'Send it in the query, in a form, or in JSON with Content-Type: application/json.';
+    refuse(response, type, `This endpoint needs a value for ${parameter}. ${how}`, { parameter });
+  } else if (OF_THE_REQUEST.has(type)) refuse(response, type, detail, { limit });
+  else if (problemTypes[type].status === 503) refuse(response, type, TRY_AGAIN);
+  else refuse(response, type, 'The function or DAG of this endpoint cannot run.', { status: 500 });
+}
+
+function write(
+  response: ServerResponse,
+  route: Route,
+  { status, headers, body }: ResultResponse,
+): void {
+  const hasCors = route.origins !== undefined;
+  for (const [name, value] of headers) {
+    if (name === 'vary') response.appendHeader(name, value);
+    else if (!response.hasHeader(name) && !(hasCors && name === 'access-control-allow-origin'))
+      response.setHeader(name, value);
+  }
+  const isBodiless = status === 204 || status === 304;
+  if (!isBodiless) response.setHeader('content-length', Buffer.byteLength(body));
+  // Text from a caller must not become a page.
+  if (!headers.has('x-content-type-options'))
+    response.setHeader('x-content-type-options', 'nosniff');
+  response.writeHead(status).end(isBodiless ? undefined : body);
+}
+
+/** An answer about a run that has not ended. It has no `Location`, which would lead into the API. */
+export function respondWithJson(
+  response: ServerResponse,
+  status: number,
+  invocation: string,
+  body: object,
+): void {
+  if (response.headersSent) return;
+  const text = JSON.stringify(body);
+  response
+    .writeHead(status, {
+      'content-type': 'application/json; charset=utf-8',
+      'content-length': Buffer.byteLength(text),
+      'x-content-type-options': 'nosniff',
+      'x-invocation-id': invocation,
+    })
+    .end(text);
+}
+
+function responseOf(answer: InvocationAnswer, nothing = ''): ReturnType<typeof responseOfResult> {
+  const { outputField, output } = outputOf(answer);
+  return (outputField === 'results' ? responseOfSinks : responseOfResult)(
+    output.join('') || nothing,
+  );
+}
+
+/** Whether the run's response has a status below 400. */
+export function isSuccess(answer: InvocationAnswer): boolean {
+  const made = answer.failure === undefined ? responseOf(answer) : undefined;
+  return made !== undefined && 'status' in made && made.status < 400;
+}
+
+/** `nothing` is the JSON text that is sent if the run has no result; empty for 204. */
+export function respondWithRun(
+  response: ServerResponse,
+  route: Route,
+  answer: InvocationAnswer,
+  { isReplayed, nothing }: { readonly isReplayed: boolean; readonly nothing: string },
+): void {
+  // A request that outlasted an outage of the engine has had its 503.
+  if (response.headersSent) return;
+  const { invocation, failure } = answer;
+  response.setHeader('x-invocation-id', invocation);
+  if (isReplayed) response.setHeader('idempotent-replayed', 'true');
+  if (failure !== undefined) {
+    const isPassing = problemTypes[failure.type].status === 503;
+    const detail = isPassing
+      ? TRY_AGAIN
+      : `The run ${invocation} has failed. Its history says why.`;
+    refuse(response, failure.type, detail, { status: isPassing ? 503 : 500, invocation });
+    return;
+  }
+  const made = responseOf(answer, nothing);
+  if ('fault' in made) {
+    const detail = `The run ${invocation} returned a response with ${made.fault}.`;
+    refuse(response, 'function-failed', detail, { status: 500, invocation });
+  } else write(response, route, made);
+}

@@ -1,0 +1,263 @@
+/**
+ * Receives every request of a machine in a cluster, and gives it to the machine's app, or through a tunnel
+ * to the controller's.
+ */
+import type { IncomingMessage, RequestListener, Server, ServerResponse } from 'node:http';
+import type { Duplex } from 'node:stream';
+import { setTimeout as delay } from 'node:timers/promises';
+import { type MachineId, must } from '@stormglass/core';
+import { CONTROLLER, ENGINE_STORE_TIMEOUT_MS } from '@stormglass/runtime';
+import { CONTROLLER_CLOSING, type Machines } from '@stormglass/control';
+import type { Tunnels } from '@stormglass/node';
+import { writeProblem } from '../../http/answer.ts';
+import { runAwaitedBy } from '../../http/awaited-run.ts';
+import { problemFor } from '../../http/problem-document.ts';
+import { type Destination, type DestinationOf, ENDPOINT_HEADER, isRead } from './destination.ts';
+import { Forwarder, MACHINE_HEADER } from './forwarder.ts';
+import { StalledRequests } from './stalled-requests.ts';
+
+const CONTROLLER_WAIT_MS = 10_000;
+/** Waiting requests look this often: a lease ends by the clock, and a tunnel is simply tried again. */
+const LOOK_MS = 25;
+/** A read may be a long poll, so a machine that stops waits only this long for reads. */
+const READS_WAIT_MS = 1_000;
+
+const NO_LEASE =
+  'This machine cannot reach the engine. Nothing of this request has taken effect; try again in a moment.';
+const NO_CONTROLLER =
+  'The controller is moving to another machine. Nothing of this request has taken effect; try again in a moment.';
+const CONTROLLER_GONE =
+  'The controller went away while it had this request, which may have taken effect. Try again in a moment.';
+
+/** Resolves to whether the condition came true before `deadlineMs` on the `performance.now` clock. */
+export async function until(isTrue: () => boolean, deadlineMs: number): Promise<boolean> {
+  while (!isTrue()) {
+    if (performance.now() >= deadlineMs) return false;
+    await delay(LOOK_MS);
+  }
+  return true;
+}
+
+/** Counts the requests that are not answered yet. */
+class Unanswered {
+  reads = 0;
+  changes = 0;
+
+  /** Returns a function that ends the count before the answer does. */
+  add(request: IncomingMessage, response: ServerResponse): () => void {
+    const kind = isRead(request) ? 'reads' : 'changes';
+    const remove = (): void => {
+      response.off('close', remove);
+      this[kind] -= 1;
+    };
+    this[kind] += 1;
+    response.on('close', remove);
+    return remove;
+  }
+
+  async whenOver(deadlineMs: number): Promise<void> {
+    const readsDeadlineMs = Math.min(deadlineMs, performance.now() + READS_WAIT_MS);
+    await until(() => this.reads === 0, readsDeadlineMs);
+    await until(() => this.changes === 0, deadlineMs);
+  }
+}
+
+export interface RequestRouterOptions {
+  readonly server: Server;
+  readonly machines: Machines & { readonly peers: Tunnels };
+  readonly onForwarded: () => void;
+  /** A client has sent a request to this machine. */
+  readonly onRequest?: RequestListener;
+  /** Another machine has opened a tunnel for its clients' requests. */
+  readonly onTunnel?: (tunnel: Duplex) => void;
+}
+
+interface App {
+  readonly route: RequestListener;
+  readonly destinationOf: DestinationOf;
+}
+
+export class RequestRouter {
+  /** The requests of clients, and those for the controller that this machine has from anywhere. */
+  readonly ofClients = new Unanswered();
+  readonly atController = new Unanswered();
+  readonly #forwarded = new Unanswered();
+  readonly #options: RequestRouterOptions;
+  readonly #forwarder: Forwarder;
+  readonly #stalled: StalledRequests;
+  readonly #tunnels = new WeakSet<Duplex>();
+  #app: App | undefined;
+  #isController = false;
+  #closedTerm = 0;
+
+  constructor(options: RequestRouterOptions) {
+    const { server, machines } = options;
+    this.#options = options;
+    this.#forwarder = new Forwarder(machines.peers);
+    const heldUpMs = (): number => {
+      const { engineMs, storageMs } = machines.waits();
+      return Math.max(engineMs, storageMs);
+    };
+    this.#stalled = new StalledRequests(heldUpMs, ENGINE_STORE_TIMEOUT_MS);
+    machines.peers.onTunnel((tunnel) => {
+      this.#tunnels.add(tunnel);
+      options.onTunnel?.(tunnel);
+      server.emit('connection', tunnel);
+    });
+    machines.calls.serve(CONTROLLER_CLOSING, async ({ term, waitMs }) => {
+      this.#closedTerm = Math.max(term, this.#closedTerm);
+      await this.#forwarded.whenOver(performance.now() + waitMs);
+      return null;
+    });
+  }
+
+  /** Call this before the first request is routed. */
+  useApp(app: App): void {
+    this.#app = app;
+  }
+
+  /** Call this when the controller's services have started on this machine. */
+  beginTerm(): void {
+    this.#isController = true;
+  }
+
+  /** For the API's port, where only another machine can say that a request is for an endpoint. */
+  readonly route = (request: IncomingMessage, response: ServerResponse): void => {
+    if (ENDPOINT_HEADER in request.headers && !this.#tunnels.has(request.socket))
+      Reflect.deleteProperty(request.headers, ENDPOINT_HEADER);
+    this.routeAsMarked(request, response);
+  };
+
+  readonly routeAsMarked = (request: IncomingMessage, response: ServerResponse): void => {
+    const { machines } = this.#options;
+    if (!this.#tunnels.has(request.socket)) {
+      response.setHeader(MACHINE_HEADER, machines.self);
+      // The client then connects anew, and its load balancer picks another machine.
+      if (machines.isStopping()) response.setHeader('connection', 'close');
+      this.ofClients.add(request, response);
+      this.#options.onRequest?.(request, response);
+    }
+    const destination = this.#ownApp.destinationOf(request);
+    if (!destination.needsLease || machines.hasLease()) this.#pass(destination, request, response);
+    else void this.#passWithLease(destination, request, response);
+  };
+
+  /** Where the controller runs, its live stream has a listener of its own. */
+  readonly upgrade = (request: IncomingMessage, socket: Duplex, head: Buffer): void => {
+    if (this.#options.server.listenerCount('upgrade') > 1) return;
+    // Without a listener, a client that gives up would end the process.
+    socket.on('error', () => socket.destroy());
+    void this.#passUpgrade(request, socket, head);
+  };
+
+  /** Makes the other machines keep their requests for the next controller, and finishes those under way. */
+  async closeController(deadlineMs: number): Promise<void> {
+    const { machines } = this.#options;
+    if (!this.#isController) return;
+    const { holders, machines: members } = machines.view();
+    const body = {
+      term: holders.get(CONTROLLER)?.term ?? 0,
+      waitMs: deadlineMs - performance.now(),
+    };
+    const others = members.filter(({ id, state }) => id !== machines.self && state !== 'joining');
+    await Promise.all(others.map(({ id }) => machines.calls.call(id, CONTROLLER_CLOSING, body)));
+    await this.atController.whenOver(deadlineMs);
+  }
+
+  close(): void {
+    this.#forwarder.close();
+    this.#stalled.close();
+  }
+
+  get #ownApp(): App {
+    return must(this.#app, 'requests wait until the app is ready');
+  }
+
+  #pass({ by, needsLease }: Destination, request: IncomingMessage, response: ServerResponse): void {
+    const isForwarded = by === 'controller' && !this.#isController;
+    if (needsLease) this.#stalled.watch(response, () => this.#waitsElsewhere(request, isForwarded));
+    if (isForwarded) {
+      void this.#passToController(request, response);
+      return;
+    }
+    if (by === 'controller') this.atController.add(request, response);
+    this.#ownApp.route(request, response);
+  }
+
+  /**
+   * A run has its time-out, and the controller watches the requests that it has. Without a lease no run is
+   * answered, and nobody replaces a controller that hangs.
+   */
+  #waitsElsewhere(request: IncomingMessage, isForwarded: boolean): boolean {
+    const { machines } = this.#options;
+    const run = runAwaitedBy(request);
+    return machines.hasLease() && (isForwarded || (run !== undefined && machines.isRunning(run)));
+  }
+
+  async #passWithLease(
+    destination: Destination,
+    request: IncomingMessage,
+    response: ServerResponse,
+  ): Promise<void> {
+    const isLeased = await until(
+      this.#options.machines.hasLease,
+      performance.now() + ENGINE_STORE_TIMEOUT_MS,
+    );
+    if (response.closed) return;
+    if (isLeased) this.#pass(destination, request, response);
+    else writeProblem(response, problemFor('unavailable', NO_LEASE));
+  }
+
+  /** The other machine that takes requests for the controller. What came through a tunnel goes no further. */
+  #controllerFor({ socket }: IncomingMessage): MachineId | undefined {
+    const { machines } = this.#options;
+    const holder = machines.view().holders.get(CONTROLLER);
+    if (holder === undefined || holder.term <= this.#closedTerm) return undefined;
+    return holder.machine === machines.self || this.#tunnels.has(socket)
+      ? undefined
+      : holder.machine;
+  }
+
+  async #passToController(request: IncomingMessage, response: ServerResponse): Promise<void> {
+    const deadlineMs = performance.now() + CONTROLLER_WAIT_MS;
+    while (!response.closed) {
+      if (this.#isController) {
+        this.#pass({ by: 'controller', needsLease: true }, request, response);
+        return;
+      }
+      const to = this.#controllerFor(request);
+      const outcome = to === undefined ? 'not-sent' : await this.#forward(to, request, response);
+      if (outcome === 'over') return;
+      const isInDoubt = outcome === 'unanswered' && !isRead(request);
+      if (isInDoubt || performance.now() >= deadlineMs) {
+        const detail = isInDoubt ? CONTROLLER_GONE : NO_CONTROLLER;
+        writeProblem(response, problemFor('unavailable', detail));
+        return;
+      }
+      await delay(LOOK_MS);
+    }
+  }
+
+  async #forward(to: MachineId, request: IncomingMessage, response: ServerResponse) {
+    const uncount = this.#forwarded.add(request, response);
+    const outcome = await this.#forwarder.forward(to, request, response);
+    if (outcome === 'over') this.#options.onForwarded();
+    else uncount();
+    return outcome;
+  }
+
+  async #passUpgrade(request: IncomingMessage, socket: Duplex, head: Buffer): Promise<void> {
+    const deadlineMs = performance.now() + CONTROLLER_WAIT_MS;
+    while (!socket.destroyed && performance.now() < deadlineMs) {
+      if (this.#options.server.listenerCount('upgrade') > 1) {
+        this.#options.server.emit('upgrade', request, socket, head);
+        return;
+      }
+      const to = this.#controllerFor(request);
+      if (to !== undefined && (await this.#forwarder.forwardUpgrade(to, request, socket, head)))
+        return;
+      await delay(LOOK_MS);
+    }
+    socket.destroy();
+  }
+}

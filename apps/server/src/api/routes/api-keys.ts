@@ -1,0 +1,54 @@
+/**
+ * `/api/v1/api-keys`: the credentials for HTTP endpoints and Lambda Invoke.
+ */
+import { apiKeyBody, apiKeyCreated, apiKeyList } from '@stormglass/contract';
+import { mapInSlices } from '@stormglass/control';
+import { turns } from '@stormglass/node';
+import { answerResult, jsonWithList, NO_CONTENT, privateJson } from '../../http/answer.ts';
+import { bodyEndpoint, endpoint, type Endpoint } from '../../http/endpoint.ts';
+import type { ServerContext } from './server-context.ts';
+
+const tag = 'Triggers';
+const path = '/api/v1/api-keys';
+
+export const apiKeyRoutes = ({ apiKeys, endpoints }: ServerContext): readonly Endpoint[] => [
+  bodyEndpoint({
+    method: 'POST',
+    path,
+    tag,
+    summary: 'Create an API key',
+    description:
+      'It opens the HTTP endpoints of its `triggers`, its `functions` through Lambda Invoke, and nothing ' +
+      'of this API. The first one opens `ENDPOINTS_PORT`.',
+    body: apiKeyBody,
+    answers: { 201: { description: 'No later answer has the `secret`.', schema: apiKeyCreated } },
+    problems: ['trigger-not-found', 'unknown-function', 'unavailable'],
+    handle: async ({ headers }, body) =>
+      answerResult(await apiKeys.create(body), ({ key, secret }) =>
+        privateJson(201, { ...apiKeys.detailOf(key, () => endpoints.urlOf(headers)), secret }),
+      ),
+  }),
+  endpoint({
+    method: 'GET',
+    path,
+    tag,
+    summary: 'List the API keys',
+    answers: { 200: { description: 'Oldest first, without their secrets.', schema: apiKeyList } },
+    problems: [],
+    handle: async ({ headers }) => {
+      const details = await mapInSlices(turns, apiKeys.all(), (key) =>
+        apiKeys.detailOf(key, () => endpoints.urlOf(headers)),
+      );
+      return jsonWithList(200, {}, 'apiKeys', details);
+    },
+  }),
+  endpoint({
+    method: 'DELETE',
+    path: `${path}/{id}`,
+    tag,
+    summary: 'Revoke an API key',
+    answers: { 204: { description: 'No machine accepts it any more.' } },
+    problems: ['api-key-not-found'],
+    handle: async ({ param }) => answerResult(await apiKeys.remove(param('id')), () => NO_CONTENT),
+  }),
+];

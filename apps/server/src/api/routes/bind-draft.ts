@@ -1,0 +1,101 @@
+/**
+ * Turns the `draft` of an invocation into the definitions that its request brings. It is checked and built
+ * as for a PUT, and nothing is saved.
+ */
+import { createHash } from 'node:crypto';
+import type { dagInvocationBody, InvocationProgram } from '@stormglass/contract';
+import {
+  type Catalog,
+  draftOf,
+  emptyDag,
+  type FunctionDraft,
+  idOf,
+  invalidName,
+  type RecordedDraft,
+  refusalDuringUpgrade,
+  withCallees,
+  withinLimits,
+} from '@stormglass/control';
+import { type Dag, type FunctionDefinition, NAME_PATTERN, validateDag } from '@stormglass/core';
+import type { BroughtDefinitions } from '@stormglass/runtime';
+import * as z from 'zod';
+import { type HttpAnswer, refuseFailure } from '../../http/answer.ts';
+import type { EndpointInput } from '../../http/endpoint.ts';
+import { dagDetailOf, refuseDag } from './dags.ts';
+import { functionDetailOf } from './functions.ts';
+import type { ServerContext } from './server-context.ts';
+
+export type SentDraft = NonNullable<z.output<typeof dagInvocationBody>['draft']>;
+
+export interface BoundDraft {
+  readonly definitions: BroughtDefinitions;
+  readonly draft: RecordedDraft;
+}
+
+/** The content of {@link RecordedDraft.details}. */
+export type DraftDetails = Pick<InvocationProgram, 'dag' | 'functions'>;
+
+const withDraft = z.object({ draft: z.unknown() });
+
+/** A negative version of 48 bits, which equal content gets on every machine and no saved function has. */
+function broughtFunction({ functions }: Catalog, draft: FunctionDraft): FunctionDefinition {
+  const published = functions.named(draft.name);
+  // A draft's calls count towards no objective.
+  const { id: _id, nonce: _nonce, savedAtMs: _savedAtMs, objective: _objective, ...code } = draft;
+  const digest = createHash('sha256').update(JSON.stringify(code)).digest();
+  return { ...code, id: published && idOf(published), version: -1 - digest.readUIntBE(0, 6) };
+}
+
+function broughtDag(
+  { catalog: { dags, functions }, cluster }: ServerContext,
+  name: string,
+  body: NonNullable<SentDraft['dag']>,
+  drafted: readonly FunctionDefinition[],
+): Dag {
+  const published = dags.find(name);
+  const isDrafted = new Set(drafted.map((one) => one.name));
+  // It may name functions and sub-DAGs that were renamed since.
+  const nodes = withCallees(body.nodes, {
+    function: (one) => (isDrafted.has(one) ? one : (functions.find(one)?.name ?? one)),
+    dag: (one) => dags.find(one)?.name ?? one,
+  });
+  const draft = withinLimits(cluster.space, draftOf(published?.name ?? name, { ...body, nodes }));
+  return { ...draft, id: published && idOf(published), version: 0 };
+}
+
+function detailsOf({ dags: [dag], functions }: BroughtDefinitions): DraftDetails {
+  return {
+    dag: dag && { ...dagDetailOf(dag), etag: undefined },
+    functions: functions.map((one) => ({ ...functionDetailOf(one), version: 0, etag: undefined })),
+  };
+}
+
+/** @returns the answer to send if the draft is refused */
+export async function bindDraft(
+  context: ServerContext,
+  { caller, param, rawBody }: EndpointInput,
+  sent: SentDraft,
+): Promise<BoundDraft | HttpAnswer> {
+  const { cluster, catalog, bundles } = context;
+  const name = param('name');
+  const tooEarly = refusalDuringUpgrade(cluster, 'Drafts', 21);
+  if (tooEarly !== undefined) return refuseFailure(tooEarly);
+  if (sent.dag !== undefined && !NAME_PATTERN.test(name)) return refuseFailure(invalidName(name));
+  if (sent.dag?.nodes.length === 0) return refuseFailure(emptyDag);
+  const mayInstall = caller.role === 'owner';
+  const built = await bundles.draftFunctions(sent.functions ?? [], { mayInstall });
+  if (!built.ok) return refuseFailure(built.failure);
+  const noRoom = await catalog.refusalOfArtifacts(built.value);
+  if (noRoom !== undefined) return refuseFailure(noRoom);
+  const functions = built.value.map((one) => broughtFunction(catalog, one));
+  const dag = sent.dag && broughtDag(context, name, sent.dag, functions);
+  const definitions = { functions, dags: dag === undefined ? [] : [dag] };
+  const find = catalog.lookup(definitions);
+  const refused = dag && refuseDag(validateDag(dag, find.function, find.dag));
+  if (refused !== undefined) return refused;
+  const draft = {
+    sent: JSON.stringify(withDraft.parse(rawBody).draft),
+    details: JSON.stringify(detailsOf(definitions)),
+  };
+  return { definitions, draft };
+}

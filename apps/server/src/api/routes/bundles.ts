@@ -1,0 +1,207 @@
+/**
+ * Bundles: a DAG or the whole space as one document, and bringing one in.
+ */
+import {
+  bundle,
+  bundleBody,
+  bundleImported,
+  expiryFactsOf,
+  type Problem,
+} from '@stormglass/contract';
+import {
+  bundledDag,
+  bundledFunction,
+  bundledTrigger,
+  byName,
+  isRecord,
+  secretsNamedBy,
+} from '@stormglass/control';
+import * as z from 'zod';
+import {
+  answerResult,
+  type HttpAnswer,
+  json,
+  jsonText,
+  refuse,
+  refuseFailure,
+} from '../../http/answer.ts';
+import { bodyEndpoint, endpoint, type Endpoint, queryEndpoint } from '../../http/endpoint.ts';
+import { jsonChunks, streamedList } from '../../http/json-chunks.ts';
+import { parseQuery } from '../../http/parse-query.ts';
+import { EACH_ITEM } from '../../http/read-body.ts';
+import { valueInSlices } from '../../http/value-in-slices.ts';
+import { originalOfDag } from '../../spaces/originals.ts';
+import { scanKeys } from '../../spaces/scan-keys.ts';
+import type { ServerContext } from './server-context.ts';
+
+const tag = 'Bundles';
+const flag = z.enum(['true', 'false']).optional();
+const importQuery = z.object({ dryRun: flag });
+
+async function* keyTexts({ cluster }: ServerContext): AsyncGenerator<string> {
+  for await (const [key, capsule] of scanKeys(cluster.gateway, '')) {
+    const value = await valueInSlices(capsule);
+    if (value === undefined) continue;
+    const head = JSON.stringify({ key, kind: capsule.kind, ...expiryFactsOf(capsule) });
+    yield `${head.slice(0, -1)},"value":${value}}`;
+  }
+}
+
+/** Unlike a download, this can be sent as MessagePack too. */
+async function whole(fields: object): Promise<HttpAnswer> {
+  const pieces: string[] = [];
+  for await (const piece of jsonChunks({ stormglass: 1, ...fields })) pieces.push(piece);
+  return jsonText(200, pieces);
+}
+
+const spaceBundleRoute = (context: ServerContext): Endpoint =>
+  queryEndpoint({
+    method: 'GET',
+    path: '/api/v1/bundle',
+    tag,
+    summary: 'The functions, DAGs and triggers of the space, and the names of its secrets',
+    description:
+      '`data=true` adds the keys, each with the value that a read would return. They are read one after ' +
+      'the other; only a backup is of one moment.',
+    query: z.object({ data: flag }),
+    hasFilters: true,
+    answers: { 200: { description: 'The bundle.', schema: bundle } },
+    problems: [],
+    handle: (_input, { data }) => {
+      const { catalog, triggers, secrets } = context;
+      const fields = {
+        functions: streamedList(byName(catalog.functions.all()).map(bundledFunction)),
+        dags: streamedList(byName(catalog.dags.all()).map(bundledDag)),
+        triggers: streamedList(triggers.all().map((one) => bundledTrigger(triggers, one))),
+        secrets: secrets.all().map(({ name }) => name),
+      };
+      if (data !== 'true') return whole(fields);
+      const chunks = jsonChunks({ stormglass: 1, ...fields, data: keyTexts(context) });
+      return { kind: 'download', fileName: 'stormglass.bundle.json', chunks };
+    },
+  });
+
+const dagBundleRoute = (context: ServerContext): Endpoint =>
+  endpoint({
+    method: 'GET',
+    path: '/api/v1/dags/{name}/bundle',
+    tag,
+    summary: 'One DAG with its functions and sub-DAGs, and the arguments of its newest run',
+    answers: { 200: { description: 'The bundle.', schema: bundle } },
+    problems: ['dag-not-found'],
+    handle: async ({ param }) => {
+      const found = await originalOfDag(context, param('name'), false);
+      if (!found.ok) return refuseFailure(found.failure);
+      const { dag, subDags, functions, arguments: args = {} } = found.value;
+      const secrets = secretsNamedBy(functions);
+      return whole({
+        dag: bundledDag(dag),
+        dags: subDags.length > 0 ? streamedList(byName(subDags).map(bundledDag)) : undefined,
+        functions: streamedList(byName(functions).map(bundledFunction)),
+        arguments: args,
+        secrets: secrets.length > 0 ? secrets : undefined,
+      });
+    },
+  });
+
+/** Adds the function, DAG or trigger that has the first wrong field. */
+function withOwner(problem: Problem, body: unknown): Problem {
+  const [, kind, index] =
+    /^\/(function|dag|trigger)(?:s\/(\d+))?(?:\/|$)/u.exec(problem.errors?.[0]?.field ?? '') ?? [];
+  if (kind === undefined || !isRecord(body)) return problem;
+  const list = body[`${kind}s`];
+  const item: unknown =
+    index === undefined ? body[kind] : Array.isArray(list) && list[Number(index)];
+  const name = isRecord(item) && item['name'];
+  return typeof name === 'string' ? { ...problem, [kind]: name.slice(0, 200) } : problem;
+}
+
+function importRoute({ bundles }: ServerContext): Endpoint {
+  const route = bodyEndpoint({
+    method: 'POST',
+    path: '/api/v1/bundles',
+    tag,
+    summary: 'Bring in a bundle, all or nothing',
+    description:
+      'Only `prune` deletes, and equal content makes no version. Other content needs `onConflict`, and only ' +
+      '`replace` overwrites keys. A problem names its `function`, `dag` or `trigger`. `dryRun` answers and ' +
+      'changes nothing. If a tag in `ifMatch` is not the current one, the answer is 412.',
+    query: importQuery,
+    body: bundleBody,
+    valuePath: ['data', EACH_ITEM, 'value'],
+    ignoredFields: ['arguments'],
+    answers: { 200: { description: 'What became of each name.', schema: bundleImported } },
+    problems: [
+      'names-taken',
+      'invalid-name',
+      'syntax-error',
+      'unsupported-signature',
+      'unsupported-module',
+      'package-not-found',
+      'dag-empty',
+      'dag-cycle',
+      'unknown-function',
+      'unknown-dag',
+      'unknown-node',
+      'unknown-parameter',
+      'duplicate-node',
+      'parameter-bound-twice',
+      'invalid-condition',
+      'route-taken',
+      'function-in-use',
+      'dag-in-use',
+      'version-conflict',
+      'value-too-large',
+      'unavailable',
+    ],
+    handle: async ({ caller, rawQuery }, body) => {
+      const parsed = parseQuery(importQuery, rawQuery);
+      if (!parsed.ok) return refuse(parsed.problem);
+      const isDryRun = parsed.query.dryRun === 'true';
+      const taken = await bundles.take(body, { isDryRun, mayInstall: caller.role === 'owner' });
+      return answerResult(taken, (answer) => json(200, answer));
+    },
+  });
+  return {
+    ...route,
+    run: async (request) => {
+      const answer = await route.run(request);
+      return answer.kind === 'problem' ? refuse(withOwner(answer.problem, request.body)) : answer;
+    },
+  };
+}
+
+const rollbackRoute = ({ bundles }: ServerContext): Endpoint =>
+  queryEndpoint({
+    method: 'POST',
+    path: '/api/v1/bundles/rollback',
+    tag,
+    summary: 'Take back the last deploy, all or nothing',
+    description:
+      'The functions, DAGs and triggers of the last bundle with `deploy` become what they were before it. ' +
+      'Keys stay. `dryRun` answers and changes nothing.',
+    query: importQuery,
+    answers: { 200: { description: 'What became of each name.', schema: bundleImported } },
+    problems: [
+      'version-not-found',
+      'function-in-use',
+      'dag-in-use',
+      'unknown-function',
+      'unknown-dag',
+      'unknown-parameter',
+      'route-taken',
+      'version-conflict',
+      'unavailable',
+    ],
+    handle: async (_input, { dryRun }) =>
+      answerResult(await bundles.rollBack({ isDryRun: dryRun === 'true' }), (answer) =>
+        json(200, answer),
+      ),
+  });
+
+export const bundleRoutes = (context: ServerContext): readonly Endpoint[] => [
+  spaceBundleRoute(context),
+  dagBundleRoute(context),
+  importRoute(context),
+  rollbackRoute(context),
+];

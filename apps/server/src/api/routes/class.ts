@@ -1,0 +1,79 @@
+/**
+ * `/api/v1/class`: how to reach the class, its state over HTTP, its export, and its end.
+ */
+import {
+  type ClassDetail,
+  classDetail,
+  classExport,
+  classPoll,
+  classPollBody,
+} from '@stormglass/contract';
+import type { Classroom } from '../../class/classroom/classroom.ts';
+import type { Cluster } from '../../adapters/cluster/cluster.ts';
+import { NO_CONTENT, privateJson } from '../../http/answer.ts';
+import { bodyEndpoint, endpoint, type Endpoint } from '../../http/endpoint.ts';
+import { jsonChunks } from '../../http/json-chunks.ts';
+
+const common = { path: '/api/v1/class', tag: 'Class', problems: [] } as const;
+
+function noJailOf({ supervisor }: Cluster): ClassDetail['noJail'] {
+  // A worker that is starting has no process yet.
+  const started = supervisor.workers().filter(({ state }) => state !== 'starting');
+  if ([...started, ...supervisor.spares()].every(({ jailed }) => jailed)) return undefined;
+  return process.platform === 'linux' ? 'missing' : 'unsupported';
+}
+
+export function classRoutes(classroom: Classroom, cluster: Cluster): readonly Endpoint[] {
+  const { invitations, polls, reachability } = classroom;
+  return [
+    endpoint({
+      ...common,
+      method: 'GET',
+      needs: 'present',
+      summary: 'Whether and where other machines reach the class',
+      answers: { 200: { description: 'The addresses.', schema: classDetail } },
+      handle: ({ headers }) =>
+        privateJson(200, {
+          title: invitations.classTitle(),
+          ...reachability.describe(headers),
+          noJail: noJailOf(cluster),
+        }),
+    }),
+    bodyEndpoint({
+      ...common,
+      method: 'POST',
+      path: `${common.path}/poll`,
+      needs: 'follow',
+      summary: 'Follow the class without a WebSocket',
+      description:
+        'Counts the caller as present. With `after`, waits up to five seconds for a change.',
+      body: classPollBody,
+      answers: { 200: { description: 'The newest states.', schema: classPoll } },
+      handle: async ({ caller, headers }, body) =>
+        privateJson(200, await polls.poll(caller, headers, body)),
+    }),
+    endpoint({
+      ...common,
+      method: 'GET',
+      path: `${common.path}/export`,
+      action: 'Exporting the class',
+      summary: 'Export people, answers, solutions and spaces',
+      answers: { 200: { description: 'One file.', schema: classExport } },
+      handle: async () => ({
+        kind: 'download',
+        fileName: 'stormglass-class.json',
+        chunks: jsonChunks(await classroom.export()),
+      }),
+    }),
+    endpoint({
+      ...common,
+      method: 'DELETE',
+      action: 'Closing the class',
+      summary: 'Close the class',
+      description:
+        'Ends all invitations, and deletes people, answers, solutions and every space but `main`.',
+      answers: { 204: { description: 'Closed.' } },
+      handle: () => classroom.closeClass().then(() => NO_CONTENT),
+    }),
+  ];
+}

@@ -1,0 +1,149 @@
+/**
+ * `/api/v1/dags`: registers and lists DAGs.
+ */
+import { dagBody, dagDetail, type DagDetail, dagList } from '@stormglass/contract';
+import {
+  draftOf,
+  emptyDag,
+  etagOfDefinition,
+  invalidName,
+  mapInSlices,
+  withCallees,
+} from '@stormglass/control';
+import {
+  type Dag,
+  type DagProblem,
+  describeDagProblem,
+  NAME_PATTERN,
+  sinksOf,
+  sourcesOf,
+} from '@stormglass/core';
+import { turns } from '@stormglass/node';
+import { jsonWithList, refuse, refuseFailure } from '../../http/answer.ts';
+import { bodyEndpoint, endpoint, type Endpoint } from '../../http/endpoint.ts';
+import { preconditionHeaders, tagged } from '../../http/preconditions.ts';
+import { problemFor } from '../../http/problem-document.ts';
+import { contractHeader, readableRows } from '../../http/released-clients.ts';
+import type { ServerContext } from './server-context.ts';
+import { definitionRoutes, refuseWrite, targetOfPut, type Resource } from './definitions.ts';
+import { versionRoutes } from './versions.ts';
+
+const tag = 'DAGs';
+const path = '/api/v1/dags/{name}';
+
+export function dagDetailOf(dag: Dag): DagDetail {
+  const {
+    layout,
+    id: _id,
+    functionIds: _functionIds,
+    savedAtMs: _savedAtMs,
+    nonce: _nonce,
+    ...rest
+  } = dag;
+  return {
+    ...rest,
+    etag: etagOfDefinition(dag),
+    nodes: [...dag.nodes],
+    edges: [...dag.edges],
+    sources: [...sourcesOf(dag)],
+    sinks: [...sinksOf(dag)],
+    ...(layout === undefined ? {} : { layout: Object.fromEntries(layout) }),
+  };
+}
+
+/** The most problems that a refusal lists. A DAG within the limits can have over 30,000. */
+const PROBLEMS_LISTED_MAX = 1_000;
+
+/** The first problem decides the type; `problems` lists them, for an editor that marks each place. */
+export function refuseDag(problems: readonly DagProblem[]) {
+  const described = problems.slice(0, PROBLEMS_LISTED_MAX).map((problem) => ({
+    ...problem,
+    detail: describeDagProblem(problem),
+  }));
+  const [first] = described;
+  if (first === undefined) return undefined;
+  const { type, detail, ...fields } = first;
+  return refuse(problemFor(type, detail, { ...fields, problems: described }));
+}
+
+function putDag({ catalog }: ServerContext, resource: Resource<Dag>): Endpoint {
+  return bodyEndpoint({
+    method: 'PUT',
+    path,
+    tag,
+    summary: 'Register or replace a DAG',
+    description:
+      'Nodes name functions or other DAGs, and edges carry a result into a parameter. An edge with `when` ' +
+      'is taken only if that holds. A node may have `retry`, and `each` or `repeat`.',
+    headers: preconditionHeaders,
+    body: dagBody,
+    answers: {
+      201: { description: 'New.', schema: dagDetail },
+      200: { description: 'Replaced.', schema: dagDetail },
+    },
+    problems: [
+      'invalid-name',
+      'dag-empty',
+      'dag-cycle',
+      'unknown-function',
+      'unknown-dag',
+      'unknown-node',
+      'unknown-parameter',
+      'duplicate-node',
+      'parameter-bound-twice',
+      'invalid-condition',
+      'version-conflict',
+      'unavailable',
+    ],
+    handle: async (input, body) => {
+      const { name, precondition } = targetOfPut(resource, input);
+      if (!NAME_PATTERN.test(name)) return refuseFailure(invalidName(name));
+      // Report a conflict before validating: a stale DAG may no longer fit its functions. Saving checks
+      // again.
+      const conflict = catalog.conflictOf('dag', name, precondition);
+      if (conflict !== undefined) return refuseWrite(resource, input, name, conflict);
+      // An old version may name functions and sub-DAGs that were renamed since.
+      const nodes = withCallees(body.nodes, {
+        function: (one) => catalog.functions.find(one)?.name ?? one,
+        dag: (one) => (one === name ? one : (catalog.dags.find(one)?.name ?? one)),
+      });
+      const draft = draftOf(name, { ...body, nodes });
+      if (draft.nodes.length === 0) return refuseFailure(emptyDag);
+      const refused = refuseDag(catalog.problemsOf(draft));
+      if (refused !== undefined) return refused;
+      const saved = await catalog.putDag(draft, precondition, { restores: body.etag });
+      if (!saved.ok) return refuseWrite(resource, input, name, saved.failure);
+      return tagged(saved.value.created ? 201 : 200, dagDetailOf(saved.value.definition));
+    },
+  });
+}
+
+export function dagRoutes(context: ServerContext): readonly Endpoint[] {
+  const { catalog } = context;
+  const resource = {
+    definitions: catalog.dags,
+    path,
+    tag,
+    schema: dagDetail,
+    detailOf: (dag: Dag) => dagDetailOf(catalog.restorable(dag)),
+  };
+  return [
+    putDag(context, resource),
+    endpoint({
+      method: 'GET',
+      path: '/api/v1/dags',
+      tag,
+      summary: 'List the DAGs',
+      headers: [contractHeader],
+      isCompressed: true,
+      answers: { 200: { description: 'All of them, by name.', schema: dagList } },
+      problems: [],
+      handle: async ({ headers }) => {
+        const details = await mapInSlices(turns, catalog.dags.all(), dagDetailOf);
+        return jsonWithList(200, {}, 'dags', readableRows(headers, details));
+      },
+    }),
+    ...definitionRoutes(context, resource),
+    ...versionRoutes(context, resource),
+  ];
+}

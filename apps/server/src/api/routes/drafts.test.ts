@@ -1,0 +1,154 @@
+/**
+ * Invocations with a draft, dry runs, kept results, and the preconditions of a bundle.
+ */
+import { expect, test } from 'vitest';
+import { makeTestApp, type TestApp } from '../../testkit/test-app.ts';
+
+const RUN = '/api/v1/dags/composition/invocations';
+const args = { inc: { x: 3 } };
+const square = (source: string) => ({ functions: [{ name: 'square', source }] });
+const get = async (server: TestApp, path: string) =>
+  (await server.send('GET', `/api/v1${path}`)).json();
+const resultOf = async (server: TestApp, path: string, body: object) =>
+  (await server.send('POST', path, body)).json().result;
+
+test('a draft runs in place of the published code, for its request alone', async () => {
+  await using server = await makeTestApp();
+  await server.registerComposition();
+  const drafts = [square('export default (x) => -x'), square('export default (x) => x + 0.5')];
+  const results = await Promise.all(
+    [...drafts, undefined, ...drafts].map((draft) =>
+      resultOf(server, RUN, { arguments: args, draft }),
+    ),
+  );
+  expect(results).toEqual([-4, 4.5, 16, -4, 4.5]);
+  expect(await get(server, '/functions/square')).toMatchObject({ version: 1 });
+
+  const { invocations } = await get(server, '/invocations?dag=composition');
+  const published = invocations.filter((one: { isDraft?: true }) => one.isDraft === undefined);
+  expect(published).toHaveLength(1);
+  const latest = await get(server, '/invocations/latest');
+  expect(latest.invocations).toMatchObject([{ invocation: published[0].invocation }]);
+  expect(invocations[0]).not.toHaveProperty('draft');
+});
+
+test('an accepted draft of a DAG that does not exist opens with its graph and code', async () => {
+  await using server = await makeTestApp();
+  await server.registerComposition();
+  const draft = {
+    dag: {
+      nodes: [
+        { id: 'inner', dag: 'composition' },
+        { id: 'outer', function: 'viaCloud' },
+      ],
+      edges: [{ from: 'inner', to: 'outer', parameter: 'x' }],
+    },
+    functions: [
+      { name: 'square', source: 'export default (x) => -x' },
+      {
+        name: 'viaCloud',
+        source: "export default (x, cloud) => cloud.invoke('square', { x: 2 * x })",
+      },
+    ],
+  };
+  const body = { arguments: { inner: { x: 3 } }, draft };
+  const accepted = await server.send('POST', '/api/v1/dags/fresh/invocations', body, {
+    prefer: 'respond-async',
+  });
+  const run = `/invocations/${accepted.json().invocation}`;
+  const status = await get(server, `${run}?wait=5000`);
+  expect(status).toMatchObject({ dag: 'fresh', result: 8, isDraft: true, dagVersion: 0 });
+  expect(status.draft).toEqual(draft);
+  expect(status).not.toHaveProperty('deleted');
+  expect(status.functionVersions).toEqual({ viaCloud: 0, increment: 1, square: 0 });
+  const program = await get(server, `${run}/program`);
+  expect(program.dag).toMatchObject(draft.dag);
+  expect(program.functions).toContainEqual(expect.objectContaining(draft.functions[0]));
+  expect((await get(server, `${run}/trace`)).nodes).toEqual(draft.dag.nodes);
+  expect((await server.send('GET', '/api/v1/dags/fresh')).statusCode).toBe(404);
+  expect((await server.send('GET', '/api/v1/functions/viaCloud')).statusCode).toBe(404);
+
+  await server.send('PUT', '/api/v1/dags/fresh', { nodes: [{ id: 'a', function: 'square' }] });
+  expect((await get(server, '/invocations?dag=fresh')).invocations).toHaveLength(1);
+});
+
+test('a draft is refused like a PUT, and leaves no run', async () => {
+  await using server = await makeTestApp();
+  await server.registerComposition();
+  const refusalOf = async (draft: object) =>
+    (await server.send('POST', RUN, { arguments: args, draft })).json();
+  expect(await refusalOf(square('export default (x) => {'))).toMatchObject({
+    type: expect.stringContaining('syntax-error'),
+    function: 'square',
+  });
+  expect((await refusalOf(square('export default (y) => y'))).type).toContain('unknown-parameter');
+  expect((await refusalOf({ dag: { nodes: [] } })).type).toContain('dag-empty');
+  const unknown = await refusalOf({ dag: { nodes: [{ id: 'inc', function: 'nothing' }] } });
+  expect(unknown.problems).toMatchObject([{ type: 'unknown-function', node: 'inc' }]);
+  expect((await get(server, '/invocations')).invocations).toEqual([]);
+});
+
+test.each(['lww', 'causal', 'serializable'])(
+  'at %s a dry run writes nothing',
+  async (consistency) => {
+    await using server = await makeTestApp();
+    const source = `export default async (cloud) => {
+    await cloud.put('n', ((await cloud.get('n')) ?? 0) + 1);
+    ${consistency === 'serializable' ? '' : 'await cloud.flush();'}
+    return cloud.get('n');
+  }`;
+    await server.send('PUT', '/api/v1/functions/count', { source });
+    const path = '/api/v1/functions/count/invocations';
+    const key = { 'idempotency-key': 'once' };
+    const dry = (await server.send('POST', `${path}?dryRun=true`, { consistency }, key)).json();
+    expect(dry.result).toBe(1);
+    expect((await server.send('GET', '/api/v1/keys/n')).statusCode).toBe(404);
+    const trace = await get(server, `/invocations/${dry.invocation}/trace`);
+    expect(trace).toMatchObject({ isDryRun: true, status: 'succeeded' });
+    expect(trace.events).toContainEqual(expect.objectContaining({ kind: 'cache.write', key: 'n' }));
+    expect((await server.send('POST', path, { consistency }, key)).json().type).toContain('reused');
+
+    const results = await Promise.all(
+      ['?dryRun=true', '', '?dryRun=true'].map((query) =>
+        resultOf(server, path + query, { consistency, session: dry.session }),
+      ),
+    );
+    expect(results[1]).toBe(1);
+    expect((await get(server, '/keys/n')).value).toBe(1);
+  },
+);
+
+test('keepResults keeps up to 256 KB of each result and argument', async () => {
+  await using server = await makeTestApp();
+  await server.send('PUT', '/api/v1/functions/twice', { source: 'export default (x) => x + x' });
+  const lengthsOf = async (keepResults: boolean) => {
+    const body = { arguments: { x: 'x'.repeat(20_000) }, keepResults };
+    const answer = await server.send('POST', '/api/v1/functions/twice/invocations', body);
+    const { events } = await get(server, `/invocations/${answer.json().invocation}/trace`);
+    return events.flatMap(
+      (event: { result?: string; arguments?: { x: string } }) =>
+        (event.result ?? event.arguments?.x)?.length ?? [],
+    );
+  };
+  expect(await lengthsOf(false)).toEqual([2_000, 2_000]);
+  expect(await lengthsOf(true)).toEqual([20_002, 40_002]);
+});
+
+test('a bundle whose ifMatch is outdated changes nothing', async () => {
+  await using server = await makeTestApp();
+  await server.registerComposition();
+  const { etag } = await get(server, '/functions/square');
+  const functions = ['square', 'cube'].map((name) => ({ name, source: 'export default (x) => 0' }));
+  const publish = async (ifMatch: object) => {
+    const body = { stormglass: 1, functions, onConflict: 'replace', ifMatch };
+    return (await server.send('POST', '/api/v1/bundles', body)).statusCode;
+  };
+  expect(await publish({ 'functions/square': '0-old' })).toBe(412);
+  expect(await publish({ 'functions/square': etag, 'dags/composition': null })).toBe(412);
+  expect(await publish({ square: etag })).toBe(400);
+  expect((await get(server, '/functions')).functions).toMatchObject([
+    { version: 1 },
+    { version: 1 },
+  ]);
+  expect(await publish({ 'functions/square': etag, 'functions/cube': null })).toBe(200);
+});

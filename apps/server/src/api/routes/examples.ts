@@ -1,0 +1,52 @@
+/**
+ * `/api/v1/examples`: the DAGs that come with the server, and how to install one.
+ */
+import { exampleInstallBody, exampleInstalled, exampleList } from '@stormglass/contract';
+import { answerResult, json, refuse } from '../../http/answer.ts';
+import { bodyEndpoint, endpoint, type Endpoint } from '../../http/endpoint.ts';
+import { problemFor } from '../../http/problem-document.ts';
+import { contractHeader, hasReadableShapes, readableRows } from '../../http/released-clients.ts';
+import type { ServerContext } from './server-context.ts';
+
+const tag = 'Examples';
+
+export function exampleRoutes({ examples }: ServerContext): readonly Endpoint[] {
+  return [
+    endpoint({
+      method: 'GET',
+      path: '/api/v1/examples',
+      tag,
+      summary: 'The examples that come with the server',
+      headers: [contractHeader],
+      answers: { 200: { description: 'All of them, easiest first.', schema: exampleList } },
+      problems: [],
+      handle: ({ headers }) => {
+        const rows = readableRows(headers, examples.list).map((row) =>
+          hasReadableShapes(headers, row.graph ?? {}) ? row : { ...row, graph: undefined },
+        );
+        return json(200, { examples: rows });
+      },
+    }),
+    bodyEndpoint({
+      method: 'POST',
+      path: '/api/v1/examples/{id}/install',
+      tag,
+      summary: 'Install an example',
+      description:
+        'Registers its functions and its DAG, and writes the keys it reads. ' +
+        'What is there already stays as it is: where the DAG or a function differs, `dag` names a copy. ' +
+        'If you have keys like those of the example, its own begin with `keyPrefix`. ' +
+        'Keys of its own that were changed are listed in `changedKeys`, unless `restoreKeys` has them written again.',
+      body: exampleInstallBody,
+      answers: { 200: { description: 'Installed.', schema: exampleInstalled } },
+      problems: ['not-found', 'unavailable'],
+      handle: async ({ param }, { restoreKeys = false }) => {
+        const id = param('id');
+        const installed = await examples.install(id, restoreKeys);
+        if (installed !== undefined) return answerResult(installed, (value) => json(200, value));
+        const known = examples.list.map((example) => example.id).join(', ');
+        return refuse(problemFor('not-found', `No example is called ${id}; there are ${known}.`));
+      },
+    }),
+  ];
+}

@@ -1,0 +1,169 @@
+/**
+ * `/api/v1/functions`: registers and lists functions.
+ */
+import {
+  functionBody,
+  functionDetail,
+  type FunctionDetail,
+  functionList,
+  functionSaved,
+  type FunctionSummary,
+} from '@stormglass/contract';
+import { etagOfDefinition, projectOf, withLimitsOf } from '@stormglass/control';
+import { type FunctionDefinition } from '@stormglass/core';
+import * as z from 'zod';
+import { exampleOfFunction } from '../../spaces/examples/example-catalog.ts';
+import { json, refuse, refuseFailure } from '../../http/answer.ts';
+import { bodyEndpoint, endpoint, type Endpoint } from '../../http/endpoint.ts';
+import { parseQuery } from '../../http/parse-query.ts';
+import { preconditionHeaders, tagged } from '../../http/preconditions.ts';
+import type { ServerContext } from './server-context.ts';
+import { definitionRoutes, refuseWrite, targetOfPut, type Resource } from './definitions.ts';
+import { artifactRoute, versionRoutes } from './versions.ts';
+
+const tag = 'Functions';
+const path = '/api/v1/functions/{name}';
+
+function summaryOf(definition: FunctionDefinition): FunctionSummary {
+  const { name, version, language, parameters, timeoutMs, memoryMb } = definition;
+  return {
+    name,
+    version,
+    language,
+    parameters: parameters.map((parameter) => parameter.name),
+    optional: parameters.filter(({ required }) => !required).map((parameter) => parameter.name),
+    usesCloud: definition.cloudPosition !== undefined,
+    timeoutMs,
+    memoryMb,
+    objective: definition.objective,
+    needs: definition.needs?.slice(),
+    export: definition.export,
+    form: definition.form,
+    runsAs: definition.runsAs,
+    packages: definition.packages,
+    packageBytes: definition.packages && definition.artifact?.packageBytes,
+    artifactBytes: definition.artifact?.code.length,
+    etag: etagOfDefinition(definition),
+  };
+}
+
+export const functionDetailOf = (definition: FunctionDefinition): FunctionDetail => ({
+  ...summaryOf(definition),
+  source: definition.source,
+  files: definition.files,
+  project: projectOf(definition),
+  env: definition.env,
+});
+
+const putQuery = z.object({ dryRun: z.enum(['true', 'false']).optional() });
+
+function putFunction(
+  { catalog, draftFunction }: ServerContext,
+  resource: Resource<FunctionDefinition>,
+): Endpoint {
+  return bodyEndpoint({
+    method: 'PUT',
+    path,
+    tag,
+    summary: 'Register or replace a function',
+    description:
+      'The source is an ES module or CommonJS. Its function is the default export, a Lambda `handler`, `main` ' +
+      'or the only exported one, unless `export` and `form` say otherwise. The names in its signature are its ports; a parameter called `cloud` receives ' +
+      'the state API. Imported packages are installed and bundled. The file itself may be the body, ' +
+      'as `text/javascript` or `text/typescript`; the other fields then stay as they are. ' +
+      '`breaks` names the DAGs that the new parameters do not ' +
+      'fit, or whose callers have to send other arguments; `dryRun` tells that and saves nothing.',
+    headers: preconditionHeaders,
+    query: putQuery,
+    body: functionBody,
+    takesSource: true,
+    answers: {
+      201: { description: 'New.', schema: functionSaved },
+      200: { description: 'Replaced.', schema: functionSaved },
+    },
+    problems: [
+      'invalid-name',
+      'syntax-error',
+      'unsupported-signature',
+      'unsupported-module',
+      'package-not-found',
+      'version-conflict',
+      'unavailable',
+    ],
+    handle: async (input, body) => {
+      const parsed = parseQuery(putQuery, input.rawQuery);
+      if (!parsed.ok) return refuse(parsed.problem);
+      const { name, precondition } = targetOfPut(resource, input);
+      const mayInstall = input.caller.role === 'owner';
+      const kept = input.isSourceFile ? catalog.functions.named(name) : undefined;
+      const drafted = await draftFunction(
+        name,
+        {
+          files: kept?.files,
+          env: kept?.env,
+          objective: kept?.objective,
+          needs: kept?.needs?.slice(),
+          export: kept?.export,
+          form: kept?.form,
+          ...body,
+        },
+        { mayInstall },
+      );
+      if (!drafted.ok) return refuseFailure(drafted.failure);
+      const draft = { ...drafted.value, version: 0 };
+      const keepsLimits = input.isSourceFile;
+      const before = catalog.functions.named(name);
+      const broken = catalog.brokenBy({ functions: new Map([[name, draft]]) });
+      const breaks = broken.length === 0 ? undefined : broken;
+      if (parsed.query.dryRun === 'true') {
+        const conflict = catalog.conflictOf('function', name, precondition);
+        if (conflict !== undefined) return refuseWrite(resource, input, name, conflict);
+        return json(200, {
+          ...summaryOf(keepsLimits ? withLimitsOf(before, draft) : draft),
+          version: before?.version ?? 0,
+          etag: before && etagOfDefinition(before),
+          breaks,
+        });
+      }
+      const saved = await catalog.putFunction(draft, precondition, {
+        keepsLimits,
+        restores: body.etag,
+      });
+      if (!saved.ok) return refuseWrite(resource, input, name, saved.failure);
+      const answer = { ...summaryOf(saved.value.definition), breaks };
+      return tagged(saved.value.created ? 201 : 200, answer);
+    },
+  });
+}
+
+const listedOf = (definition: FunctionDefinition): FunctionSummary => ({
+  ...summaryOf(definition),
+  example: exampleOfFunction(definition),
+});
+
+export function functionRoutes(context: ServerContext): readonly Endpoint[] {
+  const { catalog } = context;
+  const resource = {
+    definitions: catalog.functions,
+    path,
+    tag,
+    schema: functionDetail,
+    detailOf: functionDetailOf,
+  };
+  return [
+    putFunction(context, resource),
+    endpoint({
+      method: 'GET',
+      path: '/api/v1/functions',
+      tag,
+      summary: 'List the functions',
+      isCompressed: true,
+      answers: { 200: { description: 'All of them, by name.', schema: functionList } },
+      problems: [],
+      handle: () => json(200, { functions: catalog.functions.all().map(listedOf) }),
+    }),
+    ...definitionRoutes(context, resource),
+    ...versionRoutes(context, resource),
+    artifactRoute(resource),
+  ];
+}

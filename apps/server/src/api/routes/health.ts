@@ -1,0 +1,95 @@
+/**
+ * `/healthz`: the process answers. `/readyz`: it can run functions. `/metrics`: Prometheus.
+ */
+import { readiness } from '@stormglass/contract';
+import * as z from 'zod';
+import { healthOfCluster } from '../../adapters/cluster/cluster.ts';
+import { statusOfMachine } from '../../adapters/cluster/machine-calls.ts';
+import { whyAbsent } from '../../adapters/cluster/readiness.ts';
+import { withoutDetails } from '../../data/conditions.ts';
+import { json, refuse } from '../../http/answer.ts';
+import { endpoint, type Endpoint } from '../../http/endpoint.ts';
+import { problemFor } from '../../http/problem-document.ts';
+import { contractHeader, withReadableConditions } from '../../http/released-clients.ts';
+import { METRICS_TYPE } from '../../adapters/metrics/metrics.ts';
+import type { ServerContext } from './server-context.ts';
+
+const tag = 'Health';
+const OWN_REPORT = { on: 'any', needsLease: false } as const;
+const alive = z.object({ status: z.literal('ok') });
+
+export function healthRoutes({
+  invocations,
+  cluster,
+  metrics,
+  signIns,
+}: ServerContext): readonly Endpoint[] {
+  return [
+    endpoint({
+      method: 'GET',
+      path: '/healthz',
+      ...OWN_REPORT,
+      needs: 'nothing',
+      tag,
+      summary: 'The process answers',
+      answers: { 200: { description: 'Alive.', schema: alive } },
+      problems: [],
+      handle: () => json(200, { status: 'ok' }),
+    }),
+    endpoint({
+      method: 'GET',
+      path: '/readyz',
+      ...OWN_REPORT,
+      needs: 'nothing',
+      tag,
+      summary: 'At least one worker takes work, and the data folder is in place',
+      headers: [contractHeader],
+      answers: {
+        200: {
+          description: 'Ready; `degraded` with the `conditions` that need attention.',
+          schema: readiness,
+        },
+      },
+      problems: ['unavailable'],
+      handle: async ({ headers }) => {
+        const { workers, conditions: found, damagedRecords } = await healthOfCluster(cluster);
+        // This route needs no token.
+        const isOwner = signIns.personOf(headers)?.role === 'owner';
+        const conditions = isOwner ? found : found && withoutDetails(found);
+        const degradation =
+          conditions && withReadableConditions(headers, { conditions, damagedRecords });
+        const absence = whyAbsent(cluster.machines);
+        if (absence !== undefined) return refuse(problemFor('unavailable', absence, degradation));
+        const missing = conditions?.find(({ type }) => type === 'data-missing');
+        if (missing === undefined && workers.some(({ state }) => state === 'running')) {
+          return json(200, {
+            status: degradation === undefined ? 'ok' : 'degraded',
+            ...degradation,
+          });
+        }
+        const cause = missing ?? conditions?.find(({ type }) => type === 'worker-start-failed');
+        const detail =
+          cause?.detail ??
+          `None of ${workers.length} workers is running yet. Try again in a moment.`;
+        return refuse(problemFor('unavailable', detail, degradation));
+      },
+    }),
+    endpoint({
+      method: 'GET',
+      path: '/metrics',
+      ...OWN_REPORT,
+      tag,
+      summary: 'Metrics for Prometheus',
+      answers: { 200: { description: 'In its text format.' } },
+      problems: [],
+      handle: async () => {
+        const text = await metrics.read(
+          await statusOfMachine(cluster, cluster.space),
+          invocations.queued,
+          cluster,
+        );
+        return { kind: 'text', status: 200, text, type: METRICS_TYPE };
+      },
+    }),
+  ];
+}

@@ -1,0 +1,102 @@
+// A search finds what the list of runs shows.
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { makeTestApp } from '../../testkit/test-app.ts';
+
+describe.each(['on disk', 'in memory'])('runs %s', (where) => {
+  async function start() {
+    const folder = await mkdtemp(join(tmpdir(), 'invocation-list-'));
+    onTestFinished(() => rm(folder, { recursive: true }));
+    const history = { path: join(folder, 'runs.db'), bytesMax: 64 * 1024 * 1024 };
+    const server = await makeTestApp(where === 'on disk' ? { history } : {});
+    const api = async (method: Parameters<typeof server.send>[0], path: string, body?: unknown) => {
+      const answer = await server.send(method, `/api/v1${path}`, body);
+      return answer.body === '' ? undefined : answer.json();
+    };
+    await api('PUT', '/functions/f', {
+      source: `export default (user = 0, city = '', fail = '') => {
+        if (fail) throw new Error(fail)
+        return { city }
+      }`,
+    });
+    const nodes = ['a', 'b'].map((id) => ({ id, function: 'f' }));
+    const putDag = (name: string) => api('PUT', `/dags/${name}`, { nodes, edges: [] });
+    const run = async (path: string, args = {}): Promise<string> =>
+      (await api('POST', `${path}/invocations`, { arguments: args })).invocation;
+    const find = async (query: Record<string, string>) =>
+      (await api('GET', `/invocations?${new URLSearchParams(query).toString()}`)).invocations.map(
+        ({ invocation }: { invocation: string }) => invocation,
+      );
+    return { api, putDag, run, find, [Symbol.asyncDispose]: server[Symbol.asyncDispose] };
+  }
+
+  test('are found by their row, by what was sent, and by their error', async () => {
+    await using server = await start();
+    const { run, find } = server;
+    await server.putDag('d');
+    const oslo = await run('/dags/d', { a: { user: 7 }, b: { user: 7, city: 'Oslo' } });
+    const köln = await run('/functions/f', { user: 70, city: 'Köln İstanbul ΟΔΟΣΤΡΩΜΑ' });
+    const path = await run('/functions/f', { city: 'C:\\temp\\a.csv' });
+    const nested = await run('/functions/f', { user: { größe: 44, superuser: 7, to: ['a/b', 2] } });
+    const quoted = await run('/functions/f', { city: 'say "hi"\n  twice' });
+    const failed = await run('/functions/f', { fail: 'card \u001B[31mde\u001B[0mclined:\n"x".' });
+    const whole = { wholeName: 'true', wholeNumber: 'true' };
+    const cases: [Record<string, string>, string[]][] = [
+      [{ argument: 'user: 7, city: "Oslo"' }, [oslo]],
+      [{ argument: '{"user": 7, "city": "Oslo"}' }, [oslo]],
+      [{ argument: 'user: 7, city: "Os…' }, [oslo]],
+      [{ argument: 'city: oslo' }, [oslo]],
+      [{ argument: '"Osl"' }, []],
+      [{ argument: 'user:7' }, [nested, köln, oslo]],
+      [{ argument: 'user: 7 ', ...whole }, [oslo]],
+      [{ argument: '"user":7', wholeNumber: 'true' }, [oslo]],
+      [{ argument: 'GRÖSSE: 44', ...whole }, [nested]],
+      [{ argument: '"to": ["a\\/b", 2]' }, [nested]],
+      [{ argument: 'C:\\temp' }, [path]],
+      [{ argument: 'city: "C:\\\\temp\\\\a.csv"' }, [path]],
+      [{ argument: 'city: say "hi" twice' }, [quoted]],
+      [{ argument: 'Ko\u0308ln istanbul ΟΔΟΣ' }, [köln]],
+      [{ argument: 'K\\u00f6ln' }, [köln]],
+      [{ result: 'city: "Oslo"' }, [oslo]],
+      [{ argument: 'größe: 44, superuser: 7, to: ["a/b", 2]' }, [nested]],
+      [{ result: '"city": "C:\\temp' }, [path]],
+      [{ result: 'city: Oslo' }, [oslo]],
+      [{ result: 'Error: card declined: "x".' }, [failed]],
+      [{ result: 'status' }, []],
+    ];
+    for (const [query, expected] of cases)
+      expect.soft(await find(query), JSON.stringify(query)).toEqual(expected);
+  });
+
+  test('of a deleted DAG are found under each name that it had', async () => {
+    await using server = await start();
+    const { api, putDag, run, find } = server;
+    await putDag('x');
+    const first = await run('/dags/x');
+    await api('PATCH', '/dags/x', { name: 'y' });
+    const second = await run('/dags/y');
+    await api('PATCH', '/dags/y', { name: 'z' });
+    await api('DELETE', '/dags/z');
+    for (const dag of ['x', 'y', 'z']) expect(await find({ dag }), dag).toEqual([second, first]);
+    expect(await find({ dag: 'never' })).toEqual([]);
+  });
+
+  test('give the newest run of every DAG in one answer', async () => {
+    await using server = await start();
+    const { api, putDag, run } = server;
+    for (const name of ['one', 'two', 'idle']) await putDag(name);
+    await run('/dags/one');
+    const [one, two] = [await run('/dags/one'), await run('/dags/two', { a: { fail: 'no' } })];
+    await api('PATCH', '/dags/two', { name: 'renamed' });
+    const second = { dag: 'renamed', invocation: two, status: 'failed' };
+    expect((await api('GET', '/invocations/latest')).invocations).toMatchObject([
+      { dag: 'one', invocation: one, status: 'succeeded' },
+      second,
+    ]);
+    expect((await api('GET', '/invocations/latest?dag=idle,renamed')).invocations).toMatchObject([
+      second,
+    ]);
+  });
+});

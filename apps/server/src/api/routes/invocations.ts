@@ -1,0 +1,274 @@
+/**
+ * `/api/v1/invocations/{id}`: status, trace, program, pinning and cancellation.
+ */
+import {
+  invocationPatch,
+  invocationProgram,
+  type InvocationProgram,
+  invocationStatus,
+  invocationTrace,
+  recordedResponse,
+} from '@stormglass/contract';
+import { boundReached, boundsOf, type Catalog, type RunRecord } from '@stormglass/control';
+import { type Dag, segmentIdOf } from '@stormglass/core';
+import { turns } from '@stormglass/node';
+import * as z from 'zod';
+import {
+  type HttpAnswer,
+  jsonText,
+  jsonWithList,
+  refuse,
+  refuseFailure,
+} from '../../http/answer.ts';
+import {
+  bodyEndpoint,
+  endpoint,
+  type Endpoint,
+  type EndpointInput,
+  queryEndpoint,
+} from '../../http/endpoint.ts';
+import { problemFor } from '../../http/problem-document.ts';
+import { headOf, missingOfTrace, statusText } from './run-text.ts';
+import { runWithContact } from '../../spaces/contact.ts';
+import type { DraftDetails } from './bind-draft.ts';
+import { dagDetailOf } from './dags.ts';
+import { functionDetailOf } from './functions.ts';
+import { invocationListRoute } from './invocation-list.ts';
+import { latestInvocationsRoute } from './latest-invocations.ts';
+import { resumeRoute } from './resume.ts';
+import type { ServerContext } from './server-context.ts';
+
+const tag = 'Invocations';
+const path = '/api/v1/invocations/{id}';
+
+const WAIT_MS_MAX = 60_000;
+/** How long a cancellation waits for the invocation to end, so that the answer shows it ended. */
+const CANCEL_WAIT_MS_MAX = 2_000;
+
+const statusQuery = z.object({
+  /** Milliseconds to wait for the end. */
+  wait: z.coerce.number().int().min(0).max(WAIT_MS_MAX).optional(),
+});
+
+const NO_HISTORY = 'This server records no history: HISTORY_MB is 0, or its log says why.';
+
+async function whyUnknown({ history, cluster }: ServerContext): Promise<string> {
+  const { bytesMax, forgottenUntil } = await history.status();
+  const bounds = boundsOf(cluster);
+  if (bytesMax === 0)
+    return `${NO_HISTORY} It knows the ${bounds?.retainedRuns ?? '10,000'} that ended last.`;
+  if (forgottenUntil === undefined) return 'GET /api/v1/invocations lists the kept ones.';
+  const megabytes = bytesMax / 1024 / 1024;
+  const limit = bounds === undefined ? `HISTORY_MB=${megabytes}` : `the ${megabytes} MB of a space`;
+  return (
+    `The history has forgotten the runs until ${forgottenUntil} ` +
+    `to stay within ${limit}. Pinned runs go last.`
+  );
+}
+
+async function withRun(
+  context: ServerContext,
+  { param }: EndpointInput,
+  then: (run: RunRecord) => HttpAnswer | Promise<HttpAnswer>,
+): Promise<HttpAnswer> {
+  const id = param('id');
+  await context.runs.whenDelivered(id);
+  const run = await context.runs.find(id);
+  if (run !== undefined) return then(runWithContact(run, () => context.signIns.ownerName()));
+  const detail = `No invocation ${id} is known here. ${await whyUnknown(context)}`;
+  return refuse(problemFor('invocation-not-found', detail, { invocation: id }));
+}
+
+/** Answers with the status once the invocation ends, the delay passes or the client disconnects. */
+async function statusAfter(
+  context: ServerContext,
+  input: EndpointInput,
+  delayMs: number,
+): Promise<HttpAnswer> {
+  if (delayMs > 0) {
+    await context.runs.whenDelivered(input.param('id'));
+    const { promise, resolve } = Promise.withResolvers<void>();
+    const onEnd = context.runs.onEnd(input.param('id'), resolve);
+    const cancels = [onEnd, context.after(delayMs, resolve), input.onClose(resolve)];
+    await promise;
+    for (const cancel of cancels) cancel();
+  }
+  return withRun(context, input, async (run) =>
+    jsonText(200, await statusText(context.catalog, run)),
+  );
+}
+
+const detailsOf = ({ draft }: RunRecord): DraftDetails =>
+  draft === undefined ? { functions: [] } : JSON.parse(draft.details);
+
+async function graphOf(catalog: Catalog, run: RunRecord): Promise<Pick<Dag, 'nodes' | 'edges'>> {
+  const { program } = run;
+  if (program.kind === 'function')
+    return { nodes: [{ id: program.name, function: program.name }], edges: [] };
+  return detailsOf(run).dag ?? (await catalog.dags.version(program)) ?? { nodes: [], edges: [] };
+}
+
+function traceRoute(context: ServerContext): Endpoint {
+  const { catalog, cluster, runs } = context;
+  return queryEndpoint({
+    method: 'GET',
+    path: `${path}/trace`,
+    tag,
+    summary: 'Every event of an invocation, in causal order',
+    description:
+      '`with=keys` adds what other runs wrote to its keys, the pushes, and what each place held before.',
+    query: z.object({ with: z.literal('keys').optional() }),
+    isCompressed: true,
+    answers: { 200: { description: 'The trace.', schema: invocationTrace } },
+    problems: ['invocation-not-found'],
+    handle: (input, query) =>
+      withRun(context, input, async (run) => {
+        const { events, kinds, epochMs, ...ofKeys } = await runs.trace(run, query.with === 'keys');
+        const { nodes, edges } = await graphOf(catalog, run);
+        const isOfThisStart = (epochMs ?? 0) >= cluster.startedAtMs;
+        // A retry has no events of the nodes that its earlier run has ended.
+        const hasGiven = events.some((piece) => piece.includes('"given":true'));
+        const head = JSON.stringify({
+          ...headOf(catalog, run),
+          missing: missingOfTrace(run, {
+            kinds,
+            nodes: hasGiven ? 0 : nodes.length,
+            isOfThisStart,
+          }),
+          clusterStartedAt: epochMs === undefined ? undefined : new Date(epochMs).toISOString(),
+          nodes,
+          edges,
+          ...ofKeys,
+        });
+        return jsonText(200, [`${head.slice(0, -1)},"events":`, ...events, '}']);
+      }),
+  });
+}
+
+const NO_RESPONSE =
+  'The history does not have this response. It keeps the recent ones of traced runs, up to 256 KB each.';
+
+function responseRoute(context: ServerContext): Endpoint {
+  return queryEndpoint({
+    method: 'GET',
+    path: `${path}/responses/{request}`,
+    tag,
+    summary: 'What a `fetch` of an invocation got',
+    description: '`request` and `segment` are those of the event `fetch.finished`.',
+    query: z.object({ segment: z.coerce.number().int().min(1).optional() }),
+    isForEditors: true,
+    isCompressed: true,
+    answers: { 200: { description: 'The response, or the error.', schema: recordedResponse } },
+    problems: ['invocation-not-found', 'not-found'],
+    handle: (input, { segment = 1 }) =>
+      withRun(context, input, async ({ id }) => {
+        const text = await context.history.response(
+          segmentIdOf(id, segment),
+          input.param('request'),
+        );
+        return text === undefined
+          ? refuse(problemFor('not-found', NO_RESPONSE))
+          : jsonText(200, [text]);
+      }),
+  });
+}
+
+async function sourcesOf({ dags, functions }: Catalog, run: RunRecord): Promise<InvocationProgram> {
+  const { program } = run;
+  const drafted = detailsOf(run);
+  const dag = program.kind === 'dag' ? await dags.version(program) : undefined;
+  const details: InvocationProgram['functions'] = [];
+  for (const reference of program.functions) {
+    if (turns.isSliceOver()) await turns.nextTurn();
+    const definition = await functions.version(reference);
+    const newest = functions.newest(reference);
+    const draft = drafted.functions.find(({ name }) => name === reference.name);
+    if (draft !== undefined) {
+      const published = newest ?? functions.named(draft.name);
+      const current = published && { name: published.name, version: published.version };
+      details.push({ ...draft, current });
+    }
+    if (definition === undefined) continue;
+    const current = newest && {
+      name: newest.name,
+      version: newest.version,
+      behind: await functions.changes.since(reference.version, newest),
+    };
+    details.push({ ...functionDetailOf(definition), name: reference.name, current });
+  }
+  const subDags: NonNullable<InvocationProgram['subDags']> = [];
+  for (const reference of program.subDags) {
+    const subDag = await dags.version(reference);
+    if (subDag !== undefined) subDags.push({ ...dagDetailOf(subDag), name: reference.name });
+  }
+  return {
+    dag: drafted.dag ?? (dag && { ...dagDetailOf(dag), name: program.name }),
+    subDags: subDags.length > 0 ? subDags : undefined,
+    functions: details,
+  };
+}
+
+export function invocationRoutes(context: ServerContext): readonly Endpoint[] {
+  const { catalog, history, runs } = context;
+  return [
+    invocationListRoute(context),
+    latestInvocationsRoute(context),
+    queryEndpoint({
+      method: 'GET',
+      path,
+      tag,
+      summary: 'One invocation; `wait` is a long poll for its end',
+      query: statusQuery,
+      answers: { 200: { description: 'Its state now.', schema: invocationStatus } },
+      problems: ['invocation-not-found'],
+      handle: (input, { wait = 0 }) => statusAfter(context, input, wait),
+    }),
+    traceRoute(context),
+    responseRoute(context),
+    resumeRoute(context, (input, then) => withRun(context, input, then)),
+    endpoint({
+      method: 'GET',
+      path: `${path}/program`,
+      tag,
+      summary: 'The graph and the sources that an invocation ran',
+      isCompressed: true,
+      answers: { 200: { description: 'As they were then.', schema: invocationProgram } },
+      problems: ['invocation-not-found'],
+      handle: (input) =>
+        withRun(context, input, async (run) => {
+          const { functions, ...dags } = await sourcesOf(catalog, run);
+          return jsonWithList(200, dags, 'functions', functions);
+        }),
+    }),
+    bodyEndpoint({
+      method: 'PATCH',
+      path,
+      tag,
+      summary: 'Pin an invocation, so that the history forgets it last',
+      body: invocationPatch,
+      answers: { 200: { description: 'Its state after that.', schema: invocationStatus } },
+      problems: ['invocation-not-found'],
+      handle: (input, { pinned }) =>
+        withRun(context, input, async (run) => {
+          if (!history.isRecording) return refuse(problemFor('invalid-request', NO_HISTORY));
+          if (!pinned) await runs.pin(run.id, false);
+          else if (!(await runs.pinIfRoom(run.id))) return refuseFailure(boundReached('pins'));
+          return jsonText(200, await statusText(catalog, { ...run, isPinned: pinned }));
+        }),
+    }),
+    endpoint({
+      method: 'DELETE',
+      path,
+      tag,
+      summary: 'Cancel an invocation',
+      description: 'One that has ended stays as it is.',
+      answers: { 200: { description: 'Its state after that.', schema: invocationStatus } },
+      problems: ['invocation-not-found'],
+      handle: async (input) => {
+        await runs.whenDelivered(input.param('id'));
+        await runs.cancel(input.param('id'));
+        return statusAfter(context, input, CANCEL_WAIT_MS_MAX);
+      },
+    }),
+  ];
+}

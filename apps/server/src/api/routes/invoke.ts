@@ -1,0 +1,346 @@
+/**
+ * `POST …/invocations`, the server's hot path: binds the arguments, submits the request to the invocation
+ * service, and splices the results into the answer as JSON text.
+ */
+import {
+  dagInvocationBody,
+  functionInvocationBody,
+  invocationAccepted,
+  invocationResult,
+  type Rerun,
+} from '@stormglass/contract';
+import {
+  bindDagArguments,
+  bindFunctionArguments,
+  type BoundRequest,
+  type InvocationTarget,
+  outputOf,
+  refusalDuringUpgrade,
+  resultsBeside,
+  type Submission,
+  withActionParameters,
+} from '@stormglass/control';
+import {
+  type ConsistencyLevel,
+  fail,
+  invocationLevel,
+  type ProblemType,
+  type Result,
+  succeed,
+} from '@stormglass/core';
+import type { ArgumentMap, InvocationAnswer } from '@stormglass/runtime';
+import * as z from 'zod';
+import { type HttpAnswer, jsonText, refuse, refuseFailure } from '../../http/answer.ts';
+import { bodyEndpoint, type Endpoint, type EndpointInput, paramOf } from '../../http/endpoint.ts';
+import { hasPreference } from '../../http/header-list.ts';
+import {
+  idempotencyHeader,
+  IDEMPOTENT_REPLAYED,
+  requestIdentityOf,
+} from '../../http/idempotency-key.ts';
+import { parseQuery } from '../../http/parse-query.ts';
+import { problemOf } from '../../http/problem-document.ts';
+import { inTraceOf, traceparentHeader } from '../../http/traceparent.ts';
+import { bindDraft, type BoundDraft, type SentDraft } from './bind-draft.ts';
+import { bindGiven, type BoundGiven } from './bind-given.ts';
+import type { ServerContext } from './server-context.ts';
+
+interface Options {
+  readonly consistency?: ConsistencyLevel | undefined;
+  readonly session?: string | undefined;
+  readonly store?: string | undefined;
+  readonly timeoutMs?: number | undefined;
+  readonly trace?: 'full' | 'off' | undefined;
+  readonly keepResults?: boolean | undefined;
+  readonly draft?: SentDraft | undefined;
+  readonly mockResults?: unknown;
+  readonly rerun?: Rerun | undefined;
+}
+
+type Bind = (
+  context: ServerContext,
+  name: string,
+  rawBody: unknown,
+  options: Options,
+  brought: BoundDraft['definitions'] | undefined,
+  given?: BoundGiven,
+) => Result<BoundRequest>;
+
+const query = z.object({
+  dryRun: z
+    .enum(['true', 'false'])
+    .optional()
+    .describe('Nothing is committed or flushed. `fetch` does send.'),
+});
+
+/** Reads the arguments from the raw body, because a schema would drop an entry called `__proto__`. */
+function rawArguments(body: unknown): unknown {
+  return typeof body === 'object' && body !== null && 'arguments' in body
+    ? body.arguments
+    : undefined;
+}
+
+function resultText(answer: InvocationAnswer): readonly string[] {
+  const whole = outputOf(answer);
+  const { outputField, output } = whole;
+  return [
+    `{"invocation":"${answer.invocation}"${outputField === '' ? '' : `,"${outputField}":`}`,
+    ...output,
+    ...resultsBeside(whole),
+    `,"consistency":"${answer.consistency}","durationMs":${answer.durationUs / 1_000},` +
+      `"attempts":${answer.attempts},"session":${JSON.stringify(answer.sessionToken)}}`,
+  ];
+}
+
+function httpAnswerOf(submitted: Result<Submission>, isAsync: boolean): HttpAnswer {
+  if (!submitted.ok) return refuseFailure(submitted.failure);
+  if (submitted.value.status === 'accepted') {
+    const { invocation } = submitted.value;
+    return jsonText(202, `{"invocation":"${invocation}"}`, {
+      location: `/api/v1/invocations/${invocation}`,
+      ...(isAsync && { 'preference-applied': 'respond-async' }),
+    });
+  }
+  const { status, answer } = submitted.value;
+  if (answer.failure !== undefined)
+    return refuse({ ...problemOf(answer.failure), invocation: answer.invocation });
+  return jsonText(200, resultText(answer), status === 'replayed' ? IDEMPOTENT_REPLAYED : undefined);
+}
+
+function invoke(
+  { invocations }: ServerContext,
+  input: EndpointInput,
+  path: string,
+  bound: Result<BoundRequest>,
+): HttpAnswer | Promise<HttpAnswer> {
+  const identity = requestIdentityOf(input, path);
+  if (!identity.ok) return refuseFailure(identity.failure);
+  const isAsync = hasPreference(input.header('prefer'), 'respond-async');
+  const request = inTraceOf(input.header('traceparent'), bound);
+  return invocations
+    .submit(request, identity.value, isAsync, { onClose: input.onClose, onRun: input.onRun })
+    .then((submitted) => httpAnswerOf(submitted, isAsync));
+}
+
+const hasGiven = ({ mockResults, rerun }: Options): boolean => (mockResults ?? rerun) !== undefined;
+
+/** The way of a request with a draft, given outcomes or `dryRun`, which the hot path is spared. */
+async function invokeTrial(
+  context: ServerContext,
+  input: EndpointInput,
+  { path, options, bind }: { path: string; options: Options; bind: Bind },
+): Promise<HttpAnswer> {
+  const parsed = parseQuery(query, input.rawQuery);
+  if (!parsed.ok) return refuse(parsed.problem);
+  const isDryRun = parsed.query.dryRun === 'true' || undefined;
+  const tooEarly = isDryRun && refusalDuringUpgrade(context.cluster, '`dryRun`', 21);
+  if (tooEarly !== undefined) return refuseFailure(tooEarly);
+  const drafted = options.draft && (await bindDraft(context, input, options.draft));
+  if (drafted !== undefined && 'kind' in drafted) return drafted;
+  const { rawBody } = input;
+  const [name, brought] = [input.param('name'), drafted?.definitions];
+  const dag = hasGiven(options) ? (brought?.dags[0] ?? context.catalog.dags.find(name)) : undefined;
+  const given = dag && (await bindGiven(context, dag, { rawBody, rerun: options.rerun, brought }));
+  const bound =
+    given?.ok === false ? given : bind(context, name, rawBody, options, brought, given?.value);
+  // An idempotency key must not answer a real request with the result of a dry run.
+  return invoke(
+    context,
+    input,
+    isDryRun ? `${path}?dryRun=true` : path,
+    bound.ok ? succeed({ ...bound.value, ...drafted, isDryRun }) : bound,
+  );
+}
+
+const handlerOf =
+  (context: ServerContext, collection: 'dags' | 'functions', bind: Bind) =>
+  (input: EndpointInput, options: Options): HttpAnswer | Promise<HttpAnswer> => {
+    const { rawQuery, rawBody } = input;
+    const name = input.param('name');
+    const path = `/api/v1/${collection}/${name}`;
+    const namesDryRun = typeof rawQuery === 'object' && rawQuery !== null && 'dryRun' in rawQuery;
+    return namesDryRun || options.draft !== undefined || hasGiven(options)
+      ? invokeTrial(context, input, { path, options, bind })
+      : invoke(context, input, path, bind(context, name, rawBody, options, undefined));
+  };
+
+const refusalOfUnread =
+  ({ invocations }: ServerContext, kind: InvocationTarget['kind']): Endpoint['refusalOf'] =>
+  (request) => {
+    if (hasPreference(request.headers['prefer']?.toString(), 'respond-async')) return undefined;
+    const name = paramOf(request, 'name');
+    const failure = invocations.refusalOfUnread(
+      kind === 'dag' ? { dag: name } : { function: name },
+    );
+    return failure && problemOf(failure);
+  };
+
+const requestOf = (
+  target: InvocationTarget,
+  args: ArgumentMap,
+  options: Options,
+): BoundRequest => ({
+  target,
+  arguments: args,
+  consistency: invocationLevel(options.consistency, target.kind === 'dag' ? target.dag : undefined),
+  sessionToken: options.session,
+  store: options.store,
+  // A queued invocation keeps the time-out with which it was accepted, also if its DAG changes.
+  timeoutMs: options.timeoutMs ?? (target.kind === 'dag' ? target.dag.timeoutMs : undefined),
+  trace: options.trace !== 'off',
+  keepsResults: options.keepResults,
+});
+
+const problems: readonly ProblemType[] = [
+  'missing-argument',
+  'unknown-node',
+  'unknown-parameter',
+  'parameter-bound-twice',
+  'invalid-session',
+  'invalid-idempotency-key',
+  'idempotency-key-reused',
+  'function-failed',
+  'receiver-gone',
+  'memory-limit',
+  'value-too-large',
+  'lattice-mismatch',
+  'key-deleted',
+  'timeout',
+  'cancelled',
+  'overloaded',
+  'no-placement',
+  'not-serializable',
+  'serialization-failure',
+  // A draft is checked like a PUT.
+  'invalid-name',
+  'syntax-error',
+  'unsupported-signature',
+  'unsupported-module',
+  'package-not-found',
+  'unavailable',
+];
+
+const answers = {
+  200: { description: 'It succeeded.', schema: invocationResult },
+  202: {
+    description: 'It runs, with `Prefer: respond-async`; or it is suspended.',
+    schema: invocationAccepted,
+  },
+};
+
+const description =
+  'An argument `{"$ref": key}` is read from the store before the function runs. ' +
+  'The definitions in `draft` take the place of the published ones for this run alone. ' +
+  'A call may take ten minutes, but clients give up earlier (`fetch` of Node after 300 s): send long ' +
+  'calls with `Prefer: respond-async` and ask for their `Location`. ' +
+  'Then the answer comes when it is durable that the request is accepted: ' +
+  'it runs and takes effect once, also when the server is killed and started again. Where there ' +
+  'is no capacity it waits for its turn; when too many wait, the answer is 503. ' +
+  'With `Idempotency-Key` the same request, sent again within 24 hours, is run once and answered ' +
+  'the same, failures included, unless that was a 503; a replayed result says ' +
+  '`idempotent-replayed: true`.';
+
+const headers = [
+  { name: 'Prefer', description: '`respond-async`: answer 202 before it has ended.' },
+  idempotencyHeader,
+  traceparentHeader,
+];
+
+const bindDag: Bind = ({ catalog }, name, rawBody, options, brought, given) => {
+  const dag = brought?.dags[0] ?? catalog.dags.find(name);
+  if (dag === undefined) {
+    const detail = `No DAG is called ${name}. PUT /api/v1/dags/${name} first.`;
+    return fail(catalog.dags.damageOf(name) ?? { type: 'dag-not-found', detail, dag: name });
+  }
+  const find = catalog.lookup(brought);
+  const input = given === undefined ? rawArguments(rawBody) : given.arguments;
+  const bound = bindDagArguments(dag, input, find.function, find.dag, given?.given);
+  if (!bound.ok) return bound;
+  const request = requestOf({ kind: 'dag', dag }, bound.value, options);
+  if (given === undefined) return succeed(request);
+  const consistency = options.consistency ?? given.consistency ?? request.consistency;
+  return succeed({ ...request, consistency, given: given.given, only: given.only });
+};
+
+const bindFunction: Bind = ({ catalog }, name, rawBody, options, brought) => {
+  const definition = catalog.lookup(brought).function(name) ?? catalog.functions.find(name);
+  if (definition === undefined) {
+    const detail = `No function is called ${name}. PUT /api/v1/functions/${name} first.`;
+    return fail(
+      catalog.functions.damageOf(name) ?? { type: 'function-not-found', detail, function: name },
+    );
+  }
+  const bound = bindFunctionArguments(
+    definition,
+    withActionParameters(definition, rawArguments(rawBody)),
+  );
+  return bound.ok
+    ? succeed(requestOf({ kind: 'function', name: definition.name }, bound.value, options))
+    : bound;
+};
+
+function mayWait(catalog: ServerContext['catalog'], name: string): boolean {
+  const dag = catalog.dags.find(name);
+  return dag !== undefined && catalog.mayWait({ kind: 'dag', dag });
+}
+
+/** Only the controller has the queue and the runs that wait, and knows former names. */
+const placeOf = (
+  { catalog }: ServerContext,
+  kind: 'dag' | 'function',
+): Pick<Endpoint, 'on' | 'needsController'> => ({
+  on: 'any',
+  needsController: ({ name, headers: { prefer } }) =>
+    hasPreference(prefer?.toString(), 'respond-async') ||
+    !catalog.of(kind).follow(name) ||
+    (kind === 'dag' && mayWait(catalog, name)),
+});
+
+export function invokeRoutes(context: ServerContext): readonly Endpoint[] {
+  return [
+    bodyEndpoint({
+      method: 'POST',
+      path: '/api/v1/dags/{name}/invocations',
+      ...placeOf(context, 'dag'),
+      tag: 'Invocations',
+      summary: 'Run a DAG',
+      description,
+      headers,
+      query,
+      body: dagInvocationBody,
+      valuePath: ['arguments', '*', '*'],
+      answers,
+      problems: [
+        'dag-not-found',
+        ...problems,
+        'dag-empty',
+        'dag-cycle',
+        'unknown-function',
+        'unknown-dag',
+        'duplicate-node',
+        'invalid-condition',
+        'invocation-not-found',
+        'result-not-kept',
+        'nested-wait',
+      ],
+      refusalOf: refusalOfUnread(context, 'dag'),
+      handle: handlerOf(context, 'dags', bindDag),
+    }),
+    bodyEndpoint({
+      method: 'POST',
+      path: '/api/v1/functions/{name}/invocations',
+      ...placeOf(context, 'function'),
+      tag: 'Invocations',
+      summary: 'Run a function',
+      description,
+      headers,
+      query,
+      body: functionInvocationBody,
+      valuePath: ['arguments', '*'],
+      answers,
+      problems: ['function-not-found', ...problems],
+      refusalOf: refusalOfUnread(context, 'function'),
+      handle: handlerOf(context, 'functions', bindFunction),
+    }),
+  ];
+}

@@ -1,0 +1,95 @@
+/**
+ * `/api/v1/key-replicas`: the storage nodes that take the writes of a key (docs/replicas.md).
+ */
+import {
+  type KeyReplicas,
+  keyReplicas,
+  keyReplicasBody,
+  toVersionVector,
+  valuePreviewOf,
+} from '@stormglass/contract';
+import { refusalDuringUpgrade } from '@stormglass/control';
+import { type Key, MAIN_SPACE, versionOf } from '@stormglass/core';
+import { failureOfRefusal } from '@stormglass/runtime';
+import type { Cluster } from '../../adapters/cluster/cluster.ts';
+import { type HttpAnswer, json, refuse, refuseFailure } from '../../http/answer.ts';
+import { bodyEndpoint, endpoint, type Endpoint } from '../../http/endpoint.ts';
+import { problemFor } from '../../http/problem-document.ts';
+import { withKeyInQuery } from './key-in-query.ts';
+import { checkKey, missingKey } from './keys.ts';
+import type { ServerContext } from './server-context.ts';
+
+const common = {
+  path: '/api/v1/key-replicas/{key...}',
+  tag: 'Keys',
+  answers: { 200: { description: 'The replicas, the owner first.', schema: keyReplicas } },
+  problems: ['key-not-found', 'unavailable'],
+} as const;
+
+function refusalOfCount({ space, ring }: Cluster, count: number): HttpAnswer | undefined {
+  const nodes = ring.nodes.length;
+  if (count <= (space === MAIN_SPACE ? nodes : 1)) return undefined;
+  const message =
+    space === MAIN_SPACE
+      ? `expected at most ${nodes}, the number of storage nodes (STORAGE_NODES), got ${count}.`
+      : `expected 1, got ${count}. Only keys of the space main get replicas.`;
+  const errors = [{ field: '/count', message }];
+  return refuse(problemFor('invalid-request', `count: ${message}`, { errors }));
+}
+
+/** @param count fixes the number; `null` leaves it to the policy */
+async function answerReplicas(
+  cluster: Cluster,
+  key: Key,
+  count?: number | null,
+): Promise<HttpAnswer> {
+  const tooEarly = refusalDuringUpgrade(cluster, 'Replicas', 19);
+  if (tooEarly !== undefined) return refuseFailure(tooEarly);
+  const found = await cluster.gateway.replicas(key, count).catch(failureOfRefusal);
+  if (found === undefined) return missingKey(key);
+  if ('detail' in found) return refuseFailure(found);
+  const { holders } = cluster.machines.view();
+  return json(200, {
+    key,
+    tier: found.wasInMemory ? 'memory' : 'engine',
+    why: found.why,
+    count: found.count,
+    replicas: found.holders.map(({ node, value }) => ({
+      storage: node,
+      machine: holders.get(node)?.machine,
+      version: toVersionVector(versionOf(value)),
+      preview: valuePreviewOf(value),
+    })),
+  } satisfies KeyReplicas);
+}
+
+export function keyReplicaRoutes({ cluster }: ServerContext): readonly Endpoint[] {
+  const routes = [
+    endpoint({
+      ...common,
+      method: 'GET',
+      summary: 'The replicas of a key, with the version that each has',
+      handle: ({ param }) => checkKey(param('key')) ?? answerReplicas(cluster, param('key')),
+    }),
+    bodyEndpoint({
+      ...common,
+      method: 'PUT',
+      summary: 'Fix the number of the replicas of a key',
+      description:
+        'The number includes the owner, and holds until the key is deleted. When it answers, the replicas ' +
+        'take writes, or `why` says what keeps the value with its owner.',
+      body: keyReplicasBody,
+      handle: ({ param }, { count }) =>
+        checkKey(param('key')) ??
+        refusalOfCount(cluster, count) ??
+        answerReplicas(cluster, param('key'), count),
+    }),
+    endpoint({
+      ...common,
+      method: 'DELETE',
+      summary: 'Leave the number of the replicas of a key to the policy',
+      handle: ({ param }) => checkKey(param('key')) ?? answerReplicas(cluster, param('key'), null),
+    }),
+  ];
+  return [...routes, ...routes.map(withKeyInQuery)];
+}

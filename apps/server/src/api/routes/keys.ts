@@ -1,0 +1,347 @@
+/**
+ * `/api/v1/keys`. A key may contain any characters, slashes included, percent-encoded or not.
+ */
+import {
+  expiryFactsOf,
+  keyBody,
+  keyDetail,
+  keyHistory,
+  keyList,
+  keyWritten,
+  siblingCountOf,
+  toVersionVector,
+  toVersionVectors,
+  valuePreviewOf,
+} from '@stormglass/contract';
+import { mapInSlices, refusalDuringUpgrade } from '@stormglass/control';
+import {
+  type Capsule,
+  containing,
+  dependenciesOf,
+  encodedBytes,
+  etagOf,
+  fail,
+  isKey,
+  type Key,
+  KEY_LENGTH_MAX,
+  KEY_PAGE_SIZE_MAX,
+  type Result,
+  siblingsOf,
+  succeed,
+  valueExpiryMs,
+  versionOf,
+} from '@stormglass/core';
+import { turns } from '@stormglass/node';
+import { failureOfRefusal, type KeyWrite } from '@stormglass/runtime';
+import * as z from 'zod';
+import type { Cluster } from '../../adapters/cluster/cluster.ts';
+import {
+  answerResult,
+  type HttpAnswer,
+  json,
+  jsonText,
+  refuse,
+  refuseFailure,
+} from '../../http/answer.ts';
+import {
+  bodyEndpoint,
+  endpoint,
+  type Endpoint,
+  type EndpointInput,
+  queryEndpoint,
+} from '../../http/endpoint.ts';
+import { etagHeader } from '../../http/entity-tags.ts';
+import {
+  idempotencyHeader,
+  IDEMPOTENT_REPLAYED,
+  requestIdentityOf,
+} from '../../http/idempotency-key.ts';
+import { cursorOf, keyOf, keyPageQuery } from '../../http/key-page-query.ts';
+import { pageQuery } from '../../http/page-query.ts';
+import {
+  conflictAnswer,
+  NOT_MODIFIED,
+  preconditionHeaders,
+  preconditionOf,
+  revalidationHeader,
+} from '../../http/preconditions.ts';
+import { problemFor } from '../../http/problem-document.ts';
+import { valueInSlices } from '../../http/value-in-slices.ts';
+import { historyOfKey } from './key-history.ts';
+import { withKeyInQuery } from './key-in-query.ts';
+import type { ServerContext } from './server-context.ts';
+
+const tag = 'Keys';
+const path = '/api/v1/keys/{key...}';
+const SEARCH_MS_MAX = 500;
+
+const ONCE =
+  'With `Idempotency-Key` the same request, sent again within 24 hours, writes once and is answered ' +
+  'the same; a replayed answer says `idempotent-replayed: true`.';
+const ONCE_PROBLEMS = ['invalid-idempotency-key', 'idempotency-key-reused'] as const;
+
+const listQuery = keyPageQuery.extend({
+  prefix: z.string().max(KEY_LENGTH_MAX).default(''),
+});
+
+const readQuery = z.object({
+  replica: z
+    .literal('any')
+    .optional()
+    .describe('Waits for no replica, so the value may be 100 ms old.'),
+});
+
+const expiryField = (dueMs: number | undefined): string =>
+  dueMs === undefined ? '' : `,"expiresAt":"${new Date(dueMs).toISOString()}"`;
+
+function sharesField(capsule: Capsule): string {
+  if (capsule.kind !== 'counter') return '';
+  const shares = [...capsule.shares].map(([writer, { up, down }]) => ({
+    writer,
+    amount: up - down,
+  }));
+  return `,"shares":${JSON.stringify(shares)}`;
+}
+
+/** Values are spliced in as the text they are stored as. */
+function detailText(key: Key, capsule: Capsule, value: string): readonly string[] {
+  const siblings = siblingsOf(capsule).flatMap((write, index) => [
+    `${index === 0 ? '' : ','}{"value":`,
+    write.value ?? 'null',
+    `,"writer":${JSON.stringify(write.writer)},"timestamp":${write.timestamp}`,
+    `${expiryField(write.expiresAtMs)}}`,
+  ]);
+  return [
+    `{"key":${JSON.stringify(key)},"value":`,
+    value,
+    ',"siblings":[',
+    ...siblings,
+    `],"version":${JSON.stringify(toVersionVector(versionOf(capsule)))},` +
+      `"dependencies":${JSON.stringify(toVersionVectors(dependenciesOf(capsule)))},` +
+      `"etag":"${etagOf(capsule)}","kind":"${capsule.kind}"${sharesField(capsule)}${expiryField(valueExpiryMs(capsule))}}`,
+  ];
+}
+
+export const missingKey = (key: Key): HttpAnswer =>
+  refuse(problemFor('key-not-found', `The key ${JSON.stringify(key)} has no value.`, { key }));
+
+const getKey = (
+  { gateway }: Cluster,
+  key: Key,
+  replica?: 'any',
+): Promise<Result<Capsule | undefined>> =>
+  gateway.get(key, replica).then(succeed, (error: unknown) => fail(failureOfRefusal(error)));
+
+/** The tag follows the value. A browser's cache would show an outdated `version` and `dependencies`. */
+const NOT_CACHED = { 'cache-control': 'no-store' };
+
+async function readKey({ cluster }: ServerContext, key: Key, replica?: 'any'): Promise<HttpAnswer> {
+  const found = await getKey(cluster, key, replica);
+  if (!found.ok) return refuseFailure(found.failure);
+  const capsule = found.value;
+  const text = capsule && (await valueInSlices(capsule));
+  return capsule === undefined || text === undefined
+    ? missingKey(key)
+    : jsonText(200, detailText(key, capsule, text), {
+        ...etagHeader(etagOf(capsule)),
+        ...NOT_CACHED,
+      });
+}
+
+/** With an `Idempotency-Key` the write happens once, and retries get the same answer. */
+async function writeKey(
+  context: ServerContext,
+  input: EndpointInput,
+  { method, key, value, ttlMs }: KeyWrite & { readonly method: 'PUT' | 'DELETE' },
+): Promise<HttpAnswer> {
+  const identity = requestIdentityOf(input, `${method} /api/v1/keys/${key}`);
+  if (!identity.ok) return refuseFailure(identity.failure);
+  const done = await context.cluster.gateway.write(
+    { key, value, ttlMs, precondition: preconditionOf(input) },
+    identity.value,
+  );
+  if (!done.ok && done.failure.type === 'version-conflict') {
+    return conflictAnswer(input, done.failure, await readKey(context, key));
+  }
+  return answerResult(done, ({ version, etag, isReplayed }) =>
+    jsonText(200, JSON.stringify({ key, version, etag }), {
+      ...etagHeader(etag),
+      ...(isReplayed ? IDEMPOTENT_REPLAYED : {}),
+    }),
+  );
+}
+
+export function checkKey(key: Key): HttpAnswer | undefined {
+  if (isKey(key)) return undefined;
+  const message = `A key has 1 to ${KEY_LENGTH_MAX} well-formed characters, this one has ${key.length}.`;
+  const errors = [{ field: '/key', message }];
+  return refuse(problemFor('invalid-request', `${message} Use a shorter one.`, { errors }));
+}
+
+const summaryOf = ([key, capsule]: readonly [Key, Capsule]) => ({
+  key,
+  version: toVersionVector(versionOf(capsule)),
+  kind: capsule.kind,
+  etag: etagOf(capsule),
+  bytes: encodedBytes(capsule),
+  siblings: siblingCountOf(capsule),
+  preview: valuePreviewOf(capsule),
+  ...expiryFactsOf(capsule),
+});
+type KeySummary = ReturnType<typeof summaryOf>;
+
+function listRoute({ cluster, nowMs }: ServerContext): Endpoint {
+  return queryEndpoint({
+    method: 'GET',
+    path: '/api/v1/keys',
+    on: 'any',
+    tag,
+    summary: 'Keys with a prefix, in order, in pages',
+    description:
+      '`contains` keeps those whose name has this in it, in any case; such a page may end early.',
+    query: listQuery,
+    hasFilters: true,
+    isCompressed: true,
+    answers: { 200: { description: 'One page.', schema: keyList } },
+    problems: ['unavailable'],
+    handle: async (_input, { prefix, contains, cursor, limit }) => {
+      const keys: KeySummary[] = [];
+      const isSought = containing(contains);
+      const untilMs = contains === '' ? Infinity : nowMs() + SEARCH_MS_MAX;
+      let after = cursor === undefined ? undefined : keyOf(cursor);
+      do {
+        const { entries, complete } = await cluster.gateway.scan({
+          prefix,
+          after,
+          limit: contains === '' ? limit - keys.length : KEY_PAGE_SIZE_MAX,
+        });
+        const matching = entries.filter(([key]) => isSought(key));
+        const taken = matching.slice(0, limit - keys.length);
+        keys.push(...(await mapInSlices(turns, taken, summaryOf)));
+        if (taken.length < matching.length) after = taken.at(-1)?.[0];
+        else after = complete ? undefined : entries.at(-1)?.[0];
+      } while (after !== undefined && keys.length < limit && nowMs() < untilMs);
+      return json(200, { keys, cursor: after === undefined ? undefined : cursorOf(after) });
+    },
+  });
+}
+
+const HISTORY_SUFFIX = '/history';
+
+/** Keys may contain slashes, so one route serves both `{key}` and `{key}/history`. */
+function readRoutes(context: ServerContext): readonly Endpoint[] {
+  const { cluster } = context;
+  const value = queryEndpoint({
+    method: 'GET',
+    path,
+    on: 'any',
+    needsController: (request) => request.path.endsWith(HISTORY_SUFFIX),
+    tag,
+    summary: 'The value of a key, its siblings and its version',
+    headers: [revalidationHeader],
+    query: readQuery,
+    answers: { 200: { description: 'The key.', schema: keyDetail }, ...NOT_MODIFIED },
+    problems: ['key-not-found', 'unavailable'],
+    handle: ({ param }, { replica }) =>
+      checkKey(param('key')) ?? readKey(context, param('key'), replica),
+  });
+  const versions = queryEndpoint({
+    method: 'GET',
+    path: `${path}${HISTORY_SUFFIX}`,
+    isRouted: false,
+    tag,
+    summary: 'The versions of a key, newest first, with their writers and reads',
+    description:
+      'Where a key that ends in `/history` is stored, this address reads it unless `limit` is given.',
+    query: pageQuery,
+    answers: { 200: { description: 'One page.', schema: keyHistory } },
+    problems: ['key-not-found', 'unavailable'],
+    handle: async ({ param }, page) => {
+      const key = param('key').slice(0, -HISTORY_SUFFIX.length);
+      const refused = checkKey(key);
+      if (refused !== undefined) return refused;
+      const found = await getKey(cluster, key);
+      if (!found.ok) return refuseFailure(found.failure);
+      const capsule = found.value;
+      const history = await historyOfKey(context, key, capsule, page);
+      const isUnknown =
+        history.versions.length === 0 && (page.cursor ?? history.cursor) === undefined;
+      return isUnknown ? missingKey(key) : json(200, history);
+    },
+  });
+  const run: Endpoint['run'] = async (request) => {
+    const [address = '', query] = request.url.split('?');
+    if (!/^\/api\/v1(?:\/spaces\/[^/]+)?\/keys\/.+\/history$/u.test(address))
+      return value.run(request);
+    const parameters = new URLSearchParams(query);
+    if (parameters.has('limit') || parameters.has('cursor')) return versions.run(request);
+    const stored = await value.run(request);
+    if (stored.kind !== 'problem') return stored;
+    const found = await versions.run(request);
+    return found.kind === 'problem' ? stored : found;
+  };
+  return [{ ...value, run }, versions, withKeyInQuery(value), withKeyInQuery(versions)];
+}
+
+function putRoute(context: ServerContext): Endpoint {
+  return bodyEndpoint({
+    method: 'PUT',
+    path,
+    on: 'any',
+    tag,
+    summary: 'Write a key',
+    description:
+      'When it answers, the value is durable. With `ttlMs` this version is deleted after so many ' +
+      `milliseconds; a newer one stays. ${ONCE}`,
+    headers: [idempotencyHeader, ...preconditionHeaders],
+    body: keyBody,
+    valuePath: ['value'],
+    ignoredFields: ['siblings', 'dependencies'],
+    answers: { 200: { description: 'The version after the write.', schema: keyWritten } },
+    problems: [
+      'lattice-mismatch',
+      'value-too-large',
+      'version-conflict',
+      ...ONCE_PROBLEMS,
+      'unavailable',
+    ],
+    handle: (input, body) => {
+      const key = input.param('key');
+      const refused = checkKey(key);
+      if (refused !== undefined) return refused;
+      const { value, ttlMs } = body;
+      if (value === undefined) {
+        const message = 'expected {"value": …}, got no value. Use DELETE to delete a key.';
+        const errors = [{ field: '/value', message }];
+        return refuse(problemFor('invalid-request', `value: ${message}`, { errors }));
+      }
+      const tooEarly =
+        ttlMs === undefined ? ttlMs : refusalDuringUpgrade(context.cluster, 'ttlMs', 19);
+      if (tooEarly !== undefined) return refuseFailure(tooEarly);
+      const text = typeof value === 'string' ? value : JSON.stringify(value);
+      return writeKey(context, input, { method: 'PUT', key, value: text, ttlMs });
+    },
+  });
+}
+
+export function keyRoutes(context: ServerContext): readonly Endpoint[] {
+  const writes = [
+    putRoute(context),
+    endpoint({
+      method: 'DELETE',
+      path,
+      on: 'any',
+      tag,
+      summary: 'Delete a key',
+      description: `Writes a tombstone, ordered like any other write. ${ONCE}`,
+      headers: [idempotencyHeader, ...preconditionHeaders],
+      answers: { 200: { description: 'The version after the delete.', schema: keyWritten } },
+      problems: ['version-conflict', ...ONCE_PROBLEMS, 'unavailable'],
+      handle: (input) => {
+        const key = input.param('key');
+        return checkKey(key) ?? writeKey(context, input, { method: 'DELETE', key, value: null });
+      },
+    }),
+  ];
+  return [listRoute(context), ...readRoutes(context), ...writes, ...writes.map(withKeyInQuery)];
+}

@@ -1,0 +1,127 @@
+/**
+ * A run as the API shows it. Values are spliced in as the JSON text they came as.
+ */
+import { type EventKind, type RunMarks, VALUE_PREVIEW_LENGTH_MAX } from '@stormglass/contract';
+import {
+  beginningOf,
+  hasRunEnded,
+  type Catalog,
+  type Program,
+  resultsBeside,
+  type RunRecord,
+} from '@stormglass/control';
+import { totalLength } from '@stormglass/core';
+import { problemOf } from '../../http/problem-document.ts';
+
+/** The field `dag` or `function`, with the current name. */
+export const targetField = (
+  catalog: Catalog,
+  program: Program,
+): { readonly dag?: string; readonly function?: string } => ({
+  [program.kind]: (catalog.of(program.kind).newest(program) ?? program).name,
+});
+
+/** The fields that status and trace begin with. */
+export function headOf(catalog: Catalog, run: RunRecord): object {
+  const { id, program, trigger, startedBy, status, consistency, retry } = run;
+  return {
+    invocation: id,
+    ...targetField(catalog, program),
+    trigger,
+    startedBy,
+    isDraft: run.draft && true,
+    isDryRun: run.isDryRun,
+    status,
+    waits: run.waits,
+    retry: retry && { at: new Date(retry.atMs).toISOString(), error: problemOf(retry.failure) },
+    consistency,
+    dagVersion: program.kind === 'dag' ? program.version : undefined,
+    functionVersions: versionsOf(program.functions),
+    subDagVersions: program.subDags.length > 0 ? versionsOf(program.subDags) : undefined,
+  };
+}
+
+const versionsOf = (references: Program['functions']): Record<string, number> =>
+  Object.fromEntries(references.map(({ name, version }) => [name, version]));
+
+async function sinceThen(catalog: Catalog, { program, draft }: RunRecord): Promise<object> {
+  if (draft !== undefined && program.version === 0) return {};
+  const newest = catalog.of(program.kind).newest(program);
+  if (newest === undefined) return { behind: 0, deleted: true };
+  return {
+    behind: await catalog.changesSince(program.kind, program),
+    ranAs: newest.name === program.name ? undefined : program.name,
+  };
+}
+
+/**
+ * A run's status as JSON text in pieces.
+ * @param lengthMax arguments and results with more characters are shown as a preview
+ */
+export async function statusText(
+  catalog: Catalog,
+  run: RunRecord,
+  lengthMax = Infinity,
+  marks?: RunMarks,
+): Promise<readonly string[]> {
+  const hasEnded = hasRunEnded(run);
+  const head = JSON.stringify({
+    ...headOf(catalog, run),
+    ...(await sinceThen(catalog, run)),
+    startedAt: new Date(run.startedAtMs).toISOString(),
+    durationMs: hasEnded ? run.durationUs / 1_000 : undefined,
+    attempts: run.attempts,
+    workers: hasEnded ? run.workers : undefined,
+    pinned: run.isPinned === true,
+    marks,
+    session: run.session === '' ? undefined : run.session,
+  });
+  const field = (name: string, previewName: string, pieces: readonly string[]): string[] => {
+    const length = totalLength(pieces);
+    if (length === 0) return [];
+    if (length <= lengthMax || name === 'error') return [`,"${name}":`, ...pieces];
+    const preview = beginningOf(pieces, VALUE_PREVIEW_LENGTH_MAX).toWellFormed();
+    return [`,"${previewName}":${JSON.stringify(preview)}`];
+  };
+  const input = field('arguments', 'argumentsPreview', [run.arguments]);
+  const output = field(run.outputField, 'resultPreview', run.output);
+  const results = totalLength(run.output) <= lengthMax ? resultsBeside(run) : [];
+  const draft = run.draft && lengthMax === Infinity ? [',"draft":', run.draft.sent] : [];
+  return [head.slice(0, -1), ...draft, ...input, ...output, ...results, '}'];
+}
+
+const UNTRACED = 'It ran with "trace": "off".';
+const NONE_LEFT = 'The server no longer has the events of this run.';
+const FIRST_GONE = 'The server no longer has the first events of this run.';
+const ON_THEIR_WAY = 'The last events are still on their way. Ask again in a moment.';
+const CUT_OFF = 'The server ended before it had written the last events of this run.';
+const LEFT_OUT =
+  'Some events were left out, because more happened at once than the server could write down.';
+
+export interface TraceFacts {
+  /** The kinds of the available events, in order. */
+  readonly kinds: readonly EventKind[];
+  readonly nodes: number;
+  readonly isOfThisStart: boolean;
+}
+
+/** Explains an incomplete trace: an empty one must not look like a run in which nothing happened. */
+export function missingOfTrace(
+  run: RunRecord,
+  { kinds, nodes, isOfThisStart }: TraceFacts,
+): string | undefined {
+  const { isTraced, status, attempts } = run;
+  if (!isTraced) return UNTRACED;
+  if (attempts === 0) return 'It ended before anything ran.';
+  if (kinds.length === 0)
+    return status === 'running' || (status === 'suspended' && run.waits?.length === 0)
+      ? undefined
+      : NONE_LEFT;
+  if (kinds[0] !== 'invocation.started') return FIRST_GONE;
+  if (hasRunEnded(run) && !kinds.includes('invocation.finished'))
+    return isOfThisStart ? ON_THEIR_WAY : CUT_OFF;
+  const ends = kinds.filter(
+    (kind) => kind === 'function.finished' || kind === 'function.skipped',
+  ).length;
+  return status === 'succeeded' && ends < nodes ? LEFT_OUT : undefined;
+}

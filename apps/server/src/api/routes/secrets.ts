@@ -1,0 +1,146 @@
+/**
+ * `/api/v1/outbound-hosts` and `/api/v1/secrets`: where functions may send requests, and with what.
+ */
+import {
+  outboundHostList,
+  outboundHostsBody,
+  secretBody,
+  secretDetail,
+  secretList,
+} from '@stormglass/contract';
+import { invalidName, shown } from '@stormglass/control';
+import { NAME_PATTERN } from '@stormglass/core';
+import {
+  answerResult,
+  type HttpAnswer,
+  json,
+  NO_CONTENT,
+  refuse,
+  refuseFailure,
+} from '../../http/answer.ts';
+import { bodyEndpoint, endpoint, type Endpoint } from '../../http/endpoint.ts';
+import { problemFor } from '../../http/problem-document.ts';
+import { normalEntry } from '../../adapters/outbound/host-pattern.ts';
+import { canBeFound } from '../../adapters/outbound/redaction.ts';
+import { secretNotFound } from '../../adapters/outbound/secrets.ts';
+import type { ServerContext } from './server-context.ts';
+
+const tag = 'Outbound hosts and secrets';
+const HOSTS_PATH = '/api/v1/outbound-hosts';
+const SECRET_PATH = '/api/v1/secrets/{name}';
+const A_HOST =
+  'expected a host such as api.pay.example, *.chat.example or 127.0.0.1:8080, without scheme and path';
+
+const refuseField = (field: string, message: string): HttpAnswer =>
+  refuse(
+    problemFor('invalid-request', `${field}: ${message}. Correct it and send the request again.`, {
+      errors: [{ field: `/${field}`, message }],
+    }),
+  );
+
+/** @param isQuoted whether the refusal may repeat the entry, which beside a secret may be its value */
+function withHosts(
+  given: readonly string[],
+  { isQuoted }: { readonly isQuoted: boolean },
+  then: (hosts: readonly string[]) => Promise<HttpAnswer>,
+): HttpAnswer | Promise<HttpAnswer> {
+  const hosts = given.map(normalEntry);
+  const wrong = hosts.indexOf(undefined);
+  if (wrong === -1) return then([...new Set(hosts)].filter((host) => host !== undefined));
+  return refuseField(`hosts/${wrong}`, isQuoted ? `${A_HOST}, got ${shown(given[wrong])}` : A_HOST);
+}
+
+export const outboundHostRoutes = ({ outboundHosts }: ServerContext): readonly Endpoint[] => [
+  endpoint({
+    method: 'GET',
+    path: HOSTS_PATH,
+    tag,
+    summary: 'List the hosts that functions may call',
+    description: 'Every space but `main` may also call the hosts of `class`.',
+    answers: { 200: { description: "The space's own hosts.", schema: outboundHostList } },
+    problems: [],
+    handle: () => json(200, { hosts: outboundHosts.all() }),
+  }),
+  bodyEndpoint({
+    method: 'PUT',
+    path: HOSTS_PATH,
+    needs: 'owner',
+    action: 'Changing the outbound hosts',
+    tag,
+    summary: 'Replace the hosts that functions may call',
+    description: 'A loopback, private or link-local address counts only if it is listed itself.',
+    body: outboundHostsBody,
+    answers: {
+      200: { description: 'The list, as URLs spell its hosts.', schema: outboundHostList },
+    },
+    problems: [],
+    handle: (_input, body) =>
+      withHosts(body.hosts, { isQuoted: true }, async (hosts) =>
+        answerResult(await outboundHosts.replace(hosts), () => json(200, { hosts })),
+      ),
+  }),
+];
+
+const putSecret = ({ secrets }: ServerContext): Endpoint =>
+  bodyEndpoint({
+    method: 'PUT',
+    path: SECRET_PATH,
+    tag,
+    summary: 'Store or replace a secret',
+    description:
+      'The value is encrypted, and no operation returns it. With `readable`, functions get it.',
+    body: secretBody,
+    hasSecretBody: true,
+    answers: {
+      201: { description: 'New.', schema: secretDetail },
+      200: { description: 'Replaced.', schema: secretDetail },
+    },
+    problems: ['invalid-name'],
+    handle: ({ param }, { value, hosts: given, readable = false }) => {
+      const name = param('name');
+      if (!NAME_PATTERN.test(name)) return refuseFailure(invalidName(name));
+      if (value.trim() === '') return refuseField('value', 'expected more than white space');
+      if (!value.isWellFormed()) return refuseField('value', 'has half of a surrogate pair');
+      if (!canBeFound(value)) return refuseField('value', 'has too many backslashes in a row');
+      return withHosts(given, { isQuoted: false }, async (hosts) =>
+        answerResult(await secrets.put(name, value, hosts, readable), ({ isNew }) =>
+          json(isNew ? 201 : 200, { name, hosts, ...(readable && { readable }) }),
+        ),
+      );
+    },
+  });
+
+export const secretRoutes = (context: ServerContext): readonly Endpoint[] => [
+  putSecret(context),
+  endpoint({
+    method: 'GET',
+    path: '/api/v1/secrets',
+    tag,
+    summary: 'List the secrets',
+    answers: { 200: { description: 'By name, without their values.', schema: secretList } },
+    problems: [],
+    handle: () => json(200, { secrets: context.secrets.all() }),
+  }),
+  endpoint({
+    method: 'GET',
+    path: SECRET_PATH,
+    tag,
+    summary: "Get a secret's hosts",
+    answers: { 200: { description: 'Without its value.', schema: secretDetail } },
+    problems: ['secret-not-found'],
+    handle: ({ param }) => {
+      const secret = context.secrets.get(param('name'));
+      return secret ? json(200, secret) : refuseFailure(secretNotFound(param('name')));
+    },
+  }),
+  endpoint({
+    method: 'DELETE',
+    path: SECRET_PATH,
+    tag,
+    summary: 'Delete a secret',
+    answers: { 204: { description: 'No machine uses it any more.' } },
+    problems: ['secret-not-found'],
+    handle: async ({ param }) =>
+      answerResult(await context.secrets.delete(param('name')), () => NO_CONTENT),
+  }),
+];

@@ -1,0 +1,23 @@
+/**
+ * The services that routes use: those of the whole server, and those of one space.
+ */
+import type { SignIns } from '../../class/access/sign-ins.ts';
+import type { ClassHooks } from '../../class/classroom/class-hooks.ts';
+import type { LessonStore } from '../../class/lessons/lesson-store.ts';
+import type { Solutions } from '../../class/lessons/solutions.ts';
+import type { Metrics } from '../../adapters/metrics/metrics.ts';
+import type { ServerSpaces } from '../../spaces/server-spaces.ts';
+import type { SpaceServices } from '../../spaces/space-services.ts';
+
+export interface ServerContext extends SpaceServices {
+  readonly metrics: Metrics;
+  /** Milliseconds since 1970. */
+  readonly nowMs: () => number;
+  readonly spaces: ServerSpaces;
+  readonly signIns: SignIns;
+  readonly classHooks: ClassHooks;
+  readonly lessons: LessonStore;
+  readonly solutions: Solutions;
+  /** Calls `wake` after the delay. Returns a function that cancels the timer. */
+  readonly after: (delayMs: number, wake: () => void) => () => void;
+}

@@ -1,0 +1,79 @@
+/**
+ * `/api/v1/sign-in`: a cookie for a secret, because a page cannot put a header on a WebSocket.
+ */
+import {
+  personDetail,
+  signInBody,
+  signInOptions,
+  signInPreview,
+  signInPreviewBody,
+} from '@stormglass/contract';
+import { cookieHeader } from '../../class/access/sign-in-cookie.ts';
+import { detailOf } from '../../class/access/sign-ins.ts';
+import type { Classroom } from '../../class/classroom/classroom.ts';
+import { privateJson, refuse } from '../../http/answer.ts';
+import { bodyEndpoint, endpoint, type Endpoint } from '../../http/endpoint.ts';
+
+const path = '/api/v1/sign-in';
+const common = { path, tag: 'Signing in', needs: 'nothing' } as const;
+const problems = ['wrong-secret', 'class-full', 'invitation-over', 'too-many-tries'] as const;
+
+export function signInRoutes({
+  admission,
+  invitations,
+  isStartedForClass,
+  reachability,
+  signIns,
+}: Classroom): readonly Endpoint[] {
+  return [
+    bodyEndpoint({
+      ...common,
+      method: 'POST',
+      summary: 'Sign in with a code, a link or the token',
+      description:
+        'Sets a cookie that HTTP and WebSocket accept until `until`. A server without a token sets none.',
+      body: signInBody,
+      answers: { 201: { description: 'Signed in.', schema: personDetail } },
+      problems,
+      handle: async ({ headers }, { name, ...credentials }) => {
+        reachability.noteForwarded(headers);
+        const decision = admission.decide(credentials, headers);
+        if (decision.kind === 'refused') return refuse(decision.problem);
+        const { person, cookie } = await admission.admit(decision, name);
+        const setCookie =
+          cookie === undefined
+            ? {}
+            : cookieHeader(headers, cookie, signIns.cookieLifetimeMs(person));
+        return privateJson(201, detailOf(person), setCookie);
+      },
+    }),
+    endpoint({
+      ...common,
+      method: 'GET',
+      summary: 'Whether to ask for a code',
+      answers: { 200: { description: 'Whether an invitation is open.', schema: signInOptions } },
+      problems: [],
+      handle: () =>
+        privateJson(200, {
+          hasInvitations: invitations.open().length > 0,
+          ...(isStartedForClass && { isStartedForClass }),
+        }),
+    }),
+    bodyEndpoint({
+      ...common,
+      method: 'POST',
+      path: `${path}/preview`,
+      summary: 'See what a secret admits to',
+      description: 'Takes no place and uses up no link. A wrong secret counts as a wrong try.',
+      body: signInPreviewBody,
+      answers: { 200: { description: 'The class.', schema: signInPreview } },
+      problems,
+      handle: ({ headers }, credentials) => {
+        const decision = admission.decide(credentials, headers);
+        return decision.kind === 'refused'
+          ? refuse(decision.problem)
+          : privateJson(200, admission.preview(decision));
+      },
+    }),
+  ];
+}

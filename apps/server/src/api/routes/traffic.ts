@@ -1,0 +1,64 @@
+/**
+ * `GET /api/v1/dags/{name}/traffic` and `GET /api/v1/traffic`: the figures of recent runs.
+ */
+import {
+  dagTraffic,
+  TRAFFIC_SECONDS_DEFAULT,
+  TRAFFIC_SECONDS_MAX,
+  trafficOverview,
+} from '@stormglass/contract';
+import * as z from 'zod';
+import { json, refuseFailure } from '../../http/answer.ts';
+import { type Endpoint, queryEndpoint } from '../../http/endpoint.ts';
+import type { ServerContext } from './server-context.ts';
+
+const trafficQuery = z.object({
+  seconds: z.coerce
+    .number()
+    .int()
+    .min(1)
+    .max(TRAFFIC_SECONDS_MAX)
+    .default(TRAFFIC_SECONDS_DEFAULT)
+    .describe('The length of the window. Its last second is the running one.'),
+});
+
+export const trafficRoute = ({ traffic }: ServerContext): Endpoint =>
+  queryEndpoint({
+    method: 'GET',
+    path: '/api/v1/dags/{name}/traffic',
+    tag: 'DAGs',
+    summary: 'Count the recent runs of a DAG, by second, node, edge and key',
+    description:
+      '`runs`, `failed` and `p95Ms` count every run. The other figures need traces, and above 200 runs ' +
+      'a second they are estimated from the `judged` runs.',
+    query: trafficQuery,
+    isCompressed: true,
+    answers: { 200: { description: 'The figures.', schema: dagTraffic } },
+    problems: ['dag-not-found', 'unavailable'],
+    handle: async ({ param }, { seconds }) => {
+      const read = await traffic.read(param('name'), seconds, 'request');
+      return read.ok ? json(200, read.value) : refuseFailure(read.failure);
+    },
+  });
+
+export const trafficOverviewRoute = ({ traffic, triggers }: ServerContext): Endpoint =>
+  queryEndpoint({
+    method: 'GET',
+    path: '/api/v1/traffic',
+    tag: 'Invocations',
+    summary: 'Count the recent runs of every DAG, function and trigger',
+    description:
+      'The window has up to 30 equal intervals, of which the last is the running one. `runs`, `failed` ' +
+      'and `p95Ms` count every run. The other figures are estimated from the `judged` runs.',
+    query: trafficQuery,
+    isCompressed: true,
+    answers: { 200: { description: 'The figures.', schema: trafficOverview } },
+    problems: ['unavailable'],
+    handle: async (_request, { seconds }) => {
+      const read = await traffic.overview(
+        seconds,
+        triggers.all().map(({ name }) => name),
+      );
+      return read.ok ? json(200, read.value) : refuseFailure(read.failure);
+    },
+  });

@@ -1,0 +1,139 @@
+/**
+ * `/api/v1/triggers`: HTTP endpoints and schedules.
+ */
+import { triggerBody, triggerDetail, triggerList } from '@stormglass/contract';
+import { isRecord, mapInSlices, type Trigger, triggerNotFound } from '@stormglass/control';
+import type { Failure } from '@stormglass/core';
+import { turns } from '@stormglass/node';
+import { type HttpAnswer, jsonWithList, NO_CONTENT, refuseFailure } from '../../http/answer.ts';
+import { bodyEndpoint, endpoint, type Endpoint, type EndpointInput } from '../../http/endpoint.ts';
+import { etagHeader } from '../../http/entity-tags.ts';
+import {
+  conflictAnswer,
+  NOT_MODIFIED,
+  preconditionHeaders,
+  preconditionOf,
+  revalidationHeader,
+  tagged,
+} from '../../http/preconditions.ts';
+import { contractHeader, readableRows } from '../../http/released-clients.ts';
+import type { ServerContext } from './server-context.ts';
+
+const tag = 'Triggers';
+const path = '/api/v1/triggers/{name}';
+
+const detailOf = (
+  { triggers, endpoints }: ServerContext,
+  trigger: Trigger,
+  headers: EndpointInput['headers'],
+) => triggers.detailOf(trigger, () => endpoints.urlOf(headers));
+
+function read(context: ServerContext, { param, headers }: EndpointInput): HttpAnswer {
+  const trigger = context.triggers.get(param('name'));
+  if (trigger === undefined) return refuseFailure(triggerNotFound(param('name')));
+  const detail = detailOf(context, trigger, headers);
+  return {
+    kind: 'json',
+    status: 200,
+    text: JSON.stringify(detail),
+    // `url` and `nextRunAt` change under one tag.
+    headers: { ...etagHeader(detail.etag), 'cache-control': 'no-store' },
+  };
+}
+
+const refuseWrite = (context: ServerContext, input: EndpointInput, failure: Failure): HttpAnswer =>
+  failure.type === 'version-conflict'
+    ? conflictAnswer(input, failure, read(context, input))
+    : refuseFailure(failure);
+
+/** From the raw body, where each value is JSON text, because a schema drops an entry called `__proto__`. */
+function argumentsIn(rawBody: unknown): Record<string, unknown> | undefined {
+  const args = isRecord(rawBody) ? rawBody['arguments'] : undefined;
+  if (!isRecord(args)) return undefined;
+  return Object.fromEntries(
+    Object.entries(args).map(([name, value]): [string, unknown] => [
+      name,
+      typeof value === 'string' ? JSON.parse(value) : value,
+    ]),
+  );
+}
+
+const putTrigger = (context: ServerContext): Endpoint =>
+  bodyEndpoint({
+    method: 'PUT',
+    path,
+    tag,
+    summary: 'Create or replace a trigger',
+    description:
+      'It runs a `function` or a `dag`, when a request reaches its `http` endpoint, on a `schedule`, or ' +
+      'when a `key` with its prefix changes. The first endpoint opens `ENDPOINTS_PORT`.',
+    headers: preconditionHeaders,
+    body: triggerBody,
+    valuePath: ['arguments', '*'],
+    answers: {
+      201: { description: 'New.', schema: triggerDetail },
+      200: { description: 'Replaced.', schema: triggerDetail },
+    },
+    problems: [
+      'invalid-name',
+      'unknown-function',
+      'unknown-dag',
+      'unknown-node',
+      'unknown-parameter',
+      'parameter-bound-twice',
+      'route-taken',
+      'version-conflict',
+      'unavailable',
+    ],
+    handle: async (input, body) => {
+      const named = { ...body, name: input.param('name'), arguments: argumentsIn(input.rawBody) };
+      const saved = await context.triggers.put(named, preconditionOf(input));
+      if (!saved.ok) return refuseWrite(context, input, saved.failure);
+      const { trigger, created } = saved.value;
+      return tagged(created ? 201 : 200, detailOf(context, trigger, input.headers));
+    },
+  });
+
+export const triggerRoutes = (context: ServerContext): readonly Endpoint[] => [
+  putTrigger(context),
+  endpoint({
+    method: 'GET',
+    path: '/api/v1/triggers',
+    tag,
+    summary: 'List the triggers',
+    headers: [contractHeader],
+    isCompressed: true,
+    answers: { 200: { description: 'All of them, by name.', schema: triggerList } },
+    problems: [],
+    handle: async ({ headers }) => {
+      const details = await mapInSlices(turns, context.triggers.all(), (one) =>
+        detailOf(context, one, headers),
+      );
+      return jsonWithList(200, {}, 'triggers', readableRows(headers, details));
+    },
+  }),
+  endpoint({
+    method: 'GET',
+    path,
+    tag,
+    summary: 'One trigger',
+    headers: [revalidationHeader],
+    answers: { 200: { description: 'With `ETag`.', schema: triggerDetail }, ...NOT_MODIFIED },
+    problems: ['trigger-not-found'],
+    handle: (input) => read(context, input),
+  }),
+  endpoint({
+    method: 'DELETE',
+    path,
+    tag,
+    summary: 'Delete a trigger',
+    description: 'Its runs stay in the history.',
+    headers: preconditionHeaders,
+    answers: { 204: { description: 'Deleted.' } },
+    problems: ['trigger-not-found', 'version-conflict'],
+    handle: async (input) => {
+      const removed = await context.triggers.remove(input.param('name'), preconditionOf(input));
+      return removed.ok ? NO_CONTENT : refuseWrite(context, input, removed.failure);
+    },
+  }),
+];

@@ -1,0 +1,145 @@
+// Accepted and scheduled runs under faults of the platform, on timers that the test ends.
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { makeTestApp } from '../../testkit/test-app.ts';
+import { startTestCluster } from '../../testkit/test-cluster.ts';
+import { COUNT_ONCE_OPEN, loseAllAttempts } from '../../testkit/lost-attempts.ts';
+
+const DAY_MS = 24 * 3_600_000;
+const LATER = { prefer: 'respond-async' };
+
+async function start(definition: object = { source: COUNT_ONCE_OPEN }, restarts?) {
+  const cluster = await startTestCluster({ restarts });
+  const clock = { nowMs: Date.UTC(2030, 0) };
+  const timers = new Map<() => void, number>();
+  const after = (delayMs: number, wake: () => void) => {
+    timers.set(wake, clock.nowMs + delayMs);
+    return () => void timers.delete(wake);
+  };
+  const server = await makeTestApp({ cluster, nowMs: () => clock.nowMs, timers: { after } });
+  onTestFinished(() => server.app.close());
+  const send = async (method, path: string, body?: unknown, headers?) =>
+    (await server.send(method, `/api/v1/${path}`, body, headers)).json();
+  if (restarts === undefined) await send('PUT', 'functions/f', definition);
+  const advance = async (ms: number) => {
+    clock.nowMs += ms;
+    for (const [wake, atMs] of [...timers]) if (atMs <= clock.nowMs && timers.delete(wake)) wake();
+    await new Promise((resolve) => void setImmediate(resolve));
+  };
+  return {
+    ...{ cluster, clock, timers, send, advance },
+    invoke: (headers: object = LATER) => send('POST', 'functions/f/invocations', {}, headers),
+    endOf: (id: string) => send('GET', `invocations/${id}?wait=10000`),
+    open: () => send('PUT', 'keys/open', { value: true }),
+    count: async () => (await send('GET', 'keys/count')).value,
+    /** The attempts' numbers and the ends in the run's trace. */
+    outlineOf: async (id: string) =>
+      (await send('GET', `invocations/${id}/trace`)).events
+        .filter(({ kind }) => kind.startsWith('invocation.'))
+        .map(({ attempt, status }) => attempt ?? status),
+  };
+}
+
+test('a run that has used up its attempts waits, says why, and then takes effect once', async () => {
+  const { cluster, send, advance, invoke, endOf, open, count, outlineOf } = await start();
+  const key = { ...LATER, 'idempotency-key': 'k' };
+  const { invocation: id } = await invoke(key);
+  await loseAllAttempts(cluster);
+  const waiting = { status: 'running', retry: { error: { type: 'unavailable' } } };
+  expect(await send('GET', `invocations/${id}`)).toMatchObject({ ...waiting, attempts: 6 });
+  expect(await send('GET', `invocations/${id}/trace`)).toMatchObject(waiting);
+  expect(await invoke(key)).toEqual({ invocation: id });
+  await open();
+  await advance(500);
+  const ended = await endOf(id);
+  expect(ended).toMatchObject({ status: 'succeeded', attempts: 7 });
+  expect(ended).not.toHaveProperty('retry');
+  expect(await outlineOf(id)).toEqual([1, 2, 3, 4, 5, 6, 7, 'succeeded']);
+  expect(await count()).toBe(1);
+});
+
+test('a run with a caller gets the fault, unless a duplicate was answered with 202', async () => {
+  const { cluster, advance, invoke, endOf, open, count } = await start();
+  const key = { 'idempotency-key': 'k' };
+  const [alone, joined] = [invoke({}), invoke(key)];
+  await expect.poll(() => cluster.client.unansweredInvocations).toBe(2);
+  const { invocation: id } = await invoke({ ...key, ...LATER });
+  await loseAllAttempts(cluster);
+  expect(await alone).toMatchObject({ status: 503, type: 'unavailable' });
+  await open();
+  await advance(500);
+  expect(await endOf(id)).toMatchObject({ status: 'succeeded' });
+  expect(await joined).toMatchObject({ invocation: id });
+  expect(await count()).toBe(1);
+});
+
+test('a cancellation ends the pause and the trace, also if it crosses the fault', async () => {
+  const { cluster, timers, send, advance, invoke, endOf, outlineOf } = await start();
+  await advance(0);
+  const [paused, crossing] = [(await invoke()).invocation, (await invoke()).invocation];
+  // The scheduler ignores the cancellation of a run whose answer is on its way.
+  vi.spyOn(cluster.gateway, 'cancel').mockImplementationOnce(() => void loseAllAttempts(cluster));
+  await send('DELETE', `invocations/${crossing}`);
+  await endOf(crossing);
+  await send('DELETE', `invocations/${paused}`);
+  for (const id of [paused, crossing]) {
+    expect(await endOf(id)).toMatchObject({ status: 'cancelled', attempts: 6 });
+    expect(await outlineOf(id)).toEqual([1, 2, 3, 4, 5, 6, 'cancelled']);
+  }
+  expect(timers.size).toBe(0);
+});
+
+test("the function's own failure ends a run, also after a fault", async () => {
+  const { cluster, send, advance, invoke, endOf } = await start();
+  const { invocation: id } = await invoke();
+  await loseAllAttempts(cluster);
+  await send('PUT', 'functions/f', { source: 'export default () => { throw new Error("no") }' });
+  await advance(500);
+  expect(await endOf(id)).toMatchObject({ attempts: 7, error: { type: 'function-failed' } });
+});
+
+test('pauses grow to five minutes, and end a run when they add up to a week, whatever the clock does', async () => {
+  const definition = { source: 'export default () => 1', needs: ['gpu'] };
+  const { clock, timers, advance, invoke, endOf } = await start(definition);
+  const { invocation: id } = await invoke();
+  await advance(0);
+  const pauses: number[] = [];
+  while (timers.size > 0) {
+    pauses.push(Math.min(...timers.values()) - clock.nowMs);
+    await advance(30 * DAY_MS);
+  }
+  expect(pauses[0]).toBeLessThanOrEqual(500);
+  expect(Math.max(...pauses.slice(0, 20))).toBeLessThanOrEqual(10_000);
+  expect(Math.max(...pauses)).toBeLessThanOrEqual(300_000);
+  expect(pauses.reduce((sum, ms) => sum + ms) / DAY_MS).toBeCloseTo(7, 1);
+  expect(await endOf(id)).toMatchObject({
+    status: 'failed',
+    error: { type: 'no-placement', detail: expect.stringContaining('given up after 7 days') },
+  });
+});
+
+test('a due time that comes while the last run waits runs after that', async () => {
+  const { cluster, send, advance, open, count } = await start();
+  await send('PUT', 'triggers/t', { function: 'f', schedule: { everyMs: 60_000 } });
+  await advance(60_000);
+  await expect.poll(() => cluster.client.unansweredInvocations).toBe(1);
+  await loseAllAttempts(cluster);
+  await advance(60_000);
+  await advance(1_000);
+  await open();
+  await expect.poll(() => advance(1_000).then(count)).toBe(2);
+  expect((await send('GET', 'invocations')).invocations).toHaveLength(2);
+});
+
+test('a run that has committed just before a week of downtime does not run again', async () => {
+  const { cluster, invoke, open } = await start();
+  const { invocation: id } = await invoke();
+  const save = vi.spyOn(cluster.ownStore, 'save').mockReturnValueOnce(new Promise(() => undefined));
+  await open();
+  await vi.waitUntil(() => save.mock.calls.length > 0);
+  const laterMs = performance.timeOrigin + 7 * DAY_MS;
+  const origin = vi.spyOn(performance, 'timeOrigin', 'get').mockReturnValue(laterMs);
+  onTestFinished(() => origin.mockRestore());
+  const { endOf, count } = await start(undefined, cluster);
+  expect(await endOf(id)).toMatchObject({ status: 'succeeded' });
+  expect(await count()).toBe(1);
+});

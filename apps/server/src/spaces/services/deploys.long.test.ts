@@ -1,0 +1,178 @@
+/**
+ * Deploys over HTTP, with real builds and a real load check: what is refused, pruned and rolled back.
+ */
+import { StoreRefusal } from '@stormglass/runtime';
+import { expect, test, vi } from 'vitest';
+import { makeTestApp, type TestApp } from '../../testkit/test-app.ts';
+import { makeTestClass } from '../../testkit/test-class.ts';
+import { startTestCluster } from '../../testkit/test-cluster.ts';
+
+const DEPLOY = { stormglass: 1, deploy: true, onConflict: 'replace', enableTriggers: true };
+const code = (name: string, source: string, more = {}) => ({ name, source, project: {}, ...more });
+const giving = (name: string, value: number) => code(name, `export default () => ${value}`);
+const running = (name: string, callee: object) => ({ name, nodes: [{ id: 'n', ...callee }] });
+const at = (name: string, target: object) => ({
+  name,
+  ...target,
+  http: { method: 'GET', path: '/order' },
+});
+
+function apiOf({ send }: TestApp) {
+  const json = async (...[method, path, body]: Parameters<TestApp['send']>) =>
+    (await send(method, `/api/v1/${path}`, body)).json();
+  return {
+    json,
+    deploy: (bundle: object, query = '') =>
+      json('POST', `bundles${query}`, { ...DEPLOY, ...bundle }),
+    rollBack: (query = '') => json('POST', `bundles/rollback${query}`),
+    state: () => json('GET', 'bundle?data=true'),
+  };
+}
+
+test(
+  'a function that does not load is refused at its place, and nothing is saved',
+  { timeout: 180_000 },
+  async () => {
+    await using app = await makeTestApp();
+    const { json, deploy, state } = apiOf(app);
+    const throwing = 'const a = 1;\nconst b = missing.b;\nexport default () => b';
+    expect(await json('PUT', 'functions/put', { source: throwing })).toMatchObject({ version: 1 });
+    await json('PUT', 'secrets/KEY', {
+      value: '{"id": "hidden-value"}',
+      hosts: [],
+      readable: true,
+    });
+    const before = await state();
+    const env = { KEY: { $secret: 'KEY' } };
+    const reading = code('a', 'JSON.parse(process.env.KEY);\nexport default () => 1', { env });
+    const files = { 'lib.js': 'await 1;\n\nthrow new Error(process.env.KEY)' };
+    const late = code('b', 'import "./lib.js"; export default () => 1', { files, env });
+    const refusal = await deploy({ functions: [reading, late] });
+    expect(refusal).toMatchObject({ status: 400, function: 'b', file: 'lib.js', line: 3 });
+    expect(JSON.stringify(refusal)).not.toContain('hidden-value');
+    expect(await deploy({ functions: [code('a', throwing)] })).toMatchObject({
+      line: 2,
+      column: 11,
+    });
+    expect(await state()).toEqual(before);
+
+    const never = code('never', 'export default () => { throw new Error("called") }');
+    const asks = code('asks', 'await fetch("http://localhost/"); export default () => 1');
+    expect(await deploy({ functions: [never, asks, code('put', throwing)] })).toEqual({
+      created: ['functions/never', 'functions/asks'],
+      updated: [],
+      unchanged: ['functions/put'],
+      partlyLoaded: ['asks'],
+    });
+  },
+);
+
+const FIRST = {
+  functions: [giving('kept', 1), giving('old', 1)],
+  dags: [running('outer', { dag: 'inner' }), running('inner', { function: 'old' })],
+  triggers: [
+    at('order', { dag: 'outer' }),
+    { name: 'night', function: 'kept', schedule: { cron: '@daily' } },
+  ],
+  data: [{ key: 'stays', value: 1 }],
+};
+const SECOND = {
+  functions: [giving('kept', 2), giving('new', 2)],
+  triggers: [at('renamed', { function: 'new' }), FIRST.triggers[1]],
+  prune: true,
+};
+const GONE = ['functions/old', 'dags/inner', 'dags/outer', 'triggers/order'];
+
+test('a prune deletes what the bundle lacks, and a rollback after a restart brings it back', async () => {
+  await using app = await makeTestApp();
+  const first = apiOf(app);
+  await first.deploy({ ...FIRST, deploy: false });
+  await first.json('POST', 'api-keys', { name: 'shop', triggers: ['order'], functions: ['old'] });
+  const before = await first.state();
+  const { triggers, data } = FIRST;
+  expect(
+    await first.deploy({ functions: [giving('kept', 1)], triggers: [triggers[1]] }),
+  ).toMatchObject({ stale: GONE });
+  expect(
+    await first.deploy({ ...FIRST, functions: [giving('kept', 1)], prune: true }),
+  ).toMatchObject({
+    type: 'function-in-use',
+    dag: 'inner',
+  });
+  expect(await first.deploy(SECOND)).toMatchObject({ updated: ['functions/kept'], deleted: GONE });
+  expect(await first.state()).toMatchObject({ dags: [], data, functions: [{}, { name: 'new' }] });
+  expect(await first.deploy(SECOND)).toMatchObject({ created: [], updated: [] });
+
+  await using again = await makeTestApp({
+    cluster: await startTestCluster({ restarts: app.cluster }),
+  });
+  const { json, rollBack, state } = apiOf(again);
+  await json('PUT', 'dags/mine', running('mine', { function: 'new' }));
+  expect(await rollBack()).toMatchObject({ type: 'function-in-use', dag: 'mine' });
+  await again.send('DELETE', '/api/v1/dags/mine');
+  const planned = await rollBack('?dryRun=true');
+  expect(planned).toMatchObject({ deleted: ['functions/new', 'triggers/renamed'] });
+  expect(await rollBack()).toEqual(planned);
+  expect(await state()).toEqual(before);
+  expect(await json('POST', 'dags/outer/invocations', {})).toMatchObject({ result: 1 });
+  expect(Object.values(await json('GET', 'api-keys'))).toMatchObject([
+    [{ triggers: ['order'], functions: ['old'] }],
+  ]);
+  expect(await rollBack()).toMatchObject({ type: 'version-not-found' });
+});
+
+test.each([
+  ['a full disk', 'functions/old'],
+  ['a full disk', 'deploy/0000000001'],
+  ['a crash', 'deploy/0000000001'],
+])('a prune that %s ends at %s is undone', async (fault, step) => {
+  await using app = await makeTestApp();
+  await apiOf(app).deploy({ ...FIRST, deploy: false });
+  const before = await apiOf(app).state();
+  const store = step.startsWith('deploy') ? app.cluster.ownStore : app.cluster.nodeStore;
+  const save = store.save.bind(store);
+  const crashed = Promise.withResolvers<void>();
+  const disk = vi.spyOn(store, 'save').mockImplementation((entries, removed) => {
+    if (!entries.some(({ key }) => key.endsWith(step))) return save(entries, removed);
+    disk.mockRestore();
+    if (fault === 'a full disk')
+      return Promise.reject(new StoreRefusal({ type: 'storage-full', detail: 'No room.' }));
+    crashed.resolve();
+    return Promise.withResolvers<void>().promise;
+  });
+  const pruning = {
+    functions: [FIRST.functions[0]],
+    triggers: [at('renamed', { function: 'kept' })],
+    prune: true,
+  };
+  const answer = await Promise.race([apiOf(app).deploy(pruning), crashed.promise]);
+  expect(answer?.type).toBe(fault === 'a crash' ? undefined : 'storage-full');
+  await using after =
+    fault === 'a crash'
+      ? await makeTestApp({ cluster: await startTestCluster({ restarts: app.cluster }) })
+      : app;
+  expect(await apiOf(after).state()).toEqual(before);
+  expect(await apiOf(after).rollBack()).toMatchObject({ type: 'version-not-found' });
+});
+
+test('a space names the settings that it lowers, and takes the same deploy as unchanged', async () => {
+  await using room = await makeTestClass();
+  const deploy = () =>
+    room.owner.json('POST', '/spaces/class/bundles', {
+      ...DEPLOY,
+      functions: [{ ...giving('f', 1), timeoutMs: 60_000, memoryMb: 128 }],
+      dags: [running('d', { function: 'f', timeoutMs: 5_000 })],
+    });
+  await deploy();
+  expect(await room.owner.json('POST', '/spaces/class/bundles/rollback')).toMatchObject({
+    type: 'version-not-found',
+  });
+  expect(await deploy()).toMatchObject({
+    updated: [],
+    lowered: [
+      { name: 'functions/f', setting: 'timeoutMs', from: 60_000, to: 2_000 },
+      { name: 'functions/f', setting: 'memoryMb', from: 128, to: 32 },
+      { name: 'dags/d', from: 5_000, to: 2_000 },
+    ],
+  });
+});

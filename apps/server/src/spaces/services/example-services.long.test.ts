@@ -1,0 +1,131 @@
+/**
+ * The services in the repository's folder of examples, deployed by the command and called over their port.
+ */
+import { execFile } from 'node:child_process';
+import { createHmac } from 'node:crypto';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
+import { expect, test } from 'vitest';
+import { builderLoaderOf } from '../../adapters/packages/load-builder.ts';
+import { startMockService } from '../../testkit/mock-service.ts';
+import { makeTestApp, type TestApp } from '../../testkit/test-app.ts';
+import { call, postJson } from '../../testkit/test-endpoints.ts';
+import { startTestRegistry } from '../../testkit/test-registry.ts';
+
+const COMMAND = join(import.meta.dirname, '../../../../../tools/launch/package/stormglass.mjs');
+const EXAMPLES = join(import.meta.dirname, '../../../../../examples');
+
+/** Resolves to the address of the endpoints. */
+async function deploy(server: TestApp, folder: string): Promise<string> {
+  const args = [COMMAND, 'deploy', folder, '--url', await server.listen()];
+  const { stdout } = await promisify(execFile)(process.execPath, args);
+  return /http:\/\/[^/]+/u.exec(stdout)![0];
+}
+
+test('the URL shortener escapes, counts every click, and forgets an expired link', async () => {
+  await using server = await makeTestApp();
+  const home = await deploy(server, join(EXAMPLES, 'url-shortener'));
+  const browser = { accept: 'text/html' };
+  const submit = (url: string) =>
+    call(`${home}/links`, { method: 'POST', headers: browser, body: new URLSearchParams({ url }) });
+
+  const refused = await submit('javascript:"><script>');
+  expect([refused.status, refused.text.includes('<script>')]).toEqual([400, false]);
+  const { status, headers } = await submit("https://example.org/?a=1&b='");
+  const stats = headers['location']!;
+  expect(status).toBe(303);
+  const clicks = await Promise.all(
+    Array.from({ length: 20 }, () => call(stats.replace('/links', ''))),
+  );
+  for (const click of clicks)
+    expect(click).toMatchObject({
+      status: 302,
+      headers: { location: 'https://example.org/?a=1&b=%27' },
+    });
+  await expect.poll(async () => (await call(stats)).json).toMatchObject({ clicks: 20 });
+  expect((await call(home, { headers: browser })).text).toMatch(/20 clicks<.*a=1&#38;b/su);
+
+  const made = await call(
+    `${home}/links`,
+    postJson({ url: 'https://example.org', expiresIn: 0.001 }),
+  );
+  const { code, shortUrl } = made.json as { code: string; shortUrl: string };
+  await expect.poll(async () => (await call(shortUrl)).status, { timeout: 20_000 }).toBe(404);
+  await server.send('PUT', `/api/v1/keys/clicks/${code}`, { value: 1 });
+  await server.send('POST', '/api/v1/functions/sweep/invocations', {});
+  expect((await server.send('GET', '/api/v1/keys?prefix=clicks/')).json().keys).toMatchObject([
+    { preview: '20' },
+  ]);
+});
+
+test(
+  'the signed webhook ships a valid order once, with the token',
+  { timeout: 120_000 },
+  async () => {
+    const registry = await startTestRegistry();
+    const { scratch } = registry;
+    registry.publishFolder(dirname(fileURLToPath(import.meta.resolve('zod/package.json'))));
+    const statuses = [503, 201];
+    const warehouse = await startMockService(
+      (_request, response) => void response.writeHead(statuses.shift() ?? 500).end('{"id": "s-1"}'),
+    );
+    const [folder, settings] = [join(scratch, 'webhook'), join(scratch, 'webhook/stormglass.json')];
+    cpSync(join(EXAMPLES, 'signed-webhook'), folder, { recursive: true });
+    writeFileSync(
+      settings,
+      readFileSync(settings, 'utf8').replace('https://warehouse.example', warehouse.url),
+    );
+    await using server = await makeTestApp({
+      loadBuilder: builderLoaderOf({ folder: join(scratch, 'packages'), isOffline: false }),
+    });
+    const hosts = [warehouse.host];
+    await server.send('PUT', '/api/v1/outbound-hosts', { hosts });
+    await server.send('PUT', '/api/v1/secrets/WAREHOUSE_TOKEN', { value: 'the-token', hosts });
+    await server.send('PUT', '/api/v1/secrets/WEBHOOK_KEY', { value: 'the-key', hosts: [] });
+    const home = await deploy(server, folder);
+    const report = (body: object, key = 'the-key') => {
+      const text = JSON.stringify(body, undefined, 1);
+      const signature = `sha256=${createHmac('sha256', key).update(text).digest('hex')}`;
+      return call(`${home}/webhooks/order-paid`, postJson(text, { 'x-signature': signature }));
+    };
+
+    const order = { id: 'o-1', email: 'ada@example.org', items: [{ sku: 'tée', quantity: 2 }] };
+    const shipped = { status: 200, json: { order: 'o-1', shipment: 's-1' } };
+    expect(await report(order, 'a guess')).toMatchObject({ status: 401 });
+    expect(await report({ ...order, email: 'ada' })).toMatchObject({
+      status: 422,
+      json: { issues: [expect.stringMatching(/^email: /u)] },
+    });
+    expect(await report(order)).toMatchObject({ status: 502 });
+    expect(await Promise.all([report(order), report(order)])).toMatchObject([shipped, shipped]);
+    const sent = { url: '/shipments', headers: { authorization: 'Bearer the-token' } };
+    expect(warehouse.received).toMatchObject([sent, sent]);
+  },
+);
+
+test('the order waits for its approval, by command or by link, and a refusal frees its items', async () => {
+  await using server = await makeTestApp();
+  const home = await deploy(server, join(EXAMPLES, 'order-approval'));
+  const url = await server.listen();
+  const run = async (...args: string[]) =>
+    (await promisify(execFile)(process.execPath, [COMMAND, ...args, '--url', url])).stdout.trim();
+  const endOf = async (id: string) =>
+    (await server.send('GET', `/api/v1/invocations/${id}?wait=30000`)).json();
+  const reserved = async () => (await server.send('GET', '/api/v1/keys/reserved/pot')).json().value;
+  const order = { card: 'valid', basket: { samovar: 1, pot: 1 } };
+
+  const approved = await run('invoke', 'order', JSON.stringify({ take: order }));
+  const ordered = await call(`${home}/orders`, postJson(order));
+  const { invocation: refused } = ordered.json as { invocation: string };
+  expect([ordered.status, await reserved()]).toEqual([202, 2]);
+
+  await run('resume', approved, 'approve', '{"ok": true}');
+  await expect(run('resume', approved, 'approve')).rejects.toThrow('already-resumed');
+  const link = /approve at (\S+)/u.exec(await run('logs', refused))![1]!;
+  expect((await call(link, postJson({ ok: false, message: 'Too much.' }))).status).toBe(202);
+  expect(await endOf(refused)).toMatchObject({ result: 'Not sold: Too much.' });
+  expect(await endOf(approved)).toMatchObject({ result: 'Shipped for 505 EUR' });
+  expect(await reserved()).toBe(1);
+});

@@ -1,0 +1,192 @@
+/**
+ * Saving, renaming, bundling and copying DAGs with conditions and sub-DAGs, over HTTP.
+ */
+import { CONTRACT_VERSION } from '@stormglass/contract';
+import { expect, test } from 'vitest';
+import { makeTestApp, type TestApp } from '../../testkit/test-app.ts';
+import { code } from '../../testkit/test-bundle.ts';
+import { startTestCluster } from '../../testkit/test-cluster.ts';
+import { startWithHotel } from '../../testkit/test-hotel.ts';
+
+const inner = { nodes: [{ id: 'add', function: 'add', arguments: { by: 1 } }], edges: [] };
+const middle = { nodes: [{ id: 'one', dag: 'inner' }], edges: [] };
+const outer = {
+  nodes: [
+    { id: 'a', function: 'add', timeoutMs: 50, retry: { maxRetries: 2, when: 'error' } },
+    { id: 'b', dag: 'middle', each: 'x', concurrency: 2, continueOnError: true },
+    { id: 'c', function: 'add', arguments: { by: { $ref: 'k' } }, repeat: { while: 'error' } },
+  ],
+  edges: [
+    { from: 'a', to: 'b', parameter: 'x', when: 'result.ok', value: 'result.list' },
+    { from: 'a', to: 'b', parameter: 'x', when: 'else' },
+    { from: 'b', to: 'c', when: 'error' },
+  ],
+};
+/** The outermost comes first, so an import has to sort them. */
+const BUNDLE = {
+  stormglass: 1,
+  functions: [code('add', '(x, by) => x + by')],
+  dags: Object.entries({ outer, middle, inner }).map(([name, body]) => ({ name, ...body })),
+};
+
+async function start(options?: Parameters<typeof makeTestApp>[0]) {
+  const app = await makeTestApp(options);
+  const call: (...request: Parameters<TestApp['send']>) => Promise<Record<string, never>> = async (
+    method,
+    path,
+    ...rest
+  ) => (await app.send(method, `/api/v1/${path}`, ...rest)).json();
+  return { ...app, call, imported: await call('POST', 'bundles', BUNDLE) };
+}
+
+test('a flow is returned as it was saved, and each mistake gets its problem', async () => {
+  await using server = await start();
+  expect(await server.call('GET', 'dags/outer')).toMatchObject({ ...outer, sinks: ['b', 'c'] });
+  const node = (fields: object) => ({ nodes: [{ id: 'a', function: 'add', ...fields }] });
+  const edge = (fields: object) => ({ ...outer, edges: [{ from: 'a', to: 'c', ...fields }] });
+  const invalid = (text: string) => ({
+    type: 'invalid-request',
+    detail: expect.stringContaining(text),
+  });
+  const twice = { from: 'a', to: 'b', parameter: 'x' };
+  for (const [body, problem] of [
+    [edge({ when: 'result.a =' }), { type: 'invalid-condition', status: 400, edge: 0, at: 9 }],
+    [edge({ value: 'error.name' }), { type: 'invalid-condition', edge: 0, field: 'value' }],
+    [node({ repeat: { while: 'else' } }), { type: 'invalid-condition', node: 'a', at: 0 }],
+    [
+      { ...outer, edges: [twice, twice] },
+      { type: 'parameter-bound-twice', node: 'b' },
+    ],
+    [node({ each: 'y' }), { type: 'unknown-parameter', node: 'a', parameter: 'y' }],
+    [node({ arguments: { y: 1 } }), { type: 'unknown-parameter', parameter: 'y' }],
+    [node({ repeat: { while: 'result', into: 'y' } }), { type: 'unknown-parameter' }],
+    [{ nodes: [{ id: 'a', dag: 'middle', each: 'y' }] }, { type: 'unknown-parameter' }],
+    [{ nodes: [{ id: 'a', dag: 'none' }] }, { type: 'unknown-dag', node: 'a', dag: 'none' }],
+    [edge({ wen: 'error' }), invalid('edges/0/wen: there is no such field')],
+    [node({ arguments: { x: ['\uD800'] } }), invalid('well-formed')],
+    [node({ dag: 'inner' }), invalid('either "function" or "dag"')],
+    [node({ each: 'x', repeat: { while: 'result' } }), invalid('either "each" or "repeat"')],
+    [node({ retry: { maxRetries: 101 } }), invalid('nodes/0/retry/maxRetries')],
+    [node({ arguments: { x: { $ref: 1 } } }), invalid('"$ref" takes a key')],
+    [{ nodes: [{ id: 'a', wait: { timeoutMs: 1 } }] }, invalid('a run cannot wait yet')],
+    [node({ repeat: { while: 'result', waitMs: 1 } }), invalid('a run cannot wait yet')],
+  ] as const) {
+    expect(await server.call('PUT', 'dags/new', body), JSON.stringify(body)).toMatchObject(problem);
+  }
+  expect(
+    await server.call('PUT', 'dags/inner', { nodes: [{ id: 'a', dag: 'outer' }] }),
+  ).toMatchObject({
+    type: 'dag-cycle',
+    cycle: ['inner', 'outer', 'middle'],
+  });
+  expect(await server.call('DELETE', 'dags/inner')).toMatchObject({
+    type: 'dag-in-use',
+    status: 409,
+  });
+  expect(await server.call('GET', 'dags/inner')).toMatchObject({ ...inner, version: 1 });
+  const long = node({ arguments: { x: 'x'.repeat(5_000) } });
+  expect(await server.call('PUT', 'dags/new', long)).toMatchObject(long);
+});
+
+test('sub-DAGs nest 16 deep, also when the innermost grows later', async () => {
+  await using server = await start();
+  const around = (dag: string) => ({ nodes: ['a', 'b', 'c'].map((id) => ({ id, dag })) });
+  const dags = Array.from({ length: 17 }, (_, at) => ({
+    name: `d${at}`,
+    ...(at === 0 ? inner : around(`d${at - 1}`)),
+  }));
+  expect(await server.call('POST', 'bundles', { stormglass: 1, dags })).toHaveProperty('created');
+  const tooDeep = { type: 'invalid-request', detail: expect.stringContaining('deep') };
+  expect(await server.call('PUT', 'dags/d17', around('d16'))).toMatchObject(tooDeep);
+  await server.call('PUT', 'dags/d0', middle);
+  expect(await server.call('POST', 'dags/d16/invocations', {})).toMatchObject(tooDeep);
+});
+
+test('nodes follow renames, and a change of parameters names the DAGs that it breaks', async () => {
+  await using server = await start();
+  await server.call('PATCH', 'dags/inner', { name: 'core' });
+  await server.call('PATCH', 'functions/add', { name: 'plus' });
+  expect(await server.call('GET', 'dags/middle')).toMatchObject({ nodes: [{ dag: 'core' }] });
+  expect(await server.call('GET', 'dags/core')).toMatchObject({
+    nodes: [{ function: 'plus', arguments: { by: 1 } }],
+  });
+  expect(await server.call('PUT', 'dags/again', middle)).toMatchObject({
+    nodes: [{ dag: 'core' }],
+  });
+  const source = 'export default (x, step = 1) => x + step';
+  expect(await server.call('PUT', 'functions/plus', { source })).toMatchObject({
+    breaks: ['middle', 'outer', 'core', 'again'],
+  });
+  expect(await server.call('POST', 'dags/middle/invocations', {})).toMatchObject({
+    type: 'unknown-parameter',
+    dag: 'core',
+    node: 'one/add',
+    parameter: 'by',
+  });
+});
+
+test("a DAG's bundle has its sub-DAGs, and copies name each other", async () => {
+  await using server = await start();
+  const bundle = await server.call('GET', 'dags/outer/bundle');
+  expect(bundle).toMatchObject({ dag: outer, dags: [inner, middle], functions: [{ name: 'add' }] });
+  expect(await server.call('POST', 'bundles', bundle)).toMatchObject({ created: [], updated: [] });
+  await server.call('PUT', 'dags/inner', { nodes: [{ ...inner.nodes[0], arguments: { by: 2 } }] });
+  expect(await server.call('POST', 'bundles', { ...bundle, onConflict: 'copy' })).toMatchObject({
+    created: ['dags/inner-2', 'dags/middle-2', 'dags/outer-2'],
+  });
+  expect(await server.call('GET', 'dags/middle-2')).toMatchObject({ nodes: [{ dag: 'inner-2' }] });
+  const swapped = { ...outer, name: 'outer', edges: outer.edges.toReversed() };
+  expect(await server.call('POST', 'bundles', { stormglass: 1, dags: [swapped] })).toMatchObject({
+    type: 'names-taken',
+  });
+});
+
+test('a copy into a space takes the sub-DAGs along', async () => {
+  await using room = await startWithHotel();
+  await room.owner.send('POST', '/spaces/class/bundles', BUNDLE);
+  const from = { space: 'class', dag: 'outer' };
+  await room.copy({ from });
+  expect((await room.copy({ from })).json()).toMatchObject({
+    dag: 'outer-2',
+    subDags: ['inner-2', 'middle-2'],
+    functions: ['add-2'],
+  });
+  expect((await room.send('GET', '/dags/middle-2')).json().nodes).toEqual([
+    { id: 'one', dag: 'inner-2' },
+  ]);
+});
+
+test('a released client gets only the DAGs and pictures that it can read', async () => {
+  await using server = await start();
+  const listed = async (path: string, version?: number): Promise<object[]> =>
+    (
+      await server.call(
+        'GET',
+        path,
+        undefined,
+        version ? { 'stormglass-contract': `${version}` } : {},
+      )
+    )[path]!;
+  expect(await listed('dags')).toMatchObject([{ name: 'inner' }]);
+  expect(await listed('dags', 17)).toHaveLength(1);
+  expect(await listed('dags', CONTRACT_VERSION)).toHaveLength(3);
+  const withoutPicture = async (version?: number) =>
+    (await listed('examples', version)).filter((one) => !('graph' in one));
+  expect(await withoutPicture()).toMatchObject([{ id: 'order' }]);
+  expect(await withoutPicture(CONTRACT_VERSION)).toEqual([]);
+});
+
+test('during an upgrade from protocol 19 a flow and the new level are refused, and all else is saved', async () => {
+  const cluster = await startTestCluster();
+  await using server = await start({ cluster });
+  Object.assign(cluster, { machines: { view: () => ({ protocol: 19 }) } });
+  const unavailable = { type: 'unavailable', status: 503 };
+  const bundled = (dag: object) =>
+    server.call('POST', 'bundles', { stormglass: 1, dags: [{ ...dag, name: 'new' }] });
+  expect(await server.call('PUT', 'dags/new', inner)).toMatchObject(unavailable);
+  expect(await bundled(middle)).toMatchObject(unavailable);
+  const plain = { nodes: [{ id: 'a', function: 'add' }], objective: { p95Ms: 10 } };
+  expect(await bundled({ ...plain, consistency: 'serializable' })).toMatchObject(unavailable);
+  expect(await bundled(plain)).toMatchObject({ created: ['dags/new'] });
+  Object.assign(cluster, { machines: undefined });
+});

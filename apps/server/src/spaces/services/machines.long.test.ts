@@ -1,0 +1,254 @@
+// Invocations on the machines of a cluster, and the controller's view of them.
+import { expect, test } from 'vitest';
+import { COUNT_ONCE_OPEN, loseAllAttempts } from '../../testkit/lost-attempts.ts';
+import { startTestMachines, type TestMachine } from '../../testkit/test-machines.ts';
+
+const ASYNC = { prefer: 'respond-async' };
+const COUNT = `export default async (cloud, n = 1) => {
+  await cloud.merge('count', cloud.lattice.counter(n));
+  return n;
+}`;
+
+interface Run {
+  readonly invocation: string;
+  readonly status: string;
+  readonly workers?: readonly string[];
+}
+
+async function withCount(count: number, options?: { hasHistory: boolean }) {
+  const machines = await startTestMachines(count, options);
+  const saved = await machines[0]!.send('PUT', '/api/v1/functions/count', { source: COUNT });
+  expect(saved.statusCode, saved.body).toBe(201);
+  return machines as [TestMachine, TestMachine, TestMachine];
+}
+
+const addWorkers = (...machines: TestMachine[]) =>
+  Promise.all(machines.map(({ cluster }) => cluster.supervisor.addWorker()));
+const invoke = ({ send }: TestMachine, n = 1, headers = {}) =>
+  send('POST', '/api/v1/functions/count/invocations', { arguments: { n } }, headers);
+const get = async <T = Run>({ send }: TestMachine, path: string): Promise<T> =>
+  (await send('GET', `/api/v1/${path}`)).json<T>();
+const list = async (machine: TestMachine, query = ''): Promise<Run[]> =>
+  (await get<{ invocations: Run[] }>(machine, `invocations?${query}`)).invocations;
+const counted = async (machine: TestMachine) =>
+  (await get<{ value?: number }>(machine, 'keys/count')).value;
+const running = ({ cluster }: TestMachine) => cluster.client.unansweredInvocations;
+const accept = async (machine: TestMachine, runs: number): Promise<string[]> => {
+  const answers = await Promise.all(Array.from({ length: runs }, () => invoke(machine, 1, ASYNC)));
+  return answers.map((answer) => answer.json<Run>().invocation);
+};
+const ends = (machine: TestMachine, ids: readonly string[]) =>
+  Promise.all(ids.map(async (id) => (await get(machine, `invocations/${id}?wait=10000`)).status));
+
+test.for([true, false])(
+  'the controller has every run as soon as it is answered (history: %s)',
+  async (hasHistory) => {
+    const [a, b] = await withCount(2, { hasHistory });
+    await addWorkers(a, b);
+    const { invocation } = (await invoke(b, 7)).json<Run>();
+    expect(await get(a, `invocations/${invocation}`)).toMatchObject({
+      result: 7,
+      workers: ['w17'],
+    });
+    await Promise.all([a, b, a, b, a, b].map((machine) => invoke(machine)));
+    // One run to a page: runs that two machines began in one millisecond must not share a cursor.
+    const paged: Run[] = [];
+    for (let cursor: string | undefined = ''; cursor !== undefined;) {
+      const page: { invocations: Run[]; cursor?: string } = await get(
+        b,
+        `invocations?limit=1${cursor}`,
+      );
+      paged.push(...page.invocations);
+      cursor = page.cursor && `&cursor=${page.cursor}`;
+    }
+    expect(paged.map(({ status }) => status)).toEqual(Array(7).fill('succeeded'));
+    expect(paged.at(-1)?.invocation).toBe(invocation);
+  },
+);
+
+test('a draft and a dry run go to any machine, also when they are accepted', async () => {
+  const [a, b] = await withCount(2);
+  await addWorkers(a, b);
+  const draft = { functions: [{ name: 'count', source: COUNT.replace('return n', 'return -n') }] };
+  const send = (machine: TestMachine, headers = {}) =>
+    machine.send('POST', '/api/v1/functions/count/invocations?dryRun=true', { draft }, headers);
+  const answers = await Promise.all([
+    send(a),
+    send(b),
+    ...[a, b, a, b].map((one) => send(one, ASYNC)),
+  ]);
+  const runs = await Promise.all(
+    answers.map((answer) => get(a, `invocations/${answer.json<Run>().invocation}?wait=10000`)),
+  );
+  for (const run of runs) expect(run).toMatchObject({ result: -1, draft, isDryRun: true });
+  expect(new Set(runs.slice(2).flatMap(({ workers }) => workers)).size).toBe(2);
+  expect(await counted(b)).toBeUndefined();
+});
+
+test('a run on another machine is listed, pinned, awaited and cancelled while it runs', async () => {
+  const [a, b] = await withCount(2);
+  const [first, second] = [invoke(b, 11), invoke(b, 22)];
+  await expect.poll(() => list(a, 'status=running')).toHaveLength(2);
+  const [kept] = await list(a, 'argument=n:11');
+  const [cancelled] = await list(a, 'argument=n:22');
+  await a.send('PATCH', `/api/v1/invocations/${kept!.invocation}`, { pinned: true });
+  const deleted = await a.send('DELETE', `/api/v1/invocations/${cancelled!.invocation}`);
+  expect(deleted.json()).toMatchObject({ status: 'cancelled' });
+  expect((await second).json()).toMatchObject({ invocation: cancelled!.invocation });
+  const awaited = ends(a, [kept!.invocation]);
+  expect(await list(a, 'status=running')).toMatchObject([{ pinned: true }]);
+  await addWorkers(b);
+  expect(await awaited).toEqual(['succeeded']);
+  expect((await first).statusCode).toBe(200);
+  await expect
+    .poll(() => list(a, 'pinned=true'))
+    .toMatchObject([{ status: 'succeeded', result: 11 }]);
+});
+
+test('one idempotency key through several machines at once takes effect once, with one answer', async () => {
+  const [a, b, c] = await withCount(3);
+  const key = { 'idempotency-key': 'once' };
+  const same = [invoke(a, 5, key), invoke(b, 5, key)];
+  const other = invoke(c, 6, key);
+  await expect.poll(() => [a, b, c].map(running)).toEqual([1, 1, 1]);
+
+  await addWorkers(a, b);
+  const answers = await Promise.all(same);
+  expect(answers[0]!.json()).toMatchObject({ result: 5 });
+  expect(answers[1]!.body).toBe(answers[0]!.body);
+  expect(answers.filter(({ headers }) => headers['idempotent-replayed'] === 'true')).toHaveLength(
+    1,
+  );
+  expect(await list(c, 'status=succeeded')).toMatchObject([
+    { invocation: answers[0]!.json<Run>().invocation },
+  ]);
+  await addWorkers(c);
+  expect((await other).body).toContain('idempotency-key-reused');
+  expect(await counted(c)).toBe(5);
+});
+
+test('a duplicate that was answered with 202 is found, also if another machine was first', async () => {
+  const [a, b] = await withCount(2);
+  const key = { 'idempotency-key': 'once' };
+  const first = invoke(b, 5, key);
+  const beside = invoke(a, 5, key);
+  await expect.poll(() => [a, b].map(running)).toEqual([1, 1]);
+  const { invocation } = (await invoke(b, 5, { ...key, ...ASYNC })).json<Run>();
+  await addWorkers(b);
+  await first;
+  await addWorkers(a);
+  await beside;
+  expect(await get(b, `invocations/${invocation}`)).toMatchObject({ result: 5 });
+  expect(await counted(a)).toBe(5);
+});
+
+test('accepted invocations go to the least busy machine, and to another when it ends', async () => {
+  const [a, b, c] = await withCount(3);
+  const ids = await accept(c, 9);
+  await expect.poll(() => [a, b, c].map(running)).toEqual([3, 3, 3]);
+  await c.end();
+  await expect.poll(() => running(a) + running(b)).toBe(9);
+  await addWorkers(a, b);
+  expect(await ends(a, ids)).toEqual(Array(9).fill('succeeded'));
+  expect(await counted(b)).toBe(9);
+});
+
+test('the next controller takes over accepted invocations, also those that still run', async () => {
+  const [a, b, c] = await withCount(3);
+  const [cancelled, ...ids] = await accept(a, 9);
+  await expect.poll(() => [a, b, c].map(running)).toEqual([3, 3, 3]);
+  await a.end();
+  expect(await list(b, 'status=running')).toHaveLength(9);
+  await expect.poll(() => running(b) + running(c)).toBe(9);
+  const deleted = await b.send('DELETE', `/api/v1/invocations/${cancelled}`);
+  expect(deleted.json()).toMatchObject({ status: 'cancelled' });
+  await addWorkers(b, c);
+  expect(await ends(c, ids)).toEqual(Array(8).fill('succeeded'));
+  const statuses = await Promise.all([b, c].map(({ cluster }) => cluster.client.schedulerStatus()));
+  expect(statuses[0]!.completed + statuses[1]!.completed).toBe(9);
+  expect(await counted(b)).toBe(8);
+  expect(await list(b)).toHaveLength(9);
+});
+
+test('the next controller goes on with a run that a fault has ended on a machine', async () => {
+  const [a, b] = await withCount(2);
+  await a.send('PUT', '/api/v1/functions/count', { source: COUNT_ONCE_OPEN });
+  const send = () => a.send('POST', '/api/v1/functions/count/invocations', {}, ASYNC);
+  const ids = [await send(), await send()].map((answer) => answer.json<Run>().invocation);
+  await expect.poll(() => [a, b].map(running)).toEqual([1, 1]);
+  await loseAllAttempts(b.cluster);
+  await a.end();
+  await b.send('PUT', '/api/v1/keys/open', { value: true });
+  expect(await ends(b, ids)).toEqual(['succeeded', 'succeeded']);
+  expect(await counted(b)).toBe(2);
+});
+
+test("a fault does not end a machine's own run whose duplicate was answered with 202", async () => {
+  const [a] = await withCount(1);
+  await a.send('PUT', '/api/v1/functions/count', { source: COUNT_ONCE_OPEN });
+  const send = (headers = {}) =>
+    a.send(
+      'POST',
+      '/api/v1/functions/count/invocations',
+      {},
+      { 'idempotency-key': 'k', ...headers },
+    );
+  const first = send();
+  await expect.poll(() => running(a)).toBe(1);
+  const { invocation } = (await send(ASYNC)).json<Run>();
+  await loseAllAttempts(a.cluster);
+  expect(await get(a, `invocations/${invocation}`)).toMatchObject({ status: 'running' });
+  await a.send('PUT', '/api/v1/keys/open', { value: true });
+  expect((await first).json()).toMatchObject({ invocation });
+  expect(await ends(a, [invocation])).toEqual(['succeeded']);
+  expect(await list(a)).toHaveLength(1);
+  expect(await counted(a)).toBe(1);
+});
+
+test('runs that end while no machine is the controller reach the next one', async () => {
+  const [a, b] = await withCount(2);
+  await addWorkers(b);
+  const ended = a.end();
+  const answers = await Promise.all([invoke(b), ended.then(() => invoke(b))]);
+  const ids = answers.map((answer) => answer.json<Run>().invocation);
+  expect((await list(b)).map(({ invocation }) => invocation)).toEqual(ids.toReversed());
+});
+
+test('a former name is invoked through any machine', async () => {
+  const [a, b] = await withCount(2);
+  await addWorkers(a);
+  await a.send('PATCH', '/api/v1/functions/count', { name: 'tally' });
+  expect((await invoke(b, 3)).json()).toMatchObject({ result: 3 });
+});
+
+test('the next controller resumes the suspended runs, on any machine, with one effect each', async () => {
+  const [a, b, c] = await withCount(3);
+  await addWorkers(a, b, c);
+  await a.send('PUT', '/api/v1/dags/d', {
+    nodes: [
+      { id: 'before', function: 'count' },
+      { id: 'ok', wait: {} },
+      { id: 'after', function: 'count' },
+    ],
+    edges: [
+      { from: 'before', to: 'ok', parameter: 'question' },
+      { from: 'ok', to: 'after', parameter: 'n' },
+    ],
+  });
+  const suspend = async (machine: TestMachine) =>
+    (await machine.send('POST', '/api/v1/dags/d/invocations', {})).json<Run>().invocation;
+  const ids = await Promise.all([a, b, c, a, b, c].map(suspend));
+  const resume = (id: string) =>
+    b.send('POST', `/api/v1/invocations/${id}/resume`, { node: 'ok', value: 10 });
+  expect(await list(c, 'status=suspended')).toHaveLength(6);
+  await Promise.all(ids.slice(0, 3).map(resume));
+  await a.end();
+  await Promise.all(ids.slice(3).map(resume));
+  expect(await ends(b, ids)).toEqual(Array(6).fill('succeeded'));
+  await expect.poll(() => counted(c)).toBe(66);
+  expect(await list(c)).toHaveLength(6);
+  const rerun = { rerun: { invocation: ids[5], only: ['before'] } };
+  expect((await c.send('POST', '/api/v1/dags/d/invocations', rerun)).json()).toMatchObject({
+    result: 1,
+  });
+});

@@ -1,0 +1,225 @@
+// Runs that wait, through the API, on timers that the test ends.
+import { SPACE_LIMITS } from '@stormglass/core';
+import { expect, onTestFinished, test } from 'vitest';
+import { makeTestApp } from '../../testkit/test-app.ts';
+import { makeTestClass } from '../../testkit/test-class.ts';
+import { startTestCluster } from '../../testkit/test-cluster.ts';
+import { call, endpointsOf, postJson } from '../../testkit/test-endpoints.ts';
+
+const DAY_MS = 24 * 3_600_000;
+const COUNTING = `export default async (cloud, value) => {
+  await cloud.update('count', (count = 0) => count + 1);
+  return value;
+}`;
+const APPROVAL = {
+  nodes: [
+    { id: 'ask', function: 'count' },
+    { id: 'ok', wait: { timeoutMs: DAY_MS, prompt: 'Ship it?' } },
+    { id: 'ship', function: 'count' },
+  ],
+  edges: [
+    { from: 'ask', to: 'ok', parameter: 'question' },
+    { from: 'ok', to: 'ship', parameter: 'value' },
+  ],
+};
+const ORDER = { arguments: { ask: { value: 'order' } } };
+
+async function start(restarts?, aheadMs = 0) {
+  const cluster = await startTestCluster({ restarts });
+  // The scheduler computes a wait's end on the real clock.
+  const nowMs = () => Date.now() + aheadMs;
+  const timers = new Map<() => void, number>();
+  const after = (delayMs: number, wake: () => void) => {
+    timers.set(wake, nowMs() + delayMs);
+    return () => void timers.delete(wake);
+  };
+  const server = await makeTestApp({ cluster, nowMs, timers: { after } });
+  onTestFinished(() => server.app.close());
+  const send = async (method, path: string, body?: unknown, headers?) => {
+    const answer = await server.send(method, `/api/v1/${path}`, body, headers);
+    return { code: answer.statusCode, ...(answer.body === '' ? {} : answer.json()) };
+  };
+  const register = async (path: string, body: unknown) =>
+    expect(await send('PUT', path, body)).not.toHaveProperty('detail');
+  if (restarts === undefined) {
+    await register('functions/count', { source: COUNTING });
+    await register('dags/d', APPROVAL);
+  }
+  const invoke = (body: object = ORDER, headers?) =>
+    send('POST', 'dags/d/invocations', body, headers);
+  return {
+    ...{ cluster, server, send, register, invoke },
+    advance: async (ms: number) => {
+      aheadMs += ms;
+      for (const [wake, atMs] of [...timers]) if (atMs <= nowMs() && timers.delete(wake)) wake();
+      await new Promise((resolve) => void setImmediate(resolve));
+    },
+    suspend: async (): Promise<string> => (await invoke()).invocation,
+    resume: (id: string, value?: unknown, node = 'ok') =>
+      send('POST', `invocations/${id}/resume`, { node, value }),
+    statusOf: (id: string) => send('GET', `invocations/${id}`),
+    endOf: (id: string) => send('GET', `invocations/${id}?wait=10000`),
+    count: async () => (await send('GET', 'keys/count')).value,
+    outlineOf: async (id: string) =>
+      (await send('GET', `invocations/${id}/trace`)).events
+        .filter(({ kind }) => kind.startsWith('invocation.'))
+        .map(({ kind, segment = 1 }) => `${segment} ${kind.slice('invocation.'.length)}`),
+  };
+}
+
+test('a run is suspended at its wait, and the first value takes it to its end', async () => {
+  const { send, invoke, resume, statusOf, endOf, count, outlineOf } = await start();
+  const key = { 'idempotency-key': 'k' };
+  const { code, invocation: id } = await invoke(ORDER, key);
+  expect(code).toBe(202);
+  expect(await invoke(ORDER, key)).toMatchObject({ code: 202, invocation: id });
+  const waits = [{ node: 'ok', prompt: 'Ship it?', question: 'order' }];
+  expect(await statusOf(id)).toMatchObject({ status: 'suspended', waits });
+  expect((await send('GET', 'invocations?status=suspended')).invocations).toMatchObject([
+    { invocation: id, status: 'suspended' },
+  ]);
+  expect(await count()).toBe(1);
+
+  expect(await resume(id, 1, 'ship')).toMatchObject({ type: 'unknown-node' });
+  expect(await resume('none')).toMatchObject({ code: 404 });
+  const ended = endOf(id);
+  const answers = await Promise.all([resume(id, 'yes'), resume(id, 'no')]);
+  expect(answers).toMatchObject([{ code: 202 }, { code: 409, type: 'already-resumed' }]);
+  expect(await ended).toMatchObject({ status: 'succeeded', result: 'yes' });
+  expect(await resume(id, 'late')).toMatchObject({ code: 409 });
+  expect(await count()).toBe(2);
+  expect(await outlineOf(id)).toEqual([
+    '1 started',
+    '1 suspended',
+    '2 resumed',
+    '2 started',
+    '2 finished',
+  ]);
+  expect((await send('GET', 'invocations')).invocations).toHaveLength(1);
+});
+
+test('a value that comes before its wait is kept', async () => {
+  const { register, invoke, resume, endOf } = await start();
+  await register('dags/d', {
+    nodes: ['first', 'second'].map((id) => ({ id, wait: {} })),
+    edges: [{ from: 'first', to: 'second', parameter: 'question' }],
+  });
+  const { invocation: id } = await invoke({});
+  expect(await resume(id, 2, 'second')).toMatchObject({ code: 202 });
+  await resume(id, 1, 'first');
+  expect(await endOf(id)).toMatchObject({ result: 2 });
+});
+
+test('a wait times out, also if that was due while the server was down', async () => {
+  const first = await start();
+  const timedOut = { status: 'succeeded', result: null };
+  const early = await first.suspend();
+  await first.advance(DAY_MS - 60_000);
+  expect(await first.statusOf(early)).toMatchObject({ status: 'suspended' });
+  await first.advance(120_000);
+  expect(await first.endOf(early)).toMatchObject(timedOut);
+
+  const second = await start();
+  const overdue = await second.suspend();
+  await second.server.app.close();
+  const third = await start(second.cluster, 2 * DAY_MS);
+  await third.advance(0);
+  expect(await third.endOf(overdue)).toMatchObject(timedOut);
+});
+
+test('a run keeps its versions over changes and a restart', async () => {
+  const first = await start();
+  const id = await first.suspend();
+  await first.register('functions/count', { source: 'export default (cloud, value) => "new"' });
+  await first.send('DELETE', 'dags/d');
+  await first.server.app.close();
+  const { advance, resume, endOf, count, cluster } = await start(first.cluster);
+  await advance(3_600_000);
+  await resume(id, 'old');
+  expect(await endOf(id)).toMatchObject({ status: 'succeeded', result: 'old' });
+  expect(await count()).toBe(2);
+  expect(await cluster.ownStore.count('suspended')).toBe(0);
+});
+
+test('a suspended run is cancelled, and keeps what it has committed', async () => {
+  const { send, suspend, resume, endOf, count, outlineOf } = await start();
+  const id = await suspend();
+  await send('DELETE', `invocations/${id}`);
+  expect(await endOf(id)).toMatchObject({ status: 'cancelled' });
+  expect(await resume(id)).toMatchObject({ code: 409 });
+  expect(await count()).toBe(1);
+  expect((await outlineOf(id)).at(-1)).toBe('2 finished');
+});
+
+test('each round of a loop with `waitMs` commits before its pause', async () => {
+  const { register, invoke, advance, statusOf, count } = await start();
+  const source = `export default async (cloud, n) => (await cloud.update('count', (count = 0) => count + 1), n + 1)`;
+  await register('functions/poll', { source });
+  const repeat = { into: 'n', while: 'result < 3', waitMs: DAY_MS };
+  await register('dags/d', { nodes: [{ id: 'poll', function: 'poll', repeat }], edges: [] });
+  const { invocation: id } = await invoke({ arguments: { poll: { n: 0 } } });
+  expect(await count()).toBe(1);
+  await expect
+    .poll(() => advance(2 * DAY_MS).then(() => statusOf(id)), { interval: 1 })
+    .toMatchObject({ status: 'succeeded', result: 3 });
+  expect(await count()).toBe(3);
+});
+
+test('a link shows its wait and ends it once; an endpoint answers 202', async () => {
+  const { server, register, statusOf, endOf } = await start();
+  const source = 'export default (cloud) => cloud.resumeUrl("ok")';
+  await register('functions/link', { source });
+  const nodes = [{ id: 'ask', function: 'link' }, ...APPROVAL.nodes.slice(1)];
+  await register('dags/d', { ...APPROVAL, nodes });
+  const url = await endpointsOf(server.send).trigger('d', {}, { dag: 'd' });
+  const { status, json } = await call(`${url}/d`);
+  expect(status).toBe(202);
+  const id = json.invocation;
+  const link = (await statusOf(id)).waits[0].question;
+  expect(await call(link)).toMatchObject({ status: 200, json: { prompt: 'Ship it?' } });
+  expect(await call(link.slice(0, -1), postJson(0))).toMatchObject({ status: 404 });
+  expect(await call(link, postJson({ by: 'mail' }))).toMatchObject({ status: 202 });
+  expect(await endOf(id)).toMatchObject({ result: { by: 'mail' } });
+  expect(await call(link, postJson(1))).toMatchObject({ status: 409 });
+});
+
+test('a mock stands for a call or a wait, and a rerun runs only what it names', async () => {
+  const { invoke, count } = await start();
+  const mocked = await invoke({ ...ORDER, mockResults: { ok: 'yes' }, keepResults: true });
+  expect(mocked).toMatchObject({ code: 200, result: 'yes' });
+  expect(await invoke({ ...ORDER, mockResults: { no: 1 } })).toMatchObject({
+    type: 'unknown-node',
+  });
+  const { invocation } = mocked;
+  expect(await invoke({ rerun: { invocation, from: ['ship'] } })).toMatchObject({ result: 'yes' });
+  expect(await invoke({ rerun: { invocation, only: ['ask'] } })).toMatchObject({ result: 'order' });
+  expect(await count()).toBe(4);
+});
+
+test('a rerun of a failed run repeats none of its committed segments', async () => {
+  const { register, invoke, resume, endOf, count } = await start();
+  const ship = (body: string) =>
+    register('functions/ship', { source: `export default (cloud, value) => { ${body} }` });
+  await ship('throw new Error("no")');
+  const nodes = [...APPROVAL.nodes.slice(0, 2), { id: 'ship', function: 'ship' }];
+  await register('dags/d', { ...APPROVAL, nodes });
+  const { invocation } = await invoke();
+  await resume(invocation, 'yes');
+  expect(await endOf(invocation)).toMatchObject({ error: { type: 'function-failed' } });
+  await ship('return value');
+  expect(await invoke({ rerun: { invocation } })).toMatchObject({ code: 200, result: 'yes' });
+  expect(await count()).toBe(1);
+});
+
+test('a limited space has room for a number of suspended runs', async () => {
+  const { owner } = await makeTestClass();
+  await owner.send('PUT', '/spaces/team', {});
+  await owner.send('PUT', '/spaces/team/dags/d', { nodes: [{ id: 'ok', wait: {} }], edges: [] });
+  const invoke = () => owner.json('POST', '/spaces/team/dags/d/invocations', {});
+  const ids: unknown[] = [];
+  while (ids.length < SPACE_LIMITS.suspendedRuns) ids.push((await invoke())['invocation']);
+  expect(await invoke()).toMatchObject({ type: 'space-full', limit: 'suspended' });
+  await owner.send('POST', `/spaces/team/invocations/${ids[0]}/resume`, { node: 'ok' });
+  await owner.send('GET', `/spaces/team/invocations/${ids[0]}?wait=10000`);
+  expect(await invoke()).toHaveProperty('invocation');
+});
