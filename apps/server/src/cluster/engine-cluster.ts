@@ -31,7 +31,7 @@ import type { Conditions } from '../data/conditions.ts';
 import { makeScratchFolder, refuseEmbeddedData } from '../data/scratch-folder.ts';
 import { createLogWithImages } from '../event-log/cluster-image.ts';
 import { watchBacklog } from './backlog.ts';
-import { announceIn, type Cluster, type ValueChanges } from './cluster.ts';
+import { announceIn, type Cluster, type ValueChanges, WITHOUT_FOLDER } from './cluster.ts';
 import { connectMachine, type MachineConnections } from './connections.ts';
 import { foundGeneration, readFounding } from './founding.ts';
 import { Incarnations } from './incarnations.ts';
@@ -268,6 +268,7 @@ async function startOn(
     supervisor,
     labels: config.labels,
     ...controlOf(controller.promise, log, jointLog, config),
+    disk: WITHOUT_FOLDER,
     machines,
     conditions,
     merges: host.merges,

@@ -1,31 +1,23 @@
 /**
  * The cluster as one space sees it: the same machines, with keys, definitions, events and records of its own.
  */
-import { SPACE_BOUNDS } from '@stormglass/control';
+import { SPACE_BOUNDS, storeOfSpace } from '@stormglass/control';
 import type { SpaceId } from '@stormglass/core';
-import type { Store } from '@stormglass/runtime';
 import type { Logger } from 'pino';
 import { Conditions } from '../data/conditions.ts';
-import { prefixedStore } from '../data/prefixed-store.ts';
 import { createLogWithImages } from '../event-log/cluster-image.ts';
-import type { Cluster } from './cluster.ts';
-
-export const SPACE_DATA_PREFIX = 'space-data/';
-export const storePrefixOf = (space: SpaceId): string => `${SPACE_DATA_PREFIX}${space}/`;
-
-export const storeOfSpace = (main: Cluster, space: SpaceId): Store =>
-  prefixedStore(main.ownStore, storePrefixOf(space));
+import { type Cluster, WITHOUT_FOLDER } from './cluster.ts';
 
 /** The space's log receives events until it is removed from the router. */
 export function clusterOfSpace(main: Cluster, space: SpaceId, logger: Logger): Cluster {
-  // The data folder reports on the records of all spaces, so only `main` has it.
-  const { folder, ...shared } = main;
   const { log, images } = createLogWithImages(SPACE_BOUNDS.logEvents, SPACE_BOUNDS.logLength);
   main.router.add(space, log);
   return {
-    ...shared,
+    ...main,
     space,
-    disk: folder,
+    // The data folder reports on the records of all spaces, so only `main` has it.
+    folder: undefined,
+    disk: { ...WITHOUT_FOLDER, reserve: (bytes) => main.disk.reserve(bytes) },
     gateway: main.client.in(space),
     ownStore: storeOfSpace(main, space),
     conditions: new Conditions(logger),

@@ -7,6 +7,7 @@ import {
   type ControlPorts,
   type Machines,
   makeSpaceControl,
+  NO_DISK,
   ServiceList,
   type SpaceControl,
   termStore,
@@ -68,6 +69,7 @@ export class SimServices {
       space: MAIN_SPACE,
       gateway: client,
       signer: NO_SIGNATURES,
+      disk: NO_DISK,
       emit: nothing,
       machines: machinesOf(options),
     };
