@@ -1,9 +1,11 @@
 /**
  * The control plane: the controller's services, and their counterparts on every machine.
  */
+export type { Batch } from './batches/batch-writer.ts';
 export { BundleImporter } from './batches/bundle-importer.ts';
 export { bundledDag, bundledFunction, bundledTrigger, byName } from './batches/bundled-bodies.ts';
 export { Copies, type Original } from './batches/copies.ts';
+export { changeAdding } from './batches/deploy-history.ts';
 export { withinLimits } from './batches/deploy-notes.ts';
 export { bytesOfKeys, type KeyValue, keyValueOf } from './batches/key-values.ts';
 export { secretsNamedBy } from './batches/secret-names.ts';
@@ -31,6 +33,7 @@ export { ReplacedBudget } from './log/replaced-budget.ts';
 export type { RunSummary } from './log/run-summaries.ts';
 export { SharedLog } from './log/shared-log.ts';
 export { Calls } from './ports/calls.ts';
+export type { ValueCipher } from './ports/cipher.ts';
 export { type ControlCluster, type Disk, NO_DISK } from './ports/cluster.ts';
 export type { Endpoints } from './ports/endpoints.ts';
 export { type EngineStatus, MachineEnded, type Machines } from './ports/machines.ts';
@@ -51,6 +54,7 @@ export {
   keepIfLater,
   type LatestRuns,
   type RunPage,
+  type RunQueries,
   type TraceText,
 } from './ports/run-history.ts';
 export type { ScalingClock } from './ports/scaling-clock.ts';
@@ -110,6 +114,7 @@ export {
 } from './runs/invocation-service.ts';
 export { Autoscaler } from './scaling/autoscaler.ts';
 export { MachineScaling } from './scaling/machine-scaling.ts';
+export { isoTimeOf, parseTime } from './service/calendar.ts';
 export { fewAtATime } from './service/few-at-a-time.ts';
 export { isRecord, isReference, shown } from './service/json-values.ts';
 export { mapInSlices } from './service/map-in-slices.ts';
@@ -117,6 +122,7 @@ export { originOf } from './service/origin.ts';
 export { repeat, sleep } from './service/repeat.ts';
 export { listening, type Service, ServiceList } from './service/service.ts';
 export { boundReached, boundsOf, SPACE_BOUNDS } from './service/space-bounds.ts';
+export { termStore } from './service/term-store.ts';
 export { refusalDuringUpgrade, upgradeOf } from './service/upgrade.ts';
 export { following, makeSpaceControl, type SpaceControl } from './spaces/space-control.ts';
 export { SpaceDirectory } from './spaces/space-directory.ts';
@@ -144,6 +150,7 @@ export type { ApiKey, SecretRecord } from './tables/records.ts';
 export { Table, type TableCluster } from './tables/table.ts';
 export type { Trigger } from './tables/trigger-record.ts';
 export { isApiKeySecret } from './triggers/api-keys.ts';
+export type { NamedBody } from './triggers/check-trigger.ts';
 export {
   ARGUMENTS_BYTES_MAX,
   ARGUMENTS_TOO_LARGE,
