@@ -69,6 +69,7 @@ export class SimServices {
       space: MAIN_SPACE,
       gateway: client,
       signer: NO_SIGNATURES,
+      disk: NO_DISK,
       emit: nothing,
       disk: NO_DISK,
       machines: machinesOf(options),
