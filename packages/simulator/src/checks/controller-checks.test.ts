@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { CALM_SCENARIO } from '../schedule/scenario.ts';
 import { effectKeysOf } from '../schedule/service-steps.ts';
 import { checkAccepted } from './check-accepted.ts';
+import { checkApprovals } from './check-approvals.ts';
 import { checkBatches, checkCopies } from './check-changes.ts';
 import { checkSchedules } from './check-schedules.ts';
 
@@ -114,4 +115,28 @@ test('[SVC4] a batch is whole or undone', () => {
   expect([judge('unanswered', [1, 1]), judge('unanswered', [null, null])]).toEqual([[], []]);
   expect(judge('unanswered', [1, null])).toEqual(['torn-batch']);
   expect(judge('ok', [null, null])).toEqual(['torn-batch']);
+});
+
+test('[SVC5] each segment takes effect once, with the value that was taken', () => {
+  const clients = [[{ do: 'approve', name: 'x', resumesAfterMs: [0, 0] }]];
+  const once = [1, 7, 7];
+  const judge = ({ taken = [1], after = ['x/after@1'], before = once, status = 'succeeded' }) => {
+    const history = [
+      requested('approve'),
+      ...taken.map((version) => requested('resume', { version })),
+      { kind: 'looked-up', name: 'x', status, isLast: true },
+      effects({ 'x/before': before, ...Object.fromEntries(after.map((name) => [name, once])) }),
+    ];
+    return kindsOf(checkApprovals(history, { ...CALM_SCENARIO, clients }));
+  };
+  expect(judge({})).toEqual([]);
+  expect(judge({ taken: [], after: ['x/after'] })).toEqual([]);
+  for (const wrong of [
+    { taken: [0, 1] },
+    { after: ['x/after'] },
+    { after: ['x/after', 'x/after@1'] },
+    { before: [2, 7, 7] },
+    { status: 'suspended' },
+  ])
+    expect(judge(wrong)).toEqual(['waiting-run']);
 });

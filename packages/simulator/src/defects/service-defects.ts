@@ -141,7 +141,7 @@ export const serviceDefects: readonly Defect[] = [
   {
     ...ofServices,
     name: 'doubled-resume',
-    source: 'CTL5',
+    source: 'SVC5',
     what: 'a resumed run keeps its suspended record, and so takes a second value',
     plant: staysSuspended,
   },

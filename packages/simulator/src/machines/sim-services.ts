@@ -71,7 +71,6 @@ export class SimServices {
       signer: NO_SIGNATURES,
       disk: NO_DISK,
       emit: nothing,
-      disk: NO_DISK,
       machines: machinesOf(options),
     };
     const history = new SimRunHistory({
