@@ -701,7 +701,7 @@ export class InvocationService {
         cluster.emit({ ...finishedEvent(segment, cluster.space, answer), ...given });
       },
       nowMs,
-      random: cluster.ports.random.next,
+      random: () => cluster.ports.random.next(),
     });
     this.#acceptedRuns.set(id, run);
     const { answer, isWithdrawn } = await run.untilEnd(fault);

@@ -144,11 +144,13 @@ export function runSimulation(
   });
 }
 
+/** @param kept gives an entry as the history takes it, or `undefined` to leave it out */
 export async function simulate(
   scenario: Scenario,
   options: Omit<SimulationOptions, 'steer'>,
   queue: EventQueue,
   build: (recording: Recording) => PlayedCluster,
+  kept = (entry: HistoryEntry): HistoryEntry | undefined => entry,
 ): Promise<Simulation> {
   const { trace } = options;
   const history: HistoryEntry[] = [];
@@ -156,14 +158,16 @@ export async function simulate(
   // The probes change keys whose final state is recorded already.
   let isProbing = false;
   log.watch((event) => {
-    const entry = isProbing ? undefined : entryOfEvent(queue.nowUs, event);
+    const made = isProbing ? undefined : entryOfEvent(queue.nowUs, event);
+    const entry = made && kept(made);
     if (entry !== undefined) history.push(entry);
     // The public form words every read decision, so it is built only for a listener.
     options.onEvent?.(publicEventOf(event));
     trace?.({ kind: 'event', atUs: queue.nowUs, event: publicEventOf(event) });
   });
   const record = (made: HistoryEntry): void => {
-    const entry = scenario.space === undefined ? made : entryBesideSpace(made);
+    const own = scenario.space === undefined ? made : entryBesideSpace(made);
+    const entry = own && kept(own);
     if (entry === undefined || isProbing) return;
     history.push(entry);
     trace?.({ kind: 'entry', atUs: queue.nowUs, entry });
