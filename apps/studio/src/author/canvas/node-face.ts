@@ -109,6 +109,7 @@ export function nodeFaceOf(
     const [id, text] = [outputId(output), outputText(output)];
     const isTight = (port: PortModel | undefined): boolean => {
       if (port === undefined) return false;
+      if (model.node.wait !== undefined && next === 0) return true;
       if (id !== RESULT_PORT) return lengthOf(port) + text.length + 2 > ROW_LENGTH;
       // A long name alone is cut beside the result, as in a plain DAG.
       return (port.isEach || port.fixed !== undefined) && lengthOf(port) + 5 > ROW_LENGTH;

@@ -3,7 +3,7 @@
  */
 import type { DagDetail, Problem } from '@stormglass/contract';
 import type { ConsistencyLevel } from '@stormglass/core';
-import { Play } from 'lucide-react';
+import { Play, X } from 'lucide-react';
 import { lazy, type ReactNode, useEffect, useEffectEvent, useMemo, useState } from 'react';
 import { tinykeys } from 'tinykeys';
 import { useLocation } from 'wouter';
@@ -14,6 +14,7 @@ import type { Callees } from '../../document/callees.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Shortcut } from '../../ui/Shortcut.tsx';
 import { argumentFieldsOf, type FieldErrors } from './invocation-form.ts';
+import { countText } from '../../text/format-amount.ts';
 import { levelWords } from '../../text/levels.ts';
 import { ProblemNote } from '../result/ProblemNote.tsx';
 import { outerDagsQuery, runAddress } from '../../address/addresses.ts';
@@ -54,8 +55,6 @@ const RunOptions = lazy(async () => {
   const { RunOptions: component } = await import('./RunOptions.tsx');
   return { default: component };
 });
-
-const MockNote = lazy(async () => ({ default: (await import('./MockNote.tsx')).MockNote }));
 
 const NO_ERRORS: FieldErrors = new Map();
 
@@ -158,6 +157,16 @@ function RunForm({ dag, functions, isDraft, prepare, children }: RunBarProps) {
         </Suspense>
         <div className={styles['controls']}>
           {fields.length > 0 && children}
+          {mocked.length > 0 && (
+            <Button
+              size="small"
+              aria-label={`Remove the mocks of ${mocked.join(', ')}`}
+              onPress={() => changeForm(name, { mocks: new Map() })}
+            >
+              {countText(mocked.length, 'mock')}
+              <X size={14} aria-hidden />
+            </Button>
+          )}
           <Suspense fallback={<ControlsPlaceholder level={level} />}>
             <LevelPicker
               value={level}
@@ -195,13 +204,6 @@ function RunForm({ dag, functions, isDraft, prepare, children }: RunBarProps) {
           </Button>
         </div>
       </form>
-      {mocked.length > 0 && (
-        <div className={styles['problem']}>
-          <Suspense>
-            <MockNote dag={name} nodes={mocked} />
-          </Suspense>
-        </div>
-      )}
       {problem !== undefined && (
         <div className={styles['problem']}>
           <ProblemNote
