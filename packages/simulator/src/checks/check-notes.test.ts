@@ -8,7 +8,7 @@ const sentencesOf = (step: ClientStep, values: Record<string, number>): string[]
     new Map(Object.entries(values).map(([key, value]) => [`~/${key}`, `${value}`])),
   ).map(({ sentence }) => sentence);
 
-test('[SVC7] a start that is lost, doubled, uncommitted or stale is found', () => {
+test('[SVC6] a start that is lost, doubled, uncommitted or stale is found', () => {
   const step = {
     do: 'start',
     name: 'a',
@@ -39,7 +39,7 @@ test('[SVC7] a start that is lost, doubled, uncommitted or stale is found', () =
   ]);
 });
 
-test('[SVC8] a change that is lost or doubled is found', () => {
+test('[SVC7] a change that is lost or doubled is found', () => {
   const step = { do: 'touch', name: 'k', version: 1 } as const;
   const right = { 'watched/k': 1, 'runs/k': 1, 'copy/k': 1 };
   const judged = [right, { 'watched/k': 1 }, { ...right, 'runs/k': 2 }];

@@ -54,6 +54,14 @@ const withoutIntent = withStore((store) => ({
   load: async (key) => (key === 'copy' ? undefined : store.load(key)),
 }));
 
+const staysSuspended = withStore((store) => ({
+  save: (entries, removed) =>
+    store.save(
+      entries,
+      removed?.filter((key) => !key.startsWith('suspended/')),
+    ),
+}));
+
 /** Each machine records the answer under a key of its own. */
 const keyOfMachine: Plant = () => ({
   machine: (options, create) => {
@@ -147,22 +155,29 @@ export const serviceDefects: readonly Defect[] = [
   },
   {
     ...ofServices,
+    name: 'doubled-resume',
+    source: 'SVC5',
+    what: 'a resumed run keeps its suspended record, and so takes a second value',
+    plant: staysSuspended,
+  },
+  {
+    ...ofServices,
     name: 'lost-note',
-    source: 'SVC7',
+    source: 'SVC6',
     what: "a start's note is only in the memory of its storage node",
     plant: withoutRecords('!note/main/start/'),
   },
   {
     ...ofServices,
     name: 'lost-change',
-    source: 'SVC8',
+    source: 'SVC7',
     what: "a change's note is only in the memory of its storage node",
     plant: withoutRecords('!note/main/change/'),
   },
   {
     ...ofServices,
     name: 'forgotten-watch',
-    source: 'SVC8',
+    source: 'SVC7',
     what: 'a storage node that is taken over watches no prefix',
     plant: withoutRecords('!watches/'),
   },

@@ -9,10 +9,12 @@ import type { NoteStep } from '../schedule/note-steps.ts';
 export interface RequestedEntry {
   readonly kind: 'requested';
   readonly atUs: number;
-  /** The `do` of its step, or `twin` for the synchronous call beside an accepted one. */
+  /** The `do` of its step, `twin` for the synchronous call beside an accepted one, or `resume`. */
   readonly what:
     | 'accept'
     | 'twin'
+    | 'approve'
+    | 'resume'
     | 'schedule'
     | 'unschedule'
     | 'change'

@@ -71,8 +71,8 @@ export class SimServices {
       space: MAIN_SPACE,
       gateway: client,
       signer: NO_SIGNATURES,
-      emit: nothing,
       disk: NO_DISK,
+      emit: nothing,
       machines: machinesOf(options),
     };
     const history = new SimRunHistory({
