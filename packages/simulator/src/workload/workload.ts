@@ -28,6 +28,7 @@ import {
 } from './drawn-plan.ts';
 import { homeOf, settleHomesOn, stayHome, stayHomeDagOn } from './home-keys.ts';
 import { leaveEffect } from './leave-effect.ts';
+import { noteFunctions } from './note-functions.ts';
 import { NARROW, type WorkloadShape } from './workload-shapes.ts';
 
 /** The storage nodes of most drawn scenarios. */
@@ -62,6 +63,7 @@ export const workloadFunctions: readonly ScenarioFunction[] = [
   performOnLabelled,
   performWithLeft,
   leaveEffect,
+  ...noteFunctions,
 ];
 
 /** Equal seeds and levels give equal scenarios. */
