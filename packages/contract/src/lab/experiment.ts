@@ -164,6 +164,8 @@ export const experiment = z.object({
   startMs: z.number().min(0).optional(),
   /** Function → the result of a call that waits for something other than `cloud`. */
   answers: z.record(z.string(), z.unknown()).optional(),
+  /** Wait, by its {@link waitNameOf} → the value with which searches and the seed resume it. */
+  resumes: z.record(z.string(), z.unknown()).optional(),
   /** The answers to `fetch`. Nothing is sent. */
   responses: z.array(labResponse).optional(),
   grain: grain.optional(),
@@ -186,3 +188,6 @@ export const experiment = z.object({
 });
 export type Experiment = z.infer<typeof experiment>;
 export type ExperimentInput = z.input<typeof experiment>;
+
+/** A wait's path without the indexes of items and rounds: `all/approve` for `all[2]/approve`. */
+export const waitNameOf = (path: string): string => path.replaceAll(/\[\d+\]/gu, '');

@@ -16,12 +16,14 @@ export {
   type LabRun,
   type LabSetup,
   MAIN_RUN,
+  waitNameOf,
 } from './experiment.ts';
 export { isMessageMove, type MessageMove, type Move, type NodeMove, verbOf } from './move.ts';
 export { formatMove, parseMove, scheduleLines } from './notation.ts';
 export {
   accessesAndLists,
   type BlindSpot,
+  isKeptAttempt,
   type LabAccess,
   type LabChoice,
   type LabKey,

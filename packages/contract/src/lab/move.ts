@@ -18,6 +18,7 @@
  *     write k=[1,2]            a client writes this JSON, or else this text; `erase k` deletes
  *     evict w2:k               the cache forgets k
  *     crash w1                 the worker dies, and is replaced
+ *     resume main.ask=true     the wait at this path gets this JSON, or else this text
  *     wait                     time passes until something happens; `wait 100` for so many milliseconds
  *
  * Keys with white space, quotes, `,` or `=` are written as JSON strings. `#` begins a comment line.
@@ -73,6 +74,7 @@ export const labMove = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('erase'), key: z.string() }),
   z.object({ kind: z.literal('evict'), worker: z.string(), keys }),
   z.object({ kind: z.literal('crash'), worker: z.string() }),
+  z.object({ kind: z.literal('resume'), run: z.string(), node: z.string(), value: z.unknown() }),
   z.object({ kind: z.literal('wait'), durationMs: z.number().optional() }),
 ]);
 export type Move = z.infer<typeof labMove>;

@@ -12,6 +12,7 @@ test('any key survives a schedule', () => {
         { kind: 'hold', message: { kind: 'push', keys: [key], worker: 'w1' } },
         { kind: 'write', key, value: key },
         { kind: 'write', key },
+        { kind: 'resume', run: 'main', node: 'all[2]/settle[1]:pause', value: { key } },
         { kind: 'evict', worker: 'w1', keys: [key] },
       ];
       expect(scheduleLines(moves.map(formatMove).join('\n')).map(parseMove)).toEqual(moves);

@@ -54,6 +54,8 @@ export function formatMove(move: Move): string {
       return `evict ${move.worker}:${formatKeys(move.keys)}`;
     case 'crash':
       return `crash ${move.worker}`;
+    case 'resume':
+      return `resume ${move.run}.${move.node}=${JSON.stringify(move.value)}`;
     case 'wait':
       return move.durationMs === undefined ? 'wait' : `wait ${move.durationMs}`;
   }
@@ -96,6 +98,12 @@ const forms: readonly Form<Move>[] = [
   form(`write (${KEY})=(.+)`, (key, value = '') => ({
     kind: 'write',
     key: parseKey(key),
+    value: parseValue(value),
+  })),
+  form(`resume (${NAME})\\.([^\\s=]+)(?:=(.+))?`, (run = '', node = '', value = 'null') => ({
+    kind: 'resume',
+    run,
+    node,
     value: parseValue(value),
   })),
   form('wait', () => ({ kind: 'wait' })),

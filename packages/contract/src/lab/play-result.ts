@@ -5,6 +5,7 @@
 import * as z from 'zod';
 import { capsuleKinds, allLevels } from '@stormglass/core';
 import { eventRecord } from '../events/runtime-event.ts';
+import { openWait } from '../values/open-wait.ts';
 import { versionVector } from '../values/version-vector.ts';
 import { labMove } from './move.ts';
 import { cue } from './recording.ts';
@@ -38,6 +39,8 @@ export const labAccess = z.object({
   /** The number of its step, counted from 1. */
   step: z.number(),
   run: z.string(),
+  /** From the second on. `attempt` counts within it. */
+  segment: z.number().optional(),
   attempt: z.number(),
   node: z.string(),
   worker: z.string(),
@@ -50,7 +53,7 @@ export const labAccess = z.object({
   version: versionVector,
   /** The `cache.read` or `cache.write` record, if events are recorded. */
   seq: z.number().optional(),
-  /** For a write: the step of the `cloud.flush` that committed it before its run ended. */
+  /** For a write: the step of the `cloud.flush` or checkpoint that committed it before its run ended. */
   flushedStep: z.number().optional(),
   /** A write that a failed call has taken back, or a read of such a write. */
   isDropped: z.literal(true).optional(),
@@ -91,13 +94,25 @@ const labRunState = z.object({
   level: z.enum(allLevels),
   /** The number of the newest attempt. Accesses of earlier attempts were discarded. */
   attempts: z.number(),
+  /** From the second on: the newest segment, within which `attempts` counts. */
+  segment: z.number().optional(),
+  /** For each checkpoint, the attempt that committed it. Absent while there is none. */
+  checkpoints: z.array(z.number()).readonly().optional(),
+  /** The open waits, while the run is suspended. Its status stays `running`. */
+  waits: z.array(openWait).optional(),
   /** Node → worker. */
   placement: z.record(z.string(), z.string()),
-  /** Node → result, for every node that has returned in the newest attempt. */
+  /** Node → result, for every node that has returned before a checkpoint or in the newest attempt. */
   results: z.record(z.string(), z.unknown()),
   error: z.object({ type: z.string(), detail: z.string(), node: z.string().optional() }).optional(),
 });
 export type LabRunState = z.infer<typeof labRunState>;
+
+/** Whether an attempt has committed a checkpoint or is the run's newest, and so was not discarded. */
+export const isKeptAttempt = (
+  { checkpoints, attempts }: LabRunState,
+  { segment = 1, attempt }: Pick<LabAccess, 'segment' | 'attempt'>,
+): boolean => attempt === (checkpoints?.[segment - 1] ?? attempts);
 
 const labKey = z.object({
   key: z.string(),

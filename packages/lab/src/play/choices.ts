@@ -1,8 +1,8 @@
 /**
  * The steps that can come next on a stage, and the one that the seed picks.
  */
-import { formatMove, type LabChoice, type Move } from '@stormglass/contract/lab';
-import type { Key } from '@stormglass/core';
+import { formatMove, type LabChoice, type Move, waitNameOf } from '@stormglass/contract/lab';
+import { type Key, PAUSE } from '@stormglass/core';
 import { seededRandom } from '@stormglass/simulator';
 import type { Calls } from './ancestors.ts';
 import { type GatedCall, isRead } from './gated-call.ts';
@@ -20,8 +20,7 @@ export function keysWritten({ recorder }: Stage, run: Run, nodes?: Calls): Key[]
   return recorder.accesses
     .filter(
       (access) =>
-        access.run === run.name &&
-        access.attempt === run.attempt &&
+        run.hasInAttempt(access) &&
         !isRead(access.operation) &&
         access.isDropped !== true &&
         (nodes?.has(access.node) ?? true),
@@ -50,20 +49,42 @@ export const writeChoices = ({ writes }: Stage): LabChoice[] =>
     choiceOf({ kind: 'write', key }),
   );
 
-/** Offers to let time pass if a call waits for a reply or a retry, gossip is lost, or a run is stuck. */
-export function waitChoices(stage: Stage): LabChoice[] {
+export const isPause = (path: string): boolean => path.endsWith(PAUSE);
+
+/** Resumes each of the chosen open waits with the experiment's value, or else with a time-out's `null`. */
+export const resumeChoices = (
+  { runs, program }: Stage,
+  isChosen: (path: string, run: Run) => boolean,
+): LabChoice[] =>
+  runs.flatMap((run) =>
+    run.segments.waits
+      .filter(({ node }) => isChosen(node, run))
+      .map(({ node }) => {
+        const value = program.resumes.get(waitNameOf(node)) ?? null;
+        return choiceOf({ kind: 'resume', run: run.name, node, value });
+      }),
+  );
+
+export const waitChoices = (stage: Stage): LabChoice[] =>
+  awaitsTimer(stage) || stage.runs.some(({ segments }) => segments.isSuspended)
+    ? [choiceOf({ kind: 'wait' })]
+    : [];
+
+/** Whether a call waits for a reply or a retry, gossip is lost, or a run is stuck. */
+export function awaitsTimer(stage: Stage): boolean {
   const calls = stage.calls();
   const messages = stage.gate.choices(false).map(({ move }) => move);
   const isStalled = (run: Run): boolean =>
     run.status === 'running' &&
+    !run.segments.isSuspended &&
     !calls.some((call) => call.run === run && call.next !== undefined) &&
     !messages.some((move) => move.kind === 'trigger' && move.run === run.name);
-  const isWaiting =
+  return (
     stage.hasLostGossip ||
     // A callee takes steps of its own.
     calls.some(({ unanswered }) => unanswered.values().some(({ type }) => type !== 'invoke')) ||
-    stage.runs.some((run) => isStalled(run) || (!run.hasEnded && run.backingOff.size > 0));
-  return isWaiting ? [choiceOf({ kind: 'wait' })] : [];
+    stage.runs.some((run) => isStalled(run) || (!run.hasEnded && run.backingOff.size > 0))
+  );
 }
 
 export function openChoices(stage: Stage): LabChoice[] {
@@ -80,6 +101,7 @@ export function openChoices(stage: Stage): LabChoice[] {
     ...stage.gate.choices(false),
     ...startChoices(stage),
     ...writeChoices(stage),
+    ...resumeChoices(stage, (path) => !isPause(path)),
     ...waitChoices(stage),
   ];
 }
@@ -109,6 +131,7 @@ export function seededLine(stage: Stage, isRanked = false): string | undefined {
     ...stage.gate.choices(false),
     ...startChoices(stage),
     ...writeChoices(stage),
+    ...resumeChoices(stage, (path) => stage.program.resumes.has(waitNameOf(path))),
   ];
   if (isRanked && ready.length > 0)
     return ready.toSorted((a, b) => rankOf(stage, a) - rankOf(stage, b))[0]?.line;

@@ -13,6 +13,7 @@ import {
   type Key,
   levelTraits,
   ordersAcrossKeys,
+  segmentOfId,
   type WorkerId,
 } from '@stormglass/core';
 import type { MessageOf } from '@stormglass/runtime';
@@ -91,6 +92,7 @@ export class FootprintRecorder {
       this.#footprint.add(`timestamp ${move.key}`, 'write');
       this.#onCommit([move.key]);
     } else if (move.kind === 'mail') this.#footprint.add('mail', 'write');
+    else if (move.kind === 'resume') this.#footprint.add(`run ${move.run}`, 'write');
     else if (move.kind === 'crash' || move.kind === 'wait')
       this.#footprint.add(EVERYTHING, 'write');
     this.#hasCrashed ||= move.kind === 'crash';
@@ -156,7 +158,7 @@ export class FootprintRecorder {
         break;
       case 'storage.commit':
         for (const key of message.reads?.keys() ?? []) this.#footprint.add(`stored ${key}`, 'read');
-        this.#footprint.add(`run ${message.invocation}`, 'write');
+        this.#footprint.add(`run ${segmentOfId(message.invocation).run}`, 'write');
         this.#onCommit(
           message.writes.map(([key]) => key),
           message.replicas,
@@ -217,9 +219,12 @@ export class FootprintRecorder {
     return footprint;
   }
 
-  /** A restart or a failure cuts off the run's other branches. */
+  /** A restart or a failure cuts off the run's other branches, and a checkpoint comes after them all. */
   #progressOfRuns(): string[] {
-    return this.#stage.runs.map(({ attempt, status }) => `${attempt} ${status === 'failed'}`);
+    return this.#stage.runs.map(
+      ({ attempt, status, segments }) =>
+        `${segments.checkpoints.length} ${attempt} ${status === 'failed'}`,
+    );
   }
 
   #keysOf(move: Extract<Move, { kind: 'push' | 'notice' }>): Key[] {
@@ -261,8 +266,8 @@ export class FootprintRecorder {
     const follows = users
       .values()
       .some(
-        ({ run, attempt, node }) =>
-          run === call.run && attempt === call.attempt && earlier.has(node),
+        ({ invocation, attempt, node }) =>
+          invocation === call.invocation && attempt === call.attempt && earlier.has(node),
       );
     this.#users.set(name, users.add(call));
     return follows;

@@ -5,6 +5,7 @@
 import type { NodeMove } from '@stormglass/contract/lab';
 import {
   cloudRequests,
+  type InvocationId,
   type Key,
   type NodeId,
   traitsOfRequest,
@@ -46,6 +47,8 @@ const ACCESS_US = 50;
 
 export class GatedCall {
   readonly run: Run;
+  /** The id of its segment. */
+  readonly invocation: InvocationId;
   readonly attempt: number;
   readonly node: NodeId;
   readonly worker: WorkerId;
@@ -68,6 +71,7 @@ export class GatedCall {
 
   constructor(run: Run, node: NodeId, worker: WorkerId, time: LabTime, onReply: OnReply) {
     this.run = run;
+    this.invocation = run.segments.id;
     this.attempt = run.attempt;
     this.node = node;
     this.worker = worker;

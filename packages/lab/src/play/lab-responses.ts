@@ -3,6 +3,7 @@
  * recorded response as on a server. A request without a response waits, and Play asks for one.
  */
 import type { LabResponse, PlayResult } from '@stormglass/contract/lab';
+import { segmentOfId } from '@stormglass/core';
 import type {
   FetchOrigin,
   FetchOutcome,
@@ -70,6 +71,10 @@ export class LabResponses implements FetchService {
 
   readonly hmac: FetchService['hmac'] = () => Promise.resolve({ type: 'hmac', hex: HMAC });
 
+  /** No host has a name that ends in `.invalid`. */
+  readonly resumeUrl: FetchService['resumeUrl'] = (_space, run, path) =>
+    Promise.resolve(`https://lab.invalid/resume/${run}/${encodeURIComponent(path)}`);
+
   send({ invocation, node }: FetchOrigin, { method, url }: FetchRequest): SentRequest {
     const fitting = this.#responses.filter(
       (one) =>
@@ -79,7 +84,7 @@ export class LabResponses implements FetchService {
     );
     const whole = fitting.filter((one) => !one.url.endsWith('*'));
     const candidates = whole.length > 0 ? whole : fitting;
-    const turn = `${invocation} ${node} ${method} ${candidates[0]?.url}`;
+    const turn = `${segmentOfId(invocation).run} ${node} ${method} ${candidates[0]?.url}`;
     const count = this.#counts.get(turn) ?? 0;
     this.#counts.set(turn, count + 1);
     const response = candidates[count] ?? candidates.at(-1);

@@ -17,12 +17,13 @@ export class LabTime {
   #isCodeReady = false;
   /** The timers' time when the last one fired. */
   #firedUs = 0;
+  #skippedMs = 0;
 
   constructor(startMs: number, runCode: () => Promise<void>) {
     this.#runCode = runCode;
     this.clock = {
       nowUs: () => this.turns.nowUs,
-      wallMs: () => Math.floor(startMs + this.turns.nowUs / 1_000),
+      wallMs: () => Math.floor(startMs + this.#skippedMs + this.turns.nowUs / 1_000),
     };
   }
 
@@ -69,6 +70,11 @@ export class LabTime {
     );
     while (!end.isReached && !isDone() && this.#timers.runNext()) await this.settle();
     cancel();
+  }
+
+  /** Sets the wall clock ahead. A wait may last a year, which has too many timers to fire. */
+  skipTo(wallMs: number): void {
+    this.#skippedMs += Math.max(0, Math.ceil(wallMs - this.clock.wallMs()));
   }
 
   #fire(wake: () => void): void {

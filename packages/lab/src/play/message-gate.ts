@@ -3,7 +3,7 @@
  * mail and gossip.
  */
 import { formatMove, type LabChoice, type MessageMove } from '@stormglass/contract/lab';
-import { parseCallAddress } from '@stormglass/core';
+import { parseCallAddress, segmentOfId } from '@stormglass/core';
 import type { RoleMessage } from '@stormglass/runtime';
 import { type Envelope, type SimNetwork, updatesIn } from '@stormglass/simulator';
 
@@ -13,20 +13,22 @@ export interface GatedMessage {
   isHeld: boolean;
 }
 
+const runOf = (id = ''): string => segmentOfId(id).run;
+
 function nameOfCall(address: string): string {
   const place = parseCallAddress(address);
-  return `${place?.invocation}.${place?.node}`;
+  return `${runOf(place?.invocation)}.${place?.node}`;
 }
 
 function moveOf({ message, fromMachine, toMachine }: Envelope): MessageMove | undefined {
   if (message.type === 'storage.gossip')
     return { kind: 'gossip', key: message.key, from: fromMachine, to: toMachine };
   if (message.type === 'executor.trigger')
-    return { kind: 'trigger', run: message.invocation, from: message.from, to: message.to };
+    return { kind: 'trigger', run: runOf(message.invocation), from: message.from, to: message.to };
   if (message.type === 'executor.deliver')
     return { kind: 'mail', from: nameOfCall(message.sender), to: nameOfCall(message.recipient) };
   if (message.type === 'cache.finish' && message.committed.length > 0)
-    return { kind: 'notice', run: message.invocation, worker: toMachine };
+    return { kind: 'notice', run: runOf(message.invocation), worker: toMachine };
   const keys = updatesIn(message).map(([key]) => key);
   return keys.length === 0 ? undefined : { kind: 'push', keys, worker: toMachine };
 }

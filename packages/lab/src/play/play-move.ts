@@ -2,9 +2,9 @@
  * Plays one move on a stage, or says why it cannot happen.
  */
 import type { MessageMove, Move } from '@stormglass/contract/lab';
-import { isKey } from '@stormglass/core';
+import { isKey, isWaitPath } from '@stormglass/core';
 import { REQUEST_RETRY_MS } from '@stormglass/runtime';
-import { waitChoices } from './choices.ts';
+import { awaitsTimer } from './choices.ts';
 import type { OutsideWrite } from './initial-data.ts';
 import { type MoveOutcome, PLAYED, skipped } from './move-outcome.ts';
 import { playNodeMove } from './play-node-move.ts';
@@ -41,8 +41,13 @@ export async function playMove(
     case 'evict':
     case 'crash':
       return playFault(stage, move);
-    case 'wait':
-      return wait(stage, move.durationMs);
+    case 'resume':
+      return resume(stage, move);
+    case 'wait': {
+      const outcome = await wait(stage, move.durationMs);
+      for (const { segments } of stage.runs) segments.endWaits(stage.time.clock.wallMs());
+      return outcome;
+    }
   }
 }
 
@@ -91,6 +96,19 @@ function startRun(stage: Stage, name: string): MoveOutcome {
   return PLAYED;
 }
 
+function resume(stage: Stage, move: Extract<Move, { kind: 'resume' }>): MoveOutcome {
+  const { node } = move;
+  const run = stage.run(move.run);
+  if (run === undefined) return skipped(`There is no run ${move.run}.`);
+  if (!isWaitPath(run.plan.dag, node, (name) => stage.program.dags.get(name)))
+    return skipped(`The run ${run.name} has no wait ${node}.`);
+  if (run.status === 'planned')
+    return skipped(`${node} cannot be resumed before the start of ${run.name}.`);
+  if (run.hasEnded) return skipped(`${node} cannot be resumed: the run has ended.`);
+  const failure = run.segments.resume(node, move.value);
+  return failure === undefined ? PLAYED : skipped(failure.detail);
+}
+
 async function writePlanned(stage: Stage, key: string): Promise<MoveOutcome> {
   const planned = stage.writes.values().find((one) => one.key === key);
   if (planned === undefined) return skipped(`The experiment has no further write of ${key}.`);
@@ -118,7 +136,7 @@ async function playFault(
 /** Changes whenever a run, a call or a message gets further. */
 const progressOf = (stage: Stage): string =>
   JSON.stringify([
-    stage.runs.map(({ status, attempt }) => [status, attempt]),
+    stage.runs.map(({ status, attempt, segments }) => [status, attempt, segments.checkpoints]),
     stage.calls().map(({ next, unanswered }) => [next?.operation, unanswered.size]),
     stage.gate.waiting.size,
   ]);
@@ -128,7 +146,12 @@ async function wait(stage: Stage, durationMs: number | undefined): Promise<MoveO
     await stage.time.pass(durationMs);
     return PLAYED;
   }
-  if (waitChoices(stage).length === 0) return skipped('Nothing waits for time to pass.');
+  if (!awaitsTimer(stage)) {
+    const dueMs = Math.min(...stage.runs.map(({ segments }) => segments.dueMs));
+    if (dueMs === Infinity) return skipped('Nothing waits for time to pass.');
+    stage.time.skipTo(dueMs);
+    return PLAYED;
+  }
   const before = progressOf(stage);
   // Each lost gossip is sent again within one interval, and not all at the same moment.
   if (stage.hasLostGossip) await stage.time.pass(REQUEST_RETRY_MS);

@@ -19,6 +19,7 @@ import {
   type NodeId,
   topologicalOrder,
   hasDefault,
+  hasWaits,
   isFlow,
   signaturesOf,
   validateDag,
@@ -42,6 +43,7 @@ export interface RunPlan {
   readonly placement: ReadonlyMap<NodeId, WorkerId>;
   readonly retryPlacements: readonly ReadonlyMap<NodeId, WorkerId>[];
   readonly continues: string | undefined;
+  readonly hasWaits: boolean;
 }
 
 interface Definitions {
@@ -63,6 +65,7 @@ export interface Program extends Definitions {
   readonly splitsUpdates: boolean;
   readonly seed: string;
   readonly answers: ReadonlyMap<string, unknown>;
+  readonly resumes: ReadonlyMap<string, unknown>;
   readonly responses: NonNullable<Experiment['responses']>;
 }
 
@@ -128,6 +131,7 @@ export function programOf(experiment: Experiment, code: LabCode): Program {
     workers,
     seed,
     answers: new Map(Object.entries(experiment.answers ?? {})),
+    resumes: new Map(Object.entries(experiment.resumes ?? {})),
     responses: experiment.responses ?? [],
     stamps: experiment.stamps,
     hasFlows:
@@ -220,6 +224,7 @@ function planRun(
     dag,
     level: run.level ?? experiment.level,
     continues: run.continues,
+    hasWaits: hasWaits(dag, (name) => definitions.dags.get(name)),
     placement: place(dag, run, experiment, index),
     retryPlacements: (run.name === MAIN_RUN ? (experiment.retryPlacements ?? []) : []).map(
       (placement) => place(dag, { ...run, placement }, experiment, index),

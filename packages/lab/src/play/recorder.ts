@@ -17,6 +17,7 @@ import {
   type EncodedValue,
   isDeleted,
   type Key,
+  segmentOfId,
   siblingsOf,
   valueFor,
   valueOf,
@@ -31,7 +32,9 @@ import type {
   WriteOperation,
 } from '@stormglass/runtime';
 import type { Envelope } from '@stormglass/simulator';
+import type { Calls } from './ancestors.ts';
 import { type GatedCall, isRead } from './gated-call.ts';
+import type { Run } from './run.ts';
 
 interface OpenRequest {
   readonly message: MessageOf<'cache.get' | 'cache.write'>;
@@ -124,12 +127,13 @@ export class Recorder {
     const spot = blindSpotOf(request);
     if (spot !== undefined && !blindSpots.includes(spot))
       this.besidesAccesses = { ...this.besidesAccesses, blindSpots: [...blindSpots, spot] };
-    if (request.type === 'flush') this.#onFlushed(call);
+    if (request.type === 'flush') this.onCommitted(call.run, call.run.nodeAndAncestors(call.node));
     if (request.type !== 'list' || reply.status !== 'values') return;
     const { run, attempt, node, worker } = call;
     const list: LabList = {
       step: this.step,
       run: run.name,
+      ...(run.segment !== undefined && { segment: run.segment }),
       attempt,
       node,
       worker,
@@ -162,10 +166,10 @@ export class Recorder {
     return keys;
   }
 
-  #onFlushed({ run, attempt, node }: GatedCall): void {
-    const nodes = run.nodeAndAncestors(node);
+  /** Notes that a checkpoint has committed the writes of the run's attempt, or a flush those of some calls. */
+  onCommitted(run: Run, nodes?: Calls): void {
     for (const [index, access] of this.accesses.entries()) {
-      const isOwn = access.run === run.name && access.attempt === attempt && nodes.has(access.node);
+      const isOwn = run.hasInAttempt(access) && (nodes?.has(access.node) ?? true);
       if (isOwn && !isRead(access.operation) && access.isDropped !== true)
         this.accesses[index] = { flushedStep: this.step, ...access };
     }
@@ -174,7 +178,8 @@ export class Recorder {
   #onDropped(finished: Extract<RuntimeEvent, { kind: 'function.finished' }>): void {
     const dropped = new Set<string>();
     for (const [index, access] of this.accesses.entries()) {
-      const { run, attempt, key, version } = access;
+      const { run, segment, attempt, key, version } = access;
+      if (segment !== finished.segment) continue;
       const state = JSON.stringify([run, attempt, key, version]);
       if (!isRead(access.operation) && dropsWrite(finished, { ...access, invocation: run }))
         dropped.add(state);
@@ -200,8 +205,9 @@ export class Recorder {
     const { message, operation } = request;
     const {
       node,
-      session: { invocation: run, attempt },
+      session: { invocation, attempt },
     } = message;
+    const { run, segment } = segmentOfId(invocation);
     const kind = message.type === 'cache.get' ? 'cache.read' : 'cache.write';
     const add = (
       key: Key,
@@ -214,6 +220,7 @@ export class Recorder {
       this.accesses.push({
         step: this.step,
         run,
+        ...(segment > 1 && { segment }),
         attempt,
         node,
         worker,

@@ -2,27 +2,36 @@
  * The progress of one run of an experiment.
  */
 import { PREVIEW_LENGTH_MAX, type RuntimeEvent } from '@stormglass/contract';
-import type { LabRunState } from '@stormglass/contract/lab';
+import type { LabAccess, LabRunState } from '@stormglass/contract/lab';
 import {
   type EncodedValue,
+  type InvocationId,
   isFlow,
   type NodeId,
   outerPathsOf,
   topNodeOf,
   type WorkerId,
 } from '@stormglass/core';
-import type { Gateway, InvocationAnswer, PlaceAttempt } from '@stormglass/runtime';
+import type { EventSink, Gateway, InvocationAnswer, PlaceAttempt } from '@stormglass/runtime';
 import { placeAsPlanned } from '@stormglass/simulator';
 import { callAndAncestors, type Calls } from './ancestors.ts';
 import type { RunPlan } from './program.ts';
+import { Segments } from './segments.ts';
+
+interface RunPorts {
+  readonly client: Gateway;
+  readonly trace: boolean;
+  readonly onCheckpoint: () => void;
+}
 
 export class Run {
   readonly name: string;
   readonly plan: RunPlan;
-  /** The results of the calls that have returned in this attempt, by path. */
-  readonly results = new Map<NodeId, unknown>();
+  readonly segments: Segments;
+  /** The results of the calls that have returned in this attempt or before a checkpoint, by path. */
+  results = new Map<NodeId, unknown>();
   /** The nodes of this attempt that were skipped, and the calls that wait for their retry. */
-  readonly skipped = new Set<NodeId>();
+  skipped = new Set<NodeId>();
   readonly backingOff = new Set<NodeId>();
   status: LabRunState['status'] = 'planned';
   attempt = 0;
@@ -30,8 +39,11 @@ export class Run {
   /** The calls of functions whose result is noted, and whose event is still to come. */
   readonly #returned = new Set<NodeId>();
   #answer: InvocationAnswer | undefined;
+  /** Each attempt of a later segment begins with these. */
+  #atCheckpoint: Pick<Run, 'results' | 'skipped'> | undefined;
 
-  constructor(plan: RunPlan) {
+  constructor(plan: RunPlan, events: EventSink) {
+    this.segments = new Segments(plan.name, events);
     this.name = plan.name;
     this.plan = plan;
     this.placement = plan.placement;
@@ -41,8 +53,20 @@ export class Run {
     return this.#answer !== undefined;
   }
 
-  isRunning(attempt: number): boolean {
-    return this.status === 'running' && this.attempt === attempt;
+  /** As events and accesses name it. */
+  get segment(): number | undefined {
+    return this.segments.number > 1 ? this.segments.number : undefined;
+  }
+
+  /** @param id that of a segment */
+  isRunning(attempt: number, id: InvocationId = this.segments.id): boolean {
+    const isCurrent = this.attempt === attempt && this.segments.id === id;
+    return this.status === 'running' && isCurrent && !this.segments.isSuspended;
+  }
+
+  /** Whether the newest attempt has made the access. */
+  hasInAttempt({ run, segment, attempt }: LabAccess): boolean {
+    return run === this.name && segment === this.segment && attempt === this.attempt;
   }
 
   upstreamOf(path: string): NodeId[] {
@@ -62,20 +86,11 @@ export class Run {
     return isFlow(dag) || dag.edges.every(({ from }) => from !== topNodeOf(path));
   }
 
-  /** Resolves when the run has ended. */
-  async invoke(client: Gateway, continued: Run | undefined, trace: boolean): Promise<void> {
-    const { request, level } = this.plan;
+  start(ports: RunPorts, continued: Run | undefined): void {
     const sessionToken =
       continued?.status === 'succeeded' ? continued.#answer?.sessionToken : undefined;
     this.status = 'running';
-    this.#answer = await client.invoke({
-      ...request,
-      invocation: this.name,
-      consistency: level,
-      sessionToken,
-      trace,
-    });
-    this.status = this.#answer.failure === undefined ? 'succeeded' : 'failed';
+    void this.#runSegment(ports, sessionToken);
   }
 
   /** Begins an attempt as planned. The nodes of a worker that is down move to the first live one. */
@@ -85,8 +100,8 @@ export class Run {
     const placed = placeAsPlanned(retry ?? this.plan.placement, live);
     if (placed === undefined || awaitsWorker) return undefined;
     this.attempt = attempt;
-    this.results.clear();
-    this.skipped.clear();
+    this.results = new Map(this.#atCheckpoint?.results);
+    this.skipped = new Set(this.#atCheckpoint?.skipped);
     this.backingOff.clear();
     this.placement = new Map([...placed.schedule].map(([node, { worker }]) => [node, worker]));
     return placed;
@@ -100,6 +115,7 @@ export class Run {
   /** Follows what executors decide alone: skips, retries, and the ends of lists, loops and sub-DAGs. */
   noteEvent(event: RuntimeEvent): void {
     if (!('node' in event && 'attempt' in event) || event.attempt !== this.attempt) return;
+    if (('segment' in event ? event.segment : undefined) !== this.segment) return;
     const { node = '' } = event;
     if (event.kind === 'function.skipped') this.skipped.add(node);
     if (event.kind === 'function.retried') this.backingOff.add(node);
@@ -118,14 +134,42 @@ export class Run {
 
   state(): LabRunState {
     const failure = this.#answer?.failure;
+    const { checkpoints, isSuspended, waits } = this.segments;
     return {
       name: this.name,
       status: this.status,
       level: this.plan.level,
       attempts: this.attempt,
+      ...(checkpoints.length > 0 && { checkpoints, segment: this.segment }),
+      ...(isSuspended && { waits }),
       placement: Object.fromEntries(this.placement),
       results: Object.fromEntries(this.results),
       error: failure && { type: failure.type, detail: failure.detail, node: failure.node },
     };
+  }
+
+  async #runSegment(ports: RunPorts, sessionToken: string | undefined): Promise<void> {
+    const { request, level, hasWaits } = this.plan;
+    const { segments } = this;
+    this.attempt = 0;
+    const answer = await ports.client.invoke({
+      ...request,
+      ...(hasWaits && { given: segments.given, isTokenBinding: segments.number > 1 }),
+      invocation: segments.id,
+      consistency: level,
+      sessionToken,
+      trace: ports.trace,
+    });
+    if (answer.checkpoint === undefined) {
+      this.#answer = answer;
+      this.status = answer.failure === undefined ? 'succeeded' : 'failed';
+      return;
+    }
+    this.#atCheckpoint = { results: new Map(this.results), skipped: new Set(this.skipped) };
+    this.backingOff.clear();
+    ports.onCheckpoint();
+    segments.suspend(answer.checkpoint, this.attempt, () => {
+      void this.#runSegment(ports, answer.sessionToken);
+    });
   }
 }

@@ -6,7 +6,9 @@ import { isNestedPath, must, topNodeOf, type WorkerId } from '@stormglass/core';
 import {
   choiceOf,
   firstToWake,
+  isPause,
   keysWritten,
+  resumeChoices,
   startChoices,
   waitChoices,
   writeChoices,
@@ -30,6 +32,10 @@ const readyCalls = (stage: Stage): GatedCall[] =>
         next !== undefined && (next.operation !== 'sleep' || sleeps < EARLY_WAKES_MAX),
     );
 
+/** A run that has paused often polls too. */
+const readyWaits = (stage: Stage): LabChoice[] =>
+  resumeChoices(stage, (path, run) => !isPause(path) || run.segments.number <= EARLY_WAKES_MAX);
+
 /** A step that only makes further steps possible: a start, a trigger, or a return that commits nothing. */
 export function enablingChoice(stage: Stage, grain: Grain): LabChoice | undefined {
   const enabling =
@@ -51,6 +57,7 @@ export const allChoices = (stage: Stage, grain: Grain): LabChoice[] =>
   orIdle(stage, grain, [
     ...readyCalls(stage).map((call) => stepOf(call, grain)),
     ...writeChoices(stage),
+    ...readyWaits(stage),
     ...stage.gate.choices(false),
   ]);
 
@@ -66,7 +73,11 @@ export function searchChoices(stage: Stage, grain: Grain): LabChoice[] {
   ];
   const forced = forcedInLastRun(stage, calls, outside, grain);
   if (forced !== undefined) return [forced];
-  return orIdle(stage, grain, [...calls.map((call) => stepOf(call, grain)), ...outside]);
+  return orIdle(stage, grain, [
+    ...calls.map((call) => stepOf(call, grain)),
+    ...readyWaits(stage),
+    ...outside,
+  ]);
 }
 
 /** Whether a node has yet to end on the worker. Otherwise no function can see an update arrive there. */

@@ -6,6 +6,7 @@ import {
   must,
   type NodeId,
   parseCallAddress,
+  segmentOfId,
   traitsOfRequest,
   type WorkerId,
 } from '@stormglass/core';
@@ -57,7 +58,7 @@ export class Stage {
             this.run('invocation' in event ? event.invocation : undefined)?.noteEvent(event)
         : undefined,
     );
-    this.runs = program.runs.map((plan) => new Run(plan));
+    this.runs = program.runs.map((plan) => new Run(plan, this.recorder.sink));
     this.writes = new Set(program.data.writes);
     this.#functions = new code.PageFunctions();
     this.cluster = new LabCluster({
@@ -95,13 +96,17 @@ export class Stage {
     this.#functions.close();
   }
 
-  run(name: string | undefined): Run | undefined {
+  /** @param id the name of a run, or the id of one of its segments */
+  run(id: string | undefined): Run | undefined {
+    const name = id && segmentOfId(id).run;
     return this.runs.find((run) => run.name === name);
   }
 
   /** The calls under way, oldest first. */
   calls(): GatedCall[] {
-    return this.#calls.filter(({ isOver, run, attempt }) => !isOver && run.isRunning(attempt));
+    return this.#calls.filter(
+      ({ isOver, run, attempt, invocation }) => !isOver && run.isRunning(attempt, invocation),
+    );
   }
 
   call(run: Run, node: NodeId): GatedCall | undefined {
@@ -113,11 +118,12 @@ export class Stage {
   }
 
   start(run: Run): void {
-    void run.invoke(
-      this.cluster.client,
-      this.run(run.plan.continues),
-      this.recorder.isTraced || this.program.hasFlows,
-    );
+    const ports = {
+      client: this.cluster.client,
+      trace: this.recorder.isTraced || this.program.hasFlows,
+      onCheckpoint: () => this.recorder.onCommitted(run),
+    };
+    run.start(ports, this.run(run.plan.continues));
   }
 
   /** Lets the call make its next access. */
@@ -153,7 +159,7 @@ export class Stage {
     this.gate.dropAll(
       ({ message }) =>
         message.type === 'executor.trigger' &&
-        this.run(message.invocation)?.isRunning(message.attempt) !== true,
+        this.run(message.invocation)?.isRunning(message.attempt, message.invocation) !== true,
     );
     const hasDelivered = this.gate.deliverAll(
       ({ choice, envelope: { toMachine: to, message } }) =>
@@ -215,7 +221,7 @@ export class Stage {
         const { invocation, attempt, node } = must(parseCallAddress(call.id), call.id);
         const run = this.run(invocation);
         // The executor may not have heard yet that the attempt is over.
-        if (run?.isRunning(attempt) !== true) return;
+        if (run?.isRunning(attempt, invocation) !== true) return;
         const gated = this.call(run, node) ?? this.#addCall(run, node, lifetime.machine);
         gated.start(call, listener, host, timers);
       },

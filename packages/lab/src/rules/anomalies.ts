@@ -11,6 +11,7 @@ import {
   OUTSIDE,
   reads,
   readsFrom,
+  shareSegment,
   statedCauses,
 } from './causal-history.ts';
 import type { PlayedWay } from './played-way.ts';
@@ -116,7 +117,7 @@ const answerOf = ({ operation, value, siblings }: Operation) =>
 const unequalReads = (way: PlayedWay, nodes: 'one' | 'two') =>
   firstRead(way, (read, earlier) => [
     earlier
-      .filter((one) => reads(one) && one.run === read.run && one.key === read.key)
+      .filter((one) => reads(one) && shareSegment(one, read) && one.key === read.key)
       .filter((one) => same(questionOf(one), questionOf(read)))
       .filter((one) => (one.node === read.node) === (nodes === 'one'))
       .find(

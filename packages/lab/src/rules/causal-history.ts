@@ -19,7 +19,7 @@ export interface Operation
   readonly committedStep: number;
   /** For a write: whether its commit added the key to the store or removed it, which a list can tell. */
   readonly changesNames?: boolean | undefined;
-  /** The earlier operations of its node, of upstream nodes, and of the runs that its run continues. */
+  /** The earlier operations of its node, of upstream nodes and earlier segments, and of the runs that its run continues. */
   readonly session: Set<Operation>;
   /** The session, the writes that were read, and in turn their past. */
   readonly past: Set<Operation>;
@@ -30,6 +30,10 @@ export const OUTSIDE = 'another run';
 
 export const reads = ({ operation }: Operation): boolean =>
   operation === 'list' || isRead(operation);
+
+/** Whether both are of one run, with no checkpoint between them. No level promises equal reads across one. */
+export const shareSegment = (one: Operation, other: Operation): boolean =>
+  one.run === other.run && one.segment === other.segment;
 
 const namesOf = ({ value }: Operation): readonly unknown[] => (Array.isArray(value) ? value : []);
 
@@ -74,7 +78,7 @@ function outsideWrites({ moves, states }: PlayedWay) {
 /** Returns a test for the operations that belong to the session of a node. */
 function sessionTest(
   experiment: Experiment,
-  { run, node }: Operation,
+  { run, segment, node }: Operation,
 ): (other: Operation) => boolean {
   const planOf = (name: string | undefined) => experiment.runs.find((plan) => plan.name === name);
   const dag =
@@ -86,7 +90,7 @@ function sessionTest(
   for (const one of continued) continued.add(planOf(one)?.continues);
   return (other) =>
     other.run === run
-      ? calls.has(other.node)
+      ? other.segment !== segment || calls.has(other.node)
       : continued.has(other.run) && other.committedStep < Infinity;
 }
 

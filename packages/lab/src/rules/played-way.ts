@@ -5,6 +5,7 @@ import {
   accessesAndLists,
   type BlindSpot,
   type Experiment,
+  isKeptAttempt,
   type LabAccess,
   type LabList,
   type LabRunState,
@@ -61,8 +62,9 @@ export class PlayedWay {
     if (!isKept(run)) return Infinity;
     return this.#firstStep(
       run,
-      ({ attempts, results, status }) =>
-        attempts === run.attempts && (status === 'succeeded' || Object.hasOwn(results, node)),
+      ({ segment, attempts: attempt, results, status }) =>
+        isKeptAttempt(run, { segment, attempt }) &&
+        (status === 'succeeded' || Object.hasOwn(results, node)),
     );
   }
 
@@ -74,10 +76,14 @@ export class PlayedWay {
   }
 
   keptAccesses(): (LabAccess | LabList)[] {
-    const attempts = new Map(this.end.runs.filter(isKept).map((run) => [run.name, run.attempts]));
-    return accessesAndLists(this.end).filter(
-      ({ run, attempt, isDropped }) => attempts.get(run) === attempt && isDropped !== true,
-    );
+    const runs = new Map(this.end.runs.map((run) => [run.name, run]));
+    return accessesAndLists(this.end).filter((access) => {
+      const run = runs.get(access.run);
+      if (run === undefined || access.isDropped === true) return false;
+      // No later failure takes a checkpoint back.
+      const isCommitted = (access.segment ?? 1) <= (run.checkpoints?.length ?? 0);
+      return (isCommitted || isKept(run)) && isKeptAttempt(run, access);
+    });
   }
 
   #firstStep({ name }: LabRunState, isReached: (run: LabRunState) => boolean): number {

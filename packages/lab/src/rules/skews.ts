@@ -3,7 +3,15 @@
  * Each function returns the operations involved, or `undefined`.
  */
 import { coversVersion } from '@stormglass/contract';
-import { agreesWith, covers, type Operation, OUTSIDE, reads, readsFrom } from './causal-history.ts';
+import {
+  agreesWith,
+  covers,
+  type Operation,
+  OUTSIDE,
+  reads,
+  readsFrom,
+  shareSegment,
+} from './causal-history.ts';
 
 const hasWritten = (operations: ReadonlySet<Operation>, { run, key }: Operation): boolean =>
   operations.values().some((one) => one.run === run && one.key === key && !reads(one));
@@ -87,7 +95,9 @@ export function readSkewOf(history: readonly Operation[]): Operation[] | undefin
           run === seen.run && key !== seen.key && committedStep === seen.committedStep,
       );
       for (const missed of others) {
-        const missing = candidates.find((read) => read.run === seeing.run && misses(read, missed));
+        const missing = candidates.find(
+          (read) => shareSegment(read, seeing) && misses(read, missed),
+        );
         if (missing !== undefined) return [seen, missed, seeing, missing];
       }
     }

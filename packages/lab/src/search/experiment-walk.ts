@@ -116,7 +116,9 @@ export class ExperimentWalk implements Walk<WayOutcome> {
     return {
       verdict,
       brokenStep: verdict.status === 'broken' ? verdict.step : undefined,
-      isRetried: way.end.runs.some(({ attempts }) => attempts > 1),
+      isRetried: way.end.runs.some(
+        ({ attempts, checkpoints = [] }) => Math.max(attempts, ...checkpoints) > 1,
+      ),
       unfinishedReason: way.unfinishedReason,
     };
   }
@@ -136,7 +138,7 @@ export class FootprintWalk implements TracedWalk {
   readonly #stepOfLine = [-1];
   /** By `run.node`, the index of its last step. */
   readonly #lastSteps = new Map<string, number>();
-  /** By `run.node`, the index of the step after which its next one was first offered. */
+  /** By actor, the index of the step after which its next one was first offered. */
   readonly #enablingSteps = new Map<string, number>();
   #steps = -1;
   #choices = new Map<string, TracedChoice & LabChoice>();
@@ -218,6 +220,12 @@ export class FootprintWalk implements TracedWalk {
       if (this.#walk.director.stage.program.hasFlows)
         causes.push(...[this.#enablingSteps.get(actor) ?? -1].filter((step) => step >= 0));
       return { line, actor, causes, footprint };
+    }
+    if (move.kind === 'resume') {
+      // It follows the checkpoint after which it was first offered.
+      if (!this.#choices.has(line)) this.#enablingSteps.set(line, this.#steps - 1);
+      const causes = [this.#enablingSteps.get(line) ?? -1].filter((step) => step >= 0);
+      return { line, actor: line, causes, footprint };
     }
     if (sentAtStep === undefined) return { line, actor: line, causes: [], footprint };
     const causes = [this.#stepOfLine[sentAtStep] ?? -1];

@@ -40,12 +40,17 @@ export function SmallGraph({ graph, run, side: { play, level }, step, followed }
   const threads = useMemo(() => keyThreadsOf(timeline, followed), [timeline, followed]);
   const { move, recordsTo = 0, status } = play.steps[step - 1] ?? {};
   const past = timeline.moments.filter(({ isOwn, record }) => isOwn && record.seq <= recordsTo);
-  const attempt = past
+  const starts = past
     .map(({ record }) => record)
-    .findLast((one) => one.kind === 'invocation.started')?.attempt;
-  const moments = past.filter(({ record }) => 'attempt' in record && record.attempt === attempt);
+    .filter((one) => one.kind === 'invocation.started');
+  const attempts = new Map(starts.map(({ segment, attempt }) => [segment, attempt]));
+  const isKept = (one: {
+    readonly segment?: number | undefined;
+    readonly attempt: number | undefined;
+  }) => one.attempt === attempts.get(one.segment);
+  const moments = past.filter(({ record }) => 'attempt' in record && isKept(record));
   const accesses = play.accesses.filter(
-    (one) => one.run === run && one.attempt === attempt && one.key === followed && one.step <= step,
+    (one) => one.run === run && isKept(one) && one.key === followed && one.step <= step,
   );
   const started = new Set(
     moments.flatMap(({ record }) => (record.kind === 'function.started' ? record.node : [])),

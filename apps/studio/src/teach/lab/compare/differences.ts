@@ -1,6 +1,12 @@
 /** Finds the steps at which two plays of one schedule differ. Pure. */
 import type { EventRecord } from '@stormglass/contract';
-import type { LabAccess, LabKey, LabStep, PlayResult } from '@stormglass/contract/lab';
+import {
+  isKeptAttempt,
+  type LabAccess,
+  type LabKey,
+  type LabStep,
+  type PlayResult,
+} from '@stormglass/contract/lab';
 import { canonicalJson } from '@stormglass/core';
 import { isRead } from '../schedule-grid/cells.ts';
 
@@ -47,9 +53,7 @@ function returnedIn(
   runs: PlayResult['runs'],
 ): StepFacts['returned'] {
   const end = records.findLast((one) => one.kind === 'function.finished');
-  const run = runs.find(
-    ({ name, attempts }) => name === end?.invocation && attempts === end.attempt,
-  );
+  const run = runs.find((one) => one.name === end?.invocation && isKeptAttempt(one, end));
   return run === undefined || end?.status !== 'succeeded'
     ? undefined
     : { value: run.results[end.node ?? ''] };

@@ -3,6 +3,7 @@ import { coversVersion } from '@stormglass/contract';
 import {
   type Experiment,
   formatMove,
+  isKeptAttempt,
   type LabAccess,
   type LabKey,
   type LabRun,
@@ -115,11 +116,12 @@ export function summaryOf(
   { runs, accesses, keys }: Observation,
 ): CrowdSummary {
   const committed = new Map(
-    runs.flatMap(({ name, status, attempts }) =>
-      status === 'succeeded' ? [[name, attempts]] : [],
-    ),
+    runs.filter(({ status }) => status === 'succeeded').map((run) => [run.name, run]),
   );
-  const kept = accesses.filter(({ run, attempt }) => committed.get(run) === attempt);
+  const kept = accesses.filter((access) => {
+    const run = committed.get(access.run);
+    return run !== undefined && isKeptAttempt(run, access);
+  });
   const updates = updatesIn(kept);
   // Two workers can issue one timestamp, so the value tells such versions apart.
   const clashes = byLength(

@@ -1,4 +1,4 @@
-/** Loads what a program calls, at any depth: functions, sub-DAGs, and the callees of `cloud.invoke`. */
+/** Loads what a program calls, at any depth: functions, sub-DAGs, and the targets of `cloud.invoke` and `cloud.start`. */
 import type { DagBody } from '@stormglass/contract';
 import { dagsCalledBy, functionsCalledBy } from '@stormglass/core';
 import type { RunnableFunction } from './with-artifact.ts';
@@ -16,7 +16,10 @@ interface Loaders {
 /** The names that the code spells out. Others are computed, and only a trace knows them. */
 const invokedBy = ({ source, files = {} }: RunnableFunction): string[] =>
   [source, ...Object.values(files)].flatMap((text) =>
-    Array.from(text.matchAll(/\.invoke\(\s*['"`]([\w-]+)['"`]/gu), ([, name = '']) => name),
+    Array.from(
+      text.matchAll(/\.(?:invoke|start)\(\s*['"`]([\w-]+)['"`]/gu),
+      ([, name = '']) => name,
+    ),
   );
 
 /** @param invoked further names of functions or DAGs */

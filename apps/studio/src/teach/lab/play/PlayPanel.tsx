@@ -1,5 +1,6 @@
 /** The panel of Play: outcomes, the tray, and the reason for the last step. */
 import { type Experiment, setupSentences } from '@stormglass/contract/lab';
+import { PAUSE } from '@stormglass/core';
 import { Search } from 'lucide-react';
 import { memo, type ReactNode } from 'react';
 import { BackendContext } from '../../../base/backend/backend.ts';
@@ -12,8 +13,10 @@ import { Button } from '../../../base/ui/Button.tsx';
 import { changeView, openWay } from '../lab-store.ts';
 import { AnswerForm } from './AnswerForm.tsx';
 import { RuleVerdict, RunOutcomes } from './Outcomes.tsx';
+import { linesOf } from './play-actions.ts';
 import type { PlayScene } from './play-scene.ts';
 import { ResponseForm } from './ResponseForm.tsx';
+import { ResumeForm } from './ResumeForm.tsx';
 import type { Played } from './use-played.ts';
 import panelStyles from '../../../inspect/step/panel/Panel.module.css';
 import styles from './Play.module.css';
@@ -39,6 +42,10 @@ interface PlayPanelProps {
 export function PlayPanel({ played, shown, moves, children }: PlayPanelProps) {
   const { experiment, play } = played;
   const [request] = play.unanswered;
+  const [open] = play.runs
+    .toSorted((a, b) => Number(b.name === shown.run) - Number(a.name === shown.run))
+    .flatMap(({ name: run, waits = [] }) => waits.map((wait) => ({ run, wait })))
+    .filter(({ wait }) => !wait.node.endsWith(PAUSE));
   // While replicas have yet to converge, the tray matters more than the results.
   const hasGossip = [...play.choices, ...play.held].some(({ move }) => move.kind === 'gossip');
   const hasEnded = !hasGossip && play.runs.every(({ status }) => status !== 'running');
@@ -63,6 +70,14 @@ export function PlayPanel({ played, shown, moves, children }: PlayPanelProps) {
                   key={`${request.method} ${request.url}`}
                   request={request}
                   responses={experiment.responses}
+                />
+              )}
+              {open !== undefined && (
+                <ResumeForm
+                  key={`${open.run}.${open.wait.node}`}
+                  {...open}
+                  lines={linesOf(play)}
+                  resumes={experiment.resumes}
                 />
               )}
               {played.way.isOver && <RuleVerdict played={played} />}

@@ -18,6 +18,7 @@ export const focusedLine = (): string | undefined =>
 const icons: Partial<Record<string, LucideIcon>> = {
   crash: Skull,
   start: Play,
+  resume: Play,
   wait: Clock,
   sleep: Clock,
   return: Check,

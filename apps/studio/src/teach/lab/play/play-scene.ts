@@ -38,7 +38,7 @@ function lastStepSentence({ steps }: PlayResult, described: Sentence | undefined
   const { move, status } = last;
   if (status === 'skipped') return ['Does not happen: ', ...moveSentence(move)];
   const isOutside = move.kind === 'write' || move.kind === 'erase';
-  if (described !== undefined && !isOutside) return described;
+  if (described !== undefined && !isOutside && move.kind !== 'resume') return described;
   return moveSentence(move).map((part) =>
     typeof part === 'string' && (isOutside || move.kind === 'wait') ? capital(part) : part,
   );

@@ -65,6 +65,7 @@ export function choiceDetail({ move, worker, from, source }: LabChoice): string 
   if (move.kind === 'gossip') return 'gossip';
   if (isMessageMove(move)) return `sent by ${from}`;
   if (move.kind === 'wait') return 'until a retry or a time-out';
+  if (move.kind === 'resume' && move.value === null) return 'as by its time-out';
   if (move.kind !== 'node') return undefined;
   if (source === undefined) return `on ${worker}`;
   return {

@@ -3,6 +3,7 @@ import {
   accessesAndLists,
   type AnomalyName,
   type Experiment,
+  isKeptAttempt,
   type LabAccess,
   type LabList,
   type LabRun,
@@ -187,9 +188,9 @@ function accessText(access: LabAccess | LabList): Sentence {
 /** The accesses of the keys by attempts that counted, each writer's commit, and the clients' writes. */
 function eventsOf(play: PlayResult, deeds: readonly Deed[], keys: readonly string[]): StoryEvent[] {
   const accesses = accessesAndLists(play).filter(
-    ({ run, attempt, key, operation }) =>
+    ({ run, segment, attempt, key, operation }) =>
       keys.some((one) => (operation === 'list' ? one.startsWith(key) : one === key)) &&
-      play.runs.some((one) => one.name === run && one.attempts === attempt),
+      play.runs.some((one) => one.name === run && isKeptAttempt(one, { segment, attempt })),
   );
   const isWitness = (access: Deed) =>
     deeds.some((deed) =>

@@ -131,6 +131,11 @@ export function cellOfMove(move: Move, worker?: string): Cell {
         label: `${move.worker} crashes`,
         mark: 'crash',
       };
+    case 'resume': {
+      const [name, value] = [nodeName(move), valueText(move.value)];
+      const label = `${name} is resumed with ${value}`;
+      return { lane: OUTSIDE_LANE, name, verb: 'gets', detail: value, label };
+    }
     case 'wait':
       return { lane: OUTSIDE_LANE, name: 'time', detail: 'passes', label: 'time passes' };
   }

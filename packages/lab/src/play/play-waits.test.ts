@@ -1,0 +1,137 @@
+import { conclusionOf, type ExperimentInput } from '@stormglass/contract/lab';
+import { describe, expect, test } from 'vitest';
+import { judgeSchedule } from '../rules/judge-schedule.ts';
+import { searchExperiment } from '../search/search-experiment.ts';
+import { code, experimentOf } from '../testkit/lab-experiments.ts';
+import { playExperiment } from './play-experiment.ts';
+
+const DAY_MS = 86_400_000;
+
+const functions = {
+  take: `(cloud) => { await cloud.put('taken', 1); return cloud.get('n') }`,
+  book: `(n, cloud) => { await cloud.put('n', n + 1); return cloud.get('taken') }`,
+  look: `(cloud) => cloud.get('n')`,
+  now: `() => Date.now()`,
+  poll: `(cloud) => (await fetch('https://pay.example')).json()`,
+  tell: `(cloud) => { await cloud.start('book', { n: 7 }); return cloud.resumeUrl('approve') }`,
+};
+
+const approve = { id: 'approve', wait: { timeoutMs: 3 * DAY_MS, prompt: 'Go on?' } };
+
+const flow = (dag: Omit<ExperimentInput['dag'], 'name'>, rest: Partial<ExperimentInput> = {}) =>
+  experimentOf(functions, [], { level: 'lww', dag: { name: 'flow', ...dag }, ...rest });
+
+const order = flow(
+  {
+    nodes: [{ id: 'take', function: 'take' }, approve, { id: 'book', function: 'book' }],
+    edges: [
+      { from: 'take', to: 'approve', parameter: 'question' },
+      { from: 'take', to: 'book', parameter: 'n' },
+      { from: 'approve', to: 'book', when: 'result.ok' },
+    ],
+  },
+  { data: [{ key: 'n', value: 0 }], placement: { take: 'w1', approve: 'w1', book: 'w2' } },
+);
+
+const play = (base: typeof order, lines: readonly string[], furtherSteps = 0) =>
+  playExperiment({ ...base, schedule: lines.join('\n') }, code, { furtherSteps });
+
+const TAKE = ['main.take@w1 call', 'trigger main.approve>book'];
+const RESUME = 'resume main.approve={"ok":true}';
+
+describe('a wait in the Lab', () => {
+  test('commits a checkpoint, and offers to resume or to let time pass', async () => {
+    const { runs, keys, choices, steps } = await play(order, [...TAKE, 'main.book@w2 call']);
+    expect(runs[0]?.waits).toMatchObject([{ node: 'approve', prompt: 'Go on?', question: 0 }]);
+    expect(keys.map(({ key }) => key)).toEqual(['n', 'taken']);
+    expect(choices.map(({ line }) => line)).toEqual(['resume main.approve=null', 'wait']);
+    expect(steps.at(-1)?.reason).toContain('suspended at approve');
+  });
+
+  test.each([
+    ['while suspended', [...TAKE, RESUME]],
+    ['before its wait', [RESUME, ...TAKE]],
+  ])('goes on once after a resume %s, and reads its own writes', async (_, lines) => {
+    const { runs, steps, records } = await play(order, [...lines, RESUME, 'resume main.take'], 50);
+    expect(runs[0]).toMatchObject({ status: 'succeeded', results: { take: 0, book: 1 } });
+    expect(steps.slice(3, 5).map(({ reason }) => reason)).toEqual([
+      'approve cannot be resumed: it has ended.',
+      'The run main has no wait take.',
+    ]);
+    expect(
+      records.map(({ kind }) => kind).filter((kind) => kind.startsWith('invocation.')),
+    ).toEqual(
+      ['started', 'suspended', 'resumed', 'started', 'finished'].map((one) => `invocation.${one}`),
+    );
+  });
+
+  test('times out at a step `wait`, with the clock days ahead', async () => {
+    const dag = {
+      nodes: [approve, { id: 'now', function: 'now' }],
+      edges: [{ from: 'approve', to: 'now' }],
+    };
+    const { runs } = await play(flow(dag, { startMs: DAY_MS }), [], 50);
+    expect(runs[0]?.results).toEqual({ approve: null, now: expect.closeTo(4 * DAY_MS, -3) });
+  });
+
+  test('is resumed by its path in items of a sub-DAG', async () => {
+    const all = { id: 'all', dag: 'ask', each: 'question', arguments: { question: [1, 2] } };
+    const asking = flow({ nodes: [all] }, { dags: [{ name: 'ask', nodes: [approve] }] });
+    const lines = ['resume main.all[1]/approve=b', 'resume main.all[0]/approve=a'];
+    expect((await play(asking, lines)).runs[0]?.results['all']).toEqual(['a', 'b']);
+  });
+
+  test('pauses between rounds, each of which gets the next response', async () => {
+    const nodes = [
+      { id: 'poll', function: 'poll', repeat: { while: 'result < 3', waitMs: 30_000 } },
+    ];
+    const responses = [1, 2, 3].map((body) => ({ url: 'https://pay.example', body }));
+    const { runs, steps } = await play(flow({ nodes }, { responses }), [], 50);
+    expect(runs[0]).toMatchObject({ status: 'succeeded', segment: 3, results: { poll: 3 } });
+    expect(steps.filter(({ line }) => line === 'wait')).toHaveLength(2);
+  });
+
+  test('shows a start without running it, and gives a link that leads nowhere', async () => {
+    const dag = { nodes: [{ id: 'tell', function: 'tell' }, approve] };
+    const { runs, steps, keys } = await play(flow(dag), [], 50);
+    expect(steps.map(({ line }) => line)).toContain('main.tell@w1 start');
+    expect(runs).toMatchObject([{ results: { tell: 'https://lab.invalid/resume/main/approve' } }]);
+    expect(keys).toEqual([]);
+  });
+});
+
+describe('rules and searches across a checkpoint', () => {
+  test('see the attempt that committed it, and let later reads differ', async () => {
+    const dag = {
+      nodes: [{ id: 'a', function: 'look' }, approve, { id: 'b', function: 'look' }],
+      edges: [
+        { from: 'a', to: 'approve' },
+        { from: 'approve', to: 'b' },
+      ],
+    };
+    const lines = ['crash w1', 'main.a@w2 call', 'write n=1', 'wait', 'main.b@w1 call'];
+    const source = `export default ({ read, unequalRead }) => read.a.n === 0 && read.b.n === 1 && !unequalRead`;
+    const rest = { data: order.data, schedule: lines.join('\n'), rule: { title: '', source } };
+    const experiment = flow(dag, rest);
+    expect((await playExperiment(experiment, code)).runs[0]?.checkpoints).toEqual([2]);
+    expect(await judgeSchedule(experiment, code)).toMatchObject({ verdict: { status: 'holds' } });
+  });
+
+  test.each([
+    [undefined, 'holds'],
+    [{ approve: { ok: true } }, 'broken'],
+  ])('with the resumes %j, that no write is lost at serializable %s', async (resumes, status) => {
+    const searched = {
+      ...order,
+      level: 'serializable',
+      grain: 'call',
+      workers: ['w1'],
+      placement: {},
+      caches: { w1: [] },
+      runs: [{ name: 'other', function: 'book', arguments: { book: { n: 4 } } }],
+      rule: { title: '', source: `export default ({ keys }) => keys.n === 5` },
+      resumes,
+    } satisfies typeof order;
+    expect(conclusionOf(await searchExperiment(searched, code))).toBe(status);
+  });
+});

@@ -1,0 +1,95 @@
+/**
+ * Takes a run from one segment to the next with the controller's own steps, and emits the controller's events.
+ */
+import type { OpenWait } from '@stormglass/contract';
+import { type Failure, type InvocationId, segmentIdOf } from '@stormglass/core';
+import {
+  atCheckpoint,
+  dueMsOf,
+  type EventSink,
+  nextSegment,
+  type Progress,
+  waitsIn,
+  withResume,
+} from '@stormglass/runtime';
+
+/** Only a step `wait` brings a time-out. For every other step, no wait is overdue. */
+const BEFORE_ALL_MS = -Infinity;
+
+export class Segments {
+  /** The number of the newest segment, from 1. */
+  number = 1;
+  /** For each checkpoint, the attempt that committed it. */
+  checkpoints: readonly number[] = [];
+  readonly #run: InvocationId;
+  readonly #events: EventSink;
+  #progress: Progress = { given: new Map(), kept: new Map() };
+  /** Set while the run is suspended. */
+  #goOn: (() => void) | undefined;
+
+  constructor(run: InvocationId, events: EventSink) {
+    this.#run = run;
+    this.#events = events;
+  }
+
+  /** The id under which the roles know the newest segment. */
+  get id(): InvocationId {
+    return segmentIdOf(this.#run, this.number);
+  }
+
+  get given(): Progress['given'] {
+    return this.#progress.given;
+  }
+
+  get isSuspended(): boolean {
+    return this.#goOn !== undefined;
+  }
+
+  /** When the first wait of a suspended run times out, in milliseconds since 1970. */
+  get dueMs(): number {
+    return this.isSuspended ? dueMsOf(this.given) : Infinity;
+  }
+
+  /** Empty unless the run is suspended. */
+  get waits(): OpenWait[] {
+    if (!this.isSuspended) return [];
+    return waitsIn(this.given).map(([node, { prompt, question, untilMs }]) => ({
+      node,
+      prompt,
+      question: question === undefined ? undefined : (JSON.parse(question) as unknown),
+      until: new Date(untilMs).toISOString(),
+    }));
+  }
+
+  /** @param goOn starts the next segment, at once if a value was kept for one of the waits */
+  suspend(checkpoint: Progress['given'], attempt: number, goOn: () => void): void {
+    this.#progress = atCheckpoint(this.#progress, checkpoint);
+    this.checkpoints = [...this.checkpoints, attempt];
+    this.#goOn = goOn;
+    this.#events.emit({ kind: 'invocation.suspended', invocation: this.id, waits: this.waits });
+    this.endWaits(BEFORE_ALL_MS);
+  }
+
+  /** A value that comes before its wait is kept for it. */
+  resume(path: string, value: unknown): Failure | undefined {
+    const resume = { value: JSON.stringify(value), by: 'request' } as const;
+    const resumed = withResume(this.#progress, path, resume, BEFORE_ALL_MS);
+    if (!resumed.ok) return resumed.failure;
+    this.#progress = resumed.value;
+    this.endWaits(BEFORE_ALL_MS);
+    return undefined;
+  }
+
+  /** Lets a suspended run go on, if one of its waits has a value or is overdue. */
+  endWaits(nowMs: number): void {
+    const goOn = this.#goOn;
+    const next = goOn && nextSegment(this.#progress, nowMs);
+    if (goOn === undefined || next === undefined) return;
+    this.#progress = next;
+    this.#goOn = undefined;
+    this.number += 1;
+    for (const [node, by] of next.resumed)
+      this.#events.emit({ kind: 'invocation.resumed', invocation: this.id, node, by });
+    goOn();
+  }
+}
