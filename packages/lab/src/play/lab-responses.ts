@@ -57,8 +57,11 @@ export class LabResponses implements FetchService {
   /** Counted by run and node, so that the order of calls changes no response. */
   readonly #counts = new Map<string, number>();
   readonly #unanswered = new Map<Unanswered, string>();
+  readonly #askerOf: (run: string, path: string) => string;
 
-  constructor(responses: readonly LabResponse[]) {
+  /** @param askerOf gives one name to the calls of a run that take turns at the responses */
+  constructor(responses: readonly LabResponse[], askerOf = (_run: string, path: string) => path) {
+    this.#askerOf = askerOf;
     this.#responses = responses;
   }
 
@@ -84,7 +87,8 @@ export class LabResponses implements FetchService {
     );
     const whole = fitting.filter((one) => !one.url.endsWith('*'));
     const candidates = whole.length > 0 ? whole : fitting;
-    const turn = `${segmentOfId(invocation).run} ${node} ${method} ${candidates[0]?.url}`;
+    const { run } = segmentOfId(invocation);
+    const turn = `${run} ${this.#askerOf(run, node)} ${method} ${candidates[0]?.url}`;
     const count = this.#counts.get(turn) ?? 0;
     this.#counts.set(turn, count + 1);
     const response = candidates[count] ?? candidates.at(-1);

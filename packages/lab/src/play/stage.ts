@@ -4,6 +4,7 @@
 import { MAIN_RUN } from '@stormglass/contract/lab';
 import {
   must,
+  nodeAtPath,
   type NodeId,
   parseCallAddress,
   segmentOfId,
@@ -70,7 +71,7 @@ export class Stage {
       hostOf: (lifetime) => this.#gatedHost(lifetime),
     });
     this.gate = new MessageGate(this.cluster.network, program.hasLateNotices);
-    this.responses = new LabResponses(program.responses);
+    this.responses = new LabResponses(program.responses, (run, path) => this.#pollerOf(run, path));
     this.outside = new OutsideClient(this.cluster, this.time, program);
   }
 
@@ -201,6 +202,15 @@ export class Stage {
       operation: this.call(run, message.node)?.reading ?? 'get',
     });
     return isArgument;
+  }
+
+  /** The path without the numbers of rounds that pause, so that each poll gets the next response. */
+  #pollerOf(run: string, path: string): string {
+    const { dag } = must(this.run(run), 'the run of a request').plan;
+    return path.replaceAll(/\[\d+\]/gu, (index, at: number) => {
+      const found = nodeAtPath(dag, path.slice(0, at), (name) => this.program.dags.get(name));
+      return found?.node.repeat?.waitMs === undefined ? index : '';
+    });
   }
 
   #addCall(run: Run, node: NodeId, worker: WorkerId): GatedCall {
