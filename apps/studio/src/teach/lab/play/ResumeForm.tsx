@@ -34,9 +34,13 @@ export function ResumeForm({ run, wait, lines, resumes }: ResumeFormProps) {
         }}
       >
         <p role="status">
-          The run is suspended at <code>{name}</code>. {prompt}{' '}
-          {question !== undefined && <code>{valueText(question)}</code>}
+          The run is suspended at <code>{name}</code>. {prompt}
         </p>
+        {question !== undefined && (
+          <p>
+            Question: <code>{valueText(question)}</code>
+          </p>
+        )}
         <Field
           label={`Value for ${name}`}
           isLabelHidden
