@@ -317,6 +317,7 @@ const simulatorZone: Zone = {
   outside: [
     '@stormglass/checker',
     '@stormglass/control',
+    '@stormglass/control/peer-calls',
     '@stormglass/core',
     '@stormglass/contract',
     '@stormglass/contract/notation',
@@ -475,7 +476,13 @@ const nodeBase = /^packages\/node\/src\/(?!index)[^/]+\.ts$/u;
 const links = /^packages\/node\/src\/links\//u;
 const processes = /^packages\/node\/src\/processes\//u;
 const stores = /^packages\/node\/src\/stores\//u;
-const nodePackages = [...domainPackages, '@stormglass/control/peers', 'node:', 'msgpackr'];
+const nodePackages = [
+  ...domainPackages,
+  '@stormglass/control/peer-calls',
+  '@stormglass/control/peers',
+  'node:',
+  'msgpackr',
+];
 
 const nodeZones: readonly Zone[] = [
   { name: 'node base', pattern: nodeBase, own: [], outside: nodePackages },
@@ -716,37 +723,17 @@ const serverZone: Zone = {
   ],
 };
 
-/** Each folder may import those before it. `startup/`, `cluster-commands/` and `compose.ts` may import all. */
+/** Each folder may import those before it. Inside one, only the rule against circles applies. */
 const serverFolderZones: readonly Zone[] = [
-  'worker',
   'config',
   'data',
-  'commands',
   'http',
-  'access',
-  'plugins',
-  'event-log',
-  'cluster',
-  'forwarding',
-  'outages',
-  'outbound',
-  'packages',
-  'catalog',
-  'examples',
-  'history',
-  'traffic',
-  'scaling',
-  'invocations',
-  'metrics',
-  'telemetry',
-  'triggers',
-  'bundles',
-  'spaces',
-  'endpoints',
-  'lessons',
+  'adapters',
   'class',
-  'live',
-  'routes',
+  'spaces',
+  'api',
+  'startup',
+  'commands',
 ].map((folder, index, folders) => ({
   name: `server ${folder}`,
   pattern: new RegExp(`^apps/server/src/${folder}/`, 'u'),

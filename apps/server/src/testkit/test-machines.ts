@@ -5,7 +5,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { EventRouter, type Machines } from '@stormglass/control';
+import { EventRouter, type Machines, termStore } from '@stormglass/control';
 import { firstNumberOf, MAIN_SPACE } from '@stormglass/core';
 import {
   EngineClock,
@@ -25,14 +25,13 @@ import {
 } from '@stormglass/runtime';
 import type { FastifyInstance } from 'fastify';
 import { onTestFinished, vi } from 'vitest';
-import { type Cluster, WITHOUT_FOLDER } from '../cluster/cluster.ts';
-import { foundGeneration, readFounding } from '../cluster/founding.ts';
-import { soleController } from '../cluster/sole-machine.ts';
-import { nodePorts } from '../cluster/node-ports.ts';
-import { buildApp } from '../compose.ts';
+import { type Cluster, WITHOUT_FOLDER } from '../adapters/cluster/cluster.ts';
+import { foundGeneration, readFounding } from '../adapters/cluster/founding.ts';
+import { soleController } from '../adapters/cluster/sole-machine.ts';
+import { nodePorts } from '../adapters/cluster/node-ports.ts';
+import { buildApp } from '../startup/compose.ts';
 import { Conditions } from '../data/conditions.ts';
-import { createLogWithImages } from '../event-log/cluster-image.ts';
-import { termStore } from '../data/term-store.ts';
+import { createLogWithImages } from '../adapters/cluster/cluster-image.ts';
 import { senderTo, TEST_SETTINGS, type TestApp } from './test-app.ts';
 import { testCalls } from './test-calls.ts';
 import { inProcessSupervisor } from './test-cluster.ts';

@@ -1,9 +1,11 @@
 /**
- * One life of a machine on a simulated host: the production `Machine` in its server, and its workers.
+ * One life of a machine on a simulated host: the production `Machine` and services in its server, and its
+ * workers.
  */
 import { assert, machineOfWorker, must } from '@stormglass/core';
 import {
   type Address,
+  type ClusterView,
   createMachine,
   failureOfRefusal,
   type FunctionHost,
@@ -14,13 +16,15 @@ import {
   type ReadyMachine,
   type Role,
   type RoleMessage,
+  type Store,
 } from '@stormglass/runtime';
 import type { Planted } from '../cluster/planted.ts';
 import { SimEnvironment } from '../cluster/sim-environment.ts';
 import type { HistoryEntry } from '../history/history.ts';
 import { MessageRecorder, observerOf } from '../history/message-recorder.ts';
-import type { Host, MachinesPlan } from '../schedule/machines-plan.ts';
+import type { Host, MachinesPlan, Moment } from '../schedule/machines-plan.ts';
 import type { Scenario } from '../schedule/scenario.ts';
+import { EFFECT_FUNCTION } from '../schedule/service-steps.ts';
 import type { Tracer } from '../trace/trace-step.ts';
 import type { EventQueue } from '../world/event-queue.ts';
 import type { FaultCounter } from '../world/fault-counter.ts';
@@ -32,9 +36,11 @@ import type { MessageCodec } from '../world/sim-network.ts';
 import { HubNetwork } from './hub-network.ts';
 import { MachineRecorder } from './machine-recorder.ts';
 import { MachineWorkers, workersOn } from './machine-workers.ts';
+import { simControlPorts } from './sim-control-ports.ts';
 import type { SimEngine } from './sim-engine.ts';
 import { labelsOf, SimLoans } from './sim-loans.ts';
-import type { SimMachineLinks } from './sim-machine-links.ts';
+import type { SimLinksPort, SimMachineLinks } from './sim-machine-links.ts';
+import { SimServices } from './sim-services.ts';
 
 const SERVER: Address = 'server';
 
@@ -57,6 +63,8 @@ export interface MachineWorld {
   readonly record: (entry: HistoryEntry) => void;
   /** Sees each message just before a role gets it. It may crash the machine. */
   readonly onDelivery: (host: Host, to: Address, message: RoleMessage) => void;
+  /** Sees the steps of the controller's services that faults are aimed at. */
+  readonly onMoment: (moment: Moment, host?: Host) => void;
   readonly machineOn: (host: Host) => SimMachine | undefined;
   readonly onEnd: (machine: SimMachine, end: MachineEnd) => void;
 }
@@ -82,6 +90,8 @@ export class SimMachine {
   /** Set once the workers have started. */
   serving: ReadyMachine | undefined;
   workers: MachineWorkers | undefined;
+  /** Set with `serving`, if the plan has them. */
+  services: SimServices | undefined;
   isDraining = false;
   /** The clients' requests under way. */
   requests = 0;
@@ -91,6 +101,9 @@ export class SimMachine {
   readonly #roles = new Map<Address, Role>();
   readonly #messages: MessageRecorder;
   readonly #lose: (lost: 'lost') => void;
+  readonly #links: SimLinksPort;
+  readonly #controllerStore = Promise.withResolvers<Store>();
+  readonly #viewListeners = new Set<(view: ClusterView, before: ClusterView) => void>();
   #id: string | undefined;
 
   /** @param life counts the machines of this host */
@@ -120,6 +133,7 @@ export class SimMachine {
       },
     });
     this.loans = new SimLoans(world, this);
+    this.#links = world.links.portOf(host, this.lifetime);
     const options = this.#optionsOf();
     this.machine = planted.machine?.(options, createMachine) ?? createMachine(options);
   }
@@ -149,7 +163,29 @@ export class SimMachine {
       onCrash: (worker) => this.#recordCrash(this.recorder.workerName(worker)),
     });
     await this.workers.start();
+    if (this.#world.plan.hasServices === true) await this.#startServices(started);
     this.serving = started;
+  }
+
+  async #startServices(ready: ReadyMachine): Promise<void> {
+    const { queue, random, planted } = this.#world;
+    const ports = simControlPorts(queue, this.lifetime, random.fork(`services of ${this.name}`));
+    const services = new SimServices({
+      ports,
+      machine: this.machine,
+      ready,
+      links: { ...this.#links, ...planted.peers?.(this.#links) },
+      onChange: (listener) => {
+        this.#viewListeners.add(listener);
+        return () => void this.#viewListeners.delete(listener);
+      },
+      isStopping: () => this.isDraining,
+    });
+    await services.all.ofMachine.start();
+    this.services = services;
+    this.#controllerStore.promise
+      .then((store) => services.lead(planted.controllerStore?.(store) ?? store))
+      .catch(ports.onBug);
   }
 
   /** Workers exit with their server. */
@@ -167,9 +203,9 @@ export class SimMachine {
   }
 
   #optionsOf(): MachineOptions {
-    const { queue, random, scenario, plan, engine, links, log, codecOf, onEnd } = this.#world;
+    const { queue, random, scenario, plan, engine, log, codecOf, onEnd } = this.#world;
     const { host, lifetime } = this;
-    const network = links.portOf(host, lifetime);
+    const network = this.#links;
     return {
       ports: {
         clock: simClock(queue, new WallClock(queue, EXACT_CLOCK)),
@@ -217,13 +253,13 @@ export class SimMachine {
       },
       renewWorkers: async () => this.workers?.renew(),
       onEnd: (end) => onEnd(this, end),
-      onStoreFailure: (_storage, cause) =>
-        void queue.after(0, () => {
-          throw cause;
-        }),
+      onStoreFailure: (_storage, cause) => queue.throwSoon(cause),
       onEngineTime: () => undefined,
-      onChange: () => undefined,
-      onController: () => undefined,
+      onChange: (view, before) => {
+        if (before !== undefined)
+          for (const listener of this.#viewListeners) listener(view, before);
+      },
+      onController: this.#controllerStore.resolve,
       onCondition: () => undefined,
       onDrained: (worker) => this.workers?.endLent(worker, { isDrained: true }),
     };
@@ -242,7 +278,7 @@ export class SimMachine {
       planted,
       observe: observerOf(recorder.record, () => queue.nowUs),
       steering: {
-        hostOf: ({ machine }, scripted) => this.#guarded(machine, recorder.hostOf(scripted)),
+        hostOf: ({ machine }, scripted) => this.#guarded(machine, scripted),
       },
       network: this.network,
       codecs: undefined,
@@ -259,9 +295,15 @@ export class SimMachine {
         needs === undefined || labelsOf(plan, host) !== undefined,
         () => `${call.id} runs on ${host}, which lacks its label`,
       );
+      if (call.definition.name === EFFECT_FUNCTION) this.#world.onMoment('called', this.host);
       inner.start(call, listener);
     };
-    return { ...inner, start };
+    return {
+      start,
+      cancel: (id) => inner.cancel(id),
+      pinnedFunctions: () => inner.pinnedFunctions(),
+      close: () => inner.close(),
+    };
   }
 
   #isOnWorker(to: Address): boolean {
