@@ -166,7 +166,7 @@ export class Recorder {
     return keys;
   }
 
-  /** Notes that a checkpoint has committed the writes of the run's attempt, or a flush those of some calls. */
+  /** Notes the commit of an attempt's writes: all at a checkpoint, or those of some calls at a flush. */
   onCommitted(run: Run, nodes?: Calls): void {
     for (const [index, access] of this.accesses.entries()) {
       const isOwn = run.hasInAttempt(access) && (nodes?.has(access.node) ?? true);

@@ -1,5 +1,5 @@
 /**
- * Takes a run from one segment to the next with the controller's own steps, and emits the controller's events.
+ * Takes a run from one segment to the next by the controller's own steps, and emits its events.
  */
 import type { OpenWait } from '@stormglass/contract';
 import { type Failure, type InvocationId, segmentIdOf } from '@stormglass/core';
@@ -57,6 +57,7 @@ export class Segments {
       node,
       prompt,
       question: question === undefined ? undefined : (JSON.parse(question) as unknown),
+      // oxlint-disable-next-line no-restricted-globals -- given an argument, `Date` reads no clock
       until: new Date(untilMs).toISOString(),
     }));
   }

@@ -31,7 +31,7 @@ export const OUTSIDE = 'another run';
 export const reads = ({ operation }: Operation): boolean =>
   operation === 'list' || isRead(operation);
 
-/** Whether both are of one run, with no checkpoint between them. No level promises equal reads across one. */
+/** Whether both are of one run and segment. No level promises equal reads across a checkpoint. */
 export const shareSegment = (one: Operation, other: Operation): boolean =>
   one.run === other.run && one.segment === other.segment;
 

@@ -1,4 +1,4 @@
-/** Loads what a program calls, at any depth: functions, sub-DAGs, and the targets of `cloud.invoke` and `cloud.start`. */
+/** Loads a program's functions and sub-DAGs at any depth, and those that its code invokes or starts. */
 import type { DagBody } from '@stormglass/contract';
 import { dagsCalledBy, functionsCalledBy } from '@stormglass/core';
 import type { RunnableFunction } from './with-artifact.ts';

@@ -1,4 +1,4 @@
-/** Asks for the value of a wait. The experiment keeps it, so that Search and other runs resume with it too. */
+/** Asks for the value of a wait. The experiment keeps it, so that Search resumes with it too. */
 import type { OpenWait } from '@stormglass/contract';
 import { type Experiment, formatMove, waitNameOf } from '@stormglass/contract/lab';
 import { useState } from 'react';
