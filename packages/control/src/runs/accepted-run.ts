@@ -60,6 +60,10 @@ export class AcceptedRun {
     return this.#retry;
   }
 
+  get isCancelled(): boolean {
+    return this.#isCancelled;
+  }
+
   /** A cancellation may cross a fault's answer, and then reaches neither the scheduler nor the queue. */
   noteCancelled(): void {
     this.#isCancelled = true;

@@ -41,6 +41,7 @@ import {
   ignoreRefusal,
   type InvocationAnswer,
   type InvocationRequest,
+  isNoteId,
   isPlatformFault,
   keptGiven,
   type RequestIdentity,
@@ -610,7 +611,7 @@ export class InvocationService {
         if (reply.checkpoint !== undefined) return reply;
       }
       if (reply.invocation !== id) first = this.#forClient(reply.invocation, reply);
-      answer = this.#forClient(id, reply);
+      answer = this.#forClient(id, reply, record);
       // A synchronous invocation is in the queue too if a duplicate was answered with 202 meanwhile.
       if (queue.has(id))
         await this.#saveAnswer(answer, request.arguments, this.#tracked(id).program);
@@ -687,7 +688,9 @@ export class InvocationService {
         if (pauseMs > 0) this.#onFault.get(id)?.();
         const enqueue = () =>
           this.#queue.enqueue(id, request.arguments, () => send(earlier), pauseMs);
-        return this.#pinIfWaits(id, request)?.then(enqueue) ?? enqueue();
+        // A cancellation finds the run neither in the queue nor at a scheduler while it is being pinned.
+        const pinned = this.#pinIfWaits(id, request);
+        return pinned?.then(() => (run.isCancelled ? undefined : enqueue())) ?? enqueue();
       },
       recall: async () => {
         const found =
@@ -760,12 +763,19 @@ export class InvocationService {
     };
   }
 
-  /** Signs the session token, and copies the results so that they do not retain the frame they came in. */
+  /**
+   * Signs the session token, and copies the results so that they do not retain the frame they came in.
+   * @param record is needed for the run of a note, whose id holds no time
+   */
   #forClient(
     invocation: InvocationId,
     answer: InvocationAnswer & { readonly isReadOnly?: boolean | undefined },
+    record?: Pick<InvocationRecord, 'startedAtMs'>,
   ): InvocationAnswer {
     const { consistency, attempts, durationUs, failure, workers } = answer;
+    const startedAtMs = isNoteId(invocation)
+      ? (record?.startedAtMs ?? Infinity)
+      : startedAtMsOf(invocation);
     const results: InvocationAnswer['results'] = new Map();
     let sessionToken = '';
     if (failure === undefined) {
@@ -773,7 +783,7 @@ export class InvocationService {
         results.set(sink, value === undefined ? value : copyOfText(value));
       sessionToken = this.#deps.cluster.signer.sign(
         answer.sessionToken,
-        this.waits.segmentAtMsOf(invocation) ?? startedAtMsOf(invocation),
+        this.waits.segmentAtMsOf(invocation) ?? startedAtMs,
         answer.isReadOnly,
       );
     }
@@ -851,7 +861,7 @@ export class InvocationService {
       void this.#start(bound, arrival, identity);
     };
     const end = async (recorded: InvocationAnswer): Promise<void> => {
-      const answer = this.#forClient(id, recorded);
+      const answer = this.#forClient(id, recorded, accepted);
       await this.#saveAnswer(answer, bound.arguments, program);
       restore(answer, bound.arguments);
     };

@@ -37,7 +37,7 @@ export class KeyWatches {
   }
 
   /**
-   * Ends the watches that have outlived their triggers, after the changes under way.
+   * Sets the watches to those of the saved triggers, after the changes under way.
    * @param term nothing is sent once it has ended, since the space may be deleted
    */
   trim(term: AbortSignal): void {

@@ -101,6 +101,8 @@ export class NoteRuns {
     };
     signal.addEventListener('abort', triggers.onChange(index));
     index();
+    // A node may have lost its record of them.
+    if (this.#byId.size > 0) triggers.watches.trim(signal);
     // The note of a run that has outlived the last controller may be replaced already.
     for (const { id, note, answer } of invocations.all()) {
       if (note?.change === undefined || answer !== undefined || this.#slots.has(note.change))

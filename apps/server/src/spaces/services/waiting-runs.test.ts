@@ -1,6 +1,6 @@
 // Runs that wait, through the API, on timers that the test ends.
 import { SPACE_LIMITS } from '@stormglass/core';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { makeTestApp } from '../../testkit/test-app.ts';
 import { makeTestClass } from '../../testkit/test-class.ts';
 import { startTestCluster } from '../../testkit/test-cluster.ts';
@@ -149,6 +149,55 @@ test('a suspended run is cancelled, and keeps what it has committed', async () =
   expect(await resume(id)).toMatchObject({ code: 409 });
   expect(await count()).toBe(1);
   expect((await outlineOf(id)).at(-1)).toBe('2 finished');
+});
+
+test('a start that is cancelled before its time runs nothing, also if its DAG waits', async () => {
+  const { register, send, endOf, count } = await start();
+  const source = `export default (cloud, at) => cloud.start('d', { value: 1 }, { at })`;
+  await register('functions/later', { source });
+  const at = new Date(Date.now() + DAY_MS).toISOString();
+  const { result: id } = await send('POST', 'functions/later/invocations', { arguments: { at } });
+  await expect
+    .poll(() => send('GET', 'invocations?status=suspended'), { interval: 1 })
+    .toMatchObject({ invocations: [{}] });
+  await send('DELETE', `invocations/${id}`);
+  expect(await endOf(id)).toMatchObject({ status: 'cancelled' });
+  expect(await count()).toBeUndefined();
+});
+
+test('the token of a started run is signed with the time of its start', async () => {
+  const { cluster, register, send, endOf } = await start();
+  const sign = vi.spyOn(cluster.signer, 'sign');
+  await register('functions/now', {
+    source: `export default (cloud) => cloud.start('count', { value: 1 })`,
+  });
+  const { result: id } = await send('POST', 'functions/now/invocations', {});
+  await expect
+    .poll(() => send('GET', 'invocations?function=count'), { interval: 1 })
+    .toMatchObject({ invocations: [{}] });
+  const { startedAt } = await endOf(id);
+  expect(sign.mock.lastCall?.[1]).toBe(Date.parse(startedAt));
+});
+
+test('a sub-DAG that is retried behind its wait starts its runs anew', async () => {
+  const { register, invoke, resume, statusOf } = await start();
+  await register('functions/now', {
+    source: `export default (cloud) => cloud.start('count', { value: 1 })`,
+  });
+  await register('functions/fail', { source: 'export default () => { throw new Error("no") }' });
+  const nodes = [
+    { id: 'ask', function: 'now' },
+    APPROVAL.nodes[1],
+    { id: 'ship', function: 'fail' },
+  ];
+  await register('dags/inner', { nodes, edges: [APPROVAL.edges[0], { from: 'ok', to: 'ship' }] });
+  const retry = { maxRetries: 1, delayMs: 0 };
+  await register('dags/d', { nodes: [{ id: 'in', dag: 'inner', retry }], edges: [] });
+  const { invocation: id } = await invoke({});
+  const [first] = (await statusOf(id)).waits;
+  await resume(id, 1, 'in/ok');
+  await expect.poll(() => statusOf(id), { interval: 1 }).toHaveProperty('waits');
+  expect((await statusOf(id)).waits[0].question).not.toBe(first.question);
 });
 
 test('each round of a loop with `waitMs` commits before its pause', async () => {

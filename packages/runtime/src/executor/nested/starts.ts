@@ -11,7 +11,6 @@ import {
   msOfIsoTime,
   recordStart,
   type Result,
-  segmentOfId,
   type Start,
   START_LIMITS,
   startsFailure,
@@ -59,8 +58,9 @@ export class Starts {
     const { name } = request;
     const count = this.#counts.get(name) ?? 0;
     this.#counts.set(name, count + 1);
-    // Neither attempt nor retry is part of it, so a start that was flushed is not made twice.
-    const id = noteIdOf(`${segmentOfId(local.invocation).run} ${path} ${name} ${count}`);
+    // Neither attempt nor retry is part of it, so a start that was flushed is not made twice. The segment is,
+    // since a sub-DAG that is retried behind its wait makes its calls again.
+    const id = noteIdOf(`${local.invocation} ${path} ${name} ${count}`);
     const check = (): void =>
       requests.parametersOf(local, call, name, (parameters) => {
         if (!this.#isAborted)
