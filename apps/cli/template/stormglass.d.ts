@@ -79,6 +79,20 @@ interface Cloud {
     name: string, values?: Record<string, Cloud.Value | undefined>,
   ): Promise<T | undefined>;
   /**
+   * Starts the function of this name, or else the DAG, as a run of its own, and gives its id. The run
+   * starts once, and only if this call’s writes commit; with at, a time in ISO 8601, not before then.
+   * @example await cloud.start(name, { reminder: true }, { at })
+   */
+  start(
+    name: string, values?: Record<string, Cloud.Value | undefined>, options?: { at?: string },
+  ): Promise<string>;
+  /**
+   * A signed link to a wait of this function’s DAG, the same in every attempt. A GET shows the
+   * question, and a POST resumes the run with its body.
+   * @example await cloud.resumeUrl('approve')
+   */
+  resumeUrl(node: string): Promise<string>;
+  /**
    * This invocation’s address, unique for each call of a function.
    * @example await cloud.send(cloud.id, 'a note to myself')
    */

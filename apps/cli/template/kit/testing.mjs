@@ -1,5 +1,5 @@
 // Built from packages/functions/src/javascript/testing/test-cloud.ts of Stormglass. Do not edit it.
-import { createHmac } from "node:crypto";
+import { createHmac, randomUUID } from "node:crypto";
 var AssertionFailure = class extends Error {
 	name = "AssertionFailure";
 };
@@ -463,6 +463,11 @@ function setSum(measure) {
 	};
 	const fold = layerFold((sum, { table }) => add(sum, table));
 	return (set) => set.size < 64 ? add(0, set) : fold(LayeredSet.topOf(set));
+}
+var ISO_TIME = /^\d{4}-\d\d-\d\d(?:T\d\d:\d\d(?::\d\d(?:\.\d+)?)?(?:Z|[+-]\d\d:\d\d))?$/u;
+function msOfIsoTime(value) {
+	const ms = typeof value === "string" && ISO_TIME.test(value) ? Date.parse(value) : NaN;
+	return Number.isNaN(ms) ? void 0 : ms;
 }
 function joinMerged(a, b, joinStates, withMetadata) {
 	if (a === b) return a;
@@ -1848,7 +1853,7 @@ function warnOfOptions(slot, call, options, known) {
 	const names = keys(options);
 	for (let index = 0; index < names.length && warned.length < WARNINGS_MAX; index += 1) {
 		if (names[index] === known) continue;
-		const remedy = known === void 0 ? "It has no options." : `Its only option is ${known}, in milliseconds.`;
+		const remedy = known === void 0 ? "It has no options." : `Its only option is ${known}${known === "at" ? "" : ", in milliseconds"}.`;
 		const text = `${call} ignores the option ${toText(names[index])}. ${remedy}`;
 		let isNew = true;
 		for (let other = 0; other < warned.length; other += 1) if (warned[other] === text) isNew = false;
@@ -1930,25 +1935,44 @@ function sleep(slot, delayMs) {
 	}
 	throw new TypeErrorConstructor("cloud.sleep takes a number of milliseconds, 0 or more.");
 }
-function invoke(slot, name, given) {
-	if (typeof name !== "string" || name === "" || name.length > NAME_LENGTH_MAX) throw new TypeErrorConstructor("cloud.invoke: the first argument is the name of a function or a DAG.");
+function addCallee(values, call, name, given) {
+	if (typeof name !== "string" || name === "" || name.length > NAME_LENGTH_MAX) throw new TypeErrorConstructor(`${call}: the first argument is the name of a function or a DAG.`);
 	const parameters = typeof given === "object" && given !== null && !isArray(given) ? keys(given) : void 0;
-	if (parameters === void 0 || parameters.length > VALUES_PER_INVOKE_MAX) throw new TypeErrorConstructor("cloud.invoke: the second argument is an object with a value for each parameter.");
-	const values = list();
-	values[0] = name;
+	if (parameters === void 0 || parameters.length > VALUES_PER_INVOKE_MAX) throw new TypeErrorConstructor(`${call}: the second argument is an object with a value for each parameter.`);
+	values[values.length] = name;
 	for (let index = 0; index < parameters.length; index += 1) {
 		const parameter = parameters[index] ?? "";
 		const value = given[parameter];
-		const text = encode(`cloud.invoke: ${parameter}`, value);
+		const text = encode(`${call}: ${parameter}`, value);
 		if (text === void 0) continue;
 		values[values.length] = parameter;
 		values[values.length] = text;
 	}
+}
+function askOrThrow(slot, operation, values) {
 	const callSite = new ErrorConstructor();
-	return sendRequest(slot, "invoke", values, (tag, reply) => {
+	return sendRequest(slot, operation, values, (tag, reply) => {
 		if (tag === "threw") throw asThrown(callSite, reply[0] ?? "", reply[1] ?? "", reply[2]);
 		return readOne(tag, reply);
 	});
+}
+function invoke(slot, name, given) {
+	const values = list();
+	addCallee(values, "cloud.invoke", name, given);
+	return askOrThrow(slot, "invoke", values);
+}
+function start(slot, name, given, options) {
+	warnOfOptions(slot, "cloud.start", options, "at");
+	const at = typeof options === "object" && options !== null && "at" in options ? options.at : void 0;
+	if (at !== void 0 && (typeof at !== "string" || at === "")) throw new TypeErrorConstructor("cloud.start: at is a time in ISO 8601, as toISOString() gives it.");
+	const values = list();
+	values[0] = at ?? "";
+	addCallee(values, "cloud.start", name, given);
+	return askOrThrow(slot, "start", values);
+}
+function resumeUrl(slot, node) {
+	if (typeof node !== "string" || node.length > KEY_LENGTH_MAX) throw new TypeErrorConstructor("cloud.resumeUrl: the argument is the id of a wait node.");
+	return askOrThrow(slot, "resumeUrl", texts(node));
 }
 function bytesOf(data) {
 	if (ArrayBuffer.isView(data)) return new Bytes(data.buffer, data.byteOffset, data.byteLength);
@@ -1988,8 +2012,9 @@ function invocationAt(id) {
 			node += character;
 		}
 	}
+	const mark = indexOf(id, "~", start);
 	return {
-		id: slice(id, start, idEnd),
+		id: slice(id, start, mark === -1 || mark > idEnd ? idEnd : mark),
 		node,
 		attempt: toNumber(slice(id, idEnd + 1, attemptEnd)),
 		retry
@@ -2027,6 +2052,7 @@ function makeCloud(slot, id) {
 			warnOfOptions(slot, "cloud.invoke", options);
 			return invoke(slot, name, values);
 		},
+		start: (name, values = {}, options) => start(slot, name, values, options),
 		send: (to, message, options) => {
 			warnOfOptions(slot, "cloud.send", options);
 			return send(slot, to, message);
@@ -2036,6 +2062,7 @@ function makeCloud(slot, id) {
 			warnOfOptions(slot, "cloud.sleep", options);
 			return sleep(slot, delayMs);
 		},
+		resumeUrl: (node) => resumeUrl(slot, node),
 		secret: (name) => placeholderOf("cloud.secret", name),
 		hmac: (name, data, options) => hmac(slot, name, data, options),
 		log: (...values) => {
@@ -2170,6 +2197,19 @@ function parseRequest(type, values) {
 			name: asText(values[0]),
 			values: new Map(pairs(values.slice(1).map(asText)))
 		};
+		case "start": {
+			const [at = "", name = "", ...named] = values.map(asText);
+			return {
+				type,
+				name,
+				values: new Map(pairs(named)),
+				...at !== "" && { at }
+			};
+		}
+		case "resumeUrl": return {
+			type,
+			node: asText(values[0])
+		};
 		case "sleep": return {
 			type,
 			delayMs: asNumber(values[0])
@@ -2235,6 +2275,7 @@ var doneOr = (failure) => failure === void 0 ? { status: "done" } : {
 	status: "refused",
 	failure
 };
+var decoded = (values) => Object.fromEntries(Array.from(values, ([port, text]) => [port, decode(text)]));
 var MemoryCall = class {
 	#options;
 	#mail = [];
@@ -2266,9 +2307,17 @@ var MemoryCall = class {
 			case "merge":
 			case "delete": return doneOr(keys.write(request));
 			case "invoke": return this.#invoke(request);
+			case "start": return this.#start(request);
 			case "send": return this.#send(request);
 			case "recv": return this.#receive(request.timeoutMs);
 			case "sleep": return new Promise((resolve) => setTimeout(resolve, request.delayMs, { status: "done" }));
+			case "resumeUrl": {
+				const url = `http://localhost/resume/${encodeURIComponent(request.node)}`;
+				return {
+					status: "values",
+					values: [JSON.stringify(url)]
+				};
+			}
 			case "hmac": return this.#sign(request);
 			case "flush":
 			case "fetch":
@@ -2284,10 +2333,11 @@ var MemoryCall = class {
 			detail: `This test has no function ${name}. Pass it as testCloud({ functions: { ${name} } }).`
 		});
 		const { keys, keep } = this.#options.keys.fork();
-		const named = Object.fromEntries(Array.from(values, ([port, text]) => [port, decode(text)]));
+		const started = [];
 		try {
-			const result = encode("The result", await callee(named, cloudOf(keys)));
+			const result = encode("The result", await callee(decoded(values), cloudOf(keys, started)));
 			const failure = keep();
+			if (failure === void 0) given.started?.push(...started);
 			return failure === void 0 ? {
 				status: "values",
 				values: [result]
@@ -2305,6 +2355,23 @@ var MemoryCall = class {
 				}
 			};
 		}
+	}
+	#start({ name, values, at }) {
+		if (at !== void 0 && msOfIsoTime(at) === void 0) return doneOr({
+			type: "invalid-request",
+			detail: "cloud.start: at is a time in ISO 8601."
+		});
+		const id = `s${randomUUID().replaceAll("-", "").slice(0, 18)}`;
+		this.#options.given.started?.push({
+			id,
+			name,
+			values: decoded(values),
+			...at && { at }
+		});
+		return {
+			status: "values",
+			values: [JSON.stringify(id)]
+		};
 	}
 	#send({ to, message }) {
 		if (to !== this.#options.id) return doneOr({
@@ -2457,7 +2524,10 @@ var hostCalls = {
 function cloudOver(keys, given) {
 	const slot = calls.size + 1;
 	const id = `test#run${slot}.1.test`;
-	const cloudOf = (forked) => cloudOver(forked, given);
+	const cloudOf = (forked, started) => cloudOver(forked, {
+		...given,
+		started
+	});
 	calls.set(slot, new MemoryCall({
 		id,
 		keys,

@@ -96,9 +96,9 @@ function drawApprovals(
       name: `approved${burst}`,
       level,
       workMs: drawOne(random, [1, 20, 300]),
-      timeoutMs: drawOne(random, [0, 300, 2_000, 8_000]),
-      resumesAfterMs: times(drawInteger(random, { min: 0, max: 3 }), () =>
-        drawOne(random, [0, 0, 300, 300, 2_000]),
+      timeoutMs: drawOne(random, [0, 300, 3_000, 8_000]),
+      resumesAfterMs: times(drawInteger(random, { min: 0, max: 4 }), () =>
+        drawOne(random, [0, 300, 300, 1_500]),
       ),
     },
   ]);

@@ -64,12 +64,12 @@ test('a flow is returned as it was saved, and each mistake gets its problem', as
     [{ nodes: [{ id: 'a', dag: 'none' }] }, { type: 'unknown-dag', node: 'a', dag: 'none' }],
     [edge({ wen: 'error' }), invalid('edges/0/wen: there is no such field')],
     [node({ arguments: { x: ['\uD800'] } }), invalid('well-formed')],
-    [node({ dag: 'inner' }), invalid('either "function" or "dag"')],
+    [node({ dag: 'inner' }), invalid('exactly one of "function", "dag" and "wait"')],
     [node({ each: 'x', repeat: { while: 'result' } }), invalid('either "each" or "repeat"')],
     [node({ retry: { maxRetries: 101 } }), invalid('nodes/0/retry/maxRetries')],
     [node({ arguments: { x: { $ref: 1 } } }), invalid('"$ref" takes a key')],
-    [{ nodes: [{ id: 'a', wait: { timeoutMs: 1 } }] }, invalid('a run cannot wait yet')],
-    [node({ repeat: { while: 'result', waitMs: 1 } }), invalid('a run cannot wait yet')],
+    [{ nodes: [{ id: 'a', wait: { timeoutMs: -1 } }] }, invalid('nodes/0/wait/timeoutMs')],
+    [node({ repeat: { while: 'result', waitMs: -1 } }), invalid('nodes/0/repeat/waitMs')],
   ] as const) {
     expect(await server.call('PUT', 'dags/new', body), JSON.stringify(body)).toMatchObject(problem);
   }

@@ -1,6 +1,7 @@
 // Runs that wait, through the API, on timers that the test ends.
 import { SPACE_LIMITS } from '@stormglass/core';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { COUNT_ONCE_OPEN, loseAllAttempts } from '../../testkit/lost-attempts.ts';
 import { makeTestApp } from '../../testkit/test-app.ts';
 import { makeTestClass } from '../../testkit/test-class.ts';
 import { startTestCluster } from '../../testkit/test-cluster.ts';
@@ -22,6 +23,10 @@ const APPROVAL = {
     { from: 'ok', to: 'ship', parameter: 'value' },
   ],
 };
+const shippingWith = (name: string) => ({
+  ...APPROVAL,
+  nodes: [...APPROVAL.nodes.slice(0, 2), { id: 'ship', function: name }],
+});
 const ORDER = { arguments: { ask: { value: 'order' } } };
 
 async function start(restarts?, aheadMs = 0) {
@@ -201,14 +206,46 @@ test('a rerun of a failed run repeats none of its committed segments', async () 
   const ship = (body: string) =>
     register('functions/ship', { source: `export default (cloud, value) => { ${body} }` });
   await ship('throw new Error("no")');
-  const nodes = [...APPROVAL.nodes.slice(0, 2), { id: 'ship', function: 'ship' }];
-  await register('dags/d', { ...APPROVAL, nodes });
+  await register('dags/d', shippingWith('ship'));
   const { invocation } = await invoke();
   await resume(invocation, 'yes');
   expect(await endOf(invocation)).toMatchObject({ error: { type: 'function-failed' } });
   await ship('return value');
   expect(await invoke({ rerun: { invocation } })).toMatchObject({ code: 200, result: 'yes' });
   expect(await count()).toBe(1);
+});
+
+test('a later segment outlasts a fault of the platform', async () => {
+  const { cluster, send, register, advance, suspend, resume, statusOf, endOf, count } =
+    await start();
+  await register('functions/slow', {
+    source: COUNT_ONCE_OPEN.replace('(cloud)', '(cloud, value)').replace("'count'", "'shipped'"),
+  });
+  await register('dags/d', shippingWith('slow'));
+  const id = await suspend();
+  await resume(id);
+  await expect.poll(() => cluster.client.unansweredInvocations, { interval: 1 }).toBe(1);
+  await loseAllAttempts(cluster);
+  expect(await statusOf(id)).toMatchObject({ retry: { error: { type: 'unavailable' } } });
+  await send('PUT', 'keys/open', { value: true });
+  await advance(500);
+  expect(await endOf(id)).toMatchObject({ status: 'succeeded' });
+  expect([await count(), (await send('GET', 'keys/shipped')).value]).toEqual([1, 1]);
+});
+
+test('older clients see no wait in a list, and an upgrade refuses waits', async () => {
+  const { cluster, send, invoke, suspend } = await start();
+  await suspend();
+  const listed = async (headers?) => [
+    (await send('GET', 'dags', undefined, headers)).dags.length,
+    (await send('GET', 'invocations', undefined, headers)).invocations.length,
+  ];
+  expect(await listed()).toEqual([0, 0]);
+  expect(await listed({ 'stormglass-contract': '19' })).toEqual([1, 1]);
+  const view = { ...cluster.machines.view(), protocol: 21 };
+  vi.spyOn(cluster.machines, 'view').mockReturnValue(view);
+  expect(await send('PUT', 'dags/e', APPROVAL)).toMatchObject({ type: 'unavailable' });
+  expect(await invoke()).toMatchObject({ type: 'unavailable' });
 });
 
 test('a limited space has room for a number of suspended runs', async () => {
