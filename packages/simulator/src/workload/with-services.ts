@@ -98,7 +98,7 @@ function drawApprovals(
       workMs: drawOne(random, [1, 20, 300]),
       timeoutMs: drawOne(random, [0, 300, 3_000, 8_000]),
       resumesAfterMs: times(drawInteger(random, { min: 0, max: 4 }), () =>
-        drawOne(random, [0, 300, 300, 1_500]),
+        drawOne(random, [0, 300, 300, 1_500, 5_000]),
       ),
     },
   ]);
