@@ -1,7 +1,7 @@
 /** The words for the waits of a suspended run. Pure. */
 import type { OpenWait } from '@stormglass/contract';
 import { PAUSE } from '@stormglass/core';
-import { countText, durationText } from './format-amount.ts';
+import { ageText, countText, durationText } from './format-amount.ts';
 
 /** A run that `cloud.start` has started for later is suspended without a wait. */
 export function waitingText(waits: readonly OpenWait[]): string {
@@ -14,7 +14,8 @@ export function waitingText(waits: readonly OpenWait[]): string {
 export function timeLeftText({ until }: OpenWait, nowMs: number): string {
   const seconds = Math.ceil((Date.parse(until) - nowMs) / 1_000);
   if (seconds <= 0) return 'due now';
-  return `${seconds < 60 ? `${seconds} s` : durationText(seconds * 1_000_000)} left`;
+  if (seconds < 100) return `${seconds} s left`;
+  return `${seconds < 3_600 ? ageText(seconds * 1_000) : durationText(seconds * 1_000_000)} left`;
 }
 
 export const isPause = ({ node }: OpenWait): boolean => node.endsWith(PAUSE);

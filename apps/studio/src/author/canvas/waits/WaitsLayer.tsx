@@ -49,7 +49,11 @@ function Frames({ nodes }: Pick<Flow, 'nodes'>) {
             data-testid="committed"
             style={{ left: x, top: y, width, height }}
           >
-            {at === 0 && <span>Committed at checkpoint {run.summary?.segment ?? 1}</span>}
+            {at === 0 && (
+              <p>
+                Committed<span> at checkpoint {run.summary?.segment ?? 1}</span>
+              </p>
+            )}
           </div>
         ),
       )}

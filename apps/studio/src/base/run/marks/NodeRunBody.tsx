@@ -87,7 +87,7 @@ export function NodeRunBody({ node, isSink }: NodeRunBodyProps) {
       )}
       <FlowLine run={run} />
       <Counts run={run} />
-      <AccessStripView node={node} run={run} />
+      {!isSuspended && <AccessStripView node={node} run={run} />}
       {!isSuspended && <Facts run={run} />}
     </div>
   );
