@@ -78,7 +78,8 @@ export const isOpen = (status: RunStatus | undefined): boolean =>
 
 /** The shown invocation's status, if known. A final one from any source wins, and else the freshest. */
 export function shownStatus({ summary, outcome, trace }: Known): RunStatus | undefined {
-  const folded = summary?.waitsAt === undefined ? summary?.status : 'suspended';
+  const folded: RunStatus | undefined =
+    summary?.waitsAt === undefined ? summary?.status : 'suspended';
   const known = [folded, outcome?.status, trace?.status];
   return (
     known.find((status) => status !== undefined && !isOpen(status)) ??
