@@ -288,7 +288,10 @@ export class LocalAttempt {
     const token = this.#decodedToken();
     if (token === undefined) return succeed(session);
     if (!token.ok) return token;
-    this.#continued ??= startSession({ ...session, token: token.value, isTokenBinding });
+    this.#continued ??= {
+      ...startSession({ ...session, token: token.value, isTokenBinding }),
+      ...(session.isFresh === true && { isFresh: true }),
+    };
     return succeed(this.#continued);
   }
 
