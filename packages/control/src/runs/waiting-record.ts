@@ -7,6 +7,7 @@ import type { RunMasking } from '../ports/masking.ts';
 import type { WaitingRun } from '../protocol/accepted-records.ts';
 import { parseProgram } from '../protocol/program.ts';
 import type { RunRecord } from '../protocol/run-record.ts';
+import { isoTimeOf } from '../service/calendar.ts';
 import { mapArguments, runOf } from './invocation-record.ts';
 
 /** Events and lists show this many waits of a run. */
@@ -56,7 +57,7 @@ export function openWaitsOf(run: WaitingRun, masking: RunMasking, isShort: boole
     const question: unknown = isShown
       ? JSON.parse(masking.inJson(run.id, masking.unseal(text)))
       : undefined;
-    return { node, prompt, question, until: new Date(untilMs).toISOString() };
+    return { node, prompt, question, until: isoTimeOf(untilMs) };
   });
 }
 

@@ -65,6 +65,7 @@ const ISO_TIME = /^\d{4}-\d\d-\d\d(?:T\d\d:\d\d(?::\d\d(?:\.\d+)?)?(?:Z|[+-]\d\d
 
 /** Milliseconds since 1970; `undefined` unless the value is a date, or a time with its zone, in ISO 8601. */
 export function msOfIsoTime(value: unknown): number | undefined {
+  // oxlint-disable-next-line no-restricted-globals -- parsing reads no clock
   const ms = typeof value === 'string' && ISO_TIME.test(value) ? Date.parse(value) : Number.NaN;
   return Number.isNaN(ms) ? undefined : ms;
 }

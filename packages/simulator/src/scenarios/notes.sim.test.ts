@@ -248,6 +248,7 @@ test('[NOTE3] clearing a space removes its notes and watches', async () => {
 test.each(allLevels)('[NOTE4] %s: a started run reads past a stale cache', async (consistency) => {
   const scripts = {
     reads: () => get(here),
+    // oxlint-disable-next-line require-yield -- a script is a generator
     *show(given: unknown) {
       return given;
     },
