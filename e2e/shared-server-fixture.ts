@@ -29,7 +29,7 @@ export const test = base.extend<PerTest, PerWorker>({
     async ({}, use) => {
       if (CLUSTER_URL !== undefined) return use({ url: CLUSTER_URL });
       await using server = await ServerProcess.start();
-      return use({ url: server.url });
+      await use({ url: server.url });
     },
     { scope: 'worker', timeout: 60_000 },
   ],

@@ -395,4 +395,4 @@ export {
 export { expiryFactsOf } from './values/expiry.ts';
 export { type RecordedResponse, recordedResponse } from './http/recorded-response.ts';
 export type { Project } from './http/project.ts';
-export { type OpenWait, openWait } from './values/open-wait.ts';
+export type { OpenWait } from './values/open-wait.ts';

@@ -90,7 +90,7 @@ function describeMistake(before, rest) {
  * @param {string} [advice]
  * @returns {unknown}
  */
-export function parseJson(text, file, advice = '') {
+function parseJson(text, file, advice = '') {
   try {
     return JSON.parse(text);
   } catch {

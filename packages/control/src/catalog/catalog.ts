@@ -589,7 +589,7 @@ export class Catalog {
 }
 
 /** The program of a run whose function versions were not recorded. */
-export const unversionedProgram = (target: InvocationTarget): Program =>
+const unversionedProgram = (target: InvocationTarget): Program =>
   makeProgram(
     target.kind,
     target.kind === 'dag'

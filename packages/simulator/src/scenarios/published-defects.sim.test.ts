@@ -6,6 +6,7 @@ import { flowDefects } from '../defects/flow-defects.ts';
 import { livenessDefects } from '../defects/liveness-defects.ts';
 import { machineDefects } from '../defects/machine-defects.ts';
 import { requestDefects } from '../defects/request-defects.ts';
+import { serviceDefects } from '../defects/service-defects.ts';
 import { takeOverDefects } from '../defects/take-over-defects.ts';
 import { validationDefects } from '../defects/validation-defects.ts';
 import type { Outcome } from './outcome.ts';
@@ -440,6 +441,7 @@ test('every defect has a schedule, or a reason', () => {
       ...livenessDefects,
       ...flowDefects,
       ...validationDefects,
+      ...serviceDefects,
     ].map(({ name }) => name),
   ];
   const played = rows.map(({ defect }) => defect);

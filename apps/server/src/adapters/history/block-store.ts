@@ -257,7 +257,7 @@ export class BlockStore {
     return runs.filter(({ firstBlock, isAccepted }) => isAccepted || firstBlock >= oldest);
   }
 
-  /** The ids of the recorded runs among these. The ids of notes, which are mostly new, are looked up together. */
+  /** The recorded runs among these. The ids of notes, which are mostly new, are looked up together. */
   known(ids: readonly InvocationId[]): readonly InvocationId[] {
     const { oldest: first, newest: last } = this;
     const sought = ids.filter(isNoteId).map((id) => ({ term: endTerm(id), first, last }));

@@ -44,7 +44,7 @@ export const WORKER_END_TERM = 'worker-crashed';
 
 export const triggerTerm = (name: string): string => `trigger ${name}`;
 
-/** The term of the block with the record of a run whose id holds no time. No block's bounds cover such an id. */
+/** The term that finds the block of a run whose id holds no time, and so lies in no block's bounds. */
 export const endTerm = (id: InvocationId): string => `end ${id}`;
 
 /** @param keyText the key as JSON text */

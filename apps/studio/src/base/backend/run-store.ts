@@ -109,7 +109,7 @@ interface Requested {
 
 const ENDED = 'ended';
 
-/** Changes whenever the outcome must be loaded: at each checkpoint, with each later segment, and at the end. */
+/** Changes whenever the outcome must be loaded: at each checkpoint, each later segment and the end. */
 function stageOf(known: Known): string | undefined {
   const status = shownStatus(known);
   if (!isOpen(status)) return status && ENDED;

@@ -1,5 +1,5 @@
 /**
- * Adding by typing: a name finds a function, a DAG or the wait, or makes a new function where the list opened.
+ * Adding by typing: a name finds a function, a DAG or the wait, or makes a new function.
  */
 import { withSubDags } from '@stormglass/core';
 import { Hourglass, Plus, Workflow } from 'lucide-react';

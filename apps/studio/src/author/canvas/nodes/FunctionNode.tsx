@@ -1,6 +1,6 @@
 /**
- * A function, a sub-DAG or a wait on the canvas: its name, one port for each parameter on the left, its outputs on
- * the right, its options and its run below.
+ * A function, a sub-DAG or a wait on the canvas: its name, one port for each parameter on the left, its
+ * outputs on the right, its options and its run below.
  */
 import { calleeOf } from '@stormglass/core';
 import { type NodeProps, useUpdateNodeInternals } from '@xyflow/react';

@@ -1,4 +1,4 @@
-/** The canvas of a run that may wait: it keeps the waits fresh, frames what is committed, and has the forms. */
+/** The layer of a run's waits: it keeps them fresh, frames what is committed, and has the forms. */
 import { ViewportPortal } from '@xyflow/react';
 import { useEffect } from 'react';
 import { useStore } from 'zustand';

@@ -1,4 +1,4 @@
-/** *Rerun from here* for a node of a DAG's run that has ended, and without a node *Retry run* for a failed one. */
+/** *Rerun from here* for a node of a run that has ended; without a node, *Retry run* for a failed one. */
 import type { InvocationStatus } from '@stormglass/contract';
 import type { NodeId } from '@stormglass/core';
 import { StepForward } from 'lucide-react';
