@@ -344,7 +344,7 @@ function invoke(slot: number, name: unknown, given: unknown): Promise<unknown> {
   return askOrThrow(slot, 'invoke', values);
 }
 
-function start(slot: number, name: unknown, given: unknown, options: unknown): Promise<unknown> {
+function startRun(slot: number, name: unknown, given: unknown, options: unknown): Promise<unknown> {
   warnOfOptions(slot, 'cloud.start', options, 'at');
   const hasAt = typeof options === 'object' && options !== null && 'at' in options;
   const at = hasAt ? options.at : undefined;
@@ -462,7 +462,7 @@ export function makeCloud(slot: number, id: string): Record<keyof typeof cloudMe
       return invoke(slot, name, values);
     },
     start: (name: unknown, values: unknown = {}, options?: unknown) =>
-      start(slot, name, values, options),
+      startRun(slot, name, values, options),
     send: (to: unknown, message: unknown, options?: unknown) => {
       warnOfOptions(slot, 'cloud.send', options);
       return send(slot, to, message);
