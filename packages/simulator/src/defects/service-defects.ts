@@ -86,6 +86,21 @@ const sentOnce: Plant = () => ({
   }),
 });
 
+const withoutRecords =
+  (prefix: string): Plant =>
+  () => ({
+    engine: (engine) => ({
+      ...engine,
+      save: (batches) =>
+        engine.save(
+          batches.map((batch) => ({
+            ...batch,
+            entries: batch.entries.filter(({ key }) => !key.startsWith(prefix)),
+          })),
+        ),
+    }),
+  });
+
 const ofServices = { level: 'lww', hasMachines: true, hasServices: true, isRare: true } as const;
 
 export const serviceDefects: readonly Defect[] = [
@@ -144,5 +159,26 @@ export const serviceDefects: readonly Defect[] = [
     source: 'SVC5',
     what: 'a resumed run keeps its suspended record, and so takes a second value',
     plant: staysSuspended,
+  },
+  {
+    ...ofServices,
+    name: 'lost-note',
+    source: 'SVC6',
+    what: "a start's note is only in the memory of its storage node",
+    plant: withoutRecords('!note/main/start/'),
+  },
+  {
+    ...ofServices,
+    name: 'lost-change',
+    source: 'SVC7',
+    what: "a change's note is only in the memory of its storage node",
+    plant: withoutRecords('!note/main/change/'),
+  },
+  {
+    ...ofServices,
+    name: 'forgotten-watch',
+    source: 'SVC7',
+    what: 'a storage node that is taken over watches no prefix',
+    plant: withoutRecords('!watches/'),
   },
 ];
