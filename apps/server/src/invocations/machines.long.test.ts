@@ -33,10 +33,6 @@ const list = async (machine: TestMachine, query = ''): Promise<Run[]> =>
 const counted = async (machine: TestMachine) =>
   (await get<{ value?: number }>(machine, 'keys/count')).value;
 const running = ({ cluster }: TestMachine) => cluster.client.unansweredInvocations;
-const accept = async (machine: TestMachine, runs: number): Promise<string[]> => {
-  const answers = await Promise.all(Array.from({ length: runs }, () => invoke(machine, 1, ASYNC)));
-  return answers.map((answer) => answer.json<Run>().invocation);
-};
 const ends = (machine: TestMachine, ids: readonly string[]) =>
   Promise.all(ids.map(async (id) => (await get(machine, `invocations/${id}?wait=10000`)).status));
 
@@ -142,34 +138,6 @@ test('a duplicate that was answered with 202 is found, also if another machine w
   expect(await counted(a)).toBe(5);
 });
 
-test('accepted invocations go to the least busy machine, and to another when it ends', async () => {
-  const [a, b, c] = await withCount(3);
-  const ids = await accept(c, 9);
-  await expect.poll(() => [a, b, c].map(running)).toEqual([3, 3, 3]);
-  await c.end();
-  await expect.poll(() => running(a) + running(b)).toBe(9);
-  await addWorkers(a, b);
-  expect(await ends(a, ids)).toEqual(Array(9).fill('succeeded'));
-  expect(await counted(b)).toBe(9);
-});
-
-test('the next controller takes over accepted invocations, also those that still run', async () => {
-  const [a, b, c] = await withCount(3);
-  const [cancelled, ...ids] = await accept(a, 9);
-  await expect.poll(() => [a, b, c].map(running)).toEqual([3, 3, 3]);
-  await a.end();
-  expect(await list(b, 'status=running')).toHaveLength(9);
-  await expect.poll(() => running(b) + running(c)).toBe(9);
-  const deleted = await b.send('DELETE', `/api/v1/invocations/${cancelled}`);
-  expect(deleted.json()).toMatchObject({ status: 'cancelled' });
-  await addWorkers(b, c);
-  expect(await ends(c, ids)).toEqual(Array(8).fill('succeeded'));
-  const statuses = await Promise.all([b, c].map(({ cluster }) => cluster.client.schedulerStatus()));
-  expect(statuses[0]!.completed + statuses[1]!.completed).toBe(9);
-  expect(await counted(b)).toBe(8);
-  expect(await list(b)).toHaveLength(9);
-});
-
 test('the next controller goes on with a run that a fault has ended on a machine', async () => {
   const [a, b] = await withCount(2);
   await a.send('PUT', '/api/v1/functions/count', { source: COUNT_ONCE_OPEN });
@@ -203,15 +171,6 @@ test("a fault does not end a machine's own run whose duplicate was answered with
   expect(await ends(a, [invocation])).toEqual(['succeeded']);
   expect(await list(a)).toHaveLength(1);
   expect(await counted(a)).toBe(1);
-});
-
-test('runs that end while no machine is the controller reach the next one', async () => {
-  const [a, b] = await withCount(2);
-  await addWorkers(b);
-  const ended = a.end();
-  const answers = await Promise.all([invoke(b), ended.then(() => invoke(b))]);
-  const ids = answers.map((answer) => answer.json<Run>().invocation);
-  expect((await list(b)).map(({ invocation }) => invocation)).toEqual(ids.toReversed());
 });
 
 test('a former name is invoked through any machine', async () => {

@@ -1,12 +1,15 @@
 // The controller's services on three machines, while the controller dies.
-import { succeed } from '@stormglass/core';
+import { succeed, valueOf } from '@stormglass/core';
 import { CONTROLLER } from '@stormglass/runtime';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { violationsIn } from '../checks/check-workload.ts';
 import { type MachinesHandle, type MachinesOptions, runMachines } from '../run/run-machines.ts';
+import { submit } from '../run/service-requests.ts';
 import { definitionOf } from '../schedule/definitions.ts';
 import type { MachineFault } from '../schedule/machines-plan.ts';
 import { CALM_SCENARIO, type ClientStep, type Scenario } from '../schedule/scenario.ts';
+import { SERVICE_KEYS } from '../schedule/service-steps.ts';
+import { stayHome } from '../workload/home-keys.ts';
 import { leaveEffect } from '../workload/leave-effect.ts';
 
 /** Plays the clients, which must break no rule. */
@@ -18,7 +21,7 @@ async function play(
   const scenario: Scenario = {
     ...CALM_SCENARIO,
     storages: ['s1', 's2', 's3', 's4', 's5', 's6'],
-    functions: [leaveEffect],
+    functions: [leaveEffect, stayHome],
     clients,
     machines: { count: 3, leaseMs: 4_000, faults, hasServices: true },
   };
@@ -59,6 +62,84 @@ test('C7: accepted invocations and due times take effect once and are found, alt
   expect(history.filter((entry) => entry.kind === 'looked-up' && entry.isLast)).toHaveLength(200);
   // The crashed machine's successor has a number of its own.
   expect(listed).toEqual({ runs: 200, machines: 4 });
+});
+
+describe('invocations on three machines', () => {
+  const step = { do: 'accept', level: 'lww', workMs: 9_000, hasKey: false } as const;
+  const running = ({ machines }: MachinesHandle) =>
+    machines.serving.map(({ serving }) => serving!.client.unansweredInvocations);
+  const leader = async ({ machines, queue }: MachinesHandle) => {
+    while (machines.holderOf(CONTROLLER)?.services?.isLeading !== true) await queue.wait(20);
+    return machines.holderOf(CONTROLLER)!;
+  };
+  const statuses = async (handle: MachinesHandle) => {
+    const { runs } = await (await leader(handle)).services!.all.runs.list({ targets: [] }, 100);
+    return runs.map(({ status }) => status).toSorted();
+  };
+  const nine = Array.from({ length: 9 }, (_, at) => ({ ...step, name: `accepted${at}` }));
+
+  test('an accepted one goes to the least busy, and to another when that one ends', async () => {
+    const steerMachines = async (handle: MachinesHandle): Promise<void> => {
+      const { machines, queue } = handle;
+      await queue.wait(500);
+      expect(running(handle)).toEqual([3, 3, 3]);
+      const controller = await leader(handle);
+      machines.crash(machines.serving.find((one) => one !== controller)!.host, 8_000);
+      await queue.wait(6_000);
+      expect(running(handle).toSorted((a, b) => a - b)).toEqual([4, 5]);
+    };
+    await play([nine], [], { steerMachines });
+  });
+
+  test('the next controller takes accepted ones over where they run, and can cancel one', async () => {
+    const steerMachines = async (handle: MachinesHandle): Promise<void> => {
+      const { machines, queue } = handle;
+      const first = await leader(handle);
+      for (const one of nine) await submit(first.services!.all, one, true);
+      await queue.wait(500);
+      expect(running(handle)).toEqual([3, 3, 3]);
+      machines.crash(first.host, 16_000);
+      expect(await statuses(handle)).toEqual(Array(9).fill('running'));
+      await queue.wait(500);
+      expect(running(handle).reduce((sum, count) => sum + count)).toBe(9);
+      const { runs, cluster } = (await leader(handle)).services!.all;
+      runs.cancel((await runs.list({ targets: [] }, 1)).runs[0]!.id);
+      await queue.wait(10_000);
+      expect(await statuses(handle)).toEqual(['cancelled', ...Array(8).fill('succeeded')]);
+      const schedulers = machines.serving.map(({ serving }) => serving!.client.schedulerStatus());
+      const completed = (await Promise.all(schedulers)).map((status) => status.completed);
+      expect(completed.reduce((sum, count) => sum + count)).toBe(9);
+      const { entries } = await cluster.gateway.scan({
+        prefix: `${SERVICE_KEYS}count/`,
+        limit: 99,
+      });
+      expect(entries.map(([, count]) => valueOf(count))).toEqual(Array(8).fill('1'));
+    };
+    await play([], [], { steerMachines });
+  });
+
+  test('runs that end while no machine is the controller reach the next one', async () => {
+    const steerMachines = async (handle: MachinesHandle): Promise<void> => {
+      const { machines } = handle;
+      const controller = await leader(handle);
+      const other = machines.serving.find((one) => one !== controller)!.services!.all;
+      // It writes nothing, so it needs none of the controller's storage nodes.
+      const request = succeed({
+        target: { kind: 'function', name: stayHome.name },
+        ...{ arguments: new Map(), consistency: 'lww', trace: false },
+      } as const);
+      machines.crash(controller.host, 0);
+      const ids: unknown[] = [];
+      for (const _ of [1, 2]) {
+        const ended = await other.invocations.submit(request, undefined, false);
+        ids.unshift(ended.ok && 'answer' in ended.value && ended.value.answer.invocation);
+      }
+      expect(machines.holderOf(CONTROLLER)).toBeUndefined();
+      const { runs } = await (await leader(handle)).services!.all.runs.list({ targets: [] }, 9);
+      expect(runs.map(({ id }) => id)).toEqual(ids);
+    };
+    await play([], [], { steerMachines });
+  });
 });
 
 test('C8: no machine runs a function that was replaced, renamed or deleted, also while one dies', async () => {
