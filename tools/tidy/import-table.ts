@@ -111,9 +111,17 @@ const schedulerZones: readonly Zone[] = layersOf(
 /** A storage node's parts, lowest first. Each may import those before it, and what the role may. */
 const storageZones: readonly Zone[] = layersOf(
   'runtime',
-  ['values', 'caches', 'admission', 'replicas', 'commits', 'writes', 'reads', 'terms'].map(
-    (part) => `storage/${part}`,
-  ),
+  [
+    'values',
+    'caches',
+    'admission',
+    'outbox',
+    'replicas',
+    'commits',
+    'writes',
+    'reads',
+    'terms',
+  ].map((part) => `storage/${part}`),
   ['@stormglass/core', '@stormglass/contract', ...purePackages],
 )
   .slice(0, -1)
@@ -177,7 +185,7 @@ const runtimeZones: readonly Zone[] = [
   {
     name: 'runtime records',
     pattern: records,
-    own: [encoding, /^packages\/runtime\/src\/ports\/codec\.ts$/u],
+    own: [encoding, /^packages\/runtime\/src\/(?:ports\/codec|protocol\/values\/given)\.ts$/u],
     outside: ['@stormglass/core', 'zod'],
   },
   ...schedulerZones,
@@ -199,7 +207,7 @@ const runtimeZones: readonly Zone[] = [
     name: 'runtime messaging',
     pattern: messaging,
     own: [protocol, ports, limits],
-    outside: ['@stormglass/core', '@stormglass/contract'],
+    outside: ['@stormglass/core', '@stormglass/contract', 'murmurhash'],
   },
   {
     name: 'runtime index',
@@ -715,37 +723,17 @@ const serverZone: Zone = {
   ],
 };
 
-/** Each folder may import those before it. `startup/`, `cluster-commands/` and `compose.ts` may import all. */
+/** Each folder may import those before it. Inside one, only the rule against circles applies. */
 const serverFolderZones: readonly Zone[] = [
-  'worker',
   'config',
   'data',
-  'commands',
   'http',
-  'access',
-  'plugins',
-  'event-log',
-  'cluster',
-  'forwarding',
-  'outages',
-  'outbound',
-  'packages',
-  'catalog',
-  'examples',
-  'history',
-  'traffic',
-  'scaling',
-  'invocations',
-  'metrics',
-  'telemetry',
-  'triggers',
-  'bundles',
-  'spaces',
-  'endpoints',
-  'lessons',
+  'adapters',
   'class',
-  'live',
-  'routes',
+  'spaces',
+  'api',
+  'startup',
+  'commands',
 ].map((folder, index, folders) => ({
   name: `server ${folder}`,
   pattern: new RegExp(`^apps/server/src/${folder}/`, 'u'),

@@ -81,6 +81,7 @@ export {
 } from './protocol/program.ts';
 export {
   beginningOf,
+  hasRunEnded,
   isTrial,
   listed,
   LISTED_LENGTH_MAX,
@@ -91,6 +92,7 @@ export {
   type RunRecord,
   runText,
 } from './protocol/run-record.ts';
+export { FIND_PAST_RUN, type PastRun } from './protocol/run-topics.ts';
 export type { Verdict } from './protocol/scaling-topics.ts';
 export {
   CHANGE_TOPICS,
@@ -112,6 +114,8 @@ export {
   InvocationService,
   type Submission,
 } from './runs/invocation-service.ts';
+export { givenOfRerun, mocked } from './runs/rerun.ts';
+export { hasWaitAt, unknownWait } from './runs/waiting-runs.ts';
 export { Autoscaler } from './scaling/autoscaler.ts';
 export { MachineScaling } from './scaling/machine-scaling.ts';
 export { isoTimeOf, parseTime } from './service/calendar.ts';
@@ -151,6 +155,7 @@ export { Table, type TableCluster } from './tables/table.ts';
 export type { Trigger } from './tables/trigger-record.ts';
 export { isApiKeySecret } from './triggers/api-keys.ts';
 export type { NamedBody } from './triggers/check-trigger.ts';
+export { deliverNotes, type InSpace } from './triggers/note-delivery.ts';
 export {
   ARGUMENTS_BYTES_MAX,
   ARGUMENTS_TOO_LARGE,
@@ -165,6 +170,7 @@ export {
   isReserved,
   LAMBDA_SEGMENT,
   parsePath,
+  RESUME_SEGMENT,
   type Segment,
   SPACES_SEGMENT,
   splitPath,

@@ -19,6 +19,8 @@ export const functionStarted = z.object({
   dag: z.string().optional(),
   /** The length of the list that the node goes through. */
   items: z.number().optional(),
+  /** Nothing runs: the outcome is a mock, that of an earlier run, or the value of a wait. */
+  given: z.literal(true).optional(),
 });
 
 export const functionFinished = z.object({
@@ -50,7 +52,7 @@ export const functionFinished = z.object({
 export const functionSkipped = z.object({
   kind: z.literal('function.skipped'),
   ...ofNode,
-  /** `no-edge-taken`, `no-after-edge-taken`, or `missing-parameter` with `parameter`. */
+  /** `no-edge-taken`, `no-after-edge-taken`, `not-rerun`, or `missing-parameter` with `parameter`. */
   because: z.string(),
   parameter: z.string().optional(),
 });

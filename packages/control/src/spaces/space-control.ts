@@ -12,6 +12,7 @@ import type { ControlCluster } from '../ports/cluster.ts';
 import type { Endpoints } from '../ports/endpoints.ts';
 import type { RunMasking } from '../ports/masking.ts';
 import type { HistoryPort } from '../ports/run-history.ts';
+import { FIND_PAST_RUN } from '../protocol/run-topics.ts';
 import { DurableQueue } from '../runs/durable-queue.ts';
 import { machineOfInvocation } from '../runs/invocation-id.ts';
 import type { InvocationRecord } from '../runs/invocation-record.ts';
@@ -22,6 +23,7 @@ import type { Scope } from '../service/repeat.ts';
 import { type Service, ServiceList } from '../service/service.ts';
 import { boundsOf } from '../service/space-bounds.ts';
 import { ApiKeys } from '../triggers/api-keys.ts';
+import { NoteRuns } from '../triggers/note-runs.ts';
 import { Schedules } from '../triggers/schedules.ts';
 import { Triggers } from '../triggers/triggers.ts';
 import { onAnyMachine, onController } from './run-placement.ts';
@@ -62,6 +64,7 @@ export interface SpaceControl {
   readonly invocations: InvocationService;
   readonly runs: RunDirectory;
   readonly triggers: Triggers;
+  readonly noteRuns: NoteRuns;
   readonly apiKeys: ApiKeys;
   readonly batches: BatchWriter;
   /** Call with each event of the space's log, before the history gets it. */
@@ -101,7 +104,7 @@ function makeRunServices(deps: SpaceControlDependencies, catalog: Catalog, signa
     store,
     history: deps.keepsValues ? history : undefined,
     masking,
-    isDurable: (id) => queue.has(id) && invocations.whenSettled(id) !== undefined,
+    isDurable: (id) => invocations.isDurable(id),
     onBug,
   });
   const isSpread = cluster.space === MAIN_SPACE && !cluster.machines.isAlone;
@@ -117,6 +120,8 @@ function makeRunServices(deps: SpaceControlDependencies, catalog: Catalog, signa
   );
   const invocations: InvocationService = new InvocationService({
     ...{ cluster, queue, assigner, machine, catalog, history, masking, nowMs, onBug },
+    endpoints: deps.endpoints,
+    onSegmentEnded: (segment) => responses.forget(segment),
     refusalBySla: deps.refusalBySla,
     refusalByLag: deps.refusalByLag,
     onSettled: (record, isAccepted) => {
@@ -152,9 +157,10 @@ export function makeSpaceControl(deps: SpaceControlDependencies): SpaceControl {
   const apiKeys = new ApiKeys({ cluster, catalog, triggers, cipher, endpoints });
   const batches = new BatchWriter({ cluster, catalog, triggers });
   const schedules = new Schedules({ cluster, catalog, triggers, invocations, timers });
-  const stopSchedules = (): Promise<void> => {
+  const noteRuns = new NoteRuns({ cluster, catalog, triggers, invocations });
+  const stopSchedules = async (): Promise<void> => {
     scheduling.abort();
-    return schedules.whenStopped();
+    await Promise.all([schedules.whenStopped(), noteRuns.whenStopped()]);
   };
   const ofMachine = new ServiceList([
     placed.onMachine,
@@ -173,14 +179,22 @@ export function makeSpaceControl(deps: SpaceControlDependencies): SpaceControl {
     { start: () => responses.open() },
     { start: () => invocations.resume() },
     placed.onController,
+    {
+      start: (term) =>
+        void (
+          placed.remote &&
+          cluster.machines.calls.serve(FIND_PAST_RUN, (id) => runs.findPast(id), term)
+        ),
+    },
     { start: () => responses.forgetEnded(), stop: deps.whenLogged },
     { start: () => runs.resumePins() },
+    { start: () => noteRuns.start(scheduling.signal) },
     { start: () => schedules.start(scheduling.signal), stop: stopSchedules },
     // The next controller finds the waiting invocations in the store.
     { stop: () => queueing.abort() },
   ]);
   return {
-    ...{ catalog, invocations, runs, triggers, apiKeys, batches },
+    ...{ catalog, invocations, runs, triggers, noteRuns, apiKeys, batches },
     ...{ ofMachine, ofController, stopSchedules },
     onEvent: (entry) => placed.remote?.onEvent(entry),
   };

@@ -39,8 +39,8 @@ export interface OpenPorts {
   readonly ports: readonly Port[];
 }
 
-/** The value of a port as JSON text; `undefined` if the caller has none. */
-export type PortValues = (port: Port) => string | undefined;
+/** The value of a port as JSON text, or its argument; `undefined` if the caller has none. */
+export type PortValues = (port: Port) => string | Argument | undefined;
 
 type FixedArguments = (node: NodeId, parameter: string) => Argument | undefined;
 
@@ -73,7 +73,8 @@ function eventOf(
   { definition, subDag }: PlannedNode,
   port: string,
 ): FunctionDefinition | undefined {
-  if (subDag === undefined) return eventPortOf(definition) === port ? definition : undefined;
+  if (subDag === undefined)
+    return definition && eventPortOf(definition) === port ? definition : undefined;
   let known = eventPorts.get(subDag);
   if (known === undefined) {
     const events = subDag.ports.flatMap(({ node, name }) => {
@@ -161,7 +162,7 @@ export function fillPorts(
   for (const port of ports) {
     const { node, name, required, fixed } = port;
     const value = fixed === undefined ? valueOf(port) : undefined;
-    const argument = value === undefined ? fixed : { value };
+    const argument = typeof value === 'string' ? { value } : (value ?? fixed);
     if (argument !== undefined)
       args.set(node, (args.get(node) ?? new Map<string, Argument>()).set(name, argument));
     else if (required) {

@@ -55,8 +55,10 @@ function blindSpotOf(request: CloudRequest): BlindSpot | undefined {
     case 'delete':
     case 'flush':
     case 'invoke':
+    case 'start':
     case 'sleep':
     case 'hmac':
+    case 'resumeUrl':
     case 'abort':
       return undefined;
   }

@@ -33,6 +33,7 @@ import type { MessageOf } from '../protocol/role-message.ts';
 import type { Argument, ArgumentMap } from '../protocol/to-executor.ts';
 import type { Keyspace } from '../protocol/to-storage.ts';
 import type { BroughtDefinitions } from '../protocol/values/dag.ts';
+import type { GivenOutcomes } from '../protocol/values/given.ts';
 import type { RegistryChange } from '../protocol/values/registry-change.ts';
 import type {
   IdempotentResult,
@@ -64,11 +65,18 @@ export interface InvocationRequest {
   readonly definitions?: BroughtDefinitions | undefined;
   readonly isDryRun?: boolean | undefined;
   readonly keepsResults?: boolean | undefined;
+  /** These four are as in `scheduler.invoke`. */
+  readonly program?: BroughtDefinitions | undefined;
+  readonly given?: GivenOutcomes | undefined;
+  readonly only?: readonly string[] | undefined;
+  readonly isTokenBinding?: boolean | undefined;
   /**
    * No caller waits for the run. The queue never refuses it, and its time-out does not count its wait there.
    */
   readonly isAccepted?: boolean | undefined;
   readonly secrets?: ReadableSecrets | undefined;
+  /** The `depth` of the note that has led to the run. */
+  readonly depth?: number | undefined;
 }
 
 /** Keys that `clear` deletes together. Definitions go one by one, since all spaces share the registrar. */
@@ -140,8 +148,13 @@ export class SpaceGateway {
       definitions: invocation.definitions,
       isDryRun: invocation.isDryRun,
       keepsResults: invocation.keepsResults,
+      program: invocation.program,
+      given: invocation.given,
+      only: invocation.only,
+      isTokenBinding: invocation.isTokenBinding,
       isAccepted: invocation.isAccepted,
       secrets: invocation.secrets,
+      depth: invocation.depth,
     });
   }
 
@@ -252,8 +265,8 @@ export class SpaceGateway {
   }
 
   /**
-   * Deletes the space's DAGs, functions, keys and answers, and cancels its invocations. The caller must send
-   * nothing more to the space. After a failure or a crash, a second call finishes the work.
+   * Deletes the space's DAGs, functions, keys, answers and notes, and cancels its invocations. The caller
+   * must send nothing more to the space. After a failure or a crash, a second call finishes the work.
    */
   async clear(): Promise<Result<void>> {
     const space = this.#space;
@@ -319,7 +332,8 @@ function qualifyReferences(space: SpaceId | undefined, args: ArgumentMap): Argum
     for (const [parameter, argument] of parameters) {
       if (!('ref' in argument)) continue;
       const ref = qualify(space, argument.ref);
-      if (ref !== argument.ref) (changed ??= new Map(parameters)).set(parameter, { ref });
+      if (ref !== argument.ref)
+        (changed ??= new Map(parameters)).set(parameter, { ...argument, ref });
     }
     if (changed !== undefined) (qualified ??= new Map(args)).set(node, changed);
   }
