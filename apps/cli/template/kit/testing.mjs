@@ -1961,7 +1961,7 @@ function invoke(slot, name, given) {
 	addCallee(values, "cloud.invoke", name, given);
 	return askOrThrow(slot, "invoke", values);
 }
-function start(slot, name, given, options) {
+function startRun(slot, name, given, options) {
 	warnOfOptions(slot, "cloud.start", options, "at");
 	const at = typeof options === "object" && options !== null && "at" in options ? options.at : void 0;
 	if (at !== void 0 && (typeof at !== "string" || at === "")) throw new TypeErrorConstructor("cloud.start: at is a time in ISO 8601, as toISOString() gives it.");
@@ -2052,7 +2052,7 @@ function makeCloud(slot, id) {
 			warnOfOptions(slot, "cloud.invoke", options);
 			return invoke(slot, name, values);
 		},
-		start: (name, values = {}, options) => start(slot, name, values, options),
+		start: (name, values = {}, options) => startRun(slot, name, values, options),
 		send: (to, message, options) => {
 			warnOfOptions(slot, "cloud.send", options);
 			return send(slot, to, message);
