@@ -258,6 +258,7 @@ test('[NOTE4] a started run’s put replaces one from a clock that is ahead', as
 test.each(allLevels)('[NOTE4] %s: a started run reads past a stale cache', async (consistency) => {
   const scripts = {
     reads: () => get(here),
+    // oxlint-disable-next-line require-yield -- a script is a generator
     *show(given: unknown) {
       return given;
     },

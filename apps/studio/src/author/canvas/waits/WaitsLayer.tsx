@@ -1,4 +1,4 @@
-/** The canvas of a run that may wait: it keeps the waits fresh, frames what is committed, and has the forms. */
+/** The layer of a run's waits: it keeps them fresh, frames what is committed, and has the forms. */
 import { ViewportPortal } from '@xyflow/react';
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
@@ -49,7 +49,11 @@ function Frames({ nodes }: Pick<Flow, 'nodes'>) {
             data-testid="committed"
             style={{ left: x, top: y, width, height }}
           >
-            {at === 0 && <span>Committed at checkpoint {run.summary?.segment ?? 1}</span>}
+            {at === 0 && (
+              <p>
+                Committed<span> at checkpoint {run.summary?.segment ?? 1}</span>
+              </p>
+            )}
           </div>
         ),
       )}
