@@ -27,7 +27,8 @@ async function walk(url: string, space: string, name: string, id: string, method
   for (const { method, path } of operations) {
     if (!path.includes('{space}/') || !methods.test(method)) continue;
     const patch = path.includes('{id}') ? { pinned: true } : { name: 'renamed' };
-    const post = path.endsWith('lookups') ? { keys: [{ key: name }] } : {};
+    const posts = { lookups: { keys: [{ key: name }] }, resume: { node: 'wait' } };
+    const post = Object.entries(posts).find(([end]) => path.endsWith(end))?.[1] ?? {};
     const body = { PATCH: patch, POST: post }[method];
     const response = await fetch(
       url + path.replaceAll(/\{(\w+)\}/gu, (_all, part) => values[part] ?? ''),
