@@ -5,7 +5,7 @@ import type { VersionVector } from '../values/version-vector.ts';
 import type { RuntimeEvent } from './runtime-event.ts';
 
 type Of<Kind extends RuntimeEvent['kind']> = Extract<RuntimeEvent, { kind: Kind }>;
-type Write = Pick<Of<'cache.write'>, 'invocation' | 'attempt' | 'node' | 'key' | 'version'>;
+type Write = Pick<Of<'cache.write'>, 'invocation' | 'segment' | 'attempt' | 'node' | 'key' | 'version'>;
 
 const isAtOrBelow = (path: string, outer: string): boolean =>
   path.startsWith(outer) && ['', '/', '['].includes(path.charAt(outer.length));
@@ -18,6 +18,8 @@ export function dropsWrite(finished: Of<'function.finished'>, write: Write): boo
   const { invocation, attempt, node = '', dropped, flushed = {} } = finished;
   if (dropped !== true || write.invocation !== invocation || write.attempt !== attempt)
     return false;
+  // A checkpoint has committed the writes of earlier segments.
+  if (write.segment !== finished.segment) return false;
   if (!isAtOrBelow(write.node ?? '', node)) return false;
   const durable = Object.hasOwn(flushed, write.key) ? flushed[write.key] : undefined;
   return durable === undefined || !isCovered(write.version, durable);
