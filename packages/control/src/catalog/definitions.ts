@@ -97,6 +97,11 @@ export class Definitions<T extends Definition> {
       this.#aliases.set(key.slice(prefix.length), new TextDecoder().decode(bytes));
   }
 
+  /** Only the controller has the earlier versions and the deleted definitions. */
+  get hasArchive(): boolean {
+    return this.#isLoaded;
+  }
+
   all(): readonly T[] {
     return this.#registry.all();
   }

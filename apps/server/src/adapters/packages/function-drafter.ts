@@ -49,7 +49,8 @@ async function versionSentBack(
   etag: string | undefined,
 ): Promise<FunctionDefinition | undefined> {
   const version = Number.parseInt(etag ?? '', 10);
-  if (Number.isNaN(version)) return undefined;
+  // A draft is run by any machine.
+  if (Number.isNaN(version) || !functions.hasArchive) return undefined;
   const deleted = etag === undefined ? undefined : await functions.deletedWith(name, etag);
   const named = functions.find(name);
   const newest = deleted ?? (named && referenceTo(named));

@@ -3,6 +3,7 @@
  */
 import { expect, test } from 'vitest';
 import { makeTestApp, type TestApp } from '../../testkit/test-app.ts';
+import { startTestMachines } from '../../testkit/test-machines.ts';
 
 const RUN = '/api/v1/dags/composition/invocations';
 const args = { inc: { x: 3 } };
@@ -30,6 +31,17 @@ test('a draft runs in place of the published code, for its request alone', async
   const latest = await get(server, '/invocations/latest');
   expect(latest.invocations).toMatchObject([{ invocation: published[0].invocation }]);
   expect(invocations[0]).not.toHaveProperty('draft');
+});
+
+test('a machine other than the controller runs a draft that was read with its etag', async () => {
+  const [, machine] = await startTestMachines(2, { hasHistory: false });
+  await machine!.cluster.supervisor.addWorker();
+  const path = '/api/v1/functions/square';
+  await machine!.send('PUT', path, { source: 'export default (x) => x * x' });
+  const { etag } = (await machine!.send('GET', path)).json();
+  const draft = { functions: [{ name: 'square', source: 'export default (x) => -x', etag }] };
+  const answer = await machine!.send('POST', `${path}/invocations`, { arguments: { x: 3 }, draft });
+  expect(answer.json()).toMatchObject({ result: -3, invocation: expect.stringContaining('m2') });
 });
 
 test('an accepted draft of a DAG that does not exist opens with its graph and code', async () => {
