@@ -19,8 +19,6 @@ export interface PerWorker {
 /** Set by `cluster-contract.long.spec.ts`, whose cluster then takes the place of the server. */
 const CLUSTER_URL = process.env['STORMGLASS_E2E_CLUSTER'];
 
-export const IS_ON_CLUSTER = CLUSTER_URL !== undefined;
-
 let named = 0;
 
 export const test = base.extend<PerTest, PerWorker>({

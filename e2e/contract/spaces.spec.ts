@@ -2,7 +2,7 @@
 import * as sdk from '@stormglass/client';
 import { CONTRACT_VERSION } from '@stormglass/contract';
 import { ApiDriver } from '../api-driver.ts';
-import { expect, IS_ON_CLUSTER, test } from '../shared-server-fixture.ts';
+import { expect, test } from '../shared-server-fixture.ts';
 import { publishedOperations } from '../published-api.ts';
 import { RawStream } from '../raw-stream.ts';
 import { fill, newSpace } from './space-requests.ts';
@@ -102,9 +102,7 @@ test('a call that computes is seen and cancelled only in its own space', async (
     .poll(async () => JSON.stringify(await busy.cluster()), { intervals: [50] })
     .toContain(id);
   for (const outside of [idle, api]) {
-    // Only the controller knows the space of a run, so other machines show the owner all calls in `main`.
-    if (outside === idle || !IS_ON_CLUSTER)
-      expect(JSON.stringify(await outside.cluster())).not.toContain(id);
+    expect(JSON.stringify(await outside.cluster())).not.toContain(id);
     await sdk.cancelInvocation(outside.client, id);
   }
   expect(await busy.awaitInvocation(id)).toMatchObject({ error: { type: 'timeout' } });

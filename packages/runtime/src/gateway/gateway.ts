@@ -70,6 +70,11 @@ export class Gateway extends SpaceGateway implements Role {
     return this.#calls.invoking.get(invocation);
   }
 
+  /** The space of an invocation that is under way on this machine. Any other counts as one of `main`. */
+  spaceOfRun(invocation: InvocationId): SpaceId {
+    return this.#calls.invoking.get(invocation)?.space ?? MAIN_SPACE;
+  }
+
   /** How long the oldest unanswered request to a storage node has waited. */
   storageWaitMs(): number {
     return this.#calls.storageWaitMs();

@@ -3,7 +3,7 @@
  * server without an engine is the machine `m1`, and asks itself in the same way.
  */
 import { setTimeout as delay } from 'node:timers/promises';
-import { releasedValues } from '@stormglass/contract';
+import { releasedValues, type WorkerStatus } from '@stormglass/contract';
 import {
   type Calls,
   machineTopics,
@@ -52,11 +52,22 @@ function heldNodesOf({ machines, ring }: Cluster): readonly StorageId[] {
   return ring.nodes.filter((id) => holders.get(id)?.machine === machines.self);
 }
 
-/** Asks no other machine. @param space the space whose keys and bytes the storage nodes report */
+/** Only the machine that runs a call knows its space, and any machine may show the joint status. */
+const withCallsOf = (space: SpaceId, { client }: Cluster, worker: WorkerStatus): WorkerStatus => ({
+  ...worker,
+  executors: worker.executors.map(({ computing, ...executor }) =>
+    computing !== undefined && client.spaceOfRun(computing.invocation) === space
+      ? { ...executor, computing }
+      : executor,
+  ),
+});
+
+/** Asks no other machine. @param space the space whose keys, bytes and computing calls are reported */
 export async function statusOfMachine(cluster: Cluster, space: SpaceId): Promise<OwnStatus> {
   const { client, ring, machines } = cluster;
   const machine = machines.self;
   const health = await healthOfCluster(cluster);
+  const workers = health.workers.map((worker) => withCallsOf(space, cluster, worker));
   const [shares, { running, waiting, completed }] = await Promise.all([
     machines.isAlone
       ? client.usageByNode(space)
@@ -66,7 +77,7 @@ export async function statusOfMachine(cluster: Cluster, space: SpaceId): Promise
   const scheduler = machines.isAlone ? 'scheduler' : `scheduler/${machine}`;
   return {
     ...health,
-    workers: health.workers.map((worker) =>
+    workers: workers.map((worker) =>
       worker.machine === undefined ? { ...worker, machine } : { ...worker, lentTo: machine },
     ),
     spares: health.spares.map((spare) => ({ ...spare, machine })),

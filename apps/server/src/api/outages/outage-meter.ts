@@ -90,7 +90,7 @@ export class OutageMeter {
     this.look();
   }
 
-  /** TimedCall this a few times a second. It publishes the reports that have changed. */
+  /** Call this a few times a second. It publishes the reports that have changed. */
   look(): void {
     const { view, nowMs, isQuiet, self } = this.#deps;
     const others = view().machines.filter(({ id, state }) => id !== self.id && state === 'ready');
