@@ -3,6 +3,7 @@
  * of what machines copy, and batches.
  */
 import type { Failure, InvocationId, Key } from '@stormglass/core';
+import type { NoteStep } from '../schedule/note-steps.ts';
 
 /** A request to the services has ended. */
 export interface RequestedEntry {
@@ -17,7 +18,8 @@ export interface RequestedEntry {
     | 'schedule'
     | 'unschedule'
     | 'change'
-    | 'batch';
+    | 'batch'
+    | NoteStep['do'];
   readonly name: string;
   /** `unanswered`: the controller was lost, and the request may have taken effect. */
   readonly outcome: 'ok' | 'unanswered' | Failure['type'];

@@ -1,6 +1,7 @@
 // Runs that wait, through the API, on timers that the test ends.
 import { SPACE_LIMITS } from '@stormglass/core';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { COUNT_ONCE_OPEN, loseAllAttempts } from '../../testkit/lost-attempts.ts';
 import { makeTestApp } from '../../testkit/test-app.ts';
 import { makeTestClass } from '../../testkit/test-class.ts';
 import { startTestCluster } from '../../testkit/test-cluster.ts';
@@ -22,6 +23,10 @@ const APPROVAL = {
     { from: 'ok', to: 'ship', parameter: 'value' },
   ],
 };
+const shippingWith = (name: string) => ({
+  ...APPROVAL,
+  nodes: [...APPROVAL.nodes.slice(0, 2), { id: 'ship', function: name }],
+});
 const ORDER = { arguments: { ask: { value: 'order' } } };
 
 async function start(restarts?, aheadMs = 0) {
@@ -151,6 +156,55 @@ test('a suspended run is cancelled, and keeps what it has committed', async () =
   expect((await outlineOf(id)).at(-1)).toBe('2 finished');
 });
 
+test('a start that is cancelled before its time runs nothing, also if its DAG waits', async () => {
+  const { register, send, endOf, count } = await start();
+  const source = `export default (cloud, at) => cloud.start('d', { value: 1 }, { at })`;
+  await register('functions/later', { source });
+  const at = new Date(Date.now() + DAY_MS).toISOString();
+  const { result: id } = await send('POST', 'functions/later/invocations', { arguments: { at } });
+  await expect
+    .poll(() => send('GET', 'invocations?status=suspended'), { interval: 1 })
+    .toMatchObject({ invocations: [{}] });
+  await send('DELETE', `invocations/${id}`);
+  expect(await endOf(id)).toMatchObject({ status: 'cancelled' });
+  expect(await count()).toBeUndefined();
+});
+
+test('the token of a started run is signed with the time of its start', async () => {
+  const { cluster, register, send, endOf } = await start();
+  const sign = vi.spyOn(cluster.signer, 'sign');
+  await register('functions/now', {
+    source: `export default (cloud) => cloud.start('count', { value: 1 })`,
+  });
+  const { result: id } = await send('POST', 'functions/now/invocations', {});
+  await expect
+    .poll(() => send('GET', 'invocations?function=count'), { interval: 1 })
+    .toMatchObject({ invocations: [{}] });
+  const { startedAt } = await endOf(id);
+  expect(sign.mock.lastCall?.[1]).toBe(Date.parse(startedAt));
+});
+
+test('a sub-DAG that is retried behind its wait starts its runs anew', async () => {
+  const { register, invoke, resume, statusOf } = await start();
+  await register('functions/now', {
+    source: `export default (cloud) => cloud.start('count', { value: 1 })`,
+  });
+  await register('functions/fail', { source: 'export default () => { throw new Error("no") }' });
+  const nodes = [
+    { id: 'ask', function: 'now' },
+    APPROVAL.nodes[1],
+    { id: 'ship', function: 'fail' },
+  ];
+  await register('dags/inner', { nodes, edges: [APPROVAL.edges[0], { from: 'ok', to: 'ship' }] });
+  const retry = { maxRetries: 1, delayMs: 0 };
+  await register('dags/d', { nodes: [{ id: 'in', dag: 'inner', retry }], edges: [] });
+  const { invocation: id } = await invoke({});
+  const [first] = (await statusOf(id)).waits;
+  await resume(id, 1, 'in/ok');
+  await expect.poll(() => statusOf(id), { interval: 1 }).toHaveProperty('waits');
+  expect((await statusOf(id)).waits[0].question).not.toBe(first.question);
+});
+
 test('each round of a loop with `waitMs` commits before its pause', async () => {
   const { register, invoke, advance, statusOf, count } = await start();
   const source = `export default async (cloud, n) => (await cloud.update('count', (count = 0) => count + 1), n + 1)`;
@@ -201,14 +255,46 @@ test('a rerun of a failed run repeats none of its committed segments', async () 
   const ship = (body: string) =>
     register('functions/ship', { source: `export default (cloud, value) => { ${body} }` });
   await ship('throw new Error("no")');
-  const nodes = [...APPROVAL.nodes.slice(0, 2), { id: 'ship', function: 'ship' }];
-  await register('dags/d', { ...APPROVAL, nodes });
+  await register('dags/d', shippingWith('ship'));
   const { invocation } = await invoke();
   await resume(invocation, 'yes');
   expect(await endOf(invocation)).toMatchObject({ error: { type: 'function-failed' } });
   await ship('return value');
   expect(await invoke({ rerun: { invocation } })).toMatchObject({ code: 200, result: 'yes' });
   expect(await count()).toBe(1);
+});
+
+test('a later segment outlasts a fault of the platform', async () => {
+  const { cluster, send, register, advance, suspend, resume, statusOf, endOf, count } =
+    await start();
+  await register('functions/slow', {
+    source: COUNT_ONCE_OPEN.replace('(cloud)', '(cloud, value)').replace("'count'", "'shipped'"),
+  });
+  await register('dags/d', shippingWith('slow'));
+  const id = await suspend();
+  await resume(id);
+  await expect.poll(() => cluster.client.unansweredInvocations, { interval: 1 }).toBe(1);
+  await loseAllAttempts(cluster);
+  expect(await statusOf(id)).toMatchObject({ retry: { error: { type: 'unavailable' } } });
+  await send('PUT', 'keys/open', { value: true });
+  await advance(500);
+  expect(await endOf(id)).toMatchObject({ status: 'succeeded' });
+  expect([await count(), (await send('GET', 'keys/shipped')).value]).toEqual([1, 1]);
+});
+
+test('older clients see no wait in a list, and an upgrade refuses waits', async () => {
+  const { cluster, send, invoke, suspend } = await start();
+  await suspend();
+  const listed = async (headers?) => [
+    (await send('GET', 'dags', undefined, headers)).dags.length,
+    (await send('GET', 'invocations', undefined, headers)).invocations.length,
+  ];
+  expect(await listed()).toEqual([0, 0]);
+  expect(await listed({ 'stormglass-contract': '19' })).toEqual([1, 1]);
+  const view = { ...cluster.machines.view(), protocol: 21 };
+  vi.spyOn(cluster.machines, 'view').mockReturnValue(view);
+  expect(await send('PUT', 'dags/e', APPROVAL)).toMatchObject({ type: 'unavailable' });
+  expect(await invoke()).toMatchObject({ type: 'unavailable' });
 });
 
 test('a limited space has room for a number of suspended runs', async () => {
