@@ -103,7 +103,7 @@ describe('invocations on three machines', () => {
       await queue.wait(500);
       expect(running(handle).reduce((sum, count) => sum + count)).toBe(9);
       const { runs, cluster } = (await leader(handle)).services!.all;
-      runs.cancel((await runs.list({ targets: [] }, 1)).runs[0]!.id);
+      await runs.cancel((await runs.list({ targets: [] }, 1)).runs[0]!.id);
       await queue.wait(10_000);
       expect(await statuses(handle)).toEqual(['cancelled', ...Array(8).fill('succeeded')]);
       const schedulers = machines.serving.map(({ serving }) => serving!.client.schedulerStatus());

@@ -64,7 +64,9 @@ function play(
 }
 
 const givenOf = (notes: readonly Note[]): unknown[] =>
-  notes.map((note) => note.kind === 'start' && JSON.parse(note.values.get('given')!)).toSorted();
+  notes
+    .map((note) => note.kind === 'start' && JSON.parse(note.values.get('given')!))
+    .toSorted((a, b) => String(a).localeCompare(String(b)));
 
 test('[NOTE1] a start shares the fate of its call’s writes', async () => {
   const scripts = {

@@ -84,6 +84,7 @@ function valuesIn({ type, inner = [] }: State, trail: string): readonly unknown[
 }
 
 /** Arguments come as JSON, in the shapes that {@link dagsOfMachine} gives them. */
+// oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- the caller names the shape
 const as = <T>(value: unknown): T => JSON.parse(JSON.stringify(value ?? null));
 
 const scripted = (

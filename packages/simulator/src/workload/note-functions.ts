@@ -27,7 +27,7 @@ export const starter: ScenarioFunction = {
     const [count, mark] = startKeysOf(String(name));
     // Leaves the key in this cache as absent, where a started run may find it.
     yield* get(mark);
-    const beganUs = Number(yield* nowUs());
+    const beganUs = yield* nowUs();
     const at =
       typeof afterMs === 'number'
         ? isoTimeOf(WALL_START_MS + Math.floor(beganUs / 1000) + afterMs)

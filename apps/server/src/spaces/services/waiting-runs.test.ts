@@ -302,8 +302,8 @@ test('a limited space has room for a number of suspended runs', async () => {
   await owner.send('PUT', '/spaces/team', {});
   await owner.send('PUT', '/spaces/team/dags/d', { nodes: [{ id: 'ok', wait: {} }], edges: [] });
   const invoke = () => owner.json('POST', '/spaces/team/dags/d/invocations', {});
-  const ids: unknown[] = [];
-  while (ids.length < SPACE_LIMITS.suspendedRuns) ids.push((await invoke())['invocation']);
+  const ids: string[] = [];
+  while (ids.length < SPACE_LIMITS.suspendedRuns) ids.push(String((await invoke())['invocation']));
   expect(await invoke()).toMatchObject({ type: 'space-full', limit: 'suspended' });
   await owner.send('POST', `/spaces/team/invocations/${ids[0]}/resume`, { node: 'ok' });
   await owner.send('GET', `/spaces/team/invocations/${ids[0]}?wait=10000`);
