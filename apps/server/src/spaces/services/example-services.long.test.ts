@@ -10,7 +10,7 @@ import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
 import { builderLoaderOf } from '../../adapters/packages/load-builder.ts';
 import { startMockService } from '../../testkit/mock-service.ts';
-import { makeTestApp, type TestApp } from '../../testkit/test-app.ts';
+import { makeTestApp } from '../../testkit/test-app.ts';
 import { call, postJson } from '../../testkit/test-endpoints.ts';
 import { startTestRegistry } from '../../testkit/test-registry.ts';
 
@@ -18,15 +18,15 @@ const COMMAND = join(import.meta.dirname, '../../../../../tools/launch/package/s
 const EXAMPLES = join(import.meta.dirname, '../../../../../examples');
 
 /** Resolves to the address of the endpoints. */
-async function deploy(server: TestApp, folder: string): Promise<string> {
-  const args = [COMMAND, 'deploy', folder, '--url', await server.listen()];
+async function deploy(url: string, folder: string): Promise<string> {
+  const args = [COMMAND, 'deploy', folder, '--url', url];
   const { stdout } = await promisify(execFile)(process.execPath, args);
   return /http:\/\/[^/]+/u.exec(stdout)![0];
 }
 
 test('the URL shortener escapes, counts every click, and forgets an expired link', async () => {
   await using server = await makeTestApp();
-  const home = await deploy(server, join(EXAMPLES, 'url-shortener'));
+  const home = await deploy(await server.listen(), join(EXAMPLES, 'url-shortener'));
   const browser = { accept: 'text/html' };
   const submit = (url: string) =>
     call(`${home}/links`, { method: 'POST', headers: browser, body: new URLSearchParams({ url }) });
@@ -84,7 +84,7 @@ test(
     await server.send('PUT', '/api/v1/outbound-hosts', { hosts });
     await server.send('PUT', '/api/v1/secrets/WAREHOUSE_TOKEN', { value: 'the-token', hosts });
     await server.send('PUT', '/api/v1/secrets/WEBHOOK_KEY', { value: 'the-key', hosts: [] });
-    const home = await deploy(server, folder);
+    const home = await deploy(await server.listen(), folder);
     const report = (body: object, key = 'the-key') => {
       const text = JSON.stringify(body, undefined, 1);
       const signature = `sha256=${createHmac('sha256', key).update(text).digest('hex')}`;
@@ -107,8 +107,8 @@ test(
 
 test('the order waits for its approval, by command or by link, and a refusal frees its items', async () => {
   await using server = await makeTestApp();
-  const home = await deploy(server, join(EXAMPLES, 'order-approval'));
   const url = await server.listen();
+  const home = await deploy(url, join(EXAMPLES, 'order-approval'));
   const run = async (...args: string[]) =>
     (await promisify(execFile)(process.execPath, [COMMAND, ...args, '--url', url])).stdout.trim();
   const endOf = async (id: string) =>
@@ -122,7 +122,7 @@ test('the order waits for its approval, by command or by link, and a refusal fre
   expect([ordered.status, await reserved()]).toEqual([202, 2]);
 
   await run('resume', approved, 'approve', '{"ok": true}');
-  await expect(run('resume', approved, 'approve')).rejects.toThrow('already-resumed');
+  await expect(run('resume', approved, 'approve')).rejects.toThrow('cannot be resumed');
   const link = /approve at (\S+)/u.exec(await run('logs', refused))![1]!;
   expect((await call(link, postJson({ ok: false, message: 'Too much.' }))).status).toBe(202);
   expect(await endOf(refused)).toMatchObject({ result: 'Not sold: Too much.' });
