@@ -16,6 +16,7 @@ import {
   type InvocationAnswer,
   type InvocationRequest,
   INVOCATIONS_MAX,
+  lengthOfGiven,
   type Store,
   type StoreEntry,
   StoreRefusal,
@@ -32,7 +33,7 @@ import { hasSuspended } from './suspended-store.ts';
 const PREFIX = RECORDS.accepted.prefix;
 /** The queue is full when this many invocations wait. */
 const WAITING_MAX = 10_000;
-/** The queue is also full when the waiting arguments have this many characters. */
+/** The queue is also full when the waiting arguments and given outcomes have this many characters. */
 const WAITING_CHARACTERS_MAX = 256 * 1024 * 1024;
 
 type Accepted = Omit<AcceptedInvocation, 'request'>;
@@ -177,12 +178,13 @@ export class DurableQueue {
    */
   enqueue(
     id: InvocationId,
-    args: ArgumentMap,
+    { arguments: args, given }: Pick<InvocationRequest, 'arguments' | 'given'>,
     run: QueueEntry['run'],
     pauseMs: number,
   ): Promise<InvocationAnswer | undefined> {
     return new Promise((resolve) => {
-      const entry = { characters: lengthOfArguments(args), run, resolve };
+      const characters = lengthOfArguments(args) + (given === undefined ? 0 : lengthOfGiven(given));
+      const entry = { characters, run, resolve };
       this.#waitingCharacters += entry.characters;
       const wake = (): void => {
         this.#paused.delete(id);

@@ -61,7 +61,7 @@ import {
   RESULT_CHARACTERS_RETAINED_MAX,
   runOf,
 } from './invocation-record.ts';
-import { mapGiven } from './waiting-record.ts';
+import { mapGiven, unrecordedToSave } from './waiting-record.ts';
 import { type WaitingCatalog, WaitingRuns } from './waiting-runs.ts';
 
 /** A request whose target exists and whose arguments fit the target. */
@@ -209,7 +209,7 @@ export class InvocationService {
     this.#bounds = boundsOf(deps.cluster);
     this.waits = new WaitingRuns({
       ...deps,
-      runSegment: (run) => this.#runSegment(run),
+      runSegment: (run, answer) => this.#runSegment(run, answer),
       onCheckpoint: (id, segment) => {
         this.#records.delete(id);
         this.#pending.delete(id);
@@ -481,7 +481,11 @@ export class InvocationService {
     const accepted = succeed({ status: 'accepted', invocation: id } as const);
     this.#accepting += 1;
     try {
-      const state = { firstBlock, startAtMs, unrecorded };
+      const state = {
+        firstBlock,
+        startAtMs,
+        unrecorded: unrecorded && unrecordedToSave(unrecorded, request.arguments),
+      };
       await this.waits.accept(
         this.#acceptedOf(request, arrival, identity),
         arrival.program,
@@ -509,7 +513,7 @@ export class InvocationService {
     return succeed({ status: answer.invocation === id ? 'ended' : 'replayed', answer });
   }
 
-  /** @param recorded the answer that storage has for the segment */
+  /** @param recorded the answer that the segment already has, as in storage */
   #runSegment(run: WaitingRun, recorded?: InvocationAnswer): void {
     const { id, startedAtMs, ordinal, request, waiting } = run;
     const { firstBlock, unrecorded } = waiting;
@@ -686,8 +690,7 @@ export class InvocationService {
       send: (earlier, pauseMs) => {
         if (pauseMs > 0) this.#records.set(id, { ...this.#tracked(id), retry: run.retry });
         if (pauseMs > 0) this.#onFault.get(id)?.();
-        const enqueue = () =>
-          this.#queue.enqueue(id, request.arguments, () => send(earlier), pauseMs);
+        const enqueue = () => this.#queue.enqueue(id, request, () => send(earlier), pauseMs);
         // A cancellation finds the run neither in the queue nor at a scheduler while it is being pinned.
         const pinned = this.#pinIfWaits(id, request);
         return pinned?.then(() => (run.isCancelled ? undefined : enqueue())) ?? enqueue();

@@ -2,8 +2,15 @@
  * Converts the stored record of a run that waits: to the step between segments, and to what users see.
  */
 import { type OpenWait, PREVIEW_LENGTH_MAX } from '@stormglass/contract';
-import { type Given, type GivenOutcomes, type Progress, waitsIn } from '@stormglass/runtime';
-import type { RunMasking } from '../ports/masking.ts';
+import { type Failure, Mask, PLACEHOLDER_TAG_LENGTH } from '@stormglass/core';
+import {
+  type ArgumentMap,
+  type Given,
+  type GivenOutcomes,
+  type Progress,
+  waitsIn,
+} from '@stormglass/runtime';
+import type { RunMasking, Unrecorded } from '../ports/masking.ts';
 import type { WaitingRun } from '../protocol/accepted-records.ts';
 import { parseProgram } from '../protocol/program.ts';
 import type { RunRecord } from '../protocol/run-record.ts';
@@ -12,6 +19,11 @@ import { mapArguments, runOf } from './invocation-record.ts';
 
 /** Events and lists show this many waits of a run. */
 const SHOWN_WAITS_MAX = 100;
+/** The mark that `seal` puts in place of a secret's value. */
+const SEAL = new RegExp(
+  String.raw`\[secret ([\w-]{1,64}) [\da-f]{${PLACEHOLDER_TAG_LENGTH}}\]`,
+  'u',
+);
 
 export function mapGiven(given: GivenOutcomes, change: (text: string) => string): GivenOutcomes {
   const changed = (one: Given): Given => {
@@ -86,6 +98,37 @@ export function suspendedRecordOf(
   const waits = openWaitsOf(run, masking, isShort);
   masking.endRun(id);
   return { ...record, status: 'suspended', waits };
+}
+
+const textsOf = (parameters: ReturnType<ArgumentMap['get']>): readonly string[] =>
+  [...(parameters?.values() ?? [])].flatMap((one) => ('value' in one ? one.value : []));
+
+/** The failure of a run whose next segment needs a former value of a secret, which is stored nowhere. */
+export function lostSecretOf(run: WaitingRun, { unseal }: RunMasking): Failure | undefined {
+  const { given } = progressOf(run);
+  const { nodes = [], edges = [] } = run.target.kind === 'dag' ? run.target.dag : {};
+  // A checkpoint also has results that were only a question.
+  const unread = new Set(nodes.map(({ id }) => id));
+  for (const { from, to } of edges) if (!given.has(to)) unread.delete(from);
+  const needed = [
+    ...[...run.request.arguments].flatMap(([node, args]) => (given.has(node) ? [] : textsOf(args))),
+    ...[...given].flatMap(([path, one]) =>
+      one.status === 'returned' && !unread.has(path) ? [one.value ?? ''] : [],
+    ),
+  ];
+  const name = needed.map((text) => SEAL.exec(unseal(text))?.[1]).find((one) => one !== undefined);
+  if (name === undefined) return undefined;
+  const detail =
+    `The run has kept a value of the secret ${name}, which was changed or deleted during its wait. ` +
+    'Read a secret behind the wait, instead of passing it on.';
+  return { type: 'secret-not-found', detail };
+}
+
+/** Credentials that a run has not been given need no mask, and so stay out of its record. */
+export function unrecordedToSave(unrecorded: Unrecorded, args: ArgumentMap): Unrecorded {
+  const mask = new Mask(unrecorded.credentials.map((one) => [one, '']));
+  const isGiven = args.values().some((one) => textsOf(one).some((text) => mask.mayBeIn(text)));
+  return isGiven ? unrecorded : { ...unrecorded, credentials: [] };
 }
 
 /** A value from outside as it is saved: like an argument, it must not bring a secret into the store. */

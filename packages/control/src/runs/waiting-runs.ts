@@ -56,6 +56,7 @@ import { failedAnswer, finishedEvent } from './invocation-record.ts';
 import { KeptPrograms, userKeyOf } from './kept-programs.ts';
 import { countSuspended, MARK, SuspendedStore } from './suspended-store.ts';
 import {
+  lostSecretOf,
   mapGiven,
   openWaitsOf,
   progressOf,
@@ -97,8 +98,8 @@ interface WaitingRunsDependencies {
   readonly masking: RunMasking;
   readonly endpoints?: Pick<Endpoints, 'reopen'> | undefined;
   readonly nowMs: () => number;
-  /** Queues the run's segment. */
-  readonly runSegment: (run: WaitingRun) => void;
+  /** Queues the run's segment, or ends the run with the answer. */
+  readonly runSegment: (run: WaitingRun, answer?: InvocationAnswer) => void;
   /** The segment with this id has committed its checkpoint, and the queue's record of it is gone. */
   readonly onCheckpoint: (run: InvocationId, segment: InvocationId) => void;
 }
@@ -560,7 +561,7 @@ export class WaitingRuns {
     resumed: ReadonlyMap<string, Resume['by']>,
     checkpointed = next,
   ): Promise<void> {
-    const { cluster, queue, nowMs, runSegment } = this.#deps;
+    const { cluster, masking, queue, nowMs, runSegment } = this.#deps;
     const { id, request } = next;
     const run = withState(next, {
       segmentAtMs: Math.floor(nowMs()),
@@ -574,7 +575,8 @@ export class WaitingRuns {
     this.#active.set(id, { run, definitions, hasEnded: false });
     for (const [node, by] of request.trace ? resumed : [])
       cluster.emit({ kind: 'invocation.resumed', ...this.#originOf(run), node, by });
-    runSegment(run);
+    const lost = run.waiting.isCancelled === true ? undefined : lostSecretOf(run, masking);
+    runSegment(run, lost && failedAnswer(run, lost));
   }
 
   #leaveSegment(before: WaitingRun, after: WaitingRun): void {
@@ -599,7 +601,7 @@ export class WaitingRuns {
 
   /** The answer of a run whose last segment has answered, or has been withdrawn from the queue. */
   #lastAnswer(run: WaitingRun, answer: InvocationAnswer, isOwn: boolean): InvocationAnswer {
-    const { cluster, nowMs } = this.#deps;
+    const { cluster, masking, nowMs } = this.#deps;
     const { id, startedAtMs, request, waiting } = run;
     const hasCheckpoint = answer.checkpoint !== undefined;
     if (waiting.segment === 1 && !hasCheckpoint) return answer;
@@ -616,7 +618,10 @@ export class WaitingRuns {
     // No scheduler has told of this end.
     if (request.trace && (hasCheckpoint || answer.attempts === 0)) {
       const finished = finishedEvent(this.segmentIdOf(id), cluster.space, last);
-      cluster.emit({ ...finished, ...keptGiven(this.#unsealed(progressOf(run).given)) });
+      // A retry must not go on with a mark in place of a value.
+      const isWhole = lostSecretOf(run, masking) === undefined;
+      const given = isWhole ? keptGiven(this.#unsealed(progressOf(run).given)) : { given: '' };
+      cluster.emit({ ...finished, ...given });
     }
     return last;
   }

@@ -264,8 +264,13 @@ export class Schedules implements ScheduleHooks {
     const staged = this.#marks.stage(trigger.id, mark);
     const options = { id, savedWith: [staged.entry] };
     const submitted = await invocations.submit(bound, identity, true, options);
-    // The queue has no room.
-    if (!submitted.ok) return;
+    if (!submitted.ok) {
+      // A full queue soon has room again, but suspended runs may fill their space for a year.
+      if (submitted.failure.limit !== 'suspended') return;
+      await this.#pass(plan, dueMs);
+      this.#recordFailure(trigger, submitted.failure);
+      return;
+    }
     const { value } = submitted;
     const invocation = value.status === 'accepted' ? value.invocation : value.answer.invocation;
     if (invocation !== id) return this.#pass(plan, dueMs, invocation);

@@ -6,6 +6,7 @@ import { makeTestApp } from '../../testkit/test-app.ts';
 import { makeTestClass } from '../../testkit/test-class.ts';
 import { startTestCluster } from '../../testkit/test-cluster.ts';
 import { call, endpointsOf, postJson } from '../../testkit/test-endpoints.ts';
+import { makeTestQueue } from '../../testkit/test-service.ts';
 
 const DAY_MS = 24 * 3_600_000;
 const COUNTING = `export default async (cloud, value) => {
@@ -282,6 +283,75 @@ test('a later segment outlasts a fault of the platform', async () => {
   expect([await count(), (await send('GET', 'keys/shipped')).value]).toEqual([1, 1]);
 });
 
+test('a run fails if it keeps a value that its secret has lost during the wait', async () => {
+  const { register, invoke, resume, endOf, count } = await start();
+  const rotate = (value: string) => register('secrets/K', { value, hosts: [], readable: true });
+  const suspend = async (value: string) =>
+    (await invoke({ arguments: { ask: { value } } })).invocation;
+  await rotate('first-value-0123');
+  const done = await suspend('first-value-0123');
+  const edges = [APPROVAL.edges[0], { from: 'ok', to: 'ship' }];
+  const kept = { from: 'ask', to: 'ship', parameter: 'value' };
+  await register('dags/d', { ...APPROVAL, edges: [...edges, kept] });
+  const [before, after] = [await suspend('first-value-0123'), await suspend('first-value-0123')];
+  const without = await suspend('order');
+  await resume(before);
+  expect(await endOf(before)).toMatchObject({ status: 'succeeded' });
+  await rotate('second-value-0123');
+  await Promise.all([resume(after), resume(without), resume(done, 'yes')]);
+  expect(await endOf(done)).toMatchObject({ result: 'yes' });
+  expect(await endOf(without)).toMatchObject({ result: 'order' });
+  expect(await endOf(after)).toMatchObject({ error: { type: 'secret-not-found' } });
+  expect(await invoke({ rerun: { invocation: after } })).toMatchObject({ type: 'result-not-kept' });
+  expect(await count()).toBe(7);
+});
+
+test('a kept secret outlasts a restart, also if the wait is overdue then', async () => {
+  const first = await start();
+  const value = 'first-value-0123';
+  await first.register('secrets/K', { value, hosts: [], readable: true });
+  const source = `export default (cloud, value, token) => token === cloud.secret('K')`;
+  await first.register('functions/same', { source });
+  await first.register('dags/d', shippingWith('same'));
+  const { invocation } = await first.invoke({
+    arguments: { ...ORDER.arguments, ship: { token: value } },
+  });
+  await first.server.app.close();
+  const { advance, endOf } = await start(first.cluster, 2 * DAY_MS);
+  await advance(0);
+  expect(await endOf(invocation)).toMatchObject({ result: true });
+});
+
+test('the outcomes that a segment is given count towards the size of the queue', async () => {
+  const queue = makeTestQueue(await startTestCluster({ workers: 0 }));
+  const given = new Map([['ask', { status: 'returned', value: 'x'.repeat(2 ** 24) } as const]]);
+  const ids = Array.from({ length: 16 }, (_, index) => `i${index}`);
+  for (const id of ids) void queue.enqueue(id, { arguments: new Map(), given }, vi.fn(), 0);
+  expect(queue.isFull).toBe(true);
+  for (const id of ids) queue.withdraw(id);
+  expect(queue.isFull).toBe(false);
+});
+
+test("a suspended run has its caller's credentials only if its arguments do", async () => {
+  const { server, cluster, register } = await start();
+  const isSaved = async (dag: string, source: string) => {
+    await register(`functions/${dag}`, { source });
+    await register(`dags/${dag}`, {
+      nodes: [{ id: 'ask', function: dag }, APPROVAL.nodes[1]],
+      edges: [APPROVAL.edges[0]],
+    });
+    const url = await endpointsOf(server.send).trigger(dag, {}, { dag });
+    const headers = { authorization: 'Bearer q7Zk-token-of-ada' };
+    const id = (await call(`${url}/${dag}`, { headers })).json.invocation;
+    const record = Buffer.from(await cluster.ownStore.load(`suspended/${id}`));
+    const { waits } = (await server.send('GET', `/api/v1/invocations/${id}`)).json();
+    return [record.includes('token-of-ada'), waits[0].question];
+  };
+  expect(await isSaved('blind', 'export default () => 1')).toEqual([false, 1]);
+  const echo = 'export default (request) => request.headers.authorization';
+  expect(await isSaved('echo', echo)).toEqual([true, '[masked]']);
+});
+
 test('older clients see no wait in a list, and an upgrade refuses waits', async () => {
   const { cluster, send, invoke, suspend } = await start();
   await suspend();
@@ -305,6 +375,13 @@ test('a limited space has room for a number of suspended runs', async () => {
   const ids: unknown[] = [];
   while (ids.length < SPACE_LIMITS.suspendedRuns) ids.push((await invoke())['invocation']);
   expect(await invoke()).toMatchObject({ type: 'space-full', limit: 'suspended' });
+  await owner.send('PUT', '/spaces/team/triggers/t', {
+    dag: 'd',
+    schedule: { at: new Date().toISOString() },
+  });
+  await expect
+    .poll(() => owner.json('GET', '/spaces/team/invocations?trigger=t'), { interval: 1 })
+    .toMatchObject({ invocations: [{ status: 'failed', error: { type: 'space-full' } }] });
   await owner.send('POST', `/spaces/team/invocations/${ids[0]}/resume`, { node: 'ok' });
   await owner.send('GET', `/spaces/team/invocations/${ids[0]}?wait=10000`);
   expect(await invoke()).toHaveProperty('invocation');
