@@ -104,7 +104,11 @@ const textsOf = (parameters: ReturnType<ArgumentMap['get']>): readonly string[] 
   [...(parameters?.values() ?? [])].flatMap((one) => ('value' in one ? one.value : []));
 
 /** The failure of a run whose next segment needs a former value of a secret, which is stored nowhere. */
-export function lostSecretOf(run: WaitingRun, { unseal }: RunMasking): Failure | undefined {
+export function lostSecretOf(
+  run: WaitingRun,
+  { isReady, unseal }: RunMasking,
+): Failure | undefined {
+  if (!isReady) return undefined;
   const { given } = progressOf(run);
   const { nodes = [], edges = [] } = run.target.kind === 'dag' ? run.target.dag : {};
   // A checkpoint also has results that were only a question.
