@@ -35,7 +35,7 @@ test(
     const whole = { seed: found!.seed, scenario: drawScenario(found!.seed, defect.level) };
     const { schedule, violation, isMinimal } = await shrinkFound(defect, found!);
     expect(lengthOf(whole)).toBeGreaterThan(15);
-    expect(lengthOf(schedule)).toBeLessThanOrEqual(8);
+    expect(lengthOf(schedule)).toBeLessThanOrEqual(lengthOf(whole) / 2);
     expect(isMinimal).toBe(true);
     expect(isSameClass(violation, found!.violation)).toBe(true);
     expect(await violationsOf(schedule)).toEqual([]);

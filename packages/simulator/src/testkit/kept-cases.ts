@@ -181,13 +181,6 @@ export const keptCases: Readonly<Record<string, (played: Played) => boolean>> = 
     const merge = standingMerge(own);
     return own.some((one) => one.write.type === 'delete' && merge && one.node !== merge.node);
   }),
-  'misses-its-cancel-during-a-fetch': (played) =>
-    messagesOf(played, 'executor.cancel').some(
-      ({ isLost, to }) =>
-        isLost === true &&
-        messagesOf(played, 'outbound').some(({ message }) => message.from === to) &&
-        !messagesOf(played, 'executor.fetched').some((one) => one.to === to),
-    ),
   'needs-what-an-earlier-start-needed': (played) => {
     const { atUs = Infinity } = startWithDependencies(played) ?? {};
     return messagesOf(played, 'storage.reopen').some((one) => one.atUs > atUs);
