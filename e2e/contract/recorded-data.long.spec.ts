@@ -11,7 +11,7 @@ import { expect, test } from '../contract-fixture.ts';
 import { flipBit } from '../data-files.ts';
 import type { ServerProcess } from '../server-process.ts';
 import { findRuns, read } from './history-requests.ts';
-import { stopEngine, testRecorded, withFolder } from './recorded-folders.ts';
+import { stopEngine, testRecorded, testRecordedEngine, withFolder } from './recorded-folders.ts';
 
 const BACKUP_MAIN = join(import.meta.dirname, '../../apps/server/src/commands/backup-main.ts');
 
@@ -271,12 +271,14 @@ testRecorded('format 10: a named export, and a function behind an adapter', 10, 
 
 // The run waits at `first`, for a year, and has the value of `second`. `ship` has been replaced since it began.
 // A started run was suspended for another half minute.
-testRecorded('format 11: a suspended run, a start and a key trigger', 11, async (api) => {
-  const invocation = 'imy8c8wf1qgdxm';
+const goesOn = (invocation: string) => async (api: ApiDriver) => {
   await api.http.send('POST', `/api/v1/invocations/${invocation}/resume`, { node: 'first' });
   expect(await api.awaitInvocation(invocation)).toMatchObject({ result: 'tea: early' });
   expect((await api.key('asked')).value).toBe(1);
   await api.putKey('order:1', 'milk');
   const valueOf = async (key: string) => (await api.findKey(key))?.value;
   await expect.poll(() => Promise.all(['copy', 'reminded'].map(valueOf))).toEqual(['milk', true]);
-});
+};
+
+testRecorded('format 11: a suspended run, a start and a key trigger', 11, goesOn('imy8druoqysrne'));
+testRecordedEngine('format 11: the same in an engine', 11, goesOn('imy8ds40xys5s7'));

@@ -1,8 +1,10 @@
 /**
  * Opens a recorded data folder in three ways: as it is, imported into a cluster, and exported from that.
+ * Opens a recorded engine too.
  */
-import { copyFileSync, existsSync } from 'node:fs';
+import { copyFileSync, existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
 import { ApiDriver } from '../api-driver.ts';
 import { TestEngine, withoutPostgres } from '../cluster/test-engine.ts';
 import { transfer } from '../cluster/transfer.ts';
@@ -59,6 +61,19 @@ export function testRecorded(title: string, format: Format, use: Use): void {
   test(`C13: ${title}, imported and exported`, () => {
     test.skip(...withoutPostgres);
     return withCluster(format, use);
+  });
+}
+
+/** Serves the `pg_dump` of a cluster that was killed. Call {@link stopEngine} after all tests of the file. */
+export function testRecordedEngine(title: string, format: Format, use: Use): void {
+  test(title, async () => {
+    test.skip(...withoutPostgres);
+    engine ??= await TestEngine.start();
+    const served = await engine.newDatabase();
+    const dump = readFileSync(join(import.meta.dirname, `recorded-data/engine-${format}.sql.gz`));
+    await engine.primary.query(gunzipSync(dump).toString(), new URL(served).pathname.slice(1));
+    await using machine = await ServerProcess.start({ env: { ENGINE: served, CLUSTER_PORT: '0' } });
+    await use(new ApiDriver(machine.url), machine);
   });
 }
 
