@@ -104,6 +104,9 @@ async function callEveryRoute(client: sdk.Client, secret: string): Promise<void>
 
   const { invocation } = await sdk.unwrap(sdk.invokeDag(client, 'f'));
   await sdk.pinInvocation(client, invocation, true);
+  await sdk.putDag(client, 'waiting', { nodes: [{ id: 'w', wait: {} }] });
+  const waiting = await sdk.unwrap(sdk.invokeDagUntilWait(client, 'waiting'));
+  await sdk.resumeInvocation(client, waiting.invocation, 'w', true);
   // No host is listed, so the recorded outcome is the refusal.
   await sdk.putFunction(client, 'asking', {
     source: `import url from './url'; export default () => fetch(url).catch((error) => error.code)`,

@@ -167,6 +167,7 @@ export class ValidRequests {
       'POST /functions/{name}/invocations': { arguments: { x }, ...options },
       'POST /dags/{name}/invocations': { arguments: { a: { x } }, ...options },
       'PATCH /invocations/{id}': { pinned: isFailing },
+      'POST /invocations/{id}/resume': { node: 'w', value: { list: [1] } },
       'PUT /keys/{key}': { value: { list: [1] } },
       'PUT /key-replicas/{key}': { count: 1 },
       'PUT /spaces/{space}': { title: 'Team', people: [] },
@@ -192,6 +193,10 @@ export class ValidRequests {
   ): Promise<Record<string, string>> {
     const api = this.#api;
     const [collection] = path.split('/').slice(3);
+    if (path.endsWith('/resume')) {
+      await api.http.putDag('waiting', { nodes: [{ id: 'w', wait: {} }], edges: [] });
+      return { id: (await api.http.invokeDag('waiting', {})).body.invocation };
+    }
     if (path.endsWith('/rollback')) {
       await api.http.putDag('deployed', dag);
       const dags = [{ ...dag, name: 'deployed', timeoutMs: 1_000 }];
