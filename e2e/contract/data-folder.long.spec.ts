@@ -216,7 +216,7 @@ test('without room writes are refused whole; reads, deletes and a start work, an
 });
 
 test('only the owner can read a data folder, also one that an earlier release made', async ({
-  server,
+  ownServer: server,
 }) => {
   const earlier = await ServerProcess.start({
     dataArchive: join(import.meta.dirname, 'recorded-data/format-3.tar.gz'),
