@@ -61,7 +61,7 @@ const contract16 = recorded(16);
 
 /** Likewise, they leave out DAGs with a node that has no function or an edge that has no parameter. */
 const isFlowShape = ({ required = [] }: JsonSchema): boolean =>
-  required.join() === 'id,dag' || required.join() === 'from,to';
+  ['id,dag', 'id,wait', 'from,to'].includes(required.join());
 
 /** The values that lists and the status leave out for a request that names no version. */
 const newerValues = new Set<unknown>([

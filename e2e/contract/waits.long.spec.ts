@@ -66,8 +66,7 @@ test('a link resumes its run after a crash, and the next segment outlives anothe
   await crash(ownServer);
   expect(await api.awaitInvocation(id)).toMatchObject({ result: [{ ms: 2_000 }, 1] });
   expect((await api.key('shipped')).value).toBe(1);
-  const { events } = await api.trace(id);
-  expect(events).toContainEqual(
+  expect(await api.trace(id)).toContainEqual(
     expect.objectContaining({ kind: 'invocation.finished', segment: 2 }),
   );
 });
