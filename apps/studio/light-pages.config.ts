@@ -39,6 +39,15 @@ const withoutEditorHelp: Plugin = {
   },
 };
 
+/** The engine parses only what it has written itself, so nobody reads Zod's sentences about wrong input. */
+const withoutZodSentences: Plugin = {
+  name: 'without-zod-sentences',
+  load: {
+    filter: { id: /\/zod\/v4\/locales\/en\.js$/u },
+    handler: () => 'export default () => ({});',
+  },
+};
+
 /** Three percent smaller than zlib's, in thirty times as long, which only these small pages can afford. */
 const smallestGzip = async (bytes: Buffer) =>
   (await import('@gfx/zopfli')).gzipAsync(bytes, { numiterations: 1 });
@@ -56,7 +65,7 @@ const configOf = (page: string, outDir = 'dist'): UserConfig => ({
   },
   css: { modules: { generateScopedName } },
   worker: {
-    plugins: () => [leanZod, withoutEditorHelp],
+    plugins: () => [leanZod, withoutEditorHelp, withoutZodSentences],
     rolldownOptions: {
       // Drops unused schemas. Not for pages: they call `z.config`, and minified libraries have a `z` too.
       treeshake: { ...treeshake, manualPureFunctions: ['z'] },
