@@ -464,10 +464,27 @@ function setSum(measure) {
 	const fold = layerFold((sum, { table }) => add(sum, table));
 	return (set) => set.size < 64 ? add(0, set) : fold(LayeredSet.topOf(set));
 }
-var ISO_TIME = /^\d{4}-\d\d-\d\d(?:T\d\d:\d\d(?::\d\d(?:\.\d+)?)?(?:Z|[+-]\d\d:\d\d))?$/u;
+var ISO_TIME = /^(\d{4})-(\d\d)-(\d\d)(?:T(\d\d):([0-5]\d)(?::([0-5]\d)(?:\.(\d+))?)?(?:Z|([+-])([01]\d|2[0-3]):([0-5]\d)))?$/u;
+function daysBefore(year, month) {
+	const years = month > 2 ? year : year - 1;
+	const leapDays = Math.floor(years / 4) - Math.floor(years / 100) + Math.floor(years / 400);
+	return years * 365 + leapDays + Math.floor((153 * ((month + 9) % 12) + 2) / 5) - 719468;
+}
 function msOfIsoTime(value) {
-	const ms = typeof value === "string" && ISO_TIME.test(value) ? Date.parse(value) : NaN;
-	return Number.isNaN(ms) ? void 0 : ms;
+	const parts = typeof value === "string" ? ISO_TIME.exec(value) : null;
+	if (parts === null) return void 0;
+	const at = (index) => Number(parts[index] ?? 0);
+	const [year, month, day] = [
+		at(1),
+		at(2),
+		at(3)
+	];
+	const days = daysBefore(year, month) + day - 1;
+	const minutes = at(4) * 60 + at(5);
+	if (month < 1 || month > 12 || day < 1 || days >= daysBefore(year, month + 1) || minutes > 1440) return void 0;
+	const zoneMinutes = (parts[8] === "-" ? -1 : 1) * (at(9) * 60 + at(10));
+	const ms = Number((parts[7] ?? "").padEnd(3, "0").slice(0, 3));
+	return ((days * 24 * 60 + minutes - zoneMinutes) * 60 + at(6)) * 1e3 + ms;
 }
 function joinMerged(a, b, joinStates, withMetadata) {
 	if (a === b) return a;

@@ -5,7 +5,10 @@ import type { VersionVector } from '../values/version-vector.ts';
 import type { RuntimeEvent } from './runtime-event.ts';
 
 type Of<Kind extends RuntimeEvent['kind']> = Extract<RuntimeEvent, { kind: Kind }>;
-type Write = Pick<Of<'cache.write'>, 'invocation' | 'segment' | 'attempt' | 'node' | 'key' | 'version'>;
+type Write = Pick<
+  Of<'cache.write'>,
+  'invocation' | 'segment' | 'attempt' | 'node' | 'key' | 'version'
+>;
 
 const isAtOrBelow = (path: string, outer: string): boolean =>
   path.startsWith(outer) && ['', '/', '['].includes(path.charAt(outer.length));

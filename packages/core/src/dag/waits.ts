@@ -60,12 +60,3 @@ export function isWaitPath(dag: Nodes, path: string, dagOf: NodesOf): boolean {
   if (isPause) return found.node.repeat?.waitMs !== undefined && (found.index ?? 0) > 0;
   return found.node.wait !== undefined && isOneCall(found);
 }
-
-const ISO_TIME = /^\d{4}-\d\d-\d\d(?:T\d\d:\d\d(?::\d\d(?:\.\d+)?)?(?:Z|[+-]\d\d:\d\d))?$/u;
-
-/** Milliseconds since 1970; `undefined` unless the value is a date, or a time with its zone, in ISO 8601. */
-export function msOfIsoTime(value: unknown): number | undefined {
-  // oxlint-disable-next-line no-restricted-globals -- parsing reads no clock
-  const ms = typeof value === 'string' && ISO_TIME.test(value) ? Date.parse(value) : Number.NaN;
-  return Number.isNaN(ms) ? undefined : ms;
-}

@@ -19,7 +19,7 @@ export interface Operation
   readonly committedStep: number;
   /** For a write: whether its commit added the key to the store or removed it, which a list can tell. */
   readonly changesNames?: boolean | undefined;
-  /** The earlier operations of its node, of upstream nodes and earlier segments, and of the runs that its run continues. */
+  /** The earlier operations of its node, upstream nodes, earlier segments and the runs that it continues. */
   readonly session: Set<Operation>;
   /** The session, the writes that were read, and in turn their past. */
   readonly past: Set<Operation>;

@@ -3,7 +3,6 @@
  * of what machines copy, and batches.
  */
 import type { Failure, InvocationId, Key } from '@stormglass/core';
-import type { NoteStep } from '../schedule/note-steps.ts';
 
 /** A request to the services has ended. */
 export interface RequestedEntry {
@@ -19,7 +18,9 @@ export interface RequestedEntry {
     | 'unschedule'
     | 'change'
     | 'batch'
-    | NoteStep['do'];
+    | 'start'
+    | 'watch'
+    | 'touch';
   readonly name: string;
   /** `unanswered`: the controller was lost, and the request may have taken effect. */
   readonly outcome: 'ok' | 'unanswered' | Failure['type'];

@@ -40,7 +40,7 @@ export const starter: ScenarioFunction = {
   },
 };
 
-/** Of two runs for one key side by side, the older may be the last to write its copy. */
+/** A key trigger's function. If two ran side by side for one key, the older could write its copy last. */
 export const copier: ScenarioFunction = {
   name: 'copier',
   parameters: ['name', 'workMs', 'change'],
