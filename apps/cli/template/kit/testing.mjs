@@ -464,7 +464,10 @@ function setSum(measure) {
 	const fold = layerFold((sum, { table }) => add(sum, table));
 	return (set) => set.size < 64 ? add(0, set) : fold(LayeredSet.topOf(set));
 }
-var ISO_TIME = /^(\d{4})-(\d\d)-(\d\d)(?:T(\d\d):([0-5]\d)(?::([0-5]\d)(?:\.(\d+))?)?(?:Z|([+-])([01]\d|2[0-3]):([0-5]\d)))?$/u;
+var DAY = String.raw`(\d{4})-(\d\d)-(\d\d)`;
+var TIME = String.raw`T(\d\d):([0-5]\d)(?::([0-5]\d)(?:\.(\d+))?)?`;
+var ZONE = String.raw`Z|([+-])([01]\d|2[0-3]):([0-5]\d)`;
+var ISO_TIME = new RegExp(`^${DAY}(?:${TIME}(?:${ZONE}))?$`, "u");
 function daysBefore(year, month) {
 	const years = month > 2 ? year : year - 1;
 	const leapDays = Math.floor(years / 4) - Math.floor(years / 100) + Math.floor(years / 400);

@@ -1,8 +1,10 @@
 /**
  * Times in ISO 8601, read without `Date`, which core may not use and which takes February 30 for March.
  */
-const ISO_TIME =
-  /^(\d{4})-(\d\d)-(\d\d)(?:T(\d\d):([0-5]\d)(?::([0-5]\d)(?:\.(\d+))?)?(?:Z|([+-])([01]\d|2[0-3]):([0-5]\d)))?$/u;
+const DAY = String.raw`(\d{4})-(\d\d)-(\d\d)`;
+const TIME = String.raw`T(\d\d):([0-5]\d)(?::([0-5]\d)(?:\.(\d+))?)?`;
+const ZONE = String.raw`Z|([+-])([01]\d|2[0-3]):([0-5]\d)`;
+const ISO_TIME = new RegExp(`^${DAY}(?:${TIME}(?:${ZONE}))?$`, 'u');
 
 /** The days from 1970 to the first of a month. Years count from March, so that the leap day comes last. */
 function daysBefore(year: number, month: number): number {
