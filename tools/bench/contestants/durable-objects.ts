@@ -1,6 +1,6 @@
 /**
- * Two Durable Objects that call one another, each with its last result in SQLite on disk, in `workerd`, the
- * runtime of Cloudflare.
+ * Two Durable Objects in `workerd`, the runtime of Cloudflare. Each writes its result to the row of the given
+ * key in its SQLite. With an object for each key, no two calls would share a sync.
  */
 import { mkdir, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -14,27 +14,28 @@ class Step extends DurableObject {
   constructor(state, env) {
     super(state, env);
     state.storage.sql.exec(
-      'CREATE TABLE IF NOT EXISTS result (id INTEGER PRIMARY KEY, value INTEGER, calls INTEGER)',
+      'CREATE TABLE IF NOT EXISTS result (key TEXT PRIMARY KEY, value INTEGER, calls INTEGER) WITHOUT ROWID',
     );
   }
-  keep(value) {
+  keep(key, value) {
     // With the number of calls: SQLite writes nothing when a row stays as it is.
     this.ctx.storage.sql.exec(
-      'INSERT INTO result VALUES (1, ?, 1) ' +
+      'INSERT INTO result VALUES (?, ?, 1) ' +
         'ON CONFLICT DO UPDATE SET value = excluded.value, calls = calls + 1',
+      key,
       value,
     );
     return value;
   }
 }
 export class Increment extends Step {
-  run(x) {
-    return this.keep(x + 1);
+  run(x, key) {
+    return this.keep(key, x + 1);
   }
 }
 export class Square extends Step {
-  run(x) {
-    return this.keep(x * x);
+  run(x, key) {
+    return this.keep(key, x * x);
   }
 }
 
@@ -43,9 +44,9 @@ const objectOf = (namespace) => namespace.get(namespace.idFromName('only'));
 export default {
   async fetch(request, env) {
     if (request.method === 'GET') return new Response('ready');
-    const { arguments: { increment } } = await request.json();
-    const next = await objectOf(env.increment).run(increment.x);
-    return Response.json({ result: await objectOf(env.square).run(next) });
+    const { arguments: { increment, square } } = await request.json();
+    const next = await objectOf(env.increment).run(increment.x, increment.key);
+    return Response.json({ result: await objectOf(env.square).run(next, square.key) });
   },
 };
 `;

@@ -4,7 +4,7 @@
  */
 import { Redis } from 'ioredis';
 import { endRedis, redisPath } from './redis-server.ts';
-import { addComposition, addJsonRoute, addRoute, listen } from './serve.ts';
+import { addJsonRoute, addRoute, listen } from './serve.ts';
 
 // Commands of one turn of the event loop leave in one write.
 const redis = new Redis({ path: redisPath, enableAutoPipelining: true });
@@ -28,11 +28,14 @@ addJsonRoute<{ key: string; value: string }>({
   handle: ({ key, value }) => redis.set(key, value),
 });
 
-addComposition(async (x) => {
-  const next = x + 1;
-  const result = next * next;
-  await redis.mset({ first: next, second: result });
-  return result;
+addRoute<{ increment: { x: number; key: string }; square: { key: string } }>({
+  path: '/api/v1/dags/kept-composition/invocations',
+  handle: async ({ increment, square }) => {
+    const next = increment.x + 1;
+    const result = next * next;
+    await redis.mset(increment.key, next, square.key, result);
+    return result;
+  },
 });
 
 await listen(async () => {

@@ -10,7 +10,7 @@ import type { Contestant } from '../harness/measure.ts';
 import { checkedPost } from '../harness/one-client.ts';
 import { freePort } from '../../../packages/node/src/free-port.ts';
 import type { ContestantName } from '../harness/servers.ts';
-import { fillStormglass, requests } from '../harness/workloads.ts';
+import { fillStormglass, requests, STORED_KEYS } from '../harness/workloads.ts';
 
 const IN_MEMORY = 'Results in memory';
 const ON_DISK = 'Results on disk before the answer';
@@ -28,22 +28,24 @@ export async function measureCompositions(context: Context): Promise<BarsPlot> {
     group: string,
     name: string,
     file: ContestantName,
+    request = requests.composition(),
     env = {},
   ): Promise<void> => {
     const server = await context.contestant(name, file, env);
-    if (server) enter(group, name, server.url, requests.composition());
+    if (server) enter(group, name, server.url, request);
   };
 
+  const stored = requests.storedComposition();
   const { url } = await context.stormglass();
   await fillStormglass(url);
   await start(IN_MEMORY, 'Fastify alone', 'bare');
   enter(IN_MEMORY, 'Stormglass, one function', url, requests.square());
   enter(IN_MEMORY, OWN, url, requests.composition());
-  await start(IN_MEMORY, 'Fastify with Redis', 'redis', { REDIS_FSYNC: 'false' });
+  await start(IN_MEMORY, 'Fastify with Redis', 'redis', stored, { REDIS_FSYNC: 'false' });
   await start(IN_MEMORY, 'Dask', 'dask');
-  enter(ON_DISK, OWN_DURABLE, url, requests.storedComposition());
-  await start(ON_DISK, 'Fastify with Redis (fsync)', 'redis');
-  await start(ON_DISK, 'Durable Objects', 'durable-objects');
+  enter(ON_DISK, OWN_DURABLE, url, stored);
+  await start(ON_DISK, 'Fastify with Redis (fsync)', 'redis', stored);
+  await start(ON_DISK, 'Durable Objects', 'durable-objects', stored);
   await start(ON_DISK, 'BullMQ', 'bullmq');
   const port = await freePort();
   if (await context.contestant('Restate', 'restate', { INGRESS_PORT: String(port) })) {
@@ -115,10 +117,10 @@ export const composition: Evaluation = {
       finding: compositionFinding(plot.bars),
       plots: [plot],
       differences: [
-        'Stormglass runs each function in an isolate of a worker process, and traces every call. Its two puts are one commit to one storage node.',
-        'Fastify runs both functions inside its route, without isolation. With Redis it stores both results in one MSET.',
+        `Stormglass runs each function in an isolate of a worker process, and traces every call. Its two puts are one commit, at keys drawn at random from ${figure(STORED_KEYS)}.`,
+        'Fastify runs both functions inside its route, without isolation. With Redis it stores both results at such keys, in one MSET.',
         'Dask runs Python on two workers. Its time includes a Tornado route, which submits both tasks at once.',
-        'Durable Objects are two objects in a local workerd. Each commits its result to its own SQLite.',
+        'Durable Objects are two objects in a local workerd. Each commits its result to the row of such a key in its own SQLite.',
         'BullMQ (two jobs behind a Fastify route, on Redis with fsync) and Restate (two steps of one handler, one partition) do more: they also save the request, and resume it after a crash. Stormglass would need the client to repeat these calls.',
       ],
     };

@@ -2,12 +2,16 @@
  * Closed-loop load over raw sockets, one per client. The clients are kept as cheap as possible, because
  * they share the cores with the server.
  */
+import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 
 export interface BenchRequest {
   readonly path: string;
-  readonly body: object;
+  /** A function draws a new body for each call. */
+  readonly body: object | (() => object);
+  /** Whether each call has an `Idempotency-Key` of its own, as those of `withRetries` do. */
+  readonly hasIdempotencyKey?: boolean;
   /** The DAG that the request runs through an HTTP endpoint, instead of through the API. */
   readonly endpointOf?: string;
 }
@@ -18,11 +22,15 @@ export interface LoadResult {
   readonly medianUs: number;
 }
 
-function textOf(method: 'POST' | 'PUT', { path, body }: BenchRequest): string {
-  const text = JSON.stringify(body);
+export const jsonOf = ({ body }: BenchRequest): string =>
+  JSON.stringify(typeof body === 'function' ? body() : body);
+
+function textOf(method: 'POST' | 'PUT', request: BenchRequest): string {
+  const text = jsonOf(request);
+  const key = request.hasIdempotencyKey ? `idempotency-key: ${randomUUID()}\r\n` : '';
   return (
-    `${method} ${path} HTTP/1.1\r\nhost: 127.0.0.1\r\ncontent-type: application/json\r\n` +
-    `content-length: ${Buffer.byteLength(text)}\r\n\r\n${text}`
+    `${method} ${request.path} HTTP/1.1\r\nhost: 127.0.0.1\r\ncontent-type: application/json\r\n` +
+    `${key}content-length: ${Buffer.byteLength(text)}\r\n\r\n${text}`
   );
 }
 
@@ -71,7 +79,8 @@ export async function drive(
   until: { readonly clients: number; readonly seconds: number; readonly calls?: number },
 ): Promise<LoadResult> {
   const { clients, seconds, calls = Number.POSITIVE_INFINITY } = until;
-  const text = textOf('POST', request);
+  const varies = typeof request.body === 'function' || request.hasIdempotencyKey;
+  const fixed = varies ? undefined : textOf('POST', request);
   const sockets = await Promise.all(Array.from({ length: clients }, () => open(url)));
   const start = performance.now();
   const end = start + seconds * 1_000;
@@ -79,7 +88,7 @@ export async function drive(
   await Promise.all(
     sockets.map(async (socket) => {
       for (let at = performance.now(); at < end && durations.length < calls;) {
-        await roundTrip(socket, text);
+        await roundTrip(socket, fixed ?? textOf('POST', request));
         const now = performance.now();
         durations.push(now - at);
         at = now;

@@ -2,7 +2,7 @@
  * The latency of f(g(x)) for a single undici client, on Stormglass and on the other contestants.
  */
 import { Client } from 'undici';
-import type { BenchRequest } from './closed-loop.ts';
+import { jsonOf, type BenchRequest } from './closed-loop.ts';
 import { measure, type Contestant, type Figures } from './measure.ts';
 import type { ChildServer } from './child-server.ts';
 
@@ -16,16 +16,18 @@ export interface Target {
   readonly request: BenchRequest;
 }
 
-export function checkedPost(
-  client: Client,
-  { name, request: { path, body } }: Omit<Target, 'server'>,
-): Contestant {
-  const text = JSON.stringify(body);
+export function checkedPost(client: Client, { name, request }: Omit<Target, 'server'>): Contestant {
+  const { path } = request;
   return {
     name,
     call: async () => {
       const headers = { 'content-type': 'application/json' };
-      const response = await client.request({ method: 'POST', path, headers, body: text });
+      const response = await client.request({
+        method: 'POST',
+        path,
+        headers,
+        body: jsonOf(request),
+      });
       const answer: unknown = await response.body.json();
       const isWrapped = typeof answer === 'object' && answer !== null && 'result' in answer;
       if ((isWrapped ? answer.result : answer) !== 25)

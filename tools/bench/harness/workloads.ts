@@ -42,6 +42,8 @@ const chain = (first: string, second: string) => ({
 });
 
 const LARGE_BYTES = 8_000_000;
+/** The number of keys from which `storedComposition` draws. */
+export const STORED_KEYS = 10_000;
 
 /** The keys that `readTen` reads. */
 const tenKeys = Array.from({ length: 10 }, (_, n) => `ten-${n}`);
@@ -86,15 +88,17 @@ export const requests = {
     body: { x: 4 },
     endpointOf: 'composition',
   }),
-  /** Both functions keep their result: two keys, one commit. */
-  storedComposition: (options: Options = {}) => {
-    const { consistency = 'lww' } = options;
-    // These names put both keys on one storage node: a commit across two would write to disk twice.
-    const args = {
-      increment: { x: 4, key: `${consistency}/first` },
-      square: { key: `${consistency}/second` },
+  /** Both functions put their result at a random key: two keys, one commit. */
+  storedComposition: (options: Options = {}): BenchRequest => {
+    const drawKey = (): string =>
+      `${options.consistency ?? 'lww'}/${Math.floor(Math.random() * STORED_KEYS)}`;
+    return {
+      path: '/api/v1/dags/kept-composition/invocations',
+      body: () => ({
+        arguments: { increment: { x: 4, key: drawKey() }, square: { key: drawKey() } },
+        ...options,
+      }),
     };
-    return invocation('dags/kept-composition', args, options);
   },
   square: () => invocation('functions/square', { x: 5 }, {}),
   lookup: (options: Options = {}) => invocation('functions/lookup', { key: 'bench' }, options),

@@ -1,7 +1,7 @@
 /**
  * `npm run bench -- cluster`: what the engine and further machines cost. A single server, one machine on
- * PostgreSQL and three machines take turns under the same 32 clients. All share this computer's cores, so
- * the bench shows costs and not scaling.
+ * PostgreSQL and three machines take turns, with 32 clients for each machine. All share this computer's
+ * cores, so the bench shows costs and not scaling.
  *
  *     npm run bench -- cluster --rounds 12 --seconds 1
  */
@@ -19,6 +19,7 @@ import type { ChildServer } from '../harness/child-server.ts';
 import { startStormglass } from '../harness/servers.ts';
 import { fillStormglass, requests } from '../harness/workloads.ts';
 
+/** For each machine: with fewer, it would batch less and cost more a call. */
 const CLIENTS = 32;
 /** For each server. V8 optimises after a number of calls, so three machines need three times as many. */
 const WARM_UP = { clients: CLIENTS, calls: 20_000, seconds: 30 };
@@ -29,7 +30,7 @@ const SNAPSHOT_SECONDS = 20;
 const calls: readonly (readonly [name: string, request: BenchRequest])[] = [
   ['f(g(x)), traced', requests.composition()],
   ['one cached read', requests.lookup()],
-  ['f(g(x)), both results kept', requests.storedComposition()],
+  ['two durable puts', requests.storedComposition()],
 ];
 
 interface Setup {
@@ -78,9 +79,7 @@ async function measureRound(
   const requestsBefore = await engineRequestsOf(setup);
   const [ownUs, engineUs] = [watchCpuUs(own), watchCpuUs(engine)];
   const runs = await Promise.all(
-    servers.map(({ url }, at) =>
-      drive(url, request, { clients: Math.floor((CLIENTS + at) / servers.length), seconds }),
-    ),
+    servers.map(({ url }) => drive(url, request, { clients: CLIENTS, seconds })),
   );
   const count = sumOf(runs.map((run) => run.calls));
   return {

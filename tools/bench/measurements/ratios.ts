@@ -107,6 +107,12 @@ const comparisons: readonly Comparison[] = [
     beside: besideItself('the API', composition()),
   },
   {
+    name: 'f(g(x)) with an Idempotency-Key',
+    clients: 32,
+    request: { ...composition(), hasIdempotencyKey: true },
+    beside: besideItself('no key', composition()),
+  },
+  {
     name: 'ten cached keys read',
     clients: 32,
     request: readTen(),
@@ -119,10 +125,10 @@ const comparisons: readonly Comparison[] = [
     beside: besideContestant('redis', count()),
   },
   {
-    name: 'f(g(x)), both results kept',
+    name: 'two durable puts',
     clients: 32,
     request: storedComposition(),
-    beside: besideContestant('durable-objects', composition()),
+    beside: besideContestant('durable-objects', storedComposition()),
   },
   {
     name: 'two functions put a key each, causal',
