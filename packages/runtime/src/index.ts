@@ -176,6 +176,7 @@ export {
   type ReplacedValue,
 } from './protocol/machine-frame.ts';
 export type { RegistryView } from './gateway/registry-copy.ts';
+export { answersOfGet, keysOfGet } from './protocol/get-keys.ts';
 export { type MessageOf, type RoleMessage, roleMessage } from './protocol/role-message.ts';
 export { PROTOCOL_VERSION, protocolMismatch } from './protocol/protocol-version.ts';
 export { threadReport, type ThreadReport } from './protocol/thread-report.ts';

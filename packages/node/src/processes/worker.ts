@@ -157,7 +157,9 @@ class WelcomedWorker {
       this.#engineClock ?? systemClock(BigInt(welcome.startedAtNs), welcome.startedAtWallMs);
     this.#worker = worker;
     this.#machine = welcome.machine;
-    this.#clusterProtocol = welcome.clusterProtocol ?? PROTOCOL_VERSION;
+    // A machine of protocol 19 may have borrowed this worker, and names no protocol.
+    this.#clusterProtocol =
+      welcome.clusterProtocol ?? (welcome.machine === undefined ? PROTOCOL_VERSION : 19);
     this.#knowledge = knowledge;
     this.#log = log;
     this.#server = server;

@@ -12,9 +12,11 @@ const emptySet = (epoch: number): Capsule => ({
   elements: new Set(),
 });
 
-function listing(writes: ReadonlyMap<string, Capsule> = new Map()) {
+/** During an upgrade the lister asks each node itself. */
+function listing(writes: ReadonlyMap<string, Capsule> = new Map(), isUpgrading = true) {
   const stage = new RoleStage();
-  const options = { ports: stage.ports, from: 'executor/w1/e1', incarnation: 1 };
+  const ports = { ...stage.ports, isUpgrading: () => isUpgrading };
+  const options = { ports, from: 'executor/w1/e1', incarnation: 1 };
   const lister = new KeyLister({ ...options, storages: ['s1', 's2'] });
   const results: unknown[] = [];
   lister.list({ space: 'ann', prefix: '', limit: 3, writes }, (result) => results.push(result));
@@ -25,10 +27,10 @@ function listing(writes: ReadonlyMap<string, Capsule> = new Map()) {
       const names = keys.map((key): [string, number] => [qualify('ann', key), 5]);
       const complete = keys.length === ofNodes[node]!.length;
       const type = 'storage.scan-result';
-      lister.onScanResult({ type, request, from: '', entries: [], names, complete });
+      lister.scans.onScanResult({ type, request, from: '', entries: [], names, complete });
       return after;
     });
-  return { stage, results, answer };
+  return { stage, lister, results, answer };
 }
 
 test('[EXEC14] a page that large values have cut short is filled by further scans', () => {
@@ -46,6 +48,15 @@ test('[EXEC14] a delete hides a set, and a merge of nothing does not', () => {
   const { results, answer } = listing(own);
   answer(['deleted'], ['merged']);
   expect(results).toEqual([{ ok: true, value: ['merged'] }]);
+});
+
+test('[EXEC14] a list is one request, to the nodes in turn', () => {
+  const { stage, lister } = listing(new Map(), false);
+  lister.list({ space: 'ann', prefix: '', limit: 3, writes: new Map() }, () => undefined);
+  expect(stage.sent).toMatchObject([
+    { to: 'storage/s1', message: { moreNodes: ['s2'] } },
+    { to: 'storage/s2', message: { moreNodes: ['s1'] } },
+  ]);
 });
 
 test('a list fails once if the nodes stay silent', () => {

@@ -1,11 +1,10 @@
 /**
- * Serves `cloud.list`: scans all storage nodes, as `GET /keys` does, and lays the session's writes over the
+ * Serves `cloud.list`: has one storage node scan them all, and lays the session's writes over the
  * result. No cache takes part, since none knows which keys it lacks, and the session records nothing.
  */
 import {
   type Capsule,
   compareTexts,
-  epochOf,
   fail,
   type Failure,
   isDeleted,
@@ -18,22 +17,12 @@ import {
   type StorageId,
   succeed,
 } from '@stormglass/core';
-import { ENGINE_STORE_TIMEOUT_MS, REQUEST_RETRY_MS } from '../limits.ts';
-import { Requests } from '../messaging/requests.ts';
-import {
-  type KeyRange,
-  pageOfAnswers,
-  qualifyRange,
-  type ScannedKeys,
-} from '../messaging/scan-answers.ts';
+import { ENGINE_STORE_TIMEOUT_MS } from '../limits.ts';
+import { NameScans } from '../messaging/name-scans.ts';
+import { type KeyRange, qualifyRange } from '../messaging/scan-answers.ts';
 import type { Ports } from '../ports/ports.ts';
 import type { Cancel } from '../ports/timers.ts';
-import { type Address, storageAddress } from '../protocol/address.ts';
-import type { MessageOf } from '../protocol/role-message.ts';
-
-type ScanResult = MessageOf<'storage.scan-result'>;
-/** Keys with their epochs. */
-type StoredNames = ScannedKeys<number>;
+import type { Address } from '../protocol/address.ts';
 
 export interface KeyListerOptions {
   readonly ports: Ports;
@@ -54,12 +43,13 @@ const UNANSWERED: Failure = {
 };
 
 export class KeyLister {
+  readonly scans: NameScans;
   readonly #options: KeyListerOptions;
-  readonly #requests: Requests<ScanResult>;
+  #scanCount = 0;
 
   constructor(options: KeyListerOptions) {
     this.#options = options;
-    this.#requests = new Requests(options.ports, options.incarnation);
+    this.scans = new NameScans(options.ports, options.from, options.incarnation);
   }
 
   /** Passes on `limit` keys, and fewer only if no more follow. */
@@ -68,23 +58,22 @@ export class KeyLister {
     const own = ownWritesIn(listing);
     const written = [...own].flatMap(([key, capsule]) => (isDeleted(capsule) ? [] : [key]));
     const stored: Key[] = [];
-    const requests: number[] = [];
-    const cancel = (): void => {
-      for (const request of requests.splice(0)) this.#requests.cancel(request);
-    };
+    let cancel: Cancel | undefined;
     const scanAfter = (after: Key | undefined): void => {
       // Each of the session's deletes may take a key out of the page.
       const wanted = limit - stored.length + own.size - written.length;
       const range = { prefix, after, limit: Math.min(wanted, KEY_PAGE_SIZE_MAX) };
-      this.#scan(qualifyRange(space, range), requests, (page) => {
-        cancel();
+      cancel = this.scans.scan(this.#nextGroups(), qualifyRange(space, range), (page) => {
         if (page === undefined) {
           then(fail(UNANSWERED));
           return;
         }
-        for (const [key, epoch] of page.entries)
-          if (!removes(own.get(key), epoch)) stored.push(key);
-        if (!page.complete && stored.length < limit) scanAfter(page.entries.at(-1)?.[0]);
+        let last: Key | undefined;
+        for (const [qualified, epoch] of page.entries) {
+          last = localName(qualified);
+          if (!removes(own.get(last), epoch)) stored.push(last);
+        }
+        if (!page.complete && stored.length < limit) scanAfter(last);
         else {
           const keys = [...new Set([...stored, ...written])].toSorted(compareTexts);
           then(succeed(keys.slice(0, limit)));
@@ -92,43 +81,17 @@ export class KeyLister {
       });
     };
     scanAfter(listing.after);
-    return cancel;
+    return () => cancel?.();
   }
 
-  resend(nodes: readonly StorageId[]): void {
-    this.#requests.resend(nodes);
-  }
-
-  onScanResult(message: ScanResult): void {
-    this.#requests.onReply(message.request, message);
-  }
-
-  /**
-   * @param requests takes the numbers of the requests that are sent
-   * @param then gets `undefined` if a node has not answered in time
-   */
-  #scan(range: KeyRange, requests: number[], then: (page: StoredNames | undefined) => void): void {
-    const { from, storages } = this.#options;
-    const answers: StoredNames[] = [];
-    const onReply = ({ entries, names, complete }: ScanResult): void => {
-      const named = names ?? entries.map(([key, capsule]) => [key, epochOf(capsule)] as const);
-      if (answers.push({ entries: named, complete }) === storages.length)
-        then(pageOfAnswers(answers, range.limit));
-    };
-    for (const node of storages) {
-      const request = this.#requests.nextNumber();
-      requests.push(request);
-      this.#requests.send(
-        storageAddress(node),
-        { type: 'storage.scan', request, from, keyspace: 'user', ...range, isNamesOnly: true },
-        onReply,
-        {
-          retryMs: REQUEST_RETRY_MS,
-          timeoutMs: ENGINE_STORE_TIMEOUT_MS,
-          onTimeout: () => then(undefined),
-        },
-      );
-    }
+  /** The nodes take turns at being asked, so that no machine gathers all lists. */
+  #nextGroups(): readonly (readonly StorageId[])[] {
+    const { ports, storages } = this.#options;
+    // An older node would answer only for itself.
+    if (ports.isUpgrading?.(22) === true) return storages.map((node) => [node]);
+    const first = this.#scanCount % storages.length;
+    this.#scanCount += 1;
+    return [[...storages.slice(first), ...storages.slice(0, first)]];
   }
 }
 

@@ -2,6 +2,7 @@
  * Finds the capsules in role messages, for the encodings that shorten them on a link.
  */
 import type { Capsule, Key } from '@stormglass/core';
+import type { KeyAnswer } from '../protocol/from-storage.ts';
 import type { RoleMessage } from '../protocol/role-message.ts';
 
 /** Maps the capsules in messages to a cache, and to or from a storage node. Other messages are unchanged. */
@@ -11,11 +12,13 @@ export function withEachCapsule(
 ): RoleMessage {
   const ofKeys = (writes: readonly (readonly [Key, Capsule])[]): [Key, Capsule][] =>
     writes.map(([key, capsule]) => [key, change(capsule, key)]);
+  const ofAnswer = <Answer extends KeyAnswer>(answer: Answer): Answer =>
+    answer.found === 'absent' ? answer : { ...answer, found: change(answer.found, answer.key) };
   switch (message.type) {
-    case 'storage.get-result':
-      return message.found === 'absent'
-        ? message
-        : { ...message, found: change(message.found, message.key) };
+    case 'storage.get-result': {
+      const first = ofAnswer(message);
+      return message.more === undefined ? first : { ...first, more: message.more.map(ofAnswer) };
+    }
     case 'cache.update':
       return { ...message, capsule: change(message.capsule, message.key) };
     case 'cache.updates':

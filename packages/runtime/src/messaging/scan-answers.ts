@@ -26,21 +26,31 @@ export const qualifyRange = (
   limit,
 });
 
-/** The page has local names. */
-export function pageOfAnswers<Value>(
+/** The one answer that a node with all these keys could have given. The keys are of one space. */
+export function mergeAnswers<Value>(
   answers: readonly ScannedKeys<Value>[],
   limit: number,
 ): ScannedKeys<Value> {
   // Beyond the last key of an incomplete answer, that node's keys would be missing.
   const [end] = answers
     .flatMap(({ entries, complete }) => (complete ? [] : entries.slice(-1)))
-    .map(([key]) => localName(key))
-    .toSorted(compareTexts);
+    .map(([key]) => key)
+    .toSorted(compareKeys);
   const entries = answers
     .flatMap((answer) => answer.entries)
-    .map(([key, value]) => [localName(key), value] as const)
-    .filter(([key]) => end === undefined || compareTexts(key, end) <= 0)
-    .toSorted(([a], [b]) => compareTexts(a, b));
+    .filter(([key]) => end === undefined || compareKeys(key, end) <= 0)
+    .toSorted(([a], [b]) => compareKeys(a, b));
   const complete = entries.length <= limit && end === undefined;
   return { entries: entries.slice(0, limit), complete };
+}
+
+const compareKeys = (a: Key, b: Key): number => compareTexts(localName(a), localName(b));
+
+/** The page has local names. */
+export function pageOfAnswers<Value>(
+  answers: readonly ScannedKeys<Value>[],
+  limit: number,
+): ScannedKeys<Value> {
+  const { entries, complete } = mergeAnswers(answers, limit);
+  return { entries: entries.map(([key, value]) => [localName(key), value]), complete };
 }

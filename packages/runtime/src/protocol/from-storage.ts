@@ -9,19 +9,26 @@ import { keyedCapsule } from './values/packed-writes.ts';
 import { keyspace, term } from './to-storage.ts';
 import { conflict } from './values/conflict.ts';
 
+const keyAnswer = z.object({
+  key: z.string(),
+  found: capsuleOrAbsent,
+  /** The id of the cache's registration, if the request subscribed. */
+  registration: z.number().optional(),
+  /** The key's position in the node's order of arrival, for the `cache.read` event. */
+  arrival: z.number().optional(),
+  /** The value cannot be served; `found` is then meaningless. */
+  failure: failure.optional(),
+});
+export type KeyAnswer = z.infer<typeof keyAnswer>;
+
 const getResult = z.object({
   type: z.literal('storage.get-result'),
   request: z.number(),
   from: z.string(),
   keyspace,
-  key: z.string(),
-  found: capsuleOrAbsent,
-  /** The id of the cache's registration, if the request subscribed. */
-  registration: z.number().optional(),
-  /** The request's position in the node's order of arrival, for the `cache.read` event. */
-  arrival: z.number().optional(),
-  /** The value cannot be served; `found` is then meaningless. */
-  failure: failure.optional(),
+  ...keyAnswer.shape,
+  /** The answers for further keys of the request. */
+  more: z.array(keyAnswer).optional(),
 });
 
 /** Answers `storage.register`. */

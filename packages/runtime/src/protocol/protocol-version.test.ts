@@ -21,6 +21,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   19: '1f45ab61',
   20: '90f43f8f',
   21: '82f395fa',
+  22: '15c1e5c1',
 };
 
 /** Versions that have since gained optional fields, which a released peer both ignores and may leave out. */

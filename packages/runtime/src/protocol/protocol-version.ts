@@ -43,8 +43,9 @@
  * 21: an invocation may bring its `definitions`, be a dry run, and keep its results.
  *     A definition may name its `export` and `form`, and say which form it `runsAs`.
  *     An invocation and its starts carry the readable `secrets`; `cloud.hmac` takes bytes and options.
+ * 22: a get may name `moreKeys`, and a scan `moreNodes`. A line of events may have several hits.
  */
-export const PROTOCOL_VERSION = 21;
+export const PROTOCOL_VERSION = 22;
 
 /** The oldest version accepted from a peer. Raise it with any change that such a peer would misread. */
 const PROTOCOL_VERSION_MIN = 18;

@@ -22,8 +22,8 @@ const heldEntry = z.object({
 });
 
 /**
- * Answered with `storage.get-result`. `subscribe` registers the cache for pushes of the key, even an absent
- * one.
+ * Answered with one `storage.get-result` or several, which have each key once. `subscribe` registers the
+ * cache for pushes of the keys, even absent ones.
  */
 const storageGet = z.object({
   type: z.literal('storage.get'),
@@ -31,6 +31,8 @@ const storageGet = z.object({
   from: z.string(),
   keyspace,
   key: z.string(),
+  /** Further keys of the same owner. Since protocol 22. */
+  moreKeys: z.array(z.string()).optional(),
   subscribe: z.boolean(),
   /** Asks for what the recipient has, as the key's owner or as a replica. Nothing is collected. */
   isAny: z.boolean().optional(),
@@ -278,6 +280,8 @@ const storageScan = z.object({
   limit: z.number(),
   /** Asks for `names` in place of `entries`. A node of protocol 18 sends `entries` all the same. */
   isNamesOnly: z.boolean().optional(),
+  /** With `isNamesOnly`: the recipient also answers for these nodes, in the same page. Since protocol 22. */
+  moreNodes: z.array(z.string()).optional(),
   /** When a new controller loads the registry: its term. */
   controllerTerm: z.number().optional(),
 });

@@ -37,6 +37,7 @@ import { CommitCoordinator } from './commits/commit-coordinator.ts';
 import { CommitRecords } from './commits/commit-records.ts';
 import { IdempotencyStore } from './commits/idempotency-store.ts';
 import { Gets } from './reads/gets.ts';
+import { JointScans } from './reads/joint-scans.ts';
 import { Scans } from './reads/scans.ts';
 import type { CommitRecord } from './records/commit-record.ts';
 import type { IdempotencyRecord } from './records/idempotency-record.ts';
@@ -110,6 +111,7 @@ export interface NodeParts {
   readonly merges: Merges;
   readonly gets: Gets;
   readonly scans: Scans;
+  readonly jointScans: JointScans;
   readonly term: Term;
 }
 
@@ -321,6 +323,7 @@ export function buildNodeParts(
     merges,
     gets,
     scans: new Scans(base),
+    jointScans: new JointScans({ id, address, incarnation, ports, holderOf: options.holderOf }),
     term,
   };
 }

@@ -15,9 +15,10 @@ import {
 } from '@stormglass/core';
 import type { MessageOf, RoleMessage } from '../protocol/role-message.ts';
 import { expect, test, vi } from 'vitest';
-import { MAIL_BACKLOG_BYTES_MAX, PUSH_BACKLOG_BYTES_MAX } from '../limits.ts';
+import { MAIL_BACKLOG_BYTES_MAX, PACED_BYTES_MIN, PUSH_BACKLOG_BYTES_MAX } from '../limits.ts';
 import type { Codec } from '../ports/codec.ts';
 import type { Store } from '../ports/store.ts';
+import { answersOfGet } from '../protocol/get-keys.ts';
 import { RoleStage } from '../testkit/role-stage.ts';
 import { memoryStore } from '../memory/memory-store.ts';
 import { plainDataCodec } from '../memory/plain-data-codec.ts';
@@ -129,6 +130,25 @@ const slowStore = (store: Store): { store: Store; release: () => void } => {
     release: () => waiting.splice(0).forEach((resolve) => resolve()),
   };
 };
+
+test('[STO46] the small values at hand share a reply, and wait for no other key of the get', async () => {
+  const stage = new RoleStage();
+  const node = nodeOn(stage, 's1', memoryStore(), new HashRing(['s1']));
+  const large = write('v'.repeat(PACED_BYTES_MIN), 1);
+  node.receive(
+    merge(1, Object.entries({ a: write('a', 1), b: write('b', 1), large, huge: large })),
+  );
+  await taken(stage, 'storage.write-result');
+  node.receive({ ...get(2, 'unloaded'), moreKeys: ['a', 'large', 'huge', 'b'] });
+  const replies = () =>
+    stage
+      .take('storage.get-result')
+      .map((reply) => answersOfGet(reply).map(({ key, arrival }) => `${key} ${arrival}`));
+  expect(replies()).toEqual([['large 4'], ['huge 5'], ['a 3', 'b 6']]);
+  expect(await taken(stage, 'storage.get-result')).toMatchObject({ request: 2, key: 'unloaded' });
+  node.receive(merge(3, [['b', write('new', 2)]]));
+  expect(await taken(stage, 'cache.update')).toMatchObject({ key: 'b' });
+});
 
 test('[STO2] a write is answered, served and pushed only when it is durable', async () => {
   const stage = new RoleStage();

@@ -17,6 +17,7 @@ import {
   type VectorClock,
 } from '@stormglass/core';
 import { Cache, type CacheOptions } from '../cache/cache.ts';
+import { keysOfGet } from '../protocol/get-keys.ts';
 import type { MessageOf } from '../protocol/role-message.ts';
 import type { WriteOperation } from '../protocol/to-cache.ts';
 import { RoleStage } from './role-stage.ts';
@@ -91,9 +92,16 @@ export class CacheStage extends RoleStage {
     return result.session;
   }
 
+  /** Takes the requests to storage, as one for each key. */
+  takeFetches(): MessageOf<'storage.get'>[] {
+    return this.take('storage.get').flatMap((message) =>
+      keysOfGet(message).map((key) => ({ ...message, key, moreKeys: undefined })),
+    );
+  }
+
   /** Replies to the pending fetches of one key, and returns their number. */
   store(key: Key, found: CapsuleOrAbsent): number {
-    const fetches = this.take('storage.get');
+    const fetches = this.takeFetches();
     const ofKey = fetches.filter((message) => message.key === key);
     for (const message of fetches) {
       if (message.key !== key) this.sent.push({ to: 'storage/s1', message });

@@ -18,7 +18,7 @@ function pacing() {
     unread,
     reply: (from: string, names: string, bytes = BYTES_PER_TURN_MAX / 2) => {
       for (const name of names)
-        pacer.reply({ from, request: name.charCodeAt(0) }, bytes, () => (sent += name));
+        pacer.reply({ from, request: 1, key: name }, bytes, () => (sent += name));
     },
     afterTurns: (count: number) => {
       for (let turn = 0; turn < count; turn += 1) {

@@ -3,6 +3,7 @@
  * held back while their recipient has not read the earlier ones, because every small message to it would
  * queue behind them.
  */
+import type { Key } from '@stormglass/core';
 import { BYTES_PER_TURN_MAX, PACED_BYTES_MIN } from '../limits.ts';
 import type { Address, Transport } from '../ports/transport.ts';
 import type { Pieces } from './pieces.ts';
@@ -18,8 +19,8 @@ interface Reply {
 export class ReplyPacer {
   readonly #pieces: Pieces;
   readonly #transport: Transport;
-  /** Recipient → request number → reply. The recipient that was served longest ago comes first. */
-  readonly #waiting = new Map<Address, Map<number, Reply>>();
+  /** Recipient → request number and key → reply. The recipient that was served longest ago comes first. */
+  readonly #waiting = new Map<Address, Map<string, Reply>>();
   #bytesOfTurn = 0;
   #isNextTurnSet = false;
 
@@ -28,9 +29,9 @@ export class ReplyPacer {
     this.#transport = transport;
   }
 
-  /** Runs `send` now or later. A retry of a request whose reply still waits gets no second reply. */
+  /** Runs `send` now or later. A retry for a key whose reply still waits gets no second reply. */
   reply(
-    { from, request }: { readonly from: Address; readonly request: number },
+    { from, request, key }: { readonly from: Address; readonly request: number; readonly key: Key },
     bytes: number,
     send: () => void,
   ): void {
@@ -38,8 +39,8 @@ export class ReplyPacer {
       send();
       return;
     }
-    const replies = this.#waiting.get(from) ?? new Map<number, Reply>();
-    this.#waiting.set(from, replies.set(request, { bytes, send }));
+    const replies = this.#waiting.get(from) ?? new Map<string, Reply>();
+    this.#waiting.set(from, replies.set(`${request} ${key}`, { bytes, send }));
     this.#sendWaiting();
   }
 
@@ -55,8 +56,8 @@ export class ReplyPacer {
       if (this.#bytesOfTurn >= BYTES_PER_TURN_MAX) return;
       const [next] = replies;
       if (next === undefined || this.#isBehind(to)) continue;
-      const [request, { bytes, send }] = next;
-      replies.delete(request);
+      const [id, { bytes, send }] = next;
+      replies.delete(id);
       this.#waiting.delete(to);
       if (replies.size > 0) this.#waiting.set(to, replies);
       this.#bytesOfTurn += bytes;

@@ -15,6 +15,7 @@ import {
 } from '@stormglass/core';
 import {
   type Address,
+  answersOfGet,
   CLIENT,
   type CloudReply,
   type CloudRequest,
@@ -78,7 +79,7 @@ export class MessageRecorder {
         break;
       }
       case 'storage.get-result':
-        this.#onServed(message.key, message.found);
+        for (const { key, found } of answersOfGet(message)) this.#onServed(key, found);
         break;
       case 'cache.update':
         this.#onServed(message.key, message.capsule);

@@ -15,7 +15,7 @@ import {
   ordersAcrossKeys,
   type WorkerId,
 } from '@stormglass/core';
-import type { MessageOf } from '@stormglass/runtime';
+import { keysOfGet, type MessageOf } from '@stormglass/runtime';
 import { type Envelope, updatesIn } from '../world/sim-network.ts';
 import { Footprint } from './footprint.ts';
 import { type GatedCall, isMail, isRead } from './gated-call.ts';
@@ -135,10 +135,12 @@ export class FootprintRecorder {
         this.#used.push([to, message.key, this.#stage.run(message.invocation)]);
         break;
       case 'storage.get':
-        this.#footprint.add(`stored ${message.key}`, 'read');
-        if (!this.#changedKeys.has(message.key)) break;
-        this.#onArrival(from, message.key);
-        if (!this.#wasWarm(from, message.key)) this.#fetchedLate.add(copyName(from, message.key));
+        for (const key of keysOfGet(message)) {
+          this.#footprint.add(`stored ${key}`, 'read');
+          if (!this.#changedKeys.has(key)) continue;
+          this.#onArrival(from, key);
+          if (!this.#wasWarm(from, key)) this.#fetchedLate.add(copyName(from, key));
+        }
         break;
       case 'storage.collect':
         this.#footprint.add(`replica ${copyName(from, message.key)}`, 'merge');

@@ -3,7 +3,7 @@
  */
 import type { RunName } from '@stormglass/contract/notation';
 import { type Capsule, dependenciesOf, type Key, must, type WorkerId } from '@stormglass/core';
-import type { CacheStatistics, InvocationAnswer } from '@stormglass/runtime';
+import { type CacheStatistics, type InvocationAnswer, keysOfGet } from '@stormglass/runtime';
 import { checkHistory } from '../checks/check-history.ts';
 import type { ReadEntry, WriteEntry } from '../history/history.ts';
 import type { Simulation } from '../run/run-simulation.ts';
@@ -88,7 +88,7 @@ export class Outcome {
   storageGets(cache: WorkerId, key: Key): number {
     return this.#count(
       ({ message, fromMachine }) =>
-        message.type === 'storage.get' && message.key === key && fromMachine === cache,
+        message.type === 'storage.get' && keysOfGet(message).includes(key) && fromMachine === cache,
     );
   }
 

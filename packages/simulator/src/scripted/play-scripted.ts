@@ -3,7 +3,12 @@
  */
 import type { RunName } from '@stormglass/contract/notation';
 import type { Capsule, ConsistencyLevel, Key } from '@stormglass/core';
-import type { EventSink, InvocationAnswer, RegistrationPace } from '@stormglass/runtime';
+import {
+  type EventSink,
+  type InvocationAnswer,
+  keysOfGet,
+  type RegistrationPace,
+} from '@stormglass/runtime';
 import { SimCluster } from '../cluster/sim-cluster.ts';
 import { replicaSteering } from '../cluster/steered-replicas.ts';
 import { dagOf, definitionOf } from '../schedule/definitions.ts';
@@ -79,7 +84,9 @@ export async function playScripted(
     answers: player.answers,
     stored: cluster.stored(),
     fetchedKeys: player.envelopes.flatMap(({ message, fromMachine }) =>
-      message.type === 'storage.get' && schedule.workers.includes(fromMachine) ? message.key : [],
+      message.type === 'storage.get' && schedule.workers.includes(fromMachine)
+        ? keysOfGet(message)
+        : [],
     ),
     turns: recorder?.turns ?? [],
   };

@@ -14,7 +14,7 @@ import {
   versionOf,
   wallMsOf,
 } from '@stormglass/core';
-import type { RoleMessage } from '@stormglass/runtime';
+import { answersOfGet, type RoleMessage } from '@stormglass/runtime';
 import { OwnWrites, standingMerge } from '../checks/own-writes.ts';
 import { sessionName } from '../checks/returned-values.ts';
 import { expiryIn } from '../history/expiry-in.ts';
@@ -92,7 +92,7 @@ const fetchesTwiceForPut = (played: Played): boolean =>
       (one) =>
         one.to === cache &&
         one.isLost !== true &&
-        one.message.key === message.key &&
+        answersOfGet(one.message).some(({ key }) => key === message.key) &&
         one.atUs >= atUs &&
         one.atUs <= (done?.atUs ?? 0),
     );

@@ -4,7 +4,7 @@
  */
 import { type RuntimeEvent, toVersionVector, type VersionVector } from '@stormglass/contract';
 import { type CapsuleOrAbsent, versionOf, versionText } from '@stormglass/core';
-import type { RoleMessage } from '@stormglass/runtime';
+import { answersOfGet, keysOfGet, type RoleMessage } from '@stormglass/runtime';
 import type { HistoryEntry } from '../history/history.ts';
 import { hostsOf } from '../schedule/machines-plan.ts';
 import { CONTROL_MACHINE, type Scenario } from '../schedule/scenario.ts';
@@ -162,9 +162,9 @@ const keysOf = (writes: readonly (readonly [string, unknown])[]): string =>
 function detailsOf(message: RoleMessage): readonly string[] {
   switch (message.type) {
     case 'storage.get':
-      return [message.key];
+      return keysOfGet(message);
     case 'storage.get-result':
-      return [message.key, describeCapsule(message.found)];
+      return answersOfGet(message).flatMap(({ key, found }) => [key, describeCapsule(found)]);
     case 'cache.update':
       return [message.key, describeCapsule(message.capsule)];
     case 'storage.merge':

@@ -1,9 +1,13 @@
 /**
- * Answers `storage.get` with a key's durable value, and subscribes the cache that asks.
+ * Answers `storage.get` with the keys' durable values, and subscribes the cache that asks. The small values
+ * that are at hand share one reply. Each other value has its own, so that no key waits for another.
  */
-import { type CapsuleOrAbsent, encodedBytes, type Failure } from '@stormglass/core';
+import { type CapsuleOrAbsent, encodedBytes, type Failure, type Key } from '@stormglass/core';
+import { PACED_BYTES_MIN } from '../../limits.ts';
 import type { Ports } from '../../ports/ports.ts';
 import type { Address } from '../../ports/transport.ts';
+import type { KeyAnswer } from '../../protocol/from-storage.ts';
+import { keysOfGet } from '../../protocol/get-keys.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
 import type { ReplyPacer } from '../../turns/reply-pacer.ts';
 import type { WriteAdmission } from '../admission/write-admission.ts';
@@ -33,47 +37,69 @@ export class Gets {
   }
 
   onGet(message: MessageOf<'storage.get'>): void {
+    const atHand: KeyAnswer[] = [];
+    let isGathering = true;
+    const onAnswer = (answer: KeyAnswer, bytes: number): void => {
+      if (isGathering && bytes < PACED_BYTES_MIN) atHand.push(answer);
+      else this.#reply(message, [answer]);
+    };
+    for (const key of keysOfGet(message)) this.#get(message, key, onAnswer);
+    isGathering = false;
+    this.#reply(message, atHand);
+  }
+
+  #get(
+    message: MessageOf<'storage.get'>,
+    key: Key,
+    then: (answer: KeyAnswer, bytes: number) => void,
+  ): void {
+    const { from, request, keyspace, subscribe, isAny = false } = message;
+    const { index, values, replication, pacer, expiries } = this.#parts;
     const arrival = this.#parts.nextArrival();
     // Subscribe before loading, so that no push is missed and a later unsubscribe is not overtaken.
-    const registration = message.subscribe
-      ? this.#parts.index.add(message.key, message.from).id
-      : undefined;
-    const storeKey = storeKeyOf(message.keyspace, message.key);
-    const ofReplica =
-      message.isAny === true ? this.#parts.replication.held.durableOf(message.key) : undefined;
-    const answer = (): void => {
-      const found = ofReplica ?? this.#parts.values.durable.get(storeKey) ?? 'absent';
-      const failure = this.#whyNotServed(message, found);
-      this.#parts.ports.transport.send(message.from, {
-        type: 'storage.get-result',
-        request: message.request,
-        from: this.#parts.address,
-        keyspace: message.keyspace,
-        key: message.key,
-        found: failure === undefined ? found : 'absent',
-        registration,
-        arrival,
-        ...(failure && { failure }),
-      });
+    const registration = subscribe ? index.add(key, from).id : undefined;
+    const storeKey = storeKeyOf(keyspace, key);
+    const ofReplica = isAny ? replication.held.durableOf(key) : undefined;
+    const answer = (bytes: number): void => {
+      const found = ofReplica ?? values.durable.get(storeKey) ?? 'absent';
+      const failure = this.#whyNotServed(message, key, found);
+      const served = { key, found, registration, arrival };
+      then(failure === undefined ? served : { ...served, found: 'absent', failure }, bytes);
     };
     const serve = (): void =>
-      this.#parts.values.durable.withLoaded([storeKey], () => {
-        const found = this.#parts.values.durable.get(storeKey);
+      values.durable.withLoaded([storeKey], () => {
+        const found = values.durable.get(storeKey);
         const bytes = found === undefined || found === 'absent' ? 0 : encodedBytes(found);
         // The value may be evicted while the reply waits for its turn.
         const reply = (): void =>
-          this.#parts.pacer.reply(message, bytes, () =>
-            this.#parts.values.durable.withLoaded([storeKey], answer),
+          pacer.reply({ from, request, key }, bytes, () =>
+            values.durable.withLoaded([storeKey], () => answer(bytes)),
           );
-        if (this.#parts.expiries.isDue(found)) this.#parts.expiries.expire(storeKey, reply);
+        if (expiries.isDue(found)) expiries.expire(storeKey, reply);
         else reply();
       });
-    if (message.keyspace !== 'user' || message.isAny === true) serve();
-    else this.#parts.replication.owned.collect(message.key, serve);
+    if (keyspace !== 'user' || isAny) serve();
+    else replication.owned.collect(key, serve);
+  }
+
+  #reply(
+    { from, request, keyspace }: MessageOf<'storage.get'>,
+    [first, ...more]: readonly KeyAnswer[],
+  ): void {
+    if (first === undefined) return;
+    this.#parts.ports.transport.send(from, {
+      type: 'storage.get-result',
+      request,
+      from: this.#parts.address,
+      keyspace,
+      ...first,
+      ...(more.length > 0 && { more }),
+    });
   }
 
   #whyNotServed(
-    { keyspace, key, subscribe }: MessageOf<'storage.get'>,
+    { keyspace, subscribe }: MessageOf<'storage.get'>,
+    key: Key,
     found: CapsuleOrAbsent,
   ): Failure | undefined {
     if (found !== 'absent')

@@ -4,7 +4,7 @@
  * sent to caches on the way.
  */
 import type { Capsule, ConsistencyLevel } from '@stormglass/core';
-import type { MessageOf, RegistrationPace } from '@stormglass/runtime';
+import { answersOfGet, type MessageOf, type RegistrationPace } from '@stormglass/runtime';
 import type { Planted } from '../../cluster/planted.ts';
 import { runSimulation } from '../../run/run-simulation.ts';
 import type { Scenario } from '../../schedule/scenario.ts';
@@ -99,8 +99,9 @@ function watchStorage(watch: {
               return;
             }
             if (message.type === 'cache.update') watch.onSent(message.capsule);
-            if (message.type === 'storage.get-result' && message.found !== 'absent')
-              watch.onSent(message.found);
+            if (message.type === 'storage.get-result')
+              for (const { found } of answersOfGet(message))
+                if (found !== 'absent') watch.onSent(found);
             ports.transport.send(to, message);
           },
         },
