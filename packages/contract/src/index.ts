@@ -85,12 +85,22 @@ export {
   type EmittedEvent,
   encodedEntry,
   type EncodedEntry,
+  entriesOf,
   logEntry,
   type LogEntry,
   publicEventOf,
   type ReadOutcome,
 } from './events/log-entry.ts';
 export { mergeFactsOf, operandFactsOf } from './events/merge-facts.ts';
+export {
+  packReads,
+  type PlainHit,
+  type PlainHits,
+  READ_SEPARATOR,
+  readsOfHits,
+  type ReadSummary,
+  textOfHits,
+} from './events/packed-reads.ts';
 export type { ReadCandidate } from './events/read-candidate.ts';
 export { candidatesOf, isPlainHit, restartCauseOf } from './events/read-facts.ts';
 export {

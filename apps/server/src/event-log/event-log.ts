@@ -1,6 +1,7 @@
 /**
  * A ring of the newest events, addressed by sequence number. Each reader has its own cursor, so a slow
- * reader costs the log nothing, and events are parsed only on demand.
+ * reader costs the log nothing, and events are parsed only on demand. Packed reads have a number each, and
+ * share their text.
  */
 import {
   type CountedRead,
@@ -8,10 +9,11 @@ import {
   eventKinds,
   type EventRecord,
   encodedEntry,
+  entriesOf,
   type ReadOutcome,
   type LogEntry,
 } from '@stormglass/contract';
-import type { InvocationId } from '@stormglass/core';
+import { type InvocationId, must } from '@stormglass/core';
 import { EventBytes } from './event-bytes.ts';
 import { RunSummaries, type RunSummary } from './run-summaries.ts';
 
@@ -56,7 +58,10 @@ export class EventLog {
   readonly #reads: Uint8Array;
   /** Index into `#placeNames`: the emitting worker, or the storage node of a merge. */
   readonly #places: Uint16Array;
+  /** The length of an entry counts for its last event, with which the text leaves. */
   readonly #lengths: Uint32Array;
+  /** How many events of the same entry follow. */
+  readonly #following: Uint32Array;
   /** Each event's run, or only its id if the run has no summary. */
   readonly #owners: (RunSummary | InvocationId | undefined)[] = [];
   readonly #placeNames: string[] = [SERVER];
@@ -64,6 +69,8 @@ export class EventLog {
   readonly #texts = new Map<number, string>();
   readonly #listeners = new Set<(entry: LogEntry) => void>();
   readonly #follower: LogFollower | undefined;
+  /** The events of the packed reads that were last read, and the number of the last one. */
+  #unpacked: { readonly last: number; readonly entries: readonly LogEntry[] } | undefined;
   #newest = 0;
   #oldest = 1;
   /** Characters of all events in the ring. */
@@ -83,6 +90,7 @@ export class EventLog {
     this.#reads = new Uint8Array(capacity);
     this.#places = new Uint16Array(capacity);
     this.#lengths = new Uint32Array(capacity);
+    this.#following = new Uint32Array(capacity);
   }
 
   /** The sequence number of the newest event, 0 before the first. */
@@ -100,18 +108,28 @@ export class EventLog {
 
   readonly append = (entry: LogEntry): void => {
     while (this.#isFullFor(entry)) this.#dropOldest();
-    const { kind, invocation, read, length } = entry;
-    this.#newest += 1;
-    this.#length += length;
-    const at = this.#newest % this.#capacity;
-    this.#at[at] = entry.at;
-    this.#kinds[at] = numberOfKind.get(kind) ?? 0;
-    this.#reads[at] = read === undefined ? NO_READ : 1 + outcomes.indexOf(read.outcome);
-    const place = read?.worker ?? entry.mergedAt ?? entry.worker ?? SERVER;
-    this.#places[at] = this.#numberOfPlace(place);
-    this.#lengths[at] = length;
+    const { kind, invocation, read, length, count } = entry;
+    const kindNumber = numberOfKind.get(kind) ?? 0;
+    const outcome = read === undefined ? NO_READ : 1 + outcomes.indexOf(read.outcome);
+    const place = this.#numberOfPlace(read?.worker ?? entry.mergedAt ?? entry.worker ?? SERVER);
+    const owner = this.runs.count(entry) ?? invocation;
     this.#bytes.push(entry.rawText());
-    this.#owners[at] = this.runs.count(entry) ?? invocation;
+    for (let following = count - 1; following >= 0; following -= 1) {
+      if (following < count - 1) {
+        if (this.#size >= this.#capacity) this.#dropOldest();
+        this.#bytes.repeat();
+      }
+      this.#newest += 1;
+      const at = this.#newest % this.#capacity;
+      this.#at[at] = entry.at;
+      this.#kinds[at] = kindNumber;
+      this.#reads[at] = outcome;
+      this.#places[at] = place;
+      this.#lengths[at] = following === 0 ? length : 0;
+      this.#following[at] = following;
+      this.#owners[at] = owner;
+    }
+    this.#length += length;
     for (const listener of this.#listeners) listener(entry);
   };
 
@@ -138,7 +156,10 @@ export class EventLog {
       return { kind: entry.kind, text: () => this.text(seq) ?? textOf(seq, entry) };
     });
 
-  /** Calls `listener` after every append. Returns a function that removes the listener. */
+  /**
+   * Calls `listener` after every append, when `newest` is the entry's last event. Returns a function that
+   * removes the listener.
+   */
   readonly onAppend = (listener: (entry: LogEntry) => void): (() => void) => {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
@@ -192,6 +213,20 @@ export class EventLog {
   }
 
   #entry(seq: number): LogEntry {
+    const following = this.#following[seq % this.#capacity] ?? 0;
+    const last = seq + following;
+    if (this.#unpacked?.last !== last) {
+      const entry = this.#wholeEntry(seq);
+      if (entry.count === 1) return entry;
+      this.#unpacked = { last, entries: entriesOf(entry) };
+    }
+    return must(
+      this.#unpacked.entries.at(-1 - following),
+      'an entry has the events that it counts',
+    );
+  }
+
+  #wholeEntry(seq: number): LogEntry {
     const at = seq % this.#capacity;
     const encoded = {
       at: this.#at[at] ?? 0,
@@ -203,10 +238,13 @@ export class EventLog {
     return encodedEntry(encoded, this.#placeAt(at));
   }
 
+  get #size(): number {
+    return this.#newest - this.#oldest + 1;
+  }
+
   #isFullFor(entry: LogEntry): boolean {
-    const records = this.#newest - this.#oldest + 1;
-    if (records >= this.#capacity) return true;
-    return records > 0 && this.#length + entry.length > this.#lengthMax;
+    if (this.#size >= this.#capacity) return true;
+    return this.#size > 0 && this.#length + entry.length > this.#lengthMax;
   }
 
   #dropOldest(): void {

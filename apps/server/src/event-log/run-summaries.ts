@@ -31,12 +31,12 @@ export class RunSummaries {
   }
 
   /** Counts the event for its run. `undefined` if the run's start was never logged, or its end has left. */
-  count({ kind, invocation }: LogEntry): RunSummary | undefined {
+  count({ kind, invocation, count }: LogEntry): RunSummary | undefined {
     if (invocation === undefined) return undefined;
     const known = this.#last?.invocation === invocation ? this.#last : this.#runs.get(invocation);
     const run = known ?? (kind === 'invocation.started' ? this.#start(invocation) : undefined);
     if (run === undefined) return undefined;
-    run.events += 1;
+    run.events += count;
     run.isFinished ||= kind === 'invocation.finished';
     this.#last = run;
     return run;

@@ -2,7 +2,7 @@
  * The unit in which the history is written and forgotten: the events of some milliseconds, and the runs
  * that ended in them. Blocks are indexed instead of runs, so that a run costs little more than its text.
  */
-import type { LogEntry } from '@stormglass/contract';
+import { type LogEntry, READ_SEPARATOR } from '@stormglass/contract';
 import { type InvocationId, totalLength } from '@stormglass/core';
 import { RECORD_SEPARATOR, runPieces, type RunRecord } from './run-record.ts';
 import { TextChunks, type Chunks } from './text-chunks.ts';
@@ -32,7 +32,7 @@ export interface Block {
   /** Search terms. The history's thread adds the terms for keys. */
   readonly terms: readonly string[];
   readonly runs: Chunks;
-  /** Lines of `seq at kind invocation json`. */
+  /** Lines of `seq at kind invocation json`. Packed reads share a line, which has the `seq` of the first. */
   readonly events: Chunks;
   /** The block has the result of an accepted invocation, which must survive a power failure. */
   readonly needsSync: boolean;
@@ -52,6 +52,8 @@ const KEY_FIELD = 'key":';
 const keyedLine =
   /^[^ ]+ [^ ]+ (?:(?<read>cache\.read)|cache\.|storage\.).*?"key":(?<key>"(?:[^"\\]|\\.)*")/su;
 
+const packedKey = new RegExp(String.raw`${READ_SEPARATOR}.*?"key":("(?:[^"\\]|\\.)*")`, 'gsu');
+
 /** Strings of this size are still made in the young generation. */
 const SLICE_BYTES = 64 * 1024;
 
@@ -70,7 +72,10 @@ export function keyTermsOf(events: Buffer): readonly string[] {
   for (const text of slicesWithKeys(events)) {
     for (const line of text.split('\n')) {
       const found = keyedLine.exec(line);
-      if (found !== null) (found[1] === undefined ? changed : read).add(found[2] ?? '');
+      if (found === null) continue;
+      (found[1] === undefined ? changed : read).add(found[2] ?? '');
+      if (line.includes(READ_SEPARATOR))
+        for (const [, key = ''] of line.matchAll(packedKey)) read.add(key);
     }
   }
   return [
@@ -115,6 +120,7 @@ export class OpenBlock {
     this.#started.add(invocation);
   }
 
+  /** @param seq that of the entry's last event */
   addEvent(seq: number, entry: LogEntry): void {
     if (!isWorthKeeping(entry)) return;
     const { at, kind, invocation } = entry;
@@ -123,7 +129,7 @@ export class OpenBlock {
       if (!this.#started.has(invocation)) this.#terms.add(invocation);
     }
     if (kind === 'cluster.changed') this.#terms.add(WORKER_END_TERM);
-    const line = `${seq} ${at} ${kind} ${invocation ?? '-'} ${entry.rawText()}`;
+    const line = `${seq - entry.count + 1} ${at} ${kind} ${invocation ?? '-'} ${entry.rawText()}`;
     this.#events.add(line);
     this.length += line.length;
   }

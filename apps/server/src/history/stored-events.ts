@@ -7,6 +7,7 @@ import {
   eventKinds,
   type EventRecord,
   encodedEntry,
+  READ_SEPARATOR,
 } from '@stormglass/contract';
 import type { InvocationId, Key } from '@stormglass/core';
 // The history's thread loads only the limits, and none of the roles.
@@ -37,30 +38,40 @@ export interface StoredEvent {
 
 const kinds = new Map<string, EventKind>(eventKinds.map((kind) => [kind, kind]));
 
+/** The events of a line that contain `part`. That is all of them, unless the line has packed reads. */
 function parseLine(
   line: string,
   block: number,
   { epochMs, driftMs }: Pick<Block, 'epochMs' | 'driftMs'>,
-): StoredEvent {
-  const [seq, at, kindText = '', id] = line.split(' ', 4);
+  part = '',
+): readonly StoredEvent[] {
+  const [first, at, kindText = '', id] = line.split(' ', 4);
   const kind = kinds.get(kindText) ?? 'log';
   const invocation = id === '-' ? undefined : id;
-  const text = line.slice(line.indexOf('{'));
-  let record: EventRecord | undefined;
-  return {
-    block,
-    epochMs,
-    seq: Number(seq),
-    timeUs: Math.round((epochMs + driftMs) * 1_000 + Number(at)),
-    kind,
-    invocation,
-    text,
-    record: () =>
-      (record ??= recordOf(
-        Number(seq),
-        encodedEntry({ at: Number(at), kind, invocation, text }, 'A worker'),
-      )),
+  const eventOf = (seq: number, text: string): StoredEvent => {
+    let record: EventRecord | undefined;
+    return {
+      block,
+      epochMs,
+      seq,
+      timeUs: Math.round((epochMs + driftMs) * 1_000 + Number(at)),
+      kind,
+      invocation,
+      text,
+      record: () =>
+        (record ??= recordOf(
+          seq,
+          encodedEntry({ at: Number(at), kind, invocation, text }, 'A worker'),
+        )),
+    };
   };
+  const [start = '', ...rests] = kind === 'cache.read' ? line.split(READ_SEPARATOR) : [line];
+  const shared = start.slice(start.indexOf('{'));
+  if (rests.length === 0) return [eventOf(Number(first), shared)];
+  const isInAll = start.includes(part);
+  return rests.flatMap((rest, index) =>
+    isInAll || rest.includes(part) ? eventOf(Number(first) + index, shared + rest) : [],
+  );
 }
 
 /** In the order of the log. */
@@ -71,7 +82,8 @@ export function eventsWith(store: BlockStore, block: number, part: string): read
   for (let at = text.indexOf(part); at >= 0;) {
     const lineBreak = text.indexOf('\n', at);
     const end = lineBreak < 0 ? text.length : lineBreak;
-    events.push(parseLine(text.slice(text.lastIndexOf('\n', at) + 1, end), block, clocks));
+    const line = text.slice(text.lastIndexOf('\n', at) + 1, end);
+    for (const event of parseLine(line, block, clocks, part)) events.push(event);
     at = text.indexOf(part, end);
   }
   return events;
@@ -95,7 +107,8 @@ export function eventsOfRunsIn(
     const isWanted =
       runs.has(text.slice(idAt, text.indexOf(' ', idAt))) &&
       wanted.has(text.slice(kindAt, idAt - 1));
-    if (isWanted) events.push(parseLine(text.slice(start, end), block, clocks));
+    if (isWanted)
+      for (const event of parseLine(text.slice(start, end), block, clocks)) events.push(event);
     start = end + 1;
   }
   return events;

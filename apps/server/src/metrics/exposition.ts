@@ -36,8 +36,8 @@ export class Counts {
     this.#counts = new Map(known.map((value) => [value, 0]));
   }
 
-  add(value: string): void {
-    this.#counts.set(value, (this.#counts.get(value) ?? 0) + 1);
+  add(value: string, count = 1): void {
+    this.#counts.set(value, (this.#counts.get(value) ?? 0) + count);
   }
 
   samples(labels: Labels = {}): readonly Sample[] {

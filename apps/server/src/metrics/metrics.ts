@@ -84,7 +84,7 @@ export class Metrics {
 
   countEvent(entry: LogEntry): void {
     const { read } = entry;
-    if (read !== undefined) this.#reads.add(read.outcome);
+    if (read !== undefined) this.#reads.add(read.outcome, entry.count);
     if (entry.kind !== 'cluster.changed') return;
     const event = entry.event();
     if (event.kind === 'cluster.changed' && event.change === 'worker-crashed') this.#crashes += 1;

@@ -2,7 +2,7 @@
  * Keeps the values of a space's secrets, and the credentials of its callers, out of the records of runs. It
  * changes nothing that a function or its caller gets, except by {@link Masking.withPlaceholders}.
  */
-import { encodedEntry, logEntry, type LogEntry } from '@stormglass/contract';
+import { encodedEntry, entriesOf, logEntry, type LogEntry, packReads } from '@stormglass/contract';
 import {
   type Failure,
   type InvocationId,
@@ -156,8 +156,10 @@ export class Masking {
     const masks = this.#masksOf(run).filter((mask) => mask.mayBeIn(raw));
     const bodies = run?.bodies === true && kind.startsWith('function.');
     if (masks.length === 0 && !bodies) return entry;
-    const text = JSON.stringify(maskFields(entry.event(), '', masks, bodies));
-    if (text === entry.text()) return entry;
+    const entries = entriesOf(entry);
+    const texts = entries.map((one) => JSON.stringify(maskFields(one.event(), '', masks, bodies)));
+    if (entries.every((one, index) => one.text() === texts[index])) return entry;
+    const text = texts.length === 1 ? texts.join('') : packReads(texts);
     const head = { at, kind, invocation, space, mergedAt, outcome: read?.outcome };
     const masked = encodedEntry({ ...head, text }, worker ?? '');
     return worker === undefined ? logEntry(at, { ...masked.event(), space }) : masked;

@@ -13,7 +13,7 @@ import {
   trace,
   type Tracer,
 } from '@opentelemetry/api';
-import type { LogEntry, RuntimeEvent } from '@stormglass/contract';
+import { entriesOf, type LogEntry, type RuntimeEvent } from '@stormglass/contract';
 import { type InvocationId, MAIN_SPACE, outerPathsOf, type SpaceId } from '@stormglass/core';
 import { LRUCache } from 'lru-cache';
 import type { Answered } from './machine-tracing.ts';
@@ -85,7 +85,7 @@ export class RunSpans {
       return;
     }
     run.lastAt = at;
-    this.#follow(run, entry.event(), at);
+    for (const one of entriesOf(entry)) this.#follow(run, one.event(), at);
   };
 
   readonly addAnswer = (answer: Answered): void => {

@@ -5,6 +5,7 @@
 import type * as z from 'zod';
 import type { InvocationId, SpaceId, StorageId, WorkerId } from '@stormglass/core';
 import { cacheRead } from './cache-events.ts';
+import { countReadsIn, unpackReads } from './packed-reads.ts';
 import { becauseOf } from './read-sentences.ts';
 import { type EventKind, runtimeEvent, type RuntimeEvent } from './runtime-event.ts';
 
@@ -19,6 +20,11 @@ export interface LogEntry {
   readonly at: number;
   readonly kind: EventKind;
   readonly invocation: InvocationId | undefined;
+  /**
+   * The number of events. Only the hits of one get are more than 1 (packed-reads.ts), and of them `event`
+   * and `text` need {@link entriesOf} first.
+   */
+  readonly count: number;
   /** For a `cache.read`, the fields that totals count, available without parsing the text. */
   readonly read: CountedRead | undefined;
   /** For a `storage.merged`, the storage node. */
@@ -42,6 +48,7 @@ class LocalEvent implements LogEntry {
   readonly kind: EventKind;
   readonly invocation: InvocationId | undefined;
   readonly space: SpaceId | undefined;
+  readonly count = 1;
   readonly #event: RuntimeEvent;
   #text: string | undefined;
 
@@ -106,6 +113,7 @@ class RemoteEvent implements LogEntry {
   readonly at: number;
   readonly kind: EventKind;
   readonly invocation: InvocationId | undefined;
+  readonly count: number;
   readonly length: number;
   readonly mergedAt: StorageId | undefined;
   readonly worker: WorkerId;
@@ -123,6 +131,7 @@ class RemoteEvent implements LogEntry {
     this.at = at;
     this.kind = kind;
     this.invocation = invocation;
+    this.count = kind === 'cache.read' ? countReadsIn(text) : 1;
     this.length = text.length;
     const field = SPACE_FIELD.exec(text);
     this.space = space ?? field?.[1];
@@ -166,6 +175,15 @@ class RemoteEvent implements LogEntry {
  */
 export const encodedEntry = (encoded: EncodedEntry, worker: WorkerId): LogEntry =>
   new RemoteEvent(encoded, worker);
+
+/** One entry for each event that this one stands for. */
+export function entriesOf(entry: LogEntry): readonly LogEntry[] {
+  if (entry.count === 1) return [entry];
+  const { at, kind, invocation, read, space, worker = '' } = entry;
+  return unpackReads(entry.rawText()).map((text) =>
+    encodedEntry({ at, kind, invocation, outcome: read?.outcome, space, text }, worker),
+  );
+}
 
 type EntryText = Omit<EncodedEntry, 'at'>;
 

@@ -12,7 +12,9 @@ import {
   type EventKind,
   eventKinds,
   type LogEntry,
+  type PlainHits,
   type ReadOutcome,
+  textOfHits,
   type TimedEvent,
 } from '@stormglass/contract';
 import type { WorkerId } from '@stormglass/core';
@@ -54,10 +56,12 @@ const highVolumeKinds: ReadonlySet<EventKind> = new Set([
   'log',
 ]);
 
+type Pending = TimedEvent<EmittedEvent> | (PlainHits & { readonly at: number });
+
 export class EventOutbox implements EventSink {
   readonly omitsPreviews: boolean | undefined;
   readonly #options: EventOutboxOptions;
-  #pending: TimedEvent<EmittedEvent>[] = [];
+  #pending: Pending[] = [];
   #pendingLength = 0;
   #sent = 0;
   #sentLength = 0;
@@ -71,10 +75,20 @@ export class EventOutbox implements EventSink {
   }
 
   readonly emit = (event: EmittedEvent, at?: number): void => {
+    const length = ESTIMATED_LENGTH + (event.kind === 'log' ? event.text.length : 0);
+    this.#add({ at: at ?? this.#options.clock.nowUs(), event }, length);
+  };
+
+  /** The hits are one line, and count as one event in the causal order. */
+  readonly emitHits = ({ shared, hits }: PlainHits): void => {
+    this.#add({ at: this.#options.clock.nowUs(), shared, hits }, ESTIMATED_LENGTH * hits.length);
+  };
+
+  #add(pending: Pending, length: number): void {
     if (this.#backlog() >= BACKLOG_LENGTH_HARD_MAX) return;
-    this.#pending.push({ at: at ?? this.#options.clock.nowUs(), event });
+    this.#pending.push(pending);
     this.#options.knowledge.countEmitted(1);
-    this.#pendingLength += ESTIMATED_LENGTH + (event.kind === 'log' ? event.text.length : 0);
+    this.#pendingLength += length;
     if (this.#pendingLength >= BATCH_LENGTH_MAX) this.flush();
     if (this.#isScheduled) return;
     this.#isScheduled = true;
@@ -82,7 +96,7 @@ export class EventOutbox implements EventSink {
       this.#isScheduled = false;
       this.flush();
     });
-  };
+  }
 
   /** True unless the server lags: the server logs every event, with or without viewers. */
   readonly isListening = (kind: EventKind): boolean => {
@@ -129,13 +143,16 @@ const heads = new Map<string, { kind: EventKind; outcome: ReadOutcome | undefine
  * prefix lets the server index the event without parsing its JSON. The prefix fields contain no spaces,
  * and JSON contains no line breaks.
  */
-function lineOf({ at, event }: TimedEvent<EmittedEvent>): string {
+function lineOf(pending: Pending): string {
+  if ('hits' in pending)
+    return `${pending.at} cache.read=hit ${pending.shared.invocation} ${textOfHits(pending)}`;
+  const { at, event } = pending;
   const invocation = 'invocation' in event ? event.invocation : undefined;
   const kind = event.kind === 'cache.read' ? `cache.read=${event.outcome}` : event.kind;
   return `${at} ${kind} ${invocation ?? NO_INVOCATION} ${JSON.stringify(event)}`;
 }
 
-export function writeEventLines(events: readonly TimedEvent<EmittedEvent>[]): string {
+export function writeEventLines(events: readonly Pending[]): string {
   let lines = '';
   for (const timed of events) lines += lines === '' ? lineOf(timed) : `\n${lineOf(timed)}`;
   return lines;

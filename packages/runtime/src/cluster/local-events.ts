@@ -2,7 +2,7 @@
  * Gives the events of roles local names. An event of a space other than `main` gets `space` as its first
  * field, by which the server routes it. Events about a key have their space from that key.
  */
-import type { EmittedEvent } from '@stormglass/contract';
+import type { EmittedEvent, PlainHits } from '@stormglass/contract';
 import {
   hasSpacePrefix,
   localName,
@@ -15,10 +15,12 @@ import type { Ports } from '../ports/ports.ts';
 
 export function withLocalEvents(ports: Ports): Ports {
   const { events } = ports;
+  const { emitHits } = events;
   return {
     ...ports,
     events: {
       emit: (event, at) => events.emit(localEvent(event), at),
+      emitHits: emitHits && ((hits) => emitHits(localHits(hits))),
       isListening: (kind) => events.isListening(kind),
       onReplaced: events.onReplaced,
       get omitsPreviews() {
@@ -37,6 +39,17 @@ function localEvent(event: EmittedEvent): EmittedEvent {
     space,
   );
   return space === MAIN_SPACE ? local : { space, ...local };
+}
+
+/** The keys of one get are of one space. */
+function localHits(plain: PlainHits): PlainHits {
+  const prefixed = plain.hits.find(({ key }) => hasSpacePrefix(key));
+  if (prefixed === undefined) return plain;
+  const space = spaceOf(prefixed.key);
+  return {
+    shared: space === MAIN_SPACE ? plain.shared : { space, ...plain.shared },
+    hits: plain.hits.map((hit) => ({ ...hit, key: localName(hit.key) })),
+  };
 }
 
 const byLocalName = <T>(byKey: Readonly<Record<string, T>>): Record<string, T> =>

@@ -1,7 +1,7 @@
 /**
  * Receives the events of roles. Never throws and never blocks.
  */
-import type { EmittedEvent } from '@stormglass/contract';
+import type { EmittedEvent, PlainHits } from '@stormglass/contract';
 import type { Capsule, Key } from '@stormglass/core';
 
 export interface EventSink {
@@ -10,6 +10,8 @@ export interface EventSink {
    * an event is emitted after the events that caused it.
    */
   readonly emit: (event: EmittedEvent, at?: number) => void;
+  /** Takes several `cache.read` events as one. Absent where that saves nothing. */
+  readonly emitHits?: ((hits: PlainHits) => void) | undefined;
   /** False while an event of this kind would be dropped, so that roles can skip building it. */
   readonly isListening: (kind: EmittedEvent['kind']) => boolean;
   /** Events must not have a `preview` of stored values. */
