@@ -7,6 +7,7 @@ import {
   condition,
   type MachineStatus,
 } from '@stormglass/contract';
+import { type Machines, type OwnStatus, upgradeOf } from '@stormglass/control';
 import type { MachineId, StorageId } from '@stormglass/core';
 import { CONTROLLER } from '@stormglass/runtime';
 import type { Cluster } from './cluster.ts';
@@ -14,12 +15,9 @@ import {
   askAllMachines,
   GET_STATUS,
   machineIdsOf,
-  type OwnStatus,
   selfOf,
   statusOfMachine,
 } from './machine-calls.ts';
-import type { Machines } from './machines.ts';
-import { upgradeOf } from './upgrade.ts';
 import { releaseOf } from './release.ts';
 
 type NodeStatus = ClusterStatus['storage'][number];

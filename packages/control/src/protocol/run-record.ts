@@ -1,0 +1,148 @@
+/**
+ * A run's record in the history, and its stored form. Values stay JSON text.
+ */
+import type { Failure, InvocationId, WorkerId } from '@stormglass/core';
+import { parseProgram, type Program } from './program.ts';
+
+/** The last fault of the platform that an accepted run has met. */
+export interface Retry {
+  readonly failure: Failure;
+  /** The attempts up to that fault. */
+  readonly attempts: number;
+  /** When the pause after it ends, in milliseconds since 1970. */
+  readonly atMs: number;
+}
+
+/** The draft that a request has brought, as JSON texts. Both are empty in a list. */
+export interface RecordedDraft {
+  readonly sent: string;
+  /** Its DAG and functions as `GET /invocations/{id}/program` shows them. */
+  readonly details: string;
+}
+
+export interface RunRecord {
+  readonly id: InvocationId;
+  /** Grows with the time of the start, also over restarts; the page cursor. */
+  readonly ordinal: number;
+  readonly program: Program;
+  /** The name of the trigger that started the run. */
+  readonly trigger?: string | undefined;
+  readonly draft?: RecordedDraft | undefined;
+  readonly isDryRun?: boolean | undefined;
+  readonly consistency: string;
+  readonly status: string;
+  /** Milliseconds since 1970. */
+  readonly startedAtMs: number;
+  /** 0 until the run ends. */
+  readonly durationUs: number;
+  readonly attempts: number;
+  readonly workers: readonly WorkerId[];
+  readonly isTraced: boolean;
+  /** The run was answered with 202. Its caller depends on the record, so it outlasts its first block. */
+  readonly isAccepted: boolean;
+  /** The block that was open when the run started. Dropping that block drops the run. */
+  readonly firstBlock: number;
+  /** Empty for runs of earlier releases. */
+  readonly arguments: string;
+  /** `result`, `results` or `error`; empty where there is none. */
+  readonly outputField: string;
+  /** With `result`, if the DAG has several sinks: the one that has succeeded. */
+  readonly onlySink?: string | undefined;
+  /** JSON text in pieces. Large values are pieces of their own, because joining copies them. */
+  readonly output: readonly string[];
+  readonly session: string;
+  /** Not stored in the record. */
+  readonly isPinned?: boolean | undefined;
+  /** Only until the run ends, and so not stored. */
+  readonly retry?: Retry | undefined;
+}
+
+/** ASCII's separators of records and of units: JSON text has neither. */
+export const RECORD_SEPARATOR = '\u001E';
+const UNIT = '\u001F';
+
+const headText = (run: RunRecord): string =>
+  `${run.id} ${run.ordinal} ${run.consistency} ${run.status} ${run.startedAtMs} ${run.durationUs} ` +
+  `${run.attempts} ${run.workers.join(',')} ${Number(run.isTraced)} ${run.firstBlock} ` +
+  `${run.outputField}${run.onlySink === undefined ? '' : `:${run.onlySink}`} ` +
+  `${Number(run.isAccepted)}${run.trigger === undefined ? '' : ` ${run.trigger}`}` +
+  `${UNIT}${run.program.text}${UNIT}`;
+
+/** Whether the run only tried something out. Such runs are not traffic. */
+export const isTrial = ({ draft, isDryRun }: Pick<RunRecord, 'draft' | 'isDryRun'>): boolean =>
+  draft !== undefined || isDryRun === true;
+
+/** Further units, which earlier releases ignore. */
+function trialPieces(run: RunRecord): readonly string[] {
+  if (!isTrial(run)) return [];
+  const { draft, isDryRun = false } = run;
+  return [`${UNIT}${Number(isDryRun)}`, ...(draft ? [UNIT, draft.sent, UNIT, draft.details] : [])];
+}
+
+/** The stored form, with each field that may be large as a piece of its own. */
+export const runPieces = (run: RunRecord): readonly string[] => [
+  headText(run),
+  run.arguments,
+  UNIT,
+  ...run.output,
+  UNIT,
+  run.session,
+  ...trialPieces(run),
+];
+
+export const runText = (run: RunRecord): string => runPieces(run).join('');
+
+export function parseRuns(text: string): readonly RunRecord[] {
+  if (text === '') return [];
+  const programs = new Map<string, Program>();
+  return text.split(RECORD_SEPARATOR).map((record) => {
+    const units = record.split(UNIT);
+    const [head = '', programText = '', args = '', output = '', session = ''] = units;
+    const [dryRun, sent, details = ''] = units.slice(5);
+    const words = head.split(' ');
+    const word = (at: number): string => words[at] ?? '';
+    const program = programs.get(programText) ?? parseProgram(programText);
+    programs.set(programText, program);
+    const [outputField = '', onlySink] = word(10).split(':');
+    return {
+      id: word(0),
+      ordinal: Number(word(1)),
+      consistency: word(2),
+      status: word(3),
+      startedAtMs: Number(word(4)),
+      durationUs: Number(word(5)),
+      attempts: Number(word(6)),
+      workers: word(7) === '' ? [] : word(7).split(','),
+      isTraced: word(8) === '1',
+      firstBlock: Number(word(9)),
+      outputField,
+      ...(onlySink !== undefined && { onlySink }),
+      isAccepted: word(11) === '1',
+      ...(words.length > 12 && { trigger: word(12) }),
+      ...(dryRun === '1' && { isDryRun: true }),
+      ...(sent !== undefined && { draft: { sent, details } }),
+      program,
+      arguments: args,
+      output: [output],
+      session,
+    };
+  });
+}
+
+/** A list truncates arguments and results with more characters than this. */
+export const LISTED_LENGTH_MAX = 2_000;
+const LISTED_SESSION_LENGTH_MAX = 64 * 1024;
+
+/** Truncates a record for a list, so that a page of large runs stays small. */
+export const listed = (run: RunRecord): RunRecord => ({
+  ...run,
+  ...(run.draft && { draft: { sent: '', details: '' } }),
+  session: run.session.length > LISTED_SESSION_LENGTH_MAX ? '' : run.session,
+  arguments: beginningOf([run.arguments], LISTED_LENGTH_MAX + 1),
+  output:
+    run.outputField === 'error' ? run.output : [beginningOf(run.output, LISTED_LENGTH_MAX + 1)],
+});
+
+/** The first `length` characters of a text in pieces. */
+export const beginningOf = (pieces: readonly string[], length: number): string =>
+  pieces.reduce((text, piece) => text + piece.slice(0, length - text.length), '');
