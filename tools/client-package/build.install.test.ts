@@ -4,7 +4,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import { startStormglass } from '../bench/server-process.ts';
+import { startStormglass } from '../bench/harness/servers.ts';
 import { projectRoot } from '../launch/toolchain.mjs';
 
 const project = mkdtempSync(join(tmpdir(), 'stormglass-client-'));
@@ -41,7 +41,7 @@ test('the package has its licence and needs no private package', () => {
 
 test('the examples print what their comments say', async () => {
   const server = await startStormglass();
-  onTestFinished(server.end);
+  onTestFinished(() => server.dispose());
   const examples = readmeExamples().replaceAll('http://localhost:4600', server.url);
   writeFileSync(join(project, 'examples.mjs'), examples);
   const output = execFileSync(usersNode, ['examples.mjs'], inProject);

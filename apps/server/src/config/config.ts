@@ -3,6 +3,7 @@
  */
 import { isIP } from 'node:net';
 import { fileURLToPath } from 'node:url';
+import { originOf } from '@stormglass/control';
 import { LABEL_PATTERN, type Labels, WORKERS_PER_MACHINE_MAX } from '@stormglass/core';
 import { QUEUE_MS_DEFAULT } from '@stormglass/runtime/limits';
 import * as z from 'zod';
@@ -12,7 +13,6 @@ import {
   folderOf,
   hostOf,
   networkOf,
-  originOf,
   TOKEN_LENGTH_MIN,
   tokenFault,
 } from './setting-texts.ts';

@@ -3,10 +3,13 @@
  * one path a named method wins over `ANY`.
  */
 import type { HttpTrigger } from '@stormglass/contract';
-import { originOf } from '../config/setting-texts.ts';
-import { parsePath, type Segment } from '../triggers/path-pattern.ts';
-import { parseRequestPath } from '../triggers/request-path.ts';
-import type { Trigger } from '../triggers/trigger-record.ts';
+import {
+  originOf,
+  parsePath,
+  parseRequestPath,
+  type Segment,
+  type Trigger,
+} from '@stormglass/control';
 
 export interface Route {
   readonly trigger: Trigger;

@@ -2,7 +2,7 @@
  * The operations that the server calls on the history's thread.
  */
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import type { DefinitionKind, RunRecord } from '@stormglass/control';
+import type { DefinitionKind, RunFilter, RunRecord } from '@stormglass/control';
 import { type InvocationId, type Key, must, oneAtATime } from '@stormglass/core';
 import { BlockStore } from './block-store.ts';
 import type { Block } from './block.ts';
@@ -12,9 +12,8 @@ import { FileRecords } from './file-records.ts';
 import type { HistoryRecord, RecordName } from './history-records.ts';
 import type { KeyVersionsQuery } from './key-versions.ts';
 import { addPastValues, findPastValue, type PastValue, trimPastValues } from './past-values.ts';
-import { portableText } from './portable-text.ts';
+import { type PortableRun, portableText } from './portable-text.ts';
 import type { Trace } from './read-trace.ts';
-import type { RunFilter } from './run-filter.ts';
 import type { MarkedRun } from './run-marks.ts';
 import type { TrafficGraph } from './traffic-figures.ts';
 import type { OverviewQuery } from './traffic-overview.ts';
@@ -101,7 +100,7 @@ export function makeHistoryService(settings: HistorySettings) {
     runCounts: (kind: DefinitionKind, id: string) => store.runCounts(kind, id),
     programs: () => store.programs(),
     known: (ids: readonly InvocationId[]) => ids.filter((id) => store.find(id) !== undefined),
-    find: async (id: InvocationId) => {
+    find: async (id: InvocationId): Promise<PortableRun | undefined> => {
       const run = (await readers()).pinnedRun(store, id) ?? store.find(id)?.run;
       return run && { ...run, output: portableText(run.output.join('')) };
     },

@@ -6,9 +6,9 @@ import {
   readsOfHits,
   textOfHits,
 } from '@stormglass/contract';
+import { EventLog } from '@stormglass/control';
 import { expect, test } from 'vitest';
-import { EventLog } from '../event-log/event-log.ts';
-import { readItems, writeItems } from '../event-log/log-items.ts';
+import { eventBytesOf } from '../event-log/event-bytes.ts';
 import { Masking } from '../outbound/masking.ts';
 import { BlockStore } from './block-store.ts';
 import { OpenBlock } from './block.ts';
@@ -52,7 +52,9 @@ const single = RUNS.flatMap((id) =>
 
 function logged(entries: readonly LogEntry[], capacity = 100) {
   const evicted: unknown[] = [];
-  const log = new EventLog(capacity, { evicting: (seq, head) => evicted.push([seq, head]) });
+  const log = new EventLog(eventBytesOf, capacity, {
+    evicting: (seq, head) => evicted.push([seq, head]),
+  });
   for (const entry of entries) log.append(entry);
   const seqs = Array.from({ length: log.newest - log.oldest + 1 }, (_, at) => log.oldest + at);
   return { evicted, kept: seqs.map((seq) => [log.head(seq), JSON.parse(log.text(seq)!)]) };
@@ -64,12 +66,6 @@ test.each([1, 3, 6, 100])('a log of %i events has each read, and evicts each', (
     { read: { worker: 'w1', outcome: 'hit' } },
     { seq: 12, key: 'Ωmega', found: { key: 2 }, because: expect.stringContaining('Ωmega') },
   ]);
-});
-
-test('the controller gets the reads of another machine, with their space', () => {
-  const fed = readItems(writeItems(packed)) as LogEntry[];
-  expect(fed).toMatchObject(RUNS.map(() => ({ space: 'ann', count: KEYS.length })));
-  expect(logged(fed)).toEqual(logged(single));
 });
 
 test('a credential is masked in each read', () => {
@@ -84,7 +80,7 @@ test('a credential is masked in each read', () => {
 });
 
 function searched(entries: readonly LogEntry[]) {
-  const log = new EventLog(100);
+  const log = new EventLog(eventBytesOf, 100);
   const block = new OpenBlock(1);
   log.onAppend((entry) => block.addEvent(log.newest, entry));
   for (const entry of entries) log.append(entry);

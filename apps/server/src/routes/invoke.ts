@@ -8,7 +8,17 @@ import {
   invocationAccepted,
   invocationResult,
 } from '@stormglass/contract';
-import { type InvocationTarget, refusalDuringUpgrade } from '@stormglass/control';
+import {
+  bindDagArguments,
+  bindFunctionArguments,
+  type BoundRequest,
+  type InvocationTarget,
+  outputOf,
+  refusalDuringUpgrade,
+  resultsBeside,
+  type Submission,
+  withActionParameters,
+} from '@stormglass/control';
 import {
   type ConsistencyLevel,
   fail,
@@ -29,20 +39,9 @@ import {
 } from '../http/idempotency-key.ts';
 import { parseQuery } from '../http/parse-query.ts';
 import { problemOf } from '../http/problem-document.ts';
-import { traceparentHeader } from '../http/traceparent.ts';
-import {
-  bindDagArguments,
-  bindFunctionArguments,
-  withActionParameters,
-} from '../invocations/bind-arguments.ts';
-import { outputOf, resultsBeside } from '../invocations/invocation-record.ts';
-import {
-  type BoundRequest,
-  inTraceOf,
-  type Submission,
-} from '../invocations/invocation-service.ts';
+import { inTraceOf, traceparentHeader } from '../http/traceparent.ts';
 import { bindDraft, type BoundDraft, type SentDraft } from './bind-draft.ts';
-import type { MachineContext } from './server-context.ts';
+import type { ServerContext } from './server-context.ts';
 
 interface Options {
   readonly consistency?: ConsistencyLevel | undefined;
@@ -55,7 +54,7 @@ interface Options {
 }
 
 type Bind = (
-  context: MachineContext,
+  context: ServerContext,
   name: string,
   rawBody: unknown,
   options: Options,
@@ -104,7 +103,7 @@ function httpAnswerOf(submitted: Result<Submission>): HttpAnswer {
 }
 
 function invoke(
-  { invocations }: MachineContext,
+  { invocations }: ServerContext,
   input: EndpointInput,
   path: string,
   bound: Result<BoundRequest>,
@@ -120,7 +119,7 @@ function invoke(
 
 /** The way of a request with a draft or `dryRun`, which the hot path is spared. */
 async function invokeTrial(
-  context: MachineContext,
+  context: ServerContext,
   input: EndpointInput,
   { path, options, bind }: { path: string; options: Options; bind: Bind },
 ): Promise<HttpAnswer> {
@@ -142,7 +141,7 @@ async function invokeTrial(
 }
 
 const handlerOf =
-  (context: MachineContext, collection: 'dags' | 'functions', bind: Bind) =>
+  (context: ServerContext, collection: 'dags' | 'functions', bind: Bind) =>
   (input: EndpointInput, options: Options): HttpAnswer | Promise<HttpAnswer> => {
     const { rawQuery, rawBody } = input;
     const name = input.param('name');
@@ -154,7 +153,7 @@ const handlerOf =
   };
 
 const refusalOfUnread =
-  ({ invocations }: MachineContext, kind: InvocationTarget['kind']): Endpoint['refusalOf'] =>
+  ({ invocations }: ServerContext, kind: InvocationTarget['kind']): Endpoint['refusalOf'] =>
   (request) => {
     if (hasPreference(request.headers['prefer']?.toString(), 'respond-async')) return undefined;
     const name = paramOf(request, 'name');
@@ -260,11 +259,22 @@ const bindFunction: Bind = ({ catalog }, name, rawBody, options, brought) => {
     : bound;
 };
 
-export function invokeRoutes(context: MachineContext): readonly Endpoint[] {
+/** Only the controller has the queue, and knows former names. */
+const placeOf = (
+  { catalog }: ServerContext,
+  kind: 'dag' | 'function',
+): Pick<Endpoint, 'on' | 'needsController'> => ({
+  on: 'any',
+  needsController: ({ name, headers: { prefer } }) =>
+    hasPreference(prefer?.toString(), 'respond-async') || !catalog.of(kind).follow(name),
+});
+
+export function invokeRoutes(context: ServerContext): readonly Endpoint[] {
   return [
     bodyEndpoint({
       method: 'POST',
       path: '/api/v1/dags/{name}/invocations',
+      ...placeOf(context, 'dag'),
       tag: 'Invocations',
       summary: 'Run a DAG',
       description,
@@ -289,6 +299,7 @@ export function invokeRoutes(context: MachineContext): readonly Endpoint[] {
     bodyEndpoint({
       method: 'POST',
       path: '/api/v1/functions/{name}/invocations',
+      ...placeOf(context, 'function'),
       tag: 'Invocations',
       summary: 'Run a function',
       description,

@@ -4,22 +4,24 @@
  */
 import { rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { SPACE_BOUNDS } from '@stormglass/control';
+import {
+  BatchIntent,
+  DurableQueue,
+  hasRecordsOf,
+  SPACE_BOUNDS,
+  SPACES_SEGMENT,
+  TABLES,
+} from '@stormglass/control';
 import { fail, type Failure, oneAtATime, SPACE_LIMITS, succeed } from '@stormglass/core';
 import { nodeTimers } from '@stormglass/node';
 import { failureOfRefusal, type Store, StoreRefusal } from '@stormglass/runtime';
 import type { Logger } from 'pino';
-import { BatchIntent } from '../bundles/batch-intent.ts';
 import type { FunctionAnalyzer } from '../catalog/function-analyzer.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { clusterOfSpace, storeOfSpace } from '../cluster/space-cluster.ts';
 import { historyFileOfSpace } from '../data/folder-layout.ts';
 import type { HistorySettings } from '../history/history-service.ts';
-import { DurableQueue } from '../invocations/durable-queue.ts';
 import { TrafficFeed } from '../traffic/traffic-feed.ts';
-import { ApiKeys } from '../triggers/api-keys.ts';
-import { SPACES_SEGMENT } from '../triggers/path-pattern.ts';
-import { Triggers } from '../triggers/triggers.ts';
 import { RECORD_PREFIX, recordCodec, type SpaceRecord } from './space-record.ts';
 import {
   type ManagedServices,
@@ -106,6 +108,11 @@ export class Space {
     return this.#manage().services;
   }
 
+  /** The services that need no controller. Every machine starts those of `main`. */
+  get ofMachine(): ManagedServices['ofMachine'] {
+    return this.#manage().ofMachine;
+  }
+
   /** `undefined` until the services are first needed. */
   get openedServices(): SpaceServices | undefined {
     return this.#managed?.services;
@@ -154,8 +161,8 @@ export class Space {
   async resume(): Promise<void> {
     if (
       this.#record.kind === 'main' ||
-      (await Triggers.areIn(this.#store())) ||
-      (await ApiKeys.areIn(this.#store())) ||
+      (await hasRecordsOf(this.#store(), TABLES.triggers)) ||
+      (await hasRecordsOf(this.#store(), TABLES.apiKeys)) ||
       (await DurableQueue.hasRecords(this.#store())) ||
       (await BatchIntent.isIn(this.#store()))
     )
@@ -165,7 +172,7 @@ export class Space {
   /** Ends the runs and the services of a space that is marked as deleted. Can be repeated. */
   async stop(): Promise<void> {
     const cancelRuns = () => this.#managed?.services.invocations.cancelAll();
-    await this.#managed?.stopSchedules?.();
+    await this.#managed?.stopSchedules();
     await cancelRuns();
     await Promise.allSettled(this.#uses);
     // A request that was under way may have started another run.
@@ -188,13 +195,15 @@ export class Space {
 
   async close(): Promise<void> {
     this.trafficFeed.close();
-    await this.#managed?.close();
+    await this.#managed?.ofController.stop();
+    await this.#managed?.ofMachine.stop();
     this.#deps.cluster.router.remove(this.#record.id);
   }
 
   async #start(): Promise<SpaceServices> {
     if (!this.#isStored) await this.update({});
-    await this.#manage().start();
+    await this.ofMachine.start();
+    await this.#manage().ofController.start();
     return this.services;
   }
 

@@ -1,10 +1,10 @@
 /**
- * The other machines, as the server of a cluster on an engine sees them.
+ * The machines of the cluster, as one of them sees them. A single server has `soleMachine`.
  */
 import type { InvocationId, MachineId } from '@stormglass/core';
 import type { ClusterView, MachineWaits } from '@stormglass/runtime';
 import type { Calls } from './calls.ts';
-import { type Peers, PeerUnreachable } from './peers.ts';
+import type { Peers } from './peers.ts';
 
 export interface EngineStatus {
   readonly kind: 'postgres';
@@ -18,6 +18,8 @@ export interface EngineStatus {
 export interface Machines {
   readonly self: MachineId;
   readonly incarnation: number;
+  /** This is a single server: it has no engine, so no machine can join it. */
+  readonly isAlone: boolean;
   readonly view: () => ClusterView;
   /** Listens until the returned function is called. */
   readonly onChange: (listener: (view: ClusterView, before: ClusterView) => void) => () => void;
@@ -36,22 +38,13 @@ export interface Machines {
   readonly backlogBytes: () => number;
   readonly peers: Peers;
   readonly calls: Calls;
-  readonly engine: () => EngineStatus;
+  readonly engine: () => EngineStatus | undefined;
   readonly isStopping: () => boolean;
   /** Makes this machine stop in order, as SIGTERM does. */
   readonly stop: () => void;
   /** Ends this process with SIGKILL, once the answer to the request has had time to leave. */
   readonly kill: () => void;
 }
-
-/** The pause before a call to another machine is repeated. */
-export const PEER_RETRY_MS = 100;
-
-/** Resolves with `undefined` if the machine cannot be reached. */
-export const ignoreUnreachable = (error: unknown): undefined => {
-  if (error instanceof PeerUnreachable) return undefined;
-  throw error;
-};
 
 /** The machine was ended while it joined. Its process has to end, and a new one may well succeed. */
 export class MachineEnded extends Error {

@@ -1,0 +1,305 @@
+/**
+ * Brings a bundle into a space. Everything is checked and built before the first write.
+ */
+import type { bundleBody, BundleImported, FunctionBody } from '@stormglass/contract';
+import type { Endpoints } from '../ports/endpoints.ts';
+import { parseTime } from '../service/calendar.ts';
+import { shown } from '../service/json-values.ts';
+import { boundReached, boundsOf } from '../service/space-bounds.ts';
+import { refusalDuringUpgrade } from '../service/upgrade.ts';
+import {
+  fail,
+  type Failure,
+  type FunctionDefinition,
+  MAIN_SPACE,
+  NAME_PATTERN,
+  type Result,
+  SPACE_LIMITS,
+  spaceFull,
+  succeed,
+  utf8BytesOf,
+} from '@stormglass/core';
+import type * as z from 'zod';
+import { invalidName } from '../catalog/catalog.ts';
+import { draftOf, type FunctionDraft } from '../catalog/drafts.ts';
+import { areEqualFunctions } from '../catalog/equal-versions.ts';
+import type { DraftOptions, FunctionDrafter, FunctionLoader } from '../catalog/function-ports.ts';
+import { fewAtATime } from '../service/few-at-a-time.ts';
+import { type BatchDependencies, digestOf } from './batch-intent.ts';
+import type { Batch, BatchWriter, Change } from './batch-writer.ts';
+import { loweredIn, packagesOf, withinLimits } from './deploy-notes.ts';
+import { historyOfDeploy, namesBeyond, planRollback } from './deploys.ts';
+import { type Drafts, ImportPlan, pathsOf, unlessEmpty } from './import-plan.ts';
+import { IF_ABSENT, inParts, type KeyValue, keyValueOf, normalized } from './key-values.ts';
+import { secretsNamedBy } from './secret-names.ts';
+
+/** The values of `data` are JSON text. */
+type Body = z.output<typeof bundleBody>;
+
+interface ImporterDependencies extends BatchDependencies {
+  readonly batches: BatchWriter;
+  readonly draftFunction: FunctionDrafter;
+  readonly loadFunctions: FunctionLoader;
+  readonly endpoints: Endpoints;
+  readonly hasSecret: (name: string) => boolean;
+}
+
+interface ImportOptions extends DraftOptions {
+  readonly isDryRun: boolean;
+}
+
+type Planned = Batch & { readonly answer: BundleImported };
+type Built = readonly [draft: FunctionDraft, digestOfBody: string];
+
+/** Enough to keep the builds busy, while other requests need not wait behind a whole bundle. */
+const DRAFTS_AT_ONCE = 8;
+
+const EXPECTED = {
+  register: 'a value',
+  counter: 'a number for a counter',
+  max: 'a number for a max',
+  set: 'an array for a set',
+  map: 'an object for a map',
+};
+
+const invalid = (what: string, fields: Partial<Failure>): Failure => ({
+  type: 'invalid-request',
+  detail: `${what}. Correct it and send the bundle again.`,
+  ...fields,
+});
+
+const dagsOf = ({ dag, dags = [] }: Body) => (dag === undefined ? dags : [dag, ...dags]);
+
+export class BundleImporter {
+  readonly #deps: ImporterDependencies;
+  /** The digest of a body that gave this version. So a folder's deployment builds only what was edited. */
+  readonly #builtFrom = new WeakMap<FunctionDefinition, string>();
+
+  constructor(deps: ImporterDependencies) {
+    this.#deps = deps;
+  }
+
+  async take(body: Body, options: ImportOptions): Promise<Result<BundleImported>> {
+    const { cluster, catalog, batches } = this.#deps;
+    const refusal = refusalDuringUpgrade(cluster, 'Bundles', 19) ?? this.#checkLists(body);
+    if (refusal !== undefined) return fail(refusal);
+    const built: Built[] = [];
+    const taken = await batches.write(
+      () => this.#plan(body, { ...options, isDeploy: body.deploy }, built),
+      options,
+    );
+    for (const [draft, digest] of built) {
+      const saved = catalog.functions.named(draft.name);
+      if (saved !== undefined && areEqualFunctions(saved, draft))
+        this.#builtFrom.set(saved, digest);
+    }
+    return taken;
+  }
+
+  /** Takes back the last deploy. */
+  rollBack(options: Pick<ImportOptions, 'isDryRun'>): Promise<Result<BundleImported>> {
+    return this.#deps.batches.write(() => planRollback(this.#deps), options);
+  }
+
+  /** Checks and builds functions as an import does, and saves nothing. */
+  async draftFunctions(
+    functions: NonNullable<Body['functions']>,
+    options: DraftOptions,
+  ): Promise<Result<readonly FunctionDraft[]>> {
+    const body: Body = { stormglass: 1, functions };
+    const refusal = this.#checkLists(body);
+    if (refusal !== undefined) return fail(refusal);
+    const drafts: FunctionDraft[] = [];
+    for (const one of await this.#draftsOf(body, options)) {
+      if (!one.ok) return one;
+      drafts.push(one.value[0]);
+    }
+    return succeed(drafts);
+  }
+
+  /** `BatchWriter` then saves each definition only if it is still the one that the plan has seen. */
+  #conflictOf({ ifMatch = {} }: Body): Failure | undefined {
+    for (const [path, etag] of Object.entries(ifMatch)) {
+      const [, kind, name] = /^(function|dag)s\/(.+)$/u.exec(path) ?? [];
+      if (name === undefined)
+        return invalid(`ifMatch takes functions/NAME and dags/NAME, not ${shown(path)}`, {});
+      const conflict = this.#deps.catalog.conflictOf(
+        kind === 'dag' ? 'dag' : 'function',
+        name,
+        etag === null ? IF_ABSENT : { ifMatch: [etag] },
+      );
+      if (conflict === undefined) continue;
+      const what = etag === null ? 'exists already' : 'has changed since you read it';
+      return { ...conflict, detail: `${shown(path)} ${what}, so nothing was imported.` };
+    }
+    return undefined;
+  }
+
+  #checkLists(body: Body): Failure | undefined {
+    const { cluster } = this.#deps;
+    const { functions = [], triggers = [], data = [] } = body;
+    if (body.prune === true && body.deploy !== true) return invalid('`prune` needs `deploy`', {});
+    if (body.deploy === true && body.onConflict !== 'replace')
+      return invalid('`deploy` needs `"onConflict": "replace"`', {});
+    const dags = dagsOf(body);
+    const lengths = { functions: functions.length, dags: dags.length, keys: data.length };
+    for (const limit of ['functions', 'dags', 'keys'] as const)
+      if (cluster.space !== MAIN_SPACE && lengths[limit] > SPACE_LIMITS[limit])
+        return spaceFull(limit);
+    const bytesMax = boundsOf(cluster)?.bodyBytes;
+    for (const [kind, list] of Object.entries({
+      function: functions,
+      dag: dags,
+      trigger: triggers,
+    })) {
+      const seen = new Set<string>();
+      for (const item of list) {
+        const { name } = item;
+        const where = { [kind]: name.slice(0, 200) };
+        if (!NAME_PATTERN.test(name)) return { ...invalidName(name), ...where };
+        if (seen.has(name)) return invalid(`The bundle has ${kind}s/${name} twice`, where);
+        if (bytesMax !== undefined && utf8BytesOf(JSON.stringify(item)) > bytesMax)
+          return { ...boundReached('body'), ...where };
+        seen.add(name);
+      }
+    }
+    return undefined;
+  }
+
+  async #plan(body: Body, options: ImportOptions, built: Built[]): Promise<Result<Planned>> {
+    const { triggers = [], secrets = [], data, onConflict, enableTriggers } = body;
+    const entries = await this.#entriesOf(data ?? []);
+    if (!entries.ok) return entries;
+    for (const one of await this.#draftsOf(body, options)) {
+      if (!one.ok) return one;
+      built.push(one.value);
+    }
+    const functions = built.map(([draft]) => draft);
+    const dags = dagsOf(body).map((dag) =>
+      withinLimits(this.#deps.cluster.space, draftOf(dag.name, dag)),
+    );
+    const drafts = { functions, dags, triggers, onConflict, enableTriggers };
+    const removed = body.prune === true ? namesBeyond(this.#deps, drafts) : undefined;
+    const planned = await new ImportPlan(this.#deps, { ...drafts, removed }).make();
+    // After the plan, so that no save can slip in between, and before its faults, which it may explain.
+    const conflict = this.#conflictOf(body);
+    if (conflict !== undefined) return fail(conflict);
+    if (!planned.ok) return planned;
+    const { changes, kept } = await this.#compareKeys(entries.value, onConflict === 'replace');
+    if (!options.isDryRun && planned.value.triggers.some(({ http }) => http !== undefined)) {
+      const opened = await this.#deps.endpoints.open();
+      if (!opened.ok) return opened;
+    }
+    const written = changes.length;
+    const replaced = changes.filter(({ before }) => before !== undefined).length;
+    const named = new Set([...secrets, ...secretsNamedBy(functions)]);
+    const answer = {
+      ...planned.value.answer,
+      keys: written + kept > 0 ? { written, replaced, kept } : undefined,
+      missingSecrets: unlessEmpty([...named].filter((name) => !this.#deps.hasSecret(name))),
+    };
+    const batch = { ...planned.value, keys: changes, answer };
+    return body.deploy === true ? this.#asDeploy(body, drafts, batch) : succeed(batch);
+  }
+
+  /** Resolves to the changed functions that loaded only in part. */
+  async #load({ functions }: Batch): Promise<Result<readonly string[]>> {
+    if (functions.length === 0) return succeed([]);
+    const { loadFunctions, hasSecret } = this.#deps;
+    const definitions = functions.map(({ draft, before }) => ({
+      ...draft,
+      version: (before?.version ?? 0) + 1,
+    }));
+    const loaded = await loadFunctions(definitions);
+    if (loaded.ok) return loaded;
+    const { failure } = loaded;
+    const causes = secretsNamedBy(definitions.filter(({ name }) => name === failure.function))
+      .filter((name) => !hasSecret(name))
+      .map((name) => ` The secret ${name} is not set, which may be the cause.`);
+    return fail({ ...failure, detail: failure.detail + causes.join('') });
+  }
+
+  async #asDeploy(body: Body, drafts: Drafts, batch: Planned): Promise<Result<Planned>> {
+    const { cluster } = this.#deps;
+    const loaded = await this.#load(batch);
+    if (!loaded.ok) return loaded;
+    const dags = dagsOf(body).map((dag) => draftOf(dag.name, dag));
+    const answer = {
+      ...batch.answer,
+      stale:
+        body.prune === true ? undefined : unlessEmpty(pathsOf(namesBeyond(this.#deps, drafts))),
+      lowered: unlessEmpty(loweredIn(cluster.space, { functions: body.functions ?? [], dags })),
+      packages: packagesOf(drafts.functions),
+      partlyLoaded: unlessEmpty([...loaded.value]),
+    };
+    return succeed({ ...batch, answer, history: await historyOfDeploy(this.#deps, drafts, batch) });
+  }
+
+  /** Edited functions are built together, wherever they are in the list. None begins after a failure. */
+  #draftsOf({ functions = [] }: Body, options: DraftOptions): Promise<Result<Built>[]> {
+    const inTurn = fewAtATime(DRAFTS_AT_ONCE);
+    let failed: Result<Built> | undefined;
+    return Promise.all(
+      functions.map((bundled) =>
+        inTurn(async () => {
+          const drafted = failed ?? (await this.#draftOf(bundled, options));
+          if (!drafted.ok) failed = drafted;
+          return drafted;
+        }),
+      ),
+    );
+  }
+
+  async #draftOf(
+    body: FunctionBody & { readonly name: string },
+    options: DraftOptions,
+  ): Promise<Result<Built>> {
+    const { turns } = this.#deps.cluster.ports;
+    if (turns.isSliceOver()) await turns.nextTurn();
+    const digest = digestOf(JSON.stringify(body));
+    const present = this.#deps.catalog.functions.named(body.name);
+    if (present !== undefined && this.#builtFrom.get(present) === digest)
+      return succeed([present, digest]);
+    const draft = await this.#deps.draftFunction(body.name, body, options);
+    return draft.ok ? succeed([draft.value, digest]) : draft;
+  }
+
+  /** Leaves out the keys that have expired since the export. */
+  async #entriesOf(data: NonNullable<Body['data']>): Promise<Result<readonly KeyValue[]>> {
+    const { turns, nowMs: readMs } = this.#deps.cluster.ports;
+    const entries = new Map<string, KeyValue>();
+    for (const { key, kind = 'register', value, expiresAt } of data) {
+      if (turns.isSliceOver()) await turns.nextTurn();
+      const expiresAtMs = expiresAt === undefined ? undefined : parseTime(expiresAt);
+      const entry = typeof value === 'string' && normalized({ key, kind, value, expiresAtMs });
+      if (!entry) return fail(invalid(`The key ${shown(key)} needs ${EXPECTED[kind]}`, { key }));
+      if (entry.expiresAtMs !== expiresAtMs)
+        return fail(invalid(`The key ${shown(key)} is a ${kind}, which cannot expire`, { key }));
+      if (entries.has(key)) return fail(invalid(`The bundle has ${shown(key)} twice`, { key }));
+      entries.set(key, entry);
+    }
+    const nowMs = readMs();
+    return succeed(
+      [...entries.values()].filter(({ expiresAtMs = Infinity }) => expiresAtMs > nowMs),
+    );
+  }
+
+  async #compareKeys(entries: readonly KeyValue[], overwrites: boolean) {
+    const { gateway, ports } = this.#deps.cluster;
+    const changes: Change<KeyValue>[] = [];
+    let kept = 0;
+    for (const part of inParts(entries)) {
+      await ports.turns.nextTurn();
+      const held = await Promise.all(part.map(({ key }) => gateway.get(key)));
+      for (const [at, draft] of part.entries()) {
+        const before = keyValueOf(draft.key, held[at]);
+        const fields = ['kind', 'value', 'expiresAtMs'] as const;
+        if (before !== undefined && fields.every((field) => before[field] === draft[field]))
+          continue;
+        if (before === undefined || overwrites) changes.push({ draft, before });
+        else kept += 1;
+      }
+    }
+    return { changes, kept };
+  }
+}

@@ -1,0 +1,90 @@
+/**
+ * The tables and the other records of a space's own store. Their format is part of `STORAGE_VERSION`.
+ */
+import { storedDag, storedFunction } from '@stormglass/runtime';
+import * as z from 'zod';
+import { acceptedInvocation, storedResponse } from '../protocol/accepted-records.ts';
+import { batchIntent, deployRecord, renameIntent } from './change-records.ts';
+import {
+  invitationRecord,
+  leadRecord,
+  questionRecord,
+  signInRecord,
+  storedLesson,
+  storedSolution,
+} from './class-records.ts';
+import {
+  apiKeyRecord,
+  eraRecord,
+  markSchema,
+  missesRecord,
+  secretRecord,
+  settingsRecord,
+  spaceRecord,
+  wantedRecord,
+} from './records.ts';
+import type { TableDefinition } from './table.ts';
+import { triggerRecord } from './trigger-record.ts';
+
+const plain = <T>(prefix: string, title: string, schema: z.ZodType<T>): TableDefinition<T> => ({
+  prefix,
+  title,
+  schema,
+});
+
+const copied = <T>(name: string, title: string, schema: z.ZodType<T>): TableDefinition<T> => ({
+  ...plain(`table/${name}/`, title, schema),
+  copiedAs: name,
+});
+
+const optimistic = <T>(
+  prefix: string,
+  title: string,
+  schema: z.ZodType<T>,
+  rankOf?: (record: T) => number,
+): TableDefinition<T> => ({ ...plain(prefix, title, schema), isOptimistic: true, rankOf });
+
+const SCALING = 'The settings of scaling';
+
+export const TABLES = {
+  triggers: copied('triggers', 'Triggers', triggerRecord),
+  apiKeys: copied('api-keys', 'API keys', apiKeyRecord),
+  secrets: copied('secrets', 'Secrets', secretRecord),
+  secretsKey: copied('secrets-key', 'Secrets and API keys', z.string()),
+  outboundHosts: copied('outbound-hosts', 'Outbound hosts', z.array(z.string())),
+
+  scheduleMarks: plain('schedule/', 'Schedules', markSchema),
+  scalingSettings: plain('table/scaling-settings/', SCALING, settingsRecord),
+  scalingWanted: plain('table/scaling-wanted/', SCALING, wantedRecord),
+  scalingMisses: plain('table/scaling-misses/', SCALING, missesRecord),
+
+  signIns: optimistic('sign-in/', 'Sign-ins', signInRecord, (one) => one.joinedAtMs ?? 0),
+  invitations: optimistic(
+    'class/invitation/',
+    'Invitations',
+    invitationRecord,
+    (one) => one.createdAtMs,
+  ),
+  frameNumbers: optimistic('class/numbers/', 'Frame numbers', z.number()),
+  lead: optimistic('class/lead/', "The presenter's places", leadRecord),
+  questions: optimistic('class/question/', 'Questions', questionRecord, (one) => one.rank),
+  lessons: optimistic('lessons/', 'Lessons', storedLesson),
+  solutions: optimistic('solutions/', 'Solutions', storedSolution),
+};
+
+/** The records that no `Table` keeps: they are too many for memory, or are read only at a start. */
+export const RECORDS = {
+  accepted: { prefix: 'accepted/', schema: acceptedInvocation },
+  responses: { prefix: 'responses/', schema: storedResponse },
+  dagVersions: { prefix: 'version/dag/', schema: storedDag },
+  functionVersions: { prefix: 'version/function/', schema: storedFunction },
+  deploys: { prefix: 'deploy/', schema: deployRecord },
+  spaces: { prefix: 'space/', schema: spaceRecord },
+  eras: { prefix: 'era/', schema: eraRecord },
+  // Each of these two is one record, whose key is the prefix.
+  rename: { prefix: 'rename', schema: renameIntent },
+  batchIntent: { prefix: 'copy', schema: batchIntent },
+  // These two have no codec. A former name's value is an id as text, and a pin's is one byte.
+  formerNames: { prefix: 'alias/' },
+  earlyPins: { prefix: 'pinned/' },
+} as const;

@@ -1,0 +1,79 @@
+/**
+ * The stored records of API keys, secrets, schedules, scaling, spaces and eras.
+ */
+import { shownObjective } from '@stormglass/contract';
+import * as z from 'zod';
+
+/** The name is the one at the key's creation. */
+const references = z.array(z.object({ id: z.string(), name: z.string() }));
+
+export const apiKeyRecord = z.object({
+  id: z.string(),
+  name: z.string().optional(),
+  /** Milliseconds since 1970. */
+  createdAtMs: z.number(),
+  triggers: references,
+  functions: references,
+  /** SHA-256 of the secret, which is enough for HTTP endpoints. */
+  digest: z.instanceof(Uint8Array),
+  /** The secret, which the check of a signature needs. */
+  encrypted: z.instanceof(Uint8Array),
+});
+export type ApiKey = z.infer<typeof apiKeyRecord>;
+
+export const secretRecord = z.object({
+  hosts: z.array(z.string()),
+  value: z.instanceof(Uint8Array),
+  readable: z.boolean().optional(),
+});
+export type SecretRecord = z.infer<typeof secretRecord>;
+
+/** How far a schedule has come. Stored under its trigger's id. */
+export const markSchema = z.object({
+  /** The last due time that has run or was skipped. */
+  dueMs: z.number(),
+  /** The trigger's `dueAfterMs` at that time. */
+  dueAfterMs: z.number(),
+  /** The schedule's last run. */
+  invocation: z.string().optional(),
+});
+export type Mark = z.infer<typeof markSchema>;
+
+export const settingsRecord = z.object({
+  objective: shownObjective.optional(),
+  machinesMin: z.number(),
+  machinesMax: z.number(),
+  isPaused: z.boolean(),
+});
+
+export const wantedRecord = z.object({ wanted: z.number(), generation: z.number() });
+export type Wanted = z.infer<typeof wantedRecord>;
+
+/** `day` counts from 1970. */
+export const missesRecord = z.array(z.object({ day: z.number(), missedMs: z.number() }));
+export type Misses = z.infer<typeof missesRecord>;
+
+export const spaceRecord = z.object({
+  /** Names the space in the runtime and on disk. A new space of the same name has another id. */
+  id: z.string(),
+  name: z.string(),
+  kind: z.enum(['main', 'class', 'personal', 'shared']),
+  title: z.string().optional(),
+  /** The invited person whose space it is, or who created it. */
+  holder: z.string().optional(),
+  people: z.array(z.string()),
+  /** The space is gone for its users, and its data is still being removed. */
+  isDeleted: z.boolean().optional(),
+});
+
+export const eraRecord = z.object({
+  name: z.string(),
+  /** The number of the server's start in which the era began. */
+  start: z.number(),
+  /** Milliseconds since 1970. */
+  sinceMs: z.number(),
+  /** The era is a cluster's generation, and its session tokens have a time. */
+  isTimed: z.boolean().optional(),
+  /** In a timed era that is over: the engine had no later write. */
+  untilMs: z.number().optional(),
+});

@@ -1,0 +1,55 @@
+/** `npm run evaluate`: runs the evaluations, and writes their page and their JSON. */
+import { mkdir, writeFile } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import { evaluations } from './all.ts';
+import { reasonOf } from '../harness/context.ts';
+import { updateManual } from '../report/manual.ts';
+import { parseOptions, usageOf, type Options } from './options.ts';
+import { pageOf } from '../report/page.ts';
+import { readReport, type Report } from '../report/report.ts';
+import { runEvaluations } from './run-evaluations.ts';
+
+/** Saves the JSON after each evaluation. Returns `undefined` if none was finished. */
+async function measure(
+  { chosen, quick, out }: Options,
+  signal: AbortSignal,
+): Promise<Report | undefined> {
+  let last: Report | undefined;
+  for await (last of runEvaluations(chosen, { quick, signal, print: console.log })) {
+    await writeFile(`${out}.json`, `${JSON.stringify(last, undefined, 2)}\n`);
+  }
+  return last;
+}
+
+function optionsOrExit(args: readonly string[]): Options {
+  try {
+    return parseOptions(args, process.env, evaluations);
+  } catch (error) {
+    console.error(`${reasonOf(error)}\n\n${usageOf(evaluations)}`);
+    return process.exit(2);
+  }
+}
+
+export async function evaluate(args: readonly string[], signal: AbortSignal): Promise<void> {
+  const options = optionsOrExit(args);
+  if (options.help) return console.log(usageOf(evaluations));
+  const { out, from, docs } = options;
+  await mkdir(dirname(out), { recursive: true });
+  const report = await (from === undefined ? measure(options, signal) : readReport(from));
+  if (report === undefined) return;
+  await writeFile(`${out}.html`, await pageOf(report));
+  console.log();
+  for (const section of report.sections) {
+    for (const { name, reason } of section.leftOut)
+      console.log(`${section.name} left out ${name}: ${reason}`);
+    if (section.status === 'failed') {
+      console.log(`${section.name} failed: ${section.reason}`);
+      process.exitCode ??= 1;
+    }
+  }
+  console.log(`Page:    ${out}.html\nFigures: ${from ?? `${out}.json`}`);
+  if (!docs) return;
+  const manual = join(import.meta.dirname, '../../../docs/evaluation.md');
+  await updateManual(manual, report, evaluations);
+  console.log(`Manual:  ${manual}`);
+}

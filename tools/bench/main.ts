@@ -1,0 +1,67 @@
+/**
+ * The entry of `npm run bench` and `npm run evaluate`. The first argument says which. A further word chooses a
+ * bench: `npm run bench -- help` lists them.
+ */
+import { abandonable, runAndExit } from './harness/runner.ts';
+import { measureClass } from './measurements/class.ts';
+import { measureCluster } from './measurements/cluster.ts';
+import { compareCompositions } from './evaluations/composition-table.ts';
+import { measureDeploys } from './measurements/deploys.ts';
+import { measureGrowth } from './measurements/growth.ts';
+import { measureMerges } from './measurements/merges.ts';
+import { measureSpaces } from './measurements/spaces.ts';
+import { measureNeighbours } from './measurements/neighbours.ts';
+import { measureOverload } from './measurements/overload.ts';
+import { measureRatios } from './measurements/ratios.ts';
+import { measureRetwis } from './measurements/retwis.ts';
+import { measureWaiting } from './measurements/waiting.ts';
+
+interface Bench {
+  readonly does: string;
+  readonly run: (args: readonly string[]) => Promise<void>;
+}
+
+const benches: ReadonlyMap<string, Bench> = new Map([
+  ['waiting', { does: 'one client beside a bare route; the default', run: measureWaiting }],
+  ['ratios', { does: 'CPU, calls a second and waiting of all kinds of calls', run: measureRatios }],
+  [
+    'composition',
+    { does: 'f(g(x)) on other platforms; draws the chart', run: compareCompositions },
+  ],
+  ['retwis', { does: 'a small social network, causal beside lww', run: measureRetwis }],
+  ['neighbours', { does: 'small requests beside large and long calls', run: measureNeighbours }],
+  [
+    'overload',
+    { does: 'four and ten times the calls that a server can run', run: measureOverload },
+  ],
+  ['spaces', { does: '200 spaces, and waiting beside endless loops', run: measureSpaces }],
+  ['cluster', { does: 'one and three machines on PostgreSQL, and a kill', run: measureCluster }],
+  ['growth', { does: 'cost, memory and metadata over ten minutes', run: measureGrowth }],
+  ['merges', { does: 'one more member in a large set or map, and a small', run: measureMerges }],
+  ['deploys', { does: 'from a saved file to its new code', run: measureDeploys }],
+  ['class', { does: '200 followers through an hour, played fast', run: measureClass }],
+  [
+    'all',
+    {
+      does: 'ratios, then retwis',
+      run: async () => {
+        await measureRatios([]);
+        await measureRetwis([]);
+      },
+    },
+  ],
+]);
+
+async function bench([name = 'waiting', ...args]: readonly string[]): Promise<void> {
+  const chosen = benches.get(name);
+  if (chosen !== undefined) return chosen.run(args);
+  console.log('npm run bench -- BENCH [its options, which stand at the top of its file]');
+  for (const [known, { does }] of benches) console.log(`  ${known.padEnd(12)} ${does}`);
+  if (name !== 'help' && name !== '--help') process.exitCode = 2;
+}
+
+const [script, ...args] = process.argv.slice(2);
+// The evaluations load Vega and the simulator, for which a bench need not wait.
+const command =
+  script === 'evaluate' ? (await import('./evaluations/evaluate.ts')).evaluate : abandonable(bench);
+await runAndExit(command, args);
