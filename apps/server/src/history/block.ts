@@ -52,7 +52,14 @@ const KEY_FIELD = 'key":';
 const keyedLine =
   /^[^ ]+ [^ ]+ (?:(?<read>cache\.read)|cache\.|storage\.).*?"key":(?<key>"(?:[^"\\]|\\.)*")/su;
 
-const packedKey = new RegExp(String.raw`${READ_SEPARATOR}.*?"key":("(?:[^"\\]|\\.)*")`, 'gsu');
+/** The JSON text of the key that first follows `from`. A match of a pattern would cost several objects. */
+function keyAfter(line: string, from: number): string {
+  const start = line.indexOf(`${KEY_FIELD}"`, from) + KEY_FIELD.length;
+  if (start < KEY_FIELD.length) return '';
+  let end = start + 1;
+  while (end < line.length && line[end] !== '"') end += line[end] === '\\' ? 2 : 1;
+  return line.slice(start, end + 1);
+}
 
 /** Strings of this size are still made in the young generation. */
 const SLICE_BYTES = 64 * 1024;
@@ -74,8 +81,8 @@ export function keyTermsOf(events: Buffer): readonly string[] {
       const found = keyedLine.exec(line);
       if (found === null) continue;
       (found[1] === undefined ? changed : read).add(found[2] ?? '');
-      if (line.includes(READ_SEPARATOR))
-        for (const [, key = ''] of line.matchAll(packedKey)) read.add(key);
+      let at = found[1] === undefined ? -1 : line.indexOf(READ_SEPARATOR);
+      for (; at >= 0; at = line.indexOf(READ_SEPARATOR, at + 1)) read.add(keyAfter(line, at));
     }
   }
   return [
