@@ -19,7 +19,7 @@ interface Reply {
 export class ReplyPacer {
   readonly #pieces: Pieces;
   readonly #transport: Transport;
-  /** Recipient → request number and key → reply. The recipient that was served longest ago comes first. */
+  /** Recipient → request and key → reply. The recipient that was served longest ago comes first. */
   readonly #waiting = new Map<Address, Map<string, Reply>>();
   #bytesOfTurn = 0;
   #isNextTurnSet = false;
