@@ -19,8 +19,6 @@ export interface PerWorker {
 /** Set by `cluster-contract.long.spec.ts`, whose cluster then takes the place of the server. */
 const CLUSTER_URL = process.env['STORMGLASS_E2E_CLUSTER'];
 
-export const IS_ON_CLUSTER = CLUSTER_URL !== undefined;
-
 let named = 0;
 
 export const test = base.extend<PerTest, PerWorker>({
@@ -29,7 +27,7 @@ export const test = base.extend<PerTest, PerWorker>({
     async ({}, use) => {
       if (CLUSTER_URL !== undefined) return use({ url: CLUSTER_URL });
       await using server = await ServerProcess.start();
-      return use({ url: server.url });
+      await use({ url: server.url });
     },
     { scope: 'worker', timeout: 60_000 },
   ],

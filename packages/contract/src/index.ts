@@ -234,6 +234,8 @@ export {
   type HeldBefore,
   type HistoryStatus,
   invocationAccepted,
+  type Rerun,
+  resumeBody,
   invocationList,
   type InvocationPage,
   invocationPatch,
@@ -351,6 +353,7 @@ export { up, type Up } from './live/up.ts';
 export { callOf, causesOf } from './step/causes.ts';
 export { type Conflict, conflictKindsOf, conflictsOf, hasSiblings } from './step/conflicts.ts';
 export { causalFutureOf, causalPastOf, chainOf } from './step/happened-before.ts';
+export { foldedWaitsOf, waitedUsAt } from './step/folded-waits.ts';
 export { heldAt, type Holding, THIS_RUN } from './step/held-at.ts';
 export { type KeyThreads, keyThreadsOf } from './step/key-threads.ts';
 export { type Staleness, stalenessOf, writesBehind } from './step/read-origin.ts';
@@ -402,3 +405,4 @@ export {
 export { expiryFactsOf } from './values/expiry.ts';
 export { type RecordedResponse, recordedResponse } from './http/recorded-response.ts';
 export type { Project } from './http/project.ts';
+export type { OpenWait } from './values/open-wait.ts';

@@ -90,7 +90,7 @@ function describeMistake(before, rest) {
  * @param {string} [advice]
  * @returns {unknown}
  */
-export function parseJson(text, file, advice = '') {
+function parseJson(text, file, advice = '') {
   try {
     return JSON.parse(text);
   } catch {
@@ -99,6 +99,15 @@ export function parseJson(text, file, advice = '') {
     throw unreadable(`This is not JSON: ${what}.${advice}`, { file, ...placeAt(text, offset) });
   }
 }
+
+/**
+ * Parses a value that was typed in a shell, which takes the quotes off a text.
+ *
+ * @param {string} text
+ * @param {string} file for messages
+ */
+export const parseJsonValue = (text, file) =>
+  parseJson(text, file, /^\s*[^\s"[{]/u.test(text) ? ` A text needs quotes: '"…"'.` : '');
 
 const TEXT = String.raw`"(?:[^"\\\n]|\\.)*"`;
 const COMMENT = new RegExp(String.raw`${TEXT}|//.*|/\*[^]*?\*/`, 'gu');

@@ -2,9 +2,9 @@
  * The spaces of this server, and who is let into one.
  */
 import { type PersonDetail, type Problem, problemOf } from '@stormglass/contract';
-import { SpaceDirectory, spaceNotFound } from '@stormglass/control';
-import type { SignIns } from '../access/sign-ins.ts';
-import { HistoryThread } from '../history/history-thread.ts';
+import { type InSpace, SpaceDirectory, spaceNotFound } from '@stormglass/control';
+import type { SignIns } from '../class/access/sign-ins.ts';
+import { HistoryThread } from '../adapters/history/history-thread.ts';
 import { refusalOf, type SpaceAction } from './space-rights.ts';
 import { Space, type SpaceDependencies } from './space.ts';
 
@@ -29,4 +29,10 @@ export class ServerSpaces extends SpaceDirectory<Space> {
     const problem = refusalOf(caller, space.record, action);
     return problem === undefined ? { ok: true, space } : { ok: false, problem };
   }
+
+  readonly withNoteRuns: InSpace = async (id, work) => {
+    const space = this.findById(id);
+    await space?.use(({ noteRuns }) => work(noteRuns));
+    return space !== undefined;
+  };
 }

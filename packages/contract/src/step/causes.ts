@@ -2,7 +2,7 @@
  * The direct causes of each event: the edges of happened-before. Causality follows a call, its results and
  * messages, and the versions of a key. Running on the same machine is not a cause.
  */
-import { isNestedPath } from '@stormglass/core';
+import { isNestedPath, segmentIdOf } from '@stormglass/core';
 import { droppedWritesOf } from '../events/dropped-writes.ts';
 import type { EventRecord } from '../events/runtime-event.ts';
 import type { RecordOf } from '../views/run-view.ts';
@@ -10,13 +10,17 @@ import { Multimap } from './multimap.ts';
 import { NestedFlow } from './nested-flow.ts';
 import { VersionFlow } from './version-flow.ts';
 
-const callId = (of: { invocation: string; attempt: number }, node: string | undefined): string =>
-  `${of.invocation} ${of.attempt} ${node}`;
+type OfAttempt = Pick<RecordOf<'log'>, 'invocation' | 'segment' | 'attempt'>;
+
+const callId = (
+  { invocation, segment = 1, attempt }: OfAttempt,
+  node: string | undefined,
+): string => `${segmentIdOf(invocation, segment)} ${attempt} ${node}`;
 
 /** Names the call in which an event happened: one node in one attempt of one run. */
 export function callOf(record: EventRecord): string | undefined {
   if (record.kind === 'function.triggered') return callId(record, record.from);
-  return 'node' in record ? callId(record, record.node) : undefined;
+  return 'node' in record && 'attempt' in record ? callId(record, record.node) : undefined;
 }
 
 interface Attempt {
@@ -43,6 +47,8 @@ class ControlFlow {
   readonly #triggers = new Multimap<number>();
   readonly #mail = new Multimap<number>();
   readonly #merges = new Multimap<number>();
+  /** The checkpoint and the resumes of each run that is between two segments. */
+  readonly #between = new Multimap<number>();
 
   causesOf(record: EventRecord, index: number): Found {
     switch (record.kind) {
@@ -50,6 +56,14 @@ class ControlFlow {
         return this.#start(record, index);
       case 'invocation.finished':
         return this.#finish(record);
+      case 'invocation.suspended':
+        return this.#suspend(record, index);
+      case 'invocation.resumed':
+        this.#between.add(record.invocation, index);
+        return this.#between
+          .get(record.invocation)
+          .slice(0, 1)
+          .filter((one) => one !== index);
       case 'function.triggered':
         this.#attemptOf(record)?.ends.delete(record.from);
         this.#attemptOf(record)?.open.delete(record.from);
@@ -98,7 +112,7 @@ class ControlFlow {
 
   #continueCall(record: EventRecord, index: number): Found {
     const call = callOf(record);
-    if (call === undefined || !('node' in record)) return [];
+    if (call === undefined || !('node' in record && 'attempt' in record)) return [];
     const { node = '' } = record;
     const triggers = this.#triggers.get(call).splice(0);
     const last = this.#lastOfCall.get(call);
@@ -126,7 +140,7 @@ class ControlFlow {
     return causes;
   }
 
-  #nestedOf(of: { invocation: string; attempt: number }): NestedFlow {
+  #nestedOf(of: OfAttempt): NestedFlow {
     const attempt = callId(of, '');
     const nested =
       this.#nested.get(attempt) ?? new NestedFlow((path) => this.#lastOfCall.get(callId(of, path)));
@@ -145,7 +159,9 @@ class ControlFlow {
       ends: new Map(),
       setbacks: [],
     });
-    return before === undefined ? [] : this.#giveUp(before, record.heardFrom);
+    return before === undefined
+      ? this.#between.get(record.invocation).splice(0)
+      : this.#giveUp(before, record.heardFrom);
   }
 
   #giveUp({ record, start, setbacks }: Attempt, heardFrom: readonly string[] = []): Found {
@@ -158,10 +174,23 @@ class ControlFlow {
   #finish({ invocation, status, heardFrom }: RecordOf<'invocation.finished'>): Found {
     const attempt = this.#attempts.get(invocation);
     this.#attempts.delete(invocation);
-    if (attempt === undefined) return [];
+    if (attempt === undefined) return this.#between.get(invocation).splice(0);
     const { start, ends } = attempt;
     if (status !== 'succeeded') return this.#giveUp(attempt, heardFrom);
     return ends.size === 0 ? [start] : [...ends.values(), ...this.#merges.get(invocation)];
+  }
+
+  #suspend({ invocation }: RecordOf<'invocation.suspended'>, index: number): Found {
+    const attempt = this.#attempts.get(invocation);
+    this.#attempts.delete(invocation);
+    this.#between.add(invocation, index);
+    if (attempt === undefined) return [];
+    const { start, record } = attempt;
+    // The checkpoint comes when no node can go on, so it follows them all.
+    const calls = Object.keys(record.schedule).map((node) =>
+      this.#lastOfCall.get(callId(record, node)),
+    );
+    return [start, ...calls, ...this.#merges.get(invocation).splice(0)];
   }
 
   #crash(worker: string, index: number): Found {

@@ -82,6 +82,10 @@ export interface InvocationSummary {
   readonly dagVersion?: number | undefined;
   readonly consistency: ConsistencyLevel;
   readonly status: InvocationView['status'];
+  /** Absent in the first. */
+  readonly segment?: number | undefined;
+  /** The paths of the open waits, while the run is suspended. Its `status` stays `running`. */
+  readonly waitsAt?: string[] | undefined;
   readonly attempt: number;
   /** Why the newest attempt exists, when it is not the first. */
   readonly cause?: string | undefined;
@@ -96,7 +100,7 @@ export interface InvocationSummary {
 export interface RunView {
   /** `undefined` until an `invocation.started` record is folded. */
   readonly summary: InvocationSummary | undefined;
-  /** The nodes of the newest attempt. A node without any record is not in the map. */
+  /** The nodes that have a record in the newest attempt, and those that earlier segments have ended. */
   readonly nodes: ReadonlyMap<NodeId, NodeRun>;
 }
 
@@ -114,10 +118,10 @@ export function statusAfter(run: InvocationView['status'], node: NodeStatus): No
 
 /** Applies {@link statusAfter} to a run that is known to have ended although its last events are missing. */
 export function nodesAfter(
-  run: InvocationView['status'] | undefined,
+  run: InvocationView['status'] | 'suspended' | undefined,
   nodes: ReadonlyMap<NodeId, NodeRun>,
 ): ReadonlyMap<NodeId, NodeRun> {
-  if (run === undefined || run === 'running') return nodes;
+  if (run === undefined || run === 'running' || run === 'suspended') return nodes;
   return new Map(
     [...nodes].map(([id, node]) => {
       const status = statusAfter(run, node.status);

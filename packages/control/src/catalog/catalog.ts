@@ -28,6 +28,8 @@ import {
   type Failure,
   type FunctionDefinition,
   functionsCalledBy,
+  hasOwnWaits,
+  hasWaits,
   isFlow,
   MAIN_SPACE,
   NAME_PATTERN,
@@ -284,6 +286,23 @@ export class Catalog {
     return { dags, functions: [...names].flatMap((name) => find.function(name) ?? []) };
   }
 
+  readonly hasWaitNodes = (): boolean =>
+    this.dags.all().some(({ nodes }) => nodes.some(({ wait }) => wait !== undefined));
+
+  /** Whether a run of the target can be suspended. */
+  readonly mayWait = (target: InvocationTarget, brought?: BroughtDefinitions): boolean =>
+    target.kind === 'dag' && hasWaits(target.dag, (name) => this.lookup(brought).dag(name));
+
+  /** The DAG, followed by its sub-DAGs, and their functions; `undefined` unless it has a wait. */
+  readonly waitingDefinitionsOf = (
+    target: InvocationTarget,
+    brought?: BroughtDefinitions,
+  ): BroughtDefinitions | undefined => {
+    if (target.kind !== 'dag' || !this.mayWait(target, brought)) return undefined;
+    const { dags, functions } = this.partsOf(target.dag, this.lookup(brought));
+    return { dags: [target.dag, ...dags], functions: [...functions] };
+  };
+
   /** Finds definitions by their current names, those that a request brings first. */
   lookup(brought?: BroughtDefinitions): Lookup {
     if (brought === undefined) return { function: this.functions.named, dag: this.dags.named };
@@ -311,9 +330,16 @@ export class Catalog {
       'nodes' in draft && isFlow(draft)
         ? refusalDuringUpgrade(cluster, 'Conditions, retries, lists and sub-DAGs', 20)
         : undefined;
+    const ofWait =
+      'nodes' in draft && hasOwnWaits(draft)
+        ? refusalDuringUpgrade(cluster, 'Waits', 22)
+        : undefined;
     const ofLevel = 'nodes' in draft ? refusalOfLevel(cluster, draft.consistency) : undefined;
     return (
-      ofFlow ?? ofLevel ?? (draft.objective && refusalDuringUpgrade(cluster, 'Objectives', 19))
+      ofFlow ??
+      ofWait ??
+      ofLevel ??
+      (draft.objective && refusalDuringUpgrade(cluster, 'Objectives', 19))
     );
   }
 
@@ -563,7 +589,7 @@ export class Catalog {
 }
 
 /** The program of a run whose function versions were not recorded. */
-export const unversionedProgram = (target: InvocationTarget): Program =>
+const unversionedProgram = (target: InvocationTarget): Program =>
   makeProgram(
     target.kind,
     target.kind === 'dag'

@@ -1,6 +1,7 @@
 /**
  * A run's record in the history, and its stored form. Values stay JSON text.
  */
+import type { OpenWait } from '@stormglass/contract';
 import type { Failure, InvocationId, WorkerId } from '@stormglass/core';
 import { parseProgram, type Program } from './program.ts';
 
@@ -27,6 +28,8 @@ export interface RunRecord {
   readonly program: Program;
   /** The name of the trigger that started the run. */
   readonly trigger?: string | undefined;
+  /** The run that called `cloud.start`, or that changed the key of `trigger`. */
+  readonly startedBy?: InvocationId | undefined;
   readonly draft?: RecordedDraft | undefined;
   readonly isDryRun?: boolean | undefined;
   readonly consistency: string;
@@ -55,18 +58,28 @@ export interface RunRecord {
   readonly isPinned?: boolean | undefined;
   /** Only until the run ends, and so not stored. */
   readonly retry?: Retry | undefined;
+  /** Only while the run is suspended. */
+  readonly waits?: readonly OpenWait[] | undefined;
 }
 
 /** ASCII's separators of records and of units: JSON text has neither. */
 export const RECORD_SEPARATOR = '\u001E';
 const UNIT = '\u001F';
 
+function originText({ trigger, startedBy }: RunRecord): string {
+  if (startedBy !== undefined) return ` ${trigger ?? ''} ${startedBy}`;
+  return trigger === undefined ? '' : ` ${trigger}`;
+}
+
 const headText = (run: RunRecord): string =>
   `${run.id} ${run.ordinal} ${run.consistency} ${run.status} ${run.startedAtMs} ${run.durationUs} ` +
   `${run.attempts} ${run.workers.join(',')} ${Number(run.isTraced)} ${run.firstBlock} ` +
   `${run.outputField}${run.onlySink === undefined ? '' : `:${run.onlySink}`} ` +
-  `${Number(run.isAccepted)}${run.trigger === undefined ? '' : ` ${run.trigger}`}` +
+  `${Number(run.isAccepted)}${originText(run)}` +
   `${UNIT}${run.program.text}${UNIT}`;
+
+export const hasRunEnded = ({ status }: Pick<RunRecord, 'status'>): boolean =>
+  status !== 'running' && status !== 'suspended';
 
 /** Whether the run only tried something out. Such runs are not traffic. */
 export const isTrial = ({ draft, isDryRun }: Pick<RunRecord, 'draft' | 'isDryRun'>): boolean =>
@@ -118,7 +131,8 @@ export function parseRuns(text: string): readonly RunRecord[] {
       outputField,
       ...(onlySink !== undefined && { onlySink }),
       isAccepted: word(11) === '1',
-      ...(words.length > 12 && { trigger: word(12) }),
+      ...(word(12) !== '' && { trigger: word(12) }),
+      ...(words.length > 13 && { startedBy: word(13) }),
       ...(dryRun === '1' && { isDryRun: true }),
       ...(sent !== undefined && { draft: { sent, details } }),
       program,

@@ -4,8 +4,10 @@
 import { MAIN_RUN } from '@stormglass/contract/lab';
 import {
   must,
+  nodeAtPath,
   type NodeId,
   parseCallAddress,
+  segmentOfId,
   traitsOfRequest,
   type WorkerId,
 } from '@stormglass/core';
@@ -57,7 +59,7 @@ export class Stage {
             this.run('invocation' in event ? event.invocation : undefined)?.noteEvent(event)
         : undefined,
     );
-    this.runs = program.runs.map((plan) => new Run(plan));
+    this.runs = program.runs.map((plan) => new Run(plan, this.recorder.sink));
     this.writes = new Set(program.data.writes);
     this.#functions = new code.PageFunctions();
     this.cluster = new LabCluster({
@@ -69,7 +71,7 @@ export class Stage {
       hostOf: (lifetime) => this.#gatedHost(lifetime),
     });
     this.gate = new MessageGate(this.cluster.network, program.hasLateNotices);
-    this.responses = new LabResponses(program.responses);
+    this.responses = new LabResponses(program.responses, (run, path) => this.#pollerOf(run, path));
     this.outside = new OutsideClient(this.cluster, this.time, program);
   }
 
@@ -95,13 +97,17 @@ export class Stage {
     this.#functions.close();
   }
 
-  run(name: string | undefined): Run | undefined {
+  /** @param id the name of a run, or the id of one of its segments */
+  run(id: string | undefined): Run | undefined {
+    const name = id && segmentOfId(id).run;
     return this.runs.find((run) => run.name === name);
   }
 
   /** The calls under way, oldest first. */
   calls(): GatedCall[] {
-    return this.#calls.filter(({ isOver, run, attempt }) => !isOver && run.isRunning(attempt));
+    return this.#calls.filter(
+      ({ isOver, run, attempt, invocation }) => !isOver && run.isRunning(attempt, invocation),
+    );
   }
 
   call(run: Run, node: NodeId): GatedCall | undefined {
@@ -113,11 +119,12 @@ export class Stage {
   }
 
   start(run: Run): void {
-    void run.invoke(
-      this.cluster.client,
-      this.run(run.plan.continues),
-      this.recorder.isTraced || this.program.hasFlows,
-    );
+    const ports = {
+      client: this.cluster.client,
+      trace: this.recorder.isTraced || this.program.hasFlows,
+      onCheckpoint: () => this.recorder.onCommitted(run),
+    };
+    run.start(ports, this.run(run.plan.continues));
   }
 
   /** Lets the call make its next access. */
@@ -153,7 +160,7 @@ export class Stage {
     this.gate.dropAll(
       ({ message }) =>
         message.type === 'executor.trigger' &&
-        this.run(message.invocation)?.isRunning(message.attempt) !== true,
+        this.run(message.invocation)?.isRunning(message.attempt, message.invocation) !== true,
     );
     const hasDelivered = this.gate.deliverAll(
       ({ choice, envelope: { toMachine: to, message } }) =>
@@ -197,6 +204,15 @@ export class Stage {
     return isArgument;
   }
 
+  /** The path without the numbers of rounds that pause, so that each poll gets the next response. */
+  #pollerOf(run: string, path: string): string {
+    const { dag } = must(this.run(run), 'the run of a request').plan;
+    return path.replaceAll(/\[\d+\]/gu, (index, at: number) => {
+      const found = nodeAtPath(dag, path.slice(0, at), (name) => this.program.dags.get(name));
+      return found?.node.repeat?.waitMs === undefined ? index : '';
+    });
+  }
+
   #addCall(run: Run, node: NodeId, worker: WorkerId): GatedCall {
     const call = new GatedCall(run, node, worker, this.time, (...exchange) =>
       this.recorder.onCloudReply(...exchange),
@@ -215,7 +231,7 @@ export class Stage {
         const { invocation, attempt, node } = must(parseCallAddress(call.id), call.id);
         const run = this.run(invocation);
         // The executor may not have heard yet that the attempt is over.
-        if (run?.isRunning(attempt) !== true) return;
+        if (run?.isRunning(attempt, invocation) !== true) return;
         const gated = this.call(run, node) ?? this.#addCall(run, node, lifetime.machine);
         gated.start(call, listener, host, timers);
       },

@@ -45,7 +45,7 @@ test('[CACHE45] hits do not wait for the misses of their get', () => {
 
 test('[CACHE45] during an upgrade each hit is an event of its own', () => {
   const { stage, order } = warmStage();
-  Object.assign(stage.ports, { isUpgrading: (needed: number) => needed > 21 });
+  Object.assign(stage.ports, { isUpgrading: (needed: number) => needed > 22 });
   stage.get(stage.session('lww'), 'a', 'b');
   expect(order).toEqual(['one a', 'one b', 'reply']);
 });

@@ -52,7 +52,7 @@ test('[CACHE44] the queued fetches for which a reply makes room share a request,
 
 test('[CACHE44] during an upgrade each key has a request of its own', () => {
   const stage = new CacheStage({ ring });
-  Object.assign(stage.ports, { isUpgrading: (needed: number) => needed > 21 });
+  Object.assign(stage.ports, { isUpgrading: (needed: number) => needed > 22 });
   stage.get(stage.session('lww'), '1a', '1b');
   expect(asked(stage)).toEqual(['storage/s1 1a', 'storage/s1 1b']);
 });

@@ -88,7 +88,7 @@ export class KeyLister {
   #nextGroups(): readonly (readonly StorageId[])[] {
     const { ports, storages } = this.#options;
     // An older node would answer only for itself.
-    if (ports.isUpgrading?.(22) === true) return storages.map((node) => [node]);
+    if (ports.isUpgrading?.(23) === true) return storages.map((node) => [node]);
     const first = this.#scanCount % storages.length;
     this.#scanCount += 1;
     return [[...storages.slice(first), ...storages.slice(0, first)]];

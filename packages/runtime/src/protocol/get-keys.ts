@@ -1,6 +1,6 @@
 /**
  * The keys of a `storage.get` and of its reply. The first key has fields of its own, which is all that a
- * machine before protocol 22 knows.
+ * machine before protocol 23 knows.
  */
 import type { Key } from '@stormglass/core';
 import type { KeyAnswer } from './from-storage.ts';

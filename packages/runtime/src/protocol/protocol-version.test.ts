@@ -21,7 +21,8 @@ const fingerprints: Readonly<Record<number, string>> = {
   19: '1f45ab61',
   20: '90f43f8f',
   21: '82f395fa',
-  22: '15c1e5c1',
+  22: 'f34c2c24',
+  23: '2759391d',
 };
 
 /** Versions that have since gained optional fields, which a released peer both ignores and may leave out. */

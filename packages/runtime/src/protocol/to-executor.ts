@@ -7,6 +7,7 @@ import { capsuleOrAbsent } from './values/capsule.ts';
 import { caughtFailures } from './values/caught-failures.ts';
 import { functionDefinition, schedule } from './values/dag.ts';
 import { failure } from './values/failure.ts';
+import { givenOutcomes } from './values/given.ts';
 import { fetchOutcome, hmacOutcome, readableSecrets } from './values/outbound.ts';
 import { restartReason } from './values/restart-reason.ts';
 import { nodeTimes } from './values/node-times.ts';
@@ -14,8 +15,14 @@ import { pathTime } from './values/path-time.ts';
 import { session } from './values/session.ts';
 import { subDag } from './values/sub-dag.ts';
 
-/** A literal as JSON text, or the key that it is read from. */
-export const argument = z.union([z.object({ value: z.string() }), z.object({ ref: z.string() })]);
+/**
+ * A literal as JSON text, or the key that it is read from. With `change`, the JSON text of an object, the
+ * parameter gets that object with the key's `value`, if it has one.
+ */
+export const argument = z.union([
+  z.object({ value: z.string() }),
+  z.object({ ref: z.string(), change: z.string().optional() }),
+]);
 export type Argument = z.infer<typeof argument>;
 
 /** Node → parameter → argument. */
@@ -67,6 +74,10 @@ const executorStart = z.object({
   /** As in `scheduler.invoke`. */
   isDryRun: z.boolean().optional(),
   keepsResults: z.boolean().optional(),
+  isTokenBinding: z.boolean().optional(),
+  only: z.array(z.string()).readonly().optional(),
+  /** Present, if only as an empty map, whenever the nodes have to report their `outcomes`. */
+  given: givenOutcomes.optional(),
   trace: z.boolean(),
 });
 
@@ -87,6 +98,10 @@ const executorTrigger = z.object({
    * absent, all are taken and carry `value`.
    */
   taken: z.array(z.object({ edge: z.number(), value: z.string().optional() })).optional(),
+  /** The upstream node waits, or comes after one that does, so its edges are not decided in this segment. */
+  isPending: z.boolean().optional(),
+  /** With `given` in the start: the part of the checkpoint that the upstream nodes make. */
+  outcomes: givenOutcomes.optional(),
   caught: caughtFailures.optional(),
   /** The nested calls that the trace can still take, if it has some. */
   traceRoom: z.number().optional(),
@@ -117,7 +132,12 @@ const executorShare = z.object({
   chains: z.number(),
   /** The node's arguments, in the order of its parameters. The list is left out. */
   sources: z.array(
-    z.object({ parameter: z.string(), value: z.string().optional(), ref: z.string().optional() }),
+    z.object({
+      parameter: z.string(),
+      value: z.string().optional(),
+      ref: z.string().optional(),
+      change: z.string().optional(),
+    }),
   ),
   /** The nested calls that it may add to the trace. */
   traceRoom: z.number(),
@@ -158,6 +178,16 @@ const executorResolved = z.object({
       /** Those that this executor has not been sent before. */
       definitions: z.array(functionDefinition),
     }),
+  ]),
+});
+
+/** The scheduler's answer to `scheduler.check-start`. */
+const executorStartChecked = z.object({
+  type: z.literal('executor.start-checked'),
+  request: z.number(),
+  outcome: z.union([
+    z.object({ failure }),
+    z.object({ parameters: z.array(z.object({ name: z.string(), required: z.boolean() })) }),
   ]),
 });
 
@@ -271,6 +301,13 @@ const executorSigned = z.object({
   outcome: hmacOutcome,
 });
 
+/** The gateway's answer to the `scheduler.outbound` of `cloud.resumeUrl`. */
+const executorLinked = z.object({
+  type: z.literal('executor.linked'),
+  request: z.number(),
+  outcome: z.union([z.object({ url: z.string() }), z.object({ failure })]),
+});
+
 /** Requests the progress of an attempt. Answered with `scheduler.progress`. */
 const executorProbe = z.object({
   type: z.literal('executor.probe'),
@@ -296,6 +333,7 @@ export const toExecutor = [
   executorShareLimit,
   executorResolved,
   executorCallCounted,
+  executorStartChecked,
   executorCancel,
   executorLost,
   cacheGetResult,
@@ -306,6 +344,7 @@ export const toExecutor = [
   executorEffectAllowed,
   executorFetched,
   executorSigned,
+  executorLinked,
   executorProbe,
   executorEvict,
 ] as const;

@@ -6,6 +6,7 @@ import { allLevels } from '@stormglass/core';
 import { caughtFailures } from './values/caught-failures.ts';
 import { broughtDefinitions } from './values/dag.ts';
 import { failure } from './values/failure.ts';
+import { givenOutcomes } from './values/given.ts';
 import { nodeTimes } from './values/node-times.ts';
 import { outboundAsk, readableSecrets } from './values/outbound.ts';
 import { pathTime } from './values/path-time.ts';
@@ -25,8 +26,10 @@ const schedulerSink = z.object({
   sessionToken: z.string().optional(),
   ...ofAttempt,
   value: z.string().optional(),
-  /** The sink was skipped, or has failed and taken an error edge. */
+  /** The sink was skipped, is pending, or has failed and taken an error edge. */
   hasNoResult: z.boolean().optional(),
+  /** As in a trigger. The sink's own entry lacks `value`. */
+  outcomes: givenOutcomes.optional(),
   caught: caughtFailures.optional(),
   session,
   time: pathTime.optional(),
@@ -126,8 +129,17 @@ const schedulerResolve = z.object({
   hasLostDefinitions: z.boolean().optional(),
 });
 
+/** Asks for the parameters of the target of a `cloud.start`. Answered with `executor.start-checked`. */
+const schedulerCheckStart = z.object({
+  type: z.literal('scheduler.check-start'),
+  request: z.number(),
+  from: z.string(),
+  ...ofAttempt,
+  name: z.string(),
+});
+
 /**
- * A nested call of a limited space is about to begin. Answered with `executor.call-counted`, unless it is one
+ * A nested call or start of a limited space is about to begin. Answered with `executor.call-counted`, unless it is one
  * too many, which fails the run. May arrive more than once.
  */
 const schedulerCountCall = z.object({
@@ -283,6 +295,14 @@ const invokeOptions = {
   isDryRun: z.boolean().optional(),
   /** Events have far more of the arguments and results of the DAG's own nodes. */
   keepsResults: z.boolean().optional(),
+  /** The versions that a run began with. They hide `definitions`, but not from `cloud.invoke`. */
+  program: broughtDefinitions.optional(),
+  /** A DAG that waits needs it, if only as an empty map, unless the run is dry. */
+  given: givenOutcomes.optional(),
+  /** The nodes whose results are the run's, in place of the sinks. */
+  only: z.array(z.string()).readonly().optional(),
+  /** `sessionToken` binds reads at every level. */
+  isTokenBinding: z.boolean().optional(),
 };
 
 /** Run a DAG or a function; answered with `invoked`. */
@@ -306,6 +326,8 @@ const schedulerInvoke = z.object({
    */
   isAccepted: z.boolean().optional(),
   secrets: readableSecrets.optional(),
+  /** The `depth` of the note that has led to the run. Such a run's session is fresh. */
+  depth: z.number().optional(),
   ...invokeOptions,
 });
 
@@ -356,6 +378,7 @@ export const toScheduler = [
   schedulerEffect,
   schedulerResolve,
   schedulerCountCall,
+  schedulerCheckStart,
   schedulerOutbound,
   schedulerStarted,
   schedulerProgress,

@@ -6,6 +6,7 @@ import * as z from 'zod';
 import { capsuleKinds } from '@stormglass/core';
 import { executorDeliver, executorReceipt } from './to-executor.ts';
 import { capsule, dependencies, vectorClock } from './values/capsule.ts';
+import { startNote } from './values/note.ts';
 import { keyedWrites } from './values/packed-writes.ts';
 import { idempotentResult } from './values/request-identity.ts';
 
@@ -31,7 +32,7 @@ const storageGet = z.object({
   from: z.string(),
   keyspace,
   key: z.string(),
-  /** Further keys of the same owner. Since protocol 22. */
+  /** Further keys of the same owner. Since protocol 23. */
   moreKeys: z.array(z.string()).optional(),
   subscribe: z.boolean(),
   /** Asks for what the recipient has, as the key's owner or as a replica. Nothing is collected. */
@@ -80,6 +81,9 @@ const conditions = z.map(z.string(), writeCondition).optional();
 /** For writes to a limited space: the room that its functions' artifacts take, which another node stores. */
 const artifactBytes = z.number().optional();
 
+/** The `depth` of the note that has led to the writing run. Absent for any other run. */
+const depth = z.number().optional();
+
 /** The term of the sending storage node. The recipient ignores terms before the newest that it knows. */
 export const term = z.number().optional();
 /** The newest term of the recipient that the sender knows. A later one ignores the message. */
@@ -107,6 +111,7 @@ const storageMerge = z.object({
   conditions,
   artifactBytes,
   invocation: z.string().optional(),
+  depth,
   /** The id under which the writes were prepared, if they were. */
   commit: z.string().optional(),
   route,
@@ -256,6 +261,9 @@ const storageCommit = z.object({
   reads: dependencies.optional(),
   artifactBytes,
   idempotentResult: idempotentResult.optional(),
+  /** Saved in the batch that decides the commit. */
+  starts: z.array(startNote).optional(),
+  depth,
   trace: z.boolean(),
   /**
    * Earlier commits of the same key that this commit builds on. The message is ignored unless each of them
@@ -280,13 +288,13 @@ const storageScan = z.object({
   limit: z.number(),
   /** Asks for `names` in place of `entries`. A node of protocol 18 sends `entries` all the same. */
   isNamesOnly: z.boolean().optional(),
-  /** With `isNamesOnly`: the recipient also answers for these nodes, in the same page. Since protocol 22. */
+  /** With `isNamesOnly`: the recipient also answers for these nodes, in the same page. Since protocol 23. */
   moreNodes: z.array(z.string()).optional(),
   /** When a new controller loads the registry: its term. */
   controllerTerm: z.number().optional(),
 });
 
-/** Removes the idempotency records of a space. Answered with `storage.write-result`. */
+/** Removes the idempotency records, notes and watches of a space. Answered with `storage.write-result`. */
 const storageClearAnswers = z.object({
   type: z.literal('storage.clear-answers'),
   request: z.number(),

@@ -36,11 +36,13 @@ import { Stability } from './caches/stability.ts';
 import { CommitCoordinator } from './commits/commit-coordinator.ts';
 import { CommitRecords } from './commits/commit-records.ts';
 import { IdempotencyStore } from './commits/idempotency-store.ts';
+import { Outbox } from './outbox/outbox.ts';
 import { Gets } from './reads/gets.ts';
 import { JointScans } from './reads/joint-scans.ts';
 import { Scans } from './reads/scans.ts';
 import type { CommitRecord } from './records/commit-record.ts';
 import type { IdempotencyRecord } from './records/idempotency-record.ts';
+import type { OutboxRecord } from './records/outbox-record.ts';
 import { ANSWER_PREFIX, storeKeyOf } from './records/store-key.ts';
 import type { StoredCapsule } from './records/stored-capsule.ts';
 import { ownedValuesOf } from './replicas/owned-values.ts';
@@ -65,6 +67,7 @@ export interface StorageNodeOptions {
   readonly codec: Codec<StoredCapsule>;
   readonly recordCodec: Codec<CommitRecord>;
   readonly answerCodec: Codec<IdempotencyRecord>;
+  readonly outboxCodec: Codec<OutboxRecord>;
   readonly ring: Ownership;
   /** Default {@link correctedProtocol}. */
   readonly strategies?: ProtocolStrategies | undefined;
@@ -99,6 +102,7 @@ export interface NodeParts {
   readonly quotas: SpaceQuotas;
   readonly promises: KindPromises;
   readonly expiries: Expiries;
+  readonly outbox: Outbox;
   readonly replication: Replication;
   readonly idempotency: IdempotencyStore;
   readonly coordinator: CommitCoordinator;
@@ -179,6 +183,17 @@ export function buildNodeParts(
       ),
     failed,
   });
+  const outbox = new Outbox({
+    address,
+    term: incarnation,
+    ports,
+    transport,
+    store,
+    codec: options.outboxCodec,
+    groupCommit,
+    work,
+    failed,
+  });
   const replication = new Replication({
     id,
     term: incarnation,
@@ -190,6 +205,7 @@ export function buildNodeParts(
     reserve: (bytes) => admission.reserve(bytes),
     values: ownedValuesOf(values, admission, (capsule) => stability.pruned(capsule)),
     hotKeyWrites: options.hotKeyWrites ?? 0,
+    isWatched: (key) => outbox.watches.triggersOf(key).length > 0,
     gossipMs: options.gossipMs,
     holderOf: options.holderOf ?? (() => undefined),
   });
@@ -216,6 +232,7 @@ export function buildNodeParts(
     termOf: (node) => reopening.termOf(node),
     work,
     idempotency,
+    outbox,
     ports,
     pieces,
     records: commitRecords,
@@ -278,6 +295,7 @@ export function buildNodeParts(
     quotas,
     admission,
     expiries,
+    outbox,
     replication,
     failed,
   };
@@ -311,6 +329,7 @@ export function buildNodeParts(
     quotas,
     promises,
     expiries,
+    outbox,
     replication,
     idempotency,
     coordinator,

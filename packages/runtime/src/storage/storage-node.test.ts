@@ -59,6 +59,7 @@ const nodeOn = (
     codec: codec(),
     recordCodec: codec(),
     answerCodec: codec(),
+    outboxCodec: codec(),
     ring,
     onStoreFailure: (cause) => {
       throw cause;

@@ -5,6 +5,7 @@ import type { SimHistory } from '../history/history.ts';
 import type { Scenario, InvokeStep } from '../schedule/scenario.ts';
 import { additionsIn, COUNTER } from '../workload/drawn-plan.ts';
 import { checkAccepted } from './check-accepted.ts';
+import { checkApprovals } from './check-approvals.ts';
 import { checkBatches, checkCopies } from './check-changes.ts';
 import { checkExpiries } from './check-expiries.ts';
 import { checkFetches } from './check-fetches.ts';
@@ -12,6 +13,7 @@ import { checkFlows } from './check-flows.ts';
 import { findViolations } from './check-history.ts';
 import { checkLists } from './check-lists.ts';
 import { checkLiveness } from './check-liveness.ts';
+import { checkNotes } from './check-notes.ts';
 import { checkSchedules } from './check-schedules.ts';
 import { checkSpace } from './check-space.ts';
 import { withNestedSessions } from './nested-sessions.ts';
@@ -38,7 +40,9 @@ const violationsOfKept = (history: SimHistory, scenario: Scenario): readonly Vio
   ...checkLists(history),
   ...checkSpace(history, scenario),
   ...checkAccepted(history),
+  ...checkApprovals(history, scenario),
   ...checkSchedules(history, scenario),
+  ...checkNotes(history, scenario),
   ...checkCopies(history),
   ...checkBatches(history),
 ];

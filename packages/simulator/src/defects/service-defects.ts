@@ -54,6 +54,14 @@ const withoutIntent = withStore((store) => ({
   load: async (key) => (key === 'copy' ? undefined : store.load(key)),
 }));
 
+const staysSuspended = withStore((store) => ({
+  save: (entries, removed) =>
+    store.save(
+      entries,
+      removed?.filter((key) => !key.startsWith('suspended/')),
+    ),
+}));
+
 /** Each machine records the answer under a key of its own. */
 const keyOfMachine: Plant = () => ({
   machine: (options, create) => {
@@ -77,6 +85,21 @@ const sentOnce: Plant = () => ({
     },
   }),
 });
+
+const withoutRecords =
+  (prefix: string): Plant =>
+  () => ({
+    engine: (engine) => ({
+      ...engine,
+      save: (batches) =>
+        engine.save(
+          batches.map((batch) => ({
+            ...batch,
+            entries: batch.entries.filter(({ key }) => !key.startsWith(prefix)),
+          })),
+        ),
+    }),
+  });
 
 const ofServices = { level: 'lww', hasMachines: true, hasServices: true, isRare: true } as const;
 
@@ -129,5 +152,33 @@ export const serviceDefects: readonly Defect[] = [
     source: 'SVC4',
     what: 'a new controller does not undo the batch that was interrupted',
     plant: withoutIntent,
+  },
+  {
+    ...ofServices,
+    name: 'doubled-resume',
+    source: 'SVC5',
+    what: 'a resumed run keeps its suspended record, and so takes a second value',
+    plant: staysSuspended,
+  },
+  {
+    ...ofServices,
+    name: 'lost-note',
+    source: 'SVC6',
+    what: "a start's note is only in the memory of its storage node",
+    plant: withoutRecords('!note/main/start/'),
+  },
+  {
+    ...ofServices,
+    name: 'lost-change',
+    source: 'SVC7',
+    what: "a change's note is only in the memory of its storage node",
+    plant: withoutRecords('!note/main/change/'),
+  },
+  {
+    ...ofServices,
+    name: 'forgotten-watch',
+    source: 'SVC7',
+    what: 'a storage node that is taken over watches no prefix',
+    plant: withoutRecords('!watches/'),
   },
 ];

@@ -34,7 +34,7 @@ export interface RunState {
   readonly nodes: ReadonlyMap<NodeId, NodeRun>;
   /** Loaded only if the streamed records are incomplete. */
   readonly trace: InvocationTrace | undefined;
-  /** The full result or problem, loaded once the invocation has ended. */
+  /** The full result or problem, loaded once the invocation has ended, and its waits while it has any. */
   readonly outcome: InvocationStatus | undefined;
   readonly isLoading: boolean;
   /** Why the invocation cannot be shown. */
@@ -73,12 +73,18 @@ export const DWELL_MS = 1_000;
 
 type Known = Pick<RunState, 'summary' | 'outcome' | 'trace'>;
 
-/** The shown invocation's status, if known. A final status from any source wins over `running`. */
+export const isOpen = (status: RunStatus | undefined): boolean =>
+  status === 'running' || status === 'suspended';
+
+/** The shown invocation's status, if known. A final one from any source wins, and else the freshest. */
 export function shownStatus({ summary, outcome, trace }: Known): RunStatus | undefined {
-  const known = [summary?.status, outcome?.status, trace?.status];
+  const folded: RunStatus | undefined =
+    summary?.waitsAt === undefined ? summary?.status : 'suspended';
+  const known = [folded, outcome?.status, trace?.status];
   return (
-    known.find((status) => status !== undefined && status !== 'running') ??
-    known.find((status) => status !== undefined)
+    known.find((status) => status !== undefined && !isOpen(status)) ??
+    outcome?.status ??
+    (trace?.status === 'suspended' ? trace.status : (folded ?? trace?.status))
   );
 }
 
@@ -97,10 +103,22 @@ export interface RunStoreDependencies extends Timers {
 /** The requests already made for an invocation, so that a failed one is not repeated on every refresh. */
 interface Requested {
   readonly trace: boolean;
-  readonly outcome: boolean;
+  /** The {@link stageOf} the run at the last request. */
+  readonly outcome: string | undefined;
 }
 
-const NOTHING_REQUESTED: Requested = { trace: false, outcome: false };
+const ENDED = 'ended';
+
+/** Changes whenever the outcome must be loaded: at each checkpoint, each later segment and the end. */
+function stageOf(known: Known): string | undefined {
+  const status = shownStatus(known);
+  if (!isOpen(status)) return status && ENDED;
+  const { segment, waitsAt } = known.summary ?? {};
+  const hasWaited = status === 'suspended' || (segment ?? waitsAt) !== undefined;
+  return hasWaited ? `${segment} ${waitsAt?.length}` : undefined;
+}
+
+const NOTHING_REQUESTED: Requested = { trace: false, outcome: undefined };
 
 export class RunStore {
   readonly state: StoreApi<RunState> = createStore(() => INITIAL_RUN_STATE);
@@ -112,6 +130,8 @@ export class RunStore {
   #waiting: { invocation: InvocationId; sinceMs: number; isLoading?: true } | undefined;
   readonly #cursor = new RunCursor();
   #requested = NOTHING_REQUESTED;
+  /** The numbers of the newest request for an outcome, and of the newest that was answered. */
+  readonly #outcomeLoads = { sent: 0, answered: 0 };
   /** The status from which `nodes` was last derived. */
   #drawnStatus: RunStatus | undefined;
   /** The records shown when the server restarted. They stay until the new server supplies any. */
@@ -160,9 +180,15 @@ export class RunStore {
     this.state.setState({ selectedSeq });
   };
 
+  /** Asks for the state of a run that has not ended. Not every change of its waits has an event. */
+  readonly reload = async (): Promise<void> => {
+    const { invocation } = this.state.getState();
+    if (invocation !== undefined) await this.#loadOutcome(invocation);
+  };
+
   /** Handles restarts and gaps. Returns whether the shown run needs a refresh. */
   #onLiveChange(now: LiveState, before: LiveState): boolean {
-    const { invocation, dag } = this.state.getState();
+    const { invocation, dag, trace } = this.state.getState();
     const isNewCluster = now.cluster !== before.cluster;
     if (isNewCluster && before.cluster !== undefined) {
       this.#recordsBeforeRestart = this.state.getState().records;
@@ -171,11 +197,14 @@ export class RunStore {
       this.state.setState({ trace: undefined });
     }
     // After a gap the trace must be loaded again.
-    if (now.skipped !== before.skipped) this.#requested = { ...this.#requested, trace: false };
+    const hasEvents =
+      invocation !== undefined &&
+      now.invocations.get(invocation) !== before.invocations.get(invocation);
+    if (now.skipped !== before.skipped || (hasEvents && hasCheckpoint(trace)))
+      this.#requested = { ...this.#requested, trace: false };
     return (
       isNewCluster ||
-      (invocation !== undefined &&
-        now.invocations.get(invocation) !== before.invocations.get(invocation)) ||
+      hasEvents ||
       (dag !== undefined && now.newestOf.get(dag) !== before.newestOf.get(dag))
     );
   }
@@ -186,7 +215,9 @@ export class RunStore {
     if (invocation === undefined) return;
     const streamed = this.#live.getState().invocations.get(invocation);
     const state = this.state.getState();
-    const known = mergeRecords(state.trace?.events ?? [], streamed?.records ?? []);
+    const isStreamUsed =
+      streamed !== undefined && (streamed.isComplete || !hasCheckpoint(state.trace));
+    const known = mergeRecords(state.trace?.events ?? [], isStreamUsed ? streamed.records : []);
     const records = known.length === 0 ? this.#recordsBeforeRestart : known;
     const isRestarted = known.length > 0 && this.#recordsBeforeRestart.length > 0;
     if (isRestarted) this.#recordsBeforeRestart = [];
@@ -259,13 +290,15 @@ export class RunStore {
   #loadMissing(invocation: InvocationId, isStreamed: boolean): void {
     // Before the first hello it is unknown whether the stream will replay the invocation.
     const isStreamKnown = this.#live.getState().cluster !== undefined;
-    if (isStreamKnown && !isStreamed && !this.#requested.trace) {
+    const { trace, isLoading } = this.state.getState();
+    const isBusy = isLoading && hasCheckpoint(trace);
+    if (isStreamKnown && !isStreamed && !isBusy && !this.#requested.trace) {
       this.#requested = { ...this.#requested, trace: true };
       void this.#loadTrace(invocation);
     }
-    const status = shownStatus(this.state.getState());
-    if (status !== undefined && status !== 'running' && !this.#requested.outcome) {
-      this.#requested = { ...this.#requested, outcome: true };
+    const stage = stageOf(this.state.getState());
+    if (stage !== undefined && stage !== this.#requested.outcome) {
+      this.#requested = { ...this.#requested, outcome: stage };
       void this.#loadOutcome(invocation);
     }
   }
@@ -291,9 +324,16 @@ export class RunStore {
   }
 
   async #loadOutcome(invocation: InvocationId): Promise<void> {
+    const loads = this.#outcomeLoads;
+    const number = (loads.sent += 1);
     const response = await this.#deps.loadOutcome(invocation);
-    if (this.state.getState().invocation === invocation && response.ok) {
-      this.#requested = { ...this.#requested, outcome: true };
+    const { invocation: shown, outcome: before } = this.state.getState();
+    if (shown === invocation && response.ok && number > loads.answered) {
+      loads.answered = number;
+      if (!isOpen(response.value.status)) this.#requested = { ...this.#requested, outcome: ENDED };
+      // The stream may have missed the segments in between.
+      if (isOpen(before?.status) && before?.status !== response.value.status)
+        this.#requested = { ...this.#requested, trace: false };
       const { isDraft, isDryRun } = response.value;
       if (isDraft === true && !this.#isForeign.has(invocation))
         this.#isForeign.set(invocation, true);
@@ -304,6 +344,13 @@ export class RunStore {
     }
   }
 }
+
+/**
+ * Such a trace may span several starts of the server, and then numbers its events unlike the stream. So it is
+ * loaded again instead of being merged.
+ */
+const hasCheckpoint = (trace: InvocationTrace | undefined): boolean =>
+  trace?.events.some(({ kind }) => kind === 'invocation.suspended') === true;
 
 /** The events of a dry run are those of a run that has succeeded. */
 const withoutCommit = (nodes: RunState['nodes']): RunState['nodes'] =>

@@ -1,6 +1,6 @@
 /** Answers the requests of a `cloud` in memory, as an executor does for a real one. */
-import { createHmac } from 'node:crypto';
-import { type EncodedValue, type Failure, hmacSettings } from '@stormglass/core';
+import { createHmac, randomUUID } from 'node:crypto';
+import { type EncodedValue, type Failure, hmacSettings, msOfIsoTime } from '@stormglass/core';
 import type { CloudReply, CloudRequest } from '@stormglass/runtime';
 import { decode } from '../bridge/decode.ts';
 import { encode } from '../bridge/encode.ts';
@@ -8,7 +8,15 @@ import type { MemoryKeys } from './memory-keys.ts';
 
 type Callee = (values: Record<string, unknown>, cloud: unknown) => unknown;
 
+export interface StartedRun {
+  readonly id: string;
+  readonly name: string;
+  readonly values: Record<string, unknown>;
+  readonly at?: string;
+}
+
 export interface TestCloudOptions {
+  readonly started?: StartedRun[];
   readonly keys?: Readonly<Record<string, unknown>>;
   readonly secrets?: Readonly<Record<string, string>>;
   readonly functions?: Readonly<Record<string, Callee>>;
@@ -21,11 +29,14 @@ interface MemoryCallOptions {
   readonly id: string;
   readonly keys: MemoryKeys;
   readonly given: TestCloudOptions;
-  readonly cloudOf: (keys: MemoryKeys) => unknown;
+  readonly cloudOf: (keys: MemoryKeys, started: StartedRun[]) => unknown;
 }
 
 const doneOr = (failure: Failure | undefined): CloudReply =>
   failure === undefined ? { status: 'done' } : { status: 'refused', failure };
+
+const decoded = (values: ReadonlyMap<string, EncodedValue>): Record<string, unknown> =>
+  Object.fromEntries(Array.from(values, ([port, text]) => [port, decode(text)]));
 
 export class MemoryCall {
   readonly #options: MemoryCallOptions;
@@ -59,12 +70,18 @@ export class MemoryCall {
         return doneOr(keys.write(request));
       case 'invoke':
         return this.#invoke(request);
+      case 'start':
+        return this.#start(request);
       case 'send':
         return this.#send(request);
       case 'recv':
         return this.#receive(request.timeoutMs);
       case 'sleep':
         return new Promise((resolve) => setTimeout(resolve, request.delayMs, { status: 'done' }));
+      case 'resumeUrl': {
+        const url = `http://localhost/resume/${encodeURIComponent(request.node)}`;
+        return { status: 'values', values: [JSON.stringify(url)] };
+      }
       case 'hmac':
         return this.#sign(request);
       case 'flush':
@@ -85,10 +102,11 @@ export class MemoryCall {
       return doneOr({ type: 'function-not-found', detail });
     }
     const { keys, keep } = this.#options.keys.fork();
-    const named = Object.fromEntries(Array.from(values, ([port, text]) => [port, decode(text)]));
+    const started: StartedRun[] = [];
     try {
-      const result = encode('The result', await callee(named, cloudOf(keys)));
+      const result = encode('The result', await callee(decoded(values), cloudOf(keys, started)));
       const failure = keep();
+      if (failure === undefined) given.started?.push(...started);
       return failure === undefined ? { status: 'values', values: [result] } : doneOr(failure);
     } catch (thrown) {
       const error = thrown instanceof Error ? thrown : new Error(String(thrown));
@@ -98,6 +116,14 @@ export class MemoryCall {
         error: { name: error.name, message: error.message, stack: '', code },
       };
     }
+  }
+
+  #start({ name, values, at }: RequestOf<'start'>): CloudReply {
+    if (at !== undefined && msOfIsoTime(at) === undefined)
+      return doneOr({ type: 'invalid-request', detail: 'cloud.start: at is a time in ISO 8601.' });
+    const id = `s${randomUUID().replaceAll('-', '').slice(0, 18)}`;
+    this.#options.given.started?.push({ id, name, values: decoded(values), ...(at && { at }) });
+    return { status: 'values', values: [JSON.stringify(id)] };
   }
 
   #send({ to, message }: RequestOf<'send'>): CloudReply {

@@ -10,6 +10,7 @@ import {
   type Capsule,
   type Dependencies,
   type Failure,
+  FLOW_LIMITS,
   type FunctionDefinition,
   InFlightMap,
   type InvocationId,
@@ -26,6 +27,7 @@ import {
   type SpaceId,
   versionsToValidate,
   type WorkerId,
+  hasChanges,
 } from '@stormglass/core';
 import {
   ATTEMPTS_MAX,
@@ -41,11 +43,13 @@ import type { Ports } from '../../ports/ports.ts';
 import type { StorageReply } from '../../protocol/from-storage.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
 import { isPlatformFault } from '../../protocol/values/failure.ts';
+import { lengthOfGiven } from '../../protocol/values/given.ts';
 import { joinPaths } from '../../protocol/values/path-time.ts';
 import type { InvocationAnswer } from '../../protocol/values/request-identity.ts';
 import { lostReason, reasonOf, type RestartReason } from '../../protocol/values/restart-reason.ts';
 import { Pieces } from '../../turns/pieces.ts';
 import { Commits } from '../commit/commits.ts';
+import { refusalOfStarts } from '../commit/start-notes.ts';
 import type { ReplicaRoutes } from '../commit/replica-routes.ts';
 import type { FunctionHistory } from '../placement/function-history.ts';
 import type { Placer } from '../placement/placer.ts';
@@ -102,6 +106,13 @@ interface Owned extends Writable<Invocation> {
 }
 
 const ENDED: AttemptState = { status: 'ended' };
+
+const CHECKPOINT_TOO_LARGE: Failure = {
+  type: 'value-too-large',
+  detail:
+    `The results and questions that the run has to keep while it waits take more than ` +
+    `${FLOW_LIMITS.checkpointLengthMax / 2 ** 20} MB as JSON. Keep large values in keys.`,
+};
 
 /** Such a failure gets no idempotency record, because a retry may succeed. */
 const isTransient = (failure: Failure): boolean =>
@@ -562,8 +573,9 @@ export class Invocations {
     const { session, conflicts, mismatches } = merged;
     const [conflict] = conflicts;
     const [mismatched] = mismatches;
-    const { unhandled } = invocation.attempt.results;
+    const { unhandled, checkpoint } = invocation.attempt.results;
     const sideBySide = sideBySideKeyOf(session);
+    const tooMany = refusalOfStarts(session);
     // Its update has read the session's own write, which others may have replaced since the flush.
     const flushed = invocation.attempt.commits.firstFlushedOf(session.validated?.keys());
     if (conflict !== undefined) {
@@ -579,14 +591,17 @@ export class Invocations {
         key: mismatched,
         detail: `Two branches wrote ${mismatched} as lattices of different kinds.`,
       });
-    } else if (invocation.request.isDryRun === true) {
+    } else if (checkpoint && lengthOfGiven(checkpoint) > FLOW_LIMITS.checkpointLengthMax) {
+      this.#fail(invocation, CHECKPOINT_TOO_LARGE);
+    } else if (tooMany !== undefined) this.#fail(invocation, tooMany);
+    else if (invocation.request.isDryRun === true) {
       invocation.attempt.state = { status: 'committing', placement };
       this.queue.lineOf(invocation).onResult(invocation.attempt.time, false);
       this.#commits.whenCommitted(invocation, session, () => this.#endDryRun(invocation, session));
     } else {
       const { attempt, request } = invocation;
       const line = this.queue.lineOf(invocation);
-      const commits = session.writes.size > 0 || request.identity !== undefined;
+      const commits = hasChanges(session) || request.identity !== undefined;
       attempt.state = { status: 'committing', placement };
       line.onResult(attempt.time, commits);
       if (commits) {

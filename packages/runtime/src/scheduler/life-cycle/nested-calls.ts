@@ -1,6 +1,6 @@
 /**
- * The scheduler's part in nested calls: it finds the callees of `cloud.invoke`, and counts the nested calls
- * of limited spaces. Neither waits in the run queue.
+ * The scheduler's part in nested calls: it finds the callees of `cloud.invoke` and the targets of
+ * `cloud.start`, and counts both in limited spaces. Neither waits in the run queue.
  */
 import { type Failure, spaceFull, succeed } from '@stormglass/core';
 import type { Ports } from '../../ports/ports.ts';
@@ -20,6 +20,12 @@ export interface NestedCallsOptions {
   readonly invocations: Invocations;
   readonly moves: Moves;
 }
+
+const nestedWait = (dag: string): Failure => ({
+  type: 'nested-wait',
+  detail: `The DAG ${dag} has a wait, and a function cannot be suspended. Make it a node of the calling DAG.`,
+  dag,
+});
 
 export class NestedCalls {
   readonly #options: NestedCallsOptions;
@@ -46,6 +52,19 @@ export class NestedCalls {
     invocations.onFailed({ type: 'scheduler.failed', ...failed });
   }
 
+  onCheckStart(message: MessageOf<'scheduler.check-start'>): void {
+    const { ports, plans, invocations } = this.#options;
+    const { request, from, name } = message;
+    const invocation = invocations.current(message);
+    if (invocation === undefined) return;
+    const found = plans.ofCallee(invocation.request, name);
+    const parameters = found.ok
+      ? (found.value.parameters ?? found.value.definitions.get(name)?.parameters)
+      : undefined;
+    const outcome = found.ok ? { parameters: [...(parameters ?? [])] } : { failure: found.failure };
+    ports.transport.send(from, { type: 'executor.start-checked', request, outcome });
+  }
+
   onResolve(message: MessageOf<'scheduler.resolve'>): void {
     const { ports, fleet, plans, remote, invocations, moves } = this.#options;
     const { request, from, name } = message;
@@ -63,7 +82,7 @@ export class NestedCalls {
       return;
     }
     const callee = found.value;
-    const refusal = remote.refusalOn(worker, callee);
+    const refusal = callee.hasWaits ? nestedWait(name) : remote.refusalOn(worker, callee);
     if (refusal !== undefined) {
       refuse(refusal);
       return;

@@ -5,6 +5,7 @@ import { fingerprintOf } from '../../testkit/schema-fingerprint.ts';
 import { commitRecord } from './commit-record.ts';
 import { storedDag, storedFunction } from './definitions.ts';
 import { idempotencyRecord, storedAnswer } from './idempotency-record.ts';
+import { outboxRecord } from './outbox-record.ts';
 import { STORAGE_VERSION, STORAGE_VERSION_MIN } from './storage-version.ts';
 import { capsuleRecord } from './stored-capsule.ts';
 
@@ -17,10 +18,19 @@ const fingerprints: Readonly<Record<number, string>> = {
   8: 'e933d7cb',
   9: '7ae55aa7',
   10: 'f9137e5f',
+  11: '47187829',
+  12: '47187829',
 };
 
 test('the record schemas are those of this storage version', () => {
-  const schemas = [capsuleRecord, commitRecord, idempotencyRecord, storedDag, storedFunction];
+  const schemas = [
+    capsuleRecord,
+    commitRecord,
+    idempotencyRecord,
+    storedDag,
+    storedFunction,
+    outboxRecord,
+  ];
   expect(fingerprintOf(schemas)).toBe(fingerprints[STORAGE_VERSION]);
   expect(Math.max(...Object.keys(fingerprints).map(Number))).toBe(STORAGE_VERSION);
 });

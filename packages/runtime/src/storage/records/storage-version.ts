@@ -33,8 +33,12 @@
  * 9: a DAG may be a flow, which is stored so that earlier releases cannot read it; a run names its sub-DAGs.
  *    A level may be `serializable`.
  * 10: a function may name its `export` and `form`, and say which form it `runsAs`.
+ * 11: a DAG may wait, and an answer may be a checkpoint. The server's own store has the suspended runs, their
+ *    indexes, and the definitions that they began with.
+ *    A store may have notes and watches. A trigger may watch keys; a run may have a `depth` and `startedBy`.
+ * 12: a line of the history may have several reads.
  */
-export const STORAGE_VERSION = 10;
+export const STORAGE_VERSION = 12;
 
 /** The oldest version whose data folders still open whole. */
 export const STORAGE_VERSION_MIN = 1;

@@ -3,7 +3,7 @@
  */
 import type { DagDetail, Problem } from '@stormglass/contract';
 import type { ConsistencyLevel } from '@stormglass/core';
-import { Play } from 'lucide-react';
+import { Play, X } from 'lucide-react';
 import { lazy, type ReactNode, useEffect, useEffectEvent, useMemo, useState } from 'react';
 import { tinykeys } from 'tinykeys';
 import { useLocation } from 'wouter';
@@ -14,11 +14,19 @@ import type { Callees } from '../../document/callees.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Shortcut } from '../../ui/Shortcut.tsx';
 import { argumentFieldsOf, type FieldErrors } from './invocation-form.ts';
+import { countText } from '../../text/format-amount.ts';
 import { levelWords } from '../../text/levels.ts';
 import { ProblemNote } from '../result/ProblemNote.tsx';
 import { outerDagsQuery, runAddress } from '../../address/addresses.ts';
-import { changeForm, formOf, openForm, runFormStore } from '../../document/run-form-store.ts';
+import {
+  changeForm,
+  formOf,
+  mockId,
+  openForm,
+  runFormStore,
+} from '../../document/run-form-store.ts';
 import { useRun } from '../../backend/run-store.ts';
+import { useOfferedDraft } from './editor-draft.ts';
 import { type RunRequest, startRun } from './start-run.ts';
 import { textsOfRun } from './texts-of-run.ts';
 import { Suspense } from '../../ui/Suspense.tsx';
@@ -67,6 +75,8 @@ function RunForm({ dag, functions, isDraft, prepare, children }: RunBarProps) {
   const session = useRun((run) => (run.dag === name ? run.outcome?.session : undefined));
   const level = form.level ?? dag.consistency ?? 'lww';
   const isEmpty = dag.nodes.length === 0;
+  const mocked = dag.nodes.map(({ id }) => id).filter((id) => form.mocks.has(mockId(id)));
+  useOfferedDraft(name, prepare);
 
   useEffect(() => {
     openForm(name);
@@ -88,6 +98,7 @@ function RunForm({ dag, functions, isDraft, prepare, children }: RunBarProps) {
     const start = await startRun(backend, {
       level,
       session: form.continuesSession ? session : undefined,
+      mocked,
       prepare,
     });
     setIsStarting(false);
@@ -146,6 +157,16 @@ function RunForm({ dag, functions, isDraft, prepare, children }: RunBarProps) {
         </Suspense>
         <div className={styles['controls']}>
           {fields.length > 0 && children}
+          {mocked.length > 0 && (
+            <Button
+              size="small"
+              aria-label={`Remove the mocks of ${mocked.join(', ')}`}
+              onPress={() => changeForm(name, { mocks: new Map() })}
+            >
+              {countText(mocked.length, 'mock')}
+              <X size={14} aria-hidden />
+            </Button>
+          )}
           <Suspense fallback={<ControlsPlaceholder level={level} />}>
             <LevelPicker
               value={level}
