@@ -50,7 +50,7 @@ import {
 } from '@stormglass/runtime';
 import { AcceptedRun } from './accepted-run.ts';
 import type { DurableQueue, Schedulers } from './durable-queue.ts';
-import { invocationId, startedAtMsOf } from './invocation-id.ts';
+import { invocationId, startedAtMsOf } from '../protocol/invocation-id.ts';
 import {
   failedAnswer,
   finishedEvent,

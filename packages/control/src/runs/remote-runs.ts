@@ -16,7 +16,7 @@ import {
 } from '../protocol/run-topics.ts';
 import { copyOfText, type InvocationId, type MachineId } from '@stormglass/core';
 import { ignoreRefusal } from '@stormglass/runtime';
-import { machineOfInvocation } from './invocation-id.ts';
+import { machineOfInvocation } from '../protocol/invocation-id.ts';
 import { INVOCATIONS_RETAINED_MAX, RESULT_CHARACTERS_RETAINED_MAX } from './invocation-record.ts';
 
 /** More than all machines run at a time. The oldest are then of runs whose record or events were lost. */

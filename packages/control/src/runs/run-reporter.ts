@@ -15,7 +15,7 @@ import {
 import { QUESTION_TIMEOUT_MS } from '../protocol/topic.ts';
 import { repeat, type Scope } from '../service/repeat.ts';
 import type { Cancel } from '@stormglass/runtime';
-import { machineOfInvocation } from './invocation-id.ts';
+import { machineOfInvocation } from '../protocol/invocation-id.ts';
 import { type InvocationRecord, runOf } from './invocation-record.ts';
 import type { InvocationService } from './invocation-service.ts';
 

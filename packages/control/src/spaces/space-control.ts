@@ -14,7 +14,7 @@ import type { RunMasking } from '../ports/masking.ts';
 import type { HistoryPort } from '../ports/run-history.ts';
 import { FIND_PAST_RUN } from '../protocol/run-topics.ts';
 import { DurableQueue } from '../runs/durable-queue.ts';
-import { machineOfInvocation } from '../runs/invocation-id.ts';
+import { machineOfInvocation } from '../protocol/invocation-id.ts';
 import type { InvocationRecord } from '../runs/invocation-record.ts';
 import { InvocationService, type RefusalOf } from '../runs/invocation-service.ts';
 import { KeptResponses } from '../runs/kept-responses.ts';
