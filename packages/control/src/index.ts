@@ -26,6 +26,8 @@ export {
 export { foldEqual, graphOf, haveEqualCode } from './catalog/equal-versions.ts';
 export type { DraftOptions, FunctionDrafter, FunctionLoader } from './catalog/function-ports.ts';
 export { projectOf, projectTextOf, withProject } from './catalog/function-project.ts';
+export type { Skipped } from './log/closed-backlog.ts';
+export { type ClosedGroup, type EventPacker, openBatches } from './log/closed-group.ts';
 export { type EventHead, EventLog, type LogFollower, recordOf } from './log/event-log.ts';
 export { EventRouter } from './log/event-router.ts';
 export { JointLog } from './log/joint-log.ts';
@@ -59,6 +61,8 @@ export {
 } from './ports/run-history.ts';
 export type { ScalingClock } from './ports/scaling-clock.ts';
 export { within } from './ports/within.ts';
+export type { ClosedRuns, RunBounds } from './protocol/closed-batches.ts';
+export { periodOfInvocation } from './protocol/invocation-id.ts';
 export {
   type Answered,
   ARE_ENDPOINTS_NEEDED,

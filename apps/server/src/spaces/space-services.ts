@@ -4,6 +4,7 @@
  */
 import {
   BundleImporter,
+  type ClosedGroup,
   Copies,
   type FunctionDrafter,
   type FunctionLoader,
@@ -137,14 +138,24 @@ export function manageServices(deps: ServicesDependencies): ManagedServices<Spac
     refusalByLag: isMain ? (target) => deps.scaling.admitUnread(target) : undefined,
     onSettled: (record) => metrics.countInvocation(record, isMain),
   });
+  // Without a history, traces come from the log. Other machines do not know this one's credentials.
+  const needsEvents = ({ batches }: ClosedGroup): boolean =>
+    isMain &&
+    (!history.isRecording ||
+      (masking.hasRuns() &&
+        batches.some(
+          ({ machine, closed }) => closed.hasGuests && machine !== cluster.machines.self,
+        )));
   const record = (): (() => void) => {
     valueChanges?.on(`replaced in ${space}`, history.addReplaced);
     const stopListening = log.onAppend((entry) => {
       onEvent(entry);
       history.addEvent(log.newest, entry);
     });
+    const stopTakingClosed = log.onClosed((group) => history.addClosedEvents(log.newest, group));
     return () => {
       stopListening();
+      stopTakingClosed();
       valueChanges?.off(`replaced in ${space}`, history.addReplaced);
     };
   };
@@ -152,7 +163,7 @@ export function manageServices(deps: ServicesDependencies): ManagedServices<Spac
     services: withApiServices(deps, { ...control, history, outboundHosts, secrets, masking }),
     stopSchedules,
     ofMachine: new ServiceList([
-      listening(() => cluster.ownEvents.router.maskWith(space, masking.inEvent)),
+      listening(() => cluster.ownEvents.router.maskWith(space, masking)),
       ofMachine,
     ]),
     ofController: new ServiceList([
@@ -160,7 +171,8 @@ export function manageServices(deps: ServicesDependencies): ManagedServices<Spac
         start: () => void (opened = deps.history && history.open(deps.history)),
         stop: () => Promise.resolve(opened).then(() => history.close()),
       },
-      listening(() => cluster.router.maskWith(space, masking.inEvent)),
+      listening(() => cluster.router.maskWith(space, masking)),
+      listening(() => cluster.router.watch(needsEvents)),
       listening(record),
       ofController,
     ]),

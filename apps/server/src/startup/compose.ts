@@ -237,6 +237,8 @@ function liveDependenciesOf(
   const startMs = performance.now() - (nowMs() - cluster.startedAtMs);
   return {
     onAppend: cluster.router.onAppend,
+    watch: cluster.router.watch,
+    mainLog: cluster.log,
     sourceFor: (caller, space = caller.space) => {
       const admitted = spaces.admit(caller, space, 'read');
       if (!admitted.ok) return admitted;

@@ -1,7 +1,7 @@
 /**
  * A ring of the newest events, addressed by sequence number. Each reader has its own cursor, so a slow
  * reader costs the log nothing, and events are parsed only on demand. Packed reads have a number each, and
- * share their text.
+ * share their text. Closed groups get their numbers at once, and enter the ring when the log is next read.
  */
 import {
   type CountedRead,
@@ -14,6 +14,8 @@ import {
   type LogEntry,
 } from '@stormglass/contract';
 import { type InvocationId, must } from '@stormglass/core';
+import { ClosedBacklog, type Skipped } from './closed-backlog.ts';
+import type { ClosedGroup } from './closed-group.ts';
 import { RunSummaries, type RunSummary } from './run-summaries.ts';
 
 /** Roughly the events of 1,000 traced invocations of a five-node DAG. */
@@ -36,6 +38,8 @@ export interface TextRing {
 export interface LogFollower {
   /** Called just before an event is evicted, while the log still has it. */
   readonly evicting: (seq: number, head: EventHead) => void;
+  /** Called for events that never entered the ring, after `evicting` for their outline. */
+  readonly skipped?: (skipped: Skipped) => void;
 }
 
 /** Stays readable after the log has evicted the event. */
@@ -79,6 +83,10 @@ export class EventLog {
   readonly #follower: LogFollower | undefined;
   /** The events of the packed reads that were last read, and the number of the last one. */
   #unpacked: { readonly last: number; readonly entries: readonly LogEntry[] } | undefined;
+  readonly #closedListeners = new Set<(group: ClosedGroup) => void>();
+  #backlog: ClosedBacklog | undefined;
+  /** The events that never entered the ring, and so have no number in `#bytes`. */
+  #skipped = 0;
   #newest = 0;
   #oldest = 1;
   /** Characters of all events in the ring. */
@@ -104,7 +112,7 @@ export class EventLog {
 
   /** The sequence number of the newest event, 0 before the first. */
   get newest(): number {
-    return this.#newest;
+    return this.#backlog?.newest ?? this.#newest;
   }
 
   /**
@@ -112,10 +120,54 @@ export class EventLog {
    * empty.
    */
   get oldest(): number {
+    this.open();
     return this.#oldest;
   }
 
   readonly append = (entry: LogEntry): void => {
+    this.open();
+    this.#push(entry);
+    for (const listener of this.#listeners) listener(entry);
+  };
+
+  /** Costs nothing for each event. */
+  appendClosed(group: ClosedGroup): void {
+    this.#backlog ??= new ClosedBacklog(
+      this.#newest,
+      { count: this.#capacity, length: this.#lengthMax },
+      (invocation) => this.runs.isRunning(invocation),
+    );
+    this.#backlog.add(group);
+    for (const listener of this.#closedListeners) listener(group);
+  }
+
+  /** Brings the closed groups into the ring. Every read does so first, except that of `runs`. */
+  open(): void {
+    const backlog = this.#backlog;
+    if (backlog === undefined) return;
+    this.#backlog = undefined;
+    const skipped = backlog.skipped();
+    if (skipped !== undefined) {
+      for (const [seq, entry] of skipped.outline) {
+        this.#skipTo(seq - 1);
+        this.#push(entry);
+      }
+      this.#skipTo(skipped.last);
+      this.runs.noteGaps();
+      this.#follower?.skipped?.(skipped);
+    }
+    for (const group of backlog.groups) for (const entry of group.open()) this.#push(entry);
+  }
+
+  /** Empties the ring, and goes on after `seq`. */
+  #skipTo(seq: number): void {
+    while (this.#size > 0) this.#dropOldest();
+    this.#skipped += seq - this.#newest;
+    this.#newest = seq;
+    this.#oldest = seq + 1;
+  }
+
+  #push(entry: LogEntry): void {
     while (this.#isFullFor(entry)) this.#dropOldest();
     const { kind, invocation, read, length, count } = entry;
     const kindNumber = numberOfKind.get(kind) ?? 0;
@@ -139,8 +191,7 @@ export class EventLog {
       this.#owners[at] = owner;
     }
     this.#length += length;
-    for (const listener of this.#listeners) listener(entry);
-  };
+  }
 
   readonly head = (seq: number): EventHead | undefined =>
     this.#has(seq) ? this.#head(seq) : undefined;
@@ -174,12 +225,20 @@ export class EventLog {
     return () => this.#listeners.delete(listener);
   };
 
+  /** Like {@link onAppend}, for closed groups. Their events reach no other listener. */
+  readonly onClosed = (listener: (group: ClosedGroup) => void): (() => void) => {
+    this.#closedListeners.add(listener);
+    return () => this.#closedListeners.delete(listener);
+  };
+
   #has(seq: number): boolean {
+    this.open();
     return seq >= this.#oldest && seq <= this.#newest;
   }
 
   /** Scans the ring: few traces are read from here, and an index would cost every event. */
   #seqsOf(invocation: InvocationId): readonly number[] {
+    this.open();
     const seqs: number[] = [];
     for (let seq = this.#oldest; seq <= this.#newest; seq += 1) {
       if (this.#invocationAt(seq % this.#capacity) === invocation) seqs.push(seq);
@@ -242,7 +301,7 @@ export class EventLog {
       kind: this.#kindAt(at),
       invocation: this.#invocationAt(at),
       outcome: this.#readAt(at)?.outcome,
-      text: this.#bytes.at(seq),
+      text: this.#bytes.at(seq - this.#skipped),
     };
     return encodedEntry(encoded, this.#placeAt(at));
   }

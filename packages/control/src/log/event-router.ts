@@ -4,14 +4,22 @@
  */
 import { isMachineChange, logEntry, type LogEntry } from '@stormglass/contract';
 import { MAIN_SPACE, type SpaceId } from '@stormglass/core';
+import type { ClosedGroup } from './closed-group.ts';
 import type { EventLog } from './event-log.ts';
+
+interface Mask {
+  readonly inEvent: (entry: LogEntry) => LogEntry;
+  /** Whether it knows all that it has to hide. */
+  readonly isReady: boolean;
+}
 
 export class EventRouter {
   readonly #main: EventLog | undefined;
   readonly #logs = new Map<SpaceId, EventLog>();
   /** The last change of each worker and storage node. A new log begins with them. */
   readonly #machines = new Map<string, LogEntry>();
-  readonly #masks = new Map<SpaceId, (entry: LogEntry) => LogEntry>();
+  readonly #masks = new Map<SpaceId, Mask>();
+  readonly #watchers = new Set<(group: ClosedGroup) => boolean>();
   readonly #listeners = new Set<(entry: LogEntry) => void>();
 
   /** Without a log, the events of `main` go only to the listeners. */
@@ -20,16 +28,34 @@ export class EventRouter {
   }
 
   /** Passes the space's events through `mask` until the returned function is called. */
-  maskWith(space: SpaceId, mask: (entry: LogEntry) => LogEntry): () => void {
+  maskWith(space: SpaceId, mask: Mask): () => void {
     this.#masks.set(space, mask);
     return () => {
       if (this.#masks.get(space) === mask) this.#masks.delete(space);
     };
   }
 
+  /** Whether the events of `main` are masked here as on the controller. */
+  get isMasking(): boolean {
+    return this.#masks.get(MAIN_SPACE)?.isReady === true;
+  }
+
+  /** Has a closed group opened if `isWatching` says so, until the returned function is called. */
+  readonly watch = (isWatching: (group: ClosedGroup) => boolean): (() => void) => {
+    this.#watchers.add(isWatching);
+    return () => this.#watchers.delete(isWatching);
+  };
+
+  /** Appends events of `main` unread, past masks and listeners. Returns false if somebody watches. */
+  readonly appendClosed = (group: ClosedGroup): boolean => {
+    if (this.#watchers.values().some((isWatching) => isWatching(group))) return false;
+    this.#main?.appendClosed(group);
+    return true;
+  };
+
   /** Returns the entry as it was appended, which is masked. */
   readonly append = (emitted: LogEntry): LogEntry => {
-    const entry = this.#masks.get(emitted.space ?? MAIN_SPACE)?.(emitted) ?? emitted;
+    const entry = this.#masks.get(emitted.space ?? MAIN_SPACE)?.inEvent(emitted) ?? emitted;
     const { space, kind } = entry;
     if (space === undefined) {
       this.#main?.append(entry);
@@ -48,7 +74,10 @@ export class EventRouter {
     this.#logs.delete(space);
   }
 
-  /** Calls `listener` once for each event of any space. Returns a function that removes the listener. */
+  /**
+   * Calls `listener` once for each event of any space, but for those of closed groups; see {@link watch}.
+   * Returns a function that removes the listener.
+   */
   readonly onAppend = (listener: (entry: LogEntry) => void): (() => void) => {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);

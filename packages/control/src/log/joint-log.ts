@@ -8,15 +8,24 @@ import type { Peers } from '../ports/peers.ts';
 import type { ControlPorts } from '../ports/ports.ts';
 import { within } from '../ports/within.ts';
 import type { LogItem } from '../protocol/log-items.ts';
-import { FLUSH_FEED, OFFER_BATCH, OPEN_FEED } from '../protocol/log-topics.ts';
+import { type ClosedEvents, PROTOCOL_OF_CLOSED_BATCHES } from '../protocol/closed-batches.ts';
+import {
+  closeEvents,
+  type ClosedGroup,
+  concernsController,
+  type EventPacker,
+} from './closed-group.ts';
+import { FLUSH_FEED, OFFER_BATCH, OFFER_CLOSED, OPEN_FEED } from '../protocol/log-topics.ts';
 import { JointMerge } from './joint-merge.ts';
-import { type FeedTarget, LogFeed } from './log-feed.ts';
+import { type FeedTarget, type LogBatch, LogFeed } from './log-feed.ts';
 import { ReplacedBudget } from './replaced-budget.ts';
 import { type Capsule, type Key, type MachineId, type SpaceId, spaceOf } from '@stormglass/core';
 import { type ClusterView, CONTROLLER, type MachinePeer } from '@stormglass/runtime';
 
 /** Time-out of `whenLogged`: a machine may be stopped, or far behind. */
 const WAIT_MS_MAX = 2_000;
+/** A mark divided by this is its round. */
+const MARKS_PER_ROUND = 2 ** 16;
 
 /** The place where the events of this machine's processes meet. */
 interface Hub {
@@ -32,12 +41,15 @@ interface MarkedLinks extends Pick<Peers, 'onLink'> {
     readonly onSent: (mark: number) => void;
     readonly onReceived: (from: MachinePeer, mark: number) => void;
   }) => void;
+  /** Reports the current mark if it is in use. Later messages have at least this one. */
+  readonly skipMarksTo: (mark: number) => void;
 }
 
 export interface JointLogOptions {
   readonly hub: Hub;
   readonly links: MarkedLinks;
   readonly calls: Calls;
+  readonly packer: EventPacker;
   readonly ports: Pick<ControlPorts, 'timers' | 'turns'>;
   /** Microseconds since the cluster started. */
   readonly nowUs: () => number;
@@ -48,6 +60,8 @@ export interface JointLogOptions {
 /** Where the controller puts what all machines feed it. */
 export interface JointOutput {
   readonly onEvent: (entry: LogEntry) => void;
+  /** Returns false if somebody needs the single events, which then go to `onEvent`. */
+  readonly onClosed: (group: ClosedGroup) => boolean;
   readonly onReplaced: (key: Key, before: Capsule) => void;
 }
 
@@ -65,27 +79,39 @@ export class JointLog {
   #controller: MachineId | undefined;
   #term: number | undefined;
   #collecting: Collecting | undefined;
+  #closesBatches = false;
+  #round = 0;
+  /** Rounds whose end waits for its place among the events. */
+  #endingRounds = 0;
 
   constructor(options: JointLogOptions) {
     const { hub, links, calls, ports, onSkipped } = options;
     this.#options = options;
     this.#feed = new LogFeed({
       onBehind: (isBehind) => hub.setLogBehind(isBehind),
+      onRoundDue: () => {
+        if (this.#endingRounds === 0) this.#enterRound(this.#round + 1);
+      },
       timers: ports.timers,
       onSkipped,
     });
     const add = (item: LogItem): void => hub.inEventOrder(() => this.#feed.add(item));
     links.carryMarks({
       onSent: (mark) => add({ type: 'sent', mark }),
-      onReceived: ({ id, incarnation }, mark) =>
-        add({ type: 'received', machine: id, incarnation, mark }),
+      onReceived: ({ id, incarnation }, mark) => {
+        this.#enterRound(Math.floor(mark / MARKS_PER_ROUND));
+        add({ type: 'received', machine: id, incarnation, mark });
+      },
     });
     calls.serve(FLUSH_FEED, () => this.#flush());
   }
 
-  /** Takes the next event of this machine, from its hub. */
-  add(entry: LogEntry): void {
-    this.#feed.add(entry);
+  /**
+   * Takes the next event of this machine, from its hub.
+   * @param isMasked false while this machine lacks the secrets, so that the controller has to mask them
+   */
+  add(entry: LogEntry, isMasked: boolean): void {
+    this.#feed.add(entry, !isMasked || concernsController(entry));
   }
 
   addReplaced(key: Key, before: Capsule): void {
@@ -103,7 +129,8 @@ export class JointLog {
   }
 
   /** Call this at each change of the membership. */
-  follow({ machines, holders }: Pick<ClusterView, 'machines' | 'holders'>): void {
+  follow({ machines, holders, protocol }: ClusterView): void {
+    this.#closesBatches = machines.length > 1 && protocol >= PROTOCOL_OF_CLOSED_BATCHES;
     this.#members = machines;
     this.#collecting?.merge.setMembers(machines);
     const holder = holders.get(CONTROLLER);
@@ -115,10 +142,15 @@ export class JointLog {
 
   /** Begins to merge, on the controller. Until then the machines keep their events. */
   collect(output: JointOutput): void {
-    const { links, calls, ports, nowUs } = this.#options;
+    const { links, calls, ports, nowUs, packer } = this.#options;
     const term = new AbortController();
     const { signal } = term;
-    const merge = new JointMerge({ ...ports, signal, admit: output.onEvent, nowUs });
+    const merge = new JointMerge({
+      ...{ ...ports, signal, nowUs },
+      admit: output.onEvent,
+      admitClosed: output.onClosed,
+      decompress: packer.decompress,
+    });
     merge.setMembers(this.#members);
     calls.serve(OPEN_FEED, (summary, from) => merge.open(from, summary), signal);
     calls.serve(
@@ -126,6 +158,16 @@ export class JointLog {
       ({ number, read, replaced }, from) => {
         for (const [key, before] of replaced) output.onReplaced(key, before);
         return merge.offer(from, number, read);
+      },
+      signal,
+    );
+    calls.serve(
+      OFFER_CLOSED,
+      ({ number, closed, replaced }, from) => {
+        for (const [key, before] of replaced) output.onReplaced(key, before);
+        // A view would keep all that the link has read with it.
+        const [bytes, terms] = [new Uint8Array(closed.bytes), new Uint8Array(closed.terms)];
+        return merge.offer(from, number, () => ({ ...closed, bytes, terms }));
       },
       signal,
     );
@@ -164,8 +206,32 @@ export class JointLog {
   }
 
   async #flush(): Promise<void> {
+    this.#enterRound(this.#round + 1);
     await this.#options.hub.whenLogged();
     await this.#feed.whenLogged();
+  }
+
+  /**
+   * A machine ends its round before it receives a mark of a later one. So no batch has a cause in a later
+   * round, and the controller never waits for more than one round to have a whole group.
+   */
+  #enterRound(round: number): void {
+    if (round <= this.#round) return;
+    const { links, hub } = this.#options;
+    this.#round = round;
+    links.skipMarksTo(round * MARKS_PER_ROUND);
+    this.#endingRounds += 1;
+    hub.inEventOrder(() => {
+      this.#endingRounds -= 1;
+      this.#feed.endRound();
+    });
+  }
+
+  #close({ items, mustBeOpen }: LogBatch): ClosedEvents | undefined {
+    const { links, packer } = this.#options;
+    return this.#closesBatches && !mustBeOpen
+      ? closeEvents(items, links.self.id, packer)
+      : undefined;
   }
 
   #feedController(): void {
@@ -176,9 +242,14 @@ export class JointLog {
     const { calls } = this.#options;
     return {
       open: async (summary) => (await calls.call(controller, OPEN_FEED, summary)) === true,
-      offer: async ({ number, items, replaced }) =>
-        (await calls.call(controller, OFFER_BATCH, { number, read: () => items, replaced })) ===
-        true,
+      offer: async (batch) => {
+        const { number, items, replaced } = batch;
+        const closed = this.#close(batch);
+        const isLogged = await (closed === undefined
+          ? calls.call(controller, OFFER_BATCH, { number, read: () => items, replaced })
+          : calls.call(controller, OFFER_CLOSED, { number, closed, replaced }));
+        return isLogged === true;
+      },
     };
   }
 }

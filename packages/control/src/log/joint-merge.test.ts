@@ -32,6 +32,8 @@ function merging() {
     ...ports,
     signal: term.signal,
     admit: ({ at }) => logged.push(at),
+    admitClosed: () => false,
+    decompress: () => '',
     nowUs: () => 0,
   });
   const members = ['m1', 'm2', 'm3'].map((id) => member(id));

@@ -1,17 +1,20 @@
 /**
- * Merges the feeds of all machines into one causal order, on the controller. Each feed keeps its order,
- * and stops at a received mark until the sender's feed has passed that mark.
+ * Merges the feeds of all machines, on the controller. It logs a batch together with those that have sent its
+ * received marks, and so needs only their heads. The order within such a group is made when it is opened.
  */
 import { logEntry, type LogEntry } from '@stormglass/contract';
 import type { ControlPorts } from '../ports/ports.ts';
 import type { Scope } from '../service/repeat.ts';
 import type { MachineId } from '@stormglass/core';
 import type { Cancel, MachineView } from '@stormglass/runtime';
-import { isEntry, type LogItem, type ReceivedMark } from '../protocol/log-items.ts';
+import type { ClosedEvents } from '../protocol/closed-batches.ts';
+import { isEntry, type LogItem, readItems } from '../protocol/log-items.ts';
+import { inCausalOrder } from './causal-order.ts';
+import { type ClosedGroup, type EventPacker, groupOf, lastMarksOf } from './closed-group.ts';
 import { MachineWorkers } from './machine-workers.ts';
 
-/** The items of one feed that are logged before the next feed has its turn. */
-const ITEMS_PER_STEP = 100;
+/** The events that are logged before other work has its turn. */
+const EVENTS_PER_STEP = 100;
 /** How long the marks of a machine that sends nothing are waited for. */
 const SILENCE_MS = 2_000;
 /** The silence is counted in ticks, so that a controller that was busy blames nobody. */
@@ -21,17 +24,36 @@ const SILENT_TICKS = 8;
 export interface JointMergeOptions extends Scope {
   readonly turns: Pick<ControlPorts['turns'], 'add'>;
   readonly admit: (entry: LogEntry) => void;
+  /** Returns false if somebody needs the single events, which then go to `admit`. */
+  readonly admitClosed: (group: ClosedGroup) => boolean;
+  readonly decompress: EventPacker['decompress'];
   /** Microseconds since the cluster started. */
   readonly nowUs: () => number;
 }
 
-interface Queued {
+export type BatchContent = readonly LogItem[] | ClosedEvents;
+
+interface Queued extends Pick<ClosedEvents, 'sent' | 'received'> {
+  readonly machine: MachineId;
   readonly incarnation: number;
-  /** Called when its turn has come. */
-  readonly read: () => readonly LogItem[];
-  items?: readonly LogItem[];
-  next: number;
-  readonly done: (isLogged: boolean) => void;
+  readonly content: BatchContent;
+  /** It is a later piece of an open batch. */
+  readonly isRest: boolean;
+  /** Set on the last piece. */
+  readonly done: ((isLogged: boolean) => void) | undefined;
+}
+
+const isClosed = (content: BatchContent): content is ClosedEvents => 'bytes' in content;
+
+/**
+ * An open batch may be of an earlier release, which knows no rounds, so that a group would never end. Pieces
+ * that receive marks only at their beginning are groups by themselves.
+ */
+function piecesOf(items: readonly LogItem[]): readonly (readonly LogItem[])[] {
+  const starts = items.flatMap((item, at) =>
+    at === 0 || (!isEntry(item) && item.type === 'received') ? at : [],
+  );
+  return items.length === 0 ? [[]] : starts.map((start, at) => items.slice(start, starts[at + 1]));
 }
 
 /** The feeds of all machines that have had one id, one after the other. */
@@ -50,6 +72,15 @@ class Feed {
   get isSilent(): boolean {
     return this.silentTicks >= (this.queue.length === 0 ? SILENT_TICKS : 2 * SILENT_TICKS);
   }
+
+  /** Removes the first batches, which are being logged. */
+  take(count: number): readonly Queued[] {
+    const taken = this.queue.splice(0, count);
+    for (const { incarnation, sent } of taken)
+      if (sent > 0) this.passed = { incarnation, mark: sent };
+    this.silentTicks = 0;
+    return taken;
+  }
 }
 
 export class JointMerge {
@@ -58,6 +89,8 @@ export class JointMerge {
   #members: readonly MachineView[] = [];
   #cancelTick: Cancel | undefined;
   #isWorking = false;
+  /** The steps of the group that is being logged. */
+  #logging: Generator<undefined> | undefined;
 
   constructor(options: JointMergeOptions) {
     this.#options = options;
@@ -88,28 +121,26 @@ export class JointMerge {
     feed.silentTicks = 0;
     if (feed.open !== undefined) return true;
     feed.open = { incarnation: member.incarnation, lastBatch: 0 };
-    void this.#enqueue(feed, member.incarnation, () => summary);
+    void this.#enqueue(machine, member.incarnation, summary);
     return true;
   }
 
   /** Resolves with whether the batch is in the log. A batch that comes again is logged once. */
-  offer(machine: MachineId, number: number, read: () => readonly LogItem[]): Promise<boolean> {
-    const feed = this.#feedOf(machine);
-    const { open } = feed;
+  offer(machine: MachineId, number: number, read: () => BatchContent): Promise<boolean> {
+    const { open } = this.#feedOf(machine);
     if (open === undefined || this.#options.signal.aborted) return Promise.resolve(false);
     const isNew = number > open.lastBatch;
     if (isNew) open.lastBatch = number;
-    return this.#enqueue(feed, open.incarnation, isNew ? read : () => []);
+    return this.#enqueue(machine, open.incarnation, isNew ? read() : []);
   }
 
   #close(): void {
     this.#cancelTick?.();
+    void this.#logging?.toArray();
     for (const { queue } of this.#feeds.values()) {
-      for (const { items = [], next, done } of queue.splice(0)) {
-        if (next > 0)
-          for (const entry of items.slice(next).filter(isEntry)) this.#options.admit(entry);
-        done(next > 0);
-      }
+      const firstWhole = queue.findIndex(({ isRest }) => !isRest);
+      void this.#log(queue.splice(0, firstWhole < 0 ? queue.length : firstWhole)).toArray();
+      for (const { done } of queue.splice(0)) done?.(false);
     }
   }
 
@@ -128,19 +159,25 @@ export class JointMerge {
     if (feed.open === undefined || this.#options.signal.aborted) return;
     const change = hasLeft ? 'worker-left' : 'worker-crashed';
     const detail = `Its machine ${machine} ${hasLeft ? 'has left' : 'was lost'}`;
-    void this.#enqueue(feed, feed.open.incarnation, () =>
-      Array.from(feed.workers.changes.keys(), (id) =>
-        logEntry(this.#options.nowUs(), { kind: 'cluster.changed', change, id, detail }),
-      ),
+    const ends = Array.from(feed.workers.changes.keys(), (id) =>
+      logEntry(this.#options.nowUs(), { kind: 'cluster.changed', change, id, detail }),
     );
+    void this.#enqueue(machine, feed.open.incarnation, ends);
     feed.open = undefined;
   }
 
-  #enqueue(feed: Feed, incarnation: number, read: Queued['read']): Promise<boolean> {
-    return new Promise((done) => {
-      feed.queue.push({ incarnation, read, next: 0, done });
-      this.#wake();
-    });
+  #enqueue(machine: MachineId, incarnation: number, batch: BatchContent): Promise<boolean> {
+    const { queue, workers } = this.#feedOf(machine);
+    const { promise, resolve } = Promise.withResolvers<boolean>();
+    if (!isClosed(batch)) for (const item of batch) if (isEntry(item)) workers.follow(item);
+    const pieces = isClosed(batch) ? [batch] : piecesOf(batch);
+    for (const [at, content] of pieces.entries()) {
+      const { sent, received } = isClosed(content) ? content : lastMarksOf(content);
+      const done = at === pieces.length - 1 ? resolve : undefined;
+      queue.push({ machine, incarnation, content, sent, received, isRest: at > 0, done });
+    }
+    this.#wake();
+    return promise;
   }
 
   #wake(): void {
@@ -153,11 +190,18 @@ export class JointMerge {
     try {
       for (let hasMoved = true; hasMoved;) {
         hasMoved = false;
-        for (const feed of this.#feeds.values()) hasMoved = this.#advance(feed) || hasMoved;
+        for (const feed of this.#feeds.values()) {
+          const counts = this.#groupFrom(feed);
+          if (counts === undefined) continue;
+          hasMoved = true;
+          this.#logging = this.#log([...counts].flatMap(([one, count]) => one.take(count)));
+          yield* this.#logging;
+        }
         if (hasMoved) yield;
       }
     } finally {
       this.#isWorking = false;
+      this.#logging = undefined;
     }
     if (this.#options.signal.aborted || !this.#feeds.values().some(({ queue }) => queue.length > 0))
       return;
@@ -173,38 +217,61 @@ export class JointMerge {
     this.#wake();
   }
 
-  /** Returns whether the feed has moved. */
-  #advance(feed: Feed): boolean {
-    feed.awaited = undefined;
-    const [head] = feed.queue;
-    if (head === undefined) return false;
-    const items = (head.items ??= head.read());
-    const first = head.next;
-    for (; head.next < first + ITEMS_PER_STEP; head.next += 1) {
-      const item = items[head.next];
-      if (item === undefined) {
-        feed.queue.shift();
-        head.done(true);
-        return true;
+  /**
+   * The smallest group with the feed's first batch, as the number of batches that it takes from each feed;
+   * `undefined` while one of them has not come.
+   */
+  #groupFrom(start: Feed): ReadonlyMap<Feed, number> | undefined {
+    start.awaited = undefined;
+    if (start.queue.length === 0) return undefined;
+    const counts = new Map([[start, 1]]);
+    const batches = start.queue.slice(0, 1);
+    // The loop also visits the batches that it adds.
+    for (const { received } of batches) {
+      for (const mark of received) {
+        const sender = this.#feedOf(mark.machine);
+        const [needed, taken] = [this.#batchesUpTo(sender, mark), counts.get(sender) ?? 0];
+        if (needed === undefined) {
+          start.awaited = sender;
+          return undefined;
+        }
+        if (needed <= taken) continue;
+        counts.set(sender, needed);
+        for (const batch of sender.queue.slice(taken, needed)) batches.push(batch);
       }
-      if (isEntry(item)) {
-        feed.workers.follow(item);
-        this.#options.admit(item);
-      } else if (item.type === 'sent') {
-        feed.passed = { incarnation: head.incarnation, mark: item.mark };
-      } else if (this.#mustWait(item)) {
-        feed.awaited = this.#feedOf(item.machine);
-        break;
-      }
-      feed.silentTicks = 0;
     }
-    return head.next > first;
+    return counts;
   }
 
-  #mustWait({ machine, incarnation, mark }: ReceivedMark): boolean {
-    const { passed, queue, isSilent } = this.#feedOf(machine);
-    if (isSilent || passed.incarnation > incarnation) return false;
-    if (passed.incarnation === incarnation && passed.mark >= mark) return false;
-    return queue[0]?.incarnation === incarnation || this.#isMember(machine, incarnation);
+  /** How many of the sender's batches go before the mark's receiver; `undefined` if more have to come. */
+  #batchesUpTo(
+    { passed, queue, isSilent }: Feed,
+    { machine, incarnation, mark }: Queued['received'][number],
+  ): number | undefined {
+    if (passed.incarnation > incarnation) return 0;
+    if (passed.incarnation === incarnation && passed.mark >= mark) return 0;
+    const at = queue.findIndex((one) => one.incarnation === incarnation && one.sent >= mark);
+    if (at >= 0) return at + 1;
+    if (!isSilent && this.#isMember(machine, incarnation)) return undefined;
+    return queue.findLastIndex((one) => one.incarnation <= incarnation) + 1;
+  }
+
+  *#log(batches: readonly Queued[]): Generator<undefined> {
+    const { admit, admitClosed, decompress } = this.#options;
+    const closed = batches.flatMap(({ machine, incarnation, content }) =>
+      isClosed(content) ? { machine, incarnation, closed: content } : [],
+    );
+    const group = closed.length === batches.length ? groupOf(closed, decompress) : undefined;
+    if (group === undefined || (group.count > 0 && !admitClosed(group))) {
+      const read = batches.map(({ machine, incarnation, content }) => {
+        const items = isClosed(content) ? readItems(decompress(content.bytes)) : content;
+        return { machine, incarnation, items };
+      });
+      for (const [at, entry] of inCausalOrder(read).entries()) {
+        admit(entry);
+        if (at % EVENTS_PER_STEP === EVENTS_PER_STEP - 1) yield;
+      }
+    }
+    for (const { done } of batches) done?.(true);
   }
 }

@@ -33,8 +33,9 @@ const line = (invocation: string): EmittedEvent => ({
 function feeding() {
   const reports: unknown[] = [];
   const { ports, endTimers } = makeTestPorts();
-  const feed = new LogFeed({
+  const feed: LogFeed = new LogFeed({
     timers: ports.timers,
+    onRoundDue: () => feed.endRound(),
     onBehind: (isBehind) => reports.push(isBehind),
     onSkipped: (runs) => reports.push(runs),
     thinLength: 10 * logEntry(0, line('')).length,

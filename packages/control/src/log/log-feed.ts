@@ -5,13 +5,15 @@
 import type { LogEntry } from '@stormglass/contract';
 import { repeat, type Scope } from '../service/repeat.ts';
 import type { InvocationId } from '@stormglass/core';
-import type { ReplacedValue } from '@stormglass/runtime';
+import type { Cancel, ReplacedValue } from '@stormglass/runtime';
 import { isEntry, type LogItem } from '../protocol/log-items.ts';
 import { MachineWorkers } from './machine-workers.ts';
 
 const MEGABYTE = 1024 * 1024;
-/** Items wait this long for others to share their batch. */
-const BATCH_MS = 20;
+/** Items wait this long for others to share their round. */
+const ROUND_MS = 20;
+/** The end of a round waits for earlier events, which a worker that computes can hold back. */
+const OVERDUE_MS = 20;
 /** Lengths are in characters. */
 const BATCH_LENGTH_MAX = 256 * 1024;
 const UNDER_WAY_LENGTH_MAX = 2 * MEGABYTE;
@@ -26,6 +28,8 @@ export interface LogBatch {
   readonly number: number;
   readonly items: LogItem[];
   readonly replaced: ReplacedValue[];
+  /** The controller has to read an item. */
+  mustBeOpen: boolean;
 }
 
 /** One controller. Its promises never reject; `false` means that the feed has to open again. */
@@ -38,6 +42,8 @@ export interface FeedTarget {
 
 export interface LogFeedOptions {
   readonly timers: Scope['timers'];
+  /** Asks for a call of `endRound`, which may come later. */
+  readonly onRoundDue: () => void;
   readonly onBehind: (isBehind: boolean) => void;
   /** Called with the number of runs that were left out, once the feed has caught up. */
   readonly onSkipped: (runs: number) => void;
@@ -45,6 +51,7 @@ export interface LogFeedOptions {
 }
 
 interface Kept extends LogBatch {
+  readonly round: number;
   length: number;
   readonly waiters: (() => void)[];
 }
@@ -76,7 +83,9 @@ export class LogFeed {
   #attempt: Attempt | undefined;
   /** Aborts when the feed turns to another controller. */
   #feeding: AbortController | undefined;
-  #isSendDue = false;
+  #round = 0;
+  /** Set from the first item of a round. */
+  #cancelTimer: Cancel | undefined;
 
   constructor(options: LogFeedOptions) {
     this.#options = options;
@@ -94,9 +103,12 @@ export class LogFeed {
     void repeat(scope, () => this.#feedUntilFailure(target));
   }
 
-  readonly add = (item: LogItem): void => {
+  readonly add = (item: LogItem, mustBeOpen = false): void => {
     if (isEntry(item)) {
-      if (this.#takes(item)) this.#batchFor(item.length).items.push(item);
+      if (!this.#takes(item)) return;
+      const batch = this.#batchFor(item.length);
+      batch.items.push(item);
+      batch.mustBeOpen ||= mustBeOpen;
     } else if (!this.#isFull) this.#batchFor(MARK_LENGTH).items.push(item);
     else if (item.type === 'sent') {
       // Others wait for this mark, but it also stands for the ones before it.
@@ -112,13 +124,22 @@ export class LogFeed {
     if (!this.#isBehind) this.#batchFor(bytes).replaced.push(value);
   }
 
+  /** Sends what was added so far. Later items go into other batches. */
+  endRound(): void {
+    this.#cancelTimer?.();
+    this.#cancelTimer = undefined;
+    this.#filling = undefined;
+    this.#round += 1;
+    this.#send(true);
+  }
+
   /** Resolves when all that was added so far is in the log. It has no time-out. */
   async whenLogged(): Promise<void> {
     const newest = this.#kept.at(-1);
     if (newest === undefined) return;
     const { promise, resolve } = Promise.withResolvers<void>();
     newest.waiters.push(resolve);
-    this.#send();
+    this.#send(true);
     await promise;
   }
 
@@ -146,10 +167,12 @@ export class LogFeed {
   #batchFor(length: number): Kept {
     if (this.#filling === undefined || this.#filling.length >= BATCH_LENGTH_MAX) {
       this.#lastNumber += 1;
-      this.#filling = { number: this.#lastNumber, items: [], replaced: [], length: 0, waiters: [] };
+      this.#filling = {
+        ...{ number: this.#lastNumber, round: this.#round, mustBeOpen: false },
+        ...{ items: [], replaced: [], length: 0, waiters: [] },
+      };
       this.#kept.push(this.#filling);
-      if (!this.#isSendDue) this.#options.timers.after(BATCH_MS, this.#onTimer);
-      this.#isSendDue = true;
+      this.#cancelTimer ??= this.#options.timers.after(ROUND_MS, this.#onTimer);
     }
     this.#filling.length += length;
     this.#length += length;
@@ -158,8 +181,11 @@ export class LogFeed {
   }
 
   readonly #onTimer = (): void => {
-    this.#isSendDue = false;
-    this.#send();
+    this.#cancelTimer = this.#options.timers.after(OVERDUE_MS, () => {
+      this.#cancelTimer = undefined;
+      this.#send(true);
+    });
+    this.#options.onRoundDue();
   };
 
   #setBehind(isBehind: boolean): void {
@@ -176,16 +202,18 @@ export class LogFeed {
     const mark: LogItem = { type: 'sent', mark: this.#loggedMark };
     attempt.isOpen = await target.open([...this.#loggedWorkers.changes.values(), mark]);
     if (!attempt.isOpen) return undefined;
-    this.#send();
+    this.#send(true);
     return ended;
   }
 
-  #send(): void {
+  #send(withFilling: boolean): void {
     const attempt = this.#attempt;
     if (attempt?.isOpen !== true) return;
-    while (attempt.sentLength < UNDER_WAY_LENGTH_MAX) {
-      const batch = this.#kept[attempt.sent];
-      if (batch === undefined) return;
+    for (let batch; (batch = this.#kept[attempt.sent]) !== undefined;) {
+      // The controller may need a whole round before it logs any of it.
+      const beginsRound = batch.round !== this.#kept[attempt.sent - 1]?.round;
+      if (beginsRound && attempt.sentLength >= UNDER_WAY_LENGTH_MAX) return;
+      if (batch === this.#filling && !withFilling) return;
       if (batch === this.#filling) this.#filling = undefined;
       attempt.sent += 1;
       attempt.sentLength += batch.length;
@@ -205,7 +233,7 @@ export class LogFeed {
     attempt.sentLength -= batch.length;
     this.#release(batch);
     // A timer that is set will send the rest, in larger batches.
-    if (!this.#isSendDue) this.#send();
+    this.#send(this.#cancelTimer === undefined);
   }
 
   #release(batch: Kept): void {

@@ -42,6 +42,15 @@ export class RunSummaries {
     return run;
   }
 
+  isRunning(invocation: InvocationId): boolean {
+    return this.#runs.get(invocation)?.isFinished === false;
+  }
+
+  /** Events were skipped, and any run that is still known may have had some of them. */
+  noteGaps(): void {
+    for (const run of this.#runs.values()) run.hasGaps = true;
+  }
+
   forget(run: RunSummary): void {
     run.isForgotten = true;
     this.#runs.delete(run.invocation);

@@ -3,6 +3,7 @@
  */
 import type { EventKind, HeldBefore, RunMarks, RunTotal } from '@stormglass/contract';
 import { copyOfText, type InvocationId } from '@stormglass/core';
+import type { ClosedRuns } from '../protocol/closed-batches.ts';
 import type { Program } from '../protocol/program.ts';
 import type { RunRecord } from '../protocol/run-record.ts';
 import type { RunFilter } from './run-filter.ts';
@@ -65,11 +66,14 @@ export interface RunRecorder {
   /** The last block could not be written. */
   readonly isFailing: boolean;
   readonly lastOrdinal: number;
-  /** @returns the run's first block */
+  /** @returns the run's first block; for a synchronous run of a cluster, that of its period */
   readonly addStart: (id: InvocationId, ordinal: number) => number;
   /** Call before a run with this ordinal is added, if its start was noted without one. */
   readonly addOrdinal: (ordinal: number) => void;
   readonly addRun: (run: RunRecord) => void;
+  /** Compresses and indexes the records of synchronous runs, on the machine that has run them. */
+  readonly closeRuns: (runs: readonly RunRecord[]) => ClosedRuns;
+  readonly addClosedRuns: (closed: ClosedRuns) => void;
   /** Counts runs whose records another machine has dropped. */
   readonly addLost: (runs: number) => void;
   /** Keeps what a request of the run got. */

@@ -26,3 +26,12 @@ export function startedAtMsOf(id: InvocationId): number {
   const dash = id.indexOf('-');
   return Number.parseInt(id.slice(1, (dash === -1 ? id.length : dash) - SUFFIX_LENGTH), RADIX);
 }
+
+/**
+ * Names the 36 ms in which a synchronous run of a cluster began; `undefined` for other runs. The history
+ * indexes these periods, since their number does not grow with that of the runs.
+ */
+export function periodOfInvocation(id: InvocationId): string | undefined {
+  const dash = id.indexOf('-');
+  return dash === -1 ? undefined : id.slice(0, dash - SUFFIX_LENGTH - 1);
+}

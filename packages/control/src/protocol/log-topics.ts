@@ -3,6 +3,7 @@
  */
 import { logBatch, logSummary, type ReplacedValue } from '@stormglass/runtime';
 import * as z from 'zod';
+import { closedEvents } from './closed-batches.ts';
 import { type LogItem, readItems, writeItems } from './log-items.ts';
 import { encoded, topic } from './topic.ts';
 
@@ -19,12 +20,12 @@ export const OPEN_FEED = topic({
 
 interface Offer {
   readonly number: number;
-  /** Called when the batch has its turn, and not at all for one that comes again. */
+  /** Not called for a batch that comes again. */
   readonly read: () => readonly LogItem[];
   readonly replaced: ReplacedValue[];
 }
 
-/** To the controller: a batch. Answered with whether it is in the log. */
+/** To the controller: an open batch, which it reads event by event. Answered with whether it is in the log. */
 export const OFFER_BATCH = topic({
   name: 'log.offer',
   request: encoded({
@@ -40,6 +41,13 @@ export const OFFER_BATCH = topic({
       replaced,
     }),
   }),
+  answer: z.boolean(),
+});
+
+/** To the controller: a closed batch. Answered with whether it is in the log. */
+export const OFFER_CLOSED = topic({
+  name: 'log.closed',
+  request: logBatch.omit({ lines: true }).extend({ closed: closedEvents }),
   answer: z.boolean(),
 });
 

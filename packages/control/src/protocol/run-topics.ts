@@ -13,6 +13,7 @@ import {
 } from '@stormglass/runtime';
 import * as z from 'zod';
 import { storedArguments, storedResponse, trialFields } from './accepted-records.ts';
+import { closedRuns } from './closed-batches.ts';
 import { parseRuns, RECORD_SEPARATOR, type RunRecord, runText } from './run-record.ts';
 import { encoded, QUESTION_TIMEOUT_MS, topic } from './topic.ts';
 
@@ -43,6 +44,19 @@ export const RUNS_ENDED = topic({
     decode: (batch): RunBatch => ({ ...batch, runs: parseRuns(batch.runs) }),
   }),
   answer: z.literal(true),
+});
+
+const closedRunBatch = runBatch.pick({ lost: true }).extend({ closed: closedRuns });
+export type ClosedRunBatch = z.infer<typeof closedRunBatch>;
+
+/**
+ * To the controller: such records, closed and for the first time. Answered with `false` if it has to look at
+ * each, and has taken none.
+ */
+export const RUNS_CLOSED = topic({
+  name: 'runs.closed',
+  request: closedRunBatch,
+  answer: z.boolean(),
 });
 
 const runningQuery = z.object({

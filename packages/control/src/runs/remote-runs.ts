@@ -9,38 +9,29 @@ import { type RunRecord, runText } from '../protocol/run-record.ts';
 import {
   AWAIT_RUN,
   CANCEL_RUN,
+  type ClosedRunBatch,
   LIST_RUNNING,
   type RunBatch,
   type RunningQuery,
+  RUNS_CLOSED,
   RUNS_ENDED,
 } from '../protocol/run-topics.ts';
-import { copyOfText, type InvocationId, type MachineId } from '@stormglass/core';
+import { type InvocationId, type MachineId } from '@stormglass/core';
 import { ignoreRefusal } from '@stormglass/runtime';
 import { machineOfInvocation } from '../protocol/invocation-id.ts';
 import { INVOCATIONS_RETAINED_MAX, RESULT_CHARACTERS_RETAINED_MAX } from './invocation-record.ts';
-
-/** More than all machines run at a time. The oldest are then of runs whose record or events were lost. */
-const STARTS_MAX = 100_000;
 
 export interface RemoteRunsDependencies {
   readonly machines: Machines;
   readonly history: RunRecorder;
   /** The run's record has arrived. */
   readonly onEnded: (id: InvocationId) => void;
-}
-
-/** A run's record and its events travel apart, and either may come first. */
-interface Start {
-  readonly firstBlock: number;
-  /** The `invocation.started` events so far; each attempt has one. */
-  events: number;
-  /** How many of them the record announces. */
-  expected: number;
+  /** Whether somebody waits for a call of `onEnded`, which closed batches do not make. */
+  readonly isEndAwaited: () => boolean;
 }
 
 export class RemoteRuns {
   readonly #deps: RemoteRunsDependencies;
-  readonly #starts = new Map<InvocationId, Start>();
   /** Ended runs that the history cannot take, oldest first. */
   readonly #retained = new Map<InvocationId, RunRecord>();
   #retainedLength = 0;
@@ -53,16 +44,15 @@ export class RemoteRuns {
   /** Takes records until `signal` aborts. Call when the history is open: the machines keep them until then. */
   start(signal: AbortSignal): void {
     const take = (batch: RunBatch) => this.#onBatch(batch).then(() => true as const);
-    this.#deps.machines.calls.serve(RUNS_ENDED, take, signal);
+    const { calls } = this.#deps.machines;
+    calls.serve(RUNS_ENDED, take, signal);
+    calls.serve(RUNS_CLOSED, (batch) => this.#onClosed(batch), signal);
   }
 
   /** Call before the history gets the event. */
   onEvent({ kind, invocation }: LogEntry): void {
     if (kind !== 'invocation.started' || invocation === undefined) return;
-    if (machineOfInvocation(invocation) === undefined) return;
-    const start = this.#startOf(invocation, 0);
-    start.events += 1;
-    if (start.events >= start.expected) this.#starts.delete(invocation);
+    if (machineOfInvocation(invocation) !== undefined) this.#deps.history.addStart(invocation, 0);
   }
 
   /**
@@ -112,8 +102,16 @@ export class RemoteRuns {
     const runs = (await this.#deps.machines.calls.call(machine, LIST_RUNNING, query)) ?? [];
     return runs.map((run) => ({
       ...run,
-      firstBlock: this.#startOf(run.id, run.ordinal).firstBlock,
+      firstBlock: this.#deps.history.addStart(run.id, run.ordinal),
     }));
+  }
+
+  #onClosed({ closed, lost }: ClosedRunBatch): boolean {
+    const { history, isEndAwaited } = this.#deps;
+    if (!history.isRecording || history.isFailing || isEndAwaited()) return false;
+    history.addClosedRuns(closed);
+    history.addLost(lost);
+    return true;
   }
 
   async #onBatch({ runs: all, duplicates, isRepeated, lost }: RunBatch): Promise<void> {
@@ -128,27 +126,10 @@ export class RemoteRuns {
   #add(ended: RunRecord): void {
     const { history, onEnded } = this.#deps;
     const { id } = ended;
-    const start = this.#startOf(id, ended.ordinal);
-    start.expected = ended.isTraced ? ended.attempts : 0;
-    if (start.events >= start.expected) this.#starts.delete(id);
-    const run = { ...ended, firstBlock: start.firstBlock };
+    const run = { ...ended, firstBlock: history.addStart(id, ended.ordinal) };
     if (history.isRecording) history.addRun(run);
     if (!history.isRecording || history.isFailing) this.#retain(run);
     onEnded(id);
-  }
-
-  #startOf(id: InvocationId, ordinal: number): Start {
-    const { history } = this.#deps;
-    history.addOrdinal(ordinal);
-    const known = this.#starts.get(id);
-    if (known !== undefined) return known;
-    // The id is a slice, which would keep its whole batch in memory.
-    const own = copyOfText(id);
-    const start = { firstBlock: history.addStart(own, ordinal), events: 0, expected: Infinity };
-    this.#starts.set(own, start);
-    if (this.#starts.size > STARTS_MAX)
-      for (const oldest of this.#starts.keys().take(STARTS_MAX / 10)) this.#starts.delete(oldest);
-    return start;
   }
 
   #retain(run: RunRecord): void {

@@ -12,6 +12,7 @@ import {
   type RunPage,
   type TraceText,
 } from '../ports/run-history.ts';
+import { machineOfInvocation } from '../protocol/invocation-id.ts';
 import type { DefinitionKind, Program } from '../protocol/program.ts';
 import { isTrial, listed, type RunRecord } from '../protocol/run-record.ts';
 import type { PastRun } from '../protocol/run-topics.ts';
@@ -81,6 +82,11 @@ export class RunDirectory {
     // Accepted invocations stay in memory until their block is on disk. While writes fail, all stay.
     if (!isAccepted && !history.isFailing) invocations.release([id]);
     this.onAdded(id);
+  }
+
+  /** Whether a synchronous run of a cluster waits for {@link onAdded}, to be pinned. */
+  get hasEarlyPins(): boolean {
+    return this.#pinnedEarly.values().some((id) => machineOfInvocation(id) !== undefined);
   }
 
   /** The history has been given the run's record. */

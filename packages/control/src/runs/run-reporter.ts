@@ -3,13 +3,17 @@
  * in batches, and answers questions about those that run. Records wait while there is no controller.
  */
 import type { Machines } from '../ports/machines.ts';
+import type { RunRecorder } from '../ports/run-history.ts';
+import { PROTOCOL_OF_CLOSED_BATCHES } from '../protocol/closed-batches.ts';
 import { within } from '../ports/within.ts';
 import { listed, type RunRecord } from '../protocol/run-record.ts';
 import {
   AWAIT_RUN,
   CANCEL_RUN,
   LIST_RUNNING,
+  type RunBatch,
   type RunningQuery,
+  RUNS_CLOSED,
   RUNS_ENDED,
 } from '../protocol/run-topics.ts';
 import { QUESTION_TIMEOUT_MS } from '../protocol/topic.ts';
@@ -22,6 +26,8 @@ import type { InvocationService } from './invocation-service.ts';
 /** How long a record waits for others, and so how much the history loses with this machine. */
 const BATCH_DELAY_MS = 20;
 const BATCH_LENGTH_MAX = 512 * 1024;
+/** A longer batch has a large run. Compressing that here would hold up other calls. */
+const CLOSED_LENGTH_MAX = 2 * BATCH_LENGTH_MAX;
 /** Characters waiting for a controller. Further records are dropped, because answers must not wait. */
 const BACKLOG_LENGTH_MAX = 128 * 1024 * 1024;
 /** The length of a record beside its arguments and its answer. */
@@ -30,6 +36,7 @@ const RECORD_LENGTH = 200;
 export class RunReporter {
   readonly #machines: Machines;
   readonly #invocations: InvocationService;
+  readonly #history: Pick<RunRecorder, 'closeRuns'>;
   readonly #onBug: (error: unknown) => void;
   readonly #scope: Scope;
   readonly #backlog: InvocationRecord[] = [];
@@ -45,11 +52,13 @@ export class RunReporter {
   constructor(
     machines: Machines,
     invocations: InvocationService,
+    history: Pick<RunRecorder, 'closeRuns'>,
     scope: Scope,
     onBug: (error: unknown) => void,
   ) {
     this.#machines = machines;
     this.#invocations = invocations;
+    this.#history = history;
     this.#onBug = onBug;
     this.#scope = scope;
     const { calls } = machines;
@@ -103,13 +112,13 @@ export class RunReporter {
       batch.push(record);
       length += RECORD_LENGTH + record.weight;
       if (length < BATCH_LENGTH_MAX && record !== records.at(-1)) continue;
-      await this.#send(batch);
+      await this.#send(batch, length);
       this.#backlogLength -= length;
       [batch, length] = [[], 0];
     }
   }
 
-  async #send(records: readonly InvocationRecord[]): Promise<void> {
+  async #send(records: readonly InvocationRecord[], length: number): Promise<void> {
     const batch = {
       runs: records.map((record) => runOf(record)),
       duplicates: records.filter(({ isDuplicate }) => isDuplicate).map(({ id }) => id),
@@ -117,6 +126,11 @@ export class RunReporter {
       lost: this.#lost,
     };
     this.#lost = 0;
+    if (length <= CLOSED_LENGTH_MAX) {
+      const outcome = await this.#sendClosed(batch);
+      if (outcome === 'taken') return;
+      batch.isRepeated = outcome === 'unknown';
+    }
     await repeat(this.#scope, () => {
       const controller = this.#machines.controller();
       if (controller === undefined) return undefined;
@@ -124,5 +138,22 @@ export class RunReporter {
       batch.isRepeated = true;
       return call;
     });
+  }
+
+  /** One try, since only open records let a controller tell which of them it has. */
+  async #sendClosed({
+    runs,
+    duplicates,
+    lost,
+  }: RunBatch): Promise<'taken' | 'not taken' | 'unknown'> {
+    const { controller: controllerOf, self, view, calls } = this.#machines;
+    const controller = controllerOf();
+    const kept = runs.filter(({ id }) => !duplicates.includes(id));
+    if (controller === undefined || controller === self || kept.length === 0) return 'not taken';
+    if (view().protocol < PROTOCOL_OF_CLOSED_BATCHES) return 'not taken';
+    const closed = this.#history.closeRuns(kept);
+    const isTaken = await calls.call(controller, RUNS_CLOSED, { closed, lost });
+    if (isTaken === undefined) return 'unknown';
+    return isTaken ? 'taken' : 'not taken';
   }
 }

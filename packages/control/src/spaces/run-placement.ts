@@ -32,6 +32,7 @@ interface PlacedServices {
   readonly invocations: InvocationService;
   /** The record of a machine's run has arrived. */
   readonly onEnded: (id: InvocationId) => void;
+  readonly isEndAwaited: () => boolean;
 }
 
 interface PlacedRuns {
@@ -62,8 +63,8 @@ export const onController = ({ cluster, responses }: PlacementDependencies): Run
 export function onAnyMachine(deps: PlacementDependencies): RunPlacement {
   const { cluster, history, masking, responses } = deps;
   const { machines, client, ports } = cluster;
-  const connect = ({ invocations, onEnded }: PlacedServices): PlacedRuns => {
-    const remote = new RemoteRuns({ machines, history, onEnded });
+  const connect = ({ invocations, ...listener }: PlacedServices): PlacedRuns => {
+    const remote = new RemoteRuns({ machines, history, ...listener });
     let reporter: RunReporter | undefined;
     const drain = async (): Promise<void> => reporter?.drain();
     return {
@@ -75,7 +76,7 @@ export function onAnyMachine(deps: PlacementDependencies): RunPlacement {
       onMachine: {
         start: (signal) => {
           const scope = { timers: ports.timers, signal };
-          reporter = new RunReporter(machines, invocations, scope, ports.onBug);
+          reporter = new RunReporter(machines, invocations, history, scope, ports.onBug);
           const assigned = new AssignedRuns(machines, client, signal, deps.isReady);
           const keeper = new RemoteResponses(machines, assigned, masking, scope, ports.onBug);
           client.outbound.keepWith(cluster.space, keeper);

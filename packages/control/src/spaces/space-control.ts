@@ -136,7 +136,7 @@ function makeRunServices(deps: SpaceControlDependencies, catalog: Catalog, signa
     if (history.isRecording) runs.onAdded(id);
     else invocations.release([id]);
   };
-  const placed = connect({ invocations, onEnded });
+  const placed = connect({ invocations, onEnded, isEndAwaited: () => runs.hasEarlyPins });
   const runs: RunDirectory = new RunDirectory({
     ...deps,
     ...{ invocations, store, onBug },

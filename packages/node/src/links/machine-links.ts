@@ -74,6 +74,8 @@ export class MachineLinks implements MachineNetwork, LinkedPeers {
   #opened: { readonly self: MachinePeer; readonly listener: MachineNetworkListener } | undefined;
   #marks: MarkListener | undefined;
   #nextMark = 1;
+  /** Messages have the mark `#nextMark`, which has not been reported. */
+  #isMarkInUse = false;
   /** The cluster's version: an older machine refuses a hello with a newer one. */
   #protocol: number = PROTOCOL_VERSION;
   #isClosed = false;
@@ -129,6 +131,12 @@ export class MachineLinks implements MachineNetwork, LinkedPeers {
   /** Makes the messages of each write to a link follow a numbered mark. Calls and notices have none. */
   carryMarks(listener: MarkListener): void {
     this.#marks = listener;
+  }
+
+  /** Reports the current mark if it is in use. Later messages have at least this one. */
+  skipMarksTo(mark: number): void {
+    this.#endMark();
+    this.#nextMark = Math.max(this.#nextMark, mark);
   }
 
   readonly backlogBytes = (machine: MachineId): number =>
@@ -201,11 +209,17 @@ export class MachineLinks implements MachineNetwork, LinkedPeers {
     const number = this.#nextMark;
     link.mark = number;
     link.send({ type: 'mark', number });
+    this.#isMarkInUse = true;
     link.beforeFlush(() => {
-      if (this.#nextMark !== number) return;
-      this.#nextMark += 1;
-      this.#marks?.onSent(number);
+      if (this.#nextMark === number) this.#endMark();
     });
+  }
+
+  #endMark(): void {
+    if (!this.#isMarkInUse) return;
+    this.#isMarkInUse = false;
+    this.#nextMark += 1;
+    this.#marks?.onSent(this.#nextMark - 1);
   }
 
   #routeTo(machine: MachineId): FrameRoute | undefined {

@@ -49,6 +49,7 @@
  *     Notes: a session has `starts` and may be fresh; `scheduler.check-start`; the messages of the outbox.
  *     Invocations, commits and merges may have a `depth`, and an argument may be a `change`.
  * 23: a get may name `moreKeys`, and a scan `moreNodes`. A line of events may have several hits.
+ *     Machines send the controller closed batches of events and of run records. A mark names its round.
  */
 export const PROTOCOL_VERSION = 23;
 

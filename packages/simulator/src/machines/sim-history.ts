@@ -3,8 +3,10 @@
  * controller's store a moment later. It keeps no events, and its lists know only the filter of the status.
  */
 import {
+  type ClosedRuns,
   type HistoryPort,
   parseRuns,
+  RECORD_SEPARATOR,
   type RunFilter,
   type RunQueries,
   type RunRecord,
@@ -15,6 +17,10 @@ import { type Codec, ignoreRefusal, type Store, type Timers } from '@stormglass/
 import { HISTORY_PREFIX } from '../history/controller-entries.ts';
 
 const BLOCK_DELAY_MS = 100;
+const NO_BOUNDS = {
+  ...{ minId: '', maxId: '~', minOrdinal: 0 },
+  ...{ minStartedMs: 0, maxStartedMs: 0, maxDurationUs: 0 },
+};
 
 export interface SimHistoryOptions {
   readonly store: Store;
@@ -69,6 +75,21 @@ export class SimRunHistory implements HistoryPort {
     this.#runs.set(run.id, run);
     if (this.#block.push(run) === 1)
       this.#options.timers.after(BLOCK_DELAY_MS, () => void this.#write());
+  };
+
+  /** The text stays uncompressed, and has no index. */
+  readonly closeRuns = (runs: readonly RunRecord[]): ClosedRuns => {
+    const text = runs.map(runText).join(RECORD_SEPARATOR);
+    return {
+      ...{ bytes: new TextEncoder().encode(text), count: runs.length, length: text.length },
+      ...{ terms: [], periods: [], programs: [], bounds: NO_BOUNDS },
+      lastOrdinal: Math.max(...runs.map(({ ordinal }) => ordinal)),
+    };
+  };
+
+  readonly addClosedRuns = ({ bytes, lastOrdinal }: ClosedRuns): void => {
+    this.addOrdinal(lastOrdinal);
+    for (const run of parseRuns(new TextDecoder().decode(bytes))) this.addRun(run);
   };
 
   readonly addLost = (): void => undefined;

@@ -14,6 +14,7 @@ import {
   type EventKind,
   INVOCATIONS_IN_VIEW_MAX,
   type LogEntry,
+  type ReadOutcome,
   reduceClusterView,
 } from '@stormglass/contract';
 import {
@@ -22,6 +23,7 @@ import {
   type LogFollower,
   recordOf,
   type RunSummary,
+  type Skipped,
 } from '@stormglass/control';
 import { type InvocationId, must, type StorageId, type WorkerId } from '@stormglass/core';
 import { turns } from '@stormglass/node';
@@ -124,6 +126,12 @@ export class ClusterImage implements ImageSource, LogFollower {
     else this.#skip(head);
   };
 
+  readonly skipped = ({ last, reads, merges }: Skipped): void => {
+    this.#seq = last;
+    for (const row of reads) this.#skipReads(...row);
+    for (const row of merges) this.#skipMerges(...row);
+  };
+
   readonly request = (ready: (image: Image) => void): void => {
     this.#waiting.push(ready);
     if (this.#waiting.length > 1) return;
@@ -147,9 +155,11 @@ export class ClusterImage implements ImageSource, LogFollower {
 
   /** Yields after each event. The log may evict events between two steps. */
   *#catchUp(): Generator<undefined> {
+    this.#log.open();
     const { newest } = this.#log;
     this.#chooseDetailed();
     for (;;) {
+      this.#log.open();
       const deferred = this.#deferred.shift();
       if (deferred !== undefined) this.#foldForRun(deferred.run, deferred.seq, deferred.entry);
       else if (this.#seq < newest) this.#take(this.#seq + 1);
@@ -202,12 +212,18 @@ export class ClusterImage implements ImageSource, LogFollower {
 
   #skip({ kind, run, read, mergedAt }: EventHead): void {
     if (run !== undefined && kindsOfNodes.has(kind)) run.hasGaps = true;
-    if (mergedAt !== undefined)
-      this.#skippedMerges.set(mergedAt, (this.#skippedMerges.get(mergedAt) ?? 0) + 1);
-    if (read === undefined) return;
-    const counts = this.#skippedReads.get(read.worker) ?? { hits: 0, misses: 0, upstream: 0 };
-    counts[countOfOutcome[read.outcome]] += 1;
-    this.#skippedReads.set(read.worker, counts);
+    if (mergedAt !== undefined) this.#skipMerges(mergedAt, 1);
+    if (read !== undefined) this.#skipReads(read.worker, read.outcome, 1);
+  }
+
+  #skipMerges(storage: StorageId, count: number): void {
+    this.#skippedMerges.set(storage, (this.#skippedMerges.get(storage) ?? 0) + count);
+  }
+
+  #skipReads(worker: WorkerId, outcome: ReadOutcome, count: number): void {
+    const counts = this.#skippedReads.get(worker) ?? { hits: 0, misses: 0, upstream: 0 };
+    counts[countOfOutcome[outcome]] += count;
+    this.#skippedReads.set(worker, counts);
   }
 
   #countSkipped(): void {

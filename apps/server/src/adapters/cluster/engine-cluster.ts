@@ -30,6 +30,7 @@ import type { Config, EngineConfig } from '../../config/config.ts';
 import type { Conditions } from '../../data/conditions.ts';
 import { makeScratchFolder, refuseEmbeddedData } from '../../data/scratch-folder.ts';
 import { createLogWithImages } from './cluster-image.ts';
+import { eventPacker } from '../history/closed-parts.ts';
 import { watchBacklog } from './backlog.ts';
 import { announceIn, type Cluster, type ValueChanges, WITHOUT_FOLDER } from './cluster.ts';
 import { connectMachine, type MachineConnections } from './connections.ts';
@@ -151,7 +152,11 @@ function controlOf(
     whenLogged: jointLog.whenLogged,
     logCollector: {
       start: () => {
-        jointLog.collect({ onEvent: router.append, onReplaced: announceIn(valueChanges) });
+        jointLog.collect({
+          onEvent: router.append,
+          onClosed: router.appendClosed,
+          onReplaced: announceIn(valueChanges),
+        });
         return jointLog.whenLogged();
       },
       stop: () => jointLog.stopCollecting(),
@@ -171,7 +176,7 @@ async function startOn(
   const host = new RoleHost(config, logger, {
     clock,
     conditions,
-    onEvent: (entry) => jointLog.add(router.append(entry)),
+    onEvent: (entry) => jointLog.add(router.append(entry), router.isMasking),
     onReplaced: config.hasPreviews ? (key, before) => jointLog.addReplaced(key, before) : undefined,
   });
   const ports = nodePorts(logger, () => Math.floor(clock.wallMs()));
@@ -181,6 +186,7 @@ async function startOn(
     links: connections.links,
     calls,
     ports,
+    packer: eventPacker,
     nowUs: () => clock.nowUs(),
     onSkipped: (runs) => logger.warn({ runs }, 'the log was too far behind for the traces of runs'),
   });

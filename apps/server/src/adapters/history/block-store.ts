@@ -1,21 +1,30 @@
 /**
  * Blocks on disk: appended, indexed by search terms, and dropped oldest first when room is needed.
  */
-import type { SQLInputValue } from 'node:sqlite';
+import type { SQLInputValue, SQLOutputValue } from 'node:sqlite';
 import { crc32 } from 'node:zlib';
 import type { HistoryStatus } from '@stormglass/contract';
 import {
   type DefinitionKind,
   parseProgram,
   parseRuns,
+  periodOfInvocation,
   type Program,
   type RunRecord,
 } from '@stormglass/control';
 import type { InvocationId } from '@stormglass/core';
 import { isNoteId } from '@stormglass/runtime';
 import { LRUCache } from 'lru-cache';
-import { type Block, endTerm, keyTermsOf } from './block.ts';
-import { compress, decompress, type Database } from './database.ts';
+import { type Block, endTerm, keyTermsOf, periodTerm } from './block.ts';
+import {
+  eventTextOf,
+  FIRST_BLOCK_UNKNOWN,
+  firstBlocksOf,
+  hashesOf,
+  runTextOf,
+} from './closed-parts.ts';
+import { compress, type Database } from './database.ts';
+import { withOwnPart } from './stored-parts.ts';
 import { bytesOf } from './text-chunks.ts';
 
 export const BLOCKS_PER_SEGMENT = 64;
@@ -25,6 +34,12 @@ const CACHED_LENGTH_MAX = 8 * 1024 * 1024;
 const FREED_BYTES_MAX = 1024 * 1024;
 
 export const segmentOf = (block: number): number => Math.floor(block / BLOCKS_PER_SEGMENT);
+
+/** A block with events of the run has one of these terms, unless it is the run's first. */
+export function termsOfRun(id: InvocationId): readonly string[] {
+  const period = periodOfInvocation(id);
+  return period === undefined ? [id] : [id, periodTerm(period)];
+}
 
 /** A run, with the block in which it ended. */
 export interface EndedRun {
@@ -76,13 +91,21 @@ export class BlockStore {
 
   append(block: Block): void {
     const { database } = this;
-    const { id, bounds } = block;
+    const { id, bounds, closed } = block;
     const events = bytesOf(block.events);
-    const contents = [compress(bytesOf(block.runs)), compress(events)];
+    const contents = [
+      withOwnPart(closed?.runs, compress(bytesOf(block.runs))),
+      withOwnPart(closed?.events, compress(events)),
+    ];
     const bytes = contents.reduce((sum, content) => sum + (content?.length ?? 0), 0);
     if (bytes > database.bytesMax)
       throw new Error(`Runs of ${bytes} bytes do not fit into HISTORY_MB`);
-    const hashes = [...block.terms, ...keyTermsOf(events)].map((term) => crc32(term));
+    const hashes = [
+      ...new Set([
+        ...[...block.terms, ...keyTermsOf(events)].map((term) => crc32(term)),
+        ...hashesOf(closed?.terms),
+      ]),
+    ];
     const lastOrdinal = Math.max(block.lastOrdinal, this.lastOrdinalAt(id));
     const runBounds =
       bounds === undefined
@@ -201,6 +224,12 @@ export class BlockStore {
     );
   }
 
+  /** The blocks from `first` to `last` that may have events of the run, oldest first. */
+  withRun(id: InvocationId, first: number, last: number): readonly number[] {
+    const blocks = termsOfRun(id).flatMap((term) => [...this.withTerm(term, first, last)]);
+    return [...new Set(blocks)].toSorted((a, b) => a - b);
+  }
+
   hasTerm(block: number, term: string): boolean {
     return this.withTerm(term, block, block).next().done !== true;
   }
@@ -232,13 +261,28 @@ export class BlockStore {
   eventsOf(block: number): string {
     const text =
       this.#events.get(block) ??
-      decompress(this.database.value('SELECT events FROM contents WHERE id = ?', block));
+      eventTextOf(this.database.value('SELECT events FROM contents WHERE id = ?', block));
     if (text !== '') this.#events.set(block, text, { size: text.length });
     return text;
   }
 
   runTextOf(block: number): string {
-    return decompress(this.database.value('SELECT runs FROM contents WHERE id = ?', block));
+    return runTextOf(this.#storedRunsOf(block));
+  }
+
+  #storedRunsOf(block: number): SQLOutputValue | undefined {
+    return this.database.value('SELECT runs FROM contents WHERE id = ?', block);
+  }
+
+  /** A machine that closes a record does not know in which block the run began. */
+  #withFirstBlocks(block: number, runs: readonly RunRecord[]): readonly RunRecord[] {
+    if (runs.every(({ firstBlock }) => firstBlock !== FIRST_BLOCK_UNKNOWN)) return runs;
+    const firstBlocks = firstBlocksOf(this.#storedRunsOf(block));
+    return runs.map((run) =>
+      run.firstBlock === FIRST_BLOCK_UNKNOWN
+        ? { ...run, firstBlock: firstBlocks.get(periodOfInvocation(run.id) ?? '') ?? block }
+        : run,
+    );
   }
 
   /**
@@ -249,7 +293,7 @@ export class BlockStore {
     let runs = this.#runs.get(block);
     if (runs === undefined) {
       const text = runText ?? this.runTextOf(block);
-      runs = parseRuns(text);
+      runs = this.#withFirstBlocks(block, parseRuns(text));
       // Parsed runs take several times the memory of their text.
       if (text !== '') this.#runs.set(block, runs, { size: 4 * text.length });
     }

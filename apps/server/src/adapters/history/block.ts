@@ -5,18 +5,16 @@
 import { type LogEntry, READ_SEPARATOR } from '@stormglass/contract';
 import { type InvocationId, totalLength } from '@stormglass/core';
 import { isNoteId } from '@stormglass/runtime';
-import { RECORD_SEPARATOR, runPieces, type RunRecord } from '@stormglass/control';
+import {
+  type ClosedGroup,
+  type ClosedRuns,
+  RECORD_SEPARATOR,
+  type RunBounds,
+  runPieces,
+  type RunRecord,
+} from '@stormglass/control';
+import { type EventsHead, type RunsHead, storedParts } from './stored-parts.ts';
 import { TextChunks, type Chunks } from './text-chunks.ts';
-
-/** Value ranges over a block's runs, which let a search skip the block unread. */
-interface RunBounds {
-  minId: InvocationId;
-  maxId: InvocationId;
-  minOrdinal: number;
-  minStartedMs: number;
-  maxStartedMs: number;
-  maxDurationUs: number;
-}
 
 export interface Block {
   readonly id: number;
@@ -35,6 +33,12 @@ export interface Block {
   readonly runs: Chunks;
   /** Lines of `seq at kind invocation json`. Packed reads share a line, which has the `seq` of the first. */
   readonly events: Chunks;
+  /** The parts that machines have closed, in their stored form, and the hashes of their terms. */
+  readonly closed?: {
+    readonly runs: Uint8Array | undefined;
+    readonly events: Uint8Array | undefined;
+    readonly terms: Uint8Array;
+  };
   /** The block has the result of an accepted invocation, which must survive a power failure. */
   readonly needsSync: boolean;
 }
@@ -46,6 +50,9 @@ export const triggerTerm = (name: string): string => `trigger ${name}`;
 
 /** The term that finds the block of a run whose id holds no time, and so lies in no block's bounds. */
 export const endTerm = (id: InvocationId): string => `end ${id}`;
+
+/** Stands for the ids of all runs of the period, in the parts that machines have closed. */
+export const periodTerm = (period: string): string => `period ${period}`;
 
 /** @param keyText the key as JSON text */
 export const keyTerm = (access: 'read' | 'change', keyText: string): string =>
@@ -78,10 +85,13 @@ function* slicesWithKeys(events: Buffer): Generator<string> {
   }
 }
 
-export function keyTermsOf(events: Buffer): readonly string[] {
+export const keyTermsOf = (events: Buffer): readonly string[] =>
+  keyTermsOfLines(slicesWithKeys(events).map((text) => text.split('\n')));
+
+export function keyTermsOfLines(slices: Iterable<readonly string[]>): readonly string[] {
   const [read, changed] = [new Set<string>(), new Set<string>()];
-  for (const text of slicesWithKeys(events)) {
-    for (const line of text.split('\n')) {
+  for (const lines of slices) {
+    for (const line of lines) {
       const found = keyedLine.exec(line);
       if (found === null) continue;
       (found[1] === undefined ? changed : read).add(found[2] ?? '');
@@ -104,22 +114,84 @@ function isWorthKeeping(entry: LogEntry): boolean {
   );
 }
 
+/** @param seq that of the entry's first event */
+export const eventLineOf = (seq: number, entry: LogEntry): string =>
+  `${seq} ${entry.at} ${entry.kind} ${entry.invocation ?? '-'} ${entry.rawText()}`;
+
 /** A longer run is handed to the history's thread in pieces. */
 const JOINED_LENGTH_MAX = 256 * 1024;
 
+/** Closed parts count less, since they cost the server's thread far less. Larger blocks are fewer. */
+const CLOSED_LENGTH_SHARE = 1 / 4;
+
+const joinBounds = (a: RunBounds | undefined, b: RunBounds): RunBounds =>
+  a === undefined
+    ? b
+    : {
+        minId: a.minId < b.minId ? a.minId : b.minId,
+        maxId: a.maxId > b.maxId ? a.maxId : b.maxId,
+        minOrdinal: Math.min(a.minOrdinal, b.minOrdinal),
+        minStartedMs: Math.min(a.minStartedMs, b.minStartedMs),
+        maxStartedMs: Math.max(a.maxStartedMs, b.maxStartedMs),
+        maxDurationUs: Math.max(a.maxDurationUs, b.maxDurationUs),
+      };
+
+/** All that a search knows of some runs without reading them. */
+export class RunIndex {
+  readonly terms = new Set<string>();
+  /** Run counts by program text. */
+  readonly programs = new Map<string, number>();
+  bounds: RunBounds | undefined;
+
+  add(run: RunRecord): void {
+    const { id, program, startedAtMs } = run;
+    this.#count(program.text, 1);
+    this.terms.add(program.id).add(run.status).add(run.consistency);
+    for (const worker of run.workers) this.terms.add(worker);
+    if (run.trigger !== undefined) this.terms.add(triggerTerm(run.trigger));
+    const isNote = isNoteId(id);
+    if (isNote) this.terms.add(endTerm(id));
+    this.bounds = joinBounds(this.bounds, {
+      // For a note, a range that holds no id.
+      minId: isNote ? '~' : id,
+      maxId: isNote ? '' : id,
+      minOrdinal: run.ordinal,
+      minStartedMs: startedAtMs,
+      maxStartedMs: startedAtMs,
+      maxDurationUs: run.durationUs,
+    });
+  }
+
+  addClosed({ terms, programs, bounds }: ClosedRuns): void {
+    for (const term of terms) this.terms.add(term);
+    for (const [text, count] of programs) this.#count(text, count);
+    this.bounds = joinBounds(this.bounds, bounds);
+  }
+
+  #count(program: string, runs: number): void {
+    this.programs.set(program, (this.programs.get(program) ?? 0) + runs);
+  }
+}
+
 export class OpenBlock {
   readonly id: number;
-  /** The runs that ended in this block. */
+  /** The runs that ended in this block, but for those of closed parts. */
   readonly ended: InvocationId[] = [];
+  /** The number of all runs that ended in it. */
+  runs = 0;
   /** Characters of runs and events so far. */
   length = 0;
   #needsSync = false;
   readonly #started = new Set<InvocationId>();
   readonly #terms = new Set<string>();
-  readonly #programs = new Map<string, number>();
+  readonly #index = new RunIndex();
+  readonly #closedRuns: Uint8Array[] = [];
+  readonly #firstBlocks = new Map<string, number>();
+  readonly #closedEvents: Uint8Array[] = [];
+  readonly #closedTerms: Uint8Array[] = [];
+  readonly #groups: EventsHead = [];
   readonly #runs = new TextChunks(RECORD_SEPARATOR);
   readonly #events = new TextChunks('\n');
-  #bounds: RunBounds | undefined;
   #lastInvocation: InvocationId | undefined;
 
   constructor(id: number) {
@@ -134,41 +206,65 @@ export class OpenBlock {
   /** @param seq that of the entry's last event */
   addEvent(seq: number, entry: LogEntry): void {
     if (!isWorthKeeping(entry)) return;
-    const { at, kind, invocation } = entry;
+    const { kind, invocation } = entry;
     if (invocation !== undefined && invocation !== this.#lastInvocation) {
       this.#lastInvocation = invocation;
       if (!this.#started.has(invocation)) this.#terms.add(invocation);
     }
     if (kind === 'cluster.changed') this.#terms.add(WORKER_END_TERM);
-    const line = `${seq - entry.count + 1} ${at} ${kind} ${invocation ?? '-'} ${entry.rawText()}`;
+    const line = eventLineOf(seq - entry.count + 1, entry);
     this.#events.add(line);
     this.length += line.length;
   }
 
   addRun(run: RunRecord): void {
-    const { id, program } = run;
     const pieces = runPieces(run);
     const length = totalLength(pieces);
     if (length > JOINED_LENGTH_MAX) this.#runs.addPieces(pieces);
     else this.#runs.add(pieces.join(''));
     this.length += length;
-    this.ended.push(id);
-    this.#programs.set(program.text, (this.#programs.get(program.text) ?? 0) + 1);
-    this.#terms.add(program.id).add(run.status).add(run.consistency);
-    for (const worker of run.workers) this.#terms.add(worker);
-    if (run.trigger !== undefined) this.#terms.add(triggerTerm(run.trigger));
-    if (isNoteId(id)) this.#terms.add(endTerm(id));
+    this.ended.push(run.id);
+    this.runs += 1;
+    this.#index.add(run);
     this.#needsSync ||= run.isAccepted;
-    this.#widen(run);
+  }
+
+  /** @param seq that of the group's last event */
+  addClosedEvents(seq: number, { batches, count, length }: ClosedGroup): void {
+    const senders = batches.map(({ machine, incarnation }): [string, number] => [
+      machine,
+      incarnation,
+    ]);
+    this.#groups.push([seq - count + 1, senders]);
+    for (const { closed } of batches) {
+      this.#closedEvents.push(closed.bytes);
+      this.#closedTerms.push(closed.terms);
+      for (const period of closed.periods) this.#terms.add(periodTerm(period));
+    }
+    this.length += length * CLOSED_LENGTH_SHARE;
+  }
+
+  addClosedRuns(closed: ClosedRuns, firstBlockOf: (period: string) => number): void {
+    this.#closedRuns.push(closed.bytes);
+    for (const period of closed.periods) this.#firstBlocks.set(period, firstBlockOf(period));
+    this.#index.addClosed(closed);
+    this.runs += closed.count;
+    this.length += closed.length * CLOSED_LENGTH_SHARE;
   }
 
   close(clocks: Pick<Block, 'epochMs' | 'closedMs' | 'driftMs' | 'lastOrdinal'>): Block {
     return {
       ...clocks,
       id: this.id,
-      bounds: this.#bounds,
-      programs: this.#programs,
-      terms: [...this.#terms],
+      bounds: this.#index.bounds,
+      programs: this.#index.programs,
+      terms: [...this.#terms, ...this.#index.terms],
+      closed: {
+        runs: storedParts<RunsHead>([...this.#firstBlocks], this.#closedRuns),
+        events: storedParts(this.#groups, this.#closedEvents),
+        // Not a view of Node's pool, which would be copied whole to the other thread.
+        terms: new Uint8Array(Buffer.concat(this.#closedTerms)),
+      },
       runs: this.#runs.end(),
       events: this.#events.end(),
       needsSync: this.#needsSync,
@@ -179,26 +275,5 @@ export class OpenBlock {
   release(): void {
     this.#runs.release();
     this.#events.release();
-  }
-
-  #widen({ id, ordinal, startedAtMs, durationUs }: RunRecord): void {
-    this.#bounds ??= {
-      // A range that holds no id.
-      minId: '~',
-      maxId: '',
-      minOrdinal: ordinal,
-      minStartedMs: startedAtMs,
-      maxStartedMs: startedAtMs,
-      maxDurationUs: durationUs,
-    };
-    const bounds = this.#bounds;
-    if (!isNoteId(id)) {
-      if (id < bounds.minId) bounds.minId = id;
-      if (id > bounds.maxId) bounds.maxId = id;
-    }
-    bounds.minOrdinal = Math.min(bounds.minOrdinal, ordinal);
-    bounds.minStartedMs = Math.min(bounds.minStartedMs, startedAtMs);
-    bounds.maxStartedMs = Math.max(bounds.maxStartedMs, startedAtMs);
-    bounds.maxDurationUs = Math.max(bounds.maxDurationUs, durationUs);
   }
 }

@@ -6,12 +6,19 @@ import { mkdir, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import type { MessagePort } from 'node:worker_threads';
 import type { HistoryStatus, LogEntry } from '@stormglass/contract';
-import type { HistoryPort, RunRecord } from '@stormglass/control';
+import {
+  type ClosedGroup,
+  type ClosedRuns,
+  type HistoryPort,
+  periodOfInvocation,
+  type RunRecord,
+} from '@stormglass/control';
 import type { Capsule, InvocationId, Key } from '@stormglass/core';
 import { type Store, StoreRefusal } from '@stormglass/runtime';
 import { createBirpc, type BirpcReturn } from 'birpc';
 import { BlockSender } from './block-sender.ts';
 import { type Block, OpenBlock } from './block.ts';
+import { closeRuns } from './closed-parts.ts';
 import { HistoryHealth } from './history-health.ts';
 import { HistoryMirror } from './history-mirror.ts';
 import type { HistoryService, HistorySettings } from './history-service.ts';
@@ -29,6 +36,9 @@ const QUIET_RUNS_MAX = 4;
 const BLOCK_LENGTH_MAX = 512 * 1024;
 /** Characters waiting for the disk. Further blocks are dropped, because answers must not wait. */
 const BACKLOG_LENGTH_MAX = 256 * 1024 * 1024;
+
+/** The periods of about an hour, which is longer than any synchronous run. */
+const PERIODS_MAX = 100_000;
 
 export interface HistoryDependencies {
   /** The origin of the events' `at`, in milliseconds since 1970. */
@@ -69,6 +79,8 @@ export class RunHistory implements HistoryPort {
   #file: OpenFile | undefined;
   #bytesMax = 0;
   #block = new OpenBlock(1);
+  /** For each period of synchronous runs, the block that was open when it was first heard of. */
+  readonly #firstBlocks = new Map<string, number>();
   #timer: NodeJS.Timeout | undefined;
   #urgent: NodeJS.Immediate | undefined;
   /** Each block costs an engine a statement, so it gets few. */
@@ -173,7 +185,8 @@ export class RunHistory implements HistoryPort {
       await this.#thread.disconnect(port);
       throw error;
     });
-    this.#lost += this.#block.ended.length;
+    this.#lost += this.#block.runs;
+    this.#firstBlocks.clear();
     this.#block = new OpenBlock(newest.block + 1);
     this.#lastOrdinal = Math.max(this.#lastOrdinal, newest.ordinal);
     this.#bytesMax = settings.bytesMax;
@@ -184,10 +197,22 @@ export class RunHistory implements HistoryPort {
     });
   }
 
-  /** @returns the run's first block */
   readonly addStart = (id: InvocationId, ordinal: number): number => {
     this.addOrdinal(ordinal);
-    if (this.#file !== undefined) this.#block.addStart(id);
+    if (this.#file === undefined) return this.#block.id;
+    const period = periodOfInvocation(id);
+    const firstBlock = period === undefined ? this.#block.id : this.#firstBlockOf(period);
+    if (firstBlock === this.#block.id) this.#block.addStart(id);
+    return firstBlock;
+  };
+
+  readonly #firstBlockOf = (period: string): number => {
+    const known = this.#firstBlocks.get(period);
+    if (known !== undefined) return known;
+    if (this.#firstBlocks.size >= PERIODS_MAX)
+      for (const oldest of this.#firstBlocks.keys().take(PERIODS_MAX / 10))
+        this.#firstBlocks.delete(oldest);
+    this.#firstBlocks.set(period, this.#block.id);
     return this.#block.id;
   };
 
@@ -204,6 +229,23 @@ export class RunHistory implements HistoryPort {
   addEvent(seq: number, entry: LogEntry): void {
     if (this.#file === undefined) return;
     this.#block.addEvent(seq, entry);
+    this.#writeSoon();
+  }
+
+  /** @param seq that of the group's last event */
+  addClosedEvents(seq: number, group: ClosedGroup): void {
+    if (this.#file === undefined) return;
+    for (const { closed } of group.batches)
+      for (const period of closed.periods) this.#firstBlockOf(period);
+    this.#block.addClosedEvents(seq, group);
+    this.#writeSoon();
+  }
+
+  readonly closeRuns = closeRuns;
+
+  addClosedRuns(closed: ClosedRuns): void {
+    this.addOrdinal(closed.lastOrdinal);
+    this.#block.addClosedRuns(closed, this.#firstBlockOf);
     this.#writeSoon();
   }
 
@@ -331,10 +373,10 @@ export class RunHistory implements HistoryPort {
     const block = this.#block;
     if (block.length === 0 || this.#file === undefined) return;
     this.#block = new OpenBlock(block.id + 1);
-    const { ended, length } = block;
-    this.#delayMs = ended.length > QUIET_RUNS_MAX ? BUSY_DELAY_MS : this.#quietDelayMs;
+    const { ended, runs, length } = block;
+    this.#delayMs = runs > QUIET_RUNS_MAX ? BUSY_DELAY_MS : this.#quietDelayMs;
     if (this.#backlogLength > BACKLOG_LENGTH_MAX) {
-      this.#onLost(ended, new Error('The disk does not keep up with the runs'));
+      this.#onLost(runs, new Error('The disk does not keep up with the runs'));
       return;
     }
     this.#backlogLength += length;
@@ -342,7 +384,7 @@ export class RunHistory implements HistoryPort {
       .append(block.close({ ...this.#clocks(), lastOrdinal: this.#lastOrdinal }))
       .then(
         () => this.#onRecorded(ended),
-        (error: unknown) => this.#onLost(ended, error),
+        (error: unknown) => this.#onLost(runs, error),
       )
       .finally(() => {
         this.#backlogLength -= length;
@@ -371,8 +413,8 @@ export class RunHistory implements HistoryPort {
     this.#deps.onRecorded(ids);
   }
 
-  #onLost(ids: readonly InvocationId[], error: unknown): void {
-    this.#lost += ids.length;
+  #onLost(runs: number, error: unknown): void {
+    this.#lost += runs;
     if (!this.#isFailing) this.#health?.onError(error);
     this.#isFailing = true;
   }

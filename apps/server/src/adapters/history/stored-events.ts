@@ -17,7 +17,7 @@ import {
   REGISTRATION_PACE,
   SILENT_ATTEMPT_TIMEOUTS,
 } from '@stormglass/runtime/limits';
-import type { BlockStore } from './block-store.ts';
+import { type BlockStore, termsOfRun } from './block-store.ts';
 import { keyTerm, type Block } from './block.ts';
 
 export type RecordOf<Kind extends EventKind> = Extract<EventRecord, { kind: Kind }>;
@@ -188,7 +188,9 @@ export interface LocatedRun {
 export function blocksOfRuns(store: BlockStore, runs: readonly LocatedRun[]): readonly number[] {
   const sought = [...Map.groupBy(runs, ({ block }) => block)].flatMap(([end, ended]) => {
     const last = lastBlockAfter(store, end);
-    return ended.map(({ run }) => ({ term: run.id, first: run.firstBlock + 1, last }));
+    return ended.flatMap(({ run }) =>
+      termsOfRun(run.id).map((term) => ({ term, first: run.firstBlock + 1, last })),
+    );
   });
   return [...new Set(runs.map(({ run }) => run.firstBlock)).union(store.withAnyTerm(sought))];
 }
@@ -198,7 +200,7 @@ export function eventsOfRun(
   store: BlockStore,
   { id, firstBlock }: Pick<RunRecord, 'id' | 'firstBlock'>,
 ): readonly StoredEvent[] {
-  const later = [...store.withTerm(id, firstBlock + 1, lastBlockOf(store, id))].toReversed();
+  const later = store.withRun(id, firstBlock + 1, lastBlockOf(store, id));
   return [firstBlock, ...later]
     .flatMap((block) => eventsWith(store, block, ` ${id} {`))
     .filter(({ invocation }) => invocation === id);
@@ -218,7 +220,7 @@ export function writesBehind(
   if (invocation === undefined) return [];
   const first = store.find(invocation)?.run.firstBlock ?? block;
   const field = keyField(key);
-  const blocks = [first, ...[...store.withTerm(invocation, first + 1, block)].toReversed()];
+  const blocks = [first, ...store.withRun(invocation, first + 1, block)];
   const isEarlier = (event: StoredEvent): boolean =>
     event.invocation === invocation && event.seq < merged.seq;
   const writes = blocks

@@ -124,8 +124,18 @@ export class Masking implements RunMasking {
 
   endRun(id: InvocationId): void {
     if (this.#runs.size === 0) return;
+    if (this.#runs.has(id)) this.#ended.set(id, this.#nowMs() + LATE_EVENTS_MS);
+    this.#forgetEnded();
+  }
+
+  /** Whether events may still come that only this machine can mask. */
+  hasRuns(): boolean {
+    this.#forgetEnded();
+    return this.#runs.size > 0;
+  }
+
+  #forgetEnded(): void {
     const nowMs = this.#nowMs();
-    if (this.#runs.has(id)) this.#ended.set(id, nowMs + LATE_EVENTS_MS);
     for (const [ended, untilMs] of this.#ended) {
       if (untilMs > nowMs) return;
       this.#ended.delete(ended);

@@ -106,6 +106,7 @@ export function exportTraces(
   }
   const spans = new RunSpans(provider.getTracer('stormglass'), startedAtMs, ids, isScheduled);
   const stopListening = router.onAppend(spans.add);
+  const stopWatching = router.watch(() => true);
   const stopServing = machines.calls.serve(ENDPOINT_ANSWERED, (facts) => {
     spans.addAnswer(facts);
     return null;
@@ -113,6 +114,7 @@ export function exportTraces(
   return async () => {
     await whenLogged();
     stopListening();
+    stopWatching();
     stopServing();
     spans.close();
     const timeUp = new Promise((resolve) => void setTimeout(resolve, CLOSE_MS_MAX).unref());

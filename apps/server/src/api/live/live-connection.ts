@@ -144,6 +144,11 @@ class LiveConnection {
     this.#class = undefined;
   };
 
+  /** The log that the viewer has subscribed to. */
+  get streamedLog(): EventLog | undefined {
+    return this.#state.status === 'streaming' ? this.#state.source.log : undefined;
+  }
+
   /** Takes over a change of the viewer's rights, and ends a subscription that is no longer allowed. */
   setCaller(caller: PersonDetail): void {
     this.#class?.setCaller(caller);
@@ -344,6 +349,10 @@ export class Viewers {
     const sinceFlushMs = performance.now() - this.#lastFlushMs;
     this.#timer = setTimeout(this.#flush, Math.max(0, FRAME_INTERVAL_MS - sinceFlushMs));
   };
+
+  isStreaming(log: EventLog): boolean {
+    return this.#connections.values().some(({ streamedLog }) => streamedLog === log);
+  }
 
   /** A stream lasts no longer than the sign-in that opened it. */
   readonly reviewAccess = (): void => {

@@ -4,7 +4,7 @@
 import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
 import type { PersonDetail, Problem } from '@stormglass/contract';
-import { type EventRouter, listening, type Service } from '@stormglass/control';
+import { type EventLog, type EventRouter, listening, type Service } from '@stormglass/control';
 import type { FastifyInstance } from 'fastify';
 import { WebSocketServer } from 'ws';
 import type { SignIns } from '../../class/access/sign-ins.ts';
@@ -51,7 +51,7 @@ function wantsImages(query: URLSearchParams, caller: PersonDetail | undefined): 
 /** Handles the upgrade requests of `app`'s server while it runs. They bypass the router and its hooks. */
 export function liveStream(
   app: FastifyInstance,
-  deps: LiveDependencies & Pick<EventRouter, 'onAppend'>,
+  deps: LiveDependencies & Pick<EventRouter, 'onAppend' | 'watch'> & { readonly mainLog: EventLog },
   { guard, signIns, onSpacesChange }: Admission,
 ): Service {
   const viewers = new Viewers((error) => {
@@ -89,10 +89,12 @@ export function liveStream(
   return listening(() => {
     app.server.on('upgrade', onUpgrade);
     const stop = deps.onAppend(viewers.onAppend);
+    const stopWatching = deps.watch(() => viewers.isStreaming(deps.mainLog));
     const pinging = setInterval(viewers.ping, PING_INTERVAL_MS).unref();
     return () => {
       app.server.off('upgrade', onUpgrade);
       stop();
+      stopWatching();
       clearInterval(pinging);
       viewers.close();
     };

@@ -36,7 +36,7 @@
  * 11: a DAG may wait, and an answer may be a checkpoint. The server's own store has the suspended runs, their
  *    indexes, and the definitions that they began with.
  *    A store may have notes and watches. A trigger may watch keys; a run may have a `depth` and `startedBy`.
- * 12: a line of the history may have several reads.
+ * 12: a line of the history may have several reads. A block may have parts that machines have closed.
  */
 export const STORAGE_VERSION = 12;
 

@@ -1,0 +1,119 @@
+/**
+ * The closed groups at the end of a log, which nobody has read yet. Those that the log would have evicted by
+ * now are dropped unopened. Only their totals remain, and the means to tell which runs are under way.
+ */
+import { INVOCATIONS_IN_VIEW_MAX, type LogEntry } from '@stormglass/contract';
+import type { InvocationId } from '@stormglass/core';
+import type { ClosedEvents } from '../protocol/closed-batches.ts';
+import { AccessTotals, type ClosedGroup } from './closed-group.ts';
+
+/** Bounds the time of opening, where each batch has only a few events. */
+const BATCHES_MAX = 2_048;
+/** More than all machines run at a time. The oldest are then of runs whose end was lost. */
+const BEGUN_MAX = 20_000;
+
+interface Placed {
+  readonly group: ClosedGroup;
+  /** The number of its first event. */
+  readonly first: number;
+}
+
+/** Events that have passed the log unread. */
+export interface Skipped extends Pick<ClosedEvents, 'reads' | 'merges'> {
+  /** The number of the last one. */
+  readonly last: number;
+  /** Among them, the starts of runs that go on and the ends of those that the log knew, in order. */
+  readonly outline: readonly (readonly [seq: number, entry: LogEntry])[];
+}
+
+const isOutline = ({ kind }: LogEntry): boolean =>
+  kind.startsWith('invocation.') || kind.startsWith('function.');
+
+export class ClosedBacklog {
+  readonly #limits: { readonly count: number; readonly length: number };
+  readonly #isRunning: (invocation: InvocationId) => boolean;
+  readonly #kept: Placed[] = [];
+  readonly #size = { count: 0, length: 0, batches: 0 };
+  readonly #totals = new AccessTotals();
+  /** The dropped groups with the start of a run that goes on, and with the end of one that the log knows. */
+  readonly #begun = new Map<InvocationId, Placed>();
+  readonly #ended = new Map<InvocationId, Placed>();
+  #lastDropped: number | undefined;
+  #newest: number;
+
+  /** @param newest the number of the last event before the first group */
+  constructor(
+    newest: number,
+    limits: { readonly count: number; readonly length: number },
+    isRunning: (invocation: InvocationId) => boolean,
+  ) {
+    this.#newest = newest;
+    this.#limits = limits;
+    this.#isRunning = isRunning;
+  }
+
+  get newest(): number {
+    return this.#newest;
+  }
+
+  get groups(): readonly ClosedGroup[] {
+    return this.#kept.map(({ group }) => group);
+  }
+
+  add(group: ClosedGroup): void {
+    this.#kept.push({ group, first: this.#newest + 1 });
+    this.#newest += group.count;
+    this.#resize(group, 1);
+    for (let oldest; (oldest = this.#kept[0]) !== undefined && this.#isSpare(oldest.group);) {
+      this.#kept.shift();
+      this.#resize(oldest.group, -1);
+      this.#drop(oldest);
+    }
+  }
+
+  /** `undefined` if no group was dropped. */
+  skipped(): Skipped | undefined {
+    if (this.#lastDropped === undefined) return undefined;
+    const runs = [...[...this.#begun].slice(-INVOCATIONS_IN_VIEW_MAX), ...this.#ended];
+    const outline: [number, LogEntry][] = [];
+    for (const [{ group, first }, pairs] of Map.groupBy(runs, ([, placed]) => placed)) {
+      const ids = new Set<InvocationId | undefined>(pairs.map(([id]) => id));
+      let seq = first;
+      for (const entry of group.open()) {
+        if (ids.has(entry.invocation) && isOutline(entry)) outline.push([seq, entry]);
+        seq += entry.count;
+      }
+    }
+    outline.sort(([a], [b]) => a - b);
+    return { last: this.#lastDropped, outline, ...this.#totals.rows() };
+  }
+
+  #resize({ count, length, batches }: ClosedGroup, sign: number): void {
+    this.#size.count += sign * count;
+    this.#size.length += sign * length;
+    this.#size.batches += sign * batches.length;
+  }
+
+  /** Whether the other groups alone fill the log. */
+  #isSpare({ count, length, batches }: ClosedGroup): boolean {
+    return (
+      this.#size.count - count >= this.#limits.count ||
+      this.#size.length - length >= this.#limits.length ||
+      this.#size.batches - batches.length >= BATCHES_MAX
+    );
+  }
+
+  #drop(placed: Placed): void {
+    this.#lastDropped = placed.first + placed.group.count - 1;
+    for (const { closed } of placed.group.batches) {
+      for (const row of closed.reads) this.#totals.addReads(...row);
+      for (const row of closed.merges) this.#totals.addMerges(...row);
+      for (const id of closed.ended)
+        if (!this.#begun.delete(id) && this.#isRunning(id)) this.#ended.set(id, placed);
+      for (const id of closed.begun)
+        if (!this.#begun.has(id) && !this.#isRunning(id)) this.#begun.set(id, placed);
+    }
+    if (this.#begun.size > BEGUN_MAX)
+      for (const oldest of this.#begun.keys().take(BEGUN_MAX / 10)) this.#begun.delete(oldest);
+  }
+}

@@ -1,0 +1,148 @@
+/**
+ * Closes a machine's batch of events, and opens a group of closed batches when somebody reads it.
+ */
+import type { LogEntry, ReadOutcome } from '@stormglass/contract';
+import type { InvocationId, MachineId, StorageId } from '@stormglass/core';
+import type { ClosedEvents } from '../protocol/closed-batches.ts';
+import { machineOfInvocation, periodOfInvocation } from '../protocol/invocation-id.ts';
+import { isEntry, type LogItem, readItems, writeItems } from '../protocol/log-items.ts';
+import { inCausalOrder } from './causal-order.ts';
+
+/** The history's way to compress and index events. */
+export interface EventPacker {
+  readonly compress: (text: string) => Uint8Array;
+  readonly decompress: (bytes: Uint8Array) => string;
+  readonly termsOf: (entries: readonly LogEntry[]) => Uint8Array;
+}
+
+export interface ClosedBatch {
+  readonly machine: MachineId;
+  readonly incarnation: number;
+  readonly closed: ClosedEvents;
+}
+
+/** Batches whose events have all their causes among them, or earlier in the log. */
+export interface ClosedGroup {
+  readonly batches: readonly ClosedBatch[];
+  /** The number of events, and their characters. */
+  readonly count: number;
+  readonly length: number;
+  /** Costs time for each event. */
+  readonly open: () => readonly LogEntry[];
+}
+
+/** Whether the controller acts on the event, or has to pass it to another space's log. */
+export const concernsController = ({ kind, space }: LogEntry): boolean =>
+  space !== undefined ||
+  kind === 'cluster.changed' ||
+  kind === 'plan.made' ||
+  kind === 'storage.replicated';
+
+export function lastMarksOf(items: readonly LogItem[]): Pick<ClosedEvents, 'sent' | 'received'> {
+  let sent = 0;
+  const received = new Map<MachineId, ClosedEvents['received'][number]>();
+  for (const item of items) {
+    if (isEntry(item)) continue;
+    if (item.type === 'sent') sent = item.mark;
+    else received.set(item.machine, item);
+  }
+  return { sent, received: [...received.values()] };
+}
+
+function isFirstStart(entry: LogEntry): boolean {
+  const event = entry.event();
+  return event.kind === 'invocation.started' && event.attempt === 1 && event.segment === undefined;
+}
+
+function crossingRunsOf(entries: readonly LogEntry[]): Pick<ClosedEvents, 'begun' | 'ended'> {
+  /** Run → whether this batch has its very beginning. */
+  const begun = new Map<InvocationId, boolean>();
+  const ended: InvocationId[] = [];
+  for (const entry of entries) {
+    const { kind, invocation } = entry;
+    if (invocation === undefined) continue;
+    if (kind === 'invocation.started' && !begun.has(invocation))
+      begun.set(invocation, isFirstStart(entry));
+    if (kind !== 'invocation.finished') continue;
+    if (begun.get(invocation) !== true) ended.push(invocation);
+    begun.delete(invocation);
+  }
+  return { begun: [...begun.keys()], ended };
+}
+
+/** Reads by worker and merges by storage node, which images show. */
+export class AccessTotals {
+  readonly #reads: Record<ReadOutcome, Map<string, number>> = {
+    hit: new Map(),
+    miss: new Map(),
+    upstream: new Map(),
+  };
+  readonly #merges = new Map<StorageId, number>();
+
+  addReads(worker: string, outcome: ReadOutcome, count: number): void {
+    const counts = this.#reads[outcome];
+    counts.set(worker, (counts.get(worker) ?? 0) + count);
+  }
+
+  addMerges(storage: StorageId, count: number): void {
+    this.#merges.set(storage, (this.#merges.get(storage) ?? 0) + count);
+  }
+
+  rows(): Pick<ClosedEvents, 'reads' | 'merges'> {
+    const reads = (['hit', 'miss', 'upstream'] as const).flatMap((outcome) =>
+      Array.from(this.#reads[outcome], ([worker, count]): ClosedEvents['reads'][number] => [
+        worker,
+        outcome,
+        count,
+      ]),
+    );
+    return { reads, merges: [...this.#merges] };
+  }
+}
+
+export function closeEvents(
+  items: readonly LogItem[],
+  self: MachineId,
+  packer: EventPacker,
+): ClosedEvents {
+  const entries = items.filter(isEntry);
+  const totals = new AccessTotals();
+  const runs = new Set<InvocationId>();
+  let [count, length] = [0, 0];
+  for (const entry of entries) {
+    const { invocation, read, mergedAt } = entry;
+    count += entry.count;
+    length += entry.length;
+    if (invocation !== undefined) runs.add(invocation);
+    if (read !== undefined) totals.addReads(read.worker, read.outcome, entry.count);
+    if (mergedAt !== undefined) totals.addMerges(mergedAt, 1);
+  }
+  return {
+    bytes: packer.compress(writeItems(items)),
+    terms: packer.termsOf(entries),
+    periods: [...new Set([...runs].flatMap((id) => periodOfInvocation(id) ?? []))],
+    hasGuests: runs.values().some((id) => machineOfInvocation(id) !== self),
+    ...{ count, length, ...lastMarksOf(items), ...crossingRunsOf(entries), ...totals.rows() },
+  };
+}
+
+/** The events of a group, from its batches as they are stored. */
+export const openBatches = (
+  batches: readonly (Omit<ClosedBatch, 'closed'> & Pick<ClosedEvents, 'bytes'>)[],
+  decompress: EventPacker['decompress'],
+): readonly LogEntry[] =>
+  inCausalOrder(batches.map((one) => ({ ...one, items: readItems(decompress(one.bytes)) })));
+
+export const groupOf = (
+  batches: readonly ClosedBatch[],
+  decompress: EventPacker['decompress'],
+): ClosedGroup => ({
+  batches,
+  count: batches.reduce((sum, { closed }) => sum + closed.count, 0),
+  length: batches.reduce((sum, { closed }) => sum + closed.length, 0),
+  open: () =>
+    openBatches(
+      batches.map((one) => ({ ...one, bytes: one.closed.bytes })),
+      decompress,
+    ),
+});

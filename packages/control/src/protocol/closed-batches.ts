@@ -1,0 +1,62 @@
+/**
+ * The closed forms of a machine's events and run records: compressed text, with all that the controller needs
+ * to order, index and store it unread (docs/protocol.md#the-joint-log).
+ */
+import * as z from 'zod';
+
+/** The first protocol whose controller takes closed batches, and whose data format has them. */
+export const PROTOCOL_OF_CLOSED_BATCHES = 23;
+
+const bytes = z.custom<Uint8Array>((value) => value instanceof Uint8Array);
+/** The periods in which the synchronous runs began; see `periodOfInvocation`. */
+const periods = z.array(z.string());
+
+export const closedEvents = z.object({
+  /** The lines of events and marks, compressed. */
+  bytes,
+  /** The history's search terms, in a form that only the history reads. */
+  terms: bytes,
+  periods,
+  count: z.number(),
+  /** Characters of the events. */
+  length: z.number(),
+  /** The last mark that was sent; 0 if none. */
+  sent: z.number(),
+  /** The last mark that was received from each machine. */
+  received: z.array(z.object({ machine: z.string(), incarnation: z.number(), mark: z.number() })),
+  /** Some events belong to runs that another machine has taken. */
+  hasGuests: z.boolean(),
+  /** The runs that begin here and go on, and those that end here and began before. */
+  begun: z.array(z.string()),
+  ended: z.array(z.string()),
+  /** Reads by worker, and merges by storage node. */
+  reads: z.array(z.tuple([z.string(), z.enum(['hit', 'miss', 'upstream']), z.number()])),
+  merges: z.array(z.tuple([z.string(), z.number()])),
+});
+export type ClosedEvents = z.infer<typeof closedEvents>;
+
+/** Value ranges over runs, which let a search skip them unread. */
+const runBounds = z.object({
+  minId: z.string(),
+  maxId: z.string(),
+  minOrdinal: z.number(),
+  minStartedMs: z.number(),
+  maxStartedMs: z.number(),
+  maxDurationUs: z.number(),
+});
+export type RunBounds = z.infer<typeof runBounds>;
+
+export const closedRuns = z.object({
+  /** The records in their stored form, compressed. */
+  bytes,
+  terms: z.array(z.string()),
+  periods,
+  count: z.number(),
+  /** Characters of the records. */
+  length: z.number(),
+  lastOrdinal: z.number(),
+  bounds: runBounds,
+  /** Run counts by program text. */
+  programs: z.array(z.tuple([z.string(), z.number()])),
+});
+export type ClosedRuns = z.infer<typeof closedRuns>;
