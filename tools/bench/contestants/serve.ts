@@ -22,7 +22,7 @@ const schema = {
 const answer = (result: Result): { result: number } | Promise<{ result: number }> =>
   typeof result === 'number' ? { result } : result.then((value) => ({ result: value }));
 
-const app = Fastify();
+export const app = Fastify();
 app.get('/readyz', () => 'ready');
 
 export function addRoute<Arguments>({ path, handle }: Route<Arguments>): void {

@@ -4,11 +4,13 @@ import { composition } from './composition.ts';
 import { consistency } from './consistency.ts';
 import { elasticity } from './elasticity.ts';
 import { locality } from './locality.ts';
+import { overload } from './overload.ts';
 import { prediction } from './prediction.ts';
 import { retwis } from './retwis.ts';
 import { throughput } from './throughput.ts';
+import { workflows } from './workflows.ts';
 
-/** In the order of the papers. */
+/** The papers' evaluations in their order, and then our own. */
 export const evaluations: readonly Evaluation[] = [
   composition,
   locality,
@@ -18,4 +20,6 @@ export const evaluations: readonly Evaluation[] = [
   retwis,
   throughput,
   elasticity,
+  workflows,
+  overload,
 ];

@@ -17,8 +17,9 @@ export interface Options {
 export const usageOf = (evaluations: readonly Evaluation[]): string => `\
 npm run evaluate -- [NAME …] [--quick] [--out FILE] [--from FILE] [--docs]
 
-Re-runs the evaluations of Cloudburst and Anna beside other systems, and writes evaluation.html and
-evaluation.json. Missing contestants are installed into .cache/contestants. Without a name, all run:
+Runs the evaluations of Cloudburst and Anna, and two of our own, beside other systems, and writes
+evaluation.html and evaluation.json. Missing contestants are installed into .cache/contestants.
+Without a name, all run:
 
 ${evaluations.map(({ name, title }) => `  ${name.padEnd(13)} ${title}`).join('\n')}
 

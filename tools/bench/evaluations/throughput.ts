@@ -3,7 +3,7 @@ import type { Evaluation } from '../harness/evaluation.ts';
 import { isStormglass, type LinesPlot } from '../harness/plot.ts';
 import { sources } from './sources.ts';
 import { compareRates, figure, listOf } from '../report/wording.ts';
-import { quantile } from '../harness/measure.ts';
+import { callsPerSecond, quantile } from '../harness/measure.ts';
 import { zipf } from '../harness/zipf.ts';
 import { CheckedStore, keyOf } from './checked-store.ts';
 import {
@@ -24,23 +24,6 @@ const plans = {
   quick: { keys: 1_000, skews: [0.5, 2, 4], rounds: 1, turnMs: 300, warmUpMs: 150 },
   whole: { keys: 10_000, skews: [0.5, 1, 2, 4], rounds: 3, turnMs: 400, warmUpMs: 200 },
 };
-
-/** Closed-loop clients call while `goesOn`. Returns the calls a second. */
-async function callsPerSecond(
-  goesOn: (calls: number, elapsedMs: number) => boolean,
-  call: (index: number) => Promise<void>,
-): Promise<number> {
-  const start = performance.now();
-  let calls = 0;
-  const client = async (): Promise<void> => {
-    while (goesOn(calls, performance.now() - start)) {
-      calls += 1;
-      await call(calls - 1);
-    }
-  };
-  await Promise.all(Array.from({ length: CLIENTS }, client));
-  return (calls * 1_000) / (performance.now() - start);
-}
 
 type Lines = LinesPlot['lines'];
 
@@ -114,6 +97,7 @@ export const throughput: Evaluation = {
     await context.inTurns(opened, 0, async (store) => {
       for (const operation of ['put', 'get'] as const) {
         await callsPerSecond(
+          CLIENTS,
           (calls) => calls < keys,
           (rank) => store[operation](rank),
         );
@@ -130,6 +114,7 @@ export const throughput: Evaluation = {
       for (const operation of ['put', 'get'] as const) {
         const turns = await context.inTurns(remaining(), rounds, async (store, round) => {
           const rate = await callsPerSecond(
+            CLIENTS,
             (_, elapsedMs) => elapsedMs < (round === 0 ? warmUpMs : turnMs),
             () => store[operation](draw()),
           );

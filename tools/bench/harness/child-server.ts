@@ -40,6 +40,7 @@ export class ChildServer {
   readonly port: number;
   readonly dataDir: string;
   #child: ChildProcess | undefined;
+  #launched: Launch | undefined;
   #output = '';
 
   constructor(port: number, dataDir: string) {
@@ -77,7 +78,9 @@ export class ChildServer {
   }
 
   /** Resolves when the server is ready. Otherwise it is killed, and the error has its output. */
-  async launch({ command, cwd, env, readyMsMax, isMeasured = false }: Launch): Promise<void> {
+  async launch(launch: Launch): Promise<void> {
+    this.#launched = launch;
+    const { command, cwd, env, readyMsMax, isMeasured = false } = launch;
     const [program = '', ...args] = command;
     const child = spawn(program, args, {
       cwd,
@@ -105,6 +108,12 @@ export class ChildServer {
       const said = isMeasured ? 'The console has its output.' : `It said:\n${this.#output}`;
       throw new Error(`${String(error)}\n${said}`, { cause: error });
     }
+  }
+
+  /** Starts the server as it was last started, after it has ended. */
+  async relaunch(): Promise<void> {
+    if (this.#launched === undefined) throw new Error('The server has never run.');
+    await this.launch(this.#launched);
   }
 
   signal(signal: NodeJS.Signals): void {

@@ -23,7 +23,8 @@ export interface Evaluation {
   /** The word on the command line. */
   readonly name: string;
   readonly title: string;
-  readonly published: Published;
+  /** Absent if the evaluation is not one of the papers'. */
+  readonly published?: Published;
   /** Throws if Stormglass fails or answers wrongly; the other evaluations still run. */
   readonly run: (context: Context) => Promise<Result>;
 }

@@ -4,6 +4,7 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Client } from 'undici';
+import { callsPerSecond } from './measure.ts';
 
 export interface Reply {
   /** 0 if no answer came. */
@@ -11,7 +12,7 @@ export interface Reply {
   /** By `performance.now()`. A request that left late counts from when it was due. */
   readonly sentMs: number;
   readonly tookMs: number;
-  readonly attempts: number;
+  readonly text: string;
 }
 
 export type Send = (dueMs?: number) => Promise<Reply>;
@@ -48,8 +49,7 @@ export class OpenLoopClient {
         .then(async ({ statusCode, body }) => ({ status: statusCode, text: await body.text() }))
         .catch(() => ({ status: 0, text: '' }));
       this.#idle.push(client);
-      const attempts = Number(/"attempts":(?<count>\d+)/u.exec(text)?.groups?.['count'] ?? 0);
-      return { status, sentMs, tookMs: performance.now() - sentMs, attempts };
+      return { status, sentMs, tookMs: performance.now() - sentMs, text };
     };
   }
 
@@ -58,8 +58,16 @@ export class OpenLoopClient {
   }
 }
 
-/** Resolves when every request has its answer. */
-export async function atRate(send: Send, perSecond: number, seconds: number): Promise<Reply[]> {
+/**
+ * Resolves when every request has its answer, or has lost its connection.
+ * @param afterLast runs when the last request has left
+ */
+export async function atRate(
+  send: Send,
+  perSecond: number,
+  seconds: number,
+  afterLast?: () => Promise<void>,
+): Promise<Reply[]> {
   const startMs = performance.now();
   const replies: Promise<Reply>[] = [];
   while (replies.length < perSecond * seconds) {
@@ -68,5 +76,20 @@ export async function atRate(send: Send, perSecond: number, seconds: number): Pr
     if (earlyMs > 0) await sleep(Math.ceil(earlyMs));
     else replies.push(send(dueMs));
   }
+  await afterLast?.();
   return Promise.all(replies);
+}
+
+export const isServed = ({ status }: Reply): boolean => status === 200;
+export const isRefused = ({ status }: Reply): boolean => status === 503;
+
+/** The capacity that open-loop rates are multiples of: the calls a second that closed-loop callers get served. */
+export async function peakOf(send: Send, callers: number, seconds: number): Promise<number> {
+  const replies: Reply[] = [];
+  const rate = await callsPerSecond(
+    callers,
+    (_, elapsedMs) => elapsedMs < seconds * 1_000,
+    async () => void replies.push(await send()),
+  );
+  return (rate * replies.filter(isServed).length) / replies.length;
 }

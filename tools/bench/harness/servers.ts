@@ -129,6 +129,9 @@ export const contestants = {
   restate: 'Restate',
   memcached: 'memcached',
   'redis-arrays': 'Fastify + Redis',
+  'bullmq-orders': 'BullMQ',
+  'restate-orders': 'Restate',
+  'thread-pool': 'Fastify + threads',
 } as const;
 export type ContestantName = keyof typeof contestants;
 
@@ -141,6 +144,8 @@ const programOf: Partial<Record<ContestantName, ProgramName>> = {
   dask: 'Dask',
   restate: 'Restate',
   memcached: 'memcached',
+  'bullmq-orders': 'Redis',
+  'restate-orders': 'Restate',
 };
 
 async function environmentOf(name: ContestantName): Promise<NodeJS.ProcessEnv> {

@@ -10,9 +10,18 @@
  */
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
+import { churn } from '../contestants/functions/churn.ts';
 import { ApiClient } from '../harness/api-client.ts';
 import { quantile } from '../harness/measure.ts';
-import { atRate, OpenLoopClient, type Reply, type Send } from '../harness/open-loop.ts';
+import {
+  atRate,
+  isRefused,
+  isServed,
+  OpenLoopClient,
+  peakOf,
+  type Reply,
+  type Send,
+} from '../harness/open-loop.ts';
 import { startStormglass } from '../harness/servers.ts';
 
 /** An answer that takes longer is of no use. */
@@ -21,9 +30,7 @@ const PEAK_SECONDS = 3;
 const BURST = 200;
 const PROBES_PER_SECOND = 10;
 
-/** Counted steps, since a loop until a time would get cheaper on busy cores. */
-const compute = (millions: number): string =>
-  `let sum = 0; for (let n = 0; n < ${millions}e6; n += 1) sum = (sum * 31 + n) % 1000003;`;
+const compute = (millions: number): string => `const sum = (${String(churn)})(0, ${millions}e6);`;
 
 interface Load {
   readonly name: string;
@@ -57,7 +64,8 @@ const loads: readonly Load[] = [
   },
 ];
 
-const isServed = ({ status }: Reply): boolean => status === 200;
+const attemptsOf = ({ text }: Reply): number =>
+  Number(/"attempts":(?<count>\d+)/u.exec(text)?.groups?.['count'] ?? 0);
 
 function p95(replies: readonly Reply[]): string {
   const sorted = replies.map(({ tookMs }) => tookMs).toSorted((a, b) => a - b);
@@ -66,19 +74,6 @@ function p95(replies: readonly Reply[]): string {
 
 function row(name: string, ...cells: readonly string[]): void {
   console.log(name.padEnd(34) + cells.map((cell) => cell.padStart(10)).join(''));
-}
-
-/** Calls a second. */
-async function peakOf(send: Send, callers: number): Promise<number> {
-  const startMs = performance.now();
-  let served = 0;
-  const call = async (): Promise<void> => {
-    while (performance.now() - startMs < PEAK_SECONDS * 1_000) {
-      if (isServed(await send())) served += 1;
-    }
-  };
-  await Promise.all(Array.from({ length: callers }, call));
-  return (served * 1_000) / (performance.now() - startMs);
 }
 
 interface Senders {
@@ -99,14 +94,14 @@ async function overloadCells(
   ]);
   const recoverySeconds = (performance.now() - endMs) / 1_000;
   const served = replies.filter(isServed);
-  const refused = replies.filter(({ status }) => status === 503);
+  const refused = replies.filter(isRefused);
   const good = served.filter(
     ({ sentMs, tookMs }) => tookMs <= IN_TIME_MS && sentMs + tookMs <= endMs,
   );
   const unserved = [...ofSmall, ...ofHealth].filter((reply) => !isServed(reply));
   return [
     (good.length / seconds / peak).toFixed(2),
-    (served.reduce((sum, { attempts }) => sum + attempts, 0) / served.length).toFixed(2),
+    (served.reduce((sum, reply) => sum + attemptsOf(reply), 0) / served.length).toFixed(2),
     ...[served, refused, ofSmall, ofHealth].map(p95),
     recoverySeconds.toFixed(1),
     String(replies.length - served.length - refused.length + unserved.length),
@@ -135,8 +130,8 @@ async function measureLoad(
     };
     await senders.small();
     // The first round warms the workers up.
-    await peakOf(senders.busy, callers);
-    const peak = await peakOf(senders.busy, callers);
+    await peakOf(senders.busy, callers, PEAK_SECONDS);
+    const peak = await peakOf(senders.busy, callers, PEAK_SECONDS);
     for (const times of multiples) {
       const cells = await overloadCells(senders, { peak, times, seconds });
       row(`${name}, ${times} × ${peak.toFixed(0)}/s`, ...cells);

@@ -48,7 +48,7 @@ export async function updateManual(
         ...result.differences,
         ...leftOut.map((one) => `${one.name} is left out: ${one.reason}`),
       ]),
-      `**Published.** ${published.text} Source: ${published.source}.`,
+      published ? `**Published.** ${published.text} Source: ${published.source}.` : '',
     );
   }
   await rm(join(folder, IMAGES), { recursive: true, force: true });

@@ -43,6 +43,13 @@ async function figureOf(plot: Plot, layouts: readonly Layout[]): Promise<string>
 const problem = (heading: string, reason: string): string =>
   `<p class="problem"><strong>${escaped(heading)}:</strong> ${escaped(reason)}</p>`;
 
+async function asideOf({ title, published }: Section): Promise<string> {
+  if (published === undefined) return '';
+  const { text, source, plot } = published;
+  return `<aside aria-label="Published: ${escaped(title)}"><h3>Published</h3><p>${escaped(text)}</p>
+${plot ? await figureOf(plot, ['narrow']) : ''}<p class="note">Source: ${escaped(source)}.</p></aside>`;
+}
+
 async function bodyOf(section: Section): Promise<string> {
   const leftOut = section.leftOut
     .map(({ name, reason }) => problem(`${name} is left out`, reason))
@@ -50,7 +57,6 @@ async function bodyOf(section: Section): Promise<string> {
   if (section.status === 'failed')
     return problem('This evaluation failed', section.reason) + leftOut;
   const { workload, finding, plots, differences } = section.result;
-  const { text, source, plot } = section.published;
   const figures = await Promise.all(plots.map((one) => figureOf(one, ['wide', 'narrow'])));
   const items = differences.map((difference) => `<li>${escaped(difference)}</li>`).join('');
   return `
@@ -58,8 +64,7 @@ async function bodyOf(section: Section): Promise<string> {
 <p class="finding">${escaped(finding)}</p>${leftOut}
 <div class="columns">
 <div>${figures.join('')}${items && `<h3>What differs</h3><ul class="note">${items}</ul>`}</div>
-<aside aria-label="Published: ${escaped(section.title)}"><h3>Published</h3><p>${escaped(text)}</p>
-${plot ? await figureOf(plot, ['narrow']) : ''}<p class="note">Source: ${escaped(source)}.</p></aside>
+${await asideOf(section)}
 </div>`;
 }
 
@@ -84,7 +89,7 @@ export async function pageOf(report: Report): Promise<string> {
 <style>${style}</style>
 <main>
 <h1>Stormglass: evaluation</h1>
-<p>The evaluations of Cloudburst and Anna, re-run on Stormglass and on other systems by
+<p>The evaluations of Cloudburst and Anna, and two of our own, run on Stormglass and on other systems by
 <code>npm run evaluate</code>. Clients and servers share one machine. Contestants take turns after a warm-up,
 and their answers are checked. The published figures come from far larger machines and clusters, so compare
 only their ratios with these.</p>

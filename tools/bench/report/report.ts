@@ -13,7 +13,7 @@ export type Outcome =
 export type Section = Outcome & {
   readonly name: string;
   readonly title: string;
-  readonly published: Published;
+  readonly published?: Published;
   readonly seconds: number;
   readonly leftOut: readonly LeftOut[];
 };

@@ -1,0 +1,185 @@
+/** Durable workflows: an order with a list, a branch and a wait, at two granularities of saving. */
+import { setTimeout as sleep } from 'node:timers/promises';
+import {
+  itemsOf,
+  price,
+  settle,
+  type Order,
+  type Receipt,
+} from '../contestants/functions/orders.ts';
+import { barOf, type Context } from '../harness/context.ts';
+import type { Evaluation, Result } from '../harness/evaluation.ts';
+import { callsPerSecond, quantile, timeBatch } from '../harness/measure.ts';
+import { isStormglass, type Bar, type CountsPlot } from '../harness/plot.ts';
+import { compareRates, compareTimes, figure, listOf } from '../report/wording.ts';
+import {
+  AT_WAIT,
+  EACH_ITEM,
+  ONE_FUNCTION,
+  openBullMq,
+  openRestate,
+  openStormglass,
+  type System,
+  type Workflow,
+} from './workflow-systems.ts';
+
+const ITEMS = 100;
+const WAIT_MS = 50;
+/** The wait of the runs whose servers are killed, half-way through it. */
+const LONG_WAIT_MS = 4_000;
+/** Clocks count whole milliseconds, so a wait may look this much shorter than it was. */
+const CLOCK_SLACK_MS = 2;
+
+const plans = {
+  quick: { rounds: 1, turnMs: 700, warmUpMs: 500, clients: 16 },
+  whole: { rounds: 3, turnMs: 1_000, warmUpMs: 2_500, clients: 50 },
+};
+
+/** Throws unless the total is right, and the run has waited. */
+export function checkReceipt(order: Order, receipt: Receipt): void {
+  const { total } = settle(itemsOf(order).map(price));
+  if (receipt.total !== total)
+    throw new Error(`answered ${JSON.stringify(receipt)}, not a total of ${total}`);
+  const waitedMs = receipt.shippedAtMs - receipt.billedAtMs;
+  if (!(waitedMs >= order.waitMs - CLOCK_SLACK_MS))
+    throw new Error(`waited ${waitedMs} ms, not ${order.waitMs}`);
+}
+
+let lastId = 0;
+const newOrder = (waitMs: number): Order => ({ id: (lastId += 1), items: ITEMS, waitMs });
+
+async function runOnce({ start, answer }: Workflow): Promise<void> {
+  const order = newOrder(WAIT_MS);
+  checkReceipt(order, await answer(await start(order)));
+}
+
+/** Kills every process of the system during a wait. Its runs must then end, with the bills from before. */
+async function checkResumption({ server, workflows }: System): Promise<void> {
+  const runs = await Promise.all(
+    workflows.map(async ({ start, answer }) => {
+      const order = newOrder(LONG_WAIT_MS);
+      return { order, answer, id: await start(order) };
+    }),
+  );
+  await sleep(LONG_WAIT_MS / 2);
+  await server.killEverything();
+  const killedAtMs = Date.now();
+  await server.relaunch();
+  for (const { order, answer, id } of runs) {
+    const receipt = await answer(id);
+    checkReceipt(order, receipt);
+    if (receipt.billedAtMs > killedAtMs) throw new Error('after a kill, a run began anew');
+    if (receipt.shippedAtMs < killedAtMs) throw new Error('a run had ended before the kill');
+  }
+}
+
+type Rates = CountsPlot['counts'];
+
+export function workflowsFinding(bars: readonly Bar[], rates: Rates): string {
+  const sentence = (opening: string, group: string, name: string): string => {
+    const figures = bars
+      .filter((bar) => bar.group === group)
+      .map((bar) => ({
+        name: bar.name,
+        ms: bar.median,
+        rate:
+          rates.find((one) => one.group === group && one.name === bar.name)?.count ?? Number.NaN,
+      }));
+    const own = figures.find((one) => one.name === name);
+    if (own === undefined) throw new Error(`${name} was not measured`);
+    const rivals = figures.filter((one) => !isStormglass(one.name));
+    const beside = (compare: (rival: typeof own) => string): string =>
+      rivals.length === 0
+        ? ''
+        : ` (${listOf(rivals.map((rival) => `${compare(rival)} ${rival.name}`))})`;
+    return (
+      `${opening} takes ${figure(own.ms)} ms beyond its wait${beside(({ ms }) => compareTimes(own.ms, ms))}, ` +
+      `and Stormglass ends ${figure(own.rate)} a second${beside(({ rate }) => compareRates(own.rate, rate))}.`
+    );
+  };
+  return [
+    sentence('Saved at the wait, a run with a call for each item', AT_WAIT, 'Stormglass'),
+    sentence(
+      'With the items in one function, as the others have them, a run',
+      AT_WAIT,
+      ONE_FUNCTION,
+    ),
+    sentence('With each item saved, a run', EACH_ITEM, 'Stormglass'),
+  ].join(' ');
+}
+
+async function run(context: Context): Promise<Result> {
+  const { rounds, turnMs, warmUpMs, clients } = context.quick ? plans.quick : plans.whole;
+  const shapes = [WAIT_MS, LONG_WAIT_MS].map((waitMs) => ({ items: ITEMS, waitMs }));
+  const systems = [
+    await openStormglass(context, shapes),
+    await openRestate(context),
+    await openBullMq(context),
+  ].filter((system) => system !== undefined);
+  const isIn = ({ name }: { readonly name: string }): boolean => !context.isLeftOut(name);
+  const remaining = (): Workflow[] =>
+    [AT_WAIT, EACH_ITEM].flatMap((group) =>
+      systems
+        .flatMap(({ workflows }) => workflows)
+        .filter((one) => one.group === group && isIn(one)),
+    );
+
+  context.progress('Killing each system during a wait');
+  await context.inTurns(remaining(), 0, runOnce);
+  await Promise.all(
+    systems
+      .filter(isIn)
+      .map((system) => context.attempt(system.name, () => checkResumption(system))),
+  );
+
+  // The many runs come first, because they warm the servers up far sooner than one client does.
+  context.progress(`${clients} runs at once`);
+  const ofMany = await context.inTurns(remaining(), rounds, (workflow, round) =>
+    callsPerSecond(
+      clients,
+      (_, elapsedMs) => elapsedMs < (round === 0 ? warmUpMs : turnMs),
+      () => runOnce(workflow),
+    ),
+  );
+  context.progress('One run at a time');
+  const ofOne = await context.inTurns(remaining(), rounds, (workflow, round) =>
+    timeBatch({ name: workflow.name, call: () => runOnce(workflow) }, round === 0 ? 0 : turnMs),
+  );
+
+  const bars = remaining().map((workflow) => ({
+    ...barOf(
+      workflow.name,
+      (ofOne.get(workflow) ?? []).flat().map((ms) => ms - WAIT_MS),
+    ),
+    group: workflow.group,
+  }));
+  const counts = remaining().map((workflow) => ({
+    name: workflow.name,
+    group: workflow.group,
+    count: quantile(
+      (ofMany.get(workflow) ?? []).toSorted((a, b) => a - b),
+      0.5,
+    ),
+  }));
+  const resumed = listOf(systems.filter(isIn).map(({ name }) => name));
+  return {
+    workload:
+      `A run prices the ${ITEMS} items of an order, adds them up, gives every second order a discount, waits ${WAIT_MS} ms and ships. ` +
+      'Each system syncs the request to disk before it acknowledges it, the sum and the timer at the wait, and the answer before a client sees it. ' +
+      `"${AT_WAIT}" saves nothing else, so a crash before the wait repeats all items. "${EACH_ITEM}" also syncs each item's result before the sum uses it.`,
+    finding: workflowsFinding(bars, counts),
+    plots: [
+      { kind: 'bars', title: `One run, beyond its wait of ${WAIT_MS} ms`, unit: 'ms', bars },
+      { kind: 'counts', title: `${clients} runs at once`, unit: 'Runs a second', counts },
+    ],
+    differences: [
+      'Saved at the wait, Stormglass calls a function for each item, in an isolate and traced, or loops in one. Restate loops in one step of a workflow, and BullMQ in one job that then delays itself.',
+      'To save each item, Restate has a step for each and BullMQ a child job. Stormglass has no such setting: each item looks its key up, puts its result and flushes.',
+      'Restate (one partition) keeps a handler in memory during so short a wait. Redis syncs every write, and ticks 500 times a second, or BullMQ would wake up to 100 ms late.',
+      `A client starts a run with one request, and awaits it with another. With this wait, ${clients} clients cannot exceed ${figure((clients * 1_000) / WAIT_MS)} runs a second.`,
+      `All processes of ${resumed} were killed during a longer wait. After a restart every run ended, with the sum from before.`,
+    ],
+  };
+}
+
+export const workflows: Evaluation = { name: 'workflows', title: 'Durable workflows', run };
