@@ -11,6 +11,7 @@ import {
   type WorkerId,
 } from '@stormglass/core';
 import { cacheRead } from './cache-events.ts';
+import { countReadsIn, unpackReads } from './packed-reads.ts';
 import { becauseOf } from './read-sentences.ts';
 import { type EventKind, runtimeEvent, type RuntimeEvent } from './runtime-event.ts';
 
@@ -25,6 +26,11 @@ export interface LogEntry {
   readonly at: number;
   readonly kind: EventKind;
   readonly invocation: InvocationId | undefined;
+  /**
+   * The number of events. Only the hits of one get are more than 1 (packed-reads.ts), and of them `event`
+   * and `text` need {@link entriesOf} first.
+   */
+  readonly count: number;
   /** For a `cache.read`, the fields that totals count, available without parsing the text. */
   readonly read: CountedRead | undefined;
   /** For a `storage.merged`, the storage node. */
@@ -48,6 +54,7 @@ class LocalEvent implements LogEntry {
   readonly kind: EventKind;
   readonly invocation: InvocationId | undefined;
   readonly space: SpaceId | undefined;
+  readonly count = 1;
   readonly #event: RuntimeEvent;
   #text: string | undefined;
 
@@ -112,6 +119,7 @@ class RemoteEvent implements LogEntry {
   readonly at: number;
   readonly kind: EventKind;
   readonly invocation: InvocationId | undefined;
+  readonly count: number;
   readonly length: number;
   readonly mergedAt: StorageId | undefined;
   readonly worker: WorkerId;
@@ -129,6 +137,7 @@ class RemoteEvent implements LogEntry {
     this.at = at;
     this.kind = kind;
     this.invocation = invocation;
+    this.count = kind === 'cache.read' ? countReadsIn(text) : 1;
     this.length = text.length;
     const field = SPACE_FIELD.exec(text);
     this.space = space ?? field?.[1];
@@ -188,6 +197,15 @@ function eventOfRun(event: EmittedEvent): EmittedEvent {
   const { run, segment } = segmentOfId(event.invocation);
   const fields = { invocation: run, segment };
   return { ...event, ...fields };
+}
+
+/** One entry for each event that this one stands for. */
+export function entriesOf(entry: LogEntry): readonly LogEntry[] {
+  if (entry.count === 1) return [entry];
+  const { at, kind, invocation, read, space, worker = '' } = entry;
+  return unpackReads(entry.rawText()).map((text) =>
+    encodedEntry({ at, kind, invocation, outcome: read?.outcome, space, text }, worker),
+  );
 }
 
 type EntryText = Omit<EncodedEntry, 'at'>;

@@ -48,8 +48,9 @@
  *     `cloud.resumeUrl` asks the gateway.
  *     Notes: a session has `starts` and may be fresh; `scheduler.check-start`; the messages of the outbox.
  *     Invocations, commits and merges may have a `depth`, and an argument may be a `change`.
+ * 23: a get may name `moreKeys`, and a scan `moreNodes`. A line of events may have several hits.
  */
-export const PROTOCOL_VERSION = 22;
+export const PROTOCOL_VERSION = 23;
 
 /** The oldest version accepted from a peer. Raise it with any change that such a peer would misread. */
 const PROTOCOL_VERSION_MIN = 18;

@@ -4,7 +4,7 @@
  * sent to caches on the way.
  */
 import type { Capsule, ConsistencyLevel } from '@stormglass/core';
-import type { MessageOf, RegistrationPace } from '@stormglass/runtime';
+import { answersOfGet, type MessageOf, type RegistrationPace } from '@stormglass/runtime';
 import { type Planted, runSimulation, type Scenario } from '@stormglass/simulator';
 import { publishedWorkload, type WorkloadOptions } from '../anomalies/published-workload.ts';
 import { MetadataMeter, type MetadataSize } from './metadata-of.ts';
@@ -97,8 +97,9 @@ function watchStorage(watch: {
               return;
             }
             if (message.type === 'cache.update') watch.onSent(message.capsule);
-            if (message.type === 'storage.get-result' && message.found !== 'absent')
-              watch.onSent(message.found);
+            if (message.type === 'storage.get-result')
+              for (const { found } of answersOfGet(message))
+                if (found !== 'absent') watch.onSent(found);
             ports.transport.send(to, message);
           },
         },
