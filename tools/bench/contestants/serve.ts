@@ -31,10 +31,10 @@ export function addRoute<Arguments>({ path, handle }: Route<Arguments>): void {
   );
 }
 
-/** Adds a route whose result is any JSON. */
+/** Adds a route whose result is any JSON. Without a `session`, the client would take the run for suspended. */
 export function addJsonRoute<Arguments>({ path, handle }: Route<Arguments, unknown>): void {
   app.post<{ Body: { arguments: Arguments } }>(path, ({ body }) =>
-    Promise.resolve(handle(body.arguments)).then((result) => ({ result })),
+    Promise.resolve(handle(body.arguments)).then((result) => ({ result, session: '' })),
   );
 }
 

@@ -29,13 +29,13 @@ const IN_TIME_MS = 2_000;
 const JUDGED_MS = 2_500;
 const DRAIN_MS_MAX = 60_000;
 
-/** At twice the capacity, an unbounded queue takes twice `IN_TIME_MS` to make its answers late. */
+/** An overload settles within 4.5 s: Stormglass has worked off its first calls, and unbounded queues are late. */
 const plans = {
   quick: {
     peakSeconds: 1,
     loads: [
       { times: 0.5, seconds: 3 },
-      { times: 4, seconds: 5.5 },
+      { times: 4, seconds: 7 },
     ],
   },
   whole: {
@@ -44,8 +44,8 @@ const plans = {
       { times: 0.5, seconds: 3 },
       { times: 0.9, seconds: 3 },
       { times: 2, seconds: 7 },
-      { times: 4, seconds: 6 },
-      { times: 8, seconds: 6 },
+      { times: 4, seconds: 7 },
+      { times: 8, seconds: 7 },
     ],
   },
 };
@@ -63,6 +63,8 @@ export interface Step {
   readonly goodput: number;
   /** Of all answers, also the late ones; absent if none came. */
   readonly medianMs: number | undefined;
+  /** Of all answers since the load began. */
+  readonly slowestMs: number;
   readonly refusedPercent: number;
   /** Calls that got neither an answer nor a refusal, but an error. */
   readonly errors: number;
@@ -81,6 +83,7 @@ export function judge(replies: readonly Reply[], endMs: number): Omit<Step, 'nam
   return {
     goodput: (durations.filter((ms) => ms <= IN_TIME_MS).length * 1_000) / JUDGED_MS,
     medianMs: durations.length === 0 ? undefined : quantile(durations, 0.5),
+    slowestMs: Math.max(0, ...ended.filter(isServed).map(({ tookMs }) => tookMs)),
     refusedPercent: (100 * offered.filter(isRefused).length) / offered.length,
     errors: ended.filter((reply) => !isServed(reply) && !isRefused(reply)).length,
   };
@@ -138,6 +141,8 @@ export function overloadFinding(steps: readonly Step[], capacity: number): strin
   const others = steps
     .filter(({ name, times }) => name !== OWN && times === worst.times)
     .map((step) => `${percent(step)} for "${step.name}" (${waited(step)})`);
+  const slowest = (name: string): string =>
+    `${figure(Math.max(...steps.filter((step) => step.name === name).map((step) => step.slowestMs)) / 1_000)} s`;
   const failing = [...Map.groupBy(steps, ({ name }) => name)].flatMap(([name, own]) => {
     const errors = own.reduce((sum, step) => sum + step.errors, 0);
     return errors === 0 ? [] : [` "${name}" failed ${figure(errors)} calls with errors.`];
@@ -146,6 +151,10 @@ export function overloadFinding(steps: readonly Step[], capacity: number): strin
     `Stormglass can run ${figure(capacity)} calls a second. In its worst overload, ${worst.times} times that, ` +
     `its goodput is ${percent(worst)} of the capacity, with ${waited(worst)}, and it refuses ${Math.round(worst.refusedPercent)} % of the calls.` +
     (others.length === 0 ? '' : ` At that load, goodput is ${listOf(others)}.`) +
+    ` Stormglass takes the start of an overload for a burst, so its slowest answer took ${slowest(OWN)}` +
+    (steps.some(({ name }) => name === BOUNDED)
+      ? `, and that of the bounded queue ${slowest(BOUNDED)}.`
+      : '.') +
     failing.join('')
   );
 }
@@ -213,14 +222,12 @@ async function run(context: Context): Promise<Result> {
       `Goodput counts the answers that take at most ${IN_TIME_MS / 1_000} s. Each load begins with empty queues, and its last ${JUDGED_MS / 1_000} s are measured.`,
     finding: overloadFinding(steps, capacity),
     plots: [
-      {
-        ...plotOf(
-          steps,
-          'Goodput',
-          { title: `Answers within ${IN_TIME_MS / 1_000} s, a second` },
-          (step) => step.goodput,
-        ),
-      },
+      plotOf(
+        steps,
+        'Goodput',
+        { title: `Answers within ${IN_TIME_MS / 1_000} s, a second` },
+        (step) => step.goodput,
+      ),
       {
         ...plotOf(
           steps,

@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
 import { compositionFinding } from './composition.ts';
 import { localityFinding } from './locality.ts';
+import { judge, overloadFinding } from './overload.ts';
 import { throughputFinding } from './throughput.ts';
+import { checkReceipt, workflowsFinding } from './workflows.ts';
 
 const barsOf = (group: string, medians: Record<string, number>) =>
   Object.entries(medians).map(([name, median]) => ({ name, group, median }));
@@ -43,5 +45,65 @@ test('throughput is quoted at the skew where Stormglass fares worst', () => {
     'At its worst, Zipf 1, Stormglass takes 200 puts a second: 8 times slower than Redis. ' +
       'At its worst, Zipf 4, Stormglass serves 300 gets a second: 3 times faster than Redis. ' +
       'At the highest skew, puts with replicas are 2 times slower than without.',
+  );
+});
+
+test('workflows are compared within their granularity of saving, and losses are named', () => {
+  const bars = [
+    ...barsOf('Saved at the wait', {
+      Stormglass: 20,
+      'Stormglass, items in one function': 5,
+      Restate: 10,
+    }),
+    ...barsOf('Each item saved', { Stormglass: 30, Restate: 31 }),
+  ];
+  const rates = bars.map(({ name, group, median }) => ({
+    name,
+    group,
+    count: 6_000 / median ** 2,
+  }));
+  expect(workflowsFinding(bars, rates)).toMatch(
+    /20 ms.*2 times slower than Restate.*15 a second.*4 times slower.* 5 ms.*2 times faster.*240 a second.*4 times faster.*30 ms.*about as fast as Restate/u,
+  );
+});
+
+test('a workflow with a wrong total or a short wait is refused', () => {
+  // A large order: 12 of the first article at 100, plus 1, less a tenth.
+  const order = { id: 1, items: 1, waitMs: 50 };
+  const receipt = { total: 1_081, isLarge: true, billedAtMs: 0, shippedAtMs: 50 };
+  expect(() => checkReceipt(order, receipt)).not.toThrow();
+  expect(() => checkReceipt(order, { ...receipt, total: 1_201 })).toThrow('not a total of 1081');
+  expect(() => checkReceipt(order, { ...receipt, shippedAtMs: 9 })).toThrow('waited 9 ms');
+});
+
+test('goodput leaves out answers that are late, early in the load, or after its end', () => {
+  const replies = [
+    [200, 0, 4_000],
+    [200, 3_000, 3_000],
+    [200, 5_000, 100],
+    [200, 5_000, 200],
+    [503, 6_000, 1],
+    [500, 1_000, 1],
+    [0, 6_900, 200],
+  ].map(([status = 0, sentMs = 0, tookMs = 0]) => ({ status, sentMs, tookMs, text: '' }));
+  expect(judge(replies, 7_000)).toEqual({
+    goodput: 0.8,
+    medianMs: 200,
+    slowestMs: 4_000,
+    refusedPercent: 25,
+    errors: 1,
+  });
+});
+
+test('overload is quoted at the load where Stormglass fares worst', () => {
+  const usual = { medianMs: 1_000, slowestMs: 3_000, refusedPercent: 70, errors: 0 };
+  const steps = [
+    { ...usual, name: 'Stormglass', times: 0.5, goodput: 50 },
+    { ...usual, name: 'Stormglass', times: 2, goodput: 95 },
+    { ...usual, name: 'Stormglass', times: 4, goodput: 80 },
+    { ...usual, name: 'Fastify', times: 4, goodput: 99, errors: 2 },
+  ];
+  expect(overloadFinding(steps, 100)).toMatch(
+    /4 times that, its goodput is 80 %.*99 % for "Fastify".*"Fastify" failed 2 calls/u,
   );
 });

@@ -153,7 +153,10 @@ function barsSpec(plot: BarsPlot | CountsPlot, layout: Layout): TopLevelSpec {
 const positionOf = (field: 'x' | 'y', { scale = 'linear' }: Axis) => ({
   field,
   type: 'quantitative' as const,
-  scale: { type: scale, ...(field === 'x' && { nice: false, zero: false }) },
+  scale: {
+    type: scale,
+    ...(field === 'x' && { nice: false, ...(scale === 'linear' && { zero: false }) }),
+  },
 });
 
 function annotationsOf({ events = [], threshold }: LinesPlot, middle: number): Layered['layer'] {
