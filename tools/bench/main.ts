@@ -18,7 +18,7 @@ import { measureWaiting } from './measurements/waiting.ts';
 
 interface Bench {
   readonly does: string;
-  readonly run: (args: readonly string[]) => Promise<void>;
+  readonly run: (args: readonly string[]) => Promise<unknown>;
 }
 
 const benches: ReadonlyMap<string, Bench> = new Map([
@@ -40,28 +40,23 @@ const benches: ReadonlyMap<string, Bench> = new Map([
   ['merges', { does: 'one more member in a large set or map, and a small', run: measureMerges }],
   ['deploys', { does: 'from a saved file to its new code', run: measureDeploys }],
   ['class', { does: '200 followers through an hour, played fast', run: measureClass }],
-  [
-    'all',
-    {
-      does: 'ratios, then retwis',
-      run: async () => {
-        await measureRatios([]);
-        await measureRetwis([]);
-      },
-    },
-  ],
 ]);
 
 async function bench([name = 'waiting', ...args]: readonly string[]): Promise<void> {
   const chosen = benches.get(name);
-  if (chosen !== undefined) return chosen.run(args);
+  if (chosen !== undefined) return void (await chosen.run(args));
   console.log('npm run bench -- BENCH [its options, which stand at the top of its file]');
   for (const [known, { does }] of benches) console.log(`  ${known.padEnd(12)} ${does}`);
+  console.log(
+    `  ${'all'.padEnd(12)} those that docs/performance.md quotes; --docs writes that page`,
+  );
   if (name !== 'help' && name !== '--help') process.exitCode = 2;
 }
 
 const [script, ...args] = process.argv.slice(2);
-// The evaluations load Vega and the simulator, for which a bench need not wait.
-const command =
-  script === 'evaluate' ? (await import('./evaluations/evaluate.ts')).evaluate : abandonable(bench);
-await runAndExit(command, args);
+// These two load Vega or the simulator, for which a single bench need not wait.
+if (script === 'evaluate')
+  await runAndExit((await import('./evaluations/evaluate.ts')).evaluate, args);
+else if (args[0] === 'all')
+  await runAndExit((await import('./performance/whole-run.ts')).measureAll, args.slice(1));
+else await runAndExit(abandonable(bench), args);

@@ -14,7 +14,7 @@ import type { Contestant } from '../harness/measure.ts';
 const GOSSIP = 'Stormglass, push-sum';
 const MEETING = 'Stormglass, addresses only';
 const KEYS = 'Stormglass, through keys';
-const REDIS = 'Fastify with Redis';
+const REDIS = 'Fastify with Redis (fsync)';
 
 const TOLERANCE = 0.05;
 const SEEDS = 8;
@@ -94,8 +94,7 @@ function findingOf(bars: readonly Bar[]): string {
     `and exchanging addresses. It is ${compareTimes(ms(GOSSIP), ms(KEYS))} gathering through keys.`;
   return Number.isNaN(ms(REDIS))
     ? own
-    : `${own} Push-sum is ${compareTimes(ms(GOSSIP), ms(REDIS))} Redis, and gathering ` +
-        `through keys is ${compareTimes(ms(KEYS), ms(REDIS))} Redis.`;
+    : `${own} That takes ${figure(ms(KEYS))} ms, and is ${compareTimes(ms(KEYS), ms(REDIS))} the same gathering over Redis (fsync).`;
 }
 
 async function run(context: Context): Promise<Result> {

@@ -12,7 +12,7 @@ import { freePort } from '../../../packages/node/src/free-port.ts';
 import type { ContestantName } from '../harness/servers.ts';
 import { fillStormglass, requests, STORED_KEYS } from '../harness/workloads.ts';
 
-const IN_MEMORY = 'Results in memory';
+const IN_MEMORY = 'Nothing synced to disk';
 const ON_DISK = 'Results on disk before the answer';
 const OWN = 'Stormglass';
 const OWN_DURABLE = 'Stormglass, two puts';
@@ -90,6 +90,20 @@ export function compositionFinding(bars: readonly Bar[]): string {
   ].join(' ');
 }
 
+function headlineOf(bars: readonly Bar[]): string {
+  const msOf = (name: string): number => Number(bars.find((bar) => bar.name === name)?.median);
+  const beside = (own: string, ...rivals: readonly string[]): string => {
+    const verdicts = rivals
+      .filter((rival) => !Number.isNaN(msOf(rival)))
+      .map((rival) => `${compareTimes(msOf(own), msOf(rival))} ${rival}`);
+    return `**${figure(msOf(own))} ms**${verdicts.length > 0 ? ', ' : ''}${listOf(verdicts)}`;
+  };
+  return (
+    `A call of two chained functions takes ${beside(OWN, 'Fastify alone')}. With both results on disk it ` +
+    `takes ${beside(OWN_DURABLE, 'Durable Objects', 'Restate')}.`
+  );
+}
+
 export const composition: Evaluation = {
   name: 'composition',
   title: 'Function composition',
@@ -115,10 +129,11 @@ export const composition: Evaluation = {
     return {
       workload: 'One client calls square(increment(x)) over HTTP, and waits for each answer.',
       finding: compositionFinding(plot.bars),
+      headline: headlineOf(plot.bars),
       plots: [plot],
       differences: [
         `Stormglass runs each function in an isolate of a worker process, and traces every call. Its two puts are one commit, at keys drawn at random from ${figure(STORED_KEYS)}.`,
-        'Fastify runs both functions inside its route, without isolation. With Redis it stores both results at such keys, in one MSET.',
+        'Fastify runs both functions inside its route, without isolation. With Redis it stores both results at such keys, in one MSET, also without fsync, where Stormglass stores nothing.',
         'Dask runs Python on two workers. Its time includes a Tornado route, which submits both tasks at once.',
         'Durable Objects are two objects in a local workerd. Each commits its result to the row of such a key in its own SQLite.',
         'BullMQ (two jobs behind a Fastify route, on Redis with fsync) and Restate (two steps of one handler, one partition) do more: they also save the request, and resume it after a crash. Stormglass would need the client to repeat these calls.',

@@ -117,7 +117,7 @@ async function measureLatencies(context: Context, measured: number): Promise<Bar
 function costOf([lww, ...stronger]: readonly Bar[], field: 'median' | 'p99'): string {
   const ratios = stronger.map((bar) => Number(bar[field]) / Number(lww?.[field]));
   const most = Math.max(...ratios);
-  return `${Math.min(...ratios).toPrecision(2)} to ${times(most)} (${consistencyLevels[ratios.indexOf(most) + 1]})`;
+  return `${Math.min(...ratios).toPrecision(2)} to ${times(most)} as long (most at ${consistencyLevels[ratios.indexOf(most) + 1]})`;
 }
 
 async function run(context: Context): Promise<Result> {
@@ -132,7 +132,7 @@ async function run(context: Context): Promise<Result> {
       `${clients} clients run ${dags} random chains of 2 to 5 functions, ${figure(executions)} runs at each level. ` +
       `Each function reads one or two of ${figure(keys)} keys (zipf ${zipf}), and the last writes one that was read.`,
     finding:
-      `A run takes ${figure(Number(bars[0]?.median))} ms at lww. The stronger levels take ${costOf(bars, 'median')} as long at ` +
+      `A run takes ${figure(Number(bars[0]?.median))} ms at lww. The stronger levels take ${costOf(bars, 'median')} at ` +
       `the median, and ${costOf(bars, 'p99')} at the 99th percentile, where Cloudburst published 2.8 to 8.9 times. ` +
       `In the simulator, ${forbidden.causal} of ${figure(simulated.executions)} runs at lww show an anomaly that ` +
       `causal forbids, and ${forbidden['repeatable-read']} one that repeatable-read forbids.`,

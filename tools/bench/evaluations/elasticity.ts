@@ -10,111 +10,116 @@ import { sources } from './sources.ts';
 import { figure, listOf } from '../report/wording.ts';
 import {
   CALL_MS,
-  failuresOf,
   type LoadStep,
+  LOADS,
   OBJECTIVE_MS,
-  RATES,
   runLoadStep,
   type Second,
   TIMEOUT_MS,
 } from '../harness/load-step.ts';
+import { quantile } from '../harness/measure.ts';
+import type { LinesPlot } from '../harness/plot.ts';
 import { startLocalCluster } from '../harness/servers.ts';
 
-const SCALING = 'Stormglass, 1 to 2 machines';
-const FIXED = 'held at 1 machine';
-/** Fewer good seconds at the end of a run may be chance. */
-const RECOVERED_SECONDS = 3;
+const MACHINES_MAX = 4;
+/** The end of the high load, over which the grown cluster is judged. */
+const SETTLED_SECONDS = 10;
 
-async function measureStep(
-  context: Context,
-  machinesMax: number,
-  earlier?: LoadStep,
-): Promise<LoadStep> {
-  const times = context.quick
-    ? { calmSeconds: 4, busySeconds: 36 }
-    : { calmSeconds: 10, busySeconds: 50 };
-  context.progress(
-    `A load step of ${times.busySeconds} s, with cluster local --min 1 --max ${machinesMax}`,
-  );
-  const cluster = await startLocalCluster(machinesMax, { WORKERS: '1', WORKERS_MAX: '1' });
-  context.defer(() => cluster.dispose());
-  const step = await runLoadStep(context.clientOf(cluster), times, earlier);
-  await context.end();
-  return step;
-}
+const sumOf = (seconds: readonly Second[], count: (second: Second) => number): number =>
+  seconds.reduce((sum, second) => sum + count(second), 0);
+const failuresOf = (seconds: readonly Second[]): number =>
+  sumOf(seconds, ({ offered, waitsMs }) => offered - waitsMs.length);
 
-const worstOf = (seconds: readonly Second[]): string =>
-  `the slowest call took ${figure(Math.max(...seconds.map(({ slowestMs }) => slowestMs)))} ms, and ` +
-  `${figure(failuresOf(seconds))} calls failed`;
-
-const joinOf = (seconds: readonly Second[]): number | undefined =>
-  seconds.find(({ machines }) => machines > 1)?.at;
-
-function findingOf(seconds: readonly Second[]): string {
-  const joined = joinOf(seconds);
-  if (joined === undefined)
-    return `No second machine came, so this run shows nothing of scaling; ${worstOf(seconds)}.`;
-  const scaled = `A second machine served ${Math.abs(joined)} s ${joined < 0 ? 'before' : 'after'} the step.`;
-  const missed = seconds.filter(({ slowestMs, failed }) => slowestMs > OBJECTIVE_MS || failed > 0);
-  const last = missed.at(-1)?.at;
-  if (last === undefined) return `${scaled} The objective held throughout: ${worstOf(seconds)}.`;
-  const hasRecovered = seconds.some(({ at }) => at >= last + RECOVERED_SECONDS);
+/** Throws unless the cluster has grown under the high load. */
+export function elasticityFinding({ capacity, seconds }: LoadStep, busySeconds: number): string {
+  const busy = seconds.filter(({ at }) => at >= 0 && at < busySeconds);
+  const counts = busy.flatMap(({ at, scaling }) => (scaling ? [{ at, ...scaling }] : []));
+  const first = counts[0]?.machines ?? 1;
+  const most = Math.max(first, ...counts.map(({ machines }) => machines));
+  if (most === first) {
+    throw new Error(
+      `No machine came in ${busySeconds} s at ${LOADS.busy} times the capacity of ${figure(capacity)} calls a second. ` +
+        `The cluster had ${first}, and wanted ${counts.at(-1)?.wanted ?? 'an unknown number'}.`,
+    );
+  }
+  const reached = (count: number): string =>
+    `${counts.find(({ machines }) => machines >= count)?.at} s`;
+  const settled = busy.slice(-SETTLED_SECONDS);
+  const waitsMs = settled.flatMap((second) => second.waitsMs).toSorted((a, b) => a - b);
+  const p99 = quantile(waitsMs, 0.99);
+  const isMet = p99 <= OBJECTIVE_MS && failuresOf(settled) === 0;
   return (
-    `${scaled} Stormglass missed the objective in ${missed.length} of ${seconds.length} seconds, and ` +
-    `${hasRecovered ? `held it from second ${last + 1} on` : 'had not recovered by the end'}; ${worstOf(seconds)}.`
+    `One machine takes ${figure(capacity)} calls a second. The cluster grew from ${first} to ${most} machines, ` +
+    (most > first + 1
+      ? `of which the first came ${reached(first + 1)} after the step and the last ${reached(most)} after it. `
+      : `${reached(most)} after the step. `) +
+    `Of the ${figure(sumOf(busy, ({ offered }) => offered))} calls of the high load, ${figure(failuresOf(busy))} were refused or timed out. ` +
+    `In its last ${settled.length} s the cluster answered ${figure(waitsMs.length / settled.length)} of ${busy[0]?.offered} calls a second, ` +
+    `with a p99 of ${figure(p99)} ms: the objective was ${isMet ? 'met' : 'still missed'}. No acknowledged addition was lost.`
   );
 }
 
-/** A sentence if the workers got so little of the cores that the run says little about scaling. */
-function shortageOf(seconds: readonly Second[]): string {
-  const times = seconds.flatMap(({ computedMs }) => computedMs);
-  const meanMs = times.reduce((sum, ms) => sum + ms, 0) / times.length;
-  return meanMs > 1.5 * CALL_MS
-    ? ` This computer was short of cores: ${CALL_MS} ms of computing took ${figure(meanMs)} ms on average.`
-    : '';
+function plotsOf({ capacity, seconds }: LoadStep): LinesPlot[] {
+  const line = (name: string, valueOf: (second: Second) => number | undefined) => ({
+    name,
+    points: seconds.flatMap((second) => {
+      const y = valueOf(second);
+      return y === undefined ? [] : [{ x: second.at, y }];
+    }),
+  });
+  const overTime = { kind: 'lines', x: { title: 'seconds from the step' } } as const;
+  return [
+    {
+      ...overTime,
+      title: 'Real machines: offered load and goodput',
+      y: { title: 'calls a second' },
+      lines: [
+        line('Stormglass, answered', ({ waitsMs }) => waitsMs.length),
+        line('offered', ({ offered }) => offered),
+      ],
+      threshold: { y: capacity, label: 'one machine' },
+    },
+    {
+      ...overTime,
+      title: 'Real machines: the size of the cluster',
+      y: { title: 'machines' },
+      lines: [
+        line('Stormglass, serving', ({ scaling }) => scaling?.machines),
+        line('wanted', ({ scaling }) => scaling?.wanted),
+      ],
+    },
+    {
+      ...overTime,
+      title: 'Real machines: the wait for an answer',
+      y: { title: 'ms', scale: 'log' },
+      lines: [
+        line('Stormglass, median', ({ waitsMs }) => waitsMs[waitsMs.length >> 1]),
+        line('Stormglass, slowest', ({ waitsMs }) => waitsMs.at(-1)),
+      ],
+      threshold: { y: OBJECTIVE_MS, label: 'objective' },
+    },
+  ];
 }
 
 async function measureMachines(context: Context): Promise<Result> {
-  const first = await measureStep(context, 2);
-  const scaling = first.seconds;
-  const fixed = context.quick ? undefined : (await measureStep(context, 1, first)).seconds;
-  const joined = joinOf(scaling);
-  const runs = [
-    { name: SCALING, seconds: scaling },
-    ...(fixed ? [{ name: FIXED, seconds: fixed }] : []),
-  ];
+  const times = context.quick
+    ? { beforeSeconds: 5, busySeconds: 50, afterSeconds: 0 }
+    : { beforeSeconds: 10, busySeconds: 70, afterSeconds: 15 };
+  const cluster = await startLocalCluster(MACHINES_MAX, { WORKERS: '1', WORKERS_MAX: '1' });
+  context.defer(() => cluster.dispose());
+  context.progress(`The capacity of one machine, then twice that load for ${times.busySeconds} s`);
+  const step = await runLoadStep(context.clientOf(cluster), times);
+  await context.end();
   return {
     workload:
-      `Real: cluster local on a PostgreSQL without a standby, with one worker a machine. A call is sized to compute for ${CALL_MS} ms, and adds to ` +
-      `a durable counter. The load steps from ${RATES.calm} to ${RATES.busy} calls a second. ` +
-      `The objective is a p99 of ${OBJECTIVE_MS} ms, and a call fails after ${TIMEOUT_MS / 1_000} s.`,
-    finding:
-      findingOf(scaling) +
-      shortageOf(scaling) +
-      (fixed ? ` Held at one machine, ${worstOf(fixed)}.` : ''),
-    plots: [
-      {
-        kind: 'lines',
-        title: 'Real machines: the slowest call of each second',
-        x: { title: 'seconds from the step' },
-        y: { title: 'ms', scale: 'log' },
-        lines: runs.map(({ name, seconds }) => ({
-          name,
-          points: seconds.map(({ at, slowestMs }) => ({ x: at, y: slowestMs })),
-        })),
-        events: [
-          { x: 0, label: `load × ${RATES.busy / RATES.calm}` },
-          ...(joined === undefined ? [] : [{ x: joined, label: 'second machine' }]),
-        ],
-        threshold: { y: OBJECTIVE_MS, label: 'objective' },
-      },
-    ],
+      `Real: cluster local with 1 to ${MACHINES_MAX} machines of one worker each. A call holds its worker for ${CALL_MS} ms, and adds to ` +
+      `a durable counter. The load steps from ${LOADS.calm} to ${LOADS.busy} times the measured capacity of one machine, for ${times.busySeconds} s. ` +
+      `The objective is a p99 of ${OBJECTIVE_MS} ms, and a call times out after ${TIMEOUT_MS / 1_000} s.`,
+    finding: elasticityFinding(step, times.busySeconds),
+    plots: plotsOf(step),
     differences: [
-      `The machines, PostgreSQL and the client share this computer's ${availableParallelism()} cores. A second machine helps only because the first is kept to one worker. That shows the reaction and the hand-over of keys under load, and not how far a cluster scales.`,
+      `The machines, a PostgreSQL without a standby and the client share ${availableParallelism()} cores, so a call loops by the clock, as if its machine had a core of its own. That shows the decision, the start of machines and the hand-over of keys under load. It does not show that a cluster computes more.`,
       'The cluster plans every 15 s, so its reaction depends on when the step falls. It gives a machine back only after ten minutes, which is longer than this run.',
-      fixed
-        ? 'The two clusters run one after the other, since a step cannot be cut into turns. Their calls do the same work, but a drift in the speed of the computer decides whether one worker keeps up.'
-        : 'A quick run has no cluster that is held at one machine to compare with.',
     ],
   };
 }

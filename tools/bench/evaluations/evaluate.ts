@@ -3,20 +3,24 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { evaluations } from './all.ts';
 import { reasonOf } from '../harness/context.ts';
-import { updateManual } from '../report/manual.ts';
+import { updateManual, updateReadme } from '../report/manual.ts';
 import { parseOptions, usageOf, type Options } from './options.ts';
 import { pageOf } from '../report/page.ts';
-import { readReport, type Report } from '../report/report.ts';
+import { amend, readReport, saveReport, type Report } from '../report/report.ts';
 import { runEvaluations } from './run-evaluations.ts';
 
 /** Saves the JSON after each evaluation. Returns `undefined` if none was finished. */
 async function measure(
-  { chosen, quick, out }: Options,
+  { chosen, quick, out, from }: Options,
   signal: AbortSignal,
 ): Promise<Report | undefined> {
-  let last: Report | undefined;
-  for await (last of runEvaluations(chosen, { quick, signal, print: console.log })) {
-    await writeFile(`${out}.json`, `${JSON.stringify(last, undefined, 2)}\n`);
+  const earlier = from === undefined ? undefined : await readReport(from);
+  const names = evaluations.map(({ name }) => name);
+  const how = { quick: earlier?.quick ?? quick, signal, print: console.log };
+  let last = earlier;
+  for await (const report of runEvaluations(chosen, how)) {
+    last = amend(earlier, report, names);
+    await saveReport(`${out}.json`, last);
   }
   return last;
 }
@@ -33,9 +37,9 @@ function optionsOrExit(args: readonly string[]): Options {
 export async function evaluate(args: readonly string[], signal: AbortSignal): Promise<void> {
   const options = optionsOrExit(args);
   if (options.help) return console.log(usageOf(evaluations));
-  const { out, from, docs } = options;
+  const { chosen, out, from, docs } = options;
   await mkdir(dirname(out), { recursive: true });
-  const report = await (from === undefined ? measure(options, signal) : readReport(from));
+  const report = await measure(options, signal);
   if (report === undefined) return;
   await writeFile(`${out}.html`, await pageOf(report));
   console.log();
@@ -47,9 +51,10 @@ export async function evaluate(args: readonly string[], signal: AbortSignal): Pr
       process.exitCode ??= 1;
     }
   }
-  console.log(`Page:    ${out}.html\nFigures: ${from ?? `${out}.json`}`);
+  console.log(`Page:    ${out}.html\nFigures: ${chosen.length === 0 ? from : `${out}.json`}`);
   if (!docs) return;
   const manual = join(import.meta.dirname, '../../../docs/evaluation.md');
   await updateManual(manual, report, evaluations);
+  await updateReadme(join(manual, '../../README.md'), report);
   console.log(`Manual:  ${manual}`);
 }

@@ -99,6 +99,18 @@ export function localityFinding(bars: readonly Bar[]): string {
   ).join(' ');
 }
 
+function headlineOf(bars: readonly Bar[]): string {
+  const msOf = (name: string, size: string): number =>
+    Number(bars.find((bar) => bar.name === name && bar.group === size)?.median);
+  const beside = (name: string, size: string): string =>
+    compareTimes(msOf(name, size), msOf(REDIS, size));
+  if (Number.isNaN(msOf(REDIS, '8 MB'))) return localityFinding(bars);
+  return (
+    `Summing 8 MB from the cache is **${beside(HOT, '8 MB')} from a local Redis**. Summing 80 KB is ` +
+    `${beside(HOT, '80 KB')} with Redis, and with a cold cache ${beside(COLD, '80 KB')} with Redis.`
+  );
+}
+
 export const locality: Evaluation = {
   name: 'locality',
   title: 'Data locality',
@@ -157,6 +169,7 @@ export const locality: Evaluation = {
         'Hot calls read the same keys again. Each cold call reads new keys, which were just written to storage and are in no cache. ' +
         `The run made ${figure(coldReads)} cold reads; the caches counted ${await reads('miss')} misses and ${await reads('hit')} hits.`,
       finding: localityFinding(bars),
+      headline: headlineOf(bars),
       plots: [{ kind: 'bars', title: 'Sum of ten arrays, one client', unit: 'ms', bars }],
       differences: [
         'All run the same summing code. Stormglass runs it in an isolate and traces every call; Fastify runs it inside its route.',

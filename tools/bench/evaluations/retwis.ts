@@ -7,12 +7,12 @@ import { sources } from './sources.ts';
 import { compareRates, figure, listOf } from '../report/wording.ts';
 import { emptyQuarter, Network, type Quarter } from '../measurements/retwis.ts';
 
-const REDIS = 'Fastify with Redis';
+const REDIS = 'Fastify with Redis (fsync)';
 const LEVELS = ['lww', 'causal'];
 
 const workloadOf = ({ quick }: Context) => ({
   users: quick ? 200 : 1_000,
-  clients: 8,
+  clients: 32,
   postShare: 0.2,
   trace: 'full',
 });
@@ -45,7 +45,7 @@ function findingOf(all: readonly Figures[]): string {
   const redis = all.find(({ name }) => name === REDIS);
   const placeOf = (at: number): string => (at < LEVELS.length ? `at ${LEVELS[at]}` : 'with Redis');
   const rates = all.slice(0, LEVELS.length).map((own, at) => {
-    const beside = redis ? ` (${compareRates(rateOf(own), rateOf(redis))} ${REDIS})` : '';
+    const beside = redis ? `, ${compareRates(rateOf(own), rateOf(redis))} ${REDIS}` : '';
     return `${figure(rateOf(own))} requests a second ${placeOf(at)}${beside}`;
   });
   const counted = (field: 'stale' | 'fractured' | 'repliesAlone'): string =>
@@ -57,10 +57,21 @@ function findingOf(all: readonly Figures[]): string {
           ),
         );
   return (
-    `Stormglass serves ${listOf(rates)}. ${counted('stale')} lacked the newest acknowledged tweet. ` +
+    `Stormglass serves ${rates.join(', and ')}. ${counted('stale')} lacked the newest acknowledged tweet. ` +
     `${counted('fractured')} found a tweet's id before the tweet. ` +
     `${counted('repliesAlone')} had a reply whose original could not be read. ` +
     'After the load, every acknowledged tweet was read back from the store.'
+  );
+}
+
+function headlineOf([lww, causal, redis]: readonly Figures[]): string {
+  if (lww === undefined || causal === undefined) throw new Error('A level was not measured');
+  const beside = redis
+    ? `, **${compareRates(rateOf(lww), rateOf(redis))} Fastify with Redis**`
+    : '';
+  return (
+    `A small Twitter clone serves ${figure(rateOf(lww))} requests a second${beside}. Causal consistency has ` +
+    `**${Math.round((100 * rateOf(causal)) / rateOf(lww))} % of the throughput** of last-writer-wins.`
   );
 }
 
@@ -87,10 +98,11 @@ async function run(context: Context): Promise<Result> {
       `requests of ${clients} clients, ${100 * postShare} % post a tweet or a reply. The others read a timeline: ` +
       'over 60 keys, in four reads that depend on each other.',
     finding: findingOf(all),
+    headline: headlineOf(all),
     plots: [
       {
         kind: 'counts',
-        title: 'Throughput',
+        title: `Throughput, ${clients} clients`,
         unit: 'requests a second',
         counts: all.map((one) => ({ name: one.name, count: Math.round(rateOf(one)) })),
       },

@@ -12,7 +12,7 @@ export async function* runEvaluations(
   evaluations: readonly Evaluation[],
   { quick, signal, print }: { quick: boolean; signal: AbortSignal; print: (line: string) => void },
 ): AsyncGenerator<Report> {
-  let report = newReport(quick);
+  let report: Report = newReport(quick);
   const interrupted = once(signal, 'abort').then(() => undefined);
   for (const [index, { run, ...about }] of evaluations.entries()) {
     if (signal.aborted) return;

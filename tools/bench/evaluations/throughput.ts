@@ -19,6 +19,7 @@ const CLIENTS = 32;
 const HOT_KEYS = 8;
 const OWN = 'Stormglass';
 const REPLICATED = 'Stormglass with replicas';
+const VOLATILE = { redis: 'Redis (in memory)', memcached: 'memcached' };
 
 const plans = {
   quick: { keys: 1_000, skews: [0.5, 2, 4], rounds: 1, turnMs: 300, warmUpMs: 150 },
@@ -50,33 +51,45 @@ const pointsOf = (lines: Lines, name: string): Lines[number]['points'] =>
 const rateAt = (lines: Lines, name: string, skew: number | undefined): number =>
   pointsOf(lines, name).find(({ x }) => x === skew)?.y ?? Number.NaN;
 
-/** Compares with the slowest and the fastest rival, at the skew that is worst beside the slowest. */
+/** Compares with the slowest and the fastest rival, at the skews that are worst and best beside the slowest. */
 function besideRivals(lines: Lines, verb: string, unit: string): string {
-  const [worst] = pointsOf(lines, OWN)
+  const ranked = pointsOf(lines, OWN)
     .map(({ x: skew, y: own }) => {
       const rivals = lines
         .filter(({ name }) => !isStormglass(name))
         .map(({ name }) => ({ name, rate: rateAt(lines, name, skew) }))
         .toSorted((a, b) => a.rate - b.rate);
-      return { skew, own, rivals, share: own / (rivals[0]?.rate ?? 1) };
+      const verdicts = rivals
+        .filter((_, place) => place === 0 || place === rivals.length - 1)
+        .map(({ name, rate }) => `${compareRates(own, rate)} ${name}`);
+      return { skew, own, verdicts, share: own / (rivals[0]?.rate ?? 1) };
     })
     .toSorted((a, b) => a.share - b.share);
-  if (worst === undefined) throw new Error(`${OWN} was not measured`);
-  const { skew, own, rivals } = worst;
-  const verdicts = rivals
-    .filter((_, place) => place === 0 || place === rivals.length - 1)
-    .map(({ name, rate }) => `${compareRates(own, rate)} ${name}`);
+  const [worst, best] = [ranked[0], ranked.at(-1)];
+  if (worst === undefined || best === undefined) throw new Error(`${OWN} was not measured`);
+  const colon = worst.verdicts.length > 0 ? ': ' : '';
   return (
-    `At its worst, Zipf ${skew}, Stormglass ${verb} ${figure(own)} ${unit} a second` +
-    `${verdicts.length > 0 ? ': ' : ''}${listOf(verdicts)}.`
+    `At its worst, Zipf ${worst.skew}, Stormglass ${verb} ${figure(worst.own)} ${unit} a second${colon}${listOf(worst.verdicts)}. ` +
+    `At its best, Zipf ${best.skew}, it ${verb} ${figure(best.own)}${colon}${best.verdicts[0] ?? ''}.`
   );
+}
+
+/** Names the rates of the stores whose puts cost no sync, and so are in no comparison. */
+function volatilePutsOf(lines: Lines): string {
+  const ranges = lines.map(({ name, points }) => {
+    const rates = points.map(({ y }) => y);
+    return `${name} takes ${figure(Math.min(...rates))} to ${figure(Math.max(...rates))} a second`;
+  });
+  return ranges.length === 0
+    ? ''
+    : ` Puts that a crash would lose are not compared: ${listOf(ranges)}.`;
 }
 
 export function throughputFinding(puts: Lines, gets: Lines): string {
   const highest = pointsOf(puts, OWN).at(-1)?.x;
   const replicated = compareRates(rateAt(puts, REPLICATED, highest), rateAt(puts, OWN, highest));
   return (
-    `${besideRivals(puts, 'takes', 'puts')} ${besideRivals(gets, 'serves', 'gets')} ` +
+    `${besideRivals(puts, 'takes', 'durable puts')} ${besideRivals(gets, 'serves', 'gets')} ` +
     `At the highest skew, puts with replicas are ${replicated} without.`
   );
 }
@@ -105,8 +118,8 @@ export const throughput: Evaluation = {
       await openRedisRoutes(context, 'Fastify with Redis (fsync)'),
       await openRedis(context, 'Redis (fsync)', { fsync: true }),
       await context.attempt('LMDB', () => openLmdb(context, 'LMDB')),
-      await openRedis(context, 'Redis (in memory)', { fsync: false }),
-      await openMemcached(context, 'memcached'),
+      await openRedis(context, VOLATILE.redis, { fsync: false }),
+      await openMemcached(context, VOLATILE.memcached),
     ].flatMap((store) => (store ? [new CheckedStore(store)] : []));
     const remaining = (): CheckedStore[] => opened.filter(({ name }) => !context.isLeftOut(name));
 
@@ -150,16 +163,17 @@ export const throughput: Evaluation = {
           .filter((point) => point.name === name && point.operation === operation)
           .map(({ x, y }) => ({ x, y })),
       }));
-    const [puts, gets] = [linesOf('put'), linesOf('get')];
+    const isVolatile = ({ name }: Lines[number]): boolean => Object.values(VOLATILE).includes(name);
+    const [puts, gets] = [linesOf('put').filter((line) => !isVolatile(line)), linesOf('get')];
     const ofReplicas = await replicated.writesOf('replica');
     const writes = ofReplicas + (await replicated.writesOf('owner')) - preloaded;
     return {
       workload: `${CLIENTS} clients put or get one of ${figure(keys)} keys at a time. At Zipf 4, the hottest key gets 92 % of the requests. Every value read is checked, and after each turn of puts a sample of the keys is read back.`,
       finding: throughputFinding(puts, gets),
-      plots: [plotOf('Puts', puts), plotOf('Gets', gets)],
+      plots: [plotOf('Durable puts', puts), plotOf('Gets', gets)],
       differences: [
         'Each put or get of Stormglass is an HTTP request that runs a function, untraced and at lww, so a get may come from a cache that lags. Fastify with Redis takes the same requests, without isolation, and is the closest comparison. The others are stores alone.',
-        'Stormglass, Redis (fsync) and LMDB acknowledge a put when it is on disk. Redis (in memory) and memcached lose their data in a crash.',
+        `Stormglass, Redis (fsync) and LMDB acknowledge a put when it is on disk.${volatilePutsOf(linesOf('put').filter(isVolatile))}`,
         'Redis and memcached are called in their own protocols, pipelined on one connection. LMDB is a library inside the client, with no server. The one Node process of the clients may limit all three.',
         `With replicas, all ${STORAGE_NODES} storage nodes take the writes of the ${HOT_KEYS} hottest keys; replicas took ${figure(ofReplicas)} of ${figure(writes)} writes. On a single server the nodes share one thread and one disk.`,
       ],

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { compositionFinding } from './composition.ts';
+import { elasticityFinding } from './elasticity.ts';
 import { localityFinding } from './locality.ts';
 import { throughputFinding } from './throughput.ts';
 
@@ -32,7 +33,7 @@ test('locality compares with Redis, and without it hot with cold', () => {
   expect(localityFinding(own)).toBe('A hot call is 6 times faster than a cold one at 8 MB.');
 });
 
-test('throughput is quoted at the skew where Stormglass fares worst', () => {
+test('throughput is quoted at the skews where Stormglass fares worst and best', () => {
   const puts = linesOf({
     Stormglass: [200, 100],
     'Stormglass with replicas': [200, 50],
@@ -40,8 +41,28 @@ test('throughput is quoted at the skew where Stormglass fares worst', () => {
   });
   const gets = linesOf({ Stormglass: [200, 300], Redis: [40, 100] });
   expect(throughputFinding(puts, gets)).toBe(
-    'At its worst, Zipf 1, Stormglass takes 200 puts a second: 8 times slower than Redis. ' +
+    'At its worst, Zipf 1, Stormglass takes 200 durable puts a second: 8 times slower than Redis. ' +
+      'At its best, Zipf 4, it takes 100: 4 times slower than Redis. ' +
       'At its worst, Zipf 4, Stormglass serves 300 gets a second: 3 times faster than Redis. ' +
+      'At its best, Zipf 1, it serves 200: 5 times faster than Redis. ' +
       'At the highest skew, puts with replicas are 2 times slower than without.',
+  );
+});
+
+/** Four seconds at twice a capacity of 1, in which each machine answers one call. */
+const stepOf = (counts: readonly number[]) => ({
+  capacity: 1,
+  seconds: counts.map((machines, at) => ({
+    at,
+    offered: 2,
+    waitsMs: Array.from({ length: machines }, () => 30),
+    scaling: { machines, wanted: 2 },
+  })),
+});
+
+test('elasticity fails unless a machine comes, and does not call an objective met beside refusals', () => {
+  expect(() => elasticityFinding(stepOf([1, 1, 1, 1]), 4)).toThrow(/No machine came.*wanted 2/u);
+  expect(elasticityFinding(stepOf([1, 1, 1, 2]), 4)).toMatch(
+    /from 1 to 2 machines, 3 s after.* 8 calls of the high load, 3 were refused.*still missed/u,
   );
 });

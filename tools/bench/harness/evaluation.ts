@@ -14,6 +14,8 @@ export interface Result {
   readonly workload: string;
   /** The conclusion, computed from the measured figures, also where Stormglass loses. */
   readonly finding: string;
+  /** The finding in short, for the README's list. It alone is Markdown. */
+  readonly headline?: string;
   readonly plots: readonly Plot[];
   /** How the contestants' work or durability differs, one difference each. */
   readonly differences: readonly string[];

@@ -2,73 +2,80 @@
  * A step in the load of a cluster whose machines have one worker each. Calls arrive at a fixed rate and
  * are timed from when they were due, so a slow cluster does not slow its clients down.
  */
+import { setMaxListeners } from 'node:events';
 import { setTimeout as delay } from 'node:timers/promises';
 import { getScaling, unwrap } from '@stormglass/client';
 import { type ApiClient, hasStatus } from './api-client.ts';
-import { quantile } from './measure.ts';
 
-export const CALL_MS = 20;
-export const OBJECTIVE_MS = 300;
-/** Calls a second: 26 % and 104 % of what one worker can compute. More would not fit two cores. */
-export const RATES = { calm: 13, busy: 52 };
+/** Long beside the time for which a worker waits for a shared core. */
+export const CALL_MS = 50;
+export const OBJECTIVE_MS = 500;
+/** The offered load, as multiples of one machine's measured capacity. */
+export const LOADS = { calm: 0.4, busy: 2 };
 /** Bounds the backlog, and so the run's length, on a computer that cannot keep up. */
-export const TIMEOUT_MS = 10_000;
+export const TIMEOUT_MS = 5_000;
 /** Enough for every machine to own some. */
 const COUNTERS = 64;
+/** Short, or the cluster would grow for it. */
+const CAPACITY_SECONDS = 3;
+/** Enough to keep the worker busy while other calls commit. */
+const CAPACITY_CLIENTS = 4;
 
 export interface StepTimes {
-  readonly calmSeconds: number;
+  readonly beforeSeconds: number;
   readonly busySeconds: number;
+  readonly afterSeconds: number;
 }
 
 /** The calls that were due in one second. */
 export interface Second {
   /** From the step, so negative before it. */
   readonly at: number;
-  readonly slowestMs: number;
-  /** The time for which each successful call computed. Above `CALL_MS`, it had to share its core. */
-  readonly computedMs: readonly number[];
-  /** Refused or timed out. */
-  readonly failed: number;
-  /** Those that served when the second began. */
-  readonly machines: number;
+  readonly offered: number;
+  /** The waits of the successful calls, in rising order. The others were refused or timed out. */
+  readonly waitsMs: readonly number[];
+  /** The cluster's answer when the second began; absent if it gave none. */
+  readonly scaling: { readonly machines: number; readonly wanted: number } | undefined;
 }
 
-/** A fixed amount of work. A loop that watched the clock would do less on a shared core. */
-function churn(steps: number): number {
-  let state = 1;
-  for (let step = 0; step < steps; step += 1) state = (Math.imul(state, 1_664_525) + step) | 0;
-  return state;
-}
-
-const WORK = `async (steps, counter, cloud) => {
-  const start = performance.now();
-  const state = churn(steps);
-  const ms = performance.now() - start;
+/**
+ * Holds its worker by the clock, so that a machine has the same capacity however many share the cores.
+ * A fixed amount of work would measure this computer, to which a further process adds nothing.
+ */
+const WORK = `async (counter, cloud) => {
+  for (const end = performance.now() + ${CALL_MS}; performance.now() < end; );
   await cloud.merge(counter, cloud.lattice.counter(1));
-  return { state, ms };
-};
-${String(churn)}`;
+  return counter;
+}`;
 
-const work = (api: ApiClient, steps: number, counter: string) =>
-  api.resultOfDag<{ state: number; ms: number }>(
-    'work',
-    { work: { steps, counter } },
-    { timeoutMs: TIMEOUT_MS },
-  );
+/** Resolves to `undefined` if the cluster refuses the request or times it out. */
+const unlessRefused = <T>(request: Promise<T>): Promise<T | undefined> =>
+  request.catch((error: unknown) => {
+    if (hasStatus(error, 503, 504)) return undefined;
+    throw error;
+  });
 
-/** Warms the function up, and returns the steps that take it `CALL_MS`. */
-async function calibrate(api: ApiClient): Promise<number> {
-  const steps = 8_000_000;
-  const durations: number[] = [];
-  for (let call = 0; call < 30; call += 1) durations.push((await work(api, steps, 'warm-up')).ms);
-  return Math.round(
-    (steps * CALL_MS) /
-      quantile(
-        durations.toSorted((a, b) => a - b),
-        0.25,
-      ),
+/** Resolves to whether the call has succeeded. */
+async function work(api: ApiClient, counter: string): Promise<boolean> {
+  const answer = await unlessRefused(
+    api.resultOfDag<string>('work', { work: { counter } }, { timeoutMs: TIMEOUT_MS }),
   );
+  if (answer !== undefined && answer !== counter)
+    throw new Error(`A call gave ${answer}, not ${counter}.`);
+  return answer !== undefined;
+}
+
+/** The calls a second that clients get who always have a call under way. */
+async function measureCapacity(api: ApiClient): Promise<number> {
+  for (let call = 0; call < 10; call += 1) await work(api, 'warm-up');
+  const startMs = performance.now();
+  let calls = 0;
+  const client = async (): Promise<void> => {
+    while (performance.now() < startMs + 1_000 * CAPACITY_SECONDS)
+      if (await work(api, 'warm-up')) calls += 1;
+  };
+  await Promise.all(Array.from({ length: CAPACITY_CLIENTS }, client));
+  return (1_000 * calls) / (performance.now() - startMs);
 }
 
 /** A counter has no key if all its calls failed. */
@@ -81,7 +88,7 @@ interface Addition {
   readonly isAcknowledged: boolean;
 }
 
-/** Storage nodes move to the new machine under load. A call that failed may have counted or not. */
+/** Storage nodes move to new machines under load. A call that failed may have counted or not. */
 async function checkCounters(api: ApiClient, additions: readonly Addition[]): Promise<void> {
   for (const [counter, all] of Map.groupBy(additions, (one) => one.counter)) {
     const least = all.filter(({ isAcknowledged }) => isAcknowledged).length;
@@ -91,67 +98,51 @@ async function checkCounters(api: ApiClient, additions: readonly Addition[]): Pr
   }
 }
 
-async function machinesOf(api: ApiClient): Promise<number> {
-  return (await unwrap(getScaling(api.client))).machines;
-}
-
 export interface LoadStep {
-  readonly seconds: Second[];
-  /** The amount of work in each call. */
-  readonly steps: number;
+  /** The calls a second that one machine took before the run. */
+  readonly capacity: number;
+  readonly seconds: readonly Second[];
 }
 
-/** @param earlier a run to compare with, whose amount of work is taken over */
 export async function runLoadStep(
   api: ApiClient,
-  { calmSeconds, busySeconds }: StepTimes,
-  earlier?: LoadStep,
+  { beforeSeconds, busySeconds, afterSeconds }: StepTimes,
 ): Promise<LoadStep> {
   await api.register({ work: WORK });
   await api.putDag('work', {
     nodes: [{ id: 'work', function: 'work' }],
     objective: { p99Ms: OBJECTIVE_MS },
   });
-  const calibrated = await calibrate(api);
-  const steps = earlier?.steps ?? calibrated;
-  const expected = churn(steps);
-  const stepMs = performance.now() + 1_000 * calmSeconds;
+  const capacity = await measureCapacity(api);
+  const stepMs = performance.now() + 1_000 * beforeSeconds;
   const over = new AbortController();
   const additions: Addition[] = [];
   let sent = 0;
 
-  const call = async (dueMs: number): Promise<{ ms: number; computedMs: number | undefined }> => {
+  const call = async (dueMs: number): Promise<number[]> => {
     await delay(Math.max(0, dueMs - performance.now()));
     sent += 1;
     const counter = `calls:${sent % COUNTERS}`;
-    const answer = await work(api, steps, counter).catch((error: unknown) => {
-      if (hasStatus(error, 503, 504)) return undefined;
-      throw error;
-    });
-    additions.push({ counter, isAcknowledged: answer !== undefined });
-    if (answer && answer.state !== expected)
-      throw new Error(`A call gave ${answer.state}, not ${expected}.`);
-    return { ms: performance.now() - dueMs, computedMs: answer?.ms };
+    const isAcknowledged = await work(api, counter);
+    additions.push({ counter, isAcknowledged });
+    return isAcknowledged ? [performance.now() - dueMs] : [];
   };
   const play = async (at: number): Promise<Second> => {
     const startMs = stepMs + 1_000 * at;
     await delay(Math.max(0, startMs - performance.now()), undefined, { signal: over.signal });
-    const rate = at < 0 ? RATES.calm : RATES.busy;
-    const [machines, ...calls] = await Promise.all([
-      machinesOf(api),
-      ...Array.from({ length: rate }, (_, n) => call(startMs + (1_000 * n) / rate)),
+    const offered = Math.round(capacity * (at >= 0 && at < busySeconds ? LOADS.busy : LOADS.calm));
+    const [scaling, ...waits] = await Promise.all([
+      unlessRefused(unwrap(getScaling(api.client))),
+      ...Array.from({ length: offered }, (_, n) => call(startMs + (1_000 * n) / offered)),
     ]);
-    const computedMs = calls.flatMap((one) => one.computedMs ?? []);
-    const failed = rate - computedMs.length;
-    return { at, machines, failed, computedMs, slowestMs: Math.max(...calls.map(({ ms }) => ms)) };
+    return { at, offered, scaling, waitsMs: waits.flat().toSorted((a, b) => a - b) };
   };
 
+  const length = beforeSeconds + busySeconds + afterSeconds;
+  setMaxListeners(length, over.signal);
   const seconds = await Promise.all(
-    Array.from({ length: calmSeconds + busySeconds }, (_, n) => play(n - calmSeconds)),
+    Array.from({ length }, (_, n) => play(n - beforeSeconds)),
   ).finally(() => over.abort());
   await checkCounters(api, additions);
-  return { seconds, steps };
+  return { capacity, seconds };
 }
-
-export const failuresOf = (seconds: readonly Second[]): number =>
-  seconds.reduce((sum, { failed }) => sum + failed, 0);

@@ -72,12 +72,27 @@ function reportPlaces(followers: readonly Follower[], step: number): void {
   }
 }
 
-function printDelays(name: string, delaysMs: readonly number[]): void {
+interface Delays {
+  readonly median: number;
+  readonly longest: number;
+}
+
+function reportDelays(name: string, delaysMs: readonly number[]): Delays {
   const sorted = delaysMs.toSorted((a, b) => a - b);
   const [median, p99, longest] = [0.5, 0.99, 1].map((share) => quantile(sorted, share).toFixed(0));
   console.log(
     `${name}: median ${median} ms, p99 ${p99} ms, longest ${longest} ms (${sorted.length} arrivals)`,
   );
+  return { median: Number(median), longest: Number(longest) };
+}
+
+export interface ClassFigures {
+  readonly followers: number;
+  readonly minutes: number;
+  readonly step: Delays;
+  readonly afterCut: Delays;
+  readonly firstMb: number;
+  readonly lastMb: number;
 }
 
 interface Room {
@@ -87,7 +102,10 @@ interface Room {
   readonly cut: () => void;
 }
 
-async function play({ server, owner, followers, cut }: Room, minutes: number): Promise<void> {
+async function play(
+  { server, owner, followers, cut }: Room,
+  minutes: number,
+): Promise<ClassFigures> {
   const { url, pid } = server;
   let step = 0;
   const leadOn = async (): Promise<readonly number[]> => {
@@ -100,7 +118,8 @@ async function play({ server, owner, followers, cut }: Room, minutes: number): P
   const startNs = cpuNs(pid);
   const stepDelaysMs: number[] = [];
   const cutDelaysMs: number[] = [];
-  console.log(`minute   0: server ${anonymousMb(pid).toFixed(0)} MB`);
+  const firstMb = anonymousMb(pid);
+  console.log(`minute   0: server ${firstMb.toFixed(0)} MB`);
   for (let minute = 1; minute <= minutes; minute += 1) {
     for (let steps = 0; steps < STEPS_PER_MINUTE; steps += 1) {
       reportPlaces(followers, step);
@@ -116,11 +135,17 @@ async function play({ server, owner, followers, cut }: Room, minutes: number): P
       `minute ${String(minute).padStart(3)}: server ${anonymousMb(pid).toFixed(0)} MB, ${cpuSeconds} s of CPU`,
     );
   }
-  printDelays('At the right step', stepDelaysMs);
-  printDelays('After a cut', cutDelaysMs);
+  return {
+    followers: followers.length,
+    minutes,
+    step: reportDelays('At the right step', stepDelaysMs),
+    afterCut: reportDelays('After a cut', cutDelaysMs),
+    firstMb,
+    lastMb: anonymousMb(pid),
+  };
 }
 
-export async function measureClass(args: readonly string[]): Promise<void> {
+export async function measureClass(args: readonly string[]): Promise<ClassFigures> {
   const { values } = parseArgs({
     args: [...args],
     options: {
@@ -155,7 +180,7 @@ export async function measureClass(args: readonly string[]): Promise<void> {
       const relayed = cookie.replace(new URL(server.url).port, new URL(url).port);
       followers.push(new Follower(url, { cookie: `${cookie}; ${relayed}` }));
     }
-    await play({ server, owner, followers, cut }, minutes);
+    return await play({ server, owner, followers, cut }, minutes);
   } finally {
     for (const follower of followers) follower.leave();
     await server.dispose();

@@ -4,6 +4,7 @@
  * cores, so the bench shows costs and not scaling.
  *
  *     npm run bench -- cluster --rounds 12 --seconds 1
+ *     npm run bench -- cluster --warm-up 5 --no-snapshot    at most 5 s of warm-up each, and no long snapshot
  */
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -22,7 +23,7 @@ import { fillStormglass, requests } from '../harness/workloads.ts';
 /** For each machine: with fewer, it would batch less and cost more a call. */
 const CLIENTS = 32;
 /** For each server. V8 optimises after a number of calls, so three machines need three times as many. */
-const WARM_UP = { clients: CLIENTS, calls: 20_000, seconds: 30 };
+const WARM_UP_CALLS = 20_000;
 /** Enough for every storage node to own some. */
 const PROBED_KEYS = 200;
 const SNAPSHOT_SECONDS = 20;
@@ -94,9 +95,12 @@ function row(name: string, ...cells: readonly string[]): void {
   console.log(name.padEnd(28) + cells.map((cell) => cell.padStart(16)).join(''));
 }
 
+export type SetupFigures = Round & { readonly call: string; readonly setup: string };
+
 /** Each setup's ratios are to the one before it. */
-function report(taken: ReadonlyMap<Setup, readonly Round[]>): void {
-  let before: { readonly callUs: number; readonly cpuUs: number } | undefined;
+function report(call: string, taken: ReadonlyMap<Setup, readonly Round[]>): SetupFigures[] {
+  const all: SetupFigures[] = [];
+  console.log(call);
   for (const [{ name }, rounds] of taken) {
     // Background load only adds time, so the lower quartile is a better estimate than the mean.
     const figureOf = (field: keyof Round): number =>
@@ -105,18 +109,22 @@ function report(taken: ReadonlyMap<Setup, readonly Round[]>): void {
         0.25,
       );
     const [callUs, cpuUs] = [figureOf('callUs'), figureOf('cpuUs')];
+    const [engineCpuUs, engineRequests] = [figureOf('engineCpuUs'), figureOf('engineRequests')];
+    const before = all.at(-1);
     row(
       `  ${name}`,
       `${(1e6 / callUs).toFixed(0)}${before ? ` (${(before.callUs / callUs).toFixed(2)})` : ''}`,
       `${cpuUs.toFixed(0)}${before ? ` (${(cpuUs / before.cpuUs).toFixed(2)})` : ''}`,
-      figureOf('engineCpuUs').toFixed(0),
-      (1_000 * figureOf('engineRequests')).toFixed(1),
+      engineCpuUs.toFixed(0),
+      (1_000 * engineRequests).toFixed(1),
     );
-    before = { callUs, cpuUs };
+    all.push({ call, setup: name, callUs, cpuUs, engineCpuUs, engineRequests });
   }
+  return all;
 }
 
-async function measureKill([first, , last]: readonly ChildServer[]): Promise<void> {
+/** Returns the seconds until all keys take puts again. */
+async function measureKill([first, , last]: readonly ChildServer[]): Promise<number> {
   last?.signal('SIGKILL');
   const killedMs = performance.now();
   await Promise.all(
@@ -126,6 +134,7 @@ async function measureKill([first, , last]: readonly ChildServer[]): Promise<voi
   );
   const seconds = ((performance.now() - killedMs) / 1_000).toFixed(1);
   console.log(`After kill -9 of a machine, the last of ${PROBED_KEYS} puts took ${seconds} s.`);
+  return Number(seconds);
 }
 
 /** `pg_dump` holds one snapshot for its whole length, so PostgreSQL keeps every version of the rows that are saved. */
@@ -168,17 +177,25 @@ async function startSetups(postgres: LocalPostgres, started: ChildServer[]): Pro
   return setups;
 }
 
-export async function measureCluster(args: readonly string[]): Promise<void> {
+export interface ClusterFigures {
+  readonly setups: readonly SetupFigures[];
+  readonly killSeconds: number;
+}
+
+export async function measureCluster(args: readonly string[]): Promise<ClusterFigures> {
   const { values } = parseArgs({
     args: [...args],
     options: {
       rounds: { type: 'string', default: '8' },
       seconds: { type: 'string', default: '1' },
+      'warm-up': { type: 'string', default: '30' },
+      'no-snapshot': { type: 'boolean', default: false },
     },
   });
   const [rounds, seconds] = [Number(values.rounds), Number(values.seconds)];
-  if (!(rounds >= 1 && seconds > 0))
-    throw new Error('--rounds and --seconds take numbers above 0.');
+  const warmUp = { clients: CLIENTS, calls: WARM_UP_CALLS, seconds: Number(values['warm-up']) };
+  if (!(rounds >= 1 && seconds > 0 && warmUp.seconds > 0))
+    throw new Error('--rounds, --seconds and --warm-up take numbers above 0.');
   const programs = findPostgres();
   if (programs.length === 0) throw new Error(POSTGRES_ADVICE);
   const folder = await mkdtemp(join(tmpdir(), 'stormglass-bench-'));
@@ -188,22 +205,23 @@ export async function measureCluster(args: readonly string[]): Promise<void> {
     const [pid] = (await readFile(join(folder, 'data/postmaster.pid'), 'utf8')).split('\n');
     const setups = await startSetups(postgres, started);
     row('', 'calls/s', 'CPU µs', 'PostgreSQL µs', 'engine/1,000');
+    const figures: SetupFigures[] = [];
     for (const [name, request] of calls) {
       const taken = new Map(setups.map((setup): [Setup, Round[]] => [setup, []]));
       for (const { servers } of setups)
-        await Promise.all(servers.map(({ url }) => drive(url, request, WARM_UP)));
+        await Promise.all(servers.map(({ url }) => drive(url, request, warmUp)));
       for (let round = 0; round < rounds; round += 1) {
         for (const setup of round % 2 === 0 ? setups : setups.toReversed()) {
           const measured = await measureRound(setup, Number(pid), request, seconds);
           taken.get(setup)?.push(measured);
         }
       }
-      console.log(name);
-      report(taken);
+      figures.push(...report(name, taken));
     }
     const [, oneMachine] = setups;
-    if (oneMachine !== undefined) await measureSnapshot(postgres, oneMachine, Number(pid), seconds);
-    await measureKill(setups.at(-1)?.servers ?? []);
+    if (oneMachine !== undefined && !values['no-snapshot'])
+      await measureSnapshot(postgres, oneMachine, Number(pid), seconds);
+    return { setups: figures, killSeconds: await measureKill(setups.at(-1)?.servers ?? []) };
   } finally {
     await Promise.all(started.map((server) => server.dispose()));
     await postgres.stop('SIGQUIT');

@@ -55,6 +55,8 @@ interface Caller {
 
 interface Load {
   readonly name: string;
+  /** Whether docs/performance.md has its figures. */
+  readonly isQuoted?: boolean;
   /** Runs before the measurement starts. */
   readonly prepare?: (caller: Caller) => Promise<unknown>;
   readonly run: (caller: Caller) => Promise<unknown>;
@@ -85,17 +87,19 @@ const chainOfText = {
 };
 
 const loads: readonly Load[] = [
-  { name: 'nobody else', run: () => sleep(3_000) },
+  { name: 'nobody else calls', isQuoted: true, run: () => sleep(3_000) },
   {
     name: 'six functions compute for 3 s',
     run: ({ invoke }) => atOnce(6, () => repeat(2, () => invoke('compute', { ms: 3_000 }))),
   },
   {
-    name: 'the small function computes too',
+    name: 'six calls of square compute for 3 s',
+    isQuoted: true,
     run: ({ invoke }) => atOnce(6, () => repeat(2, () => invoke('square', { x: 5, ms: 3_000 }))),
   },
   {
-    name: 'four endless loops',
+    name: 'four endless loops run',
+    isQuoted: true,
     run: ({ api }) =>
       atOnce(4, () =>
         api.invokeFunction('compute', { ms: 1e9 }, { timeoutMs: 6_000 }).catch(expectTimeout),
@@ -123,6 +127,7 @@ const loads: readonly Load[] = [
   { name: 'a call puts 10,000 keys', run: (caller) => repeat(3, () => putKeys(caller, 0)) },
   {
     name: 'a call puts 10,000 keys at once',
+    isQuoted: true,
     run: ({ invoke }) => repeat(2, () => invoke('putAtOnce', { count: 10_000 })),
   },
   {
@@ -136,6 +141,7 @@ const loads: readonly Load[] = [
   },
   {
     name: 'a call gets 100 MB',
+    isQuoted: true,
     prepare: ({ api }) => repeat(100, (n) => api.putKey(`key-${n}`, 'v'.repeat(MB))),
     run: ({ invoke }) => repeat(2, () => invoke('getMany', { count: 100, together: 100 })),
   },
@@ -159,6 +165,7 @@ const loads: readonly Load[] = [
   },
   {
     name: 'four callers put and get 10 MB',
+    isQuoted: true,
     run: ({ invoke }) =>
       atOnce(4, (caller) =>
         repeat(4, async () => {
@@ -173,6 +180,7 @@ const loads: readonly Load[] = [
   },
   {
     name: 'four chains pass on 10 MB',
+    isQuoted: true,
     prepare: ({ api }) => api.putDag('chain', chainOfText),
     run: ({ api }) => {
       const [args, { timeoutMs }] = [{ n0: { length: 10 * MB } }, LIMITS];
@@ -207,21 +215,37 @@ const loads: readonly Load[] = [
 ];
 
 function row(name: string, ...cells: readonly string[]): void {
-  console.log(name.padEnd(34) + cells.map((cell) => cell.padStart(18)).join(''));
+  console.log(name.padEnd(36) + cells.map((cell) => cell.padStart(18)).join(''));
 }
 
-function summary(timesMs: readonly number[]): string {
-  const sorted = timesMs.toSorted((a, b) => a - b);
-  return [0.95, 0.99, 1]
-    .map((share) => sorted[Math.ceil(sorted.length * share) - 1]?.toFixed(0))
-    .join(' / ');
+interface Percentiles {
+  readonly p95: number;
+  readonly p99: number;
+  readonly longest: number;
 }
+
+/** The waits in ms beside one load, by the kind of request. */
+export type NeighbourWaits = Readonly<Record<keyof NeighbourTimes, Percentiles>> & {
+  readonly name: string;
+};
+
+function percentilesOf(timesMs: readonly number[]): Percentiles {
+  const sorted = timesMs.toSorted((a, b) => a - b);
+  const at = (share: number): number => sorted[Math.ceil(sorted.length * share) - 1] ?? Number.NaN;
+  return { p95: at(0.95), p99: at(0.99), longest: at(1) };
+}
+
+const summary = ({ p95, p99, longest }: Percentiles): string =>
+  [p95, p99, longest].map((ms) => ms.toFixed(0)).join(' / ');
+
+const printHead = (): void =>
+  row('p95 / p99 / longest, in ms', 'the load took', 'server alone', 'small call', 'get and put');
 
 async function measureLoad(
   { name, prepare, run }: Load,
   consistency: ConsistencyLevel,
   checkout?: string,
-): Promise<void> {
+): Promise<NeighbourWaits> {
   const server = await startStormglass(checkout);
   const api = new ApiClient(server.url);
   const { timeoutMs } = LIMITS;
@@ -245,16 +269,25 @@ async function measureLoad(
     await sleep(500);
     neighbour.postMessage('stop');
     const times: NeighbourTimes = (await once(neighbour, 'message'))[0];
-    row(name, `${seconds.toFixed(1)} s`, ...[times.server, times.call, times.write].map(summary));
-  } catch (error) {
-    if (!(error instanceof ProblemError)) throw error;
-    console.log(`${name}: ${error.message}`);
-    process.exitCode = 1;
+    const waits = {
+      server: percentilesOf(times.server),
+      call: percentilesOf(times.call),
+      write: percentilesOf(times.write),
+    };
+    row(name, `${seconds.toFixed(1)} s`, ...Object.values(waits).map(summary));
+    return { name, ...waits };
   } finally {
     await neighbour?.terminate();
     await api.close();
     await server.dispose();
   }
+}
+
+export async function measureQuotedNeighbours(): Promise<NeighbourWaits[]> {
+  const all: NeighbourWaits[] = [];
+  printHead();
+  for (const load of loads) if (load.isQuoted) all.push(await measureLoad(load, 'causal'));
+  return all;
 }
 
 export async function measureNeighbours(args: readonly string[]): Promise<void> {
@@ -266,10 +299,16 @@ export async function measureNeighbours(args: readonly string[]): Promise<void> 
   const level = allLevels.find((one) => one === values.level);
   if (level === undefined) throw new Error(`--level takes one of ${allLevels.join(', ')}.`);
   const words = positionals.join(' ').toLowerCase();
-  row('p95 / p99 / longest, in ms', 'the load took', 'server alone', 'small call', 'get and put');
+  const attempt = (load: Load, checkout?: string): Promise<unknown> =>
+    measureLoad(load, level, checkout).catch((error: unknown) => {
+      if (!(error instanceof ProblemError)) throw error;
+      console.log(`${load.name}: ${error.message}`);
+      process.exitCode = 1;
+    });
+  printHead();
   for (const load of loads.filter(({ name }) => name.toLowerCase().includes(words))) {
-    await measureLoad(load, level);
+    await attempt(load);
     if (values.against !== undefined)
-      await measureLoad({ ...load, name: `  ${values.against}` }, level, resolve(values.against));
+      await attempt({ ...load, name: `  ${values.against}` }, resolve(values.against));
   }
 }

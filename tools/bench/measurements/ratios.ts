@@ -24,7 +24,8 @@ import {
 
 /** One warm-up round. V8 optimises after a number of calls, not after a time. */
 const WARM_UP = { calls: 4_000, seconds: 1 };
-const WARM_UP_ROUNDS = 10;
+/** Servers that an earlier comparison has warmed up need fewer. */
+const WARM_UP_ROUNDS = { new: 10, used: 3 };
 
 type ServerName = ContestantName | 'stormglass' | 'history' | 'no history' | 'another checkout';
 
@@ -43,6 +44,8 @@ interface Comparison {
   readonly beside: Side;
   /** The minimum number of measured calls, for costs that may grow with use. */
   readonly callsMin?: number;
+  /** Whether docs/performance.md does without it. */
+  readonly isExtra?: boolean;
 }
 
 const besideContestant = (server: ContestantName, request: BenchRequest): Side => ({
@@ -57,7 +60,7 @@ const besideItself = (label: string, request: BenchRequest): Side => ({
 });
 
 const withHistory = (name: string, request: BenchRequest): Comparison => ({
-  name: `history of ${name}`,
+  name: `${name} with the history`,
   clients: 32,
   request,
   server: 'history',
@@ -105,12 +108,7 @@ const comparisons: readonly Comparison[] = [
     clients: 32,
     request: requests.compositionAtEndpoint(),
     beside: besideItself('the API', composition()),
-  },
-  {
-    name: 'f(g(x)) with an Idempotency-Key',
-    clients: 32,
-    request: { ...composition(), hasIdempotencyKey: true },
-    beside: besideItself('no key', composition()),
+    isExtra: true,
   },
   {
     name: 'ten cached keys read',
@@ -131,7 +129,7 @@ const comparisons: readonly Comparison[] = [
     beside: besideContestant('durable-objects', storedComposition()),
   },
   {
-    name: 'two functions put a key each, causal',
+    name: 'two durable puts, causal',
     clients: 1,
     request: storedComposition(causal),
     beside: besideItself('lww', storedComposition(lww)),
@@ -144,7 +142,7 @@ const comparisons: readonly Comparison[] = [
     beside: besideItself('lww', countMany(lww)),
   },
   {
-    name: '50 callers get and put one key, causal',
+    name: 'all get and put one key, causal',
     clients: 50,
     request: replace(causal),
     beside: besideItself('lww', replace(lww)),
@@ -154,10 +152,18 @@ const comparisons: readonly Comparison[] = [
     clients: 1,
     request: lengthOf('large-bytes'),
     beside: besideItself('8 MB of text', lengthOf('large-text')),
+    isExtra: true,
+  },
+  // It leaves a record of each call behind, so it is the last on its server.
+  {
+    name: 'f(g(x)) with an Idempotency-Key',
+    clients: 32,
+    request: { ...composition(), hasIdempotencyKey: true },
+    beside: besideItself('no key', composition()),
   },
   withHistory('f(g(x))', composition()),
   withHistory('ten keys read', readTen()),
-  withHistory('two puts', storedComposition()),
+  { ...withHistory('two puts', storedComposition()), isExtra: true },
 ];
 
 interface Round extends LoadResult {
@@ -212,7 +218,7 @@ function row(name: string, ...cells: readonly string[]): void {
   console.log(name.padEnd(42) + cells.map((cell) => cell.padStart(12)).join(''));
 }
 
-function report(name: string, side: string, own: RatioFigures, beside: RatioFigures): void {
+function report({ name, clients, baseline, own, beside }: Ratio): void {
   const absolute = (label: string, figures: RatioFigures): void =>
     row(
       label,
@@ -222,8 +228,8 @@ function report(name: string, side: string, own: RatioFigures, beside: RatioFigu
       `${figures.medianUs.toFixed(0)} µs`,
       figures.growth.toFixed(2),
     );
-  absolute(name, own);
-  absolute(`  beside ${side}`, beside);
+  absolute(`${name}, ${clients} client${clients === 1 ? '' : 's'}`, own);
+  absolute(`  beside ${baseline}`, beside);
   row(
     '  ratio',
     (own.cpuUs / beside.cpuUs).toFixed(2),
@@ -239,6 +245,10 @@ class Servers {
 
   constructor(checkout: string | undefined) {
     this.#checkout = checkout;
+  }
+
+  has(name: ServerName): boolean {
+    return this.#running.has(name);
   }
 
   get(name: ServerName): Promise<ChildServer> {
@@ -262,6 +272,97 @@ class Servers {
   }
 }
 
+export interface Ratio {
+  readonly name: string;
+  readonly clients: number;
+  readonly baseline: string;
+  readonly isBesideItself: boolean;
+  readonly own: RatioFigures;
+  readonly beside: RatioFigures;
+}
+
+export interface Ratios {
+  readonly ratios: readonly Ratio[];
+  /** A sentence for each comparison whose baseline cannot run here. */
+  readonly leftOut: readonly string[];
+}
+
+async function compare(
+  servers: Servers,
+  { name, clients, request, server = 'stormglass', beside, callsMin = 0 }: Comparison,
+  { rounds, seconds }: Turns,
+): Promise<Ratio> {
+  const warmUps =
+    WARM_UP_ROUNDS[servers.has(server) && servers.has(beside.server) ? 'used' : 'new'];
+  const sides = [
+    { server: await servers.get(server), request, taken: [] as Round[] },
+    { server: await servers.get(beside.server), request: beside.request, taken: [] as Round[] },
+  ] as const;
+  // Alternate the sides: a side that idled during the other's warm-up measured a tenth slower.
+  for (let round = 0; round < (callsMin === 0 ? warmUps : 0); round += 1) {
+    for (const side of sides)
+      await drive(await originFor(side.server.url, side.request), side.request, {
+        clients,
+        ...WARM_UP,
+      });
+  }
+  const callsOf = (taken: readonly Round[]): number =>
+    taken.reduce((sum, round) => sum + round.calls, 0);
+  for (let round = 0; round < rounds || callsOf(sides[0].taken) < callsMin; round += 1) {
+    for (const side of round % 2 === 0 ? sides : sides.toReversed()) {
+      side.taken.push(await measureRound(side.server, side.request, { clients, seconds }));
+    }
+  }
+  return {
+    name,
+    clients,
+    baseline: beside.label,
+    isBesideItself: !isContestant(beside.server),
+    own: figuresOf(sides[0].taken),
+    beside: figuresOf(sides[1].taken),
+  };
+}
+
+interface Turns {
+  readonly rounds: number;
+  readonly seconds: number;
+}
+
+async function compareAll(
+  chosen: readonly Comparison[],
+  turns: Turns,
+  checkout?: string,
+): Promise<Ratios> {
+  const servers = new Servers(checkout);
+  const ratios: Ratio[] = [];
+  const leftOut: string[] = [];
+  try {
+    row('', 'CPU µs', 'of server', 'calls/s', 'median', 'last/first');
+    for (const comparison of chosen) {
+      const { server } = comparison.beside;
+      const missing = isContestant(server) ? await missingFor(server) : undefined;
+      if (missing !== undefined) {
+        console.log(`${comparison.name}: ${missing}`);
+        leftOut.push(missing);
+        continue;
+      }
+      const ratio = await compare(servers, comparison, turns);
+      report(ratio);
+      ratios.push(ratio);
+    }
+  } finally {
+    await servers.end();
+  }
+  return { ratios, leftOut };
+}
+
+/** The comparisons of docs/performance.md, each for the same short time. */
+export const measureQuotedRatios = (): Promise<Ratios> =>
+  compareAll(
+    comparisons.filter(({ isExtra }) => !isExtra).map((one) => ({ ...one, callsMin: 0 })),
+    { rounds: 8, seconds: 0.5 },
+  );
+
 export async function measureRatios(args: readonly string[]): Promise<void> {
   const { values, positionals } = parseArgs({
     args: [...args],
@@ -281,43 +382,14 @@ export async function measureRatios(args: readonly string[]): Promise<void> {
     const names = comparisons.map(({ name }) => `  ${name}`).join('\n');
     throw new Error(`No comparison has ${JSON.stringify(words)} in its name. There are:\n${names}`);
   }
-  const servers = new Servers(values.against === undefined ? undefined : resolve(values.against));
-  try {
-    row('', 'CPU µs', 'of server', 'calls/s', 'median', 'last/first');
-    for (const { name, clients, request, server = 'stormglass', beside, callsMin = 0 } of chosen) {
-      const other: Side =
-        values.against === undefined
-          ? beside
-          : { server: 'another checkout', label: values.against, request };
-      const missing = isContestant(other.server) ? await missingFor(other.server) : undefined;
-      if (missing !== undefined) {
-        console.log(`${name}: ${missing}`);
-        continue;
-      }
-      const sides = [
-        { server: await servers.get(server), request, taken: [] as Round[] },
-        { server: await servers.get(other.server), request: other.request, taken: [] as Round[] },
-      ] as const;
-      // Alternate the sides: a side that idled during the other's warm-up measured a tenth slower.
-      for (let round = 0; round < (callsMin === 0 ? WARM_UP_ROUNDS : 0); round += 1) {
-        for (const side of sides)
-          await drive(await originFor(side.server.url, side.request), side.request, {
-            clients,
-            ...WARM_UP,
-          });
-      }
-      const callsOf = (taken: readonly Round[]): number =>
-        taken.reduce((sum, round) => sum + round.calls, 0);
-      for (let round = 0; round < rounds || callsOf(sides[0].taken) < callsMin; round += 1) {
-        for (const side of round % 2 === 0 ? sides : sides.toReversed()) {
-          side.taken.push(await measureRound(side.server, side.request, { clients, seconds }));
-        }
-      }
-      const label = `${name}, ${clients} client${clients === 1 ? '' : 's'}`;
-      report(label, other.label, figuresOf(sides[0].taken), figuresOf(sides[1].taken));
-    }
-  } finally {
-    await servers.end();
+  const { against } = values;
+  if (against === undefined) await compareAll(chosen, { rounds, seconds });
+  else {
+    const besideCheckout = (one: Comparison): Comparison => ({
+      ...one,
+      beside: { server: 'another checkout', label: against, request: one.request },
+    });
+    await compareAll(chosen.map(besideCheckout), { rounds, seconds }, resolve(against));
   }
 }
 

@@ -6,7 +6,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { deleteSpace, putSpace, unwrap } from '@stormglass/client';
 import { ApiClient, hasStatus } from '../harness/api-client.ts';
-import { descendantsOf } from '../harness/process-tree.ts';
+import { quantile } from '../harness/measure.ts';
 import { anonymousMb } from '../harness/process-usage.ts';
 import { startStormglass } from '../harness/servers.ts';
 
@@ -14,16 +14,16 @@ const LOOP = 'export default () => { for (;;); }';
 const PAUSE_MS = 20;
 
 const CASES = [
-  { name: 'no loop', spaces: 0, nodes: 1, source: LOOP },
+  { name: 'no loop', isQuoted: true, spaces: 0, nodes: 1, source: LOOP },
   { name: 'a loop in one space', spaces: 1, nodes: 1, source: LOOP },
-  { name: '20 parallel loops', spaces: 1, nodes: 20, source: LOOP },
+  { name: '20 loops in one space', isQuoted: true, spaces: 1, nodes: 20, source: LOOP },
   {
     name: '200 parallel calls of 20 ms',
     spaces: 1,
     nodes: 200,
     source: 'export default () => { for (const end = Date.now() + 20; Date.now() < end; ); }',
   },
-  { name: 'a loop in ten spaces', spaces: 10, nodes: 1, source: LOOP },
+  { name: 'a loop in ten spaces', isQuoted: true, spaces: 10, nodes: 1, source: LOOP },
   { name: '20 parallel loops in ten', spaces: 10, nodes: 20, source: LOOP },
   {
     name: 'a loop at the top level in ten',
@@ -32,13 +32,15 @@ const CASES = [
     source: 'for (;;); export default () => 1',
   },
   {
-    name: 'a loop of reads in ten',
+    name: 'a loop of reads in ten spaces',
+    isQuoted: true,
     spaces: 10,
     nodes: 1,
     source: "export default async (cloud) => { for (;;) await cloud.get('k'); }",
   },
   {
-    name: 'a flush, then a loop, in ten',
+    name: 'a flush, then a loop, in ten spaces',
+    isQuoted: true,
     spaces: 10,
     nodes: 1,
     source: 'export default async (cloud) => { await cloud.flush(); for (;;); }',
@@ -89,23 +91,85 @@ async function loop(
   }
 }
 
-async function watch(
-  api: ApiClient,
-  spaces: readonly string[],
-  stop: AbortSignal,
-): Promise<string> {
+async function watch(api: ApiClient, spaces: readonly string[], stop: AbortSignal): Promise<Waits> {
   const waits: number[] = [];
   while (!stop.aborted) {
     waits.push(await greet(api, spaces[waits.length % spaces.length] ?? 'main'));
     await delay(PAUSE_MS);
   }
-  return waitsText(waits);
+  return waitsOf(waits);
 }
 
-function waitsText(waits: readonly number[]): string {
-  const sorted = waits.toSorted((a, b) => a - b).map(Math.round);
-  return `${sorted[sorted.length >> 1]} / ${sorted.at(-1)} ms`.padStart(16);
+interface Waits {
+  readonly median: number;
+  readonly longest: number;
 }
+
+function waitsOf(waitsMs: readonly number[]): Waits {
+  const sorted = waitsMs.toSorted((a, b) => a - b);
+  return { median: quantile(sorted, 0.5), longest: quantile(sorted, 1) };
+}
+
+const waitsText = ({ median, longest }: Waits): string =>
+  `${Math.round(median)} / ${Math.round(longest)} ms`.padStart(16);
+
+export interface SpacesFigures {
+  readonly spaces: number;
+  readonly emptyMb: number;
+  /** After each space has run once. */
+  readonly filledMb: number;
+  readonly cases: readonly { readonly name: string; readonly main: Waits; readonly other: Waits }[];
+}
+
+async function measure(
+  count: number,
+  seconds: number,
+  chosen: typeof CASES,
+): Promise<SpacesFigures> {
+  const spaces = Array.from({ length: count }, (_, index) => `s${index}`);
+  const server = await startStormglass();
+  const api = new ApiClient(server.url);
+  const memoryMb = (): number => server.processes().reduce((sum, one) => sum + anonymousMb(one), 0);
+  const memoryText = (): string =>
+    `${Math.round(memoryMb())} MB in ${server.processes().length} processes`;
+  try {
+    const emptyMb = memoryMb();
+    console.log(`Empty: ${memoryText()}. Times are median / longest.`);
+    for (const space of ['main', ...spaces]) await fill(api, space);
+    const first = waitsOf(await Promise.all(spaces.map((space) => greet(api, space))));
+    const filledMb = memoryMb();
+    console.log(`${count} spaces run for the first time, all at once: ${waitsText(first).trim()}`);
+    console.log(`${'Beside'.padEnd(36)}${'main'.padStart(16)}${'other spaces'.padStart(16)}`);
+    const cases: SpacesFigures['cases'][number][] = [];
+    for (const one of chosen) {
+      const stop = AbortSignal.timeout(seconds * 1_000);
+      const looping = Array.from({ length: one.spaces }, (_, index) => `loop${index}`);
+      const report = async (): Promise<void> => {
+        const [main, other] = await Promise.all([
+          watch(api, ['main'], stop),
+          watch(api, spaces, stop),
+        ]);
+        cases.push({ name: one.name, main, other });
+        console.log(
+          `${one.name.padEnd(36)}${waitsText(main)}${waitsText(other)}   ${memoryText()}`,
+        );
+        await Promise.all(looping.map((space) => unwrap(deleteSpace(api.client, space))));
+      };
+      await Promise.all([report(), ...looping.map((space) => loop(api, space, one, stop))]);
+    }
+    return { spaces: count, emptyMb, filledMb, cases };
+  } finally {
+    await api.close();
+    await server.dispose();
+  }
+}
+
+export const measureQuotedSpaces = (): Promise<SpacesFigures> =>
+  measure(
+    200,
+    6,
+    CASES.filter(({ isQuoted }) => isQuoted),
+  );
 
 export async function measureSpaces(args: readonly string[]): Promise<void> {
   const { values } = parseArgs({
@@ -116,34 +180,6 @@ export async function measureSpaces(args: readonly string[]): Promise<void> {
       only: { type: 'string', default: '' },
     },
   });
-  const spaces = Array.from({ length: Number(values.spaces) }, (_, index) => `s${index}`);
-  const server = await startStormglass();
-  const api = new ApiClient(server.url);
-  const { pid } = server;
-  const memoryText = (): string => {
-    const pids = [pid, ...descendantsOf(pid)];
-    return `${Math.round(pids.reduce((sum, one) => sum + anonymousMb(one), 0))} MB in ${pids.length} processes`;
-  };
-  try {
-    console.log(`Empty: ${memoryText()}. Times are median / longest.`);
-    for (const space of ['main', ...spaces]) await fill(api, space);
-    const waits = await Promise.all(spaces.map((space) => greet(api, space)));
-    console.log(
-      `${spaces.length} spaces run for the first time, all at once: ${waitsText(waits).trim()}`,
-    );
-    console.log(`${'Beside'.padEnd(32)}${'main'.padStart(16)}${'other spaces'.padStart(16)}`);
-    for (const one of CASES.filter(({ name }) => name.includes(values.only))) {
-      const stop = AbortSignal.timeout(Number(values.seconds) * 1_000);
-      const looping = Array.from({ length: one.spaces }, (_, index) => `loop${index}`);
-      const report = async (): Promise<void> => {
-        const texts = await Promise.all([watch(api, ['main'], stop), watch(api, spaces, stop)]);
-        console.log(`${one.name.padEnd(32)}${texts.join('')}   ${memoryText()}`);
-        await Promise.all(looping.map((space) => unwrap(deleteSpace(api.client, space))));
-      };
-      await Promise.all([report(), ...looping.map((space) => loop(api, space, one, stop))]);
-    }
-  } finally {
-    await api.close();
-    await server.dispose();
-  }
+  const chosen = CASES.filter(({ name }) => name.includes(values.only));
+  await measure(Number(values.spaces), Number(values.seconds), chosen);
 }

@@ -1,15 +1,13 @@
-/** Puts a run's results into docs/evaluation.md, between its two marks. */
+/** Puts a run's results into docs/evaluation.md, and its headlines into the README. */
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { drawPlot } from './draw-plot.ts';
 import type { Evaluation } from '../harness/evaluation.ts';
-import { circumstancesOf, type Report } from './report.ts';
+import { bullets, circumstancesList, withBlock } from './markdown.ts';
+import type { Report } from './report.ts';
 import { listOf } from './wording.ts';
 
-const RESULTS = /(?<=<!-- results[^\n]*-->\n).*(?=<!-- end of results -->)/su;
 const IMAGES = 'images/evaluation';
-
-const bullets = (items: readonly string[]): string => items.map((item) => `- ${item}`).join('\n');
 
 /**
  * Changes nothing unless the report has a result for each of the `required` evaluations.
@@ -26,12 +24,9 @@ export async function updateManual(
     .filter((name) => !measured.some((one) => one.name === name));
   if (missing.length > 0)
     throw new Error(`${file} is unchanged: the run has no result for ${listOf(missing)}.`);
-  const page = await readFile(file, 'utf8');
-  if (!RESULTS.test(page))
-    throw new Error(`${file} lacks <!-- results --> or <!-- end of results -->.`);
 
   const images = new Map<string, string>();
-  const blocks = [bullets(circumstancesOf(report).map(([label, text]) => `**${label}:** ${text}`))];
+  const blocks = [circumstancesList(report)];
   for (const { name, title, result, published, leftOut } of measured) {
     blocks.push(
       `## ${title}`,
@@ -51,11 +46,20 @@ export async function updateManual(
       `**Published.** ${published.text} Source: ${published.source}.`,
     );
   }
+  const page = withBlock(await readFile(file, 'utf8'), 'results', blocks);
   await rm(join(folder, IMAGES), { recursive: true, force: true });
   await mkdir(join(folder, IMAGES), { recursive: true });
   for (const [path, svg] of images) await writeFile(join(folder, path), svg);
-  await writeFile(
-    file,
-    page.replace(RESULTS, () => `\n${blocks.filter(Boolean).join('\n\n')}\n\n`),
+  await writeFile(file, page);
+}
+
+export async function updateReadme(file: string, { machine, sections }: Report): Promise<void> {
+  const headlines = sections.flatMap((section) =>
+    section.status === 'measured' ? (section.result.headline ?? []) : [],
   );
+  const blocks = [
+    `On ${machine.cores} cores, which hold both the clients and the servers:`,
+    bullets(headlines),
+  ];
+  await writeFile(file, withBlock(await readFile(file, 'utf8'), 'figures', blocks));
 }

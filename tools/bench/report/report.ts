@@ -1,24 +1,28 @@
-/** A run of evaluations, as `evaluation.json` holds it. */
+/** A run of evaluations or benches, as its JSON holds it. */
 import { spawnSync } from 'node:child_process';
-import { readFile } from 'node:fs/promises';
+import { readFile, writeFile } from 'node:fs/promises';
 import { availableParallelism, cpus, loadavg, machine, totalmem, type } from 'node:os';
 import { reasonOf, type LeftOut } from '../harness/context.ts';
 import type { Published, Result } from '../harness/evaluation.ts';
-import { figure } from './wording.ts';
+import { figure, listOf } from './wording.ts';
 
-export type Outcome =
-  | { readonly status: 'measured'; readonly result: Result }
+export type Outcome<R = Result> =
+  | { readonly status: 'measured'; readonly result: R }
   | { readonly status: 'failed'; readonly reason: string };
 
-export type Section = Outcome & {
+export interface Part {
   readonly name: string;
-  readonly title: string;
-  readonly published: Published;
   readonly seconds: number;
-  readonly leftOut: readonly LeftOut[];
-};
+}
 
-export interface Report {
+export type Section = Outcome &
+  Part & {
+    readonly title: string;
+    readonly published: Published;
+    readonly leftOut: readonly LeftOut[];
+  };
+
+export interface Report<S extends Part = Section> {
   readonly startedAt: string;
   readonly quick: boolean;
   readonly machine: {
@@ -30,10 +34,12 @@ export interface Report {
     readonly load: number;
   };
   readonly versions: Readonly<Record<string, string>>;
-  readonly sections: readonly Section[];
+  readonly sections: readonly S[];
+  /** The names of the sections that were measured after the run. */
+  readonly repeated?: readonly string[];
 }
 
-export function newReport(quick: boolean): Report {
+export function newReport(quick: boolean): Report<never> {
   const git = spawnSync('git', ['describe', '--always', '--dirty', '--exclude=*'], {
     cwd: import.meta.dirname,
     encoding: 'utf8',
@@ -56,9 +62,30 @@ export function newReport(quick: boolean): Report {
   };
 }
 
-export async function readReport(file: string): Promise<Report> {
+export const saveReport = (file: string, report: Report<Part>): Promise<void> =>
+  writeFile(file, `${JSON.stringify(report, undefined, 2)}\n`);
+
+/** Puts the sections of a later run into an earlier one, in the order of `names`. */
+export function amend<S extends Part>(
+  earlier: Report<S> | undefined,
+  later: Report<S>,
+  names: readonly string[],
+): Report<S> {
+  if (earlier === undefined) return later;
+  const all = [...later.sections, ...earlier.sections];
+  return {
+    ...earlier,
+    versions: { ...later.versions, ...earlier.versions },
+    sections: names.flatMap((name) => all.find((section) => section.name === name) ?? []),
+    repeated: [
+      ...new Set([...(earlier.repeated ?? []), ...later.sections.map(({ name }) => name)]),
+    ],
+  };
+}
+
+export async function readReport<S extends Part = Section>(file: string): Promise<Report<S>> {
   try {
-    const report: Report | null = JSON.parse(await readFile(file, 'utf8'));
+    const report: Report<S> | null = JSON.parse(await readFile(file, 'utf8'));
     if (report !== null && Array.isArray(report.sections)) return report;
     throw new Error('it has no sections');
   } catch (error) {
@@ -69,7 +96,7 @@ export async function readReport(file: string): Promise<Report> {
 }
 
 /** The machine, the versions and the kind of run, each with its label. */
-export function circumstancesOf(report: Report): (readonly [string, string])[] {
+export function circumstancesOf(report: Report<Part>): (readonly [string, string])[] {
   const { cores, cpu, memoryGb, system, load } = report.machine;
   const seconds = report.sections.reduce((sum, section) => sum + section.seconds, 0);
   const versions = Object.entries(report.versions).map((entry) => entry.join(' '));
@@ -80,7 +107,8 @@ export function circumstancesOf(report: Report): (readonly [string, string])[] {
       'Run',
       `${report.startedAt.slice(0, 10)}, ${(seconds / 60).toFixed(1)} minutes, begun at a load average of ${figure(load)}.` +
         (load > cores / 2 ? ' The machine was busy, which distorts the figures.' : '') +
-        (report.quick ? ' A quick run: short warm-ups and few measurements.' : ''),
+        (report.quick ? ' A quick run: short warm-ups and few measurements.' : '') +
+        (report.repeated ? ` Measured afterwards: ${listOf(report.repeated)}.` : ''),
     ],
   ];
 }

@@ -1,0 +1,27 @@
+/** Puts a run's figures into docs/performance.md. */
+import { circumstancesList, withBlock } from '../report/markdown.ts';
+import type { Outcome, Part, Report } from '../report/report.ts';
+import type { PagePart } from './parts.ts';
+
+export type BenchSection = Part & Outcome<unknown>;
+
+/** A part without figures says so, because the figures of an older run would pass for this one's. */
+export function performancePage(
+  page: string,
+  report: Report<BenchSection>,
+  parts: readonly Omit<PagePart, 'measure'>[],
+): string {
+  let text = withBlock(page, 'run', [circumstancesList(report)]);
+  for (const { name, paragraphsOf } of parts) {
+    const section = report.sections.find((one) => one.name === name);
+    if (section === undefined) throw new Error(`The page is unchanged: the run lacks ${name}.`);
+    text = withBlock(
+      text,
+      name,
+      section.status === 'measured'
+        ? paragraphsOf(section.result)
+        : [`This bench failed in that run: ${section.reason.split('\n')[0]}`],
+    );
+  }
+  return text;
+}

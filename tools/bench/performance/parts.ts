@@ -1,0 +1,45 @@
+/** The benches whose figures docs/performance.md quotes, in the order of the page. */
+import { measureClass } from '../measurements/class.ts';
+import { measureCluster } from '../measurements/cluster.ts';
+import { measureQuotedNeighbours } from '../measurements/neighbours.ts';
+import { measureQuotedRatios } from '../measurements/ratios.ts';
+import { measureQuotedSpaces } from '../measurements/spaces.ts';
+import { measureQuotedMetadata } from './metadata.ts';
+import {
+  classText,
+  clusterText,
+  metadataText,
+  neighboursText,
+  ratiosText,
+  spacesText,
+} from './texts.ts';
+
+export interface PagePart {
+  /** The word on the command line, and in the marks of the page. */
+  readonly name: string;
+  /** Resolves to plain JSON. */
+  readonly measure: () => Promise<unknown>;
+  readonly paragraphsOf: (figures: unknown) => readonly string[];
+}
+
+const part = <Figures>(
+  name: string,
+  measure: () => Promise<Figures>,
+  paragraphsOf: (figures: Figures) => readonly string[],
+): PagePart => ({
+  name,
+  measure,
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the JSON of what `measure` returned
+  paragraphsOf: (figures) => paragraphsOf(figures as Figures),
+});
+
+const SHORT_CLUSTER = ['--rounds', '4', '--warm-up', '5', '--no-snapshot'];
+
+export const pageParts: readonly PagePart[] = [
+  part('ratios', measureQuotedRatios, ratiosText),
+  part('neighbours', measureQuotedNeighbours, neighboursText),
+  part('metadata', measureQuotedMetadata, metadataText),
+  part('cluster', () => measureCluster(SHORT_CLUSTER), clusterText),
+  part('spaces', measureQuotedSpaces, spacesText),
+  part('class', () => measureClass([]), classText),
+];

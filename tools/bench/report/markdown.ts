@@ -1,0 +1,25 @@
+/** The parts of the manual that a command writes, each between two marks. */
+import { circumstancesOf, type Part, type Report } from './report.ts';
+
+export const bullets = (items: readonly string[]): string =>
+  items.map((item) => `- ${item}`).join('\n');
+
+export const circumstancesList = (report: Report<Part>): string =>
+  bullets(circumstancesOf(report).map(([label, text]) => `**${label}:** ${text}`));
+
+/** A column whose cells all begin with a digit is set flush right. */
+export function table(head: readonly string[], rows: readonly (readonly string[])[]): string {
+  const rule = head.map((_, at) =>
+    rows.every((row) => /^\d/u.test(row[at] ?? '')) ? '---:' : '---',
+  );
+  const lineOf = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`;
+  return [lineOf(head), `|${rule.join('|')}|`, ...rows.map(lineOf)].join('\n');
+}
+
+/** Replaces the text between `<!-- NAME … -->` and `<!-- end of NAME -->`. Throws if a mark is missing. */
+export function withBlock(page: string, name: string, paragraphs: readonly string[]): string {
+  const block = new RegExp(`(?<=<!-- ${name}\\b[^\\n]*-->\\n).*(?=<!-- end of ${name} -->)`, 'su');
+  if (!block.test(page))
+    throw new Error(`The page lacks <!-- ${name} --> or <!-- end of ${name} -->.`);
+  return page.replace(block, () => `\n${paragraphs.filter(Boolean).join('\n\n')}\n\n`);
+}
