@@ -54,5 +54,6 @@ export function withFreshKeys<Message extends MessageOf<'cache.get' | 'cache.pin
     then({ ...message, session });
   };
   for (const key of [...awaited])
-    fetches.fetchAnew(key, (_, failure) => onFetched(key, failure), message.trace);
+    fetches.addAnew(key, (_, failure) => onFetched(key, failure), message.trace);
+  fetches.send();
 }

@@ -22,6 +22,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   20: '90f43f8f',
   21: '82f395fa',
   22: 'f34c2c24',
+  23: '2759391d',
 };
 
 /** Versions that have since gained optional fields, which a released peer both ignores and may leave out. */

@@ -36,8 +36,9 @@
  * 11: a DAG may wait, and an answer may be a checkpoint. The server's own store has the suspended runs, their
  *    indexes, and the definitions that they began with.
  *    A store may have notes and watches. A trigger may watch keys; a run may have a `depth` and `startedBy`.
+ * 12: a line of the history may have several reads.
  */
-export const STORAGE_VERSION = 11;
+export const STORAGE_VERSION = 12;
 
 /** The oldest version whose data folders still open whole. */
 export const STORAGE_VERSION_MIN = 1;
