@@ -28,9 +28,15 @@ export type { DraftOptions, FunctionDrafter, FunctionLoader } from './catalog/fu
 export { projectOf, projectTextOf, withProject } from './catalog/function-project.ts';
 export type { Skipped } from './log/closed-backlog.ts';
 export { type ClosedGroup, type EventPacker, openBatches } from './log/closed-group.ts';
-export { type EventHead, EventLog, type LogFollower, recordOf } from './log/event-log.ts';
+export {
+  type EventHead,
+  EventLog,
+  type LogFollower,
+  recordOf,
+  type TextRing,
+} from './log/event-log.ts';
 export { EventRouter } from './log/event-router.ts';
-export { JointLog } from './log/joint-log.ts';
+export { JointLog, type MarkedLinks } from './log/joint-log.ts';
 export { ReplacedBudget } from './log/replaced-budget.ts';
 export type { RunSummary } from './log/run-summaries.ts';
 export { SharedLog } from './log/shared-log.ts';

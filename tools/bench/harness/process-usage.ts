@@ -4,18 +4,20 @@
  */
 import { readdirSync, readFileSync } from 'node:fs';
 
-/** The CPU time of all threads; 0 without `/proc`. */
-export function cpuNs(pid: number): number {
-  let sum = 0;
-  for (const task of namesIn(`/proc/${pid}/task`)) {
-    try {
-      sum += Number(readFileSync(`/proc/${pid}/task/${task}/schedstat`, 'latin1').split(' ')[0]);
-    } catch {
-      // The thread has just ended.
-    }
+function taskCpuNs(pid: number, task: number | string): number {
+  try {
+    return Number(readFileSync(`/proc/${pid}/task/${task}/schedstat`, 'latin1').split(' ')[0]);
+  } catch {
+    // The thread has just ended.
+    return 0;
   }
-  return sum;
 }
+
+/** The CPU time of all threads; 0 without `/proc`. */
+export const cpuNs = (pid: number): number =>
+  namesIn(`/proc/${pid}/task`).reduce((sum, task) => sum + taskCpuNs(pid, task), 0);
+
+export const mainThreadCpuNs = (pid: number): number => taskCpuNs(pid, pid);
 
 /** `RssAnon`, which leaves out the page cache of mapped files; 0 without `/proc`, or after the exit. */
 export function anonymousMb(pid: number): number {

@@ -10,6 +10,7 @@ import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
+import { must } from '@stormglass/core';
 import { LocalPostgres } from '../../../packages/node/src/stores/local-postgres.ts';
 import { findPostgres, POSTGRES_ADVICE } from '../../launch/find-postgres.mjs';
 import { type BenchRequest, drive, put } from '../harness/closed-loop.ts';
@@ -19,6 +20,7 @@ import { cpuNs } from '../harness/process-usage.ts';
 import type { ChildServer } from '../harness/child-server.ts';
 import { startStormglass } from '../harness/servers.ts';
 import { fillStormglass, requests } from '../harness/workloads.ts';
+import { type ControllerCost, measureControllerCost } from './controller-cost.ts';
 
 /** For each machine: with fewer, it would batch less and cost more a call. */
 const CLIENTS = 32;
@@ -123,6 +125,28 @@ function report(call: string, taken: ReadonlyMap<Setup, readonly Round[]>): Setu
   return all;
 }
 
+/** The first machine of a cluster is its controller. Only the second gets calls. */
+async function measureController(
+  [first, second]: readonly ChildServer[],
+  rounds: number,
+  seconds: number,
+): Promise<ControllerCost> {
+  const machines = {
+    controller: must(first, 'three machines'),
+    other: must(second, 'three machines'),
+  };
+  const load = { rounds, seconds, clients: CLIENTS };
+  const cost = await measureControllerCost(machines, requests.composition(), load);
+  row('', 'own server µs', 'its thread', 'its process');
+  row(
+    "the controller's share",
+    cost.ownUs.toFixed(0),
+    cost.threadRatio.toFixed(3),
+    cost.processRatio.toFixed(3),
+  );
+  return cost;
+}
+
 /** Returns the seconds until all keys take puts again. */
 async function measureKill([first, , last]: readonly ChildServer[]): Promise<number> {
   last?.signal('SIGKILL');
@@ -179,6 +203,8 @@ async function startSetups(postgres: LocalPostgres, started: ChildServer[]): Pro
 
 export interface ClusterFigures {
   readonly setups: readonly SetupFigures[];
+  /** Of f(g(x)), which asks nothing of the controller's storage nodes. */
+  readonly controller: ControllerCost;
   readonly killSeconds: number;
 }
 
@@ -218,10 +244,15 @@ export async function measureCluster(args: readonly string[]): Promise<ClusterFi
       }
       figures.push(...report(name, taken));
     }
+    const controller = await measureController(setups.at(-1)?.servers ?? [], rounds, seconds);
     const [, oneMachine] = setups;
     if (oneMachine !== undefined && !values['no-snapshot'])
       await measureSnapshot(postgres, oneMachine, Number(pid), seconds);
-    return { setups: figures, killSeconds: await measureKill(setups.at(-1)?.servers ?? []) };
+    return {
+      setups: figures,
+      controller,
+      killSeconds: await measureKill(setups.at(-1)?.servers ?? []),
+    };
   } finally {
     await Promise.all(started.map((server) => server.dispose()));
     await postgres.stop('SIGQUIT');

@@ -35,7 +35,7 @@ interface Hub {
   readonly setLogBehind: (isBehind: boolean) => void;
 }
 
-interface MarkedLinks extends Pick<Peers, 'onLink'> {
+export interface MarkedLinks extends Pick<Peers, 'onLink'> {
   readonly self: Pick<MachinePeer, 'id'>;
   readonly carryMarks: (listener: {
     readonly onSent: (mark: number) => void;

@@ -38,6 +38,8 @@ export class SimRunHistory implements HistoryPort {
   isRecording = false;
   isFailing = false;
   lastOrdinal = 0;
+  /** The records that were added one by one. */
+  runsHandled = 0;
   readonly #options: SimHistoryOptions;
   readonly #runs = new Map<InvocationId, RunRecord>();
   readonly #block: RunRecord[] = [];
@@ -72,6 +74,11 @@ export class SimRunHistory implements HistoryPort {
   };
 
   readonly addRun = (run: RunRecord): void => {
+    this.runsHandled += 1;
+    this.#keep(run);
+  };
+
+  readonly #keep = (run: RunRecord): void => {
     this.#runs.set(run.id, run);
     if (this.#block.push(run) === 1)
       this.#options.timers.after(BLOCK_DELAY_MS, () => void this.#write());
@@ -89,7 +96,7 @@ export class SimRunHistory implements HistoryPort {
 
   readonly addClosedRuns = ({ bytes, lastOrdinal }: ClosedRuns): void => {
     this.addOrdinal(lastOrdinal);
-    for (const run of parseRuns(new TextDecoder().decode(bytes))) this.addRun(run);
+    for (const run of parseRuns(new TextDecoder().decode(bytes))) this.#keep(run);
   };
 
   readonly addLost = (): void => undefined;

@@ -2,7 +2,7 @@
  * The MachineNetwork and Peers ports between simulated hosts. Two machines have a connection while each lists
  * the other. It delivers once and in order until it breaks, which each end notices after a delay.
  */
-import { type Peers, PeerUnreachable } from '@stormglass/control';
+import { type MarkedLinks, type Peers, PeerUnreachable } from '@stormglass/control';
 import { type FrameRoute, PeerCalls } from '@stormglass/control/peer-calls';
 import { must } from '@stormglass/core';
 import type {
@@ -27,12 +27,19 @@ const SILENCE_US: Range = { min: 0, max: 3_000_000 };
 const REDIAL_US = 200_000;
 const LINK_END: Address = 'link';
 
+/** Each message has a mark of its own, once the joint log asks for marks. */
+interface Marks {
+  listener?: Parameters<MarkedLinks['carryMarks']>[0];
+  next: number;
+}
+
 interface Endpoint {
   readonly host: Host;
   readonly lifetime: SimLifetime;
   readonly self: MachinePeer;
   readonly listener: MachineNetworkListener;
   readonly calls: PeerCalls;
+  readonly marks: Marks;
   peers: readonly MachinePeer[];
   /** Machine id → this end of the connection, while this machine takes it for open. */
   readonly sockets: Map<string, Socket>;
@@ -52,10 +59,15 @@ interface Socket extends FrameRoute {
 }
 
 type Parcel =
-  | { readonly to: Address; readonly message: RoleMessage; readonly sentUs: number }
+  | {
+      readonly to: Address;
+      readonly message: RoleMessage;
+      readonly sentUs: number;
+      readonly mark?: number;
+    }
   | { readonly frame: PeerFrame };
 
-export interface SimLinksPort extends MachineNetwork, Peers {
+export interface SimLinksPort extends MachineNetwork, Peers, Omit<MarkedLinks, 'self' | 'onLink'> {
   readonly isLinked: (machine: string) => boolean;
 }
 
@@ -67,6 +79,8 @@ export interface SimMachineLinksOptions {
   readonly codec: MessageCodec | undefined;
   readonly trace: Tracer | undefined;
   readonly onSent: ((message: RoleMessage) => void) | undefined;
+  /** Sees each call, notice and answer that arrives. */
+  readonly onFrame?: ((to: Host, frame: PeerFrame) => void) | undefined;
 }
 
 const isSame = (a: MachinePeer, b: MachinePeer): boolean =>
@@ -97,6 +111,7 @@ export class SimMachineLinks {
     const calls = new PeerCalls((_from, reason) => {
       if (lifetime.isAlive) queue.throwSoon(new Error(reason));
     });
+    const marks: Marks = { next: 1 };
     const linkListeners = new Set<MachineNetworkListener['onLink']>();
     const toSelf: FrameRoute = {
       send: (frame) => {
@@ -113,7 +128,7 @@ export class SimMachineLinks {
           for (const told of [given.onLink, ...linkListeners]) told(machine, isUp);
         };
         const listener = { ...given, onLink };
-        endpoint = { host, lifetime, self, listener, calls, peers: [], sockets: new Map() };
+        endpoint = { host, lifetime, self, listener, calls, marks, peers: [], sockets: new Map() };
         this.#endpoints.set(host, endpoint);
       },
       call: (machine, topic, body) => {
@@ -141,6 +156,8 @@ export class SimMachineLinks {
         return socket !== undefined;
       },
       backlogBytes: () => 0,
+      carryMarks: (listener) => void (marks.listener = listener),
+      skipMarksTo: (mark) => void (marks.next = Math.max(marks.next, mark)),
     };
   }
 
@@ -268,7 +285,10 @@ export class SimMachineLinks {
     onSent?.(sent);
     const passage = { from: LINK_END, to: LINK_END, sender: own.lifetime, recipient: other };
     const message = codec?.carry({ ...passage, message: sent }) ?? sent;
-    this.#transmit(remote, { to, message, sentUs: queue.nowUs });
+    const { listener, next: mark } = own.marks;
+    own.marks.next += 1;
+    listener?.onSent(mark);
+    this.#transmit(remote, { to, message, sentUs: queue.nowUs, ...(listener && { mark }) });
   }
 
   #transmit(socket: Socket, parcel: Parcel | undefined): void {
@@ -299,11 +319,13 @@ export class SimMachineLinks {
         return;
       }
       if ('frame' in parcel) {
+        this.#options.onFrame?.(own.host, parcel.frame);
         own.calls.receive(parcel.frame, other.self.id, socket);
         return;
       }
       const route = { from: other.self.id, fromMachine: other.host, toMachine: own.host };
       trace?.({ kind: 'message', atUs: queue.nowUs, outcome: 'arrived', ...route, ...parcel });
+      if (parcel.mark !== undefined) own.marks.listener?.onReceived(other.self, parcel.mark);
       own.listener.onMessage(other.self.id, parcel.to, parcel.message);
     });
   }

@@ -7,6 +7,7 @@ import {
   type Address,
   type ClusterView,
   createMachine,
+  type EventSink,
   failureOfRefusal,
   type FunctionHost,
   type Machine,
@@ -180,6 +181,7 @@ export class SimMachine {
         return () => void this.#viewListeners.delete(listener);
       },
       isStopping: () => this.isDraining,
+      hasJointLog: this.#world.plan.hasJointLog === true,
     });
     await services.all.ofMachine.start();
     this.services = services;
@@ -202,8 +204,19 @@ export class SimMachine {
     this.#world.record({ kind: 'crash', atUs: this.#world.queue.nowUs, machine });
   }
 
+  #sinkOf(lifetime: SimLifetime): EventSink {
+    const { log, plan, queue } = this.#world;
+    const sink = this.recorder.sinkOf(log.sinkOf(lifetime));
+    if (plan.hasJointLog !== true) return sink;
+    const emit: EventSink['emit'] = (event, at = queue.nowUs) => {
+      sink.emit(event, at);
+      if (lifetime.isAlive) this.services?.jointLog?.add(event, at);
+    };
+    return { emit, isListening: () => true };
+  }
+
   #optionsOf(): MachineOptions {
-    const { queue, random, scenario, plan, engine, log, codecOf, onEnd } = this.#world;
+    const { queue, random, scenario, plan, engine, codecOf, onEnd } = this.#world;
     const { host, lifetime } = this;
     const network = this.#links;
     return {
@@ -212,7 +225,7 @@ export class SimMachine {
         timers: simTimers(queue, lifetime),
         random: random.fork(this.name),
         transport: this.network.transportOf(SERVER, lifetime),
-        events: this.recorder.sinkOf(log.sinkOf(lifetime)),
+        events: this.#sinkOf(lifetime),
       },
       roles: {
         add: (role) => void this.#roles.set(role.address, role),
@@ -266,12 +279,12 @@ export class SimMachine {
   }
 
   #environmentOf({ id, ring }: ReadyMachine): SimEnvironment {
-    const { queue, random, scenario, log, faults, planted } = this.#world;
+    const { queue, random, scenario, faults, planted } = this.#world;
     const { recorder } = this;
     return new SimEnvironment({
       queue,
       random: random.fork(`workers of ${this.name}`),
-      log: { sinkOf: (lifetime) => recorder.sinkOf(log.sinkOf(lifetime)) },
+      log: { sinkOf: (lifetime) => this.#sinkOf(lifetime) },
       scenario: { ...scenario, workers: workersOn(id, scenario) },
       ring,
       faults,

@@ -41,6 +41,7 @@ export interface SimMachinesOptions extends Omit<
   readonly onDelivery: ((to: Address, message: RoleMessage) => void) | undefined;
   readonly onStatement: SimEngineOptions['onStatement'];
   readonly onLinkMessage: SimMachineLinksOptions['onSent'];
+  readonly onLinkFrame?: SimMachineLinksOptions['onFrame'];
 }
 
 /** One table for the records of all machines. */
@@ -83,6 +84,7 @@ export class SimMachines {
       codec: messageCodec,
       trace,
       onSent: options.onLinkMessage,
+      onFrame: options.onLinkFrame,
     });
     this.#world = {
       ...options,

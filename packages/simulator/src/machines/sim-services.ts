@@ -18,6 +18,7 @@ import { MAIN_SPACE } from '@stormglass/core';
 import { CONTROLLER, type Machine, type ReadyMachine, type Store } from '@stormglass/runtime';
 import { NO_CIPHER, NO_ENDPOINTS, NO_SECRETS, NO_SIGNATURES } from './sim-control-ports.ts';
 import { SimRunHistory } from './sim-history.ts';
+import { SimJointLog } from './sim-joint-log.ts';
 import type { SimLinksPort } from './sim-machine-links.ts';
 
 export interface SimServicesOptions {
@@ -27,6 +28,7 @@ export interface SimServicesOptions {
   readonly links: SimLinksPort;
   readonly onChange: Machines['onChange'];
   readonly isStopping: () => boolean;
+  readonly hasJointLog: boolean;
 }
 
 export interface Services extends SpaceControl {
@@ -35,10 +37,11 @@ export interface Services extends SpaceControl {
 
 const nothing = (): undefined => undefined;
 
-function machinesOf({ ports, machine, ready, links, ...own }: SimServicesOptions): Machines {
+function machinesOf(options: SimServicesOptions): Machines {
+  const { ports, machine, ready, links, onChange, isStopping } = options;
   const { view, hasLease, waits, isRunning, isIsolated } = machine;
   return {
-    ...{ view, hasLease, waits, isRunning, isIsolated, ...own },
+    ...{ view, hasLease, waits, isRunning, isIsolated, onChange, isStopping },
     self: ready.id,
     incarnation: ready.incarnation,
     isAlone: false,
@@ -56,6 +59,8 @@ function machinesOf({ ports, machine, ready, links, ...own }: SimServicesOptions
 
 export class SimServices {
   readonly all: Services;
+  readonly history: SimRunHistory;
+  readonly jointLog: SimJointLog | undefined;
   /** Whether the controller's services take requests. */
   isLeading = false;
   readonly #ofController: ServiceList;
@@ -81,6 +86,8 @@ export class SimServices {
       codec: ports.codecOf(String),
       onRecorded: (ids) => this.all.invocations.release(ids),
     });
+    this.history = history;
+    this.jointLog = options.hasJointLog ? new SimJointLog(cluster, options.links) : undefined;
     const control = makeSpaceControl({
       ...{ cluster, history },
       masking: NO_SECRETS,
@@ -100,6 +107,7 @@ export class SimServices {
       { stop: () => history.close() },
       control.ofController,
       { start: (term) => deliverNotes(cluster, inMain, term) },
+      ...(this.jointLog ? [this.jointLog.collector] : []),
     ]);
   }
 

@@ -31,7 +31,7 @@ export interface MachinesHandle {
 export interface MachinesOptions
   extends
     Omit<SimulationOptions, 'steer'>,
-    Partial<Pick<SimMachinesOptions, 'onStatement' | 'onLinkMessage'>> {
+    Partial<Pick<SimMachinesOptions, 'onStatement' | 'onLinkMessage' | 'onLinkFrame'>> {
   /** Runs beside the scenario's clients; the cluster comes to rest when both are done. */
   readonly steerMachines?: ((handle: MachinesHandle) => Promise<void>) | undefined;
 }
@@ -48,7 +48,7 @@ export function runMachines(
   scenario: Scenario,
   options: MachinesOptions = {},
 ): Promise<Simulation> {
-  const { isStrict = true, trace, onDelivery, onStatement, onLinkMessage } = options;
+  const { isStrict = true, trace, onDelivery, onStatement, onLinkMessage, onLinkFrame } = options;
   const plan = must(scenario.machines, 'The scenario has machines');
   const build = (recording: Recording): PlayedCluster => {
     const { queue, faults, record } = recording;
@@ -62,6 +62,7 @@ export function runMachines(
       onDelivery,
       onStatement,
       onLinkMessage,
+      onLinkFrame,
     });
     const driver = new MachineFaultDriver({ queue, machines, faults, trace, record });
     const onAnswer = (): void => driver.onMoment('answered');

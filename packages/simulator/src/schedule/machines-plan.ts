@@ -126,6 +126,8 @@ export interface MachinesPlan {
   readonly homes?: readonly Key[] | undefined;
   /** Whether the machines start the services of `packages/control`, which service steps need. */
   readonly hasServices?: boolean | undefined;
+  /** With the services, the machines also send their events to the controller. */
+  readonly hasJointLog?: boolean | undefined;
   /** The hosts that have a label, and lend workers to the others. */
   readonly labelled?: readonly Host[] | undefined;
 }

@@ -42,7 +42,7 @@ function* call(load: unknown, own: unknown) {
   if (load === 'write 3 keys') for (const more of ['b', 'c']) yield* put(`${key} ${more}`, 1);
 }
 
-const scenarioOf = (count: number): Scenario => ({
+export const scenarioOf = (count: number): Scenario => ({
   ...CALM_SCENARIO,
   storages: Array.from({ length: STORAGE_NODES }, (_, index) => `s${index + 1}`),
   functions: [{ name: 'call', parameters: ['load', 'own'], script: call }],

@@ -1,0 +1,76 @@
+/**
+ * The production joint log on one simulated machine. A machine's events have one order here from the start,
+ * and closed batches stay uncompressed.
+ */
+import { type EmittedEvent, logEntry } from '@stormglass/contract';
+import {
+  type ControlCluster,
+  EventLog,
+  type EventPacker,
+  EventRouter,
+  JointLog,
+  type Service,
+  type TextRing,
+} from '@stormglass/control';
+import type { SimLinksPort } from './sim-machine-links.ts';
+
+const nothing = (): undefined => undefined;
+
+const PLAIN: EventPacker = {
+  compress: (text) => new TextEncoder().encode(text),
+  decompress: (bytes) => new TextDecoder().decode(bytes),
+  termsOf: () => new Uint8Array(),
+};
+
+function textRingOf(): TextRing {
+  const texts = new Map<number, string>();
+  let [dropped, newest] = [0, 0];
+  const at = (number: number): string => texts.get(number) ?? '';
+  const push = (text: string): void => void texts.set((newest += 1), text);
+  const dropOldest = (): void => void texts.delete((dropped += 1));
+  return { at, push, dropOldest, repeat: () => push(at(newest)) };
+}
+
+export class SimJointLog {
+  /** The events of all machines, while this one is the controller. */
+  readonly log = new EventLog(textRingOf);
+  readonly router = new EventRouter(this.log);
+  readonly collector: Service;
+  readonly whenLogged: JointLog['whenLogged'];
+  /** The events that this machine has unpacked or taken one by one, as the controller. */
+  eventsHandled = 0;
+  readonly #joint: JointLog;
+
+  constructor({ ports, machines }: ControlCluster, links: SimLinksPort) {
+    const decompress = (bytes: Uint8Array): string => {
+      const text = PLAIN.decompress(bytes);
+      this.eventsHandled += text.match(/^\d/gmu)?.length ?? 0;
+      return text;
+    };
+    this.#joint = new JointLog({
+      hub: {
+        inEventOrder: (step) => step(),
+        whenLogged: async () => undefined,
+        setLogBehind: nothing,
+      },
+      links: { ...links, self: { id: machines.self } },
+      calls: machines.calls,
+      packer: { ...PLAIN, decompress },
+      ports,
+      nowUs: ports.clock.nowUs,
+      onSkipped: nothing,
+    });
+    this.#joint.follow(machines.view());
+    machines.onChange((view) => this.#joint.follow(view));
+    this.whenLogged = this.#joint.whenLogged;
+    const { append: onEvent, appendClosed: onClosed } = this.router;
+    this.collector = {
+      start: () => this.#joint.collect({ onEvent, onClosed, onReplaced: nothing }),
+      stop: () => this.#joint.stopCollecting(),
+    };
+  }
+
+  add(event: EmittedEvent, at: number): void {
+    this.#joint.add(logEntry(at, event), true);
+  }
+}
