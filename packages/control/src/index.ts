@@ -27,7 +27,13 @@ export { foldEqual, graphOf, haveEqualCode } from './catalog/equal-versions.ts';
 export type { DraftOptions, FunctionDrafter, FunctionLoader } from './catalog/function-ports.ts';
 export { projectOf, projectTextOf, withProject } from './catalog/function-project.ts';
 export type { Skipped } from './log/closed-backlog.ts';
-export { type ClosedGroup, type EventPacker, openBatches } from './log/closed-group.ts';
+export {
+  type ClosedGroup,
+  closeEvents,
+  type EventPacker,
+  groupOf,
+  openBatches,
+} from './log/closed-group.ts';
 export {
   type EventHead,
   EventLog,
@@ -69,6 +75,7 @@ export type { ScalingClock } from './ports/scaling-clock.ts';
 export { within } from './ports/within.ts';
 export type { ClosedRuns, RunBounds } from './protocol/closed-batches.ts';
 export { periodOfInvocation } from './protocol/invocation-id.ts';
+export type { LogItem } from './protocol/log-items.ts';
 export {
   type Answered,
   ARE_ENDPOINTS_NEEDED,

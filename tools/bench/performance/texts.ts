@@ -72,7 +72,7 @@ export const metadataText = ({ executions, sizes }: MetadataFigures): string[] =
   ),
 ];
 
-export const clusterText = ({ setups, killSeconds }: ClusterFigures): string[] => [
+export const clusterText = ({ setups, controller, killSeconds }: ClusterFigures): string[] => [
   table(
     ['Case', 'On', 'Calls/s', 'CPU µs a call', "PostgreSQL's µs", 'Its requests in 1,000 calls'],
     setups.map(({ call, setup, callUs, cpuUs, engineCpuUs, engineRequests }) => [
@@ -81,6 +81,8 @@ export const clusterText = ({ setups, killSeconds }: ClusterFigures): string[] =
       ...[1e6 / callUs, cpuUs, engineCpuUs, 1_000 * engineRequests].map(whole),
     ]),
   ),
+  `While nobody watches, a call to another machine costs the controller's thread ${controller.threadRatio.toFixed(2)} of what ` +
+    `it costs its own server's thread, and the controller's whole process ${controller.processRatio.toFixed(2)}.`,
   `After \`kill -9\` of one of three machines, its keys took puts again in ${figure(killSeconds)} s.`,
 ];
 

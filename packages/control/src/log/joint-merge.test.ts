@@ -2,6 +2,7 @@ import { logEntry } from '@stormglass/contract';
 import type { MachineView } from '@stormglass/runtime';
 import { expect, test } from 'vitest';
 import { makeTestPorts } from '../testkit/test-ports.ts';
+import { closeEvents, type EventPacker } from './closed-group.ts';
 import { JointMerge } from './joint-merge.ts';
 import type { LogItem } from '../protocol/log-items.ts';
 
@@ -24,7 +25,14 @@ const received = (machine: string, mark: number, incarnation = 1): LogItem => ({
   mark,
 });
 
-function merging() {
+const packer: EventPacker = {
+  compress: (text) => Buffer.from(text),
+  decompress: (bytes) => Buffer.from(bytes).toString(),
+  termsOf: () => new Uint8Array(),
+};
+
+function merging(isWatched = false) {
+  const groups: string[][] = [];
   const logged: number[] = [];
   const { ports, endTimers } = makeTestPorts();
   const term = new AbortController();
@@ -32,8 +40,9 @@ function merging() {
     ...ports,
     signal: term.signal,
     admit: ({ at }) => logged.push(at),
-    admitClosed: () => false,
-    decompress: () => '',
+    admitClosed: ({ batches }) =>
+      !isWatched && groups.push(batches.map(({ machine }) => machine)) > 0,
+    decompress: packer.decompress,
     nowUs: () => 0,
   });
   const members = ['m1', 'm2', 'm3'].map((id) => member(id));
@@ -41,7 +50,9 @@ function merging() {
   for (const { id } of members) merge.open(id, []);
   const offer = (machine: string, number: number, ...items: LogItem[]) =>
     merge.offer(machine, number, () => items);
-  return { merge, logged, offer, term, endTimers };
+  const offerClosed = (machine: string, number: number, ...items: LogItem[]) =>
+    merge.offer(machine, number, () => closeEvents(items, machine, packer));
+  return { merge, logged, groups, offer, offerClosed, term, endTimers };
 }
 
 test('a feed stops at a mark until its sender has passed it, and holds up no other', async () => {
@@ -53,6 +64,21 @@ test('a feed stops at a mark until its sender has passed it, and holds up no oth
   await Promise.all([waiting, offer('m2', 2, event(3), sent(5))]);
   expect(logged).toEqual([1, 2, 3, 4]);
 });
+
+test.each([false, true])(
+  'closed batches that wait for each other are one group; watched: %s',
+  async (isWatched) => {
+    const { logged, groups, offerClosed } = merging(isWatched);
+    const waiting = offerClosed('m1', 1, event(2), sent(1), received('m2', 1), event(4));
+    await offerClosed('m3', 1, event(1));
+    await Promise.all([waiting, offerClosed('m2', 1, received('m1', 1), event(3), sent(1))]);
+    expect({ logged, groups }).toEqual(
+      isWatched
+        ? { logged: [1, 2, 3, 4], groups: [] }
+        : { logged: [], groups: [['m3'], ['m1', 'm2']] },
+    );
+  },
+);
 
 test('a batch that comes again after a broken link is logged once', async () => {
   const { merge, logged, offer } = merging();

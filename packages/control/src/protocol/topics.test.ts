@@ -11,7 +11,11 @@ import { isEncoded, type Payload, type Topic } from './topic.ts';
  * `PROTOCOL_VERSION`, describe the change in its history, and add a line here. Never change the line of a
  * released version.
  */
-const fingerprints: Readonly<Record<number, string>> = { 21: 'a0a62cec', 22: '4a8bdf40' };
+const fingerprints: Readonly<Record<number, string>> = {
+  21: 'a0a62cec',
+  22: '4a8bdf40',
+  23: '505e3c36',
+};
 
 const isTopic = (value: unknown): value is Topic<unknown, unknown> =>
   typeof value === 'object' && value !== null && 'request' in value && 'answer' in value;
