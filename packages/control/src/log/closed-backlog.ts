@@ -1,19 +1,25 @@
 /**
- * The closed groups at the end of a log, which nobody has read yet. Those that the log would have evicted by
- * now are dropped unopened. Only their totals remain, and the means to tell which runs are under way.
+ * The end of a log from its first unread closed group on. Groups that the log would have evicted by now are
+ * dropped unopened. Only their totals remain, and the means to tell which runs are under way.
  */
 import { INVOCATIONS_IN_VIEW_MAX, type LogEntry } from '@stormglass/contract';
 import type { InvocationId } from '@stormglass/core';
 import type { ClosedEvents } from '../protocol/closed-batches.ts';
-import { AccessTotals, type ClosedGroup } from './closed-group.ts';
+import { AccessTotals, type ClosedGroup, type Outline, outlineOf } from './closed-group.ts';
 
 /** Bounds the time of opening, where each batch has only a few events. */
 const BATCHES_MAX = 2_048;
 /** More than all machines run at a time. The oldest are then of runs whose end was lost. */
 const BEGUN_MAX = 20_000;
 
+interface Group extends Omit<ClosedGroup, 'batches'> {
+  readonly batches: readonly { readonly closed: Outline }[];
+  /** Set for an event that came open, which has no batch. */
+  readonly entry?: LogEntry;
+}
+
 interface Placed {
-  readonly group: ClosedGroup;
+  readonly group: Group;
   /** The number of its first event. */
   readonly first: number;
 }
@@ -56,11 +62,17 @@ export class ClosedBacklog {
     return this.#newest;
   }
 
-  get groups(): readonly ClosedGroup[] {
+  get groups(): readonly Group[] {
     return this.#kept.map(({ group }) => group);
   }
 
-  add(group: ClosedGroup): void {
+  /** An event that comes open waits too, since it would cost the opening of all before it. */
+  addEntry(entry: LogEntry): void {
+    const { count, length } = entry;
+    this.add({ count, length, batches: [], entry, open: () => [entry] });
+  }
+
+  add(group: Group): void {
     this.#kept.push({ group, first: this.#newest + 1 });
     this.#newest += group.count;
     this.#resize(group, 1);
@@ -88,14 +100,14 @@ export class ClosedBacklog {
     return { last: this.#lastDropped, outline, ...this.#totals.rows() };
   }
 
-  #resize({ count, length, batches }: ClosedGroup, sign: number): void {
+  #resize({ count, length, batches }: Group, sign: number): void {
     this.#size.count += sign * count;
     this.#size.length += sign * length;
     this.#size.batches += sign * batches.length;
   }
 
   /** Whether the other groups alone fill the log. */
-  #isSpare({ count, length, batches }: ClosedGroup): boolean {
+  #isSpare({ count, length, batches }: Group): boolean {
     return (
       this.#size.count - count >= this.#limits.count ||
       this.#size.length - length >= this.#limits.length ||
@@ -105,7 +117,8 @@ export class ClosedBacklog {
 
   #drop(placed: Placed): void {
     this.#lastDropped = placed.first + placed.group.count - 1;
-    for (const { closed } of placed.group.batches) {
+    const { batches, entry } = placed.group;
+    for (const { closed } of entry === undefined ? batches : [{ closed: outlineOf([entry]) }]) {
       for (const row of closed.reads) this.#totals.addReads(...row);
       for (const row of closed.merges) this.#totals.addMerges(...row);
       for (const id of closed.ended)

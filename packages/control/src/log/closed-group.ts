@@ -100,29 +100,37 @@ export class AccessTotals {
   }
 }
 
+/** All that an image needs of events that it skips. */
+export type Outline = Pick<ClosedEvents, 'reads' | 'merges' | 'begun' | 'ended'>;
+
+export function outlineOf(entries: readonly LogEntry[]): Outline {
+  const totals = new AccessTotals();
+  for (const { read, mergedAt, count } of entries) {
+    if (read !== undefined) totals.addReads(read.worker, read.outcome, count);
+    if (mergedAt !== undefined) totals.addMerges(mergedAt, count);
+  }
+  return { ...crossingRunsOf(entries), ...totals.rows() };
+}
+
 export function closeEvents(
   items: readonly LogItem[],
   self: MachineId,
   packer: EventPacker,
 ): ClosedEvents {
   const entries = items.filter(isEntry);
-  const totals = new AccessTotals();
   const runs = new Set<InvocationId>();
   let [count, length] = [0, 0];
   for (const entry of entries) {
-    const { invocation, read, mergedAt } = entry;
     count += entry.count;
     length += entry.length;
-    if (invocation !== undefined) runs.add(invocation);
-    if (read !== undefined) totals.addReads(read.worker, read.outcome, entry.count);
-    if (mergedAt !== undefined) totals.addMerges(mergedAt, 1);
+    if (entry.invocation !== undefined) runs.add(entry.invocation);
   }
   return {
     bytes: packer.compress(writeItems(items)),
     terms: packer.termsOf(entries),
     periods: [...new Set([...runs].flatMap((id) => periodOfInvocation(id) ?? []))],
     hasGuests: runs.values().some((id) => machineOfInvocation(id) !== self),
-    ...{ count, length, ...lastMarksOf(items), ...crossingRunsOf(entries), ...totals.rows() },
+    ...{ count, length, ...lastMarksOf(items), ...outlineOf(entries) },
   };
 }
 

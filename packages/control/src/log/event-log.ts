@@ -125,8 +125,10 @@ export class EventLog {
   }
 
   readonly append = (entry: LogEntry): void => {
-    this.open();
-    this.#push(entry);
+    // The follower needs each change of the cluster, and the totals up to it.
+    if (entry.kind === 'cluster.changed') this.open();
+    if (this.#backlog === undefined) this.#push(entry);
+    else this.#backlog.addEntry(entry);
     for (const listener of this.#listeners) listener(entry);
   };
 

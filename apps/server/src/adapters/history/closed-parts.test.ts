@@ -128,8 +128,9 @@ test('an image counts the events that passed a log unread, and knows which runs 
     await image();
     add(group({ m2: [started('lasts'), started('passes')] }));
     add(group({ m2: [finished('ends')] }));
-    add(group({ m2: [finished('passes')] }));
+    log.append(finished('passes'));
     for (let n = 1; n <= 50; n += 1) add(wholeRun(n));
+    log.append(merged('other'));
     expect(opened).toBeLessThanOrEqual(1);
     const { seq, view } = await image();
     expect(opened).toBeLessThan(10);
@@ -141,6 +142,6 @@ test('an image counts the events that passed a log unread, and knows which runs 
     return { seq, running, ends: statuses.get('ends'), storages: view.storages, texts };
   };
   const closed = await imageOf(true);
-  expect(closed).toMatchObject({ running: ['lasts'], storages: { s1: { merges: 50 } } });
+  expect(closed).toMatchObject({ running: ['lasts'], storages: { s1: { merges: 51 } } });
   expect(closed).toEqual(await imageOf(false));
 });
