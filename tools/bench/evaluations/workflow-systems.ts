@@ -64,18 +64,13 @@ const endOf = (waitMs: number) => ({
 });
 
 /** @param each the function that is called for each item; without it, `bill` loops over the items */
-function dagOf({ items, waitMs }: Omit<Order, 'id'>, each: string | undefined): DagBody {
+function dagOf(waitMs: number, each: string | undefined): DagBody {
   const { nodes, edges } = endOf(waitMs);
   if (each === undefined) return { nodes: [{ id: 'bill', function: 'billAll' }, ...nodes], edges };
   return {
     nodes: [
       { id: 'take', function: 'take' },
-      {
-        id: 'price',
-        function: each,
-        each: 'item',
-        ...(each === 'savedPrice' && { concurrency: items }),
-      },
+      { id: 'price', function: each, each: 'item' },
       { id: 'bill', function: 'bill' },
       ...nodes,
     ],
@@ -87,10 +82,10 @@ function dagOf({ items, waitMs }: Omit<Order, 'id'>, each: string | undefined): 
   };
 }
 
-/** @param shapes a DAG fixes its wait, so each of them gets DAGs of its own */
+/** @param waitsMs a DAG fixes its wait, so each of them gets DAGs of its own */
 export async function openStormglass(
   context: Context,
-  shapes: readonly Omit<Order, 'id'>[],
+  waitsMs: readonly number[],
 ): Promise<System> {
   const server = await context.stormglass();
   const api = context.clientOf(server);
@@ -115,7 +110,7 @@ export async function openStormglass(
     each?: string,
   ): Promise<Workflow> => {
     const nameOf = (waitMs: number): string => `order-${each ?? 'loop'}-${waitMs}`;
-    for (const shape of shapes) await api.putDag(nameOf(shape.waitMs), dagOf(shape, each));
+    for (const waitMs of waitsMs) await api.putDag(nameOf(waitMs), dagOf(waitMs, each));
     const first = each === undefined ? 'bill' : 'take';
     const start = (order: Order) => api.startDag(nameOf(order.waitMs), { [first]: { order } });
     return { name, group, start, answer };

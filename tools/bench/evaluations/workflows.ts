@@ -110,9 +110,8 @@ export function workflowsFinding(bars: readonly Bar[], rates: Rates): string {
 
 async function run(context: Context): Promise<Result> {
   const { rounds, turnMs, warmUpMs, clients } = context.quick ? plans.quick : plans.whole;
-  const shapes = [WAIT_MS, LONG_WAIT_MS].map((waitMs) => ({ items: ITEMS, waitMs }));
   const systems = [
-    await openStormglass(context, shapes),
+    await openStormglass(context, [WAIT_MS, LONG_WAIT_MS]),
     await openRestate(context),
     await openBullMq(context),
   ].filter((system) => system !== undefined);
@@ -174,7 +173,7 @@ async function run(context: Context): Promise<Result> {
     ],
     differences: [
       'Saved at the wait, Stormglass calls a function for each item, in an isolate and traced, or loops in one. Restate loops in one step of a workflow, and BullMQ in one job that then delays itself.',
-      'To save each item, Restate has a step for each and BullMQ a child job. Stormglass has no such setting: each item looks its key up, puts its result and flushes.',
+      'To save each item, Restate has a step for each and BullMQ a child job. Stormglass has no such setting: each item looks its key up, puts its result and flushes, eight at a time.',
       'Restate (one partition) keeps a handler in memory during so short a wait. Redis syncs every write, and ticks 500 times a second, or BullMQ would wake up to 100 ms late.',
       `A client starts a run with one request, and awaits it with another. With this wait, ${clients} clients cannot exceed ${figure((clients * 1_000) / WAIT_MS)} runs a second.`,
       `All processes of ${resumed} were killed during a longer wait. After a restart every run ended, with the sum from before.`,
