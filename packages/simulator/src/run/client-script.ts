@@ -21,6 +21,7 @@ import {
   canonicalText,
   ignoreRefusal,
   INVOCATION_TIMEOUT_MS_DEFAULT,
+  INVOCATION_TIMEOUT_MS_MAX,
   type InvocationAnswer,
   type Gateway,
   type RegistryChange,
@@ -43,7 +44,7 @@ import type {
 import type { WaitedEntry } from '../history/service-entries.ts';
 import { dagOf, definitionOf } from '../schedule/definitions.ts';
 import type { ServiceStep } from '../schedule/service-steps.ts';
-import { tryOf } from '../schedule/tries.ts';
+import { isFlowRun, tryOf } from '../schedule/tries.ts';
 import type { EventQueue } from '../world/event-queue.ts';
 import type { SimEventLog } from '../world/sim-event-sink.ts';
 import { invokeInSpace, readSpace, registerSpace, type SpaceAccess } from './space-client.ts';
@@ -97,8 +98,15 @@ export interface ClientScriptsOptions {
   readonly record: (entry: HistoryEntry) => void;
 }
 
-/** How long a client waits for an answer; longer than any invocation may take. */
-const CLIENT_TIMEOUT_MS = 60_000;
+/**
+ * A client waits longer than its run may take, for a run may spend all its time in the queue for a lock. That
+ * time is long for a flow with a list, and on machines, where the time-outs of a DAG's functions add up.
+ * `checkLiveness` judges whether a fault explains a wait.
+ */
+function clientTimeoutMs({ invocation }: RequestSubject, { machines }: Scenario): number {
+  const isLong = isFlowRun(invocation) || (invocation !== undefined && machines !== undefined);
+  return (isLong ? INVOCATION_TIMEOUT_MS_MAX : INVOCATION_TIMEOUT_MS_DEFAULT) + 30_000;
+}
 /** The most tries per invocation, including the first. */
 const TRIES_MAX = 5;
 const UNANSWERED = Symbol('unanswered');
@@ -254,11 +262,11 @@ export class ClientScripts {
     subject: RequestSubject,
     send: (client: ClientGateway) => Promise<Result>,
   ): Promise<Result | typeof UNANSWERED> {
-    const { cluster, queue, record } = this.#options;
+    const { cluster, queue, record, scenario } = this.#options;
     const sinceUs = queue.nowUs;
     const { client, lost } = await cluster.connect(subject);
     const silence = Promise.withResolvers<'silence'>();
-    const cancel = queue.after(CLIENT_TIMEOUT_MS * 1000, () => {
+    const cancel = queue.after(clientTimeoutMs(subject, scenario) * 1000, () => {
       queue.notePromise();
       silence.resolve('silence');
     });

@@ -86,6 +86,7 @@ export function sweepOptionsFrom(commandLine: readonly string[]): SweepOptions |
       grain: { type: 'string' },
       crash: { type: 'boolean' },
       policy: { type: 'boolean', default: false },
+      help: { type: 'boolean', default: false },
     },
   });
   const minutes = values.minutes === undefined ? undefined : Number(values.minutes);
@@ -104,6 +105,7 @@ export function sweepOptionsFrom(commandLine: readonly string[]): SweepOptions |
     ? values.replay !== undefined
     : (values.grain ?? values.crash) === undefined;
   if (
+    values.help ||
     firstSeed === undefined ||
     schedules === undefined ||
     threads === undefined ||
