@@ -44,7 +44,9 @@ async function callAll({ machines, queue }: MachinesHandle, options: ControllerO
       const given = new Map(values.map(([name, text]) => [name, { value: JSON.stringify(text) }]));
       const request = succeed({
         target: { kind: 'function', name: 'call' },
-        ...{ arguments: new Map([['call', given]]), consistency: 'causal', trace: true },
+        arguments: new Map([['call', given]]),
+        consistency: 'causal',
+        trace: true,
       } as const);
       const { invocations } = must(services, 'It has services').all;
       await queue.wait((everyMs * caller) / CALLERS);
