@@ -112,6 +112,7 @@ const schedulerZones: readonly Zone[] = layersOf(
 const storageZones: readonly Zone[] = layersOf(
   'runtime',
   [
+    'journal',
     'values',
     'caches',
     'admission',

@@ -143,6 +143,7 @@ export {
   type StoreRange,
   StoreRefusal,
   scanPages,
+  type StoreGroup,
 } from './ports/store.ts';
 export type { Cancel, Timers } from './ports/timers.ts';
 export type { Address, Role, Transport } from './ports/transport.ts';
@@ -189,6 +190,9 @@ export type { RegistryChange } from './protocol/values/registry-change.ts';
 export { type InvocationAnswer, type RequestIdentity } from './protocol/values/request-identity.ts';
 export type { PlaceAttempt } from './scheduler/placement/placer.ts';
 export { Scheduler } from './scheduler/scheduler.ts';
+export { Journal } from './storage/journal/journal.ts';
+export { replayJournal } from './storage/journal/replay-journal.ts';
+export { LocalNodes, type LocalNodesOptions, type Share } from './storage/writes/local-nodes.ts';
 export { HashRing } from './storage/hash-ring.ts';
 export { readStart, startEntry } from './storage/values/last-start.ts';
 export { StorageNode } from './storage/storage-node.ts';

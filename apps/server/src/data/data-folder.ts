@@ -5,11 +5,14 @@ import { randomUUID } from 'node:crypto';
 import { mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Failure, must, type SpaceId, type StorageId } from '@stormglass/core';
+import { nodeTimers } from '@stormglass/node';
 import {
   type Clock,
   describeStoreKey,
   ignoreRefusal,
+  Journal,
   type Store,
+  type StoreGroup,
   StoreRefusal,
 } from '@stormglass/runtime';
 import type { Logger } from 'pino';
@@ -18,11 +21,18 @@ import type { Conditions } from './conditions.ts';
 import { DataLock, LOCK_FILE, PID_FILE } from './data-lock.ts';
 import { identityOf, makePrivate, makeTreePrivate } from './files.ts';
 import { BACKUP_FOLDER, DATA_ENTRIES, PACKAGES_FOLDER } from './folder-layout.ts';
-import { DAMAGE_REMEDY, describeDamage, type FolderSettings, openStores } from './open-stores.ts';
+import {
+  DAMAGE_REMEDY,
+  describeDamage,
+  type FolderSettings,
+  openStores,
+  replayJournalOf,
+} from './open-stores.ts';
 import { Purge } from './purge.ts';
 import { finishRestore } from './restore.ts';
 import { ADDRESS_FILE, writeAddress } from './server-address.ts';
 import { Snapshot } from './snapshot.ts';
+import { StoreFailed } from './store-failed.ts';
 import { OWN_STORE, ownStoreOf, renewMarks, type OpenStore } from './store-marks.ts';
 import { latestTime, savingWatermark, watermarkOfFolder } from './time-watermark.ts';
 
@@ -68,6 +78,7 @@ export class DataFolder {
   readonly #conditions: Conditions;
   readonly #logger: Logger;
   readonly #purge: Purge;
+  #journal: Journal | undefined;
   #scrubTimer: NodeJS.Timeout | undefined;
   #watchTimer: NodeJS.Timeout | undefined;
   /** No timestamp in the stores is later. */
@@ -129,7 +140,12 @@ export class DataFolder {
     return latestTime([this.#watermarkMs, machineMs]);
   }
 
-  stores(clock: Clock): { readonly own: Store; readonly nodes: ReadonlyMap<StorageId, Store> } {
+  /** Call once. `group` saves to several of `nodes` atomically. */
+  stores(clock: Clock): {
+    readonly own: Store;
+    readonly nodes: ReadonlyMap<StorageId, Store>;
+    readonly group: StoreGroup;
+  } {
     const storeOf = ({ store, name }: OpenStore): Store => {
       const save = savingWatermark(store, clock);
       return {
@@ -143,9 +159,18 @@ export class DataFolder {
       };
     };
     const [own, ...nodes] = this.#opened;
+    const journal = new Journal({
+      stores: new Map(nodes.map((node) => [node.name, storeOf(node)])),
+      timers: nodeTimers,
+      onStoreFailure: (storage, cause) => {
+        throw new StoreFailed(storage, cause);
+      },
+    });
+    this.#journal = journal;
     return {
       own: storeOf(must(own, 'the own store comes first')),
-      nodes: new Map(nodes.map((node) => [node.name, storeOf(node)])),
+      nodes: journal.stores,
+      group: journal,
     };
   }
 
@@ -201,22 +226,32 @@ export class DataFolder {
 
   /** The store keys of all records known to be damaged. */
   damaged(): readonly string[] {
-    return this.#opened.flatMap(({ store }) => store.damaged());
+    return this.#opened.flatMap((opened) => this.#damagedIn(opened));
   }
 
   readonly describeDamage = describeDamage;
 
   /** Removes the listed records if they are still damaged. */
   async drop(storeKeys: ReadonlySet<string>): Promise<void> {
-    for (const { store } of this.#opened) {
-      const keys = store.damaged().filter((key) => storeKeys.has(key));
-      if (keys.length > 0) await store.remove(keys);
+    for (const opened of this.#opened) {
+      const keys = this.#damagedIn(opened).filter((key) => storeKeys.has(key));
+      if (keys.length > 0) await opened.store.remove(keys);
     }
   }
 
   async close(): Promise<void> {
     clearTimeout(this.#scrubTimer);
     clearInterval(this.#watchTimer);
+    await this.#journal?.close();
+    // The next start would do it too, but a purge must not copy the journal.
+    await replayJournalOf(
+      this.#opened,
+      { dataDir: this.path, acceptsDataLoss: false },
+      this.#logger,
+    ).catch((error: unknown) => {
+      if (!(error instanceof CannotStart)) throw error;
+      this.#logger.warn(error.message);
+    });
     await renewMarks(this.#opened).catch(ignoreRefusal);
     await closeAll(this.#opened);
     // Files that were removed or replaced meanwhile are not this server's.
@@ -225,6 +260,10 @@ export class DataFolder {
       await this.#purge.run(this.#opened, this.#logger);
     }
     this.#lock.release();
+  }
+
+  #damagedIn({ name, store }: OpenStore): readonly string[] {
+    return store.damaged().filter((key) => this.#journal?.hasChange(name, key) !== true);
   }
 
   #findMissing(): Failure | undefined {

@@ -6,7 +6,7 @@ import { accessSync, constants, existsSync, readdirSync, renameSync, rmSync } fr
 import { join } from 'node:path';
 import type { StorageId } from '@stormglass/core';
 import { dataFileOf, faultOfLmdbFile, openLmdbStore, storedCodec } from '@stormglass/node';
-import { describeStoreKey, recordCheckOf } from '@stormglass/runtime';
+import { describeStoreKey, recordCheckOf, replayJournal, StoreRefusal } from '@stormglass/runtime';
 import type { Logger } from 'pino';
 import { CannotStart } from '../config/cannot-start.ts';
 import type { Config } from '../config/config.ts';
@@ -120,6 +120,35 @@ async function foreignStoreFaults([own, ...nodes]: readonly OpenStore[]): Promis
   return faults;
 }
 
+/** Gives the storage nodes' stores what only their journal has. Throws {@link CannotStart}. */
+export async function replayJournalOf(
+  [, ...nodes]: readonly OpenStore[],
+  { dataDir, acceptsDataLoss }: Pick<FolderSettings, 'dataDir' | 'acceptsDataLoss'>,
+  logger: Logger,
+): Promise<void> {
+  const onDamaged = (name: StorageId): void => {
+    const file = dataFileOf(folderOfStore(dataDir, name));
+    const fault = `${file} has a damaged record of the last commits`;
+    if (!acceptsDataLoss) throw refusalOf([fault], dataDir);
+    logger.warn(`${fault}. The server goes on, as ACCEPT_DATA_LOSS is set.`);
+  };
+  try {
+    await replayJournal(new Map(nodes.map(({ name, store }) => [name, store])), onDamaged);
+  } catch (error) {
+    if (!(error instanceof StoreRefusal)) throw error;
+    throw new CannotStart(
+      `The last commits in ${dataDir} cannot be completed, because its disk is full. Nothing is lost: ` +
+        'free some megabytes, and start again.',
+    );
+  }
+}
+
+const refusalOf = (faults: readonly string[], dataDir: string): CannotStart =>
+  new CannotStart(
+    `${faults.join('; ')}. Restore all of ${dataDir} from a backup, or start once with ` +
+      'ACCEPT_DATA_LOSS=yes to go on with what is left.',
+  );
+
 /** The server's own store comes first. Throws {@link CannotStart}. */
 export async function openStores(
   settings: FolderSettings,
@@ -153,12 +182,7 @@ export async function openStores(
       ...(await foreignStoreFaults(found)),
       ...(await Promise.all(found.map(shrinkageOf))).flat(),
     );
-    if (faults.length > 0 && !settings.acceptsDataLoss) {
-      throw new CannotStart(
-        `${faults.join('; ')}. Restore all of ${settings.dataDir} from a backup, or start once with ` +
-          'ACCEPT_DATA_LOSS=yes to go on with what is left.',
-      );
-    }
+    if (faults.length > 0 && !settings.acceptsDataLoss) throw refusalOf(faults, settings.dataDir);
   } catch (error) {
     await Promise.all(found.map(({ store }) => store.close()));
     throw error;
@@ -169,5 +193,9 @@ export async function openStores(
   const stores: OpenStore[] = [];
   for (const name of names)
     stores.push(found.find((one) => one.name === name) ?? (await create(settings, name)));
+  await replayJournalOf(stores, settings, logger).catch(async (error: unknown) => {
+    await Promise.all(stores.map(({ store }) => store.close()));
+    throw error;
+  });
   return stores;
 }

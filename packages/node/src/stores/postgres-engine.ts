@@ -81,6 +81,7 @@ async function save(
       values,
       `{${batches.flatMap((batch, index) => batch.removed.map(() => index + 1)).join(',')}}`,
       byteaArray(removed.map(encodeKey)),
+      batches.map(({ tie = 0 }) => tie),
     ],
     DEADLINE_MS +
       values.length / SAVED_PER_MS.bytes +

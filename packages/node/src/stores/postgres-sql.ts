@@ -129,14 +129,22 @@ export const CHANGE: Statement = {
 
 /**
  * A record names its batch by `n`, never by the store: an old term's batch may travel beside the new one's.
+ * The rows are locked before any is changed, so that a tie's fence holds for all its stores or for none.
  */
 export const SAVE: Statement = {
   name: 'save',
   text: `
-    WITH fence AS (
-      UPDATE sg_stores s SET batch = b.batch
-      FROM unnest($1::text[], $2::int8[], $3::int8[]) WITH ORDINALITY b (store, term, batch, n)
+    WITH b AS (
+      SELECT * FROM unnest($1::text[], $2::int8[], $3::int8[], $9::int8[])
+        WITH ORDINALITY b (store, term, batch, tie, n)
+    ), passed AS MATERIALIZED (
+      SELECT b.n FROM b, sg_stores s
       WHERE s.store = b.store AND s.term = b.term AND s.term > 0 AND s.batch IN (b.batch - 1, b.batch)
+      FOR NO KEY UPDATE OF s
+    ), fence AS (
+      UPDATE sg_stores s SET batch = b.batch FROM b
+      WHERE s.store = b.store AND b.n = ANY (ARRAY(SELECT n FROM passed))
+        AND b.tie <> ALL (ARRAY(SELECT tie FROM b WHERE tie > 0 AND n <> ALL (ARRAY(SELECT n FROM passed))))
       RETURNING s.store, b.n
     ), gone AS (
       SELECT count(sg_remove($1[e.n], ${headOf('key')}, ${digestOf('key')}))

@@ -21,6 +21,7 @@ import type { RoleMessage } from '../protocol/role-message.ts';
 import type { HashRing } from '../storage/hash-ring.ts';
 import type { HolderOf } from '../storage/replicas/place-replicas.ts';
 import type { StorageNode } from '../storage/storage-node.ts';
+import { LocalNodes } from '../storage/writes/local-nodes.ts';
 import type { MachineOptions } from './machine.ts';
 import { createStorageNode } from './server-roles.ts';
 
@@ -50,10 +51,15 @@ export class HeldNodes {
   readonly inbox: StorageInbox;
   readonly #options: HeldNodesOptions;
   readonly #held = new Map<Address, Held>();
+  readonly #localNodes: LocalNodes;
   #state: ClusterState | undefined;
 
   constructor(options: HeldNodesOptions) {
     this.#options = options;
+    this.#localNodes = new LocalNodes({
+      stores: options.stores.group,
+      isAllowed: () => options.hasLease() && options.ports.isUpgrading?.(22) !== true,
+    });
     this.inbox = new StorageInbox(options.machine.monotonicMs, (to, message, from) => {
       const held = this.#held.get(to);
       // Nobody repeats `storage.forget`, and it has no answer that could be out of date.
@@ -153,6 +159,7 @@ export class HeldNodes {
       store,
       ring,
       holderOf: this.#options.holderOf,
+      localNodes: this.#localNodes,
     });
     const held: Held = { node, store, term, status: 'open' };
     const { address } = node;
@@ -164,6 +171,7 @@ export class HeldNodes {
 
   async #release(held: Held): Promise<void> {
     held.status = 'closing';
+    await new Promise<void>((resolve) => this.#localNodes.withdraw(held.node.id, resolve));
     await this.#options.flush(held.node.id);
     this.#close(held);
     this.#options.onReleased();
@@ -176,5 +184,11 @@ export class HeldNodes {
     this.inbox.dropOwnTo(held.node.address);
     held.node.close();
     void held.store.close();
+    for (const id of this.#localNodes.remove(held.node.id)) {
+      const partner = this.#held.get(storageAddress(id));
+      if (partner === undefined || partner.status === 'closed') continue;
+      this.#close(partner);
+      this.#options.onReleased();
+    }
   }
 }

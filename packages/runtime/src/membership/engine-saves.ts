@@ -87,22 +87,30 @@ export class EngineSaves {
         return;
       const statement = this.#nextStatement();
       if (this.#removals === 'due' && this.#ready.size === 0) this.#removals = 'none';
-      if (statement.length > 0) void this.#send(statement);
+      // What is left waits for a store that it is tied to.
+      if (statement.length === 0) return;
+      void this.#send(statement);
     }
   }
 
   #nextStatement(): Statement {
-    const statement: [HeldStore, OpenBatch][] = [];
+    const statement: Statement[number][] = [];
     let bytes = 0;
     for (const store of this.#ready) {
-      if (!store.isClosed) {
-        const open = store.nextBatch(STATEMENT_BYTES_MAX);
-        bytes += open.bytes;
+      const tie = store.nextTie;
+      const stores = tie?.stores ?? [store];
+      // The holder closes all stores of a tie together, since none can tell its outcome alone.
+      if (stores.some(({ isClosed }) => isClosed)) this.#ready.delete(store);
+      else if (stores.every((one) => this.#ready.has(one) && one.nextTie === tie)) {
+        const batches = stores.map((one) => [one, one.nextBatch(STATEMENT_BYTES_MAX)] as const);
+        for (const [, open] of batches) bytes += open.bytes;
         if (statement.length > 0 && bytes > STATEMENT_BYTES_MAX) break;
-        statement.push([store, open]);
-        this.#busy.add(store);
+        for (const batch of batches) {
+          statement.push(batch);
+          this.#busy.add(batch[0]);
+          this.#ready.delete(batch[0]);
+        }
       }
-      this.#ready.delete(store);
     }
     return statement;
   }

@@ -2,15 +2,15 @@
  * The Store port over the engine, for all stores that one machine holds. While the engine is away, their
  * promises wait. Those of a closed or fenced store never settle: its role is gone, as after a crash.
  */
-import { totalLength } from '@stormglass/core';
+import { must, totalLength } from '@stormglass/core';
 import type { Engine, StoreName } from '../ports/engine.ts';
-import type { Store, StoreEntry, StoreRange } from '../ports/store.ts';
+import type { Store, StoreEntry, StoreGroup, StorePart, StoreRange } from '../ports/store.ts';
 import type { Timers } from '../ports/timers.ts';
 import { EngineReads } from './engine-reads.ts';
 import { EngineRetries } from './engine-retries.ts';
 import { EngineSaves } from './engine-saves.ts';
 import { EngineStalls, type Stall } from './engine-stalls.ts';
-import { HeldStore } from './held-store.ts';
+import { HeldStore, type StoreTie } from './held-store.ts';
 import { StoreSize } from './store-size.ts';
 
 /** A longer scan takes several statements, so that each meets its deadline. */
@@ -37,6 +37,13 @@ export interface EngineStoresOptions {
 }
 
 export class EngineStores {
+  /** Saves to several of the open stores in one statement. */
+  readonly group: StoreGroup = {
+    save: (parts) => this.#saveTogether(parts),
+    hasRoom: () => this.#saves.shortage === undefined,
+  };
+  readonly #heldOf = new WeakMap<Store, HeldStore>();
+  #ties = 0;
   readonly #options: EngineStoresOptions;
   readonly #held = new Map<HeldStore, StoreSize>();
   readonly #retries: EngineRetries;
@@ -86,7 +93,7 @@ export class EngineStores {
       nowMs,
     });
     this.#held.set(store, size);
-    return {
+    const port: Store = {
       load: (key) => this.#reads.load(store, key),
       save: (entries, removed = []) => this.#save(store, entries, removed, true),
       remove: (keys) => this.#save(store, [], keys, false),
@@ -99,6 +106,8 @@ export class EngineStores {
         store.close();
       },
     };
+    this.#heldOf.set(port, store);
+    return port;
   }
 
   stall(): Stall | undefined {
@@ -118,11 +127,21 @@ export class EngineStores {
     this.#retries.close();
   }
 
+  async #saveTogether(parts: readonly StorePart[]): Promise<void> {
+    const heldOf = ({ store }: StorePart): HeldStore =>
+      must(this.#heldOf.get(store), 'the store was opened here');
+    const tie = { number: (this.#ties += 1), stores: parts.map(heldOf) };
+    await Promise.all(
+      parts.map((part) => this.#save(heldOf(part), part.entries, part.removed, true, tie)),
+    );
+  }
+
   #save(
     store: HeldStore,
     saved: readonly StoreEntry[],
     removed: readonly string[],
     isUrgent: boolean,
+    tie?: StoreTie,
   ): Promise<void> {
     return new Promise((resolve, reject) => {
       if (store.isClosed) return;
@@ -130,7 +149,15 @@ export class EngineStores {
       const entries = saved.map(({ key, bytes }) => ({ key, bytes: new Uint8Array(bytes) }));
       let bytes = totalLength(removed);
       for (const entry of entries) bytes += entry.key.length + entry.bytes.length;
-      this.#saves.add(store, { entries, removed: [...removed], bytes, isUrgent, resolve, reject });
+      this.#saves.add(store, {
+        entries,
+        removed: [...removed],
+        bytes,
+        isUrgent,
+        tie,
+        resolve,
+        reject,
+      });
     });
   }
 

@@ -4,7 +4,16 @@
 import type { Batch, StoreName, StorePosition } from '../ports/engine.ts';
 import type { StoreEntry } from '../ports/store.ts';
 
+/** Stores whose batches go in one statement, at every try, and count all or not at all. */
+export interface StoreTie {
+  /** Differs from that of every other tie of the machine. */
+  readonly number: number;
+  readonly stores: readonly HeldStore[];
+}
+
 export interface Save {
+  /** A store has at most one tied save at a time. */
+  readonly tie?: StoreTie | undefined;
   readonly entries: readonly StoreEntry[];
   readonly removed: readonly string[];
   readonly bytes: number;
@@ -17,6 +26,7 @@ export interface Save {
 /** A batch from its first try until it is acknowledged or refused. */
 export interface OpenBatch {
   readonly batch: Batch;
+  readonly tie: StoreTie | undefined;
   readonly bytes: number;
   readonly saves: readonly Save[];
   readonly keys: ReadonlyMap<string, unknown>;
@@ -52,6 +62,11 @@ export class HeldStore {
     return this.#open !== undefined || this.#waiting.some(({ isUrgent }) => isUrgent);
   }
 
+  /** The tie of the batch that {@link nextBatch} would return. */
+  get nextTie(): StoreTie | undefined {
+    return (this.#open ?? this.#waiting.find(({ tie }) => tie !== undefined))?.tie;
+  }
+
   add(save: Save): void {
     this.#waiting.push(save);
   }
@@ -62,8 +77,9 @@ export class HeldStore {
     const keys = new Map<string, StoreEntry | undefined>();
     let bytes = 0;
     let count = 0;
+    const tie = this.nextTie;
     for (const save of this.#waiting) {
-      if (count > 0 && bytes + save.bytes > bytesMax) break;
+      if (tie === undefined && count > 0 && bytes + save.bytes > bytesMax) break;
       for (const entry of save.entries) keys.set(entry.key, entry);
       for (const key of save.removed) keys.set(key, undefined);
       bytes += save.bytes;
@@ -76,9 +92,16 @@ export class HeldStore {
       else entries.push(entry);
     }
     const { name: store, term, acknowledged } = this;
-    const batch = { store, term, batch: acknowledged + 1, entries, removed };
+    const batch = {
+      store,
+      term,
+      batch: acknowledged + 1,
+      entries,
+      removed,
+      ...(tie && { tie: tie.number }),
+    };
     const saves = this.#waiting.splice(0, count);
-    this.#open = { batch, bytes, saves, keys, readers: [], isInDoubt: false };
+    this.#open = { batch, tie, bytes, saves, keys, readers: [], isInDoubt: false };
     return this.#open;
   }
 

@@ -53,12 +53,22 @@ function change(tables: Tables, { epoch, state, ended, joined, moved }: EngineCh
   return true;
 }
 
-function save(tables: Tables, { store, term, batch, entries, removed }: Batch): boolean {
+function passesFence({ positions }: Tables, { store, term, batch }: Batch): boolean {
+  const position = positions.get(store);
+  return position?.term === term && (position.batch === batch || position.batch === batch - 1);
+}
+
+function saveAll(tables: Tables, batches: readonly Batch[]): boolean[] {
+  const fenced = batches.filter((batch) => !passesFence(tables, batch));
+  const broken = new Set(fenced.flatMap(({ tie }) => tie ?? []));
+  return batches.map((batch) => !broken.has(batch.tie ?? 0) && save(tables, batch));
+}
+
+function save(tables: Tables, saved: Batch): boolean {
+  const { store, term, batch, entries, removed } = saved;
   const keys = new Set([...entries.map(({ key }) => key), ...removed]);
   assert(keys.size === entries.length + removed.length, 'A batch has each key once');
-  const position = tables.positions.get(store);
-  if (position?.term !== term) return false;
-  if (position.batch !== batch && position.batch !== batch - 1) return false;
+  if (!passesFence(tables, saved)) return false;
   tables.positions.set(store, { term, batch });
   const records = recordsOf(tables, store);
   for (const { key, bytes } of entries) records.set(key, new Uint8Array(bytes));
@@ -96,7 +106,7 @@ function engineOver(tables: Tables, nowMs: () => number): MemoryEngine {
       return view();
     },
     change: async (next) => change(tables, next),
-    save: async (batches) => batches.map((batch) => save(tables, batch)),
+    save: async (batches) => saveAll(tables, batches),
     load: async (keys) =>
       keys.map(({ store, key }) => ({
         ...positionOf(tables, store),

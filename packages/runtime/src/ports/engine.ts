@@ -42,6 +42,8 @@ export interface Batch extends StorePosition {
   /** Each key is at most once in `entries` and `removed` together. */
   readonly entries: readonly StoreEntry[];
   readonly removed: readonly string[];
+  /** The batches of one statement that have the same `tie` count all or not at all. It is above 0. */
+  readonly tie?: number | undefined;
 }
 
 export interface EngineRange {

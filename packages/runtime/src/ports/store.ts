@@ -64,6 +64,21 @@ export interface Store {
   readonly close: () => Promise<void>;
 }
 
+/** One store's share of a save to several. */
+export interface StorePart {
+  readonly store: Store;
+  readonly entries: readonly StoreEntry[];
+  readonly removed: readonly string[];
+}
+
+/** The stores of one machine, which can be written together. */
+export interface StoreGroup {
+  /** Like `Store.save`, and atomic over all parts. Each store has at most one. */
+  readonly save: (parts: readonly StorePart[]) => Promise<void>;
+  /** Whether a save of this size to these stores is far from being refused for lack of room. */
+  readonly hasRoom: (stores: readonly Store[], bytes: number) => boolean;
+}
+
 const PAGE = { limit: 5_000, bytesMax: 4 * 1024 * 1024 };
 
 /** All entries of a store that nothing changes meanwhile. `bytes` counts a page's keys and values. */

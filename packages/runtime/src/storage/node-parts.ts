@@ -52,6 +52,7 @@ import { Term } from './terms/term.ts';
 import type { WaitingMessages } from './terms/waiting-messages.ts';
 import { Expiries } from './values/expiries.ts';
 import { NodeValues } from './values/node-values.ts';
+import type { LocalNodes } from './writes/local-nodes.ts';
 import { Merges } from './writes/merges.ts';
 import { Prepares } from './writes/prepares.ts';
 import { KeyLocks } from './admission/key-locks.ts';
@@ -86,6 +87,8 @@ export interface StorageNodeOptions {
   readonly hotKeyWrites?: number | undefined;
   /** For simulations whose schedule decides when gossip arrives: the pause before it is sent. */
   readonly gossipMs?: number | undefined;
+  /** The nodes of this node's machine, which it joins. Absent if it is a machine of its own. */
+  readonly localNodes?: LocalNodes | undefined;
   /** Absent without an engine. */
   readonly holderOf?: HolderOf | undefined;
   /** Writes of user keys have become durable here. Gossip does not count. */
@@ -122,7 +125,7 @@ export function buildNodeParts(
   waiting: WaitingMessages,
   isClosed: () => boolean,
 ): NodeParts {
-  const { id, incarnation, ports, store, ring, writesPerPartMax } = options;
+  const { id, incarnation, ports, store, ring, writesPerPartMax, localNodes } = options;
   const { clock, random, timers, transport } = ports;
   const { pace = REGISTRATION_PACE, attemptTimeoutMs = ATTEMPT_TIMEOUT_MS_DEFAULT } = options;
   const address = storageAddress(id);
@@ -236,6 +239,7 @@ export function buildNodeParts(
     records: commitRecords,
     writesPerPartMax,
     mergeHere: (request, done) => merges.merge(request, done),
+    localNodes,
     prepareHere: (request, done) => prepares.prepare(request, done),
     reserveRecord: (bytes) => admission.reserve(bytes),
     reserveQuota: (writes) => quotas.reserve(writes),
@@ -307,6 +311,7 @@ export function buildNodeParts(
     nextArrival,
     onMerges,
   });
+  localNodes?.add({ ...base, validation, merges, isOpen: () => waiting.stage === 'open' });
   const gets = new Gets({ ...base, pacer: new ReplyPacer(pieces, transport), nextArrival });
   const term = new Term({
     ...base,

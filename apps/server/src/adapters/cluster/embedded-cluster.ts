@@ -18,6 +18,7 @@ import {
   lastStartOf,
   type ServerRoles,
   type Store,
+  type StoreGroup,
 } from '@stormglass/runtime';
 import type { Logger } from 'pino';
 import type { Config } from '../../config/config.ts';
@@ -40,6 +41,7 @@ interface PartDependencies {
   readonly startedAtWallMs: number;
   readonly clock: Clock;
   readonly stores: ReadonlyMap<StorageId, Store>;
+  readonly storeGroup: StoreGroup;
   readonly incarnations: Incarnations;
   /** The number of this start. */
   readonly boot: number;
@@ -81,6 +83,7 @@ async function startParts(
   const roles: ServerRoles = createServerRoles({
     ...host.roleOptions,
     stores,
+    storeGroup: deps.storeGroup,
     incarnation: boot,
     era,
   });
@@ -103,7 +106,7 @@ export async function startEmbeddedCluster(config: Config, logger: Logger): Prom
     );
   }
   const clock = systemClock(startedAtNs, startedAtWallMs);
-  const { own: ownStore, nodes: stores } = folder.stores(clock);
+  const { own: ownStore, nodes: stores, group: storeGroup } = folder.stores(clock);
   const incarnations = new Incarnations(ownStore);
   const boot = await incarnations.next(SERVER_NAME, await lastStartOf(stores.values()));
   const eras = await Eras.load(ownStore, boot);
@@ -117,6 +120,7 @@ export async function startEmbeddedCluster(config: Config, logger: Logger): Prom
     startedAtWallMs,
     clock,
     stores,
+    storeGroup,
     incarnations,
     boot,
     // No backup is older than the first start, so its writer ids cannot come again.

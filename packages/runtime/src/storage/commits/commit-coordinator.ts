@@ -3,9 +3,9 @@
  * commit record, merge at every owner, reply. After a crash the merges are repeated from the record, which
  * is safe because joins are idempotent.
  *
- * If this node owns every key, one atomic batch replaces prepare and record. An idempotency record and the
- * notes of starts become durable in the batch that decides the commit. A large commit always has a record,
- * and takes each step in parts so that other requests run in between.
+ * If this node or its machine has every key, one atomic batch replaces prepare and record. An idempotency
+ * record and the notes of starts become durable in the batch that decides the commit. A large commit always
+ * has a record, and takes each step in parts so that other requests run in between.
  */
 import { commitIdOf, type Failure, InFlightMap, type Key, type StorageId } from '@stormglass/core';
 import { IdempotencyQueue } from '../../idempotency/idempotency-queue.ts';
@@ -30,11 +30,23 @@ import { Refusals } from '../admission/refusals.ts';
 import {
   ELSEWHERE,
   type Merge,
+  type MergeRequest,
   type PrepareRequest,
   prepareRequestOf,
 } from '../admission/storage-requests.ts';
 import { diskBytesOf } from '../admission/write-admission.ts';
 import { validateReads } from '../../messaging/validate-reads.ts';
+
+/** A commit for which the machine may have every key. Exactly one of the two functions is called. */
+export interface LocalCommit {
+  readonly coordinator: StorageId;
+  /** All writes, conditions and reads. Its records are the coordinator's. */
+  readonly request: MergeRequest;
+  readonly ownerOf: (key: Key) => StorageId;
+  readonly done: OnResult;
+  /** The machine cannot make the commit in one batch, and has changed nothing. */
+  readonly inTwoPhases: () => void;
+}
 
 export interface CommitCoordinatorOptions {
   readonly address: Address;
@@ -52,6 +64,8 @@ export interface CommitCoordinatorOptions {
   readonly outbox: Outbox;
   readonly writesPerPartMax: number | undefined;
   readonly mergeHere: Merge;
+  /** Absent if the node shares its machine with no other. */
+  readonly localNodes: { readonly commit: (commit: LocalCommit) => void } | undefined;
   readonly prepareHere: (
     request: PrepareRequest,
     done: (failure: Failure | undefined) => void,
@@ -228,40 +242,52 @@ export class CommitCoordinator {
 
   /** @param follows earlier commits of the same key; if one of them is refused, this commit is void */
   #decide(commit: Commit, follows?: readonly string[]): void {
-    const { id, mergeHere, ownerOf } = this.#options;
+    const { id, mergeHere, ownerOf, localNodes, idempotency } = this.#options;
     const { reads, starts } = commit;
     const encoded =
       commit.idempotentResult === undefined
         ? undefined
-        : this.#options.idempotency.entryOf(commit.idempotentResult);
+        : idempotency.entryOf(commit.idempotentResult);
     const beside = [...(encoded === undefined ? [] : [encoded.entry]), ...(starts ?? [])];
     const noteBytes = starts === undefined ? 0 : bytesOfNotes(starts);
+    const isSmall = !commit.isLarge && (reads?.size ?? 0) <= KEYS_PER_TURN_MAX;
     // Two parts here, for the owner and for a replica, would not be saved in one batch.
     const isAllHere =
-      !commit.isLarge &&
+      isSmall &&
       commit.parts.length <= 1 &&
       commit.parts.every(({ owner }) => owner === id) &&
-      (reads === undefined ||
-        (reads.size <= KEYS_PER_TURN_MAX && reads.keys().every((key) => ownerOf(key) === id)));
-    if (isAllHere) {
-      const isVoid = follows && (() => follows.some((one) => this.#refused.of(one) !== undefined));
-      mergeHere({ records: beside, noteBytes, isVoid, ...commit.mergeOf() }, (_, failure) => {
-        if (failure === ELSEWHERE) {
-          this.#reroute(commit);
-          return;
-        }
-        if (isVoid?.() === true) commit.requesters.clear();
-        if (failure === undefined && encoded !== undefined)
-          this.#options.idempotency.onDurable(encoded);
-        if (failure === undefined) this.#handOutStarts(commit);
-        this.#settle(commit, failure);
-      });
-      return;
-    }
-    const { idempotency, records, reserveRecord, reserveQuota } = this.#options;
+      reads?.keys().some((key) => ownerOf(key) !== id) !== true;
+    const isVoid = follows && (() => follows.some((one) => this.#refused.of(one) !== undefined));
+    const request = { records: beside, noteBytes, isVoid, ...commit.mergeOf() };
+    const onDurable = (): void => encoded && idempotency.onDurable(encoded);
+    const done: OnResult = (failure) => {
+      if (failure === ELSEWHERE) {
+        this.#reroute(commit);
+        return;
+      }
+      if (isVoid?.() === true) commit.requesters.clear();
+      if (failure === undefined) {
+        onDurable();
+        this.#handOutStarts(commit);
+      }
+      this.#settle(commit, failure);
+    };
+    const inTwoPhases = (): void => this.#inTwoPhases(commit, request, onDurable);
+    if (isAllHere) mergeHere(request, (_, failure) => done(failure));
+    else if (localNodes && isSmall && commit.record.replicas === undefined)
+      localNodes.commit({ coordinator: id, request, ownerOf, done, inTwoPhases });
+    else inTwoPhases();
+  }
+
+  #inTwoPhases(
+    commit: Commit,
+    { records: beside = [], noteBytes = 0 }: MergeRequest,
+    onDurable: () => void,
+  ): void {
+    const { records, reserveRecord, reserveQuota } = this.#options;
     const onRecorded = (failure?: Failure): void => {
       if (failure === undefined) {
-        if (encoded !== undefined) idempotency.onDurable(encoded);
+        onDurable();
         this.#mergeAll(commit);
       } else {
         records.remove(commit.id);

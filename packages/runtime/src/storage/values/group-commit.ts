@@ -11,7 +11,7 @@ import {
   nextExpiryMs,
 } from '@stormglass/core';
 import { BYTES_PER_TURN_MAX, WRITES_PER_TURN_MAX } from '../../limits.ts';
-import { type Store, type StoreEntry, StoreRefusal } from '../../ports/store.ts';
+import { type Store, type StoreEntry, type StorePart, StoreRefusal } from '../../ports/store.ts';
 import type { Timers } from '../../ports/timers.ts';
 import type { DependencyRecords } from './dependency-records.ts';
 import { deletedKeyOf, expiryKeyOf } from '../records/store-key.ts';
@@ -20,7 +20,18 @@ import type { LayeredSave } from './value-layers.ts';
 /** Called when a save ends. After a failure none of its entries is or will be saved. */
 export type Saved = (failure?: Failure) => void;
 
+/** Joins the next batches of several nodes into one atomic save. */
+export interface Tie {
+  /** The node has no earlier batch left. `begin` is called once that holds for all. */
+  readonly onReady: (node: GroupCommit, begin: () => void) => void;
+  /** The node has dropped its batch, so those of the others must be refused. */
+  readonly onRefused: (node: GroupCommit, failure: Failure) => void;
+  readonly save: (part: StorePart) => Promise<void>;
+}
+
 interface Batch {
+  /** Set when the save begins. */
+  tie?: Tie | undefined;
   readonly capsules: Map<string, Capsule>;
   records: StoreEntry[];
   /** Store keys of records. */
@@ -55,6 +66,8 @@ const emptyBatch = (): Batch => ({
 });
 
 export class GroupCommit {
+  /** The tie of the waiting batch. */
+  tie: Tie | undefined;
   readonly #store: Store;
   readonly #timers: Timers;
   readonly #records: DependencyRecords;
@@ -139,10 +152,22 @@ export class GroupCommit {
   }
 
   #next(): void {
-    const batch = this.#waiting;
-    this.#waiting = emptyBatch();
-    this.#saving = batch;
     this.#isBusy = true;
+    if (this.tie === undefined) this.#begin();
+    else this.tie.onReady(this, () => this.#begin());
+  }
+
+  #takeWaiting(): Batch {
+    const batch = this.#waiting;
+    batch.tie = this.tie;
+    this.tie = undefined;
+    this.#waiting = emptyBatch();
+    return batch;
+  }
+
+  #begin(): void {
+    const batch = this.#takeWaiting();
+    this.#saving = batch;
     const changes: StoreChanges = { entries: [], removed: [...(batch.removed ?? [])] };
     const written = this.#recordsOf(batch, changes);
     const encoded = this.#records.entriesOf(written);
@@ -184,7 +209,9 @@ export class GroupCommit {
   }
 
   #save(batch: Batch, { entries, removed }: StoreChanges, inTurn: InTurn): void {
-    this.#store.save([...entries, ...batch.records], removed).then(
+    const store = this.#store;
+    const all = [...entries, ...batch.records];
+    (batch.tie?.save({ store, entries: all, removed }) ?? store.save(all, removed)).then(
       () => {
         this.#saving = undefined;
         for (const announce of batch.announcements) announce();
@@ -208,8 +235,9 @@ export class GroupCommit {
     let refused = callbacks;
     while (refused.length > 0) {
       for (const saved of refused) saved(failure);
-      refused = this.#waiting.callbacks;
-      this.#waiting = emptyBatch();
+      const waiting = this.#takeWaiting();
+      waiting.tie?.onRefused(this, failure);
+      refused = waiting.callbacks;
     }
     this.#isBusy = false;
   }

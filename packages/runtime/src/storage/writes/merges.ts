@@ -57,8 +57,9 @@ interface MergesParts {
   readonly onMerges: ((role: 'owner' | 'replica', writes: number) => void) | undefined;
 }
 
-/** The events and the notes that tell of a merge. */
-interface Traces {
+/** The events and the notes that tell of a merge, and the room that it needs. */
+interface Checked {
+  readonly bytes: number;
   readonly merged: readonly RuntimeEvent[];
   readonly notes: readonly EncodedNote[] | undefined;
 }
@@ -72,17 +73,13 @@ export class Merges {
 
   merge(request: MergeRequest, then: Parameters<Merge>[1]): void {
     const end = this.#parts.work.begin();
-    const { keyspace, writes, commit } = request;
-    const role = request.route === 'replica' ? 'replica' : 'owner';
+    const { commit } = request;
     const done: typeof then = (versions, failure) => {
-      if (failure === undefined && keyspace === 'user') {
-        this.#parts.onMerges?.(role, writes.length);
-        if (role === 'owner') this.#parts.replication.owned.onWritten(writes);
-      }
+      if (failure === undefined) this.onMerged(request);
       then(versions, failure);
       end();
     };
-    if (role === 'owner') {
+    if (request.route !== 'replica') {
       const { reads } = request;
       if (reads === undefined) this.#mergeOwned(request, done);
       else
@@ -99,80 +96,113 @@ export class Merges {
     });
   }
 
+  /** Counts a merge that has become durable. */
+  onMerged({ keyspace, route, writes }: MergeRequest): void {
+    if (keyspace !== 'user') return;
+    this.#parts.onMerges?.(route === 'replica' ? route : 'owner', writes.length);
+    if (route !== 'replica') this.#parts.replication.owned.onWritten(writes);
+  }
+
   #mergeOwned(request: MergeRequest, done: Parameters<Merge>[1]): void {
     const storeKeys = request.writes.map(([key]) => storeKeyOf(request.keyspace, key));
     for (const key of request.reads?.keys() ?? []) storeKeys.push(storeKeyOf('user', key));
-    const isUser = request.keyspace === 'user';
-    const { events } = this.#parts.ports;
-    const { invocation: by, isExpiry = false } = request;
-    const origin = { storage: this.#parts.id, by, arrival: this.#parts.nextArrival(), isExpiry };
-    const isTraced = request.trace && isUser && events.isListening('storage.merged');
+    const arrival = this.#parts.nextArrival();
     this.#parts.values.durable.withLoaded(storeKeys, () => {
       if (
         this.#parts.replication.owned.delaysMerge(request, (again) => this.#mergeOwned(again, done))
       )
         return;
       if (request.commit !== undefined) this.#parts.prepares.release(request.commit);
-      if (request.isVoid?.() === true) {
-        done([], VOID);
-        return;
+      this.check(request, done, arrival)?.();
+    });
+  }
+
+  /**
+   * Checks a merge whose keys are in memory and need no replica, and reserves its room. Returns the function
+   * that joins and saves it, which must run in this turn; or `undefined` if `done` gets a refusal.
+   */
+  check(
+    request: MergeRequest,
+    done: Parameters<Merge>[1],
+    arrival = this.#parts.nextArrival(),
+  ): (() => void) | undefined {
+    const isUser = request.keyspace === 'user';
+    const { events } = this.#parts.ports;
+    const { invocation: by, isExpiry = false } = request;
+    const origin = { storage: this.#parts.id, by, arrival, isExpiry };
+    const isTraced = request.trace && isUser && events.isListening('storage.merged');
+    if (request.isVoid?.() === true) {
+      done([], VOID);
+      return undefined;
+    }
+    const conflict = this.#conflictOf(request);
+    if (conflict !== undefined) {
+      done([], conflict);
+      return undefined;
+    }
+    const unmet = this.#parts.admission.checkConditions(request);
+    if (unmet !== undefined) {
+      // Reply once the conflicting write is durable, so that the client can read it.
+      this.#parts.values.groupCommit.save([], [], () => done([], unmet));
+      return undefined;
+    }
+    const joined: (readonly [string, Capsule])[] = [];
+    const versions: [Key, VectorClock][] = [];
+    const merged: RuntimeEvent[] = [];
+    let notes: EncodedNote[] | undefined;
+    for (const [key, incoming] of request.writes) {
+      const storeKey = storeKeyOf(request.keyspace, key);
+      const newest = this.#parts.values.newest(storeKey);
+      const before = newest && this.#parts.stability.pruned(newest);
+      const both =
+        before === undefined ? incoming : this.#parts.strategies.joinCapsules(before, incoming);
+      if (isMismatch(both)) {
+        done([], mismatchFailure(key, both.mismatch));
+        return undefined;
       }
-      const conflict = this.#conflictOf(request);
-      if (conflict !== undefined) {
-        done([], conflict);
-        return;
+      // A merge's base was durable here or is collected, so it is missing only if its record was damaged.
+      const after = withoutBase(both);
+      const broken =
+        isUser && after !== before
+          ? (this.#parts.promises.check(key, incoming) ??
+            missedDelete(key, { before, after, incoming }) ??
+            (request.commit === undefined
+              ? (lateMergeFailure(key, incoming, after) ??
+                this.#parts.admission.checkKey(key, after))
+              : undefined))
+          : undefined;
+      if (broken !== undefined && !isApplied(before, incoming)) {
+        done([], broken);
+        return undefined;
       }
-      const unmet = this.#parts.admission.checkConditions(request);
-      if (unmet !== undefined) {
-        // Reply once the conflicting write is durable, so that the client can read it.
-        this.#parts.values.groupCommit.save([], [], () => done([], unmet));
-        return;
+      if (after !== before) {
+        joined.push([storeKey, after]);
+        const left = isUser
+          ? this.#parts.outbox.notesOf({ key, before, after }, request)
+          : undefined;
+        if (left !== undefined) (notes ??= []).push(...left);
       }
-      const joined: (readonly [string, Capsule])[] = [];
-      const versions: [Key, VectorClock][] = [];
-      const merged: RuntimeEvent[] = [];
-      let notes: EncodedNote[] | undefined;
-      for (const [key, incoming] of request.writes) {
-        const storeKey = storeKeyOf(request.keyspace, key);
-        const newest = this.#parts.values.newest(storeKey);
-        const before = newest && this.#parts.stability.pruned(newest);
-        const both =
-          before === undefined ? incoming : this.#parts.strategies.joinCapsules(before, incoming);
-        if (isMismatch(both)) {
-          done([], mismatchFailure(key, both.mismatch));
-          return;
-        }
-        // A merge's base was durable here or is collected, so it is missing only if its record was damaged.
-        const after = withoutBase(both);
-        const broken =
-          isUser && after !== before
-            ? (this.#parts.promises.check(key, incoming) ??
-              missedDelete(key, { before, after, incoming }) ??
-              (request.commit === undefined
-                ? (lateMergeFailure(key, incoming, after) ??
-                  this.#parts.admission.checkKey(key, after))
-                : undefined))
-            : undefined;
-        if (broken !== undefined && !isApplied(before, incoming)) {
-          done([], broken);
-          return;
-        }
-        if (after !== before) {
-          joined.push([storeKey, after]);
-          const left = isUser
-            ? this.#parts.outbox.notesOf({ key, before, after }, request)
-            : undefined;
-          if (left !== undefined) (notes ??= []).push(...left);
-        }
-        versions.push([key, versionOf(after)]);
-        if (!isTraced) continue;
-        merged.push(mergedEvent(origin, { key, before, incoming, after }, events));
-        if (before !== undefined && after !== before) events.onReplaced?.(key, before);
-      }
-      this.#save(joined, request, { merged, notes }, (failure) =>
+      versions.push([key, versionOf(after)]);
+      if (!isTraced) continue;
+      merged.push(mergedEvent(origin, { key, before, incoming, after }, events));
+      if (before !== undefined && after !== before) events.onReplaced?.(key, before);
+    }
+
+    const { records = [], noteBytes = 0, commit, writes } = request;
+    // An idempotency record without writes needs space too. That of a delete is exempt, like the delete.
+    const bytes =
+      writes.length === 0
+        ? Math.max(records[0]?.bytes.length ?? 0, noteBytes)
+        : diskBytesOf(joined) + noteBytes;
+    const refused = commit === undefined ? this.#reserve(request, bytes) : undefined;
+    if (refused !== undefined && !this.#isRepeated(request)) {
+      done([], refused);
+      return undefined;
+    }
+    return () =>
+      this.#save(joined, request, { merged, notes, bytes }, (failure) =>
         done(failure === undefined ? versions : [], failure),
       );
-    });
   }
 
   /** Both rounds of a validated commit whose keys are all this node's. */
@@ -189,20 +219,10 @@ export class Merges {
   #save(
     joined: readonly (readonly [string, Capsule])[],
     request: MergeRequest,
-    { merged, notes }: Traces,
+    { merged, notes, bytes }: Checked,
     done: Saved,
   ): void {
-    const { records = [], noteBytes = 0, commit, writes } = request;
-    // An idempotency record without writes needs space too. That of a delete is exempt, like the delete.
-    const bytes =
-      writes.length === 0
-        ? Math.max(records[0]?.bytes.length ?? 0, noteBytes)
-        : diskBytesOf(joined) + noteBytes;
-    const refused = commit === undefined ? this.#reserve(request, bytes) : undefined;
-    if (refused !== undefined && !this.#isRepeated(request)) {
-      done(refused);
-      return;
-    }
+    const { records = [], commit, writes } = request;
     // Pending writes of the same key count its space once.
     const isSaving = joined.every(
       ([storeKey]) => this.#parts.values.groupCommit.pending(storeKey) !== undefined,
