@@ -192,7 +192,13 @@ export type { PlaceAttempt } from './scheduler/placement/placer.ts';
 export { Scheduler } from './scheduler/scheduler.ts';
 export { Journal } from './storage/journal/journal.ts';
 export { replayJournal } from './storage/journal/replay-journal.ts';
-export { LocalNodes, type LocalNodesOptions, type Share } from './storage/writes/local-nodes.ts';
+export {
+  APPLIED_KEY,
+  decodeJournalRecord,
+  JOURNAL_PREFIX,
+} from './storage/records/journal-record.ts';
+export type { LocalCommit } from './storage/commits/commit-coordinator.ts';
+export { LocalNodes } from './storage/writes/local-nodes.ts';
 export { HashRing } from './storage/hash-ring.ts';
 export { readStart, startEntry } from './storage/values/last-start.ts';
 export { StorageNode } from './storage/storage-node.ts';

@@ -7,12 +7,14 @@ import type {
   Address,
   Engine,
   FunctionHost,
+  LocalNodes,
   Machine,
   MachineOptions,
   Ports,
   RoleMessage,
   ServerCompaction,
   Store,
+  StoreGroup,
 } from '@stormglass/runtime';
 
 /** Intercepts a role's incoming and outgoing messages. */
@@ -37,6 +39,8 @@ export interface Planted {
   readonly interceptStorage?: ((ports: Ports, node: InterceptedNode) => Interceptor) | undefined;
   /** Wraps the store of each storage node that starts. */
   readonly store?: ((store: Store) => Store) | undefined;
+  /** With `sharesMachine`: creates the part that commits in one batch. */
+  readonly localNodes?: ((stores: StoreGroup) => LocalNodes) | undefined;
   /** Wraps the roles that a single server compacts. */
   readonly compaction?: ((parts: ServerCompaction) => ServerCompaction) | undefined;
   /** With machines: wraps the engine itself, behind the network. */

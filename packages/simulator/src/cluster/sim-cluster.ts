@@ -39,7 +39,7 @@ import { SimDisk } from '../world/sim-store.ts';
 import type { Planted } from './planted.ts';
 import { compactSimulated } from './sim-compaction.ts';
 import { SimControl } from './sim-control.ts';
-import { heldOnDisk, SimStorage } from './sim-storage.ts';
+import { heldOnDisk, openDisk, type SharedMachine, SimStorage } from './sim-storage.ts';
 import { SimWorker } from './sim-worker.ts';
 import { SimEnvironment, type Steering } from './sim-environment.ts';
 
@@ -52,6 +52,7 @@ export interface SimClusterOptions {
   readonly steering?: Steering | undefined;
   /** Checks every message and stored value. Passed in, so that a page can do without the schemas. */
   readonly schemas?: { readonly messages: MessageCodec; readonly codecs: DiskCodecs } | undefined;
+  readonly sharedMachine?: SharedMachine | undefined;
   readonly faults?: FaultCounter;
   readonly trace?: Tracer | undefined;
   readonly ring: Ownership | undefined;
@@ -130,7 +131,7 @@ export class SimCluster {
       faults,
       network: this.network,
     });
-    for (const id of scenario.storages) this.#startStorage(id, false);
+    this.#startStorages(scenario.storages, false);
     this.#control = new SimControl(this.#deps, this.#era, this.#clusterStart);
     this.#control.start();
     this.#beUp();
@@ -177,14 +178,16 @@ export class SimCluster {
   stored(): ReadonlyMap<Key, Capsule> {
     const { value } = this.#deps.codecs;
     return new Map(
-      [...this.#disks.values()].flatMap((disk) => [...heldOnDisk(disk, value, this.#begunStart)]),
+      [...this.#replayed().values()].flatMap((disk) => [
+        ...heldOnDisk(disk, value, this.#begunStart),
+      ]),
     );
   }
 
   /** The saved values of a key's replicas, without its owner's. */
   replicated(key: Key): ReadonlyMap<StorageId, Capsule> {
     const values = new Map<StorageId, Capsule>();
-    for (const [node, { entries }] of this.#disks) {
+    for (const [node, { entries }] of this.#replayed()) {
       const bytes = entries.get(replicaValueKeyOf(key, node));
       if (bytes !== undefined) values.set(node, this.#deps.codecs.value.decode(bytes));
     }
@@ -318,7 +321,7 @@ export class SimCluster {
   crashStorage(id: StorageId, restartAfterMs: number, disk?: SimDisk): void {
     const storage = must(this.#storages.get(id), `There is no storage node ${id}`);
     if (!storage.lifetime.isAlive) return;
-    if (this.#isCompacting) {
+    if (this.#isCompacting || this.#options.sharedMachine) {
       this.crashServer(restartAfterMs, { withStorage: true });
       return;
     }
@@ -327,7 +330,7 @@ export class SimCluster {
     if (disk !== undefined) this.#disks.set(id, disk);
     if (!this.#control.lifetime.isAlive) return;
     const { queue } = this.#options;
-    this.#inThisEra(queue.nowUs + restartAfterMs * 1000, () => this.#restartStorage(id, true));
+    this.#inThisEra(queue.nowUs + restartAfterMs * 1000, () => this.#restartStorages([id], true));
   }
 
   /**
@@ -366,8 +369,8 @@ export class SimCluster {
   #restartServer(isWhole: boolean): void {
     this.#options.onFault?.('restart', CONTROL_MACHINE);
     const isAlone = !isWhole || this.#storages.values().some(({ lifetime }) => lifetime.isAlive);
-    for (const [id, { lifetime }] of this.#storages)
-      if (!lifetime.isAlive) this.#restartStorage(id, isAlone);
+    const dead = [...this.#storages].flatMap(([id, { lifetime }]) => (lifetime.isAlive ? [] : id));
+    if (dead.length > 0) this.#restartStorages(dead, isAlone);
     if (isWhole) this.#clusterStart = this.#era;
     this.#control = new SimControl(this.#deps, this.#era, this.#clusterStart, this.#compactions);
     if (isWhole) void this.#startWhenRecovered(this.#control);
@@ -434,9 +437,9 @@ export class SimCluster {
     this.#options.onFault?.('crash', id);
   }
 
-  #restartStorage(id: StorageId, isAlone: boolean): void {
-    this.#options.onFault?.('restart', id);
-    this.#startStorage(id, isAlone);
+  #restartStorages(ids: readonly StorageId[], isAlone: boolean): void {
+    for (const id of ids) this.#options.onFault?.('restart', id);
+    this.#startStorages(ids, isAlone);
     // The node may have died while the server waited for its recovery.
     if (this.#control.isWaiting) void this.#startWhenRecovered(this.#control);
   }
@@ -485,11 +488,20 @@ export class SimCluster {
     this.#control.reportWorker(worker, 'joined');
   }
 
-  #startStorage(id: StorageId, isAlone: boolean): void {
-    const disk = this.#disks.get(id) ?? this.#emptyDisk();
-    this.#disks.set(id, disk);
-    const incarnation = (this.#storages.get(id)?.incarnation ?? 0) + 1;
-    this.#storages.set(id, new SimStorage(this.#deps, id, { disk, incarnation, isAlone }));
+  #startStorages(ids: readonly StorageId[], isAlone: boolean): void {
+    for (const id of ids) this.#disks.set(id, this.#disks.get(id) ?? this.#emptyDisk());
+    const opened = new Map(ids.map((id) => [id, openDisk(this.#deps, id, this.diskOf(id))]));
+    const { stores, localNodes } = this.#options.sharedMachine?.start(this.#deps, opened) ?? {};
+    for (const [id, disk] of opened) {
+      const incarnation = (this.#storages.get(id)?.incarnation ?? 0) + 1;
+      const store = stores?.get(id) ?? disk.store;
+      const start = { ...disk, store, localNodes, incarnation, isAlone };
+      this.#storages.set(id, new SimStorage(this.#deps, id, start));
+    }
+  }
+
+  #replayed(): ReadonlyMap<StorageId, SimDisk> {
+    return this.#options.sharedMachine?.replayed(this.#disks) ?? this.#disks;
   }
 
   /** An empty disk that records only the current cluster start. */

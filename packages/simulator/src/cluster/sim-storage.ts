@@ -21,6 +21,8 @@ import {
   parseStoreKey,
   USER_PREFIX,
   type Codec,
+  type LocalNodes,
+  type Store,
   type StoredCapsule,
 } from '@stormglass/runtime';
 import { SimLifetime } from '../world/sim-lifetime.ts';
@@ -28,8 +30,34 @@ import { SimStore, type SimDisk } from '../world/sim-store.ts';
 import type { Interceptor } from './planted.ts';
 import type { SimEnvironment } from './sim-environment.ts';
 
-export interface StorageStart {
-  readonly disk: SimDisk;
+/** A node's disk during one life of the node. */
+export interface OpenDisk {
+  readonly lifetime: SimLifetime;
+  readonly store: Store;
+  /** Returns how many changes never reached the disk. */
+  readonly crash: () => number;
+}
+
+/** Makes one machine of a single server's storage nodes. Passed in, so that a page can do without it. */
+export interface SharedMachine {
+  readonly start: (
+    deps: SimEnvironment,
+    disks: ReadonlyMap<StorageId, OpenDisk>,
+  ) => { readonly stores: ReadonlyMap<StorageId, Store>; readonly localNodes: LocalNodes };
+  /** The disks as the next start would find them. */
+  readonly replayed: (disks: ReadonlyMap<StorageId, SimDisk>) => ReadonlyMap<StorageId, SimDisk>;
+}
+
+export function openDisk(deps: SimEnvironment, id: StorageId, disk: SimDisk): OpenDisk {
+  const { queue, scenario, planted } = deps;
+  const lifetime = new SimLifetime(id);
+  const random = deps.random.fork(`disk ${id} from ${queue.nowUs}`);
+  const store = new SimStore({ queue, random, lifetime, disk, delayUs: scenario.diskUs });
+  return { lifetime, store: planted?.store?.(store) ?? store, crash: () => store.crash() };
+}
+
+export interface StorageStart extends OpenDisk {
+  readonly localNodes: LocalNodes | undefined;
   /** Counts the starts of this node. */
   readonly incarnation: number;
   /** The node starts without the others, so it takes over. */
@@ -50,22 +78,16 @@ export class SimStorage {
    * first.
    */
   readonly recovered: Promise<void>;
-  readonly #store: SimStore;
+  readonly #crash: () => number;
   readonly #node: StorageNode;
   readonly #hasSpace: boolean;
 
   constructor(deps: SimEnvironment, id: StorageId, start: StorageStart) {
-    const { disk, incarnation } = start;
-    const { queue, random, scenario, network, ring, planted } = deps;
-    this.lifetime = new SimLifetime(id);
+    const { incarnation, store, localNodes } = start;
+    const { scenario, network, ring, planted } = deps;
+    this.lifetime = start.lifetime;
     this.incarnation = incarnation;
-    this.#store = new SimStore({
-      queue,
-      random: random.fork(`disk ${id} from ${queue.nowUs}`),
-      lifetime: this.lifetime,
-      disk,
-      delayUs: scenario.diskUs,
-    });
+    this.#crash = start.crash;
     const ports = deps.portsOf(storageAddress(id), this.lifetime);
     const interceptor = planted?.interceptStorage?.(ports, {
       address: storageAddress(id),
@@ -76,7 +98,8 @@ export class SimStorage {
       id,
       incarnation,
       ports: interceptor?.ports ?? ports,
-      store: planted?.store?.(this.#store) ?? this.#store,
+      store,
+      localNodes,
       codec: deps.codecs.value,
       recordCodec: deps.codecs.record,
       answerCodec: deps.codecs.answer,
@@ -138,7 +161,7 @@ export class SimStorage {
   /** Returns how many changes never reached the disk. */
   crash(): number {
     this.lifetime.end();
-    return this.#store.crash();
+    return this.#crash();
   }
 }
 

@@ -5,6 +5,7 @@ import type { Defect } from './defect.ts';
 import { flowDefects } from './flow-defects.ts';
 import { livenessDefects } from './liveness-defects.ts';
 import { machineDefects } from './machine-defects.ts';
+import { oneBatchDefects } from './one-batch-defects.ts';
 import { putDefects } from './put-defects.ts';
 import { readDefects } from './read-defects.ts';
 import { replicaDefects } from './replica-defects.ts';
@@ -32,4 +33,5 @@ export const allDefects: readonly Defect[] = [
   ...requestDefects,
   ...flowDefects,
   ...validationDefects,
+  ...oneBatchDefects,
 ];

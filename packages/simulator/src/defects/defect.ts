@@ -23,6 +23,8 @@ export interface Defect {
   readonly hasMachines?: boolean | undefined;
   /** Whether only the clients of the controller's services can show it. Needs `hasMachines`. */
   readonly hasServices?: boolean | undefined;
+  /** Whether only a single server whose storage nodes share a machine can show it. */
+  readonly sharesMachine?: boolean | undefined;
   /** Whether only schedules with replicas can show it. */
   readonly hasReplicas?: boolean | undefined;
   /** Whether only schedules with a compaction can show it. */

@@ -75,6 +75,17 @@ const plainOrdinals = withOptions(({ ports }) => ({
   },
 }));
 
+/** Sends each tied batch in a statement of its own, one after another. */
+const withoutTies = withOptions(({ engine }) => {
+  const save: Engine['save'] = async (batches) => {
+    if (batches.every(({ tie }) => tie === undefined)) return engine.save(batches);
+    const counted: boolean[] = [];
+    for (const batch of batches) counted.push(...(await engine.save([batch])));
+    return counted;
+  };
+  return { engine: { ...engine, save } };
+});
+
 const onMachines = { level: 'causal', hasMachines: true, isRare: true } as const;
 
 export const machineDefects: readonly Defect[] = [
@@ -100,6 +111,22 @@ export const machineDefects: readonly Defect[] = [
     plant: () => ({
       machine: withOldBatches,
       engine: lenient((batch, _, counted) => counted.some(({ store }) => store === batch.store)),
+    }),
+  },
+  {
+    ...onMachines,
+    name: 'torn-tie',
+    source: 'ENG6',
+    what: 'tied batches go in separate statements',
+    plant: () => ({ machine: withoutTies }),
+  },
+  {
+    ...onMachines,
+    name: 'unfenced-tie',
+    source: 'ENG6',
+    what: 'the engine takes tied batches of an earlier term',
+    plant: () => ({
+      engine: lenient((batch, { term }) => batch.tie !== undefined && batch.term < term),
     }),
   },
   {

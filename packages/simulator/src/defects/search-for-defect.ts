@@ -30,7 +30,9 @@ export interface Found {
 function scenarioFor(defect: Defect, seed: string): Scenario {
   const { level, hasMachines, hasReplicas, hasCompactions } = defect;
   const plain =
-    hasMachines === true ? drawMachinesScenario(seed, level) : drawScenario(seed, level);
+    hasMachines === true
+      ? drawMachinesScenario(seed, level)
+      : { ...drawScenario(seed, level), ...(defect.sharesMachine && { sharesMachine: true }) };
   if (defect.hasServices === true) return withServices(seed, level, { ...plain, clients: [] });
   const flowing = defect.hasFlows === true ? withFlows(seed, level, plain) : plain;
   const drawn =

@@ -16,6 +16,7 @@ import {
 import type { Plant, Planted } from '../cluster/planted.ts';
 import { SimCluster } from '../cluster/sim-cluster.ts';
 import type { Steering } from '../cluster/sim-environment.ts';
+import { journaledMachine } from '../cluster/sim-journal.ts';
 import {
   entryOfEvent,
   hashOfHistory,
@@ -242,6 +243,7 @@ function clusterOf(
     record({ kind: 'outbound', atUs: queue.nowUs, ...sent }),
   );
   return new SimCluster({
+    sharedMachine: scenario.sharesMachine === true ? journaledMachine : undefined,
     ...recording,
     ring,
     trace,

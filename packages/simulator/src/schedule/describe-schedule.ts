@@ -123,6 +123,7 @@ function describeSettings(scenario: Scenario): readonly string[] {
     deltaSizes: scenario.deltaSizes,
     hotKeyWrites: scenario.hotKeyWrites,
     space: scenario.space,
+    sharesMachine: scenario.sharesMachine,
     upgradeEndsAtMs: scenario.upgradeEndsAtMs,
     machines: scenario.machines && { ...scenario.machines, faults: undefined, homes: undefined },
     storages: scenario.machines && scenario.storages,

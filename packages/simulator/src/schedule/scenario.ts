@@ -133,6 +133,8 @@ export interface Scenario {
   readonly writesPerPartMax?: number | undefined;
   /** Defaults to the production values. With small ones, a few members are pushed and saved as deltas. */
   readonly deltaSizes?: DeltaSizes | undefined;
+  /** A single server's storage nodes crash together, and commit in one batch. By default each is alone. */
+  readonly sharesMachine?: boolean | undefined;
   /** Until then the roles of a single server behave as during a rolling upgrade. */
   readonly upgradeEndsAtMs?: number | undefined;
   /** `HOT_KEY_WRITES`; by default no key is hot. */

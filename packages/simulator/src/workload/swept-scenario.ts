@@ -31,6 +31,8 @@ const UPGRADE_ENDS_AT_MS = 200;
 const SHARES = {
   'wide DAGs': [0.15, 0],
   upgrade: [0.05, 0],
+  /** The other seeds of a single server commit in two phases. */
+  'shared machine': [0.4, 0],
   flows: [0.25, 0.25],
   /** A share of the seeds with flows. */
   'nested calls': [0.5, 0.5],
@@ -75,6 +77,7 @@ export function drawSweptScenario(
       scenario = withTransactions(seed, level, scenario);
     add('fetch', withFetches);
   }
+  if (has('shared machine')) scenario = { ...scenario, sharesMachine: true };
   add('lists', withLists);
   add('space', withSpace);
   add('lent workers', withLentWorkers);

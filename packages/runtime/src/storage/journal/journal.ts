@@ -135,7 +135,9 @@ export class Journal implements StoreGroup {
       if (room > DETOUR_BYTES_MAX || !this.hasRoom([part.store], room)) return undefined;
     }
     const saved = this.#record(parts);
-    const ended = saved.catch(() => undefined).then(() => this.#recording.delete(ended));
+    const ended: Promise<boolean> = saved
+      .catch(() => undefined)
+      .then(() => this.#recording.delete(ended));
     this.#recording.add(ended);
     return saved;
   }

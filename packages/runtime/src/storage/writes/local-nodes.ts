@@ -16,7 +16,7 @@ import type { NodeValues } from '../values/node-values.ts';
 import type { Merges } from './merges.ts';
 import type { Validation } from './validation.ts';
 
-export interface LocalNode {
+interface LocalNode {
   readonly id: StorageId;
   readonly store: Store;
   readonly values: NodeValues;
@@ -30,19 +30,17 @@ export interface LocalNode {
 }
 
 /** One node's share of a commit. */
-export interface Share {
+interface Share {
   readonly node: LocalNode;
   readonly request: MergeRequest;
   /** The keys that it writes or has only read. */
   readonly keys: readonly Key[];
 }
 
-export interface LocalNodesOptions {
+interface LocalNodesOptions {
   readonly stores: StoreGroup;
   /** False while the machine's commits have to take two phases. */
   readonly isAllowed?: (() => boolean) | undefined;
-  /** For the simulator's planted defects: changes the shares of each commit. */
-  readonly tamper?: ((shares: readonly Share[]) => readonly Share[]) | undefined;
 }
 
 const userKeyOf = (key: Key): string => storeKeyOf('user', key);
@@ -129,7 +127,7 @@ export class LocalNodes {
       };
       shares.push({ node, keys, request: share });
     }
-    return this.#options.tamper?.(shares) ?? shares;
+    return shares;
   }
 
   /** Replicas would make a share wait for messages, and a nearly full disk needs the promises of room. */
