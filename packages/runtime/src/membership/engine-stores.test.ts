@@ -206,6 +206,30 @@ describe('saves', () => {
     expect(await textsIn(stage.primary, 's2')).toEqual({ b: 'next' });
   });
 
+  test('[ENG6] tied batches wait for each other, and go together at every try', async () => {
+    const stage = new Stage();
+    const deposed = stage.primary.copy();
+    const [s1, s2] = [await stage.open('s1'), await stage.open('s2')];
+    save(s2, { a: 'earlier' });
+    await (await stage.next('save', 's2#1')).fail('unknown');
+    const { entries, removed } = batchOf(['', 0, 0], { a: 'tied' });
+    const tied = watch(
+      stage.stores.group.save([s1, s2].map((store) => ({ store, entries, removed }))),
+    );
+    await stage.advance(100);
+    await stage.answer('save', 's2#1');
+    await (
+      await (await stage.next('save', 's1#1', 's2#2')).run(deposed)
+    )();
+    await stage.answer('confirm', 's1');
+    await stage.advance(100);
+    await stage.answer('confirm', 's2');
+    await stage.advance(100);
+    expect(tied.outcome).toBe('pending');
+    await stage.answer('save', 's1#1', 's2#2');
+    expect([tied.outcome, await textsIn(stage.primary, 's2')]).toEqual(['done', { a: 'tied' }]);
+  });
+
   test('[ENG4] a refusal by a deposed primary costs only another try', async () => {
     const stage = new Stage();
     const deposed = stage.primary.copy();

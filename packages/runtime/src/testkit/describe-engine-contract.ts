@@ -107,6 +107,22 @@ export function describeEngineContract(name: string, open: OpenEngine): void {
       for (const id of rivals) expect((await engine.confirm(id)).term).toBe(id === winner ? 1 : 0);
     });
 
+    test('[ENG6] the batches of a tie count all or not at all, whatever else the statement has', async () => {
+      const engine = await openEngine();
+      await move(engine, 1, 's1', 's2', 's3', 's4', 's5');
+      await move(engine, 2, 's2');
+      const batches = [1, 1, 2, 2, undefined].map((tie, index) => ({
+        ...batchOf([`s${index + 1}`, 1, 1], { a: 'new' }),
+        tie,
+      }));
+      expect(await engine.save(batches)).toEqual([false, false, true, true, true]);
+      expect(await engine.confirm('s1')).toEqual({ term: 1, batch: 0 });
+      expect([await textsIn(engine, 's1'), await textsIn(engine, 's4')]).toEqual([
+        {},
+        { a: 'new' },
+      ]);
+    });
+
     test('a beat rises, keeps its report, and tells the membership', async () => {
       const engine = await openEngine();
       await changeEngine(engine, { state: 'two', joined: ['m1.1', 'm2.1'] });
