@@ -8,6 +8,7 @@ import { RECORDS, TABLES } from './all-tables.ts';
 const fingerprints: Readonly<Record<number, string>> = {
   10: '7c4e70f8',
   11: 'a6456c17',
+  12: 'a6456c17',
 };
 
 const all = [...Object.values(TABLES), ...Object.values(RECORDS)];

@@ -44,7 +44,7 @@ function start(bases = new Map(IDS.map((id) => [id, memoryStore()]))) {
   return { bases, journal, store, saves, full, saveAll, checkpoint };
 }
 
-test('[STO46] a save to several stores is one save, and a checkpoint leaves no journal', async () => {
+test('[STO48] a save to several stores is one save, and a checkpoint leaves no journal', async () => {
   const { bases, store, saves, saveAll, checkpoint } = start();
   await saveAll('a');
   await saveAll('b\uD800');
@@ -60,7 +60,7 @@ test('[STO46] a save to several stores is one save, and a checkpoint leaves no j
   ]);
 });
 
-test('[STO46] a store without room refuses the whole save, or keeps the journal until it has some', async () => {
+test('[STO48] a store without room refuses the whole save, or keeps the journal until it has some', async () => {
   const { bases, store, full, saveAll, checkpoint } = start();
   await saveAll('taken');
   full.add('s2');
@@ -72,7 +72,7 @@ test('[STO46] a store without room refuses the whole save, or keeps the journal 
   for (const id of IDS) expect(await keysIn(bases.get(id))).toEqual(['taken']);
 });
 
-test('[STO46] a replay changes nothing before it has told of a damaged record', async () => {
+test('[STO48] a replay changes nothing before it has told of a damaged record', async () => {
   const { bases, saveAll } = start();
   await saveAll('a');
   const damage = new StoreRefusal({ type: 'damaged-record', detail: 'damaged' });
@@ -111,7 +111,7 @@ async function interruptReplay(bases: ReadonlyMap<StorageId, Store>, saves: numb
   });
 }
 
-test('[STO46] reads show the saves in their order, whenever checkpoints and crashes come', async () => {
+test('[STO48] reads show the saves in their order, whenever checkpoints and crashes come', async () => {
   const range = fc.record({
     after: fc.option(key, { nil: undefined }),
     limit: fc.integer({ min: 1, max: 5 }),

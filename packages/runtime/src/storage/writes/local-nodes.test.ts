@@ -68,7 +68,7 @@ async function startMachine() {
   return { stage, localNodes, saves, disk, commit, answers, stored };
 }
 
-test('[STO45] a commit over the nodes of one machine is one save, with no message between them', async () => {
+test('[STO47] a commit over the nodes of one machine is one save, with no message between them', async () => {
   const { stage, saves, commit, answers, stored } = await startMachine();
   await commit([A, B]);
   expect([saves.map(({ parts }) => parts), stage.sent]).toEqual([[2], []]);
@@ -84,7 +84,7 @@ test('[STO45] a commit over the nodes of one machine is one save, with no messag
   expect([answers(), await stored(), stage.sent]).toEqual([['done', 'done'], [1, 1, 1], []]);
 });
 
-test('[STO45] if one node refuses its share, no node joins one', async () => {
+test('[STO47] if one node refuses its share, no node joins one', async () => {
   const { saves, commit, answers, stored } = await startMachine();
   await commit([B]);
   const ifVersion = new Map<string, number>();
@@ -106,7 +106,7 @@ test('[STO16] a refused save also refuses the commits that build on it, on all t
   expect([answers(), await stored()]).toEqual([['done'], [0, 1, 1]]);
 });
 
-test('[STO45] a node that leaves waits for its shares, and later commits take two phases', async () => {
+test('[STO47] a node that leaves waits for its shares, and later commits take two phases', async () => {
   const { stage, localNodes, saves, commit } = await startMachine();
   const left: StorageId[] = [];
   await commit([A, B]);
@@ -119,7 +119,7 @@ test('[STO45] a node that leaves waits for its shares, and later commits take tw
   expect(localNodes.remove('s3')).toEqual(['s1', 's3']);
 });
 
-test('[STO45] on a nearly full disk a commit takes two phases', async () => {
+test('[STO47] on a nearly full disk a commit takes two phases', async () => {
   const { stage, saves, disk, commit } = await startMachine();
   disk.hasRoom = false;
   await commit([A, B]);
