@@ -46,10 +46,10 @@ function start(
   disks: ReadonlyMap<StorageId, OpenDisk>,
 ): ReturnType<SharedMachine['start']> {
   const bases = new Map([...disks].map(([id, { store }]) => [id, store]));
-  const replayed = replayJournal(bases, fail);
+  const ready = replayJournal(bases, fail);
   const { lifetime } = must([...disks.values()][0], 'there is a storage node');
   const journal = new Journal({
-    stores: new Map([...bases].map(([id, store]) => [id, after(replayed, store)])),
+    stores: new Map([...bases].map(([id, store]) => [id, after(ready, store)])),
     timers: simTimers(queue, lifetime),
     onStoreFailure: fail,
   });
