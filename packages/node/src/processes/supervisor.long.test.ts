@@ -286,6 +286,18 @@ test('a drained worker goes on until it is stopped, and is not replaced', async 
   expect(await supervisor.addWorker()).toBe('w3');
 });
 
+test.for([
+  { named: undefined, speaks: 19 },
+  { named: 22, speaks: 22 },
+])('a worker keeps to the protocol $speaks of an older machine', async ({ named, speaks }) => {
+  const clusterProtocol = named === undefined ? undefined : () => named;
+  const { answers, sendCommand } = await startCluster(1, { machine: 'm1', clusterProtocol });
+  for (const needed of [speaks, speaks + 1]) sendCommand('w1', `isUpgrading:${needed}`);
+  await eventually(() =>
+    expect(answers).toEqual([`w1: ${speaks} false`, `w1: ${speaks + 1} true`]),
+  );
+});
+
 test('without a jail the environment is empty all the same', async () => {
   const { answers, sendCommand } = await startCluster(1);
   sendCommand('w1', `describe:${await listeningPort()}`);

@@ -2,7 +2,7 @@
  * The scheduler and the gateway of one machine. While it is suspended, no run starts, sends a request or is
  * answered: it may have been ended, and then its caches are out of date.
  */
-import { gatewayWriterOf, type StorageId } from '@stormglass/core';
+import { gatewayWriterOf, type MachineId, type StorageId } from '@stormglass/core';
 import { Gateway } from '../gateway/gateway.ts';
 import type { Member } from '../membership/cluster-state.ts';
 import type { Ports } from '../ports/ports.ts';
@@ -21,7 +21,8 @@ interface CallRolesOptions {
   readonly generation: number;
   readonly era: string;
   readonly hasLease: () => boolean;
-  readonly isNear: (node: StorageId) => boolean;
+  /** The machine that holds a storage node. */
+  readonly machineOf: (node: StorageId) => MachineId | undefined;
 }
 
 /** A cancellation waits too, or it would overtake its invocation. */
@@ -44,7 +45,7 @@ export class CallRoles {
   #outageAtUs = -Infinity;
 
   constructor(options: CallRolesOptions) {
-    const { machine, self, ports, ring, generation, era } = options;
+    const { machine, self, ports, ring, generation, era, machineOf } = options;
     const { incarnation } = self;
     this.#options = options;
     this.scheduler = new Scheduler({
@@ -53,7 +54,7 @@ export class CallRoles {
       incarnation,
       machine: self.id,
       clusterStart: generation,
-      isNear: options.isNear,
+      isNear: (node) => machineOf(node) === self.id,
       hadOutageSince: (sinceUs) => !options.hasLease() || sinceUs < this.#outageAtUs,
       attemptTimeoutMs: machine.attemptTimeoutMs,
       queueMs: machine.queueMs,
@@ -65,7 +66,7 @@ export class CallRoles {
       onOvertime: machine.onOvertime,
     });
     const writer = gatewayWriterOf(self.id, era);
-    this.client = new Gateway({ ports, ring, incarnation, machine: self.id, writer });
+    this.client = new Gateway({ ports, ring, incarnation, machine: self.id, machineOf, writer });
     const { renewWorkers = () => Promise.resolve() } = machine;
     const { scheduler, client } = this;
     this.pause = new CallPause({ clock: ports.clock, scheduler, client, renewWorkers });

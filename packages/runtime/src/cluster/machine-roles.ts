@@ -261,8 +261,16 @@ export class MachineRoles {
     const { id, incarnation } = self;
     const { generation } = this.#state;
     const [ports, ring, { era }] = [this.#ports, this.#ring, founding];
-    const isNear = (node: StoreName): boolean => tenureOf(this.#state, node).machine === id;
-    const calls = new CallRoles({ machine, self, ports, ring, generation, era, hasLease, isNear });
+    const calls = new CallRoles({
+      machine,
+      self,
+      ports,
+      ring,
+      generation,
+      era,
+      hasLease,
+      machineOf: (node) => tenureOf(this.#state, node).machine,
+    });
     this.#calls = calls;
     const ownStore = this.#open(id, incarnation);
     this.#ownStore = ownStore;

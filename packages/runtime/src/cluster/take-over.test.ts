@@ -231,3 +231,20 @@ test('[STO28] a node that has moved knows the usage of spaces, and counts on', a
   expect(usageOf(space)).toMatchObject({ keys: 2, bytes: 5 });
   expect(usageOf('main').keys).toBe(2);
 });
+
+test('[GATE6] a page of keys asks each other machine once, and is whole while nodes move', async () => {
+  const { stage, a, b } = await threeMachines();
+  const { client } = a.ready;
+  const keys = Array.from({ length: 26 }, (_, index) => String.fromCodePoint(97 + index));
+  await stage.result(Promise.all(keys.map((key) => client.put(key, `"${key}"`))));
+  const page = async () => {
+    const { entries, complete } = await stage.result(client.scan({ prefix: '', limit: 20 }));
+    return [entries.map(([, capsule]) => valueOf(capsule)), complete];
+  };
+  const expected = [keys.slice(0, 20).map((key) => `"${key}"`), false];
+  a.sent.length = 0;
+  expect(await page()).toEqual(expected);
+  expect(a.sent.filter(({ message }) => message.type === 'storage.scan')).toHaveLength(2 + 2);
+  b.kill();
+  expect(await page()).toEqual(expected);
+});

@@ -18,8 +18,8 @@ import {
   succeed,
 } from '@stormglass/core';
 import { ENGINE_STORE_TIMEOUT_MS } from '../limits.ts';
-import { NameScans } from '../messaging/name-scans.ts';
 import { type KeyRange, qualifyRange } from '../messaging/scan-answers.ts';
+import { namesOf, type NodeGroups, ScanRequests } from '../messaging/scan-requests.ts';
 import type { Ports } from '../ports/ports.ts';
 import type { Cancel } from '../ports/timers.ts';
 import type { Address } from '../protocol/address.ts';
@@ -43,13 +43,13 @@ const UNANSWERED: Failure = {
 };
 
 export class KeyLister {
-  readonly scans: NameScans;
+  readonly scans: ScanRequests;
   readonly #options: KeyListerOptions;
   #scanCount = 0;
 
   constructor(options: KeyListerOptions) {
     this.#options = options;
-    this.scans = new NameScans(options.ports, options.from, options.incarnation);
+    this.scans = new ScanRequests(options.ports, options.from, options.incarnation);
   }
 
   /** Passes on `limit` keys, and fewer only if no more follow. */
@@ -63,11 +63,13 @@ export class KeyLister {
       // Each of the session's deletes may take a key out of the page.
       const wanted = limit - stored.length + own.size - written.length;
       const range = { prefix, after, limit: Math.min(wanted, KEY_PAGE_SIZE_MAX) };
-      cancel = this.scans.scan(this.#nextGroups(), qualifyRange(space, range), (page) => {
-        if (page === undefined) {
+      const query = { ...qualifyRange(space, range), isNamesOnly: true };
+      cancel = this.scans.scan(this.#nextGroups(), query, (answers) => {
+        if (answers === undefined) {
           then(fail(UNANSWERED));
           return;
         }
+        const page = namesOf(answers, range.limit);
         let last: Key | undefined;
         for (const [qualified, epoch] of page.entries) {
           last = localName(qualified);
@@ -85,7 +87,7 @@ export class KeyLister {
   }
 
   /** The nodes take turns at being asked, so that no machine gathers all lists. */
-  #nextGroups(): readonly (readonly StorageId[])[] {
+  #nextGroups(): NodeGroups {
     const { ports, storages } = this.#options;
     // An older node would answer only for itself.
     if (ports.isUpgrading?.(23) === true) return storages.map((node) => [node]);

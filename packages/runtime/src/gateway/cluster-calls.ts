@@ -22,6 +22,7 @@ import { IdempotencyLocks } from '../idempotency/idempotency-locks.ts';
 import { REQUEST_RETRY_MS } from '../limits.ts';
 import { Requests } from '../messaging/requests.ts';
 import type { KeyRange } from '../messaging/scan-answers.ts';
+import { groupsByMachine } from '../messaging/scan-requests.ts';
 import type { Ownership } from '../ports/ownership.ts';
 import type { Ports } from '../ports/ports.ts';
 import { StoreRefusal } from '../ports/store.ts';
@@ -43,6 +44,8 @@ export interface GatewayOptions {
   readonly writer: WriterId;
   /** Absent without an engine. */
   readonly machine?: MachineId | undefined;
+  /** The machine that holds a storage node. Absent without an engine. */
+  readonly machineOf?: ((node: StorageId) => MachineId | undefined) | undefined;
 }
 
 /** A space's keys on one storage node. The bytes of `main` are those of the node's whole store. */
@@ -97,6 +100,7 @@ export class ClusterCalls {
   readonly idempotency = new IdempotencyLocks((key, invocation) => this.recall(key, invocation));
   /** The invocations that are not answered yet. */
   readonly invoking = new InFlightMap<InvocationId, MessageOf<'scheduler.invoke'>>();
+  readonly #options: GatewayOptions;
   readonly #ports: Ports;
   readonly ring: Ownership;
   readonly #requests: Requests<GatewayReply>;
@@ -106,6 +110,7 @@ export class ClusterCalls {
   #unanswered = 0;
 
   constructor(options: GatewayOptions) {
+    this.#options = options;
     this.#ports = options.ports;
     this.ring = options.ring;
     this.#requests = new Requests(options.ports, options.incarnation);
@@ -269,15 +274,23 @@ export class ClusterCalls {
     });
   }
 
-  /** The answer of each storage node. */
+  /** Answers that cover all storage nodes. For user keys, each other machine is asked once. */
   scan(keyspace: Keyspace, range: KeyRange): Promise<MessageOf<'storage.scan-result'>[]> {
+    const { machine, machineOf } = this.#options;
+    const { nodes } = this.ring;
+    // An older node would answer only for itself.
+    const groups =
+      machineOf === undefined || keyspace !== 'user' || this.#ports.isUpgrading?.(23) === true
+        ? nodes.map((node) => [node])
+        : groupsByMachine(nodes, machine, machineOf);
     return Promise.all(
-      this.ring.nodes.map((node) =>
+      groups.map(([node = '', ...moreNodes]) =>
         this.#requestWithRetry('storage.scan-result', storageAddress(node), {
           type: 'storage.scan',
           ...this.envelope(),
           keyspace,
           ...range,
+          ...(moreNodes.length > 0 && { moreNodes }),
         }),
       ),
     );

@@ -288,7 +288,7 @@ const storageScan = z.object({
   limit: z.number(),
   /** Asks for `names` in place of `entries`. A node of protocol 18 sends `entries` all the same. */
   isNamesOnly: z.boolean().optional(),
-  /** With `isNamesOnly`: the recipient also answers for these nodes, in the same page. Since protocol 23. */
+  /** For user keys: the recipient also answers for these nodes, in the same page. Since protocol 23. */
   moreNodes: z.array(z.string()).optional(),
   /** When a new controller loads the registry: its term. */
   controllerTerm: z.number().optional(),

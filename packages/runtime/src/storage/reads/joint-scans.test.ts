@@ -1,10 +1,11 @@
 import { expect, test } from 'vitest';
 import { ENGINE_STORE_TIMEOUT_MS } from '../../limits.ts';
+import { causal } from '../../testkit/cache-stage.ts';
 import { RoleStage } from '../../testkit/role-stage.ts';
 import { JointScans } from './joint-scans.ts';
 
 /** Node `a1` is on machine `a`; nobody holds `x1`. */
-function scanning() {
+function scanning(isNamesOnly = true) {
   const stage = new RoleStage();
   const joint = new JointScans({
     id: 'a1',
@@ -16,7 +17,7 @@ function scanning() {
   const ask = (): void =>
     joint.onScan({
       ...{ type: 'storage.scan', request: 7, from: 'executor/w1/e1', keyspace: 'user' },
-      ...{ prefix: '', limit: 4, isNamesOnly: true },
+      ...{ prefix: '', limit: 4, isNamesOnly },
       moreNodes: ['b1', 'c1', 'a2', 'b2', 'x1', 'b3'],
     });
   const asked = () =>
@@ -52,4 +53,16 @@ test('[STO45] only the part of a node that has moved is asked for again, until t
   expect(stage.sent).toEqual([]);
   ask();
   expect(asked()).toHaveLength(5);
+});
+
+test('[STO45] a page of large values ends where that of one node would', () => {
+  const { stage, joint } = scanning(false);
+  const large = causal('x'.repeat(5 * 1024 * 1024), ['w1.1', 1]);
+  for (const [index, { request }] of stage.take('storage.scan').entries()) {
+    const reply = { request, from: '', complete: true };
+    const entries = index < 3 ? [[`k${index}`, large] as [string, typeof large]] : [];
+    joint.scans.onScanResult({ type: 'storage.scan-result', ...reply, entries });
+  }
+  const [page] = stage.take('storage.scan-result');
+  expect([page?.entries.map(([key]) => key), page?.complete]).toEqual([['k0', 'k1'], false]);
 });

@@ -4,11 +4,17 @@
  * some have moved meanwhile, so the page is whole even where the holders are known wrongly.
  */
 import type { StorageId } from '@stormglass/core';
-import { NameScans } from '../../messaging/name-scans.ts';
+import { memoryBytesOf } from '../../encoding/capsule-size.ts';
+import { mergeAnswers } from '../../messaging/scan-answers.ts';
+import { groupsByMachine, namesOf, ScanRequests } from '../../messaging/scan-requests.ts';
 import type { Ports } from '../../ports/ports.ts';
 import type { Address } from '../../ports/transport.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
 import type { HolderOf } from '../replicas/place-replicas.ts';
+import { RESULT_BYTES_MAX } from './scan-range.ts';
+
+type ScanResult = MessageOf<'storage.scan-result'>;
+type Page = Pick<ScanResult, 'entries' | 'names' | 'complete'>;
 
 interface JointScansOptions {
   readonly id: StorageId;
@@ -20,43 +26,53 @@ interface JointScansOptions {
 }
 
 export class JointScans {
-  readonly scans: NameScans;
+  readonly scans: ScanRequests;
   readonly #options: JointScansOptions;
   /** Scans in progress, by sender and request number. */
   readonly #underWay = new Set<string>();
 
   constructor(options: JointScansOptions) {
     this.#options = options;
-    this.scans = new NameScans(options.ports, options.address, options.incarnation);
+    this.scans = new ScanRequests(options.ports, options.address, options.incarnation);
   }
 
-  onScan({ from, request, prefix, after, limit, moreNodes = [] }: MessageOf<'storage.scan'>): void {
-    const { id, address, ports } = this.#options;
+  onScan(message: MessageOf<'storage.scan'>): void {
+    const { from, request, prefix, after, limit, isNamesOnly, moreNodes = [] } = message;
+    const { id, address, ports, holderOf } = this.#options;
     // Ignore a retry: the parts are repeated from here.
     const messageId = `${from} ${request}`;
     if (this.#underWay.has(messageId)) return;
     this.#underWay.add(messageId);
-    this.scans.scan(this.#byMachine([id, ...moreNodes]), { prefix, after, limit }, (page) => {
+    const machineOf = (node: StorageId) => holderOf?.(node)?.machine;
+    const groups = groupsByMachine([id, ...moreNodes], machineOf(id), machineOf);
+    this.scans.scan(groups, { prefix, after, limit, isNamesOnly }, (answers) => {
       this.#underWay.delete(messageId);
-      // The sender's own time-out has come first.
-      if (page === undefined) return;
+      // The sender has given up by now, or asks again.
+      if (answers === undefined) return;
       ports.transport.send(from, {
         type: 'storage.scan-result',
         request,
         from: address,
-        entries: [],
-        names: page.entries.map(([key, epoch]) => [key, epoch]),
-        complete: page.complete,
+        ...(isNamesOnly === true ? pageOfNames : pageOfValues)(answers, limit),
       });
     });
   }
+}
 
-  /** A node of this machine, or of none, is a group of its own. */
-  #byMachine(nodes: readonly StorageId[]): readonly (readonly StorageId[])[] {
-    const { id, holderOf } = this.#options;
-    const self = holderOf?.(id)?.machine;
-    return [...Map.groupBy(nodes, (node) => holderOf?.(node)?.machine)].flatMap(([machine, held]) =>
-      machine === undefined || machine === self ? held.map((node) => [node]) : [held],
-    );
+function pageOfNames(answers: readonly ScanResult[], limit: number): Page {
+  const { entries, complete } = namesOf(answers, limit);
+  return { entries: [], names: entries.map(([key, epoch]) => [key, epoch]), complete };
+}
+
+/** No larger than one node's page, since it has to fit into a frame. */
+function pageOfValues(answers: readonly ScanResult[], limit: number): Page {
+  const all = mergeAnswers(answers, limit);
+  const entries: Page['entries'] = [];
+  let bytes = 0;
+  for (const [key, capsule] of all.entries) {
+    if (bytes >= RESULT_BYTES_MAX) return { entries, complete: false };
+    entries.push([key, capsule]);
+    bytes += memoryBytesOf(capsule);
   }
+  return { entries, complete: all.complete };
 }

@@ -24,7 +24,7 @@ export interface ScannedRange {
 const STEP = { limit: 100, bytesMax: 1024 * 1024 };
 
 /** A result ends with the value that reaches this size: all its values are in memory together. */
-const RESULT_BYTES_MAX = 8 * 1024 * 1024;
+export const RESULT_BYTES_MAX = 8 * 1024 * 1024;
 
 export interface ScanRangeOptions {
   readonly store: Store;

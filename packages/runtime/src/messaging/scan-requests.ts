@@ -1,7 +1,7 @@
 /**
- * Asks storage nodes for the names of their keys in a range, and makes one page of the answers.
+ * Asks groups of storage nodes for their user keys in a range, with one request for each group.
  */
-import { epochOf, type StorageId } from '@stormglass/core';
+import { type Capsule, epochOf, type MachineId, type StorageId } from '@stormglass/core';
 import { ENGINE_STORE_TIMEOUT_MS, REQUEST_RETRY_MS } from '../limits.ts';
 import type { Ports } from '../ports/ports.ts';
 import type { Cancel } from '../ports/timers.ts';
@@ -11,10 +11,33 @@ import { Requests } from './requests.ts';
 import { type KeyRange, mergeAnswers, type ScannedKeys } from './scan-answers.ts';
 
 type ScanResult = MessageOf<'storage.scan-result'>;
-/** Qualified keys with their epochs. */
-type StoredNames = ScannedKeys<number>;
 
-export class NameScans {
+/** Each group is asked at its first node, which answers for all of it. */
+export type NodeGroups = readonly (readonly StorageId[])[];
+
+/** The nodes of each other machine are a group. A node of this machine, or of none, is a group of its own. */
+export const groupsByMachine = (
+  nodes: readonly StorageId[],
+  self: MachineId | undefined,
+  machineOf: (node: StorageId) => MachineId | undefined,
+): NodeGroups =>
+  [...Map.groupBy(nodes, machineOf)].flatMap(([machine, held]) =>
+    machine === undefined || machine === self ? held.map((node) => [node]) : [held],
+  );
+
+const nameOf = ([key, capsule]: readonly [string, Capsule]) => [key, epochOf(capsule)] as const;
+
+/** One page of qualified keys with their epochs. */
+export const namesOf = (answers: readonly ScanResult[], limit: number): ScannedKeys<number> =>
+  mergeAnswers(
+    answers.map(({ entries, names, complete }) => ({
+      entries: names ?? entries.map(nameOf),
+      complete,
+    })),
+    limit,
+  );
+
+export class ScanRequests {
   readonly #from: Address;
   readonly #requests: Requests<ScanResult>;
 
@@ -23,24 +46,19 @@ export class NameScans {
     this.#requests = new Requests(ports, incarnation);
   }
 
-  /**
-   * @param groups each gets one request, at its first node
-   * @param then gets `undefined` if a group has not answered in time
-   */
+  /** @param then gets `undefined` if a group has not answered in time */
   scan(
-    groups: readonly (readonly StorageId[])[],
-    range: KeyRange,
-    then: (page: StoredNames | undefined) => void,
+    groups: NodeGroups,
+    query: KeyRange & { readonly isNamesOnly: boolean | undefined },
+    then: (answers: readonly ScanResult[] | undefined) => void,
   ): Cancel {
     const requests: number[] = [];
     const cancel = (): void => {
       for (const request of requests) this.#requests.cancel(request);
     };
-    const answers: StoredNames[] = [];
-    const onReply = ({ entries, names, complete }: ScanResult): void => {
-      const named = names ?? entries.map(([key, capsule]) => [key, epochOf(capsule)] as const);
-      if (answers.push({ entries: named, complete }) === groups.length)
-        then(mergeAnswers(answers, range.limit));
+    const answers: ScanResult[] = [];
+    const onReply = (answer: ScanResult): void => {
+      if (answers.push(answer) === groups.length) then(answers);
     };
     const onTimeout = (): void => {
       cancel();
@@ -56,8 +74,7 @@ export class NameScans {
           request,
           from: this.#from,
           keyspace: 'user',
-          ...range,
-          isNamesOnly: true,
+          ...query,
           ...(moreNodes.length > 0 && { moreNodes }),
         },
         onReply,
