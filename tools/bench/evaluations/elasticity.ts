@@ -21,7 +21,8 @@ import { quantile } from '../harness/measure.ts';
 import type { LinesPlot } from '../harness/plot.ts';
 import { startLocalCluster } from '../harness/servers.ts';
 
-const MACHINES_MAX = 4;
+/** Enough for twice the capacity, at the 70 % to which the policy fills a machine. */
+const MACHINES_MAX = 3;
 /** The end of the high load, over which the grown cluster is judged. */
 const SETTLED_SECONDS = 10;
 
@@ -50,7 +51,7 @@ export function elasticityFinding({ capacity, seconds }: LoadStep, busySeconds: 
   const isMet = p99 <= OBJECTIVE_MS && failuresOf(settled) === 0;
   return (
     `One machine takes ${figure(capacity)} calls a second. The cluster grew from ${first} to ${most} machines, ` +
-    (most > first + 1
+    (reached(most) !== reached(first + 1)
       ? `of which the first came ${reached(first + 1)} after the step and the last ${reached(most)} after it. `
       : `${reached(most)} after the step. `) +
     `Of the ${figure(sumOf(busy, ({ offered }) => offered))} calls of the high load, ${figure(failuresOf(busy))} were refused or timed out. ` +
