@@ -22,7 +22,7 @@ const schema = {
 const answer = (result: Result): { result: number } | Promise<{ result: number }> =>
   typeof result === 'number' ? { result } : result.then((value) => ({ result: value }));
 
-const app = Fastify();
+export const app = Fastify();
 app.get('/readyz', () => 'ready');
 
 export function addRoute<Arguments>({ path, handle }: Route<Arguments>): void {
@@ -31,10 +31,10 @@ export function addRoute<Arguments>({ path, handle }: Route<Arguments>): void {
   );
 }
 
-/** Adds a route whose result is any JSON. */
+/** Adds a route whose result is any JSON. Without a `session`, the client would take the run for suspended. */
 export function addJsonRoute<Arguments>({ path, handle }: Route<Arguments, unknown>): void {
   app.post<{ Body: { arguments: Arguments } }>(path, ({ body }) =>
-    Promise.resolve(handle(body.arguments)).then((result) => ({ result })),
+    Promise.resolve(handle(body.arguments)).then((result) => ({ result, session: '' })),
   );
 }
 

@@ -43,7 +43,7 @@ export async function updateManual(
         ...result.differences,
         ...leftOut.map((one) => `${one.name} is left out: ${one.reason}`),
       ]),
-      `**Published.** ${published.text} Source: ${published.source}.`,
+      published ? `**Published.** ${published.text} Source: ${published.source}.` : '',
     );
   }
   const page = withBlock(await readFile(file, 'utf8'), 'results', blocks);

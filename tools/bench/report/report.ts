@@ -18,7 +18,7 @@ export interface Part {
 export type Section = Outcome &
   Part & {
     readonly title: string;
-    readonly published: Published;
+    readonly published?: Published;
     readonly leftOut: readonly LeftOut[];
   };
 
