@@ -9,6 +9,7 @@ import { Memcache } from 'memcache';
 import type { ApiClient } from '../harness/api-client.ts';
 import type { Context } from '../harness/context.ts';
 import { readMetric } from '../harness/metrics.ts';
+import { untilTaken } from '../harness/until-taken.ts';
 import { freePort } from '../../../packages/node/src/free-port.ts';
 
 export interface Store {
@@ -32,8 +33,8 @@ const untraced = { trace: 'off' } as const;
 
 const throughFunctions = (name: string, api: ApiClient): Store => ({
   name,
-  put: (key, value) => api.invokeFunction('put', { key, value }, untraced),
-  get: async (key) => (await api.invokeFunction('get', { key }, untraced)).result,
+  put: (key, value) => untilTaken(() => api.invokeFunction('put', { key, value }, untraced)),
+  get: async (key) => (await untilTaken(() => api.invokeFunction('get', { key }, untraced))).result,
 });
 
 /** Reads and writes through functions, because a `PUT` over HTTP always goes to the key's owner. */

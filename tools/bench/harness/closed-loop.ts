@@ -5,6 +5,7 @@
 import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
+import { untilTaken } from './until-taken.ts';
 
 export interface BenchRequest {
   readonly path: string;
@@ -88,7 +89,7 @@ export async function drive(
   await Promise.all(
     sockets.map(async (socket) => {
       for (let at = performance.now(); at < end && durations.length < calls;) {
-        await roundTrip(socket, fixed ?? textOf('POST', request));
+        await untilTaken(() => roundTrip(socket, fixed ?? textOf('POST', request)));
         const now = performance.now();
         durations.push(now - at);
         at = now;

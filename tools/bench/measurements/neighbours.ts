@@ -69,8 +69,9 @@ async function repeat(times: number, step: (index: number) => Promise<unknown>):
 const atOnce = (callers: number, call: (caller: number) => Promise<unknown>): Promise<unknown> =>
   Promise.all(Array.from({ length: callers }, (_, caller) => call(caller)));
 
+/** A call whose time ends before a worker is free gets 503. */
 function expectTimeout(error: unknown): void {
-  if (!hasStatus(error, 504)) throw error;
+  if (!hasStatus(error, 503, 504)) throw error;
 }
 
 function expectFailure(error: unknown): void {

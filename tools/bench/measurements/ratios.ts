@@ -102,6 +102,7 @@ const comparisons: readonly Comparison[] = [
     clients: 32,
     request: composition(untraced),
     beside: besideContestant('floor', composition()),
+    isExtra: true,
   },
   {
     name: 'f(g(x)) at an endpoint',

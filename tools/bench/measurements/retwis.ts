@@ -17,6 +17,7 @@ import { cpuNs } from '../harness/process-usage.ts';
 import { Ledger, type Tweet } from './retwis-ledger.ts';
 import type { ChildServer } from '../harness/child-server.ts';
 import { startStormglass } from '../harness/servers.ts';
+import { untilTaken } from '../harness/until-taken.ts';
 import { zipf } from '../harness/zipf.ts';
 
 const SKEW = 1.5;
@@ -245,7 +246,7 @@ export class Network {
     const body = { arguments: args, consistency: this.#level, trace, session };
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the server's contract
     const answer = JSON.parse(
-      await this.#send(client, 'POST', path, body),
+      await untilTaken(() => this.#send(client, 'POST', path, body)),
     ) as RetwisResponse<Result>;
     if (user !== undefined && user % 2 === 0) this.#sessions.set(user, answer.session);
     return answer;

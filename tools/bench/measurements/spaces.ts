@@ -83,7 +83,7 @@ async function loop(
         nodes: Array.from({ length: nodes }, (_, index) => ({ id: `n${index}`, function: 'read' })),
       });
       await own.invokeDag('greet').catch((error: unknown) => {
-        if (!hasStatus(error, 504)) throw error;
+        if (!hasStatus(error, 503, 504)) throw error;
       });
     }
   } catch (error) {

@@ -41,5 +41,5 @@ export const pageParts: readonly PagePart[] = [
   part('metadata', measureQuotedMetadata, metadataText),
   part('cluster', () => measureCluster(SHORT_CLUSTER), clusterText),
   part('spaces', measureQuotedSpaces, spacesText),
-  part('class', () => measureClass([]), classText),
+  part('class', () => measureClass(['--minutes', '30']), classText),
 ];
