@@ -101,6 +101,7 @@ export {
   type TimedCall,
 } from './protocol/shared-log-topics.ts';
 export type { Topic } from './protocol/topic.ts';
+export type { BoundRequest } from './runs/bound-request.ts';
 export { DurableQueue, localSchedulers } from './runs/durable-queue.ts';
 export {
   type InvocationRecord,
@@ -109,11 +110,7 @@ export {
   resultsBeside,
   statusOf,
 } from './runs/invocation-record.ts';
-export {
-  type BoundRequest,
-  InvocationService,
-  type Submission,
-} from './runs/invocation-service.ts';
+export { InvocationService, type Submission } from './runs/invocation-service.ts';
 export { givenOfRerun, mocked } from './runs/rerun.ts';
 export { hasWaitAt, unknownWait } from './runs/waiting-runs.ts';
 export { Autoscaler } from './scaling/autoscaler.ts';

@@ -49,6 +49,11 @@ export interface InvocationRecord {
   readonly retry?: RunRecord['retry'];
 }
 
+/** Assigned when an invocation arrives. An accepted invocation keeps it over a restart. */
+export type Arrival = Pick<InvocationRecord, 'id' | 'startedAtMs' | 'ordinal' | 'program'> & {
+  readonly firstBlock?: number | undefined;
+};
+
 /** The answer of an invocation that failed before any attempt. */
 export const failedAnswer = (
   { id, consistency }: Pick<InvocationRecord, 'id' | 'consistency'>,

@@ -1,20 +1,12 @@
 /**
  * Takes an invocation from the route to the gateway, and tracks it until the history has it.
- *
- * Without a history, ended invocations are retained up to a number and a size; those that ended first are
- * evicted first. A running invocation is never evicted.
  */
 import type { ControlCluster } from '../ports/cluster.ts';
 import type { Endpoints } from '../ports/endpoints.ts';
 import type { RunMasking, Unrecorded } from '../ports/masking.ts';
 import type { RunRecorder } from '../ports/run-history.ts';
-import {
-  type AcceptedInvocation,
-  isWaitingRun,
-  type WaitingRun,
-} from '../protocol/accepted-records.ts';
+import type { WaitingRun } from '../protocol/accepted-records.ts';
 import { type InvocationTarget, parseProgram, type Program } from '../protocol/program.ts';
-import { startOfYearMs } from '../service/calendar.ts';
 import { boundsOf } from '../service/space-bounds.ts';
 import { refusalOfLevel } from '../service/upgrade.ts';
 import {
@@ -26,8 +18,6 @@ import {
   type InvocationId,
   invocationLevel,
   type MachineId,
-  must,
-  numberOfMachine,
   type Result,
   segmentOfId,
   SPACE_LIMITS,
@@ -49,38 +39,26 @@ import {
   StoreRefusal,
 } from '@stormglass/runtime';
 import { AcceptedRun } from './accepted-run.ts';
+import {
+  acceptedOf,
+  boundOf,
+  type BoundRequest,
+  changeArguments,
+  nameOf,
+  requestOf,
+} from './bound-request.ts';
 import type { DurableQueue, Schedulers } from './durable-queue.ts';
 import { invocationId, startedAtMsOf } from './invocation-id.ts';
 import {
+  type Arrival,
   failedAnswer,
   finishedEvent,
   type InvocationRecord,
-  INVOCATIONS_RETAINED_MAX,
-  lengthOfArguments,
-  mapArguments,
-  RESULT_CHARACTERS_RETAINED_MAX,
-  runOf,
 } from './invocation-record.ts';
-import { mapGiven, unrecordedToSave } from './waiting-record.ts';
+import { QueueRecovery } from './queue-recovery.ts';
+import { RunRecords } from './run-records.ts';
+import { unrecordedToSave } from './waiting-record.ts';
 import { type WaitingCatalog, WaitingRuns } from './waiting-runs.ts';
-
-/** A request whose target exists and whose arguments fit the target. */
-export interface BoundRequest extends Omit<
-  InvocationRequest,
-  'invocation' | 'target' | 'identity' | 'earlier' | 'recordsOnlyWrites' | 'secrets'
-> {
-  readonly target: InvocationTarget;
-  readonly consistency: ConsistencyLevel;
-  /** The name of the trigger that starts the run. */
-  readonly trigger?: string | undefined;
-  readonly note?: InvocationRecord['note'];
-  /** The draft that `definitions` were made from. */
-  readonly draft?: InvocationRecord['draft'];
-  /** The run is suspended until then, in milliseconds since 1970. */
-  readonly startAtMs?: number | undefined;
-  /** Whether a run that has written nothing uses up its idempotency key. By default each one does. */
-  readonly usesUpKey?: ((answer: InvocationAnswer) => boolean) | undefined;
-}
 
 interface SubmitOptions {
   /** From {@link InvocationService.newId}, for a caller that has to know it beforehand. */
@@ -99,11 +77,6 @@ interface SubmitOptions {
 export type Submission =
   | { readonly status: 'accepted'; readonly invocation: InvocationId }
   | { readonly status: 'ended' | 'replayed'; readonly answer: InvocationAnswer };
-
-/** Assigned when an invocation arrives. An accepted invocation keeps it over a restart. */
-type Arrival = Pick<InvocationRecord, 'id' | 'startedAtMs' | 'ordinal' | 'program'> & {
-  readonly firstBlock?: number | undefined;
-};
 
 /** An invocation that is tracked, and has not ended. */
 interface Run {
@@ -154,33 +127,9 @@ const BUG: Failure = {
   detail: 'The server made a mistake with this invocation; its log says which. Please report it.',
 };
 
-const nameOf = (target: InvocationTarget): InvocationRequest['target'] =>
-  target.kind === 'dag' ? { dag: target.dag.name } : { function: target.name };
-
-function changeArguments(
-  request: BoundRequest,
-  change: (args: ArgumentMap) => ArgumentMap,
-): BoundRequest {
-  const args = change(request.arguments);
-  return args === request.arguments ? request : { ...request, arguments: args };
-}
-
-const RESUMED_AT_ONCE_MAX = 200;
-
 /** The scheduler had no room for the call. Nine calls in ten may end so, and none of them leaves a run. */
 const isRefusal = (answer: InvocationAnswer): answer is InvocationAnswer & { failure: Failure } =>
   answer.attempts === 0 && answer.failure?.type === 'overloaded';
-
-const ORDINAL_EPOCH_MS = startOfYearMs(2020);
-/** In a cluster, an ordinal modulo this is its machine's number, so none repeats. */
-const ORDINAL_STEP = 40;
-
-function weightOf({ failure, sessionToken, results }: InvocationAnswer): number {
-  if (failure !== undefined) return failure.detail.length + (failure.error?.stack.length ?? 0);
-  let weight = sessionToken.length;
-  for (const value of results.values()) weight += value?.length ?? 0;
-  return weight;
-}
 
 export class InvocationService {
   /** Only for the controller. */
@@ -188,18 +137,12 @@ export class InvocationService {
   readonly #deps: ServiceDependencies;
   readonly #queue: DurableQueue;
   readonly #bounds: ReturnType<typeof boundsOf>;
-  readonly #records = new InFlightMap<InvocationId, InvocationRecord>();
+  readonly #records: RunRecords;
   readonly #pending = new InFlightMap<InvocationId, Promise<InvocationAnswer>>();
   /** The accepted ones among those that have not ended. */
   readonly #acceptedRuns = new InFlightMap<InvocationId, AcceptedRun>();
   /** The callers that wait for an accepted run, and get its id at its first fault. */
   readonly #onFault = new Map<InvocationId, () => void>();
-  /** In order of completion, so a long invocation can still be looked up after it ends. */
-  #ended: InvocationId[] = [];
-  /** How many entries at the front of `#ended` are evicted already. */
-  #evicted = 0;
-  #lastOrdinal = 0;
-  #weight = 0;
   /** Asynchronous invocations whose request is being made durable. */
   #accepting = 0;
 
@@ -207,6 +150,7 @@ export class InvocationService {
     this.#deps = deps;
     this.#queue = deps.queue;
     this.#bounds = boundsOf(deps.cluster);
+    this.#records = new RunRecords(deps);
     this.waits = new WaitingRuns({
       ...deps,
       runSegment: (run, answer) => this.#runSegment(run, answer),
@@ -255,7 +199,7 @@ export class InvocationService {
                 ? this.#whenAccepted(running)
                 : this.#accept(
                     bound.value,
-                    this.find(running) ?? this.#arrive(running, bound.value),
+                    this.find(running) ?? this.#records.arrive(running, bound.value),
                     identity,
                   )
           : undefined,
@@ -283,8 +227,8 @@ export class InvocationService {
   ): void {
     const consistency = invocationLevel(asked, target.kind === 'dag' ? target.dag : undefined);
     const request = { target, consistency, trigger, arguments: new Map(), trace: true };
-    const record = this.#track(request, this.#arrive(this.newId(), request));
-    this.#deps.onSettled(this.#end(record, failedAnswer(record, failure)), false);
+    const record = this.#records.track(request, this.#records.arrive(this.newId(), request));
+    this.#deps.onSettled(this.#records.end(record, failedAnswer(record, failure)), false);
   }
 
   /** Like {@link recordRefused}, under an id that someone may have. Resolves when the record is durable. */
@@ -294,10 +238,10 @@ export class InvocationService {
     failure: Failure,
   ): Promise<void> {
     const request = { ...origin, arguments: new Map(), trace: true };
-    const arrival = this.#arrive(id, request);
+    const arrival = this.#records.arrive(id, request);
     const answer = failedAnswer({ id, ...origin }, failure);
     await this.#queue.accept({ ...origin, ...arrival, program: arrival.program.text, answer });
-    this.#deps.onSettled(this.#end(this.#track(request, arrival), answer), true);
+    this.#deps.onSettled(this.#records.end(this.#records.track(request, arrival), answer), true);
   }
 
   /** Those of the ids that belong to runs which have ended, or are in the queue. */
@@ -324,7 +268,7 @@ export class InvocationService {
   }
 
   find(id: InvocationId): InvocationRecord | undefined {
-    return this.#records.get(id);
+    return this.#records.find(id);
   }
 
   /** Resolves when the invocation ends or is suspended; `undefined` if it does not run. */
@@ -346,12 +290,12 @@ export class InvocationService {
 
   /** Newest first. */
   all(): readonly InvocationRecord[] {
-    return [...this.#records.values()].toSorted((a, b) => b.ordinal - a.ordinal);
+    return this.#records.all();
   }
 
   /** Drops ended invocations that the history has taken over. */
   release(ids: readonly InvocationId[]): void {
-    for (const id of ids) this.#drop(id);
+    for (const id of ids) this.#records.drop(id);
   }
 
   /**
@@ -359,26 +303,16 @@ export class InvocationService {
    * all can be looked up.
    */
   resume(): Promise<void> {
-    return this.waits.start(() => this.#resumeQueue());
-  }
-
-  async #resumeQueue(): Promise<void> {
-    const all = await this.#queue.load();
-    if (all.length === 0) return;
-    await this.#deps.assigner.findRunning();
-    const ids = all.map(({ id }) => id);
-    const recorded = new Set(await this.#deps.history.reader()?.known(ids).catch(ignoreRefusal));
-    await Promise.all(Array.from(recorded, (id) => this.#queue.forget(id)));
-    const unrecorded = all.filter(({ id }) => !recorded.has(id));
-    // Their answers are looked up together, and they enter the queue in their order.
-    let last: Promise<unknown> = Promise.resolve();
-    for (const [index, accepted] of unrecorded.entries()) {
-      // One record that cannot be resumed must not fail this start, and every later one.
-      const resumed = this.#resume(accepted, last).catch(ignoreRefusal).catch(this.#deps.onBug);
-      last = Promise.all([last, resumed]);
-      if ((index + 1) % RESUMED_AT_ONCE_MAX === 0) await last;
-    }
-    await last;
+    const recovery = new QueueRecovery({
+      ...this.#deps,
+      records: this.#records,
+      waits: this.waits,
+      start: (request, arrival, identity) => void this.#start(request, arrival, identity),
+      runSegment: (run, recorded) => this.#runSegment(run, recorded),
+      forClient: (id, answer, accepted) => this.#forClient(id, answer, accepted),
+      saveAnswer: (answer, args, program) => this.#saveAnswer(answer, args, program),
+    });
+    return this.waits.start(() => recovery.resumeAll());
   }
 
   async #run(
@@ -407,7 +341,7 @@ export class InvocationService {
       return admitted;
     }
     const request = changeArguments(admitted.value, masking.withPlaceholders);
-    const arrival = this.#arrive(id, request);
+    const arrival = this.#records.arrive(id, request);
     if (mayWait) return this.#runWaiting(request, arrival, identity, isAsync, options);
     if (!isAsync) {
       if (unrecorded !== undefined) masking.beginRun(id, unrecorded);
@@ -487,7 +421,7 @@ export class InvocationService {
         unrecorded: unrecorded && unrecordedToSave(unrecorded, request.arguments),
       };
       await this.waits.accept(
-        this.#acceptedOf(request, arrival, identity),
+        acceptedOf(this.#deps.masking, request, arrival, identity),
         arrival.program,
         state,
         savedWith,
@@ -519,18 +453,13 @@ export class InvocationService {
     const { firstBlock, unrecorded } = waiting;
     if (unrecorded !== undefined) this.#deps.masking.beginRun(id, unrecorded);
     const arrival = { id, startedAtMs, ordinal, firstBlock, program: parseProgram(run.program) };
-    void this.#start(this.#boundOf(run, request), arrival, request.identity, recorded);
+    void this.#start(
+      boundOf(this.#deps.masking, run, request),
+      arrival,
+      request.identity,
+      recorded,
+    );
     if (waiting.isCancelled === true) this.cancel(id);
-  }
-
-  #boundOf(
-    { target, consistency, trigger, note, draft }: AcceptedInvocation,
-    request: NonNullable<AcceptedInvocation['request']>,
-  ): BoundRequest {
-    const { unseal } = this.#deps.masking;
-    const given = request.given && mapGiven(request.given, unseal);
-    const args = mapArguments(request.arguments, unseal);
-    return { ...request, arguments: args, given, target, consistency, trigger, note, draft };
   }
 
   #admit(bound: Result<BoundRequest>, isAsync: boolean, mayWait: boolean): Result<BoundRequest> {
@@ -558,32 +487,8 @@ export class InvocationService {
     identity: RequestIdentity,
     savedWith?: SubmitOptions['savedWith'],
   ): Promise<Submission> {
-    await this.#queue.accept(this.#acceptedOf(request, arrival, identity), savedWith);
+    await this.#queue.accept(acceptedOf(this.#deps.masking, request, arrival, identity), savedWith);
     return { status: 'accepted', invocation: arrival.id };
-  }
-
-  #acceptedOf(
-    { target, consistency, trigger, note, draft, ...options }: BoundRequest,
-    { id, startedAtMs, ordinal, program }: Arrival,
-    identity: RequestIdentity,
-  ): Omit<WaitingRun, 'waiting'> {
-    const { withPlaceholders, seal } = this.#deps.masking;
-    const sealed = mapArguments(withPlaceholders(options.arguments), seal);
-    const given = options.given && mapGiven(options.given, seal);
-    const request = { ...options, arguments: sealed, identity, ...(given && { given }) };
-    return {
-      id,
-      ordinal,
-      target,
-      program: program.text,
-      startedAtMs,
-      consistency,
-      trigger,
-      note,
-      draft,
-      isDryRun: options.isDryRun,
-      request,
-    };
   }
 
   /** Resolves when the invocation has ended. A bug on the way becomes the failure `internal`. */
@@ -593,7 +498,7 @@ export class InvocationService {
     identity: RequestIdentity | undefined,
     recorded?: InvocationAnswer,
   ): Promise<InvocationAnswer> {
-    const record = this.#track(request, arrival);
+    const record = this.#records.track(request, arrival);
     const pending = this.#execute({ record, request, identity }, recorded);
     this.#pending.set(record.id, pending);
     return pending;
@@ -618,7 +523,7 @@ export class InvocationService {
       answer = this.#forClient(id, reply, record);
       // A synchronous invocation is in the queue too if a duplicate was answered with 202 meanwhile.
       if (queue.has(id))
-        await this.#saveAnswer(answer, request.arguments, this.#tracked(id).program);
+        await this.#saveAnswer(answer, request.arguments, this.#records.tracked(id).program);
     } catch (error) {
       this.#deps.onBug(error);
       queue.dispatch();
@@ -629,7 +534,7 @@ export class InvocationService {
       this.#pending.delete(id);
       return answer;
     }
-    const ended = this.#end(this.#tracked(id), answer, first !== undefined);
+    const ended = this.#records.end(this.#records.tracked(id), answer, first !== undefined);
     this.#pending.delete(id);
     this.#acceptedRuns.delete(id);
     if (this.waits.isActive(id)) {
@@ -657,7 +562,7 @@ export class InvocationService {
   #runForCaller(run: Run): Promise<InvocationAnswer> {
     const { record, request, identity } = run;
     const { gateway } = this.#deps.cluster;
-    const invoked = gateway.invokeUnlocked(this.#requestOf(record.id, request, identity));
+    const invoked = gateway.invokeUnlocked(requestOf(this.#deps, record.id, request, identity));
     if (identity === undefined) return invoked;
     return invoked.then(async ({ type: _type, request: _request, isUnrecorded, ...answer }) => {
       if (this.#queue.has(record.id) && isPlatformFault(answer.failure))
@@ -679,7 +584,7 @@ export class InvocationService {
     const segment = this.waits.segmentIdOf(id);
     const send = (earlier: EarlierAttempts | undefined): Promise<InvocationAnswer> => {
       const requestNow = (): InvocationRequest => ({
-        ...this.#requestOf(id, this.#retarget(id, request), identity),
+        ...requestOf(this.#deps, id, this.#retarget(id, request), identity),
         ...this.waits.segmentOf(id),
         isAccepted: true,
         earlier,
@@ -688,7 +593,7 @@ export class InvocationService {
     };
     const run: AcceptedRun = new AcceptedRun({
       send: (earlier, pauseMs) => {
-        if (pauseMs > 0) this.#records.set(id, { ...this.#tracked(id), retry: run.retry });
+        if (pauseMs > 0) this.#records.update({ ...this.#records.tracked(id), retry: run.retry });
         if (pauseMs > 0) this.#onFault.get(id)?.();
         const enqueue = () => this.#queue.enqueue(id, request, () => send(earlier), pauseMs);
         // A cancellation finds the run neither in the queue nor at a scheduler while it is being pinned.
@@ -721,49 +626,16 @@ export class InvocationService {
     { definitions, isDryRun }: BoundRequest,
   ): Promise<void> | undefined {
     const { catalog } = this.#deps;
-    const record = this.#tracked(id);
+    const record = this.#records.tracked(id);
     if (record.target.kind !== 'dag' || isDryRun === true || this.waits.isPinned(id))
       return undefined;
     const target = catalog.targetOf(record.program);
     if (target === undefined || !catalog.mayWait(target, definitions)) return undefined;
     if (definitions !== undefined && record.program.version === 0) return undefined;
     const now = { ...record, target, program: catalog.programOf(target, definitions) };
-    this.#records.set(id, now);
+    this.#records.update(now);
     // Without the pin the scheduler refuses the run, which then comes here again.
     return this.waits.pinLate(id, now).catch(ignoreRefusal);
-  }
-
-  #requestOf(
-    invocation: InvocationId,
-    request: BoundRequest,
-    identity: RequestIdentity | undefined,
-  ): InvocationRequest {
-    const { signer } = this.#deps.cluster;
-    const { sessionToken: signed, isTokenBinding } = request;
-    // After a restore, every version that is left is as new as a checkpoint's.
-    const isLost = isTokenBinding === true && signer.refusalOf(signed ?? '') !== undefined;
-    const sessionToken = isLost ? undefined : signed;
-    return {
-      invocation,
-      identity,
-      recordsOnlyWrites: request.usesUpKey && identity && true,
-      target: nameOf(request.target),
-      arguments: request.arguments,
-      consistency: request.consistency,
-      sessionToken: sessionToken === undefined ? undefined : signer.verify(sessionToken),
-      store: request.store,
-      timeoutMs: request.timeoutMs,
-      trace: request.trace,
-      traceparent: request.traceparent,
-      definitions: request.definitions,
-      isDryRun: request.isDryRun,
-      keepsResults: request.keepsResults,
-      depth: request.depth,
-      given: request.given,
-      only: request.only,
-      isTokenBinding,
-      secrets: this.#deps.masking.readable,
-    };
   }
 
   /**
@@ -806,7 +678,7 @@ export class InvocationService {
   /** Follows a change or rename of the target that happened while the invocation was queued. */
   #retarget(id: InvocationId, request: BoundRequest): BoundRequest {
     const { catalog, history } = this.#deps;
-    const record = this.#tracked(id);
+    const record = this.#records.tracked(id);
     if (this.waits.isPinned(id)) return { ...request, target: record.target };
     const { definitions } = request;
     // A draft names its parts as they were called when it was sent.
@@ -817,7 +689,7 @@ export class InvocationService {
     const hasBegun = (record.retry?.attempts ?? 0) > 0 || this.waits.isActive(id);
     const firstBlock = hasBegun ? record.firstBlock : history.addStart(id, record.ordinal);
     const program = catalog.programOf(target, definitions);
-    this.#records.set(id, { ...record, target, program, firstBlock });
+    this.#records.update({ ...record, target, program, firstBlock });
     if (target.kind === 'dag') return { ...request, target };
     // A function runs as a single node that has the function's name.
     const args: ArgumentMap = new Map(
@@ -826,182 +698,9 @@ export class InvocationService {
     return { ...request, target, arguments: args };
   }
 
-  /** @param turn the invocation is queued when this has resolved */
-  async #resume(accepted: AcceptedInvocation, turn?: Promise<unknown>): Promise<void> {
-    if (isWaitingRun(accepted)) return this.#resumeSegment(accepted, turn);
-    const { catalog, cluster, history } = this.#deps;
-    const { id, target, startedAtMs, consistency, trigger, note, draft, isDryRun, request } =
-      accepted;
-    const program =
-      accepted.program === undefined
-        ? await catalog.archiveUnversioned(target)
-        : parseProgram(accepted.program);
-    const arrival = {
-      id,
-      startedAtMs,
-      program,
-      ordinal: accepted.ordinal ?? this.#nextOrdinal(startedAtMs),
-      firstBlock: accepted.waiting?.firstBlock,
-    };
-    const restore = (answer: InvocationAnswer, args: ArgumentMap | undefined): void => {
-      // Marked as traced, so that its trace reports the events as lost.
-      const record = this.#end(
-        this.#track(
-          { target, consistency, trigger, note, draft, isDryRun, arguments: args, trace: true },
-          arrival,
-        ),
-        answer,
-      );
-      if (history.isRecording) history.addRun(runOf(record, true));
-    };
-    if (accepted.answer !== undefined) restore(accepted.answer, accepted.arguments);
-    if (request === undefined) return;
-    // The invocation may have committed just before the crash. Then storage has its answer.
-    const { identity } = request;
-    const bound = this.#boundOf(accepted, request);
-    const start = async (): Promise<void> => {
-      await turn;
-      void this.#start(bound, arrival, identity);
-    };
-    const end = async (recorded: InvocationAnswer): Promise<void> => {
-      const answer = this.#forClient(id, recorded, accepted);
-      await this.#saveAnswer(answer, bound.arguments, program);
-      restore(answer, bound.arguments);
-    };
-    const resumed = await cluster.gateway.idempotency.runOnce<void>(identity, id, {
-      run: () => start().then(succeed),
-      replay: end,
-      // A repeated request may have come before the queue was loaded. Storage lets only one take effect.
-      join: async (running) => {
-        if (running !== id) await start();
-      },
-    });
-    if (!resumed.ok) await end(failedAnswer(accepted, resumed.failure));
-  }
-
-  /** The segment may have committed just before the crash. Then storage has its answer. */
-  async #resumeSegment(run: WaitingRun, turn: Promise<unknown> | undefined): Promise<void> {
-    const { id, request } = run;
-    await this.waits.reopen(run);
-    const start = async (recorded?: InvocationAnswer): Promise<void> => {
-      await turn;
-      this.#runSegment(this.waits.runOf(id) ?? run, recorded);
-    };
-    const { idempotency } = this.#deps.cluster.gateway;
-    const resumed = await idempotency
-      .runOnce<void>(request.identity, this.waits.segmentIdOf(id), {
-        run: () => start().then(succeed),
-        replay: start,
-        join: () => start(),
-      })
-      // Storage lets only one commit of the segment take effect, also if it cannot tell of it now.
-      .catch((error: unknown) => ignoreRefusal(error) ?? start().then(succeed));
-    if (!resumed.ok) await start(failedAnswer(run, resumed.failure));
-  }
-
   /** Waiting duplicates get the answer. Without one, the first of them runs. */
   #unlock(identity: RequestIdentity | undefined, answer?: InvocationAnswer): void {
     if (identity !== undefined)
       this.#deps.cluster.gateway.idempotency.release(identity.key, answer);
-  }
-
-  #arrive(id: InvocationId, { target, definitions }: BoundRequest): Arrival {
-    const startedAtMs = Math.floor(this.#deps.nowMs());
-    return {
-      id,
-      startedAtMs,
-      ordinal: this.#nextOrdinal(startedAtMs),
-      program: this.#deps.catalog.programOf(target, definitions),
-    };
-  }
-
-  /** Microseconds since 2020, raised where needed to grow strictly, also over restarts. */
-  #nextOrdinal(startedAtMs: number): number {
-    const { history, machine } = this.#deps;
-    const least = Math.max(
-      this.#lastOrdinal + 1,
-      history.lastOrdinal + 1,
-      (startedAtMs - ORDINAL_EPOCH_MS) * 1_000,
-    );
-    const own = machine === undefined ? 0 : numberOfMachine(machine);
-    this.#lastOrdinal =
-      machine === undefined ? least : Math.ceil((least - own) / ORDINAL_STEP) * ORDINAL_STEP + own;
-    return this.#lastOrdinal;
-  }
-
-  #track(
-    request: Pick<
-      InvocationRecord,
-      'target' | 'arguments' | 'consistency' | 'note' | 'draft' | 'isDryRun'
-    > & {
-      readonly trace: boolean;
-      readonly trigger?: string | undefined;
-    },
-    { id, startedAtMs, ordinal, program, firstBlock }: Arrival,
-  ): InvocationRecord {
-    const record: InvocationRecord = {
-      id,
-      ordinal,
-      firstBlock: firstBlock ?? this.#deps.history.addStart(id, ordinal),
-      program,
-      arguments: request.arguments && this.#deps.masking.inArguments(id, request.arguments),
-      target: request.target,
-      trigger: request.trigger,
-      note: request.note,
-      draft: request.draft,
-      isDryRun: request.isDryRun,
-      consistency: request.consistency,
-      startedAtMs,
-      traced: request.trace,
-      answer: undefined,
-      isDuplicate: false,
-      weight: 0,
-    };
-    this.#records.set(id, record);
-    return record;
-  }
-
-  #tracked(id: InvocationId): InvocationRecord {
-    return must(this.#records.get(id), 'a running invocation is never evicted');
-  }
-
-  #end(started: InvocationRecord, answer: InvocationAnswer, isDuplicate = false): InvocationRecord {
-    const { draft } = started;
-    const lengthOfDraft = draft === undefined ? 0 : draft.sent.length + draft.details.length;
-    const record = {
-      ...started,
-      answer: this.#deps.masking.inAnswer(answer),
-      isDuplicate,
-      weight: weightOf(answer) + lengthOfArguments(started.arguments) + lengthOfDraft,
-    };
-    this.#records.set(record.id, record);
-    this.#ended.push(record.id);
-    this.#weight += record.weight;
-    this.#evict();
-    return record;
-  }
-
-  #drop(id: InvocationId): void {
-    this.#weight -= this.#records.get(id)?.weight ?? 0;
-    this.#records.delete(id);
-    if (this.#queue.has(id)) this.#queue.forget(id).catch(this.#deps.onBug);
-  }
-
-  #evict(): void {
-    for (let id = this.#ended[this.#evicted]; id !== undefined; id = this.#ended[this.#evicted]) {
-      if (this.#records.has(id) && this.#isWithinLimits()) break;
-      this.#evicted += 1;
-      this.#drop(id);
-    }
-    if (this.#evicted < INVOCATIONS_RETAINED_MAX) return;
-    this.#ended = this.#ended.slice(this.#evicted);
-    this.#evicted = 0;
-  }
-
-  #isWithinLimits(): boolean {
-    return (
-      this.#records.size <= (this.#bounds?.retainedRuns ?? INVOCATIONS_RETAINED_MAX) &&
-      this.#weight <= (this.#bounds?.retainedLength ?? RESULT_CHARACTERS_RETAINED_MAX)
-    );
   }
 }

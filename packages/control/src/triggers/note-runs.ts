@@ -23,7 +23,8 @@ import {
 import type { Catalog } from '../catalog/catalog.ts';
 import type { ControlCluster } from '../ports/cluster.ts';
 import { type InvocationTarget, makeProgram } from '../protocol/program.ts';
-import type { BoundRequest, InvocationService } from '../runs/invocation-service.ts';
+import type { BoundRequest } from '../runs/bound-request.ts';
+import type { InvocationService } from '../runs/invocation-service.ts';
 import { repeat, type Scope } from '../service/repeat.ts';
 import type { Trigger } from '../tables/trigger-record.ts';
 import { bindPorts } from './open-ports.ts';

@@ -4,7 +4,7 @@
  */
 import type { InvocationTarget } from '../protocol/program.ts';
 import { lengthOfArguments } from '../runs/invocation-record.ts';
-import type { BoundRequest } from '../runs/invocation-service.ts';
+import type { BoundRequest } from '../runs/bound-request.ts';
 import {
   type ConsistencyLevel,
   fail,

@@ -6,7 +6,7 @@ import type { ScheduleTrigger, TriggerDetail } from '@stormglass/contract';
 import type { ControlCluster } from '../ports/cluster.ts';
 import type { Endpoints } from '../ports/endpoints.ts';
 import type { Definition, DefinitionKind } from '../protocol/program.ts';
-import type { BoundRequest } from '../runs/invocation-service.ts';
+import type { BoundRequest } from '../runs/bound-request.ts';
 import { base64UrlOf, sha256Of } from '../service/digests.ts';
 import { isRecord, isReference } from '../service/json-values.ts';
 import { boundReached, boundsOf } from '../service/space-bounds.ts';

@@ -1,0 +1,196 @@
+/**
+ * The records of the invocations that run, and of those that have ended but are not yet in the history.
+ *
+ * Without a history, ended invocations are retained up to a number and a size; those that ended first are
+ * evicted first. A running invocation is never evicted.
+ */
+import {
+  InFlightMap,
+  type InvocationId,
+  type MachineId,
+  must,
+  numberOfMachine,
+} from '@stormglass/core';
+import type { InvocationAnswer } from '@stormglass/runtime';
+import type { ControlCluster } from '../ports/cluster.ts';
+import type { RunMasking } from '../ports/masking.ts';
+import type { RunRecorder } from '../ports/run-history.ts';
+import type { InvocationTarget, Program } from '../protocol/program.ts';
+import { startOfYearMs } from '../service/calendar.ts';
+import { boundsOf } from '../service/space-bounds.ts';
+import type { BoundRequest } from './bound-request.ts';
+import type { DurableQueue } from './durable-queue.ts';
+import {
+  type Arrival,
+  type InvocationRecord,
+  INVOCATIONS_RETAINED_MAX,
+  lengthOfArguments,
+  RESULT_CHARACTERS_RETAINED_MAX,
+} from './invocation-record.ts';
+
+interface RecordsDependencies {
+  readonly cluster: ControlCluster;
+  readonly queue: DurableQueue;
+  readonly machine?: MachineId | undefined;
+  readonly catalog: {
+    readonly programOf: (
+      target: InvocationTarget,
+      brought?: BoundRequest['definitions'],
+    ) => Program;
+  };
+  readonly history: RunRecorder;
+  readonly masking: RunMasking;
+  readonly nowMs: () => number;
+  readonly onBug: (error: unknown) => void;
+}
+
+const ORDINAL_EPOCH_MS = startOfYearMs(2020);
+/** In a cluster, an ordinal modulo this is its machine's number, so none repeats. */
+const ORDINAL_STEP = 40;
+
+function weightOf({ failure, sessionToken, results }: InvocationAnswer): number {
+  if (failure !== undefined) return failure.detail.length + (failure.error?.stack.length ?? 0);
+  let weight = sessionToken.length;
+  for (const value of results.values()) weight += value?.length ?? 0;
+  return weight;
+}
+
+export class RunRecords {
+  readonly #deps: RecordsDependencies;
+  readonly #bounds: ReturnType<typeof boundsOf>;
+  readonly #records = new InFlightMap<InvocationId, InvocationRecord>();
+  /** In order of completion, so a long invocation can still be looked up after it ends. */
+  #ended: InvocationId[] = [];
+  /** How many entries at the front of `#ended` are evicted already. */
+  #evicted = 0;
+  #lastOrdinal = 0;
+  #weight = 0;
+
+  constructor(deps: RecordsDependencies) {
+    this.#deps = deps;
+    this.#bounds = boundsOf(deps.cluster);
+  }
+
+  has(id: InvocationId): boolean {
+    return this.#records.has(id);
+  }
+
+  find(id: InvocationId): InvocationRecord | undefined {
+    return this.#records.get(id);
+  }
+
+  /** Newest first. */
+  all(): readonly InvocationRecord[] {
+    return [...this.#records.values()].toSorted((a, b) => b.ordinal - a.ordinal);
+  }
+
+  /** Only for an invocation that has not ended. */
+  update(record: InvocationRecord): void {
+    this.#records.set(record.id, record);
+  }
+
+  /** For an invocation that leaves without an end: it is suspended, or was refused. */
+  delete(id: InvocationId): void {
+    this.#records.delete(id);
+  }
+
+  arrive(id: InvocationId, { target, definitions }: BoundRequest): Arrival {
+    const startedAtMs = Math.floor(this.#deps.nowMs());
+    return {
+      id,
+      startedAtMs,
+      ordinal: this.nextOrdinal(startedAtMs),
+      program: this.#deps.catalog.programOf(target, definitions),
+    };
+  }
+
+  /** Microseconds since 2020, raised where needed to grow strictly, also over restarts. */
+  nextOrdinal(startedAtMs: number): number {
+    const { history, machine } = this.#deps;
+    const least = Math.max(
+      this.#lastOrdinal + 1,
+      history.lastOrdinal + 1,
+      (startedAtMs - ORDINAL_EPOCH_MS) * 1_000,
+    );
+    const own = machine === undefined ? 0 : numberOfMachine(machine);
+    this.#lastOrdinal =
+      machine === undefined ? least : Math.ceil((least - own) / ORDINAL_STEP) * ORDINAL_STEP + own;
+    return this.#lastOrdinal;
+  }
+
+  track(
+    request: Pick<
+      InvocationRecord,
+      'target' | 'arguments' | 'consistency' | 'note' | 'draft' | 'isDryRun'
+    > & {
+      readonly trace: boolean;
+      readonly trigger?: string | undefined;
+    },
+    { id, startedAtMs, ordinal, program, firstBlock }: Arrival,
+  ): InvocationRecord {
+    const record: InvocationRecord = {
+      id,
+      ordinal,
+      firstBlock: firstBlock ?? this.#deps.history.addStart(id, ordinal),
+      program,
+      arguments: request.arguments && this.#deps.masking.inArguments(id, request.arguments),
+      target: request.target,
+      trigger: request.trigger,
+      note: request.note,
+      draft: request.draft,
+      isDryRun: request.isDryRun,
+      consistency: request.consistency,
+      startedAtMs,
+      traced: request.trace,
+      answer: undefined,
+      isDuplicate: false,
+      weight: 0,
+    };
+    this.#records.set(id, record);
+    return record;
+  }
+
+  tracked(id: InvocationId): InvocationRecord {
+    return must(this.#records.get(id), 'a running invocation is never evicted');
+  }
+
+  end(started: InvocationRecord, answer: InvocationAnswer, isDuplicate = false): InvocationRecord {
+    const { draft } = started;
+    const lengthOfDraft = draft === undefined ? 0 : draft.sent.length + draft.details.length;
+    const record = {
+      ...started,
+      answer: this.#deps.masking.inAnswer(answer),
+      isDuplicate,
+      weight: weightOf(answer) + lengthOfArguments(started.arguments) + lengthOfDraft,
+    };
+    this.#records.set(record.id, record);
+    this.#ended.push(record.id);
+    this.#weight += record.weight;
+    this.#evict();
+    return record;
+  }
+
+  drop(id: InvocationId): void {
+    this.#weight -= this.#records.get(id)?.weight ?? 0;
+    this.#records.delete(id);
+    if (this.#deps.queue.has(id)) this.#deps.queue.forget(id).catch(this.#deps.onBug);
+  }
+
+  #evict(): void {
+    for (let id = this.#ended[this.#evicted]; id !== undefined; id = this.#ended[this.#evicted]) {
+      if (this.#records.has(id) && this.#isWithinLimits()) break;
+      this.#evicted += 1;
+      this.drop(id);
+    }
+    if (this.#evicted < INVOCATIONS_RETAINED_MAX) return;
+    this.#ended = this.#ended.slice(this.#evicted);
+    this.#evicted = 0;
+  }
+
+  #isWithinLimits(): boolean {
+    return (
+      this.#records.size <= (this.#bounds?.retainedRuns ?? INVOCATIONS_RETAINED_MAX) &&
+      this.#weight <= (this.#bounds?.retainedLength ?? RESULT_CHARACTERS_RETAINED_MAX)
+    );
+  }
+}
