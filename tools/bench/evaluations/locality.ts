@@ -123,7 +123,7 @@ export const locality: Evaluation = {
     const own = context.clientOf(server);
     // The declaration follows the export, so that V8 optimises it once, as in the Fastify route.
     const sum = `async (keys, cloud) => sumArrays(await cloud.get(keys));\n${String(sumArrays)}`;
-    await own.register({ sum }, { memoryMb: 512 });
+    await own.register({ sum }, { memoryMb: 512, timeoutMs: 60_000 });
     const rival = await startRival(context);
     const [rounds, share] = context.quick ? [1, 0.4] : [5, 1];
 
