@@ -282,3 +282,23 @@ const goesOn = (invocation: string) => async (api: ApiDriver) => {
 
 testRecorded('format 11: a suspended run, a start and a key trigger', 11, goesOn('imy8druoqysrne'));
 testRecordedEngine('format 11: the same in an engine', 11, goesOn('imy8ds40xys5s7'));
+
+// The run has read three keys twice, and its hits are one line. In the engine it ran on the second machine, which
+// closed its events. The kill came just after a commit over several nodes, which the folder has in its journal.
+const hasReadsAndCommit = (invocation: string) => async (api: ApiDriver) => {
+  const reads = (await api.trace(invocation)).filter(({ kind }) => kind === 'cache.read');
+  expect(reads.slice(3)).toMatchObject([
+    { key: 'a', outcome: 'hit', preview: '1' },
+    { key: 'b', outcome: 'hit', preview: String.raw`"two\t"` },
+    { key: 'c', outcome: 'hit', preview: '[3]' },
+  ]);
+  expect(await findRuns(api, { read: 'c' })).toEqual([invocation]);
+  for (let at = 0; at < 8; at += 1) expect((await api.key(`${at}:last`)).value).toBe(at);
+};
+
+testRecorded('format 12: packed reads and a journal', 12, hasReadsAndCommit('imy8j5ju35o73v'));
+testRecordedEngine(
+  'format 12: closed parts in an engine',
+  12,
+  hasReadsAndCommit('imy8jdig0iv3xx-m2'),
+);
