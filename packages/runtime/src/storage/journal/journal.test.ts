@@ -72,6 +72,23 @@ test('[STO48] a store without room refuses the whole save, or keeps the journal 
   for (const id of IDS) expect(await keysIn(bases.get(id))).toEqual(['taken']);
 });
 
+test('[STO48] a checkpoint passes no record whose save is reported late', async () => {
+  const bases = new Map(IDS.map((id) => [id, memoryStore()]));
+  const first = bases.get('s1')!;
+  const reports = [Promise.withResolvers<void>().promise];
+  const save: Store['save'] = (entries, removed) => {
+    const report = reports.shift();
+    return first.save(entries, removed).then(() => report);
+  };
+  const { store, saveAll, checkpoint } = start(new Map(bases).set('s1', { ...first, save }));
+  void saveAll('a');
+  void store('s2').save([entryOf('b')]);
+  await settled();
+  await checkpoint();
+  await replayJournal(bases, noDamage);
+  expect(await keysIn(bases.get('s2'))).toEqual(['a', 'b']);
+});
+
 test('[STO48] a replay changes nothing before it has told of a damaged record', async () => {
   const { bases, saveAll } = start();
   await saveAll('a');

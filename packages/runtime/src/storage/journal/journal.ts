@@ -171,7 +171,9 @@ export class Journal implements StoreGroup {
     };
     count(1);
     try {
-      await this.#first.save([...own.entries, record], own.removed);
+      // A store may report its saves out of order, and a checkpoint must not pass an earlier record.
+      const saved = this.#first.save([...own.entries, record], own.removed);
+      await Promise.all([saved, ...this.#recording]);
     } finally {
       count(-1);
     }
