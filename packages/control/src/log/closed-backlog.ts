@@ -38,7 +38,9 @@ const isOutline = ({ kind }: LogEntry): boolean =>
 export class ClosedBacklog {
   readonly #limits: { readonly count: number; readonly length: number };
   readonly #isRunning: (invocation: InvocationId) => boolean;
-  readonly #kept: Placed[] = [];
+  /** By their order of arrival. Not an array, since `shift` would copy one this long for each event. */
+  readonly #kept = new Map<number, Placed>();
+  #oldest = 0;
   readonly #size = { count: 0, length: 0, batches: 0 };
   readonly #totals = new AccessTotals();
   /** The dropped groups with the start of a run that goes on, and with the end of one that the log knows. */
@@ -63,7 +65,7 @@ export class ClosedBacklog {
   }
 
   get groups(): readonly Group[] {
-    return this.#kept.map(({ group }) => group);
+    return Array.from(this.#kept.values(), ({ group }) => group);
   }
 
   /** An event that comes open waits too, since it would cost the opening of all before it. */
@@ -73,11 +75,12 @@ export class ClosedBacklog {
   }
 
   add(group: Group): void {
-    this.#kept.push({ group, first: this.#newest + 1 });
+    this.#kept.set(this.#oldest + this.#kept.size, { group, first: this.#newest + 1 });
     this.#newest += group.count;
     this.#resize(group, 1);
-    for (let oldest; (oldest = this.#kept[0]) !== undefined && this.#isSpare(oldest.group);) {
-      this.#kept.shift();
+    for (let oldest; (oldest = this.#kept.get(this.#oldest)) && this.#isSpare(oldest.group);) {
+      this.#kept.delete(this.#oldest);
+      this.#oldest += 1;
       this.#resize(oldest.group, -1);
       this.#drop(oldest);
     }
