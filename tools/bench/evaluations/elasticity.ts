@@ -28,8 +28,9 @@ const SETTLED_SECONDS = 10;
 
 const sumOf = (seconds: readonly Second[], count: (second: Second) => number): number =>
   seconds.reduce((sum, second) => sum + count(second), 0);
+const goodputOf = ({ waitsMs }: Second): number => waitsMs.filter((ms) => ms <= TIMEOUT_MS).length;
 const failuresOf = (seconds: readonly Second[]): number =>
-  sumOf(seconds, ({ offered, waitsMs }) => offered - waitsMs.length);
+  sumOf(seconds, (second) => second.offered - goodputOf(second));
 
 /** Throws unless the cluster has grown under the high load. */
 export function elasticityFinding({ capacity, seconds }: LoadStep, busySeconds: number): string {
@@ -54,8 +55,8 @@ export function elasticityFinding({ capacity, seconds }: LoadStep, busySeconds: 
     (reached(most) !== reached(first + 1)
       ? `of which the first came ${reached(first + 1)} after the step and the last ${reached(most)} after it. `
       : `${reached(most)} after the step. `) +
-    `Of the ${figure(sumOf(busy, ({ offered }) => offered))} calls of the high load, ${figure(failuresOf(busy))} were refused or timed out. ` +
-    `In its last ${settled.length} s the cluster answered ${figure(waitsMs.length / settled.length)} of ${busy[0]?.offered} calls a second, ` +
+    `Of the ${figure(sumOf(busy, ({ offered }) => offered))} calls of the high load, ${figure(failuresOf(busy))} were refused or took over ${TIMEOUT_MS / 1_000} s. ` +
+    `In its last ${settled.length} s the cluster answered ${figure(sumOf(settled, goodputOf) / settled.length)} of ${busy[0]?.offered} calls a second, ` +
     `with a p99 of ${figure(p99)} ms: the objective was ${isMet ? 'met' : 'still missed'}. No acknowledged addition was lost.`
   );
 }
@@ -74,10 +75,7 @@ function plotsOf({ capacity, seconds }: LoadStep): LinesPlot[] {
       ...overTime,
       title: 'Real machines: offered load and goodput',
       y: { title: 'calls a second' },
-      lines: [
-        line('Stormglass, answered', ({ waitsMs }) => waitsMs.length),
-        line('offered', ({ offered }) => offered),
-      ],
+      lines: [line('Stormglass, goodput', goodputOf), line('offered', ({ offered }) => offered)],
       threshold: { y: capacity, label: 'one machine' },
     },
     {
@@ -115,7 +113,7 @@ async function measureMachines(context: Context): Promise<Result> {
     workload:
       `Real: cluster local with 1 to ${MACHINES_MAX} machines of one worker each. A call holds its worker for ${CALL_MS} ms, and adds to ` +
       `a durable counter. The load steps from ${LOADS.calm} to ${LOADS.busy} times the measured capacity of one machine, for ${times.busySeconds} s. ` +
-      `The objective is a p99 of ${OBJECTIVE_MS} ms, and a call times out after ${TIMEOUT_MS / 1_000} s.`,
+      `The objective is a p99 of ${OBJECTIVE_MS} ms, and goodput is the calls that are answered within ${TIMEOUT_MS / 1_000} s, by the second in which they were sent.`,
     finding: elasticityFinding(step, times.busySeconds),
     plots: plotsOf(step),
     differences: [
