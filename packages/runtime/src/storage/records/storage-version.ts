@@ -38,6 +38,7 @@
  *    A store may have notes and watches. A trigger may watch keys; a run may have a `depth` and `startedBy`.
  * 12: a line of the history may have several reads.
  *    After a crash, the first storage node's store may have a journal, and the others say what they have of it.
+ *    A block of the history may have parts that machines have closed.
  */
 export const STORAGE_VERSION = 12;
 
