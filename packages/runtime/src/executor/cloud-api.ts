@@ -668,7 +668,10 @@ export class CloudApi {
     const { invocation, attempt } = call.local;
     const { ports, address } = this.#options;
     const flush = this.#flushes.nextNumber();
-    const flushedWrites = (call.flushedWrites ??= new FlushedWrites(call.session));
+    const flushedWrites = (call.flushedWrites ??= new FlushedWrites(
+      call.session,
+      (call.local.flushed ??= new Map()),
+    ));
     const session = flushedWrites.withoutFlushed(undroppable(call.session));
     const message: MessageOf<'scheduler.flush'> = {
       type: 'scheduler.flush',
@@ -677,7 +680,7 @@ export class CloudApi {
       node: call.path,
       from: address,
       flush,
-      session,
+      session: flushedWrites.toSend(session),
     };
     const cancel = (): void => this.#flushes.cancel(flush);
     const cancels = this.#cancelsOf(call).add(cancel);

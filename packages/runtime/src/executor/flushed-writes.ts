@@ -7,10 +7,13 @@ import type { Capsule, InvocationId, Key, Session } from '@stormglass/core';
 export class FlushedWrites {
   /** The keys whose latest write is not known to be durable. */
   readonly #unflushed: Set<Key>;
+  readonly #durable: Map<Key, Capsule>;
   #flushedStarts: Set<InvocationId> | undefined;
 
-  constructor({ writes }: Session) {
+  /** @param durable by key, the last write that any call of the attempt has flushed on this executor */
+  constructor({ writes }: Session, durable: Map<Key, Capsule>) {
     this.#unflushed = new Set(writes.keys());
+    this.#durable = durable;
   }
 
   noteWritten(key: Key): void {
@@ -37,10 +40,17 @@ export class FlushedWrites {
     return { ...session, writes, starts };
   }
 
+  /** The part of a flush that is sent. Otherwise each item of a list would repeat the flushes before it. */
+  toSend(flush: Session): Session {
+    const writes = flush.writes.entries().filter(([key, one]) => this.#durable.get(key) !== one);
+    return { ...flush, writes: new Map(writes) };
+  }
+
   /** @param current the call's session, which may have written some of the keys again */
   noteDurable(flushed: Session, current: Session): void {
     for (const id of flushed.starts?.keys() ?? []) (this.#flushedStarts ??= new Set()).add(id);
     for (const [key, capsule] of flushed.writes) {
+      this.#durable.set(key, capsule);
       if (current.writes.get(key) === capsule) this.#unflushed.delete(key);
     }
   }

@@ -81,11 +81,11 @@ test('[EXEC10] the waiting writes of a call that has failed are dropped', () => 
   expect(stage.take('cache.write')).toEqual([]);
 });
 
-test('[EXEC11] a flush sends the writes that no earlier flush has made durable', () => {
-  const { stage, call } = callThatAsks();
+/** Steps of the latest call, with the cache and the scheduler played by the test. */
+function writesAndFlushes(stage: ExecutorStage) {
   let counter = 0;
   const write = (key: string) => {
-    call.request(put(key), () => undefined);
+    stage.calls.at(-1)!.request(put(key), () => undefined);
     const { request, session } = stage.take('cache.write')[0]!;
     counter += 1;
     const made = { ...capsule, writes: [{ ...capsule.writes[0]!, counter }] };
@@ -93,7 +93,7 @@ test('[EXEC11] a flush sends the writes that no earlier flush has made durable',
     stage.executor.receive({ type: 'cache.write-result', request, session: next });
   };
   const flush = () => {
-    call.request({ type: 'flush' }, () => undefined);
+    stage.calls.at(-1)!.request({ type: 'flush' }, () => undefined);
     const { session, invocation, attempt, node, flush: number } = stage.take('scheduler.flush')[0]!;
     const flushed = { type: 'executor.flushed', invocation, attempt, node, flush: number } as const;
     return {
@@ -101,6 +101,11 @@ test('[EXEC11] a flush sends the writes that no earlier flush has made durable',
       answer: (failure?: Failure) => stage.executor.receive({ ...flushed, failure }),
     };
   };
+  return { write, flush };
+}
+
+test('[EXEC11] a flush sends the writes that no earlier flush has made durable', () => {
+  const { write, flush } = writesAndFlushes(callThatAsks().stage);
   write('a');
   write('b');
   const first = flush();
@@ -111,4 +116,21 @@ test('[EXEC11] a flush sends the writes that no earlier flush has made durable',
   first.answer();
   second.answer({ type: 'storage-full', detail: 'The disk is full.' });
   expect(flush().keys).toEqual(['b', 'c']);
+});
+
+test('[EXEC11] a flush leaves out what an earlier call has flushed, unless it was written again', () => {
+  const stage = new ExecutorStage('w1', 'causal');
+  const here = { worker: 'w1', executor: 'w1/e1' };
+  stage.start({ schedule: new Map(['f', 'g'].map((node) => [node, here])) });
+  const { write, flush } = writesAndFlushes(stage);
+  write('flushed');
+  write('rewritten');
+  flush().answer();
+  write('refused');
+  flush().answer({ type: 'storage-full', detail: 'The disk is full.' });
+  stage.calls[0]!.finished({ status: 'returned', value: '1' });
+  for (const trigger of stage.take('executor.trigger')) stage.executor.receive(trigger);
+  expect(stage.calls).toHaveLength(2);
+  write('rewritten');
+  expect(flush().keys).toEqual(['rewritten', 'refused']);
 });

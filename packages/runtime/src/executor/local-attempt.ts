@@ -4,6 +4,7 @@
  */
 import {
   type CallId,
+  type Capsule,
   type DagNode,
   decideNode,
   decodeSessionToken,
@@ -203,6 +204,8 @@ export class LocalAttempt {
   nestedUnderWay = 0;
   /** A call here has used `cloud.invoke`. */
   hasInvoked = false;
+  /** Made at the first flush; see `FlushedWrites`. */
+  flushed: Map<Key, Capsule> | undefined;
   /** Nodes and shares of lists placed on this executor that have not finished. */
   nodesLeft: number;
   /** Nodes whose triggers are complete and that have not finished, also during a back-off. */
