@@ -144,6 +144,7 @@ export {
   type StoreRange,
   StoreRefusal,
   scanPages,
+  type StoreGroup,
 } from './ports/store.ts';
 export type { Cancel, Timers } from './ports/timers.ts';
 export type { Address, Role, Transport } from './ports/transport.ts';
@@ -191,6 +192,15 @@ export type { RegistryChange } from './protocol/values/registry-change.ts';
 export { type InvocationAnswer, type RequestIdentity } from './protocol/values/request-identity.ts';
 export type { PlaceAttempt } from './scheduler/placement/placer.ts';
 export { Scheduler } from './scheduler/scheduler.ts';
+export { Journal } from './storage/journal/journal.ts';
+export { replayJournal } from './storage/journal/replay-journal.ts';
+export {
+  APPLIED_KEY,
+  decodeJournalRecord,
+  JOURNAL_PREFIX,
+} from './storage/records/journal-record.ts';
+export type { LocalCommit } from './storage/commits/commit-coordinator.ts';
+export { LocalNodes } from './storage/writes/local-nodes.ts';
 export { HashRing } from './storage/hash-ring.ts';
 export { readStart, startEntry } from './storage/values/last-start.ts';
 export { StorageNode } from './storage/storage-node.ts';

@@ -53,6 +53,7 @@ import { Term } from './terms/term.ts';
 import type { WaitingMessages } from './terms/waiting-messages.ts';
 import { Expiries } from './values/expiries.ts';
 import { NodeValues } from './values/node-values.ts';
+import type { LocalNodes } from './writes/local-nodes.ts';
 import { Merges } from './writes/merges.ts';
 import { Prepares } from './writes/prepares.ts';
 import { KeyLocks } from './admission/key-locks.ts';
@@ -87,6 +88,8 @@ export interface StorageNodeOptions {
   readonly hotKeyWrites?: number | undefined;
   /** For simulations whose schedule decides when gossip arrives: the pause before it is sent. */
   readonly gossipMs?: number | undefined;
+  /** The nodes of this node's machine, which it joins. Absent if it is a machine of its own. */
+  readonly localNodes?: LocalNodes | undefined;
   /** Absent without an engine. */
   readonly holderOf?: HolderOf | undefined;
   /** Writes of user keys have become durable here. Gossip does not count. */
@@ -124,7 +127,7 @@ export function buildNodeParts(
   waiting: WaitingMessages,
   isClosed: () => boolean,
 ): NodeParts {
-  const { id, incarnation, ports, store, ring, writesPerPartMax } = options;
+  const { id, incarnation, ports, store, ring, writesPerPartMax, localNodes } = options;
   const { clock, random, timers, transport } = ports;
   const { pace = REGISTRATION_PACE, attemptTimeoutMs = ATTEMPT_TIMEOUT_MS_DEFAULT } = options;
   const address = storageAddress(id);
@@ -238,6 +241,7 @@ export function buildNodeParts(
     records: commitRecords,
     writesPerPartMax,
     mergeHere: (request, done) => merges.merge(request, done),
+    localNodes,
     prepareHere: (request, done) => prepares.prepare(request, done),
     reserveRecord: (bytes) => admission.reserve(bytes),
     reserveQuota: (writes) => quotas.reserve(writes),
@@ -309,6 +313,7 @@ export function buildNodeParts(
     nextArrival,
     onMerges,
   });
+  localNodes?.add({ ...base, validation, merges, isOpen: () => waiting.stage === 'open' });
   const gets = new Gets({ ...base, pacer: new ReplyPacer(pieces, transport), nextArrival });
   const term = new Term({
     ...base,
