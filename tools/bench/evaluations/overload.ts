@@ -228,15 +228,12 @@ async function run(context: Context): Promise<Result> {
         { title: `Answers within ${IN_TIME_MS / 1_000} s, a second` },
         (step) => step.goodput,
       ),
-      {
-        ...plotOf(
-          steps,
-          'Latency of the answered calls',
-          { title: 'Median, in ms', scale: 'log' },
-          (step) => step.medianMs,
-        ),
-        threshold: { y: IN_TIME_MS, label: 'in time' },
-      },
+      plotOf(
+        steps,
+        'Latency of the answered calls',
+        { title: 'Median, in ms', scale: 'log' },
+        (step) => step.medianMs,
+      ),
       plotOf(
         steps,
         'Refused calls',

@@ -94,7 +94,7 @@ export function workflowsFinding(bars: readonly Bar[], rates: Rates): string {
         : ` (${listOf(rivals.map((rival) => `${compare(rival)} ${rival.name}`))})`;
     return (
       `${opening} takes ${figure(own.ms)} ms beyond its wait${beside(({ ms }) => compareTimes(own.ms, ms))}, ` +
-      `and Stormglass ends ${figure(own.rate)} a second${beside(({ rate }) => compareRates(own.rate, rate))}.`
+      `and with many at once, ${figure(own.rate)} end a second${beside(({ rate }) => compareRates(own.rate, rate))}.`
     );
   };
   return [
