@@ -26,9 +26,23 @@ export {
 export { foldEqual, graphOf, haveEqualCode } from './catalog/equal-versions.ts';
 export type { DraftOptions, FunctionDrafter, FunctionLoader } from './catalog/function-ports.ts';
 export { projectOf, projectTextOf, withProject } from './catalog/function-project.ts';
-export { type EventHead, EventLog, type LogFollower, recordOf } from './log/event-log.ts';
+export type { Skipped } from './log/closed-backlog.ts';
+export {
+  type ClosedGroup,
+  closeEvents,
+  type EventPacker,
+  groupOf,
+  openBatches,
+} from './log/closed-group.ts';
+export {
+  type EventHead,
+  EventLog,
+  type LogFollower,
+  recordOf,
+  type TextRing,
+} from './log/event-log.ts';
 export { EventRouter } from './log/event-router.ts';
-export { JointLog } from './log/joint-log.ts';
+export { JointLog, type MarkedLinks } from './log/joint-log.ts';
 export { ReplacedBudget } from './log/replaced-budget.ts';
 export type { RunSummary } from './log/run-summaries.ts';
 export { SharedLog } from './log/shared-log.ts';
@@ -59,6 +73,9 @@ export {
 } from './ports/run-history.ts';
 export type { ScalingClock } from './ports/scaling-clock.ts';
 export { within } from './ports/within.ts';
+export type { ClosedRuns, RunBounds } from './protocol/closed-batches.ts';
+export { periodOfInvocation } from './protocol/invocation-id.ts';
+export type { LogItem } from './protocol/log-items.ts';
 export {
   type Answered,
   ARE_ENDPOINTS_NEEDED,

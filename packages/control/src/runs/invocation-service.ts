@@ -48,7 +48,7 @@ import {
   requestOf,
 } from './bound-request.ts';
 import type { DurableQueue, Schedulers } from './durable-queue.ts';
-import { invocationId, startedAtMsOf } from './invocation-id.ts';
+import { invocationId, startedAtMsOf } from '../protocol/invocation-id.ts';
 import {
   type Arrival,
   failedAnswer,
