@@ -27,8 +27,8 @@ const ITEMS = 100;
 const WAIT_MS = 50;
 /** The wait of the runs whose servers are killed, half-way through it. */
 const LONG_WAIT_MS = 4_000;
-/** Clocks count whole milliseconds, so a wait may look this much shorter than it was. */
-const CLOCK_SLACK_MS = 2;
+/** The clocks of timers and functions differ, so a wait may look this much shorter than it was. */
+const CLOCK_SLACK_MS = 10;
 
 const plans = {
   quick: { rounds: 1, turnMs: 700, warmUpMs: 500, clients: 16 },
@@ -88,7 +88,7 @@ export function workflowsFinding(bars: readonly Bar[], rates: Rates): string {
     const own = figures.find((one) => one.name === name);
     if (own === undefined) throw new Error(`${name} was not measured`);
     const rivals = figures.filter((one) => !isStormglass(one.name));
-    const beside = (compare: (rival: typeof own) => string): string =>
+    const beside = (compare: (rival: (typeof figures)[number]) => string): string =>
       rivals.length === 0
         ? ''
         : ` (${listOf(rivals.map((rival) => `${compare(rival)} ${rival.name}`))})`;
