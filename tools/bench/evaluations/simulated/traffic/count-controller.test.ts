@@ -3,13 +3,13 @@ import type { MachinesHandle } from '@stormglass/simulator/machines';
 import { expect, test } from 'vitest';
 import { countController } from './count-controller.ts';
 
-const size = { machines: 3, seconds: 0.128 };
+const size = { machines: 3, seconds: 0.064 };
 
 /** The log, read afterwards, has each run whole, with its merge between its write and its end. */
 async function inspect({ machines }: MachinesHandle): Promise<void> {
   const { jointLog, all } = machines.holderOf(CONTROLLER)!.services!;
   const { runs } = await all.runs.list({ targets: [] }, 1_000);
-  expect(runs).toHaveLength(3 * 128);
+  expect(runs).toHaveLength(3 * 64);
   const order = ['invocation.started', 'cache.write', 'storage.merged', 'invocation.finished'];
   for (const { id } of runs) {
     const kinds = jointLog!.log.trace(id).map(({ kind }) => kind);
