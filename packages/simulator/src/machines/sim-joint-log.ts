@@ -2,8 +2,9 @@
  * The production joint log on one simulated machine. A machine's events have one order here from the start,
  * and closed batches stay uncompressed.
  */
-import { type EmittedEvent, logEntry } from '@stormglass/contract';
+import { type EmittedEvent, logEntry, type LogEntry } from '@stormglass/contract';
 import {
+  type ClosedGroup,
   type ControlCluster,
   EventLog,
   type EventPacker,
@@ -42,11 +43,6 @@ export class SimJointLog {
   readonly #joint: JointLog;
 
   constructor({ ports, machines }: ControlCluster, links: SimLinksPort) {
-    const decompress = (bytes: Uint8Array): string => {
-      const text = PLAIN.decompress(bytes);
-      this.eventsHandled += text.match(/^\d/gmu)?.length ?? 0;
-      return text;
-    };
     this.#joint = new JointLog({
       hub: {
         inEventOrder: (step) => step(),
@@ -55,7 +51,7 @@ export class SimJointLog {
       },
       links: { ...links, self: { id: machines.self } },
       calls: machines.calls,
-      packer: { ...PLAIN, decompress },
+      packer: PLAIN,
       ports,
       nowUs: ports.clock.nowUs,
       onSkipped: nothing,
@@ -63,7 +59,17 @@ export class SimJointLog {
     this.#joint.follow(machines.view());
     machines.onChange((view) => this.#joint.follow(view));
     this.whenLogged = this.#joint.whenLogged;
-    const { append: onEvent, appendClosed: onClosed } = this.router;
+    const onEvent = (entry: LogEntry): void => {
+      this.eventsHandled += entry.count;
+      this.router.append(entry);
+    };
+    const onClosed = (group: ClosedGroup): boolean => {
+      const open: ClosedGroup['open'] = () => {
+        this.eventsHandled += group.count;
+        return group.open();
+      };
+      return this.router.appendClosed({ ...group, open });
+    };
     this.collector = {
       start: () => this.#joint.collect({ onEvent, onClosed, onReplaced: nothing }),
       stop: () => this.#joint.stopCollecting(),

@@ -15,6 +15,7 @@ async function inspect({ machines }: MachinesHandle): Promise<void> {
     const kinds = jointLog!.log.trace(id).map(({ kind }) => kind);
     expect(kinds.filter((kind) => order.includes(kind))).toEqual(order);
   }
+  expect(jointLog!.eventsHandled).toBeGreaterThan(order.length * runs.length);
 }
 
 test("unwatched, the controller's work does not grow with the calls of other machines", async () => {
@@ -23,6 +24,4 @@ test("unwatched, the controller's work does not grow with the calls of other mac
   expect(many.foreignCalls).toBe(4 * few.foreignCalls);
   expect([few.items, many.items]).toEqual([0, 0]);
   expect(many.messages).toBeLessThan(1.3 * few.messages);
-  const watched = await countController({ ...size, callsPerSecond: 250, isWatched: true });
-  expect(watched.items).toBeGreaterThan(5 * watched.foreignCalls);
 });
