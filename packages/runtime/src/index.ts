@@ -192,6 +192,7 @@ export type { RegistryChange } from './protocol/values/registry-change.ts';
 export { type InvocationAnswer, type RequestIdentity } from './protocol/values/request-identity.ts';
 export type { PlaceAttempt } from './scheduler/placement/placer.ts';
 export { Scheduler } from './scheduler/scheduler.ts';
+export { poolBy } from './scheduler/workers/worker-pool.ts';
 export { Journal } from './storage/journal/journal.ts';
 export { replayJournal } from './storage/journal/replay-journal.ts';
 export {

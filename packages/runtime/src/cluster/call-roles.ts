@@ -9,6 +9,8 @@ import type { Ports } from '../ports/ports.ts';
 import type { Role } from '../ports/transport.ts';
 import type { RoleMessage } from '../protocol/role-message.ts';
 import { Scheduler } from '../scheduler/scheduler.ts';
+import { borrowingBy } from '../scheduler/workers/borrowing.ts';
+import { poolBy } from '../scheduler/workers/worker-pool.ts';
 import type { HashRing } from '../storage/hash-ring.ts';
 import { CallPause } from './compaction.ts';
 import type { MachineOptions } from './machine.ts';
@@ -61,8 +63,8 @@ export class CallRoles {
       writesPerPartMax: machine.tuning?.writesPerPartMax,
       onDrained: machine.onDrained,
       labels: machine.labels,
-      loans: machine.loans,
-      pool: machine.pool,
+      openBorrowing: machine.loans && borrowingBy(machine.loans),
+      pool: machine.pool && poolBy(machine.pool),
       onOvertime: machine.onOvertime,
     });
     const writer = gatewayWriterOf(self.id, era);

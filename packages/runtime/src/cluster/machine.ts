@@ -13,7 +13,7 @@ import type { Ports } from '../ports/ports.ts';
 import type { Store } from '../ports/store.ts';
 import type { Address, Role } from '../ports/transport.ts';
 import type { RoleMessage } from '../protocol/role-message.ts';
-import type { SchedulerOptions } from '../scheduler/scheduler.ts';
+import type { LoanControl } from '../scheduler/workers/borrowing.ts';
 import type { HashRing } from '../storage/hash-ring.ts';
 import type { StorageNodeOptions } from '../storage/node-parts.ts';
 import type { Compactor } from './compaction.ts';
@@ -46,7 +46,7 @@ export interface MachineOptions extends Pick<
   readonly ports: Ports;
   /** Connects a role to `ports.transport`, and disconnects it. */
   readonly roles: { readonly add: (role: Role) => void; readonly remove: (at: Address) => void };
-  readonly loans?: SchedulerOptions['loans'];
+  readonly loans?: LoanControl | undefined;
   readonly engine: Engine;
   readonly meter?: EngineMeter | undefined;
   readonly network: MachineNetwork;

@@ -5,13 +5,14 @@ import { MAIN_SPACE } from '@stormglass/core';
 import type { MessageOf } from '../protocol/role-message.ts';
 import { lostReason } from '../protocol/values/restart-reason.ts';
 import { Scheduler, type SchedulerOptions } from '../scheduler/scheduler.ts';
+import { poolBy } from '../scheduler/workers/worker-pool.ts';
 import { HashRing } from '../storage/hash-ring.ts';
 import { RoleStage } from './role-stage.ts';
 
 export function startScheduler(
   workers: number,
   workersMax = 6,
-  options?: Pick<SchedulerOptions, 'labels' | 'loans' | 'queueMs' | 'hadOutageSince'> & {
+  options?: Pick<SchedulerOptions, 'labels' | 'openBorrowing' | 'queueMs' | 'hadOutageSince'> & {
     /** The executors do not report that they have got to an attempt. */
     readonly isSilent?: boolean;
   },
@@ -27,13 +28,13 @@ export function startScheduler(
     ...options,
     attemptTimeoutMs: 60_000,
     onOvertime: (worker) => ended.push(worker),
-    pool: {
+    pool: poolBy({
       workersMax,
       cores: 2,
       add: (over) => added.push(over),
       drain: () => {},
       missing: () => 0,
-    },
+    }),
   });
   scheduler.start();
   for (let keyspace = 0; keyspace < 2; keyspace += 1) {

@@ -37,7 +37,7 @@ import type { SimLifetime } from '../world/sim-lifetime.ts';
 import { type MessageCodec, SimNetwork } from '../world/sim-network.ts';
 import { SimDisk } from '../world/sim-store.ts';
 import type { Planted } from './planted.ts';
-import { compactSimulated } from './sim-compaction.ts';
+import type { compactSimulated } from './sim-compaction.ts';
 import { SimControl } from './sim-control.ts';
 import { heldOnDisk, openDisk, type SharedMachine, SimStorage } from './sim-storage.ts';
 import { SimWorker } from './sim-worker.ts';
@@ -272,8 +272,11 @@ export class SimCluster {
     this.#control.reportWorker(this.#worker(id).declared, 'draining');
   }
 
-  /** Does nothing unless every machine is up. */
-  compact(): void {
+  /**
+   * Does nothing unless every machine is up.
+   * @param compaction is passed in, so that it stays out of the lessons' download
+   */
+  compact(compaction: typeof compactSimulated): void {
     if (!this.isWhole || !this.#isUp) return;
     this.#isCompacting = true;
     const generation = this.#clusterStart + this.#compactions;
@@ -293,7 +296,7 @@ export class SimCluster {
       },
     };
     const control = this.#control;
-    void compactSimulated(parts, generation).then(() => {
+    void compaction(parts, generation).then(() => {
       if (control.lifetime.isAlive) this.#isCompacting = false;
     });
   }

@@ -5,6 +5,7 @@
 import { must } from '@stormglass/core';
 import type { Cancel } from '@stormglass/runtime';
 import type { SimCluster } from '../cluster/sim-cluster.ts';
+import { compactSimulated } from '../cluster/sim-compaction.ts';
 import type { DisturbanceEntry } from '../history/service-entries.ts';
 import type { FaultOf, PlannedFault } from '../schedule/planned-fault.ts';
 import { CONTROL_MACHINE, SERVER_MACHINE, type Scenario } from '../schedule/scenario.ts';
@@ -125,7 +126,7 @@ export class FaultDriver {
         break;
       }
       case 'compaction':
-        cluster.compact();
+        cluster.compact(compactSimulated);
         break;
       case 'evictions':
         this.#evict(fault, 0);

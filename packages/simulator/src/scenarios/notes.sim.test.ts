@@ -8,6 +8,7 @@ import {
   type NoteCursor,
 } from '@stormglass/runtime';
 import { expect, test } from 'vitest';
+import { compactSimulated } from '../cluster/sim-compaction.ts';
 import { runSimulation, type SimulationHandle } from '../run/run-simulation.ts';
 import { CALM_SCENARIO, type Scenario } from '../schedule/scenario.ts';
 import { flush, get, invoke, merge, put, type Script, start, work } from '../world/script.ts';
@@ -187,7 +188,7 @@ test('[NOTE2] [NOTE3] each change replaces its key’s note, which only its own 
     await remove(await takeOnly());
     await client.delete('order:before');
     const { invocation: by } = await run(handle, 'counts', { depth: 2 });
-    handle.cluster.compact();
+    handle.cluster.compact(compactSimulated);
     await handle.wait(1_000);
     handle.cluster.crashStorage(client.ownerOf('order:n'), 1);
     expect(await takeOnly()).toMatchObject({ key: 'order:n', by, depth: 3 });

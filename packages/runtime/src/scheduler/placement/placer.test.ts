@@ -1,7 +1,6 @@
 import { type FunctionDefinition, must } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { RoleStage } from '../../testkit/role-stage.ts';
-import { Borrowing } from '../workers/borrowing.ts';
 import { Fleet } from '../workers/fleet.ts';
 import { openInvocation } from '../state/invocation.ts';
 import { FunctionHistory } from './function-history.ts';
@@ -38,10 +37,7 @@ function stageOfTwo() {
     ports,
     fleet,
     history: new FunctionHistory(ports.clock),
-    remote: new RemoteNodes(
-      [],
-      new Borrowing({ ports, fleet, control: undefined, wanted: () => [] }),
-    ),
+    remote: new RemoteNodes([]),
     place: undefined,
     workersMax: 10,
     inFlight: () => [],

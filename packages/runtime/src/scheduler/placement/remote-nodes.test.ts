@@ -3,6 +3,7 @@ import { type Labels, MAIN_SPACE } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { lostReason } from '../../protocol/values/restart-reason.ts';
 import { startScheduler } from '../../testkit/scheduler-stage.ts';
+import { borrowingBy } from '../workers/borrowing.ts';
 import type { Lender } from '../workers/fleet.ts';
 
 const M2 = { id: 'm2', labels: ['gpu'] };
@@ -17,14 +18,14 @@ function start(
   const givenBack: string[] = [];
   const { scheduler, stage, added, cancel } = startScheduler(2, 6, {
     labels,
-    loans: {
+    openBorrowing: borrowingBy({
       lenders: () => lenders,
       borrow: (lender, over) => asked.push({ lender, over }),
       giveBack: (worker) => {
         givenBack.push(worker);
         report(worker, 'draining');
       },
-    },
+    }),
   });
   const registry = scheduler.registryOf(space);
   const code = { version: 1, language: 'javascript', source: '', javascript: '' } as const;

@@ -31,13 +31,21 @@ export interface PlaceParts {
   readonly remote: (plan: Plan, candidates: readonly ExecutorState[]) => Schedule | undefined;
 }
 
+type LentWorkers = Pick<Borrowing, 'freeWorkers' | 'lendersOf' | 'noteUsed'>;
+
+const NO_LOANS: LentWorkers = {
+  freeWorkers: () => [],
+  lendersOf: () => [],
+  noteUsed: () => undefined,
+};
+
 export class RemoteNodes {
   readonly #labels: Labels;
-  readonly #borrowing: Borrowing;
+  readonly #borrowing: LentWorkers;
   readonly #splits = new WeakMap<Plan, Split>();
 
   /** @param labels those of this machine */
-  constructor(labels: Labels, borrowing: Borrowing) {
+  constructor(labels: Labels, borrowing = NO_LOANS) {
     this.#labels = labels;
     this.#borrowing = borrowing;
   }

@@ -23,14 +23,21 @@ export interface LoanControl {
   readonly giveBack: (worker: WorkerId) => void;
 }
 
-export interface BorrowingOptions {
+interface BorrowingOptions {
   readonly ports: Ports;
   readonly fleet: Fleet;
-  /** Absent without an engine. */
-  readonly control: LoanControl | undefined;
+  readonly control: LoanControl;
   /** The needs of waiting invocations that this machine does not meet. */
   readonly wanted: () => readonly Labels[];
 }
+
+/** The scheduler is given this and not the class, which so stays out of the lessons' download. */
+export type OpenBorrowing = (parts: Omit<BorrowingOptions, 'control'>) => Borrowing;
+
+export const borrowingBy =
+  (control: LoanControl): OpenBorrowing =>
+  (parts) =>
+    new Borrowing({ ...parts, control });
 
 export class Borrowing {
   readonly #options: BorrowingOptions;
@@ -46,7 +53,7 @@ export class Borrowing {
   }
 
   lendersOf(needs: Labels): readonly Lender[] {
-    const lenders = this.#options.control?.lenders() ?? [];
+    const lenders = this.#options.control.lenders();
     return lenders.filter(({ labels }) => hasAllLabels(labels, needs));
   }
 
@@ -65,7 +72,7 @@ export class Borrowing {
   /** Call when an invocation has to wait, and when a worker or a machine joins or leaves. */
   evaluate(): void {
     const { control, fleet, ports, wanted } = this.#options;
-    if (control === undefined || this.#isClosed) return;
+    if (this.#isClosed) return;
     const unmet = wanted();
     const lent = fleet.lentWorkers();
     if (unmet.length === 0 && lent.length === 0) return;

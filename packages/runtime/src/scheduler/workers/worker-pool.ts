@@ -40,6 +40,16 @@ export interface WorkerPoolOptions {
 const takenSinceUs = ({ computing, reservation }: WorkerState) =>
   computing?.sinceUs ?? reservation?.sinceUs;
 
+/** The scheduler is given this and not the class, which so stays out of the lessons' download. */
+export interface PoolOpener extends Pick<PoolControl, 'workersMax'> {
+  readonly open: (parts: Omit<WorkerPoolOptions, 'control'>) => WorkerPool;
+}
+
+export const poolBy = (control: PoolControl): PoolOpener => ({
+  workersMax: control.workersMax,
+  open: (parts) => new WorkerPool({ ...parts, control }),
+});
+
 export class WorkerPool {
   readonly #options: WorkerPoolOptions;
   /** Sliding-window maximum of the need: oldest and highest first. */

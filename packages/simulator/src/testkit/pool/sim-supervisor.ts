@@ -3,7 +3,7 @@
  * scheduler and for a person, as `Supervisor` in `@stormglass/node` does with processes.
  */
 import { must, type WorkerId } from '@stormglass/core';
-import { type Random, type RoleMessage, SCHEDULER } from '@stormglass/runtime';
+import { poolBy, type Random, type RoleMessage, SCHEDULER } from '@stormglass/runtime';
 import type { Steering } from '../../cluster/sim-environment.ts';
 import type { SimulationHandle } from '../../run/run-simulation.ts';
 import { CONTROL_MACHINE, type ScenarioWorker } from '../../schedule/scenario.ts';
@@ -58,13 +58,13 @@ export class SimSupervisor {
       supervision: {
         onDrained: (id) => this.kill(id),
         onOvertime: (id) => this.kill(id),
-        pool: {
+        pool: poolBy({
           workersMax: settings.workersMax,
           cores: settings.cores,
           add: (over) => this.#note('add', this.#start(true, over)),
           drain: (id) => this.#note('release', this.drain(id)),
           missing: () => this.workers().filter(isMissing).length,
-        },
+        }),
       },
     };
   }
