@@ -69,8 +69,7 @@ async function open(url: string): Promise<Socket> {
 
 export async function put(url: string, request: BenchRequest): Promise<void> {
   const socket = await open(url);
-  await roundTrip(socket, textOf('PUT', request));
-  socket.destroy();
+  await roundTrip(socket, textOf('PUT', request)).finally(() => socket.destroy());
 }
 
 /** Sends the request repeatedly until `seconds` or `calls` is reached. */

@@ -17,7 +17,7 @@ import { type BenchRequest, drive, put } from '../harness/closed-loop.ts';
 import { quantile } from '../harness/measure.ts';
 import { descendantsOf } from '../harness/process-tree.ts';
 import { cpuNs } from '../harness/process-usage.ts';
-import type { ChildServer } from '../harness/child-server.ts';
+import { type ChildServer, waitUntil } from '../harness/child-server.ts';
 import { startStormglass } from '../harness/servers.ts';
 import { fillStormglass, requests } from '../harness/workloads.ts';
 import { type ControllerCost, measureControllerCost } from './controller-cost.ts';
@@ -28,6 +28,7 @@ const CLIENTS = 32;
 const WARM_UP_CALLS = 20_000;
 /** Enough for every storage node to own some. */
 const PROBED_KEYS = 200;
+const KILL_WAIT_MS_MAX = 60_000;
 const SNAPSHOT_SECONDS = 20;
 
 const calls: readonly (readonly [name: string, request: BenchRequest])[] = [
@@ -151,9 +152,18 @@ async function measureController(
 async function measureKill([first, , last]: readonly ChildServer[]): Promise<number> {
   last?.signal('SIGKILL');
   const killedMs = performance.now();
+  // A put that waits too long for the hand-over gets 503.
+  const isTaken = (n: number): Promise<boolean> =>
+    put(first?.url ?? '', { path: `/api/v1/keys/probe-${n}`, body: { value: n } }).then(
+      () => true,
+      (error: unknown) => {
+        if (String(error).includes('HTTP/1.1 503')) return false;
+        throw error;
+      },
+    );
   await Promise.all(
     Array.from({ length: PROBED_KEYS }, (_, n) =>
-      put(first?.url ?? '', { path: `/api/v1/keys/probe-${n}`, body: { value: n } }),
+      waitUntil('a put after the kill', KILL_WAIT_MS_MAX, () => isTaken(n)),
     ),
   );
   const seconds = ((performance.now() - killedMs) / 1_000).toFixed(1);
