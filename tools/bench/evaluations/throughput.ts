@@ -34,7 +34,7 @@ const pointsOf = (lines: Lines, name: string): Lines[number]['points'] =>
 const rateAt = (lines: Lines, name: string, skew: number | undefined): number =>
   pointsOf(lines, name).find(({ x }) => x === skew)?.y ?? Number.NaN;
 
-/** Compares with the slowest and the fastest rival, at the skews that are worst and best beside the slowest. */
+/** Compares with the slowest and the fastest rival, at the worst and the best skew beside the slowest. */
 function besideRivals(lines: Lines, verb: string, unit: string): string {
   const ranked = pointsOf(lines, OWN)
     .map(({ x: skew, y: own }) => {
