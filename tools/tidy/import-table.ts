@@ -823,6 +823,7 @@ const benchZones: readonly Zone[] = [
   'report/',
   'measurements/',
   'evaluations/',
+  'performance/',
   'main.ts',
 ].map((part, index, parts) => ({
   name: `bench ${part}`,

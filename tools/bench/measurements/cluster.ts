@@ -213,7 +213,7 @@ async function startSetups(postgres: LocalPostgres, started: ChildServer[]): Pro
 
 export interface ClusterFigures {
   readonly setups: readonly SetupFigures[];
-  /** Of f(g(x)), which asks nothing of the controller's storage nodes. */
+  /** The cost for f(g(x)), which asks nothing of the controller's storage nodes. */
   readonly controller: ControllerCost;
   readonly killSeconds: number;
 }
