@@ -11,6 +11,8 @@ import { AccessTotals, type ClosedGroup, type Outline, outlineOf } from './close
 const BATCHES_MAX = 2_048;
 /** More than all machines run at a time. The oldest are then of runs whose end was lost. */
 const BEGUN_MAX = 20_000;
+/** Characters of the dropped groups that are kept for such runs. Compressed, they take about a tenth. */
+const BEGUN_LENGTH_MAX = 256 * 1024 * 1024;
 
 interface Group extends Omit<ClosedGroup, 'batches'> {
   readonly batches: readonly { readonly closed: Outline }[];
@@ -22,6 +24,8 @@ interface Placed {
   readonly group: Group;
   /** The number of its first event. */
   readonly first: number;
+  /** How many runs under way it is kept for. */
+  runs: number;
 }
 
 /** Events that have passed the log unread. */
@@ -46,6 +50,7 @@ export class ClosedBacklog {
   /** The dropped groups with the start of a run that goes on, and with the end of one that the log knows. */
   readonly #begun = new Map<InvocationId, Placed>();
   readonly #ended = new Map<InvocationId, Placed>();
+  #begunLength = 0;
   #lastDropped: number | undefined;
   #newest: number;
 
@@ -75,7 +80,7 @@ export class ClosedBacklog {
   }
 
   add(group: Group): void {
-    this.#kept.set(this.#oldest + this.#kept.size, { group, first: this.#newest + 1 });
+    this.#kept.set(this.#oldest + this.#kept.size, { group, first: this.#newest + 1, runs: 0 });
     this.#newest += group.count;
     this.#resize(group, 1);
     for (let oldest; (oldest = this.#kept.get(this.#oldest)) && this.#isSpare(oldest.group);) {
@@ -125,11 +130,29 @@ export class ClosedBacklog {
       for (const row of closed.reads) this.#totals.addReads(...row);
       for (const row of closed.merges) this.#totals.addMerges(...row);
       for (const id of closed.ended)
-        if (!this.#begun.delete(id) && this.#isRunning(id)) this.#ended.set(id, placed);
+        if (!this.#forget(id) && this.#isRunning(id)) this.#ended.set(id, placed);
       for (const id of closed.begun)
-        if (!this.#begun.has(id) && !this.#isRunning(id)) this.#begun.set(id, placed);
+        if (!this.#begun.has(id) && !this.#isRunning(id)) this.#keep(id, placed);
     }
-    if (this.#begun.size > BEGUN_MAX)
-      for (const oldest of this.#begun.keys().take(BEGUN_MAX / 10)) this.#begun.delete(oldest);
+    for (const oldest of this.#begun.keys()) {
+      if (this.#begun.size <= BEGUN_MAX && this.#begunLength <= BEGUN_LENGTH_MAX) return;
+      this.#forget(oldest);
+    }
+  }
+
+  #keep(run: InvocationId, placed: Placed): void {
+    this.#begun.set(run, placed);
+    placed.runs += 1;
+    if (placed.runs === 1) this.#begunLength += placed.group.length;
+  }
+
+  /** Returns false if no group was kept for the run. */
+  #forget(run: InvocationId): boolean {
+    const placed = this.#begun.get(run);
+    if (placed === undefined) return false;
+    this.#begun.delete(run);
+    placed.runs -= 1;
+    if (placed.runs === 0) this.#begunLength -= placed.group.length;
+    return true;
   }
 }
