@@ -1,7 +1,7 @@
 /**
- * Saves to several stores of a single server atomically, with one sync (ADR 40). The first store takes its own
- * changes and a record of the others' in one transaction. The others catch up in a later checkpoint, and until
- * then their own saves go through the journal too, which keeps them in order.
+ * Saves to several stores of a single server atomically, with one sync (ADR 40). The first store takes its
+ * own changes and a record of the others' in one transaction. The others catch up in a later checkpoint, and
+ * until then their own saves go through the journal too, which keeps them in order.
  */
 import { type Failure, must, type StorageId } from '@stormglass/core';
 import {

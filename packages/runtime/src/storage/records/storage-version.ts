@@ -37,7 +37,7 @@
  *    indexes, and the definitions that they began with.
  *    A store may have notes and watches. A trigger may watch keys; a run may have a `depth` and `startedBy`.
  * 12: a line of the history may have several reads.
- *    After a crash, the first storage node's store may have a journal, and the others say what they have of it.
+ *    The first storage node's store may have a journal, and the others say what they have of it.
  */
 export const STORAGE_VERSION = 12;
 
