@@ -13,12 +13,15 @@ import type { FolderSettings } from './open-stores.ts';
 
 const logger = pino({ level: 'silent' });
 
-async function serve(dataDir: string, settings?: Partial<FolderSettings>): Promise<void> {
-  const folder = await DataFolder.open(
+const open = (dataDir: string, settings?: Partial<FolderSettings>): Promise<DataFolder> =>
+  DataFolder.open(
     { dataDir, storageNodes: 2, acceptsDataLoss: false, checksData: false, ...settings },
     new Conditions(logger),
     logger,
   );
+
+async function serve(dataDir: string, settings?: Partial<FolderSettings>): Promise<void> {
+  const folder = await open(dataDir, settings);
   const { own, nodes } = folder.stores(systemClock(monotonicNs()));
   const entries = Array.from({ length: 500 }, (_, index) => ({
     key: `k${index}`,
@@ -65,6 +68,38 @@ describe.each(['cluster/data.mdb', 'storage/s2/data.mdb'])('%s', (name) => {
     await serve(dataDir, { acceptsDataLoss: true });
     await serve(dataDir);
   });
+});
+
+/** The files as a crash would leave them just after a save to both nodes. */
+async function crashedAfterCommit(): Promise<string> {
+  const [dataDir, crashed] = [await usedFolder(), await usedFolder()];
+  const folder = await open(dataDir);
+  const { nodes, group } = folder.stores(systemClock(monotonicNs()));
+  const entries = [{ key: 'new', bytes: Buffer.from('committed') }];
+  await group.save([...nodes.values()].map((store) => ({ store, entries, removed: ['k1'] })));
+  for (const name of ['cluster', 'storage'])
+    cpSync(join(dataDir, name), join(crashed, name), { recursive: true });
+  await folder.close();
+  expect(readFileSync(join(crashed, 'storage/s2/data.mdb')).includes('committed')).toBe(false);
+  return crashed;
+}
+
+test('a start completes the commit that only the journal has', async () => {
+  const folder = await open(await crashedAfterCommit());
+  for (const store of folder.stores(systemClock(monotonicNs())).nodes.values()) {
+    expect([await store.count('new'), await store.load('k1')]).toEqual([1, undefined]);
+    expect(await store.count('!journal')).toBe(0);
+  }
+  await folder.close();
+});
+
+test('a damaged journal is named', async () => {
+  const dataDir = await crashedAfterCommit();
+  const file = join(dataDir, 'storage/s1/data.mdb');
+  writeFileSync(file, readFileSync(file, 'latin1').replaceAll('committed', 'Committed'), 'latin1');
+  await expect(serve(dataDir)).rejects.toThrow(`${file} has a damaged record of the last commits`);
+  await serve(dataDir, { acceptsDataLoss: true });
+  await serve(dataDir);
 });
 
 test.each([1, 3])('data of two storage nodes is not served by %i', async (storageNodes) => {

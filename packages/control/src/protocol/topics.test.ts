@@ -11,7 +11,11 @@ import { isEncoded, type Payload, type Topic } from './topic.ts';
  * `PROTOCOL_VERSION`, describe the change in its history, and add a line here. Never change the line of a
  * released version.
  */
-const fingerprints: Readonly<Record<number, string>> = { 21: 'a0a62cec', 22: '4a8bdf40' };
+const fingerprints: Readonly<Record<number, string>> = {
+  21: 'a0a62cec',
+  22: '4a8bdf40',
+  23: '505e3c36',
+};
 
 const isTopic = (value: unknown): value is Topic<unknown, unknown> =>
   typeof value === 'object' && value !== null && 'request' in value && 'answer' in value;
@@ -51,12 +55,12 @@ test('no two topics have one name, and none that a release asks is gone', () => 
     'accepted: assign assigned cancel',
     'controller: closing',
     'endpoints: needed open',
-    'log: flush offer open',
+    'log: closed flush offer open',
     'machine-changes: all put',
     'machine: add-worker end end-worker longest-attempt prepare-compaction status workers',
     'outage-reports: all put',
     'responses: archive load save',
-    'runs: cancel ended past running settled',
+    'runs: cancel closed ended past running settled',
     'scaling: decisions.all decisions.put report samples.all samples.put verdict',
     'table: NAME.change NAME.fetch',
     'telemetry: answered',
