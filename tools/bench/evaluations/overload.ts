@@ -29,7 +29,7 @@ const IN_TIME_MS = 2_000;
 const JUDGED_MS = 2_500;
 const DRAIN_MS_MAX = 60_000;
 
-/** An overload settles within 4.5 s: Stormglass has worked off its first calls, and unbounded queues are late. */
+/** An overload settles within 4.5 s: Stormglass has run its first calls, and unbounded queues are late. */
 const plans = {
   quick: {
     peakSeconds: 1,
@@ -61,9 +61,9 @@ export interface Step {
   readonly times: number;
   /** Answers in time, a second. */
   readonly goodput: number;
-  /** Of all answers, also the late ones; absent if none came. */
+  /** The median of all answers, also the late ones; absent if none came. */
   readonly medianMs: number | undefined;
-  /** Of all answers since the load began. */
+  /** The slowest answer since the load began. */
   readonly slowestMs: number;
   readonly refusedPercent: number;
   /** Calls that got neither an answer nor a refusal, but an error. */

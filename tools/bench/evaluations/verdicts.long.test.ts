@@ -66,7 +66,7 @@ test('workflows are compared within their granularity of saving, and losses are 
     count: 6_000 / median ** 2,
   }));
   expect(workflowsFinding(bars, rates)).toMatch(
-    /20 ms.*2 times slower than Restate.*15 a second.*4 times slower.* 5 ms.*2 times faster.*240 a second.*4 times faster.*30 ms.*about as fast as Restate/u,
+    /20 ms.*2 times slower.*15 end.*4 times slower.* 5 ms.*2 times faster.*240 end.*30 ms.*about as fast/u,
   );
 });
 

@@ -1,4 +1,4 @@
-/** The contestants of the workflow evaluation, each behind the same two requests: start a run, await its end. */
+/** The workflow's contestants, each behind the same two requests: start a run, await its end. */
 import type { DagBody } from '@stormglass/client';
 import { Pool } from 'undici';
 import { freePort } from '../../../packages/node/src/free-port.ts';
@@ -101,7 +101,7 @@ export async function openStormglass(
   const answer = async (id: string): Promise<Receipt> => {
     const { status, result, error } = await api.awaitInvocation(id, ANSWER_MS_MAX);
     if (status !== 'succeeded') throw new Error(`the run is ${status}. ${error?.detail ?? ''}`);
-    // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- a result has no schema, and `ship` made this one
+    // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- a result has no schema
     return result as Receipt;
   };
   const install = async (

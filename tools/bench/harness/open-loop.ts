@@ -83,7 +83,7 @@ export async function atRate(
 export const isServed = ({ status }: Reply): boolean => status === 200;
 export const isRefused = ({ status }: Reply): boolean => status === 503;
 
-/** The capacity that open-loop rates are multiples of: the calls a second that closed-loop callers get served. */
+/** A server's capacity: the calls a second that closed-loop callers get served. */
 export async function peakOf(send: Send, callers: number, seconds: number): Promise<number> {
   const replies: Reply[] = [];
   const rate = await callsPerSecond(
