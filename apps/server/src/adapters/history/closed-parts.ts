@@ -1,5 +1,5 @@
 /**
- * The parts of a block that each machine of a cluster compresses and indexes itself. Reading a block puts them
+ * The parts of a block that each machine compresses and indexes itself. Reading a block puts them
  * together, so that a search sees the same text as on a single server.
  */
 import type { SQLOutputValue } from 'node:sqlite';
