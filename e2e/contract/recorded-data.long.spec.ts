@@ -283,8 +283,9 @@ const goesOn = (invocation: string) => async (api: ApiDriver) => {
 testRecorded('format 11: a suspended run, a start and a key trigger', 11, goesOn('imy8druoqysrne'));
 testRecordedEngine('format 11: the same in an engine', 11, goesOn('imy8ds40xys5s7'));
 
-// The run has read three keys twice, and its hits are one line. In the engine it ran on the second machine, which
-// closed its events. The kill came just after a commit over several nodes, which the folder has in its journal.
+// The run has read three keys twice, and its hits are one line. In the engine it ran on the second machine,
+// which closed its events. The kill came just after a commit over several nodes, which the folder has in its
+// journal.
 const hasReadsAndCommit = (invocation: string) => async (api: ApiDriver) => {
   const reads = (await api.trace(invocation)).filter(({ kind }) => kind === 'cache.read');
   expect(reads.slice(3)).toMatchObject([
