@@ -186,7 +186,10 @@ const runtimeZones: readonly Zone[] = [
   {
     name: 'runtime records',
     pattern: records,
-    own: [encoding, /^packages\/runtime\/src\/(?:ports\/codec|protocol\/values\/given)\.ts$/u],
+    own: [
+      encoding,
+      /^packages\/runtime\/src\/(?:ports\/(?:codec|store)|protocol\/values\/given)\.ts$/u,
+    ],
     outside: ['@stormglass/core', 'zod'],
   },
   ...schedulerZones,
