@@ -5,6 +5,7 @@ import { MachineLinks, ServerHub } from '@stormglass/node';
 import { CONTROLLER, type MachineView } from '@stormglass/runtime';
 import { pino } from 'pino';
 import { expect, onTestFinished, test } from 'vitest';
+import { eventPacker } from '../history/closed-parts.ts';
 import { nodePorts } from './node-ports.ts';
 import { testCalls } from '../../testkit/test-calls.ts';
 
@@ -42,6 +43,7 @@ async function machine(id: string, next: string) {
     calls: testCalls(id, links),
     ports: nodePorts(logger),
     nowUs: clock.nowUs,
+    packer: eventPacker,
     onSkipped: () => undefined,
   });
   const address = `127.0.0.1:${links.port}`;
