@@ -89,8 +89,8 @@ const describers: { readonly [K in EventKind]: (record: RecordOf<K>, isOwn: bool
     'invocation.resumed': ({ node, by }) => [
       by === 'timeout' ? `${node} times out` : `${node} is resumed by a ${by}`,
     ],
-    'invocation.finished': ({ status, durationUs, error }) => {
-      const after = `after ${durationText(durationUs)}`;
+    'invocation.finished': ({ status, durationUs, error, segment = 1 }) => {
+      const after = `after ${durationText(durationUs)}${segment > 1 ? ' of the last segment' : ''}`;
       if (status === 'succeeded') return [`The client has the answer ${after}`];
       if (status === 'cancelled') return [`The run is cancelled ${after}`];
       return [`The run fails ${after}${error === undefined ? '' : `: ${stripAnsi(error.detail)}`}`];

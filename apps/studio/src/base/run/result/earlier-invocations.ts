@@ -65,7 +65,8 @@ function fromList(status: InvocationStatus, known: InvocationView | undefined): 
     status: known === undefined ? status.status : statusOf(known),
     consistency: status.consistency,
     startedAtMs: Date.parse(status.startedAt),
-    durationUs: known?.durationUs ?? listedUs,
+    // The events of a run that has waited time only its last segment.
+    durationUs: (known?.status === status.status ? listedUs : known?.durationUs) ?? listedUs,
     attempts: known?.attempt ?? status.attempts,
     reads: known === undefined ? undefined : readsOf(known),
   };

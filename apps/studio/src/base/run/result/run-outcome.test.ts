@@ -66,6 +66,12 @@ test('an invocation in both list and stream appears once, with the newer state',
   expect(entries[0]).toMatchObject({ status: 'failed', durationUs: 7, attempts: 2 });
 });
 
+test('a run that has waited takes its whole duration from the list', () => {
+  const lastSegment = view({ ...streamed('i1', 60_000_000), status: 'succeeded', durationUs: 7 });
+  const [entry] = earlierInvocationsOf('d', [listed('i1', 1)], lastSegment, clusterStartMs);
+  expect(entry?.durationUs).toBe(1_500);
+});
+
 const { nodes } = new RunCursor().seek([
   {
     seq: 1,
