@@ -120,7 +120,7 @@ function TriggerView({ trigger }: { readonly trigger: TriggerRecord }) {
   const reads = Object.keys(trigger.readSet).length;
   const dependencies = Object.keys(trigger.dependencies).length;
   return (
-    <p className={styles['line']}>
+    <p className={styles['caption']}>
       <code>{trigger.to}</code>
       <span className={styles['quiet']}>
         {bytesText(trigger.bytes)} · session carries {countText(reads, 'read')},{' '}

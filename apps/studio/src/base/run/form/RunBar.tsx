@@ -160,6 +160,7 @@ function RunForm({ dag, functions, isDraft, prepare, children }: RunBarProps) {
           {mocked.length > 0 && (
             <Button
               size="small"
+              data-mocks
               aria-label={`Remove the mocks of ${mocked.join(', ')}`}
               onPress={() => changeForm(name, { mocks: new Map() })}
             >

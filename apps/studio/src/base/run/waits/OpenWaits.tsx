@@ -18,8 +18,10 @@ const PAGE = 10;
 const UNINDENTED_LENGTH_MAX = 120;
 
 function questionText(question: unknown): string {
-  const text = JSON.stringify(question);
-  return text.length <= UNINDENTED_LENGTH_MAX ? text : JSON.stringify(question, undefined, 2);
+  const indented = JSON.stringify(question, undefined, 2);
+  if (JSON.stringify(question).length > UNINDENTED_LENGTH_MAX) return indented;
+  // The blanks let a line break between values, and not within a number.
+  return indented.replaceAll(/\n */g, ' ');
 }
 
 /** @param node leaves out the waits of all other nodes */
