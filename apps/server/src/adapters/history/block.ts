@@ -13,7 +13,7 @@ import {
   runPieces,
   type RunRecord,
 } from '@stormglass/control';
-import { type EventsHead, type RunsHead, storedParts } from './stored-parts.ts';
+import { type EventsHead, storedParts } from './stored-parts.ts';
 import { TextChunks, type Chunks } from './text-chunks.ts';
 
 export interface Block {
@@ -260,7 +260,7 @@ export class OpenBlock {
       programs: this.#index.programs,
       terms: [...this.#terms, ...this.#index.terms],
       closed: {
-        runs: storedParts<RunsHead>([...this.#firstBlocks], this.#closedRuns),
+        runs: storedParts([...this.#firstBlocks], this.#closedRuns),
         events: storedParts(this.#groups, this.#closedEvents),
         // Not a view of Node's pool, which would be copied whole to the other thread.
         terms: new Uint8Array(Buffer.concat(this.#closedTerms)),

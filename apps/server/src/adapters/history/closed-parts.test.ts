@@ -37,7 +37,7 @@ const merged = (invocation: string) =>
   entry({
     ...{ kind: 'storage.merged', invocation, storage: 's1', key: `key of ${invocation}` },
     ...{ incoming: { w: 1 }, after: { w: 1 }, relation: 'new', lattice: 'register', siblings: 1 },
-  } as EmittedEvent);
+  });
 const joined = (id: string) => entry({ kind: 'cluster.changed', change: 'storage-joined', id });
 const sent = (mark: number): LogItem => ({ type: 'sent', mark });
 const received = (machine: string, mark: number): LogItem => ({

@@ -14,8 +14,8 @@ const HAS_PARTS = 0;
 const HEAD_AT = 5;
 
 /** `undefined` if there are no parts. */
-export function storedParts<Head extends EventsHead | RunsHead>(
-  head: Head,
+export function storedParts(
+  head: EventsHead | RunsHead,
   parts: readonly Uint8Array[],
 ): Uint8Array | undefined {
   if (parts.length === 0) return undefined;
