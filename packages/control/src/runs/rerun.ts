@@ -125,7 +125,7 @@ export function givenOfRerun(
   return succeed(given);
 }
 
-/** The waits that were open begin anew. */
+/** The waits that were open begin anew. The new trace shows the skipped nodes, or they would seem done. */
 function retried({ given, status }: PastRun): Result<GivenOutcomes> {
   if (status !== 'failed' && status !== 'cancelled') {
     const detail = `Only a run that has failed can be retried, and this one is "${status}". Name "only" or "from".`;
@@ -133,5 +133,10 @@ function retried({ given, status }: PastRun): Result<GivenOutcomes> {
   }
   if (given === undefined)
     return fail(notKept(undefined, 'the outcomes that the failed segment began with'));
-  return succeed(new Map([...given].filter(([, one]) => one.status !== 'waiting')));
+  const outcomes = new Map<string, Given>();
+  for (const [path, one] of given) {
+    if (one.status === 'skipped' && !isNestedPath(path)) outcomes.set(path, SKIPPED);
+    else if (one.status !== 'waiting') outcomes.set(path, one);
+  }
+  return succeed(outcomes);
 }

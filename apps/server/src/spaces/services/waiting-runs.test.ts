@@ -251,18 +251,27 @@ test('a mock stands for a call or a wait, and a rerun runs only what it names', 
   expect(await count()).toBe(4);
 });
 
-test('a rerun of a failed run repeats none of its committed segments', async () => {
-  const { register, invoke, resume, endOf, count } = await start();
+test('a rerun of a failed run repeats none of its committed segments, and shows what they skipped', async () => {
+  const { send, register, invoke, resume, endOf, count } = await start();
   const ship = (body: string) =>
     register('functions/ship', { source: `export default (cloud, value) => { ${body} }` });
   await ship('throw new Error("no")');
-  await register('dags/d', shippingWith('ship'));
+  const { nodes, edges } = shippingWith('ship');
+  await register('dags/d', {
+    nodes: [...nodes, { id: 'refuse', function: 'count' }],
+    edges: [...edges, { from: 'ask', to: 'refuse', parameter: 'value', when: 'result == 0' }],
+  });
   const { invocation } = await invoke();
   await resume(invocation, 'yes');
   expect(await endOf(invocation)).toMatchObject({ error: { type: 'function-failed' } });
   await ship('return value');
-  expect(await invoke({ rerun: { invocation } })).toMatchObject({ code: 200, result: 'yes' });
+  const retried = await invoke({ rerun: { invocation } });
+  expect(retried).toMatchObject({ code: 200, results: { ship: 'yes' } });
   expect(await count()).toBe(1);
+  const { events } = await send('GET', `invocations/${retried.invocation}/trace`);
+  expect(events.filter(({ kind }) => kind === 'function.skipped')).toMatchObject([
+    { node: 'refuse', because: 'not-rerun' },
+  ]);
 });
 
 test('a later segment outlasts a fault of the platform', async () => {

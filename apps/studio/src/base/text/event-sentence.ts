@@ -58,6 +58,7 @@ export function skipReason(
   arrived: readonly TriggerRecord[] = [],
 ): string {
   if (because === 'missing-parameter') return `no edge brought its ${parameter}`;
+  if (because === 'not-rerun') return 'the rerun leaves it out';
   if (because === 'no-after-edge-taken') return 'no edge that it comes after was taken';
   const senders =
     arrived.length === 0 ? 'to it' : `from ${namesText(arrived.map(({ from }) => from))}`;

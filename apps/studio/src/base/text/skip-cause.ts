@@ -29,6 +29,7 @@ export function skipCause(
   edges: readonly DagEdge[],
   statusOf: (node: NodeId) => string | undefined,
 ): string | undefined {
+  if (because === 'not-rerun') return undefined;
   const causes = edges
     .filter((edge) => edge.to === node)
     .filter((edge) => because === 'no-edge-taken' || edge.parameter === parameter)
