@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
-import { inLaterTurn } from './turns.ts';
+import { inLaterTurn, turns } from './turns.ts';
 
-function compute(ms) {
-  for (const end = performance.now() + ms; performance.now() < end;);
+// No fixed time would do: a slice is longer after the loop has been slow, as on a busy machine.
+function useUpTheSlice() {
+  while (!turns.isSliceOver());
 }
 
 test('long steps leave the event loop to others after each one', async () => {
@@ -10,7 +11,7 @@ test('long steps leave the event loop to others after each one', async () => {
   const done = Promise.withResolvers<void>();
   for (const name of ['a', 'b', 'c']) {
     inLaterTurn(() => {
-      compute(5);
+      useUpTheSlice();
       seen.push(name);
       setImmediate(() => {
         seen.push('loop');
@@ -27,7 +28,7 @@ test('two pieces of long work take turns', async () => {
   const work = async (name) => {
     for (let step = 0; step < 3; step += 1) {
       await new Promise<void>((resolve) => inLaterTurn(resolve));
-      compute(5);
+      useUpTheSlice();
       seen.push(name);
     }
   };
