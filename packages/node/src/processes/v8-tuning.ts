@@ -14,6 +14,9 @@ export const V8_TUNING_FLAGS = [
   // By default a heap grows to four times its live size before V8 collects it, which in a worker with a
   // full cache exceeds the watchdog's limit.
   '--heap-growing-percent=40',
+  // After 8 s without work V8 collects the garbage. By default it then also drops the shapes of objects that
+  // only requests have, and with them nearly all optimised code, so that each burst pays for compiling anew.
+  '--no-memory-reducer-favors-memory',
 ];
 
 export function tuneV8(): void {
