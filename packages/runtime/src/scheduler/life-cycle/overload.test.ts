@@ -112,16 +112,17 @@ test('[QUEUE1] a function that fills the scheduler leaves room for others', () =
   ]);
 });
 
-test('[POOL6] the pool grows when short calls wait, and not for a moment of waiting or for storage', () => {
+test('[POOL6] the pool grows to the cores when short calls wait, and not for a moment of waiting or for storage', () => {
   const workersAfter = (busy, perSecond) => {
-    const load = new LoadStage({ busy }, { workersMax: 8 });
+    const load = new LoadStage({ busy }, { workers: 1, workersMax: 8 });
     times(20, () => load.call('busy'));
     load.run(1_000, { busy: perSecond });
     return load.workers;
   };
-  expect(workersAfter({ computeMs: 5 }, 1_000)).toBe(3);
-  expect(workersAfter({ computeMs: 5 }, 50)).toBe(2);
-  expect(workersAfter({ computeMs: 0.1, commitMs: 10 }, 400)).toBe(2);
+  expect(workersAfter({ computeMs: 5 }, 1_000)).toBe(2);
+  expect(workersAfter({ computeMs: 20 }, 250)).toBe(3);
+  expect(workersAfter({ computeMs: 2 }, 50)).toBe(1);
+  expect(workersAfter({ computeMs: 0.1, commitMs: 10 }, 400)).toBe(1);
 });
 
 test('[QUEUE3] accepted invocations are never refused, lose no time, and let callers pass', () => {

@@ -71,6 +71,11 @@ export class Line {
     return Math.max(this.plan.limits.workMsMin, this.#workMs, this.#computingMs);
   }
 
+  /** Whether its calls are known to take less than a window, so that others lose little behind them. */
+  get isShort(): boolean {
+    return this.#hasResult && this.workMs < WINDOW_MS;
+  }
+
   get isPaced(): boolean {
     return this.#pacedMs > 0;
   }

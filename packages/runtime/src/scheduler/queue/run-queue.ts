@@ -39,6 +39,9 @@ export interface WaitingLine {
   readonly first: Invocation;
 }
 
+export const callsIn = (lines: readonly WaitingLine[]): number =>
+  lines.reduce((sum, { backlog }) => sum + backlog.size, 0);
+
 interface Turn {
   readonly line: Line;
   readonly rank: number;

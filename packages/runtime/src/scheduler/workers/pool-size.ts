@@ -2,7 +2,8 @@
  * The pool policy: a pure function from a snapshot to scaling actions with their reasons.
  *
  * A worker's functions share one thread, so each long call needs its own worker, and one more stays free.
- * Calls that wait or have only begun to compute get at most as many workers as there are cores.
+ * Calls that wait or have only begun to compute get at most as many workers as there are cores. Short calls
+ * run on the free worker too, so it counts for them: a worker beyond the cores would only add a cold cache.
  *
  * The policy adds workers at once, removes them slowly, and removes only those that it added.
  */
@@ -35,6 +36,8 @@ export interface PoolSnapshot {
   readonly missing: number;
   /** Invocations that wait for a worker. */
   readonly waiting: number;
+  /** Those of `waiting` that take less than a worker's window, and only wait for others to begin. */
+  readonly waitingShort: number;
   /** An invocation of a limited space waits for a worker, and none of the present ones will do. */
   readonly isIdleWanted?: boolean | undefined;
   readonly cores: number;
@@ -55,10 +58,12 @@ export interface PoolPlan {
  * The workers needed now, including the free one. While a worker is missing, waiting invocations add no
  * need, because that worker may be enough for them.
  */
-const neededFor = ({ workers, missing, waiting, cores }: PoolSnapshot): number => {
+const neededFor = ({ workers, missing, waiting, waitingShort, cores }: PoolSnapshot): number => {
   const taken = workers.filter(({ computingMs }) => computingMs >= TAKEN_MS);
   const long = taken.filter(({ computingMs }) => computingMs >= LONG_MS).length;
-  return long + Math.min(cores, taken.length - long + (missing > 0 ? 0 : waiting)) + 1;
+  const [short, others] = missing > 0 ? [0, 0] : [waitingShort, waiting - waitingShort];
+  const withFreeOne = Math.min(cores, taken.length - long + others) + 1;
+  return long + Math.max(withFreeOne, Math.min(cores, withFreeOne + short));
 };
 
 const countText = (count: number, one: string, many: string): string =>

@@ -25,7 +25,7 @@ class Load {
     this.#pool = new WorkerPool({
       ports: this.stage.ports,
       fleet: this.fleet,
-      waiting: () => this.#waiting.length,
+      waiting: () => ({ waiting: this.#waiting.length, waitingShort: 0 }),
       control: {
         workersMax,
         cores: 2,

@@ -29,7 +29,7 @@ export interface WorkerPoolOptions {
   readonly fleet: Fleet;
   readonly control: PoolControl;
   /** Invocations that wait for a worker. */
-  readonly waiting: () => number;
+  readonly waiting: () => Pick<PoolSnapshot, 'waiting' | 'waitingShort'>;
   /** Whether any invocation waits, also one that does not count in `waiting` yet. */
   readonly hasQueue?: () => boolean;
   /** See {@link PoolSnapshot.isIdleWanted}. */
@@ -114,7 +114,7 @@ export class WorkerPool {
       }),
       starting: this.#starting,
       missing: control.missing(),
-      waiting: waiting(),
+      ...waiting(),
       isIdleWanted: this.#options.isIdleWanted?.(),
       cores: control.cores,
       recentNeed: this.#needs[0]?.needed ?? 0,
