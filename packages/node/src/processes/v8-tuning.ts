@@ -3,6 +3,7 @@
  * have V8 optimise code that runs only once, and void the compiled code that Node ships for its own modules.
  */
 import { setFlagsFromString } from 'node:v8';
+import { startIdleCollector } from './idle-collector.ts';
 
 export const V8_TUNING_FLAGS = [
   // V8 optimises after fewer calls than by default, so that a new process soon gets quick.
@@ -14,11 +15,11 @@ export const V8_TUNING_FLAGS = [
   // By default a heap grows to four times its live size before V8 collects it, which in a worker with a
   // full cache exceeds the watchdog's limit.
   '--heap-growing-percent=40',
-  // After 8 s without work V8 collects the garbage. By default it then also drops the shapes of objects that
-  // only requests have, and with them nearly all optimised code, so that each burst pays for compiling anew.
+  // V8's own collection of an idle heap keeps the optimised code. `idle-collector.ts` shrinks the heap later.
   '--no-memory-reducer-favors-memory',
 ];
 
 export function tuneV8(): void {
   for (const flag of V8_TUNING_FLAGS) setFlagsFromString(flag);
+  startIdleCollector();
 }
