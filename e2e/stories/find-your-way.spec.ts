@@ -160,3 +160,18 @@ withToken(
     expect(JSON.parse(stdout)).toMatchObject({ result: text, consistency: 'causal' });
   },
 );
+
+test('in a window that shrinks to a phone’s width the canvas stays, and the inspector still opens', async ({
+  page,
+  api,
+  unique,
+}) => {
+  const name = unique('double');
+  await api.putFunction(name, 'export default (x) => 2 * x');
+  await api.putDag(name, { nodes: [{ id: 'twice', function: name }] });
+  await page.goto(`/d/${name}`);
+  await expect(page.getByRole('button', { name: 'Hide the inspector' })).toBeVisible();
+  await page.setViewportSize({ width: 390, height: 740 });
+  await page.getByRole('button', { name: 'Show the inspector' }).press('Enter');
+  await expect(page.getByRole('button', { name: 'Hide the inspector' })).toBeVisible();
+});

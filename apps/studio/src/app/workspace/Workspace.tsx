@@ -71,15 +71,30 @@ export function Workspace({ dag }: { readonly dag: DagName }) {
   }
   const width = columnWidths();
   const library = useLibraryPanel(width.library);
-  // Decided once: in a window that shrinks later, the panels give way and the canvas stays.
   const [startsOnPhone] = useState(isPhone);
   const inspector = useSidePanel({ isOpenAtStart: !startsOnPhone, width: width.inspector });
+  // In a window that shrinks, the panels give way. The canvas does so only for a panel that is asked for.
+  const [mayCoverCanvas, setMayCoverCanvas] = useState(startsOnPhone);
+  const toggleOf = (side: typeof inspector) => () => {
+    if (mayCoverCanvas || side.isOpen || !isPhone()) {
+      side.toggle();
+      return;
+    }
+    setMayCoverCanvas(true);
+    // With a new minimum, the group goes back to the widths of its start.
+    requestAnimationFrame(() => {
+      library.fold();
+      inspector.fold();
+      side.toggle();
+    });
+  };
+  const [toggleLibrary, toggleInspector] = [toggleOf(library), toggleOf(inspector)];
   const isTriggersShown = useIsTriggersShown();
   useRoomForTriggers(library, inspector);
   const hasWorkbench = useWorkbench(library, inspector);
   useCommandKeys({
-    'toggle-library': library.toggle,
-    'toggle-inspector': inspector.toggle,
+    'toggle-library': toggleLibrary,
+    'toggle-inspector': toggleInspector,
     'widen-inspector': () => inspector.widen(wideInspector()),
   });
   return (
@@ -98,7 +113,7 @@ export function Workspace({ dag }: { readonly dag: DagName }) {
         </div>
       </Panel>
       <Separator className={styles['separator'] ?? ''} aria-label="Width of the library" />
-      <Panel id="middle-column" minSize={startsOnPhone ? 56 : 320}>
+      <Panel id="middle-column" minSize={mayCoverCanvas ? 56 : 320}>
         <Dock workbench={hasWorkbench ? <SelectionWorkbench dag={dag} /> : undefined}>
           <section className={styles['canvas']} aria-label={`Canvas of ${dag}`} data-region>
             <Canvas>
@@ -111,7 +126,10 @@ export function Workspace({ dag }: { readonly dag: DagName }) {
             <Region>
               <NodePopovers />
             </Region>
-            <CanvasHead library={library} inspector={inspector} />
+            <CanvasHead
+              library={{ ...library, toggle: toggleLibrary }}
+              inspector={{ ...inspector, toggle: toggleInspector }}
+            />
           </section>
         </Dock>
       </Panel>

@@ -4,6 +4,9 @@
 import { useRef, useState } from 'react';
 import type { PanelImperativeHandle, PanelSize } from 'react-resizable-panels';
 
+/** A panel is narrower only for a moment, while the window shrinks. At that width it would not open again. */
+const SQUEEZED_WIDTH = 180;
+
 interface SidePanelOptions {
   readonly isOpenAtStart: boolean;
   /** CSS pixels. */
@@ -37,7 +40,7 @@ export function useSidePanel({ isOpenAtStart, width, onToggle }: SidePanelOption
     groupResizeBehavior: 'preserve-pixel-size',
     onResize: ({ inPixels }: PanelSize) => {
       setOpen(inPixels > 0);
-      if (inPixels > 0) lastWidth.current = inPixels;
+      if (inPixels >= SQUEEZED_WIDTH) lastWidth.current = inPixels;
     },
   } as const;
   return { isOpen, toggle, widen, fold, panel };
