@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net';
 import { CausalKnowledge } from '@stormglass/runtime';
 import { describeTransportContract } from '@stormglass/runtime/testkit';
-import { afterEach, expect, test, vi } from 'vitest';
+import { afterEach, expect, test } from 'vitest';
 import { connectSockets } from '../testkit/connect-sockets.ts';
 import { FrameEncoder } from './framing.ts';
 import { LinkTransport } from './link-transport.ts';
@@ -65,7 +65,7 @@ async function openLink(): Promise<{
 test('bytes that are no frame end the link with a reason', async () => {
   const { near, closed } = await openLink();
   near.write(Buffer.from([0, 0, 0, 1, 0xc1]));
-  await vi.waitFor(() => expect(closed).toEqual([expect.stringContaining('Not a frame')]));
+  await expect.poll(() => closed).toEqual([expect.stringContaining('Not a frame')]);
 });
 
 test('a frame of no known type ends the link, and nothing after it is delivered', async () => {
@@ -78,7 +78,7 @@ test('a frame of no known type ends the link, and nothing after it is delivered'
       ),
     ),
   );
-  await vi.waitFor(() => expect(closed).toHaveLength(1));
+  await expect.poll(() => closed).toHaveLength(1);
   expect(closed[0]).toContain('Not a frame of this protocol');
   expect(received).toEqual([{ type: 'ping', number: 1 }]);
 });
@@ -86,7 +86,7 @@ test('a frame of no known type ends the link, and nothing after it is delivered'
 test('an announced frame over the limit ends the link before its body comes', async () => {
   const { near, closed } = await openLink();
   near.write(Buffer.from([0x7f, 0xff, 0xff, 0xff]));
-  await vi.waitFor(() => expect(closed).toEqual([expect.stringContaining('over the limit')]));
+  await expect.poll(() => closed).toEqual([expect.stringContaining('over the limit')]);
 });
 
 test('frames sent before a graceful end arrive before the link closes', async () => {
@@ -103,7 +103,7 @@ test('frames sent before a graceful end arrive before the link closes', async ()
   await ended.promise;
   expect(received).toHaveLength(1_000);
   expect(reader.isOpen).toBe(false);
-  await vi.waitFor(() => expect(closed).toEqual(['enough']));
+  await expect.poll(() => closed).toEqual(['enough']);
 });
 
 test('a message too large for a frame is refused alone', async () => {
@@ -121,7 +121,7 @@ test('a message too large for a frame is refused alone', async () => {
   const text = 'x'.repeat(65 * 1024 * 1024);
   link.send({ type: 'message', to: 'cache/b', message: { type: 'storage.forget', cache: text } });
   link.send({ type: 'ping', number: 1 });
-  await vi.waitFor(() => expect(received).toEqual([{ type: 'ping', number: 1 }]));
+  await expect.poll(() => received).toEqual([{ type: 'ping', number: 1 }]);
   expect(reader.isOpen).toBe(true);
   expect(refused).toEqual([expect.objectContaining({ name: 'FrameTooLarge' })]);
 });

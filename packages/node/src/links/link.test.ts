@@ -3,6 +3,7 @@ import { EMPTY_CLOCK, emptySession, NO_DEPENDENCIES, registerOf } from '@stormgl
 import { CausalKnowledge, type LinkFrame, SCHEDULER } from '@stormglass/runtime';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { connectSockets } from '../testkit/connect-sockets.ts';
+import { turns } from '../turns.ts';
 import { BusyWait } from './busy-wait.ts';
 import { FRAME_BYTES_MAX, FrameEncoder } from './framing.ts';
 import type { SpinTimes } from './link-spinner.ts';
@@ -76,7 +77,7 @@ async function watchedLink(spin: SpinTimes): Promise<WatchedLink> {
   const receives = async (...frames: readonly LinkFrame[]): Promise<void> => {
     const expected = received + frames.length;
     far.write(Buffer.concat(frames.map((frame) => Buffer.from(encoder.encode(frame)))));
-    await vi.waitFor(() => expect(received).toBe(expected));
+    await expect.poll(() => received).toBe(expected);
   };
   return { link, isAwake, receives };
 }
@@ -147,7 +148,7 @@ test.each([
     causes: new Map([['w1.1', 3]]),
   };
   new Link(near, listener).send(answer);
-  await vi.waitFor(() => expect(received).toEqual([answer]));
+  await expect.poll(() => received).toEqual([answer]);
   expect(receiver.isOpen).toBe(true);
 });
 
@@ -167,8 +168,7 @@ test('a burst of frames yields to the event loop, and is delivered before the li
         });
       }
       received.push(frame.number);
-      const beganMs = performance.now();
-      while (performance.now() < beganMs + 1);
+      while (!turns.isSliceOver());
     },
     closed: closed.resolve,
     refused: () => undefined,

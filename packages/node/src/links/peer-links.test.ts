@@ -6,7 +6,7 @@ import {
   PROTOCOL_VERSION,
   workerSource,
 } from '@stormglass/runtime';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { SILENT_LOG } from '../log.ts';
 import { PeerLinks } from './peer-links.ts';
 import { listenAt, makeSocketDirectory, type SocketDirectory } from './socket-directory.ts';
@@ -66,9 +66,9 @@ test('a link is opened by the first message and used in both directions', async 
   b.peers.join(a.peer);
   expect(b.connections()).toBe(0);
   for (const word of ['one', 'two']) a.peers.linkTo('w2')?.sendMessage('cache/w2', text(word));
-  await vi.waitFor(() => expect(b.received).toEqual(['one', 'two']));
+  await expect.poll(() => b.received).toEqual(['one', 'two']);
   b.peers.linkTo('w1')?.sendMessage('cache/w1', text('three'));
-  await vi.waitFor(() => expect(a.received).toEqual(['three']));
+  await expect.poll(() => a.received).toEqual(['three']);
   expect([a.connections(), b.connections()]).toEqual([0, 1]);
   expect(a.peers.linkTo('nobody')).toBeUndefined();
 });
@@ -83,8 +83,8 @@ test('workers that connect simultaneously receive each message once and in order
     a.peers.linkTo('w2')?.sendMessage('cache/w2', text(word));
     b.peers.linkTo('w1')?.sendMessage('cache/w1', text(word));
   }
-  await vi.waitFor(() => expect(a.received).toHaveLength(500));
-  await vi.waitFor(() => expect(b.received).toHaveLength(500));
+  await expect.poll(() => a.received).toHaveLength(500);
+  await expect.poll(() => b.received).toHaveLength(500);
   expect([a.received, b.received]).toEqual([words, words]);
 });
 
@@ -93,15 +93,15 @@ test('messages go to the newest incarnation', async () => {
   const [a, old] = [await newWorker(directory, 'w1'), await newWorker(directory, 'w2', 1)];
   a.peers.join(old.peer);
   a.peers.linkTo('w2')?.sendMessage('cache/w2', text('to the old'));
-  await vi.waitFor(() => expect(old.received).toEqual(['to the old']));
+  await expect.poll(() => old.received).toEqual(['to the old']);
   const young = await newWorker(directory, 'w2', 2);
   a.peers.join(young.peer);
   a.peers.linkTo('w2')?.sendMessage('cache/w2', text('to the new'));
-  await vi.waitFor(() => expect(young.received).toEqual(['to the new']));
+  await expect.poll(() => young.received).toEqual(['to the new']);
   // A late notice that the old incarnation has left must not affect the new one.
   a.peers.leave('w2', 1);
   a.peers.linkTo('w2')?.sendMessage('cache/w2', text('still to the new'));
-  await vi.waitFor(() => expect(young.received).toEqual(['to the new', 'still to the new']));
+  await expect.poll(() => young.received).toEqual(['to the new', 'still to the new']);
   a.peers.leave('w2', 2);
   expect(a.peers.linkTo('w2')).toBeUndefined();
 });

@@ -100,7 +100,7 @@ test('[EXEC5] the server acknowledges the events that it has logged', async () =
     length += next.lines.length;
     expect(await offer(hub, worker, next)).toBe(true);
   }
-  await vi.waitFor(() => expect(frames.length).toBeGreaterThan(4));
+  await expect.poll(() => frames.length).toBeGreaterThan(4);
   const acked = frames.map((one) => (one.type === 'events-ack' ? one.length : 0));
   expect(acked.toSorted((a, b) => a - b)).toEqual(acked);
   expect(length - acked.at(-1)!).toBeLessThan(BACKLOG_LENGTH_MAX / 8);
@@ -113,7 +113,7 @@ test('the backlog of a worker counts what it has not read, and is nothing for ot
   expect(backlogBytes('cache/w1')).toBeGreaterThan(8_000_000);
   expect([backlogBytes('cache/w2'), backlogBytes('gateway')]).toEqual([0, 0]);
   await vi.waitFor(() => expect(frames).toHaveLength(1), { timeout: 10_000 });
-  await vi.waitFor(() => expect(backlogBytes('cache/w1')).toBe(0));
+  await expect.poll(() => backlogBytes('cache/w1')).toBe(0);
 });
 
 test('a relay gets what is for no role or worker here, also from a worker', async () => {

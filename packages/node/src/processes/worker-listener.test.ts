@@ -1,6 +1,6 @@
 import { createConnection } from 'node:net';
 import { type LinkFrame, PROTOCOL_VERSION } from '@stormglass/runtime';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { makeSocketDirectory } from '../links/socket-directory.ts';
 import { Link } from '../links/link.ts';
 import { type Log, SILENT_LOG } from '../log.ts';
@@ -49,7 +49,7 @@ const next = { type: 'ping', number: 1 } as const;
 test('a process with the right token is admitted, and its later frames are delivered', async () => {
   const { knock, admitted } = await openListener();
   knock(ready, next);
-  await vi.waitFor(() => expect(admitted).toEqual([next]));
+  await expect.poll(() => admitted).toEqual([next]);
 });
 
 test.each<[string, LinkFrame, string]>([
@@ -59,6 +59,6 @@ test.each<[string, LinkFrame, string]>([
 ])('%s: the connection ends, and the log says why', async (_, frame, reason) => {
   const { knock, admitted, reasons } = await openListener();
   await knock(frame, next).closed;
-  await vi.waitFor(() => expect(reasons).toEqual([reason]));
+  await expect.poll(() => reasons).toEqual([reason]);
   expect(admitted).toEqual([]);
 });

@@ -230,5 +230,5 @@ test('large arguments fill the queue until their invocations start', async () =>
   await accept('d', args);
   expect(queue.isFull).toBe(true);
   await end('a');
-  await vi.waitFor(() => expect(queue.isFull).toBe(false));
+  await expect.poll(() => queue.isFull).toBe(false);
 });
