@@ -15,8 +15,6 @@ export const V8_TUNING_FLAGS = [
   // By default a heap grows to four times its live size before V8 collects it, which in a worker with a
   // full cache exceeds the watchdog's limit.
   '--heap-growing-percent=40',
-  // V8's own collection of an idle heap keeps the optimised code. `idle-collector.ts` shrinks the heap later.
-  '--no-memory-reducer-favors-memory',
 ];
 
 export function tuneV8(): void {
