@@ -81,6 +81,14 @@ test('Step takes the newest run, names it, and leads to the others', async ({
   await api.invokeDag(name, { twice: { x: 3 } });
   await link(page, 'Next run').click();
   await expect(run).toContainText('x: 3');
+  await test.step('the inspector gives way in a window that shrinks, and opens when asked', async () => {
+    await page.goto(`/d/${name}`);
+    const hide = page.getByRole('button', { name: 'Hide the inspector' });
+    await expect(hide).toBeVisible();
+    await page.setViewportSize({ width: 390, height: 740 });
+    await page.getByRole('button', { name: 'Show the inspector' }).press('Enter');
+    await expect(hide).toBeVisible();
+  });
 });
 
 test('a race leads to its lesson, and the Lab back to the DAG', async ({
@@ -160,18 +168,3 @@ withToken(
     expect(JSON.parse(stdout)).toMatchObject({ result: text, consistency: 'causal' });
   },
 );
-
-test('in a window that shrinks to a phone’s width the canvas stays, and the inspector still opens', async ({
-  page,
-  api,
-  unique,
-}) => {
-  const name = unique('double');
-  await api.putFunction(name, 'export default (x) => 2 * x');
-  await api.putDag(name, { nodes: [{ id: 'twice', function: name }] });
-  await page.goto(`/d/${name}`);
-  await expect(page.getByRole('button', { name: 'Hide the inspector' })).toBeVisible();
-  await page.setViewportSize({ width: 390, height: 740 });
-  await page.getByRole('button', { name: 'Show the inspector' }).press('Enter');
-  await expect(page.getByRole('button', { name: 'Hide the inspector' })).toBeVisible();
-});

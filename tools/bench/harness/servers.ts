@@ -9,8 +9,7 @@ import { basename, delimiter, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
 import { freePort } from '../../../packages/node/src/free-port.ts';
-import { KEEP_CODE_FLAG } from '../../../packages/node/src/processes/idle-collector.ts';
-import { V8_TUNING_FLAGS } from '../../../packages/node/src/processes/v8-tuning.ts';
+import { V8_FLAGS_AT_WORK } from '../../../packages/node/src/processes/v8-tuning.ts';
 import { findPostgres } from '../../launch/find-postgres.mjs';
 import { V8_FLAGS } from '../../launch/v8-flags.mjs';
 import { ChildServer } from './child-server.ts';
@@ -154,18 +153,18 @@ async function environmentOf(name: ContestantName): Promise<NodeJS.ProcessEnv> {
   return program === undefined ? {} : environmentFor(program);
 }
 
-/** Those of a Stormglass server at work, so that V8 treats both alike. */
-const CONTESTANT_FLAGS = [...V8_FLAGS, ...V8_TUNING_FLAGS, KEEP_CODE_FLAG];
-
 /** Installs the contestant's program if need be. */
 export const startContestant = async (
   name: ContestantName,
   env: NodeJS.ProcessEnv = {},
 ): Promise<ChildServer> =>
-  start([...CONTESTANT_FLAGS, join(import.meta.dirname, '../contestants', `${name}.ts`)], {
-    ...(await environmentOf(name)),
-    ...env,
-  });
+  start(
+    [...V8_FLAGS, ...V8_FLAGS_AT_WORK, join(import.meta.dirname, '../contestants', `${name}.ts`)],
+    {
+      ...(await environmentOf(name)),
+      ...env,
+    },
+  );
 
 /** Why a contestant cannot take part here; `undefined` when it can. */
 export const missingFor = (name: ContestantName): Promise<string | undefined> =>

@@ -3,9 +3,9 @@
  * have V8 optimise code that runs only once, and void the compiled code that Node ships for its own modules.
  */
 import { setFlagsFromString } from 'node:v8';
-import { startIdleCollector } from './idle-collector.ts';
+import { KEEP_CODE_FLAG, startIdleCollector } from './idle-collector.ts';
 
-export const V8_TUNING_FLAGS = [
+const V8_TUNING_FLAGS = [
   // V8 optimises after fewer calls than by default, so that a new process soon gets quick.
   '--invocation-count-for-maglev=50',
   '--invocation-count-for-turbofan=1500',
@@ -16,6 +16,9 @@ export const V8_TUNING_FLAGS = [
   // full cache exceeds the watchdog's limit.
   '--heap-growing-percent=40',
 ];
+
+/** For the contestants of the benches, so that V8 treats them like a server at work. */
+export const V8_FLAGS_AT_WORK = [...V8_TUNING_FLAGS, KEEP_CODE_FLAG];
 
 export function tuneV8(): void {
   for (const flag of V8_TUNING_FLAGS) setFlagsFromString(flag);
