@@ -3,7 +3,7 @@
  */
 import type { ControlCluster } from '../ports/cluster.ts';
 import { within } from '../ports/within.ts';
-import { refusalDuringUpgrade } from '../service/upgrade.ts';
+import { isUpgrading } from '../service/upgrade.ts';
 import type { MachineId } from '@stormglass/core';
 import type { MachineScaling } from './machine-scaling.ts';
 import {
@@ -56,7 +56,7 @@ export class ScalingPeers {
   }
 
   #isUpgrading(): boolean {
-    return refusalDuringUpgrade(this.#cluster, 'Scaling', 19) !== undefined;
+    return isUpgrading(this.#cluster, 19);
   }
 
   #others(): readonly MachineId[] {

@@ -15,16 +15,25 @@ export function upgradeOf({ protocol, upgradeAtMs }: ClusterView): Pick<ClusterS
 }
 
 /**
+ * Whether a machine of the last release may still be in the cluster, or come back to it. Nothing that it would
+ * misread may then be sent or saved. Roles ask `Ports.isUpgrading`.
+ */
+export const isUpgrading = (
+  { machines }: { readonly machines: Pick<Machines, 'view'> },
+  needed = PROTOCOL_VERSION,
+): boolean => machines.view().protocol < needed;
+
+/**
  * The reason to refuse a feature while the cluster speaks an older protocol.
  * @param what begins a sentence
  * @param needed the protocol that brought the feature
  */
 export function refusalDuringUpgrade(
-  { machines }: { readonly machines: Pick<Machines, 'view'> },
+  cluster: Parameters<typeof isUpgrading>[0],
   what: string,
   needed = PROTOCOL_VERSION,
 ): Failure | undefined {
-  if (machines.view().protocol >= needed) return undefined;
+  if (!isUpgrading(cluster, needed)) return undefined;
   return {
     type: 'unavailable',
     detail: `${what} cannot be used until the cluster's upgrade has ended, ten minutes after its last older machine has left.`,

@@ -50,8 +50,9 @@
  *     Invocations, commits and merges may have a `depth`, and an argument may be a `change`.
  * 23: a get may name `moreKeys`, and a scan `moreNodes`. A line of events may have several hits.
  *     Machines send the controller closed batches of events and of run records. A mark names its round.
+ * 24: all changes of a release share one number from here on.
  */
-export const PROTOCOL_VERSION = 23;
+export const PROTOCOL_VERSION = 24;
 
 /** The oldest version accepted from a peer. Raise it with any change that such a peer would misread. */
 const PROTOCOL_VERSION_MIN = 18;

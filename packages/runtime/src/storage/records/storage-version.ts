@@ -39,8 +39,9 @@
  * 12: a line of the history may have several reads.
  *    The first storage node's store may have a journal, and the others say what they have of it.
  *    A block of the history may have parts that machines have closed.
+ * 13: all changes of a release share one number from here on.
  */
-export const STORAGE_VERSION = 12;
+export const STORAGE_VERSION = 13;
 
 /** The oldest version whose data folders still open whole. */
 export const STORAGE_VERSION_MIN = 1;
