@@ -273,17 +273,6 @@ const serverPackages = [
   '@remix-run/multipart-parser',
   'ipaddr.js',
   'lru-cache',
-  'rolldown',
-  'rolldown/',
-  'semver/',
-  '@jridgewell/sourcemap-codec',
-  '@noble/hashes/',
-  // They stand in for Node's modules in artifacts.
-  'buffer/',
-  'readable-stream',
-  'string_decoder/',
-  'unenv/',
-  'util/',
   'undici',
 ];
 const studioPackages = [
@@ -431,9 +420,11 @@ const lessonsZones: readonly Zone[] = [
 ];
 
 const domainPackages = ['@stormglass/core', '@stormglass/contract', '@stormglass/runtime'];
+const functionsFolders = (names: string): RegExp =>
+  new RegExp(`^packages/functions/src/javascript/(?:${names})/`, 'u');
 const bridge = /^packages\/functions\/src\/javascript\/bridge\//u;
 
-/** Only the last two rows may use Node, so that a page can run functions with the others. */
+/** The rows up to `page` may not use Node, so that a page can run functions with them. */
 const functionsZones: readonly Zone[] = [
   // For types only: an isolate loads nothing but the bridge's own files.
   { name: 'functions bridge', pattern: bridge, own: [], outside: ['@stormglass/core'] },
@@ -467,6 +458,36 @@ const functionsZones: readonly Zone[] = [
     pattern: /^packages\/functions\/src\/javascript\/testing\//u,
     own: [/^packages\/functions\/src\/javascript\/(?:bridge|calls)\//u],
     outside: [...domainPackages, 'node:crypto'],
+  },
+  {
+    // This code is bundled into artifacts, and runs in isolates.
+    name: 'functions stand-ins and adapters',
+    pattern: functionsFolders('node-modules|platforms'),
+    own: [functionsFolders('host')],
+    outside: [
+      '@stormglass/core',
+      'node:',
+      '@noble/hashes/',
+      'buffer/',
+      'readable-stream',
+      'string_decoder/',
+      'unenv/',
+      'util/',
+    ],
+  },
+  {
+    name: 'functions building',
+    pattern: functionsFolders('build|builder|packages'),
+    own: [functionsFolders('host')],
+    outside: [
+      ...domainPackages,
+      'node:',
+      '@jridgewell/sourcemap-codec',
+      'lru-cache',
+      'rolldown',
+      'rolldown/',
+      'semver/',
+    ],
   },
   {
     name: 'functions host',
@@ -721,6 +742,8 @@ const serverZone: Zone = {
     '@stormglass/node/thread',
     '@stormglass/contract/lab',
     '@stormglass/functions',
+    '@stormglass/functions/builder',
+    '@stormglass/functions/packages',
     '@stormglass/functions/source',
     '@stormglass/lessons',
     '@stormglass/lessons/',

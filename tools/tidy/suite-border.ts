@@ -40,11 +40,11 @@ const FOR_LONG_TESTS: readonly { module: RegExp; name?: RegExp; does: string }[]
  */
 export const STARTS_ON_DEMAND: readonly string[] = [
   'apps/server/src/class/access/wsl.ts',
-  'apps/server/src/adapters/packages/function-analyzer.ts',
+  'apps/server/src/adapters/functions/function-analyzer.ts',
   'apps/server/src/adapters/history/history-thread.ts',
   'apps/server/src/http/body-codec.ts',
   'apps/server/src/class/lessons/lesson-checker.ts',
-  'apps/server/src/adapters/packages/load-builder.ts',
+  'apps/server/src/adapters/functions/load-builder.ts',
   // Its timers only repeat a save that has failed.
   'packages/runtime/src/testkit/describe-engine-contract.ts',
   // The runner's modules take only the project's root from it.

@@ -133,7 +133,6 @@ export { hasWaitAt, unknownWait } from './runs/waiting-runs.ts';
 export { Autoscaler } from './scaling/autoscaler.ts';
 export { MachineScaling } from './scaling/machine-scaling.ts';
 export { isoTimeOf, parseTime } from './service/calendar.ts';
-export { fewAtATime } from './service/few-at-a-time.ts';
 export { isRecord, isReference, shown } from './service/json-values.ts';
 export { mapInSlices } from './service/map-in-slices.ts';
 export { originOf } from './service/origin.ts';

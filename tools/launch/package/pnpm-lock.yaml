@@ -377,12 +377,6 @@ importers:
       '@fastify/static':
         specifier: 'catalog:'
         version: 10.1.11
-      '@jridgewell/sourcemap-codec':
-        specifier: 'catalog:'
-        version: 1.6.0
-      '@noble/hashes':
-        specifier: 'catalog:'
-        version: 2.5.1
       '@opentelemetry/api':
         specifier: 'catalog:'
         version: 1.10.0
@@ -425,21 +419,12 @@ importers:
       '@stormglass/runtime':
         specifier: workspace:*
         version: link:../../packages/runtime
-      assert:
-        specifier: 'catalog:'
-        version: 2.1.0
       birpc:
         specifier: 'catalog:'
         version: 4.2.0
-      buffer:
-        specifier: 'catalog:'
-        version: 6.0.3
       cookie:
         specifier: 'catalog:'
         version: 2.0.2
-      events:
-        specifier: 'catalog:'
-        version: 3.3.0
       fastify:
         specifier: 'catalog:'
         version: 5.12.10
@@ -452,36 +437,15 @@ importers:
       msgpackr:
         specifier: 'catalog:'
         version: 2.1.4
-      path-browserify:
-        specifier: 'catalog:'
-        version: 1.0.1
       pino:
         specifier: 'catalog:'
         version: 10.4.0
       prom-client:
         specifier: 'catalog:'
         version: 15.1.3
-      readable-stream:
-        specifier: 'catalog:'
-        version: 4.8.0
-      rolldown:
-        specifier: 'catalog:'
-        version: 1.2.19
-      semver:
-        specifier: 'catalog:'
-        version: 7.8.6
-      string_decoder:
-        specifier: 'catalog:'
-        version: 1.3.0
       undici:
         specifier: 'catalog:'
         version: 8.12.4
-      unenv:
-        specifier: 'catalog:'
-        version: 2.0.0-rc.25
-      util:
-        specifier: 'catalog:'
-        version: 0.12.5
       ws:
         specifier: 'catalog:'
         version: 8.23.4
@@ -492,9 +456,6 @@ importers:
       '@types/node':
         specifier: 'catalog:'
         version: 24.19.2
-      '@types/semver':
-        specifier: 'catalog:'
-        version: 7.8.0
       '@types/ws':
         specifier: 'catalog:'
         version: 8.18.2
@@ -769,21 +730,54 @@ importers:
       acorn:
         specifier: 'catalog:'
         version: 8.19.0
+      assert:
+        specifier: 'catalog:'
+        version: 2.1.0
+      buffer:
+        specifier: 'catalog:'
+        version: 6.0.3
       eslint-scope:
         specifier: 'catalog:'
         version: 9.1.2
+      events:
+        specifier: 'catalog:'
+        version: 3.3.0
       fastest-levenshtein:
         specifier: 'catalog:'
         version: 1.0.16
       isolated-vm:
         specifier: 'catalog:'
         version: 7.0.2
+      lru-cache:
+        specifier: 'catalog:'
+        version: 11.6.6
+      path-browserify:
+        specifier: 'catalog:'
+        version: 1.0.1
+      readable-stream:
+        specifier: 'catalog:'
+        version: 4.8.0
+      rolldown:
+        specifier: 'catalog:'
+        version: 1.2.19
+      semver:
+        specifier: 'catalog:'
+        version: 7.8.6
+      string_decoder:
+        specifier: 'catalog:'
+        version: 1.3.0
       sucrase:
         specifier: 'catalog:'
         version: 3.35.1
+      unenv:
+        specifier: 'catalog:'
+        version: 2.0.0-rc.25
       urlpattern-polyfill:
         specifier: 'catalog:'
         version: 10.1.0
+      util:
+        specifier: 'catalog:'
+        version: 0.12.5
       web-streams-polyfill:
         specifier: 'catalog:'
         version: 4.5.1
@@ -791,6 +785,9 @@ importers:
       '@types/node':
         specifier: 'catalog:'
         version: 24.19.2
+      '@types/semver':
+        specifier: 'catalog:'
+        version: 7.8.0
       vitest:
         specifier: 'catalog:'
         version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@24.19.2)(@vitest/browser-playwright@5.1.1)(@vitest/ui@5.1.1)(vite@8.3.8(@types/node@24.19.2)(jiti@2.7.0)(yaml@2.9.1))

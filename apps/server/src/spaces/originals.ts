@@ -12,7 +12,7 @@ import {
 } from '@stormglass/control';
 import { fail, type Result, succeed } from '@stormglass/core';
 import { installationOf, type Lesson } from '@stormglass/lessons';
-import type { FunctionAnalyzer } from '../adapters/packages/function-analyzer.ts';
+import type { FunctionAnalyzer } from '../adapters/functions/function-analyzer.ts';
 import { keysOfDag } from './dag-keys.ts';
 import type { SpaceServices } from './space-services.ts';
 

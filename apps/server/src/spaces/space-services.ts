@@ -18,8 +18,8 @@ import {
 } from '@stormglass/control';
 import { MAIN_SPACE } from '@stormglass/core';
 import type { Timers } from '@stormglass/runtime';
-import type { FunctionAnalyzer } from '../adapters/packages/function-analyzer.ts';
-import { makeFunctionDrafter } from '../adapters/packages/function-drafter.ts';
+import type { FunctionAnalyzer } from '../adapters/functions/function-analyzer.ts';
+import { makeFunctionDrafter } from '../adapters/functions/function-drafter.ts';
 import type { Cipher } from '../adapters/cluster/cipher.ts';
 import type { Cluster } from '../adapters/cluster/cluster.ts';
 import { type ExampleCatalog, makeExampleCatalog } from './examples/example-catalog.ts';
@@ -32,7 +32,7 @@ import type { EndpointsAccess } from './endpoints-access.ts';
 import { Masking } from '../adapters/outbound/masking.ts';
 import { OutboundHosts } from '../adapters/outbound/outbound-hosts.ts';
 import { Secrets } from '../adapters/outbound/secrets.ts';
-import type { LoadBuilder } from '../adapters/packages/load-builder.ts';
+import type { LoadBuilder } from '../adapters/functions/load-builder.ts';
 
 type ControlServices = Omit<
   SpaceControl,

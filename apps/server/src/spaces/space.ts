@@ -14,7 +14,7 @@ import { fail, oneAtATime, SPACE_LIMITS, succeed } from '@stormglass/core';
 import { nodeTimers } from '@stormglass/node';
 import { failureOfRefusal } from '@stormglass/runtime';
 import type { Logger } from 'pino';
-import type { FunctionAnalyzer } from '../adapters/packages/function-analyzer.ts';
+import type { FunctionAnalyzer } from '../adapters/functions/function-analyzer.ts';
 import type { Cluster } from '../adapters/cluster/cluster.ts';
 import { clusterOfSpace } from '../adapters/cluster/space-cluster.ts';
 import { historyFileOfSpace } from '../data/folder-layout.ts';

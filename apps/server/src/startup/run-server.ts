@@ -6,7 +6,7 @@
 import { MachineEnded } from '@stormglass/control';
 import { openJail, SILENT_LOG, tuneV8 } from '@stormglass/node';
 import { StoreRefusal } from '@stormglass/runtime';
-import { makeFunctionAnalyzer } from '../adapters/packages/function-analyzer.ts';
+import { makeFunctionAnalyzer } from '../adapters/functions/function-analyzer.ts';
 import { pino, type Logger } from 'pino';
 import { networkAddresses } from '../class/access/network-addresses.ts';
 import { isWildcard } from '../config/setting-texts.ts';

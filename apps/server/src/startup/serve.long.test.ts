@@ -4,7 +4,7 @@
 import { connect } from 'node:net';
 import { pino } from 'pino';
 import { expect, test, vi } from 'vitest';
-import { makeFunctionAnalyzer } from '../adapters/packages/function-analyzer.ts';
+import { makeFunctionAnalyzer } from '../adapters/functions/function-analyzer.ts';
 import { type Config, readConfig } from '../config/config.ts';
 import { startTestCluster, type TestCluster } from '../testkit/test-cluster.ts';
 import { serveMachine } from './serve-machine.ts';

@@ -9,7 +9,7 @@ import type { Duplex } from 'node:stream';
 import { fileURLToPath } from 'node:url';
 import { acceptInBatches } from '@stormglass/node';
 import { ENGINE_STORE_TIMEOUT_MS } from '@stormglass/runtime';
-import type { FunctionAnalyzer } from '../adapters/packages/function-analyzer.ts';
+import type { FunctionAnalyzer } from '../adapters/functions/function-analyzer.ts';
 import type { Logger } from 'pino';
 import { CannotStart } from '../config/cannot-start.ts';
 import type { Cluster } from '../adapters/cluster/cluster.ts';
@@ -18,7 +18,7 @@ import type { Config } from '../config/config.ts';
 import { historyFileOf, PACKAGES_FOLDER } from '../data/folder-layout.ts';
 import { createServer, KEEP_ALIVE_MS, LISTEN_BACKLOG } from '../http/node-http.ts';
 import { AnswerCounts } from '../adapters/metrics/answer-counts.ts';
-import { builderLoaderOf } from '../adapters/packages/load-builder.ts';
+import { builderLoaderOf } from '../adapters/functions/load-builder.ts';
 import type { SecurityConfig } from '../api/plugins/security.ts';
 import type { EarlyAnswer } from './starting-answers.ts';
 

@@ -5,10 +5,10 @@ import { Calls } from '@stormglass/control';
 import { planFunction } from '@stormglass/functions/source';
 import type { FastifyInstance, LightMyRequestResponse } from 'fastify';
 import { pino } from 'pino';
-import type { FunctionAnalyzer } from '../adapters/packages/function-analyzer.ts';
+import type { FunctionAnalyzer } from '../adapters/functions/function-analyzer.ts';
 import { nodePorts } from '../adapters/cluster/node-ports.ts';
 import { type AppDependencies, buildApp } from '../startup/compose.ts';
-import { builderLoaderOf } from '../adapters/packages/load-builder.ts';
+import { builderLoaderOf } from '../adapters/functions/load-builder.ts';
 import { startTestCluster, type TestCluster } from './test-cluster.ts';
 
 export interface TestApp extends AsyncDisposable {

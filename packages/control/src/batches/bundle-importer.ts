@@ -9,6 +9,7 @@ import { boundReached, boundsOf } from '../service/space-bounds.ts';
 import { refusalDuringUpgrade } from '../service/upgrade.ts';
 import {
   fail,
+  fewAtATime,
   type Failure,
   type FunctionDefinition,
   MAIN_SPACE,
@@ -24,7 +25,6 @@ import { invalidName } from '../catalog/catalog.ts';
 import { draftOf, type FunctionDraft } from '../catalog/drafts.ts';
 import { areEqualFunctions } from '../catalog/equal-versions.ts';
 import type { DraftOptions, FunctionDrafter, FunctionLoader } from '../catalog/function-ports.ts';
-import { fewAtATime } from '../service/few-at-a-time.ts';
 import { type BatchDependencies, digestOf } from './batch-intent.ts';
 import type { Batch, BatchWriter, Change } from './batch-writer.ts';
 import { loweredIn, packagesOf, withinLimits } from './deploy-notes.ts';

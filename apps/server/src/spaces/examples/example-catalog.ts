@@ -3,7 +3,7 @@
  */
 import { dagBody, type DagBody, type Example, type ExampleInstalled } from '@stormglass/contract';
 import { oneAtATime, type Result } from '@stormglass/core';
-import type { FunctionAnalyzer } from '../../adapters/packages/function-analyzer.ts';
+import type { FunctionAnalyzer } from '../../adapters/functions/function-analyzer.ts';
 import { composition } from './composition/composition.ts';
 import type { ExampleDefinition } from './example-definition.ts';
 import { keyPrefixOf } from './example-sources.ts';

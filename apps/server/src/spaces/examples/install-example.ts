@@ -14,7 +14,7 @@ import {
 } from '@stormglass/control';
 import { type Key, type Precondition, type Result, succeed, valueOf } from '@stormglass/core';
 import type { KeyWrite, SpaceGateway } from '@stormglass/runtime';
-import type { FunctionAnalyzer } from '../../adapters/packages/function-analyzer.ts';
+import type { FunctionAnalyzer } from '../../adapters/functions/function-analyzer.ts';
 import type { ExampleDefinition } from './example-definition.ts';
 import { keyPrefixAt, keyPrefixOf, sourcesOf, withKeyPrefix } from './example-sources.ts';
 

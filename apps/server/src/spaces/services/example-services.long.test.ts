@@ -8,7 +8,7 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
-import { builderLoaderOf } from '../../adapters/packages/load-builder.ts';
+import { builderLoaderOf } from '../../adapters/functions/load-builder.ts';
 import { startMockService } from '../../testkit/mock-service.ts';
 import { makeTestApp } from '../../testkit/test-app.ts';
 import { call, postJson } from '../../testkit/test-endpoints.ts';

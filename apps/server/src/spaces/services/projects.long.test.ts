@@ -6,7 +6,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
-import { builderLoaderOf } from '../../adapters/packages/load-builder.ts';
+import { builderLoaderOf } from '../../adapters/functions/load-builder.ts';
 import { makeTestApp } from '../../testkit/test-app.ts';
 import { startTestRegistry } from '../../testkit/test-registry.ts';
 

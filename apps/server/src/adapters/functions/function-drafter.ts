@@ -1,0 +1,150 @@
+/**
+ * Turns the body of a function's PUT into a checked and built draft. It saves nothing.
+ */
+import type { FunctionBody } from '@stormglass/contract';
+import {
+  type Catalog,
+  type DraftOptions,
+  type FunctionDraft,
+  type FunctionDrafter,
+  haveEqualCode,
+  projectOf,
+  projectTextOf,
+  referenceTo,
+  refusalDuringUpgrade,
+  withProject,
+} from '@stormglass/control';
+import {
+  canonicalJson,
+  fail,
+  type FunctionDefinition,
+  MAIN_SPACE,
+  oneAtATime,
+  type Result,
+  succeed,
+} from '@stormglass/core';
+import type { BuildPlan } from '@stormglass/functions/source';
+import type { Cluster } from '../cluster/cluster.ts';
+import type { LoadBuilder } from './load-builder.ts';
+import type { FunctionAnalyzer } from './function-analyzer.ts';
+import { refusalOfFields, refusalOfSize } from './function-fields.ts';
+
+interface Dependencies {
+  readonly cluster: Cluster;
+  readonly catalog: Catalog;
+  readonly analyzeFunction: FunctionAnalyzer;
+  readonly loadBuilder: LoadBuilder;
+}
+
+const entriesOf = (table: Readonly<Record<string, string>> | undefined) =>
+  new Map(Object.entries(table ?? {}));
+
+const withNeeds = (draft: FunctionDraft, needs: readonly string[] = []): FunctionDraft =>
+  needs.length === 0 ? draft : { ...draft, needs: [...new Set(needs)] };
+
+/** The version that a body with this tag was read from, also of a deleted function. */
+async function versionSentBack(
+  { functions }: Catalog,
+  name: string,
+  etag: string | undefined,
+): Promise<FunctionDefinition | undefined> {
+  const version = Number.parseInt(etag ?? '', 10);
+  // A draft is run by any machine.
+  if (Number.isNaN(version) || !functions.hasArchive) return undefined;
+  const deleted = etag === undefined ? undefined : await functions.deletedWith(name, etag);
+  const named = functions.find(name);
+  const newest = deleted ?? (named && referenceTo(named));
+  return newest && functions.version({ ...newest, version });
+}
+
+async function build(
+  { catalog, loadBuilder }: Dependencies,
+  { draft, plan }: { readonly draft: FunctionDraft; readonly plan: BuildPlan },
+  body: FunctionBody,
+  { mayInstall, isDeploy = false }: DraftOptions,
+): Promise<Result<FunctionDraft>> {
+  const { allows, wantedBy } = await import('@stormglass/functions/packages');
+  const before = catalog.functions.named(draft.name);
+  const sources = { ranges: body.packages, pins: before?.packages, project: body.project };
+  const wanted = wantedBy(plan, { ...sources, isDeploy });
+  if (!wanted.ok) return wanted;
+  const { packages, project } = wanted.value;
+  // An artifact that fits needs neither the registry nor the folder of packages.
+  const fits = (saved: FunctionDefinition | undefined): saved is FunctionDefinition =>
+    saved?.artifact !== undefined &&
+    haveEqualCode(saved, draft) &&
+    projectTextOf(saved) === canonicalJson(project ?? {}) &&
+    packages.every(({ name, range }) => {
+      const version = entriesOf(saved.packages).get(name);
+      return version === undefined ? range === undefined : allows(range, version);
+    });
+  const saved = fits(before) ? before : await versionSentBack(catalog, draft.name, body.etag);
+  if (fits(saved)) return succeed({ ...draft, packages: saved.packages, artifact: saved.artifact });
+  const built = await (await loadBuilder()).build(plan, packages, mayInstall);
+  if (!built.ok) return built;
+  const artifact = withProject(built.value.artifact, project);
+  return succeed({ ...draft, ...built.value, artifact });
+}
+
+/** Editors send no `project`. Without it, a name that means a file of the folder would mean a package. */
+async function withSavedProject(
+  catalog: Catalog,
+  name: string,
+  body: FunctionBody,
+): Promise<FunctionBody> {
+  if (body.project !== undefined) return body;
+  const saved = (await versionSentBack(catalog, name, body.etag)) ?? catalog.functions.named(name);
+  return { ...body, project: projectOf(saved) };
+}
+
+export function makeFunctionDrafter(deps: Dependencies): FunctionDrafter {
+  const { cluster, analyzeFunction } = deps;
+  const inTurn = oneAtATime();
+  const draftOf: FunctionDrafter = async (name, body, options) => {
+    const invalid = await refusalOfFields(body);
+    if (invalid !== undefined) return fail(invalid);
+    const { source, language, timeoutMs, memoryMb, files, env } = body;
+    const analyzed = await analyzeFunction({
+      name,
+      version: 0,
+      source,
+      language,
+      timeoutMs,
+      memoryMb,
+      files,
+      project: body.project,
+      env,
+      export: body.export,
+      form: body.form,
+    });
+    if (!analyzed.ok) return analyzed;
+    const { definition, plan } = analyzed.value;
+    const draft = withNeeds(definition, body.needs);
+    const refusal =
+      refusalOfSize(draft) ??
+      (plan?.awaits === true
+        ? refusalDuringUpgrade(cluster, '`await` at the top level', 21)
+        : undefined) ??
+      (draft.needs && refusalDuringUpgrade(cluster, '`needs`', 19)) ??
+      ((draft.export ?? draft.form ?? plan?.adapter) === undefined
+        ? undefined
+        : refusalDuringUpgrade(cluster, '`export`, `form` and the forms of other platforms', 21)) ??
+      ((plan ?? draft.entry ?? env) &&
+        refusalDuringUpgrade(
+          cluster,
+          'Imports, `env`, and forms other than the default export',
+          19,
+        ));
+    if (refusal !== undefined) return fail(refusal);
+    if (plan === undefined) return succeed(draft);
+    const buildNow = () => build(deps, { draft, plan }, body, options);
+    // A limited space has one build at a time, and so leaves room for the others.
+    return cluster.space === MAIN_SPACE ? buildNow() : inTurn(buildNow);
+  };
+  return async (name, body, options) => {
+    const drafted = await draftOf(name, await withSavedProject(deps.catalog, name, body), options);
+    if (!drafted.ok) return fail({ ...drafted.failure, function: name });
+    const { objective } = body;
+    return objective === undefined ? drafted : succeed({ ...drafted.value, objective });
+  };
+}

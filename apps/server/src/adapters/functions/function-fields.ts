@@ -1,0 +1,78 @@
+/**
+ * The rules for `packages`, `files` and `env` that their schema does not state.
+ */
+import { posix } from 'node:path';
+import { type FunctionBody, SOURCE_LENGTH_MAX } from '@stormglass/contract';
+import { type FunctionDraft, shown } from '@stormglass/control';
+import { type Failure, NAME_PATTERN } from '@stormglass/core';
+
+const PATH_LENGTH_MAX = 512;
+const ENV_LENGTH_MAX = 64 * 1024;
+
+const invalid = (detail: string): Failure => ({ type: 'invalid-request', detail });
+
+function refusalOfFiles(files: FunctionBody['files'] = {}): Failure | undefined {
+  const seen = new Set<string>();
+  for (const file of Object.keys(files)) {
+    const path = posix.normalize(file);
+    if (file.length > PATH_LENGTH_MAX || /^\/|[\\\p{Cc}]|(?:^|\/)\.{0,2}$/u.test(file))
+      return invalid(
+        `A key of \`files\` is a path from the source's folder, such as lib/money.js; this is ${shown(file)}.`,
+      );
+    if (seen.has(path)) return invalid(`Two keys of \`files\` mean ${shown(path)}.`);
+    seen.add(path);
+  }
+  return undefined;
+}
+
+function refusalOfEnv(env: FunctionBody['env'] = {}): Failure | undefined {
+  if (JSON.stringify(env).length > ENV_LENGTH_MAX)
+    return invalid(`\`env\` may have ${ENV_LENGTH_MAX / 1024} KB. Put larger settings into keys.`);
+  for (const [name, value] of Object.entries(env)) {
+    if (typeof value !== 'string' && !NAME_PATTERN.test(value.$secret))
+      return invalid(
+        `${shown(name)} of \`env\` names ${shown(value.$secret)}, which no secret can be called.`,
+      );
+  }
+  return undefined;
+}
+
+async function refusalOfPackages(packages: FunctionBody['packages']): Promise<Failure | undefined> {
+  if (packages === undefined) return undefined;
+  const { isRangeOrTag } = await import('@stormglass/functions/packages');
+  const [name, range] = Object.entries(packages).find(([, one]) => !isRangeOrTag(one)) ?? [];
+  if (name === undefined) return undefined;
+  const detail =
+    `${shown(name)} of \`packages\` must be a version, a range or a tag; this is ${shown(range)}. ` +
+    'Packages come from the registry only.';
+  return { ...invalid(detail), package: name };
+}
+
+async function refusalOfProject(project: FunctionBody['project']): Promise<Failure | undefined> {
+  if (project?.lock === undefined && project?.packages === undefined) return undefined;
+  const wrong = (await import('@stormglass/functions/packages')).mistakeOfLock(project);
+  return wrong === undefined
+    ? undefined
+    : invalid(`${shown(wrong)} of \`project.lock\` is no version of a package of the registry.`);
+}
+
+export const refusalOfFields = async ({
+  files,
+  env,
+  packages,
+  project,
+}: FunctionBody): Promise<Failure | undefined> =>
+  refusalOfFiles(files) ??
+  refusalOfEnv(env) ??
+  (await refusalOfPackages(packages)) ??
+  refusalOfProject(project);
+
+/** @param draft has only the files that it imports */
+export function refusalOfSize({ source, files = {} }: FunctionDraft): Failure | undefined {
+  const length = Object.values(files).reduce((sum, text) => sum + text.length, source.length);
+  if (length <= SOURCE_LENGTH_MAX) return undefined;
+  return invalid(
+    `The source and the files that it imports have ${Math.ceil(length / 1024)} KB, and may have ` +
+      `${SOURCE_LENGTH_MAX / 1024}. Import libraries as packages, and put data into keys.`,
+  );
+}

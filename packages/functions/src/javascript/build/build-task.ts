@@ -1,0 +1,37 @@
+/**
+ * The task and the limits of a build, which the server and the build process share.
+ */
+import type { Failure } from '@stormglass/core';
+import type { BuildPlan, PlannedImport } from '../host/analyze-function.ts';
+
+export const BUILD_MS_MAX = 30_000;
+export const BUILD_MEMORY_MB_MAX = 512;
+
+/** A list of these comes as JSON on standard input. Standard output gets a `Result<Artifact>` for each. */
+export interface BuildTask {
+  readonly plan: BuildPlan;
+  /** `root` has the package's `node_modules`. */
+  readonly packages: readonly {
+    readonly name: string;
+    readonly version: string;
+    readonly root: string;
+  }[];
+  /** The folders of the server's own code, where the stand-ins for Node's modules are. */
+  readonly codePaths: readonly string[];
+}
+
+export const importsOfPackage = (
+  plan: BuildPlan,
+  name: string | undefined,
+): readonly PlannedImport[] =>
+  plan.modules
+    .flatMap(({ imports }) => imports)
+    .filter(({ target }) => target.kind === 'package' && target.name === name);
+
+/** Points at the author's import, if it is known. */
+export const unsupported = (detail: string, at: PlannedImport | undefined): Failure => ({
+  type: 'unsupported-module',
+  detail,
+  module: at?.specifier,
+  ...at?.place,
+});

@@ -1,0 +1,104 @@
+/**
+ * Node's modules in an artifact, beside Node's own.
+ */
+import { generateKeyPairSync } from 'node:crypto';
+import { createRequire } from 'node:module';
+import { createIsolateHost } from '../host/isolate-host.ts';
+import { NODE_EXPORTS, planFunction } from '../host/analyze-function.ts';
+import type { CallListener, Outcome } from '@stormglass/runtime';
+import { afterAll, expect, test } from 'vitest';
+import { CODE_PATHS } from './testkit/code-paths.ts';
+import { bundle } from './bundle.ts';
+
+const host = createIsolateHost();
+afterAll(() => host.close());
+let version = 0;
+
+async function inArtifact(body: string, request: CallListener['request'] = () => undefined) {
+  version += 1;
+  const source = `module.exports = async (cloud) => { ${body} }`;
+  const planned = planFunction({ name: 'f', source, version, timeoutMs: 20_000 });
+  if (!planned.ok || planned.value.plan === undefined) throw new Error('nothing to build');
+  const built = await bundle({ plan: planned.value.plan, packages: [], codePaths: CODE_PATHS });
+  if (!built.ok) throw new Error(built.failure.detail);
+  const definition = { ...planned.value.definition, artifact: built.value };
+  const outcome = await new Promise<Outcome>((finished) =>
+    host.start({ id: String(version), definition, arguments: [] }, { request, log() {}, finished }),
+  );
+  return outcome.status === 'returned' ? (JSON.parse(outcome.value ?? 'null') as unknown) : outcome;
+}
+
+async function inNode(body: string): Promise<unknown> {
+  // oxlint-disable-next-line typescript/no-implied-eval -- the same text runs here and in the isolate
+  const action = new Function('require', `return (async () => { ${body} })()`);
+  return JSON.parse(JSON.stringify(await action(createRequire(import.meta.url))));
+}
+
+test('each module has the names that a source may import', async () => {
+  const lacking = Object.entries(NODE_EXPORTS).map(
+    ([module, names]) =>
+      `...${JSON.stringify(names)}.filter((name) => require('${module}')[name] === undefined)`,
+  );
+  expect(await inArtifact(`return [${lacking.join()}]`)).toEqual([]);
+});
+
+test('keys, ciphers, streams and zlib give what Node gives', async () => {
+  const { privateKey } = generateKeyPairSync('rsa', { modulusLength: 1_024 });
+  const body = `const crypto = require('crypto'), { promisify } = require('util'), zlib = require('zlib');
+    const { Readable, Transform } = require('stream'), { pipeline } = require('stream/promises');
+    const { text } = require('stream/consumers');
+    const pem = ${JSON.stringify(privateKey.export({ type: 'pkcs1', format: 'pem' }))};
+    const key = await promisify(crypto.scrypt)('word', 'salt', 32, { N: 4096 }), iv = crypto.pbkdf2Sync('a', 'b', 9, 16, 'sha1');
+    const gcm = crypto.createCipheriv('aes-256-gcm', key, iv).setAAD(iv), cbc = crypto.createCipheriv('aes-256-cbc', key, iv);
+    const sealed = [gcm.update('grüße'), gcm.update('a'), gcm.update('b'), gcm.final()], tag = gcm.getAuthTag();
+    const open = (tag) => { const one = crypto.createDecipheriv('aes-256-gcm', key, iv).setAAD(iv).setAuthTag(tag);
+      try { return one.update(Buffer.concat(sealed), undefined, 'utf8') + one.final('utf8') }
+        catch (error) { return error.message } };
+    const own = crypto.createPrivateKey(pem), other = crypto.createPublicKey(own);
+    const signature = crypto.createSign('RSA-SHA256').update('a').sign(pem, 'base64');
+    const pair = await promisify(crypto.generateKeyPair)('ed25519'), curve = crypto.createECDH('prime256v1');
+    curve.setPrivateKey(key);
+    const parts = [];
+    await pipeline(Readable.from(['a', 'b']), zlib.createGzip(), zlib.createGunzip(),
+      new Transform({ transform: (chunk, _, done) => done(null, String(chunk).toUpperCase()) }),
+      async (source) => { for await (const one of source) parts.push(String(one)) });
+    return [sealed.map((one) => one.toString('hex')), open(tag), open(iv),
+      cbc.update('tea'.repeat(7), 'utf8', 'base64') + cbc.final('base64'), signature,
+      crypto.verify('sha256', Buffer.from('a'), other, Buffer.from(signature, 'base64')),
+      other.export({ format: 'jwk' }), other.export({ type: 'spki', format: 'pem' }), own.asymmetricKeyDetails.modulusLength,
+      String(crypto.privateDecrypt(pem, crypto.publicEncrypt(other, Buffer.from('tea')))),
+      crypto.verify(null, iv, pair.publicKey, crypto.sign(null, iv, pair.privateKey)),
+      curve.computeSecret(curve.getPublicKey(), null, 'hex'), Buffer.from(crypto.hkdfSync('sha256', key,
+        '', '', 8)).toString('hex'),
+      crypto.createHmac('sha3-256', crypto.createSecretKey(key)).update('a').digest('hex'),
+      parts.join(''), zlib.brotliCompressSync('tea').toString('hex'),
+      await text(Readable.fromWeb(Readable.toWeb(Readable.from([Buffer.from('web')]))))]`;
+  expect(await inArtifact(body)).toEqual(await inNode(body));
+});
+
+test('costs beyond the limits and placeholders are refused', async () => {
+  const body = `const { createHash, createHmac, scryptSync } = require('crypto'), secret = cloud.secret('PAY');
+    return [() => scryptSync('', '', 8, { N: 2 ** 20, maxmem: 2 ** 32 }), () => scryptSync('', '', 8, { p: 9000 }),
+      () => createHmac('sha1', secret), () => createHash('sha1').update(secret), () => Buffer.from(secret, 'hex'),
+    ].map((work) => { try { return work() } catch (error) { return error.message } })`;
+  const words = ['memoryMb is 64', 'timeoutMs left', 'secret PAY', 'secret PAY', 'secret PAY'];
+  expect(await inArtifact(body)).toEqual(words.map((one) => expect.stringContaining(one)));
+});
+
+test('a request of node:https is a fetch, with its text as text', async () => {
+  const asked: unknown[] = [];
+  const body = `const { text } = require('stream/consumers');
+    return new Promise((resolve, reject) => require('https')
+      .request('https://a.example/p?q', { method: 'put', headers: { 'Content-Length': 3, a: 1 } },
+        async (answer) => resolve([answer.statusCode, answer.headers, await text(answer)]))
+      .on('error', reject).end('tü'))`;
+  const result = await inArtifact(body, (request, reply) => {
+    asked.push(request);
+    const head = { status: 302, statusText: '', url: '', isRedirected: false, bytes: 2 };
+    const content = { headers: [['set-cookie', 'a']] as const, body: 'ok', isBase64Encoded: false };
+    reply({ status: 'fetched', outcome: { type: 'response', ...head, ...content } });
+  });
+  const sent = { method: 'PUT', url: 'https://a.example/p?q', headers: [['a', '1']], body: 'tü' };
+  expect(asked).toMatchObject([{ request: { ...sent, redirect: 'manual' } }]);
+  expect(result).toEqual([302, { 'set-cookie': ['a'] }, 'ok']);
+});

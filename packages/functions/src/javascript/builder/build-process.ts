@@ -1,0 +1,117 @@
+/**
+ * Runs builds in processes that are jailed like a worker and see only the packages of their tasks. Starting
+ * one takes longer than most builds, so the tasks that come together, as those of a bundle do, share it.
+ */
+import { hash } from 'node:crypto';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { fileURLToPath } from 'node:url';
+import { type Artifact, fail, fewAtATime, must, type Result, succeed } from '@stormglass/core';
+import { LRUCache } from 'lru-cache';
+import {
+  BUILD_MEMORY_MB_MAX,
+  BUILD_MS_MAX,
+  type BuildTask,
+  unsupported,
+} from '../build/build-task.ts';
+import type { NodeInJail } from '../packages/programs.ts';
+
+const ENTRY = fileURLToPath(new URL('../build/build-main.ts', import.meta.url));
+const BUILDS_AT_ONCE = 2;
+/** The time that a task waits for others. */
+const GATHER_MS = 25;
+const TOGETHER_MAX = 8;
+/** A slow task holds up the others of its process for no longer than this. */
+const TOGETHER_MS_MAX = 10_000;
+/** A dry run is usually followed by the same request in earnest. */
+const RECENT = { maxSize: 16 * 2 ** 20, ttl: 60_000, ttlAutopurge: true };
+/** By default the bundler starts threads for every core, each with its own memory. */
+const ENVIRONMENT = {
+  RAYON_NUM_THREADS: '2',
+  ROLLDOWN_WORKER_THREADS: '2',
+  ROLLDOWN_MAX_BLOCKING_THREADS: '4',
+};
+/** How a jail reports that its process was ended by a signal. */
+const SIGNALLED_CODE_MIN = 128;
+
+const beyond = (limit: string): Result<never> =>
+  fail(unsupported(`Bundling the imports takes more than ${limit}. Import less.`, undefined));
+
+/** One task as JSON, and the folders that it reads. */
+interface Job {
+  readonly input: string;
+  readonly readPaths: readonly string[];
+}
+
+interface Waiting extends Job {
+  /** Gets `undefined` if the job has to be run again, alone. */
+  readonly settle: (built: Result<Artifact> | undefined) => void;
+}
+
+export class BuildProcesses {
+  readonly #inTurn = fewAtATime(BUILDS_AT_ONCE);
+  readonly #waiting: Waiting[] = [];
+  readonly #recent = new LRUCache<string, Artifact>({
+    ...RECENT,
+    sizeCalculation: ({ code, map }) => code.length + map.length,
+  });
+  readonly #node: NodeInJail;
+
+  constructor(node: NodeInJail) {
+    this.#node = node;
+  }
+
+  /** Fails with `syntax-error`, `unsupported-module` or `unavailable`. */
+  async build(task: Omit<BuildTask, 'codePaths'>): Promise<Result<Artifact>> {
+    const input = JSON.stringify({ ...task, codePaths: this.#node.codePaths } satisfies BuildTask);
+    const key = hash('sha256', input);
+    const recent = this.#recent.get(key);
+    if (recent !== undefined) return succeed(recent);
+    const job = { input, readPaths: task.packages.map(({ root }) => root) };
+    const built = (await this.#withOthers(job)) ?? (await this.#inTurn(() => this.#alone(job)));
+    if (built.ok) this.#recent.set(key, built.value);
+    return built;
+  }
+
+  #withOthers(job: Job): Promise<Result<Artifact> | undefined> {
+    return new Promise((settle) => {
+      this.#waiting.push({ ...job, settle });
+      void sleep(GATHER_MS).then(() => this.#inTurn(() => this.#runWaiting()));
+    });
+  }
+
+  /** Never rejects. If the process fails, only a run of each job alone can tell whose fault that was. */
+  async #runWaiting(): Promise<void> {
+    const jobs = this.#waiting.splice(0, TOGETHER_MAX);
+    const all =
+      jobs.length > 1 ? await this.#run(jobs, TOGETHER_MS_MAX).catch(() => undefined) : undefined;
+    for (const [index, { settle }] of jobs.entries())
+      settle(all?.ok === true ? all.value[index] : undefined);
+  }
+
+  async #alone(job: Job): Promise<Result<Artifact>> {
+    const all = await this.#run([job], BUILD_MS_MAX);
+    return all.ok ? must(all.value[0], 'each task has its answer') : all;
+  }
+
+  async #run(jobs: readonly Job[], timeLimitMs: number): Promise<Result<Result<Artifact>[]>> {
+    const readPaths = [...new Set(jobs.flatMap((job) => job.readPaths))];
+    const end = await this.#node.run([`--max-old-space-size=${BUILD_MEMORY_MB_MAX}`, ENTRY], {
+      input: `[${jobs.map(({ input }) => input).join(',')}]`,
+      environment: ENVIRONMENT,
+      readPaths,
+      timeLimitMs,
+    });
+    if (end.status === 'time-limit') return beyond(`${timeLimitMs / 1_000} s`);
+    if (end.status === 'not-started')
+      return fail({
+        type: 'unavailable',
+        detail: `The build could not be started (${end.reason}).`,
+      });
+    if (end.code === null || end.code >= SIGNALLED_CODE_MIN)
+      return beyond(`${BUILD_MEMORY_MB_MAX} MB of memory`);
+    if (end.code !== 0)
+      throw new Error(`The build ended with ${end.code}: ${end.errors.slice(-2_000)}`);
+    const built: Result<Artifact>[] = JSON.parse(end.output);
+    return succeed(built);
+  }
+}
