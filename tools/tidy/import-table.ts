@@ -454,6 +454,12 @@ const functionsZones: readonly Zone[] = [
     ],
   },
   {
+    name: 'functions repair',
+    pattern: /^packages\/functions\/src\/javascript\/repair\//u,
+    own: [/^packages\/functions\/src\/javascript\/(?:page|source)\//u],
+    outside: [...domainPackages, 'acorn'],
+  },
+  {
     name: 'functions testing',
     pattern: /^packages\/functions\/src\/javascript\/testing\//u,
     own: [/^packages\/functions\/src\/javascript\/(?:bridge|calls)\//u],

@@ -72,6 +72,16 @@ export class Names {
     return node?.type === 'VariableDeclarator' ? (node.init ?? undefined) : node;
   }
 
+  /** Whether the identifier names a parameter or a variable that only ever has one value. */
+  isConstant(identifier: Node): boolean {
+    const [definition, second] = this.#constantOf(identifier)?.defs ?? [];
+    if (definition === undefined || second !== undefined) return false;
+    return (
+      definition.type === 'Parameter' ||
+      (definition.type === 'Variable' && definition.parent.kind !== 'var')
+    );
+  }
+
   #constantOf(identifier: Node): Variable | undefined {
     const variable = this.#variables.get(identifier);
     const isAssigned = variable?.references.some((one) => one.isWrite() && one.init !== true);
