@@ -97,7 +97,7 @@ test('the canvas says which writes were concurrent, and Why shows each value', a
         .locator('button[data-conflict="siblings"]');
       await expect(row).toHaveAttribute('data-key', 'posts:ann');
       await expect(row.getByTestId('version')).toBeInViewport({ ratio: 0.9 });
-      await expect(row.getByTestId('version')).toHaveText(/^\{w\d(?: slot \d)?: \d\}$/u);
+      await expect(row.getByTestId('version')).toHaveText(/^\{w\d′?: \d\}$/u);
       if (size.width > 1_024) {
         const vector = await row.getByTestId('version').innerText();
         const edges = page.getByTestId('wire-version').filter({ hasText: vector });

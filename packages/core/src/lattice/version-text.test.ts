@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { HYBRID_TICKS_PER_MS } from '../clock/hybrid-clock.ts';
-import { ownPartOf, versionText } from './version-text.ts';
+import { versionText, writeName, writerAfter } from './version-text.ts';
 
 const NOON = Date.UTC(2026, 10, 23, 12) * HYBRID_TICKS_PER_MS;
 const seeded = { seed: 1, numRuns: 300 };
@@ -10,14 +10,15 @@ test.each([
   [{}, 'absent'],
   [{ 'w1.1': 0 }, 'absent'],
   [{ 'w10.1': 1_000_001, 'w2.1': 1_000_004 }, '{w2: 4, w10: 1}'],
+  [{ 'w1.1': 1_000_004, 'w1.1-2': 1_000_005, 'w1.1-28': 1_000_006 }, '{w1: 4, w1′: 5, w1⁽²⁷⁾: 6}'],
   [
-    { 'w1.1': 1_000_004, 'w1.1-2': 1_000_005, 'w1.1-28': 1_000_006 },
-    '{w1: 4, w1 slot 2: 5, w1 slot 28: 6}',
+    { 'w1.1': 2_000_004, 'w2.1': 3_000_001, 'w3.1': 13_000_002 },
+    '{w1: 1000004, w2: 2000001, w3: 12000002}',
   ],
-  [{ 'w1.1': 2_000_004, 'w2.1': 3_000_001, 'w3.1': 13_000_002 }, '{w1: 4, w2: 1, w3: 2}'],
-  [{ 'w1.1': 1_000_004, 'w1.2': 2_000_001 }, '{w1: 4, w1 process 2: 1}'],
-  [{ 'w1.1~k3f9xa': 2_000_004, 'w1.1~k3f9xa-2': 2_000_005 }, '{w1: 4, w1 slot 2: 5}'],
-  [{ 'w1.1~zzzzzz': 2_000_009, 'w1.1~a00000': 3_000_001, 'w1.1': 1_000_004 }, '{w1: 1}'],
+  [{ 'w1.1': 1_000_004, 'w1.2': 2_000_001 }, '{w1: 4, w1#2: 1000001}'],
+  [{ 'w1.1~k3f9xa': 2_000_004, 'w1.1~k3f9xa-2': 2_000_005 }, '{w1: 1000004, w1′: 1000005}'],
+  [{ 'w1.1~zzzzzz': 2_000_009, 'w1.1~a00000': 3_000_001, 'w1.1': 1_000_004 }, '{w1: 2000001}'],
+  [{ 'w1.1-3': 1_000_001, 'w1.1-4': 1_000_002 }, '{w1″: 1, w1‴: 2}'],
   [{ former: 2, 'A.1': 1_000_001 }, '{A: 1, merges before start: 2}'],
   [{ 'api.1': 3, 'api16.1': 1_000_002 }, '{HTTP: 3, HTTP on m2: 2}'],
   [JSON.parse('{"__proto__": 2}'), '{__proto__: 2}'],
@@ -25,41 +26,46 @@ test.each([
   expect(versionText(version)).toBe(text);
 });
 
-test('a timestamp is a tag, which a write with a vector does not carry', () => {
+test('a timestamp is a tag, also as an entry of a vector', () => {
   const tag = versionText({ lww: NOON });
   expect(tag).toMatch(/^@\w{5}$/u);
-  expect(versionText({ lww: NOON, 'w1.1': 1_000_002 }, [{ lww: NOON }])).toBe('{w1: 2}');
+  expect(versionText({ lww: NOON, 'w1.1': 1_000_002 })).toBe(`{w1: 2, lww: ${tag}}`);
   expect(versionText({ 'former-puts': NOON })).toBe(`{puts before the restart: ${tag}}`);
 });
 
 const compared = (...versions: Record<string, number>[]) =>
   versions.map((version) => versionText(version, versions));
 
-test('compared versions leave out what they share, and name restarts where those decide', () => {
+test('braces hold the whole vector, whatever stands beside it', () => {
   expect(compared({ a: 8, b: 4, c: 2 }, { a: 7, b: 5, c: 2 })).toEqual([
-    '{a: 8, b: 4}',
-    '{a: 7, b: 5}',
-  ]);
-  expect(compared({ a: 1 }, { a: 1, b: 1 })).toEqual(['{b: 0}', '{b: 1}']);
-  expect(compared({ 'w1.1': 1_000_006 }, { 'w1.1': 1_000_006, 'w1.1~k3f9xa': 2_000_002 })).toEqual([
-    '{w1: 6}',
-    '{w1: 2 after 1 restart}',
+    '{a: 8, b: 4, c: 2}',
+    '{a: 7, b: 5, c: 2}',
   ]);
 });
 
 const many = (count: number, writerOf: (number: number) => string) =>
   Object.fromEntries(Array.from({ length: count }, (_, at) => [writerOf(at + 1), 1_000_001]));
 
-test('many entries are summed up where nothing is compared, and listed where they differ', () => {
+test('too many entries are summed up without braces, with the writes that another version lacks', () => {
   const slots = many(12, (number) => `w${1 + 16 * (number % 3)}.1-${number + 1}`);
   expect(versionText(slots)).toBe('12 entries of w1, w17, w33');
   expect(versionText(many(1_000, (number) => `w${number}.1`))).toBe('1000 entries of 1000 workers');
-  expect(versionText(slots, [{ a: 1 }]).split(', ')).toHaveLength(12);
+  expect(versionText({ ...slots, 'w2.1': 1_000_007 }, [slots])).toBe('13 entries with @w2·7');
 });
 
-test('the own part of a write is what it adds to the version before', () => {
-  expect(ownPartOf({ a: 8, b: 4, lww: NOON }, { a: 7, b: 4 })).toEqual({ a: 8 });
-  expect(ownPartOf({ lww: NOON }, { lww: NOON - 1 })).toEqual({ lww: NOON });
+test('a write is named by its own entry, and a version that may join several has no name', () => {
+  const version = { 'w1.1': 1_000_071, 'w1.1~k3f9xa-2': 1_000_073, 'w2.1': 1_000_099, lww: NOON };
+  expect(writeName({ version, writer: 'w1.1' })).toBe('@w1·71');
+  expect(writeName({ version, writer: 'w1.1~k3f9xa-2' })).toBe('@w1′·73');
+  expect(writeName({ version, writer: 'w1' })).toBe('@w1′·73');
+  expect(writeName({ version })).toBeUndefined();
+  expect(writeName({ version: { 'w2.1': 1_000_003 } })).toBe('@w2·3');
+  expect(writeName({ version: { lww: NOON }, writer: 'w1.1' })).toBe(versionText({ lww: NOON }));
+});
+
+test('earlier versions tell the writer only if they explain all other entries', () => {
+  expect(writerAfter({ a: 8, b: 4 }, [{ a: 7 }, { b: 4 }])).toBe('a');
+  expect(writerAfter({ a: 8, b: 4 }, [{ a: 7 }])).toBeUndefined();
 });
 
 const writers = ['w1', 'w2', 'w11', 'A', 'api'].flatMap((worker) =>

@@ -1,9 +1,9 @@
 /**
  * The one notation in which people read a version (docs/events.md#how-a-version-is-written):
- * `{w1: 4, w2: 1}`, and `@k3f9x` for a last-writer-wins timestamp.
+ * `{w1: 4, w2: 1}` for a vector, and `@w1·4` or `@k3f9x` for the name of one write.
  *
- * Versions that are compared show only the entries in which they differ, and all of those. Names and counts
- * are words, so that they need no legend.
+ * Braces hold the whole vector, and an entry reads the same wherever it stands. So any two vectors can be
+ * compared entry by entry, even if they come from different screens.
  */
 import { withoutEra, type WriterId } from '../base/ids.ts';
 import { machineOfWorker } from '../base/machine.ts';
@@ -50,13 +50,20 @@ export function processName(writer: WriterId): string {
   return number === '' ? 'HTTP' : `HTTP on ${machineOfWorker(`w${number}`)}`;
 }
 
-/** `w1`; `w1 slot 2` for its second writer slot; `w1 process 2` if it could not reuse the name. */
+const PRIMES = ['', '′', '″', '‴'];
+const SUPERSCRIPTS = '⁰¹²³⁴⁵⁶⁷⁸⁹';
+
+/** Marks the writer slots as mathematics marks derivatives: `′`, `″`, `‴`, then `⁽⁴⁾`. */
+const slotMarkOf = (slot: number): string =>
+  PRIMES[slot - 1] ??
+  `⁽${String(slot - 1).replaceAll(/\d/gu, (digit) => SUPERSCRIPTS.charAt(Number(digit)))}⁾`;
+
+/** `w1`; `w1′` for its second writer slot; `w1#2` for a process that could not reuse the name. */
 export function writerName(writer: WriterId): string {
   if (writer === FORMER) return 'merges before start';
   if (writer === FORMER_PUTS) return 'puts before the restart';
   const { family = 1, slot = 1 } = writerPartsOf(writer) ?? {};
-  const process = family > 1 ? ` process ${family}` : '';
-  return `${processName(writer)}${process}${slot > 1 ? ` slot ${slot}` : ''}`;
+  return `${processName(writer)}${family > 1 ? `#${family}` : ''}${slotMarkOf(slot)}`;
 }
 
 /** No writer makes this many writes, and every clock has passed it. */
@@ -79,22 +86,12 @@ export function countPartsOf(
   };
 }
 
-/**
- * `4`, or `4 after 1 restart` where restarts decide an order: it is later than any count from before.
- * @param among the versions that it is compared with; without them restarts are always named
- */
-export function writeCountText(writer: WriterId, count: number, among?: readonly Counts[]): string {
+/** `4`, and `1000004` after a restart of the worker: the larger number is always the later write. */
+export function writeCountText(writer: WriterId, count: number): string {
   if (count === 0) return '0';
   if (isTimestamp(writer, count)) return timestampTag(count);
-  const parts = countPartsOf(writer, count);
-  if (parts === undefined) return String(count);
-  const restarts = parts.incarnation - 1;
-  const isOfAnotherIncarnation = (version: Counts) => {
-    const other = withoutEras(version)[withoutEra(writer)];
-    return other !== undefined && countPartsOf(writer, other)?.incarnation !== parts.incarnation;
-  };
-  if (restarts < 1 || among?.some(isOfAnotherIncarnation) === false) return String(parts.write);
-  return `${parts.write} after ${restarts} ${restarts === 1 ? 'restart' : 'restarts'}`;
+  const { incarnation = 0 } = countPartsOf(writer, count) ?? {};
+  return String(incarnation > 0 ? count - COUNTS_PER_INCARNATION : count);
 }
 
 /** Without i, l, o and u, which are easily misread. */
@@ -139,67 +136,88 @@ export function versionEntriesOf(version: Counts): readonly VersionEntry[] {
     }));
 }
 
-const isCounted = ([writer, count]: readonly [WriterId, number]): boolean =>
-  count > 0 && !isTimestamp(writer, count);
+/** A write, or any version of a key. */
+export interface ShownVersion {
+  readonly version: Counts;
+  /** For a write: its writer id, or only its worker. */
+  readonly writer?: string | undefined;
+}
 
-/** The most entries that a version lists if nothing is compared. A hot key can have thousands. */
-const ENTRIES_ALONE_MAX = 8;
+/**
+ * The entry that a write has added to what it saw; `undefined` if the version may join several writes.
+ * A worker has one count for all its writer slots, so its largest entry is its newest write.
+ */
+export function ownEntryOf({ version, writer }: ShownVersion): VersionEntry | undefined {
+  const entries = versionEntriesOf(withoutEras(version));
+  if (entries.length === 1) return entries[0];
+  if (writer === undefined) return undefined;
+  return (
+    entries.find((entry) => entry.writer === withoutEra(writer)) ??
+    entries
+      .filter((entry) => writerPartsOf(entry.writer)?.worker === writer)
+      .toSorted((a, b) => b.count - a.count)[0]
+  );
+}
+
+const nameOf = ({ writer, count, name, countText }: VersionEntry): string =>
+  isTimestamp(writer, count) ? countText : `@${name}·${countText}`;
+
+/** `@w1·4` or `@k3f9x`; `undefined` if the version is not known to be one write. */
+export function writeName(shown: ShownVersion): string | undefined {
+  const own = ownEntryOf(shown);
+  return own && nameOf(own);
+}
+
+/** The most entries that braces hold. A hot key can have thousands. */
+const BRACED_MAX = 8;
+/** The most writes that the summary of a larger vector names. */
+const NAMED_MAX = 3;
 
 export interface VersionParts {
-  /** The entries inside the braces. */
-  readonly entries: readonly Pick<VersionEntry, 'name' | 'countText'>[];
-  /** Stands after the entries or in their place: `@k3f9x`, `absent`, or `12 entries of w1, w17, w33`. */
+  /** All entries of the vector, or none if `words` stand in its place. */
+  readonly entries: readonly (VersionEntry & { readonly isOwn: boolean })[];
+  /** `absent`, the name of a write, or `12 entries of w1, w17, w33`. */
   readonly words: string | undefined;
 }
 
-function summaryOf(writers: readonly WriterId[]): string {
-  const names = [...new Set(writers.map(processName))];
-  const whose = names.length > ENTRIES_ALONE_MAX ? `${names.length} workers` : names.join(', ');
-  return `${writers.length} entries of ${whose}`;
+function summaryOf(entries: readonly VersionEntry[], among: readonly Counts[]): string {
+  const others = among.map(withoutEras);
+  const ahead = entries.filter(({ writer, count }) =>
+    others.some((other) => (other[writer] ?? 0) < count),
+  );
+  if (ahead.length > 0)
+    return `${entries.length} entries with ${ahead.slice(0, NAMED_MAX).map(nameOf).join(', ')}`;
+  const names = [...new Set(entries.map(({ writer }) => processName(writer)))];
+  const whose = names.length > BRACED_MAX ? `${names.length} workers` : names.join(', ');
+  return `${entries.length} entries of ${whose}`;
 }
 
 /** The pieces of {@link versionText}, for a screen that styles them or breaks the line. */
-export function versionPartsOf(version: Counts, among: readonly Counts[] = []): VersionParts {
-  const counts = withoutEras(version);
-  const all = versionEntriesOf(counts);
-  const counted = all.filter(({ writer, count }) => isCounted([writer, count]));
-  if (counted.length === 0) {
-    const tag = all.find(({ writer }) => writer === LWW_WRITER)?.countText;
-    const entries = all.filter(({ writer }) => writer !== LWW_WRITER);
-    return { entries, words: all.length === 0 ? 'absent' : tag };
-  }
-  const vectors = among.filter((other) => Object.entries(other).some(isCounted));
-  const differing = vectors.length === 0 ? [] : differingWriters([version, ...vectors]);
-  const own = differing.filter((writer) => Object.hasOwn(counts, writer));
-  // A timestamp beside a vector names an earlier write, so it is listed only where it makes a difference.
-  const writers =
-    [own, differing].find(({ length }) => length > 0) ?? counted.map(({ writer }) => writer);
-  if (differing.length === 0 && writers.length > ENTRIES_ALONE_MAX)
-    return { entries: [], words: summaryOf(writers) };
-  const entries = writers.map((writer) => ({
-    name: writerName(writer),
-    countText: writeCountText(writer, counts[writer] ?? 0, vectors),
-  }));
+export function versionPartsOf(shown: ShownVersion, among: readonly Counts[] = []): VersionParts {
+  const all = versionEntriesOf(withoutEras(shown.version));
+  if (all.length === 0) return { entries: [], words: 'absent' };
+  const own = shown.writer === undefined && all.length > 1 ? undefined : ownEntryOf(shown);
+  if (all.length > BRACED_MAX || (all.length === 1 && own?.writer === LWW_WRITER))
+    return { entries: [], words: own === undefined ? summaryOf(all, among) : nameOf(own) };
+  const entries = all.map((entry) => ({ ...entry, isOwn: entry.writer === own?.writer }));
   return { entries, words: undefined };
 }
 
 /**
  * `{w1: 4, w2: 1}`, `@k3f9x` or `absent`.
- * @param among the versions that it is compared with. Entries that all of them share are left out.
+ * @param among the other versions of the sentence. A vector too large for braces names writes that they lack.
  */
 export function versionText(version: Counts, among?: readonly Counts[]): string {
-  const { entries, words } = versionPartsOf(version, among);
-  const vector = `{${entries.map(({ name, countText }) => `${name}: ${countText}`).join(', ')}}`;
-  if (entries.length === 0) return words ?? '';
-  return words === undefined ? vector : `${vector} ${words}`;
+  const { entries, words } = versionPartsOf({ version }, among);
+  return words ?? `{${entries.map(({ name, countText }) => `${name}: ${countText}`).join(', ')}}`;
 }
 
-/** The entries that a write has added to the version `before` it; the whole version if it added none. */
-export function ownPartOf(version: Counts, before: Counts): Counts {
-  const own = Object.entries(version).filter(
-    (entry) => isCounted(entry) && entry[1] > (before[entry[0]] ?? 0),
-  );
-  return own.length > 0 ? Object.fromEntries(own) : version;
+/** The writer of `version`, if that is ahead of all `earlier` versions in just one entry. */
+export function writerAfter(version: Counts, earlier: readonly Counts[]): WriterId | undefined {
+  const [writer, ...more] = Object.entries(version)
+    .filter(([id, count]) => count > 0 && earlier.every((other) => (other[id] ?? 0) < count))
+    .map(([id]) => id);
+  return more.length === 0 ? writer : undefined;
 }
 
 /** The writers whose counts are not the same in all of these versions, in the order of their entries. */

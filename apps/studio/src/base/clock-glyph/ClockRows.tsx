@@ -18,7 +18,6 @@ export function ClockRows({ rows: given, note }: ClockRowsProps) {
   );
   const counted = entries.filter(({ writer, count }) => !isTimestamp(writer, count));
   const columns = [differing, counted].find(({ length }) => length > 0) ?? entries;
-  const versions = rows.map(([, version]) => version);
   return (
     <div className={styles['rows']}>
       <table>
@@ -42,7 +41,7 @@ export function ClockRows({ rows: given, note }: ClockRowsProps) {
                     data-most={count === most}
                     title={count > 0 ? entryWords({ writer, count }) : undefined}
                   >
-                    {writeCountText(writer, count, versions)}
+                    {writeCountText(writer, count)}
                   </td>
                 );
               })}

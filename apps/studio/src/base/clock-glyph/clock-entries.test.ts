@@ -6,23 +6,23 @@ import { clockDifferencesOf, clockWords, legendOf } from './clock-entries.ts';
 const at = (hours: number, minutes: number, seconds: number, ms: number, logical = 0) =>
   new Date(2026, 10, 23, hours, minutes, seconds, ms).getTime() * 4_096 + logical;
 
-test('on request a version names incarnation, slot, time of day and logical time', () => {
+test('on request a version names restarts, time of day and logical time', () => {
   const version = { lww: at(9, 5, 7, 12, 3), 'w1.1': 1_000_003, 'w2.1-2': 3_000_001 };
   expect(clockWords(version).split('\n')).toEqual([
     `version ${versionText(version)}`,
     'write 3 of w1',
-    'write 1 of w2, incarnation 3, writer slot 2',
+    'write 1 of w2, after 2 restarts',
     'last writer wins: timestamp 09:05:07.012, logical time 3',
   ]);
   expect(clockWords({})).toBe('absent, no version');
 });
 
-test('a legend explains tags and slots, and a plain vector needs none', () => {
+test('a legend explains tags and primes, and a plain vector needs none', () => {
   const lww = at(9, 5, 7, 12, 3);
-  expect(legendOf([{ lww, 'w1.1': 1_000_003 }, { lww }])).toBe(
+  expect(legendOf([{ 'w1.1': 1_000_003 }, { lww }])).toBe(
     `${versionText({ lww })} is a short name for the write made at 09:05:07.012.`,
   );
-  expect(legendOf([{ 'w2.1-2': 1_000_003 }])).toMatch(/^A worker counts in another slot/u);
+  expect(legendOf([{ 'w2.1-2': 1_000_003 }])).toMatch(/^w2′ is w2 too\./u);
   expect(legendOf([{ 'w1.1': 1_000_003, 'w2.1': 1_000_001 }])).toBe('');
 });
 
@@ -59,7 +59,7 @@ test('differences name the writer that decides', () => {
     { name: 'w2', count: '1', reference: '2', difference: '−1', isDeciding: true },
     {
       name: 'w3',
-      count: '1 after 1 restart',
+      count: '1000001',
       reference: '9',
       difference: 'after a restart',
       isDeciding: true,

@@ -1,10 +1,10 @@
 /**
  * The details that the notation of versions abbreviates, and the difference between two versions. Pure.
  */
-import { joinVersions, type VersionVector } from '@stormglass/contract';
+import type { VersionVector } from '@stormglass/contract';
 import {
   countPartsOf,
-  differingWriters,
+  COUNTS_PER_INCARNATION,
   EXPIRY_WRITER,
   FORMER,
   FORMER_PUTS,
@@ -17,6 +17,7 @@ import {
   versionEntriesOf,
   versionText,
   wallMsOf,
+  withoutEras,
   writeCountText,
   type WriterId,
   writerPartsOf,
@@ -32,7 +33,7 @@ export function wallTimeText(timestamp: number): string {
   return `${clock}.${String(time.getMilliseconds()).padStart(3, '0')}`;
 }
 
-/** `write 4 of worker w1 after 2 restarts, in slot 3` */
+/** `write 4 of w1, after 2 restarts` */
 export function entryWords({ writer, count }: Pick<VersionEntry, 'writer' | 'count'>): string {
   if (writer === EXPIRY_WRITER) return `a value expired at ${wallTimeText(count)}`;
   if (isTimestamp(writer, count)) {
@@ -41,29 +42,42 @@ export function entryWords({ writer, count }: Pick<VersionEntry, 'writer' | 'cou
   }
   if (writer === FORMER) return `all merges before start ${count} of the cluster`;
   const worker = processName(writer);
-  const { slot = 1 } = writerPartsOf(writer) ?? {};
   const parts = countPartsOf(writer, count);
   if (parts === undefined) return `write ${count} of ${worker}`;
-  return [
-    `write ${parts.write} of ${worker}`,
-    ...(parts.incarnation === 1 ? [] : [`incarnation ${parts.incarnation}`]),
-    ...(slot === 1 ? [] : [`writer slot ${slot}`]),
-  ].join(', ');
+  const restarts = parts.incarnation - 1;
+  const after = restarts === 1 ? ', after 1 restart' : `, after ${restarts} restarts`;
+  return `write ${parts.write} of ${worker}${restarts > 0 ? after : ''}`;
 }
 
-const SLOTS = 'A worker counts in another slot for a write that is concurrent with one of its own.';
+/** The meaning of the entry with this name, if the version has it. */
+export function entryTitleOf(version: VersionVector, name: string | undefined): string | undefined {
+  const entry = versionEntriesOf(withoutEras(version)).find((one) => one.name === name);
+  return entry && entryWords(entry);
+}
 
-/** Sentences on the tags and the writer slots of these versions. */
+/** Sentences on what these versions show beyond workers and their counts. */
 export function legendOf(versions: readonly VersionVector[]): string {
   const tags = new Set(versions.filter(isTagged).map((version) => countIn(version, LWW_WRITER)));
-  const writers = versions.length > 1 ? differingWriters(versions) : Object.keys(versions[0] ?? {});
+  const entries = versions.flatMap((one) => (isTagged(one) ? [] : versionEntriesOf(one)));
+  const primed = entries.find(({ writer }) => (writerPartsOf(writer)?.slot ?? 1) > 1);
+  const later = entries.find(({ writer }) => (writerPartsOf(writer)?.family ?? 1) > 1);
+  const hasMillions = entries.some(
+    ({ writer, count }) => countPartsOf(writer, count) && count > 2 * COUNTS_PER_INCARNATION,
+  );
   return [
     ...[...tags].map(
       (at) =>
         `${writeCountText(LWW_WRITER, at)} is a short name for the write made at ${wallTimeText(at)}.`,
     ),
-    ...(writers.some((writer) => (writerPartsOf(writer)?.slot ?? 1) > 1) ? [SLOTS] : []),
-  ].join(' ');
+    primed &&
+      `${primed.name} is ${processName(primed.writer)} too. It counts there when two of its own writes are concurrent.`,
+    later && `${later.name} is ${processName(later.writer)} after a restart.`,
+    hasMillions && 'A count jumps to the next million when its worker restarts.',
+    entries.some(({ writer }) => writer === LWW_WRITER) &&
+      'The entry lww is the newest last-writer-wins write that a version includes.',
+  ]
+    .filter(Boolean)
+    .join(' ');
 }
 
 const WRITERS_SAID_MAX = 12;
@@ -119,7 +133,7 @@ export function clockDifferencesOf(
   version: VersionVector,
   reference: VersionVector,
 ): readonly ClockDifference[] {
-  return versionEntriesOf(joinVersions(version, reference)).map(({ writer, name, count }) => {
+  return versionEntriesOf({ ...reference, ...version }).map(({ writer, name, count }) => {
     const [own, other] = [countIn(version, writer), countIn(reference, writer)];
     return {
       writer,

@@ -124,7 +124,7 @@ export function cardEntriesOf(
   return (writers.length > 0 ? writers : all.filter((writer) => writer in version)).map(
     (writer) => ({
       name: writerName(writer),
-      count: writeCountText(writer, version[writer] ?? 0, vectorsOf(shown)),
+      count: writeCountText(writer, version[writer] ?? 0),
       isStrong: isStrong(writer),
     }),
   );
