@@ -33,8 +33,14 @@ test('the figures are those of the callers, and stay in their space', async ({
   // Drafts and dry runs are not traffic.
   const tried = { arguments: { parse: { n: 9 } } };
   const draft = { functions: [{ name: 'take', source: 'export default (n) => -n' }] };
-  expect((await sdk.unwrap(sdk.invokeDag(api.client, 'shop', { ...tried, draft }))).result).toBe(
-    -9,
+  const drafted = await sdk.unwrap(sdk.invokeDag(api.client, 'shop', { ...tried, draft }));
+  expect(drafted.result).toBe(-9);
+  const { draftId } = await sdk.unwrap(sdk.getInvocation(api.client, drafted.invocation));
+  expect(await sdk.unwrap(sdk.getDagTraffic(api.client, 'shop', { draft: draftId }))).toMatchObject(
+    {
+      runs: 1,
+      levels: [{ consistency: 'lww', runs: 1 }],
+    },
   );
   await sdk.unwrap(
     sdk.invokeDag(api.client, 'shop', { arguments: { parse: { n: 1 } } }, { dryRun: true }),
@@ -55,7 +61,11 @@ test('the figures are those of the callers, and stay in their space', async ({
   };
   const traffic = () => sdk.unwrap(sdk.getDagTraffic(api.client, 'shop'));
   await expect.poll(traffic).toMatchObject(expected);
-  expect((await traffic()).keys[0]?.caches.length).toBeGreaterThan(0);
+  const [hottest] = (await traffic()).keys;
+  expect(hottest?.caches.length).toBeGreaterThan(0);
+  expect(hottest?.versions?.filter(({ stored }) => stored)).toMatchObject([
+    { preview: `${stock}`, write: { read: { preview: `${stock + 1}` } } },
+  ]);
   expect(await sdk.unwrap(sdk.getDagTraffic(other.client, 'shop'))).toMatchObject({
     runs: 0,
     keys: [],

@@ -271,10 +271,15 @@ export {
 export {
   dagTraffic,
   type DagTraffic,
+  draftIdOf,
   TRAFFIC_SECONDS_DEFAULT,
   TRAFFIC_SECONDS_MAX,
   type TrafficKey,
   type TrafficNode,
+  trafficSelection,
+  type TrafficSelection,
+  type TrafficVersion,
+  trafficWatchName,
 } from './http/traffic.ts';
 export { trafficOverview, type TrafficOverview, type TrafficRow } from './http/traffic-overview.ts';
 export { type KeyReplicas, keyReplicas, keyReplicasBody } from './http/key-replicas.ts';

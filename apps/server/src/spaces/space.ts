@@ -49,8 +49,8 @@ export class Space extends SpaceLife<SpaceServices> {
     super(deps.cluster, record, isStored);
     this.#deps = deps;
     this.trafficFeed = new TrafficFeed({
-      read: ({ dag, seconds }) =>
-        this.use(({ traffic }) => traffic.read(dag, seconds, 'watch')).catch((error: unknown) =>
+      read: (watch) =>
+        this.use(({ traffic }) => traffic.read(watch, 'watch')).catch((error: unknown) =>
           fail(failureOfRefusal(error)),
         ),
       nowMs: () => this.openedServices?.history.nowMs() ?? deps.nowMs(),

@@ -4,6 +4,8 @@ import {
   type Down,
   type Problem,
   TRAFFIC_SECONDS_DEFAULT,
+  type TrafficSelection,
+  trafficWatchName,
   type Up,
 } from '@stormglass/contract';
 
@@ -11,7 +13,7 @@ type TrafficListener = (
   update: { readonly traffic: DagTraffic } | { readonly problem: Problem },
 ) => void;
 
-interface Watch {
+interface Watch extends TrafficSelection {
   readonly dag: string;
   readonly seconds: number;
   readonly listener: TrafficListener;
@@ -27,10 +29,11 @@ export class TrafficWatches {
 
   /** Returns a function that ends the watch. */
   readonly add = (
-    wanted: { readonly dag: string; readonly seconds?: number },
+    wanted: TrafficSelection & { readonly dag: string; readonly seconds?: number },
     listener: TrafficListener,
   ): (() => void) => {
-    const watch = { dag: wanted.dag, seconds: wanted.seconds ?? TRAFFIC_SECONDS_DEFAULT, listener };
+    const { dag, seconds = TRAFFIC_SECONDS_DEFAULT, draft, newest } = wanted;
+    const watch = { dag, seconds, draft, newest, listener };
     this.#watches.add(watch);
     this.#sendList();
     return () => {
@@ -43,16 +46,16 @@ export class TrafficWatches {
     if (this.#watches.size > 0) this.#sendList();
   }
 
-  receive({ dag, seconds, traffic, problem }: Extract<Down, { type: 'traffic' }>): void {
+  receive({ traffic, problem, ...of }: Extract<Down, { type: 'traffic' }>): void {
     const update = traffic === undefined ? problem && { problem } : { traffic };
     if (update === undefined) return;
     for (const watch of this.#watches)
-      if (watch.dag === dag && watch.seconds === seconds) watch.listener(update);
+      if (trafficWatchName(watch) === trafficWatchName(of)) watch.listener(update);
   }
 
   #sendList(): void {
     const distinct = new Map(
-      Array.from(this.#watches, ({ dag, seconds }) => [`${seconds} ${dag}`, { dag, seconds }]),
+      Array.from(this.#watches, ({ listener: _, ...watch }) => [trafficWatchName(watch), watch]),
     );
     this.#send({ type: 'watch-traffic', dags: [...distinct.values()] });
   }

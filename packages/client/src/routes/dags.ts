@@ -5,6 +5,7 @@ import {
   dagDetail,
   dagList,
   type DagTraffic,
+  type TrafficSelection,
   dagTraffic,
   type VersionList,
   versionList,
@@ -90,7 +91,7 @@ export const getDagVersion = (
 export const getDagTraffic = (
   client: Client,
   name: string,
-  query: { readonly seconds?: number } = {},
+  query: TrafficSelection & { readonly seconds?: number } = {},
   options?: RequestOptions,
 ): Promise<ApiResult<DagTraffic>> =>
   client.request('GET', `${path(name)}/traffic${queryText(query)}`, {

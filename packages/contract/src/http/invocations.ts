@@ -119,6 +119,8 @@ export const invocationStatus = z.object({
   isDraft: z.boolean().optional(),
   /** That draft as it was sent. Not in lists. */
   draft: z.record(z.string(), z.unknown()).optional(),
+  /** Names that draft by its content, for the DAG's traffic. Not in lists. */
+  draftId: z.string().optional(),
   /** The run had `?dryRun=true`, so none of its writes were committed. */
   isDryRun: z.boolean().optional(),
   status: z.enum(['running', 'succeeded', 'failed', 'cancelled', 'suspended']),

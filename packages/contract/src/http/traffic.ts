@@ -4,10 +4,34 @@
  * are estimated from the judged runs, and where it is 0 they are absent.
  */
 import * as z from 'zod';
+import { allLevels, tagOfText } from '@stormglass/core';
 import { versionVector } from '../values/version-vector.ts';
 
 export const TRAFFIC_SECONDS_DEFAULT = 60;
 export const TRAFFIC_SECONDS_MAX = 1_800;
+
+/** The `draftId` of the runs that bring this draft. A text is the draft's JSON. */
+export const draftIdOf = (draft: object | string): string =>
+  tagOfText(typeof draft === 'string' ? draft : JSON.stringify(draft));
+
+/** The runs that are counted. By default those of all published versions. */
+export const trafficSelection = z.object({
+  draft: z
+    .string()
+    .regex(/^[\da-z]{10}$/u, 'expected the draftId of a run')
+    .optional()
+    .describe('Counts only the runs that have this `draftId`.'),
+  newest: z
+    .boolean()
+    .optional()
+    .describe('Counts only the runs of the newest versions of the DAG and its functions.'),
+});
+export type TrafficSelection = z.infer<typeof trafficSelection>;
+
+/** Equal for two watches, or a watch and its frame, that count the same runs. */
+export const trafficWatchName = (
+  watch: TrafficSelection & { readonly dag: string; readonly seconds: number },
+): string => `${watch.seconds} ${watch.draft ?? watch.newest === true} ${watch.dag}`;
 
 /** The three kinds of read exclude each other. A read from another cache is a miss. */
 const reads = {
@@ -62,6 +86,29 @@ const heldVersion = z.object({
   preview: z.string().optional(),
 });
 
+/** One write of a key. If the history has no such write: a state that the store or a cache holds. */
+const trafficVersion = z.object({
+  version: versionVector,
+  /** The value's JSON text, cut at 200 characters. Absent if it is not known. */
+  preview: z.string().optional(),
+  /** Absent for a state, which may join several writes. */
+  write: z
+    .object({
+      etag: z.string().optional(),
+      invocation: z.string().optional(),
+      worker: z.string().optional(),
+      /** What its run had read of the key. Absent for a blind write. */
+      read: z.object({ preview: z.string().optional() }).optional(),
+      /** It is an update, and the key's value does not descend from it. */
+      lost: z.boolean().optional(),
+    })
+    .optional(),
+  /** Whether the store holds it, and the workers whose caches do. They hold each sibling of their state. */
+  stored: z.boolean(),
+  caches: z.array(z.string()),
+});
+export type TrafficVersion = z.infer<typeof trafficVersion>;
+
 const trafficKey = z.object({
   key: z.string(),
   reads: z.number(),
@@ -69,6 +116,10 @@ const trafficKey = z.object({
   /** The committed puts that followed their run's read of the key, and how many of those were lost. */
   updates: z.number(),
   lostUpdates: z.number(),
+  /** The committed merges. Counted for a draft, and for a key that the runs also update. */
+  merges: z.number().optional(),
+  /** The updates and merges whose run began before that of the one before had ended. */
+  overlapping: z.number().optional(),
   /** The search ended early or events were missing, so `lostUpdates` is a lower bound. */
   incomplete: z.boolean().optional(),
   /** The newest run that is marked for this key. */
@@ -79,6 +130,8 @@ const trafficKey = z.object({
   silentStore: z.boolean().optional(),
   /** The caches that have the key. `behind` counts the stored versions that a cache has not got yet. */
   caches: z.array(heldVersion.extend({ worker: z.string(), behind: z.number().optional() })),
+  /** The newest writes, of any run, and all versions that are held. Oldest first. */
+  versions: z.array(trafficVersion).optional(),
 });
 export type TrafficKey = z.infer<typeof trafficKey>;
 
@@ -88,6 +141,16 @@ export const dagTraffic = z.object({
   runs: z.number(),
   failed: z.number(),
   p95Ms: z.number().optional(),
+  /** When the earliest of the runs began (ISO 8601). */
+  since: z.string().optional(),
+  /** The levels of the runs, the most used first. */
+  levels: z.array(z.object({ consistency: z.enum(allLevels), runs: z.number() })).optional(),
+  /** The runs with more than one attempt. */
+  restarted: z.number().optional(),
+  /** The runs of published versions that are no longer the newest. Absent if there are none. */
+  outdated: z.number().optional(),
+  /** The calls of `fetch`, in all attempts. */
+  requests: z.number().optional(),
   /** The runs whose events were counted. */
   judged: z.number(),
   /** Runs with `"trace": "off"`, which cannot be judged. */

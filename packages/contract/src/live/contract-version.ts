@@ -34,8 +34,9 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  *     Nested calls: `node` may be a path; a start may have `items` or `dag`; `events.omitted` counts `calls`.
  * 19: waits. `invocation.suspended` and `invocation.resumed`; events name their `segment`.
  *     A call may be `given`, and a failed run tells what it was `given`.
+ * 20: a watch of traffic may name a `draft` or `newest`; `traffic` has levels, restarts and keys' `versions`.
  */
-export const CONTRACT_VERSION = 19;
+export const CONTRACT_VERSION = 20;
 
 /** The oldest version still served: all its frames and fields still exist, with the same meaning. */
 export const CONTRACT_VERSION_MIN = 4;

@@ -5,7 +5,7 @@ import * as z from 'zod';
 import { classDownFrames } from '../class/class-frames.ts';
 import { eventRecord } from '../events/runtime-event.ts';
 import { problem } from '../http/problem.ts';
-import { dagTraffic } from '../http/traffic.ts';
+import { dagTraffic, trafficSelection } from '../http/traffic.ts';
 import { clusterView } from '../views/cluster-view.ts';
 
 const hello = z.object({
@@ -48,6 +48,7 @@ const traffic = z.object({
   type: z.literal('traffic'),
   dag: z.string(),
   seconds: z.number(),
+  ...trafficSelection.shape,
   traffic: dagTraffic.optional(),
   problem: problem.optional(),
 });

@@ -86,6 +86,11 @@ function stateOf(capsule: Exclude<Capsule, { kind: 'register' }>): string | numb
 }
 
 const digitsOf = (bits: number): string => bits.toString(36).padStart(5, '0');
+const tagOf = (hash: number): string =>
+  digitsOf(Math.floor(hash / 2 ** 24)) + digitsOf(hash % 2 ** 24);
+
+/** Ten letters and digits that name a text by its content. */
+export const tagOfText = (text: string): string => tagOf(hashOf(text));
 
 /**
  * Ten letters and digits. The tombstone of an expiry does not count beside a write, which so keeps the tag
@@ -96,7 +101,7 @@ export function etagOf(capsule: Capsule): string {
     capsule.kind === 'register'
       ? sumOf(withoutExpiry(capsule.writes), ({ writer, timestamp }) => `${writer} ${timestamp}`)
       : hashOf(`${capsule.kind} ${capsule.epoch} ${stateOf(capsule)}`);
-  return digitsOf(Math.floor(hash / 2 ** 24)) + digitsOf(hash % 2 ** 24);
+  return tagOf(hash);
 }
 
 /** `undefined` where the key has no value. */

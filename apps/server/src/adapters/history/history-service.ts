@@ -15,6 +15,7 @@ import { addPastValues, findPastValue, type PastValue, trimPastValues } from './
 import { type PortableRun, portableText } from './portable-text.ts';
 import type { Trace } from './read-trace.ts';
 import type { MarkedRun } from './run-marks.ts';
+import type { KeyPlaces } from './newest-writes.ts';
 import type { TrafficGraph } from './traffic-figures.ts';
 import type { OverviewQuery } from './traffic-overview.ts';
 import type { TrafficQuery } from './traffic-window.ts';
@@ -127,6 +128,8 @@ export function makeHistoryService(settings: HistorySettings) {
       overviewInTurn(async () => searchInSteps((await readers()).overviewFigures(store, query))),
     cachedStates: (query: CachedStatesQuery, nowMs: number) =>
       search(({ findCachedStates }) => findCachedStates(store, query, nowMs)),
+    newestWrites: (keys: readonly KeyPlaces[]) =>
+      search(({ newestWritesOf }) => newestWritesOf(store, keys)),
     close: () => search(() => database.close()),
   };
 }

@@ -306,6 +306,7 @@ export class RunHistory implements HistoryPort {
         | 'latest'
         | 'list'
         | 'marks'
+        | 'newestWrites'
         | 'pin'
         | 'programs'
         | 'runCounts'

@@ -8,11 +8,14 @@ import { LRUCache } from 'lru-cache';
 import type { BlockStore, EndedRun } from './block-store.ts';
 import { isSettled } from './stale-reads.ts';
 import { dropsIn, blocksOfRuns, eventsWith, keyTextOf, type StoredEvent } from './stored-events.ts';
+import { codeOf, type RunCode } from './traffic-selection.ts';
 
 export interface Commit extends CommittedWrite, Pick<StoredEvent, 'block' | 'epochMs' | 'timeUs'> {
   /** The id of its run's DAG or function, once the run has ended. */
   readonly program: string | undefined;
+  readonly code: RunCode | undefined;
   readonly startedAtMs: number | undefined;
+  readonly endedAtMs: number | undefined;
   /** Its run failed or abandoned the attempt, after a flush. */
   readonly isAbandoned: boolean;
   /** Events of its run are missing, so it counts as a blind write. */
@@ -162,7 +165,9 @@ export class CommitReader {
         epochMs,
         timeUs,
         program: run && copyOfText(run.program.id),
+        code: run && codeOf(run),
         startedAtMs: run?.startedAtMs,
+        endedAtMs: run && run.startedAtMs + run.durationUs / 1_000,
         isAbandoned: run?.status !== 'succeeded' || write.event?.attempt !== run.attempts,
         isIncomplete: hasOmissions || (isOverdue && write.event === undefined),
       },

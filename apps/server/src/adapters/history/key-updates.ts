@@ -16,7 +16,7 @@ import { isSettled, LOGGED_LATE_MS } from './stale-reads.ts';
 import { blocksOfRuns, RUN_MS_MAX, STALE_MS_MAX } from './stored-events.ts';
 
 /** @param commits those of one key, in the order of the log */
-function verdictsOn(commits: readonly Commit[]): UpdateVerdicts {
+export function verdictsOn(commits: readonly Commit[]): UpdateVerdicts {
   const missed = new Map<CommittedWrite, CommittedWrite>();
   const lost = new Map<CommittedWrite, CommittedWrite>();
   // Versions compare only within one start of the server.
@@ -32,7 +32,7 @@ function verdictsOn(commits: readonly Commit[]): UpdateVerdicts {
 }
 
 /** The commits of some blocks, in the order of the log. A request that was repeated late counts once. */
-function commitsOfBlocks(
+export function commitsOfBlocks(
   reader: CommitReader,
   keyText: string,
   blocks: Iterable<number>,
@@ -114,6 +114,7 @@ export interface KeyUpdate {
   readonly invocation: InvocationId;
   /** The id of the run's DAG or function. */
   readonly program: string;
+  readonly code: Commit['code'];
   readonly node: string | undefined;
   /** When it was committed, in milliseconds since 1970. */
   readonly atMs: number;
@@ -128,6 +129,8 @@ export interface KeyUpdate {
 export interface KeyUpdates {
   /** Oldest first. */
   readonly updates: readonly KeyUpdate[];
+  /** All commits of the period, oldest first. */
+  readonly commits: readonly Commit[];
   /** The search ended early or events are missing, so more updates may have been lost. */
   readonly incomplete: boolean;
 }
@@ -154,12 +157,13 @@ export function updatesOfKey(
   const inPeriod = commits.filter(({ timeUs }) => timeUs >= fromMs * 1_000);
   const updates = new Map<CommittedWrite | undefined, KeyUpdate>();
   for (const commit of inPeriod) {
-    const { invocation, program, event, timeUs } = commit;
+    const { invocation, program, code, event, timeUs } = commit;
     if (!isUpdate(commit) || invocation === undefined || program === undefined) continue;
     const verdict = { isLost: lost.has(commit), isMarked: missed.has(commit) };
     updates.set(commit, {
       invocation,
       program,
+      code,
       node: event?.node,
       atMs: timeUs / 1_000,
       ...verdict,
@@ -171,6 +175,7 @@ export function updatesOfKey(
   }
   return {
     updates: [...updates.values()],
+    commits: inPeriod,
     incomplete: isCut || inPeriod.some(({ isIncomplete }) => isIncomplete),
   };
 }

@@ -42,6 +42,8 @@ export interface RunActivity {
   readonly branches: { readonly from: string; readonly to: string; readonly index: number }[];
   /** For each put, the key as JSON text. */
   readonly puts: string[];
+  /** The calls of `fetch`. */
+  requests: number;
   /** The history has the run's last event. */
   hasEnd: boolean;
   /** The trace leaves out some reads. */
@@ -52,6 +54,7 @@ const KINDS: ReadonlySet<string> = new Set<EventKind>([
   'cache.read',
   'cache.write',
   'events.omitted',
+  'fetch.finished',
   'function.finished',
   'function.started',
   'function.triggered',
@@ -101,6 +104,7 @@ function addEvent(activity: RunActivity, event: StoredEvent): void {
   const { kind, text } = event;
   if (kind === 'events.omitted') activity.isTruncated = true;
   if (kind === 'invocation.finished') activity.hasEnd = true;
+  if (kind === 'fetch.finished') activity.requests += 1;
   if (kind === 'cache.write' && text.includes(PUT)) activity.puts.push(keyTextOf(event));
   if (kind === 'function.triggered') {
     addTrigger(activity, event);
@@ -144,6 +148,7 @@ export function activitiesOf(
         edges: [],
         branches: [],
         puts: [],
+        requests: 0,
         hasEnd: false,
         isTruncated: false,
       },

@@ -8,5 +8,6 @@ export { pinnedRun, pinnedTrace, setPinned } from './pins.ts';
 export { keysOfTrace, readTrace, textOfTrace } from './read-trace.ts';
 export { marksOfRuns } from './run-marks.ts';
 export { findCachedStates } from './cached-states.ts';
+export { newestWritesOf } from './newest-writes.ts';
 export { trafficFigures } from './traffic-figures.ts';
 export { overviewFigures } from './traffic-overview.ts';

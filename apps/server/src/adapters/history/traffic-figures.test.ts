@@ -1,7 +1,12 @@
 /**
  * The figures of a DAG's traffic and the filters by node, on a history that is filled directly.
  */
-import { encodedEntry, type EventKind } from '@stormglass/contract';
+import {
+  draftIdOf,
+  encodedEntry,
+  type EventKind,
+  type TrafficSelection,
+} from '@stormglass/contract';
 import { expect, test } from 'vitest';
 import { makeProgram, type RunFilter } from '@stormglass/control';
 import { BlockStore } from './block-store.ts';
@@ -9,6 +14,7 @@ import { OpenBlock } from './block.ts';
 import { findCachedStates } from './cached-states.ts';
 import { Database } from './database.ts';
 import { countRuns } from './find-runs.ts';
+import { newestWritesOf } from './newest-writes.ts';
 import { trafficFigures } from './traffic-figures.ts';
 import { overviewFigures } from './traffic-overview.ts';
 
@@ -27,6 +33,11 @@ interface Run {
   /** The version of `stock` that `load` reads; by default the stored one. */
   readonly reads?: number;
   readonly puts?: boolean;
+  readonly draft?: string;
+  readonly version?: number;
+  readonly consistency?: string;
+  /** Within its second. */
+  readonly startMs?: number;
 }
 
 class WatchedStore extends BlockStore {
@@ -46,6 +57,9 @@ class WatchedStore extends BlockStore {
 const state = (lww: number) => ({ version: { lww }, etag: `e${lww}`, preview: `${lww}` });
 
 const named = (name: string) => ({ id: name, name, version: 1 });
+
+const programOf = ({ kind = 'dag', dag = 'shop', version = 1 }: Run) =>
+  makeProgram(kind, { ...named(dag), version }, ['f', 'g'].map(named));
 
 function resultOf<T>(steps: Generator<undefined, T>): T {
   for (;;) {
@@ -84,16 +98,19 @@ class History {
 
   /** Adds the run's record. The returned function adds its events. */
   record(run: Run): () => void {
-    const { dag = 'shop', durationMs = 1, isTraced = true, fails = false, attempts = 1 } = run;
+    const { durationMs = 1, isTraced = true, fails = false, attempts = 1, startMs = 0 } = run;
+    const { draft, consistency = 'lww' } = run;
     this.#runs += 1;
     const id = `r${String(this.#runs).padStart(6, '0')}`;
     const firstBlock = this.#block.id;
     this.#block.addStart(id);
     this.#block.addRun({
-      ...{ id, ordinal: this.#runs, firstBlock, startedAtMs: EPOCH_MS + (firstBlock - 1) * 1_000 },
-      program: makeProgram(run.kind ?? 'dag', named(dag), ['f', 'g'].map(named)),
+      ...{ id, ordinal: this.#runs, firstBlock },
+      startedAtMs: EPOCH_MS + (firstBlock - 1) * 1_000 + startMs,
+      draft: draft === undefined ? undefined : { sent: draft, details: '{}' },
+      program: programOf(run),
       trigger: run.trigger,
-      ...{ consistency: 'lww', status: fails ? 'failed' : 'succeeded', attempts, isTraced },
+      ...{ consistency, status: fails ? 'failed' : 'succeeded', attempts, isTraced },
       ...{ durationUs: durationMs * 1_000, workers: ['w1'], isAccepted: false, session: '' },
       ...{ arguments: '{}', outputField: 'result', output: ['1'] },
     });
@@ -141,9 +158,22 @@ class History {
     return this;
   }
 
-  traffic(seconds = 60, isRepeated = true, graph: Parameters<typeof trafficFigures>[2] = GRAPH) {
+  traffic(
+    seconds = 60,
+    isRepeated = true,
+    graph: Parameters<typeof trafficFigures>[2] = GRAPH,
+    selection: TrafficSelection = {},
+  ) {
     const nowMs = EPOCH_MS + (this.#block.id - 1) * 1_000;
-    const query = { dag: 'shop', last: nowMs / 1_000 - 1, seconds, nowMs, isRepeated };
+    const query = {
+      ...selection,
+      dag: 'shop',
+      program: programOf({}).text,
+      last: nowMs / 1_000 - 1,
+      seconds,
+      nowMs,
+      isRepeated,
+    };
     return resultOf(trafficFigures(this.store, query, graph));
   }
 
@@ -279,6 +309,62 @@ test('lost updates count for their key, and for the node whose put buried them',
     undefined,
     [{ key: 'stock', updates: 2 }],
   ]);
+});
+
+test('a draft and the newest version are counted apart, with their levels and restarts', () => {
+  const history = new History().second([
+    { puts: true, version: 2 },
+    { puts: true, version: 2, reads: 1 },
+    { puts: true, consistency: 'causal' },
+    { puts: true, draft: '{"a":1}', attempts: 1, consistency: 'serializable' },
+    { draft: '{"a":1}', attempts: 2, consistency: 'serializable' },
+    { puts: true, draft: '{"b":1}' },
+  ]);
+  const of = (selection: TrafficSelection) => history.traffic(60, true, GRAPH, selection);
+  expect(of({})).toMatchObject({
+    ...{ runs: 3, outdated: 2, restarted: 0, keys: [{ updates: 3, lostUpdates: 1 }] },
+    levels: [
+      { consistency: 'lww', runs: 2 },
+      { consistency: 'causal', runs: 1 },
+    ],
+  });
+  expect(of({ newest: true })).toMatchObject({ runs: 1, keys: [{ updates: 1, lostUpdates: 0 }] });
+  expect(of({ draft: draftIdOf({ a: 1 }) })).toMatchObject({
+    ...{ runs: 2, restarted: 1, keys: [{ updates: 1, lostUpdates: 0 }] },
+    levels: [{ consistency: 'serializable', runs: 2 }],
+  });
+});
+
+test('updates overlap only if a run began before the one before it had ended', () => {
+  const overlapping = (...starts: number[]) =>
+    new History()
+      .second(starts.map((startMs) => ({ puts: true, startMs, durationMs: 10.5 })))
+      .traffic().keys[0]?.overlapping;
+  expect(overlapping(0, 10, 20)).toBeUndefined();
+  expect(overlapping(0, 5, 20, 21)).toBe(2);
+});
+
+test('each place holds the newest of the writes that it covers, or else a state', () => {
+  const { store } = new History().second(times(7, () => ({ puts: true })));
+  const held = (stored: number, ...cached: number[]) => {
+    const caches = cached.map((lww, at) => ({ ...state(lww), worker: `w${at + 1}` }));
+    const [versions = []] = newestWritesOf(store, [{ key: 'stock', store: state(stored), caches }]);
+    return versions.map(({ version, write, stored: isStored, caches: workers }) =>
+      [version['lww'], write ? 'write' : 'state', ...(isStored ? ['store'] : []), ...workers].join(
+        ' ',
+      ),
+    );
+  };
+  expect(held(7, 7, 2)).toEqual([
+    '2 write w2',
+    '4 write',
+    '5 write',
+    '6 write',
+    '7 write store w1',
+  ]);
+  // The caches are asked after the store, which by then has what they have.
+  expect(held(3, 4)).toEqual(['1 write', '2 write', '3 write', '4 write store w1']);
+  expect(held(99, 99, 98)).toEqual(['99 state store w1', '98 state w2']);
 });
 
 test('a second is provisional until late events have had their time, and is then not read again', () => {

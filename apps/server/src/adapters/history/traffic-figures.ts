@@ -2,7 +2,7 @@
  * Adds the seconds of a window up to the figures of a DAG's traffic.
  */
 import type { DagTraffic, TrafficKey, TrafficNode } from '@stormglass/contract';
-import type { Key } from '@stormglass/core';
+import { allLevels, type Key } from '@stormglass/core';
 import type { BlockStore } from './block-store.ts';
 import { DurationHistogram } from './duration-histogram.ts';
 import type { TrafficSecond } from './traffic-second.ts';
@@ -27,7 +27,7 @@ export interface TrafficGraph {
 
 /** The part of the answer that the history knows. */
 export interface TrafficFigures extends Omit<DagTraffic, 'dag' | 'keys'> {
-  readonly keys: readonly Omit<TrafficKey, 'store' | 'caches'>[];
+  readonly keys: readonly Omit<TrafficKey, 'store' | 'caches' | 'versions'>[];
 }
 
 const sumOf = (seconds: readonly TrafficSecond[], count: (one: TrafficSecond) => number): number =>
@@ -98,7 +98,39 @@ function lostUpdatesAt(node: string, updates: Updates): Pick<TrafficNode, 'lostU
 
 function updateFigures(figures: UpdateFigures | undefined) {
   const { updates = 0, lostUpdates = 0, lostUpdateRun, isIncomplete = false } = figures ?? {};
-  return { updates, lostUpdates, lostUpdateRun, ...(isIncomplete && { incomplete: true }) };
+  const { merges = 0, overlapping = 0 } = figures ?? {};
+  return {
+    updates,
+    lostUpdates,
+    lostUpdateRun,
+    ...(merges > 0 && { merges }),
+    ...(overlapping > 0 && { overlapping }),
+    ...(isIncomplete && { incomplete: true }),
+  };
+}
+
+/** The figures that the records of all runs give. */
+function recordFigures(seconds: readonly TrafficSecond[], { program, draft }: TrafficQuery) {
+  const durations = new DurationHistogram();
+  for (const second of seconds) durations.addAll(second.durations);
+  const runs = sumOf(seconds, (second) => second.runs);
+  const outdated = runs - sumOf(seconds, ({ programs }) => programs.get(program) ?? 0);
+  const sinceMs = seconds.reduce((min, second) => Math.min(min, second.sinceMs), Infinity);
+  return {
+    runs,
+    failed: sumOf(seconds, ({ failed }) => failed),
+    restarted: sumOf(seconds, ({ restarted }) => restarted),
+    p95Ms: durations.p95Ms(),
+    levels: allLevels
+      .map((consistency) => ({
+        consistency,
+        runs: sumOf(seconds, ({ levels }) => levels.get(consistency) ?? 0),
+      }))
+      .filter((level) => level.runs > 0)
+      .toSorted((a, b) => b.runs - a.runs),
+    ...(runs > 0 && { since: new Date(sinceMs).toISOString() }),
+    ...(draft === undefined && outdated > 0 && { outdated }),
+  };
 }
 
 /** The most read keys. Among equals, those that the DAG updates come first. */
@@ -124,19 +156,16 @@ export function* trafficFigures(
     all === undefined
       ? []
       : [
-          ...hottest.filter(([keyText]) => all.puts.has(keyText)),
+          ...hottest.filter(([keyText]) => query.draft !== undefined || all.puts.has(keyText)),
           ...largest(all.puts, KEYS_JUDGED_MAX),
         ];
   const updates = yield* window.countUpdates([...new Map(updated).keys()]);
-  const durations = new DurationHistogram();
-  for (const second of seconds) durations.addAll(second.durations);
   const forgottenMs = store.database.number('SELECT until_ms FROM dropped');
   const truncated = sumOf(seconds, (second) => second.truncated);
   return {
     seconds: seconds.length,
-    runs: sumOf(seconds, ({ runs }) => runs),
-    failed: sumOf(seconds, ({ failed }) => failed),
-    p95Ms: durations.p95Ms(),
+    ...recordFigures(seconds, query),
+    requests: all && Math.round(all.requests),
     judged: sumOf(seconds, ({ judged }) => judged),
     untraced: sumOf(seconds, ({ runs, traced }) => runs - traced),
     ...(truncated > 0 && { truncated }),

@@ -10,7 +10,7 @@ import { DurationHistogram } from './duration-histogram.ts';
 import { activitiesOf, type RunActivity } from './node-activity.ts';
 import { LOGGED_LATE_MS } from './stale-reads.ts';
 import type { LocatedRun } from './stored-events.ts';
-import { TrafficTally } from './traffic-tally.ts';
+import { increase, TrafficTally } from './traffic-tally.ts';
 
 /** The most runs of one second whose events are read. */
 export const JUDGED_PER_SECOND_MAX = 200;
@@ -41,7 +41,13 @@ export class TrafficSecond {
   readonly second: number;
   readonly runs: number;
   readonly failed: number;
+  readonly restarted: number;
   readonly traced: number;
+  /** When the earliest run began; `Infinity` without one. */
+  readonly sinceMs: number;
+  /** The runs by their level, and by the text of their program. */
+  readonly levels = new Map<string, number>();
+  readonly programs = new Map<string, number>();
   readonly durations = new DurationHistogram();
   readonly p95Ms: number | undefined;
   /** The counts of the `judged` runs. */
@@ -58,7 +64,13 @@ export class TrafficSecond {
 
   constructor(second: number, ended: readonly EndedRun[], sampleSize = JUDGED_PER_SECOND_MAX) {
     const traced = ended.filter(({ run }) => run.isTraced);
-    for (const { run } of ended) this.durations.add(run.durationUs);
+    for (const { run } of ended) {
+      this.durations.add(run.durationUs);
+      increase(this.levels, run.consistency, 1);
+      increase(this.programs, run.program.text, 1);
+    }
+    this.sinceMs = ended.reduce((min, { run }) => Math.min(min, run.startedAtMs), Infinity);
+    this.restarted = ended.filter(({ run }) => run.attempts > 1).length;
     this.second = second;
     this.runs = ended.length;
     this.failed = ended.filter(({ run }) => run.status === 'failed').length;

@@ -63,6 +63,8 @@ export class TrafficTally {
   readonly errors = new Map<string, number>();
   /** Reads that met several siblings. */
   siblings = 0;
+  /** The calls of `fetch`. */
+  requests = 0;
 
   static of(store: BlockStore, activities: readonly RunActivity[]): TrafficTally {
     const tally = new TrafficTally();
@@ -91,6 +93,7 @@ export class TrafficTally {
       if (call.hasFailed) increase(tally.errors, call.function, 1);
     }
     for (const keyText of activities.flatMap(putsOfReadKeys)) increase(tally.puts, keyText, 1);
+    for (const { requests } of activities) tally.requests += requests;
     tally.trim(KEYS_MAX);
     return tally;
   }
@@ -111,6 +114,7 @@ export class TrafficTally {
     for (const [name, calls] of other.calls) increase(this.calls, name, calls * weight);
     for (const [name, errors] of other.errors) increase(this.errors, name, errors * weight);
     this.siblings += other.siblings * weight;
+    this.requests += other.requests * weight;
   }
 
   /** Forgets all but the most read and the most updated keys. */

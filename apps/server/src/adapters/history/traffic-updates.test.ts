@@ -4,10 +4,12 @@ import { Database } from './database.ts';
 import { CommitReader } from './key-commits.ts';
 import { UpdateCounts } from './traffic-updates.ts';
 
+const SHOP = { dag: 'shop', program: '' };
+
 /** The number of seconds that each of a viewer's answers judges, while the traffic is steady. */
 function judgedSeconds(traced: number, answers: number): readonly number[] {
   const reader = new CommitReader(new BlockStore(new Database(':memory:', 2 ** 20)));
-  const counts = new UpdateCounts('shop', 'stock');
+  const counts = new UpdateCounts(SHOP, 'stock');
   return Array.from({ length: answers }, (_, first) => {
     const window = Array.from({ length: 60 }, (_one, at) => ({ second: first + at, traced }));
     const [from, last] = [counts.dueFrom(window), first + 59];
@@ -24,5 +26,5 @@ test('light traffic is judged whole each time, more only at its end, and sampled
 
 test('seconds that are not judged make the count a lower bound', () => {
   const window = [{ second: 1, traced: 5 }];
-  expect(new UpdateCounts('shop', 'stock').figuresOf(window).isIncomplete).toBe(true);
+  expect(new UpdateCounts(SHOP, 'stock').figuresOf(window).isIncomplete).toBe(true);
 });

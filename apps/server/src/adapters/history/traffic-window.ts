@@ -7,19 +7,24 @@ import { LRUCache } from 'lru-cache';
 import type { BlockStore, EndedRun } from './block-store.ts';
 import { CommitReader } from './key-commits.ts';
 import { searchDeadline } from './stored-events.ts';
-import { trafficIn, TrafficSecond } from './traffic-second.ts';
+import { TrafficSecond } from './traffic-second.ts';
+import {
+  codeOf,
+  isSelected,
+  sampleSizeOf,
+  type SelectedRuns,
+  selectionName,
+} from './traffic-selection.ts';
 import { UpdateCounts, type UpdateFigures } from './traffic-updates.ts';
 
 /** Rates are of this many whole seconds. */
 export const RATE_SECONDS = 5;
 const KEYS_REMEMBERED_MAX = 64;
-const DAGS_REMEMBERED_MAX = 16;
+const SELECTIONS_REMEMBERED_MAX = 32;
 /** The summaries of a DAG are dropped when nobody has asked for this long. */
 export const REMEMBERED_MS = 300_000;
 
-export interface TrafficQuery {
-  /** The DAG's id. */
-  readonly dag: string;
+export interface TrafficQuery extends SelectedRuns {
   /** The window's last second, since 1970. It may be the running one. */
   readonly last: number;
   readonly seconds: number;
@@ -40,16 +45,16 @@ interface Remembered {
 }
 const rememberedByStore = new WeakMap<BlockStore, LRUCache<string, Remembered>>();
 
-function rememberedOf(store: BlockStore, dag: string): Remembered {
-  const dags =
+function rememberedOf(store: BlockStore, name: string): Remembered {
+  const all =
     rememberedByStore.get(store) ??
-    new LRUCache({ max: DAGS_REMEMBERED_MAX, ttl: REMEMBERED_MS, ttlAutopurge: true });
-  rememberedByStore.set(store, dags);
-  const remembered = dags.get(dag) ?? {
+    new LRUCache({ max: SELECTIONS_REMEMBERED_MAX, ttl: REMEMBERED_MS, ttlAutopurge: true });
+  rememberedByStore.set(store, all);
+  const remembered = all.get(name) ?? {
     seconds: new Map(),
     updates: new LRUCache({ max: KEYS_REMEMBERED_MAX }),
   };
-  dags.set(dag, remembered);
+  all.set(name, remembered);
   return remembered;
 }
 
@@ -60,15 +65,17 @@ export const blocksClosedIn = (store: BlockStore, second: number): readonly numb
     .all(second * 1_000, (second + 1) * 1_000)
     .map(({ id }) => Number(id));
 
-function runsOf(store: BlockStore, dag: string, second: number): readonly EndedRun[] {
+function runsOf(store: BlockStore, selected: SelectedRuns, second: number): readonly EndedRun[] {
+  const { dag } = selected;
   const closed = blocksClosedIn(store, second);
   const [first] = closed;
   if (first === undefined) return [];
   const withDag = new Set(store.withTerm(dag, first, closed.at(-1)));
   const blocks = closed.filter((block) => withDag.has(block));
-  return trafficIn(store, blocks).filter(
-    ({ run: { program } }) => program.kind === 'dag' && program.id === dag,
-  );
+  return blocks
+    .flatMap((block) => store.runsOf(block).map((run) => ({ run, block })))
+    .filter(({ run: { program } }) => program.kind === 'dag' && program.id === dag)
+    .filter(({ run }) => run.isDryRun !== true && isSelected(codeOf(run), selected));
 }
 
 /** One query's way through its seconds, in steps, so that blocks are appended in between. */
@@ -82,7 +89,7 @@ export class TrafficWindow {
   constructor(store: BlockStore, query: TrafficQuery) {
     this.query = query;
     this.#store = store;
-    this.#remembered = rememberedOf(store, query.dag);
+    this.#remembered = rememberedOf(store, selectionName(query));
     for (const second of this.#remembered.seconds.keys())
       if (second < query.last - TRAFFIC_SECONDS_MAX) this.#remembered.seconds.delete(second);
   }
@@ -103,10 +110,12 @@ export class TrafficWindow {
    */
   *summarise(): Generator<undefined> {
     const isLate = this.#deadline();
-    const { dag, last, seconds, nowMs } = this.query;
+    const { query } = this;
+    const { last, seconds, nowMs } = query;
     for (let second = last; second > last - Math.max(seconds, RATE_SECONDS + 1); second -= 1) {
       const known = this.#remembered.seconds.get(second);
-      const summary = known ?? new TrafficSecond(second, runsOf(this.#store, dag, second));
+      const summary =
+        known ?? new TrafficSecond(second, runsOf(this.#store, query, second), sampleSizeOf(query));
       if (this.#isOver(second)) this.#remembered.seconds.set(second, summary);
       this.#seconds.push(summary);
       const isJudged = summary.needsJudging(nowMs) && (second > last - 2 || !isLate());
@@ -119,14 +128,14 @@ export class TrafficWindow {
   *countUpdates(
     keyTexts: readonly string[],
   ): Generator<undefined, ReadonlyMap<string, UpdateFigures>> {
-    const { dag, last, seconds, isRepeated } = this.query;
+    const { last, seconds, isRepeated } = this.query;
     const isLate = this.#deadline();
     const reader = new CommitReader(this.#store);
     const window = this.seconds;
     const figures = new Map<string, UpdateFigures>();
     for (const keyText of keyTexts) {
       const counts =
-        this.#remembered.updates.get(keyText) ?? new UpdateCounts(dag, JSON.parse(keyText));
+        this.#remembered.updates.get(keyText) ?? new UpdateCounts(this.query, JSON.parse(keyText));
       this.#remembered.updates.set(keyText, counts);
       counts.forgetBefore(last - TRAFFIC_SECONDS_MAX);
       const from = isRepeated ? counts.dueFrom(window) : last - seconds + 1;

@@ -14,7 +14,7 @@ import type { Cluster } from '../cluster/cluster.ts';
 import type { RunHistory } from '../history/history.ts';
 import { unlessSlow } from './unless-slow.ts';
 
-type Places = Pick<TrafficKey, 'store' | 'silentStore' | 'caches'>;
+type Places = Pick<TrafficKey, 'store' | 'silentStore' | 'caches' | 'versions'>;
 
 async function storedVersion({ gateway }: Cluster, key: Key): Promise<Omit<Places, 'caches'>> {
   const asked = gateway.get(key, 'any').then((capsule) => ({ capsule }), ignoreRefusal);
@@ -47,8 +47,8 @@ export async function placesOfKeys(
   keys: readonly Key[],
 ): Promise<{ readonly places: readonly Places[]; readonly silent: readonly WorkerId[] }> {
   const asked = await Promise.all(keys.map((key) => askPlaces(cluster, workers, key)));
-  if (asked.some(({ query }) => query.cached.length > 0)) await unlessSlow(cluster.whenLogged());
-  const places = asked.map(async ({ store, silentStore, caches, query }): Promise<Places> => {
+  if (keys.length > 0) await unlessSlow(cluster.whenLogged());
+  const compared = asked.map(async ({ store, silentStore, caches, query }): Promise<Places> => {
     const states =
       query.cached.length === 0
         ? undefined
@@ -64,8 +64,12 @@ export async function placesOfKeys(
       }),
     };
   });
+  const places = await Promise.all(compared);
+  const versions = await history
+    .reader()
+    ?.newestWrites(places.map((one, at) => ({ ...one, key: keys[at] ?? '' })));
   return {
-    places: await Promise.all(places),
+    places: places.map((one, at) => ({ ...one, versions: versions?.[at]?.slice() })),
     silent: [...new Set(asked.flatMap(({ silent }) => silent))],
   };
 }

@@ -2,7 +2,12 @@
  * Sends the traffic of DAGs to their viewers once a second. All viewers of one window share one computation
  * and one text, and without a viewer nothing runs.
  */
-import type { DagTraffic, Down } from '@stormglass/contract';
+import {
+  type DagTraffic,
+  type Down,
+  type TrafficSelection,
+  trafficWatchName,
+} from '@stormglass/contract';
 import type { Result } from '@stormglass/core';
 import type { Timers } from '@stormglass/runtime';
 import { problemOf } from '../../http/problem-document.ts';
@@ -10,7 +15,7 @@ import { problemOf } from '../../http/problem-document.ts';
 /** Timers and clocks differ a little, and the second must be over. */
 const AFTER_SECOND_MS = 20;
 
-export interface TrafficWatch {
+export interface TrafficWatch extends TrafficSelection {
   readonly dag: string;
   readonly seconds: number;
 }
@@ -31,8 +36,6 @@ interface Topic {
   frame?: string;
 }
 
-export const watchName = ({ dag, seconds }: TrafficWatch): string => `${seconds} ${dag}`;
-
 export class TrafficFeed {
   readonly #deps: TrafficFeedDependencies;
   /** A topic stays until its next second, so that watching anew cannot ask for more computations. */
@@ -44,9 +47,9 @@ export class TrafficFeed {
 
   /** The first frame comes as soon as there is one. Returns a function that ends the watch. */
   watch(watch: TrafficWatch, viewer: Viewer): () => void {
-    const known = this.#topics.get(watchName(watch));
+    const known = this.#topics.get(trafficWatchName(watch));
     const topic = known ?? { watch, viewers: new Set() };
-    this.#topics.set(watchName(watch), topic);
+    this.#topics.set(trafficWatchName(watch), topic);
     topic.viewers.add(viewer);
     if (known === undefined) void this.#publish(topic);
     else if (known.frame !== undefined) viewer(known.frame);
@@ -62,7 +65,7 @@ export class TrafficFeed {
     const { read, nowMs, timers, onBug } = this.#deps;
     const { watch, viewers } = topic;
     if (viewers.size === 0) {
-      this.#topics.delete(watchName(watch));
+      this.#topics.delete(trafficWatchName(watch));
       return;
     }
     const startedMs = nowMs();

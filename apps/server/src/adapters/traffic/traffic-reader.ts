@@ -17,6 +17,7 @@ import type { RunHistory } from '../history/history.ts';
 import type { TrafficGraph } from '../history/traffic-figures.ts';
 import { edgeName } from '../history/traffic-tally.ts';
 import { placesOfKeys } from './key-places.ts';
+import type { TrafficWatch } from './traffic-feed.ts';
 import { unlessSlow } from './unless-slow.ts';
 
 type Asker = 'request' | 'watch';
@@ -61,12 +62,13 @@ export class TrafficReader {
    * @param asker a `request` gets every run that was answered before it, so its window ends with the running
    *   second; that of a `watch` ends with the last whole one
    */
-  async read(name: string, seconds: number, asker: Asker): Promise<Result<DagTraffic>> {
+  async read(watch: TrafficWatch, asker: Asker): Promise<Result<DagTraffic>> {
+    const name = watch.dag;
     const { dags } = this.#deps.catalog;
     const dag = dags.find(name);
     if (dag === undefined) return fail(dags.damageOf(name) ?? notFound('dag', name));
     try {
-      return await this.#read(dag, seconds, asker);
+      return await this.#read(dag, watch, asker);
     } catch (error) {
       return fail(failureOfRefusal(error));
     }
@@ -102,14 +104,17 @@ export class TrafficReader {
     return machines;
   }
 
-  async #read(dag: Dag, seconds: number, asker: Asker): Promise<Result<DagTraffic>> {
-    const { history } = this.#deps;
+  async #read(dag: Dag, watch: TrafficWatch, asker: Asker): Promise<Result<DagTraffic>> {
+    const { seconds, draft, newest } = watch;
+    const { catalog, history } = this.#deps;
     const { workers, silentMachines } = await this.#catchUp(asker);
     const reader = history.reader();
     if (reader === undefined) return fail(NO_HISTORY);
     const nowMs = history.nowMs();
     const last = Math.floor(nowMs / 1_000) - (asker === 'watch' ? 1 : 0);
-    const query = { dag: idOf(dag), last, seconds, nowMs, isRepeated: asker === 'watch' };
+    const program = catalog.programOf({ kind: 'dag', dag }).text;
+    const selected = { dag: idOf(dag), program, draft, newest };
+    const query = { ...selected, last, seconds, nowMs, isRepeated: asker === 'watch' };
     const figures = await reader.traffic(query, graphOf(dag));
     const names = figures.keys.map(({ key }) => key);
     const { places, silent } = await placesOfKeys(this.#deps, workers, names);

@@ -1,8 +1,8 @@
 /**
  * The DAGs whose traffic one connection watches.
  */
-import { TRAFFIC_SECONDS_DEFAULT, type Up } from '@stormglass/contract';
-import { type TrafficFeed, watchName } from '../../adapters/traffic/traffic-feed.ts';
+import { TRAFFIC_SECONDS_DEFAULT, trafficWatchName, type Up } from '@stormglass/contract';
+import type { TrafficFeed } from '../../adapters/traffic/traffic-feed.ts';
 
 export class TrafficWatches {
   readonly #send: (frame: string) => void;
@@ -23,8 +23,8 @@ export class TrafficWatches {
     this.#feed = feed;
     const wanted = new Map(
       dags
-        .map(({ dag, seconds = TRAFFIC_SECONDS_DEFAULT }) => ({ dag, seconds }))
-        .map((watch) => [watchName(watch), watch]),
+        .map((watch) => ({ ...watch, seconds: watch.seconds ?? TRAFFIC_SECONDS_DEFAULT }))
+        .map((watch) => [trafficWatchName(watch), watch]),
     );
     for (const [name, stop] of this.#stops) {
       if (wanted.delete(name)) continue;

@@ -1,7 +1,12 @@
 /**
  * A run as the API shows it. Values are spliced in as the JSON text they came as.
  */
-import { type EventKind, type RunMarks, VALUE_PREVIEW_LENGTH_MAX } from '@stormglass/contract';
+import {
+  draftIdOf,
+  type EventKind,
+  type RunMarks,
+  VALUE_PREVIEW_LENGTH_MAX,
+} from '@stormglass/contract';
 import {
   beginningOf,
   hasRunEnded,
@@ -86,7 +91,10 @@ export async function statusText(
   const input = field('arguments', 'argumentsPreview', [run.arguments]);
   const output = field(run.outputField, 'resultPreview', run.output);
   const results = totalLength(run.output) <= lengthMax ? resultsBeside(run) : [];
-  const draft = run.draft && lengthMax === Infinity ? [',"draft":', run.draft.sent] : [];
+  const draft =
+    run.draft && lengthMax === Infinity
+      ? [`,"draftId":"${draftIdOf(run.draft.sent)}","draft":`, run.draft.sent]
+      : [];
   return [head.slice(0, -1), ...draft, ...input, ...output, ...results, '}'];
 }
 

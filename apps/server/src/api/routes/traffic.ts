@@ -6,6 +6,7 @@ import {
   TRAFFIC_SECONDS_DEFAULT,
   TRAFFIC_SECONDS_MAX,
   trafficOverview,
+  trafficSelection,
 } from '@stormglass/contract';
 import * as z from 'zod';
 import { json, refuseFailure } from '../../http/answer.ts';
@@ -22,6 +23,14 @@ const trafficQuery = z.object({
     .describe('The length of the window. Its last second is the running one.'),
 });
 
+const dagTrafficQuery = trafficQuery.extend({
+  draft: trafficSelection.shape.draft,
+  newest: z
+    .stringbool()
+    .optional()
+    .describe(trafficSelection.shape.newest.description ?? ''),
+});
+
 export const trafficRoute = ({ traffic }: ServerContext): Endpoint =>
   queryEndpoint({
     method: 'GET',
@@ -31,12 +40,12 @@ export const trafficRoute = ({ traffic }: ServerContext): Endpoint =>
     description:
       '`runs`, `failed` and `p95Ms` count every run. The other figures need traces, and above 200 runs ' +
       'a second they are estimated from the `judged` runs.',
-    query: trafficQuery,
+    query: dagTrafficQuery,
     isCompressed: true,
     answers: { 200: { description: 'The figures.', schema: dagTraffic } },
     problems: ['dag-not-found', 'unavailable'],
-    handle: async ({ param }, { seconds }) => {
-      const read = await traffic.read(param('name'), seconds, 'request');
+    handle: async ({ param }, query) => {
+      const read = await traffic.read({ ...query, dag: param('name') }, 'request');
       return read.ok ? json(200, read.value) : refuseFailure(read.failure);
     },
   });

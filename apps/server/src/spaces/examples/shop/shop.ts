@@ -23,11 +23,11 @@ export const shop: ExampleDefinition = {
   title: 'Shop under traffic',
   summary:
     'Four callers order tea at once. Start the traffic and watch: the caches warm up, every run ' +
-    'succeeds, and yet most updates of the stock are lost.',
+    'succeeds, and yet most updates of the stock are lost. Then repair it.',
   dag: 'shop',
   arguments: { order: { number: 1 } },
   traffic: { order: { number: '{n}' } },
-  consistency: 'lww',
+  consistency: 'causal',
   functionFiles: [
     'take-order.js',
     'load-customer.js',
@@ -36,6 +36,7 @@ export const shop: ExampleDefinition = {
     'charge-card.js',
   ],
   body: {
+    consistency: 'causal',
     nodes: [
       { id: 'order', function: 'takeOrder' },
       { id: 'customer', function: 'loadCustomer' },
