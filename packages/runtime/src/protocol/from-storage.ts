@@ -104,4 +104,6 @@ export const fromStorage = [
 ] as const;
 
 /** The replies to a get, a write and a scan. */
-export type StorageReply = z.infer<typeof getResult | typeof writeResult | typeof scanResult>;
+export type StorageReply = z.infer<
+  typeof getResult | typeof writeResult | typeof scanResult | typeof recallResult
+>;

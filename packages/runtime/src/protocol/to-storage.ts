@@ -69,7 +69,7 @@ const writeCondition = z.object({
   ifNoneMatch: entityTags.optional(),
   /** A delete of a counter, set, map or maximum must cover every merge so far. */
   ifAllSeen: z.boolean().optional(),
-  /** The run whose commit is validated. No other run may have locked the key, or validated its write. */
+  /** The commit's holder, as in `storage.lock`. No other may have locked the key, or validated its write. */
   validatedBy: z.string().optional(),
   /** With `validatedBy`: the key must have this version, and no prepared write. Absent for a blind merge. */
   ifVersion: vectorClock.optional(),
@@ -174,6 +174,7 @@ const storageLock = z.object({
   type: z.literal('storage.lock'),
   request: z.number(),
   from: z.string(),
+  /** The holder: the request's idempotency key, so that its tries share their locks, or else the run's id. */
   invocation: z.string(),
   keys: z.array(z.string()),
 });

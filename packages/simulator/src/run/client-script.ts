@@ -47,6 +47,7 @@ import type { ServiceStep } from '../schedule/service-steps.ts';
 import { isFlowRun, tryOf } from '../schedule/tries.ts';
 import type { EventQueue } from '../world/event-queue.ts';
 import type { SimEventLog } from '../world/sim-event-sink.ts';
+import { OpenSteps } from './open-steps.ts';
 import { invokeInSpace, readSpace, registerSpace, type SpaceAccess } from './space-client.ts';
 
 /** Who asks, and for what. */
@@ -114,6 +115,7 @@ const UNANSWERED = Symbol('unanswered');
 const isUnanswered = (answer: unknown): answer is typeof UNANSWERED => answer === UNANSWERED;
 
 export class ClientScripts {
+  readonly open = new OpenSteps(() => this.#options.queue.nowUs);
   readonly #options: ClientScriptsOptions;
   #startedUs = 0;
   #lastRequest = 0;
@@ -208,10 +210,12 @@ export class ClientScripts {
   async #runClient(client: number, steps: readonly ClientStep[]): Promise<void> {
     let sessionToken: string | undefined;
     for (const step of steps) {
+      this.open.begin(client, step);
       if (step.do === 'invoke') {
         const continued = step.continuesSession === true ? sessionToken : undefined;
         sessionToken = (await this.#invoke(client, step, continued)) ?? sessionToken;
       } else await this.#do(client, step);
+      this.open.end(client);
     }
   }
 

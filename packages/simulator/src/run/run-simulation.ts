@@ -184,7 +184,9 @@ export async function simulate(
     isProbing = options.probes === true;
     if (isProbing) history.push(...(await probe({ queue, cluster, scenario, history })));
   };
-  const turns = await drive(queue, play(), options.turnsMax ?? TURNS_MAX_DEFAULT);
+  const turns = await drive(queue, play(), options.turnsMax ?? TURNS_MAX_DEFAULT, () =>
+    scripts.open.describe(),
+  );
   const virtualMs = queue.nowUs / 1000;
   return new PlayedSimulation({
     history,

@@ -8,11 +8,15 @@ import { settlePromises } from './settle-promises.ts';
 /** A turn may overtake a long chain of promises. One that is further off would make it look like a hang. */
 const OVERTAKING_US_MAX = 1_000_000;
 
-/** Runs turns until `play` is over; returns how many. */
+/**
+ * Runs turns until `play` is over; returns how many.
+ * @param describeWaits says what is still open, for a run that does not end
+ */
 export async function drive(
   queue: EventQueue,
   play: Promise<void>,
   turnsMax: number,
+  describeWaits = (): string => '',
 ): Promise<number> {
   const state = { isOver: false };
   const end = (): void => {
@@ -22,8 +26,12 @@ export async function drive(
   let turns = 0;
   await settlePromises();
   while (!state.isOver) {
-    assert(turns < turnsMax, () => `The simulation did not end in ${turnsMax} turns`);
-    assert(queue.runNext(), 'Nothing is left to happen, and a client still waits');
+    assert(turns < turnsMax, () =>
+      `The simulation did not end in ${turnsMax} turns. ${describeWaits()}`.trim(),
+    );
+    assert(queue.runNext(), () =>
+      `Nothing is left to happen, and a client still waits. ${describeWaits()}`.trim(),
+    );
     turns += 1;
     if (queue.takePromise()) await settlePromises();
     if (queue.hasPromiseBeforePause(OVERTAKING_US_MAX)) await settlePromises();

@@ -41,7 +41,7 @@ import type { WriteCondition } from '../../protocol/to-storage.ts';
 import type { InvocationAnswer } from '../../protocol/values/request-identity.ts';
 import type { Pieces } from '../../turns/pieces.ts';
 import { needsParts, partsOfWrites } from '../../turns/write-parts.ts';
-import { type Invocation, isUnrecorded } from '../state/invocation.ts';
+import { type Invocation, isUnrecorded, lockHolderOf } from '../state/invocation.ts';
 import type { ReplicaRoutes } from './replica-routes.ts';
 import { refusalOfStarts, startNotesOf } from './start-notes.ts';
 import { validateReads } from '../../messaging/validate-reads.ts';
@@ -402,7 +402,12 @@ export class Commits {
     const plain = starts === undefined ? next : { ...next, starts };
     const conditions = conditionsOf({ invocation, session });
     if (seen !== undefined) {
-      const commit = withValidation({ ...plain, conditions }, session, seen);
+      const commit = withValidation(
+        { ...plain, conditions },
+        session,
+        seen,
+        lockHolderOf(invocation),
+      );
       const needsRecord = answer === undefined && this.#options.hasTakeOvers;
       return needsRecord ? { ...commit, idempotentResult: ownRecordOf(commit, session) } : commit;
     }

@@ -2,11 +2,12 @@
  * Detects stuck attempts by probing their executors. An attempt is stuck if nothing runs and nothing
  * progresses (a lost message), or if an executor does not reply (a partition) although its worker is not
  * running user code or sending a large session. The same timer enforces the invocation's deadline.
+ * An attempt is stalled at the first such sign, and while it waits long for the platform.
  */
 import { type ExecutorId, InFlightMap, type InvocationId, type WorkerId } from '@stormglass/core';
 import type { MessageOf } from '../../protocol/role-message.ts';
 import { executorAddress } from '../../protocol/address.ts';
-import { SUSPICION_MS } from '../../limits.ts';
+import { LOCK_STALL_MS, SUSPICION_MS } from '../../limits.ts';
 import type { Ports } from '../../ports/ports.ts';
 import type { Cancel } from '../../ports/timers.ts';
 import type { Fleet } from '../workers/fleet.ts';
@@ -24,6 +25,8 @@ export interface AttemptWatchOptions {
   readonly timeoutMs: number;
   readonly onDeadline: (invocation: Invocation) => void;
   readonly onStuck: (invocation: Invocation, cause: string) => void;
+  /** The attempt makes no progress at present. It may go on, and this may be called again. */
+  readonly onStalled: (invocation: Invocation) => void;
 }
 
 interface Probe {
@@ -44,11 +47,14 @@ export class AttemptWatch {
     this.#options = options;
   }
 
-  /** Call again when the deadline has come closer, or the attempt is no longer decided. */
-  begin(invocation: Invocation): void {
+  /**
+   * Call again when the deadline has come closer, or the attempt is no longer decided.
+   * @param soonMs brings the next probe forward
+   */
+  begin(invocation: Invocation, soonMs = Infinity): void {
     const { ports, timeoutMs } = this.#options;
     const leftMs = Math.max(0, (deadlineUsOf(invocation) - ports.clock.nowUs()) / 1_000);
-    const probeMs = timeoutMs / PROBES_PER_TIMEOUT;
+    const probeMs = Math.min(soonMs, timeoutMs / PROBES_PER_TIMEOUT);
     // A timer for the deadline may fire a little early. Probing then would leave no time for the answer.
     const isProbe = probeMs < leftMs;
     this.#timers.get(invocation.id)?.();
@@ -77,6 +83,8 @@ export class AttemptWatch {
     const seen = idleProgressOf(answers);
     const isStuck = seen !== undefined && seen === probe.progress;
     probe.progress = seen;
+    const waitsLong = answers.some(({ stalledUs = 0 }) => stalledUs >= LOCK_STALL_MS * 1_000);
+    if (seen !== undefined || waitsLong) this.#options.onStalled(invocation);
     if (!isStuck) return;
     const cause = 'Nothing of it ran any more, and no result had come: a message was lost.';
     this.#giveUp(invocation, cause);
@@ -89,12 +97,18 @@ export class AttemptWatch {
 
   #onTimer(invocation: Invocation, isProbe: boolean): void {
     if (isDecided(invocation.attempt)) return;
-    if (this.#options.ports.clock.nowUs() >= deadlineUsOf(invocation)) {
+    const nowUs = this.#options.ports.clock.nowUs();
+    if (nowUs >= deadlineUsOf(invocation)) {
       this.#options.onDeadline(invocation);
       return;
     }
     this.begin(invocation);
     if (isProbe && isUnderWay(invocation.attempt)) this.#probe(invocation);
+    else if (
+      invocation.attempt.state.status === 'waiting' &&
+      nowUs - invocation.waitingSinceUs >= LOCK_STALL_MS * 1_000
+    )
+      this.#options.onStalled(invocation);
   }
 
   #probe(invocation: Invocation): void {
@@ -125,6 +139,7 @@ export class AttemptWatch {
     for (const executor of executorsOf(scheduleOf(invocation.attempt))) {
       this.#options.fleet.forgetDefinitions(executor);
     }
+    this.#options.onStalled(invocation);
     this.#options.onStuck(invocation, cause);
   }
 

@@ -34,6 +34,7 @@ import {
   CONFLICTS_MAX,
   ENDED_ATTEMPTS_MAX,
   INVOCATIONS_MAX,
+  LOCK_PROBE_MS,
   LOST_VALIDATIONS_MAX,
 } from '../../limits.ts';
 import { RecentSet } from '../../messaging/recent-set.ts';
@@ -210,7 +211,15 @@ export class Invocations {
     this.#circumstances = options;
     this.#ownFaults = new OwnFaults(options, () => this.#inFlight.values());
     this.#retired = new RetiredVersions(options);
-    this.#locks = new RunLocks(options);
+    this.#locks = new RunLocks({
+      ports,
+      ring: options.ring,
+      requests: options.requests,
+      hasOtherMachines: options.ordinalBase > 0,
+      onAnswered: (invocation, earlier) => {
+        if (!isDecided(invocation.attempt)) this.#endAsEarlier(invocation, [], earlier);
+      },
+    });
     this.#commits = new Commits({
       ports,
       ring: options.ring,
@@ -225,10 +234,8 @@ export class Invocations {
       onCommitted: (...committed) => this.#succeed(...committed),
       onFailed: (invocation, failure) => this.#fail(invocation, failure),
       onRefused: (...refused) => this.#onRefused(...refused),
-      onEarlier: (invocation, session, earlier) => {
-        this.#stop(invocation, session.participants);
-        this.#close(invocation, earlier);
-      },
+      onEarlier: (invocation, { participants }, earlier) =>
+        this.#endAsEarlier(invocation, participants, earlier),
       onLost: (invocation) =>
         this.#repeat(invocation, 'It had read a value that was not committed in the end.'),
     });
@@ -239,6 +246,7 @@ export class Invocations {
       onDeadline: (invocation) =>
         this.#fail(invocation, { type: 'timeout', detail: timeoutDetail(invocation) }),
       onStuck: (invocation, cause) => this.#restart(invocation, lostReason(cause), []),
+      onStalled: ({ id }) => this.#locks.release(id),
     });
   }
 
@@ -379,8 +387,11 @@ export class Invocations {
     invocation.isSliced = sliceMs !== undefined;
     invocation.workers =
       attempt.number === 1 ? workersOf(schedule) : cachesOf(schedule, invocation.workers);
+    if (invocation.lost !== undefined && this.#locks.has(invocation.id))
+      this.#watch.begin(invocation, LOCK_PROBE_MS);
     // The running time counts from here, which brings the deadline forward.
-    if (Number.isFinite(plan.limits.runningMs) || line.isAccepted) this.#watch.begin(invocation);
+    else if (Number.isFinite(plan.limits.runningMs) || line.isAccepted)
+      this.#watch.begin(invocation);
     this.#dispatcher.announce(invocation, placement);
     if (conflictKeys.size > 0) this.#dispatcher.pin(invocation, placement);
     else this.#dispatcher.start(invocation, placement);
@@ -640,17 +651,22 @@ export class Invocations {
       return;
     }
     invocation.moves += 1;
-    if (this.#replaceAttempt(invocation, lostReason(causeOfConflict(conflict)), [])) {
-      if (this.#parked === undefined) this.#beginWithLocks(invocation, lost.keys);
-      else this.#begin(invocation);
-    }
-    this.queue.dispatch();
+    this.#locks.release(invocation.id);
+    this.#restart(invocation, lostReason(causeOfConflict(conflict)), []);
+  }
+
+  /** A run that has lost a validation, and has no locks, first waits for them. */
+  #beginAgain(invocation: Owned): void {
+    const { id, lost } = invocation;
+    if (lost === undefined || this.#parked !== undefined || this.#locks.has(id))
+      this.#begin(invocation);
+    else this.#beginWithLocks(invocation, lost.keys);
   }
 
   #beginWithLocks(invocation: Owned, keys: ReadonlySet<Key>): void {
     invocation.attempt.state = { status: 'locking' };
     this.#watch.begin(invocation);
-    this.#locks.take(invocation.id, keys, (versions) => {
+    this.#locks.take(invocation, keys, (versions) => {
       invocation.minimumVersions = joinDependencies(invocation.minimumVersions, versions);
       invocation.attempt.state = WAITING;
       invocation.waitingSinceUs = this.#ports.clock.nowUs();
@@ -673,7 +689,7 @@ export class Invocations {
       invocation.moves += 1;
       if (this.#replaceAttempt(invocation, reason, [])) replaced.push(invocation);
     }
-    for (const invocation of replaced) this.#begin(invocation);
+    for (const invocation of replaced) this.#beginAgain(invocation);
     this.queue.dispatch();
   }
 
@@ -712,7 +728,7 @@ export class Invocations {
   }
 
   #restart(invocation: Owned, reason: RestartReason, participants: readonly CacheId[]): void {
-    if (this.#replaceAttempt(invocation, reason, participants)) this.#begin(invocation);
+    if (this.#replaceAttempt(invocation, reason, participants)) this.#beginAgain(invocation);
     this.queue.dispatch();
   }
 
@@ -780,6 +796,16 @@ export class Invocations {
       if (answer !== undefined) this.#close(invocation, answer);
       else this.#answers.ofSuccess(invocation, session, (made) => this.#close(invocation, made));
     });
+  }
+
+  /** Another try of the request has ended first. */
+  #endAsEarlier(
+    invocation: Invocation,
+    participants: readonly CacheId[],
+    earlier: InvocationAnswer,
+  ): void {
+    this.#stop(invocation, participants);
+    this.#close(invocation, earlier);
   }
 
   /** The caches drop the writes, as those of a failed attempt. */

@@ -111,6 +111,10 @@ export function isUnrecorded({ request, attempt }: Invocation, hasFailed: boolea
   return hasFailed ? !attempt.commits.anyMayHaveWritten : !attempt.commits.hasCommitted;
 }
 
+/** The name under which the run holds locks. The tries of one request have the same, on whichever machines. */
+export const lockHolderOf = ({ id, request: { identity } }: Invocation): string =>
+  identity === undefined ? id : `key\n${identity.key}`;
+
 /** Whether any of its attempts has been sent to a worker. */
 export const hasBegun = ({ workers }: Invocation): boolean => workers.length > 0;
 

@@ -3,9 +3,10 @@
  * safety, so they live in memory and lapse unless they are renewed.
  *
  * A request enters the queues of all its keys at once and holds when it is first in each. Runs ask the nodes
- * in one order, so no two wait for each other.
+ * in one order, so no two wait for each other. The tries of one request share a place, since only one of them
+ * can commit.
  */
-import type { InvocationId, Key } from '@stormglass/core';
+import type { Key } from '@stormglass/core';
 import { LOCK_LIFE_MS } from '../../limits.ts';
 import { RecentSet } from '../../messaging/recent-set.ts';
 import type { Cancel, Timers } from '../../ports/timers.ts';
@@ -16,19 +17,28 @@ const ENDED_MAX = 1_000;
 export interface LockRequest {
   /** The same in every renewal. */
   readonly id: string;
-  readonly invocation: InvocationId;
+  /** The same for all tries of one request. */
+  readonly holder: string;
   readonly keys: readonly Key[];
   /** Runs when the request begins to hold, and at each later renewal, since an answer may be lost. */
   readonly onHeld: () => void;
 }
 
-interface Place extends LockRequest {
-  isHeld: boolean;
+interface Claim extends Pick<LockRequest, 'id' | 'onHeld'> {
+  readonly place: Place;
   cancelLapse: Cancel | undefined;
+}
+
+/** A position in the queues of some keys. It ends with its last claim. */
+interface Place extends Pick<LockRequest, 'holder' | 'keys'> {
+  readonly claims: Set<Claim>;
+  isHeld: boolean;
 }
 
 export class KeyLocks {
   readonly #timers: Timers;
+  readonly #claims = new Map<string, Claim>();
+  /** The latest place of each holder. */
   readonly #places = new Map<string, Place>();
   /** Oldest first. */
   readonly #queues = new Map<Key, Set<Place>>();
@@ -38,41 +48,55 @@ export class KeyLocks {
     this.#timers = timers;
   }
 
-  holderOf(key: Key): InvocationId | undefined {
+  holderOf(key: Key): string | undefined {
     const first = this.#firstOf(key);
-    return first?.isHeld === true ? first.invocation : undefined;
+    return first?.isHeld === true ? first.holder : undefined;
   }
 
   lock(request: LockRequest): void {
     if (this.#ended.has(request.id)) return;
-    const place = this.#places.get(request.id) ?? this.#enter(request);
-    place.cancelLapse?.();
-    place.cancelLapse = this.#timers.after(LOCK_LIFE_MS, () => this.#leave(place));
-    if (place.isHeld) place.onHeld();
-    else this.#grant(place);
+    const claim = this.#claims.get(request.id) ?? this.#claim(request);
+    claim.cancelLapse?.();
+    claim.cancelLapse = this.#timers.after(LOCK_LIFE_MS, () => this.#leave(claim));
+    if (claim.place.isHeld) claim.onHeld();
+    else this.#grant(claim.place);
   }
 
   unlock(id: string): void {
     this.#ended.add(id);
-    const place = this.#places.get(id);
-    if (place !== undefined) this.#leave(place);
+    const claim = this.#claims.get(id);
+    if (claim !== undefined) this.#leave(claim);
   }
 
   close(): void {
-    for (const { cancelLapse } of this.#places.values()) cancelLapse?.();
+    for (const { cancelLapse } of this.#claims.values()) cancelLapse?.();
   }
 
-  #enter(request: LockRequest): Place {
-    const place = { ...request, isHeld: false, cancelLapse: undefined };
-    this.#places.set(place.id, place);
-    for (const key of place.keys)
+  #claim(request: LockRequest): Claim {
+    const shared = this.#places.get(request.holder);
+    const fits = request.keys.every((key) => shared && this.#queues.get(key)?.has(shared));
+    const place = shared !== undefined && fits ? shared : this.#enter(request);
+    const claim = { id: request.id, onHeld: request.onHeld, place, cancelLapse: undefined };
+    place.claims.add(claim);
+    this.#claims.set(claim.id, claim);
+    return claim;
+  }
+
+  #enter({ holder, keys }: LockRequest): Place {
+    const place = { holder, keys, claims: new Set<Claim>(), isHeld: false };
+    this.#places.set(holder, place);
+    for (const key of keys)
       this.#queues.set(key, (this.#queues.get(key) ?? new Set<Place>()).add(place));
     return place;
   }
 
-  #leave(place: Place): void {
-    place.cancelLapse?.();
-    this.#places.delete(place.id);
+  #leave(claim: Claim): void {
+    const { place } = claim;
+    claim.cancelLapse?.();
+    this.#claims.delete(claim.id);
+    place.claims.delete(claim);
+    if (place.claims.size > 0) return;
+    if (this.#places.get(place.holder) === place) this.#places.delete(place.holder);
     const next = new Set<Place>();
     for (const key of place.keys) {
       this.#queues.get(key)?.delete(place);
@@ -86,7 +110,7 @@ export class KeyLocks {
   #grant(place: Place): void {
     if (place.isHeld || !place.keys.every((key) => this.#firstOf(key) === place)) return;
     place.isHeld = true;
-    place.onHeld();
+    for (const { onHeld } of [...place.claims]) onHeld();
   }
 
   #firstOf(key: Key): Place | undefined {

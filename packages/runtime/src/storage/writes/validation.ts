@@ -82,7 +82,7 @@ export class Validation {
     // A promise ends just before its write is joined, in the same turn.
     const onHeld = (): void =>
       admission.whenReleased(keys, () => ports.timers.atTurnEnd(afterSaves));
-    locks.lock({ id: `${from} ${request}`, invocation, keys, onHeld });
+    locks.lock({ id: `${from} ${request}`, holder: invocation, keys, onHeld });
   }
 
   /**
