@@ -162,12 +162,26 @@ test('the functions of other platforms run unchanged', async ({ ownServer }) => 
     });
   });
 
+  await test.step('a name keeps its ports, and a deploy prints each change of form', async () => {
+    writeFiles(folder, {
+      'functions/vague.js': 'export const handle = (context, body) => ({ body })',
+      'functions/person.js': 'export default { fetch: () => new Response() }',
+    });
+    const { stderr } = await run('deploy', folder);
+    expect(stderr).toContain('functions/person: its form changes from ports to fetch.');
+    expect(stderr).toContain('functions/vague keeps its ports');
+    expect((await api.invokeFunction('vague', { context: 1, body: 2 })).result).toEqual({
+      body: 2,
+    });
+  });
+
   await test.step('an export keeps `export` and `form`', async () => {
     const exported = test.info().outputPath('exported');
     await run('export', exported);
-    expect(JSON.parse(readFileSync(`${exported}/stormglass.json`, 'utf8')).functions.aws).toEqual({
-      export: 'show',
-      form: 'lambda',
-    });
+    const { functions } = JSON.parse(readFileSync(`${exported}/stormglass.json`, 'utf8'));
+    expect([functions.aws, functions.vague]).toEqual([
+      { export: 'show', form: 'lambda' },
+      { form: 'ports' },
+    ]);
   });
 });

@@ -16,6 +16,8 @@ import { withFields } from '../base/user-text.mjs';
  * @property {{ name: string, setting: string, from: number, to: number }[]} [lowered]
  * @property {Record<string, Record<string, string>>} [packages]
  * @property {string[]} [partlyLoaded]
+ * @property {{ name: string, from: string, to: string }[]} [formChanges]
+ * @property {string[]} [keptPorts]
  */
 
 /**
@@ -60,6 +62,13 @@ export function remarksOn({ server: { address, space }, options }, answer) {
   const { breaks = [], missingSecrets = [], stale = [], lowered = [], partlyLoaded = [] } = answer;
   const settings = `${address}${space === undefined ? '' : `/s/${encodeURIComponent(space)}`}/settings`;
   return [
+    ...(answer.formChanges ?? []).map(
+      ({ name, from, to }) => `functions/${name}: its form changes from ${from} to ${to}.`,
+    ),
+    ...(answer.keptPorts ?? []).map(
+      (name) =>
+        `functions/${name} keeps its ports, though its source looks like another platform's. Name its "form" to change that.`,
+    ),
     ...breaks.map((name) => `The new parameters do not fit the DAG ${name}.`),
     ...missingSecrets.map(
       (name) =>

@@ -81,6 +81,10 @@ export const bundleImported = z.object({
   missingSecrets: z.array(z.string()).optional(),
   /** The names that `prune` or a rollback has deleted. */
   deleted: names.optional(),
+  /** The functions that are called in another form from now on. */
+  formChanges: z.array(z.object({ name: z.string(), from: z.string(), to: z.string() })).optional(),
+  /** Changed functions that keep their ports, though their source looks like another platform's. */
+  keptPorts: z.array(z.string()).optional(),
   // The fields below are in the answer to a deploy only.
   /** The names that the space has and the bundle lacks. `prune` would delete them. */
   stale: names.optional(),

@@ -27,7 +27,7 @@ import { areEqualFunctions } from '../catalog/equal-versions.ts';
 import type { DraftOptions, FunctionDrafter, FunctionLoader } from '../catalog/function-ports.ts';
 import { type BatchDependencies, digestOf } from './batch-intent.ts';
 import type { Batch, BatchWriter, Change } from './batch-writer.ts';
-import { loweredIn, packagesOf, withinLimits } from './deploy-notes.ts';
+import { formNotesOf, loweredIn, packagesOf, withinLimits } from './deploy-notes.ts';
 import { historyOfDeploy, namesBeyond, planRollback } from './deploys.ts';
 import { type Drafts, ImportPlan, pathsOf, unlessEmpty } from './import-plan.ts';
 import { IF_ABSENT, inParts, type KeyValue, keyValueOf, normalized } from './key-values.ts';
@@ -195,6 +195,7 @@ export class BundleImporter {
     const named = new Set([...secrets, ...secretsNamedBy(functions)]);
     const answer = {
       ...planned.value.answer,
+      ...formNotesOf(planned.value.functions),
       keys: written + kept > 0 ? { written, replaced, kept } : undefined,
       missingSecrets: unlessEmpty([...named].filter((name) => !this.#deps.hasSecret(name))),
     };

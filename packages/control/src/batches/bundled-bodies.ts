@@ -28,7 +28,8 @@ export function bundledFunction(definition: FunctionDraft): ItemOf<'functions'> 
     objective: definition.objective,
     needs: definition.needs?.toSorted(),
     export: definition.export,
-    form: definition.form,
+    // Another server does not know that this name has run with ports.
+    form: definition.runsAs === 'ports' ? 'ports' : definition.form,
     packages: packages && sorted(Object.entries(packages)),
     files: files && sorted(Object.entries(files)),
     project: projectOf(definition),

@@ -2,8 +2,10 @@
  * The fields of a deploy's answer that say where the server runs something else than the folder names.
  */
 import type { BundleImported, FunctionBody } from '@stormglass/contract';
-import { MAIN_SPACE, SPACE_LIMITS, type SpaceId } from '@stormglass/core';
+import { formOf, MAIN_SPACE, SPACE_LIMITS, type SpaceId } from '@stormglass/core';
 import type { DagDraft, FunctionDraft } from '../catalog/drafts.ts';
+import type { Batch } from './batch-writer.ts';
+import { unlessEmpty } from './import-plan.ts';
 
 type Lowered = NonNullable<BundleImported['lowered']>;
 
@@ -39,6 +41,22 @@ export function withinLimits(space: SpaceId, dag: DagDraft): DagDraft {
     (node.timeoutMs ?? 0) > timeoutMs ? { ...node, timeoutMs } : node,
   );
   return space === MAIN_SPACE ? dag : { ...dag, nodes };
+}
+
+export function formNotesOf(
+  changes: Batch['functions'],
+): Pick<BundleImported, 'formChanges' | 'keptPorts'> {
+  const replaced = changes.flatMap(({ draft, before }) =>
+    before === undefined
+      ? []
+      : { name: draft.name, from: formOf(before), to: formOf(draft), draft },
+  );
+  const changed = replaced.filter(({ from, to }) => from !== to);
+  const kept = replaced.filter(({ draft }) => draft.runsAs === 'ports');
+  return {
+    formChanges: unlessEmpty(changed.map(({ name, from, to }) => ({ name, from, to }))),
+    keptPorts: unlessEmpty(kept.map(({ name }) => name)),
+  };
 }
 
 export function packagesOf(functions: readonly FunctionDraft[]): BundleImported['packages'] {

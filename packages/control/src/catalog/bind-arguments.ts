@@ -8,6 +8,7 @@ import {
   type Dag,
   fail,
   type Failure,
+  formOf,
   type FunctionDefinition,
   type FunctionName,
   hasDefault,
@@ -47,6 +48,14 @@ function toArgument(value: unknown, node: NodeId, parameter: string): Result<Arg
 
 const EMPTY: ReadonlyMap<string, Argument> = new Map();
 
+/** A caller who names a parameter of the source expects ports, where the form was only guessed. */
+function formHintOf({ definition }: PlannedNode, parameter: string): string {
+  if (definition?.isHandler !== true || definition.form !== undefined) return '';
+  return /^(?:context|ctx|req|data)$/u.test(parameter) && definition.source.includes(parameter)
+    ? ` It runs in the form ${formOf(definition)}. To call it by its parameters' names, save it with "form": "ports".`
+    : '';
+}
+
 function bindNode(node: PlannedNode, input: unknown): Result<ReadonlyMap<string, Argument>> {
   const { id, parameters, fromEdges } = node;
   const bound = input === undefined ? EMPTY : new Map<string, Argument>();
@@ -55,7 +64,7 @@ function bindNode(node: PlannedNode, input: unknown): Result<ReadonlyMap<string,
     if (value === undefined) continue;
     if (parameterOf(node, parameter) === undefined) {
       const known = parameters.map(({ name }) => name).join(', ') || 'none';
-      const detail = `${calleeOf(node.node)} has no parameter ${shown(parameter)}; it takes: ${known}.`;
+      const detail = `${calleeOf(node.node)} has no parameter ${shown(parameter)}; it takes: ${known}.${formHintOf(node, parameter)}`;
       return fail({ type: 'unknown-parameter', detail, node: id, parameter });
     }
     if (fromEdges.has(parameter)) {

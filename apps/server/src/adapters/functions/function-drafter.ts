@@ -17,6 +17,7 @@ import {
 import {
   canonicalJson,
   fail,
+  formOf,
   type FunctionDefinition,
   MAIN_SPACE,
   oneAtATime,
@@ -86,21 +87,18 @@ async function build(
   return succeed({ ...draft, ...built.value, artifact });
 }
 
-/** Editors send no `project`. Without it, a name that means a file of the folder would mean a package. */
-async function withSavedProject(
-  catalog: Catalog,
-  name: string,
-  body: FunctionBody,
-): Promise<FunctionBody> {
-  if (body.project !== undefined) return body;
-  const saved = (await versionSentBack(catalog, name, body.etag)) ?? catalog.functions.named(name);
-  return { ...body, project: projectOf(saved) };
-}
+const savedFormOf = (saved: FunctionDefinition | undefined) =>
+  saved && { form: formOf(saved), ports: saved.parameters.map(({ name }) => name) };
 
 export function makeFunctionDrafter(deps: Dependencies): FunctionDrafter {
   const { cluster, analyzeFunction } = deps;
   const inTurn = oneAtATime();
-  const draftOf: FunctionDrafter = async (name, body, options) => {
+  const draftOf: FunctionDrafter = async (name, sent, options) => {
+    const { catalog } = deps;
+    const saved =
+      (await versionSentBack(catalog, name, sent.etag)) ?? catalog.functions.named(name);
+    // Editors send no `project`. Without it, a name that means a file of the folder would mean a package.
+    const body = { ...sent, project: sent.project ?? projectOf(saved) };
     const invalid = await refusalOfFields(body);
     if (invalid !== undefined) return fail(invalid);
     const { source, language, timeoutMs, memoryMb, files, env } = body;
@@ -116,6 +114,7 @@ export function makeFunctionDrafter(deps: Dependencies): FunctionDrafter {
       env,
       export: body.export,
       form: body.form,
+      saved: savedFormOf(saved),
     });
     if (!analyzed.ok) return analyzed;
     const { definition, plan } = analyzed.value;
@@ -142,7 +141,7 @@ export function makeFunctionDrafter(deps: Dependencies): FunctionDrafter {
     return cluster.space === MAIN_SPACE ? buildNow() : inTurn(buildNow);
   };
   return async (name, body, options) => {
-    const drafted = await draftOf(name, await withSavedProject(deps.catalog, name, body), options);
+    const drafted = await draftOf(name, body, options);
     if (!drafted.ok) return fail({ ...drafted.failure, function: name });
     const { objective } = body;
     return objective === undefined ? drafted : succeed({ ...drafted.value, objective });

@@ -6,13 +6,33 @@ import { type FunctionDefinition, isAdapted } from '@stormglass/core';
 const FORM_TYPE = /^application\/x-www-form-urlencoded/iu;
 const READS_BODY = /\.body\b|\[['"]body['"]\]|\bbody\s*(?::\s*\w+\s*)?[,}=]/u;
 /** A call that decodes base64, with its argument. */
-const DECODED = /\batob\b[^\n;)]{0,200}|(?:from|Buffer)\([^;]{0,200}?,\s*['"`]base64/gu;
+const DECODED =
+  /\batob\b\(?(?<inAtob>[^\n;)]{0,200})|(?:from|Buffer)\((?<inBuffer>(?:(?!from\()[^;]){0,200}?),\s*['"`]base64/gu;
+/** Each costs a search of the source. */
+const DECODINGS_MAX = 50;
+/** The whole body, not a field of a parsed one. */
+const WHOLE_BODY = /(?:(?:\b|raw)body|\[['"]body['"]\])(?!\w|\??\.(?!toString|trim|replace)|\[)/iu;
+const PARSED_AS_TEXT =
+  /(?:URLSearchParams|(?<!JSON\.)\bparse\w*|\bdecodeURI\w*)\(\s*[\w.?]*\bbody\b|\bbody\??\.split\(/u;
 const OTHER_THAN_BODY = /auth|token|sig|secret|key|header|cookie|env\b/iu;
 
-/** A webhook often decodes a signature or a password, and reads its body as text. */
+/** Whether a decoded expression may be the request's body. */
+function mayBeBody(decoded: string, code: string): boolean {
+  const name = /^\s*(\w+)\s*(?:$|[|?)]|as\b)/u.exec(decoded)?.[1];
+  if (name === undefined || name === 'body') return WHOLE_BODY.test(decoded);
+  const assigned = new RegExp(`\\b${name}\\s*=(?![=>])([^;\\n]*)`, 'u').exec(code)?.[1];
+  if (assigned !== undefined) return WHOLE_BODY.test(assigned) && !PARSED_AS_TEXT.test(assigned);
+  // A helper's parameter, or a destructured name.
+  return !OTHER_THAN_BODY.test(name) && !PARSED_AS_TEXT.test(code);
+}
+
+/** A webhook often decodes a signature, a password or a field of its form, and reads its body as text. */
 const decodesBody = (code: string): boolean =>
   /isBase64Encoded(?!\s*:)/u.test(code) ||
-  code.matchAll(DECODED).some(([call]) => /body/iu.test(call) || !OTHER_THAN_BODY.test(call));
+  code
+    .matchAll(DECODED)
+    .take(DECODINGS_MAX)
+    .some(({ groups }) => mayBeBody(groups?.['inAtob'] ?? groups?.['inBuffer'] ?? '', code));
 
 const takesBase64 = new WeakMap<FunctionDefinition, boolean>();
 

@@ -30,8 +30,9 @@ export type PortSource =
 
 /** A handler that an earlier release has saved shows only by its one parameter `event`, with a default. */
 const takesEvent = (summary: FunctionSummary | undefined): boolean =>
-  summary?.runsAs !== undefined ||
-  (summary?.parameters.join() === 'event' && summary.optional.join() === 'event');
+  summary?.runsAs === undefined
+    ? summary?.parameters.join() === 'event' && summary.optional.join() === 'event'
+    : summary.runsAs !== 'ports';
 
 export function openPortsOf(
   graph: Graph,

@@ -59,6 +59,16 @@ test.each([
   ['ports', 'export const handle = (context, order) => context.user'],
   ['ports', 'function main(args) { return args.map(Number) }'],
   ['ports', 'export const main = (user) => user.name'],
+  ['ports', 'export const handle = (context, data) => [context, data]'],
+  ['ports', 'export const handle = (ctx, body) => `${ctx}: ${body}`'],
+  ['ports', 'export default (ctx, req) => req.id'],
+  ['ports', 'export const audit = (event, context) => event.id + context.user'],
+  ['lambda', 'export const handler = (ctx, req) => req.id'],
+  ['lambda', 'export const show = (event, context) => console.log({ event, context })'],
+  ['lambda', 'export const show = (event, context) => ({ statusCode: 200, body: { context } })'],
+  ['lambda', 'import m from "m"; export const go = m((event, context) => context.secrets)'],
+  ['knative', 'export const handle = (context, data) => [context.method, data]'],
+  ['knative', 'export const handle = (context, data) => data'],
 ])('[HOST30] the form is %s: %s', (form, source) => {
   expect(formOf(source)).toBe(form);
 });
@@ -77,6 +87,26 @@ test.each([
   expect(formOf(source)).toContain(words);
 });
 
+test.each([
+  ['ports', 'ports', 'export const handle = async (context, body) => ({ body })'],
+  ['ports', 'ports', 'module.exports = async (context, req) => ({ body: req.query })'],
+  ['ports', 'ports', 'export default (context, req) => { context.res = req; return context.res }'],
+  ['ports', 'ports', 'export const hello = (event, context) => event.path'],
+  ['ports', 'ports', 'function main(params) { return params.name }'],
+  ['ports', 'azure', 'module.exports = async (context) => { context.res = {} }'],
+  ['ports', 'google', 'exports.hello = (req, res) => res.send(1)'],
+  ['ports', 'openwhisk', 'function main({ name }) {}'],
+  ['ports', 'lambda', 'export const handler = (event) => 1'],
+  ['ports', 'lambda', 'export const hello = (event, context) => context.cloud.get("a")'],
+  ['ports', 'lambda', 'export const hello = (event, context, done) => done()'],
+  ['lambda', 'lambda', 'export const handler = (context, req) => req.body'],
+  ['lambda', 'lambda', 'export const audit = (event, context) => [event, context]'],
+  ['knative', 'knative', 'export const handle = (context, data) => [context, data]'],
+  ['knative', 'ports', 'export default (x) => x'],
+] as const)('[HOST30] after the form %s comes %s: %s', (form, expected, source) => {
+  expect(formOf(source, { saved: { form, ports: ['context', 'req'] } })).toBe(expected);
+});
+
 test('[HOST30] `export` and `form` decide', () => {
   const two = 'export const add = (a) => 1, remove = (b, c) => 2';
   expect(plan(two, { export: 'remove' })).toMatchObject({
@@ -89,6 +119,8 @@ test('[HOST30] `export` and `form` decide', () => {
   expect(formOf(two, { export: 'gone' })).toContain('the source exports add and remove');
   expect(formOf('export default (e, c) => 1', { form: 'lambda' })).toBe('lambda');
   expect(formOf('export const f = (event) => 1', { form: 'ports' })).toBe('ports');
+  const saved = { form: 'ports', ports: [] } as const;
+  expect(formOf('export const f = (event) => 1', { form: 'lambda', saved })).toBe('lambda');
   expect(formOf('function act(all) {}', { export: 'act', form: 'openwhisk' })).toBe('openwhisk');
   expect(formOf('export default 5', { form: 'google' })).toContain(
     'not what the form google calls',

@@ -102,8 +102,9 @@ export function analyzeSource<Imports>(
   if (!checked.ok) return refuse(checked);
   const found = find(parsed.value, files, input);
   if (!found.ok) return refuse(found);
-  const { parameters, cloudPosition, isHandler, adapter } = found.value;
-  const runsAs = adapter?.form ?? (isHandler ? ('lambda' as const) : undefined);
+  const { parameters, cloudPosition, isHandler, adapter, keepsPorts } = found.value;
+  const ofPorts = keepsPorts === true ? ('ports' as const) : undefined;
+  const runsAs = adapter?.form ?? (isHandler ? ('lambda' as const) : ofPorts);
   const entry = entryOf(found.value, parsed.value);
   const javascript = javascriptOf(found.value, parsed.value);
   const env = input.env ?? (namesProcess(parsed.value, input.files) ? {} : undefined);

@@ -4,15 +4,17 @@
  */
 import { fail, type FunctionDefinition, isAdapted, type Result, succeed } from '@stormglass/core';
 import type { AnyNode, Function as FunctionNode, Node, Pattern } from 'acorn';
-import { type FoundEntry, HANDLER_PARAMETERS } from './found-entry.ts';
+import { type FoundEntry, HANDLER_PARAMETERS, type SavedForm } from './found-entry.ts';
 import { type Exports, ITSELF, ModuleExports, type Value } from './module-exports.ts';
 import { isFunctionNode, isNamed, keyOf, nodesOf, placeOf } from './parse-module.ts';
 import { readSignature } from './read-signature.ts';
 import type { SourceFiles } from './source-files.ts';
 import type { SourceModule } from './source-module.ts';
 
-/** The export and the form that the author has named. */
-export type NamedEntry = Pick<FunctionDefinition, 'export' | 'form'>;
+/** The export and the form that the author has named, and the form of the version before. */
+export type NamedEntry = Pick<FunctionDefinition, 'export' | 'form'> & {
+  readonly saved?: SavedForm | undefined;
+};
 
 export interface ChosenExport {
   readonly name: string;
@@ -96,7 +98,7 @@ const callsBack = (node: Node): boolean =>
   isFunctionNode(node) && (parametersOf(node).length >= HANDLER_PARAMETERS || endsByContext(node));
 
 /** No port can bring a function, so one that calls back is a handler whatever its name. */
-function mustBeHandler(node: FunctionNode): boolean {
+export function mustBeHandler(node: FunctionNode): boolean {
   const third = nameOf(parametersOf(node)[2]);
   const isCalled = (one: AnyNode): boolean =>
     one.type === 'CallExpression' && isNamed(one.callee, third);

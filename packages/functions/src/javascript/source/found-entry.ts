@@ -1,7 +1,7 @@
 /**
  * The function that a source has, and the adapter that its artifact needs if it is another platform's.
  */
-import type { AdaptedForm } from '@stormglass/core';
+import type { AdaptedForm, FunctionForm } from '@stormglass/core';
 import type { AnyNode } from 'acorn';
 import type { Signature } from './read-signature.ts';
 
@@ -21,6 +21,12 @@ export interface AdapterSettings {
   readonly isAlsoPlain?: boolean | undefined;
 }
 
+/** How the function of this name is called now. */
+export interface SavedForm {
+  readonly form: FunctionForm;
+  readonly ports: readonly string[];
+}
+
 export interface FoundEntry extends Signature {
   /** Absent for the default export of a module, and for `module.exports` itself. */
   readonly exportName: string | undefined;
@@ -32,6 +38,8 @@ export interface FoundEntry extends Signature {
   readonly cloud: AnyNode | undefined;
   /** The artifact has this adapter around the function. The signature is then the adapter's. */
   readonly adapter?: AdapterSettings | undefined;
+  /** It has ports, though a page or another server would give the same text another form. */
+  readonly keepsPorts?: boolean | undefined;
 }
 
 /** A handler always gets `cloud`, in its context. Without such a parameter it counts as the fourth. */

@@ -5,7 +5,7 @@
 import type { AnyNode, Function as FunctionNode } from 'acorn';
 import { nameOf, parametersOf } from './find-entry.ts';
 import type { ModuleExports } from './module-exports.ts';
-import { isFunctionNode, isNamed, keyOf, nodesOf } from './parse-module.ts';
+import { childrenOf, isFunctionNode, isNamed, keyOf, nodesOf } from './parse-module.ts';
 import type { SourceModule } from './source-module.ts';
 
 export interface OwnFunction {
@@ -15,6 +15,18 @@ export interface OwnFunction {
 
 /** How far a parameter is followed into the functions that it is passed to. */
 const CALLS_MAX = 2;
+
+/** The use of the parameter as a whole: in a result, a literal or a calculation. */
+export const VALUE_USE = '(value)';
+
+/** The children of a node that it takes as values. */
+function valuesIn(node: AnyNode): readonly (AnyNode | null | undefined)[] {
+  if (node.type === 'ArrayExpression') return node.elements;
+  if (node.type === 'TemplateLiteral') return node.expressions;
+  if (node.type === 'BinaryExpression') return [node.left, node.right];
+  if (node.type === 'Property') return [node.value];
+  return node.type === 'ReturnStatement' || node.type === 'SpreadElement' ? [node.argument] : [];
+}
 
 /** `a.b` for `name.a.b`; empty for `name` itself; `undefined` for any other expression. */
 function pathOf(node: AnyNode, name: string): string | undefined {
@@ -28,7 +40,7 @@ const keysOf = (pattern: AnyNode): readonly string[] =>
 
 /**
  * Each use as text: `log.info` is read, `log.info()` called, `res=` assigned, `()` is a call of the parameter
- * itself, and `fetch(…)` one of a method to which it is passed.
+ * itself, `fetch(…)` one of a method to which it is passed, and {@link VALUE_USE} its use as a whole.
  *
  * @param position among the parameters beside `cloud`
  */
@@ -55,7 +67,16 @@ export function usesOfParameter(
     return usesOfParameter({ node: other, module: home }, at, exports, seen, depth + 1);
   };
   const inScope = nodesOf(node.body, (one) => !isFunctionNode(one) || !one.params.some(isOwn));
+  const logged = new Set<AnyNode>();
   return [...inScope].flatMap((one) => {
+    // What a function passes on or logs, as in `log({ event, context })`, is no part of its result.
+    if (one.type === 'CallExpression')
+      for (const given of one.arguments.flatMap((argument) =>
+        childrenOf(argument).concat(argument),
+      ))
+        logged.add(given);
+    const values = one === node.body ? [one, ...valuesIn(one)] : valuesIn(one);
+    if (!logged.has(one) && values.some((value) => value && isOwn(value))) return VALUE_USE;
     if (one.type === 'MemberExpression') return use(one, '');
     if (one.type === 'AssignmentExpression') return use(one.left, '=');
     if (one.type === 'VariableDeclarator') return one.init && isOwn(one.init) ? keysOf(one.id) : [];

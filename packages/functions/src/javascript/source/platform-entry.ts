@@ -16,6 +16,7 @@ import {
   isHandler,
   isWhole,
   listed,
+  mustBeHandler,
   type NamedEntry,
   NO_FUNCTION,
   parametersOf,
@@ -34,6 +35,7 @@ import {
   shapeOf,
 } from './recognise-form.ts';
 import { type Registration, registrationsIn } from './registrations.ts';
+import { contradicts, settleForm } from './settle-form.ts';
 import type { SourceModule } from './source-module.ts';
 
 const AZURE_TRIGGERS =
@@ -185,6 +187,29 @@ function onlyOfPlatform(module: SourceModule, search: Search): ChosenExport | un
   return other === undefined ? one : undefined;
 }
 
+/** The entry of an export that stays a function with ports or a handler, whatever its text suggests. */
+function plainEntry(chosen: ChosenExport, search: Search): FoundEntry | undefined {
+  const { exports, named } = search;
+  const own = named.form === undefined ? shapeOfExport(chosen, exports) : undefined;
+  if (own === undefined || chosen.value === undefined) return undefined;
+  const isWrapped = !isFunctionNode(exports.follow(chosen.value).node);
+  const shape = { ...own, isWrapped };
+  const looksLikeHandler = isHandler(chosen, exports);
+  const guessed = formOfExport(chosen, search) ?? (looksLikeHandler ? 'lambda' : 'ports');
+  const isAlwaysHandler =
+    chosen.name === 'handler' || (looksLikeHandler && callsBackIn(chosen, exports));
+  const plain = isAlwaysHandler ? 'lambda' : 'ports';
+  if (settleForm(shape, { guessed, plain, saved: named.saved }) === guessed) return undefined;
+  const entry = entryOfExport(chosen, exports, plain);
+  const keepsPorts = plain === 'ports' && (looksLikeHandler || !contradicts(shape, guessed));
+  return entry.ok ? { ...entry.value, keepsPorts } : undefined;
+}
+
+function callsBackIn({ value }: ChosenExport, exports: ModuleExports): boolean {
+  const own = ownOf(value, exports);
+  return own !== undefined && mustBeHandler(own.node);
+}
+
 /** Fails with `unsupported-signature`. */
 export const findAnyEntry: EntryFinder = (module, files, named) => {
   const exports = new ModuleExports(files);
@@ -207,6 +232,8 @@ export const findAnyEntry: EntryFinder = (module, files, named) => {
   }
   if (chosen.value && named.form === undefined && LISTENS.test(makerOf(chosen.value, exports)))
     return refuse(NO_SERVER, chosen.value);
+  const plain = usual.ok ? plainEntry(chosen, search) : undefined;
+  if (plain !== undefined) return succeed(plain);
   const form = named.form ?? formOfExport(chosen, search);
   if (!isAdapted(form)) return entryOfExport(chosen, exports, form);
   // `module.exports = { fetch, scheduled }` is one object, as a default export is.

@@ -23,6 +23,8 @@ export interface Shape {
   readonly ofFirst: string;
   readonly ofSecond: string;
   readonly text: string;
+  /** The export is a call that takes the function, and may add to its arguments. */
+  readonly isWrapped?: boolean;
 }
 
 export function shapeOf(name: string, own: OwnFunction, exports: ModuleExports): Shape {
@@ -74,7 +76,7 @@ const isAzure = (shape: Shape): boolean =>
       !/(?:\breturn |\.\.\.)(?:context|ctx)\b(?!\.)/u.test(shape.text)));
 
 const NOT_OF_KNATIVE =
-  /^(?!(?:method|headers|query|body|rawBody|log|httpVersion\w*|cloud\w*)\b)./mu;
+  /^(?!(?:method|headers|query|body|rawBody|log|httpVersion\w*|cloud\w*)\b|\(value)./mu;
 
 const isKnative = ({ titles, first, second, count, ofFirst }: Shape): boolean =>
   CONTEXT.test(first) &&

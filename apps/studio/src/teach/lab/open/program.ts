@@ -30,6 +30,7 @@ export const programOf = (
       ...(artifact && { artifact }),
       ...(how.export && { export: how.export }),
       ...(how.form && { form: how.form }),
+      ...(how.runsAs === 'ports' && { form: 'ports' as const }),
       ...(artifact && how.runsAs && { runsAs: how.runsAs, parameters: how.parameters }),
     }),
   ),
