@@ -119,7 +119,9 @@ export {
 } from './protocol/shared-log-topics.ts';
 export type { Topic } from './protocol/topic.ts';
 export type { BoundRequest } from './runs/bound-request.ts';
-export { DurableQueue, localSchedulers } from './runs/durable-queue.ts';
+export { localSchedulers } from './runs/assigner.ts';
+export type { Submission } from './runs/calls.ts';
+export { Dispatch } from './runs/dispatch.ts';
 export {
   type InvocationRecord,
   mapArguments,
@@ -127,9 +129,9 @@ export {
   resultsBeside,
   statusOf,
 } from './runs/invocation-record.ts';
-export { InvocationService, type Submission } from './runs/invocation-service.ts';
+export { InvocationService } from './runs/invocation-service.ts';
 export { givenOfRerun, mocked } from './runs/rerun.ts';
-export { hasWaitAt, unknownWait } from './runs/waiting-runs.ts';
+export { hasWaitAt, type LateResume, unknownWait } from './runs/waits.ts';
 export { Autoscaler } from './scaling/autoscaler.ts';
 export { MachineScaling } from './scaling/machine-scaling.ts';
 export { isoTimeOf, parseTime } from './service/calendar.ts';

@@ -250,10 +250,17 @@ export type { BroughtDefinitions } from './protocol/values/dag.ts';
 export {
   type Given,
   type GivenOutcomes,
-  keptGiven,
   lengthOfGiven,
   parseKeptGiven,
 } from './protocol/values/given.ts';
+export {
+  keptGiven,
+  type LoadedParts,
+  loadedParts,
+  PARTS_UNAVAILABLE,
+  partsOf,
+  spillResults,
+} from './protocol/values/item-results.ts';
 export {
   alreadyResumed,
   atCheckpoint,

@@ -136,6 +136,7 @@ export function manageServices(deps: ServicesDependencies): ManagedServices<Spac
     whenAble: () => Promise.all([cluster.whenWorkersJoined(), opened]),
     refusalBySla: isMain ? (target) => deps.scaling.admit(target) : undefined,
     refusalByLag: isMain ? (target) => deps.scaling.admitUnread(target) : undefined,
+    onLoop: (detail) => cluster.conditions.set('trigger-loop', detail),
     onSettled: (record) => metrics.countInvocation(record, isMain),
   });
   // Without a history, traces come from the log. Other machines do not know this one's credentials.

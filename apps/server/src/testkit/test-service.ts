@@ -5,13 +5,12 @@
 import {
   type BoundRequest,
   Catalog,
-  type ControlCluster,
-  DurableQueue,
   InvocationService,
   localSchedulers,
 } from '@stormglass/control';
 import { succeed } from '@stormglass/core';
 import type { ArgumentMap } from '@stormglass/runtime';
+import type { Cluster } from '../adapters/cluster/cluster.ts';
 import { RunHistory } from '../adapters/history/history.ts';
 import { startTestCluster } from './test-cluster.ts';
 import { Masking } from '../adapters/outbound/masking.ts';
@@ -32,21 +31,14 @@ export const requestFor = (name: string, args: ArgumentMap = new Map()) =>
     trace: false,
   });
 
-export const makeTestQueue = (cluster: ControlCluster, capacity?: number): DurableQueue =>
-  new DurableQueue(
-    cluster,
-    { timers: cluster.ports.timers, signal: new AbortController().signal },
-    localSchedulers(cluster, capacity),
-    capacity,
-  );
-
 export async function makeTestService(
   capacity?: number,
   listeners: Partial<
     Pick<ConstructorParameters<typeof InvocationService>[0], 'onBug' | 'onSettled'>
   > = {},
+  given?: Cluster,
 ) {
-  const cluster = await startTestCluster({ workers: 0 });
+  const cluster = given ?? (await startTestCluster({ workers: 0 }));
   const catalog = new Catalog(cluster);
   const source = 'export default () => 1';
   await catalog.putFunction({
@@ -58,12 +50,12 @@ export async function makeTestService(
     timeoutMs: 60_000,
     memoryMb: 8,
   });
-  const queue = makeTestQueue(cluster, capacity);
   const service = new InvocationService({
     masking: new Masking(NO_SECRETS, () => 0),
     cluster,
-    queue,
-    assigner: localSchedulers(cluster),
+    scope: { timers: cluster.ports.timers, signal: new AbortController().signal },
+    schedulers: localSchedulers(cluster, capacity),
+    capacity,
     catalog,
     history: new RunHistory({
       epochMs: 0,
@@ -77,5 +69,6 @@ export async function makeTestService(
     onSettled: () => undefined,
     ...listeners,
   });
-  return { cluster, queue, service };
+  const { table, dispatch, store } = service.accepted;
+  return { cluster, service, table, queue: dispatch, store };
 }

@@ -230,12 +230,13 @@ export const resumeInvocation = (
   id: string,
   node: string,
   value?: unknown,
-  options?: RequestOptions,
+  options?: IdempotentOptions,
 ): Promise<ApiResult<{ readonly invocation: string }>> =>
   client.request('POST', `${path(id)}/resume`, {
     ...options,
     schema: invocationAccepted,
     body: { node, value },
+    deduplicated: true,
   });
 
 export const cancelInvocation = (

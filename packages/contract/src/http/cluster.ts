@@ -132,6 +132,7 @@ export const condition = z.object({
     'engine-not-replicated',
     'machine-unreachable',
     'storage-backlog',
+    'trigger-loop',
   ]),
   /** The problem and its remedy. */
   detail: z.string(),

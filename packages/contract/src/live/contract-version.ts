@@ -35,6 +35,7 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  * 19: waits. `invocation.suspended` and `invocation.resumed`; events name their `segment`.
  *     A call may be `given`, and a failed run tells what it was `given`.
  * 20: a watch of traffic may name a `draft` or `newest`; `traffic` has levels, restarts and keys' `versions`.
+ *     The condition `trigger-loop`.
  */
 export const CONTRACT_VERSION = 20;
 

@@ -59,10 +59,20 @@ const waitingState = z.object({
   /** While the run is suspended: the time under which the index has it. */
   dueMs: z.number().optional(),
   isCancelled: z.boolean().optional(),
+  /** The store has had parts with the results of the run's items. */
+  hasParts: z.boolean().optional(),
   unrecorded: z
     .object({ credentials: z.array(z.string()).readonly(), bodies: z.boolean() })
     .optional(),
 });
+
+/** The runs that have led to a run through notes: their first cause, and their triggers and targets. */
+const lineage = z.object({
+  cause: z.string(),
+  depth: z.number(),
+  names: z.array(z.string()).readonly(),
+});
+export type Lineage = z.infer<typeof lineage>;
 
 export const acceptedInvocation = z.object({
   id: z.string(),
@@ -73,7 +83,13 @@ export const acceptedInvocation = z.object({
   consistency: z.enum(allLevels),
   trigger: z.string().optional(),
   /** Set if a note has led to the run. `change` names the trigger and key that wait for its end. */
-  note: z.object({ by: z.string().optional(), change: z.string().optional() }).optional(),
+  note: z
+    .object({
+      by: z.string().optional(),
+      change: z.string().optional(),
+      lineage: lineage.optional(),
+    })
+    .optional(),
   /** These two outlast `request`, for the history. */
   draft: z.object({ sent: z.string(), details: z.string() }).optional(),
   isDryRun: z.boolean().optional(),
@@ -108,6 +124,17 @@ export type WaitingRun = AcceptedInvocation & {
 
 export const isWaitingRun = (one: AcceptedInvocation): one is WaitingRun =>
   [one.request, one.waiting, one.program, one.ordinal].every((field) => field !== undefined);
+
+/** What has ended a wait. A cancellation ends all waits of its run, and has no `node`. */
+export const waitEnd = z.object({
+  node: z.string(),
+  by: z.enum(['request', 'link', 'timeout', 'cancellation']),
+  /** Milliseconds since 1970. */
+  atMs: z.number(),
+  /** Set if the resume had an idempotency key. */
+  request: storedIdentity.optional(),
+});
+export type WaitEnd = z.infer<typeof waitEnd>;
 
 /** A suspended run as a list shows it: the stored form of its record, and its waits as JSON text. */
 export const listedRun = z.object({ run: z.string(), waits: z.string() });

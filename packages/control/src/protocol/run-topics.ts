@@ -5,6 +5,7 @@ import { allLevels, type InvocationId } from '@stormglass/core';
 import {
   earlierAttempts,
   type InvocationAnswer,
+  loadedParts,
   readableSecrets,
   type ResponseRecord,
   storedAnswer,
@@ -178,6 +179,14 @@ export const LOAD_RESPONSES = topic({
     encode: (all, records) => all.map((one) => records(storedResponse).encode(one)),
     decode: (all, records) => all.map((one) => records(storedResponse).decode(one)),
   }),
+});
+
+/** To the controller: parts with the results of a segment's earlier items. */
+export const LOAD_PARTS = topic({
+  name: 'results.load',
+  request: z.object({ id: z.string(), parts: z.array(z.string()).readonly() }),
+  answer: loadedParts,
+  timeoutMs: QUESTION_TIMEOUT_MS,
 });
 
 interface Saved<Record> {

@@ -15,7 +15,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   21: 'a0a62cec',
   22: '4a8bdf40',
   23: '505e3c36',
-  24: '505e3c36',
+  24: '4df541bb',
 };
 
 const isTopic = (value: unknown): value is Topic<unknown, unknown> =>
@@ -61,6 +61,7 @@ test('no two topics have one name, and none that a release asks is gone', () => 
     'machine: add-worker end end-worker longest-attempt prepare-compaction status workers',
     'outage-reports: all put',
     'responses: archive load save',
+    'results: load',
     'runs: cancel closed ended past running settled',
     'scaling: decisions.all decisions.put report samples.all samples.put verdict',
     'table: NAME.change NAME.fetch',

@@ -1,8 +1,8 @@
 /**
- * Gives each accepted invocation of `main` to the least busy machine, and to another when that machine ends.
+ * The schedulers on which accepted runs take place: this machine's, or those of a whole cluster.
  *
- * An invocation stays with a machine whose link is down, since it may be running there. If it runs twice all
- * the same, its idempotency record lets only one of the runs take effect.
+ * A run stays with a machine whose link is down, since it may be running there. If it runs twice all the
+ * same, its idempotency record lets only one of the runs take effect.
  */
 import { type InvocationId, type MachineId, must } from '@stormglass/core';
 import {
@@ -11,28 +11,57 @@ import {
   INVOCATIONS_MAX,
   type MachinePeer,
 } from '@stormglass/runtime';
+import type { ControlCluster } from '../ports/cluster.ts';
 import type { Machines } from '../ports/machines.ts';
 import { ASSIGN, CANCEL_ASSIGNED, LIST_ASSIGNED } from '../protocol/run-topics.ts';
-import { repeat, type Scope } from '../service/repeat.ts';
-import type { Schedulers } from './durable-queue.ts';
+import type { Segment } from './run.ts';
 
-interface Assigned {
-  /** `undefined` between two machines. */
-  machine: MachinePeer | undefined;
-  isCancelled: boolean;
+export interface Schedulers {
+  readonly count: () => number;
+  /** Whether one of them would take another invocation. */
+  readonly hasRoom: () => boolean;
+  /** The machine of each segment that an earlier controller has left running. */
+  readonly findRunning: () => Promise<ReadonlyMap<InvocationId, MachinePeer>>;
+  /** `last` for as long as that lives, and otherwise the least busy machine, if one is ready. */
+  readonly place: (last: MachinePeer | undefined) => MachinePeer | undefined;
+  /** Resolves with `null` if the machine has no room, and with `undefined` if the link breaks. */
+  readonly send: (
+    machine: MachinePeer,
+    request: InvocationRequest,
+    segment: Pick<Segment, 'isRepeated' | 'isCancelled'>,
+  ) => Promise<InvocationAnswer | null | undefined>;
+  readonly cancel: (machine: MachinePeer, segment: InvocationId) => void;
 }
 
+/** The place of a run that stays with this machine's gateway, also in a cluster. */
+export const HERE: MachinePeer = { id: '', incarnation: 0, address: '' };
+
+/** The scheduler of this machine alone. @param capacity how many invocations it takes at a time */
+export const localSchedulers = (
+  { client, gateway }: Pick<ControlCluster, 'client' | 'gateway'>,
+  capacity = INVOCATIONS_MAX,
+): Schedulers => ({
+  count: () => 1,
+  hasRoom: () => client.unansweredInvocations < capacity,
+  findRunning: () => Promise.resolve(new Map()),
+  place: () => HERE,
+  send: (_machine, request) => gateway.invokeUnlocked(request),
+  cancel: (_machine, segment) => gateway.cancel(segment),
+});
+
 export class Assigner implements Schedulers {
+  readonly #cluster: Pick<ControlCluster, 'machines' | 'gateway'>;
   readonly #machines: Machines;
-  readonly #assigned = new Map<InvocationId, Assigned>();
   /** The invocations that each machine has from here. Its own count is as old as its last beat. */
   readonly #counts = new Map<MachineId, number>();
   readonly #hasResponses: (id: InvocationId) => boolean;
-  readonly #scope: Scope;
 
-  constructor(machines: Machines, scope: Scope, hasResponses: (id: InvocationId) => boolean) {
-    this.#machines = machines;
-    this.#scope = scope;
+  constructor(
+    cluster: Pick<ControlCluster, 'machines' | 'gateway'>,
+    hasResponses: (id: InvocationId) => boolean,
+  ) {
+    this.#cluster = cluster;
+    this.#machines = cluster.machines;
     this.#hasResponses = hasResponses;
   }
 
@@ -44,71 +73,49 @@ export class Assigner implements Schedulers {
     return this.#ready().some(({ running }) => running < INVOCATIONS_MAX);
   }
 
-  /** Asks which invocations an earlier controller has left running, so that they stay where they are. */
-  async findRunning(): Promise<void> {
+  async findRunning(): Promise<ReadonlyMap<InvocationId, MachinePeer>> {
     const { calls, view } = this.#machines;
     const serving = view().machines.filter(({ state }) => state !== 'joining');
-    await Promise.all(
-      serving.map(async (machine) => {
-        const ids = await calls.call(machine.id, LIST_ASSIGNED, null);
-        for (const id of ids ?? []) this.#assigned.set(id, { machine, isCancelled: false });
-      }),
-    );
+    const found = serving.map(async (machine) => {
+      const ids = await calls.call(machine.id, LIST_ASSIGNED, null);
+      return (ids ?? []).map((id) => [id, machine] as const);
+    });
+    return new Map((await Promise.all(found)).flat());
   }
 
-  /**
-   * Resolves when the invocation has ended.
-   * @param requestNow is called for each machine, since the target may have been renamed meanwhile
-   */
-  async run(id: InvocationId, requestNow: () => InvocationRequest): Promise<InvocationAnswer> {
-    const assigned = this.#assigned.get(id) ?? { machine: undefined, isCancelled: false };
-    this.#assigned.set(id, assigned);
-    let isRepeated = assigned.machine !== undefined;
-    let request: InvocationRequest | undefined;
-    const attempt = async (): Promise<InvocationAnswer | undefined> => {
-      if (assigned.machine === undefined || !this.#isMember(assigned.machine)) {
-        assigned.machine = this.#leastBusy();
-        request = undefined;
-      }
-      if (assigned.machine === undefined) return undefined;
-      request ??= requestNow();
-      isRepeated ||= request.earlier !== undefined;
-      const reply = await this.#assign(assigned.machine.id, request, assigned, isRepeated);
-      if (reply === null) assigned.machine = undefined;
-      else if (reply === undefined) isRepeated = true;
-      return reply ?? undefined;
+  place(last: MachinePeer | undefined): MachinePeer | undefined {
+    const isLast = ({ id, incarnation }: MachinePeer): boolean =>
+      id === last?.id && incarnation === last.incarnation;
+    if (this.#machines.view().machines.some(isLast)) return last;
+    let least: { readonly machine: MachinePeer; readonly load: number } | undefined;
+    for (const machine of this.#ready()) {
+      // The share of busy time is at most 1, so it only decides ties.
+      const load = machine.running + this.#countOf(machine.id) + machine.busy;
+      if (least === undefined || load < least.load) least = { machine, load };
+    }
+    return least?.machine;
+  }
+
+  readonly send: Schedulers['send'] = async ({ id: machine }, sent, segment) => {
+    const { recordsOnlyWrites: _onlyForCallers, ...request } = sent;
+    const assignment = {
+      ...request,
+      identity: must(request.identity, 'an accepted invocation has an identity'),
+      isRepeated: segment.isRepeated || request.earlier !== undefined,
+      isCancelled: segment.isCancelled,
+      hasResponses: this.#hasResponses(request.invocation),
     };
-    const answer = await repeat(this.#scope, attempt).finally(() => this.#assigned.delete(id));
-    // The next controller finds it in the queue.
-    return answer ?? new Promise(() => undefined);
-  }
-
-  /** Returns false if no machine has had the invocation. */
-  cancel(id: InvocationId): boolean {
-    const assigned = this.#assigned.get(id);
-    if (assigned === undefined) return false;
-    assigned.isCancelled = true;
-    if (assigned.machine !== undefined)
-      this.#machines.calls.notify(assigned.machine.id, CANCEL_ASSIGNED, id);
-    return true;
-  }
-
-  /** Resolves with `null` if the machine has no room, and with `undefined` if the link breaks. */
-  async #assign(
-    machine: MachineId,
-    { recordsOnlyWrites: _onlyForCallers, ...request }: InvocationRequest,
-    { isCancelled }: Assigned,
-    isRepeated: boolean,
-  ): Promise<InvocationAnswer | null | undefined> {
-    const identity = must(request.identity, 'an accepted invocation has an identity');
-    const hasResponses = this.#hasResponses(request.invocation);
-    const assignment = { ...request, identity, isRepeated, isCancelled, hasResponses };
     this.#counts.set(machine, this.#countOf(machine) + 1);
     try {
       return await this.#machines.calls.call(machine, ASSIGN, assignment);
     } finally {
       this.#counts.set(machine, this.#countOf(machine) - 1);
     }
+  };
+
+  cancel(machine: MachinePeer, segment: InvocationId): void {
+    if (machine === HERE) this.#cluster.gateway.cancel(segment);
+    else this.#machines.calls.notify(machine.id, CANCEL_ASSIGNED, segment);
   }
 
   #countOf(machine: MachineId): number {
@@ -117,20 +124,5 @@ export class Assigner implements Schedulers {
 
   #ready() {
     return this.#machines.view().machines.filter(({ state }) => state === 'ready');
-  }
-
-  #isMember({ id, incarnation }: MachinePeer): boolean {
-    const { machines } = this.#machines.view();
-    return machines.some((one) => one.id === id && one.incarnation === incarnation);
-  }
-
-  #leastBusy(): MachinePeer | undefined {
-    let least: { readonly machine: MachinePeer; readonly load: number } | undefined;
-    for (const machine of this.#ready()) {
-      // The share of busy time is at most 1, so it only decides ties.
-      const load = machine.running + this.#countOf(machine.id) + machine.busy;
-      if (least === undefined || load < least.load) least = { machine, load };
-    }
-    return least?.machine;
   }
 }

@@ -1,20 +1,30 @@
 /**
- * A request that is ready to run, and its two other forms: the one that the queue saves, and the one that
- * the gateway gets.
+ * A request that is ready to run, its forms in the store, for the gateway and in lists, and its answer as a
+ * client gets it.
  */
-import type { ConsistencyLevel, InvocationId } from '@stormglass/core';
-import type {
-  ArgumentMap,
-  InvocationAnswer,
-  InvocationRequest,
-  RequestIdentity,
+import { type ConsistencyLevel, copyOfText, type InvocationId, must } from '@stormglass/core';
+import {
+  type ArgumentMap,
+  type BroughtDefinitions,
+  type InvocationAnswer,
+  type InvocationRequest,
+  isNoteId,
+  type RequestIdentity,
 } from '@stormglass/runtime';
 import type { ControlCluster } from '../ports/cluster.ts';
 import type { RunMasking } from '../ports/masking.ts';
-import type { AcceptedInvocation, WaitingRun } from '../protocol/accepted-records.ts';
+import type { WaitingRun } from '../protocol/accepted-records.ts';
+import { startedAtMsOf } from '../protocol/invocation-id.ts';
 import type { InvocationTarget } from '../protocol/program.ts';
-import { type Arrival, type InvocationRecord, mapArguments } from './invocation-record.ts';
-import { mapGiven } from './waiting-record.ts';
+import type { RunRecord } from '../protocol/run-record.ts';
+import { type Arrival, type InvocationRecord, mapArguments, runOf } from './invocation-record.ts';
+import { type Run, segmentIdOfRun, segmentOf } from './run.ts';
+import { mapGiven, openWaitsOf } from './waiting-record.ts';
+
+interface Surroundings {
+  readonly cluster: ControlCluster;
+  readonly masking: RunMasking;
+}
 
 /** A request whose target exists and whose arguments fit the target. */
 export interface BoundRequest extends Omit<
@@ -45,13 +55,16 @@ export function changeArguments(
   return args === request.arguments ? request : { ...request, arguments: args };
 }
 
-export function acceptedOf(
-  { withPlaceholders, seal }: RunMasking,
-  { target, consistency, trigger, note, draft, ...options }: BoundRequest,
+/** @param bound has placeholders in its arguments already */
+export function savedOf(
+  { seal }: RunMasking,
+  bound: BoundRequest,
   { id, startedAtMs, ordinal, program }: Arrival,
   identity: RequestIdentity,
-): Omit<WaitingRun, 'waiting'> {
-  const sealed = mapArguments(withPlaceholders(options.arguments), seal);
+): Run['saved'] {
+  const { target, consistency, trigger, note, draft, ...rest } = bound;
+  const { usesUpKey: _usesUpKey, startAtMs: _startAtMs, ...options } = rest;
+  const sealed = mapArguments(options.arguments, seal);
   const given = options.given && mapGiven(options.given, seal);
   const request = { ...options, arguments: sealed, identity, ...(given && { given }) };
   return {
@@ -69,18 +82,76 @@ export function acceptedOf(
   };
 }
 
-export function boundOf(
-  { unseal }: RunMasking,
-  { target, consistency, trigger, note, draft }: AcceptedInvocation,
-  request: NonNullable<AcceptedInvocation['request']>,
-): BoundRequest {
+/** The run's arguments and given outcomes, as its functions get them. */
+export function valuesOf(
+  { unseal, readable }: RunMasking,
+  run: Run,
+): Pick<InvocationRequest, 'arguments' | 'given'> {
+  const request = must(run.saved.request, 'a run has its request until it ends');
+  const { values = readable === undefined ? request : undefined } = segmentOf(run) ?? {};
+  if (values !== undefined) return { arguments: values.arguments, given: values.given };
   const given = request.given && mapGiven(request.given, unseal);
-  const args = mapArguments(request.arguments, unseal);
-  return { ...request, arguments: args, given, target, consistency, trigger, note, draft };
+  return { arguments: mapArguments(request.arguments, unseal), given };
+}
+
+/** The record of an accepted run, without its answer. */
+export function recordOf(masking: RunMasking, run: Run): InvocationRecord {
+  const { saved, program, firstBlock, state } = run;
+  const { id, request, waiting } = saved;
+  if (state.status === 'suspended' && waiting?.unrecorded) masking.beginRun(id, waiting.unrecorded);
+  const args =
+    segmentOf(run)?.values?.arguments ??
+    (request && mapArguments(request.arguments, masking.unseal));
+  return {
+    id,
+    ordinal: saved.ordinal,
+    firstBlock,
+    program,
+    arguments: args ? masking.inArguments(id, args) : saved.arguments,
+    target: saved.target,
+    trigger: saved.trigger,
+    note: saved.note,
+    draft: saved.draft,
+    isDryRun: saved.isDryRun,
+    consistency: saved.consistency,
+    startedAtMs: saved.startedAtMs,
+    // One that ended before a restart counts as traced, so that its trace reports the events as lost.
+    traced: request?.trace ?? true,
+    answer: undefined,
+    isDuplicate: false,
+    weight: 0,
+    retry: segmentOf(run)?.retry,
+  };
+}
+
+/** @param program the definitions that the run keeps, if it is pinned */
+export function segmentRequestOf(
+  surroundings: Surroundings,
+  run: Run,
+  program: BroughtDefinitions | undefined,
+): InvocationRequest {
+  const { target, consistency } = run.saved;
+  const request = must(run.saved.request, 'a segment has a request');
+  const values = valuesOf(surroundings.masking, run);
+  // A function runs as a single node that has the function's name, which may have changed.
+  const args: ArgumentMap =
+    target.kind === 'dag'
+      ? values.arguments
+      : new Map(Array.from(values.arguments.values(), (parameters) => [target.name, parameters]));
+  const given = values.given ?? (program && new Map());
+  const bound = { ...request, target, consistency, arguments: args, given };
+  // Without attempts there is nothing to go on from, and the trace begins with the first one.
+  const { attempts = 0, failure } = segmentOf(run)?.retry ?? {};
+  return {
+    ...requestOf(surroundings, segmentIdOfRun(run), bound, request.identity),
+    program,
+    isAccepted: true,
+    earlier: failure && attempts > 0 ? { attempts, cause: failure.detail } : undefined,
+  };
 }
 
 export function requestOf(
-  { cluster, masking }: { readonly cluster: ControlCluster; readonly masking: RunMasking },
+  { cluster, masking }: Surroundings,
   invocation: InvocationId,
   request: BoundRequest,
   identity: RequestIdentity | undefined,
@@ -111,4 +182,50 @@ export function requestOf(
     isTokenBinding,
     secrets: masking.readable,
   };
+}
+
+/**
+ * Signs the session token, and copies the results so that they do not retain the frame they came in.
+ * @param segmentAtMs when the answer's segment was queued, if it is not its run's only one
+ * @param acceptedAtMs is needed for the run of a note, whose id holds no time
+ */
+export function forClient(
+  { signer }: Pick<ControlCluster, 'signer'>,
+  answer: InvocationAnswer & { readonly isReadOnly?: boolean | undefined },
+  segmentAtMs?: number,
+  acceptedAtMs = Infinity,
+): InvocationAnswer {
+  const { invocation, consistency, attempts, durationUs, failure, workers, checkpoint } = answer;
+  const results: InvocationAnswer['results'] = new Map();
+  let sessionToken = '';
+  if (failure === undefined) {
+    for (const [sink, value] of answer.results)
+      results.set(sink, value === undefined ? value : copyOfText(value));
+    const atMs = segmentAtMs ?? (isNoteId(invocation) ? acceptedAtMs : startedAtMsOf(invocation));
+    sessionToken = signer.sign(answer.sessionToken, atMs, !checkpoint && answer.isReadOnly);
+  }
+  return {
+    invocation,
+    consistency,
+    attempts,
+    durationUs,
+    results,
+    ...(answer.hasOtherSinks === true && { hasOtherSinks: true }),
+    ...(checkpoint && { checkpoint }),
+    sessionToken,
+    failure,
+    workers,
+  };
+}
+
+export function suspendedRecordOf(
+  run: Run,
+  saved: WaitingRun,
+  masking: RunMasking,
+  isShort: boolean,
+): RunRecord {
+  const record = runOf(recordOf(masking, run), true);
+  const waits = openWaitsOf(saved, masking, isShort);
+  masking.endRun(saved.id);
+  return { ...record, status: 'suspended', waits };
 }

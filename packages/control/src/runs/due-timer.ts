@@ -1,11 +1,12 @@
 /**
- * Wakes suspended runs at their due times. Only the next of those times is in memory.
+ * Wakes suspended runs at their due times. Only the next of those times is in memory. A run whose line of
+ * the queue is crowded stays suspended, and holds back no run of another line.
  */
 import type { InvocationId } from '@stormglass/core';
-import { type Cancel, ignoreRefusal } from '@stormglass/runtime';
+import { type Cancel, ignoreRefusal, StoreRefusal } from '@stormglass/runtime';
 import type { ControlPorts } from '../ports/ports.ts';
 import type { Scope } from '../service/repeat.ts';
-import type { SuspendedStore } from './suspended-store.ts';
+import type { Due, SuspendedStore } from './suspended-store.ts';
 
 const WOKEN_AT_ONCE_MAX = 200;
 /** The wall clock may jump, and a timer does not follow it. */
@@ -15,12 +16,13 @@ const REFUSED_MS = 1_000;
 
 interface DueTimerOptions {
   readonly store: SuspendedStore;
-  readonly scope: () => Scope;
+  readonly scope: Scope;
   readonly nowMs: () => number;
   readonly onBug: ControlPorts['onBug'];
-  /** Whether the queue takes further runs. */
-  readonly hasRoom: () => boolean;
-  readonly wake: (id: InvocationId) => Promise<void>;
+  /** Whether the line takes further runs. */
+  readonly hasRoom: (line: string) => boolean;
+  /** Resolves with the run's line if that had no room for it. */
+  readonly wake: (id: InvocationId) => Promise<string | undefined>;
 }
 
 export class DueTimer {
@@ -28,6 +30,9 @@ export class DueTimer {
   #dueMs = Infinity;
   #cancel: Cancel | undefined;
   #isWaking = false;
+  /** The last entry that a look has passed, and the lines of the runs that are still due before it. */
+  #passed: Due | undefined;
+  #behind = new Set<string>();
 
   constructor(options: DueTimerOptions) {
     this.#options = options;
@@ -35,13 +40,14 @@ export class DueTimer {
 
   async start(): Promise<void> {
     const { store, scope } = this.#options;
-    scope().signal.addEventListener('abort', () => this.#cancel?.());
+    scope.signal.addEventListener('abort', () => this.#cancel?.());
     const [first] = await store.firstDue(1);
-    if (first !== undefined) this.note(first.dueMs);
+    if (first !== undefined) this.note(first.dueMs, first.line);
   }
 
   /** Call once the index has a run under this time. */
-  note(dueMs: number): void {
+  note(dueMs: number, line: string): void {
+    if (dueMs <= Math.max(this.#options.nowMs(), this.#passed?.dueMs ?? 0)) this.#behind.add(line);
     if (dueMs >= this.#dueMs) return;
     this.#dueMs = dueMs;
     this.#arm();
@@ -49,7 +55,7 @@ export class DueTimer {
 
   #arm(): void {
     const { scope, nowMs } = this.#options;
-    const { timers, signal } = scope();
+    const { timers, signal } = scope;
     this.#cancel?.();
     if (this.#isWaking || this.#dueMs === Infinity || signal.aborted) return;
     const leftMs = Math.min(Math.max(0, Math.ceil(this.#dueMs - nowMs())), LOOK_MS_MAX);
@@ -72,19 +78,36 @@ export class DueTimer {
   /** Resolves with the time at which to look again. A run that cannot be woken holds back no other. */
   async #wakeDue(): Promise<number> {
     const { store, scope, nowMs, hasRoom, wake, onBug } = this.#options;
+    const [passed, behind] = [this.#passed, [...this.#behind]];
+    const left = new Set<string>();
+    [this.#passed, this.#behind] = [undefined, left];
     let againMs = Infinity;
-    const onFailed = (error: unknown): void => {
-      againMs = nowMs() + REFUSED_MS;
-      ignoreRefusal(error);
+    const leave = (line: string, pauseMs: number): void => {
+      left.add(line);
+      againMs = Math.min(againMs, nowMs() + pauseMs);
     };
-    for (let after: string | undefined; !scope().signal.aborted;) {
-      if (!hasRoom()) return nowMs() + CROWDED_MS;
-      const first = await store.firstDue(WOKEN_AT_ONCE_MAX, after);
+    const wakeOne = async ({ id, line }: Due): Promise<void> => {
+      try {
+        const crowded = hasRoom(line) ? await wake(id) : line;
+        if (crowded !== undefined) leave(crowded, CROWDED_MS);
+      } catch (error) {
+        leave(line, REFUSED_MS);
+        if (!(error instanceof StoreRefusal)) onBug(error);
+      }
+    };
+    for (let last: Due | undefined; !scope.signal.aborted;) {
+      // A long backlog is not read again for as long as none of it could be woken.
+      if (passed && (last?.key ?? '') < passed.key && !behind.some(hasRoom)) {
+        for (const line of behind) leave(line, CROWDED_MS);
+        last = passed;
+      }
+      const first = await store.firstDue(WOKEN_AT_ONCE_MAX, last?.key);
       const due = first.filter(({ dueMs }) => dueMs <= nowMs());
-      await Promise.all(due.map(({ id }) => wake(id).catch(onFailed).catch(onBug)));
-      if (due.length < first.length || first.length === 0)
-        return Math.min(againMs, first[due.length]?.dueMs ?? Infinity);
-      after = due.at(-1)?.key;
+      await Promise.all(due.map(wakeOne));
+      last = due.at(-1) ?? last;
+      if (due.length === first.length && first.length > 0) continue;
+      this.#passed = againMs === Infinity ? undefined : last;
+      return Math.min(againMs, first[due.length]?.dueMs ?? Infinity);
     }
     return Infinity;
   }

@@ -50,8 +50,14 @@ export interface InvocationRecord {
 }
 
 /** Assigned when an invocation arrives. An accepted invocation keeps it over a restart. */
-export type Arrival = Pick<InvocationRecord, 'id' | 'startedAtMs' | 'ordinal' | 'program'> & {
-  readonly firstBlock?: number | undefined;
+export type Arrival = Pick<
+  InvocationRecord,
+  'id' | 'startedAtMs' | 'ordinal' | 'program' | 'firstBlock'
+>;
+
+export const BUG: Failure = {
+  type: 'internal',
+  detail: 'The server made a mistake with this invocation; its log says which. Please report it.',
 };
 
 /** The answer of an invocation that failed before any attempt. */

@@ -3,17 +3,15 @@
  * program share a copy, which goes some time after the last of them has ended.
  */
 import { type InvocationId, must } from '@stormglass/core';
-import {
-  type BroughtDefinitions,
-  type Codec,
-  ignoreRefusal,
-  type StoreEntry,
-} from '@stormglass/runtime';
+import { type BroughtDefinitions, type Codec, ignoreRefusal } from '@stormglass/runtime';
 import type { ControlCluster } from '../ports/cluster.ts';
+import type { Endpoints } from '../ports/endpoints.ts';
 import { storedDefinitions } from '../protocol/accepted-records.ts';
-import type { Program } from '../protocol/program.ts';
+import type { InvocationTarget, Program } from '../protocol/program.ts';
 import { type Scope, sleep } from '../service/repeat.ts';
 import { RECORDS } from '../tables/all-tables.ts';
+import type { Run } from './run.ts';
+import type { Pin } from './step.ts';
 
 const PREFIX = RECORDS.programs.prefix;
 const USER_PREFIX = RECORDS.programUsers.prefix;
@@ -21,72 +19,91 @@ const SWEEP_MS = 10 * 60_000;
 /** Copies that stay decoded. The scheduler plans each of them once. */
 const LOADED_MAX = 16;
 
-/** Marks the copy as used, from a run's first checkpoint until its record goes. */
+/** Marks the copy as used, from a run's first suspension until its record goes. */
 export const userKeyOf = (key: string, run: InvocationId): string => `${USER_PREFIX}${key}/${run}`;
 
-export interface KeptProgram {
-  readonly key: string;
-  readonly definitions: BroughtDefinitions;
-  /** Empty once {@link KeptPrograms.onSaved} has been called. Until then each new run saves them. */
-  readonly unsaved: readonly StoreEntry[];
+export interface RunCatalog {
+  readonly programOf: (target: InvocationTarget, drafts?: BroughtDefinitions) => Program;
+  readonly targetOf: (program: Program) => InvocationTarget | undefined;
+  readonly archiveUnversioned: (target: InvocationTarget) => Promise<Program>;
+  readonly hasWaitNodes: () => boolean;
+  readonly mayWait: (target: InvocationTarget, drafts?: BroughtDefinitions) => boolean;
+  /** The DAG with its sub-DAGs and functions; `undefined` unless it has a wait. */
+  readonly waitingDefinitionsOf: (
+    target: InvocationTarget,
+    drafts?: BroughtDefinitions,
+  ) => BroughtDefinitions | undefined;
 }
 
+interface KeptProgramsDependencies {
+  readonly cluster: ControlCluster;
+  readonly scope: Scope;
+  readonly catalog: RunCatalog;
+  /** Opened for the links of runs that wait. */
+  readonly endpoints?: Pick<Endpoints, 'reopen'> | undefined;
+}
+
+/** Its `entries` are empty once it is saved. Until then each new run saves them. */
+type Copy = Extract<Pin, { programKey: string }>;
+
 export class KeptPrograms {
+  readonly #deps: KeptProgramsDependencies;
   readonly #cluster: ControlCluster;
   readonly #codec: Codec<BroughtDefinitions>;
-  readonly #scope: () => Scope;
   readonly #keysInMemory: () => ReadonlySet<string | undefined>;
   /** The copies that new runs get, until the next sweep. */
-  readonly #current = new Map<Program, KeptProgram>();
+  readonly #current = new Map<Program, Copy>();
   /** By key; the one that was used last comes last. */
   readonly #loaded = new Map<string, BroughtDefinitions>();
   #isSweepDue = false;
 
   /** @param keysInMemory the keys of the runs that are queued or running, which may have no mark yet */
-  constructor(
-    cluster: ControlCluster,
-    scope: () => Scope,
-    keysInMemory: () => ReadonlySet<string | undefined>,
-  ) {
-    this.#cluster = cluster;
-    this.#scope = scope;
+  constructor(deps: KeptProgramsDependencies, keysInMemory: () => ReadonlySet<string | undefined>) {
+    this.#deps = deps;
+    this.#cluster = deps.cluster;
     this.#keysInMemory = keysInMemory;
-    this.#codec = cluster.ports.codecOf((value) => storedDefinitions.parse(value));
+    this.#codec = deps.cluster.ports.codecOf((value) => storedDefinitions.parse(value));
   }
 
-  /**
-   * The definitions with versions that no registered function has: executors know code by name and version,
-   * and a name may come to stand for another function. A draft has such a version already.
-   */
-  unregistered({ dags, functions }: BroughtDefinitions): BroughtDefinitions {
+  /** Fixes today's versions. A draft goes into its run's own record, since no other run has it. */
+  pinOf(target: InvocationTarget, program: Program, drafts: BroughtDefinitions | undefined): Pin {
+    const known = drafts === undefined ? this.#current.get(program) : undefined;
+    if (known !== undefined) return known;
+    const { dags = [], functions = [] } =
+      this.#deps.catalog.waitingDefinitionsOf(target, drafts) ?? {};
+    // Executors know code by name and version, and a name may come to stand for another function. So the
+    // copies get versions that no registered function has, as a draft has already.
     const renumbered = functions.map((one) =>
       one.version < 0 ? one : { ...one, version: -1 - this.#draw() },
     );
-    return { dags, functions: renumbered };
-  }
-
-  of(program: Program, definitionsOf: () => BroughtDefinitions): KeptProgram {
-    const known = this.#current.get(program);
-    if (known !== undefined) return known;
-    const key = [this.#draw(), this.#draw()].map((part) => part.toString(36)).join('-');
-    const definitions = this.unregistered(definitionsOf());
-    const kept = {
-      key,
-      definitions,
-      unsaved: [{ key: PREFIX + key, bytes: this.#codec.encode(definitions) }],
-    };
-    this.#current.set(program, kept);
-    this.#remember(key, definitions);
+    const definitions = { dags, functions: renumbered };
+    if (drafts !== undefined) return { draft: definitions };
+    const programKey = [this.#draw(), this.#draw()].map((part) => part.toString(36)).join('-');
+    const entries = [{ key: PREFIX + programKey, bytes: this.#codec.encode(definitions) }];
+    this.#current.set(program, { programKey, entries });
+    this.#remember(programKey, definitions);
     this.sweepLater();
-    return kept;
+    return { programKey, entries };
   }
 
-  onSaved(program: Program, { key }: KeptProgram): void {
-    const kept = this.#current.get(program);
-    if (kept?.key === key) this.#current.set(program, { ...kept, unsaved: [] });
+  /** Call when a run is durable with its pin. @param programKey absent for a draft */
+  onSaved(programKey: string | undefined): void {
+    const [program] =
+      this.#current
+        .entries()
+        .find(([, copy]) => copy.programKey === programKey && copy.entries.length > 0) ?? [];
+    if (programKey !== undefined) {
+      if (program === undefined) return;
+      this.#current.set(program, { programKey, entries: [] });
+    }
+    // On a cluster, this has every machine open its port for the links.
+    this.#deps.endpoints?.reopen().catch(this.#cluster.ports.onBug);
   }
 
-  async load(key: string): Promise<BroughtDefinitions> {
+  /** `undefined` unless the run is pinned. */
+  async definitionsOf({ saved }: Run): Promise<BroughtDefinitions | undefined> {
+    const key = saved.waiting?.programKey;
+    if (key === undefined) return saved.request?.program;
     const bytes = this.#loaded.has(key)
       ? undefined
       : await this.#cluster.ownStore.load(PREFIX + key);
@@ -100,7 +117,7 @@ export class KeptPrograms {
   sweepLater(): void {
     if (this.#isSweepDue) return;
     this.#isSweepDue = true;
-    const scope = this.#scope();
+    const { scope } = this.#deps;
     void sleep(scope, SWEEP_MS).then(() => {
       this.#isSweepDue = false;
       return scope.signal.aborted

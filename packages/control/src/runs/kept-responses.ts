@@ -68,10 +68,12 @@ interface KeptResponsesDependencies {
   readonly masking: RunMasking;
   /** Whether the invocation is accepted and has not ended. */
   readonly isDurable: (id: InvocationId) => boolean;
+  readonly loadParts: ResponseKeeper['loadParts'];
   readonly onBug: (error: unknown) => void;
 }
 
 export class KeptResponses implements ResponseKeeper {
+  readonly loadParts: ResponseKeeper['loadParts'];
   readonly #deps: KeptResponsesDependencies;
   /** The keys in the store, by invocation. */
   readonly #keys = new Map<InvocationId, Set<string>>();
@@ -80,6 +82,7 @@ export class KeptResponses implements ResponseKeeper {
 
   constructor(deps: KeptResponsesDependencies) {
     this.#deps = deps;
+    this.loadParts = deps.loadParts;
     this.#budget = new ReplacedBudget(deps.ports.timers);
     this.#codec = deps.ports.codecOf((value) => storedResponse.parse(value));
   }

@@ -2,11 +2,22 @@
  * In a cluster the controller keeps the responses of `main`, whichever machine has sent the requests.
  */
 import type { InvocationId } from '@stormglass/core';
-import type { FetchOutcome, ResponseKeeper, ResponseRecord } from '@stormglass/runtime';
+import {
+  type FetchOutcome,
+  type LoadedParts,
+  PARTS_UNAVAILABLE,
+  type ResponseKeeper,
+  type ResponseRecord,
+} from '@stormglass/runtime';
 import type { Machines } from '../ports/machines.ts';
 import type { RunMasking } from '../ports/masking.ts';
 import { within } from '../ports/within.ts';
-import { ARCHIVE_RESPONSE, LOAD_RESPONSES, SAVE_RESPONSE } from '../protocol/run-topics.ts';
+import {
+  ARCHIVE_RESPONSE,
+  LOAD_PARTS,
+  LOAD_RESPONSES,
+  SAVE_RESPONSE,
+} from '../protocol/run-topics.ts';
 import type { Topic } from '../protocol/topic.ts';
 import { repeat, type Scope } from '../service/repeat.ts';
 import { ReplacedBudget } from '../log/replaced-budget.ts';
@@ -23,6 +34,7 @@ export function serveResponses(
   signal: AbortSignal,
 ): void {
   calls.serve(LOAD_RESPONSES, (id) => kept.read(id), signal);
+  calls.serve(LOAD_PARTS, ({ id, parts }) => kept.loadParts(id, parts), signal);
   calls.serve(SAVE_RESPONSE, ({ id, record }) => kept.save(id, record).then(() => null), signal);
   calls.serve(
     ARCHIVE_RESPONSE,
@@ -59,6 +71,15 @@ export class RemoteResponses implements ResponseKeeper {
   async load(id: InvocationId): Promise<readonly ResponseRecord[]> {
     if (!this.#assigned.hasResponses(id)) return [];
     return (await this.#ask(id, LOAD_RESPONSES, id)) ?? [];
+  }
+
+  /** It does not wait for a controller, which would use up the run's time. The run is sent again instead. */
+  async loadParts(id: InvocationId, parts: readonly string[]): Promise<LoadedParts> {
+    const controller = this.#machines.controller();
+    const loaded =
+      controller &&
+      (await this.#machines.calls.call(controller, LOAD_PARTS, { id, parts }).catch(this.#onBug));
+    return loaded || { failure: PARTS_UNAVAILABLE };
   }
 
   async save(id: InvocationId, record: ResponseRecord): Promise<void> {

@@ -100,14 +100,16 @@ export class RunDirectory {
 
   /** Calls the listener when the run ends, however often it is suspended, or at once if it does not run. */
   onEnd(id: InvocationId, listener: () => void): () => void {
-    const { waits } = this.#deps.invocations;
+    const { invocations } = this.#deps;
     const settled = this.whenSettled(id);
-    const stop = waits.onEnd(id, listener);
+    const stop = invocations.accepted.table.watch(id, ({ type }) => {
+      if (type === 'end' || type === 'dropped') listener();
+    });
     const unlessWaiting = async (): Promise<void> => {
-      if (await waits.has(id)) return;
+      if (await invocations.isUnfinished(id)) return;
       await settled;
-      // A queued run may have come to wait.
-      if (!(await waits.has(id))) listener();
+      // A synchronous call may have become an accepted run.
+      if (!(await invocations.isUnfinished(id))) listener();
     };
     unlessWaiting().catch(listener);
     return stop;
@@ -115,8 +117,7 @@ export class RunDirectory {
 
   /** Does nothing if the invocation has ended or is unknown. For a run that waits it is durable. */
   async cancel(id: InvocationId): Promise<void> {
-    await this.#deps.invocations.waits.cancel(id);
-    this.#deps.invocations.cancel(id);
+    await this.#deps.invocations.cancelDurably(id);
     this.#deps.remote?.cancel(id);
   }
 
@@ -289,7 +290,7 @@ export class RunDirectory {
     const isElsewhere = remote !== undefined && (await remote.find(id))?.status === 'running';
     if (
       !isElsewhere &&
-      !(await invocations.waits.has(id)) &&
+      !(await invocations.isUnfinished(id)) &&
       invocations.whenSettled(id) === undefined
     ) {
       await this.#deps.whenLogged();

@@ -1,16 +1,10 @@
 /**
- * The records of the invocations that run, and of those that have ended but are not yet in the history.
+ * The records of the synchronous calls that run, and of all runs that have ended but are not yet in the history.
  *
  * Without a history, ended invocations are retained up to a number and a size; those that ended first are
  * evicted first. A running invocation is never evicted.
  */
-import {
-  InFlightMap,
-  type InvocationId,
-  type MachineId,
-  must,
-  numberOfMachine,
-} from '@stormglass/core';
+import { InFlightMap, type InvocationId, type MachineId, numberOfMachine } from '@stormglass/core';
 import type { InvocationAnswer } from '@stormglass/runtime';
 import type { ControlCluster } from '../ports/cluster.ts';
 import type { RunMasking } from '../ports/masking.ts';
@@ -19,7 +13,6 @@ import type { InvocationTarget, Program } from '../protocol/program.ts';
 import { startOfYearMs } from '../service/calendar.ts';
 import { boundsOf } from '../service/space-bounds.ts';
 import type { BoundRequest } from './bound-request.ts';
-import type { DurableQueue } from './durable-queue.ts';
 import {
   type Arrival,
   type InvocationRecord,
@@ -30,7 +23,6 @@ import {
 
 interface RecordsDependencies {
   readonly cluster: ControlCluster;
-  readonly queue: DurableQueue;
   readonly machine?: MachineId | undefined;
   readonly catalog: {
     readonly programOf: (
@@ -41,7 +33,6 @@ interface RecordsDependencies {
   readonly history: RunRecorder;
   readonly masking: RunMasking;
   readonly nowMs: () => number;
-  readonly onBug: (error: unknown) => void;
 }
 
 const ORDINAL_EPOCH_MS = startOfYearMs(2020);
@@ -57,6 +48,7 @@ function weightOf({ failure, sessionToken, results }: InvocationAnswer): number 
 
 export class RunRecords {
   readonly #deps: RecordsDependencies;
+  readonly #onDropped: (id: InvocationId) => void;
   readonly #bounds: ReturnType<typeof boundsOf>;
   readonly #records = new InFlightMap<InvocationId, InvocationRecord>();
   /** In order of completion, so a long invocation can still be looked up after it ends. */
@@ -66,8 +58,10 @@ export class RunRecords {
   #lastOrdinal = 0;
   #weight = 0;
 
-  constructor(deps: RecordsDependencies) {
+  /** @param onDropped the history has the run, or it is evicted */
+  constructor(deps: RecordsDependencies, onDropped: (id: InvocationId) => void) {
     this.#deps = deps;
+    this.#onDropped = onDropped;
     this.#bounds = boundsOf(deps.cluster);
   }
 
@@ -79,29 +73,21 @@ export class RunRecords {
     return this.#records.get(id);
   }
 
-  /** Newest first. */
-  all(): readonly InvocationRecord[] {
-    return [...this.#records.values()].toSorted((a, b) => b.ordinal - a.ordinal);
+  all(): Iterable<InvocationRecord> {
+    return this.#records.values();
   }
 
-  /** Only for an invocation that has not ended. */
-  update(record: InvocationRecord): void {
-    this.#records.set(record.id, record);
-  }
-
-  /** For an invocation that leaves without an end: it is suspended, or was refused. */
+  /** For a call that leaves without an end: it was refused, or has become an accepted run. */
   delete(id: InvocationId): void {
     this.#records.delete(id);
   }
 
-  arrive(id: InvocationId, { target, definitions }: BoundRequest): Arrival {
-    const startedAtMs = Math.floor(this.#deps.nowMs());
-    return {
-      id,
-      startedAtMs,
-      ordinal: this.nextOrdinal(startedAtMs),
-      program: this.#deps.catalog.programOf(target, definitions),
-    };
+  arrive(id: InvocationId, request: Pick<BoundRequest, 'target' | 'definitions'>): Arrival {
+    const { catalog, history, nowMs } = this.#deps;
+    const startedAtMs = Math.floor(nowMs());
+    const ordinal = this.nextOrdinal(startedAtMs);
+    const program = catalog.programOf(request.target, request.definitions);
+    return { id, startedAtMs, ordinal, program, firstBlock: history.addStart(id, ordinal) };
   }
 
   /** Microseconds since 2020, raised where needed to grow strictly, also over restarts. */
@@ -119,21 +105,15 @@ export class RunRecords {
   }
 
   track(
-    request: Pick<
-      InvocationRecord,
-      'target' | 'arguments' | 'consistency' | 'note' | 'draft' | 'isDryRun'
-    > & {
-      readonly trace: boolean;
-      readonly trigger?: string | undefined;
-    },
+    request: BoundRequest,
     { id, startedAtMs, ordinal, program, firstBlock }: Arrival,
   ): InvocationRecord {
     const record: InvocationRecord = {
       id,
       ordinal,
-      firstBlock: firstBlock ?? this.#deps.history.addStart(id, ordinal),
+      firstBlock,
       program,
-      arguments: request.arguments && this.#deps.masking.inArguments(id, request.arguments),
+      arguments: this.#deps.masking.inArguments(id, request.arguments),
       target: request.target,
       trigger: request.trigger,
       note: request.note,
@@ -148,10 +128,6 @@ export class RunRecords {
     };
     this.#records.set(id, record);
     return record;
-  }
-
-  tracked(id: InvocationId): InvocationRecord {
-    return must(this.#records.get(id), 'a running invocation is never evicted');
   }
 
   end(started: InvocationRecord, answer: InvocationAnswer, isDuplicate = false): InvocationRecord {
@@ -173,7 +149,7 @@ export class RunRecords {
   drop(id: InvocationId): void {
     this.#weight -= this.#records.get(id)?.weight ?? 0;
     this.#records.delete(id);
-    if (this.#deps.queue.has(id)) this.#deps.queue.forget(id).catch(this.#deps.onBug);
+    this.#onDropped(id);
   }
 
   #evict(): void {

@@ -1,6 +1,7 @@
 /**
  * The records of suspended runs, with indexes by due time, by node and for lists. No run is in memory.
  */
+import { utf8ToBytes } from '@noble/hashes/utils.js';
 import { type InvocationId, type NodeId, topNodeOf } from '@stormglass/core';
 import { type Codec, type Store, type StoreEntry, waitsIn } from '@stormglass/runtime';
 import type * as z from 'zod';
@@ -56,6 +57,8 @@ export interface Due {
   readonly key: string;
   readonly id: InvocationId;
   readonly dueMs: number;
+  /** The run's line in the queue. An entry of format 12 names none that exists. */
+  readonly line: string;
 }
 
 export class SuspendedStore {
@@ -72,11 +75,11 @@ export class SuspendedStore {
   }
 
   /** @param shown the run as a list has it */
-  entriesOf(run: WaitingRun, shown: RunRecord): readonly StoreEntry[] {
+  entriesOf(run: WaitingRun, shown: RunRecord, line: string): readonly StoreEntry[] {
     const row = { run: runText(listed(shown)), waits: JSON.stringify(shown.waits) };
     return [
       { key: PREFIX + run.id, bytes: this.#codec.encode(run) },
-      { key: dueKeyOf(run), bytes: MARK },
+      { key: dueKeyOf(run), bytes: utf8ToBytes(line) },
       { key: listKeyOf(run.ordinal), bytes: this.#listCodec.encode(row) },
       ...nodeKeysOf(run).map((key) => ({ key, bytes: MARK })),
     ];
@@ -108,9 +111,9 @@ export class SuspendedStore {
   /** The runs that are due first, in that order. */
   async firstDue(limit: number, after?: string): Promise<readonly Due[]> {
     const entries = await this.#cluster.ownStore.scan({ prefix: DUE_PREFIX, after, limit });
-    return entries.map(({ key }) => {
+    return entries.map(({ key, bytes }) => {
       const [dueMs, id = ''] = key.slice(DUE_PREFIX.length).split('/');
-      return { key, id, dueMs: Number(dueMs) };
+      return { key, id, dueMs: Number(dueMs), line: String.fromCodePoint(...bytes) };
     });
   }
 

@@ -11,11 +11,8 @@ import {
   waitsIn,
 } from '@stormglass/runtime';
 import type { RunMasking, Unrecorded } from '../ports/masking.ts';
-import type { WaitingRun } from '../protocol/accepted-records.ts';
-import { parseProgram } from '../protocol/program.ts';
-import type { RunRecord } from '../protocol/run-record.ts';
+import type { AcceptedInvocation, WaitingRun } from '../protocol/accepted-records.ts';
 import { isoTimeOf } from '../service/calendar.ts';
-import { mapArguments, runOf } from './invocation-record.ts';
 
 /** Events and lists show this many waits of a run. */
 const SHOWN_WAITS_MAX = 100;
@@ -73,54 +70,32 @@ export function openWaitsOf(run: WaitingRun, masking: RunMasking, isShort: boole
   });
 }
 
-export function suspendedRecordOf(
-  run: WaitingRun,
-  masking: RunMasking,
-  isShort: boolean,
-): RunRecord {
-  const { id, request, waiting } = run;
-  if (waiting.unrecorded !== undefined) masking.beginRun(id, waiting.unrecorded);
-  const record = runOf(
-    {
-      ...run,
-      firstBlock: waiting.firstBlock,
-      program: parseProgram(run.program),
-      arguments: masking.inArguments(id, mapArguments(request.arguments, masking.unseal)),
-      trigger: run.trigger,
-      note: run.note,
-      traced: request.trace,
-      weight: 0,
-      answer: undefined,
-      isDuplicate: false,
-    },
-    true,
-  );
-  const waits = openWaitsOf(run, masking, isShort);
-  masking.endRun(id);
-  return { ...record, status: 'suspended', waits };
-}
-
 const textsOf = (parameters: ReturnType<ArgumentMap['get']>): readonly string[] =>
   [...(parameters?.values() ?? [])].flatMap((one) => ('value' in one ? one.value : []));
 
 /** The failure of a run whose next segment needs a former value of a secret, which is stored nowhere. */
 export function lostSecretOf(
-  run: WaitingRun,
+  { request, target }: AcceptedInvocation,
   { isReady, unseal }: RunMasking,
 ): Failure | undefined {
-  if (!isReady) return undefined;
-  const { given } = progressOf(run);
-  const { nodes = [], edges = [] } = run.target.kind === 'dag' ? run.target.dag : {};
+  if (!isReady || request === undefined) return undefined;
+  const given: GivenOutcomes = request.given ?? new Map();
+  const { nodes = [], edges = [] } = target.kind === 'dag' ? target.dag : {};
   // A checkpoint also has results that were only a question.
   const unread = new Set(nodes.map(({ id }) => id));
   for (const { from, to } of edges) if (!given.has(to)) unread.delete(from);
   const needed = [
-    ...[...run.request.arguments].flatMap(([node, args]) => (given.has(node) ? [] : textsOf(args))),
+    ...[...request.arguments].flatMap(([node, args]) => (given.has(node) ? [] : textsOf(args))),
     ...[...given].flatMap(([path, one]) =>
       one.status === 'returned' && !unread.has(path) ? [one.value ?? ''] : [],
     ),
   ];
-  const name = needed.map((text) => SEAL.exec(unseal(text))?.[1]).find((one) => one !== undefined);
+  return lostSecretIn(needed.map(unseal));
+}
+
+/** @param texts have been unsealed, so a mark that is left stands for a former value */
+export function lostSecretIn(texts: readonly string[]): Failure | undefined {
+  const name = texts.map((text) => SEAL.exec(text)?.[1]).find((one) => one !== undefined);
   if (name === undefined) return undefined;
   const detail =
     `The run has kept a value of the secret ${name}, which was changed or deleted during its wait. ` +

@@ -6,15 +6,13 @@ import type { ControlCluster } from '../ports/cluster.ts';
 import type { RunMasking } from '../ports/masking.ts';
 import type { RunRecorder } from '../ports/run-history.ts';
 import { AssignedRuns } from '../runs/assigned-runs.ts';
-import { Assigner } from '../runs/assigner.ts';
-import { localSchedulers, type Schedulers } from '../runs/durable-queue.ts';
+import { Assigner, localSchedulers, type Schedulers } from '../runs/assigner.ts';
 import type { InvocationRecord } from '../runs/invocation-record.ts';
 import type { InvocationService } from '../runs/invocation-service.ts';
 import type { KeptResponses } from '../runs/kept-responses.ts';
 import { RemoteResponses, serveResponses } from '../runs/remote-responses.ts';
 import { RemoteRuns } from '../runs/remote-runs.ts';
 import { RunReporter } from '../runs/run-reporter.ts';
-import type { Scope } from '../service/repeat.ts';
 import { listening, type Service } from '../service/service.ts';
 
 interface PlacementDependencies {
@@ -24,8 +22,6 @@ interface PlacementDependencies {
   readonly responses: KeptResponses;
   /** Whether the machine has all that a function may ask for. */
   readonly isReady: () => boolean;
-  /** Ends the assigner's tries. */
-  readonly queueing: Scope;
 }
 
 interface PlacedServices {
@@ -45,7 +41,7 @@ interface PlacedRuns {
 }
 
 export interface RunPlacement {
-  readonly assigner: Schedulers;
+  readonly schedulers: Schedulers;
   /** The machine that the ids of synchronous runs name. */
   readonly machine?: MachineId;
   readonly connect: (services: PlacedServices) => PlacedRuns;
@@ -53,7 +49,7 @@ export interface RunPlacement {
 
 /** Nothing has to be assigned, reported or fetched, so a call costs no more than the gateway's work. */
 export const onController = ({ cluster, responses }: PlacementDependencies): RunPlacement => ({
-  assigner: localSchedulers(cluster),
+  schedulers: localSchedulers(cluster),
   connect: () => ({
     onMachine: listening(() => cluster.client.outbound.keepWith(cluster.space, responses)),
     onController: {},
@@ -92,6 +88,6 @@ export function onAnyMachine(deps: PlacementDependencies): RunPlacement {
       },
     };
   };
-  const assigner = new Assigner(machines, deps.queueing, (id) => responses.has(id));
-  return { assigner, machine: machines.self, connect };
+  const schedulers = new Assigner(cluster, (id) => responses.has(id));
+  return { schedulers, machine: machines.self, connect };
 }

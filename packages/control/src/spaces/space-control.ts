@@ -13,7 +13,6 @@ import type { Endpoints } from '../ports/endpoints.ts';
 import type { RunMasking } from '../ports/masking.ts';
 import type { HistoryPort } from '../ports/run-history.ts';
 import { FIND_PAST_RUN } from '../protocol/run-topics.ts';
-import { DurableQueue } from '../runs/durable-queue.ts';
 import { machineOfInvocation } from '../protocol/invocation-id.ts';
 import type { InvocationRecord } from '../runs/invocation-record.ts';
 import { InvocationService, type RefusalOf } from '../runs/invocation-service.ts';
@@ -55,6 +54,8 @@ export interface SpaceControlDependencies extends Pick<
   readonly timers?: Scope['timers'] | undefined;
   readonly refusalBySla?: RefusalOf | undefined;
   readonly refusalByLag?: RefusalOf | undefined;
+  /** Sets the condition `trigger-loop`, or ends it. */
+  readonly onLoop?: (detail: string | undefined) => void;
   /** An invocation of this machine's service has ended. */
   readonly onSettled?: (record: InvocationRecord) => void;
 }
@@ -104,28 +105,23 @@ function makeRunServices(deps: SpaceControlDependencies, catalog: Catalog, signa
     store,
     history: deps.keepsValues ? history : undefined,
     masking,
-    isDurable: (id) => invocations.isDurable(id),
+    isDurable: (id) => invocations.accepted.isDurable(id),
+    loadParts: (id, parts) => invocations.accepted.loadParts(id, parts),
     onBug,
   });
   const isSpread = cluster.space === MAIN_SPACE && !cluster.machines.isAlone;
-  const { assigner, machine, connect } = (isSpread ? onAnyMachine : onController)({
+  const { schedulers, machine, connect } = (isSpread ? onAnyMachine : onController)({
     ...{ cluster, history, masking, responses },
     isReady: () => settings.every(({ isCurrent }) => isCurrent),
-    queueing: { timers: ports.timers, signal },
   });
-  const queue = new DurableQueue(
-    cluster,
-    { timers: deps.timers ?? ports.timers, signal },
-    assigner,
-  );
   const invocations: InvocationService = new InvocationService({
-    ...{ cluster, queue, assigner, machine, catalog, history, masking, nowMs, onBug },
+    ...{ cluster, schedulers, machine, catalog, history, masking, nowMs, onBug },
+    scope: { timers: deps.timers ?? ports.timers, signal },
     endpoints: deps.endpoints,
     onSegmentEnded: (segment) => responses.forget(segment),
     refusalBySla: deps.refusalBySla,
     refusalByLag: deps.refusalByLag,
     onSettled: (record, isAccepted) => {
-      if (isAccepted) responses.forget(record.id);
       deps.onSettled?.(record);
       const { report } = placed;
       if (report && !isAccepted && machineOfInvocation(record.id) !== undefined) report(record);
@@ -157,7 +153,7 @@ export function makeSpaceControl(deps: SpaceControlDependencies): SpaceControl {
   const apiKeys = new ApiKeys({ cluster, catalog, triggers, cipher, endpoints });
   const batches = new BatchWriter({ cluster, catalog, triggers });
   const schedules = new Schedules({ cluster, catalog, triggers, invocations, timers });
-  const noteRuns = new NoteRuns({ cluster, catalog, triggers, invocations });
+  const noteRuns = new NoteRuns({ cluster, catalog, triggers, invocations, onLoop: deps.onLoop });
   const stopSchedules = async (): Promise<void> => {
     scheduling.abort();
     await Promise.all([schedules.whenStopped(), noteRuns.whenStopped()]);
@@ -177,7 +173,7 @@ export function makeSpaceControl(deps: SpaceControlDependencies): SpaceControl {
     leading([apiKeys]),
     { start: (term) => batches.undoInterrupted(term) },
     { start: () => responses.open() },
-    { start: () => invocations.resume() },
+    { start: () => invocations.accepted.start() },
     placed.onController,
     {
       start: (term) =>

@@ -6,7 +6,7 @@ import { oneAtATime } from '@stormglass/core';
 import { type Store, StoreRefusal } from '@stormglass/runtime';
 import { BatchIntent } from '../batches/batch-intent.ts';
 import type { ControlCluster } from '../ports/cluster.ts';
-import { DurableQueue } from '../runs/durable-queue.ts';
+import { hasRuns } from '../runs/run-store.ts';
 import { TABLES } from '../tables/all-tables.ts';
 import { hasRecordsOf } from '../tables/table.ts';
 import type { SpaceControl } from './space-control.ts';
@@ -110,7 +110,7 @@ export abstract class SpaceLife<Services> {
       this.#record.kind === 'main' ||
       (await hasRecordsOf(this.#store(), TABLES.triggers)) ||
       (await hasRecordsOf(this.#store(), TABLES.apiKeys)) ||
-      (await DurableQueue.hasRecords(this.#store())) ||
+      (await hasRuns(this.#store())) ||
       (await BatchIntent.isIn(this.#store()))
     )
       await this.use(() => undefined);

@@ -8,6 +8,7 @@ import {
   listedRun,
   storedDefinitions,
   storedResponse,
+  waitEnd,
 } from '../protocol/accepted-records.ts';
 import { batchIntent, deployRecord, renameIntent } from './change-records.ts';
 import {
@@ -83,6 +84,8 @@ export const RECORDS = {
   suspended: { prefix: 'suspended/', schema: acceptedInvocation },
   suspendedList: { prefix: 'suspended-list/', schema: listedRun },
   programs: { prefix: 'program/', schema: storedDefinitions },
+  waitEnds: { prefix: 'wait-end/', schema: waitEnd },
+  itemResults: { prefix: 'item-results/', schema: z.string() },
   responses: { prefix: 'responses/', schema: storedResponse },
   dagVersions: { prefix: 'version/dag/', schema: storedDag },
   functionVersions: { prefix: 'version/function/', schema: storedFunction },
@@ -92,7 +95,7 @@ export const RECORDS = {
   // Each of these two is one record, whose key is the prefix.
   rename: { prefix: 'rename', schema: renameIntent },
   batchIntent: { prefix: 'copy', schema: batchIntent },
-  // These have no codec. A former name's value is an id as text, and that of the others is one byte.
+  // These have no codec. A former name has an id as text, a due time its run's line, and the others one byte.
   formerNames: { prefix: 'alias/' },
   earlyPins: { prefix: 'pinned/' },
   suspendedDue: { prefix: 'suspended-due/' },

@@ -4,14 +4,13 @@
  */
 import {
   fail,
-  type Failure,
+  type InTurn,
   type InvocationId,
   invocationLevel,
   localName,
   MAIN_SPACE,
   oneAtATime,
   type Result,
-  START_LIMITS,
 } from '@stormglass/core';
 import {
   acceptedIdentity,
@@ -28,6 +27,7 @@ import type { InvocationService } from '../runs/invocation-service.ts';
 import { repeat, type Scope } from '../service/repeat.ts';
 import type { Trigger } from '../tables/trigger-record.ts';
 import { bindPorts } from './open-ports.ts';
+import { Lineages } from './lineages.ts';
 import type { Triggers } from './triggers.ts';
 
 interface NoteRunsDependencies {
@@ -35,6 +35,8 @@ interface NoteRunsDependencies {
   readonly catalog: Catalog;
   readonly triggers: Triggers;
   readonly invocations: InvocationService;
+  /** Sets the condition `trigger-loop`, or ends it. */
+  readonly onLoop?: ((detail: string | undefined) => void) | undefined;
 }
 
 /** Takes a note that has done its work. */
@@ -59,31 +61,25 @@ interface Plan {
   readonly bound: Result<BoundRequest>;
 }
 
-const TRIGGER_LOOP: Failure = {
-  type: 'trigger-loop',
-  detail:
-    `Runs have started each other ${START_LIMITS.depthMax} deep, through cloud.start or key triggers, so this ` +
-    'one does not run. Write outside the watched prefix, or start with an "at" a second or more ahead.',
-};
-
 const pauseMsAfter = (failures: number): number => Math.min(10 * 2 ** failures, 1_000);
 
 const slotNameOf = ({ trigger, key }: ChangeNote): string => `${trigger} ${key}`;
 
 export class NoteRuns {
   readonly #deps: NoteRunsDependencies;
+  readonly #lineages: Lineages;
   readonly #slots = new Map<string, Slot>();
-  /** Only the first of the notes that wait for room asks again. */
-  readonly #inTurn = oneAtATime();
+  /** The notes that wait for room, by trigger, and the starts. Only the first of a line asks again. */
+  readonly #lines = new Map<string, { readonly inTurn: InTurn; waiting: number }>();
   /** A request counts against a space's room while it is saved, also one that is then suspended. */
   readonly #admitted: <T>(work: () => Promise<T>) => Promise<T>;
   readonly #submitting = new Set<Promise<unknown>>();
   readonly #started = Promise.withResolvers<Scope>();
-  #waiting = 0;
   #byId: ReadonlyMap<string, Trigger> = new Map();
 
   constructor(deps: NoteRunsDependencies) {
     this.#deps = deps;
+    this.#lineages = new Lineages((detail) => deps.onLoop?.(detail));
     this.#admitted = deps.cluster.space === MAIN_SPACE ? (work) => work() : oneAtATime();
   }
 
@@ -106,6 +102,7 @@ export class NoteRuns {
     if (this.#byId.size > 0) triggers.watches.trim(signal);
     // The note of a run that has outlived the last controller may be replaced already.
     for (const { id, note, answer } of invocations.all()) {
+      if (note?.lineage !== undefined) this.#lineages.restore(id, note.lineage);
       if (note?.change === undefined || answer !== undefined || this.#slots.has(note.change))
         continue;
       const slot = { current: id };
@@ -172,6 +169,7 @@ export class NoteRuns {
         if (!isKnown && !(await this.#submit(scope, note))) return;
         onSubmitted?.();
         await invocations.whenSettled(note.id);
+        if (invocations.scope.signal.aborted) return;
         onDone(note);
       }
     } finally {
@@ -192,14 +190,16 @@ export class NoteRuns {
         this.#submitting.delete(tried);
       }
     };
-    // A start in a space fails if there is no room, so it need not wait behind the changes.
-    const mayPass = this.#waiting === 0 || (note.kind === 'start' && note.space !== MAIN_SPACE);
-    if (mayPass && (await attempt()) === true) return true;
-    this.#waiting += 1;
+    const line = note.kind === 'change' ? note.trigger : '';
+    if (!this.#lines.has(line) && (await attempt()) === true) return true;
+    const own = this.#lines.get(line) ?? { inTurn: oneAtATime(), waiting: 0 };
+    this.#lines.set(line, own);
+    own.waiting += 1;
     try {
-      return (await this.#inTurn(() => repeat(scope, attempt, pauseMsAfter))) === true;
+      return (await own.inTurn(() => repeat(scope, attempt, pauseMsAfter))) === true;
     } finally {
-      this.#waiting -= 1;
+      own.waiting -= 1;
+      if (own.waiting === 0) this.#lines.delete(line);
     }
   }
 
@@ -212,24 +212,32 @@ export class NoteRuns {
       triggers.watches.trim(scope.signal);
       return true;
     }
-    const { origin } = plan;
-    const bound = depth > START_LIMITS.depthMax ? fail(TRIGGER_LOOP) : plan.bound;
+    const { trigger, target } = plan.origin;
+    const name = target.kind === 'dag' ? target.dag.name : target.name;
+    const link = this.#lineages.linkOf(scope, note, trigger ? `the trigger ${trigger}` : name);
+    const origin = { ...plan.origin, note: { ...plan.origin.note, lineage: link.lineage } };
+    const bound = link.failure === undefined ? plan.bound : fail(link.failure);
     // A request with `savedWith` has no caller, so no SLA refuses it.
-    const submitted = bound.ok
-      ? await invocations.submit(
-          { ...bound, value: { ...bound.value, ...origin, depth } },
-          acceptedIdentity(id),
-          true,
-          { id, savedWith: [] },
-        )
-      : bound;
+    const submit = async (more?: Pick<BoundRequest, 'startAtMs'>) =>
+      bound.ok
+        ? invocations.submit(
+            { ...bound, value: { ...bound.value, ...origin, depth, ...more } },
+            acceptedIdentity(id),
+            true,
+            { id, savedWith: [] },
+          )
+        : bound;
+    let submitted = await submit();
+    // A start that finds its line full waits among the suspended runs, and not before the others' notes.
+    if (note.kind === 'start' && !submitted.ok && submitted.failure.type === 'overloaded')
+      submitted = await submit({ startAtMs: Math.floor(this.#deps.cluster.ports.nowMs()) });
     if (submitted.ok) return true;
     const { type, limit } = submitted.failure;
     const isForGood = type === 'space-full' && (note.kind === 'start' || limit !== 'runs');
     if (bound.ok && !isForGood) return undefined;
     // Without a history, an earlier delivery may have left a run that only storage still knows.
     const earlier = await this.#deps.cluster.gateway.recall(acceptedIdentity(id).key, id);
-    if (earlier === undefined && !(await invocations.waits.has(id)))
+    if (earlier === undefined && !(await invocations.isUnfinished(id)))
       await invocations.recordFailed(id, origin, submitted.failure);
     return true;
   }

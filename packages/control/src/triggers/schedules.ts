@@ -232,7 +232,7 @@ export class Schedules implements ScheduleHooks {
     const followsSlowRun = this.#slowRuns.delete(trigger.id);
     if (settled === undefined || followingMs === undefined) return;
     const endMeasurement = must(this.#started, 'a run has started').stalls.measure();
-    const { attempts } = await settled;
+    const { attempts = Infinity } = (await settled) ?? {};
     // A stall counts twice, for the take-over or the new connections that follow it.
     const ownMs = nowMs() - startedMs - 2 * endMeasurement();
     if (attempts > 1 || this.#heldUp.has(settled) || ownMs < followingMs - dueMs) return;

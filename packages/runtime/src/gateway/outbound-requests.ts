@@ -7,6 +7,7 @@ import { runLimitsOf } from '../limits.ts';
 import type { FetchService, ResponseKeeper } from '../ports/fetch-service.ts';
 import type { Ports } from '../ports/ports.ts';
 import type { MessageOf, RoleMessage } from '../protocol/role-message.ts';
+import { PARTS_UNAVAILABLE } from '../protocol/values/item-results.ts';
 import { fetchFailed } from '../protocol/values/outbound.ts';
 import { RunRequests } from './run-requests.ts';
 
@@ -49,6 +50,11 @@ export class OutboundRequests {
     else if (ask.type === 'link') {
       void this.#link(space, asked.invocation, ask.path).then((outcome) =>
         answer({ type: 'executor.linked', request, outcome }),
+      );
+    } else if (ask.type === 'parts') {
+      const loaded = this.#keepers.get(space)?.loadParts(asked.invocation, ask.parts);
+      void Promise.resolve(loaded ?? { failure: PARTS_UNAVAILABLE }).then((outcome) =>
+        answer({ type: 'executor.parts-loaded', request, outcome }),
       );
     } else if (service === undefined || this.#ports.isUpgrading?.(19) === true) {
       const refused = { request, outcome: service === undefined ? UNCONNECTED : UPGRADING };

@@ -21,6 +21,7 @@ import {
   textOf,
   type Waiting,
 } from '../protocol/values/given.ts';
+import { doneItemsOf, nextUndone } from '../protocol/values/item-results.ts';
 
 /** The end of a wait. `value` is JSON text. */
 export interface Resume {
@@ -48,7 +49,8 @@ function isPast(given: GivenOutcomes, path: string): boolean {
   return calls.some((call) => {
     const { node = '', index } = /^(?<node>.+)\[(?<index>\d+)\]$/u.exec(call)?.groups ?? {};
     const round = Number(textOf(given.get(node + STATE.round)) ?? 0);
-    return Number(index) < round || (given.get(call)?.status ?? 'waiting') !== 'waiting';
+    const isDone = nextUndone(doneItemsOf(given, node), Number(index)) > Number(index);
+    return isDone || Number(index) < round || (given.get(call)?.status ?? 'waiting') !== 'waiting';
   });
 }
 

@@ -3,6 +3,7 @@
  * store, and the Lab with an experiment's responses. No promise here rejects.
  */
 import type { InvocationId, NodeId, SpaceId } from '@stormglass/core';
+import type { LoadedParts } from '../protocol/values/item-results.ts';
 import type {
   FetchOutcome,
   FetchRequest,
@@ -52,6 +53,8 @@ export interface ResponseKeeper {
   readonly load: (invocation: InvocationId) => Promise<readonly ResponseRecord[]>;
   /** Resolves when the record is as durable as its run. */
   readonly save: (invocation: InvocationId, recorded: ResponseRecord) => Promise<void>;
+  /** The parts in which the controller keeps the results of a suspended list's items. */
+  readonly loadParts: (segment: InvocationId, parts: readonly string[]) => Promise<LoadedParts>;
   /** Offers a response of a traced run to the history. */
   readonly archive: (invocation: InvocationId, ordinal: number, outcome: FetchOutcome) => void;
 }

@@ -51,6 +51,7 @@
  * 23: a get may name `moreKeys`, and a scan `moreNodes`. A line of events may have several hits.
  *     Machines send the controller closed batches of events and of run records. A mark names its round.
  * 24: all changes of a release share one number from here on.
+ *     A checkpoint has a list's finished items in two entries, and the list asks for the `parts` of their results.
  */
 export const PROTOCOL_VERSION = 24;
 

@@ -8,6 +8,7 @@ import { caughtFailures } from './values/caught-failures.ts';
 import { functionDefinition, schedule } from './values/dag.ts';
 import { failure } from './values/failure.ts';
 import { givenOutcomes } from './values/given.ts';
+import { loadedParts } from './values/item-results.ts';
 import { fetchOutcome, hmacOutcome, readableSecrets } from './values/outbound.ts';
 import { restartReason } from './values/restart-reason.ts';
 import { nodeTimes } from './values/node-times.ts';
@@ -308,6 +309,13 @@ const executorLinked = z.object({
   outcome: z.union([z.object({ url: z.string() }), z.object({ failure })]),
 });
 
+/** The gateway's answer to the `scheduler.outbound` of a list that ends. */
+const executorPartsLoaded = z.object({
+  type: z.literal('executor.parts-loaded'),
+  request: z.number(),
+  outcome: loadedParts,
+});
+
 /** Requests the progress of an attempt. Answered with `scheduler.progress`. */
 const executorProbe = z.object({
   type: z.literal('executor.probe'),
@@ -345,6 +353,7 @@ export const toExecutor = [
   executorFetched,
   executorSigned,
   executorLinked,
+  executorPartsLoaded,
   executorProbe,
   executorEvict,
 ] as const;

@@ -430,6 +430,7 @@ const repeatable: ReadonlySet<RoleMessage['type']> = new Set([
   'executor.effect-allowed',
   'scheduler.check-start',
   'executor.start-checked',
+  'executor.parts-loaded',
   'storage.notes',
   'storage.notes-result',
   'storage.remove-notes',

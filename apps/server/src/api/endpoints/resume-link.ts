@@ -3,11 +3,12 @@
  */
 import type { ServerResponse } from 'node:http';
 import { type InvocationId, MAIN_SPACE, type SpaceId } from '@stormglass/core';
-import { alreadyResumed } from '@stormglass/runtime';
-import { RESUME_SEGMENT, SPACES_SEGMENT } from '@stormglass/control';
+import { alreadyResumed, identifyRequest } from '@stormglass/runtime';
+import { type LateResume, RESUME_SEGMENT, SPACES_SEGMENT } from '@stormglass/control';
 import { isSameSecret } from '../../class/access/secrets.ts';
 import type { SessionTokenSigner } from '../../adapters/cluster/session-token-signer.ts';
 import type { BodyCodec } from '../../http/body-codec.ts';
+import { digestOf } from '../../http/read-body.ts';
 import { BODY_BYTES_MAX } from '../plugins/problems.ts';
 import type { EndpointsAccess } from '../../spaces/endpoints-access.ts';
 import { type Address, NOTHING_HERE } from './endpoint-address.ts';
@@ -69,12 +70,17 @@ export async function answerResumeLink(
     return;
   }
   const node = Buffer.from(wait, 'base64url').toString();
-  const ended = alreadyResumed(node, 'it has ended');
+  const { waits } = invocations;
+  const refuseWith = async (failure?: LateResume): Promise<void> => {
+    const ended = () => waits.whyEnded(invocation, node, alreadyResumed(node, 'it has ended'));
+    const { type, detail, endedBy, endedAt } = failure ?? (await address.use(ended));
+    refuse(response, type, detail, { endedBy, endedAt });
+  };
   const { method } = response.req;
   response.setHeader('cache-control', 'no-store');
   if (method === 'GET' || method === 'HEAD') {
-    const open = await address.use(() => invocations.waits.findWait(invocation, node));
-    if (open === undefined) refuse(response, ended.type, ended.detail);
+    const open = await address.use(() => waits.findWait(invocation, node));
+    if (open === undefined) await refuseWith();
     else respondWithJson(response, 200, invocation, { invocation, ...open });
   } else if (method === 'POST') {
     const content = await valueOf(codec, address, response);
@@ -83,10 +89,14 @@ export async function answerResumeLink(
       return;
     }
     const resume = { value: content.value.body ?? 'null', by: 'link' } as const;
-    const resumed = await address.use(() => invocations.waits.resume(invocation, node, resume));
-    const { type, detail } = resumed?.ok === false ? resumed.failure : ended;
+    const key = response.req.headers['idempotency-key']?.toString();
+    const digests = new Map(key === undefined ? [] : [['value', digestOf(resume.value)]]);
+    const identity = identifyRequest(key, 'link', digests, digestOf);
+    const resumed = identity.ok
+      ? await address.use(() => waits.resume(invocation, node, resume, identity.value))
+      : identity;
     if (resumed?.ok === true) respondWithJson(response, 202, invocation, { invocation });
-    else refuse(response, type, detail);
+    else await refuseWith(resumed?.failure);
   } else {
     const allow = ['GET', 'HEAD', 'POST'];
     response.setHeader('allow', allow.join(', '));

@@ -72,7 +72,7 @@ async function findPast(
   id: string,
 ): Promise<Result<PastRun>> {
   const controller = cluster.machines.controller();
-  const past = invocations.waits.isLeading
+  const past = invocations.accepted.isLeading
     ? await runs.findPast(id)
     : await (controller === undefined
         ? undefined

@@ -5,8 +5,13 @@ import { invocationAccepted, resumeBody } from '@stormglass/contract';
 import { hasWaitAt, type RunRecord, unknownWait } from '@stormglass/control';
 import type { Dag, Failure } from '@stormglass/core';
 import { alreadyResumed } from '@stormglass/runtime';
-import { type HttpAnswer, json, refuseFailure } from '../../http/answer.ts';
+import { type HttpAnswer, jsonText, refuseFailure } from '../../http/answer.ts';
 import { bodyEndpoint, type Endpoint, type EndpointInput } from '../../http/endpoint.ts';
+import {
+  IDEMPOTENT_REPLAYED,
+  idempotencyHeader,
+  requestIdentityOf,
+} from '../../http/idempotency-key.ts';
 import type { ServerContext } from './server-context.ts';
 
 type WithRun = (
@@ -38,18 +43,37 @@ export const resumeRoute = (context: ServerContext, withRun: WithRun): Endpoint 
     tag: 'Invocations',
     summary: 'End a wait of a run with a value',
     description:
-      '`node` is the path of the wait. A value that comes before its wait is kept. The first one counts.',
+      '`node` is the path of the wait. A value that comes before its wait is kept. The first one counts. ' +
+      'With `Idempotency-Key` the same request, sent again within 24 hours, gets its 202 again.',
+    headers: [idempotencyHeader],
     body: resumeBody,
     valuePath: ['value'],
     answers: { 202: { description: 'The value is durable.', schema: invocationAccepted } },
-    problems: ['invocation-not-found', 'unknown-node', 'already-resumed', 'value-too-large'],
+    problems: [
+      'invocation-not-found',
+      'unknown-node',
+      'already-resumed',
+      'value-too-large',
+      'invalid-idempotency-key',
+      'idempotency-key-reused',
+    ],
     handle: async (input, { node, value }) => {
       const invocation = input.param('id');
       const resume = { value: typeof value === 'string' ? value : 'null', by: 'request' } as const;
+      const identity = requestIdentityOf(input, 'resume');
+      if (!identity.ok) return refuseFailure(identity.failure);
       await context.runs.whenDelivered(invocation);
-      const resumed = await context.invocations.waits.resume(invocation, node, resume);
-      if (resumed === undefined)
-        return withRun(input, async (run) => refuseFailure(await refusalOf(context, run, node)));
-      return resumed.ok ? json(202, { invocation }) : refuseFailure(resumed.failure);
+      const { waits } = context.invocations;
+      const resumed = await waits.resume(invocation, node, resume, identity.value);
+      if (resumed === undefined) {
+        return withRun(input, async (run) => {
+          const refusal = await refusalOf(context, run, node);
+          const isLate = refusal.type === 'already-resumed';
+          return refuseFailure(isLate ? await waits.whyEnded(invocation, node, refusal) : refusal);
+        });
+      }
+      if (!resumed.ok) return refuseFailure(resumed.failure);
+      const headers = resumed.value === 'replayed' ? IDEMPOTENT_REPLAYED : undefined;
+      return jsonText(202, JSON.stringify({ invocation }), headers);
     },
   });

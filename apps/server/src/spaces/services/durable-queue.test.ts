@@ -1,7 +1,7 @@
 /**
  * Accepted invocations: recovery after a restart, and waiting for capacity.
  */
-import { DurableQueue } from '@stormglass/control';
+import { Dispatch } from '@stormglass/control';
 import { type InvocationId, MAIN_SPACE, succeed } from '@stormglass/core';
 import { acceptedIdentity, type ArgumentMap, StoreRefusal } from '@stormglass/runtime';
 import { pino } from 'pino';
@@ -10,7 +10,7 @@ import type { Cluster } from '../../adapters/cluster/cluster.ts';
 import { clusterOfSpace } from '../../adapters/cluster/space-cluster.ts';
 import { makeTestApp, type TestApp } from '../../testkit/test-app.ts';
 import { startTestCluster, type TestCluster } from '../../testkit/test-cluster.ts';
-import { makeTestQueue, makeTestService, requestFor } from '../../testkit/test-service.ts';
+import { makeTestService, requestFor } from '../../testkit/test-service.ts';
 
 const path = '/api/v1/functions/add/invocations';
 const LATER = { prefer: 'respond-async' };
@@ -89,15 +89,15 @@ test('an invocation that cannot be stored is not accepted', async () => {
 
 /** Accepts an invocation without a key, and records an answer under its default identity. */
 async function endWithDefaultIdentity(cluster: Cluster) {
-  const queue = makeTestQueue(cluster);
+  const { service, table } = await makeTestService(undefined, {}, cluster);
   const identity = acceptedIdentity('i1');
   const target = { kind: 'function', name: 'one' } as const;
-  await queue.accept({ id: 'i1', target, startedAtMs: 0, consistency: 'lww' });
+  await service.recordFailed(
+    'i1',
+    { target, consistency: 'lww' },
+    { type: 'cancelled', detail: '' },
+  );
   const { gateway } = cluster;
-  const code = { language: 'javascript', source, javascript: source } as const;
-  const limits = { timeoutMs: 60_000, memoryMb: 8 };
-  const definition = { name: 'one', version: 0, parameters: [], ...code, ...limits };
-  await gateway.register({ type: 'put-function', definition });
   const request = { target: { function: 'one' }, arguments: new Map(), trace: false };
   const ended = gateway.invoke({ ...request, invocation: 'i1', identity });
   gateway.cancel('i1');
@@ -110,7 +110,7 @@ async function endWithDefaultIdentity(cluster: Cluster) {
     gateway.idempotency.release(identity.key);
     return found.ok && found.value;
   };
-  return { queue, isRecorded };
+  return { forget: () => table.send('i1', { type: 'forgotten' }), isRecorded };
 }
 
 test.each([MAIN_SPACE, 'a'])(
@@ -119,11 +119,11 @@ test.each([MAIN_SPACE, 'a'])(
     const main = await startTestCluster({ workers: 0 });
     const logger = pino({ level: 'silent' });
     const cluster = space === MAIN_SPACE ? main : clusterOfSpace(main, space, logger);
-    const { queue, isRecorded } = await endWithDefaultIdentity(cluster);
+    const { forget, isRecorded } = await endWithDefaultIdentity(cluster);
     const records = await main.nodeStore.count('');
     const durable = Promise.withResolvers<void>();
     vi.spyOn(main.ownStore, 'remove').mockReturnValueOnce(durable.promise);
-    const forgotten = queue.forget('i1');
+    const forgotten = forget();
     expect(await isRecorded()).toBe(true);
     durable.resolve();
     await forgotten;
@@ -134,24 +134,24 @@ test.each([MAIN_SPACE, 'a'])(
 
 test('the answer under a default identity stays if the disk keeps the queued request', async () => {
   const cluster = await startTestCluster({ workers: 0 });
-  const { queue, isRecorded } = await endWithDefaultIdentity(cluster);
+  const { forget, isRecorded } = await endWithDefaultIdentity(cluster);
   const full = new StoreRefusal({ type: 'storage-full', detail: 'The disk is full.' });
   vi.spyOn(cluster.ownStore, 'remove').mockRejectedValueOnce(full);
-  await queue.forget('i1');
+  await forget();
   expect(await isRecorded()).toBe(true);
 });
 
 test("a client's idempotency key outlives the queue's record", async () => {
-  const { queue, submit, accept, end } = await smallCluster();
+  const { table, submit, accept, end } = await smallCluster();
   const id = await accept('a');
   await end('a');
-  await queue.forget(id);
+  await table.send(id, { type: 'forgotten' });
   expect(await submit('a', true)).toMatchObject({ value: { status: 'replayed' } });
 });
 
 /** A scheduler with room for four. Invocations are named by their idempotency keys. */
 async function smallCluster() {
-  const { cluster, queue, service } = await makeTestService(4);
+  const { cluster, queue, table, store, service } = await makeTestService(4);
   const invoke = vi.spyOn(cluster.gateway, 'invokeUnlocked');
   const requests = () => invoke.mock.calls.map(([request]) => request);
   const submit = (key: string, isAsync: boolean, args?: ArgumentMap) =>
@@ -165,13 +165,15 @@ async function smallCluster() {
     requests()
       .filter(({ invocation }) => service.whenSettled(invocation) !== undefined)
       .map(({ identity }) => identity?.key);
-  const cancel = (id: InvocationId) => {
+  const cancel = async (id: InvocationId) => {
     service.cancel(id);
-    return service.whenSettled(id);
+    const answer = await service.whenSettled(id);
+    await new Promise((resolve) => void setImmediate(resolve));
+    return answer;
   };
   const end = (key: string) =>
     cancel(requests().find(({ identity }) => identity?.key === key)!.invocation);
-  return { cluster, queue, submit, accept, running, cancel, end };
+  return { queue, table, store, submit, accept, running, cancel, end };
 }
 
 test('the queue takes half of the capacity, and starts the next invocation when one ends', async () => {
@@ -195,21 +197,21 @@ test('an accepted invocation waits while synchronous ones fill the scheduler', a
 });
 
 test('cancelling a queued invocation is durable and frees its key', async () => {
-  const { cluster, accept, running, cancel } = await smallCluster();
+  const { store, accept, running, cancel } = await smallCluster();
   for (const key of ['a', 'b']) await accept(key);
   const id = await accept('c');
   await accept('d');
   expect(await cancel(id)).toMatchObject({ failure: { type: 'cancelled' }, attempts: 0 });
   expect(running()).toEqual(['a', 'b']);
   expect(await accept('c')).not.toBe(id);
-  const records = await makeTestQueue(cluster).load();
+  const records = await store.loadAll();
   expect(records.find((record) => record.id === id)?.answer?.failure?.type).toBe('cancelled');
 });
 
 test('with a full queue, the next request is refused and leaves nothing behind', async () => {
   await using server = await makeTestApp();
   await server.send('PUT', '/api/v1/functions/add', { source });
-  vi.spyOn(DurableQueue.prototype, 'isFull', 'get').mockReturnValueOnce(true);
+  vi.spyOn(Dispatch.prototype, 'admits').mockReturnValueOnce(false);
   const key = { 'idempotency-key': 'k' };
   const refused = await server.send('POST', path, BODY, { ...LATER, ...key });
   expect(refused.json()).toMatchObject({ status: 503, type: 'overloaded' });
@@ -218,6 +220,15 @@ test('with a full queue, the next request is refused and leaves nothing behind',
     invocations: [],
   });
   expect((await server.send('POST', path, BODY, key)).json()).toMatchObject({ result: 2 });
+});
+
+test('a duplicate of a refused request is not accepted in its place', async () => {
+  const { queue, submit } = await smallCluster();
+  vi.spyOn(queue, 'admits').mockReturnValueOnce(false);
+  expect(await Promise.allSettled([submit('a', true), submit('a', true)])).toMatchObject([
+    { value: { failure: { type: 'overloaded' } } },
+    { reason: { failure: { type: 'unavailable' } } },
+  ]);
 });
 
 test('large arguments fill the queue until their invocations start', async () => {

@@ -6,7 +6,6 @@ import { makeTestApp } from '../../testkit/test-app.ts';
 import { makeTestClass } from '../../testkit/test-class.ts';
 import { startTestCluster } from '../../testkit/test-cluster.ts';
 import { call, endpointsOf, postJson } from '../../testkit/test-endpoints.ts';
-import { makeTestQueue } from '../../testkit/test-service.ts';
 
 const DAY_MS = 24 * 3_600_000;
 const COUNTING = `export default async (cloud, value) => {
@@ -102,6 +101,72 @@ test('a run is suspended at its wait, and the first value takes it to its end', 
     '2 finished',
   ]);
   expect((await send('GET', 'invocations')).invocations).toHaveLength(1);
+});
+
+test('a repeated resume gets its first answer, also after a restart, and a late one learns what came first', async () => {
+  const first = await start();
+  const [id, cancelled, overdue] = [
+    await first.suspend(),
+    await first.suspend(),
+    await first.suspend(),
+  ];
+  const resume = ({ send }, key: string, value = key) =>
+    send('POST', `invocations/${id}/resume`, { node: 'ok', value }, { 'idempotency-key': key });
+  const lost = { code: 409, endedBy: 'request', endedAt: expect.stringMatching(/Z$/u) };
+  const both = (server) => Promise.all([resume(server, 'ann'), resume(server, 'bob')]);
+  expect(await both(first)).toMatchObject([{ code: 202 }, lost]);
+  expect(await first.endOf(id)).toMatchObject({ result: 'ann' });
+  await first.send('DELETE', `invocations/${cancelled}`);
+  const { until } = (await first.statusOf(overdue)).waits[0];
+  await first.server.app.close();
+  const second = await start(first.cluster, DAY_MS);
+  expect(await both(second)).toMatchObject([{ code: 202 }, lost]);
+  expect(await resume(second, 'ann', 'no')).toMatchObject({ type: 'idempotency-key-reused' });
+  expect(await second.resume(cancelled)).toMatchObject({ endedBy: 'cancellation' });
+  const timedOut = { endedBy: 'timeout', endedAt: until };
+  expect(await second.resume(overdue)).toMatchObject(timedOut);
+  await second.advance(0);
+  await second.endOf(overdue);
+  expect(await second.resume(overdue)).toMatchObject(timedOut);
+  await second.advance(9 * DAY_MS);
+  await second.endOf(await second.suspend());
+  await expect.poll(() => second.cluster.ownStore.count('wait-end/'), { interval: 1 }).toBe(1);
+});
+
+test('a segment carries only the newest results of a list, which has them all at its end', async () => {
+  const first = await start();
+  const source = `export default (cloud, n) => (cloud.update('count', (c = 0) => c + 1)).then(() => \`\${n}\`.repeat(100_000))`;
+  await first.register('functions/large', { source });
+  await first.register('functions/heads', {
+    source: 'export default (all) => all.map((one) => one[0] + one.length)',
+  });
+  await first.register('dags/item', {
+    nodes: [
+      { id: 'ok', wait: {} },
+      { id: 'large', function: 'large' },
+    ],
+    edges: [{ from: 'ok', to: 'large' }],
+  });
+  await first.register('dags/d', {
+    nodes: [
+      { id: 'list', dag: 'item', each: 'n', concurrency: 2 },
+      { id: 'heads', function: 'heads' },
+    ],
+    edges: [{ from: 'list', to: 'heads', parameter: 'all' }],
+  });
+  const items = [0, 1, 2, 3, 4, 5];
+  const { invocation: id } = await first.invoke({ arguments: { list: { n: items } } });
+  for (const index of items.slice(1)) {
+    await first.resume(id, null, `list[${index}]/ok`);
+    await expect.poll(() => first.statusOf(id), { interval: 1 }).toHaveProperty('waits');
+  }
+  expect((await first.cluster.ownStore.load(`suspended/${id}`)).length).toBeLessThan(5_000);
+  expect(await first.resume(id, null, 'list[2]/ok')).toMatchObject({ code: 409 });
+  await first.server.app.close();
+  const { resume, endOf, count, cluster } = await start(first.cluster);
+  await resume(id, null, 'list[0]/ok');
+  expect(await endOf(id)).toMatchObject({ result: items.map((n) => `${n}100000`) });
+  expect([await count(), await cluster.ownStore.count('item-results/')]).toEqual([6, 0]);
 });
 
 test('a value that comes before its wait is kept', async () => {
@@ -233,9 +298,13 @@ test('a link shows its wait and ends it once; an endpoint answers 202', async ()
   const link = (await statusOf(id)).waits[0].question;
   expect(await call(link)).toMatchObject({ status: 200, json: { prompt: 'Ship it?' } });
   expect(await call(link.slice(0, -1), postJson(0))).toMatchObject({ status: 404 });
-  expect(await call(link, postJson({ by: 'mail' }))).toMatchObject({ status: 202 });
+  const headers = { 'content-type': 'application/json', 'idempotency-key': 'k' };
+  const keyed = { ...postJson({ by: 'mail' }), headers };
+  expect(await call(link, keyed)).toMatchObject({ status: 202 });
   expect(await endOf(id)).toMatchObject({ result: { by: 'mail' } });
   expect(await call(link, postJson(1))).toMatchObject({ status: 409 });
+  expect(await call(link, keyed)).toMatchObject({ status: 202 });
+  expect(await call(link)).toMatchObject({ status: 409, json: { endedBy: 'link' } });
 });
 
 test('a mock stands for a call or a wait, and a rerun runs only what it names', async () => {
@@ -331,16 +400,6 @@ test('a kept secret outlasts a restart, also if the wait is overdue then', async
   expect(await endOf(invocation)).toMatchObject({ result: true });
 });
 
-test('the outcomes that a segment is given count towards the size of the queue', async () => {
-  const queue = makeTestQueue(await startTestCluster({ workers: 0 }));
-  const given = new Map([['ask', { status: 'returned', value: 'x'.repeat(2 ** 24) } as const]]);
-  const ids = Array.from({ length: 16 }, (_, index) => `i${index}`);
-  for (const id of ids) void queue.enqueue(id, { arguments: new Map(), given }, vi.fn(), 0);
-  expect(queue.isFull).toBe(true);
-  for (const id of ids) queue.withdraw(id);
-  expect(queue.isFull).toBe(false);
-});
-
 test("a suspended run has its caller's credentials only if its arguments do", async () => {
   const { server, cluster, register } = await start();
   const isSaved = async (dag: string, source: string) => {
@@ -361,8 +420,8 @@ test("a suspended run has its caller's credentials only if its arguments do", as
   expect(await isSaved('echo', echo)).toEqual([true, '[masked]']);
 });
 
-test('older clients see no wait in a list, and an upgrade refuses waits', async () => {
-  const { cluster, send, invoke, suspend } = await start();
+test('older clients see no wait in a list', async () => {
+  const { send, suspend } = await start();
   await suspend();
   const listed = async (headers?) => [
     (await send('GET', 'dags', undefined, headers)).dags.length,
@@ -370,10 +429,6 @@ test('older clients see no wait in a list, and an upgrade refuses waits', async 
   ];
   expect(await listed()).toEqual([0, 0]);
   expect(await listed({ 'stormglass-contract': '19' })).toEqual([1, 1]);
-  const view = { ...cluster.machines.view(), protocol: 21 };
-  vi.spyOn(cluster.machines, 'view').mockReturnValue(view);
-  expect(await send('PUT', 'dags/e', APPROVAL)).toMatchObject({ type: 'unavailable' });
-  expect(await invoke()).toMatchObject({ type: 'unavailable' });
 });
 
 test('a limited space has room for a number of suspended runs', async () => {

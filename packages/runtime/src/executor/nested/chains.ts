@@ -16,7 +16,15 @@ import {
 } from '@stormglass/core';
 import { COMPOSED_LENGTH_MAX } from '../../limits.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
-import type { GivenOutcomes } from '../../protocol/values/given.ts';
+import { type GivenOutcomes, STATE, textOf } from '../../protocol/values/given.ts';
+import {
+  type DoneItems,
+  doneItemsOf,
+  type LoadedParts,
+  nextUndone,
+  resultsIn,
+  withDoneItems,
+} from '../../protocol/values/item-results.ts';
 import type { CallEnd } from '../call-end.ts';
 import { recalled, returned } from '../given-calls.ts';
 import { type RunStep, type Step, Steps, withValue } from './frame.ts';
@@ -44,6 +52,9 @@ export interface ListCall {
   /** How many items may have begun and not ended. */
   readonly places: number;
   readonly runItem: RunStep;
+  readonly loadParts: (parts: string[], then: (loaded: LoadedParts) => void) => void;
+  /** The next segment may meet a machine of the last release, which needs an entry for each item. */
+  readonly isUpgrading: boolean;
 }
 
 export const resultsTooLarge = (path: string): Failure => ({
@@ -64,12 +75,15 @@ export class Chains {
   readonly #then: (end: ShareEnd) => void;
   readonly #running = new Set<Chain>();
   readonly #sessions: Session[] = [];
+  /** It has holes for the items that are pending, or among the `#done`. */
   readonly #results: EncodedValue[] = [];
+  /** The items that earlier segments have finished. */
+  readonly #done: DoneItems | undefined;
   /** The outcomes that the pending items have left for the checkpoint. */
   readonly #pending: GivenOutcomes[] = [];
   /** Places that no chain has, since a sequential attempt has one chain. */
   #sparePlaces: number;
-  #length = 0;
+  #length: number;
   #begun = 0;
   /** Items beyond this index of the list are not needed. */
   #lastIndex = Infinity;
@@ -81,6 +95,8 @@ export class Chains {
     const frame = { ...step.frame, width: step.frame.width * share.chains };
     this.#list = { ...list, step: { ...step, frame } };
     this.#share = share;
+    this.#done = doneItemsOf(frame.given, step.id.path);
+    this.#length = this.#done?.length ?? 0;
     this.#sparePlaces = list.places - share.chains;
     this.#then = then;
   }
@@ -142,6 +158,11 @@ export class Chains {
     const { share, shares, items } = this.#share;
     while (frame.given !== undefined && this.#begun < items.length) {
       const index = share + this.#begun * shares;
+      const undone = nextUndone(this.#done, index);
+      if (undone > index) {
+        this.#begun = Math.min(items.length, Math.ceil((undone - share) / shares));
+        continue;
+      }
       const outcome = recalled(frame.given, `${id.path}[${index}]`);
       if (outcome?.status !== 'returned' || index > this.#lastIndex) return;
       this.#begun += 1;
@@ -185,6 +206,26 @@ export class Chains {
     this.#running.delete(chain);
     this.#sessions.push(session);
     if (this.#running.size > 0) return;
+    const isWhole = this.#pending.length === 0 && this.#lastIndex === Infinity;
+    if (!isWhole || this.#done === undefined) this.#report();
+    else if (this.#done.parts.length === 0) this.#reportWith({ texts: [] });
+    else this.#list.loadParts(this.#done.parts, (loaded) => this.#reportWith(loaded));
+  }
+
+  /** Adds the results of the earlier segments. */
+  #reportWith(loaded: LoadedParts): void {
+    const { frame, id } = this.#list.step;
+    const { share, shares } = this.#share;
+    if ('failure' in loaded) this.#fail(-1, { failure: loaded.failure, isCatchable: false });
+    else {
+      const texts = [...loaded.texts, textOf(frame.given?.get(id.path + STATE.results)) ?? ''];
+      for (const [index, result] of texts.flatMap(resultsIn))
+        if (index % shares === share) this.#results[(index - share) / shares] = result;
+    }
+    this.#report();
+  }
+
+  #report(): void {
     this.#then({
       results: this.#lastIndex === Infinity ? this.#results : [],
       failed: this.#failed,
@@ -195,10 +236,14 @@ export class Chains {
   }
 
   #checkpoint(): GivenOutcomes {
-    const { path } = this.#list.step.id;
-    const inside = new Map(this.#pending.flatMap((one) => [...one]));
-    // It passes over the holes of pending items.
-    this.#results.forEach((result, index) => inside.set(`${path}[${index}]`, returned(result)));
-    return inside;
+    const { id, frame } = this.#list.step;
+    const results = new Map<number, EncodedValue>();
+    // It passes over the holes.
+    this.#results.forEach((result, index) => results.set(index, result));
+    const ended =
+      this.#list.isUpgrading && this.#done === undefined
+        ? Array.from(results, ([index, one]) => [`${id.path}[${index}]`, returned(one)] as const)
+        : withDoneItems(frame.given, id.path, results);
+    return new Map([...this.#pending.flatMap((one) => [...one]), ...ended]);
   }
 }

@@ -313,7 +313,12 @@ export class NestedRunner {
     const { each, continueOnError, concurrency: places = FLOW_LIMITS.concurrencyDefault } = node;
     const port = must(each, `${node.id} goes through a list`);
     const continuesOnError = continueOnError === true;
-    return { step, port, places, continuesOnError, runItem: this.#nestedCall(node) };
+    return {
+      ...{ step, port, places, continuesOnError },
+      runItem: this.#nestedCall(node),
+      loadParts: (parts, then) => this.requests.loadParts(step.frame.local, step.id, parts, then),
+      isUpgrading: this.#options.ports.isUpgrading?.() === true,
+    };
   }
 
   #runList(node: DagNode, step: Step, outer: OuterCall): Abort {

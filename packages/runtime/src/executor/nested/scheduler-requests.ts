@@ -1,6 +1,6 @@
 /**
  * The requests that nested calls make of the scheduler: for a callee of `cloud.invoke`, for the target of
- * `cloud.start`, and in a limited space for leave to begin.
+ * `cloud.start`, for the results of earlier segments' items, and in a limited space for leave to begin.
  */
 import {
   type CallId,
@@ -17,6 +17,7 @@ import { Requests } from '../../messaging/requests.ts';
 import type { Ports } from '../../ports/ports.ts';
 import { executorAddress, SCHEDULER } from '../../protocol/address.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
+import type { LoadedParts } from '../../protocol/values/item-results.ts';
 import type { Callees, Definitions } from '../callees.ts';
 import type { LocalAttempt } from '../local-attempt.ts';
 
@@ -26,8 +27,12 @@ export interface Invoked {
   readonly callees: Callees;
 }
 
-type Reply = MessageOf<'executor.resolved' | 'executor.call-counted' | 'executor.start-checked'>;
-type Request = MessageOf<'scheduler.resolve' | 'scheduler.count-call' | 'scheduler.check-start'>;
+type Reply = MessageOf<
+  'executor.resolved' | 'executor.call-counted' | 'executor.start-checked' | 'executor.parts-loaded'
+>;
+type Request = MessageOf<
+  'scheduler.resolve' | 'scheduler.count-call' | 'scheduler.check-start' | 'scheduler.outbound'
+>;
 type Take<Answer> = (answer: Result<Answer>) => void;
 
 /** An attempt asks once for each name. */
@@ -113,6 +118,23 @@ export class SchedulerRequests {
         },
       );
     this.#started.get(local, name, ask, then);
+  }
+
+  /** The scheduler passes it on to the gateway, like a `fetch`. */
+  loadParts(
+    local: LocalAttempt,
+    list: CallId,
+    parts: string[],
+    then: (loaded: LoadedParts) => void,
+  ): void {
+    const ask = { type: 'parts', parts } as const;
+    this.#send(
+      local,
+      { type: 'scheduler.outbound', ...this.#fieldsOf(local, list), ask },
+      (reply) => {
+        if (reply.type === 'executor.parts-loaded') then(reply.outcome);
+      },
+    );
   }
 
   #ask(

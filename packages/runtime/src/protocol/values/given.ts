@@ -13,7 +13,14 @@ const marks = {
 };
 
 /** A call that is under way at a checkpoint has its state under its path, followed by one of these. */
-export const STATE = { retry: ':retry', round: ':round', into: ':into', list: ':list' } as const;
+export const STATE = {
+  retry: ':retry',
+  round: ':round',
+  into: ':into',
+  list: ':list',
+  done: ':done',
+  results: ':results',
+} as const;
 
 const given = z.discriminatedUnion('status', [
   /** `value` is JSON text. It is also absent if no edge needs it any more. */
@@ -64,14 +71,6 @@ export function lengthOfGiven(outcomes: GivenOutcomes): number {
   return length;
 }
 
-const KEPT_LENGTH_MAX = 256 * 1024;
-
-/** The field `given` of a failed run's `invocation.finished`. */
-export function keptGiven(outcomes: GivenOutcomes | undefined): { given?: string } {
-  if (outcomes === undefined || outcomes.size === 0) return {};
-  return { given: lengthOfGiven(outcomes) > KEPT_LENGTH_MAX ? '' : JSON.stringify([...outcomes]) };
-}
-
-/** `undefined` if the text of {@link keptGiven} lacks the outcomes. */
+/** `undefined` if the text of `keptGiven` lacks the outcomes. */
 export const parseKeptGiven = (text: string): GivenOutcomes | undefined =>
   text === '' ? undefined : new Map(z.array(z.tuple([z.string(), given])).parse(JSON.parse(text)));

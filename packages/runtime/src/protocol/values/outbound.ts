@@ -62,6 +62,8 @@ export const outboundAsk = z.discriminatedUnion('type', [
   z.object({ type: z.literal('hmac'), ...hmacRequest.shape }),
   /** For `cloud.resumeUrl`. */
   z.object({ type: z.literal('link'), path: z.string() }),
+  /** For a list that ends: the parts with the results of its earlier items. */
+  z.object({ type: z.literal('parts'), parts: z.array(z.string()) }),
 ]);
 export type OutboundAsk = z.infer<typeof outboundAsk>;
 

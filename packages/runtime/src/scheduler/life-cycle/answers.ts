@@ -13,7 +13,7 @@ import {
 } from '@stormglass/core';
 import { KEYS_PER_TURN_MAX } from '../../limits.ts';
 import type { Ports } from '../../ports/ports.ts';
-import { keptGiven } from '../../protocol/values/given.ts';
+import { keptGiven } from '../../protocol/values/item-results.ts';
 import type { InvocationAnswer } from '../../protocol/values/request-identity.ts';
 import type { Pieces } from '../../turns/pieces.ts';
 import { reportingNodes } from '../state/attempt.ts';

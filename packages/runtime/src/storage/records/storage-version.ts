@@ -40,6 +40,8 @@
  *    The first storage node's store may have a journal, and the others say what they have of it.
  *    A block of the history may have parts that machines have closed.
  * 13: all changes of a release share one number from here on.
+ *    The server's own store has the ends of waits, and the results of items that have left a checkpoint.
+ *    A run of a note has its lineage, and the index of due times names each run's line in the queue.
  */
 export const STORAGE_VERSION = 13;
 

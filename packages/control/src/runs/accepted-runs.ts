@@ -1,0 +1,394 @@
+/**
+ * Connects the table of accepted runs with the world: sends its segments to schedulers, carries out the
+ * effects of its steps, and fills it after a restart.
+ */
+import { type InvocationId, must, segmentOfId, succeed } from '@stormglass/core';
+import {
+  acceptedIdentity,
+  ignoreRefusal,
+  type InvocationAnswer,
+  keptGiven,
+  type LoadedParts,
+  type MachinePeer,
+  PARTS_UNAVAILABLE,
+  type StoreEntry,
+} from '@stormglass/runtime';
+import type { ControlCluster } from '../ports/cluster.ts';
+import type { Endpoints } from '../ports/endpoints.ts';
+import type { RunMasking } from '../ports/masking.ts';
+import type { RunRecorder } from '../ports/run-history.ts';
+import type { AcceptedInvocation } from '../protocol/accepted-records.ts';
+import { parseProgram } from '../protocol/program.ts';
+import { repeat, type Scope } from '../service/repeat.ts';
+import { boundsOf } from '../service/space-bounds.ts';
+import type { Schedulers } from './assigner.ts';
+import { forClient, recordOf, segmentRequestOf, valuesOf } from './bound-request.ts';
+import { Dispatch } from './dispatch.ts';
+import { DueTimer } from './due-timer.ts';
+import {
+  BUG,
+  failedAnswer,
+  finishedEvent,
+  type InvocationRecord,
+  runOf,
+} from './invocation-record.ts';
+import { KeptPrograms, type RunCatalog } from './kept-programs.ts';
+import { isPinned, lineOfRun, NEW_SEGMENT, type Run, segmentIdOfRun, segmentOf } from './run.ts';
+import type { RunRecords } from './run-records.ts';
+import { RunStore } from './run-store.ts';
+import { RunTable, type Take } from './run-table.ts';
+import type { Binding, Effect } from './step.ts';
+import { countSuspended } from './suspended-store.ts';
+import { lostSecretIn, lostSecretOf, mapGiven, openWaitsOf, withState } from './waiting-record.ts';
+
+export interface AcceptedRunsDependencies {
+  readonly cluster: ControlCluster;
+  /** No run starts after it has ended. Its timers end pauses and waits. */
+  readonly scope: Scope;
+  readonly schedulers: Schedulers;
+  /** How many invocations a scheduler takes at a time. */
+  readonly capacity?: number | undefined;
+  readonly catalog: RunCatalog;
+  readonly history: RunRecorder;
+  readonly masking: RunMasking;
+  /** Opened for the links of runs that wait. */
+  readonly endpoints?: Pick<Endpoints, 'reopen'> | undefined;
+  /** Milliseconds since 1970. */
+  readonly nowMs: () => number;
+  readonly onBug: (error: unknown) => void;
+  /** A segment has ended, under this id. */
+  readonly onSegmentEnded?: ((segment: InvocationId) => void) | undefined;
+  /** `isAccepted`: the invocation was answered with 202. */
+  readonly onSettled: (record: InvocationRecord, isAccepted: boolean) => void;
+}
+
+const RECOVERED_AT_ONCE_MAX = 200;
+
+const mayWait = (run: Run | undefined): boolean =>
+  run?.saved.waiting !== undefined && run.state.status !== 'ended';
+
+export class AcceptedRuns {
+  readonly store: RunStore;
+  readonly table: RunTable;
+  readonly dispatch: Dispatch;
+  readonly programs: KeptPrograms;
+  readonly #deps: AcceptedRunsDependencies;
+  readonly #records: RunRecords;
+  readonly #timer: DueTimer;
+  #withWaits = 0;
+  #isLeading = false;
+
+  constructor(deps: AcceptedRunsDependencies, records: RunRecords) {
+    const { cluster, scope, masking, nowMs, onBug } = deps;
+    this.#deps = deps;
+    this.#records = records;
+    this.store = new RunStore(cluster, masking, nowMs);
+    this.dispatch = new Dispatch({ ...deps, space: cluster.space }, (id) => this.#carry(id));
+    const { hasRoom } = this.dispatch;
+    const random = (): number => cluster.ports.random.next();
+    this.table = new RunTable({
+      ...{ store: this.store, scope, onBug },
+      circumstances: () => ({ nowMs: nowMs(), random, hasRoom }),
+      onStep: (before, after, effects) => this.#onStep(before, after, effects),
+    });
+    this.programs = new KeptPrograms(
+      deps,
+      () => new Set(this.table.all(true).map(({ saved }) => saved.waiting?.programKey)),
+    );
+    const wake = (id: InvocationId) =>
+      this.table.withRun(id, async (run, take) => {
+        if (run?.state.status !== 'suspended') return undefined;
+        return (await take({ type: 'due' })).run === run ? lineOfRun(run) : undefined;
+      });
+    this.#timer = new DueTimer({ store: this.store.suspended, scope, nowMs, onBug, hasRoom, wake });
+  }
+
+  /** Whether this machine is the controller, and so has the runs. */
+  get isLeading(): boolean {
+    return this.#isLeading;
+  }
+
+  /** The runs that can be suspended and have not ended. It counts earlier starts' only in a limited space. */
+  get withWaits(): number {
+    return this.#withWaits;
+  }
+
+  /** Loads the runs of earlier controllers. Resolves when all can be looked up, and overdue waits can end. */
+  async start(): Promise<void> {
+    const { cluster, catalog, endpoints } = this.#deps;
+    if (boundsOf(cluster) !== undefined) this.#withWaits += await countSuspended(cluster.ownStore);
+    await this.#recoverAll();
+    this.#isLeading = true;
+    const [hasPrograms] = await Promise.all([this.programs.open(), this.#timer.start()]);
+    if (hasPrograms || catalog.hasWaitNodes()) await endpoints?.reopen();
+  }
+
+  /** Resolves when the run is durable, in one write with `entries`. Only then may its 202 be sent. */
+  async accept(run: Run, entries: readonly StoreEntry[] = []): Promise<void> {
+    const { saved, program, state } = run;
+    const counted = Number(mayWait(run));
+    const isPinnedNow = mayWait(run) && state.status === 'queued';
+    this.#withWaits += counted;
+    try {
+      await this.table.accept(run, () => ({
+        type: 'accepted',
+        entries,
+        ...(isPinnedNow && {
+          pin: this.programs.pinOf(saved.target, program, saved.request?.definitions),
+        }),
+      }));
+    } finally {
+      this.#withWaits -= counted;
+    }
+  }
+
+  /** Whether this is the id of a segment that is under way. */
+  isDurable(segment: InvocationId): boolean {
+    const run = this.table.get(segmentOfId(segment).run);
+    return run !== undefined && segmentOf(run) !== undefined && segmentIdOfRun(run) === segment;
+  }
+
+  /** The texts of parts in which the segment's run has the results of items. */
+  async loadParts(segment: InvocationId, parts: readonly string[]): Promise<LoadedParts> {
+    const { unseal } = this.#deps.masking;
+    const { run } = segmentOfId(segment);
+    const loads = parts.map((part) => this.store.loadPart(run, part).catch(ignoreRefusal));
+    const texts = (await Promise.all(loads)).flatMap((text) => (text ? unseal(text) : []));
+    if (texts.length < parts.length) return { failure: PARTS_UNAVAILABLE };
+    const failure = lostSecretIn(texts);
+    return failure === undefined ? { texts } : { failure };
+  }
+
+  /** Takes the answer of a scheduler, or of storage, to the run's segment. */
+  answer(run: Run, answer: InvocationAnswer, type: 'answered' | 'recalled' = 'answered') {
+    const { cluster, masking } = this.#deps;
+    const { id, startedAtMs, waiting } = run.saved;
+    const { checkpoint } = answer;
+    const isLater = waiting !== undefined && (waiting.segment > 1 || checkpoint !== undefined);
+    const signed = forClient(
+      cluster,
+      answer,
+      isLater ? waiting.segmentAtMs : undefined,
+      startedAtMs,
+    );
+    const sealed = checkpoint && masking.readable ? mapGiven(checkpoint, masking.seal) : checkpoint;
+    return this.table.send(id, {
+      type,
+      answer: sealed ? { ...signed, checkpoint: sealed } : signed,
+    });
+  }
+
+  /** Takes a queued run to a scheduler, and to another if that one is full or its machine ends. */
+  async #carry(id: InvocationId): Promise<void> {
+    const { scope, onBug } = this.#deps;
+    const attempt = async (): Promise<true | undefined> => {
+      const sent = await this.table.withRun(id, (run, take) => this.#send(run, take));
+      if (sent === 'gone') return true;
+      if (sent === 'no machine') return undefined;
+      const reply = await sent.reply;
+      if (reply === null || reply === undefined) {
+        await this.table.send(id, { type: 'unanswered', mayRun: reply === undefined });
+        return undefined;
+      }
+      // The run's place is free before its answer is saved.
+      void this.answer(sent.run, reply);
+      return true;
+    };
+    // A refusal is that of a record which cannot be read for now.
+    await repeat(scope, () => attempt().catch(ignoreRefusal)).catch((error: unknown) => {
+      onBug(error);
+      void this.table.send(id, { type: 'unsendable', failure: BUG });
+    });
+  }
+
+  /** It sends within the run's turn, so that a later cancellation finds the segment at its scheduler. */
+  async #send(before: Run | undefined, take: Take) {
+    const { schedulers, masking } = this.#deps;
+    const status = before?.state.status;
+    const last = segmentOf(before);
+    if (before === undefined || last === undefined) return 'gone';
+    if (status !== 'queued' && status !== 'running') return 'gone';
+    const kept = isPinned(before) ? await this.programs.definitionsOf(before) : undefined;
+    const machine = schedulers.place(last.machine);
+    if (machine === undefined) return 'no machine';
+    const isNew = machine !== last.machine;
+    const failure = isNew && last.values === undefined && lostSecretOf(before.saved, masking);
+    if (failure) return take({ type: 'unsendable', failure }).then(() => 'gone' as const);
+    const binding = isNew || status === 'queued' ? this.#bindingOf(before) : undefined;
+    const { run = before } = await take({
+      type: 'dispatched',
+      machine,
+      ...(binding && { binding }),
+    });
+    const segment = must(segmentOf(run), 'a dispatched run has a segment');
+    const program = kept ?? (isPinned(run) ? await this.programs.definitionsOf(run) : undefined);
+    const request = segmentRequestOf(this.#deps, run, program);
+    return { run, reply: schedulers.send(machine, request, segment) };
+  }
+
+  /** Follows a change or rename of the target since the run was accepted, which may have brought a wait. */
+  #bindingOf(run: Run): Binding | undefined {
+    const { catalog, history } = this.#deps;
+    const { id, ordinal, request, waiting, isDryRun } = run.saved;
+    if (isPinned(run)) return undefined;
+    const drafts = request?.definitions;
+    // A draft names its parts as they were called when it was sent.
+    const isBrought = drafts !== undefined && run.program.version === 0;
+    const target = isBrought ? run.saved.target : catalog.targetOf(run.program);
+    if (target === undefined) return undefined;
+    // After a fault the trace goes on from its earlier attempts.
+    const hasBegun = (segmentOf(run)?.retry?.attempts ?? 0) > 0 || waiting !== undefined;
+    const firstBlock = hasBegun ? run.firstBlock : history.addStart(id, ordinal);
+    const program = catalog.programOf(target, drafts);
+    const hasWait = isDryRun !== true && catalog.mayWait(target, drafts);
+    const pin = hasWait ? this.programs.pinOf(target, program, drafts) : undefined;
+    return { target, program, firstBlock, pin };
+  }
+
+  #onStep(before: Run | undefined, after: Run | undefined, effects: readonly Effect[]): void {
+    this.#withWaits += Number(mayWait(after)) - Number(mayWait(before));
+    this.dispatch.follow(before, after);
+    const { waiting } = after?.saved ?? {};
+    if (after !== undefined && isPinned(after) && !(before && isPinned(before)))
+      this.programs.onSaved(waiting?.programKey);
+    if (after?.state.status === 'suspended')
+      this.#timer.note(waiting?.dueMs ?? 0, lineOfRun(after));
+    const run = must(before ?? after, 'a step has a run');
+    for (const effect of effects) this.#act(effect, run, after ?? run);
+    if (after?.state.status === 'queued') this.dispatch.startQueued();
+  }
+
+  #act(effect: Effect, before: Run, after: Run): void {
+    const { cluster, schedulers, masking } = this.#deps;
+    const { id, request, waiting } = before.saved;
+    const segment = segmentIdOfRun(before);
+    const space = boundsOf(cluster) && cluster.space;
+    const emit: typeof cluster.emit = (event) => void (request?.trace && cluster.emit(event));
+    switch (effect.type) {
+      case 'cancel':
+        return schedulers.cancel(effect.machine, segment);
+      case 'recall':
+        return void this.#recall(after).catch(this.#deps.onBug);
+      case 'checkpoint': {
+        const waits = openWaitsOf(withState(effect.after, { kept: new Map() }), masking, true);
+        emit({ kind: 'invocation.suspended', space, invocation: segment, waits });
+        this.#discardAnswer(segment);
+        return this.#leaveSegment(before);
+      }
+      case 'begin':
+        if (waiting?.unrecorded !== undefined) masking.beginRun(id, waiting.unrecorded);
+        for (const [node, by] of effect.resumed)
+          emit({ kind: 'invocation.resumed', space, invocation: segmentIdOfRun(after), node, by });
+        return undefined;
+      case 'end': {
+        const { answer, first, isUntold } = effect;
+        const given = answer.failure && this.#givenForRetry(before);
+        if (isUntold) emit({ ...finishedEvent(segment, cluster.space, answer), ...given });
+        const record = this.#records.end(recordOf(masking, before), answer, first !== undefined);
+        this.#leaveSegment(before);
+        if (waiting !== undefined) this.programs.sweepLater();
+        return this.#deps.onSettled(record, true);
+      }
+      case 'discard':
+        return this.#discardAnswer(segment);
+      case 'wake':
+        return undefined;
+    }
+  }
+
+  /** The duplicates that wait for the key's lock then find the segment's answer in storage. */
+  #leaveSegment(run: Run): void {
+    const { cluster, masking, onSegmentEnded } = this.#deps;
+    const { id, request } = run.saved;
+    if (request !== undefined) cluster.gateway.idempotency.release(request.identity.key);
+    masking.endRun(id);
+    onSegmentEnded?.(segmentIdOfRun(run));
+  }
+
+  /** A retry must not go on with a mark in place of a secret's value. */
+  #givenForRetry(run: Run): ReturnType<typeof keptGiven> {
+    const { masking } = this.#deps;
+    if (run.saved.request?.given === undefined) return {};
+    const isWhole = lostSecretOf(run.saved, masking) === undefined;
+    return isWhole ? keptGiven(valuesOf(masking, run).given) : { given: '' };
+  }
+
+  #discardAnswer(segment: InvocationId): void {
+    const { machines, gateway } = this.#deps.cluster;
+    // In a cluster, a second run may be under way on another machine.
+    if (machines.isAlone) gateway.discardAnswer(acceptedIdentity(segment).key);
+  }
+
+  async #recall(run: Run): Promise<unknown> {
+    const { id, request } = run.saved;
+    const segment = segmentIdOfRun(run);
+    const { key } = must(request, 'a segment has a request').identity;
+    const found = await this.#deps.cluster.gateway.recall(key, segment).catch(ignoreRefusal);
+    return found?.answer.invocation === segment
+      ? this.answer(run, found.answer, 'recalled')
+      : this.table.send(id, { type: 'recalled', answer: undefined });
+  }
+
+  async #recoverAll(): Promise<void> {
+    const { schedulers, history, onBug } = this.#deps;
+    const all = await this.store.loadAll();
+    if (all.length === 0) return;
+    const running = await schedulers.findRunning();
+    const ids = all.map(({ id }) => id);
+    const recorded = new Set(await history.reader()?.known(ids).catch(ignoreRefusal));
+    // Their answers are looked up together, and they enter the queue in their order.
+    let last: Promise<unknown> = Promise.resolve();
+    for (const [index, saved] of all.entries()) {
+      const recovered = this.#recover(saved, recorded.has(saved.id), running, last);
+      // One record that cannot be recovered must not fail this start, and every later one.
+      last = Promise.all([last, recovered.catch(ignoreRefusal).catch(onBug)]);
+      if ((index + 1) % RECOVERED_AT_ONCE_MAX === 0) await last;
+    }
+    await last;
+  }
+
+  /** @param turn the run is queued when this has resolved */
+  async #recover(
+    stored: AcceptedInvocation,
+    isRecorded: boolean,
+    running: ReadonlyMap<InvocationId, MachinePeer>,
+    turn: Promise<unknown>,
+  ): Promise<unknown> {
+    const { cluster, catalog, history, masking } = this.#deps;
+    const { id, request, waiting, answer } = stored;
+    // The records of the first releases have neither.
+    const program =
+      stored.program === undefined
+        ? await catalog.archiveUnversioned(stored.target)
+        : parseProgram(stored.program);
+    const ordinal = stored.ordinal ?? this.#records.nextOrdinal(stored.startedAtMs);
+    const saved = { ...stored, program: program.text, ordinal };
+    const firstBlock = waiting?.firstBlock ?? (isRecorded ? 0 : history.addStart(id, ordinal));
+    const ended: Run = { saved, program, firstBlock, state: { status: 'ended' } };
+    if (isRecorded || request === undefined) {
+      this.table.restore(ended);
+      if (isRecorded || answer === undefined) return this.table.send(id, { type: 'forgotten' });
+      const record = this.#records.end(recordOf(masking, ended), answer);
+      return history.isRecording && history.addRun(runOf(record, true));
+    }
+    const machine = running.get(segmentIdOfRun(ended));
+    const isCancelled = waiting?.isCancelled === true;
+    const segment = { ...NEW_SEGMENT, machine, isRepeated: machine !== undefined, isCancelled };
+    const run: Run = { ...ended, state: { status: 'recalling', segment } };
+    if (waiting?.unrecorded !== undefined) masking.beginRun(id, waiting.unrecorded);
+    this.table.restore(run);
+    // The segment may have committed just before the crash. If storage cannot tell now, or a repeated request
+    // has taken the key's lock, it is sent all the same: storage lets only one commit take effect.
+    const found = await cluster.gateway.idempotency
+      .runOnce<InvocationAnswer | undefined>(request.identity, segmentIdOfRun(run), {
+        run: async () => succeed(undefined),
+        replay: (recorded) => recorded,
+        join: async () => undefined,
+      })
+      .catch((error: unknown) => succeed(ignoreRefusal(error)));
+    const recalled = found.ok ? found.value : failedAnswer(saved, found.failure);
+    if (recalled !== undefined) return this.answer(run, recalled, 'recalled');
+    await turn;
+    return this.table.send(id, { type: 'recalled', answer: undefined });
+  }
+}

@@ -1,0 +1,134 @@
+/**
+ * Runs synchronous calls: those whose caller waits, and gets every fault. Nothing of them is saved here.
+ */
+import { fail, InFlightMap, type InvocationId, type Result, succeed } from '@stormglass/core';
+import { type InvocationAnswer, isPlatformFault, type RequestIdentity } from '@stormglass/runtime';
+import type { Unrecorded } from '../ports/masking.ts';
+import type { AcceptedRuns, AcceptedRunsDependencies } from './accepted-runs.ts';
+import { type BoundRequest, forClient, requestOf } from './bound-request.ts';
+import { type Arrival, BUG, failedAnswer, type InvocationRecord } from './invocation-record.ts';
+import type { RunRecords } from './run-records.ts';
+
+export interface CallOptions {
+  /** A call whose caller hangs up before it has begun is dropped. */
+  readonly onClose?: (listener: () => void) => () => void;
+  /** The call has begun. */
+  readonly onRun?: (id: InvocationId) => void;
+  readonly unrecorded?: Unrecorded | undefined;
+}
+
+/** The state of a request when its caller is answered. A run that has been suspended counts as accepted. */
+export type Submission =
+  | { readonly status: 'accepted'; readonly invocation: InvocationId }
+  | { readonly status: 'ended' | 'replayed'; readonly answer: InvocationAnswer };
+
+/** @param answer absent if the run goes on without its caller */
+export function submissionOf(id: InvocationId, answer: InvocationAnswer | undefined): Submission {
+  if (answer === undefined) return { status: 'accepted', invocation: id };
+  if (answer.checkpoint !== undefined) return { status: 'accepted', invocation: answer.invocation };
+  return { status: answer.invocation === id ? 'ended' : 'replayed', answer };
+}
+
+/** The scheduler had no room for the call. Nine calls in ten may end so, and none of them leaves a run. */
+const isRefusal = (answer: InvocationAnswer): boolean =>
+  answer.attempts === 0 && answer.failure?.type === 'overloaded';
+
+export class Calls {
+  readonly #deps: AcceptedRunsDependencies;
+  readonly #records: RunRecords;
+  readonly #accepted: AcceptedRuns;
+  readonly #pending = new InFlightMap<InvocationId, Promise<InvocationAnswer | undefined>>();
+
+  constructor(deps: AcceptedRunsDependencies, records: RunRecords, accepted: AcceptedRuns) {
+    this.#deps = deps;
+    this.#records = records;
+    this.#accepted = accepted;
+  }
+
+  get size(): number {
+    return this.#pending.size;
+  }
+
+  /** Resolves when the call has ended; `undefined` if it does not run. */
+  whenSettled(id: InvocationId): Promise<InvocationAnswer | undefined> | undefined {
+    return this.#pending.get(id);
+  }
+
+  /** With an identity the caller must hold its lock, which is released at the end. */
+  async run(
+    request: BoundRequest,
+    arrival: Arrival,
+    identity: RequestIdentity | undefined,
+    { unrecorded, onRun, onClose }: CallOptions,
+  ): Promise<Result<Submission>> {
+    const { cluster, masking } = this.#deps;
+    const { id } = arrival;
+    if (unrecorded !== undefined) masking.beginRun(id, unrecorded);
+    const pending = this.#execute(this.#records.track(request, arrival), request, identity);
+    this.#pending.set(id, pending);
+    onRun?.(id);
+    const stopListening = onClose?.(() => {
+      // A duplicate of the request may have been answered with 202.
+      if (!this.#accepted.table.isBusy(id)) cluster.gateway.abandon(id);
+    });
+    const answer = await pending;
+    masking.endRun(id);
+    stopListening?.();
+    if (answer?.failure !== undefined && isRefusal(answer)) return fail(answer.failure);
+    return succeed(submissionOf(id, answer));
+  }
+
+  /** A bug on the way becomes the failure `internal`. */
+  async #execute(
+    record: InvocationRecord,
+    request: BoundRequest,
+    identity: RequestIdentity | undefined,
+  ): Promise<InvocationAnswer | undefined> {
+    const { cluster, onBug, onSettled } = this.#deps;
+    const { table, dispatch } = this.#accepted;
+    const { id } = record;
+    let answer: InvocationAnswer;
+    try {
+      const invoked = await cluster.gateway.invokeUnlocked(
+        requestOf(this.#deps, id, request, identity),
+      );
+      if (identity !== undefined) {
+        const { type: _type, request: _request, isUnrecorded = false, ...reply } = invoked;
+        const isKeyFree = isUnrecorded && request.usesUpKey?.(reply) === false;
+        if (isUnrecorded && !isKeyFree && !isPlatformFault(reply.failure))
+          await cluster.gateway.recordAnswer(identity, reply);
+        // A duplicate that is answered with 202 makes it an accepted run.
+        while (table.isBusy(id) && table.get(id) === undefined)
+          await table.withRun(id, async () => 0);
+        const run = table.get(id);
+        if (run !== undefined) {
+          const settled = table.whenSettled(id);
+          void this.#accepted.answer(run, reply);
+          return await settled;
+        }
+        cluster.gateway.idempotency.release(identity.key, isKeyFree ? undefined : reply);
+      }
+      answer = forClient(cluster, invoked);
+    } catch (error) {
+      onBug(error);
+      // A bug may come before the call is pending, and must not end it that early.
+      answer = await Promise.resolve(failedAnswer(record, BUG));
+    } finally {
+      this.#pending.delete(id);
+      dispatch.startQueued();
+    }
+    if (isRefusal(answer)) {
+      this.#records.delete(id);
+      return answer;
+    }
+    const isDuplicate = answer.invocation !== id;
+    const own = isDuplicate ? { ...answer, invocation: id } : answer;
+    try {
+      onSettled(this.#records.end(record, own, isDuplicate), false);
+    } catch (error) {
+      // The invocation has taken effect, so its answer stands.
+      onBug(error);
+    }
+    return answer;
+  }
+}

@@ -1,0 +1,162 @@
+/**
+ * Decides which queued run starts next. Each function and DAG has a line, in which its runs keep their order,
+ * and the line with the fewest running goes first. So one job's backlog holds up no other.
+ */
+import { type InvocationId, MAIN_SPACE, type SpaceId } from '@stormglass/core';
+import { INVOCATIONS_MAX, lengthOfGiven } from '@stormglass/runtime';
+import { repeat, type Scope } from '../service/repeat.ts';
+import type { Schedulers } from './assigner.ts';
+import { lengthOfArguments } from './invocation-record.ts';
+import { lineOfRun, type Run } from './run.ts';
+
+/** The queue is full when this many runs are queued or paused. */
+const WAITING_MAX = 10_000;
+/** The queue is also full when their arguments and given outcomes have this many characters. */
+const WAITING_CHARACTERS_MAX = 256 * 1024 * 1024;
+/** A full queue still takes the runs of a line that has less than this share of both, up to twice its size. */
+const SMALL_SHARE = 1 / 100;
+/** While this many runs wait in a line, those that are due for it stay among the suspended ones. */
+const WOKEN_MAX = 2_000;
+
+interface Load {
+  /** Queued and paused runs. */
+  waiting: number;
+  characters: number;
+  running: number;
+}
+
+interface Line extends Load {
+  readonly name: string;
+  readonly queued: Set<InvocationId>;
+}
+
+export interface DispatchDependencies {
+  readonly space: SpaceId;
+  readonly scope: Scope;
+  readonly schedulers: Schedulers;
+  /** How many invocations a scheduler takes at a time. */
+  readonly capacity?: number | undefined;
+}
+
+const exceeds = ({ waiting, characters }: Load, share: number): boolean =>
+  waiting >= WAITING_MAX * share || characters >= WAITING_CHARACTERS_MAX * share;
+
+export class Dispatch {
+  readonly #deps: DispatchDependencies;
+  readonly #start: (id: InvocationId) => Promise<void>;
+  /** The line that has waited longest for a turn comes first. */
+  readonly #lines = new Map<string, Line>();
+  readonly #all: Load = { waiting: 0, characters: 0, running: 0 };
+  #isRetrying = false;
+
+  /** @param start resolves when the run has left its scheduler, and never rejects */
+  constructor(deps: DispatchDependencies, start: (id: InvocationId) => Promise<void>) {
+    this.#deps = deps;
+    this.#start = start;
+  }
+
+  get waiting(): number {
+    return this.#all.waiting;
+  }
+
+  get isFull(): boolean {
+    return exceeds(this.#all, 1);
+  }
+
+  /** Whether the line takes a new run. */
+  admits(name: string): boolean {
+    const line = this.#lines.get(name);
+    return !this.isFull || !(exceeds(this.#all, 2) || (line && exceeds(line, SMALL_SHARE)));
+  }
+
+  /** Whether the line takes a run from among the suspended ones. */
+  readonly hasRoom = (name: string): boolean =>
+    (this.#lines.get(name)?.waiting ?? 0) < WOKEN_MAX && this.admits(name);
+
+  /** Call with each change of a run. */
+  follow(before: Run | undefined, after: Run | undefined): void {
+    if (before?.state.status === after?.state.status) return;
+    this.#count(before, -1);
+    this.#count(after, 1);
+  }
+
+  /** Starts queued runs while there is room. Call it whenever a run is queued, or any invocation ends. */
+  startQueued(): void {
+    if (this.#startWhileRoom() || this.#isRetrying) return;
+    // A full scheduler is asked again, because the runs of other spaces end unnoticed.
+    void repeat(this.#deps.scope, () => {
+      this.#isRetrying = !this.#startWhileRoom();
+      return this.#isRetrying ? undefined : true;
+    });
+  }
+
+  #count(run: Run | undefined, sign: 1 | -1): void {
+    const status = run?.state.status;
+    if (run === undefined || (status !== 'queued' && status !== 'paused')) return;
+    const name = lineOfRun(run);
+    const line = this.#lines.get(name) ?? {
+      ...{ name, queued: new Set<InvocationId>() },
+      ...{ waiting: 0, characters: 0, running: 0 },
+    };
+    const { id, request } = run.saved;
+    const given = request?.given === undefined ? 0 : lengthOfGiven(request.given);
+    const characters = lengthOfArguments(request?.arguments) + given;
+    for (const load of [line, this.#all]) {
+      load.waiting += sign;
+      load.characters += sign * characters;
+    }
+    if (status === 'queued' && sign > 0) line.queued.add(id);
+    else line.queued.delete(id);
+    this.#keep(line);
+  }
+
+  #keep(line: Line): void {
+    if (line.waiting + line.running > 0) this.#lines.set(line.name, line);
+    else this.#lines.delete(line.name);
+  }
+
+  /** Returns false if a run has to wait because no scheduler has room. */
+  #startWhileRoom(): boolean {
+    const { scope, schedulers } = this.#deps;
+    while (this.#all.waiting > 0 && !scope.signal.aborted) {
+      const line = this.#nextLane();
+      const [id] = line?.queued ?? [];
+      if (line === undefined || id === undefined || !this.#hasPlace(line)) return true;
+      if (!schedulers.hasRoom()) return false;
+      line.queued.delete(id);
+      this.#lines.delete(line.name);
+      this.#occupy(line, 1);
+      void this.#start(id).then(() => {
+        this.#occupy(line, -1);
+        this.startQueued();
+      });
+    }
+    return true;
+  }
+
+  #nextLane(): Line | undefined {
+    let next: Line | undefined;
+    for (const line of this.#lines.values()) {
+      if (line.queued.size > 0 && line.running < (next?.running ?? Infinity)) next = line;
+      if (next?.running === 0) break;
+    }
+    return next;
+  }
+
+  /**
+   * The queue takes half of the capacity, so that synchronous callers are still served. Long runs may hold
+   * all of that, so a line that has next to none of it may go a little beyond.
+   */
+  #hasPlace(line: Line): boolean {
+    const { space, schedulers, capacity = INVOCATIONS_MAX } = this.#deps;
+    if (space !== MAIN_SPACE) return this.#all.running < 1;
+    const all = capacity * schedulers.count();
+    return this.#all.running < all * (line.running < all * SMALL_SHARE ? 3 / 4 : 1 / 2);
+  }
+
+  #occupy(line: Line, change: 1 | -1): void {
+    line.running += change;
+    this.#all.running += change;
+    this.#keep(line);
+  }
+}

@@ -1,0 +1,142 @@
+/**
+ * The keys and bytes of accepted runs. A run has one record at any time: among the suspended ones, or else
+ * in the queue, where its answer replaces its request. One write moves it.
+ */
+import type { InvocationId } from '@stormglass/core';
+import {
+  type Codec,
+  ignoreRefusal,
+  partsOf,
+  type Store,
+  type StoreEntry,
+  StoreRefusal,
+} from '@stormglass/runtime';
+import * as z from 'zod';
+import type { ControlCluster } from '../ports/cluster.ts';
+import type { RunMasking } from '../ports/masking.ts';
+import {
+  type AcceptedInvocation,
+  acceptedInvocation,
+  isWaitingRun,
+} from '../protocol/accepted-records.ts';
+import { parseProgram } from '../protocol/program.ts';
+import { RECORDS } from '../tables/all-tables.ts';
+import { recordOf, suspendedRecordOf } from './bound-request.ts';
+import { userKeyOf } from './kept-programs.ts';
+import { lineOfRun, type Run } from './run.ts';
+import type { Write } from './step.ts';
+import { hasSuspended, MARK, SuspendedStore } from './suspended-store.ts';
+import { WaitEnds } from './wait-ends.ts';
+
+const PREFIX = RECORDS.accepted.prefix;
+const ALL = Number.MAX_SAFE_INTEGER;
+
+const partKeyOf = (run: InvocationId, part: string): string =>
+  `${RECORDS.itemResults.prefix}${run}/${part}`;
+
+const userKeysOf = ({ id, waiting }: AcceptedInvocation): string[] =>
+  waiting?.programKey === undefined ? [] : [userKeyOf(waiting.programKey, id)];
+
+const partKeysOf = ({ id, request, waiting }: AcceptedInvocation): string[] =>
+  waiting?.hasParts === true ? partsOf(request?.given).map((part) => partKeyOf(id, part)) : [];
+
+export const hasRuns = async (store: Store): Promise<boolean> =>
+  (await store.count(PREFIX)) > 0 || hasSuspended(store);
+
+export class RunStore {
+  readonly suspended: SuspendedStore;
+  readonly ends: WaitEnds;
+  readonly #cluster: ControlCluster;
+  readonly #masking: RunMasking;
+  readonly #codec: Codec<AcceptedInvocation>;
+  readonly #partCodec: Codec<string>;
+
+  constructor(cluster: ControlCluster, masking: RunMasking, nowMs: () => number) {
+    this.#cluster = cluster;
+    this.#masking = masking;
+    this.#codec = cluster.ports.codecOf((value) => acceptedInvocation.parse(value));
+    this.#partCodec = cluster.ports.codecOf((value) => z.string().parse(value));
+    this.suspended = new SuspendedStore(cluster);
+    this.ends = new WaitEnds(cluster, nowMs);
+  }
+
+  /** The records of the runs that are not suspended, oldest first. */
+  async loadAll(): Promise<readonly AcceptedInvocation[]> {
+    const entries = await this.#cluster.ownStore.scan({ prefix: PREFIX, limit: ALL });
+    return entries
+      .map(({ bytes }) => this.#codec.decode(bytes))
+      .toSorted((a, b) => a.startedAtMs - b.startedAtMs || (a.id < b.id ? -1 : 1));
+  }
+
+  async loadSuspended(id: InvocationId): Promise<Run | undefined> {
+    const saved = await this.suspended.load(id);
+    if (saved === undefined) return undefined;
+    const [program, { firstBlock }] = [parseProgram(saved.program), saved.waiting];
+    return { saved, program, firstBlock, state: { status: 'suspended' } };
+  }
+
+  /** The sealed results of items that have left the run's checkpoint; `undefined` if the part is gone. */
+  async loadPart(run: InvocationId, part: string): Promise<string | undefined> {
+    const bytes = await this.#cluster.ownStore.load(partKeyOf(run, part));
+    return bytes && this.#partCodec.decode(bytes);
+  }
+
+  /** Replaces the records of `before` by those of `after`. Resolves when that is durable. */
+  write(before: Run, after: Run | undefined, write: Write): Promise<void> {
+    if (after === undefined || write.type === 'removal') return this.#remove(before.saved);
+    const { saved, state } = after;
+    const { id } = saved;
+    const wasSuspended = before.state.status === 'suspended';
+    const isSuspended = state.status === 'suspended' && isWaitingRun(saved);
+    const outdated = [
+      ...(wasSuspended && isWaitingRun(before.saved) ? this.suspended.keysOf(before.saved) : []),
+      ...(isSuspended && !wasSuspended ? [PREFIX + id] : []),
+      ...new Set(partKeysOf(before.saved)).difference(new Set(partKeysOf(saved))),
+    ];
+    const ends = this.ends.entriesOf(before.saved, write.ends ?? []);
+    if (write.type === 'answer') {
+      const ended = { ...saved, answer: this.#masking.inAnswer(write.answer) };
+      const { arguments: args } = recordOf(this.#masking, before);
+      const save = (record: AcceptedInvocation): Promise<void> =>
+        this.#cluster.ownStore.save([this.#entryOf(record), ...ends], outdated);
+      // Without the arguments the record fits into the reserve of a full disk.
+      return save({ ...ended, arguments: args }).catch(
+        (error: unknown) => ignoreRefusal(error) ?? save(ended),
+      );
+    }
+    const shown = isSuspended && suspendedRecordOf(after, saved, this.#masking, true);
+    const entries = [
+      ...(shown
+        ? this.suspended.entriesOf(saved, shown, lineOfRun(after))
+        : [this.#entryOf(saved)]),
+      // A run in memory keeps its program without a mark, so one that is never suspended needs none.
+      ...(isSuspended ? userKeysOf(saved) : []).map((key) => ({ key, bytes: MARK })),
+      ...Array.from(write.parts ?? [], ([part, text]) => ({
+        key: partKeyOf(id, part),
+        bytes: this.#partCodec.encode(text),
+      })),
+      ...ends,
+      ...(write.entries ?? []),
+    ];
+    const { ownStore: store } = this.#cluster;
+    const length = entries.reduce((sum, { bytes }) => sum + bytes.length, 0);
+    const refused = saved.request && store.reserve?.(length);
+    if (refused !== undefined) return Promise.reject(new StoreRefusal(refused));
+    return store.save(
+      entries,
+      outdated.filter((old) => entries.every(({ key }) => key !== old)),
+    );
+  }
+
+  #entryOf(record: AcceptedInvocation): StoreEntry {
+    return { key: PREFIX + record.id, bytes: this.#codec.encode(record) };
+  }
+
+  /** Parts are left over only if the disk has refused the run's answer. */
+  async #remove(saved: AcceptedInvocation): Promise<void> {
+    const { ownStore: store } = this.#cluster;
+    const range = { prefix: partKeyOf(saved.id, ''), limit: ALL, isKnown: () => true };
+    const parts = saved.waiting?.hasParts === true ? await store.scan(range) : [];
+    await store.remove([PREFIX + saved.id, ...userKeysOf(saved), ...parts.map(({ key }) => key)]);
+  }
+}

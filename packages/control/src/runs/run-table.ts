@@ -1,0 +1,217 @@
+/**
+ * The only map of accepted runs. It takes one event of a run at a time, saves what `step` asks for, and then
+ * acts. So of a resume, a time-out and a cancellation the first that is saved counts, and no client sees what
+ * a crash could undo. A suspended run is here only while one of its events is handled.
+ */
+import { InFlightMap, type InvocationId } from '@stormglass/core';
+import { type Cancel, type InvocationAnswer, StoreRefusal } from '@stormglass/runtime';
+import type { Scope } from '../service/repeat.ts';
+import { type Run, segmentOf } from './run.ts';
+import type { RunStore } from './run-store.ts';
+import { type Circumstances, type Effect, type RunEvent, type Step, step } from './step.ts';
+
+/** A segment's end is its run's answer, or its checkpoint. `dropped` is the end of the controller's term. */
+export type News =
+  | { readonly type: 'checkpoint' | 'end'; readonly answer: InvocationAnswer }
+  | { readonly type: 'paused' | 'dropped'; readonly answer?: undefined };
+
+/** Applies an event to the run whose turn it is. Rejects if its write is refused. */
+export type Take = (event: RunEvent) => Promise<Step>;
+
+interface Entry {
+  /** `undefined` if the run is suspended, unknown, or not durable yet. */
+  run: Run | undefined;
+  /** What the write that is under way makes of the run. */
+  saving: Run | undefined;
+  /** The last of the turns that have not ended. */
+  turn: Promise<unknown> | undefined;
+  cancelTimer: Cancel | undefined;
+  settled: Promise<InvocationAnswer | undefined> | undefined;
+  watchers: Set<(news: News) => void> | undefined;
+}
+
+export interface TableDependencies {
+  readonly store: RunStore;
+  readonly scope: Scope;
+  readonly circumstances: () => Circumstances;
+  /** The run has changed durably. This carries out the effects that reach beyond the table. */
+  readonly onStep: (
+    before: Run | undefined,
+    after: Run | undefined,
+    effects: readonly Effect[],
+  ) => void;
+  readonly onBug: (error: unknown) => void;
+}
+
+export class RunTable {
+  readonly #deps: TableDependencies;
+  readonly #entries = new InFlightMap<InvocationId, Entry>();
+
+  constructor(deps: TableDependencies) {
+    this.#deps = deps;
+    // The next controller finds the runs in the store, so nothing here has to wait for them.
+    deps.scope.signal.addEventListener('abort', () => {
+      for (const entry of [...this.#entries.values()]) {
+        entry.cancelTimer?.();
+        tell(entry, { type: 'dropped' });
+      }
+    });
+  }
+
+  /** The run, unless it is suspended. */
+  get(id: InvocationId): Run | undefined {
+    return this.#entries.get(id)?.run;
+  }
+
+  /** Whether the run is here, or has a turn under way. */
+  isBusy(id: InvocationId): boolean {
+    const entry = this.#entries.get(id);
+    return (entry?.run ?? entry?.turn) !== undefined;
+  }
+
+  /** The runs that are not suspended. @param withUnsaved adds what their writes under way make of them */
+  *all(withUnsaved = false): Generator<Run, undefined> {
+    for (const { run, saving } of this.#entries.values()) {
+      if (run !== undefined) yield run;
+      if (withUnsaved && saving !== undefined) yield saving;
+    }
+  }
+
+  /** Puts in a run that an earlier controller has left in the store. */
+  restore(run: Run): void {
+    this.#entryOf(run.saved.id).run = run;
+    this.#deps.onStep(undefined, run, []);
+  }
+
+  /** Resolves when the run is durable. A run that is here already stays as it is. */
+  accept(run: Run, eventOf: () => Extract<RunEvent, { type: 'accepted' }>): Promise<unknown> {
+    return this.#inTurn(run.saved.id, async (entry) =>
+      entry.run === undefined ? this.#apply(entry, run, eventOf()) : undefined,
+    );
+  }
+
+  /** Applies an event, unless the run is suspended or unknown. For events that nobody waits for. */
+  send(id: InvocationId, event: RunEvent): Promise<unknown> {
+    return this.#inTurn(
+      id,
+      async (entry) => entry.run && this.#apply(entry, entry.run, event),
+    ).catch(this.#deps.onBug);
+  }
+
+  /** Calls `work` with the run, also a suspended one, while nothing else changes it. */
+  withRun<T>(id: InvocationId, work: (run: Run | undefined, take: Take) => Promise<T>): Promise<T> {
+    return this.#inTurn(id, async (entry) => {
+      const run = entry.run ?? (await this.#deps.store.loadSuspended(id));
+      return work(run, async (event) => (run ? this.#apply(entry, run, event) : { run }));
+    });
+  }
+
+  /** Tells the listener of the run until the returned function is called, also across its suspensions. */
+  watch(id: InvocationId, listener: (news: News) => void): () => void {
+    const entry = this.#entryOf(id);
+    (entry.watchers ??= new Set()).add(listener);
+    return () => {
+      if (entry.watchers?.delete(listener) === true) this.#dropIfIdle(id, entry);
+    };
+  }
+
+  /** Resolves when the segment under way has ended, or without an answer when the term has. */
+  whenSettled(id: InvocationId): Promise<InvocationAnswer | undefined> | undefined {
+    const entry = this.#entries.get(id);
+    if (entry === undefined || segmentOf(entry.run) === undefined) return undefined;
+    if (this.#deps.scope.signal.aborted) return Promise.resolve(undefined);
+    entry.settled ??= new Promise((resolve) => {
+      const stop = this.watch(id, ({ type, answer }) => {
+        if (type === 'paused') return;
+        entry.settled = undefined;
+        stop();
+        resolve(answer);
+      });
+    });
+    return entry.settled;
+  }
+
+  #entryOf(id: InvocationId): Entry {
+    let entry = this.#entries.get(id);
+    if (entry === undefined) {
+      entry = {
+        run: undefined,
+        saving: undefined,
+        turn: undefined,
+        cancelTimer: undefined,
+        settled: undefined,
+        watchers: undefined,
+      };
+      this.#entries.set(id, entry);
+    }
+    return entry;
+  }
+
+  #dropIfIdle(id: InvocationId, { run, turn, watchers }: Entry): void {
+    if (run === undefined && turn === undefined && (watchers?.size ?? 0) === 0)
+      this.#entries.delete(id);
+  }
+
+  #inTurn<T>(id: InvocationId, work: (entry: Entry) => Promise<T>): Promise<T> {
+    const entry = this.#entryOf(id);
+    const previous = entry.turn;
+    const { promise: turn, resolve } = Promise.withResolvers<void>();
+    // Set before the work begins, which may ask for the next turn at once.
+    entry.turn = turn;
+    const done = previous === undefined ? work(entry) : previous.then(() => work(entry));
+    const release = (): void => {
+      if (entry.turn === turn) entry.turn = undefined;
+      this.#dropIfIdle(id, entry);
+      resolve();
+    };
+    done.then(release, release);
+    return done;
+  }
+
+  async #apply(entry: Entry, before: Run, event: RunEvent): Promise<Step> {
+    const { store, circumstances, onBug } = this.#deps;
+    let next = step(before, event, circumstances());
+    while (next.write !== undefined) {
+      entry.saving = next.run;
+      try {
+        await store.write(before, next.run, next.write);
+        break;
+      } catch (error) {
+        if (next.ifRefused === undefined) throw error;
+        if (!(error instanceof StoreRefusal)) onBug(error);
+        next = next.ifRefused;
+      } finally {
+        entry.saving = undefined;
+      }
+    }
+    const isNew = event.type === 'accepted';
+    if (isNew || next.run !== before) this.#enter(entry, isNew ? undefined : before, next);
+    return next;
+  }
+
+  #enter(entry: Entry, before: Run | undefined, { run, effects = [] }: Step): void {
+    const { scope, onStep, onBug } = this.#deps;
+    entry.run = run?.state.status === 'suspended' ? undefined : run;
+    if (run?.state.status !== before?.state.status) entry.cancelTimer?.();
+    try {
+      onStep(before, run, effects);
+    } catch (error) {
+      // The step is durable, so its sender's answer stands.
+      onBug(error);
+    }
+    for (const effect of effects) {
+      if (effect.type === 'checkpoint') tell(entry, effect);
+      else if (effect.type === 'end')
+        tell(entry, { ...effect, answer: effect.first ?? effect.answer });
+      else if (effect.type === 'wake' && run !== undefined && !scope.signal.aborted) {
+        const wake = () => void this.send(run.saved.id, { type: 'due' });
+        entry.cancelTimer = scope.timers.after(effect.inMs, wake);
+        tell(entry, { type: 'paused' });
+      }
+    }
+  }
+}
+
+function tell({ watchers }: Entry, news: News): void {
+  for (const listener of [...(watchers ?? [])]) listener(news);
+}

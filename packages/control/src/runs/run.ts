@@ -1,0 +1,79 @@
+/**
+ * The one record of an accepted run, and the states of its life (docs/protocol.md#accepted-runs). A run
+ * without a wait is a run of one segment.
+ */
+import { type Failure, type InvocationId, segmentIdOf } from '@stormglass/core';
+import type { InvocationAnswer, InvocationRequest, MachinePeer } from '@stormglass/runtime';
+import type { AcceptedInvocation } from '../protocol/accepted-records.ts';
+import type { Program } from '../protocol/program.ts';
+import type { Retry } from '../protocol/run-record.ts';
+
+/** The segment that is under way. None of this is saved, so a new controller begins it anew. */
+export interface Segment {
+  /** The request's values as they came. The saved ones are sealed, and a secret may change meanwhile. */
+  readonly values?: Pick<InvocationRequest, 'arguments' | 'given'> | undefined;
+  /** The machine that has the segment, or may have it. */
+  readonly machine?: MachinePeer | undefined;
+  /** A machine has had it without answering, and may have committed it. */
+  readonly isRepeated: boolean;
+  readonly isCancelled: boolean;
+  /** Set from the first fault of the platform on. */
+  readonly retry?: Retry | undefined;
+  readonly pauses: number;
+  readonly pausedMs: number;
+}
+
+export type RunState =
+  /** It is in line for a scheduler. */
+  | { readonly status: 'queued'; readonly segment: Segment }
+  /** A scheduler has it, or it is on its way to one. */
+  | { readonly status: 'running'; readonly segment: Segment }
+  /** A fault of the platform has ended its last try. It is queued again at `segment.retry.atMs`. */
+  | { readonly status: 'paused'; readonly segment: Segment }
+  /**
+   * Storage is asked whether the segment has committed. If it has not, the run ends with `otherwise`, or
+   * without that is queued.
+   */
+  | { readonly status: 'recalling'; readonly segment: Segment; readonly otherwise?: Failure }
+  /** The segment has committed this checkpoint, which the controller's store has refused so far. */
+  | { readonly status: 'saving'; readonly segment: Segment; readonly answer: InvocationAnswer }
+  /** It waits for a value or a time, and is only on disk. */
+  | { readonly status: 'suspended' }
+  /** It stays until the history has it. */
+  | { readonly status: 'ended' };
+
+export interface Run {
+  /** As the store has it, but with the target that the run was last sent to. */
+  readonly saved: AcceptedInvocation & { readonly ordinal: number };
+  /** `saved.program`, parsed. */
+  readonly program: Program;
+  /** The history's block with the beginning of the run's trace. */
+  readonly firstBlock: number;
+  readonly state: RunState;
+}
+
+export const NEW_SEGMENT: Segment = {
+  isRepeated: false,
+  isCancelled: false,
+  pauses: 0,
+  pausedMs: 0,
+};
+
+/** `undefined` for a run that is suspended or has ended. */
+export const segmentOf = (run: Run | undefined): Segment | undefined =>
+  run !== undefined && 'segment' in run.state ? run.state.segment : undefined;
+
+/** The id under which the roles know the run now. */
+export const segmentIdOfRun = ({ saved }: Run): InvocationId =>
+  segmentIdOf(saved.id, saved.waiting?.segment ?? 1);
+
+/** Whether the run has fixed its versions, which it does once it is known to have a wait. */
+export const isPinned = ({ saved }: Run): boolean =>
+  saved.waiting?.programKey !== undefined || saved.request?.program !== undefined;
+
+/** The runs of one function or DAG share a line of the queue. Those behind a wait have one of their own. */
+export const lineOf = (program: Pick<Program, 'id'>, segment = 1): string =>
+  segment > 1 ? `${program.id}~` : program.id;
+
+export const lineOfRun = ({ program, saved }: Run): string =>
+  lineOf(program, saved.waiting?.segment);

@@ -1,0 +1,193 @@
+// Every event in every state of an accepted run, without a store or a timer.
+import { describe, expect, test } from 'vitest';
+import { makeRun, QUEUED, SEGMENT } from '../testkit/test-runs.ts';
+import { step } from './step.ts';
+
+const NOW = 1_000_000;
+const now = { nowMs: NOW, random: () => 1, hasRoom: () => true };
+const machine = { id: 'm2', incarnation: 1, address: '' };
+const FAULT = { type: 'unavailable', detail: 'A worker died.' };
+const retry = { failure: FAULT, attempts: 6, atMs: NOW };
+const open = (path, untilMs = NOW + 5_000) => [path, { status: 'waiting', untilMs }];
+
+const RESULT = {
+  ...{ invocation: 'r~2', consistency: 'lww', attempts: 1, durationUs: 1 },
+  ...{ results: new Map([['ship', '1']]), sessionToken: 'token' },
+};
+const CHECKPOINT = { ...RESULT, results: new Map(), checkpoint: new Map([open('next')]) };
+
+/** A run in its second segment, with the wait `ok` open. */
+const waiting = (state, { untilMs = NOW + 5_000, ...more } = {}) =>
+  makeRun(state, { given: new Map([open('ok', untilMs)]), waiting: { segment: 2, ...more } });
+
+const STATES = {
+  queued: waiting(QUEUED),
+  running: waiting({ status: 'running', segment: { ...SEGMENT, machine } }),
+  paused: waiting({ status: 'paused', segment: { ...SEGMENT, retry } }),
+  recalling: waiting({ status: 'recalling', segment: SEGMENT }),
+  saving: waiting({ status: 'saving', segment: SEGMENT, answer: CHECKPOINT }),
+  suspended: waiting({ status: 'suspended' }, { untilMs: NOW + 1 }),
+  ended: makeRun({ status: 'ended' }, { hasRequest: false, waiting: { segment: 2 } }),
+};
+
+const resumed = (node = 'ok') => ({ type: 'resumed', node, resume: { value: '1', by: 'link' } });
+const answered = (answer) => ({ type: 'answered', answer });
+const CANCELLED = { type: 'cancelled', isDurable: true };
+
+/** The next state, then the write, then the effects. */
+function outline(before, event, circumstances = now) {
+  const { run, write, effects = [], refusal } = step(before, event, circumstances);
+  if (refusal !== undefined) return refusal.type;
+  if (run === before && write === undefined && effects.length === 0) return '-';
+  const saved = write === undefined ? [] : `(${write.type})`;
+  return [run?.state.status ?? 'gone', saved, effects.map(({ type }) => type)].flat().join(' ');
+}
+
+// What a state does with an event. A state that is not named ignores it.
+const ENDS = 'ended (answer) end';
+const SUSPENDS = 'suspended (record) checkpoint';
+const ROWS = [
+  [
+    { type: 'dispatched', machine },
+    { queued: 'running', running: 'running' },
+  ],
+  [{ type: 'unanswered', mayRun: true }, { running: 'running' }],
+  [
+    { type: 'unsendable', failure: FAULT },
+    { queued: ENDS, running: ENDS },
+  ],
+  [answered(RESULT), { running: ENDS }],
+  [answered(CHECKPOINT), { running: SUSPENDS }],
+  [answered({ ...RESULT, failure: FAULT }), { running: 'paused wake' }],
+  [{ type: 'recalled', answer: undefined }, { recalling: 'queued' }],
+  [{ type: 'recalled', answer: RESULT }, { recalling: ENDS }],
+  [{ type: 'recalled', answer: CHECKPOINT }, { recalling: SUSPENDS }],
+  [{ type: 'due' }, { paused: 'queued', saving: SUSPENDS, suspended: 'suspended (record)' }],
+  [
+    resumed(),
+    {
+      ...{ queued: 'queued (record)', running: 'running (record)', paused: 'paused (record)' },
+      ...{ recalling: 'recalling (record)', saving: 'saving (record)' },
+      ...{ suspended: 'queued (record) begin', ended: 'already-resumed' },
+    },
+  ],
+  [
+    CANCELLED,
+    {
+      ...{ queued: ENDS, running: 'running (record) cancel', paused: 'recalling (record) recall' },
+      ...{ recalling: 'recalling (record)', saving: 'saving (record)', suspended: ENDS },
+    },
+  ],
+  [
+    { type: 'cancelled', isDurable: false },
+    {
+      ...{ queued: ENDS, running: 'running cancel', paused: 'recalling recall' },
+      ...{ recalling: 'recalling', saving: 'saving' },
+    },
+  ],
+  [{ type: 'forgotten' }, { ended: 'gone (removal) discard' }],
+];
+
+test.each(ROWS)('each state takes %j', (event, expected) => {
+  for (const [name, run] of Object.entries(STATES))
+    expect([name, outline(run, event)]).toEqual([name, expected[name] ?? '-']);
+});
+
+/** The last step of these events. */
+const after = (run, ...events) =>
+  events.reduce((last, event) => step(last.run, event, now), { run });
+
+test('a new run is saved in the state in which it begins, with its pin and its schedule’s mark', () => {
+  const [mark, copy] = ['mark', 'copy'].map((key) => ({ key, bytes: Uint8Array.of(1) }));
+  const event = { type: 'accepted', entries: [mark], pin: { programKey: 'p', entries: [copy] } };
+  expect(after(makeRun(QUEUED), event)).toMatchObject({
+    run: { state: QUEUED, saved: { waiting: { segment: 1, programKey: 'p' } } },
+    write: { entries: [mark, copy] },
+  });
+  const later = makeRun({ status: 'suspended' }, { waiting: { startAtMs: NOW + 7 } });
+  expect(after(later, { type: 'accepted', entries: [] }).run.saved.waiting.dueMs).toBe(NOW + 7);
+});
+
+describe('a cancellation that crosses', () => {
+  test('a result is too late', () => {
+    expect(after(STATES.running, CANCELLED, answered(RESULT)).write.answer.failure).toBeUndefined();
+  });
+
+  test.each(['running', 'saving', 'recalling'])(
+    'the checkpoint of a run that is %s ends it',
+    (name) => {
+      const events = { running: answered(CHECKPOINT), saving: { type: 'due' } };
+      const last = events[name] ?? { type: 'recalled', answer: CHECKPOINT };
+      expect(after(STATES[name], CANCELLED, last)).toMatchObject({
+        write: { answer: { invocation: 'r', failure: { type: 'cancelled' } } },
+        effects: [{ type: 'end', isUntold: true }],
+      });
+    },
+  );
+
+  test('a fault counts only if storage has no commit', () => {
+    const asked = after(STATES.running, CANCELLED, answered({ ...RESULT, failure: FAULT }));
+    const failureAfter = (answer) =>
+      after(asked.run, { type: 'recalled', answer }).write.answer.failure;
+    expect(failureAfter(undefined)).toMatchObject({ type: 'cancelled' });
+    expect(failureAfter(RESULT)).toBeUndefined();
+  });
+
+  test('a change of controller goes to the machine that still has the run', () => {
+    const segment = { ...SEGMENT, machine, isCancelled: true };
+    const found = waiting({ status: 'recalling', segment });
+    expect(outline(found, { type: 'recalled', answer: undefined })).toBe('queued cancel');
+  });
+
+  test('a resume refuses it', () => {
+    expect(after(STATES.running, CANCELLED, resumed()).refusal.type).toBe('already-resumed');
+  });
+});
+
+test('a value that comes early ends its wait at any later checkpoint, and only once', () => {
+  const early = after(STATES.running, resumed('third'), answered(CHECKPOINT), resumed('next'));
+  expect(after(early.run, resumed('third')).refusal.type).toBe('already-resumed');
+  const third = { ...CHECKPOINT, sessionToken: 'newer', checkpoint: new Map([open('third')]) };
+  const { run } = after(early.run, { type: 'dispatched', machine }, answered(third));
+  expect(run).toMatchObject({ state: QUEUED, saved: { waiting: { segment: 4, kept: new Map() } } });
+  expect(run.saved.request).toMatchObject({ sessionToken: 'newer', isTokenBinding: true });
+  expect(run.saved.request.given.get('third')).toMatchObject({ value: '1' });
+});
+
+test('a wait times out at its time and not before, and is on record with that time', () => {
+  const at = (nowMs) => step(STATES.suspended, { type: 'due' }, { ...now, nowMs });
+  expect(at(NOW).run.state.status).toBe('suspended');
+  expect(at(NOW + 9)).toMatchObject({
+    run: { state: QUEUED },
+    write: { ends: [{ node: 'ok', by: 'timeout', atMs: NOW + 1 }] },
+  });
+});
+
+test('a run whose line is crowded stays suspended, and is due at once', () => {
+  const crowded = { ...now, hasRoom: () => false };
+  const { run } = step(waiting({ status: 'suspended' }), resumed(), crowded);
+  expect(run).toMatchObject({ state: { status: 'suspended' }, saved: { waiting: { dueMs: NOW } } });
+  expect(outline(run, { type: 'due' }, crowded)).toBe('-');
+  expect(outline(run, { type: 'due' })).toBe('queued (record) begin');
+});
+
+test('a refused write loses no answer, and acknowledges no request', () => {
+  const ifRefused = (state, event) => step(STATES[state], event, now).ifRefused;
+  expect(ifRefused('running', answered(RESULT))).toMatchObject({ effects: [{ type: 'end' }] });
+  expect(ifRefused('running', answered(CHECKPOINT))).toMatchObject({
+    run: { state: { status: 'saving', answer: CHECKPOINT } },
+    effects: [{ type: 'wake' }],
+  });
+  expect(ifRefused('ended', { type: 'forgotten' })).toEqual({ run: undefined });
+  for (const state of Object.keys(STATES))
+    for (const event of [resumed(), CANCELLED]) expect(ifRefused(state, event)).toBeUndefined();
+});
+
+test('a run that another has preceded with its idempotency key has that one’s answer, but not its wait', () => {
+  const first = makeRun({ status: 'running', segment: SEGMENT });
+  expect(after(first, answered({ ...RESULT, invocation: 'other' })).effects).toMatchObject([
+    { answer: { invocation: 'r' }, first: { invocation: 'other' } },
+  ]);
+  const { failure } = after(first, answered({ ...CHECKPOINT, invocation: 'other' })).write.answer;
+  expect(failure).toMatchObject({ type: 'cancelled', detail: expect.stringContaining('other') });
+});

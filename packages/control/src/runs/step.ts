@@ -1,0 +1,428 @@
+/**
+ * The state machine of an accepted run: what each event does in each state. It is pure. The table saves what
+ * a step asks for, and only then takes on its state and carries out its effects.
+ */
+import { type Failure, segmentIdOf, segmentOfId } from '@stormglass/core';
+import {
+  acceptedIdentity,
+  alreadyResumed,
+  atCheckpoint,
+  type BroughtDefinitions,
+  dueMsOf,
+  type GivenOutcomes,
+  type InvocationAnswer,
+  isPlatformFault,
+  type MachinePeer,
+  nextSegment,
+  type Resume,
+  spillResults,
+  type StoreEntry,
+  waitsIn,
+  withResume,
+} from '@stormglass/runtime';
+import { isWaitingRun, type WaitEnd, type WaitingRun } from '../protocol/accepted-records.ts';
+import type { InvocationTarget, Program } from '../protocol/program.ts';
+import { failedAnswer } from './invocation-record.ts';
+import { isGivenUp, givenUp, withFault } from './pauses.ts';
+import { lineOfRun, NEW_SEGMENT, type Run, type Segment, segmentOf } from './run.ts';
+import { progressOf, withProgress, withState } from './waiting-record.ts';
+
+/** The definitions that a run with a wait keeps: a copy that its program's runs share, or its own draft. */
+export type Pin =
+  | { readonly programKey: string; readonly entries: readonly StoreEntry[] }
+  | { readonly draft: BroughtDefinitions };
+
+/** What a run's name stands for when it is sent. A run follows its target until it is pinned. */
+export interface Binding {
+  readonly target: InvocationTarget;
+  readonly program: Program;
+  readonly firstBlock: number;
+  readonly pin?: Pin | undefined;
+}
+
+export type RunEvent =
+  /** The run is new, and has the state in which it begins. `entries` become durable with it. */
+  | { readonly type: 'accepted'; readonly entries: readonly StoreEntry[]; readonly pin?: Pin }
+  | { readonly type: 'dispatched'; readonly machine: MachinePeer; readonly binding?: Binding }
+  /** The machine had no room, or with `mayRun` its link broke. */
+  | { readonly type: 'unanswered'; readonly mayRun: boolean }
+  /** The segment cannot be sent, now or later. */
+  | { readonly type: 'unsendable'; readonly failure: Failure }
+  /** The answer's token is signed, and its checkpoint sealed. */
+  | { readonly type: 'answered'; readonly answer: InvocationAnswer }
+  | { readonly type: 'recalled'; readonly answer: InvocationAnswer | undefined }
+  | { readonly type: 'due' }
+  | {
+      readonly type: 'resumed';
+      readonly node: string;
+      readonly resume: Resume;
+      readonly request: WaitEnd['request'];
+    }
+  /** Without `isDurable` a full disk does not keep the run from ending. */
+  | { readonly type: 'cancelled'; readonly isDurable: boolean }
+  | { readonly type: 'forgotten' };
+
+export type Write =
+  | {
+      readonly type: 'record';
+      readonly entries?: readonly StoreEntry[];
+      readonly ends?: readonly WaitEnd[];
+      /** Results of items that leave the checkpoint, by the name of their part. */
+      readonly parts?: ReadonlyMap<string, string>;
+    }
+  | {
+      readonly type: 'answer';
+      readonly answer: InvocationAnswer;
+      readonly ends?: readonly WaitEnd[];
+    }
+  | { readonly type: 'removal' };
+
+export type Effect =
+  | { readonly type: 'cancel'; readonly machine: MachinePeer }
+  | { readonly type: 'recall' }
+  /** Asks for the event `due`. */
+  | { readonly type: 'wake'; readonly inMs: number }
+  /** The segment is over. `after` has the waits that its checkpoint has left open. */
+  | { readonly type: 'checkpoint'; readonly answer: InvocationAnswer; readonly after: WaitingRun }
+  | { readonly type: 'begin'; readonly resumed: ReadonlyMap<string, Resume['by']> }
+  | {
+      readonly type: 'end';
+      readonly answer: InvocationAnswer;
+      /** The answer of the run that came first with the same idempotency key, if another one did. */
+      readonly first: InvocationAnswer | undefined;
+      /** No scheduler has told the trace of this end. */
+      readonly isUntold: boolean;
+    }
+  /** No stored record leads to the segment any more, so storage may drop its answer. */
+  | { readonly type: 'discard' };
+
+export interface Step {
+  /** `undefined` once it is forgotten. */
+  readonly run: Run | undefined;
+  readonly write?: Write | undefined;
+  readonly effects?: readonly Effect[] | undefined;
+  /** Why the event was turned down. */
+  readonly refusal?: Failure;
+  /** The step to take if the store refuses the write. Without one, the event's sender gets the refusal. */
+  readonly ifRefused?: Step | undefined;
+}
+
+export interface Circumstances {
+  /** Milliseconds since 1970. */
+  readonly nowMs: number;
+  /** From 0 to 1. */
+  readonly random: () => number;
+  /** Whether the line takes a run from among the suspended ones. */
+  readonly hasRoom: (line: string) => boolean;
+}
+
+const REFUSED_MS = 1_000;
+
+const cancelled = (detail: string): Failure => ({ type: 'cancelled', detail });
+const BETWEEN_SEGMENTS = cancelled('It was cancelled between two of its segments.');
+
+/** An event that means nothing in the run's state changes nothing, since it may have been overtaken. */
+export function step(run: Run, event: RunEvent, now: Circumstances): Step {
+  const { state } = run;
+  const isSendable = state.status === 'queued' || state.status === 'running';
+  switch (event.type) {
+    case 'accepted':
+      return accept(run, event, now);
+    case 'dispatched':
+      return isSendable ? dispatch(run, state.segment, event, now) : { run };
+    case 'unanswered': {
+      if (state.status !== 'running') return { run };
+      const change = event.mayRun ? { isRepeated: true } : { machine: undefined };
+      return { run: withSegment(run, change) };
+    }
+    case 'unsendable':
+      return isSendable ? withdraw(run, state.segment, event.failure, now) : { run };
+    case 'answered':
+      return state.status === 'running'
+        ? takeAnswer(run, state.segment, event.answer, now)
+        : { run };
+    case 'recalled': {
+      if (state.status !== 'recalling') return { run };
+      const { segment, otherwise } = state;
+      if (event.answer !== undefined) return conclude(run, segment, event.answer, now, true);
+      if (otherwise !== undefined)
+        return conclude(run, segment, failedAnswer(run.saved, otherwise), now);
+      const queued = { ...run, state: { status: 'queued', segment } } as const;
+      return segment.isCancelled ? stop(queued, segment, now) : { run: queued };
+    }
+    case 'due':
+      if (state.status === 'saving') return conclude(run, state.segment, state.answer, now);
+      if (state.status === 'paused')
+        return { run: { ...run, state: { ...state, status: 'queued' } } };
+      return state.status === 'suspended' ? wake(run, now) : { run };
+    case 'resumed':
+      return resume(run, event, now);
+    case 'cancelled':
+      return cancel(run, event.isDurable, now);
+    case 'forgotten':
+      if (state.status !== 'ended') return { run };
+      return {
+        run: undefined,
+        write: { type: 'removal' },
+        effects: [{ type: 'discard' }],
+        ifRefused: { run: undefined },
+      };
+  }
+}
+
+function withSegment(run: Run, change: Partial<Segment>): Run {
+  const { state } = run;
+  return 'segment' in state
+    ? { ...run, state: { ...state, segment: { ...state.segment, ...change } } }
+    : run;
+}
+
+/** The run with the fields that let it be suspended, and the entries that its definitions need. */
+function pinned(run: Run, pin: Pin, nowMs: number): Step & { readonly run: Run } {
+  const { saved, firstBlock } = run;
+  const first = { segment: 1, segmentAtMs: Math.floor(nowMs), kept: new Map() };
+  const waiting = { ...first, ...saved.waiting, firstBlock };
+  if ('draft' in pin) {
+    const request = saved.request && { ...saved.request, program: pin.draft };
+    return { run: { ...run, saved: { ...saved, waiting, request } }, write: { type: 'record' } };
+  }
+  const { programKey, entries } = pin;
+  return {
+    run: { ...run, saved: { ...saved, waiting: { ...waiting, programKey } } },
+    write: { type: 'record', entries },
+  };
+}
+
+function accept(
+  run: Run,
+  { entries, pin }: Extract<RunEvent, { type: 'accepted' }>,
+  { nowMs }: Circumstances,
+): Step {
+  const { saved, state } = run;
+  if (state.status === 'suspended' && isWaitingRun(saved))
+    return { run: suspended(run, saved, nowMs), write: { type: 'record', entries } };
+  const own = pin !== undefined && 'entries' in pin ? pin.entries : [];
+  const { answer } = saved;
+  return {
+    run: pin === undefined ? run : pinned(run, pin, nowMs).run,
+    write: { type: 'record', entries: [...entries, ...own] },
+    effects: answer && [{ type: 'end', answer, first: undefined, isUntold: false }],
+  };
+}
+
+function dispatch(
+  run: Run,
+  segment: Segment,
+  { machine, binding }: Extract<RunEvent, { type: 'dispatched' }>,
+  { nowMs }: Circumstances,
+): Step {
+  const state = { status: 'running', segment: { ...segment, machine } } as const;
+  if (binding === undefined) return { run: { ...run, state } };
+  const { target, program, firstBlock, pin } = binding;
+  const saved = { ...run.saved, target, program: program.text };
+  const bound = { saved, program, firstBlock, state };
+  // Without the pin the scheduler refuses the run, which is a fault, so it comes here again.
+  return pin === undefined
+    ? { run: bound }
+    : { ...pinned(bound, pin, nowMs), ifRefused: { run: bound } };
+}
+
+function takeAnswer(run: Run, before: Segment, answer: InvocationAnswer, now: Circumstances): Step {
+  const { failure, attempts } = answer;
+  if (failure === undefined || !isPlatformFault(failure)) return conclude(run, before, answer, now);
+  const segment = withFault(before, { failure, attempts }, now);
+  const paused = { ...run, state: { status: 'paused', segment } } as const;
+  if (segment.isCancelled) return stop(paused, segment, now);
+  if (isGivenUp(segment)) return withdraw(paused, segment, givenUp(failure), now);
+  return { run: paused, effects: [{ type: 'wake', inMs: segment.pausedMs - before.pausedMs }] };
+}
+
+/** Ends a run that no scheduler has. A commit whose reply was lost has taken effect, so storage is asked. */
+function withdraw(run: Run, segment: Segment, otherwise: Failure, now: Circumstances): Step {
+  if (segment.retry === undefined && !segment.isRepeated)
+    return conclude(run, segment, failedAnswer(run.saved, otherwise), now);
+  return {
+    run: { ...run, state: { status: 'recalling', segment, otherwise } },
+    effects: [{ type: 'recall' }],
+  };
+}
+
+/** Carries out the cancellation of a segment. One that is busy meets it at its next event. */
+function stop(run: Run, segment: Segment, now: Circumstances): Step {
+  const { status } = run.state;
+  const { machine, retry } = segment;
+  if (status === 'recalling' || status === 'saving') return { run };
+  if (machine !== undefined) return { run, effects: [{ type: 'cancel', machine }] };
+  if (status === 'running') return { run };
+  const detail =
+    retry === undefined
+      ? 'It was cancelled before it ran.'
+      : `It was cancelled while it waited to run again. The last fault: ${retry.failure.detail}`;
+  return withdraw(run, segment, cancelled(detail), now);
+}
+
+function cancel(before: Run, isDurable: boolean, now: Circumstances): Step {
+  const { saved, state } = before;
+  if (state.status === 'ended' || saved.waiting?.isCancelled === true) return { run: before };
+  const segment = { ...(segmentOf(before) ?? NEW_SEGMENT), isCancelled: true };
+  const stopped = (run: Run): Step => stop(withSegment(run, segment), segment, now);
+  // Only a run that may have a further segment needs its cancellation saved.
+  if (!isDurable || !isWaitingRun(saved))
+    return state.status === 'suspended' ? { run: before } : stopped(before);
+  const ends = [{ node: '', by: 'cancellation', atMs: Math.floor(now.nowMs) }] as const;
+  const { run, write, effects } = stopped({
+    ...before,
+    saved: withState(saved, { isCancelled: true }),
+  });
+  return {
+    run,
+    effects,
+    write: { ...(write?.type === 'answer' ? write : { type: 'record' }), ends },
+  };
+}
+
+/** Takes the last answer of a segment. @param isRecalled storage had it, so no scheduler has given it */
+function conclude(
+  run: Run,
+  segment: Segment,
+  answer: InvocationAnswer,
+  now: Circumstances,
+  isRecalled = false,
+): Step {
+  const { saved } = run;
+  const { checkpoint } = answer;
+  const isOwn = segmentOfId(answer.invocation).run === saved.id;
+  if (checkpoint !== undefined && isOwn && !segment.isCancelled && isWaitingRun(saved)) {
+    const ifRefused: Step = {
+      run: { ...run, state: { status: 'saving', segment, answer } },
+      effects: [{ type: 'wake', inMs: REFUSED_MS }],
+    };
+    return { ...passCheckpoint(run, saved, answer, checkpoint, now), ifRefused };
+  }
+  const attempts = Math.max(answer.attempts, segment.retry?.attempts ?? 0);
+  const isLater = (saved.waiting?.segment ?? 1) > 1 || checkpoint !== undefined;
+  const outcome = outcomeOf(run, answer, { isOwn, isUntried: isLater && attempts === 0 });
+  const sinceStartUs = Math.round((now.nowMs - saved.startedAtMs) * 1_000);
+  const last = {
+    ...outcome,
+    invocation: saved.id,
+    attempts: Math.max(attempts, Number(isLater)),
+    durationUs: Math.max(answer.durationUs, isLater ? sinceStartUs : 0),
+  };
+  const hasBegun = (segment.retry?.attempts ?? 0) > 0;
+  const isUntold =
+    checkpoint !== undefined ||
+    (answer.attempts === 0 ? hasBegun || isLater : hasBegun && isRecalled);
+  const first = isOwn || checkpoint !== undefined ? undefined : answer;
+  // The caller's credentials and unused values must not outlast the run.
+  const waiting = saved.waiting && { ...saved.waiting, kept: new Map(), unrecorded: undefined };
+  const ended: Step = {
+    run: { ...run, saved: { ...saved, request: undefined, waiting }, state: { status: 'ended' } },
+    effects: [{ type: 'end', answer: last, first, isUntold }],
+  };
+  // A full disk must not change the result.
+  return { ...ended, write: { type: 'answer', answer: last }, ifRefused: ended };
+}
+
+/** A checkpoint that no segment follows is a cancellation. */
+function outcomeOf(
+  { saved }: Run,
+  answer: InvocationAnswer,
+  { isOwn, isUntried }: Readonly<Record<'isOwn' | 'isUntried', boolean>>,
+): InvocationAnswer {
+  if (answer.checkpoint === undefined && !(isUntried && answer.failure?.type === 'cancelled'))
+    return answer;
+  const other = `A request with its idempotency key came first, as the run ${answer.invocation}.`;
+  return failedAnswer(saved, isOwn ? BETWEEN_SEGMENTS : cancelled(other));
+}
+
+function passCheckpoint(
+  run: Run,
+  saved: WaitingRun,
+  answer: InvocationAnswer,
+  checkpoint: GivenOutcomes,
+  now: Circumstances,
+): Step {
+  const segment = saved.waiting.segment + 1;
+  const request = {
+    ...saved.request,
+    identity: acceptedIdentity(segmentIdOf(saved.id, segment)),
+    sessionToken: answer.sessionToken,
+    isTokenBinding: true,
+  };
+  const { given, kept } = atCheckpoint(progressOf(saved), checkpoint);
+  const { parts, left } = spillResults(given, segment);
+  const hasParts = saved.waiting.hasParts ?? (parts.size > 0 || undefined);
+  const after = withProgress(withState({ ...saved, request }, { segment, hasParts }), {
+    given: left,
+    kept,
+  });
+  const { run: next, write, effects = [] } = goOn(run, after, now);
+  return {
+    run: next,
+    write: { ...write, parts },
+    effects: [
+      { type: 'checkpoint', answer: { ...answer, invocation: saved.id }, after },
+      ...effects,
+    ],
+  };
+}
+
+function resume(
+  run: Run,
+  { node, resume: value, request }: Extract<RunEvent, { type: 'resumed' }>,
+  now: Circumstances,
+): Step {
+  const { saved, state } = run;
+  if (!isWaitingRun(saved) || segmentOf(run)?.isCancelled === true)
+    return { run, refusal: alreadyResumed(node, 'its run has ended') };
+  const progress = withResume(progressOf(saved), node, value, now.nowMs);
+  if (!progress.ok) return { run, refusal: progress.failure };
+  const resumed = withProgress(saved, progress.value);
+  const end = { node, by: value.by, atMs: Math.floor(now.nowMs), request };
+  if (state.status !== 'suspended')
+    return { run: { ...run, saved: resumed }, write: { type: 'record', ends: [end] } };
+  const next = goOn(run, resumed, now);
+  return { ...next, write: { ...next.write, ends: [end, ...(next.write.ends ?? [])] } };
+}
+
+function wake(run: Run, now: Circumstances): Step {
+  const { saved } = run;
+  return isWaitingRun(saved) && now.hasRoom(lineOfRun(run)) ? goOn(run, saved, now) : { run };
+}
+
+/** Queues the next segment if a wait has ended and its line has room, and otherwise suspends the run. */
+function goOn(
+  run: Run,
+  saved: WaitingRun,
+  { nowMs, hasRoom }: Circumstances,
+): Step & { readonly write: Extract<Write, { type: 'record' }> } {
+  const progress = progressOf(saved);
+  const next = nextSegment(progress, nowMs);
+  const isReady = next !== undefined || (saved.waiting.startAtMs ?? Infinity) <= nowMs;
+  if (!isReady || !hasRoom(lineOfRun({ ...run, saved })))
+    return { run: suspended(run, saved, nowMs), write: { type: 'record' } };
+  const resumed = next?.resumed ?? new Map<string, Resume['by']>();
+  const times = { segmentAtMs: Math.floor(nowMs), startAtMs: undefined, dueMs: undefined };
+  const ends = waitsIn(progress.given)
+    .filter(([node]) => resumed.get(node) === 'timeout')
+    .map(([node, { untilMs: atMs }]) => ({ node, by: 'timeout', atMs }) as const);
+  return {
+    run: {
+      ...run,
+      saved: withState(next ? withProgress(saved, next) : saved, times),
+      state: { status: 'queued', segment: NEW_SEGMENT },
+    },
+    write: { type: 'record', ends },
+    effects: [{ type: 'begin', resumed }],
+  };
+}
+
+/** A run that has a value for an open wait is due at once. */
+function suspended(run: Run, saved: WaitingRun, nowMs: number): Run {
+  const { given, kept } = progressOf(saved);
+  const hasValue = kept.keys().some((node) => given.get(node)?.status === 'waiting');
+  const firstMs = Math.min(saved.waiting.startAtMs ?? Infinity, dueMsOf(given));
+  const dueMs = Math.ceil(hasValue ? Math.min(firstMs, nowMs) : firstMs);
+  return { ...run, saved: withState(saved, { dueMs }), state: { status: 'suspended' } };
+}

@@ -1,0 +1,74 @@
+/**
+ * Remembers for a week what has ended each wait, also after its run has ended. So a repeated resume gets its
+ * first answer, and a late one is told what came first.
+ */
+import type { InvocationId } from '@stormglass/core';
+import { type Codec, ignoreRefusal, type StoreEntry } from '@stormglass/runtime';
+import type { ControlCluster } from '../ports/cluster.ts';
+import { type AcceptedInvocation, type WaitEnd, waitEnd } from '../protocol/accepted-records.ts';
+import { base64UrlOf, sha256Of } from '../service/digests.ts';
+import { RECORDS } from '../tables/all-tables.ts';
+
+const PREFIX = RECORDS.waitEnds.prefix;
+const DAY_MS = 24 * 3_600_000;
+export const KEPT_DAYS = 7;
+const REMOVED_AT_ONCE_MAX = 1_000;
+
+/** Records are filed by the day of their write, so that the old ones need no index to be found. */
+const prefixOfDay = (day: number): string => `${PREFIX}${String(day).padStart(6, '0')}/`;
+
+const nameOf = (run: InvocationId, node: string): string =>
+  `${base64UrlOf(sha256Of(`${run} ${node}`).subarray(0, 18))}/`;
+
+export class WaitEnds {
+  readonly #cluster: ControlCluster;
+  readonly #nowMs: () => number;
+  readonly #codec: Codec<WaitEnd>;
+  #sweptDay = 0;
+
+  constructor(cluster: ControlCluster, nowMs: () => number) {
+    this.#cluster = cluster;
+    this.#nowMs = nowMs;
+    this.#codec = cluster.ports.codecOf((value) => waitEnd.parse(value));
+  }
+
+  /** A retry may open a wait again, but only in a later segment. */
+  entriesOf({ id, waiting }: AcceptedInvocation, ends: readonly WaitEnd[]): readonly StoreEntry[] {
+    if (ends.length === 0) return [];
+    const day = this.#today();
+    if (day !== this.#sweptDay) {
+      this.#sweptDay = day;
+      this.#sweep(day).catch(ignoreRefusal).catch(this.#cluster.ports.onBug);
+    }
+    return ends.map((end) => ({
+      key: `${prefixOfDay(day)}${nameOf(id, end.node)}${waiting?.segment}`,
+      bytes: this.#codec.encode(end),
+    }));
+  }
+
+  /** The ends of this wait that were saved in the last `days` or later, oldest first. */
+  async find(run: InvocationId, node: string, days: number): Promise<readonly WaitEnd[]> {
+    const [name, first] = [nameOf(run, node), this.#today() - days];
+    // Tomorrow's are those of a controller whose clock was ahead.
+    const pages = Array.from({ length: days + 2 }, (_, day) =>
+      this.#cluster.ownStore.scan({ prefix: prefixOfDay(first + day) + name, limit: 1_000 }),
+    );
+    const ends = (await Promise.all(pages)).flat().map(({ bytes }) => this.#codec.decode(bytes));
+    return ends.toSorted((a, b) => a.atMs - b.atMs);
+  }
+
+  #today(): number {
+    return Math.floor(this.#nowMs() / DAY_MS);
+  }
+
+  async #sweep(today: number): Promise<void> {
+    const { ownStore: store } = this.#cluster;
+    const range = { prefix: PREFIX, limit: REMOVED_AT_ONCE_MAX, isKnown: () => true };
+    for (;;) {
+      const keys = (await store.scan(range)).map(({ key }) => key);
+      const old = keys.filter((key) => key < prefixOfDay(today - KEPT_DAYS));
+      if (old.length === 0) return;
+      await store.remove(old);
+    }
+  }
+}

@@ -1,0 +1,154 @@
+/**
+ * Requests about the waits of runs (docs/protocol.md#waits): resuming one, and looking at those that are open.
+ */
+import type { OpenWait } from '@stormglass/contract';
+import {
+  fail,
+  type Failure,
+  type InvocationId,
+  isWaitPath,
+  type Result,
+  succeed,
+} from '@stormglass/core';
+import {
+  alreadyResumed,
+  type BroughtDefinitions,
+  differingParts,
+  keyReused,
+  type RequestIdentity,
+  type Resume,
+  withResume,
+} from '@stormglass/runtime';
+import type { RunPage } from '../ports/run-history.ts';
+import { isWaitingRun, type WaitEnd } from '../protocol/accepted-records.ts';
+import type { RunRecord } from '../protocol/run-record.ts';
+import { isoTimeOf } from '../service/calendar.ts';
+import type { AcceptedRuns, AcceptedRunsDependencies } from './accepted-runs.ts';
+import { suspendedRecordOf } from './bound-request.ts';
+import { segmentOf } from './run.ts';
+import { countSuspended } from './suspended-store.ts';
+import { KEPT_DAYS } from './wait-ends.ts';
+import { openWaitsOf, progressOf, sealedValue } from './waiting-record.ts';
+
+export const unknownWait = (node: string): Failure => ({
+  type: 'unknown-node',
+  node,
+  detail: `The run has no wait ${JSON.stringify(node.slice(0, 200))}. Use a path from its "waits".`,
+});
+
+export const hasWaitAt = ({ dags }: Pick<BroughtDefinitions, 'dags'>, path: string): boolean =>
+  dags[0] !== undefined &&
+  isWaitPath(dags[0], path, (name) => dags.find((one) => one.name === name));
+
+/** The problem `already-resumed`, with what has ended the wait and when, in ISO 8601, if that is on record. */
+export interface LateResume extends Failure {
+  readonly endedBy?: WaitEnd['by'];
+  readonly endedAt?: string;
+}
+
+const ENDED_BY: Readonly<Record<WaitEnd['by'], string>> = {
+  request: 'a request has resumed it',
+  link: 'it was resumed through its link',
+  timeout: 'it has timed out',
+  cancellation: 'its run was cancelled',
+};
+
+function endedFailure(node: string, { by, atMs }: Pick<WaitEnd, 'by' | 'atMs'>): LateResume {
+  const endedAt = isoTimeOf(atMs);
+  return { ...alreadyResumed(node, `${ENDED_BY[by]} at ${endedAt}`), endedBy: by, endedAt };
+}
+
+export class Waits {
+  readonly #deps: AcceptedRunsDependencies;
+  readonly #runs: AcceptedRuns;
+
+  constructor(deps: AcceptedRunsDependencies, runs: AcceptedRuns) {
+    this.#deps = deps;
+    this.#runs = runs;
+  }
+
+  /**
+   * Resolves when the value is durable, or with `undefined` if no such run is suspended or has a segment.
+   * @param identity a repeat of the request that has ended the wait succeeds again, and changes nothing
+   */
+  resume(
+    id: InvocationId,
+    node: string,
+    { value, by }: Resume,
+    identity?: RequestIdentity,
+  ): Promise<Result<'resumed' | 'replayed'> | undefined> {
+    const { catalog, masking } = this.#deps;
+    const { table, store, programs } = this.#runs;
+    return table.withRun(id, async (run, take) => {
+      // Asked first, because a retry may have opened the same wait again.
+      const ends = identity && (await store.ends.find(id, node, 1));
+      const first = ends?.find(({ request }) => request?.key === identity?.key)?.request;
+      if (first !== undefined && identity !== undefined) {
+        const differs = differingParts(first, identity);
+        return differs.length > 0 ? fail(keyReused(identity.key, differs)) : succeed('replayed');
+      }
+      if (run === undefined || !isWaitingRun(run.saved)) return undefined;
+      const definitions =
+        (await programs.definitionsOf(run)) ?? catalog.waitingDefinitionsOf(run.saved.target);
+      if (definitions === undefined || !hasWaitAt(definitions, node))
+        return fail(unknownWait(node));
+      const resume = { value: sealedValue(value, masking), by };
+      const { refusal } = await take({ type: 'resumed', node, resume, request: identity });
+      if (refusal === undefined) return succeed('resumed');
+      const wait = progressOf(run.saved).given.get(node);
+      const isOverdue = wait?.status === 'waiting' && wait.untilMs <= this.#deps.nowMs();
+      const otherwise = isOverdue
+        ? endedFailure(node, { by: 'timeout', atMs: wait.untilMs })
+        : refusal;
+      return fail(
+        refusal.type === 'already-resumed' ? await this.whyEnded(id, node, otherwise) : refusal,
+      );
+    });
+  }
+
+  /** The refusal of a resume that comes too late. @param otherwise if no end of the wait is on record */
+  async whyEnded(id: InvocationId, node: string, otherwise: Failure): Promise<LateResume> {
+    const { ends } = this.#runs.store;
+    const end =
+      (await ends.find(id, node, KEPT_DAYS)).at(-1) ?? (await ends.find(id, '', KEPT_DAYS)).at(0);
+    return end === undefined ? otherwise : endedFailure(node, end);
+  }
+
+  /** The wait as a link shows it: `undefined` if it has ended, and without `until` if it has not begun. */
+  findWait(id: InvocationId, node: string): Promise<Partial<OpenWait> | undefined> {
+    const { masking, nowMs } = this.#deps;
+    return this.#runs.table.withRun(id, async (run) => {
+      const saved = segmentOf(run)?.isCancelled === true ? undefined : run?.saved;
+      if (saved === undefined || !isWaitingRun(saved)) return undefined;
+      if (!withResume(progressOf(saved), node, { value: '', by: 'link' }, nowMs()).ok)
+        return undefined;
+      return openWaitsOf(saved, masking, false).find((wait) => wait.node === node) ?? { node };
+    });
+  }
+
+  /** The run, if it is suspended. */
+  find(id: InvocationId): Promise<RunRecord | undefined> {
+    return this.#runs.table.withRun(id, async (run) =>
+      run?.state.status === 'suspended' && isWaitingRun(run.saved)
+        ? suspendedRecordOf(run, run.saved, this.#deps.masking, false)
+        : undefined,
+    );
+  }
+
+  list(
+    before: number | undefined,
+    matches: (run: RunRecord) => boolean,
+    limit: number,
+  ): Promise<RunPage> {
+    return this.#runs.store.suspended.list(before, matches, limit);
+  }
+
+  /** The suspended runs of the DAG with this id that wait at the node, or in a call below it. */
+  countAt(dag: string, node: string): Promise<number> {
+    return this.#runs.store.suspended.countAt(dag, node, this.#deps.nowMs());
+  }
+
+  countAll(): Promise<number> {
+    return countSuspended(this.#deps.cluster.ownStore);
+  }
+}

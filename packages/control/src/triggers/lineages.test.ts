@@ -1,0 +1,49 @@
+import { expect, test } from 'vitest';
+import { Lineages } from './lineages.ts';
+
+/** Plays the runs that these notes lead to, level by level. @param next the names that a run leads to */
+function play(kind, first: string[], next: (name: string, depth: number) => string[]) {
+  const [conditions, timers] = [[], []];
+  const scope = {
+    timers: { after: (_ms, wake) => (timers.push(wake), () => undefined) },
+    signal: new AbortController().signal,
+  };
+  const lineages = new Lineages((detail) => conditions.push(detail));
+  const notes = first.map((name) => ({ name, by: 'root', depth: 1 }));
+  const counts = { ran: 0, failed: 0 };
+  for (const [index, { name, by, depth }] of notes.entries()) {
+    const note = { kind, id: `n${index}`, by, depth };
+    lineages.linkOf(scope, note, name);
+    const { failure } = lineages.linkOf(scope, note, name);
+    counts[failure === undefined ? 'ran' : 'failed'] += 1;
+    if (failure === undefined)
+      notes.push(
+        ...next(name, depth).map((one) => ({ name: one, by: `${note.id}~2`, depth: depth + 1 })),
+      );
+  }
+  return { ...counts, conditions, timers };
+}
+
+test('runs that multiply are stopped after 1,000, and a condition names them until that is over', async () => {
+  const { ran, conditions, timers } = play('change', ['resize'], (name) => [name, name, name]);
+  expect(ran).toBe(1_001);
+  expect(conditions).toEqual([expect.stringContaining('resize')]);
+  while (timers.length > 0) await Promise.resolve(timers.pop()());
+  expect(conditions).toEqual([expect.any(String), undefined]);
+});
+
+test('a circle of two counts too, and all starts of one run are one cause', () => {
+  const other = (name) => (name === 'a' ? ['b', 'b'] : ['a', 'a']);
+  expect(play('start', ['a', 'a', 'a'], other).ran).toBe(3 + 6 + 1_000);
+});
+
+test('a wide job without a circle runs whole, and so does one repeat for each of many keys', () => {
+  const wide = (name) => Array.from({ length: name === 'split' ? 1_500 : 0 }, () => 'work');
+  expect(play('start', ['split'], wide)).toMatchObject({ ran: 1_501, failed: 0 });
+  const keys = Array.from({ length: 1_500 }, () => 'tidy');
+  expect(play('change', keys, (name, depth) => (depth === 1 ? [name] : [])).failed).toBe(0);
+});
+
+test('a lineage ends at its depth', () => {
+  expect(play('start', ['f'], (name) => [name])).toMatchObject({ ran: 16, failed: 1 });
+});
