@@ -243,6 +243,8 @@ const controlZones = layersOf(
     'log',
     'catalog',
     'runs',
+    'responses',
+    'directory',
     'triggers',
     'batches',
     'scaling',

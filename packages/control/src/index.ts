@@ -130,7 +130,7 @@ export {
   statusOf,
 } from './runs/invocation-record.ts';
 export { InvocationService } from './runs/invocation-service.ts';
-export { givenOfRerun, mocked } from './runs/rerun.ts';
+export { givenOfRerun, mocked } from './directory/rerun.ts';
 export { hasWaitAt, type LateResume, unknownWait } from './runs/waits.ts';
 export { Autoscaler } from './scaling/autoscaler.ts';
 export { MachineScaling } from './scaling/machine-scaling.ts';

@@ -9,10 +9,10 @@ import { AssignedRuns } from '../runs/assigned-runs.ts';
 import { Assigner, localSchedulers, type Schedulers } from '../runs/assigner.ts';
 import type { InvocationRecord } from '../runs/invocation-record.ts';
 import type { InvocationService } from '../runs/invocation-service.ts';
-import type { KeptResponses } from '../runs/kept-responses.ts';
-import { RemoteResponses, serveResponses } from '../runs/remote-responses.ts';
-import { RemoteRuns } from '../runs/remote-runs.ts';
-import { RunReporter } from '../runs/run-reporter.ts';
+import type { KeptResponses } from '../responses/kept-responses.ts';
+import { RemoteResponses, serveResponses } from '../responses/remote-responses.ts';
+import { RemoteRuns } from '../directory/remote-runs.ts';
+import { RunReporter } from '../directory/run-reporter.ts';
 import { listening, type Service } from '../service/service.ts';
 
 interface PlacementDependencies {

@@ -19,7 +19,10 @@ import {
 import { type InvocationId, type MachineId } from '@stormglass/core';
 import { ignoreRefusal } from '@stormglass/runtime';
 import { machineOfInvocation } from '../protocol/invocation-id.ts';
-import { INVOCATIONS_RETAINED_MAX, RESULT_CHARACTERS_RETAINED_MAX } from './invocation-record.ts';
+import {
+  INVOCATIONS_RETAINED_MAX,
+  RESULT_CHARACTERS_RETAINED_MAX,
+} from '../runs/invocation-record.ts';
 
 export interface RemoteRunsDependencies {
   readonly machines: Machines;

@@ -21,7 +21,7 @@ import {
 import type { Topic } from '../protocol/topic.ts';
 import { repeat, type Scope } from '../service/repeat.ts';
 import { ReplacedBudget } from '../log/replaced-budget.ts';
-import type { AssignedRuns } from './assigned-runs.ts';
+import type { AssignedRuns } from '../runs/assigned-runs.ts';
 import { archivedText, type KeptResponses } from './kept-responses.ts';
 
 /** A run does not time out for the loss of the controller: it goes on, and its record follows later. */

@@ -22,8 +22,8 @@ import { sleep } from '../service/repeat.ts';
 import { ignoreRefusal, isNoteId, type Store } from '@stormglass/runtime';
 import type { EventLog } from '../log/event-log.ts';
 import { RECORDS } from '../tables/all-tables.ts';
-import type { InvocationService } from './invocation-service.ts';
-import { runOf, statusOf, type InvocationRecord } from './invocation-record.ts';
+import type { InvocationService } from '../runs/invocation-service.ts';
+import { runOf, statusOf, type InvocationRecord } from '../runs/invocation-record.ts';
 import type { RemoteRuns } from './remote-runs.ts';
 import { pastRunOf } from './rerun.ts';
 

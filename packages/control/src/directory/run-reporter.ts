@@ -20,8 +20,8 @@ import { QUESTION_TIMEOUT_MS } from '../protocol/topic.ts';
 import { repeat, type Scope } from '../service/repeat.ts';
 import type { Cancel } from '@stormglass/runtime';
 import { machineOfInvocation } from '../protocol/invocation-id.ts';
-import { type InvocationRecord, runOf } from './invocation-record.ts';
-import type { InvocationService } from './invocation-service.ts';
+import { type InvocationRecord, runOf } from '../runs/invocation-record.ts';
+import type { InvocationService } from '../runs/invocation-service.ts';
 
 /** How long a record waits for others, and so how much the history loses with this machine. */
 const BATCH_DELAY_MS = 20;
