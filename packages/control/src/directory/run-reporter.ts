@@ -4,7 +4,6 @@
  */
 import type { Machines } from '../ports/machines.ts';
 import type { RunRecorder } from '../ports/run-history.ts';
-import { PROTOCOL_OF_CLOSED_BATCHES } from '../protocol/closed-batches.ts';
 import { within } from '../ports/within.ts';
 import { listed, type RunRecord } from '../protocol/run-record.ts';
 import {
@@ -146,11 +145,10 @@ export class RunReporter {
     duplicates,
     lost,
   }: RunBatch): Promise<'taken' | 'not taken' | 'unknown'> {
-    const { controller: controllerOf, self, view, calls } = this.#machines;
+    const { controller: controllerOf, self, calls } = this.#machines;
     const controller = controllerOf();
     const kept = runs.filter(({ id }) => !duplicates.includes(id));
     if (controller === undefined || controller === self || kept.length === 0) return 'not taken';
-    if (view().protocol < PROTOCOL_OF_CLOSED_BATCHES) return 'not taken';
     const closed = this.#history.closeRuns(kept);
     const isTaken = await calls.call(controller, RUNS_CLOSED, { closed, lost });
     if (isTaken === undefined) return 'unknown';

@@ -33,7 +33,7 @@ export function submissionOf(id: InvocationId, answer: InvocationAnswer | undefi
 const isRefusal = (answer: InvocationAnswer): boolean =>
   answer.attempts === 0 && answer.failure?.type === 'overloaded';
 
-export class Calls {
+export class SynchronousCalls {
   readonly #deps: AcceptedRunsDependencies;
   readonly #records: RunRecords;
   readonly #accepted: AcceptedRuns;

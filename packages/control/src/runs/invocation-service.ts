@@ -36,7 +36,7 @@ import {
   recordOf,
   savedOf,
 } from './bound-request.ts';
-import { type CallOptions, Calls, type Submission, submissionOf } from './calls.ts';
+import { type CallOptions, SynchronousCalls, type Submission, submissionOf } from './calls.ts';
 import { type Arrival, failedAnswer, type InvocationRecord } from './invocation-record.ts';
 import { lineOf, NEW_SEGMENT, type Run, segmentOf } from './run.ts';
 import { RunRecords } from './run-records.ts';
@@ -82,7 +82,7 @@ export class InvocationService {
   readonly #deps: ServiceDependencies;
   readonly #isLimited: boolean;
   readonly #records: RunRecords;
-  readonly #calls: Calls;
+  readonly #calls: SynchronousCalls;
 
   constructor(deps: ServiceDependencies) {
     this.#deps = deps;
@@ -93,7 +93,7 @@ export class InvocationService {
     });
     this.accepted = new AcceptedRuns(deps, this.#records);
     this.waits = new Waits(deps, this.accepted);
-    this.#calls = new Calls(deps, this.#records, this.accepted);
+    this.#calls = new SynchronousCalls(deps, this.#records, this.accepted);
   }
 
   get scope(): ServiceDependencies['scope'] {
