@@ -20,7 +20,12 @@ async function callClassRoutes(client: sdk.Client): Promise<void> {
   await sdk.answerQuestion(client, id, { answer: 1 });
   await sdk.setQuestionStatus(client, id, 'shown');
   await sdk.getQuestion(client, id);
+  const { round } = await sdk.unwrap(sdk.openRound(client));
+  for (const route of [sdk.tapRound, sdk.closeRound, sdk.getRound])
+    await sdk.unwrap(route(client, round));
   for (const route of [
+    sdk.listRounds,
+    sdk.getShopRepairs,
     sdk.getSignInOptions,
     sdk.listInvitations,
     sdk.listPeople,

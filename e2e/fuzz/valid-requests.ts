@@ -52,6 +52,9 @@ const LESSON_FILE = new URL('../../lessons/04-the-lost-passenger.md', import.met
 const CLASS_BODIES: Readonly<Record<string, object>> = {
   'POST /sign-in/preview': { secret: 'secret' },
   'POST /class/poll': { page: 'a', status: 'aside', step: 1 },
+  'POST /class/rounds': { consistency: 'causal', repair: 'none' },
+  'PATCH /class/rounds/{id}': { status: 'closed' },
+  'PUT /class/rounds/{id}/mine': {},
   'PATCH /me': { name: 'Eva' },
   'POST /invitations': { role: 'follow', title: 'Systems', peopleMax: 10 },
   'PATCH /invitations/{id}': { title: 'Systems', peopleMax: 20 },
@@ -247,6 +250,8 @@ export class ValidRequests {
       case 'secrets':
         await api.http.send('PUT', '/api/v1/secrets/changed', SECRET);
         return { name: 'changed' };
+      case 'class':
+        return { id: '1' };
       case 'people':
         return { id: 'none' };
       case 'lessons':

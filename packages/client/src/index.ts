@@ -132,6 +132,14 @@ export {
   putLead,
 } from './routes/class.ts';
 export {
+  closeRound,
+  getRound,
+  getShopRepairs,
+  listRounds,
+  openRound,
+  tapRound,
+} from './routes/rounds.ts';
+export {
   getPerson,
   getPersonalLink,
   revokePersonalLink,

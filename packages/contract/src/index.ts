@@ -72,6 +72,16 @@ export {
   type QuestionDetail,
 } from './class/questions.ts';
 export { accessRoles, type AccessRole, hasRole } from './class/roles.ts';
+export { type RoundState, roundState, type RoundsState, type Tap } from './class/round-state.ts';
+export {
+  type RoundBody,
+  roundBody,
+  roundList,
+  roundPatch,
+  shopRepairs,
+  type ShopRepairs,
+  tapBody,
+} from './class/rounds.ts';
 export {
   signInBody,
   personalLinkDetail,

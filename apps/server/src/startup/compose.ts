@@ -75,6 +75,7 @@ import { meRoutes, personalLinkRoutes } from '../api/routes/me.ts';
 import { addOpenApi } from '../api/routes/openapi.ts';
 import { peopleRoutes } from '../api/routes/people.ts';
 import { questionRoutes } from '../api/routes/questions.ts';
+import { roundRoutes } from '../api/routes/rounds.ts';
 import { scalingRoutes } from '../api/routes/scaling.ts';
 import { outboundHostRoutes, secretRoutes } from '../api/routes/secrets.ts';
 import type { ServerContext } from '../api/routes/server-context.ts';
@@ -84,6 +85,7 @@ import { spaceRoutes } from '../api/routes/spaces.ts';
 import { trafficOverviewRoute, trafficRoute } from '../api/routes/traffic.ts';
 import { triggerRoutes } from '../api/routes/triggers.ts';
 import { deletedRoute } from '../api/routes/versions.ts';
+import { classShop } from '../spaces/class-shop.ts';
 import { clusterStatusIn } from '../spaces/cluster-status.ts';
 import { outboundSettingsOf } from '../spaces/outbound-settings.ts';
 import { ServerSpaces } from '../spaces/server-spaces.ts';
@@ -338,7 +340,12 @@ async function makeParts(
   });
   return {
     ...{ stopCounting, machineHistory, telemetry, outbound },
-    classroom: new Classroom({ ...context, ownerSecret: security.ownerSecret, server: app.server }),
+    classroom: new Classroom({
+      ...context,
+      shop: classShop(context.spaces),
+      ownerSecret: security.ownerSecret,
+      server: app.server,
+    }),
     autoscaler: new Autoscaler({ cluster, own: scaling }),
     compactions: makeCompactions(context, logger),
   };
@@ -361,6 +368,7 @@ function allRoutes(context: ServerContext, parts: Parts): readonly Endpoint[] {
     ...eventRoutes(),
     ...CLASS_ROUTES.flatMap((routesOf) => routesOf(classroom)),
     ...classRoutes(classroom, context.cluster),
+    ...roundRoutes(context, classroom.rounds),
     ...healthRoutes(context),
     ...inSpaces(context, (inSpace) => [copyRoute(inSpace)]).prefixed,
     ...prefixed,
@@ -411,7 +419,7 @@ function servicesOfController(
     // These end before the spaces, although they have to start before them.
     { stop: () => cluster.client.outbound.close() },
     { stop: () => stopExport?.() },
-    { stop: () => classroom.shutDown() },
+    { start: () => classroom.rounds.resume(), stop: () => classroom.shutDown() },
     { start: (term) => autoscaler.start(term) },
     { start: (term) => compactions.watch(term) },
   ];

@@ -18,6 +18,8 @@ const NEEDS: readonly (readonly [string, AccessRole | 'nothing'])[] = [
   ],
   ['PUT /(questions|lessons)/x/mine$', 'follow'],
   ['POST /class/poll$', 'follow'],
+  ['(GET|PUT) /class/rounds', 'follow'],
+  ['\\w+ /class/(rounds|repairs)', 'present'],
   ['GET /invocations/x/responses/', 'edit'],
   ['GET /spaces/class/invocations/x/responses/', 'present'],
   [`GET (/spaces/class)?/${IN_SPACE}`, 'follow'],

@@ -18,7 +18,11 @@ import type { TestCluster } from './test-cluster.ts';
 export const TOKEN = 'correct horse battery';
 export const OWNER_SECRET = 'link-of-the-owner';
 
-async function openStream(url: string, headers: Record<string, string>, autoPong: boolean) {
+async function openStream(
+  url: string,
+  headers: Record<string, string>,
+  { autoPong = true, rounds = false },
+) {
   const socket = new WebSocket(`${url}/api/v1/events`, { headers, autoPong });
   const frames: Down[] = [];
   socket.on('message', (data: Buffer) => frames.push(down.parse(JSON.parse(data.toString()))));
@@ -32,7 +36,7 @@ async function openStream(url: string, headers: Record<string, string>, autoPong
     for (const frame of [...sent, { type: 'ping' }]) socket.send(JSON.stringify(frame));
     while (all('pong').length === pongs) await once(socket, 'message');
   };
-  await send({ type: 'follow' });
+  await send({ type: 'follow', ...(rounds && { rounds }) });
   return {
     socket,
     closed,
@@ -70,7 +74,7 @@ export async function makeTestClass(
       send,
       json: async (...request: Parameters<typeof send>) =>
         (await send(...request)).json<Record<string, unknown>>(),
-      follow: ({ autoPong = true } = {}) => openStream(url, headers, autoPong),
+      follow: (asked = {}) => openStream(url, headers, asked),
     };
   };
   const stranger = visitor({});

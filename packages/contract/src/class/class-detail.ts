@@ -30,7 +30,7 @@ export type ClassDetail = z.infer<typeof classDetail>;
 
 const votes = z.array(z.object({ person: z.string(), answer: z.number() }));
 
-/** Solutions and spaces are further fields. */
+/** Rounds, solutions and spaces are further fields. */
 export const classExport = z.looseObject({
   title: z.string().optional(),
   exportedAt: z.string(),

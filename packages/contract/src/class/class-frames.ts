@@ -5,13 +5,19 @@
 import * as z from 'zod';
 import { leadPlace, leadState } from './lead.ts';
 import { questionState } from './question-state.ts';
+import { roundsState } from './round-state.ts';
 import { personDetail } from './sign-in.ts';
 
 const count = z.number().int().min(0);
 
 export const classUpFrames = [
   /** The newest frame of each type follows, whatever `since` is: a repeated frame does no harm. */
-  z.strictObject({ type: z.literal('follow'), since: count.optional() }),
+  z.strictObject({
+    type: z.literal('follow'),
+    since: count.optional(),
+    /** Also asks for `rounds` frames, which earlier clients cannot read. */
+    rounds: z.boolean().optional(),
+  }),
   z.strictObject({
     type: z.literal('lead'),
     at: leadPlace,
@@ -31,6 +37,7 @@ export const classDownFrames = [
   questionState.extend({ type: z.literal('question'), number: count }),
   /** `here` counts the invited people who follow, without the presenter; `aside` are some of them. */
   z.object({ type: z.literal('people'), number: count, here: count, aside: count }),
+  roundsState.extend({ type: z.literal('rounds') }),
   /** The viewer's own name, role or expiry has changed. */
   personDetail.extend({ type: z.literal('me') }),
 ] as const;

@@ -5,6 +5,7 @@ import * as z from 'zod';
 import { leadState } from './lead.ts';
 import { personSummary } from './people.ts';
 import { questionState } from './question-state.ts';
+import { roundsState } from './round-state.ts';
 import { personDetail } from './sign-in.ts';
 
 const count = z.number().int().min(0);
@@ -27,5 +28,6 @@ export const classPoll = z.object({
   lead: leadState,
   question: questionState.extend({ number: count }).optional(),
   people: z.object({ number: count, here: count, aside: count }),
+  rounds: roundsState.optional(),
 });
 export type ClassPoll = z.infer<typeof classPoll>;

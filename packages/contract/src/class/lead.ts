@@ -32,6 +32,8 @@ export const leadPlace = z.looseObject({
   /** An experiment of the Lab. `link` is the fragment of its link, from `#x=` on. */
   lab: optional(z.looseObject({ link: z.string() })),
   space: text,
+  /** The page on which the class buys. Name the space `class` with it. */
+  buy: z.boolean().optional(),
   dag: definition,
   function: definition,
   run: text,

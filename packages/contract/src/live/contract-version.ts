@@ -36,6 +36,7 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  *     A call may be `given`, and a failed run tells what it was `given`.
  * 20: a watch of traffic may name a `draft` or `newest`; `traffic` has levels, restarts and keys' `versions`.
  *     The condition `trigger-loop`.
+ *     `follow` may ask for `rounds` frames.
  */
 export const CONTRACT_VERSION = 20;
 

@@ -15,6 +15,7 @@ import {
   invitationRecord,
   leadRecord,
   questionRecord,
+  roundRecord,
   signInRecord,
   storedLesson,
   storedSolution,
@@ -74,6 +75,7 @@ export const TABLES = {
   frameNumbers: optimistic('class/numbers/', 'Frame numbers', z.number()),
   lead: optimistic('class/lead/', "The presenter's places", leadRecord),
   questions: optimistic('class/question/', 'Questions', questionRecord, (one) => one.rank),
+  rounds: optimistic('class/round/', 'Rounds', roundRecord, (one) => one.round),
   lessons: optimistic('lessons/', 'Lessons', storedLesson),
   solutions: optimistic('solutions/', 'Solutions', storedSolution),
 };

@@ -2,7 +2,9 @@
  * The stored records of people, their class and its lessons.
  */
 import { solutionDetail } from '@stormglass/contract';
+import { allLevels } from '@stormglass/core';
 import * as z from 'zod';
+import { storedDefinitions } from '../protocol/accepted-records.ts';
 
 /** A sign-in on disk. Separate from the public schema, which may gain required fields. */
 export const signInRecord = z.object({
@@ -63,6 +65,41 @@ export const questionRecord = z.object({
   votesBefore: votesRecord,
 });
 export type Question = z.infer<typeof questionRecord>;
+
+const storedVector = z.record(z.string(), z.number());
+
+const tapRecord = z.object({
+  person: z.string(),
+  /** Counts the person's taps whose runs have failed for good. Each further tap needs a new idempotency key. */
+  failures: z.number(),
+  status: z.enum(['waiting', 'counted', 'lost', 'unjudged', 'failed']),
+  invocation: z.string().optional(),
+  attempts: z.number().optional(),
+  detail: z.string().optional(),
+  read: z.number().optional(),
+  wrote: z.number().optional(),
+  readVersion: storedVector.optional(),
+  version: storedVector.optional(),
+});
+export type TapRecord = z.infer<typeof tapRecord>;
+
+export const roundRecord = z.object({
+  /** Begins the idempotency keys of its runs. */
+  id: z.string(),
+  round: z.number(),
+  status: z.enum(['open', 'closed']),
+  dag: z.string(),
+  key: z.string(),
+  consistency: z.enum(allLevels),
+  repair: z.string().optional(),
+  /** The draft that its runs bring, as in an accepted invocation. */
+  definitions: storedDefinitions.optional(),
+  draft: z.object({ sent: z.string(), details: z.string() }).optional(),
+  stockBefore: z.number(),
+  stock: z.number().optional(),
+  taps: z.array(tapRecord),
+});
+export type Round = z.infer<typeof roundRecord>;
 
 export const storedLesson = z.object({ text: z.string(), ways: z.number() });
 export type StoredLesson = z.infer<typeof storedLesson>;

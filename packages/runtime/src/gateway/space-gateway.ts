@@ -74,6 +74,8 @@ export interface InvocationRequest {
    * No caller waits for the run. The queue never refuses it, and its time-out does not count its wait there.
    */
   readonly isAccepted?: boolean | undefined;
+  /** As in `scheduler.invoke`. Only for a synchronous run. */
+  readonly sharesTurn?: boolean | undefined;
   readonly secrets?: ReadableSecrets | undefined;
   /** The `depth` of the note that has led to the run. */
   readonly depth?: number | undefined;
@@ -153,6 +155,7 @@ export class SpaceGateway {
       only: invocation.only,
       isTokenBinding: invocation.isTokenBinding,
       isAccepted: invocation.isAccepted,
+      sharesTurn: invocation.sharesTurn,
       secrets: invocation.secrets,
       depth: invocation.depth,
     });

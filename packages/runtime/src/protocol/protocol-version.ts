@@ -52,6 +52,7 @@
  *     Machines send the controller closed batches of events and of run records. A mark names its round.
  * 24: all changes of a release share one number from here on.
  *     A checkpoint has a list's finished items in two entries, and the list asks for the `parts` of their results.
+ *     An invocation may say `sharesTurn`.
  */
 export const PROTOCOL_VERSION = 24;
 

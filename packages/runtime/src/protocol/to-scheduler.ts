@@ -325,6 +325,8 @@ const schedulerInvoke = z.object({
    * No caller waits for the run. The queue never refuses it, and its time-out does not count its wait there.
    */
   isAccepted: z.boolean().optional(),
+  /** In a limited space, the run overlaps with its neighbours in the queue that say so too. */
+  sharesTurn: z.boolean().optional(),
   secrets: readableSecrets.optional(),
   /** The `depth` of the note that has led to the run. Such a run's session is fresh. */
   depth: z.number().optional(),

@@ -102,7 +102,7 @@ export function startScheduler(
     return invokeAgain(space, invocation, timeoutMs);
   }
   /** Invokes the DAG as it was last defined. */
-  function invokeAgain(space: string, invocation: string, timeoutMs?: number) {
+  function invokeAgain(space: string, invocation: string, timeoutMs?: number, sharesTurn?: true) {
     const envelope = { type: 'scheduler.invoke', request: 1, from: 'client' } as const;
     scheduler.receive({
       ...envelope,
@@ -111,6 +111,7 @@ export function startScheduler(
       target: { dag: 'd' },
       arguments: new Map(),
       timeoutMs,
+      sharesTurn,
       trace: true,
     });
     return started();

@@ -114,12 +114,17 @@ export class ClassPolls {
   }
 
   #number(): number {
-    const { lead, questions, presence } = this.#states;
-    return Math.max(lead.state.number, questions.current?.number ?? 0, presence.counts.number);
+    const { lead, questions, rounds, presence } = this.#states;
+    return Math.max(
+      lead.state.number,
+      questions.current?.number ?? 0,
+      rounds.number,
+      presence.counts.number,
+    );
   }
 
   #stateFor(caller: PersonDetail): ClassPoll {
-    const { lead, questions, presence } = this.#states;
+    const { lead, questions, rounds, presence } = this.#states;
     const { current } = questions;
     return {
       number: this.#number(),
@@ -127,6 +132,7 @@ export class ClassPolls {
       lead: lead.state,
       question: current && { number: current.number, ...questionFor(caller, current.question) },
       people: presence.counts,
+      rounds: rounds.number === 0 ? undefined : rounds.stateFor(caller),
     };
   }
 }

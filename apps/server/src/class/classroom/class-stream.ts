@@ -13,6 +13,7 @@ import type { WebSocket } from 'ws';
 import { roleNeeded } from '../access/role-needed.ts';
 import { detailOf } from '../access/sign-ins.ts';
 import { problemOf } from '../../http/problem-document.ts';
+import type { Rounds } from '../rounds/rounds.ts';
 import type { LeadRegister } from './lead-register.ts';
 import type { Presence } from './presence.ts';
 import { questionFor } from './question.ts';
@@ -26,6 +27,7 @@ const PRESENTER_PING_INTERVAL_MS = 1_000;
 export interface ClassStates {
   readonly lead: LeadRegister;
   readonly questions: Questions;
+  readonly rounds: Rounds;
   readonly presence: Presence;
 }
 
@@ -38,6 +40,7 @@ export class ClassConnection {
   #sentCaller: PersonDetail;
   /** All states up to this number have been sent; `undefined` until the viewer follows. */
   #sentNumber: number | undefined;
+  #readsRounds = false;
   /** Frames that the operating system has not taken yet. */
   #unsentCount = 0;
   #isBehind = false;
@@ -75,6 +78,7 @@ export class ClassConnection {
     if (this.#sentNumber === undefined)
       presence.report(this.#caller.person, this, { status: 'with' });
     this.#sentNumber = 0;
+    this.#readsRounds = frame.rounds === true;
     this.pump();
     return undefined;
   }
@@ -104,6 +108,7 @@ export class ClassConnection {
     const {
       lead,
       questions: { current },
+      rounds,
       presence,
     } = this.#states;
     const frames: Exclude<ClassDown, { type: 'me' }>[] = [];
@@ -114,6 +119,8 @@ export class ClassConnection {
         number: current.number,
         ...questionFor(this.#caller, current.question),
       });
+    if (this.#readsRounds && rounds.number > sent)
+      frames.push({ type: 'rounds', ...rounds.stateFor(this.#caller) });
     if (presence.counts.number > sent) frames.push({ type: 'people', ...presence.counts });
     for (const frame of frames.toSorted((a, b) => a.number - b.number)) {
       this.#sentNumber = frame.number;

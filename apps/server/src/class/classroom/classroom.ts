@@ -9,6 +9,9 @@ import { Invitations } from '../access/invitations.ts';
 import { PersonalLinks } from '../access/personal-links.ts';
 import { Reachability } from '../access/reachability.ts';
 import type { SignIns } from '../access/sign-ins.ts';
+import { exportRound } from '../rounds/round.ts';
+import { Rounds } from '../rounds/rounds.ts';
+import type { Shop } from '../rounds/shop.ts';
 import type { ClassHooks } from './class-hooks.ts';
 import { ClassPolls } from './class-polls.ts';
 import { ClassStream } from './class-stream.ts';
@@ -21,6 +24,7 @@ import { type QuestionDependencies, Questions } from './questions.ts';
 interface ClassroomDependencies extends Omit<QuestionDependencies, 'publish'> {
   readonly signIns: SignIns;
   readonly classHooks: ClassHooks;
+  readonly shop: Shop;
   readonly server: Server;
   readonly ownerSecret: string | undefined;
   readonly nowMs: () => number;
@@ -34,6 +38,7 @@ export class Classroom {
   readonly reachability: Reachability;
   readonly lead: LeadRegister;
   readonly questions: Questions;
+  readonly rounds: Rounds;
   readonly presence: Presence;
   readonly stream: ClassStream;
   readonly polls: ClassPolls;
@@ -72,10 +77,12 @@ export class Classroom {
       hasStream: (person) => this.stream.has(person) || this.polls.has(person),
     });
     this.questions = new Questions({ ...deps, publish });
+    this.rounds = new Rounds({ ...deps, publish });
     this.presence = new Presence({ signIns, lead: this.lead, publish });
     this.stream = new ClassStream(this);
     this.polls = new ClassPolls(this, signIns);
     signIns.onChange(() => this.presence.recount());
+    signIns.onChange(() => this.rounds.republish());
     if (signIns.hasToken) this.reachability.watchConnections();
   }
 
@@ -85,6 +92,7 @@ export class Classroom {
       this.invitations.load(term),
       this.lead.load(term),
       this.questions.load(term),
+      this.rounds.load(term),
     ]);
   }
 
@@ -107,11 +115,12 @@ export class Classroom {
         .invited()
         .map(({ person: id, name, role, space }) => ({ id, name, role, space })),
       questions: this.questions.all().map(exportQuestion),
+      rounds: this.rounds.all().map(exportRound),
       ...(await this.#deps.classHooks.exportFields()),
     };
   }
 
-  /** Deletes people, answers and spaces. Can be repeated if it was interrupted. */
+  /** Deletes people, answers, rounds and spaces. Can be repeated if it was interrupted. */
   async closeClass(): Promise<void> {
     this.lead.end();
     this.stream.sendNow();
@@ -122,6 +131,7 @@ export class Classroom {
       signedOut,
       this.invitations.endAll(),
       this.questions.clear(),
+      this.rounds.clear(),
       this.lead.whenWritten(),
     ]);
     await this.#deps.classHooks.closed();
@@ -129,6 +139,7 @@ export class Classroom {
 
   /** Stops the timers and waits for the disk. The class goes on at the next start. */
   async shutDown(): Promise<void> {
+    await this.rounds.shutDown();
     this.stream.close();
     this.polls.close();
     this.presence.close();

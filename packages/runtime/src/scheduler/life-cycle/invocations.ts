@@ -921,7 +921,7 @@ export class Invocations {
     }
     this.#answers.send(invocation, answer);
     this.queue.dispatch();
-    if (next?.attempt.state.status === 'waiting') this.#begin(next);
+    for (const one of next) if (one.attempt.state.status === 'waiting') this.#begin(one);
   }
 }
 

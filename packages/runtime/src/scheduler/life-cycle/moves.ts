@@ -85,11 +85,11 @@ export class Moves {
     const definition = invocation && definitionAt(invocation.plan, call.node);
     if (invocation === undefined || definition === undefined) return false;
     const { history } = this.#options;
-    const { plan } = invocation;
+    const { plan, request } = invocation;
     const own = functionVersionId(definition);
     // A cut-off ends all calls in an isolate. Unless the space runs one invocation at a time, a call of any
     // other function of the DAG could restart this attempt that way, for as long as that may last.
-    const exposed = plan.limits.isSerial ? [own] : plan.versionIds;
+    const exposed = plan.limits.isSerial && request.sharesTurn !== true ? [own] : plan.versionIds;
     const newly = exposed.filter((id) =>
       history.withholdSlice(id, id === own ? Infinity : deadlineUsOf(invocation)),
     );

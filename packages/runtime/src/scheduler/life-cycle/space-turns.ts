@@ -1,5 +1,6 @@
 /**
- * Lets each limited space run one invocation at a time, in order of arrival.
+ * Lets each limited space run one invocation at a time, in order of arrival. Invocations that follow each
+ * other and all say `sharesTurn` have one turn together.
  */
 import { MAIN_SPACE, SPACE_LIMITS, type SpaceId } from '@stormglass/core';
 import { INVOCATIONS_MAX } from '../../limits.ts';
@@ -8,10 +9,17 @@ import type { Invocation } from '../state/invocation.ts';
 /** Queues of all spaces together leave the other half of the scheduler's capacity to those who run. */
 const QUEUED_MAX = INVOCATIONS_MAX / 2;
 
+const NOBODY: readonly Invocation[] = [];
+
 interface Queue {
-  /** The first one has the turn. */
   readonly invocations: Invocation[];
   readonly onEmpty: (() => void)[];
+}
+
+/** The invocations of a queue that have the turn. */
+function holdersOf(invocations: readonly Invocation[]): readonly Invocation[] {
+  const end = invocations.findIndex(({ request }) => request.sharesTurn !== true);
+  return end === -1 ? [...invocations] : invocations.slice(0, Math.max(end, 1));
 }
 
 export class SpaceTurns {
@@ -29,7 +37,8 @@ export class SpaceTurns {
 
   /** Whether another invocation of its space has the turn. */
   isQueued(invocation: Invocation): boolean {
-    return this.invocationsOf(invocation.plan.space ?? MAIN_SPACE).indexOf(invocation) > 0;
+    const invocations = this.invocationsOf(invocation.plan.space ?? MAIN_SPACE);
+    return invocations.indexOf(invocation) >= holdersOf(invocations).length;
   }
 
   /** @returns whether the invocation has the turn at once */
@@ -39,21 +48,24 @@ export class SpaceTurns {
     const queue = this.#queues.get(space) ?? { invocations: [], onEmpty: [] };
     this.#queues.set(space, queue);
     this.#size += 1;
-    return queue.invocations.push(invocation) === 1;
+    queue.invocations.push(invocation);
+    return !this.isQueued(invocation);
   }
 
-  /** @returns the invocation to which the turn passes, if it does */
-  leave(invocation: Invocation): Invocation | undefined {
+  /** @returns the invocations that get the turn now */
+  leave(invocation: Invocation): readonly Invocation[] {
     const { space = MAIN_SPACE } = invocation.plan;
     const queue = this.#queues.get(space);
     const index = queue?.invocations.indexOf(invocation) ?? -1;
-    if (queue === undefined || index === -1) return undefined;
+    if (queue === undefined || index === -1) return NOBODY;
+    const before = holdersOf(queue.invocations);
     queue.invocations.splice(index, 1);
     this.#size -= 1;
-    if (queue.invocations.length > 0) return index === 0 ? queue.invocations[0] : undefined;
+    if (queue.invocations.length > 0)
+      return holdersOf(queue.invocations).filter((one) => !before.includes(one));
     this.#queues.delete(space);
     for (const then of queue.onEmpty) then();
-    return undefined;
+    return NOBODY;
   }
 
   whenEmpty(space: SpaceId, then: () => void): void {

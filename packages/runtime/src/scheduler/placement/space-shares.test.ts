@@ -54,6 +54,22 @@ test('[SPACE3] the runs of a space take turns, and each has its 2 s', () => {
   expect(stage.take('invoked')).toEqual([]);
 });
 
+test('[SPACE3] consecutive runs with sharesTurn run together, and beside no other run', () => {
+  const { invoke, invokeAgain, cancel, started } = startScheduler(2);
+  const share = (id: string) => invokeAgain('a', id, undefined, true);
+  const after = (id: string) => {
+    cancel(id);
+    return started().map(({ invocation }) => invocation);
+  };
+  invoke('a', 'first');
+  expect([share('x'), share('y'), invokeAgain('a', 'alone'), share('z')].flat()).toEqual([]);
+  expect(after('first')).toEqual(['x', 'y']);
+  expect(after('x')).toEqual([]);
+  expect(after('y')).toEqual(['alone']);
+  expect(after('alone')).toEqual(['z']);
+  expect(share('late')).toHaveLength(1);
+});
+
 test('[SPACE3] a deadline whose timer fires early does not give the attempt another 2 s', () => {
   const { stage, invoke, started } = startScheduler(2);
   const { timers } = stage.ports;

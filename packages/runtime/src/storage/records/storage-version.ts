@@ -42,6 +42,7 @@
  * 13: all changes of a release share one number from here on.
  *    The server's own store has the ends of waits, and the results of items that have left a checkpoint.
  *    A run of a note has its lineage, and the index of due times names each run's line in the queue.
+ *    The server's own store has the rounds in which a class buys.
  */
 export const STORAGE_VERSION = 13;
 

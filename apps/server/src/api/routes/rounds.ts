@@ -1,0 +1,151 @@
+/**
+ * `/api/v1/class/rounds`: everybody buys a tea.
+ */
+import {
+  roundBody,
+  roundList,
+  roundPatch,
+  roundState,
+  shopRepairs,
+  tapBody,
+} from '@stormglass/contract';
+import { refusalOfLevel, type Round, shown } from '@stormglass/control';
+import { invocationLevel, type Result, succeed } from '@stormglass/core';
+import type * as z from 'zod';
+import type { Rounds } from '../../class/rounds/rounds.ts';
+import {
+  answerResult,
+  type HttpAnswer,
+  privateJson,
+  refuse,
+  refuseFailure,
+} from '../../http/answer.ts';
+import { bodyEndpoint, endpoint, type Endpoint, type EndpointInput } from '../../http/endpoint.ts';
+import { problemFor } from '../../http/problem-document.ts';
+import { inClassSpace, installedShopIn, shopIn } from '../../spaces/class-shop.ts';
+import type { SpaceServices } from '../../spaces/space-services.ts';
+import { bindDraft } from './bind-draft.ts';
+import { dagDetailOf } from './dags.ts';
+import { functionDetailOf } from './functions.ts';
+import type { ServerContext } from './server-context.ts';
+
+const path = '/api/v1/class/rounds';
+const stateAnswer = { description: 'The round, as the caller may see it.', schema: roundState };
+const common = {
+  path: `${path}/{id}`,
+  tag: 'Class',
+  needs: 'follow',
+  answers: { 200: stateAnswer },
+  problems: ['not-found'],
+} as const;
+const leading = { ...common, needs: 'present', action: 'Opening or closing a round' } as const;
+
+async function withRound(
+  rounds: Rounds,
+  { param, caller }: EndpointInput,
+  then: (found: Round) => Result<Round> | Promise<Result<Round>>,
+): Promise<HttpAnswer> {
+  const found = rounds.get(param('id'));
+  if (found === undefined)
+    return refuse(problemFor('not-found', `There is no round ${shown(param('id'))}.`));
+  return answerResult(await then(found), (round) => privateJson(200, rounds.viewOf(caller, round)));
+}
+
+/** @param context that of the class space */
+async function open(
+  context: ServerContext,
+  rounds: Rounds,
+  input: EndpointInput,
+  { consistency: asked, draft, repair }: z.output<typeof roundBody>,
+): Promise<HttpAnswer> {
+  const shop = await installedShopIn(context);
+  if (!shop.ok) return refuseFailure(shop.failure);
+  const { dag, key } = shop.value;
+  const drafted = draft && (await bindDraft(context, { ...input, param: () => dag.name }, draft));
+  if (drafted !== undefined && 'kind' in drafted) return drafted;
+  const consistency = invocationLevel(asked, drafted?.definitions.dags[0] ?? dag);
+  const tooEarly = refusalOfLevel(context.cluster, consistency);
+  if (tooEarly !== undefined) return refuseFailure(tooEarly);
+  const opened = await rounds.open({ dag: dag.name, key, consistency, repair, ...drafted });
+  return answerResult(opened, (round) => privateJson(201, rounds.viewOf(input.caller, round)));
+}
+
+/** The server finds them, because the wall's page has no room for a parser. */
+async function repairsIn(services: SpaceServices): Promise<HttpAnswer> {
+  const shop = shopIn(services);
+  if (shop === undefined)
+    return refuse(problemFor('dag-not-found', 'The class space has no shop. Open a round first.'));
+  const { repairsOf } = await import('@stormglass/functions/repair');
+  const functions = shop.functions.map((one) => functionDetailOf(one));
+  const { place, repairs } = repairsOf({ dag: dagDetailOf(shop.dag), functions, key: shop.key });
+  const source = functions.find(({ name }) => name === place?.function)?.source;
+  return privateJson(200, { dag: shop.dag.name, place: place && { ...place, source }, repairs });
+}
+
+export const roundRoutes = (context: ServerContext, rounds: Rounds): readonly Endpoint[] => [
+  bodyEndpoint({
+    ...leading,
+    method: 'POST',
+    path,
+    summary: 'Open a round in which everybody may buy a tea',
+    description:
+      'Closes the round before and waits for its runs. Installs the example Shop in the class space if it is ' +
+      'not there, and sets its stock of tea.',
+    body: roundBody,
+    answers: { 201: stateAnswer },
+    problems: ['syntax-error', 'unsupported-signature', 'space-full', 'unavailable'],
+    handle: (input, body) =>
+      inClassSpace(context.spaces, (services) =>
+        open({ ...context, ...services }, rounds, input, body),
+      ),
+  }),
+  endpoint({
+    ...common,
+    method: 'GET',
+    path,
+    summary: 'List the rounds',
+    answers: { 200: { description: 'Oldest first.', schema: roundList } },
+    problems: [],
+    handle: ({ caller }) =>
+      privateJson(
+        200,
+        rounds.all().map((round) => rounds.viewOf(caller, round)),
+      ),
+  }),
+  endpoint({
+    ...common,
+    method: 'GET',
+    summary: 'A round and what became of its taps',
+    handle: (input) => withRound(rounds, input, succeed),
+  }),
+  bodyEndpoint({
+    ...leading,
+    method: 'PATCH',
+    summary: 'Close a round',
+    description: 'Answers when the runs of all its taps have ended.',
+    body: roundPatch,
+    handle: (input) =>
+      withRound(rounds, input, (round) => rounds.close(round).then(() => succeed(round))),
+  }),
+  bodyEndpoint({
+    ...common,
+    method: 'PUT',
+    path: `${common.path}/mine`,
+    summary: 'Buy a tea',
+    description:
+      'Answers before the run starts. A second tap changes nothing, unless the run of the first has failed.',
+    body: tapBody,
+    problems: ['not-found', 'round-closed'],
+    handle: (input) => withRound(rounds, input, (round) => rounds.tap(round, input.caller.person)),
+  }),
+  endpoint({
+    ...leading,
+    method: 'GET',
+    path: '/api/v1/class/repairs',
+    action: 'Repairing the shop',
+    summary: "The repairs of the class space's shop, as drafts for a round",
+    answers: { 200: { description: 'In the order of Live.', schema: shopRepairs } },
+    problems: ['dag-not-found'],
+    handle: () => inClassSpace(context.spaces, repairsIn),
+  }),
+];
