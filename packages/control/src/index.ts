@@ -51,6 +51,7 @@ export type { ValueCipher } from './ports/cipher.ts';
 export { type ControlCluster, type Disk, NO_DISK } from './ports/cluster.ts';
 export type { Endpoints } from './ports/endpoints.ts';
 export { type EngineStatus, MachineEnded, type Machines } from './ports/machines.ts';
+export { soleMachine } from './ports/sole-machine.ts';
 export type { RunMasking, Unrecorded } from './ports/masking.ts';
 export { type Peers, PeerUnreachable } from './ports/peers.ts';
 export type { ControlPorts } from './ports/ports.ts';

@@ -3,7 +3,7 @@
  * cache and one executor on the server's own transport.
  */
 import type { WorkerStatus } from '@stormglass/contract';
-import { EventRouter } from '@stormglass/control';
+import { EventRouter, soleMachine } from '@stormglass/control';
 import { MAIN_SPACE, type WorkerId } from '@stormglass/core';
 import { createIsolateHost, decodeForIsolates } from '@stormglass/functions';
 import {
@@ -33,7 +33,8 @@ import { Eras } from '../adapters/cluster/eras.ts';
 import { Incarnations } from '../adapters/cluster/incarnations.ts';
 import { nodePorts } from '../adapters/cluster/node-ports.ts';
 import { SessionTokenSigner } from '../adapters/cluster/session-token-signer.ts';
-import { soleController, soleMachine } from '../adapters/cluster/sole-machine.ts';
+import { releaseOf } from '../adapters/cluster/release.ts';
+import { soleController } from '../adapters/cluster/sole-controller.ts';
 import { Conditions } from '../data/conditions.ts';
 import { createLogWithImages } from '../adapters/cluster/cluster-image.ts';
 
@@ -221,7 +222,7 @@ export async function startTestCluster({
     ownStore,
     nodeStore,
     disk: WITHOUT_FOLDER,
-    machines: soleMachine(roles.ring.nodes, startedAtMs, nodePorts(logger)),
+    machines: soleMachine(roles.ring.nodes, startedAtMs, nodePorts(logger), releaseOf()),
     conditions: new Conditions(logger),
     log,
     images,

@@ -7,14 +7,13 @@ import type {
   Address,
   Engine,
   FunctionHost,
-  LocalNodes,
   Machine,
   MachineOptions,
   Ports,
   RoleMessage,
-  ServerCompaction,
+  ServerRoles,
+  ServerRolesOptions,
   Store,
-  StoreGroup,
 } from '@stormglass/runtime';
 
 /** Intercepts a role's incoming and outgoing messages. */
@@ -35,14 +34,17 @@ export interface Planted {
   readonly strategies?: ProtocolStrategies | undefined;
   /** Wraps each executor's function host. */
   readonly host?: ((host: FunctionHost) => FunctionHost) | undefined;
-  /** Called for each storage node that starts. */
+  /** With separate roles: called for each storage node that starts. */
   readonly interceptStorage?: ((ports: Ports, node: InterceptedNode) => Interceptor) | undefined;
   /** Wraps the store of each storage node that starts. */
   readonly store?: ((store: Store) => Store) | undefined;
-  /** With `sharesMachine`: creates the part that commits in one batch. */
-  readonly localNodes?: ((stores: StoreGroup) => LocalNodes) | undefined;
-  /** Wraps the roles that a single server compacts. */
-  readonly compaction?: ((parts: ServerCompaction) => ServerCompaction) | undefined;
+  /** On a single server: creates its roles, with other options or inside a wrapper. */
+  readonly server?:
+    | ((
+        options: ServerRolesOptions,
+        create: (options: ServerRolesOptions) => ServerRoles,
+      ) => ServerRoles)
+    | undefined;
   /** With machines: wraps the engine itself, behind the network. */
   readonly engine?: ((engine: Engine) => Engine) | undefined;
   /** With services: wraps the store that a controller gives them. */

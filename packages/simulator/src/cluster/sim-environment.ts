@@ -24,6 +24,7 @@ import type { SimEventLog } from '../world/sim-event-sink.ts';
 import type { FunctionObserver } from '../world/sim-function-host.ts';
 import type { SimLifetime } from '../world/sim-lifetime.ts';
 import type { SimNetwork } from '../world/sim-network.ts';
+import { SimDisk } from '../world/sim-store.ts';
 import type { Planted } from './planted.ts';
 
 /** The scheduler's means of adding, draining and ending workers. */
@@ -32,7 +33,7 @@ export type Supervision = Pick<
   'pool' | 'onDrained' | 'onOvertime'
 >;
 
-/** The decisions that a schedule takes away from the cluster. */
+/** The decisions that a schedule takes away from the cluster. A single server takes only its workers' part. */
 export interface Steering {
   readonly place?: PlaceAttempt;
   readonly replicaFor?: ReplicaFor | undefined;
@@ -40,7 +41,7 @@ export interface Steering {
   readonly writeClocks?: WriteClocks | undefined;
   /** Replaces or wraps the host of the scenario's scripts. */
   readonly hostOf?: (lifetime: SimLifetime, scripted: FunctionHost) => FunctionHost;
-  /** Turns the pool policy on. Server crashes are then not supported. */
+  /** Turns the pool policy on. */
   readonly supervision?: Supervision;
   /** Replaces the clocks and timers of all machines. */
   readonly time?: { readonly clock: Clock; timersOf(lifetime: SimLifetime): Timers };
@@ -86,6 +87,8 @@ export class SimEnvironment {
   readonly #log: Pick<SimEventLog, 'sinkOf'>;
   /** Wall clocks by machine. A clock keeps its error across restarts. */
   readonly #walls = new Map<string, WallClock>();
+  /** The disks of the storage nodes, and that of the controller's store. They outlast every crash. */
+  readonly disks = new Map<string, SimDisk>();
 
   constructor(options: SimEnvironmentOptions) {
     this.queue = options.queue;
@@ -112,6 +115,12 @@ export class SimEnvironment {
       events: this.#log.sinkOf(lifetime),
       isUpgrading: () => queue.nowUs < upgradeEndsAtMs * 1_000,
     };
+  }
+
+  diskOf(name: string): SimDisk {
+    const disk = this.disks.get(name) ?? new SimDisk();
+    this.disks.set(name, disk);
+    return disk;
   }
 
   wallOf(machine: string): WallClock {

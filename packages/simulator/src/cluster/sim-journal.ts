@@ -1,63 +1,12 @@
 /**
- * The storage nodes of a simulated single server as one machine: they start and crash together, and save
- * through the production journal. Without this, each node is a machine of its own.
+ * Reads a single server's disks through its journal, without the product's replay.
  */
-import { must, type StorageId } from '@stormglass/core';
-import {
-  APPLIED_KEY,
-  decodeJournalRecord,
-  Journal,
-  JOURNAL_PREFIX,
-  LocalNodes,
-  replayJournal,
-  type Store,
-} from '@stormglass/runtime';
-import { simTimers } from '../world/sim-clock.ts';
+import type { StorageId } from '@stormglass/core';
+import { APPLIED_KEY, decodeJournalRecord, JOURNAL_PREFIX } from '@stormglass/runtime';
 import { SimDisk } from '../world/sim-store.ts';
-import type { SimEnvironment } from './sim-environment.ts';
-import type { OpenDisk, SharedMachine } from './sim-storage.ts';
 
-/** A store whose calls wait, in order, until `ready` has resolved. */
-function after(ready: Promise<void>, store: Store): Store {
-  let waiting: (() => void)[] | undefined = [];
-  void ready.then(() => {
-    for (const call of waiting ?? []) call();
-    waiting = undefined;
-  });
-  const later = <T>(call: () => Promise<T>): Promise<T> =>
-    waiting === undefined ? call() : new Promise((resolve) => waiting?.push(() => resolve(call())));
-  return {
-    load: (key) => later(() => store.load(key)),
-    scan: (range) => later(() => store.scan(range)),
-    count: (prefix) => later(() => store.count(prefix)),
-    save: (entries, removed) => later(() => store.save(entries, removed)),
-    remove: (keys) => later(() => store.remove(keys)),
-    bytes: () => store.bytes(),
-    close: () => store.close(),
-  };
-}
-
-const fail = (_: StorageId, cause?: unknown): never => {
-  throw cause;
-};
-
-function start(
-  { queue, planted }: SimEnvironment,
-  disks: ReadonlyMap<StorageId, OpenDisk>,
-): ReturnType<SharedMachine['start']> {
-  const bases = new Map([...disks].map(([id, { store }]) => [id, store]));
-  const ready = replayJournal(bases, fail);
-  const { lifetime } = must([...disks.values()][0], 'there is a storage node');
-  const journal = new Journal({
-    stores: new Map([...bases].map(([id, store]) => [id, after(ready, store)])),
-    timers: simTimers(queue, lifetime),
-    onStoreFailure: fail,
-  });
-  const localNodes = planted?.localNodes?.(journal) ?? new LocalNodes({ stores: journal });
-  return { stores: journal.stores, localNodes };
-}
-
-function replayed(disks: ReadonlyMap<StorageId, SimDisk>): ReadonlyMap<StorageId, SimDisk> {
+/** The disks as the next start would find them. */
+export function replayed(disks: ReadonlyMap<StorageId, SimDisk>): ReadonlyMap<StorageId, SimDisk> {
   const [first] = disks.values();
   const records = [...(first?.entries ?? [])].filter(([key]) => key.startsWith(JOURNAL_PREFIX));
   const copies = new Map<StorageId, SimDisk>();
@@ -76,5 +25,3 @@ function replayed(disks: ReadonlyMap<StorageId, SimDisk>): ReadonlyMap<StorageId
   }
   return copies;
 }
-
-export const journaledMachine: SharedMachine = { start, replayed };

@@ -1,32 +1,45 @@
 /**
  * Defects of the commit that one machine makes in one batch.
  */
-import { JOURNAL_PREFIX, type LocalCommit, LocalNodes, type StoreGroup } from '@stormglass/runtime';
+import { must } from '@stormglass/core';
+import {
+  JOURNAL_PREFIX,
+  type RoleMessage,
+  storageAddress,
+  type StoreGroup,
+} from '@stormglass/runtime';
 import type { Plant } from '../cluster/planted.ts';
 import type { Defect } from './defect.ts';
 
 const withSave =
   (saveOf: (stores: StoreGroup) => StoreGroup['save']): Plant =>
   () => ({
-    localNodes: (stores) =>
-      new LocalNodes({ stores: { hasRoom: () => true, save: saveOf(stores) } }),
+    server: (options, create) => {
+      const group = options.storeGroup;
+      return create({
+        ...options,
+        storeGroup: group && { hasRoom: () => true, save: saveOf(group) },
+      });
+    },
   });
 
 /** Leaves out the conditions or the reads of all nodes but the coordinator. */
 const withOnlyOwn =
   (field: 'conditions' | 'reads'): Plant =>
   () => ({
-    localNodes: (stores) =>
-      new (class extends LocalNodes {
-        override commit(commit: LocalCommit): void {
-          const { request, ownerOf, coordinator } = commit;
-          const own = [...(request[field] ?? [])].filter(([key]) => ownerOf(key) === coordinator);
-          super.commit({
-            ...commit,
-            request: { ...request, [field]: new Map<string, unknown>(own) },
-          });
-        }
-      })({ stores }),
+    server: (options, create) => {
+      const { ports } = options;
+      const ring = must(options.ring, 'The simulator has the ring');
+      const send = (to: string, message: RoleMessage): void => {
+        if (message.type !== 'storage.commit' || message[field] === undefined)
+          return ports.transport.send(to, message);
+        const own = [...message[field]].filter(
+          ([key]) => storageAddress(ring.ownerOf('user', key)) === to,
+        );
+        return ports.transport.send(to, { ...message, [field]: new Map<string, unknown>(own) });
+      };
+      return create({ ...options, ports: { ...ports, transport: { send } } });
+    },
   });
 
 const onOneMachine = { source: 'ADR 40', sharesMachine: true } as const;

@@ -2,8 +2,8 @@
  * Defects of a cluster restart: storage recovers interrupted commits into values in the form of the
  * wrong start. Counters carry over between starts, so the error shows in their sums.
  */
-import type { ServerCompaction, Store } from '@stormglass/runtime';
-import { readStart, startEntry } from '@stormglass/runtime';
+import { readStart, Scheduler, startEntry, StorageNode, type Store } from '@stormglass/runtime';
+import type { Planted } from '../cluster/planted.ts';
 import type { Defect } from './defect.ts';
 
 /** Wraps a store so that the number of the last start is read through `distort`. */
@@ -24,11 +24,15 @@ const withStart =
   });
 
 /** Neither the scheduler nor the storage nodes wait for the commits that are under way. */
-function withOpenCommits(parts: ServerCompaction): ServerCompaction {
-  Object.assign(parts.scheduler.pause, { whenCommitted: async () => undefined });
-  const storages = parts.storages.map((storage) => ({ ...storage, settle: async () => undefined }));
-  return { ...parts, storages };
-}
+const withOpenCommits: Planted['server'] = (options, create) => {
+  const roles = create(options);
+  const nothing = async (): Promise<void> => undefined;
+  for (const role of roles.all) {
+    if (role instanceof Scheduler) Object.assign(role.pause, { whenCommitted: nothing });
+    if (role instanceof StorageNode) Object.assign(role.term, { settle: nothing });
+  }
+  return roles;
+};
 
 export const startDefects: readonly Defect[] = [
   {
@@ -54,6 +58,6 @@ export const startDefects: readonly Defect[] = [
     what: 'a compaction does not wait for the commits that are under way',
     level: 'causal',
     hasCompactions: true,
-    plant: () => ({ compaction: withOpenCommits }),
+    plant: () => ({ server: withOpenCommits }),
   },
 ];

@@ -19,9 +19,9 @@ export function simControlPorts(
   queue: EventQueue,
   lifetime: SimLifetime,
   random: Random,
+  wall = new WallClock(queue, EXACT_CLOCK),
 ): ControlPorts {
   const timers = simTimers(queue, lifetime);
-  const wall = new WallClock(queue, EXACT_CLOCK);
   const onBug = (error: unknown): void => {
     if (lifetime.isAlive) queue.throwSoon(error);
   };

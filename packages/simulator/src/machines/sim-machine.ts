@@ -41,7 +41,7 @@ import { simControlPorts } from './sim-control-ports.ts';
 import type { SimEngine } from './sim-engine.ts';
 import { labelsOf, SimLoans } from './sim-loans.ts';
 import type { SimLinksPort, SimMachineLinks } from './sim-machine-links.ts';
-import { SimServices } from './sim-services.ts';
+import { machinesOf, SimServices } from './sim-services.ts';
 
 const SERVER: Address = 'server';
 
@@ -171,18 +171,18 @@ export class SimMachine {
   async #startServices(ready: ReadyMachine): Promise<void> {
     const { queue, random, planted } = this.#world;
     const ports = simControlPorts(queue, this.lifetime, random.fork(`services of ${this.name}`));
-    const services = new SimServices({
-      ports,
+    const links = { ...this.#links, ...planted.peers?.(this.#links) };
+    const machines = machinesOf({
+      ...{ ports, ready, links },
       machine: this.machine,
-      ready,
-      links: { ...this.#links, ...planted.peers?.(this.#links) },
       onChange: (listener) => {
         this.#viewListeners.add(listener);
         return () => void this.#viewListeners.delete(listener);
       },
       isStopping: () => this.isDraining,
-      hasJointLog: this.#world.plan.hasJointLog === true,
     });
+    const jointLogLinks = this.#world.plan.hasJointLog === true ? links : undefined;
+    const services = new SimServices({ ports, client: ready.client, machines, jointLogLinks });
     await services.all.ofMachine.start();
     this.services = services;
     this.#controllerStore.promise

@@ -8,17 +8,15 @@ import {
   type Batch,
   CONTROLLER,
   type MachineEnd,
-  type MachineOptions,
   parseReplicaKey,
   parseStoredCapsule,
   REPLICA_PREFIX,
   plainDataCodec,
-  referenceCodec,
   type RoleMessage,
   startEntry,
   type StoreName,
 } from '@stormglass/runtime';
-import { heldOnDisk } from '../cluster/sim-storage.ts';
+import { heldOnDisk, sharedReferences } from '../cluster/sim-disks.ts';
 import { type Host, hostsOf } from '../schedule/machines-plan.ts';
 import { isServiceKey } from '../schedule/service-steps.ts';
 import { SimDisk } from '../world/sim-store.ts';
@@ -42,13 +40,6 @@ export interface SimMachinesOptions extends Omit<
   readonly onStatement: SimEngineOptions['onStatement'];
   readonly onLinkMessage: SimMachineLinksOptions['onSent'];
   readonly onLinkFrame?: SimMachineLinksOptions['onFrame'];
-}
-
-/** One table for the records of all machines. */
-function sharedReferences(): MachineOptions['codecOf'] {
-  const codec = referenceCodec<never>();
-  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- decoding returns the encoded value
-  return <T>() => codec as unknown as ReturnType<typeof referenceCodec<T>>;
 }
 
 export class SimMachines {
@@ -100,6 +91,17 @@ export class SimMachines {
       machineOn: (host) => this.on(host),
       onEnd: (machine, end) => this.#onEnd(machine, end),
     };
+  }
+
+  /** The machine whose services take the controller's requests. */
+  get controller(): SimMachine | undefined {
+    const machine = this.holderOf(CONTROLLER);
+    return machine?.services?.isLeading === true ? machine : undefined;
+  }
+
+  /** The machines that let requests through. */
+  get leased(): readonly SimMachine[] {
+    return this.live.filter(({ serving, machine }) => serving !== undefined && machine.hasLease());
   }
 
   /** The machines that a load balancer takes for healthy. */

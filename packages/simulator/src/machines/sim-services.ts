@@ -1,5 +1,5 @@
 /**
- * The services of `main` on one simulated machine: the server's own lists, on simulated ports.
+ * The services of `main` on one simulated machine or single server: the server's own lists, on simulated ports.
  */
 import {
   Calls,
@@ -15,7 +15,14 @@ import {
   termStore,
 } from '@stormglass/control';
 import { MAIN_SPACE } from '@stormglass/core';
-import { CONTROLLER, type Machine, type ReadyMachine, type Store } from '@stormglass/runtime';
+import {
+  CONTROLLER,
+  type Gateway,
+  type Machine,
+  type ReadyMachine,
+  type Store,
+} from '@stormglass/runtime';
+import type { SimLifetime } from '../world/sim-lifetime.ts';
 import { NO_CIPHER, NO_ENDPOINTS, NO_SECRETS, NO_SIGNATURES } from './sim-control-ports.ts';
 import { SimRunHistory } from './sim-history.ts';
 import { SimJointLog } from './sim-joint-log.ts';
@@ -23,12 +30,30 @@ import type { SimLinksPort } from './sim-machine-links.ts';
 
 export interface SimServicesOptions {
   readonly ports: ControlPorts;
+  readonly client: Gateway;
+  readonly machines: Machines;
+  /** The links of a machine that sends its events to the controller. */
+  readonly jointLogLinks?: SimLinksPort | undefined;
+}
+
+interface MemberOptions {
+  readonly ports: ControlPorts;
   readonly machine: Machine;
   readonly ready: ReadyMachine;
   readonly links: SimLinksPort;
   readonly onChange: Machines['onChange'];
   readonly isStopping: () => boolean;
-  readonly hasJointLog: boolean;
+}
+
+/** A process that has the services, as their clients see it. */
+export interface ServiceHost {
+  readonly name: string;
+  readonly lifetime: SimLifetime;
+  /** Resolves when it dies. */
+  readonly lost: Promise<'lost'>;
+  readonly services: SimServices | undefined;
+  /** The clients' requests under way. */
+  requests: number;
 }
 
 export interface Services extends SpaceControl {
@@ -37,7 +62,8 @@ export interface Services extends SpaceControl {
 
 const nothing = (): undefined => undefined;
 
-function machinesOf(options: SimServicesOptions): Machines {
+/** The cluster, as one of its members sees it. */
+export function machinesOf(options: MemberOptions): Machines {
   const { ports, machine, ready, links, onChange, isStopping } = options;
   const { view, hasLease, waits, isRunning, isIsolated } = machine;
   return {
@@ -68,17 +94,15 @@ export class SimServices {
   #isClosed = false;
 
   constructor(options: SimServicesOptions) {
-    const { ports, ready } = options;
-    const { client } = ready;
+    const { ports, client, machines, jointLogLinks } = options;
     const ownStore = termStore(() => this.#store);
     const cluster: ControlCluster = {
-      ...{ ports, client, ownStore },
+      ...{ ports, client, ownStore, machines },
       space: MAIN_SPACE,
       gateway: client,
       signer: NO_SIGNATURES,
       disk: NO_DISK,
       emit: nothing,
-      machines: machinesOf(options),
     };
     const history = new SimRunHistory({
       store: ownStore,
@@ -87,7 +111,7 @@ export class SimServices {
       onRecorded: (ids) => this.all.invocations.release(ids),
     });
     this.history = history;
-    this.jointLog = options.hasJointLog ? new SimJointLog(cluster, options.links) : undefined;
+    this.jointLog = jointLogLinks && new SimJointLog(cluster, jointLogLinks);
     const control = makeSpaceControl({
       ...{ cluster, history },
       masking: NO_SECRETS,

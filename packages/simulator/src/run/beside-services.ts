@@ -8,6 +8,10 @@ import { isServiceKey, isServiceRun } from '../schedule/service-steps.ts';
 /** The entry as the history takes it; `undefined` if it is left out. */
 export function entryBesideServices(entry: HistoryEntry): HistoryEntry | undefined {
   if (entry.kind === 'waited') return entry;
+  if (entry.kind === 'start')
+    return entry.held.keys().some(isServiceKey)
+      ? { ...entry, held: new Map([...entry.held].filter(([key]) => !isServiceKey(key))) }
+      : entry;
   if ('key' in entry && isServiceKey(entry.key)) return undefined;
   if ('invocation' in entry) return isServiceRun(entry.invocation ?? '') ? undefined : entry;
   const place = 'call' in entry ? parseCallAddress(entry.call) : undefined;

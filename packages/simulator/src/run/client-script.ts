@@ -43,7 +43,7 @@ import type {
 } from '../schedule/scenario.ts';
 import type { WaitedEntry } from '../history/service-entries.ts';
 import { dagOf, definitionOf } from '../schedule/definitions.ts';
-import type { ServiceStep } from '../schedule/service-steps.ts';
+import { isServiceKey, type ServiceStep } from '../schedule/service-steps.ts';
 import { isFlowRun, tryOf } from '../schedule/tries.ts';
 import type { EventQueue } from '../world/event-queue.ts';
 import type { SimEventLog } from '../world/sim-event-sink.ts';
@@ -84,14 +84,14 @@ export interface ClientCluster extends Pick<SimCluster, 'leftovers' | 'probeCach
   readonly entrances: () => readonly { readonly name: string; readonly client: ClientGateway }[];
   /** The user keys in the engine, if there is one. */
   readonly inEngine?: () => Promise<ReadonlyMap<Key, Capsule>>;
-  /** Only machines have the controller's services. */
-  readonly serve?: (client: number, step: ServiceStep) => Promise<void>;
   readonly network: Pick<SimCluster['network'], 'hold' | 'cut' | 'heal'>;
 }
 
 export interface ClientScriptsOptions {
   readonly queue: EventQueue;
   readonly cluster: ClientCluster;
+  /** Absent unless the cluster has the controller's services. */
+  readonly serve: ((client: number, step: ServiceStep) => Promise<void>) | undefined;
   readonly log: SimEventLog;
   readonly scenario: Scenario;
   /** The history so far. */
@@ -343,8 +343,8 @@ export class ClientScripts {
         this.#options.cluster.crashStorage(step.storage, step.restartAfterMs);
         break;
       default:
-        assert(this.#options.cluster.serve !== undefined, 'The cluster has services');
-        await this.#options.cluster.serve(client, step);
+        assert(this.#options.serve !== undefined, 'The cluster has services');
+        await this.#options.serve(client, step);
     }
   }
 
@@ -391,8 +391,9 @@ export class ClientScripts {
           after: found.at(-1)?.[0],
           limit,
         });
-        found.push(...entries);
-        if (complete) return new Map(found);
+        const own = entries.filter(([key]) => !isServiceKey(key));
+        found.push(...own);
+        if (complete || own.length < entries.length) return new Map(found);
       }
     });
     const asked = await queue.settleDuring(scanning);

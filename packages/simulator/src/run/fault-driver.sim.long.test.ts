@@ -40,7 +40,7 @@ const everyKind: readonly (readonly [string, PlannedFault, FaultKind])[] = [
   [
     'scheduler crash',
     { id: 'x', kind: 'crash', machine: 'control', when: at, restartAfterMs: 5 },
-    'scheduler crash',
+    'server crash',
   ],
   [
     'server crash',

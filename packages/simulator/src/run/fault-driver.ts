@@ -3,11 +3,11 @@
  * everything heals.
  */
 import { must } from '@stormglass/core';
-import type { Cancel } from '@stormglass/runtime';
+import { type Cancel, parseAddress } from '@stormglass/runtime';
 import type { SimCluster } from '../cluster/sim-cluster.ts';
-import { compactSimulated } from '../cluster/sim-compaction.ts';
+import type { SingleServer } from '../cluster/single-server.ts';
 import type { DisturbanceEntry } from '../history/service-entries.ts';
-import type { FaultOf, PlannedFault } from '../schedule/planned-fault.ts';
+import type { FaultOf, PlannedFault, ServerMoment } from '../schedule/planned-fault.ts';
 import { CONTROL_MACHINE, SERVER_MACHINE, type Scenario } from '../schedule/scenario.ts';
 import type { Tracer } from '../trace/trace-step.ts';
 import type { EventQueue } from '../world/event-queue.ts';
@@ -16,6 +16,8 @@ import type { FaultCounter, FaultKind } from '../world/fault-counter.ts';
 export interface FaultDriverOptions {
   readonly queue: EventQueue;
   readonly cluster: SimCluster;
+  /** The cluster's server, unless its roles are separate. */
+  readonly server: SingleServer | undefined;
   readonly scenario: Scenario;
   readonly faults: FaultCounter;
   readonly trace: Tracer | undefined;
@@ -23,6 +25,7 @@ export interface FaultDriverOptions {
 }
 
 type Crash = FaultOf<'crash'>;
+type Aim = Extract<Crash['when'], { aim: unknown }>['aim'];
 
 /** These faults excuse neither a wait nor a failure. */
 const HARMLESS: ReadonlySet<PlannedFault['kind']> = new Set(['clock-jump', 'storage-evictions']);
@@ -43,12 +46,15 @@ export class FaultDriver {
   readonly #crashesAtDelivery: ReturnType<typeof crashesAtDelivery>;
   /** Machine → deliveries so far. */
   readonly #deliveries = new Map<string, number>();
+  /** The aimed crashes that are due → what each still waits for. */
+  readonly #aimed = new Map<Crash, Aim>();
   #isOn = false;
 
   constructor(options: FaultDriverOptions) {
     this.#options = options;
     this.#crashesAtDelivery = crashesAtDelivery(options.scenario);
-    options.cluster.watchDeliveries((machine) => this.#onDelivery(machine));
+    options.cluster.watchDeliveries((to, machine) => this.#onDelivery(to, machine));
+    if (options.server) options.server.onMoment = (moment) => this.onMoment(moment);
   }
 
   /** Arms the faults. Called after set-up, which runs without planned faults. */
@@ -56,7 +62,10 @@ export class FaultDriver {
     this.#isOn = true;
     for (const fault of this.#options.scenario.faults) {
       if ('atMs' in fault) this.#later(fault.atMs, () => this.#begin(fault));
-      else if ('atMs' in fault.when) this.#later(fault.when.atMs, () => this.#crash(fault));
+      else if ('aim' in fault.when) {
+        const { atMs, aim } = fault.when;
+        this.#later(atMs, () => this.#aimed.set(fault, aim));
+      } else if ('atMs' in fault.when) this.#later(fault.when.atMs, () => this.#crash(fault));
     }
   }
 
@@ -66,12 +75,25 @@ export class FaultDriver {
     for (const cancel of this.#timers) cancel();
     for (const end of this.#ends.values()) end();
     this.#ends.clear();
+    this.#aimed.clear();
     this.#trace('everything heals');
   }
 
-  #onDelivery(machine: string): void {
+  onMoment(moment: ServerMoment): void {
+    for (const [fault, aim] of this.#aimed) {
+      if (aim.moment !== moment) continue;
+      this.#aimed.set(fault, { ...aim, count: aim.count - 1 });
+      if (aim.count > 1) continue;
+      this.#aimed.delete(fault);
+      if (aim.afterUs === 0) this.#crash(fault);
+      else this.#later(aim.afterUs / 1000, () => this.#crash(fault));
+    }
+  }
+
+  #onDelivery(to: string, machine: string): void {
     if (!this.#isOn || this.#crashesAtDelivery.length === 0) return;
-    this.#countDelivery(machine);
+    const { role, id } = parseAddress(to);
+    this.#countDelivery(role === 'storage' ? id : machine);
     if (!isWorker(this.#options.scenario, machine)) this.#countDelivery(SERVER_MACHINE);
   }
 
@@ -84,16 +106,16 @@ export class FaultDriver {
   }
 
   #crash({ id, machine, restartAfterMs }: Crash): void {
-    const { cluster, scenario } = this.#options;
-    if (machine === SERVER_MACHINE || machine === CONTROL_MACHINE) {
-      cluster.crashServer(restartAfterMs, { withStorage: machine === SERVER_MACHINE });
-    } else if (isWorker(scenario, machine)) cluster.crashWorker(machine, restartAfterMs);
+    const { cluster, server, scenario } = this.#options;
+    if (machine === SERVER_MACHINE || machine === CONTROL_MACHINE)
+      must(server, 'Only a single server crashes').crash(restartAfterMs);
+    else if (isWorker(scenario, machine)) cluster.crashWorker(machine, restartAfterMs);
     else cluster.crashStorage(machine, restartAfterMs);
     this.#record(id, restartAfterMs);
   }
 
   #begin(fault: Exclude<PlannedFault, Crash>): void {
-    const { cluster } = this.#options;
+    const { cluster, server, queue } = this.#options;
     const { id, ...measures } = fault;
     this.#trace(`${id} begins: ${JSON.stringify(measures)}`);
     if (!HARMLESS.has(fault.kind)) this.#record(id, 'durationMs' in fault ? fault.durationMs : 0);
@@ -107,8 +129,10 @@ export class FaultDriver {
         break;
       case 'slow-node':
         this.#count('slow node');
-        cluster.network.setSlow(fault.machine, fault.extraUs);
-        this.#endAfter(fault, () => cluster.network.setSlow(fault.machine, undefined));
+        cluster.network.setSlow(this.#machineOf(fault.machine), fault.extraUs);
+        this.#endAfter(fault, () =>
+          cluster.network.setSlow(this.#machineOf(fault.machine), undefined),
+        );
         break;
       case 'slow-disk': {
         const disk = cluster.diskOf(fault.machine);
@@ -120,13 +144,14 @@ export class FaultDriver {
         break;
       }
       case 'pause': {
-        const lifetime = cluster.lifetimeOf(fault.machine);
+        const workers = fault.hasWorkers === true ? cluster.liveWorkers() : [];
         this.#count('pause');
-        lifetime.pauseUntil(this.#options.queue.nowUs + fault.durationMs * 1000);
+        for (const name of [fault.machine, ...workers])
+          cluster.lifetimeOf(name).pauseUntil(queue.nowUs + fault.durationMs * 1000);
         break;
       }
       case 'compaction':
-        cluster.compact(compactSimulated);
+        must(server, 'Only a single server is compacted').compact();
         break;
       case 'evictions':
         this.#evict(fault, 0);
@@ -139,7 +164,10 @@ export class FaultDriver {
 
   #partition(fault: FaultOf<'partition'>): void {
     const { network } = this.#options.cluster;
-    const links = linksOf(fault);
+    const machinesOf = (names: readonly string[]) => [
+      ...new Set(names.map((name) => this.#machineOf(name))),
+    ];
+    const links = linksOf({ ...fault, from: machinesOf(fault.from), to: machinesOf(fault.to) });
     const begin = (): void => {
       for (const [from, to] of links) {
         if (fault.manner === 'hold') network.hold(from, to, fault.id);
@@ -178,6 +206,10 @@ export class FaultDriver {
     this.#options.faults.count('storage eviction', values);
     if (passedMs + fault.everyMs > fault.durationMs) return;
     this.#later(fault.everyMs, () => this.#evictStorage(fault, passedMs + fault.everyMs));
+  }
+
+  #machineOf(name: string): string {
+    return this.#options.cluster.lifetimeOf(name).machine;
   }
 
   #endAfter(fault: { readonly id: string; readonly durationMs: number }, end: () => void): void {

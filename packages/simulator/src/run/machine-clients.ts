@@ -10,18 +10,16 @@ import {
   machineOfWorker,
   must,
 } from '@stormglass/core';
-import { CONTROLLER, type InvocationAnswer } from '@stormglass/runtime';
+import { CONTROLLER, type Gateway, type InvocationAnswer } from '@stormglass/runtime';
 import type { SimWorker } from '../cluster/sim-worker.ts';
 import type { HistoryEntry } from '../history/history.ts';
 import type { SimMachine } from '../machines/sim-machine.ts';
 import type { SimMachines } from '../machines/sim-machines.ts';
 import type { InvokeStep, Scenario } from '../schedule/scenario.ts';
-import { isServiceKey, type ServiceStep } from '../schedule/service-steps.ts';
 import { isSpaceRun, stepOfTry, tryOf } from '../schedule/tries.ts';
 import type { EventQueue } from '../world/event-queue.ts';
 import type { ClientCluster, ClientGateway, RequestSubject } from './client-script.ts';
 import { MachineRequest } from './machine-request.ts';
-import type { ServiceClients } from './service-clients.ts';
 
 const POLL_MS = 20;
 /** Later tries wait for their answer, so that a request that hangs is noticed. */
@@ -30,7 +28,6 @@ const IMPATIENT_TRIES = [1, 2];
 export interface MachineClientsOptions {
   readonly queue: EventQueue;
   readonly machines: SimMachines;
-  readonly services: ServiceClients;
   readonly scenario: Scenario;
   readonly record: (entry: HistoryEntry) => void;
 }
@@ -55,10 +52,6 @@ export class MachineClients implements ClientCluster {
     cut: (from, to) => this.#options.machines.links.partition(`${from} ${to}`, 'cut', from, [to]),
     heal: (from, to) => this.#options.machines.links.heal(`${from} ${to}`),
   };
-
-  serve(client: number, step: ServiceStep): Promise<void> {
-    return this.#options.services.do(client, step);
-  }
 
   /** Crashes the machine that holds the node. */
   crashStorage(storage: string, restartAfterMs: number): void {
@@ -115,34 +108,28 @@ export class MachineClients implements ClientCluster {
       step?.idempotencyKey !== undefined &&
       IMPATIENT_TRIES.some((number) => tryOf(step.invocation, number) === invocation);
     if (isImpatient && patienceMs !== undefined) queue.after(patienceMs * 1000, request.giveUp);
+    const ask = <Answer>(send: (gateway: Gateway) => Promise<Answer>): Promise<Answer> =>
+      request.ask(() => send(must(machine.serving, 'The machine serves').client));
     const client: ClientGateway = {
-      register: (change) => request.ask((gateway) => gateway.register(change)),
-      get: (key) => request.ask((gateway) => gateway.get(key)),
-      scan: async (range) => {
-        const page = await request.ask((gateway) => gateway.scan(range));
-        const entries = page.entries.filter(([key]) => !isServiceKey(key));
-        return {
-          ...page,
-          entries,
-          complete: page.complete || entries.length < page.entries.length,
-        };
-      },
-      put: (key, value) => request.ask((gateway) => gateway.put(key, value)),
-      delete: (key) => request.ask((gateway) => gateway.delete(key)),
-      write: (write, identity) => request.ask((gateway) => gateway.write(write, identity)),
-      replicas: (key, count) => request.ask((gateway) => gateway.replicas(key, count)),
+      register: (change) => ask((gateway) => gateway.register(change)),
+      get: (key) => ask((gateway) => gateway.get(key)),
+      scan: (range) => ask((gateway) => gateway.scan(range)),
+      put: (key, value) => ask((gateway) => gateway.put(key, value)),
+      delete: (key) => ask((gateway) => gateway.delete(key)),
+      write: (write, identity) => ask((gateway) => gateway.write(write, identity)),
+      replicas: (key, count) => ask((gateway) => gateway.replicas(key, count)),
       ownerOf: (key) => must(machine.serving, 'The machine serves').client.ownerOf(key),
-      usageByNode: (space) => request.ask((gateway) => gateway.usageByNode(space)),
-      whenRegistryIsCurrent: () => request.ask((gateway) => gateway.whenRegistryIsCurrent()),
+      usageByNode: (space) => ask((gateway) => gateway.usageByNode(space)),
+      whenRegistryIsCurrent: () => ask((gateway) => gateway.whenRegistryIsCurrent()),
       in: (space) => ({
-        register: (change) => request.ask((gateway) => gateway.in(space).register(change)),
-        invokeOnce: (asked) => request.ask((gateway) => gateway.in(space).invokeOnce(asked)),
-        scan: (range) => request.ask((gateway) => gateway.in(space).scan(range)),
+        register: (change) => ask((gateway) => gateway.in(space).register(change)),
+        invokeOnce: (asked) => ask((gateway) => gateway.in(space).invokeOnce(asked)),
+        scan: (range) => ask((gateway) => gateway.in(space).scan(range)),
       }),
       invoke: async (asked) =>
-        this.#noted(await request.ask((gateway) => gateway.invoke(asked)), asked.invocation),
+        this.#noted(await ask((gateway) => gateway.invoke(asked)), asked.invocation),
       invokeOnce: async (asked) => {
-        const result = await request.ask((gateway) => gateway.invokeOnce(asked));
+        const result = await ask((gateway) => gateway.invokeOnce(asked));
         if (result.ok) this.#noted(result.value, asked.invocation);
         return result;
       },

@@ -1,20 +1,18 @@
 /**
  * One request of a client to one machine.
  */
-import { must } from '@stormglass/core';
-import type { Gateway } from '@stormglass/runtime';
-import type { SimMachine } from '../machines/sim-machine.ts';
+import type { ServiceHost } from '../machines/sim-services.ts';
 import type { EventQueue } from '../world/event-queue.ts';
 
 /** A request that the client has given up may still take effect, but its answer reaches nobody. */
 export class MachineRequest {
   readonly lost: Promise<'lost'>;
   readonly giveUp: () => void;
-  readonly #machine: SimMachine;
+  readonly #machine: ServiceHost;
   readonly #queue: EventQueue;
   #isLost = false;
 
-  constructor(machine: SimMachine, queue: EventQueue) {
+  constructor(machine: ServiceHost, queue: EventQueue) {
     const { promise, resolve } = Promise.withResolvers<'lost'>();
     this.#machine = machine;
     this.#queue = queue;
@@ -26,11 +24,11 @@ export class MachineRequest {
     void machine.lost.then(this.giveUp);
   }
 
-  async ask<Answer>(send: (gateway: Gateway) => Promise<Answer>): Promise<Answer> {
+  async ask<Answer>(send: () => Promise<Answer>): Promise<Answer> {
     const machine = this.#machine;
     await new Promise<void>((resolve) => machine.lifetime.run(this.#queue, resolve));
     machine.requests += 1;
-    const answer = await send(must(machine.serving, 'The machine serves').client);
+    const answer = await send();
     machine.requests -= 1;
     return this.#isLost || !machine.lifetime.isAlive ? new Promise(() => undefined) : answer;
   }

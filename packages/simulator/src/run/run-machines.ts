@@ -4,8 +4,9 @@
 import { must } from '@stormglass/core';
 import { SimMachines, type SimMachinesOptions } from '../machines/sim-machines.ts';
 import type { Scenario } from '../schedule/scenario.ts';
-import { EventQueue } from '../world/event-queue.ts';
+import type { EventQueue } from '../world/event-queue.ts';
 import { seededRandom } from '../world/seeded-random.ts';
+import { SettlingQueue } from '../world/settling-queue.ts';
 import { StrictLinks } from '../world/strict-links.ts';
 import { entryBesideServices } from './beside-services.ts';
 import type { ClientScripts } from './client-script.ts';
@@ -36,13 +37,6 @@ export interface MachinesOptions
   readonly steerMachines?: ((handle: MachinesHandle) => Promise<void>) | undefined;
 }
 
-/** The membership and the stores settle promises in timers too, so any turn may have settled one. */
-class SettlingQueue extends EventQueue {
-  override takePromise(): boolean {
-    return true;
-  }
-}
-
 export function runMachines(
   seed: string,
   scenario: Scenario,
@@ -66,8 +60,8 @@ export function runMachines(
     });
     const driver = new MachineFaultDriver({ queue, machines, faults, trace, record });
     const onAnswer = (): void => driver.onMoment('answered');
-    const services = new ServiceClients({ queue, machines, scenario, record, onAnswer });
-    const clients = new MachineClients({ queue, machines, services, scenario, record });
+    const services = new ServiceClients({ queue, hosts: machines, scenario, record, onAnswer });
+    const clients = new MachineClients({ queue, machines, scenario, record });
     const play = async (scripts: ClientScripts): Promise<void> => {
       await machines.start();
       await scripts.register();
@@ -85,7 +79,7 @@ export function runMachines(
     const mayLose =
       (scenario.network.lossShare ?? 0) > 0 ||
       plan.faults.some((fault) => fault.kind === 'partition' && fault.manner === 'cut');
-    return { cluster: clients, play, mayLose };
+    return { cluster: clients, serve: services.do, play, mayLose };
   };
   const kept = plan.hasServices === true ? entryBesideServices : undefined;
   return simulate(scenario, options, new SettlingQueue(), build, kept);

@@ -5,6 +5,7 @@ import { violationsIn } from '../checks/check-workload.ts';
 import type { Violation } from '../checks/violation.ts';
 import type { SeededSchedule } from '../schedule/scenario.ts';
 import { runMachines } from './run-machines.ts';
+import { runServer } from './run-server.ts';
 import { runSimulation, type Simulation, type SimulationOptions } from './run-simulation.ts';
 
 export interface ScheduleRun {
@@ -24,7 +25,8 @@ export async function runSchedule(
   given: ScheduleOptions = {},
 ): Promise<ScheduleRun> {
   const options = { probes: true, ...given };
-  const run = scenario.machines === undefined ? runSimulation : runMachines;
+  const alone = scenario.hasServices === true ? runServer : runSimulation;
+  const run = scenario.machines === undefined ? alone : runMachines;
   try {
     const simulation = await run(seed, scenario, options);
     const violations = violationsIn(simulation.history, scenario);

@@ -9,6 +9,7 @@ import {
   LEASE_SWEEP_MS,
   REGISTRATION_PACE,
   diskCodecs,
+  plainDataCodec,
   type RoleMessage,
   RUN_SWEEP_MS,
   type Ownership,
@@ -16,7 +17,8 @@ import {
 import type { Plant, Planted } from '../cluster/planted.ts';
 import { SimCluster } from '../cluster/sim-cluster.ts';
 import type { Steering } from '../cluster/sim-environment.ts';
-import { journaledMachine } from '../cluster/sim-journal.ts';
+import { SingleServer, type SingleServerOptions } from '../cluster/single-server.ts';
+import { sharedReferences } from '../cluster/sim-disks.ts';
 import {
   entryOfEvent,
   hashOfHistory,
@@ -25,16 +27,17 @@ import {
   type HistoryEntry,
 } from '../history/history.ts';
 import { MessageRecorder, observerOf } from '../history/message-recorder.ts';
-import type { Scenario } from '../schedule/scenario.ts';
+import { isSingleServer, type Scenario, type SeededSchedule } from '../schedule/scenario.ts';
 import type { Tracer } from '../trace/trace-step.ts';
 import { drive } from '../world/drive.ts';
 import { EventQueue } from '../world/event-queue.ts';
 import { FaultCounter, type FaultKind } from '../world/fault-counter.ts';
 import { seededRandom } from '../world/seeded-random.ts';
+import { ServerQueue } from '../world/settling-queue.ts';
 import { SimEventLog } from '../world/sim-event-sink.ts';
 import { simFetchService } from '../world/sim-fetch-service.ts';
 import { StrictLinks } from '../world/strict-links.ts';
-import { type ClientCluster, ClientScripts } from './client-script.ts';
+import { type ClientCluster, ClientScripts, type ClientScriptsOptions } from './client-script.ts';
 import { FaultDriver } from './fault-driver.ts';
 import { probe } from './probes.ts';
 import { entryBesideSpace } from './space-entries.ts';
@@ -54,6 +57,8 @@ export interface Simulation {
 export interface SimulationHandle {
   readonly queue: EventQueue;
   readonly cluster: SimCluster;
+  /** The cluster's server, unless its roles are separate. */
+  readonly server: SingleServer | undefined;
   /** Resolves after this much virtual time. */
   readonly wait: (durationMs: number) => Promise<void>;
 }
@@ -114,35 +119,43 @@ export interface Recording {
 /** A cluster with its faults. */
 export interface PlayedCluster {
   readonly cluster: ClientCluster;
+  readonly serve?: ClientScriptsOptions['serve'];
   /** Sets up, lets the clients play, and heals. */
   readonly play: (scripts: ClientScripts) => Promise<void>;
   /** Whether a push may have been lost, or its subscribers forgotten. */
   readonly mayLose: boolean;
 }
 
-/** For a scenario without `machines`. */
-export function runSimulation(
+/** For a scenario without machines and services. */
+export const runSimulation = (
   seed: string,
   scenario: Scenario,
   options: SimulationOptions = {},
-): Promise<Simulation> {
-  return simulate(scenario, options, new EventQueue(), (recording) => {
-    const { queue, faults, record } = recording;
-    const cluster = clusterOf(seed, scenario, recording, options);
-    const driver = new FaultDriver({
-      queue,
-      cluster,
-      scenario,
-      faults,
-      record,
-      trace: options.trace,
-    });
-    const play = (scripts: ClientScripts): Promise<void> =>
-      playClients(scripts, cluster, driver, () =>
-        options.steer?.({ queue, cluster, wait: (durationMs) => scripts.wait(durationMs) }),
-      );
-    return { cluster, play, mayLose: mayLose(scenario) };
-  });
+): Promise<Simulation> =>
+  simulate(
+    scenario,
+    options,
+    isSingleServer(scenario) ? new ServerQueue() : new EventQueue(),
+    (recording) => playedCluster({ seed, scenario }, recording, options),
+  );
+
+/** The cluster of a scenario without machines. */
+export function playedCluster(
+  schedule: SeededSchedule,
+  recording: Recording,
+  options: SimulationOptions,
+  startServices?: SingleServerOptions['startServices'],
+): PlayedCluster & { readonly cluster: SimCluster; readonly driver: FaultDriver } {
+  const { scenario } = schedule;
+  const { queue } = recording;
+  const cluster = clusterOf(schedule, recording, options, startServices);
+  const server = cluster.server instanceof SingleServer ? cluster.server : undefined;
+  const driver = new FaultDriver({ ...recording, cluster, server, scenario, trace: options.trace });
+  const play = (scripts: ClientScripts): Promise<void> =>
+    playClients(scripts, cluster, driver, () =>
+      options.steer?.({ queue, cluster, server, wait: (durationMs) => scripts.wait(durationMs) }),
+    );
+  return { cluster, driver, play, mayLose: mayLose(scenario) };
 }
 
 /** @param kept gives an entry as the history takes it, or `undefined` to leave it out */
@@ -176,8 +189,8 @@ export async function simulate(
   const planted = { strategies: options.strategies, ...options.plant?.() };
   const faults = new FaultCounter();
   const played = build({ queue, log, record, planted, faults });
-  const { cluster } = played;
-  const scripts = new ClientScripts({ queue, cluster, log, scenario, history, record });
+  const { cluster, serve } = played;
+  const scripts = new ClientScripts({ queue, cluster, serve, log, scenario, history, record });
   const play = async (): Promise<void> => {
     await played.play(scripts);
     if (options.recordsRest ?? true) await recordRest(scripts, { played, scenario, history });
@@ -234,19 +247,27 @@ function neededEventKinds(
 }
 
 function clusterOf(
-  seed: string,
-  scenario: Scenario,
+  { seed, scenario }: SeededSchedule,
   recording: Recording,
   { isStrict = true, ring, trace, steering, onDelivery, onWireFrame }: SimulationOptions,
+  startServices: SingleServerOptions['startServices'],
 ): SimCluster {
   const { queue, record } = recording;
   const messages = new MessageRecorder(record, () => queue.nowUs);
   const fetchService = simFetchService(queue, seededRandom(`${seed}/web`), (sent) =>
     record({ kind: 'outbound', atUs: queue.nowUs, ...sent }),
   );
+  const onFault: SingleServerOptions['onFault'] = (kind, machine) =>
+    record({ kind, atUs: queue.nowUs, machine });
+  const onStart: SingleServerOptions['onStart'] = (start, held) =>
+    record({ kind: 'start', atUs: queue.nowUs, start, held });
+  const codecOf = isStrict ? plainDataCodec : sharedReferences();
+  const single = { codecOf, onFault, onStart, startServices };
   return new SimCluster({
-    sharedMachine: scenario.sharesMachine === true ? journaledMachine : undefined,
     ...recording,
+    serverOf: isSingleServer(scenario)
+      ? (deps, workers) => new SingleServer({ ...single, deps, workers })
+      : undefined,
     ring,
     trace,
     steering: { fetchService, ...steering },
@@ -264,8 +285,7 @@ function clusterOf(
       const entry = { kind: 'answer', atUs: queue.nowUs, invocation, attempts } as const;
       record({ ...entry, results: [...results], failure: failure?.type });
     },
-    onFault: (kind, machine) => record({ kind, atUs: queue.nowUs, machine }),
-    onStart: (start, held) => record({ kind: 'start', atUs: queue.nowUs, start, held }),
+    onFault,
   });
 }
 

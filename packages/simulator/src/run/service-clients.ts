@@ -3,13 +3,11 @@
  */
 import { parseTime, type RunRecord, type Submission } from '@stormglass/control';
 import { fail, type InvocationId, must, type Result, succeed, valueOf } from '@stormglass/core';
-import { CONTROLLER, failureOfRefusal } from '@stormglass/runtime';
+import { failureOfRefusal } from '@stormglass/runtime';
 import { violationsOfNotes } from '../checks/check-notes.ts';
 import type { RequestedEntry } from '../history/controller-entries.ts';
 import type { HistoryEntry } from '../history/history.ts';
-import type { SimMachine } from '../machines/sim-machine.ts';
-import type { SimMachines } from '../machines/sim-machines.ts';
-import type { Services } from '../machines/sim-services.ts';
+import type { ServiceHost, Services } from '../machines/sim-services.ts';
 import type { NoteStep } from '../schedule/note-steps.ts';
 import type { Scenario } from '../schedule/scenario.ts';
 import {
@@ -44,9 +42,19 @@ const PATIENCE_MS = 60_000;
 const REST_MS_MAX = 45_000;
 const KEYS_MAX = 1_000;
 
+/** The machines of a cluster, or a single server. */
+export interface ServiceHosts {
+  /** Absent while no controller has started its services. */
+  readonly controller: ServiceHost | undefined;
+  /** Those that a load balancer takes for healthy. */
+  readonly serving: readonly ServiceHost[];
+  /** Those that let requests through. */
+  readonly leased: readonly ServiceHost[];
+}
+
 export interface ServiceClientsOptions {
   readonly queue: EventQueue;
-  readonly machines: SimMachines;
+  readonly hosts: ServiceHosts;
   readonly scenario: Scenario;
   readonly record: (entry: HistoryEntry) => void;
   /** Called as soon as a request has been answered. It may crash the machine. */
@@ -80,14 +88,14 @@ export class ServiceClients {
     this.#options = options;
   }
 
-  do(client: number, step: ServiceStep): Promise<void> {
+  readonly do = (client: number, step: ServiceStep): Promise<void> => {
     if (step.do === 'accept') return this.#accept(client, step);
     if (step.do === 'approve') return this.#approve(client, step);
     if (step.do === 'schedule') return this.#schedule(client, step);
     if (step.do === 'start' || step.do === 'watch' || step.do === 'touch')
       return this.#note(client, step);
     return step.do === 'change' ? this.#change(client, step) : this.#batch(client, step);
-  }
+  };
 
   /** Call when all faults have healed. Ends the schedules, waits for all runs, and records the state. */
   async recordRest(): Promise<void> {
@@ -127,7 +135,7 @@ export class ServiceClients {
   }
 
   async #accept(client: number, step: AcceptStep): Promise<void> {
-    const { queue, machines } = this.#options;
+    const { queue, hosts } = this.#options;
     const { name, twinBeforeMs, againAfterMs } = step;
     const send = async (): Promise<void> => {
       for (let number = 1; number <= (step.hasKey ? TRIES_MAX : 1); number += 1) {
@@ -142,7 +150,7 @@ export class ServiceClients {
       }
     };
     let twin: Promise<unknown> | undefined;
-    const machine = machines.serving[this.#twins % machines.serving.length];
+    const machine = hosts.serving[this.#twins % hosts.serving.length];
     if (twinBeforeMs !== undefined && machine !== undefined) {
       this.#twins += 1;
       const subject = { what: 'twin', name } as const;
@@ -240,12 +248,10 @@ export class ServiceClients {
     if (answer !== undefined) this.#recordCopies(step, false);
   }
 
-  /** A machine without a lease lets no request through. */
   #recordCopies(step: ChangeStep, isLast: boolean): void {
-    const { machines, queue, record } = this.#options;
-    const versions = machines.live.flatMap(({ name, services, serving, machine }) => {
-      const isServing = serving !== undefined && machine.hasLease();
-      const version = services && isServing ? copyOf(services.all, step) : undefined;
+    const { hosts, queue, record } = this.#options;
+    const versions = hosts.leased.flatMap(({ name, services }) => {
+      const version = services && copyOf(services.all, step);
       return version === undefined ? [] : [[name, version] as const];
     });
     record({ kind: 'copies', atUs: queue.nowUs, name: step.name, versions, isLast });
@@ -307,7 +313,10 @@ export class ServiceClients {
     return answer?.ok === true ? answer.value : undefined;
   }
 
-  async #ask<Answer>(machine: SimMachine, send: Send<Answer>): Promise<Result<Answer> | undefined> {
+  async #ask<Answer>(
+    machine: ServiceHost,
+    send: Send<Answer>,
+  ): Promise<Result<Answer> | undefined> {
     const { queue } = this.#options;
     const request = new MachineRequest(machine, queue);
     const cancel = queue.after(PATIENCE_MS * 1000, request.giveUp);
@@ -320,11 +329,11 @@ export class ServiceClients {
     return answer === 'lost' ? undefined : answer;
   }
 
-  async #controller(): Promise<SimMachine> {
-    const { machines, queue } = this.#options;
+  async #controller(): Promise<ServiceHost> {
+    const { hosts, queue } = this.#options;
     for (let waitedMs = 0; waitedMs < PATIENCE_MS; waitedMs += POLL_MS) {
-      const machine = machines.holderOf(CONTROLLER);
-      if (machine?.services?.isLeading === true) return machine;
+      const { controller } = hosts;
+      if (controller !== undefined) return controller;
       await queue.wait(POLL_MS);
     }
     throw new Error(`No controller has started its services in ${PATIENCE_MS} ms`);

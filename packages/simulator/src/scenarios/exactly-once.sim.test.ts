@@ -77,8 +77,8 @@ const networks = [
   { ...CALM_SCENARIO.network, delayUs: { min: 20, max: 20_000 } },
 ];
 
-describe('[STO7] the server dies in the middle, with its storage nodes or without', () => {
-  test.each([true, false])('with storage: %s', async (withStorage) => {
+describe('[STO7] the server dies in the middle of a commit in one batch, or in two phases', () => {
+  test.each([true, false])('in one batch: %s', async (sharesMachine) => {
     let interrupted = 0;
     for (const [index, network] of networks.entries()) {
       const stepMs = index === 0 ? 0.1 : 2.5;
@@ -86,13 +86,14 @@ describe('[STO7] the server dies in the middle, with its storage nodes or withou
         const scenario: Scenario = {
           ...world,
           network,
+          sharesMachine,
           crashDetectionUs: { min: 100, max: 500 },
         };
         const tries = { count: 0 };
         const steer = async (handle: SimulationHandle): Promise<void> => {
           const call = callUntilAnswered(handle, 'transfer', 'order 7', tries);
           await handle.wait(at * stepMs);
-          handle.cluster.crashServer(1, { withStorage });
+          handle.server.crash(1);
           const answer = await call;
           expect(answer.failure).toBeUndefined();
           expect(answer.results).toEqual(new Map([['it', '1']]));
@@ -112,12 +113,13 @@ test('[STO7] a read-only invocation also gets the same answer after a crash', as
   const steer = async (handle: SimulationHandle): Promise<void> => {
     const before = await callUntilAnswered(handle, 'read', 'a question');
     await callUntilAnswered(handle, 'transfer', 'a change');
-    handle.cluster.crashServer(1, { withStorage: true });
+    handle.server.crash(1);
     expect(await callUntilAnswered(handle, 'read', 'a question')).toEqual(before);
     const now = await callUntilAnswered(handle, 'read', 'another question');
     expect(now.results).toEqual(new Map([['it', '1']]));
   };
-  for (const seed of ['1', '2', '3']) await runSimulation(seed, world, { steer });
+  for (const seed of ['1', '2', '3'])
+    await runSimulation(seed, { ...world, sharesMachine: true }, { steer });
 });
 
 describe('[STO8] two invocations make a key at the same moment, of two kinds', () => {

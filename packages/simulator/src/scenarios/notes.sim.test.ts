@@ -8,7 +8,6 @@ import {
   type NoteCursor,
 } from '@stormglass/runtime';
 import { expect, test } from 'vitest';
-import { compactSimulated } from '../cluster/sim-compaction.ts';
 import { runSimulation, type SimulationHandle } from '../run/run-simulation.ts';
 import { CALM_SCENARIO, type Scenario } from '../schedule/scenario.ts';
 import { flush, get, invoke, merge, put, type Script, start, work } from '../world/script.ts';
@@ -146,7 +145,7 @@ test('[NOTE1] [NOTE2] whenever the server dies, there are notes exactly if there
       await handle.cluster.client.notes.watch('main', [{ trigger: 't', prefix: 'k' }]);
       void run(handle, 'orders');
       await handle.wait(step * 0.15);
-      handle.cluster.crashServer(1, { withStorage: true });
+      handle.server.crash(1);
       const notes = await allNotes(handle);
       const { size } = handle.cluster.stored();
       expect(notes.map(({ kind }) => kind).toSorted()).toEqual(
@@ -154,51 +153,57 @@ test('[NOTE1] [NOTE2] whenever the server dies, there are notes exactly if there
       );
       outcomes.add(size);
     };
-    await play({ orders }, steer, { seed: `${step}` });
+    await play({ orders }, steer, { seed: `${step}`, sharesMachine: step % 2 === 0 });
   }
   expect(outcomes).toEqual(new Set([0, 2]));
 });
 
 test('[NOTE2] [NOTE3] each change replaces its key’s note, which only its own removal ends', async () => {
   const scripts = { counts: () => merge('order:n', { kind: 'counter', add: 1 }) };
-  await play(scripts, async (handle) => {
-    const { client } = handle.cluster;
-    const remove = (note: Note) =>
-      client.notes.remove(client.ownerOf(note.kind === 'change' ? note.key : ''), [note]);
-    const takeOnly = async (): Promise<Note> => {
-      const notes = await allNotes(handle);
-      expect(notes).toHaveLength(1);
-      return notes[0]!;
-    };
-    await client.put('order:before', '1');
-    await client.notes.watch('main', [{ trigger: 't', prefix: 'order:' }]);
-    await client.put('other', '1');
-    await client.in('ann').put('order:1', '1');
-    await client.write({ key: 'order:1', value: '1' }, { key: 'once', digests: new Map() });
-    const first = await takeOnly();
-    expect(first).toMatchObject({ key: 'order:1', trigger: 't', depth: 1 });
-    expect(first.by).toBeUndefined();
-    await client.write({ key: 'order:1', value: '2', ttlMs: 500 });
-    await remove(first);
-    await remove(await takeOnly());
-    expect(await allNotes(handle)).toEqual([]);
-    await handle.wait(1_000);
-    await remove(await takeOnly());
-    await client.delete('order:before');
-    await remove(await takeOnly());
-    await client.delete('order:before');
-    const { invocation: by } = await run(handle, 'counts', { depth: 2 });
-    handle.cluster.compact(compactSimulated);
-    await handle.wait(1_000);
-    handle.cluster.crashStorage(client.ownerOf('order:n'), 1);
-    expect(await takeOnly()).toMatchObject({ key: 'order:n', by, depth: 3 });
-    await remove(await takeOnly());
-    await run(handle, 'counts');
-    await remove(await takeOnly());
-    await client.notes.watch('main', []);
-    await run(handle, 'counts');
-    expect(await allNotes(handle)).toEqual([]);
-  });
+  await play(
+    scripts,
+    async (handle) => {
+      const { client } = handle.cluster;
+      const remove = (note: Note) =>
+        handle.cluster.client.notes.remove(client.ownerOf(note.kind === 'change' ? note.key : ''), [
+          note,
+        ]);
+      const takeOnly = async (): Promise<Note> => {
+        const notes = await allNotes(handle);
+        expect(notes).toHaveLength(1);
+        return notes[0]!;
+      };
+      await client.put('order:before', '1');
+      await client.notes.watch('main', [{ trigger: 't', prefix: 'order:' }]);
+      await client.put('other', '1');
+      await client.in('ann').put('order:1', '1');
+      await client.write({ key: 'order:1', value: '1' }, { key: 'once', digests: new Map() });
+      const first = await takeOnly();
+      expect(first).toMatchObject({ key: 'order:1', trigger: 't', depth: 1 });
+      expect(first.by).toBeUndefined();
+      await client.write({ key: 'order:1', value: '2', ttlMs: 500 });
+      await remove(first);
+      await remove(await takeOnly());
+      expect(await allNotes(handle)).toEqual([]);
+      await handle.wait(1_000);
+      await remove(await takeOnly());
+      await client.delete('order:before');
+      await remove(await takeOnly());
+      await client.delete('order:before');
+      const { invocation: by } = await run(handle, 'counts', { depth: 2 });
+      handle.server.compact();
+      await handle.wait(1_000);
+      handle.cluster.crashStorage(client.ownerOf('order:n'), 1);
+      expect(await takeOnly()).toMatchObject({ key: 'order:n', by, depth: 3 });
+      await remove(await takeOnly());
+      await run(handle, 'counts');
+      await remove(await takeOnly());
+      await handle.cluster.client.notes.watch('main', []);
+      await run(handle, 'counts');
+      expect(await allNotes(handle)).toEqual([]);
+    },
+    { sharesMachine: true },
+  );
 });
 
 test('[NOTE2] a watch recalls the replicas of its keys', async () => {

@@ -120,20 +120,22 @@ test('X5 an invocation survives the deletion of its DAG, and its functions stay 
 });
 
 test('X5 a DAG that one scheduler has registered is called at the next one at once', async () => {
-  for (const withStorage of [false, true]) {
-    for (const seed of ['1', '2', '3']) {
-      await runSimulation(seed, registered, {
+  for (const seed of ['1', '2', '3']) {
+    await runSimulation(
+      seed,
+      { ...registered, sharesMachine: true },
+      {
         steer: async (handle) => {
           const { cluster } = handle;
           const { name, nodes, edges } = chain('d3', ['h', 'g', 'f']);
           const dag = { name, nodes: [...nodes], edges: [...edges], version: 0 };
           const { failure } = await cluster.client.register({ type: 'put-dag', dag });
           expect(failure).toBeUndefined();
-          cluster.crashServer(1, { withStorage });
+          handle.server.crash(1);
           await cluster.connect();
           expect(await call(handle, 'd3')).toEqual({ n2: '"hgf"' });
         },
-      });
-    }
+      },
+    );
   }
 });

@@ -124,6 +124,7 @@ function describeSettings(scenario: Scenario): readonly string[] {
     hotKeyWrites: scenario.hotKeyWrites,
     space: scenario.space,
     sharesMachine: scenario.sharesMachine,
+    hasServices: scenario.hasServices,
     upgradeEndsAtMs: scenario.upgradeEndsAtMs,
     machines: scenario.machines && { ...scenario.machines, faults: undefined, homes: undefined },
     storages: scenario.machines && scenario.storages,

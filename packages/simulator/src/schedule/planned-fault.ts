@@ -2,17 +2,30 @@
  * The faults of a scenario, as plain data. Each is drawn from a fork named by its `id`, so it can be
  * removed or changed alone.
  *
- * A machine is a worker, a storage node, or `control` (scheduler and gateway). A crash may also name
- * `server`: control and all storage nodes, which are one process in production.
+ * A machine is a worker, a storage node, or `control` (scheduler and gateway). In a single server, a fault of a
+ * storage node or of `control` hits the whole process, which a crash may also name as `server`.
  */
 import type { Key, StorageId, WorkerId } from '@stormglass/core';
+import type { Moment } from './machines-plan.ts';
 import type { Range } from '../world/draws.ts';
+
+/**
+ * - `started`: the process of a single server has begun.
+ * - `synced`: a storage node's disk has taken a save.
+ */
+export type ServerMoment = Moment | 'started' | 'synced';
+
+/** From `atMs` on, the crash waits for the n-th such moment, and then for `afterUs`. */
+interface AimedMoment {
+  readonly atMs: number;
+  readonly aim: { readonly moment: ServerMoment; readonly count: number; readonly afterUs: number };
+}
 
 /**
  * Counted from the end of set-up: virtual time, or the n-th delivery to the machine. For `server`,
  * deliveries to all its machines count.
  */
-export type FaultMoment = { readonly atMs: number } | { readonly atDelivery: number };
+export type FaultMoment = { readonly atMs: number } | { readonly atDelivery: number } | AimedMoment;
 
 /** Loses all state that is not durable. A worker is replaced by an empty one. */
 interface Crash {
@@ -57,11 +70,13 @@ interface SlowNode {
 interface Pause {
   readonly kind: 'pause';
   readonly machine: string;
+  /** All workers stand still with it, as when a laptop's lid is closed. */
+  readonly hasWorkers?: boolean | undefined;
   readonly atMs: number;
   readonly durationMs: number;
 }
 
-/** Every load and save takes longer. */
+/** Every load and save takes longer. The disk of `control` has the controller's store. */
 interface SlowDisk {
   readonly kind: 'slow-disk';
   readonly machine: string;

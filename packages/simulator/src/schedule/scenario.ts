@@ -133,8 +133,13 @@ export interface Scenario {
   readonly writesPerPartMax?: number | undefined;
   /** Defaults to the production values. With small ones, a few members are pushed and saved as deltas. */
   readonly deltaSizes?: DeltaSizes | undefined;
-  /** A single server's storage nodes crash together, and commit in one batch. By default each is alone. */
+  /**
+   * Makes it {@link isSingleServer a single server}. With `true` its storage nodes commit in one batch, and with
+   * `false` in two phases, as on a nearly full disk.
+   */
   readonly sharesMachine?: boolean | undefined;
+  /** Makes it a single server that starts the services of `packages/control`, which service steps need. */
+  readonly hasServices?: boolean | undefined;
   /** Until then the roles of a single server behave as during a rolling upgrade. */
   readonly upgradeEndsAtMs?: number | undefined;
   /** `HOT_KEY_WRITES`; by default no key is hot. */
@@ -194,6 +199,19 @@ export interface SeededSchedule {
   readonly seed: string;
   readonly scenario: Scenario;
 }
+
+/**
+ * Whether the roles of a scenario without machines are one process, as with `npm start`. Only that can be
+ * compacted, or lose its scheduler. Otherwise each role has a machine of its own.
+ */
+export const isSingleServer = ({ sharesMachine, hasServices, faults }: Scenario): boolean =>
+  sharesMachine !== undefined ||
+  hasServices === true ||
+  faults.some(
+    (fault) =>
+      fault.kind === 'compaction' ||
+      (fault.kind === 'crash' && [CONTROL_MACHINE, SERVER_MACHINE].includes(fault.machine)),
+  );
 
 export const faultsOf = ({
   faults,

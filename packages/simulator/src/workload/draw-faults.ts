@@ -53,14 +53,6 @@ export const drawTakeOvers = (random: Random, targets: FaultTargets): readonly P
     return storageCrash(random.fork(id), targets, id);
   });
 
-const schedulerCrash: Draw = (random, _targets, id) => ({
-  id,
-  kind: 'crash',
-  machine: CONTROL_MACHINE,
-  when: momentOf(random),
-  restartAfterMs: drawOne(random, [0, 20, 200]),
-});
-
 /** Often draws two crashes in a row: the second hits recovery or the commits just after it. */
 function drawServerCrashes(random: Random): readonly PlannedFault[] {
   const draws = random.fork('server crash');
@@ -167,7 +159,6 @@ const kinds: readonly {
 }[] = [
   { name: 'worker crash', draw: workerCrash, share: 0.5, max: 2 },
   { name: 'storage crash', draw: storageCrash, share: 0.2, max: 2 },
-  { name: 'scheduler crash', draw: schedulerCrash, share: 0.1, max: 1 },
   { name: 'partition', draw: partition, share: 0.6, max: 4 },
   { name: 'clock jump', draw: clockJump, share: 0.3, max: 2 },
   { name: 'slow node', draw: slowNode, share: 0.2, max: 2 },

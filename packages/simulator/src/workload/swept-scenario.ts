@@ -6,7 +6,9 @@ import type { Scenario } from '../schedule/scenario.ts';
 import { drawChance } from '../world/draws.ts';
 import { seededRandom } from '../world/seeded-random.ts';
 import { hasCompactions, withCompactions } from './draw-compactions.ts';
+import { drawJournalFaults } from './draw-server-faults.ts';
 import { drawMachinesScenario } from './machines-workload.ts';
+import { drawServerScenario } from './server-workload.ts';
 import {
   type Feature,
   withFetches,
@@ -25,14 +27,18 @@ import { drawScenario } from './workload.ts';
 
 /** One seed in this many runs several machines. Those take half of a sweep's time. */
 const MACHINES_EVERY = 8;
+/** One seed in this many runs a single server with its services. */
+const SERVICES_EVERY = 4;
 const UPGRADE_ENDS_AT_MS = 200;
 
 /** The share of the seeds that have each feature, on a single server and with machines. */
 const SHARES = {
   'wide DAGs': [0.15, 0],
   upgrade: [0.05, 0],
-  /** The other seeds of a single server commit in two phases. */
-  'shared machine': [0.4, 0],
+  /** The other seeds commit in two phases, and have separate roles unless the server crashes or compacts. */
+  'shared machine': [0.5, 0],
+  /** A share of the seeds with a shared machine. */
+  'journal faults': [0.6, 0],
   flows: [0.25, 0.25],
   /** A share of the seeds with flows. */
   'nested calls': [0.5, 0.5],
@@ -60,6 +66,10 @@ export function drawSweptScenario(
   const random = seededRandom(`${seed}/features`);
   const has = (name: keyof typeof SHARES): boolean =>
     drawChance(random.fork(`has ${name}`), SHARES[name][isSingle ? 0 : 1]);
+  if (isSingle && hasReplicas !== true && Number(seed) % SERVICES_EVERY === 1) {
+    const served = drawServerScenario(seed, level);
+    return hasCompactions(seed) ? withCompactions(seed, served) : served;
+  }
   let scenario = isSingle
     ? drawScenario(seed, level, has('wide DAGs') ? WIDE : NARROW)
     : drawMachinesScenario(seed, level, machines);
@@ -77,12 +87,16 @@ export function drawSweptScenario(
       scenario = withTransactions(seed, level, scenario);
     add('fetch', withFetches);
   }
-  if (has('shared machine')) scenario = { ...scenario, sharesMachine: true };
+  if (has('shared machine')) {
+    const aimed = has('journal faults') ? drawJournalFaults(random.fork('journal'), scenario) : [];
+    scenario = { ...scenario, sharesMachine: true, faults: [...scenario.faults, ...aimed] };
+  }
   add('lists', withLists);
   add('space', withSpace);
   add('lent workers', withLentWorkers);
   if (hasReplicas !== false) add('hot keys', withHotKeys);
   if (hasReplicas ?? has('replicas')) scenario = withReplicas(seed, level, scenario);
   if (hasCompactions(seed)) scenario = withCompactions(seed, scenario);
-  return withServices(seed, level, withRequests(seed, scenario));
+  scenario = withRequests(seed, scenario);
+  return isSingle ? scenario : withServices(seed, level, scenario);
 }

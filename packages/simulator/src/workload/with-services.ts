@@ -1,5 +1,5 @@
 /**
- * Gives a scenario with machines the clients of the controller's services, and faults that are aimed at the
+ * Gives a scenario the clients of the controller's services, and faults that are aimed at the
  * moments between two of their durable steps.
  */
 import type { ConsistencyLevel } from '@stormglass/core';
@@ -10,6 +10,7 @@ import { drawChance, drawInteger, drawOne } from '../world/draws.ts';
 import { seededRandom } from '../world/seeded-random.ts';
 import { drawAimedFaults } from './draw-machine-faults.ts';
 import { drawStarts, drawWatches } from './draw-notes.ts';
+import { drawServiceFaults } from './draw-server-faults.ts';
 import { effectsAroundWait, leaveEffect } from './leave-effect.ts';
 import { noteFunctions } from './note-functions.ts';
 
@@ -27,34 +28,42 @@ const waitUntil = (durationMs: number): ClientStep => ({
 /** The level is part of the seed, so that the levels of a sweep aim at different moments. */
 export function withServices(seed: string, level: ConsistencyLevel, scenario: Scenario): Scenario {
   const { machines } = scenario;
-  if (machines === undefined) return scenario;
   const random = seededRandom(`${seed}/${level}/services`);
-  const draws = random.fork('moments');
-  // The clients act just before the planned faults, so that those meet their work.
-  const planned = [0, ...machines.faults.map(({ atMs }) => atMs)];
-  const burstsAtMs = times(3, () =>
-    Math.max(0, drawOne(draws, planned) - drawOne(draws, [0, 0, 5, 50])),
-  ).toSorted((a, b) => a - b);
+  const burstsAtMs = drawBursts(random.fork('moments'), scenario);
   const part = (name: string, share: number, draw: (own: Random) => readonly Client[]) =>
     drawChance(random.fork(`has ${name}`), share) ? draw(random.fork(name)) : [];
   const clients = [
     ...part('accepted', 0.8, (own) => drawAccepted(own, level, burstsAtMs)),
     ...part('schedules', 0.6, (own) => drawSchedules(own, level, burstsAtMs)),
-    ...part('changes', 0.6, (own) => drawChanges(own, burstsAtMs)),
-    ...part('batches', 0.5, (own) => drawBatches(own, burstsAtMs)),
+    ...part('changes', machines ? 0.6 : 0.15, (own) => drawChanges(own, burstsAtMs)),
+    ...part('batches', machines ? 0.5 : 0.25, (own) => drawBatches(own, burstsAtMs)),
     ...part('waits', 0.6, (own) => drawApprovals(own, level, burstsAtMs)),
     ...part('starts', 0.5, (own) => drawStarts(own, level, burstsAtMs.map(waitUntil))),
     ...part('watches', 0.5, (own) => drawWatches(own, level, burstsAtMs.map(waitUntil))),
   ];
-  const targets = { ...machines, workers: scenario.workers.length, burstsAtMs };
-  const faults = [...machines.faults, ...drawAimedFaults(random.fork('faults'), targets)];
-  return {
+  const served: Scenario = {
     ...scenario,
     functions: [...scenario.functions, leaveEffect, ...noteFunctions],
     dags: [...scenario.dags, effectsAroundWait],
     clients: [...scenario.clients, ...clients],
-    machines: { ...machines, faults, hasServices: true },
   };
+  if (machines === undefined) {
+    const aimed = drawServiceFaults(random.fork('faults'), scenario, burstsAtMs);
+    return { ...served, faults: [...scenario.faults, ...aimed], hasServices: true };
+  }
+  const targets = { ...machines, workers: scenario.workers.length, burstsAtMs };
+  const faults = [...machines.faults, ...drawAimedFaults(random.fork('faults'), targets)];
+  return { ...served, machines: { ...machines, faults, hasServices: true } };
+}
+
+/** The clients act just before the planned faults, so that those meet their work. */
+function drawBursts(random: Random, { machines }: Scenario): readonly number[] {
+  const planned = machines && [0, ...machines.faults.map(({ atMs }) => atMs)];
+  return times(3, (burst) =>
+    planned === undefined
+      ? 150 + burst * drawOne(random, [100, 700])
+      : Math.max(0, drawOne(random, planned) - drawOne(random, [0, 0, 5, 50])),
+  ).toSorted((a, b) => a - b);
 }
 
 function drawAccepted(

@@ -5,9 +5,6 @@ import { assert } from '@stormglass/core';
 import type { EventQueue } from './event-queue.ts';
 import { settlePromises } from './settle-promises.ts';
 
-/** A turn may overtake a long chain of promises. One that is further off would make it look like a hang. */
-const OVERTAKING_US_MAX = 1_000_000;
-
 /**
  * Runs turns until `play` is over; returns how many.
  * @param describeWaits says what is still open, for a run that does not end
@@ -34,7 +31,7 @@ export async function drive(
     );
     turns += 1;
     if (queue.takePromise()) await settlePromises();
-    if (queue.hasPromiseBeforePause(OVERTAKING_US_MAX)) await settlePromises();
+    for (let left = queue.extraRounds(); left > 0; left -= 1) await settlePromises();
   }
   await play;
   return turns;

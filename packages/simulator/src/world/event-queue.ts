@@ -11,6 +11,9 @@ interface Entry {
   run: (() => void) | undefined;
 }
 
+/** A turn may overtake a long chain of promises. One that is further off would make it look like a hang. */
+const OVERTAKING_US_MAX = 1_000_000;
+
 const comesBefore = (a: Entry, b: Entry): boolean =>
   a.atUs < b.atUs || (a.atUs === b.atUs && a.order < b.order);
 
@@ -77,10 +80,15 @@ export class EventQueue {
   }
 
   /** Whether a promise was settled after {@link takePromise}, and no turn is due within `us`. */
-  hasPromiseBeforePause(us: number): boolean {
+  protected hasPromiseBeforePause(us: number): boolean {
     if (!this.#hasPromise) return false;
     while (this.#heap.length > 0 && this.#heap[0]?.run === undefined) this.#removeFirst();
     return (this.#heap[0]?.atUs ?? Infinity) - this.#nowUs > us;
+  }
+
+  /** How many more rounds of promises run before the next turn. */
+  extraRounds(): number {
+    return this.hasPromiseBeforePause(OVERTAKING_US_MAX) ? 1 : 0;
   }
 
   /** For work whose roles settle promises in turns of their own, which nobody notes. */

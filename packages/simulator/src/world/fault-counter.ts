@@ -13,7 +13,6 @@ export type FaultKind =
   | 'partition'
   | 'worker crash'
   | 'storage crash'
-  | 'scheduler crash'
   | 'server crash'
   /** A change that was on its way to the disk when its process died. */
   | 'lost save'

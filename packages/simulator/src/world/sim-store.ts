@@ -14,6 +14,8 @@ export class SimDisk {
   readonly entries = new Map<string, Uint8Array>();
   /** The extra latency of every load and save while the disk is slow. */
   extraUs: Range | undefined;
+  /** Sees each save as it becomes durable, also one that a crash keeps. */
+  onSaved: ((entries: readonly StoreEntry[]) => void) | undefined;
 }
 
 export interface SimStoreOptions {
@@ -28,6 +30,17 @@ interface Change {
   readonly saved: readonly StoreEntry[];
   readonly removed: readonly string[];
 }
+
+/** The store with another `save`, through which its removals go too. */
+export const withSave = (store: Store, save: Store['save']): Store => ({
+  save,
+  remove: (keys) => save([], keys),
+  load: (key) => store.load(key),
+  scan: (range) => store.scan(range),
+  count: (prefix) => store.count(prefix),
+  bytes: () => store.bytes(),
+  close: () => store.close(),
+});
 
 export class SimStore implements Store {
   readonly #options: SimStoreOptions;
@@ -130,7 +143,8 @@ export class SimStore implements Store {
   #applyOldest(): void {
     const change = this.#unsynced.shift();
     if (change === undefined) return;
-    const { entries } = this.#options.disk;
+    const { entries, onSaved } = this.#options.disk;
+    onSaved?.(change.saved);
     for (const { key, bytes } of change.saved) entries.set(key, bytes);
     for (const key of change.removed) entries.delete(key);
   }

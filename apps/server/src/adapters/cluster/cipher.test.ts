@@ -1,3 +1,4 @@
+import { soleMachine } from '@stormglass/control';
 import { mkdtempSync, readdirSync, renameSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -7,7 +8,6 @@ import { pino } from 'pino';
 import { expect, onTestFinished, test } from 'vitest';
 import { Cipher } from './cipher.ts';
 import { nodePorts } from './node-ports.ts';
-import { soleMachine } from './sole-machine.ts';
 
 function makeFolder() {
   const dataDir = mkdtempSync(join(tmpdir(), 'stormglass-cipher-'));
@@ -16,7 +16,7 @@ function makeFolder() {
     const ports = nodePorts(pino({ level: 'silent' }));
     const cluster = {
       space: 'main',
-      machines: soleMachine([], 0, ports),
+      machines: soleMachine([], 0, ports, 'test'),
       ownStore: memoryStore(),
       ports,
     };

@@ -3,7 +3,7 @@
  * in a process of its own.
  */
 import { EventEmitter } from 'node:events';
-import { EventRouter } from '@stormglass/control';
+import { EventRouter, soleMachine } from '@stormglass/control';
 import { MAIN_SPACE, type StorageId } from '@stormglass/core';
 import {
   monotonicNs,
@@ -29,9 +29,10 @@ import { announceIn, type Cluster, type ValueChanges } from './cluster.ts';
 import { Eras } from './eras.ts';
 import { Incarnations, SERVER_NAME } from './incarnations.ts';
 import { nodePorts } from './node-ports.ts';
+import { releaseOf } from './release.ts';
 import { addWorkers, RoleHost } from './role-host.ts';
 import { SECRET_REPLACED, SessionTokenSigner } from './session-token-signer.ts';
-import { soleController, soleMachine } from './sole-machine.ts';
+import { soleController } from './sole-controller.ts';
 
 /** Smaller clock errors are not logged. */
 const CLOCK_ERROR_MS_MIN = 5_000;
@@ -149,7 +150,7 @@ export async function startEmbeddedCluster(config: Config, logger: Logger): Prom
     ownStore,
     folder,
     disk: folder,
-    machines: soleMachine(roles.ring.nodes, startedAtMs, ports),
+    machines: soleMachine(roles.ring.nodes, startedAtMs, ports, releaseOf()),
     conditions,
     merges,
     log,

@@ -3,17 +3,11 @@
  * never ends.
  */
 import { machineIdOf, type StorageId } from '@stormglass/core';
-import {
-  Calls,
-  type ControlPorts,
-  type Machines,
-  type Peers,
-  PeerUnreachable,
-} from '@stormglass/control';
 import { type ClusterView, CONTROLLER, PROTOCOL_VERSION } from '@stormglass/runtime';
-
-import type { Cluster } from './cluster.ts';
-import { releaseOf } from './release.ts';
+import { Calls } from './calls.ts';
+import type { Machines } from './machines.ts';
+import { type Peers, PeerUnreachable } from './peers.ts';
+import type { ControlPorts } from './ports.ts';
 
 const SELF = machineIdOf(1);
 const NO_WAITS = { engineMs: 0, storageMs: 0 };
@@ -32,8 +26,9 @@ export function soleMachine(
   storageNodes: readonly StorageId[],
   originMs: number,
   ports: ControlPorts,
+  release: string,
 ): Machines {
-  const self = { id: SELF, incarnation: 1, address: '', release: releaseOf(), leaseMs: Infinity };
+  const self = { id: SELF, incarnation: 1, address: '', release, leaseMs: Infinity };
   const view: ClusterView = {
     epoch: 1,
     generation: 1,
@@ -64,13 +59,3 @@ export function soleMachine(
     kill: nothing,
   };
 }
-
-/** A single server is the controller from its start, and its own events are all that there are. */
-export const soleController = (
-  events: Cluster['ownEvents'],
-): Pick<Cluster, 'router' | 'whenLogged' | 'ownEvents' | 'whenController' | 'logCollector'> => ({
-  ...events,
-  ownEvents: events,
-  whenController: Promise.resolve(),
-  logCollector: {},
-});

@@ -1,0 +1,250 @@
+/**
+ * The server that `npm start` runs, from one start to the next: the roles of `createServerRoles` in one process,
+ * which saves through the journal.
+ */
+import { type Capsule, type Key, must, type StorageId } from '@stormglass/core';
+import {
+  createServerRoles,
+  type Gateway,
+  HashRing,
+  Journal,
+  lastStartOf,
+  parseStoredCapsule,
+  replayJournal,
+  Scheduler,
+  type ServerRoles,
+  type ServerRolesOptions,
+  startEntry,
+  storageAddress,
+  StorageNode,
+  type Store,
+} from '@stormglass/runtime';
+import type { ServerMoment } from '../schedule/planned-fault.ts';
+import { CONTROL_MACHINE, SERVER_MACHINE } from '../schedule/scenario.ts';
+import { SimLifetime } from '../world/sim-lifetime.ts';
+import { type SimDisk, type SimStore, withSave } from '../world/sim-store.ts';
+import { heldOnDisks, openDisk } from './sim-disks.ts';
+import type { SimEnvironment } from './sim-environment.ts';
+import { replayed } from './sim-journal.ts';
+import type { ClientConnection, OnFault, SimServer } from './sim-server.ts';
+import { PROCESS_START_US, type SimWorkers } from './sim-workers.ts';
+
+const START_KEY = startEntry(0).key;
+const POLL_MS = 2;
+
+/** One life of the server, once its roles and workers have started. */
+export interface StartedServer extends ClientConnection {
+  readonly deps: SimEnvironment;
+  readonly lifetime: SimLifetime;
+  readonly incarnation: number;
+  /** The controller's store. */
+  readonly ownStore: Store;
+}
+
+export interface SingleServerOptions {
+  readonly deps: SimEnvironment;
+  readonly workers: SimWorkers;
+  readonly codecOf: ServerRolesOptions['codecOf'];
+  readonly onFault: OnFault;
+  /** Storage begins a start after the first, or a compaction, with these contents. */
+  readonly onStart: (start: number, held: ReadonlyMap<Key, Capsule>) => void;
+  /** Starts the controller's services. Passed in, so that a page can do without them. */
+  readonly startServices: ((server: StartedServer) => Promise<void>) | undefined;
+}
+
+class Life {
+  readonly lifetime = new SimLifetime(CONTROL_MACHINE);
+  readonly lost = Promise.withResolvers<'lost'>();
+  readonly stores: SimStore[] = [];
+  isUp = false;
+  isCompacting = false;
+}
+
+const fail = (_: StorageId, cause?: unknown): never => {
+  throw cause;
+};
+
+export class SingleServer implements SimServer {
+  generation = 1;
+  readonly valueCodec: SimServer['valueCodec'];
+  /** Sees the steps that crashes are aimed at. */
+  onMoment: (moment: ServerMoment) => void = () => undefined;
+  readonly #options: SingleServerOptions;
+  #life = new Life();
+  #roles: ServerRoles | undefined;
+  #incarnation = 0;
+  #up = Promise.withResolvers<ClientConnection>();
+
+  constructor(options: SingleServerOptions) {
+    this.#options = options;
+    this.valueCodec = options.codecOf(parseStoredCapsule);
+  }
+
+  get lifetime(): SimLifetime {
+    return this.#life.lifetime;
+  }
+
+  get client(): Gateway {
+    return must(this.#roles, 'A server has started').client;
+  }
+
+  get scheduler(): Scheduler {
+    const found = this.#roles?.all.find((role) => role instanceof Scheduler);
+    return must(found, 'A server has started');
+  }
+
+  get isWhole(): boolean {
+    return this.#life.isUp && !this.#life.isCompacting;
+  }
+
+  start(): void {
+    this.#start(this.#life).catch(this.#options.deps.queue.throwSoon);
+  }
+
+  /** A request waits while the process stands still. */
+  async connect(): Promise<ClientConnection> {
+    const { queue } = this.#options.deps;
+    for (;;) {
+      const connection = await this.#up.promise;
+      const { lifetime, isUp } = this.#life;
+      if (isUp && lifetime.isRunningAt(queue.nowUs)) return connection;
+      await new Promise<void>((resolve) => lifetime.run(queue, resolve, resolve));
+    }
+  }
+
+  storageOf(id: StorageId): ReturnType<SimServer['storageOf']> {
+    const role = this.#roles?.all.find(({ address }) => address === storageAddress(id));
+    const isCurrent = this.#life.isUp && role instanceof StorageNode;
+    return { lifetime: this.lifetime, node: isCurrent ? role : undefined };
+  }
+
+  disks(): ReadonlyMap<StorageId, SimDisk> {
+    const { deps } = this.#options;
+    return replayed(new Map(deps.scenario.storages.map((id) => [id, deps.diskOf(id)])));
+  }
+
+  /** Does nothing unless the server is up. */
+  compact(): void {
+    if (!this.isWhole) return;
+    const life = this.#life;
+    const { queue } = this.#options.deps;
+    life.isCompacting = true;
+    const compact = async (): Promise<void> => {
+      await this.#roles?.compactor.compact();
+      life.isCompacting = false;
+    };
+    life.lifetime.run(queue, () => void compact().catch(queue.throwSoon));
+  }
+
+  crashStorage(_id: StorageId, restartAfterMs: number): void {
+    this.crash(restartAfterMs);
+  }
+
+  crash(restartAfterMs: number): void {
+    const life = this.#life;
+    if (!life.lifetime.isAlive) return;
+    const { deps, workers, onFault } = this.#options;
+    const { queue, faults, scenario } = deps;
+    faults.count('server crash');
+    // If this server never came up, waiting clients keep their promise for the next one.
+    if (life.isUp) this.#up = Promise.withResolvers();
+    life.isUp = false;
+    life.lifetime.end();
+    life.lost.resolve('lost');
+    for (const store of life.stores) faults.count('lost save', store.crash());
+    for (const machine of [CONTROL_MACHINE, ...scenario.storages]) onFault('crash', machine);
+    workers.orphan();
+    const goneUs = scenario.crashDetectionUs.max + PROCESS_START_US;
+    queue.after(Math.max(goneUs, restartAfterMs * 1000), () => {
+      onFault('restart', CONTROL_MACHINE);
+      this.#life = new Life();
+      this.start();
+    });
+  }
+
+  /** In the order of `startEmbeddedCluster`. */
+  async #start(life: Life): Promise<void> {
+    const { deps, workers, codecOf, startServices } = this.#options;
+    const { scenario, planted, network, ring, steering } = deps;
+    const { lifetime } = life;
+    const bases = new Map(scenario.storages.map((id) => [id, this.#openNodeStore(life, id)]));
+    const ownStore = this.#open(life, CONTROL_MACHINE);
+    this.onMoment('started');
+    await replayJournal(bases, fail);
+    const ports = deps.portsOf(SERVER_MACHINE, lifetime);
+    const journal = new Journal({ stores: bases, timers: ports.timers, onStoreFailure: fail });
+    const lastStart = await lastStartOf(journal.stores.values());
+    if (!lifetime.isAlive) return;
+    const incarnation = (this.#incarnation = Math.max(this.#incarnation, lastStart) + 1);
+    for (const store of journal.stores.values()) this.#noticeStarts(life, store);
+    const { pace, writesPerPartMax, deltaSizes, hotKeyWrites } = scenario;
+    const options: ServerRolesOptions = {
+      ...{ ports, codecOf, incarnation, hotKeyWrites },
+      stores: journal.stores,
+      storeGroup: scenario.sharesMachine === true ? journal : undefined,
+      ring: ring instanceof HashRing ? ring : undefined,
+      tuning: { pace, writesPerPartMax, deltaSizes, strategies: planted?.strategies },
+      onStoreFailure: fail,
+      onDrained: () => undefined,
+      renewWorkers: () => this.#renewWorkers(life),
+    };
+    const roles = planted?.server?.(options, createServerRoles) ?? createServerRoles(options);
+    this.#roles = roles;
+    const { client } = roles;
+    if (steering.fetchService !== undefined) client.outbound.connect(steering.fetchService);
+    for (const role of roles.all) network.attach(role, lifetime);
+    await roles.start();
+    if (life === this.#life) workers.startAll();
+    const connection = { client, lost: life.lost.promise };
+    if (life.lifetime.isAlive)
+      await startServices?.({ ...connection, deps, lifetime, incarnation, ownStore });
+    if (!life.lifetime.isAlive) return;
+    life.isUp = true;
+    this.#up.resolve(connection);
+  }
+
+  #open({ lifetime, stores }: Life, name: string): Store {
+    const store = openDisk(this.#options.deps, name, lifetime);
+    stores.push(store);
+    return store;
+  }
+
+  #openNodeStore(life: Life, id: StorageId): Store {
+    const { deps } = this.#options;
+    const base = this.#open(life, id);
+    const store = withSave(base, async (entries, removed) => {
+      await base.save(entries, removed);
+      this.onMoment('synced');
+    });
+    return deps.planted?.store?.(store) ?? store;
+  }
+
+  /**
+   * A start begins when the first node saves its number: all commits of the one before are finished then. The
+   * journal knows its stores by their identity, so this one is changed in place.
+   */
+  #noticeStarts({ lifetime }: Life, store: Store): void {
+    const { deps, onStart } = this.#options;
+    const { save } = store;
+    const noticing: Store['save'] = (entries, removed) => {
+      const saved = entries.find(({ key }) => key === START_KEY);
+      const start = Number(String.fromCharCode(...(saved?.bytes ?? [])));
+      if (start > this.generation && lifetime.isAlive) {
+        const held = heldOnDisks(this);
+        this.generation = start;
+        if (this.#life.isCompacting) deps.faults.count('compaction');
+        onStart(start, held);
+      }
+      return save(entries, removed);
+    };
+    Object.assign(store, { save: noticing });
+  }
+
+  /** Never settles if the server dies first. */
+  async #renewWorkers({ lifetime }: Life): Promise<void> {
+    const { deps, workers } = this.#options;
+    if (lifetime.isAlive) for (const { declared } of workers.live) workers.crash(declared.id, 0);
+    while (lifetime.isAlive && !workers.isWhole) await deps.queue.wait(POLL_MS);
+    await new Promise<void>((resolve) => lifetime.run(deps.queue, resolve));
+  }
+}

@@ -1,0 +1,104 @@
+/**
+ * Runs a scenario with `hasServices` to its end: a single server with the control plane of a sole machine.
+ */
+import { soleMachine } from '@stormglass/control';
+import type { Store } from '@stormglass/runtime';
+import type { StartedServer } from '../cluster/single-server.ts';
+import { simControlPorts } from '../machines/sim-control-ports.ts';
+import { type ServiceHost, SimServices } from '../machines/sim-services.ts';
+import type { Moment } from '../schedule/machines-plan.ts';
+import { CONTROL_MACHINE, type Scenario } from '../schedule/scenario.ts';
+import { isServiceRun } from '../schedule/service-steps.ts';
+import { ServerQueue } from '../world/settling-queue.ts';
+import { WALL_START_MS } from '../world/sim-clock.ts';
+import { withSave } from '../world/sim-store.ts';
+import { entryBesideServices } from './beside-services.ts';
+import {
+  type PlayedCluster,
+  playedCluster,
+  type Recording,
+  simulate,
+  type Simulation,
+  type SimulationOptions,
+} from './run-simulation.ts';
+import { ServiceClients, type ServiceHosts } from './service-clients.ts';
+
+/** Starts the services of each life of the server. */
+class SoleHost implements ServiceHosts {
+  readonly #recording: Recording;
+  readonly #onMoment: (moment: Moment) => void;
+  #host: ServiceHost | undefined;
+
+  constructor(recording: Recording, onMoment: (moment: Moment) => void) {
+    this.#recording = recording;
+    this.#onMoment = onMoment;
+  }
+
+  get controller(): ServiceHost | undefined {
+    return this.#host?.lifetime.isAlive === true ? this.#host : undefined;
+  }
+
+  get serving(): readonly ServiceHost[] {
+    return this.controller === undefined ? [] : [this.controller];
+  }
+
+  get leased(): readonly ServiceHost[] {
+    return this.serving;
+  }
+
+  readonly start = async (server: StartedServer): Promise<void> => {
+    const { deps, lifetime, incarnation, client, lost } = server;
+    const name = `server ${incarnation}`;
+    const random = deps.random.fork(`services of ${name}`);
+    const ports = simControlPorts(deps.queue, lifetime, random, deps.wallOf(CONTROL_MACHINE));
+    const machines = soleMachine(deps.ring.nodes, WALL_START_MS, ports, 'simulated');
+    const services = new SimServices({ ports, client, machines });
+    const store = this.#recorded(server);
+    await services.all.ofMachine.start();
+    await services.lead(deps.planted?.controllerStore?.(store) ?? store);
+    if (lifetime.isAlive) this.#host = { name, lifetime, lost, services, requests: 0 };
+  };
+
+  #recorded({ deps, ownStore, incarnation: term }: StartedServer): Store {
+    const { queue, record } = this.#recording;
+    deps.diskOf(CONTROL_MACHINE).onSaved = (entries) => {
+      const keys = entries.map(({ key }) => key);
+      record({ kind: 'controller-saved', atUs: queue.nowUs, term, keys });
+    };
+    return withSave(ownStore, async (entries, removed) => {
+      const saved = ownStore.save(entries, removed);
+      // A crash may now lose the save, or keep it although nobody learns of that.
+      this.#onMoment('saved');
+      await saved;
+      this.#onMoment('saved');
+    });
+  }
+}
+
+export function runServer(
+  seed: string,
+  scenario: Scenario,
+  options: SimulationOptions = {},
+): Promise<Simulation> {
+  const build = (recording: Recording): PlayedCluster => {
+    const { queue, record } = recording;
+    const onMoment = (moment: Moment): void => played.driver.onMoment(moment);
+    const hosts = new SoleHost(recording, onMoment);
+    const onDelivery: SimulationOptions['onDelivery'] = (to, message) => {
+      options.onDelivery?.(to, message);
+      if (message.type === 'invoked' && isServiceRun(message.invocation)) onMoment('committed');
+      if (message.type === 'executor.start' && isServiceRun(message.session.invocation))
+        onMoment('called');
+    };
+    const watched = { ...options, onDelivery };
+    const played = playedCluster({ seed, scenario }, recording, watched, hosts.start);
+    const onAnswer = (): void => onMoment('answered');
+    const services = new ServiceClients({ queue, hosts, scenario, record, onAnswer });
+    const play: PlayedCluster['play'] = async (scripts) => {
+      await played.play(scripts);
+      await services.recordRest();
+    };
+    return { ...played, serve: services.do, play };
+  };
+  return simulate(scenario, options, new ServerQueue(), build, entryBesideServices);
+}

@@ -1,0 +1,85 @@
+/**
+ * Draws the faults that are aimed at the steps of a single server: at those of its journal, and at those of its
+ * services. A crash shows a wrong order of two saves only if their disks differ in speed.
+ */
+import type { Random } from '@stormglass/runtime';
+import type { PlannedFault, ServerMoment } from '../schedule/planned-fault.ts';
+import { CONTROL_MACHINE, type Scenario, SERVER_MACHINE } from '../schedule/scenario.ts';
+import { drawChance, drawInteger, drawOne } from '../world/draws.ts';
+
+/** The most moments of each kind that a burst of the clients brings. */
+const MOMENTS_MAX: Readonly<Record<ServerMoment, number>> = {
+  answered: 10,
+  saved: 40,
+  called: 12,
+  committed: 10,
+  synced: 30,
+  started: 1,
+};
+/** Longer than the clients play. */
+const ALWAYS_MS = 60_000;
+
+function drawCrash(random: Random, id: string, moment: ServerMoment, atMs: number): PlannedFault {
+  const count = drawInteger(random, { min: 1, max: MOMENTS_MAX[moment] });
+  const afterUs = drawInteger(random, { min: 0, max: drawOne(random, [0, 500, 5_000, 40_000]) });
+  const when = { atMs, aim: { moment, count, afterUs } };
+  const restartAfterMs = drawOne(random, [0, 0, 20, 200, 2_500]);
+  return { id, kind: 'crash', machine: SERVER_MACHINE, when, restartAfterMs };
+}
+
+const drawSlowDisk = (random: Random, machine: string): PlannedFault => ({
+  id: `slow disk of ${machine}`,
+  kind: 'slow-disk',
+  machine,
+  atMs: 0,
+  durationMs: ALWAYS_MS,
+  extraUs: { min: 2_000, max: drawOne(random, [10_000, 40_000]) },
+});
+
+function drawCrashes(
+  random: Random,
+  moments: readonly ServerMoment[],
+  timesMs: readonly number[],
+): readonly PlannedFault[] {
+  return timesMs.flatMap((atMs, index) => {
+    const id = `aimed crash ${index + 1}`;
+    const own = random.fork(id);
+    const first = drawCrash(own, id, drawOne(own, moments), atMs);
+    return drawChance(own, 0.15)
+      ? [first, drawCrash(own, `${id}, again in the start`, 'started', atMs)]
+      : [first];
+  });
+}
+
+/** For a server whose clients commit from the 100th millisecond on. */
+export function drawJournalFaults(random: Random, { storages }: Scenario): readonly PlannedFault[] {
+  const timesMs = Array.from({ length: drawInteger(random, { min: 1, max: 4 }) }, (_, index) =>
+    drawInteger(random, { min: 100 + 150 * index, max: 250 + 150 * index }),
+  );
+  const slow = drawChance(random, 0.7) ? [drawSlowDisk(random, drawOne(random, storages))] : [];
+  return [...slow, ...drawCrashes(random, ['synced'], timesMs)];
+}
+
+/** @param burstsAtMs when the clients of the services act */
+export function drawServiceFaults(
+  random: Random,
+  { storages }: Scenario,
+  burstsAtMs: readonly number[],
+): readonly PlannedFault[] {
+  const timesMs = Array.from(
+    { length: drawOne(random, [0, 1, 2, 3, 4, 6]) },
+    () => drawOne(random, burstsAtMs) + drawOne(random, [0, 0, 0, 100, 300]),
+  );
+  const moments = [
+    'answered',
+    'saved',
+    'saved',
+    'called',
+    'committed',
+    'committed',
+    'synced',
+  ] as const;
+  const disk = drawOne(random, [CONTROL_MACHINE, CONTROL_MACHINE, drawOne(random, storages)]);
+  const slow = drawChance(random, 0.6) ? [drawSlowDisk(random, disk)] : [];
+  return [...slow, ...drawCrashes(random, moments, timesMs)];
+}

@@ -1,0 +1,26 @@
+/**
+ * Draws a single server whose work comes through its services. It has the world and the faults of any other
+ * scenario, but none of its clients, so that it costs no more.
+ */
+import type { ConsistencyLevel } from '@stormglass/core';
+import type { Scenario } from '../schedule/scenario.ts';
+import { drawChance } from '../world/draws.ts';
+import { seededRandom } from '../world/seeded-random.ts';
+import { settleHomesOn, stayHomeDagOn } from './home-keys.ts';
+import { withServices } from './with-services.ts';
+import { CROWD_DAG, drawScenario } from './workload.ts';
+
+export function drawServerScenario(seed: string, level: ConsistencyLevel): Scenario {
+  const drawn = drawScenario(seed, level);
+  const workers = drawn.workers.map(({ id }) => id);
+  return withServices(seed, level, {
+    ...drawn,
+    dags: [stayHomeDagOn(workers), CROWD_DAG],
+    clients: [settleHomesOn(workers)],
+    // The rules of waits and expiries count in true time.
+    faults: drawn.faults.filter(({ kind }) => kind !== 'clock-jump'),
+    // Shorter intervals would take most of the turns of so long a run.
+    pace: undefined,
+    sharesMachine: drawChance(seededRandom(`${seed}/one batch`), 0.75),
+  });
+}
