@@ -330,10 +330,10 @@ const simulatorFolders: Readonly<Record<string, readonly string[]>> = {
   trace: ['world', 'history', 'schedule'],
   cluster: ['world', 'schedule', 'trace'],
   machines: ['world', 'history', 'schedule', 'trace', 'cluster'],
-  checks: ['history', 'schedule', 'workload'],
+  checks: ['world', 'history', 'schedule', 'workload'],
   shrink: ['world', 'schedule', 'checks'],
   run: ['world', 'history', 'schedule', 'workload', 'trace', 'cluster', 'machines', 'checks'],
-  defects: ['schedule', 'workload', 'cluster', 'checks', 'shrink', 'run'],
+  defects: ['world', 'history', 'schedule', 'workload', 'cluster', 'checks', 'shrink', 'run'],
   scripted: ['world', 'schedule', 'cluster'],
   scenarios: ['scripted', 'world', 'history', 'schedule', 'workload', 'cluster', 'checks', 'run'],
 };

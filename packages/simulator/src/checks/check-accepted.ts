@@ -5,6 +5,7 @@
 import type { EffectsEntry, LookedUpEntry, RequestedEntry } from '../history/controller-entries.ts';
 import type { SimHistory } from '../history/history.ts';
 import { effectKeysOf } from '../schedule/service-steps.ts';
+import { type Meet, UNCOUNTED } from './promises.ts';
 import type { Violation } from './violation.ts';
 
 export const queueKeyOf = (run: string): string => `accepted/${run}`;
@@ -17,7 +18,18 @@ export function effectOf({ values }: EffectsEntry, name: string) {
   return { count: Number(count ?? 0), mark: left, torn: isWhole ? [] : [torn] };
 }
 
-export function checkAccepted(history: SimHistory): readonly Violation[] {
+/** Whether another controller has saved something after the one that had the store at `sinceUs`, by `untilUs`. */
+export function hasChangedController(
+  history: SimHistory,
+  sinceUs: number,
+  untilUs: number,
+): boolean {
+  const saves = history.filter((entry) => entry.kind === 'controller-saved');
+  const termAt = (atUs: number) => saves.findLast((save) => save.atUs <= atUs)?.term;
+  return termAt(sinceUs) !== termAt(untilUs);
+}
+
+export function checkAccepted(history: SimHistory, meet: Meet = UNCOUNTED): readonly Violation[] {
   const effects = history.find((entry) => entry.kind === 'effects');
   if (effects === undefined) return [];
   const requests = history
@@ -26,6 +38,14 @@ export function checkAccepted(history: SimHistory): readonly Violation[] {
   const lookUps = history
     .filter((entry) => entry.kind === 'looked-up')
     .filter(({ name }) => requests.some((one) => one.name === name));
+  for (const { name, atUs } of requests.filter(({ isAccepted }) => isAccepted === true)) {
+    const beganUs = Number(effectOf(effects, name).mark);
+    meet('a 202 takes effect once');
+    meet(
+      'a 202 outlives its controller',
+      beganUs > atUs && hasChangedController(history, atUs, beganUs),
+    );
+  }
   const ofKind = (kind: string) => (sentence: string) => ({ kind, sentence });
   return [
     ...requests.flatMap((one) => earlyAnswer(one, history)).map(ofKind('accepted-early')),
@@ -36,7 +56,7 @@ export function checkAccepted(history: SimHistory): readonly Violation[] {
   ];
 }
 
-function earlyAnswer(request: RequestedEntry, history: SimHistory): readonly string[] {
+export function earlyAnswer(request: RequestedEntry, history: SimHistory): readonly string[] {
   const { name, run = '', isAccepted = false } = request;
   if (!isAccepted) return [];
   const isSaved = history

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { CALM_SCENARIO, type ClientStep } from '../schedule/scenario.ts';
-import { violationsOfNotes } from './check-notes.ts';
+import { checkNotes, violationsOfNotes } from './check-notes.ts';
 
 const sentencesOf = (step: ClientStep, values: Record<string, number>): string[] =>
   violationsOfNotes(
@@ -47,5 +47,51 @@ test('[SVC7] a change that is lost or doubled is found', () => {
     [],
     ['k is 1, but the last run of its trigger has read null'],
     ['k has had 2 runs for 1 changes'],
+  ]);
+});
+
+test('[SVC12] the runs of a key take turns, know who has changed it, and end their chain', () => {
+  const judge = ({
+    spans = [[1, 2, 'i']],
+    runs = 1,
+    touches = 1,
+    manner = undefined,
+    holders = 1,
+  }) => {
+    const touch = { do: 'touch', name: 't/k', version: 1, by: 'call' };
+    const answer = { kind: 'requested', name: 't/k', outcome: 'ok', run: 'i', holders };
+    const values = Object.entries({ watched: 1, copy: 1, runs, spans }).map(
+      ([key, value]) => [`~/${key}/t/k`, JSON.stringify(value)] as const,
+    );
+    const history = [
+      ...Array(touches).fill(answer),
+      { kind: 'service-call', name: 't', run: 'n', changed: '~/watched/t/k' },
+      { kind: 'effects', values: new Map(values) },
+    ];
+    const clients = [[{ do: 'watch', name: 't', manner }, ...Array(touches).fill(touch)]];
+    return checkNotes(history, { ...CALM_SCENARIO, clients }).map(({ sentence }) => sentence);
+  };
+  const two = (secondUs) => ({
+    touches: 2,
+    spans: [
+      [1, 5, 'i'],
+      [secondUs, 9, 'i'],
+    ],
+  });
+  expect([judge({}), judge(two(5)), judge({ manner: 'echoes', runs: 16 })]).toEqual([[], [], []]);
+  expect(
+    [
+      two(4),
+      { spans: [[1, 2, null]] },
+      { manner: 'echoes', runs: 17 },
+      { manner: 'off' },
+      { holders: 2 },
+    ].flatMap(judge),
+  ).toEqual([
+    't/k has had two runs at a time',
+    't/k was changed by i, but its run was told of null',
+    't/k has had a chain of 17 runs',
+    't/k has had 1 runs, although its trigger is off',
+    '~/watched/t/k has 2 holders, although it is watched',
   ]);
 });

@@ -2,53 +2,205 @@
  * The promises of notes: a start runs once if and only if its starter commits, and a key trigger reads the
  * last change of each key, in no more runs than there were changes (docs/protocol.md#notes).
  */
-import type { Key } from '@stormglass/core';
+import { type Key, START_LIMITS } from '@stormglass/core';
+import type { RequestedEntry } from '../history/controller-entries.ts';
 import type { SimHistory } from '../history/history.ts';
-import { startKeysOf, type StartStep, watchKeysOf } from '../schedule/note-steps.ts';
+import {
+  partsOfTouch,
+  type RunSpan,
+  startKeysOf,
+  type StartStep,
+  type TouchStep,
+  watchKeysOf,
+  type WatchStep,
+} from '../schedule/note-steps.ts';
 import type { Scenario } from '../schedule/scenario.ts';
+import { type Meet, type PromiseName, UNCOUNTED } from './promises.ts';
 import type { Violation } from './violation.ts';
 
 type Values = ReadonlyMap<Key, string>;
 
-function wrongStarts({ name, runs, fails }: StartStep, values: Values): readonly string[] {
-  const [commits = '0', mark] = startKeysOf(name).map((key) => values.get(key));
-  if (fails && commits !== '0') return [`${name} has failed, and yet committed`];
-  return Array.from({ length: runs }, (_, index) => `${name}/${index}`).flatMap((run) => {
-    const [count = '0', read] = startKeysOf(run).map((key) => values.get(key));
-    if (count !== commits)
-      return `${run} has run ${count} times, for ${commits} commits of ${name}`;
-    return read === mark ? [] : `${run} has read ${read}, although ${name} has written ${mark}`;
-  });
+/** One trigger and one key. */
+interface Watched {
+  /** That of the keys which the trigger's runs write. */
+  readonly name: string;
+  readonly key: Key;
+  readonly trigger: Pick<WatchStep, 'name' | 'manner'>;
+  readonly touches: readonly TouchStep[];
 }
 
-function wrongRuns(name: string, changes: number, values: Values): readonly string[] {
-  const [value = 'null', runs = '0', copy = 'null'] = watchKeysOf(name).map((key) =>
-    values.get(key),
-  );
-  if (Number(runs) > changes) return [`${name} has had ${runs} runs for ${changes} changes`];
-  return copy === value
-    ? []
-    : [`${name} is ${value}, but the last run of its trigger has read ${copy}`];
+function* wrongStarts(step: StartStep, values: Values): Iterable<string> {
+  const { name, runs, fails, flushes = false, afterMs = 0 } = step;
+  const [ends = '0', mark] = startKeysOf(name).map((key) => values.get(key));
+  if (fails && ends !== '0') yield `${name} has failed, and yet committed`;
+  if (Number(ends) > 1) yield `${name} has committed ${ends} times`;
+  const commits = flushes ? `${Number(mark !== undefined)}` : ends;
+  for (let index = 0; index < runs; index += 1) {
+    const run = `${name}/${index}`;
+    const [count = '0', read, beganUs] = startKeysOf(run).map((key) => values.get(key));
+    if (count !== commits) yield `${run} has run ${count} times, for ${commits} commits of ${name}`;
+    // A later attempt flushes a mark of its own.
+    else if (flushes ? read === 'null' : read !== mark)
+      yield `${run} has read ${read}, although ${name} has written ${mark}`;
+    else if (!flushes && Number(beganUs) < Number(mark) + (afterMs - 1) * 1000)
+      yield `${run} has begun before its time`;
+  }
 }
 
-/** @param values the keys of the services */
-export function violationsOfNotes({ clients }: Scenario, values: Values): readonly Violation[] {
+function watchedIn({ clients }: Scenario): readonly Watched[] {
   const steps = clients.flat();
-  const touches = Map.groupBy(
+  const watches = steps.filter((step) => step.do === 'watch');
+  const byName = Map.groupBy(
     steps.filter((step) => step.do === 'touch'),
     ({ name }) => name,
   );
-  return [
-    ...steps
-      .flatMap((step) => (step.do === 'start' ? wrongStarts(step, values) : []))
-      .map((sentence) => ({ kind: 'started-run', sentence })),
-    ...[...touches]
-      .flatMap(([name, own]) => wrongRuns(name, own.length, values))
-      .map((sentence) => ({ kind: 'triggered-run', sentence })),
-  ];
+  return [...byName].flatMap(([name, touches]) => {
+    const [owner, rest] = partsOfTouch(name);
+    const first = watches.find((one) => one.name === owner) ?? { name: owner };
+    return [first, ...watches.filter(({ beside }) => beside === owner)].map((trigger) => ({
+      ...{ trigger, touches },
+      name: trigger.name + rest,
+      key: watchKeysOf(name)[0],
+    }));
+  });
 }
 
-export function checkNotes(history: SimHistory, scenario: Scenario): readonly Violation[] {
-  const effects = history.find((entry) => entry.kind === 'effects');
-  return effects === undefined ? [] : violationsOfNotes(scenario, effects.values);
+/** Every attempt flushes again, and an import may be undone. */
+function changesOf({ by, how }: TouchStep): number {
+  if (how === 'flush' || by === 'import') return Infinity;
+  return how === 'expiry' ? 2 : Number(how !== 'replicas');
+}
+
+const changesMaxOf = ({ touches }: Watched): number =>
+  touches.reduce((sum, touch) => sum + changesOf(touch), 0);
+
+function* wrongRuns(watched: Watched, values: Values): Iterable<string> {
+  const { name, key, trigger } = watched;
+  const value = values.get(key) ?? 'null';
+  const [, runs = '0', copy = 'null'] = watchKeysOf(name).map((one) => values.get(one));
+  if (trigger.manner === 'off') {
+    if (runs !== '0') yield `${name} has had ${runs} runs, although its trigger is off`;
+  } else if (trigger.manner === 'echoes') {
+    const wanted = value === 'null' ? 0 : START_LIMITS.depthMax;
+    if (Number(runs) !== wanted) yield `${name} has had a chain of ${runs} runs`;
+  } else if (Number(runs) > changesMaxOf(watched))
+    yield `${name} has had ${runs} runs for ${changesMaxOf(watched)} changes`;
+  else if (copy !== (Number(value) < 0 ? 'null' : value))
+    yield `${name} is ${value}, but the last run of its trigger has read ${copy}`;
+}
+
+const ofKind = (kind: string, sentences: Iterable<string>): readonly Violation[] =>
+  Array.from(sentences, (sentence) => ({ kind, sentence }));
+
+/**
+ * What is wrong with the keys alone, or not right yet.
+ * @param values the keys of the services
+ */
+export const violationsOfNotes = (scenario: Scenario, values: Values): readonly Violation[] => [
+  ...scenario.clients
+    .flat()
+    .flatMap((step) =>
+      step.do === 'start' ? ofKind('started-run', wrongStarts(step, values)) : [],
+    ),
+  ...watchedIn(scenario).flatMap((one) => ofKind('triggered-run', wrongRuns(one, values))),
+];
+
+interface Judged {
+  readonly history: SimHistory;
+  readonly values: Values;
+  readonly requests: readonly RequestedEntry[];
+  readonly meet: Meet;
+}
+
+function* lostStarter(step: StartStep, { values, requests, meet }: Judged): Iterable<string> {
+  const { name, fails, flushes = false, afterMs } = step;
+  const { outcome } = requests.find((one) => one.name === name) ?? {};
+  const [hasEnded, hasMark] = startKeysOf(name).map((key) => values.has(key));
+  if (outcome === 'ok' && (flushes ? hasMark !== true : !fails && hasEnded !== true))
+    yield `${name} was answered with success, and has not committed`;
+  meet('a start runs once, and reads its starter', hasEnded === true);
+  meet('a starter that fails starts nothing', !flushes && outcome === 'function-failed');
+  meet('a flush commits the starts so far', flushes && fails && hasMark === true);
+  meet(
+    'a start does not run before its "at"',
+    !flushes && afterMs !== undefined && hasEnded === true,
+  );
+}
+
+function promiseOf({ by, how, version }: TouchStep): PromiseName {
+  if (by === 'import') return 'a trigger sees an import';
+  if (how === 'expiry') return 'a trigger sees an expiry';
+  if (how === 'update') return 'a trigger sees a validated commit';
+  if (how === 'merge' || how === 'flush') return `a trigger sees a ${how}`;
+  return `a trigger sees a ${by ? 'function' : 'client'}'s ${version === null ? 'delete' : 'put'}`;
+}
+
+/** A lost note shows only if it is that of the key's last change. */
+function meetLastChange({ name, key, touches }: Watched, { history, values, meet }: Judged): void {
+  const last = touches.at(-1);
+  if (last === undefined || !values.has(watchKeysOf(name)[1])) return;
+  meet(promiseOf(last));
+  if (last.isSpread !== true || touches.length > 1) return;
+  const hasTwoPhases = history.some((one) => one.kind === 'second-phase' && one.changed === key);
+  meet(`a trigger sees a commit in ${hasTwoPhases ? 'two phases' : 'one batch'}`);
+}
+
+function* wrongManners(watched: Watched, judged: Judged): Iterable<string> {
+  const { name, key, trigger, touches } = watched;
+  const { history, values, meet } = judged;
+  const requests = judged.requests.filter((one) => one.name === touches[0]?.name);
+  const isAnswered = requests.length === touches.length && requests.at(-1)?.outcome === 'ok';
+  for (const { holders } of requests) {
+    if ((holders ?? 1) > 1) yield `${key} has ${holders} holders, although it is watched`;
+    meet('a watched key gets no replicas', holders !== undefined);
+  }
+  meet('a trigger that is off does not run', isAnswered && trigger.manner === 'off');
+  meet('a chain of changes ends after 16 runs', isAnswered && trigger.manner === 'echoes');
+  if (trigger.manner === 'off' || trigger.manner === 'echoes') return;
+  const calls = history.filter((entry) => entry.kind === 'service-call');
+  const own = calls.filter((call) => call.changed === key && call.name === trigger.name);
+  const runs = new Set(own.map(({ run }) => run)).size;
+  if (runs > changesMaxOf(watched)) yield `${name} has begun ${runs} runs for fewer changes`;
+  const [only] = touches.length === 1 ? touches : [];
+  if (
+    isAnswered &&
+    only !== undefined &&
+    only.version !== null &&
+    only.how !== 'replicas' &&
+    runs === 0
+  )
+    yield `${name} was changed, and has had no run`;
+  meet('a change whose run fails is not repeated', runs > 0 && only?.version === -1 && !only.by);
+  // oxlint-disable-next-line typescript/no-unsafe-assignment -- only a trigger's runs write this key
+  const spans: readonly RunSpan[] = JSON.parse(values.get(watchKeysOf(name)[3]) ?? '[]');
+  const inOrder = spans.toSorted(([a], [b]) => a - b);
+  if (inOrder.some(([beganUs], at) => beganUs < (inOrder[at - 1]?.[1] ?? 0)))
+    yield `${name} has had two runs at a time`;
+  meet('a key has one run at a time', spans.length > 1);
+  meet('a suspended run holds no change back', spans.length > 1 && trigger.manner === 'suspends');
+  if (!isAnswered) return;
+  meetLastChange(watched, judged);
+  if (only === undefined || only.how === 'expiry') return;
+  const { run = null } = requests[0] ?? {};
+  for (const [, , by] of spans) {
+    if (by !== run) yield `${name} was changed by ${run}, but its run was told of ${by}`;
+    meet('a change names the run that made it', run !== null);
+  }
+}
+
+export function checkNotes(
+  history: SimHistory,
+  scenario: Scenario,
+  meet: Meet = UNCOUNTED,
+): readonly Violation[] {
+  const { values } = history.find((entry) => entry.kind === 'effects') ?? {};
+  if (values === undefined) return [];
+  const requests = history.filter((entry) => entry.kind === 'requested');
+  const judged = { history, values, requests, meet };
+  const starts = scenario.clients.flat().filter((step) => step.do === 'start');
+  return [
+    ...violationsOfNotes(scenario, values),
+    ...starts.flatMap((step) => ofKind('started-run', lostStarter(step, judged))),
+    ...watchedIn(scenario).flatMap((one) => ofKind('triggered-run', wrongManners(one, judged))),
+  ];
 }

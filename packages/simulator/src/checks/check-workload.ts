@@ -5,44 +5,55 @@ import type { SimHistory } from '../history/history.ts';
 import type { Scenario, InvokeStep } from '../schedule/scenario.ts';
 import { additionsIn, COUNTER } from '../workload/drawn-plan.ts';
 import { checkAccepted } from './check-accepted.ts';
-import { checkApprovals } from './check-approvals.ts';
 import { checkBatches, checkCopies } from './check-changes.ts';
 import { checkExpiries } from './check-expiries.ts';
 import { checkFetches } from './check-fetches.ts';
 import { checkFlows } from './check-flows.ts';
 import { findViolations } from './check-history.ts';
+import { checkJointLog } from './check-joint-log.ts';
 import { checkLists } from './check-lists.ts';
 import { checkLiveness } from './check-liveness.ts';
 import { checkNotes } from './check-notes.ts';
 import { checkSchedules } from './check-schedules.ts';
 import { checkSpace } from './check-space.ts';
+import { checkWaits } from './check-waits.ts';
 import { withNestedSessions } from './nested-sessions.ts';
 import { outcomesOf } from './outcomes.ts';
+import { type Meet, UNCOUNTED } from './promises.ts';
 import type { Violation } from './violation.ts';
 import { withoutDroppedWrites } from './without-dropped-writes.ts';
 
-export function violationsIn(whole: SimHistory, drawn: Scenario): readonly Violation[] {
+export function violationsIn(
+  whole: SimHistory,
+  drawn: Scenario,
+  meet: Meet = UNCOUNTED,
+): readonly Violation[] {
   const { violations, shapes } = checkFlows(whole, drawn);
   const { history, scenario } = withNestedSessions(whole, drawn, shapes);
   return [
     ...violations,
-    ...violationsOfKept(withoutDroppedWrites(history), scenario),
+    ...violationsOfKept(withoutDroppedWrites(history), scenario, meet),
     // It counts retries by the calls' addresses, which the sessions of nested calls have lost.
     ...checkFetches(whole),
   ];
 }
 
-const violationsOfKept = (history: SimHistory, scenario: Scenario): readonly Violation[] => [
+const violationsOfKept = (
+  history: SimHistory,
+  scenario: Scenario,
+  meet: Meet,
+): readonly Violation[] => [
   ...findViolations(history, scenario),
   ...checkCounter(history, scenario).map((sentence) => ({ kind: 'counter' as const, sentence })),
   ...checkExpiries(history, scenario),
   ...checkLiveness(history, scenario),
   ...checkLists(history),
   ...checkSpace(history, scenario),
-  ...checkAccepted(history),
-  ...checkApprovals(history, scenario),
-  ...checkSchedules(history, scenario),
-  ...checkNotes(history, scenario),
+  ...checkAccepted(history, meet),
+  ...checkWaits(history, scenario, meet),
+  ...checkSchedules(history, scenario, meet),
+  ...checkNotes(history, scenario, meet),
+  ...checkJointLog(history, meet),
   ...checkCopies(history),
   ...checkBatches(history),
 ];

@@ -3,9 +3,10 @@
 import { expect, test } from 'vitest';
 import { CALM_SCENARIO } from '../schedule/scenario.ts';
 import { effectKeysOf } from '../schedule/service-steps.ts';
+import { WALL_START_MS } from '../world/sim-clock.ts';
 import { checkAccepted } from './check-accepted.ts';
-import { checkApprovals } from './check-approvals.ts';
 import { checkBatches, checkCopies } from './check-changes.ts';
+import { checkJointLog } from './check-joint-log.ts';
 import { checkSchedules } from './check-schedules.ts';
 
 const kindsOf = (violations) => violations.map(({ kind }) => kind);
@@ -52,23 +53,29 @@ test('[SVC1] a 202 is durable, is found, and takes effect once and whole', () =>
   expect(judge({ status: 'running', isLast: false })).toEqual([]);
 });
 
-const timeAt = (second) => new Date(second * 1000).toISOString();
-const runAt = (second, { tookMs = 10, keys = ['schedule/x'] } = {}) => [
+const timeAt = (second) => new Date(WALL_START_MS + second * 1000).toISOString();
+const runAt = (second, { tookMs = 10, keys = ['schedule/x'], atMs = second * 1000 } = {}) => [
   saved(second * 1000, [`accepted/i${second}`, ...keys]),
-  { kind: 'service-call', run: `i${second}`, name: 'x', scheduledAt: timeAt(second) },
+  {
+    kind: 'service-call',
+    run: `i${second}`,
+    name: 'x',
+    scheduledAt: timeAt(second),
+    atUs: atMs * 1000,
+  },
   saved(second * 1000 + tookMs, [`history/i${second}`]),
 ];
 
-function judgeSchedule(entries, { count = 1, healedAtMs = 0 } = {}) {
-  const left = entries.flatMap(({ scheduledAt }) =>
-    scheduledAt ? [[`x@${scheduledAt}`, [count, 7, 7]]] : [],
+function judgeSchedule(entries, { count = 1, healedAtMs = 0, workMs = 1 } = {}) {
+  const left = entries.flatMap(({ scheduledAt, atUs }) =>
+    scheduledAt ? [[`x@${scheduledAt}`, [count, atUs, atUs]]] : [],
   );
   const history = [
     requested('schedule'),
     ...entries,
-    effects(Object.fromEntries(left), healedAtMs),
+    effects(Object.fromEntries(left), WALL_START_MS + healedAtMs),
   ];
-  const clients = [[{ do: 'schedule', name: 'x', due: { everyMs: 1_000 } }]];
+  const clients = [[{ do: 'schedule', name: 'x', workMs, due: { everyMs: 1_000 } }]];
   return kindsOf(checkSchedules(history, { ...CALM_SCENARIO, clients }));
 }
 
@@ -77,6 +84,22 @@ test('[SVC2] a due time runs once with its mark, and the schedule goes on', () =
   expect(judgeSchedule(runAt(1), { count: 2 })).toEqual(['due-time']);
   expect(judgeSchedule(runAt(1, { keys: [] }))).toEqual(['due-time']);
   expect(judgeSchedule(runAt(1), { healedAtMs: 1_500 })).toEqual(['stopped']);
+});
+
+test('[SVC2] due times run neither early nor out of turn', () => {
+  expect(judgeSchedule(runAt(1, { atMs: 999 }))).toEqual(['due-time']);
+  expect(judgeSchedule([...runAt(1, { atMs: 2_100 }), ...runAt(2, { atMs: 2_200 })])).toEqual([]);
+  expect(judgeSchedule([...runAt(1, { atMs: 2_100 }), ...runAt(2)])).toEqual(['out-of-turn']);
+});
+
+test('[SVC8] the times during a slow run are skipped, and so are those that are five minutes old', () => {
+  const slow = runAt(1, { tookMs: 2_500 });
+  expect(judgeSchedule([...slow, ...runAt(4)], { workMs: 2_500 })).toEqual([]);
+  const late = runAt(2, { atMs: 3_600 });
+  expect(judgeSchedule([...slow, ...late], { workMs: 2_500 })).toEqual(['not-skipped']);
+  const before = [...runAt(1), { kind: 'clock-set', atUs: 1_500_000, byMs: 400_000 }];
+  expect(judgeSchedule([...before, ...runAt(401, { atMs: 1_600 })])).toEqual([]);
+  expect(judgeSchedule([...before, ...runAt(2, { atMs: 1_600 })])).toEqual(['not-skipped']);
 });
 
 test('[SIM20] only the controller that has seen a slow run may skip the times during it', () => {
@@ -117,26 +140,9 @@ test('[SVC4] a batch is whole or undone', () => {
   expect(judge('ok', [null, null])).toEqual(['torn-batch']);
 });
 
-test('[SVC5] each segment takes effect once, with the value that was taken', () => {
-  const clients = [[{ do: 'approve', name: 'x', resumesAfterMs: [0, 0] }]];
-  const once = [1, 7, 7];
-  const judge = ({ taken = [1], after = ['x/after@1'], before = once, status = 'succeeded' }) => {
-    const history = [
-      requested('approve'),
-      ...taken.map((version) => requested('resume', { version })),
-      { kind: 'looked-up', name: 'x', status, isLast: true },
-      effects({ 'x/before': before, ...Object.fromEntries(after.map((name) => [name, once])) }),
-    ];
-    return kindsOf(checkApprovals(history, { ...CALM_SCENARIO, clients }));
-  };
-  expect(judge({})).toEqual([]);
-  expect(judge({ taken: [], after: ['x/after'] })).toEqual([]);
-  for (const wrong of [
-    { taken: [0, 1] },
-    { after: ['x/after'] },
-    { after: ['x/after', 'x/after@1'] },
-    { before: [2, 7, 7] },
-    { status: 'suspended' },
-  ])
-    expect(judge(wrong)).toEqual(['waiting-run']);
+test('[SVC13] the joint log has each event of a live machine, and none twice', () => {
+  const judge = (logged) =>
+    kindsOf(checkJointLog([{ kind: 'joint-log', logged, fed: ['a', 'a', 'b'], owed: ['a', 'a'] }]));
+  expect([judge(['a', 'a']), judge(['a', 'b', 'a'])]).toEqual([[], []]);
+  expect([judge(['a', 'b']), judge(['a', 'a', 'b', 'b'])]).toEqual([['joint-log'], ['joint-log']]);
 });

@@ -10,6 +10,7 @@ import { putDefects } from './put-defects.ts';
 import { readDefects } from './read-defects.ts';
 import { replicaDefects } from './replica-defects.ts';
 import { requestDefects } from './request-defects.ts';
+import { runDefects } from './run-defects.ts';
 import { serviceDefects } from './service-defects.ts';
 import { sessionDefects } from './session-defects.ts';
 import { startDefects } from './start-defects.ts';
@@ -28,6 +29,7 @@ export const allDefects: readonly Defect[] = [
   ...putDefects,
   ...machineDefects,
   ...serviceDefects,
+  ...runDefects,
   ...livenessDefects,
   ...replicaDefects,
   ...requestDefects,

@@ -21,7 +21,8 @@ export interface Defect {
   readonly plant: Plant;
   /** Whether only schedules with several machines can show it. */
   readonly hasMachines?: boolean | undefined;
-  /** Whether only the clients of the controller's services can show it. Needs `hasMachines`. */
+  /** Whether only the clients of the controller's services can show it. Without `hasMachines`, the
+   * seeds are those of the default sweep that have a single server with its services. */
   readonly hasServices?: boolean | undefined;
   /** Whether only a single server whose storage nodes share a machine can show it. */
   readonly sharesMachine?: boolean | undefined;

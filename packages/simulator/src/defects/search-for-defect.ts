@@ -6,6 +6,7 @@ import { violationsOf } from '../run/run-schedule.ts';
 import type { Scenario, SeededSchedule } from '../schedule/scenario.ts';
 import { shrinkSchedule, type ShrunkSchedule } from '../shrink/shrink-schedule.ts';
 import { withCompactions } from '../workload/draw-compactions.ts';
+import { drawSweptScenario, serverSeedAt } from '../workload/swept-scenario.ts';
 import { withFlows } from '../workload/with-flows.ts';
 import { withReplicas } from '../workload/with-replicas.ts';
 import { withRequests } from '../workload/with-requests.ts';
@@ -27,8 +28,12 @@ export interface Found {
   readonly violation: Violation;
 }
 
+const isOfServer = ({ hasServices, hasMachines }: Defect): boolean =>
+  hasServices === true && hasMachines !== true;
+
 function scenarioFor(defect: Defect, seed: string): Scenario {
   const { level, hasMachines, hasReplicas, hasCompactions } = defect;
+  if (isOfServer(defect)) return drawSweptScenario(seed, level);
   const plain =
     hasMachines === true
       ? drawMachinesScenario(seed, level)
@@ -58,14 +63,14 @@ async function brokenByDefect(
   return planted.filter((violation) => !corrected.some((other) => isSameClass(violation, other)));
 }
 
-/** Seeds 1, 2, … at the level whose promise the defect breaks. */
+/** Seeds from 1 on, at the level whose promise the defect breaks. */
 export async function searchForDefect(
   defect: Defect,
   schedulesMax: number,
   onSchedule: (schedules: number) => void = () => undefined,
 ): Promise<SearchResult> {
   for (let schedules = 1; schedules <= schedulesMax; schedules += 1) {
-    const seed = `${schedules}`;
+    const seed = `${isOfServer(defect) ? serverSeedAt(schedules - 1) : schedules}`;
     const schedule = { seed, scenario: scenarioFor(defect, seed) };
     const [violation] = await brokenByDefect(defect, schedule);
     if (violation !== undefined) return { schedules, found: { seed, violation } };

@@ -8,12 +8,16 @@ import type { Failure, InvocationId, Key } from '@stormglass/core';
 export interface RequestedEntry {
   readonly kind: 'requested';
   readonly atUs: number;
-  /** The `do` of its step, `twin` for the synchronous call beside an accepted one, or `resume`. */
+  /** When the client began to look for a controller. */
+  readonly sinceUs: number;
+  /** The `do` of its step, `twin` for the synchronous call beside an accepted one, or a request about a run. */
   readonly what:
     | 'accept'
     | 'twin'
-    | 'approve'
+    | 'run-with-waits'
     | 'resume'
+    | 'cancel'
+    | 'delete definitions'
     | 'schedule'
     | 'unschedule'
     | 'change'
@@ -25,6 +29,12 @@ export interface RequestedEntry {
   /** `unanswered`: the controller was lost, and the request may have taken effect. */
   readonly outcome: 'ok' | 'unanswered' | Failure['type'];
   readonly version?: number | null | undefined;
+  /** The path of the wait that a resume names. Its value is `version`. */
+  readonly node?: string | undefined;
+  /** The `until` that a run with waits was given, in milliseconds since 1970. */
+  readonly untilMs?: number | undefined;
+  /** How many storage nodes hold a key, after a request for replicas. */
+  readonly holders?: number | undefined;
   /** The invocation that the answer names. */
   readonly run?: InvocationId | undefined;
   /** The answer was a 202, and no result. */
@@ -41,6 +51,8 @@ export interface LookedUpEntry {
   readonly status?: string | undefined;
   /** The JSON text of its result or error. */
   readonly output?: string | undefined;
+  /** The open waits of a suspended run, with their questions. */
+  readonly waits?: readonly (readonly [path: string, question: unknown])[] | undefined;
   /** All faults have healed, and the run has had the time to end. */
   readonly isLast: boolean;
 }
@@ -54,6 +66,25 @@ export interface ServiceCallEntry {
   readonly name: string;
   /** Its due time, in ISO 8601. */
   readonly scheduledAt?: string | undefined;
+  /** The key whose change has led to it. */
+  readonly changed?: Key | undefined;
+}
+
+/** The keys that key triggers watch begin with this. */
+export const WATCHED_PREFIX = '~/watched/';
+
+/** In the second phase of a commit, its coordinator has sent a watched key to that key's owner. */
+interface SecondPhaseEntry {
+  readonly kind: 'second-phase';
+  readonly atUs: number;
+  readonly changed: Key;
+}
+
+/** The wall clock of a single server with services was set. */
+interface ClockSetEntry {
+  readonly kind: 'clock-set';
+  readonly atUs: number;
+  readonly byMs: number;
 }
 
 /** The simulated history has one record for each run that has ended, under this and the run's id. */
@@ -94,10 +125,26 @@ export interface EffectsEntry {
   readonly values: ReadonlyMap<Key, string>;
 }
 
+/** The events of runs in the controller's log at rest, each in words. */
+export interface JointLogEntry {
+  readonly kind: 'joint-log';
+  readonly atUs: number;
+  readonly logged: readonly string[];
+  /** Those that any machine has given to any controller's log. */
+  readonly fed: readonly string[];
+  /** Those of the machines that are alive, since this controller began to collect. */
+  readonly owed: readonly string[];
+  /** The groups of batches that were logged closed. */
+  readonly closedGroups: number;
+}
+
 export type ControllerEntry =
+  | JointLogEntry
   | RequestedEntry
   | LookedUpEntry
   | ServiceCallEntry
+  | SecondPhaseEntry
+  | ClockSetEntry
   | ControllerSavedEntry
   | CopiesEntry
   | BatchPartsEntry

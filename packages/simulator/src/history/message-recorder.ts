@@ -25,6 +25,7 @@ import {
   parseAddress,
   type RoleMessage,
 } from '@stormglass/runtime';
+import { WATCHED_PREFIX } from './controller-entries.ts';
 import { expiryIn } from './expiry-in.ts';
 import type { HistoryEntry } from './history.ts';
 
@@ -59,6 +60,7 @@ export class MessageRecorder {
       case 'storage.merge':
         if (parseAddress(message.from).role === CLIENT && message.keyspace === 'user')
           this.#onSent(message.writes);
+        else if (parseAddress(message.from).role === 'storage') this.#onSecondPhase(message.writes);
         break;
       case 'storage.commit':
         if (parseAddress(message.from).role === CLIENT) this.#onSent(message.writes);
@@ -163,6 +165,12 @@ export class MessageRecorder {
       capsule,
       write,
     });
+  }
+
+  #onSecondPhase(writes: MessageOf<'storage.merge'>['writes']): void {
+    for (const [changed] of writes)
+      if (changed.startsWith(WATCHED_PREFIX))
+        this.#record({ kind: 'second-phase', atUs: this.#nowUs(), changed });
   }
 
   #onSent(writes: MessageOf<'storage.merge'>['writes']): void {

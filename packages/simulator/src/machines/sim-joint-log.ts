@@ -40,6 +40,10 @@ export class SimJointLog {
   readonly whenLogged: JointLog['whenLogged'];
   /** The events that this machine has unpacked or taken one by one, as the controller. */
   eventsHandled = 0;
+  /** The groups that it has logged closed. */
+  closedGroups = 0;
+  /** Since when this machine is the controller that collects. */
+  collectsSinceUs = Infinity;
   readonly #joint: JointLog;
 
   constructor({ ports, machines }: ControlCluster, links: SimLinksPort) {
@@ -68,15 +72,32 @@ export class SimJointLog {
         this.eventsHandled += group.count;
         return group.open();
       };
-      return this.router.appendClosed({ ...group, open });
+      const isTaken = this.router.appendClosed({ ...group, open });
+      this.closedGroups += Number(isTaken);
+      return isTaken;
     };
     this.collector = {
-      start: () => this.#joint.collect({ onEvent, onClosed, onReplaced: nothing }),
+      start: () => {
+        this.collectsSinceUs = ports.clock.nowUs();
+        this.#joint.collect({ onEvent, onClosed, onReplaced: nothing });
+      },
       stop: () => this.#joint.stopCollecting(),
     };
   }
 
-  add(event: EmittedEvent, at: number): void {
-    this.#joint.add(logEntry(at, event), true);
+  add(event: EmittedEvent, at: number): LogEntry {
+    const entry = logEntry(at, event);
+    this.#joint.add(entry, true);
+    return entry;
+  }
+
+  /** Opens the whole log. */
+  entries(): readonly LogEntry[] {
+    const { log } = this;
+    const { oldest, newest } = log;
+    return Array.from(
+      { length: newest - oldest + 1 },
+      (_, at) => log.entry(oldest + at) ?? [],
+    ).flat();
   }
 }

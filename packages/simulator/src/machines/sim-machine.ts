@@ -2,6 +2,7 @@
  * One life of a machine on a simulated host: the production `Machine` and services in its server, and its
  * workers.
  */
+import type { LogEntry } from '@stormglass/contract';
 import { assert, machineOfWorker, must } from '@stormglass/core';
 import {
   type Address,
@@ -62,6 +63,8 @@ export interface MachineWorld {
   /** The generations that a machine has founded. Compactions have begun the others. */
   readonly founded: Set<number>;
   readonly record: (entry: HistoryEntry) => void;
+  /** Collects the events that each machine has given to the joint log. */
+  readonly fed?: (readonly [SimMachine, LogEntry])[] | undefined;
   /** Sees each message just before a role gets it. It may crash the machine. */
   readonly onDelivery: (host: Host, to: Address, message: RoleMessage) => void;
   /** Sees the steps of the controller's services that faults are aimed at. */
@@ -210,7 +213,8 @@ export class SimMachine {
     if (plan.hasJointLog !== true) return sink;
     const emit: EventSink['emit'] = (event, at = queue.nowUs) => {
       sink.emit(event, at);
-      if (lifetime.isAlive) this.services?.jointLog?.add(event, at);
+      const entry = lifetime.isAlive ? this.services?.jointLog?.add(event, at) : undefined;
+      if (entry !== undefined) this.#world.fed?.push([this, entry]);
     };
     return { emit, isListening: () => true };
   }

@@ -1,9 +1,11 @@
 /**
  * Keeps the runs and keys of the controller's services out of the history that the checkers judge.
  */
+import { isRecord } from '@stormglass/control';
 import { parseCallAddress } from '@stormglass/core';
 import type { HistoryEntry } from '../history/history.ts';
-import { isServiceKey, isServiceRun } from '../schedule/service-steps.ts';
+import { EFFECT_FUNCTION, isServiceKey, isServiceRun } from '../schedule/service-steps.ts';
+import { copier } from '../workload/note-functions.ts';
 
 /** The entry as the history takes it; `undefined` if it is left out. */
 export function entryBesideServices(entry: HistoryEntry): HistoryEntry | undefined {
@@ -17,6 +19,11 @@ export function entryBesideServices(entry: HistoryEntry): HistoryEntry | undefin
   const place = 'call' in entry ? parseCallAddress(entry.call) : undefined;
   if (place === undefined || !isServiceRun(place.invocation)) return entry;
   if (entry.kind !== 'called') return undefined;
-  const [name = '', , scheduledAt] = entry.values.map((text) => text && String(JSON.parse(text)));
-  return { kind: 'service-call', atUs: entry.atUs, run: place.invocation, name, scheduledAt };
+  const [name, , third] = entry.values.map((text): unknown => text && JSON.parse(text));
+  return {
+    ...{ kind: 'service-call', atUs: entry.atUs, run: place.invocation, name: String(name) },
+    scheduledAt:
+      entry.function === EFFECT_FUNCTION && typeof third === 'string' ? third : undefined,
+    changed: entry.function === copier.name && isRecord(third) ? String(third['key']) : undefined,
+  };
 }

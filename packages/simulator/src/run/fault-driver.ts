@@ -6,7 +6,7 @@ import { must } from '@stormglass/core';
 import { type Cancel, parseAddress } from '@stormglass/runtime';
 import type { SimCluster } from '../cluster/sim-cluster.ts';
 import type { SingleServer } from '../cluster/single-server.ts';
-import type { DisturbanceEntry } from '../history/service-entries.ts';
+import type { HistoryEntry } from '../history/history.ts';
 import type { FaultOf, PlannedFault, ServerMoment } from '../schedule/planned-fault.ts';
 import { CONTROL_MACHINE, SERVER_MACHINE, type Scenario } from '../schedule/scenario.ts';
 import type { Tracer } from '../trace/trace-step.ts';
@@ -21,7 +21,7 @@ export interface FaultDriverOptions {
   readonly scenario: Scenario;
   readonly faults: FaultCounter;
   readonly trace: Tracer | undefined;
-  readonly record: (entry: DisturbanceEntry) => void;
+  readonly record: (entry: HistoryEntry) => void;
 }
 
 type Crash = FaultOf<'crash'>;
@@ -115,7 +115,7 @@ export class FaultDriver {
   }
 
   #begin(fault: Exclude<PlannedFault, Crash>): void {
-    const { cluster, server, queue } = this.#options;
+    const { cluster, server, queue, scenario, record } = this.#options;
     const { id, ...measures } = fault;
     this.#trace(`${id} begins: ${JSON.stringify(measures)}`);
     if (!HARMLESS.has(fault.kind)) this.#record(id, 'durationMs' in fault ? fault.durationMs : 0);
@@ -126,6 +126,8 @@ export class FaultDriver {
       case 'clock-jump':
         this.#count('clock jump');
         cluster.jumpClock(fault.machine, fault.byMs);
+        if (fault.machine === CONTROL_MACHINE && scenario.hasServices === true)
+          record({ kind: 'clock-set', atUs: queue.nowUs, byMs: fault.byMs });
         break;
       case 'slow-node':
         this.#count('slow node');

@@ -2,6 +2,7 @@
  * Runs a scenario with `machines` to its end: several production machines on the engine's twin.
  */
 import { must } from '@stormglass/core';
+import type { MachineWorld } from '../machines/sim-machine.ts';
 import { SimMachines, type SimMachinesOptions } from '../machines/sim-machines.ts';
 import type { Scenario } from '../schedule/scenario.ts';
 import type { EventQueue } from '../world/event-queue.ts';
@@ -10,6 +11,7 @@ import { SettlingQueue } from '../world/settling-queue.ts';
 import { StrictLinks } from '../world/strict-links.ts';
 import { entryBesideServices } from './beside-services.ts';
 import type { ClientScripts } from './client-script.ts';
+import { jointLogEntry } from './joint-log-entry.ts';
 import { MachineClients } from './machine-clients.ts';
 import { MachineFaultDriver } from './machine-fault-driver.ts';
 import {
@@ -44,9 +46,12 @@ export function runMachines(
 ): Promise<Simulation> {
   const { isStrict = true, trace, onDelivery, onStatement, onLinkMessage, onLinkFrame } = options;
   const plan = must(scenario.machines, 'The scenario has machines');
+  const isLogRead = plan.hasJointLog === true && options.recordsRest !== false;
   const build = (recording: Recording): PlayedCluster => {
     const { queue, faults, record } = recording;
+    const fed: MachineWorld['fed'] = isLogRead ? [] : undefined;
     const machines = new SimMachines({
+      fed,
       ...recording,
       random: seededRandom(seed),
       scenario,
@@ -75,6 +80,7 @@ export function runMachines(
       machines.calm();
       await machines.whenWhole();
       if (plan.hasServices === true) await services.recordRest();
+      if (fed !== undefined) record(await jointLogEntry(queue, machines, fed));
     };
     const mayLose =
       (scenario.network.lossShare ?? 0) > 0 ||

@@ -2,6 +2,7 @@
  * Runs one schedule and says everything that is wrong with it.
  */
 import { violationsIn } from '../checks/check-workload.ts';
+import type { Meet, PromiseName } from '../checks/promises.ts';
 import type { Violation } from '../checks/violation.ts';
 import type { SeededSchedule } from '../schedule/scenario.ts';
 import { runMachines } from './run-machines.ts';
@@ -12,6 +13,8 @@ export interface ScheduleRun {
   /** `undefined` if the run threw; the error is then the only violation. */
   readonly simulation: Simulation | undefined;
   readonly violations: readonly Violation[];
+  /** The promises whose rules had a case to judge. */
+  readonly met: ReadonlySet<PromiseName>;
 }
 
 export interface ScheduleOptions extends SimulationOptions {
@@ -27,17 +30,19 @@ export async function runSchedule(
   const options = { probes: true, ...given };
   const alone = scenario.hasServices === true ? runServer : runSimulation;
   const run = scenario.machines === undefined ? alone : runMachines;
+  const met = new Set<PromiseName>();
+  const meet: Meet = (promise, isMet = true) => void (isMet && met.add(promise));
   try {
     const simulation = await run(seed, scenario, options);
-    const violations = violationsIn(simulation.history, scenario);
-    if (options.isTwice !== true) return { simulation, violations };
+    const violations = violationsIn(simulation.history, scenario, meet);
+    if (options.isTwice !== true) return { simulation, violations, met };
     const again = await run(seed, scenario, options);
-    if (again.hash === simulation.hash) return { simulation, violations };
+    if (again.hash === simulation.hash) return { simulation, violations, met };
     const sentence = `Two runs differ: ${simulation.hash} and ${again.hash}`;
-    return { simulation, violations: [...violations, { kind: 'two-histories', sentence }] };
+    return { simulation, met, violations: [...violations, { kind: 'two-histories', sentence }] };
   } catch (thrown) {
     const sentence = thrown instanceof Error ? thrown.message : String(thrown);
-    return { simulation: undefined, violations: [{ kind: 'crash', sentence }] };
+    return { simulation: undefined, met, violations: [{ kind: 'crash', sentence }] };
   }
 }
 

@@ -21,7 +21,8 @@ import {
   type Simulation,
   type SimulationOptions,
 } from './run-simulation.ts';
-import { ServiceClients, type ServiceHosts } from './service-clients.ts';
+import { ServiceClients } from './service-clients.ts';
+import type { ServiceHosts } from './service-line.ts';
 
 /** Starts the services of each life of the server. */
 class SoleHost implements ServiceHosts {

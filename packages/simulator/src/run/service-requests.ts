@@ -9,23 +9,22 @@ import {
   keyValueOf,
   type NamedBody,
 } from '@stormglass/control';
-import { fail, must, type Result, succeed } from '@stormglass/core';
+import { fail, type Result, succeed } from '@stormglass/core';
 import type { Services } from '../machines/sim-services.ts';
 import { dagOf, definitionOf } from '../schedule/definitions.ts';
 import {
   type AcceptStep,
-  type ApproveStep,
   type BatchStep,
   type ChangeStep,
   EFFECT_FUNCTION,
   SERVICE_KEYS,
   type ScheduleStep,
 } from '../schedule/service-steps.ts';
-import { effectsAroundWait, leaveEffect } from '../workload/leave-effect.ts';
+import { leaveEffect } from '../workload/leave-effect.ts';
 
 const KEYS_OF_BATCH = 3;
 
-const valuesOf = (values: object) =>
+export const valuesOf = (values: object) =>
   new Map(Object.entries(values).map(([name, value]) => [name, { value: JSON.stringify(value) }]));
 
 export function submit({ invocations }: Services, step: AcceptStep, isAsync: boolean) {
@@ -39,45 +38,14 @@ export function submit({ invocations }: Services, step: AcceptStep, isAsync: boo
   return invocations.submit(succeed(request), identity, isAsync);
 }
 
-export function submitWaiting(
-  { invocations, catalog }: Services,
-  step: ApproveStep,
-  untilMs: number,
-) {
-  const { name, workMs, level } = step;
-  const dag = must(catalog.dags.named(effectsAroundWait.name), 'The scenario has the DAG');
-  const request: BoundRequest = {
-    target: { kind: 'dag', dag },
-    arguments: new Map([
-      ['before', valuesOf({ name: `${name}/before`, workMs })],
-      ['ok', valuesOf({ until: isoTimeOf(untilMs) })],
-      ['after', valuesOf({ name: `${name}/after`, workMs })],
-    ]),
-    consistency: level,
-    trace: false,
-  };
-  return invocations.submit(succeed(request), { key: name, digests: new Map() }, true);
-}
-
-/** Says whether the value was taken. */
-export async function resume(
-  { invocations }: Services,
-  run: string,
-  index: number,
-): Promise<Result<boolean>> {
-  const resumed = await invocations.waits.resume(run, 'ok', { value: `"${index}"`, by: 'request' });
-  if (resumed?.ok === false && resumed.failure.type !== 'already-resumed') return resumed;
-  return succeed(resumed?.ok === true);
-}
-
 export const scheduleOf = (
-  { name, level, workMs, due }: ScheduleStep,
+  { name, level, workMs, due, fails = false }: ScheduleStep,
   nowMs: number,
 ): NamedBody => ({
   name,
   function: EFFECT_FUNCTION,
   schedule: 'everyMs' in due ? due : { at: isoTimeOf(nowMs + due.onceInMs) },
-  arguments: { name, workMs },
+  arguments: { name, workMs, fails },
   consistency: level,
   enabled: true,
 });

@@ -7,6 +7,7 @@ import { livenessDefects } from '../defects/liveness-defects.ts';
 import { machineDefects } from '../defects/machine-defects.ts';
 import { oneBatchDefects } from '../defects/one-batch-defects.ts';
 import { requestDefects } from '../defects/request-defects.ts';
+import { runDefects } from '../defects/run-defects.ts';
 import { serviceDefects } from '../defects/service-defects.ts';
 import { takeOverDefects } from '../defects/take-over-defects.ts';
 import { validationDefects } from '../defects/validation-defects.ts';
@@ -445,6 +446,7 @@ test('every defect has a schedule, or a reason', () => {
       ...flowDefects,
       ...validationDefects,
       ...serviceDefects,
+      ...runDefects,
     ].map(({ name }) => name),
   ];
   const played = rows.map(({ defect }) => defect);

@@ -14,6 +14,8 @@ export interface StartStep {
   readonly isAsync: boolean;
   /** The starter throws at its end. */
   readonly fails: boolean;
+  /** The starter commits its starts at once, before it may fail. */
+  readonly flushes?: boolean | undefined;
   /** The started runs are suspended for this long. */
   readonly afterMs?: number | undefined;
 }
@@ -25,6 +27,14 @@ export interface WatchStep {
   readonly level: ConsistencyLevel;
   /** How long its function takes. */
   readonly workMs: number;
+  /** It watches the keys of this other trigger, in place of its own. */
+  readonly beside?: string | undefined;
+  /**
+   * - `off`: the trigger is not enabled.
+   * - `suspends`: each run waits for a year when it has done its work.
+   * - `echoes`: each run changes its key again.
+   */
+  readonly manner?: 'off' | 'suspends' | 'echoes' | undefined;
 }
 
 /** Changes a key that the trigger of this name watches, if the client's `watch` was answered. */
@@ -32,21 +42,53 @@ export interface TouchStep {
   readonly do: 'touch';
   /** `<trigger>/<key>`. */
   readonly name: string;
-  /** `null` deletes the key. */
+  /** `null` deletes the key. The trigger's function throws at a negative one. */
   readonly version: number | null;
+  /** By default the client writes the key itself. */
+  readonly by?: 'call' | 'accepted run' | 'import' | undefined;
+  /**
+   * By default a put or a delete. Only functions merge, update and flush, and only clients have an idempotency
+   * key. `replicas` changes nothing, but asks for them.
+   */
+  readonly how?: 'expiry' | 'merge' | 'update' | 'flush' | 'idempotent' | 'replicas' | undefined;
+  /** The function also writes keys of other storage nodes. */
+  readonly isSpread?: boolean | undefined;
+  /** Of the function's run. */
+  readonly level?: ConsistencyLevel | undefined;
 }
 
 export type NoteStep = StartStep | WatchStep | TouchStep;
 
-/** The keys of the starter `name`, and of the run that it starts as `name/index`. Both add 1, and put a mark. */
-export const startKeysOf = (name: string): readonly [count: Key, mark: Key] => [
+/** How long a value of `expiry` lives. */
+export const TOUCH_TTL_MS = 700;
+
+/**
+ * The keys of the starter `name`, and of the run that it starts as `name/index`. Both add 1 and put a mark, and
+ * the second also puts the time.
+ */
+export const startKeysOf = (name: string): readonly [count: Key, mark: Key, began: Key] => [
   `~/started/${name}`,
   `~/mark/${name}`,
+  `~/began/${name}`,
 ];
 
-/** A trigger's run adds 1 to the second key, and copies the first into the third. */
-export const watchKeysOf = (name: string): readonly [watched: Key, runs: Key, copy: Key] => [
+/**
+ * A trigger's run adds 1 to the second key, copies the first into the third, and adds its {@link RunSpan} to the
+ * fourth.
+ */
+export const watchKeysOf = (
+  name: string,
+): readonly [watched: Key, runs: Key, copy: Key, spans: Key] => [
   `~/watched/${name}`,
   `~/runs/${name}`,
   `~/copy/${name}`,
+  `~/spans/${name}`,
 ];
+
+export type RunSpan = readonly [beganUs: number, endedUs: number, by: string | null];
+
+/** The trigger and the key in the name of a touch. */
+export function partsOfTouch(name: string): readonly [trigger: string, key: string] {
+  const [trigger = ''] = name.split('/', 1);
+  return [trigger, name.slice(trigger.length)];
+}

@@ -2,7 +2,8 @@
  * The file format of replayable schedules: JSON, with Maps as pairs and scripts by name.
  */
 import { assert } from '@stormglass/core';
-import type { Scenario, ScenarioFunction, SeededSchedule } from './scenario.ts';
+import type { ClientStep, Scenario, ScenarioFunction, SeededSchedule } from './scenario.ts';
+import { PEEK_FUNCTION, planOf, STAGE_FUNCTION, type WaitingStep } from './waiting-step.ts';
 
 const MAP = '$map';
 
@@ -38,17 +39,54 @@ export function parseScheduleText(
 ): SeededSchedule {
   const data: unknown = JSON.parse(text, decode);
   assert(isScheduleJson(data), 'No schedule: seed and scenario are missing');
-  const functions = data.scenario.functions.map((name) => {
+  const scenario = withoutApprovals(data.scenario);
+  const functions = scenario.functions.map((name) => {
     const found = known.find((candidate) => candidate.name === name);
     assert(found !== undefined, `Nobody knows the function ${String(name)}`);
     return found;
   });
-  return { seed: data.seed, scenario: { ...data.scenario, functions } };
+  return { seed: data.seed, scenario: { ...scenario, functions } };
+}
+
+/** The step of earlier releases for a run with one wait. */
+interface ApproveStep extends Pick<WaitingStep, 'name' | 'level' | 'workMs'> {
+  readonly do: 'approve';
+  readonly timeoutMs: number;
+  readonly resumesAfterMs: readonly number[];
+}
+
+function withoutApprovals(scenario: ScheduleJson['scenario']) {
+  const added: WaitingStep[] = [];
+  const currentOf = (step: ClientStep | ApproveStep): ClientStep => {
+    if (step.do !== 'approve') return step;
+    const { timeoutMs, resumesAfterMs, ...kept } = step;
+    const current: WaitingStep = {
+      ...kept,
+      ...{ do: 'run-with-waits', shape: 'row', timeoutsMs: [null], untilInMs: timeoutMs },
+      ...{ isAsync: true, hasKey: true },
+      requests: resumesAfterMs.map((afterMs) => ({ afterMs, wait: 0 })),
+    };
+    added.push(current);
+    return current;
+  };
+  const clients = scenario.clients.map((steps) => steps.map(currentOf));
+  return {
+    ...scenario,
+    clients,
+    functions: [
+      ...scenario.functions,
+      ...(added.length > 0 ? [STAGE_FUNCTION, PEEK_FUNCTION] : []),
+    ],
+    dags: [...scenario.dags, ...added.flatMap((step) => planOf(step).dags)],
+  };
 }
 
 interface ScheduleJson {
   readonly seed: string;
-  readonly scenario: Omit<Scenario, 'functions'> & { readonly functions: readonly unknown[] };
+  readonly scenario: Omit<Scenario, 'functions' | 'clients'> & {
+    readonly functions: readonly unknown[];
+    readonly clients: readonly (readonly (ClientStep | ApproveStep)[])[];
+  };
 }
 
 const isScheduleJson = (data: unknown): data is ScheduleJson =>

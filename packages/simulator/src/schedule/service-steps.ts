@@ -5,6 +5,7 @@
 import { type ConsistencyLevel, type InvocationId, type Key, segmentOfId } from '@stormglass/core';
 import { isNoteId } from '@stormglass/runtime';
 import type { NoteStep } from './note-steps.ts';
+import type { WaitingStep } from './waiting-step.ts';
 
 /** Asks for a 202, and looks the invocation up. */
 export interface AcceptStep {
@@ -28,6 +29,8 @@ export interface ScheduleStep {
   readonly name: string;
   readonly level: ConsistencyLevel;
   readonly workMs: number;
+  /** Its function throws. */
+  readonly fails?: boolean | undefined;
   readonly due: { readonly everyMs: number } | { readonly onceInMs: number };
 }
 
@@ -52,21 +55,9 @@ export interface BatchStep {
   readonly endsWith: 'dag' | 'triggers' | 'history';
 }
 
-/** Starts a run that waits between two effects, with an idempotency key, and sends it values. */
-export interface ApproveStep {
-  readonly do: 'approve';
-  /** Unique in the scenario. */
-  readonly name: string;
-  readonly level: ConsistencyLevel;
-  readonly workMs: number;
-  readonly timeoutMs: number;
-  /** When each value is sent, from the 202 on. The values are their indices, as text. */
-  readonly resumesAfterMs: readonly number[];
-}
-
 export type ServiceStep =
   | AcceptStep
-  | ApproveStep
+  | WaitingStep
   | ScheduleStep
   | ChangeStep
   | BatchStep

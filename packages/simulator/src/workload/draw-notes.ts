@@ -3,6 +3,7 @@
  */
 import type { ConsistencyLevel } from '@stormglass/core';
 import type { Random } from '@stormglass/runtime';
+import type { TouchStep, WatchStep } from '../schedule/note-steps.ts';
 import type { ClientStep } from '../schedule/scenario.ts';
 import { drawChance, drawInteger, drawOne } from '../world/draws.ts';
 
@@ -23,25 +24,80 @@ export const drawStarts = (
       runs: drawInteger(random, { min: 1, max: 3 }),
       isAsync: drawChance(random, 0.5),
       fails: drawChance(random, 0.2),
+      flushes: drawChance(random, 0.15),
       afterMs: drawChance(random, 0.25) ? drawOne(random, [50, 3_000]) : undefined,
     })),
   ]),
 ];
+
+type Way = Pick<TouchStep, 'by' | 'how' | 'isSpread' | 'level'>;
+
+/** @param hows those that the key allows beside a plain write */
+function drawWay(random: Random, level: ConsistencyLevel, hows: readonly Way['how'][]): Way {
+  const how = drawOne(random, hows);
+  if (how === 'idempotent' || how === 'replicas') return { how };
+  const needsFunction = how !== undefined && how !== 'expiry';
+  if (!needsFunction && drawChance(random, 0.35)) return { how };
+  const by = drawOne(random, ['call', 'accepted run'] as const);
+  return { how, by, level, isSpread: drawChance(random, 0.6) };
+}
+
+/** Most changes have a key of their own, where no later change hides a lost note. */
+function drawTouches(random: Random, level: ConsistencyLevel, burst: number): readonly TouchStep[] {
+  const touch = (key: string, version: number | null, way: Way): TouchStep => ({
+    do: 'touch',
+    name: `watch/${key}`,
+    version,
+    ...way,
+  });
+  const way = (...hows: readonly Way['how'][]): Way => drawWay(random, level, hows);
+  const drawAt = (version: number): readonly TouchStep[] => {
+    const own = `once${version}`;
+    const hot = (value: number | null) =>
+      touch('hot', value, way(undefined, undefined, 'idempotent'));
+    const kinds = [
+      () => [hot(version), hot(drawChance(random, 0.3) ? null : version + 1)],
+      () => [hot(version)],
+      () => [touch(own, version, way(undefined, undefined, 'idempotent', 'update', 'flush'))],
+      () => [touch(own, version, way(undefined, 'merge', 'expiry'))],
+      () => [touch('sum', 0, way('replicas')), touch('sum', version, way('merge'))],
+      () => [
+        touch(
+          own,
+          drawOne(random, [version, -1]),
+          drawOne(random, [{}, { by: 'import' } as const]),
+        ),
+      ],
+    ];
+    return drawOne(random, kinds)();
+  };
+  // The put has long had its run when the delete comes.
+  const gone = burst === 1 ? [] : [touch('gone', burst === 0 ? 2 : null, way(undefined))];
+  return [...gone, ...drawAt(10 * burst + 1), ...drawAt(10 * burst + 4)];
+}
 
 export function drawWatches(
   random: Random,
   level: ConsistencyLevel,
   bursts: Client,
 ): readonly Client[] {
-  const name = 'watch';
-  let version = 0;
-  const touch = (): ClientStep => {
-    version += 1;
-    const key = drawOne(random, ['hot', 'hot', `once${version}`]);
-    const isDelete = key === 'hot' && drawChance(random, 0.2);
-    return { do: 'touch', name: `${name}/${key}`, version: isDelete ? null : version };
-  };
+  const watchOf = (name: string, more: Partial<WatchStep>): WatchStep => ({
+    ...{ do: 'watch', name, level, workMs: 1 },
+    ...more,
+  });
   // The longest outlasts a change of controller.
-  const watch = { do: 'watch', name, level, workMs: drawOne(random, [1, 20, 300, 6_000]) } as const;
-  return [[watch, ...bursts.flatMap((wait) => [wait, touch(), touch(), touch()])]];
+  const workMs = drawOne(random, [1, 20, 300, 300, 6_000]);
+  const watch = watchOf('watch', {
+    workMs,
+    manner: drawChance(random, 0.15) ? 'suspends' : undefined,
+  });
+  const manner = drawOne(random, [undefined, 'off'] as const);
+  const second = drawChance(random, 0.3) ? [watchOf('second', { beside: watch.name, manner })] : [];
+  const touches = bursts.flatMap((wait, burst) => [wait, ...drawTouches(random, level, burst)]);
+  const echo: Client = [
+    watchOf('echo', { manner: 'echoes' }),
+    drawOne(random, bursts),
+    { do: 'touch', name: 'echo/key', version: 0 },
+  ];
+  return [[watch, ...second, ...touches], ...(drawChance(random, 0.12) ? [echo] : [])];
 }

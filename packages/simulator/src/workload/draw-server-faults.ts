@@ -3,7 +3,7 @@
  * services. A crash shows a wrong order of two saves only if their disks differ in speed.
  */
 import type { Random } from '@stormglass/runtime';
-import type { PlannedFault, ServerMoment } from '../schedule/planned-fault.ts';
+import type { FaultOf, PlannedFault, ServerMoment } from '../schedule/planned-fault.ts';
 import { CONTROL_MACHINE, type Scenario, SERVER_MACHINE } from '../schedule/scenario.ts';
 import { drawChance, drawInteger, drawOne } from '../world/draws.ts';
 
@@ -82,4 +82,15 @@ export function drawServiceFaults(
   const disk = drawOne(random, [CONTROL_MACHINE, CONTROL_MACHINE, drawOne(random, storages)]);
   const slow = drawChance(random, 0.6) ? [drawSlowDisk(random, disk)] : [];
   return [...slow, ...drawCrashes(random, moments, timesMs)];
+}
+
+/** In some scenarios the server's clock is set back, or so far ahead that a schedule cannot catch up. */
+export function drawClockJump(
+  random: Random,
+  burstsAtMs: readonly number[],
+): FaultOf<'clock-jump'> | undefined {
+  if (!drawChance(random, 0.12)) return undefined;
+  const atMs = drawOne(random, burstsAtMs) + drawOne(random, [1_000, 3_000]);
+  const byMs = drawOne(random, [-3_500, 400_000]);
+  return { id: 'clock of the server', kind: 'clock-jump', machine: CONTROL_MACHINE, atMs, byMs };
 }

@@ -2,9 +2,15 @@
  * The functions of starts and key triggers.
  */
 import { isoTimeOf, isRecord } from '@stormglass/control';
-import { startKeysOf, watchKeysOf } from '../schedule/note-steps.ts';
-import type { ScenarioFunction } from '../schedule/scenario.ts';
-import { get, merge, nowUs, put, start, work } from '../world/script.ts';
+import {
+  partsOfTouch,
+  type RunSpan,
+  startKeysOf,
+  TOUCH_TTL_MS,
+  watchKeysOf,
+} from '../schedule/note-steps.ts';
+import type { ScenarioDag, ScenarioFunction } from '../schedule/scenario.ts';
+import { flush, get, merge, nowUs, put, remove, start, update, work } from '../world/script.ts';
 import { WALL_START_MS } from '../world/sim-clock.ts';
 
 const ONE = { kind: 'counter', add: 1 } as const;
@@ -14,7 +20,8 @@ const started: ScenarioFunction = {
   name: 'started',
   parameters: ['name', 'starter'],
   *script(name, by) {
-    const [count, mark] = startKeysOf(String(name));
+    const [count, mark, began] = startKeysOf(String(name));
+    yield* put(began, yield* nowUs());
     yield* put(mark, (yield* get(startKeysOf(String(by))[1])) ?? null);
     yield* merge(count, ONE);
   },
@@ -22,8 +29,8 @@ const started: ScenarioFunction = {
 
 export const starter: ScenarioFunction = {
   name: 'starter',
-  parameters: ['name', 'runs', 'fails', 'afterMs'],
-  *script(name, runs, fails, afterMs) {
+  parameters: ['name', 'runs', 'fails', 'afterMs', 'flushes'],
+  *script(name, runs, fails, afterMs, flushes) {
     const [count, mark] = startKeysOf(String(name));
     // Leaves the key in this cache as absent, where a started run may find it.
     yield* get(mark);
@@ -35,6 +42,7 @@ export const starter: ScenarioFunction = {
     yield* put(mark, beganUs);
     for (let index = 0; index < Number(runs); index += 1)
       yield* start(started.name, { name: `${String(name)}/${index}`, starter: name }, at);
+    if (flushes === true) yield* flush();
     yield* merge(count, ONE);
     if (fails === true) throw new Error('Planned.');
   },
@@ -43,14 +51,48 @@ export const starter: ScenarioFunction = {
 /** A key trigger's function. If two ran side by side for one key, the older could write its copy last. */
 export const copier: ScenarioFunction = {
   name: 'copier',
-  parameters: ['name', 'workMs', 'change'],
-  *script(_name, workMs, given) {
-    const { key, value = null } = isRecord(given) ? given : {};
-    const [, runs, copy] = watchKeysOf(String(key).slice(watchKeysOf('')[0].length));
+  parameters: ['name', 'workMs', 'change', 'echoes'],
+  *script(name, workMs, given, echoes) {
+    const { key, value = null, by } = isRecord(given) ? given : {};
+    const [, rest] = partsOfTouch(String(key).slice(watchKeysOf('')[0].length));
+    const [, runs, copy, spans] = watchKeysOf(String(name) + rest);
+    if (Number(value) < 0) throw new Error('Planned.');
+    const beganUs = yield* nowUs();
     yield* work(typeof value === 'number' && value % 2 === 1 ? Number(workMs) : 1);
+    const span: RunSpan = [beganUs, yield* nowUs(), typeof by === 'string' ? by : null];
     yield* put(copy, value);
     yield* merge(runs, ONE);
+    yield* merge(spans, { kind: 'set', elements: [JSON.stringify(span)] });
+    if (echoes === true) yield* put(String(key), Number(value) + 1);
   },
 };
 
-export const noteFunctions = [starter, started, copier];
+export const copyThenWait: ScenarioDag = {
+  name: 'copyThenWait',
+  nodes: [
+    { id: 'copy', function: copier.name },
+    { id: 'ok', wait: {} },
+  ],
+  edges: [{ from: 'copy', to: 'ok' }],
+};
+
+/** With this many further keys, a commit nearly always has several storage nodes. */
+const SPREAD_KEYS = 4;
+
+/** Changes a watched key. */
+export const toucher: ScenarioFunction = {
+  name: 'toucher',
+  parameters: ['name', 'version', 'how', 'isSpread'],
+  *script(name, version, how, isSpread) {
+    const [key] = watchKeysOf(String(name));
+    for (let index = 0; isSpread === true && index < SPREAD_KEYS; index += 1)
+      yield* put(`~/spread/${String(name)}/${index}`, index);
+    if (version === null) yield* remove(key);
+    else if (how === 'merge') yield* merge(key, { kind: 'counter', add: Number(version) });
+    else if (how === 'update') yield* update(key, () => version);
+    else yield* put(key, version, how === 'expiry' ? TOUCH_TTL_MS : undefined);
+    if (how === 'flush') yield* flush();
+  },
+};
+
+export const noteFunctions = [starter, started, copier, toucher];

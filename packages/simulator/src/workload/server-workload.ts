@@ -6,6 +6,7 @@ import type { ConsistencyLevel } from '@stormglass/core';
 import type { Scenario } from '../schedule/scenario.ts';
 import { drawChance } from '../world/draws.ts';
 import { seededRandom } from '../world/seeded-random.ts';
+import { EXACT_CLOCK } from '../world/sim-clock.ts';
 import { settleHomesOn, stayHomeDagOn } from './home-keys.ts';
 import { withServices } from './with-services.ts';
 import { CROWD_DAG, drawScenario } from './workload.ts';
@@ -17,7 +18,10 @@ export function drawServerScenario(seed: string, level: ConsistencyLevel): Scena
     ...drawn,
     dags: [stayHomeDagOn(workers), CROWD_DAG],
     clients: [settleHomesOn(workers)],
-    // The rules of waits and expiries count in true time.
+    // The rules of waits and expiries count in true time, and are the stricter the better the clocks are.
+    workers: drawChance(seededRandom(`${seed}/exact clocks`), 0.7)
+      ? drawn.workers.map((worker) => ({ ...worker, clock: EXACT_CLOCK }))
+      : drawn.workers,
     faults: drawn.faults.filter(({ kind }) => kind !== 'clock-jump'),
     // Shorter intervals would take most of the turns of so long a run.
     pace: undefined,

@@ -31,6 +31,9 @@ const MACHINES_EVERY = 8;
 const SERVICES_EVERY = 4;
 const UPGRADE_ENDS_AT_MS = 200;
 
+/** The n-th of those seeds, counted from 0. */
+export const serverSeedAt = (index: number): number => SERVICES_EVERY * index + 1;
+
 /** The share of the seeds that have each feature, on a single server and with machines. */
 const SHARES = {
   'wide DAGs': [0.15, 0],

@@ -6,13 +6,16 @@ import type { ConsistencyLevel } from '@stormglass/core';
 import type { Random } from '@stormglass/runtime';
 import type { ClientStep, Scenario } from '../schedule/scenario.ts';
 import type { AcceptStep, Copied } from '../schedule/service-steps.ts';
+import { planOf } from '../schedule/waiting-step.ts';
 import { drawChance, drawInteger, drawOne } from '../world/draws.ts';
 import { seededRandom } from '../world/seeded-random.ts';
 import { drawAimedFaults } from './draw-machine-faults.ts';
 import { drawStarts, drawWatches } from './draw-notes.ts';
-import { drawServiceFaults } from './draw-server-faults.ts';
-import { effectsAroundWait, leaveEffect } from './leave-effect.ts';
-import { noteFunctions } from './note-functions.ts';
+import { drawClockJump, drawServiceFaults } from './draw-server-faults.ts';
+import { drawWaitingRun } from './draw-waiting-runs.ts';
+import { leaveEffect } from './leave-effect.ts';
+import { copyThenWait, noteFunctions } from './note-functions.ts';
+import { stageFunctions } from './stage-functions.ts';
 
 type Client = readonly ClientStep[];
 
@@ -32,28 +35,56 @@ export function withServices(seed: string, level: ConsistencyLevel, scenario: Sc
   const burstsAtMs = drawBursts(random.fork('moments'), scenario);
   const part = (name: string, share: number, draw: (own: Random) => readonly Client[]) =>
     drawChance(random.fork(`has ${name}`), share) ? draw(random.fork(name)) : [];
-  const clients = [
-    ...part('accepted', 0.8, (own) => drawAccepted(own, level, burstsAtMs)),
-    ...part('schedules', 0.6, (own) => drawSchedules(own, level, burstsAtMs)),
-    ...part('changes', machines ? 0.6 : 0.15, (own) => drawChanges(own, burstsAtMs)),
-    ...part('batches', machines ? 0.5 : 0.25, (own) => drawBatches(own, burstsAtMs)),
-    ...part('waits', 0.6, (own) => drawApprovals(own, level, burstsAtMs)),
+  const jump = machines ? undefined : drawClockJump(random.fork('clock'), burstsAtMs);
+  // The rules of these count in true time.
+  const timed = (): readonly Client[] => [
+    ...part('waits', machines ? 0.6 : 0.8, (own) => drawWaitingRuns(own, level, burstsAtMs)),
     ...part('starts', 0.5, (own) => drawStarts(own, level, burstsAtMs.map(waitUntil))),
-    ...part('watches', 0.5, (own) => drawWatches(own, level, burstsAtMs.map(waitUntil))),
+    ...part('watches', 0.6, (own) => drawWatches(own, level, burstsAtMs.map(waitUntil))),
   ];
-  const served: Scenario = {
-    ...scenario,
-    functions: [...scenario.functions, leaveEffect, ...noteFunctions],
-    dags: [...scenario.dags, effectsAroundWait],
-    clients: [...scenario.clients, ...clients],
-  };
+  const clients = [
+    ...part('accepted', 0.6, (own) => drawAccepted(own, level, burstsAtMs)),
+    ...part('schedules', jump ? 1 : 0.4, (own) => drawSchedules(own, level, burstsAtMs)),
+    ...part('changes', machines ? 0.5 : 0.15, (own) => drawChanges(own, burstsAtMs)),
+    ...part('batches', machines ? 0.4 : 0.2, (own) => drawBatches(own, burstsAtMs)),
+    ...(jump ? [[waitUntil(jump.atMs + 1)]] : timed()),
+  ];
+  const served = withNeedsOf({ ...scenario, clients: [...scenario.clients, ...clients] });
   if (machines === undefined) {
     const aimed = drawServiceFaults(random.fork('faults'), scenario, burstsAtMs);
-    return { ...served, faults: [...scenario.faults, ...aimed], hasServices: true };
+    return {
+      ...served,
+      faults: [...scenario.faults, ...aimed, ...(jump ? [jump] : [])],
+      hasServices: true,
+    };
   }
   const targets = { ...machines, workers: scenario.workers.length, burstsAtMs };
   const faults = [...machines.faults, ...drawAimedFaults(random.fork('faults'), targets)];
-  return { ...served, machines: { ...machines, faults, hasServices: true } };
+  // Every event then has to be made and packed.
+  const hasJointLog = drawChance(random.fork('joint log'), 0.2);
+  return { ...served, machines: { ...machines, faults, hasServices: true, hasJointLog } };
+}
+
+/** Adds the functions and DAGs of the scenario's service steps. */
+export function withNeedsOf(scenario: Scenario): Scenario {
+  const steps = scenario.clients.flat();
+  const waiting = steps.filter((step) => step.do === 'run-with-waits');
+  const hasNotes = steps.some((step) => step.do === 'start' || step.do === 'watch');
+  const suspends = steps.some((step) => step.do === 'watch' && step.manner === 'suspends');
+  return {
+    ...scenario,
+    functions: [
+      ...scenario.functions,
+      leaveEffect,
+      ...(hasNotes ? noteFunctions : []),
+      ...(waiting.length > 0 ? stageFunctions : []),
+    ],
+    dags: [
+      ...scenario.dags,
+      ...waiting.flatMap((step) => planOf(step).dags),
+      ...(suspends ? [copyThenWait] : []),
+    ],
+  };
 }
 
 /** The clients act just before the planned faults, so that those meet their work. */
@@ -96,26 +127,15 @@ function drawAccepted(
   );
 }
 
-/** Values come before their wait, together, around its time-out, or after the run's end. */
-function drawApprovals(
+const drawWaitingRuns = (
   random: Random,
   level: ConsistencyLevel,
   burstsAtMs: readonly number[],
-): readonly Client[] {
-  return burstsAtMs.map((atMs, burst) => [
+): readonly Client[] =>
+  burstsAtMs.map((atMs, burst) => [
     waitUntil(Math.max(0, atMs - drawOne(random, [0, 0, 300]))),
-    {
-      do: 'approve',
-      name: `approved${burst}`,
-      level,
-      workMs: drawOne(random, [1, 20, 300]),
-      timeoutMs: drawOne(random, [0, 300, 3_000, 8_000]),
-      resumesAfterMs: times(drawInteger(random, { min: 0, max: 4 }), () =>
-        drawOne(random, [0, 300, 300, 1_500, 5_000]),
-      ),
-    },
+    drawWaitingRun(random, { name: `waiting${burst}`, level }, burst === 0),
   ]);
-}
 
 /** A schedule that is put again has to go on from where it was. */
 function drawSchedules(
@@ -124,12 +144,14 @@ function drawSchedules(
   burstsAtMs: readonly number[],
 ): readonly Client[] {
   const common = { do: 'schedule', level, workMs: drawOne(random, [1, 20, 200]) } as const;
-  const due = { everyMs: drawOne(random, [1_000, 2_000, 3_000]) };
-  const every = { ...common, name: 'every', due };
+  const isSlow = drawChance(random, 0.25);
+  const due = { everyMs: isSlow ? 1_000 : drawOne(random, [1_000, 2_000, 3_000]) };
+  const fails = drawChance(random, 0.15);
+  const every = { ...common, name: 'every', due, fails, ...(isSlow && { workMs: 2_500 }) };
   const again = drawChance(random, 0.3) ? [waitUntil(drawOne(random, burstsAtMs)), every] : [];
   const once = { ...common, name: 'once', due: { onceInMs: drawOne(random, [0, 10, 2_000]) } };
   return [
-    [every, ...again],
+    [every, ...again, ...(isSlow ? [waitUntil(5_000)] : [])],
     [waitUntil(drawOne(random, burstsAtMs)), once],
   ];
 }

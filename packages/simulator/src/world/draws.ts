@@ -1,7 +1,7 @@
 /**
  * Choices that the simulator draws from a Random.
  */
-import { assert, must } from '@stormglass/core';
+import { assert } from '@stormglass/core';
 import type { Random } from '@stormglass/runtime';
 
 /** Inclusive at both ends, integers. */
@@ -21,5 +21,7 @@ export function drawChance(random: Random, probability: number): boolean {
 }
 
 export function drawOne<T>(random: Random, choices: readonly T[]): T {
-  return must(choices[drawInteger(random, { min: 0, max: choices.length - 1 })], 'inside the list');
+  assert(choices.length > 0, 'There is a choice');
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the index is inside the list, which may have `undefined`
+  return choices[drawInteger(random, { min: 0, max: choices.length - 1 })] as T;
 }

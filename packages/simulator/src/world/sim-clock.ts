@@ -9,6 +9,9 @@ import type { SimLifetime } from './sim-lifetime.ts';
 /** Wall time at the start of every simulation: 2026-01-01T00:00:00Z. */
 export const WALL_START_MS = 1_767_225_600_000;
 
+/** The virtual time at which an exact clock shows this, in milliseconds since 1970. */
+export const virtualUsOf = (wallMs: number): number => (wallMs - WALL_START_MS) * 1000;
+
 export interface ClockError {
   /** How far the wall clock is ahead of virtual time at the start; negative when it is behind. */
   readonly skewMs: number;

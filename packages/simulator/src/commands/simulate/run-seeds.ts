@@ -4,6 +4,7 @@
 import { must } from '@stormglass/core';
 import { drawSweptScenario } from '../../workload/swept-scenario.ts';
 import { ProgressLine } from './progress-line.ts';
+import { reportPromises } from './promise-report.ts';
 import { printTrace, shrinkAndReport } from './schedule-reports.ts';
 import type { SweepOptions } from './sweep-options.ts';
 import { brokenSeedText, levelSummary, SHOWN_SEEDS_MAX } from './sweep-summary.ts';
@@ -44,7 +45,7 @@ async function sweepLevel(
   return swept;
 }
 
-/** Whether no seed broke a rule. */
+/** Whether no seed broke a rule, and the seeds have met the promises. */
 async function sweep(options: SweepOptions): Promise<boolean> {
   const { levels, minutes = Infinity } = options;
   const threads = new SweepThreads(options);
@@ -58,10 +59,12 @@ async function sweep(options: SweepOptions): Promise<boolean> {
     if (options.minutes !== undefined) firstSeed = nextSeed;
   }
   await threads.close();
+  const { text, isComplete } = reportPromises(sum, options);
+  process.stdout.write(text);
   process.stdout.write(
     `${sum.schedules} schedules from seed ${options.firstSeed} on; ${sum.broken.length} broke a rule\n`,
   );
-  return sum.broken.length === 0;
+  return sum.broken.length === 0 && isComplete;
 }
 
 /** Whether no rule was broken. */

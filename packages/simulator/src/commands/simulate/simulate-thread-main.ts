@@ -27,7 +27,7 @@ async function runRange(range: SeedRange): Promise<Tally> {
       scenario: drawSweptScenario(`${seed}`, level, range.machines, range.hasReplicas),
     };
     const options = { isTwice, isStrict, keepsEvents: false };
-    countSchedule(tally, seed, await runSchedule(schedule, options));
+    countSchedule(tally, schedule, await runSchedule(schedule, options));
     if (Date.now() >= range.untilMs) break;
   }
   return tally;

@@ -4,6 +4,7 @@
 import type { Violation } from '../../checks/violation.ts';
 import type { SimHistory } from '../../history/history.ts';
 import type { ScheduleRun } from '../../run/run-schedule.ts';
+import type { SeededSchedule } from '../../schedule/scenario.ts';
 
 export interface BrokenSeed {
   readonly seed: number;
@@ -21,6 +22,9 @@ export interface Tally {
   readonly answers: Map<string, number>;
   /** The counts of all else that was checked, such as lists. */
   readonly features: Map<string, number>;
+  /** Promise → the schedules that met it, on a single server and with machines. */
+  readonly metAlone: Map<string, number>;
+  readonly metWithMachines: Map<string, number>;
   readonly broken: BrokenSeed[];
 }
 
@@ -32,16 +36,20 @@ export const emptyTally = (): Tally => ({
   faults: new Map(),
   answers: new Map(),
   features: new Map(),
+  metAlone: new Map(),
+  metWithMachines: new Map(),
   broken: [],
 });
 
 export function countSchedule(
   tally: Tally,
-  seed: number,
-  { simulation, violations }: ScheduleRun,
+  { seed, scenario }: SeededSchedule,
+  { simulation, violations, met }: ScheduleRun,
 ): void {
   tally.schedules += 1;
-  if (violations.length > 0) tally.broken.push({ seed, violations });
+  if (violations.length > 0) tally.broken.push({ seed: Number(seed), violations });
+  for (const promise of met)
+    add(scenario.machines === undefined ? tally.metAlone : tally.metWithMachines, promise, 1);
   if (simulation === undefined) return;
   tally.turns += simulation.turns;
   tally.virtualMs += simulation.virtualMs;
@@ -96,6 +104,8 @@ export function addTally(sum: Tally, more: Tally): void {
   for (const [kind, times] of more.faults) add(sum.faults, kind, times);
   for (const [outcome, times] of more.answers) add(sum.answers, outcome, times);
   for (const [name, times] of more.features) add(sum.features, name, times);
+  for (const [name, times] of more.metAlone) add(sum.metAlone, name, times);
+  for (const [name, times] of more.metWithMachines) add(sum.metWithMachines, name, times);
   sum.broken.push(...more.broken);
 }
 

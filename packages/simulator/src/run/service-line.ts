@@ -1,0 +1,147 @@
+/**
+ * How clients reach the controller's services. Each request goes to the controller, as the server forwards it.
+ */
+import type { RunRecord, Submission } from '@stormglass/control';
+import { fail, type InvocationId, must, type Result, succeed } from '@stormglass/core';
+import { failureOfRefusal } from '@stormglass/runtime';
+import type { RequestedEntry } from '../history/controller-entries.ts';
+import type { HistoryEntry } from '../history/history.ts';
+import type { ServiceHost, Services } from '../machines/sim-services.ts';
+import type { Scenario } from '../schedule/scenario.ts';
+import type { EventQueue } from '../world/event-queue.ts';
+import { MachineRequest } from './machine-request.ts';
+
+const POLL_MS = 20;
+export const REST_POLL_MS = 250;
+export const TRIES_MAX = 5;
+/** How long a client waits for a controller, and for its answer. */
+const PATIENCE_MS = 60_000;
+/** At rest a run may still have its longest pause before it, then a time-out, and then its own time. */
+const REST_MS_MAX = 45_000;
+const RUNS_MAX = 1_000;
+
+/** The machines of a cluster, or a single server. */
+export interface ServiceHosts {
+  /** Absent while no controller has started its services. */
+  readonly controller: ServiceHost | undefined;
+  /** Those that a load balancer takes for healthy. */
+  readonly serving: readonly ServiceHost[];
+  /** Those that let requests through. */
+  readonly leased: readonly ServiceHost[];
+}
+
+export interface ServiceLineOptions {
+  readonly queue: EventQueue;
+  readonly hosts: ServiceHosts;
+  readonly scenario: Scenario;
+  readonly record: (entry: HistoryEntry) => void;
+  /** Called as soon as a request has been answered. It may crash the machine. */
+  readonly onAnswer: () => void;
+}
+
+export type Send<Answer> = (services: Services) => Promise<Result<Answer>>;
+type Subject = Pick<RequestedEntry, 'what' | 'name' | 'version' | 'node' | 'untilMs'> & {
+  readonly client: number;
+};
+
+export const runOf = (submission: Submission): Pick<RequestedEntry, 'run' | 'isAccepted'> =>
+  submission.status === 'accepted'
+    ? { run: submission.invocation, isAccepted: true }
+    : { run: submission.answer.invocation };
+
+export class ServiceLine {
+  /** The invocations that were answered with 202 → the names of their steps. */
+  readonly accepted = new Map<InvocationId, string>();
+  readonly #options: ServiceLineOptions;
+
+  constructor(options: ServiceLineOptions) {
+    this.#options = options;
+  }
+
+  wait(durationMs: number): Promise<void> {
+    return this.#options.queue.wait(durationMs);
+  }
+
+  /** The controller's time, in milliseconds since 1970. */
+  async nowMs(): Promise<number> {
+    const { services } = await this.#controller();
+    return must(services, 'The controller has services').all.cluster.ports.nowMs();
+  }
+
+  async lookUp(name: string, run: InvocationId, isLast: boolean): Promise<void> {
+    const { queue, record } = this.#options;
+    const found = await this.read(async ({ runs }) => {
+      const { status, output, waits } = (await runs.find(run)) ?? {};
+      const open = waits?.map(({ node, question }) => [node, question] as const);
+      return { status, output: output?.join(''), waits: open };
+    });
+    if (found) record({ kind: 'looked-up', atUs: queue.nowUs, name, run, ...found, isLast });
+  }
+
+  /** Sends a request and records it. Resolves with `undefined` if no answer comes. */
+  async request<Answer>(
+    { client, ...subject }: Subject,
+    send: Send<Answer>,
+    detailsOf: (answer: Answer) => Partial<RequestedEntry> = () => ({}),
+  ): Promise<Result<Answer> | undefined> {
+    const { queue, record, onAnswer } = this.#options;
+    const sinceUs = queue.nowUs;
+    const answer = await this.ask(await this.#controller(), send);
+    const atUs = queue.nowUs;
+    const failure = answer?.ok === false ? answer.failure : undefined;
+    const isAnswered = answer !== undefined;
+    record({ kind: 'waited', atUs, sinceUs, client, key: subject.name, isAnswered, failure });
+    const outcome = failure?.type ?? (isAnswered ? 'ok' : 'unanswered');
+    record({
+      kind: 'requested',
+      atUs,
+      sinceUs,
+      ...subject,
+      outcome,
+      ...(answer?.ok && detailsOf(answer.value)),
+    });
+    if (isAnswered) onAnswer();
+    return answer;
+  }
+
+  /** Resolves with `undefined` if no answer comes, or a refusal. */
+  async read<Answer>(read: (services: Services) => Promise<Answer>): Promise<Answer | undefined> {
+    const answer = await this.ask(await this.#controller(), (own) => read(own).then(succeed));
+    return answer?.ok === true ? answer.value : undefined;
+  }
+
+  async ask<Answer>(machine: ServiceHost, send: Send<Answer>): Promise<Result<Answer> | undefined> {
+    const { queue } = this.#options;
+    const request = new MachineRequest(machine, queue);
+    const cancel = queue.after(PATIENCE_MS * 1000, request.giveUp);
+    const { all } = must(machine.services, 'The machines have services');
+    const answer = await Promise.race([
+      request.ask(() => send(all).catch((error: unknown) => fail(failureOfRefusal(error)))),
+      request.lost,
+    ]);
+    cancel();
+    return answer === 'lost' ? undefined : answer;
+  }
+
+  async #controller(): Promise<ServiceHost> {
+    const { hosts, queue } = this.#options;
+    for (let waitedMs = 0; waitedMs < PATIENCE_MS; waitedMs += POLL_MS) {
+      const { controller } = hosts;
+      if (controller !== undefined) return controller;
+      await queue.wait(POLL_MS);
+    }
+    throw new Error(`No controller has started its services in ${PATIENCE_MS} ms`);
+  }
+
+  untilRuns(holds: (runs: readonly RunRecord[]) => boolean | Promise<boolean>): Promise<void> {
+    return this.until(async ({ runs }) => holds((await runs.list({ targets: [] }, RUNS_MAX)).runs));
+  }
+
+  /** Gives up silently, since the checks say what is missing. */
+  async until(holds: (services: Services) => Promise<boolean>): Promise<void> {
+    for (let waitedMs = 0; waitedMs < REST_MS_MAX; waitedMs += REST_POLL_MS) {
+      if ((await this.read(holds)) === true) return;
+      await this.#options.queue.wait(REST_POLL_MS);
+    }
+  }
+}

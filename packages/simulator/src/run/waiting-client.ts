@@ -1,0 +1,122 @@
+/**
+ * The client of a run with waits. It starts the run, resumes its waits, and may cancel it.
+ */
+import { type BoundRequest, isoTimeOf, parseTime, type RunRecord } from '@stormglass/control';
+import { type InvocationId, must, type Result, succeed } from '@stormglass/core';
+import type { Services } from '../machines/sim-services.ts';
+import type { ClientStep } from '../schedule/scenario.ts';
+import { DOOMED_STAGE_FUNCTION, planOf, type WaitingStep } from '../schedule/waiting-step.ts';
+import { runOf, type ServiceLine, TRIES_MAX } from './service-line.ts';
+import { valuesOf } from './service-requests.ts';
+
+/** At rest nobody waits for a time-out that is further off. */
+const LONG_WAIT_MS = 60_000;
+/** The values at rest count from here, above those of the steps. */
+const FIRST_VALUE_AT_REST = 100;
+
+interface Resume {
+  readonly client: number;
+  readonly name: string;
+  readonly run: InvocationId;
+  readonly node: string;
+  readonly version: number;
+}
+
+function submit({ invocations, catalog }: Services, step: WaitingStep, untilMs?: number) {
+  const { untilNode } = planOf(step);
+  const hasUntil = untilNode !== undefined && untilMs !== undefined;
+  const request: BoundRequest = {
+    target: { kind: 'dag', dag: must(catalog.dags.named(step.name), 'The scenario has the DAG') },
+    arguments: new Map(hasUntil ? [[untilNode, valuesOf({ until: isoTimeOf(untilMs) })]] : []),
+    consistency: step.level,
+    trace: false,
+  };
+  const identity = step.hasKey ? { key: step.name, digests: new Map() } : undefined;
+  return invocations.submit(succeed(request), identity, step.isAsync);
+}
+
+async function deleteDefinitions(
+  { catalog }: Services,
+  step: WaitingStep,
+): Promise<Result<unknown>> {
+  for (const { name } of planOf(step).dags.toReversed()) {
+    const removed = await catalog.remove('dag', name);
+    if (!removed.ok) return removed;
+  }
+  return catalog.remove('function', DOOMED_STAGE_FUNCTION);
+}
+
+async function resume(line: ServiceLine, { run, ...subject }: Resume): Promise<void> {
+  const { node, version } = subject;
+  const send = async ({ invocations }: Services): Promise<Result<boolean>> => {
+    const resumed = await invocations.waits.resume(run, node, {
+      value: `${version}`,
+      by: 'request',
+    });
+    if (resumed?.ok === false && resumed.failure.type !== 'already-resumed') return resumed;
+    return succeed(resumed?.ok === true);
+  };
+  await line.request({ ...subject, what: 'resume' }, send, (isTaken) =>
+    isTaken ? {} : { outcome: 'already-resumed' },
+  );
+}
+
+export async function runWithWaits(line: ServiceLine, client: number, step: WaitingStep) {
+  const { name, untilInMs, againAfterMs } = step;
+  const untilMs = untilInMs === undefined ? undefined : (await line.nowMs()) + untilInMs;
+  const start = async (): Promise<InvocationId | undefined> => {
+    for (let tries = step.hasKey ? TRIES_MAX : 1; tries > 0; tries -= 1) {
+      const subject = { client, what: step.do, name, untilMs };
+      const answer = await line.request(subject, (own) => submit(own, step, untilMs), runOf);
+      if (answer !== undefined) return answer.ok ? runOf(answer.value).run : undefined;
+    }
+    return undefined;
+  };
+  const run = await start();
+  if (run === undefined) return;
+  line.accepted.set(run, name);
+  const { waits } = planOf(step);
+  const requests = step.requests.map(async (request, version) => {
+    await line.wait(request.afterMs);
+    if (version % 2 === 1) await line.lookUp(name, run, false);
+    if ('cancels' in request) {
+      await line.request({ client, what: 'cancel', name }, ({ runs }) =>
+        runs.cancel(run).then(succeed),
+      );
+      return;
+    }
+    const { path: node } = must(waits[request.wait], 'The run has the wait');
+    await resume(line, { client, name, run, node, version });
+    if (request.againAfterMs === undefined) return;
+    await line.wait(request.againAfterMs);
+    await resume(line, { client, name, run, node, version });
+  });
+  await Promise.all([
+    ...requests,
+    againAfterMs !== undefined && line.wait(againAfterMs).then(start),
+    step.isDeleted === true &&
+      line.request({ client, what: 'delete definitions', name }, (own) =>
+        deleteDefinitions(own, step),
+      ),
+  ]);
+}
+
+/** Returns the function that resumes the long waits of these runs, each once. It knows also those without a 202. */
+export function resumeLongWaits(line: ServiceLine, steps: readonly ClientStep[]) {
+  const names = new Set(steps.flatMap((step) => (step.do === 'run-with-waits' ? step.name : [])));
+  const done = new Set<string>();
+  return async (runs: readonly RunRecord[]): Promise<void> => {
+    for (const { id: run, program, waits = [] } of runs) {
+      const { name } = program;
+      if (!names.has(name) || waits.length === 0) continue;
+      const longMs = (await line.nowMs()) + LONG_WAIT_MS;
+      const open = waits.find(
+        ({ node, until }) => parseTime(until) > longMs && !done.has(run + node),
+      );
+      if (open === undefined) continue;
+      const version = FIRST_VALUE_AT_REST + done.add(run + open.node).size;
+      await line.lookUp(name, run, false);
+      await resume(line, { client: 0, name, run, node: open.node, version });
+    }
+  };
+}

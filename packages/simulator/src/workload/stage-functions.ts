@@ -1,0 +1,50 @@
+/**
+ * The functions of runs with waits.
+ */
+import { isRecord } from '@stormglass/control';
+import { must, parseCallAddress, segmentOfId } from '@stormglass/core';
+import type { ScenarioFunction } from '../schedule/scenario.ts';
+import {
+  DOOMED_STAGE_FUNCTION,
+  PEEK_FUNCTION,
+  STAGE_FUNCTION,
+  stageKeysOf,
+  type StageMark,
+  trailKeyOf,
+} from '../schedule/waiting-step.ts';
+import { callId, get, merge, nowUs, put, work } from '../world/script.ts';
+
+const stage: ScenarioFunction = {
+  name: STAGE_FUNCTION,
+  parameters: ['name', 'workMs', 'failsAt', 'previous', 'value', 'home'],
+  *script(name, workMs, failsAt, previous, value) {
+    const { invocation, node } = must(parseCallAddress(yield* callId()), 'A call has an address');
+    const atUs = yield* nowUs();
+    const [count, markKey] = stageKeysOf(String(name), node);
+    const trail = yield* get(trailKeyOf(String(name)));
+    const mark: StageMark = {
+      atUs,
+      segment: segmentOfId(invocation).segment,
+      saw: Array.isArray(trail) ? trail.map(String) : [],
+      previous: isRecord(previous) ? Number(previous['atUs']) : null,
+      value: typeof value === 'number' ? value : null,
+    };
+    yield* put(markKey, mark);
+    yield* work(Number(workMs));
+    yield* merge(count, { kind: 'counter', add: 1 });
+    yield* merge(trailKeyOf(String(name)), { kind: 'set', elements: [JSON.stringify(node)] });
+    if (node === failsAt) throw new Error('Planned.');
+    return { atUs, round: Number(/\[(?<round>\d+)\]/u.exec(node)?.groups?.['round'] ?? 0) };
+  },
+};
+
+/** Leaves the empty trail in a cache, where a later segment may find it. */
+const peek: ScenarioFunction = {
+  name: PEEK_FUNCTION,
+  parameters: ['name', 'home'],
+  *script(name) {
+    yield* get(trailKeyOf(String(name)));
+  },
+};
+
+export const stageFunctions = [stage, { ...stage, name: DOOMED_STAGE_FUNCTION }, peek];
