@@ -1,13 +1,15 @@
 /**
  * Draws the clients that start runs, and that change the keys of key triggers.
  */
-import type { ConsistencyLevel } from '@stormglass/core';
+import { type ConsistencyLevel, levelTraits } from '@stormglass/core';
 import type { Random } from '@stormglass/runtime';
 import type { TouchStep, WatchStep } from '../schedule/note-steps.ts';
 import type { ClientStep } from '../schedule/scenario.ts';
 import { drawChance, drawInteger, drawOne } from '../world/draws.ts';
 
 type Client = readonly ClientStep[];
+
+const mayFlush = (level: ConsistencyLevel): boolean => !levelTraits[level].validatesAll;
 
 /** @param bursts the steps that wait until the client is to act */
 export const drawStarts = (
@@ -24,7 +26,7 @@ export const drawStarts = (
       runs: drawInteger(random, { min: 1, max: 3 }),
       isAsync: drawChance(random, 0.5),
       fails: drawChance(random, 0.2),
-      flushes: drawChance(random, 0.15),
+      flushes: drawChance(random, 0.15) && mayFlush(level),
       afterMs: drawChance(random, 0.25) ? drawOne(random, [50, 3_000]) : undefined,
     })),
   ]),
@@ -34,7 +36,10 @@ type Way = Pick<TouchStep, 'by' | 'how' | 'isSpread' | 'level'>;
 
 /** @param hows those that the key allows beside a plain write */
 function drawWay(random: Random, level: ConsistencyLevel, hows: readonly Way['how'][]): Way {
-  const how = drawOne(random, hows);
+  const how = drawOne(
+    random,
+    hows.filter((one) => one !== 'flush' || mayFlush(level)),
+  );
   if (how === 'idempotent' || how === 'replicas') return { how };
   const needsFunction = how !== undefined && how !== 'expiry';
   if (!needsFunction && drawChance(random, 0.35)) return { how };
