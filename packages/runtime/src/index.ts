@@ -215,6 +215,7 @@ export {
   REPLICA_PREFIX,
   replicaValueKeyOf,
   storeKeyOf,
+  NOTE_PREFIX,
   USER_PREFIX,
   withoutLayer,
 } from './storage/records/store-key.ts';

@@ -53,6 +53,9 @@ export function checkAccepted(history: SimHistory, meet: Meet = UNCOUNTED): read
       .flatMap(([name, own]) => wrongEffect(name, own, effects))
       .map(ofKind('accepted-effect')),
     ...lookUps.flatMap((one) => wrongStatus(one, effects)).map(ofKind('accepted-status')),
+    ...(history.find((entry) => entry.kind === 'outdated-records')?.keys ?? [])
+      .map((key) => `${key} is still stored, although its work is done`)
+      .map(ofKind('outdated-record')),
   ];
 }
 

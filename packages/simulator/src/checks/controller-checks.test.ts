@@ -53,6 +53,11 @@ test('[SVC1] a 202 is durable, is found, and takes effect once and whole', () =>
   expect(judge({ status: 'running', isLast: false })).toEqual([]);
 });
 
+test('[SVC14] nothing is left of notes and ended runs', () => {
+  const judge = (keys) => kindsOf(checkAccepted([{ kind: 'outdated-records', keys }, effects({})]));
+  expect([judge([]), judge(['accepted/i'])]).toEqual([[], ['outdated-record']]);
+});
+
 const timeAt = (second) => new Date(WALL_START_MS + second * 1000).toISOString();
 const runAt = (second, { tookMs = 10, keys = ['schedule/x'], atMs = second * 1000 } = {}) => [
   saved(second * 1000, [`accepted/i${second}`, ...keys]),

@@ -204,19 +204,22 @@ export class SingleServer implements SimServer {
   }
 
   #open({ lifetime, stores }: Life, name: string): Store {
-    const store = openDisk(this.#options.deps, name, lifetime);
-    stores.push(store);
-    return store;
+    const base = openDisk(this.#options.deps, name, lifetime);
+    stores.push(base);
+    return withSave(base, async (entries, removed = []) => {
+      await base.save(entries, removed);
+      const others = stores.filter((store) => store !== base);
+      if (removed.length > 0 && others.some(({ isSaving }) => isSaving)) this.onMoment('removed');
+      if (others.some(({ isRemoving }) => isRemoving)) this.onMoment('overtook');
+      this.onMoment('synced');
+      // The moment may have crashed the server.
+      await new Promise<void>((resolve) => lifetime.run(this.#options.deps.queue, resolve));
+    });
   }
 
   #openNodeStore(life: Life, id: StorageId): Store {
-    const { deps } = this.#options;
-    const base = this.#open(life, id);
-    const store = withSave(base, async (entries, removed) => {
-      await base.save(entries, removed);
-      this.onMoment('synced');
-    });
-    return deps.planted?.store?.(store) ?? store;
+    const store = this.#open(life, id);
+    return this.#options.deps.planted?.store?.(store) ?? store;
   }
 
   /**

@@ -138,7 +138,15 @@ export interface JointLogEntry {
   readonly closedGroups: number;
 }
 
+/** The store keys of the notes, and of the records of ended runs, that are left at rest. */
+interface OutdatedRecordsEntry {
+  readonly kind: 'outdated-records';
+  readonly atUs: number;
+  readonly keys: readonly string[];
+}
+
 export type ControllerEntry =
+  | OutdatedRecordsEntry
   | JointLogEntry
   | RequestedEntry
   | LookedUpEntry

@@ -230,6 +230,13 @@ export class SimMachines {
     return held;
   }
 
+  async nodeKeys(prefix: string): Promise<readonly string[]> {
+    const pages = this.#world.scenario.storages.map((id) =>
+      this.engine.primary.scan(id, { prefix, limit: Infinity }),
+    );
+    return (await Promise.all(pages)).flatMap(({ entries }) => entries.map(({ key }) => key));
+  }
+
   /** Calls `watch` just before a role on the host gets a message. It may crash the machine. */
   watchDeliveries(watch: (host: Host) => void): void {
     this.#watch = watch;

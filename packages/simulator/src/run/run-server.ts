@@ -3,6 +3,7 @@
  */
 import { soleMachine } from '@stormglass/control';
 import type { Store } from '@stormglass/runtime';
+import type { SimServer } from '../cluster/sim-server.ts';
 import type { StartedServer } from '../cluster/single-server.ts';
 import { simControlPorts } from '../machines/sim-control-ports.ts';
 import { type ServiceHost, SimServices } from '../machines/sim-services.ts';
@@ -28,9 +29,11 @@ import type { ServiceHosts } from './service-line.ts';
 class SoleHost implements ServiceHosts {
   readonly #recording: Recording;
   readonly #onMoment: (moment: Moment) => void;
+  readonly #disks: SimServer['disks'];
   #host: ServiceHost | undefined;
 
-  constructor(recording: Recording, onMoment: (moment: Moment) => void) {
+  constructor(recording: Recording, onMoment: (moment: Moment) => void, disks: SimServer['disks']) {
+    this.#disks = disks;
     this.#recording = recording;
     this.#onMoment = onMoment;
   }
@@ -45,6 +48,11 @@ class SoleHost implements ServiceHosts {
 
   get leased(): readonly ServiceHost[] {
     return this.serving;
+  }
+
+  async nodeKeys(prefix: string): Promise<readonly string[]> {
+    const keys = [...this.#disks().values()].flatMap(({ entries }) => [...entries.keys()]);
+    return keys.filter((key) => key.startsWith(prefix));
   }
 
   readonly start = async (server: StartedServer): Promise<void> => {
@@ -84,7 +92,7 @@ export function runServer(
   const build = (recording: Recording): PlayedCluster => {
     const { queue, record } = recording;
     const onMoment = (moment: Moment): void => played.driver.onMoment(moment);
-    const hosts = new SoleHost(recording, onMoment);
+    const hosts: SoleHost = new SoleHost(recording, onMoment, () => played.cluster.server.disks());
     const onDelivery: SimulationOptions['onDelivery'] = (to, message) => {
       options.onDelivery?.(to, message);
       if (message.type === 'invoked' && isServiceRun(message.invocation)) onMoment('committed');

@@ -1,8 +1,9 @@
 /**
  * The clients of the controller's services.
  */
-import { parseTime, type RunRecord } from '@stormglass/control';
+import { parseTime, RECORDS, type RunRecord } from '@stormglass/control';
 import { must, succeed, valueOf } from '@stormglass/core';
+import { NOTE_PREFIX } from '@stormglass/runtime';
 import { violationsOfNotes } from '../checks/check-notes.ts';
 import type { Services } from '../machines/sim-services.ts';
 import { TOUCH_TTL_MS } from '../schedule/note-steps.ts';
@@ -32,6 +33,26 @@ async function valuesOf({ cluster }: Services): Promise<ReadonlyMap<string, stri
   const { entries } = await cluster.gateway.scan({ prefix: SERVICE_KEYS, limit: KEYS_MAX });
   return new Map(
     entries.map(([key, capsule]) => [key, must(valueOf(capsule), 'a scan has no deleted key')]),
+  );
+}
+
+/** The records and index entries of runs in the controller's store, but those of the runs that stay suspended. */
+async function outdatedRecords({ cluster, runs }: Services): Promise<readonly string[]> {
+  const { accepted, suspended, suspendedDue, suspendedAt } = RECORDS;
+  // A controller keeps the record of a run if the engine has refused its removal.
+  const kinds = [
+    suspended,
+    suspendedDue,
+    suspendedAt,
+    ...(cluster.machines.isAlone ? [accepted] : []),
+  ];
+  const found = await Promise.all(
+    kinds.map(({ prefix }) => cluster.ownStore.scan({ prefix, limit: KEYS_MAX })),
+  );
+  const { runs: open } = await runs.list({ targets: [], status: ['suspended'] }, KEYS_MAX);
+  const keys = found.flat().map(({ key }) => key);
+  return keys.filter(
+    (key) => key.startsWith(accepted.prefix) || !open.some(({ id }) => key.endsWith(id)),
   );
 }
 
@@ -80,8 +101,20 @@ export class ServiceClients {
       if (step.do === 'change') this.#recordCopies(step, true);
       if (step.do === 'batch') await this.#recordLastParts(step);
     }
+    await this.#recordLeftovers();
     const values = must(await line.read(valuesOf), 'The cluster answers at rest');
     record({ kind: 'effects', atUs: queue.nowUs, healedAtMs, values });
+  }
+
+  /** Records go a moment after their runs have ended. */
+  async #recordLeftovers(): Promise<void> {
+    const { queue, hosts, record } = this.#options;
+    let keys: readonly string[] = [];
+    await this.#line.until(async (own) => {
+      keys = [...(await hosts.nodeKeys(NOTE_PREFIX)), ...(await outdatedRecords(own))];
+      return keys.length === 0;
+    });
+    record({ kind: 'outdated-records', atUs: queue.nowUs, keys });
   }
 
   async #accept(client: number, step: AcceptStep): Promise<void> {

@@ -28,6 +28,8 @@ export interface ServiceHosts {
   readonly serving: readonly ServiceHost[];
   /** Those that let requests through. */
   readonly leased: readonly ServiceHost[];
+  /** The keys with this prefix in the stores of all storage nodes. */
+  readonly nodeKeys: (prefix: string) => Promise<readonly string[]>;
 }
 
 export interface ServiceLineOptions {

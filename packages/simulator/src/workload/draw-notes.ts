@@ -62,7 +62,8 @@ function drawTouches(random: Random, level: ConsistencyLevel, burst: number): re
       touch('hot', value, way(undefined, undefined, 'idempotent'));
     const kinds = [
       () => [hot(version), hot(drawChance(random, 0.3) ? null : version + 1)],
-      () => [hot(version)],
+      // The second change comes during the run of the first.
+      () => [touch(own, version, {}), touch(own, version + 1, way(undefined))],
       () => [touch(own, version, way(undefined, undefined, 'idempotent', 'update', 'flush'))],
       () => [touch(own, version, way(undefined, 'merge', 'expiry'))],
       () => [touch('sum', 0, way('replicas')), touch('sum', version, way('merge'))],
@@ -78,7 +79,7 @@ function drawTouches(random: Random, level: ConsistencyLevel, burst: number): re
   };
   // The put has long had its run when the delete comes.
   const gone = burst === 1 ? [] : [touch('gone', burst === 0 ? 2 : null, way(undefined))];
-  return [...gone, ...drawAt(10 * burst + 1), ...drawAt(10 * burst + 4)];
+  return [...gone, ...drawAt(10 * burst + 1), ...drawAt(10 * burst + 5)];
 }
 
 export function drawWatches(
@@ -99,10 +100,20 @@ export function drawWatches(
   const manner = drawOne(random, [undefined, 'off'] as const);
   const second = drawChance(random, 0.3) ? [watchOf('second', { beside: watch.name, manner })] : [];
   const touches = bursts.flatMap((wait, burst) => [wait, ...drawTouches(random, level, burst)]);
+  const pairs = bursts.flatMap((wait, burst) => [
+    wait,
+    ...[1, 2].flatMap((version) =>
+      ['a', 'b'].map((key): TouchStep => ({ do: 'touch', name: `pairs/${key}${burst}`, version })),
+    ),
+  ]);
   const echo: Client = [
     watchOf('echo', { manner: 'echoes' }),
     drawOne(random, bursts),
     { do: 'touch', name: 'echo/key', version: 0 },
   ];
-  return [[watch, ...second, ...touches], ...(drawChance(random, 0.12) ? [echo] : [])];
+  return [
+    [watch, ...second, ...touches],
+    ...(drawChance(random, 0.3) ? [[watchOf('pairs', { workMs: 60 }), ...pairs]] : []),
+    ...(drawChance(random, 0.12) ? [echo] : []),
+  ];
 }

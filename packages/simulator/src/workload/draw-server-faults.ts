@@ -14,6 +14,8 @@ const MOMENTS_MAX: Readonly<Record<ServerMoment, number>> = {
   called: 12,
   committed: 10,
   synced: 30,
+  removed: 5,
+  overtook: 5,
   started: 1,
 };
 /** Longer than the clients play. */
@@ -21,7 +23,9 @@ const ALWAYS_MS = 60_000;
 
 function drawCrash(random: Random, id: string, moment: ServerMoment, atMs: number): PlannedFault {
   const count = drawInteger(random, { min: 1, max: MOMENTS_MAX[moment] });
-  const afterUs = drawInteger(random, { min: 0, max: drawOne(random, [0, 500, 5_000, 40_000]) });
+  const isExact = moment === 'removed' || moment === 'overtook';
+  const max = isExact ? 0 : drawOne(random, [0, 500, 5_000, 40_000]);
+  const afterUs = drawInteger(random, { min: 0, max });
   const when = { atMs, aim: { moment, count, afterUs } };
   const restartAfterMs = drawOne(random, [0, 0, 20, 200, 2_500]);
   return { id, kind: 'crash', machine: SERVER_MACHINE, when, restartAfterMs };
@@ -57,7 +61,7 @@ export function drawJournalFaults(random: Random, { storages }: Scenario): reado
     drawInteger(random, { min: 100 + 150 * index, max: 250 + 150 * index }),
   );
   const slow = drawChance(random, 0.7) ? [drawSlowDisk(random, drawOne(random, storages))] : [];
-  return [...slow, ...drawCrashes(random, ['synced'], timesMs)];
+  return [...slow, ...drawCrashes(random, ['synced', 'removed', 'overtook'], timesMs)];
 }
 
 /** @param burstsAtMs when the clients of the services act */
@@ -67,17 +71,18 @@ export function drawServiceFaults(
   burstsAtMs: readonly number[],
 ): readonly PlannedFault[] {
   const timesMs = Array.from(
-    { length: drawOne(random, [0, 1, 2, 3, 4, 6]) },
+    { length: drawOne(random, [0, 2, 3, 4, 6, 8]) },
     () => drawOne(random, burstsAtMs) + drawOne(random, [0, 0, 0, 100, 300]),
   );
   const moments = [
     'answered',
     'saved',
-    'saved',
     'called',
     'committed',
-    'committed',
     'synced',
+    'removed',
+    'removed',
+    'overtook',
   ] as const;
   const disk = drawOne(random, [CONTROL_MACHINE, CONTROL_MACHINE, drawOne(random, storages)]);
   const slow = drawChance(random, 0.6) ? [drawSlowDisk(random, disk)] : [];

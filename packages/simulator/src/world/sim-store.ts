@@ -52,6 +52,14 @@ export class SimStore implements Store {
     this.#options = options;
   }
 
+  get isSaving(): boolean {
+    return this.#unsynced.length > 0;
+  }
+
+  get isRemoving(): boolean {
+    return this.#unsynced.some(({ removed }) => removed.length > 0);
+  }
+
   load(key: string): Promise<Uint8Array | undefined> {
     return this.#read(() => this.#options.disk.entries.get(key)?.slice());
   }
