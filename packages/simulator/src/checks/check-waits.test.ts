@@ -80,6 +80,18 @@ test('[SVC10] a wait goes on with the one value that it has taken', () => {
   ]);
 });
 
+test('[SVC10] a refusal names what came first, and a repeat with a key gets its first answer', () => {
+  const late = (endedBy) => [resume(50, 7), { ...resume(55, 8, 'already-resumed'), endedBy }];
+  expect(judge({ requests: late('request') })).toEqual([]);
+  expect(judge({ requests: late('timeout') })).toEqual(['refused-resume']);
+  const withKey = (...outcomes) => outcomes.map((one) => ({ ...resume(50, 7, one), hasKey: true }));
+  expect(judge({ requests: withKey('ok', 'ok') })).toEqual([]);
+  expect(judge({ requests: [resume(50, 7), resume(51, 7)] })).toEqual(['wait-end']);
+  expect(judge({ requests: withKey('unanswered', 'already-resumed') })).toEqual([
+    'repeated-resume',
+  ]);
+});
+
 const timedOutAt = (atUs) => ({ requests: [], behind: { value: null, atUs } });
 
 test('[SVC10] no wait ends before its time', () => {

@@ -161,7 +161,8 @@ function* endOfWait(run: Run, wait: PlannedWait): Iterable<string> {
   const { path, isPassedOn } = wait;
   const resumes = resumesOf(run, wait);
   const taken = resumes.filter(({ outcome }) => outcome === 'ok');
-  if (taken.length > 1)
+  const values = new Set(taken.map((one) => (one.hasKey === true ? one.version : one)));
+  if (values.size > 1)
     yield `has taken the values ${taken.map(({ version }) => version).join(' and ')} at ${path}`;
   const mark = marks.get(wait.before);
   if (mark === undefined) return;
@@ -190,12 +191,32 @@ function* endOfWait(run: Run, wait: PlannedWait): Iterable<string> {
 /** A resume is refused only if another, the time-out, a cancellation or a failure may have come first. */
 function* refusals(run: Run, wait: PlannedWait): Iterable<string> {
   const resumes = resumesOf(run, wait);
-  const rivals = [...resumes.filter(mayCount), ...requestsTo(run, 'cancel')];
-  for (const { atUs, version } of resumes.filter((one) => !mayCount(one))) {
-    const hasRival = rivals.some(({ sinceUs }) => sinceUs <= atUs);
-    if (!hasRival && dueUsOf(run, wait) > atUs && run.step.failsBehind === undefined)
-      yield `has refused the value ${version} at ${wait.path}, although nothing had ended that wait`;
-    run.meet('a later resume is refused');
+  for (const { atUs, version, endedBy } of resumes.filter((one) => !mayCount(one))) {
+    const isEarlier = ({ sinceUs }: RequestedEntry): boolean => sinceUs <= atUs;
+    const causes = [
+      resumes.filter(mayCount).some(isEarlier) && 'request',
+      dueUsOf(run, wait) <= atUs && 'timeout',
+      requestsTo(run, 'cancel').some(isEarlier) && 'cancellation',
+    ].filter((cause) => cause !== false);
+    const isRight =
+      endedBy === undefined
+        ? causes.length > 0 || run.step.failsBehind !== undefined
+        : causes.includes(endedBy);
+    if (!isRight)
+      yield `has refused the value ${version} at ${wait.path} for ${endedBy ?? 'nothing'}, which had not ended that wait`;
+    run.meet('a later resume is refused, and told what came first', endedBy !== undefined);
+  }
+}
+
+/** A resume with an idempotency key gets the answer that says whether it has counted, however often it is sent. */
+function* repeats(run: Run, wait: PlannedWait): Iterable<string> {
+  const withKeys = resumesOf(run, wait).filter(({ hasKey }) => hasKey === true);
+  for (const [version, tries] of Map.groupBy(withKeys, (one) => one.version)) {
+    const isTaken = tries.some(({ outcome }) => outcome === 'ok');
+    const hasCounted = isTaken || run.marks.get(wait.before)?.value === version;
+    if (hasCounted && !tries.every(mayCount))
+      yield `has taken the value ${version} at ${wait.path}, and refused its repeat`;
+    run.meet('a repeated resume gets its first answer', isTaken && tries.length > 1);
   }
 }
 
@@ -204,7 +225,10 @@ function* cancellation(run: Run): Iterable<string> {
   if (cancel === undefined) return;
   for (const wait of run.plan.waits) {
     const resumes = resumesOf(run, wait).filter(mayCount);
-    if (resumes.some(({ outcome, sinceUs }) => outcome === 'ok' && sinceUs > cancel.atUs))
+    const late = resumes.filter(({ version }) =>
+      resumes.every((one) => one.version !== version || one.sinceUs > cancel.atUs),
+    );
+    if (late.some(({ outcome }) => outcome === 'ok'))
       yield `has taken a value at ${wait.path} after it was cancelled`;
     const endedUs = Math.min(dueUsOf(run, wait), ...resumes.map(({ sinceUs }) => sinceUs));
     const isLater = Math.max(endedUs, run.marks.get(wait.behind)?.atUs ?? 0) > cancel.atUs;
@@ -227,6 +251,7 @@ const RULES: readonly (readonly [kind: string, rule: Rule])[] = [
   ['shown-wait', shownWaits],
   ['wait-end', atEachWait(endOfWait)],
   ['refused-resume', atEachWait(refusals)],
+  ['repeated-resume', atEachWait(repeats)],
   ['cancellation', cancellation],
 ];
 

@@ -31,6 +31,10 @@ export interface RequestedEntry {
   readonly version?: number | null | undefined;
   /** The path of the wait that a resume names. Its value is `version`. */
   readonly node?: string | undefined;
+  /** The resume has an idempotency key, which only those with the same value share. */
+  readonly hasKey?: boolean | undefined;
+  /** What has ended the wait, as the refusal of a resume says. */
+  readonly endedBy?: string | undefined;
   /** The `until` that a run with waits was given, in milliseconds since 1970. */
   readonly untilMs?: number | undefined;
   /** How many storage nodes hold a key, after a request for replicas. */

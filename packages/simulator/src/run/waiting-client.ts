@@ -1,8 +1,15 @@
 /**
  * The client of a run with waits. It starts the run, resumes its waits, and may cancel it.
  */
-import { type BoundRequest, isoTimeOf, parseTime, type RunRecord } from '@stormglass/control';
+import {
+  type BoundRequest,
+  isoTimeOf,
+  type LateResume,
+  parseTime,
+  type RunRecord,
+} from '@stormglass/control';
 import { type InvocationId, must, type Result, succeed } from '@stormglass/core';
+import { alreadyResumed } from '@stormglass/runtime';
 import type { Services } from '../machines/sim-services.ts';
 import type { ClientStep } from '../schedule/scenario.ts';
 import { DOOMED_STAGE_FUNCTION, planOf, type WaitingStep } from '../schedule/waiting-step.ts';
@@ -20,6 +27,7 @@ interface Resume {
   readonly run: InvocationId;
   readonly node: string;
   readonly version: number;
+  readonly hasKey?: boolean | undefined;
 }
 
 function submit({ invocations, catalog }: Services, step: WaitingStep, untilMs?: number) {
@@ -46,19 +54,29 @@ async function deleteDefinitions(
   return catalog.remove('function', DOOMED_STAGE_FUNCTION);
 }
 
-async function resume(line: ServiceLine, { run, ...subject }: Resume): Promise<void> {
-  const { node, version } = subject;
-  const send = async ({ invocations }: Services): Promise<Result<boolean>> => {
-    const resumed = await invocations.waits.resume(run, node, {
-      value: `${version}`,
-      by: 'request',
-    });
-    if (resumed?.ok === false && resumed.failure.type !== 'already-resumed') return resumed;
-    return succeed(resumed?.ok === true);
-  };
-  await line.request({ ...subject, what: 'resume' }, send, (isTaken) =>
-    isTaken ? {} : { outcome: 'already-resumed' },
-  );
+/** As the route does it. Resolves with the refusal if the wait has ended. */
+async function sendResume(
+  { invocations: { waits } }: Services,
+  { run, node, version, hasKey }: Resume,
+): Promise<Result<LateResume | undefined>> {
+  const identity = hasKey === true ? { key: `resume ${version}`, digests: new Map() } : undefined;
+  const resumed = await waits.resume(run, node, { value: `${version}`, by: 'request' }, identity);
+  if (resumed === undefined)
+    return succeed(await waits.whyEnded(run, node, alreadyResumed(node, 'its run has ended')));
+  if (resumed.ok) return succeed(undefined);
+  return resumed.failure.type === 'already-resumed' ? succeed(resumed.failure) : resumed;
+}
+
+async function resume(line: ServiceLine, asked: Resume): Promise<void> {
+  const { run: _run, ...subject } = asked;
+  for (let tries = asked.hasKey === true ? TRIES_MAX : 1; tries > 0; tries -= 1) {
+    const answer = await line.request(
+      { ...subject, what: 'resume' },
+      (own) => sendResume(own, asked),
+      (late) => (late ? { outcome: late.type, endedBy: late.endedBy } : {}),
+    );
+    if (answer?.ok === true) return;
+  }
 }
 
 export async function runWithWaits(line: ServiceLine, client: number, step: WaitingStep) {
@@ -86,10 +104,10 @@ export async function runWithWaits(line: ServiceLine, client: number, step: Wait
       return;
     }
     const { path: node } = must(waits[request.wait], 'The run has the wait');
-    await resume(line, { client, name, run, node, version });
+    await resume(line, { client, name, run, node, version, hasKey: request.hasKey });
     if (request.againAfterMs === undefined) return;
     await line.wait(request.againAfterMs);
-    await resume(line, { client, name, run, node, version });
+    await resume(line, { client, name, run, node, version, hasKey: request.hasKey });
   });
   await Promise.all([
     ...requests,

@@ -11,6 +11,8 @@ export type RunRequest = { readonly afterMs: number } & (
   | {
       /** An index into the plan's waits. The value is the index of the request. */
       readonly wait: number;
+      /** With an idempotency key, a request without an answer is sent again. */
+      readonly hasKey?: boolean | undefined;
       /** The request is sent once more after this time. */
       readonly againAfterMs?: number | undefined;
     }

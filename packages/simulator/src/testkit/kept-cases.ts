@@ -268,11 +268,9 @@ export const keptCases: Readonly<Record<string, (played: Played) => boolean>> = 
     }),
   'server-dies-of-the-last-hello': diesOfStarting('w2'),
   'server-dies-while-it-starts': diesOfStarting('w1'),
-  'starts-while-nothing-else-happens': (played) => {
-    const [start] = entriesOf(played, 'start');
-    const restarts = entriesOf(played, 'restart').filter(({ machine }) => machine === 'control');
-    return restarts.length === 2 && restarts[1]?.atUs === start?.atUs;
-  },
+  'starts-while-nothing-else-happens': (played) =>
+    entriesOf(played, 'restart').filter(({ machine }) => machine === 'control').length === 2 &&
+    entriesOf(played, 'start').length === 1,
   'stands-still-past-its-lease': (played) =>
     entriesOf(played, 'read').some((first, _, all) =>
       all.some(
@@ -282,7 +280,7 @@ export const keptCases: Readonly<Record<string, (played: Played) => boolean>> = 
           later.atUs - first.atUs > 1000 * (played.scenario.pace?.leaseMs ?? Infinity),
       ),
     ),
-  'takes-over-during-a-start': (played) =>
+  'dies-during-a-start': (played) =>
     entriesOf(played, 'start').some(
       ({ atUs, held }) =>
         entriesOf(played, 'crash').some(

@@ -15,7 +15,8 @@ function drawRequests(random: Random, waits: number): readonly RunRequest[] {
   const resumes = Array.from({ length: drawInteger(random, { min: 0, max: 2 * waits }) }, () => ({
     afterMs: afterMs(),
     wait: drawInteger(random, { min: 0, max: waits - 1 }),
-    againAfterMs: drawChance(random, 0.3) ? afterMs() : undefined,
+    hasKey: drawChance(random, 0.5),
+    againAfterMs: drawChance(random, 0.4) ? afterMs() : undefined,
   }));
   return drawChance(random, 0.25) ? [...resumes, { afterMs: afterMs(), cancels: true }] : resumes;
 }
