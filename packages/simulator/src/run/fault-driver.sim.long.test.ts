@@ -38,7 +38,7 @@ const everyKind: readonly (readonly [string, PlannedFault, FaultKind])[] = [
     'storage crash',
   ],
   [
-    'scheduler crash',
+    'crash of the scheduler, and so of the server',
     { id: 'x', kind: 'crash', machine: 'control', when: at, restartAfterMs: 5 },
     'server crash',
   ],

@@ -65,7 +65,7 @@ test.each(SEEDS)(
   '[VAL12] a compaction meets runs that hold or await locks, seed %i',
   async (seed) => {
     const faults: PlannedFault[] = [
-      { id: 'compaction', kind: 'compaction', atMs: BEGIN_MS + 5 * seed },
+      { id: 'compaction', kind: 'compaction', atMs: BEGIN_MS + 2 * seed },
     ];
     const played = await expectSerial(seed, { faults }, false);
     expect(played.faults['compaction']).toBe(1);
