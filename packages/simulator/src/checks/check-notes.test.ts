@@ -51,24 +51,20 @@ test('[SVC7] a change that is lost or doubled is found', () => {
 });
 
 test('[SVC12] the runs of a key take turns, know who has changed it, and end their chain', () => {
-  const judge = ({
-    spans = [[1, 2, 'i']],
-    runs = 1,
-    touches = 1,
-    manner = undefined,
-    holders = 1,
-  }) => {
+  const judge = ({ spans = [[1, 2, 'i']], runs = 1, touches = 1, manner, holders = 1 }) => {
     const touch = { do: 'touch', name: 't/k', version: 1, by: 'call' };
     const answer = { kind: 'requested', name: 't/k', outcome: 'ok', run: 'i', holders };
     const values = Object.entries({ watched: 1, copy: 1, runs, spans }).map(
       ([key, value]) => [`~/${key}/t/k`, JSON.stringify(value)] as const,
     );
     const history = [
-      ...Array(touches).fill(answer),
+      ...Array.from({ length: touches }, () => answer),
       { kind: 'service-call', name: 't', run: 'n', changed: '~/watched/t/k' },
       { kind: 'effects', values: new Map(values) },
     ];
-    const clients = [[{ do: 'watch', name: 't', manner }, ...Array(touches).fill(touch)]];
+    const clients = [
+      [{ do: 'watch', name: 't', manner }, ...Array.from({ length: touches }, () => touch)],
+    ];
     return checkNotes(history, { ...CALM_SCENARIO, clients }).map(({ sentence }) => sentence);
   };
   const two = (secondUs) => ({

@@ -171,7 +171,6 @@ function* wrongManners(watched: Watched, judged: Judged): Iterable<string> {
   )
     yield `${name} was changed, and has had no run`;
   meet('a change whose run fails is not repeated', runs > 0 && only?.version === -1 && !only.by);
-  // oxlint-disable-next-line typescript/no-unsafe-assignment -- only a trigger's runs write this key
   const spans: readonly RunSpan[] = JSON.parse(values.get(watchKeysOf(name)[3]) ?? '[]');
   const inOrder = spans.toSorted(([a], [b]) => a - b);
   if (inOrder.some(([beganUs], at) => beganUs < (inOrder[at - 1]?.[1] ?? 0)))

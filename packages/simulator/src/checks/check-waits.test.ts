@@ -10,7 +10,7 @@ const requested = (what, atMs, fields = {}) => ({
   ...{ sinceUs: atMs * 1000, atUs: atMs * 1000, ...fields },
 });
 const resume = (atMs, version, outcome = 'ok') =>
-  requested('resume', atMs, { node: 'ok0', version, outcome });
+  requested('resume', atMs, { wait: 'ok0', version, outcome });
 const lookedUp = (status, fields = {}) => ({
   ...{ kind: 'looked-up', name: 'x', status, isLast: true, atUs: 1e9 },
   ...{ output: '{"atUs":300000}', ...fields },

@@ -53,7 +53,7 @@ const requestsTo = ({ requests }: Run, what: RequestedEntry['what']) =>
 const mayCount = ({ outcome }: RequestedEntry): boolean => outcome !== 'already-resumed';
 
 const resumesOf = (run: Run, { path }: PlannedWait) =>
-  requestsTo(run, 'resume').filter(({ node }) => node === path);
+  requestsTo(run, 'resume').filter(({ wait }) => wait === path);
 
 /** The earliest time at which the wait may time out. Times are whole milliseconds. */
 function dueUsOf(run: Run, { behind, timeoutMs, hasUntil }: PlannedWait): number {
@@ -273,7 +273,6 @@ export function checkWaits(
     const marks = new Map<string, StageMark>();
     for (const path of plan.stages.keys()) {
       const text = effects.values.get(stageKeysOf(step.name, path)[1]);
-      // oxlint-disable-next-line typescript/no-unsafe-argument -- only a stage writes this key
       if (text !== undefined) marks.set(path, JSON.parse(text));
     }
     const own = history.filter((entry) => 'name' in entry && entry.name === step.name);

@@ -30,7 +30,7 @@ export interface RequestedEntry {
   readonly outcome: 'ok' | 'unanswered' | Failure['type'];
   readonly version?: number | null | undefined;
   /** The path of the wait that a resume names. Its value is `version`. */
-  readonly node?: string | undefined;
+  readonly wait?: string | undefined;
   /** The resume has an idempotency key, which only those with the same value share. */
   readonly hasKey?: boolean | undefined;
   /** What has ended the wait, as the refusal of a resume says. */

@@ -42,7 +42,7 @@ export interface ServiceLineOptions {
 }
 
 export type Send<Answer> = (services: Services) => Promise<Result<Answer>>;
-type Subject = Pick<RequestedEntry, 'what' | 'name' | 'version' | 'node' | 'hasKey' | 'untilMs'> & {
+type Subject = Pick<RequestedEntry, 'what' | 'name' | 'version' | 'wait' | 'hasKey' | 'untilMs'> & {
   readonly client: number;
 };
 

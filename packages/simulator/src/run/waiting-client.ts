@@ -68,10 +68,10 @@ async function sendResume(
 }
 
 async function resume(line: ServiceLine, asked: Resume): Promise<void> {
-  const { run: _run, ...subject } = asked;
+  const { run: _run, node: wait, ...subject } = asked;
   for (let tries = asked.hasKey === true ? TRIES_MAX : 1; tries > 0; tries -= 1) {
     const answer = await line.request(
-      { ...subject, what: 'resume' },
+      { ...subject, wait, what: 'resume' },
       (own) => sendResume(own, asked),
       (late) => (late ? { outcome: late.type, endedBy: late.endedBy } : {}),
     );

@@ -85,7 +85,7 @@ export const toucher: ScenarioFunction = {
   parameters: ['name', 'version', 'how', 'isSpread'],
   *script(name, version, how, isSpread) {
     const [key] = watchKeysOf(String(name));
-    for (let index = 0; isSpread === true && index < SPREAD_KEYS; index += 1)
+    for (let index = 0; index < (isSpread === true ? SPREAD_KEYS : 0); index += 1)
       yield* put(`~/spread/${String(name)}/${index}`, index);
     if (version === null) yield* remove(key);
     else if (how === 'merge') yield* merge(key, { kind: 'counter', add: Number(version) });
