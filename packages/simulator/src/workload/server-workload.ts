@@ -4,7 +4,7 @@
  */
 import type { ConsistencyLevel } from '@stormglass/core';
 import type { Scenario } from '../schedule/scenario.ts';
-import { drawChance } from '../world/draws.ts';
+import { drawChance, drawOne } from '../world/draws.ts';
 import { seededRandom } from '../world/seeded-random.ts';
 import { EXACT_CLOCK } from '../world/sim-clock.ts';
 import { settleHomesOn, stayHomeDagOn } from './home-keys.ts';
@@ -23,6 +23,11 @@ export function drawServerScenario(seed: string, level: ConsistencyLevel): Scena
       ? drawn.workers.map((worker) => ({ ...worker, clock: EXACT_CLOCK }))
       : drawn.workers,
     faults: drawn.faults.filter(({ kind }) => kind !== 'clock-jump'),
+    // A segment or a started run follows its commit at once, so only a late push leaves its cache behind.
+    network: {
+      ...drawn.network,
+      refreshMs: drawOne(seededRandom(`${seed}/pushes`), [undefined, 100, 500]),
+    },
     // Shorter intervals would take most of the turns of so long a run.
     pace: undefined,
     sharesMachine: drawChance(seededRandom(`${seed}/one batch`), 0.75),
