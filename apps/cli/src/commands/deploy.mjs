@@ -15,6 +15,7 @@ const POLL_MS = 100;
 /** An editor saves in several steps, and git changes many files. */
 const QUIET_MS = 30;
 const RETRY_MS = 500;
+const PACKAGES_NAMED_MAX = 3;
 
 /** @typedef {import('./command-call.mjs').CommandCall} CommandCall */
 
@@ -35,6 +36,13 @@ function remarksOnEnvironment({ server, options }, reader) {
   );
 }
 
+/** @param {FolderBundle['unverified'][number]} unverified */
+function remarkOnUnverified({ packages, reason }) {
+  const more = packages.length - PACKAGES_NAMED_MAX;
+  const named = `${packages.slice(0, PACKAGES_NAMED_MAX).join(', ')}${more > 0 ? ` and ${more} more` : ''}`;
+  return `The server takes ${named} from its registry by name and version, without an integrity check. ${reason}`;
+}
+
 /**
  * @param {CommandCall} call
  * @param {FolderReader} reader
@@ -44,9 +52,10 @@ function remarksOnEnvironment({ server, options }, reader) {
 async function deployOnce(call, reader, told) {
   const { options } = call;
   const bundle = new FolderBundle(reader, options.env);
-  const { passedOver } = bundle;
+  const { passedOver, unverified } = bundle;
   const ofFolder = [
     ...passedOver.map(({ file, reason }) => `${file} is not deployed: ${reason}.`),
+    ...unverified.map(remarkOnUnverified),
     ...remarksOnEnvironment(call, reader),
   ];
   /** @param {readonly string[]} sentences */
@@ -69,7 +78,8 @@ async function deployOnce(call, reader, told) {
     },
   );
   if (options.json) {
-    await print(JSON.stringify({ ...answer, ...(passedOver.length > 0 && { passedOver }) }));
+    const own = Object.entries({ passedOver, unverified }).filter(([, list]) => list.length > 0);
+    await print(JSON.stringify({ ...answer, ...Object.fromEntries(own) }));
     return [];
   }
   await printOutcomes(call, answer, told === undefined);

@@ -223,6 +223,77 @@ test.each([
   expect(importing(['mid'], { ...DECLARED, ...files }).project.refused.mid).toMatch(reason);
 });
 
+const LEAF = {
+  'package.json': { dependencies: { '@a/leaf': '^1' } },
+  'node_modules/@a/leaf/package.json': { name: '@a/leaf', version: '1.0.1' },
+};
+const pnpmLock = (key: string, resolution = 'integrity: sha512-a+/=', more = '') => ({
+  'pnpm-lock.yaml': `packages:\r\n\r\n  ${key}:\r\n    resolution: {${resolution}}\r\n${more}`,
+});
+const classicYarnLock = (key: string, fields: string) => ({
+  'yarn.lock': `# yarn lockfile v1\n\n\n${key}:\n  version "1.0.1"\n  ${fields}\n`,
+});
+const modernYarnLock = (source: string) => ({
+  'yarn.lock': `__metadata:\n  version: 8\n\n"@a/leaf@npm:^1":\n  version: 1.0.1\n  resolution: "@a/leaf@${source}"\n  checksum: 10c0/8c\n`,
+});
+const BUN_LOCK = { 'bun.lock': '{"packages": {"x": ["@a/leaf@1.0.1", "", {}, "sha512-a+/="],}}' };
+
+test.each([
+  [pnpmLock(`'@a/leaf@1.0.1'`)],
+  [pnpmLock('/@a/leaf@1.0.1(peer@1.0.0(patch_hash=9))')],
+  [pnpmLock('/@a/leaf/1.0.1_peer@1.0.0')],
+  [{ ...pnpmLock(`'@a/leaf@1.0.1'`), 'node_modules/.modules.yaml': '', 'package-lock.json': {} }],
+  [classicYarnLock('"@a/leaf@^1", "@a/leaf@~1.0"', 'integrity sha512-a+/=')],
+  [classicYarnLock('"other@npm:@a/leaf@^1"', 'integrity "sha512-a+/="')],
+  [BUN_LOCK],
+])('the integrity of every lock file is sent: %j', (files) => {
+  expect(importing(['@a/leaf'], { ...LEAF, ...files }).project.lock).toEqual({
+    '@a/leaf@1.0.1': { integrity: 'sha512-a+/=' },
+  });
+});
+
+const PATCHED = /^@a\/leaf is patched \(/u;
+
+test.each([
+  [pnpmLock(`'@a/leaf@1.0.1(patch_hash=9)'`), PATCHED],
+  [pnpmLock('/@a/leaf/1.0.1_9', undefined, '    patched: true'), PATCHED],
+  [modernYarnLock('patch:@a/leaf@npm%3A1.0.1#~/.yarn/patches/a.patch::version=1.0.1'), PATCHED],
+  [{ 'package.json': { patchedDependencies: { '@a/leaf@1.0.1': 'a.patch' } } }, PATCHED],
+  [
+    {
+      'package.json': { scripts: { postinstall: 'patch-package' } },
+      'patches/@a+leaf+1.0.0.patch': '',
+    },
+    PATCHED,
+  ],
+  [
+    pnpmLock(`'@a/leaf@https://git.test/a'`, 'tarball: x', '    version: 1.0.1'),
+    /not come from a registry/u,
+  ],
+  [modernYarnLock('https://git.test/a.git#commit=9'), /not come from a registry/u],
+])('a package that is not as its registry has it is refused: %j', (files, reason) => {
+  expect(importing(['@a/leaf'], { ...LEAF, ...files }).project.refused['@a/leaf']).toMatch(reason);
+});
+
+test.each([
+  [
+    modernYarnLock('patch:@a/leaf@npm%3A1.0.1#optional!builtin<compat/a>::version=1.0.1'),
+    /Yarn's own/u,
+  ],
+  [{ 'bun.lockb': '\0' }, /--save-text-lockfile/u],
+  [pnpmLock(`'@a/leaf@1.0.0'`), /no integrity for that version/u],
+  [{}, /no lock file/u],
+])('a package without an integrity is named, with the cause: %j', (files, reason) => {
+  const folder = folderWith({
+    ...files,
+    'node_modules/@a/leaf/package.json': '{"name": "@a/leaf", "version": "1.0.1"}',
+    'functions/a.js': `import '@a/leaf'; ${F}`,
+  });
+  expect(bundleIn(folder).unverified).toEqual([
+    { packages: ['@a/leaf@1.0.1'], reason: expect.stringMatching(reason) },
+  ]);
+});
+
 test('without a lock file, the nearest package.json has the range', () => {
   const nearer = { 'functions/package.json': { peerDependencies: { mid: '1.2.0' } } };
   expect(importing(['mid'], { ...DECLARED, ...nearer }).packages).toEqual({ mid: '1.2.0' });

@@ -12,6 +12,7 @@ import {
 } from './installed-packages.mjs';
 import { Manifests, pathFrom } from './manifests.mjs';
 import { OwnCode } from './own-code.mjs';
+import { patchedRefusal } from './patches.mjs';
 
 /**
  * @typedef {import('./folder-reader.mjs').FolderReader} FolderReader
@@ -98,6 +99,11 @@ export class FunctionImports {
       packages: tableOf(this.#ids),
       lock: tableOf(Object.entries(this.#locks.lock)),
     };
+  }
+
+  /** The versions that are sent without an integrity, each with its lock file. */
+  get unverified() {
+    return this.#locks.unverified;
   }
 
   /** @param {string} file a key of `files`, or the empty name of the source */
@@ -192,7 +198,7 @@ export class FunctionImports {
    */
   #addPackage(path, specifier) {
     if (isBuiltin(specifier) || !/^[@\w][^:]*$/u.test(specifier)) return { specifier };
-    const { manifests, ownCode, installed } = this.#resolvers;
+    const { reader, manifests, ownCode, installed } = this.#resolvers;
     const name = packageNameOf(specifier);
     const folders = manifests.foldersOf(path);
     const found = installed.find(folders, name);
@@ -205,12 +211,18 @@ export class FunctionImports {
       this.#addRange(name, own);
       return { specifier };
     }
+    if (declared?.range.startsWith('patch:') === true)
+      return { refusal: patchedRefusal(name, name, declared.file) };
     if (declared !== undefined && isFromElsewhere(declared.range))
       return { refusal: notOfRegistry(name, name) };
     if (declared !== undefined) this.declarations.set(name, declared);
     const overrides = manifests.overridesFor(path);
     if (found === undefined) {
-      const lockFile = installed.lockFileIn(folders);
+      const { lockFile, patches } = installed.originOf(folders);
+      const patch = patches.find((one) => one.name === name);
+      if (patch !== undefined) return { refusal: patchedRefusal(name, name, patch.file) };
+      if (declared !== undefined && lockFile !== undefined && usesPlugAndPlay(reader, lockFile))
+        return { refusal: PLUG_AND_PLAY };
       const cause =
         lockFile ?? (overrides.length > 0 ? 'the overrides of package.json' : undefined);
       if (cause !== undefined)
@@ -245,6 +257,19 @@ export class FunctionImports {
     this.#locks.lock = { ...lock, ...this.#locks.lock };
   }
 }
+
+const PLUG_AND_PLAY =
+  "The versions of yarn.lock are read from node_modules, which Yarn's Plug'n'Play does not write. " +
+  'Run `yarn config set nodeLinker node-modules` and `yarn`, and deploy again.';
+
+/**
+ * @param {FolderReader} reader
+ * @param {string} lockFile
+ */
+const usesPlugAndPlay = (reader, lockFile) =>
+  ['.pnp.cjs', '.pnp.js'].some(
+    (name) => reader.kindOf(posix.join(lockFile, '..', name)) === 'file',
+  );
 
 /**
  * @param {string} name

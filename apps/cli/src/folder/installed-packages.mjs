@@ -1,9 +1,11 @@
 // The versions that run in a folder: those of npm's lock file, else those in node_modules, which every
-// package manager writes in a way that Node can read.
+// package manager writes in a way that Node can read. Their lock files add each version's integrity.
 import { realpathSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { MANIFEST_FILE } from './folder-layout.mjs';
+import { readLockFile } from './lock-files.mjs';
 import { foldersFrom, pathFrom } from './manifests.mjs';
+import { patchedRefusal, patchesIn } from './patches.mjs';
 import { isObject } from '../base/user-text.mjs';
 
 /**
@@ -14,11 +16,22 @@ import { isObject } from '../base/user-text.mjs';
  * @property {string} name its own, which an alias hides
  * @property {Record<string, unknown>} entry of the lock file, or its package.json
  * @property {boolean} isLink its folder is the project's own code
+ * @property {Origin} origin
  * @property {(name: string) => Installed | undefined} find looks a dependency up as Node would
+ * @property {string | undefined} patch the file that shows a patch of this copy
+ * @typedef {object} Origin what counts for the packages of one importing file
+ * @property {string | undefined} lockFile
+ * @property {readonly import('./patches.mjs').Patch[]} patches
  */
 
 const NPM_LOCKS = ['npm-shrinkwrap.json', 'package-lock.json'];
 const OTHER_LOCKS = ['pnpm-lock.yaml', 'yarn.lock', 'bun.lock', 'bun.lockb'];
+/** What each manager leaves in node_modules. It decides where a folder has the lock files of several. */
+const MARKS = new Map([
+  ['.modules.yaml', 'pnpm-lock.yaml'],
+  ['.yarn-integrity', 'yarn.lock'],
+  ['.yarn-state.yml', 'yarn.lock'],
+]);
 /** A range for anything but a version of the registry: git, a URL or a file. */
 const ELSEWHERE = /^(?!npm:|catalog:)(?:[\w+]+:|[^\s@]*\/)/u;
 
@@ -44,6 +57,8 @@ export class InstalledPackages {
   #reader;
   /** @type {Map<string, Record<string, unknown>>} */
   #entries = new Map();
+  /** @type {Map<string, import('./lock-files.mjs').LockedVersion[]>} By lock file. */
+  #versions = new Map();
 
   /** @param {FolderReader} reader */
   constructor(reader) {
@@ -57,8 +72,35 @@ export class InstalledPackages {
    */
   lockFileIn(folders) {
     return folders
-      .flatMap((folder) => [...NPM_LOCKS, ...OTHER_LOCKS].map((name) => posix.join(folder, name)))
+      .flatMap((folder) =>
+        [...this.#locksUsedIn(folder), ...NPM_LOCKS, ...OTHER_LOCKS].map((name) =>
+          posix.join(folder, name),
+        ),
+      )
       .find((file) => this.#reader.kindOf(file) === 'file');
+  }
+
+  /**
+   * The lock files of the manager that has installed the folder's packages, unless that is npm.
+   *
+   * @param {string} folder
+   */
+  #locksUsedIn(folder) {
+    const has = (/** @type {string} */ name) =>
+      this.#reader.kindOf(posix.join(folder, 'node_modules', name)) !== 'none';
+    if (has('.package-lock.json')) return [];
+    const marked = [...MARKS].flatMap(([mark, file]) => (has(mark) ? [file] : []));
+    // Bun leaves no mark.
+    return has('.') ? [...marked, 'bun.lock', 'bun.lockb'] : [];
+  }
+
+  /**
+   * @param {readonly string[]} folders the nearest first
+   * @returns {Origin}
+   */
+  originOf(folders) {
+    const patches = folders.flatMap((folder) => patchesIn(this.#reader, folder));
+    return { lockFile: this.lockFileIn(folders), patches };
   }
 
   /**
@@ -66,19 +108,21 @@ export class InstalledPackages {
    * @param {string} name
    */
   find(folders, name) {
-    const file = this.lockFileIn(folders);
-    return file !== undefined && NPM_LOCKS.includes(posix.basename(file))
-      ? this.#locked(file, folders, name)
-      : this.#onDisk(folders, name);
+    const origin = this.originOf(folders);
+    const { lockFile = '' } = origin;
+    return NPM_LOCKS.includes(posix.basename(lockFile))
+      ? this.#locked({ ...origin, lockFile }, folders, name)
+      : this.#onDisk(origin, folders, name);
   }
 
   /**
-   * @param {string} file
+   * @param {Origin & { lockFile: string }} origin
    * @param {readonly string[]} folders
    * @param {string} name
    * @returns {Installed | undefined}
    */
-  #locked(file, folders, name) {
+  #locked(origin, folders, name) {
+    const file = origin.lockFile;
     const reader = this.#reader;
     const { packages, dependencies } = reader.object(file);
     const entries =
@@ -91,24 +135,42 @@ export class InstalledPackages {
       if (!isObject(entry)) continue;
       const isLink = entry['link'] === true;
       const folder = isLink ? posix.join(root, String(entry['resolved'])) : place;
-      const own = entry['name'];
+      const own = typeof entry['name'] === 'string' ? entry['name'] : name;
       return {
         folder,
-        name: typeof own === 'string' ? own : name,
+        name: own,
         entry,
         isLink,
-        find: (next) => this.#locked(file, foldersFrom(reader, folder), next),
+        origin,
+        patch: entry['patched'] ? file : patchOf(origin, own, entry['version'], folder),
+        find: (next) => this.#locked(origin, foldersFrom(reader, folder), next),
       };
     }
     return undefined;
   }
 
   /**
+   * What the lock file has about a version; without that version, about its package from an address.
+   *
+   * @param {Origin} origin
+   * @param {Record<string, unknown>} manifest
+   */
+  #lockedVersions({ lockFile }, { name, version }) {
+    if (lockFile === undefined) return [];
+    const all = this.#versions.get(lockFile) ?? readLockFile(this.#reader, lockFile);
+    this.#versions.set(lockFile, all);
+    const named = all.filter((one) => one.name === name);
+    const exact = named.filter((one) => one.version === version);
+    return exact.length > 0 ? exact : named.filter((one) => one.version === undefined);
+  }
+
+  /**
+   * @param {Origin} origin
    * @param {readonly string[]} folders
    * @param {string} name
    * @returns {Installed | undefined}
    */
-  #onDisk(folders, name) {
+  #onDisk(origin, folders, name) {
     const reader = this.#reader;
     const place = folders
       .map((above) => posix.join(above, 'node_modules', name))
@@ -116,16 +178,35 @@ export class InstalledPackages {
     if (place === undefined) return undefined;
     const real = realpathSync(join(reader.folder, place));
     const folder = pathFrom(reader, realpathSync(reader.folder), real);
-    const entry = reader.object(`${place}/${MANIFEST_FILE}`);
+    const manifest = reader.object(`${place}/${MANIFEST_FILE}`);
+    const own = String(manifest['name']);
+    const locked = this.#lockedVersions(origin, manifest);
+    const isElsewhere = locked.length > 0 && locked.every((one) => one.isFromElsewhere === true);
+    const integrity = locked.find((one) => one.integrity !== undefined)?.integrity;
     return {
       folder,
-      name: String(entry['name']),
-      entry,
+      name: own,
+      entry: { ...manifest, integrity, resolved: isElsewhere ? 'elsewhere' : undefined },
+      origin,
+      patch:
+        patchOf(origin, own, manifest['version'], folder) ??
+        (locked.some((one) => one.isPatched) ? origin.lockFile : undefined),
       isLink: !folder.split('/').includes('node_modules'),
-      find: (next) => this.#onDisk(foldersFrom(reader, folder), next),
+      find: (next) => this.#onDisk(origin, foldersFrom(reader, folder), next),
     };
   }
 }
+
+/**
+ * @param {Origin} origin
+ * @param {string} name
+ * @param {unknown} version
+ * @param {string} folder
+ */
+const patchOf = ({ patches }, name, version, folder) =>
+  patches.find(
+    (one) => one.folder === folder || (one.name === name && (one.version ?? version) === version),
+  )?.file;
 
 /** @param {string} range */
 export const isFromElsewhere = (range) => ELSEWHERE.test(range);
@@ -163,6 +244,8 @@ function needsOf({ entry }) {
 export class LockBuilder {
   /** @type {Lock} */
   lock = {};
+  /** @type {Map<string, string | undefined>} The versions that have no integrity, each with its lock file. */
+  unverified = new Map();
   /** @type {Map<string, string>} Ids by folder. */
   #ids = new Map();
 
@@ -178,6 +261,8 @@ export class LockBuilder {
     const edges = new Map();
     for (const one of reached.values()) {
       if (!isOfRegistry(one)) return { refusal: notOfRegistry(root.name, one.name) };
+      if (one.patch !== undefined)
+        return { refusal: patchedRefusal(root.name, one.name, one.patch) };
       edges.set(one, []);
       for (const [name, range] of needsOf(one)) {
         const found = one.find(name);
@@ -194,7 +279,9 @@ export class LockBuilder {
       }
     }
     for (const [one, needed] of edges) {
-      const { integrity } = one.entry;
+      const { integrity, version } = one.entry;
+      if (typeof integrity !== 'string')
+        this.unverified.set(`${one.name}@${String(version)}`, one.origin.lockFile);
       const dependencies = Object.fromEntries(
         needed.map(([name, next]) => [name, this.#idOf(next)]),
       );

@@ -3,6 +3,7 @@ import { posix } from 'node:path';
 import { unreadable } from '../base/command-failure.mjs';
 import { functionAt, languageOf, SETTINGS_FILE } from './folder-layout.mjs';
 import { FunctionImports, resolversOf, tableOf } from './imports.mjs';
+import { whyNoIntegrity } from './lock-files.mjs';
 import { findPassedOver } from './passed-over.mjs';
 import { environmentNamed, readSettings } from './settings.mjs';
 import { isObject, placeAt, withFields, wrongFieldOf } from '../base/user-text.mjs';
@@ -101,6 +102,15 @@ export class FolderBundle {
 
   get passedOver() {
     return findPassedOver(this.#reader, this.#used);
+  }
+
+  /** The versions that are sent without an integrity, by the cause. */
+  get unverified() {
+    const all = [...new Map([...this.#imports.values()].flatMap((one) => [...one.unverified]))];
+    return Array.from(new Set(all.map(([, file]) => file)), (lockFile) => ({
+      packages: all.flatMap(([id, file]) => (file === lockFile ? [id] : [])),
+      reason: whyNoIntegrity(this.#reader, lockFile),
+    }));
   }
 
   /** The bundle as JSON. */

@@ -1,0 +1,159 @@
+// What the lock files of pnpm, Yarn and Bun say about each package. The command has no dependencies, so it reads
+// these files by their lines, which the tools write in one layout.
+import { posix } from 'node:path';
+import { isObject } from '../base/user-text.mjs';
+
+/**
+ * @typedef {object} LockedVersion
+ * @property {string} name
+ * @property {string | undefined} version absent where the file has only an address
+ * @property {string | undefined} [integrity] of the archive, as npm checks it
+ * @property {boolean} [isPatched]
+ * @property {boolean} [isFromElsewhere] from git, a URL or a file
+ */
+
+const INTEGRITY = /\bintegrity:? "?((?:sha\d+-[\w+/=]+ ?)*sha\d+-[\w+/=]+)/u;
+const VERSION = /^\d+\.\d+\.\d[\w.+-]*$/u;
+
+/**
+ * The keys at this depth that have lines below them, each with its text.
+ *
+ * @param {string} text
+ * @param {number} indent
+ */
+const blocksOf = (text, indent) =>
+  text.split(new RegExp(`^(?= {${indent}}[^\\s#:])`, 'mu')).map((block) => ({
+    key: (/^.*/u.exec(block)?.[0] ?? '').replaceAll(/^\s*(?:\? )?['"]?|['"]?:(?: \{\})?\s*$/gu, ''),
+    block,
+  }));
+
+/**
+ * @param {string} block
+ * @param {string} field
+ */
+const fieldOf = (block, field) =>
+  new RegExp(`^ {2}(?: {2})?${field}:? ['"]?([^'"\\s]+)`, 'mu').exec(block)?.[1];
+
+/**
+ * A name, and what follows its `@`.
+ *
+ * @param {string} text
+ * @returns {[name: string, rest: string]}
+ */
+export function splitAtVersion(text) {
+  const at = text.indexOf('@', 1);
+  return at === -1 ? [text, ''] : [text.slice(0, at), text.slice(at + 1)];
+}
+
+/**
+ * A key is `/name/1.0.0_peers` in format 5, `/name@1.0.0(peers)` in 6, and has no slash before it in 9.
+ *
+ * @param {string} text
+ * @returns {LockedVersion[]}
+ */
+const ofPnpm = (text) =>
+  blocksOf(text, 0)
+    .filter(({ key }) => key === 'packages' || key === 'snapshots')
+    .flatMap(({ block }) => blocksOf(block, 2).slice(1))
+    .map(({ key, block }) => {
+      const [, name = '', version = ''] = /^\/?((?:@[^/]+\/)?[^@/]+)[@/]([^(_]*)/u.exec(key) ?? [];
+      const integrity = INTEGRITY.exec(block)?.[1];
+      return {
+        name: fieldOf(block, 'name') ?? name,
+        version: VERSION.test(version) ? version : /^ {4}version: (\S+)/mu.exec(block)?.[1],
+        integrity,
+        isPatched: isPatchedByPnpm(key) || fieldOf(block, 'patched') === 'true',
+        isFromElsewhere: integrity === undefined && !VERSION.test(version),
+      };
+    });
+
+/**
+ * The patch of a peer is named in the key too, inside the peer's parentheses.
+ *
+ * @param {string} key
+ */
+const isPatchedByPnpm = (key) => /^[^(]*\(patch_hash=/u.test(key);
+
+/**
+ * @param {{ key: string, block: string }} entry
+ * @returns {LockedVersion}
+ */
+function ofClassicYarn({ key, block }) {
+  const [alias, range] = splitAtVersion(key.split(/"?, /u)[0] ?? '');
+  const resolved = /^ {2}resolved "?([^"\s]+)/mu.exec(block)?.[1] ?? '';
+  // Before Yarn 1.10 an archive's only hash was this one.
+  const sha1 = /\.tgz#([\da-f]{40})$/u.exec(resolved)?.[1];
+  const integrity =
+    /^ {2}integrity .*/mu.exec(block)?.[0].match(INTEGRITY)?.[1] ??
+    (sha1 && `sha1-${Buffer.from(sha1, 'hex').toString('base64')}`);
+  const isAlias = /^npm:[^\d^~<>=*]/u.test(range);
+  return {
+    name: isAlias ? splitAtVersion(range.slice('npm:'.length))[0] : alias,
+    version: fieldOf(block, 'version'),
+    integrity,
+    isFromElsewhere: integrity === undefined && !isAlias && /[:/]/u.test(range),
+  };
+}
+
+/**
+ * Its `checksum` is that of an archive which Yarn packs itself, and no registry has.
+ *
+ * @param {{ block: string }} entry
+ * @returns {LockedVersion}
+ */
+function ofModernYarn({ block }) {
+  const [name, source] = splitAtVersion(fieldOf(block, 'resolution') ?? '');
+  return {
+    name,
+    version: fieldOf(block, 'version'),
+    // Yarn's own patches only teach a few packages its way of resolving.
+    isPatched: source.startsWith('patch:') && !/#(?:~|optional!)?builtin<[^>]*>::/u.test(source),
+    isFromElsewhere: !/^(?:npm|patch):/u.test(source),
+  };
+}
+
+/**
+ * @param {Record<string, unknown>} lock
+ * @returns {LockedVersion[]}
+ */
+const ofBun = ({ packages }) =>
+  Object.values(isObject(packages) ? packages : {}).map((entry) => {
+    const [id, , , integrity] = Array.isArray(entry) ? entry : [];
+    const [name, version] = splitAtVersion(String(id));
+    if (!VERSION.test(version)) return { name, version: undefined, isFromElsewhere: true };
+    return { name, version, integrity: /^sha\d+-/u.test(integrity) ? integrity : undefined };
+  });
+
+/**
+ * Empty for Bun's binary format, which only Bun can read.
+ *
+ * @param {import('./folder-reader.mjs').FolderReader} reader
+ * @param {string} file
+ * @returns {LockedVersion[]}
+ */
+export function readLockFile(reader, file) {
+  const name = posix.basename(file);
+  if (name === 'bun.lockb') return [];
+  if (name === 'bun.lock') return ofBun(reader.object(file));
+  const text = reader.text(file);
+  if (name === 'pnpm-lock.yaml') return ofPnpm(text);
+  return blocksOf(text, 0).map(isOfModernYarn(text) ? ofModernYarn : ofClassicYarn);
+}
+
+/** @param {string} text of a yarn.lock */
+const isOfModernYarn = (text) => /^__metadata:/mu.test(text);
+
+/**
+ * Why a package has no integrity, and what gives it one.
+ *
+ * @param {import('./folder-reader.mjs').FolderReader} reader
+ * @param {string | undefined} file
+ */
+export function whyNoIntegrity(reader, file) {
+  if (file === undefined) return 'The folder has no lock file. Let your package manager write one.';
+  if (file.endsWith('bun.lockb'))
+    return `Only Bun can read ${file}. Run \`bun install --save-text-lockfile\`.`;
+  return file.endsWith('yarn.lock') && isOfModernYarn(reader.text(file))
+    ? `The checksums of ${file} are Yarn's own, which the server cannot check. Give it the same registry as Yarn.`
+    : `${file} has no integrity for that version. Install the folder's packages again.`;
+}
