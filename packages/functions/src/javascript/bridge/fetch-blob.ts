@@ -1,7 +1,7 @@
 /**
  * `Blob` and `File`, and the content that they share with the bodies of requests and responses.
  */
-import { label } from './web-support.ts';
+import { CLONE, label } from './web-support.ts';
 
 /** Text stays text, so that the server can fill in secrets. Bytes are never changed or handed out. */
 export type Content = string | Uint8Array;
@@ -103,6 +103,10 @@ export class Blob {
   arrayBuffer(): Promise<ArrayBufferLike> {
     return Promise.resolve(copyOfContent(this.#content).buffer);
   }
+
+  [CLONE](): Blob {
+    return new Blob([this], { type: this.#type });
+  }
 }
 
 export class File extends Blob {
@@ -121,6 +125,10 @@ export class File extends Blob {
 
   get lastModified(): number {
     return this.#lastModified;
+  }
+
+  override [CLONE](): File {
+    return new File([this], this.#name, { type: this.type, lastModified: this.#lastModified });
   }
 }
 

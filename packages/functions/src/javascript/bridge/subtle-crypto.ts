@@ -2,7 +2,7 @@
  * `SubtleCrypto` and `CryptoKey`. The host computes at once, so a module can import keys as it loads.
  */
 import { DOMException } from './web-exception.ts';
-import { askHost } from './web-support.ts';
+import { askHost, CLONE } from './web-support.ts';
 import { bytesOf, trimmed } from './web-text.ts';
 
 type Members = Readonly<Record<string, unknown>>;
@@ -73,6 +73,10 @@ export class CryptoKey {
 
   get usages(): readonly string[] {
     return this.#usages;
+  }
+
+  [CLONE](): CryptoKey {
+    return new CryptoKey(INTERNAL, this.#record);
   }
 }
 
@@ -172,6 +176,13 @@ export class SubtleCrypto {
 
   async decrypt(algorithm: unknown, key: unknown, data: unknown): Promise<unknown> {
     return ask('cipher', 'decrypt', parametersOf(algorithm), recordOf(key), dataOf(data));
+  }
+
+  /** An addition of Cloudflare's Workers. Its time depends only on the length. */
+  timingSafeEqual(first: unknown, second: unknown): boolean {
+    const [a, b] = [dataOf(first), dataOf(second)];
+    if (a.length !== b.length) throw new TypeError('Input buffers must have the same byte length.');
+    return a.reduce((difference, byte, index) => difference | (byte ^ (b[index] ?? 0)), 0) === 0;
   }
 
   async generateKey(...made: readonly unknown[]): Promise<unknown> {

@@ -1,7 +1,7 @@
 /**
  * `DOMException`: the errors of the web's own interfaces.
  */
-import { label, provide } from './web-support.ts';
+import { CLONE, label, provide } from './web-support.ts';
 
 /** The legacy numeric codes of Web IDL, by error name. */
 const CODES: Readonly<Record<string, number>> = {
@@ -36,6 +36,10 @@ export class DOMException extends Error {
 
   get code(): number {
     return CODES[this.name] ?? 0;
+  }
+
+  [CLONE](): DOMException {
+    return Object.assign(new DOMException(this.message, this.name), { stack: this.stack });
   }
 }
 

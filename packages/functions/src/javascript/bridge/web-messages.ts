@@ -1,9 +1,8 @@
 /**
  * `MessageChannel` within one instance, the events that carry a message or an error, and `reportError`.
  */
-/* oxlint-disable import/no-unassigned-import -- this module defines the global `structuredClone` */
-import './web-clone.ts';
 import { report, timerGlobals } from './timers.ts';
+import { cloneWith } from './web-clone.ts';
 import { Event, EventTarget } from './web-events.ts';
 import { label, provide } from './web-support.ts';
 
@@ -73,10 +72,12 @@ class MessagePort extends EventTarget {
 
   postMessage(message: unknown, options: Transfer = []): void {
     const all = Symbol.iterator in options ? [...options] : (options.transfer ?? []);
-    const data = structuredClone(message, {
-      transfer: all.filter((one) => one instanceof ArrayBuffer),
-    });
     const ports = Object.freeze(all.filter((one) => one instanceof MessagePort));
+    const data = cloneWith(
+      message,
+      all.filter((one) => !(one instanceof MessagePort)),
+      ports,
+    );
     if (this.#other) this.#other.#receive(new MessageEvent('message', { data, ports }));
   }
 

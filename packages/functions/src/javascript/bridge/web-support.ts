@@ -50,7 +50,15 @@ export function askHost(service: ComputingService, ...values: readonly unknown[]
 }
 
 /** Returns `undefined` if the host rejects the arguments. */
-export const callService: CallWebService = (name, ...values) => hostServices?.(name, ...values);
+export const callService: CallWebService = (name, ...values) => {
+  // A symbol that crosses by itself ends the process.
+  for (let index = 0; index < values.length; index += 1)
+    if (typeof values[index] === 'symbol') throw new TypeError('A symbol is no value for this.');
+  return hostServices?.(name, ...values);
+};
+
+/** The method by which a class gives `structuredClone` its copy. */
+export const CLONE = Symbol('clone');
 
 /** Defines globals as browsers do: writable and not enumerable. */
 export function provide(values: Record<string, unknown>): void {

@@ -93,12 +93,28 @@ function methodsOf(format: unknown): readonly [string, string] {
   );
 }
 
+const HOLDS_ALL =
+  'A stream that compresses or decompresses holds its whole input and output, and these exceed memoryMb.';
+
+/** Only a lack of memory is a `RangeError` without a code. */
+const explained = (error: unknown): unknown =>
+  error instanceof RangeError && !('code' in error) ? new RangeError(HOLDS_ALL) : error;
+
+/** Node takes text too. */
+function copyOf(chunk: unknown): Uint8Array {
+  try {
+    return typeof chunk === 'string' ? new TextEncoder().encode(chunk) : bytesOf(chunk).slice();
+  } catch (error) {
+    throw explained(error);
+  }
+}
+
 function convert(method: string, chunks: readonly Uint8Array[]): Uint8Array {
   try {
-    return askHost('zlib', method, chunks) as Uint8Array;
+    return askHost('zlib', method, chunks, { rejectGarbageAfterEnd: true }) as Uint8Array;
   } catch (error) {
     const { message, code } = error as Error & { code?: string };
-    throw Object.assign(new TypeError(message), { code });
+    throw code === undefined ? explained(error) : Object.assign(new TypeError(message), { code });
   }
 }
 
@@ -108,7 +124,7 @@ class CompressionStream extends Transforming {
     const [method] = methodsOf(format);
     const chunks: Uint8Array[] = [];
     super(
-      (chunk) => chunks.push(bytesOf(chunk).slice()),
+      (chunk) => chunks.push(copyOf(chunk)),
       (emit) => emit(convert(method, chunks)),
     );
   }
@@ -122,7 +138,7 @@ class DecompressionStream extends Transforming {
     let emitted: number | undefined;
     super(
       (chunk, emit) => {
-        if (chunks.push(bytesOf(chunk).slice()) > 1) return;
+        if (chunks.push(copyOf(chunk)) > 1) return;
         try {
           const bytes = convert(method, chunks);
           emitted = bytes.length;

@@ -4,7 +4,7 @@
 import zlib from 'node:zlib';
 import { type Allowance, needMemory, needTime, needTimeFor } from './allowance.ts';
 
-type Options = zlib.ZlibOptions & zlib.BrotliOptions;
+type Options = zlib.ZlibOptions & zlib.BrotliOptions & { readonly rejectGarbageAfterEnd?: boolean };
 type Convert = (bytes: Uint8Array, options: Options) => Uint8Array;
 
 const COMPRESSING: ReadonlyMap<unknown, Convert> = new Map([
@@ -65,5 +65,6 @@ export function convertWithZlib(
     allowance.memoryBytes,
     Math.ceil(allowance.leftMs * OUTPUT_BYTES_PER_MS),
   );
-  return decompress(bytes, { ...options, maxOutputLength });
+  const rejectGarbageAfterEnd = given.rejectGarbageAfterEnd === true;
+  return decompress(bytes, { ...options, maxOutputLength, rejectGarbageAfterEnd });
 }
