@@ -136,7 +136,9 @@ test('linked code stays in its frame in the studio', async ({ page, server }) =>
 
   await test.step('an endless loop is stopped and named, and the next link plays', async () => {
     await openLink(page, '/lab', 'for (;;) await 0');
-    await expect(page.getByText('The function stranger computed for 4 s').first()).toBeVisible();
+    // The 4 s are CPU time. On the clock the Lab waits for up to 30 s.
+    const stopped = page.getByText(/The function stranger (?:computed for 4 s|did not finish)/u);
+    await expect(stopped.first()).toBeVisible({ timeout: 40_000 });
     await openLink(page, '/lab', 'await cloud.put("harmless", 1)');
     await expect(choiceWith(page, 'harmless')).toBeVisible();
   });

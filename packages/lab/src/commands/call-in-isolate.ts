@@ -11,6 +11,8 @@ import { build } from 'vite';
 const TIMEOUT_MS = 600_000;
 const MEMORY_MB = 512;
 const SLICE_MS_DEFAULT = 10_000;
+/** A busy machine gets a slice this many times as long, at most. */
+const STRETCH_MAX = 16;
 const ENTRY = fileURLToPath(new URL('isolate-entry.js', import.meta.url));
 
 /**
@@ -48,9 +50,54 @@ async function bundle(source: string): Promise<string> {
   return result.output[0].code;
 }
 
+function threadCpuMs(): number {
+  const { user, system } = process.threadCpuUsage();
+  return (user + system) / 1_000;
+}
+
+/** `computedMs` is the CPU time since the last pause, and `running` says whose code ran last. */
+async function callOnce(definition: FunctionDefinition, input: unknown, sliceMs: number) {
+  const host = createIsolateHost();
+  let running = 'simulator';
+  let pausedAtMs = threadCpuMs();
+  const outcome = await new Promise<Outcome>((finished) => {
+    host.start(
+      {
+        id: definition.name,
+        definition,
+        arguments: [JSON.stringify(JSON.stringify(input))],
+        sliceMs,
+      },
+      {
+        request: (request, reply) => {
+          if (request.type === 'send') running = request.to;
+          if (request.type !== 'sleep') return reply({ status: 'done' });
+          pausedAtMs = threadCpuMs();
+          setImmediate(reply, { status: 'done' });
+        },
+        log: () => {},
+        finished,
+      },
+    );
+  });
+  const computedMs = threadCpuMs() - pausedAtMs;
+  host.close();
+  return { outcome, running, computedMs };
+}
+
+/** A slice counts time on the clock. A call that was cut off before it had its CPU time runs again. */
+async function callWithCpuTime(definition: FunctionDefinition, input: unknown, cpuMs: number) {
+  for (let stretch = 1.25; ;) {
+    const end = await callOnce(definition, input, Math.ceil(cpuMs * stretch));
+    const isStarved = end.outcome.status === 'cut-off' && end.computedMs < cpuMs;
+    if (!isStarved || stretch === STRETCH_MAX) return { ...end, isStarved };
+    stretch = Math.min(STRETCH_MAX, (1.5 * stretch * cpuMs) / end.computedMs);
+  }
+}
+
 /**
  * Calls the export `name` of `module`, which must not use Node's API. The input and the result travel as
- * JSON; the result is untrusted. `sliceMs` limits computing without a pause.
+ * JSON; the result is untrusted. `sliceMs` limits the CPU time between two pauses.
  */
 export async function callInIsolate(
   module: URL,
@@ -70,23 +117,9 @@ export async function callInIsolate(
     timeoutMs: TIMEOUT_MS,
     memoryMb: MEMORY_MB,
   };
-  const host = createIsolateHost();
-  let running = 'simulator';
-  const outcome = await new Promise<Outcome>((finished) => {
-    host.start(
-      { id: name, definition, arguments: [JSON.stringify(JSON.stringify(input))], sliceMs },
-      {
-        request: (request, reply) => {
-          if (request.type === 'send') running = request.to;
-          if (request.type === 'sleep') setImmediate(reply, { status: 'done' });
-          else reply({ status: 'done' });
-        },
-        log: () => {},
-        finished,
-      },
-    );
-  });
-  host.close();
+  const { outcome, running, isStarved } = await callWithCpuTime(definition, input, sliceMs);
+  if (isStarved)
+    return fail({ type: 'overloaded', detail: `This machine is too busy to run the ${running}.` });
   if (outcome.status === 'returned')
     return succeed(JSON.parse(JSON.parse(outcome.value ?? '"null"')));
   if (outcome.status === 'failed') {

@@ -3,6 +3,7 @@ import { digestOf } from '@stormglass/lessons';
 import { builtInLessons } from '@stormglass/lessons/built-in';
 import { storedCodec } from '@stormglass/node';
 import { expect, test } from 'vitest';
+import { verdictOf } from '../../class/lessons/lesson-checker.ts';
 import { SOLUTIONS_MAX } from '../../class/lessons/solutions.ts';
 import { makeTestClass } from '../../testkit/test-class.ts';
 
@@ -104,6 +105,13 @@ test('a refused lesson names the cause and is not stored', async () => {
   }
   expect((await upload(room, 'own', own, 'text/plain')).body).toContain('as text/markdown');
   expect((await room.owner.send('GET', '/lessons/own')).statusCode).toBe(404);
+});
+
+test('a busy machine does not call a lesson untrue', () => {
+  expect(verdictOf({ ok: false, reason: 'starved' })).toMatchObject({
+    failure: { type: 'overloaded' },
+  });
+  expect(verdictOf({ ok: false, reason: 'time-limit' })).toMatchObject({ value: { ok: false } });
 });
 
 test('uploads beyond the queue are refused', async () => {

@@ -3,6 +3,7 @@ import { afterEach, expect, test, vi } from 'vitest';
 import * as z from 'zod';
 import { WorkerQueue } from '../worker-queue.ts';
 import { askWorker, type RequestControls } from './ask-worker.ts';
+import { measureCpuShare } from './cpu-share.ts';
 
 afterEach(() => void vi.useRealTimers());
 
@@ -63,10 +64,27 @@ test.each([
   expect(workers).toEqual({ started: 1, terminated });
 });
 
-test('silence is blamed on the code that ran last', async () => {
+test.each([
+  [
+    1,
+    4_000,
+    { failure: { type: 'timeout', detail: expect.stringMatching(/^The rule computed for 4 s/u) } },
+  ],
+  [0.25, 12_000, { value: 1 }],
+  [0.25, 13_000, { failure: { type: 'timeout' } }],
+  [
+    0.05,
+    30_000,
+    { failure: { type: 'overloaded', detail: expect.stringMatching(/^The rule .* busy/u) } },
+  ],
+])('with %d of a core, the end after %d ms of silence', async (share, silentMs, end) => {
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
-  const { ask } = queueAnswering(['{"type":"entering","code":{"kind":"rule"}}', PROGRESS]);
-  expect(await ask({ onProgress: () => void vi.advanceTimersByTime(4_000) })).toMatchObject({
-    failure: { type: 'timeout', detail: expect.stringMatching(/^The rule computed for 4 s/u) },
-  });
+  const { ask } = queueAnswering(['{"type":"entering","code":{"kind":"rule"}}', PROGRESS, done(1)]);
+  const onProgress = () => void vi.advanceTimersByTime(silentMs);
+  expect(await ask({ onProgress, cpuShare: () => share })).toMatchObject(end);
+});
+
+test('the share of a core leaves out the time in which the thread did not run', () => {
+  const readings = [0, 1, 2, 2, 10, 11, 12, 13, 20];
+  expect(measureCpuShare(() => readings.shift() ?? Number.NaN)).toBe(0.25);
 });

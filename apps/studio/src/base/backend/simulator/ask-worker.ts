@@ -5,6 +5,7 @@
 import { fail, type Failure, type Result, succeed } from '@stormglass/core';
 import type * as z from 'zod';
 import { CANCELLED, type WorkerQueue } from '../worker-queue.ts';
+import { measureCpuShare } from './cpu-share.ts';
 import {
   HEARTBEAT_MS,
   REPLY_LENGTH_MAX,
@@ -15,7 +16,12 @@ import {
 } from './messages.ts';
 
 const DETAIL_LENGTH_MAX = 2_000;
+/** Estimated CPU time, so that a busy computer calls no function endless. */
 const SILENCE_MS_MAX = 4_000;
+/** The estimate holds up the page, so it begins after this much silence. */
+const UNMEASURED_MS = 1_000;
+/** The longest silence on the clock. */
+const WAIT_MS_MAX = 30_000;
 /** A worker that stops in time is kept, because a new one is slow until its code is optimised. */
 const STOP_MS_MAX = 500;
 /** Includes loading the frame. */
@@ -36,6 +42,12 @@ function endlessFailure(code: UserCode | undefined): Failure {
     : { type: 'timeout', detail: `The function ${code.name} ${detail}`, function: code.name };
 }
 
+function starvedFailure(code: UserCode | undefined): Failure {
+  const subject = code?.kind === 'function' ? `function ${code.name}` : (code?.kind ?? 'simulator');
+  const detail = `The ${subject} did not finish in ${WAIT_MS_MAX / 1_000} s, while this computer was busy. Try again.`;
+  return { type: 'overloaded', detail };
+}
+
 function parseReply(data: unknown) {
   if (typeof data !== 'string' || data.length > REPLY_LENGTH_MAX) return undefined;
   try {
@@ -49,6 +61,7 @@ export interface RequestControls<Value> {
   /** Aborting fails the request with `cancelled`. */
   readonly signal?: AbortSignal | undefined;
   readonly onProgress?: ((value: Value) => void) | undefined;
+  readonly cpuShare?: () => number;
 }
 
 /** `schema` describes both progress and the result. */
@@ -56,17 +69,18 @@ export async function askWorker<Value>(
   queue: WorkerQueue<MessagePort>,
   request: WorkerRequest,
   schema: z.ZodType<Value>,
-  { signal, onProgress }: RequestControls<Value> = {},
+  { signal, onProgress, cpuShare = measureCpuShare }: RequestControls<Value> = {},
 ): Promise<Result<Value>> {
   const result = await queue.add<Value>(
     ({ port, isFirst, finish, ended }) => {
-      let leftMs = isFirst ? START_MS_MAX : SILENCE_MS_MAX;
+      let silentMs = isFirst ? SILENCE_MS_MAX - START_MS_MAX : 0;
+      let computedMs = silentMs;
       let code: UserCode | undefined;
       port.postMessage(request);
 
       const receive = ({ data }: MessageEvent<unknown>): void => {
         const reply = parseReply(data);
-        leftMs = SILENCE_MS_MAX;
+        [silentMs, computedMs] = [0, 0];
         if (reply === undefined) queue.terminate(INVALID);
         else if (reply.type === 'alive') code = undefined;
         else if (reply.type === 'entering') code = reply.code;
@@ -83,8 +97,10 @@ export async function askWorker<Value>(
       };
       // Counts ticks instead of reading the clock, so that a page that was suspended blames nobody.
       const watchdog = setInterval(() => {
-        leftMs -= HEARTBEAT_MS;
-        if (leftMs <= 0) queue.terminate(endlessFailure(code));
+        silentMs += HEARTBEAT_MS;
+        computedMs += HEARTBEAT_MS * (silentMs > UNMEASURED_MS ? cpuShare() : 1);
+        if (computedMs >= SILENCE_MS_MAX) queue.terminate(endlessFailure(code));
+        else if (silentMs >= WAIT_MS_MAX) queue.terminate(starvedFailure(code));
       }, HEARTBEAT_MS);
       let stopTimer: ReturnType<typeof setTimeout> | undefined;
       const stop = (): void => {
