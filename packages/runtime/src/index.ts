@@ -203,7 +203,7 @@ export {
 export type { LocalCommit } from './storage/commits/commit-coordinator.ts';
 export { LocalNodes } from './storage/writes/local-nodes.ts';
 export { HashRing } from './storage/hash-ring.ts';
-export { readStart, startEntry } from './storage/values/last-start.ts';
+export { readStart, startEntry } from './storage/records/last-start.ts';
 export { StorageNode } from './storage/storage-node.ts';
 export {
   DELETED_PREFIX,

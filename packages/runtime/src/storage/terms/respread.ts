@@ -6,7 +6,7 @@ import { MAIN_SPACE, qualify, type StorageId } from '@stormglass/core';
 import { type Store, type StoreEntry, scanPages } from '../../ports/store.ts';
 import { APART_KEY } from '../values/deleted-keys.ts';
 import { HashRing } from '../hash-ring.ts';
-import { readStart, startEntry } from '../values/last-start.ts';
+import { readStart, startEntry } from '../records/last-start.ts';
 import { commitIdentity } from '../records/commit-record.ts';
 import type { CodecFactory } from '../records/record-codecs.ts';
 import {

@@ -21,7 +21,7 @@ import type { StoredCapsule } from '../records/stored-capsule.ts';
 import { type ReplicasOfNode, withRepairedLists } from '../replicas/repair-lists.ts';
 import type { Replication } from '../replicas/replication.ts';
 import type { Expiries } from '../values/expiries.ts';
-import { readStart, saveStart } from '../values/last-start.ts';
+import { readStart, saveStart } from '../records/last-start.ts';
 import type { NodeValues } from '../values/node-values.ts';
 import type { Reopening } from './reopening.ts';
 import type { WaitingMessages } from './waiting-messages.ts';

@@ -3,7 +3,7 @@
  * that start until its interrupted commits are finished, because their clocks continue from those values.
  */
 import type { Store, StoreEntry } from '../../ports/store.ts';
-import { numberEntry, readNumber } from '../records/number-record.ts';
+import { numberEntry, readNumber } from './number-record.ts';
 
 /** No keyspace begins with `!`. */
 const START_KEY = '!start';
