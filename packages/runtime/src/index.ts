@@ -28,6 +28,7 @@ export {
   differingParts,
   identifyRequest,
   keyReused,
+  READER_PART,
 } from './idempotency/request-identity.ts';
 export {
   ATTEMPT_LEASE_MS,

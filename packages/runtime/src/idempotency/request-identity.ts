@@ -49,10 +49,13 @@ export const acceptedIdentity = (id: InvocationId): RequestIdentity => ({
   digests: new Map(),
 });
 
+/** A part that is recorded and not compared: it says who may see the answer, whoever repeats the request. */
+export const READER_PART = '\nreader';
+
 /** The parts in which two requests with one key differ, sorted; empty for the same request. */
 export const differingParts = (a: RequestIdentity, b: RequestIdentity): readonly string[] =>
   [...new Set([...a.digests.keys(), ...b.digests.keys()])]
-    .filter((part) => a.digests.get(part) !== b.digests.get(part))
+    .filter((part) => part !== READER_PART && a.digests.get(part) !== b.digests.get(part))
     .toSorted();
 
 /**

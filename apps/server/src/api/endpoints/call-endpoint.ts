@@ -13,7 +13,7 @@ import { inTraceOf, traceparentOf } from '../../http/traceparent.ts';
 import type { MachineTracing } from '../../adapters/telemetry/machine-tracing.ts';
 import { headersForFunction } from './credentials.ts';
 import { type Address, NOTHING_HERE } from './endpoint-address.ts';
-import { identityOf, isInBody } from './endpoint-identity.ts';
+import { identityOf, isInBody, maySeeReplay } from './endpoint-identity.ts';
 import { answersNull, getsInBase64 } from './handler-rules.ts';
 import { receiveBody } from './receive-body.ts';
 import {
@@ -25,7 +25,13 @@ import {
   requestText,
 } from './request-values.ts';
 import { refusalOfPlaceholder, replaceSecrets, unrecordedOf } from './request-secrecy.ts';
-import { isSuccess, refuseRequest, respondWithJson, respondWithRun } from './respond.ts';
+import {
+  isSuccess,
+  refuseRequest,
+  respondWithJson,
+  respondWithRun,
+  respondWithStatus,
+} from './respond.ts';
 import { paramsOf, type Route } from './route-table.ts';
 
 export interface CallDependencies {
@@ -163,9 +169,15 @@ export async function callEndpoint(
       onRun: onRunOf(response.req),
       unrecorded: unrecordedOf(parts, headers, route),
     };
-    return identity.ok ? invocations.submit(request, identity.value, false, options) : identity;
+    if (!identity.ok) return identity;
+    const made = await invocations.submit(request, identity.value, false, options);
+    if (!made.ok || made.value.status !== 'replayed' || identity.value === undefined) return made;
+    const isShown = await maySeeReplay({ address, route }, identity.value);
+    return isShown ? made : succeed({ status: 'withheld', answer: made.value.answer } as const);
   });
   if (!submitted.ok) refuseRequest(response, submitted.failure);
+  else if (submitted.value.status === 'withheld')
+    respondWithStatus(response, submitted.value.answer);
   else if (submitted.value.status === 'accepted') {
     const { invocation } = submitted.value;
     respondWithJson(response, 202, invocation, { invocation });

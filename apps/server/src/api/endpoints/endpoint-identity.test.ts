@@ -1,6 +1,6 @@
 // To whom an endpoint's idempotency key belongs, and what uses it up.
 import { storedCodec } from '@stormglass/node';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { keyOf } from '../../http/read-content.ts';
 import { makeTestApp } from '../../testkit/test-app.ts';
 import { call, endpointsOf, postJson } from '../../testkit/test-endpoints.ts';
@@ -72,10 +72,63 @@ test.for([{}, BY_ID])('a key belongs to one caller, method and path (%o)', async
     { 'x-api-key': shop },
     { 'x-api-key': other },
   ];
-  for (const caller of callers)
+  const apart = http === BY_ID ? [{}, ...callers.slice(-2)] : callers;
+  for (const caller of apart)
     expect([await replays(caller), await replays(caller)]).toEqual([false, true]);
   expect(await replays({ authorization: `Bearer ${shop}`, 'x-signature': 'new' })).toBe(true);
+  const init = postJson({ id: 1 }, { 'idempotency-key': '1', 'x-api-key': shop, cookie: 'lb=2' });
+  const besideKey = await call(`${base}/orders/a`, init);
+  expect([isReplayed(besideKey), besideKey.text]).toEqual([true, '1']);
   expect([await replays({}, 'b'), await replays({}, 'a', 'PUT')]).toEqual([false, false]);
+});
+
+test("a delivery with renewed credentials runs once, and gets only the first response's status", async () => {
+  await using server = await makeTestApp();
+  const source = `async (status, cloud) => {
+    if (status !== 401) await cloud.merge('count', cloud.lattice.counter(1));
+    return { statusCode: status, headers: { location: '/receipt', 'set-cookie': 's=1' }, body: 'receipt' };
+  }`;
+  const base = await endpointsOf(server.send).serve('hook', source, BY_ID);
+  const hook = async (id: string, status: number, headers: object) => {
+    const init = { ...postJson({ id, status }, headers), redirect: 'manual' };
+    const answer = await call(`${base}/hook`, init);
+    return [answer.status, answer.text, answer.headers['location'], isReplayed(answer)];
+  };
+  const [first, renewed] = [{ authorization: 'Bearer 1' }, { authorization: 'Bearer 2' }];
+  expect(await hook('a', 201, first)).toEqual([201, 'receipt', '/receipt', false]);
+  for (const other of [renewed, { ...first, cookie: 'lb=2' }, {}])
+    expect(await hook('a', 201, other)).toEqual([201, '', undefined, true]);
+  expect(await hook('a', 201, first)).toEqual([201, 'receipt', '/receipt', true]);
+  await hook('b', 303, {});
+  expect(await hook('b', 303, first)).toEqual([204, '', undefined, true]);
+
+  // They arrive together, and the function refuses the token that has expired.
+  const { client, supervisor } = server.cluster;
+  supervisor.killWorker('w1');
+  const expired = hook('c', 401, first);
+  await expect.poll(() => client.unansweredInvocations).toBe(1);
+  const retries = [renewed, { authorization: 'Bearer 3' }].map((one) => hook('c', 200, one));
+  await call(`${base}/nothing`);
+  await supervisor.addWorker();
+  expect((await expired)[0]).toBe(401);
+  const texts = (await Promise.all(retries)).map(([, text]) => text);
+  expect(new Set(texts)).toEqual(new Set(['', 'receipt']));
+  expect((await server.send('GET', '/api/v1/keys/count')).json().value).toBe(3);
+});
+
+test('a delivery that was answered during an upgrade is known after it', async () => {
+  await using server = await makeTestApp();
+  const base = await endpointsOf(server.send).serve('hook', '() => 1', BY_ID);
+  const hook = () => call(`${base}/hook`, postJson({ id: 1 }, { authorization: 'Bearer 1' }));
+  const { machines } = server.cluster;
+  const view = machines.view();
+  const older = vi
+    .spyOn(machines, 'view')
+    .mockReturnValue({ ...view, protocol: view.protocol - 1 });
+  await hook();
+  older.mockRestore();
+  const again = await hook();
+  expect([isReplayed(again), again.text]).toEqual([true, '1']);
 });
 
 test('the header does not count for a read', async () => {

@@ -1,10 +1,13 @@
 /**
  * The idempotency key of a request to an HTTP endpoint (docs/triggers.md#idempotent-webhooks). A key belongs
- * to one caller, one method and one path, because a replay skips the function's own checks.
+ * to one caller, one method and one path, because a replay skips the function's own checks. An API key names the
+ * caller. Without one the credentials do, unless the trigger says where the key is: then it names a delivery,
+ * whose sender may renew its credentials, and they only decide who sees the response.
  */
 import type { IncomingMessage } from 'node:http';
 import { fail, type Failure, type Result, succeed } from '@stormglass/core';
-import { identifyRequest, type RequestIdentity } from '@stormglass/runtime';
+import { isUpgrading } from '@stormglass/control';
+import { identifyRequest, READER_PART, type RequestIdentity } from '@stormglass/runtime';
 import { digestOf } from '../../http/read-body.ts';
 import { type Content, keyOf } from '../../http/read-content.ts';
 import { apiKeySecretsIn } from './api-key-headers.ts';
@@ -77,6 +80,29 @@ export async function identityOf(
     return mayBeShown ? succeed(identityWith(shared)) : fail(OF_UNKNOWN_CALLER);
   }
   const apiKey = apiKeys.keyForTrigger(apiKeySecretsIn(request.headers), route.trigger)?.id ?? null;
-  const scope = digestOf([apiKey, credentials, parts.method, [...parts.params]]);
-  return succeed(identityWith(`${shared}\n${scope}`));
+  const keyWith = (headers: readonly (string | null)[]): string =>
+    `${shared}\n${digestOf([apiKey, headers, parts.method, [...parts.params]])}`;
+  const [ofCredentials, ofAll] = [keyWith(credentials), keyWith(CREDENTIALS.map(() => null))];
+  const isByCredentials =
+    ofCredentials === ofAll ||
+    (apiKey === null && route.idempotencyPath === undefined) ||
+    // The release of format 12 looks for every answer under its credentials, and has stored them so.
+    isUpgrading(cluster) ||
+    (await cluster.gateway.recall(ofCredentials)) !== undefined;
+  if (isByCredentials) return succeed(identityWith(ofCredentials));
+  if (apiKey !== null) return succeed(identityWith(ofAll));
+  return succeed({ key: ofAll, digests: new Map([[READER_PART, digestOf(credentials)]]) });
+}
+
+/** Whether a request that repeats an earlier one may get its response. Rejects as {@link identityOf} does. */
+export async function maySeeReplay(
+  { address, route }: Pick<KeyedRequest, 'address' | 'route'>,
+  { key, digests }: RequestIdentity,
+): Promise<boolean> {
+  if (route.idempotencyPath === undefined) return true;
+  const recorded = await address.services.cluster.gateway.recall(key);
+  return (
+    recorded !== undefined &&
+    recorded.identity.digests.get(READER_PART) === digests.get(READER_PART)
+  );
 }

@@ -98,6 +98,16 @@ export function isSuccess(answer: InvocationAnswer): boolean {
   return made !== undefined && 'status' in made && made.status < 400;
 }
 
+/** Tells a sender how its earlier request has ended, and nothing of what the function has returned. */
+export function respondWithStatus(response: ServerResponse, answer: InvocationAnswer): void {
+  if (response.headersSent) return;
+  const made = answer.failure === undefined ? responseOf(answer) : undefined;
+  const status = made !== undefined && 'status' in made ? made.status : 500;
+  // A redirect would lack its `Location`.
+  response.statusCode = status >= 300 && status < 400 ? 204 : status;
+  response.setHeader('idempotent-replayed', 'true').end();
+}
+
 /** `nothing` is the JSON text that is sent if the run has no result; empty for 204. */
 export function respondWithRun(
   response: ServerResponse,
