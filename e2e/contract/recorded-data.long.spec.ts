@@ -11,7 +11,13 @@ import { expect, test } from '../contract-fixture.ts';
 import { flipBit } from '../data-files.ts';
 import type { ServerProcess } from '../server-process.ts';
 import { findRuns, read } from './history-requests.ts';
-import { stopEngine, testRecorded, testRecordedEngine, withFolder } from './recorded-folders.ts';
+import {
+  stopEngine,
+  testRecorded,
+  testRecordedEngine,
+  testRecordedFolder,
+  withFolder,
+} from './recorded-folders.ts';
 
 const BACKUP_MAIN = join(import.meta.dirname, '../../apps/server/src/commands/backup-main.ts');
 
@@ -69,7 +75,7 @@ testRecorded(
   },
 );
 
-testRecorded(
+testRecordedFolder(
   'format 1: a session token with long versions is accepted, and brings none of them back',
   '1-long-versions',
   async (api, server) => {
@@ -241,7 +247,7 @@ testRecorded(
 );
 
 // Both DAGs have run once, and the sub-DAG of the example `order` has been renamed since.
-testRecorded(
+testRecordedFolder(
   'format 9: a flow, its versions and its run, and the level serializable',
   9,
   async (api) => {
@@ -262,12 +268,18 @@ testRecorded(
   },
 );
 
-testRecorded('format 10: a named export, and a function behind an adapter', 10, async (api) => {
-  expect(await read(api, 'functions/remove')).toMatchObject({ export: 'remove', form: 'lambda' });
-  expect((await api.invokeFunction('remove', { event: { id: 7 } })).result).toBe('removed 7');
-  expect(await read(api, 'functions/greet')).toMatchObject({ runsAs: 'google' });
-  expect((await api.invokeFunction('greet', { event: { name: 'Ada' } })).result).toBe('Hello, Ada');
-});
+testRecordedFolder(
+  'format 10: a named export, and a function behind an adapter',
+  10,
+  async (api) => {
+    expect(await read(api, 'functions/remove')).toMatchObject({ export: 'remove', form: 'lambda' });
+    expect((await api.invokeFunction('remove', { event: { id: 7 } })).result).toBe('removed 7');
+    expect(await read(api, 'functions/greet')).toMatchObject({ runsAs: 'google' });
+    expect((await api.invokeFunction('greet', { event: { name: 'Ada' } })).result).toBe(
+      'Hello, Ada',
+    );
+  },
+);
 
 // The run waits at `first`, for a year, and has the value of `second`. `ship` has been replaced since it began.
 // A started run was suspended for another half minute.
@@ -302,4 +314,49 @@ testRecordedEngine(
   'format 12: closed parts in an engine',
   12,
   hasReadsAndCommit('imy8jdig0iv3xx-m2'),
+);
+
+// The last release was killed just after a commit that put `journal` into the keys `put`, `deleted`, `kept` and
+// `new`, and raised `count` a second time. The release before it, which knows no journal, then showed a part of
+// that commit. There `later` was put into all keys `put`, and all keys `deleted` were deleted.
+testRecordedFolder(
+  'format 12: a journal is completed, and undoes nothing that an older release has written since',
+  '12-gone-back',
+  async (api, server) => {
+    const valuesOf = (kind: string) =>
+      Promise.all(
+        Array.from({ length: 8 }, async (_, at) => (await api.findKey(`${at}:${kind}`))?.value),
+      );
+    const expected = {
+      put: 'later',
+      deleted: undefined,
+      kept: 'journal',
+      new: 'journal',
+      count: 2,
+    };
+    for (const [kind, value] of Object.entries(expected))
+      expect(await valuesOf(kind), kind).toEqual(Array.from({ length: 8 }, () => value));
+    expect(server.output).toMatch(/could undo a later write: .*\d:put/u);
+  },
+);
+
+// Each function counts under the key that it returns. The space takes one accepted run at a time, so its second
+// one had not begun.
+async function endEachRunOnce(api: ApiDriver, { dataDir }: ServerProcess) {
+  const issued = JSON.parse(readFileSync(join(dataDir, 'issued.json'), 'utf8'));
+  const resume = { node: 'ok', value: 'suspended' };
+  await api.http.send('POST', `/api/v1/invocations/${issued.suspended}/resume`, resume);
+  const spaces = { suspended: '', paused: '', running: 'spaces/team/', queued: 'spaces/team/' };
+  for (const [state, space] of Object.entries(spaces)) {
+    const run = await read(api, `${space}invocations/${issued[state]}?wait=20000`);
+    expect(run).toMatchObject({ status: 'succeeded', result: state });
+  }
+  for (const [key, space] of Object.entries({ ...spaces, asked: '' }))
+    expect((await read(api, `${space}keys/${key}`)).value, key).toBe(1);
+}
+
+testRecorded(
+  'format 12: a queued, a running, a paused and a suspended run each end once',
+  '12-runs',
+  endEachRunOnce,
 );

@@ -17,11 +17,14 @@ type Use = (api: ApiDriver, server: ServerProcess) => Promise<void>;
 /** The files that a recording has beside the server's data. */
 const NOTES = ['session-token.txt', 'issued.json'];
 
+/** A recorded run may be paused because no machine had this label. */
+const LABELLED = { LABELS: 'gpu' };
+
 const archiveOf = (format: Format): string =>
   join(import.meta.dirname, `recorded-data/format-${format}.tar.gz`);
 
 export async function withFolder(format: Format, use: Use): Promise<void> {
-  const server = await ServerProcess.start({ dataArchive: archiveOf(format) });
+  const server = await ServerProcess.start({ dataArchive: archiveOf(format), env: LABELLED });
   try {
     await use(new ApiDriver(server.url), server);
   } finally {
@@ -44,7 +47,7 @@ async function withCluster(format: Format, use: Use): Promise<void> {
     for (const server of [machine, single]) {
       for (const name of NOTES.filter((one) => existsSync(join(source.dataDir, one))))
         copyFileSync(join(source.dataDir, name), join(server.dataDir, name));
-      await server.start();
+      await server.start({ env: LABELLED });
       await test.step(server === machine ? 'imported' : 'exported', () =>
         use(new ApiDriver(server.url), server),
       );
@@ -55,9 +58,14 @@ async function withCluster(format: Format, use: Use): Promise<void> {
   }
 }
 
+/** For a recording that has no record of its own kind for an import or an export to convert. */
+export function testRecordedFolder(title: string, format: Format, use: Use): void {
+  test(title, () => withFolder(format, use));
+}
+
 /** Call {@link stopEngine} after all tests of the file. */
 export function testRecorded(title: string, format: Format, use: Use): void {
-  test(title, () => withFolder(format, use));
+  testRecordedFolder(title, format, use);
   test(`C13: ${title}, imported and exported`, () => {
     test.skip(...withoutPostgres);
     return withCluster(format, use);
@@ -72,7 +80,9 @@ export function testRecordedEngine(title: string, format: Format, use: Use): voi
     const served = await engine.newDatabase();
     const dump = readFileSync(join(import.meta.dirname, `recorded-data/engine-${format}.sql.gz`));
     await engine.primary.query(gunzipSync(dump).toString(), new URL(served).pathname.slice(1));
-    await using machine = await ServerProcess.start({ env: { ENGINE: served, CLUSTER_PORT: '0' } });
+    await using machine = await ServerProcess.start({
+      env: { ...LABELLED, ENGINE: served, CLUSTER_PORT: '0' },
+    });
     await use(new ApiDriver(machine.url), machine);
   });
 }

@@ -67,6 +67,7 @@ const policy = /^packages\/runtime\/src\/policy\//u;
 const encoding = /^packages\/runtime\/src\/encoding\//u;
 const link = /^packages\/runtime\/src\/link\//u;
 const records = /^packages\/runtime\/src\/storage\/records\//u;
+const storageVersion = /^packages\/runtime\/src\/storage\/records\/storage-version\.ts$/u;
 const anyRole = new RegExp(`^packages/runtime/src/(?:${roles.join('|')})/`, 'u');
 const cluster = /^packages\/runtime\/src\/cluster\//u;
 const memory = /^packages\/runtime\/src\/memory\//u;
@@ -85,6 +86,7 @@ const roleZones: readonly Zone[] = roles.map((role) => ({
     ...(role === 'gateway' || role === 'storage' ? [idempotency] : []),
     ...(role === 'storage' || role === 'cache' ? [encoding] : []),
     ...(role === 'storage' ? [policy] : []),
+    ...(role === 'membership' ? [storageVersion] : []),
   ],
   outside: [
     '@stormglass/core',

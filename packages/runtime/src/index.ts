@@ -195,6 +195,7 @@ export type { PlaceAttempt } from './scheduler/placement/placer.ts';
 export { Scheduler } from './scheduler/scheduler.ts';
 export { poolBy } from './scheduler/workers/worker-pool.ts';
 export { Journal } from './storage/journal/journal.ts';
+export { outdatedChanges } from './storage/journal/outdated-changes.ts';
 export { replayJournal } from './storage/journal/replay-journal.ts';
 export {
   APPLIED_KEY,
@@ -231,7 +232,7 @@ export {
   storedIdentity,
   storedOutcomes,
 } from './storage/records/idempotency-record.ts';
-export { STORAGE_VERSION } from './storage/records/storage-version.ts';
+export { STORAGE_VERSION, STORAGE_VERSION_UNMARKED } from './storage/records/storage-version.ts';
 export { lastStartOf, type ReadableStore, respreadRecords } from './storage/terms/respread.ts';
 export type {
   FetchOrigin,

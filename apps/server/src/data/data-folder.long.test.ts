@@ -4,12 +4,13 @@
 import { cpSync, mkdtempSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { monotonicNs, systemClock } from '@stormglass/node';
+import { monotonicNs, openLmdbStore, storedCodec, systemClock } from '@stormglass/node';
+import { STORAGE_VERSION } from '@stormglass/runtime';
 import { pino } from 'pino';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { Conditions } from './conditions.ts';
 import { DataFolder } from './data-folder.ts';
-import type { FolderSettings } from './open-stores.ts';
+import { type FolderSettings, storedNodeCount } from './open-stores.ts';
 
 const logger = pino({ level: 'silent' });
 
@@ -92,6 +93,28 @@ test('a start completes the commit that only the journal has', async () => {
   }
   await folder.close();
 });
+
+test.each(['cluster', 'storage/s2'])(
+  'a newer format in the mark of %s is refused before anything changes',
+  async (name) => {
+    const dataDir = await crashedAfterCommit();
+    const store = openLmdbStore({ path: join(dataDir, name) });
+    const mark = (await store.load('!mark'))!;
+    // That is how the releases before format 13 read it.
+    expect(() => storedCodec(String).decode(mark)).toThrow(`has format ${STORAGE_VERSION}`);
+    await store.save([{ key: '!mark', bytes: Uint8Array.of(STORAGE_VERSION + 1, 0xc1) }]);
+    await store.close();
+    const files = () =>
+      ['cluster', 'storage/s1', 'storage/s2'].map((one) =>
+        readFileSync(join(dataDir, one, 'data.mdb'), 'latin1'),
+      );
+    const before = files();
+    const refusal = `its data has format ${STORAGE_VERSION + 1}`;
+    await expect(serve(dataDir, { acceptsDataLoss: true })).rejects.toThrow(refusal);
+    if (name === 'cluster') await expect(storedNodeCount(dataDir)).rejects.toThrow(refusal);
+    expect(files().every((text, at) => text === before[at])).toBe(true);
+  },
+);
 
 test('a damaged journal is named', async () => {
   const dataDir = await crashedAfterCommit();

@@ -1,18 +1,26 @@
 /**
  * Opens the stores of a data folder. Refuses if a store is missing, damaged or from another folder, because
- * the server would then report that store's keys as absent.
+ * the server would then report that store's keys as absent. Refuses a newer format too.
  */
 import { accessSync, constants, existsSync, readdirSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { StorageId } from '@stormglass/core';
 import { dataFileOf, faultOfLmdbFile, openLmdbStore, storedCodec } from '@stormglass/node';
-import { describeStoreKey, recordCheckOf, replayJournal, StoreRefusal } from '@stormglass/runtime';
+import {
+  describeStoreKey,
+  outdatedChanges,
+  recordCheckOf,
+  replayJournal,
+  STORAGE_VERSION,
+  STORAGE_VERSION_UNMARKED,
+  StoreRefusal,
+} from '@stormglass/runtime';
 import type { Logger } from 'pino';
 import { CannotStart } from '../config/cannot-start.ts';
 import type { Config } from '../config/config.ts';
 import { orUndefined, sizeOf } from './files.ts';
 import { folderOfStore, NODES_FOLDER } from './folder-layout.ts';
-import { belongsTo, OWN_STORE, readMark, type OpenStore } from './store-marks.ts';
+import { belongsTo, formatOf, OWN_STORE, readMark, type OpenStore } from './store-marks.ts';
 
 export type FolderSettings = Pick<
   Config,
@@ -64,14 +72,32 @@ function countNodeFolders(dataDir: string): number {
   return folders.filter((name) => /^s\d+$/u.test(name)).length;
 }
 
+/** Not even ACCEPT_DATA_LOSS opens such a folder, since nobody can say what would be lost. */
+async function refuseNewerFormat(
+  dataDir: string,
+  found: readonly Pick<OpenStore, 'store'>[],
+): Promise<void> {
+  const format = await formatOf(found);
+  if (format <= STORAGE_VERSION) return;
+  throw new CannotStart(
+    `A newer release has written to ${dataDir}: its data has format ${format}, and this release reads up ` +
+      `to ${STORAGE_VERSION}. Nothing was changed. Run the newer release, or restore a backup that was ` +
+      'taken before the upgrade.',
+  );
+}
+
 /** The number of storage nodes with which a folder was written. None of its stores may be open. */
 export async function storedNodeCount(dataDir: string): Promise<number> {
   const path = folderOfStore(dataDir, OWN_STORE);
   if (faultOf(path, false) !== undefined) return countNodeFolders(dataDir);
   const store = openLmdbStore({ path });
-  const mark = await readMark(store);
-  await store.close();
-  return typeof mark === 'string' ? countNodeFolders(dataDir) : mark.storageNodes;
+  try {
+    await refuseNewerFormat(dataDir, [{ store }]);
+    const mark = await readMark(store);
+    return typeof mark === 'string' ? countNodeFolders(dataDir) : mark.storageNodes;
+  } finally {
+    await store.close();
+  }
 }
 
 /** Key ownership depends on the number of nodes, so with another number many keys would appear absent. */
@@ -120,6 +146,24 @@ async function foreignStoreFaults([own, ...nodes]: readonly OpenStore[]): Promis
   return faults;
 }
 
+const OUTDATED_NAMED_MAX = 20;
+
+/** The changes of the journal that would undo what a release without a journal has written. */
+const outdatedIn =
+  (dataDir: string, logger: Logger): Parameters<typeof replayJournal>[2] =>
+  async (backlogs) => {
+    const outdated = await outdatedChanges(backlogs, storedCodec);
+    const keys = [...outdated.values().flatMap((ofStore) => ofStore.values())];
+    if (keys.length === 0) return outdated;
+    const named = keys.slice(0, OUTDATED_NAMED_MAX).map(describeStoreKey).join(', ');
+    logger.warn(
+      `After a crash, an older release has run on ${dataDir} without its last commits. They are completed ` +
+        `now, except where that could undo a later write: ${named}` +
+        (keys.length > OUTDATED_NAMED_MAX ? ` and ${keys.length - OUTDATED_NAMED_MAX} more.` : '.'),
+    );
+    return outdated;
+  };
+
 /** Gives the storage nodes' stores what only their journal has. Throws {@link CannotStart}. */
 export async function replayJournalOf(
   [, ...nodes]: readonly OpenStore[],
@@ -133,7 +177,9 @@ export async function replayJournalOf(
     logger.warn(`${fault}. The server goes on, as ACCEPT_DATA_LOSS is set.`);
   };
   try {
-    await replayJournal(new Map(nodes.map(({ name, store }) => [name, store])), onDamaged);
+    const stores = new Map(nodes.map(({ name, store }) => [name, store]));
+    const isOpenToOlder = (await formatOf(nodes)) === STORAGE_VERSION_UNMARKED;
+    await replayJournal(stores, onDamaged, isOpenToOlder ? outdatedIn(dataDir, logger) : undefined);
   } catch (error) {
     if (!(error instanceof StoreRefusal)) throw error;
     throw new CannotStart(
@@ -174,6 +220,7 @@ export async function openStores(
         broken.push(folder);
       }
     }
+    await refuseNewerFormat(settings.dataDir, found);
     await checkNodeCount(settings, found, logger);
     if (found.some(({ store }) => store.bytes() > 0)) {
       faults.push(...absent.map((folder) => `${dataFileOf(folder)} is missing`));

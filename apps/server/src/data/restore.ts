@@ -8,6 +8,7 @@ import { appendFileSync, existsSync, mkdirSync, readdirSync, renameSync, rmSync 
 import { dirname, join } from 'node:path';
 import { must } from '@stormglass/core';
 import { dataFileOf, openLmdbStore } from '@stormglass/node';
+import { STORAGE_VERSION } from '@stormglass/runtime';
 import type { Frame } from './backup-file.ts';
 import { flushToDisk, handOver } from './files.ts';
 import { DATA_ENTRIES, folderOfStore } from './folder-layout.ts';
@@ -30,21 +31,24 @@ function moveData(from: string, to: string, names = DATA_ENTRIES): void {
     if (existsSync(join(from, name))) moveDurably(join(from, name), join(to, name));
 }
 
-/** Lets `fill` create the stores of a new folder, the server's own first. Then marks and closes them. */
+/**
+ * Lets `fill` create the stores of a new folder, the server's own first. Then marks and closes them.
+ * @param fill resolves with the format of the data
+ */
 export async function withNewStores(
   folder: string,
-  fill: (create: (name: string) => OpenStore) => Promise<void>,
+  fill: (create: (name: string) => OpenStore) => Promise<number>,
 ): Promise<void> {
   const opened: OpenStore[] = [];
   try {
-    await fill((name) => {
+    const format = await fill((name) => {
       const path = folderOfStore(folder, name);
       const created = { name, file: dataFileOf(path), store: openLmdbStore({ path }) };
       opened.push(created);
       return created;
     });
     // A backup's marks have the sizes of the original files, beside which these would seem truncated.
-    await renewMarks(opened);
+    await renewMarks(opened, format);
   } finally {
     await Promise.all(opened.map(({ store }) => store.close()));
   }
@@ -57,9 +61,11 @@ const unpack = (
 ): Promise<void> =>
   withNewStores(folder, async (create) => {
     let opened: readonly OpenStore[] = [];
+    let format = STORAGE_VERSION;
     for await (const { head, body } of frames) {
       if (head.kind === 'manifest') {
         opened = head.stores.map((name) => create(name));
+        format = head.storageVersion;
         continue;
       }
       if (head.kind === 'records') {
@@ -71,6 +77,7 @@ const unpack = (
       }
       onProgress(head.progress);
     }
+    return format;
   });
 
 /** Makes the files durable, and the server's. */

@@ -7,12 +7,11 @@
  */
 import { createReadStream, existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { STORAGE_VERSION } from '@stormglass/runtime';
 import { encodeBackup, type Frame } from './backup-file.ts';
 import { sizeOf } from './files.ts';
 import type { KeyTest } from './purge.ts';
 import { SECRETS_KEY_FILE } from './secrets-key-file.ts';
-import { OWN_STORE, type OpenStore } from './store-marks.ts';
+import { formatOf, OWN_STORE, type OpenStore } from './store-marks.ts';
 import { TOKEN_FILE } from './token-file.ts';
 
 const PIECE_BYTES = 1024 * 1024;
@@ -28,11 +27,13 @@ export interface HistoryFiles {
 export class Snapshot {
   readonly #dataDir: string;
   readonly #takenAt = new Date().toISOString();
+  readonly #opened: readonly OpenStore[];
   readonly #stores;
 
   /** @param isLeftOver takes the records of storage nodes that a purge would remove */
   constructor(dataDir: string, opened: readonly OpenStore[], isLeftOver: KeyTest) {
     this.#dataDir = dataDir;
+    this.#opened = opened;
     this.#stores = opened.map(({ name, store }) => ({
       name,
       snapshot: store.snapshot(),
@@ -67,7 +68,8 @@ export class Snapshot {
       head: {
         kind: 'manifest',
         takenAt: this.#takenAt,
-        storageVersion: STORAGE_VERSION,
+        // So the last release can restore the backup of a folder on which this one has not started yet.
+        storageVersion: await formatOf(this.#opened),
         stores: this.#stores.map(({ name }) => name),
         omissions: [...omissions],
       },

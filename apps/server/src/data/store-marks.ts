@@ -1,11 +1,20 @@
 /**
  * Each store carries a mark: its data folder, its name, and a generation that counts starts and stops. The
  * marks reveal a file that was swapped for one from another folder or an older backup.
+ *
+ * A mark's first byte is the format of the folder. Releases before format 13 take that byte for an encoding
+ * that they do not know, and so they stop before they change anything.
  */
 import { randomUUID } from 'node:crypto';
 import { assert, must } from '@stormglass/core';
 import { type LmdbStore, storedCodec } from '@stormglass/node';
-import { ignoreRefusal, type Store } from '@stormglass/runtime';
+import {
+  ignoreRefusal,
+  STORAGE_VERSION,
+  STORAGE_VERSION_UNMARKED,
+  type Store,
+  type StoreEntry,
+} from '@stormglass/runtime';
 import * as z from 'zod';
 import { sizeOf } from './files.ts';
 
@@ -36,12 +45,30 @@ const storeMark = z.object({
 type StoreMark = z.infer<typeof storeMark>;
 const codec = storedCodec((stored) => storeMark.parse(stored));
 
+/** A mark of an earlier format begins with the byte of its encoding, which is 1. */
+const isMarked = (format = 0): boolean => format > STORAGE_VERSION_UNMARKED;
+
+const markEntry = (mark: StoreMark, format: number): StoreEntry => ({
+  key: MARK_KEY,
+  bytes: Buffer.concat([Buffer.from(isMarked(format) ? [format] : []), codec.encode(mark)]),
+});
+
+/** The newest format that the data in these stores may have. */
+export async function formatOf(opened: readonly Pick<OpenStore, 'store'>[]): Promise<number> {
+  const marks = await Promise.all(
+    opened.map(({ store }) => store.load(MARK_KEY).catch(ignoreRefusal)),
+  );
+  return Math.max(STORAGE_VERSION_UNMARKED, ...marks.map((bytes) => bytes?.[0] ?? 0));
+}
+
 /** `none` for a new store, and for data formats 1 to 3. */
 export type FoundMark = StoreMark | 'none' | 'damaged';
 
+/** The store must not have a newer format than this release. */
 export const readMark = (store: Store): Promise<FoundMark> =>
   store.load(MARK_KEY).then(
-    (bytes) => (bytes === undefined ? 'none' : codec.decode(bytes)),
+    (bytes) =>
+      bytes === undefined ? 'none' : codec.decode(bytes.subarray(isMarked(bytes[0]) ? 1 : 0)),
     (error: unknown) => ignoreRefusal(error) ?? 'damaged',
   );
 
@@ -54,17 +81,18 @@ export function belongsTo(own: FoundMark, name: string, found: FoundMark): boole
   return found.folder === own.folder && found.name === name && (ahead === 0 || ahead === 1);
 }
 
-/** Advances the generation of all stores. Called at every start and stop. */
-export async function renewMarks([own, ...nodes]: readonly OpenStore[]): Promise<void> {
+/** Advances the generation of all stores, and stores the folder's format. Called at every start and stop. */
+export async function renewMarks(
+  [own, ...nodes]: readonly OpenStore[],
+  format = STORAGE_VERSION,
+): Promise<void> {
   assert(own !== undefined, 'the own store comes first');
   const last = await readMark(own.store);
   const { folder, generation } =
     typeof last === 'string' ? { folder: randomUUID(), generation: 0 } : last;
   const mark = { folder, generation: generation + 1, storageNodes: nodes.length };
   const save = ({ name, file, store }: OpenStore): Promise<void> =>
-    store.save([
-      { key: MARK_KEY, bytes: codec.encode({ ...mark, name, fileBytes: sizeOf(file) }) },
-    ]);
+    store.save([markEntry({ ...mark, name, fileBytes: sizeOf(file) }, format)]);
   // Reserve first, so that the recorded size includes any growth for the mark itself.
   for (const { store } of [own, ...nodes]) store.reserve(MARK_ROOM_BYTES);
   await Promise.all(nodes.map(save));
@@ -75,5 +103,5 @@ export async function renewMarks([own, ...nodes]: readonly OpenStore[]): Promise
 export async function markFileSize(store: LmdbStore, file: string): Promise<void> {
   const mark = await readMark(store);
   if (typeof mark === 'string') return;
-  await store.save([{ key: MARK_KEY, bytes: codec.encode({ ...mark, fileBytes: sizeOf(file) }) }]);
+  await store.save([markEntry({ ...mark, fileBytes: sizeOf(file) }, await formatOf([{ store }]))]);
 }

@@ -14,9 +14,14 @@ import {
 } from '../ports/engine.ts';
 import type { MachinePeer } from '../ports/machine-network.ts';
 import { PROTOCOL_VERSION } from '../protocol/protocol-version.ts';
+import { STORAGE_VERSION } from '../storage/records/storage-version.ts';
 
-/** Raise it with any change that an earlier release would misread, or lose when it writes the state. */
-const STATE_VERSION = 1;
+/** The fields of a state in which no machine of an earlier release may take part any more. */
+export const OF_THIS_RELEASE = {
+  version: STORAGE_VERSION,
+  protocol: PROTOCOL_VERSION,
+  upgradeAtMs: undefined,
+} as const;
 
 const member = z.object({
   id: z.string(),
@@ -42,7 +47,8 @@ const tenure = z.object({
 export type Tenure = Readonly<z.infer<typeof tenure>>;
 
 const storedState = z.object({
-  version: z.literal(STATE_VERSION),
+  /** The format of the engine's data. Up to format 12 it is 1, and those releases refuse any other. */
+  version: z.int().min(1).max(STORAGE_VERSION),
   /** The protocol version that the members speak. */
   protocol: z.number(),
   /** When `protocol` rises, by the engine's clock. Present while all members could speak a newer one. */
@@ -117,8 +123,7 @@ export function memberlessState(of: {
   const names = [...storageIdsOf(of), CONTROLLER];
   return {
     epoch: 0,
-    version: STATE_VERSION,
-    protocol: PROTOCOL_VERSION,
+    ...OF_THIS_RELEASE,
     storageNodes,
     tokenDigest: '',
     linkKey: '',
@@ -148,9 +153,10 @@ export function readClusterState(view: Pick<EngineView, 'epoch' | 'state'>): Sta
   if (stored.success) return { status: 'read', state: { ...stored.data, epoch: view.epoch } };
   const version = z.object({ version: z.number() }).safeParse(value).data?.version ?? 0;
   const detail =
-    version > STATE_VERSION
-      ? `A newer release has written the cluster's state (version ${version}; this one reads ` +
-        `${STATE_VERSION}). Run that release here too.`
+    version > STORAGE_VERSION
+      ? `A newer release has written to the engine: its data has format ${version}, and this release reads ` +
+        `up to ${STORAGE_VERSION}. Nothing was changed. Run the newer release here too, or restore the ` +
+        'database from a backup that was taken before the upgrade.'
       : "The cluster's state in the engine is damaged. Restore the database from a backup, or give " +
         'ENGINE an empty one.';
   return { status: 'unreadable', detail };
@@ -193,7 +199,7 @@ const report = z.object({
   canSave: z.boolean().optional(),
   /** In its last beat: it has found that the engine lost writes, which ends the whole generation. */
   hasFoundLoss: z.boolean().optional(),
-  /** The newest protocol version that it speaks. Absent up to 18. */
+  /** The newest protocol version that it speaks. The earliest releases leave it out. */
   protocol: z.number().optional(),
 });
 /** A member's report about itself, sent with each beat. */

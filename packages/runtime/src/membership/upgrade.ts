@@ -3,10 +3,16 @@
  */
 import { UPGRADE_DELAY_MS } from '../limits.ts';
 import { PROTOCOL_VERSION } from '../protocol/protocol-version.ts';
-import { type ClusterState, type Member, memberIdOf, type Reports } from './cluster-state.ts';
+import {
+  type ClusterState,
+  type Member,
+  memberIdOf,
+  OF_THIS_RELEASE,
+  type Reports,
+} from './cluster-state.ts';
 
 /**
- * Raises the protocol, or sets or clears the time for that. Returns the same object if nothing changes.
+ * Raises the protocol and the data's format, or sets or clears the time for that. Returns the same object if nothing changes.
  *
  * A member's version is in its report, because an older machine that writes the state drops the fields that
  * it does not know. So its join also drops `upgradeAtMs`, even if no member sees it before it is gone again.
@@ -23,7 +29,7 @@ export function withUpgrade(
   if (reports.includes(undefined)) return state;
   // While no machine serves, this is a start of the whole cluster.
   if (state.founding === undefined || seen.engineMs >= (state.upgradeAtMs ?? Infinity))
-    return { ...state, protocol: PROTOCOL_VERSION, upgradeAtMs: undefined };
+    return { ...state, ...OF_THIS_RELEASE };
   if (state.upgradeAtMs !== undefined) return state;
   return { ...state, upgradeAtMs: Math.ceil(seen.engineMs) + UPGRADE_DELAY_MS };
 }

@@ -15,6 +15,7 @@ import {
   respreadRecords,
   scanPages,
   type Store,
+  STORAGE_VERSION,
   storageIdsOf,
   type StoreEntry,
   type StoreName,
@@ -190,6 +191,7 @@ async function fill(folder: string, source: Source, options: ExportOptions): Pro
       await copyController(source.storeOf(CONTROLLER), { own, folder }, count);
       await copyCounters(source, own);
       await source.checkUnchanged();
+      return STORAGE_VERSION;
     }),
   );
 }

@@ -7,16 +7,24 @@ import type { Store } from '../../ports/store.ts';
 import { APPLIED_KEY, decodeJournalRecord, JOURNAL_PREFIX } from '../records/journal-record.ts';
 import { readNumber } from '../records/number-record.ts';
 import { LaggingStore } from './lagging-store.ts';
+import type { Backlog, OutdatedChanges } from './outdated-changes.ts';
+
+interface Follower extends Backlog {
+  readonly changes: Map<string, Uint8Array | undefined>;
+  readonly applied: number | undefined;
+}
 
 /**
  * Rejects with `StoreRefusal` if a store has no room.
  * @param stores the first has the journal
  * @param onDamaged is told of each store that a damaged record keeps from being whole, before anything
  * changes. If it returns, the replay goes on without that record.
+ * @param findOutdated names the changes to leave out, if something else may have written to the stores
  */
 export async function replayJournal(
   stores: ReadonlyMap<StorageId, Store>,
   onDamaged: (storage: StorageId) => void,
+  findOutdated?: (backlogs: ReadonlyMap<StorageId, Backlog>) => Promise<OutdatedChanges>,
 ): Promise<void> {
   const [first, ...others] = stores;
   if (first === undefined) return;
@@ -24,26 +32,33 @@ export async function replayJournal(
   const range = { prefix: JOURNAL_PREFIX, limit: Number.MAX_SAFE_INTEGER };
   const records = await first[1].scan({ ...range, onDamaged: (key) => void damaged.push(key) });
   if (damaged.length > 0) onDamaged(first[0]);
-  const followers = new Map<StorageId, { lagging: LaggingStore; applied: number | undefined }>();
+  const followers = new Map<StorageId, Follower>();
   for (const [id, store] of others) {
     const applied = await readNumber(store, APPLIED_KEY, () => {
       if (records.length > 0) onDamaged(id);
       // A record that is applied twice could undo a later write.
       return Infinity;
     });
-    followers.set(id, { lagging: new LaggingStore(store), applied });
+    followers.set(id, { store, changes: new Map(), applied });
   }
+  let last = 0;
   for (const record of records) {
-    const number = Number(record.key.slice(JOURNAL_PREFIX.length));
+    last = Number(record.key.slice(JOURNAL_PREFIX.length));
     for (const [id, key, bytes] of decodeJournalRecord(record.bytes)) {
       const follower = followers.get(id);
-      if (number > (follower?.applied ?? 0)) follower?.lagging.note(key, bytes, number);
+      if (last > (follower?.applied ?? 0)) follower?.changes.set(key, bytes);
     }
   }
-  for (const { lagging } of followers.values()) await lagging.catchUp();
+  const outdated = await findOutdated?.(followers);
+  for (const [id, { store, changes }] of followers) {
+    const lagging = new LaggingStore(store);
+    for (const [key, bytes] of changes)
+      if (outdated?.get(id)?.has(key) !== true) lagging.note(key, bytes, last);
+    await lagging.catchUp();
+  }
   const keys = [...damaged, ...records.map(({ key }) => key)];
   if (keys.length > 0) await first[1].remove(keys);
   // The next journal counts from 1 again.
-  for (const { lagging, applied } of followers.values())
-    if (keys.length > 0 || applied !== undefined) await lagging.base.remove([APPLIED_KEY]);
+  for (const { store, applied } of followers.values())
+    if (keys.length > 0 || applied !== undefined) await store.remove([APPLIED_KEY]);
 }

@@ -1,9 +1,12 @@
 /**
  * How data on disk is versioned.
  *
- * `STORAGE_VERSION` numbers the format of a data folder. The number itself is not stored, and nothing is
- * migrated in bulk: records carry their field names, a version only adds optional fields or new kinds of
- * record, and so the schemas in this folder read records of all supported versions side by side.
+ * `STORAGE_VERSION` numbers the format of a data folder or an engine. Nothing is migrated in bulk: records carry
+ * their field names, a version only adds optional fields or new kinds of record, and so the schemas in this
+ * folder read records of all supported versions side by side.
+ *
+ * A release refuses a newer format. A folder has the number in the mark of each store, and an engine in the
+ * cluster's state. An engine takes it when its upgrade ends, so a new format needs a new `PROTOCOL_VERSION`.
  *
  * The format byte of a value (`storedCodec` in `@stormglass/node`) is separate. It names the encoding,
  * MessagePack with field names. A record that older code would misread must have another byte, because older
@@ -39,7 +42,7 @@
  * 12: a line of the history may have several reads.
  *    The first storage node's store may have a journal, and the others say what they have of it.
  *    A block of the history may have parts that machines have closed.
- * 13: all changes of a release share one number from here on.
+ * 13: a folder and an engine store their format.
  *    The server's own store has the ends of waits, and the results of items that have left a checkpoint.
  *    A run of a note has its lineage, and the index of due times names each run's line in the queue.
  *    The server's own store has the rounds in which a class buys.
@@ -48,3 +51,6 @@ export const STORAGE_VERSION = 13;
 
 /** The oldest version whose data folders still open whole. */
 export const STORAGE_VERSION_MIN = 1;
+
+/** The newest version that a folder or an engine can have if it does not store one. */
+export const STORAGE_VERSION_UNMARKED = 12;
