@@ -28,6 +28,8 @@ interface ServerOptions {
 /** Options that apply to a single start. */
 interface StartOptions {
   readonly env?: ServerOptions['env'];
+  /** The entry of another release's server; default this one's. */
+  readonly main?: string | undefined;
   /** A command that execs the server, such as `prlimit` with its options. */
   readonly wrapper?: readonly string[];
   /** For a machine that has to outlast a fault first. */
@@ -42,7 +44,7 @@ export class ServerProcess extends ChildServer {
     super(port, dataDir);
     this.#env = env;
     const limited = ['sh', '-c', 'ulimit -n "$0" && exec "$@"', String(openFilesMax)];
-    this.#command = [...(openFilesMax === undefined ? [] : limited), process.execPath, MAIN];
+    this.#command = [...(openFilesMax === undefined ? [] : limited), process.execPath];
   }
 
   /** Does not start the server. */
@@ -60,10 +62,15 @@ export class ServerProcess extends ChildServer {
   }
 
   /** Starts or restarts the server on the same port and data. Resolves when it is ready. */
-  start({ env, wrapper = [], readyMsMax = READY_TIMEOUT_MS }: StartOptions = {}): Promise<void> {
+  start({
+    env,
+    main = MAIN,
+    wrapper = [],
+    readyMsMax = READY_TIMEOUT_MS,
+  }: StartOptions = {}): Promise<void> {
     const { PATH = '', HOME = '' } = process.env;
     return this.launch({
-      command: [...wrapper, ...this.#command],
+      command: [...wrapper, ...this.#command, main],
       cwd: PROJECT,
       env: { PATH, HOME, LOG_LEVEL: 'warn', ...this.#env, ...env },
       readyMsMax,

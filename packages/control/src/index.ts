@@ -143,7 +143,7 @@ export { repeat, sleep } from './service/repeat.ts';
 export { listening, type Service, ServiceList } from './service/service.ts';
 export { boundReached, boundsOf, SPACE_BOUNDS } from './service/space-bounds.ts';
 export { termStore } from './service/term-store.ts';
-export { isUpgrading, refusalDuringUpgrade, refusalOfLevel, upgradeOf } from './service/upgrade.ts';
+export { isUpgrading, refusalDuringUpgrade, upgradeOf } from './service/upgrade.ts';
 export { following, makeSpaceControl, type SpaceControl } from './spaces/space-control.ts';
 export { SpaceDirectory } from './spaces/space-directory.ts';
 export { type ManagedServices, SpaceLife } from './spaces/space-life.ts';

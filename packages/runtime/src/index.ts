@@ -63,7 +63,6 @@ export {
   ATTEMPT_TIMEOUT_MS_DEFAULT,
 } from './limits.ts';
 export { LinkDecoder, LinkEncoder, type LinkSide } from './link/link-codec.ts';
-export { SetsOf18 } from './link/sets-of-18.ts';
 export type { LinkLimits } from './link/link-limits.ts';
 export { FrameParts } from './link/session-parts.ts';
 export type { ClusterView, MachineView } from './membership/cluster-view.ts';

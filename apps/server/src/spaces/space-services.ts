@@ -12,7 +12,6 @@ import {
   type MachineScaling,
   makeSpaceControl,
   type ManagedServices,
-  refusalDuringUpgrade,
   ServiceList,
   type SpaceControl,
 } from '@stormglass/control';
@@ -82,8 +81,6 @@ function withApiServices(
 ): SpaceServices {
   const { cluster, analyzeFunction, endpoints, cipher } = deps;
   const { catalog, triggers, batches, runs, history, secrets, masking } = parts;
-  const replicasMax = () =>
-    refusalDuringUpgrade(cluster, 'Replicas', 19) === undefined ? cluster.ring.nodes.length : 1;
   const draftFunction = makeFunctionDrafter({ ...deps, catalog });
   const loadFunctions: FunctionLoader = async (definitions) => {
     const { loadCheck } = await deps.loadBuilder();
@@ -101,7 +98,7 @@ function withApiServices(
       countSuspended: (dag, node) => parts.invocations.waits.countAt(dag, node),
     }),
     examples: makeExampleCatalog(
-      { catalog, gateway: cluster.gateway, replicasMax },
+      { catalog, gateway: cluster.gateway, replicasMax: cluster.ring.nodes.length },
       analyzeFunction,
     ),
     copies: new Copies(cluster, catalog, batches),

@@ -6,7 +6,6 @@ import type { Endpoints } from '../ports/endpoints.ts';
 import { parseTime } from '../service/calendar.ts';
 import { shown } from '../service/json-values.ts';
 import { boundReached, boundsOf } from '../service/space-bounds.ts';
-import { refusalDuringUpgrade } from '../service/upgrade.ts';
 import {
   fail,
   fewAtATime,
@@ -80,8 +79,8 @@ export class BundleImporter {
   }
 
   async take(body: Body, options: ImportOptions): Promise<Result<BundleImported>> {
-    const { cluster, catalog, batches } = this.#deps;
-    const refusal = refusalDuringUpgrade(cluster, 'Bundles', 19) ?? this.#checkLists(body);
+    const { catalog, batches } = this.#deps;
+    const refusal = this.#checkLists(body);
     if (refusal !== undefined) return fail(refusal);
     const built: Built[] = [];
     const taken = await batches.write(

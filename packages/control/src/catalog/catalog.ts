@@ -13,7 +13,6 @@ import {
   unpublishedId,
   type VersionReference,
 } from '../protocol/program.ts';
-import { refusalDuringUpgrade, refusalOfLevel } from '../service/upgrade.ts';
 import {
   artifactBytesOf,
   breaksDag,
@@ -28,9 +27,7 @@ import {
   type Failure,
   type FunctionDefinition,
   functionsCalledBy,
-  hasOwnWaits,
   hasWaits,
-  isFlow,
   MAIN_SPACE,
   NAME_PATTERN,
   oneAtATime,
@@ -217,9 +214,7 @@ export class Catalog {
         ...dags.map((one) => ({ ...one, definitions: this.dags })),
       ];
       for (const { definitions, draft, precondition } of all) {
-        const conflict =
-          this.conflictOf(definitions.kind, draft.name, precondition) ??
-          this.#refusalDuringUpgrade(draft);
+        const conflict = this.conflictOf(definitions.kind, draft.name, precondition);
         if (conflict !== undefined) return fail(conflict);
       }
       const saved = new Map(
@@ -322,25 +317,6 @@ export class Catalog {
   artifactGrowthOf(drafts: readonly FunctionDraft[]): number {
     const replaced = drafts.flatMap(({ name }) => this.functions.named(name) ?? []);
     return artifactBytesOf(drafts) - artifactBytesOf(replaced);
-  }
-
-  #refusalDuringUpgrade(draft: DagDraft | FunctionDraft): Failure | undefined {
-    const cluster = this.#cluster;
-    const ofFlow =
-      'nodes' in draft && isFlow(draft)
-        ? refusalDuringUpgrade(cluster, 'Conditions, retries, lists and sub-DAGs', 20)
-        : undefined;
-    const ofWait =
-      'nodes' in draft && hasOwnWaits(draft)
-        ? refusalDuringUpgrade(cluster, 'Waits', 22)
-        : undefined;
-    const ofLevel = 'nodes' in draft ? refusalOfLevel(cluster, draft.consistency) : undefined;
-    return (
-      ofFlow ??
-      ofWait ??
-      ofLevel ??
-      (draft.objective && refusalDuringUpgrade(cluster, 'Objectives', 19))
-    );
   }
 
   /** A limited space must have room for the artifacts that these add. */
@@ -524,9 +500,7 @@ export class Catalog {
     definition: T,
     precondition: Precondition | undefined,
   ): Promise<Result<Saved<T>>> {
-    const conflict =
-      this.conflictOf(definitions.kind, definition.name, precondition) ??
-      this.#refusalDuringUpgrade(definition);
+    const conflict = this.conflictOf(definitions.kind, definition.name, precondition);
     const registered = conflict === undefined ? await definitions.put(definition) : fail(conflict);
     if (!registered.ok) return registered;
     const { version, created } = registered.value;

@@ -8,7 +8,7 @@ import type { Peers } from '../ports/peers.ts';
 import type { ControlPorts } from '../ports/ports.ts';
 import { within } from '../ports/within.ts';
 import type { LogItem } from '../protocol/log-items.ts';
-import { type ClosedEvents, PROTOCOL_OF_CLOSED_BATCHES } from '../protocol/closed-batches.ts';
+import type { ClosedEvents } from '../protocol/closed-batches.ts';
 import {
   closeEvents,
   type ClosedGroup,
@@ -129,8 +129,8 @@ export class JointLog {
   }
 
   /** Call this at each change of the membership. */
-  follow({ machines, holders, protocol }: ClusterView): void {
-    this.#closesBatches = machines.length > 1 && protocol >= PROTOCOL_OF_CLOSED_BATCHES;
+  follow({ machines, holders }: ClusterView): void {
+    this.#closesBatches = machines.length > 1;
     this.#members = machines;
     this.#collecting?.merge.setMembers(machines);
     const holder = holders.get(CONTROLLER);

@@ -45,10 +45,7 @@ interface Queued extends Pick<ClosedEvents, 'sent' | 'received'> {
 
 const isClosed = (content: BatchContent): content is ClosedEvents => 'bytes' in content;
 
-/**
- * An open batch may be of an earlier release, which knows no rounds, so that a group would never end. Pieces
- * that receive marks only at their beginning are groups by themselves.
- */
+/** Pieces of an open batch that receive marks only at their beginning, so that each is a group by itself. */
 function piecesOf(items: readonly LogItem[]): readonly (readonly LogItem[])[] {
   const starts = items.flatMap((item, at) =>
     at === 0 || (!isEntry(item) && item.type === 'received') ? at : [],

@@ -4,9 +4,6 @@
  */
 import * as z from 'zod';
 
-/** The first protocol whose controller takes closed batches, and whose data format has them. */
-export const PROTOCOL_OF_CLOSED_BATCHES = 23;
-
 const bytes = z.custom<Uint8Array>((value) => value instanceof Uint8Array);
 /** The periods in which the synchronous runs began; see `periodOfInvocation`. */
 const periods = z.array(z.string());

@@ -158,9 +158,9 @@ export class Autoscaler {
   };
 
   async #gather(): Promise<void> {
-    await this.#peers.gather((machine, report, weight) => {
+    await this.#peers.gather((machine, report) => {
       this.#machines.set(machine, { threads: report.threads, pool: report.pool });
-      if (report.spanMs <= SPAN_MS_MAX) this.#open.add(machine, report, weight);
+      if (report.spanMs <= SPAN_MS_MAX) this.#open.add(machine, report);
     });
     const epoch = this.#deps.cluster.machines.view().epoch;
     this.#open.hasMoves ||= epoch !== this.#epoch;

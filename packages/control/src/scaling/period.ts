@@ -24,11 +24,10 @@ export class Period {
     this.fromMs = fromMs;
   }
 
-  /** @param weight the number of machines for which this one's load stands */
-  add(machine: MachineId, report: Report, weight: number): void {
-    this.calls += report.calls * weight;
-    this.workMs += report.workMs * weight;
-    this.storageMs += report.storageMs * weight;
+  add(machine: MachineId, report: Report): void {
+    this.calls += report.calls;
+    this.workMs += report.workMs;
+    this.storageMs += report.storageMs;
     for (const { of, offered, refused, buckets } of report.subjects) {
       const subject: Subject = this.subjects.get(of) ?? {
         latencies: new Latencies(),

@@ -1,9 +1,8 @@
 /**
- * The controller's calls to the machines about scaling. During an upgrade it calls only its own.
+ * The controller's calls to the machines about scaling.
  */
 import type { ControlCluster } from '../ports/cluster.ts';
 import { within } from '../ports/within.ts';
-import { isUpgrading } from '../service/upgrade.ts';
 import type { MachineId } from '@stormglass/core';
 import type { MachineScaling } from './machine-scaling.ts';
 import {
@@ -37,15 +36,15 @@ export class ScalingPeers {
   }
 
   /** A late report still reaches `take`, because its machine has begun to count anew. */
-  async gather(take: (machine: MachineId, report: Report, weight: number) => void): Promise<void> {
+  async gather(take: (machine: MachineId, report: Report) => void): Promise<void> {
     const { machines, ports } = this.#cluster;
     const calls = this.#others().map(async (id) => {
       const report = await machines.calls.call(id, GET_REPORT, null, Infinity);
       // A machine that is still starting has nothing to tell.
-      if (report !== undefined) take(id, report, 1);
+      if (report !== undefined) take(id, report);
     });
     const others = within(ports.timers, SCALING_TIMEOUT_MS, Promise.allSettled(calls));
-    take(machines.self, await this.#own.report(), this.#isUpgrading() ? this.serving : 1);
+    take(machines.self, await this.#own.report());
     await others;
   }
 
@@ -55,13 +54,8 @@ export class ScalingPeers {
     await Promise.all(this.#others().map((id) => calls.call(id, TELL_VERDICT, verdictFor(id))));
   }
 
-  #isUpgrading(): boolean {
-    return isUpgrading(this.#cluster, 19);
-  }
-
   #others(): readonly MachineId[] {
     const { machines } = this.#cluster;
-    if (this.#isUpgrading()) return [];
     const members = machines.view().machines.filter(({ state }) => state !== 'joining');
     return members.map(({ id }) => id).filter((id) => id !== machines.self);
   }

@@ -3,10 +3,9 @@
  * it wants, and the time for which each objective was missed.
  */
 import type { ScalingSettings, ScalingSettingsBody } from '@stormglass/contract';
-import { refusalDuringUpgrade } from '../service/upgrade.ts';
 import { TABLES } from '../tables/all-tables.ts';
 import type { Misses, Wanted } from '../tables/records.ts';
-import { Table, type TableChanges, type TableCluster } from '../tables/table.ts';
+import { Table, type TableCluster } from '../tables/table.ts';
 import { fail, type Failure, MACHINES_MAX, type Result, succeed } from '@stormglass/core';
 
 const DAY_MS = 86_400_000;
@@ -52,7 +51,7 @@ export class ScalingRecords {
   }
 
   configure(body: ScalingSettingsBody): Promise<Result<undefined>> {
-    return this.#change(this.#settings, () => {
+    return this.#settings.change(() => {
       const before = this.settings;
       const objective = body.objective === undefined ? before.objective : body.objective;
       const next = {
@@ -77,7 +76,7 @@ export class ScalingRecords {
     const { generation } = this.#cluster.machines.view();
     const saved = this.#wanted.get(KEY);
     if (saved?.wanted === wanted && saved.generation === generation) return;
-    await this.#change(this.#wanted, () => succeed([[KEY, { wanted, generation }]]));
+    await this.#wanted.change(() => succeed([[KEY, { wanted, generation }]]));
   }
 
   budgetLeft(id: string, wallMs: number): number {
@@ -92,20 +91,12 @@ export class ScalingRecords {
       const missedMs = spanMs + sumOf(misses.filter(({ day }) => day === today));
       return [...misses.filter(({ day }) => day !== today), { day: today, missedMs }];
     };
-    await this.#change(this.#misses, () => {
+    await this.#misses.change(() => {
       const old = this.#misses.sorted().filter(([, misses]) => recent(misses, wallMs).length === 0);
       return succeed([
         ...old.map(([id]) => [id, undefined] as const),
         ...ids.map((id) => [id, charged(id)] as const),
       ]);
     });
-  }
-
-  async #change<T>(
-    table: Table<T>,
-    decide: () => Result<TableChanges<T>>,
-  ): Promise<Result<undefined>> {
-    const refusal = refusalDuringUpgrade(this.#cluster, TABLES.scalingSettings.title, 19);
-    return refusal === undefined ? table.change(decide) : fail(refusal);
   }
 }

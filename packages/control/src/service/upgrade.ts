@@ -3,7 +3,7 @@
  */
 import type { ClusterStatus } from '@stormglass/contract';
 import type { Machines } from '../ports/machines.ts';
-import { type ConsistencyLevel, type Failure } from '@stormglass/core';
+import type { Failure } from '@stormglass/core';
 import { type ClusterView, PROTOCOL_VERSION } from '@stormglass/runtime';
 import { isoTimeOf } from './calendar.ts';
 
@@ -18,33 +18,20 @@ export function upgradeOf({ protocol, upgradeAtMs }: ClusterView): Pick<ClusterS
  * Whether a machine of the last release may still be in the cluster, or come back to it. Nothing that it would
  * misread may then be sent or saved. Roles ask `Ports.isUpgrading`.
  */
-export const isUpgrading = (
-  { machines }: { readonly machines: Pick<Machines, 'view'> },
-  needed = PROTOCOL_VERSION,
-): boolean => machines.view().protocol < needed;
+export const isUpgrading = ({ machines }: { readonly machines: Pick<Machines, 'view'> }): boolean =>
+  machines.view().protocol < PROTOCOL_VERSION;
 
 /**
  * The reason to refuse a feature while the cluster speaks an older protocol.
  * @param what begins a sentence
- * @param needed the protocol that brought the feature
  */
 export function refusalDuringUpgrade(
   cluster: Parameters<typeof isUpgrading>[0],
   what: string,
-  needed = PROTOCOL_VERSION,
 ): Failure | undefined {
-  if (!isUpgrading(cluster, needed)) return undefined;
+  if (!isUpgrading(cluster)) return undefined;
   return {
     type: 'unavailable',
     detail: `${what} cannot be used until the cluster's upgrade has ended, ten minutes after its last older machine has left.`,
   };
 }
-
-/** An older machine could neither read nor run what has the level `serializable`. */
-export const refusalOfLevel = (
-  cluster: Parameters<typeof refusalDuringUpgrade>[0],
-  level: ConsistencyLevel | undefined,
-): Failure | undefined =>
-  level === 'serializable'
-    ? refusalDuringUpgrade(cluster, 'The level serializable', 20)
-    : undefined;

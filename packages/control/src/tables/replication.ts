@@ -11,9 +11,6 @@ import type { Machines } from '../ports/machines.ts';
 import { type StoredChanges, type TableUpdate, topicsOfTable } from '../protocol/table-topics.ts';
 import { repeat, type Scope } from '../service/repeat.ts';
 
-/** A cluster that speaks an older protocol has no entries, and machines that know no tables. */
-const FIRST_PROTOCOL = 19;
-
 type Version = Omit<TableUpdate, 'changes'>;
 
 const isLater = (a: Version, b: Version): boolean =>
@@ -49,10 +46,6 @@ export class Replication {
    */
   async follow(signal: AbortSignal): Promise<void> {
     this.#machines.calls.serve(this.#topics.change, (update, from) => this.#take(update, from));
-    if (!this.#knowsTables()) {
-      if (this.#term === undefined) this.#records.apply([], true);
-      return;
-    }
     await repeat({ timers: this.#timers, signal }, async () => {
       const controller = this.#machines.controller();
       if (this.#version.term < 0 && controller !== undefined) await this.#fetch(controller);
@@ -74,7 +67,6 @@ export class Replication {
 
   /** Resolves when each machine has applied the changes, or has ended. Publish one at a time. */
   async publish(changes: StoredChanges): Promise<void> {
-    if (!this.#knowsTables()) return;
     this.#version = { term: this.#version.term, count: this.#version.count + 1 };
     const update = { ...this.#version, changes };
     // One that joins may lack a link for long, and gets these changes with its first copy.
@@ -84,10 +76,6 @@ export class Replication {
         ({ id, state }) => state !== 'joining' || this.#fetchers.has(this.#lifeOf(id)),
       );
     await Promise.all(followers.map((member) => this.#deliver(member, update)));
-  }
-
-  #knowsTables(): boolean {
-    return this.#machines.view().protocol >= FIRST_PROTOCOL;
   }
 
   #lifeOf(machine: MachineId): string {

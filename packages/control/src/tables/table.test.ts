@@ -12,9 +12,9 @@ const SIZES = { prefix: 'table/sizes/', title: 'Sizes', schema: z.number() };
 const FULL = { type: 'storage-full', detail: 'No room.' } as const;
 
 /** Tables on one store. Their timers end when the test says so. */
-function start(ownStore: Store = memoryStore(), protocol = 19) {
+function start(ownStore: Store = memoryStore()) {
   const { ports, endTimers, waiting: timers, warnings } = makeTestPorts();
-  const view = { protocol, holders: new Map(), machines: [] };
+  const view = { holders: new Map(), machines: [] };
   const handlers = new Map();
   const links = { breaks: 0, called: [] };
   const machinesOf = (self: string): Machines => {
@@ -156,14 +156,4 @@ test('a change does not wait for a joining machine, unless that has fetched the 
   await m2.table.whenCurrent();
   await m1.set({ a: 2 });
   expect(m2.all()).toEqual({ a: 2 });
-});
-
-test('during an upgrade nothing changes, and no other machine is called', async () => {
-  const { join, links, warnings } = start(memoryStore(), 18);
-  const [m1, m2] = [join('m1'), join('m2')];
-  m2.follow();
-  await m1.lead();
-  expect(await m1.set({ a: 1 })).toMatchObject({ failure: { type: 'unavailable' } });
-  expect([m1.all(), m2.table.isCurrent]).toEqual([{}, true]);
-  expect([...links.called, ...warnings]).toEqual([]);
 });

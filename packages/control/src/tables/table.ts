@@ -18,7 +18,6 @@ import { type Codec, failureOfRefusal, type Store, type StoreEntry } from '@stor
 import type * as z from 'zod';
 import type { ControlCluster } from '../ports/cluster.ts';
 import type { StoredChanges } from '../protocol/table-topics.ts';
-import { refusalDuringUpgrade } from '../service/upgrade.ts';
 import { LateWrites } from './late-writes.ts';
 import { Replication } from './replication.ts';
 
@@ -174,9 +173,7 @@ export class Table<T> {
       if (!decided.ok) return decided;
       const changes = this.#encode(new Map(decided.value));
       if (changes.length === 0) return succeed(undefined);
-      const refusal =
-        refusalDuringUpgrade(this.#cluster, this.#definition.title, 19) ??
-        (await this.#save(changes).catch(failureOfRefusal));
+      const refusal = await this.#save(changes).catch(failureOfRefusal);
       if (refusal !== undefined) return fail(refusal);
       await this.#replication?.publish(changes);
       return succeed(undefined);

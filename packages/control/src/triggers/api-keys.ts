@@ -11,7 +11,6 @@ import { areSameDigests, base64Of, sha256Of } from '../service/digests.ts';
 import { shown } from '../service/json-values.ts';
 import { randomHex } from '../service/random-ids.ts';
 import { boundReached, boundsOf } from '../service/space-bounds.ts';
-import { refusalDuringUpgrade } from '../service/upgrade.ts';
 import { TABLES } from '../tables/all-tables.ts';
 import type { ApiKey } from '../tables/records.ts';
 import { Table } from '../tables/table.ts';
@@ -138,8 +137,6 @@ export class ApiKeys {
     const { cluster, cipher } = this.#deps;
     const listed = this.#listedIn(body);
     if (!listed.ok) return listed;
-    const refusal = refusalDuringUpgrade(cluster, TABLES.apiKeys.title, 19);
-    if (refusal !== undefined) return fail(refusal);
     const id = newKeyId(cluster.ports.random);
     const encrypted = await cipher.encrypt(secret, this.#contextOf(id));
     if (!encrypted.ok) return encrypted;

@@ -6,7 +6,6 @@ import { type SpaceId, spaceOf, type StorageId } from '@stormglass/core';
 import { type Note, type NoteCursor, StoreRefusal } from '@stormglass/runtime';
 import type { ControlCluster } from '../ports/cluster.ts';
 import { repeat, type Scope, sleep } from '../service/repeat.ts';
-import { refusalDuringUpgrade } from '../service/upgrade.ts';
 import type { NoteRuns } from './note-runs.ts';
 
 /** Runs `work` while the space's services are up. Resolves with false if there is no such space. */
@@ -75,11 +74,5 @@ async function follow(
 export function deliverNotes(cluster: ControlCluster, inSpace: InSpace, signal: AbortSignal): void {
   const { client, ports } = cluster;
   const scope = { timers: ports.timers, signal };
-  const start = async (): Promise<void> => {
-    // An older machine knows no notes, and none are made while there is one.
-    const mayAsk = () => refusalDuringUpgrade(cluster, 'Notes', 22) === undefined || undefined;
-    if (await repeat(scope, mayAsk, PAUSE_MS))
-      await Promise.all(client.notes.nodes.map((node) => follow(cluster, inSpace, scope, node)));
-  };
-  start().catch(ports.onBug);
+  for (const node of client.notes.nodes) follow(cluster, inSpace, scope, node).catch(ports.onBug);
 }

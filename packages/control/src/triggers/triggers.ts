@@ -10,7 +10,6 @@ import type { BoundRequest } from '../runs/bound-request.ts';
 import { base64UrlOf, sha256Of } from '../service/digests.ts';
 import { isRecord, isReference } from '../service/json-values.ts';
 import { boundReached, boundsOf } from '../service/space-bounds.ts';
-import { refusalDuringUpgrade, refusalOfLevel } from '../service/upgrade.ts';
 import { TABLES } from '../tables/all-tables.ts';
 import { Table } from '../tables/table.ts';
 import type { Trigger } from '../tables/trigger-record.ts';
@@ -228,16 +227,12 @@ export class Triggers {
     for (const body of bodies) {
       const checked = checkTrigger(body, targets);
       const failure = checked.ok
-        ? (refusalOfLevel(this.#deps.cluster, body.consistency) ??
-          (body.key && refusalDuringUpgrade(this.#deps.cluster, 'Key triggers', 22)) ??
-          (body.schedule && (await this.#schedules?.check(body.schedule))))
+        ? body.schedule && (await this.#schedules?.check(body.schedule))
         : checked.failure;
       if (failure !== undefined) return { ...failure, trigger: body.name };
     }
     if (bodies.length === 0) return undefined;
-    return (
-      this.#setFailure(bodies, removed) ?? refusalDuringUpgrade(this.#deps.cluster, 'Triggers', 19)
-    );
+    return this.#setFailure(bodies, removed);
   }
 
   put(

@@ -7,7 +7,6 @@ import {
   LinkEncoder,
   type MachineFrame,
   ownMachineFrame,
-  SetsOf18,
 } from '@stormglass/runtime';
 import type { Decoder } from './frame-reader.ts';
 import type { Encoder } from './frame-writer.ts';
@@ -29,7 +28,6 @@ export class MachineEncoder implements Encoder<MachineFrame> {
 /** The sender has the cluster's key and has validated what its workers said, so messages are trusted. */
 export class MachineDecoder implements Decoder<MachineFrame> {
   readonly #roles = new LinkDecoder('worker');
-  readonly #sets = new SetsOf18();
 
   get hasParts(): boolean {
     return this.#roles.hasParts;
@@ -39,8 +37,7 @@ export class MachineDecoder implements Decoder<MachineFrame> {
     if (typeof wire === 'object' && wire !== null && 'type' in wire && OWN_TYPES.has(wire.type))
       return ownMachineFrame.parse(wire);
     const frame = this.#roles.decode(wire);
-    if (frame?.type === 'message') return this.#sets.decode(frame);
-    if (frame === undefined || frame.type === 'ping') return frame;
+    if (frame === undefined || frame.type === 'message' || frame.type === 'ping') return frame;
     throw new Error(`A machine must not say ${frame.type}`);
   }
 }

@@ -9,7 +9,7 @@ import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import type { RuntimeEvent } from '@stormglass/contract';
 import { callAddress } from '@stormglass/core';
-import { cacheAddress, type MessageOf, SCHEDULER } from '@stormglass/runtime';
+import { cacheAddress, type MessageOf, PROTOCOL_VERSION, SCHEDULER } from '@stormglass/runtime';
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import { ServerHub } from '../links/server-hub.ts';
 import type { Log } from '../log.ts';
@@ -286,16 +286,17 @@ test('a drained worker goes on until it is stopped, and is not replaced', async 
   expect(await supervisor.addWorker()).toBe('w3');
 });
 
-test.for([
-  { named: undefined, speaks: 19 },
-  { named: 22, speaks: 22 },
-])('a worker keeps to the protocol $speaks of an older machine', async ({ named, speaks }) => {
-  const clusterProtocol = named === undefined ? undefined : () => named;
+test('a worker is told of an upgrade, and of its end', async () => {
+  let protocol = PROTOCOL_VERSION - 1;
+  const clusterProtocol = () => protocol;
   const { answers, sendCommand } = await startCluster(1, { machine: 'm1', clusterProtocol });
-  for (const needed of [speaks, speaks + 1]) sendCommand('w1', `isUpgrading:${needed}`);
-  await eventually(() =>
-    expect(answers).toEqual([`w1: ${speaks} false`, `w1: ${speaks + 1} true`]),
-  );
+  sendCommand('w1', 'isUpgrading:');
+  await eventually(() => expect(answers).toEqual(['w1: true']));
+  protocol += 1;
+  await eventually(() => {
+    sendCommand('w1', 'isUpgrading:');
+    expect(answers).toContain('w1: false');
+  });
 });
 
 test('without a jail the environment is empty all the same', async () => {

@@ -157,9 +157,7 @@ class WelcomedWorker {
       this.#engineClock ?? systemClock(BigInt(welcome.startedAtNs), welcome.startedAtWallMs);
     this.#worker = worker;
     this.#machine = welcome.machine;
-    // A machine of protocol 19 may have borrowed this worker, and names no protocol.
-    this.#clusterProtocol =
-      welcome.clusterProtocol ?? (welcome.machine === undefined ? PROTOCOL_VERSION : 19);
+    this.#clusterProtocol = welcome.clusterProtocol ?? PROTOCOL_VERSION;
     this.#knowledge = knowledge;
     this.#log = log;
     this.#server = server;
@@ -203,7 +201,7 @@ class WelcomedWorker {
           random: systemRandom(),
           transport: this.#transport,
           events: this.#outbox,
-          isUpgrading: (needed = PROTOCOL_VERSION) => this.#clusterProtocol < needed,
+          isUpgrading: () => this.#clusterProtocol < PROTOCOL_VERSION,
         },
       },
       (host) => this.#guard.wrap(host),

@@ -31,18 +31,12 @@ const add = (stage: CacheStage, session: Session, element: string): Capsule =>
     .write(session, 'k', { type: 'merge', operand: { kind: 'set', elements: [element] } })
     .writes.get('k')!;
 
-test('[CACHE41] a merge carries only its own members, unless the cluster is upgrading', () => {
-  let isUpgrading = false;
+test('[CACHE41] a merge carries only its own members', () => {
   const stage = new CacheStage();
-  Object.assign(stage.ports, { isUpgrading: () => isUpgrading });
   holding(numbers(2), stage);
   stage.finish('i1', [['k', add(stage, stage.session('lww', 'i1'), '7')]]);
   const second = add(stage, stage.session('lww', 'i2'), '8');
   expect(second).toMatchObject({ elements: new Set(['8']), base: clockOf([['w1.7', 7_000_001]]) });
-  stage.finish('i2', [['k', second]]);
-  isUpgrading = true;
-  const third = add(stage, stage.session('lww', 'i3'), '9');
-  expect([valueOf(third), 'base' in third]).toEqual(['[1,2,7,8,9]', false]);
 });
 
 test('[CACHE42] a push is joined if its base is here, also twice; after a lost one the key is fetched once', () => {

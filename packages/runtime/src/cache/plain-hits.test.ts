@@ -43,13 +43,6 @@ test('[CACHE45] hits do not wait for the misses of their get', () => {
   expect(order).toEqual(['a b', 'one cold', 'reply']);
 });
 
-test('[CACHE45] during an upgrade each hit is an event of its own', () => {
-  const { stage, order } = warmStage();
-  Object.assign(stage.ports, { isUpgrading: (needed: number) => needed > 22 });
-  stage.get(stage.session('lww'), 'a', 'b');
-  expect(order).toEqual(['one a', 'one b', 'reply']);
-});
-
 test('[CACHE45] hits in a space name it first, and have local keys', () => {
   const stage = new CacheStage();
   const emitted: PlainHits[] = [];

@@ -49,10 +49,3 @@ test('[CACHE44] the queued fetches for which a reply makes room share a request,
   stage.cache.receive({ type: 'storage.get-result', ...header, ...first!, more });
   expect(asked(stage)).toEqual([`storage/s1 ${keys.at(-1)} ${keys.at(-2)}`]);
 });
-
-test('[CACHE44] during an upgrade each key has a request of its own', () => {
-  const stage = new CacheStage({ ring });
-  Object.assign(stage.ports, { isUpgrading: (needed: number) => needed > 22 });
-  stage.get(stage.session('lww'), '1a', '1b');
-  expect(asked(stage)).toEqual(['storage/s1 1a', 'storage/s1 1b']);
-});

@@ -58,7 +58,7 @@ export class HeldNodes {
     this.#options = options;
     this.#localNodes = new LocalNodes({
       stores: options.stores.group,
-      isAllowed: () => options.hasLease() && options.ports.isUpgrading?.(23) !== true,
+      isAllowed: options.hasLease,
     });
     this.inbox = new StorageInbox(options.machine.monotonicMs, (to, message, from) => {
       const held = this.#held.get(to);

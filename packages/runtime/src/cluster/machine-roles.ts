@@ -86,7 +86,7 @@ export class MachineRoles {
     const { machine, self, hasLease, hurry } = options;
     this.#options = options;
     this.#state = state;
-    const isUpgrading = (needed = PROTOCOL_VERSION): boolean => this.#state.protocol < needed;
+    const isUpgrading = (): boolean => this.#state.protocol < PROTOCOL_VERSION;
     this.#ports = withLocalEvents({ ...machine.ports, isUpgrading });
     this.#ring = new HashRing(storageIdsOf(state));
     this.#stores = new EngineStores({

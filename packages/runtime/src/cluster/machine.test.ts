@@ -121,6 +121,7 @@ describe('joining', () => {
     [{ storageNodes: 7, tokenDigest: '' }, {}, 'set it to 6'],
     [{ storageNodes: undefined, tokenDigest: 'other' }, {}, 'STORMGLASS_TOKEN'],
     [{ storageNodes: 6, tokenDigest: '' }, { protocol: 999 }, '1.0.0 with protocol 999'],
+    [{ storageNodes: 6, tokenDigest: '' }, { protocol: 22 }, 'To upgrade, stop all machines'],
     [{ storageNodes: 6, tokenDigest: '' }, { version: 999 }, 'A newer release'],
     [{ storageNodes: 6, tokenDigest: '' }, { members: 1 }, 'damaged'],
     [{ storageNodes: 6, tokenDigest: '' }, { isImporting: true }, 'cluster import'],

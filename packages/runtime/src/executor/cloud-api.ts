@@ -142,7 +142,7 @@ export class CloudApi {
 
   onRequest(call: Call, request: CloudRequest, reply: Reply): void {
     const { space, writeBudget } = call.local;
-    const refused = refusalInUpgrade(request, this.#options.ports) ?? writeBudget?.take(request);
+    const refused = writeBudget?.take(request);
     if (refused !== undefined) reply(doneOr(refused));
     else {
       this.#accept(call, qualifyRequest(space, request), (answer) =>
@@ -486,15 +486,13 @@ export class CloudApi {
         cancels.delete(cancel);
         if (listed.ok) {
           const keys = listed.value;
-          if (ports.isUpgrading?.(19) !== true) {
-            call.traceBudget?.listed({
-              prefix,
-              after,
-              count: keys.length,
-              keys: keys.slice(0, LISTED_KEYS_TRACED_MAX),
-              durationUs: ports.clock.nowUs() - beganUs,
-            });
-          }
+          call.traceBudget?.listed({
+            prefix,
+            after,
+            count: keys.length,
+            keys: keys.slice(0, LISTED_KEYS_TRACED_MAX),
+            durationUs: ports.clock.nowUs() - beganUs,
+          });
           reply({ status: 'values', values: keys.map((key) => JSON.stringify(key)) });
         } else reply(doneOr(listed.failure));
         next();
@@ -738,21 +736,6 @@ function operationOf(request: Replacement): WriteOperation {
   if (isValidated === true) return { type, value, ttlMs, isValidated };
   return ttlMs === undefined ? { type, value } : { type, value, ttlMs };
 }
-
-/** The refusal of a request that an older machine could not carry out. */
-function refusalInUpgrade(request: CloudRequest, { isUpgrading }: Ports): Failure | undefined {
-  if (request.type === 'start' && isUpgrading?.(22) === true) return notYet('cloud.start');
-  if (isUpgrading?.(20) !== true) return undefined;
-  if (request.type === 'put' && request.ttlMs !== undefined && isUpgrading(19))
-    return notYet('ttlMs');
-  if (request.type === 'invoke') return notYet('cloud.invoke');
-  return 'isValidated' in request ? notYet('cloud.update and cloud.putIfAbsent') : undefined;
-}
-
-const notYet = (subject: string): Failure => ({
-  type: 'unavailable',
-  detail: `${subject} cannot be used until the cluster's upgrade has ended.`,
-});
 
 const doneOr = (failure: Failure | undefined): CloudReply =>
   failure === undefined ? { status: 'done' } : { status: 'refused', failure };

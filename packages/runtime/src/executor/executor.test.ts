@@ -307,20 +307,6 @@ test('a large set is not sorted on for a call that has ended', () => {
   expect(inLaterTurn).not.toHaveBeenCalled();
 });
 
-test('[EXEC15] during an upgrade a put with ttlMs is refused, and others go on', () => {
-  const stage = new ExecutorStage('w1');
-  Object.assign(stage.ports, { isUpgrading: () => true });
-  stage.start();
-  const replies: unknown[] = [];
-  const put = { type: 'put', key: 'k', value: '1' } as const;
-  for (const request of [{ ...put, ttlMs: 5 }, put])
-    stage.calls[0]!.request(request, (reply) => replies.push(reply));
-  expect(replies).toMatchObject([{ status: 'refused', failure: { type: 'unavailable' } }]);
-  expect(stage.take('cache.write').map(({ write }) => write)).toEqual([
-    { type: 'put', value: '1' },
-  ]);
-});
-
 test('a failed call whose cache never answers asks for a new attempt, and is not kept', () => {
   const stage = new ExecutorStage('w1');
   const nodes = [

@@ -12,20 +12,18 @@ const emptySet = (epoch: number): Capsule => ({
   elements: new Set(),
 });
 
-/** During an upgrade the lister asks each node itself. */
-function listing(writes: ReadonlyMap<string, Capsule> = new Map(), isUpgrading = true) {
+function listing(writes: ReadonlyMap<string, Capsule> = new Map()) {
   const stage = new RoleStage();
-  const ports = { ...stage.ports, isUpgrading: () => isUpgrading };
-  const options = { ports, from: 'executor/w1/e1', incarnation: 1 };
+  const options = { ports: stage.ports, from: 'executor/w1/e1', incarnation: 1 };
   const lister = new KeyLister({ ...options, storages: ['s1', 's2'] });
   const results: unknown[] = [];
   lister.list({ space: 'ann', prefix: '', limit: 3, writes }, (result) => results.push(result));
-  /** Each node answers with these keys, of epoch 5; `…` marks an incomplete answer. */
-  const answer = (...ofNodes: string[][]) =>
-    stage.take('storage.scan').map(({ request, after }, node) => {
-      const keys = ofNodes[node]!.filter((key) => key !== '…');
+  /** Answers with these keys, of epoch 5; `…` marks an incomplete answer. */
+  const answer = (...found: string[]) =>
+    stage.take('storage.scan').map(({ request, after }) => {
+      const keys = found.filter((key) => key !== '…');
       const names = keys.map((key): [string, number] => [qualify('ann', key), 5]);
-      const complete = keys.length === ofNodes[node]!.length;
+      const complete = keys.length === found.length;
       const type = 'storage.scan-result';
       lister.scans.onScanResult({ type, request, from: '', entries: [], names, complete });
       return after;
@@ -35,8 +33,8 @@ function listing(writes: ReadonlyMap<string, Capsule> = new Map(), isUpgrading =
 
 test('[EXEC14] a page that large values have cut short is filled by further scans', () => {
   const { results, answer } = listing();
-  answer(['a', '…'], ['c', 'd']);
-  expect(answer(['b'], ['c', 'd'])).toEqual([qualify('ann', 'a'), qualify('ann', 'a')]);
+  answer('a', '…');
+  expect(answer('b', 'c', 'd')).toEqual([qualify('ann', 'a')]);
   expect(results).toEqual([{ ok: true, value: ['a', 'b', 'c'] }]);
 });
 
@@ -46,12 +44,12 @@ test('[EXEC14] a delete hides a set, and a merge of nothing does not', () => {
     [qualify('ann', 'merged'), emptySet(5)],
   ]);
   const { results, answer } = listing(own);
-  answer(['deleted'], ['merged']);
+  answer('deleted', 'merged');
   expect(results).toEqual([{ ok: true, value: ['merged'] }]);
 });
 
 test('[EXEC14] a list is one request, to the nodes in turn', () => {
-  const { stage, lister } = listing(new Map(), false);
+  const { stage, lister } = listing();
   lister.list({ space: 'ann', prefix: '', limit: 3, writes: new Map() }, () => undefined);
   expect(stage.sent).toMatchObject([
     { to: 'storage/s1', message: { moreNodes: ['s2'] } },

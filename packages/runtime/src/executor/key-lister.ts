@@ -88,9 +88,7 @@ export class KeyLister {
 
   /** The nodes take turns at being asked, so that no machine gathers all lists. */
   #nextGroups(): NodeGroups {
-    const { ports, storages } = this.#options;
-    // An older node would answer only for itself.
-    if (ports.isUpgrading?.(23) === true) return storages.map((node) => [node]);
+    const { storages } = this.#options;
     const first = this.#scanCount % storages.length;
     this.#scanCount += 1;
     return [[...storages.slice(first), ...storages.slice(0, first)]];

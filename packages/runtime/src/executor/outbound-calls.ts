@@ -214,8 +214,8 @@ export class OutboundCalls {
   }
 
   #emit(call: Call, { request: { method, url }, startedUs }: Fetch, ending: Ending): void {
-    const { events, clock, isUpgrading } = this.#ports;
-    if (isUpgrading?.(19) === true || call.traceBudget?.take('fetch.finished') !== true) return;
+    const { events, clock } = this.#ports;
+    if (call.traceBudget?.take('fetch.finished') !== true) return;
     const { space, invocation, attempt } = call.local;
     const { path: node, worker, executor } = call;
     events.emit({

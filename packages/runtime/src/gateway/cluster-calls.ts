@@ -278,9 +278,8 @@ export class ClusterCalls {
   scan(keyspace: Keyspace, range: KeyRange): Promise<MessageOf<'storage.scan-result'>[]> {
     const { machine, machineOf } = this.#options;
     const { nodes } = this.ring;
-    // An older node would answer only for itself.
     const groups =
-      machineOf === undefined || keyspace !== 'user' || this.#ports.isUpgrading?.(23) === true
+      machineOf === undefined || keyspace !== 'user'
         ? nodes.map((node) => [node])
         : groupsByMachine(nodes, machine, machineOf);
     return Promise.all(

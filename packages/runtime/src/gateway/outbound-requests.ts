@@ -12,7 +12,6 @@ import { fetchFailed } from '../protocol/values/outbound.ts';
 import { RunRequests } from './run-requests.ts';
 
 const UNCONNECTED = fetchFailed('Nothing is sent from here.');
-const UPGRADING = fetchFailed("Nothing is sent until the cluster's upgrade has ended.");
 
 export class OutboundRequests {
   readonly #ports: Ports;
@@ -56,8 +55,8 @@ export class OutboundRequests {
       void Promise.resolve(loaded ?? { failure: PARTS_UNAVAILABLE }).then((outcome) =>
         answer({ type: 'executor.parts-loaded', request, outcome }),
       );
-    } else if (service === undefined || this.#ports.isUpgrading?.(19) === true) {
-      const refused = { request, outcome: service === undefined ? UNCONNECTED : UPGRADING };
+    } else if (service === undefined) {
+      const refused = { request, outcome: UNCONNECTED };
       answer(
         ask.type === 'hmac'
           ? { type: 'executor.signed', ...refused }

@@ -4,12 +4,17 @@
 import { MACHINES_MAX } from '@stormglass/core';
 import { beatMsOf, STORAGE_NODES_DEFAULT } from '../limits.ts';
 import { EngineFailure } from '../ports/engine.ts';
-import { PROTOCOL_VERSION, protocolMismatch } from '../protocol/protocol-version.ts';
+import {
+  PROTOCOL_VERSION,
+  PROTOCOL_VERSION_MIN,
+  protocolMismatch,
+} from '../protocol/protocol-version.ts';
 import {
   changeOf,
   type ClusterState,
   type Member,
   memberlessState,
+  OF_THIS_RELEASE,
   readClusterState,
 } from './cluster-state.ts';
 import { type MachineEnd, refused } from './machine-end.ts';
@@ -78,7 +83,7 @@ async function tryToJoin(options: JoinOptions, silence: Silence): Promise<Outcom
   const agreed: ClusterState = {
     ...state,
     tokenDigest: settings.tokenDigest,
-    ...(state.members.length === 0 && { protocol: PROTOCOL_VERSION, upgradeAtMs: undefined }),
+    ...(state.members.length === 0 && OF_THIS_RELEASE),
     linkKey: state.linkKey || options.newLinkKey,
   };
   const next = withJoined(agreed, id, applicant);
@@ -113,10 +118,14 @@ function whyDataIsUnfit(state: ClusterState, settings: ClusterSettings): string 
 function disagreementOf(state: ClusterState, settings: ClusterSettings): string | undefined {
   if (protocolMismatch(state.protocol) !== undefined) {
     const releases = [...new Set(state.members.map(({ release }) => release))].join(', ');
+    const remedy =
+      state.protocol > PROTOCOL_VERSION
+        ? "Run the cluster's release here."
+        : 'To upgrade, stop all machines and start them with this release. To upgrade without a stop, go to ' +
+          `the release with protocol ${PROTOCOL_VERSION_MIN} first, and wait until that upgrade has ended.`;
     return (
       `The cluster runs the release ${releases} with protocol ${state.protocol}, which this release ` +
-      `(protocol ${PROTOCOL_VERSION}) cannot speak. Run the cluster's release here, or stop all ` +
-      'machines and start them with the new one.'
+      `(protocol ${PROTOCOL_VERSION}) cannot speak. ${remedy}`
     );
   }
   if (state.tokenDigest === settings.tokenDigest) return undefined;

@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { UPGRADE_DELAY_MS } from '../limits.ts';
 import { PROTOCOL_VERSION } from '../protocol/protocol-version.ts';
+import { STORAGE_VERSION } from '../storage/records/storage-version.ts';
 import { MachineStage } from '../testkit/machine-stage.ts';
 
 const OLDER = PROTOCOL_VERSION - 1;
@@ -12,18 +13,21 @@ const changed = (json: string, fields: object): string =>
   JSON.stringify({ ...(JSON.parse(json) as object), ...fields });
 
 /** Writes the state as the release before does. */
-async function rewriteAsOlder({ engine }: MachineStage): Promise<void> {
+async function rewriteAsOlder({ engine }: MachineStage, protocol = OLDER): Promise<void> {
   const view = await engine.view();
-  const state = changed(view.state, { protocol: OLDER, upgradeAtMs: undefined });
+  const state = changed(view.state, { version: 1, protocol, upgradeAtMs: undefined });
   await engine.change({ epoch: view.epoch, state, ended: [], joined: [], moved: [] });
 }
+
+const formatIn = async ({ engine }: MachineStage): Promise<unknown> =>
+  JSON.parse((await engine.view()).state).version;
 
 test('[MEMBER14] the protocol rises ten minutes after the last older machine has left', async () => {
   const stage = new MachineStage();
   const { engine } = stage;
   const { machine } = await stage.start({ leaseMs });
   const beat: typeof engine.beat = (member, report) =>
-    engine.beat(member, changed(report, { protocol: undefined }));
+    engine.beat(member, changed(report, { protocol: OLDER }));
   const change: typeof engine.change = (asked) =>
     asked.state.includes('upgradeAtMs') ? new Promise(() => undefined) : engine.change(asked);
   const older = await stage.start({ leaseMs, engine: { ...engine, beat, change } });
@@ -37,14 +41,19 @@ test('[MEMBER14] the protocol rises ten minutes after the last older machine has
   // An older machine has come and gone between two beats.
   await rewriteAsOlder(stage);
   await stage.advance(UPGRADE_DELAY_MS - 1_000);
-  expect(machine.view().protocol).toBe(OLDER);
+  expect([machine.view().protocol, await formatIn(stage)]).toEqual([OLDER, 1]);
   await stage.advance(leaseMs / 2);
   expect(machine.view()).toMatchObject({ protocol: PROTOCOL_VERSION, upgradeAtMs: undefined });
+  expect(await formatIn(stage)).toBe(STORAGE_VERSION);
 });
 
-test('[MEMBER14] it rises at once if the older members are all dead', async () => {
-  const stage = new MachineStage();
-  (await stage.start()).kill();
-  await rewriteAsOlder(stage);
-  expect((await stage.start()).machine.view().protocol).toBe(PROTOCOL_VERSION);
-});
+test.for([OLDER, 19])(
+  '[MEMBER14] it rises at once if the members of %i are all dead',
+  async (protocol) => {
+    const stage = new MachineStage();
+    (await stage.start()).kill();
+    await rewriteAsOlder(stage, protocol);
+    expect((await stage.start()).machine.view().protocol).toBe(PROTOCOL_VERSION);
+    expect(await formatIn(stage)).toBe(STORAGE_VERSION);
+  },
+);

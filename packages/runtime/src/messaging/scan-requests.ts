@@ -1,7 +1,7 @@
 /**
  * Asks groups of storage nodes for their user keys in a range, with one request for each group.
  */
-import { type Capsule, epochOf, type MachineId, type StorageId } from '@stormglass/core';
+import type { MachineId, StorageId } from '@stormglass/core';
 import { ENGINE_STORE_TIMEOUT_MS, REQUEST_RETRY_MS } from '../limits.ts';
 import type { Ports } from '../ports/ports.ts';
 import type { Cancel } from '../ports/timers.ts';
@@ -25,15 +25,10 @@ export const groupsByMachine = (
     machine === undefined || machine === self ? held.map((node) => [node]) : [held],
   );
 
-const nameOf = ([key, capsule]: readonly [string, Capsule]) => [key, epochOf(capsule)] as const;
-
 /** One page of qualified keys with their epochs. */
 export const namesOf = (answers: readonly ScanResult[], limit: number): ScannedKeys<number> =>
   mergeAnswers(
-    answers.map(({ entries, names, complete }) => ({
-      entries: names ?? entries.map(nameOf),
-      complete,
-    })),
+    answers.map(({ names = [], complete }) => ({ entries: names, complete })),
     limit,
   );
 

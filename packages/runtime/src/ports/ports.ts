@@ -14,10 +14,9 @@ export interface Ports {
   readonly transport: Transport;
   readonly events: EventSink;
   /**
-   * Whether the cluster still speaks an older protocol than `needed`, which is this release's by default.
-   * Nothing newer may then be sent to a role that may be on another machine, or be saved. It turns false
-   * once, on each machine and worker at its own moment, so a receiver must not depend on it. Absent without
-   * an engine.
+   * Whether a machine of the last release may still be in the cluster, or come back to it. Nothing that it would
+   * misread may then be sent to a role that may be on another machine, or be saved. It turns false once, on
+   * each machine and worker at its own moment, so a receiver must not depend on it. Absent without an engine.
    */
-  readonly isUpgrading?: ((needed?: number) => boolean) | undefined;
+  readonly isUpgrading?: (() => boolean) | undefined;
 }

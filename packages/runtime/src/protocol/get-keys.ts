@@ -1,6 +1,5 @@
 /**
- * The keys of a `storage.get` and of its reply. The first key has fields of its own, which is all that a
- * machine before protocol 23 knows.
+ * The keys of a `storage.get` and of its reply. The first key has fields of its own.
  */
 import type { Key } from '@stormglass/core';
 import type { KeyAnswer } from './from-storage.ts';

@@ -32,7 +32,7 @@ const storageGet = z.object({
   from: z.string(),
   keyspace,
   key: z.string(),
-  /** Further keys of the same owner. Since protocol 23. */
+  /** Further keys of the same owner. */
   moreKeys: z.array(z.string()).optional(),
   subscribe: z.boolean(),
   /** Asks for what the recipient has, as the key's owner or as a replica. Nothing is collected. */
@@ -287,9 +287,9 @@ const storageScan = z.object({
   prefix: z.string(),
   after: z.string().optional(),
   limit: z.number(),
-  /** Asks for `names` in place of `entries`. A node of protocol 18 sends `entries` all the same. */
+  /** Asks for `names` in place of `entries`. */
   isNamesOnly: z.boolean().optional(),
-  /** For user keys: the recipient also answers for these nodes, in the same page. Since protocol 23. */
+  /** For user keys: the recipient also answers for these nodes, in the same page. */
   moreNodes: z.array(z.string()).optional(),
   /** When a new controller loads the registry: its term. */
   controllerTerm: z.number().optional(),

@@ -131,9 +131,7 @@ export function buildNodeParts(
   const { clock, random, timers, transport } = ports;
   const { pace = REGISTRATION_PACE, attemptTimeoutMs = ATTEMPT_TIMEOUT_MS_DEFAULT } = options;
   const address = storageAddress(id);
-  // Older machines may hold this node next, or have its caches.
-  const deltaSizes = (): DeltaSizes | undefined =>
-    ports.isUpgrading?.(19) === true ? undefined : (options.deltaSizes ?? DELTA_SIZES);
+  const { deltaSizes = DELTA_SIZES } = options;
   // Two failures are harmless: those after `close`, and refused clean-up, which the next start repeats.
   const failed = (cause: unknown): void => {
     if (!isClosed() && !(cause instanceof StoreRefusal)) options.onStoreFailure(cause);

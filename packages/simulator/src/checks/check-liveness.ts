@@ -41,22 +41,17 @@ interface Faults {
   /** Ordered by their beginnings. */
   readonly spans: readonly Span[];
   readonly recoveryUs: number;
-  /** Until then features of the new release are refused. */
-  readonly upgradeEndUs: number;
 }
 
 export function checkLiveness(history: SimHistory, scenario: Scenario): readonly Violation[] {
   const isLossy = (scenario.network.lossShare ?? 0) > 0;
-  const upgradeEndUs = (scenario.upgradeEndsAtMs ?? 0) * 1000;
   const faults: Faults = {
     spans: [
       // Messages are lost at random for as long as the clients play.
       ...(isLossy ? [{ atUs: 0, untilUs: Infinity }] : []),
-      ...(upgradeEndUs > 0 ? [{ atUs: 0, untilUs: upgradeEndUs }] : []),
       ...history.filter((entry) => entry.kind === 'disturbance'),
     ],
     recoveryUs: RECOVERY_MS[scenario.machines === undefined ? 'single' : 'machines'] * 1000,
-    upgradeEndUs,
   };
   return history.flatMap((entry): readonly Violation[] => {
     switch (entry.kind) {
@@ -126,8 +121,7 @@ function unexcusedFailure(request: WaitedEntry, faults: Faults): readonly Violat
     return alarm('needless-failure', 'which no fault explains');
   if (!isShortlyAfter(atUs, faults))
     return alarm('needless-failure', `at ${seconds(atUs)}, when no fault was near`);
-  const isRefused = wasFull || request.sinceUs < faults.upgradeEndUs;
-  return isRefused || hasPersisted(request)
+  return wasFull || hasPersisted(request)
     ? []
     : alarm(
         'gave-up',

@@ -48,11 +48,6 @@ test.each([
     hasEntry((one) => one.kind === 'listed' && one.keys.length > 1),
   ],
   [
-    '[LAT13] merges while an upgrade ends',
-    (one) => one.upgradeEndsAtMs && one.deltaSizes,
-    hasEntry(({ capsule }) => capsule?.base !== undefined),
-  ],
-  [
     'larger DAGs',
     ({ dags }) => dags.includes(WIDE.dags[0]),
     hasEntry(({ dag }) => dag === WIDE.dags[0].name),

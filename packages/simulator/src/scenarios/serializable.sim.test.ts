@@ -399,15 +399,3 @@ describe('within one run', () => {
     },
   );
 });
-
-test('[VAL10] the level and the methods are refused until an upgrade has ended', async () => {
-  const calls = (name: string): ClientStep[] => [
-    calling('audit', `${name}1`, SERIAL),
-    calling('count', `${name}2`, 'lww', ['k']),
-  ];
-  const played = await play({
-    upgradeEndsAtMs: 1_000,
-    clients: [[...calls('before'), wait(1_000), ...calls('after')]],
-  });
-  expect([played.failures, played.valueOf('k')]).toEqual([['unavailable', 'unavailable'], 1]);
-});

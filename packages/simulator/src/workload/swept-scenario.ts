@@ -80,7 +80,6 @@ export function drawSweptScenario(
     if (has(name)) scenario = feature(random.fork(name), level, scenario);
   };
   const { validatesAll } = levelTraits[level];
-  // During an upgrade flows, validated commits and `fetch` are refused.
   if (has('upgrade') && !validatesAll)
     scenario = { ...scenario, upgradeEndsAtMs: UPGRADE_ENDS_AT_MS };
   else {

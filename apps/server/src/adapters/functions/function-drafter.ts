@@ -11,7 +11,6 @@ import {
   projectOf,
   projectTextOf,
   referenceTo,
-  refusalDuringUpgrade,
   withProject,
 } from '@stormglass/control';
 import {
@@ -119,21 +118,7 @@ export function makeFunctionDrafter(deps: Dependencies): FunctionDrafter {
     if (!analyzed.ok) return analyzed;
     const { definition, plan } = analyzed.value;
     const draft = withNeeds(definition, body.needs);
-    const refusal =
-      refusalOfSize(draft) ??
-      (plan?.awaits === true
-        ? refusalDuringUpgrade(cluster, '`await` at the top level', 21)
-        : undefined) ??
-      (draft.needs && refusalDuringUpgrade(cluster, '`needs`', 19)) ??
-      ((draft.export ?? draft.form ?? plan?.adapter) === undefined
-        ? undefined
-        : refusalDuringUpgrade(cluster, '`export`, `form` and the forms of other platforms', 21)) ??
-      ((plan ?? draft.entry ?? env) &&
-        refusalDuringUpgrade(
-          cluster,
-          'Imports, `env`, and forms other than the default export',
-          19,
-        ));
+    const refusal = refusalOfSize(draft);
     if (refusal !== undefined) return fail(refusal);
     if (plan === undefined) return succeed(draft);
     const buildNow = () => build(deps, { draft, plan }, body, options);

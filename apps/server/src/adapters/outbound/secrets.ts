@@ -5,7 +5,6 @@
 import type { SecretDetail } from '@stormglass/contract';
 import {
   boundReached,
-  refusalDuringUpgrade,
   type SecretRecord,
   SPACE_BOUNDS,
   Table,
@@ -62,7 +61,6 @@ interface Opening {
 
 export class Secrets {
   readonly placeholderOf: (name: string) => string;
-  readonly #cluster: TableCluster;
   readonly #table: Table<SecretRecord>;
   readonly #cipher: Cipher;
   readonly #space: string;
@@ -72,7 +70,6 @@ export class Secrets {
   constructor(cluster: TableCluster & Pick<Cluster, 'signer'>, cipher: Cipher) {
     this.#table = new Table(cluster, TABLES.secrets);
     this.#cipher = cipher;
-    this.#cluster = cluster;
     this.#space = cluster.space;
     this.placeholderOf = (name) =>
       signedPlaceholders(cluster.signer.placeholderKey)(this.#space, name);
@@ -112,8 +109,6 @@ export class Secrets {
     hosts: readonly string[],
     isReadable = false,
   ): Promise<Result<{ readonly isNew: boolean }>> {
-    const tooEarly = isReadable && refusalDuringUpgrade(this.#cluster, 'Readable secrets', 21);
-    if (tooEarly) return fail(tooEarly);
     let isNew = false;
     const changed = await this.#table.change(async () => {
       isNew = this.#table.get(name) === undefined;

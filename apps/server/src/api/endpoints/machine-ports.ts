@@ -3,12 +3,7 @@
  * open its own.
  */
 import type { IncomingHttpHeaders } from 'node:http';
-import {
-  ARE_ENDPOINTS_NEEDED,
-  type Machines,
-  OPEN_ENDPOINTS,
-  refusalDuringUpgrade,
-} from '@stormglass/control';
+import { ARE_ENDPOINTS_NEEDED, type Machines, OPEN_ENDPOINTS } from '@stormglass/control';
 import { fail, type Result } from '@stormglass/core';
 import type { EndpointsAccess } from '../../spaces/endpoints-access.ts';
 import type { EndpointsPort } from './endpoints-port.ts';
@@ -31,9 +26,7 @@ export async function followController(
     return result.ok ? { port: result.value, apiPort } : { refusal: result.failure.detail };
   });
   const controller = machines.controller();
-  const mayAsk = refusalDuringUpgrade({ machines }, 'Endpoints', 19) === undefined;
   if (
-    mayAsk &&
     controller !== undefined &&
     (await machines.calls.call(controller, ARE_ENDPOINTS_NEEDED, null)) === true
   )
@@ -59,8 +52,7 @@ export class MachinePorts implements EndpointsAccess {
   }
 
   readonly open = async (): Promise<Result<undefined>> => {
-    const refusal = refusalDuringUpgrade({ machines: this.#machines }, 'HTTP endpoints', 19);
-    const own = refusal === undefined ? await this.#own.open() : fail(refusal);
+    const own = await this.#own.open();
     if (!own.ok) return own;
     const [detail] = await this.#openAll(false);
     if (detail !== undefined) return fail({ type: 'unavailable', detail });
@@ -95,7 +87,6 @@ export class MachinePorts implements EndpointsAccess {
   /** Resolves with the refusals. A machine that cannot be reached is asked again later. */
   async #openAll(isNeeded: boolean): Promise<readonly string[]> {
     const machines = this.#machines;
-    if (refusalDuringUpgrade({ machines }, 'Endpoints', 19) !== undefined) return [];
     const members = new Map(
       machines.view().machines.map((one) => [`${one.id} ${one.incarnation}`, one]),
     );

@@ -12,7 +12,6 @@ import {
   idOf,
   invalidName,
   type RecordedDraft,
-  refusalDuringUpgrade,
   withCallees,
   withinLimits,
 } from '@stormglass/control';
@@ -76,10 +75,8 @@ export async function bindDraft(
   { caller, param, rawBody }: EndpointInput,
   sent: SentDraft,
 ): Promise<BoundDraft | HttpAnswer> {
-  const { cluster, catalog, bundles } = context;
+  const { catalog, bundles } = context;
   const name = param('name');
-  const tooEarly = refusalDuringUpgrade(cluster, 'Drafts', 21);
-  if (tooEarly !== undefined) return refuseFailure(tooEarly);
   if (sent.dag !== undefined && !NAME_PATTERN.test(name)) return refuseFailure(invalidName(name));
   if (sent.dag?.nodes.length === 0) return refuseFailure(emptyDag);
   const mayInstall = caller.role === 'owner';

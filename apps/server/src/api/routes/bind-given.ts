@@ -9,7 +9,6 @@ import {
   isReference,
   mocked,
   type PastRun,
-  refusalDuringUpgrade,
   shown,
 } from '@stormglass/control';
 import {
@@ -129,8 +128,6 @@ export async function bindGiven(
     brought,
   }: { rawBody: unknown; rerun: Rerun | undefined; brought: BroughtDefinitions | undefined },
 ): Promise<Result<BoundGiven>> {
-  const tooEarly = refusalDuringUpgrade(context.cluster, '`mockResults` and `rerun`', 22);
-  if (tooEarly !== undefined) return fail(tooEarly);
   const body = new Map(entriesOf(rawBody));
   const mocks = new Map<string, Given>();
   for (const [node, value] of entriesOf(body.get('mockResults'))) {

@@ -15,7 +15,6 @@ import {
   type BoundRequest,
   type InvocationTarget,
   outputOf,
-  refusalDuringUpgrade,
   resultsBeside,
   type Submission,
   withActionParameters,
@@ -133,8 +132,6 @@ async function invokeTrial(
   const parsed = parseQuery(query, input.rawQuery);
   if (!parsed.ok) return refuse(parsed.problem);
   const isDryRun = parsed.query.dryRun === 'true' || undefined;
-  const tooEarly = isDryRun && refusalDuringUpgrade(context.cluster, '`dryRun`', 21);
-  if (tooEarly !== undefined) return refuseFailure(tooEarly);
   const drafted = options.draft && (await bindDraft(context, input, options.draft));
   if (drafted !== undefined && 'kind' in drafted) return drafted;
   const { rawBody } = input;

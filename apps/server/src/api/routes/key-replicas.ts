@@ -8,7 +8,6 @@ import {
   toVersionVector,
   valuePreviewOf,
 } from '@stormglass/contract';
-import { refusalDuringUpgrade } from '@stormglass/control';
 import { type Key, MAIN_SPACE, versionOf } from '@stormglass/core';
 import { failureOfRefusal } from '@stormglass/runtime';
 import type { Cluster } from '../../adapters/cluster/cluster.ts';
@@ -43,8 +42,6 @@ async function answerReplicas(
   key: Key,
   count?: number | null,
 ): Promise<HttpAnswer> {
-  const tooEarly = refusalDuringUpgrade(cluster, 'Replicas', 19);
-  if (tooEarly !== undefined) return refuseFailure(tooEarly);
   const found = await cluster.gateway.replicas(key, count).catch(failureOfRefusal);
   if (found === undefined) return missingKey(key);
   if ('detail' in found) return refuseFailure(found);

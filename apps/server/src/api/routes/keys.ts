@@ -13,7 +13,7 @@ import {
   toVersionVectors,
   valuePreviewOf,
 } from '@stormglass/contract';
-import { mapInSlices, refusalDuringUpgrade } from '@stormglass/control';
+import { mapInSlices } from '@stormglass/control';
 import {
   type Capsule,
   containing,
@@ -315,9 +315,6 @@ function putRoute(context: ServerContext): Endpoint {
         const errors = [{ field: '/value', message }];
         return refuse(problemFor('invalid-request', `value: ${message}`, { errors }));
       }
-      const tooEarly =
-        ttlMs === undefined ? ttlMs : refusalDuringUpgrade(context.cluster, 'ttlMs', 19);
-      if (tooEarly !== undefined) return refuseFailure(tooEarly);
       const text = typeof value === 'string' ? value : JSON.stringify(value);
       return writeKey(context, input, { method: 'PUT', key, value: text, ttlMs });
     },

@@ -279,19 +279,3 @@ test('after a change of machines, waiting for storage is not named as beyond any
   expect(judged?.time?.readingMs).toBeGreaterThan(0);
   expect(judged?.cause).toMatch(/^`f` computes/u);
 });
-
-test('during an upgrade no objective is saved, and no other machine is asked', async () => {
-  const [first] = await startTestMachines(2, { hasHistory: false });
-  const { send, cluster } = must(first, 'it starts');
-  const machines = must(cluster.machines, 'it has joined');
-  await send('GET', SCALING);
-  const view = machines.view();
-  vi.spyOn(machines, 'view').mockReturnValue({ ...view, protocol: 18 });
-  const call = vi.spyOn(machines.peers, 'call');
-  const objective = { p99Ms: 50 };
-  expect((await send('PUT', SCALING, { objective })).statusCode).toBe(503);
-  expect((await send('PUT', '/api/v1/functions/f', { source, objective })).statusCode).toBe(503);
-  expect((await send('PUT', '/api/v1/functions/f', { source })).statusCode).toBe(201);
-  expect((await send('GET', SCALING)).json()).toMatchObject({ machines: 2, objectives: [] });
-  expect(call.mock.calls.filter(([, topic]) => topic.startsWith('scaling.'))).toEqual([]);
-});

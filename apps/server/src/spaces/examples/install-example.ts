@@ -22,7 +22,7 @@ export interface Destination {
   readonly catalog: Catalog;
   readonly gateway: SpaceGateway;
   /** The most replicas that a key can get now, its owner included. */
-  readonly replicasMax: () => number;
+  readonly replicasMax: number;
 }
 
 interface DraftRegistry<Draft> {
@@ -143,7 +143,7 @@ async function installCounter(
     const written = await gateway.write({ key, value: String(start), operand });
     if (!written.ok) return written;
   }
-  const count = Math.min(replicas, replicasMax());
+  const count = Math.min(replicas, replicasMax);
   if (count > 1 && (await gateway.replicas(key))?.count === undefined)
     await gateway.replicas(key, count);
   return succeed(true);

@@ -5,7 +5,6 @@ import { CONTRACT_VERSION } from '@stormglass/contract';
 import { expect, test } from 'vitest';
 import { makeTestApp, type TestApp } from '../../testkit/test-app.ts';
 import { code } from '../../testkit/test-bundle.ts';
-import { startTestCluster } from '../../testkit/test-cluster.ts';
 import { startWithHotel } from '../../testkit/test-hotel.ts';
 
 const inner = { nodes: [{ id: 'add', function: 'add', arguments: { by: 1 } }], edges: [] };
@@ -174,19 +173,4 @@ test('a released client gets only the DAGs and pictures that it can read', async
     (await listed('examples', version)).filter((one) => !('graph' in one));
   expect(await withoutPicture()).toMatchObject([{ id: 'order' }]);
   expect(await withoutPicture(CONTRACT_VERSION)).toEqual([]);
-});
-
-test('during an upgrade from protocol 19 a flow and the new level are refused, and all else is saved', async () => {
-  const cluster = await startTestCluster();
-  await using server = await start({ cluster });
-  Object.assign(cluster, { machines: { view: () => ({ protocol: 19 }) } });
-  const unavailable = { type: 'unavailable', status: 503 };
-  const bundled = (dag: object) =>
-    server.call('POST', 'bundles', { stormglass: 1, dags: [{ ...dag, name: 'new' }] });
-  expect(await server.call('PUT', 'dags/new', inner)).toMatchObject(unavailable);
-  expect(await bundled(middle)).toMatchObject(unavailable);
-  const plain = { nodes: [{ id: 'a', function: 'add' }], objective: { p95Ms: 10 } };
-  expect(await bundled({ ...plain, consistency: 'serializable' })).toMatchObject(unavailable);
-  expect(await bundled(plain)).toMatchObject({ created: ['dags/new'] });
-  Object.assign(cluster, { machines: undefined });
 });

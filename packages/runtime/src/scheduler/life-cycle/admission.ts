@@ -5,7 +5,6 @@ import {
   fail,
   type Failure,
   invocationLevel,
-  levelTraits,
   mayBeSessionToken,
   type Result,
   succeed,
@@ -62,15 +61,6 @@ export const admit = (
     timeoutMs: request.timeoutMs ?? plan.timeoutMs,
   });
 };
-
-/** An older machine would commit without validating. */
-export const refusalInUpgrade = ({ level }: InvocationTerms, ports: Ports): Failure | undefined =>
-  levelTraits[level].validatesAll && ports.isUpgrading?.(20) === true
-    ? {
-        type: 'unavailable',
-        detail: `${level} cannot be used until the cluster's upgrade has ended.`,
-      }
-    : undefined;
 
 /** Replies to a request that was not accepted and so had no effect. */
 export const refuse = (

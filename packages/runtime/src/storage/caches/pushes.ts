@@ -18,7 +18,7 @@ interface PushesParts {
   readonly address: Address;
   readonly transport: Transport;
   readonly index: CacheIndex;
-  readonly deltaSizes: () => DeltaSizes | undefined;
+  readonly deltaSizes: DeltaSizes;
 }
 
 export class Pushes {
@@ -50,7 +50,7 @@ export class Pushes {
   /** A large set or map goes to a cache as a delta. One that lacks `before` then fetches the whole. */
   forCache(before: CapsuleOrAbsent | undefined, after: Capsule): Capsule {
     if (after.kind !== 'set' && after.kind !== 'map') return after;
-    const isLarge = encodedBytes(after) >= (this.#parts.deltaSizes()?.pushedBytesMin ?? Infinity);
+    const isLarge = encodedBytes(after) >= this.#parts.deltaSizes.pushedBytesMin;
     return (isLarge ? deltaSince(before, after) : undefined) ?? after;
   }
 

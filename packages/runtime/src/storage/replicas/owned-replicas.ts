@@ -241,8 +241,7 @@ export class OwnedReplicas {
   }
 
   #mayReplicate(key: Key): boolean {
-    const isUpgrading = this.#context.ports.isUpgrading?.(19) === true;
-    return !isUpgrading && spaceOf(key) === MAIN_SPACE && hasValue(this.#values.durable(key));
+    return spaceOf(key) === MAIN_SPACE && hasValue(this.#values.durable(key));
   }
 
   #known(key: Key): ReplicatedKey {

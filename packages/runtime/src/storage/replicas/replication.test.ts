@@ -27,16 +27,14 @@ async function startNodes({
   stores = storesOf(['s1', 's2', 's3']),
   incarnation = 1,
   hotKeyWrites = 0,
-  isUpgrading = false,
 }: {
   stores?: Map<StorageId, Store>;
   incarnation?: number;
   hotKeyWrites?: number;
-  isUpgrading?: boolean;
 } = {}) {
   const stage = new RoleStage();
   const ring = new HashRing([...stores.keys()]);
-  const ports = { ...stage.ports, isUpgrading: () => isUpgrading };
+  const { ports } = stage;
   const onStoreFailure = (_: StorageId, cause: unknown) => expect.unreachable(String(cause));
   const options = { codecOf: plainDataCodec, hotKeyWrites, onStoreFailure };
   const nodes = [...stores].map(([id, store]) =>
@@ -223,13 +221,6 @@ test('[STO43] a hot key has replicas until it has been calm for a minute', async
     { add: 1, why: 'It takes 6 writes a second, and is hot above 5.' },
     { add: -1 },
   ]);
-});
-
-test('[STO43] no key gets replicas during an upgrade', async () => {
-  const { owner, write, replicas, pass } = await startNodes({ hotKeyWrites: 1, isUpgrading: true });
-  for (const count of [1, 2, 3]) await write(owner.id, counted('a', count));
-  await pass(1_000);
-  expect(await replicas(3)).toEqual([owner.id]);
 });
 
 test('replicas go to other machines first, the least busy before the others', () => {

@@ -39,7 +39,7 @@ interface NodeValuesOptions {
   readonly timers: Timers;
   readonly pieces: Pieces;
   readonly bytesMax: number;
-  readonly deltaSizes: () => DeltaSizes | undefined;
+  readonly deltaSizes: DeltaSizes;
   /** Whether another part of the node needs the user key's value in memory. */
   readonly isNeeded: (key: Key) => boolean;
   readonly onLoaded: (key: Key, capsule: CapsuleOrAbsent) => void;
@@ -96,7 +96,7 @@ export class NodeValues {
       records: this.records,
       durable: (storeKey) => this.durable.get(storeKey),
       layeredSaveOf: (storeKey, capsule) =>
-        layeredSaveOf(storeKey, this.durable.savedOf(storeKey), capsule, options.deltaSizes()),
+        layeredSaveOf(storeKey, this.durable.savedOf(storeKey), capsule, options.deltaSizes),
       promote: (capsules, layered) => this.#promote(capsules, layered),
       failed,
     });

@@ -24,7 +24,6 @@ const deltaSizes = { pushedBytesMin: 200, layeredBytesMin: 200, headBytesMax: 20
 const from = 'cache/w1';
 
 class NodeStage extends RoleStage {
-  isUpgrading = false;
   savedBytes = 0;
   readonly damaged = new Set<string>();
   /** The value that the merges of this test add up to. */
@@ -54,7 +53,7 @@ class NodeStage extends RoleStage {
     };
     this.node = new StorageNode({
       ...{ id: 's1', incarnation: 1, store: watched, ring: new HashRing(['s1']), deltaSizes },
-      ports: { ...this.ports, isUpgrading: () => this.isUpgrading },
+      ports: this.ports,
       codec: plainDataCodec(parseStoredCapsule),
       recordCodec: plainDataCodec((value) => value as never),
       answerCodec: plainDataCodec((value) => value as never),
@@ -136,18 +135,6 @@ test.each(['set', 'map'] as const)(
     expect(capsule).toMatchObject({ base: clockOf([['w', 1]]) });
   },
 );
-
-test('[STO33] during an upgrade a large value is pushed and saved whole', async () => {
-  const stage = await new NodeStage().start();
-  stage.isUpgrading = true;
-  await stage.merge('set', names(300));
-  await stage.get();
-  await stage.merge('set', ['more']);
-  expect(stage.take('cache.update').map(({ capsule }) => valueOf(capsule))).toEqual([
-    valueOf(stage.expected!),
-  ]);
-  expect(await stage.layerKeys()).toEqual([]);
-});
 
 test('[STO34] a scan, the usage of a space and a move to other nodes have the whole value', async () => {
   const stage = await layered('map', qualify('sabcdefgh', 'k'));

@@ -97,23 +97,21 @@ function grownLayers(
 
 /**
  * The changes to the store that save `after`. Only a value that is merged into gets layers.
- * @param sizes `undefined` while no value may get layers
  * @returns `undefined` if the value is one record, as it was
  */
 export function layeredSaveOf(
   storeKey: string,
   before: SavedValue | undefined,
   after: Capsule,
-  sizes: DeltaSizes | undefined,
+  sizes: DeltaSizes,
 ): LayeredSave | undefined {
   const count = before?.damage === undefined ? layerCountOf(before?.layers) : LAYERS_MAX;
   const isLarge =
-    sizes !== undefined &&
     (after.kind === 'set' || after.kind === 'map') &&
     encodedBytes(after) >= sizes.layeredBytesMin &&
     !isDeleted(after);
   const delta = isLarge && isUserStoreKey(storeKey) ? deltaSince(before?.value, after) : undefined;
-  if (sizes === undefined || delta === undefined) {
+  if (delta === undefined) {
     if (count === 0) return undefined;
     return {
       records: [[storeKey, after]],

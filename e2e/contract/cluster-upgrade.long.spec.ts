@@ -1,0 +1,123 @@
+/**
+ * Real machines of the last release are replaced one by one, under load and with runs that wait.
+ */
+import { expect, test } from '@playwright/test';
+import type { ApiDriver } from '../api-driver.ts';
+import { CountingLoad } from '../cluster/counting-load.ts';
+import { unpackLastRelease, withoutLastRelease } from '../cluster/last-release.ts';
+import type { RoamingClient } from '../cluster/roaming-client.ts';
+import { TestCluster } from '../cluster/test-cluster.ts';
+import { TestEngine, withoutPostgres } from '../cluster/test-engine.ts';
+
+const COUNT = `export default async (key, value, cloud) => {
+  await cloud.merge(key, cloud.lattice.counter(1))
+  return value
+}`;
+
+/** Each segment counts itself. The first wait times out, and the second needs a resume. */
+const ORDER = {
+  nodes: [
+    { id: 'take', function: 'segment', arguments: { key: 'taken', value: 0 } },
+    { id: 'pause', wait: { timeoutMs: 1_500 } },
+    { id: 'ask', function: 'segment', arguments: { key: 'asked' } },
+    { id: 'ok', wait: {} },
+    { id: 'ship', function: 'segment', arguments: { key: 'shipped' } },
+  ],
+  edges: [
+    { from: 'take', to: 'pause', parameter: 'question' },
+    { from: 'pause', to: 'ask', parameter: 'value' },
+    { from: 'ask', to: 'ok', parameter: 'question' },
+    { from: 'ok', to: 'ship', parameter: 'value' },
+  ],
+};
+
+class Orders {
+  readonly #client: RoamingClient;
+  readonly #ids: string[] = [];
+  #resumed = 0;
+
+  constructor(client: RoamingClient) {
+    this.#client = client;
+  }
+
+  async begin(): Promise<void> {
+    const { status, body } = await this.#client.send<{ invocation: string }>(
+      'POST',
+      '/api/v1/dags/order/invocations',
+      {},
+      { 'idempotency-key': `order-${this.#ids.length}`, prefer: 'respond-async' },
+    );
+    expect(status).toBe(202);
+    this.#ids.push(body.invocation);
+  }
+
+  /** Resumes the oldest run that has not been, with its number. */
+  async resume(): Promise<void> {
+    const value = this.#resumed;
+    const path = `/api/v1/invocations/${this.#ids[value]}/resume`;
+    const answer = await this.#client.send('POST', path, { node: 'ok', value });
+    expect(answer.status, JSON.stringify(answer.body)).toBeLessThan(300);
+    this.#resumed += 1;
+  }
+
+  /** Resumes the rest, and checks that each segment of each run has taken effect once. */
+  async finish(api: ApiDriver): Promise<void> {
+    while (this.#resumed < this.#ids.length) await this.resume();
+    for (const [result, id] of this.#ids.entries())
+      expect(await api.awaitInvocation(id)).toMatchObject({ result });
+    for (const key of ['taken', 'asked', 'shipped'])
+      expect((await api.key(key)).value, key).toBe(this.#ids.length);
+  }
+}
+
+test('machines of the last release are replaced one by one, and refused once the upgrade has ended', async () => {
+  test.skip(...withoutPostgres);
+  test.skip(...withoutLastRelease());
+  test.slow();
+  await using release = await unpackLastRelease();
+  await using cleanUp = new AsyncDisposableStack();
+  const engine = cleanUp.adopt(await TestEngine.start(), (one) => one.dispose());
+  const cluster = await TestCluster.create(await engine.newDatabase());
+  cleanUp.defer(() => cluster.dispose());
+  await Promise.all(cluster.machines.map((machine) => machine.start(release)));
+  await cluster.whenSettled();
+  await cluster.api().putFunction('segment', COUNT);
+  await cluster.api().putDag('order', ORDER);
+  const load = await CountingLoad.start(cluster.roaming());
+  const orders = new Orders(cluster.roaming());
+  await orders.begin();
+
+  const replace = async (machine: (typeof cluster.machines)[number], by: { main?: string }) => {
+    await orders.begin();
+    await orders.begin();
+    await machine.stop();
+    expect(machine.exitCode, machine.output).toBe(0);
+    await machine.start(by);
+    await cluster.whenSettled();
+    await orders.resume();
+    await load.progress();
+  };
+  const first = await cluster.controller();
+  const [second, third] = cluster.machines.filter((machine) => machine !== first);
+  await replace(second!, {});
+  await replace(third!, {});
+  await test.step('the older controller restarts, and a newer one takes over', async () => {
+    await replace(first, release);
+    expect((await cluster.status()).upgrade).toEqual({
+      from: expect.any(Number),
+      to: expect.any(Number),
+    });
+  });
+  await replace(first, {});
+  await expect.poll(async () => (await cluster.status()).upgrade?.endsAt).toBeDefined();
+  await load.finish();
+
+  await test.step('a start of all machines ends the upgrade', async () => {
+    await Promise.all(cluster.machines.map((machine) => machine.stop()));
+    await first.start();
+    expect((await cluster.status()).upgrade).toBeUndefined();
+    await orders.finish(cluster.api(cluster.machines.indexOf(first)));
+    await first.stop();
+    await expect(first.start(release)).rejects.toThrow('A newer release has written');
+  });
+});
