@@ -1,7 +1,7 @@
 /**
  * Runs in Chromium, beside hashes that Node has worked out just before.
  */
-import { consistencyLevels } from '@stormglass/core';
+import { allLevels } from '@stormglass/core';
 import { expect, inject, test } from 'vitest';
 import { simulatedHashes } from './testkit/simulated-hashes.ts';
 
@@ -13,6 +13,6 @@ test('this is a page and not Node', () => {
 
 test('every seed gives the same history in a page as in Node, at every level', async () => {
   const here = await simulatedHashes();
-  expect(new Set(Object.values(here)).size).toBeGreaterThan(consistencyLevels.length);
+  expect(new Set(Object.values(here)).size).toBeGreaterThan(allLevels.length);
   expect(here).toEqual(inject('hashesInNode'));
 });

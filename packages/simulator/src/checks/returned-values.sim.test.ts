@@ -1,6 +1,6 @@
 // The values returned for counters, sets, maps, maxima and siblings match the record, and wrong ones
 // are detected.
-import { type ConsistencyLevel, consistencyLevels } from '@stormglass/core';
+import { type ConsistencyLevel, allLevels } from '@stormglass/core';
 import { describe, expect, test } from 'vitest';
 import type { SimHistory } from '../history/history.ts';
 import { runSimulation } from '../run/run-simulation.ts';
@@ -64,7 +64,7 @@ const classesOf = (history: SimHistory, scenario: Scenario): readonly string[] =
 ];
 
 describe('returned values', () => {
-  test.each(consistencyLevels)('%s: returned values match the versions read', async (level) => {
+  test.each(allLevels)('%s: returned values match the versions read', async (level) => {
     const scenario = scenarioAt(level);
     for (const seed of ['1', '2', '3', '4', '5']) {
       const { history } = await runSimulation(seed, scenario);

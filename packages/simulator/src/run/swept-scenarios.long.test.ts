@@ -1,8 +1,9 @@
 // What a clean sweep cannot show: that its schedules reach every feature, and that a seed means one history.
 import { expect, test } from 'vitest';
+import { parseScheduleText, scheduleText } from '../schedule/schedule-text.ts';
 import { drawSweptScenario } from '../workload/swept-scenario.ts';
 import { WIDE } from '../workload/workload-shapes.ts';
-import { drawScenario } from '../workload/workload.ts';
+import { drawScenario, workloadFunctions } from '../workload/workload.ts';
 import { runSchedule } from './run-schedule.ts';
 
 const SEEDS = Array.from({ length: 2_000 }, (_, index) => `${index + 1}`);
@@ -53,6 +54,16 @@ test.each([
     hasEntry(({ dag }) => dag === WIDE.dags[0].name),
   ],
   [
+    'the journal of a single server with its services',
+    ({ hasServices, sharesMachine }) => hasServices && sharesMachine,
+    ({ history }) => history.some(({ kind, term }) => kind === 'controller-saved' && term > 1),
+  ],
+  [
+    'closed batches of the joint log',
+    ({ machines }) => machines?.hasJointLog,
+    hasEntry(({ closedGroups }) => closedGroups > 0),
+  ],
+  [
     'a call through each machine after healing',
     ({ machines }) => machines?.count === 3,
     ({ history }) => history.filter(({ what }) => what?.startsWith('A call')).length >= 3,
@@ -85,6 +96,14 @@ test('the options overrule the seed', () => {
 test('with machines a seed means one history, and every message passes the codec of links', async () => {
   const schedule = { seed: '7', scenario: drawSweptScenario('7', 'causal', 3) };
   expect((await runSchedule(schedule, { isTwice: true })).violations).toEqual([]);
+});
+
+test('a seed of a single server with services means one history, also when it is read from its file', async () => {
+  const schedule = { seed: '1', scenario: drawSweptScenario('1', 'causal') };
+  const { simulation, violations } = await runSchedule(schedule);
+  const read = parseScheduleText(scheduleText(schedule), workloadFunctions);
+  expect(violations).toEqual([]);
+  expect((await runSchedule(read, { isStrict: false })).simulation.hash).toBe(simulation.hash);
 });
 
 // In seeds 74 and 1961 a cache is sent the very object that it has pinned.

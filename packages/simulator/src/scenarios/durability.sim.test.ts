@@ -1,6 +1,6 @@
 // X6: acknowledged puts and deletes survive crashes. A write is acknowledged once its single owner has
 // it on disk. S9c covers a disk that is rolled back.
-import { consistencyLevels, valueOf } from '@stormglass/core';
+import { allLevels, valueOf } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { runSimulation, type SimulationHandle } from '../run/run-simulation.ts';
 import { CALM_SCENARIO, type Scenario } from '../schedule/scenario.ts';
@@ -33,7 +33,7 @@ async function crashAll({ cluster, wait }: SimulationHandle): Promise<void> {
 }
 
 test('X6 what was acknowledged survives a crash of every storage node at once', async () => {
-  for (const level of consistencyLevels) {
+  for (const level of allLevels) {
     for (const seed of ['1', '2', '3']) {
       const { history } = await runSimulation(seed, slowDisks, {
         steer: async (handle) => {

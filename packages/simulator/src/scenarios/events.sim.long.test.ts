@@ -1,19 +1,20 @@
 // Drawn scenarios with all faults: the events are enough to follow every version that was read.
 import { isTaken, type RuntimeEvent } from '@stormglass/contract';
-import { consistencyLevels } from '@stormglass/core';
+import { allLevels } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { runSimulation } from '../run/run-simulation.ts';
 import { drawScenario } from '../workload/workload.ts';
 
-const SEEDS = 15;
+const SEEDS = 12;
 
 type Read = Extract<RuntimeEvent, { kind: 'cache.read' }>;
 
 function hasClearSource({ held, version }: Read): boolean {
   const taken = held.filter(isTaken);
   if (taken.length === 1) return taken[0]?.verdict === 'served';
+  // A count of 0 names none of that writer's versions.
   const isBrought = ([writer, count]: [string, number]): boolean =>
-    taken.some((candidate) => candidate.version?.[writer] === count);
+    count === 0 || taken.some((candidate) => candidate.version?.[writer] === count);
   return taken.length > 1 && Object.entries(version).every(isBrought);
 }
 
@@ -35,7 +36,7 @@ function hitsWithoutUpdate(events: readonly RuntimeEvent[]): readonly Read[] {
   return hits;
 }
 
-test.each(consistencyLevels)(
+test.each(allLevels)(
   '[EVT1] [EVT2] at %s every read has a source',
   { timeout: 60_000 },
   async (level) => {

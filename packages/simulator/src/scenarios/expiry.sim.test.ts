@@ -1,5 +1,5 @@
 // An expiry deletes its own version and no other, at every level.
-import { type ConsistencyLevel, consistencyLevels, isCausal, siblingsOf } from '@stormglass/core';
+import { type ConsistencyLevel, allLevels, isCausal, siblingsOf } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { violationsIn } from '../checks/check-workload.ts';
 import { runSimulation } from '../run/run-simulation.ts';
@@ -31,14 +31,16 @@ async function valuesAtRest(level: ConsistencyLevel, plans: readonly [number, ..
   return [...new Set(values.map(({ value }) => JSON.parse(value!)))];
 }
 
-test.each(consistencyLevels)('[STO31] %s: only the version with ttlMs goes', async (level) => {
+test.each(allLevels)('[STO31] %s: only the version with ttlMs goes', async (level) => {
   const after = (...plans: [number, ...unknown[]][]) => valuesAtRest(level, plans);
   expect(await after([0, lasting], [50, expiring])).toEqual([]);
   expect(await after([0, expiring], [50, lasting])).toEqual(['lasting']);
+  // At serializable the put loses its validation, and the next attempt makes it anew.
+  const late = level === 'serializable' ? 'lasting of i1.2' : 'lasting';
   // Written before the expiry, and committed after it.
-  expect(await after([0, expiring], [50, lasting, { workMs: 200 }])).toEqual(['lasting']);
+  expect(await after([0, expiring], [50, lasting, { workMs: 200 }])).toEqual([late]);
   // Written before the expiring put, which at the LWW levels has replaced it.
   expect(await after([0, lasting, { workMs: 300 }], [50, expiring])).toEqual(
-    isCausal(level) ? ['lasting'] : [],
+    level === 'serializable' ? ['lasting of i0.2'] : isCausal(level) ? ['lasting'] : [],
   );
 });

@@ -65,6 +65,7 @@ async function run({ f, node, handler, level = 'causal', diskMs = 0.05, before }
   };
 }
 
+// `cloud.flush` is refused at serializable.
 test.each(consistencyLevels)('a failed call keeps only what it has flushed: %s', async (level) => {
   const { answer, stored, dropped } = await run({
     level,

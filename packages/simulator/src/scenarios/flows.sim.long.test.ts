@@ -1,6 +1,6 @@
 // Random flows under all faults, judged by the interpreter and by the checkers of each level.
 import { droppedWritesOf } from '@stormglass/contract';
-import { allLevels, consistencyLevels } from '@stormglass/core';
+import { allLevels } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { withoutDroppedWrites } from '../checks/without-dropped-writes.ts';
 import { runSchedule } from '../run/run-schedule.ts';
@@ -9,7 +9,7 @@ import { drawScenario } from '../workload/workload.ts';
 
 const SEEDS = ['1', '2', '3'];
 
-test.each(consistencyLevels)('random flows do what the interpreter says at %s', async (level) => {
+test.each(allLevels)('random flows do what the interpreter says at %s', async (level) => {
   const kinds = new Set<string>();
   for (const seed of SEEDS) {
     const scenario = withFlows(seed, level, drawScenario(seed, level));

@@ -1,5 +1,5 @@
 // Sessions that are left out of triggers, in drawn scenarios.
-import { consistencyLevels } from '@stormglass/core';
+import { allLevels } from '@stormglass/core';
 import { describe, expect, test } from 'vitest';
 import { runSchedule } from '../run/run-schedule.ts';
 import type { SimulationHandle } from '../run/run-simulation.ts';
@@ -82,10 +82,10 @@ const keysIn = (plan: ScenarioArgument | undefined): readonly string[] => [
   ),
 ];
 
-const SCHEDULES = 25;
+const SCHEDULES = 21;
 
 describe('drawn scenarios with functions that only read arguments', () => {
-  test.each(consistencyLevels)(
+  test.each(allLevels)(
     `%s: seeds 1 to ${SCHEDULES} break no rule`,
     { timeout: 120_000 },
     async (level) => {

@@ -51,6 +51,7 @@ const scenario: Scenario = {
   ],
 };
 
+// `cloud.list` is refused at serializable.
 test.each(consistencyLevels)(
   '[EXEC14] %s: full pages, with the writes of the run',
   async (level) => {

@@ -1,11 +1,5 @@
 // Three machines under load, while one of them or the engine fails. Clients change machine with every call.
-import {
-  type ConsistencyLevel,
-  consistencyLevels,
-  must,
-  valueOf,
-  versionOf,
-} from '@stormglass/core';
+import { type ConsistencyLevel, allLevels, must, valueOf, versionOf } from '@stormglass/core';
 import { describe, expect, test } from 'vitest';
 import { violationsIn } from '../checks/check-workload.ts';
 import { type MachinesHandle, type MachinesOptions, runMachines } from '../run/run-machines.ts';
@@ -94,7 +88,7 @@ const crashOf = (host: string, atMs: number): MachineFault => ({
 const crashesInTurn = HOSTS.map((host, index) => crashOf(host, 990 + index * 8_000));
 
 describe('a machine dies', () => {
-  test.each(consistencyLevels)(
+  test.each(allLevels)(
     'C1, C6: each in turn, and sessions at %s go on within 7 s',
     async (level) => {
       const played = await play(scenarioOf(loadOf(16, level), crashesInTurn));
@@ -159,7 +153,7 @@ test('C15, C16: a replica dies under load; the count is exact, and a delete brin
         invocation: `like${likes}`,
         target: { dag: CROWD_DAG.name },
         arguments: new Map([['n1', new Map([['plan', { value: '[{"add":"likes"}]' }]])]]),
-        consistency: consistencyLevels[likes % consistencyLevels.length],
+        consistency: allLevels[likes % allLevels.length],
         trace: false,
       });
       expect(failure).toBeUndefined();

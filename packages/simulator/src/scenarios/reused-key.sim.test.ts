@@ -1,6 +1,6 @@
 // One function uses a key as a counter while another uses it as text. Reads return the key's current
 // kind.
-import { consistencyLevels } from '@stormglass/core';
+import { allLevels } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { checkHistory } from '../checks/check-history.ts';
 import { runSimulation } from '../run/run-simulation.ts';
@@ -94,24 +94,21 @@ async function answerTo(invocation: string, clients: Scenario['clients']) {
   return history.find((entry) => entry.kind === 'answer' && entry.invocation === invocation);
 }
 
-test.each(consistencyLevels)(
-  '%s: a count that others have deleted hides no text',
-  async (level) => {
-    const answer = await answerTo('i', [
-      [
-        { do: 'put', key: 'k', value: 'old' },
-        { do: 'invoke', invocation: 'i', dag: 'count', level },
-      ],
-      [
-        { do: 'wait', durationMs: 100 },
-        { do: 'invoke', invocation: 'j', dag: 'write', level },
-      ],
-    ]);
-    // The delete overtook the addition, so the invocation runs again.
-    expect(readByCount.splice(0)).toEqual(['new', 1]);
-    expect(answer).toMatchObject({ attempts: 2, results: [['f', '1']] });
-  },
-);
+test.each(allLevels)('%s: a count that others have deleted hides no text', async (level) => {
+  const answer = await answerTo('i', [
+    [
+      { do: 'put', key: 'k', value: 'old' },
+      { do: 'invoke', invocation: 'i', dag: 'count', level },
+    ],
+    [
+      { do: 'wait', durationMs: 100 },
+      { do: 'invoke', invocation: 'j', dag: 'write', level },
+    ],
+  ]);
+  // The delete overtook the addition, so the invocation runs again.
+  expect(readByCount.splice(0)).toEqual(['new', 1]);
+  expect(answer).toMatchObject({ attempts: 2, results: [['f', '1']] });
+});
 
 test('a delete from before the count hides no text either', async () => {
   const level = 'causal';

@@ -69,6 +69,7 @@ function firstDisagreement(
   return undefined;
 }
 
+// Not at serializable: the ground truth knows neither refused commits nor attempts whose calls take turns.
 test.each(consistencyLevels)(
   '%s: happened-before of any two events is what was really delivered',
   async (level) => {

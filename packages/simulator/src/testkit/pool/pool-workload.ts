@@ -1,7 +1,12 @@
 /**
  * Draws the settings of a pool and a load for it from a seed: a storm of everything, or a steady load.
  */
-import { type ConsistencyLevel, consistencyLevels, type InvocationId } from '@stormglass/core';
+import {
+  allLevels,
+  type ConsistencyLevel,
+  consistencyLevels,
+  type InvocationId,
+} from '@stormglass/core';
 import type { Random } from '@stormglass/runtime';
 import {
   CALM_SCENARIO,
@@ -152,6 +157,7 @@ const computingCall = (
 export function drawStorm(seed: string): PoolWorkload {
   const random = seededRandom(`${seed}/storm`);
   const settings = drawSettings(random);
+  // Some of a storm's calls flush, which is refused at serializable.
   const level = drawOne(random, consistencyLevels);
   const drawMs = (max: number): number => drawInteger(random, { min: 0, max });
   const interventions = listOf(random, { min: 0, max: 5 }, (): Intervention => {
@@ -188,7 +194,7 @@ export interface SteadyLoad extends PoolWorkload {
 export function drawSteadyLoad(seed: string): SteadyLoad {
   const random = seededRandom(`${seed}/steady`);
   const settings = drawSettings(random);
-  const level = drawOne(random, consistencyLevels);
+  const level = drawOne(random, allLevels);
   const pauseMs = drawOne(random, [0, 0, 300, 3_000]);
   const long = listOf(random, { min: 1, max: 6 }, (caller) => {
     const dag = drawOne(random, COMPUTING_FUNCTIONS);
@@ -227,7 +233,7 @@ export function drawOverload(seed: string, computeMs: number, forMs: number): Po
   const random = seededRandom(`${seed}/overload`);
   const drawn = drawSettings(random);
   const settings = { ...drawn, workersMax: 3, cores: 2 };
-  const level = drawOne(random, consistencyLevels);
+  const level = drawOne(random, allLevels);
   const gapMs = computeMs / 8;
   const long = Array.from({ length: forMs / gapMs }, (_, index): ClientStep[] => [
     { do: 'wait', durationMs: Math.round(index * gapMs) },
