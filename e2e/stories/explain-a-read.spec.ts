@@ -42,7 +42,7 @@ test('a read is explained by its cache, and a merge by its counter', async ({
       if (outcome === 'miss') await studio.expectWhy([String(recorded.from)]);
       const details = await studio.hoverRead('load', key);
       expect(details).toContain(because);
-      for (const writer of Object.keys(recorded.version)) expect(details).toContain(writer);
+      expect(details).toContain(version);
       if (outcome === 'miss') continue;
       await page.getByRole('link', { name: 'Show this read in Step' }).click();
       await expect(page.getByTestId('step-panel')).toContainText(because);

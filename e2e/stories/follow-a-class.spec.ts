@@ -243,8 +243,8 @@ test('a phone follows from a lesson through a run of three versions ago', async 
   const asked = await eva.getByTestId('step-number').innerText();
   await eva.keyboard.press('ArrowLeft');
   await eva.keyboard.press('PageDown');
-  await expect(phone.getByRole('radio', { name: 'B No 1' })).toBeChecked();
-  await expect(phone.getByRole('radio', { name: 'B No 1' })).toBeFocused();
+  await expect(phone.getByRole('radio', { name: '2 No 1' })).toBeChecked();
+  await expect(phone.getByRole('radio', { name: '2 No 1' })).toBeFocused();
   await expect(eva.getByTestId('step-number')).toHaveText(asked);
   for (const [key, name] of [
     ['b', 'Blank'],

@@ -33,7 +33,7 @@ test('an old phone loads little, votes twice and hands in @bytes', async ({
   for (const key of ['Tab', 'ArrowDown', 'Space', 'PageDown']) await phone.keyboard.press(key);
   await expect(main).toContainText('1 of 1 answers');
   await expect(main).toContainText(
-    'Your answer is B. You may change it until Eva closes the question.',
+    'Your answer is 2. You may change it until Eva closes the question.',
   );
   await expect(phone.getByRole('img', { name: 'not revealed yet' })).toBeVisible();
 

@@ -85,7 +85,7 @@ inRoom(
     await expect(footer(eva)).toContainText('2 of 2');
     await press(eva, 'h c Escape r');
     await expect(answers(eva)).toContainText(['0 was 0', '1 was 2', '2 was 0']);
-    await expect(eva.getByRole('heading', { name: 'Why so many said B' })).toBeVisible();
+    await expect(eva.getByRole('heading', { name: 'Why so many chose answer 2' })).toBeVisible();
     await expect(lastRead(tern)).toContainText('baby');
     await expectAccessible(eva, 'the reveal');
     await press(eva, 'l');
@@ -142,18 +142,21 @@ inRoom(
       await expect(footer(eva)).toContainText('the class votes');
       await press(eva, 'q');
       for (const page of [eva, gull]) {
-        await expect(page.getByTestId('write-card')).toHaveText([
-          /^island.*A: 1B: 2C: 0$/u,
-          /^harbour.*A: 3B: 1C: 1$/u,
+        await expect(page.locator('[data-writer]')).toHaveText(['A', 'B', 'C']);
+        await expect(page.getByTestId('version-row')).toHaveText([
+          /^island.*120$/u,
+          /^harbour.*311$/u,
         ]);
-        await expect(page.getByRole('group', { name: 'Concurrent writes' })).toBeHidden();
+        await expect(page.getByTestId('pair-order')).toBeHidden();
       }
       await gull.getByRole('radio', { name: 'Before' }).click();
       await expect(footer(eva)).toContainText('1 of 2');
       await expectReadable(eva);
       await press(eva, 'r');
       for (const page of [eva, gull])
-        await expect(page.getByRole('group', { name: 'Concurrent writes' })).toBeVisible();
+        await expect(page.getByTestId('pair-order')).toHaveText(
+          'island and harbour are concurrent.',
+        );
       await expectReadable(eva);
       await expectAccessible(eva, 'two vectors');
       await press(eva, 'ArrowRight ArrowRight w');

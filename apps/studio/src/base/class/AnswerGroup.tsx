@@ -1,8 +1,8 @@
 /** The answers of a question as a radio group. An answer keeps the focus when the question closes. */
 import type { ComponentProps, KeyboardEvent, ReactNode, Ref } from 'react';
 
-const LETTER_A = 65;
-export const letterOf = (index: number): string => String.fromCodePoint(LETTER_A + index);
+/** Answers have numbers, because the letters of a lesson are its workers. */
+export const numberOf = (index: number): string => String(index + 1);
 
 const MOVES = new Map([
   ['ArrowDown', 1],

@@ -2,7 +2,7 @@
 import type { QuestionState } from '@stormglass/contract';
 import { type ReactNode, useEffect } from 'react';
 import { announce } from './announce.ts';
-import { AnswerGroup, AnswerRadio, letterOf } from './AnswerGroup.tsx';
+import { AnswerGroup, AnswerRadio, numberOf } from './AnswerGroup.tsx';
 import { answer } from './class-actions.ts';
 import { useClass } from './class-store.ts';
 import { Dock } from './Dock.tsx';
@@ -36,7 +36,7 @@ export function FreeQuestion({ question, controls }: FreeQuestionProps) {
         <AnswerGroup groupRef={ref} label={text} mayChoose={mayChoose}>
           {answers.map((option, index) => (
             <AnswerRadio
-              key={letterOf(index)}
+              key={numberOf(index)}
               index={index}
               mine={mine}
               mayChoose={mayChoose}
@@ -45,7 +45,7 @@ export function FreeQuestion({ question, controls }: FreeQuestionProps) {
                 backgroundSize: `${(100 * (counts?.[index] ?? 0)) / (question.answered || 1)}% 6px`,
               }}
             >
-              <b>{letterOf(index)}</b> <span>{option}</span>{' '}
+              <b>{numberOf(index)}</b> <span>{option}</span>{' '}
               {counts && before && <small>before {before[index]}, now </small>}
               {counts && <strong>{counts[index]}</strong>}
             </AnswerRadio>
@@ -54,7 +54,7 @@ export function FreeQuestion({ question, controls }: FreeQuestionProps) {
         <footer>
           {controls ?? (
             <p>
-              {mine !== undefined && `Your answer is ${letterOf(mine)}. `}
+              {mine !== undefined && `Your answer is ${numberOf(mine)}. `}
               {mine === undefined && isOpen && 'Choose an answer. '}
               {isOpen
                 ? `You may change it until ${by} closes the question.`

@@ -1,8 +1,7 @@
 /** A lone version in braces, and the name of one write. Versions that are compared stand in `VersionColumns`. */
 import { type ShownVersion, versionPartsOf, writeName } from '@stormglass/core';
 import { Fragment } from 'react';
-import { clockWords } from './clock-entries.ts';
-import { type ComparedVersion, shownOf } from './compared-version.ts';
+import { clockWords, fittedText } from './clock-entries.ts';
 import styles from './Version.module.css';
 
 /** A monospaced prime is too thin to tell `w1′` from `w1`. */
@@ -29,17 +28,20 @@ export function Count({ text }: { readonly text: string }) {
   );
 }
 
-interface VersionProps extends ComparedVersion {
+interface VersionProps extends ShownVersion {
+  /** The characters that fit. A longer vector is shown by its name, and never in part. */
+  readonly room?: number | undefined;
   /** Set where the parent has a tooltip of its own. */
   readonly isUntitled?: boolean;
 }
 
-export function Version({ isUntitled = false, ...compared }: VersionProps) {
-  const { entries, words } = versionPartsOf(shownOf(compared));
+export function Version({ version, writer, room = Infinity, isUntitled = false }: VersionProps) {
+  const text = fittedText({ version, writer }, room);
+  const entries = text.startsWith('{') ? versionPartsOf({ version, writer }).entries : [];
   return (
     <span
       className={styles['version']}
-      title={isUntitled ? undefined : clockWords(compared.version)}
+      title={isUntitled ? undefined : clockWords(version)}
       data-testid="version"
     >
       {entries.map(({ name, countText, isOwn }, at) => (
@@ -54,7 +56,7 @@ export function Version({ isUntitled = false, ...compared }: VersionProps) {
           </span>
         </Fragment>
       ))}
-      {words !== undefined && withPrimes(words)}
+      {entries.length === 0 && withPrimes(text)}
     </span>
   );
 }

@@ -1,12 +1,15 @@
 /** Compared versions of one key: a row for each, a column for each writer, and a write's own entry strong. */
 import type { ShownVersion } from '@stormglass/core';
 import type { ReactNode } from 'react';
-import { entryTitleOf } from './clock-entries.ts';
-import { versionColumnsOf } from './version-columns.ts';
+import { entryTitlesOf } from './clock-entries.ts';
+import { versionColumnsOf, type VersionColumnsView } from './version-columns.ts';
 import { Count, Version, withPrimes } from './Version.tsx';
 import styles from './Version.module.css';
 
-export interface VersionRow extends ShownVersion {
+export interface VersionRow {
+  /** Without it the row has no vector: its version is unknown, or it is a counter's. */
+  readonly version?: ShownVersion['version'] | undefined;
+  readonly writer?: ShownVersion['writer'];
   readonly value?: ReactNode;
   /** Stands after the vector: usually a `WriteName`, perhaps inside a link. */
   readonly name?: ReactNode;
@@ -32,17 +35,45 @@ interface VersionColumnsProps {
   readonly isWide?: boolean;
 }
 
+interface VectorProps {
+  readonly row: VersionRow;
+  readonly counts: VersionColumnsView['rows'][number];
+  readonly writers: readonly string[];
+}
+
+function Vector({ row: { version, writer }, counts, writers }: VectorProps) {
+  if (version === undefined) return <td colSpan={Math.max(1, writers.length)} />;
+  if (writers.length === 0)
+    return (
+      <td>
+        <Version version={version} writer={writer} />
+      </td>
+    );
+  const titles = entryTitlesOf(version);
+  return counts.map(({ text, isOwn }, column) => (
+    <td key={column} className={styles['count']} data-count>
+      <span data-own={isOwn || undefined} title={titles.get(writers[column] ?? '')}>
+        <Count text={text} />
+      </span>
+    </td>
+  ));
+}
+
 export function VersionColumns({ title, groups, extra, isWide = false }: VersionColumnsProps) {
   const all = groups.flatMap(({ rows }) => rows);
-  const { writers, isTimestamps, rows: counts } = versionColumnsOf(all);
+  const {
+    writers,
+    isTimestamps,
+    rows: counts,
+  } = versionColumnsOf(all.map(({ version = {}, writer }) => ({ version, writer })));
+  const hasVersions = all.some(({ version }) => version !== undefined);
   const hasLabels = groups.some(({ label }) => label !== undefined);
   const hasValues = all.some(({ value }) => value !== undefined);
   const hasWrites = all.some(({ name, note }) => name !== undefined || note !== undefined);
-  const width = Math.max(1, writers.length);
+  const width = Math.max(Number(hasVersions), writers.length);
   const span = width + Number(hasValues) + Number(hasWrites) + (extra?.columns.length ?? 0);
   const corner = hasLabels && <td className={styles['label']} />;
   return (
-    // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- the keyboard must be able to scroll a wide table
     <div className={styles['frame']} role="group" aria-label={title} tabIndex={0}>
       <table
         className={styles['columns']}
@@ -68,18 +99,19 @@ export function VersionColumns({ title, groups, extra, isWide = false }: Version
           <tr>
             {corner}
             {hasValues && <th scope="col">Value</th>}
-            {writers.length === 0 || isTimestamps ? (
-              <th scope="col" className={styles['extra']}>
-                {isTimestamps ? 'Timestamp' : 'Version'}
-              </th>
-            ) : (
-              writers.map((writer) => (
-                <th key={writer} scope="col" className={styles['writer']} data-writer>
-                  {withPrimes(writer)}
-                </th>
-              ))
-            )}
-            {hasWrites && <th scope="col">Write</th>}
+            {writers.length === 0 || isTimestamps
+              ? hasVersions && (
+                  <th scope="col" className={styles['extra']}>
+                    {isTimestamps ? 'Timestamp' : 'Version'}
+                  </th>
+                )
+              : writers.map((writer) => (
+                  <th key={writer} scope="col" className={styles['writer']} data-writer>
+                    {withPrimes(writer)}
+                  </th>
+                ))}
+            {hasWrites &&
+              (all.some(({ name }) => name !== undefined) ? <th scope="col">Write</th> : <td />)}
             {extra?.columns.map((column, at) => (
               <th key={at} scope="col" className={styles['extra']}>
                 {column}
@@ -114,20 +146,8 @@ export function VersionColumns({ title, groups, extra, isWide = false }: Version
                   </th>
                 )}
                 {hasValues && <td className={styles['value']}>{row.value}</td>}
-                {counts[all.indexOf(row)]?.map(({ text, isOwn }, column) => (
-                  <td key={column} className={styles['count']} data-count>
-                    <span
-                      data-own={isOwn || undefined}
-                      title={entryTitleOf(row.version, writers[column])}
-                    >
-                      <Count text={text} />
-                    </span>
-                  </td>
-                ))}
-                {writers.length === 0 && (
-                  <td>
-                    <Version version={row.version} writer={row.writer} />
-                  </td>
+                {hasVersions && (
+                  <Vector row={row} counts={counts[all.indexOf(row)] ?? []} writers={writers} />
                 )}
                 {hasWrites && (
                   <td className={styles['write']}>

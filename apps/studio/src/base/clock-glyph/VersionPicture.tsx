@@ -1,17 +1,19 @@
 /** A key's writes as cards in a graph, with concurrent ones side by side, and the places that hold them. */
 import type { VersionVector } from '@stormglass/contract';
-import { versionText } from '@stormglass/core';
+import { writeName } from '@stormglass/core';
 import { type ReactNode, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { cellName, cellsFrom, columnsOf, shownCardsOf } from './picture-layout.ts';
 import { type Line, PictureLines } from './PictureLines.tsx';
 import {
-  cardEntriesOf,
   type GraphWrite,
   isTagged,
   newestIn,
   type PlacedWrite,
   placeWrites,
+  writerOfCard,
 } from './version-graph.ts';
+import { Version, WriteName } from './Version.tsx';
+import { VersionColumns } from './VersionColumns.tsx';
 import styles from './VersionPicture.module.css';
 
 export interface PictureWrite extends GraphWrite {
@@ -38,10 +40,8 @@ interface VersionPictureProps {
   /** The id of a write that is outlined, and in sight. */
   readonly selected?: string | undefined;
   readonly onSelect?: ((id: string) => void) | undefined;
-  /** Shows only the cards, for a reader who is asked for their order. */
-  readonly hidesOrder?: boolean | undefined;
-  /** Shows every entry on every card, for a reader who learns to compare them. */
-  readonly isWhole?: boolean | undefined;
+  /** Short vectors fit on the cards. Otherwise a card has its write's name, and the vectors stand in columns below. */
+  readonly hasVectorsOnCards?: boolean | undefined;
 }
 
 const VERTICAL_BELOW_PX = 560;
@@ -62,15 +62,11 @@ function useWidth() {
 }
 
 export function VersionPicture(props: VersionPictureProps) {
-  const { writes, holders = [], selected, onSelect, hidesOrder = false, isWhole } = props;
+  const { writes, holders = [], selected, onSelect, hasVectorsOnCards = false } = props;
   const [ref, width] = useWidth();
   const [paged, setPaged] = useState<{ readonly last: number; readonly from: unknown }>();
   const [isUnfolded, setUnfolded] = useState(false);
-  const placed = useMemo(
-    () =>
-      hidesOrder ? writes.map((write) => ({ write, column: 0, parents: [] })) : placeWrites(writes),
-    [writes, hidesOrder],
-  );
+  const placed = useMemo(() => placeWrites(writes), [writes]);
   const holderColumns = Math.min(1, holders.length);
   const isVertical = width < VERTICAL_BELOW_PX + holderColumns * COLUMN_PX;
   const room = Math.max(COLUMNS_MIN, Math.floor(width / COLUMN_PX) - holderColumns);
@@ -82,7 +78,7 @@ export function VersionPicture(props: VersionPictureProps) {
   const heldBy = holders.map(({ version }) => newestIn(placed, version));
   const held = new Set(heldBy.flat().map(({ write }) => write.id));
   const kept = new Set([...held, selected ?? '']);
-  const shown = shownCardsOf(placed, [first, last], kept, isUnfolded || hidesOrder);
+  const shown = shownCardsOf(placed, [first, last], kept, isUnfolded);
   const store = holders.find(({ isStore }) => isStore);
   const lines: Line[] = shown.flatMap(({ write, column, parents }) =>
     parents
@@ -122,7 +118,7 @@ export function VersionPicture(props: VersionPictureProps) {
         <PictureLines lines={lines} isVertical={isVertical} />
         {columnsOf(placed, shown, isVertical ? new Set() : held).map(({ cells, folded }, at) => {
           const cards = cells.filter(({ card }) => card !== undefined).length + folded;
-          const isConcurrent = cards > 1 && !hidesOrder;
+          const isConcurrent = cards > 1;
           return (
             <div
               key={at}
@@ -138,7 +134,7 @@ export function VersionPicture(props: VersionPictureProps) {
                   ) : (
                     <Card
                       key={id}
-                      {...{ name, card, shown, onSelect, hidesOrder, isWhole }}
+                      {...{ name, card, onSelect, hasVectorsOnCards }}
                       isSelected={id === selected}
                     />
                   ),
@@ -154,25 +150,22 @@ export function VersionPicture(props: VersionPictureProps) {
         })}
         {holders.length > 0 && <Holders holders={holders} />}
       </div>
+      {!hasVectorsOnCards && shown.some(({ write }) => !isTagged(write.version)) && (
+        <Vectors cards={shown} />
+      )}
     </div>
   );
 }
 
-interface CardProps extends Pick<VersionPictureProps, 'onSelect' | 'hidesOrder' | 'isWhole'> {
+interface CardProps extends Pick<VersionPictureProps, 'onSelect' | 'hasVectorsOnCards'> {
   readonly name: string;
   readonly card: PlacedWrite<PictureWrite>;
-  readonly shown: readonly PlacedWrite[];
   readonly isSelected: boolean;
 }
 
-function Card({ name, card, shown, isSelected, onSelect, hidesOrder, isWhole }: CardProps) {
+function Card({ name, card, isSelected, onSelect, hasVectorsOnCards }: CardProps) {
   const { id, version, value, by, note, isLost } = card.write;
-  const entries = isTagged(version)
-    ? [{ text: versionText(version), isStrong: false }]
-    : cardEntriesOf(card, shown, isWhole).map((entry) => ({
-        ...entry,
-        text: `${entry.name}: ${entry.count}`,
-      }));
+  const shown = { version, writer: writerOfCard(card) };
   const Value = onSelect === undefined ? 'b' : 'button';
   return (
     <div
@@ -194,14 +187,32 @@ function Card({ name, card, shown, isSelected, onSelect, hidesOrder, isWhole }: 
         )}
         <span>{by}</span>
       </div>
-      <div className={styles['entries']}>
-        {entries.map(({ text, isStrong }) => (
-          <span key={text} data-strong={(isStrong && hidesOrder !== true) || undefined}>
-            {text}
-          </span>
-        ))}
+      <div className={styles['vector']}>
+        {hasVectorsOnCards === true || writeName(shown) === undefined ? (
+          <Version {...shown} />
+        ) : (
+          <WriteName {...shown} />
+        )}
       </div>
       {note !== undefined && <div className={styles['note']}>{note}</div>}
+    </div>
+  );
+}
+
+function Vectors({ cards }: { readonly cards: readonly PlacedWrite<PictureWrite>[] }) {
+  const ordered = cards.toSorted((a, b) => a.column - b.column);
+  const groups = [...Map.groupBy(ordered, ({ column }) => column).values()].map((beside) => ({
+    ...(beside.length > 1 && { label: <b>Concurrent</b>, order: 'concurrent' as const }),
+    rows: beside.map((card) => {
+      const { version, value, by } = card.write;
+      const shown = { version, writer: writerOfCard(card) };
+      const isNamed = writeName(shown) !== undefined;
+      return { ...shown, value, name: isNamed ? <WriteName {...shown} /> : by };
+    }),
+  }));
+  return (
+    <div className={styles['vectors']}>
+      <VersionColumns title="Their version vectors" groups={groups} />
     </div>
   );
 }

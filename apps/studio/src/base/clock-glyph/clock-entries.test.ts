@@ -1,7 +1,7 @@
 import { compareVersions } from '@stormglass/contract';
 import { versionText } from '@stormglass/core';
 import { expect, test } from 'vitest';
-import { clockDifferencesOf, clockWords, legendOf } from './clock-entries.ts';
+import { clockWords, fittedText, legendOf } from './clock-entries.ts';
 
 const at = (hours: number, minutes: number, seconds: number, ms: number, logical = 0) =>
   new Date(2026, 10, 23, hours, minutes, seconds, ms).getTime() * 4_096 + logical;
@@ -9,10 +9,9 @@ const at = (hours: number, minutes: number, seconds: number, ms: number, logical
 test('on request a version names restarts, time of day and logical time', () => {
   const version = { lww: at(9, 5, 7, 12, 3), 'w1.1': 1_000_003, 'w2.1-2': 3_000_001 };
   expect(clockWords(version).split('\n')).toEqual([
-    `version ${versionText(version)}`,
-    'write 3 of w1',
-    'write 1 of w2, after 2 restarts',
-    'last writer wins: timestamp 09:05:07.012, logical time 3',
+    'w1: 3 is write 3 of w1',
+    'w2′: 2000001 is write 1 of w2, after 2 restarts',
+    `lww: ${versionText({ lww: version.lww })} is a last-writer-wins write: timestamp 09:05:07.012, logical time 3`,
   ]);
   expect(clockWords({})).toBe('absent, no version');
 });
@@ -30,7 +29,6 @@ test('what a restart of the cluster has compacted says so', () => {
   const former = { 'former-puts': at(9, 5, 7, 12) };
   expect(clockWords(former)).toContain('siblings from before a restart: timestamp 09:05:07.012');
   expect(clockWords({ former: 2 })).toContain('all merges before start 2 of the cluster');
-  expect(clockDifferencesOf(former, {})).toMatchObject([{ difference: 'only here' }]);
 });
 
 test('a writer named __proto__ is a writer', () => {
@@ -41,7 +39,7 @@ test('a writer named __proto__ is a writer', () => {
 
 test('a large clock is spelled out as its first writers and a count of the rest', () => {
   const version = Object.fromEntries(Array.from({ length: 1_000 }, (_, n) => [`w1.1-${n}`, 1]));
-  expect(clockWords(version)).toMatch(/\nand 988 more writers$/u);
+  expect(clockWords(version)).toMatch(/\nand 976 more writers$/u);
 });
 
 test('two versions compare in four ways', () => {
@@ -51,25 +49,9 @@ test('two versions compare in four ways', () => {
   expect(compareVersions({ a: 2 }, { a: 1, b: 1 })).toBe('concurrent');
 });
 
-test('differences name the writer that decides', () => {
-  const version = { 'w1.1': 1_000_003, 'w2.1': 1_000_001, 'w3.1': 2_000_001 };
-  const reference = { 'w1.1': 1_000_003, 'w2.1': 1_000_002, 'w3.1': 1_000_009 };
-  expect(clockDifferencesOf(version, reference)).toMatchObject([
-    { name: 'w1', count: '3', reference: '3', difference: 'same', isDeciding: false },
-    { name: 'w2', count: '1', reference: '2', difference: '−1', isDeciding: true },
-    {
-      name: 'w3',
-      count: '1000001',
-      reference: '9',
-      difference: 'after a restart',
-      isDeciding: true,
-    },
-  ]);
-  expect(clockDifferencesOf({ lww: at(9, 0, 2, 0) }, { lww: at(9, 0, 0, 500) })[0]).toMatchObject({
-    difference: '+1.5 s',
-  });
-  expect(clockDifferencesOf({ lww: at(9, 0, 0, 0) }, {})[0]).toMatchObject({
-    reference: '0',
-    difference: 'only here',
-  });
+test('a vector without room is a name or a size, and never a part in braces', () => {
+  const version = { 'w1.1': 1_000_019, 'w1.1-2': 1_000_002, 'w2.1': 1_000_007 };
+  expect(fittedText({ version }, 23)).toBe('{w1: 19, w1′: 2, w2: 7}');
+  expect(fittedText({ version, writer: 'w1' }, 22)).toBe('@w1·19');
+  expect(fittedText({ version }, 22)).toBe('3 entries');
 });

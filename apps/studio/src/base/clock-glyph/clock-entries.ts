@@ -1,6 +1,4 @@
-/**
- * The details that the notation of versions abbreviates, and the difference between two versions. Pure.
- */
+/** The words around the notation of versions: short forms, titles and legends. Pure. */
 import type { VersionVector } from '@stormglass/contract';
 import {
   countPartsOf,
@@ -11,14 +9,16 @@ import {
   HYBRID_TICKS_PER_MS,
   isTimestamp,
   LWW_WRITER,
-  type Ordering,
   processName,
+  type ShownVersion,
   type VersionEntry,
   versionEntriesOf,
+  versionPartsOf,
   versionText,
   wallMsOf,
   withoutEras,
   writeCountText,
+  writeName,
   type WriterId,
   writerPartsOf,
 } from '@stormglass/core';
@@ -34,10 +34,11 @@ export function wallTimeText(timestamp: number): string {
 }
 
 /** `write 4 of w1, after 2 restarts` */
-export function entryWords({ writer, count }: Pick<VersionEntry, 'writer' | 'count'>): string {
-  if (writer === EXPIRY_WRITER) return `a value expired at ${wallTimeText(count)}`;
+function entryWords({ writer, count }: Pick<VersionEntry, 'writer' | 'count'>): string {
+  if (writer === EXPIRY_WRITER) return `an expiry at ${wallTimeText(count)}`;
   if (isTimestamp(writer, count)) {
-    const what = writer === FORMER_PUTS ? 'siblings from before a restart' : 'last writer wins';
+    const what =
+      writer === FORMER_PUTS ? 'the siblings from before a restart' : 'a last-writer-wins write';
     return `${what}: timestamp ${wallTimeText(count)}, logical time ${count % HYBRID_TICKS_PER_MS}`;
   }
   if (writer === FORMER) return `all merges before start ${count} of the cluster`;
@@ -49,11 +50,9 @@ export function entryWords({ writer, count }: Pick<VersionEntry, 'writer' | 'cou
   return `write ${parts.write} of ${worker}${restarts > 0 ? after : ''}`;
 }
 
-/** The meaning of the entry with this name, if the version has it. */
-export function entryTitleOf(version: VersionVector, name: string | undefined): string | undefined {
-  const entry = versionEntriesOf(withoutEras(version)).find((one) => one.name === name);
-  return entry && entryWords(entry);
-}
+/** The meaning of each entry, by its name. */
+export const entryTitlesOf = (version: VersionVector): ReadonlyMap<string, string> =>
+  new Map(versionEntriesOf(withoutEras(version)).map((entry) => [entry.name, entryWords(entry)]));
 
 /** Sentences on what these versions show beyond workers and their counts. */
 export function legendOf(versions: readonly VersionVector[]): string {
@@ -80,93 +79,32 @@ export function legendOf(versions: readonly VersionVector[]): string {
     .join(' ');
 }
 
-const WRITERS_SAID_MAX = 12;
+const WRITERS_SAID_MAX = 24;
 
-/** The version, then a line for each of its entries. */
+/** A line for each entry of the version. */
 export function clockWords(version: VersionVector): string {
-  const entries = versionEntriesOf(version);
+  const entries = versionEntriesOf(withoutEras(version));
   if (entries.length === 0) return 'absent, no version';
   const rest = entries.length - WRITERS_SAID_MAX;
   return [
-    `version ${versionText(version)}`,
-    ...entries.slice(0, WRITERS_SAID_MAX).map(entryWords),
+    ...entries
+      .slice(0, WRITERS_SAID_MAX)
+      .map(
+        (entry) =>
+          `${isTagged(version) ? '' : `${entry.name}: `}${entry.countText} is ${entryWords(entry)}`,
+      ),
     ...(rest > 0 ? [`and ${rest} more writers`] : []),
   ].join('\n');
-}
-
-/** The sign and wording of each ordering, for "a is … b". */
-export const orderingWords: Readonly<
-  Record<Ordering, { readonly sign: string; readonly words: string }>
-> = {
-  before: { sign: '≺', words: 'older' },
-  same: { sign: '=', words: 'same' },
-  after: { sign: '≻', words: 'newer' },
-  concurrent: { sign: '∥', words: 'concurrent' },
-};
-
-/** `newer than required`, for "this version is …". */
-export function comparisonWords(ordering: Ordering, referenceName: string): string {
-  switch (ordering) {
-    case 'before':
-      return `older than ${referenceName}`;
-    case 'same':
-      return `same as ${referenceName}`;
-    case 'after':
-      return `newer than ${referenceName}`;
-    case 'concurrent':
-      return `concurrent with ${referenceName}`;
-  }
-}
-
-export interface ClockDifference {
-  readonly writer: WriterId;
-  readonly name: string;
-  readonly count: string;
-  readonly reference: string;
-  /** `+2`, `−1`, `same`, or for times the distance in milliseconds. */
-  readonly difference: string;
-  readonly isDeciding: boolean;
-}
-
-/** One row per writer of either version. */
-export function clockDifferencesOf(
-  version: VersionVector,
-  reference: VersionVector,
-): readonly ClockDifference[] {
-  return versionEntriesOf({ ...reference, ...version }).map(({ writer, name, count }) => {
-    const [own, other] = [countIn(version, writer), countIn(reference, writer)];
-    return {
-      writer,
-      name,
-      count: writeCountText(writer, own),
-      reference: writeCountText(writer, other),
-      difference: isTimestamp(writer, count)
-        ? timeDifference(own, other)
-        : countDifference(writer, own, other),
-      isDeciding: own !== other,
-    };
-  });
 }
 
 const countIn = (version: VersionVector, writer: WriterId): number =>
   Object.hasOwn(version, writer) ? (version[writer] ?? 0) : 0;
 
-function countDifference(writer: WriterId, own: number, other: number): string {
-  if (own === other) return 'same';
-  const [mine, theirs] = [countPartsOf(writer, own), countPartsOf(writer, other)];
-  if (own === 0) return 'missing';
-  if (other === 0) return 'only here';
-  // Counts of two incarnations are a million apart, which is no number of writes.
-  if (mine?.incarnation !== theirs?.incarnation)
-    return own > other ? 'after a restart' : 'before a restart';
-  return own > other ? `+${own - other}` : `−${other - own}`;
-}
-
-function timeDifference(own: number, other: number): string {
-  if (own === other) return 'same';
-  if (other === 0) return 'only here';
-  if (own === 0) return 'missing';
-  const sign = own > other ? '+' : '−';
-  const ms = Math.abs(own - other) / HYBRID_TICKS_PER_MS;
-  return ms >= 1_000 ? `${sign}${(ms / 1_000).toFixed(1)} s` : `${sign}${Number(ms.toFixed(3))} ms`;
+/** The version within `room` characters: its whole vector, or else its name or the number of its entries. */
+export function fittedText(shown: ShownVersion, room: number): string {
+  const { entries, words } = versionPartsOf(shown);
+  const text = words ?? versionText(shown.version);
+  if (text.length <= room) return text;
+  const size = entries.length || Object.keys(withoutEras(shown.version)).length;
+  return size === 0 ? text : (writeName(shown) ?? `${size} entries`);
 }

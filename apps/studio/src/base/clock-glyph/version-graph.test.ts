@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { sharesByWorker, sumText } from './counter-shares.ts';
 import { columnsOf, shownCardsOf } from './picture-layout.ts';
-import { cardEntriesOf, type GraphWrite, newestIn, placeWrites } from './version-graph.ts';
+import { type GraphWrite, newestIn, placeWrites, writerOfCard } from './version-graph.ts';
 
 const graphOf = (writes: readonly GraphWrite[]) =>
   placeWrites(writes).map(
@@ -19,12 +19,6 @@ const tagged = (id: string, lww: number, read?: number): GraphWrite => ({
   version: { lww },
   read: read === undefined ? undefined : { lww: read },
 });
-const cardsOf = (writes: readonly GraphWrite[]) =>
-  placeWrites(writes).map((card, _, all) =>
-    cardEntriesOf(card, all)
-      .map(({ name, count, isStrong }) => `${name}${count}${isStrong ? '!' : ''}`)
-      .join(' '),
-  );
 
 test('concurrent writes share a column, in whatever order they were committed', () => {
   expect(graphOf(diamond)).toEqual(['0 a<', '1 b<a', '1 c<a', '2 d<bc']);
@@ -42,15 +36,8 @@ test('blind writes at last writer wins are not called concurrent', () => {
   expect(graphOf([tagged('a', 1), tagged('b', 2)])).toEqual(['0 a<', '1 b<']);
 });
 
-test('a card leaves out what all share, and only its own entry is strong', () => {
-  expect(cardsOf(diamond)).toEqual(['A7 B4', 'A8! B4', 'A7 B5!', 'A9! B5']);
-});
-
-test('a card keeps every entry that differs, however many there are', () => {
-  const writes = ['A', 'B', 'C', 'D', 'E', 'F'].map((id) => ({ id, version: { [id]: 1 } }));
-  const joined = { id: 'z', version: { A: 2, B: 1, C: 1, D: 1, E: 1, F: 1 } };
-  const cards = cardsOf([...writes, joined]);
-  expect([cards[0], cards[6]]).toEqual(['A1! B0 C0 D0 E0 F0', 'A2! B1 C1 D1 E1 F1']);
+test('the writer of a card follows from the writes that it saw, if they are known', () => {
+  expect(placeWrites(diamond).map(writerOfCard)).toEqual([undefined, 'A', 'B', 'A']);
 });
 
 test('a copy with siblings holds each of them', () => {

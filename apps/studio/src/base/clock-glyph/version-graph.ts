@@ -5,17 +5,14 @@
 import type { VersionVector } from '@stormglass/contract';
 import {
   covers,
-  differingWriters,
   LWW_WRITER,
+  type ShownVersion,
   type VectorClock,
-  withoutEras,
-  writeCountText,
-  writerName,
+  writerAfter,
 } from '@stormglass/core';
 
-export interface GraphWrite {
+export interface GraphWrite extends ShownVersion {
   readonly id: string;
-  readonly version: VersionVector;
   /** The version that its run had read; `{}` if the key was absent. Orders last-writer-wins writes. */
   readonly read?: VersionVector | undefined;
 }
@@ -97,35 +94,10 @@ export function placeWrites<Write extends GraphWrite>(
   return placed;
 }
 
-export interface CardEntry {
-  readonly name: string;
-  readonly count: string;
-  /** The write has added this entry to what it saw. */
-  readonly isStrong: boolean;
-}
-
-/** The entries of a write's card, without those that all shown vectors share. */
-export function cardEntriesOf(
-  card: PlacedWrite,
-  shown: readonly PlacedWrite[],
-  isWhole = false,
-): readonly CardEntry[] {
-  const vectorsOf = (cards: readonly PlacedWrite[]) =>
-    cards.map(({ write }) => write.version).filter((version) => !isTagged(version));
-  const version = withoutEras(card.write.version);
-  const beside = vectorsOf(shown.filter(({ column }) => column === card.column));
-  const seen = card.parents.length > 0 ? card.parents.map(({ write }) => write.version) : beside;
-  const others = seen.filter((other) => other !== card.write.version).map(withoutEras);
-  const isStrong = (writer: string) =>
-    others.length > 0 && others.every((other) => (other[writer] ?? 0) < (version[writer] ?? 0));
-  const all = differingWriters([{}, ...vectorsOf(shown)]).filter((writer) => writer !== LWW_WRITER);
-  const differing = new Set(differingWriters(vectorsOf(shown)));
-  const writers = isWhole ? all : all.filter((writer) => differing.has(writer) || isStrong(writer));
-  return (writers.length > 0 ? writers : all.filter((writer) => writer in version)).map(
-    (writer) => ({
-      name: writerName(writer),
-      count: writeCountText(writer, version[writer] ?? 0),
-      isStrong: isStrong(writer),
-    }),
+/** The writer that a card names, or that follows from the writes which it saw. */
+export const writerOfCard = ({ write, parents }: PlacedWrite): string | undefined =>
+  write.writer ??
+  writerAfter(
+    write.version,
+    parents.map((parent) => parent.write.version),
   );
-}

@@ -7,10 +7,11 @@ import { compareVersions, type KeyDetail, type VersionVector } from '@stormglass
 import type { Key } from '@stormglass/core';
 import { useEffect, useState } from 'react';
 import { nowOf, useBackend } from '../../base/backend/backend.ts';
-import { ClockGlyph } from '../../base/clock-glyph/ClockGlyph.tsx';
-import { orderingWords } from '../../base/clock-glyph/clock-entries.ts';
+import { VersionColumns } from '../../base/clock-glyph/VersionColumns.tsx';
 import { writtenText } from '../../base/run/marks/written-text.ts';
 import styles from './Inspector.module.css';
+
+const ORDER_WORDS = { before: 'older', after: 'newer', concurrent: 'concurrent' };
 
 interface KeyValueProps {
   readonly keyName: Key;
@@ -50,13 +51,16 @@ export function KeyValue({ keyName, version }: KeyValueProps) {
           </span>
         ) : (
           <>
-            <span className={styles['quiet']}>the store now, {orderingWords[ordering].words}:</span>
-            <ClockGlyph
-              version={response.value.version}
-              among={[version]}
-              reference={version}
-              referenceName="this run"
-            />
+            <span className={styles['quiet']}>the store now, {ORDER_WORDS[ordering]}:</span>
+            {response.value.kind !== 'counter' && (
+              <VersionColumns
+                title={`Versions of ${keyName}`}
+                groups={[
+                  { label: 'This run', rows: [{ version }] },
+                  { label: 'Store', rows: [{ version: response.value.version }] },
+                ]}
+              />
+            )}
           </>
         )}
       </figcaption>

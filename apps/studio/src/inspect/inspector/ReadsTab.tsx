@@ -4,7 +4,7 @@ import type { NodeId } from '@stormglass/core';
 import { useState } from 'react';
 import { useBackend } from '../../base/backend/backend.ts';
 import { Button } from '../../base/ui/Button.tsx';
-import { ClockGlyph } from '../../base/clock-glyph/ClockGlyph.tsx';
+import { Version } from '../../base/clock-glyph/Version.tsx';
 import { type Access, accessCountsOf } from '../../base/run/marks/access-chips.ts';
 import { versionsOfAccess } from '../../base/run/marks/access-versions.ts';
 import { AccessPreview } from '../../base/run/marks/AccessPreview.tsx';
@@ -94,8 +94,8 @@ function AccessRow({ access, run, isSelected }: AccessRowProps) {
         <code className={styles['key']}>
           <KeyLink access={access} />
         </code>
-        {versionsOfAccess(access, timeline).map((compared, at) => (
-          <ClockGlyph key={at} {...compared} />
+        {versionsOfAccess(access, timeline).map((shown, at) => (
+          <Version key={at} {...shown} />
         ))}
       </div>
       <AccessPreview access={access} isCompact={!isValueShown} />

@@ -12,35 +12,29 @@ import styles from './Live.module.css';
 const CACHE_WORDS = { same: 'the same', absent: 'not cached', unknown: 'unknown' };
 const STORE_WORDS = { absent: 'no value', unknown: 'unknown' };
 
-type Compared = Pick<KeyRow, 'versions'>;
-
-function Held({ held: { preview, version }, versions }: Compared & { readonly held: HeldVersion }) {
+function Held({ held: { preview, version } }: { readonly held: HeldVersion }) {
   return (
     <>
       {preview !== undefined && <b title={preview}>{shortValue(preview)}</b>}{' '}
-      <Version version={version} among={versions} />
+      <Version version={version} />
     </>
   );
 }
 
-function Cache({ cell, versions }: Compared & { readonly cell: CacheCell }) {
+function Cache({ cell }: { readonly cell: CacheCell }) {
   if (cell.status !== 'differs')
     return <td data-status={cell.status}>{CACHE_WORDS[cell.status]}</td>;
   return (
     <td data-status={cell.behind > 0 ? 'behind' : 'differs'}>
       <span className={styles['held']}>
-        <Held held={cell.held} versions={versions} />
+        <Held held={cell.held} />
         {cell.behind > 0 && <span> {cell.behind} behind</span>}
       </span>
     </td>
   );
 }
 
-function Row({
-  row: { key, reads, hasLostUpdates, store, versions, caches },
-}: {
-  readonly row: KeyRow;
-}) {
+function Row({ row: { key, reads, hasLostUpdates, store, caches } }: { readonly row: KeyRow }) {
   return (
     <tr data-testid={`live-key-${key}`}>
       <th scope="row" data-lost={hasLostUpdates || undefined}>
@@ -55,11 +49,11 @@ function Row({
         <td data-status={store}>{STORE_WORDS[store]}</td>
       ) : (
         <td>
-          <Held held={store} versions={versions} />
+          <Held held={store} />
         </td>
       )}
       {caches.map((cell) => (
-        <Cache key={cell.worker} cell={cell} versions={versions} />
+        <Cache key={cell.worker} cell={cell} />
       ))}
     </tr>
   );

@@ -34,15 +34,21 @@ function Note({ name, write }: { readonly name: string; readonly write: KeyWrite
 
 function pictureWriteOf(
   { key, versions }: KeyHistory,
-  { id, version, preview, write }: KeyCard,
+  { id, version, writer, preview, write }: KeyCard,
 ): PictureWrite {
   const isDelete = versions.some(({ etag, siblings }) => etag === id && siblings === 0);
-  const card = { id, version, value: isDelete ? 'deleted' : preview && shortValue(preview) };
+  const card = {
+    id,
+    version,
+    writer,
+    value: isDelete ? 'deleted' : preview && shortValue(preview),
+  };
   if (write === undefined) return { ...card, by: 'an earlier write' };
   const { invocation, worker, read, lostUpdate } = write;
   if (invocation === undefined) return { ...card, by: 'without a run' };
   return {
     ...card,
+    writer: worker,
     read: read?.version,
     isLost: lostUpdate !== undefined,
     by: (
@@ -58,8 +64,8 @@ function pictureWriteOf(
 function explanationOf(writes: readonly PictureWrite[]): string {
   const vectors = writes.map(({ version }) => version).filter((version) => !isTagged(version));
   return vectors.length === 0
-    ? 'An arrow leads from the value that a run read to its write. A tag with @ names one write, and the latest wins.'
-    : `An arrow leads to a write that saw the one before. Each worker counts its writes, and a write’s own count is strong. ${legendOf(vectors)}`;
+    ? 'An arrow leads from the value that a run read to its write. @ names one write, and the latest wins.'
+    : `An arrow leads to a write that saw the one before. @ names one write. The columns below have each write’s whole vector, with its own entry framed. ${legendOf(vectors)}`;
 }
 
 interface KeyPictureProps {

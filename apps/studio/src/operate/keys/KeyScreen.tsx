@@ -1,11 +1,13 @@
 /** The page of one key: its value, the picture of its versions, their list, and its replicas. */
 import { type ApiResult, getKey, getKeyHistory } from '@stormglass/client';
 import type { KeyDetail, KeyVersion } from '@stormglass/contract';
-import type { Key } from '@stormglass/core';
+import { type Key, writerAfter } from '@stormglass/core';
+import { useState } from 'react';
 import { Link, useLocation } from 'wouter';
 import { usePathname } from 'wouter/use-browser-location';
 import { type Backend, useBackend } from '../../base/backend/backend.ts';
 import { POLL_INTERVAL_MS, useRequest } from '../../base/backend/queries.ts';
+import { Button } from '../../base/ui/Button.tsx';
 import { useCommandKeys } from '../../base/ui/commands.ts';
 import { Notice } from '../../base/ui/Notice.tsx';
 import { ClusterPage } from '../../base/page/ClusterPage.tsx';
@@ -27,6 +29,9 @@ import styles from './Keys.module.css';
 /** How many versions are loaded automatically in search of the chosen one. */
 const SEARCHED_VERSIONS_MAX = 1_000;
 
+/** The picture has the newest writes, so the list opens with only a few. */
+const LISTED_AT_FIRST = 5;
+
 const staleReadsOf = ({ reads }: KeyVersion) => reads.filter((read) => read.stale);
 
 /** When a sibling expires, the key may come back to an earlier tag. */
@@ -45,6 +50,7 @@ async function findKey(
 
 function KeyPage({ name }: { readonly name: Key }) {
   const backend = useBackend();
+  const [isUnfolded, setUnfolded] = useState(false);
   const { version, run, stale } = useAddressQuery();
   const { value: now, problem } = useRequest(
     ['key', name],
@@ -76,6 +82,11 @@ function KeyPage({ name }: { readonly name: Key }) {
   const replacedAt = new Map(
     rows.flatMap(({ replaces, at }) => replaces.map((etag) => [etag, at])),
   );
+  const writerOf = (entry: KeyVersion) =>
+    newest?.writes?.find(({ etag }) => etag === entry.etag)?.worker ??
+    writerAfter(entry.version, [rows[rows.indexOf(entry) + 1]?.version ?? {}]);
+  const listedCount = Math.max(LISTED_AT_FIRST, shown.findIndex(({ etag }) => etag === chosen) + 1);
+  const isFolded = !isUnfolded && !isStaleOnly && shown.length > listedCount;
   return (
     <ClusterPage title={name} place="Keys">
       <RetryNotice problem={problem} />
@@ -113,7 +124,7 @@ function KeyPage({ name }: { readonly name: Key }) {
             </Notice>
           )}
           <ol className={page['stack']}>
-            {shown.map((entry) => (
+            {shown.slice(0, isFolded ? listedCount : undefined).map((entry) => (
               <VersionCard
                 key={identityOf(entry)}
                 name={name}
@@ -121,25 +132,28 @@ function KeyPage({ name }: { readonly name: Key }) {
                 replacedAt={replacedAt.get(entry.etag)}
                 isMerged={mergedTags.has(entry.etag)}
                 isCounter={isCounter && mergedTags.has(entry.etag)}
-                among={rows
-                  .slice(rows.indexOf(entry) + 1)
-                  .slice(0, 1)
-                  .map((older) => older.version)}
+                writer={writerOf(entry)}
                 isChosen={entry.etag === chosen}
                 isStaleOnly={isStaleOnly}
               />
             ))}
           </ol>
-          <ListEnd
-            paging={paging}
-            more="Older versions"
-            isEmpty={shown.length === 0}
-            isSearching={isSearching}
-          >
-            {rows.length > 0
-              ? 'None of the listed reads was stale.'
-              : 'The history has no write or read of this key.'}
-          </ListEnd>
+          {isFolded && !isSearching ? (
+            <div>
+              <Button onPress={() => setUnfolded(true)}>Older versions</Button>
+            </div>
+          ) : (
+            <ListEnd
+              paging={paging}
+              more="Older versions"
+              isEmpty={shown.length === 0}
+              isSearching={isSearching}
+            >
+              {rows.length > 0
+                ? 'None of the listed reads was stale.'
+                : 'The history has no write or read of this key.'}
+            </ListEnd>
+          )}
         </section>
         {now?.detail !== undefined && <Replicas name={name} isCounter={isCounter} />}
       </div>

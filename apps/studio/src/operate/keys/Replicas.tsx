@@ -1,13 +1,14 @@
 /** The places of a key in storage: the ring, its owner and replicas as they converge, and the tier below. */
 import { deleteKeyReplicas, putKeyReplicas } from '@stormglass/client';
-import type { ClusterStatus, KeyReplicas, VersionVector } from '@stormglass/contract';
+import type { ClusterStatus, KeyReplicas } from '@stormglass/contract';
 import { type Key, MAIN_SPACE } from '@stormglass/core';
 import { Database } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { useBackend } from '../../base/backend/backend.ts';
 import { reloadQueries } from '../../base/backend/queries.ts';
 import { useAuth, useMayChange } from '../../base/backend/use-rights.ts';
-import { ClockGlyph } from '../../base/clock-glyph/ClockGlyph.tsx';
+import { Version } from '../../base/clock-glyph/Version.tsx';
+import { VersionColumns } from '../../base/clock-glyph/VersionColumns.tsx';
 import { useCluster, watchCluster } from '../cluster/cluster-store.ts';
 import { engineText } from '../cluster/machine-rows.ts';
 import { Notice } from '../../base/ui/Notice.tsx';
@@ -39,11 +40,17 @@ export function Replicas({ name, isCounter }: { readonly name: Key; readonly isC
                 key={row.storage}
                 row={row}
                 tier={answer.tier}
-                among={isCounter ? undefined : rows.map(({ version }) => version)}
+                hasVersion={!isCounter && rows.length === 1}
               />
             ))}
           </ul>
           <Engine engine={status.engine} />
+          {!isCounter && rows.length > 1 && (
+            <VersionColumns
+              title="The versions of the replicas"
+              groups={rows.map(({ storage, version }) => ({ label: storage, rows: [{ version }] }))}
+            />
+          )}
         </div>
         <div className={styles['why']}>
           <p>{answer.why}</p>
@@ -58,11 +65,10 @@ export function Replicas({ name, isCounter }: { readonly name: Key; readonly isC
 interface ReplicaProps {
   readonly row: ReplicaRow;
   readonly tier: KeyReplicas['tier'];
-  /** The versions of all replicas; `undefined` for a counter, which shows no vector. */
-  readonly among: readonly VersionVector[] | undefined;
+  readonly hasVersion: boolean;
 }
 
-function Replica({ row, tier, among }: ReplicaProps) {
+function Replica({ row, tier, hasVersion }: ReplicaProps) {
   const { storage, machine, role, version, preview, behind, activity } = row;
   const where = tier === 'memory' ? 'in memory' : 'loaded for this page';
   return (
@@ -80,9 +86,9 @@ function Replica({ row, tier, among }: ReplicaProps) {
           <span className={page['quiet']}>value</span> <code>{preview}</code>
         </p>
       )}
-      {among !== undefined && (
+      {hasVersion && (
         <div>
-          <ClockGlyph version={version} among={among} />
+          <Version version={version} />
         </div>
       )}
       <p className={behind.length > 0 ? dashboard['warning'] : undefined}>

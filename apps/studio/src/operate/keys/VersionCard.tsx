@@ -1,15 +1,10 @@
 /** One version of a key: who wrote it, its values, and who was served it. */
-import {
-  type KeyVersion,
-  VALUE_PREVIEW_LENGTH_MAX,
-  type VersionVector,
-} from '@stormglass/contract';
+import { type KeyVersion, VALUE_PREVIEW_LENGTH_MAX } from '@stormglass/contract';
 import type { Key } from '@stormglass/core';
 import { useEffect, useRef, useState } from 'react';
 import { Link } from 'wouter';
 import { nowOf, useBackend } from '../../base/backend/backend.ts';
-import { ClockGlyph } from '../../base/clock-glyph/ClockGlyph.tsx';
-import { siblingVersionOf } from '../../base/clock-glyph/compared-version.ts';
+import { Version } from '../../base/clock-glyph/Version.tsx';
 import { countText } from '../../base/text/format-amount.ts';
 import { Mark } from '../../base/run/marks/Mark.tsx';
 import { runsAddress } from '../../base/address/addresses.ts';
@@ -64,7 +59,7 @@ function Values({ name, entry: { siblings, values, preview } }: VersionProps) {
       {values.map((sibling, index) => (
         <figure key={`${sibling.writer} ${sibling.timestamp}`}>
           <figcaption className={styles['caption']}>
-            <ClockGlyph {...siblingVersionOf(sibling)} />
+            <Version version={sibling.version} writer={sibling.writer} />
             {index === 0 && 'what get returns'}
           </figcaption>
           <Preview text={sibling.preview} />
@@ -82,8 +77,8 @@ function Values({ name, entry: { siblings, values, preview } }: VersionProps) {
 interface VersionCardProps extends VersionProps {
   /** When the next version was stored (ISO 8601). */
   readonly replacedAt: string | undefined;
-  /** The version before this one. The entries that both share are left out. */
-  readonly among: readonly VersionVector[];
+  /** The writer or worker of a version that is one write. */
+  readonly writer: string | undefined;
   /** A counter shows no vector, which would be taken for its shares. */
   readonly isCounter: boolean;
   readonly isChosen: boolean;
@@ -95,7 +90,7 @@ export function VersionCard(props: VersionCardProps) {
     name,
     entry,
     replacedAt,
-    among,
+    writer,
     isCounter,
     isChosen,
     isStaleOnly,
@@ -134,12 +129,10 @@ export function VersionCard(props: VersionCardProps) {
         </span>
         {siblings === 1 && replacedAt === undefined && <ExpiryBadge expiresAt={entry.expiresAt} />}
         {siblings > 1 && <span className={page['badge']}>{siblings} concurrent values</span>}
-        {!isCounter && (
+        {!isCounter && siblings <= 1 && (
           <span className={page['marked']}>
-            <span aria-hidden className={page['quiet']}>
-              version
-            </span>
-            <ClockGlyph version={entry.version} among={among} />
+            <span className={page['quiet']}>version</span>
+            <Version version={entry.version} writer={writer} />
           </span>
         )}
       </div>

@@ -11,6 +11,7 @@ import { countText } from '../../base/text/format-amount.ts';
 /** A write of the history, or a version that is known only because it was read or is stored. */
 export interface KeyCard extends Pick<KeyWrite, 'version' | 'preview'> {
   readonly id: string;
+  readonly writer?: string | undefined;
   readonly write?: KeyWrite;
 }
 
@@ -32,17 +33,17 @@ export function cardsOf(history: KeyHistory): readonly KeyCard[] {
     write,
   }));
   const [newest] = history.versions;
-  const unwritten = [
+  const unwritten: readonly Omit<KeyCard, 'id'>[] = [
     ...writes.flatMap(({ read }) => (read?.etag === undefined ? [] : read)),
     ...(newest?.values ?? (newest === undefined || newest.siblings === 0 ? [] : [newest])),
   ];
-  for (const { version, preview } of unwritten) {
+  for (const { version, writer, preview } of unwritten) {
     const isKnown = cards.some((card) =>
       isTagged(version) || isTagged(card.version)
         ? compareVersions(version, card.version) === 'same'
         : coversVersion(version, card.version),
     );
-    if (!isKnown) cards.unshift({ id: JSON.stringify(version), version, preview });
+    if (!isKnown) cards.unshift({ id: JSON.stringify(version), version, writer, preview });
   }
   return cards;
 }

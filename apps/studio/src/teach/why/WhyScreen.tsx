@@ -36,8 +36,8 @@ interface CardProps {
 function explanationOf(writes: readonly PictureWrite[]): string {
   const versions = writes.map(({ version }) => version);
   return versions.some(isTagged)
-    ? 'A tag with @ names one write. Of two writes the later replaces the other, seen or not.'
-    : `Each write is ahead of the other in its strong counts, so neither comes first. ${legendOf(versions)}`;
+    ? '@ names one write. Of two writes the later replaces the other, seen or not.'
+    : `Each of the two writes is ahead in one column, so neither comes after the other. ${legendOf(versions)}`;
 }
 
 function FindingCard({ finding, opened, isFirst }: CardProps) {

@@ -96,6 +96,7 @@ function pictureOf(run: TracedRun, key: Key, other: TracedRun | undefined): Pict
     return {
       id,
       version,
+      writer: event?.worker,
       value: operation === 'delete' ? 'deleted' : preview && shortValue(preview),
       by: event === undefined ? id : `${id}, on ${event.worker}`,
       // Neither saw the other, and tagged writes stand side by side only if they name the same read.

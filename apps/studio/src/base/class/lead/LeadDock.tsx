@@ -3,7 +3,7 @@ import type { LeadPlace, QuestionState } from '@stormglass/contract';
 import { type ReactNode, useEffect, useState } from 'react';
 import { useCommandKeys } from '../../ui/commands.ts';
 import { TouchButton } from '../../ui/TouchButton.tsx';
-import { letterOf } from '../AnswerGroup.tsx';
+import { numberOf } from '../AnswerGroup.tsx';
 import { lead, openQuestion, setQuestionStatus, stopLeading } from '../class-actions.ts';
 import { sendLead } from '../class-link.ts';
 import { classStore, freeQuestionOf, useClass } from '../class-store.ts';
@@ -93,7 +93,7 @@ function AskDialog({ onClose }: { readonly onClose: () => void }) {
   const ask = (field: (name: string) => string) =>
     openQuestion({
       text: field('text'),
-      answers: FIRST_ANSWERS.map((_, index) => field(letterOf(index))).filter(
+      answers: FIRST_ANSWERS.map((_, index) => field(`answer${index}`)).filter(
         (text) => text !== '',
       ),
     });
@@ -104,10 +104,10 @@ function AskDialog({ onClose }: { readonly onClose: () => void }) {
         <input name="text" required maxLength={1_000} autoComplete="off" />
       </label>
       {FIRST_ANSWERS.map((text, index) => (
-        <label key={letterOf(index)}>
-          Answer {letterOf(index)} {text === '' && '(optional)'}
+        <label key={numberOf(index)}>
+          Answer {numberOf(index)} {text === '' && '(optional)'}
           <input
-            name={letterOf(index)}
+            name={`answer${index}`}
             defaultValue={text}
             required={text !== ''}
             maxLength={300}

@@ -1,7 +1,8 @@
 /** Everything recorded about one read or write: what came back, why, and the version in full. */
 import { type Conflict, explainRead } from '@stormglass/contract';
-import { ClockTable } from '../../clock-glyph/ClockTable.tsx';
+import { useRunConflicts } from '../../backend/run-conflicts.ts';
 import type { Access } from './access-chips.ts';
+import { AccessColumns } from './AccessColumns.tsx';
 import { AccessPreview } from './AccessPreview.tsx';
 import { bytesText, countText, durationText } from '../../text/format-amount.ts';
 import { Mark } from './Mark.tsx';
@@ -27,6 +28,7 @@ interface AccessDetailProps {
 }
 
 export function AccessDetail({ access, conflict, isUncommitted }: AccessDetailProps) {
+  const timeline = useRunConflicts((state) => state.timeline);
   const isRead = access.kind === 'cache.read';
   return (
     <div className={styles['detail']}>
@@ -58,7 +60,7 @@ export function AccessDetail({ access, conflict, isUncommitted }: AccessDetailPr
           <Mark kind={conflict} /> {conflictWords[conflict]}
         </p>
       )}
-      <ClockTable version={access.version} />
+      <AccessColumns access={access} timeline={timeline} />
     </div>
   );
 }

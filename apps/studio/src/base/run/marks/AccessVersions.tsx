@@ -9,7 +9,10 @@ interface AccessVersionsProps {
   readonly timeline: Timeline | undefined;
 }
 
+/** The characters that a row of a node has for versions. */
+const ROOM = 16;
+
 export const AccessVersions = ({ access, timeline }: AccessVersionsProps) =>
-  versionsOfAccess(access, timeline).map((compared, at) => (
-    <Version key={at} {...compared} isUntitled />
+  versionsOfAccess(access, timeline).map((shown, at, all) => (
+    <Version key={at} {...shown} room={ROOM / all.length} isUntitled />
   ));

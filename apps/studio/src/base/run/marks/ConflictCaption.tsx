@@ -5,7 +5,6 @@ import { Fragment } from 'react';
 import { Link } from 'wouter';
 import { useBackend } from '../../backend/backend.ts';
 import { leadingConflictOf, useRunConflicts } from '../../backend/run-conflicts.ts';
-import { siblingVersionOf } from '../../clock-glyph/compared-version.ts';
 import { Version } from '../../clock-glyph/Version.tsx';
 import { explainAccess } from '../../document/inspector-tab-store.ts';
 import { namesText } from '../../text/event-sentence.ts';
@@ -99,7 +98,7 @@ function ConflictSentence({ timeline, conflict: { kind, moment, writes } }: Conf
       return (
         <Fragment key={writer}>
           <b>{write === undefined ? 'another run' : nodeOf(write)}</b>{' '}
-          <Version {...siblingVersionOf({ version, writer })} />
+          <Version version={version} writer={writer} />
         </Fragment>
       );
     });

@@ -1,47 +1,52 @@
 /** The versions that a run's reads and writes show, alike on the canvas, in Step and in the Lab. Pure. */
 import type {
+  EventRecord,
   Moment,
   ReadRecord,
   Timeline,
   VersionVector,
   WriteRecord,
 } from '@stormglass/contract';
-import {
-  type ComparedVersion,
-  shownText,
-  siblingVersionOf,
-} from '../../clock-glyph/compared-version.ts';
+import { type ShownVersion, writeName, writerAfter } from '@stormglass/core';
+import { fittedText } from '../../clock-glyph/clock-entries.ts';
 
 interface KeyVersions {
-  readonly among: readonly VersionVector[];
-  /** The version before each of the run's writes, by the written version. */
-  readonly before: ReadonlyMap<string, VersionVector>;
+  /** The writers of the versions that the trace shows to be single writes. */
+  readonly writers: ReadonlyMap<string, string | undefined>;
   readonly isCounter: boolean;
 }
 
-/** A run may use one key thousands of times. */
-const COMPARED_MAX = 50;
 const SIBLINGS_NAMED_MAX = 3;
+/** A label in a drawing has no bold entry, so it names a write whose vector has several. */
+const LABEL_ROOM = 10;
+const UNNAMED_LABEL_ROOM = 24;
 
 const identityOf = (version: VersionVector): string =>
-  JSON.stringify(Object.entries(version).toSorted(([a], [b]) => a.localeCompare(b)));
+  JSON.stringify(Object.entries(version).toSorted(([a], [b]) => (a < b ? -1 : 1)));
 const memo = new WeakMap<readonly Moment[], KeyVersions>();
+
+/** The cache's copy `before` may lack writes that the session had read elsewhere. */
+export const writerOfWrite = ({ version, before = {}, worker }: WriteRecord): string =>
+  writerAfter(version, [before]) ?? worker;
+
+function writesIn(record: EventRecord): readonly ShownVersion[] {
+  if (record.kind === 'cache.write')
+    return [{ version: record.version, writer: writerOfWrite(record) }];
+  if (record.kind === 'storage.merged')
+    return [
+      { version: record.incoming, writer: writerAfter(record.incoming, [record.before ?? {}]) },
+    ];
+  return record.kind === 'cache.read' ? (record.values ?? []) : [];
+}
 
 function keyVersionsOf(timeline: Timeline | undefined, key: string): KeyVersions {
   const moments = timeline?.byKey.get(key) ?? [];
   const known = memo.get(moments);
   if (known !== undefined) return known;
-  const own = moments
-    .flatMap(({ isOwn, record }) =>
-      isOwn && (record.kind === 'cache.read' || record.kind === 'cache.write') ? record : [],
-    )
-    .slice(0, COMPARED_MAX);
+  const writes = moments.flatMap(({ record }) => writesIn(record));
   const versions = {
-    among: own.map(({ version }) => version),
-    before: new Map(
-      own.flatMap((access) =>
-        access.kind === 'cache.write' ? [[identityOf(access.version), access.before ?? {}]] : [],
-      ),
+    writers: new Map(
+      writes.flatMap(({ version, writer }) => (writer ? [[identityOf(version), writer]] : [])),
     ),
     isCounter: moments.some(({ record }) => 'lattice' in record && record.lattice === 'counter'),
   };
@@ -53,36 +58,40 @@ function keyVersionsOf(timeline: Timeline | undefined, key: string): KeyVersions
 export const isCounter = (timeline: Timeline | undefined, key: string): boolean =>
   keyVersionsOf(timeline, key).isCounter;
 
-/** A version of the key as the run's screens show it; `undefined` for a counter. */
+/** A version of the key with its writer, if the trace tells it; `undefined` for a counter. */
 export function versionInRun(
   timeline: Timeline | undefined,
   key: string,
   version: VersionVector,
-): ComparedVersion | undefined {
-  const { among, before } = keyVersionsOf(timeline, key);
-  return isCounter(timeline, key)
-    ? undefined
-    : { version, among, before: before.get(identityOf(version)) };
+): ShownVersion | undefined {
+  if (isCounter(timeline, key)) return undefined;
+  return { version, writer: keyVersionsOf(timeline, key).writers.get(identityOf(version)) };
 }
+
+/** A version as the label of an edge or a lane. */
+export const labelOfVersion = (shown: ShownVersion): string =>
+  fittedText(shown, writeName(shown) === undefined ? UNNAMED_LABEL_ROOM : LABEL_ROOM);
 
 export function versionTextInRun(
   timeline: Timeline | undefined,
   key: string,
   version: VersionVector | undefined,
 ): string | undefined {
-  const compared = version && versionInRun(timeline, key, version);
-  return compared && shownText(compared);
+  const shown = version && versionInRun(timeline, key, version);
+  return shown && labelOfVersion(shown);
 }
 
-/** A write shows its own entry, and a read of a few siblings that of each. */
+/** The version of a write or a read; for a read of a few siblings, that of each. */
 export function versionsOfAccess(
   access: ReadRecord | WriteRecord,
   timeline?: Timeline,
-): readonly ComparedVersion[] {
+): readonly ShownVersion[] {
   const { key, version, lattice } = access;
   if (lattice === 'counter' || Object.keys(version).length === 0) return [];
-  if (access.kind === 'cache.write') return [{ version, before: access.before ?? {} }];
+  if (access.kind === 'cache.write') return [{ version, writer: writerOfWrite(access) }];
   if (access.values !== undefined && access.siblings <= SIBLINGS_NAMED_MAX)
-    return access.values.toSorted((a, b) => a.writer.localeCompare(b.writer)).map(siblingVersionOf);
+    return access.values
+      .toSorted((a, b) => a.writer.localeCompare(b.writer))
+      .map((sibling) => ({ version: sibling.version, writer: sibling.writer }));
   return [versionInRun(timeline, key, version) ?? []].flat();
 }

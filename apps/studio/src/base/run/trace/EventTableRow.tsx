@@ -10,6 +10,9 @@ import { Mark } from '../marks/Mark.tsx';
 import { StateMark } from '../marks/StateMark.tsx';
 import styles from './EventsPanel.module.css';
 
+/** The characters of the column of versions. */
+const VERSION_ROOM = 24;
+
 interface EventTableRowProps {
   readonly record: EventRecord;
   readonly rowIndex: number;
@@ -107,7 +110,11 @@ function EventTableRowView(props: EventTableRowProps) {
       <td className={styles['key']} title={row.value}>
         {row.value}
       </td>
-      <td>{row.version !== undefined && <Version version={row.version} before={row.before} />}</td>
+      <td>
+        {row.version !== undefined && (
+          <Version version={row.version} writer={row.writer} room={VERSION_ROOM} />
+        )}
+      </td>
       {props.relation !== undefined && <td>{props.relation}</td>}
     </tr>
   );

@@ -10,6 +10,7 @@ import {
   savedBy,
   type VersionVector,
 } from '@stormglass/contract';
+import { writerOfWrite } from '../marks/access-versions.ts';
 import { eventSentence, sentenceText, staleSentence } from '../../text/event-sentence.ts';
 import { bytesText, countText, durationText } from '../../text/format-amount.ts';
 import { levelWords } from '../../text/levels.ts';
@@ -28,7 +29,7 @@ export interface EventRow {
   readonly key?: string | undefined;
   readonly value?: string | undefined;
   readonly version?: VersionVector | undefined;
-  readonly before?: VersionVector | undefined;
+  readonly writer?: string | undefined;
 }
 
 /** `isUncommitted`: a write of a call or run that did not succeed, which is not kept. */
@@ -49,7 +50,7 @@ export function eventRowOf(
     key: 'key' in record ? record.key : undefined,
     value: valueTextOf(record),
     version: 'version' in record && !isOfCounter(record) ? record.version : undefined,
-    before: record.kind === 'cache.write' ? (record.before ?? {}) : undefined,
+    writer: record.kind === 'cache.write' ? writerOfWrite(record) : undefined,
     ...particularsOf(record),
   };
 }

@@ -1,7 +1,7 @@
 /** The rows of a node in Step: its state, and what it has done with the followed key. */
 import type { Moment, Timeline } from '@stormglass/contract';
+import { versionText } from '@stormglass/core';
 import { memo } from 'react';
-import { shownText } from '../../../base/clock-glyph/compared-version.ts';
 import { versionsOfAccess } from '../../../base/run/marks/access-versions.ts';
 import { AccessVersions } from '../../../base/run/marks/AccessVersions.tsx';
 import { Mark } from '../../../base/run/marks/Mark.tsx';
@@ -78,7 +78,12 @@ function Access({ access, timeline }: { readonly access: Moment; readonly timeli
   return (
     <p
       className={styles['access']}
-      title={[verb, value, remark, ...versionsOfAccess(record, timeline).map(shownText)].join(' ')}
+      title={[
+        verb,
+        value,
+        remark,
+        ...versionsOfAccess(record, timeline).map(({ version }) => versionText(version)),
+      ].join(' ')}
     >
       <Mark kind={markOf(access) ?? 'hit'} size={14} />
       <span className={styles['deed']} data-dropped={access.isDropped || undefined}>

@@ -3,8 +3,7 @@ import type { Moment } from '@stormglass/contract';
 import { memo, useMemo } from 'react';
 import { eventSentence, sentenceText } from '../../../base/text/event-sentence.ts';
 import { accessValueText } from '../../../base/run/marks/read-outcome.ts';
-import { versionsOfAccess } from '../../../base/run/marks/access-versions.ts';
-import { shownText } from '../../../base/clock-glyph/compared-version.ts';
+import { labelOfVersion, versionsOfAccess } from '../../../base/run/marks/access-versions.ts';
 import { MarkPath } from '../../../base/run/marks/Mark.tsx';
 import type { MarkKind } from '../../../base/run/marks/mark-shapes.ts';
 import { markOf, type Scene } from '../scene.ts';
@@ -38,11 +37,11 @@ const CHARACTER_WIDTH = 6.6;
 const LABEL_GAP = 24;
 const VALUE_LENGTH_MAX = 8;
 
-/** A write's value if it is short, then its own entry. */
+/** A write's value if it is short, then its version. */
 function labelOf({ record }: Moment): string {
   if (record.kind !== 'cache.write') return '';
   const value = accessValueText(record);
-  const versions = versionsOfAccess(record).map(shownText);
+  const versions = versionsOfAccess(record).map(labelOfVersion);
   return [value !== undefined && value.length <= VALUE_LENGTH_MAX ? value : [], versions]
     .flat()
     .join(' ');

@@ -3,12 +3,16 @@ import { heldAt, type Holding, THIS_RUN, type Timeline } from '@stormglass/contr
 import { useDeferredValue, useMemo } from 'react';
 import { machinesOf } from '../lanes/lane-layout.ts';
 import { type EventScene, type Scene, stepNumber } from '../scene.ts';
-import { Version } from '../../../base/clock-glyph/Version.tsx';
-import { isCounter } from '../../../base/run/marks/access-versions.ts';
+import { isTagged } from '../../../base/clock-glyph/version-graph.ts';
+import { Version, WriteName } from '../../../base/clock-glyph/Version.tsx';
+import { VersionColumns, type VersionRow } from '../../../base/clock-glyph/VersionColumns.tsx';
+import { versionInRun } from '../../../base/run/marks/access-versions.ts';
 import styles from './Panel.module.css';
 
 const KEYS_LISTED_MAX = 100;
 const VALUE_LENGTH_MAX = 12;
+/** The characters of a cell in the table of all keys. */
+const VERSION_ROOM = 16;
 
 function standingText({ standing, untilStep }: Holding, scene?: EventScene): string {
   const word = standing === 'concurrent' ? 'has a part' : standing;
@@ -16,6 +20,9 @@ function standingText({ standing, untilStep }: Holding, scene?: EventScene): str
     ? word
     : `${word} until step ${stepNumber(scene, untilStep)}`;
 }
+
+const shortPreviewOf = ({ preview }: Holding): string | undefined =>
+  preview !== undefined && preview.length <= VALUE_LENGTH_MAX ? preview : undefined;
 
 const useMachines = (timeline: Timeline) => useMemo(() => machinesOf(timeline), [timeline]);
 
@@ -36,21 +43,27 @@ export function Holders({ scene, name }: { readonly scene: EventScene; readonly 
       [owner, `store ${owner}`],
     ]),
   ];
+  const rowOf = (holding: Holding | undefined): VersionRow => {
+    if (holding === undefined) return { cells: ['unknown'] };
+    const shown = versionInRun(timeline, name, holding.version);
+    return {
+      ...(shown && isTagged(shown.version) ? { name: <WriteName {...shown} /> } : shown),
+      value: shortPreviewOf(holding),
+      cells: [
+        <span key="standing" data-standing={holding.standing}>
+          {standingText(holding, scene)}
+        </span>,
+      ],
+    };
+  };
   return (
-    <table className={styles['holders']}>
-      <tbody>
-        {places.map(([place = '', label]) => {
-          const holding = held.get(place);
-          return (
-            <tr key={place} data-standing={holding?.standing}>
-              <th scope="row">{label}</th>
-              <td>{holding !== undefined && <Held {...{ timeline, name, holding, held }} />}</td>
-              <td>{holding === undefined ? 'unknown' : standingText(holding, scene)}</td>
-            </tr>
-          );
-        })}
-      </tbody>
-    </table>
+    <div className={styles['holders']}>
+      <VersionColumns
+        title={`Who has ${name}`}
+        groups={places.map(([place = '', label]) => ({ label, rows: [rowOf(held.get(place))] }))}
+        extra={{ title: '', columns: ['State'] }}
+      />
+    </div>
   );
 }
 
@@ -72,7 +85,7 @@ export function KeysTable({ scene: { timeline, head, followed }, keys, onFollow 
           const owner = timeline.replicas.get(key)?.[0] ?? ownerIn(held);
           const holdings = [THIS_RUN, ...workers, owner].map((place) => held.get(place));
           const cells = holdings.map((holding, at) => (
-            <HoldingCell key={at} name={key} {...{ timeline, holding, held }} />
+            <HoldingCell key={at} name={key} {...{ timeline, holding }} />
           ));
           return {
             key,
@@ -125,30 +138,20 @@ export function KeysTable({ scene: { timeline, head, followed }, keys, onFollow 
   );
 }
 
-interface HeldProps<Held = Holding> {
+interface HoldingCellProps {
   readonly timeline: Timeline;
   readonly name: string;
-  readonly holding: Held;
-  readonly held: ReadonlyMap<string, Holding>;
+  readonly holding: Holding | undefined;
 }
 
-/** The value of a place, then the entries in which its version differs from those of the other places. */
-function Held({ timeline, name, holding: { version, preview }, held }: HeldProps) {
-  const among = [...held.values()].map((other) => other.version);
-  const isShort = preview !== undefined && preview.length <= VALUE_LENGTH_MAX;
-  return (
-    <>
-      {isShort && <b>{preview} </b>}
-      {!isCounter(timeline, name) && <Version version={version} among={among} />}
-    </>
-  );
-}
-
-function HoldingCell({ holding, ...rest }: HeldProps<Holding | undefined>) {
+function HoldingCell({ timeline, name, holding }: HoldingCellProps) {
   if (holding === undefined) return <td title="unknown">–</td>;
+  const value = shortPreviewOf(holding);
+  const shown = versionInRun(timeline, name, holding.version);
   return (
     <td>
-      <Held holding={holding} {...rest} />
+      {value !== undefined && <b>{value} </b>}
+      {shown && <Version {...shown} room={VERSION_ROOM} />}
       {holding.standing !== 'newest' && <small>{standingText(holding)}</small>}
     </td>
   );

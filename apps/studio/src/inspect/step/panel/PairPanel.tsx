@@ -1,8 +1,9 @@
 /** The causal order of two compared events, with the evidence for it. */
-import { coversVersion, explainRead, type Moment } from '@stormglass/contract';
+import { coversVersion, explainRead, type Moment, type VersionVector } from '@stormglass/contract';
 import type { ConsistencyLevel } from '@stormglass/core';
 import { ArrowRight, X } from 'lucide-react';
-import { ClockRows } from '../../../base/clock-glyph/ClockRows.tsx';
+import { VersionColumns } from '../../../base/clock-glyph/VersionColumns.tsx';
+import { versionInRun } from '../../../base/run/marks/access-versions.ts';
 import { IconButton } from '../../../base/ui/Button.tsx';
 import { eventSentence } from '../../../base/text/event-sentence.ts';
 import { levelWords } from '../../../base/text/levels.ts';
@@ -80,7 +81,7 @@ export function PairPanel({ scene, moves, level }: PairPanelProps) {
             </Section>
           )}
           {pair.stale === undefined ? (
-            <Versions {...pair} />
+            <Versions {...pair} timeline={scene.timeline} />
           ) : (
             <Missed {...pair} level={level} timeline={scene.timeline} />
           )}
@@ -136,7 +137,7 @@ function Explanation({ a, b, chain, stale }: Pair) {
 }
 
 /** Shown only if the versions agree with the causal order: LWW timestamps also order concurrent writes. */
-function Versions({ a, b, chain }: Pair) {
+function Versions({ a, b, chain, timeline }: Pair & Pick<Scene, 'timeline'>) {
   if (
     a.key !== b.key ||
     a.version === undefined ||
@@ -147,17 +148,21 @@ function Versions({ a, b, chain }: Pair) {
   const isCovered = coversVersion(b.version, a.version);
   if (chain === undefined ? isCovered || coversVersion(a.version, b.version) : !isCovered)
     return null;
+  const rowsOf = (version: VersionVector) => [
+    versionInRun(timeline, a.key ?? '', version) ?? { version },
+  ];
   return (
     <Section title="The versions say the same">
-      <ClockRows
-        rows={[
-          ['A has', a.version],
-          ['B has', b.version],
+      <VersionColumns
+        title="The two versions"
+        groups={[
+          { label: 'A has', rows: rowsOf(a.version) },
+          { label: 'B has', rows: rowsOf(b.version) },
         ]}
-        note={
-          isCovered ? 'B has all that A has.' : 'Concurrent: each has a write that the other lacks.'
-        }
       />
+      <p className={styles['legend']}>
+        {isCovered ? 'B has all that A has.' : 'Concurrent: each has a write that the other lacks.'}
+      </p>
     </Section>
   );
 }

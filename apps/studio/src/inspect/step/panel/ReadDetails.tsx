@@ -1,14 +1,13 @@
-/** The recorded facts of a read, and its version spelled out. Closed until it is asked for. */
+/** The recorded facts of a read, and its version beside the required one. Closed until it is asked for. */
 import type { ReadRecord } from '@stormglass/contract';
 import { useState } from 'react';
-import { ClockTable } from '../../../base/clock-glyph/ClockTable.tsx';
+import { AccessColumns } from '../../../base/run/marks/AccessColumns.tsx';
 import { outcomeWord, sourceWords } from '../../../base/run/marks/read-outcome.ts';
 import { bytesText, durationText } from '../../../base/text/format-amount.ts';
 import styles from './Panel.module.css';
 
 export function ReadDetails({ read }: { readonly read: ReadRecord }) {
   const [isOpen, setOpen] = useState(false);
-  const { version, required } = read;
   return (
     <details className={styles['details']} onToggle={(event) => setOpen(event.currentTarget.open)}>
       <summary>Details</summary>
@@ -21,12 +20,10 @@ export function ReadDetails({ read }: { readonly read: ReadRecord }) {
         {read.seq}
       </p>
       {isOpen && (
-        <div role="group" aria-label="Writer by writer" tabIndex={0}>
-          <ClockTable version={version} />
-          {required !== undefined && (
-            <ClockTable version={version} reference={required} referenceName="required" />
-          )}
-        </div>
+        <>
+          <p className={styles['rule']}>version in the API {JSON.stringify(read.version)}</p>
+          {read.required !== undefined && <AccessColumns access={read} />}
+        </>
       )}
     </details>
   );

@@ -4,7 +4,9 @@ import { use } from 'react';
 import { Link } from 'wouter';
 import { BackendContext } from '../../../base/backend/backend.ts';
 import { legendOf } from '../../../base/clock-glyph/clock-entries.ts';
+import { isTagged } from '../../../base/clock-glyph/version-graph.ts';
 import { Version } from '../../../base/clock-glyph/Version.tsx';
+import { VersionColumns } from '../../../base/clock-glyph/VersionColumns.tsx';
 import { type PictureWrite, VersionPicture } from '../../../base/clock-glyph/VersionPicture.tsx';
 import { isCounter, versionInRun } from '../../../base/run/marks/access-versions.ts';
 import { shortValue } from '../../../base/text/short-value.ts';
@@ -59,38 +61,44 @@ function Lines({ value, values }: { readonly value: ShownValue } & Pick<ValuesPr
 }
 
 export function ValueCards({ timeline, name, values }: ValuesProps) {
-  const among = values.map(({ version }) => version);
+  const shown = values.map(({ version }) => versionInRun(timeline, name, version));
+  const isCompared =
+    values.length > 1 && shown.some((one) => one !== undefined && !isTagged(one.version));
   return (
-    <div className={styles['values']}>
-      {values.map((value, at) => {
-        const compared = versionInRun(timeline, name, value.version);
-        return (
+    <>
+      <div className={styles['values']}>
+        {values.map((value, at) => (
           <div key={at} className={styles['value']} data-testid="value">
             <p>
               <b>{withBreaks(value.writer)}</b>{' '}
-              {compared !== undefined && (
-                <Version {...(values.length > 1 ? { version: value.version, among } : compared)} />
-              )}
+              {!isCompared && shown[at] && <Version {...shown[at]} />}
             </p>
             <Lines value={value} values={values} />
           </div>
-        );
-      })}
-    </div>
+        ))}
+      </div>
+      {isCompared && (
+        <VersionColumns
+          title={`Versions of ${name}`}
+          groups={values.map(({ writer }, at) => ({ label: writer, rows: [shown[at] ?? {}] }))}
+        />
+      )}
+    </>
   );
 }
 
-interface ConcurrentValuesProps extends Omit<ValuesProps, 'name'> {
+interface ConcurrentValuesProps extends ValuesProps {
   /** The values that last writer wins has dropped. */
   readonly lost?: readonly ShownValue[];
 }
 
 /** Concurrent writes side by side, below the version that all of them had read. */
-export function ConcurrentValues({ timeline, values, lost = [] }: ConcurrentValuesProps) {
+export function ConcurrentValues({ timeline, name, values, lost = [] }: ConcurrentValuesProps) {
   const read = commonReadOf(timeline, values);
   const writes = values.map((value, at): PictureWrite => ({
     id: String(at),
     version: value.version,
+    writer: versionInRun(timeline, name, value.version)?.writer,
     read: read?.version ?? {},
     by: <b>{withBreaks(value.writer)}</b>,
     isLost: lost.includes(value),
@@ -105,6 +113,7 @@ export function ConcurrentValues({ timeline, values, lost = [] }: ConcurrentValu
     writes.unshift({
       id: 'read',
       version: read.version,
+      writer: versionInRun(timeline, name, read.version)?.writer,
       value: read.preview && shortValue(read.preview),
       by: values.length === 2 ? 'read by both' : 'read by all',
     });

@@ -17,6 +17,7 @@ import { BackendContext } from '../../../base/backend/backend.ts';
 import { keyAddress } from '../../../base/address/addresses.ts';
 import { wallTimeText } from '../../../base/clock-glyph/clock-entries.ts';
 import { Version } from '../../../base/clock-glyph/Version.tsx';
+import { VersionColumns } from '../../../base/clock-glyph/VersionColumns.tsx';
 import { capital } from '../../../base/text/event-sentence.ts';
 import { latticeRules, mergeText } from '../../../base/text/merge-text.ts';
 import { Mark } from '../../../base/run/marks/Mark.tsx';
@@ -220,8 +221,7 @@ function Reason({
       )}
       {refused.map(({ where, words, version = {} }) => (
         <p key={where} className={styles['refused']}>
-          <Mark kind="refused" /> {where}, <Version version={version} among={[read.version]} />:{' '}
-          {words}
+          <Mark kind="refused" /> {where}, <Version version={version} />: {words}
         </p>
       ))}
       <ReadDetails read={read} />
@@ -246,6 +246,7 @@ function Lost({ scene: { timeline, head }, moves }: WhyProps) {
     <Section title="What is lost">
       <ConcurrentValues
         timeline={timeline}
+        name={head.key ?? ''}
         values={[...lost, ...shownValuesOf(timeline, winner)]}
         lost={lost}
       />
@@ -294,14 +295,16 @@ function Facts({ head: { record, causes } }: { readonly head: Moment }) {
       const { key, read, found } = record;
       return (
         <Section title="Why the commit is refused">
-          {read !== undefined && (
-            <p className={styles['why']}>
-              The run read <code>{key}</code> as <Version version={read} among={[found]} />.
-            </p>
-          )}
           <p className={styles['why']}>
-            Storage has <Version version={found} among={read === undefined ? [] : [read]} />.
+            Storage has another version of <code>{key}</code> than the run expects.
           </p>
+          <VersionColumns
+            title={`Versions of ${key}`}
+            groups={[
+              ...(read === undefined ? [] : [{ label: 'The run read', rows: [{ version: read }] }]),
+              { label: 'Storage has', rows: [{ version: found }] },
+            ]}
+          />
           <p className={styles['why']}>Nothing of this attempt is committed.</p>
         </Section>
       );

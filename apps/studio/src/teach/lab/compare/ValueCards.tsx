@@ -43,9 +43,7 @@ export function ValueCards({ content: { cards, areSiblings }, all }: ValueCardsP
           <div key={at} className={styles['card']} data-replaced={isReplaced}>
             <p>
               <b className="ellipsis">{card.writer}</b> <small>{isReplaced && 'replaced'}</small>{' '}
-              {Object.keys(card.version).length > 0 && (
-                <Version version={card.version} among={all.map(({ version }) => version)} />
-              )}
+              {Object.keys(card.version).length > 0 && <Version version={card.version} />}
             </p>
             {lines.slice(first, first + LINES_MAX).map((line, row) => {
               const text = excerpt(

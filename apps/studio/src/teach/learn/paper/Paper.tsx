@@ -1,8 +1,8 @@
 /** A lesson's hand-out: one A4 page with the story to fill in, the question and the six levels. */
-import { versionText } from '@stormglass/core';
 import { type Lesson, type PlayedStory, writesOf } from '@stormglass/lessons';
 import { useMemo } from 'react';
 import { QrCode } from '../../../base/class/invite/QrCode.tsx';
+import { VersionColumns } from '../../../base/clock-glyph/VersionColumns.tsx';
 import { Mark } from '../../../base/run/marks/Mark.tsx';
 import { levelsOfLesson, levelWords } from '../../../base/text/levels.ts';
 import { StormGlass } from '../../../base/ui/StormGlass.tsx';
@@ -132,19 +132,22 @@ function Pairs({ lesson, story }: { readonly lesson: Lesson; readonly story: Pla
     const isAsked = answers !== undefined && lines.join() === story.lines.join();
     if (versions?.comparison === undefined || !isAsked) return [];
     const writes = writesOf(story, versions.key, endIndex);
-    const texts = versions.comparison.values.map(
-      (value) => `${value} ${versionText(writes.find((one) => one.value === value)?.vector ?? {})}`,
-    );
-    return [texts];
+    const groups = versions.comparison.values.map((value) => {
+      const { vector = {}, event } = writes.find((one) => one.value === value) ?? {};
+      const writer = event?.kind === 'stage' ? undefined : event?.machine;
+      return { label: value, rows: [{ version: vector, writer }] };
+    });
+    return [groups];
   });
   if (pairs.length === 0) return null;
   return (
     <div className={styles['versions']}>
-      <h2>Is the left one before the right one, after it, or concurrent?</h2>
-      <ol className={styles['story']} aria-label="Pairs of vectors">
-        {pairs.map(([one, other], at) => (
+      <h2>Is the upper one before the lower one, after it, or concurrent?</h2>
+      <ol className={styles['pairs']} aria-label="Pairs of vectors">
+        {pairs.map((groups, at) => (
           <li key={at}>
-            <code>{one}</code> <i role="img" aria-label="to fill in" /> <code>{other}</code>
+            <VersionColumns title={`Pair ${at + 1}`} groups={groups} />
+            <i role="img" aria-label="to fill in" />
           </li>
         ))}
       </ol>

@@ -2,7 +2,7 @@
 import type { Answer } from '@stormglass/lessons';
 import { Check } from 'lucide-react';
 import { useEffect, useId, useRef } from 'react';
-import { AnswerGroup, AnswerRadio, letterOf } from '../../../base/class/AnswerGroup.tsx';
+import { AnswerGroup, AnswerRadio, numberOf } from '../../../base/class/AnswerGroup.tsx';
 import { useNextTab } from '../../../base/class/use-next-tab.ts';
 import { Phrase } from '../prose/Prose.tsx';
 import type { QuestionView } from './question-view.ts';
@@ -53,11 +53,11 @@ export function Answers({ label, answers, view, onChoose }: AnswersProps) {
               className={styles['head']}
               aria-describedby={isRevealed ? `${id}-${index}` : undefined}
             >
-              <span className={styles['letter']}>
+              <span className={styles['number']}>
                 {look === 'right' ? (
-                  <Check size={20} strokeWidth={3} role="img" aria-label={letterOf(index)} />
+                  <Check size={20} strokeWidth={3} role="img" aria-label={numberOf(index)} />
                 ) : (
-                  letterOf(index)
+                  numberOf(index)
                 )}
               </span>
               <span className={styles['title']}>

@@ -1,7 +1,7 @@
 /** Keeps the right answer and one's own in sight while the story of their question goes on. */
 import type { Lesson } from '@stormglass/lessons';
 import { Check } from 'lucide-react';
-import { letterOf } from '../../../base/class/AnswerGroup.tsx';
+import { numberOf } from '../../../base/class/AnswerGroup.tsx';
 import { Phrase } from '../prose/Prose.tsx';
 import { questionOf } from '../prose/question-of.ts';
 import { useQuestion } from './use-question.ts';
@@ -35,8 +35,8 @@ export function EarlierQuestion({
           (isRight || at === mine) && (
             <div key={at} className={cards['card']} data-look={isRight ? 'right' : 'mistaken'}>
               <p className={cards['head']}>
-                <span className={cards['letter']}>
-                  {isRight ? <Check size={20} strokeWidth={3} /> : letterOf(at)}
+                <span className={cards['number']}>
+                  {isRight ? <Check size={20} strokeWidth={3} /> : numberOf(at)}
                 </span>
                 <span className={cards['title']}>
                   <Phrase prose={text} />

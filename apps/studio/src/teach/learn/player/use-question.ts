@@ -1,6 +1,6 @@
 import type { Lesson } from '@stormglass/lessons';
 import { useEffect } from 'react';
-import { letterOf } from '../../../base/class/AnswerGroup.tsx';
+import { numberOf } from '../../../base/class/AnswerGroup.tsx';
 import { answer, holdAnswer } from '../../../base/class/class-actions.ts';
 import { useClass } from '../../../base/class/class-store.ts';
 import { type AnsweredQuestion, changeProgress, useProgress } from '../state/progress.ts';
@@ -12,7 +12,7 @@ const keep = (lesson: Lesson, step: number, question: AnsweredQuestion): void =>
   }));
 
 function noteFor({ status, mine }: QuestionView, round = 1, by = 'the presenter'): string {
-  const yours = mine === undefined ? '' : `Your answer is ${letterOf(mine)}. `;
+  const yours = mine === undefined ? '' : `Your answer is ${numberOf(mine)}. `;
   switch (status) {
     case 'revealed':
       return '';

@@ -1,7 +1,7 @@
 /** The answers beside the picture. Their counts stay hidden until the reveal, so that nobody copies them. */
 import type { Answer } from '@stormglass/lessons';
 import { Check } from 'lucide-react';
-import { letterOf } from '../../../base/class/AnswerGroup.tsx';
+import { numberOf } from '../../../base/class/AnswerGroup.tsx';
 import { isInClass, useClass } from '../../../base/class/class-store.ts';
 import { Invitation } from '../../../base/class/invite/Invitation.tsx';
 import { Phrase } from '../prose/Prose.tsx';
@@ -19,7 +19,7 @@ export function Ballot({ answers, vote, isCounting }: BallotProps) {
   const tallied = answers.map((answer, index) => ({
     ...answer,
     ...tallyOf(vote, index),
-    letter: letterOf(index),
+    number: numberOf(index),
   }));
   const total = tallied.reduce((sum, { count }) => sum + count, 0);
   const [tempting] = tallied
@@ -29,10 +29,10 @@ export function Ballot({ answers, vote, isCounting }: BallotProps) {
   return (
     <section className={styles['ballot']} aria-label="Answers">
       <ol>
-        {tallied.map(({ letter, text, isRight, count, before }, index) => (
-          <li key={letter} data-right={isShown && isRight}>
+        {tallied.map(({ number, text, isRight, count, before }, index) => (
+          <li key={number} data-right={isShown && isRight}>
             <b>
-              {isShown && isRight ? <Check role="img" aria-label={`${letter}, right`} /> : letter}
+              {isShown && isRight ? <Check role="img" aria-label={`${number}, right`} /> : number}
             </b>{' '}
             <span>
               <Phrase prose={text} />
@@ -53,7 +53,9 @@ export function Ballot({ answers, vote, isCounting }: BallotProps) {
       {isShown && explained !== undefined && (
         <div className={styles['why']}>
           <h2>
-            {tempting ? `Why so many said ${explained.letter}` : `Why ${explained.letter} is right`}
+            {tempting
+              ? `Why so many chose answer ${explained.number}`
+              : `Why answer ${explained.number} is right`}
           </h2>
           <Phrase prose={explained.why} />
         </div>

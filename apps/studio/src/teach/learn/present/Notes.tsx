@@ -1,7 +1,7 @@
 /** The presenter's own window: this step, the counts, the next step, who is aside, and the lesson's advice. */
 import type { PersonSummary } from '@stormglass/contract';
 import type { Lesson } from '@stormglass/lessons';
-import { letterOf } from '../../../base/class/AnswerGroup.tsx';
+import { numberOf } from '../../../base/class/AnswerGroup.tsx';
 import { Phrase, Prose } from '../prose/Prose.tsx';
 import { KeyList } from './KeyList.tsx';
 import { usePolled } from './use-polled.ts';
@@ -33,7 +33,7 @@ export function Notes({ lesson, step, vote, onPress }: NotesProps) {
             {now.answers.map(({ text, isRight, why }, index) => {
               const { count, before } = tallyOf(vote, index);
               return (
-                <li key={letterOf(index)} data-right={isRight}>
+                <li key={numberOf(index)} data-right={isRight}>
                   {hasCounts && (
                     <data value={count}>
                       {count}
@@ -41,7 +41,7 @@ export function Notes({ lesson, step, vote, onPress }: NotesProps) {
                     </data>
                   )}{' '}
                   <b>
-                    {letterOf(index)}. <Phrase prose={text} /> {isRight && '(right)'}
+                    {numberOf(index)}. <Phrase prose={text} /> {isRight && '(right)'}
                   </b>
                   <Prose prose={why} />
                 </li>

@@ -1,6 +1,6 @@
 /** One step on the wall, with its question and its footer. */
 import type { Lesson } from '@stormglass/lessons';
-import { letterOf } from '../../../base/class/AnswerGroup.tsx';
+import { numberOf } from '../../../base/class/AnswerGroup.tsx';
 import { useClass } from '../../../base/class/class-store.ts';
 import { levelWords } from '../../../base/text/levels.ts';
 import { Phrase } from '../prose/Prose.tsx';
@@ -41,10 +41,10 @@ export function Slide({ lesson, place, script, vote, isCounting, onPress }: Slid
   const answers =
     isCompared && (showsCut || script.against === undefined) ? undefined : step.answers;
   const coming = scene?.rows[scene.event]?.head;
-  const lastLetter = letterOf((step.answers?.length ?? 1) - 1);
+  const lastNumber = numberOf((step.answers?.length ?? 1) - 1);
   const isAsking = isMasked && (coming === undefined || vote.status !== 'ready');
   const footerWords = () => {
-    if (isCounting) return `A to ${lastLetter} add a hand, Backspace takes one back. Esc ends.`;
+    if (isCounting) return `1 to ${lastNumber} add a hand, Backspace takes one back. Esc ends.`;
     if (isAsking) return voteWords(vote, here);
     return coming === undefined ? nextStepWords(lesson, place.step) : `Next: ${coming.text}`;
   };

@@ -100,7 +100,8 @@ export class Presentation {
 
   /** Returns whether the key belongs to the counting. */
   #countHand(key: string): boolean {
-    const answer = key.length === 1 ? 'abcdefg'.indexOf(key) : -1;
+    // The letters stand for the same answers as the digits.
+    const answer = key.length === 1 ? Math.max('1234567'.indexOf(key), 'abcdefg'.indexOf(key)) : -1;
     if (key === 'Backspace') takeHandBack(this.#subject);
     if (answer !== -1 && answer < this.#answerCount) addHand(this.#subject, answer);
     return answer !== -1;

@@ -1,14 +1,36 @@
 /** The versions of a key in a story, or the shares of a counter at each place, in the studio's pictures. */
 import { CounterShares } from '../../../base/clock-glyph/CounterShares.tsx';
+import { VersionColumns } from '../../../base/clock-glyph/VersionColumns.tsx';
 import { VersionPicture } from '../../../base/clock-glyph/VersionPicture.tsx';
-import type { VersionsView } from './versions-view.ts';
+import { orderOfPair, type VersionsView, type WritesView } from './versions-view.ts';
 import styles from './Versions.module.css';
+
+function Pair({ view: { key, writes, hidesOrder } }: { readonly view: WritesView }) {
+  const groups = writes.map(({ version, writer, value, by }) => ({
+    label: (
+      <>
+        <b>{value}</b> <small>{by}</small>
+      </>
+    ),
+    rows: [{ version, writer }],
+  }));
+  return (
+    <div className={styles['pair']}>
+      <VersionColumns title={`Two versions of ${key}`} groups={groups} />
+      {!hidesOrder && <p data-testid="pair-order">{orderOfPair(writes)}</p>}
+    </div>
+  );
+}
 
 export function Versions({ view }: { readonly view: VersionsView }) {
   return (
     <div className={styles['versions']} role="group" aria-label={`The ${view.kind} of ${view.key}`}>
       {view.kind === 'writes' ? (
-        <VersionPicture writes={view.writes} hidesOrder={view.hidesOrder} isWhole />
+        view.isPair ? (
+          <Pair view={view} />
+        ) : (
+          <VersionPicture writes={view.writes} hasVectorsOnCards />
+        )
       ) : (
         <>
           <div className={styles['places']}>

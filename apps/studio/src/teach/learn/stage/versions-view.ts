@@ -1,4 +1,5 @@
 /** The picture that a step's `versions` block asks for, at the selected event. Pure. */
+import { compareClocks } from '@stormglass/core';
 import {
   copyAt,
   isCounter,
@@ -8,14 +9,17 @@ import {
   writesOf,
 } from '@stormglass/lessons';
 import type { Share } from '../../../base/clock-glyph/counter-shares.ts';
+import { isTagged } from '../../../base/clock-glyph/version-graph.ts';
 import type { PictureWrite } from '../../../base/clock-glyph/VersionPicture.tsx';
 import { eventsOf, personOf } from './rows.ts';
 import type { Scene } from './use-scene.ts';
 
-interface WritesView {
+export interface WritesView {
   readonly kind: 'writes';
   readonly key: string;
   readonly writes: readonly PictureWrite[];
+  /** Two writes whose vectors are compared, in place of all that the key has had. */
+  readonly isPair: boolean;
   readonly hidesOrder: boolean;
 }
 
@@ -97,9 +101,23 @@ export function versionsViewOf(
     .map(({ event: write, vector, value }) => ({
       id: write.id,
       version: vector,
+      writer: write.kind === 'stage' ? undefined : write.machine,
       value,
       by: write.kind === 'stage' ? 'a client' : `${personOf(story, write.run)} on ${write.machine}`,
       read: readBefore(story, write),
     }));
-  return writes.length === 0 ? undefined : { kind: 'writes', key, writes, hidesOrder };
+  // Timestamps order concurrent writes too, so only the picture tells how those stand.
+  const isPair = hidesOrder || (pair?.every(({ vector }) => !isTagged(vector)) ?? false);
+  return writes.length === 0 ? undefined : { kind: 'writes', key, writes, isPair, hidesOrder };
+}
+
+const clockOf = ({ version }: PictureWrite) => new Map(Object.entries(version));
+
+/** `south and east are concurrent.` Empty until both are written. */
+export function orderOfPair([one, other]: readonly PictureWrite[]): string {
+  if (one === undefined || other === undefined) return '';
+  const order = compareClocks(clockOf(one), clockOf(other));
+  return order === 'before' || order === 'after'
+    ? `${one.value} comes ${order} ${other.value}.`
+    : `${one.value} and ${other.value} are ${order === 'same' ? 'the same' : order}.`;
 }

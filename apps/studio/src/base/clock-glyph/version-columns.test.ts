@@ -1,0 +1,137 @@
+import { compareVersions, joinVersions, type VersionVector } from '@stormglass/contract';
+import { HYBRID_TICKS_PER_MS, type Ordering, type ShownVersion, writeName } from '@stormglass/core';
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { fittedText } from './clock-entries.ts';
+import { versionColumnsOf } from './version-columns.ts';
+
+const NOON = new Date(2026, 10, 23, 12).getTime() * HYBRID_TICKS_PER_MS;
+const DAY = 86_400_000 * HYBRID_TICKS_PER_MS;
+const seeded = { seed: 1, numRuns: 200 };
+
+/** What a reader sees of a vector: the text of each entry, by its name. */
+type Seen = ReadonlyMap<string, string>;
+
+const inReadingOrder = new Intl.Collator('en', { numeric: true });
+
+/** The lesson's rule: go through the entries, where a missing one is 0, and see which side is ever larger. */
+function byTheRule(one: Seen, other: Seen): Ordering {
+  const signs = [...one.keys(), ...other.keys()].map((name) =>
+    inReadingOrder.compare(one.get(name) ?? '0', other.get(name) ?? '0'),
+  );
+  const [isAhead, isBehind] = [signs.some((sign) => sign > 0), signs.some((sign) => sign < 0)];
+  if (isAhead) return isBehind ? 'concurrent' : 'after';
+  return isBehind ? 'before' : 'same';
+}
+
+function inBraces(shown: ShownVersion, room: number): Seen | undefined {
+  const inside = /^\{(.*)\}$/u.exec(fittedText(shown, room))?.[1];
+  const entries = inside?.split(', ').map((entry) => entry.split(': ') as [string, string]);
+  return entries && new Map(entries);
+}
+
+function inColumns(shown: readonly ShownVersion[]): readonly Seen[] {
+  const { writers, rows } = versionColumnsOf(shown);
+  return rows.map((row) => new Map(row.map(({ text }, at) => [writers[at]!, text])));
+}
+
+const write = fc.record({
+  worker: fc.constantFrom('w1', 'w2', 'w10'),
+  family: fc.constantFrom(1, 1, 1, 2),
+  saw: fc.array(fc.nat(), { maxLength: 3 }),
+  restart: fc.constantFrom('none', 'none', 'none', 'worker', 'server'),
+  gap: fc.constantFrom(1, 1, 9, 990),
+});
+
+/**
+ * The versions of a key as caches make them: a write takes the first writer slot whose earlier writes it has
+ * all seen. Joins of two writes are versions too.
+ */
+function historyOf(
+  writes: readonly (typeof write extends fc.Arbitrary<infer One> ? One : never)[],
+) {
+  const versions: ShownVersion[] = [];
+  const counts = new Map<string, number>();
+  const newest = new Map<string, readonly [writer: string, count: number]>();
+  let era = '';
+  for (const [at, { worker, family, saw, restart, gap }] of writes.entries()) {
+    if (restart === 'server') era = `~era${at}`;
+    for (const name of { none: [], worker: [worker], server: [...counts.keys()] }[restart])
+      counts.set(name, (Math.floor((counts.get(name) ?? 1e6) / 1e6) + 1) * 1e6);
+    const count = (counts.get(worker) ?? 1e6) + gap;
+    counts.set(worker, count);
+    const seen = saw
+      .map((index) => versions[index % versions.length]?.version ?? {})
+      .reduce(joinVersions, {});
+    const slotOf = (slot: number, inEra = '') =>
+      `${worker}.${family}${inEra}${slot > 1 ? `-${slot}` : ''}`;
+    const isFree = (slot: number) => {
+      const [writer = '', last = 0] = newest.get(slotOf(slot)) ?? [];
+      return (seen[writer] ?? 0) >= last;
+    };
+    let slot = 1;
+    while (!isFree(slot)) slot += 1;
+    const writer = slotOf(slot, era);
+    newest.set(slotOf(slot), [writer, count]);
+    if (saw.length > 1 && versions.length > 0) versions.push({ version: seen });
+    versions.push({ version: { ...seen, [writer]: count }, writer: worker });
+  }
+  return versions;
+}
+
+const history = fc.array(write, { minLength: 2, maxLength: 14, size: 'max' }).map(historyOf);
+const room = fc.constantFrom(16, 24, Infinity, Infinity);
+
+test('the rule of the lesson orders any two vectors as core does, from whichever screens they come', () => {
+  const found = new Set<Ordering>();
+  fc.assert(
+    fc.property(history, room, fc.nat(), (versions, characters, cut) => {
+      const at = cut % versions.length;
+      const tables = [...inColumns(versions.slice(0, at)), ...inColumns(versions.slice(at))];
+      const drawn = versions.flatMap((shown, index) =>
+        [tables[index], inBraces(shown, characters)].flatMap((seen) =>
+          seen === undefined ? [] : { seen, version: shown.version },
+        ),
+      );
+      for (const one of drawn) {
+        const orders = drawn.map(({ version }) => compareVersions(one.version, version));
+        expect(drawn.map(({ seen }) => byTheRule(one.seen, seen))).toEqual(orders);
+        for (const order of orders) found.add(order);
+      }
+    }),
+    { ...seeded, numRuns: 60 },
+  );
+  expect(found.size).toBe(4);
+});
+
+test('each write has a name of its own, which is its strong entry', () => {
+  fc.assert(
+    fc.property(history, (versions) => {
+      const writes = versions.filter(({ writer }) => writer !== undefined);
+      const { writers, rows } = versionColumnsOf(writes);
+      const strong = rows.map((row) =>
+        row.flatMap(({ text, isOwn }, at) => (isOwn ? `@${writers[at]}·${text}` : [])).join(),
+      );
+      expect(strong).toEqual(writes.map(writeName));
+      expect(new Set(strong).size).toBe(writes.length);
+    }),
+    seeded,
+  );
+});
+
+test('columns also order versions that include last-writer-wins writes', () => {
+  const lww = fc.constantFrom(0, ...[0, 1, 10, 4_096, DAY - 4_096, DAY].map((gap) => NOON + gap));
+  const version = fc.record({ lww, 'w1.1': fc.constantFrom(0, 1_000_001, 1_000_002) });
+  fc.assert(
+    fc.property(version, version, (one: VersionVector, other: VersionVector) => {
+      const [upper, lower] = inColumns([{ version: one }, { version: other }]);
+      expect(byTheRule(upper!, lower!)).toBe(compareVersions(one, other));
+    }),
+    seeded,
+  );
+});
+
+test('too many writers get no columns, and never only some', () => {
+  const version = Object.fromEntries(Array.from({ length: 65 }, (_, at) => [`w${at + 1}.1`, 1]));
+  expect(versionColumnsOf([{ version }])).toMatchObject({ writers: [], rows: [[]] });
+});
