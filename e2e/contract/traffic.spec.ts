@@ -95,3 +95,24 @@ test('the figures are those of the callers, and stay in their space', async ({
     stream.close();
   }
 });
+
+test('requests that start no run are counted with their reason, and a failed run is none of them', async ({
+  api,
+  unique,
+}) => {
+  const name = unique('book');
+  await api.putFunction(name, 'export default (room) => room.a.b');
+  const http = { method: 'POST', path: `/${name}`, auth: 'none' } as const;
+  const { url = '' } = await sdk.unwrap(sdk.putTrigger(api.client, name, { function: name, http }));
+  const headers = { 'content-type': 'application/json' };
+  for (const body of ['{}', '{}', '{', '{"room": 1}'])
+    await (await fetch(url, { method: 'POST', headers, body })).text();
+  await (await fetch(url)).text();
+  const { triggers } = await sdk.unwrap(sdk.getTraffic(api.client, { seconds: 600 }));
+  const { refused = [] } = triggers.find((one) => one.name === name) ?? {};
+  expect(refused.toSorted((a, b) => a.type.localeCompare(b.type))).toEqual([
+    { type: 'malformed-json', status: 400, requests: 1 },
+    { type: 'method-not-allowed', status: 405, requests: 1 },
+    { type: 'missing-argument', status: 400, parameter: 'room', requests: 2 },
+  ]);
+});

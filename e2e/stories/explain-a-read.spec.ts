@@ -97,15 +97,14 @@ test('the canvas says which writes were concurrent, and Why shows each value', a
         .locator('button[data-conflict="siblings"]');
       await expect(row).toHaveAttribute('data-key', 'posts:ann');
       await expect(row.getByTestId('version')).toBeInViewport({ ratio: 0.9 });
-      await expect(row.getByTestId('version')).toHaveText(/^\{w\d′?: \d\}$/u);
+      await expect(row.getByTestId('version')).toHaveText(/^@w\d′?·\d$/u);
       if (size.width > 1_024) {
-        const vector = await row.getByTestId('version').innerText();
-        const edges = page.getByTestId('wire-version').filter({ hasText: vector });
+        const name = await row.getByTestId('version').innerText();
+        const edges = page.getByTestId('wire-version').filter({ hasText: name });
         await expect(edges, 'each edge down to the join').toHaveCount(node === 'phone' ? 3 : 2);
       }
-      await expect(caption).toContainText(
-        `${node} ${await row.getByTestId('version').textContent()}`,
-      );
+      const own = (await row.getByTestId('version').innerText()).slice(1).replace('·', ': ');
+      await expect(caption).toContainText(`${node} {${own}, lww: @`);
     }
     await expect(caption).toBeInViewport({ ratio: 1 });
     const [captionBox, danBox] = await Promise.all(

@@ -114,7 +114,7 @@ test('a race leads to its lesson, and the Lab back to the DAG', async ({
   await test.step('a function’s page has its users, its runs, its code and its races', async () => {
     await api.invokeFunction(name);
     await page.goto(`/functions?find=${name}`);
-    await expect(page.getByTestId(`function-${name}`)).toContainText(/in 1 DAG.*all well/u);
+    await expect(page.getByTestId(`function-${name}`)).toContainText(/in 1 DAG.*none failed/u);
     await link(page, name).click();
     await expect(page.getByRole('region', { name: 'Used by' })).toContainText(`${name}as count`);
     await expect(page.getByRole('region', { name: 'Runs' })).toContainText('1 call in the last');

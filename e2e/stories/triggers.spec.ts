@@ -28,8 +28,12 @@ test('an HTTP endpoint is made, called while a draft is tried, switched off and 
   const headers = { 'x-api-key': await page.getByTestId('api-key-secret').innerText() };
   const call = () => fetch(url, { method: 'POST', headers });
   expect(await (await call()).json()).toEqual([1, 'seven']);
-  const runs = page.getByRole('table', { name: 'Last runs' });
+  const runs = page.getByRole('list', { name: 'Last runs' });
   await expect(runs).toContainText('200');
+  await fetch(url, { method: 'POST' });
+  await expect(page.getByRole('list', { name: 'Refused requests' })).toHaveText(
+    '1 request got 401: no valid API key',
+  );
   await expectAccessible(page, 'the triggers of a DAG');
   await expectLegible(page, 'the triggers of a DAG');
 
@@ -97,7 +101,7 @@ test('an HTTP endpoint is made, called while a draft is tried, switched off and 
     await press('Create trigger');
     await expect(page.getByTestId(`trigger-${saved.dag}`)).toContainText(`keys ${saved.dag}:`);
     await api.putKey(`${saved.dag}:1`, 1);
-    await expect(runs.getByRole('row').first()).toContainText(/done.*"draft",0/u);
+    await expect(runs.getByRole('listitem').first()).toContainText(/done.*"draft",0/u);
     await expectLegible(page, 'a key trigger');
   });
 });

@@ -27,7 +27,7 @@ test('many runs keep their order and hide no other DAG, whatever the clock of th
   await api.http.invokeDag(quiet);
   await expect(page.getByTestId(`dag-${quiet}`)).toContainText('failed');
   await studio.openDag(busy);
-  const rows = page.getByRole('region', { name: 'Runs of this DAG' }).getByRole('link');
+  const rows = page.getByRole('region', { name: 'Runs of this DAG' }).getByTestId(/^invocation-/u);
   await expect
     .poll(() => rows.evaluateAll((all) => all.map((row) => row.dataset['testid'])))
     .toEqual(ids.slice(0, 50).map((id) => `invocation-${id}`));

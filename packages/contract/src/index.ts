@@ -291,7 +291,13 @@ export {
   type TrafficVersion,
   trafficWatchName,
 } from './http/traffic.ts';
-export { trafficOverview, type TrafficOverview, type TrafficRow } from './http/traffic-overview.ts';
+export {
+  refusals,
+  type Refusals,
+  trafficOverview,
+  type TrafficOverview,
+  type TrafficRow,
+} from './http/traffic-overview.ts';
 export { type KeyReplicas, keyReplicas, keyReplicasBody } from './http/key-replicas.ts';
 export { isPathSafeKey } from './http/key-path.ts';
 export {
@@ -355,6 +361,7 @@ export {
   committedWritesOf,
   isRepeatedMerge,
 } from './events/committed-write.ts';
+export { type RestingWrite, restingWritesOf, writeSkewBetween } from './events/write-skews.ts';
 export {
   hasSeenWrite,
   isUpdate,

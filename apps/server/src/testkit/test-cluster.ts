@@ -37,6 +37,7 @@ import { releaseOf } from '../adapters/cluster/release.ts';
 import { soleController } from '../adapters/cluster/sole-controller.ts';
 import { Conditions } from '../data/conditions.ts';
 import { createLogWithImages } from '../adapters/cluster/cluster-image.ts';
+import { RefusedRequests } from '../adapters/cluster/refused-requests.ts';
 
 const STORAGE = 's1';
 
@@ -229,6 +230,7 @@ export async function startTestCluster({
     emit: events.emit,
     ...soleController({ router, whenLogged: () => hub.whenLogged() }),
     merges: { owner: 0, replica: 0 },
+    refusedRequests: new RefusedRequests(),
     whenWorkersJoined: async () => joined,
     close,
   };

@@ -35,6 +35,7 @@ import { createLogWithImages } from '../adapters/cluster/cluster-image.ts';
 import { senderTo, TEST_SETTINGS, type TestApp } from './test-app.ts';
 import { testCalls } from './test-calls.ts';
 import { inProcessSupervisor } from './test-cluster.ts';
+import { RefusedRequests } from '../adapters/cluster/refused-requests.ts';
 
 const { logger } = TEST_SETTINGS;
 const HOST = '127.0.0.1';
@@ -141,6 +142,7 @@ async function joinCluster(engine: Engine) {
     conditions: new Conditions(logger),
     emit: events.emit,
     merges,
+    refusedRequests: new RefusedRequests(),
     whenWorkersJoined: async () => undefined,
     close: async () => {
       await machine.leave();

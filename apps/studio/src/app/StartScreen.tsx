@@ -35,7 +35,7 @@ import { HealthNotice } from '../inspect/health/HealthNotice.tsx';
 import { Panel, PanelNote, PanelPair } from '../inspect/health/Panel.tsx';
 import { TriggerTable } from '../inspect/health/TriggerTable.tsx';
 import { type Definitions, useDefinitions } from '../inspect/health/use-definitions.ts';
-import { type Health, useHealth } from '../inspect/health/use-health.ts';
+import { type Health, useHealth } from '../base/backend/use-health.ts';
 import { DagList } from './DagList.tsx';
 import { ExampleCards, ExampleRow } from './ExampleCards.tsx';
 import { NewFunctionButton } from './function/NewFunctionButton.tsx';

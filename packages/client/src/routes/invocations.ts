@@ -160,7 +160,7 @@ export type InvocationQuery = PageQuery & { readonly [Name in TextFilter]?: stri
 } & {
   readonly [Name in 'pinned' | 'restarted' | 'wholeName' | 'wholeNumber']?: boolean | undefined;
 } & {
-  readonly [Name in 'stale' | 'siblings' | 'lost-update']?: true | undefined;
+  readonly [Name in 'stale' | 'siblings' | 'lost-update' | 'write-skew']?: true | undefined;
 } & { readonly with?: 'marks' | 'total' | 'marks,total' | undefined };
 
 /** One page, newest first. */

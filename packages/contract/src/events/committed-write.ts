@@ -39,21 +39,27 @@ export interface CommittedWrite {
   };
 }
 
-function readBefore(
+/** The earlier events of the write's attempt, at its node and at those upstream. */
+export function eventsOnPathTo(
   write: Of<'cache.write'>,
   events: readonly EventRecord[],
-): ReadBeforeWrite | undefined {
+): readonly EventRecord[] {
   const earlier = events
     .slice(0, events.indexOf(write))
     .filter((one) => 'attempt' in one && one.attempt === write.attempt);
   const triggers = earlier.filter((one) => one.kind === 'function.triggered');
   const path = new Set([write.node]);
   for (const node of path) for (const { from, to } of triggers) if (to === node) path.add(from);
-  const reads = earlier
+  return earlier.filter((one) => path.has('node' in one ? one.node : undefined));
+}
+
+function readBefore(
+  write: Of<'cache.write'>,
+  events: readonly EventRecord[],
+): ReadBeforeWrite | undefined {
+  const reads = eventsOnPathTo(write, events)
     .filter((one) => one.kind === 'cache.read')
-    .filter(
-      ({ key, node, rule }) => key === write.key && path.has(node) && rule !== 'session/own-write',
-    );
+    .filter(({ key, rule }) => key === write.key && rule !== 'session/own-write');
   const version = reads.reduce<VersionVector>((all, one) => joinVersions(all, one.version), {});
   const read = reads.findLast((one) => coversVersion(one.version, version)) ?? reads.at(-1);
   if (read === undefined) return undefined;

@@ -27,6 +27,8 @@ export const keysListed = z.object({
   ...ofNode,
   prefix: z.string(),
   after: z.string().optional(),
+  /** The most keys that the call asked for. With fewer, it has found all. */
+  limit: z.number().optional(),
   count: z.number(),
   /** The first ten. */
   keys: z.array(z.string()),

@@ -94,6 +94,8 @@ const runMarks = z.object({
   siblings: z.array(z.string()),
   /** Keys that it read and then put without having seen a write; `other` is that write's run, if traced. */
   'lost-update': z.array(z.object({ key: z.string(), other: z.string().optional() })).optional(),
+  /** Keys of which it missed a write of `other`, which missed one of its own. Absent without any. */
+  'write-skew': z.array(z.object({ key: z.string(), other: z.string() })).optional(),
   /** The lists may lack keys: the run is untraced, has not ended, or some of its events are missing. */
   incomplete: z.boolean().optional(),
 });

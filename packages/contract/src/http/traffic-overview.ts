@@ -12,6 +12,17 @@ const counts = {
   errors: z.number().optional(),
 };
 
+/** The requests that an HTTP endpoint refused for one reason, before a run began. */
+export const refusals = z.object({
+  /** The `type` and `status` of the problem that the callers got. */
+  type: z.string(),
+  status: z.number(),
+  /** The parameter that had no value. */
+  parameter: z.string().optional(),
+  requests: z.number(),
+});
+export type Refusals = z.infer<typeof refusals>;
+
 const trafficRow = z.object({
   name: z.string(),
   ...counts,
@@ -28,6 +39,10 @@ const trafficRow = z.object({
   lostUpdates: z.number().optional(),
   /** The search ended early or events were missing, so `lostUpdates` is a lower bound. */
   incomplete: z.boolean().optional(),
+  /** The runs that are marked for write skew. Absent without any. */
+  writeSkews: z.number().optional(),
+  /** Only for an HTTP endpoint, the most frequent reason first. Absent without any. */
+  refused: z.array(refusals).optional(),
   /** `calls` and `errors` are estimated, or leave out untraced runs of DAGs. */
   estimated: z.boolean().optional(),
   /** One entry for each interval, oldest first. Empty without any run or call. */
@@ -45,6 +60,8 @@ export const trafficOverview = z.object({
   triggers: z.array(trafficRow),
   /** The history has forgotten a part of the window, so runs may be missing. */
   incomplete: z.boolean().optional(),
+  /** The time was up before all runs were compared, so `writeSkews` are lower bounds. */
+  writeSkewsIncomplete: z.boolean().optional(),
   silentMachines: z.array(z.string()).optional(),
 });
 export type TrafficOverview = z.infer<typeof trafficOverview>;

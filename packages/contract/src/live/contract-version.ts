@@ -37,6 +37,7 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  * 20: a watch of traffic may name a `draft` or `newest`; `traffic` has levels, restarts and keys' `versions`.
  *     The condition `trigger-loop`.
  *     `follow` may ask for `rounds` frames.
+ *     `keys.listed` names its `limit`.
  */
 export const CONTRACT_VERSION = 20;
 

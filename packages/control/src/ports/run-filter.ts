@@ -18,7 +18,7 @@ export interface TargetFilter {
   readonly ids: readonly string[];
 }
 
-export type FilterMark = 'stale' | 'siblings' | 'lost-update';
+export type FilterMark = 'stale' | 'siblings' | 'lost-update' | 'write-skew';
 
 /** The boundaries are those of `argument`. */
 export interface RunFilter extends Boundaries {
@@ -50,6 +50,7 @@ export interface RunFilter extends Boundaries {
   readonly stale?: true | undefined;
   readonly siblings?: true | undefined;
   readonly 'lost-update'?: true | undefined;
+  readonly 'write-skew'?: true | undefined;
 }
 
 export const isAboutNodes = ({ node, nodeHad, nodeMinMs }: RunFilter): boolean =>
@@ -61,6 +62,8 @@ export const needsEvents = (filter: RunFilter): boolean =>
 
 /** The marks that the filter asks for, the one that is cheaper to find first. */
 export const marksOf = (filter: RunFilter): readonly FilterMark[] =>
-  (['siblings', 'lost-update', 'stale'] as const).filter((mark) => filter[mark] === true);
+  (['siblings', 'lost-update', 'write-skew', 'stale'] as const).filter(
+    (mark) => filter[mark] === true,
+  );
 
 export const newestFirst = (a: RunRecord, b: RunRecord): number => b.ordinal - a.ordinal;

@@ -1,7 +1,7 @@
 /**
  * The calls about a machine itself: its status, its workers, its process and its ports.
  */
-import { clusterStatus } from '@stormglass/contract';
+import { clusterStatus, refusals } from '@stormglass/contract';
 import * as z from 'zod';
 import { QUESTION_TIMEOUT_MS, topic } from './topic.ts';
 
@@ -29,6 +29,13 @@ export const machineTopics = {
     name: 'machine.workers',
     request: z.null(),
     answer: z.array(z.string()),
+    timeoutMs: STATUS_TIMEOUT_MS,
+  }),
+  /** Answered with the requests that the machine's HTTP endpoints have refused since `fromMs`. */
+  refused: topic({
+    name: 'machine.refused',
+    request: z.object({ space: z.string(), fromMs: z.number() }),
+    answer: z.array(refusals.extend({ trigger: z.string() })),
     timeoutMs: STATUS_TIMEOUT_MS,
   }),
   addWorker: topic({

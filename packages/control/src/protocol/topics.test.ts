@@ -15,7 +15,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   21: 'a0a62cec',
   22: '4a8bdf40',
   23: '505e3c36',
-  24: '4df541bb',
+  24: '8d2e008d',
 };
 
 const isTopic = (value: unknown): value is Topic<unknown, unknown> =>
@@ -58,7 +58,7 @@ test('no two topics have one name, and none that a release asks is gone', () => 
     'endpoints: needed open',
     'log: closed flush offer open',
     'machine-changes: all put',
-    'machine: add-worker end end-worker longest-attempt prepare-compaction status workers',
+    'machine: add-worker end end-worker longest-attempt prepare-compaction refused status workers',
     'outage-reports: all put',
     'responses: archive load save',
     'results: load',

@@ -55,9 +55,7 @@ function stepsOf({ events }: InvocationTrace): EventRecord[][] {
       else steps.push([event]);
     }
     const isAccess =
-      event.kind === 'cache.read' ||
-      event.kind === 'cache.write' ||
-      (event.kind === 'keys.listed' && event.count === event.keys.length);
+      event.kind === 'cache.read' || event.kind === 'cache.write' || event.kind === 'keys.listed';
     if (isAccess && event.attempt === attempt) steps.push([event]);
   }
   return steps;
@@ -118,9 +116,10 @@ function accessesOf(steps: readonly EventRecord[][], records: readonly EventReco
       const flushedStep = commit === -1 ? Infinity : commit + 1;
       accesses.push({ ...head, operation, key, version, value, siblings: [], flushedStep });
     } else if (event.kind === 'keys.listed') {
-      const { prefix: key, keys: value, after } = event;
-      // The event does not name the limit, so the list tells nothing beyond its last key.
-      const page = { after, limit: Math.max(1, value.length), position: accesses.length };
+      const { prefix: key, keys: value, after, count, limit } = event;
+      // Without its limit or some of its keys, a list tells nothing beyond the last key of the event.
+      const known = count === value.length ? limit : undefined;
+      const page = { after, limit: known ?? Math.max(1, value.length), position: accesses.length };
       lists.push({ ...head, ...page, operation: 'list', key, value, siblings: [], version: {} });
     }
   }

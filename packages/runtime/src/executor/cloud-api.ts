@@ -489,6 +489,7 @@ export class CloudApi {
           call.traceBudget?.listed({
             prefix,
             after,
+            limit,
             count: keys.length,
             keys: keys.slice(0, LISTED_KEYS_TRACED_MAX),
             durationUs: ports.clock.nowUs() - beganUs,

@@ -20,6 +20,7 @@ import type { DataFolder } from '../../data/data-folder.ts';
 import type { ImageSource } from './cluster-image.ts';
 import type { Eras } from './eras.ts';
 import type { SessionTokenSigner } from './session-token-signer.ts';
+import type { RefusedRequests } from './refused-requests.ts';
 
 export type ValueChanges = EventEmitter<
   Record<`replaced in ${SpaceId}`, [key: Key, before: Capsule]>
@@ -58,6 +59,7 @@ export interface Cluster extends ControlCluster, Pick<ServerRoles, 'ring' | 'com
   readonly conditions: Conditions;
   /** The writes of user keys that this machine's storage nodes have taken, by their role for the key. */
   readonly merges: Readonly<Record<'owner' | 'replica', number>>;
+  readonly refusedRequests: RefusedRequests;
   /** The events of all processes, in causal order. */
   readonly log: EventLog;
   readonly router: EventRouter;

@@ -33,6 +33,7 @@ import { releaseOf } from './release.ts';
 import { addWorkers, RoleHost } from './role-host.ts';
 import { SECRET_REPLACED, SessionTokenSigner } from './session-token-signer.ts';
 import { soleController } from './sole-controller.ts';
+import { RefusedRequests } from './refused-requests.ts';
 
 /** Smaller clock errors are not logged. */
 const CLOCK_ERROR_MS_MIN = 5_000;
@@ -153,6 +154,7 @@ export async function startEmbeddedCluster(config: Config, logger: Logger): Prom
     machines: soleMachine(roles.ring.nodes, startedAtMs, ports, releaseOf()),
     conditions,
     merges,
+    refusedRequests: new RefusedRequests(),
     log,
     images,
     valueChanges: deps.valueChanges,

@@ -44,6 +44,7 @@ import { nodePorts } from './node-ports.ts';
 import { releaseOf } from './release.ts';
 import { addWorkers, RoleHost } from './role-host.ts';
 import { WATERMARK_AHEAD_MS, watermarkedEngine } from './watermarked-engine.ts';
+import { RefusedRequests } from './refused-requests.ts';
 
 const LINK_KEY_BYTES = 32;
 /** Time for the answer to a request to kill this machine, which may have to pass two machines. */
@@ -278,6 +279,7 @@ async function startOn(
     machines,
     conditions,
     merges: host.merges,
+    refusedRequests: new RefusedRequests(),
     log,
     images,
     emit: host.hub.events.emit,

@@ -110,6 +110,11 @@ export const LIST_WORKERS = machineCall(machineTopics.workers, ({ supervisor }) 
   supervisor.workers().map(({ id }) => id),
 );
 
+export const LIST_REFUSED = machineCall(
+  machineTopics.refused,
+  ({ refusedRequests }, { space, fromMs }) => refusedRequests.since(space, fromMs),
+);
+
 export const ADD_WORKER = machineCall(machineTopics.addWorker, ({ supervisor }) =>
   supervisor.addWorker().then(
     (id) => ({ id }),
@@ -158,6 +163,7 @@ export function serveMachineCalls(cluster: Cluster): void {
     cluster.machines.calls.serve(topic, (request) => handle(cluster, request));
   serve(GET_STATUS);
   serve(LIST_WORKERS);
+  serve(LIST_REFUSED);
   serve(ADD_WORKER);
   serve(END_WORKER);
   serve(END_MACHINE);

@@ -90,7 +90,7 @@ function eventBlocks(store: BlockStore, filter: RunFilter) {
 function* byMark(
   store: BlockStore,
   filter: RunFilter,
-  mark: FilterMark,
+  mark: Exclude<FilterMark, 'write-skew'>,
   first = 0,
 ): Generator<Step> {
   const range = eventBlocks(store, filter);
@@ -149,9 +149,9 @@ export function candidatesOf(
 ): { readonly steps: Generator<Step>; readonly marks: readonly FilterMark[] } {
   const marks = marksOf(filter);
   if (keyFiltersOf(filter).length > 0) return { steps: byStretches(store, filter), marks };
-  // No term tells of a mark, so its way reads the events of every block.
+  // No term tells of a mark, so its way reads the events of every block. Write skew is found from records.
   const [mark, ...others] = marks;
-  return mark === undefined || hasRecordCondition(filter)
+  return mark === undefined || mark === 'write-skew' || hasRecordCondition(filter)
     ? { steps: byRecord(store, filter), marks }
     : { steps: byMark(store, filter, mark), marks: others };
 }

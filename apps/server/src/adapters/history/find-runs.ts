@@ -102,6 +102,7 @@ function withEvents(
     keep(blocksOfRuns(store, left).flatMap((block) => accessorsIn(store, block, key)));
   if (isAboutNodes(filter)) keep(matchingNode(store, left, filter));
   if (marks.includes('lost-update')) keep(markedAmong(store, left, 'lost-update'));
+  if (marks.includes('write-skew')) keep(markedAmong(store, left, 'write-skew'));
   if (marks.includes('stale')) keep(markedAmong(store, left, 'stale'));
   return left;
 }

@@ -1,6 +1,6 @@
 /**
- * Which runs had a stale read, met siblings or lost an update. Derived from the recorded events on request,
- * so that recording costs nothing more and blocks of every release answer alike.
+ * Which runs had a stale read, met siblings, lost an update or had write skew. Derived from the recorded events
+ * on request, so that recording costs nothing more and blocks of every release answer alike.
  */
 import type { EventRecord, RunMarks } from '@stormglass/contract';
 import type { FilterMark, RunRecord } from '@stormglass/control';
@@ -20,6 +20,7 @@ import {
   SIBLINGS_FIELD,
   type StoredEvent,
 } from './stored-events.ts';
+import { writeSkewsOf } from './write-skew-marks.ts';
 
 export type MarkedRun = Pick<RunRecord, 'id' | 'firstBlock' | 'startedAtMs'>;
 
@@ -141,7 +142,16 @@ export function marksOfRuns(store: BlockStore, runs: readonly MarkedRun[]): read
     if (batch.reduce((sum, { events }) => sum + events.length, 0) > BATCH_READS) judgeBatch();
   }
   judgeBatch();
-  return runs.map(({ id }) => found.get(id) ?? UNKNOWN);
+  // A run that is still going can add this mark, so it is not remembered with the others.
+  const skews = writeSkewsOf(store, store.findAll(runs.map(({ id }) => id)), isLate);
+  return runs.map(({ id }) => {
+    const byKey = new Map(skews.byRun.get(id)?.map(({ key, other }) => [key, { key, other }]));
+    return {
+      ...(found.get(id) ?? UNKNOWN),
+      ...(byKey.size > 0 && { 'write-skew': [...byKey.values().take(KEYS_PER_MARK_MAX)] }),
+      ...(!skews.isComplete && { incomplete: true }),
+    };
+  });
 }
 
 const runsOf = (events: readonly StoredEvent[]): readonly InvocationId[] =>
@@ -226,7 +236,7 @@ function lostUpdateRunsUpTo(
 /** For one search: a function from a written block to the runs that its events give the mark. */
 export function markedRunsFinder(
   store: BlockStore,
-  mark: FilterMark,
+  mark: Exclude<FilterMark, 'write-skew'>,
 ): (block: number) => readonly InvocationId[] {
   let batch: ReadonlyMap<number, readonly InvocationId[]> = new Map();
   const reader = new CommitReader(store);
@@ -244,6 +254,7 @@ export function markedAmong(
   runs: readonly EndedRun[],
   mark: FilterMark,
 ): readonly InvocationId[] {
+  if (mark === 'write-skew') return [...writeSkewsOf(store, runs).byRun.keys()];
   const blocks = blocksOfRuns(store, runs);
   if (mark === 'siblings') return blocks.flatMap((block) => runsWithSiblingsIn(store, block));
   if (mark === 'lost-update') {

@@ -3,7 +3,7 @@
  */
 import type { TrafficOverview, TrafficRow } from '@stormglass/contract';
 import { LRUCache } from 'lru-cache';
-import { isTrial, type VersionReference } from '@stormglass/control';
+import { isTrial, type RunRecord, type VersionReference } from '@stormglass/control';
 import type { BlockStore } from './block-store.ts';
 import { DurationHistogram } from './duration-histogram.ts';
 import { CommitReader } from './key-commits.ts';
@@ -13,11 +13,14 @@ import { KEYS_JUDGED_MAX, readFigures } from './traffic-figures.ts';
 import { TrafficInterval, type TrafficSum } from './traffic-interval.ts';
 import { increase, largest, TrafficTally } from './traffic-tally.ts';
 import { REMEMBERED_MS } from './traffic-window.ts';
+import { SkewFinder } from './write-skew-marks.ts';
 
 const INTERVALS_MAX = 30;
 const INTERVALS_REMEMBERED_MAX = 4 * INTERVALS_MAX;
 /** The time for judging events, and as much again for the updates of keys. */
 const JUDGING_MS = 1_000;
+/** The time for comparing runs. The next query goes on with the blocks that are left. */
+const COMPARING_MS = 300;
 
 export interface OverviewQuery {
   readonly seconds: number;
@@ -41,8 +44,8 @@ function intervalOf(store: BlockStore, first: number, seconds: number): TrafficI
   return interval;
 }
 
-function deadline(): () => boolean {
-  const untilMs = performance.now() + JUDGING_MS;
+function deadline(afterMs = JUDGING_MS): () => boolean {
+  const untilMs = performance.now() + afterMs;
   return () => performance.now() > untilMs;
 }
 
@@ -64,6 +67,7 @@ class Row {
   readonly parts: readonly Part[];
   readonly #tally = new TrafficTally();
   lostUpdates = 0;
+  writeSkews = 0;
   isIncomplete: boolean;
 
   constructor(parts: readonly Part[] = []) {
@@ -97,6 +101,7 @@ class Row {
         siblings: Math.round(this.#tally.siblings),
         lostUpdates: this.lostUpdates,
       }),
+      ...(this.writeSkews > 0 && { writeSkews: this.writeSkews }),
       ...(this.isIncomplete && { incomplete: true }),
       series: Array.from({ length: runs === 0 ? 0 : intervals }, (_, at) => ({
         runs: total(byInterval.get(at) ?? [], (sum) => sum.runs),
@@ -107,6 +112,16 @@ class Row {
 }
 
 type Rows = ReadonlyMap<string | undefined, Row>;
+
+type RowsByKind = Readonly<Record<'dag' | 'function' | 'trigger', Rows>>;
+
+/** The rows that count the run. */
+const rowsOf = (rows: RowsByKind, run: RunRecord | undefined): readonly Row[] =>
+  run === undefined || isTrial(run)
+    ? []
+    : [rows[run.program.kind].get(run.program.id), rows.trigger.get(run.trigger)].filter(
+        (row) => row !== undefined,
+      );
 
 const rowsBy = (parts: readonly Part[], nameOf: (sum: TrafficSum) => string | undefined): Rows =>
   new Map(
@@ -119,7 +134,7 @@ const rowsBy = (parts: readonly Part[], nameOf: (sum: TrafficSum) => string | un
 function* countLostUpdates(
   store: BlockStore,
   fromMs: number,
-  rows: { readonly dag: Rows; readonly function: Rows; readonly trigger: Rows },
+  rows: RowsByKind,
 ): Generator<undefined> {
   const all = Object.values(rows).flatMap((some) => [...some.values()]);
   const updates = all.flatMap((row) => row.updated.map(([key, puts]) => ({ key, puts, row })));
@@ -136,19 +151,35 @@ function* countLostUpdates(
     for (const { row } of updaters) row.isIncomplete ||= found?.incomplete ?? true;
     if (found === undefined) continue;
     for (const { invocation } of found.updates.filter(({ isLost }) => isLost)) {
-      const run = reader.runOf(invocation)?.run;
-      if (run === undefined || isTrial(run)) continue;
-      for (const row of [
-        rows[run.program.kind].get(run.program.id),
-        rows.trigger.get(run.trigger),
-      ]) {
-        if (row === undefined) continue;
+      for (const row of rowsOf(rows, reader.runOf(invocation)?.run)) {
         row.lostUpdates += 1;
         row.isIncomplete ||= found.incomplete;
       }
     }
     yield;
   }
+}
+
+/** Yields after each block that it had to read, the newest first. Returns whether it compared all runs. */
+function* countWriteSkews(
+  store: BlockStore,
+  fromMs: number,
+  rows: RowsByKind,
+): Generator<undefined, boolean> {
+  const finder = new SkewFinder(store);
+  const isOver = deadline(COMPARING_MS);
+  const marked = new Set<string>();
+  let isComplete = true;
+  const first = Math.max(store.oldest, store.openAt(fromMs - 1));
+  for (let block = store.newest; block >= first; block -= 1) {
+    const isKnown = finder.knows(block);
+    if (!isKnown && isOver()) isComplete = false;
+    else for (const { invocation } of finder.endingIn(block)) marked.add(invocation);
+    if (!isKnown && isComplete) yield;
+  }
+  for (const { run } of store.findAll([...marked]).filter(({ block }) => block >= first))
+    for (const row of rowsOf(rows, run)) row.writeSkews += 1;
+  return isComplete;
 }
 
 /** A function's calls and errors in DAGs, by the index of the interval. */
@@ -217,6 +248,7 @@ export function* overviewFigures(
     trigger: rowsBy(parts, ({ trigger }) => trigger),
   };
   yield* countLostUpdates(store, first * 1_000, rows);
+  const areAllCompared = yield* countWriteSkews(store, first * 1_000, rows);
   const inDags = callsIn(rows.dag);
   const figuresOf = (name: string, row = new Row()) => row.figures(name, intervals);
   const forgottenMs = store.database.number('SELECT until_ms FROM dropped');
@@ -229,6 +261,7 @@ export function* overviewFigures(
       withCalls(figuresOf(name, rows.function.get(id)), intervals, inDags.get(id)),
     ),
     triggers: query.triggers.map((name) => figuresOf(name, rows.trigger.get(name))),
+    ...(!areAllCompared && { writeSkewsIncomplete: true }),
     ...(first * 1_000 <= forgottenMs && { incomplete: true }),
   };
 }

@@ -12,7 +12,8 @@ import { type Catalog, idOf, notFound, referenceTo } from '@stormglass/control';
 import { type Dag, fail, type Failure, type Result, succeed } from '@stormglass/core';
 import { failureOfRefusal } from '@stormglass/runtime';
 import type { Cluster } from '../cluster/cluster.ts';
-import { askAllMachines, LIST_WORKERS } from '../cluster/machine-calls.ts';
+import { askAllMachines, LIST_REFUSED, LIST_WORKERS } from '../cluster/machine-calls.ts';
+import { refusalsOf } from '../cluster/refused-requests.ts';
 import type { RunHistory } from '../history/history.ts';
 import type { TrafficGraph } from '../history/traffic-figures.ts';
 import { edgeName } from '../history/traffic-tally.ts';
@@ -87,10 +88,25 @@ export class TrafficReader {
         triggers,
       });
       if (figures === undefined) return fail(NO_HISTORY);
-      return succeed({ ...figures, ...(silentMachines.length > 0 && { silentMachines }) });
+      return succeed({
+        ...figures,
+        triggers: await this.#withRefusals(figures),
+        ...(silentMachines.length > 0 && { silentMachines }),
+      });
     } catch (error) {
       return fail(failureOfRefusal(error));
     }
+  }
+
+  async #withRefusals({ triggers, from }: TrafficOverview): Promise<TrafficOverview['triggers']> {
+    if (triggers.length === 0) return triggers;
+    const { cluster } = this.#deps;
+    const request = { space: cluster.space, fromMs: Date.parse(from) };
+    const all = [...(await askAllMachines(cluster, LIST_REFUSED, request)).values()].flat();
+    return triggers.map((row) => {
+      const refused = refusalsOf(row.name, all);
+      return refused.length === 0 ? row : { ...row, refused };
+    });
   }
 
   /** Waits until the history has what the asker may expect, and resolves to the machines' answers. */

@@ -18,7 +18,7 @@ import {
   isLambdaForMachine,
   refuseLambdaWithoutSpace,
 } from './lambda/lambda-invoke.ts';
-import { refuse, refuseRequest } from './respond.ts';
+import { onRefusal, refuse, refuseRequest } from './respond.ts';
 import { answerResumeLink, isResumeLink } from './resume-link.ts';
 import { enabledRoutesOf, matchPaths, type Route, routeFor, type Routes } from './route-table.ts';
 
@@ -146,6 +146,13 @@ export class EndpointsApp {
       return undefined;
     }
     const route = routeFor(paths, request.method ?? '');
+    const meant = route ?? enabledRoutesOf(paths)[0];
+    if (meant !== undefined) {
+      const { refusedRequests, space } = address.services.cluster;
+      onRefusal(response, (reason) =>
+        refusedRequests.add(space, meant.trigger.name, reason, this.#options.nowMs()),
+      );
+    }
     if (route === undefined) {
       refuseMethod(paths, response);
       return undefined;

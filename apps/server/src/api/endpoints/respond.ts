@@ -7,9 +7,20 @@ import { problemTypes } from '@stormglass/contract';
 import { outputOf } from '@stormglass/control';
 import type { Failure, ProblemType } from '@stormglass/core';
 import type { InvocationAnswer } from '@stormglass/runtime';
+import type { RefusalReason } from '../../adapters/cluster/refused-requests.ts';
 import { writeProblem } from '../../http/answer.ts';
 import { responseOfResult, responseOfSinks, type ResultResponse } from './result-response.ts';
 import type { Route } from './route-table.ts';
+
+const refusalListeners = new WeakMap<ServerResponse, (reason: RefusalReason) => void>();
+
+/** Calls `listener` if the request is answered with a problem, and no run has begun. */
+export function onRefusal(
+  response: ServerResponse,
+  listener: (reason: RefusalReason) => void,
+): void {
+  refusalListeners.set(response, listener);
+}
 
 export function refuse(
   response: ServerResponse,
@@ -18,7 +29,14 @@ export function refuse(
   fields: Readonly<Record<string, unknown>> = {},
 ): void {
   const { title, status } = problemTypes[type];
+  const isRefusal = !response.headersSent && fields['invocation'] === undefined;
   writeProblem(response, { type, title, status, detail, ...fields });
+  const { parameter } = fields;
+  const reason = { type, status: response.statusCode };
+  if (isRefusal)
+    refusalListeners.get(response)?.(
+      typeof parameter === 'string' ? { ...reason, parameter } : reason,
+    );
 }
 
 /** The failures that are the caller's own, and whose words are the server's. */

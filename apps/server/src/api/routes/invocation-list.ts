@@ -108,6 +108,7 @@ const listQuery = pageQuery.extend({
   stale: mark('Traced runs with a stale read.'),
   siblings: mark('Traced runs that read a register with siblings, or left one.'),
   'lost-update': mark('Traced runs whose put of a key missed a write since their read of it.'),
+  'write-skew': mark('Traced runs that missed a write of another run, which missed one of theirs.'),
   with: oneOf(['marks', 'total']).describe('`marks`, `total` or both: adds these fields.'),
 });
 

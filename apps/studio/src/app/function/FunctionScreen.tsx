@@ -25,7 +25,7 @@ import { FindRaces, SubjectTabs } from '../../base/page/SubjectTabs.tsx';
 import { IconButton } from '../../base/ui/Button.tsx';
 import { useCommandKeys } from '../../base/ui/commands.ts';
 import { Region } from '../../base/ui/Region.tsx';
-import { HEALTH_INTERVAL_MS } from '../../inspect/health/use-health.ts';
+import { HEALTH_INTERVAL_MS } from '../../base/backend/use-health.ts';
 import { FunctionUse } from './FunctionUse.tsx';
 import page from '../../base/page/Page.module.css';
 import styles from './Function.module.css';

@@ -9,7 +9,7 @@ import { FunctionTable } from '../../inspect/health/FunctionTable.tsx';
 import { HealthNotice } from '../../inspect/health/HealthNotice.tsx';
 import { Panel, PanelNote } from '../../inspect/health/Panel.tsx';
 import { useDefinitions } from '../../inspect/health/use-definitions.ts';
-import { useHealth } from '../../inspect/health/use-health.ts';
+import { useHealth } from '../../base/backend/use-health.ts';
 import { NewFunctionButton } from './NewFunctionButton.tsx';
 
 export function FunctionsScreen() {

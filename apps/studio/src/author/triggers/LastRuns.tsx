@@ -1,36 +1,35 @@
-/** The newest runs of a trigger. */
+/** The newest runs of a trigger, and the requests that it has refused. */
 import { listInvocations } from '@stormglass/client';
-import type { InvocationStatus, TriggerDetail } from '@stormglass/contract';
+import type { TriggerDetail } from '@stormglass/contract';
 import { Link } from 'wouter';
 import { listedRunAddress, runsAddress } from '../../base/address/addresses.ts';
-import { nowOf, useBackend } from '../../base/backend/backend.ts';
+import { useBackend } from '../../base/backend/backend.ts';
 import { POLL_INTERVAL_MS, useRequest } from '../../base/backend/queries.ts';
-import { LinkedRow } from '../../base/page/LinkedRow.tsx';
-import { durationText } from '../../base/text/format-amount.ts';
-import { outputText } from '../../base/text/run-texts.ts';
-import { statusWords } from '../../base/text/status-words.ts';
-import { timeText } from '../../base/text/time-text.ts';
+import { useHealth } from '../../base/backend/use-health.ts';
+import { fromList } from '../../base/run/result/earlier-invocations.ts';
+import { RunRow } from '../../base/run/result/RunRow.tsx';
+import { countText } from '../../base/text/format-amount.ts';
+import { HEALTH_SPAN } from '../../base/text/time-text.ts';
+import { refusalText } from '../../base/text/refusal-text.ts';
 import { httpStatusOf } from './trigger-texts.ts';
 import styles from './Triggers.module.css';
 
 const RUNS_SHOWN = 6;
 
-function RunRow({ run, isCall }: { readonly run: InvocationStatus; readonly isCall: boolean }) {
-  const backend = useBackend();
-  const href = listedRunAddress(run);
-  const code = isCall ? httpStatusOf(run) : undefined;
-  const output = outputText(run);
+function Refused({ name }: { readonly name: string }) {
+  const refused = useHealth().triggers.get(name)?.refused;
+  if (refused === undefined) return null;
   return (
-    <LinkedRow href={href}>
-      <td>
-        <Link href={href}>{timeText(run.startedAt, nowOf(backend))}</Link>
-      </td>
-      <td data-tone={run.error !== undefined || (code ?? 0) >= 400 ? 'danger' : undefined}>
-        <strong>{code ?? statusWords[run.status]}</strong>
-      </td>
-      <td>{run.durationMs !== undefined && durationText(run.durationMs * 1_000)}</td>
-      <td title={output}>{output}</td>
-    </LinkedRow>
+    <>
+      <h3>Refused requests, {HEALTH_SPAN}</h3>
+      <ul className={styles['refused']} aria-label="Refused requests">
+        {refused.map((one) => (
+          <li key={`${one.status} ${refusalText(one)}`}>
+            {countText(one.requests, 'request')} got <b>{one.status}</b>: {refusalText(one)}
+          </li>
+        ))}
+      </ul>
+    </>
   );
 }
 
@@ -38,24 +37,28 @@ export function LastRuns({ trigger: { name, http } }: { readonly trigger: Trigge
   const backend = useBackend();
   const runs = useRequest(
     ['runs of trigger', name],
-    () => listInvocations(backend, { trigger: name, limit: RUNS_SHOWN }),
+    () => listInvocations(backend, { trigger: name, limit: RUNS_SHOWN, with: 'marks' }),
     POLL_INTERVAL_MS,
   ).value?.invocations;
   return (
     <>
+      {http !== undefined && <Refused name={name} />}
       <div className={styles['pair']}>
         <h3>Last runs</h3>
         <Link href={runsAddress({ trigger: name })}>All its runs</Link>
       </div>
       {runs?.length === 0 && <p>It has not run yet.</p>}
       {runs !== undefined && runs.length > 0 && (
-        <table className={styles['runs']} aria-label={`Last runs of ${name}`}>
-          <tbody>
-            {runs.map((run) => (
-              <RunRow key={run.invocation} run={run} isCall={http !== undefined} />
-            ))}
-          </tbody>
-        </table>
+        <ol aria-label={`Last runs of ${name}`}>
+          {runs.map((run) => (
+            <RunRow
+              key={run.invocation}
+              entry={fromList({ ...run, trigger: undefined })}
+              href={listedRunAddress(run)}
+              code={http && httpStatusOf(run)}
+            />
+          ))}
+        </ol>
       )}
     </>
   );

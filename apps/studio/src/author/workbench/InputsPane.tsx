@@ -6,7 +6,7 @@ import { functionForm, type Texts } from '../../base/document/run-form-store.ts'
 import { keptArguments } from '../../base/run/again/fill-form.ts';
 import { maskWarning } from '../../base/run/form/hidden-inputs.ts';
 import { RunAgain } from '../../base/run/again/RunAgain.tsx';
-import { inputText } from '../../base/text/run-texts.ts';
+import { anomaliesOf, inputText } from '../../base/text/run-texts.ts';
 import { statusWords } from '../../base/text/status-words.ts';
 import { dateTimeText } from '../../base/text/time-text.ts';
 import { Button } from '../../base/ui/Button.tsx';
@@ -33,7 +33,9 @@ function choiceOf(run: InvocationStatus, now: Date, hasSubject: boolean): Choice
   return {
     id: run.invocation,
     label: `${statusWords[run.status]} ${dateTimeText(run.startedAt, now)}${run.isDryRun === true ? ', dry run' : ''}`,
-    description: parts.filter(Boolean).join(' · '),
+    description: [...anomaliesOf(run).map(({ name }) => name), ...parts]
+      .filter(Boolean)
+      .join(' · '),
   };
 }
 

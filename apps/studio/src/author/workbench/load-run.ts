@@ -50,7 +50,7 @@ export async function loadRunChoices(
 ): Promise<ApiResult<readonly InvocationStatus[]>> {
   const pages = await Promise.all(
     subjects.flatMap((subject) => [
-      listInvocations(backend, { ...subject, limit: NEWEST }),
+      listInvocations(backend, { ...subject, limit: NEWEST, with: 'marks' }),
       listInvocations(backend, { ...subject, limit: FAILED, status: 'failed' }),
     ]),
   );

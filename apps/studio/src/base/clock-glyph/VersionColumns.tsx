@@ -1,6 +1,6 @@
 /** Compared versions of one key: a row for each, a column for each writer, and a write's own entry strong. */
 import type { ShownVersion } from '@stormglass/core';
-import type { ReactNode } from 'react';
+import { type ReactNode, useLayoutEffect, useRef, useState } from 'react';
 import { entryTitlesOf } from './clock-entries.ts';
 import { versionColumnsOf, type VersionColumnsView } from './version-columns.ts';
 import { Count, Version, withPrimes } from './Version.tsx';
@@ -59,7 +59,29 @@ function Vector({ row: { version, writer }, counts, writers }: VectorProps) {
   ));
 }
 
+/** Whether the table needs more than its frame's width, unless it is drawn tightly. */
+function useIsTight() {
+  const ref = useRef<HTMLDivElement>(null);
+  const [neededPx, setNeededPx] = useState<number>();
+  useLayoutEffect(() => {
+    const frame = ref.current;
+    const table = frame?.firstElementChild;
+    if (!frame || !table) return undefined;
+    const measure = () => {
+      const { clientWidth, scrollWidth } = frame;
+      if (neededPx === undefined && scrollWidth > clientWidth) setNeededPx(scrollWidth);
+      if (neededPx !== undefined && clientWidth > neededPx) setNeededPx(undefined);
+    };
+    measure();
+    const observer = new ResizeObserver(measure);
+    for (const element of [frame, table]) observer.observe(element);
+    return () => observer.disconnect();
+  }, [neededPx]);
+  return [ref, neededPx !== undefined] as const;
+}
+
 export function VersionColumns({ title, groups, extra, isWide = false }: VersionColumnsProps) {
+  const [frame, isTight] = useIsTight();
   const all = groups.flatMap(({ rows }) => rows);
   const {
     writers,
@@ -67,17 +89,23 @@ export function VersionColumns({ title, groups, extra, isWide = false }: Version
     rows: counts,
   } = versionColumnsOf(all.map(({ version = {}, writer }) => ({ version, writer })));
   const hasVersions = all.some(({ version }) => version !== undefined);
-  const hasLabels = groups.some(({ label }) => label !== undefined);
+  // In a tight table a label stands above its rows.
+  const hasLabels = !isTight && groups.some(({ label }) => label !== undefined);
   const hasValues = all.some(({ value }) => value !== undefined);
-  const hasWrites = all.some(({ name, note }) => name !== undefined || note !== undefined);
+  // A name repeats the strong entry, so it is the first to give way.
+  const hasRoomForNames = !isTight || isWide || writers.length === 0;
+  const hasWrites = all.some(
+    ({ name, note }) => (name !== undefined && hasRoomForNames) || note !== undefined,
+  );
   const width = Math.max(Number(hasVersions), writers.length);
   const span = width + Number(hasValues) + Number(hasWrites) + (extra?.columns.length ?? 0);
   const corner = hasLabels && <td className={styles['label']} />;
   return (
-    <div className={styles['frame']} role="group" aria-label={title} tabIndex={0}>
+    <div ref={frame} className={styles['frame']} role="group" aria-label={title} tabIndex={0}>
       <table
         className={styles['columns']}
         data-wide={isWide || undefined}
+        data-tight={isTight || undefined}
         data-testid="version-columns"
       >
         <thead>
@@ -121,7 +149,7 @@ export function VersionColumns({ title, groups, extra, isWide = false }: Version
         </thead>
         {groups.map(({ label, order, rows }, group) => (
           <tbody key={group}>
-            {isWide && label !== undefined && (
+            {isTight && label !== undefined && (
               <tr>
                 <th
                   scope="rowgroup"

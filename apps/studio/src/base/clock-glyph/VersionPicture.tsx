@@ -40,13 +40,15 @@ interface VersionPictureProps {
   /** The id of a write that is outlined, and in sight. */
   readonly selected?: string | undefined;
   readonly onSelect?: ((id: string) => void) | undefined;
-  /** Short vectors fit on the cards. Otherwise a card has its write's name, and the vectors stand in columns below. */
-  readonly hasVectorsOnCards?: boolean | undefined;
+  /** Leaves out the columns below the picture, where the page has them elsewhere or needs none. */
+  readonly isWithoutColumns?: boolean | undefined;
 }
 
 const VERTICAL_BELOW_PX = 560;
 const COLUMN_PX = 250;
 const COLUMNS_MIN = 3;
+/** The characters of two lines. */
+const NARROW_CARD_ROOM = 24;
 
 function useWidth() {
   const ref = useRef<HTMLDivElement>(null);
@@ -62,7 +64,7 @@ function useWidth() {
 }
 
 export function VersionPicture(props: VersionPictureProps) {
-  const { writes, holders = [], selected, onSelect, hasVectorsOnCards = false } = props;
+  const { writes, holders = [], selected, onSelect, isWithoutColumns = false } = props;
   const [ref, width] = useWidth();
   const [paged, setPaged] = useState<{ readonly last: number; readonly from: unknown }>();
   const [isUnfolded, setUnfolded] = useState(false);
@@ -134,7 +136,8 @@ export function VersionPicture(props: VersionPictureProps) {
                   ) : (
                     <Card
                       key={id}
-                      {...{ name, card, onSelect, hasVectorsOnCards }}
+                      {...{ name, card, onSelect }}
+                      room={isVertical ? NARROW_CARD_ROOM : Infinity}
                       isSelected={id === selected}
                     />
                   ),
@@ -150,22 +153,22 @@ export function VersionPicture(props: VersionPictureProps) {
         })}
         {holders.length > 0 && <Holders holders={holders} />}
       </div>
-      {!hasVectorsOnCards && shown.some(({ write }) => !isTagged(write.version)) && (
+      {!isWithoutColumns && shown.some(({ write }) => !isTagged(write.version)) && (
         <Vectors cards={shown} />
       )}
     </div>
   );
 }
 
-interface CardProps extends Pick<VersionPictureProps, 'onSelect' | 'hasVectorsOnCards'> {
+interface CardProps extends Pick<VersionPictureProps, 'onSelect'> {
+  readonly room: number;
   readonly name: string;
   readonly card: PlacedWrite<PictureWrite>;
   readonly isSelected: boolean;
 }
 
-function Card({ name, card, isSelected, onSelect, hasVectorsOnCards }: CardProps) {
+function Card({ name, card, isSelected, onSelect, room }: CardProps) {
   const { id, version, value, by, note, isLost } = card.write;
-  const shown = { version, writer: writerOfCard(card) };
   const Value = onSelect === undefined ? 'b' : 'button';
   return (
     <div
@@ -188,11 +191,7 @@ function Card({ name, card, isSelected, onSelect, hasVectorsOnCards }: CardProps
         <span>{by}</span>
       </div>
       <div className={styles['vector']}>
-        {hasVectorsOnCards === true || writeName(shown) === undefined ? (
-          <Version {...shown} />
-        ) : (
-          <WriteName {...shown} />
-        )}
+        <Version version={version} writer={writerOfCard(card)} room={room} />
       </div>
       {note !== undefined && <div className={styles['note']}>{note}</div>}
     </div>
@@ -206,8 +205,8 @@ function Vectors({ cards }: { readonly cards: readonly PlacedWrite<PictureWrite>
     rows: beside.map((card) => {
       const { version, value, by } = card.write;
       const shown = { version, writer: writerOfCard(card) };
-      const isNamed = writeName(shown) !== undefined;
-      return { ...shown, value, name: isNamed ? <WriteName {...shown} /> : by };
+      const hasName = writeName(shown) !== undefined;
+      return { ...shown, value, name: hasName ? <WriteName {...shown} /> : by };
     }),
   }));
   return (

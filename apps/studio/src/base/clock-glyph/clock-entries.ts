@@ -58,7 +58,9 @@ export const entryTitlesOf = (version: VersionVector): ReadonlyMap<string, strin
 export function legendOf(versions: readonly VersionVector[]): string {
   const tags = new Set(versions.filter(isTagged).map((version) => countIn(version, LWW_WRITER)));
   const entries = versions.flatMap((one) => (isTagged(one) ? [] : versionEntriesOf(one)));
-  const primed = entries.find(({ writer }) => (writerPartsOf(writer)?.slot ?? 1) > 1);
+  const primed =
+    entries.find(({ name }) => name.endsWith('′')) ??
+    entries.find(({ writer }) => (writerPartsOf(writer)?.slot ?? 1) > 1);
   const later = entries.find(({ writer }) => (writerPartsOf(writer)?.family ?? 1) > 1);
   const hasMillions = entries.some(
     ({ writer, count }) => countPartsOf(writer, count) && count > 2 * COUNTS_PER_INCARNATION,

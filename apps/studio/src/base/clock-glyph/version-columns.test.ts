@@ -14,10 +14,13 @@ type Seen = ReadonlyMap<string, string>;
 
 const inReadingOrder = new Intl.Collator('en', { numeric: true });
 
+/** The `@` of a name is no part of the comparison, in which a write is more than none. */
+const textOf = (seen: Seen, name: string): string => seen.get(name)?.replace('@', 'a') ?? '0';
+
 /** The lesson's rule: go through the entries, where a missing one is 0, and see which side is ever larger. */
 function byTheRule(one: Seen, other: Seen): Ordering {
   const signs = [...one.keys(), ...other.keys()].map((name) =>
-    inReadingOrder.compare(one.get(name) ?? '0', other.get(name) ?? '0'),
+    inReadingOrder.compare(textOf(one, name), textOf(other, name)),
   );
   const [isAhead, isBehind] = [signs.some((sign) => sign > 0), signs.some((sign) => sign < 0)];
   if (isAhead) return isBehind ? 'concurrent' : 'after';

@@ -28,3 +28,15 @@ export const shortId = (invocation: InvocationId): string =>
 
 export const behindText = (count: number): string =>
   `${countText(count, 'version')} behind: show changes`;
+
+/** The marks that mean harm, the worse first, with their keys. */
+export function anomaliesOf({ marks }: Pick<InvocationStatus, 'marks'>) {
+  const names = [
+    ['lost-update', 'lost update'],
+    ['write-skew', 'write skew'],
+  ] as const;
+  return names.flatMap(([mark, name]) => {
+    const keys = (marks?.[mark] ?? []).map(({ key }) => key);
+    return keys.length === 0 ? [] : { mark, name, keys };
+  });
+}

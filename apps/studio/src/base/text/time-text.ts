@@ -22,3 +22,6 @@ export function timeText(
 /** `Mar 3, 10:42:07`: always with the day. */
 export const dateTimeText = (at: string | number, now: Date): string =>
   timeText(at, now, { withDay: true });
+
+/** The time that the figures of health cover. */
+export const HEALTH_SPAN = 'last 30 minutes';

@@ -7,10 +7,11 @@ import { LinkedRow } from '../../base/page/LinkedRow.tsx';
 import { countText } from '../../base/text/format-amount.ts';
 import { LongList } from '../../base/ui/LongList.tsx';
 import { withBreaks } from '../../base/ui/with-breaks.tsx';
-import { callsOf, HEALTH_SPAN, worstFirst } from './health.ts';
+import { HEALTH_SPAN } from '../../base/text/time-text.ts';
+import { callsOf, worstFirst } from './health.ts';
 import { DraftBadge, Marks, RunBars } from './HealthCells.tsx';
 import { type Definitions, type Users, usersOf } from './use-definitions.ts';
-import type { Health } from './use-health.ts';
+import type { Health } from '../../base/backend/use-health.ts';
 import styles from './Health.module.css';
 
 function usersText({ dags, triggers }: Users): string {

@@ -5,7 +5,8 @@ import type { ReactNode } from 'react';
 import { Link } from 'wouter';
 import { runsAddress } from '../../base/address/addresses.ts';
 import { countText } from '../../base/text/format-amount.ts';
-import { callsOf, HEALTH_SPAN, marksOf, unmarkedText } from './health.ts';
+import { HEALTH_SPAN } from '../../base/text/time-text.ts';
+import { callsOf, marksOf, unmarkedText } from './health.ts';
 import styles from './Health.module.css';
 
 const [BARS, STEP, BAR, HEIGHT] = [30, 6, 4, 26];
@@ -46,6 +47,9 @@ export function RunBars({ row }: { readonly row: TrafficRow | undefined }) {
   );
 }
 
+const CHECKED =
+  'Traced runs are marked for lost updates, write skew, stale reads and siblings. Their results are not checked.';
+
 interface MarksProps {
   readonly row: TrafficRow | undefined;
   /** The filters that find the row's runs. */
@@ -59,7 +63,11 @@ export function Marks({ row, runs, children }: MarksProps) {
   const marks = marksOf(row);
   if (marks.length === 0) {
     const words = callsOf(row) === 0 ? 'idle' : unmarkedText(row);
-    return <span className={styles['quiet']}>{children ?? words}</span>;
+    return (
+      <span className={styles['quiet']} title={callsOf(row) === 0 ? undefined : CHECKED}>
+        {children ?? words}
+      </span>
+    );
   }
   return (
     <span className={styles['marks']}>

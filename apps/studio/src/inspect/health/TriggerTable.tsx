@@ -5,9 +5,10 @@ import { nearestRunText, targetOf, triggerText } from '../../author/triggers/tri
 import { useNow } from '../../author/triggers/use-triggers.ts';
 import { subjectAddress, triggersAddress } from '../../base/address/addresses.ts';
 import { LinkedRow } from '../../base/page/LinkedRow.tsx';
-import { HEALTH_SPAN, worstFirst } from './health.ts';
+import { HEALTH_SPAN } from '../../base/text/time-text.ts';
+import { worstFirst } from './health.ts';
 import { Marks, RunBars } from './HealthCells.tsx';
-import type { Health } from './use-health.ts';
+import type { Health } from '../../base/backend/use-health.ts';
 import styles from './Health.module.css';
 
 function stateText(trigger: TriggerDetail, now: Date): string | undefined {

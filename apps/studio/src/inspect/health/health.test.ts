@@ -7,8 +7,8 @@ const row = (name: string, figures: Partial<TrafficRow> = {}): TrafficRow => ({
   ...figures,
 });
 
-const headline = (dags: TrafficRow[], functions: TrafficRow[] = []) =>
-  headlineOf({ seconds: 1_800, intervalSeconds: 60, from: '', dags, functions, triggers: [] });
+const headline = (dags: TrafficRow[], functions: TrafficRow[] = [], triggers: TrafficRow[] = []) =>
+  headlineOf({ seconds: 1_800, intervalSeconds: 60, from: '', dags, functions, triggers });
 
 test('harm comes before warnings, and those before mere runs', () => {
   const rows = [
@@ -31,7 +31,24 @@ test('a mark says when it is an estimate or a bound, and links only to runs that
   expect(marksOf(row('f', { failed: 1, errors: 4 }))).toEqual([
     { text: '4 failed', tone: 'danger' },
   ]);
-  expect(unmarkedText(row('a', { judged: 0, untraced: 10 }))).toBe('none failed');
+});
+
+test('a row without marks claims no more than was judged', () => {
+  expect(unmarkedText(row('a'))).toBe('none failed or marked');
+  for (const figures of [{ judged: 0, untraced: 10 }, { judged: 4 }, { calls: 30 }])
+    expect(unmarkedText(row('a', figures))).toBe('none failed');
+});
+
+test('write skew and refused requests are marks, and reach the headline', () => {
+  const refused = [{ type: 'missing-argument', status: 400, parameter: 'room', requests: 3 }];
+  expect(marksOf(row('a', { writeSkews: 2, refused }))).toEqual([
+    { text: 'write skew in 2 runs', tone: 'danger', filter: { 'write-skew': true } },
+    { text: '3 refused: no value for room', tone: 'warning' },
+  ]);
+  expect(headline([row('a', { writeSkews: 2 })]).text).toMatch(/^had write skew in 2 of 10 runs/u);
+  expect(headline([], [], [row('t', { runs: 0, refused })]).text).toMatch(
+    /3 requests were refused$/u,
+  );
 });
 
 test('the headline names the worst DAG, and a function only for its own runs', () => {

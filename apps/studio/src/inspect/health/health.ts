@@ -2,14 +2,13 @@
 import type { Query } from '@stormglass/client';
 import type { TrafficOverview, TrafficRow } from '@stormglass/contract';
 import { countText } from '../../base/text/format-amount.ts';
-
-export const HEALTH_SECONDS = 1_800;
-export const HEALTH_SPAN = 'last 30 minutes';
+import { refusalText } from '../../base/text/refusal-text.ts';
+import { HEALTH_SPAN } from '../../base/text/time-text.ts';
 
 export interface HealthMark {
   readonly text: string;
   readonly tone: 'danger' | 'warning';
-  /** Finds the marked runs. Absent if they are runs of other programs. */
+  /** Finds the marked runs. Absent if they are runs of other programs, or no runs at all. */
   readonly filter?: Query | undefined;
 }
 
@@ -29,9 +28,18 @@ const lostText = ({ lostUpdates = 0, incomplete }: TrafficRow, noun: string): st
 const areFailuresEstimated = (row: TrafficRow): boolean =>
   row.estimated === true && failuresOf(row) > row.failed;
 
+const refusedOf = (row?: TrafficRow): number =>
+  (row?.refused ?? []).reduce((sum, { requests }) => sum + requests, 0);
+
+function refusedText(row: TrafficRow): string {
+  const [main, ...others] = row.refused ?? [];
+  const more = others.length > 0 ? `, and ${countText(others.length, 'other reason')}` : '';
+  return `${refusedOf(row).toLocaleString('en')} refused: ${main ? refusalText(main) : ''}${more}`;
+}
+
 /** The worst first. */
 export function marksOf(row: TrafficRow): readonly HealthMark[] {
-  const { lostUpdates = 0, stale = 0, siblings = 0 } = row;
+  const { lostUpdates = 0, writeSkews = 0, stale = 0, siblings = 0 } = row;
   const failures = failuresOf(row);
   const marks: readonly (HealthMark | false)[] = [
     lostUpdates > 0 && {
@@ -39,11 +47,17 @@ export function marksOf(row: TrafficRow): readonly HealthMark[] {
       tone: 'danger',
       filter: { 'lost-update': true },
     },
+    writeSkews > 0 && {
+      text: `write skew in ${countText(writeSkews, 'run')}`,
+      tone: 'danger',
+      filter: { 'write-skew': true },
+    },
     failures > 0 && {
       text: aboutText(areFailuresEstimated(row), countText(failures, 'failed', 'failed')),
       tone: 'danger',
       filter: failures === row.failed ? { status: 'failed' } : undefined,
     },
+    refusedOf(row) > 0 && { text: refusedText(row), tone: 'warning' },
     stale > 0 && {
       text: aboutText(isSampled(row), countText(stale, 'stale read')),
       tone: 'warning',
@@ -58,16 +72,21 @@ export function marksOf(row: TrafficRow): readonly HealthMark[] {
   return marks.filter((mark) => mark !== false);
 }
 
-/** The words for a row that has runs and no mark. They claim no more than was judged. */
-export const unmarkedText = (row: TrafficRow): string =>
-  row.untraced > 0 || row.incomplete === true || (row.runs > 0 && row.judged === 0)
-    ? 'none failed'
-    : 'all well';
+/**
+ * The words for a row that has runs and no mark. They claim no more than was judged, and a function's calls
+ * in DAGs are judged only with those DAGs.
+ */
+export function unmarkedText(row: TrafficRow): string {
+  const isJudged = row.judged === callsOf(row) && row.incomplete !== true;
+  return isJudged ? 'none failed or marked' : 'none failed';
+}
 
-const harmOf = (row?: TrafficRow): number => (row ? (row.lostUpdates ?? 0) + failuresOf(row) : 0);
-const warningsOf = (row?: TrafficRow): number => (row?.stale ?? 0) + (row?.siblings ?? 0);
+const harmOf = (row?: TrafficRow): number =>
+  row ? (row.lostUpdates ?? 0) + (row.writeSkews ?? 0) + failuresOf(row) : 0;
+const warningsOf = (row?: TrafficRow): number =>
+  (row?.stale ?? 0) + (row?.siblings ?? 0) + refusedOf(row);
 
-/** Failures and lost updates first, then warnings, then whatever has run. Counts of runs move no row. */
+/** Failures, lost updates and write skew first, then warnings, then whatever has run. Counts of runs move no row. */
 export const worstFirst = (a: TrafficRow | undefined, b: TrafficRow | undefined): number =>
   harmOf(b) - harmOf(a) ||
   Math.sign(warningsOf(b)) - Math.sign(warningsOf(a)) ||
@@ -79,7 +98,15 @@ export interface HealthHeadline {
   readonly text: string;
 }
 
-export function headlineOf({ dags, functions }: TrafficOverview): HealthHeadline {
+function harmText(row: TrafficRow): string {
+  if ((row.lostUpdates ?? 0) > 0) return `lost ${lostText(row, 'update')}`;
+  const ofAll = `of ${countText(row.runs, 'run')}`;
+  return row.writeSkews === undefined
+    ? `failed ${row.failed.toLocaleString('en')} ${ofAll}`
+    : `had write skew in ${row.writeSkews.toLocaleString('en')} ${ofAll}`;
+}
+
+export function headlineOf({ dags, functions, triggers }: TrafficOverview): HealthHeadline {
   // A function's calls in DAGs are counted with those DAGs.
   const rows = [
     ...dags.map((row) => ({ kind: 'dag' as const, row })),
@@ -89,14 +116,11 @@ export function headlineOf({ dags, functions }: TrafficOverview): HealthHeadline
   const span = `in the ${HEALTH_SPAN}`;
   if (worst !== undefined && harmOf(worst.row) > 0) {
     const { kind, row } = worst;
-    const text =
-      (row.lostUpdates ?? 0) > 0
-        ? `lost ${lostText(row, 'update')}`
-        : `failed ${row.failed.toLocaleString('en')} of ${countText(row.runs, 'run')}`;
-    return { subject: { kind, name: row.name }, text: `${text} ${span}` };
+    return { subject: { kind, name: row.name }, text: `${harmText(row)} ${span}` };
   }
   const runs = rows.reduce((sum, { row }) => sum + row.runs, 0);
-  return {
-    text: runs === 0 ? `No run ${span}` : `${countText(runs, 'run')} ${span}, and none failed`,
-  };
+  const refused = triggers.reduce((sum, row) => sum + refusedOf(row), 0);
+  const ran = runs === 0 ? `No run ${span}` : `${countText(runs, 'run')} ${span}, and none failed`;
+  const were = refused === 1 ? 'was' : 'were';
+  return { text: refused === 0 ? ran : `${ran}. ${countText(refused, 'request')} ${were} refused` };
 }

@@ -3,7 +3,7 @@ import { listDags, listFunctions, listTriggers } from '@stormglass/client';
 import type { DagDetail, TriggerDetail } from '@stormglass/contract';
 import { useBackend } from '../../base/backend/backend.ts';
 import { useRequest } from '../../base/backend/queries.ts';
-import { HEALTH_INTERVAL_MS } from './use-health.ts';
+import { HEALTH_INTERVAL_MS } from '../../base/backend/use-health.ts';
 
 export function useDefinitions() {
   const backend = useBackend();

@@ -29,6 +29,7 @@ const rareNames = [
 ];
 const markLabels = {
   'lost-update': 'a lost update',
+  'write-skew': 'write skew',
   stale: 'a stale read',
   siblings: 'siblings',
   restarted: 'a restart',

@@ -6,12 +6,12 @@ import { nowOf, useBackend } from '../../base/backend/backend.ts';
 import { LinkedRow } from '../../base/page/LinkedRow.tsx';
 import { durationText } from '../../base/text/format-amount.ts';
 import { levelWords } from '../../base/text/levels.ts';
-import { StateMark } from '../../base/run/marks/StateMark.tsx';
+import { RunMarks } from '../../base/run/marks/RunMarks.tsx';
+import { RunState } from '../../base/run/marks/RunState.tsx';
 import { statusWords } from '../../base/text/status-words.ts';
 import { RunAgain } from '../../base/run/again/RunAgain.tsx';
 import { PinButton } from './PinButton.tsx';
-import { RunMarks } from './RunMarks.tsx';
-import { inputText, outputText } from '../../base/text/run-texts.ts';
+import { anomaliesOf, inputText, outputText } from '../../base/text/run-texts.ts';
 import { listedRunAddress } from '../../base/address/addresses.ts';
 import { dateTimeText } from '../../base/text/time-text.ts';
 import { waitingText } from '../../base/text/wait-texts.ts';
@@ -48,7 +48,7 @@ function RunRowView({ run }: { readonly run: InvocationStatus }) {
       </td>
       <td>
         <span className={page['marked']}>
-          <StateMark status={run.status} />
+          <RunState status={run.status} marks={run.marks} />
           {statusWords[run.status]}
         </span>
       </td>
@@ -85,6 +85,7 @@ function RunRowView({ run }: { readonly run: InvocationStatus }) {
 const isMarked = ({ marks, attempts, trigger }: InvocationStatus): boolean =>
   attempts > 1 ||
   trigger !== undefined ||
+  anomaliesOf({ marks }).length > 0 ||
   (marks !== undefined && marks.stale.length + marks.siblings.length > 0);
 
 const RunRow = memo(RunRowView);

@@ -65,7 +65,7 @@ function explanationOf(writes: readonly PictureWrite[]): string {
   const vectors = writes.map(({ version }) => version).filter((version) => !isTagged(version));
   return vectors.length === 0
     ? 'An arrow leads from the value that a run read to its write. @ names one write, and the latest wins.'
-    : `An arrow leads to a write that saw the one before. @ names one write. The columns below have each write’s whole vector, with its own entry framed. ${legendOf(vectors)}`;
+    : `An arrow leads to a write that saw the one before. A write’s own entry is strong, and @ names it. The columns below compare the vectors. ${legendOf(vectors)}`;
 }
 
 interface KeyPictureProps {

@@ -18,6 +18,7 @@ import { changeQuery, useAddressQuery } from '../../base/address/use-address-que
 import { useSteadyList } from '../../base/page/use-steady-list.ts';
 import { countText } from '../../base/text/format-amount.ts';
 import { keyOfPath, runsAddress, SEARCHING } from '../../base/address/addresses.ts';
+import { comparableIn } from './key-picture.ts';
 import { KeyActions } from './KeyActions.tsx';
 import { KeyNow } from './KeyNow.tsx';
 import { KeyPicture } from './KeyPicture.tsx';
@@ -85,6 +86,7 @@ function KeyPage({ name }: { readonly name: Key }) {
   const writerOf = (entry: KeyVersion) =>
     newest?.writes?.find(({ etag }) => etag === entry.etag)?.worker ??
     writerAfter(entry.version, [rows[rows.indexOf(entry) + 1]?.version ?? {}]);
+  const isComparable = comparableIn(rows);
   const listedCount = Math.max(LISTED_AT_FIRST, shown.findIndex(({ etag }) => etag === chosen) + 1);
   const isFolded = !isUnfolded && !isStaleOnly && shown.length > listedCount;
   return (
@@ -133,6 +135,7 @@ function KeyPage({ name }: { readonly name: Key }) {
                 isMerged={mergedTags.has(entry.etag)}
                 isCounter={isCounter && mergedTags.has(entry.etag)}
                 writer={writerOf(entry)}
+                isComparable={isComparable(entry.at)}
                 isChosen={entry.etag === chosen}
                 isStaleOnly={isStaleOnly}
               />

@@ -20,7 +20,11 @@ interface VersionProps {
   readonly entry: KeyVersion;
   /** The key holds a counter, set, map or maximum, which changes by merging. */
   readonly isMerged?: boolean;
+  /** False for a version from before a compaction, which shows names in place of vectors. */
+  readonly isComparable?: boolean;
 }
+
+const roomIf = (isComparable = true): number => (isComparable ? Infinity : 0);
 
 function Writer({ name, entry, isMerged }: VersionProps) {
   const { invocation, unrecorded, siblings } = entry;
@@ -51,7 +55,7 @@ function Preview({ text }: { readonly text: string | undefined }) {
   );
 }
 
-function Values({ name, entry: { siblings, values, preview } }: VersionProps) {
+function Values({ name, entry: { siblings, values, preview }, isComparable }: VersionProps) {
   if (siblings === 0) return null;
   if (values === undefined) return <Preview text={preview} />;
   return (
@@ -59,7 +63,11 @@ function Values({ name, entry: { siblings, values, preview } }: VersionProps) {
       {values.map((sibling, index) => (
         <figure key={`${sibling.writer} ${sibling.timestamp}`}>
           <figcaption className={styles['caption']}>
-            <Version version={sibling.version} writer={sibling.writer} />
+            <Version
+              version={sibling.version}
+              writer={sibling.writer}
+              room={roomIf(isComparable)}
+            />
             {index === 0 && 'what get returns'}
           </figcaption>
           <Preview text={sibling.preview} />
@@ -91,6 +99,7 @@ export function VersionCard(props: VersionCardProps) {
     entry,
     replacedAt,
     writer,
+    isComparable = true,
     isCounter,
     isChosen,
     isStaleOnly,
@@ -132,11 +141,11 @@ export function VersionCard(props: VersionCardProps) {
         {!isCounter && siblings <= 1 && (
           <span className={page['marked']}>
             <span className={page['quiet']}>version</span>
-            <Version version={entry.version} writer={writer} />
+            <Version version={entry.version} writer={writer} room={roomIf(isComparable)} />
           </span>
         )}
       </div>
-      <Values name={name} entry={entry} />
+      <Values name={name} entry={entry} isComparable={isComparable} />
       {reads.length === 0 && !readsOmitted ? (
         <p className={page['quiet']}>No recorded read.</p>
       ) : (

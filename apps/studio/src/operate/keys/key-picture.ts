@@ -15,17 +15,21 @@ export interface KeyCard extends Pick<KeyWrite, 'version' | 'preview'> {
   readonly write?: KeyWrite;
 }
 
-/** A restart or a compaction rewrites versions, so earlier ones would look concurrent with later ones. */
-function comparableWrites({ versions, writes = [] }: KeyHistory): readonly KeyWrite[] {
+/**
+ * A restart or a compaction rewrites versions, so earlier ones would look concurrent with later ones.
+ * Returns whether what was stored at a time can be compared with the newest version.
+ */
+export function comparableIn(versions: KeyHistory['versions']): (at: string) => boolean {
   const rewritten = versions.find(
     (older, at) => !coversVersion(versions[at - 1]?.version ?? older.version, older.version),
   );
-  return writes.filter(({ at }) => rewritten === undefined || at > rewritten.at);
+  return (at) => rewritten === undefined || at > rewritten.at;
 }
 
 /** Oldest first. */
 export function cardsOf(history: KeyHistory): readonly KeyCard[] {
-  const writes = comparableWrites(history).toReversed();
+  const isComparable = comparableIn(history.versions);
+  const writes = (history.writes ?? []).filter(({ at }) => isComparable(at)).toReversed();
   const cards: KeyCard[] = writes.map((write) => ({
     id: write.etag,
     version: write.version,

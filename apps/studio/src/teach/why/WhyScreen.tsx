@@ -76,6 +76,9 @@ function FindingCard({ finding, opened, isFirst }: CardProps) {
         <Link href={keyAddress(key)}>
           The versions of <code>{key}</code>
         </Link>
+        {name === 'Write skew' && (
+          <Link href={runsAddress({ 'write-skew': 'true' })}>All runs with write skew</Link>
+        )}
         {name === 'Lost update' && (
           <Link href={runsAddress({ 'lost-update': 'true', wrote: key })}>
             All runs that wrote it and lost an update
@@ -86,7 +89,10 @@ function FindingCard({ finding, opened, isFirst }: CardProps) {
   );
 }
 
-function scopeText({ findings, compared }: RunFindings): string {
+function scopeText({ run, findings, compared }: RunFindings): string {
+  const [skew] = run.marks?.['write-skew'] ?? [];
+  if (skew !== undefined && findings.every(({ name }) => name !== 'Write skew'))
+    return `It missed a write of ${skew.key} by the run ${skew.other}, which missed one of its own. Their traces are too long or incomplete to tell the story.`;
   if (compared === undefined) return 'Only a run that succeeded with a whole trace is judged.';
   const scope = `For write skew and read skew it was compared with ${countText(compared, 'run')} of the same time.`;
   return findings.length === 0 ? `It has no lost update, and no skew was found. ${scope}` : scope;

@@ -9,7 +9,7 @@ import {
   ProblemError,
   unwrap,
 } from '@stormglass/client';
-import type { InvocationStatus, InvocationTrace } from '@stormglass/contract';
+import type { InvocationStatus, InvocationTrace, RunMarks } from '@stormglass/contract';
 import type { InvocationId } from '@stormglass/core';
 import { type Finding, lostUpdateOf, skewsOf, type TracedRun } from './findings.ts';
 
@@ -72,18 +72,24 @@ async function rivalsOf(client: Client, { status, trace }: TracedRun): Promise<T
   return traced.flat().filter((one) => one.trace.clusterStartedAt === trace.clusterStartedAt);
 }
 
-async function lostUpdatesOf(client: Client, run: TracedRun): Promise<Finding[]> {
+async function marksOf(client: Client, run: TracedRun): Promise<RunMarks | undefined> {
   const { invocation, startedAt } = run.status;
-  if (!run.trace.events.some(({ kind }) => kind === 'storage.merged')) return [];
+  if (!run.trace.events.some(({ kind }) => kind === 'storage.merged')) return undefined;
   // Only lists have marks.
   const query = { from: startedAt, to: startedAt, with: 'marks', limit: 200 } as const;
   const { invocations } = await unwrap(listInvocations(client, query));
-  const marks = invocations.find((one) => one.invocation === invocation)?.marks?.['lost-update'];
-  return Promise.all(
-    (marks ?? []).map(async ({ key, other }) =>
-      lostUpdateOf(run, key, other === undefined ? undefined : await tracedRun(client, other)),
-    ),
+  return invocations.find((one) => one.invocation === invocation)?.marks;
+}
+
+async function markedFindingsOf(client: Client, run: TracedRun, marks: RunMarks | undefined) {
+  const lostUpdates = (marks?.['lost-update'] ?? []).map(async ({ key, other }) =>
+    lostUpdateOf(run, key, other === undefined ? undefined : await tracedRun(client, other)),
   );
+  const skews = (marks?.['write-skew'] ?? []).map(async ({ other }) => {
+    const rival = await tracedRun(client, other);
+    return (rival && skewsOf(run, rival)) ?? [];
+  });
+  return [...(await Promise.all(lostUpdates)), ...(await Promise.all(skews)).flat()];
 }
 
 async function findingsOf(client: Client, id: InvocationId): Promise<RunFindings> {
@@ -93,12 +99,13 @@ async function findingsOf(client: Client, id: InvocationId): Promise<RunFindings
   ]);
   if (!isWhole(trace)) return { run: status, findings: [], compared: undefined };
   const run = { status, trace };
-  const [marked, rivals] = await Promise.all([lostUpdatesOf(client, run), rivalsOf(client, run)]);
+  const [marks, rivals] = await Promise.all([marksOf(client, run), rivalsOf(client, run)]);
+  const marked = await markedFindingsOf(client, run, marks);
   const skews = rivals.map((other) => skewsOf(run, other)).filter((found) => found !== undefined);
   // One story for each anomaly and key. The mark's comes first, and then that of the nearest run.
   const all = Map.groupBy([...marked, ...skews.flat()], ({ name, key }) => `${name} ${key}`);
   const findings = [...all.values()].flatMap((same) => same.slice(0, 1));
-  return { run: status, findings, compared: skews.length };
+  return { run: { ...status, marks }, findings, compared: skews.length };
 }
 
 export async function loadFindings(

@@ -53,6 +53,8 @@ const nodeOf = ({ record }: Moment): string => ('node' in record && record.node)
 const timestampOf = ({ version }: Moment): number => version?.[LWW_WRITER] ?? 0;
 
 const KEY_START_LENGTH_MAX = 24;
+/** Longer vectors would take a third line from the canvas. *Explain* shows them in columns. */
+const VERSION_ROOM = 24;
 
 function shortKey(key: string): string {
   const { start, end } = keyParts(key);
@@ -98,7 +100,7 @@ function ConflictSentence({ timeline, conflict: { kind, moment, writes } }: Conf
       return (
         <Fragment key={writer}>
           <b>{write === undefined ? 'another run' : nodeOf(write)}</b>{' '}
-          <Version version={version} writer={writer} />
+          <Version version={version} writer={writer} room={VERSION_ROOM} />
         </Fragment>
       );
     });

@@ -3,25 +3,17 @@ import { listInvocations } from '@stormglass/client';
 import type { InvocationPage, InvocationStatus, Problem } from '@stormglass/contract';
 import type { DagName } from '@stormglass/core';
 import { useEffect, useMemo, useState } from 'react';
-import { Link } from 'wouter';
 import { useStore } from 'zustand';
 import { nowOf, useBackend } from '../../backend/backend.ts';
 import { useMayChange } from '../../backend/use-rights.ts';
 import { Button } from '../../ui/Button.tsx';
 import { throttle } from '../../backend/throttle.ts';
 import { useLive } from '../../backend/use-live.ts';
-import { type EarlierInvocation, earlierInvocationsOf } from './earlier-invocations.ts';
-import { durationText } from '../../text/format-amount.ts';
-import { levelWords } from '../../text/levels.ts';
-import { Mark } from '../marks/Mark.tsx';
-import { StateMark } from '../marks/StateMark.tsx';
-import type { MarkKind } from '../marks/mark-shapes.ts';
+import { earlierInvocationsOf } from './earlier-invocations.ts';
 import { ProblemNote } from './ProblemNote.tsx';
 import { outerDagsQuery, runAddress } from '../../address/addresses.ts';
 import { useRun } from '../../backend/run-store.ts';
-import { statusWords } from '../../text/status-words.ts';
-import { inputText, outputText, shortId } from '../../text/run-texts.ts';
-import { dateTimeText } from '../../text/time-text.ts';
+import { RunRow } from './RunRow.tsx';
 import styles from './InvocationsPanel.module.css';
 
 interface InvocationsPanelProps {
@@ -29,6 +21,8 @@ interface InvocationsPanelProps {
 }
 
 const LIST_INTERVAL_MS = 1_000;
+/** The events of a run and of its rivals reach the history within this time after its end. */
+const MARKS_SETTLE_MS = 2_000;
 
 export function InvocationsPanel({ dag }: InvocationsPanelProps) {
   const backend = useBackend();
@@ -59,9 +53,12 @@ export function InvocationsPanel({ dag }: InvocationsPanelProps) {
       )}
       <ol className={styles['list']}>
         {invocations.map((entry) => (
-          <li key={entry.invocation}>
-            <InvocationLink dag={dag} entry={entry} isShown={entry.invocation === shown} />
-          </li>
+          <RunRow
+            key={entry.invocation}
+            entry={entry}
+            href={runAddress(dag, entry.invocation) + outerDagsQuery()}
+            isShown={entry.invocation === shown}
+          />
         ))}
       </ol>
       {listed.cursor !== undefined && (
@@ -104,7 +101,7 @@ function useListed(dag: DagName) {
     let suspended: readonly string[] = [];
     const load = async () => {
       const sentAtMs = performance.now();
-      const response = await listInvocations(backend, { dag });
+      const response = await listInvocations(backend, { dag, with: 'marks' });
       if (!isMounted) return;
       if (response.ok) {
         setRequestedAtMs(sentAtMs);
@@ -112,9 +109,11 @@ function useListed(dag: DagName) {
           run.status === 'suspended' ? run.invocation : [],
         );
       }
-      // Poll until the running invocations have their results.
-      if (response.ok && response.value.invocations.some(({ status }) => status === 'running'))
-        loadSoon();
+      // Poll until the running invocations have their results, and the newest ones their marks.
+      const isOpen = ({ status, startedAt, durationMs = 0 }: InvocationStatus) =>
+        status === 'running' ||
+        nowOf(backend).getTime() < Date.parse(startedAt) + durationMs + MARKS_SETTLE_MS;
+      if (response.ok && response.value.invocations.some(isOpen)) loadSoon();
       setListed((before) =>
         response.ok ? withNewest(before, response.value) : { ...before, problem: response.problem },
       );
@@ -134,7 +133,7 @@ function useListed(dag: DagName) {
     };
   }, [backend, dag]);
   const loadOlder = async () => {
-    const response = await listInvocations(backend, { dag, cursor: listed.cursor });
+    const response = await listInvocations(backend, { dag, cursor: listed.cursor, with: 'marks' });
     setListed((before) =>
       response.ok
         ? {
@@ -147,71 +146,4 @@ function useListed(dag: DagName) {
     );
   };
   return { listed, requestedAtMs, loadOlder };
-}
-
-interface InvocationLinkProps {
-  readonly dag: DagName;
-  readonly entry: EarlierInvocation;
-  readonly isShown: boolean;
-}
-
-function InvocationLink({ dag, entry, isShown }: InvocationLinkProps) {
-  const backend = useBackend();
-  const { invocation, status, durationUs, startedAtMs, attempts, reads, record } = entry;
-  return (
-    <Link
-      href={runAddress(dag, invocation) + outerDagsQuery()}
-      className={styles['entry']}
-      aria-current={isShown ? 'true' : undefined}
-      data-testid={`invocation-${invocation}`}
-      data-status={status}
-    >
-      <StateMark status={status} />
-      <span className={styles['main']}>
-        <span className={styles['first']}>
-          <span className={styles['status']}>{statusWords[status]}</span>
-          {durationUs !== undefined && <span>{durationText(durationUs)}</span>}
-          {record?.isDraft === true && <span>draft</span>}
-          {attempts > 1 && <span>↻ {attempts}</span>}
-          <span className={styles['age']}>
-            {startedAtMs === undefined ? '' : dateTimeText(startedAtMs, nowOf(backend))}
-          </span>
-        </span>
-        <span className={styles['second']}>
-          <span className={styles['level']}>{levelWords(entry.consistency)}</span>
-          {reads !== undefined && (
-            <span className={styles['reads']}>
-              <Count kind="hit" count={reads.hits} word="hits" />
-              <Count kind="miss" count={reads.misses} word="misses" />
-              <Count kind="upstream" count={reads.upstream} word="from upstream" />
-            </span>
-          )}
-          <code className={styles['id']}>{shortId(invocation)}</code>
-        </span>
-        <code
-          className={styles['values']}
-          title={record && `${inputText(record)} → ${outputText(record)}`}
-        >
-          <span>{record && inputText(record)}</span> → <span>{record && outputText(record)}</span>
-        </code>
-      </span>
-    </Link>
-  );
-}
-
-interface CountProps {
-  readonly kind: MarkKind;
-  readonly count: number;
-  readonly word: string;
-}
-
-function Count({ kind, count, word }: CountProps) {
-  if (count === 0) return null;
-  return (
-    <span className={styles['countOf']}>
-      <Mark kind={kind} size={9} />
-      {count}
-      <span className="visually-hidden"> {word}</span>
-    </span>
-  );
 }

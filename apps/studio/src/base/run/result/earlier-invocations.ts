@@ -11,7 +11,6 @@ export interface EarlierInvocation {
   /** Wall time, milliseconds since 1970. */
   readonly startedAtMs: number | undefined;
   readonly durationUs: number | undefined;
-  readonly attempts: number;
   /** Absent until the server's list has it. */
   readonly record?: InvocationStatus;
   /** Absent when the stream does not know this run any more. */
@@ -51,13 +50,12 @@ function fromStream(known: InvocationView, clusterStartMs: number | undefined): 
     startedAtMs:
       clusterStartMs === undefined ? undefined : clusterStartMs + known.startedAt / 1_000,
     durationUs: known.durationUs,
-    attempts: known.attempt,
     reads: readsOf(known),
   };
 }
 
 /** The stream is ahead of a list that was fetched a moment ago. */
-function fromList(status: InvocationStatus, known: InvocationView | undefined): EarlierInvocation {
+export function fromList(status: InvocationStatus, known?: InvocationView): EarlierInvocation {
   const listedUs = status.durationMs === undefined ? undefined : status.durationMs * 1_000;
   return {
     invocation: status.invocation,
@@ -67,7 +65,6 @@ function fromList(status: InvocationStatus, known: InvocationView | undefined): 
     startedAtMs: Date.parse(status.startedAt),
     // The events of a run that has waited time only its last segment.
     durationUs: (known?.status === status.status ? listedUs : known?.durationUs) ?? listedUs,
-    attempts: known?.attempt ?? status.attempts,
     reads: known === undefined ? undefined : readsOf(known),
   };
 }

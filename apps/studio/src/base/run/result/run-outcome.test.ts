@@ -48,7 +48,6 @@ test('streamed runs come before listed ones, and other DAGs are left out', () =>
   expect(entries.map(({ invocation }) => invocation)).toEqual(['i3', 'i2', 'i1']);
   expect(entries[0]).toMatchObject({
     status: 'running',
-    attempts: 2,
     startedAtMs: clusterStartMs + 240_000,
     reads: { hits: 3, misses: 1, upstream: 4 },
   });
@@ -63,7 +62,7 @@ test('an invocation in both list and stream appears once, with the newer state',
     clusterStartMs,
   );
   expect(entries).toHaveLength(1);
-  expect(entries[0]).toMatchObject({ status: 'failed', durationUs: 7, attempts: 2 });
+  expect(entries[0]).toMatchObject({ status: 'failed', durationUs: 7 });
 });
 
 test('a run that has waited takes its whole duration from the list', () => {

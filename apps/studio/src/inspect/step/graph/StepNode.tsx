@@ -89,7 +89,9 @@ function Access({ access, timeline }: { readonly access: Moment; readonly timeli
       <span className={styles['deed']} data-dropped={access.isDropped || undefined}>
         <span>{verb}</span> <code>{value}</code> <small>{remark}</small>
       </span>
-      <AccessVersions access={record} timeline={timeline} />
+      <span className={styles['versions']}>
+        <AccessVersions access={record} timeline={timeline} />
+      </span>
     </p>
   );
 }

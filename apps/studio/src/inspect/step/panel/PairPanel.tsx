@@ -14,7 +14,7 @@ import { SentenceView } from '../SentenceView.tsx';
 import { delayText, timeText } from '../step-sentence.ts';
 import { Section } from './Section.tsx';
 import { previewOf } from './shown-values.ts';
-import { ValueCards } from './Values.tsx';
+import { ComparedVectors, ValueCards } from './Values.tsx';
 import { WriterLink } from './WriterLink.tsx';
 import stepStyles from '../Step.module.css';
 import styles from './Panel.module.css';
@@ -191,6 +191,7 @@ function Missed({
         <p className={styles['why']}>{explainRead(read)}</p>
         <p className={styles['rule']}>{read.rule}</p>
       </Section>
+      <ComparedVectors timeline={timeline} name={read.key} values={values} />
     </>
   );
 }

@@ -1,10 +1,16 @@
 /** The recorded facts of a read, and its version beside the required one. Closed until it is asked for. */
 import type { ReadRecord } from '@stormglass/contract';
 import { useState } from 'react';
+import { clockWords } from '../../../base/clock-glyph/clock-entries.ts';
 import { AccessColumns } from '../../../base/run/marks/AccessColumns.tsx';
 import { outcomeWord, sourceWords } from '../../../base/run/marks/read-outcome.ts';
 import { bytesText, durationText } from '../../../base/text/format-amount.ts';
 import styles from './Panel.module.css';
+
+const rawText = ({ version }: ReadRecord): string =>
+  Object.entries(version)
+    .map((entry) => entry.join(' = '))
+    .join(', ') || 'no version';
 
 export function ReadDetails({ read }: { readonly read: ReadRecord }) {
   const [isOpen, setOpen] = useState(false);
@@ -20,10 +26,17 @@ export function ReadDetails({ read }: { readonly read: ReadRecord }) {
         {read.seq}
       </p>
       {isOpen && (
-        <>
-          <p className={styles['rule']}>version in the API {JSON.stringify(read.version)}</p>
+        <div role="group" aria-label="Writer by writer">
+          {clockWords(read.version)
+            .split('\n')
+            .map((line) => (
+              <p key={line} className={styles['rule']}>
+                {line}
+              </p>
+            ))}
+          <p className={styles['rule']}>in the API: {rawText(read)}</p>
           {read.required !== undefined && <AccessColumns access={read} />}
-        </>
+        </div>
       )}
     </details>
   );

@@ -11,6 +11,7 @@ import { type PictureWrite, VersionPicture } from '../../../base/clock-glyph/Ver
 import { isCounter, versionInRun } from '../../../base/run/marks/access-versions.ts';
 import { shortValue } from '../../../base/text/short-value.ts';
 import { withBreaks } from '../../../base/ui/with-breaks.tsx';
+import { Section } from './Section.tsx';
 import { commonReadOf, linesOf, type ShownValue } from './shown-values.ts';
 import { WriterLink } from './WriterLink.tsx';
 import styles from './Panel.module.css';
@@ -61,29 +62,35 @@ function Lines({ value, values }: { readonly value: ShownValue } & Pick<ValuesPr
 }
 
 export function ValueCards({ timeline, name, values }: ValuesProps) {
-  const shown = values.map(({ version }) => versionInRun(timeline, name, version));
-  const isCompared =
-    values.length > 1 && shown.some((one) => one !== undefined && !isTagged(one.version));
   return (
-    <>
-      <div className={styles['values']}>
-        {values.map((value, at) => (
+    <div className={styles['values']}>
+      {values.map((value, at) => {
+        const shown = versionInRun(timeline, name, value.version);
+        return (
           <div key={at} className={styles['value']} data-testid="value">
             <p>
-              <b>{withBreaks(value.writer)}</b>{' '}
-              {!isCompared && shown[at] && <Version {...shown[at]} />}
+              <b>{withBreaks(value.writer)}</b> {shown && <Version {...shown} />}
             </p>
             <Lines value={value} values={values} />
           </div>
-        ))}
-      </div>
-      {isCompared && (
-        <VersionColumns
-          title={`Versions of ${name}`}
-          groups={values.map(({ writer }, at) => ({ label: writer, rows: [shown[at] ?? {}] }))}
-        />
-      )}
-    </>
+        );
+      })}
+    </div>
+  );
+}
+
+/** The vectors of several values in columns. It stands after the reason, which a low screen must show first. */
+export function ComparedVectors({ timeline, name, values }: ValuesProps) {
+  const groups = values.map(({ writer, version }) => ({
+    label: writer,
+    rows: [{ ...versionInRun(timeline, name, version) }],
+  }));
+  const hasVectors = !isCounter(timeline, name) && values.some(({ version }) => !isTagged(version));
+  if (values.length < 2 || !hasVectors) return null;
+  return (
+    <Section title="Their version vectors">
+      <VersionColumns title={`Versions of ${name}`} groups={groups} />
+    </Section>
   );
 }
 
@@ -117,7 +124,7 @@ export function ConcurrentValues({ timeline, name, values, lost = [] }: Concurre
       value: read.preview && shortValue(read.preview),
       by: values.length === 2 ? 'read by both' : 'read by all',
     });
-  return <VersionPicture writes={writes} />;
+  return <VersionPicture writes={writes} isWithoutColumns />;
 }
 
 export function Values(props: ValuesProps) {

@@ -30,7 +30,7 @@ import { ReadDetails } from './ReadDetails.tsx';
 import { RequestFacts } from './RequestFacts.tsx';
 import { Section, Texts } from './Section.tsx';
 import { type ShownValue, shownValuesOf } from './shown-values.ts';
-import { ConcurrentValues, Values } from './Values.tsx';
+import { ComparedVectors, ConcurrentValues, Values } from './Values.tsx';
 import styles from './Panel.module.css';
 
 const LISTED_MAX = 12;
@@ -68,6 +68,9 @@ export function Why({ scene, moves }: WhyProps) {
       <Lost scene={scene} moves={moves} />
       {record.kind === 'cache.read' && (
         <Reason scene={scene} moves={moves} read={record} values={values} />
+      )}
+      {head.key !== undefined && (
+        <ComparedVectors timeline={timeline} name={head.key} values={values} />
       )}
       {record.kind === 'keys.listed' && record.count > 0 && (
         <Section title="The keys that it found">

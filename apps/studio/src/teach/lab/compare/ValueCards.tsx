@@ -1,11 +1,14 @@
 /** The values of a pane. Lines that not all values of the two panes share stand out. */
 import { linesOf } from '../../../inspect/step/panel/shown-values.ts';
+import { isTagged } from '../../../base/clock-glyph/version-graph.ts';
 import { Version } from '../../../base/clock-glyph/Version.tsx';
+import { VersionColumns } from '../../../base/clock-glyph/VersionColumns.tsx';
 import type { PaneContent } from './pane-content.ts';
 import type { ValueCard } from './value-cards.ts';
 import styles from './Pane.module.css';
 
 const LINES_MAX = 3;
+const VERSION_ROOM = 24;
 const LINE_LENGTH_MAX = 72;
 const CONTEXT_LENGTH = 20;
 
@@ -43,7 +46,9 @@ export function ValueCards({ content: { cards, areSiblings }, all }: ValueCardsP
           <div key={at} className={styles['card']} data-replaced={isReplaced}>
             <p>
               <b className="ellipsis">{card.writer}</b> <small>{isReplaced && 'replaced'}</small>{' '}
-              {Object.keys(card.version).length > 0 && <Version version={card.version} />}
+              {Object.keys(card.version).length > 0 && (
+                <Version version={card.version} writer={card.worker} room={VERSION_ROOM} />
+              )}
             </p>
             {lines.slice(first, first + LINES_MAX).map((line, row) => {
               const text = excerpt(
@@ -69,4 +74,12 @@ export function ValueCards({ content: { cards, areSiblings }, all }: ValueCardsP
       )}
     </div>
   );
+}
+
+/** The vectors of a pane's values, if it has several to compare. */
+export function CardVectors({ cards }: Pick<PaneContent, 'cards'>) {
+  const groups = cards
+    .filter(({ version }) => Object.keys(version).length > 0 && !isTagged(version))
+    .map(({ writer, version, worker }) => ({ label: writer, rows: [{ version, writer: worker }] }));
+  return groups.length > 1 && <VersionColumns title="Their version vectors" groups={groups} />;
 }

@@ -97,11 +97,11 @@ function valuesAt(
   const writes = writesOf(experiment, sides[at], state.key, step);
   if (access === undefined || isRead(access))
     return { access, writes, cards: cardsOf(state, writes) };
-  const { value, version } = access;
+  const { value, version, worker } = access;
   return {
     access,
     writes,
-    cards: value === undefined ? [] : [{ writer: nodeName(access), step, value, version }],
+    cards: value === undefined ? [] : [{ writer: nodeName(access), step, value, version, worker }],
   };
 }
 

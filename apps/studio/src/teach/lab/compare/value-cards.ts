@@ -11,6 +11,8 @@ export interface ValueCard {
   readonly step: number;
   readonly value: unknown;
   readonly version: VersionVector;
+  /** Where a node made the write. */
+  readonly worker?: string;
   readonly isReplaced?: boolean;
 }
 
@@ -33,7 +35,13 @@ export function writesOf(
     }
     return accesses
       .filter((one) => one.key === key && !isRead(one))
-      .map((one) => ({ writer: nodeName(one), step, value: one.value, version: one.version }));
+      .map((one) => ({
+        writer: nodeName(one),
+        step,
+        value: one.value,
+        version: one.version,
+        worker: one.worker,
+      }));
   });
 }
 

@@ -2,10 +2,10 @@
 import { getTraffic } from '@stormglass/client';
 import type { TrafficRow } from '@stormglass/contract';
 import { useMemo } from 'react';
-import { useBackend } from '../../base/backend/backend.ts';
-import { useRequest } from '../../base/backend/queries.ts';
-import { HEALTH_SECONDS } from './health.ts';
+import { useBackend } from './backend.ts';
+import { useRequest } from './queries.ts';
 
+const HEALTH_SECONDS = 1_800;
 export const HEALTH_INTERVAL_MS = 5_000;
 
 const byName = (rows: readonly TrafficRow[] = []) => new Map(rows.map((row) => [row.name, row]));

@@ -1,40 +1,47 @@
-/** The marks of a run in the list: its trigger, lost updates, stale reads, siblings and restarts. */
+/** The marks of a run in every list: its trigger, lost updates, write skew, stale reads, siblings and restarts. */
 import type { InvocationStatus } from '@stormglass/contract';
 import { Link } from 'wouter';
-import { listedRunAddress, runsAddress, whyAddress } from '../../base/address/addresses.ts';
-import { countText } from '../../base/text/format-amount.ts';
-import page from '../../base/page/Page.module.css';
-import styles from './Runs.module.css';
+import { listedRunAddress, runsAddress, whyAddress } from '../../address/addresses.ts';
+import { countText } from '../../text/format-amount.ts';
+import { anomaliesOf } from '../../text/run-texts.ts';
+import badges from '../../ui/Badge.module.css';
+import styles from './RunMarks.module.css';
 
 const keyMarks = [
   { mark: 'stale', hint: 'It got a stale version of' },
   { mark: 'siblings', hint: 'It read or left siblings in' },
 ] as const;
 
+const anomalyHints = {
+  'lost-update': (keys: string) => `Its put of ${keys} missed another write.`,
+  'write-skew': (keys: string) =>
+    `It missed a write of ${keys} by a run that missed one of its own.`,
+};
+
 export function RunMarks({ run }: { readonly run: InvocationStatus }) {
   const { marks, attempts, status, trigger } = run;
-  const lostKeys = (marks?.['lost-update'] ?? []).map(({ key }) => key);
   return (
     <span className={styles['marks']}>
       {trigger !== undefined && (
         <Link
           href={runsAddress({ trigger })}
-          className={page['badge']}
+          className={badges['badge']}
           title={`Started by the trigger ${trigger}. Show only its runs.`}
         >
           trigger <code>{trigger}</code>
         </Link>
       )}
-      {lostKeys.length > 0 && (
+      {anomaliesOf(run).map(({ mark, name, keys }) => (
         <Link
-          href={whyAddress(run.invocation, lostKeys[0])}
-          className={page['badge']}
+          key={mark}
+          href={whyAddress(run.invocation, keys[0])}
+          className={badges['badge']}
           data-tone="danger"
-          title={`Its put of ${lostKeys.join(', ')} missed another write. See why.`}
+          title={`${anomalyHints[mark](keys.join(', '))} See why.`}
         >
-          lost update <code>{lostKeys.join(', ')}</code>
+          {name} <code>{keys.join(', ')}</code>
         </Link>
-      )}
+      ))}
       {keyMarks.map(({ mark, hint }) => {
         const keys = marks?.[mark] ?? [];
         const [key] = keys;
@@ -43,7 +50,7 @@ export function RunMarks({ run }: { readonly run: InvocationStatus }) {
             <Link
               key={mark}
               href={listedRunAddress(run, { t: 'live', key })}
-              className={page['badge']}
+              className={badges['badge']}
               data-tone="warning"
               title={`${hint} ${keys.join(', ')}. Follow the key in Step.`}
             >
@@ -52,11 +59,13 @@ export function RunMarks({ run }: { readonly run: InvocationStatus }) {
           )
         );
       })}
-      {attempts > 1 && <span className={page['badge']}>{countText(attempts - 1, 'restart')}</span>}
+      {attempts > 1 && (
+        <span className={badges['badge']}>{countText(attempts - 1, 'restart')}</span>
+      )}
       {marks?.incomplete === true && status !== 'running' && status !== 'suspended' && (
         <span
-          className={page['quiet']}
-          title="Its trace is off, incomplete or still on its way, so it may have lost updates, stale reads or siblings that are not marked."
+          className={styles['unknown']}
+          title="Its trace is off, incomplete or still on its way, so it may have lost updates, write skew, stale reads or siblings that are not marked."
         >
           unknown
         </span>

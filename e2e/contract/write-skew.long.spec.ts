@@ -1,0 +1,71 @@
+/**
+ * Runs that each miss the other's write are marked, found and counted, and runs that take turns are not.
+ */
+import type { ApiDriver } from '../api-driver.ts';
+import { expect, test } from '../contract-fixture.ts';
+import { findRuns, read } from './history-requests.ts';
+
+const LOOKS = {
+  list: `(await cloud.list(room + ':')).length > 1`,
+  get: `(await cloud.get([room + ':ann', room + ':ben'].filter((key) => !key.endsWith(who))))[0]`,
+};
+
+/** Pauses between its look and its put, until it gets a message. */
+const bookingBy = (look: string) => `export default async (room, who, cloud) => {
+  const isTaken = ${look}
+  console.log(cloud.id)
+  await cloud.recv({ timeoutMs: 9000 })
+  await cloud.put(room + ':' + who, !isTaken)
+}`;
+
+/** Resolves when the run has looked, to a function that lets it end. */
+async function startBooking(api: ApiDriver, name: string, room: string, who: string, consistency) {
+  const id = await api.startFunction(name, { room, who }, { consistency });
+  const address = async () => (await api.trace(id)).find(({ kind }) => kind === 'log')?.['text'];
+  await expect.poll(address).toBeDefined();
+  return async () => {
+    await api.http.invokeFunction(`${name}_wake`, { id: await address() });
+    await api.awaitInvocation(id);
+    return id;
+  };
+}
+
+test('two bookings of one room are marked only if neither saw the other', async ({
+  api,
+  unique,
+}) => {
+  for (const [way, consistency] of [
+    ['list', 'lww'],
+    ['get', 'causal'],
+  ] as const) {
+    const [name, room, quiet] = [unique(`book_${way}`), unique(`room-${way}`), unique(`q-${way}`)];
+    await api.putFunction(name, bookingBy(LOOKS[way]));
+    await api.putFunction(`${name}_wake`, 'export default (id, cloud) => cloud.send(id, 1)');
+    // The new keys come after the last one that the lists find.
+    await api.putKey(`${room}:about`, 'a room');
+    const endAnn = await startBooking(api, name, room, 'ann', consistency);
+    const endBen = await startBooking(api, name, room, 'ben', consistency);
+    const ann = await endAnn();
+    const marksOfRuns = async () => {
+      const { invocations } = await read(api, `invocations?function=${name}&with=marks`);
+      return Object.fromEntries(
+        invocations.map((one) => [one.invocation, one.marks['write-skew']]),
+      );
+    };
+    expect((await marksOfRuns())[ann], 'until the other run commits').toBeUndefined();
+    const ben = await endBen();
+    for (const who of ['ann', 'ben'])
+      await (
+        await startBooking(api, name, quiet, who, consistency)
+      )();
+
+    expect(await marksOfRuns()).toEqual({
+      [ann]: [{ key: `${room}:ben`, other: ben }],
+      [ben]: [{ key: `${room}:ann`, other: ann }],
+    });
+    expect(await findRuns(api, { function: name, 'write-skew': 'true' })).toEqual([ben, ann]);
+    expect(await findRuns(api, { wrote: `${room}:ann`, 'write-skew': 'true' })).toEqual([ann]);
+    const row = async () => (await read(api, 'traffic')).functions.find((one) => one.name === name);
+    await expect.poll(row).toMatchObject({ runs: 4, writeSkews: 2 });
+  }
+});

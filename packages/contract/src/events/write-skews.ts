@@ -1,0 +1,93 @@
+/**
+ * Write skew between two recorded runs (docs/history.md#write-skew): each committed a write after a read that
+ * missed the other's write.
+ */
+import { compareTexts } from '@stormglass/core';
+import { coversVersion } from '../values/version-vector.ts';
+import { committedWriteOf, eventsOnPathTo, isRepeatedMerge } from './committed-write.ts';
+import type { EventRecord } from './runtime-event.ts';
+
+type Of<Kind> = Extract<EventRecord, { kind: Kind }>;
+type Listed = Of<'keys.listed'>;
+type Read = Of<'cache.read'> | Listed;
+
+/** A committed write, with the reads and lists that led to it. */
+export interface RestingWrite {
+  readonly merged: Of<'storage.merged'>;
+  readonly reads: readonly Read[];
+}
+
+/** A list asks the store, so it can miss only a later commit. Its trace names only its first keys. */
+function listCovers(
+  { prefix, after = '', keys, count, limit = Math.max(1, count) }: Listed,
+  key: string,
+): boolean {
+  const isWhole = count === keys.length && count < limit;
+  const isOnPage = isWhole || compareTexts(key, keys.at(-1) ?? '') <= 0;
+  return key.startsWith(prefix) && compareTexts(key, after) > 0 && isOnPage;
+}
+
+/** @param events the accesses, triggers, drops and merges of one run that succeeded, in the order of the log */
+export function restingWritesOf(events: readonly EventRecord[]): readonly RestingWrite[] {
+  const merges = events.filter((one) => one.kind === 'storage.merged');
+  return merges.flatMap((merged) => {
+    const { seq } = (isRepeatedMerge(merged) ? {} : committedWriteOf(merged, events).event) ?? {};
+    const write = events.find((one) => one.seq === seq);
+    if (write?.kind !== 'cache.write') return [];
+    const onPath = eventsOnPathTo(write, events);
+    const gets = onPath
+      .filter((one) => one.kind === 'cache.read')
+      .filter(
+        (read) =>
+          // A function that asks for all siblings of the key it writes is built for concurrent writes.
+          !(read.allSiblings === true && read.key === write.key) &&
+          !onPath.some(
+            (one) => one.kind === 'cache.write' && one.key === read.key && one.seq < read.seq,
+          ),
+      );
+    // A run may also write first, then list, and fail if it is not alone.
+    const lists = events
+      .filter((one) => one.kind === 'keys.listed')
+      .filter(({ attempt, at }) => attempt === write.attempt && at <= merged.at);
+    return { merged, reads: [...gets, ...lists].toSorted((a, b) => a.seq - b.seq) };
+  });
+}
+
+function misses(read: Read, { key, at, incoming, before = {}, siblings }: RestingWrite['merged']) {
+  if (read.kind === 'keys.listed')
+    return at > read.at && read.keys.includes(key) === (siblings === 0);
+  if (coversVersion(read.version, incoming)) return false;
+  // A compaction shortens vectors and forgets deletes, so a later read must show a state from before the write.
+  const isEarlierState =
+    coversVersion(before, read.version) && (siblings !== 0 || read.siblings > 0);
+  return at > read.at || isEarlierState;
+}
+
+/** The last read behind `write` that tells of the other's key, if it missed the other. */
+function missingRead(write: RestingWrite, { merged }: RestingWrite): Read | undefined {
+  const read = write.reads.findLast((one) =>
+    one.kind === 'keys.listed' ? listCovers(one, merged.key) : one.key === merged.key,
+  );
+  return read !== undefined && misses(read, merged) ? read : undefined;
+}
+
+/**
+ * The key whose write the first run missed, and the one that the second missed. `undefined` without a skew,
+ * and if both read and wrote one key: that is a lost update.
+ */
+export function writeSkewBetween(
+  one: readonly RestingWrite[],
+  other: readonly RestingWrite[],
+): readonly [string, string] | undefined {
+  const cycles = one.flatMap((own) =>
+    other.flatMap((theirs) => {
+      const first = missingRead(own, theirs);
+      const second = first && missingRead(theirs, own);
+      if (first === undefined || second === undefined) return [];
+      const keys = [theirs.merged.key, own.merged.key] as const;
+      const areGets = first.kind === 'cache.read' && second.kind === 'cache.read';
+      return { keys, isOfOneKey: areGets && keys[0] === keys[1] };
+    }),
+  );
+  return cycles.some(({ isOfOneKey }) => isOfOneKey) ? undefined : cycles[0]?.keys;
+}
