@@ -582,7 +582,7 @@ const studioFolders: Readonly<Record<string, readonly string[]>> = {
   inputs: ['document', 'run/form', 'editor'],
   workbench: ['document', 'run/marks', 'run/form', 'run/again', 'saving', 'editor', 'inputs'],
   cluster: ['run/result'],
-  triggers: ['document', 'graph', 'page', 'run/form', 'canvas'],
+  triggers: ['document', 'graph', 'page', 'run/form', 'run/result', 'canvas'],
   'flow-forms': ['document', 'canvas', 'run/form'],
   workspace: [
     'workbench',

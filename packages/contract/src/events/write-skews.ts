@@ -27,7 +27,7 @@ function listCovers(
   return key.startsWith(prefix) && compareTexts(key, after) > 0 && isOnPage;
 }
 
-/** @param events the accesses, triggers, drops and merges of one run that succeeded, in the order of the log */
+/** @param events the accesses, triggers, drops and merges of a run that succeeded, in the log's order */
 export function restingWritesOf(events: readonly EventRecord[]): readonly RestingWrite[] {
   const merges = events.filter((one) => one.kind === 'storage.merged');
   return merges.flatMap((merged) => {
@@ -57,7 +57,7 @@ function misses(read: Read, { key, at, incoming, before = {}, siblings }: Restin
   if (read.kind === 'keys.listed')
     return at > read.at && read.keys.includes(key) === (siblings === 0);
   if (coversVersion(read.version, incoming)) return false;
-  // A compaction shortens vectors and forgets deletes, so a later read must show a state from before the write.
+  // A compaction shortens vectors and forgets deletes, so a later read must show an earlier state.
   const isEarlierState =
     coversVersion(before, read.version) && (siblings !== 0 || read.siblings > 0);
   return at > read.at || isEarlierState;

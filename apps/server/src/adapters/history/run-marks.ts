@@ -1,6 +1,6 @@
 /**
- * Which runs had a stale read, met siblings, lost an update or had write skew. Derived from the recorded events
- * on request, so that recording costs nothing more and blocks of every release answer alike.
+ * Which runs had a stale read, met siblings, lost an update or had write skew. Derived from the recorded
+ * events on request, so that recording costs nothing more and blocks of every release answer alike.
  */
 import type { EventRecord, RunMarks } from '@stormglass/contract';
 import type { FilterMark, RunRecord } from '@stormglass/control';

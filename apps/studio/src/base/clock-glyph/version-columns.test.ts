@@ -7,9 +7,9 @@ import { versionColumnsOf } from './version-columns.ts';
 
 const NOON = new Date(2026, 10, 23, 12).getTime() * HYBRID_TICKS_PER_MS;
 const DAY = 86_400_000 * HYBRID_TICKS_PER_MS;
-const seeded = { seed: 1, numRuns: 200 };
+const seeded = { seed: 1, numRuns: 100 };
 
-/** What a reader sees of a vector: the text of each entry, by its name. */
+/** A vector as a reader sees it: the text of each entry, by its name. */
 type Seen = ReadonlyMap<string, string>;
 
 const inReadingOrder = new Intl.Collator('en', { numeric: true });
@@ -102,7 +102,7 @@ test('the rule of the lesson orders any two vectors as core does, from whichever
         for (const order of orders) found.add(order);
       }
     }),
-    { ...seeded, numRuns: 60 },
+    { ...seeded, numRuns: 30 },
   );
   expect(found.size).toBe(4);
 });

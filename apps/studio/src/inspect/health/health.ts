@@ -86,7 +86,7 @@ const harmOf = (row?: TrafficRow): number =>
 const warningsOf = (row?: TrafficRow): number =>
   (row?.stale ?? 0) + (row?.siblings ?? 0) + refusedOf(row);
 
-/** Failures, lost updates and write skew first, then warnings, then whatever has run. Counts of runs move no row. */
+/** Failures and anomalies first, then warnings, then whatever has run. Counts of runs move no row. */
 export const worstFirst = (a: TrafficRow | undefined, b: TrafficRow | undefined): number =>
   harmOf(b) - harmOf(a) ||
   Math.sign(warningsOf(b)) - Math.sign(warningsOf(a)) ||

@@ -1,4 +1,4 @@
-/** The marks of a run in every list: its trigger, lost updates, write skew, stale reads, siblings and restarts. */
+/** The marks of a run in every list: its trigger, anomalies, stale reads, siblings and restarts. */
 import type { InvocationStatus } from '@stormglass/contract';
 import { Link } from 'wouter';
 import { listedRunAddress, runsAddress, whyAddress } from '../../address/addresses.ts';

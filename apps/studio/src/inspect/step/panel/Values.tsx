@@ -79,7 +79,7 @@ export function ValueCards({ timeline, name, values }: ValuesProps) {
   );
 }
 
-/** The vectors of several values in columns. It stands after the reason, which a low screen must show first. */
+/** The vectors of several values in columns. A low screen must show the reason before them. */
 export function ComparedVectors({ timeline, name, values }: ValuesProps) {
   const groups = values.map(({ writer, version }) => ({
     label: writer,
