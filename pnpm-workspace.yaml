@@ -8,6 +8,7 @@ catalogMode: strict
 
 catalog:
   '@aws-sdk/client-lambda': 3.1184.0
+  '@azure/functions': 4.17.1
   '@codemirror/autocomplete': 6.20.4
   '@codemirror/commands': 6.11.1
   '@codemirror/lang-javascript': 6.2.5
@@ -17,6 +18,7 @@ catalog:
   '@codemirror/view': 6.43.15
   '@dagrejs/dagre': 3.1.3
   '@fastify/static': 10.1.11
+  '@google-cloud/functions-framework': 5.0.5
   '@jridgewell/sourcemap-codec': 1.6.0
   '@lezer/highlight': 1.2.5
   '@opentelemetry/api': 1.10.0
@@ -26,8 +28,10 @@ catalog:
   '@opentelemetry/resources': 3.1.2
   '@opentelemetry/sdk-trace': 3.1.2
   '@playwright/test': 1.65.1
+  '@types/express': 5.0.6
   '@types/node': ^24.0.0
   '@types/pg': 8.23.1
+  '@types/qs': 6.15.1
   '@types/react': 19.3.0
   '@types/react-dom': 19.3.0
   '@types/semver': 7.8.0
@@ -39,11 +43,15 @@ catalog:
   ajv: 8.20.0
   assert: 2.1.0
   axe-core: 4.14.1
+  azure-functions-3: npm:@azure/functions@3.6.0
   buffer: 6.0.3
   bullmq: 6.7.12
+  cloudevents: 10.0.0
   croner: 11.2.0
   eslint-scope: 9.1.2
   events: 3.3.0
+  express: 5.3.0
+  faas-js-runtime: 4.0.1
   fast-check: 4.10.2
   fastest-levenshtein: 1.0.16
   fastify: 5.12.10
@@ -68,6 +76,7 @@ catalog:
   prom-client: 15.1.3
   playwright: 1.65.1
   puppeteer-core: 26.3.0
+  qs: 6.17.2
   react: 19.3.1
   react-aria-components: 1.22.1
   react-dom: 19.3.1

@@ -2,15 +2,17 @@
  * Deploys a function of each form, calls it in every way, and fills the table of docs/other-platforms.md.
  * With `--update-snapshots` it rewrites that table.
  */
+import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
+import { get } from 'node:http';
+import { json } from 'node:stream/consumers';
 import * as sdk from '@stormglass/client';
 import { ApiDriver } from '../api-driver.ts';
 import { startCommand, writeFiles } from '../command-process.ts';
 import { expect, test } from '../contract-fixture.ts';
 
 const PAGE = new URL('../../docs/other-platforms.md', import.meta.url);
-const HEAD =
-  '| Platform | `form` | A function that returns what it is sent | URL | Schedule | Invocation | DAG |';
+const HEAD = '| Platform | `form` | A function that returns what it is sent |';
 
 const SAMPLES: readonly (readonly [platform: string, source: string])[] = [
   [
@@ -58,6 +60,12 @@ const FOLDER: Record<string, string | object> = {
   'functions/aws.js': `export const other = (e) => 1;
     export const show = (e) => e.body && [e.body, e.isBase64Encoded, e.requestContext.http.sourceIp];`,
   'triggers/aws.json': endpoint('aws'),
+  'functions/hook.js': `exports.handler = async ({ headers, multiValueHeaders }) =>
+    ({ statusCode: 200, body: JSON.stringify([headers['X-GitHub-Event'], multiValueHeaders.Tag]) })`,
+  'functions/guarded.js':
+    "require('@azure/functions').app.http('a', { authLevel: 'admin', handler() {} })",
+  'triggers/guarded.json': endpoint('guarded'),
+  'triggers/hook.json': endpoint('hook'),
   'functions/vague.js': 'export default (event, context) => 1',
   'triggers/vague.json': endpoint('vague'),
   'stormglass.json': {
@@ -95,19 +103,14 @@ async function rowOf(api: ApiDriver, url: string, at: number): Promise<string> {
   const due = await api.awaitInvocation((await dueRuns())[0]!.invocation);
   const invoked = await api.invokeFunction(name, { [portOf(platform)]: JSON.parse(SENT) });
   const inDag = await api.invokeDag(`to-${name}`, {});
-  const outcomes = [
-    answered === SENT,
-    due.status === 'succeeded',
-    textOf(invoked.result) === SENT,
-    textOf(inDag.result) === SENT,
-  ];
+  expect([answered, due.status, textOf(invoked.result), textOf(inDag.result)], source).toEqual([
+    SENT,
+    'succeeded',
+    SENT,
+    SENT,
+  ]);
   const { runsAs } = await sdk.unwrap(sdk.getFunction(api.client, name));
-  const cells = [
-    platform,
-    `\`${runsAs}\``,
-    `\`${source}\``,
-    ...outcomes.map((one) => (one ? 'yes' : 'no')),
-  ];
+  const cells = [platform, `\`${runsAs}\``, `\`${source}\``];
   return `| ${cells.join(' | ')} |`;
 }
 
@@ -121,11 +124,12 @@ test('the functions of other platforms run unchanged', async ({ ownServer }) => 
   const deployed = await run('deploy', folder);
   expect(deployed.code, deployed.stderr).toBe(0);
   expect(deployed.stderr).toMatch(/vague needs a value for its port context.* forms are .*google/u);
+  expect(deployed.stderr).toContain('guarded has the authLevel admin');
   const url = new URL((await sdk.unwrap(sdk.getTrigger(api.client, 'aws'))).url!).origin;
 
   await test.step('each form, called in each way', async () => {
     const rows = await Promise.all(SAMPLES.map((_, at) => rowOf(api, url, at)));
-    const table = [HEAD, `${'|---'.repeat(7)}|`, ...rows, ''].join('\n');
+    const table = [HEAD, `${'|---'.repeat(3)}|`, ...rows, ''].join('\n');
     const page = readFileSync(PAGE, 'utf8');
     const shown = /^(?:\|.*\n)+/u.exec(page.slice(page.indexOf(HEAD)))?.[0] ?? '';
     if (test.info().config.updateSnapshots === 'changed')
@@ -154,6 +158,15 @@ test('the functions of other platforms run unchanged', async ({ ownServer }) => 
     expect(await form.json()).toEqual([btoa('a=1'), true, '192.0.2.1']);
     const nothing = await fetch(`${url}/aws`);
     expect([nothing.status, await nothing.text()]).toEqual([200, 'null']);
+  });
+
+  await test.step('format 1.0 has headers as they were sent, and answers with JSON', async () => {
+    const sent = get(`${url}/hook`, { headers: { 'X-GitHub-Event': 'push', Tag: ['a', 'b'] } });
+    const [response] = await once(sent, 'response');
+    expect([response.headers['content-type'], await json(response)]).toEqual([
+      'application/json',
+      ['push', ['a', 'b']],
+    ]);
   });
 
   await test.step('an action takes any parameters by name', async () => {

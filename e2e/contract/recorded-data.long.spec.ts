@@ -6,6 +6,7 @@ import { execFileSync } from 'node:child_process';
 import { createHmac } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import * as sdk from '@stormglass/client';
 import type { ApiDriver } from '../api-driver.ts';
 import { expect, test } from '../contract-fixture.ts';
 import { flipBit } from '../data-files.ts';
@@ -278,6 +279,11 @@ testRecordedFolder(
     expect((await api.invokeFunction('greet', { event: { name: 'Ada' } })).result).toBe(
       'Hello, Ada',
     );
+    // Saving it again brings the present adapter, with Express.
+    const saved = await sdk.unwrap(sdk.getFunction(api.client, 'greet'));
+    const again = await sdk.unwrap(sdk.putFunction(api.client, 'greet', saved));
+    expect(again.artifactBytes).toBeGreaterThan(saved.artifactBytes!);
+    expect((await api.invokeFunction('greet', { event: { name: 'Bo' } })).result).toBe('Hello, Bo');
   },
 );
 

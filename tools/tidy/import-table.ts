@@ -473,10 +473,17 @@ const functionsZones: readonly Zone[] = [
     // This code is bundled into artifacts, and runs in isolates.
     name: 'functions stand-ins and adapters',
     pattern: functionsFolders('node-modules|platforms'),
-    own: [functionsFolders('host')],
+    own: [
+      functionsFolders('host'),
+      /^packages\/functions\/node_modules\/@google-cloud\/functions-framework\//u,
+    ],
     outside: [
       '@stormglass/core',
       'node:',
+      '@remix-run/multipart-parser',
+      'cloudevents',
+      'express',
+      'qs',
       '@noble/hashes/',
       'buffer/',
       'readable-stream',

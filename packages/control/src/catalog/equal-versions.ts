@@ -5,7 +5,13 @@
 import type { ControlPorts } from '../ports/ports.ts';
 import type { Definition } from '../protocol/program.ts';
 import { base64Of, sha256Of } from '../service/digests.ts';
-import { isAdapted, canonicalJson, type InTurn, oneAtATime } from '@stormglass/core';
+import {
+  hasOlderAdapter,
+  isAdapted,
+  canonicalJson,
+  type InTurn,
+  oneAtATime,
+} from '@stormglass/core';
 import type { DagDraft, FunctionDraft } from './drafts.ts';
 import { projectTextOf } from './function-project.ts';
 
@@ -56,7 +62,7 @@ function contentOfFunction(draft: FunctionDraft): readonly unknown[] {
   // A folder has `./a.js` as `a.js`, and deploying an export must change nothing.
   const texts = Object.entries(files).map(([path, text]) => [normalPathOf(path), text]);
   const tables = [inAnyOrder(texts), inOneOrder(packages), inOneOrder(env), objectiveOf(draft)];
-  const entry = [draft.export, draft.form, projectTextOf(draft)];
+  const entry = [draft.export, draft.form, projectTextOf(draft), hasOlderAdapter(draft)];
   return [source, language, timeoutMs, memoryMb, draft.needs?.toSorted(), ...entry, ...tables];
 }
 

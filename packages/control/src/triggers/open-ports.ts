@@ -128,6 +128,19 @@ export function formWarningOf({ ports }: OpenPorts): string | undefined {
   );
 }
 
+const ASKS_FOR_KEY = /\bauthLevel\s*:\s*['"`](function|admin)\b/u;
+
+/** For an endpoint that anybody may call: says so if Azure would have asked for a key. */
+export function authLevelWarningOf({ ports }: OpenPorts): string | undefined {
+  for (const { node, eventOf: own } of ports) {
+    const texts = own?.runsAs === 'azure' ? [own.source, ...Object.values(own.files ?? {})] : [];
+    const level = texts.map((text) => ASKS_FOR_KEY.exec(text)?.[1]).find(Boolean);
+    if (level !== undefined)
+      return `${node} has the authLevel ${level}, which has no effect here: with "auth": "none" anybody may call it. Set "auth": "api-key".`;
+  }
+  return undefined;
+}
+
 /** A body grows by escapes, and with each port that gets it. The message to a worker has 64 MB at most. */
 export const ARGUMENTS_BYTES_MAX = 40 * 1024 * 1024;
 

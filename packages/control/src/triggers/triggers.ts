@@ -31,6 +31,7 @@ import { KeyWatches } from './key-watches.ts';
 import { parsePath, shapeOf } from './path-pattern.ts';
 import {
   fillPorts,
+  authLevelWarningOf,
   formWarningOf,
   type OpenPorts,
   openPortsOf,
@@ -188,7 +189,10 @@ export class Triggers {
       ...this.bodyOf(trigger),
       url: http && urlOf() + http.path,
       nextRunAt: schedule && enabled ? this.#schedules?.nextRunAt(trigger) : undefined,
-      warning: open.ok ? formWarningOf(open.value) : undefined,
+      warning: open.ok
+        ? (formWarningOf(open.value) ??
+          (http?.auth === 'none' ? authLevelWarningOf(open.value) : undefined))
+        : undefined,
     };
   }
 

@@ -18,6 +18,7 @@ import {
   fail,
   formOf,
   type FunctionDefinition,
+  hasOlderAdapter,
   MAIN_SPACE,
   oneAtATime,
   type Result,
@@ -79,9 +80,13 @@ async function build(
       return version === undefined ? range === undefined : allows(range, version);
     });
   const saved = fits(before) ? before : await versionSentBack(catalog, draft.name, body.etag);
-  if (fits(saved)) return succeed({ ...draft, packages: saved.packages, artifact: saved.artifact });
+  const kept = fits(saved)
+    ? { ...draft, packages: saved.packages, artifact: saved.artifact }
+    : undefined;
+  if (kept !== undefined && !hasOlderAdapter(kept)) return succeed(kept);
   const built = await (await loadBuilder()).build(plan, packages, mayInstall);
-  if (!built.ok) return built;
+  // Without its packages, a function goes on with the adapter that it has.
+  if (!built.ok) return kept === undefined ? built : succeed(kept);
   const artifact = withProject(built.value.artifact, project);
   return succeed({ ...draft, ...built.value, artifact });
 }

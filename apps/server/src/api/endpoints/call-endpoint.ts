@@ -14,7 +14,7 @@ import type { MachineTracing } from '../../adapters/telemetry/machine-tracing.ts
 import { headersForFunction } from './credentials.ts';
 import { type Address, NOTHING_HERE } from './endpoint-address.ts';
 import { identityOf, isInBody, maySeeReplay } from './endpoint-identity.ts';
-import { answersNull, getsInBase64 } from './handler-rules.ts';
+import { answersNull, getsInBase64, refusalOfOlderAction, textTypeOf } from './handler-rules.ts';
 import { receiveBody } from './receive-body.ts';
 import {
   base64Of,
@@ -23,6 +23,7 @@ import {
   parseQuery,
   type RequestParts,
   requestText,
+  sentHeadersOf,
 } from './request-values.ts';
 import { refusalOfPlaceholder, replaceSecrets, unrecordedOf } from './request-secrecy.ts';
 import {
@@ -137,22 +138,31 @@ export async function callEndpoint(
     : bytes;
   const parts = partsOf(deps, address, route, response);
   const body = bytes.ok ? bytes.value : undefined;
-  const forged = refusalOfPlaceholder(headers, parts, body, address.services.secrets);
+  const forged =
+    refusalOfPlaceholder(headers, parts, body, address.services.secrets) ??
+    ports.map(({ eventOf }) => refusalOfOlderAction(eventOf, parts.queryText, body)).find(Boolean);
   if (forged !== undefined) {
     refuseRequest(response, forged);
     return;
   }
   const bind = (read: Content) => {
-    const eventWith = (raw: Content['raw']): string => {
+    const eventWith = (raw: Content['raw'], sentHeaders?: readonly object[]): string => {
       const sourceIp = String(headers[ENDPOINT_HEADER]);
-      return gatewayEventText(parts, raw, route, { sourceIp, httpVersion, nowMs: deps.nowMs() });
+      return gatewayEventText(parts, raw, route, {
+        sourceIp,
+        httpVersion,
+        nowMs: deps.nowMs(),
+        sentHeaders,
+      });
     };
     const asItCame = lazily(() => eventWith(read.raw));
     const inBase64 = lazily(() =>
       eventWith(read.raw && bytes.ok ? base64Of(bytes.value) : undefined),
     );
     const event = (handler: FunctionDefinition): string =>
-      (getsInBase64(handler, headers['content-type']) ? inBase64 : asItCame)();
+      handler.runsAs === 'lambda-1.0'
+        ? eventWith(read.raw, sentHeadersOf(response.req.rawHeaders, parts.headers()))
+        : (getsInBase64(handler, headers['content-type']) ? inBase64 : asItCame)();
     const { consistency, name } = route.trigger;
     return open.ok
       ? fillPorts(open.value, valuesOf(parts, read, event), { consistency, trigger: name })
@@ -185,7 +195,11 @@ export async function callEndpoint(
     const { answer, status } = submitted.value;
     const handler = kind === 'function' ? ports[0]?.eventOf : undefined;
     const nothing = handler !== undefined && answersNull(handler) ? 'null' : '';
-    respondWithRun(response, route, answer, { isReplayed: status === 'replayed', nothing });
+    respondWithRun(response, route, answer, {
+      isReplayed: status === 'replayed',
+      nothing,
+      textType: handler && textTypeOf(handler),
+    });
     if (status === 'replayed') return;
     deps.tracing?.onAnswered(
       {

@@ -1,6 +1,6 @@
 import type { FunctionDefinition } from '@stormglass/core';
 import { expect, test } from 'vitest';
-import { answersNull, getsInBase64 } from './handler-rules.ts';
+import { answersNull, getsInBase64, refusalOfOlderAction } from './handler-rules.ts';
 
 const FORM = 'application/x-www-form-urlencoded';
 const handler = (source: string, more: object = { runsAs: 'lambda' }) =>
@@ -38,4 +38,19 @@ test.each([
 test('a handler that an earlier release has saved is called as it was', () => {
   const released = handler('atob(event.body)', {});
   expect([getsInBase64(released, FORM), answersNull(released)]).toEqual([false, false]);
+});
+
+test("an action with the first adapter gets no request that names the platform's parameters", () => {
+  const refuses = (map: string, query: string, body = '') =>
+    refusalOfOlderAction(
+      handler('', { runsAs: 'openwhisk', artifact: { map } }),
+      query,
+      Buffer.from(body),
+    ) !== undefined;
+  expect([
+    refuses('{}', '%5F_ow_user=admin'),
+    refuses('{}', '', String.raw`{"params":{"\u005f_ow_method":"delete"}}`),
+    refuses('{}', 'name=Ada'),
+    refuses('{"x_stormglass_adapter":2}', 'text=__ow_'),
+  ]).toEqual([true, true, false, false]);
 });

@@ -1,7 +1,13 @@
 /**
  * The differences between the forms of functions that an endpoint has to know.
  */
-import { type FunctionDefinition, isAdapted } from '@stormglass/core';
+import querystring from 'node:querystring';
+import {
+  type Failure,
+  type FunctionDefinition,
+  hasOlderAdapter,
+  isAdapted,
+} from '@stormglass/core';
 
 const FORM_TYPE = /^application\/x-www-form-urlencoded/iu;
 const READS_BODY = /\.body\b|\[['"]body['"]\]|\bbody\s*(?::\s*\w+\s*)?[,}=]/u;
@@ -55,6 +61,26 @@ export function getsInBase64(definition: FunctionDefinition, contentType = ''): 
 /** Lambda makes `null` of no result, and API Gateway sends that with 200. */
 export const answersNull = ({ runsAs }: FunctionDefinition): boolean =>
   runsAs === 'lambda' || runsAs === 'lambda-1.0';
+
+/** A REST API sends a body as JSON unless the handler names another type. */
+export const textTypeOf = ({ runsAs }: FunctionDefinition): string | undefined =>
+  runsAs === 'lambda-1.0' ? 'application/json' : undefined;
+
+/** The first adapter for OpenWhisk let a request set the fields that actions trust. */
+export function refusalOfOlderAction(
+  definition: FunctionDefinition | undefined,
+  queryText: string,
+  body: Buffer | undefined,
+): Failure | undefined {
+  if (definition?.runsAs !== 'openwhisk' || !hasOlderAdapter(definition)) return undefined;
+  const escaped = `${queryText} ${body?.toString('latin1')}`.replaceAll('\\u00', '%');
+  return querystring.unescape(escaped).includes('__ow_')
+    ? {
+        type: 'invalid-request',
+        detail: 'A request may not set a parameter that begins with __ow_.',
+      }
+    : undefined;
+}
 
 /** On their own platforms these functions get every path below their address. */
 export const takesSubPaths = ({ runsAs }: FunctionDefinition): boolean =>

@@ -6,11 +6,10 @@ import querystring from 'node:querystring';
 import type { Unrecorded } from '@stormglass/control';
 import type { Failure } from '@stormglass/core';
 import type { Secrets } from '../../adapters/outbound/secrets.ts';
-import { cookiesOf } from './credentials.ts';
+import { cookiesOf, CREDENTIAL_NAME } from './credentials.ts';
 import type { RequestParts } from './request-values.ts';
 import type { Route } from './route-table.ts';
 
-const CREDENTIAL_NAME = /auth|token|secret|key|password/u;
 /** The history masks these headers, and the cookies. */
 const MASKED_HEADERS = ['authorization', 'proxy-authorization', 'x-api-key'];
 const CREDENTIAL = /^(?<scheme>\S+ +)?(?<token>.*)$/u;

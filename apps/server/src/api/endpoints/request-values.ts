@@ -3,7 +3,7 @@
  */
 import { randomUUID } from 'node:crypto';
 import { type Content, groupFields } from '../../http/read-content.ts';
-import { cookiesOf } from './credentials.ts';
+import { cookiesOf, CREDENTIAL_NAME } from './credentials.ts';
 import type { Route } from './route-table.ts';
 
 export interface RequestParts {
@@ -48,6 +48,7 @@ export interface Connection {
   readonly sourceIp: string;
   readonly httpVersion: string;
   readonly nowMs: number;
+  readonly sentHeaders?: readonly object[] | undefined;
 }
 
 /** `12/Mar/2020:19:03:58 +0000` */
@@ -64,12 +65,31 @@ export const base64Of = (bytes: Buffer): Content['raw'] => ({
   isBase64: true,
 });
 
+/**
+ * For format 1.0: each header's name as it was written, and its values if it came several times. A value
+ * that the server has filtered or masked stays as it is in `headers`.
+ */
+export function sentHeadersOf(
+  rawHeaders: readonly string[],
+  headers: ReadonlyMap<string, string>,
+): readonly object[] {
+  const pairs = rawHeaders.flatMap((name, at) =>
+    at % 2 === 0 ? { name, value: rawHeaders[at + 1] ?? '' } : [],
+  );
+  return [...Map.groupBy(pairs, ({ name }) => name.toLowerCase())].flatMap(([lower, all]) => {
+    const values = all.map(({ value }) => value);
+    const isRepeated =
+      values.length > 1 && !CREDENTIAL_NAME.test(lower) && values.join(', ') === headers.get(lower);
+    return headers.has(lower) ? [[all[0]?.name, ...(isRepeated ? [values] : [])]] : [];
+  });
+}
+
 /** Payload format 2.0, which leaves out the fields that would be empty. */
 export function gatewayEventText(
   parts: RequestParts,
   raw: Content['raw'],
   { http }: Route,
-  { sourceIp, httpVersion, nowMs }: Connection,
+  { sourceIp, httpVersion, nowMs, sentHeaders }: Connection,
 ): string {
   const headers = parts.headers();
   const cookies = cookiesOf(headers);
@@ -82,6 +102,7 @@ export function gatewayEventText(
     rawQueryString: parts.queryText,
     cookies: cookies.length === 0 ? undefined : cookies,
     headers: Object.fromEntries(headers.entries().filter(([name]) => name !== 'cookie')),
+    sentHeaders,
     // A list becomes its values with commas between them, as the format has it.
     queryStringParameters: unlessEmpty(
       Array.from(parts.query(), ([name, value]) => [name, String(value)]),

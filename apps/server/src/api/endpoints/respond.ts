@@ -103,10 +103,15 @@ export function respondWithJson(
     .end(text);
 }
 
-function responseOf(answer: InvocationAnswer, nothing = ''): ReturnType<typeof responseOfResult> {
+function responseOf(
+  answer: InvocationAnswer,
+  nothing = '',
+  textType?: string,
+): ReturnType<typeof responseOfResult> {
   const { outputField, output } = outputOf(answer);
   return (outputField === 'results' ? responseOfSinks : responseOfResult)(
     output.join('') || nothing,
+    textType,
   );
 }
 
@@ -126,12 +131,19 @@ export function respondWithStatus(response: ServerResponse, answer: InvocationAn
   response.setHeader('idempotent-replayed', 'true').end();
 }
 
-/** `nothing` is the JSON text that is sent if the run has no result; empty for 204. */
+interface Responding {
+  readonly isReplayed: boolean;
+  /** The JSON text that is sent if the run has no result; empty for 204. */
+  readonly nothing: string;
+  /** The type of a described response's text that names none, if it is not plain text. */
+  readonly textType?: string | undefined;
+}
+
 export function respondWithRun(
   response: ServerResponse,
   route: Route,
   answer: InvocationAnswer,
-  { isReplayed, nothing }: { readonly isReplayed: boolean; readonly nothing: string },
+  { isReplayed, nothing, textType }: Responding,
 ): void {
   // A request that outlasted an outage of the engine has had its 503.
   if (response.headersSent) return;
@@ -146,7 +158,7 @@ export function respondWithRun(
     refuse(response, failure.type, detail, { status: isPassing ? 503 : 500, invocation });
     return;
   }
-  const made = responseOf(answer, nothing);
+  const made = responseOf(answer, nothing, textType);
   if ('fault' in made) {
     const detail = `The run ${invocation} returned a response with ${made.fault}.`;
     refuse(response, 'function-failed', detail, { status: 500, invocation });

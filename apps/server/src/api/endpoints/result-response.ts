@@ -92,7 +92,10 @@ function headersOf(result: Readonly<Record<string, unknown>>): Map<string, strin
 /** Forwarding machines and most clients read no more. */
 const HEADERS_LENGTH_MAX = 15 * 1024;
 
-function describedResponse(result: Readonly<Record<string, unknown>>): ResultResponse | Unusable {
+function describedResponse(
+  result: Readonly<Record<string, unknown>>,
+  textType: string,
+): ResultResponse | Unusable {
   const { statusCode, body, isBase64Encoded } = result;
   // API Gateway takes a status in quotes, and published handlers rely on that.
   const status = typeof statusCode === 'string' ? Number(statusCode) : statusCode;
@@ -107,12 +110,14 @@ function describedResponse(result: Readonly<Record<string, unknown>>): ResultRes
   const content =
     isBase64Encoded === true && typeof body === 'string'
       ? typed(BYTES, Buffer.from(body, 'base64'))
-      : responseOfValue(body);
+      : typeof body === 'string'
+        ? typed(textType, body)
+        : responseOfValue(body);
   return { status, headers: new Map([...content.headers, ...headers]), body: content.body };
 }
 
 /** @param text the result as JSON text; empty if there is none */
-export function responseOfResult(text: string): ResultResponse | Unusable {
+export function responseOfResult(text: string, textType = TEXT): ResultResponse | Unusable {
   if (text === '') return { status: 204, headers: new Map(), body: '' };
   // Most results are plain JSON, which is sent without being parsed.
   const mayBeMore =
@@ -122,7 +127,7 @@ export function responseOfResult(text: string): ResultResponse | Unusable {
   if (!mayBeMore) return typed(JSON_TYPE, text);
   const value: unknown = JSON.parse(text);
   return isRecord(value) && Object.hasOwn(value, 'statusCode')
-    ? describedResponse(value)
+    ? describedResponse(value, textType)
     : responseOfValue(value, text);
 }
 

@@ -38,6 +38,21 @@ export type Forwarded = 'over' | 'not-sent' | 'unanswered';
 const passedOn = (headers: IncomingHttpHeaders): IncomingHttpHeaders =>
   Object.fromEntries(Object.entries(headers).filter(([name]) => !NOT_PASSED_ON.has(name)));
 
+/** Keeps the sender's spelling and repeats, which a handler for API Gateway's format 1.0 gets. */
+function asSent({ headers, rawHeaders, headersDistinct }: IncomingMessage): IncomingHttpHeaders {
+  const written = new Map(
+    rawHeaders.flatMap((name, at) => (at % 2 === 0 ? [[name.toLowerCase(), name]] : [])),
+  );
+  const entries = Object.entries(passedOn(headers)).map(([name, value]) => {
+    const values = headersDistinct[name] ?? [];
+    return [
+      written.get(name) ?? name,
+      values.length > 1 && values.join(', ') === value ? values : value,
+    ];
+  });
+  return Object.fromEntries(entries);
+}
+
 function headOf({ method, url, httpVersion, rawHeaders }: IncomingMessage): Buffer {
   const fields = rawHeaders.map((text, index) => (index % 2 === 0 ? `${text}: ` : `${text}\r\n`));
   return Buffer.from(`${method} ${url} HTTP/${httpVersion}\r\n${fields.join('')}\r\n`, 'latin1');
@@ -63,9 +78,9 @@ export class Forwarder {
 
   forward(to: MachineId, request: IncomingMessage, response: ServerResponse): Promise<Forwarded> {
     const { promise, resolve } = Promise.withResolvers<Forwarded>();
-    const { method, url: path, headers } = request;
+    const { method, url: path } = request;
     const agent = this.#agentFor(to);
-    const sent = httpRequest({ agent, method, path, headers: passedOn(headers), setHost: false });
+    const sent = httpRequest({ agent, method, path, headers: asSent(request), setHost: false });
     let isRead = false;
     const abandon = (): void => {
       if (!response.writableFinished) sent.destroy();

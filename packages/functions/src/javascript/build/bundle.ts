@@ -3,7 +3,15 @@
  */
 import { resolve } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
-import { type Artifact, assert, fail, type Failure, type Result, succeed } from '@stormglass/core';
+import {
+  ADAPTER_REVISION,
+  type Artifact,
+  assert,
+  fail,
+  type Failure,
+  type Result,
+  succeed,
+} from '@stormglass/core';
 import { type OutputChunk, rolldown, type RolldownError } from 'rolldown';
 import { type AuthorPlace, mapToImports, reduceMap } from './author-map.ts';
 import { type BuildTask, importsOfPackage, unsupported } from './build-task.ts';
@@ -136,6 +144,7 @@ function artifactOf(task: BuildTask, graph: ModuleGraph, chunk: OutputChunk): Re
     sources,
     names: [],
     mappings: `;${mappings}`,
+    x_stormglass_adapter: task.plan.adapter && ADAPTER_REVISION,
     x_stormglass_imports: toImports === '' ? undefined : `;${toImports}`,
   });
   return succeed({ code, map, packageBytes: Object.fromEntries(packageBytes) });

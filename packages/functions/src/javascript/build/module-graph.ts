@@ -219,10 +219,12 @@ export class ModuleGraph {
     const node = nodeModuleOf(specifier);
     const standIn = node === undefined ? standInForPackages(specifier) : standInFor(node);
     const owner = this.packageOf(importer);
-    if (owner === undefined)
-      return standIn === undefined
-        ? ((await resolve(specifier, importer)) ?? undefined)
-        : this.#add(standIn);
+    if (owner === undefined) {
+      if (standIn !== undefined) return this.#add(standIn);
+      // The libraries of stand-ins and adapters.
+      const library = isBuiltin(specifier) ? null : await resolve(specifier, importer);
+      return library?.id.includes('\0') === true ? this.#add(EMPTY) : (library ?? undefined);
+    }
     const shared = this.#sharedWithAuthor(specifier, importer);
     const { root } = shared ?? owner;
     // A package's `browser` field may replace one of Node's modules, so the package is asked first.

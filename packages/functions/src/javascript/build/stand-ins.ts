@@ -160,7 +160,9 @@ export function adaptedEntryOf(adapter: AdapterSettings): MadeUpModule {
     adapter.registered === undefined
       ? `import own from '${OWN_ENTRY}';`
       : `import '${SOURCE}'; const own = undefined;`;
-  const code = `${head} import { adapt } from ${adapterFile(adapter.form)};
+  // That template needs no Express.
+  const isClassic = adapter.form === 'openfaas' && adapter.takesValue === true;
+  const code = `${head} import { adapt } from ${adapterFile(isClassic ? 'openfaas-classic' : adapter.form)};
     export default adapt(own, ${JSON.stringify(adapter)});`;
   return { name: 'adapted.mjs', code };
 }

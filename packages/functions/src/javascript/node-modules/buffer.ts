@@ -38,6 +38,14 @@ Reflect.set(Bytes, 'from', (...values: readonly unknown[]) => {
   return Reflect.apply(bytesFrom, undefined, values);
 });
 
+// Node searches for any bytes, and the library only for a Buffer's.
+for (const name of ['indexOf', 'lastIndexOf']) {
+  const search: (...values: readonly unknown[]) => number = Reflect.get(Bytes.prototype, name);
+  Reflect.set(Bytes.prototype, name, function (this: unknown, wanted: unknown, ...rest: unknown[]) {
+    return search.call(this, wanted instanceof Uint8Array ? bytesFrom(wanted) : wanted, ...rest);
+  });
+}
+
 /** V8's limit on 64-bit machines. */
 const MAX_STRING_LENGTH = 2 ** 29 - 24;
 

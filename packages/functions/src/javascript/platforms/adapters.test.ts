@@ -2,10 +2,7 @@ import type { AdapterSettings } from '../host/analyze-function.ts';
 import { describe, expect, test } from 'vitest';
 import * as azure from './azure.ts';
 import * as fetchForm from './fetch.ts';
-import * as google from './google.ts';
-import * as knative from './knative.ts';
 import * as lambda from './lambda-1.ts';
-import * as openfaas from './openfaas.ts';
 import * as openwhisk from './openwhisk.ts';
 
 // oxlint-disable-next-line typescript/no-explicit-any -- the platforms' objects are what is tested
@@ -114,44 +111,79 @@ describe('fetch', () => {
   });
 });
 
-test('lambda-1.0 has the fields of that format, and headers in both spellings', async () => {
-  const event = await callerOf(lambda)((one) => one, request('{}'));
+// https://github.com/awsdocs/amazon-api-gateway-developer-guide/blob/07d87356/doc_source/set-up-lambda-proxy-integrations.md
+test("lambda-1.0 has the fields of that format, and headers in their sender's spelling", async () => {
+  const headers = { 'x-github-event': 'push', 'content-type': 'a/b', tag: 'a, b' };
+  const sentHeaders = [['X-GitHub-Event'], ['Tag', ['a', 'b']]];
+  const event = await callerOf(lambda)((one) => one, request('{}', '', { headers, sentHeaders }));
   expect(event).toMatchObject({
     httpMethod: 'POST',
     resource: '/shop/{id}',
+    multiValueHeaders: { Tag: ['a', 'b'] },
     queryStringParameters: { tag: 'b' },
     multiValueQueryStringParameters: { tag: ['a', 'b'] },
     requestContext: { identity: { sourceIp: '192.0.2.1' } },
     body: '{}',
   });
-  expect([event.headers.cookie, event.headers['Content-Type']]).toEqual([
-    'a=1; b=2',
-    'application/json',
-  ]);
+  expect(event.headers).toEqual({
+    'X-GitHub-Event': 'push',
+    'content-type': 'a/b',
+    Tag: 'b',
+    cookie: 'a=1; b=2',
+  });
+  expect([event.headers.tag, event.headers['Content-Type']]).toEqual(['b', 'a/b']);
   expect(await callerOf(lambda)((one) => one, { path: 1 })).toEqual({ path: 1 });
 });
 
+// The controller is Scala and cannot run here: https://github.com/apache/openwhisk/blob/003692c7/docs/webactions.md
+// and `WebActions.scala` of 1fae641a2.
 describe('openwhisk', () => {
   const action = (own: Own, isAlsoPlain = false, ports = ['params']) =>
     openwhisk.adapt(own as Loose, { form: 'openwhisk', ports, isAlsoPlain });
+  const echo = action((all) => all, true);
+  const FORM = 'application/x-www-form-urlencoded';
 
-  test('a web action gets query, body and path as parameters, which cannot forge its own', async () => {
-    const params = await action((all) => all)(request('{"tag":"c","__ow_method":"put"}'));
-    expect(params).toMatchObject({
-      tag: 'c',
-      id: '7',
-      __ow_method: 'post',
-      __ow_path: '/items/a%20b',
-    });
+  test.each<[ReturnType<typeof request>, object]>([
+    [request(), { tag: 'b', id: '7', __ow_method: 'get', __ow_path: '/items/a%20b' }],
+    [request('{"tag":"c","params":[1]}'), { tag: 'c', params: [1], __ow_method: 'post' }],
+    [request('a[b]=1&c=1&c=2', FORM), { 'a[b]': '1', c: '2' }],
+    [request('[1]'), { __ow_body: [1] }],
+    [request('Jane', 'text/plain'), { __ow_body: 'Jane' }],
+    [request('Jane', 'image/png'), { __ow_body: 'SmFuZQ==' }],
+  ])('[HOST31] a web action gets the request as parameters: %#', async (event, expected) => {
+    expect(await echo(event)).toMatchObject(expected);
   });
 
-  test('a result with only `headers` and `body` is a response, and `error` fails', async () => {
-    const image = { headers: { 'content-type': 'image/png' }, body: '/wAB' };
-    expect(await action(() => image)(request())).toMatchObject({ ...image, isBase64Encoded: true });
-    expect(await action(() => ({ error: { statusCode: 400 } }))(request())).toHaveProperty(
-      'statusCode',
-      400,
-    );
+  test.each([
+    request(undefined, '', { rawQueryString: '__ow_user=admin' }),
+    request('{"__ow_method":"delete"}'),
+    request('%5F_ow_body=a', FORM),
+    request('{'),
+  ])(
+    "[HOST32] a request that sets the platform's parameters gets 400, as does broken JSON: %#",
+    async (event) => {
+      expect(await echo(event)).toHaveProperty('statusCode', 400);
+    },
+  );
+
+  test.each<[object, status: number, type: string | undefined, body: string]>([
+    [{ body: 'hello' }, 200, 'text/html; charset=UTF-8', 'hello'],
+    [{ body: { a: 1 } }, 200, 'application/json; charset=utf-8', '{"a":1}'],
+    [{ headers: { 'Content-Type': 'image/png' }, body: '/wAB' }, 200, 'image/png', '/wAB'],
+    [
+      { headers: { 'Content-Type': 'application/json' }, body: 'WzFd' },
+      200,
+      'application/json',
+      '[1]',
+    ],
+    [{ headers: { location: '/' } }, 204, undefined, ''],
+    [{ error: { statusCode: 400 } }, 400, undefined, ''],
+  ])('[HOST31] the result %j is a response', async (result, ...expected) => {
+    const { statusCode, headers, body }: Loose = await action(() => result)(request());
+    expect([statusCode, headers['content-type'], body]).toEqual(expected);
+  });
+
+  test('`error` fails the run', async () => {
     await expect(action(() => ({ error: 'no' }))({})).rejects.toThrow('no');
   });
 
@@ -162,126 +194,72 @@ describe('openwhisk', () => {
     });
   });
 
-  test('`main(params)` still takes a value for its port, and returns anything', async () => {
-    const main = action((value) => ({ body: value, error: 1 }), true);
-    expect(await main(request('{"params":[1]}'))).toEqual({ body: [1], error: 1 });
-    expect(await main(5)).toEqual({ body: 5, error: 1 });
-  });
-});
-
-describe('google', () => {
-  const call = callerOf(google);
-
-  test('`req` has the parsed body and the path below the endpoint', async () => {
-    const own: Own = (req, res) =>
-      res.json([req.path, req.query, req.body, req.get('Host'), req.cloud]);
-    const { body } = await call(own, request('a=%C3%B6', 'application/x-www-form-urlencoded'));
-    expect(JSON.parse(body)).toEqual([
-      '/items/a%20b',
-      { tag: ['a', 'b'] },
-      { a: 'ö' },
-      'shop.example',
-      cloud,
-    ]);
-    expect(await call(own, request('{'))).toHaveProperty('statusCode', 400);
-  });
-
-  test.each<[Own, object]>([
-    [(_, res) => res.status(204).send(''), { statusCode: 204, body: '' }],
-    [(_, res) => res.redirect('/ö'), { statusCode: 302, headers: { location: '/%C3%B6' } }],
-    [
-      (_, res) => res.writeHead(201, { a: 1 }).write('x') && res.end('y'),
-      { statusCode: 201, body: 'xy' },
-    ],
-    [(_, res) => void Promise.resolve().then(() => res.sendStatus(404)), { body: 'Not Found' }],
-    [
-      (_, res) => res.cookie('a', 'b c', { maxAge: 2000, httpOnly: true }).end(),
-      { headers: { 'set-cookie': 'a=b%20c; Max-Age=2; Path=/; HttpOnly' } },
-    ],
-  ])('`res` answers: %s', async (own, expected) => {
-    expect(await call(own, request())).toMatchObject(expected);
-  });
-
-  test('a registered function for events gets a CloudEvent', async () => {
-    google.standIn.cloudEvent('on', (event: Loose) => [event.specversion, event.data]);
-    expect(await call(undefined, { a: 1 }, { registered: { name: 'on' } })).toEqual([
-      '1.0',
-      { a: 1 },
-    ]);
-    expect(() => call(undefined, {}, { registered: { name: 'off' } })).toThrow('registers on.');
+  test('away from a URL, `main(params)` takes and returns anything', async () => {
+    expect(await action((value) => ({ body: value, error: 1 }), true)(5)).toEqual({
+      body: 5,
+      error: 1,
+    });
   });
 });
 
 describe('azure', () => {
   const call = callerOf(azure);
+  const settings = { registered: { name: 'f' } };
+  const handler: Own = ({ params }) => ({ jsonBody: params });
 
-  test.each<Own>([
-    async (context, req) => void (context.res = { status: 201, body: req.body }),
-    async (context, req) => void Object.assign(context.res, { status: 201, body: req.body }),
-    async (context, req) => void (context.bindings.res = { status: 201, body: req.body }),
-    async (_, req) => ({ status: 201, body: req.body }),
-    (context) => void Promise.resolve().then(() => context.res.status(201).json(context.req.body)),
-    (context, req) =>
-      void Promise.resolve().then(() =>
-        context.done(null, { res: { status: 201, body: req.body } }),
-      ),
-  ])('model 3 answers: %s', async (own) => {
-    const answer = await call(own, request('{"a":1}'), { takesCallback: true });
-    expect(answer).toMatchObject({ statusCode: 201, body: '{"a":1}' });
+  // https://learn.microsoft.com/en-us/java/api/com.microsoft.azure.functions.annotation.httptrigger.route
+  // and https://learn.microsoft.com/previous-versions/sandbox/functions-recipes/routes
+  test.each<[route: string, own: string, below: string, params: object | undefined]>([
+    ['users/{id:int}', '/api', '/Users/7', { id: '7' }],
+    ['users/{id:int}', '/api/users', '/7', { id: '7' }],
+    ['users/{id:int}', '/f', '/7', { id: '7' }],
+    ['users/{id:int}', '/api', '/users/abc', undefined],
+    ['users/{id:int}', '/api', '/users/7/more', undefined],
+    ['users/{id:int}', '/api', '/orders/7', undefined],
+    ['users/{id}', '/orders', '', undefined],
+    ['users/{id}', '', '/orders/abc/more', undefined],
+    ['products/{kind:alpha}/{id:int?}', '/api', '/products/tea', { kind: 'tea' }],
+    ['{page:range(1,9)=1}', '/f', '', { page: '1' }],
+    ['{page:range(1,9)=1}', '/f', '/10', undefined],
+    ['files/{name}.{kind:length(3)}', '/api', '/files/a%20b.c.txt', { name: 'a b.c', kind: 'txt' }],
+    ['{*rest}', '/f', '/a/b', { rest: 'a/b' }],
+    [String.raw`{zip:regex(^\d{{3}}$)}`, '/f', '/123', { zip: '123' }],
+  ])('[HOST31] the route %s at %s%s', async (route, own, below, params) => {
+    azure.standIn.app.http('f', { methods: ['get'], route, handler });
+    const event = request(undefined, '', {
+      routeKey: `ANY ${own}/{below+}`,
+      rawPath: own + below,
+      pathParameters: {},
+    });
+    const { statusCode, body } = await call(undefined, event, settings);
+    expect([statusCode, body]).toEqual(params ? [200, JSON.stringify(params)] : [404, '']);
   });
 
-  test('model 4 has its methods, and the parameters of its route', async () => {
-    const handler: Own = async (asked) => ({
-      jsonBody: [asked.params, asked.query.get('tag'), await asked.json()],
+  test('another method gets 405', async () => {
+    azure.standIn.app.http('f', { methods: ['get'], handler });
+    expect(await call(undefined, request('1'), settings)).toHaveProperty('statusCode', 405);
+  });
+
+  test('a result of model 3 is a response only if its `status` is one', async () => {
+    const answer = (result: object) => call(async () => result, request());
+    expect(await answer({ status: 201, body: 'a' })).toMatchObject({ statusCode: 201, body: 'a' });
+    expect(await answer({ status: 'open' })).toMatchObject({
+      statusCode: 200,
+      body: '{"status":"open"}',
     });
-    azure.standIn.app.http('items', { methods: ['POST'], route: 'items/{item}', handler });
-    const settings = { registered: { name: 'items' } };
-    const { body } = await call(undefined, request('1'), settings);
-    expect(JSON.parse(body)).toEqual([{ id: '7', item: 'a b' }, 'a', 1]);
-    expect(await call(undefined, request(), settings)).toHaveProperty('statusCode', 405);
   });
 
   test('a timer gets its time', async () => {
     const timer = await call(async (_, given) => given, DUE, { takesValue: true });
     expect(timer).toMatchObject({ isPastDue: false, scheduleStatus: { last: DUE.time } });
   });
-});
 
-test.each<[Own, object]>([
-  [
-    async (event, context) => context.status(201).succeed(event.body),
-    { statusCode: 201, body: '[1]' },
-  ],
-  [async (_, context) => context.status(403).fail('no'), { statusCode: 403, body: 'no' }],
-  [
-    (_, context) => void Promise.resolve().then(() => context.headers({ a: 1 }).succeed('x')),
-    { headers: { a: '1' } },
-  ],
-  [async (event) => event.path, { statusCode: 200, body: '/items/a%20b' }],
-])('openfaas answers: %s', async (own, expected) => {
-  expect(await callerOf(openfaas)(own, request('[1]'))).toMatchObject(expected);
-});
-
-test.each<[Own, object]>([
-  [(_, body) => ({ body, statusCode: 201 }), { statusCode: 201, body: '[1]' }],
-  [
-    (context) => ({ query: context.query }),
-    { statusCode: 200, body: '{"query":{"tag":["a","b"]}}' },
-  ],
-  [() => undefined, { statusCode: 204 }],
-  [
-    () => Promise.reject(Object.assign(new Error('no'), { code: 451 })),
-    { statusCode: 451, body: 'no' },
-  ],
-  [
-    (context, body) => context.cloudEventResponse(body).type('echo').response(),
-    { headers: { 'ce-type': 'echo' }, body: '[1]' },
-  ],
-])('knative answers: %s', async (handle, expected) => {
-  expect(await callerOf(knative)({ handle }, request('[1]'))).toMatchObject(expected);
-});
-
-test('a parameter `cloud` gets the state wherever it stands', async () => {
-  const own: Own = (_req, state, res) => res.json(state);
-  expect(await callerOf(google)(own, {}, { cloudPosition: 1 })).toEqual(cloud);
+  test("a hub's function gets a list of messages, with their metadata", async () => {
+    (azure.standIn.app as Loose).eventHub('f', {
+      cardinality: 'many',
+      handler: (all: unknown, context: Loose) => [all, context.triggerMetadata.offsetArray],
+    });
+    for (const event of [{ a: 1 }, request('{"a":1}')])
+      expect(await call(undefined, event, settings)).toEqual([[{ a: 1 }], ['0']]);
+  });
 });

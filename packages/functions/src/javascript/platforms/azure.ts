@@ -5,21 +5,23 @@ import type { AdapterSettings } from '../host/analyze-function.ts';
 import {
   headersWithCookies,
   inputOf,
+  metadataOf,
   serveInputs,
   serveRequests,
   sharedContextOf,
 } from './azure-3.ts';
+import { matcherOf } from './azure-route.ts';
 import { type Fields, isFields } from './gateway-event.ts';
-import { respond } from './messages.ts';
+import { respond, WITHOUT_BODY } from './messages.ts';
 import { type Caller, callerOf, levels, Registry } from './own-function.ts';
-import { type Call, type Handler, type HandlerContext, serve } from './serve.ts';
+import { type Handler, type HandlerContext, serve } from './serve.ts';
 
 const registry = new Registry<{ readonly options: Fields; readonly isHttp: boolean }>();
 
 const registering =
-  (isHttp: boolean, defaults: Fields = {}) =>
+  (isHttp: boolean, fixed: Fields = {}) =>
   (name: string, given: unknown): void => {
-    const options = { ...defaults, ...(isFields(given) ? given : { handler: given }) };
+    const options = { ...(isFields(given) ? given : { handler: given }), ...fixed, name };
     registry.add(name, { options, isHttp });
   };
 
@@ -35,13 +37,14 @@ const refusing = (what: string) =>
 
 class HttpResponse extends Response {
   constructor(init: Fields = {}) {
-    const { status = 200, body, jsonBody } = init;
+    const { body, jsonBody } = init;
+    const status = Number(init['status'] ?? 200);
     const headers = headersWithCookies(init);
-    if (jsonBody !== undefined && !headers.has('content-type'))
-      headers.set('content-type', 'application/json');
-    const content = jsonBody === undefined ? body : JSON.stringify(jsonBody);
+    const isJson = jsonBody !== undefined && jsonBody !== null && !WITHOUT_BODY.has(status);
+    if (isJson && !headers.has('content-type')) headers.set('content-type', 'application/json');
+    const content = isJson ? JSON.stringify(jsonBody) : body;
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- `Response` takes any value, as text
-    super(status === 204 ? null : (content as string), { status: Number(status), headers });
+    super(WITHOUT_BODY.has(status) ? null : (content as string), { status, headers });
   }
 }
 
@@ -71,45 +74,57 @@ export const standIn = {
   HttpResponse,
 };
 
-const contextOf = (context: HandlerContext): object => ({
+const contextOf = (context: HandlerContext, trigger: Fields, triggerMetadata: Fields): object => ({
   ...levels,
   ...sharedContextOf(context),
-  triggerMetadata: {},
+  functionName: trigger['name'],
+  triggerMetadata,
+  extraInputs: new Map(),
+  extraOutputs: new Map(),
+  options: { trigger, extraInputs: [], extraOutputs: [] },
 });
 
-/** The parameters of a `route` such as `users/{id:int?}`, if the path below the endpoint has them. */
-function routeParamsOf(route: unknown, { subPath }: Call): Fields {
-  const parts = subPath.split('/').filter((part) => part !== '');
-  const pattern = typeof route === 'string' ? route.split('/') : [];
-  // The endpoint's own path may have the route's first segments.
-  const skipped = parts[0] === pattern[0] ? 0 : pattern.findIndex((one) => one.startsWith('{'));
-  const found = pattern.slice(Math.max(skipped, 0)).flatMap((segment, at) => {
-    const [, rest, name] = /^\{(\*)?(\w+)/u.exec(segment) ?? [];
-    const value = rest === undefined ? parts[at] : parts.slice(at).join('/');
-    return name === undefined || value === undefined ? [] : [[name, decodeURIComponent(value)]];
-  });
-  return Object.fromEntries(found);
+function withAzureMembers(request: Request, params: Fields): Request {
+  const copy = request.clone.bind(request);
+  const query = new URL(request.url).searchParams;
+  const clone = () => withAzureMembers(copy(), params);
+  return Object.assign(request, { query, params, user: null, clone });
 }
 
-const serveHttp = (run: Caller, { methods, route }: Fields): Handler =>
-  serve(async (request, call) => {
-    if (call.isAtUrl && Array.isArray(methods) && !methods.includes(request.method))
+function serveHttp(run: Caller, trigger: Fields): Handler {
+  const { methods: named, route } = trigger;
+  const given: readonly unknown[] = Array.isArray(named) ? named : ['GET', 'POST'];
+  const methods = given.map((method) => String(method).toUpperCase());
+  const match = typeof route === 'string' ? matcherOf(route) : undefined;
+  return serve(async (request, call) => {
+    const ofRoute = call.isAtUrl && match ? match(new URL(request.url), call) : {};
+    if (ofRoute === undefined) return respond(404, {}, undefined);
+    if (call.isAtUrl && methods.length > 0 && !methods.includes(request.method))
       return respond(405, { allow: methods.join(', ') }, undefined);
-    const params = { ...routeParamsOf(route, call), ...call.params };
-    Object.assign(request, { query: new URL(request.url).searchParams, params, user: null });
-    const result = await run(call.cloud, request, contextOf(call));
+    const own = withAzureMembers(request, { ...ofRoute, ...call.params });
+    const result = await run(call.cloud, own, contextOf(call, trigger, {}));
     if (result instanceof Response) return result;
     if (isFields(result)) return new HttpResponse(result);
-    return respond(result === undefined ? 204 : 200, {}, result);
+    return respond((result ?? undefined) === undefined ? 204 : 200, {}, result);
   });
+}
+
+const serveMessages =
+  (run: Caller, trigger: Fields): Handler =>
+  async (event, context) => {
+    const one = inputOf(event);
+    const input = trigger['cardinality'] === 'many' && !Array.isArray(one) ? [one] : one;
+    return run(context.cloud, input, contextOf(context, trigger, metadataOf(input, context)));
+  };
 
 /** @public The entry of an artifact imports this by its path. */
 export function adapt(exported: unknown, settings: AdapterSettings): Handler {
-  const { registered, takesValue, takesCallback = false } = settings;
-  if (registered === undefined)
-    return (takesValue ? serveInputs : serveRequests)(callerOf(exported, settings), takesCallback);
+  const { registered, takesValue, takesCallback = false, inputName } = settings;
+  if (registered === undefined) {
+    const run = callerOf(exported, settings);
+    return (takesValue ? serveInputs : serveRequests)(run, takesCallback, inputName);
+  }
   const { options, isHttp } = registry.take(registered.name);
-  const run = callerOf(options['handler'], settings);
-  if (isHttp) return serveHttp(run, options);
-  return async (event, context) => run(context.cloud, inputOf(event), contextOf(context));
+  const { handler, ...trigger } = options;
+  return (isHttp ? serveHttp : serveMessages)(callerOf(handler, settings), trigger);
 }

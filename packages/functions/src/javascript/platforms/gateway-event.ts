@@ -8,6 +8,8 @@ export interface GatewayEvent {
   readonly rawQueryString?: string;
   readonly cookies?: readonly string[];
   readonly headers?: Readonly<Record<string, string>>;
+  /** Only for format 1.0: each name in its sender's spelling, with its values if it came several times. */
+  readonly sentHeaders?: readonly (readonly [name: string, values?: readonly string[]])[];
   readonly pathParameters?: Readonly<Record<string, string>>;
   readonly requestContext: {
     readonly http: {

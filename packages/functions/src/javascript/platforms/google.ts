@@ -1,74 +1,142 @@
 /**
- * The form `google`: `(req, res)`, and the functions that `@google-cloud/functions-framework` registers.
+ * The form `google`: `(req, res)`, an Express app, a background function, and what
+ * `@google-cloud/functions-framework` registers.
  */
+import express, { type Express, type RequestHandler } from 'express';
 import type { AdapterSettings } from '../host/analyze-function.ts';
-import { ExpressResponse } from './express-response.ts';
-import { cloudEventOf, type PlainRequest, respond, servePlain } from './messages.ts';
+import { type ExpressRequest, type ExpressResponse, NO_LIMIT, serveExpress } from './express.ts';
+import { dueTimeOf, isFields, isGatewayEvent } from './gateway-event.ts';
+import { EVENT_SIGNATURES, type EventSignature } from './google-events.ts';
 import { awaitedCallback, type Caller, callerOf, Registry } from './own-function.ts';
-import type { Call, Handler } from './serve.ts';
+import type { Handler, HandlerContext } from './serve.ts';
 
-const registry = new Registry<{ readonly own: unknown; readonly isForEvents: boolean }>();
+/** How a typed function reads its request and writes its result. */
+interface InvocationFormat {
+  deserializeRequest(request: { body(): unknown; header(name: string): unknown }): unknown;
+  serializeResponse(writer: ExpressResponse, result: unknown): unknown;
+}
+
+class JsonInvocationFormat implements InvocationFormat {
+  deserializeRequest(request: { body(): unknown }): unknown {
+    const body = request.body();
+    if (typeof body !== 'string') throw new Error('The body must be JSON.');
+    return JSON.parse(body);
+  }
+
+  serializeResponse(writer: ExpressResponse, result: unknown): void {
+    writer.setHeader('content-type', 'application/json').end(JSON.stringify(result));
+  }
+}
+
+interface Registered {
+  readonly own: unknown;
+  readonly signature?: AdapterSettings['signature'];
+  readonly format?: InvocationFormat;
+}
+
+const registry = new Registry<Registered>();
 
 /** @public An artifact has this in place of `@google-cloud/functions-framework`. */
 export const standIn = {
-  http: (name: string, own: unknown) => registry.add(name, { own, isForEvents: false }),
-  cloudEvent: (name: string, own: unknown) => registry.add(name, { own, isForEvents: true }),
+  http: (name: string, own: unknown) => registry.add(name, { own }),
+  cloudEvent: (name: string, own: unknown) => registry.add(name, { own, signature: 'cloudevent' }),
+  typed: (name: string, own: Function | { handler: unknown; format: InvocationFormat }) =>
+    registry.add(
+      name,
+      typeof own === 'function'
+        ? { own, format: new JsonInvocationFormat() }
+        : { own: own.handler, format: own.format },
+    ),
+  JsonInvocationFormat,
 };
 
-function expressRequestOf({ method, url, headers, query, body, bytes }: PlainRequest, call: Call) {
-  const get = (name: string): string | undefined => headers[name.toLowerCase()];
-  const request = {
-    method,
-    url: call.subPath + url.search,
-    originalUrl: call.subPath + url.search,
-    baseUrl: '',
-    path: call.subPath,
-    protocol: url.protocol.slice(0, -1),
-    secure: url.protocol === 'https:',
-    hostname: url.hostname,
-    ip: call.sourceIp,
-    headers,
-    query,
-    params: { 0: call.subPath.slice(1), ...call.params },
-    body: body ?? {},
-    rawBody: bytes.length === 0 ? undefined : bytes,
-    get,
-    header: get,
-    is: (type: string): string | false =>
-      (get('content-type') ?? '').includes(type.replace(/^\*\/|\*$/u, '')) && type,
-  };
-  // Functions log their request.
-  return Object.defineProperty(request, 'cloud', { value: call.cloud });
+const SAVING_RAW = {
+  ...NO_LIMIT,
+  verify: (req: object, _res: unknown, rawBody: Buffer) => void Object.assign(req, { rawBody }),
+};
+
+/** An app with the framework's parsers. A typed function parses JSON itself. */
+function appWith(json: RequestHandler, ...middleware: readonly RequestHandler[]): Express {
+  return express()
+    .set('etag', false)
+    .use(
+      json,
+      express.text(SAVING_RAW),
+      express.urlencoded({ ...SAVING_RAW, extended: true }),
+      express.raw({ ...SAVING_RAW, type: '*/*' }),
+      ...middleware,
+    );
 }
 
-const serveHttp = (run: Caller): Handler =>
-  servePlain(async (request, call) => {
-    const { promise, resolve } = Promise.withResolvers<Response>();
-    // Writes that follow the answer belong to the call too.
-    await run(call.cloud, expressRequestOf(request, call), new ExpressResponse(resolve));
-    return promise;
-  });
+const JSON_TYPES = { ...SAVING_RAW, type: ['application/json', 'application/cloudevents+json'] };
+const ALL_PATHS = '/{*splat}';
 
-const serveEvents = (run: Caller, takesCallback: boolean): Handler =>
-  servePlain(async (request, { cloud, awsRequestId: id, functionName }) => {
-    const event = cloudEventOf(request) ?? {
-      specversion: '1.0',
-      id,
-      source: `/functions/${functionName}`,
-      type: 'stormglass.invocation',
-      time: new Date().toISOString(),
-      data: request.body ?? {},
-    };
+function serveHttp(run: Caller): Handler {
+  const app = appWith(express.json(JSON_TYPES));
+  return serveExpress(
+    app,
+    (reached) => app.all(ALL_PATHS, reached),
+    (req, res, { cloud, params, subPath }) => {
+      // Express 4 has the path at 0.
+      Object.defineProperty(Object.assign(req.params, params), 0, { value: subPath.slice(1) });
+      return run(cloud, req, res);
+    },
+  );
+}
+
+function serveTyped(run: Caller, format: InvocationFormat): Handler {
+  const app = appWith(express.text(JSON_TYPES));
+  const read = (req: ExpressRequest) =>
+    format.deserializeRequest({ body: () => req.body, header: (name) => req.header(name) });
+  return serveExpress(
+    app,
+    (reached) => app.all(ALL_PATHS, reached),
+    async (req, res, { cloud, isAtUrl }) => {
+      let value: unknown;
+      try {
+        // Away from a URL, `{}` and a schedule send no body.
+        value = isAtUrl || req.method === 'POST' ? await read(req) : {};
+      } catch (error) {
+        return res.status(400).send(error instanceof Error ? error.message : String(error));
+      }
+      return format.serializeResponse(res, await run(cloud, value));
+    },
+  );
+}
+
+function serveEvents(run: Caller, signature: EventSignature, takesCallback: boolean): Handler {
+  const call = async ({ cloud }: HandlerContext, values: readonly unknown[]): Promise<unknown> => {
     const { callback, calledBack } = awaitedCallback();
-    const returned = await run(cloud, event, callback);
-    const result = takesCallback ? await calledBack : returned;
-    return respond(result === undefined ? 204 : 200, {}, result);
-  });
+    const returned = await run(cloud, ...values, callback);
+    return takesCallback ? calledBack : returned;
+  };
+  const app = appWith(express.json(JSON_TYPES), ...signature.middleware);
+  const atUrl = serveExpress(
+    app,
+    (reached) => app.post(ALL_PATHS, reached),
+    async (req, res, at) => {
+      const result = await call(at, signature.ofRequest(req) ?? signature.ofData(req.body, at));
+      if (result === undefined || result === null) res.sendStatus(204);
+      else res.send(result);
+    },
+  );
+  return (event, context) => {
+    if (isGatewayEvent(event)) return atUrl(event, context);
+    const isEvent = isFields(event) && typeof event['specversion'] === 'string';
+    const data = dueTimeOf(event) === undefined ? event : {};
+    const isWhole = isEvent && signature === EVENT_SIGNATURES.cloudevent;
+    return call(context, isWhole ? [event] : signature.ofData(data, context));
+  };
+}
 
 /** @public The entry of an artifact imports this by its path. */
 export function adapt(exported: unknown, settings: AdapterSettings): Handler {
-  if (settings.registered === undefined) return serveHttp(callerOf(exported, settings));
-  const { own, isForEvents } = registry.take(settings.registered.name);
+  const { registered, takesCallback = false } = settings;
+  const { own, signature, format }: Registered =
+    registered === undefined
+      ? { own: exported, signature: settings.signature }
+      : registry.take(registered.name);
   const run = callerOf(own, settings);
-  return isForEvents ? serveEvents(run, settings.takesCallback === true) : serveHttp(run);
+  if (signature !== undefined) return serveEvents(run, EVENT_SIGNATURES[signature], takesCallback);
+  return format === undefined ? serveHttp(run) : serveTyped(run, format);
 }

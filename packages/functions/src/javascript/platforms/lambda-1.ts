@@ -9,13 +9,24 @@ import type { HandlerContext } from './serve.ts';
 const orNull = (entries: readonly (readonly [string, unknown])[]): object | null =>
   entries.length === 0 ? null : Object.fromEntries(entries);
 
-/** A REST API keeps the sender's spelling, so handlers read `Content-Type` as well as `content-type`. */
-function inBothSpellings(entries: readonly (readonly [string, unknown])[]): object {
+/** The values of each header, under the name as its sender wrote it. */
+function sentHeadersOf(event: GatewayEvent): readonly (readonly [string, readonly string[]])[] {
+  const sent = new Map(event.sentHeaders?.map((one) => [one[0].toLowerCase(), one]));
+  return Object.entries(headersOf(event)).map(([name, joined]) => {
+    const [written = name, values = [joined]] = sent.get(name) ?? [];
+    return [written, values];
+  });
+}
+
+/** Proxies change the spelling, so `content-type` and `Content-Type` are found too, though not listed. */
+function inUsualSpellings(entries: readonly (readonly [string, unknown])[]): object {
   const headers = Object.fromEntries(entries);
   for (const [name, value] of entries) {
-    const usual = name.replaceAll(/\b[a-z]/gu, (letter) => letter.toUpperCase());
-    if (!Object.hasOwn(headers, usual))
-      Object.defineProperty(headers, usual, { value, writable: true, configurable: true });
+    const lower = name.toLowerCase();
+    for (const usual of [lower, lower.replaceAll(/\b[a-z]/gu, (letter) => letter.toUpperCase())]) {
+      if (!Object.hasOwn(headers, usual))
+        Object.defineProperty(headers, usual, { value, writable: true, configurable: true });
+    }
   }
   return headers;
 }
@@ -23,7 +34,7 @@ function inBothSpellings(entries: readonly (readonly [string, unknown])[]): obje
 function olderEventOf(event: GatewayEvent): object {
   const { http, time, timeEpoch, ...shared } = event.requestContext;
   const { rawPath: path, rawQueryString, pathParameters, body = null } = event;
-  const headers = Object.entries(headersOf(event));
+  const headers = sentHeadersOf(event);
   const query = listsOf(new URLSearchParams(rawQueryString));
   const resource = routeOf(event);
   return {
@@ -31,8 +42,8 @@ function olderEventOf(event: GatewayEvent): object {
     resource,
     path,
     httpMethod: http.method,
-    headers: inBothSpellings(headers),
-    multiValueHeaders: inBothSpellings(headers.map(([name, value]) => [name, [value]])),
+    headers: inUsualSpellings(headers.map(([name, values]) => [name, values.at(-1)])),
+    multiValueHeaders: inUsualSpellings(headers),
     queryStringParameters: orNull(query.map(([name, values]) => [name, values.at(-1)])),
     multiValueQueryStringParameters: orNull(query),
     pathParameters: pathParameters ?? null,

@@ -1,23 +1,23 @@
 /**
- * The form `openfaas`: `(event, context)` of its Node templates, and the older `(context, callback)`.
+ * The form `openfaas`: `(event, context)` of its templates for Node, which run on Express.
  */
+import express from 'express';
 import type { AdapterSettings } from '../host/analyze-function.ts';
-import { type Fields } from './gateway-event.ts';
-import { respond, servePlain } from './messages.ts';
+import { type ExpressResponse, NO_LIMIT, serveExpress } from './express.ts';
+import type { Fields } from './gateway-event.ts';
 import { awaitedCallback, type Callback, callerOf } from './own-function.ts';
 import type { Handler } from './serve.ts';
 
 class FunctionContext {
   statusCode = 200;
   headerValues: Fields = {};
-  /** The function has called `succeed` or `fail`. */
-  hasEnded = false;
   readonly cloud: unknown;
-  readonly #callback: Callback;
+  /** Ends the call, in Node's style. */
+  readonly cb: Callback;
 
   constructor(cloud: unknown, callback: Callback) {
     this.cloud = cloud;
-    this.#callback = callback;
+    this.cb = callback;
   }
 
   status(code?: number): this | number {
@@ -32,39 +32,62 @@ class FunctionContext {
     return this;
   }
 
-  readonly end: Callback = (error, result) => {
-    this.hasEnded = true;
-    // With a status of its own, a failure is the function's answer and no fault.
-    if (error === undefined || error === null || this.statusCode === 200)
-      this.#callback(error, result);
-    else this.#callback(undefined, error instanceof Error ? error.toString() : error);
-  };
-
   succeed(result: unknown): void {
-    this.end(undefined, result);
+    this.cb(undefined, result);
   }
 
   fail(error: unknown): void {
-    this.end(error ?? 'The function failed.');
+    this.cb(error ?? 'The function failed.');
   }
+}
+
+const isJson = (value: unknown): boolean =>
+  Array.isArray(value) || (value instanceof Object && value.constructor === Object);
+
+function send(res: ExpressResponse, context: FunctionContext, result: unknown, isAtUrl: boolean) {
+  res.set(context.headerValues).status(context.statusCode);
+  // The templates send JSON as text, and so as HTML. The next node of a DAG needs the value.
+  res.send(isAtUrl && isJson(result) ? JSON.stringify(result) : result);
 }
 
 /** @public The entry of an artifact imports this by its path. */
 export function adapt(own: unknown, settings: AdapterSettings): Handler {
   const run = callerOf(own, settings);
-  return servePlain(async ({ method, headers, query, body = {}, bytes }, { cloud, subPath }) => {
-    const { callback, calledBack } = awaitedCallback();
-    const context = new FunctionContext(cloud, callback);
-    const returned = settings.takesValue
-      ? run(cloud, bytes.toString(), context.end)
-      : run(cloud, { body, headers, method, query, path: subPath }, context, context.end);
-    const result: unknown = await returned;
-    const waits = context.hasEnded || (result === undefined && !(returned instanceof Promise));
-    const answer = waits ? await calledBack : result;
-    return respond(
-      context.statusCode,
-      context.headerValues,
-      answer === context ? undefined : answer,
-    );
+  const app = express().use((req, _res, next) => {
+    req.headers['content-type'] ??= 'text/plain';
+    next();
   });
+  if (process.env['RAW_BODY'] !== 'true')
+    app.use(
+      express.json(NO_LIMIT),
+      express.urlencoded({ ...NO_LIMIT, extended: true }),
+      express.text({ ...NO_LIMIT, type: ['text/*', 'xml', '+xml'] }),
+      express.json({ ...NO_LIMIT, type: '+json' }),
+    );
+  app.use(express.raw({ ...NO_LIMIT, type: '*/*' }));
+  return serveExpress(
+    app,
+    (reached) => app.use(reached),
+    async ({ body, headers, method, query, path }, res, { cloud, isAtUrl }) => {
+      const { callback, calledBack } = awaitedCallback();
+      let hasEnded = false;
+      const context: FunctionContext = new FunctionContext(cloud, (error, result) => {
+        if (hasEnded) return;
+        hasEnded = true;
+        const hasFailed = error !== undefined && error !== null;
+        // With a status of its own, a failure is the function's answer and no fault.
+        if (hasFailed && context.statusCode === 200) return callback(error);
+        // oxlint-disable-next-line typescript/no-base-to-string -- the templates send just this text
+        if (hasFailed) res.status(context.statusCode).send(String(error));
+        else send(res, context, result, isAtUrl);
+        return callback();
+      });
+      const returned = run(cloud, { body, headers, method, query, path }, context, context.cb);
+      const result: unknown = await returned;
+      // The first templates waited for `succeed`.
+      const waits = settings.takesCallback === true && returned === undefined;
+      if (!waits) context.succeed(result === context ? undefined : result);
+      await calledBack;
+    },
+  );
 }

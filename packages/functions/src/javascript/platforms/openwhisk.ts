@@ -3,24 +3,35 @@
  */
 import type { AdapterSettings } from '../host/analyze-function.ts';
 import { dueTimeOf, type Fields, isFields, isGatewayEvent } from './gateway-event.ts';
-import { type PlainRequest, respond, servePlain, TEXT_TYPE, toHeaders } from './messages.ts';
+import { type PlainRequest, respond, servePlain, toHeaders } from './messages.ts';
 import { callerOf, type OwnFunction } from './own-function.ts';
-import type { Call } from './serve.ts';
+import { type Call, JSON_TYPE } from './serve.ts';
 
 const OF_RESPONSE = /^(?:statusCode|headers|body)$/u;
+const TEXT_TYPE = /^(?:text\/|application\/[^;]*(?:json|xml|script|urlencoded))/iu;
+const BASE64 = /^[A-Za-z\d+/]+={0,2}$/u;
 
 const isWebResult = (result: unknown): result is Fields =>
   isFields(result) &&
   ('statusCode' in result ||
     (Object.keys(result).length > 0 && Object.keys(result).every((one) => OF_RESPONSE.test(one))));
 
+/** Early actions had to encode JSON too, and OpenWhisk still takes that. */
+const isEncoded = (body: string, type: string): boolean =>
+  JSON_TYPE.test(type) || /svg/iu.test(type)
+    ? body.length % 4 === 0 && BASE64.test(body)
+    : !TEXT_TYPE.test(type);
+
 function webResponseOf({ statusCode, headers: given, body }: Fields): Response {
   const headers = toHeaders(given);
-  const status = statusCode ?? (body === undefined || body === '' ? 204 : 200);
-  if (typeof body !== 'string') return respond(status, headers, body);
-  const type = headers.get('content-type');
-  if (type === null && /^\s*</u.test(body)) headers.set('content-type', 'text/html; charset=utf-8');
-  return respond(status, headers, TEXT_TYPE.test(type ?? '') ? body : Buffer.from(body, 'base64'));
+  if (body === undefined || body === null || body === '') {
+    headers.delete('content-type');
+    return respond(statusCode ?? 204, headers, undefined);
+  }
+  if (typeof body !== 'string') return respond(statusCode, headers, body);
+  const type = headers.get('content-type') ?? 'text/html';
+  headers.set('content-type', /^text\/[^;]*$/iu.test(type) ? `${type}; charset=UTF-8` : type);
+  return respond(statusCode, headers, isEncoded(body, type) ? Buffer.from(body, 'base64') : body);
 }
 
 /** An action fails by returning `{error}`. */
@@ -32,17 +43,36 @@ function throwIfFailed(result: unknown): void {
     : new Error(typeof error === 'string' ? error : JSON.stringify(error));
 }
 
-function paramsOf({ method, headers, query, body, bytes }: PlainRequest, call: Call): Fields {
-  const isText = TEXT_TYPE.test(headers['content-type'] ?? '');
-  const isRaw = body !== undefined && !isFields(body);
+/** Of a name that comes several times, the last value counts. */
+const lastFieldsOf = (text: string): Fields => Object.fromEntries(new URLSearchParams(text));
+
+/** Throws for broken JSON. */
+function bodyOf({ bytes, mediaType }: PlainRequest): unknown {
+  if (bytes.length === 0) return {};
+  if (JSON_TYPE.test(mediaType)) return JSON.parse(bytes.toString());
+  if (mediaType === 'application/x-www-form-urlencoded') return lastFieldsOf(bytes.toString());
+  return bytes.toString(TEXT_TYPE.test(mediaType) ? 'utf8' : 'base64');
+}
+
+/** The parameters, or why the request is refused. */
+function paramsOf(request: PlainRequest, call: Call): Fields | string {
+  let body: unknown;
+  try {
+    body = bodyOf(request);
+  } catch {
+    return 'The body is not JSON.';
+  }
+  const sent = { ...lastFieldsOf(request.url.search), ...(isFields(body) && body) };
+  // Actions trust these, since only the platform can set them.
+  if (Object.keys(sent).some((name) => name.startsWith('__ow_')))
+    return 'A request may not set a parameter that begins with __ow_.';
   return {
-    ...query,
-    ...(isFields(body) && body),
+    ...sent,
     ...call.params,
-    __ow_method: method.toLowerCase(),
-    __ow_headers: headers,
+    __ow_method: request.method.toLowerCase(),
+    __ow_headers: request.headers,
     __ow_path: call.subPath === '/' ? '' : call.subPath,
-    ...(isRaw && { __ow_body: bytes.toString(isText ? 'utf8' : 'base64') }),
+    ...(!isFields(body) && { __ow_body: body }),
   };
 }
 
@@ -53,7 +83,7 @@ function paramsOf({ method, headers, query, body, bytes }: PlainRequest, call: C
  */
 export function adapt(own: unknown, settings: AdapterSettings): OwnFunction {
   const call = callerOf(own, settings);
-  const { ports: [whole = '', ...names] = [], isAlsoPlain = false } = settings;
+  const { ports: [, ...names] = [], isAlsoPlain = false } = settings;
   return async (event = {}, ...rest) => {
     const cloud = rest[names.length];
     const named = names.flatMap((name, at) => (rest[at] === undefined ? [] : [[name, rest[at]]]));
@@ -71,11 +101,11 @@ export function adapt(own: unknown, settings: AdapterSettings): OwnFunction {
     let plain: { readonly result: unknown } | undefined;
     const response = await servePlain(async (request, at) => {
       const params = paramsOf(request, at);
-      const isPlainCall = isAlsoPlain && Object.hasOwn(params, whole);
-      const result = await (isPlainCall ? call(cloud, params[whole]) : run(params));
+      if (typeof params === 'string') return respond(400, {}, { error: params });
+      const result = await run(params);
       const meant = isFields(result) && isWebResult(result['error']) ? result['error'] : result;
-      if (!isPlainCall && isWebResult(meant)) return webResponseOf(meant);
-      if (!isPlainCall) throwIfFailed(result);
+      if (isWebResult(meant)) return webResponseOf(meant);
+      throwIfFailed(result);
       plain = { result };
       return new Response();
     })(event, { cloud, awsRequestId: '', functionName: '' });

@@ -23,12 +23,14 @@ export interface Call extends HandlerContext {
   readonly isAtUrl: boolean;
   /** The parameters of the endpoint's path. */
   readonly params: Readonly<Record<string, string>>;
+  /** The segments of the endpoint's own path, with parameters in braces. */
+  readonly ownSegments: readonly string[];
   /** The path below the endpoint's own, with a first slash. */
   readonly subPath: string;
   readonly sourceIp: string | undefined;
 }
 
-export type Answer = (request: Request, call: Call) => Promise<Response>;
+type Answer = (request: Request, call: Call) => Promise<Response>;
 export type Handler = (event: unknown, context: HandlerContext) => Promise<unknown>;
 
 export const JSON_TYPE = /^application\/(?:[^\s;]+\+)?json\s*(?:;|$)/iu;
@@ -102,7 +104,14 @@ function requestOfValue(value: unknown): Request {
 function callOf(event: unknown, { cloud, awsRequestId, functionName }: HandlerContext): Call {
   const context = { cloud, awsRequestId, functionName };
   if (!isGatewayEvent(event))
-    return { ...context, isAtUrl: false, params: {}, subPath: '/', sourceIp: undefined };
+    return {
+      ...context,
+      isAtUrl: false,
+      params: {},
+      ownSegments: [],
+      subPath: '/',
+      sourceIp: undefined,
+    };
   const own = routeOf(event)
     .split('/')
     .filter((part) => part !== '' && !part.endsWith('+}'));
@@ -110,6 +119,7 @@ function callOf(event: unknown, { cloud, awsRequestId, functionName }: HandlerCo
     ...context,
     isAtUrl: true,
     params: event.pathParameters ?? {},
+    ownSegments: own,
     subPath: `/${event.rawPath
       .split('/')
       .slice(own.length + 1)

@@ -15,9 +15,13 @@ export interface AdapterSettings {
   readonly takesCallback?: boolean | undefined;
   /** It takes a message, a timer or the bare body, where others of its form take a request. */
   readonly takesValue?: boolean | undefined;
+  /** For `google`: an export takes a background event, a CloudEvent, or both parts of the former as one. */
+  readonly signature?: 'event' | 'cloudevent' | 'legacy' | undefined;
+  /** For `azure`: the name of the parameter that takes the value. */
+  readonly inputName?: string | undefined;
   /** For `openwhisk`: the port of all parameters, then one for each that the signature names. */
   readonly ports?: readonly string[] | undefined;
-  /** For `openwhisk`: `main(params)` is a function with a port too, and gets a value for that as it is. */
+  /** For `openwhisk`: `main(params)` is a function with a port too. Away from a URL it gets and returns any value. */
   readonly isAlsoPlain?: boolean | undefined;
 }
 

@@ -60,7 +60,8 @@ export function usesOfParameter(
     return path === undefined ? [] : [path + mark];
   };
   const passedTo = (callee: AnyNode, at: number): readonly string[] => {
-    if (callee.type === 'MemberExpression' && keyOf(callee) === 'fetch') return ['fetch(…)'];
+    const method = callee.type === 'MemberExpression' ? keyOf(callee) : undefined;
+    if (method === 'fetch' || method === 'pipe') return [`${method}(…)`];
     const { node: other, module: home } = exports.follow({ node: callee, module });
     if (!isFunctionNode(other) || depth >= CALLS_MAX || seen.has(other)) return [];
     seen.add(other);

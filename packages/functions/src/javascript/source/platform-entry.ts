@@ -42,10 +42,13 @@ const AZURE_TRIGGERS =
   /^(?:http|get|post|put|patch|deleteRequest|timer|storageQueue|serviceBus\w+|event(?:Hub|Grid))$/u;
 const NO_BINDINGS =
   "Azure's bindings do not exist here. Keep data with cloud, and reach services with fetch.";
-const LISTENS = /^(?:express|[fF]astify|Koa|polka|restify)$/u;
+const LISTENS = /^(?:[fF]astify|Koa|polka|restify)$/u;
 const NO_SERVER =
-  'The app of a web server needs a socket, which a function does not have. ' +
-  'Export `handler = serverless(app)` with the package serverless-http, or use Hono.';
+  'This app of a web server needs a socket, which a function does not have. ' +
+  'Export `handler = serverless(app)` with the package serverless-http, or use Express or Hono.';
+
+const isExpressApp = (value: Value | undefined, exports: ModuleExports): boolean =>
+  value !== undefined && makerOf(value, exports) === 'express';
 
 function ownOf(value: Value | undefined, exports: ModuleExports): OwnFunction | undefined {
   const { node, module } = value === undefined ? {} : functionOf(value, exports);
@@ -107,16 +110,24 @@ function settingsOf(
   shape: Shape | undefined,
   named: NamedEntry,
 ): AdapterSettings {
-  const { second = '', ofFirst = '' } = shape ?? {};
+  const { first = '', second = '', count = 0, ofFirst = '', ofSecond = '' } = shape ?? {};
+  if (form === 'google') {
+    if (/^(?:cloud_?event|ce)$/iu.test(first))
+      return { form, signature: 'cloudevent', takesCallback: count > 1 };
+    if (second === 'callback') return { form, signature: 'legacy', takesCallback: true };
+    const isEvent = second === 'context' || count === 1;
+    return isEvent ? { form, signature: 'event', takesCallback: count > 2 } : { form };
+  }
   if (form === 'openwhisk') {
     const isAlsoPlain = named.form === undefined && shape?.isFirstDestructured === false;
     return { form, ports: shape ? portsOfAction(shape) : ['params'], isAlsoPlain };
   }
-  if (form === 'openfaas') return { form, takesValue: second === 'callback' };
+  if (form === 'openfaas')
+    return { form, takesValue: second === 'callback', takesCallback: ofSecond !== '' || count > 2 };
   if (form !== 'azure') return { form };
   const isHttp = /^(?:|req(?:uest)?)$/u.test(second) || /^(?:bindings\.)?re[qs]\b/mu.test(ofFirst);
   const takesCallback = /^(?:done|res\.(?:send\w*|json|end))\b/mu.test(ofFirst);
-  return { form, takesValue: !isHttp, takesCallback };
+  return { form, takesValue: !isHttp, takesCallback, inputName: second };
 }
 
 interface Search {
@@ -134,6 +145,7 @@ function shapeOfExport({ name, value }: ChosenExport, exports: ModuleExports): S
 /** `undefined` for the forms that need no adapter. */
 function formOfExport(chosen: ChosenExport, { exports, modules }: Search): AdaptedForm | undefined {
   const { name, value } = chosen;
+  if (isExpressApp(value, exports)) return 'google';
   const shape = shapeOfExport(chosen, exports);
   const form = shape && formOfFunction(shape);
   // A handler may call its event `req`, or be made of another platform's function by a library.
@@ -181,8 +193,9 @@ function onlyOfPlatform(module: SourceModule, search: Search): ChosenExport | un
     isUnexported: false,
   })).filter(
     (chosen) =>
-      ownOf(chosen.value, search.exports) !== undefined &&
-      (isHandler(chosen, search.exports) || formOfExport(chosen, search) !== undefined),
+      isExpressApp(chosen.value, search.exports) ||
+      (ownOf(chosen.value, search.exports) !== undefined &&
+        (isHandler(chosen, search.exports) || formOfExport(chosen, search) !== undefined)),
   );
   return other === undefined ? one : undefined;
 }

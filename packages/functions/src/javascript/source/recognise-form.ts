@@ -6,7 +6,7 @@ import type { AdaptedForm } from '@stormglass/core';
 import type { AnyNode } from 'acorn';
 import { isCloud, nameOf, parametersOf } from './find-entry.ts';
 import type { ModuleExports, Value } from './module-exports.ts';
-import { type OwnFunction, usesOfParameter } from './parameter-uses.ts';
+import { type OwnFunction, usesOfParameter, VALUE_USE } from './parameter-uses.ts';
 import { isFunctionNode, isNamed, keyOf, nodesOf, textOf } from './parse-module.ts';
 import type { SourceModule } from './source-module.ts';
 
@@ -55,9 +55,36 @@ const CONTEXT = /^(?:context|ctx)$/u;
 const isUnused = (name: string, { text }: Shape): boolean =>
   text.split(new RegExp(`\\b${name}\\b`, 'u')).length <= 2;
 
-const isGoogle = ({ second, ofSecond }: Shape): boolean =>
+const OF_EXPRESS =
+  /^(?:(?:send\w*|jsonp?|end|status|write(?:Head)?|set(?:Header)?|header|append|type|contentType|redirect|location|(?:clearC|c)ookie|attachment|format|render|download)\(\)|pipe\(…\))$/mu;
+
+/** `res` is used as Express's, or is only handed to an app or a library. */
+const takesResponse = ({ first, second, ofFirst, ofSecond, text }: Shape): boolean =>
   /^(?:res|resp|response|reply)$/u.test(second) &&
-  /^(?:send\w*|json|end|status|write(?:Head)?|set(?:Header)?|type|redirect)\(\)$/mu.test(ofSecond);
+  (OF_EXPRESS.test(ofSecond) ||
+    (first === 'req' &&
+      ofSecond === '' &&
+      !ofFirst.includes(VALUE_USE) &&
+      /[\w)]\(req, *res\b/u.test(text.slice(text.indexOf(')')))));
+
+const OF_BACKGROUND_CONTEXT = /^(?:eventId|eventType|resource)\b/mu;
+const OF_BACKGROUND_DATA = /^(?:metageneration|timeCreated|oldValue|updateMask|eventDim)\b/mu;
+const DECODES_DATA = /\b(\w+)\.data\b[^;]{0,20},\s*.base64/u;
+
+/** Google's `(message, context)`. It is exported by name, since the platform asks for one. */
+const isBackground = ({ titles, first, second, ofFirst, ofSecond, text }: Shape): boolean =>
+  titles[0] !== 'default' &&
+  second === 'context' &&
+  (OF_BACKGROUND_CONTEXT.test(ofSecond) ||
+    (!/^(?!(?:timestamp|params|auth|cloud)\b)./mu.test(ofSecond) &&
+      (OF_BACKGROUND_DATA.test(ofFirst) || DECODES_DATA.exec(text)?.[1] === first)));
+
+/** Lambda's second argument is never a function. */
+const isLegacyBackground = ({ first, second, count, ofSecond }: Shape): boolean =>
+  first === 'event' && second === 'callback' && count === 2 && /^\(\)$/mu.test(ofSecond);
+
+const isGoogle = (shape: Shape): boolean =>
+  takesResponse(shape) || isBackground(shape) || isLegacyBackground(shape);
 
 const isOpenFaas = (shape: Shape): boolean =>
   CONTEXT.test(shape.second)
@@ -92,14 +119,22 @@ const isFetch = ({ titles, first, ofFirst, text }: Shape): boolean =>
     (/\bResponse\b/u.test(text) &&
       (titles[0] === 'fetch' || text.includes(`new URL(${first}.url)`))));
 
+const RETURNS_WEB_RESULT = /(?:\breturn|\bresolve\(|=>)[\s(]*\{\s*(?:statusCode|headers|body)\b/u;
+
+/** A page or an image that needs no parameter. `isBase64Encoded` and `cloud` show that it is no action. */
+const isFixedWebAction = ({ count, text }: Shape): boolean =>
+  count === 0 && RETURNS_WEB_RESULT.test(text) && !/\b(?:isBase64Encoded|cloud)\b/u.test(text);
+
 /** An action always gets an object, so a default value is meant for a port. */
-const isOpenWhisk = (shape: Shape): boolean =>
-  shape.titles[0] === 'main' &&
+const takesParameters = (shape: Shape): boolean =>
   shape.count === 1 &&
   (shape.isFirstDestructured ||
     (/^(?:params?|parameters|args|msg)$/u.test(shape.first) &&
       !shape.hasFirstDefault &&
       !/^(?:length|\w+\(\))$/mu.test(shape.ofFirst)));
+
+const isOpenWhisk = (shape: Shape): boolean =>
+  shape.titles[0] === 'main' && (takesParameters(shape) || isFixedWebAction(shape));
 
 const RULES: readonly (readonly [AdaptedForm, (shape: Shape) => boolean])[] = [
   ['google', isGoogle],
@@ -145,10 +180,33 @@ export function formOfObject(
 const ONLY_IN_1 = /^(?:httpMethod|multiValueQueryStringParameters|resourcePath)$/u;
 const ONLY_IN_2 = /^(?:rawPath|rawQueryString|routeKey|http|cookies)$/u;
 
+/** `headers = event.headers`, or `{ headers }` as a pattern. */
+const NAMES_HEADERS = /\bheaders\s*=\s*[\w$]+\.headers\b|\bheaders\b[^{};]*\}\s*[=),]/u;
+
+/** Format 2.0 has all names in lower case, so a handler that knows only another spelling is not for it. */
+function readsSentSpelling(shape: Shape | undefined, modules: readonly SourceModule[]): boolean {
+  if (shape === undefined || !/^headers\b/mu.test(shape.ofFirst)) return false;
+  const nodes = modules.flatMap(({ program }) => [...nodesOf(program)]);
+  const assigned = new Set<unknown>(
+    nodes.map((node) => node.type === 'AssignmentExpression' && node.left),
+  );
+  const isHeaders = (node: AnyNode): boolean =>
+    node.type === 'MemberExpression'
+      ? keyOf(node) === 'headers' && isNamed(node.object, shape.first)
+      : isNamed(node, 'headers') && NAMES_HEADERS.test(shape.text);
+  const names = nodes.flatMap((node) =>
+    node.type === 'MemberExpression' && isHeaders(node.object) && !assigned.has(node)
+      ? (keyOf(node) ?? [])
+      : [],
+  );
+  const read = new Set(names);
+  return names.some((name) => /^[A-Z]/u.test(name) && !read.has(name.toLowerCase()));
+}
+
 /** Whether a handler reads fields that only API Gateway's format 1.0 has, and none that only 2.0 has. */
 export function readsFormat1(shape: Shape | undefined, modules: readonly SourceModule[]): boolean {
   const isOwn = /^(?:path|resource|multiValueHeaders|requestContext\.identity)\b/mu;
-  const readsOwn = isOwn.test(shape?.ofFirst ?? '');
+  const readsOwn = isOwn.test(shape?.ofFirst ?? '') || readsSentSpelling(shape, modules);
   if (
     !readsOwn &&
     !modules.some(({ javascript }) => /httpMethod|multiValueQ|resourcePath/u.test(javascript))

@@ -33,7 +33,8 @@ const specifierOf = (node: AnyNode): string | undefined =>
 
 function methodOf({ callee }: CallExpression, form: Platform): string | undefined {
   const method = callee.type === 'Identifier' ? callee.name : keyOf(callee);
-  if (form === 'google') return method === 'http' || method === 'cloudEvent' ? method : undefined;
+  if (form === 'google')
+    return /^(?:http|cloudEvent|typed)$/u.test(method ?? '') ? method : undefined;
   if (callee.type !== 'MemberExpression') return undefined;
   return isNamed(callee.object, 'app') || keyOf(callee.object) === 'app' ? method : undefined;
 }

@@ -32,6 +32,7 @@ export class IncomingMessage extends stream.Readable {
   httpVersionMinor = 1;
   complete = false;
   url = '';
+  method: string | undefined;
   statusCode: number | undefined;
   statusMessage: string | undefined;
   socket: unknown;
@@ -110,7 +111,9 @@ export function setHeaders(message: OutgoingMessage, headers: HeaderList = {}): 
 export class ServerResponse extends OutgoingMessage {
   statusCode = 200;
   statusMessage: string | undefined;
-  req: { readonly method?: string };
+  /** The status in the head. A later change of `statusCode` does not reach the caller. */
+  sentStatus: number | undefined;
+  req: { readonly method?: string | undefined };
   socket: Pick<Writable, 'write'> | undefined;
 
   constructor(request: ServerResponse['req']) {
@@ -124,6 +127,7 @@ export class ServerResponse extends OutgoingMessage {
 
   writeHead(status: number, reason?: string | HeaderList, headers?: HeaderList): this {
     this.statusCode = status;
+    this.sentStatus ??= status;
     this.statusMessage =
       typeof reason === 'string'
         ? reason
