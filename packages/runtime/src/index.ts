@@ -61,6 +61,7 @@ export {
   PUSH_BACKLOG_BYTES_MAX,
   STORE_TIMEOUT_MS,
   ATTEMPT_TIMEOUT_MS_DEFAULT,
+  STANDSTILL_MS_MIN,
 } from './limits.ts';
 export { LinkDecoder, LinkEncoder, type LinkSide } from './link/link-codec.ts';
 export type { LinkLimits } from './link/link-limits.ts';
@@ -223,6 +224,7 @@ export {
 export { joinLayers, layerKeysOf } from './storage/values/value-layers.ts';
 export { parseStoredCapsule, type StoredCapsule } from './storage/records/stored-capsule.ts';
 export { collectionText, isLargeCollection } from './turns/collection-texts.ts';
+export { runningTimers, standstillMeter } from './turns/running-time.ts';
 export { runsOf } from './turns/pieces.ts';
 export { Lane, TurnQueue } from './turns/turn-queue.ts';
 export { storedDag, storedFunction } from './storage/records/definitions.ts';

@@ -4,7 +4,7 @@
  * The process ends on Ctrl-C or SIGTERM, and when its launcher is gone, so that it is never orphaned.
  */
 import { MachineEnded } from '@stormglass/control';
-import { openJail, SILENT_LOG, tuneV8 } from '@stormglass/node';
+import { openJail, SILENT_LOG, tuneV8, watchStandstills } from '@stormglass/node';
 import { StoreRefusal } from '@stormglass/runtime';
 import { makeFunctionAnalyzer } from '../adapters/functions/function-analyzer.ts';
 import { pino, type Logger } from 'pino';
@@ -233,6 +233,7 @@ export async function runServer(variables: NodeJS.ProcessEnv): Promise<void> {
   if (!read.ok) fail(read.message);
   const { config } = read;
   process.umask(OWNER_ONLY_UMASK);
+  watchStandstills();
   const progress: Progress = {};
   const logger = makeLogger(config, progress);
   const end = installShutdownHandlers(logger, progress);

@@ -21,6 +21,7 @@ import {
   CALLS_PER_EXECUTOR_MAX,
   DEADLINE_SLACK_US,
   SETTLE_MS_MAX,
+  STANDSTILL_MS_MIN,
   STARVED_ATTEMPTS_MAX,
 } from '../limits.ts';
 import type { CloudReply, CloudRequest, FunctionHost, Outcome } from '../ports/function-host.ts';
@@ -29,6 +30,7 @@ import type { Cancel } from '../ports/timers.ts';
 import type { DecodedValues } from '../ports/value-decoder.ts';
 import { SCHEDULER } from '../protocol/address.ts';
 import { lostReason, type RestartReason } from '../protocol/values/restart-reason.ts';
+import { runningUs } from '../turns/running-time.ts';
 import { absentReference, referredValue, type ArgumentSource } from './argument-sources.ts';
 import { type Abort, type CallEnd, type CallOutcome, isCatchable, STOPPED } from './call-end.ts';
 import { emitFinished, emitStarted, originOf, type TracedOutcome } from './call-events.ts';
@@ -39,6 +41,7 @@ import type { Call, LocalAttempt, Nesting } from './local-attempt.ts';
 import { Mailbox } from './mailbox.ts';
 import type { Messenger } from './messenger.ts';
 import type { OutboundCalls } from './outbound-calls.ts';
+import { stallsIn, type TimeOuts } from './time-outs.ts';
 import { TraceBudget } from './trace-budget.ts';
 import { Utilisation } from './utilisation.ts';
 
@@ -53,6 +56,7 @@ interface CallRunnerOptions {
   readonly effects: EffectGate;
   readonly messenger: Messenger;
   readonly outbound: OutboundCalls;
+  readonly timeOuts: TimeOuts;
   readonly strategies: ProtocolStrategies;
 }
 
@@ -77,7 +81,7 @@ interface Run {
   readonly local: LocalAttempt;
   readonly spec: CallSpec;
   readonly before: Session;
-  readonly onEnd: (end: CallEnd) => void;
+  onEnd: (end: CallEnd) => void;
   /** Absent while the arguments are read. */
   call: Call | undefined;
   /** The arguments of a call that is not traced, in case it fails. */
@@ -85,6 +89,12 @@ interface Run {
   /** The function runs no more, or will not begin. */
   isOver: boolean;
   cancelSettling: Cancel | undefined;
+  /** When the function began, in running time. */
+  beganUs: number;
+  /** The function has waited for the answer to a request other than a sleep. */
+  hasWaited: boolean;
+  /** Set while its time-out awaits the scheduler. */
+  abortTimeOut: Abort | undefined;
 }
 
 interface CallInput {
@@ -132,6 +142,9 @@ export class CallRunner {
       untraced: undefined,
       isOver: false,
       cancelSettling: undefined,
+      beganUs: 0,
+      hasWaited: false,
+      abortTimeOut: undefined,
     };
     this.#resolve(run);
     return () => this.#abort(run);
@@ -186,6 +199,7 @@ export class CallRunner {
   #abort(run: Run): void {
     const { call, isOver } = run;
     run.isOver = true;
+    run.abortTimeOut?.();
     if (call === undefined || !this.#runs.has(call)) return;
     if (isOver) {
       // A function that has returned may still wait for its callees.
@@ -315,7 +329,8 @@ export class CallRunner {
     if (isTraced) emitStarted(ports, call, values);
     else if (local.trace) run.untraced = values;
     const deadlineUs = Math.min(local.deadlineUs, nesting?.deadlineUs ?? Infinity);
-    const leftMs = Math.max(1, (deadlineUs - call.startedUs) / 1_000);
+    run.beganUs = call.startedUs - (ports.stoodStillUs?.() ?? 0);
+    const leftMs = Math.max(1, (deadlineUs - run.beganUs) / 1_000);
     host.start(
       {
         id: call.id,
@@ -330,7 +345,7 @@ export class CallRunner {
         meter: timer,
       },
       {
-        request: (request, reply) => this.#onRequest(call, request, reply),
+        request: (request, reply) => this.#onRequest(run, call, request, reply),
         log: (level, text) => call.traceBudget?.log(level, text),
         finished: (outcome) => {
           run.isOver = true;
@@ -343,7 +358,12 @@ export class CallRunner {
   }
 
   /** Most requests are answered at once, and those read no clock. */
-  #onRequest(call: Call, request: CloudRequest, reply: (reply: CloudReply) => void): void {
+  #onRequest(
+    run: Run,
+    call: Call,
+    request: CloudRequest,
+    reply: (reply: CloudReply) => void,
+  ): void {
     let isAnswered = false;
     let isAwaited = false;
     this.#cloud.onRequest(call, request, (answer) => {
@@ -351,6 +371,7 @@ export class CallRunner {
       if (isAwaited) call.timer.end(waitOf(request));
       if (call.onSettled === undefined) reply(answer);
     });
+    run.hasWaited ||= !isAnswered && request.type !== 'sleep';
     // A callee brings its own times.
     isAwaited = !isAnswered && request.type !== 'invoke';
     if (isAwaited) call.timer.begin(waitOf(request));
@@ -377,7 +398,35 @@ export class CallRunner {
       this.#close(call, outcome, false);
       this.restart(local, call.node, call.session, lostReason(outcome.failure.detail));
       run.onEnd({ outcome: STOPPED, session: call.session });
-    } else this.#fail(run, call, this.#excuse(call, outcome.failure));
+    } else {
+      const failure = this.#excuse(call, outcome.failure);
+      if (failure.type === 'timeout') this.#confirmAtEnd(run, call, outcome.stoodStillUs);
+      this.#fail(run, call, failure);
+    }
+  }
+
+  #confirmAtEnd(run: Run, { local, path, definition, timer }: Call, cutShortUs = 0): void {
+    const { ports, timeOuts } = this.#options;
+    const { onEnd, beganUs } = run;
+    const spanUs = runningUs(ports) - beganUs;
+    // An outer limit has ended the call, and the calls before it may have lost the time.
+    const beforeUs = local.start.timeoutMs * 1_000 - (local.deadlineUs - beganUs);
+    const isLate =
+      spanUs + DEADLINE_SLACK_US < definition.timeoutMs * 1_000 &&
+      beforeUs >= STANDSTILL_MS_MIN * 1_000;
+    const mayHaveWaited = run.hasWaited || isLate;
+    // The host notices a time-out late if another call blocks the thread.
+    const blockedUs = spanUs - timer.instanceWaitUs() - definition.timeoutMs * 1_000;
+    const heldUs = Math.max(
+      stallsIn(local),
+      blockedUs >= STANDSTILL_MS_MIN * 1_000 ? blockedUs : 0,
+    );
+    // A function may compute while its requests wait.
+    const stalledUs = Math.max(0, Math.min(heldUs, spanUs - timer.computedMs * 1_000));
+    const timeOut = { node: path, spanUs, stalledUs, cutShortUs, mayHaveWaited };
+    run.onEnd = (end) => {
+      run.abortTimeOut = timeOuts.confirm(local, timeOut, end, onEnd);
+    };
   }
 
   /** A time-out is not the function's if storage has stalled the call for most of its time. */
@@ -428,7 +477,7 @@ export class CallRunner {
   }
 
   #failed({ local, spec }: Run, failure: Failure): Extract<CallOutcome, { status: 'failed' }> {
-    const leftUs = local.deadlineUs - this.#options.ports.clock.nowUs();
+    const leftUs = local.deadlineUs - runningUs(this.#options.ports);
     const isRunOver = failure.type === 'timeout' && leftUs < DEADLINE_SLACK_US;
     const named = { ...failure, node: spec.id.path, function: spec.definition.name };
     return {

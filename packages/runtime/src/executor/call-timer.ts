@@ -39,6 +39,8 @@ export class CallTimer {
   #longestStallUs = 0;
   /** The longest stall since the function began. */
   #ownStallUs = 0;
+  /** The sum of the stalls since then. */
+  #ownStallsUs = 0;
   #instanceWaitUs = 0;
   #instanceSinceUs: number | undefined;
   #sinceUs = 0;
@@ -74,6 +76,7 @@ export class CallTimer {
    */
   absorb(inner: CallTimer, width: number): void {
     this.computedMs += inner.computedMs;
+    this.#ownStallsUs += inner.stallsUs() / width;
     for (const wait of ['reading', 'storing', 'outside'] as const)
       this.#waitedUs[wait] += Math.round(inner.#waitedUs[wait] / width);
   }
@@ -100,6 +103,7 @@ export class CallTimer {
     this.#waitedUs[wait] += nowUs - this.#sinceUs;
     this.#longestStallUs = Math.max(this.#longestStallUs, this.#stallUntil(nowUs));
     this.#ownStallUs = Math.max(this.#ownStallUs, this.#stallUntil(nowUs));
+    this.#ownStallsUs += this.#stallUntil(nowUs);
     this.#sinceUs = nowUs;
     this.#awaited -= 1;
     if (wait === 'outside') this.#awaitedOutside -= 1;
@@ -117,12 +121,18 @@ export class CallTimer {
   /** The function begins, and with it its time-out. */
   beginFunction(): void {
     this.#ownStallUs = 0;
+    this.#ownStallsUs = 0;
   }
 
   /** Like {@link stalledUs}, without the reading of arguments, which uses none of the function's time. */
   functionStalledUs(): number {
     const stalledUs = Math.max(this.#ownStallUs, this.#stallUntil(this.#clock.nowUs()));
     return Math.max(0, stalledUs - this.computedMs * 1_000);
+  }
+
+  /** All long waits for storage since the function began, also those of nested calls that have ended. */
+  stallsUs(): number {
+    return this.#ownStallsUs + this.#stallUntil(this.#clock.nowUs());
   }
 
   #stallUntil(nowUs: number): number {

@@ -216,8 +216,10 @@ export class LocalAttempt {
   hasReported = false;
   /** The attempt was cancelled; no further call starts. */
   isCancelled = false;
-  /** When the invocation times out, in microseconds since the cluster started. */
+  /** When the invocation times out, in the worker's running time. */
   readonly deadlineUs: number;
+  /** How long the worker had stood still when the attempt came. */
+  readonly stoodStillBeforeUs: number;
   readonly #nodesHere: number;
   readonly #outgoing: Neighbours['outgoing'];
   readonly #incoming: Neighbours['incoming'];
@@ -235,11 +237,13 @@ export class LocalAttempt {
     {
       strategies,
       deadlineUs,
+      stoodStillBeforeUs = 0,
       worker,
     }: {
       readonly worker: WorkerId;
       readonly strategies: ProtocolStrategies;
       readonly deadlineUs: number;
+      readonly stoodStillBeforeUs?: number | undefined;
     },
   ) {
     this.start = start;
@@ -247,6 +251,7 @@ export class LocalAttempt {
     this.writeBudget = runLimitsOf(start.space).isLimited ? new WriteBudget() : undefined;
     this.cpuBudget = cpuBudgetOf(start, worker, nodesHere);
     this.deadlineUs = deadlineUs;
+    this.stoodStillBeforeUs = stoodStillBeforeUs;
     this.callees = callees;
     this.#nodesHere = nodesHere;
     this.nodesLeft = nodesHere;

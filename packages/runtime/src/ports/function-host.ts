@@ -96,9 +96,10 @@ export type Outcome =
   /**
    * The type is `function-failed`, `timeout`, `memory-limit`, `value-too-large`, `syntax-error`, or that of
    * an uncaught refusal. It is `unavailable` if another call broke the shared isolate; this call may then
-   * run again.
+   * run again. `stoodStillUs`: a time-out has come this much too early, because the process stood still while
+   * the call computed.
    */
-  | { readonly status: 'failed'; readonly failure: Failure }
+  | { readonly status: 'failed'; readonly failure: Failure; readonly stoodStillUs?: number }
   /**
    * The call exceeded its time slice, and may run again without one. `isStarved`: it hardly got the CPU
    * meanwhile, so it may well be short.
@@ -146,6 +147,7 @@ export interface CallListener {
   readonly finished: (outcome: Outcome) => void;
 }
 
+/** Time limits count running time. */
 export interface FunctionHost {
   readonly start: (call: FunctionCall, listener: CallListener) => void;
   /** Ends an unfinished call. Its listener is not called again. */

@@ -14,6 +14,11 @@ export interface Ports {
   readonly transport: Transport;
   readonly events: EventSink;
   /**
+   * For how many microseconds of `clock.nowUs` this process has stood still so far, as when it is stopped or
+   * its machine is frozen. Absent if nothing measures that.
+   */
+  readonly stoodStillUs?: (() => number) | undefined;
+  /**
    * Whether a machine of the last release may still be in the cluster, or come back to it. Nothing that it would
    * misread may then be sent to a role that may be on another machine, or be saved. It turns false once, on
    * each machine and worker at its own moment, so a receiver must not depend on it. Absent without an engine.

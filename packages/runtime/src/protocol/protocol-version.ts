@@ -10,6 +10,7 @@
  * 24: a request's identity may name who reads its answer.
  *     A checkpoint has a list's finished items in two entries, and the list asks for the `parts` of their results.
  *     An invocation may say `sharesTurn`.
+ *     An executor asks with `scheduler.timed-out` before a time-out counts; its progress has `leftUs`.
  */
 export const PROTOCOL_VERSION = 24;
 

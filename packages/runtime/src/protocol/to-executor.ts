@@ -198,6 +198,12 @@ const executorCallCounted = z.object({
   request: z.number(),
 });
 
+/** The scheduler's answer to `scheduler.timed-out`. */
+const executorTimeoutStands = z.object({
+  type: z.literal('executor.timeout-stands'),
+  request: z.number(),
+});
+
 /** The attempt is over: stop what still runs, forget the rest. */
 const executorCancel = z.object({
   type: z.literal('executor.cancel'),
@@ -342,6 +348,7 @@ export const toExecutor = [
   executorResolved,
   executorCallCounted,
   executorStartChecked,
+  executorTimeoutStands,
   executorCancel,
   executorLost,
   cacheGetResult,

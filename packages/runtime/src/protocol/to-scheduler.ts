@@ -149,6 +149,25 @@ const schedulerCountCall = z.object({
   ...ofAttempt,
 });
 
+/**
+ * A call or a sub-DAG has timed out, and the platform may have taken some of its time. Answered with
+ * `executor.timeout-stands`, unless the attempt restarts instead. May arrive more than once.
+ */
+const schedulerTimedOut = z.object({
+  type: z.literal('scheduler.timed-out'),
+  request: z.number(),
+  from: z.string(),
+  ...ofAttempt,
+  /** The running time that it has had. */
+  spanUs: z.number(),
+  /** Its long waits for storage, or for a thread that another call has blocked. */
+  stalledUs: z.number(),
+  /** The standstill of its worker that the host could not leave out of its time. */
+  cutShortUs: z.number(),
+  /** The worker's standstills during the attempt. Absent if the call cannot have waited for the server. */
+  workerStillUs: z.number().optional(),
+});
+
 /** An executor has handled an `executor.start` that asked for this report. */
 const schedulerStarted = z.object({
   type: z.literal('scheduler.started'),
@@ -171,6 +190,8 @@ const schedulerProgress = z.object({
   stalledUs: z.number().optional(),
   /** One of them sleeps, or waits for a response or a message. */
   waitsOutside: z.boolean().optional(),
+  /** The time until the run's deadline, by the executor's running time. */
+  leftUs: z.number().optional(),
 });
 
 /** Keys that a cache has added and removed since its last report. Only a hint for placement. */
@@ -381,6 +402,7 @@ export const toScheduler = [
   schedulerResolve,
   schedulerCountCall,
   schedulerCheckStart,
+  schedulerTimedOut,
   schedulerOutbound,
   schedulerStarted,
   schedulerProgress,

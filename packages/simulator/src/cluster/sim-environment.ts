@@ -110,6 +110,7 @@ export class SimEnvironment {
     return {
       clock: steering.time?.clock ?? simClock(queue, this.wallOf(lifetime.machine)),
       timers: steering.time?.timersOf(lifetime) ?? simTimers(queue, lifetime),
+      stoodStillUs: lifetime.stoodStillUs,
       random: this.random.fork(`${address} from ${queue.nowUs}`),
       transport: network.transportOf(address, lifetime),
       events: this.#log.sinkOf(lifetime),

@@ -227,6 +227,7 @@ export class SimMachine {
       ports: {
         clock: simClock(queue, new WallClock(queue, EXACT_CLOCK)),
         timers: simTimers(queue, lifetime),
+        stoodStillUs: lifetime.stoodStillUs,
         random: random.fork(this.name),
         transport: this.network.transportOf(SERVER, lifetime),
         events: this.#sinkOf(lifetime),

@@ -149,7 +149,7 @@ export class FaultDriver {
         const workers = fault.hasWorkers === true ? cluster.liveWorkers() : [];
         this.#count('pause');
         for (const name of [fault.machine, ...workers])
-          cluster.lifetimeOf(name).pauseUntil(queue.nowUs + fault.durationMs * 1000);
+          cluster.lifetimeOf(name).standStill(queue.nowUs, queue.nowUs + fault.durationMs * 1000);
         break;
       }
       case 'compaction':

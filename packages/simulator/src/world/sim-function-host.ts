@@ -10,19 +10,22 @@ import {
   type FunctionName,
   must,
 } from '@stormglass/core';
-import type {
-  CallListener,
-  Cancel,
-  FunctionCall,
-  FunctionHost,
-  CloudReply,
-  CloudRequest,
-  Outcome,
-  Random,
+import {
+  type CallListener,
+  type Cancel,
+  type FunctionCall,
+  type FunctionHost,
+  type CloudReply,
+  type CloudRequest,
+  type Outcome,
+  type Random,
+  runningTimers,
+  type Timers,
 } from '@stormglass/runtime';
 import { drawInteger, type Range } from './draws.ts';
 import type { EventQueue } from './event-queue.ts';
 import { RefusedRequest, type Script, type ScriptRun } from './script.ts';
+import { simTimers } from './sim-clock.ts';
 import type { SimLifetime } from './sim-lifetime.ts';
 
 /** Observes all arguments and replies that user code receives. */
@@ -58,11 +61,16 @@ const DONE: CloudReply = { status: 'done' };
 
 export class SimFunctionHost implements FunctionHost {
   readonly #options: SimFunctionHostOptions;
+  readonly #timers: Timers;
   readonly #calls = new Map<string, Call>();
   readonly #pinned = new Set<FunctionName>();
 
   constructor(options: SimFunctionHostOptions) {
+    const { queue, lifetime } = options;
+    const clock = { nowUs: () => queue.nowUs };
+    const { stoodStillUs } = lifetime;
     this.#options = options;
+    this.#timers = runningTimers({ clock, timers: simTimers(queue, lifetime), stoodStillUs });
   }
 
   start(call: FunctionCall, listener: CallListener): void {
@@ -196,12 +204,9 @@ export class SimFunctionHost implements FunctionHost {
   }
 
   #later(delayUs: number, call: Call, then: () => void): Cancel {
-    const { queue, lifetime } = this.#options;
-    return queue.after(delayUs, () =>
-      lifetime.run(queue, () => {
-        if (this.#isRunning(call)) then();
-      }),
-    );
+    return this.#timers.after(delayUs / 1000, () => {
+      if (this.#isRunning(call)) then();
+    });
   }
 }
 

@@ -431,6 +431,8 @@ const repeatable: ReadonlySet<RoleMessage['type']> = new Set([
   'scheduler.check-start',
   'executor.start-checked',
   'executor.parts-loaded',
+  'scheduler.timed-out',
+  'executor.timeout-stands',
   'storage.notes',
   'storage.notes-result',
   'storage.remove-notes',

@@ -4,7 +4,7 @@
  */
 import { lookup, Resolver } from 'node:dns/promises';
 import { oneAtATime } from '@stormglass/core';
-import { nodeTimers } from '@stormglass/node';
+import { nodeRunningTimers } from '@stormglass/node';
 import type { Timers } from '@stormglass/runtime';
 import { FetchError } from './fetch-error.ts';
 import { type NameFilePaths, NameFiles, SYSTEM_NAME_FILES } from './name-files.ts';
@@ -45,7 +45,7 @@ export class NameResolver {
 
   constructor(options: NameResolverOptions = {}) {
     this.#options = options;
-    this.#timers = options.timers ?? nodeTimers;
+    this.#timers = options.timers ?? nodeRunningTimers;
     this.#files = new NameFiles(options.files ?? SYSTEM_NAME_FILES);
   }
 

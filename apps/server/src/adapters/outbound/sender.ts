@@ -5,6 +5,7 @@
  * A hop has placeholders, unless its whole URL is a secret. Only the connection gets the values.
  */
 import { networkInterfaces } from 'node:os';
+import { nodeRunningTimers } from '@stormglass/node';
 import type {
   HeaderList,
   OutboundLimits,
@@ -178,9 +179,8 @@ export class Sender {
     const secrets = new RequestSecrets(all, placeholderOf, responseBytesMax);
     const aborter = new AbortController();
     const { signal } = aborter;
-    const timer = setTimeout(
-      () => aborter.abort(failed(`The request took longer than ${timeoutMs} ms.`)),
-      timeoutMs,
+    const cancelTimeout = nodeRunningTimers.after(timeoutMs, () =>
+      aborter.abort(failed(`The request took longer than ${timeoutMs} ms.`)),
     );
     const giveUp = (): void => aborter.abort(failed('The request was aborted.'));
     if (cancel?.aborted === true) giveUp();
@@ -194,7 +194,7 @@ export class Sender {
       const message = `The request failed: ${orUndefined(() => hideInText(reasonOf(error), secrets)) ?? 'its reason cannot be shown'}.`;
       return { ok: false, code: 'fetch-failed', message };
     } finally {
-      clearTimeout(timer);
+      cancelTimeout();
     }
   }
 

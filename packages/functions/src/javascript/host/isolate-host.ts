@@ -14,6 +14,8 @@
  * - Waiting: a timer ends the call and discards its instance. The isolate survives.
  * - Heap: V8 disposes of the isolate, and its other calls fail as `unavailable`.
  * - Uninterruptible built-ins and memory outside the heap: see start-watchdog.ts.
+ *
+ * Deadlines are in running time. Only V8's limit on an entry cannot be put off after a standstill.
  */
 import { setFlagsFromString } from 'node:v8';
 import {
@@ -27,12 +29,15 @@ import {
 } from '@stormglass/core';
 import {
   type CallListener,
+  type Cancel,
   type CloudReply,
   type FunctionCall,
   type FunctionHost,
   Lane,
   type Outcome,
   runLimitsOf,
+  runningTimers,
+  type Timers,
   TurnQueue,
 } from '@stormglass/runtime';
 import type { DirectReply, Operation } from '../bridge/host.ts';
@@ -77,6 +82,16 @@ const INSTANCE_WAIT_MS_DEFAULT = 10_000;
 /** A waiting call gives up before its invocation times out, so that its caller learns the cause. */
 const WAITING_SHARE_MAX = 0.9;
 
+const SYSTEM_TIME = {
+  clock: { nowUs: () => performance.now() * 1_000 },
+  timers: {
+    after: (delayMs: number, wake: () => void): Cancel => {
+      const timer = setTimeout(wake, delayMs);
+      return () => clearTimeout(timer);
+    },
+  },
+};
+
 const turns = TurnQueue.of(globalThis);
 /**
  * Serialises the entries of all hosts on this thread. A role may react to a request from user code by
@@ -94,6 +109,8 @@ export interface IsolateHostOptions {
   readonly instanceWaitMs?: number | undefined;
   /** Connects the watchdog. Without it, an entry that V8 cannot interrupt blocks the thread indefinitely. */
   readonly watch?: EntryWatch | undefined;
+  /** As in `Ports`. */
+  readonly stoodStillUs?: (() => number) | undefined;
   /** By default placeholders are unsigned, and no server takes them. */
   readonly placeholderOf?: PlaceholderOf | undefined;
   /** A call ends when its module has loaded, and the function is never called. */
@@ -141,7 +158,7 @@ class ActiveCall {
   lastRefusal: Failure | undefined;
   /** CPU time of the call's entries. Measured only under a time slice in a limited space. */
   cpuMs = 0;
-  #timer: NodeJS.Timeout | undefined;
+  #cancelTimer: Cancel | undefined;
   #logLines = 0;
   /** The number of requests in the call's current entry. */
   #requests = 0;
@@ -224,10 +241,10 @@ class ActiveCall {
     return takesLogLines(this.#logLines);
   }
 
-  /** Sets the time-out of a waiting call, replacing any earlier one. */
-  wakeAfter(delayMs: number, expire: () => void): void {
-    clearTimeout(this.#timer);
-    this.#timer = setTimeout(expire, delayMs);
+  /** Keeps the time-out of a waiting call, and cancels any earlier one. */
+  setTimer(cancel: Cancel): void {
+    this.#cancelTimer?.();
+    this.#cancelTimer = cancel;
   }
 
   #isLong(): boolean {
@@ -236,7 +253,7 @@ class ActiveCall {
 
   end(): void {
     this.isOver = true;
-    clearTimeout(this.#timer);
+    this.#cancelTimer?.();
   }
 }
 
@@ -246,6 +263,7 @@ interface EntryTime {
   /** The limit was the call's time slice. */
   readonly isCutOff: boolean;
   readonly isStarved: boolean;
+  readonly stoodStillMs: number;
 }
 
 class IsolateHost implements FunctionHost {
@@ -263,6 +281,8 @@ class IsolateHost implements FunctionHost {
   readonly #entryLimit = new EntryLimit();
   readonly #entering = new EnteringValues();
   readonly #watch: EntryWatch | undefined;
+  readonly #stoodStillMs: () => number;
+  readonly #timers: Pick<Timers, 'after'>;
   readonly #calls = new InFlightMap<number, ActiveCall>();
   readonly #slots = new Map<string, number>();
   /** Calls whose outcome is known. Their listeners are notified after the entry has ended. */
@@ -279,6 +299,7 @@ class IsolateHost implements FunctionHost {
     memoryLimit,
     instanceWaitMs = INSTANCE_WAIT_MS_DEFAULT,
     watch,
+    stoodStillUs,
     placeholderOf = unsignedPlaceholderOf,
     loadsOnly = false,
   }: IsolateHostOptions) {
@@ -287,6 +308,8 @@ class IsolateHost implements FunctionHost {
     this.#pool = new InstancePool<ActiveCall>({ ...MEMORY_LIMIT_DEFAULT, ...memoryLimit });
     this.#instanceWaitMs = instanceWaitMs;
     this.#watch = watch;
+    this.#stoodStillMs = () => (stoodStillUs?.() ?? 0) / 1_000;
+    this.#timers = runningTimers({ ...SYSTEM_TIME, stoodStillUs });
     this.#placeholderOf = placeholderOf;
     this.#hostCalls = {
       request: (slot, operation, ...values) => {
@@ -348,10 +371,18 @@ class IsolateHost implements FunctionHost {
     gate.advance(() => this.#pool.close());
   };
 
+  #runningMs(): number {
+    return performance.now() - this.#stoodStillMs();
+  }
+
+  #wakeAfter(active: ActiveCall, delayMs: number, expire: () => void): void {
+    active.setTimer(this.#timers.after(delayMs, () => gate.advance(expire)));
+  }
+
   #run(active: ActiveCall): void {
     if (active.isOver) return;
     const { instances, call } = active;
-    const nowMs = performance.now();
+    const nowMs = this.#runningMs();
     if (!active.isRerun) active.deadlineMs = nowMs + (call.leftMs ?? Number.POSITIVE_INFINITY);
     this.#pool.trim(instances);
     const idle = active.takeIdleInstance();
@@ -365,9 +396,9 @@ class IsolateHost implements FunctionHost {
     const { definition, id, arguments: values, decodedArguments } = active.call;
     active.call.meter?.setWaitsForInstance(false);
     active.instance = instance;
-    active.deadlineMs = Math.min(active.deadlineMs, performance.now() + definition.timeoutMs);
+    active.deadlineMs = Math.min(active.deadlineMs, this.#runningMs() + definition.timeoutMs);
     this.#enter(active, (timeoutMs) => {
-      if (definition.isHandler) instance.announce(id, active.deadlineMs - performance.now());
+      if (definition.isHandler) instance.announce(id, active.deadlineMs - this.#runningMs());
       const texts = this.#entering.texts(values, decodedArguments);
       if (this.#loadsOnly) instance.dropFunction();
       const result = instance.start(active.slot, id, texts, timeoutMs);
@@ -383,8 +414,8 @@ class IsolateHost implements FunctionHost {
       this.#run(active);
       return;
     }
-    const delayMs = active.deadlineMs - performance.now();
-    active.wakeAfter(delayMs, () => gate.advance(() => this.#expireSuspended(active)));
+    const delayMs = active.deadlineMs - this.#runningMs();
+    this.#wakeAfter(active, delayMs, () => this.#expireSuspended(active));
   }
 
   #wait(active: ActiveCall, nowMs: number): void {
@@ -392,13 +423,11 @@ class IsolateHost implements FunctionHost {
     const waitMs = (active.deadlineMs - nowMs) * WAITING_SHARE_MAX;
     instances.waiting.add(active);
     call.meter?.setWaitsForInstance(true);
-    active.wakeAfter(Math.min(waitMs, this.#instanceWaitMs), () =>
-      gate.advance(() => {
-        const failure = busyFailure(call.definition, instances.size);
-        this.#decide(active, { status: 'failed', failure });
-        this.#reportDecided();
-      }),
-    );
+    this.#wakeAfter(active, Math.min(waitMs, this.#instanceWaitMs), () => {
+      const failure = busyFailure(call.definition, instances.size);
+      this.#decide(active, { status: 'failed', failure });
+      this.#reportDecided();
+    });
     this.#growLater(instances);
   }
 
@@ -502,9 +531,12 @@ class IsolateHost implements FunctionHost {
   /** Runs one entry under the call's time limit, then reports the calls that have finished. */
   #enter(active: ActiveCall, action: (timeoutMs: number) => void, { isLoad = false } = {}): void {
     const { definition, id, cpuBudget, meter, sliceMs = Number.POSITIVE_INFINITY } = active.call;
+    const stoodBeforeMs = this.#stoodStillMs();
     const enteredMs = performance.now();
     active.noteEntered();
-    const leftMs = Math.ceil(Math.min(active.deadlineMs - enteredMs, definition.timeoutMs));
+    const leftMs = Math.ceil(
+      Math.min(active.deadlineMs - enteredMs + stoodBeforeMs, definition.timeoutMs),
+    );
     if (leftMs <= 0) {
       this.#expire(active);
       return;
@@ -538,13 +570,15 @@ class IsolateHost implements FunctionHost {
         timeoutMs,
         isCutOff,
         isStarved,
+        stoodStillMs: this.#stoodStillMs() - stoodBeforeMs,
       });
     } finally {
       this.#entered = undefined;
       this.#entering.clear();
       this.#entryLimit.leave();
       this.#watch?.leave();
-      if (meter !== undefined && !isLoad) meter.computedMs += performance.now() - enteredMs;
+      if (meter !== undefined && !isLoad)
+        meter.computedMs += Math.max(0, this.#runningMs() - enteredMs + stoodBeforeMs);
     }
     this.#reportDecided();
     const bug = this.#bug;
@@ -560,11 +594,13 @@ class IsolateHost implements FunctionHost {
     const { failure, isBroken } = entryFailure(call.definition, error, end);
     if (isBroken) {
       const isTooLong = spent.isCutOff && failure.type === 'timeout';
+      const isEarly = failure.type === 'timeout' && spent.stoodStillMs > 0;
+      const early = isEarly && { stoodStillUs: Math.round(spent.stoodStillMs * 1_000) };
       this.#decide(
         active,
         isTooLong
           ? { status: 'cut-off', isStarved: spent.isStarved || undefined }
-          : { status: 'failed', failure: this.#blame(active, failure) },
+          : { status: 'failed', failure: this.#blame(active, failure), ...early },
       );
       if (sandbox !== undefined) this.#abandon(active.instances, sandbox, { isCutOff: isTooLong });
       return;

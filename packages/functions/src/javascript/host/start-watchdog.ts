@@ -9,7 +9,13 @@
  */
 import { Worker } from 'node:worker_threads';
 import { assert } from '@stormglass/core';
-import { createEntryWatch, createWatchedMemory, type EntryWatch } from './watched-entry.ts';
+import { STANDSTILL_MS_MIN, standstillMeter } from '@stormglass/runtime';
+import {
+  createEntryWatch,
+  createWatchedMemory,
+  type EntryWatch,
+  readerOfRunningTime,
+} from './watched-entry.ts';
 
 export interface WatchdogOptions {
   /** An open file descriptor, for example a pipe to the parent: gets a report as a line of JSON. */
@@ -36,6 +42,7 @@ export interface WatchdogThreadData {
   readonly reportFd: number;
   readonly graceMs: number;
   readonly rssBytesMax: number;
+  readonly standstillMsMin: number;
   /** Taken before the thread starts: by then the parent may be gone. */
   readonly parentPid: number;
 }
@@ -43,6 +50,8 @@ export interface WatchdogThreadData {
 export interface Watchdog {
   /** The watch that all function hosts on this thread share. */
   readonly watch: EntryWatch;
+  /** For `Ports` and the hosts. A blocked main thread is no standstill, and only another thread can tell. */
+  readonly stoodStillUs: () => number;
   /** Resolves once the watchdog thread is polling. */
   readonly started: Promise<void>;
   readonly close: () => Promise<void>;
@@ -58,6 +67,7 @@ export function startWatchdog(options: WatchdogOptions): Watchdog {
     reportFd,
     graceMs,
     rssBytesMax,
+    standstillMsMin: STANDSTILL_MS_MIN,
     parentPid: process.ppid,
   };
   const thread = new Worker(new URL('watchdog-main.ts', import.meta.url), { workerData });
@@ -70,6 +80,7 @@ export function startWatchdog(options: WatchdogOptions): Watchdog {
   });
   return {
     watch: createEntryWatch(memory),
+    stoodStillUs: standstillMeter(() => performance.now(), readerOfRunningTime(memory)),
     started,
     close: async () => {
       await thread.terminate();

@@ -5,7 +5,13 @@ import { readdirSync, readFileSync, readlinkSync, writeSync } from 'node:fs';
 import { parentPort, workerData } from 'node:worker_threads';
 import type { ThreadReport } from '@stormglass/runtime';
 import type { WatchdogReport, WatchdogThreadData } from './start-watchdog.ts';
-import { entryNumber, readEntry, waitForEntry, type WatchedEntry } from './watched-entry.ts';
+import {
+  entryNumber,
+  publishRunningTime,
+  readEntry,
+  waitForEntry,
+  type WatchedEntry,
+} from './watched-entry.ts';
 
 const POLL_MS = 10;
 /** After this long without an entry, polls are rare until the next one begins: each costs CPU time. */
@@ -256,7 +262,7 @@ function isOverdue(seen: Seen, budgetMs: number, graceMs: number, nowMs: number)
 }
 
 function watch(data: WatchdogThreadData): never {
-  const { memory, reportFd, graceMs, rssBytesMax, parentPid } = data;
+  const { memory, reportFd, graceMs, rssBytesMax, parentPid, standstillMsMin } = data;
   let seen: Seen | undefined;
 
   function end(failedCall: WatchedEntry | undefined, type: WatchdogReport['type'], detail: string) {
@@ -282,7 +288,8 @@ function watch(data: WatchdogThreadData): never {
   }
 
   const reporter = new ThreadReporter(memory, reportFd);
-  function poll(nowMs: number): void {
+  /** An entry is judged by the running time, or every one that a standstill has met would be overdue. */
+  function poll(nowMs: number, ranMs: number): void {
     const entry = readEntry(memory);
     reporter.poll(entry, nowMs);
     const rssBytes = process.memoryUsage.rss();
@@ -294,16 +301,21 @@ function watch(data: WatchdogThreadData): never {
         `The worker process grew to ${mb} MB; it may have ${mbMax} MB. ` +
           'Keep less in memory, or read and write fewer keys in one invocation.',
       );
-    } else if (entry !== undefined) checkEntry(entry, nowMs);
+    } else if (entry !== undefined) checkEntry(entry, ranMs);
     if (process.ppid !== parentPid) die();
   }
 
   let last = { number: entryNumber(memory), sinceMs: performance.now() };
+  let [polledMs, sleptMs, ranMs] = [performance.now(), 0, 0];
   for (;;) {
     const [number, nowMs] = [entryNumber(memory), performance.now()];
-    poll(nowMs);
+    ranMs += nowMs - polledMs < standstillMsMin ? nowMs - polledMs : sleptMs;
+    polledMs = nowMs;
+    publishRunningTime(memory, ranMs);
+    poll(nowMs, ranMs);
     if (number !== last.number || number % 2 !== 0) last = { number, sinceMs: nowMs };
-    if (nowMs - last.sinceMs < IDLE_AFTER_MS) sleep(POLL_MS);
+    sleptMs = nowMs - last.sinceMs < IDLE_AFTER_MS ? POLL_MS : IDLE_POLL_MS;
+    if (sleptMs === POLL_MS) sleep(POLL_MS);
     else waitForEntry(memory, number, IDLE_POLL_MS);
   }
 }

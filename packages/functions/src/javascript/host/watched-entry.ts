@@ -1,6 +1,6 @@
 /**
  * Publishes the current entry in shared memory, as a seqlock: the host's thread writes, the watchdog
- * reads.
+ * reads. In return the watchdog publishes the process's running time.
  */
 
 /** Index of the sequence number, which is odd while an entry is open. */
@@ -9,7 +9,9 @@ const BUDGET_MS = 1;
 const TEXT_BYTES = 2;
 /** Index of a flag: the watchdog waits for the next entry and has to be woken. */
 const IS_AWAITED = 3;
-const HEAD_BYTES = 16;
+/** Index of the milliseconds for which the watchdog has seen the process run. The number wraps around. */
+const RAN_MS = 4;
+const HEAD_BYTES = 20;
 /** Space for the call id and the function name. Longer text is truncated. */
 const TEXT_BYTES_MAX = 2_048;
 /** Separates the call id from the function name; neither contains a line break. */
@@ -50,6 +52,22 @@ export function createEntryWatch(memory: SharedArrayBuffer): EntryWatch {
     leave: () => {
       Atomics.add(head, NUMBER, 1);
     },
+  };
+}
+
+/** The watchdog's side of {@link readerOfRunningTime}. */
+export function publishRunningTime(memory: SharedArrayBuffer, ranMs: number): void {
+  Atomics.store(new Int32Array(memory, 0, HEAD_BYTES / 4), RAN_MS, ranMs);
+}
+
+/** Each call of the reader gives the milliseconds for which the process has run since the call before. */
+export function readerOfRunningTime(memory: SharedArrayBuffer): () => number {
+  const head = new Int32Array(memory, 0, HEAD_BYTES / 4);
+  let lastMs = Atomics.load(head, RAN_MS);
+  return () => {
+    const beforeMs = lastMs;
+    lastMs = Atomics.load(head, RAN_MS);
+    return lastMs >= beforeMs ? lastMs - beforeMs : lastMs - beforeMs + 2 ** 32;
   };
 }
 

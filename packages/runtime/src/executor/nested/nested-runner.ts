@@ -28,6 +28,7 @@ import { STATE, textOf } from '../../protocol/values/given.ts';
 import { shareIdOf } from '../../protocol/values/shares.ts';
 import type { SubDag } from '../../protocol/values/sub-dag.ts';
 import { Pieces } from '../../turns/pieces.ts';
+import { runningUs } from '../../turns/running-time.ts';
 import { absentReference, referredValue } from '../argument-sources.ts';
 import { type Abort, type CallEnd, type CallOutcome, STOPPED } from '../call-end.ts';
 import type { CallRunner } from '../call-runner.ts';
@@ -38,6 +39,7 @@ import type { CloudApi } from '../cloud-api.ts';
 import { isNew, outcomeOfGiven, pending, recalled, returned } from '../given-calls.ts';
 import { type Call, type Callings, type LocalAttempt, OUTERMOST } from '../local-attempt.ts';
 import { Retries } from '../retries.ts';
+import { stallsIn, type TimeOuts } from '../time-outs.ts';
 import { Chains, type ListCall } from './chains.ts';
 import {
   failedAt,
@@ -66,6 +68,7 @@ interface NestedRunnerOptions {
   readonly incarnation: number;
   readonly ports: Ports;
   readonly calls: CallRunner;
+  readonly timeOuts: TimeOuts;
   readonly cloud: CloudApi;
   readonly strategies: ProtocolStrategies;
   readonly definitions: Definitions;
@@ -411,7 +414,7 @@ export class NestedRunner {
       return NOTHING_TO_ABORT;
     }
     const { timeoutMs = Infinity } = node;
-    const ownDeadlineUs = ports.clock.nowUs() + timeoutMs * 1_000;
+    const ownDeadlineUs = runningUs(ports) + timeoutMs * 1_000;
     const inner = {
       ...frame,
       depth: frame.depth + 1,
@@ -420,31 +423,45 @@ export class NestedRunner {
     };
     const detail = `The DAG ${node.dag} ran longer than ${timeoutMs} ms.`;
     const timedOut = failedAt(id, { type: 'timeout', detail, dag: node.dag });
+    let stalledUs = 0;
+    let abortTimeOut: Abort | undefined;
+    const timeOut = (): void => {
+      stalledUs = Math.max(frame.timer.stallsUs(), stallsIn(local));
+      run.stop(timedOut);
+    };
     const runnerOf =
       (one: DagNode): RunStep =>
       (innerStep, session, then) =>
         this.#nestedNode(one)(innerStep, session, (end) => {
           // The host may end a call at the deadline before the timer fires. No error edge must catch that.
           const isLate =
-            end.outcome.status === 'failed' &&
-            ownDeadlineUs - ports.clock.nowUs() < DEADLINE_SLACK_US;
-          if (isLate) run.stop(timedOut);
+            end.outcome.status === 'failed' && ownDeadlineUs - runningUs(ports) < DEADLINE_SLACK_US;
+          if (isLate) timeOut();
           then(end);
         });
     const options = { ports, worker, executor, join: this.#join, runnerOf };
     const cancel =
-      node.timeoutMs === undefined
-        ? undefined
-        : ports.timers.after(node.timeoutMs, () => run.stop(timedOut));
+      node.timeoutMs === undefined ? undefined : ports.timers.after(node.timeoutMs, timeOut);
     if (cancel !== undefined) local.cancels.add(cancel);
     const run = new SubDagRun(options, { ...step, frame: inner }, dag, (end) => {
       cancel?.();
       if (cancel !== undefined) local.cancels.delete(cancel);
-      outer.end(end);
+      const times = { spanUs: timeoutMs * 1_000, stalledUs, cutShortUs: 0, mayHaveWaited: true };
+      if (end.outcome === timedOut)
+        abortTimeOut = this.#options.timeOuts.confirm(
+          local,
+          { node: id.path, ...times },
+          end,
+          outer.end,
+        );
+      else outer.end(end);
     });
     outer.start();
     run.start(outer.before);
-    return () => run.stop(STOPPED);
+    return () => {
+      run.stop(STOPPED);
+      abortTimeOut?.();
+    };
   }
 }
 

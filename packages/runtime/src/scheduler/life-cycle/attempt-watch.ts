@@ -3,11 +3,13 @@
  * progresses (a lost message), or if an executor does not reply (a partition) although its worker is not
  * running user code or sending a large session. The same timer enforces the invocation's deadline.
  * An attempt is stalled at the first such sign, and while it waits long for the platform.
+ *
+ * An accepted invocation gets a last probe at its deadline, since its worker may have stood still.
  */
 import { type ExecutorId, InFlightMap, type InvocationId, type WorkerId } from '@stormglass/core';
 import type { MessageOf } from '../../protocol/role-message.ts';
 import { executorAddress } from '../../protocol/address.ts';
-import { LOCK_STALL_MS, SUSPICION_MS } from '../../limits.ts';
+import { LAST_PROBE_MS, LOCK_STALL_MS, SUSPICION_MS } from '../../limits.ts';
 import type { Ports } from '../../ports/ports.ts';
 import type { Cancel } from '../../ports/timers.ts';
 import type { Fleet } from '../workers/fleet.ts';
@@ -33,6 +35,8 @@ interface Probe {
   readonly replies: Map<ExecutorId, MessageOf<'scheduler.progress'>>;
   /** The latest combined progress; `undefined` if a call was running. Unchanged means stuck. */
   progress: string | undefined;
+  /** When it was sent, if that was at the deadline. */
+  readonly lastUs?: number;
 }
 
 export class AttemptWatch {
@@ -81,13 +85,15 @@ export class AttemptWatch {
     const answers = executors.flatMap((executor) => probe.replies.get(executor) ?? []);
     if (answers.length < executors.length) return;
     const seen = idleProgressOf(answers);
-    const isStuck = seen !== undefined && seen === probe.progress;
+    const isLast = probe.lastUs !== undefined;
+    const isStuck = seen !== undefined && (isLast || seen === probe.progress);
     probe.progress = seen;
     const waitsLong = answers.some(({ stalledUs = 0 }) => stalledUs >= LOCK_STALL_MS * 1_000);
     if (seen !== undefined || waitsLong) this.#options.onStalled(invocation);
-    if (!isStuck) return;
-    const cause = 'Nothing of it ran any more, and no result had come: a message was lost.';
-    this.#giveUp(invocation, cause);
+    if (isStuck) {
+      const cause = 'Nothing of it ran any more, and no result had come: a message was lost.';
+      this.#giveUp(invocation, cause);
+    } else if (isLast) this.#afterLastProbe(invocation);
   }
 
   close(): void {
@@ -99,7 +105,9 @@ export class AttemptWatch {
     if (isDecided(invocation.attempt)) return;
     const nowUs = this.#options.ports.clock.nowUs();
     if (nowUs >= deadlineUsOf(invocation)) {
-      this.#options.onDeadline(invocation);
+      if (invocation.request.isAccepted === true && isUnderWay(invocation.attempt))
+        this.#probeLast(invocation, nowUs);
+      else this.#options.onDeadline(invocation);
       return;
     }
     this.begin(invocation);
@@ -112,7 +120,7 @@ export class AttemptWatch {
   }
 
   #probe(invocation: Invocation): void {
-    const { id, attempt } = invocation;
+    const { attempt } = invocation;
     const executors = executorsOf(scheduleOf(attempt));
     const before = this.#probes.get(attempt);
     const silent = executors.filter((executor) => before?.replies.has(executor) === false);
@@ -124,8 +132,40 @@ export class AttemptWatch {
       return;
     }
     const progress = silent.length > 0 ? undefined : before?.progress;
-    this.#probes.set(attempt, { replies: new Map(), progress });
-    for (const executor of executors) {
+    this.#send(invocation, { replies: new Map(), progress });
+  }
+
+  #probeLast(invocation: Invocation, lastUs: number): void {
+    const { ports, fleet } = this.#options;
+    const { id, attempt } = invocation;
+    const probe: Probe = { replies: new Map(), progress: undefined, lastUs };
+    const onSilence = (): void => {
+      if (isDecided(invocation.attempt)) return;
+      const lost = executorsOf(scheduleOf(attempt)).filter(
+        (executor) => !probe.replies.has(executor) && !fleet.wasBusyAfter(executor, lastUs),
+      );
+      if (invocation.attempt !== attempt || lost.length === 0 || !isUnderWay(attempt)) {
+        this.#afterLastProbe(invocation);
+        return;
+      }
+      for (const executor of lost) this.#suspect(executor);
+      this.#giveUp(invocation, `${lost.join(', ')} did not answer.`);
+    };
+    this.#timers.set(id, ports.timers.after(LAST_PROBE_MS, onSilence));
+    this.#send(invocation, probe);
+  }
+
+  /** The answers may have put the deadline off. */
+  #afterLastProbe(invocation: Invocation): void {
+    this.#probes.delete(invocation.attempt);
+    if (this.#options.ports.clock.nowUs() >= deadlineUsOf(invocation))
+      this.#options.onDeadline(invocation);
+    else this.begin(invocation);
+  }
+
+  #send({ id, attempt }: Invocation, probe: Probe): void {
+    this.#probes.set(attempt, probe);
+    for (const executor of executorsOf(scheduleOf(attempt))) {
       this.#options.ports.transport.send(executorAddress(executor), {
         type: 'executor.probe',
         invocation: id,

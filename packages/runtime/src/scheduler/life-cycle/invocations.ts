@@ -36,6 +36,7 @@ import {
   INVOCATIONS_MAX,
   LOCK_PROBE_MS,
   LOST_VALIDATIONS_MAX,
+  WAIT_STALL_MS,
 } from '../../limits.ts';
 import { RecentSet } from '../../messaging/recent-set.ts';
 import type { Requests } from '../../messaging/requests.ts';
@@ -65,6 +66,7 @@ import {
   isUnderWay,
   placementUnderWay,
   scheduleOf,
+  stoodStillUsOf,
   WAITING,
 } from '../state/attempt.ts';
 import {
@@ -77,13 +79,20 @@ import {
 } from '../state/invocation.ts';
 import { type Placement, workersOf } from '../state/placement.ts';
 import type { Merging } from '../state/sink-results.ts';
+import { Standstills } from '../state/standstills.ts';
 import type { Fleet } from '../workers/fleet.ts';
 import { causeOfBacklog, isWithinLimit, overloaded, refuse } from './admission.ts';
 import { failureOfLastAttempt, remainderWithout, sendLost } from './after-loss.ts';
 import { Answers } from './answers.ts';
 import { AttemptWatch } from './attempt-watch.ts';
 import { Dispatcher } from './dispatcher.ts';
-import { type Circumstances, givenEffects, platformFailureOf, timeoutDetail } from './late-runs.ts';
+import {
+  causeOfRerun,
+  type Circumstances,
+  givenEffects,
+  platformFailureOf,
+  timeoutDetail,
+} from './late-runs.ts';
 import { OwnFaults } from './own-faults.ts';
 import { RetiredVersions } from './retired-versions.ts';
 import { SpaceTurns } from './space-turns.ts';
@@ -243,9 +252,8 @@ export class Invocations {
       ports,
       fleet,
       timeoutMs: options.attemptTimeoutMs,
-      onDeadline: (invocation) =>
-        this.#fail(invocation, { type: 'timeout', detail: timeoutDetail(invocation) }),
-      onStuck: (invocation, cause) => this.#restart(invocation, lostReason(cause), []),
+      onDeadline: (invocation) => this.#onDeadline(invocation),
+      onStuck: (invocation, cause) => this.#restartLost(invocation, lostReason(cause), []),
       onStalled: ({ id }) => this.#locks.release(id),
     });
   }
@@ -384,6 +392,7 @@ export class Invocations {
     this.queue.delete(invocation);
     invocation.waitedUs += placedUs - invocation.waitingSinceUs;
     attempt.state = { status: conflictKeys.size > 0 ? 'pinning' : 'running', placement };
+    attempt.standstills = new Standstills(this.#ports);
     invocation.isSliced = sliceMs !== undefined;
     invocation.workers =
       attempt.number === 1 ? workersOf(schedule) : cachesOf(schedule, invocation.workers);
@@ -486,7 +495,11 @@ export class Invocations {
     const invocation: Owned | undefined = this.current(message);
     if (invocation === undefined) return;
     const { attempt } = invocation;
-    const { executor, stalledUs = 0 } = message;
+    const { executor, stalledUs = 0, leftUs } = message;
+    if (leftUs !== undefined && invocation.request.isAccepted === true) {
+      const lagUs = this.#ports.clock.nowUs() + leftUs - deadlineUsOf(invocation);
+      if (lagUs >= WAIT_STALL_MS * 1_000) attempt.standstills?.noteLag(lagUs);
+    }
     attempt.stalledUs = Math.max(attempt.stalledUs, stalledUs);
     if (message.waitsOutside === true) this.queue.lineOf(invocation).onWaitsOutside(attempt);
     // The report of its start may have been lost.
@@ -573,7 +586,11 @@ export class Invocations {
     const awaited = attempt.results.awaited();
     const lost = awaited.find((node) => !placement.schedule.has(node));
     if (lost !== undefined) {
-      this.#restart(invocation, lostReason(`What ${lost} had seen was lost with its worker.`), []);
+      this.#restartLost(
+        invocation,
+        lostReason(`What ${lost} had seen was lost with its worker.`),
+        [],
+      );
     }
     if (awaited.length > 0) return;
     if (attempt.results.isLarge) attempt.state = { status: 'merging', placement };
@@ -630,7 +647,49 @@ export class Invocations {
     const invocation: Owned | undefined = this.current(message);
     if (invocation === undefined) return;
     invocation.attempt.stoppedBy = message.node;
-    this.#restart(invocation, message.reason, message.participants);
+    this.#restartLost(invocation, message.reason, message.participants);
+  }
+
+  onTimedOut(message: MessageOf<'scheduler.timed-out'>): void {
+    const invocation = this.current(message);
+    if (invocation === undefined) return;
+    const { from, request } = message;
+    const cause = causeOfRerun(invocation, this.#ports.clock.nowUs(), message);
+    if (cause === undefined)
+      this.#ports.transport.send(from, { type: 'executor.timeout-stands', request });
+    else this.#rerun(invocation, cause);
+  }
+
+  #onDeadline(invocation: Invocation): void {
+    const isRerun =
+      isUnderWay(invocation.attempt) &&
+      platformFailureOf(invocation, this.#circumstances) === undefined;
+    const cause = isRerun ? causeOfRerun(invocation, this.#ports.clock.nowUs()) : undefined;
+    if (cause === undefined)
+      this.#fail(invocation, { type: 'timeout', detail: timeoutDetail(invocation) });
+    else this.#rerun(invocation, cause);
+  }
+
+  /** The next attempt has the time that this one had. */
+  #rerun(invocation: Owned, cause: string): void {
+    invocation.reruns += 1;
+    invocation.pausedUs += this.#runningUsOf(invocation);
+    this.#repeat(invocation, cause);
+  }
+
+  /** A lost attempt costs an accepted invocation no time. The attempt limit counts it. */
+  #restartLost(invocation: Owned, reason: RestartReason, participants: readonly CacheId[]): void {
+    if (invocation.request.isAccepted === true)
+      invocation.pausedUs += this.#runningUsOf(invocation);
+    else invocation.lostUs += this.#runningUsOf(invocation);
+    this.#restart(invocation, reason, participants);
+  }
+
+  /** The time since the attempt was placed, without standstills. */
+  #runningUsOf({ attempt }: Invocation): number {
+    const nowUs = this.#ports.clock.nowUs();
+    const placedUs = placementUnderWay(attempt)?.placedUs ?? nowUs;
+    return Math.max(0, nowUs - placedUs - stoodStillUsOf(attempt));
   }
 
   #runInSequence(invocation: Owned, key: Key): void {
@@ -711,7 +770,7 @@ export class Invocations {
     const cause = `The worker ${worker} was lost.`;
     const remainder = remainderWithout(invocation, worker);
     if (remainder === undefined) {
-      this.#restart(invocation, lostReason(cause), []);
+      this.#restartLost(invocation, lostReason(cause), []);
       return;
     }
     const { schedule } = remainder;
@@ -747,6 +806,7 @@ export class Invocations {
       this.#answerFailure(invocation, failureOfLastAttempt(invocation, cause));
       return false;
     }
+    invocation.pausedUs += stoodStillUsOf(attempt);
     invocation.attempt = attemptAfter(attempt, plan, cause);
     invocation.waitingSinceUs = this.#ports.clock.nowUs();
     return true;

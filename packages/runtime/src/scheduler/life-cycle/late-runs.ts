@@ -1,10 +1,12 @@
 /**
  * Decides whose fault it is that a run's time is over. Only a run that has used its time itself ends as
  * `timeout`, which is recorded under its idempotency key. One whose time went into the platform's waiting ends
- * with a failure that a retry may overcome.
+ * with a failure that a retry may overcome, or runs again at once.
  */
 import type { Failure } from '@stormglass/core';
+import { RERUN_SHARE, RERUNS_MAX } from '../../limits.ts';
 import type { Ports } from '../../ports/ports.ts';
+import type { MessageOf } from '../../protocol/role-message.ts';
 import type { FunctionHistory } from '../placement/function-history.ts';
 import { placementUnderWay } from '../state/attempt.ts';
 import { deadlineUsOf, type Invocation, requestedDeadlineUs } from '../state/invocation.ts';
@@ -24,6 +26,11 @@ const IN_OUTAGE: Failure = {
 const STALLED: Failure = {
   type: 'unavailable',
   detail: "Most of the run's time went into waiting for storage or for an instance. Try again.",
+};
+
+const LOST: Failure = {
+  type: 'unavailable',
+  detail: "Most of the run's time went into attempts that were lost. Try again.",
 };
 
 export interface Circumstances {
@@ -57,7 +64,45 @@ export function platformFailureOf(
     const waited = `It waited ${Math.round(waitedUs / 1_000)} of its ${timeoutMs} ms for a worker.`;
     return overloaded(request, waited);
   }
-  return waitedUs + attempt.stalledUs > (timeoutMs * 1_000) / 2 ? STALLED : undefined;
+  const halfUs = (timeoutMs * 1_000) / 2;
+  if (invocation.lostUs > halfUs) return LOST;
+  return waitedUs + attempt.stalledUs > halfUs ? STALLED : undefined;
+}
+
+type TimeOut = Pick<
+  MessageOf<'scheduler.timed-out'>,
+  'spanUs' | 'stalledUs' | 'cutShortUs' | 'workerStillUs'
+>;
+
+/**
+ * Why the attempt is repeated in place of a time-out; `undefined` if the time-out stands.
+ * @param timeOut an executor's report; absent at the scheduler's own deadline
+ */
+export function causeOfRerun(
+  invocation: Invocation,
+  nowUs: number,
+  timeOut?: TimeOut,
+): string | undefined {
+  const { attempt, request, reruns, timeoutMs } = invocation;
+  const {
+    spanUs = timeoutMs * 1_000,
+    stalledUs = 0,
+    cutShortUs = 0,
+    workerStillUs,
+  } = timeOut ?? {};
+  if (reruns >= RERUNS_MAX) return undefined;
+  // While the worker stood still too, so did the call's time.
+  const serverUs = (attempt.standstills?.ofServerUs() ?? 0) - (workerStillUs ?? Infinity);
+  const stillUs = cutShortUs + Math.max(0, serverUs);
+  const isRunOver = nowUs >= requestedDeadlineUs(invocation) - EARLY_US;
+  // A caller would rather have an answer than wait for slow storage again.
+  const storageUs =
+    request.isAccepted === true ? Math.max(stalledUs, isRunOver ? attempt.stalledUs : 0) : 0;
+  const lostUs = Math.max(stillUs, storageUs);
+  if (lostUs === 0 || lostUs < RERUN_SHARE * spanUs) return undefined;
+  const what =
+    lostUs === stillUs ? 'the platform had stood still' : 'it had waited for storage or its worker';
+  return `Its time ran out after ${what} for ${Math.round(lostUs / 1_000)} ms.`;
 }
 
 /** How long another invocation's call has kept the attempt from its worker. */

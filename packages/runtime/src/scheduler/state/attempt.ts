@@ -13,6 +13,7 @@ import type { Plan } from '../registry/plan.ts';
 import { CommitLog } from './commit-log.ts';
 import type { Placement } from './placement.ts';
 import { SinkResults } from './sink-results.ts';
+import type { Standstills } from './standstills.ts';
 
 export type AttemptState =
   /** The attempt before it has lost its validation, so the run waits for the locks of its keys. */
@@ -46,6 +47,8 @@ export interface Attempt {
    * probes.
    */
   readonly stalledUs: number;
+  /** Absent until it is placed. */
+  readonly standstills: Standstills | undefined;
   /** When its last commit began. */
   readonly committingUs: number | undefined;
   readonly results: SinkResults;
@@ -69,6 +72,7 @@ const newAttempt = (
   time: undefined,
   nodeTimes: undefined,
   stalledUs: 0,
+  standstills: undefined,
   committingUs: undefined,
   results: new SinkResults(plan.sinks),
   commits,
@@ -96,6 +100,8 @@ export const isUnderWay = (attempt: Attempt): boolean => placementUnderWay(attem
 /** A commit in progress may take effect, so neither a cancel nor the deadline changes the answer. */
 export const isDecided = ({ state }: Attempt): boolean =>
   state.status === 'committing' || state.status === 'ended';
+
+export const stoodStillUsOf = ({ standstills }: Attempt): number => standstills?.totalUs() ?? 0;
 
 /** Empty unless the attempt holds workers. */
 export const scheduleOf = ({ state }: Attempt): Schedule =>

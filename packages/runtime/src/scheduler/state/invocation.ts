@@ -14,7 +14,7 @@ import {
 import type { MessageOf } from '../../protocol/role-message.ts';
 import { isPlatformFault } from '../../protocol/values/failure.ts';
 import type { Plan } from '../registry/plan.ts';
-import { type Attempt, firstAttempt } from './attempt.ts';
+import { type Attempt, firstAttempt, stoodStillUsOf } from './attempt.ts';
 
 export interface InvocationTerms {
   readonly plan: Plan;
@@ -27,8 +27,12 @@ export interface Invocation extends InvocationTerms {
   readonly id: InvocationId;
   readonly request: MessageOf<'scheduler.invoke'>;
   readonly startedUs: number;
-  /** The time that compactions have cost it, which its time-out does not count. */
+  /** The time that compactions and its earlier attempts' faults have cost it, and its time-out does not count. */
   readonly pausedUs: number;
+  /** The time of lost attempts that its time-out does count, because a caller waits. */
+  readonly lostUs: number;
+  /** Attempts that were repeated because their time-out was the platform's. */
+  readonly reruns: number;
   /** How long its attempts have waited before they were placed, and since when the current one has. */
   readonly waitedUs: number;
   readonly waitingSinceUs: number;
@@ -84,6 +88,8 @@ export const openInvocation = (
   request,
   startedUs,
   pausedUs: 0,
+  lostUs: 0,
+  reruns: 0,
   attempt: firstAttempt(terms.plan, request.earlier),
   moves: request.earlier?.attempts ?? 0,
   crashes: 0,
@@ -121,7 +127,7 @@ export const hasBegun = ({ workers }: Invocation): boolean => workers.length > 0
 /** The time of an accepted invocation stands still while it waits. */
 export function requestedDeadlineUs(invocation: Invocation): number {
   const { request, attempt, startedUs, pausedUs, waitedUs, timeoutMs } = invocation;
-  const deadlineUs = startedUs + pausedUs + timeoutMs * 1_000;
+  const deadlineUs = startedUs + pausedUs + stoodStillUsOf(attempt) + timeoutMs * 1_000;
   if (request.isAccepted !== true) return deadlineUs;
   return attempt.state.status === 'waiting' ? Infinity : deadlineUs + waitedUs;
 }
@@ -131,5 +137,10 @@ export function deadlineUsOf(invocation: Invocation): number {
   const { state } = invocation.attempt;
   const requestedUs = requestedDeadlineUs(invocation);
   if (!('placement' in state)) return requestedUs;
-  return Math.min(requestedUs, state.placement.placedUs + invocation.plan.limits.runningMs * 1_000);
+  const { runningMs } = invocation.plan.limits;
+  if (runningMs === Infinity) return requestedUs;
+  return Math.min(
+    requestedUs,
+    state.placement.placedUs + stoodStillUsOf(invocation.attempt) + runningMs * 1_000,
+  );
 }

@@ -299,9 +299,14 @@ export class Fleet {
 
   /** Whether the worker of this executor runs user code or transfers much data, so that it may not answer. */
   isBusy(executor: ExecutorId, nowUs: number): boolean {
+    return this.wasBusyAfter(executor, nowUs - BUSY_REPORT_TTL_MS * 1_000);
+  }
+
+  /** Whether the executor's worker has reported since then that it runs user code. */
+  wasBusyAfter(executor: ExecutorId, sinceUs: number): boolean {
     const worker = this.#executors.get(executor)?.worker;
     const state = worker === undefined ? undefined : this.#workers.get(worker);
-    return state !== undefined && nowUs - state.busyAtUs < BUSY_REPORT_TTL_MS * 1_000;
+    return state !== undefined && state.busyAtUs > sinceUs;
   }
 
   addLoad(executor: ExecutorState, nodes: number): void {

@@ -1,0 +1,26 @@
+/**
+ * Measures the standstills of the server's process (docs/protocol.md#standstills). A main thread that is blocked
+ * counts too, since no function runs on it.
+ */
+import { runningTimers, standstillMeter, type Timers } from '@stormglass/runtime';
+import { monotonicNs, nodeTimers, systemClock } from '../system-ports.ts';
+
+const READ_MS = 100;
+
+let meter: (() => number) | undefined;
+
+/** 0 until {@link watchStandstills} is called. */
+export const stoodStillUs = (): number => meter?.() ?? 0;
+
+/** For the time-outs of what the server does for a function. */
+export const nodeRunningTimers: Timers = runningTimers({
+  clock: systemClock(monotonicNs()),
+  timers: nodeTimers,
+  stoodStillUs,
+});
+
+/** Call once in a process. */
+export function watchStandstills(): void {
+  meter = standstillMeter(() => performance.now());
+  setInterval(meter, READ_MS).unref();
+}
