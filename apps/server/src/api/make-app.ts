@@ -2,6 +2,7 @@
  * The base of the server's app: problem documents, bodies, compression and the studio's files.
  */
 import type { Server } from 'node:http';
+import { turns } from '@stormglass/node';
 import fastify, {
   LogController,
   type FastifyBaseLogger,
@@ -74,7 +75,7 @@ export function makeApp(settings: AppSettings): EmptyApp {
   const addLastRoutes = async (): Promise<void> => {
     const apiPaths = new Map(methodsByPath);
     await addStudio(app, settings.studioFolder);
-    refuseOtherMethods(app, apiPaths);
+    await turns.finish(refuseOtherMethods(app, apiPaths));
   };
   return { app, codec, addLastRoutes };
 }

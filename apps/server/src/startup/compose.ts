@@ -15,6 +15,7 @@ import {
   ServiceList,
 } from '@stormglass/control';
 import { MAIN_SPACE } from '@stormglass/core';
+import { turns } from '@stormglass/node';
 import type { Timers } from '@stormglass/runtime';
 import type { FastifyInstance } from 'fastify';
 import type { Logger } from 'pino';
@@ -33,6 +34,7 @@ import { addEndpointsApp, ownEndpointsPort } from '../api/endpoints/add-endpoint
 import { type DestinationOf, destinationsOf } from '../api/forwarding/destination.ts';
 import type { HistorySettings } from '../adapters/history/history-service.ts';
 import type { HistoryThread } from '../adapters/history/history-thread.ts';
+import type { BodyCodec } from '../http/body-codec.ts';
 import { addEndpoint, type Endpoint } from '../http/endpoint.ts';
 import { LessonStore } from '../class/lessons/lesson-store.ts';
 import { Solutions } from '../class/lessons/solutions.ts';
@@ -300,16 +302,19 @@ function makeCompactions({ cluster, spaces, nowMs }: ServerContext, logger: Logg
   return new Compactions({ cluster, logger, nowMs, keysOfSpaces });
 }
 
-/** Loads the modules of OpenTelemetry, which are slow to load. */
+/** The modules of OpenTelemetry are slow to load. */
+export const loadTelemetry = () =>
+  Promise.all([
+    import('../adapters/telemetry/machine-tracing.ts'),
+    import('../adapters/telemetry/export-traces.ts'),
+  ]);
+
 async function makeTelemetry(
   { cluster, spaces }: ServerContext,
   settings: TelemetrySettings,
   logger: Logger,
 ) {
-  const [{ traceOnMachine }, { exportTraces }] = await Promise.all([
-    import('../adapters/telemetry/machine-tracing.ts'),
-    import('../adapters/telemetry/export-traces.ts'),
-  ]);
+  const [{ traceOnMachine }, { exportTraces }] = await loadTelemetry();
   const startExport = () =>
     exportTraces(settings, cluster, logger, (space, invocation) => {
       const services = spaces.findById(space)?.openedServices;
@@ -373,6 +378,17 @@ function allRoutes(context: ServerContext, parts: Parts): readonly Endpoint[] {
     ...inSpaces(context, (inSpace) => [copyRoute(inSpace)]).prefixed,
     ...prefixed,
   ];
+}
+
+function* addEndpoints(
+  app: FastifyInstance,
+  routes: readonly Endpoint[],
+  codec: BodyCodec,
+): Generator<undefined, void> {
+  for (const route of routes) {
+    addEndpoint(app, route, codec);
+    yield;
+  }
 }
 
 const servicesOfMachine = (
@@ -453,7 +469,8 @@ export async function buildApp(dependencies: AppDependencies): Promise<FastifyIn
   });
   const guard = addSecurity(app, security, signIns);
   const routes = allRoutes(context, parts);
-  for (const route of routes) addEndpoint(app, route, codec);
+  // In turns, since a machine's heartbeats need this thread.
+  await turns.finish(addEndpoints(app, routes, codec));
   addOpenApi(app, routes);
   await addLastRoutes();
   const { isForMachine } = app.endpoints;

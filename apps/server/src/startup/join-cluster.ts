@@ -2,6 +2,7 @@
  * Starts a machine on an engine: it joins the cluster, passes requests on to the controller, and hands over
  * before it stops.
  */
+import { flushCompileCache } from 'node:module';
 import type { RequestListener, Server } from 'node:http';
 import { Server as TcpServer } from 'node:net';
 import { setTimeout as delay } from 'node:timers/promises';
@@ -11,7 +12,7 @@ import {
   type EngineClusterOptions,
   startEngineCluster,
 } from '../adapters/cluster/engine-cluster.ts';
-import { countEvents } from './compose.ts';
+import { countEvents, loadTelemetry } from './compose.ts';
 import type { EndpointsPort } from '../api/endpoints/endpoints-port.ts';
 import { followController, MachinePorts } from '../api/endpoints/machine-ports.ts';
 import { isForEndpoint } from '../api/forwarding/destination.ts';
@@ -21,7 +22,7 @@ import type { AnswerCounts } from '../adapters/metrics/answer-counts.ts';
 import { Metrics } from '../adapters/metrics/metrics.ts';
 import { MachineHistory } from '../api/outages/machine-history.ts';
 import { onCutOffCall } from './cut-off-calls.ts';
-import type { Front, StartedCluster } from './serve-machine.ts';
+import { type Front, loadApp, type StartedCluster } from './serve-machine.ts';
 import { portOf, type ServeOptions } from './serve.ts';
 
 /** How long a machine that stops waits for its runs and requests. */
@@ -69,6 +70,9 @@ export async function joinCluster(
 ): Promise<StartedCluster> {
   const { config, logger, answers } = options;
   const metrics = new Metrics(answers);
+  // Each of these blocks the thread for long, so a member would miss its heartbeats.
+  await Promise.all([loadApp(), config.telemetry && loadTelemetry()]);
+  flushCompileCache();
   const joined = await startEngineCluster({ ...options, meter: metrics.machine });
   const { cluster } = joined;
   const { machines } = cluster;
@@ -97,6 +101,7 @@ export async function joinCluster(
         logger.info({ machine: machines.self }, 'this machine is the controller');
       });
       const stopFollowing = await following;
+      await joined.takeNodes();
       if (machines.controller() === machines.self) await whenControlling;
       return {
         route: router.route,

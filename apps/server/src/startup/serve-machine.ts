@@ -54,6 +54,10 @@ const directFront = (endpoints: EndpointsPort): Front => ({
   },
 });
 
+/** Imported late, so that on a single server the loading overlaps with the start of the worker processes. */
+export const loadApp = () =>
+  Promise.all([import('./compose.ts'), import('./endpoints-port-of.ts')]);
+
 async function startService(
   server: Server,
   answers: AnswerCounts,
@@ -63,11 +67,7 @@ async function startService(
   let endpoints: EndpointsPort | undefined;
   try {
     cluster.folder?.announce(urlOf(server, isWildcard(host) ? '127.0.0.1' : host));
-    // Imported late, so that loading overlaps with the start of the worker processes.
-    const [{ buildApp }, { endpointsPortOf }] = await Promise.all([
-      import('./compose.ts'),
-      import('./endpoints-port-of.ts'),
-    ]);
+    const [{ buildApp }, { endpointsPortOf }] = await loadApp();
     endpoints = endpointsPortOf(options);
     answers.watchEndpoints(endpoints.server);
     const front = frontOf(endpoints);

@@ -3,19 +3,27 @@
  * (docs/protocol.md#machines).
  */
 import { type InvocationId, must } from '@stormglass/core';
+import { LEASE_SHARE_RELIED_ON, SHARE_WAIT_MS_MAX } from '../limits.ts';
 import { hasBrokenLink } from '../membership/broken-links.ts';
 import {
   type ClusterState,
   isServing,
   type Member,
   memberOf,
+  tenureOf,
 } from '../membership/cluster-state.ts';
 import { type ClusterView, viewOf } from '../membership/cluster-view.ts';
 import { describeStall } from '../membership/engine-stalls.ts';
 import { join } from '../membership/join.ts';
 import { Lease } from '../membership/lease.ts';
-import { LEFT, type MachineEnd } from '../membership/machine-end.ts';
+import {
+  describeStandstill,
+  endedAfterStandstill,
+  LEFT,
+  type MachineEnd,
+} from '../membership/machine-end.ts';
 import { Membership } from '../membership/membership.ts';
+import { assignmentOf } from '../membership/state-changes.ts';
 import type { EngineFailure } from '../ports/engine.ts';
 import type { Cancel } from '../ports/timers.ts';
 import type { Address } from '../ports/transport.ts';
@@ -34,6 +42,7 @@ class ClusterMachine implements Machine {
   /** Until `start` has its result. */
   #starting: PromiseWithResolvers<ReadyMachine | MachineEnd> | undefined;
   #cancelJoin: Cancel | undefined;
+  #self: Member | undefined;
   #membership: Membership | undefined;
   #roles: MachineRoles | undefined;
   #state: ClusterState | undefined;
@@ -42,6 +51,12 @@ class ClusterMachine implements Machine {
   /** The engine's time by the last beat, and when that was answered. */
   #engineTime = { nowMs: 0, atMs: 0 };
   #lastFailure: EngineFailure | undefined;
+  /** When the beat was sent that gave the last lease, and how long the process had stood still by then. */
+  #leased: { readonly sentMs: number; readonly stoodStillMs: number } | undefined;
+  /** Set while a standstill explains why there is no lease. */
+  #cancelOutage: Cancel | undefined;
+  /** Set once the host wants storage nodes. Resolves when the machine has its share. */
+  #taking: PromiseWithResolvers<void> | undefined;
   #draining: PromiseWithResolvers<void> | undefined;
   #leaving: Promise<void> | undefined;
   /** Resolves when the roles are closed. */
@@ -62,6 +77,15 @@ class ClusterMachine implements Machine {
     this.#starting = starting;
     this.#join().catch(starting.reject);
     return starting.promise;
+  };
+
+  readonly takeNodes = async (): Promise<void> => {
+    const taking = (this.#taking ??= Promise.withResolvers());
+    const cancel = this.#options.ports.timers.after(SHARE_WAIT_MS_MAX, taking.resolve);
+    this.#membership?.hurry();
+    this.#noteShare();
+    await Promise.race([taking.promise, this.#closed.promise]);
+    cancel();
   };
 
   readonly sendOut = (to: Address, message: RoleMessage): boolean =>
@@ -122,6 +146,7 @@ class ClusterMachine implements Machine {
   #beginAs(self: Member): void {
     const { engine, network, ports, monotonicMs } = this.#options;
     const roles = (): MachineRoles => must(this.#roles, 'the first beat was acknowledged');
+    this.#self = self;
     this.#membership = new Membership({
       self,
       engine,
@@ -134,7 +159,11 @@ class ClusterMachine implements Machine {
       }),
       stall: () => this.#roles?.stall(),
       trySave: () => roles().trySave(),
-      intent: () => ({ ...roles().intent(), isDraining: this.#draining !== undefined }),
+      intent: () => ({
+        ...roles().intent(),
+        isDraining: this.#draining !== undefined,
+        isStarting: this.#options.takesNodesLater === true && this.#taking === undefined,
+      }),
       onMessage: (from, to, message) => this.#roles?.receive(from, to, message),
       onLink: (machine, isUp) => this.#roles?.onLink(machine, isUp),
       onEngineTime: (nowMs) => {
@@ -166,7 +195,19 @@ class ClusterMachine implements Machine {
     this.#roles.follow(state, before);
     const isLast = !state.members.some((member) => member.state === 'ready');
     if (own.state === 'draining' && (isLast || !this.#roles.holdsNodes)) this.#draining?.resolve();
+    this.#noteShare();
     if (view !== undefined && !this.#isClosed) this.#options.onChange(view, earlier);
+  }
+
+  #noteShare(): void {
+    const state = this.#state;
+    if (state === undefined || this.#taking === undefined) return;
+    const own = this.#self && memberOf(state, this.#self.id);
+    if (own === undefined || own.isStarting === true) return;
+    const hasShare = assignmentOf(state)
+      .entries()
+      .every(([node, machine]) => machine !== own.id || tenureOf(state, node).machine === own.id);
+    if (hasShare) this.#taking.resolve();
   }
 
   #createRoles(self: Member, state: ClusterState): MachineRoles {
@@ -204,6 +245,9 @@ class ClusterMachine implements Machine {
       hasBrokenLink(this.#state?.members ?? [], this.#membership?.reports ?? new Map());
     this.#lease.renew(sentMs);
     if (!this.#lease.isHeld()) return;
+    this.#leased = { sentMs, stoodStillMs: this.#stoodStillMs() };
+    this.#cancelOutage?.();
+    this.#cancelOutage = undefined;
     const stall = this.#roles?.stall();
     this.#setCondition('engine-unreachable', stall && describeStall(stall));
     this.#roles?.resume(hadOutage);
@@ -214,8 +258,35 @@ class ClusterMachine implements Machine {
     if (!this.#lease.isHeld()) this.#reportOutage();
   }
 
+  #stoodStillMs(): number {
+    return (this.#options.ports.stoodStillUs?.() ?? 0) / 1_000;
+  }
+
+  /** Since the last lease: how long the process has stood still, and how much of the lease it has not had. */
+  #sinceLease(): { readonly stoodStillMs: number; readonly unusedMs: number } {
+    const { monotonicMs, leaseMs } = this.#options;
+    if (this.#leased === undefined) return { stoodStillMs: 0, unusedMs: 0 };
+    const stoodStillMs = this.#stoodStillMs() - this.#leased.stoodStillMs;
+    const ranMs = monotonicMs() - this.#leased.sentMs - stoodStillMs;
+    return {
+      stoodStillMs,
+      unusedMs: stoodStillMs === 0 ? 0 : LEASE_SHARE_RELIED_ON * leaseMs - ranMs,
+    };
+  }
+
+  /** The engine is blamed only for a whole lease of time in which this process has run. */
   #reportOutage(): void {
-    if (this.#conditions.get('engine-unreachable') !== undefined) return;
+    if (this.#isClosed || this.#conditions.get('engine-unreachable') !== undefined) return;
+    const { stoodStillMs, unusedMs } = this.#sinceLease();
+    if (unusedMs > 0) {
+      if (this.#cancelOutage === undefined)
+        this.#options.onStandstill?.(describeStandstill(stoodStillMs));
+      this.#cancelOutage?.();
+      this.#cancelOutage = this.#options.ports.timers.after(Math.ceil(unusedMs), () =>
+        this.#reportOutage(),
+      );
+      return;
+    }
     const cause = this.#lastFailure?.message.replace(/\.$/u, '') ?? 'no answer in time';
     this.#setCondition(
       'engine-unreachable',
@@ -246,7 +317,8 @@ class ClusterMachine implements Machine {
   async #onEnded(end: MachineEnd): Promise<void> {
     this.#closeRoles();
     if (end.reason === 'writes-lost') await this.#membership?.reportLoss();
-    this.#end(end);
+    const { stoodStillMs, unusedMs } = this.#sinceLease();
+    this.#end(end.reason === 'ended' && unusedMs > 0 ? endedAfterStandstill(stoodStillMs) : end);
   }
 
   #end(end: MachineEnd): void {
@@ -259,6 +331,7 @@ class ClusterMachine implements Machine {
   #closeRoles(): void {
     this.#isClosed = true;
     this.#cancelJoin?.();
+    this.#cancelOutage?.();
     this.#membership?.close();
     this.#lease.close();
     this.#roles?.close();

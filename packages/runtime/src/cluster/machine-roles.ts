@@ -92,7 +92,8 @@ export class MachineRoles {
     this.#stores = new EngineStores({
       engine: machine.engine,
       timers: machine.ports.timers,
-      nowMs: machine.monotonicMs,
+      // A save is not overdue for the time in which this process has stood still.
+      nowMs: () => machine.monotonicMs() - (machine.ports.stoodStillUs?.() ?? 0) / 1_000,
       meter: machine.meter,
       onWritesLost: (detail) => options.onEnd({ reason: 'writes-lost', detail }),
     });
@@ -147,7 +148,7 @@ export class MachineRoles {
     };
   }
 
-  intent(): Omit<Intent, 'isDraining'> {
+  intent(): Omit<Intent, 'isDraining' | 'isStarting'> {
     const wantsCompaction = this.#compaction.isWanted;
     return { founding: this.#founding, released: this.#nodes.released(), wantsCompaction };
   }

@@ -65,6 +65,41 @@ describe('joining', () => {
     expect(await read(stage, c, keyAt(b))).toContain('7654');
   });
 
+  test('[MEMBER22] a machine takes no storage node until its host is ready, so its death moves none', async () => {
+    const { stage, a, b, c } = await threeMachines();
+    const before = a.machine.view().holders;
+    const slow = await stage.start({ takesNodesLater: true });
+    await stage.advance(3_000);
+    expect(await read(stage, slow, 'k')).toBeUndefined();
+    slow.kill();
+    await stage.until(() => membersOf(a).length === 3);
+    expect(a.machine.view().holders).toEqual(before);
+    const next = await stage.start({ takesNodesLater: true });
+    await stage.result(next.machine.takeNodes());
+    expect([a, b, c, next].map(({ nodes }) => nodes.length).toSorted((x, y) => x - y)).toEqual([
+      1, 1, 2, 2,
+    ]);
+  });
+
+  test('[MEMBER22] it gets the nodes and the controller only if no other machine is left', async () => {
+    const stage = new MachineStage();
+    const [a, b] = [await stage.start(), await stage.start()];
+    const slow = await stage.start({ takesNodesLater: true });
+    await stage.result(a.machine.leave());
+    await stage.advance(100);
+    expect([b.nodes.length, b.controllerTerm, slow.nodes.length]).toEqual([6, 2, 0]);
+    b.kill();
+    await stage.until(() => slow.controllerTerm !== undefined);
+    expect(slow.nodes).toHaveLength(6);
+  });
+
+  test('[MEMBER22] beside an older release it takes its share at once, as that release expects', async () => {
+    const stage = new MachineStage();
+    await stage.start();
+    await rewrite(stage, { protocol: 23 });
+    expect((await stage.start({ takesNodesLater: true })).nodes).toHaveLength(3);
+  });
+
   test('[MEMBER2] of machines that start together one founds the generation', async () => {
     const stage = new MachineStage();
     const all = [stage.launch(), stage.launch(), stage.launch()];
@@ -211,6 +246,29 @@ describe('failures', () => {
     expect(membersOf(a)).toEqual(['m1.1', 'm2.1', 'm3.1']);
     expect(a.conditions.get('engine-unreachable')).toBeUndefined();
   });
+
+  test.each([
+    [3_300, undefined, undefined, undefined],
+    [3_300, 'unreachable', expect.stringContaining('No primary'), undefined],
+    [6_000, undefined, undefined, expect.stringContaining('stood still for 6000 ms')],
+  ] as const)(
+    '[MEMBER23] a machine that has stood still for %i ms says so; fault of the engine: %s',
+    async (durationMs, fault, condition, end) => {
+      const { stage } = await threeMachines();
+      const [said, conditions]: [string[], (string | undefined)[]] = [[], []];
+      const paused = await stage.start({
+        onStandstill: (detail) => said.push(detail),
+        onCondition: (type, detail) => type === 'engine-unreachable' && conditions.push(detail),
+      });
+      paused.isPaused = true;
+      await stage.advance(durationMs);
+      Object.assign(paused, { isPaused: false, stoodStillMs: durationMs, engineFault: fault });
+      await stage.advance(4_000);
+      expect([...said, paused.end?.detail].join()).toContain(`stood still for ${durationMs} ms`);
+      expect(conditions[0]).toEqual(condition);
+      expect(paused.end?.detail).toEqual(end);
+    },
+  );
 
   test('[MEMBER6] without a lease no node answers and no run starts, until the next beat', async () => {
     const stage = new MachineStage();

@@ -61,6 +61,8 @@ export interface MachineOptions extends Pick<
   readonly leaseMs: number;
   /** The clock of the lease. Unlike `ports.clock`, it is never adjusted. */
   readonly monotonicMs: () => number;
+  /** The machine gets no storage nodes from others until {@link Machine.takeNodes}. */
+  readonly takesNodesLater?: boolean | undefined;
   /** The pre-shared key for links, as hex; used only if the engine has none yet. */
   readonly newLinkKey: string;
   /** Receives the engine's time once before any role reads `ports.clock`, and then after each beat. */
@@ -76,6 +78,8 @@ export interface MachineOptions extends Pick<
     condition: 'engine-unreachable' | 'machine-unreachable',
     detail: string | undefined,
   ) => void;
+  /** The lease has lapsed because this process stood still. `detail` names the cause and the remedy. */
+  readonly onStandstill?: ((detail: string) => void) | undefined;
   /** The machine has closed its roles and must not be used again. Called at most once, after `start`. */
   readonly onEnd: (end: MachineEnd) => void;
 }
@@ -103,6 +107,8 @@ export interface MachineWaits {
 export interface Machine {
   /** Resolves when the machine is ready and `client` has the registry, or with the reason why not. */
   readonly start: () => Promise<ReadyMachine | MachineEnd>;
+  /** Resolves when the others have handed over this machine's share, or after a short while. */
+  readonly takeNodes: () => Promise<void>;
   /** Passes on a message for a role of another machine. Returns false if it is dropped. */
   readonly sendOut: (to: Address, message: RoleMessage) => boolean;
   readonly backlogBytes: (to: Address) => number;

@@ -34,6 +34,8 @@ const member = z.object({
   nonce: z.string(),
   state: z.enum(['joining', 'ready', 'draining']),
   joinedEpoch: z.number(),
+  /** Its host is not ready for storage nodes yet. Set only from protocol 24 on, so that all assign alike. */
+  isStarting: z.boolean().optional(),
 });
 export type Member = Readonly<z.infer<typeof member>>;
 

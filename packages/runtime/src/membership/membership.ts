@@ -35,6 +35,7 @@ import {
   withFounder,
   withFreed,
   withMemberState,
+  withStarting,
 } from './state-changes.ts';
 import { withUpgrade } from './upgrade.ts';
 
@@ -43,6 +44,8 @@ export interface Intent {
   /** Set when this machine, as the founder, has finished the start. */
   readonly founding: ClusterState['founding'];
   readonly isDraining: boolean;
+  /** The host is not ready for storage nodes yet. */
+  readonly isStarting: boolean;
   readonly wantsCompaction: boolean;
   /** The nodes that it holds and has closed. */
   readonly released: ReadonlySet<StorageId>;
@@ -314,7 +317,7 @@ export class Membership {
 
   #nextState(state: ClusterState, engineMs: number): ClusterState {
     const { id, state: own } = this.#selfIn(state);
-    const { founding, isDraining, released, wantsCompaction } = this.#options.intent();
+    const { founding, isDraining, isStarting, released, wantsCompaction } = this.#options.intent();
     const silent = this.#others().filter((other) => this.#silence.isSilent(other));
     let next = withEnded(
       withFreed(state, this.#reports),
@@ -328,6 +331,9 @@ export class Membership {
       else if (next.founding === undefined) next = withFounder(next, id, engineMs);
       else if (isLinked) next = withMemberState(next, id, 'ready');
     }
+    // The founder has every store anyway.
+    const isHeldBack = isStarting && founding === undefined && next.founder !== id;
+    next = withStarting(next, id, isHeldBack && next.protocol >= PROTOCOL_VERSION);
     next = withAssigned(next, released);
     return withCompaction(next, { isWanted: wantsCompaction, reports: this.#reports, engineMs });
   }

@@ -105,6 +105,19 @@ export function withMemberState(
   return { ...state, members };
 }
 
+/** A member that is starting gets no storage nodes while another can hold them. */
+export function withStarting(
+  state: ClusterState,
+  id: MachineId,
+  isStarting: boolean,
+): ClusterState {
+  if ((memberOf(state, id)?.isStarting ?? false) === isStarting) return state;
+  const members = state.members.map((one) =>
+    one.id === id ? { ...one, isStarting: isStarting || undefined } : one,
+  );
+  return { ...state, members };
+}
+
 /** The founder becomes ready, and others may join its generation. */
 export const withFounded = (
   state: ClusterState,
@@ -112,26 +125,30 @@ export const withFounded = (
   founding: ClusterState['founding'],
 ): ClusterState => ({ ...withMemberState(state, founder, 'ready'), founder: undefined, founding });
 
-/** Each storage node's next holder. Draining machines get nodes only while none is ready. */
+/** Each storage node's next holder. Draining and starting machines get nodes only while there is no other. */
 export function assignmentOf(state: ClusterState): ReadonlyMap<StorageId, MachineId> {
   const holders = new Map(storageIdsOf(state).map((id) => [id, tenureOf(state, id).machine]));
-  const ready = readyOf(state).map(({ id }) => id);
+  const ready = readyOf(state).flatMap(({ id, isStarting }) => (isStarting === true ? [] : [id]));
   if (ready.length > 0) return assign(holders, ready);
-  const draining = state.members.filter(isServing).map(({ id }) => id);
-  const next = assign(holders, draining);
+  const serving = state.members.filter(isServing).map(({ id }) => id);
+  const next = assign(holders, serving);
   for (const [node, holder] of holders) if (holder !== undefined) next.set(node, holder);
   return next;
 }
 
 /**
  * Begins a term for each store that nobody holds, and for each node in `released`, which its holder has
- * closed. The controller goes to the youngest ready machine, which is the last to be replaced.
+ * closed. The controller goes to the youngest machine that has started, which is the last to be replaced.
  */
 export function withAssigned(state: ClusterState, released: ReadonlySet<StorageId>): ClusterState {
   const isUnheld = (store: StoreName): boolean => tenureOf(state, store).machine === undefined;
   if (released.size === 0 && !Object.keys(state.stores).some(isUnheld)) return state;
   const moves = [...assignmentOf(state)].filter(([node]) => isUnheld(node) || released.has(node));
-  const [youngest] = readyOf(state).toSorted((a, b) => b.joinedEpoch - a.joinedEpoch);
+  const [youngest] = readyOf(state).toSorted(
+    (a, b) =>
+      Number(a.isStarting === true) - Number(b.isStarting === true) ||
+      b.joinedEpoch - a.joinedEpoch,
+  );
   if (youngest !== undefined && isUnheld(CONTROLLER)) moves.push([CONTROLLER, youngest.id]);
   return withMoved(state, moves);
 }

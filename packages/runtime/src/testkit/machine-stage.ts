@@ -17,7 +17,7 @@ import type { RoleMessage } from '../protocol/role-message.ts';
 
 const WALL_MS = 1_767_225_600_000;
 
-/** One process. A test sets the first six fields, and reads the others. */
+/** One process. A test sets the first seven fields, and reads the others. */
 export class StagedMachine {
   /** Its timers and incoming messages wait. */
   isPaused = false;
@@ -31,6 +31,8 @@ export class StagedMachine {
   areRecordsUnreachable = false;
   /** Nothing has come over its links for a while, and they have not broken yet. */
   areLinksQuiet = false;
+  /** What its ports say of its pauses. */
+  stoodStillMs = 0;
   machine!: Machine;
   started: ReadyMachine | MachineEnd | undefined;
   end: MachineEnd | undefined;
@@ -176,6 +178,7 @@ export class MachineStage {
         inLaterTurn: (step) => void this.#after(staged, 0, step),
         atTurnEnd: (step) => void Promise.resolve().then(step),
       },
+      stoodStillUs: () => staged.stoodStillMs * 1_000,
       random,
       transport: { send: staged.send, isLossless: true },
       events: { emit: () => undefined, isListening: () => false },

@@ -1,6 +1,6 @@
 /**
- * Starts this server as one machine of the cluster in `ENGINE`: it joins, gets its share of the storage
- * nodes, and starts its workers.
+ * Starts this server as one machine of the cluster in `ENGINE`: it joins, starts its workers, and
+ * then gets its share of the storage nodes.
  */
 import { hash, randomBytes } from 'node:crypto';
 import { EventEmitter } from 'node:events';
@@ -54,6 +54,8 @@ export interface EngineCluster {
   readonly cluster: Cluster & { readonly machines: Machines & { readonly peers: Tunnels } };
   /** An empty folder that only this machine uses. */
   readonly scratchFolder: string;
+  /** Call when the app is built. Until then the other machines keep the storage nodes. */
+  readonly takeNodes: () => Promise<void>;
   /** Begins to stop in order. Resolves when the storage nodes have moved, and lent workers are back. */
   readonly drain: () => Promise<void>;
 }
@@ -108,6 +110,7 @@ function makeMachine(options: EngineClusterOptions, parts: Parts): Machine {
       tokenDigest: config.token === undefined ? '' : hash('sha256', `cluster ${config.token}`),
     },
     leaseMs: settings.leaseMs,
+    takesNodesLater: true,
     monotonicMs: () => performance.now(),
     newLinkKey: randomBytes(LINK_KEY_BYTES).toString('hex'),
     onEngineTime: clock.follow,
@@ -121,6 +124,7 @@ function makeMachine(options: EngineClusterOptions, parts: Parts): Machine {
     },
     onController: parts.onController,
     onCondition: (condition, detail) => conditions.set(condition, detail),
+    onStandstill: (detail) => logger.warn(detail),
     onEnd: options.onEnd,
   });
   host.hub.relayWith(machine);
@@ -303,6 +307,7 @@ async function startOn(
   return {
     cluster,
     scratchFolder: scratch.path,
+    takeNodes: machine.takeNodes,
     drain: async () => {
       isStopping = true;
       await Promise.all([machine.drain(), lending.drain()]);

@@ -87,10 +87,10 @@ function methodProblem(request: FastifyRequest, allowed: readonly string[]): Pro
 const METHODS = ['GET', 'PUT', 'POST', 'PATCH', 'DELETE', 'OPTIONS'] as const;
 
 /** Answers 405 to every method that a path does not support. Must be called after the routes are added. */
-export function refuseOtherMethods(
+export function* refuseOtherMethods(
   app: FastifyInstance,
   methodsByPath: ReadonlyMap<string, ReadonlySet<string>>,
-): void {
+): Generator<undefined, void> {
   for (const [url, taken] of methodsByPath) {
     const allowed = [...taken].filter((method) => method !== 'HEAD');
     const refuse = (request: FastifyRequest, reply: FastifyReply): void => {
@@ -100,6 +100,7 @@ export function refuseOtherMethods(
     const method = METHODS.filter((name) => !taken.has(name));
     // `onRequest` refuses before the body is parsed.
     app.route({ method, url, config: { needs: 'follow' }, onRequest: refuse, handler: refuse });
+    yield;
   }
 }
 
