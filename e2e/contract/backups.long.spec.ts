@@ -14,7 +14,7 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { consistencyLevels, isCausal } from '@stormglass/core';
+import { allLevels, isCausal } from '@stormglass/core';
 import { ApiDriver } from '../api-driver.ts';
 import { test as base, expect } from '../contract-fixture.ts';
 import { keyPath } from '../raw-http.ts';
@@ -51,7 +51,7 @@ test.describe.configure({ timeout: 120_000 });
 
 const UPDATE =
   'export default async (key, value, cloud) => { await cloud.get(key); await cloud.put(key, value) }';
-const CAUSAL_LEVELS = consistencyLevels.filter(isCausal);
+const CAUSAL_LEVELS = allLevels.filter(isCausal);
 const LOST = {
   status: 400,
   body: { type: 'invalid-session', detail: expect.stringContaining('older than this session') },

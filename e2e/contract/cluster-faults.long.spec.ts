@@ -7,7 +7,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { expect, test } from '@playwright/test';
 import { checkHistory, parseHistory } from '@stormglass/checker';
 import type { KeyDetail, KeyReplicas } from '@stormglass/client';
-import { consistencyLevels } from '@stormglass/core';
+import { allLevels } from '@stormglass/core';
 import { reportWait, shareCluster } from '../cluster-fixture.ts';
 import { CountingLoad } from '../cluster/counting-load.ts';
 import type { TestCluster } from '../cluster/test-cluster.ts';
@@ -52,7 +52,7 @@ test('C1, C6, C15: a machine with a replica is killed; commits stay whole, and e
   await client.send('PUT', path, { count: 3 });
   const { replicas } = (await client.get<KeyReplicas>(path)).body;
   expect(new Set(replicas.map(({ machine }) => machine)).size).toBe(3);
-  const run = await recordDuring(cluster.api(), client, consistencyLevels, async () => {
+  const run = await recordDuring(cluster.api(), client, allLevels, async () => {
     await load.progress();
     await (await cluster.controller()).killEverything();
     await cluster.whenSettled();
@@ -64,7 +64,7 @@ test('C1, C6, C15: a machine with a replica is killed; commits stay whole, and e
   const text = JSON.stringify(historyOf(run));
   await writeFile(test.info().outputPath('history.json'), text);
   expect(checkHistory(parseHistory(text)).map(({ sentence }) => sentence)).toEqual([]);
-  for (const level of consistencyLevels) {
+  for (const level of allLevels) {
     const outcomes = run.invocations
       .filter((one) => one.level === level)
       .map(({ outcome }) => outcome);

@@ -4,7 +4,7 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { globSync, renameSync, statSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { consistencyLevels } from '@stormglass/core';
+import { allLevels } from '@stormglass/core';
 import { ApiDriver } from '../api-driver.ts';
 import { keyPath } from '../raw-http.ts';
 import { expect, test } from '../contract-fixture.ts';
@@ -99,7 +99,7 @@ test('a damaged record fails alone, is counted, and can be replaced', async ({
     status: 500,
     body: { ...DAMAGED.body, key: 'a' },
   });
-  for (const consistency of consistencyLevels) {
+  for (const consistency of allLevels) {
     for (const name of ['get', 'add'])
       expect(await api.http.invokeFunction(name, { key: 'a' }, { consistency })).toMatchObject(
         DAMAGED,

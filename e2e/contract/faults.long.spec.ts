@@ -3,7 +3,7 @@
  */
 import { writeFile } from 'node:fs/promises';
 import { checkHistory, parseHistory } from '@stormglass/checker';
-import { consistencyLevels, type ConsistencyLevel } from '@stormglass/core';
+import { allLevels, type ConsistencyLevel } from '@stormglass/core';
 import { expect, test } from '../contract-fixture.ts';
 import { historyOf } from '../faults/history-of.ts';
 import { recordRun, type RecordedInvocation, type Fault } from '../faults/record-run.ts';
@@ -20,13 +20,13 @@ test('every level keeps its promises while workers are killed and the server sta
 }) => {
   let injected = 0;
   const run = await recordRun(ownServer, {
-    levels: consistencyLevels,
+    levels: allLevels,
     clientsPerLevel: 1,
     durationMs: 6_000,
     faultEveryMs: 1_000,
     isEnough: ({ invocations, faults }) =>
       FAULTS.every((fault) => faults.has(fault)) &&
-      consistencyLevels.every((level) => answeredAt(level, invocations) >= ANSWERED_MIN),
+      allLevels.every((level) => answeredAt(level, invocations) >= ANSWERED_MIN),
     nextFault: () => {
       const fault = FAULTS[injected % FAULTS.length];
       injected += 1;
@@ -39,7 +39,7 @@ test('every level keeps its promises while workers are killed and the server sta
   const history = parseHistory(text);
   expect(checkHistory(history).map(({ sentence }) => sentence)).toEqual([]);
   expect([...run.faults.keys()].toSorted()).toEqual([...FAULTS].toSorted());
-  for (const level of consistencyLevels) {
+  for (const level of allLevels) {
     expect(answeredAt(level, run.invocations), level).toBeGreaterThanOrEqual(ANSWERED_MIN);
   }
   expect(run.invocations.filter(({ outcome }) => outcome.status === 'unknown')).toEqual([]);

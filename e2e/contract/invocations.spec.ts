@@ -2,7 +2,7 @@
  * Invocations: levels, `$ref` arguments, `store`, asynchronous starts, listing and cancelling.
  */
 import type { InvocationResult, InvocationStatus } from '@stormglass/client';
-import { consistencyLevels } from '@stormglass/core';
+import { allLevels } from '@stormglass/core';
 import { expect, test } from '../shared-server-fixture.ts';
 
 const BUMP = `export default async (key, cloud) => {
@@ -16,7 +16,7 @@ const DOUBLE_KEY = `export default async (value, key, cloud) => {
   return cloud.get([key, key + ':absent'])
 }`;
 
-for (const consistency of consistencyLevels) {
+for (const consistency of allLevels) {
   test(`at ${consistency} a DAG reads what it wrote, and the next one too`, async ({
     api,
     unique,

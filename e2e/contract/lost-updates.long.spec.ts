@@ -1,7 +1,7 @@
 /**
  * The history's count of lost updates equals what the key's value shows, and only their runs are marked.
  */
-import { consistencyLevels } from '@stormglass/core';
+import { allLevels, consistencyLevels, levelTraits } from '@stormglass/core';
 import { ApiDriver } from '../api-driver.ts';
 import { expect, test } from '../contract-fixture.ts';
 import { findRuns, read } from './history-requests.ts';
@@ -45,11 +45,12 @@ test('at each level as many updates are lost as the value shows, over a compacti
   await api.putFunction('take', TAKE);
   const take = (key: string, consistency) => () =>
     api.invokeFunction('take', { key }, { consistency });
-  for (const level of consistencyLevels) {
+  for (const level of allLevels) {
     // Every other key begins absent.
-    if (consistencyLevels.indexOf(level) % 2 === 0) await api.putKey(level, 500);
-    await byFourCallers(99, take(level, level));
-    expect(await expectCountOfValue(api, level, 99)).toBeGreaterThan(0);
+    if (allLevels.indexOf(level) % 2 === 0) await api.putKey(level, 500);
+    await byFourCallers(79, take(level, level));
+    const lost = await expectCountOfValue(api, level, 79);
+    expect(lost > 0, level).toBe(!levelTraits[level].validatesAll);
   }
   await api.http.send('POST', '/api/v1/cluster/compactions');
   for (const level of ['lww', 'causal']) await byFourCallers(20, take(level, level));
@@ -57,10 +58,10 @@ test('at each level as many updates are lost as the value shows, over a compacti
   await ownServer.start();
   for (const level of ['lww', 'causal']) {
     await byFourCallers(20, take(level, level));
-    await expectCountOfValue(api, level, 139);
+    await expectCountOfValue(api, level, 119);
   }
   const all = await findRuns(api, { 'lost-update': 'true' });
-  const byKey = await Promise.all(consistencyLevels.map((level) => markedRuns(api, level)));
+  const byKey = await Promise.all(allLevels.map((level) => markedRuns(api, level)));
   expect(new Set(all)).toEqual(new Set(byKey.flat()));
 });
 
@@ -138,6 +139,7 @@ test('runs that take turns are not marked, with deletes, expiries, flushes and r
       await cloud.put(key, count + 2)
     }`,
   );
+  // `serializable` refuses a flush.
   for (const consistency of consistencyLevels) {
     const key = unique(`turns-${consistency}`);
     let session: string | undefined;

@@ -4,6 +4,7 @@
  */
 import { setTimeout as delay } from 'node:timers/promises';
 import type { InvocationStatus, KeyDetail } from '@stormglass/client';
+import { allLevels } from '@stormglass/core';
 import { keyPath, type RawHttp } from '../raw-http.ts';
 
 const SENDERS = 4;
@@ -83,7 +84,7 @@ export class AcceptedWork {
         .send<{ invocation?: string }>(
           'POST',
           '/api/v1/functions/count/invocations',
-          { arguments: { key, sleepMs }, consistency: sender % 2 === 0 ? 'lww' : 'causal' },
+          { arguments: { key, sleepMs }, consistency: allLevels[call % allLevels.length] },
           { prefer: 'respond-async', 'idempotency-key': key },
         )
         .catch((error: unknown) => ({

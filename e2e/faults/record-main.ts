@@ -5,7 +5,7 @@
 import { writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { checkHistory, parseHistory } from '@stormglass/checker';
-import { consistencyLevels } from '@stormglass/core';
+import { allLevels } from '@stormglass/core';
 import { ServerProcess } from '../server-process.ts';
 import { drawChance } from './draw.ts';
 import { historyOf } from './history-of.ts';
@@ -16,19 +16,19 @@ const SHOWN_MAX = 20;
 const { values } = parseArgs({
   options: {
     seconds: { type: 'string', default: '20' },
-    level: { type: 'string', multiple: true, default: [...consistencyLevels] },
+    level: { type: 'string', multiple: true, default: [...allLevels] },
     clients: { type: 'string', default: '2' },
     'fault-every-ms': { type: 'string', default: '1000' },
     out: { type: 'string' },
   },
 });
-const chosen = consistencyLevels.filter((level) => values.level.includes(level));
+const chosen = allLevels.filter((level) => values.level.includes(level));
 const isCount = (text: string): boolean => Number.isSafeInteger(Number(text)) && Number(text) > 0;
 const counts = [values.seconds, values.clients, values['fault-every-ms']];
 if (chosen.length < values.level.length || !counts.every(isCount)) {
   process.stderr.write(
     'Usage: npm run faults -- [--seconds 20] [--level L]… [--clients 2] [--fault-every-ms 1000] ' +
-      `[--out file.json]\n       npm run faults -- cluster --help\nLevels: ${consistencyLevels.join(', ')}\n`,
+      `[--out file.json]\n       npm run faults -- cluster --help\nLevels: ${allLevels.join(', ')}\n`,
   );
   process.exit(2);
 }

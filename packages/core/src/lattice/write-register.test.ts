@@ -1,7 +1,7 @@
 // Which write each level makes of a put or a delete.
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { type ConsistencyLevel, consistencyLevels } from '../base/consistency-level.ts';
+import { allLevels, type ConsistencyLevel } from '../base/consistency-level.ts';
 import { type Dependencies, NO_DEPENDENCIES } from '../clock/dependencies.ts';
 import { covers, formatClock, joinClocks } from '../clock/vector-clock.ts';
 import { historyArbitrary, playHistory } from '../testkit/capsule-histories.ts';
@@ -33,7 +33,7 @@ const causalSeen = registerOf(
   ),
 );
 const uncausal: readonly ConsistencyLevel[] = ['lww', 'repeatable-read'];
-const causalLevels = consistencyLevels.filter((level) => !uncausal.includes(level));
+const causalLevels = allLevels.filter((level) => !uncausal.includes(level));
 
 test.each(uncausal)(
   '[LWW5] at %s a put is an LWW write, whatever the session has read',
@@ -126,7 +126,7 @@ test('[CR7] a version known by its clock alone is replaced, with dependencies fr
 
 test('[CR7] in random histories a write depends on at least what it replaced depended on', () => {
   fc.assert(
-    fc.property(historyArbitrary, fc.constantFrom(...consistencyLevels), (steps, level) => {
+    fc.property(historyArbitrary, fc.constantFrom(...allLevels), (steps, level) => {
       const { capsules } = playHistory('register', steps);
       for (const seen of capsules) {
         const made = registerOf(

@@ -1,7 +1,7 @@
 // The decision itself: every rule is reachable, and asking again comes to an end.
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { consistencyLevels } from '../base/consistency-level.ts';
+import { allLevels } from '../base/consistency-level.ts';
 import { NO_DEPENDENCIES } from '../clock/dependencies.ts';
 import { clocksEqual, covers, EMPTY_CLOCK } from '../clock/vector-clock.ts';
 import { applyMerge } from '../lattice/apply-merge.ts';
@@ -40,7 +40,7 @@ const versions: readonly Capsule[] = [version(1, 0), version(0, 1), needsNewL, v
 const holdings: readonly (CapsuleOrAbsent | undefined)[] = [undefined, 'absent', ...versions];
 
 /** Sessions at every level that have not read `k`, have read it, depend on it, both, or continue another. */
-const sessions = consistencyLevels.flatMap((level) => {
+const sessions = allLevels.flatMap((level) => {
   const empty = startSession({ invocation: 'i', attempt: 1, level });
   const causalContext = new Map([['k', new Map([['a', 1]])]]);
   const token = { causalContext, seen: causalContext };
@@ -187,19 +187,16 @@ const servedValue = (decision: ReadDecision) =>
     ? valueOf(decision.capsule)
     : decision.kind;
 
-test.each(consistencyLevels)(
-  '[SES2] at %s a merge is read back on top of what the key holds',
-  (level) => {
-    const stored = merge(undefined, 'other', 10);
-    const begun = startSession({ invocation: 'i', attempt: 1, level });
-    const session = recordWrite(begun, { key: 'k', capsule: merge(undefined, 'mine', 1) });
-    expect(decideRead(inputWith({ session })).kind).toBe('fetch-store');
-    expect(servedValue(decideRead(inputWith({ session, local: stored })))).toBe('11');
-    expect(servedValue(decideRead(inputWith({ session, local: 'absent', storeAsked: true })))).toBe(
-      '1',
-    );
-  },
-);
+test.each(allLevels)('[SES2] at %s a merge is read back on top of what the key holds', (level) => {
+  const stored = merge(undefined, 'other', 10);
+  const begun = startSession({ invocation: 'i', attempt: 1, level });
+  const session = recordWrite(begun, { key: 'k', capsule: merge(undefined, 'mine', 1) });
+  expect(decideRead(inputWith({ session })).kind).toBe('fetch-store');
+  expect(servedValue(decideRead(inputWith({ session, local: stored })))).toBe('11');
+  expect(servedValue(decideRead(inputWith({ session, local: 'absent', storeAsked: true })))).toBe(
+    '1',
+  );
+});
 
 test('[SES2] [RR1] a merge after a read does not make the version read unfindable', () => {
   const stored = merge(undefined, 'other', 10);

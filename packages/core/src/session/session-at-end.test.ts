@@ -1,7 +1,7 @@
 // Shrinking a finished session changes neither its token nor its commit.
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { consistencyLevels } from '../base/consistency-level.ts';
+import { allLevels, levelTraits } from '../base/consistency-level.ts';
 import { NO_DEPENDENCIES } from '../clock/dependencies.ts';
 import { clockOf } from '../clock/vector-clock.ts';
 import { registerOf } from '../lattice/register-capsule.ts';
@@ -22,7 +22,7 @@ const capsuleOf = (writer: string) =>
 test('[SES12] a session shrunk to its last reads has the same token and commit', () => {
   fc.assert(
     fc.property(
-      fc.constantFrom(...consistencyLevels),
+      fc.constantFrom(...allLevels),
       fc.record({
         inheritedContext: fc.integer({ min: 0, max: KEYS }),
         reads: fc.integer({ min: 0, max: KEYS }),
@@ -50,7 +50,9 @@ test('[SES12] a session shrunk to its last reads has the same token and commit',
         const end = sessionAtEnd(whole, reportsAllReads(whole) ? versions : undefined);
         expect(encodeSessionToken(end)).toBe(encodeSessionToken(whole));
         expect(writesToCommit(end)).toEqual(writesToCommit(whole));
-        expect(end.reads.size).toBeLessThanOrEqual(SEEN_KEYS_MAX + written.length);
+        // A commit that validates every read needs them all.
+        if (levelTraits[level].validatesAll) expect(end.reads.size).toBe(whole.reads.size);
+        else expect(end.reads.size).toBeLessThanOrEqual(SEEN_KEYS_MAX + written.length);
       },
     ),
   );

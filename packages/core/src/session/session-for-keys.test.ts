@@ -2,7 +2,7 @@
 // reported session restores the rest.
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { consistencyLevels } from '../base/consistency-level.ts';
+import { allLevels } from '../base/consistency-level.ts';
 import { joinDependencies, NO_DEPENDENCIES } from '../clock/dependencies.ts';
 import { versionOf } from '../lattice/capsule-view.ts';
 import type { Capsule } from '../lattice/capsule.ts';
@@ -37,7 +37,7 @@ const stepArbitrary = fc.record({
   self: fc.constantFrom('c1', 'c2'),
   closure: dependenciesArbitrary,
 });
-const levelArbitrary = fc.constantFrom(...consistencyLevels);
+const levelArbitrary = fc.constantFrom(...allLevels);
 /** The versions seen are part of the causal context. */
 const tokenArbitrary = fc
   .tuple(dependenciesArbitrary, dependenciesArbitrary)

@@ -5,7 +5,7 @@ import {
   playResult,
   type PlayResult,
 } from '@stormglass/contract/lab';
-import { consistencyLevels } from '@stormglass/core';
+import { allLevels } from '@stormglass/core';
 import { describe, expect, test } from 'vitest';
 import { code, experimentOf, loadTimeline } from '../testkit/lab-experiments.ts';
 import { playExperiment } from './play-experiment.ts';
@@ -34,7 +34,7 @@ const chain = experimentOf(
 );
 
 describe('a play', () => {
-  test.each(consistencyLevels)('at %s is reproduced by its lines', async (level) => {
+  test.each(allLevels)('at %s is reproduced by its lines', async (level) => {
     const first = await finish({ ...timeline, level, seed: level });
     expect(first).toMatchObject({ isOver: true, choices: [], runs: [{ status: 'succeeded' }] });
     expect(
@@ -216,22 +216,19 @@ describe('initial data', () => {
     ).toEqual({ k });
   });
 
-  test.each(consistencyLevels)(
-    'keeps versions, siblings and an older copy at %s',
-    async (level) => {
-      const older = { key: 'k', value: 'old', version: { lww: 5, 'w1.1': 3 } };
-      const version = { lww: 5, 'w1.1': 4, 'w2.1': 9 };
-      const base = experimentOf({ a: READ }, [], {
-        level,
-        data: [{ key: 'k', version, siblings: [{ value: 'x' }, { value: 'y' }] }],
-        caches: { w1: [older] },
-      });
-      expect((await play(base, 'main.a@w1 call')).accesses).toMatchObject([older]);
-      expect((await play(base, 'push k to w1', 'main.a@w1 call')).accesses).toMatchObject([
-        { version, siblings: ['x', 'y'] },
-      ]);
-    },
-  );
+  test.each(allLevels)('keeps versions, siblings and an older copy at %s', async (level) => {
+    const older = { key: 'k', value: 'old', version: { lww: 5, 'w1.1': 3 } };
+    const version = { lww: 5, 'w1.1': 4, 'w2.1': 9 };
+    const base = experimentOf({ a: READ }, [], {
+      level,
+      data: [{ key: 'k', version, siblings: [{ value: 'x' }, { value: 'y' }] }],
+      caches: { w1: [older] },
+    });
+    expect((await play(base, 'main.a@w1 call')).accesses).toMatchObject([older]);
+    expect((await play(base, 'push k to w1', 'main.a@w1 call')).accesses).toMatchObject([
+      { version, siblings: ['x', 'y'] },
+    ]);
+  });
 
   test('a counter falls from its cached state, and takes merges from outside', async () => {
     const counter = (value: number) => ({ key: 'k', kind: 'counter', value }) as const;

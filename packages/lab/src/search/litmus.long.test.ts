@@ -1,12 +1,13 @@
 import { conclusionOf, type Experiment, withWay } from '@stormglass/contract/lab';
-import { consistencyLevels } from '@stormglass/core';
+import { allLevels, consistencyLevels } from '@stormglass/core';
 import { describe, expect, test } from 'vitest';
 import { judgeSchedule } from '../rules/judge-schedule.ts';
 import { code } from '../testkit/lab-experiments.ts';
 import { experimentOfProgram, parseProgram } from '../testkit/small-programs.ts';
 import { searchExperiment } from './search-experiment.ts';
 
-const ALL = consistencyLevels;
+/** Every level but `serializable`. */
+const UNVALIDATED = consistencyLevels;
 const PER_KEY = ['lww', 'repeatable-read', 'single-key-causal'];
 
 /**
@@ -30,7 +31,7 @@ const tests = [
     name: 'store buffering',
     runs: ['put x 1, get y', 'put y 1, get x'],
     anomaly: 'a[0] === 0 && b[0] === 0',
-    levels: ALL,
+    levels: UNVALIDATED,
   },
   {
     name: 'load buffering',
@@ -66,13 +67,13 @@ const tests = [
     name: 'write skew (S7)',
     runs: ['get x, get y, put x 1', 'get x, get y, put y 1'],
     anomaly: 'a[1] === 0 && b[0] === 0',
-    levels: ALL,
+    levels: UNVALIDATED,
   },
   {
     name: 'read skew (S4b)',
     runs: ['get x, get y', 'put x 1, put y 1'],
     anomaly: 'a[0] === 0 && a[1] === 1',
-    levels: ALL.filter((level) => level !== 'causal-cut'),
+    levels: UNVALIDATED.filter((level) => level !== 'causal-cut'),
   },
 ];
 
@@ -101,10 +102,12 @@ describe('without a hint, the search finds at exactly the levels that allow it',
       return !(${anomaly});
     }`;
     const found = [];
-    for (const level of ALL) {
+    for (const level of allLevels) {
       const experiment = experimentOfProgram(parseProgram(runs), level);
       found.push([level, await conclusionAt({ ...experiment, rule: { title: 'test', source } })]);
     }
-    expect(found).toEqual(ALL.map((level) => [level, levels.includes(level) ? 'broken' : 'holds']));
+    expect(found).toEqual(
+      allLevels.map((level) => [level, levels.includes(level) ? 'broken' : 'holds']),
+    );
   });
 });

@@ -3,10 +3,10 @@
  */
 import type { Observation } from '@stormglass/contract/lab';
 import {
+  allLevels,
   assert,
-  parseCallAddress,
   type ConsistencyLevel,
-  consistencyLevels,
+  parseCallAddress,
   valueOf,
 } from '@stormglass/core';
 import type { Random } from '@stormglass/runtime';
@@ -77,7 +77,7 @@ export const anyPrograms = (accessesMax: number): Programs => {
         nodes: nodes.map((node) => node.map((access) => ({ ...access, value: (value += 1) }))),
       }));
     });
-  return fc.tuple(program, fc.constantFrom(...consistencyLevels));
+  return fc.tuple(program, fc.constantFrom(...allLevels));
 };
 
 /**
@@ -100,7 +100,7 @@ export const readersOfAWriter: Programs = fc.tuple(
         { nodes: [puts], isParallel: false },
       ];
     }),
-  fc.constantFrom(...consistencyLevels),
+  fc.constantFrom(...allLevels),
 );
 
 /** The reads of each node's last attempt, and the values in the store at the end. */

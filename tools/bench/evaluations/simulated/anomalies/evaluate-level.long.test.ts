@@ -39,6 +39,7 @@ describe('the published workload', () => {
   });
 
   for (const shape of ['linear', 'v'] as const) {
+    // The paper's table has no column for `serializable`, so nothing counts what that forbids.
     for (const level of consistencyLevels) {
       test(`under ${level} has none that it forbids (${shape})`, async () => {
         const { counts, failed } = await evaluateLevel({ ...short, shape }, level);
