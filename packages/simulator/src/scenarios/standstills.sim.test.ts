@@ -147,7 +147,7 @@ describe.each(LIMITS)('with the time-out of the %s', (limit) => {
   );
 });
 
-test('[STILL4] an endless function fails after five reruns, if storage is slow in each', async () => {
+test('[STILL4] an endless function fails after five excused time-outs, if storage is slow in each', async () => {
   let key = 0;
   function* endless(): ScriptRun {
     for (;;) {

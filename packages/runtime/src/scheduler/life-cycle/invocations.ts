@@ -87,8 +87,8 @@ import { Answers } from './answers.ts';
 import { AttemptWatch } from './attempt-watch.ts';
 import { Dispatcher } from './dispatcher.ts';
 import {
-  causeOfRerun,
   type Circumstances,
+  excuseOf,
   givenEffects,
   platformFailureOf,
   timeoutDetail,
@@ -654,25 +654,25 @@ export class Invocations {
     const invocation = this.current(message);
     if (invocation === undefined) return;
     const { from, request } = message;
-    const cause = causeOfRerun(invocation, this.#ports.clock.nowUs(), message);
+    const cause = excuseOf(invocation, this.#ports.clock.nowUs(), message);
     if (cause === undefined)
       this.#ports.transport.send(from, { type: 'executor.timeout-stands', request });
-    else this.#rerun(invocation, cause);
+    else this.#repeatExcused(invocation, cause);
   }
 
   #onDeadline(invocation: Invocation): void {
-    const isRerun =
+    const mayRunAgain =
       isUnderWay(invocation.attempt) &&
       platformFailureOf(invocation, this.#circumstances) === undefined;
-    const cause = isRerun ? causeOfRerun(invocation, this.#ports.clock.nowUs()) : undefined;
+    const cause = mayRunAgain ? excuseOf(invocation, this.#ports.clock.nowUs()) : undefined;
     if (cause === undefined)
       this.#fail(invocation, { type: 'timeout', detail: timeoutDetail(invocation) });
-    else this.#rerun(invocation, cause);
+    else this.#repeatExcused(invocation, cause);
   }
 
   /** The next attempt has the time that this one had. */
-  #rerun(invocation: Owned, cause: string): void {
-    invocation.reruns += 1;
+  #repeatExcused(invocation: Owned, cause: string): void {
+    invocation.excuses += 1;
     invocation.pausedUs += this.#runningUsOf(invocation);
     this.#repeat(invocation, cause);
   }

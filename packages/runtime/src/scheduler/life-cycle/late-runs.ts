@@ -4,7 +4,7 @@
  * with a failure that a retry may overcome, or runs again at once.
  */
 import type { Failure } from '@stormglass/core';
-import { RERUN_SHARE, RERUNS_MAX } from '../../limits.ts';
+import { EXCUSED_SHARE, EXCUSES_MAX } from '../../limits.ts';
 import type { Ports } from '../../ports/ports.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
 import type { FunctionHistory } from '../placement/function-history.ts';
@@ -78,19 +78,19 @@ type TimeOut = Pick<
  * Why the attempt is repeated in place of a time-out; `undefined` if the time-out stands.
  * @param timeOut an executor's report; absent at the scheduler's own deadline
  */
-export function causeOfRerun(
+export function excuseOf(
   invocation: Invocation,
   nowUs: number,
   timeOut?: TimeOut,
 ): string | undefined {
-  const { attempt, request, reruns, timeoutMs } = invocation;
+  const { attempt, request, excuses, timeoutMs } = invocation;
   const {
     spanUs = timeoutMs * 1_000,
     stalledUs = 0,
     cutShortUs = 0,
     workerStillUs,
   } = timeOut ?? {};
-  if (reruns >= RERUNS_MAX) return undefined;
+  if (excuses >= EXCUSES_MAX) return undefined;
   // While the worker stood still too, so did the call's time.
   const serverUs = (attempt.standstills?.ofServerUs() ?? 0) - (workerStillUs ?? Infinity);
   const stillUs = cutShortUs + Math.max(0, serverUs);
@@ -99,7 +99,7 @@ export function causeOfRerun(
   const storageUs =
     request.isAccepted === true ? Math.max(stalledUs, isRunOver ? attempt.stalledUs : 0) : 0;
   const lostUs = Math.max(stillUs, storageUs);
-  if (lostUs === 0 || lostUs < RERUN_SHARE * spanUs) return undefined;
+  if (lostUs === 0 || lostUs < EXCUSED_SHARE * spanUs) return undefined;
   const what =
     lostUs === stillUs ? 'the platform had stood still' : 'it had waited for storage or its worker';
   return `Its time ran out after ${what} for ${Math.round(lostUs / 1_000)} ms.`;

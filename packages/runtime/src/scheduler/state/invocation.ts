@@ -32,7 +32,7 @@ export interface Invocation extends InvocationTerms {
   /** The time of lost attempts that its time-out does count, because a caller waits. */
   readonly lostUs: number;
   /** Attempts that were repeated because their time-out was the platform's. */
-  readonly reruns: number;
+  readonly excuses: number;
   /** How long its attempts have waited before they were placed, and since when the current one has. */
   readonly waitedUs: number;
   readonly waitingSinceUs: number;
@@ -89,7 +89,7 @@ export const openInvocation = (
   startedUs,
   pausedUs: 0,
   lostUs: 0,
-  reruns: 0,
+  excuses: 0,
   attempt: firstAttempt(terms.plan, request.earlier),
   moves: request.earlier?.attempts ?? 0,
   crashes: 0,
