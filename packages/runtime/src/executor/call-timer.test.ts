@@ -29,8 +29,29 @@ test.each([10, 250])('[QUEUE4] a loop of reads of %i ms is to blame for its time
     stage.executor.receive({ type: 'cache.get-result', request, session, found: ['absent'] });
   }
   call.finished({ status: 'failed', failure: { type: 'timeout', detail: 'f ran too long.' } });
+  const [{ request, stalledUs }] = stage.take('scheduler.timed-out');
+  expect(stalledUs).toBe(readMs === 10 ? 0 : 1_000_000);
+  stage.executor.receive({ type: 'executor.timeout-stands', request });
   expect(stage.take('scheduler.failed')).toMatchObject([{ failure: { type: 'timeout' } }]);
 });
+
+test.each([
+  ['has computed', 30_000, []],
+  ['was kept from its thread', 0, [{ stalledUs: expect.toSatisfy((us) => us >= 20_000_000) }]],
+])(
+  '[STILL2] a late time-out is in doubt only if others are to blame: the call %s',
+  (_, computedMs, asked) => {
+    const stage = new ExecutorStage('w1', 'lww');
+    stage.start({ timeoutMs: 60_000 });
+    stage.meters[0].computedMs = computedMs;
+    stage.advance(30_000);
+    stage.calls[0].finished({
+      status: 'failed',
+      failure: { type: 'timeout', detail: 'f ran too long.' },
+    });
+    expect(stage.take('scheduler.timed-out')).toMatchObject(asked);
+  },
+);
 
 test('[QUEUE4] a probe learns how long a call has waited for an instance and for storage', () => {
   const stage = new ExecutorStage('w1', 'lww');

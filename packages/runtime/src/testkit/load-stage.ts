@@ -3,6 +3,7 @@
  * thousands of calls take a fraction of a second.
  */
 import { must, startSession } from '@stormglass/core';
+import { parseAddress } from '../protocol/address.ts';
 import type { MessageOf, RoleMessage } from '../protocol/role-message.ts';
 import { lostReason } from '../protocol/values/restart-reason.ts';
 import { startScheduler } from './scheduler-stage.ts';
@@ -108,6 +109,12 @@ export class LoadStage {
 
   #tick(): void {
     const { stage, added, join } = this.scene;
+    for (const { to, message } of stage.sent)
+      if (message.type === 'executor.probe') {
+        const { invocation, attempt } = message;
+        const progress = { executor: parseAddress(to).id, isBusy: true, finished: 0 };
+        this.#tell({ type: 'scheduler.progress', invocation, attempt, ...progress });
+      }
     for (const { to, message } of stage.sent.splice(0)) this.#deliver(to, message);
     for (const over of added.splice(0)) {
       this.#after(WORKER_START_MS, () => {
