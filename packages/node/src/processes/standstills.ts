@@ -8,9 +8,13 @@ import { monotonicNs, nodeTimers, systemClock } from '../system-ports.ts';
 const READ_MS = 100;
 
 let meter: (() => number) | undefined;
+let tick = { dueMs: Infinity, delayedMs: 0 };
 
 /** 0 until {@link watchStandstills} is called. */
 export const stoodStillUs = (): number => meter?.() ?? 0;
+
+/** By how much the readings have come late so far. A throttled process has many delays and no standstill. */
+export const delayedMs = (): number => tick.delayedMs + Math.max(0, performance.now() - tick.dueMs);
 
 /** For the time-outs of what the server does for a function. */
 export const nodeRunningTimers: Timers = runningTimers({
@@ -22,5 +26,8 @@ export const nodeRunningTimers: Timers = runningTimers({
 /** Call once in a process. */
 export function watchStandstills(): void {
   meter = standstillMeter(() => performance.now());
-  setInterval(meter, READ_MS).unref();
+  setInterval(() => {
+    stoodStillUs();
+    tick = { delayedMs: delayedMs(), dueMs: performance.now() + READ_MS };
+  }, READ_MS).unref();
 }

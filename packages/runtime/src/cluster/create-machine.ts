@@ -3,7 +3,7 @@
  * (docs/protocol.md#machines).
  */
 import { type InvocationId, must } from '@stormglass/core';
-import { LEASE_SHARE_RELIED_ON, SHARE_WAIT_MS_MAX } from '../limits.ts';
+import { SHARE_WAIT_MS_MAX } from '../limits.ts';
 import { hasBrokenLink } from '../membership/broken-links.ts';
 import {
   type ClusterState,
@@ -16,13 +16,9 @@ import { type ClusterView, viewOf } from '../membership/cluster-view.ts';
 import { describeStall } from '../membership/engine-stalls.ts';
 import { join } from '../membership/join.ts';
 import { Lease } from '../membership/lease.ts';
-import {
-  describeStandstill,
-  endedAfterStandstill,
-  LEFT,
-  type MachineEnd,
-} from '../membership/machine-end.ts';
+import { LEFT, type MachineEnd } from '../membership/machine-end.ts';
 import { Membership } from '../membership/membership.ts';
+import { OwnDelays } from '../membership/own-delays.ts';
 import { assignmentOf } from '../membership/state-changes.ts';
 import type { EngineFailure } from '../ports/engine.ts';
 import type { Cancel } from '../ports/timers.ts';
@@ -38,6 +34,7 @@ export const createMachine = (options: MachineOptions): Machine => new ClusterMa
 class ClusterMachine implements Machine {
   readonly #options: MachineOptions;
   readonly #lease: Lease;
+  readonly #ownDelays: OwnDelays;
   readonly #conditions = new Map<Condition, string | undefined>();
   /** Until `start` has its result. */
   #starting: PromiseWithResolvers<ReadyMachine | MachineEnd> | undefined;
@@ -51,10 +48,6 @@ class ClusterMachine implements Machine {
   /** The engine's time by the last beat, and when that was answered. */
   #engineTime = { nowMs: 0, atMs: 0 };
   #lastFailure: EngineFailure | undefined;
-  /** When the beat was sent that gave the last lease, and how long the process had stood still by then. */
-  #leased: { readonly sentMs: number; readonly stoodStillMs: number } | undefined;
-  /** Set while a standstill explains why there is no lease. */
-  #cancelOutage: Cancel | undefined;
   /** Set once the host wants storage nodes. Resolves when the machine has its share. */
   #taking: PromiseWithResolvers<void> | undefined;
   #draining: PromiseWithResolvers<void> | undefined;
@@ -70,6 +63,15 @@ class ClusterMachine implements Machine {
     this.#options = options;
     const onLapse = (): void => this.#reportOutage();
     this.#lease = new Lease({ timers: ports.timers, monotonicMs, leaseMs, onLapse });
+    const { delayedMs = () => (ports.stoodStillUs?.() ?? 0) / 1_000, onStandstill } = options;
+    this.#ownDelays = new OwnDelays({
+      timers: ports.timers,
+      monotonicMs,
+      leaseMs,
+      onLapse,
+      delayedMs,
+      onStandstill,
+    });
   }
 
   readonly start = (): Promise<ReadyMachine | MachineEnd> => {
@@ -245,9 +247,7 @@ class ClusterMachine implements Machine {
       hasBrokenLink(this.#state?.members ?? [], this.#membership?.reports ?? new Map());
     this.#lease.renew(sentMs);
     if (!this.#lease.isHeld()) return;
-    this.#leased = { sentMs, stoodStillMs: this.#stoodStillMs() };
-    this.#cancelOutage?.();
-    this.#cancelOutage = undefined;
+    this.#ownDelays.onLease(sentMs);
     const stall = this.#roles?.stall();
     this.#setCondition('engine-unreachable', stall && describeStall(stall));
     this.#roles?.resume(hadOutage);
@@ -258,35 +258,9 @@ class ClusterMachine implements Machine {
     if (!this.#lease.isHeld()) this.#reportOutage();
   }
 
-  #stoodStillMs(): number {
-    return (this.#options.ports.stoodStillUs?.() ?? 0) / 1_000;
-  }
-
-  /** Since the last lease: how long the process has stood still, and how much of the lease it has not had. */
-  #sinceLease(): { readonly stoodStillMs: number; readonly unusedMs: number } {
-    const { monotonicMs, leaseMs } = this.#options;
-    if (this.#leased === undefined) return { stoodStillMs: 0, unusedMs: 0 };
-    const stoodStillMs = this.#stoodStillMs() - this.#leased.stoodStillMs;
-    const ranMs = monotonicMs() - this.#leased.sentMs - stoodStillMs;
-    return {
-      stoodStillMs,
-      unusedMs: stoodStillMs === 0 ? 0 : LEASE_SHARE_RELIED_ON * leaseMs - ranMs,
-    };
-  }
-
-  /** The engine is blamed only for a whole lease of time in which this process has run. */
   #reportOutage(): void {
     if (this.#isClosed || this.#conditions.get('engine-unreachable') !== undefined) return;
-    const { stoodStillMs, unusedMs } = this.#sinceLease();
-    if (unusedMs > 0) {
-      if (this.#cancelOutage === undefined)
-        this.#options.onStandstill?.(describeStandstill(stoodStillMs));
-      this.#cancelOutage?.();
-      this.#cancelOutage = this.#options.ports.timers.after(Math.ceil(unusedMs), () =>
-        this.#reportOutage(),
-      );
-      return;
-    }
+    if (this.#ownDelays.explainLapse()) return;
     const cause = this.#lastFailure?.message.replace(/\.$/u, '') ?? 'no answer in time';
     this.#setCondition(
       'engine-unreachable',
@@ -317,8 +291,7 @@ class ClusterMachine implements Machine {
   async #onEnded(end: MachineEnd): Promise<void> {
     this.#closeRoles();
     if (end.reason === 'writes-lost') await this.#membership?.reportLoss();
-    const { stoodStillMs, unusedMs } = this.#sinceLease();
-    this.#end(end.reason === 'ended' && unusedMs > 0 ? endedAfterStandstill(stoodStillMs) : end);
+    this.#end(this.#ownDelays.explainEnd(end));
   }
 
   #end(end: MachineEnd): void {
@@ -331,7 +304,7 @@ class ClusterMachine implements Machine {
   #closeRoles(): void {
     this.#isClosed = true;
     this.#cancelJoin?.();
-    this.#cancelOutage?.();
+    this.#ownDelays.close();
     this.#membership?.close();
     this.#lease.close();
     this.#roles?.close();

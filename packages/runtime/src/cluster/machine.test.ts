@@ -69,7 +69,11 @@ describe('joining', () => {
     const { stage, a, b, c } = await threeMachines();
     const before = a.machine.view().holders;
     const slow = await stage.start({ takesNodesLater: true });
-    await stage.advance(3_000);
+    slow.isPaused = true;
+    await stage.advance(10_000);
+    slow.isPaused = false;
+    await stage.advance(1_000);
+    expect([slow.end, membersOf(a).length]).toEqual([undefined, 4]);
     expect(await read(stage, slow, 'k')).toBeUndefined();
     slow.kill();
     await stage.until(() => membersOf(a).length === 3);
@@ -269,6 +273,20 @@ describe('failures', () => {
       expect(paused.end?.detail).toEqual(end);
     },
   );
+
+  test('[MEMBER23] the engine is not blamed while many short delays take most of the time', async () => {
+    const stage = new MachineStage();
+    let delayedMs = 0;
+    const slow = await stage.start({ delayedMs: () => delayedMs });
+    slow.engineFault = 'unanswered';
+    for (; delayedMs < 8_000; delayedMs += 80) await stage.advance(100);
+    expect([slow.machine.hasLease(), slow.conditions.get('engine-unreachable')]).toEqual([
+      false,
+      undefined,
+    ]);
+    await stage.advance(6_000);
+    expect(slow.conditions.get('engine-unreachable')).toContain('No primary');
+  });
 
   test('[MEMBER6] without a lease no node answers and no run starts, until the next beat', async () => {
     const stage = new MachineStage();

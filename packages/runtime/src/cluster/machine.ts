@@ -61,6 +61,8 @@ export interface MachineOptions extends Pick<
   readonly leaseMs: number;
   /** The clock of the lease. Unlike `ports.clock`, it is never adjusted. */
   readonly monotonicMs: () => number;
+  /** The sum of this thread's delays, however short each was. By default only its standstills count. */
+  readonly delayedMs?: (() => number) | undefined;
   /** The machine gets no storage nodes from others until {@link Machine.takeNodes}. */
   readonly takesNodesLater?: boolean | undefined;
   /** The pre-shared key for links, as hex; used only if the engine has none yet. */

@@ -19,15 +19,6 @@ export const endedAfter = (leaseMs: number): MachineEnd => ({
     'this recurs, check its load and its connection to the engine, or raise LEASE_MS.',
 });
 
-export const describeStandstill = (stoodStillMs: number): string =>
-  `This machine's own process stood still for ${Math.round(stoodStillMs)} ms, and sent no heartbeat. It was ` +
-  'stopped, frozen or short of CPU time. If this recurs, give it more CPU, or raise LEASE_MS.';
-
-export const endedAfterStandstill = (stoodStillMs: number): MachineEnd => ({
-  reason: 'ended',
-  detail: `The other machines have ended this one. Start it again. ${describeStandstill(stoodStillMs)}`,
-});
-
 export const WRITES_LOST: MachineEnd = {
   reason: 'writes-lost',
   detail:

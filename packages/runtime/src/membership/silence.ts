@@ -2,6 +2,7 @@
  * Measures how long each member's beat has stood still, on this machine's monotonic clock. The time counts
  * only while this machine's own writes get through, so an outage of the engine ends nobody.
  */
+import { STARTING_LEASES } from '../limits.ts';
 import type { MemberBeat, MemberId } from '../ports/engine.ts';
 import { type Member, memberIdOf } from './cluster-state.ts';
 
@@ -38,7 +39,8 @@ export class Silence {
 
   /** When the member may be ended, unless it beats before. */
   deadlineOf(member: Member): number {
-    return (this.#sightings.get(memberIdOf(member))?.sinceMs ?? Infinity) + member.leaseMs;
+    const silenceMs = member.leaseMs * (member.isStarting === true ? STARTING_LEASES : 1);
+    return (this.#sightings.get(memberIdOf(member))?.sinceMs ?? Infinity) + silenceMs;
   }
 
   isSilent(member: Member): boolean {

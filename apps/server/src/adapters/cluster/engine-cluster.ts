@@ -13,7 +13,13 @@ import {
   termStore,
 } from '@stormglass/control';
 import { type MachineId, MAIN_SPACE } from '@stormglass/core';
-import { EngineClock, Lending, startMemoryTrimmer, type Tunnels } from '@stormglass/node';
+import {
+  delayedMs,
+  EngineClock,
+  Lending,
+  startMemoryTrimmer,
+  type Tunnels,
+} from '@stormglass/node';
 import {
   type ClusterView,
   CONTROLLER,
@@ -110,6 +116,7 @@ function makeMachine(options: EngineClusterOptions, parts: Parts): Machine {
       tokenDigest: config.token === undefined ? '' : hash('sha256', `cluster ${config.token}`),
     },
     leaseMs: settings.leaseMs,
+    delayedMs,
     takesNodesLater: true,
     monotonicMs: () => performance.now(),
     newLinkKey: randomBytes(LINK_KEY_BYTES).toString('hex'),
