@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { CALM_SCENARIO } from '../schedule/scenario.ts';
 import { stageKeysOf, trailKeyOf } from '../schedule/waiting-step.ts';
+import { WALL_START_MS } from '../world/sim-clock.ts';
 import { checkWaits } from './check-waits.ts';
 
 const step = { do: 'run-with-waits', name: 'x', shape: 'row', timeoutsMs: [100], requests: [] };
@@ -64,9 +65,17 @@ test('[SVC5] each segment takes effect once, and the run ends', () => {
 
 test('[SVC9] a segment reads the earlier ones, and a suspended run shows its question', () => {
   expect(judge({ behind: { saw: [] } })).toEqual(['segment-read']);
-  const showing = (atUs) => lookedUp('suspended', { isLast: false, waits: [['ok0', { atUs }]] });
+  const showing = (atUs, untilMs = 101) =>
+    lookedUp('suspended', {
+      isLast: false,
+      atUs: 10_000,
+      waits: [['ok0', { atUs }, WALL_START_MS + untilMs]],
+    });
   expect(judge({ found: showing(1_000) })).toEqual([]);
-  expect(judge({ found: showing(2_000) })).toEqual(['shown-wait']);
+  for (const found of [showing(2_000), showing(1_000, 90), showing(1_000, 900)])
+    expect(judge({ found })).toEqual(['shown-wait']);
+  const late = { requests: [resume(150, 7)], behind: { atUs: 160_000 } };
+  expect(judge({ ...late, found: showing(1_000) })).toEqual(['shown-wait']);
 });
 
 test('[SVC10] a wait goes on with the one value that it has taken', () => {

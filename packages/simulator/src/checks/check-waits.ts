@@ -29,6 +29,9 @@ const SHAPE_PROMISES: Readonly<Record<WaitingStep['shape'], PromiseName>> = {
   pauses: 'each segment takes effect once: pauses between rounds',
 };
 
+/** No worker's clock is further ahead. */
+const CLOCK_AHEAD_MS_MAX = 500;
+
 /** All that the history knows of one step's run. */
 interface Run {
   readonly step: WaitingStep;
@@ -55,11 +58,15 @@ const mayCount = ({ outcome }: RequestedEntry): boolean => outcome !== 'already-
 const resumesOf = (run: Run, { path }: PlannedWait) =>
   requestsTo(run, 'resume').filter(({ wait }) => wait === path);
 
-/** The earliest time at which the wait may time out. Times are whole milliseconds. */
-function dueUsOf(run: Run, { behind, timeoutMs, hasUntil }: PlannedWait): number {
-  const openedUs = run.marks.get(behind)?.atUs ?? Infinity;
+function askedUsOf(run: Run, { hasUntil }: PlannedWait): number {
   const [{ untilMs = Infinity } = {}] = hasUntil ? requestsTo(run, 'run-with-waits') : [];
-  return Math.min(openedUs + (timeoutMs - 1) * 1000 - run.behindUs, virtualUsOf(untilMs));
+  return virtualUsOf(untilMs);
+}
+
+/** The earliest time at which the wait may time out. Times are whole milliseconds. */
+function dueUsOf(run: Run, wait: PlannedWait): number {
+  const openedUs = run.marks.get(wait.behind)?.atUs ?? Infinity;
+  return Math.min(openedUs + (wait.timeoutMs - 1) * 1000 - run.behindUs, askedUsOf(run, wait));
 }
 
 function* answers(run: Run): Iterable<string> {
@@ -77,10 +84,18 @@ function* answers(run: Run): Iterable<string> {
 
 /** Each stage takes effect at most once and whole, and only behind those that it needs. */
 function* stagesOnce({ step, plan, effects: { values }, marks }: Run): Iterable<string> {
+  const ofItems = plan.waits.map(({ before }) => marks.get(before)?.atUs);
   const trail = values.get(trailKeyOf(step.name)) ?? '';
   for (const [path, from] of plan.stages) {
     const count = Number(values.get(stageKeysOf(step.name, path)[0]) ?? 0);
     const mark = marks.get(path);
+    if (
+      path === LAST_STAGE &&
+      mark !== undefined &&
+      step.shape === 'items' &&
+      mark.items?.join() !== ofItems.join()
+    )
+      yield `has given ${path} other results than those of its items`;
     if (count > 1) yield `has taken effect ${count} times at ${path}`;
     if (count > 0 !== (mark !== undefined) || count > 0 !== trail.includes(JSON.stringify(path)))
       yield `has left only a part of the writes of ${path}`;
@@ -137,12 +152,37 @@ function* readsEarlier({ marks, meet }: Run): Iterable<string> {
   }
 }
 
-function* shownWaits({ step, plan, marks, lookUps, meet }: Run): Iterable<string> {
+/** The values that were first sent after this time, and yet taken. */
+function takenAfter(run: Run, wait: PlannedWait, atUs: number): readonly RequestedEntry[] {
+  const resumes = resumesOf(run, wait).filter(mayCount);
+  const earlier = new Set(resumes.flatMap((one) => (one.sinceUs <= atUs ? [one.version] : [])));
+  return resumes.filter(({ outcome, version }) => outcome === 'ok' && !earlier.has(version));
+}
+
+/** An open wait ends at the time that it was given, and takes no value after that. */
+function* wrongUntil(
+  run: Run,
+  wait: PlannedWait,
+  { atUs, untilUs }: { readonly atUs: number; readonly untilUs: number },
+): Iterable<string> {
+  const latestUs = Math.min(
+    atUs + (wait.timeoutMs + CLOCK_AHEAD_MS_MAX) * 1000,
+    askedUsOf(run, wait),
+  );
+  if (untilUs < dueUsOf(run, wait) || untilUs > latestUs)
+    yield `shows the wrong time ${untilUs} µs for ${wait.path}`;
+  for (const { version } of takenAfter(run, wait, Math.max(atUs, untilUs + 1000)))
+    yield `has taken the value ${version} at ${wait.path} after its time`;
+}
+
+function* shownWaits(run: Run): Iterable<string> {
+  const { step, plan, marks, lookUps, meet } = run;
   const { shape, concurrency = Infinity } = step;
-  for (const { waits = [] } of lookUps) {
-    for (const [path, question] of waits) {
+  for (const { waits = [], atUs } of lookUps) {
+    for (const [path, question, untilMs] of waits) {
       const wait = plan.waits.find((one) => one.path === path);
       if (wait === undefined || !marks.has(wait.behind)) yield `shows the wait ${path} too early`;
+      else yield* wrongUntil(run, wait, { atUs, untilUs: virtualUsOf(untilMs) });
       if (wait?.asks === undefined) continue;
       if (!isRecord(question) || question['atUs'] !== marks.get(wait.asks)?.atUs)
         yield `shows the question ${JSON.stringify(question)} at ${path}`;
@@ -225,10 +265,7 @@ function* cancellation(run: Run): Iterable<string> {
   if (cancel === undefined) return;
   for (const wait of run.plan.waits) {
     const resumes = resumesOf(run, wait).filter(mayCount);
-    const late = resumes.filter(({ version }) =>
-      resumes.every((one) => one.version !== version || one.sinceUs > cancel.atUs),
-    );
-    if (late.some(({ outcome }) => outcome === 'ok'))
+    if (takenAfter(run, wait, cancel.atUs).length > 0)
       yield `has taken a value at ${wait.path} after it was cancelled`;
     const endedUs = Math.min(dueUsOf(run, wait), ...resumes.map(({ sinceUs }) => sinceUs));
     const isLater = Math.max(endedUs, run.marks.get(wait.behind)?.atUs ?? 0) > cancel.atUs;

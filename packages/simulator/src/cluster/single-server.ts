@@ -2,7 +2,7 @@
  * The server that `npm start` runs, from one start to the next: the roles of `createServerRoles` in one process,
  * which saves through the journal.
  */
-import { type Capsule, type Key, must, type StorageId } from '@stormglass/core';
+import { type Capsule, type Failure, type Key, must, type StorageId } from '@stormglass/core';
 import {
   createServerRoles,
   type Gateway,
@@ -21,6 +21,7 @@ import {
 } from '@stormglass/runtime';
 import type { ServerMoment } from '../schedule/planned-fault.ts';
 import { CONTROL_MACHINE, SERVER_MACHINE } from '../schedule/scenario.ts';
+import { drawChance } from '../world/draws.ts';
 import { SimLifetime } from '../world/sim-lifetime.ts';
 import { type SimDisk, type SimStore, withSave } from '../world/sim-store.ts';
 import { heldOnDisks, openDisk } from './sim-disks.ts';
@@ -31,6 +32,11 @@ import { PROCESS_START_US, type SimWorkers } from './sim-workers.ts';
 
 const START_KEY = startEntry(0).key;
 const POLL_MS = 2;
+const LATE_REPORT_SHARE = 0.1;
+const LATE_REPORT_MS_MAX = 3;
+/** The room that the journal wants to spare. */
+const TIGHT_BYTES = 64 * 1024;
+const NEARLY_FULL: Failure = { type: 'storage-full', detail: 'The disk is nearly full.' };
 
 /** One life of the server, once its roles and workers have started. */
 export interface StartedServer extends ClientConnection {
@@ -204,17 +210,28 @@ export class SingleServer implements SimServer {
   }
 
   #open({ lifetime, stores }: Life, name: string): Store {
-    const base = openDisk(this.#options.deps, name, lifetime);
+    const { deps } = this.#options;
+    const { queue } = deps;
+    const base = openDisk(deps, name, lifetime);
+    const reports = deps.random.fork(`reports of ${name} from ${queue.nowUs}`);
     stores.push(base);
-    return withSave(base, async (entries, removed = []) => {
+    const save: Store['save'] = async (entries, removed = []) => {
       await base.save(entries, removed);
       const others = stores.filter((store) => store !== base);
       if (removed.length > 0 && others.some(({ isSaving }) => isSaving)) this.onMoment('removed');
       if (others.some(({ isRemoving }) => isRemoving)) this.onMoment('overtook');
       this.onMoment('synced');
-      // The moment may have crashed the server.
-      await new Promise<void>((resolve) => lifetime.run(this.#options.deps.queue, resolve));
-    });
+      // LMDB may report its saves out of order.
+      if (drawChance(reports, LATE_REPORT_SHARE))
+        await queue.wait(reports.next() * LATE_REPORT_MS_MAX);
+      // The server may have crashed meanwhile.
+      await new Promise<void>((resolve) => lifetime.run(queue, resolve));
+    };
+    const reserve: Store['reserve'] = (bytes, isBinding) =>
+      deps.diskOf(name).isTight && isBinding === true && bytes >= TIGHT_BYTES
+        ? NEARLY_FULL
+        : undefined;
+    return { ...withSave(base, save), reserve };
   }
 
   #openNodeStore(life: Life, id: StorageId): Store {

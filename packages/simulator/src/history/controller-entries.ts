@@ -55,8 +55,10 @@ export interface LookedUpEntry {
   readonly status?: string | undefined;
   /** The JSON text of its result or error. */
   readonly output?: string | undefined;
-  /** The open waits of a suspended run, with their questions. */
-  readonly waits?: readonly (readonly [path: string, question: unknown])[] | undefined;
+  /** The open waits of a suspended run, with their questions and the times at which they end. */
+  readonly waits?:
+    | readonly (readonly [path: string, question: unknown, untilMs: number])[]
+    | undefined;
   /** All faults have healed, and the run has had the time to end. */
   readonly isLast: boolean;
 }

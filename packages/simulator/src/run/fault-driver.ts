@@ -118,7 +118,8 @@ export class FaultDriver {
     const { cluster, server, queue, scenario, record } = this.#options;
     const { id, ...measures } = fault;
     this.#trace(`${id} begins: ${JSON.stringify(measures)}`);
-    if (!HARMLESS.has(fault.kind)) this.#record(id, 'durationMs' in fault ? fault.durationMs : 0);
+    if (!HARMLESS.has(fault.kind))
+      this.#record(id, 'durationMs' in fault ? fault.durationMs : 0, fault.kind === 'tight-disk');
     switch (fault.kind) {
       case 'partition':
         this.#partition(fault);
@@ -142,6 +143,15 @@ export class FaultDriver {
         disk.extraUs = fault.extraUs;
         this.#endAfter(fault, () => {
           disk.extraUs = undefined;
+        });
+        break;
+      }
+      case 'tight-disk': {
+        const disk = cluster.diskOf(fault.machine);
+        this.#count('tight disk');
+        disk.isTight = true;
+        this.#endAfter(fault, () => {
+          disk.isTight = false;
         });
         break;
       }
@@ -227,9 +237,15 @@ export class FaultDriver {
     this.#timers.push(this.#options.queue.after(afterMs * 1000, turn));
   }
 
-  #record(fault: string, durationMs: number): void {
+  #record(fault: string, durationMs: number, isFull = false): void {
     const atUs = this.#options.queue.nowUs;
-    this.#options.record({ kind: 'disturbance', atUs, untilUs: atUs + durationMs * 1000, fault });
+    this.#options.record({
+      kind: 'disturbance',
+      atUs,
+      untilUs: atUs + durationMs * 1000,
+      fault,
+      ...(isFull && { isFull }),
+    });
   }
 
   #trace(text: string): void {

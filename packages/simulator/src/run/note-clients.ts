@@ -98,9 +98,11 @@ export class NoteClients {
       };
       await line.request(subject, (own) => call(own, asked), detailsOfCall);
     } else if (step.do === 'watch') {
-      for (let tries = TRIES_MAX; tries > 0 && !this.#watching.has(step.name); tries -= 1)
-        if ((await line.request(subject, (own) => watch(own, step)))?.ok === true)
-          this.#watching.add(step.name);
+      for (let tries = TRIES_MAX; tries > 0; tries -= 1) {
+        if ((await line.request(subject, (own) => watch(own, step)))?.ok !== true) continue;
+        this.#watching.add(step.name);
+        return;
+      }
     } else if (this.#isWatched(step)) await this.#touch(client, step);
   }
 

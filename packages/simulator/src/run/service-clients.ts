@@ -27,7 +27,7 @@ import {
 import { change, copyOf, planBatch, scheduleOf, submit } from './service-requests.ts';
 import { resumeLongWaits, runWithWaits } from './waiting-client.ts';
 
-const KEYS_MAX = 1_000;
+const KEYS_MAX = 2_000;
 
 async function valuesOf({ cluster }: Services): Promise<ReadonlyMap<string, string>> {
   const { entries } = await cluster.gateway.scan({ prefix: SERVICE_KEYS, limit: KEYS_MAX });
@@ -38,22 +38,28 @@ async function valuesOf({ cluster }: Services): Promise<ReadonlyMap<string, stri
 
 /** The records and index entries of runs in the controller's store, but those of the runs that stay suspended. */
 async function outdatedRecords({ cluster, runs }: Services): Promise<readonly string[]> {
-  const { accepted, suspended, suspendedDue, suspendedAt } = RECORDS;
+  const { accepted, suspended, suspendedDue, suspendedAt, itemResults } = RECORDS;
   // A controller keeps the record of a run if the engine has refused its removal.
   const kinds = [
     suspended,
     suspendedDue,
     suspendedAt,
-    ...(cluster.machines.isAlone ? [accepted] : []),
+    ...(cluster.machines.isAlone ? [accepted, itemResults] : []),
   ];
   const found = await Promise.all(
     kinds.map(({ prefix }) => cluster.ownStore.scan({ prefix, limit: KEYS_MAX })),
   );
-  const { runs: open } = await runs.list({ targets: [], status: ['suspended'] }, KEYS_MAX);
+  const { runs: listed } = await runs.list({ targets: [], status: ['suspended'] }, KEYS_MAX);
+  const [open, ended]: [string[], string[]] = [[], []];
+  for (const { id } of listed)
+    ((await runs.find(id))?.status === 'suspended' ? open : ended).push(id);
   const keys = found.flat().map(({ key }) => key);
-  return keys.filter(
-    (key) => key.startsWith(accepted.prefix) || !open.some(({ id }) => key.endsWith(id)),
-  );
+  return [
+    ...keys.filter(
+      (key) => key.startsWith(accepted.prefix) || !open.some((id) => key.includes(id)),
+    ),
+    ...ended.map((id) => RECORDS.suspendedList.prefix + id),
+  ];
 }
 
 export class ServiceClients {

@@ -1,7 +1,7 @@
 /**
  * How clients reach the controller's services. Each request goes to the controller, as the server forwards it.
  */
-import type { RunRecord, Submission } from '@stormglass/control';
+import { parseTime, type RunRecord, type Submission } from '@stormglass/control';
 import { fail, type InvocationId, must, type Result, succeed } from '@stormglass/core';
 import { failureOfRefusal } from '@stormglass/runtime';
 import type { RequestedEntry } from '../history/controller-entries.ts';
@@ -74,7 +74,9 @@ export class ServiceLine {
     const { queue, record } = this.#options;
     const found = await this.read(async ({ runs }) => {
       const { status, output, waits } = (await runs.find(run)) ?? {};
-      const open = waits?.map(({ node, question }) => [node, question] as const);
+      const open = waits?.map(
+        ({ node, question, until }) => [node, question, parseTime(until)] as const,
+      );
       return { status, output: output?.join(''), waits: open };
     });
     if (found) record({ kind: 'looked-up', atUs: queue.nowUs, name, run, ...found, isLast });

@@ -87,6 +87,14 @@ interface SlowDisk {
   readonly extraUs: Range;
 }
 
+/** A single server's journal finds no room to spare, so commits take two phases, and a large one may be refused. */
+interface TightDisk {
+  readonly kind: 'tight-disk';
+  readonly machine: StorageId;
+  readonly atMs: number;
+  readonly durationMs: number;
+}
+
 /** One of the keys leaves the cache at every interval, as under memory pressure. */
 interface Evictions {
   readonly kind: 'evictions';
@@ -122,6 +130,7 @@ export type PlannedFault = {
   | SlowNode
   | Pause
   | SlowDisk
+  | TightDisk
   | Evictions
   | StorageEvictions
   | Compaction

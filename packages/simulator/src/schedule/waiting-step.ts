@@ -31,6 +31,8 @@ export interface WaitingStep {
   readonly untilInMs?: number | undefined;
   /** Of the items. */
   readonly concurrency?: number | undefined;
+  /** The results of two items are too large to stay in a checkpoint. */
+  readonly hasLargeResults?: boolean | undefined;
   readonly workMs: number;
   /** The stage behind this wait throws. */
   readonly failsBehind?: number | undefined;
@@ -75,7 +77,8 @@ export const DOOMED_STAGE_FUNCTION = 'doomedStage';
 export const PEEK_FUNCTION = 'peek';
 export const [FIRST_STAGE, LAST_STAGE] = ['first', 'last'];
 
-const YEAR_MS = 365 * 24 * 3_600_000;
+const LARGE_RESULT_LENGTH = 140_000;
+const YEAR_MS = 366 * 24 * 3_600_000;
 /** Stages take turns on these, so that each finds a copy in its cache that the one before has outdated. */
 const HOMES: readonly WorkerId[] = ['w1', 'w2'];
 
@@ -97,6 +100,8 @@ export interface StageMark {
   readonly previous: number | null;
   /** What it has got from its wait. */
   readonly value: number | null;
+  /** `atUs` of each result in the list that it has got from the items. */
+  readonly items?: readonly number[] | undefined;
 }
 
 const previous = (from: string, to: string): DagEdge => ({ from, to, parameter: 'previous' });
@@ -137,10 +142,17 @@ export function planOf(step: WaitingStep): WaitingPlan {
   const { name, shape, timeoutsMs, workMs, concurrency, failsBehind } = step;
   const waits = waitsOf(step);
   const failsAt = waits[failsBehind ?? -1]?.before ?? null;
+  const padding = shape === 'items' && step.hasLargeResults === true ? LARGE_RESULT_LENGTH : 0;
   const stage = (id: string, turn: number): DagNode => ({
     id,
     function: step.isDeleted === true ? DOOMED_STAGE_FUNCTION : STAGE_FUNCTION,
-    arguments: { name, workMs, failsAt, home: homeArgument(turn) },
+    arguments: {
+      name,
+      workMs,
+      failsAt,
+      home: homeArgument(turn),
+      padding: id === 'then' ? padding : 0,
+    },
   });
   const peek = { id: 'peek', function: PEEK_FUNCTION, arguments: { name, home: homeArgument(1) } };
   const around = (nodes: readonly DagNode[], edges: readonly DagEdge[]): ScenarioDag => ({
@@ -171,7 +183,7 @@ export function planOf(step: WaitingStep): WaitingPlan {
     );
     return { dags: [dag], waits, stages, untilNode: 'ok0' };
   }
-  const inRow = [previous(FIRST_STAGE, 'all'), { from: 'all', to: LAST_STAGE }];
+  const inRow = [previous(FIRST_STAGE, 'all'), { from: 'all', to: LAST_STAGE, parameter: 'items' }];
   const repeatOf = (rounds: number) => ({
     while: `result.round < ${rounds - 1}`,
     into: 'previous',

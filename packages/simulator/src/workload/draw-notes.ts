@@ -32,6 +32,12 @@ export const drawStarts = (
   ]),
 ];
 
+/** More notes than a storage node hands out at once. */
+export const manyStarts = (level: ConsistencyLevel): ClientStep => ({
+  ...{ do: 'start', name: 'many', level },
+  ...{ runs: 210, isAsync: true, fails: false },
+});
+
 type Way = Pick<TouchStep, 'by' | 'how' | 'isSpread' | 'level'>;
 
 /** @param hows those that the key allows beside a plain write */
@@ -106,6 +112,12 @@ export function drawWatches(
       ['a', 'b'].map((key): TouchStep => ({ do: 'touch', name: `pairs/${key}${burst}`, version })),
     ),
   ]);
+  // When a trigger is switched off, the storage nodes are told anew what to watch.
+  const brief = [
+    watchOf('brief', {}),
+    drawOne(random, bursts),
+    watchOf('brief', { manner: 'off' }),
+  ];
   const echo: Client = [
     watchOf('echo', { manner: 'echoes' }),
     drawOne(random, bursts),
@@ -114,6 +126,7 @@ export function drawWatches(
   return [
     [watch, ...second, ...touches],
     ...(drawChance(random, 0.3) ? [[watchOf('pairs', { workMs: 60 }), ...pairs]] : []),
+    ...(drawChance(random, 0.25) ? [brief] : []),
     ...(drawChance(random, 0.12) ? [echo] : []),
   ];
 }

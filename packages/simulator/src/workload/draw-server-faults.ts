@@ -40,6 +40,16 @@ const drawSlowDisk = (random: Random, machine: string): PlannedFault => ({
   extraUs: { min: 2_000, max: drawOne(random, [10_000, 40_000]) },
 });
 
+/** The journal changes between one batch and two phases at the beginning and the end of each. */
+const drawTightDisks = (random: Random, storages: readonly string[]): readonly PlannedFault[] =>
+  Array.from({ length: drawOne(random, [0, 0, 3]) }, (_, index) => ({
+    id: `tight disk ${index + 1}`,
+    kind: 'tight-disk',
+    machine: drawOne(random, storages),
+    atMs: 100 + 150 * index + drawInteger(random, { min: 10, max: 80 }),
+    durationMs: drawInteger(random, { min: 5, max: 60 }),
+  }));
+
 function drawCrashes(
   random: Random,
   moments: readonly ServerMoment[],
@@ -61,7 +71,11 @@ export function drawJournalFaults(random: Random, { storages }: Scenario): reado
     drawInteger(random, { min: 100 + 150 * index, max: 250 + 150 * index }),
   );
   const slow = drawChance(random, 0.7) ? [drawSlowDisk(random, drawOne(random, storages))] : [];
-  return [...slow, ...drawCrashes(random, ['synced', 'removed', 'overtook'], timesMs)];
+  return [
+    ...slow,
+    ...drawTightDisks(random, storages),
+    ...drawCrashes(random, ['synced', 'removed', 'overtook'], timesMs),
+  ];
 }
 
 /** @param burstsAtMs when the clients of the services act */

@@ -6,7 +6,16 @@ import type { Random } from '@stormglass/runtime';
 import type { RunRequest, WaitingStep } from '../schedule/waiting-step.ts';
 import { drawChance, drawInteger, drawOne } from '../world/draws.ts';
 
-const SHAPES = ['row', 'row', 'side by side', 'side by side', 'items', 'rounds', 'pauses'] as const;
+const SHAPES = [
+  'row',
+  'row',
+  'side by side',
+  'side by side',
+  'items',
+  'items',
+  'rounds',
+  'pauses',
+] as const;
 
 /** Values come before their wait, together, while a segment runs, around a time-out, or after the run's end. */
 function drawRequests(random: Random, waits: number): readonly RunRequest[] {
@@ -42,6 +51,7 @@ export function drawWaitingRun(
     ),
     untilInMs: sometimes(0.25, [0, 300, 3_000]),
     concurrency: drawOne(random, [1, 2, 3]),
+    hasLargeResults: drawChance(random, 0.4),
     workMs: drawOne(random, [1, 1, 20, 300]),
     failsBehind: sometimes(0.12, [0, waits - 1]),
     isAsync: drawChance(random, 0.7),

@@ -14,10 +14,13 @@ import {
 } from '../schedule/waiting-step.ts';
 import { callId, get, merge, nowUs, put, work } from '../world/script.ts';
 
+const timeOf = (result: unknown): number | null =>
+  isRecord(result) ? Number(result['atUs']) : null;
+
 const stage: ScenarioFunction = {
   name: STAGE_FUNCTION,
-  parameters: ['name', 'workMs', 'failsAt', 'previous', 'value', 'home'],
-  *script(name, workMs, failsAt, previous, value) {
+  parameters: ['name', 'workMs', 'failsAt', 'previous', 'value', 'items', 'padding', 'home'],
+  *script(name, workMs, failsAt, previous, value, items, padding) {
     const { invocation, node } = must(parseCallAddress(yield* callId()), 'A call has an address');
     const atUs = yield* nowUs();
     const [count, markKey] = stageKeysOf(String(name), node);
@@ -26,7 +29,8 @@ const stage: ScenarioFunction = {
       atUs,
       segment: segmentOfId(invocation).segment,
       saw: Array.isArray(trail) ? trail.map(String) : [],
-      previous: isRecord(previous) ? Number(previous['atUs']) : null,
+      previous: timeOf(previous),
+      items: Array.isArray(items) ? items.map((item) => timeOf(item) ?? 0) : undefined,
       value: typeof value === 'number' ? value : null,
     };
     yield* put(markKey, mark);
@@ -34,7 +38,11 @@ const stage: ScenarioFunction = {
     yield* merge(count, { kind: 'counter', add: 1 });
     yield* merge(trailKeyOf(String(name)), { kind: 'set', elements: [JSON.stringify(node)] });
     if (node === failsAt) throw new Error('Planned.');
-    return { atUs, round: Number(/\[(?<round>\d+)\]/u.exec(node)?.groups?.['round'] ?? 0) };
+    return {
+      atUs,
+      padding: ' '.repeat(Number(padding)),
+      round: Number(/\[(?<round>\d+)\]/u.exec(node)?.groups?.['round'] ?? 0),
+    };
   },
 };
 

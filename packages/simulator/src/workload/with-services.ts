@@ -10,7 +10,7 @@ import { planOf } from '../schedule/waiting-step.ts';
 import { drawChance, drawInteger, drawOne } from '../world/draws.ts';
 import { seededRandom } from '../world/seeded-random.ts';
 import { drawAimedFaults } from './draw-machine-faults.ts';
-import { drawStarts, drawWatches } from './draw-notes.ts';
+import { drawStarts, drawWatches, manyStarts } from './draw-notes.ts';
 import { drawClockJump, drawServiceFaults } from './draw-server-faults.ts';
 import { drawWaitingRun } from './draw-waiting-runs.ts';
 import { leaveEffect } from './leave-effect.ts';
@@ -40,6 +40,9 @@ export function withServices(seed: string, level: ConsistencyLevel, scenario: Sc
   const timed = (): readonly Client[] => [
     ...part('waits', machines ? 0.6 : 0.8, (own) => drawWaitingRuns(own, level, burstsAtMs)),
     ...part('starts', 0.5, (own) => drawStarts(own, level, burstsAtMs.map(waitUntil))),
+    ...part('many starts', machines ? 0 : 0.03, () => [
+      [waitUntil(burstsAtMs[0] ?? 0), manyStarts(level)],
+    ]),
     ...part('watches', 0.6, (own) => drawWatches(own, level, burstsAtMs.map(waitUntil))),
   ];
   const clients = [

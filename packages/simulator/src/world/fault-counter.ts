@@ -21,6 +21,7 @@ export type FaultKind =
   | 'clock jump'
   | 'slow node'
   | 'slow disk'
+  | 'tight disk'
   | 'pause'
   | 'eviction'
   /** A value dropped from a storage node's memory. */

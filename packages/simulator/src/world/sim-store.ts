@@ -14,6 +14,8 @@ export class SimDisk {
   readonly entries = new Map<string, Uint8Array>();
   /** The extra latency of every load and save while the disk is slow. */
   extraUs: Range | undefined;
+  /** While it is nearly full, it promises no room for a large change. */
+  isTight = false;
   /** Sees each save as it becomes durable, also one that a crash keeps. */
   onSaved: ((entries: readonly StoreEntry[]) => void) | undefined;
 }
