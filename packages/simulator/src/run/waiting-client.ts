@@ -18,6 +18,8 @@ import { valuesOf } from './service-requests.ts';
 
 /** At rest nobody waits for a time-out that is further off. */
 const LONG_WAIT_MS = 60_000;
+/** By then the first checkpoint of most runs is saved. */
+const LOOK_UP_AFTER_MS = 350;
 /** The values at rest count from here, above those of the steps. */
 const FIRST_VALUE_AT_REST = 100;
 
@@ -111,6 +113,7 @@ export async function runWithWaits(line: ServiceLine, client: number, step: Wait
   });
   await Promise.all([
     ...requests,
+    line.wait(LOOK_UP_AFTER_MS).then(() => line.lookUp(name, run, false)),
     againAfterMs !== undefined && line.wait(againAfterMs).then(start),
     step.isDeleted === true &&
       line.request({ client, what: 'delete definitions', name }, (own) =>

@@ -25,8 +25,8 @@ export const drawStarts = (
       level,
       runs: drawInteger(random, { min: 1, max: 3 }),
       isAsync: drawChance(random, 0.5),
-      fails: drawChance(random, 0.2),
-      flushes: drawChance(random, 0.15) && mayFlush(level),
+      fails: drawChance(random, 0.25),
+      flushes: drawChance(random, 0.25) && mayFlush(level),
       afterMs: drawChance(random, 0.25) ? drawOne(random, [50, 3_000]) : undefined,
     })),
   ]),
@@ -104,7 +104,9 @@ export function drawWatches(
     manner: drawChance(random, 0.15) ? 'suspends' : undefined,
   });
   const manner = drawOne(random, [undefined, 'off'] as const);
-  const second = drawChance(random, 0.3) ? [watchOf('second', { beside: watch.name, manner })] : [];
+  const second = drawChance(random, 0.35)
+    ? [watchOf('second', { beside: watch.name, manner })]
+    : [];
   const touches = bursts.flatMap((wait, burst) => [wait, ...drawTouches(random, level, burst)]);
   const pairs = bursts.flatMap((wait, burst) => [
     wait,
@@ -127,6 +129,6 @@ export function drawWatches(
     [watch, ...second, ...touches],
     ...(drawChance(random, 0.3) ? [[watchOf('pairs', { workMs: 60 }), ...pairs]] : []),
     ...(drawChance(random, 0.25) ? [brief] : []),
-    ...(drawChance(random, 0.12) ? [echo] : []),
+    ...(drawChance(random, 0.18) ? [echo] : []),
   ];
 }

@@ -108,7 +108,7 @@ export function drawClockJump(
   random: Random,
   burstsAtMs: readonly number[],
 ): FaultOf<'clock-jump'> | undefined {
-  if (!drawChance(random, 0.12)) return undefined;
+  if (!drawChance(random, 0.14)) return undefined;
   const atMs = drawOne(random, burstsAtMs) + drawOne(random, [1_000, 3_000]);
   const byMs = drawOne(random, [-3_500, 400_000]);
   return { id: 'clock of the server', kind: 'clock-jump', machine: CONTROL_MACHINE, atMs, byMs };

@@ -49,8 +49,8 @@ export function drawWaitingRun(
     timeoutsMs: Array.from({ length: waits }, () =>
       drawOne(random, [0, 0, 40, 300, 2_000, null, null]),
     ),
-    untilInMs: sometimes(0.25, [0, 300, 3_000]),
-    concurrency: drawOne(random, [1, 2, 3]),
+    untilInMs: sometimes(0.35, [0, 300, 700, 1_500]),
+    concurrency: drawOne(random, [1, 1, 2, 3]),
     hasLargeResults: drawChance(random, 0.4),
     workMs: drawOne(random, [1, 1, 20, 300]),
     failsBehind: sometimes(0.12, [0, waits - 1]),

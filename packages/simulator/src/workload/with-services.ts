@@ -50,7 +50,7 @@ export function withServices(seed: string, level: ConsistencyLevel, scenario: Sc
     ...part('schedules', jump ? 1 : 0.4, (own) => drawSchedules(own, level, burstsAtMs)),
     ...part('changes', machines ? 0.5 : 0.15, (own) => drawChanges(own, burstsAtMs)),
     ...part('batches', machines ? 0.4 : 0.2, (own) => drawBatches(own, burstsAtMs)),
-    ...(jump ? [[waitUntil(jump.atMs + 1)]] : timed()),
+    ...(jump ? [[waitUntil(jump.atMs + (jump.byMs < 0 ? 6_500 : 1))]] : timed()),
   ];
   const served = withNeedsOf({ ...scenario, clients: [...scenario.clients, ...clients] });
   if (machines === undefined) {
@@ -147,7 +147,7 @@ function drawSchedules(
   burstsAtMs: readonly number[],
 ): readonly Client[] {
   const common = { do: 'schedule', level, workMs: drawOne(random, [1, 20, 200]) } as const;
-  const isSlow = drawChance(random, 0.25);
+  const isSlow = drawChance(random, 0.35);
   const due = { everyMs: isSlow ? 1_000 : drawOne(random, [1_000, 2_000, 3_000]) };
   const fails = drawChance(random, 0.15);
   const every = { ...common, name: 'every', due, fails, ...(isSlow && { workMs: 2_500 }) };

@@ -5,8 +5,8 @@ import { OF_MACHINES, OF_SINGLE_SERVER, PROMISES } from '../../checks/promises.t
 import type { SweepOptions } from './sweep-options.ts';
 import type { Tally } from './tally.ts';
 
-/** A sweep of this size meets the rarest promise about fifteen times. A smaller one may miss it by chance. */
-const CONCLUSIVE_SCHEDULES = 1_000;
+/** The size of the default sweep. A smaller one may miss the rarest promise by chance. */
+const CONCLUSIVE_SCHEDULES = 1_400;
 
 export interface PromiseReport {
   readonly text: string;
