@@ -2,7 +2,12 @@
  * The promise of a 202: the invocation is durable, can be looked up from then on, succeeds, and takes effect
  * once and whole (ADR 31).
  */
-import type { EffectsEntry, LookedUpEntry, RequestedEntry } from '../history/controller-entries.ts';
+import {
+  type EffectsEntry,
+  HISTORY_PREFIX,
+  type LookedUpEntry,
+  type RequestedEntry,
+} from '../history/controller-entries.ts';
 import type { SimHistory } from '../history/history.ts';
 import { effectKeysOf } from '../schedule/service-steps.ts';
 import { type Meet, UNCOUNTED } from './promises.ts';
@@ -38,8 +43,19 @@ export function checkAccepted(history: SimHistory, meet: Meet = UNCOUNTED): read
   const lookUps = history
     .filter((entry) => entry.kind === 'looked-up')
     .filter(({ name }) => requests.some((one) => one.name === name));
-  for (const { name, atUs } of requests.filter(({ isAccepted }) => isAccepted === true)) {
+  const saves = history.filter((entry) => entry.kind === 'controller-saved');
+  const calls = history.filter((entry) => entry.kind === 'service-call');
+  const standstills = history.filter(
+    (entry) => entry.kind === 'disturbance' && entry.fault.startsWith('standstill'),
+  );
+  for (const { name, atUs, run } of requests.filter(({ isAccepted }) => isAccepted === true)) {
     const beganUs = Number(effectOf(effects, name).mark);
+    const calledUs = calls.find((call) => call.name === name)?.atUs ?? Infinity;
+    const endedUs = saves.find(({ keys }) => keys.includes(HISTORY_PREFIX + run))?.atUs ?? 0;
+    meet(
+      'a 202 outlasts a standstill beyond its time-out',
+      standstills.some((one) => calledUs <= one.atUs && one.atUs < endedUs),
+    );
     meet('a 202 takes effect once');
     meet(
       'a 202 outlives its controller',

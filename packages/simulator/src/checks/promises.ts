@@ -5,6 +5,7 @@
 export const PROMISES = {
   'a 202 takes effect once': 'SVC1',
   'a 202 outlives its controller': 'SVC1',
+  'a 202 outlasts a standstill beyond its time-out': 'SVC1',
   'a due time runs once, and not early': 'SVC2',
   'missed times run in order': 'SVC2',
   'an "at" runs once': 'SVC2',

@@ -127,12 +127,12 @@ export class ClientScripts {
   /** Registers the scenario's functions and DAGs. */
   async register(): Promise<void> {
     const { cluster, scenario } = this.#options;
-    // Faults of machines add up to more than a function's usual time-out.
+    // Faults of machines add up to more than a function's usual time-out. Only an accepted run has to outlast that.
     const patient = scenario.machines && { timeoutMs: INVOCATION_TIMEOUT_MS_DEFAULT };
     const changes: readonly RegistryChange[] = [
       ...scenario.functions.map((declared) => ({
         type: 'put-function' as const,
-        definition: { ...definitionOf(declared), ...patient },
+        definition: { ...definitionOf(declared), ...(declared.isOfServices !== true && patient) },
       })),
       ...scenario.dags.map((declared) => ({
         type: 'put-dag' as const,

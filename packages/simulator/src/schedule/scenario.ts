@@ -43,6 +43,8 @@ export interface ScenarioFunction {
   readonly usesCloud?: boolean | undefined;
   /** The labels that its machine must have. */
   readonly needs?: readonly string[] | undefined;
+  /** Its runs come through the controller's services, and keep the usual time-out on machines too. */
+  readonly isOfServices?: boolean | undefined;
   readonly script: Script;
 }
 

@@ -3,6 +3,7 @@
  * a burst of requests.
  */
 import type { Random } from '@stormglass/runtime';
+import { STANDSTILL_MS } from '../schedule/definitions.ts';
 import {
   type EngineManner,
   type Host,
@@ -59,6 +60,12 @@ const pause: Draw = (random, targets) => ({
   kind: 'pause',
   hasWorkers: drawChance(random, 0.7),
   durationMs: durationOf(random, targets),
+});
+
+const standstill: Draw = (random) => ({
+  kind: 'pause',
+  hasWorkers: drawChance(random, 0.6),
+  durationMs: STANDSTILL_MS,
 });
 
 const partition: Draw = (random, targets, host) => {
@@ -138,7 +145,15 @@ const MOMENTS_MAX: Readonly<Record<Moment, number>> = {
 
 /** Most are crashes, since only those make the services go on from what is durable. */
 export function drawAimedFaults(random: Random, targets: MachineTargets): readonly MachineFault[] {
-  const others = [drain, pause, partition, engine('lost answer'), engine('late'), engine('full')];
+  const others = [
+    drain,
+    pause,
+    standstill,
+    partition,
+    engine('lost answer'),
+    engine('late'),
+    engine('full'),
+  ];
   return Array.from({ length: drawOne(random, [0, 1, 1, 1, 2]) }, (_, index) => {
     const id = `aimed fault ${index + 1}`;
     const own = random.fork(id);
@@ -149,7 +164,8 @@ export function drawAimedFaults(random: Random, targets: MachineTargets): readon
     const at = isOfRun && drawChance(own, 0.5) ? 'runner' : 'controller';
     const draw = drawChance(own, 0.6) ? crash : drawOne(own, others);
     const atMs = drawOne(own, targets.burstsAtMs);
-    return { id, host, atMs, aim: { moment, count, at }, ...draw(own, targets, host) };
+    const name = draw === standstill ? `standstill ${index + 1}` : id;
+    return { id: name, host, atMs, aim: { moment, count, at }, ...draw(own, targets, host) };
   });
 }
 

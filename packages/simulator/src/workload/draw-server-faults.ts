@@ -3,6 +3,7 @@
  * services. A crash shows a wrong order of two saves only if their disks differ in speed.
  */
 import type { Random } from '@stormglass/runtime';
+import { STANDSTILL_MS } from '../schedule/definitions.ts';
 import type { FaultOf, PlannedFault, ServerMoment } from '../schedule/planned-fault.ts';
 import { CONTROL_MACHINE, type Scenario, SERVER_MACHINE } from '../schedule/scenario.ts';
 import { drawChance, drawInteger, drawOne } from '../world/draws.ts';
@@ -100,7 +101,13 @@ export function drawServiceFaults(
   ] as const;
   const disk = drawOne(random, [CONTROL_MACHINE, CONTROL_MACHINE, drawOne(random, storages)]);
   const slow = drawChance(random, 0.6) ? [drawSlowDisk(random, disk)] : [];
-  return [...slow, ...drawCrashes(random, moments, timesMs)];
+  const standstill: PlannedFault = {
+    ...{ id: 'standstill', kind: 'pause', machine: CONTROL_MACHINE, durationMs: STANDSTILL_MS },
+    atMs: drawOne(random, burstsAtMs) + drawOne(random, [5, 20, 100]),
+    hasWorkers: drawChance(random, 0.6),
+  };
+  const paused = drawChance(random, 0.2) ? [standstill] : [];
+  return [...slow, ...paused, ...drawCrashes(random, moments, timesMs)];
 }
 
 /** In some scenarios the server's clock is set back, or so far ahead that a schedule cannot catch up. */

@@ -8,6 +8,7 @@ import { merge, nowUs, put, work } from '../world/script.ts';
 /** Its result tells two runs of one invocation apart, which may have the same id and attempt. */
 export const leaveEffect: ScenarioFunction = {
   name: EFFECT_FUNCTION,
+  isOfServices: true,
   parameters: ['name', 'workMs', 'scheduledAt', 'fails'],
   *script(name, workMs, scheduledAt, fails) {
     const own = typeof scheduledAt === 'string' ? dueNameOf(String(name), scheduledAt) : name;

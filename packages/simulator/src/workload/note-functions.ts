@@ -51,6 +51,7 @@ export const starter: ScenarioFunction = {
 /** A key trigger's function. If two ran side by side for one key, the older could write its copy last. */
 export const copier: ScenarioFunction = {
   name: 'copier',
+  isOfServices: true,
   parameters: ['name', 'workMs', 'change', 'echoes'],
   *script(name, workMs, given, echoes) {
     const { key, value = null, by } = isRecord(given) ? given : {};

@@ -19,6 +19,7 @@ const timeOf = (result: unknown): number | null =>
 
 const stage: ScenarioFunction = {
   name: STAGE_FUNCTION,
+  isOfServices: true,
   parameters: ['name', 'workMs', 'failsAt', 'previous', 'value', 'items', 'padding', 'home'],
   *script(name, workMs, failsAt, previous, value, items, padding) {
     const { invocation, node } = must(parseCallAddress(yield* callId()), 'A call has an address');
