@@ -42,6 +42,8 @@ test.each([
   ['google', `${GOOGLE} const app = require('express')(); ff.http('a', app)`],
   ['google', 'import express from "express"; const app = express(); export default app'],
   ['google', 'exports.f = (req, res) => res.cookie("a", 1).redirect("/")'],
+  ['azure', 'module.exports = async (context, myTimer) => context.log.warn(myTimer.isPastDue)'],
+  ['knative', 'module.exports = (context) => context.cloudevent.data'],
   ['google', 'exports.f = (event, callback) => callback()'],
   ['google', 'exports.f = (req, res) => open(req.path).pipe(res)'],
   ['google', 'const app = require("app"); exports.f = (req, res) => app(req, res)'],

@@ -94,9 +94,13 @@ const isOpenFaas = (shape: Shape): boolean =>
       shape.second === 'callback' &&
       (/^\(\)$/mu.test(shape.ofSecond) || isUnused('callback', shape));
 
+/** The names that Azure's templates give to an input. Knative's context has `log.info` too. */
+const AZURE_INPUT = /^(?:req(?:uest)?$|my[A-Z]|event(?:Grid|Hub)|timer)/u;
+
 const isAzure = (shape: Shape): boolean =>
   CONTEXT.test(shape.first) &&
   (/^(?:(?:log|done|res\.\w+)\(\)|bindingData\b.*)$/mu.test(shape.ofFirst) ||
+    (AZURE_INPUT.test(shape.second) && /^log\.\w+\(\)$/mu.test(shape.ofFirst)) ||
     (shape.second === 'req' && shape.count === 2 && isUnused(shape.first, shape)) ||
     // A function with ports may pass its changed context on.
     (/^(?:res|bindings)\b.*=$/mu.test(shape.ofFirst) &&
@@ -107,7 +111,7 @@ const NOT_OF_KNATIVE =
 
 const isKnative = ({ titles, first, second, count, ofFirst }: Shape): boolean =>
   CONTEXT.test(first) &&
-  (/^(?:log\.\w+|cloudEventResponse)\(\)$/mu.test(ofFirst) ||
+  (/^(?:(?:log\.\w+|cloudEventResponse)\(\)|cloudevent)$/mu.test(ofFirst) ||
     (titles.includes('handle') &&
       count <= 2 &&
       /^(?:|body|data|(?:cloud)?event)$/iu.test(second) &&
