@@ -215,15 +215,20 @@ export class AcceptedRuns {
     const failure = isNew && last.values === undefined && lostSecretOf(before.saved, masking);
     if (failure) return take({ type: 'unsendable', failure }).then(() => 'gone' as const);
     const binding = isNew || status === 'queued' ? this.#bindingOf(before) : undefined;
-    const { run = before } = await take({
-      type: 'dispatched',
-      machine,
-      ...(binding && { binding }),
-    });
-    const segment = must(segmentOf(run), 'a dispatched run has a segment');
-    const program = kept ?? (isPinned(run) ? await this.programs.definitionsOf(run) : undefined);
-    const request = segmentRequestOf(this.#deps, run, program);
-    return { run, reply: schedulers.send(machine, request, segment) };
+    const release = schedulers.reserve(machine);
+    try {
+      const { run = before } = await take({
+        type: 'dispatched',
+        machine,
+        ...(binding && { binding }),
+      });
+      const segment = must(segmentOf(run), 'a dispatched run has a segment');
+      const program = kept ?? (isPinned(run) ? await this.programs.definitionsOf(run) : undefined);
+      const request = segmentRequestOf(this.#deps, run, program);
+      return { run, reply: schedulers.send(machine, request, segment) };
+    } finally {
+      release();
+    }
   }
 
   /** Follows a change or rename of the target since the run was accepted, which may have brought a wait. */

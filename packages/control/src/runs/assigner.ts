@@ -24,6 +24,8 @@ export interface Schedulers {
   readonly findRunning: () => Promise<ReadonlyMap<InvocationId, MachinePeer>>;
   /** `last` for as long as that lives, and otherwise the least busy machine, if one is ready. */
   readonly place: (last: MachinePeer | undefined) => MachinePeer | undefined;
+  /** Counts a run for the machine until the returned function is called, so that a burst is spread. */
+  readonly reserve: (machine: MachinePeer) => () => void;
   /** Resolves with `null` if the machine has no room, and with `undefined` if the link breaks. */
   readonly send: (
     machine: MachinePeer,
@@ -45,6 +47,7 @@ export const localSchedulers = (
   hasRoom: () => client.unansweredInvocations < capacity,
   findRunning: () => Promise.resolve(new Map()),
   place: () => HERE,
+  reserve: () => () => undefined,
   send: (_machine, request) => gateway.invokeUnlocked(request),
   cancel: (_machine, segment) => gateway.cancel(segment),
 });
@@ -96,6 +99,11 @@ export class Assigner implements Schedulers {
     return least?.machine;
   }
 
+  reserve({ id }: Pick<MachinePeer, 'id'>): () => void {
+    this.#counts.set(id, this.#countOf(id) + 1);
+    return () => void this.#counts.set(id, this.#countOf(id) - 1);
+  }
+
   readonly send: Schedulers['send'] = async ({ id: machine }, sent, segment) => {
     const { recordsOnlyWrites: _onlyForCallers, ...request } = sent;
     const assignment = {
@@ -105,11 +113,11 @@ export class Assigner implements Schedulers {
       isCancelled: segment.isCancelled,
       hasResponses: this.#hasResponses(request.invocation),
     };
-    this.#counts.set(machine, this.#countOf(machine) + 1);
+    const release = this.reserve({ id: machine });
     try {
       return await this.#machines.calls.call(machine, ASSIGN, assignment);
     } finally {
-      this.#counts.set(machine, this.#countOf(machine) - 1);
+      release();
     }
   };
 

@@ -68,6 +68,18 @@ describe('invocations on three machines', () => {
   const step = { do: 'accept', level: 'lww', workMs: 9_000, hasKey: false } as const;
   const running = ({ machines }: MachinesHandle) =>
     machines.serving.map(({ serving }) => serving!.client.unansweredInvocations);
+
+  test('those that are accepted together are spread evenly', async () => {
+    let counts: unknown;
+    const steerMachines = async (handle: MachinesHandle): Promise<void> => {
+      await handle.queue.wait(2_000);
+      counts = running(handle);
+    };
+    const burst = Array.from({ length: 9 }, (_, at) => [{ ...step, name: `accepted${at}` }]);
+    await play(burst, [], { steerMachines });
+    expect(counts).toEqual([3, 3, 3]);
+  });
+
   const leader = async ({ machines, queue }: MachinesHandle) => {
     while (machines.holderOf(CONTROLLER)?.services?.isLeading !== true) await queue.wait(20);
     return machines.holderOf(CONTROLLER)!;
