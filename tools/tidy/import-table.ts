@@ -761,6 +761,7 @@ const serverZone: Zone = {
     '@stormglass/functions',
     '@stormglass/functions/builder',
     '@stormglass/functions/packages',
+    '@stormglass/functions/repair',
     '@stormglass/functions/source',
     '@stormglass/lessons',
     '@stormglass/lessons/',

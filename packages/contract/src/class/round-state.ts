@@ -40,7 +40,7 @@ export const roundState = z.object({
   consistency: z.enum(allLevels),
   repair: z.string().optional(),
   stockBefore: z.number(),
-  /** What the store had after the last runs that have ended. Absent if that was no number, or is unknown. */
+  /** The store's value after the last runs that have ended. Absent if that was no number, or is unknown. */
   stock: z.number().optional(),
   /** The number of taps, by status. */
   counts: z.record(tapStatus, z.number()),

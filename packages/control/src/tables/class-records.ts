@@ -70,7 +70,7 @@ const storedVector = z.record(z.string(), z.number());
 
 const tapRecord = z.object({
   person: z.string(),
-  /** Counts the person's taps whose runs have failed for good. Each further tap needs a new idempotency key. */
+  /** Counts the runs that have failed for good. After each, a tap needs a new idempotency key. */
   failures: z.number(),
   status: z.enum(['waiting', 'counted', 'lost', 'unjudged', 'failed']),
   invocation: z.string().optional(),

@@ -7,7 +7,7 @@ import type { ClassPoll, ClassPollBody, PersonDetail } from '@stormglass/contrac
 import { detailOf, type SignIns } from '../access/sign-ins.ts';
 import { type ClassStates, FRAME_INTERVAL_MS } from './class-stream.ts';
 import { questionFor } from './question.ts';
-import { Throttle } from './throttle.ts';
+import { Throttle } from '../throttle.ts';
 
 /** Well below the time after which a presenter is away, and below the time-outs of proxies. */
 export const POLL_WAIT_MS = 5_000;

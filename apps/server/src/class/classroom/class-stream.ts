@@ -18,7 +18,7 @@ import type { LeadRegister } from './lead-register.ts';
 import type { Presence } from './presence.ts';
 import { questionFor } from './question.ts';
 import type { Questions } from './questions.ts';
-import { Throttle } from './throttle.ts';
+import { Throttle } from '../throttle.ts';
 
 export const FRAME_INTERVAL_MS = 100;
 /** A dead socket can look open for minutes, so the presenter's are pinged this often. */

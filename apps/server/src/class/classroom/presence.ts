@@ -5,7 +5,7 @@ import type { PersonSummary } from '@stormglass/contract';
 import type { SignIn } from '@stormglass/control';
 import type { SignIns } from '../access/sign-ins.ts';
 import type { LeadRegister } from './lead-register.ts';
-import { Throttle } from './throttle.ts';
+import { Throttle } from '../throttle.ts';
 
 /** Every follower gets the counts, and 200 people change them all the time. */
 const COUNT_INTERVAL_MS = 500;

@@ -15,7 +15,7 @@ import { fail, oneAtATime, type Result, SPACE_LIMITS, succeed } from '@stormglas
 import { isPlatformFault } from '@stormglass/runtime';
 import { newId } from '../access/secrets.ts';
 import type { SignIns } from '../access/sign-ins.ts';
-import { Throttle } from '../classroom/throttle.ts';
+import { Throttle } from '../throttle.ts';
 import { judgeTaps, roundFor } from './round.ts';
 import type { Receipt, Shop } from './shop.ts';
 
@@ -60,8 +60,8 @@ export class Rounds {
   /** The waiting taps of the newest round that are in no batch yet, oldest first. */
   #queue: QueuedTap[] = [];
   /**
-   * The newest round's writes since the server started. Earlier verdicts are final: the caches that could have
-   * served an older stock are gone.
+   * The newest round's writes since the server started. Earlier verdicts are final: the caches that could
+   * have served an older stock are gone.
    */
   #writes: CommittedWrite[] = [];
   /** Resolves when the queue is empty and its runs have ended. */

@@ -1,5 +1,5 @@
 /**
- * What rounds ask of the shop in the class space.
+ * The port through which rounds reach the shop in the class space.
  */
 import type { EventRecord } from '@stormglass/contract';
 import type { Round } from '@stormglass/control';
