@@ -36,7 +36,7 @@ const canvasModules = [
  */
 const controlModules = [
   /\/base\/ui\/(?:ActionDialog|CopyButton|DialogWindow|Field|LongList|Menu|Select)\.tsx$/u,
-  /\/(?:FilterField|LevelPicker|RunOptions|Version|VersionColumns)\.tsx$/u,
+  /\/(?:FilterField|DagLevel|LevelPicker|RunOptions|Version|VersionColumns)\.tsx$/u,
   /\/base\/\w+\/(?:SideBySide|TextDiff|WireLabel)\.tsx$/u,
   /\/(?:queries|time-text|version-text|use-live|cluster-store|executor-words|written-text)\.ts$/u,
   /\/client\/src\/routes\/(?:cluster|keys)\.ts$/u,

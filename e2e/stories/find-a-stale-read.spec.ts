@@ -141,7 +141,10 @@ test('a stale read is found among 400 runs', async ({ api, page, studio }) => {
     for (const count of [1, 2, 99, 3]) await api.http.invokeDag('till', { sell: { count } });
     await expect(page.getByTestId('live-headline')).toHaveText('1 of 4 runs failed at sell.');
     await expect(page.getByTestId('live-basis')).toHaveText('Every run is counted');
-    await expect(page.getByTestId('live-key-price')).toContainText(/18 .*the same/u);
+    const price = page.getByTestId('live-key-price').getByTestId('version-row');
+    await expect(
+      price.filter({ hasText: /18/u }).getByRole('img', { name: 'holds it' }).nth(1),
+    ).toBeVisible();
     expect(await node.boundingBox()).toEqual(box);
     await expectAccessible(page, 'Live');
     await expectLegible(page, 'Live');
@@ -149,31 +152,44 @@ test('a stale read is found among 400 runs', async ({ api, page, studio }) => {
     await expect(page.getByRole('row', { name: 'till' })).toHaveText([/count: 99/u]);
   });
 
-  await test.step('Send traffic leads to Live, which tells of lost updates', async () => {
-    await api.putKey('visits', 0);
-    await api.putFunction(
-      'visit',
-      `export default async (cloud) => {
-        const visits = await cloud.get('visits')
-        await cloud.sleep(50)
-        await cloud.put('visits', visits + 1)
-      }`,
-    );
-    await api.putDag('door', {
-      consistency: 'lww',
-      nodes: [{ id: 'visit', function: 'visit' }],
-      edges: [],
-    });
-    await studio.openDag('door');
-    await page.getByTestId('send-traffic').click();
-    await page.getByRole('dialog').getByRole('button', { name: 'Start' }).click();
-    await expect(page).toHaveURL(/\/d\/door\/live$/u);
+  await test.step('the shop loses updates, shows their vectors, and ends with a repair', async () => {
+    await studio.open();
+    await page.getByTestId('example-shop').click();
+    await page.getByRole('button', { name: 'Start', exact: true }).click();
     const headline = page.getByTestId('live-headline');
-    await expect(headline).toContainText(/\d+ of \d+ updates of visits were lost/u);
-    await page.getByRole('main').getByRole('button', { name: /^Stop/u }).click();
+    await expect(headline).toContainText(/\d+ updates of shop:stock:tea were lost at Causal/u);
+    await expect(page.getByTestId('live-key-shop:stock:tea')).toContainText('Concurrent');
+    const panel = page.getByRole('region', { name: 'Repair' });
+    const lost = panel.getByRole('row', { name: 'Updates lost' }).getByRole('cell');
+    for (const [repair, added, level] of [
+      ['update', 'await cloud.update(key', 'Causal'],
+      ['serializable', 'level serializable', 'Serializable'],
+    ] as const) {
+      await page.getByTestId(`repair-${repair}`).click();
+      await expect(panel.getByTestId('diff')).toHaveCount(1);
+      await expect(panel.getByTestId('diff')).toContainText(added);
+      await expect(headline).not.toHaveAttribute('data-tone', 'success');
+      await panel.getByRole('button', { name: 'Send traffic' }).click();
+      await expect(headline).toContainText(
+        `of shop:stock:tea was lost with the draft, at ${level}.`,
+      );
+      await expect(headline).toHaveAttribute('data-tone', 'success');
+      await panel.getByRole('button', { name: 'Stop' }).click();
+      await expect(lost).toHaveText([/^[1-9]\d* of/u, /^0 of/u]);
+      if (repair === 'update') await panel.getByRole('button', { name: 'Other repairs' }).click();
+    }
+    await expectAccessible(page, 'a repair on trial');
+    await expectLegible(page, 'a repair on trial');
+    await panel.getByRole('button', { name: 'Published' }).click();
     await headline.getByRole('link', { name: 'Why?' }).click();
-    await expect(page).toHaveURL(/\/why\?key=visits$/u);
+    await expect(page).toHaveURL(/\/why\?key=shop/u);
     await expect(page.getByRole('main')).toContainText(/lost update/iu);
+    await page.goBack();
+    await panel.getByRole('button', { name: 'Publish…' }).click();
+    await studio.confirmPublish();
+    await page.getByRole('button', { name: 'Start', exact: true }).click();
+    await expect(headline).toContainText(/^None of .* was lost at Serializable/u);
+    await page.getByRole('main').getByRole('button', { name: 'Stop' }).click();
   });
 
   await test.step('a lost update names the other run, and opens both in the Lab', async () => {

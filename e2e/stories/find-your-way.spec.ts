@@ -165,6 +165,7 @@ withToken(
     await expectAccessible(page, 'call');
     const env = { PATH: process.env['PATH'], STORMGLASS_TOKEN: TOKEN };
     const { stdout } = await promisify(execFile)('sh', ['-c', line], { env });
-    expect(JSON.parse(stdout)).toMatchObject({ result: text, consistency: 'causal' });
+    // The level is part of the draft, which a call does not get.
+    expect(JSON.parse(stdout)).toMatchObject({ result: text, consistency: 'lww' });
   },
 );

@@ -59,7 +59,7 @@ test('an HTTP endpoint is made, called while a draft is tried, switched off and 
     await studio.reload();
     await expect(page.getByTestId('save-state')).toHaveText('Draft');
     await page.getByTestId('send-traffic').click();
-    await expect(page.getByTestId('traffic-without-draft')).toBeVisible();
+    await expect(page.getByRole('dialog')).toContainText('Calls the draft');
     await studio.answer('Close');
     await studio.pressPublish();
     await expect(page.getByRole('dialog').getByRole('rowheader')).toHaveText([

@@ -10,7 +10,7 @@ import { Button, IconButton } from '../base/ui/Button.tsx';
 import { redoLabelOf, undoLabelOf, useOpenDocument } from '../base/document/document-store.ts';
 import { DagTitle } from './DagTitle.tsx';
 import { BackToLesson } from './FromLesson.tsx';
-import { discardDraft, publishDraft } from './load-saving.ts';
+import { discardDraft, loadEditorDraft, publishDraft } from './load-saving.ts';
 import { useIsDraft } from './use-is-draft.ts';
 import { redoWithNote, undoWithNote } from './undo-with-note.ts';
 import { commands } from '../base/ui/commands.ts';
@@ -43,6 +43,22 @@ function CallButton() {
         {isOpen && <CallDialog {...openDag} isSaved={isSaved} onClose={() => setOpen(false)} />}
       </Suspense>
     </>
+  );
+}
+
+function TrafficButton({ dag }: { readonly dag: string }) {
+  const backend = useBackend();
+  const [, navigate] = useLocation();
+  const checkDraft = async () => (await loadEditorDraft()).draftForRun(backend);
+  return (
+    <SendTraffic
+      dag={dag}
+      variant="plain"
+      checkDraft={useIsDraft() ? checkDraft : undefined}
+      onStart={(name) => navigate(liveAddress(name))}
+    >
+      <LongLabel>Send traffic</LongLabel>
+    </SendTraffic>
   );
 }
 
@@ -120,7 +136,6 @@ function PublishButton() {
 }
 
 export function EditorBar({ dag }: { readonly dag: string }) {
-  const [, navigate] = useLocation();
   const isTriggersShown = useIsTriggersShown();
   const shown = useRun((run) => run.invocation);
   const isOnServer = useOpenDocument((open) => open.saved !== undefined);
@@ -145,11 +160,7 @@ export function EditorBar({ dag }: { readonly dag: string }) {
       <BackToLesson dag={dag} />
       <FindRaces subject={{ kind: 'dag', name: dag }} />
       <ToLab dag={dag} />
-      {isOpen && (
-        <SendTraffic dag={dag} variant="plain" onStart={(name) => navigate(liveAddress(name))}>
-          <LongLabel>Send traffic</LongLabel>
-        </SendTraffic>
-      )}
+      {isOpen && <TrafficButton dag={dag} />}
       {isOpen && <CallButton />}
       <UndoButtons />
       <PublishButton />

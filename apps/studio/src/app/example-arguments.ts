@@ -1,5 +1,5 @@
 /**
- * Puts an example's arguments and level into the run form, unless the person has typed something there
+ * Puts an example's arguments into the run form, unless the person has typed something there
  * before.
  */
 import { listExamples } from '@stormglass/client';
@@ -13,12 +13,7 @@ import { changeForm, formOf, openForm } from '../base/document/run-form-store.ts
 
 export function fillForm(dag: DagName, example: Example): void {
   openForm(dag);
-  const form = formOf(dag);
-  if (form.texts.size > 0) return;
-  changeForm(dag, {
-    texts: typedTexts(example.arguments),
-    level: form.level ?? example.consistency,
-  });
+  if (formOf(dag).texts.size === 0) changeForm(dag, { texts: typedTexts(example.arguments) });
 }
 
 /**

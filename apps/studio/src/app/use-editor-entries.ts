@@ -8,11 +8,10 @@ import { useBackend } from '../base/backend/backend.ts';
 import { addNodeOf } from '../author/canvas/gestures.ts';
 import { showNote } from '../author/canvas/interaction-store.ts';
 import { usePlaceInView, useReveal } from '../author/canvas/viewport.ts';
-import { getDocument } from '../base/document/document-store.ts';
+import { getDocument, setLevel } from '../base/document/document-store.ts';
 import { selectNode } from '../base/document/selection-store.ts';
 import { functionStoreOf } from '../base/document/function-store.ts';
 import { levels } from '../base/text/levels.ts';
-import { changeForm } from '../base/document/run-form-store.ts';
 import type { ScreenEntries } from '../base/page/palette/palette-entries.ts';
 import { discardDraft } from './load-saving.ts';
 
@@ -52,7 +51,7 @@ export function useEditorEntries(dag: DagName): ScreenEntries {
     ...levels.map(({ level, words }) => ({
       kind: 'level' as const,
       title: words,
-      run: () => changeForm(dag, { level }),
+      run: () => setLevel(level),
     })),
   ];
 }

@@ -1,7 +1,6 @@
 /** The dialog of a DAG's own level, time-out and objective. A change is an edit, saved like any other. */
 import { useState } from 'react';
 import { getDocument, performGesture } from '../../base/document/document-store.ts';
-import { changeForm } from '../../base/document/run-form-store.ts';
 import { ObjectiveFields } from '../../author/objective/ObjectiveFields.tsx';
 import { levels } from '../../base/text/levels.ts';
 import { ActionDialog } from '../../base/ui/ActionDialog.tsx';
@@ -23,8 +22,6 @@ export function DagSettings({ dag, onClose }: DagSettingsProps) {
     const command = configureOf(form, getDocument());
     if (typeof command === 'string') return command;
     performGesture('Change the settings', command);
-    // The level beside Run would hide the new default.
-    if (command.consistency !== undefined) changeForm(dag, { level: undefined });
     return undefined;
   };
   return (

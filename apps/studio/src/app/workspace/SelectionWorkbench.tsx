@@ -6,7 +6,7 @@ import { useStripView } from '../../author/canvas/use-strip-view.ts';
 import { Workbench } from '../../author/workbench/Workbench.tsx';
 import { useRun } from '../../base/backend/run-store.ts';
 import { useDocument } from '../../base/document/document-store.ts';
-import { runFormStore } from '../../base/document/run-form-store.ts';
+import { levelOf } from '../../base/document/document.ts';
 import { clearSelection, selectionStore } from '../../base/document/selection-store.ts';
 import { closeWorkbench } from '../../base/document/workbench-store.ts';
 import styles from './Workspace.module.css';
@@ -25,7 +25,7 @@ function close(): void {
 export function SelectionWorkbench({ dag }: { readonly dag: DagName }) {
   const { selectedNode, openFunction } = useStore(selectionStore);
   const { nodes, edges, consistency } = useDocument();
-  const level = useStore(runFormStore, (forms) => forms.get(dag)?.level) ?? consistency ?? 'lww';
+  const level = levelOf({ consistency });
   const chosen = useRun((run) => run.chosen);
   // While the canvas follows traffic, the inputs stay those of the run that it showed at first.
   const [first] = useState(useRun((run) => run.invocation));

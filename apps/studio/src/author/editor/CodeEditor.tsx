@@ -52,6 +52,8 @@ export interface CodeEditorProps {
   readonly beside?: Beside | undefined;
   /** The values of the parameters in a run, whose fields are completed. */
   readonly values?: KnownValues | undefined;
+  /** The line to which the cursor goes, counted from 1. */
+  readonly line?: number | undefined;
   /** The numbers of the lines to tint. */
   readonly changed?: readonly number[] | undefined;
   /** Gets a function that focuses the editor, and returns what to do when the editor goes. */
@@ -109,7 +111,7 @@ const contextSlot = new Compartment();
 export function CodeEditor(props: CodeEditorProps) {
   const { label, source, language, problem, isFunction = false, beside, onChange } = props;
   const { files, env, export: exported, form, project } = beside ?? {};
-  const { values, changed, onMount } = props;
+  const { values, changed, line, onMount } = props;
   const [summary, setSummary] = useState<string>();
   const hintId = useId();
   const { host, view } = useEditorView(source, onChange, () => [
@@ -153,6 +155,16 @@ export function CodeEditor(props: CodeEditorProps) {
     const at = offsetOf(editor.state.doc, problem.line, problem.column);
     editor.dispatch({ effects: EditorView.scrollIntoView(at, { y: 'center' }) });
   }, [view, problem]);
+
+  useEffect(() => {
+    const { current: editor } = view;
+    if (editor === undefined || line === undefined) return;
+    const anchor = offsetOf(editor.state.doc, Math.floor(line), 1);
+    editor.dispatch({
+      selection: { anchor },
+      effects: EditorView.scrollIntoView(anchor, { y: 'center' }),
+    });
+  }, [view, line]);
 
   return (
     <div className={styles['frame']}>

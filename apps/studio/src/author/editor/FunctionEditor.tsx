@@ -18,6 +18,8 @@ import {
 } from '../../base/document/function-store.ts';
 import type { CodeEditorProps } from './CodeEditor.tsx';
 import { FunctionChips } from './FunctionChips.tsx';
+import { RepairExample } from './RepairExample.tsx';
+import { useAddressQuery } from '../../base/address/use-address-query.ts';
 import { loadCodeEditor } from './load-code-editor.ts';
 import { detailWithFile, type SourceProblem, sourceProblemOf } from './source-problem.ts';
 import { FunctionMenu } from '../library/FunctionMenu.tsx';
@@ -122,6 +124,8 @@ export function FunctionEditor({ saved, thrown, ...context }: FunctionEditorProp
   const source = useFunctions((state) => state.drafts.get(name)) ?? saved;
   const refused = useFunctions((state) => state.problems.get(name));
   const inSource = useMemo(() => sourceProblemOf(refused) ?? thrown, [refused, thrown]);
+  const query = useAddressQuery();
+  const { line, repair } = query['code'] === name ? query : {};
   return (
     <section className={styles['editor']} aria-label={`Code of ${name}`} data-testid="code-editor">
       <div className={styles['bar']}>
@@ -139,6 +143,7 @@ export function FunctionEditor({ saved, thrown, ...context }: FunctionEditorProp
         <FunctionMenu name={name} />
       </div>
       <NewerCode name={name} />
+      <RepairExample repair={repair} />
       {inSource === undefined && refused === undefined ? null : (
         <div className={styles['notice']} data-testid="code-problem">
           <Notice tone="danger">
@@ -162,6 +167,7 @@ export function FunctionEditor({ saved, thrown, ...context }: FunctionEditorProp
             source={source.source}
             language={source.language}
             problem={inSource}
+            line={Number(line) || undefined}
             isFunction
             {...context}
             beside={saved}

@@ -1,6 +1,7 @@
 /** Triggers as rows, of which one is chosen. */
 import type { TriggerDetail } from '@stormglass/contract';
 import { countText } from '../../base/text/format-amount.ts';
+import { levelWords } from '../../base/text/levels.ts';
 import { timeText } from '../../base/text/time-text.ts';
 import { TriggerIcon } from './TriggerIcon.tsx';
 import { kindOf, targetOf, targetText, triggerText } from './trigger-texts.ts';
@@ -49,6 +50,7 @@ export function TriggerList({ triggers, chosen, showsTargets, onChoose }: Trigge
               <span>
                 {trigger.name}
                 {showsTargets && ` runs ${targetText(targetOf(trigger))}`}
+                {trigger.consistency && `, at its own level ${levelWords(trigger.consistency)}`}
               </span>
             </span>
             <span className={styles['state']}>

@@ -61,6 +61,19 @@ export const functionAddress = (name: string): string => subjectAddress({ kind: 
 export const workbenchAddress = (run: ListedRun, node?: string): string =>
   subjectAddress(subjectOf(run)) + queryText({ node: run.dag && node, inputs: run.invocation });
 
+/** A function's code at a line: in the editor if `node` calls it there. `repair` adds that repair's example. */
+export function codeAddress(
+  { dag, node }: { readonly dag: DagName; readonly node: string | undefined },
+  place: {
+    readonly code: string;
+    readonly line?: number | undefined;
+    readonly repair?: string | undefined;
+  },
+): string {
+  const page = node === undefined ? functionAddress(place.code) : dagAddress(dag);
+  return page + queryText({ node, ...place });
+}
+
 /** Step at the newest run, whichever that is when the address is opened. */
 export const newestStepAddress = (subject: Subject): string => `${subjectAddress(subject)}?t=live`;
 

@@ -70,6 +70,23 @@ function Stretch({ lines }: { readonly lines: readonly Line[] }) {
   );
 }
 
+/** Only the changed lines, each stretch with a line before and after it. */
+export function DiffExcerpt({
+  before,
+  after,
+}: {
+  readonly before: string;
+  readonly after: string;
+}) {
+  const lines = useMemo(() => stretchesOf(before, after).flat(), [before, after]);
+  const isChanged = (at: number) => (lines[at]?.change ?? 'same') !== 'same';
+  return (
+    <div className={styles['text']} data-excerpt data-testid="diff">
+      <Lines lines={lines.filter((_, at) => [at - 1, at, at + 1].some(isChanged))} />
+    </div>
+  );
+}
+
 export function TextDiff({ before, after }: { readonly before: string; readonly after: string }) {
   const stretches = useMemo(() => stretchesOf(before, after), [before, after]);
   return (

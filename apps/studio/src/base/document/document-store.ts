@@ -3,10 +3,10 @@
  * saving.
  */
 import type { DagDetail, Problem } from '@stormglass/contract';
-import type { DagName } from '@stormglass/core';
+import type { ConsistencyLevel, DagName } from '@stormglass/core';
 import { createStore, useStore } from 'zustand';
 import type { Command } from './command.ts';
-import { type DagDocument, EMPTY_DOCUMENT, fromDagBody } from './document.ts';
+import { type DagDocument, EMPTY_DOCUMENT, fromDagBody, levelOf } from './document.ts';
 import {
   currentDocument,
   perform,
@@ -94,6 +94,11 @@ export const performGesture = (label: string, ...commands: readonly Command[]): 
 /** Replaces the last gesture with these commands, so that both make one undo step. */
 export const amendGesture = (label: string, ...commands: readonly Command[]): void =>
   change((history) => perform(undo(history), { label, commands }));
+
+export function setLevel(consistency: ConsistencyLevel): void {
+  if (consistency !== levelOf(getDocument()))
+    performGesture('Change the level', { type: 'configure', consistency });
+}
 
 export const undoGesture = (): void => change(undo);
 export const redoGesture = (): void => change(redo);

@@ -125,7 +125,12 @@ const bodyText = (document: DagDocument): string => {
 
 /** Whether saving one would write the same as saving the other. */
 export const sameDocument = (a: DagDocument, b: DagDocument): boolean =>
-  a === b || bodyText(a) === bodyText(b);
+  a === b ||
+  bodyText({ ...a, consistency: levelOf(a) }) === bodyText({ ...b, consistency: levelOf(b) });
+
+/** The level of every run whose caller names none. */
+export const levelOf = ({ consistency }: Pick<DagDocument, 'consistency'>): ConsistencyLevel =>
+  consistency ?? 'lww';
 
 /** The document in the shape of the server's answer, for views that show either. */
 export function toDagDetail(document: DagDocument, name: DagName, version: number): DagDetail {

@@ -1,9 +1,8 @@
 /**
  * The run form of each DAG, stored across reloads. It follows renames, but is not saved with the DAG.
  */
-import type { ConsistencyLevel, DagName, FunctionName, NodeId } from '@stormglass/core';
+import type { DagName, FunctionName, NodeId } from '@stormglass/core';
 import { createStore } from 'zustand/vanilla';
-import { isConsistencyLevel } from '../text/levels.ts';
 import { draftStorage, type DraftStorage } from '../storage/draft-storage.ts';
 
 /** Field id → what was typed. */
@@ -15,8 +14,6 @@ export interface RunForm {
   readonly saved: ReadonlyMap<string, Texts>;
   /** The results of the nodes that a run shall not call, by {@link mockId}. */
   readonly mocks: Texts;
-  /** `undefined` selects the DAG's default level. */
-  readonly level: ConsistencyLevel | undefined;
   readonly continuesSession: boolean;
   readonly traces: boolean;
 }
@@ -25,7 +22,6 @@ const EMPTY_FORM: RunForm = {
   texts: new Map(),
   saved: new Map(),
   mocks: new Map(),
-  level: undefined,
   continuesSession: false,
   traces: true,
 };
@@ -116,14 +112,12 @@ function readStoredForm(dag: DagName): RunForm {
 /** Lenient, because an older release may have stored the form: invalid fields get their defaults. */
 function parseForm(stored: unknown): RunForm {
   if (typeof stored !== 'object' || stored === null) return EMPTY_FORM;
-  const level = 'level' in stored ? stored.level : undefined;
   return {
     texts: textsOf('texts' in stored && stored.texts),
     saved: new Map(
       entriesOf('saved' in stored && stored.saved).map(([name, kept]) => [name, textsOf(kept)]),
     ),
     mocks: textsOf('mocks' in stored && stored.mocks),
-    level: isConsistencyLevel(level) ? level : undefined,
     continuesSession: 'continuesSession' in stored && stored.continuesSession === true,
     traces: !('traces' in stored) || stored.traces !== false,
   };

@@ -1,7 +1,6 @@
 /** The controls of a traffic plan, which the dialog and the panel arrange differently. */
 import type { FieldErrors } from '../run/form/invocation-form.ts';
 import { countText } from '../text/format-amount.ts';
-import { levels } from '../text/levels.ts';
 import { Field } from '../ui/Field.tsx';
 import { Notice } from '../ui/Notice.tsx';
 import { Select } from '../ui/Select.tsx';
@@ -16,7 +15,7 @@ interface PlanProps {
 
 const callerChoices = Array.from({ length: CALLERS_MAX }, (_, index) => ({
   id: String(index + 1),
-  label: String(index + 1),
+  label: countText(index + 1, 'caller'),
 }));
 
 const secondsChoices = SECONDS_CHOICES.map((seconds) => ({
@@ -24,28 +23,23 @@ const secondsChoices = SECONDS_CHOICES.map((seconds) => ({
   label: seconds < 60 ? countText(seconds, 'second') : countText(seconds / 60, 'minute'),
 }));
 
-const levelChoices = levels.map(({ level, words }) => ({ id: level, label: words }));
-
-export function PlanSelects({ plan, onChange }: PlanProps) {
+export function PlanSelects(props: PlanProps & { readonly isLabelHidden?: boolean }) {
+  const { plan, onChange, isLabelHidden } = props;
   return (
     <>
       <Select
         label="Callers"
+        isLabelHidden={isLabelHidden}
         choices={callerChoices}
         value={String(plan.callers)}
         onChange={(callers) => onChange({ callers: Number(callers) })}
       />
       <Select
         label="For"
+        isLabelHidden={isLabelHidden}
         choices={secondsChoices}
         value={String(plan.seconds)}
         onChange={(seconds) => onChange({ seconds: Number(seconds) })}
-      />
-      <Select
-        label="Level"
-        choices={levelChoices}
-        value={plan.level}
-        onChange={(level) => onChange({ level })}
       />
     </>
   );

@@ -1,20 +1,17 @@
 /** The button that opens the dialog of Send traffic. Absent for those who may not run anything. */
-import type { DagName } from '@stormglass/core';
 import { Activity } from 'lucide-react';
 import { type ComponentProps, lazy, type ReactNode, useState } from 'react';
 import { useMayChange } from '../backend/use-rights.ts';
 import { Button } from '../ui/Button.tsx';
 import { Suspense } from '../ui/Suspense.tsx';
+import type { TrafficTarget } from './TrafficDialog.tsx';
 
 const TrafficDialog = lazy(async () => {
   const { TrafficDialog: component } = await import('./TrafficDialog.tsx');
   return { default: component };
 });
 
-interface SendTrafficProps {
-  /** Without it the dialog asks for one. */
-  readonly dag?: DagName | undefined;
-  readonly onStart?: (dag: DagName) => void;
+interface SendTrafficProps extends TrafficTarget {
   readonly variant?: ComponentProps<typeof Button>['variant'];
   /** Replaces the button's words. */
   readonly children?: ReactNode;

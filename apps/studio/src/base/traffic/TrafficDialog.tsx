@@ -1,5 +1,6 @@
 /** The dialog of Send traffic. Loaded lazily. */
 import { listDags } from '@stormglass/client';
+import type { Draft } from '@stormglass/contract';
 import { type DagName, functionsCalledBy } from '@stormglass/core';
 import { type ReactNode, useState } from 'react';
 import { type Backend, useBackend } from '../backend/backend.ts';
@@ -18,12 +19,22 @@ import { trafficStoreOf } from './traffic-store.ts';
 import { usePlan } from './use-plan.ts';
 import styles from './Traffic.module.css';
 
-interface TrafficDialogProps {
+export interface TrafficTarget {
   /** Without it the dialog asks for one. */
   readonly dag?: DagName | undefined;
+  /** Present if the open DAG has a draft. Resolves to `undefined` if that is refused. */
+  readonly checkDraft?: (() => Promise<{ draft?: Draft } | undefined>) | undefined;
   readonly onStart?: ((dag: DagName) => void) | undefined;
+}
+
+interface TrafficDialogProps extends TrafficTarget {
   readonly onClose: () => void;
 }
+
+const TARGETS = [
+  { id: 'draft', label: 'The draft' },
+  { id: 'published', label: 'What is published' },
+] as const;
 
 export function TrafficDialog(props: TrafficDialogProps) {
   return props.dag === undefined ? <ForAnyDag {...props} /> : <PlanDialog {...props} />;
@@ -57,17 +68,22 @@ function differsFromPublished(backend: Backend, dag: DagName): boolean {
 }
 
 function PlanDialog(props: TrafficDialogProps & { readonly children?: ReactNode }) {
-  const { dag, onStart, onClose, children } = props;
+  const { dag, checkDraft, onStart, onClose, children } = props;
   const backend = useBackend();
-  const { plan, problem, change } = usePlan(dag);
+  const [target, setTarget] = useState<'draft' | 'published'>('draft');
+  const isOfDraft = checkDraft !== undefined && target === 'draft';
+  const { plan, problem, change } = usePlan(dag, isOfDraft);
   const [isChecked, setChecked] = useState(false);
 
-  function start() {
+  async function start() {
     if (dag === undefined || plan === undefined) return;
     setChecked(true);
     if (inputErrors(plan).size > 0) return;
-    void sendTraffic(backend, dag, plan);
+    const checked = isOfDraft ? await checkDraft() : {};
+    // The screen behind the dialog says why a draft is refused.
     onClose();
+    if (checked === undefined) return;
+    void sendTraffic(backend, dag, plan, checked.draft);
     onStart?.(dag);
   }
 
@@ -79,7 +95,7 @@ function PlanDialog(props: TrafficDialogProps & { readonly children?: ReactNode 
       actions={
         <>
           <Button onPress={onClose}>Close</Button>
-          <Button variant="primary" isDisabled={plan === undefined} onPress={start}>
+          <Button variant="primary" isDisabled={plan === undefined} onPress={() => void start()}>
             Start
           </Button>
         </>
@@ -87,19 +103,26 @@ function PlanDialog(props: TrafficDialogProps & { readonly children?: ReactNode 
     >
       <div className={styles['form']}>
         <p>
-          Calls the published DAG, and <strong>writes real keys</strong>. Each caller waits for its
-          answer, and keeps its own session.
+          Calls the {isOfDraft ? 'draft' : 'published DAG'} at its own level, and{' '}
+          <strong>writes real keys</strong>. Each caller waits for its answer, and keeps its own
+          session.
         </p>
         {children}
-        {plan !== undefined && dag !== undefined && differsFromPublished(backend, dag) && (
-          <Notice tone="warning" data-testid="traffic-without-draft">
-            Your draft differs from what is published, and gets none of this traffic.
-          </Notice>
-        )}
+        {plan !== undefined &&
+          dag !== undefined &&
+          checkDraft === undefined &&
+          differsFromPublished(backend, dag) && (
+            <Notice tone="warning" data-testid="traffic-without-draft">
+              Your draft differs from what is published, and gets none of this traffic.
+            </Notice>
+          )}
         {plan !== undefined && (
           <>
             <div className={styles['selects']}>
               <PlanSelects plan={plan} onChange={change} />
+              {checkDraft && (
+                <Select label="To" choices={TARGETS} value={target} onChange={setTarget} />
+              )}
             </div>
             <PlanInputs
               plan={plan}

@@ -16,7 +16,6 @@ const field = (parameter: string) => ({
 const PLAN: TrafficPlan = {
   callers: 2,
   seconds: 10,
-  level: 'causal',
   fields: [field('n')],
   inputs: new Map([['a-n', '{n}']]),
   saved: new Map(),
@@ -52,7 +51,6 @@ test('each caller waits for its answer and keeps its own session, until the time
   expect(bodies).toEqual(
     [undefined, undefined, 's1', 's2'].map((session, index) => ({
       arguments: { a: { n: index + 1 } },
-      consistency: 'causal',
       session,
     })),
   );

@@ -1,6 +1,6 @@
 /** Calls a DAG again and again from the browser, through ordinary invocations. */
-import { type ApiResult, Session } from '@stormglass/client';
-import type { Problem } from '@stormglass/contract';
+import { type ApiResult, invokeDag } from '@stormglass/client';
+import { type Draft, draftIdOf, type Problem } from '@stormglass/contract';
 import type { DagName } from '@stormglass/core';
 import { type Backend, nowOf, perBackend } from '../backend/backend.ts';
 import { argumentsOfCall, CALLERS_MAX, type TrafficPlan } from './traffic-plan.ts';
@@ -48,11 +48,15 @@ export function dismissTraffic(backend: Backend): void {
   trafficStoreOf(backend).setState(undefined, true);
 }
 
-/** Replaces any earlier traffic. Resolves when the last call has been answered. */
+/**
+ * Replaces any earlier traffic. The calls name no level, so they have that of the DAG or its draft. Resolves
+ * when the last call has been answered.
+ */
 export async function sendTraffic(
   backend: Backend,
   dag: DagName,
   plan: TrafficPlan,
+  draft?: Draft,
 ): Promise<void> {
   dismissTraffic(backend);
   latestOf(backend).requests = new AbortController();
@@ -63,6 +67,7 @@ export async function sendTraffic(
   let calls = 0;
   let traffic: Traffic = {
     dag,
+    draftId: draft && draftIdOf(draft),
     status: 'sending',
     callers: Math.min(plan.callers, CALLERS_MAX),
     startedAtMs: nowOf(backend).getTime(),
@@ -92,18 +97,20 @@ export async function sendTraffic(
   const isOver = () => sending.signal.aborted || performance.now() - startMs >= durationMs;
 
   async function call() {
-    const newSession = () => new Session(backend, { consistency: plan.level });
-    let session = newSession();
+    let session: string | undefined;
     while (!isOver()) {
       calls += 1;
       const sentMs = performance.now();
-      const body = { arguments: argumentsOfCall(plan, calls) };
-      const result = await session.invokeDag(dag, body, { signal });
+      const body = { arguments: argumentsOfCall(plan, calls), session, draft };
+      const result = await invokeDag(backend, dag, body, { signal });
       traffic = counted(traffic, result, performance.now() - sentMs);
-      if (result.ok) continue;
+      if (result.ok) {
+        ({ session } = result.value);
+        continue;
+      }
       const { problem, retryAfterMs } = result;
       if (isFinal(problem)) stop();
-      else if (problem.type === 'invalid-session') session = newSession();
+      else if (problem.type === 'invalid-session') session = undefined;
       else if (retryAfterMs !== undefined || problem.status === 0 || problem.status >= 500)
         await pause(retryAfterMs ?? FAULT_PAUSE_MS, sending.signal);
     }

@@ -1,6 +1,5 @@
 /** The settings of Send traffic, and the arguments that they give each call. Pure. */
 import type { DagInvocationBody } from '@stormglass/contract';
-import type { ConsistencyLevel } from '@stormglass/core';
 import type { Texts } from '../document/run-form-store.ts';
 import {
   type ArgumentField,
@@ -15,7 +14,6 @@ export const SECONDS_CHOICES = [10, 30, 60, 120, 300] as const;
 export interface TrafficPlan {
   readonly callers: number;
   readonly seconds: number;
-  readonly level: ConsistencyLevel;
   readonly fields: readonly ArgumentField[];
   /** Field id → its values as in the run form, one on each line. */
   readonly inputs: ReadonlyMap<string, string>;

@@ -1,6 +1,6 @@
 /** The choices of Send traffic for each DAG, stored across reloads. */
-import type { DagDetail, Example } from '@stormglass/contract';
-import { allLevels, type DagName } from '@stormglass/core';
+import type { Example } from '@stormglass/contract';
+import type { DagName } from '@stormglass/core';
 import * as z from 'zod';
 import { formOf, openForm } from '../document/run-form-store.ts';
 import { type ArgumentField, typedTexts } from '../run/form/invocation-form.ts';
@@ -13,7 +13,6 @@ const storedSettings = z
   .object({
     callers: z.int().min(1).max(CALLERS_MAX),
     seconds: z.literal(SECONDS_CHOICES),
-    level: z.enum(allLevels),
     takesSaved: z.boolean(),
     inputs: z.array(z.tuple([z.string(), z.string()])),
   })
@@ -41,17 +40,16 @@ export function storeSettings(dag: DagName, { inputs, ...change }: PlanChange): 
 
 /** The stored choices, else the example's traffic, else the run form, else the example's arguments. */
 export function planOf(
-  dag: Pick<DagDetail, 'name' | 'consistency'>,
+  dag: DagName,
   fields: readonly ArgumentField[],
   example: Example | undefined,
 ): TrafficPlan {
-  openForm(dag.name);
-  const form = formOf(dag.name);
-  const stored = readSettings(dag.name);
+  openForm(dag);
+  const form = formOf(dag);
+  const stored = readSettings(dag);
   return {
     callers: stored.callers ?? 4,
     seconds: stored.seconds ?? 30,
-    level: stored.level ?? form.level ?? dag.consistency ?? 'lww',
     fields,
     saved: form.saved,
     takesSaved: form.saved.size > 0 && (stored.takesSaved ?? true),

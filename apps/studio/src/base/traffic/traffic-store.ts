@@ -5,6 +5,8 @@ import { perBackend, useBackend } from '../backend/backend.ts';
 
 export interface Traffic {
   readonly dag: DagName;
+  /** Absent if the calls go to what is published. */
+  readonly draftId?: string | undefined;
   readonly status: 'sending' | 'ended';
   readonly callers: number;
   /** The cluster's time at the start. */

@@ -14,18 +14,18 @@ interface Loaded {
 }
 
 /** `plan` is `undefined` while it loads. `change` adds its inputs to the plan's, and stores the change. */
-export function usePlan(dag: DagName | undefined) {
+export function usePlan(dag: DagName | undefined, isOfDraft: boolean) {
   const backend = useBackend();
   const [loaded, setLoaded] = useState<Loaded>();
   useEffect(() => {
     if (dag === undefined) return undefined;
     const left = new AbortController();
-    void loadPlan(backend, dag).then((result) => {
+    void loadPlan(backend, dag, isOfDraft).then((result) => {
       if (left.signal.aborted) return;
       setLoaded(result.ok ? { dag, plan: result.value } : { dag, problem: result.problem });
     });
     return () => left.abort();
-  }, [backend, dag]);
+  }, [backend, dag, isOfDraft]);
   const { plan, problem } = (loaded?.dag === dag && loaded) || {};
 
   function change(changed: PlanChange) {

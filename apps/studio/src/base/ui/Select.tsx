@@ -25,6 +25,8 @@ interface SelectProps<T extends string> {
   readonly isLabelHidden?: boolean | undefined;
   readonly choices: readonly Choice<T>[];
   readonly value: T;
+  /** Stands on the button in place of the choice, which the screen shows elsewhere. */
+  readonly valueText?: string | undefined;
   readonly onChange: (value: T) => void;
   readonly isDisabled?: boolean | undefined;
   readonly size?: 'small' | 'medium' | undefined;
@@ -36,6 +38,7 @@ export function Select<T extends string>({
   isLabelHidden = false,
   choices,
   value,
+  valueText,
   onChange,
   isDisabled = false,
   size = 'medium',
@@ -53,7 +56,7 @@ export function Select<T extends string>({
     >
       <Label className={isLabelHidden ? 'visually-hidden' : (styles['label'] ?? '')}>{label}</Label>
       <Button className={styles['button'] ?? ''} data-size={size} data-testid={testId}>
-        <SelectValue className={styles['value'] ?? ''} />
+        <SelectValue className={styles['value'] ?? ''}>{valueText}</SelectValue>
         <ChevronDown size={14} aria-hidden />
       </Button>
       <Popover offset={4} className={styles['popover'] ?? ''}>

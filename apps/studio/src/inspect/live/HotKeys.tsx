@@ -1,99 +1,187 @@
-/** The most read keys, with their value and version in the store and in each cache. */
-import type { DagTraffic } from '@stormglass/contract';
+/** The most read keys, and the newest versions of one: their vectors, their order, and who holds which. */
+import type { TrafficKey, TrafficVersion } from '@stormglass/contract';
+import { writerName, writerPartsOf } from '@stormglass/core';
+import { useState } from 'react';
 import { Link } from 'wouter';
-import { keyAddress, workerAddress } from '../../base/address/addresses.ts';
-import { Version } from '../../base/clock-glyph/Version.tsx';
+import { keyAddress, lessonAddress, workerAddress } from '../../base/address/addresses.ts';
+import { barTabs } from '../../base/bar/Bar.tsx';
+import { withPrimes, WriteName } from '../../base/clock-glyph/Version.tsx';
+import { VersionColumns, type VersionRow } from '../../base/clock-glyph/VersionColumns.tsx';
+import { StudioLink } from '../../base/page/TopBar.tsx';
 import { shortValue } from '../../base/text/short-value.ts';
+import { Select } from '../../base/ui/Select.tsx';
 import { withBreaks } from '../../base/ui/with-breaks.tsx';
 import { FigureLink } from './FigureLink.tsx';
-import { type CacheCell, type HeldVersion, type KeyRow, keyTableOf } from './key-rows.ts';
-import styles from './Live.module.css';
+import { type Counted, runsOf, tracedRateText } from './figures.ts';
+import { cachesOf, groupsOf, ruleOf, storeText } from './key-versions.ts';
+import styles from './HotKeys.module.css';
+import live from './Live.module.css';
 
-const CACHE_WORDS = { same: 'the same', absent: 'not cached', unknown: 'unknown' };
-const STORE_WORDS = { absent: 'no value', unknown: 'unknown' };
+/** The characters of the keys that stand as tabs. The list has all keys. */
+const TABS_LENGTH_MAX = 46;
+const TABS_MAX = 3;
 
-function Held({ held: { preview, version } }: { readonly held: HeldVersion }) {
-  return (
-    <>
-      {preview !== undefined && <b title={preview}>{shortValue(preview)}</b>}{' '}
-      <Version version={version} />
-    </>
-  );
+function Holds({ holds }: { readonly holds: boolean | undefined }) {
+  if (holds === undefined) return <span title="It did not answer">?</span>;
+  return holds && <span className={styles['holds']} role="img" aria-label="holds it" />;
 }
 
-function Cache({ cell }: { readonly cell: CacheCell }) {
-  if (cell.status !== 'differs')
-    return <td data-status={cell.status}>{CACHE_WORDS[cell.status]}</td>;
-  return (
-    <td data-status={cell.behind > 0 ? 'behind' : 'differs'}>
-      <span className={styles['held']}>
-        <Held held={cell.held} />
-        {cell.behind > 0 && <span> {cell.behind} behind</span>}
-      </span>
-    </td>
-  );
+function rowOf(
+  key: TrafficKey,
+  one: TrafficVersion,
+  caches: ReturnType<typeof cachesOf>,
+): VersionRow {
+  const { version, preview, write, stored } = one;
+  const read = write?.read?.preview;
+  return {
+    version,
+    writer: write?.worker,
+    value: preview !== undefined && <span title={preview}>{shortValue(preview)}</span>,
+    name: write && (
+      <Link href={keyAddress(key.key, write.etag)}>
+        <WriteName version={version} writer={write.worker} />
+      </Link>
+    ),
+    note: write && (
+      <>
+        {read !== undefined && <span title={read}>read {shortValue(read)}</span>}{' '}
+        {write.lost === true && <span className={styles['lost']}>lost</span>}
+      </>
+    ),
+    cells: [
+      <Holds key="" holds={key.silentStore === true ? undefined : stored} />,
+      ...caches.map(({ worker, isSilent }) => (
+        <Holds key={worker} holds={isSilent ? undefined : one.caches.includes(worker)} />
+      )),
+    ],
+  };
 }
 
-function Row({ row: { key, reads, hasLostUpdates, store, caches } }: { readonly row: KeyRow }) {
+function Versions({ traffic, of }: { readonly traffic: Counted; readonly of: TrafficKey }) {
+  const { key, versions = [] } = of;
+  const groups = groupsOf(versions);
+  const caches = cachesOf(traffic, of);
+  const primed = versions
+    .flatMap(({ version }) => Object.keys(version))
+    .toSorted()
+    .find((writer) => (writerPartsOf(writer)?.slot ?? 1) > 1);
+  const behind = caches.filter((cache) => cache.behind > 0);
   return (
-    <tr data-testid={`live-key-${key}`}>
-      <th scope="row" data-lost={hasLostUpdates || undefined}>
-        <Link href={keyAddress(key)} className={styles['figure'] ?? ''}>
-          <code>{withBreaks(key)}</code>
-        </Link>
-      </th>
-      <td>
-        <FigureLink figure={reads} />
-      </td>
-      {typeof store === 'string' ? (
-        <td data-status={store}>{STORE_WORDS[store]}</td>
-      ) : (
-        <td>
-          <Held held={store} />
-        </td>
+    <div className={styles['versions']} data-testid={`live-key-${key}`}>
+      {versions.length > 0 && (
+        <VersionColumns
+          title={`The newest versions of ${key}`}
+          isWide
+          groups={groups.map(({ title, detail, order, versions: own }) => ({
+            order,
+            label: (
+              <span className={styles['order']}>
+                <b>{title}</b> {detail}
+              </span>
+            ),
+            rows: own.map((one) => rowOf(of, one, caches)),
+          }))}
+          extra={{
+            title: 'Who holds it',
+            columns: [
+              'Store',
+              ...caches.map(({ worker }) => (
+                <FigureLink
+                  key={worker}
+                  figure={{ text: `Cache ${worker}`, href: workerAddress(worker) }}
+                />
+              )),
+            ],
+          }}
+        />
       )}
-      {caches.map((cell) => (
-        <Cache key={cell.worker} cell={cell} />
-      ))}
-    </tr>
+      <p>
+        {storeText(of) ?? ruleOf(groups)}
+        {behind.map((cache) => ` Cache ${cache.worker} is ${cache.behind} behind.`)}{' '}
+        {primed !== undefined && (
+          <>
+            <code>{withPrimes(writerName(primed))}</code> is worker {writerPartsOf(primed)?.worker}{' '}
+            too: it counts there when two of its own writes are concurrent.{' '}
+          </>
+        )}
+        <StudioLink href={lessonAddress('before-after-or-concurrent')}>
+          Lesson on vectors
+        </StudioLink>
+        {' · '}
+        <Link href={keyAddress(key)}>All versions</Link>
+        {' · '}
+        <Link href={runsOf(traffic, { read: key })}>Its readers</Link>
+      </p>
+    </div>
   );
 }
 
-export function HotKeys({ traffic }: { readonly traffic: DagTraffic }) {
-  const { workers, rows } = keyTableOf(traffic);
+/** The first keys, as far as they fit, and always the shown one. */
+function tabsOf(keys: readonly TrafficKey[], shown: TrafficKey): readonly TrafficKey[] {
+  let length = shown.key.length;
+  const others = keys
+    .filter((one) => one !== shown)
+    .slice(0, TABS_MAX - 1)
+    .filter(({ key }) => (length += key.length) <= TABS_LENGTH_MAX);
+  return keys.filter((one) => one === shown || others.includes(one));
+}
+
+/** @param about the key that is shown until somebody chooses one */
+export function HotKeys({
+  traffic,
+  about,
+}: {
+  readonly traffic: Counted;
+  readonly about: string | undefined;
+}) {
+  const { keys } = traffic;
+  const [chosen, choose] = useState<string>();
+  const shown =
+    [chosen, about].flatMap((name) => keys.find(({ key }) => key === name) ?? [])[0] ?? keys[0];
+  const rateOf = ({ readsPerSecond }: TrafficKey) => `${tracedRateText(traffic, readsPerSecond)}/s`;
   return (
-    <section className={styles['panel']} aria-label="Hottest keys" data-region>
-      <header>
-        <h2>Hottest keys</h2> value and version, now
+    <section className={`${live['panel']} ${live['keys']}`} aria-label="Hottest keys" data-region>
+      <header className={styles['head']}>
+        <h2>Hottest keys</h2>
+        {shown !== undefined && (
+          <div className={`${barTabs} ${styles['tabs']}`}>
+            {tabsOf(keys, shown).map((one) => (
+              <button
+                key={one.key}
+                type="button"
+                aria-pressed={one === shown}
+                onClick={() => choose(one.key)}
+              >
+                <code>{withBreaks(one.key)}</code>{' '}
+                <small title="Reads a second">{rateOf(one)}</small>
+              </button>
+            ))}
+          </div>
+        )}
+        {keys.length > 1 && (
+          <Select
+            label="Key"
+            isLabelHidden
+            size="small"
+            choices={keys.map((one) => ({
+              id: one.key,
+              label: one.key,
+              description: `${rateOf(one)} read`,
+            }))}
+            value={shown?.key ?? ''}
+            valueText={`Top ${keys.length}`}
+            onChange={choose}
+          />
+        )}
       </header>
-      {rows.length === 0 ? (
-        <p className={styles['nothing']}>
+      {shown === undefined ? (
+        <p className={live['nothing']}>
           {traffic.judged === 0
             ? 'Only a traced run tells which keys it read.'
             : 'No counted run has read a key.'}
         </p>
       ) : (
-        <div className={styles['scroller']}>
-          <table className={styles['keys']} style={{ minWidth: 320 + 100 * workers.length }}>
-            <thead>
-              <tr>
-                <th scope="col">Key</th>
-                <th scope="col">Reads</th>
-                <th scope="col">Store</th>
-                {workers.map((worker) => (
-                  <th key={worker} scope="col">
-                    <FigureLink figure={{ text: `Cache ${worker}`, href: workerAddress(worker) }} />
-                  </th>
-                ))}
-              </tr>
-            </thead>
-            <tbody>
-              {rows.map((row) => (
-                <Row key={row.key} row={row} />
-              ))}
-            </tbody>
-          </table>
-        </div>
+        <Versions traffic={traffic} of={shown} />
       )}
     </section>
   );

@@ -18,7 +18,13 @@ export interface PlacedDag {
 }
 
 export const FULL_NODE: NodeSize = { width: 160, height: 116, form: 'full' };
-const NODE_SIZES: readonly NodeSize[] = [FULL_NODE, { width: 122, height: 66, form: 'compact' }];
+/** It has no row for errors, which then take the place of the p95. */
+const LOW_NODE: NodeSize = { ...FULL_NODE, height: 88 };
+const NODE_SIZES: readonly NodeSize[] = [
+  FULL_NODE,
+  LOW_NODE,
+  { width: 122, height: 66, form: 'compact' },
+];
 /** A graph that needs more pixels gets compact nodes, so that the page shows something below it. */
 const HEIGHT_MAX = 480;
 
@@ -26,20 +32,22 @@ interface LiveGraphProps {
   readonly dag: PlacedDag;
   /** Absent until the first figures have come. */
   readonly traffic: DagTraffic | undefined;
+  /** The node that no longer loses updates. */
+  readonly repaired: string | undefined;
   readonly isPresenting: boolean;
 }
 
-export function LiveGraph({ dag, traffic, isPresenting }: LiveGraphProps) {
+export function LiveGraph({ dag, traffic, repaired, isPresenting }: LiveGraphProps) {
   const model = useMemo(() => graphModelOf(dag, (node) => node), [dag]);
   const fit = useCallback(
     (room: Box) => withDetours((isPresenting ? fitEnlarged : fitGraph)(model, room, NODE_SIZES)),
     [model, isPresenting],
   );
   const height = useMemo(
-    () => fitGraph(model, { width: 0, height: 0 }, [FULL_NODE]).height,
+    () => fitGraph(model, { width: 0, height: 0 }, [LOW_NODE]).height,
     [model],
   );
-  const nodeLook = ({ node: { id } }: GraphNode<DagNode>, { form }: NodeSize): NodeLook => {
+  const nodeLook = ({ node: { id } }: GraphNode<DagNode>, size: NodeSize): NodeLook => {
     const figures = traffic && nodeFiguresOf(traffic, id);
     const suspended = traffic && suspendedOf(traffic, id);
     const isFailing =
@@ -49,7 +57,12 @@ export function LiveGraph({ dag, traffic, isPresenting }: LiveGraphProps) {
       testId: `live-node-${id}`,
       rows: figures && (
         <>
-          <NodeRows figures={figures} isCompact={form === 'compact'} />
+          <NodeRows
+            figures={figures}
+            isCompact={size.form === 'compact'}
+            hasErrorRow={size.height === FULL_NODE.height}
+          />
+          {id === repaired && <span data-part="repaired">0 lost</span>}
           {suspended && (
             <FigureLink
               figure={suspended}

@@ -1,32 +1,40 @@
 /** The band at the top of the Live view. */
-import type { DagTraffic } from '@stormglass/contract';
+import { Check } from 'lucide-react';
 import { Fragment, useState } from 'react';
 import { Link } from 'wouter';
-import { dagSettingsAddress } from '../../base/address/addresses.ts';
-import { useMayChange } from '../../base/backend/use-rights.ts';
+import { countText } from '../../base/text/format-amount.ts';
 import { FigureLink } from './FigureLink.tsx';
+import type { Counted } from './figures.ts';
 import { basisText, headlineOf, silenceText, totalsOf } from './headline.ts';
 import { type NewestLoss, newestLossOf, noneLostText } from './none-lost.ts';
 import styles from './Live.module.css';
 
 interface LiveHeadlineProps {
-  readonly traffic: DagTraffic;
+  readonly traffic: Counted;
+  /** The key whose loss is being repaired. */
+  readonly about: string | undefined;
   /** Why the figures no longer change. */
   readonly interruption: string | undefined;
 }
 
-export function LiveHeadline({ traffic, interruption }: LiveHeadlineProps) {
-  const { tone, figure, subject, ending, why, remedy, note } = headlineOf(traffic);
-  const mayChange = useMayChange();
+export function LiveHeadline({ traffic, about, interruption }: LiveHeadlineProps) {
+  const { tone, figure, subject, ending, why, note } = headlineOf(traffic, about);
   const [lossBefore, setLoss] = useState<NewestLoss>();
   const loss = newestLossOf(traffic, subject?.name, lossBefore);
   if (loss !== lossBefore) setLoss(loss);
-  const noneLost = noneLostText(traffic, loss);
+  const { of, lostBefore } = traffic;
+  const notes = [
+    tone === 'success' || of !== undefined ? undefined : noneLostText(traffic, loss),
+    lostBefore &&
+      `Before the last change, ${countText(lostBefore, 'update was', 'updates were')} lost.`,
+    note,
+  ].filter(Boolean);
   const warning = interruption ?? silenceText(traffic);
   return (
     <>
       <div className={styles['verdict']}>
         <h2 data-tone={tone} data-testid="live-headline">
+          {tone === 'success' && <Check size="1em" aria-hidden />}
           <FigureLink figure={figure} part="worst" />
           {subject !== undefined && (
             <>
@@ -37,17 +45,7 @@ export function LiveHeadline({ traffic, interruption }: LiveHeadlineProps) {
           {ending === '.' ? ending : ` ${ending}`}{' '}
           {why !== undefined && <Link href={why}>Why?</Link>}
         </h2>
-        {noneLost === undefined && remedy !== undefined && (
-          <p>
-            {remedy}{' '}
-            {mayChange && <Link href={dagSettingsAddress(traffic.dag)}>Set the level</Link>}
-          </p>
-        )}
-        {(noneLost ?? note) !== undefined && (
-          <p>
-            <span className={styles['noneLost']}>{noneLost}</span> {note}
-          </p>
-        )}
+        {notes.length > 0 && <p>{notes.join(' ')}</p>}
       </div>
       <div className={styles['totals']}>
         <p data-testid="live-totals">

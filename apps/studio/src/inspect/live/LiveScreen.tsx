@@ -1,97 +1,153 @@
 /** The Live view: a steady picture of all runs of a DAG in the last minutes. */
 import { type ApiResult, getDag, isCurrent } from '@stormglass/client';
-import type { DagTraffic } from '@stormglass/contract';
-import { useEffect, useState } from 'react';
+import type { DagDetail } from '@stormglass/contract';
+import { lazy, useEffect, useRef } from 'react';
 import { Link, Redirect } from 'wouter';
 import { useStore } from 'zustand';
+import { placeNodes } from '../../author/canvas/layout/place-nodes.ts';
+import { draftForRun } from '../../author/saving/editor-draft.ts';
+import { Questions } from '../../author/saving/Questions.tsx';
 import { liveAddress, runsAddress } from '../../base/address/addresses.ts';
 import { changeQuery, useAddressQuery } from '../../base/address/use-address-query.ts';
 import { type Backend, useBackend } from '../../base/backend/backend.ts';
-import { reloadQueries, useRequest } from '../../base/backend/queries.ts';
+import { useRequest } from '../../base/backend/queries.ts';
 import { useMayChange } from '../../base/backend/use-rights.ts';
-import { placeNodes } from '../../author/canvas/layout/place-nodes.ts';
+import { useDocument, useOpenDocument } from '../../base/document/document-store.ts';
+import { levelOf } from '../../base/document/document.ts';
 import { Page } from '../../base/page/Page.tsx';
 import { RetryNotice } from '../../base/page/RetryNotice.tsx';
 import { FindRaces, SubjectTabs } from '../../base/page/SubjectTabs.tsx';
 import { LongLabel, TopBar } from '../../base/page/TopBar.tsx';
 import { usePresenting } from '../../base/page/use-presenting.ts';
+import { DagLevel } from '../../base/run/form/DagLevel.tsx';
 import { SendTraffic } from '../../base/traffic/SendTraffic.tsx';
+import { useTraffic } from '../../base/traffic/traffic-store.ts';
 import { TrafficPanel } from '../../base/traffic/TrafficPanel.tsx';
 import { useCommandKeys } from '../../base/ui/commands.ts';
+import { Notice } from '../../base/ui/Notice.tsx';
 import { Select } from '../../base/ui/Select.tsx';
+import { Suspense } from '../../base/ui/Suspense.tsx';
 import { usePageTitle } from '../../base/ui/use-page-title.ts';
 import { spanText } from './figures.ts';
 import { HotKeys } from './HotKeys.tsx';
 import { FULL_NODE, LiveGraph, type PlacedDag } from './LiveGraph.tsx';
 import { LiveHeadline } from './LiveHeadline.tsx';
 import { SeriesCharts } from './SeriesCharts.tsx';
-import { type Watched, watchWhileVisible } from './traffic-watch.ts';
+import { keptOf } from './updates.ts';
+import { type LiveDraft, useDraft } from './use-draft.ts';
+import { type Figures, useFigures } from './use-figures.ts';
 import page from '../../base/page/Page.module.css';
 import styles from './Live.module.css';
+
+const RepairPanel = lazy(async () => ({
+  default: (await import('./repair/RepairPanel.tsx')).RepairPanel,
+}));
 
 const SPANS = [60, 300, 1_800].map((seconds) => ({
   id: String(seconds),
   label: `Last ${spanText(seconds)}`,
 }));
 
-type NamedDag = PlacedDag & { readonly name: string };
+type LoadedDag = PlacedDag & { readonly detail: DagDetail };
 
-async function loadDag(backend: Backend, name: string): Promise<ApiResult<NamedDag>> {
+async function loadDag(backend: Backend, name: string): Promise<ApiResult<LoadedDag>> {
   const dag = await getDag(backend, name);
   if (!dag.ok) return dag;
   const nodes = await placeNodes(dag.value, FULL_NODE.height);
-  return { ok: true, value: { name: dag.value.name, nodes, edges: dag.value.edges } };
-}
-
-/** Changes when the DAG is saved with other nodes or edges, renamed, deleted or restored. */
-const shapeOf = ({ traffic, problem }: Watched): string =>
-  JSON.stringify([
-    problem?.status === 404,
-    traffic?.dag,
-    traffic?.nodes.map(({ id }) => id),
-    traffic?.edges.map(({ from, to }) => [from, to]),
-  ]);
-
-function useWatched(dag: string, seconds: number): Watched {
-  const backend = useBackend();
-  const [watched, setWatched] = useState<Watched>({});
-  useEffect(
-    () =>
-      watchWhileVisible(backend, { dag, seconds }, document, (change) =>
-        setWatched((before) => ({ ...before, ...change })),
-      ),
-    [backend, dag, seconds],
-  );
-  const shape = (watched.traffic ?? watched.problem) && shapeOf(watched);
-  // Events are paused, so the figures are the only sign that the DAG has changed.
-  useEffect(() => {
-    if (shape !== undefined) void reloadQueries(backend);
-  }, [backend, shape]);
-  return watched;
+  return { ok: true, value: { detail: dag.value, nodes, edges: dag.value.edges } };
 }
 
 function NoTraffic({ dag }: { readonly dag: string }) {
   return (
-    <section className={styles['empty']} aria-label="No traffic" data-region>
+    <section className={`${styles['empty']} ${styles['keys']}`} aria-label="No traffic" data-region>
       <h2>{useMayChange() ? 'Send traffic' : 'Wait for a call'}, and watch the caches warm up</h2>
       <p>
         Each node then shows its calls, errors and cache hits, and the most read keys show their
-        version in every cache. Calls from triggers and programs count too.
+        newest versions and the caches that hold them. Calls from triggers and programs count too.
       </p>
       <Link href={runsAddress({ dag })}>Earlier runs</Link>
     </section>
   );
 }
 
-function Panels({ traffic }: { readonly traffic: DagTraffic }) {
+interface SideProps {
+  readonly dag: DagDetail;
+  readonly draft: LiveDraft;
+  readonly figures: Figures;
+}
+
+function Side({ dag, draft, figures }: SideProps) {
+  const { traffic, loss, trial } = figures;
+  const mayChange = useMayChange();
+  const refusal = useOpenDocument((open) => (draft.isDraft ? open.saveProblem : undefined));
+  const hasRepairs = draft.isOpen && (loss ?? trial) !== undefined;
   return (
-    <>
-      {traffic.runs > 0 ? <HotKeys traffic={traffic} /> : <NoTraffic dag={traffic.dag} />}
-      <div className={styles['send']} data-region>
-        <TrafficPanel dag={traffic.dag} />
-      </div>
-      <SeriesCharts traffic={traffic} />
-    </>
+    <div className={styles['side']} data-repairs={hasRepairs}>
+      {refusal !== undefined && (
+        <Notice tone="danger" data-testid="save-problem">
+          <strong>The draft is refused.</strong> {refusal.detail}
+        </Notice>
+      )}
+      <Suspense>{hasRepairs && <RepairPanel dag={dag} draft={draft} figures={figures} />}</Suspense>
+      {trial === undefined && traffic !== undefined && <SeriesCharts traffic={traffic} />}
+      {trial === undefined && mayChange && (
+        <div className={styles['send']} data-region>
+          {draft.isDraft === (draft.checked !== undefined) && (
+            <TrafficPanel dag={dag.name} draft={draft.checked?.draft} />
+          )}
+        </div>
+      )}
+    </div>
+  );
+}
+
+function LiveBar({
+  name,
+  draft,
+  span,
+  isSpanFixed,
+}: {
+  name: string;
+  draft: LiveDraft;
+  span: string;
+  isSpanFixed: boolean;
+}) {
+  const backend = useBackend();
+  const level = levelOf(useDocument());
+  const subject = { kind: 'dag', name } as const;
+  return (
+    <TopBar
+      section="DAGs"
+      title={name}
+      tabs={
+        <>
+          <SubjectTabs subject={subject} current="Live" />
+          {draft.isDraft && (
+            <span className={styles['draft']} data-testid="save-state" role="status">
+              Draft
+            </span>
+          )}
+        </>
+      }
+    >
+      <FindRaces subject={subject} />
+      <SendTraffic
+        dag={name}
+        variant="plain"
+        checkDraft={draft.isDraft ? () => draftForRun(backend) : undefined}
+      >
+        <LongLabel>Send traffic</LongLabel>
+      </SendTraffic>
+      <Select
+        label="Time shown"
+        isLabelHidden
+        isDisabled={isSpanFixed}
+        choices={SPANS}
+        value={span}
+        onChange={(id) => changeQuery({ seconds: id === '60' ? undefined : id })}
+      />
+      {draft.isOpen && <DagLevel dag={name} level={level} />}
+    </TopBar>
   );
 }
 
@@ -100,9 +156,20 @@ export function LiveScreen({ name }: { readonly name: string }) {
   const chosen = useAddressQuery()['seconds'];
   const span = SPANS.find(({ id }) => id === chosen)?.id ?? '60';
   const { value: dag, problem } = useRequest(['placed DAG', name], () => loadDag(backend, name));
-  const { traffic, problem: trafficProblem } = useWatched(name, Number(span));
+  const draft = useDraft(name, dag?.detail.name === name ? dag.detail.etag : undefined);
+  const figures = useFigures(name, Number(span), draft);
+  const { traffic, loss, trial, problem: trafficProblem } = figures;
   const isConnected = useStore(backend.connection, isCurrent);
   const presenting = usePresenting();
+  const main = useRef<HTMLElement>(null);
+  const sent = useTraffic();
+  const sentAtMs = sent?.status === 'sending' ? sent.startedAtMs : undefined;
+  // New traffic is what the page is about, and the headline tells its effect.
+  useEffect(() => {
+    if (sentAtMs === undefined) return;
+    changeQuery({ of: undefined });
+    main.current?.scrollTo({ top: 0 });
+  }, [sentAtMs]);
   useCommandKeys({ leave: () => changeQuery({ present: undefined }) });
   usePageTitle(`Traffic of ${name}`);
   if (problem !== undefined && (dag === undefined || problem.status === 404)) {
@@ -113,44 +180,48 @@ export function LiveScreen({ name }: { readonly name: string }) {
       </Page>
     );
   }
-  if (dag !== undefined && dag.name !== name)
-    return <Redirect replace to={liveAddress(dag.name)} />;
+  if (dag !== undefined && dag.detail.name !== name)
+    return <Redirect replace to={liveAddress(dag.detail.name)} />;
   const interruption = isConnected
     ? trafficProblem?.detail
     : 'Not connected: these figures are old.';
+  const kept = traffic && keptOf(traffic, loss?.key);
+  const isRepaired = traffic?.of === 'draft' && kept !== undefined && kept.doubt === undefined;
   return (
     <div className={page['screen']} data-presenting={presenting}>
-      <TopBar
-        section="DAGs"
-        title={name}
-        tabs={<SubjectTabs subject={{ kind: 'dag', name }} current="Live" />}
-      >
-        <FindRaces subject={{ kind: 'dag', name }} />
-        <SendTraffic dag={name} variant="plain">
-          <LongLabel>Send traffic</LongLabel>
-        </SendTraffic>
-        <Select
-          label="Time shown"
-          isLabelHidden
-          size="small"
-          choices={SPANS}
-          value={span}
-          onChange={(id) => changeQuery({ seconds: id === '60' ? undefined : id })}
-        />
-      </TopBar>
-      <main className={styles['main']}>
+      <LiveBar
+        name={name}
+        draft={draft}
+        span={trial ? '1800' : span}
+        isSpanFixed={trial !== undefined}
+      />
+      <main ref={main} className={styles['main']}>
         <div className={styles['headline']} data-region>
           {traffic === undefined ? (
             <p role="status">{trafficProblem?.detail ?? 'Counting runs…'}</p>
           ) : (
-            <LiveHeadline traffic={traffic} interruption={interruption} />
+            <LiveHeadline traffic={traffic} about={loss?.key} interruption={interruption} />
           )}
         </div>
         {dag !== undefined && (
-          <LiveGraph dag={dag} traffic={traffic} isPresenting={presenting === true} />
+          <div className={styles['panels']}>
+            <LiveGraph
+              dag={dag}
+              traffic={traffic}
+              repaired={isRepaired ? loss?.node : undefined}
+              isPresenting={presenting === true}
+            />
+            {traffic !== undefined &&
+              (traffic.runs > 0 ? (
+                <HotKeys traffic={traffic} about={kept?.key ?? loss?.key} />
+              ) : (
+                <NoTraffic dag={name} />
+              ))}
+            <Side dag={dag.detail} draft={draft} figures={figures} />
+          </div>
         )}
-        <div className={styles['panels']}>{dag && traffic && <Panels traffic={traffic} />}</div>
       </main>
+      <Questions />
     </div>
   );
 }

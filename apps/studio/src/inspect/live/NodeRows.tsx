@@ -26,14 +26,16 @@ function ReadBar({ bar }: Pick<CalledNode, 'bar'>) {
 
 interface NodeRowsProps {
   readonly figures: NodeFigures;
-  /** A compact node has one row, in which errors take the place of the p95. */
+  /** A compact node has one row. */
   readonly isCompact: boolean;
+  /** Without that row, errors take the place of the p95. */
+  readonly hasErrorRow: boolean;
 }
 
-export function NodeRows({ figures, isCompact }: NodeRowsProps) {
+export function NodeRows({ figures, isCompact, hasErrorRow }: NodeRowsProps) {
   if (figures.status !== 'called') return <p className={styles['row']}>{figures.text}</p>;
   const { rate, p95, errors, bar, hits, rest, lost } = figures;
-  const showsErrors = isCompact && errors.href !== undefined;
+  const showsErrors = !hasErrorRow && errors.href !== undefined;
   return (
     <>
       <p className={styles['row']}>
@@ -42,7 +44,7 @@ export function NodeRows({ figures, isCompact }: NodeRowsProps) {
         </FigureLink>
         {showsErrors && (
           <FigureLink figure={errors} part="errors" title={errors.text}>
-            errors
+            {isCompact ? 'errors' : errors.text.replace('about ', '≈')}
           </FigureLink>
         )}
         {p95 !== undefined && !showsErrors && (
@@ -52,7 +54,7 @@ export function NodeRows({ figures, isCompact }: NodeRowsProps) {
           </FigureLink>
         )}
       </p>
-      {!isCompact && (
+      {hasErrorRow && (
         <p className={styles['row']}>
           <FigureLink figure={errors} part="errors" />
         </p>

@@ -26,7 +26,7 @@ interface ChartProps {
 
 function Chart({ title, figure, top, series, children }: ChartProps) {
   return (
-    <>
+    <div className={styles['plot']}>
       <header>
         <h2>{title}</h2>
         <strong>{figure}</strong>
@@ -43,7 +43,7 @@ function Chart({ title, figure, top, series, children }: ChartProps) {
           {children}
         </svg>
       </div>
-    </>
+    </div>
   );
 }
 
@@ -57,7 +57,11 @@ export function SeriesCharts({ traffic }: { readonly traffic: DagTraffic }) {
     second.failed > 0 ? second.failed / scale : undefined,
   );
   return (
-    <section className={styles['panel']} aria-label="Over time" data-region>
+    <section
+      className={`${styles['panel']} ${styles['charts']}`}
+      aria-label="Over time"
+      data-region
+    >
       <Chart
         title="Cache hits"
         figure={reads.all === 0 ? <small>{noHits}</small> : hits}

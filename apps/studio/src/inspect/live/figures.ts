@@ -2,6 +2,7 @@
 import type { Query } from '@stormglass/client';
 import type { DagTraffic, TrafficNode } from '@stormglass/contract';
 import { runsAddress } from '../../base/address/addresses.ts';
+import { levelWords } from '../../base/text/levels.ts';
 import { countText, durationText, percentText } from '../../base/text/format-amount.ts';
 
 /** A number, or a few words, with the address of the runs behind it. */
@@ -11,12 +12,36 @@ export interface Figure {
   readonly href?: string | undefined;
 }
 
+/** Figures, and whose they are. Without `of`, those of all published runs. */
+export interface Counted extends DagTraffic {
+  readonly of?: 'draft' | 'newest';
+  /** The updates that were lost before the newest versions were published. */
+  readonly lostBefore?: number | undefined;
+}
+
+export const mostOf = <T>(
+  items: readonly T[],
+  countOf: (item: T) => number | undefined,
+): T | undefined =>
+  items
+    .filter((item) => (countOf(item) ?? 0) > 0)
+    .toSorted((a, b) => (countOf(b) ?? 0) - (countOf(a) ?? 0))[0];
+
+export const listText = (items: readonly string[]): string =>
+  new Intl.ListFormat('en').format(items);
+
+/** ` at Causal`, with each level that a counted run had. */
+export const atLevelsText = ({ levels = [] }: Pick<DagTraffic, 'levels'>): string =>
+  levels.length === 0
+    ? ''
+    : ` at ${listText(levels.map(({ consistency }) => levelWords(consistency)))}`;
+
 export const isSampled = ({ runs, judged, untraced }: DagTraffic): boolean =>
   judged > 0 && judged < runs - untraced;
 
-/** The Runs page with the DAG's runs since the traffic's first second. */
-export const runsOf = ({ dag, series }: DagTraffic, filters: Query = {}): string =>
-  runsAddress({ dag, from: series[0]?.at, ...filters });
+/** The Runs page with the DAG's runs since the traffic's first second, or since the first of a selection. */
+export const runsOf = ({ dag, series, of, since }: Counted, filters: Query = {}): string =>
+  runsAddress({ dag, from: (of && since) ?? series[0]?.at, ...filters });
 
 /** An estimate keeps two digits: more would be noise. */
 const rounded = (value: number): number => Number(value.toPrecision(2));

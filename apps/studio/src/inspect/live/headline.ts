@@ -1,10 +1,13 @@
 /** The top of the Live view: the worst thing in a sentence, the exact totals, and what was counted. Pure. */
-import type { DagTraffic, TrafficKey } from '@stormglass/contract';
-import { lostUpdateRemedy } from '../../base/text/levels.ts';
+import type { DagTraffic } from '@stormglass/contract';
 import { whyAddress } from '../../base/address/addresses.ts';
 import { countText } from '../../base/text/format-amount.ts';
 import {
+  atLevelsText,
+  type Counted,
   type Figure,
+  listText,
+  mostOf,
   isSampled,
   latencyText,
   readsOf,
@@ -14,71 +17,99 @@ import {
   spanText,
   tracedCountText,
 } from './figures.ts';
+import { type Kept, keptOf, type Loss, worstLossOf } from './updates.ts';
 
 /** A sentence in the order of its fields. */
 export interface Headline {
-  readonly tone: 'danger' | 'warning' | 'calm';
+  readonly tone: 'danger' | 'warning' | 'calm' | 'success';
   readonly figure: Figure;
   /** The key or node that the sentence names, after its preposition. */
   readonly subject?: { readonly preposition: string; readonly name: string };
   readonly ending: string;
   /** The story of a lost update. */
   readonly why?: string | undefined;
-  readonly remedy?: string;
   /** Keeps the figure from being misread. */
-  readonly note?: string;
+  readonly note?: string | undefined;
 }
 
 const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
 const aboutText = (traffic: DagTraffic): string => (isSampled(traffic) ? 'About ' : '');
 
-function lostUpdatesHeadline(traffic: DagTraffic, worst: TrafficKey): Headline {
-  const { key, updates, lostUpdates, incomplete, lostUpdateRun: invocation } = worst;
-  const doubt = incomplete === true ? 'At least ' : aboutText(traffic);
-  const others = traffic.keys.filter((one) => one !== worst && one.lostUpdates > 0).length;
+const WHOSE = { all: '', draft: ' of the draft', newest: ' of what is published now' };
+
+/** ` at Causal`, or ` with the draft, at Causal`. */
+function whereText(traffic: Counted): string {
+  const levels = atLevelsText(traffic);
+  return traffic.of === 'draft' ? ` with the draft${levels && `,${levels}`}` : levels;
+}
+
+function lossHeadline(traffic: Counted, { key, count, listed }: Loss): Headline {
+  const doubt = listed?.incomplete === true ? 'At least ' : aboutText(traffic);
+  const others = traffic.keys.filter((one) => one !== listed && one.lostUpdates > 0).length;
+  const more = others > 0 ? `, and some of ${countText(others, 'other key')}` : '';
   return {
     tone: 'danger',
     figure: {
-      text: `${doubt}${lostUpdates.toLocaleString('en')} of ${countText(updates, 'update')}`,
+      text: listed
+        ? `${doubt}${count.toLocaleString('en')} of ${countText(listed.updates, 'update')}`
+        : capitalized(tracedCountText(traffic, count, 'update')),
       href: runsOf(traffic, { 'lost-update': true, wrote: key }),
     },
     subject: { preposition: 'of', name: key },
-    ending: `${lostUpdates === 1 ? 'was' : 'were'} lost${others > 0 ? `, and some of ${countText(others, 'other key')}` : ''}.`,
-    why: invocation === undefined ? undefined : whyAddress(invocation, key),
-    remedy: lostUpdateRemedy,
+    ending: `${count === 1 ? 'was' : 'were'} lost${whereText(traffic)}${more}.`,
+    why: listed?.lostUpdateRun === undefined ? undefined : whyAddress(listed.lostUpdateRun, key),
   };
 }
 
-const mostOf = <T>(items: readonly T[], countOf: (item: T) => number | undefined): T | undefined =>
-  items
-    .filter((item) => (countOf(item) ?? 0) > 0)
-    .toSorted((a, b) => (countOf(b) ?? 0) - (countOf(a) ?? 0))[0];
+const DOUBTS = {
+  failed: undefined,
+  unjudged: 'Not every run is judged, so a loss may be among the others.',
+  'no-overlap':
+    'No two of these runs overlapped, so that proves nothing. Send traffic with several callers.',
+};
 
-/** The server also judges keys that are too seldom read to be listed. Only the nodes tell of those. */
-function unlistedLossHeadline(traffic: DagTraffic): Headline | undefined {
-  const losses = traffic.nodes.flatMap(({ lostUpdates = [] }) => lostUpdates);
-  const totals = Array.from(
-    Map.groupBy(losses, ({ key }) => key),
-    ([key, ofKey]) => ({ key, count: ofKey.reduce((sum, { updates }) => sum + updates, 0) }),
-  );
-  const worst = mostOf(totals, ({ count }) => count);
-  if (worst === undefined) return undefined;
+function keptHeadline(traffic: Counted, { key, count, noun, doubt }: Kept): Headline {
+  const href = runsOf(traffic, { wrote: key });
+  const subject = { preposition: 'of', name: key };
+  const changes = tracedCountText(traffic, count, noun);
+  if (doubt !== undefined) {
+    const figure = { text: `No loss was seen in ${changes}`, href };
+    return {
+      tone: 'calm',
+      figure,
+      subject,
+      ending: `${whereText(traffic).trim()}.`,
+      note: DOUBTS[doubt],
+    };
+  }
+  const { stale } = readsOf(traffic.nodes);
   return {
-    tone: 'danger',
-    figure: {
-      text: capitalized(tracedCountText(traffic, worst.count, 'update')),
-      href: runsOf(traffic, { 'lost-update': true, wrote: worst.key }),
-    },
-    subject: { preposition: 'of', name: worst.key },
-    ending: `${worst.count === 1 ? 'was' : 'were'} lost.`,
+    tone: 'success',
+    figure: { text: `None of ${changes}`, href },
+    subject,
+    ending: `was lost${whereText(traffic)}.`,
+    note:
+      stale > 0
+        ? `${countText(stale, 'read')} ${stale === 1 ? 'was' : 'were'} stale.${traffic.restarted ? ' That includes those of attempts that started again.' : ''}`
+        : undefined,
   };
 }
 
-function failuresHeadline(traffic: DagTraffic): Headline {
+function noRunsHeadline({ of, seconds, lostBefore }: Counted): Headline {
+  const ending =
+    of === 'draft'
+      ? 'of the draft yet.'
+      : lostBefore
+        ? 'since the last change.'
+        : `in the last ${spanText(seconds)}.`;
+  return { tone: 'calm', figure: { text: 'No runs' }, ending };
+}
+
+function failuresHeadline(traffic: Counted): Headline {
   const { runs, failed, nodes } = traffic;
   const node = mostOf(nodes, ({ errors }) => errors);
-  const text = `${failed.toLocaleString('en')} of ${countText(runs, 'run')} failed`;
+  const text = `${failed.toLocaleString('en')} of ${countText(runs, 'run')}${traffic.of === 'draft' ? WHOSE.draft : ''} failed`;
   const preposition = node?.errors === failed ? 'at' : 'with the most errors at';
   return {
     tone: 'danger',
@@ -88,19 +119,25 @@ function failuresHeadline(traffic: DagTraffic): Headline {
   };
 }
 
-/** Lost updates come before failures, because no caller is told of them. */
-export function headlineOf(traffic: DagTraffic): Headline {
-  const { runs, failed, judged, seconds, nodes, keys } = traffic;
-  const lost = mostOf(keys, ({ lostUpdates }) => lostUpdates);
-  if (lost !== undefined) return lostUpdatesHeadline(traffic, lost);
-  const unlisted = unlistedLossHeadline(traffic);
-  if (unlisted !== undefined) return unlisted;
+/**
+ * Lost updates come before failures, because no caller is told of them.
+ * @param about the key whose loss a draft or a new version may have repaired
+ */
+export function headlineOf(traffic: Counted, about?: string): Headline {
+  const { runs, failed, judged, nodes } = traffic;
+  const loss = worstLossOf(traffic);
+  if (loss !== undefined) return lossHeadline(traffic, loss);
   if (failed > 0) return failuresHeadline(traffic);
-  if (runs === 0)
+  if (runs === 0) return noRunsHeadline(traffic);
+  const kept = keptOf(traffic, about);
+  if (kept !== undefined && (kept.doubt === undefined || traffic.of !== undefined))
+    return keptHeadline(traffic, kept);
+  if (traffic.of === 'draft' && about !== undefined && judged > 0)
     return {
       tone: 'calm',
-      figure: { text: 'No runs' },
-      ending: `in the last ${spanText(seconds)}.`,
+      figure: { text: `${countText(runs, 'run')} of the draft`, href: runsOf(traffic) },
+      ending: 'ended, and none failed.',
+      note: 'None was seen to change a key that it reads, so there is nothing to judge.',
     };
   const { hits, stale, all } = readsOf(nodes);
   if (stale > 0) {
@@ -124,7 +161,7 @@ export function headlineOf(traffic: DagTraffic): Headline {
   };
 }
 
-export function totalsOf(traffic: DagTraffic): readonly Figure[] {
+export function totalsOf(traffic: Counted): readonly Figure[] {
   const { runs, failed, p95Ms } = traffic;
   if (runs === 0) return [];
   const failures =
@@ -134,14 +171,17 @@ export function totalsOf(traffic: DagTraffic): readonly Figure[] {
           text: `${failed.toLocaleString('en')} failed`,
           href: runsOf(traffic, { status: 'failed' }),
         };
-  const totals = [{ text: countText(runs, 'run'), href: runsOf(traffic) }, failures];
+  const totals = [
+    { text: countText(runs, 'run') + atLevelsText(traffic), href: runsOf(traffic) },
+    failures,
+  ];
   if (p95Ms === undefined) return totals;
   const href = runsOf(traffic, { minMs: slowestFromMs(p95Ms) });
   return [...totals, { text: `p95 ${latencyText(p95Ms)}`, href }];
 }
 
 /** The runs on which the figures of nodes and keys rest. */
-export function basisText(traffic: DagTraffic): string {
+export function basisText(traffic: Counted): string {
   const { runs, judged, untraced, truncated = 0 } = traffic;
   if (runs === 0) return '';
   if (judged === 0)
@@ -151,7 +191,10 @@ export function basisText(traffic: DagTraffic): string {
   const unknown = untraced > 0 ? `${countText(untraced, 'untraced run')} left out` : undefined;
   if (!isSampled(traffic) && truncated > 0)
     return `${countText(truncated, 'trace')} cut short: there were more reads${unknown ? `; ${unknown}` : ''}`;
-  if (!isSampled(traffic)) return unknown ? `Nodes and keys: ${unknown}` : 'Every run is counted';
+  if (!isSampled(traffic))
+    return unknown
+      ? `Nodes and keys: ${unknown}`
+      : `Every run${WHOSE[traffic.of ?? 'all']} is counted`;
   const step = (runs - untraced) / judged;
   const sample = step < 1.5 ? `${shareText(1, step)} of the runs` : `1 run in ${Math.round(step)}`;
   return `Estimated from ${sample}${unknown ? `; ${unknown}` : ''}`;
@@ -159,7 +202,7 @@ export function basisText(traffic: DagTraffic): string {
 
 export function silenceText({ silentMachines = [] }: DagTraffic): string | undefined {
   if (silentMachines.length === 0) return undefined;
-  const names = new Intl.ListFormat('en').format(silentMachines);
+  const names = listText(silentMachines);
   return silentMachines.length === 1
     ? `Machine ${names} is silent, so its runs may be missing.`
     : `Machines ${names} are silent, so their runs may be missing.`;

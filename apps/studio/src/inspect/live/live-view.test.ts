@@ -1,10 +1,11 @@
-import type { DagTraffic, TrafficKey } from '@stormglass/contract';
+import type { DagTraffic, TrafficKey, TrafficVersion } from '@stormglass/contract';
 import { expect, test } from 'vitest';
-import { rateText, shareText } from './figures.ts';
+import { type Counted, rateText, shareText } from './figures.ts';
 import { basisText, headlineOf, silenceText, totalsOf } from './headline.ts';
-import { keyTableOf } from './key-rows.ts';
+import { cachesOf, groupsOf, storeText } from './key-versions.ts';
 import { nodeFiguresOf, wireWidthsOf } from './node-figures.ts';
 import { newestLossOf, noneLostText } from './none-lost.ts';
+import { columnOf, costText } from './repair/repair-texts.ts';
 import { gapsOf, hitShareOf, linesOf, runsScaleOf } from './series-lines.ts';
 import { type Watched, watchWhileVisible } from './traffic-watch.ts';
 
@@ -28,7 +29,7 @@ const key = (name: string, more: Partial<TrafficKey> = {}): TrafficKey => ({
   caches: [],
   ...more,
 });
-const trafficWith = (more: Partial<DagTraffic> = {}): DagTraffic => ({
+const trafficWith = (more: Partial<Counted> = {}): Counted => ({
   dag: 'shop',
   seconds: 60,
   runs: 100,
@@ -43,7 +44,7 @@ const trafficWith = (more: Partial<DagTraffic> = {}): DagTraffic => ({
 });
 const filtersOf = (href = '') => Object.fromEntries(new URLSearchParams(href.split('?')[1]));
 
-function sentenceOf(more: Partial<DagTraffic>): string {
+function sentenceOf(more: Partial<Counted>): string {
   const { figure, subject, ending } = headlineOf(trafficWith(more));
   return [figure.text, subject?.preposition, subject?.name, ending].filter(Boolean).join(' ');
 }
@@ -102,8 +103,81 @@ test('the settled runs after the newest loss are counted, and a newer loss start
 });
 
 test('a store that does not answer is not said to lack the key', () => {
-  const { rows } = keyTableOf(trafficWith({ keys: [key('a', { silentStore: true }), key('b')] }));
-  expect(rows.map(({ store }) => store)).toEqual(['unknown', 'absent']);
+  expect(storeText(key('a', { silentStore: true }))).toBe('The store did not answer.');
+  expect(storeText(key('b'))).toBe('The store has no value of this key.');
+});
+
+test('the headline names each level of the runs that it counts', () => {
+  const keys = [key('stock', { lostUpdates: 4 })];
+  const levels = (['serializable', 'lww'] as const).map((consistency) => ({
+    consistency,
+    runs: 50,
+  }));
+  expect(sentenceOf({ keys, levels })).toBe(
+    '4 of 99 updates of stock were lost at Serializable and Last writer wins.',
+  );
+  expect(totalsOf(trafficWith({ levels: levels.slice(0, 1) }))[0]?.text).toBe(
+    '100 runs at Serializable',
+  );
+});
+
+const JUDGED: Partial<Counted> = {
+  of: 'draft',
+  levels: [{ consistency: 'causal', runs: 100 }],
+  keys: [key('stock', { overlapping: 60 })],
+};
+
+test('the headline is green after overlapping runs that were all judged', () => {
+  expect(headlineOf(trafficWith(JUDGED)).tone).toBe('success');
+  expect(sentenceOf(JUDGED)).toBe(
+    'None of 99 updates of stock was lost with the draft, at Causal.',
+  );
+  const keys = [key('sold', { updates: 0, merges: 7, overlapping: 3 })];
+  expect(sentenceOf({ ...JUDGED, keys })).toMatch(/^None of 7 merges of sold was lost/u);
+  expect(columnOf(trafficWith({ ...JUDGED, restarted: 41, p95Ms: 71 }), 'stock')).toMatchObject([
+    { text: '0 of 99', tone: 'success' },
+    ...['41 of 100', '0', '71 ms', 'Causal'].map((text) => ({ text })),
+  ]);
+});
+
+test.each<[string, Partial<Counted>]>([
+  ['no run overlapped', { keys: [key('stock')] }],
+  ['nothing was updated', { keys: [key('stock', { updates: 0 })] }],
+  ['a run failed', { failed: 1 }],
+  ['a run is not judged yet', { judged: 99 }],
+  ['a run is untraced', { judged: 99, untraced: 1 }],
+  ['a trace is cut short', { truncated: 1 }],
+  ['a machine is silent', { silentMachines: ['m2'] }],
+  ['a machine was silent', { series: [second(100, { incomplete: true })] }],
+  ['the search ended early', { keys: [key('stock', { overlapping: 60, incomplete: true })] }],
+  ['another key lost one', { nodes: [{ ...reserve, lostUpdates: [{ key: 'b', updates: 1 }] }] }],
+])('nothing is green if %s', (_name, doubt) => {
+  const traffic = trafficWith({ ...JUDGED, ...doubt });
+  expect(headlineOf(traffic, 'stock').tone).not.toBe('success');
+  expect(columnOf(traffic, 'stock')[0]?.tone).not.toBe('success');
+});
+
+test('no request is said to be unrepeated unless every run was seen to send none', () => {
+  const tried = { runs: 9, judged: 9, restarted: 2, requests: 0 };
+  expect(costText(tried)).toContain('none went out twice');
+  expect(costText({ ...tried, judged: 8 })).not.toContain('twice');
+  expect(costText({ ...tried, requests: 11 })).toContain(
+    '11 requests, and some may have gone out twice',
+  );
+});
+
+test('versions are grouped by the order of their vectors', () => {
+  const groups = (...vectors: [a: number, b: number][]) =>
+    groupsOf(
+      vectors.map(([a, b]): TrafficVersion => ({ version: { a, b }, stored: false, caches: [] })),
+    ).map(
+      ({ title, versions }) =>
+        `${title} ${versions.map(({ version }) => `${version['a']}${version['b']}`).join(' ')}`,
+    );
+  expect(groups([1, 0], [2, 0], [1, 1])).toEqual(['Before 10', 'Concurrent 20 11']);
+  expect(groups([1, 0], [1, 1], [2, 1])).toEqual(['In order 10 11 21']);
+  expect(groups([1, 0], [0, 1], [2, 1])).toEqual(['Concurrent 10 01', 'After 21']);
+  expect(groups([1, 0], [0, 1], [2, 0])).toEqual(['Older 10', 'Concurrent 01 20']);
 });
 
 test('lost updates are a lower bound after an incomplete search, and open their runs and story', () => {
@@ -189,18 +263,19 @@ test('an edge is wider the more calls it carries', () => {
   expect(['b0', 'b1', 'idle'].map((to) => widthOf('a', to))).toEqual([7, 4.25, 1.5]);
 });
 
-test('each cache is compared with the store, and a silent one is unknown', () => {
+test('each key has a column for every cache, also for a silent one', () => {
   const caches = [
     { worker: 'w10', ...held('old'), behind: 2 },
     { worker: 'w2', ...held('new') },
   ];
-  const keys = [key('stock', { store: held('new'), caches }), key('other')];
-  const { workers, rows } = keyTableOf(trafficWith({ keys, silentWorkers: ['w3'] }));
-  expect(workers).toEqual(['w2', 'w3', 'w10']);
-  expect(rows.map((row) => row.caches)).toMatchObject([
-    [{ status: 'same' }, { status: 'unknown' }, { status: 'differs', behind: 2 }],
-    [{ status: 'absent' }, { status: 'unknown' }, { status: 'absent' }],
+  const stock = key('stock', { store: held('new'), caches });
+  const traffic = trafficWith({ keys: [stock, key('other')], silentWorkers: ['w3'] });
+  expect(cachesOf(traffic, stock)).toEqual([
+    { worker: 'w2', isSilent: false, behind: 0 },
+    { worker: 'w3', isSilent: true, behind: 0 },
+    { worker: 'w10', isSilent: false, behind: 2 },
   ]);
+  expect(cachesOf(traffic, key('other'))).toHaveLength(3);
 });
 
 test('a silent machine is named and leaves a gap, and provisional seconds continue the line', () => {

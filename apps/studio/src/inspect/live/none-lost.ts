@@ -1,7 +1,7 @@
-/** The good news under the headline: no update is lost, or none any more. Pure. */
+/** The line under the headline which says that no update is lost, or none any more. Pure. */
 import type { DagTraffic } from '@stormglass/contract';
 import { countText } from '../../base/text/format-amount.ts';
-import { isSampled } from './figures.ts';
+import { isAllJudged, keptOf } from './updates.ts';
 
 /** Fewer runs without a loss say little about a remedy. */
 const RUNS_MIN = 20;
@@ -26,18 +26,13 @@ export function newestLossOf(
 
 /** Says nothing unless every run was judged: a loss may be among the others. */
 export function noneLostText(traffic: DagTraffic, loss?: NewestLoss): string | undefined {
-  const { keys, nodes, series, untraced, truncated = 0, silentMachines = [] } = traffic;
-  const unseen = untraced + truncated + silentMachines.length;
-  if (unseen > 0 || isSampled(traffic) || keys.some(({ incomplete }) => incomplete))
-    return undefined;
+  const { series } = traffic;
+  if (!isAllJudged(traffic)) return undefined;
   if (loss !== undefined) {
     const runs = series
       .filter(({ at, provisional }) => at > loss.knownAt && provisional !== true)
       .reduce((sum, second) => sum + second.runs, 0);
     return runs < RUNS_MIN ? undefined : `Since then, ${countText(runs, 'run')} lost none.`;
   }
-  const isLost =
-    keys.some(({ lostUpdates }) => lostUpdates > 0) ||
-    nodes.some(({ lostUpdates = [] }) => lostUpdates.length > 0);
-  return !isLost && keys.some(({ updates }) => updates > 0) ? 'No update was lost.' : undefined;
+  return keptOf(traffic)?.noun === 'update' ? 'No update was lost.' : undefined;
 }

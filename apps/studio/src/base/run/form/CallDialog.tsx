@@ -39,10 +39,7 @@ export function CallDialog({ dag, functions, isSaved, onClose }: CallDialogProps
     origin: serverUrl(),
     space: space ?? person?.space ?? 'main',
     dag: name,
-    body: invocationBodyOf(form, inputs.arguments, {
-      level: form.level ?? dag.consistency ?? 'lww',
-      session: form.continuesSession ? session : undefined,
-    }),
+    body: invocationBodyOf(form, inputs.arguments, form.continuesSession ? session : undefined),
     // Only a server that has a token signs people in.
     needsToken: typeof person?.until === 'string',
   };

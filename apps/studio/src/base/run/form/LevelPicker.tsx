@@ -1,5 +1,5 @@
 /**
- * The consistency level of the next run: a matrix of what each level promises, because the levels are
+ * The choice of a consistency level: a matrix of what each level promises, because the levels are
  * not a ladder.
  */
 import type { ConsistencyLevel } from '@stormglass/core';

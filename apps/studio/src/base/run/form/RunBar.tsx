@@ -11,6 +11,7 @@ import { useStore } from 'zustand';
 import { useBackend } from '../../backend/backend.ts';
 import { useOfferedCommands } from '../../ui/commands.ts';
 import type { Callees } from '../../document/callees.ts';
+import { levelOf } from '../../document/document.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Shortcut } from '../../ui/Shortcut.tsx';
 import { argumentFieldsOf, type FieldErrors } from './invocation-form.ts';
@@ -41,8 +42,8 @@ interface RunBarProps {
   readonly children: ReactNode;
 }
 
-const LevelPicker = lazy(async () => {
-  const { LevelPicker: component } = await import('./LevelPicker.tsx');
+const DagLevel = lazy(async () => {
+  const { DagLevel: component } = await import('./DagLevel.tsx');
   return { default: component };
 });
 
@@ -73,7 +74,7 @@ function RunForm({ dag, functions, isDraft, prepare, children }: RunBarProps) {
   const [problem, setProblem] = useRefusal();
   const [isStarting, setIsStarting] = useState(false);
   const session = useRun((run) => (run.dag === name ? run.outcome?.session : undefined));
-  const level = form.level ?? dag.consistency ?? 'lww';
+  const level = levelOf(dag);
   const isEmpty = dag.nodes.length === 0;
   const mocked = dag.nodes.map(({ id }) => id).filter((id) => form.mocks.has(mockId(id)));
   useOfferedDraft(name, prepare);
@@ -96,7 +97,6 @@ function RunForm({ dag, functions, isDraft, prepare, children }: RunBarProps) {
     setProblem(undefined);
     setErrors(NO_ERRORS);
     const start = await startRun(backend, {
-      level,
       session: form.continuesSession ? session : undefined,
       mocked,
       prepare,
@@ -169,12 +169,7 @@ function RunForm({ dag, functions, isDraft, prepare, children }: RunBarProps) {
             </Button>
           )}
           <Suspense fallback={<ControlsPlaceholder level={level} />}>
-            <LevelPicker
-              value={level}
-              onChange={(chosen) => {
-                changeForm(name, { level: chosen });
-              }}
-            />
+            <DagLevel dag={name} level={level} />
             <RunOptions
               dag={name}
               form={form}

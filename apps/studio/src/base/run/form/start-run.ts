@@ -4,7 +4,7 @@
  */
 import { startDag } from '@stormglass/client';
 import type { DagInvocationBody, Draft, Problem } from '@stormglass/contract';
-import type { ConsistencyLevel, DagName, InvocationId, NodeId } from '@stormglass/core';
+import type { DagName, InvocationId, NodeId } from '@stormglass/core';
 import type { Backend } from '../../backend/backend.ts';
 import {
   type ArgumentField,
@@ -24,7 +24,6 @@ export interface PreparedDag {
 }
 
 export interface RunRequest {
-  readonly level: ConsistencyLevel;
   /** The token of the session to continue, when there is one. */
   readonly session: string | undefined;
   /** The nodes of the DAG that have a mock in the form. */
@@ -40,13 +39,13 @@ export type RunStart =
   | { readonly status: 'incomplete'; readonly errors: FieldErrors }
   | { readonly status: 'refused'; readonly problem: Problem };
 
+/** Names no level, so the run has that of the DAG or its draft. */
 export const invocationBodyOf = (
   form: RunForm,
   args: DagInvocationBody['arguments'],
-  { level, session }: Pick<RunRequest, 'level' | 'session'>,
+  session: RunRequest['session'],
 ): DagInvocationBody => ({
   arguments: args,
-  consistency: level,
   ...(!form.traces && { trace: 'off' }),
   ...(session !== undefined && { session }),
 });
@@ -68,7 +67,7 @@ export async function startRun(backend: Backend, request: RunRequest): Promise<R
 
   const mocks = request.mocked?.map((node) => mockResultOf(form, node)) ?? [];
   const body = {
-    ...invocationBodyOf(form, args.arguments, request),
+    ...invocationBodyOf(form, args.arguments, request.session),
     ...(mocks.length > 0 && { mockResults: Object.fromEntries(mocks) }),
     draft,
     keepResults: true,

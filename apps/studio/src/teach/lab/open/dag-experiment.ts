@@ -82,7 +82,7 @@ export async function dagExperiment(backend: Backend, subject: Subject): Promise
     responses: last?.responses ?? (mayFetch ? await lastResponses(backend, subject) : undefined),
     ...programOf(name, graph, { functions, subDags }),
     arguments: inputs,
-    level: formOf(formNameOf(subject)).level ?? graph.consistency ?? 'lww',
+    level: graph.consistency ?? 'lww',
   });
   const hasSameNodes =
     last?.dag.nodes.length === nodes.length &&

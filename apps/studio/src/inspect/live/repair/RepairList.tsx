@@ -1,0 +1,77 @@
+/** The repairs of a lost update. Each opens as a draft, or at its line in the code. */
+import type { Repair } from '@stormglass/functions/repair';
+import { Code, Lock, Pencil } from 'lucide-react';
+import { Link } from 'wouter';
+import { codeAddress } from '../../../base/address/addresses.ts';
+import { linesText, REPAIR_TITLES, repairText } from './repair-texts.ts';
+import type { Offer } from './use-repairs.ts';
+import styles from './Repair.module.css';
+
+export function RepairTitle({ kind }: Pick<Repair, 'kind'>) {
+  const [words, code] = REPAIR_TITLES[kind];
+  return (
+    <>
+      {words} {code !== undefined && <code>{code}</code>}
+    </>
+  );
+}
+
+interface RepairListProps {
+  readonly dag: string;
+  readonly offer: Offer;
+  readonly lostKey: string;
+  readonly onApplied: () => void;
+}
+
+export function RepairList({ dag, offer, lostKey, onApplied }: RepairListProps) {
+  const { place, node, repairs, apply } = offer;
+  const addressOf = (line: number | undefined, repair?: string) =>
+    codeAddress({ dag, node }, { code: place?.function ?? '', line, repair });
+  const choiceOf = (repair: Repair) => {
+    const { kind, draft } = repair;
+    const Icon = draft === undefined ? Pencil : kind === 'update' ? Code : Lock;
+    const content = (
+      <>
+        <Icon size={16} aria-hidden />
+        <b>
+          <RepairTitle kind={kind} />
+        </b>
+        <small>{draft === undefined ? 'by hand' : 'see the diff'}</small>
+        <span>{repairText(repair, place)}</span>
+      </>
+    );
+    const choose = () => {
+      apply(repair);
+      onApplied();
+    };
+    const control = { 'data-testid': `repair-${kind}`, onClick: choose };
+    return draft === undefined ? (
+      <Link href={addressOf(place?.putLine, kind)} {...control}>
+        {content}
+      </Link>
+    ) : (
+      <button type="button" {...control}>
+        {content}
+      </button>
+    );
+  };
+  return (
+    <>
+      <p className={styles['quiet']}>
+        {place !== undefined && (
+          <>
+            <b>{node ?? place.function}</b>{' '}
+            {place.getLine === undefined ? 'puts' : 'gets and then puts'} <code>{lostKey}</code>:{' '}
+            <Link href={addressOf(place.getLine ?? place.putLine)}>{linesText(place)}</Link>.{' '}
+          </>
+        )}
+        A repair opens as a draft, which you can try first.
+      </p>
+      <ul className={styles['repairs']}>
+        {repairs.map((repair) => (
+          <li key={repair.kind}>{choiceOf(repair)}</li>
+        ))}
+      </ul>
+    </>
+  );
+}

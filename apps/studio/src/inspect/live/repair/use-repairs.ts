@@ -1,0 +1,107 @@
+/** The repairs that are offered for a loss, and making one the draft. */
+import { type ApiResult, listDags } from '@stormglass/client';
+import type { DagDetail, FunctionDetail } from '@stormglass/contract';
+import { dagsCalledBy, functionsCalledBy } from '@stormglass/core';
+import type { Repair, Repairs } from '@stormglass/functions/repair';
+import { useMemo } from 'react';
+import { type Backend, useBackend } from '../../../base/backend/backend.ts';
+import { useRequest } from '../../../base/backend/queries.ts';
+import { setLevel, useDocument } from '../../../base/document/document-store.ts';
+import { levelOf } from '../../../base/document/document.ts';
+import {
+  editFunction,
+  loadSource,
+  setDraft,
+  useFunctions,
+} from '../../../base/document/function-store.ts';
+import { trafficStoreOf } from '../../../base/traffic/traffic-store.ts';
+import { deferredModule } from '../../../base/ui/deferred-module.ts';
+import type { Loss } from '../updates.ts';
+
+/** The parser loads only when an update has been lost, or a draft is tried. */
+const useRepairModule = deferredModule(() => import('@stormglass/functions/repair'));
+
+interface Published {
+  readonly dags: readonly DagDetail[];
+  /** Those of the DAG and of its sub-DAGs. */
+  readonly functions: readonly FunctionDetail[];
+}
+
+async function loadPublished(backend: Backend, dag: DagDetail): Promise<ApiResult<Published>> {
+  const dags = await listDags(backend);
+  if (!dags.ok) return dags;
+  const reached = new Set([dag]);
+  for (const one of reached)
+    for (const called of dags.value.filter(({ name }) => dagsCalledBy(one).includes(name)))
+      reached.add(called);
+  const names = new Set([...reached].flatMap((one) => functionsCalledBy(one)));
+  const loaded = await Promise.all([...names].map((name) => loadSource(backend, name)));
+  const functions = loaded.flatMap((one) => (one.ok ? one.value : []));
+  return loaded.find((one) => !one.ok) ?? { ok: true, value: { dags: dags.value, functions } };
+}
+
+export interface Offer extends Repairs, Published {
+  /** The node of this DAG that calls the function at the place. */
+  readonly node: string | undefined;
+  /** The repairs that the draft holds. */
+  readonly applied: readonly Repair['kind'][];
+  /** Takes back the other repair, and keeps what the user has changed. */
+  readonly apply: (repair: Repair) => void;
+}
+
+const sourceOf = (repair: Repair | undefined) => repair?.draft?.functions?.[0]?.source;
+
+export function useRepairs(dag: DagDetail, loss: Loss | undefined) {
+  const backend = useBackend();
+  const { value: published, problem } = useRequest(['repairs', dag.etag], () =>
+    loadPublished(backend, dag),
+  );
+  const { repairsOf } = useRepairModule() ?? {};
+  const drafts = useFunctions((state) => state.drafts);
+  const level = levelOf(useDocument());
+  const { key, node } = loss ?? {};
+  const offer = useMemo((): Offer | undefined => {
+    if (published === undefined || repairsOf === undefined) return undefined;
+    const plain = repairsOf({ dag, functions: published.functions, key, node });
+    const name = plain.place?.function ?? '';
+    const rewritten = sourceOf(plain.repairs.find(({ kind }) => kind === 'update'));
+    const isRewritten = rewritten !== undefined && drafts.get(name)?.source === rewritten;
+    const isRaised = level === 'serializable' && levelOf(dag) !== level;
+    const functions = published.functions.map((one) => {
+      const { source, language } =
+        (isRewritten && one.name === name ? one : drafts.get(one.name)) ?? one;
+      return { ...one, source, language };
+    });
+    const { place, repairs } = repairsOf({ dag, functions, key, node });
+    const callers = dag.nodes.filter((one) => one.function === place?.function);
+    const caller = callers.find(({ id }) => id === node) ?? callers[0];
+    return {
+      ...published,
+      place,
+      node: caller?.id,
+      // A draft holds no function of a sub-DAG.
+      repairs: repairs.map((one) =>
+        one.kind === 'update' && !caller ? { ...one, draft: undefined } : one,
+      ),
+      applied: [
+        ...(isRewritten ? ['update' as const] : []),
+        ...(isRaised ? ['serializable' as const] : []),
+      ],
+      apply(repair) {
+        // The old code must not go on writing the key while the draft is judged.
+        const sent = trafficStoreOf(backend).getState();
+        if (sent?.dag === dag.name) sent.stop();
+        if (isRewritten) setDraft(backend, name, undefined);
+        if (isRaised) setLevel(levelOf(dag));
+        const { dag: changed, functions: [code] = [] } = repair.draft ?? {};
+        if (changed !== undefined) setLevel(levelOf(changed));
+        if (code !== undefined)
+          editFunction(backend, code.name, {
+            source: code.source,
+            language: code.language ?? 'javascript',
+          });
+      },
+    };
+  }, [backend, dag, published, repairsOf, drafts, level, key, node]);
+  return { offer, problem };
+}

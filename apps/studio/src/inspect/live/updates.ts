@@ -1,0 +1,66 @@
+/** What a DAG's traffic shows about its updates: the worst loss, or that there was none. Pure. */
+import type { DagTraffic, TrafficKey } from '@stormglass/contract';
+import { mostOf } from './figures.ts';
+
+export interface Loss {
+  readonly key: string;
+  readonly count: number;
+  /** Absent for a key that is too seldom read to be listed. Only the nodes tell of those. */
+  readonly listed: TrafficKey | undefined;
+  /** The node whose puts lost the most. */
+  readonly node: string | undefined;
+}
+
+export function worstLossOf(traffic: DagTraffic | undefined): Loss | undefined {
+  const { keys = [], nodes = [] } = traffic ?? {};
+  const listed = mostOf(keys, ({ lostUpdates }) => lostUpdates);
+  const losses = nodes.flatMap(({ id, lostUpdates = [] }) =>
+    lostUpdates.map((one) => ({ ...one, id })),
+  );
+  const totals = Array.from(
+    Map.groupBy(losses, ({ key }) => key),
+    ([key, ofKey]) => ({ key, count: ofKey.reduce((sum, { updates }) => sum + updates, 0) }),
+  );
+  const worst = listed
+    ? { key: listed.key, count: listed.lostUpdates }
+    : mostOf(totals, ({ count }) => count);
+  if (worst === undefined) return undefined;
+  const node = mostOf(losses, ({ key, updates }) => (key === worst.key ? updates : 0))?.id;
+  return { ...worst, listed, node };
+}
+
+export function isAllJudged(traffic: DagTraffic): boolean {
+  const { runs, judged, keys, series, since = '', truncated = 0, silentMachines = [] } = traffic;
+  return (
+    judged === runs &&
+    truncated + silentMachines.length === 0 &&
+    !keys.some(({ incomplete }) => incomplete) &&
+    !series.some(({ at, incomplete }) => incomplete === true && at >= since)
+  );
+}
+
+/** The changes of one key, of which none was seen to be lost. */
+export interface Kept {
+  readonly key: string;
+  readonly count: number;
+  readonly noun: 'update' | 'merge';
+  /** Why that proves nothing. Absent if it does. */
+  readonly doubt: 'failed' | 'unjudged' | 'no-overlap' | undefined;
+}
+
+/** @param about the key to tell of, if the runs update it */
+export function keptOf(traffic: DagTraffic, about?: string): Kept | undefined {
+  const { keys, failed } = traffic;
+  const updated =
+    keys.find(({ key, updates }) => key === about && updates > 0) ??
+    mostOf(keys, ({ updates }) => updates);
+  const changed = updated ?? mostOf(keys, ({ merges }) => merges);
+  if (changed === undefined || worstLossOf(traffic) !== undefined) return undefined;
+  const { key, updates, merges = 0, overlapping = 0 } = changed;
+  const counted = updated
+    ? ({ count: updates, noun: 'update' } as const)
+    : ({ count: merges, noun: 'merge' } as const);
+  if (failed > 0) return { key, ...counted, doubt: 'failed' };
+  if (!isAllJudged(traffic)) return { key, ...counted, doubt: 'unjudged' };
+  return { key, ...counted, doubt: overlapping > 0 ? undefined : 'no-overlap' };
+}

@@ -1,0 +1,94 @@
+/** The figures that the Live view shows: of all published runs, of the newest versions, or of the draft. */
+import { getDagTraffic } from '@stormglass/client';
+import { type DagTraffic, TRAFFIC_SECONDS_MAX, type TrafficSelection } from '@stormglass/contract';
+import { useEffect, useState } from 'react';
+import { useAddressQuery } from '../../base/address/use-address-query.ts';
+import { useBackend } from '../../base/backend/backend.ts';
+import { reloadQueries, useRequest } from '../../base/backend/queries.ts';
+import { useTraffic } from '../../base/traffic/traffic-store.ts';
+import type { Counted } from './figures.ts';
+import { type Watched, watchWhileVisible } from './traffic-watch.ts';
+import type { LiveDraft } from './use-draft.ts';
+import { type Loss, worstLossOf } from './updates.ts';
+
+/** A verdict must not change because runs leave the window, so it has the longest one. */
+const LONGEST = { seconds: TRAFFIC_SECONDS_MAX };
+const NEWEST = { ...LONGEST, newest: true };
+
+function useWatched(dag: string, watch: (TrafficSelection & { seconds: number }) | false): Watched {
+  const backend = useBackend();
+  const { seconds, draft, newest } = watch || {};
+  const [watched, setWatched] = useState<Watched & TrafficSelection>({});
+  useEffect(() => {
+    if (seconds === undefined) return undefined;
+    const stop = watchWhileVisible(backend, { dag, seconds, draft, newest }, document, (change) =>
+      setWatched((before) => ({ ...(before.draft === draft && before), ...change, draft })),
+    );
+    return () => {
+      stop();
+      if (newest === true) setWatched({});
+    };
+  }, [backend, dag, seconds, draft, newest]);
+  return seconds !== undefined && watched.draft === draft ? watched : {};
+}
+
+/** Changes when the DAG or one of its functions is published, renamed, deleted or restored. */
+const shapeOf = ({ traffic, problem }: Watched): string =>
+  JSON.stringify([
+    problem?.status === 404,
+    traffic?.dag,
+    traffic?.outdated === undefined,
+    traffic?.nodes.map(({ id }) => id),
+    traffic?.edges.map(({ from, to }) => [from, to]),
+  ]);
+
+const lastRunAt = (traffic: DagTraffic | undefined): string =>
+  traffic?.series.findLast(({ runs }) => runs > 0)?.at ?? '';
+
+export interface Figures extends Watched {
+  readonly traffic?: Counted | undefined;
+  /** The loss that a repair would be about. */
+  readonly loss: Loss | undefined;
+  /** Present while a draft is compared with what is published. Each side is absent until it has come. */
+  readonly trial?: Readonly<Record<'published' | 'draft', DagTraffic | undefined>> | undefined;
+}
+
+export function useFigures(dag: string, seconds: number, { isDraft, checked }: LiveDraft): Figures {
+  const draftId = checked?.id;
+  const backend = useBackend();
+  const all = useWatched(dag, { seconds });
+  const lossOfAll = worstLossOf(all.traffic);
+  const mayBeRepaired = lossOfAll !== undefined && all.traffic?.outdated !== undefined;
+  const { traffic: newest } = useWatched(dag, (isDraft || mayBeRepaired) && NEWEST);
+  const drafted = useWatched(dag, draftId !== undefined && { ...LONGEST, draft: draftId });
+  const isIdle = all.traffic?.runs === 0;
+  // Somebody who comes back from reading why is still offered the repairs.
+  const { value: earlier } = useRequest<DagTraffic | null>(['earlier traffic', dag, isIdle], () =>
+    isIdle ? getDagTraffic(backend, dag, NEWEST) : Promise.resolve({ ok: true, value: null }),
+  );
+  const shape = (all.traffic ?? all.problem) && shapeOf(all);
+  // Events are paused, so the figures are the only sign that the DAG has changed.
+  useEffect(() => {
+    if (shape !== undefined) void reloadQueries(backend);
+  }, [backend, shape]);
+  const sent = useTraffic();
+  const chosen = useAddressQuery()['of'];
+
+  const isSent = draftId !== undefined && sent?.draftId === draftId;
+  const isNewestKnown = newest !== undefined || mayBeRepaired;
+  const loss = isNewestKnown
+    ? (worstLossOf(newest) ?? worstLossOf(drafted.traffic))
+    : (lossOfAll ?? worstLossOf(earlier ?? undefined));
+  const hasRun = isSent || (drafted.traffic?.runs ?? 0) > 0;
+  const isTried = isDraft && (hasRun || loss !== undefined);
+  const isLater = isSent || lastRunAt(drafted.traffic) > lastRunAt(newest);
+  const trial = isTried ? { published: newest, draft: drafted.traffic } : undefined;
+  if (isTried && drafted.traffic && (chosen === undefined ? isLater : chosen === 'draft'))
+    return { problem: drafted.problem, traffic: { ...drafted.traffic, of: 'draft' }, loss, trial };
+  if (newest === undefined || !(isTried || mayBeRepaired)) return { ...all, loss, trial };
+  const lostBefore = mayBeRepaired && loss === undefined ? lossOfAll.count : undefined;
+  // The charts keep to the time that was chosen.
+  const span = isTried ? {} : { seconds, series: newest.series.slice(-seconds) };
+  const traffic = { ...newest, ...span, of: 'newest', lostBefore } as const;
+  return { problem: all.problem, traffic, loss, trial };
+}
