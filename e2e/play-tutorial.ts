@@ -135,14 +135,14 @@ async function sendTraffic(studio: StudioDriver, onPicture: OnPicture): Promise<
   await expect(headline).toContainText(nextBlock().replace('…', ''), { timeout: 30_000 });
   await expect(page.getByTestId('live-totals')).toContainText('none failed');
   await onPicture('live');
-  const repair = page.getByRole('region', { name: 'Repair' });
-  await repair.getByRole('button', { name: label('Use cloud.update') }).click();
-  await repair.getByRole('button', { name: label('Send traffic') }).click();
+  const panel = page.getByRole('region', { name: 'Repair' });
+  await panel.getByRole('button', { name: label('Use cloud.update') }).click();
+  await panel.getByRole('button', { name: label('Send traffic') }).click();
   await expect(headline).toHaveText(new RegExp(nextBlock().replace('…', '.+'), 'u'), {
     timeout: 30_000,
   });
   await onPicture('repaired');
-  await repair.getByRole('button', { name: label('Stop') }).click();
+  await panel.getByRole('button', { name: label('Stop') }).click();
   await expect(page.getByRole('group', { name: 'Sent traffic' })).toHaveAttribute(
     'data-status',
     'ended',

@@ -55,7 +55,10 @@ export class TrafficWatches {
 
   #sendList(): void {
     const distinct = new Map(
-      Array.from(this.#watches, ({ listener: _, ...watch }) => [trafficWatchName(watch), watch]),
+      Array.from(this.#watches, ({ listener: _listener, ...watch }) => [
+        trafficWatchName(watch),
+        watch,
+      ]),
     );
     this.#send({ type: 'watch-traffic', dags: [...distinct.values()] });
   }

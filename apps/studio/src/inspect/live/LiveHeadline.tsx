@@ -2,6 +2,8 @@
 import { Check } from 'lucide-react';
 import { Fragment, useState } from 'react';
 import { Link } from 'wouter';
+import { useMayChange } from '../../base/backend/use-rights.ts';
+import { lostUpdateRemedy } from '../../base/text/levels.ts';
 import { countText } from '../../base/text/format-amount.ts';
 import { FigureLink } from './FigureLink.tsx';
 import type { Counted } from './figures.ts';
@@ -19,6 +21,7 @@ interface LiveHeadlineProps {
 
 export function LiveHeadline({ traffic, about, interruption }: LiveHeadlineProps) {
   const { tone, figure, subject, ending, why, note } = headlineOf(traffic, about);
+  const mayChange = useMayChange();
   const [lossBefore, setLoss] = useState<NewestLoss>();
   const loss = newestLossOf(traffic, subject?.name, lossBefore);
   if (loss !== lossBefore) setLoss(loss);
@@ -26,8 +29,9 @@ export function LiveHeadline({ traffic, about, interruption }: LiveHeadlineProps
   const notes = [
     tone === 'success' || of !== undefined ? undefined : noneLostText(traffic, loss),
     lostBefore &&
-      `Before the last change, ${countText(lostBefore, 'update was', 'updates were')} lost.`,
+      `${of === 'newest' ? 'Before the last change' : 'Earlier'}, ${countText(lostBefore, 'update was', 'updates were')} lost.`,
     note,
+    !mayChange && subject?.preposition === 'of' && tone === 'danger' && lostUpdateRemedy,
   ].filter(Boolean);
   const warning = interruption ?? silenceText(traffic);
   return (

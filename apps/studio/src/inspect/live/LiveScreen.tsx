@@ -146,7 +146,7 @@ function LiveBar({
         value={span}
         onChange={(id) => changeQuery({ seconds: id === '60' ? undefined : id })}
       />
-      {draft.isOpen && <DagLevel dag={name} level={level} />}
+      {draft.isOpen && <DagLevel dag={name} level={level} isInBar />}
     </TopBar>
   );
 }

@@ -15,7 +15,7 @@ export interface Figure {
 /** Figures, and whose they are. Without `of`, those of all published runs. */
 export interface Counted extends DagTraffic {
   readonly of?: 'draft' | 'newest';
-  /** The updates that were lost before the newest versions were published. */
+  /** The updates that were lost in runs which are not counted: older ones, or those of older versions. */
   readonly lostBefore?: number | undefined;
 }
 

@@ -36,7 +36,7 @@ const capitalized = (text: string): string => text.charAt(0).toUpperCase() + tex
 
 const aboutText = (traffic: DagTraffic): string => (isSampled(traffic) ? 'About ' : '');
 
-const WHOSE = { all: '', draft: ' of the draft', newest: ' of what is published now' };
+const WHOSE = { all: '', draft: ' of the draft', newest: ' of the published version' };
 
 /** ` at Causal`, or ` with the draft, at Causal`. */
 function whereText(traffic: Counted): string {
@@ -100,7 +100,7 @@ function noRunsHeadline({ of, seconds, lostBefore }: Counted): Headline {
   const ending =
     of === 'draft'
       ? 'of the draft yet.'
-      : lostBefore
+      : of === 'newest' && lostBefore !== undefined
         ? 'since the last change.'
         : `in the last ${spanText(seconds)}.`;
   return { tone: 'calm', figure: { text: 'No runs' }, ending };

@@ -30,10 +30,19 @@ export function worstLossOf(traffic: DagTraffic | undefined): Loss | undefined {
 }
 
 export function isAllJudged(traffic: DagTraffic): boolean {
-  const { runs, judged, keys, series, since = '', truncated = 0, silentMachines = [] } = traffic;
+  const {
+    runs,
+    judged,
+    untraced,
+    keys,
+    series,
+    since = '',
+    truncated = 0,
+    silentMachines = [],
+  } = traffic;
   return (
     judged === runs &&
-    truncated + silentMachines.length === 0 &&
+    untraced + truncated + silentMachines.length === 0 &&
     !keys.some(({ incomplete }) => incomplete) &&
     !series.some(({ at, incomplete }) => incomplete === true && at >= since)
   );

@@ -1,7 +1,7 @@
 /** The DAG's draft in the Live view. It is the editor's: the same document, and the same code. */
 import { type Draft, draftIdOf } from '@stormglass/contract';
 import { functionsCalledBy } from '@stormglass/core';
-import { useEffect, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { draftForRun } from '../../author/saving/editor-draft.ts';
 import { questionStore } from '../../author/saving/question-store.ts';
 import { useBackend } from '../../base/backend/backend.ts';
@@ -14,6 +14,7 @@ import {
 } from '../../base/document/document-store.ts';
 import { useFunctions } from '../../base/document/function-store.ts';
 import { openDocument, type PlaceNodes } from '../../base/document/open-document.ts';
+import { trafficStoreOf } from '../../base/traffic/traffic-store.ts';
 
 /** Only a DAG without places needs the editor's layout. */
 const placeNodes: PlaceNodes = async (backend, document) =>
@@ -25,6 +26,22 @@ export interface LiveDraft {
   readonly isDraft: boolean;
   /** As a run brings it. Absent until the server has checked it, and if it is refused. */
   readonly checked?: { readonly draft: Draft; readonly id: string } | undefined;
+}
+
+/** A draft that was changed, published or discarded must not go on writing keys out of sight. */
+function useTrafficEndsWith(draftId: string | undefined): void {
+  const backend = useBackend();
+  const before = useRef(draftId);
+  useEffect(() => {
+    const sent = trafficStoreOf(backend).getState();
+    if (
+      before.current !== draftId &&
+      sent?.draftId !== undefined &&
+      sent.draftId === before.current
+    )
+      sent.stop();
+    before.current = draftId;
+  }, [backend, draftId]);
 }
 
 /** @param etag that of the published DAG, once it is known to exist under this name */
@@ -62,5 +79,7 @@ export function useDraft(name: string, etag: string | undefined): LiveDraft {
     return () => left.abort();
   }, [backend, isDraft, document, code]);
   const isChecked = isDraft && last?.of[0] === document && last.of[1] === code;
-  return { isOpen, isDraft, checked: isChecked ? last.checked : undefined };
+  const checked = isChecked ? last.checked : undefined;
+  useTrafficEndsWith(checked?.id);
+  return { isOpen, isDraft, checked };
 }

@@ -85,7 +85,10 @@ export function useFigures(dag: string, seconds: number, { isDraft, checked }: L
   const trial = isTried ? { published: newest, draft: drafted.traffic } : undefined;
   if (isTried && drafted.traffic && (chosen === undefined ? isLater : chosen === 'draft'))
     return { problem: drafted.problem, traffic: { ...drafted.traffic, of: 'draft' }, loss, trial };
-  if (newest === undefined || !(isTried || mayBeRepaired)) return { ...all, loss, trial };
+  if (newest === undefined || !(isTried || mayBeRepaired)) {
+    const traffic = all.traffic && { ...all.traffic, lostBefore: isIdle ? loss?.count : undefined };
+    return { ...all, traffic, loss, trial };
+  }
   const lostBefore = mayBeRepaired && loss === undefined ? lossOfAll.count : undefined;
   // The charts keep to the time that was chosen.
   const span = isTried ? {} : { seconds, series: newest.series.slice(-seconds) };

@@ -7,17 +7,17 @@ import { useLevelExceptions } from './level-exceptions.ts';
 import { LevelPicker } from './LevelPicker.tsx';
 import styles from './LevelPicker.module.css';
 
-export function DagLevel({
-  dag,
-  level,
-}: {
+interface DagLevelProps {
   readonly dag: DagName;
   readonly level: ConsistencyLevel;
-}) {
+  readonly isInBar?: boolean;
+}
+
+export function DagLevel({ dag, level, isInBar }: DagLevelProps) {
   const exceptions = useLevelExceptions(dag, level);
   return (
     <>
-      <LevelPicker value={level} onChange={setLevel} />
+      <LevelPicker value={level} isInBar={isInBar} onChange={setLevel} />
       {exceptions[0] !== undefined && (
         <Link
           href={exceptions[0].href}

@@ -24,13 +24,14 @@ import styles from './LevelPicker.module.css';
 
 interface LevelPickerProps {
   readonly value: ConsistencyLevel;
+  readonly isInBar?: boolean | undefined;
   readonly onChange: (level: ConsistencyLevel) => void;
 }
 
 const answerWords = { yes: 'yes', part: 'within one key or cache', no: 'no' } as const;
 const answerIcons = { yes: Check, part: CircleDashed, no: Minus } as const;
 
-export function LevelPicker({ value, onChange }: LevelPickerProps) {
+export function LevelPicker({ value, isInBar, onChange }: LevelPickerProps) {
   return (
     <Select
       className={styles['select'] ?? ''}
@@ -40,7 +41,12 @@ export function LevelPicker({ value, onChange }: LevelPickerProps) {
       }}
     >
       <Label className="visually-hidden">Consistency level</Label>
-      <Button className={styles['button'] ?? ''} data-testid="level" data-level={value}>
+      <Button
+        className={styles['button'] ?? ''}
+        data-testid="level"
+        data-level={value}
+        data-in-bar={isInBar}
+      >
         <SelectValue className={styles['value'] ?? ''}>
           {() => (
             <>
