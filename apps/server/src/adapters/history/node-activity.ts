@@ -40,8 +40,9 @@ export interface RunActivity {
   readonly edges: { readonly from: string; readonly to: string }[];
   /** One entry for each taken edge that a trigger names by its index. */
   readonly branches: { readonly from: string; readonly to: string; readonly index: number }[];
-  /** For each put, the key as JSON text. */
+  /** For each put and each merge, the key as JSON text. */
   readonly puts: string[];
+  readonly merges: string[];
   /** The calls of `fetch`. */
   requests: number;
   /** The history has the run's last event. */
@@ -71,6 +72,7 @@ const OMITTED_CALLS = /"calls":(\d+)/u;
 const FAILED = '"status":"failed"';
 const NOT_TAKEN = '"taken":false';
 const PUT = '"operation":"put"';
+const MERGE = '"operation":"merge"';
 const HIT = '"outcome":"hit"';
 
 function nodeOf({ nodes }: RunActivity, id: string): NodeActivity {
@@ -106,6 +108,7 @@ function addEvent(activity: RunActivity, event: StoredEvent): void {
   if (kind === 'invocation.finished') activity.hasEnd = true;
   if (kind === 'fetch.finished') activity.requests += 1;
   if (kind === 'cache.write' && text.includes(PUT)) activity.puts.push(keyTextOf(event));
+  if (kind === 'cache.write' && text.includes(MERGE)) activity.merges.push(keyTextOf(event));
   if (kind === 'function.triggered') {
     addTrigger(activity, event);
     return;
@@ -148,6 +151,7 @@ export function activitiesOf(
         edges: [],
         branches: [],
         puts: [],
+        merges: [],
         requests: 0,
         hasEnd: false,
         isTruncated: false,

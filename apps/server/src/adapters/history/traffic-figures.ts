@@ -156,7 +156,10 @@ export function* trafficFigures(
     all === undefined
       ? []
       : [
-          ...hottest.filter(([keyText]) => query.draft !== undefined || all.puts.has(keyText)),
+          ...hottest.filter(
+            ([keyText]) =>
+              all.puts.has(keyText) || (query.draft !== undefined && all.merges.has(keyText)),
+          ),
           ...largest(all.puts, KEYS_JUDGED_MAX),
         ];
   const updates = yield* window.countUpdates([...new Map(updated).keys()]);

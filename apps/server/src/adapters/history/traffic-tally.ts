@@ -57,6 +57,8 @@ export class TrafficTally {
   keys = new Map<string, number>();
   /** Puts of keys that the same run reads, by the key's JSON text. */
   puts = new Map<string, number>();
+  /** Merges by the key's JSON text. */
+  merges = new Map<string, number>();
   readonly reads: ReadCounts = { hit: 0, miss: 0, stale: 0 };
   /** Calls and failed calls by the function's name. */
   readonly calls = new Map<string, number>();
@@ -93,6 +95,8 @@ export class TrafficTally {
       if (call.hasFailed) increase(tally.errors, call.function, 1);
     }
     for (const keyText of activities.flatMap(putsOfReadKeys)) increase(tally.puts, keyText, 1);
+    for (const keyText of activities.flatMap(({ merges }) => merges))
+      increase(tally.merges, keyText, 1);
     for (const { requests } of activities) tally.requests += requests;
     tally.trim(KEYS_MAX);
     return tally;
@@ -110,6 +114,7 @@ export class TrafficTally {
     for (const [name, calls] of other.edges) increase(this.edges, name, calls * weight);
     for (const [keyText, reads] of other.keys) increase(this.keys, keyText, reads * weight);
     for (const [keyText, puts] of other.puts) increase(this.puts, keyText, puts * weight);
+    for (const [keyText, merges] of other.merges) increase(this.merges, keyText, merges * weight);
     for (const kind of READ_KINDS) this.reads[kind] += other.reads[kind] * weight;
     for (const [name, calls] of other.calls) increase(this.calls, name, calls * weight);
     for (const [name, errors] of other.errors) increase(this.errors, name, errors * weight);
@@ -121,6 +126,7 @@ export class TrafficTally {
   trim(keysMax: number): void {
     this.keys = new Map(largest(this.keys, keysMax));
     this.puts = new Map(largest(this.puts, keysMax));
+    this.merges = new Map(largest(this.merges, keysMax));
   }
 
   #node(id: string): NodeTally {

@@ -128,17 +128,19 @@ export class TrafficWindow {
   *countUpdates(
     keyTexts: readonly string[],
   ): Generator<undefined, ReadonlyMap<string, UpdateFigures>> {
-    const { last, seconds, isRepeated } = this.query;
+    const { last, isRepeated } = this.query;
     const isLate = this.#deadline();
     const reader = new CommitReader(this.#store);
-    const window = this.seconds;
+    // A key's writes before the first counted run may be many, and bury none of its updates.
+    const sinceMs = Math.min(...this.seconds.map((second) => second.sinceMs));
+    const window = this.seconds.filter(({ second }) => second >= Math.floor(sinceMs / 1_000) - 1);
     const figures = new Map<string, UpdateFigures>();
     for (const keyText of keyTexts) {
       const counts =
         this.#remembered.updates.get(keyText) ?? new UpdateCounts(this.query, JSON.parse(keyText));
       this.#remembered.updates.set(keyText, counts);
       counts.forgetBefore(last - TRAFFIC_SECONDS_MAX);
-      const from = isRepeated ? counts.dueFrom(window) : last - seconds + 1;
+      const from = isRepeated ? counts.dueFrom(window) : (window[0]?.second ?? Infinity);
       const blocksAppends = searchDeadline();
       counts.judge(reader, { from, last }, () => isLate() || blocksAppends());
       figures.set(keyText, counts.figuresOf(window));

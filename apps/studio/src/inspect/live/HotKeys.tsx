@@ -5,7 +5,7 @@ import { useState } from 'react';
 import { Link } from 'wouter';
 import { keyAddress, lessonAddress, workerAddress } from '../../base/address/addresses.ts';
 import { barTabs } from '../../base/bar/Bar.tsx';
-import { withPrimes, WriteName } from '../../base/clock-glyph/Version.tsx';
+import { Version, withPrimes, WriteName } from '../../base/clock-glyph/Version.tsx';
 import { VersionColumns, type VersionRow } from '../../base/clock-glyph/VersionColumns.tsx';
 import { StudioLink } from '../../base/page/TopBar.tsx';
 import { shortValue } from '../../base/text/short-value.ts';
@@ -20,6 +20,8 @@ import live from './Live.module.css';
 /** The characters of the keys that stand as tabs. The list has all keys. */
 const TABS_LENGTH_MAX = 46;
 const TABS_MAX = 3;
+/** A longer vector takes the room of what a write had read. */
+const ENTRIES_BESIDE_READ_MAX = 7;
 
 function Holds({ holds }: { readonly holds: boolean | undefined }) {
   if (holds === undefined) return <span title="It did not answer">?</span>;
@@ -32,7 +34,10 @@ function rowOf(
   caches: ReturnType<typeof cachesOf>,
 ): VersionRow {
   const { version, preview, write, stored } = one;
-  const read = write?.read?.preview;
+  const isCrowded = key.versions?.some(
+    (other) => Object.keys(other.version).length > ENTRIES_BESIDE_READ_MAX,
+  );
+  const read = isCrowded === true ? undefined : write?.read?.preview;
   return {
     version,
     writer: write?.worker,
@@ -44,7 +49,11 @@ function rowOf(
     ),
     note: write && (
       <>
-        {read !== undefined && <span title={read}>read {shortValue(read)}</span>}{' '}
+        {read !== undefined && (
+          <span className={styles['read']} title={read}>
+            read {shortValue(read)}
+          </span>
+        )}{' '}
         {write.lost === true && <span className={styles['lost']}>lost</span>}
       </>
     ),
@@ -55,6 +64,30 @@ function rowOf(
       )),
     ],
   };
+}
+
+function Holder({
+  name,
+  held,
+}: {
+  readonly name: string;
+  readonly held: readonly TrafficVersion[];
+}) {
+  if (held.length === 0) return null;
+  return (
+    <>
+      <dt>{name} holds</dt>
+      <dd>
+        {held.map(({ version, write }, at) =>
+          write ? (
+            <WriteName key={at} version={version} writer={write.worker} />
+          ) : (
+            <Version key={at} version={version} />
+          ),
+        )}
+      </dd>
+    </>
+  );
 }
 
 function Versions({ traffic, of }: { readonly traffic: Counted; readonly of: TrafficKey }) {
@@ -95,6 +128,16 @@ function Versions({ traffic, of }: { readonly traffic: Counted; readonly of: Tra
           }}
         />
       )}
+      <dl className={styles['holders']}>
+        <Holder name="Store" held={versions.filter(({ stored }) => stored)} />
+        {caches.map(({ worker }) => (
+          <Holder
+            key={worker}
+            name={`Cache ${worker}`}
+            held={versions.filter((one) => one.caches.includes(worker))}
+          />
+        ))}
+      </dl>
       <p>
         {storeText(of) ?? ruleOf(groups)}
         {behind.map((cache) => ` Cache ${cache.worker} is ${cache.behind} behind.`)}{' '}

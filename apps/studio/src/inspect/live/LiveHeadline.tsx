@@ -26,12 +26,15 @@ export function LiveHeadline({ traffic, about, interruption }: LiveHeadlineProps
   const loss = newestLossOf(traffic, subject?.name, lossBefore);
   if (loss !== lossBefore) setLoss(loss);
   const { of, lostBefore } = traffic;
+  const isAboutKey = subject?.preposition === 'of';
   const notes = [
     tone === 'success' || of !== undefined ? undefined : noneLostText(traffic, loss),
-    lostBefore &&
-      `${of === 'newest' ? 'Before the last change' : 'Earlier'}, ${countText(lostBefore, 'update was', 'updates were')} lost.`,
+    lostBefore !== undefined &&
+      (of === 'newest'
+        ? 'Runs before the last change lost updates, and are left out.'
+        : `Earlier, ${countText(lostBefore, 'update was', 'updates were')} lost.`),
     note,
-    !mayChange && subject?.preposition === 'of' && tone === 'danger' && lostUpdateRemedy,
+    !mayChange && isAboutKey && tone === 'danger' && lostUpdateRemedy,
   ].filter(Boolean);
   const warning = interruption ?? silenceText(traffic);
   return (
@@ -53,7 +56,7 @@ export function LiveHeadline({ traffic, about, interruption }: LiveHeadlineProps
       </div>
       <div className={styles['totals']}>
         <p data-testid="live-totals">
-          {totalsOf(traffic).map((total, at) => (
+          {totalsOf(traffic, !isAboutKey).map((total, at) => (
             <Fragment key={at}>
               {at > 0 && ' · '}
               <FigureLink figure={total} />

@@ -161,7 +161,8 @@ export function headlineOf(traffic: Counted, about?: string): Headline {
   };
 }
 
-export function totalsOf(traffic: Counted): readonly Figure[] {
+/** @param hasLevels the headline has not named them */
+export function totalsOf(traffic: Counted, hasLevels = true): readonly Figure[] {
   const { runs, failed, p95Ms } = traffic;
   if (runs === 0) return [];
   const failures =
@@ -172,7 +173,10 @@ export function totalsOf(traffic: Counted): readonly Figure[] {
           href: runsOf(traffic, { status: 'failed' }),
         };
   const totals = [
-    { text: countText(runs, 'run') + atLevelsText(traffic), href: runsOf(traffic) },
+    {
+      text: countText(runs, 'run') + (hasLevels ? atLevelsText(traffic) : ''),
+      href: runsOf(traffic),
+    },
     failures,
   ];
   if (p95Ms === undefined) return totals;
