@@ -1,7 +1,7 @@
 /**
  * The examples install, run, and give correct results.
  */
-import { allLevels } from '@stormglass/core';
+import { consistencyLevels } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { makeTestApp, type TestApp } from '../../testkit/test-app.ts';
 
@@ -37,11 +37,12 @@ test('retwis: the late reader sees the answer at once, the early one in the next
   await expect.poll(async () => (await run()).result.early).toContain(after[0]);
 });
 
-test('gossip: the estimates reach the mean at every level, but not in two rounds', async () => {
+test('gossip: the estimates reach the mean at six levels, but not in two rounds', async () => {
   await using server = await makeTestApp();
   const run = await open(server, 'gossip');
   const agreed = '15.0  15.0  15.0';
-  for (const level of allLevels) {
+  // The members flush their addresses, which `serializable` refuses.
+  for (const level of consistencyLevels) {
     const { result } = await run({ plan: { members: 3, rounds: 20 } }, level);
     expect(result).toMatchObject({ reading: '10.0  12.0  23.0', 'round 20': agreed });
     expect(result['round 2']).not.toBe(agreed);
