@@ -59,6 +59,7 @@ test('a write is named by its own entry, and a version that may join several has
   expect(writeName({ version, writer: 'w1.1~k3f9xa-2' })).toBe('@w1′·73');
   expect(writeName({ version, writer: 'w1' })).toBe('@w1′·73');
   expect(writeName({ version })).toBeUndefined();
+  expect(writeName({ version: { former: 2 } })).toBeUndefined();
   expect(writeName({ version: { 'w2.1': 1_000_003 } })).toBe('@w2·3');
   expect(writeName({ version: { lww: NOON }, writer: 'w1.1' })).toBe(versionText({ lww: NOON }));
 });

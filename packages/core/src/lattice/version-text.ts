@@ -149,7 +149,7 @@ export interface ShownVersion {
  */
 export function ownEntryOf({ version, writer }: ShownVersion): VersionEntry | undefined {
   const entries = versionEntriesOf(withoutEras(version));
-  if (entries.length === 1) return entries[0];
+  if (entries.length === 1) return entries.find((entry) => entry.writer !== FORMER);
   if (writer === undefined) return undefined;
   return (
     entries.find((entry) => entry.writer === withoutEra(writer)) ??

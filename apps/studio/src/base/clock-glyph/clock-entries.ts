@@ -108,5 +108,5 @@ export function fittedText(shown: ShownVersion, room: number): string {
   const text = words ?? versionText(shown.version);
   if (text.length <= room) return text;
   const size = entries.length || Object.keys(withoutEras(shown.version)).length;
-  return size === 0 ? text : (writeName(shown) ?? `${size} entries`);
+  return size === 0 ? text : (writeName(shown) ?? `${size} ${size === 1 ? 'entry' : 'entries'}`);
 }

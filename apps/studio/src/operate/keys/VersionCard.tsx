@@ -68,7 +68,6 @@ function Values({ name, entry: { siblings, values, preview }, isComparable }: Ve
               writer={sibling.writer}
               room={roomIf(isComparable)}
             />
-            {index === 0 && 'what get returns'}
           </figcaption>
           <Preview text={sibling.preview} />
           {sibling.invocation !== undefined && (
@@ -76,6 +75,7 @@ function Values({ name, entry: { siblings, values, preview }, isComparable }: Ve
               by <MomentLink name={name} moment={{ ...sibling, invocation: sibling.invocation }} />
             </p>
           )}
+          {index === 0 && <p className={styles['caption']}>what get returns</p>}
         </figure>
       ))}
     </div>
