@@ -1,7 +1,7 @@
 // Replicas in the Lab: their gossip as steps, in Step's timeline, and in a search.
 import { chainOf, heldAt, timelineOf } from '@stormglass/contract';
 import { conclusionOf, type ExperimentInput, type SearchResult } from '@stormglass/contract/lab';
-import { allLevels } from '@stormglass/core';
+import { consistencyLevels } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { playExperiment } from '../play/play-experiment.ts';
 import { code, experimentOf } from '../testkit/lab-experiments.ts';
@@ -57,7 +57,8 @@ test('replicas differ until their gossip is delivered, and a rule sees their joi
   expect([held.values, held.held.length]).toEqual(['13,13,12', 1]);
 });
 
-test.each(allLevels)('at %s replicas converge although gossip is dropped', async (level) => {
+// A validated commit names no replicas, so `serializable` has no gossip to drop.
+test.each(consistencyLevels)('at %s replicas converge although gossip is dropped', async (level) => {
   const lines = [...BOTH_ADD, 'drop gossip k from s2 to s1', 'drop gossip k from s3 to s2'];
   expect(await play(lines, { level, seed: level }, 50)).toMatchObject({
     values: '13,13,13',
