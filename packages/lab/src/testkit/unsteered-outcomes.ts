@@ -3,10 +3,10 @@
  */
 import type { Observation } from '@stormglass/contract/lab';
 import {
-  allLevels,
   assert,
-  type ConsistencyLevel,
   parseCallAddress,
+  type ConsistencyLevel,
+  consistencyLevels,
   valueOf,
 } from '@stormglass/core';
 import type { Random } from '@stormglass/runtime';
@@ -77,7 +77,8 @@ export const anyPrograms = (accessesMax: number): Programs => {
         nodes: nodes.map((node) => node.map((access) => ({ ...access, value: (value += 1) }))),
       }));
     });
-  return fc.tuple(program, fc.constantFrom(...allLevels));
+  // These programs flush, which `serializable` refuses.
+  return fc.tuple(program, fc.constantFrom(...consistencyLevels));
 };
 
 /**
@@ -100,7 +101,8 @@ export const readersOfAWriter: Programs = fc.tuple(
         { nodes: [puts], isParallel: false },
       ];
     }),
-  fc.constantFrom(...allLevels),
+  // At `serializable` a stale read is refused, so it makes no outcome.
+  fc.constantFrom(...consistencyLevels),
 );
 
 /** The reads of each node's last attempt, and the values in the store at the end. */
