@@ -58,13 +58,16 @@ test('replicas differ until their gossip is delivered, and a rule sees their joi
 });
 
 // A validated commit names no replicas, so `serializable` has no gossip to drop.
-test.each(consistencyLevels)('at %s replicas converge although gossip is dropped', async (level) => {
-  const lines = [...BOTH_ADD, 'drop gossip k from s2 to s1', 'drop gossip k from s3 to s2'];
-  expect(await play(lines, { level, seed: level }, 50)).toMatchObject({
-    values: '13,13,13',
-    choices: [],
-  });
-});
+test.each(consistencyLevels)(
+  'at %s replicas converge although gossip is dropped',
+  async (level) => {
+    const lines = [...BOTH_ADD, 'drop gossip k from s2 to s1', 'drop gossip k from s3 to s2'];
+    expect(await play(lines, { level, seed: level }, 50)).toMatchObject({
+      values: '13,13,13',
+      choices: [],
+    });
+  },
+);
 
 test('a read follows from a write through gossip, and is stale by the write of another replica', async () => {
   const { timeline } = await play([

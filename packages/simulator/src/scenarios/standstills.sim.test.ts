@@ -136,13 +136,12 @@ describe.each(LIMITS)('with the time-out of the %s', (limit) => {
     ).toMatchObject(ONCE);
   });
 
-  test.each([[[...SERVER, ...WORKERS]], [SERVER], [WORKERS]])(
+  // While the server alone stands still, the host enforces the run's deadline, and only a real one does.
+  test.each([[[...SERVER, ...WORKERS]], [WORKERS], ...(limit === 'run' ? [] : [[SERVER]])])(
     '[STILL4] a function that needs more than its time fails although %j have stood still',
     async (machines) => {
       const ended = await run({ limit, f: counting(3_300), pauses: [[machines, 1_200, 5_000]] });
-      // Only a real host ends a call at the run's deadline.
-      if (limit !== 'run' || machines !== SERVER)
-        expect(ended).toMatchObject({ outcome: 'timeout', count: 0 });
+      expect(ended).toMatchObject({ outcome: 'timeout', count: 0 });
     },
   );
 });
