@@ -68,6 +68,8 @@ const FOLDER: Record<string, string | object> = {
   'triggers/hook.json': endpoint('hook'),
   'functions/vague.js': 'export default (event, context) => 1',
   'triggers/vague.json': endpoint('vague'),
+  'functions/cached.js': "import { load } from '../lib/load.js'; export default { fetch: load }",
+  'lib/load.js': '\nexport const load = (request) => caches.default.match(request)',
   'stormglass.json': {
     functions: { app: { env: { SHOP: 'tea' } }, aws: { export: 'show', form: 'lambda' } },
   },
@@ -125,6 +127,10 @@ test('the functions of other platforms run unchanged', async ({ ownServer }) => 
   expect(deployed.code, deployed.stderr).toBe(0);
   expect(deployed.stderr).toMatch(/vague needs a value for its port context.* forms are .*google/u);
   expect(deployed.stderr).toContain('guarded has the authLevel admin');
+  expect(deployed.stderr.match(/.*warning: \w+/gu)).toEqual(['lib/load.js:2:34: warning: caches']);
+  expect((await sdk.unwrap(sdk.getFunction(api.client, 'cached'))).warnings).toMatchObject([
+    { file: '../lib/load.js', line: 2 },
+  ]);
   const url = new URL((await sdk.unwrap(sdk.getTrigger(api.client, 'aws'))).url!).origin;
 
   await test.step('each form, called in each way', async () => {

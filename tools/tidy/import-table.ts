@@ -458,6 +458,12 @@ const functionsZones: readonly Zone[] = [
     ],
   },
   {
+    name: 'functions warnings',
+    pattern: functionsFolders('warnings'),
+    own: [functionsFolders('calls|source')],
+    outside: [...domainPackages, 'acorn'],
+  },
+  {
     name: 'functions repair',
     pattern: /^packages\/functions\/src\/javascript\/repair\//u,
     own: [/^packages\/functions\/src\/javascript\/(?:page|source)\//u],

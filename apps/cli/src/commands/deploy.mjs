@@ -83,7 +83,10 @@ async function deployOnce(call, reader, told) {
     return [];
   }
   await printOutcomes(call, answer, told === undefined);
-  const remarks = [...ofFolder, ...remarksOn(call, answer)];
+  const remarks = [
+    ...ofFolder,
+    ...remarksOn(call, answer, (one) => bundle.pathOf(one.function, one.file)),
+  ];
   await remarkNew(remarks);
   if (options['dry-run']) await remark(DRY_RUN);
   return remarks;

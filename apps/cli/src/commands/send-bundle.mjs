@@ -18,6 +18,8 @@ import { withFields } from '../base/user-text.mjs';
  * @property {string[]} [partlyLoaded]
  * @property {{ name: string, from: string, to: string }[]} [formChanges]
  * @property {string[]} [keptPorts]
+ * @property {Warning[]} [warnings]
+ * @typedef {{ function: string, detail: string, file?: string, line?: number, column?: number }} Warning
  */
 
 /**
@@ -45,13 +47,18 @@ async function triggerNotes(server) {
   );
 }
 
+/** @param {Warning} warning */
+const pathOnServer = ({ function: name, file }) =>
+  `functions/${name}${file === undefined ? '' : ` ${file}`}`;
+
 /**
  * The sentences about all that needs the user's attention.
  *
  * @param {import('./command-call.mjs').CommandCall} call
  * @param {BundleImported} answer
+ * @param {(warning: Warning) => string} [pathOf] the file that a warning is about
  */
-export function remarksOn({ server: { address, space }, options }, answer) {
+export function remarksOn({ server: { address, space }, options }, answer, pathOf = pathOnServer) {
   const where = Object.entries({
     url: options.url && address,
     env: options.env,
@@ -68,6 +75,13 @@ export function remarksOn({ server: { address, space }, options }, answer) {
     ...(answer.keptPorts ?? []).map(
       (name) =>
         `functions/${name} keeps its ports, though its source looks like another platform's. Name its "form" to change that.`,
+    ),
+    // Functions that share a file have the same warning.
+    ...new Set(
+      (answer.warnings ?? []).map(
+        (one) =>
+          `${[pathOf(one), one.line ?? [], one.column ?? []].flat().join(':')}: warning: ${one.detail}`,
+      ),
     ),
     ...breaks.map((name) => `The new parameters do not fit the DAG ${name}.`),
     ...missingSecrets.map(

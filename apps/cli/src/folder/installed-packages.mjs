@@ -26,7 +26,7 @@ import { isObject } from '../base/user-text.mjs';
 
 const NPM_LOCKS = ['npm-shrinkwrap.json', 'package-lock.json'];
 const OTHER_LOCKS = ['pnpm-lock.yaml', 'yarn.lock', 'bun.lock', 'bun.lockb'];
-/** What each manager leaves in node_modules. It decides where a folder has the lock files of several. */
+/** The mark that each manager leaves in node_modules. It decides between the lock files of several. */
 const MARKS = new Map([
   ['.modules.yaml', 'pnpm-lock.yaml'],
   ['.yarn-integrity', 'yarn.lock'],
@@ -150,7 +150,7 @@ export class InstalledPackages {
   }
 
   /**
-   * What the lock file has about a version; without that version, about its package from an address.
+   * The lock file's entries for a version; without that version, those for its package from an address.
    *
    * @param {Origin} origin
    * @param {Record<string, unknown>} manifest

@@ -1,5 +1,5 @@
-// What the lock files of pnpm, Yarn and Bun say about each package. The command has no dependencies, so it reads
-// these files by their lines, which the tools write in one layout.
+// What the lock files of pnpm, Yarn and Bun say about each package. The command has no dependencies, so
+// it reads these files by their lines, which the tools write in one layout.
 import { posix } from 'node:path';
 import { isObject } from '../base/user-text.mjs';
 

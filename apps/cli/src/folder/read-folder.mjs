@@ -113,6 +113,16 @@ export class FolderBundle {
     }));
   }
 
+  /**
+   * The path in the folder of a function's source, or of one of its `files`.
+   *
+   * @param {string} name
+   * @param {string} [file]
+   */
+  pathOf(name, file = '') {
+    return this.#imports.get(name)?.pathOf(file) ?? name;
+  }
+
   /** The bundle as JSON. */
   get text() {
     const lists = LISTS.map((list) => `"${list}":[${this.lists[list]?.join(',')}]`);

@@ -1749,6 +1749,10 @@ function updatesOf(slot) {
 	};
 }
 var changing;
+var ASYNC_CONTEXT = Symbol.for("stormglass.asyncContext");
+function inAsyncContext(callback) {
+	return PromiseConstructor[ASYNC_CONTEXT]?.bind(callback) ?? callback;
+}
 function callChange(key, change, value) {
 	changing = key;
 	try {
@@ -1902,8 +1906,10 @@ function update(slot, key, change, options) {
 	checkKey("cloud.update", key);
 	if (typeof change !== "function") throw new TypeErrorConstructor("cloud.update: the second argument is a function from the old value to the new one.");
 	const ttlMs = ttlOf(slot, "cloud.update", options);
+	const bound = inAsyncContext(change);
 	return inTurn(slot, key, async () => {
-		const after = await callChange(key, change, await sendRequest(slot, "get-validated", texts(key), readOne));
+		const before = await sendRequest(slot, "get-validated", texts(key), readOne);
+		const after = await callChange(key, bound, before);
 		await sendRequest(slot, "put-validated", [
 			key,
 			encodeDefined("cloud.update", "the new value", after),

@@ -4,7 +4,7 @@
 import * as z from 'zod';
 import { capsuleKinds, isKey, KEY_LENGTH_MAX } from '@stormglass/core';
 import { dagBody } from './dags.ts';
-import { functionBody } from './functions.ts';
+import { functionBody, functionWarning } from './functions.ts';
 import { keyBody } from './keys.ts';
 import { triggerBody } from './triggers.ts';
 
@@ -79,6 +79,8 @@ export const bundleImported = z.object({
   breaks: z.array(z.string()).optional(),
   /** Secrets that the bundle names, and the space does not have. */
   missingSecrets: z.array(z.string()).optional(),
+  /** What the bundle's functions use and Stormglass lacks. */
+  warnings: z.array(functionWarning.extend({ function: z.string() })).optional(),
   /** The names that `prune` or a rollback has deleted. */
   deleted: names.optional(),
   /** The functions that are called in another form from now on. */

@@ -3,11 +3,20 @@
  */
 import type { FunctionDefinition } from '@stormglass/core';
 
-/** As EventBridge sends it. A handler that an earlier release has saved gets only `time`. */
+interface Due {
+  readonly time: string;
+  readonly nextTime: string | undefined;
+  readonly cron: string | undefined;
+}
+
+/**
+ * As EventBridge sends it. A handler that an earlier release has saved gets only `time`. The adapter of the
+ * form `fetch` also gets what Workers and Netlify tell a function.
+ */
 export function scheduledEventOf(
   { runsAs }: FunctionDefinition,
   trigger: string,
-  time: string,
+  { time, ...more }: Due,
 ): object {
   if (runsAs === undefined) return { time };
   const [account, region] = ['000000000000', 'us-east-1'];
@@ -21,5 +30,6 @@ export function scheduledEventOf(
     region,
     resources: [`arn:aws:events:${region}:${account}:rule/${trigger}`],
     detail: {},
+    ...(runsAs === 'fetch' && more),
   };
 }

@@ -49,6 +49,15 @@ interface SchedulesDependencies {
 
 const dueAfterOf = ({ dueAfterMs, savedAtMs }: Trigger): number => dueAfterMs ?? savedAtMs;
 
+function dueOf({ trigger: { schedule }, times }: Plan, dueMs: number) {
+  const nextMs = times.after(dueMs);
+  return {
+    time: isoTimeOf(dueMs),
+    nextTime: nextMs === undefined ? undefined : isoTimeOf(nextMs),
+    cron: schedule !== undefined && 'cron' in schedule ? schedule.cron : undefined,
+  };
+}
+
 export class Schedules implements ScheduleHooks {
   readonly #deps: SchedulesDependencies;
   /** By the trigger's id. A mark is here once it is durable. */
@@ -247,7 +256,7 @@ export class Schedules implements ScheduleHooks {
     const time = isoTimeOf(dueMs);
     const bound = triggers.bind(trigger, ({ name, eventOf }) => {
       if (eventOf !== undefined)
-        return JSON.stringify(scheduledEventOf(eventOf, trigger.name, time));
+        return JSON.stringify(scheduledEventOf(eventOf, trigger.name, dueOf(plan, dueMs)));
       return name === 'scheduledAt' ? JSON.stringify(time) : undefined;
     });
     if (!bound.ok) {

@@ -11,6 +11,7 @@
  *     A checkpoint has a list's finished items in two entries, and the list asks for the `parts` of their results.
  *     An invocation may say `sharesTurn`.
  *     An executor asks with `scheduler.timed-out` before a time-out counts; its progress has `leftUs`.
+ *     A definition may have `warnings`.
  */
 export const PROTOCOL_VERSION = 24;
 

@@ -23,6 +23,13 @@ test('a source that stalls the parser is refused in time, and blocks no other so
   });
 });
 
+test('a source is saved even if the search for its warnings takes too long', async () => {
+  const source = `export default () => { ${'if (typeof a) a;'.repeat(30_000)} }`;
+  expect(await makeFunctionAnalyzer()({ name: 'f', source, version: 1 })).toMatchObject({
+    ok: true,
+  });
+}, 60_000);
+
 test.each(['javascript', 'typescript'] as const)(
   'deep nesting in %s is answered, and does not affect the next source',
   async (language) => {

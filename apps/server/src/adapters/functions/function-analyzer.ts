@@ -11,9 +11,14 @@ const TIME_LIMIT_MS = 2_000;
 const WAIT_MS_MAX = 30_000;
 /** Enough that a few pathological sources do not block other authors. */
 const THREADS_MAX = 4;
+/** A shorter text that takes too long has stalled the parser, not the search for warnings. */
+const ALWAYS_CHECKED_LENGTH = 10_000;
 const TOO_SLOW =
   `Parsing the source takes longer than ${TIME_LIMIT_MS / 1_000} s. ` +
   `Nest it less, or split it into several functions.`;
+
+const lengthOf = ({ source, files = {} }: FunctionSource): number =>
+  Object.values(files).reduce((sum, text) => sum + text.length, source.length);
 
 /** Fails like `planFunction`, and with `syntax-error` if the parser times out or crashes. */
 export type FunctionAnalyzer = (input: FunctionSource) => Promise<Result<PlannedFunction>>;
@@ -27,7 +32,11 @@ export function makeFunctionAnalyzer(): FunctionAnalyzer {
     resourceLimits: { maxOldGenerationSizeMb: 256 },
   });
   return async (input) => {
-    const outcome = await threads.run(input);
+    const first = await threads.run(input);
+    // Warnings must not be the reason why a source is refused.
+    const mayFit =
+      !first.ok && first.reason !== 'starved' && lengthOf(input) > ALWAYS_CHECKED_LENGTH;
+    const outcome = mayFit ? await threads.run({ ...input, isUnchecked: true }) : first;
     if (outcome.ok) return outcome.answer;
     if (outcome.reason === 'starved')
       return fail({

@@ -43,6 +43,9 @@ const entriesOf = (table: Readonly<Record<string, string>> | undefined) =>
 const withNeeds = (draft: FunctionDraft, needs: readonly string[] = []): FunctionDraft =>
   needs.length === 0 ? draft : { ...draft, needs: [...new Set(needs)] };
 
+const withWarnings = (draft: FunctionDraft, more: FunctionDraft['warnings'] = []): FunctionDraft =>
+  more.length === 0 ? draft : { ...draft, warnings: [...(draft.warnings ?? []), ...more] };
+
 /** The version that a body with this tag was read from, also of a deleted function. */
 async function versionSentBack(
   { functions }: Catalog,
@@ -80,15 +83,20 @@ async function build(
       return version === undefined ? range === undefined : allows(range, version);
     });
   const saved = fits(before) ? before : await versionSentBack(catalog, draft.name, body.etag);
+  const ofPackages = saved?.warnings?.filter((one) => one.package !== undefined);
   const kept = fits(saved)
-    ? { ...draft, packages: saved.packages, artifact: saved.artifact }
+    ? { ...withWarnings(draft, ofPackages), packages: saved.packages, artifact: saved.artifact }
     : undefined;
   if (kept !== undefined && !hasOlderAdapter(kept)) return succeed(kept);
   const built = await (await loadBuilder()).build(plan, packages, mayInstall);
   // Without its packages, a function goes on with the adapter that it has.
   if (!built.ok) return kept === undefined ? built : succeed(kept);
   const artifact = withProject(built.value.artifact, project);
-  return succeed({ ...draft, ...built.value, artifact });
+  return succeed({
+    ...withWarnings(draft, built.value.warnings),
+    packages: built.value.packages,
+    artifact,
+  });
 }
 
 const savedFormOf = (saved: FunctionDefinition | undefined) =>

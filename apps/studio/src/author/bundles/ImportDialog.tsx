@@ -19,6 +19,7 @@ import { countText } from '../../base/text/format-amount.ts';
 import { Button } from '../../base/ui/Button.tsx';
 import { Dialog } from '../../base/ui/Dialog.tsx';
 import { Notice } from '../../base/ui/Notice.tsx';
+import { WarningList } from '../../base/ui/WarningList.tsx';
 import { bundleStore } from './bundle-store.ts';
 import { type ImportRow, importRows, refusalText } from './import-rows.ts';
 import { readBundle, type ReadBundle } from './read-bundle.ts';
@@ -48,10 +49,13 @@ function Parts({ rows }: { readonly rows: readonly ImportRow[] }) {
 }
 
 function Warnings({ answer }: { readonly answer: BundleImported | undefined }) {
-  const { breaks, missingSecrets } = answer ?? {};
+  const { breaks, missingSecrets, warnings } = answer ?? {};
   return (
     <>
       {breaks && <Notice tone="warning">The new parameters do not fit {breaks.join(', ')}.</Notice>}
+      {warnings && (
+        <WarningList title="Functions use what does not exist here" warnings={warnings} />
+      )}
       {missingSecrets && (
         <Notice tone="warning">
           A bundle has no values of secrets. Add {missingSecrets.join(', ')} in Settings.

@@ -26,6 +26,7 @@ import { FunctionMenu } from '../library/FunctionMenu.tsx';
 import { discard } from '../saving/editor-draft.ts';
 import { checkTyped } from '../saving/function-drafts.ts';
 import { compareFunction, publishFunction } from '../saving/publish.ts';
+import { WarningList } from '../../base/ui/WarningList.tsx';
 import { Suspense } from '../../base/ui/Suspense.tsx';
 import styles from './FunctionEditor.module.css';
 
@@ -73,6 +74,24 @@ function NewerCode({ name }: { readonly name: FunctionName }) {
       >
         <strong>Changed elsewhere.</strong> The server has version {summary.version}.
       </Notice>
+    </div>
+  );
+}
+
+/** What the published version uses and the server lacks. Its lines are not those of a draft. */
+function PublishedWarnings({ saved }: Pick<FunctionEditorProps, 'saved'>) {
+  const isDirty = useFunctions((state) => state.drafts.has(saved.name));
+  if (saved.warnings === undefined) return null;
+  return (
+    <div className={styles['notice']}>
+      <WarningList
+        title={
+          isDirty
+            ? 'The published version uses what does not exist here'
+            : 'Uses what does not exist here'
+        }
+        warnings={saved.warnings}
+      />
     </div>
   );
 }
@@ -144,6 +163,7 @@ export function FunctionEditor({ saved, thrown, ...context }: FunctionEditorProp
       </div>
       <NewerCode name={name} />
       <RepairExample repair={repair} />
+      <PublishedWarnings saved={saved} />
       {inSource === undefined && refused === undefined ? null : (
         <div className={styles['notice']} data-testid="code-problem">
           <Notice tone="danger">

@@ -4,6 +4,7 @@ import { scheduleText } from '../../base/text/schedule-text.ts';
 import { Button } from '../../base/ui/Button.tsx';
 import { Dialog } from '../../base/ui/Dialog.tsx';
 import { Notice } from '../../base/ui/Notice.tsx';
+import { WarningList } from '../../base/ui/WarningList.tsx';
 import type { Publication } from './publication.ts';
 import type { Choice } from './question-store.ts';
 import dialog from '../../base/ui/Dialog.module.css';
@@ -62,7 +63,7 @@ interface PublishDialogProps {
 
 export function PublishDialog({ question, choose }: PublishDialogProps) {
   const reached = reachedRows(question, nowOf(useBackend()));
-  const { signatures, breaks } = question;
+  const { signatures, breaks, warnings } = question;
   const isHarmful = breaks.length > 0;
   return (
     <Dialog
@@ -95,6 +96,9 @@ export function PublishDialog({ question, choose }: PublishDialogProps) {
             to <code>({after.join(', ')})</code>. Programs that pass the old names must follow.
           </p>
         ))}
+        {warnings && (
+          <WarningList title="The draft uses what does not exist here" warnings={warnings} />
+        )}
         {isHarmful && (
           <Notice tone="warning">
             The new parameters do not fit <strong>{breaks.join(', ')}</strong>, or its callers must

@@ -24,6 +24,7 @@ export interface Publication {
   /** The DAGs among `changes` whose edges only move to renamed parameters. */
   readonly followers: readonly DagName[];
   readonly breaks: readonly DagName[];
+  readonly warnings?: BundleImported['warnings'];
 }
 
 const changesOf = (paths: readonly string[], isNew: boolean): Change[] =>
@@ -33,10 +34,10 @@ const changesOf = (paths: readonly string[], isNew: boolean): Change[] =>
   });
 
 export function reachOf(
-  { created, updated, breaks = [] }: BundleImported,
+  { created, updated, breaks = [], warnings }: BundleImported,
   dags: readonly Pick<DagDetail, 'name' | 'nodes' | 'edges'>[],
   triggers: readonly TriggerDetail[],
-): Pick<Publication, 'changes' | 'dags' | 'triggers' | 'breaks'> {
+): Pick<Publication, 'changes' | 'dags' | 'triggers' | 'breaks' | 'warnings'> {
   const changes = [...changesOf(updated, false), ...changesOf(created, true)];
   const isChanged = (kind: Change['kind'], name: string | undefined): boolean =>
     changes.some((one) => one.kind === kind && one.name === name);
@@ -55,5 +56,6 @@ export function reachOf(
       one.dag === undefined ? isChanged('function', one.function) : reached.includes(one.dag),
     ),
     breaks,
+    warnings,
   };
 }

@@ -34,7 +34,7 @@ import {
   TypeErrorConstructor,
 } from './primordials.ts';
 import { asThrown, withCode } from './refusal.ts';
-import { callChange, inTurn } from './updates.ts';
+import { callChange, inAsyncContext, inTurn } from './updates.ts';
 
 /** In characters. Must equal `KEY_LENGTH_MAX` of core, which the bridge cannot import. */
 const KEY_LENGTH_MAX = 1024;
@@ -233,6 +233,8 @@ function put(slot: number, key: unknown, value: unknown, options: unknown): Prom
   );
 }
 
+type Change = Parameters<typeof callChange>[1];
+
 function update(slot: number, key: unknown, change: unknown, options: unknown): Promise<unknown> {
   checkKey('cloud.update', key);
   if (typeof change !== 'function') {
@@ -241,9 +243,10 @@ function update(slot: number, key: unknown, change: unknown, options: unknown): 
     );
   }
   const ttlMs = ttlOf(slot, 'cloud.update', options);
+  const bound = inAsyncContext(change as Change);
   return inTurn(slot, key, async () => {
     const before = await sendRequest(slot, 'get-validated', texts(key), readOne);
-    const after = await callChange(key, change as (value: unknown) => unknown, before);
+    const after = await callChange(key, bound, before);
     const text = encodeDefined('cloud.update', 'the new value', after);
     await sendRequest(slot, 'put-validated', [key, text, ttlMs], readNothing);
     return after;

@@ -181,6 +181,8 @@ export class SubtleCrypto {
   /** An addition of Cloudflare's Workers. Its time depends only on the length. */
   timingSafeEqual(first: unknown, second: unknown): boolean {
     const [a, b] = [dataOf(first), dataOf(second)];
+    // A secret's placeholder would never be equal.
+    for (const bytes of [a, b]) askHost('crypto', 'node.check', bytes);
     if (a.length !== b.length) throw new TypeError('Input buffers must have the same byte length.');
     return a.reduce((difference, byte, index) => difference | (byte ^ (b[index] ?? 0)), 0) === 0;
   }

@@ -22,6 +22,14 @@ function updatesOf(slot: number): OpenUpdates {
 /** The key whose `change` is on the stack. After its first `await`, it looks like any other code. */
 let changing: string | undefined;
 
+const ASYNC_CONTEXT = Symbol.for('stormglass.asyncContext');
+
+/** Binds a callback to the stores of `AsyncLocalStorage`, if the function's artifact has that class. */
+export function inAsyncContext<Callback>(callback: Callback): Callback {
+  const holder = PromiseConstructor as { [ASYNC_CONTEXT]?: { bind(own: Callback): Callback } };
+  return holder[ASYNC_CONTEXT]?.bind(callback) ?? callback;
+}
+
 export function callChange(
   key: string,
   change: (value: unknown) => unknown,

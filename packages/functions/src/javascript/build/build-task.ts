@@ -1,13 +1,13 @@
 /**
  * The task and the limits of a build, which the server and the build process share.
  */
-import type { Failure } from '@stormglass/core';
+import type { Artifact, Failure, FunctionWarning } from '@stormglass/core';
 import type { BuildPlan, PlannedImport } from '../host/analyze-function.ts';
 
 export const BUILD_MS_MAX = 30_000;
 export const BUILD_MEMORY_MB_MAX = 512;
 
-/** A list of these comes as JSON on standard input. Standard output gets a `Result<Artifact>` for each. */
+/** A list of these comes as JSON on standard input. Standard output gets a `Result<Bundled>` for each. */
 export interface BuildTask {
   readonly plan: BuildPlan;
   /** `root` has the package's `node_modules`. */
@@ -18,6 +18,11 @@ export interface BuildTask {
   }[];
   /** The folders of the server's own code, where the stand-ins for Node's modules are. */
   readonly codePaths: readonly string[];
+}
+
+export interface Bundled extends Artifact {
+  /** About its packages. */
+  readonly warnings?: readonly FunctionWarning[];
 }
 
 export const importsOfPackage = (

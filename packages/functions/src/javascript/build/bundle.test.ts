@@ -51,6 +51,10 @@ const INSTALLED: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'streaming/index.js':
       'import { ReadStream } from "node:fs"; export const read = () => new ReadStream()',
   },
+  scoped: {
+    'scoped/index.js': `import { AsyncLocalStorage } from 'node:async_hooks'; const storage = new AsyncLocalStorage();
+      export const within = (store, work) => storage.run(store, work), current = () => storage.getStore();`,
+  },
   prying: { 'prying/index.js': `module.exports = require('../../../outside.json')` },
   native: { 'native/index.js': 'module.exports = 1', 'native/binding.gyp': '{}' },
   wrapper: { 'wrapper/index.js': 'require("addon")', 'addon/index.js': '', 'addon/a.node': '' },
@@ -99,6 +103,16 @@ test('import and require each get their build, peers are shared, and the rest is
   expect(result).toEqual(['esm', 'cjs', 'sub', true, 'undefined', 'object']);
   expect(artifact?.packageBytes['@acme/dual']).toBeGreaterThan(20);
   expect(artifact?.code.length).toBeLessThan(5_000);
+});
+
+test('a package gets AsyncLocalStorage, and one with code for files is a warning at its import', async () => {
+  const { result, artifact } = await run(`import { current, within } from 'scoped';
+    import { read } from 'streaming';
+    export default () => within(read.name, async () => { await null; return current() })`);
+  expect(result).toBe('read');
+  expect(artifact?.warnings).toMatchObject([
+    { package: 'streaming', line: 2, detail: expect.stringContaining('code for files') },
+  ]);
 });
 
 test('a script keeps its own mode, and finds what it probes for missing', async () => {

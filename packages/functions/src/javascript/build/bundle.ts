@@ -5,7 +5,6 @@ import { resolve } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import {
   ADAPTER_REVISION,
-  type Artifact,
   assert,
   fail,
   type Failure,
@@ -14,12 +13,18 @@ import {
 } from '@stormglass/core';
 import { type OutputChunk, rolldown, type RolldownError } from 'rolldown';
 import { type AuthorPlace, mapToImports, reduceMap } from './author-map.ts';
-import { type BuildTask, importsOfPackage, unsupported } from './build-task.ts';
+import { type BuildTask, type Bundled, importsOfPackage, unsupported } from './build-task.ts';
 import { INJECTED, KEPT_STRICT, ModuleGraph, OWN_PROCESS } from './module-graph.ts';
+import { packageWarnings } from './package-needs.ts';
+import { ASYNC_HOOKS, platformGlobalsOf } from './stand-ins.ts';
 
 const ARTIFACT_MB_MAX = 4;
 
-async function generate({ plan }: BuildTask, graph: ModuleGraph): Promise<OutputChunk> {
+async function generate(
+  { plan }: BuildTask,
+  graph: ModuleGraph,
+  hasAsyncContext: boolean,
+): Promise<OutputChunk> {
   const build = await rolldown({
     input: graph.entry,
     cwd: '/',
@@ -29,7 +34,10 @@ async function generate({ plan }: BuildTask, graph: ModuleGraph): Promise<Output
     // A function has no page, and packages have a build for workers where that matters.
     resolve: { conditionNames: ['worker', 'browser', 'module', 'default'] },
     transform: {
+      // That language has no `await`, which would lose the stores of `AsyncLocalStorage`.
+      ...(hasAsyncContext && { target: 'es2016' }),
       define: {
+        ...(plan.adapter?.variant === 'listener' && { 'import.meta.main': 'true' }),
         ...(plan.awaits === true && { 'import.meta': '{}' }),
         'process.env.NODE_ENV': '"production"',
         [`${OWN_PROCESS}.env.NODE_ENV`]: '(globalThis.process?.env.NODE_ENV ?? "production")',
@@ -40,6 +48,7 @@ async function generate({ plan }: BuildTask, graph: ModuleGraph): Promise<Output
         'global.Buffer': [INJECTED.buffer, 'Buffer'],
         process: INJECTED.process,
         WebSocket: INJECTED.webSocket,
+        ...platformGlobalsOf(plan),
       },
     },
     plugins: [graph.plugin()],
@@ -119,7 +128,7 @@ function placeOfImport({ plan }: BuildTask, name: string | undefined): AuthorPla
   return line === undefined ? undefined : [index, line - 1, column - 1];
 }
 
-function artifactOf(task: BuildTask, graph: ModuleGraph, chunk: OutputChunk): Result<Artifact> {
+function artifactOf(task: BuildTask, graph: ModuleGraph, chunk: OutputChunk): Result<Bundled> {
   const body = chunk.code
     .replaceAll(OWN_PROCESS, 'process')
     .replaceAll(KEPT_STRICT, '"use strict"');
@@ -147,14 +156,31 @@ function artifactOf(task: BuildTask, graph: ModuleGraph, chunk: OutputChunk): Re
     x_stormglass_adapter: task.plan.adapter && ADAPTER_REVISION,
     x_stormglass_imports: toImports === '' ? undefined : `;${toImports}`,
   });
-  return succeed({ code, map, packageBytes: Object.fromEntries(packageBytes) });
+  const warnings = packageWarnings(task, graph, chunk);
+  return succeed({
+    code,
+    map,
+    packageBytes: Object.fromEntries(packageBytes),
+    ...(warnings.length > 0 && { warnings }),
+  });
 }
 
+const importsAsyncHooks = ({ plan }: BuildTask): boolean =>
+  plan.modules.some(({ imports }) =>
+    imports.some(({ target }) => target.kind === 'node' && target.name === 'async_hooks'),
+  );
+
 /** Fails with `syntax-error` or `unsupported-module`. */
-export async function bundle(task: BuildTask): Promise<Result<Artifact>> {
-  const graph = new ModuleGraph(task);
+export async function bundle(
+  task: BuildTask,
+  hasAsyncContext = importsAsyncHooks(task),
+): Promise<Result<Bundled>> {
+  const graph = new ModuleGraph(task, hasAsyncContext);
   try {
-    return artifactOf(task, graph, await generate(task, graph));
+    const chunk = await generate(task, graph, hasAsyncContext);
+    // Only the build shows whether a package needs it.
+    if (!hasAsyncContext && chunk.moduleIds.includes(ASYNC_HOOKS)) return await bundle(task, true);
+    return artifactOf(task, graph, chunk);
   } catch (thrown) {
     return fail(failureOf(thrown, task, graph));
   }

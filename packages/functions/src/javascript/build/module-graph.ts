@@ -21,6 +21,7 @@ import {
   adaptedEntryOf,
   EMPTY,
   entryOf,
+  isOfPlatforms,
   MADE_UP,
   type MadeUpModule,
   missingModule,
@@ -33,6 +34,7 @@ import {
   standInForPackages,
   WEB_SOCKET,
   withAwsSettings,
+  withPreludes,
 } from './stand-ins.ts';
 
 /** The globals that the bundler injects are imported under these names. */
@@ -98,14 +100,22 @@ export class ModuleGraph {
   failure: Failure | undefined;
   readonly #task: BuildTask;
   readonly #madeUp = new Map<string, string>();
+  readonly #missing = new Map<string, readonly string[]>();
   readonly #isScript = remembering(isScript);
   readonly #needsMachineCode = remembering(needsMachineCode);
 
-  constructor(task: BuildTask) {
+  /** @param hasAsyncContext the artifact has `AsyncLocalStorage` */
+  constructor(task: BuildTask, hasAsyncContext: boolean) {
     this.#task = task;
     this.authorIds = task.plan.modules.map((one, index) => idOf(one, index, task.plan));
     const { adapter } = task.plan;
-    this.entry = this.#add(adapter ? adaptedEntryOf(adapter) : entryOf(task.plan)).id;
+    const entry = adapter ? adaptedEntryOf(adapter) : entryOf(task.plan);
+    this.entry = this.#add(withPreludes(entry, task.plan, hasAsyncContext)).id;
+  }
+
+  /** The missing modules of Node and Cloudflare that a package's file cannot do without. */
+  missingModulesOf(id: string): readonly string[] {
+    return this.#missing.get(id) ?? [];
   }
 
   /** The imported package with which a file was installed. */
@@ -151,6 +161,7 @@ export class ModuleGraph {
     if (specifier === INJECTED.process || specifier === 'process/')
       return this.#add(standInFor('process'));
     if (specifier === INJECTED.webSocket) return this.#add(WEB_SOCKET);
+    if (isOfPlatforms(specifier)) return { id: specifier };
     if (specifier === MIXED) return this.#add(MIXED_EXPORTS);
     if (specifier === OWN_ENTRY) return this.#add(entryOf(this.#task.plan));
     if (specifier === SOURCE) return { id: must(this.authorIds[0], 'a plan has a source') };
@@ -158,13 +169,31 @@ export class ModuleGraph {
     const found = await (author === undefined
       ? this.#resolveInPackage(specifier, importer, resolve)
       : this.#resolveForAuthor(specifier, author, resolve));
-    if (found !== undefined) return found;
+    if (
+      found !== undefined &&
+      (author !== undefined || !this.#onlyProbesHooks(specifier, importer, kind))
+    )
+      return found;
     // The artifact's own `require` throws when it is reached.
     const isUntried =
       author === undefined && isBuiltin(specifier) && !this.#tries(importer, specifier);
+    const isOfCloudflare = author === undefined && specifier.startsWith('cloudflare:');
+    if ((isUntried || isOfCloudflare) && kind !== 'dynamic-import')
+      this.#missing.set(importer, [
+        ...this.missingModulesOf(importer),
+        specifier.replace(/^node:/u, ''),
+      ]);
     return kind === 'import-statement' || isUntried
       ? this.#add(missingModule(specifier))
       : { id: specifier, external: true };
+  }
+
+  /** Many packages take `async_hooks` only where it exists. It would slow all their promises down. */
+  #onlyProbesHooks(specifier: string, importer: string, kind: string): boolean {
+    return (
+      nodeModuleOf(specifier) === 'async_hooks' &&
+      (kind === 'dynamic-import' || this.#tries(importer, specifier))
+    );
   }
 
   /** Whether a package's file requires a module inside `try`, and so does without it. */

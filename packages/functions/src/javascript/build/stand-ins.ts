@@ -26,6 +26,7 @@ const globals = (names: readonly string[]): string => `{ ${names.join()} }`;
 const NODE_MODULES: Readonly<Record<NodeModule, string>> = {
   assert: "require('assert/')",
   'assert/strict': "require('assert/').strict",
+  async_hooks: own('async-hooks'),
   buffer: own('buffer'),
   console: own('console'),
   crypto: own('crypto'),
@@ -147,6 +148,56 @@ const PLATFORMS = fileURLToPath(new URL('../platforms/', import.meta.url));
 const adapterFile = (form: string): string =>
   JSON.stringify(`${PLATFORMS}${form.replace('.0', '')}.ts`);
 
+type Injected = Readonly<Record<string, [file: string, name: string]>>;
+
+const ofPlatforms = (file: string, name: string): [string, string] => [
+  `${PLATFORMS}${file}.ts`,
+  name,
+];
+
+const FOR_LISTENERS: Injected = {
+  'Deno.serve': ofPlatforms('fetch-listener', 'serveOwn'),
+  'Bun.serve': ofPlatforms('fetch-listener', 'serveOwn'),
+  addEventListener: ofPlatforms('fetch-listener', 'addEventListener'),
+  'self.addEventListener': ofPlatforms('fetch-listener', 'addEventListener'),
+  'globalThis.addEventListener': ofPlatforms('fetch-listener', 'addEventListener'),
+};
+const WHERE_NAMED: Injected = {
+  'Deno.env': ofPlatforms('variables', 'asMap'),
+  'Netlify.env': ofPlatforms('variables', 'asMap'),
+  'Bun.env': ofPlatforms('variables', 'asObject'),
+  awslambda: ofPlatforms('lambda-stream', 'awslambda'),
+};
+
+/** The exports that take the place of other platforms' globals. */
+export const platformGlobalsOf = ({ adapter, globals: named = [] }: BuildPlan): Injected => ({
+  ...(adapter?.variant === 'listener' && FOR_LISTENERS),
+  ...Object.fromEntries(
+    Object.entries(WHERE_NAMED).filter(([name]) => named.some((one) => one === name)),
+  ),
+});
+
+export const isOfPlatforms = (specifier: string): boolean =>
+  Object.values({ ...FOR_LISTENERS, ...WHERE_NAMED }).some(([file]) => file === specifier);
+
+export const ASYNC_HOOKS = `${FOLDER}async-hooks.ts`;
+
+/** The entry, after the modules that change the globals before any other code reads them. */
+export function withPreludes(
+  entry: MadeUpModule,
+  { adapter }: BuildPlan,
+  hasAsyncContext: boolean,
+): MadeUpModule {
+  const files = [
+    ...(hasAsyncContext ? [ASYNC_HOOKS] : []),
+    ...(adapter?.hasGlobalVariables === true ? [`${PLATFORMS}global-variables.ts`] : []),
+  ];
+  return {
+    ...entry,
+    code: files.map((file) => `import ${JSON.stringify(file)};`).join('') + entry.code,
+  };
+}
+
 /** Stands in for the library with which a platform's functions register. */
 export const platformLibrary = (form: string): MadeUpModule =>
   exporting(`library-${form}`, `require(${adapterFile(form)}).standIn`);
@@ -162,7 +213,8 @@ export function adaptedEntryOf(adapter: AdapterSettings): MadeUpModule {
       : `import '${SOURCE}'; const own = undefined;`;
   // That template needs no Express.
   const isClassic = adapter.form === 'openfaas' && adapter.takesValue === true;
-  const code = `${head} import { adapt } from ${adapterFile(isClassic ? 'openfaas-classic' : adapter.form)};
+  const variant = isClassic ? 'classic' : adapter.variant;
+  const code = `${head} import { adapt } from ${adapterFile(variant === undefined ? adapter.form : `${adapter.form}-${variant}`)};
     export default adapt(own, ${JSON.stringify(adapter)});`;
   return { name: 'adapted.mjs', code };
 }

@@ -5,12 +5,13 @@
 import { hash } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import { type Artifact, fail, fewAtATime, must, type Result, succeed } from '@stormglass/core';
+import { fail, fewAtATime, must, type Result, succeed } from '@stormglass/core';
 import { LRUCache } from 'lru-cache';
 import {
   BUILD_MEMORY_MB_MAX,
   BUILD_MS_MAX,
   type BuildTask,
+  type Bundled,
   unsupported,
 } from '../build/build-task.ts';
 import type { NodeInJail } from '../packages/programs.ts';
@@ -44,13 +45,13 @@ interface Job {
 
 interface Waiting extends Job {
   /** Gets `undefined` if the job has to be run again, alone. */
-  readonly settle: (built: Result<Artifact> | undefined) => void;
+  readonly settle: (built: Result<Bundled> | undefined) => void;
 }
 
 export class BuildProcesses {
   readonly #inTurn = fewAtATime(BUILDS_AT_ONCE);
   readonly #waiting: Waiting[] = [];
-  readonly #recent = new LRUCache<string, Artifact>({
+  readonly #recent = new LRUCache<string, Bundled>({
     ...RECENT,
     sizeCalculation: ({ code, map }) => code.length + map.length,
   });
@@ -61,7 +62,7 @@ export class BuildProcesses {
   }
 
   /** Fails with `syntax-error`, `unsupported-module` or `unavailable`. */
-  async build(task: Omit<BuildTask, 'codePaths'>): Promise<Result<Artifact>> {
+  async build(task: Omit<BuildTask, 'codePaths'>): Promise<Result<Bundled>> {
     const input = JSON.stringify({ ...task, codePaths: this.#node.codePaths } satisfies BuildTask);
     const key = hash('sha256', input);
     const recent = this.#recent.get(key);
@@ -72,7 +73,7 @@ export class BuildProcesses {
     return built;
   }
 
-  #withOthers(job: Job): Promise<Result<Artifact> | undefined> {
+  #withOthers(job: Job): Promise<Result<Bundled> | undefined> {
     return new Promise((settle) => {
       this.#waiting.push({ ...job, settle });
       void sleep(GATHER_MS).then(() => this.#inTurn(() => this.#runWaiting()));
@@ -88,12 +89,12 @@ export class BuildProcesses {
       settle(all?.ok === true ? all.value[index] : undefined);
   }
 
-  async #alone(job: Job): Promise<Result<Artifact>> {
+  async #alone(job: Job): Promise<Result<Bundled>> {
     const all = await this.#run([job], BUILD_MS_MAX);
     return all.ok ? must(all.value[0], 'each task has its answer') : all;
   }
 
-  async #run(jobs: readonly Job[], timeLimitMs: number): Promise<Result<Result<Artifact>[]>> {
+  async #run(jobs: readonly Job[], timeLimitMs: number): Promise<Result<Result<Bundled>[]>> {
     const readPaths = [...new Set(jobs.flatMap((job) => job.readPaths))];
     const end = await this.#node.run([`--max-old-space-size=${BUILD_MEMORY_MB_MAX}`, ENTRY], {
       input: `[${jobs.map(({ input }) => input).join(',')}]`,
@@ -111,7 +112,7 @@ export class BuildProcesses {
       return beyond(`${BUILD_MEMORY_MB_MAX} MB of memory`);
     if (end.code !== 0)
       throw new Error(`The build ended with ${end.code}: ${end.errors.slice(-2_000)}`);
-    const built: Result<Artifact>[] = JSON.parse(end.output);
+    const built: Result<Bundled>[] = JSON.parse(end.output);
     return succeed(built);
   }
 }

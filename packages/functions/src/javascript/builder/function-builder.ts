@@ -1,7 +1,7 @@
 /**
  * Provides the packages that a source imports, and builds its artifact.
  */
-import { type Artifact, fail, type Result, succeed } from '@stormglass/core';
+import { type Artifact, fail, type FunctionWarning, type Result, succeed } from '@stormglass/core';
 import type { BuildPlan } from '../host/analyze-function.ts';
 import { BuildProcesses } from './build-process.ts';
 import { importsOfPackage } from '../build/build-task.ts';
@@ -16,6 +16,8 @@ import type { NodeInJail, RunProgram } from '../packages/programs.ts';
 
 export interface Built {
   readonly artifact: Artifact;
+  /** About its packages. */
+  readonly warnings: readonly FunctionWarning[];
   /** Absent if the source imports no package. */
   readonly packages: Readonly<Record<string, string>> | undefined;
 }
@@ -58,8 +60,10 @@ export class FunctionBuilder {
     const built = await this.#processes.build({ plan, packages });
     if (!built.ok) return built;
     const versions = packages.map(({ name, version }) => [name, version]);
+    const { warnings = [], ...artifact } = built.value;
     return succeed({
-      artifact: built.value,
+      artifact,
+      warnings,
       packages: versions.length > 0 ? Object.fromEntries(versions) : undefined,
     });
   }

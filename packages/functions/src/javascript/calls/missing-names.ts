@@ -16,7 +16,8 @@ const BYTES = 'Use Uint8Array with TextEncoder, TextDecoder, atob and btoa.';
 const CLOUD = `cloud has ${methods.slice(0, -1).join(', ')} and ${methods.at(-1)}.`;
 const LIMITS = 'It is switched off for functions: it would reach past their limits.';
 const CRYPTO = "The global crypto is the web's. For Node's: import crypto from 'node:crypto'.";
-const RUNTIME = 'This is neither Deno nor Bun. What they have as web standards is here.';
+const RUNTIME =
+  'This is neither Deno nor Bun. Their serve and env are here, and the web standards.';
 
 export const insteadOf: ReadonlyMap<string, string> = new Map([
   ['process', 'Save the function again, and it has process.env.'],
@@ -45,6 +46,16 @@ export const insteadOf: ReadonlyMap<string, string> = new Map([
   ['FinalizationRegistry', LIMITS],
   ['Deno', RUNTIME],
   ['Bun', RUNTIME],
+  ['caches', 'Keep the response in a key that expires: cloud.put(key, text, { ttlMs }).'],
+  ['HTMLRewriter', 'Change the text of the page, or import a package that parses HTML.'],
+  ['WebSocketPair', 'A function answers and ends.'],
+  ['EventSource', 'Use fetch.'],
+  ['BroadcastChannel', 'Use cloud.send, or a key.'],
+  ['FileReader', 'A Blob has text() and bytes().'],
+  ['FixedLengthStream', 'Use TransformStream.'],
+  ['IdentityTransformStream', 'Use TransformStream.'],
+  ['scheduler', 'Use cloud.sleep to wait.'],
+  ['EdgeRuntime', 'Use the waitUntil of the context.'],
   ['cloud', 'Name it as a parameter of the function: (x, cloud) => …'],
 ]);
 

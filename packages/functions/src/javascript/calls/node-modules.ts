@@ -3,6 +3,7 @@
  */
 const NAMES = [
   'assert',
+  'async_hooks',
   'buffer',
   'console',
   'crypto',

@@ -21,7 +21,10 @@ import {
   type PlannedModule,
   type PlannedModules,
   planModules,
+  refusalOfImport,
 } from './build-plan.ts';
+import { NODE_EXPORTS } from './node-exports.ts';
+import { findWarnings, UNCHECKED } from '../warnings/find-warnings.ts';
 import { lowerTypeScript } from '../page/lower-typescript.ts';
 
 /** How wide Node prints a tab in the excerpt of an error. */
@@ -72,8 +75,7 @@ function stripTypes(source: string): Result<string> {
 }
 
 export type { AdapterSettings, FunctionSource, NodeModule, PlannedImport, PlannedModule };
-export { NODE_EXPORTS } from './node-exports.ts';
-export { nodeModuleOf };
+export { NODE_EXPORTS, nodeModuleOf };
 
 /** The author's text as a build needs it. */
 export interface BuildPlan extends PlannedModules {
@@ -115,13 +117,25 @@ export function planFunction(input: FunctionSource): Result<PlannedFunction> {
   const analysis = analyzeSource(lowered, stripTypes, planModules, findAnyEntry);
   if (!analysis.ok) return analysis;
   const { entry, module, files: reached } = analysis.value;
-  const definition = { ...analysis.value.definition, source: input.source };
   const { adapter } = entry;
   // A lowered source needs its project again, and only an artifact remembers that.
   const mustBuild = adapter !== undefined || isLowered;
   const planned = mustBuild ? planModules(module, reached, true) : succeed(analysis.value.imports);
   if (!planned.ok) return planned;
   const imports = planned.value;
+  const warnings =
+    input.isUnchecked === true
+      ? UNCHECKED
+      : findWarnings(analysis.value, {
+          isBuilt: imports !== undefined,
+          nodeExports: NODE_EXPORTS,
+          refusalOf: (specifier, from) => refusalOfImport(specifier, from, reached),
+        });
+  const definition = {
+    ...analysis.value.definition,
+    source: input.source,
+    ...(warnings.length > 0 && { warnings }),
+  };
   if (imports === undefined) return succeed({ definition, plan: undefined });
   const modules = imports.modules.map((one) =>
     one.file === undefined ? { ...one, code: definition.javascript } : one,

@@ -7,17 +7,27 @@ import type { Project } from '@stormglass/contract';
 import { fail, type Failure, type Result, succeed } from '@stormglass/core';
 import { insteadOfModule, type NodeModule, nodeModuleOf } from '../calls/node-modules.ts';
 import { nodesOf, placeOf, topLevelAwaitOf } from '../source/parse-module.ts';
-import { LIBRARIES } from '../source/registrations.ts';
+import {
+  mayUsePlatformGlobals,
+  type PlatformGlobal,
+  platformGlobalsIn,
+} from '../source/platform-globals.ts';
 import { isCode, isRelative, isText, type SourceFiles } from '../source/source-files.ts';
 import type { SourceModule } from '../source/source-module.ts';
 import { type Import, mayNeedBuild, usesOf } from '../source/uses-of.ts';
 import { lackingName } from './node-exports.ts';
+import { platformModuleOf, refusalOfPlatform } from './platform-modules.ts';
 
 type Target =
   | { readonly kind: 'file'; readonly file: string }
   | { readonly kind: 'node'; readonly name: NodeModule }
-  | { readonly kind: 'platform'; readonly form: 'google' | 'azure' }
-  | { readonly kind: 'package'; readonly name: string; readonly specifier: string };
+  | { readonly kind: 'platform'; readonly form: string }
+  | {
+      readonly kind: 'package';
+      readonly name: string;
+      readonly specifier: string;
+      readonly range?: string | undefined;
+    };
 
 /** An import that is not planned throws when it is reached. */
 export interface PlannedImport {
@@ -42,6 +52,8 @@ export interface PlannedModules {
   readonly modules: readonly PlannedModule[];
   /** The author's identifiers. Error messages quote them, so the build must keep them. */
   readonly names: readonly string[];
+  /** The globals of other platforms that the modules use. */
+  readonly globals?: readonly PlatformGlobal[];
   /** A module awaits at its top level. */
   readonly awaits?: boolean;
   /** The `aliases` and `modules` that the plan rests on. Absent if it would be the same without a project. */
@@ -50,6 +62,9 @@ export interface PlannedModules {
 
 const PACKAGE = /^(?<name>(?:@[\w~-][\w.~-]*\/)?[a-z\d][\w.~-]*)(?:\/[^\\\0?#]*)?$/iu;
 const NAME_LENGTH_MAX = 214;
+/** As `npm:@scope/name@^1.2/path`. */
+const DENO_NPM =
+  /^npm:((?:@[^/@]{1,99}\/)?[^/@]{1,99})(?:@([\^~]?\d+(?:\.\d+){0,2}|latest))?(\/.*)?$/u;
 
 /** The target, or why there is none. */
 function targetOf(written: string, from: SourceModule, files: SourceFiles): Target | string {
@@ -64,16 +79,47 @@ function targetOf(written: string, from: SourceModule, files: SourceFiles): Targ
       ? { kind: 'file', file }
       : `${specifier} is neither JavaScript, TypeScript nor JSON. Export its text from a module.`;
   }
-  const form = LIBRARIES.get(specifier);
-  if (form !== undefined) return { kind: 'platform', form };
+  const provided = platformModuleOf(specifier);
+  if (provided !== undefined) return { kind: 'platform', form: provided.form };
+  const [, ofNpm, range, below = ''] = DENO_NPM.exec(specifier) ?? [];
+  if (ofNpm !== undefined && PACKAGE.test(ofNpm + below) && !below.includes('..'))
+    return { kind: 'package', name: ofNpm, specifier: ofNpm + below, range };
   const node = nodeModuleOf(specifier);
   if (node !== undefined) return { kind: 'node', name: node };
   if (isBuiltin(specifier) || specifier.startsWith('node:'))
     return `A function cannot import ${specifier}. ${insteadOfModule(specifier)}`;
+  const refusal = refusalOfPlatform(specifier.slice(0, NAME_LENGTH_MAX));
+  if (refusal !== undefined) return refusal;
   const name = PACKAGE.exec(specifier)?.groups?.['name'];
   return name === undefined || name.length > NAME_LENGTH_MAX || specifier.split('/').includes('..')
     ? `${specifier.slice(0, NAME_LENGTH_MAX)} is neither the name of an npm package nor a relative path into \`files\`.`
     : { kind: 'package', name, specifier };
+}
+
+/** Why this import throws when it is reached, if it does. */
+export function refusalOfImport(
+  specifier: string,
+  from: SourceModule,
+  files: SourceFiles,
+): string | undefined {
+  const target = targetOf(specifier, from, files);
+  return typeof target === 'string' ? target : undefined;
+}
+
+/** The first name that is taken from a module which Stormglass provides, and that the module lacks. */
+function lackingIn(target: Target | string, specifier: string, names: Import['names']) {
+  if (typeof target !== 'string' && target.kind === 'node') return lackingName(target.name, names);
+  const known =
+    typeof target !== 'string' && target.kind === 'platform'
+      ? platformModuleOf(specifier)?.names
+      : undefined;
+  const other = known && names.find(({ name }) => !known.includes(name));
+  return (
+    other && {
+      detail: `${specifier} has no ${other.name} here. It has ${known.join(', ') || 'only types'}.`,
+      ...placeOf(other.node),
+    }
+  );
 }
 
 function planJson(file: string, text: string): Result<PlannedModule> {
@@ -98,6 +144,7 @@ class Planner {
   /** Whether the source can run only as an artifact. */
   needsBuild = false;
   readonly names = new Set<string>();
+  readonly globals = new Set<PlatformGlobal>();
   awaits = false;
   #hasTexts = false;
   readonly #aliases = new Map<string, Record<string, string>>();
@@ -130,18 +177,17 @@ class Planner {
     const { file, program, javascript: code } = module;
     const uses = usesOf(module);
     const imports: PlannedImport[] = [];
-    this.needsBuild ||= uses.namesBuffer;
+    for (const name of platformGlobalsIn(module)) this.globals.add(name);
+    this.needsBuild ||= uses.namesBuffer || this.globals.size > 0;
     for (const { specifier, node, reached, isRequire, names } of uses.imports) {
       const place = { ...placeOf(node), ...(file !== undefined && { file }) };
       const alias = this.#files.aliasOf(specifier, file);
-      const isProvided = alias !== undefined || LIBRARIES.has(specifier);
+      const isProvided = alias !== undefined || platformModuleOf(specifier) !== undefined;
       const refusal = isProvided ? undefined : this.#files.refusalOf(specifier);
       const target = refusal ?? targetOf(specifier, module, this.#files);
       if (alias !== undefined)
         this.#aliases.set(file ?? '', { ...this.#aliases.get(file ?? ''), [specifier]: alias });
-      const isOfNode = typeof target !== 'string' && target.kind === 'node';
-      const lacking =
-        isOfNode && reached === 'always' ? lackingName(target.name, names) : undefined;
+      const lacking = reached === 'always' ? lackingIn(target, specifier, names) : undefined;
       if (lacking !== undefined)
         return fail({ type: 'unsupported-module', module: specifier, ...place, ...lacking });
       if (typeof target !== 'string') imports.push({ specifier, target, reached, place });
@@ -169,7 +215,8 @@ export function planModules(
   mustBuild = false,
 ): Result<PlannedModules | undefined> {
   const mayAwait = files.project !== undefined && source.javascript.includes('await');
-  if (!mustBuild && !mayAwait && !mayNeedBuild(source.javascript)) return succeed(undefined);
+  const mayNeed = mayNeedBuild(source.javascript) || mayUsePlatformGlobals(source.javascript);
+  if (!mustBuild && !mayAwait && !mayNeed) return succeed(undefined);
   const planner = new Planner(files);
   const modules: PlannedModule[] = [];
   const reached = new Set<string | undefined>([undefined]);
@@ -180,8 +227,10 @@ export function planModules(
     for (const { target } of planned.value.imports)
       if (target.kind === 'file') reached.add(target.file);
   }
-  const { needsBuild, names, awaits, project } = planner;
+  const { needsBuild, names, globals, awaits, project } = planner;
   return succeed(
-    needsBuild || mustBuild ? { modules, names: [...names], awaits, project } : undefined,
+    needsBuild || mustBuild
+      ? { modules, names: [...names], globals: [...globals], awaits, project }
+      : undefined,
   );
 }

@@ -16,6 +16,7 @@ export const NODE_EXPORTS: Readonly<Record<NodeModule, readonly string[]>> = {
   'assert/strict': names(`AssertionError deepEqual deepStrictEqual doesNotMatch doesNotReject
     doesNotThrow equal fail ifError match notDeepEqual notDeepStrictEqual notEqual notStrictEqual ok
     rejects strict strictEqual throws`),
+  async_hooks: ['AsyncLocalStorage', 'AsyncResource'],
   buffer: names(`Buffer INSPECT_MAX_BYTES SlowBuffer atob btoa constants kMaxLength`),
   console: names(`Console assert clear count countReset createTask debug dir dirxml error group
     groupCollapsed groupEnd info log profile profileEnd table time timeEnd timeLog timeStamp trace warn`),

@@ -33,6 +33,12 @@ test.each([
   ['fetch', 'import { Hono } from "hono"; export default new Hono().get("/", (c) => c.text(""))'],
   ['fetch', 'import app from "app"; export default (request) => app.fetch(request)'],
   ['fetch', 'export default async (req) => Response.json(await req.json())'],
+  ['fetch', 'export const GET = () => new Response(), POST = () => 1'],
+  ['fetch', 'export default async (request, context) => new Response(request.url)'],
+  ['fetch', 'addEventListener("fetch", f); export function helper() {}'],
+  ['ports', 'if (import.meta.main) Deno.serve(f); export default (a) => a'],
+  ['ports', 'export const GET = (key, cloud) => cloud.get(key)'],
+  ['ports', 'export default (request, context) => [request.id, context]'],
   ['openwhisk', 'function main({ name }) {}'],
   ['openwhisk', 'const act = (params) => params.name; exports.main = act'],
   ['google', 'const say = (res) => res.send(1); exports.hello = (req, res) => say(res)'],
@@ -99,6 +105,9 @@ test.each([
   ['bindings do not exist', 'module.exports = (context, req) => { context.bindings.queue = 1 }'],
   ['needs a socket', 'import Koa from "koa"; const app = new Koa(); export default app'],
   ['needs a socket', `${GOOGLE} const app = require('fastify')(); ff.http('a', app)`],
+  ['Nothing calls queue', 'export default { queue() {} }'],
+  ["Cloudflare's own", 'import { env } from "cloudflare:workers"; export default () => env'],
+  ['has no userAgent', 'import { userAgent } from "next/server"; export default () => userAgent'],
   ['generator', 'export default { *fetch() {} }'],
   ['name its "form"', 'export default { get() {} }'],
 ])('[HOST30] the refusal says "%s": %s', (words, source) => {
@@ -145,6 +154,22 @@ test('[HOST30] `export` and `form` decide', () => {
   );
   expect(plan(`${GOOGLE} ff.http('a', f); ff.http('b', f)`, { export: 'b' })).toMatchObject({
     plan: { adapter: { registered: { name: 'b' } } },
+  });
+});
+
+test.each([
+  'export default (request, context) => new Response(request.body)',
+  'export const GET = () => Response.json(1)',
+])('[HOST30] it gets a request, unless it has run with ports: %s', (source) => {
+  expect(formOf(source)).toBe('fetch');
+  expect(formOf(source, { saved: { form: 'ports', ports: [] } })).toBe('ports');
+});
+
+test('a package may be imported as Deno does', () => {
+  expect(plan('import "npm:@a/b@^1.2/c"; export default () => 1')).toMatchObject({
+    plan: {
+      modules: [{ imports: [{ target: { name: '@a/b', specifier: '@a/b/c', range: '^1.2' } }] }],
+    },
   });
 });
 

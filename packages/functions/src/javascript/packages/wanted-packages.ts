@@ -33,6 +33,9 @@ export function wantedBy(plan: BuildPlan, sources: Sources): Result<Wanted> {
   const lock = sources.project?.lock ?? {};
   const targets = plan.modules.flatMap(({ imports }) => imports.map(({ target }) => target));
   const names = new Set(targets.flatMap((one) => (one.kind === 'package' ? [one.name] : [])));
+  for (const one of targets)
+    if (one.kind === 'package' && one.range !== undefined && !ranges.has(one.name))
+      ranges.set(one.name, one.range);
   const packages: WantedPackage[] = [];
   for (const name of [...names].toSorted()) {
     const [range, id] = [ranges.get(name), ids.get(name)];

@@ -4,8 +4,9 @@
  */
 import type { Failure, FunctionDefinition } from '@stormglass/core';
 import { lowerTypeScript } from './lower-typescript.ts';
-import { Names } from '../source/names.ts';
+import { namesOf } from '../source/names.ts';
 import { findAnyEntry } from '../source/platform-entry.ts';
+import { LISTENING, platformGlobalsIn } from '../source/platform-globals.ts';
 import { SourceFiles } from '../source/source-files.ts';
 import { parseSource, type SourceText } from '../source/source-module.ts';
 import type { Mistake } from './mistake.ts';
@@ -40,7 +41,7 @@ export function checkFunction(input: Source): readonly Mistake[] {
   const parsed = parse(input);
   if (!parsed.ok) return mistakesOf(parsed.failure);
   const { program } = parsed.value;
-  const names = new Names(program);
+  const names = namesOf(program);
   const entry = findAnyEntry(
     parsed.value,
     new SourceFiles(input.files, stripTypes, input.project),
@@ -49,7 +50,14 @@ export function checkFunction(input: Source): readonly Mistake[] {
   const cloud = followCloud(names, entry.ok ? entry.value.cloud : undefined);
   const isScript = program.sourceType === 'script';
   const hasExports = program.body.some(({ type }) => type.startsWith('Export'));
+  const adapter = entry.ok ? entry.value.adapter : undefined;
+  const ofPlatforms = [
+    ...platformGlobalsIn(parsed.value),
+    ...(adapter?.variant === 'listener' ? LISTENING : []),
+  ];
   const ofForm = [
+    ...ofPlatforms.map((name) => name.replace(/\..*/u, '')),
+    ...Object.keys(adapter?.hasGlobalVariables === true ? (input.env ?? {}) : {}),
     'Buffer',
     'process',
     'require',

@@ -17,6 +17,7 @@ export interface HandlerContext {
   readonly cloud: unknown;
   readonly awsRequestId: string;
   readonly functionName: string;
+  readonly getRemainingTimeInMillis?: () => number;
 }
 
 export interface Call extends HandlerContext {
@@ -27,6 +28,8 @@ export interface Call extends HandlerContext {
   readonly ownSegments: readonly string[];
   /** The path below the endpoint's own, with a first slash. */
   readonly subPath: string;
+  /** The parameter that takes the rest of the path, if there is one. */
+  readonly restParam?: string | undefined;
   readonly sourceIp: string | undefined;
 }
 
@@ -120,6 +123,7 @@ function callOf(event: unknown, { cloud, awsRequestId, functionName }: HandlerCo
     isAtUrl: true,
     params: event.pathParameters ?? {},
     ownSegments: own,
+    restParam: /\{(\w+)\+\}$/u.exec(routeOf(event))?.[1],
     subPath: `/${event.rawPath
       .split('/')
       .slice(own.length + 1)

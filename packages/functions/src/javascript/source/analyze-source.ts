@@ -13,7 +13,7 @@ import {
 } from '@stormglass/core';
 import { type EntryFinder, findEntry, type NamedEntry } from './find-entry.ts';
 import type { FoundEntry } from './found-entry.ts';
-import { Names } from './names.ts';
+import { namesOf } from './names.ts';
 import { SourceFiles } from './source-files.ts';
 import {
   parseSource,
@@ -28,6 +28,8 @@ export interface FunctionSource
   readonly timeoutMs?: number | undefined;
   readonly memoryMb?: number | undefined;
   readonly version: number;
+  /** The search for warnings has taken too long, and is left out. */
+  readonly isUnchecked?: boolean;
 }
 
 export interface Analysis<Imports> {
@@ -72,7 +74,7 @@ function namesProcess(
   if (!javascript.includes('process')) return false;
   return (
     /\b(?:globalThis|global|self)\??\.process\b/u.test(javascript) ||
-    new Names(program).undeclared.some(({ identifier }) => identifier.name === 'process')
+    namesOf(program).undeclared.some(({ identifier }) => identifier.name === 'process')
   );
 }
 

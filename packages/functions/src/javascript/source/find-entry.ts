@@ -246,6 +246,8 @@ export function isHandler(
   exports: ModuleExports,
 ): boolean {
   if (name === 'handler' || value === undefined) return true;
+  const { node: made } = exports.follow(value);
+  if (made.type === 'CallExpression' && keyOf(made.callee) === 'streamifyResponse') return true;
   if (isWhole(name) || isUnexported) return false;
   const { node } = functionOf(value, exports);
   if (!isFunctionNode(node)) return /handler$/iu.test(name);

@@ -23,6 +23,25 @@ export interface AdapterSettings {
   readonly ports?: readonly string[] | undefined;
   /** For `openwhisk`: `main(params)` is a function with a port too. Away from a URL it gets and returns any value. */
   readonly isAlsoPlain?: boolean | undefined;
+  /** For `fetch`, unless it is a Worker's export: it gets a context in place of `env`, or the source listens. */
+  readonly variant?: 'context' | 'listener' | undefined;
+  /** For `fetch`: the headers that get the caller's address. */
+  readonly addressHeaders?: readonly string[] | undefined;
+  /** For `context`: the export for each method. `*` is any other. */
+  readonly routes?:
+    | readonly {
+        readonly method: string;
+        readonly name: string;
+        readonly cloudPosition?: number | undefined;
+      }[]
+    | undefined;
+  readonly takesOnlyContext?: boolean | undefined;
+  /** For `context`: it may return nothing, and gets a request on a schedule. */
+  readonly isNetlify?: boolean | undefined;
+  /** For `context`: the patterns of Netlify's `config.path`. */
+  readonly paths?: readonly string[] | undefined;
+  /** For `listener`: it is a Worker, which has its variables as globals. */
+  readonly hasGlobalVariables?: boolean | undefined;
 }
 
 /** How the function of this name is called now. */

@@ -14,6 +14,15 @@ export interface Undeclared {
 const visibleIn = (scope: Scope | null): readonly string[] =>
   scope === null ? [] : [...scope.set.keys(), ...visibleIn(scope.upper)];
 
+const analysed = new WeakMap<Program, Names>();
+
+/** Analyses each module once. */
+export function namesOf(program: Program): Names {
+  const names = analysed.get(program) ?? new Names(program);
+  analysed.set(program, names);
+  return names;
+}
+
 export class Names {
   readonly undeclared: readonly Undeclared[];
   readonly #parents = new Map<object, AnyNode>();

@@ -18,8 +18,15 @@ function isNode(value: unknown): value is AnyNode {
   return typeof value === 'object' && value !== null && 'type' in value && 'start' in value;
 }
 
-export const childrenOf = (node: Node): readonly AnyNode[] =>
-  Object.values(node).flat().filter(isNode);
+/** Every analysis of a source spends most of its time here, and `flat` is slow. */
+export function childrenOf(node: Node): readonly AnyNode[] {
+  const children: AnyNode[] = [];
+  for (const value of Object.values(node)) {
+    if (isNode(value)) children.push(value);
+    else if (Array.isArray(value)) for (const one of value) if (isNode(one)) children.push(one);
+  }
+  return children;
+}
 
 function isPlace(value: unknown): value is Place {
   return (

@@ -31,12 +31,20 @@ import {
   formOfObject,
   makerOf,
   readsFormat1,
+  ROUTE_NAME,
   type Shape,
   shapeOf,
 } from './recognise-form.ts';
 import { type Registration, registrationsIn } from './registrations.ts';
 import { contradicts, settleForm } from './settle-form.ts';
 import type { SourceModule } from './source-module.ts';
+import {
+  addressHeadersOf,
+  contextSettingsOf,
+  listenersOf,
+  listeningAmong,
+  routesAmong,
+} from './web-entry.ts';
 
 const AZURE_TRIGGERS =
   /^(?:http|get|post|put|patch|deleteRequest|timer|storageQueue|serviceBus\w+|event(?:Hub|Grid))$/u;
@@ -133,7 +141,7 @@ function settingsOf(
 interface Search {
   readonly exports: ModuleExports;
   /** The source, and the files that it imports. */
-  readonly modules: readonly SourceModule[];
+  readonly modules: readonly [SourceModule, ...SourceModule[]];
   readonly named: NamedEntry;
 }
 
@@ -152,6 +160,7 @@ function formOfExport(chosen: ChosenExport, { exports, modules }: Search): Adapt
   const isMade = value !== undefined && !isFunctionNode(exports.follow(value).node);
   if (form !== undefined && !(/handler$/iu.test(name) && (isMade || form === 'fetch'))) return form;
   if (isHandler(chosen, exports)) return readsFormat1(shape, modules) ? 'lambda-1.0' : undefined;
+  if (shape === undefined && ROUTE_NAME.test(name)) return 'fetch';
   return shape === undefined && value ? formOfObject(value, exports, modules) : undefined;
 }
 
@@ -179,9 +188,16 @@ function adaptedExport(
     return refuse(NO_BINDINGS, own);
   const handler = form === 'lambda-1.0' ? handlerOf(chosen, exports) : undefined;
   const takesCallback = handler?.ok === true && handler.value.takesCallback;
-  const entry = entryWith({ takesCallback, ...settingsOf(form, shape, named) }, own);
+  const [module] = search.modules;
+  const ofWeb = form === 'fetch' && {
+    addressHeaders: addressHeadersOf(search.modules),
+    ...(!mayBeObject && contextSettingsOf({ chosen, shape, module, named }, exports)),
+  };
+  const entry = entryWith({ takesCallback, ...settingsOf(form, shape, named), ...ofWeb }, own);
   // Knative's adapter takes all exports, to find `init` beside `handle`.
-  const isAll = form === 'knative' && name === 'handle' && !isUnexported;
+  const isAll =
+    (form === 'knative' && name === 'handle' && !isUnexported) ||
+    entry.adapter?.routes !== undefined;
   return succeed({ ...entry, exportName: isAll ? undefined : exportNameOf(name), isUnexported });
 }
 
@@ -223,17 +239,35 @@ function callsBackIn({ value }: ChosenExport, exports: ModuleExports): boolean {
   return own !== undefined && mustBeHandler(own.node);
 }
 
+function listeningEntry({ exports, modules, named }: Search): FoundEntry | undefined {
+  const listening = listeningAmong(modules, exports.of(modules[0]), named);
+  if (listening === undefined) return undefined;
+  const hasGlobalVariables = listening.event !== undefined;
+  const own = hasGlobalVariables ? undefined : ownOf(listenersOf(listening, exports)[0], exports);
+  const addressHeaders = addressHeadersOf(modules);
+  return entryWith(
+    { form: 'fetch', variant: 'listener', registered: {}, hasGlobalVariables, addressHeaders },
+    own,
+  );
+}
+
 /** Fails with `unsupported-signature`. */
 export const findAnyEntry: EntryFinder = (module, files, named) => {
   const exports = new ModuleExports(files);
   const all = exports.of(module);
-  const modules = [module, ...files.parsed()];
+  const modules = [module, ...files.parsed()] as const;
   const registrations = modules
     .flatMap(registrationsIn)
     .filter(({ form }) => form === (named.form ?? form));
   if (registrations.length > 0) return registeredEntry(registrations, exports, named);
   const search = { exports, modules, named };
+  const listening = listeningEntry(search);
+  if (listening !== undefined) return succeed(listening);
   const usual = chooseExport(module, exports, named.export);
+  const mayBeRoutes =
+    !usual.ok && named.export === undefined && (named.form ?? 'fetch') === 'fetch';
+  const [route] = mayBeRoutes ? routesAmong(all, exports) : [];
+  if (route !== undefined) return adaptedExport('fetch', route, search);
   const chosen = usual.ok
     ? usual.value
     : named.export === undefined
@@ -248,6 +282,14 @@ export const findAnyEntry: EntryFinder = (module, files, named) => {
   const plain = usual.ok ? plainEntry(chosen, search) : undefined;
   if (plain !== undefined) return succeed(plain);
   const form = named.form ?? formOfExport(chosen, search);
+  const members =
+    chosen.value && form === undefined ? membersOf(exports.follow(chosen.value)) : undefined;
+  const trigger = ['queue', 'email', 'tail'].find((name) => members?.has(name));
+  if (trigger !== undefined)
+    return refuse(
+      `Nothing calls ${trigger} here. A Worker needs fetch or scheduled.`,
+      members?.get(trigger),
+    );
   if (!isAdapted(form)) return entryOfExport(chosen, exports, form);
   // `module.exports = { fetch, scheduled }` is one object, as a default export is.
   const whole = chosen.name === 'fetch' ? all.get(ITSELF) : undefined;

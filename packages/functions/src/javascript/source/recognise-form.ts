@@ -20,6 +20,8 @@ export interface Shape {
   readonly isFirstDestructured: boolean;
   /** The first has a default value other than `{}`. */
   readonly hasFirstDefault: boolean;
+  /** The parameters as they are written, with their types. */
+  readonly signature: string;
   readonly ofFirst: string;
   readonly ofSecond: string;
   readonly text: string;
@@ -42,6 +44,7 @@ export function shapeOf(name: string, own: OwnFunction, exports: ModuleExports):
     hasFirstDefault:
       fallback !== undefined &&
       (fallback.type !== 'ObjectExpression' || fallback.properties.length > 0),
+    signature: module.source.slice(node.start, node.body.start),
     ofFirst: usesOfParameter(own, 0, exports).join('\n'),
     ofSecond: usesOfParameter(own, 1, exports).join('\n'),
     text: module.javascript.slice(node.start, node.end),
@@ -123,6 +126,37 @@ const isFetch = ({ titles, first, ofFirst, text }: Shape): boolean =>
     (/\bResponse\b/u.test(text) &&
       (titles[0] === 'fetch' || text.includes(`new URL(${first}.url)`))));
 
+/** The exports of Next.js and its like, and those of Cloudflare Pages. */
+export const ROUTE_NAME =
+  /^(?:GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS|ALL|onRequest(?:Get|Head|Post|Put|Patch|Delete|Options)?)$/u;
+
+const MAKES_RESPONSE = /\bnew \w*Response\b|Response\.(?:json|redirect|next|rewrite)\(/u;
+
+const isRoute = ({ titles: [name = ''], first, text }: Shape): boolean =>
+  ROUTE_NAME.test(name) &&
+  (name.startsWith('onRequest')
+    ? /^(?:|context|ctx)$/u.test(first)
+    : REQUEST.test(first) || (/^(?:|context|ctx)$/u.test(first) && MAKES_RESPONSE.test(text)));
+
+/** As at Netlify and Vercel, where a function need not read its request. */
+function takesRequest(shape: Shape): boolean {
+  const { count, first, second, signature, ofFirst, ofSecond, text } = shape;
+  if (
+    count === 0 ||
+    count > 2 ||
+    !(REQUEST.test(first) || (first === '' && !shape.isFirstDestructured))
+  )
+    return false;
+  if (count === 2 && !/^(?:|context|ctx|event)$/u.test(second)) return false;
+  return (
+    /^(?:next|rewrite|waitUntil|json|log|cookies\.\w+)\(\)$/mu.test(ofSecond) ||
+    /:\s*(?:Next)?Request\s*,.*:\s*Context\b|:\s*NextRequest\b/su.test(signature) ||
+    ((MAKES_RESPONSE.test(text) ||
+      (/:\s*Request\b/u.test(signature) && /\bfetch\(|new URL\(/u.test(text))) &&
+      !/^(?!(?:url|method|headers|body|signal|nextUrl|cookies|cf|geo|ip)\b|\()./mu.test(ofFirst))
+  );
+}
+
 const RETURNS_WEB_RESULT = /(?:\breturn|\bresolve\(|=>)[\s(]*\{\s*(?:statusCode|headers|body)\b/u;
 
 /** A page or an image that needs no parameter. `isBase64Encoded` and `cloud` show that it is no action. */
@@ -146,6 +180,8 @@ const RULES: readonly (readonly [AdaptedForm, (shape: Shape) => boolean])[] = [
   ['azure', isAzure],
   ['knative', isKnative],
   ['fetch', isFetch],
+  ['fetch', isRoute],
+  ['fetch', takesRequest],
   ['openwhisk', isOpenWhisk],
 ];
 

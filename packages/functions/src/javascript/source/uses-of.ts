@@ -2,7 +2,7 @@
  * A module's imports, and its uses of the globals that only a build provides.
  */
 import type { AnyNode } from 'acorn';
-import { Names } from './names.ts';
+import { type Names, namesOf } from './names.ts';
 import { isFunctionNode, isNamed, keyOf, nodesOf, textOf } from './parse-module.ts';
 import type { SourceModule } from './source-module.ts';
 import { importedBy } from './unbuilt-imports.ts';
@@ -69,7 +69,7 @@ export const mayNeedBuild = (javascript: string): boolean =>
   /\b(?:import|require|Buffer)\b|\bfrom\s*['"/]/u.test(javascript);
 
 export function usesOf({ program }: SourceModule): Uses {
-  const names = new Names(program);
+  const names = namesOf(program);
   const free = (name: string): readonly AnyNode[] =>
     names.undeclared.flatMap(({ identifier }) => (identifier.name === name ? [identifier] : []));
   // A library that was pasted into an ES module asks for `require`, and does without.

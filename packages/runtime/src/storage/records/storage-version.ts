@@ -46,6 +46,7 @@
  *    The server's own store has the ends of waits, and the results of items that have left a checkpoint.
  *    A run of a note has its lineage, and the index of due times names each run's line in the queue.
  *    The server's own store has the rounds in which a class buys.
+ *    A function may have `warnings`.
  */
 export const STORAGE_VERSION = 13;
 
