@@ -63,6 +63,7 @@ test.each([
   ['No queue, bucket or stream', 'exports.handler = (event) => event.Records.map(String)'],
   ['app.eventHub', `${AZURE} app.eventHub('a', { handler() {} })`],
   ['no extraOutputs', `${AZURE} app.get('a', (_, context) => context.extraOutputs.set(1))`],
+  ['No input binding', 'module.exports = (context, req, rows) => { context.res = { body: rows } }'],
   ['has no output', `${AZURE} output.blob({}); app.get('a', () => 1)`],
   [
     'bindings has no doc',

@@ -68,7 +68,6 @@ const AZURE_CONTEXT = hasNot('The context', {
   extraInputs: NO_BINDINGS,
   extraOutputs: NO_BINDINGS,
   df: 'Durable Functions do not exist. Use a flow.',
-  'triggerMetadata.*': BY_CALLERS,
   'executionContext.functionDirectory': FILES,
 });
 const azureBindings = (input: string): Check =>
@@ -195,7 +194,15 @@ function missingTriggers(subject: Subject): readonly Lack[] {
         : [],
     );
   const own = exported && functionOf(exported, exports);
-  const input = isFunctionNode(own?.node) ? parametersOf(own.node)[1] : undefined;
+  const [, input, bound] = isFunctionNode(own?.node) ? parametersOf(own.node) : [];
+  if (own && bound)
+    return [
+      {
+        node: bound,
+        module: own.module,
+        detail: `No input binding fills this parameter. ${NO_BINDINGS}`,
+      },
+    ];
   return own && input && adapter.takesValue && !/timer/iu.test(nameOf(input))
     ? [
         {
