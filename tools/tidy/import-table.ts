@@ -107,7 +107,7 @@ const schedulerZones: readonly Zone[] = layersOf(
   .slice(0, -1)
   .map((zone) => ({
     ...zone,
-    own: [...zone.own, protocol, ports, limits, turns, messaging, records],
+    own: [...zone.own, protocol, ports, limits, turns, messaging, records, idempotency],
   }));
 
 /** A storage node's parts, lowest first. Each may import those before it, and what the role may. */

@@ -1,6 +1,7 @@
 /**
- * Holds a time-out back until the scheduler has confirmed it (docs/protocol.md#standstills). Only the scheduler
- * knows whether the server has stood still, and a retry or an error edge must not catch what is the platform's.
+ * Holds a time-out back until the scheduler has confirmed it (docs/protocol.md#standstills). Only the
+ * scheduler knows whether the server has stood still, and a retry or an error edge must not catch a time-out
+ * that is the platform's.
  */
 import type { NodeId } from '@stormglass/core';
 import { REQUEST_RETRY_MS } from '../limits.ts';
@@ -74,6 +75,6 @@ export class TimeOuts {
   }
 }
 
-/** The long waits for storage of the attempt's call that has had most. Callees run while their callers wait. */
+/** The most that one running call has waited for storage. A caller loses the time that its callee does. */
 export const stallsIn = ({ calls }: LocalAttempt): number =>
   calls.values().reduce((most, { timer }) => Math.max(most, timer.stallsUs()), 0);

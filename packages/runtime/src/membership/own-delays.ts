@@ -1,5 +1,5 @@
 /**
- * Tells a lease that has lapsed because this process did not get to run from one that the engine has not renewed.
+ * Decides why a lease has lapsed: this process did not get to run, or the engine did not answer.
  */
 import { LEASE_SHARE_RELIED_ON } from '../limits.ts';
 import type { Cancel } from '../ports/timers.ts';

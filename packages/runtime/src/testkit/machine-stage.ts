@@ -31,7 +31,7 @@ export class StagedMachine {
   areRecordsUnreachable = false;
   /** Nothing has come over its links for a while, and they have not broken yet. */
   areLinksQuiet = false;
-  /** What its ports say of its pauses. */
+  /** The standstills that its ports report. */
   stoodStillMs = 0;
   machine!: Machine;
   started: ReadyMachine | MachineEnd | undefined;

@@ -27,7 +27,7 @@ export interface Invocation extends InvocationTerms {
   readonly id: InvocationId;
   readonly request: MessageOf<'scheduler.invoke'>;
   readonly startedUs: number;
-  /** The time that compactions and its earlier attempts' faults have cost it, and its time-out does not count. */
+  /** The time that compactions and faults have cost it, which its time-out does not count. */
   readonly pausedUs: number;
   /** The time of lost attempts that its time-out does count, because a caller waits. */
   readonly lostUs: number;
@@ -117,7 +117,7 @@ export function isUnrecorded({ request, attempt }: Invocation, hasFailed: boolea
   return hasFailed ? !attempt.commits.anyMayHaveWritten : !attempt.commits.hasCommitted;
 }
 
-/** The name under which the run holds locks. The tries of one request have the same, on whichever machines. */
+/** The name under which the run holds locks. All tries of one request have the same. */
 export const lockHolderOf = ({ id, request: { identity } }: Invocation): string =>
   identity === undefined ? id : `key\n${identity.key}`;
 

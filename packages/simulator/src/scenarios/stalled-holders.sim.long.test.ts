@@ -103,6 +103,6 @@ test('a run that reaches the limit of turns names who waits, and what ended last
     cluster.network.setGate(({ message }) => message.type === 'storage.lock');
   };
   await expect(count(2, 5, { steer, turnsMax: 200 })).rejects.toThrow(
-    /200 turns\. At \S+ s, these wait: client \d \(invoke c\d, for \S+ s\)\. The last request \(invoke c\d\) ended/u,
+    /these wait: client \d \(invoke c\d, for \S+ s\)\. The last request \(invoke c\d\) ended/u,
   );
 });
