@@ -64,7 +64,7 @@ class Orders {
   async finish(api: ApiDriver): Promise<void> {
     while (this.#resumed < this.#ids.length) await this.resume();
     for (const [result, id] of this.#ids.entries())
-      expect(await api.awaitInvocation(id)).toMatchObject({ result });
+      await expect.poll(() => api.awaitInvocation(id)).toMatchObject({ result });
     for (const key of ['taken', 'asked', 'shipped'])
       expect((await api.key(key)).value, key).toBe(this.#ids.length);
   }
@@ -79,7 +79,9 @@ test('machines of the last release are replaced one by one, and refused once the
   const engine = cleanUp.adopt(await TestEngine.start(), (one) => one.dispose());
   const cluster = await TestCluster.create(await engine.newDatabase());
   cleanUp.defer(() => cluster.dispose());
-  await Promise.all(cluster.machines.map((machine) => machine.start(release)));
+  // The first start compiles the sources, for the others too.
+  await cluster.machine(0).start(release);
+  await Promise.all(cluster.machines.slice(1).map((machine) => machine.start(release)));
   await cluster.whenSettled();
   await cluster.api().putFunction('segment', COUNT);
   await cluster.api().putDag('order', ORDER);
@@ -97,27 +99,26 @@ test('machines of the last release are replaced one by one, and refused once the
     await orders.resume();
     await load.progress();
   };
+  const upgrade = async () => (await cluster.status()).upgrade;
   const first = await cluster.controller();
   const [second, third] = cluster.machines.filter((machine) => machine !== first);
   await replace(second!, {});
   await replace(third!, {});
   await test.step('the older controller restarts, and a newer one takes over', async () => {
     await replace(first, release);
-    expect((await cluster.status()).upgrade).toEqual({
-      from: expect.any(Number),
-      to: expect.any(Number),
-    });
+    await expect.poll(upgrade).toEqual({ from: expect.any(Number), to: expect.any(Number) });
   });
   await replace(first, {});
-  await expect.poll(async () => (await cluster.status()).upgrade?.endsAt).toBeDefined();
+  await expect.poll(upgrade).toHaveProperty('endsAt');
   await load.finish();
 
   await test.step('a start of all machines ends the upgrade', async () => {
     await Promise.all(cluster.machines.map((machine) => machine.stop()));
     await first.start();
-    expect((await cluster.status()).upgrade).toBeUndefined();
+    expect(await upgrade()).toBeUndefined();
     await orders.finish(cluster.api(cluster.machines.indexOf(first)));
     await first.stop();
-    await expect(first.start(release)).rejects.toThrow('A newer release has written');
+    await expect(first.start(release)).rejects.toThrow('exit code 1');
+    await expect.poll(() => first.output).toContain('A newer release has written');
   });
 });

@@ -366,3 +366,24 @@ testRecorded(
   '12-runs',
   endEachRunOnce,
 );
+
+// `cloud.start` has begun the run. Three of its four items have been resumed, and their results have left the
+// checkpoint. The owner has bought one tea in a round, and a function was saved with a warning.
+const hasItemsAndRound = (invocation: string) => async (api: ApiDriver) => {
+  const resume = (node: string, value: string) =>
+    api.http.send('POST', `/api/v1/invocations/${invocation}/resume`, { node, value });
+  expect((await resume('all[0]/ok', 'x')).body).toMatchObject({ type: 'already-resumed' });
+  await resume('all[3]/ok', 'd');
+  expect(await api.awaitInvocation(invocation)).toMatchObject({
+    result: ['a150000', 'b150000', 'c150000', 'd150000'],
+  });
+  expect((await api.key('items')).value).toBe(4);
+  expect(await read(api, 'class/rounds/1')).toMatchObject({ stock: 499, counts: { counted: 1 } });
+  expect((await read(api, 'functions/cached')).warnings).toMatchObject([{ line: 1 }]);
+};
+
+testRecorded(
+  'format 13: results of items in parts, a round and a warning',
+  13,
+  hasItemsAndRound('s1fso9vumra36kco2ws'),
+);
