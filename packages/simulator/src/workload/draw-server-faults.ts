@@ -23,8 +23,9 @@ const MOMENTS_MAX: Readonly<Record<ServerMoment, number>> = {
 const ALWAYS_MS = 60_000;
 
 function drawCrash(random: Random, id: string, moment: ServerMoment, atMs: number): PlannedFault {
-  const count = drawInteger(random, { min: 1, max: MOMENTS_MAX[moment] });
   const isExact = moment === 'removed' || moment === 'overtook';
+  const countMax = isExact ? drawOne(random, [1, MOMENTS_MAX[moment]]) : MOMENTS_MAX[moment];
+  const count = drawInteger(random, { min: 1, max: countMax });
   const max = isExact ? 0 : drawOne(random, [0, 500, 5_000, 40_000]);
   const afterUs = drawInteger(random, { min: 0, max });
   const when = { atMs, aim: { moment, count, afterUs } };
@@ -71,12 +72,15 @@ export function drawJournalFaults(random: Random, { storages }: Scenario): reado
   const timesMs = Array.from({ length: drawInteger(random, { min: 1, max: 4 }) }, (_, index) =>
     drawInteger(random, { min: 100 + 150 * index, max: 250 + 150 * index }),
   );
-  const slow = drawChance(random, 0.7) ? [drawSlowDisk(random, drawOne(random, storages))] : [];
-  return [
-    ...slow,
-    ...drawTightDisks(random, storages),
-    ...drawCrashes(random, ['synced', 'removed', 'overtook'], timesMs),
-  ];
+  // The first disk has the journal. Its records may go too early if it is the faster, and too late if the slower.
+  const [first = '', ...followers] = storages;
+  const [disk, moment] = drawOne(random, [
+    [drawOne(random, followers), 'removed'],
+    [first, 'overtook'],
+  ] as const);
+  const slow = drawChance(random, 0.8) ? [drawSlowDisk(random, disk)] : [];
+  const crashes = drawCrashes(random, ['synced', moment, moment], timesMs);
+  return [...slow, ...drawTightDisks(random, storages), ...crashes];
 }
 
 /** @param burstsAtMs when the clients of the services act */
