@@ -23,7 +23,7 @@ import {
   type SimulationOptions,
 } from './run-simulation.ts';
 import { ServiceClients } from './service-clients.ts';
-import type { ServiceHosts } from './service-line.ts';
+import type { ServiceHosts, ServiceLineOptions } from './service-line.ts';
 
 /** Starts the services of each life of the server. */
 class SoleHost implements ServiceHosts {
@@ -101,7 +101,8 @@ export function runServer(
     };
     const watched = { ...options, onDelivery };
     const played = playedCluster({ seed, scenario }, recording, watched, hosts.start);
-    const onAnswer = (): void => onMoment('answered');
+    const onAnswer: ServiceLineOptions['onAnswer'] = (what) =>
+      played.driver.onMoment(what === 'cancel' ? 'cancelled' : 'answered');
     const services = new ServiceClients({ queue, hosts, scenario, record, onAnswer });
     const play: PlayedCluster['play'] = async (scripts) => {
       await played.play(scripts);

@@ -38,7 +38,7 @@ export interface ServiceLineOptions {
   readonly scenario: Scenario;
   readonly record: (entry: HistoryEntry) => void;
   /** Called as soon as a request has been answered. It may crash the machine. */
-  readonly onAnswer: () => void;
+  readonly onAnswer: (what: RequestedEntry['what']) => void;
 }
 
 export type Send<Answer> = (services: Services) => Promise<Result<Answer>>;
@@ -104,7 +104,7 @@ export class ServiceLine {
       outcome,
       ...(answer?.ok && detailsOf(answer.value)),
     });
-    if (isAnswered) onAnswer();
+    if (isAnswered) onAnswer(subject.what);
     return answer;
   }
 

@@ -11,11 +11,12 @@ import type { Range } from '../world/draws.ts';
 
 /**
  * - `started`: the process of a single server has begun.
+ * - `cancelled`: a cancellation is answered.
  * - `synced`: a disk has taken a save.
  * - `removed`: that save has removed a record, while another disk still saves what may have to replace it.
  * - `overtook`: another disk is still removing a record, which that save may have outdated.
  */
-export type ServerMoment = Moment | 'started' | 'synced' | 'removed' | 'overtook';
+export type ServerMoment = Moment | 'started' | 'cancelled' | 'synced' | 'removed' | 'overtook';
 
 /** From `atMs` on, the crash waits for the n-th such moment, and then for `afterUs`. */
 interface AimedMoment {

@@ -1,6 +1,6 @@
 /**
- * Draws the faults that are aimed at the steps of a single server: at those of its journal, and at those of its
- * services. A crash shows a wrong order of two saves only if their disks differ in speed.
+ * Draws the faults that are aimed at the steps of a single server: above all at those of its services.
+ * A crash shows a wrong order of two saves only if their disks differ in speed.
  */
 import type { Random } from '@stormglass/runtime';
 import { STANDSTILL_MS } from '../schedule/definitions.ts';
@@ -17,7 +17,14 @@ const MOMENTS_MAX: Readonly<Record<ServerMoment, number>> = {
   synced: 30,
   removed: 5,
   overtook: 5,
+  cancelled: 1,
   started: 1,
+};
+/** A save that has overtaken a removal must have the time to be answered. */
+const AFTER_US_MAX: Partial<Record<ServerMoment, number>> = {
+  removed: 0,
+  overtook: 2_000,
+  cancelled: 0,
 };
 /** Longer than the clients play. */
 const ALWAYS_MS = 60_000;
@@ -26,14 +33,14 @@ function drawCrash(random: Random, id: string, moment: ServerMoment, atMs: numbe
   const isExact = moment === 'removed' || moment === 'overtook';
   const countMax = isExact ? drawOne(random, [1, MOMENTS_MAX[moment]]) : MOMENTS_MAX[moment];
   const count = drawInteger(random, { min: 1, max: countMax });
-  const max = isExact ? 0 : drawOne(random, [0, 500, 5_000, 40_000]);
+  const max = AFTER_US_MAX[moment] ?? drawOne(random, [0, 500, 5_000, 40_000]);
   const afterUs = drawInteger(random, { min: 0, max });
   const when = { atMs, aim: { moment, count, afterUs } };
   const restartAfterMs = drawOne(random, [0, 0, 20, 200, 2_500]);
   return { id, kind: 'crash', machine: SERVER_MACHINE, when, restartAfterMs };
 }
 
-const drawSlowDisk = (random: Random, machine: string): PlannedFault => ({
+export const drawSlowDisk = (random: Random, machine: string): PlannedFault => ({
   id: `slow disk of ${machine}`,
   kind: 'slow-disk',
   machine,
@@ -42,17 +49,7 @@ const drawSlowDisk = (random: Random, machine: string): PlannedFault => ({
   extraUs: { min: 2_000, max: drawOne(random, [10_000, 40_000]) },
 });
 
-/** The journal changes between one batch and two phases at the beginning and the end of each. */
-const drawTightDisks = (random: Random, storages: readonly string[]): readonly PlannedFault[] =>
-  Array.from({ length: drawOne(random, [0, 0, 3]) }, (_, index) => ({
-    id: `tight disk ${index + 1}`,
-    kind: 'tight-disk',
-    machine: drawOne(random, storages),
-    atMs: 100 + 150 * index + drawInteger(random, { min: 10, max: 80 }),
-    durationMs: drawInteger(random, { min: 5, max: 60 }),
-  }));
-
-function drawCrashes(
+export function drawCrashes(
   random: Random,
   moments: readonly ServerMoment[],
   timesMs: readonly number[],
@@ -65,22 +62,6 @@ function drawCrashes(
       ? [first, drawCrash(own, `${id}, again in the start`, 'started', atMs)]
       : [first];
   });
-}
-
-/** For a server whose clients commit from the 100th millisecond on. */
-export function drawJournalFaults(random: Random, { storages }: Scenario): readonly PlannedFault[] {
-  const timesMs = Array.from({ length: drawInteger(random, { min: 1, max: 4 }) }, (_, index) =>
-    drawInteger(random, { min: 100 + 150 * index, max: 250 + 150 * index }),
-  );
-  // The first disk has the journal. Its records may go too early if it is the faster, and too late if the slower.
-  const [first = '', ...followers] = storages;
-  const [disk, moment] = drawOne(random, [
-    [drawOne(random, followers), 'removed'],
-    [first, 'overtook'],
-  ] as const);
-  const slow = drawChance(random, 0.8) ? [drawSlowDisk(random, disk)] : [];
-  const crashes = drawCrashes(random, ['synced', moment, moment], timesMs);
-  return [...slow, ...drawTightDisks(random, storages), ...crashes];
 }
 
 /** @param burstsAtMs when the clients of the services act */
@@ -111,7 +92,10 @@ export function drawServiceFaults(
     hasWorkers: drawChance(random, 0.6),
   };
   const paused = drawChance(random, 0.2) ? [standstill] : [];
-  return [...slow, ...paused, ...drawCrashes(random, moments, timesMs)];
+  const cancelled = drawChance(random, 0.5)
+    ? [drawCrash(random, 'crash at a cancellation', 'cancelled', 0)]
+    : [];
+  return [...slow, ...paused, ...cancelled, ...drawCrashes(random, moments, timesMs)];
 }
 
 /** In some scenarios the server's clock is set back, or so far ahead that a schedule cannot catch up. */

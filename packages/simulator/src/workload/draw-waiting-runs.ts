@@ -27,7 +27,12 @@ function drawRequests(random: Random, waits: number): readonly RunRequest[] {
     hasKey: drawChance(random, 0.5),
     againAfterMs: drawChance(random, 0.4) ? afterMs() : undefined,
   }));
-  return drawChance(random, 0.25) ? [...resumes, { afterMs: afterMs(), cancels: true }] : resumes;
+  // Right after a resume, a cancellation meets the segment that follows it.
+  const cancel = {
+    afterMs: drawOne(random, [0, afterMs(), (resumes[0]?.afterMs ?? 0) + 1]),
+    cancels: true,
+  } as const;
+  return drawChance(random, 0.3) ? [...resumes, cancel] : resumes;
 }
 
 /** @param mayDelete whether the run's definitions may be deleted */

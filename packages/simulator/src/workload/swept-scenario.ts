@@ -6,7 +6,6 @@ import type { Scenario } from '../schedule/scenario.ts';
 import { drawChance } from '../world/draws.ts';
 import { seededRandom } from '../world/seeded-random.ts';
 import { hasCompactions, withCompactions } from './draw-compactions.ts';
-import { drawJournalFaults } from './draw-server-faults.ts';
 import { drawMachinesScenario } from './machines-workload.ts';
 import { drawServerScenario } from './server-workload.ts';
 import {
@@ -18,6 +17,7 @@ import {
   withSpace,
 } from './with-features.ts';
 import { withFlows } from './with-flows.ts';
+import { withJournalFaults } from './with-journal-faults.ts';
 import { withReplicas } from './with-replicas.ts';
 import { withRequests } from './with-requests.ts';
 import { withServices } from './with-services.ts';
@@ -41,7 +41,7 @@ const SHARES = {
   /** The other seeds commit in two phases, and have separate roles unless the server crashes or compacts. */
   'shared machine': [0.5, 0],
   /** A share of the seeds with a shared machine. */
-  'journal faults': [0.6, 0],
+  'journal faults': [0.5, 0],
   flows: [0.25, 0.25],
   /** A share of the seeds with flows. */
   'nested calls': [0.5, 0.5],
@@ -90,8 +90,8 @@ export function drawSweptScenario(
     add('fetch', withFetches);
   }
   if (has('shared machine')) {
-    const aimed = has('journal faults') ? drawJournalFaults(random.fork('journal'), scenario) : [];
-    scenario = { ...scenario, sharesMachine: true, faults: [...scenario.faults, ...aimed] };
+    scenario = { ...scenario, sharesMachine: true };
+    add('journal faults', withJournalFaults);
   }
   add('lists', withLists);
   add('space', withSpace);
