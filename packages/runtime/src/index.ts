@@ -146,6 +146,7 @@ export {
   StoreRefusal,
   scanPages,
   type StoreGroup,
+  type StorePart,
 } from './ports/store.ts';
 export type { Cancel, Timers } from './ports/timers.ts';
 export type { Address, Role, Transport } from './ports/transport.ts';

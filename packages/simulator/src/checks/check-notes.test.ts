@@ -91,3 +91,13 @@ test('[SVC12] the runs of a key take turns, know who has changed it, and end the
     '~/watched/t/k has 2 holders, although it is watched',
   ]);
 });
+
+test('[SVC14] a note is removed only when its run has a record', () => {
+  const saved = { kind: 'controller-saved', keys: ['accepted/n'] };
+  const removed = { kind: 'note-removed', run: 'n' };
+  const judge = (...entries) =>
+    checkNotes([...entries, { kind: 'effects', values: new Map() }], CALM_SCENARIO).map(
+      ({ kind }) => kind,
+    );
+  expect([judge(saved, removed), judge(removed, saved)]).toEqual([[], ['early-removal']]);
+});

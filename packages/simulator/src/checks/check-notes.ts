@@ -15,6 +15,7 @@ import {
   type WatchStep,
 } from '../schedule/note-steps.ts';
 import type { Scenario } from '../schedule/scenario.ts';
+import { queueKeyOf } from './check-accepted.ts';
 import { type Meet, type PromiseName, UNCOUNTED } from './promises.ts';
 import type { Violation } from './violation.ts';
 
@@ -187,6 +188,20 @@ function* wrongManners(watched: Watched, judged: Judged): Iterable<string> {
   }
 }
 
+/** A crash between the removal of a note and the record of its run would lose the run. */
+function* earlyRemovals({ history, requests, meet }: Judged): Iterable<string> {
+  // A trigger whose request was lost may have left a watch, whose notes need no run.
+  if (requests.some(({ what, outcome }) => what === 'watch' && outcome !== 'ok')) return;
+  const saved = new Set<string>();
+  for (const entry of history) {
+    if (entry.kind === 'controller-saved') for (const key of entry.keys) saved.add(key);
+    if (entry.kind !== 'note-removed') continue;
+    if (!saved.has(queueKeyOf(entry.run)) && !saved.has(`suspended/${entry.run}`))
+      yield `The note of ${entry.run} is removed before that run has a record`;
+    meet('a note stays until its run is durable');
+  }
+}
+
 export function checkNotes(
   history: SimHistory,
   scenario: Scenario,
@@ -199,6 +214,7 @@ export function checkNotes(
   const starts = scenario.clients.flat().filter((step) => step.do === 'start');
   return [
     ...violationsOfNotes(scenario, values),
+    ...ofKind('early-removal', earlyRemovals(judged)),
     ...starts.flatMap((step) => ofKind('started-run', lostStarter(step, judged))),
     ...watchedIn(scenario).flatMap((one) => ofKind('triggered-run', wrongManners(one, judged))),
   ];

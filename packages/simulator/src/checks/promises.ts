@@ -57,6 +57,7 @@ export const PROMISES = {
   'a chain of changes ends after 16 runs': 'SVC12',
   'a trigger that is off does not run': 'SVC12',
   'a watched key gets no replicas': 'SVC12',
+  'a note stays until its run is durable': 'SVC14',
   'the joint log has each event once, also from closed batches': 'SVC13',
 } as const;
 
@@ -67,10 +68,11 @@ export type Meet = (promise: PromiseName, isMet?: boolean) => void;
 
 export const UNCOUNTED: Meet = () => undefined;
 
-/** Only a single server's clock is ever set. */
+/** Only a single server's clock is ever set, and only its removals of notes are followed. */
 export const OF_SINGLE_SERVER: ReadonlySet<string> = new Set<PromiseName>([
   'after five minutes only the newest time runs',
   'no time runs again when the clock is set back',
+  'a note stays until its run is durable',
 ]);
 
 export const OF_MACHINES: ReadonlySet<string> = new Set<PromiseName>([

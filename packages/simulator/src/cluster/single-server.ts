@@ -9,6 +9,7 @@ import {
   HashRing,
   Journal,
   lastStartOf,
+  NOTE_PREFIX,
   parseStoredCapsule,
   replayJournal,
   Scheduler,
@@ -18,6 +19,8 @@ import {
   storageAddress,
   StorageNode,
   type Store,
+  type StoreEntry,
+  type StorePart,
 } from '@stormglass/runtime';
 import type { ServerMoment } from '../schedule/planned-fault.ts';
 import { CONTROL_MACHINE, SERVER_MACHINE } from '../schedule/scenario.ts';
@@ -54,6 +57,8 @@ export interface SingleServerOptions {
   readonly onFault: OnFault;
   /** Storage begins a start after the first, or a compaction, with these contents. */
   readonly onStart: (start: number, held: ReadonlyMap<Key, Capsule>) => void;
+  /** A storage node begins to remove the note with this id. */
+  readonly onNoteRemoved: (id: string) => void;
   /** Starts the controller's services. Passed in, so that a page can do without them. */
   readonly startServices: ((server: StartedServer) => Promise<void>) | undefined;
 }
@@ -64,6 +69,16 @@ class Life {
   readonly stores: SimStore[] = [];
   isUp = false;
   isCompacting = false;
+}
+
+/** Every save of a storage node passes its journal. */
+class WatchedJournal extends Journal {
+  onSave: (part: StorePart) => void = () => undefined;
+
+  override save(parts: readonly StorePart[]): Promise<void> {
+    for (const part of parts) this.onSave(part);
+    return super.save(parts);
+  }
 }
 
 const fail = (_: StorageId, cause?: unknown): never => {
@@ -178,11 +193,20 @@ export class SingleServer implements SimServer {
     this.onMoment('started');
     await replayJournal(bases, fail);
     const ports = deps.portsOf(SERVER_MACHINE, lifetime);
-    const journal = new Journal({ stores: bases, timers: ports.timers, onStoreFailure: fail });
+    const followNotes = this.#followNotes();
+    const journal = new WatchedJournal({
+      stores: bases,
+      timers: ports.timers,
+      onStoreFailure: fail,
+    });
+    journal.onSave = (part) => {
+      if (!lifetime.isAlive) return;
+      this.#noticeStart(life, part);
+      followNotes(part);
+    };
     const lastStart = await lastStartOf(journal.stores.values());
     if (!lifetime.isAlive) return;
     const incarnation = (this.#incarnation = Math.max(this.#incarnation, lastStart) + 1);
-    for (const store of journal.stores.values()) this.#noticeStarts(life, store);
     const { pace, writesPerPartMax, deltaSizes, hotKeyWrites } = scenario;
     const options: ServerRolesOptions = {
       ...{ ports, codecOf, incarnation, hotKeyWrites },
@@ -239,25 +263,37 @@ export class SingleServer implements SimServer {
     return this.#options.deps.planted?.store?.(store) ?? store;
   }
 
-  /**
-   * A start begins when the first node saves its number: all commits of the one before are finished then. The
-   * journal knows its stores by their identity, so this one is changed in place.
-   */
-  #noticeStarts({ lifetime }: Life, store: Store): void {
+  /** A start begins when the first node saves its number: all commits of the one before are finished then. */
+  #noticeStart({ isCompacting }: Life, { entries }: StorePart): void {
     const { deps, onStart } = this.#options;
-    const { save } = store;
-    const noticing: Store['save'] = (entries, removed) => {
-      const saved = entries.find(({ key }) => key === START_KEY);
-      const start = Number(String.fromCharCode(...(saved?.bytes ?? [])));
-      if (start > this.generation && lifetime.isAlive) {
-        const held = heldOnDisks(this);
-        this.generation = start;
-        if (this.#life.isCompacting) deps.faults.count('compaction');
-        onStart(start, held);
-      }
-      return save(entries, removed);
+    const saved = entries.find(({ key }) => key === START_KEY);
+    const start = Number(String.fromCharCode(...(saved?.bytes ?? [])));
+    if (start <= this.generation) return;
+    const held = heldOnDisks(this);
+    this.generation = start;
+    if (isCompacting) deps.faults.count('compaction');
+    onStart(start, held);
+  }
+
+  /** Returns the function that follows the notes through the saves of one life. */
+  #followNotes(): (part: StorePart) => void {
+    const { codecOf, onNoteRemoved } = this.#options;
+    const notes = new Map<string, Uint8Array>();
+    const add = ({ key, bytes }: StoreEntry): void => {
+      if (key.startsWith(NOTE_PREFIX)) notes.set(key, bytes);
     };
-    Object.assign(store, { save: noticing });
+    for (const { entries } of this.disks().values())
+      for (const [key, bytes] of entries) add({ key, bytes });
+    const codec = codecOf((note) => (typeof note === 'object' && note !== null ? note : {}));
+    return ({ entries, removed }) => {
+      for (const entry of entries) add(entry);
+      for (const key of removed) {
+        const bytes = notes.get(key);
+        const note = bytes && codec.decode(bytes);
+        if (note !== undefined && 'id' in note) onNoteRemoved(String(note.id));
+        notes.delete(key);
+      }
+    };
   }
 
   /** Never settles if the server dies first. */

@@ -151,7 +151,15 @@ interface OutdatedRecordsEntry {
   readonly keys: readonly string[];
 }
 
+/** A single server's storage node begins to remove the note that asks for this run. */
+interface NoteRemovedEntry {
+  readonly kind: 'note-removed';
+  readonly atUs: number;
+  readonly run: InvocationId;
+}
+
 export type ControllerEntry =
+  | NoteRemovedEntry
   | OutdatedRecordsEntry
   | JointLogEntry
   | RequestedEntry

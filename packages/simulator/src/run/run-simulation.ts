@@ -262,7 +262,9 @@ function clusterOf(
   const onStart: SingleServerOptions['onStart'] = (start, held) =>
     record({ kind: 'start', atUs: queue.nowUs, start, held });
   const codecOf = isStrict ? plainDataCodec : sharedReferences();
-  const single = { codecOf, onFault, onStart, startServices };
+  const onNoteRemoved = (run: string): void =>
+    record({ kind: 'note-removed', atUs: queue.nowUs, run });
+  const single = { codecOf, onFault, onStart, onNoteRemoved, startServices };
   return new SimCluster({
     ...recording,
     serverOf: isSingleServer(scenario)

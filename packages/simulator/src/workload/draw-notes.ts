@@ -114,6 +114,11 @@ export function drawWatches(
       ['a', 'b'].map((key): TouchStep => ({ do: 'touch', name: `pairs/${key}${burst}`, version })),
     ),
   ]);
+  // Some of these changes are on their way to the disk when the note of an earlier one is removed.
+  const stream = Array.from({ length: 12 }, (_, index): Client => [
+    { do: 'touch', name: 'stream/key', version: index + 1 },
+    { do: 'wait', durationMs: drawOne(random, [0, 0, 1, 3, 10]) },
+  ]).flat();
   // When a trigger is switched off, the storage nodes are told anew what to watch.
   const brief = [
     watchOf('brief', {}),
@@ -128,6 +133,9 @@ export function drawWatches(
   return [
     [watch, ...second, ...touches],
     ...(drawChance(random, 0.3) ? [[watchOf('pairs', { workMs: 60 }), ...pairs]] : []),
+    ...(drawChance(random, 0.3)
+      ? [[watchOf('stream', {}), drawOne(random, bursts), ...stream]]
+      : []),
     ...(drawChance(random, 0.25) ? [brief] : []),
     ...(drawChance(random, 0.18) ? [echo] : []),
   ];

@@ -59,7 +59,9 @@ export const copier: ScenarioFunction = {
     const [, runs, copy, spans] = watchKeysOf(String(name) + rest);
     if (Number(value) < 0) throw new Error('Planned.');
     const beganUs = yield* nowUs();
-    yield* work(typeof value === 'number' && value % 2 === 1 ? Number(workMs) : 1);
+    yield* work(
+      typeof value === 'number' && value % 2 === 1 ? Number(workMs) : Math.min(Number(workMs), 30),
+    );
     const span: RunSpan = [beganUs, yield* nowUs(), typeof by === 'string' ? by : null];
     yield* put(copy, value);
     yield* merge(runs, ONE);
