@@ -97,7 +97,7 @@ const trafficVersion = z.object({
       etag: z.string().optional(),
       invocation: z.string().optional(),
       worker: z.string().optional(),
-      /** What its run had read of the key. Absent for a blind write. */
+      /** Its run's read of the key. Absent for a blind write. */
       read: z.object({ preview: z.string().optional() }).optional(),
       /** It is an update, and the key's value does not descend from it. */
       lost: z.boolean().optional(),

@@ -17,7 +17,7 @@ export interface OrderedGroup {
 const isBefore = (a: TrafficVersion, b: TrafficVersion): boolean =>
   compareVersions(a.version, b.version) === 'before';
 
-/** Oldest first. The versions of one layer are those that nothing left comes after, so none orders another. */
+/** Layers of versions, oldest first. No version of a layer comes after another one of it. */
 function layersOf(versions: readonly TrafficVersion[]): readonly (readonly TrafficVersion[])[] {
   if (versions.length === 0) return [];
   const newest = versions.filter((one) => !versions.some((other) => isBefore(one, other)));
@@ -80,7 +80,7 @@ export function cachesOf({ keys, silentWorkers = [] }: DagTraffic, { caches }: T
   }));
 }
 
-/** What the store has, if none of the versions says it. */
+/** The store's state, if none of the versions tells it. */
 export function storeText({ store, silentStore }: TrafficKey): string | undefined {
   if (store !== undefined) return undefined;
   return silentStore === true ? 'The store did not answer.' : 'The store has no value of this key.';

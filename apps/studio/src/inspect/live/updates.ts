@@ -1,4 +1,4 @@
-/** What a DAG's traffic shows about its updates: the worst loss, or that there was none. Pure. */
+/** The updates in a DAG's traffic: the worst loss, or the finding that there was none. Pure. */
 import type { DagTraffic, TrafficKey } from '@stormglass/contract';
 import { mostOf } from './figures.ts';
 

@@ -20,14 +20,27 @@ interface Pattern {
 }
 
 /** Expressions that call nothing and change nothing. */
-const PLAIN =
-  /^(?:Identifier|Literal|Template(?:Literal|Element)|Property|SpreadElement|(?:Array|Binary|Chain|Conditional|Logical|Member|Object|Unary)Expression)$/u;
+const PLAIN: ReadonlySet<string> = new Set<AnyNode['type']>([
+  'ArrayExpression',
+  'BinaryExpression',
+  'ChainExpression',
+  'ConditionalExpression',
+  'Identifier',
+  'Literal',
+  'LogicalExpression',
+  'MemberExpression',
+  'ObjectExpression',
+  'Property',
+  'SpreadElement',
+  'TemplateElement',
+  'TemplateLiteral',
+  'UnaryExpression',
+]);
 
 const isPlain = (root: AnyNode, but?: AnyNode): boolean =>
   nodesOf(root, (node) => node !== but).every(
     (node) =>
-      node === but ||
-      (PLAIN.test(node.type) && !('operator' in node && node.operator === 'delete')),
+      node === but || (PLAIN.has(node.type) && !('operator' in node && node.operator === 'delete')),
   );
 
 const isIn = (outer: AnyNode, { start, end }: AnyNode): boolean =>
@@ -161,7 +174,7 @@ const treeOf = (root: AnyNode | null | undefined, read?: AnyNode, name?: string)
     return PLACES.has(field) || typeof value === 'bigint' ? undefined : value;
   });
 
-/** A comment before the value, or a template over several lines, can make the moved text mean another thing. */
+/** A comment before the value, or a template over several lines, can change what the moved text means. */
 function isFaithful(pattern: Pattern, after: ParsedCode | undefined): boolean {
   const { declaration, init, read, key, value } = pattern;
   const update = after?.calls.find(

@@ -1,4 +1,4 @@
-/** What the draft changes: the DAG, and the code of each function. */
+/** The draft's changes to the DAG, and to the code of each function. */
 import type { DagDetail } from '@stormglass/contract';
 import { functionsCalledBy } from '@stormglass/core';
 import { Link } from 'wouter';

@@ -42,7 +42,7 @@ export function warningText({ function: name, uses }: RepairWarning): string {
   return `${name} sends ${uses === 'fetch' ? 'requests' : 'messages'}, and a run that starts again can repeat them.`;
 }
 
-/** What restarts have meant for the draft's runs. */
+/** The effect of restarts on the draft's runs. */
 export function costText({
   runs = 0,
   restarted = 0,
