@@ -117,7 +117,10 @@ export function drawWatches(
   // Some of these changes are on their way to the disk when the note of an earlier one is removed.
   const stream = Array.from({ length: 12 }, (_, index): Client => [
     { do: 'touch', name: 'stream/key', version: index + 1 },
-    { do: 'wait', durationMs: drawOne(random, [0, 0, 1, 3, 10]) },
+    {
+      do: 'wait',
+      durationMs: drawInteger(random, { min: 0, max: drawOne(random, [10, 120, 120]) }),
+    },
   ]).flat();
   // When a trigger is switched off, the storage nodes are told anew what to watch.
   const brief = [
