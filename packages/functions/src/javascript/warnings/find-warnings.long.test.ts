@@ -70,6 +70,19 @@ test.each([
     'module.exports = (context, req) => { context.log(context.bindings.doc) }',
   ],
   ['triggers beside HTTP', 'module.exports = (context, myBlob) => { context.log(myBlob) }'],
+  [
+    'has no cookies',
+    'class A { of(r) { r.cookies.a } } const a = new A(); exports.a = (req, res) => res.send(a.of(req))',
+  ],
+  [
+    'stream is empty',
+    'exports.a = async (req, res) => { for await (const one of req) res.write(one) }',
+  ],
+  [
+    'stream is empty',
+    'export const config = { api: { bodyParser: false } }; export default (req, res) => res.end()',
+  ],
+  ['has no auth', 'exports.a = (message, context) => [context.eventId, context.auth.uid]'],
   ['has no sendFile', 'exports.a = (req, res) => res.status(200) && res.sendFile("a")'],
   ['cannot import fs', 'exports.handler = () => require("fs").readFileSync("a")'],
   ["Cloudflare's own", worker('await import("cloudflare:sockets")')],

@@ -5,7 +5,8 @@
 import { chooseExport, functionOf, nameOf, parametersOf } from '../source/find-entry.ts';
 import type { AdapterSettings, FoundEntry } from '../source/found-entry.ts';
 import { ITSELF, type ModuleExports, type Value } from '../source/module-exports.ts';
-import { isFunctionNode, isNamed, nodesOf } from '../source/parse-module.ts';
+import { namesOf } from '../source/names.ts';
+import { isFunctionNode, isNamed, nodesOf, textOf } from '../source/parse-module.ts';
 import { listeningIn } from '../source/platform-globals.ts';
 import { registrationsIn } from '../source/registrations.ts';
 import type { SourceModule } from '../source/source-module.ts';
@@ -80,7 +81,23 @@ const EXPRESS_RESPONSE = hasNot('The response', {
   revalidate: 'It needs the server of Next.js.',
 });
 
-const EXPRESS_REQUEST = hasNot('The request', { cookies: 'Read the header cookie.' });
+const IS_READ =
+  'The body has been read before the function is called, so its stream is empty. Use req.rawBody.';
+
+const readsStream: Check = (path, { node, module }) => {
+  const parent = namesOf(module.program).parentOf(node);
+  const isIterated = path.length === 0 && parent?.type === 'ForOfStatement';
+  const listens =
+    path.join() === 'on' &&
+    parent?.type === 'CallExpression' &&
+    textOf(parent.arguments[0]) === 'data';
+  return isIterated || listens || path.join() === 'pipe' ? IS_READ : undefined;
+};
+
+const EXPRESS_REQUEST = either(
+  hasNot('The request', { cookies: 'Read the header cookie.' }),
+  readsStream,
+);
 const GOOGLE_CONTEXT = hasOnly('The context', words('eventId timestamp eventType resource params'));
 
 /** A function that a platform calls, with a check for each of its parameters. */
@@ -157,6 +174,16 @@ const registrationsOf = (modules: readonly SourceModule[], { registered }: Adapt
 
 const OF_AZURE = /^(?:storageQueue|serviceBus\w+|event(?:Hub|Grid))$/u;
 
+/** With `config.api.bodyParser`, a function of Vercel asks for its request as a stream. */
+function unparsedBodyIn(source: SourceModule, exports: ModuleExports): readonly Lack[] {
+  const config = exports.of(source).get('config');
+  const api = config && memberOf(exports.follow(config), 'api');
+  const parser = api && memberOf(api, 'bodyParser');
+  return parser?.node.type === 'Literal' && parser.node.value === false
+    ? [{ ...parser, detail: IS_READ }]
+    : [];
+}
+
 function missingTriggers(subject: Subject): readonly Lack[] {
   const { entry, modules, exports } = subject;
   const { adapter } = entry;
@@ -186,6 +213,7 @@ function missingTriggers(subject: Subject): readonly Lack[] {
       const method = exported && memberOf(exported, name);
       return method ? { ...method, detail: never(name) } : [];
     });
+  if (adapter?.form === 'google') return unparsedBodyIn(modules[0], exports);
   if (adapter?.form !== 'azure') return [];
   if (adapter.registered !== undefined)
     return registrationsOf(modules, adapter).flatMap(({ method, call }) =>

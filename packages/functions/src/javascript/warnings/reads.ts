@@ -5,7 +5,7 @@
 import type { AnyNode, CallExpression, Identifier } from 'acorn';
 import type { ModuleExports, Value } from '../source/module-exports.ts';
 import { namesOf } from '../source/names.ts';
-import { isFunctionNode, keyOf } from '../source/parse-module.ts';
+import { isFunctionNode, isNamed, keyOf } from '../source/parse-module.ts';
 import type { SourceModule } from '../source/source-module.ts';
 
 /** An expression that has the value at `path`. */
@@ -70,6 +70,20 @@ export class Reads {
     return this;
   }
 
+  /** The method of `object.name`, where the object is an instance of one of the author's classes. */
+  #methodOf({ node, module }: Value): Value | undefined {
+    if (node.type !== 'MemberExpression') return undefined;
+    const made = this.#exports.follow({ node: node.object, module });
+    if (made.node.type !== 'NewExpression') return undefined;
+    const { node: own, module: home } = this.#exports.follow({ ...made, node: made.node.callee });
+    const members =
+      own.type === 'ClassDeclaration' || own.type === 'ClassExpression' ? own.body.body : [];
+    const method = members.find(
+      (one) => one.type === 'MethodDefinition' && isNamed(one.key, keyOf(node) ?? ''),
+    );
+    return method?.type === 'MethodDefinition' ? { node: method.value, module: home } : undefined;
+  }
+
   /** Whether the value goes to a parameter of a function whose text is known. */
   #pass(call: CallExpression, { node, module, path }: Read): boolean {
     const names = namesOf(module.program);
@@ -77,7 +91,8 @@ export class Reads {
     if (declared === undefined && call.callee.type === 'Identifier') return false;
     const callee = isFunctionNode(declared)
       ? { node: declared, module }
-      : this.#exports.follow({ node: call.callee, module });
+      : (this.#methodOf({ node: call.callee, module }) ??
+        this.#exports.follow({ node: call.callee, module }));
     if (!isFunctionNode(callee.node) || call.arguments.some(({ type }) => type === 'SpreadElement'))
       return false;
     const parameter = callee.node.params[call.arguments.findIndex((one) => one === node)];
