@@ -55,7 +55,6 @@ async function deployOnce(call, reader, told) {
   const { passedOver, unverified } = bundle;
   const ofFolder = [
     ...passedOver.map(({ file, reason }) => `${file} is not deployed: ${reason}.`),
-    ...unverified.map(remarkOnUnverified),
     ...remarksOnEnvironment(call, reader),
   ];
   /** @param {readonly string[]} sentences */
@@ -85,6 +84,7 @@ async function deployOnce(call, reader, told) {
   await printOutcomes(call, answer, told === undefined);
   const remarks = [
     ...ofFolder,
+    ...unverified.map(remarkOnUnverified),
     ...remarksOn(call, answer, (one) => bundle.pathOf(one.function, one.file)),
   ];
   await remarkNew(remarks);

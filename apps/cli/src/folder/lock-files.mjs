@@ -155,5 +155,5 @@ export function whyNoIntegrity(reader, file) {
     return `Only Bun can read ${file}. Run \`bun install --save-text-lockfile\`.`;
   return file.endsWith('yarn.lock') && isOfModernYarn(reader.text(file))
     ? `The checksums of ${file} are Yarn's own, which the server cannot check. Give it the same registry as Yarn.`
-    : `${file} has no integrity for that version. Install the folder's packages again.`;
+    : `${file} has no integrity for that version. Install again, from a registry that gives one.`;
 }
