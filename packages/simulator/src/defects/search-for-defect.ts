@@ -8,12 +8,14 @@ import { shrinkSchedule, type ShrunkSchedule } from '../shrink/shrink-schedule.t
 import { withCompactions } from '../workload/draw-compactions.ts';
 import { drawSweptScenario, serverSeedAt } from '../workload/swept-scenario.ts';
 import { withFlows } from '../workload/with-flows.ts';
+import { withJournalFaults } from '../workload/with-journal-faults.ts';
 import { withReplicas } from '../workload/with-replicas.ts';
 import { withRequests } from '../workload/with-requests.ts';
 import { withServices } from '../workload/with-services.ts';
 import { withTransactions } from '../workload/with-transactions.ts';
 import { drawMachinesScenario } from '../workload/machines-workload.ts';
 import { drawScenario } from '../workload/workload.ts';
+import { seededRandom } from '../world/seeded-random.ts';
 import type { Defect } from './defect.ts';
 
 export interface SearchResult {
@@ -34,10 +36,12 @@ const isOfServer = ({ hasServices, hasMachines }: Defect): boolean =>
 function scenarioFor(defect: Defect, seed: string): Scenario {
   const { level, hasMachines, hasReplicas, hasCompactions } = defect;
   if (isOfServer(defect)) return drawSweptScenario(seed, level);
+  const world =
+    hasMachines === true ? drawMachinesScenario(seed, level) : drawScenario(seed, level);
   const plain =
-    hasMachines === true
-      ? drawMachinesScenario(seed, level)
-      : { ...drawScenario(seed, level), ...(defect.sharesMachine && { sharesMachine: true }) };
+    defect.sharesMachine === true
+      ? withJournalFaults(seededRandom(`${seed}/journal`), level, { ...world, sharesMachine: true })
+      : world;
   if (defect.hasServices === true) return withServices(seed, level, { ...plain, clients: [] });
   const flowing = defect.hasFlows === true ? withFlows(seed, level, plain) : plain;
   const drawn =
