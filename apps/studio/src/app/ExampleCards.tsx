@@ -10,7 +10,7 @@ import { useLocation } from 'wouter';
 import { useBackend } from '../base/backend/backend.ts';
 import { Button } from '../base/ui/Button.tsx';
 import { Dialog } from '../base/ui/Dialog.tsx';
-import { namesText } from '../base/text/event-sentence.ts';
+import { namesText } from '../base/text/phrases.ts';
 import { dagAddress, liveAddress } from '../base/address/addresses.ts';
 import { Thumbnail } from '../base/graph/Thumbnail.tsx';
 import { Panel } from '../inspect/health/Panel.tsx';

@@ -2,35 +2,19 @@
  * One sentence for each event, for the events table, Step's headline and screen readers. A new event kind
  * does not compile until it has a sentence. Pure.
  */
-import type {
-  EventKind,
-  EventRecord,
-  ReadRecord,
-  RecordOf,
-  TriggerRecord,
-} from '@stormglass/contract';
+import type { EventKind, EventRecord, ReadRecord, RecordOf } from '@stormglass/contract';
 import { parseCallAddress } from '@stormglass/core';
 import stripAnsi from 'strip-ansi';
 import { fetchText } from './fetch-text.ts';
 import { countText, durationText, ttlText } from './format-amount.ts';
 import { mergeText } from './merge-text.ts';
+import { capital, namesText, skipReason } from './phrases.ts';
 
 /** Keys are separate parts, so that they can be rendered as code. */
 export type Sentence = readonly (string | { readonly key: string })[];
 
 export const sentenceText = (sentence: Sentence): string =>
   sentence.map((part) => (typeof part === 'string' ? part : part.key)).join('');
-
-export const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
-
-const NAMES_MAX = 3;
-const conjunction = new Intl.ListFormat('en-GB');
-
-/** `a and b`, `a, b and 12 more` */
-export const namesText = (names: readonly string[]): string =>
-  conjunction.format(
-    names.length > NAMES_MAX ? [...names.slice(0, 2), `${names.length - 2} more`] : names,
-  );
 
 /** A read that lacks a write which the store already had. */
 export const staleSentence = ({ node = 'The run', key }: ReadRecord): Sentence => [
@@ -50,19 +34,6 @@ const writeVerbs = { put: 'writes', delete: 'deletes', merge: 'merges into' } as
 function writeVerb({ operation, lattice, added }: RecordOf<'cache.write'>): string {
   if (added !== undefined) return added < 0 ? `subtracts ${-added} from` : `adds ${added} to`;
   return lattice === 'counter' || lattice === 'set' ? 'adds to' : writeVerbs[operation];
-}
-
-/** @param arrived the triggers into the node, if they are known */
-export function skipReason(
-  { because, parameter }: RecordOf<'function.skipped'>,
-  arrived: readonly TriggerRecord[] = [],
-): string {
-  if (because === 'missing-parameter') return `no edge brought its ${parameter}`;
-  if (because === 'not-rerun') return 'the rerun leaves it out';
-  if (because === 'no-after-edge-taken') return 'no edge that it comes after was taken';
-  const senders =
-    arrived.length === 0 ? 'to it' : `from ${namesText(arrived.map(({ from }) => from))}`;
-  return `no edge ${senders} was taken`;
 }
 
 const refusals = {

@@ -2,7 +2,7 @@
 import type { RecordOf } from '@stormglass/contract';
 import type { DagEdge, NodeId } from '@stormglass/core';
 import { outputKindOf, shortExpression } from './conditions.ts';
-import { namesText } from './event-sentence.ts';
+import { namesText } from './phrases.ts';
 
 function causeOf(edge: DagEdge, senderStatus: string | undefined): string | undefined {
   const { from, when = '' } = edge;

@@ -1,5 +1,5 @@
 /** Says why the figures of health are missing, or leave runs out. */
-import { namesText } from '../../base/text/event-sentence.ts';
+import { namesText } from '../../base/text/phrases.ts';
 import { Notice } from '../../base/ui/Notice.tsx';
 import type { Health } from '../../base/backend/use-health.ts';
 

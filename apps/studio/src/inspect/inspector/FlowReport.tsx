@@ -6,7 +6,7 @@ import stripAnsi from 'strip-ansi';
 import { useRun } from '../../base/backend/run-store.ts';
 import { useSkipCause } from '../../base/document/use-node-run.ts';
 import { StateMark } from '../../base/run/marks/StateMark.tsx';
-import { namesText, skipReason } from '../../base/text/event-sentence.ts';
+import { namesText, skipReason } from '../../base/text/phrases.ts';
 import {
   handlersOf,
   listedCalls,

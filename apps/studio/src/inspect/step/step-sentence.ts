@@ -11,14 +11,8 @@ import {
   type Timeline,
 } from '@stormglass/contract';
 import type { DagEdge } from '@stormglass/core';
-import {
-  capital,
-  eventSentence,
-  namesText,
-  type Sentence,
-  skipReason,
-  staleSentence,
-} from '../../base/text/event-sentence.ts';
+import { eventSentence, type Sentence, staleSentence } from '../../base/text/event-sentence.ts';
+import { capital, namesText, skipReason } from '../../base/text/phrases.ts';
 import { ageText, durationText } from '../../base/text/format-amount.ts';
 import { skipCause } from '../../base/text/skip-cause.ts';
 import { failureWord } from '../../base/text/status-words.ts';

@@ -7,7 +7,7 @@ import { useBackend } from '../../backend/backend.ts';
 import { leadingConflictOf, useRunConflicts } from '../../backend/run-conflicts.ts';
 import { Version } from '../../clock-glyph/Version.tsx';
 import { explainAccess } from '../../document/inspector-tab-store.ts';
-import { namesText } from '../../text/event-sentence.ts';
+import { namesText } from '../../text/phrases.ts';
 import { durationText } from '../../text/format-amount.ts';
 import { Mark } from './Mark.tsx';
 import { keyParts } from './read-outcome.ts';

@@ -25,7 +25,7 @@ import { outcomeLookOf } from './outcome-look.ts';
 import { showResult } from './value-store.ts';
 import { valueWithin } from '../../text/short-value.ts';
 import { StateMark } from './StateMark.tsx';
-import { capital, namesText, skipReason } from '../../text/event-sentence.ts';
+import { capital, namesText, skipReason } from '../../text/phrases.ts';
 import { handlersOf, retriesText, stackOf } from '../../text/flow-texts.ts';
 import { callWord, failureWord, statusWords } from '../../text/status-words.ts';
 import { useRunningDuration } from '../../backend/use-running-duration.ts';

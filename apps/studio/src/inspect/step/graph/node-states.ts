@@ -9,7 +9,7 @@ import {
   type VersionVector,
 } from '@stormglass/contract';
 import { type DagEdge, topNodeOf } from '@stormglass/core';
-import { namesText } from '../../../base/text/event-sentence.ts';
+import { namesText } from '../../../base/text/phrases.ts';
 import { durationText } from '../../../base/text/format-amount.ts';
 import { retriesText, stackOf } from '../../../base/text/flow-texts.ts';
 import { callWord, statusWords } from '../../../base/text/status-words.ts';

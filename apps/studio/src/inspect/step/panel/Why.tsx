@@ -18,7 +18,7 @@ import { keyAddress } from '../../../base/address/addresses.ts';
 import { wallTimeText } from '../../../base/clock-glyph/clock-entries.ts';
 import { Version } from '../../../base/clock-glyph/Version.tsx';
 import { VersionColumns } from '../../../base/clock-glyph/VersionColumns.tsx';
-import { capital } from '../../../base/text/event-sentence.ts';
+import { capital } from '../../../base/text/phrases.ts';
 import { latticeRules, mergeText } from '../../../base/text/merge-text.ts';
 import { Mark } from '../../../base/run/marks/Mark.tsx';
 import type { Moves } from '../moves.ts';

@@ -13,7 +13,7 @@ import {
 import { processName } from '@stormglass/core';
 import { keyAddress } from '../../../base/address/addresses.ts';
 import { writtenPreview } from '../../../base/run/marks/read-outcome.ts';
-import { namesText } from '../../../base/text/event-sentence.ts';
+import { namesText } from '../../../base/text/phrases.ts';
 import { actorOf } from '../step-sentence.ts';
 
 export interface ShownValue {

@@ -2,7 +2,7 @@
 import { explainRead, isStaleRead } from '@stormglass/contract';
 import { type LabAccess, verbOf } from '@stormglass/contract/lab';
 import { wallMsOf } from '@stormglass/core';
-import { namesText } from '../../../base/text/event-sentence.ts';
+import { namesText } from '../../../base/text/phrases.ts';
 import { countText } from '../../../base/text/format-amount.ts';
 import { levelWords } from '../../../base/text/levels.ts';
 import { cellOfMove, isRead, leadAccess, nodeName } from '../schedule-grid/cells.ts';

@@ -3,7 +3,8 @@ import { keyThreadsOf, type Moment, type Timeline } from '@stormglass/contract';
 import { MAIN_RUN, type PlayResult } from '@stormglass/contract/lab';
 import { leadOf, momentAt, pairOf, rankedKeys, type Scene } from '../../../inspect/step/scene.ts';
 import { pairSentence, stepSentence } from '../../../inspect/step/step-sentence.ts';
-import { capital, type Sentence } from '../../../base/text/event-sentence.ts';
+import type { Sentence } from '../../../base/text/event-sentence.ts';
+import { capital } from '../../../base/text/phrases.ts';
 import {
   actingRun,
   defaultRun,

@@ -1,7 +1,7 @@
 /** Names the keys that a DAG reads and finds empty. Without its data, code often writes nothing. */
 import type { Experiment } from '@stormglass/contract/lab';
 import { useEffect, useState } from 'react';
-import { namesText } from '../../../base/text/event-sentence.ts';
+import { namesText } from '../../../base/text/phrases.ts';
 import { Notice } from '../../../base/ui/Notice.tsx';
 import { playLines } from '../play-cache.ts';
 import { isRead } from '../schedule-grid/cells.ts';

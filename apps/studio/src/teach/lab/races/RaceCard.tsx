@@ -9,7 +9,7 @@ import {
 import { Play } from 'lucide-react';
 import { memo } from 'react';
 import { SentenceView } from '../../../inspect/step/SentenceView.tsx';
-import { capital } from '../../../base/text/event-sentence.ts';
+import { capital } from '../../../base/text/phrases.ts';
 import { levels } from '../../../base/text/levels.ts';
 import { Button } from '../../../base/ui/Button.tsx';
 import { type LabMode, labStore, openExperiment } from '../lab-store.ts';

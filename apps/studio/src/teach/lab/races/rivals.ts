@@ -4,7 +4,7 @@ import type { KeyHistory } from '@stormglass/contract';
 import type { Experiment, LabEntry, LabRun } from '@stormglass/contract/lab';
 import { canonicalJson, type ConsistencyLevel } from '@stormglass/core';
 import type { Backend } from '../../../base/backend/backend.ts';
-import { namesText } from '../../../base/text/event-sentence.ts';
+import { namesText } from '../../../base/text/phrases.ts';
 import { levelWords } from '../../../base/text/levels.ts';
 import {
   fetchHistories,

@@ -10,7 +10,7 @@ import {
 } from '@stormglass/contract/lab';
 import type { MarkKind } from '../../../base/run/marks/mark-shapes.ts';
 import { markOfRead } from '../../../base/run/marks/read-outcome.ts';
-import { namesText } from '../../../base/text/event-sentence.ts';
+import { namesText } from '../../../base/text/phrases.ts';
 import { shortValue } from '../../../base/text/short-value.ts';
 
 export const OUTSIDE_LANE = 'outside';

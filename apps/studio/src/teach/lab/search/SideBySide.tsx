@@ -1,6 +1,6 @@
 /** The runs and outside writes that a search puts in every order, with the buttons that change them. */
 import type { Experiment } from '@stormglass/contract/lab';
-import { namesText } from '../../../base/text/event-sentence.ts';
+import { namesText } from '../../../base/text/phrases.ts';
 import { countText } from '../../../base/text/format-amount.ts';
 import { AddRunButton } from '../setup/AnotherRun.tsx';
 import { allRuns, targetName } from '../run-dag.ts';

@@ -2,7 +2,7 @@
 import { getInvocation, listDags, listFunctions } from '@stormglass/client';
 import type { Experiment, PlayResult } from '@stormglass/contract/lab';
 import type { Backend } from '../../../base/backend/backend.ts';
-import { namesText } from '../../../base/text/event-sentence.ts';
+import { namesText } from '../../../base/text/phrases.ts';
 import { fetchHistories, type Writer, writersOf } from '../open/key-writers.ts';
 import { lastInputs, loadTarget, withTarget } from '../open/load-target.ts';
 import { inputsOfRun } from '../open/run-inputs.ts';

@@ -3,7 +3,7 @@ import { formatMove, type PlayResult } from '@stormglass/contract/lab';
 import type { Result } from '@stormglass/core';
 import { useEffect, useRef, useState } from 'react';
 import { simulator } from '../../../base/backend/simulator/simulator.ts';
-import { capital } from '../../../base/text/event-sentence.ts';
+import { capital } from '../../../base/text/phrases.ts';
 import { Button } from '../../../base/ui/Button.tsx';
 import { Notice } from '../../../base/ui/Notice.tsx';
 import { openExample } from './examples.ts';
