@@ -3,7 +3,7 @@
  */
 export { Cache, type CacheStatistics } from './cache/cache.ts';
 export type { WriteClocks } from './cache/writer.ts';
-export { compactedEvent, compactServer, type ServerCompaction } from './cluster/compaction.ts';
+export { compactedEvent } from './cluster/compaction.ts';
 export { createMachine } from './cluster/create-machine.ts';
 export type {
   Founding,
@@ -204,7 +204,6 @@ export {
   JOURNAL_PREFIX,
 } from './storage/records/journal-record.ts';
 export type { LocalCommit } from './storage/commits/commit-coordinator.ts';
-export { LocalNodes } from './storage/writes/local-nodes.ts';
 export { HashRing } from './storage/hash-ring.ts';
 export { readStart, startEntry } from './storage/records/last-start.ts';
 export { StorageNode } from './storage/storage-node.ts';

@@ -27,7 +27,7 @@ import type { FastifyInstance } from 'fastify';
 import { onTestFinished, vi } from 'vitest';
 import { type Cluster, WITHOUT_FOLDER } from '../adapters/cluster/cluster.ts';
 import { foundGeneration, readFounding } from '../adapters/cluster/founding.ts';
-import { soleController } from '../adapters/cluster/sole-machine.ts';
+import { soleController } from '../adapters/cluster/sole-controller.ts';
 import { nodePorts } from '../adapters/cluster/node-ports.ts';
 import { buildApp } from '../startup/compose.ts';
 import { Conditions } from '../data/conditions.ts';
