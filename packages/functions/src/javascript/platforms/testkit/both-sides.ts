@@ -62,12 +62,12 @@ export const methodOf = ({ method, body }: Asked): string =>
   method ?? (body === undefined ? 'GET' : 'POST');
 
 /** The event that the server makes of a request to the endpoint `/shop`. */
-export function eventOf(asked: Asked, own = '/shop'): object {
+function eventOf(asked: Asked): object {
   const [path = '', rawQueryString = ''] = (asked.path ?? '').split('?');
   const bytes = Buffer.from(asked.body ?? '');
   return {
-    routeKey: `ANY ${own}`,
-    rawPath: own + path,
+    routeKey: 'ANY /shop',
+    rawPath: `/shop${path}`,
     rawQueryString,
     headers: { host: HOST, ...asked.headers },
     requestContext: { http: { method: methodOf(asked), sourceIp: '127.0.0.1' } },
@@ -76,7 +76,7 @@ export function eventOf(asked: Asked, own = '/shop'): object {
   };
 }
 
-export const answerOfResult = ({ statusCode, headers, body, isBase64Encoded }: Loose): Answer =>
+const answerOfResult = ({ statusCode, headers, body, isBase64Encoded }: Loose): Answer =>
   answerOf(statusCode, headers, Buffer.from(body, isBase64Encoded === true ? 'base64' : 'utf8'));
 
 const host = createIsolateHost();
