@@ -23,7 +23,7 @@ import {
 } from './stored-events.ts';
 import { EVENTS_AWAITED_MS } from './traffic-second.ts';
 
-export type WriteSkewMark = NonNullable<RunMarks['write-skew']>[number];
+type WriteSkewMark = NonNullable<RunMarks['write-skew']>[number];
 
 /** The mark of one run. Each skew has two. */
 export interface MarkedForSkew extends WriteSkewMark {

@@ -37,7 +37,7 @@ function explanationOf(writes: readonly PictureWrite[]): string {
   const versions = writes.map(({ version }) => version);
   return versions.some(isTagged)
     ? '@ names one write. Of two writes the later replaces the other, seen or not.'
-    : `Each of the two writes is ahead in one column, so neither comes after the other. ${legendOf(versions)}`;
+    : `Each of the two writes is ahead in some column, so neither comes after the other. ${legendOf(versions)}`;
 }
 
 function FindingCard({ finding, opened, isFirst }: CardProps) {

@@ -78,7 +78,9 @@ export function versionTextInRun(
   version: VersionVector | undefined,
 ): string | undefined {
   const shown = version && versionInRun(timeline, key, version);
-  return shown && labelOfVersion(shown);
+  const label = shown && labelOfVersion(shown);
+  // Beside a value, the number of a vector's entries would read as a part of it.
+  return label !== undefined && /^\d/u.test(label) ? undefined : label;
 }
 
 /** The version of a write or a read; for a read of a few siblings, that of each. */

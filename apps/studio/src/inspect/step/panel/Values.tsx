@@ -81,8 +81,8 @@ export function ValueCards({ timeline, name, values }: ValuesProps) {
 
 /** The vectors of several values in columns. A low screen must show the reason before them. */
 export function ComparedVectors({ timeline, name, values }: ValuesProps) {
-  const groups = values.map(({ writer, version }) => ({
-    label: writer,
+  const groups = values.map(({ writer, write, version }) => ({
+    label: write?.isOwn === false && 'node' in write.record ? `${writer}, in another run` : writer,
     rows: [{ ...versionInRun(timeline, name, version) }],
   }));
   const hasVectors = !isCounter(timeline, name) && values.some(({ version }) => !isTagged(version));
