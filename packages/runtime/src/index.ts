@@ -203,7 +203,6 @@ export {
   decodeJournalRecord,
   JOURNAL_PREFIX,
 } from './storage/records/journal-record.ts';
-export type { LocalCommit } from './storage/commits/commit-coordinator.ts';
 export { HashRing } from './storage/hash-ring.ts';
 export { readStart, startEntry } from './storage/records/last-start.ts';
 export { StorageNode } from './storage/storage-node.ts';
