@@ -94,7 +94,7 @@ const ofKind = (kind: string, sentences: Iterable<string>): readonly Violation[]
   Array.from(sentences, (sentence) => ({ kind, sentence }));
 
 /**
- * What is wrong with the keys alone, or not right yet.
+ * The violations that the keys alone show. Before the rest they may only mean that a run is still due.
  * @param values the keys of the services
  */
 export const violationsOfNotes = (scenario: Scenario, values: Values): readonly Violation[] => [

@@ -38,7 +38,7 @@ interface Run {
   readonly plan: WaitingPlan;
   readonly history: SimHistory;
   readonly effects: EffectsEntry;
-  /** Of the stages that have taken effect. */
+  /** The marks of the stages that have taken effect. */
   readonly marks: ReadonlyMap<string, StageMark>;
   readonly requests: readonly RequestedEntry[];
   readonly lookUps: readonly LookedUpEntry[];
@@ -248,7 +248,7 @@ function* refusals(run: Run, wait: PlannedWait): Iterable<string> {
   }
 }
 
-/** A resume with an idempotency key gets the answer that says whether it has counted, however often it is sent. */
+/** Each try of a resume with an idempotency key is told whether that resume has counted. */
 function* repeats(run: Run, wait: PlannedWait): Iterable<string> {
   const withKeys = resumesOf(run, wait).filter(({ hasKey }) => hasKey === true);
   for (const [version, tries] of Map.groupBy(withKeys, (one) => one.version)) {

@@ -1,6 +1,6 @@
 /**
- * A cluster without an engine: workers on simulated machines, their network, and a server, which is either the
- * single server or separate roles.
+ * A cluster without an engine: workers on simulated machines, their network, and a server, which is
+ * either the single server or separate roles.
  */
 import type {
   Capsule,

@@ -33,7 +33,7 @@ export type Supervision = Pick<
   'pool' | 'onDrained' | 'onOvertime'
 >;
 
-/** The decisions that a schedule takes away from the cluster. A single server takes only its workers' part. */
+/** The decisions that a schedule takes away from the cluster. A single server's roles ignore them. */
 export interface Steering {
   readonly place?: PlaceAttempt;
   readonly replicaFor?: ReplicaFor | undefined;

@@ -33,7 +33,7 @@ export interface RequestedEntry {
   readonly wait?: string | undefined;
   /** The resume has an idempotency key, which only those with the same value share. */
   readonly hasKey?: boolean | undefined;
-  /** What has ended the wait, as the refusal of a resume says. */
+  /** The cause of the wait's end, as the refusal of a resume names it. */
   readonly endedBy?: string | undefined;
   /** The `until` that a run with waits was given, in milliseconds since 1970. */
   readonly untilMs?: number | undefined;

@@ -127,7 +127,7 @@ export class ClientScripts {
   /** Registers the scenario's functions and DAGs. */
   async register(): Promise<void> {
     const { cluster, scenario } = this.#options;
-    // Faults of machines add up to more than a function's usual time-out. Only an accepted run has to outlast that.
+    // Faults of machines add up to more than a function's usual time-out, which accepted runs must outlast.
     const patient = scenario.machines && { timeoutMs: INVOCATION_TIMEOUT_MS_DEFAULT };
     const changes: readonly RegistryChange[] = [
       ...scenario.functions.map((declared) => ({

@@ -36,7 +36,7 @@ async function valuesOf({ cluster }: Services): Promise<ReadonlyMap<string, stri
   );
 }
 
-/** The records and index entries of runs in the controller's store, but those of the runs that stay suspended. */
+/** The records and index entries in the controller's store that belong to no suspended run. */
 async function outdatedRecords({ cluster, runs }: Services): Promise<readonly string[]> {
   const { accepted, suspended, suspendedDue, suspendedAt, itemResults } = RECORDS;
   // A controller keeps the record of a run if the engine has refused its removal.

@@ -1,5 +1,5 @@
 /**
- * How clients reach the controller's services. Each request goes to the controller, as the server forwards it.
+ * How clients reach the controller's services. Each request goes to the controller, as if forwarded.
  */
 import { parseTime, type RunRecord, type Submission } from '@stormglass/control';
 import { fail, type InvocationId, must, type Result, succeed } from '@stormglass/core';

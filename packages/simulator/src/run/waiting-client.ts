@@ -122,7 +122,7 @@ export async function runWithWaits(line: ServiceLine, client: number, step: Wait
   ]);
 }
 
-/** Returns the function that resumes the long waits of these runs, each once. It knows also those without a 202. */
+/** Returns the function that resumes each long wait once, also in a run whose 202 was lost. */
 export function resumeLongWaits(line: ServiceLine, steps: readonly ClientStep[]) {
   const names = new Set(steps.flatMap((step) => (step.do === 'run-with-waits' ? step.name : [])));
   const done = new Set<string>();

@@ -72,8 +72,8 @@ const SEEDS = ['1', '2', '3'];
 export type AtEveryLevel<T> = Readonly<Record<(typeof consistencyLevels)[number], T>>;
 
 /**
- * Plays a schedule with several seeds at every level but serializable. There a run that has read what the schedule
- * made it read would lose its validation, so that level has schedules of its own in serializable.sim.test.ts.
+ * Plays a schedule with several seeds at every level but serializable. There the reads that a schedule
+ * stages would lose their validation, so that level has schedules of its own in serializable.sim.test.ts.
  * @param check throws if the outcome is wrong
  */
 export async function playAtEveryLevel(

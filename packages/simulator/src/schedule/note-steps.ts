@@ -47,13 +47,13 @@ export interface TouchStep {
   /** By default the client writes the key itself. */
   readonly by?: 'call' | 'accepted run' | 'import' | undefined;
   /**
-   * By default a put or a delete. Only functions merge, update and flush, and only clients have an idempotency
-   * key. `replicas` changes nothing, but asks for them.
+   * By default a put or a delete. Only functions merge, update and flush, and only clients have an
+   * idempotency key. `replicas` changes nothing, but asks for them.
    */
   readonly how?: 'expiry' | 'merge' | 'update' | 'flush' | 'idempotent' | 'replicas' | undefined;
   /** The function also writes keys of other storage nodes. */
   readonly isSpread?: boolean | undefined;
-  /** Of the function's run. */
+  /** The level of the function's run. */
   readonly level?: ConsistencyLevel | undefined;
 }
 
@@ -73,8 +73,8 @@ export const startKeysOf = (name: string): readonly [count: Key, mark: Key, bega
 ];
 
 /**
- * A trigger's run adds 1 to the second key, copies the first into the third, and adds its {@link RunSpan} to the
- * fourth.
+ * A trigger's run adds 1 to the second key, copies the first into the third, and adds its
+ * {@link RunSpan} to the fourth.
  */
 export const watchKeysOf = (
   name: string,

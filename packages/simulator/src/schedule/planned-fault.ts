@@ -88,7 +88,7 @@ interface SlowDisk {
   readonly extraUs: Range;
 }
 
-/** A single server's journal finds no room to spare, so commits take two phases, and a large one may be refused. */
+/** The journal finds no room to spare, so commits take two phases, and a large one may be refused. */
 interface TightDisk {
   readonly kind: 'tight-disk';
   readonly machine: StorageId;

@@ -2,8 +2,9 @@
  * The step that starts a run with waits, as plain data, and the DAGs that it stands for. Between the waits
  * stand *stages*: calls that leave a mark of what they were given and what they have read.
  */
-import type { ConsistencyLevel, DagEdge, DagNode, Key, WorkerId } from '@stormglass/core';
-import type { ScenarioDag } from './scenario.ts';
+import type { ConsistencyLevel, Dag, DagEdge, DagNode, Key, WorkerId } from '@stormglass/core';
+
+type PlannedDag = Pick<Dag, 'name' | 'nodes' | 'edges'>;
 
 /** A request about the run, `afterMs` from its 202. */
 export type RunRequest = { readonly afterMs: number } & (
@@ -29,7 +30,7 @@ export interface WaitingStep {
   readonly timeoutsMs: readonly (number | null)[];
   /** The `until` of the first wait node, from the request on. */
   readonly untilInMs?: number | undefined;
-  /** Of the items. */
+  /** The number of items side by side. */
   readonly concurrency?: number | undefined;
   /** The results of two items are too large to stay in a checkpoint. */
   readonly hasLargeResults?: boolean | undefined;
@@ -63,7 +64,7 @@ export interface PlannedWait {
 
 export interface WaitingPlan {
   /** A sub-DAG comes before the DAG that has it. */
-  readonly dags: readonly ScenarioDag[];
+  readonly dags: readonly PlannedDag[];
   readonly waits: readonly PlannedWait[];
   /** Path → the stage whose result it gets as `previous`. */
   readonly stages: ReadonlyMap<string, string | undefined>;
@@ -94,11 +95,11 @@ export const trailKeyOf = (name: string): Key => `~/trail/${name}`;
 export interface StageMark {
   readonly atUs: number;
   readonly segment: number;
-  /** What it has read in the trail. */
+  /** The paths that it has read in the trail. */
   readonly saw: readonly string[];
   /** `atUs` of the result that it has got as `previous`. */
   readonly previous: number | null;
-  /** What it has got from its wait. */
+  /** The value of its wait. */
   readonly value: number | null;
   /** `atUs` of each result in the list that it has got from the items. */
   readonly items?: readonly number[] | undefined;
@@ -155,7 +156,7 @@ export function planOf(step: WaitingStep): WaitingPlan {
     },
   });
   const peek = { id: 'peek', function: PEEK_FUNCTION, arguments: { name, home: homeArgument(1) } };
-  const around = (nodes: readonly DagNode[], edges: readonly DagEdge[]): ScenarioDag => ({
+  const around = (nodes: readonly DagNode[], edges: readonly DagEdge[]): PlannedDag => ({
     name,
     nodes: [peek, stage(FIRST_STAGE, 0), ...nodes, stage(LAST_STAGE, 0)],
     edges: [{ from: 'peek', to: FIRST_STAGE }, previous(FIRST_STAGE, LAST_STAGE), ...edges],
@@ -193,7 +194,7 @@ export function planOf(step: WaitingStep): WaitingPlan {
     const dags = [around([{ ...stage('all', 1), repeat }], inRow)];
     return { dags, waits, stages, untilNode: undefined };
   }
-  const gate: ScenarioDag = {
+  const gate: PlannedDag = {
     name: `${name}Gate`,
     nodes: [waitNode('ok', timeoutsMs[0]), stage('then', 1)],
     edges: [{ from: 'ok', to: 'then', parameter: 'value' }],

@@ -43,7 +43,7 @@ export function drawServerScenario(seed: string, level: ConsistencyLevel): Scena
     : withServices(seed, level, world);
 }
 
-/** Runs stay suspended until the controller has swept the definitions that nobody needs, and over a restart. */
+/** Runs stay suspended until the controller has swept the unused definitions, and over a restart. */
 function withLull(random: Random, level: ConsistencyLevel, scenario: Scenario): Scenario {
   const clients = [true, false].map((isDeleted, index): readonly ClientStep[] => [
     { do: 'wait', durationMs: 1_000 },

@@ -1,5 +1,5 @@
 /**
- * Gives a single server crashes that are aimed at its journal, and a client whose writes meet the checkpoints.
+ * Gives a single server crashes aimed at its journal, and a client whose writes meet the checkpoints.
  */
 import type { ConsistencyLevel } from '@stormglass/core';
 import type { Random } from '@stormglass/runtime';
@@ -68,7 +68,7 @@ export function withJournalFaults(
   scenario: Scenario,
 ): Scenario {
   const { storages, clients, faults } = scenario;
-  // The first disk has the journal. Its records may go too early if it is the faster, and too late if the slower.
+  // The first disk has the journal. If it is the faster its records may go too early, and otherwise too late.
   const [first = '', ...followers] = storages;
   const isFirstSlow = drawChance(random, 0.5);
   const slow = drawSlowDisk(random, isFirstSlow ? first : drawOne(random, followers));

@@ -22,6 +22,6 @@ export function drawChance(random: Random, probability: number): boolean {
 
 export function drawOne<T>(random: Random, choices: readonly T[]): T {
   assert(choices.length > 0, 'There is a choice');
-  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the index is inside the list, which may have `undefined`
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the index is inside the list
   return choices[drawInteger(random, { min: 0, max: choices.length - 1 })] as T;
 }

@@ -1,5 +1,5 @@
 /**
- * Queues for worlds whose stores and services settle promises in timers too, so that any turn may have settled one.
+ * Queues for worlds in which any turn may settle a promise, since stores and services do so in timers too.
  */
 import { EventQueue } from './event-queue.ts';
 
