@@ -19,6 +19,7 @@ export function WarningList({ title, warnings }: WarningListProps) {
   return (
     <Notice tone="warning" data-testid="function-warnings">
       <strong>{title}</strong>
+      {warnings.length > 1 && ` · ${warnings.length} places`}
       {/* A list that scrolls must be reachable by keyboard. */}
       <ul className={styles['list']} aria-label="Warnings" tabIndex={0}>
         {warnings.map((one) => (
