@@ -13,7 +13,7 @@ import { lineOfRun, type Run } from './run.ts';
 const WAITING_MAX = 10_000;
 /** The queue is also full when their arguments and given outcomes have this many characters. */
 const WAITING_CHARACTERS_MAX = 256 * 1024 * 1024;
-/** A full queue still takes the runs of a line that has less than this share of both, up to twice its size. */
+/** Up to twice its size, a full queue takes the runs of a line that has less than this share of both. */
 const SMALL_SHARE = 1 / 100;
 /** While this many runs wait in a line, those that are due for it stay among the suspended ones. */
 const WOKEN_MAX = 2_000;

@@ -15,7 +15,7 @@ const DAY_MS = 24 * 3_600_000;
 /** The age of a run is the sum of its pauses, so neither downtime nor a jump of the clock adds to it. */
 const PAUSED_MS_MAX = 7 * DAY_MS;
 
-/** The segment at the beginning of its next pause, whose random part spreads the runs that one fault has hit. */
+/** The segment as its next pause begins. A random part spreads the runs that one fault has hit. */
 export function withFault(
   segment: Segment,
   { failure, attempts }: Omit<Retry, 'atMs'>,

@@ -1,5 +1,6 @@
 /**
- * The records of the synchronous calls that run, and of all runs that have ended but are not yet in the history.
+ * The records of the synchronous calls that run, and of all runs that have ended but are not yet in the
+ * history.
  *
  * Without a history, ended invocations are retained up to a number and a size; those that ended first are
  * evicted first. A running invocation is never evicted.

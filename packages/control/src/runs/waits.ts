@@ -1,5 +1,5 @@
 /**
- * Requests about the waits of runs (docs/protocol.md#waits): resuming one, and looking at those that are open.
+ * Requests about the waits of runs (docs/protocol.md#waits): resuming one, and looking at the open ones.
  */
 import type { OpenWait } from '@stormglass/contract';
 import {

@@ -1,6 +1,7 @@
 /**
  * Stops runs that multiply. A limit on depth alone would let a run that leads to three others grow to
- * millions, so the runs that repeat a trigger or a target of their own lineage are counted, for each first cause.
+ * millions, so the runs that repeat a trigger or a target of their own lineage are counted, for each first
+ * cause.
  *
  * The counts are only in memory. A new controller counts anew, from the lineages that the queued runs have.
  */
