@@ -346,8 +346,8 @@ testRecordedFolder(
   },
 );
 
-// Each function counts under the key that it returns. The space takes one accepted run at a time, so its second
-// one had not begun.
+// Each function counts under the key that it returns. The space takes one accepted run at a time, so its
+// second one had not begun.
 async function endEachRunOnce(api: ApiDriver, { dataDir }: ServerProcess) {
   const issued = JSON.parse(readFileSync(join(dataDir, 'issued.json'), 'utf8'));
   const resume = { node: 'ok', value: 'suspended' };

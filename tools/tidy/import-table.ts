@@ -829,6 +829,7 @@ const appZones: readonly Zone[] = [
     pattern: /^e2e\//u,
     own: [
       /^tools\/test\/browsers\.mjs$/u,
+      /^tools\/launch\/toolchain\.mjs$/u,
       findPostgres,
       /^tools\/bench\/harness\/(?:api-steps|child-server|process-tree)\.ts$/u,
       /^packages\/node\/src\/(?:free-port|stores\/local-postgres)\.ts$/u,

@@ -79,7 +79,7 @@ export const bundleImported = z.object({
   breaks: z.array(z.string()).optional(),
   /** Secrets that the bundle names, and the space does not have. */
   missingSecrets: z.array(z.string()).optional(),
-  /** What the bundle's functions use and Stormglass lacks. */
+  /** The things that the bundle's functions use and Stormglass lacks. */
   warnings: z.array(functionWarning.extend({ function: z.string() })).optional(),
   /** The names that `prune` or a rollback has deleted. */
   deleted: names.optional(),

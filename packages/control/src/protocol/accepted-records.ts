@@ -125,7 +125,7 @@ export type WaitingRun = AcceptedInvocation & {
 export const isWaitingRun = (one: AcceptedInvocation): one is WaitingRun =>
   [one.request, one.waiting, one.program, one.ordinal].every((field) => field !== undefined);
 
-/** What has ended a wait. A cancellation ends all waits of its run, and has no `node`. */
+/** The end of a wait. A cancellation ends all waits of its run, and has no `node`. */
 export const waitEnd = z.object({
   node: z.string(),
   by: z.enum(['request', 'link', 'timeout', 'cancellation']),

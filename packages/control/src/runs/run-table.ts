@@ -21,7 +21,7 @@ export type Take = (event: RunEvent) => Promise<Step>;
 interface Entry {
   /** `undefined` if the run is suspended, unknown, or not durable yet. */
   run: Run | undefined;
-  /** What the write that is under way makes of the run. */
+  /** The run as the write that is under way will leave it. */
   saving: Run | undefined;
   /** The last of the turns that have not ended. */
   turn: Promise<unknown> | undefined;

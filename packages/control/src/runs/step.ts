@@ -32,7 +32,7 @@ export type Pin =
   | { readonly programKey: string; readonly entries: readonly StoreEntry[] }
   | { readonly draft: BroughtDefinitions };
 
-/** What a run's name stands for when it is sent. A run follows its target until it is pinned. */
+/** The target of a run at the time when it is sent. A run follows its target until it is pinned. */
 export interface Binding {
   readonly target: InvocationTarget;
   readonly program: Program;

@@ -15,8 +15,8 @@ export function upgradeOf({ protocol, upgradeAtMs }: ClusterView): Pick<ClusterS
 }
 
 /**
- * Whether a machine of the last release may still be in the cluster, or come back to it. Nothing that it would
- * misread may then be sent or saved. Roles ask `Ports.isUpgrading`.
+ * Whether a machine of the last release may still be in the cluster, or come back to it. Nothing that it
+ * would misread may then be sent or saved. Roles ask `Ports.isUpgrading`.
  */
 export const isUpgrading = ({ machines }: { readonly machines: Pick<Machines, 'view'> }): boolean =>
   machines.view().protocol < PROTOCOL_VERSION;

@@ -12,7 +12,8 @@ import {
 } from './cluster-state.ts';
 
 /**
- * Raises the protocol and the data's format, or sets or clears the time for that. Returns the same object if nothing changes.
+ * Raises the protocol and the data's format, or sets or clears the time for that. Returns the same object if
+ * nothing changes.
  *
  * A member's version is in its report, because an older machine that writes the state drops the fields that
  * it does not know. So its join also drops `upgradeAtMs`, even if no member sees it before it is gone again.

@@ -19,9 +19,10 @@ export interface Ports {
    */
   readonly stoodStillUs?: (() => number) | undefined;
   /**
-   * Whether a machine of the last release may still be in the cluster, or come back to it. Nothing that it would
-   * misread may then be sent to a role that may be on another machine, or be saved. It turns false once, on
-   * each machine and worker at its own moment, so a receiver must not depend on it. Absent without an engine.
+   * Whether a machine of the last release may still be in the cluster, or come back to it. Nothing that it
+   * would misread may then be sent to a role that may be on another machine, or be saved. It turns false
+   * once, on each machine and worker at its own moment, so a receiver must not depend on it. Absent without
+   * an engine.
    */
   readonly isUpgrading?: (() => boolean) | undefined;
 }

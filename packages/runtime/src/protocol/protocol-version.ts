@@ -2,9 +2,9 @@
  * The version of everything that the processes of a cluster exchange: link frames, the role messages
  * inside them, and thread reports. The public contract and the records on disk have their own versions.
  *
- * All changes between two releases share one number, and a release speaks its own and that of the last release.
- * So the code asks one question, `isUpgrading`. After a release, delete the branches that ask it, and raise both
- * numbers.
+ * All changes between two releases share one number, and a release speaks its own and that of the last
+ * release. So the code asks one question, `isUpgrading`. After a release, delete the branches that ask it,
+ * and raise both numbers.
  *
  * 23: the last release.
  * 24: a request's identity may name who reads its answer.

@@ -12,8 +12,11 @@ import {
 const FORM_TYPE = /^application\/x-www-form-urlencoded/iu;
 const READS_BODY = /\.body\b|\[['"]body['"]\]|\bbody\s*(?::\s*\w+\s*)?[,}=]/u;
 /** A call that decodes base64, with its argument. */
-const DECODED =
-  /\batob\b\(?(?<inAtob>[^\n;)]{0,200})|(?:from|Buffer)\((?<inBuffer>(?:(?!from\()[^;]){0,200}?),\s*['"`]base64/gu;
+const DECODED = new RegExp(
+  String.raw`\batob\b\(?(?<inAtob>[^\n;)]{0,200})|(?:from|Buffer)\(` +
+    String.raw`(?<inBuffer>(?:(?!from\()[^;]){0,200}?),\s*['"\x60]base64`,
+  'gu',
+);
 /** Each costs a search of the source. */
 const DECODINGS_MAX = 50;
 /** The whole body, not a field of a parsed one. */

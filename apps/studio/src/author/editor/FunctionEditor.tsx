@@ -78,7 +78,7 @@ function NewerCode({ name }: { readonly name: FunctionName }) {
   );
 }
 
-/** What the published version uses and the server lacks. Its lines are not those of a draft. */
+/** The warnings about the published version. Their lines are not those of a draft. */
 function PublishedWarnings({ saved }: Pick<FunctionEditorProps, 'saved'>) {
   const isDirty = useFunctions((state) => state.drafts.has(saved.name));
   if (saved.warnings === undefined) return null;

@@ -111,7 +111,8 @@ describe('fetch', () => {
   });
 });
 
-// https://github.com/awsdocs/amazon-api-gateway-developer-guide/blob/07d87356/doc_source/set-up-lambda-proxy-integrations.md
+// `doc_source/set-up-lambda-proxy-integrations.md` at 07d87356 of
+// https://github.com/awsdocs/amazon-api-gateway-developer-guide
 test("lambda-1.0 has the fields of that format, and headers in their sender's spelling", async () => {
   const headers = { 'x-github-event': 'push', 'content-type': 'a/b', tag: 'a, b' };
   const sentHeaders = [['X-GitHub-Event'], ['Tag', ['a', 'b']]];
@@ -135,7 +136,8 @@ test("lambda-1.0 has the fields of that format, and headers in their sender's sp
   expect(await callerOf(lambda)((one) => one, { path: 1 })).toEqual({ path: 1 });
 });
 
-// The controller is Scala and cannot run here: https://github.com/apache/openwhisk/blob/003692c7/docs/webactions.md
+// The controller is Scala and cannot run here:
+// https://github.com/apache/openwhisk/blob/003692c7/docs/webactions.md
 // and `WebActions.scala` of 1fae641a2.
 describe('openwhisk', () => {
   const action = (own: Own, isAlsoPlain = false, ports = ['params']) =>

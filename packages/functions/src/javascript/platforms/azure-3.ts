@@ -28,7 +28,7 @@ export function inputOf(event: unknown): unknown {
   return { isPastDue: false, schedule: {}, scheduleStatus: { last: time, lastUpdated: time } };
 }
 
-/** What Azure's queues and hubs say of a message. A run is the one delivery of its own message. */
+/** The metadata that Azure's queues and hubs give a message. A run is the one delivery of its own message. */
 export function metadataOf(input: unknown, { awsRequestId: id }: HandlerContext): Fields {
   const time = new Date().toISOString();
   const messages: readonly unknown[] = Array.isArray(input) ? input : [input];

@@ -43,7 +43,7 @@ function throwIfFailed(result: unknown): void {
     : new Error(typeof error === 'string' ? error : JSON.stringify(error));
 }
 
-/** Of a name that comes several times, the last value counts. */
+/** The fields of a form. If a name comes several times, its last value counts. */
 const lastFieldsOf = (text: string): Fields => Object.fromEntries(new URLSearchParams(text));
 
 /** Throws for broken JSON. */

@@ -58,8 +58,11 @@ const CONTEXT = /^(?:context|ctx)$/u;
 const isUnused = (name: string, { text }: Shape): boolean =>
   text.split(new RegExp(`\\b${name}\\b`, 'u')).length <= 2;
 
-const OF_EXPRESS =
-  /^(?:(?:send\w*|jsonp?|end|status|write(?:Head)?|set(?:Header)?|header|append|type|contentType|redirect|location|(?:clearC|c)ookie|attachment|format|render|download)\(\)|pipe\(…\))$/mu;
+const OF_EXPRESS = new RegExp(
+  String.raw`^(?:(?:send\w*|jsonp?|end|status|write(?:Head)?|set(?:Header)?|header|append|type` +
+    String.raw`|contentType|redirect|location|(?:clearC|c)ookie|attachment|format|render|download)\(\)|pipe\(…\))$`,
+  'mu',
+);
 
 /** `res` is used as Express's, or is only handed to an app or a library. */
 const takesResponse = ({ first, second, ofFirst, ofSecond, text }: Shape): boolean =>

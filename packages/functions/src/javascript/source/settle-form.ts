@@ -27,7 +27,11 @@ const isNewAzure = ({ ofFirst, first, second }: Shape, { ports }: SavedForm): bo
 const MEMBERS: Partial<Record<FunctionForm, readonly (RegExp | undefined)[]>> = {
   lambda: [
     undefined,
-    /^(?:function\w+|invokedFunctionArn|memoryLimitInMB|awsRequestId|log\w+Name|identity|clientContext|callbackWaits\w+)\b/mu,
+    new RegExp(
+      String.raw`^(?:function\w+|invokedFunctionArn|memoryLimitInMB|awsRequestId|log\w+Name` +
+        String.raw`|identity|clientContext|callbackWaits\w+)\b`,
+      'mu',
+    ),
   ],
   azure: [
     /^(?:re[qs]|binding\w+|invocationId|(?:execution|trace)Context)\b/mu,
@@ -38,7 +42,7 @@ const MEMBERS: Partial<Record<FunctionForm, readonly (RegExp | undefined)[]>> = 
 
 const DESCRIBES_RESPONSE = /(?<!\$)[{,]\s*(?:statusCode|headers|body)\s*[:,}]/u;
 
-/** Whether the function takes for data what the platform would make, and shows nothing else of that platform. */
+/** Whether the function takes for data what the platform would make, and shows nothing else of it. */
 export function contradicts(shape: Shape, form: FunctionForm): boolean {
   const members = MEMBERS[form === 'lambda-1.0' ? 'lambda' : form] ?? [];
   const made = [shape.ofFirst, shape.ofSecond].flatMap((uses, at) =>

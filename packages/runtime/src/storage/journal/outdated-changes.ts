@@ -81,7 +81,7 @@ async function outdatedIn(
   return outdated;
 }
 
-/** There are none unless a store has been through a start after the one in which the journal got its values. */
+/** There are none unless a store has had a start after the one in which the journal got its values. */
 export async function outdatedChanges(
   backlogs: ReadonlyMap<StorageId, Backlog>,
   codecOf: CodecFactory,

@@ -45,7 +45,7 @@ export const form = (text: string): Asked => typed('application/x-www-form-urlen
 export const HOST = 'shop.example';
 /** The server writes these, and an endpoint's `cors` the last. */
 const OF_SERVER =
-  /^(?:date|connection|keep-alive|content-length|transfer-encoding|access-control-allow-(?:methods|origin))$/u;
+  /^(date|connection|keep-alive|content-length|transfer-encoding|access-control-allow-(methods|origin))$/u;
 
 export function answerOf(status: number, headers: object, bytes: Buffer): Answer {
   const own = Object.entries(headers).flatMap(([name, value]) =>
