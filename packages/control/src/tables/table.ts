@@ -44,7 +44,7 @@ export interface TableDefinition<T> {
 }
 
 /** `undefined` removes a record. */
-export type TableChanges<T> = Iterable<readonly [key: string, record: T | undefined]>;
+type TableChanges<T> = Iterable<readonly [key: string, record: T | undefined]>;
 
 /** Whether a store has records of the table, without loading them. */
 export const hasRecordsOf = async (
