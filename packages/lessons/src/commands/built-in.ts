@@ -3,6 +3,7 @@
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
+import { compareTexts } from '@stormglass/core';
 import type { DeliveredLesson, Lesson } from '../format/lesson.ts';
 import { digestOf } from '../format/text.ts';
 import { parseLesson } from '../read/parse-lesson.ts';
@@ -14,10 +15,17 @@ export interface LessonFile {
 
 const folder = fileURLToPath(new URL('../../../../lessons/', import.meta.url));
 
+/**
+ * The lesson on vectors is taken after lesson 5, before those on causality. It keeps its number and its file,
+ * because commands and teachers' notes name lessons by those.
+ */
+const placeOf = (name: string): string => name.replace(/^14-/u, '05~');
+
+/** In the order of the course. */
 export const builtInPaths = (): readonly string[] =>
   readdirSync(folder)
     .filter((name) => name.endsWith('.md'))
-    .toSorted()
+    .toSorted((a, b) => compareTexts(placeOf(a), placeOf(b)))
     .map((name) => folder + name);
 
 /** Leaves out a draft that does not parse; `lesson check` reports it. */

@@ -3,7 +3,7 @@
  */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
-import { type ConsistencyLevel, allLevels, consistencyLevels } from '@stormglass/core';
+import { type ConsistencyLevel, allLevels } from '@stormglass/core';
 
 export interface Line {
   readonly text: string;
@@ -62,7 +62,7 @@ export function levelNamed(name: string): ConsistencyLevel | undefined {
 }
 
 export const unknownLevel = (name: string): string =>
-  `There is no level ${quoted(name)}. Use one of ${consistencyLevels.join(', ')}.`;
+  `There is no level ${quoted(name)}. Use one of ${allLevels.join(', ')}.`;
 
 /** The first 16 hex digits of the SHA-256 of a file, or of a text in UTF-8. */
 export const digestOf = (content: string | Uint8Array): string =>

@@ -68,11 +68,9 @@ export const levels: readonly LevelWords[] = [
   },
 ];
 
-/** The levels that a lesson offers: those that never refuse a commit, and any other that it names. */
-export const levelsOfLesson = (
-  named: readonly (string | undefined)[] = [],
-): readonly LevelWords[] =>
-  levels.filter(({ level }) => !levelTraits[level].validatesAll || named.includes(level));
+/** The levels that a lesson's task offers. Serializable would solve nearly every task. */
+export const levelsOfTask = (): readonly LevelWords[] =>
+  levels.filter(({ level }) => !levelTraits[level].validatesAll);
 
 /** The three ways to lose no update. */
 export const lostUpdateRemedy =

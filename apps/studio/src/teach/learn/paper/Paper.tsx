@@ -1,10 +1,10 @@
-/** A lesson's hand-out: one A4 page with the story to fill in, the question and the six levels. */
+/** A lesson's hand-out: one A4 page with the story to fill in, the question and the seven levels. */
 import { type Lesson, type PlayedStory, writesOf } from '@stormglass/lessons';
 import { useMemo } from 'react';
 import { QrCode } from '../../../base/class/invite/QrCode.tsx';
 import { VersionColumns } from '../../../base/clock-glyph/VersionColumns.tsx';
 import { Mark } from '../../../base/run/marks/Mark.tsx';
-import { levelsOfLesson, levelWords } from '../../../base/text/levels.ts';
+import { levels, levelWords } from '../../../base/text/levels.ts';
 import { StormGlass } from '../../../base/ui/StormGlass.tsx';
 import { TouchButton } from '../../../base/ui/TouchButton.tsx';
 import { usePageTitle } from '../../../base/ui/use-page-title.ts';
@@ -68,7 +68,7 @@ export function Paper({ lesson, onLeave }: PaperProps) {
         <section>
           <h2>At which levels does it go wrong? Write yes or no.</h2>
           <ul className={styles['levels']}>
-            {levelsOfLesson().map(({ words }) => (
+            {levels.map(({ words }) => (
               <li key={words}>
                 <b>{words}</b>
               </li>

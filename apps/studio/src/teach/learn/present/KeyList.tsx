@@ -8,7 +8,7 @@ const KEYS = [
   ['r', 'R', 'Reveal'],
   ['t', 'T', 'Talk to your neighbour'],
   ['h', 'H', 'Count hands'],
-  ['6', '1–6', 'Play this at that level'],
+  ['6', '1–7', 'Play this at that level'],
   ['l', 'L', 'Draw the causal cut'],
   ['w', 'W', 'Wall of solutions'],
   ['i', 'I', 'Invitation'],

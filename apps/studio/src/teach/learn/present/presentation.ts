@@ -2,7 +2,7 @@
 import { oneAtATime } from '@stormglass/core';
 import type { Lesson } from '@stormglass/lessons';
 import { createStore } from 'zustand';
-import { levelsOfLesson } from '../../../base/text/levels.ts';
+import { levels } from '../../../base/text/levels.ts';
 import { scriptOf } from '../stage/script.ts';
 import { playScene, type Scene } from '../stage/use-scene.ts';
 import { changePlace, goTo, type Place, placeStore } from '../state/place-store.ts';
@@ -123,7 +123,7 @@ export class Presentation {
   #choosePicture(key: string): void {
     const place = placeStore.getState();
     if (key === 'l') changePlace({ show: place.show === 'cut' ? undefined : 'cut' });
-    const against = levelsOfLesson()[Number(key) - 1]?.level;
+    const against = levels[Number(key) - 1]?.level;
     if (against === undefined) return;
     const own = place.level ?? scriptOf(this.#lesson, place.step, false).level;
     changePlace({ event: undefined, against: place.against === against ? own : against });

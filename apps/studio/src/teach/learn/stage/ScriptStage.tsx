@@ -1,7 +1,7 @@
 /** A playable story: the panes of its levels, the table of events and the slider. */
 import type { ConsistencyLevel } from '@stormglass/core';
 import type { Claim } from '@stormglass/lessons';
-import { isConsistencyLevel, levelsOfLesson, levelWords } from '../../../base/text/levels.ts';
+import { isConsistencyLevel, levels, levelWords } from '../../../base/text/levels.ts';
 import { TouchButton } from '../../../base/ui/TouchButton.tsx';
 import { TouchSelect } from '../../../base/ui/TouchSelect.tsx';
 import { EventSlider } from './EventSlider.tsx';
@@ -58,17 +58,15 @@ export function ScriptStage({ script, view, anomalies, onChange, onLab }: Script
                   isConsistencyLevel(value) && onLevel(side, value)
                 }
               >
-                {levelsOfLesson([script.level, script.against, story.level]).map(
-                  ({ level, words }) => (
-                    <option
-                      key={level}
-                      value={level}
-                      disabled={level === scene.stories[1 - side]?.level}
-                    >
-                      {words}
-                    </option>
-                  ),
-                )}
+                {levels.map(({ level, words }) => (
+                  <option
+                    key={level}
+                    value={level}
+                    disabled={level === scene.stories[1 - side]?.level}
+                  >
+                    {words}
+                  </option>
+                ))}
               </TouchSelect>
             )}
           </Pane>

@@ -1,7 +1,7 @@
 /** A task's program, to read or to change. The lines that are fixed are grey. */
 import { applySolution, type Lesson, mayChangeLine, type Task } from '@stormglass/lessons';
 import { type Ref, useState } from 'react';
-import { levelsOfLesson } from '../../../base/text/levels.ts';
+import { levelsOfTask } from '../../../base/text/levels.ts';
 import { useCommandKeys } from '../../../base/ui/commands.ts';
 import { TouchButton } from '../../../base/ui/TouchButton.tsx';
 import { Phrase } from '../prose/Prose.tsx';
@@ -16,7 +16,7 @@ const NOTATION = [
   '`count key 1` adds to a counter. `flush` saves the writes so far.',
   '`ben after ann` waits for a run. `ben continues ann` also takes its session.',
   '`maybe …` happens at any time, or never. `warm A:key` leaves a copy on A. `late A` delays its updates.',
-  `\`level\` is one of ${levelsOfLesson()
+  `\`level\` is one of ${levelsOfTask()
     .map(({ level }) => `\`${level}\``)
     .join(', ')}.`,
 ];
