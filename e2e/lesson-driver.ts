@@ -7,9 +7,19 @@ import { expect, type Locator, type Page } from '@playwright/test';
 const FOLDER = new URL('../lessons/', import.meta.url);
 const TABS_MAX = 60;
 
-export const lessonTexts = readdirSync(FOLDER)
-  .toSorted()
-  .map((name) => readFileSync(new URL(name, FOLDER), 'utf8'));
+const files = readdirSync(FOLDER);
+
+export const lessonText = (number: number): string =>
+  readFileSync(
+    new URL(
+      files.find((name) => Number.parseInt(name, 10) === number)!,
+      FOLDER,
+    ),
+    'utf8',
+  );
+
+/** In the order of the course. */
+export const lessonTexts = [1, 2, 3, 4, 5, 14, 6, 7, 8, 9, 10, 11, 12, 13].map(lessonText);
 
 const plain = (markdown: string): string => markdown.replaceAll(/[*`]/gu, '');
 const first = (pattern: RegExp, text: string): string => plain(pattern.exec(text)![1]!);
@@ -35,7 +45,9 @@ export async function pressByKeyboard(target: Locator): Promise<void> {
 
 /** Every read for which the step states a value is a row with its key and that value. */
 async function expectStory(page: Page, step: string): Promise<void> {
-  const reads = [...step.matchAll(/ (?:get|all) (\S+) +→ ([^|\s]+)/gu)];
+  // The table has two levels, so it shows only the first `again`.
+  const shown = step.split('```again').slice(0, 2).join('');
+  const reads = [...shown.matchAll(/ (?:get|all) (\S+) +→ ([^|\s]+)/gu)];
   await expect(async () => {
     const tree = await page.getByRole('table', { name: 'Events' }).ariaSnapshot();
     for (const [, key, value] of reads)

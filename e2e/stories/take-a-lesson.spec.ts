@@ -6,7 +6,7 @@ import { writeFileSync } from 'node:fs';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
 import { expectAccessible } from '../accessibility.ts';
-import { lessonTexts, pressByKeyboard, takeLesson, titleOf } from '../lesson-driver.ts';
+import { lessonText, lessonTexts, pressByKeyboard, takeLesson, titleOf } from '../lesson-driver.ts';
 import { expect, test } from '../studio-fixture.ts';
 
 const COMMAND = fileURLToPath(
@@ -66,7 +66,7 @@ test('320 px with text at 200 % loses nothing', async ({ page, context }) => {
   await devTools.send('Page.setFontSizes', { fontSizes: { standard: 32 } });
   await page.goto('/learn/a-causal-cut');
   await expect(page.getByText("Ann's page shows a photo.")).toHaveCSS('font-size', '32px');
-  await takeLesson(page, lessonTexts[11]!, async (screen) => {
+  await takeLesson(page, lessonText(12), async (screen) => {
     expect.soft(await cutOffTexts(page), screen).toEqual([]);
     if (screen !== 'story') await expectAccessible(page, screen);
   });

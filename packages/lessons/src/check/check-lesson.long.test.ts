@@ -6,9 +6,10 @@ import { checkLesson } from './check-lesson.ts';
 const problemsOf = async (text: string, ordinaryRuns = 0) =>
   (await checkLesson(text, { analyzeFunction, ordinaryRuns })).problems;
 
-// Lesson 4 has the fewest ways. It lacks only claims, which are added here.
+// Lesson 4 has the fewest ways. Claims are added here, and one `again` is enough.
 const text = lessonNumbered(4)
-  .text.replace('→ 12\n', '$&→ stored aboard=12\n')
+  .text.replace(/```again serializable[^`]+```\n/u, '')
+  .replace('→ 12\n', '$&→ stored aboard=12\n')
   .replace('→ 11|11\n', '$&→ stored aboard=11|11\n');
 
 const falsifiers: readonly (readonly [RegExp, string])[] = [

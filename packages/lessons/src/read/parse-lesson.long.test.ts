@@ -86,7 +86,7 @@ test.each([
   ['never cleo', 'seldom cleo', 'never, always or sometimes'],
   ['never cleo price=', 'never cleo price==', 'RUN KEY=VALUE'],
   ['| yes | no |', '| maybe | no |', '"no, both kept"'],
-  ['| yes | no |', '| yes |', '5 cells'],
+  ['| yes | no |', '| yes |', '6 cells'],
   ['| Causal |', '| Causal cut |', 'each level one column'],
   ['quote > bill.quoted', 'quote > bill', 'a > b.parameter'],
   ['quote > bill', 'quote > pay', 'Add a "js" block'],

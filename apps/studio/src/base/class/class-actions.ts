@@ -11,7 +11,7 @@ import { rememberAside } from './aside-memory.ts';
 import { sendReliably } from './class-link.ts';
 import { classStore, hasPresenter } from './class-store.ts';
 
-export { answer, holdAnswer, lead } from './class-link.ts';
+export { answer, holdAnswer, lead, tap } from './class-link.ts';
 
 const { getState, setState } = classStore;
 

@@ -68,6 +68,13 @@ export function answer(index: number): void {
   sendReliably(answerPath(question.id), { answer: index, round: question.round });
 }
 
+const tapPath = (round: number | undefined): string => `/class/rounds/${round}/mine`;
+
+export function tap(round: number): void {
+  setState({ tappedRound: round, refusal: undefined });
+  sendReliably(tapPath(round), {});
+}
+
 /** Keeps an answer for a vote that may have opened while this tab had no connection. */
 export function holdAnswer(lesson: string, step: number, index: number): void {
   outbox?.hold(stepPath(lesson, step), { answer: index });
@@ -93,7 +100,14 @@ export function endClassLink(status: 'none' | 'over'): void {
   socket?.close();
   socket = undefined;
   outbox = undefined;
-  setState({ status, me: undefined, question: undefined, people: undefined, mine: undefined });
+  setState({
+    status,
+    me: undefined,
+    question: undefined,
+    people: undefined,
+    rounds: undefined,
+    mine: undefined,
+  });
   isStarted = false;
 }
 
@@ -141,7 +155,7 @@ async function probe(timeoutMs: number): Promise<boolean> {
 
 function onRefusal({ type, detail }: Problem): void {
   const refusal = type === 'question-closed' ? TOO_LATE : detail;
-  setState(({ question }) => ({ refusal, mine: question?.mine }));
+  setState(({ question }) => ({ refusal, mine: question?.mine, tappedRound: undefined }));
 }
 
 /** An answer that still waits in the outbox is newer than the one that the server knows. */
@@ -170,7 +184,7 @@ function onFrame(frame: ClassFrame): void {
   switch (frame.type) {
     case 'hello':
       numbers.clear();
-      socket?.send({ type: 'follow' });
+      socket?.send({ type: 'follow', rounds: true });
       socket?.send({ type: 'ping' });
       if (ownLead?.isCurrent === true) sendLead();
       sendHere();
@@ -197,6 +211,11 @@ function onFrame(frame: ClassFrame): void {
       setState({ question: frame, mine: isOwnChoiceNewer ? (mine ?? frame.mine) : frame.mine });
       showOwnAnswer();
       sendHeldAnswer();
+      break;
+    }
+    case 'rounds': {
+      const round = frame.current?.round;
+      setState({ rounds: frame, tappedRound: outbox?.pending(tapPath(round)) && round });
       break;
     }
     case 'people':

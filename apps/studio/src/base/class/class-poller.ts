@@ -82,7 +82,7 @@ export class ClassPoller {
     const { onFrame } = this.#options;
     // Numbers fall only if the server has gone back to a backup, which makes this a new connection.
     const last = now.number < (this.#last?.number ?? 0) ? undefined : this.#last;
-    const { me, lead, question, people } = now;
+    const { me, lead, question, people, rounds } = now;
     this.#last = now;
     if (last === undefined) onFrame({ type: 'hello' });
     if (JSON.stringify(me) !== JSON.stringify(last?.me)) onFrame({ type: 'me', ...me });
@@ -91,6 +91,7 @@ export class ClassPoller {
       { type: 'people', ...people },
     ];
     if (question !== undefined) frames.push({ type: 'question', ...question });
+    if (rounds !== undefined) frames.push({ type: 'rounds', ...rounds });
     for (const frame of frames.toSorted((a, b) => a.number - b.number))
       if (frame.number > (last?.number ?? 0)) onFrame(frame);
     this.#pong();

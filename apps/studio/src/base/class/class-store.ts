@@ -1,5 +1,5 @@
 /** The class as this tab knows it. */
-import type { LeadState, PersonDetail, QuestionState } from '@stormglass/contract';
+import type { LeadState, PersonDetail, QuestionState, RoundsState } from '@stormglass/contract';
 import { createStore, useStore } from 'zustand';
 
 export interface ClassState {
@@ -16,6 +16,9 @@ export interface ClassState {
   readonly people?: { readonly here: number; readonly aside: number } | undefined;
   /** The own answer to `question`, also while it waits to be sent. */
   readonly mine?: number | undefined;
+  readonly rounds?: RoundsState | undefined;
+  /** The round of a tap that the server has not confirmed yet. */
+  readonly tappedRound?: number | undefined;
   readonly isAside: boolean;
   /** Whether this tab is presenting. */
   readonly isLeading: boolean;
@@ -23,7 +26,7 @@ export interface ClassState {
   readonly step?: number | undefined;
   /** The step at which a latecomer came in, until the presenter or the latecomer leaves it. */
   readonly lateStep?: number | undefined;
-  /** Why the server refused the latest answer, solution or question. */
+  /** Why the server refused the latest answer, solution, question or tap. */
   readonly refusal?: string | undefined;
 }
 
@@ -62,6 +65,9 @@ export function freeQuestionOf({ question, lead }: ClassState): QuestionState | 
   if (question?.text === undefined || question.lesson !== undefined) return undefined;
   const isPassed = (lead?.number ?? 0) > (question.number ?? Infinity);
   const isDone =
-    question.status === 'shown' || lead?.at?.lesson !== undefined || lead?.at?.isPaused === true;
+    question.status === 'shown' ||
+    lead?.at?.lesson !== undefined ||
+    lead?.at?.buy === true ||
+    lead?.at?.isPaused === true;
   return isDone && isPassed ? undefined : question;
 }

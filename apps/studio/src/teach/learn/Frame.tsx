@@ -38,6 +38,8 @@ export function RouteLink({ to, place, ...rest }: RouteLinkProps) {
 interface FrameProps {
   readonly lesson?: Lesson;
   readonly step?: number;
+  /** For a page without a lesson. */
+  readonly title?: string;
   readonly children: ReactNode;
 }
 
@@ -46,8 +48,8 @@ function catchUp(): void {
   goTo({ step: 1 });
 }
 
-export function Frame({ lesson, step = 1, children }: FrameProps) {
-  usePageTitle(lesson?.title ?? 'Lessons');
+export function Frame({ lesson, step = 1, title, children }: FrameProps) {
+  usePageTitle(lesson?.title ?? title ?? 'Lessons');
   const notice = useStore(noticeStore).text;
   const isSignedOut = useClass((state) => state.me === undefined && !isSeekingClass(state));
   return (
@@ -63,7 +65,9 @@ export function Frame({ lesson, step = 1, children }: FrameProps) {
           </>
         }
         title={
-          lesson && (
+          lesson === undefined ? (
+            title
+          ) : (
             <span lang={lesson.language} className={styles['title']}>
               <span>{lesson.number} </span>
               {lesson.title}

@@ -1,4 +1,4 @@
-/** Chooses between the list, the player, the presenter's view and the hand-out. */
+/** Chooses between the list, the player, the presenter's view, the hand-out and the class's rounds. */
 import { useEffect, useState } from 'react';
 import { mayPresent, useClass } from '../../base/class/class-store.ts';
 import { useFollowing } from '../../base/class/use-following.ts';
@@ -14,7 +14,7 @@ import { useLesson } from './state/use-lesson.ts';
 import styles from './Frame.module.css';
 
 export function LearnApp() {
-  const { id } = useRoute();
+  const { id, isBuying } = useRoute();
   const isSignedIn = useClass(({ me }) => me !== undefined);
   const isList = id === undefined;
   useEffect(() => {
@@ -29,16 +29,21 @@ export function LearnApp() {
       Promise.allSettled(isPresenter ? [loadPaper(), loadPresenter()] : [loadPaper()]),
     );
   }, [isPresenter]);
-  useFollowing(({ lesson }) => {
+  useFollowing(({ lesson, buy }) => {
     if (routeStore.getState().view === 'present') return true;
     if (lesson !== undefined) navigate({ id: lesson.id }, placeOf(lesson));
-    return lesson !== undefined;
+    else if (buy === true) navigate({ isBuying: true });
+    return lesson !== undefined || buy === true;
   });
+  if (isBuying === true) return <Buying />;
   return isList ? <LessonList /> : <OpenLesson key={id} id={id} />;
 }
 
 const loadPresenter = () => import('./present/Presenter.tsx');
 const loadPaper = () => import('./paper/Paper.tsx');
+
+const loadPhone = () => import('./buy/BuyPhone.tsx');
+const loadWall = () => import('./buy/BuyWall.tsx');
 
 const backToPlayer = (): void => navigate({ id: routeStore.getState().id });
 
@@ -53,6 +58,13 @@ function useView<Module>(isWanted: boolean, load: () => Promise<Module>): Module
     });
   }, [isWanted, load]);
   return isWanted ? loaded : undefined;
+}
+
+function Buying() {
+  const isWall = useRoute().view === 'present';
+  const wall = useView(isWall, loadWall);
+  const phone = useView(!isWall, loadPhone);
+  return wall === undefined ? phone && <phone.BuyPhone /> : <wall.BuyWall onLeave={backToPlayer} />;
 }
 
 function OpenLesson({ id }: { readonly id: string }) {

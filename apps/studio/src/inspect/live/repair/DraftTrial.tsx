@@ -16,7 +16,8 @@ import { Notice } from '../../../base/ui/Notice.tsx';
 import { keptOf, worstLossOf } from '../updates.ts';
 import type { Figures } from '../use-figures.ts';
 import { DraftChanges } from './DraftChanges.tsx';
-import { columnOf, COMPARED_ROWS, costText, warningText } from './repair-texts.ts';
+import { warningText } from '../../../base/text/repair-words.ts';
+import { columnOf, COMPARED_ROWS, costText } from './repair-texts.ts';
 import type { Offer } from './use-repairs.ts';
 import styles from './Repair.module.css';
 

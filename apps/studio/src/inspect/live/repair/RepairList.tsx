@@ -3,7 +3,8 @@ import type { Repair } from '@stormglass/functions/repair';
 import { Code, Lock, Pencil } from 'lucide-react';
 import { Link } from 'wouter';
 import { codeAddress } from '../../../base/address/addresses.ts';
-import { linesText, REPAIR_TITLES, repairText } from './repair-texts.ts';
+import { REPAIR_TITLES } from '../../../base/text/repair-words.ts';
+import { linesText, repairText } from './repair-texts.ts';
 import type { Offer } from './use-repairs.ts';
 import styles from './Repair.module.css';
 

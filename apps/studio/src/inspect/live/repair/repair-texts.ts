@@ -1,18 +1,11 @@
 /** The repairs, their cost, and the figures before and after one, in words. Pure. */
 import type { DagTraffic } from '@stormglass/contract';
-import type { Repair, RepairWarning, UpdatePlace } from '@stormglass/functions/repair';
+import type { Repair, UpdatePlace } from '@stormglass/functions/repair';
 import { countText } from '../../../base/text/format-amount.ts';
 import { levelWords } from '../../../base/text/levels.ts';
+import { warningText } from '../../../base/text/repair-words.ts';
 import { isSampled, latencyText, listText } from '../figures.ts';
 import { keptOf, worstLossOf } from '../updates.ts';
-
-export const REPAIR_TITLES: Readonly<
-  Record<Repair['kind'], readonly [words: string, code?: string]>
-> = {
-  update: ['Use', 'cloud.update'],
-  serializable: ['Run at Serializable'],
-  merge: ['Count with', 'cloud.merge'],
-};
 
 export function linesText({ getLine, putLine }: UpdatePlace): string {
   if (putLine === undefined) return 'its code';
@@ -34,12 +27,6 @@ export function repairText(
   return draft === undefined
     ? `This code cannot be rewritten safely. ${opens}`
     : 'Rewrites those lines. A run restarts if the key changed.';
-}
-
-export function warningText({ function: name, uses }: RepairWarning): string {
-  if (uses === 'list') return `${name} lists keys, which fails at Serializable.`;
-  if (uses === 'flush') return `${name} flushes, which fails with this repair.`;
-  return `${name} sends ${uses === 'fetch' ? 'requests' : 'messages'}, and a run that starts again can repeat them.`;
 }
 
 /** The effect of restarts on the draft's runs. */

@@ -1,7 +1,7 @@
 /** The list of lessons, with minutes and a tick for those that are done. */
-import { Check } from 'lucide-react';
+import { Check, Coffee } from 'lucide-react';
 import { useStore } from 'zustand';
-import { mayPresent, useClass } from '../../../base/class/class-store.ts';
+import { isInClass, mayPresent, useClass } from '../../../base/class/class-store.ts';
 import { Frame, RouteLink } from '../Frame.tsx';
 import { Phrase } from '../prose/Prose.tsx';
 import { libraryStore, type ListedLesson } from '../state/library.ts';
@@ -27,10 +27,11 @@ export function LessonList() {
         <p className={styles['note']}>
           {doneCount} of {list.length} done. Your progress stays in this browser.
         </p>
+        <BuyCard />
         <ol className={styles['cards']} aria-label="Lessons">
-          {list.map((lesson) => (
+          {list.map((lesson, index) => (
             <li key={lesson.id}>
-              <Card lesson={lesson} />
+              <Card lesson={lesson} next={list[index + 1]} />
               {isTeacher && !lesson.isBuiltIn && <RemoveLesson lesson={lesson} />}
             </li>
           ))}
@@ -41,10 +42,39 @@ export function LessonList() {
   );
 }
 
-function Card({ lesson }: { readonly lesson: ListedLesson }) {
+/** Leads a presenter to the wall, and a follower to an open round. */
+function BuyCard() {
+  const isTeacher = useClass((state) => isInClass(state) && mayPresent(state));
+  const isOpen = useClass(({ rounds }) => rounds?.current?.status === 'open');
+  if (!isTeacher && !isOpen) return null;
+  return (
+    <RouteLink
+      to={{ isBuying: true, view: isTeacher ? 'present' : undefined }}
+      className={`${styles['card']} ${styles['buy']}`}
+    >
+      <span className={styles['number']}>
+        <Coffee size={18} />
+      </span>
+      <b>Everybody buys a tea</b>
+      <span className={styles['goal']}>
+        {isTeacher
+          ? 'Each phone runs the shop once, and the wall shows whose update was lost.'
+          : 'A round is open.'}
+      </span>
+    </RouteLink>
+  );
+}
+
+interface CardProps {
+  readonly lesson: ListedLesson;
+  readonly next: ListedLesson | undefined;
+}
+
+function Card({ lesson, next }: CardProps) {
   const { id, digest, number, title, minutes, isBuiltIn } = lesson;
   const { step } = progressOf(id, digest);
   const isDone = isDoneWith(lesson);
+  const isEarly = isBuiltIn && next?.isBuiltIn === true && (next.number ?? 0) < (number ?? 0);
   const loaded = useStore(libraryStore).loaded.get(id);
   return (
     <RouteLink
@@ -60,6 +90,7 @@ function Card({ lesson }: { readonly lesson: ListedLesson }) {
       </span>
       <span className={styles['note']}>
         {minutes} min{!isBuiltIn && ' · added for this class'}
+        {isEarly && ` · take it before lesson ${next.number}`}
         {isDone ? (
           <strong>
             <Check size={16} /> Done

@@ -11,6 +11,8 @@ export interface Route {
   /** Absent for the list of lessons. */
   readonly id?: string | undefined;
   readonly view?: 'paper' | 'present' | undefined;
+  /** In place of the list: the page on which the class buys. Its view `present` is the wall. */
+  readonly isBuying?: boolean | undefined;
   /** A solution that came in the link. */
   readonly solution?: string | undefined;
 }
@@ -35,9 +37,10 @@ export function placeOf(fields: Record<string, string> | NonNullable<LeadPlace['
 }
 
 export function addressOf(
-  { id, view, solution }: Route,
+  { id, view, isBuying, solution }: Route,
   { step, event, level, against }: Place,
 ): string {
+  if (isBuying === true) return withBase(`/learn?buy=1${view === 'present' ? '&present=1' : ''}`);
   if (id === undefined) return withBase('/learn');
   if (view === 'paper') return isPacked ? '?paper=1' : withBase(`/learn/${id}/paper`);
   const query = new URLSearchParams();
@@ -56,6 +59,7 @@ function readAddress(): void {
   routeStore.setState({
     id: isPacked ? shippedLessons[0]?.id : id,
     view: isPaper ? 'paper' : query['present'] === '1' ? 'present' : undefined,
+    isBuying: !isPacked && id === undefined && query['buy'] === '1' ? true : undefined,
     solution: new URLSearchParams(location.hash.slice(1)).get('solution') ?? undefined,
   });
   goTo(placeOf(query));
@@ -73,7 +77,8 @@ function writeAddress(method: 'pushState' | 'replaceState'): void {
 export function navigate(route: Route, place = placeStore.getState()): void {
   const before = routeStore.getState();
   routeStore.setState(route, true);
-  if (route.id !== before.id || route.view === 'paper') writeAddress('pushState');
+  if (route.id !== before.id || route.isBuying !== before.isBuying || route.view === 'paper')
+    writeAddress('pushState');
   goTo({ ...place });
 }
 

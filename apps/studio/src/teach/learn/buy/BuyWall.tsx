@@ -1,0 +1,193 @@
+/** A round on the projector: whose update was lost, and why. The followers' phones show Buy meanwhile. */
+import type { RoundState, ShopRepairs } from '@stormglass/contract';
+import { QrCode, X } from 'lucide-react';
+import { useEffect, useState } from 'react';
+import { lead, stopLeading } from '../../../base/class/class-actions.ts';
+import {
+  isInClass,
+  isSeekingClass,
+  mayPresent,
+  useClass,
+} from '../../../base/class/class-store.ts';
+import { ClassNotice } from '../../../base/class/ClassNotice.tsx';
+import { Invitation } from '../../../base/class/invite/Invitation.tsx';
+import { levelWords } from '../../../base/text/levels.ts';
+import { StormGlass } from '../../../base/ui/StormGlass.tsx';
+import { usePageTitle } from '../../../base/ui/use-page-title.ts';
+import { useKeys } from '../present/use-keys.ts';
+import { Repairs } from './Repairs.tsx';
+import { type Headline, headlineOf, remarksOn, TITLE } from './round-words.ts';
+import { comparedIn, layoutOf, stacksOf } from './stack-layout.ts';
+import { Explanation, Stacks } from './Stacks.tsx';
+import { useRoundActions } from './use-round-actions.ts';
+import frame from '../present/Presenter.module.css';
+import styles from './Buy.module.css';
+
+const BEFORE_ROUNDS: Headline = {
+  text: TITLE,
+  detail: 'Each phone may run the shop once. A run reads the stock, and writes one less.',
+};
+
+const MOVES = new Map([
+  ['ArrowRight', 1],
+  ['PageDown', 1],
+  ['ArrowLeft', -1],
+  ['PageUp', -1],
+]);
+
+export function BuyWall({ onLeave }: { readonly onLeave: () => void }) {
+  const { current, before } = useClass(({ rounds }) => rounds) ?? {};
+  const here = useClass(({ people }) => people?.here);
+  const isRefused = useClass((state) => !isSeekingClass(state) && !mayPresent(state));
+  const mayLead = useClass((state) => isInClass(state) && mayPresent(state));
+  const [isInviting, setInviting] = useState(false);
+  const invite = () => setInviting(true);
+  usePageTitle(TITLE);
+  useKeys(undefined, (key) => (key === 'i' ? invite() : key === 'Escape' && onLeave()));
+  useEffect(() => (isRefused ? onLeave() : undefined), [isRefused, onLeave]);
+  useEffect(() => {
+    if (mayLead) lead({ space: 'class', buy: true });
+    return stopLeading;
+  }, [mayLead]);
+  return (
+    <div className={`${frame['presenter']} ${styles['wall']}`}>
+      <header>
+        <StormGlass size={32} />
+        <b>{TITLE}</b>
+        <nav aria-label="Presenting">
+          <button type="button" title="Invitation (I)" aria-label="Invitation (I)" onClick={invite}>
+            <QrCode size="1.1em" aria-hidden />
+          </button>
+          <button type="button" title="Leave (Esc)" aria-label="Leave (Esc)" onClick={onLeave}>
+            <X size="1.1em" aria-hidden />
+          </button>
+        </nav>
+        {here !== undefined && (
+          <span>
+            <b>{here}</b> here
+          </span>
+        )}
+      </header>
+      {current === undefined ? (
+        <main>
+          <Head headline={BEFORE_ROUNDS} remarks="" />
+        </main>
+      ) : (
+        <Round key={current.round} round={current} before={before} />
+      )}
+      {mayLead ? (
+        <Controls round={current} />
+      ) : (
+        <footer>
+          <p>A round needs a class.</p>
+          <button type="button" data-due onClick={invite}>
+            Show the code
+          </button>
+        </footer>
+      )}
+      {isInviting && <Invitation size="full" onClose={() => setInviting(false)} />}
+      <ClassNotice />
+    </div>
+  );
+}
+
+function Head({ headline, remarks }: { readonly headline: Headline; readonly remarks: string }) {
+  const { text, verdict, tone, detail } = headline;
+  return (
+    <div role="status">
+      <h1>
+        {text} <span data-tone={tone}>{verdict}</span>
+      </h1>
+      <p>
+        {detail} <b>{remarks}</b>
+      </p>
+    </div>
+  );
+}
+
+interface RoundProps {
+  readonly round: RoundState;
+  readonly before: RoundState | undefined;
+}
+
+function Round({ round, before }: RoundProps) {
+  const [chosenId, choose] = useState<string>();
+  const all = stacksOf(round.taps ?? []);
+  const layout = layoutOf(all);
+  const shown = layout.stacks;
+  const sizeMax = Math.max(...shown.map(({ taps }) => taps.length));
+  const chosen =
+    shown.find(({ id }) => id === chosenId) ??
+    shown.findLast(({ taps }) => taps.length === sizeMax);
+  useKeys(undefined, (key) => {
+    const next = shown[shown.findIndex((stack) => stack === chosen) + (MOVES.get(key) ?? Infinity)];
+    if (next !== undefined) choose(next.id);
+  });
+  const left =
+    shown.length < all.length
+      ? ` Here are the ${shown.length} largest of ${all.length} stacks.`
+      : '';
+  return (
+    <main>
+      <Head headline={headlineOf(round, before)} remarks={remarksOn(round) + left} />
+      {chosen !== undefined && (
+        <>
+          <Stacks layout={layout} chosen={chosen} onChoose={choose} />
+          <Explanation round={round} stack={chosen} taps={comparedIn(all, chosen)} />
+        </>
+      )}
+    </main>
+  );
+}
+
+function Controls({ round }: { readonly round: RoundState | undefined }) {
+  const { isBusy, findRepairs, open, openWithRepair } = useRoundActions();
+  const [found, setFound] = useState<ShopRepairs>();
+  const needsRepair = (round?.counts.lost ?? 0) > 0;
+  return (
+    <footer>
+      <strong>Real runs</strong>
+      <p>{round && `Round ${round.round} · `}Taps of one second start together, up to 16</p>
+      {round && (
+        <span>
+          Level <b>{levelWords(round.consistency)}</b>
+          {round.repair === 'update' && (
+            <>
+              , with <b>cloud.update</b>
+            </>
+          )}
+        </span>
+      )}
+      <button
+        type="button"
+        data-due={!needsRepair}
+        aria-disabled={isBusy}
+        onClick={() => isBusy || void openWithRepair(round?.repair)}
+      >
+        {round === undefined ? 'Open a round' : 'Next round'}
+      </button>
+      {round && (
+        <button
+          type="button"
+          data-due={needsRepair}
+          aria-disabled={isBusy}
+          onClick={() => isBusy || void findRepairs().then(setFound)}
+        >
+          {round.repair === undefined ? 'Repair it' : 'Other repairs'}
+        </button>
+      )}
+      {round && found && (
+        <Repairs
+          found={found}
+          nextRound={round.round + 1}
+          isRepaired={round.repair !== undefined}
+          onChoose={(repair) => {
+            setFound(undefined);
+            void open(repair);
+          }}
+          onClose={() => setFound(undefined)}
+        />
+      )}
+    </footer>
+  );
+}
