@@ -54,7 +54,7 @@ const waitingState = z.object({
   kept: z
     .map(z.string(), z.object({ value: z.string(), by: z.enum(['request', 'link', 'timeout']) }))
     .readonly(),
-  /** The first segment is not queued before this time. */
+  /** The first segment is not queued before this time. It goes with the first checkpoint. */
   startAtMs: z.number().optional(),
   /** While the run is suspended: the time under which the index has it. */
   dueMs: z.number().optional(),

@@ -384,9 +384,13 @@ export class AcceptedRuns {
     this.table.restore(run);
     // The segment may have committed just before the crash. If storage cannot tell now, or a repeated request
     // has taken the key's lock, it is sent all the same: storage lets only one commit take effect.
+    let isUnsure = true;
     const found = await cluster.gateway.idempotency
       .runOnce<InvocationAnswer | undefined>(request.identity, segmentIdOfRun(run), {
-        run: async () => succeed(undefined),
+        run: async () => {
+          isUnsure = false;
+          return succeed(undefined);
+        },
         replay: (recorded) => recorded,
         join: async () => undefined,
       })
@@ -394,6 +398,6 @@ export class AcceptedRuns {
     const recalled = found.ok ? found.value : failedAnswer(saved, found.failure);
     if (recalled !== undefined) return this.answer(run, recalled, 'recalled');
     await turn;
-    return this.table.send(id, { type: 'recalled', answer: undefined });
+    return this.table.send(id, { type: 'recalled', answer: undefined, isUnsure });
   }
 }

@@ -47,7 +47,8 @@ export class DueTimer {
 
   /** Call once the index has a run under this time. */
   note(dueMs: number, line: string): void {
-    if (dueMs <= Math.max(this.#options.nowMs(), this.#passed?.dueMs ?? 0)) this.#behind.add(line);
+    // A look that is under way may pass this time without having seen the run.
+    if (this.#isWaking || dueMs <= (this.#passed?.dueMs ?? -1)) this.#behind.add(line);
     if (dueMs >= this.#dueMs) return;
     this.#dueMs = dueMs;
     this.#arm();

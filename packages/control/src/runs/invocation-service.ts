@@ -344,7 +344,7 @@ export class InvocationService {
       if (isMasked) masking.endRun(id);
       throw error;
     });
-    if (isAsync) return {};
+    if (isAsync || this.scope.signal.aborted) return {};
     onRun?.(id);
     const answer = new Promise<InvocationAnswer | undefined>((resolve) => {
       const stop = this.accepted.table.watch(id, (news) => {

@@ -93,7 +93,7 @@ export class RunStore {
       ...(isSuspended && !wasSuspended ? [PREFIX + id] : []),
       ...new Set(partKeysOf(before.saved)).difference(new Set(partKeysOf(saved))),
     ];
-    const ends = this.ends.entriesOf(before.saved, write.ends ?? []);
+    const ends = this.ends.entriesOf(saved, write.ends ?? []);
     if (write.type === 'answer') {
       const ended = { ...saved, answer: this.#masking.inAnswer(write.answer) };
       const { arguments: args } = recordOf(this.#masking, before);

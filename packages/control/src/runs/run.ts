@@ -71,9 +71,13 @@ export const segmentIdOfRun = ({ saved }: Run): InvocationId =>
 export const isPinned = ({ saved }: Run): boolean =>
   saved.waiting?.programKey !== undefined || saved.request?.program !== undefined;
 
-/** The runs of one function or DAG share a line of the queue. Those behind a wait have one of their own. */
-export const lineOf = (program: Pick<Program, 'id'>, segment = 1): string =>
-  segment > 1 ? `${program.id}~` : program.id;
+/**
+ * The runs of one function or DAG share a line of the queue. Those that have waited, for their start or at a
+ * checkpoint, have lines of their own, or a steady flow of new runs could keep them suspended.
+ */
+export function lineOf({ id }: Pick<Program, 'id'>, waiting?: Run['saved']['waiting']): string {
+  if ((waiting?.segment ?? 1) > 1) return `${id}~`;
+  return waiting?.startAtMs === undefined ? id : `${id}@`;
+}
 
-export const lineOfRun = ({ program, saved }: Run): string =>
-  lineOf(program, saved.waiting?.segment);
+export const lineOfRun = ({ program, saved }: Run): string => lineOf(program, saved.waiting);

@@ -139,6 +139,11 @@ describe('a cancellation that crosses', () => {
     expect(outline(found, { type: 'recalled', answer: undefined })).toBe('queued cancel');
   });
 
+  test('a recovery in which storage could not be asked asks again', () => {
+    const unsure = after(STATES.recalling, { type: 'recalled', answer: undefined, isUnsure: true });
+    expect(outline(unsure.run, CANCELLED)).toBe('recalling (record) recall');
+  });
+
   test('a resume refuses it', () => {
     expect(after(STATES.running, CANCELLED, resumed()).refusal.type).toBe('already-resumed');
   });
@@ -169,6 +174,13 @@ test('a run whose line is crowded stays suspended, and is due at once', () => {
   expect(run).toMatchObject({ state: { status: 'suspended' }, saved: { waiting: { dueMs: NOW } } });
   expect(outline(run, { type: 'due' }, crowded)).toBe('-');
   expect(outline(run, { type: 'due' })).toBe('queued (record) begin');
+});
+
+test('a start that is due does not wait for the line of new runs, and is due only once', () => {
+  const later = makeRun({ status: 'suspended' }, { waiting: { startAtMs: NOW } });
+  const { run } = step(later, { type: 'due' }, { ...now, hasRoom: (line) => line !== 'f' });
+  const checkpoint = answered({ ...CHECKPOINT, invocation: 'r' });
+  expect(outline(after(run, { type: 'dispatched', machine }).run, checkpoint)).toBe(SUSPENDS);
 });
 
 test('a refused write loses no answer, and acknowledges no request', () => {

@@ -50,7 +50,12 @@ export type RunEvent =
   | { readonly type: 'unsendable'; readonly failure: Failure }
   /** The answer's token is signed, and its checkpoint sealed. */
   | { readonly type: 'answered'; readonly answer: InvocationAnswer }
-  | { readonly type: 'recalled'; readonly answer: InvocationAnswer | undefined }
+  /** With `isUnsure`, storage could not be asked. */
+  | {
+      readonly type: 'recalled';
+      readonly answer: InvocationAnswer | undefined;
+      readonly isUnsure?: boolean;
+    }
   | { readonly type: 'due' }
   | {
       readonly type: 'resumed';
@@ -143,7 +148,8 @@ export function step(run: Run, event: RunEvent, now: Circumstances): Step {
         : { run };
     case 'recalled': {
       if (state.status !== 'recalling') return { run };
-      const { segment, otherwise } = state;
+      const { otherwise } = state;
+      const segment = event.isUnsure ? { ...state.segment, isRepeated: true } : state.segment;
       if (event.answer !== undefined) return conclude(run, segment, event.answer, now, true);
       if (otherwise !== undefined)
         return conclude(run, segment, failedAnswer(run.saved, otherwise), now);
@@ -353,7 +359,8 @@ function passCheckpoint(
   const { given, kept } = atCheckpoint(progressOf(saved), checkpoint);
   const { parts, left } = spillResults(given, segment);
   const hasParts = saved.waiting.hasParts ?? (parts.size > 0 || undefined);
-  const after = withProgress(withState({ ...saved, request }, { segment, hasParts }), {
+  const state = { segment, hasParts, startAtMs: undefined };
+  const after = withProgress(withState({ ...saved, request }, state), {
     given: left,
     kept,
   });
@@ -403,7 +410,7 @@ function goOn(
   if (!isReady || !hasRoom(lineOfRun({ ...run, saved })))
     return { run: suspended(run, saved, nowMs), write: { type: 'record' } };
   const resumed = next?.resumed ?? new Map<string, Resume['by']>();
-  const times = { segmentAtMs: Math.floor(nowMs), startAtMs: undefined, dueMs: undefined };
+  const times = { segmentAtMs: Math.floor(nowMs), dueMs: undefined };
   const ends = waitsIn(progress.given)
     .filter(([node]) => resumed.get(node) === 'timeout')
     .map(([node, { untilMs: atMs }]) => ({ node, by: 'timeout', atMs }) as const);
