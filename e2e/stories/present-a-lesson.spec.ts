@@ -143,7 +143,7 @@ inRoom(
       await press(eva, 'q');
       for (const page of [eva, gull]) {
         await expect(page.locator('[data-writer]')).toHaveText(['A', 'B', 'C']);
-        await expect(page.getByTestId('version-row')).toHaveText([
+        await expect(page.getByTestId('version-columns').locator('tbody')).toHaveText([
           /^island.*120$/u,
           /^harbour.*311$/u,
         ]);
