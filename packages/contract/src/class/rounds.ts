@@ -21,9 +21,17 @@ const repair = z.object({
   kind: z.enum(['update', 'serializable', 'merge']),
   /** For the body of a round. Absent if the repair is made by hand. */
   draft: dagInvocationBody.shape.draft,
-  /** `list` and `flush` fail under the repair. A `fetch` or a `send` is repeated when a run starts again. */
+  /**
+   * `list` and `flush` fail under the repair. A `fetch` or a `send` is repeated when a run starts again.
+   * The callee of an `invoke` may do any of these.
+   */
   warnings: z
-    .array(z.object({ function: z.string(), uses: z.enum(['list', 'flush', 'fetch', 'send']) }))
+    .array(
+      z.object({
+        function: z.string(),
+        uses: z.enum(['list', 'flush', 'fetch', 'send', 'invoke']),
+      }),
+    )
     .readonly(),
 });
 

@@ -161,7 +161,7 @@ export const dagTraffic = z.object({
   series: z.array(trafficSecond),
   nodes: z.array(trafficNode),
   edges: z.array(trafficEdge),
-  /** The ten most read keys, the most read first. */
+  /** The ten most read keys, the most read first. For a draft, its ten most updated keys follow. */
   keys: z.array(trafficKey),
   /** Machines that have not reported, and workers that were too busy to report their versions. */
   silentMachines: z.array(z.string()).optional(),

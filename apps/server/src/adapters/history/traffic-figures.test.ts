@@ -33,6 +33,8 @@ interface Run {
   /** The version of `stock` that `load` reads; by default the stored one. */
   readonly reads?: number;
   readonly puts?: boolean;
+  /** Further keys that `load` reads. */
+  readonly alsoReads?: readonly string[];
   readonly draft?: string;
   readonly version?: number;
   readonly consistency?: string;
@@ -125,10 +127,11 @@ class History {
     // Users' values may look like the fields that are searched for.
     const result = '{"node":"save","status":"failed","outcome":"hit"}';
     emit('function.started', { node: 'load', function: 'f', arguments: { node: 'save' } });
-    emit('cache.read', {
-      ...{ node: 'load', key: 'stock', outcome, ...state(reads), preview: result, siblings: 1 },
-      ...{ rule: 'lww/local', because: '', held: [], bytes: 1, durationUs: 1 },
-    });
+    for (const key of ['stock', ...(run.alsoReads ?? [])])
+      emit('cache.read', {
+        ...{ node: 'load', key, outcome, ...state(reads), preview: result, siblings: 1 },
+        ...{ rule: 'lww/local', because: '', held: [], bytes: 1, durationUs: 1 },
+      });
     emit('function.finished', { node: 'load', durationUs: 500, status: 'succeeded', result });
     emit('function.triggered', {
       from: 'load',
@@ -380,6 +383,15 @@ test('a second is provisional until late events have had their time, and is then
   history.store.opened.length = 0;
   expect(history.second().traffic()).toMatchObject({ runs: 2, judged: 2 });
   expect(history.store.opened).toEqual([]);
+});
+
+test("a draft's figures list an updated key also if ten others are read more", () => {
+  const alsoReads = Array.from({ length: 20 }, (_, at) => `price${at % 10}`);
+  const run = { puts: true, alsoReads };
+  const history = new History().second([run, { ...run, draft: '{}' }]);
+  expect(history.traffic().keys).toHaveLength(10);
+  const { keys } = history.traffic(60, true, GRAPH, { draft: draftIdOf('{}') });
+  expect(keys.slice(10)).toMatchObject([{ key: 'stock', reads: 1, updates: 1 }]);
 });
 
 test('a cached state is as far behind as there are stored states after it', () => {

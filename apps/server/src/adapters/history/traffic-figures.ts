@@ -163,6 +163,9 @@ export function* trafficFigures(
           ...largest(all.puts, KEYS_JUDGED_MAX),
         ];
   const updates = yield* window.countUpdates([...new Map(updated).keys()]);
+  // A repair is judged by the key that lost updates, however seldom that is read.
+  const tried = query.draft === undefined ? [] : updated.map(([keyText]) => keyText);
+  const listed = new Set([...hottest.map(([keyText]) => keyText), ...tried]);
   const forgottenMs = store.database.number('SELECT until_ms FROM dropped');
   const truncated = sumOf(seconds, (second) => second.truncated);
   return {
@@ -187,9 +190,9 @@ export function* trafficFigures(
         callsPerSecond: all && recent && rateOf(recent.edges.get(edgeName({ ...edge, index }))),
       })),
     })),
-    keys: hottest.map(([keyText, reads]) => ({
+    keys: Array.from(listed, (keyText) => ({
       key: keyOf(keyText),
-      reads: Math.round(reads),
+      reads: Math.round(all?.keys.get(keyText) ?? 0),
       readsPerSecond: rateOf(recent?.keys.get(keyText)),
       ...updateFigures(updates.get(keyText)),
     })),

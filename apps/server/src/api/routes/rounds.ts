@@ -77,7 +77,9 @@ async function repairsIn(services: SpaceServices): Promise<HttpAnswer> {
     return refuse(problemFor('dag-not-found', 'The class space has no shop. Open a round first.'));
   const { repairsOf } = await import('@stormglass/functions/repair');
   const functions = shop.functions.map((one) => functionDetailOf(one));
-  const { place, repairs } = repairsOf({ dag: dagDetailOf(shop.dag), functions, key: shop.key });
+  const { place, ...found } = repairsOf({ dag: dagDetailOf(shop.dag), functions, key: shop.key });
+  // A round counts the puts of the stock, so merges into another key would look like losses.
+  const repairs = found.repairs.filter(({ kind }) => kind !== 'merge');
   const source = functions.find(({ name }) => name === place?.function)?.source;
   return privateJson(200, { dag: shop.dag.name, place: place && { ...place, source }, repairs });
 }
@@ -144,7 +146,7 @@ export const roundRoutes = (context: ServerContext, rounds: Rounds): readonly En
     path: '/api/v1/class/repairs',
     action: 'Repairing the shop',
     summary: "The repairs of the class space's shop, as drafts for a round",
-    answers: { 200: { description: 'In the order of Live.', schema: shopRepairs } },
+    answers: { 200: { description: 'In the order of Live, without merge.', schema: shopRepairs } },
     problems: ['dag-not-found'],
     handle: () => inClassSpace(context.spaces, repairsIn),
   }),

@@ -17,9 +17,10 @@ const QUICK_CHARGE = {
 };
 
 async function draftsIn({ owner }: Room) {
-  const [update, serializable] = shopRepairs.parse(
+  const [update, serializable, ...others] = shopRepairs.parse(
     await owner.json('GET', '/class/repairs'),
   ).repairs;
+  expect(others).toEqual([]);
   return {
     update: { functions: [...(update?.draft?.functions ?? []), QUICK_CHARGE] },
     serializable: serializable?.draft,

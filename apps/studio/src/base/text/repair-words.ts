@@ -14,5 +14,7 @@ export const REPAIR_TITLES: Readonly<
 export function warningText({ function: name, uses }: Repair['warnings'][number]): string {
   if (uses === 'list') return `${name} lists keys, which fails at Serializable.`;
   if (uses === 'flush') return `${name} flushes, which fails with this repair.`;
+  if (uses === 'invoke')
+    return `${name} invokes other code. With this repair, a flush there fails and a request can be repeated.`;
   return `${name} sends ${uses === 'fetch' ? 'requests' : 'messages'}, and a run that starts again can repeat them.`;
 }

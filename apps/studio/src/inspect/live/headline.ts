@@ -69,7 +69,7 @@ const DOUBTS = {
     'No two of these runs overlapped, so that proves nothing. Send traffic with several callers.',
 };
 
-function keptHeadline(traffic: Counted, { key, count, noun, doubt }: Kept): Headline {
+function keptHeadline(traffic: Counted, { key, count, noun, doubt }: Kept, about = ''): Headline {
   const href = runsOf(traffic, { wrote: key });
   const subject = { preposition: 'of', name: key };
   const changes = tracedCountText(traffic, count, noun);
@@ -80,7 +80,10 @@ function keptHeadline(traffic: Counted, { key, count, noun, doubt }: Kept): Head
       figure,
       subject,
       ending: `${whereText(traffic).trim()}.`,
-      note: DOUBTS[doubt],
+      note:
+        doubt === 'other-key'
+          ? `No update of ${about} was seen, so that proves nothing about it.`
+          : DOUBTS[doubt],
     };
   }
   const { stale } = readsOf(traffic.nodes);
@@ -131,7 +134,7 @@ export function headlineOf(traffic: Counted, about?: string): Headline {
   if (runs === 0) return noRunsHeadline(traffic);
   const kept = keptOf(traffic, about);
   if (kept !== undefined && (kept.doubt === undefined || traffic.of !== undefined))
-    return keptHeadline(traffic, kept);
+    return keptHeadline(traffic, kept, about);
   if (traffic.of === 'draft' && about !== undefined && judged > 0)
     return {
       tone: 'calm',

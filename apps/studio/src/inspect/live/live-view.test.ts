@@ -127,6 +127,23 @@ const JUDGED: Partial<Counted> = {
   keys: [key('stock', { overlapping: 60 })],
 };
 
+test('the verdict is about the key that lost updates, or one that is merged into', () => {
+  const visits = key('visits', { overlapping: 60 });
+  const other = trafficWith({ ...JUDGED, keys: [visits, key('stock', { updates: 0 })] });
+  expect(headlineOf(other, 'stock')).toMatchObject({
+    tone: 'calm',
+    note: 'No update of stock was seen, so that proves nothing about it.',
+  });
+  expect(columnOf(other, 'stock')[0]).toEqual({ text: 'no updates of this key' });
+  const sold = key('sold', { updates: 0, merges: 50, overlapping: 9 });
+  expect(headlineOf({ ...other, keys: [visits, sold] }, 'stock')).toMatchObject({
+    tone: 'success',
+    figure: { text: 'None of 50 merges' },
+    subject: { name: 'sold' },
+  });
+  expect(headlineOf({ ...other, keys: [visits, sold, key('stock')] }, 'stock').tone).toBe('calm');
+});
+
 test('the headline is green after overlapping runs that were all judged', () => {
   expect(headlineOf(trafficWith(JUDGED)).tone).toBe('success');
   expect(sentenceOf(JUDGED)).toBe(

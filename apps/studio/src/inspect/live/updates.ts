@@ -54,21 +54,25 @@ export interface Kept {
   readonly count: number;
   readonly noun: 'update' | 'merge';
   /** Why that proves nothing. Absent if it does. */
-  readonly doubt: 'failed' | 'unjudged' | 'no-overlap' | undefined;
+  readonly doubt: 'failed' | 'unjudged' | 'no-overlap' | 'other-key' | undefined;
 }
 
-/** @param about the key to tell of, if the runs update it */
+/** @param about the key that lost updates. Only that key, or one that the runs merge into, shows a repair. */
 export function keptOf(traffic: DagTraffic, about?: string): Kept | undefined {
   const { keys, failed } = traffic;
-  const updated =
-    keys.find(({ key, updates }) => key === about && updates > 0) ??
-    mostOf(keys, ({ updates }) => updates);
-  const changed = updated ?? mostOf(keys, ({ merges }) => merges);
+  const own = keys.find(({ key, updates, merges = 0 }) => key === about && updates + merges > 0);
+  const mostUpdated = mostOf(keys, ({ updates }) => updates);
+  const mostMerged = mostOf(keys, ({ merges }) => merges);
+  const changed =
+    about === undefined ? (mostUpdated ?? mostMerged) : (own ?? mostMerged ?? mostUpdated);
   if (changed === undefined || worstLossOf(traffic) !== undefined) return undefined;
   const { key, updates, merges = 0, overlapping = 0 } = changed;
-  const counted = updated
+  const isUpdated = updates > 0 && (about === undefined || changed === own || merges === 0);
+  const counted = isUpdated
     ? ({ count: updates, noun: 'update' } as const)
     : ({ count: merges, noun: 'merge' } as const);
+  if (isUpdated && about !== undefined && key !== about)
+    return { key, ...counted, doubt: 'other-key' };
   if (failed > 0) return { key, ...counted, doubt: 'failed' };
   if (!isAllJudged(traffic)) return { key, ...counted, doubt: 'unjudged' };
   return { key, ...counted, doubt: overlapping > 0 ? undefined : 'no-overlap' };

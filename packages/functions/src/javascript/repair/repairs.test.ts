@@ -139,6 +139,30 @@ describe('the repairs of a lost update', () => {
     expect(repairs[0]?.draft).toBeUndefined();
   });
 
+  it('[FIX3] sees a flush in a helper, and in another DAG that calls the function', () => {
+    const own = functionOf(around(`${GET}\n${PUT}`));
+    const helped = { ...own, files: { 'save.js': 'export const save = (c) => c.flush();' } };
+    const log = functionOf('export default (cloud) => cloud.flush();', { name: 'log' });
+    const updateBeside = (...other: FunctionDetail[]) =>
+      repairsOf({ dag, functions: [own], sharers: [other] }).repairs[0];
+    expect([repairsFor(helped).repairs[0], updateBeside(own, log)]).toEqual(
+      ['reserveItem', 'log'].map((name) => ({
+        kind: 'update',
+        warnings: [{ function: name, uses: 'flush' }],
+      })),
+    );
+    expect(updateBeside(log)?.draft).toBeDefined();
+  });
+
+  it('[FIX3] warns of an invoke and of the global fetch, also once the code updates', () => {
+    const rest = "await globalThis.fetch(order.url);\nawait cloud.invoke('log');";
+    const warnings = ['fetch', 'invoke'].map((uses) => ({ function: 'reserveItem', uses }));
+    const before = repairsFor(functionOf(around(`${GET}\n${PUT}\n${rest}`)));
+    expect([before.repairs[0]?.warnings, before.warnings]).toEqual([warnings, []]);
+    const edited = functionOf(around(`await cloud.update(key, (n) => n + 2);\n${rest}`));
+    expect(repairsOf({ dag, functions: [edited] }).warnings).toEqual(warnings);
+  });
+
   it('[FIX3] warns of what fails or is repeated, in any function and its files', () => {
     const other = functionOf("export default (cloud) => cloud.list('a'); // cloud.flush()", {
       name: 'pay',

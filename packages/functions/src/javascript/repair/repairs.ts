@@ -4,6 +4,7 @@
  */
 import type { DagDetail, Draft, FunctionDetail } from '@stormglass/contract';
 import { levelTraits } from '@stormglass/core';
+import { isNamed, keyOf, nodesOf } from '../source/parse-module.ts';
 import { type CloudCall, parseCode, type ParsedCode, putsOf } from './cloud-calls.ts';
 import { rewriteAsUpdates } from './rewrite-as-update.ts';
 
@@ -11,6 +12,8 @@ export interface LostUpdate {
   readonly dag: DagDetail;
   /** The functions that the DAG's runs call. */
   readonly functions: readonly FunctionDetail[];
+  /** The functions of each other DAG that may call one of them. */
+  readonly sharers?: readonly (readonly FunctionDetail[])[] | undefined;
   /** The key, and the node whose puts lost its updates, as far as they are known. */
   readonly key?: string | undefined;
   readonly node?: string | undefined;
@@ -23,10 +26,13 @@ export interface UpdatePlace {
   readonly putLine?: number | undefined;
 }
 
-/** `list` and `flush` fail under the repair. A `fetch` or a `send` is repeated when a run starts again. */
+/**
+ * `list` and `flush` fail under the repair. A `fetch` or a `send` is repeated when a run starts again.
+ * The callee of an `invoke` may do any of these.
+ */
 export interface RepairWarning {
   readonly function: string;
-  readonly uses: 'list' | 'flush' | 'fetch' | 'send';
+  readonly uses: 'list' | 'flush' | 'fetch' | 'send' | 'invoke';
 }
 
 export interface Repair {
@@ -41,28 +47,62 @@ export interface Repairs {
   readonly place: UpdatePlace | undefined;
   /** In the order in which they are offered. */
   readonly repairs: readonly Repair[];
+  /** Those of the repair `update`, if the code calls `cloud.update` already. */
+  readonly warnings: readonly RepairWarning[];
 }
 
 interface ParsedFunction {
   readonly detail: FunctionDetail;
   readonly parsed: ParsedCode | undefined;
+  /** The methods of `cloud`, and `fetch`, that its source and its files may use. */
+  readonly used: ReadonlySet<string>;
 }
 
-const WARNED = ['list', 'flush', 'fetch', 'send'] as const;
+const WARNED = ['list', 'flush', 'fetch', 'send', 'invoke'] as const;
+/** These count on any object, because a helper may know `cloud` under any name. */
+const ON_ANY_OBJECT = new Set(['flush', 'fetch', 'invoke']);
 
-function warningsOf({ detail, parsed }: ParsedFunction): readonly RepairWarning[] {
+function usesIn({ calls, names, module }: ParsedCode): readonly string[] {
+  const members = [...nodesOf(module.program)].flatMap((node) => {
+    if (node.type === 'CallExpression') return keyOf(node.callee) ?? [];
+    const isGlobal = node.type === 'MemberExpression' && isNamed(node.object, 'globalThis');
+    return isGlobal ? (keyOf(node) ?? []) : [];
+  });
+  return [
+    ...calls.map(({ method }) => method),
+    ...members.filter((name) => ON_ANY_OBJECT.has(name)),
+    ...(names.undeclared.some(({ identifier }) => identifier.name === 'fetch') ? ['fetch'] : []),
+  ];
+}
+
+function parseFunction(detail: FunctionDetail): ParsedFunction {
+  const parsed = parseCode(detail);
   const files = Object.entries(detail.files ?? {}).map(([file, source]) =>
     parseCode({ ...detail, source, language: file.endsWith('ts') ? 'typescript' : 'javascript' }),
   );
-  const used = new Set(
-    [parsed, ...files].flatMap((code) => [
-      ...(code?.calls.map(({ method }) => method) ?? []),
-      ...(code?.names.undeclared.some(({ identifier }) => identifier.name === 'fetch')
-        ? ['fetch']
-        : []),
-    ]),
-  );
-  return WARNED.filter((uses) => used.has(uses)).map((uses) => ({ function: detail.name, uses }));
+  const used = new Set([parsed, ...files].flatMap((code) => (code ? usesIn(code) : [])));
+  return { detail, parsed, used };
+}
+
+const warningsOf = ({ detail, used }: ParsedFunction): readonly RepairWarning[] =>
+  WARNED.filter((uses) => used.has(uses)).map((uses) => ({ function: detail.name, uses }));
+
+/** What an update in the `updaters` does to this DAG, and to the others that call one of them. */
+function updateWarningsOf(
+  updaters: readonly ParsedFunction[],
+  all: readonly ParsedFunction[],
+  { sharers = [] }: LostUpdate,
+): readonly RepairWarning[] {
+  if (updaters.length === 0) return [];
+  const isAmong = (some: readonly ParsedFunction[], { name }: FunctionDetail): boolean =>
+    some.some(({ detail }) => detail.name === name);
+  const others = sharers
+    .filter((functions) => functions.some((one) => isAmong(updaters, one)))
+    .flatMap((functions) => functions.filter((one) => !isAmong(all, one)));
+  const distinct = [...new Map(others.map((one) => [one.name, one])).values()];
+  return [...all, ...distinct.map((one) => parseFunction(one))]
+    .flatMap((one) => warningsOf(one))
+    .filter(({ uses }) => uses !== 'list');
 }
 
 const lineOf = (call: CloudCall | undefined): number | undefined => call?.node.loc?.start.line;
@@ -80,17 +120,20 @@ function writerOf(all: readonly ParsedFunction[], { dag, node, key }: LostUpdate
 
 export function repairsOf(lost: LostUpdate): Repairs {
   const { dag } = lost;
-  const all = lost.functions.map((detail) => ({ detail, parsed: parseCode(detail) }));
+  const all = lost.functions.map((detail) => parseFunction(detail));
+  const updaters = all.filter(({ used }) => used.has('update'));
+  const standing = updateWarningsOf(updaters, all, lost);
   const warnings = all.flatMap(warningsOf);
   const writer = writerOf(all, lost);
   const isSerializable = levelTraits[dag.consistency ?? 'lww'].validatesAll;
   const level: readonly Repair[] = isSerializable
     ? []
     : [{ kind: 'serializable', draft: { dag: { ...dag, consistency: 'serializable' } }, warnings }];
-  if (writer === undefined) return { place: undefined, repairs: level };
+  if (writer === undefined) return { place: undefined, repairs: level, warnings: standing };
   const { detail, parsed, puts } = writer;
+  const ofUpdate = updateWarningsOf([writer], all, lost);
   // A flush fails after an update.
-  const mayUpdate = parsed !== undefined && warnings.every(({ uses }) => uses !== 'flush');
+  const mayUpdate = parsed !== undefined && ofUpdate.every(({ uses }) => uses !== 'flush');
   const source = mayUpdate ? rewriteAsUpdates(detail, parsed, puts) : undefined;
   return {
     place: { function: detail.name, getLine: lineOf(puts[0]?.get), putLine: lineOf(puts[0]?.put) },
@@ -98,10 +141,11 @@ export function repairsOf(lost: LostUpdate): Repairs {
       {
         kind: 'update',
         draft: source === undefined ? undefined : { functions: [{ ...detail, source }] },
-        warnings: warnings.filter(({ uses }) => uses !== 'list'),
+        warnings: ofUpdate,
       },
       ...level,
       { kind: 'merge', warnings: [] },
     ],
+    warnings: standing,
   };
 }

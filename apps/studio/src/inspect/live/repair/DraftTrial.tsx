@@ -3,6 +3,7 @@ import type { Draft } from '@stormglass/contract';
 import { Link } from 'wouter';
 import { discard } from '../../../author/saving/editor-draft.ts';
 import { publishOpen } from '../../../author/saving/publish.ts';
+import { dagAddress } from '../../../base/address/addresses.ts';
 import { changeQuery } from '../../../base/address/use-address-query.ts';
 import { useBackend } from '../../../base/backend/backend.ts';
 import { reloadQueries } from '../../../base/backend/queries.ts';
@@ -17,6 +18,7 @@ import { keptOf, worstLossOf } from '../updates.ts';
 import type { Figures } from '../use-figures.ts';
 import { DraftChanges } from './DraftChanges.tsx';
 import { warningText } from '../../../base/text/repair-words.ts';
+import { weakerContainersOf } from './neighbours.ts';
 import { columnOf, COMPARED_ROWS, costText } from './repair-texts.ts';
 import type { Offer } from './use-repairs.ts';
 import styles from './Repair.module.css';
@@ -77,7 +79,7 @@ export function DraftTrial({ dag, draft, offer, figures }: DraftTrialProps) {
   const isPublishing = useOpenDocument((open) => open.isSaving);
   const exceptions = useLevelExceptions(dag, levelOf(useDocument()));
   const applied = offer.repairs.filter(({ kind }) => offer.applied.includes(kind));
-  const warnings = new Set(applied.flatMap((repair) => repair.warnings.map(warningText)));
+  const warnings = new Set([offer, ...applied].flatMap((one) => one.warnings.map(warningText)));
   const kept = tried && keptOf(tried, figures.loss?.key);
   const holds = kept !== undefined && kept.doubt === undefined;
   const lost = worstLossOf(published)?.count;
@@ -98,6 +100,13 @@ export function DraftTrial({ dag, draft, offer, figures }: DraftTrialProps) {
           exceptions.map(({ text, href }) => (
             <Notice key={text} tone="warning">
               {text} <Link href={href}>Change it</Link>, or its runs go on losing updates.
+            </Notice>
+          ))}
+        {offer.applied.includes('serializable') &&
+          weakerContainersOf(dag, offer.dags).map((name) => (
+            <Notice key={name} tone="warning">
+              <Link href={dagAddress(name)}>{name}</Link> contains this DAG. Run it at Serializable
+              too, or its runs fail once you publish.
             </Notice>
           ))}
         <Comparison figures={figures} />

@@ -1,7 +1,6 @@
 /** The repairs that are offered for a loss, and making one the draft. */
 import { type ApiResult, listDags } from '@stormglass/client';
 import type { DagDetail, FunctionDetail } from '@stormglass/contract';
-import { dagsCalledBy, functionsCalledBy } from '@stormglass/core';
 import type { Repair, Repairs } from '@stormglass/functions/repair';
 import { useMemo } from 'react';
 import { type Backend, useBackend } from '../../../base/backend/backend.ts';
@@ -17,6 +16,7 @@ import {
 import { trafficStoreOf } from '../../../base/traffic/traffic-store.ts';
 import { deferredModule } from '../../../base/ui/deferred-module.ts';
 import type { Loss } from '../updates.ts';
+import { functionsOf, sharersOf } from './neighbours.ts';
 
 /** The parser loads only when an update has been lost, or a draft is tried. */
 const useRepairModule = deferredModule(() => import('@stormglass/functions/repair'));
@@ -25,19 +25,21 @@ interface Published {
   readonly dags: readonly DagDetail[];
   /** Those of the DAG and of its sub-DAGs. */
   readonly functions: readonly FunctionDetail[];
+  /** Those of each other DAG that shares one of them. */
+  readonly sharers: readonly (readonly FunctionDetail[])[];
 }
 
 async function loadPublished(backend: Backend, dag: DagDetail): Promise<ApiResult<Published>> {
   const dags = await listDags(backend);
   if (!dags.ok) return dags;
-  const reached = new Set([dag]);
-  for (const one of reached)
-    for (const called of dags.value.filter(({ name }) => dagsCalledBy(one).includes(name)))
-      reached.add(called);
-  const names = new Set([...reached].flatMap((one) => functionsCalledBy(one)));
+  const own = functionsOf(dag, dags.value);
+  const shared = sharersOf(dag, dags.value);
+  const names = new Set([...own, ...shared.flat()]);
   const loaded = await Promise.all([...names].map((name) => loadSource(backend, name)));
-  const functions = loaded.flatMap((one) => (one.ok ? one.value : []));
-  return loaded.find((one) => !one.ok) ?? { ok: true, value: { dags: dags.value, functions } };
+  const details = loaded.flatMap((one) => (one.ok ? one.value : []));
+  const named = (some: readonly string[]) => details.filter(({ name }) => some.includes(name));
+  const value = { dags: dags.value, functions: named(own), sharers: shared.map(named) };
+  return loaded.find((one) => !one.ok) ?? { ok: true, value };
 }
 
 export interface Offer extends Repairs, Published {
@@ -62,7 +64,8 @@ export function useRepairs(dag: DagDetail, loss: Loss | undefined) {
   const { key, node } = loss ?? {};
   const offer = useMemo((): Offer | undefined => {
     if (published === undefined || repairsOf === undefined) return undefined;
-    const plain = repairsOf({ dag, functions: published.functions, key, node });
+    const { sharers } = published;
+    const plain = repairsOf({ dag, functions: published.functions, sharers, key, node });
     const name = plain.place?.function ?? '';
     const rewritten = sourceOf(plain.repairs.find(({ kind }) => kind === 'update'));
     const isRewritten = rewritten !== undefined && drafts.get(name)?.source === rewritten;
@@ -72,12 +75,13 @@ export function useRepairs(dag: DagDetail, loss: Loss | undefined) {
         (isRewritten && one.name === name ? one : drafts.get(one.name)) ?? one;
       return { ...one, source, language };
     });
-    const { place, repairs } = repairsOf({ dag, functions, key, node });
+    const { place, repairs, warnings } = repairsOf({ dag, functions, sharers, key, node });
     const callers = dag.nodes.filter((one) => one.function === place?.function);
     const caller = callers.find(({ id }) => id === node) ?? callers[0];
     return {
       ...published,
       place,
+      warnings,
       node: caller?.id,
       // A draft holds no function of a sub-DAG.
       repairs: repairs.map((one) =>

@@ -11,7 +11,6 @@ export type Repair = ShopRepairs['repairs'][number];
 
 function sentenceOf({ kind, draft }: Repair): string {
   if (kind === 'serializable') return 'Changes no code. Runs that write one key take turns.';
-  if (kind === 'merge') return 'By hand: it needs a new key, and its readers must change too.';
   const how = draft === undefined ? 'By hand.' : 'Rewrites the get and the put.';
   return `${how} A run starts again if the key has changed meanwhile.`;
 }
