@@ -19,6 +19,11 @@ test('C12: a cookie and the class go on after the controller died', async () => 
   const at = { lesson: { id: 'a-cache-hit', step: 2 } };
   await sdk.unwrap(sdk.putLead(owner, at));
 
+  const tap = () => http.send('PUT', '/api/v1/class/rounds/1/mine', {}, { cookie });
+  await sdk.unwrap(sdk.openRound(owner));
+  // The controller dies while these wait for their second, or run.
+  await Promise.all([tap(), sdk.unwrap(sdk.tapRound(owner, 1))]);
+
   await controller.killEverything();
   await cluster.whenSettled();
 
@@ -26,4 +31,10 @@ test('C12: a cookie and the class go on after the controller died', async () => 
   expect((await asTern('/me')).body).toMatchObject({ name: 'Tern', role: 'follow' });
   expect((await asTern('/lead')).body).toMatchObject({ at });
   expect((await http.get('/api/v1/lead')).status).toBe(401);
+
+  expect((await tap()).status).toBe(200);
+  const { counts, stock } = await sdk.unwrap(sdk.closeRound(owner, 1));
+  expect(counts.counted + counts.lost + counts.unjudged).toBe(2);
+  const stored = await asTern('/spaces/class/keys/shop:stock:tea');
+  expect([stock, stored.body]).toMatchObject([499, { value: 499 }]);
 });

@@ -407,7 +407,42 @@ test('codes are typed late or again, and an uploaded lesson opens', async ({ eva
   });
 });
 
-test('a phone without WebSockets follows and votes, gets more time, and comes back at another address', async ({
+/** Eva's own tap goes out together with the phone's, so both fall into one second. */
+async function buyTwice(eva: Page, phone: Page): Promise<void> {
+  await phone.route('**/rounds/*/mine', (route) => {
+    const path = route.request().url().split('/api/v1')[1]!;
+    return Promise.all([route.continue(), callAs(eva, 'PUT', path, {})]);
+  });
+  const stock = () => callAs(eva, 'GET', '/spaces/class/keys/shop:stock:tea');
+  const headline = eva.getByRole('heading', { level: 1 });
+  await eva.getByRole('link', { name: 'Everybody buys a tea' }).click();
+  await button(eva, 'Open a round').click();
+  await button(phone, 'Buy').click();
+  await expect(headline).toHaveText('2 bought a tea. The stock fell by 1.');
+  expect(await stock()).toMatchObject({ value: 499 });
+  await expect(eva.getByRole('region', { name: 'Why' })).toContainText('are concurrent');
+  await expect(eva.getByRole('list', { name: 'Stacks' })).toContainText('Eva');
+  await phone.reload();
+  await expect(phone.getByRole('main')).toContainText('read 500, and both wrote 499.');
+  await expect(phone.getByRole('main')).not.toContainText('Eva');
+  await expect(button(phone, 'Buy')).toBeDisabled();
+  for (const page of [eva, phone]) {
+    await expectLegible(page, 'a round');
+    await expectAccessible(page, 'a round');
+  }
+
+  await button(eva, 'Repair it').click();
+  await eva
+    .getByRole('region', { name: 'cloud.update' })
+    .getByRole('button', { name: 'Open round 2' })
+    .click();
+  await button(phone, 'Buy').click();
+  await expect(headline).toHaveText('2 bought a tea. The stock fell by 2.');
+  expect(await stock()).toMatchObject({ value: 498 });
+  await expect(phone.getByRole('main')).toContainText(/Round 2\s*Your update counted/u);
+}
+
+test('a phone without WebSockets follows, votes and buys, gets more time, and comes back at another address', async ({
   eva,
   newPhone,
   ownServer,
@@ -429,6 +464,10 @@ test('a phone without WebSockets follows and votes, gets more time, and comes ba
   await expect.poll(() => callAs(eva, 'GET', `/questions/${id}`)).toMatchObject({ answered: 1 });
   await expect(button(eva, 'Invite')).toContainText('1 here');
   await callAs(eva, 'PATCH', `/questions/${id}`, { status: 'shown' });
+  await test.step('the class buys, and loses an update until the shop is repaired', async () => {
+    await buyTwice(eva, phone);
+    await eva.keyboard.press('Escape');
+  });
   await leadTo(eva, 1);
 
   const invite = (body: object) =>
