@@ -387,3 +387,4 @@ testRecorded(
   13,
   hasItemsAndRound('s1fso9vumra36kco2ws'),
 );
+testRecordedEngine('format 13: the same in an engine', 13, hasItemsAndRound('st3lglw9dwpoito2nog'));
