@@ -56,6 +56,10 @@ test.each([
   ['google', 'exports.f = (message, context) => Buffer.from(message.data, "base64")'],
   ['google', 'exports.f = (event, context) => [event.name, context.eventId, context.auth]'],
   ['lambda', 'exports.f = (event, context) => Buffer.from(event.awslogs.data, "base64")'],
+  [
+    'lambda',
+    'exports.handler = (event, context) => context.cloud.put("f", Buffer.from(event.data, "base64"))',
+  ],
   ['ports', 'exports.f = (message, context) => message.text + context.user'],
   ['lambda-1.0', 'exports.handler = (event) => event.headers["X-GitHub-Event"]'],
   ['lambda-1.0', 'exports.handler = (e) => { const headers = e.headers; return headers.Host }'],
@@ -128,6 +132,14 @@ test.each([
   ['ports', 'lambda', 'export const hello = (event, context, done) => done()'],
   ['lambda', 'lambda', 'export const handler = (context, req) => req.body'],
   ['lambda', 'lambda', 'export const audit = (event, context) => [event, context]'],
+  ['lambda', 'lambda', 'export const main = (event, context) => Buffer.from(event.data, "base64")'],
+  ['lambda', 'lambda', 'exports.handler = (event, context) => context.cloud.get(context.eventId)'],
+  ['lambda', 'google', 'exports.f = (message, context) => Buffer.from(message.data, "base64")'],
+  ['lambda-1.0', 'lambda-1.0', 'exports.f = (event, context) => event.path + context.eventId'],
+  ['lambda', 'lambda', 'exports.handler = (event) => event.headers["X-Name"] ?? "anon"'],
+  ['lambda-1.0', 'lambda-1.0', 'exports.handler = (event) => event.headers["X-Name"]'],
+  ['lambda', 'lambda-1.0', 'exports.handler = (event) => event.httpMethod'],
+  ['ports', 'ports', 'export const handle = (context, data) => data.subarray(0, 4)'],
   ['knative', 'knative', 'export const handle = (context, data) => [context, data]'],
   ['knative', 'ports', 'export default (x) => x'],
 ] as const)('[HOST30] after the form %s comes %s: %s', (form, expected, source) => {
@@ -163,6 +175,17 @@ test.each([
 ])('[HOST30] it gets a request, unless it has run with ports: %s', (source) => {
   expect(formOf(source)).toBe('fetch');
   expect(formOf(source, { saved: { form: 'ports', ports: [] } })).toBe('ports');
+});
+
+test.each([
+  ['context.GREETING', undefined],
+  ['context.ip', 'context'],
+])('[HOST30] a function that reads %s has the variant %s', (read, variant) => {
+  const planned = plan(
+    `export default (request, context) => new Response(${read} + request.headers.get('x'))`,
+  );
+  expect(planned).toMatchObject({ plan: { adapter: { form: 'fetch' } } });
+  expect('detail' in planned ? planned.detail : planned.plan?.adapter?.variant).toBe(variant);
 });
 
 test('a package may be imported as Deno does', () => {

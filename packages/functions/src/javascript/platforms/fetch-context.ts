@@ -57,8 +57,8 @@ function contextOf(request: Request, shared: WorkerContext, call: Call, settings
     request,
     url,
     params: paramsOf(url, call, settings),
-    // A context that is logged or returned must not show the variables.
-    __proto__: { env },
+    // A function may take its second argument for `env`. Logged or returned, it must not show the variables.
+    __proto__: { env, __proto__: env },
     data: {},
     ip: call.sourceIp,
     geo: {},

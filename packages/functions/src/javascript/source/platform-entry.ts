@@ -29,6 +29,7 @@ import { isFunctionNode, keyOf } from './parse-module.ts';
 import {
   formOfFunction,
   formOfObject,
+  isBackground,
   makerOf,
   readsFormat1,
   ROUTE_NAME,
@@ -151,15 +152,24 @@ function shapeOfExport({ name, value }: ChosenExport, exports: ModuleExports): S
 }
 
 /** `undefined` for the forms that need no adapter. */
-function formOfExport(chosen: ChosenExport, { exports, modules }: Search): AdaptedForm | undefined {
+function formOfExport(chosen: ChosenExport, search: Search): AdaptedForm | undefined {
+  const { exports, modules, named } = search;
   const { name, value } = chosen;
   if (isExpressApp(value, exports)) return 'google';
   const shape = shapeOfExport(chosen, exports);
-  const form = shape && formOfFunction(shape);
+  const saved = named.saved?.form;
+  // A background function has a handler's signature, so it is no reason to change a saved handler.
+  const staysHandler =
+    saved?.startsWith('lambda') === true &&
+    shape !== undefined &&
+    isBackground(shape) &&
+    isHandler(chosen, exports);
+  const form = staysHandler ? undefined : shape && formOfFunction(shape);
   // A handler may call its event `req`, or be made of another platform's function by a library.
   const isMade = value !== undefined && !isFunctionNode(exports.follow(value).node);
   if (form !== undefined && !(/handler$/iu.test(name) && (isMade || form === 'fetch'))) return form;
-  if (isHandler(chosen, exports)) return readsFormat1(shape, modules) ? 'lambda-1.0' : undefined;
+  if (isHandler(chosen, exports))
+    return readsFormat1(shape, modules, saved === 'lambda') ? 'lambda-1.0' : undefined;
   if (shape === undefined && ROUTE_NAME.test(name)) return 'fetch';
   return shape === undefined && value ? formOfObject(value, exports, modules) : undefined;
 }

@@ -78,11 +78,11 @@ const OF_BACKGROUND_DATA = /^(?:metageneration|timeCreated|oldValue|updateMask|e
 const DECODES_DATA = /\b(\w+)\.data\b[^;]{0,20},\s*.base64/u;
 
 /** Google's `(message, context)`. It is exported by name, since the platform asks for one. */
-const isBackground = ({ titles, first, second, ofFirst, ofSecond, text }: Shape): boolean =>
+export const isBackground = ({ titles, first, second, ofFirst, ofSecond, text }: Shape): boolean =>
   titles[0] !== 'default' &&
   second === 'context' &&
   (OF_BACKGROUND_CONTEXT.test(ofSecond) ||
-    (!/^(?!(?:timestamp|params|auth|cloud)\b)./mu.test(ofSecond) &&
+    (!/^(?!(?:timestamp|params|auth)\b)./mu.test(ofSecond) &&
       (OF_BACKGROUND_DATA.test(ofFirst) || DECODES_DATA.exec(text)?.[1] === first)));
 
 /** Lambda's second argument is never a function. */
@@ -246,10 +246,19 @@ function readsSentSpelling(shape: Shape | undefined, modules: readonly SourceMod
   return names.some((name) => /^[A-Z]/u.test(name) && !read.has(name.toLowerCase()));
 }
 
-/** Whether a handler reads fields that only API Gateway's format 1.0 has, and none that only 2.0 has. */
-export function readsFormat1(shape: Shape | undefined, modules: readonly SourceModule[]): boolean {
+/**
+ * Whether a handler reads fields that only API Gateway's format 1.0 has, and none that only 2.0 has.
+ *
+ * @param hasFormat2 the version before has that format, which a header's spelling alone does not change
+ */
+export function readsFormat1(
+  shape: Shape | undefined,
+  modules: readonly SourceModule[],
+  hasFormat2: boolean,
+): boolean {
   const isOwn = /^(?:path|resource|multiValueHeaders|requestContext\.identity)\b/mu;
-  const readsOwn = isOwn.test(shape?.ofFirst ?? '') || readsSentSpelling(shape, modules);
+  const readsOwn =
+    isOwn.test(shape?.ofFirst ?? '') || (!hasFormat2 && readsSentSpelling(shape, modules));
   if (
     !readsOwn &&
     !modules.some(({ javascript }) => /httpMethod|multiValueQ|resourcePath/u.test(javascript))

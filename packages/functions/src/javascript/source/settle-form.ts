@@ -9,7 +9,7 @@ import { VALUE_USE } from './parameter-uses.ts';
 import type { Shape } from './recognise-form.ts';
 
 const isMethodOfValues = (name: string): boolean =>
-  [String, Array, Number].some(({ prototype }) => name in prototype);
+  [String, Array, Number, Uint8Array].some(({ prototype }) => name in prototype);
 
 /** Whether the function does something with a parameter that no port's value allows. */
 const needsPlatform = ({ ofFirst, ofSecond }: Shape): boolean =>

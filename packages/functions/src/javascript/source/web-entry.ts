@@ -20,7 +20,7 @@ import type { SourceModule } from './source-module.ts';
 /** The headers in which platforms give the caller's address. */
 const ADDRESS_HEADERS = ['cf-connecting-ip', 'x-nf-client-connection-ip'];
 
-/** Only a function that names such a header gets it, since others pass their headers on. */
+/** A request gains such a header only if the function names it, since others pass their headers on. */
 export const addressHeadersOf = (modules: readonly SourceModule[]): readonly string[] =>
   ADDRESS_HEADERS.filter((name) =>
     modules.some(({ javascript }) => javascript.toLowerCase().includes(name)),
@@ -83,11 +83,13 @@ const textsIn = (node: AnyNode | undefined): readonly string[] =>
   );
 
 const OF_CONTEXT = /^(?:params|geo|ip|cookies|next|waitUntil|log|site|requestId)$/mu;
+const OF_ENV = /^[A-Z]/mu;
 
 /** A function by itself gets `env` as a Worker does, unless its signature shows a context there. */
 const takesContext = ({ count, second, ofSecond }: Shape, isWrapped: boolean): boolean =>
   count === 2
-    ? /^(?:context|ctx|event)$/u.test(second) || (second === '' && OF_CONTEXT.test(ofSecond))
+    ? !OF_ENV.test(ofSecond) &&
+      (/^(?:context|ctx|event)$/u.test(second) || (second === '' && OF_CONTEXT.test(ofSecond)))
     : count < 2 && !isWrapped;
 
 interface Subject {
