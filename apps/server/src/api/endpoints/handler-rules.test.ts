@@ -1,6 +1,6 @@
 import type { FunctionDefinition } from '@stormglass/core';
 import { expect, test } from 'vitest';
-import { answersNull, getsInBase64, refusalOfOlderAction } from './handler-rules.ts';
+import { answersNull, getsInBase64, refusalOfOlderAction, textTypeOf } from './handler-rules.ts';
 
 const FORM = 'application/x-www-form-urlencoded';
 const handler = (source: string, more: object = { runsAs: 'lambda' }) =>
@@ -26,6 +26,10 @@ test.each([
     true,
   ],
   ["new URLSearchParams(atob(event.body ?? ''))", true],
+  ["const dec = s => atob(s); const body = dec(e.body); new URLSearchParams(body).get('a')", true],
+  ["const dec = s => atob(s); const body = e.body ? dec(e.body) : ''; body.split('&')", true],
+  ['const dec = s => atob(s); const body = e.body.trim(); dec(parse(body).logo)', false],
+  ["let data = ''; if (e.body) data = e.body; return atob(data)", true],
   ['({ body: form }) => parse(form)', false],
   ["({ body = '' }) => parse(body)", false],
   ['(event) => ({ statusCode: 200, body: JSON.stringify(event) })', true],
@@ -38,6 +42,15 @@ test.each([
 test('a handler that an earlier release has saved is called as it was', () => {
   const released = handler('atob(event.body)', {});
   expect([getsInBase64(released, FORM), answersNull(released)]).toEqual([false, false]);
+});
+
+test('a body of format 1.0 is JSON by default, except with the first adapter', () => {
+  const typeWith = (map: string) =>
+    textTypeOf(handler('', { runsAs: 'lambda-1.0', artifact: { map } }));
+  expect(['{}', '{"x_stormglass_adapter":2}'].map(typeWith)).toEqual([
+    undefined,
+    'application/json',
+  ]);
 });
 
 test("an action with the first adapter gets no request that names the platform's parameters", () => {

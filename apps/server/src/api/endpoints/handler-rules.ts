@@ -22,17 +22,37 @@ const DECODINGS_MAX = 50;
 /** The whole body, not a field of a parsed one. */
 const WHOLE_BODY = /(?:(?:\b|raw)body|\[['"]body['"]\])(?!\w|\??\.(?!toString|trim|replace)|\[)/iu;
 const PARSED_AS_TEXT =
-  /(?:URLSearchParams|(?<!JSON\.)\bparse\w*|\bdecodeURI\w*)\(\s*[\w.?]*\bbody\b|\bbody\??\.split\(/u;
+  /(?:URLSearchParams|(?<!JSON\.)\bparse\w*|\bdecodeURI\w*)\(\s*[\w.?]*\bbody\b|\.?\bbody\??\.split\(/gu;
+/** A call that may decode, in an assigned expression. */
+const CALL = /^[^{}]*\w(?<!\.trim|String)\(/u;
 const OTHER_THAN_BODY = /auth|token|sig|secret|key|header|cookie|env\b/iu;
+
+/** The beginning of each expression that is assigned to a name. */
+const assignedTo = (name: string, code: string): readonly string[] =>
+  Array.from(
+    code.matchAll(new RegExp(`\\b${name}\\s*=(?![=>])(?=([^;\\n]{0,500}))`, 'gu')),
+    ([, assigned = '']) => assigned,
+  );
+
+/** Whether a part of the code parses the body as it came. A `body` that a call gives may be decoded. */
+function parsesAsText(part: string, code: string): boolean {
+  const found = part.match(PARSED_AS_TEXT);
+  if (found === null) return false;
+  return (
+    found.some((one) => one.includes('.body')) ||
+    !assignedTo('body', code).some((one) => CALL.test(one))
+  );
+}
 
 /** Whether a decoded expression may be the request's body. */
 function mayBeBody(decoded: string, code: string): boolean {
   const name = /^\s*(\w+)\s*(?:$|[|?)]|as\b)/u.exec(decoded)?.[1];
   if (name === undefined || name === 'body') return WHOLE_BODY.test(decoded);
-  const assigned = new RegExp(`\\b${name}\\s*=(?![=>])([^;\\n]*)`, 'u').exec(code)?.[1];
-  if (assigned !== undefined) return WHOLE_BODY.test(assigned) && !PARSED_AS_TEXT.test(assigned);
+  const assigned = assignedTo(name, code);
+  if (assigned.length > 0)
+    return assigned.some((one) => WHOLE_BODY.test(one) && !parsesAsText(one, code));
   // A helper's parameter, or a destructured name.
-  return !OTHER_THAN_BODY.test(name) && !PARSED_AS_TEXT.test(code);
+  return !OTHER_THAN_BODY.test(name) && !parsesAsText(code, code);
 }
 
 /** A webhook often decodes a signature, a password or a field of its form, and reads its body as text. */
@@ -65,9 +85,11 @@ export function getsInBase64(definition: FunctionDefinition, contentType = ''): 
 export const answersNull = ({ runsAs }: FunctionDefinition): boolean =>
   runsAs === 'lambda' || runsAs === 'lambda-1.0';
 
-/** A REST API sends a body as JSON unless the handler names another type. */
-export const textTypeOf = ({ runsAs }: FunctionDefinition): string | undefined =>
-  runsAs === 'lambda-1.0' ? 'application/json' : undefined;
+/** A REST API sends a body as JSON unless the handler names another type. The first adapter sent text. */
+export const textTypeOf = (definition: FunctionDefinition): string | undefined =>
+  definition.runsAs === 'lambda-1.0' && !hasOlderAdapter(definition)
+    ? 'application/json'
+    : undefined;
 
 /** The first adapter for OpenWhisk let a request set the fields that actions trust. */
 export function refusalOfOlderAction(
