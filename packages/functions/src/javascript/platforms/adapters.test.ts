@@ -1,6 +1,7 @@
 import type { AdapterSettings } from '../host/analyze-function.ts';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import * as azure from './azure.ts';
+import * as fetchContext from './fetch-context.ts';
 import * as fetchForm from './fetch.ts';
 import * as lambda from './lambda-1.ts';
 import * as openwhisk from './openwhisk.ts';
@@ -73,6 +74,24 @@ describe('fetch', () => {
     const event = request(undefined, '', { headers: { host: 'a.example/admin?' } });
     const { body } = await call((asked) => new Response(new URL(asked.url).pathname), event);
     expect(body).toBe('/shop/7/items/a%20b');
+  });
+
+  test.each(['cf-connecting-ip', 'x-nf-client-connection-ip'])(
+    'a caller cannot set %s',
+    async (name) => {
+      const read: Own = (asked) => Response.json(asked.headers.get(name));
+      const sent = request(undefined, '', { headers: { [name]: '198.51.100.9' } });
+      expect((await call(read, sent)).body).toBe('"192.0.2.1"');
+      expect((await call(read, request())).body).toBe('null');
+    },
+  );
+
+  test('a context has the variables, and does not list them', async () => {
+    vi.stubEnv('greeting', 'hello');
+    onTestFinished(() => void vi.unstubAllEnvs());
+    const read: Own = (_, context) =>
+      Response.json([context.greeting, Object.keys(context).includes('greeting')]);
+    expect((await callerOf(fetchContext)(read, request())).body).toBe('["hello",false]');
   });
 
   test('bytes and several cookies come through', async () => {
@@ -178,6 +197,12 @@ describe('openwhisk', () => {
       'application/json',
       '[1]',
     ],
+    ...['true', 'null', '1234'].map((body): [object, number, string, string] => [
+      { headers: { 'Content-Type': 'application/json' }, body },
+      200,
+      'application/json',
+      body,
+    ]),
     [{ headers: { location: '/' } }, 204, undefined, ''],
     [{ error: { statusCode: 400 } }, 400, undefined, ''],
   ])('[HOST31] the result %j is a response', async (result, ...expected) => {

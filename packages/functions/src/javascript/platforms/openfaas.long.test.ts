@@ -15,6 +15,8 @@ import {
 } from './testkit/both-sides.ts';
 
 const HTML = 'text/html; charset=utf-8';
+/** Unlike the template, which sends an object or a list as HTML. */
+const JSON_TEXT = 'application/json; charset=utf-8';
 const echo: Own = async (event) => [event.body];
 
 const ROWS: readonly (readonly [
@@ -23,29 +25,29 @@ const ROWS: readonly (readonly [
   Own,
   [status: number, type: unknown, body: string],
 ])[] = [
-  ['JSON', json({ a: 'ö' }), echo, [200, HTML, '[{"a":"ö"}]']],
-  ['a nested form', form('user[name]=a'), echo, [200, HTML, '[{"user":{"name":"a"}}]']],
+  ['JSON', json({ a: 'ö' }), echo, [200, JSON_TEXT, '[{"a":"ö"}]']],
+  ['a nested form', form('user[name]=a'), echo, [200, JSON_TEXT, '[{"user":{"name":"a"}}]']],
   [
     'Latin-1',
     typed('text/csv; charset=latin1', Buffer.from('é', 'latin1')),
     echo,
-    [200, HTML, '["é"]'],
+    [200, JSON_TEXT, '["é"]'],
   ],
-  ['no type', { body: '{}' }, echo, [200, HTML, '["{}"]']],
+  ['no type', { body: '{}' }, echo, [200, JSON_TEXT, '["{}"]']],
   [
     'the address',
     { path: '/a%20b?c=1&c=2' },
     async (event) => [event.path, event.query],
-    [200, HTML, '["/a%20b",{"c":["1","2"]}]'],
+    [200, JSON_TEXT, '["/a%20b",{"c":["1","2"]}]'],
   ],
   [
     'a type',
     {},
     async (_, context) =>
       context.status(201).headers({ 'Content-Type': 'application/json' }).succeed({ a: 1 }),
-    [201, 'application/json; charset=utf-8', '{"a":1}'],
+    [201, JSON_TEXT, '{"a":1}'],
   ],
-  ['a number', {}, async () => 1, [200, 'application/json; charset=utf-8', '1']],
+  ['a number', {}, async () => 1, [200, JSON_TEXT, '1']],
   ['bytes', {}, async () => Buffer.from([255]), [200, 'application/octet-stream', 'ÿ']],
   ['no result', {}, async () => undefined, [200, undefined, '']],
   ['the callback', {}, (_, __, callback) => callback(undefined, 'a'), [200, HTML, 'a']],

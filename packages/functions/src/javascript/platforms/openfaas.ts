@@ -3,7 +3,7 @@
  */
 import express from 'express';
 import type { AdapterSettings } from '../host/analyze-function.ts';
-import { type ExpressResponse, NO_LIMIT, serveExpress } from './express.ts';
+import { NO_LIMIT, serveExpress } from './express.ts';
 import type { Fields } from './gateway-event.ts';
 import { awaitedCallback, type Callback, callerOf } from './own-function.ts';
 import type { Handler } from './serve.ts';
@@ -41,15 +41,6 @@ class FunctionContext {
   }
 }
 
-const isJson = (value: unknown): boolean =>
-  Array.isArray(value) || (value instanceof Object && value.constructor === Object);
-
-function send(res: ExpressResponse, context: FunctionContext, result: unknown, isAtUrl: boolean) {
-  res.set(context.headerValues).status(context.statusCode);
-  // The templates send JSON as text, and so as HTML. The next node of a DAG needs the value.
-  res.send(isAtUrl && isJson(result) ? JSON.stringify(result) : result);
-}
-
 /** @public The entry of an artifact imports this by its path. */
 export function adapt(own: unknown, settings: AdapterSettings): Handler {
   const run = callerOf(own, settings);
@@ -68,7 +59,7 @@ export function adapt(own: unknown, settings: AdapterSettings): Handler {
   return serveExpress(
     app,
     (reached) => app.use(reached),
-    async ({ body, headers, method, query, path }, res, { cloud, isAtUrl }) => {
+    async ({ body, headers, method, query, path }, res, { cloud }) => {
       const { callback, calledBack } = awaitedCallback();
       let hasEnded = false;
       const context: FunctionContext = new FunctionContext(cloud, (error, result) => {
@@ -79,7 +70,8 @@ export function adapt(own: unknown, settings: AdapterSettings): Handler {
         if (hasFailed && context.statusCode === 200) return callback(error);
         // oxlint-disable-next-line typescript/no-base-to-string -- the templates send just this text
         if (hasFailed) res.status(context.statusCode).send(String(error));
-        else send(res, context, result, isAtUrl);
+        // The templates send an object as HTML, in which a browser would run echoed input. Here it is JSON.
+        else res.set(context.headerValues).status(context.statusCode).send(result);
         return callback();
       });
       const returned = run(cloud, { body, headers, method, query, path }, context, context.cb);

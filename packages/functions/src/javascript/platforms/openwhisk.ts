@@ -16,10 +16,19 @@ const isWebResult = (result: unknown): result is Fields =>
   ('statusCode' in result ||
     (Object.keys(result).length > 0 && Object.keys(result).every((one) => OF_RESPONSE.test(one))));
 
+function isJson(text: string): boolean {
+  try {
+    JSON.parse(text);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
 /** Early actions had to encode JSON too, and OpenWhisk still takes that. */
 const isEncoded = (body: string, type: string): boolean =>
   JSON_TYPE.test(type) || /svg/iu.test(type)
-    ? body.length % 4 === 0 && BASE64.test(body)
+    ? body.length % 4 === 0 && BASE64.test(body) && !isJson(body)
     : !TEXT_TYPE.test(type);
 
 function webResponseOf({ statusCode, headers: given, body }: Fields): Response {

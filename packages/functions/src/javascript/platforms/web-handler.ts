@@ -20,6 +20,9 @@ export interface WebMethods {
   readonly scheduled?: ((controller: object, context: WorkerContext) => unknown) | undefined;
 }
 
+/** Packages trust these headers, since on their platforms no caller can set them. */
+const ADDRESS_HEADER = /^(?:cf-connecting|x-nf-client-connection)-ip$/u;
+
 /** Cloudflare writes an unknown country as `XX`. */
 const cfOf = () => ({ colo: 'LOCAL', country: 'XX', timezone: 'UTC', httpProtocol: 'HTTP/1.1' });
 
@@ -60,7 +63,9 @@ export function serveWeb(
     }
     const result = await serve(async (request, call) => {
       Object.defineProperty(request, 'cf', { value: cfOf(), writable: true, configurable: true });
-      for (const name of addressHeaders) request.headers.set(name, call.sourceIp ?? '127.0.0.1');
+      const sent = [...request.headers.keys()].filter((name) => ADDRESS_HEADER.test(name));
+      for (const name of [...addressHeaders, ...sent])
+        request.headers.set(name, call.sourceIp ?? '127.0.0.1');
       running.request = request;
       const response = await fetch?.(request, context, call);
       if (response instanceof Response) return withCookies(response);
