@@ -189,7 +189,7 @@ export { type Argument, type ArgumentMap } from './protocol/to-executor.ts';
 export { workerStatusMessage } from './protocol/to-scheduler.ts';
 export { capsule } from './protocol/values/capsule.ts';
 export { isPlatformFault } from './protocol/values/failure.ts';
-export { type EarlierAttempts, earlierAttempts } from './protocol/values/restart-reason.ts';
+export { earlierAttempts } from './protocol/values/restart-reason.ts';
 export type { RegistryChange } from './protocol/values/registry-change.ts';
 export { type InvocationAnswer, type RequestIdentity } from './protocol/values/request-identity.ts';
 export type { PlaceAttempt } from './scheduler/placement/placer.ts';

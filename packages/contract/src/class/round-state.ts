@@ -5,7 +5,7 @@ import { allLevels } from '@stormglass/core';
 import * as z from 'zod';
 import { versionVector } from '../values/version-vector.ts';
 
-export const tapStatus = z.enum(['waiting', 'counted', 'lost', 'unjudged', 'failed']);
+const tapStatus = z.enum(['waiting', 'counted', 'lost', 'unjudged', 'failed']);
 
 /** One person's order of a tea. */
 export const tap = z.object({
