@@ -2,7 +2,6 @@
 // Preact in place of React. `vite build -c light-pages.config.ts --mode learn` builds one of them alone.
 import { fileURLToPath } from 'node:url';
 import { build, defineConfig, type Plugin, type UserConfig } from 'vite';
-import { leanZod } from './lean-zod.config.ts';
 import { blank, generateScopedName, precompressed, treeshake } from './size.config.ts';
 
 const PAGES = ['learn', 'join'];
@@ -11,6 +10,19 @@ const BUILT_IN = new URL('../../packages/lessons/src/commands/built-in.ts', impo
 const pathOf = (relative: string): string => fileURLToPath(new URL(relative, import.meta.url));
 const preact = (entry: string): string => fileURLToPath(import.meta.resolve(`preact/${entry}`));
 
+interface ProseNode {
+  readonly kind: string;
+  readonly text?: string;
+  readonly children?: readonly ProseNode[];
+}
+
+/** Writes paragraphs and the texts in them without their kind. `page-parts.ts` restores them. */
+function shortProse(_key: string, node: ProseNode | null | undefined): unknown {
+  if (node?.children === undefined) return node;
+  const children = node.children.map((child) => (child.kind === 'text' ? child.text : child));
+  return node.kind === 'paragraph' ? { children } : { ...node, children };
+}
+
 /** Puts the shipped lessons into learn.html, parsed, so that they need neither a request nor a parser. */
 const shippedLessons: Plugin = {
   name: 'shipped-lessons',
@@ -18,7 +30,10 @@ const shippedLessons: Plugin = {
     if (!filename.endsWith('learn.html')) return [];
     // Node imports the module in place, because it finds the lessons from there.
     const { deliveredLessons } = await import(BUILT_IN.href);
-    const children = JSON.stringify(deliveredLessons()).replaceAll('<', String.raw`\u003c`);
+    const children = JSON.stringify(deliveredLessons(), shortProse).replaceAll(
+      '<',
+      String.raw`\u003c`,
+    );
     const attrs = { type: 'application/json', id: 'lessons' };
     return [{ tag: 'script', attrs, children, injectTo: 'body' }];
   },
@@ -39,12 +54,22 @@ const withoutEditorHelp: Plugin = {
   },
 };
 
-/** The engine parses only what it has written itself, so nobody reads Zod's sentences about wrong input. */
-const withoutZodSentences: Plugin = {
-  name: 'without-zod-sentences',
-  load: {
-    filter: { id: /\/zod\/v4\/locales\/en\.js$/u },
-    handler: () => 'export default () => ({});',
+/** Puts `small-zod.ts` in Zod's place, and fails the build if a schema of the engine needs more. */
+const smallZod: Plugin = {
+  name: 'small-zod',
+  resolveId: {
+    order: 'pre',
+    filter: { id: /^zod$/u },
+    handler: () => pathOf('src/teach/learn/engine/small-zod.ts'),
+  },
+  // Most of the warnings are about schemas that are left out, so only the output can tell.
+  onLog: (_level, { code, message }) =>
+    !(code === 'IMPORT_IS_UNDEFINED' && message.includes('small-zod.ts')),
+  renderChunk(code) {
+    const line = /^.*\(void 0\)[(.].*$/mu.exec(code)?.[0];
+    if (line !== undefined)
+      this.error(`small-zod.ts lacks a function that the engine calls: ${line}`);
+    return null;
   },
 };
 
@@ -65,10 +90,11 @@ const configOf = (page: string, outDir = 'dist'): UserConfig => ({
   },
   css: { modules: { generateScopedName } },
   worker: {
-    plugins: () => [leanZod, withoutEditorHelp, withoutZodSentences],
+    plugins: () => [smallZod, withoutEditorHelp],
     rolldownOptions: {
       // Drops unused schemas. Not for pages: they call `z.config`, and minified libraries have a `z` too.
-      treeshake: { ...treeshake, manualPureFunctions: ['z'] },
+      // Without side effects of reading, a schema with `...fields` in it is dropped too.
+      treeshake: { ...treeshake, manualPureFunctions: ['z'], propertyReadSideEffects: false },
       optimization: { inlineConst: { mode: 'all', pass: 3 } },
       // Unlike a page's, a worker's script would keep its `@__PURE__` comments.
       output: { comments: { annotation: false } },

@@ -9,7 +9,22 @@ export const packedEngine = embedded('engine-source');
 /** Whether the page is one file with one lesson, and has no server. */
 export const isPacked = packedEngine !== undefined;
 
-export const embeddedLessons: readonly DeliveredLesson[] = JSON.parse(embedded('lessons') ?? '[]');
+/** Undoes `shortProse` of light-pages.config.ts. A packed lesson is whole, and stays as it is. */
+function wholeProse(
+  _key: string,
+  node: { readonly children?: readonly unknown[] } | null,
+): unknown {
+  if (node?.children === undefined) return node;
+  const children = node.children.map((text) =>
+    typeof text === 'string' ? { kind: 'text', text } : text,
+  );
+  return { kind: 'paragraph', ...node, children };
+}
+
+export const embeddedLessons: readonly DeliveredLesson[] = JSON.parse(
+  embedded('lessons') ?? '[]',
+  wholeProse,
+);
 
 /** Reads a file of the build, from the browser's cache if it is there. */
 export async function readAsset(path: string): Promise<string> {
