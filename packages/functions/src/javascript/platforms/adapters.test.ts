@@ -130,7 +130,7 @@ describe('fetch', () => {
   });
 });
 
-// `doc_source/set-up-lambda-proxy-integrations.md` at 07d87356 of
+// The page set-up-lambda-proxy-integrations at 07d87356 of
 // https://github.com/awsdocs/amazon-api-gateway-developer-guide
 test("lambda-1.0 has the fields of that format, and headers in their sender's spelling", async () => {
   const headers = { 'x-github-event': 'push', 'content-type': 'a/b', tag: 'a, b' };

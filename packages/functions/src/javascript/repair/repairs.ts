@@ -87,7 +87,7 @@ function parseFunction(detail: FunctionDetail): ParsedFunction {
 const warningsOf = ({ detail, used }: ParsedFunction): readonly RepairWarning[] =>
   WARNED.filter((uses) => used.has(uses)).map((uses) => ({ function: detail.name, uses }));
 
-/** What an update in the `updaters` does to this DAG, and to the others that call one of them. */
+/** The warnings about an update in the `updaters`, for this DAG and the others that call one of them. */
 function updateWarningsOf(
   updaters: readonly ParsedFunction[],
   all: readonly ParsedFunction[],
