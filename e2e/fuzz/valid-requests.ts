@@ -250,8 +250,12 @@ export class ValidRequests {
       case 'secrets':
         await api.http.send('PUT', '/api/v1/secrets/changed', SECRET);
         return { name: 'changed' };
-      case 'class':
-        return { id: '1' };
+      case 'class': {
+        // A tap needs an open round, and an earlier request may have closed the last one.
+        if (!path.endsWith('/rounds/{id}/mine')) return { id: '1' };
+        const opened = await api.http.send<{ round?: number }>('POST', '/api/v1/class/rounds', {});
+        return { id: String(opened.body.round ?? 1) };
+      }
       case 'people':
         return { id: 'none' };
       case 'lessons':
