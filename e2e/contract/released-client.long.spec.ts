@@ -111,8 +111,8 @@ for (const { contract, released, exceptions } of [
       Object.entries(versionOfKind).some(
         ([kind, version]) => version > contract && properties?.['kind']?.const === kind,
       ) ||
-      // This frame only answers `watch-traffic`, which neither client sends.
-      properties?.['type']?.const === 'traffic' ||
+      // These frames only answer `watch-traffic` and a `follow` with `rounds`, which neither client sends.
+      ['traffic', 'rounds'].includes(String(properties?.['type']?.const)) ||
       (contract === 11 && ['replicas', 'machines'].includes(String(properties?.['type']?.const)));
     expect(released.size).toBeGreaterThan(50);
     expect(
