@@ -38,12 +38,24 @@ test('the same request is run once and answered the same', async ({ api, unique 
   expect((await api.key(count)).value).toBe(7);
 });
 
+/**
+ * In a cluster a duplicate may run on another machine, and the first commit counts. So a run that the key
+ * `first` does not name waits for the commit of the one that it names.
+ */
+const ADD_IN_ORDER = `export default async (key, n, first, cloud) => {
+  while ((await cloud.get(first)) !== cloud.invocation.id && !(await cloud.get(key)))
+    await cloud.recv({ timeoutMs: 20 })
+  await cloud.recv({ timeoutMs: 500 })
+  await cloud.merge(key, cloud.lattice.counter(n))
+}`;
+
 test('a request that comes while the first one runs joins it', async ({ api, unique }) => {
   const [add, count, key] = [unique('add'), unique('count'), unique('key')];
-  await api.putFunction(add, ADD);
-  const args = { key: count, n: 1, ms: 500 };
+  await api.putFunction(add, ADD_IN_ORDER);
+  const args = { key: count, n: 1, first: unique('first') };
   const started = await idempotent(api, add, args, key, { prefer: 'respond-async' });
   expect(started.status).toBe(202);
+  await api.putKey(args.first, started.body.invocation);
   const joined = await Promise.all([
     idempotent(api, add, args, key),
     idempotent(api, add, args, key),
