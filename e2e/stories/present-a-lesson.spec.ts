@@ -75,7 +75,7 @@ inRoom(
     await gull.getByRole('radio', { name: 'for family' }).click();
     await expect(footer(eva)).toContainText('2 of 2');
     const [notes] = await Promise.all([eva.waitForEvent('popup'), press(eva, 'q w n')]);
-    await expect(answers(notes)).toHaveText([/^0 A/u, /^2 B/u, /^0 C/u]);
+    await expect(answers(notes)).toHaveText([/^0 1\./u, /^2 2\./u, /^0 3\./u]);
     await expect(answers(eva).nth(1)).not.toContainText('2');
 
     await press(notes, 't');
