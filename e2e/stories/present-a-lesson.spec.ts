@@ -76,7 +76,7 @@ inRoom(
     await expect(footer(eva)).toContainText('2 of 2');
     const [notes] = await Promise.all([eva.waitForEvent('popup'), press(eva, 'q w n')]);
     await expect(answers(notes)).toHaveText([/^0 1\./u, /^2 2\./u, /^0 3\./u]);
-    await expect(answers(eva).nth(1)).not.toContainText('2');
+    await expect(answers(eva).nth(1)).toHaveText('2 The baby, for family: the door is closed');
 
     await press(notes, 't');
     await expect(footer(eva)).toContainText('Talk to your neighbour. 0 of 2.');
