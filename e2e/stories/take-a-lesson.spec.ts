@@ -96,7 +96,7 @@ test('a story opens in the Lab with real functions', async ({ page }) => {
 test('kept siblings get no tick, unlike a level that repairs the story', async ({ page }) => {
   await page.goto('/learn/the-lost-passenger?step=3');
   await page.getByRole('radio').first().click();
-  await expect(page.getByRole('radio', { name: 'B 11 right' })).toBeVisible();
+  await expect(page.getByRole('radio', { name: '2 11 right' })).toBeVisible();
   await press(page, 'Next');
   const causal = page.getByRole('group', { name: 'At Causal', exact: true });
   await expect(causal).toContainText('Cleo has read aboard: 11 | 11');
