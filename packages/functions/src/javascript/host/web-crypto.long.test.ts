@@ -1,3 +1,4 @@
+import { gzipSync } from 'node:zlib';
 import { afterAll, expect, test } from 'vitest';
 import { createIsolateHost } from './isolate-host.ts';
 import { defineFunction } from './testkit/define-function.ts';
@@ -94,10 +95,9 @@ test.each([
     'of its timeoutMs left',
   ],
   [
-    `(async () => { const packed = await new Response(new Blob([new Uint8Array(2 ** 20)]).stream()
-      .pipeThrough(new CompressionStream('gzip'))).bytes();
-    return new Response(new Blob(Array(20).fill(packed)).stream()
-      .pipeThrough(new DecompressionStream('gzip'))).bytes() })()`,
+    `new Response(new Blob([new Uint8Array([${gzipSync(gzipSync(Buffer.alloc(20 * 2 ** 20))).join()}])])
+      .stream().pipeThrough(new DecompressionStream('gzip')).pipeThrough(new DecompressionStream('gzip')))
+      .bytes()`,
     'larger than 16777216 bytes',
   ],
 ])('[HOST20] work beyond the limits of the call is refused: %s', async (work, words) => {
