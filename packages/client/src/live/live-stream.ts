@@ -256,6 +256,7 @@ export class LiveStream {
       case 'lead':
       case 'question':
       case 'people':
+      case 'rounds':
       case 'me':
         this.#emit(message);
         return;

@@ -7,15 +7,15 @@ import type { InTurn } from './one-at-a-time.ts';
 export function fewAtATime(count: number): InTurn {
   const waiting: (() => void)[] = [];
   let free = count;
-  return async (task) => {
-    if (free > 0) free -= 1;
-    else await new Promise<void>((resolve) => void waiting.push(resolve));
-    try {
-      return await task();
-    } finally {
-      const next = waiting.shift();
-      if (next === undefined) free += 1;
-      else next();
-    }
+  const leave = (): void => {
+    const next = waiting.shift();
+    if (next === undefined) free += 1;
+    else next();
+  };
+  return <Value>(task: () => Value | PromiseLike<Value>) => {
+    if (free === 0)
+      return new Promise<void>((resolve) => void waiting.push(resolve)).then(task).finally(leave);
+    free -= 1;
+    return new Promise<Value>((resolve) => resolve(task())).finally(leave);
   };
 }

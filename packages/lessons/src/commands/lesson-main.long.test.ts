@@ -38,7 +38,7 @@ test('check names the file and the line of a lie', () => {
   });
   expect(status).toBe(1);
   expect(stdout).toContain(
-    `lie.markdown, line ${line}: At lww, "cleo.total@C all aboard" gives 12, not 13.`,
+    `lie.markdown, line ${line}: At serializable, "cleo.total@C all aboard" gives 12, not 13.`,
   );
   expect(stdout).toContain('A counter for both: holds in all 6 orders of events');
   expect(stdout).toMatch(/3 of 3 ordinary runs\n1 problem\.\n$/u);

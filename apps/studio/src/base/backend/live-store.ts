@@ -125,6 +125,7 @@ export function applyMessages(state: LiveState, messages: readonly Down[]): Live
       case 'lead':
       case 'me':
       case 'people':
+      case 'rounds':
       case 'question':
         break;
     }
