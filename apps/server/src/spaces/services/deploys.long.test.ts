@@ -63,6 +63,7 @@ test(
       updated: [],
       unchanged: ['functions/put'],
       partlyLoaded: ['asks'],
+      warnings: [{ function: 'put', line: 2, column: 11, detail: 'missing does not exist here.' }],
     });
   },
 );
