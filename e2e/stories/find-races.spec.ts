@@ -149,7 +149,7 @@ test('races are found against the DAG itself, and against the writers of its key
     await switchTo(page, '/lab?dag=fares&find=races');
     await expect(
       page.getByRole('article', { name: 'Non-repeatable read in one node against setFare' }),
-    ).toContainText('fare:bus = 3');
+    ).toContainText('fare:bus = 3', EVERY_WAY);
   });
 
   await test.step('a room that a list finds empty is booked twice, whether or not it is taken by now', async () => {
