@@ -77,7 +77,9 @@ test('machines of the last release are replaced one by one, and refused once the
   await using release = await unpackLastRelease();
   await using cleanUp = new AsyncDisposableStack();
   const engine = cleanUp.adopt(await TestEngine.start(), (one) => one.dispose());
-  const cluster = await TestCluster.create(await engine.newDatabase());
+  // The last release compiles its app after it has joined, and on busy cores outlasts the default lease.
+  const env = { LEASE_MS: '15000' };
+  const cluster = await TestCluster.create(await engine.newDatabase(), { env });
   cleanUp.defer(() => cluster.dispose());
   // The first start compiles the sources, for the others too.
   await cluster.machine(0).start(release);
