@@ -3,7 +3,7 @@
  */
 import type { IncomingHttpHeaders } from 'node:http';
 import { CONTRACT_HEADER, releasedValues } from '@stormglass/contract';
-import type { Dag } from '@stormglass/core';
+import type { Dag, DagEdge } from '@stormglass/core';
 
 /** An operation that uses this file lists the header, which also puts it into `Vary`. */
 export const contractHeader = {
@@ -40,6 +40,32 @@ export const hasReadableShapes = (
       edges.every((edge) => edge.parameter !== undefined))
   );
 };
+
+const REQUIRED_EDGES_CONTRACT = 20;
+
+const endsOf = ({ from, to, parameter }: DagEdge): string => JSON.stringify([from, to, parameter]);
+
+/**
+ * An older client drops `required` from a DAG that it reads. When it saves that DAG, each edge keeps what the
+ * stored one with the same ends says, preferring one with the same condition.
+ */
+export function withStoredRequired(
+  headers: IncomingHttpHeaders,
+  edges: readonly DagEdge[],
+  stored: Graph | undefined,
+): DagEdge[] {
+  const isOlder = Number(headers[CONTRACT_HEADER]) < REQUIRED_EDGES_CONTRACT;
+  const byEnds = Map.groupBy(isOlder ? (stored?.edges ?? []) : [], endsOf);
+  const sent = Map.groupBy(isOlder ? edges : [], endsOf);
+  return edges.map((edge) => {
+    const alike = byEnds.get(endsOf(edge));
+    if (alike === undefined) return edge;
+    const isOnly = alike.length === 1 && sent.get(endsOf(edge))?.length === 1;
+    const required =
+      edge.required ?? alike.find(({ when }) => isOnly || when === edge.when)?.required;
+    return required === undefined ? edge : { ...edge, required };
+  });
+}
 
 type Graph = Partial<Pick<Dag, 'nodes' | 'edges'>>;
 

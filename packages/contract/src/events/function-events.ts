@@ -52,9 +52,13 @@ export const functionFinished = z.object({
 export const functionSkipped = z.object({
   kind: z.literal('function.skipped'),
   ...ofNode,
-  /** `no-edge-taken`, `no-after-edge-taken`, `not-rerun`, or `missing-parameter` with `parameter`. */
+  /**
+   * `no-edge-taken`, `no-after-edge-taken`, `not-rerun`, `missing-parameter` with `parameter`, or
+   * `required-edge-not-taken` with the node that the edge comes `from`.
+   */
   because: z.string(),
   parameter: z.string().optional(),
+  from: z.string().optional(),
 });
 
 /** A call has failed, and is made again after `delayMs`. */

@@ -29,7 +29,11 @@ const nodeOptions = {
     })
     .optional(),
 };
-const edgeOptions = { when: z.string().optional(), value: z.string().optional() };
+const edgeOptions = {
+  when: z.string().optional(),
+  value: z.string().optional(),
+  required: z.boolean().optional(),
+};
 
 // These two are unions, so that OpenAPI still has the shapes that earlier releases promised.
 export const dagNode: z.ZodType<DagNode, DagNode> = z.union([

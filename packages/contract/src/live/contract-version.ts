@@ -38,6 +38,7 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  *     The condition `trigger-loop`.
  *     `follow` may ask for `rounds` frames.
  *     `keys.listed` names its `limit`.
+ *     An edge may be `required`, and a skip names the node that such an edge comes `from`.
  */
 export const CONTRACT_VERSION = 20;
 

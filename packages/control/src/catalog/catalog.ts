@@ -27,6 +27,7 @@ import {
   type Failure,
   type FunctionDefinition,
   functionsCalledBy,
+  hasRequiredEdges,
   hasWaits,
   MAIN_SPACE,
   NAME_PATTERN,
@@ -50,6 +51,7 @@ import {
   storedDag,
   storedFunction,
 } from '@stormglass/runtime';
+import { refusalDuringUpgrade } from '../service/upgrade.ts';
 import { RECORDS } from '../tables/all-tables.ts';
 import type { Rename } from '../tables/change-records.ts';
 import { dropDamagedRecords } from './damaged-records.ts';
@@ -182,6 +184,8 @@ export class Catalog {
     { restores }: SaveOptions = {},
   ): Promise<Result<Saved<Dag>>> =>
     this.#change(async () => {
+      const tooEarly = this.refusalOfEdges(draft);
+      if (tooEarly !== undefined) return fail(tooEarly);
       const functionIds = draft.nodes.map((node) => this.#idOfCallee(node));
       const stamp = await this.#stampOfSave(this.dags, draft.name, restores);
       // The scheduler does not check a DAG that brings its version, and a function may just have gone.
@@ -256,6 +260,13 @@ export class Catalog {
   /** The reasons why a DAG does not fit the functions and DAGs that are saved now. */
   problemsOf(draft: DagDraft): readonly DagProblem[] {
     return validateDag(draft, this.functions.named, this.dags.named);
+  }
+
+  /** A machine of the last release would ignore `required`, and run a node that must be skipped. */
+  refusalOfEdges(draft: Pick<Dag, 'edges'>): Failure | undefined {
+    return hasRequiredEdges(draft)
+      ? refusalDuringUpgrade(this.#cluster, 'Required edges')
+      : undefined;
   }
 
   /** The saved DAGs that would stop working with these definitions in place of those of their names. */

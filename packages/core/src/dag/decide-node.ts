@@ -1,18 +1,18 @@
 /**
  * Decides whether a node runs, once every edge into it is decided (docs/protocol.md#flows).
  */
-import type { EncodedValue } from '../base/ids.ts';
+import type { EncodedValue, NodeId } from '../base/ids.ts';
+import type { DagEdge } from './dag.ts';
 
-export interface DecidedEdge {
-  /** Absent for an edge that only orders its nodes. */
-  readonly parameter?: string | undefined;
+export interface DecidedEdge extends Pick<DagEdge, 'from' | 'parameter' | 'required'> {
   readonly isTaken: boolean;
   readonly value?: EncodedValue | undefined;
 }
 
 export type SkipReason =
   | { readonly because: 'no-edge-taken' | 'no-after-edge-taken' | 'not-rerun' }
-  | { readonly because: 'missing-parameter'; readonly parameter: string };
+  | { readonly because: 'missing-parameter'; readonly parameter: string }
+  | { readonly because: 'required-edge-not-taken'; readonly from: NodeId };
 
 export type NodeDecision =
   | {
@@ -23,6 +23,23 @@ export type NodeDecision =
   | ({ readonly kind: 'skip' } & SkipReason);
 
 /**
+ * The edges without a parameter of which one must be taken. A required edge is none of them, or a
+ * reservation would stand in for a refused approval. Beside one, a single edge can mean by `false` only that
+ * the node does without it.
+ */
+export function afterAlternatives<Edge extends Pick<DagEdge, 'parameter' | 'required'>>(
+  incoming: readonly Edge[],
+): readonly Edge[] {
+  const after = incoming.filter(({ parameter }) => parameter === undefined);
+  const others = after.filter(({ required }) => required !== true);
+  const isOptional = after.length > 1 && others.length === 1 && others[0]?.required === false;
+  return isOptional ? [] : others;
+}
+
+const isNoneTaken = (edges: readonly DecidedEdge[]): boolean =>
+  edges.length > 0 && !edges.some(({ isTaken }) => isTaken);
+
+/**
  * @param incoming in the order of the DAG's edges
  * @param isNeeded whether the parameter has neither a default nor an argument
  */
@@ -31,15 +48,13 @@ export function decideNode(
   isNeeded: (parameter: string) => boolean,
 ): NodeDecision {
   const values = new Map<string, EncodedValue | undefined>();
-  let isAfterTaken = false;
-  for (const { parameter, isTaken, value } of incoming) {
-    if (!isTaken) continue;
-    if (parameter === undefined) isAfterTaken = true;
-    else if (!values.has(parameter)) values.set(parameter, value);
+  for (const { from, parameter, required, isTaken, value } of incoming) {
+    if (!isTaken && required === true)
+      return { kind: 'skip', because: 'required-edge-not-taken', from };
+    if (isTaken && parameter !== undefined && !values.has(parameter)) values.set(parameter, value);
   }
-  if (incoming.length > 0 && values.size === 0 && !isAfterTaken)
-    return { kind: 'skip', because: 'no-edge-taken' };
-  if (!isAfterTaken && incoming.some(({ parameter }) => parameter === undefined))
+  if (isNoneTaken(incoming)) return { kind: 'skip', because: 'no-edge-taken' };
+  if (isNoneTaken(afterAlternatives(incoming)))
     return { kind: 'skip', because: 'no-after-edge-taken' };
   for (const { parameter } of incoming) {
     if (parameter !== undefined && !values.has(parameter) && isNeeded(parameter))

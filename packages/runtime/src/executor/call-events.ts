@@ -81,6 +81,7 @@ export function emitSkipped({ events }: Ports, origin: Origin, reason: SkipReaso
     ...originOf(origin),
     because: reason.because,
     ...('parameter' in reason && { parameter: reason.parameter }),
+    ...('from' in reason && { from: reason.from }),
   });
 }
 

@@ -363,11 +363,13 @@ export class LocalAttempt {
 
   /** @param triggers by upstream node, all of them */
   decide(node: NodeId, triggers: ReadonlyMap<NodeId, Trigger>): NodeDecision {
-    const incoming = (this.#incoming.get(node) ?? []).map(({ from, parameter, index }) => {
-      const { taken, value } = must(triggers.get(from), `${from} has triggered ${node}`);
-      const brought = taken === undefined ? { value } : taken.find(({ edge }) => edge === index);
-      return { parameter, isTaken: brought !== undefined, value: brought?.value };
-    });
+    const incoming = (this.#incoming.get(node) ?? []).map(
+      ({ from, parameter, required, index }) => {
+        const { taken, value } = must(triggers.get(from), `${from} has triggered ${node}`);
+        const brought = taken === undefined ? { value } : taken.find(({ edge }) => edge === index);
+        return { from, parameter, required, isTaken: brought !== undefined, value: brought?.value };
+      },
+    );
     return decideNode(
       incoming,
       (parameter) =>

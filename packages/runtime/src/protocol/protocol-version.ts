@@ -12,6 +12,7 @@
  *     An invocation may say `sharesTurn`.
  *     An executor asks with `scheduler.timed-out` before a time-out counts; its progress has `leftUs`.
  *     A definition may have `warnings`.
+ *     An edge may be `required`.
  */
 export const PROTOCOL_VERSION = 24;
 

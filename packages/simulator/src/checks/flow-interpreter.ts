@@ -83,6 +83,16 @@ function isTaken(edge: DagEdge, state: NodeState | undefined, all: readonly DagE
   );
 }
 
+/** Whether the edges that came are too few for their node to run, whatever values they have brought. */
+export function lacksEdge(incoming: readonly DagEdge[], came: readonly DagEdge[]): boolean {
+  if (came.length === 0) return incoming.length > 0;
+  if (incoming.some((edge) => edge.required === true && !came.includes(edge))) return true;
+  const orders = incoming.filter(({ parameter }) => parameter === undefined);
+  const [first, ...more] = orders.filter(({ required }) => required !== true);
+  if (first === undefined || [first, ...more].some((edge) => came.includes(edge))) return false;
+  return first.required !== false || more.length > 0 || orders.length === 1;
+}
+
 /** A call's name, with `~n` after each part that is retried, and its path, without. */
 interface Place {
   readonly name: string;
@@ -147,11 +157,9 @@ class Interpreter {
         values[parameter] =
           value === undefined ? (outcome.error ?? outcome.result) : evaluate(value, outcome);
       }
-      const isOrder = ({ parameter }: DagEdge): boolean => parameter === undefined;
       const isLacking = (name: string): boolean =>
         !(name in values) && incoming.some(({ parameter }) => parameter === name);
-      if (incoming.length > 0 && came.length === 0) return 'skipped';
-      if (incoming.some(isOrder) && !came.some(isOrder)) return 'skipped';
+      if (lacksEdge(incoming, came)) return 'skipped';
       if (this.#world.requiredOf(node).some(isLacking)) return 'skipped';
       const place = at === undefined ? { name: node.id, path: node.id } : inside(at, `/${node.id}`);
       const play =

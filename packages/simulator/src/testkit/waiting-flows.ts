@@ -4,7 +4,9 @@
  */
 import { type DagEdge, type DagNode, must, parseCallAddress } from '@stormglass/core';
 import type { Random } from '@stormglass/runtime';
+import { lacksEdge } from '../checks/flow-interpreter.ts';
 import type { ScenarioDag, ScenarioFunction } from '../schedule/scenario.ts';
+import { withRequired } from '../workload/with-flows.ts';
 import { drawChance, drawInteger, drawOne } from '../world/draws.ts';
 import { callId, merge, work } from '../world/script.ts';
 import { hashOf } from './play-segments.ts';
@@ -89,7 +91,7 @@ function drawDag(
     }
     nodes.push(node);
   }
-  return { name, nodes, edges };
+  return { name, nodes, edges: withRequired(random.fork(`required in ${name}`), edges) };
 }
 
 /** The last DAG has the name, and may run those before it. */
@@ -175,8 +177,7 @@ export function interpretFlow(dags: readonly ScenarioDag[]): Interpreted {
       const into = edges.filter(({ to }) => to === node.id);
       const taken = into.filter(isTaken);
       const isOrder = ({ parameter }: DagEdge): boolean => parameter === undefined;
-      const isSkipped =
-        taken.length === 0 ? into.length > 0 : into.some(isOrder) && !taken.some(isOrder);
+      const isSkipped = lacksEdge(into, taken);
       const values = Object.fromEntries([
         ...Object.entries(node.arguments ?? {}),
         ...Object.entries(open).filter(

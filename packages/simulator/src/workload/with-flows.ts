@@ -73,8 +73,16 @@ function drawFlow(random: Random, name: string, nodesMax = 6): ScenarioDag {
   // Only a DAG with a condition may lead two edges into one parameter.
   if (edges.every(({ when }) => when === undefined))
     edges.push({ from: 'n1', to: 'n2', when: 'error', parameter: 'right' });
-  return { name, nodes, edges };
+  return { name, nodes, edges: withRequired(random.fork('required'), edges) };
 }
+
+/** Lets some of the edges that meet at a node say `required`. */
+export const withRequired = (random: Random, edges: readonly DagEdge[]): DagEdge[] =>
+  edges.map((edge) =>
+    edges.some((other) => other !== edge && other.to === edge.to) && drawChance(random, 0.25)
+      ? { ...edge, required: drawChance(random, 0.6) }
+      : edge,
+  );
 
 /** The sub-DAGs of a scenario. Each may contain those before it. */
 const PARTS = [`${FLOW}part0`, `${FLOW}part1`];

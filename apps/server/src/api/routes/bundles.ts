@@ -32,6 +32,7 @@ import { EACH_ITEM } from '../../http/read-body.ts';
 import { valueInSlices } from '../../http/value-in-slices.ts';
 import { originalOfDag } from '../../spaces/originals.ts';
 import { scanKeys } from '../../spaces/scan-keys.ts';
+import { withStoredRequired } from '../../http/released-clients.ts';
 import type { ServerContext } from './server-context.ts';
 
 const tag = 'Bundles';
@@ -116,7 +117,7 @@ function withOwner(problem: Problem, body: unknown): Problem {
   return typeof name === 'string' ? { ...problem, [kind]: name.slice(0, 200) } : problem;
 }
 
-function importRoute({ bundles }: ServerContext): Endpoint {
+function importRoute({ bundles, catalog }: ServerContext): Endpoint {
   const route = bodyEndpoint({
     method: 'POST',
     path: '/api/v1/bundles',
@@ -154,10 +155,15 @@ function importRoute({ bundles }: ServerContext): Endpoint {
       'value-too-large',
       'unavailable',
     ],
-    handle: async ({ caller, rawQuery }, body) => {
+    handle: async ({ caller, headers, rawQuery }, sent) => {
       const parsed = parseQuery(importQuery, rawQuery);
       if (!parsed.ok) return refuse(parsed.problem);
       const isDryRun = parsed.query.dryRun === 'true';
+      const restored = (dag: NonNullable<typeof sent.dag>) => ({
+        ...dag,
+        edges: withStoredRequired(headers, dag.edges, catalog.dags.named(dag.name)),
+      });
+      const body = { ...sent, dag: sent.dag && restored(sent.dag), dags: sent.dags?.map(restored) };
       const taken = await bundles.take(body, { isDryRun, mayInstall: caller.role === 'owner' });
       return answerResult(taken, (answer) => json(200, answer));
     },

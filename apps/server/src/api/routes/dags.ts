@@ -23,7 +23,7 @@ import { jsonWithList, refuse, refuseFailure } from '../../http/answer.ts';
 import { bodyEndpoint, endpoint, type Endpoint } from '../../http/endpoint.ts';
 import { preconditionHeaders, tagged } from '../../http/preconditions.ts';
 import { problemFor } from '../../http/problem-document.ts';
-import { contractHeader, readableRows } from '../../http/released-clients.ts';
+import { contractHeader, readableRows, withStoredRequired } from '../../http/released-clients.ts';
 import type { ServerContext } from './server-context.ts';
 import { definitionRoutes, refuseWrite, targetOfPut, type Resource } from './definitions.ts';
 import { versionRoutes } from './versions.ts';
@@ -107,7 +107,8 @@ function putDag({ catalog }: ServerContext, resource: Resource<Dag>): Endpoint {
         function: (one) => catalog.functions.find(one)?.name ?? one,
         dag: (one) => (one === name ? one : (catalog.dags.find(one)?.name ?? one)),
       });
-      const draft = draftOf(name, { ...body, nodes });
+      const edges = withStoredRequired(input.headers, body.edges, catalog.dags.named(name));
+      const draft = draftOf(name, { ...body, nodes, edges });
       if (draft.nodes.length === 0) return refuseFailure(emptyDag);
       const refused = refuseDag(catalog.problemsOf(draft));
       if (refused !== undefined) return refused;

@@ -174,3 +174,79 @@ test('a released client gets only the DAGs and pictures that it can read', async
   expect(await withoutPicture()).toMatchObject([{ id: 'order' }]);
   expect(await withoutPicture(CONTRACT_VERSION)).toEqual([]);
 });
+
+const STEPS = [
+  code('pass', '(x = null) => x'),
+  code(
+    'fail',
+    `(code = 'BUSY') => { throw Object.assign(new Error('Later.'), { name: 'Busy', code }); }`,
+  ),
+];
+
+async function startWithSteps() {
+  const server = await start();
+  await server.call('POST', 'bundles', { stormglass: 1, functions: STEPS });
+  const run = (dag: string, body: object = {}) =>
+    server.call('POST', `dags/${dag}/invocations`, body);
+  return { ...server, run };
+}
+
+const step = (id: string, x?: unknown) => ({
+  id,
+  function: 'pass',
+  ...(x !== undefined && { arguments: { x } }),
+});
+
+/** `ship` comes after `charge`, which fails and is handled, and after `pack`. */
+const shipping = (required?: boolean) => ({
+  nodes: [{ id: 'charge', function: 'fail' }, step('pack'), step('ship', 1), step('release', 2)],
+  edges: [
+    { from: 'charge', to: 'ship', required },
+    { from: 'pack', to: 'ship', required },
+    { from: 'charge', to: 'release', when: 'error' },
+  ],
+});
+
+test('[EDGE1] a required edge keeps its node from running, wherever the node stands', async () => {
+  await using server = await startWithSteps();
+  const { call, run } = server;
+  await call('PUT', 'dags/shipping', shipping());
+  expect((await run('shipping')).results).toEqual({ ship: 1, release: 2 });
+  await call('PUT', 'dags/shipping', shipping(true));
+  const first = await run('shipping', { keepResults: true });
+  expect(first.results).toEqual({ release: 2 });
+  expect((await call('GET', `invocations/${first.invocation}/trace`)).events).toContainEqual(
+    expect.objectContaining({ node: 'ship', because: 'required-edge-not-taken', from: 'charge' }),
+  );
+  const rerun = { invocation: first.invocation, from: ['pack'] };
+  expect((await run('shipping', { rerun })).results).toEqual({ release: 2 });
+  expect((await run('shipping', { mockResults: { charge: 0 } })).results).toEqual({ ship: 1 });
+  await call('PUT', 'dags/around', { nodes: [{ id: 'inside', dag: 'shipping' }] });
+  expect((await run('around')).result).toBe(2);
+
+  const waits = ['legal', 'finance'];
+  await call('PUT', 'dags/paying', {
+    nodes: [...waits.map((id) => ({ id, wait: {} })), step('pay', 1)],
+    edges: waits.map((from) => ({ from, to: 'pay', when: 'result.ok', required: true })),
+  });
+  for (const [ok, result] of [
+    [false, undefined],
+    [true, 1],
+  ] as const) {
+    const path = `invocations/${(await run('paying')).invocation}`;
+    await call('POST', `${path}/resume`, { node: 'legal', value: { ok } });
+    await call('POST', `${path}/resume`, { node: 'finance', value: { ok: true } });
+    const ended = await call('GET', `${path}?wait=20`);
+    expect([ended.status, ended.result]).toEqual(['succeeded', result]);
+  }
+
+  // A released client drops the field when it reads the DAG.
+  const released = { 'stormglass-contract': '19' };
+  expect(await call('PUT', 'dags/shipping', shipping(), released)).toMatchObject({
+    edges: [{ required: true }, { required: true }, {}],
+  });
+  const dags = [{ name: 'shipping', ...shipping() }];
+  expect(await call('POST', 'bundles', { stormglass: 1, dags }, released)).toMatchObject({
+    unchanged: ['dags/shipping'],
+  });
+});

@@ -107,8 +107,8 @@ function withoutUndefined<T extends object>(fields: T): T {
 export function toDagBody(document: DagDocument): DagBody {
   return {
     nodes: document.nodes.map(nodeBody),
-    edges: document.edges.map(({ from, to, parameter, when, value }) =>
-      withoutUndefined({ from, to, parameter, when, value }),
+    edges: document.edges.map(({ from, to, parameter, when, value, required }) =>
+      withoutUndefined({ from, to, parameter, when, value, required }),
     ),
     layout: Object.fromEntries([...document.places, ...(document.notes ?? []).map(noteEntry)]),
     ...(document.consistency === undefined ? {} : { consistency: document.consistency }),

@@ -14,10 +14,12 @@ export const namesText = (names: readonly string[]): string =>
 
 /** @param arrived the triggers into the node, if they are known */
 export function skipReason(
-  { because, parameter }: RecordOf<'function.skipped'>,
+  { because, parameter, from: origin }: RecordOf<'function.skipped'>,
   arrived: readonly TriggerRecord[] = [],
 ): string {
   if (because === 'missing-parameter') return `no edge brought its ${parameter}`;
+  if (because === 'required-edge-not-taken')
+    return `the required edge from ${origin} was not taken`;
   if (because === 'not-rerun') return 'the rerun leaves it out';
   if (because === 'no-after-edge-taken') return 'no edge that it comes after was taken';
   const senders =

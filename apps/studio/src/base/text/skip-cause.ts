@@ -25,15 +25,20 @@ export function skipCause(
     node,
     because,
     parameter,
-  }: Pick<RecordOf<'function.skipped'>, 'node' | 'because' | 'parameter'>,
+    from,
+  }: Pick<RecordOf<'function.skipped'>, 'node' | 'because' | 'parameter' | 'from'>,
   edges: readonly DagEdge[],
   statusOf: (node: NodeId) => string | undefined,
 ): string | undefined {
   if (because === 'not-rerun') return undefined;
-  const causes = edges
-    .filter((edge) => edge.to === node)
-    .filter((edge) => because === 'no-edge-taken' || edge.parameter === parameter)
-    .map((edge) => causeOf(edge, statusOf(edge.from)));
+  const isLacking = (edge: DagEdge): boolean =>
+    from === undefined
+      ? edge.required !== true && (because === 'no-edge-taken' || edge.parameter === parameter)
+      : edge.required === true && edge.from === from;
+  const lacking = edges.filter((edge) => edge.to === node && isLacking(edge));
+  // The event does not tell which of several required edges from one node was not taken.
+  if (from !== undefined && lacking.length > 1 && statusOf(from) === 'succeeded') return undefined;
+  const causes = lacking.map((edge) => causeOf(edge, statusOf(edge.from)));
   const known = causes.filter((cause) => cause !== undefined);
   if (known.length === 0 || known.length < causes.length) return undefined;
   return namesText([...new Set(known)]);

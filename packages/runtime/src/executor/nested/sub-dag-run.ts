@@ -163,7 +163,7 @@ export class SubDagRun {
     const decision = decideNode(
       incoming.map((edge) => {
         const { taken } = this.#endOf(edge.from);
-        return { parameter: edge.parameter, isTaken: taken.has(edge), value: taken.get(edge) };
+        return { ...edge, isTaken: taken.has(edge), value: taken.get(edge) };
       }),
       (port) =>
         given?.has(port) !== true &&

@@ -47,6 +47,7 @@
  *    A run of a note has its lineage, and the index of due times names each run's line in the queue.
  *    The server's own store has the rounds in which a class buys.
  *    A function may have `warnings`.
+ *    An edge may be `required`, and its DAG is then stored so that earlier releases cannot read it.
  */
 export const STORAGE_VERSION = 13;
 
