@@ -21,6 +21,7 @@ export {
   draftOf,
   type FunctionDraft,
   withCallees,
+  withHandler,
   withLimitsOf,
 } from './catalog/drafts.ts';
 export { foldEqual, graphOf, haveEqualCode } from './catalog/equal-versions.ts';

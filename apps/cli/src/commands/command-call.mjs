@@ -71,7 +71,7 @@ FOLDER is the current one by default:
   triggers/NAME.json  an HTTP endpoint, a schedule or a key trigger
   package.json        npm packages; their versions come from the lock file
   stormglass.json     {"env": {…}, "environments": {NAME: {"url", "env"}}, "functions": {NAME:
-                       {"timeoutMs", "memoryMb", "objective", "env", "needs", "export", "form"}}}`,
+                       {"timeoutMs", "memoryMb", "objective", "onFailure", "env", "needs", "export", "form"}}}`,
     options: {
       '--dry-run': 'check and tell, but change nothing',
       '--prune': 'delete the functions, DAGs and triggers that the folder lacks',

@@ -20,6 +20,7 @@ import { readSettings } from './settings.mjs';
  * @property {number} timeoutMs
  * @property {number} memoryMb
  * @property {object} [objective]
+ * @property {object} [onFailure]
  * @property {object} [env]
  * @property {string[]} [needs]
  * @property {string} [export]
@@ -200,6 +201,7 @@ export function planFolder(reader, { functions, dags, triggers }, environment) {
       timeoutMs: timeoutMs === DEFAULTS.timeoutMs ? undefined : timeoutMs,
       memoryMb: memoryMb === DEFAULTS.memoryMb ? undefined : memoryMb,
       objective,
+      onFailure: how.onFailure,
       env:
         ownEnv.length === 0 && Object.keys(shared).length > 0
           ? undefined

@@ -140,6 +140,7 @@ export class FolderBundle {
       timeoutMs,
       memoryMb,
       objective,
+      onFailure,
       needs,
       export: exported,
       form,
@@ -160,6 +161,7 @@ export class FolderBundle {
       timeoutMs,
       memoryMb,
       objective,
+      onFailure,
       env:
         tableOf(
           this.#envsOf(name).flatMap((path) =>

@@ -17,6 +17,7 @@ const FUNCTION_FIELDS = [
   'timeoutMs',
   'memoryMb',
   'objective',
+  'onFailure',
   'env',
   'needs',
   'packages',

@@ -3,7 +3,7 @@
  */
 import type { IncomingHttpHeaders } from 'node:http';
 import { CONTRACT_HEADER, releasedValues } from '@stormglass/contract';
-import type { Dag, DagEdge } from '@stormglass/core';
+import type { Dag, DagEdge, OnFailure } from '@stormglass/core';
 
 /** An operation that uses this file lists the header, which also puts it into `Vary`. */
 export const contractHeader = {
@@ -66,6 +66,20 @@ export function withStoredRequired(
     return required === undefined ? edge : { ...edge, required };
   });
 }
+
+const ON_FAILURE_CONTRACT = 20;
+
+type Handled = { readonly onFailure?: OnFailure | undefined };
+
+/** An older client drops `onFailure` from what it reads, so the stored one stays when that client saves. */
+export const withStoredHandler = <Body extends Handled>(
+  headers: IncomingHttpHeaders,
+  body: Body,
+  stored: Handled | undefined,
+): Body =>
+  Number(headers[CONTRACT_HEADER]) < ON_FAILURE_CONTRACT && stored?.onFailure !== undefined
+    ? { ...body, onFailure: body.onFailure ?? stored.onFailure }
+    : body;
 
 type Graph = Partial<Pick<Dag, 'nodes' | 'edges'>>;
 

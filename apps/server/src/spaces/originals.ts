@@ -3,6 +3,7 @@
  */
 import { dagBody } from '@stormglass/contract';
 import {
+  type Catalog,
   draftOf,
   type FunctionDraft,
   idOf,
@@ -10,13 +11,33 @@ import {
   type Original,
   SPACE_BOUNDS,
 } from '@stormglass/control';
-import { fail, type Result, succeed } from '@stormglass/core';
+import {
+  type Dag,
+  fail,
+  handlerNodeOf,
+  type OnFailure,
+  type Result,
+  succeed,
+} from '@stormglass/core';
 import { installationOf, type Lesson } from '@stormglass/lessons';
 import type { FunctionAnalyzer } from '../adapters/functions/function-analyzer.ts';
 import { keysOfDag } from './dag-keys.ts';
 import type { SpaceServices } from './space-services.ts';
 
 const RECENT_RUNS = 20;
+
+/** The DAG's parts, the handlers that it or they name, and the parts of those. Each DAG follows its own. */
+function partsWithHandlers(catalog: Catalog, dag: Dag): ReturnType<Catalog['partsOf']> {
+  const nodes = [...dag.nodes];
+  for (const seen = new Set<OnFailure>(); ;) {
+    const { dags, functions } = catalog.partsOf({ ...dag, nodes });
+    const named = [dag, ...dags, ...functions].flatMap(({ onFailure }) => onFailure ?? []);
+    const unseen = named.filter((one) => !seen.has(one));
+    if (unseen.length === 0) return { dags: dags.filter((one) => one !== dag), functions };
+    for (const one of unseen) seen.add(one);
+    nodes.push(...unseen.map(handlerNodeOf));
+  }
+}
 
 export async function originalOfDag(
   services: SpaceServices,
@@ -26,7 +47,7 @@ export async function originalOfDag(
   const { catalog, runs, examples } = services;
   const dag = catalog.dags.find(name);
   if (dag === undefined) return fail(notFound('dag', name));
-  const { dags: subDags, functions } = catalog.partsOf(dag);
+  const { dags: subDags, functions } = partsWithHandlers(catalog, dag);
   const targets = [{ kind: 'dag', ids: [idOf(dag)] }] as const;
   const { runs: recent } = await runs.list({ targets }, RECENT_RUNS);
   // A dry run may be of one node, and then has that node's arguments.

@@ -4,6 +4,7 @@
 import * as z from 'zod';
 import { allLevels, type DagNode, isNoteName, NOTE_LENGTH_MAX, NOTES_MAX } from '@stormglass/core';
 import { dagEdge, dagEdgesBody, dagNode, dagNodesBody, runTimeoutMs } from './dag-parts.ts';
+import { onFailure, shownOnFailure } from './on-failure.ts';
 import { objective, shownObjective } from './scaling.ts';
 
 function hasNotesWithinLimits(layout: object): boolean {
@@ -20,6 +21,7 @@ export const dagBody = z.strictObject({
   consistency: z.enum(allLevels).optional(),
   timeoutMs: runTimeoutMs.optional(),
   objective: objective.optional(),
+  onFailure: onFailure.optional(),
   layout: z
     .record(z.string(), z.strictObject({ x: z.number(), y: z.number() }))
     .refine(
@@ -48,6 +50,7 @@ export const dagDetail = z.object({
   consistency: z.enum(allLevels).optional(),
   timeoutMs: z.number().optional(),
   objective: shownObjective.optional(),
+  onFailure: shownOnFailure.optional(),
   layout: z.record(z.string(), z.object({ x: z.number(), y: z.number() })).optional(),
 });
 export type DagDetail = z.infer<typeof dagDetail>;

@@ -31,7 +31,7 @@ export type Draft = z.input<typeof functionDraft> & { dag?: DagBody | undefined 
 
 const nodeIds = z.array(z.string()).min(1).max(2_000);
 
-/** Takes arguments and outcomes from an earlier run. With neither list, it repeats the failed segment. */
+/** Takes arguments and outcomes from an earlier run. With neither list, it retries the run's family. */
 const rerun = z
   .strictObject({
     invocation: z.string(),
@@ -117,6 +117,14 @@ export const invocationStatus = z.object({
   trigger: z.string().optional(),
   /** The run that called `cloud.start`, or that made the change for a key trigger. */
   startedBy: z.string().optional(),
+  /** The failed run that this one has retried. */
+  retryOf: z.string().optional(),
+  /** The run that has retried this one. */
+  retriedBy: z.string().optional(),
+  /** The run of `onFailure` that the end of this one has started. */
+  handledBy: z.string().optional(),
+  /** For a run of `onFailure`: the run that has failed. */
+  handles: z.string().optional(),
   /** The request brought a draft. Its DAG and functions have the version 0. */
   isDraft: z.boolean().optional(),
   /** That draft as it was sent. Not in lists. */
@@ -239,6 +247,10 @@ const traceHead = invocationStatus.pick({
   function: true,
   trigger: true,
   startedBy: true,
+  retryOf: true,
+  retriedBy: true,
+  handledBy: true,
+  handles: true,
   isDraft: true,
   isDryRun: true,
   status: true,

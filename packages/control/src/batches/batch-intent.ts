@@ -184,7 +184,7 @@ export class BatchIntent {
     for (const kind of ['dag', 'function'] as const) {
       for (const { name, before, precondition } of made[kind].toReversed())
         if (before === undefined)
-          failures.push(await failureOf(catalog.remove(kind, name, precondition)));
+          failures.push(await failureOf(catalog.remove(kind, name, precondition, true)));
     }
     return failures;
   }

@@ -272,6 +272,7 @@ export class BatchWriter {
         'nodes' in one ? 'dag' : 'function',
         one.name,
         precondition,
+        true,
       );
       if (!removed.ok) return removed.failure;
     }

@@ -26,6 +26,7 @@ export function bundledFunction(definition: FunctionDraft): ItemOf<'functions'> 
     timeoutMs,
     memoryMb,
     objective: definition.objective,
+    onFailure: definition.onFailure,
     needs: definition.needs?.toSorted(),
     export: definition.export,
     // Another server does not know that this name has run with ports.
@@ -47,6 +48,7 @@ export function bundledDag(dag: DagDraft): ItemOf<'dags'> {
     consistency,
     timeoutMs,
     objective: dag.objective,
+    onFailure: dag.onFailure,
     layout: layout && sorted(layout),
   };
 }

@@ -19,7 +19,8 @@ import {
   withSubDags,
 } from '@stormglass/core';
 import { emptyDag, NOUNS } from '../catalog/catalog.ts';
-import { type DagDraft, type FunctionDraft, withCallees } from '../catalog/drafts.ts';
+import { type DagDraft, type FunctionDraft, withCallees, withHandler } from '../catalog/drafts.ts';
+import { handlerInUse, kindOf, refusalOfOnFailure } from '../catalog/handlers.ts';
 import { areEqualDags, areEqualFunctions } from '../catalog/equal-versions.ts';
 import type { NamedBody } from '../triggers/check-trigger.ts';
 import { routeOf } from '../triggers/triggers.ts';
@@ -65,6 +66,11 @@ class ListPlan<Draft extends Named, Present extends Named> {
   /** The name that a reference in the bundle comes to; `undefined` if the bundle has no such entry. */
   nameOf(name: string): string | undefined {
     return this.copies.get(name) ?? (this.#names.has(name) ? name : undefined);
+  }
+
+  update(change: (draft: Draft) => Draft): void {
+    for (const [name, one] of this.changes)
+      this.changes.set(name, { ...one, draft: change(one.draft) });
   }
 
   drafts(): ReadonlyMap<string, Draft> {
@@ -132,18 +138,25 @@ export class ImportPlan {
   async make(): Promise<Result<Omit<Batch, 'keys'> & { readonly answer: BundleImported }>> {
     const { functions, dags, triggers, onConflict } = this.#drafts;
     const { turns } = this.#deps.cluster.ports;
-    await mapInSlices(turns, functions, (draft) =>
-      this.#functions.add(draft, (present) => areEqualFunctions(present, draft), onConflict),
-    );
+    await mapInSlices(turns, functions, (bundled) => {
+      const draft = withHandler(bundled, this.#rename);
+      this.#functions.add(draft, (present) => areEqualFunctions(present, draft), onConflict);
+    });
     // A DAG's turn comes after those of its sub-DAGs, whose copies it must name.
     const bundled = new Map(dags.map((draft) => [draft.name, draft]));
     const ordered = withSubDags(bundled.keys(), (name) => bundled.get(name));
     await mapInSlices(turns, [...ordered.values()], (draft) => this.#addDag(draft));
+    // A handler may have become a copy only after the turn of the definition that names it.
+    this.#functions.update((draft) => withHandler(draft, this.#rename));
+    this.#dags.update((draft) => withHandler(draft, this.#rename));
     await mapInSlices(turns, triggers, (body) => this.#addTrigger(body));
     const taken = this.#names(({ kept }) => kept);
     if (onConflict === undefined && taken.length > 0) return fail(namesTaken(taken));
     const failure =
-      this.#checkRemoved() ?? (await this.#checkDags()) ?? (await this.#checkTriggers());
+      this.#checkRemoved() ??
+      (await this.#checkDags()) ??
+      this.#checkHandlers() ??
+      (await this.#checkTriggers());
     if (failure !== undefined) return fail(failure);
     return succeed({
       functions: [...this.#functions.changes.values()],
@@ -163,6 +176,11 @@ export class ImportPlan {
     return this.#dags.nameOf(name) ?? this.#deps.catalog.dags.find(name)?.name ?? name;
   }
 
+  readonly #rename = {
+    function: (name: string) => this.#functionName(name),
+    dag: (name: string) => this.#dagName(name),
+  };
+
   readonly #functionAfter = (name: string): FunctionDefinition | undefined => {
     const draft = this.#functions.changes.get(name)?.draft;
     return draft === undefined
@@ -181,16 +199,13 @@ export class ImportPlan {
   }
 
   #addDag(bundled: DagDraft): void {
-    const nodes = withCallees(bundled.nodes, {
-      function: (name) => this.#functionName(name),
-      dag: (name) => this.#dagName(name),
-    });
+    const nodes = withCallees(bundled.nodes, this.#rename);
     const ids = new Set(nodes.map(({ id }) => id));
     const present = this.#deps.catalog.dags.named(bundled.name)?.layout;
     const layout =
       bundled.layout ??
       (present && new Map([...present].filter(([id]) => ids.has(id) || isNoteName(id))));
-    const draft = { ...bundled, nodes, ...(layout && { layout }) };
+    const draft = withHandler({ ...bundled, nodes, ...(layout && { layout }) }, this.#rename);
     this.#dags.add(draft, (before) => areEqualDags(before, draft), this.#drafts.onConflict);
   }
 
@@ -284,6 +299,31 @@ export class ImportPlan {
       if (problem !== undefined) return { ...problem, detail: describeDagProblem(problem), dag };
     }
     return undefined;
+  }
+
+  /** Finds a handler that goes, or that the bundle leaves unable to run. */
+  #checkHandlers(): Failure | undefined {
+    const { catalog, cluster } = this.#deps;
+    const { removed } = this.#drafts;
+    const gone = new Set(pathsOf(removed));
+    const brought = [...this.#functions.drafts().values(), ...this.#dags.drafts().values()];
+    const pathOf = (one: (typeof brought)[number]): string => `${kindOf(one)}s/${one.name}`;
+    const after = new Map(
+      [...catalog.functions.all(), ...catalog.dags.all(), ...brought].map((one) => [
+        pathOf(one),
+        one,
+      ]),
+    );
+    const users = [...after.values()].filter((one) => one.onFailure && !gone.has(pathOf(one)));
+    const find = { function: this.#functionAfter, dag: this.#dagAfter };
+    const mayBreak = [...this.#functions.equal, ...this.#dags.equal].filter(
+      (one) => catalog.refusalOfOnFailure(one) === undefined,
+    );
+    return [
+      ...(removed?.functions ?? []).map((name) => handlerInUse('function', name, users)),
+      ...(removed?.dags ?? []).map((name) => handlerInUse('dag', name, users)),
+      ...[...brought, ...mayBreak].map((one) => refusalOfOnFailure(cluster, one, find)),
+    ].find((failure) => failure !== undefined);
   }
 
   #checkTriggers(): Promise<Failure | undefined> {

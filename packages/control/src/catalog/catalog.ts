@@ -33,6 +33,7 @@ import {
   NAME_PATTERN,
   oneAtATime,
   type Precondition,
+  refusalOfHandler,
   type Result,
   signaturesOf,
   SPACE_LIMITS,
@@ -65,7 +66,8 @@ import {
   referenceTo,
   type Registration,
 } from './definitions.ts';
-import { type DagDraft, type FunctionDraft, withLimitsOf } from './drafts.ts';
+import { type DagDraft, type FunctionDraft, withHandler, withLimitsOf } from './drafts.ts';
+import { handlerInUse, refusalOfOnFailure } from './handlers.ts';
 
 const { prefix: RENAME_KEY, schema: renameIntent } = RECORDS.rename;
 const RENAME_BYTES_MIN = 64 * 1024;
@@ -191,6 +193,8 @@ export class Catalog {
       // The scheduler does not check a DAG that brings its version, and a function may just have gone.
       const [problem] = stamp.version === 0 ? [] : this.problemsOf(draft);
       if (problem !== undefined) return fail({ ...problem, detail: describeDagProblem(problem) });
+      const refusal = this.refusalOfOnFailure(draft);
+      if (refusal !== undefined) return fail(refusal);
       return this.#put(this.dags, { ...draft, functionIds, ...stamp }, precondition);
     });
 
@@ -201,8 +205,8 @@ export class Catalog {
   ): Promise<Result<Saved<FunctionDefinition>>> =>
     this.#change(async () => {
       const next = keepsLimits ? withLimitsOf(this.functions.named(draft.name), draft) : draft;
-      const noRoom = await this.refusalOfArtifacts([draft]);
-      if (noRoom !== undefined) return fail(noRoom);
+      const refusal = this.refusalOfOnFailure(draft) ?? (await this.refusalOfArtifacts([draft]));
+      if (refusal !== undefined) return fail(refusal);
       const stamp = await this.#stampOfSave(this.functions, draft.name, restores);
       return this.#put(this.functions, { ...next, ...stamp }, precondition);
     });
@@ -269,6 +273,21 @@ export class Catalog {
       : undefined;
   }
 
+  /** The reason why the handler of this definition could never run. */
+  refusalOfOnFailure(
+    draft: DagDraft | FunctionDraft,
+    brought?: BroughtDefinitions,
+  ): Failure | undefined {
+    return refusalOfOnFailure(this.#cluster, draft, this.lookup(brought));
+  }
+
+  /** An old version may name a handler that was renamed since. */
+  withCurrentHandler<T extends DagDraft | FunctionDraft>(draft: T): T {
+    const current = (kind: DefinitionKind) => (name: string) =>
+      name === draft.name ? name : (this.of(kind).find(name)?.name ?? name);
+    return withHandler(draft, { function: current('function'), dag: current('dag') });
+  }
+
   /** The saved DAGs that would stop working with these definitions in place of those of their names. */
   brokenBy(next: Pick<Changes, 'functions'> & Partial<Changes>): readonly string[] {
     const before = signaturesOf(this.functions.named, this.dags.named);
@@ -276,7 +295,10 @@ export class Catalog {
       (name) => next.functions.get(name) ?? this.functions.named(name),
       (name) => next.dags?.get(name) ?? this.dags.named(name),
     );
-    return this.dags.all().flatMap((dag) => (breaksDag(dag, before, after) ? dag.name : []));
+    const breaks = (dag: Dag): boolean =>
+      breaksDag(dag, before, after) ||
+      (!refusalOfHandler(dag.onFailure, before) && !!refusalOfHandler(dag.onFailure, after));
+    return this.dags.all().flatMap((dag) => (breaks(dag) ? dag.name : []));
   }
 
   /** The DAG's sub-DAGs at any depth, each after its own, and the functions of all of them. */
@@ -319,6 +341,10 @@ export class Catalog {
     };
   }
 
+  #all(): readonly Definition[] {
+    return [...this.dags.all(), ...this.functions.all()];
+  }
+
   #idOfCallee(node: DagNode): string {
     const callee = this.of(calleeKindOf(node)).named(calleeOf(node));
     return callee?.id ?? calleeOf(node);
@@ -356,17 +382,22 @@ export class Catalog {
 
   /**
    * Former names do not resolve here: deleting the old name after a rename must not delete the definition.
+   * @param isOfBatch the batch has checked the handlers as a whole, since two may name each other
    */
   remove(
     kind: DefinitionKind,
     name: string,
     precondition?: Precondition,
+    isOfBatch = false,
   ): Promise<Result<undefined>> {
     return this.#change(async () => {
       const current = this.of(kind).named(name);
+      const others = isOfBatch ? [] : this.#all().filter((one) => one !== current);
       const refusal =
         current &&
-        (this.conflictOf(kind, name, precondition) ?? this.#removalGuard?.(kind, current));
+        (this.conflictOf(kind, name, precondition) ??
+          this.#removalGuard?.(kind, current) ??
+          handlerInUse(kind, name, others));
       return refusal === undefined ? this.of(kind).remove(name) : fail(refusal);
     });
   }
@@ -543,7 +574,7 @@ export class Catalog {
 
   /** Estimates the bytes that a rename writes. They are reserved first, so that it does not fail half way. */
   #bytesOf({ kind, from }: Rename): number {
-    const users = this.dags.all().filter(({ nodes }) => nodes.some((node) => node[kind] === from));
+    const users = this.#all().filter((one) => runs(one, kind, from));
     return RENAME_BYTES_MIN + 2 * utf8BytesOf(JSON.stringify([this.of(kind).named(from), users]));
   }
 
@@ -552,12 +583,17 @@ export class Catalog {
     this.#unfinished = { kind, from, to };
     const definitions = this.of(kind);
     await definitions.beginRename(from, to);
-    for (const dag of this.dags.all()) {
-      if (dag.nodes.every((node) => node[kind] !== from)) continue;
-      const nodes = dag.nodes.map((node) => (node[kind] === from ? withCallee(node, to) : node));
-      mustSucceed(
-        await this.dags.put({ ...dag, nodes, ...this.#stampAfter(dag), version: dag.version + 1 }),
-      );
+    for (const user of this.#all().filter((one) => runs(one, kind, from))) {
+      const { onFailure } = user;
+      const changes = {
+        ...(onFailure?.[kind] === from && { onFailure: { ...onFailure, [kind]: to } }),
+        ...this.#stampAfter(user),
+        version: user.version + 1,
+      };
+      if ('nodes' in user) {
+        const nodes = user.nodes.map((node) => (node[kind] === from ? withCallee(node, to) : node));
+        mustSucceed(await this.dags.put({ ...user, nodes, ...changes }));
+      } else mustSucceed(await this.functions.put({ ...user, ...changes }));
     }
     if (definitions.named(from) !== undefined) mustSucceed(await definitions.remove(from));
     await this.#cluster.ownStore.remove([RENAME_KEY]);
@@ -572,6 +608,11 @@ export class Catalog {
     });
   }
 }
+
+/** Whether a node or the `onFailure` of the definition names this function or DAG. */
+const runs = (definition: Definition, kind: DefinitionKind, name: string): boolean =>
+  definition.onFailure?.[kind] === name ||
+  ('nodes' in definition && definition.nodes.some((node) => node[kind] === name));
 
 /** The program of a run whose function versions were not recorded. */
 const unversionedProgram = (target: InvocationTarget): Program =>

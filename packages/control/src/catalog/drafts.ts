@@ -11,7 +11,9 @@ import {
   isNoteName,
   type NodeId,
   type NodePlace,
+  type OnFailure,
   withCallee,
+  withHandlerName,
 } from '@stormglass/core';
 import type * as z from 'zod';
 
@@ -31,8 +33,15 @@ function layoutOf(
 }
 
 export function draftOf(name: string, body: z.output<typeof dagBody>): DagDraft {
-  const { layout, nodes, edges, consistency, timeoutMs, objective } = body;
-  const rest = { nodes, edges, consistency, timeoutMs, ...(objective && { objective }) };
+  const { layout, nodes, edges, consistency, timeoutMs, objective, onFailure } = body;
+  const rest = {
+    nodes,
+    edges,
+    consistency,
+    timeoutMs,
+    ...(objective && { objective }),
+    ...(onFailure && { onFailure }),
+  };
   return layout === undefined
     ? { name, ...rest }
     : { name, ...rest, layout: layoutOf(layout, body.nodes) };
@@ -43,6 +52,15 @@ export const withCallees = (
   nodes: readonly DagNode[],
   rename: Readonly<Record<'function' | 'dag', (name: string) => string>>,
 ): DagNode[] => nodes.map((node) => withCallee(node, rename[calleeKindOf(node)](calleeOf(node))));
+
+/** The definition with the name that `rename` gives the handler of its `onFailure`. */
+export const withHandler = <T extends { readonly onFailure?: OnFailure | undefined }>(
+  definition: T,
+  rename: Parameters<typeof withCallees>[1],
+): T =>
+  definition.onFailure === undefined
+    ? definition
+    : { ...definition, onFailure: withHandlerName(definition.onFailure, rename) };
 
 export type FunctionDraft = Omit<FunctionDefinition, 'version'>;
 /** A valid DAG; the caller has checked it against the registered functions. */

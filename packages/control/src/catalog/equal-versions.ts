@@ -45,6 +45,12 @@ const objectiveOf = ({ objective }: DagDraft | FunctionDraft) => [
   objective?.rate,
 ];
 
+const handlerOf = ({ onFailure }: DagDraft | FunctionDraft) => [
+  onFailure?.function,
+  onFailure?.dag,
+  onFailure?.when,
+];
+
 const codeOf = (draft: FunctionDraft) => [
   draft.source,
   draft.language,
@@ -63,7 +69,16 @@ function contentOfFunction(draft: FunctionDraft): readonly unknown[] {
   const texts = Object.entries(files).map(([path, text]) => [normalPathOf(path), text]);
   const tables = [inAnyOrder(texts), inOneOrder(packages), inOneOrder(env), objectiveOf(draft)];
   const entry = [draft.export, draft.form, projectTextOf(draft), hasOlderAdapter(draft)];
-  return [source, language, timeoutMs, memoryMb, draft.needs?.toSorted(), ...entry, ...tables];
+  return [
+    source,
+    language,
+    timeoutMs,
+    memoryMb,
+    draft.needs?.toSorted(),
+    ...entry,
+    ...tables,
+    handlerOf(draft),
+  ];
 }
 
 /** Whether saving one in place of the other would change nothing. Names and versions do not count. */
@@ -87,6 +102,7 @@ function contentOfDag(dag: DagDraft): readonly unknown[] {
     consistency,
     timeoutMs,
     objectiveOf(dag),
+    handlerOf(dag),
   ];
 }
 

@@ -13,6 +13,8 @@
  *     An executor asks with `scheduler.timed-out` before a time-out counts; its progress has `leftUs`.
  *     A definition may have `warnings`.
  *     An edge may be `required`.
+ *     A definition may have `onFailure`, and a start then says `keepsOutcomes`.
+ *     The controller starts handlers and retries.
  */
 export const PROTOCOL_VERSION = 24;
 

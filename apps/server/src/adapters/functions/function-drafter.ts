@@ -141,7 +141,11 @@ export function makeFunctionDrafter(deps: Dependencies): FunctionDrafter {
   return async (name, body, options) => {
     const drafted = await draftOf(name, body, options);
     if (!drafted.ok) return fail({ ...drafted.failure, function: name });
-    const { objective } = body;
-    return objective === undefined ? drafted : succeed({ ...drafted.value, objective });
+    const { objective, onFailure } = body;
+    return succeed({
+      ...drafted.value,
+      ...(objective && { objective }),
+      ...(onFailure && { onFailure }),
+    });
   };
 }

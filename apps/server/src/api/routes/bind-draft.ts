@@ -46,11 +46,12 @@ function broughtFunction({ functions }: Catalog, draft: FunctionDraft): Function
 }
 
 function broughtDag(
-  { catalog: { dags, functions }, cluster }: ServerContext,
+  { catalog, cluster }: ServerContext,
   name: string,
   body: NonNullable<SentDraft['dag']>,
   drafted: readonly FunctionDefinition[],
 ): Dag {
+  const { dags, functions } = catalog;
   const published = dags.find(name);
   const isDrafted = new Set(drafted.map((one) => one.name));
   // It may name functions and sub-DAGs that were renamed since.
@@ -59,7 +60,7 @@ function broughtDag(
     dag: (one) => dags.find(one)?.name ?? one,
   });
   const draft = withinLimits(cluster.space, draftOf(published?.name ?? name, { ...body, nodes }));
-  return { ...draft, id: published && idOf(published), version: 0 };
+  return { ...catalog.withCurrentHandler(draft), id: published && idOf(published), version: 0 };
 }
 
 function detailsOf({ dags: [dag], functions }: BroughtDefinitions): DraftDetails {
@@ -92,6 +93,10 @@ export async function bindDraft(
   const find = catalog.lookup(definitions);
   const refused = dag && refuseDag(validateDag(dag, find.function, find.dag));
   if (refused !== undefined) return refused;
+  const [unfit] = [...definitions.dags, ...functions].flatMap(
+    (one) => catalog.refusalOfOnFailure(one, definitions) ?? [],
+  );
+  if (unfit !== undefined) return refuseFailure(unfit);
   const draft = {
     sent: JSON.stringify(withDraft.parse(rawBody).draft),
     details: JSON.stringify(detailsOf(definitions)),

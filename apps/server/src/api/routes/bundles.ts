@@ -32,7 +32,7 @@ import { EACH_ITEM } from '../../http/read-body.ts';
 import { valueInSlices } from '../../http/value-in-slices.ts';
 import { originalOfDag } from '../../spaces/originals.ts';
 import { scanKeys } from '../../spaces/scan-keys.ts';
-import { withStoredRequired } from '../../http/released-clients.ts';
+import { withStoredHandler, withStoredRequired } from '../../http/released-clients.ts';
 import type { ServerContext } from './server-context.ts';
 
 const tag = 'Bundles';
@@ -160,10 +160,18 @@ function importRoute({ bundles, catalog }: ServerContext): Endpoint {
       if (!parsed.ok) return refuse(parsed.problem);
       const isDryRun = parsed.query.dryRun === 'true';
       const restored = (dag: NonNullable<typeof sent.dag>) => ({
-        ...dag,
+        ...withStoredHandler(headers, dag, catalog.dags.named(dag.name)),
         edges: withStoredRequired(headers, dag.edges, catalog.dags.named(dag.name)),
       });
-      const body = { ...sent, dag: sent.dag && restored(sent.dag), dags: sent.dags?.map(restored) };
+      const functions = sent.functions?.map((one) =>
+        withStoredHandler(headers, one, catalog.functions.named(one.name)),
+      );
+      const body = {
+        ...sent,
+        ...(functions && { functions }),
+        dag: sent.dag && restored(sent.dag),
+        dags: sent.dags?.map(restored),
+      };
       const taken = await bundles.take(body, { isDryRun, mayInstall: caller.role === 'owner' });
       return answerResult(taken, (answer) => json(200, answer));
     },

@@ -23,7 +23,12 @@ import { jsonWithList, refuse, refuseFailure } from '../../http/answer.ts';
 import { bodyEndpoint, endpoint, type Endpoint } from '../../http/endpoint.ts';
 import { preconditionHeaders, tagged } from '../../http/preconditions.ts';
 import { problemFor } from '../../http/problem-document.ts';
-import { contractHeader, readableRows, withStoredRequired } from '../../http/released-clients.ts';
+import {
+  contractHeader,
+  readableRows,
+  withStoredHandler,
+  withStoredRequired,
+} from '../../http/released-clients.ts';
 import type { ServerContext } from './server-context.ts';
 import { definitionRoutes, refuseWrite, targetOfPut, type Resource } from './definitions.ts';
 import { versionRoutes } from './versions.ts';
@@ -92,6 +97,7 @@ function putDag({ catalog }: ServerContext, resource: Resource<Dag>): Endpoint {
       'duplicate-node',
       'parameter-bound-twice',
       'invalid-condition',
+      'missing-argument',
       'version-conflict',
       'unavailable',
     ],
@@ -108,7 +114,8 @@ function putDag({ catalog }: ServerContext, resource: Resource<Dag>): Endpoint {
         dag: (one) => (one === name ? one : (catalog.dags.find(one)?.name ?? one)),
       });
       const edges = withStoredRequired(input.headers, body.edges, catalog.dags.named(name));
-      const draft = draftOf(name, { ...body, nodes, edges });
+      const whole = withStoredHandler(input.headers, body, catalog.dags.named(name));
+      const draft = catalog.withCurrentHandler(draftOf(name, { ...whole, nodes, edges }));
       if (draft.nodes.length === 0) return refuseFailure(emptyDag);
       const refused = refuseDag(catalog.problemsOf(draft));
       if (refused !== undefined) return refused;

@@ -11,6 +11,7 @@ import {
   type FunctionDraft,
   graphOf,
   withCallees,
+  withHandler,
 } from '@stormglass/control';
 import { type Key, type Precondition, type Result, succeed, valueOf } from '@stormglass/core';
 import type { KeyWrite, SpaceGateway } from '@stormglass/runtime';
@@ -171,11 +172,12 @@ export async function installExample(
   const dagNames = new Map<string, string>();
   const registerDag = (name: string, delivered: DagBody): Promise<Result<string>> => {
     const body = dagBody.parse(delivered);
-    const nodes = withCallees(body.nodes, {
-      function: (one) => names.get(one) ?? one,
-      dag: (one) => dagNames.get(one) ?? one,
-    });
-    return register(dagsIn(destination), draftOf(name, { ...body, nodes }));
+    const rename = {
+      function: (one: string) => names.get(one) ?? one,
+      dag: (one: string) => dagNames.get(one) ?? one,
+    };
+    const draft = draftOf(name, { ...body, nodes: withCallees(body.nodes, rename) });
+    return register(dagsIn(destination), withHandler(draft, rename));
   };
   for (const [name, body] of Object.entries(definition.subDags ?? {})) {
     const subDag = await registerDag(name, body);

@@ -1,6 +1,7 @@
-/** The dialog of a DAG's own level, time-out and objective. A change is an edit, saved like any other. */
+/** The dialog of a DAG's own settings. A change is an edit, saved like any other. */
 import { useState } from 'react';
 import { getDocument, performGesture } from '../../base/document/document-store.ts';
+import { HandlerFields } from '../../author/objective/HandlerFields.tsx';
 import { ObjectiveFields } from '../../author/objective/ObjectiveFields.tsx';
 import { levels } from '../../base/text/levels.ts';
 import { ActionDialog } from '../../base/ui/ActionDialog.tsx';
@@ -41,6 +42,7 @@ export function DagSettings({ dag, onClose }: DagSettingsProps) {
           onChange={(timeout) => setForm({ ...form, timeout })}
         />
       </div>
+      <HandlerFields form={form} onChange={setForm} />
       <ObjectiveFields form={form} onChange={setForm} />
       <p>They hold for all callers once you publish the DAG.</p>
     </ActionDialog>

@@ -4,18 +4,29 @@ import type { ConsistencyLevel } from '@stormglass/core';
 import type { Configure } from '../../base/document/commands/configure.ts';
 import type { DagDocument } from '../../base/document/document.ts';
 import {
+  type HandlerForm,
+  handlerFormOf,
+  onFailureOf,
+} from '../../author/objective/handler-form.ts';
+import {
   type ObjectiveForm,
   objectiveFormOf,
   objectiveOf,
 } from '../../author/objective/objective-form.ts';
 
-export interface DagForm extends ObjectiveForm {
+export interface DagForm extends ObjectiveForm, HandlerForm {
   readonly level: ConsistencyLevel;
   readonly timeout: string;
 }
 
-export const dagFormOf = ({ consistency, timeoutMs, objective }: DagDocument): DagForm => ({
+export const dagFormOf = ({
+  consistency,
+  timeoutMs,
+  objective,
+  onFailure,
+}: DagDocument): DagForm => ({
   ...objectiveFormOf(objective),
+  ...handlerFormOf(onFailure),
   level: consistency ?? 'lww',
   timeout: String(timeoutMs ?? ''),
 });
@@ -25,6 +36,8 @@ export function configureOf(form: DagForm, document: DagDocument): Configure | s
   const timeoutMs = form.timeout.trim() === '' ? null : Number(form.timeout);
   if (!dagBody.shape.timeoutMs.safeParse(timeoutMs ?? undefined).success)
     return 'Give the time-out as a whole number of milliseconds, up to ten minutes.';
+  const onFailure = onFailureOf(form);
+  if (typeof onFailure === 'string') return onFailure;
   const objective = objectiveOf(form);
   if (typeof objective === 'string') return objective;
   // A DAG that names no level has `lww`, and stays as it is.
@@ -33,6 +46,7 @@ export function configureOf(form: DagForm, document: DagDocument): Configure | s
     type: 'configure',
     timeoutMs,
     objective,
+    onFailure,
     ...(isLevelChanged && { consistency: form.level }),
   };
 }

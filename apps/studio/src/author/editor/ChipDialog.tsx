@@ -8,6 +8,7 @@ import { X } from 'lucide-react';
 import { lazy, useState } from 'react';
 import { type Backend, useBackend } from '../../base/backend/backend.ts';
 import { editFunction, type FunctionCode, loadSource } from '../../base/document/function-store.ts';
+import { HandlerFields } from '../objective/HandlerFields.tsx';
 import { ObjectiveFields } from '../objective/ObjectiveFields.tsx';
 import { ActionDialog, type ActionDialogProps } from '../../base/ui/ActionDialog.tsx';
 import { Button, IconButton } from '../../base/ui/Button.tsx';
@@ -134,6 +135,7 @@ function Settings({ saved, onOpen, onClose }: Props) {
           onChange={(memory) => setForm({ ...form, memory })}
         />
       </div>
+      <HandlerFields form={form} onChange={setForm} />
       <ObjectiveFields form={form} onChange={setForm} />
       <Field
         label="Labels that it needs"

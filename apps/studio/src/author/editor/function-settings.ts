@@ -1,16 +1,17 @@
 /** The form of a function's settings: its texts from the function, and back. Pure. */
 import { type FunctionBody, functionBody, type FunctionSummary } from '@stormglass/contract';
+import { type HandlerForm, handlerFormOf, onFailureOf } from '../objective/handler-form.ts';
 import { type ObjectiveForm, objectiveFormOf, objectiveOf } from '../objective/objective-form.ts';
 
 type Settings = Pick<
   FunctionBody,
-  'timeoutMs' | 'memoryMb' | 'objective' | 'needs' | 'export' | 'form'
+  'timeoutMs' | 'memoryMb' | 'objective' | 'onFailure' | 'needs' | 'export' | 'form'
 >;
 
 /** The choice that names no form, so that the server finds it in the source. */
 export const FOUND_FORM = 'found';
 
-export interface FunctionForm extends ObjectiveForm {
+export interface FunctionForm extends ObjectiveForm, HandlerForm {
   readonly timeout: string;
   readonly memory: string;
   readonly needs: string;
@@ -20,6 +21,7 @@ export interface FunctionForm extends ObjectiveForm {
 
 export const functionFormOf = (saved: Pick<FunctionSummary, keyof Settings>): FunctionForm => ({
   ...objectiveFormOf(saved.objective),
+  ...handlerFormOf(saved.onFailure),
   timeout: String(saved.timeoutMs),
   memory: String(saved.memoryMb),
   needs: saved.needs?.join(', ') ?? '',
@@ -36,6 +38,8 @@ export function settingsOf(form: FunctionForm): Settings | string {
     return 'Give the time-out as a whole number of milliseconds, up to five minutes.';
   if (!functionBody.shape.memoryMb.safeParse(memoryMb).success)
     return 'Give the memory as a whole number of MB, from 8 to 512.';
+  const onFailure = onFailureOf(form);
+  if (typeof onFailure === 'string') return onFailure;
   const objective = objectiveOf(form);
   if (typeof objective === 'string') return objective;
   const needs = form.needs.match(/[^\s,]+/gu) ?? [];
@@ -43,6 +47,7 @@ export function settingsOf(form: FunctionForm): Settings | string {
     timeoutMs,
     memoryMb,
     objective: objective ?? undefined,
+    onFailure: onFailure ?? undefined,
     needs,
     export: form.export.trim() || undefined,
     form: form.callForm === FOUND_FORM ? undefined : form.callForm,

@@ -27,6 +27,7 @@ const settingsText = ({
   timeoutMs,
   memoryMb,
   objective,
+  onFailure,
   packages = {},
   env = {},
   needs = [],
@@ -36,6 +37,7 @@ const settingsText = ({
   [
     `language ${language}\ntime-out ${timeoutMs} ms\nmemory ${memoryMb} MB`,
     ...(objective ? [`objective ${JSON.stringify(objective)}`] : []),
+    ...(onFailure ? [`on failure ${JSON.stringify(onFailure)}`] : []),
     ...(exported ? [`export ${exported}`] : []),
     ...(form ? [`form ${form}`] : []),
     ...needs.map((label) => `needs ${label}`),

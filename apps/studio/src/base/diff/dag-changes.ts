@@ -83,11 +83,12 @@ export function dagChangesOf(
 
 /** One fact a line, sorted, so that a diff shows no change where only the order differs. */
 export function dagText(dag: DagDetail): string {
-  const { nodes, edges, consistency, timeoutMs, objective, layout = {} } = dag;
+  const { nodes, edges, consistency, timeoutMs, objective, onFailure, layout = {} } = dag;
   return [
     consistency === undefined ? [] : [`level ${consistency}`],
     timeoutMs === undefined ? [] : [`time-out ${timeoutMs} ms`],
     objective === undefined ? [] : [`objective ${JSON.stringify(objective)}`],
+    onFailure === undefined ? [] : [`on failure ${JSON.stringify(onFailure)}`],
     nodes.flatMap((node) => [`node ${node.id} calls ${calleeText(node)}`, ...optionLines(node)]),
     edges.map((edge) => `edge ${edgeText(edge)}`),
     Object.entries(layout).map(

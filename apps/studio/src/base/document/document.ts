@@ -25,6 +25,7 @@ export interface DagDocument extends WithOutputs {
   readonly consistency?: ConsistencyLevel | undefined;
   readonly timeoutMs?: number | undefined;
   readonly objective?: DagBody['objective'];
+  readonly onFailure?: DagBody['onFailure'];
 }
 
 export const EMPTY_DOCUMENT: DagDocument = { nodes: [], edges: [], places: new Map() };
@@ -48,6 +49,7 @@ export function fromDagBody(body: DagBody | DagDetail): DagDocument {
     consistency: body.consistency,
     timeoutMs: body.timeoutMs,
     objective: body.objective,
+    onFailure: body.onFailure,
   };
 }
 
@@ -114,6 +116,7 @@ export function toDagBody(document: DagDocument): DagBody {
     ...(document.consistency === undefined ? {} : { consistency: document.consistency }),
     ...(document.timeoutMs === undefined ? {} : { timeoutMs: document.timeoutMs }),
     ...(document.objective && { objective: document.objective }),
+    ...(document.onFailure && { onFailure: document.onFailure }),
   };
 }
 
@@ -146,6 +149,7 @@ export function toDagDetail(document: DagDocument, name: DagName, version: numbe
     ...(body.consistency === undefined ? {} : { consistency: body.consistency }),
     ...(body.timeoutMs === undefined ? {} : { timeoutMs: body.timeoutMs }),
     ...(body.objective && { objective: body.objective }),
+    ...(body.onFailure && { onFailure: body.onFailure }),
   };
 }
 

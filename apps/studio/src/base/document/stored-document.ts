@@ -40,12 +40,13 @@ const commandChecks: {
   readonly [T in Command['type']]: (value: Readonly<Record<string, unknown>>) => boolean;
 } = {
   'add-node': ({ type: _type, place, ...node }) => isNode(node) && isPlace(place),
-  configure: ({ consistency, timeoutMs, objective }) =>
+  configure: ({ consistency, timeoutMs, objective, onFailure }) =>
     dagBody.safeParse({
       nodes: [],
       consistency,
       timeoutMs: timeoutMs ?? undefined,
       objective: objective ?? undefined,
+      onFailure: onFailure ?? undefined,
     }).success,
   connect: ({ edge }) =>
     isRecord(edge) &&

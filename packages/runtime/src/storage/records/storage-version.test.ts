@@ -20,7 +20,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   10: 'f9137e5f',
   11: '47187829',
   12: '47187829',
-  13: '0fa0a6f5',
+  13: 'c79598af',
 };
 
 test('the record schemas are those of this storage version', () => {

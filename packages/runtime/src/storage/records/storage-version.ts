@@ -48,6 +48,7 @@
  *    The server's own store has the rounds in which a class buys.
  *    A function may have `warnings`.
  *    An edge may be `required`, and its DAG is then stored so that earlier releases cannot read it.
+ *    A definition may have `onFailure`. A run names its family and its handler, and each retry has a record.
  */
 export const STORAGE_VERSION = 13;
 

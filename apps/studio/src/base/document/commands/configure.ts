@@ -1,5 +1,5 @@
 /**
- * Setting the DAG's own level, time-out and objective.
+ * Setting the DAG's own level, time-out, objective and `onFailure`.
  */
 import type { DagDocument } from '../document.ts';
 
@@ -8,22 +8,32 @@ export interface Configure extends Pick<DagDocument, 'consistency'> {
   readonly type: 'configure';
   readonly timeoutMs?: number | null | undefined;
   readonly objective?: DagDocument['objective'] | null;
+  readonly onFailure?: DagDocument['onFailure'] | null;
 }
 
-const settingsText = ({ consistency, timeoutMs, objective }: DagDocument): string =>
-  JSON.stringify([consistency, timeoutMs, objective?.p95Ms, objective?.p99Ms, objective?.rate]);
+const settingsText = ({ consistency, timeoutMs, objective, onFailure }: DagDocument): string =>
+  JSON.stringify([
+    consistency,
+    timeoutMs,
+    objective?.p95Ms,
+    objective?.p99Ms,
+    objective?.rate,
+    onFailure,
+  ]);
 
 export function configure(document: DagDocument, command: Configure): DagDocument {
   const {
     consistency = document.consistency,
     timeoutMs = document.timeoutMs,
     objective = document.objective,
+    onFailure = document.onFailure,
   } = command;
   const next = {
     ...document,
     consistency,
     timeoutMs: timeoutMs ?? undefined,
     objective: objective ?? undefined,
+    onFailure: onFailure ?? undefined,
   };
   return settingsText(next) === settingsText(document) ? document : next;
 }

@@ -1,0 +1,46 @@
+/**
+ * The checks of `onFailure` among the definitions of a space.
+ */
+import {
+  type DagOf,
+  type Failure,
+  type FunctionOf,
+  refusalOfHandler,
+  signaturesOf,
+} from '@stormglass/core';
+import type { ControlCluster } from '../ports/cluster.ts';
+import type { DefinitionKind } from '../protocol/program.ts';
+import { refusalDuringUpgrade } from '../service/upgrade.ts';
+import type { DagDraft, FunctionDraft } from './drafts.ts';
+
+type Draft = DagDraft | FunctionDraft;
+
+export const kindOf = (draft: Draft): DefinitionKind => ('nodes' in draft ? 'dag' : 'function');
+
+/** The reason not to save or run this definition beside those that `find` has. It may name itself. */
+export function refusalOfOnFailure(
+  cluster: Pick<ControlCluster, 'machines'>,
+  draft: Draft,
+  find: { readonly function: FunctionOf; readonly dag: DagOf },
+): Failure | undefined {
+  if (draft.onFailure === undefined) return undefined;
+  const signatureOf = signaturesOf(
+    (name) => (name === draft.name && 'source' in draft ? draft : find.function(name)),
+    (name) => (name === draft.name && 'nodes' in draft ? draft : find.dag(name)),
+  );
+  const refusal =
+    refusalDuringUpgrade(cluster, '"onFailure"') ?? refusalOfHandler(draft.onFailure, signatureOf);
+  return refusal && { ...refusal, [kindOf(draft)]: draft.name };
+}
+
+/** The refusal to delete the handler of one of the definitions that stay. */
+export function handlerInUse(
+  kind: DefinitionKind,
+  name: string,
+  staying: readonly Draft[],
+): Failure | undefined {
+  const user = staying.find(({ onFailure }) => onFailure?.[kind] === name);
+  if (user === undefined) return undefined;
+  const detail = `${name} is the "onFailure" of ${kindOf(user)}s/${user.name}, so it stays. Change or delete that first.`;
+  return { type: `${kind}-in-use`, detail, [kindOf(user)]: user.name, [kind]: name };
+}

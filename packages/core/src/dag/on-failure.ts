@@ -1,0 +1,102 @@
+/**
+ * The rules of `onFailure` (docs/flows.md#cleaning-up): what may be saved, whether a run's end starts the
+ * handler, and the values that the handler gets.
+ */
+import type { Failure } from '../base/failure.ts';
+import type { EncodedValue, InvocationId } from '../base/ids.ts';
+import { conditionOf, parseCondition } from './condition.ts';
+import type { DagNode, OnFailure } from './dag.ts';
+import type { SignatureOf } from './signature.ts';
+import { errorOfFailure } from './taken-edges.ts';
+
+const PORTS = ['error', 'arguments', 'results', 'invocation'];
+
+/** The handler as a node, for `calleeOf` and for its signature. */
+export const handlerNodeOf = ({ function: name = '', dag }: OnFailure): DagNode =>
+  dag === undefined ? { id: 'onFailure', function: name } : { id: 'onFailure', dag };
+
+/** The field with the name that `rename` gives its handler. */
+export function withHandlerName(
+  onFailure: OnFailure | undefined,
+  rename: Readonly<Record<'function' | 'dag', (name: string) => string>>,
+): OnFailure | undefined {
+  if (onFailure === undefined) return undefined;
+  const { function: name = '', dag, when } = onFailure;
+  return {
+    ...(dag === undefined ? { function: rename.function(name) } : { dag: rename.dag(dag) }),
+    ...(when !== undefined && { when }),
+  };
+}
+
+function refusalOfWhen(when: string): Failure | undefined {
+  const parsed = parseCondition(when);
+  if (parsed.ok && parsed.condition.about === 'error') return undefined;
+  const { reason, at } = parsed.ok ? { reason: 'It has to be about `error`', at: 0 } : parsed;
+  const detail = `"when" of "onFailure" is invalid at position ${at}. ${reason}.`;
+  return { type: 'invalid-condition', detail, at };
+}
+
+/** The reason why the handler could never run; `undefined` if it can, or if there is none. */
+export function refusalOfHandler(
+  onFailure: OnFailure | undefined,
+  signatureOf: SignatureOf,
+): Failure | undefined {
+  if (onFailure === undefined) return undefined;
+  const { function: name, dag, when } = onFailure;
+  const handler = dag === undefined ? `the function ${name}` : `the DAG ${dag}`;
+  const signature = signatureOf(handlerNodeOf(onFailure));
+  if (signature === undefined) {
+    const detail = `"onFailure" names ${handler}, which is not registered; register it first or name another.`;
+    return { type: dag === undefined ? 'unknown-function' : 'unknown-dag', detail };
+  }
+  const port = signature.parameters.find(
+    (one) => one.required && one.name !== 'event' && !PORTS.includes(one.name),
+  )?.name;
+  if (port === undefined) return when === undefined ? undefined : refusalOfWhen(when);
+  const detail =
+    `"onFailure" names ${handler}, which needs a value for ${port}. A handler gets only ` +
+    `${PORTS.join(', ')}; rename the port or give it a default.`;
+  return { type: 'missing-argument', detail, parameter: port };
+}
+
+/** A run that has ended by an unhandled failure, its time-out or a cancellation. */
+export interface FailedRun {
+  readonly invocation: InvocationId;
+  readonly failure: Failure;
+  /** JSON text, in the shape of the request. */
+  readonly arguments: EncodedValue;
+  /** By path, the JSON text of the results of the calls whose writes are committed. */
+  readonly results: Iterable<readonly [string, EncodedValue | undefined]>;
+}
+
+/** A condition that cannot be evaluated holds, since a clean-up must not be left out in silence. */
+function holds(when: string, error: unknown): boolean {
+  const condition = conditionOf(when);
+  try {
+    return condition.about === 'else' || Boolean(condition.evaluate({ error }));
+  } catch {
+    return true;
+  }
+}
+
+const objectText = (members: Iterable<readonly [string, EncodedValue | undefined]>): string =>
+  `{${Array.from(members, ([name, text]) => `${JSON.stringify(name)}:${text ?? 'null'}`).join()}}`;
+
+/**
+ * The JSON text for each port that a handler may have; `undefined` if `when` does not hold. The port `event`
+ * has the others in one object, for a handler in the form of another platform.
+ */
+export function handlerValuesOf(
+  { when }: OnFailure,
+  run: FailedRun,
+): ReadonlyMap<string, EncodedValue> | undefined {
+  const error = errorOfFailure(run.failure);
+  if (when !== undefined && !holds(when, error)) return undefined;
+  const values = new Map([
+    ['error', JSON.stringify(error)],
+    ['arguments', run.arguments],
+    ['results', objectText(run.results)],
+    ['invocation', JSON.stringify(run.invocation)],
+  ]);
+  return values.set('event', objectText(values));
+}
