@@ -98,11 +98,11 @@ interface Cloud {
    */
   readonly id: string;
   /**
-   * The run and the node of this call. All attempts share the id, so it can serve as an idempotency
-   * key.
+   * The run and the node of this call. key is an idempotency key for other services: each node, item
+   * and round has its own, and keeps it in every attempt and retry.
    * @example const { id, attempt } = cloud.invocation
    */
-  readonly invocation: { id: string, node: string, attempt: number, retry: number };
+  readonly invocation: { id: string, node: string, attempt: number, retry: number, key: string };
   /**
    * Sends a message to another running function.
    * @example await cloud.send(address, 21)

@@ -960,6 +960,7 @@ var { setPrototypeOf } = Object;
 var { isArray } = Array;
 var { parse: parse$1, stringify } = JSON;
 var { isFinite } = Number;
+var { imul } = Math;
 var toText = String;
 var toNumber = Number;
 var { now } = Date;
@@ -1065,6 +1066,30 @@ function fromBase64(text) {
 	} catch {
 		return;
 	}
+}
+var LANES = 4;
+var DIGITS_PER_LANE = 6;
+var DIGITS = "0123456789abcdefghijklmnopqrstuv";
+var RUN_LENGTH_MAX = 39;
+function laneOf(text, lane) {
+	let hash = lane + 1;
+	for (let index = 0; index <= text.length; index += 1) {
+		const unit = index < text.length ? charCodeAt(text, index) : text.length;
+		hash = imul(hash ^ unit, 2654435761 + lane * 1013904242);
+		hash = imul(hash ^ hash >>> 15, 2246822507 + lane * 461845906);
+		hash ^= hash >>> 13;
+	}
+	let digits = "";
+	for (let place = 0; place < DIGITS_PER_LANE; place += 1) {
+		const digit = hash >>> 5 * place & 31;
+		digits += slice(DIGITS, digit, digit + 1);
+	}
+	return digits;
+}
+function callKeyOf(run, path) {
+	let key = `${slice(run, 0, RUN_LENGTH_MAX)}-`;
+	for (let lane = 0; lane < LANES; lane += 1) key += laneOf(`${run} ${path}`, lane);
+	return key;
 }
 var operands = privateTable();
 function makeOperand(kind, texts) {
@@ -2021,7 +2046,7 @@ function placeholderOf(call, name) {
 	if (placeholder !== void 0) return placeholder;
 	throw new TypeErrorConstructor(`${call}: the name of a secret starts with a letter or _ and has at most 64 letters, digits, _ and -.`);
 }
-function invocationAt(id) {
+function invocationAt(id, firstRun) {
 	const start = indexOf(id, "#") + 1;
 	const idEnd = indexOf(id, ".", start);
 	const attemptEnd = indexOf(id, ".", idEnd + 1);
@@ -2039,17 +2064,21 @@ function invocationAt(id) {
 		}
 	}
 	const mark = indexOf(id, "~", start);
+	const run = slice(id, start, mark === -1 || mark > idEnd ? idEnd : mark);
 	return {
-		id: slice(id, start, mark === -1 || mark > idEnd ? idEnd : mark),
+		id: run,
 		node,
 		attempt: toNumber(slice(id, idEnd + 1, attemptEnd)),
-		retry
+		retry,
+		get key() {
+			return callKeyOf(firstRun ?? run, node);
+		}
 	};
 }
-function makeCloud(slot, id) {
+function makeCloud(slot, id, firstRun) {
 	return {
 		id,
-		invocation: invocationAt(id),
+		invocation: invocationAt(id, firstRun),
 		lattice,
 		get: (keys, options) => {
 			warnOfOptions(slot, "cloud.get", options);

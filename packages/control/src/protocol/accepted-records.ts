@@ -32,6 +32,7 @@ export const trialFields = {
   given: storedOutcomes.optional(),
   only: z.array(z.string()).readonly().optional(),
   isTokenBinding: z.boolean().optional(),
+  firstRun: z.string().optional(),
   depth: z.number().optional(),
 };
 

@@ -180,6 +180,7 @@ export function requestOf(
     given: request.given,
     only: request.only,
     isTokenBinding,
+    firstRun: request.firstRun,
     sharesTurn: request.sharesTurn,
     secrets: masking.readable,
   };

@@ -334,6 +334,7 @@ export class CallRunner {
     host.start(
       {
         id: call.id,
+        firstRun: local.start.firstRun,
         definition: call.definition,
         arguments: values,
         decodedArguments: decoded,

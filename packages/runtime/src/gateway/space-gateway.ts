@@ -65,11 +65,12 @@ export interface InvocationRequest {
   readonly definitions?: BroughtDefinitions | undefined;
   readonly isDryRun?: boolean | undefined;
   readonly keepsResults?: boolean | undefined;
-  /** These four are as in `scheduler.invoke`. */
+  /** These five are as in `scheduler.invoke`. */
   readonly program?: BroughtDefinitions | undefined;
   readonly given?: GivenOutcomes | undefined;
   readonly only?: readonly string[] | undefined;
   readonly isTokenBinding?: boolean | undefined;
+  readonly firstRun?: InvocationId | undefined;
   /**
    * No caller waits for the run. The queue never refuses it, and its time-out does not count its wait there.
    */
@@ -154,6 +155,7 @@ export class SpaceGateway {
       given: invocation.given,
       only: invocation.only,
       isTokenBinding: invocation.isTokenBinding,
+      firstRun: invocation.firstRun,
       isAccepted: invocation.isAccepted,
       sharesTurn: invocation.sharesTurn,
       secrets: invocation.secrets,

@@ -114,6 +114,8 @@ export interface CpuBudget {
 export interface FunctionCall {
   /** The call's address, as `cloud.id` returns it; unique in the host. */
   readonly id: string;
+  /** For `cloud.invocation.key`: the first run of the family, if the call's run is a retry. */
+  readonly firstRun?: string | undefined;
   readonly definition: FunctionDefinition;
   /** In the order of `definition.parameters`; `undefined` leaves a default to the function. */
   readonly arguments: readonly (EncodedValue | undefined)[];

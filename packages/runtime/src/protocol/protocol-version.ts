@@ -15,6 +15,7 @@
  *     An edge may be `required`.
  *     A definition may have `onFailure`, and a start then says `keepsOutcomes`.
  *     The controller starts handlers and retries.
+ *     A retry names the `firstRun` of its family.
  */
 export const PROTOCOL_VERSION = 24;
 

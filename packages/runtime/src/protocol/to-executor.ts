@@ -76,6 +76,7 @@ const executorStart = z.object({
   isDryRun: z.boolean().optional(),
   keepsResults: z.boolean().optional(),
   isTokenBinding: z.boolean().optional(),
+  firstRun: z.string().optional(),
   only: z.array(z.string()).readonly().optional(),
   /** Present, if only as an empty map, whenever the nodes have to report their `outcomes`. */
   given: givenOutcomes.optional(),

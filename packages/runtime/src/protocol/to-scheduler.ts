@@ -324,6 +324,8 @@ const invokeOptions = {
   only: z.array(z.string()).readonly().optional(),
   /** `sessionToken` binds reads at every level. */
   isTokenBinding: z.boolean().optional(),
+  /** The first run of the family, if this one is a retry. Its calls have that run's idempotency keys. */
+  firstRun: z.string().optional(),
 };
 
 /** Run a DAG or a function; answered with `invoked`. */

@@ -35,6 +35,8 @@ import type { ServerContext } from './server-context.ts';
 export interface BoundGiven {
   readonly given: GivenOutcomes;
   readonly only: readonly string[] | undefined;
+  /** The first run of the family, if the new run is a retry. */
+  readonly firstRun: string | undefined;
   /** Node → parameter → value, as `readBody` makes it. */
   readonly arguments: unknown;
   /** That of the earlier run. */
@@ -150,6 +152,7 @@ export async function bindGiven(
   return succeed({
     given,
     only: rerun?.only && [...new Set(rerun.only)],
+    firstRun: (rerun?.only ?? rerun?.from) === undefined ? rerun?.invocation : undefined,
     arguments: args.value,
     consistency,
   });

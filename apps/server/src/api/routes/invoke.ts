@@ -256,7 +256,13 @@ const bindDag: Bind = ({ catalog }, name, rawBody, options, brought, given) => {
   const request = requestOf({ kind: 'dag', dag }, bound.value, options);
   if (given === undefined) return succeed(request);
   const consistency = options.consistency ?? given.consistency ?? request.consistency;
-  return succeed({ ...request, consistency, given: given.given, only: given.only });
+  return succeed({
+    ...request,
+    consistency,
+    given: given.given,
+    only: given.only,
+    firstRun: given.firstRun,
+  });
 };
 
 const bindFunction: Bind = ({ catalog }, name, rawBody, options, brought) => {

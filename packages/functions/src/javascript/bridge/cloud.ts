@@ -4,6 +4,7 @@
  */
 import type { cloudMembers } from '@stormglass/core';
 import { toBase64 } from './base64.ts';
+import { callKeyOf } from './call-key.ts';
 import { encode } from './encode.ts';
 import {
   askPlaceholder,
@@ -396,7 +397,7 @@ function placeholderOf(call: string, name: unknown): string {
 }
 
 /** @param id a call's address, which ends in `#invocation.attempt.path`; a retried part of the path has `~n` */
-function invocationAt(id: string) {
+function invocationAt(id: string, firstRun: string | undefined) {
   const start = indexOf(id, '#') + 1;
   const idEnd = indexOf(id, '.', start);
   const attemptEnd = indexOf(id, '.', idEnd + 1);
@@ -416,19 +417,27 @@ function invocationAt(id: string) {
   }
   // A later segment has `~n` after its run's id.
   const mark = indexOf(id, '~', start);
+  const run = slice(id, start, mark === -1 || mark > idEnd ? idEnd : mark);
   return {
-    id: slice(id, start, mark === -1 || mark > idEnd ? idEnd : mark),
+    id: run,
     node,
     attempt: toNumber(slice(id, idEnd + 1, attemptEnd)),
     retry,
+    // Most calls never ask for it.
+    get key() {
+      return callKeyOf(firstRun ?? run, node);
+    },
   };
 }
 
-/** Creates `cloud` for one call, which the host identifies by `slot`. */
-export function makeCloud(slot: number, id: string): Record<keyof typeof cloudMembers, unknown> {
+/**
+ * Creates `cloud` for one call, which the host identifies by `slot`.
+ * @param firstRun the first run of the family, if the call's run is a retry
+ */
+export function makeCloud(slot: number, id: string, firstRun?: string): Record<keyof typeof cloudMembers, unknown> {
   return {
     id,
-    invocation: invocationAt(id),
+    invocation: invocationAt(id, firstRun),
     lattice,
     get: (keys: unknown, options?: unknown) => {
       warnOfOptions(slot, 'cloud.get', options);

@@ -134,7 +134,12 @@ function isThenable(value: unknown): boolean {
   return typeof (value as { then?: unknown }).then === 'function';
 }
 
-function callArguments(slot: number, id: string, texts: readonly (string | undefined)[]) {
+function callArguments(
+  slot: number,
+  id: string,
+  firstRun: string | undefined,
+  texts: readonly (string | undefined)[],
+) {
   const values = list<unknown>();
   let position = 0;
   for (let index = 0; index < texts.length; index += 1) {
@@ -143,7 +148,7 @@ function callArguments(slot: number, id: string, texts: readonly (string | undef
     values[position] = text === undefined ? undefined : decode(text);
     position += 1;
   }
-  if (cloudPosition !== -1) values[cloudPosition] = makeCloud(slot, id);
+  if (cloudPosition !== -1) values[cloudPosition] = makeCloud(slot, id, firstRun);
   return values;
 }
 
@@ -154,11 +159,16 @@ function callArguments(slot: number, id: string, texts: readonly (string | undef
 export function start(
   slot: number,
   id: string,
+  firstRun: string | undefined,
   ...texts: readonly (string | undefined)[]
 ): string | true | undefined {
   enterSlot(slot);
   try {
-    const result: unknown = apply(userFunction, undefined, callArguments(slot, id, texts));
+    const result: unknown = apply(
+      userFunction,
+      undefined,
+      callArguments(slot, id, firstRun, texts),
+    );
     if (typeof result === 'object' && result !== null) {
       if (getPrototypeOf(result) === promisePrototype) {
         follow(slot, result as Promise<unknown>);

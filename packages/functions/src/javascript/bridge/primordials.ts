@@ -11,6 +11,7 @@ const { setPrototypeOf } = Object;
 export const { isArray } = Array;
 export const { parse, stringify } = JSON;
 export const { isFinite } = Number;
+export const { imul } = Math;
 export const toText = String;
 export const toNumber = Number;
 export const { now } = Date;

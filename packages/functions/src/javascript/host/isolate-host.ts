@@ -401,7 +401,7 @@ class IsolateHost implements FunctionHost {
       if (definition.isHandler) instance.announce(id, active.deadlineMs - this.#runningMs());
       const texts = this.#entering.texts(values, decodedArguments);
       if (this.#loadsOnly) instance.dropFunction();
-      const result = instance.start(active.slot, id, texts, timeoutMs);
+      const result = instance.start(active.slot, active.call, texts, timeoutMs);
       if (result === undefined) return;
       const value = result === true ? undefined : result;
       this.#decide(active, { status: 'returned', value });

@@ -3,6 +3,7 @@
  * separate realms that share the heap and its limit, and that end together with the isolate.
  */
 import type { FunctionDefinition } from '@stormglass/core';
+import type { FunctionCall } from '@stormglass/runtime';
 import ivm from 'isolated-vm';
 import type { Leaf } from '../bridge/decode.ts';
 import type { connect, connectLeaves, deliver, drop, install, start } from '../bridge/entries.ts';
@@ -294,11 +295,11 @@ export class Instance {
 
   start(
     slot: number,
-    id: string,
+    { id, firstRun }: Pick<FunctionCall, 'id' | 'firstRun'>,
     texts: readonly (string | undefined)[],
     timeoutMs: number,
   ): ReturnType<typeof start> {
-    return this.#start.applySync(undefined, [slot, id, ...texts], { timeout: timeoutMs });
+    return this.#start.applySync(undefined, [slot, id, firstRun, ...texts], { timeout: timeoutMs });
   }
 
   deliver(

@@ -78,11 +78,11 @@ export class PageCall {
 
   /** Loads the function and calls it. As in an isolate, a module's top level belongs to its first call. */
   begin(load: () => LoadedFunction): void {
-    const { id, definition, arguments: texts } = this.call;
+    const { id, firstRun, definition, arguments: texts } = this.call;
     enterSlot(this.#slot);
     install(...load());
     announceCall(runIdOf(id), definition.timeoutMs, this.#timers.nowMs);
-    const result = start(this.#slot, id, ...texts);
+    const result = start(this.#slot, id, firstRun, ...texts);
     if (result !== undefined) this.settle('returned', result === true ? [] : [result]);
   }
 

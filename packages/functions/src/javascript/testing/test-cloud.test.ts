@@ -1,5 +1,6 @@
 import { createHmac } from 'node:crypto';
 import { afterEach, expect, test, vi } from 'vitest';
+import { makeCloud } from '../bridge/cloud.ts';
 import { testCloud } from './test-cloud.ts';
 
 afterEach(() => void vi.useRealTimers());
@@ -113,4 +114,21 @@ test('an option that a method lacks is logged once, and the call goes on', async
     'warn cloud.put ignores the option ttl. Its only option is ttlMs, in milliseconds.',
     'warn cloud.get ignores the option type. It has no options.',
   ]);
+});
+
+test('a call has one key in every attempt, retry, segment and retried run, and no other call has it', () => {
+  const keyAt = (address: string, firstRun?: string) =>
+    makeCloud(0, address, firstRun).invocation.key;
+  const key = keyAt('e1#i1.1.pay[3]/card');
+  expect(key).toBe('i1-ac7kib0t5v8kudei4dmojt91');
+  expect(keyAt('e2#i1~2.4.pay[3]~1/card~12')).toBe(key);
+  expect(keyAt('e1#i2.1.pay[3]/card', 'i1')).toBe(key);
+  expect(keyAt('e1#i2.1.pay[3]/card')).not.toBe(key);
+  const paths = Array.from(
+    { length: 10_000 },
+    (_, at) => `pay[${at % 100}]/card[${Math.floor(at / 100)}]`,
+  );
+  expect(new Set(paths.map((path) => keyAt(`e1#i1.1.${path}`))).size).toBe(paths.length);
+  expect(keyAt(`e1#${'i'.repeat(80)}.1.${'n'.repeat(500)}`)).toMatch(/^[\w-]{64}$/u);
+  expect(testCloud().invocation.key).not.toBe(testCloud().invocation.key);
 });

@@ -126,6 +126,7 @@ export class Dispatcher {
         isDryRun: request.isDryRun,
         keepsResults: request.keepsResults,
         isTokenBinding: request.isTokenBinding,
+        firstRun: request.firstRun,
         only: request.only,
         given: request.given,
         trace: request.trace,

@@ -49,6 +49,7 @@
  *    A function may have `warnings`.
  *    An edge may be `required`, and its DAG is then stored so that earlier releases cannot read it.
  *    A definition may have `onFailure`. A run names its family and its handler, and each retry has a record.
+ *    The request of a retry names the `firstRun` of its family.
  */
 export const STORAGE_VERSION = 13;
 

@@ -1,0 +1,35 @@
+/**
+ * `cloud.invocation.key`, the idempotency key of one call. A run that is retried after an upgrade must get the
+ * keys that it had, so the hash may never change.
+ */
+import { charCodeAt, imul, slice } from './primordials.ts';
+
+const LANES = 4;
+const DIGITS_PER_LANE = 6;
+const DIGITS = '0123456789abcdefghijklmnopqrstuv';
+/** With a hyphen and the hash, a key has 64 characters. */
+const RUN_LENGTH_MAX = 39;
+
+/** 30 bits of the text. Each lane has multipliers of its own, so two texts do not collide in all at once. */
+function laneOf(text: string, lane: number): string {
+  let hash = lane + 1;
+  for (let index = 0; index <= text.length; index += 1) {
+    const unit = index < text.length ? charCodeAt(text, index) : text.length;
+    hash = imul(hash ^ unit, 0x9e_37_79_b1 + lane * 0x3c_6e_f3_72);
+    hash = imul(hash ^ (hash >>> 15), 0x85_eb_ca_6b + lane * 0x1b_87_35_92);
+    hash ^= hash >>> 13;
+  }
+  let digits = '';
+  for (let place = 0; place < DIGITS_PER_LANE; place += 1) {
+    const digit = (hash >>> (5 * place)) & 31;
+    digits += slice(DIGITS, digit, digit + 1);
+  }
+  return digits;
+}
+
+/** The run's id, by which people find the run from a service's records, and a hash of the call's path. */
+export function callKeyOf(run: string, path: string): string {
+  let key = `${slice(run, 0, RUN_LENGTH_MAX)}-`;
+  for (let lane = 0; lane < LANES; lane += 1) key += laneOf(`${run} ${path}`, lane);
+  return key;
+}
