@@ -275,4 +275,11 @@ export {
   withResume,
 } from './idempotency/next-segment.ts';
 export { isNoteId } from './messaging/note-id.ts';
-export type { ChangeNote, Note, NoteCursor, StartNote, Watch } from './protocol/values/note.ts';
+export type {
+  ChangeNote,
+  Note,
+  NoteCursor,
+  SignalNote,
+  StartNote,
+  Watch,
+} from './protocol/values/note.ts';

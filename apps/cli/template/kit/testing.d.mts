@@ -9,6 +9,9 @@ export interface TestCloudOptions {
   functions?: Record<string, (values: any, cloud: Cloud) => unknown>;
   /** Takes each `cloud.start`, except those of an invoked function that throws. None is run. */
   started?: { id: string; name: string; values: Record<string, any>; at?: string }[];
+  /** Take each `cloud.resume`, and the id of each `cloud.cancel`, in the same way. */
+  resumed?: { id: string; node: string; value: any }[];
+  cancelled?: string[];
   /** Takes the lines of `cloud.log`, which otherwise go to standard error. */
   log?: (level: string, text: string) => void;
 }

@@ -1813,6 +1813,7 @@ var KEYS_PER_GET_MAX = 1e4;
 var OPERAND_TEXTS_MAX = 2e4;
 var HMAC_LENGTH_MAX = 16777216;
 var NAME_LENGTH_MAX = 64;
+var RUN_ID_LENGTH_MAX = 100;
 var WARNINGS_MAX = 10;
 var VALUES_PER_INVOKE_MAX = 1e3;
 function checkKey(call, key) {
@@ -2021,6 +2022,15 @@ function startRun(slot, name, given, options) {
 	addCallee(values, "cloud.start", name, given);
 	return askOrThrow(slot, "start", values);
 }
+function runIdOf(call, id) {
+	if (typeof id === "string" && id !== "" && id.length <= RUN_ID_LENGTH_MAX) return id;
+	throw new TypeErrorConstructor(`${call}: the first argument is the id of a run, as cloud.start and cloud.invocation.id give it.`);
+}
+function resume(slot, id, node, value) {
+	const run = runIdOf("cloud.resume", id);
+	if (typeof node !== "string" || node === "" || node.length > KEY_LENGTH_MAX) throw new TypeErrorConstructor("cloud.resume: the second argument is the id of a wait node.");
+	return sendRequest(slot, "resume", texts(run, node, encode("cloud.resume: the value", value) ?? "null"), readNothing);
+}
 function resumeUrl(slot, node) {
 	if (typeof node !== "string" || node.length > KEY_LENGTH_MAX) throw new TypeErrorConstructor("cloud.resumeUrl: the argument is the id of a wait node.");
 	return askOrThrow(slot, "resumeUrl", texts(node));
@@ -2117,6 +2127,8 @@ function makeCloud(slot, id, firstRun) {
 			warnOfOptions(slot, "cloud.sleep", options);
 			return sleep(slot, delayMs);
 		},
+		resume: (run, node, value) => resume(slot, run, node, value),
+		cancel: (run) => sendRequest(slot, "cancel", texts(runIdOf("cloud.cancel", run)), readNothing),
 		resumeUrl: (node) => resumeUrl(slot, node),
 		secret: (name) => placeholderOf("cloud.secret", name),
 		hmac: (name, data, options) => hmac(slot, name, data, options),
@@ -2261,6 +2273,16 @@ function parseRequest(type, values) {
 				...at !== "" && { at }
 			};
 		}
+		case "resume": return {
+			type,
+			run: asText(values[0]),
+			node: asText(values[1]),
+			value: asText(values[2])
+		};
+		case "cancel": return {
+			type,
+			run: asText(values[0])
+		};
 		case "resumeUrl": return {
 			type,
 			node: asText(values[0])
@@ -2363,6 +2385,18 @@ var MemoryCall = class {
 			case "delete": return doneOr(keys.write(request));
 			case "invoke": return this.#invoke(request);
 			case "start": return this.#start(request);
+			case "resume": {
+				const { run: id, node, value } = request;
+				this.#options.given.resumed?.push({
+					id,
+					node,
+					value: decode(value)
+				});
+				return { status: "done" };
+			}
+			case "cancel":
+				this.#options.given.cancelled?.push(request.run);
+				return { status: "done" };
 			case "send": return this.#send(request);
 			case "recv": return this.#receive(request.timeoutMs);
 			case "sleep": return new Promise((resolve) => setTimeout(resolve, request.delayMs, { status: "done" }));
@@ -2388,15 +2422,22 @@ var MemoryCall = class {
 			detail: `This test has no function ${name}. Pass it as testCloud({ functions: { ${name} } }).`
 		});
 		const { keys, keep } = this.#options.keys.fork();
-		const started = [];
+		const deferred = {
+			started: [],
+			resumed: [],
+			cancelled: []
+		};
 		try {
-			const result = encode("The result", await callee(decoded(values), cloudOf(keys, started)));
+			const result = encode("The result", await callee(decoded(values), cloudOf(keys, deferred)));
 			const failure = keep();
-			if (failure === void 0) given.started?.push(...started);
-			return failure === void 0 ? {
+			if (failure !== void 0) return doneOr(failure);
+			given.started?.push(...deferred.started);
+			given.resumed?.push(...deferred.resumed);
+			given.cancelled?.push(...deferred.cancelled);
+			return {
 				status: "values",
 				values: [result]
-			} : doneOr(failure);
+			};
 		} catch (thrown) {
 			const error = thrown instanceof Error ? thrown : new Error(String(thrown));
 			const code = "code" in error && typeof error.code === "string" ? error.code : void 0;
@@ -2579,9 +2620,9 @@ var hostCalls = {
 function cloudOver(keys, given) {
 	const slot = calls.size + 1;
 	const id = `test#run${slot}.1.test`;
-	const cloudOf = (forked, started) => cloudOver(forked, {
+	const cloudOf = (forked, deferred) => cloudOver(forked, {
 		...given,
-		started
+		...deferred
 	});
 	calls.set(slot, new MemoryCall({
 		id,

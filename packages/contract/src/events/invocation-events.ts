@@ -57,6 +57,8 @@ export const invocationResumed = z.object({
   segment,
   node: z.string(),
   by: z.enum(['request', 'link', 'timeout']),
+  /** The run that has called `cloud.resume`. `by` is then `request`. */
+  caller: z.string().optional(),
 });
 
 export const invocationFinished = z.object({

@@ -72,7 +72,7 @@ const labList = labAccess.extend({
 export type LabList = z.infer<typeof labList>;
 
 /** A way in which runs can affect each other, and in which the offered rules find no anomaly. */
-export const blindSpot = z.enum(['mail', 'fetch', 'expiry', 'discarded-flush']);
+export const blindSpot = z.enum(['mail', 'fetch', 'expiry', 'discarded-flush', 'signal']);
 export type BlindSpot = z.infer<typeof blindSpot>;
 
 /** One line of the schedule as it was played. `line` is as written; `move` is the move that was made. */

@@ -110,6 +110,7 @@ const blindSpotTexts: Readonly<Record<BlindSpot, string>> = {
   fetch: 'what fetch reads or changes at another service',
   expiry: 'a value that expires between two steps',
   'discarded-flush': 'what an attempt flushed before it was discarded',
+  signal: 'what cloud.resume and cloud.cancel do to another run',
 };
 
 export const blindSpotsText = (spots: readonly BlindSpot[]): string =>

@@ -39,6 +39,7 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  *     `follow` may ask for `rounds` frames.
  *     `keys.listed` names its `limit`.
  *     An edge may be `required`, and a skip names the node that such an edge comes `from`.
+ *     `invocation.resumed` may name its `caller`.
  */
 export const CONTRACT_VERSION = 20;
 

@@ -116,8 +116,8 @@ export class RunDirectory {
   }
 
   /** Does nothing if the invocation has ended or is unknown. For a run that waits it is durable. */
-  async cancel(id: InvocationId): Promise<void> {
-    await this.#deps.invocations.cancelDurably(id);
+  async cancel(id: InvocationId, caller?: InvocationId): Promise<void> {
+    await this.#deps.invocations.cancelDurably(id, caller);
     this.#deps.remote?.cancel(id);
   }
 

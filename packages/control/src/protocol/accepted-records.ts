@@ -53,7 +53,14 @@ const waitingState = z.object({
   programKey: z.string().optional(),
   /** By path, the values for waits that no segment has been given yet. */
   kept: z
-    .map(z.string(), z.object({ value: z.string(), by: z.enum(['request', 'link', 'timeout']) }))
+    .map(
+      z.string(),
+      z.object({
+        value: z.string(),
+        by: z.enum(['request', 'link', 'timeout']),
+        caller: z.string().optional(),
+      }),
+    )
     .readonly(),
   /** The first segment is not queued before this time. It goes with the first checkpoint. */
   startAtMs: z.number().optional(),

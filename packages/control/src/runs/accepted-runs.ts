@@ -282,8 +282,15 @@ export class AcceptedRuns {
       }
       case 'begin':
         if (waiting?.unrecorded !== undefined) masking.beginRun(id, waiting.unrecorded);
-        for (const [node, by] of effect.resumed)
-          emit({ kind: 'invocation.resumed', space, invocation: segmentIdOfRun(after), node, by });
+        for (const [node, { by, caller }] of effect.resumed)
+          emit({
+            kind: 'invocation.resumed',
+            space,
+            invocation: segmentIdOfRun(after),
+            node,
+            by,
+            caller,
+          });
         return undefined;
       case 'end': {
         const { answer, first, isUntold } = effect;

@@ -192,9 +192,9 @@ export class InvocationService {
   }
 
   /** Like {@link cancel}, also for a suspended run. Resolves when no further segment can begin, ever. */
-  async cancelDurably(id: InvocationId): Promise<void> {
+  async cancelDurably(id: InvocationId, caller?: InvocationId): Promise<void> {
     const { run } = await this.accepted.table.withRun(id, (_run, take) =>
-      take({ type: 'cancelled', isDurable: true }),
+      take({ type: 'cancelled', isDurable: true, caller }),
     );
     if (run === undefined) this.cancel(id);
   }

@@ -17,6 +17,8 @@ export interface Segment {
   /** A machine has had it without answering, and may have committed it. */
   readonly isRepeated: boolean;
   readonly isCancelled: boolean;
+  /** The run that has called `cloud.cancel`. */
+  readonly cancelledBy?: InvocationId | undefined;
   /** Set from the first fault of the platform on. */
   readonly retry?: Retry | undefined;
   readonly pauses: number;

@@ -2,7 +2,7 @@
  * The state machine of an accepted run: what each event does in each state. It is pure. The table saves what
  * a step asks for, and only then takes on its state and carries out its effects.
  */
-import { type Failure, segmentIdOf, segmentOfId } from '@stormglass/core';
+import { type Failure, type InvocationId, segmentIdOf, segmentOfId } from '@stormglass/core';
 import {
   acceptedIdentity,
   alreadyResumed,
@@ -64,7 +64,11 @@ export type RunEvent =
       readonly request: WaitEnd['request'];
     }
   /** Without `isDurable` a full disk does not keep the run from ending. */
-  | { readonly type: 'cancelled'; readonly isDurable: boolean }
+  | {
+      readonly type: 'cancelled';
+      readonly isDurable: boolean;
+      readonly caller?: InvocationId | undefined;
+    }
   | { readonly type: 'forgotten' };
 
 export type Write =
@@ -89,7 +93,7 @@ export type Effect =
   | { readonly type: 'wake'; readonly inMs: number }
   /** The segment is over. `after` has the waits that its checkpoint has left open. */
   | { readonly type: 'checkpoint'; readonly answer: InvocationAnswer; readonly after: WaitingRun }
-  | { readonly type: 'begin'; readonly resumed: ReadonlyMap<string, Resume['by']> }
+  | { readonly type: 'begin'; readonly resumed: ReadonlyMap<string, Resume> }
   | {
       readonly type: 'end';
       readonly answer: InvocationAnswer;
@@ -164,7 +168,7 @@ export function step(run: Run, event: RunEvent, now: Circumstances): Step {
     case 'resumed':
       return resume(run, event, now);
     case 'cancelled':
-      return cancel(run, event.isDurable, now);
+      return cancel(run, event, now);
     case 'forgotten':
       if (state.status !== 'ended') return { run };
       return {
@@ -267,10 +271,14 @@ function stop(run: Run, segment: Segment, now: Circumstances): Step {
   return withdraw(run, segment, cancelled(detail), now);
 }
 
-function cancel(before: Run, isDurable: boolean, now: Circumstances): Step {
+function cancel(
+  before: Run,
+  { isDurable, caller }: Extract<RunEvent, { type: 'cancelled' }>,
+  now: Circumstances,
+): Step {
   const { saved, state } = before;
   if (state.status === 'ended' || saved.waiting?.isCancelled === true) return { run: before };
-  const segment = { ...(segmentOf(before) ?? NEW_SEGMENT), isCancelled: true };
+  const segment = { ...(segmentOf(before) ?? NEW_SEGMENT), isCancelled: true, cancelledBy: caller };
   const stopped = (run: Run): Step => stop(withSegment(run, segment), segment, now);
   // Only a run that may have a further segment needs its cancellation saved.
   if (!isDurable || !isWaitingRun(saved))
@@ -311,6 +319,7 @@ function conclude(
   const sinceStartUs = Math.round((now.nowMs - saved.startedAtMs) * 1_000);
   const last = {
     ...outcome,
+    ...withCanceller(outcome, segment),
     invocation: saved.id,
     attempts: Math.max(attempts, Number(isLater)),
     durationUs: Math.max(answer.durationUs, isLater ? sinceStartUs : 0),
@@ -329,6 +338,16 @@ function conclude(
   // A full disk must not change the result.
   return { ...ended, write: { type: 'answer', answer: last }, ifRefused: ended };
 }
+
+const withCanceller = ({ failure }: InvocationAnswer, { cancelledBy }: Segment) =>
+  failure?.type === 'cancelled' && cancelledBy !== undefined
+    ? {
+        failure: {
+          ...failure,
+          detail: `${failure.detail} The run ${cancelledBy} called cloud.cancel.`,
+        },
+      }
+    : undefined;
 
 /** A checkpoint that no segment follows is a cancellation. */
 function outcomeOf(
@@ -385,7 +404,9 @@ function resume(
     return { run, refusal: alreadyResumed(node, 'its run has ended') };
   const progress = withResume(progressOf(saved), node, value, now.nowMs);
   if (!progress.ok) return { run, refusal: progress.failure };
-  const resumed = withProgress(saved, progress.value);
+  // A run with a depth has fresh sessions, so it sees what the caller has committed.
+  const depth = saved.request.depth ?? (value.caller === undefined ? undefined : 0);
+  const resumed = withProgress({ ...saved, request: { ...saved.request, depth } }, progress.value);
   const end = { node, by: value.by, atMs: Math.floor(now.nowMs), request };
   if (state.status !== 'suspended')
     return { run: { ...run, saved: resumed }, write: { type: 'record', ends: [end] } };
@@ -409,10 +430,10 @@ function goOn(
   const isReady = next !== undefined || (saved.waiting.startAtMs ?? Infinity) <= nowMs;
   if (!isReady || !hasRoom(lineOfRun({ ...run, saved })))
     return { run: suspended(run, saved, nowMs), write: { type: 'record' } };
-  const resumed = next?.resumed ?? new Map<string, Resume['by']>();
+  const resumed = next?.resumed ?? new Map<string, Resume>();
   const times = { segmentAtMs: Math.floor(nowMs), dueMs: undefined };
   const ends = waitsIn(progress.given)
-    .filter(([node]) => resumed.get(node) === 'timeout')
+    .filter(([node]) => resumed.get(node)?.by === 'timeout')
     .map(([node, { untilMs: atMs }]) => ({ node, by: 'timeout', atMs }) as const);
   return {
     run: {

@@ -74,14 +74,15 @@ export class Waits {
   resume(
     id: InvocationId,
     node: string,
-    { value, by }: Resume,
+    { value, ...source }: Resume,
     identity?: RequestIdentity,
   ): Promise<Result<'resumed' | 'replayed'> | undefined> {
     const { catalog, masking } = this.#deps;
     const { table, store, programs } = this.#runs;
     return table.withRun(id, async (run, take) => {
       // Asked first, because a retry may have opened the same wait again.
-      const ends = identity && (await store.ends.find(id, node, 1));
+      const days = source.caller === undefined ? 1 : KEPT_DAYS;
+      const ends = identity && (await store.ends.find(id, node, days));
       const first = ends?.find(({ request }) => request?.key === identity?.key)?.request;
       if (first !== undefined && identity !== undefined) {
         const differs = differingParts(first, identity);
@@ -92,7 +93,7 @@ export class Waits {
         (await programs.definitionsOf(run)) ?? catalog.waitingDefinitionsOf(run.saved.target);
       if (definitions === undefined || !hasWaitAt(definitions, node))
         return fail(unknownWait(node));
-      const resume = { value: sealedValue(value, masking), by };
+      const resume = { value: sealedValue(value, masking), ...source };
       const { refusal } = await take({ type: 'resumed', node, resume, request: identity });
       if (refusal === undefined) return succeed('resumed');
       const wait = progressOf(run.saved).given.get(node);

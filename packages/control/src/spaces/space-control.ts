@@ -153,7 +153,14 @@ export function makeSpaceControl(deps: SpaceControlDependencies): SpaceControl {
   const apiKeys = new ApiKeys({ cluster, catalog, triggers, cipher, endpoints });
   const batches = new BatchWriter({ cluster, catalog, triggers });
   const schedules = new Schedules({ cluster, catalog, triggers, invocations, timers });
-  const noteRuns = new NoteRuns({ cluster, catalog, triggers, invocations, onLoop: deps.onLoop });
+  const noteRuns = new NoteRuns({
+    cluster,
+    catalog,
+    triggers,
+    invocations,
+    runs,
+    onLoop: deps.onLoop,
+  });
   const stopSchedules = async (): Promise<void> => {
     scheduling.abort();
     await Promise.all([schedules.whenStopped(), noteRuns.whenStopped()]);

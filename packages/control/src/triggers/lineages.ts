@@ -6,7 +6,7 @@
  * The counts are only in memory. A new controller counts anew, from the lineages that the queued runs have.
  */
 import { type Failure, type InvocationId, segmentOfId, START_LIMITS } from '@stormglass/core';
-import type { Note } from '@stormglass/runtime';
+import type { ChangeNote, StartNote } from '@stormglass/runtime';
 import { LRUCache } from 'lru-cache';
 import type { Lineage } from '../protocol/accepted-records.ts';
 import { type Scope, sleep } from '../service/repeat.ts';
@@ -57,7 +57,7 @@ export class Lineages {
    * The lineage of the note's run, and the failure if it must not run. A note counts once.
    * @param name the trigger or the target, as a sentence names it
    */
-  linkOf(scope: Scope, note: Note, name: string): Link {
+  linkOf(scope: Scope, note: StartNote | ChangeNote, name: string): Link {
     const known = this.#links.get(note.id);
     if (known !== undefined) return known;
     const { id, depth, by = '' } = note;

@@ -15,7 +15,7 @@ const PAUSE_MS = 1_000;
 const REMOVED_AT_ONCE_MAX = 500;
 
 const spaceOfNote = (note: Note): SpaceId =>
-  note.kind === 'start' ? note.space : spaceOf(note.key);
+  note.kind === 'change' ? spaceOf(note.key) : note.space;
 
 /** Returns the function that has a note removed from the node. Notes that come meanwhile go together. */
 function removerOf({ client, ports }: ControlCluster, scope: Scope, node: StorageId) {

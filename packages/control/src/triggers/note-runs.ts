@@ -20,21 +20,18 @@ import {
   type StartNote,
 } from '@stormglass/runtime';
 import type { Catalog } from '../catalog/catalog.ts';
-import type { ControlCluster } from '../ports/cluster.ts';
 import { type InvocationTarget, makeProgram } from '../protocol/program.ts';
 import type { BoundRequest } from '../runs/bound-request.ts';
-import type { InvocationService } from '../runs/invocation-service.ts';
 import { repeat, type Scope } from '../service/repeat.ts';
 import type { Trigger } from '../tables/trigger-record.ts';
 import { bindPorts } from './open-ports.ts';
 import { Lineages } from './lineages.ts';
+import { Signals, type SignalsDependencies } from './signals.ts';
 import type { Triggers } from './triggers.ts';
 
-interface NoteRunsDependencies {
-  readonly cluster: ControlCluster;
+interface NoteRunsDependencies extends SignalsDependencies {
   readonly catalog: Catalog;
   readonly triggers: Triggers;
-  readonly invocations: InvocationService;
   /** Sets the condition `trigger-loop`, or ends it. */
   readonly onLoop?: ((detail: string | undefined) => void) | undefined;
 }
@@ -68,6 +65,7 @@ const slotNameOf = ({ trigger, key }: ChangeNote): string => `${trigger} ${key}`
 export class NoteRuns {
   readonly #deps: NoteRunsDependencies;
   readonly #lineages: Lineages;
+  readonly #signals: Signals;
   readonly #slots = new Map<string, Slot>();
   /** The notes that wait for room, by trigger, and the starts. Only the first of a line asks again. */
   readonly #lines = new Map<string, { readonly inTurn: InTurn; waiting: number }>();
@@ -80,6 +78,7 @@ export class NoteRuns {
   constructor(deps: NoteRunsDependencies) {
     this.#deps = deps;
     this.#lineages = new Lineages((detail) => deps.onLoop?.(detail));
+    this.#signals = new Signals(deps);
     this.#admitted = deps.cluster.space === MAIN_SPACE ? (work) => work() : oneAtATime();
   }
 
@@ -114,7 +113,7 @@ export class NoteRuns {
 
   /** Resolves when no further run can start. Call after the signal has ended. */
   async whenStopped(): Promise<void> {
-    await Promise.allSettled(this.#submitting);
+    await Promise.allSettled([...this.#submitting, this.#signals.whenStopped()]);
   }
 
   /**
@@ -124,9 +123,15 @@ export class NoteRuns {
   async take(notes: readonly Note[], onDone: OnDone): Promise<void> {
     const { cluster, invocations } = this.#deps;
     const scope = await this.#started.promise;
-    const known = await invocations.known(notes.map(({ id }) => id));
+    const known = await invocations.known(
+      notes.flatMap(({ kind, id }) => (kind === 'signal' ? [] : id)),
+    );
     await Promise.all(
       notes.map(async (note) => {
+        if (note.kind === 'signal') {
+          await this.#signals.take(scope, note, () => onDone(note));
+          return;
+        }
         const isKnown = known.has(note.id);
         if (note.kind === 'start') {
           if (isKnown || (await this.#submit(scope, note))) onDone(note);
@@ -178,7 +183,7 @@ export class NoteRuns {
   }
 
   /** Resolves with true once the note needs no further try, and with false if the scope ends first. */
-  async #submit(scope: Scope, note: Note): Promise<boolean> {
+  async #submit(scope: Scope, note: StartNote | ChangeNote): Promise<boolean> {
     const attempt = async (): Promise<true | undefined> => {
       const tried = this.#admitted(() => this.#try(scope, note)).catch(
         (error: unknown) => void failureOfRefusal(error),
@@ -203,7 +208,7 @@ export class NoteRuns {
     }
   }
 
-  async #try(scope: Scope, note: Note): Promise<true | undefined> {
+  async #try(scope: Scope, note: StartNote | ChangeNote): Promise<true | undefined> {
     const { triggers, invocations } = this.#deps;
     if (scope.signal.aborted) return undefined;
     const { id, depth } = note;

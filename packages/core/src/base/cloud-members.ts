@@ -103,6 +103,20 @@ export const cloudMembers = {
     example: 'await cloud.start(name, { reminder: true }, { at })',
     request: { hasEffect: false, isMail: false, step: 'start', verb: 'starts' },
   },
+  resume: {
+    type: '(id: string, node: string, value?: Value): Promise<void>',
+    description:
+      'Ends a wait of the run with this id, once, and only if this call’s writes commit. A value that comes before its wait is kept. No such run, or too late, is a warning in this run’s log.',
+    example: "await cloud.resume(order.run, 'paid', { ok: true })",
+    request: { hasEffect: false, isMail: false, step: 'resume', verb: 'resumes a run' },
+  },
+  cancel: {
+    type: '(id: string): Promise<void>',
+    description:
+      'Cancels the run with this id, only if this call’s writes commit. No such run, or too late, is a warning in this run’s log.',
+    example: 'await cloud.cancel(reminder)',
+    request: { hasEffect: false, isMail: false, step: 'cancel', verb: 'cancels a run' },
+  },
   resumeUrl: {
     type: '(node: string): Promise<string>',
     description:

@@ -43,6 +43,15 @@ export interface Start {
   readonly isAhead?: boolean | undefined;
 }
 
+/** A `cloud.resume` or `cloud.cancel` that waits for the session's commit. */
+export interface Signal {
+  readonly run: InvocationId;
+  /** The path of a wait, and its result. Absent for a cancellation. */
+  readonly resume?: { readonly node: string; readonly value: EncodedValue } | undefined;
+  /** The path and the worker of the call that has sent it. */
+  readonly call: { readonly node: string; readonly worker: string };
+}
+
 /** The part of a session that no failed call takes back: all that was read and flushed. */
 export interface Lasting {
   readonly writes: ReadonlyMap<Key, Capsule>;
@@ -84,7 +93,7 @@ export interface Session {
   /** A validated key that two branches have used in no serial order. The attempt must not commit. */
   readonly putSideBySide?: Key | undefined;
   /** By the id of the new run. They share the fate of `writes`. Absent if there are none. */
-  readonly starts?: ReadonlyMap<InvocationId, Start> | undefined;
+  readonly starts?: ReadonlyMap<InvocationId, Start | Signal> | undefined;
   /** The session sees all that was committed before it began: its first access to a key asks storage. */
   readonly isFresh?: boolean | undefined;
 }

@@ -1,15 +1,15 @@
 /**
- * The starts in a session, and their limits (docs/protocol.md#notes).
+ * The starts and signals in a session, and their limits (docs/protocol.md#notes).
  */
 import type { Failure } from '../base/failure.ts';
 import type { InvocationId } from '../base/ids.ts';
 import { joinEntries, writableMap } from '../collections/grown-map.ts';
-import type { Session, Start } from './session.ts';
+import type { Session, Signal, Start } from './session.ts';
 
 const MEGABYTE = 1024 * 1024;
 
 export const START_LIMITS = {
-  /** The starts of one segment. */
+  /** The starts and signals of one segment. */
   countMax: 10_000,
   /** The characters of all their arguments, which one commit carries whole. */
   lengthMax: 16 * MEGABYTE,
@@ -24,9 +24,16 @@ export const START_LIMITS = {
 
 type Starts = Pick<Session, 'starts'>;
 
-export const recordStart = (session: Session, id: InvocationId, start: Start): Session => ({
+export const recordStart = (
+  session: Session,
+  id: InvocationId,
+  start: Start | Signal,
+): Session => ({
   ...session,
-  starts: writableMap(session.starts ?? new Map<InvocationId, Start>(), false).set(id, start),
+  starts: writableMap(session.starts ?? new Map<InvocationId, Start | Signal>(), false).set(
+    id,
+    start,
+  ),
 });
 
 /** The starts of both, as fields to spread over the first. */
@@ -39,18 +46,19 @@ export function startsOfEither(a: Starts, b: Starts): Starts {
 export function startsFailure(count: number, length: number): Failure | undefined {
   if (count > START_LIMITS.countMax) {
     const detail =
-      'A run may start 10,000 runs between two waits. Give each one a batch of the work.';
+      'A run may start, resume or cancel 10,000 runs between two waits. Give each one a batch of the work.';
     return { type: 'value-too-large', detail };
   }
   if (length <= START_LIMITS.lengthMax) return undefined;
   const detail =
-    'The arguments of all that a run starts may take 16 MB as JSON. Put large values into keys, and pass ' +
-    'their names.';
+    'The arguments of all that a run starts or resumes may take 16 MB as JSON. Put large values into ' +
+    'keys, and pass their names.';
   return { type: 'value-too-large', detail };
 }
 
-export function lengthOfStart({ values }: Pick<Start, 'values'>): number {
+export function lengthOfStart(start: Pick<Start, 'values'> | Omit<Signal, 'call'>): number {
+  if ('run' in start) return start.resume?.value.length ?? 0;
   let length = 0;
-  for (const value of values.values()) length += value.length;
+  for (const value of start.values.values()) length += value.length;
   return length;
 }

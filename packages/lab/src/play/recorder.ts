@@ -49,6 +49,9 @@ function blindSpotOf(request: CloudRequest): BlindSpot | undefined {
       return 'mail';
     case 'fetch':
       return 'fetch';
+    case 'resume':
+    case 'cancel':
+      return 'signal';
     case 'put':
       return request.ttlMs === undefined ? undefined : 'expiry';
     case 'get':

@@ -89,7 +89,7 @@ export class Segments {
     this.#progress = next;
     this.#goOn = undefined;
     this.number += 1;
-    for (const [node, by] of next.resumed)
+    for (const [node, { by }] of next.resumed)
       this.#events.emit({ kind: 'invocation.resumed', invocation: this.id, node, by });
     goOn();
   }

@@ -408,7 +408,9 @@ export class CloudApi {
         (call.callings ??= this.#options.callingsOf(call)).invoke(request, reply);
         break;
       case 'start':
-        (call.callings ??= this.#options.callingsOf(call)).start(request, reply);
+      case 'resume':
+      case 'cancel':
+        (call.callings ??= this.#options.callingsOf(call)).defer(request, reply);
         break;
       case 'sleep':
         this.#sleep(call, request.delayMs, reply);

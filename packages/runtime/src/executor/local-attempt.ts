@@ -78,10 +78,11 @@ export interface Nesting {
 
 export const OUTERMOST = { depth: 0, callers: 0, deadlineUs: Infinity } as const;
 
-/** The `cloud.invoke` and `cloud.start` requests of one call. */
+/** The requests of one call that run other functions, or signal other runs. */
 export interface Callings {
-  readonly start: (
-    request: Extract<CloudRequest, { type: 'start' }>,
+  /** Takes a request whose effect waits for the commit. */
+  readonly defer: (
+    request: Extract<CloudRequest, { type: 'start' | 'resume' | 'cancel' }>,
     reply: (reply: CloudReply) => void,
   ) => void;
   readonly invoke: (
@@ -108,7 +109,7 @@ export interface Call extends CallId {
   session: Session;
   /** `undefined` for a node of the run's own DAG. */
   readonly nesting: Nesting | undefined;
-  /** Made at the first `cloud.invoke` or `cloud.start`. */
+  /** Made at the first `cloud.invoke`, start or signal. */
   callings: Callings | undefined;
   /** `undefined` if the call is not traced. */
   readonly traceBudget: TraceBudget | undefined;

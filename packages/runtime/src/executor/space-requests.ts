@@ -44,8 +44,9 @@ export class WriteBudget {
 
   /** Charges a request to the budget. A refused request is not charged. */
   take(request: CloudRequest): Failure | undefined {
-    if (request.type === 'start') {
-      const total = this.#length + lengthOfStart(request);
+    if (request.type === 'start' || request.type === 'resume') {
+      const length = request.type === 'start' ? lengthOfStart(request) : request.value.length;
+      const total = this.#length + length;
       if (total > SPACE_LIMITS.bytes) return spaceFull('bytes');
       this.#length = total;
     }

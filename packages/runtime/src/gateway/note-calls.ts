@@ -11,8 +11,12 @@ import type { MessageOf, RoleMessage } from '../protocol/role-message.ts';
 import type { Note, NoteCursor, NoteName, Watch } from '../protocol/values/note.ts';
 import type { GatewayOptions } from './cluster-calls.ts';
 
-type Reply = MessageOf<'storage.notes-result' | 'storage.notes-removed' | 'storage.watch-result'>;
-type Request = MessageOf<'storage.notes' | 'storage.remove-notes' | 'storage.watch'>;
+type Reply = MessageOf<
+  'storage.notes-result' | 'storage.notes-removed' | 'storage.start-found' | 'storage.watch-result'
+>;
+type Request = MessageOf<
+  'storage.notes' | 'storage.remove-notes' | 'storage.find-start' | 'storage.watch'
+>;
 
 export interface NotePage {
   readonly notes: readonly Note[];
@@ -20,7 +24,7 @@ export interface NotePage {
 }
 
 const nameOf = (note: NoteName): NoteName =>
-  note.kind === 'start'
+  note.kind !== 'change'
     ? { kind: note.kind, id: note.id, space: note.space }
     : { kind: note.kind, id: note.id, trigger: note.trigger, key: note.key };
 
@@ -56,6 +60,15 @@ export class NoteCalls {
     return (await this.#ask(node, { ...message, notes: names }, 'storage.notes-removed')).failure;
   }
 
+  /** Whether any node has the note of this `cloud.start`. Resolves when all have answered. */
+  async hasStart(space: SpaceId, id: string): Promise<boolean> {
+    const ask = (node: StorageId) => {
+      const message = { type: 'storage.find-start', ...this.#envelope(), space, id } as const;
+      return this.#ask(node, message, 'storage.start-found');
+    };
+    return (await Promise.all(this.nodes.map(ask))).some(({ isStored }) => isStored);
+  }
+
   /**
    * Resolves when every later change under these prefixes leaves a note, or with a node's refusal. Calls for
    * one space must not overlap.
@@ -73,6 +86,7 @@ export class NoteCalls {
     const isReply =
       message.type === 'storage.notes-result' ||
       message.type === 'storage.notes-removed' ||
+      message.type === 'storage.start-found' ||
       message.type === 'storage.watch-result';
     if (isReply) this.#requests.onReply(message.request, message);
     return isReply;

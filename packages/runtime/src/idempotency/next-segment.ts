@@ -27,6 +27,8 @@ import { doneItemsOf, nextUndone } from '../protocol/values/item-results.ts';
 export interface Resume {
   readonly value: string;
   readonly by: 'request' | 'link' | 'timeout';
+  /** The run that has called `cloud.resume`. That counts as a request. */
+  readonly caller?: string | undefined;
 }
 
 export interface Progress {
@@ -105,15 +107,15 @@ const isMock = (one: Given): boolean => 'isMock' in one && one.isMock === true;
 export function nextSegment(
   before: Progress,
   nowMs: number,
-): (Progress & { readonly resumed: ReadonlyMap<string, Resume['by']> }) | undefined {
+): (Progress & { readonly resumed: ReadonlyMap<string, Resume> }) | undefined {
   const [given, kept] = [new Map(before.given), new Map(before.kept)];
-  const resumed = new Map<string, Resume['by']>();
+  const resumed = new Map<string, Resume>();
   for (const [path, { untilMs }] of waitsIn(before.given)) {
     const resume = kept.get(path) ?? (untilMs <= nowMs ? TIMED_OUT : undefined);
     if (resume === undefined) continue;
     given.set(path, { status: 'returned', value: resume.value, isNew: true });
     kept.delete(path);
-    resumed.set(path, resume.by);
+    resumed.set(path, resume);
   }
   return resumed.size === 0 ? undefined : { given, kept, resumed };
 }

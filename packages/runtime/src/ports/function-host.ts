@@ -61,6 +61,9 @@ type MethodRequest = RequestsWith<{
     readonly values: ReadonlyMap<string, EncodedValue>;
     readonly at?: string;
   };
+  /** These two are answered as `done`. They take effect after the commit. */
+  resume: { readonly run: string; readonly node: string; readonly value: EncodedValue };
+  cancel: { readonly run: string };
   /** Answered as `done` after this time, never at once. */
   sleep: { readonly delayMs: number };
   send: { readonly to: string; readonly message: EncodedValue };

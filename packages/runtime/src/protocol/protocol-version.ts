@@ -16,6 +16,7 @@
  *     A definition may have `onFailure`, and a start then says `keepsOutcomes`.
  *     The controller starts handlers and retries.
  *     A retry names the `firstRun` of its family.
+ *     A session and a commit may have signals; `storage.find-start`.
  */
 export const PROTOCOL_VERSION = 24;
 

@@ -6,7 +6,7 @@ import * as z from 'zod';
 import { capsuleKinds } from '@stormglass/core';
 import { executorDeliver, executorReceipt } from './to-executor.ts';
 import { capsule, dependencies, vectorClock } from './values/capsule.ts';
-import { startNote } from './values/note.ts';
+import { commitNote } from './values/note.ts';
 import { keyedWrites } from './values/packed-writes.ts';
 import { idempotentResult } from './values/request-identity.ts';
 
@@ -263,7 +263,7 @@ const storageCommit = z.object({
   artifactBytes,
   idempotentResult: idempotentResult.optional(),
   /** Saved in the batch that decides the commit. */
-  starts: z.array(startNote).optional(),
+  starts: z.array(commitNote).optional(),
   depth,
   trace: z.boolean(),
   /**

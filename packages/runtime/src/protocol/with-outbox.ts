@@ -37,6 +37,21 @@ const notesRemoved = z.object({
   failure: failure.optional(),
 });
 
+/** Asks whether the note of a `cloud.start` is in the outbox. Answered with `storage.start-found`. */
+const findStart = z.object({
+  type: z.literal('storage.find-start'),
+  ...envelope,
+  space: z.string(),
+  id: z.string(),
+});
+
+const startFound = z.object({
+  type: z.literal('storage.start-found'),
+  ...envelope,
+  /** Also true if the store cannot tell. */
+  isStored: z.boolean(),
+});
+
 /** Replaces the watches of a space. Answered with `storage.watch-result`. */
 const setWatches = z.object({
   type: z.literal('storage.watch'),
@@ -61,6 +76,8 @@ export const withOutbox = [
   notesResult,
   removeNotes,
   notesRemoved,
+  findStart,
+  startFound,
   setWatches,
   watchResult,
 ] as const;

@@ -436,6 +436,8 @@ const repeatable: ReadonlySet<RoleMessage['type']> = new Set([
   'storage.notes',
   'storage.notes-result',
   'storage.remove-notes',
+  'storage.find-start',
+  'storage.start-found',
   'storage.watch',
   'storage.relay',
   'cache.update',

@@ -172,12 +172,6 @@ function lastBlockAfter(store: BlockStore, end: number): number {
   return Math.max(end, store.openAt(closedMs + LATE_EVENTS_MS));
 }
 
-/** Counts from the block in which the run ended, because its duration excludes time in the queue. */
-function lastBlockOf(store: BlockStore, id: InvocationId): number {
-  const block = store.find(id)?.block;
-  return block === undefined ? store.newest : lastBlockAfter(store, block);
-}
-
 /** An ended run, as far as the search for its events needs it. */
 export interface LocatedRun {
   readonly run: Pick<RunRecord, 'id' | 'firstBlock' | 'startedAtMs'>;
@@ -200,7 +194,8 @@ export function eventsOfRun(
   store: BlockStore,
   { id, firstBlock }: Pick<RunRecord, 'id' | 'firstBlock'>,
 ): readonly StoredEvent[] {
-  const later = store.withRun(id, firstBlock + 1, lastBlockOf(store, id));
+  // The warning about a `cloud.resume` may come at any time after its sender's end.
+  const later = store.withRun(id, firstBlock + 1, store.newest);
   return [firstBlock, ...later]
     .flatMap((block) => eventsWith(store, block, ` ${id} {`))
     .filter(({ invocation }) => invocation === id);

@@ -236,6 +236,57 @@ test('a start that is cancelled before its time runs nothing, also if its DAG wa
   expect(await count()).toBeUndefined();
 });
 
+const SIGNAL = `export default async (cloud, code) => {
+  const id = await cloud.get('id');
+  return { resume: () => cloud.resume(id, 'ok', 'paid'), cancel: () => cloud.cancel(id),
+    wrong: () => cloud.resume(id, 'ship'),
+    throws: async () => { await cloud.resume(id, 'ok', 'lost'); await cloud.cancel(id); throw new Error() },
+    early: async () => { const run = await cloud.start('d', { value: 1 });
+      cloud.resume(run, 'ok', 'first'); cloud.resume(run, 'ok', 'second'); return run },
+  }[code]();
+}`;
+
+/** @param send reaches the API of one space */
+async function signalling(send) {
+  await send('PUT', 'functions/signal', { source: SIGNAL });
+  const signal = async (code: string, id = '', query = '') => {
+    await send('PUT', 'keys/id', { value: id });
+    return send('POST', `functions/signal/invocations${query}`, { arguments: { code } });
+  };
+  const warningsOf = async ({ invocation }) =>
+    (await send('GET', `invocations/${invocation}/trace`)).events
+      .filter(({ kind, level }) => kind === 'log' && level === 'warn')
+      .map(({ text }) => text);
+  const expectWarning = (sender, text: RegExp) =>
+    expect.poll(() => warningsOf(sender), { interval: 1 }).toEqual([expect.stringMatching(text)]);
+  return { signal, warningsOf, expectWarning };
+}
+
+test('[NOTE5] a function resumes and cancels runs only if it commits, and is warned of a miss', async () => {
+  const { send, suspend, endOf, count } = await start();
+  const { signal, warningsOf, expectWarning } = await signalling(send);
+  const [paid, stopped] = [await suspend(), await suspend()];
+  expect(await signal('throws', paid)).toMatchObject({ type: 'function-failed' });
+  expect(await signal('cancel', paid, '?dryRun=true')).toMatchObject({ code: 200 });
+  await expectWarning(await signal('wrong', paid), /has no wait "ship"/u);
+  const [payer, stopper] = [await signal('resume', paid), await signal('cancel', stopped)];
+  expect(await endOf(paid)).toMatchObject({ result: 'paid' });
+  expect((await send('GET', `invocations/${paid}/trace`)).events).toContainEqual(
+    expect.objectContaining({ kind: 'invocation.resumed', caller: payer.invocation }),
+  );
+  expect((await endOf(stopped)).error.detail).toContain(
+    `${stopper.invocation} called cloud.cancel`,
+  );
+  await expectWarning(await signal('resume', stopped), /has ended: cancelled/u);
+  await expectWarning(await signal('cancel', paid), /has ended: succeeded/u);
+  await expectWarning(await signal('cancel', `s${'0'.repeat(18)}`), /no such run/u);
+  expect([await warningsOf(payer), await warningsOf(stopper), await count()]).toEqual([[], [], 3]);
+
+  const early = await signal('early');
+  expect(await endOf(early.result)).toMatchObject({ result: 'first' });
+  await expectWarning(early, /"ok"\) had no effect/u);
+});
+
 test('the token of a started run is signed with the time of its start', async () => {
   const { cluster, register, send, endOf } = await start();
   const sign = vi.spyOn(cluster.signer, 'sign');
@@ -446,7 +497,12 @@ test('a limited space has room for a number of suspended runs', async () => {
   await expect
     .poll(() => owner.json('GET', '/spaces/team/invocations?trigger=t'), { interval: 1 })
     .toMatchObject({ invocations: [{ status: 'failed', error: { type: 'space-full' } }] });
-  await owner.send('POST', `/spaces/team/invocations/${ids[0]}/resume`, { node: 'ok' });
+  const inSpace = (prefix: string) =>
+    signalling((method, path: string, body) => owner.json(method, `${prefix}/${path}`, body));
+  const [main, team] = [await inSpace(''), await inSpace('/spaces/team')];
+  await main.expectWarning(await main.signal('cancel', ids[0]), /no such run/u);
+  await team.expectWarning(await team.signal('wrong', ids[0]), /has no wait/u);
+  await team.signal('resume', ids[0]);
   await owner.send('GET', `/spaces/team/invocations/${ids[0]}?wait=10000`);
   expect(await invoke()).toHaveProperty('invocation');
 });

@@ -58,8 +58,10 @@ const describers: { readonly [K in EventKind]: (record: RecordOf<K>, isOwn: bool
     'invocation.suspended': ({ waits }) => [
       `The run commits a checkpoint, and is suspended at ${namesText(waits.map(({ node }) => node))}`,
     ],
-    'invocation.resumed': ({ node, by }) => [
-      by === 'timeout' ? `${node} times out` : `${node} is resumed by a ${by}`,
+    'invocation.resumed': ({ node, by, caller }) => [
+      by === 'timeout'
+        ? `${node} times out`
+        : `${node} is resumed by ${caller === undefined ? `a ${by}` : `the run ${caller}`}`,
     ],
     'invocation.finished': ({ status, durationUs, error, segment = 1 }) => {
       const after = `after ${durationText(durationUs)}${segment > 1 ? ' of the last segment' : ''}`;

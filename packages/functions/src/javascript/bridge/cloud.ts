@@ -50,6 +50,7 @@ const KEYS_PER_GET_MAX = 10_000;
 const OPERAND_TEXTS_MAX = 20_000;
 const HMAC_LENGTH_MAX = 16 * 1024 * 1024;
 const NAME_LENGTH_MAX = 64;
+const RUN_ID_LENGTH_MAX = 100;
 const WARNINGS_MAX = 10;
 /** Bounded because all values of an invoke are arguments of one call into the host. */
 const VALUES_PER_INVOKE_MAX = 1_000;
@@ -362,6 +363,21 @@ function startRun(slot: number, name: unknown, given: unknown, options: unknown)
   return askOrThrow(slot, 'start', values);
 }
 
+function runIdOf(call: string, id: unknown): string {
+  if (typeof id === 'string' && id !== '' && id.length <= RUN_ID_LENGTH_MAX) return id;
+  throw new TypeErrorConstructor(
+    `${call}: the first argument is the id of a run, as cloud.start and cloud.invocation.id give it.`,
+  );
+}
+
+function resume(slot: number, id: unknown, node: unknown, value: unknown): Promise<unknown> {
+  const run = runIdOf('cloud.resume', id);
+  if (typeof node !== 'string' || node === '' || node.length > KEY_LENGTH_MAX)
+    throw new TypeErrorConstructor('cloud.resume: the second argument is the id of a wait node.');
+  const text = encode('cloud.resume: the value', value) ?? 'null';
+  return sendRequest(slot, 'resume', texts(run, node, text), readNothing);
+}
+
 function resumeUrl(slot: number, node: unknown): Promise<unknown> {
   if (typeof node !== 'string' || node.length > KEY_LENGTH_MAX)
     throw new TypeErrorConstructor('cloud.resumeUrl: the argument is the id of a wait node.');
@@ -484,6 +500,9 @@ export function makeCloud(slot: number, id: string, firstRun?: string): Record<k
       warnOfOptions(slot, 'cloud.sleep', options);
       return sleep(slot, delayMs);
     },
+    resume: (run: unknown, node: unknown, value?: unknown) => resume(slot, run, node, value),
+    cancel: (run: unknown) =>
+      sendRequest(slot, 'cancel', texts(runIdOf('cloud.cancel', run)), readNothing),
     resumeUrl: (node: unknown) => resumeUrl(slot, node),
     secret: (name: unknown) => placeholderOf('cloud.secret', name),
     hmac: (name: unknown, data: unknown, options?: unknown) => hmac(slot, name, data, options),

@@ -111,6 +111,10 @@ export function parseRequest(type: Operation, values: readonly unknown[]): Cloud
       const [at = '', name = '', ...named] = values.map(asText);
       return { type, name, values: new Map(pairs(named)), ...(at !== '' && { at }) };
     }
+    case 'resume':
+      return { type, run: asText(values[0]), node: asText(values[1]), value: asText(values[2]) };
+    case 'cancel':
+      return { type, run: asText(values[0]) };
     case 'resumeUrl':
       return { type, node: asText(values[0]) };
     case 'sleep':

@@ -29,6 +29,8 @@ const MAY_FLOAT: ReadonlySet<string> = new Set([
   'send',
   'invoke',
   'start',
+  'resume',
+  'cancel',
 ]);
 
 const PROMISE_METHOD = /^(?:then|catch|finally)$/u;

@@ -8,15 +8,21 @@ import type { MemoryKeys } from './memory-keys.ts';
 
 type Callee = (values: Record<string, unknown>, cloud: unknown) => unknown;
 
-export interface StartedRun {
+interface StartedRun {
   readonly id: string;
   readonly name: string;
   readonly values: Record<string, unknown>;
   readonly at?: string;
 }
 
-export interface TestCloudOptions {
-  readonly started?: StartedRun[];
+/** The lists of the calls whose effect on a server waits for the commit. */
+export interface Deferred {
+  readonly started: StartedRun[];
+  readonly resumed: { readonly id: string; readonly node: string; readonly value: unknown }[];
+  readonly cancelled: string[];
+}
+
+export interface TestCloudOptions extends Partial<Deferred> {
   readonly keys?: Readonly<Record<string, unknown>>;
   readonly secrets?: Readonly<Record<string, string>>;
   readonly functions?: Readonly<Record<string, Callee>>;
@@ -29,7 +35,7 @@ interface MemoryCallOptions {
   readonly id: string;
   readonly keys: MemoryKeys;
   readonly given: TestCloudOptions;
-  readonly cloudOf: (keys: MemoryKeys, started: StartedRun[]) => unknown;
+  readonly cloudOf: (keys: MemoryKeys, deferred: Deferred) => unknown;
 }
 
 const doneOr = (failure: Failure | undefined): CloudReply =>
@@ -72,6 +78,14 @@ export class MemoryCall {
         return this.#invoke(request);
       case 'start':
         return this.#start(request);
+      case 'resume': {
+        const { run: id, node, value } = request;
+        this.#options.given.resumed?.push({ id, node, value: decode(value) });
+        return { status: 'done' };
+      }
+      case 'cancel':
+        this.#options.given.cancelled?.push(request.run);
+        return { status: 'done' };
       case 'send':
         return this.#send(request);
       case 'recv':
@@ -102,12 +116,15 @@ export class MemoryCall {
       return doneOr({ type: 'function-not-found', detail });
     }
     const { keys, keep } = this.#options.keys.fork();
-    const started: StartedRun[] = [];
+    const deferred: Deferred = { started: [], resumed: [], cancelled: [] };
     try {
-      const result = encode('The result', await callee(decoded(values), cloudOf(keys, started)));
+      const result = encode('The result', await callee(decoded(values), cloudOf(keys, deferred)));
       const failure = keep();
-      if (failure === undefined) given.started?.push(...started);
-      return failure === undefined ? { status: 'values', values: [result] } : doneOr(failure);
+      if (failure !== undefined) return doneOr(failure);
+      given.started?.push(...deferred.started);
+      given.resumed?.push(...deferred.resumed);
+      given.cancelled?.push(...deferred.cancelled);
+      return { status: 'values', values: [result] };
     } catch (thrown) {
       const error = thrown instanceof Error ? thrown : new Error(String(thrown));
       const code = 'code' in error && typeof error.code === 'string' ? error.code : undefined;

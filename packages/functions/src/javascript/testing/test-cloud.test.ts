@@ -84,15 +84,19 @@ test('the writes of an invoked function stay only if it returns', async () => {
 test('starts are listed, except those of an invoked function that throws', async () => {
   async function refuse(_, cloud) {
     await cloud.start('dropped');
+    await cloud.cancel('dropped');
     throw new Error('No.');
   }
-  const started = [];
-  const cloud = testCloud({ started, functions: { refuse } });
+  const [started, resumed, cancelled] = [[], [], []];
+  const cloud = testCloud({ started, resumed, cancelled, functions: { refuse } });
   const at = '2030-01-31T07:00:00Z';
   const id = await cloud.start('remind', { order: 7 }, { at });
   await expect(cloud.invoke('refuse')).rejects.toThrow('No.');
   await expect(cloud.start('remind', {}, { at: 'soon' })).rejects.toThrow(/ISO 8601/u);
   expect(started).toEqual([{ id, name: 'remind', values: { order: 7 }, at }]);
+  await Promise.all([cloud.resume(id, 'paid'), cloud.cancel(id)]);
+  expect([resumed, cancelled]).toEqual([[{ id, node: 'paid', value: null }], [id]]);
+  await expect(async () => cloud.cancel(undefined)).rejects.toThrow(/id of a run/u);
 });
 
 test('secrets are those that the test gives', async () => {

@@ -7,7 +7,7 @@ import { makeCloud } from '../bridge/cloud.ts';
 import { encode } from '../bridge/encode.ts';
 import { answerTicket, connectHost, type HostCalls } from '../bridge/host.ts';
 import { directReply, parseRequest, replyTexts } from '../calls/cloud-codec.ts';
-import { MemoryCall, type StartedRun, type TestCloudOptions } from './memory-call.ts';
+import { type Deferred, MemoryCall, type TestCloudOptions } from './memory-call.ts';
 import { MemoryKeys } from './memory-keys.ts';
 
 const calls = new Map<number, MemoryCall>();
@@ -34,8 +34,8 @@ const hostCalls: HostCalls = {
 function cloudOver(keys: MemoryKeys, given: TestCloudOptions): ReturnType<typeof makeCloud> {
   const slot = calls.size + 1;
   const id = `test#run${slot}.1.test`;
-  const cloudOf = (forked: MemoryKeys, started: StartedRun[]) =>
-    cloudOver(forked, { ...given, started });
+  const cloudOf = (forked: MemoryKeys, deferred: Deferred) =>
+    cloudOver(forked, { ...given, ...deferred });
   calls.set(slot, new MemoryCall({ id, keys, given, cloudOf }));
   const cloud = makeCloud(slot, id);
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the bridge leaves its members untyped

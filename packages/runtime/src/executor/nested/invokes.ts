@@ -100,9 +100,16 @@ export class Invokes implements Callings {
     else call.keyOrder.flush(resolve);
   }
 
-  start(request: Extract<CloudRequest, { type: 'start' }>, reply: Reply): void {
+  defer(request: Parameters<Callings['defer']>[0], reply: Reply): void {
     const answer = this.#awaited(reply);
-    (this.#starts ??= new Starts(this.#options, this.#call)).start(request, (started) => {
+    this.#starts ??= new Starts(this.#options, this.#call);
+    if (request.type !== 'start') {
+      this.#starts.signal(request, (failure) =>
+        answer(failure === undefined ? { status: 'done' } : replyOfFailure(failure)),
+      );
+      return;
+    }
+    this.#starts.start(request, (started) => {
       if (started.ok) answer(replyOfResult(JSON.stringify(started.value)));
       else if (started.failure.type === 'value-too-large') answer(replyOfFailure(started.failure));
       else answer(replyOfMistake(started.failure));

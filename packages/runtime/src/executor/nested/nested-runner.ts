@@ -122,7 +122,8 @@ export class NestedRunner {
         : given;
     const runnerOf = (node: DagNode): RunStep => this.#nestedNode(node);
     const { requests } = this;
-    return new Invokes({ calls, strategies, requests, runnerOf, clock: ports.clock }, call);
+    const { clock, isUpgrading } = ports;
+    return new Invokes({ calls, strategies, requests, runnerOf, clock, isUpgrading }, call);
   }
 
   /** Runs a share of another executor's list, and answers with its results. */

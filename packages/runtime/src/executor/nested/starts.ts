@@ -1,6 +1,6 @@
 /**
- * Serves the `cloud.start` requests of one call. A start is checked at once, and then waits in the session for
- * the commit.
+ * Serves the `cloud.start`, `cloud.resume` and `cloud.cancel` requests of one call. Each is checked at once,
+ * and then waits in the session for the commit.
  */
 import {
   fail,
@@ -11,6 +11,7 @@ import {
   msOfIsoTime,
   recordStart,
   type Result,
+  type Signal,
   type Start,
   START_LIMITS,
   startsFailure,
@@ -29,7 +30,17 @@ type Request = Extract<CloudRequest, { type: 'start' }>;
 export interface StartsOptions {
   readonly requests: SchedulerRequests;
   readonly clock: Clock;
+  readonly isUpgrading: (() => boolean) | undefined;
 }
+
+const COUNT_DIGITS = String(START_LIMITS.countMax).length;
+
+const duringUpgrade = (type: string): Failure => ({
+  type: 'unavailable',
+  detail:
+    `cloud.${type} cannot be used until the cluster's upgrade has ended, ten minutes after its last older ` +
+    'machine has left.',
+});
 
 const invalidTime = (detail: string): Failure => ({
   type: 'invalid-request',
@@ -43,6 +54,7 @@ export class Starts {
   readonly #counts = new Map<string, number>();
   /** The characters of their arguments. The commit checks those of all calls together. */
   #length = 0;
+  #signals = 0;
   #isAborted = false;
 
   constructor(options: StartsOptions, call: Call) {
@@ -66,8 +78,48 @@ export class Starts {
         if (!this.#isAborted)
           then(parameters.ok ? this.#record(id, request, parameters.value) : parameters);
       });
-    if (runLimitsOf(local.space).nestedCalls === Infinity) check();
-    else requests.count(local, call, check);
+    this.#whenCounted(check);
+  }
+
+  /** `then` does not run if the call is stopped first. */
+  signal(
+    request: Extract<CloudRequest, { type: 'resume' | 'cancel' }>,
+    then: (failure: Failure | undefined) => void,
+  ): void {
+    if (this.#options.isUpgrading?.() === true) {
+      then(duringUpgrade(request.type));
+      return;
+    }
+    const { local, path, worker } = this.#call;
+    const { run } = request;
+    const resume =
+      request.type === 'resume' ? { node: request.node, value: request.value } : undefined;
+    // The count in the middle keeps a call's signals in their order in the store.
+    const id = [
+      noteIdOf(`${local.invocation} ${path}`),
+      String(this.#signals).padStart(COUNT_DIGITS, '0'),
+      noteIdOf(JSON.stringify([run, resume?.node])),
+    ].join('-');
+    this.#signals += 1;
+    this.#whenCounted(() => {
+      if (!this.#isAborted) then(this.#keep(id, { run, resume, call: { node: path, worker } }));
+    });
+  }
+
+  #whenCounted(then: () => void): void {
+    const call = this.#call;
+    if (runLimitsOf(call.local.space).nestedCalls === Infinity) then();
+    else this.#options.requests.count(call.local, call, then);
+  }
+
+  #keep(id: string, start: Start | Signal): Failure | undefined {
+    const call = this.#call;
+    const length = this.#length + lengthOfStart(start);
+    const failure = startsFailure((call.session.starts?.size ?? 0) + 1, length);
+    if (failure !== undefined) return failure;
+    this.#length = length;
+    call.session = recordStart(call.session, id, start);
+    return undefined;
   }
 
   abort(): void {
@@ -79,17 +131,12 @@ export class Starts {
     request: Request,
     parameters: readonly Parameter[],
   ): Result<InvocationId> {
-    const call = this.#call;
     const { name, values, at } = request;
     const time = at === undefined ? succeed({}) : this.#timeOf(at);
     if (!time.ok) return time;
-    const length = this.#length + lengthOfStart(request);
     const failure =
-      misfitOf(request, parameters) ?? startsFailure((call.session.starts?.size ?? 0) + 1, length);
-    if (failure !== undefined) return fail(failure);
-    this.#length = length;
-    call.session = recordStart(call.session, id, { name, values, ...time.value });
-    return succeed(id);
+      misfitOf(request, parameters) ?? this.#keep(id, { name, values, ...time.value });
+    return failure === undefined ? succeed(id) : fail(failure);
   }
 
   #timeOf(at: string): Result<Pick<Start, 'atMs' | 'isAhead'>> {

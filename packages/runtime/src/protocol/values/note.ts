@@ -1,5 +1,6 @@
 /**
- * Message schemas of notes, each of which asks for one run, and of the watches that make changes leave one.
+ * Message schemas of notes, each of which asks for one run or signals one, and of the watches that make
+ * changes leave one.
  */
 import * as z from 'zod';
 import { allLevels } from '@stormglass/core';
@@ -12,7 +13,7 @@ const ofRun = {
 };
 
 /** A committed `cloud.start`. */
-export const startNote = z.object({
+const startNote = z.object({
   kind: z.literal('start'),
   ...ofRun,
   space: z.string(),
@@ -28,6 +29,25 @@ export const startNote = z.object({
 });
 export type StartNote = z.infer<typeof startNote>;
 
+/** A committed `cloud.resume` or `cloud.cancel`. */
+export const signalNote = z.object({
+  kind: z.literal('signal'),
+  id: z.string(),
+  space: z.string(),
+  run: z.string(),
+  /** The path of a wait, and its result as JSON text. Absent for a cancellation. */
+  resume: z.object({ node: z.string(), value: z.string() }).optional(),
+  /** These three say whose log gets a warning. */
+  segment: z.string(),
+  attempt: z.number(),
+  call: z.object({ node: z.string(), worker: z.string() }),
+});
+export type SignalNote = z.infer<typeof signalNote>;
+
+/** The notes that a commit carries. */
+export const commitNote = z.discriminatedUnion('kind', [startNote, signalNote]);
+export type CommitNote = z.infer<typeof commitNote>;
+
 /** The latest change of a watched key, for one trigger. */
 const changeNote = z.object({
   kind: z.literal('change'),
@@ -41,12 +61,13 @@ const changeNote = z.object({
 });
 export type ChangeNote = z.infer<typeof changeNote>;
 
-export const note = z.discriminatedUnion('kind', [startNote, changeNote]);
+export const note = z.discriminatedUnion('kind', [startNote, signalNote, changeNote]);
 export type Note = z.infer<typeof note>;
 
 /** Names a note for its removal. */
 export const noteName = z.discriminatedUnion('kind', [
   startNote.pick({ kind: true, id: true, space: true }),
+  signalNote.pick({ kind: true, id: true, space: true }),
   changeNote.pick({ kind: true, id: true, trigger: true, key: true }),
 ]);
 export type NoteName = z.infer<typeof noteName>;

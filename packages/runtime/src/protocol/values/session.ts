@@ -6,6 +6,7 @@ import { allLevels, type ReadRequirement, type Session, type SessionRead } from 
 import { isVectorClock } from '../../encoding/capsule-guards.ts';
 import { dependencies } from './capsule.ts';
 import { writesByKey } from './packed-writes.ts';
+import { signalNote } from './note.ts';
 
 const isTexts = (value: unknown): boolean =>
   Array.isArray(value) && value.every((text) => typeof text === 'string');
@@ -35,12 +36,15 @@ const isMapOf =
 const starts = z
   .map(
     z.string(),
-    z.object({
-      name: z.string(),
-      values: z.map(z.string(), z.string()),
-      atMs: z.number().optional(),
-      isAhead: z.boolean().optional(),
-    }),
+    z.union([
+      z.object({
+        name: z.string(),
+        values: z.map(z.string(), z.string()),
+        atMs: z.number().optional(),
+        isAhead: z.boolean().optional(),
+      }),
+      signalNote.pick({ run: true, resume: true, call: true }),
+    ]),
   )
   .optional();
 

@@ -1,5 +1,5 @@
 /**
- * Turns the starts of a session into the notes that its commit carries.
+ * Turns the starts and signals of a session into the notes that its commit carries.
  */
 import {
   type Failure,
@@ -9,7 +9,7 @@ import {
   type Session,
   startsFailure,
 } from '@stormglass/core';
-import type { StartNote } from '../../protocol/values/note.ts';
+import type { CommitNote } from '../../protocol/values/note.ts';
 import type { Invocation } from '../state/invocation.ts';
 
 /** Branches and items may each keep the limits, and exceed them together. */
@@ -20,7 +20,10 @@ export function refusalOfStarts({ starts }: Session): Failure | undefined {
 }
 
 /** Leaves out the starts that a flush has made durable. `undefined` if none is left. */
-export function startNotesOf(invocation: Invocation, { starts }: Session): StartNote[] | undefined {
+export function startNotesOf(
+  invocation: Invocation,
+  { starts }: Session,
+): CommitNote[] | undefined {
   if (starts === undefined) return undefined;
   const { level: consistency, attempt, request } = invocation;
   const by = segmentOfId(invocation.id).run;
@@ -28,7 +31,17 @@ export function startNotesOf(invocation: Invocation, { starts }: Session): Start
   const notes = starts
     .entries()
     .filter(([id]) => !attempt.commits.isStarted(id))
-    .map(([id, { name, values, atMs, isAhead }]): StartNote => {
+    .map(([id, start]): CommitNote => {
+      if ('run' in start)
+        return {
+          kind: 'signal',
+          id,
+          space,
+          ...start,
+          segment: invocation.id,
+          attempt: attempt.number,
+        };
+      const { name, values, atMs, isAhead } = start;
       const depth = isAhead === true ? 1 : own + 1;
       return { kind: 'start', id, depth, space, name, values, by, consistency, atMs };
     })

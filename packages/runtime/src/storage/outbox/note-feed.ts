@@ -11,7 +11,7 @@ import type { MessageOf } from '../../protocol/role-message.ts';
 import type { Note, NoteCursor } from '../../protocol/values/note.ts';
 import type { OpenWork } from '../admission/open-work.ts';
 import type { OutboxRecord } from '../records/outbox-record.ts';
-import { NOTE_PREFIX } from '../records/store-key.ts';
+import { NOTE_PREFIX, startNoteKeyOf } from '../records/store-key.ts';
 
 export const NOTE_PAGE = { limit: 200, bytesMax: 1024 * 1024 };
 const RECENT_MAX = 2_000;
@@ -67,13 +67,15 @@ export class NoteFeed {
   add(notes: readonly EncodedNote[]): void {
     for (const { key, note, bytes } of notes) {
       const replaced = this.#drop(key);
-      // One run stands for both changes, so the end of a loop must not swallow a change from outside.
-      const depth =
-        replaced?.isSent === false ? Math.min(replaced.note.depth, note.depth) : note.depth;
+      const unsent = replaced?.isSent === false ? replaced.note : undefined;
       this.#position += 1;
       const position = this.#position;
       this.#recent.set(key, {
-        note: { ...note, depth },
+        // One run stands for both changes, so the end of a loop must not swallow a change from outside.
+        note:
+          unsent?.kind === 'change' && note.kind === 'change'
+            ? { ...note, depth: Math.min(unsent.depth, note.depth) }
+            : note,
         bytes: bytes.length,
         position,
         isSent: false,
@@ -109,6 +111,21 @@ export class NoteFeed {
         );
       else if (!this.#asks.has(from)) this.#asks.set(from, ask);
     }
+  }
+
+  onFindStart({ from, request, space, id }: MessageOf<'storage.find-start'>): void {
+    const { store, transport, address, failed } = this.#options;
+    store
+      .load(startNoteKeyOf(space, id))
+      .then(
+        (bytes) => bytes !== undefined,
+        (error: unknown) => ignoreRefusal(error) ?? true,
+      )
+      .then((isStored) => {
+        if (!this.#isClosed)
+          transport.send(from, { type: 'storage.start-found', request, from: address, isStored });
+      })
+      .catch(failed);
   }
 
   #scan(ask: Ask, cursor: NoteCursor): void {

@@ -1,6 +1,6 @@
 /**
- * The notes of a storage node (docs/protocol.md#notes). A note asks for one run. It is saved in the batch of
- * the commit or change that it tells of, and stays until the controller has it removed.
+ * The notes of a storage node (docs/protocol.md#notes). A note asks for one run, or signals one. It is saved
+ * in the batch of the commit or change that it tells of, and stays until the controller has it removed.
  */
 import {
   type Capsule,
@@ -18,7 +18,12 @@ import type { Ports } from '../../ports/ports.ts';
 import { failureOfRefusal, ignoreRefusal } from '../../ports/store.ts';
 import type { Note, NoteName } from '../../protocol/values/note.ts';
 import type { MergeRequest } from '../admission/storage-requests.ts';
-import { changeNoteKeyOf, notePrefixOf, startNoteKeyOf } from '../records/store-key.ts';
+import {
+  changeNoteKeyOf,
+  notePrefixOf,
+  signalNoteKeyOf,
+  startNoteKeyOf,
+} from '../records/store-key.ts';
 import type { GroupCommit, Saved } from '../values/group-commit.ts';
 import { type EncodedNote, NOTE_PAGE, NoteFeed, type NoteFeedOptions } from './note-feed.ts';
 import { Watches } from './watches.ts';
@@ -41,9 +46,9 @@ interface Check {
 }
 
 const storeKeyOfNote = (name: NoteName): string =>
-  name.kind === 'start'
-    ? startNoteKeyOf(name.space, name.id)
-    : changeNoteKeyOf(name.trigger, name.key);
+  name.kind === 'change'
+    ? changeNoteKeyOf(name.trigger, name.key)
+    : (name.kind === 'start' ? startNoteKeyOf : signalNoteKeyOf)(name.space, name.id);
 
 /** A commit that repeats a flushed write adds only dependencies, and a delete may find nothing to delete. */
 const isChange = ({ before, after }: Change): boolean =>
@@ -105,10 +110,10 @@ export class Outbox {
   /** Removes the notes, except those of changes that a newer note has replaced. */
   remove(names: readonly NoteName[], done: Saved): void {
     const changes = names.filter(({ kind }) => kind === 'change');
-    const starts = names.filter(({ kind }) => kind === 'start').map(storeKeyOfNote);
+    const others = names.filter(({ kind }) => kind !== 'change').map(storeKeyOfNote);
     const removeWith = (keys: readonly string[]): void => {
       for (const name of names) this.feed.onRemoved(storeKeyOfNote(name), name.id);
-      this.#options.groupCommit.remove([...starts, ...keys], done);
+      this.#options.groupCommit.remove([...others, ...keys], done);
     };
     if (changes.length === 0) {
       removeWith([]);

@@ -17,6 +17,16 @@ export const outboxRecord = z.discriminatedUnion('kind', [
     atMs: z.number().optional(),
   }),
   z.object({
+    kind: z.literal('signal'),
+    id: z.string(),
+    space: z.string(),
+    run: z.string(),
+    resume: z.object({ node: z.string(), value: z.string() }).optional(),
+    segment: z.string(),
+    attempt: z.number(),
+    call: z.object({ node: z.string(), worker: z.string() }),
+  }),
+  z.object({
     kind: z.literal('change'),
     id: z.string(),
     depth: z.number(),

@@ -20,7 +20,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   10: 'f9137e5f',
   11: '47187829',
   12: '47187829',
-  13: 'c79598af',
+  13: '63b5b60d',
 };
 
 test('the record schemas are those of this storage version', () => {

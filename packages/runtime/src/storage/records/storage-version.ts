@@ -50,6 +50,7 @@
  *    An edge may be `required`, and its DAG is then stored so that earlier releases cannot read it.
  *    A definition may have `onFailure`. A run names its family and its handler, and each retry has a record.
  *    The request of a retry names the `firstRun` of its family.
+ *    A note may be a signal, and a value that a run keeps for a wait may name its `caller`.
  */
 export const STORAGE_VERSION = 13;
 

@@ -58,11 +58,14 @@ export const notePrefixOf = (space: SpaceId): string => `${NOTE_PREFIX}${space}/
 export const startNoteKeyOf = (space: SpaceId, id: string): string =>
   `${notePrefixOf(space)}start/${id}`;
 
+export const signalNoteKeyOf = (space: SpaceId, id: string): string =>
+  `${notePrefixOf(space)}signal/${id}`;
+
 /** One for each trigger and key, so that a newer note replaces the older. */
 export const changeNoteKeyOf = (trigger: string, key: Key): string =>
   `${notePrefixOf(spaceOf(key))}change/${trigger}/${localName(key)}`;
 
-/** The qualified name whose owner keeps the note: the changed key, or the id of the started run. */
+/** The qualified name whose owner keeps the note: the changed key, or else the note's id. */
 export function subjectOfNoteKey(storeKey: string): Key {
   const [, space, kind, ...rest] = storeKey.split('/');
   return qualify(space, rest.slice(kind === 'change' ? 1 : 0).join('/'));

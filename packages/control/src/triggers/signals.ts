@@ -1,0 +1,146 @@
+/**
+ * Carries out the committed `cloud.resume` and `cloud.cancel` of one space (docs/protocol.md#notes). A note
+ * goes only when its effect is durable, or its sender's log has the warning that it has none.
+ */
+import { type InvocationId, segmentOfId } from '@stormglass/core';
+import { failureOfRefusal, isNoteId, type SignalNote } from '@stormglass/runtime';
+import type { RunDirectory } from '../directory/run-directory.ts';
+import type { ControlCluster } from '../ports/cluster.ts';
+import { hasRunEnded } from '../protocol/run-record.ts';
+import type { InvocationService } from '../runs/invocation-service.ts';
+import { repeat, type Scope } from '../service/repeat.ts';
+import { boundsOf } from '../service/space-bounds.ts';
+
+export interface SignalsDependencies {
+  readonly cluster: ControlCluster;
+  readonly invocations: InvocationService;
+  readonly runs: RunDirectory;
+}
+
+/** The end of a signal. `missed` says why it has had no effect. */
+interface Outcome {
+  readonly missed?: string;
+}
+
+/** `undefined` asks for another try. */
+type Try = Outcome | 'unknown' | undefined;
+
+const NO_SUCH_RUN: Outcome = { missed: 'This space has no such run.' };
+
+const pauseMsAfter = (failures: number): number => Math.min(10 * 2 ** failures, 1_000);
+
+const senderOf = ({ segment }: SignalNote): InvocationId => segmentOfId(segment).run;
+
+export class Signals {
+  readonly #deps: SignalsDependencies;
+  /** By the id of a run, the last of the signals for it that are under way. They go one after another. */
+  readonly #lines = new Map<InvocationId, Promise<unknown>>();
+  readonly #tries = new Set<Promise<unknown>>();
+
+  constructor(deps: SignalsDependencies) {
+    this.#deps = deps;
+  }
+
+  /** Resolves when no run is changed any more. Call after the scope has ended. */
+  async whenStopped(): Promise<void> {
+    await Promise.allSettled(this.#tries);
+  }
+
+  /**
+   * Resolves after the first try at the latest. The rest goes on beside the delivery of notes, since the
+   * signal may wait for a start that comes later.
+   */
+  async take(scope: Scope, note: SignalNote, onDone: () => void): Promise<void> {
+    const { promise: tried, resolve: onTried } = Promise.withResolvers<void>();
+    const before = this.#lines.get(note.run);
+    const done = Promise.resolve(before)
+      .then(() => this.#deliver(scope, note, onTried))
+      .then((outcome) => {
+        if (outcome === undefined || scope.signal.aborted) return;
+        if (outcome.missed !== undefined) this.#warn(note, outcome.missed);
+        onDone();
+      })
+      .catch(this.#deps.cluster.ports.onBug)
+      .finally(() => {
+        if (this.#lines.get(note.run) === done) this.#lines.delete(note.run);
+        onTried();
+      });
+    this.#lines.set(note.run, done);
+    if (before === undefined) await tried;
+  }
+
+  #deliver(scope: Scope, note: SignalNote, onTried: () => void): Promise<Outcome | undefined> {
+    const { client, space } = this.#deps.cluster;
+    let mayStillStart = isNoteId(note.run);
+    let wasFound = false;
+    const attempt = async (): Promise<Outcome | undefined> => {
+      const tried = this.#try(note, () => (wasFound = true));
+      this.#tries.add(tried);
+      const outcome = await tried.finally(() => this.#tries.delete(tried));
+      onTried();
+      if (outcome !== 'unknown') return outcome;
+      // Without a history, a cancelled run may be forgotten at once.
+      if (wasFound) return {};
+      if (!mayStillStart) return NO_SUCH_RUN;
+      // A start leaves its outbox only when its run is accepted, so one more try settles it.
+      mayStillStart = await client.notes.hasStart(space, note.run);
+      return undefined;
+    };
+    return repeat(scope, attempt, pauseMsAfter);
+  }
+
+  async #try(note: SignalNote, onCancelled: () => void): Promise<Try> {
+    try {
+      return await (note.resume
+        ? this.#resume(note, note.resume)
+        : this.#cancel(note, onCancelled));
+    } catch (error) {
+      const { type, detail } = failureOfRefusal(error);
+      return type === 'space-full' ? { missed: detail } : undefined;
+    }
+  }
+
+  async #resume(
+    note: SignalNote,
+    { node, value }: NonNullable<SignalNote['resume']>,
+  ): Promise<Try> {
+    const { invocations, runs } = this.#deps;
+    // The end of the wait is saved with this key, so a note that comes twice resumes once.
+    const identity = { key: `signal\n${note.id}`, digests: new Map() };
+    const resume = { value, by: 'request', caller: senderOf(note) } as const;
+    const send = () => invocations.waits.resume(note.run, node, resume, identity);
+    let resumed = await send();
+    const run = resumed === undefined ? await runs.find(note.run) : undefined;
+    // It may have been accepted between the two questions.
+    if (run !== undefined) resumed = await send();
+    if (resumed !== undefined) return resumed.ok ? {} : { missed: resumed.failure.detail };
+    if (run === undefined) return 'unknown';
+    return {
+      missed: hasRunEnded(run) ? `The run has ended: ${run.status}.` : 'The run has no open wait.',
+    };
+  }
+
+  /** Only a run with a wait saves its cancellation, so the note stays until the run has ended. */
+  async #cancel(note: SignalNote, onCancelled: () => void): Promise<Try> {
+    const { runs } = this.#deps;
+    const run = await runs.find(note.run);
+    if (run === undefined) return 'unknown';
+    if (run.status === 'cancelled') return {};
+    if (hasRunEnded(run)) return { missed: `The run has ended: ${run.status}.` };
+    await runs.cancel(note.run, senderOf(note));
+    onCancelled();
+    return undefined;
+  }
+
+  #warn({ run, resume, segment, attempt, call }: SignalNote, reason: string): void {
+    const { cluster } = this.#deps;
+    const values = [run, ...(resume ? [resume.node] : [])].map((one) => JSON.stringify(one));
+    cluster.emit({
+      kind: 'log',
+      space: boundsOf(cluster) && cluster.space,
+      ...{ invocation: segment, attempt, ...call },
+      level: 'warn',
+      text: `cloud.${resume ? 'resume' : 'cancel'}(${values.join(', ')}) had no effect. ${reason}`,
+    });
+  }
+}
