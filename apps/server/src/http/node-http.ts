@@ -2,14 +2,7 @@
  * The parts of `node:http` that the server needs. An `import` would read all its exports, and so load
  * Node's `fetch` client, which takes a tenth of the start.
  */
-export const {
-  Agent,
-  createServer,
-  request,
-  STATUS_CODES,
-  validateHeaderName,
-  validateHeaderValue,
-} = process.getBuiltinModule('node:http');
+export const { Agent, createServer, request, STATUS_CODES } = process.getBuiltinModule('node:http');
 
 /**
  * Longer than the minute that proxies keep idle connections, so that the proxy is the one to close

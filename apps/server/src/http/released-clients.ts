@@ -2,7 +2,7 @@
  * The rows of a list or a status for a request that names no contract version (docs/events.md#versions).
  */
 import type { IncomingHttpHeaders } from 'node:http';
-import { CONTRACT_HEADER, releasedValues } from '@stormglass/contract';
+import { CONTRACT_HEADER, type HttpTrigger, releasedValues } from '@stormglass/contract';
 import type { Dag, DagEdge, OnFailure } from '@stormglass/core';
 
 /** An operation that uses this file lists the header, which also puts it into `Vary`. */
@@ -80,6 +80,23 @@ export const withStoredHandler = <Body extends Handled>(
   Number(headers[CONTRACT_HEADER]) < ON_FAILURE_CONTRACT && stored?.onFailure !== undefined
     ? { ...body, onFailure: body.onFailure ?? stored.onFailure }
     : body;
+
+const ROLLBACK_CONTRACT = 20;
+
+type Endpoint = { readonly http?: Pick<HttpTrigger, 'rollbackOn5xx'> | undefined };
+
+/** An older client drops `rollbackOn5xx` from what it reads, so the stored one stays when it saves. */
+export function withStoredRollback<Body extends Endpoint>(
+  headers: IncomingHttpHeaders,
+  body: Body,
+  stored: Endpoint | undefined,
+): Body {
+  const { rollbackOn5xx } = { ...stored?.http, ...body.http };
+  const isOlder = Number(headers[CONTRACT_HEADER]) < ROLLBACK_CONTRACT;
+  return isOlder && body.http !== undefined && rollbackOn5xx !== undefined
+    ? { ...body, http: { ...body.http, rollbackOn5xx } }
+    : body;
+}
 
 type Graph = Partial<Pick<Dag, 'nodes' | 'edges'>>;
 

@@ -29,6 +29,8 @@ const httpTrigger = z.strictObject({
   idempotencyKey: z.string().min(1).max(300).optional(),
   /** With false, the history keeps neither arguments nor results of the runs. By default true. */
   keepBodies: z.boolean().optional(),
+  /** With true, a run whose response has a status of 500 or above fails, and commits nothing. */
+  rollbackOn5xx: z.boolean().optional(),
 });
 export type HttpTrigger = z.output<typeof httpTrigger>;
 
@@ -81,6 +83,7 @@ export const triggerDetail = z.object({
       cors: z.object({ origins: z.union([z.array(z.string()), z.literal('*')]) }).optional(),
       idempotencyKey: z.string().optional(),
       keepBodies: z.boolean().optional(),
+      rollbackOn5xx: z.boolean().optional(),
     })
     .optional(),
   schedule: z

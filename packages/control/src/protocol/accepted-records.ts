@@ -34,6 +34,7 @@ export const trialFields = {
   isTokenBinding: z.boolean().optional(),
   firstRun: z.string().optional(),
   depth: z.number().optional(),
+  on5xx: z.enum(['roll-back', 'warn']).optional(),
 };
 
 const target = z.discriminatedUnion('kind', [

@@ -177,6 +177,7 @@ export function requestOf(
     isDryRun: request.isDryRun,
     keepsResults: request.keepsResults,
     depth: request.depth,
+    on5xx: request.on5xx,
     given: request.given,
     only: request.only,
     isTokenBinding,
@@ -200,9 +201,11 @@ export function forClient(
   const { invocation, consistency, attempts, durationUs, failure, workers, checkpoint } = answer;
   const results: InvocationAnswer['results'] = new Map();
   let sessionToken = '';
-  if (failure === undefined) {
+  // The result of a run that is rolled back is still the response of its endpoint.
+  if (failure === undefined || failure.type === 'rolled-back')
     for (const [sink, value] of answer.results)
       results.set(sink, value === undefined ? value : copyOfText(value));
+  if (failure === undefined) {
     const atMs = segmentAtMs ?? (isNoteId(invocation) ? acceptedAtMs : startedAtMsOf(invocation));
     sessionToken = signer.sign(answer.sessionToken, atMs, !checkpoint && answer.isReadOnly);
   }

@@ -374,6 +374,8 @@ function passCheckpoint(
     identity: acceptedIdentity(segmentIdOf(saved.id, segment)),
     sessionToken: answer.sessionToken,
     isTokenBinding: true,
+    // The caller has its 202, so the result is no response.
+    on5xx: undefined,
   };
   const { given, kept } = atCheckpoint(progressOf(saved), checkpoint);
   const { parts, left } = spillResults(given, segment);

@@ -10,6 +10,7 @@ import type { BoundRequest } from '../runs/bound-request.ts';
 import { base64UrlOf, sha256Of } from '../service/digests.ts';
 import { isRecord, isReference } from '../service/json-values.ts';
 import { boundReached, boundsOf } from '../service/space-bounds.ts';
+import { refusalDuringUpgrade } from '../service/upgrade.ts';
 import { TABLES } from '../tables/all-tables.ts';
 import { Table } from '../tables/table.ts';
 import type { Trigger } from '../tables/trigger-record.ts';
@@ -230,8 +231,13 @@ export class Triggers {
     const targets = this.#targetsWith(given);
     for (const body of bodies) {
       const checked = checkTrigger(body, targets);
+      // A machine of the last release would commit such a run.
+      const tooEarly =
+        body.http?.rollbackOn5xx === true
+          ? refusalDuringUpgrade(this.#deps.cluster, '"rollbackOn5xx"')
+          : undefined;
       const failure = checked.ok
-        ? body.schedule && (await this.#schedules?.check(body.schedule))
+        ? (tooEarly ?? (body.schedule && (await this.#schedules?.check(body.schedule))))
         : checked.failure;
       if (failure !== undefined) return { ...failure, trigger: body.name };
     }

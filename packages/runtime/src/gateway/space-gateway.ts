@@ -78,6 +78,8 @@ export interface InvocationRequest {
   /** As in `scheduler.invoke`. Only for a synchronous run. */
   readonly sharesTurn?: boolean | undefined;
   readonly secrets?: ReadableSecrets | undefined;
+  /** As in `scheduler.invoke`. */
+  readonly on5xx?: 'roll-back' | 'warn' | undefined;
   /** The `depth` of the note that has led to the run. */
   readonly depth?: number | undefined;
 }
@@ -160,6 +162,7 @@ export class SpaceGateway {
       sharesTurn: invocation.sharesTurn,
       secrets: invocation.secrets,
       depth: invocation.depth,
+      on5xx: invocation.on5xx,
     });
   }
 

@@ -17,6 +17,7 @@
  *     The controller starts handlers and retries.
  *     A retry names the `firstRun` of its family.
  *     A session and a commit may have signals; `storage.find-start`.
+ *     An invocation may say `on5xx`, and fail as `rolled-back`.
  */
 export const PROTOCOL_VERSION = 24;
 

@@ -351,6 +351,8 @@ const schedulerInvoke = z.object({
   /** In a limited space, the run overlaps with its neighbours in the queue that say so too. */
   sharesTurn: z.boolean().optional(),
   secrets: readableSecrets.optional(),
+  /** Set if the result becomes the response of an HTTP endpoint: what a status of 500 or above does. */
+  on5xx: z.enum(['roll-back', 'warn']).optional(),
   /** The `depth` of the note that has led to the run. Such a run's session is fresh. */
   depth: z.number().optional(),
   ...invokeOptions,

@@ -170,8 +170,11 @@ export async function callEndpoint(
   };
   // A repeated request gets the first response even if it could not run itself.
   const bound = inTraceOf(headers['traceparent'], content.ok ? bind(content.value) : content);
+  const on5xx = route.http.rollbackOn5xx === true ? 'roll-back' : 'warn';
   // After a failure or a refusal the sender may try again, and a forged request uses up no key.
-  const request = bound.ok ? succeed({ ...bound.value, usesUpKey: isSuccess }) : bound;
+  const request = bound.ok
+    ? succeed({ ...bound.value, usesUpKey: isSuccess, on5xx } as const)
+    : bound;
   const submitted = await address.use(async () => {
     const identity = await identityOf({ address, route, request: response.req, parts, content });
     const options = {

@@ -13,6 +13,7 @@ const STEPS = `async (steps, cloud) => {
   if (steps.includes('flush')) await cloud.flush();
   if (steps.includes('throw')) throw new Error('no mail');
   if (steps.includes('refuse')) return { statusCode: 401 };
+  if (steps.includes('fail')) return new Response('half done', { status: 502 });
   if (steps.includes('garble')) return { statusCode: 200, headers: { 'no name': 1 } };
   return steps.includes('redirect') ? { statusCode: 303 } : steps;
 }`;
@@ -35,6 +36,57 @@ test('a success or a write uses up the key, and nothing else does', async () => 
     expect(both.map(isReplayed)).toEqual([false, true]);
   }
   expect((await server.send('GET', '/api/v1/keys/count')).json().value).toBe(6);
+});
+
+test('with rollbackOn5xx a server error commits nothing, and without it the log warns', async () => {
+  await using server = await makeTestApp();
+  const { serve, put, trigger } = endpointsOf(server.send);
+  const get = async (path: string) => (await server.send('GET', `/api/v1/${path}`)).json();
+  const base = await serve('hook', STEPS, { ...BY_ID, rollbackOn5xx: true });
+  await put('/functions/none', { source: 'export default () => false' });
+  // A DAG that may wait is an accepted run, whose answer is always recorded.
+  await put('/dags/d', {
+    nodes: [
+      { id: 'none', function: 'none' },
+      { id: 'ok', wait: {} },
+      { id: 'hook', function: 'hook' },
+    ],
+    edges: [{ from: 'none', to: 'ok', when: 'result' }],
+  });
+  await trigger('dag', { ...BY_ID, rollbackOn5xx: true }, { dag: 'd' });
+  await trigger('plain', {}, { function: 'hook' });
+  const hook = async (path: string, steps: string) => {
+    const answer = await call(`${base}/${path}`, postJson({ id: steps, steps }));
+    const id = answer.headers['x-invocation-id'];
+    const { events } = await get(`invocations/${id}/trace`);
+    const { status, error } = await get(`invocations/${id}`);
+    const warnings = events.filter(({ level }) => level === 'warn').map(({ text }) => text);
+    return { ...answer, end: error?.type ?? status, warnings };
+  };
+  const own = { status: 502, text: 'half done', end: 'rolled-back', warnings: [] };
+  for (const path of ['hook', 'dag', 'hook', 'dag'])
+    expect(await hook(path, 'write fail')).toMatchObject(own);
+  expect(await hook('hook', 'write garble')).toMatchObject({ status: 500, end: 'rolled-back' });
+  expect(await get('keys/count')).toMatchObject({ type: 'key-not-found' });
+
+  const flushed = [await hook('hook', 'write flush fail'), await hook('hook', 'write flush fail')];
+  expect([flushed, flushed.map(isReplayed)]).toMatchObject([
+    [own, own],
+    [false, true],
+  ]);
+  expect(await hook('hook', 'write refuse')).toMatchObject({ status: 401, end: 'succeeded' });
+  expect(await hook('plain', 'fail')).toMatchObject({ end: 'succeeded', warnings: [] });
+  expect((await hook('plain', 'write fail')).warnings).toEqual([
+    expect.stringContaining('rollbackOn5xx'),
+  ]);
+  expect((await get('keys/count')).value).toBe(3);
+
+  const { rollbackOn5xx: _unknown, ...http } = (await get('triggers/hook')).http;
+  const save = async (headers?) =>
+    (await server.send('PUT', '/api/v1/triggers/hook', { function: 'hook', http }, headers)).json()
+      .http;
+  expect(await save({ 'stormglass-contract': '19' })).toHaveProperty('rollbackOn5xx', true);
+  expect(await save()).toEqual(http);
 });
 
 test('a request that has waited behind a refused one runs itself', async () => {

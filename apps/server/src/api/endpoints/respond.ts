@@ -103,12 +103,15 @@ export function respondWithJson(
     .end(text);
 }
 
+const hasResponse = ({ failure }: InvocationAnswer): boolean =>
+  failure === undefined || failure.type === 'rolled-back';
+
 function responseOf(
   answer: InvocationAnswer,
   nothing = '',
   textType?: string,
 ): ReturnType<typeof responseOfResult> {
-  const { outputField, output } = outputOf(answer);
+  const { outputField, output } = outputOf({ ...answer, failure: undefined });
   return (outputField === 'results' ? responseOfSinks : responseOfResult)(
     output.join('') || nothing,
     textType,
@@ -124,7 +127,7 @@ export function isSuccess(answer: InvocationAnswer): boolean {
 /** Tells a sender how its earlier request has ended, and nothing of what the function has returned. */
 export function respondWithStatus(response: ServerResponse, answer: InvocationAnswer): void {
   if (response.headersSent) return;
-  const made = answer.failure === undefined ? responseOf(answer) : undefined;
+  const made = hasResponse(answer) ? responseOf(answer) : undefined;
   const status = made !== undefined && 'status' in made ? made.status : 500;
   // A redirect would lack its `Location`.
   response.statusCode = status >= 300 && status < 400 ? 204 : status;
@@ -150,7 +153,7 @@ export function respondWithRun(
   const { invocation, failure } = answer;
   response.setHeader('x-invocation-id', invocation);
   if (isReplayed) response.setHeader('idempotent-replayed', 'true');
-  if (failure !== undefined) {
+  if (failure !== undefined && !hasResponse(answer)) {
     const isPassing = problemTypes[failure.type].status === 503;
     const detail = isPassing
       ? TRY_AGAIN

@@ -32,7 +32,11 @@ import { EACH_ITEM } from '../../http/read-body.ts';
 import { valueInSlices } from '../../http/value-in-slices.ts';
 import { originalOfDag } from '../../spaces/originals.ts';
 import { scanKeys } from '../../spaces/scan-keys.ts';
-import { withStoredHandler, withStoredRequired } from '../../http/released-clients.ts';
+import {
+  withStoredHandler,
+  withStoredRequired,
+  withStoredRollback,
+} from '../../http/released-clients.ts';
 import type { ServerContext } from './server-context.ts';
 
 const tag = 'Bundles';
@@ -117,7 +121,7 @@ function withOwner(problem: Problem, body: unknown): Problem {
   return typeof name === 'string' ? { ...problem, [kind]: name.slice(0, 200) } : problem;
 }
 
-function importRoute({ bundles, catalog }: ServerContext): Endpoint {
+function importRoute({ bundles, catalog, triggers }: ServerContext): Endpoint {
   const route = bodyEndpoint({
     method: 'POST',
     path: '/api/v1/bundles',
@@ -171,6 +175,9 @@ function importRoute({ bundles, catalog }: ServerContext): Endpoint {
         ...(functions && { functions }),
         dag: sent.dag && restored(sent.dag),
         dags: sent.dags?.map(restored),
+        triggers: sent.triggers?.map((one) =>
+          withStoredRollback(headers, one, triggers.get(one.name)),
+        ),
       };
       const taken = await bundles.take(body, { isDryRun, mayInstall: caller.role === 'owner' });
       return answerResult(taken, (answer) => json(200, answer));

@@ -16,7 +16,7 @@ import {
   revalidationHeader,
   tagged,
 } from '../../http/preconditions.ts';
-import { contractHeader, readableRows } from '../../http/released-clients.ts';
+import { contractHeader, readableRows, withStoredRollback } from '../../http/released-clients.ts';
 import type { ServerContext } from './server-context.ts';
 
 const tag = 'Triggers';
@@ -86,7 +86,9 @@ const putTrigger = (context: ServerContext): Endpoint =>
       'unavailable',
     ],
     handle: async (input, body) => {
-      const named = { ...body, name: input.param('name'), arguments: argumentsIn(input.rawBody) };
+      const name = input.param('name');
+      const whole = withStoredRollback(input.headers, body, context.triggers.get(name));
+      const named = { ...whole, name, arguments: argumentsIn(input.rawBody) };
       const saved = await context.triggers.put(named, preconditionOf(input));
       if (!saved.ok) return refuseWrite(context, input, saved.failure);
       const { trigger, created } = saved.value;

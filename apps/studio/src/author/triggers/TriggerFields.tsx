@@ -164,6 +164,17 @@ export function CallerFields(props: FieldsProps) {
         placeholder="the header, or such as request.body.id"
         hint="The same value sent again gets the first response, and nothing runs."
       />
+      <Row title="Server errors">
+        <label className={styles['option']}>
+          <input
+            type="checkbox"
+            checked={form.rollbackOn5xx === true}
+            disabled={!mayChange}
+            onChange={({ target }) => change({ rollbackOn5xx: target.checked || undefined })}
+          />
+          Roll back on a 5xx response
+        </label>
+      </Row>
     </>
   );
 }

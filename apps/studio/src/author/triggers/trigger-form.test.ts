@@ -16,6 +16,7 @@ test.each<Omit<TriggerDetail, keyof typeof saved>>([
       ...http,
       cors: { origins: ['https://a.example', '*'] },
       idempotencyKey: 'request.text',
+      rollbackOn5xx: true,
     },
     arguments: { node: { x: { $ref: 'key' } } },
     consistency: 'causal',
@@ -29,6 +30,10 @@ test.each<Omit<TriggerDetail, keyof typeof saved>>([
   const form = formOf({ ...saved, ...body }, now);
   expect(errorsOf(form)).toEqual({});
   expect(bodyOf(form, false)).toEqual({ ...body, enabled: false });
+});
+
+test('a new endpoint rolls back on a server error', () => {
+  expect(bodyOf(newForm('http', undefined, [], now), true).http?.rollbackOn5xx).toBe(true);
 });
 
 test('a new trigger gets a free name, and each field that cannot be sent an error', () => {

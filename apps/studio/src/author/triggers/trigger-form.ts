@@ -20,6 +20,7 @@ export interface TriggerForm {
   readonly idempotencyKey: string;
   /** No field changes it, and saving keeps it. */
   readonly keepBodies?: boolean | undefined;
+  readonly rollbackOn5xx: boolean | undefined;
   readonly timing: 'cron' | 'every' | 'at';
   readonly cron: string;
   readonly timezone: string;
@@ -57,6 +58,7 @@ export function newForm(
     ...{ origins: '', idempotencyKey: '', timing: 'cron', cron: '0 7 * * 1-5', everySeconds: '60' },
     timezone: new Intl.DateTimeFormat().resolvedOptions().timeZone,
     at: nextHour.toISOString().replace('.000', ''),
+    rollbackOn5xx: true,
     prefix: '',
     arguments: '',
     consistency: 'default',
@@ -81,6 +83,7 @@ export function formOf(trigger: TriggerDetail, now: Date): TriggerForm {
       origins: [http.cors?.origins ?? []].flat().join(', '),
       idempotencyKey: http.idempotencyKey ?? '',
       keepBodies: http.keepBodies,
+      rollbackOn5xx: http.rollbackOn5xx,
     }),
     ...(schedule && scheduleFields(schedule)),
     ...key,
@@ -99,6 +102,7 @@ function httpOf({
   origins,
   idempotencyKey,
   keepBodies,
+  rollbackOn5xx,
 }: TriggerForm): TriggerBody['http'] {
   const listed = origins.split(/[\s,]+/u).filter((origin) => origin !== '');
   return {
@@ -108,6 +112,7 @@ function httpOf({
     cors: listed.length === 0 ? undefined : { origins: listed },
     idempotencyKey: unlessBlank(idempotencyKey),
     keepBodies,
+    rollbackOn5xx,
   };
 }
 

@@ -93,6 +93,7 @@ import {
   platformFailureOf,
   timeoutDetail,
 } from './late-runs.ts';
+import { rollbackOf, warnOfServerError } from './server-errors.ts';
 import { OwnFaults } from './own-faults.ts';
 import { RetiredVersions } from './retired-versions.ts';
 import { SpaceTurns } from './space-turns.ts';
@@ -604,6 +605,7 @@ export class Invocations {
     const { unhandled, checkpoint } = invocation.attempt.results;
     const sideBySide = sideBySideKeyOf(session);
     const tooMany = refusalOfStarts(session);
+    const failure = unhandled ?? rollbackOf(invocation);
     // Its update has read the session's own write, which others may have replaced since the flush.
     const flushed = invocation.attempt.commits.firstFlushedOf(session.validated?.keys());
     if (conflict !== undefined) {
@@ -611,8 +613,8 @@ export class Invocations {
       this.#restart(invocation, reasonOf(merged, cause), session.participants);
     } else if (flushed !== undefined) this.#fail(invocation, updatedAfterFlush(flushed));
     else if (sideBySide !== undefined) this.#runInSequence(invocation, sideBySide);
-    else if (unhandled !== undefined)
-      this.#failIfValid(invocation, versionsToValidate(session), unhandled);
+    else if (failure !== undefined)
+      this.#failIfValid(invocation, versionsToValidate(session), failure);
     else if (mismatched !== undefined) {
       this.#fail(invocation, {
         type: 'lattice-mismatch',
@@ -843,6 +845,7 @@ export class Invocations {
     answer?: InvocationAnswer,
   ): void {
     const { number: attempt, state } = invocation.attempt;
+    warnOfServerError(this.#ports.events, invocation, session);
     this.#placer.shares.onOutcome(invocation, undefined);
     this.#dispatcher.releaseShares(invocation);
     const notice = { caches: session.participants, committed, final: true, attempt };

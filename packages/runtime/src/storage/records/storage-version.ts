@@ -51,6 +51,7 @@
  *    A definition may have `onFailure`. A run names its family and its handler, and each retry has a record.
  *    The request of a retry names the `firstRun` of its family.
  *    A note may be a signal, and a value that a run keeps for a wait may name its `caller`.
+ *    An endpoint may say `rollbackOn5xx`, and the request of its run `on5xx`.
  */
 export const STORAGE_VERSION = 13;
 

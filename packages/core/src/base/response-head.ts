@@ -1,0 +1,104 @@
+/**
+ * The status and headers of the HTTP response that a run's result describes. The scheduler needs the status
+ * before the commit, and the endpoint afterwards.
+ */
+import type { EncodedValue } from './ids.ts';
+
+/** `fault` completes "The response has …", and quotes nothing of the result. */
+export interface UnusableResponse {
+  readonly fault: string;
+}
+
+interface ResponseHead {
+  readonly status: number;
+  /** By lower-case name. */
+  readonly headers: Map<string, string[]>;
+}
+
+type Members = Readonly<Record<string, unknown>>;
+
+/** The server frames the response. A service worker with a wider scope would serve other spaces' paths. */
+const NOT_A_FUNCTIONS: ReadonlySet<string> = new Set([
+  'connection',
+  'content-length',
+  'keep-alive',
+  'proxy-connection',
+  'service-worker-allowed',
+  'te',
+  'trailer',
+  'transfer-encoding',
+  'upgrade',
+]);
+
+const HEADER_NAME = /^[\w!#$%&'*+.^`|~-]+$/u;
+const HEADER_VALUE = /^[\t\u0020-\u007E\u0080-\u00FF]*$/u;
+/** Forwarding machines and most clients read no more. */
+const HEADERS_LENGTH_MAX = 15 * 1024;
+
+const hasMembers = (value: unknown): value is Members =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+
+function headerTextOf(name: string, value: unknown): string | undefined {
+  if (typeof value !== 'string' && typeof value !== 'number' && typeof value !== 'boolean')
+    return undefined;
+  const text =
+    name === 'location'
+      ? String(value)
+          .toWellFormed()
+          .replaceAll(/\P{ASCII}+/gu, encodeURIComponent)
+      : String(value);
+  return HEADER_NAME.test(name) && HEADER_VALUE.test(text) ? text : undefined;
+}
+
+/** Takes `multiValueHeaders` and `cookies` too, which handlers for API Gateway return. */
+function headersOf(result: Members): Map<string, string[]> | undefined {
+  const headers = new Map<string, string[]>();
+  const groups = [
+    result['headers'],
+    result['multiValueHeaders'],
+    { 'set-cookie': result['cookies'] },
+  ];
+  for (const group of groups.map((one) => one ?? {})) {
+    if (!hasMembers(group)) return undefined;
+    for (const [written, values] of Object.entries(group)) {
+      const name = written.toLowerCase();
+      for (const value of [values ?? []].flat()) {
+        const text = headerTextOf(name, value);
+        if (text === undefined) return undefined;
+        if (NOT_A_FUNCTIONS.has(name)) continue;
+        const known = headers.get(name) ?? [];
+        known.push(text);
+        headers.set(name, known);
+      }
+    }
+  }
+  return headers;
+}
+
+/** @param result has a `statusCode` */
+export function headOfResponse(result: Members): ResponseHead | UnusableResponse {
+  const { statusCode } = result;
+  // API Gateway takes a status in quotes, and published handlers rely on that.
+  const status = typeof statusCode === 'string' ? Number(statusCode) : statusCode;
+  if (typeof status !== 'number' || !Number.isInteger(status) || status < 200 || status > 599)
+    return { fault: 'a statusCode that is not a whole number from 200 to 599' };
+  const headers = headersOf(result);
+  if (headers === undefined) return { fault: 'a header that HTTP does not allow' };
+  const lines = [...headers].flatMap(([name, values]) => values.map((one) => `${name}: ${one}`));
+  return lines.join('\r\n').length > HEADERS_LENGTH_MAX
+    ? { fault: 'more than 15 KB of headers' }
+    : { status, headers };
+}
+
+/** False for most results, without parsing them. */
+export const mayDescribeResponse = (result: EncodedValue): boolean =>
+  result.startsWith('{') && result.includes('"statusCode":');
+
+/** Completes "The response has …" if the caller gets a status of 500 or above for this result. */
+export function serverErrorOf(result: EncodedValue): string | undefined {
+  const value: unknown = mayDescribeResponse(result) ? JSON.parse(result) : undefined;
+  if (!hasMembers(value) || !Object.hasOwn(value, 'statusCode')) return undefined;
+  const head = headOfResponse(value);
+  if ('fault' in head) return head.fault;
+  return head.status >= 500 ? `the status ${head.status}` : undefined;
+}
