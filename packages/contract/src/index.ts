@@ -203,7 +203,16 @@ export {
   secretList,
 } from './http/secrets.ts';
 export { dagEdge, dagNode } from './http/dag-parts.ts';
-export { dagBody, type DagBody, dagDetail, type DagDetail, dagList } from './http/dags.ts';
+export {
+  dagBody,
+  type DagBody,
+  dagDetail,
+  type DagDetail,
+  dagList,
+  type DagWarning,
+  savedDag,
+  type SavedDag,
+} from './http/dags.ts';
 export {
   type Example,
   exampleInstallBody,

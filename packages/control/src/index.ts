@@ -144,6 +144,7 @@ export { repeat, sleep } from './service/repeat.ts';
 export { listening, type Service, ServiceList } from './service/service.ts';
 export { boundReached, boundsOf, SPACE_BOUNDS } from './service/space-bounds.ts';
 export { termStore } from './service/term-store.ts';
+export { dagWarningsOf } from './catalog/dag-warnings.ts';
 export { isUpgrading, refusalDuringUpgrade, upgradeOf } from './service/upgrade.ts';
 export { following, makeSpaceControl, type SpaceControl } from './spaces/space-control.ts';
 export { SpaceDirectory } from './spaces/space-directory.ts';

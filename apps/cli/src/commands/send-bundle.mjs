@@ -19,6 +19,7 @@ import { withFields } from '../base/user-text.mjs';
  * @property {{ name: string, from: string, to: string }[]} [formChanges]
  * @property {string[]} [keptPorts]
  * @property {Warning[]} [warnings]
+ * @property {{ dag: string, detail: string }[]} [dagWarnings]
  * @typedef {{ function: string, detail: string, file?: string, line?: number, column?: number }} Warning
  */
 
@@ -83,6 +84,7 @@ export function remarksOn({ server: { address, space }, options }, answer, pathO
           `${[pathOf(one), one.line ?? [], one.column ?? []].flat().join(':')}: warning: ${one.detail}`,
       ),
     ),
+    ...(answer.dagWarnings ?? []).map(({ dag, detail }) => `dags/${dag}: warning: ${detail}`),
     ...breaks.map((name) => `The new parameters do not fit the DAG ${name}.`),
     ...missingSecrets.map(
       (name) =>
@@ -140,7 +142,7 @@ export async function printOutcomes({ server, options }, answer, listsUnchanged 
   if (keys?.kept) await print(`kept       ${counted(keys.kept, 'key')} with another value`);
   if (rows.length === 0 && keys === undefined) await remark('Nothing has changed.');
   for (const [name, { warning }] of ofTriggers ?? [])
-    if (warning) await remark(`${name}: ${warning}`);
+    for (const line of warning?.split('\n') ?? []) await remark(`${name}: ${line}`);
 }
 
 /**

@@ -466,7 +466,7 @@ function setSum(measure) {
 }
 var DAY = String.raw`(\d{4})-(\d\d)-(\d\d)`;
 var TIME = String.raw`T(\d\d):([0-5]\d)(?::([0-5]\d)(?:\.(\d+))?)?`;
-var ZONE = String.raw`Z|([+-])([01]\d|2[0-3]):([0-5]\d)`;
+var ZONE = String.raw`Z|([+-])([01]\d|2[0-3])(?::?([0-5]\d))?`;
 var ISO_TIME = new RegExp(`^${DAY}(?:${TIME}(?:${ZONE}))?$`, "u");
 function daysBefore(year, month) {
 	const years = month > 2 ? year : year - 1;
@@ -1896,20 +1896,25 @@ function optionsOf(call, options, first, second) {
 var isCount = (value, max) => typeof value === "number" && value >= 1 && value <= max && value % 1 === 0;
 var warned = list();
 var warnedSlot = -1;
-function warnOfOptions(slot, call, options, known) {
-	if (typeof options !== "object" || options === null || isArray(options)) return;
+function warnOnce(slot, text) {
 	if (warnedSlot !== slot) warned = list();
 	warnedSlot = slot;
+	if (warned.length >= WARNINGS_MAX) return;
+	for (let other = 0; other < warned.length; other += 1) if (warned[other] === text) return;
+	warned[warned.length] = text;
+	writeText(slot, "warn", text);
+}
+var isOptions = (value) => typeof value === "object" && value !== null && !isArray(value) && !("getTime" in value);
+function warnOfOptions(slot, call, options, known) {
+	if (!isOptions(options)) {
+		if (known !== void 0 && (options ?? void 0) !== void 0) warnOnce(slot, `${call} ignores its last argument, which is not an object, { ${known} }.`);
+		return;
+	}
 	const names = keys(options);
-	for (let index = 0; index < names.length && warned.length < WARNINGS_MAX; index += 1) {
+	for (let index = 0; index < names.length; index += 1) {
 		if (names[index] === known) continue;
 		const remedy = known === void 0 ? "It has no options." : `Its only option is ${known}${known === "at" ? "" : ", in milliseconds"}.`;
-		const text = `${call} ignores the option ${toText(names[index])}. ${remedy}`;
-		let isNew = true;
-		for (let other = 0; other < warned.length; other += 1) if (warned[other] === text) isNew = false;
-		if (!isNew) continue;
-		warned[warned.length] = text;
-		writeText(slot, "warn", text);
+		warnOnce(slot, `${call} ignores the option ${toText(names[index])}. ${remedy}`);
 	}
 }
 function ttlOf(slot, call, options) {
@@ -2014,6 +2019,7 @@ function invoke(slot, name, given) {
 	return askOrThrow(slot, "invoke", values);
 }
 function startRun(slot, name, given, options) {
+	if (!isOptions(options ?? {})) throw new TypeErrorConstructor("cloud.start: the third argument is an object, { at }, with a time as toISOString() gives it.");
 	warnOfOptions(slot, "cloud.start", options, "at");
 	const at = typeof options === "object" && options !== null && "at" in options ? options.at : void 0;
 	if (at !== void 0 && (typeof at !== "string" || at === "")) throw new TypeErrorConstructor("cloud.start: at is a time in ISO 8601, as toISOString() gives it.");

@@ -5,6 +5,8 @@ import {
   dagDetail,
   dagList,
   type DagTraffic,
+  type SavedDag,
+  savedDag,
   type TrafficSelection,
   dagTraffic,
   type VersionList,
@@ -45,8 +47,8 @@ export const putDag = (
   name: string,
   body: DagBody,
   options?: WriteOptions,
-): Promise<ApiResult<DagDetail>> =>
-  client.request('PUT', path(name), { ...options, schema: dagDetail, body });
+): Promise<ApiResult<SavedDag>> =>
+  client.request('PUT', path(name), { ...options, schema: savedDag, body });
 
 export const deleteDag = (
   client: Client,

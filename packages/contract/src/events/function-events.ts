@@ -36,6 +36,7 @@ export const functionFinished = z.object({
       type: z.string(),
       name: z.string(),
       message: z.string(),
+      code: z.string().optional(),
       stack: z.string().optional(),
       file: z.string().optional(),
       line: z.number().optional(),

@@ -3,7 +3,7 @@
  */
 import * as z from 'zod';
 import { capsuleKinds, isKey, KEY_LENGTH_MAX } from '@stormglass/core';
-import { dagBody } from './dags.ts';
+import { dagBody, dagWarning } from './dags.ts';
 import { functionBody, functionWarning } from './functions.ts';
 import { keyBody } from './keys.ts';
 import { triggerBody } from './triggers.ts';
@@ -81,6 +81,8 @@ export const bundleImported = z.object({
   missingSecrets: z.array(z.string()).optional(),
   /** The things that the bundle's functions use and Stormglass lacks. */
   warnings: z.array(functionWarning.extend({ function: z.string() })).optional(),
+  /** The places where the bundle's DAGs, or those that run them, may not do what was drawn. */
+  dagWarnings: z.array(dagWarning).optional(),
   /** The names that `prune` or a rollback has deleted. */
   deleted: names.optional(),
   /** The functions that are called in another form from now on. */

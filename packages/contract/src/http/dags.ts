@@ -36,6 +36,7 @@ export const dagBody = z.strictObject({
   sources: z.array(z.string()).optional(),
   sinks: z.array(z.string()).optional(),
   etag: z.string().optional(),
+  warning: z.string().optional(),
 });
 export type DagBody = Omit<z.input<typeof dagBody>, 'nodes'> & { nodes: DagNode[] };
 
@@ -54,5 +55,19 @@ export const dagDetail = z.object({
   layout: z.record(z.string(), z.object({ x: z.number(), y: z.number() })).optional(),
 });
 export type DagDetail = z.infer<typeof dagDetail>;
+
+/** The answer to a PUT. */
+export const savedDag = dagDetail.extend({
+  /** A line for each place where the DAG may not do what was drawn (docs/flows.md#warnings). */
+  warning: z.string().optional(),
+});
+export type SavedDag = z.infer<typeof savedDag>;
+
+export const dagWarning = z.object({
+  dag: z.string(),
+  node: z.string().optional(),
+  detail: z.string(),
+});
+export type DagWarning = z.infer<typeof dagWarning>;
 
 export const dagList = z.object({ dags: z.array(dagDetail) });

@@ -101,7 +101,7 @@ export const triggerDetail = z.object({
   url: z.string().optional(),
   /** The next due time of an enabled schedule (ISO 8601). */
   nextRunAt: z.string().optional(),
-  /** The target needs a port that looks like a parameter of another platform's function. */
+  /** A line for each reason why the trigger may not run as meant. */
   warning: z.string().optional(),
 });
 export type TriggerDetail = z.infer<typeof triggerDetail>;

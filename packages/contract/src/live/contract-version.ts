@@ -40,6 +40,7 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  *     `keys.listed` names its `limit`.
  *     An edge may be `required`, and a skip names the node that such an edge comes `from`.
  *     `invocation.resumed` may name its `caller`.
+ *     The error of a call has its `code`.
  */
 export const CONTRACT_VERSION = 20;
 

@@ -2,7 +2,7 @@
  * Compares the definitions of a bundle with those of a space, and decides what becomes of each. It checks
  * DAGs and triggers against the functions as they will be, so that they can change together.
  */
-import type { BundleImported, ConflictChoice } from '@stormglass/contract';
+import type { BundleImported, ConflictChoice, DagWarning } from '@stormglass/contract';
 import { mapInSlices } from '../service/map-in-slices.ts';
 import {
   type Dag,
@@ -19,6 +19,7 @@ import {
   withSubDags,
 } from '@stormglass/core';
 import { emptyDag, NOUNS } from '../catalog/catalog.ts';
+import { dagWarningsOf } from '../catalog/dag-warnings.ts';
 import { type DagDraft, type FunctionDraft, withCallees, withHandler } from '../catalog/drafts.ts';
 import { handlerInUse, kindOf, refusalOfOnFailure } from '../catalog/handlers.ts';
 import { areEqualDags, areEqualFunctions } from '../catalog/equal-versions.ts';
@@ -163,7 +164,7 @@ export class ImportPlan {
       dags: this.#changedDags(),
       triggers: this.#changedTriggers(),
       removed: this.#removedInOrder(),
-      answer: this.#answer(),
+      answer: { ...this.#answer(), dagWarnings: unlessEmpty(await this.#dagWarnings()) },
     });
   }
 
@@ -324,6 +325,17 @@ export class ImportPlan {
       ...(removed?.dags ?? []).map((name) => handlerInUse('dag', name, users)),
       ...[...brought, ...mayBreak].map((one) => refusalOfOnFailure(cluster, one, find)),
     ].find((failure) => failure !== undefined);
+  }
+
+  /** Also of the unchanged DAGs: a warning stands until its cause is gone. */
+  #dagWarnings(): Promise<DagWarning[]> {
+    const { catalog, cluster } = this.#deps;
+    const removed = new Set(this.#drafts.removed?.dags);
+    return dagWarningsOf(cluster.ports.turns, {
+      saved: [...this.#dags.drafts().values(), ...this.#dags.equal],
+      present: catalog.dags.all().filter(({ name }) => !removed.has(name)),
+      functionOf: this.#functionAfter,
+    });
   }
 
   #checkTriggers(): Promise<Failure | undefined> {

@@ -46,10 +46,10 @@ function pastOf({
 }: Extract<EventRecord, { kind: 'function.finished' }>): Given | undefined {
   if (status === 'succeeded') return { status: 'returned', value: result };
   if (error === undefined || !isProblemType(error.type)) return undefined;
-  const { type, name, message, stack = '' } = error;
+  const { type, name, message, code, stack = '' } = error;
   return {
     status: 'failed',
-    failure: { type, detail: message, node, error: { name, message, stack } },
+    failure: { type, detail: message, node, error: { name, message, stack, code } },
   };
 }
 
@@ -116,9 +116,8 @@ export function givenOfRerun(
     else if (outcome.status === 'returned') given.set(id, mocked(outcome.value));
     else {
       // A failure that none of the running nodes is there to handle must not fail the new run.
-      const isHandled = takenEdges(edges, outcome)
-        .keys()
-        .some(({ to }) => running.has(to));
+      const taken = takenEdges(edges, outcome);
+      const isHandled = !taken.ok || taken.value.keys().some(({ to }) => running.has(to));
       given.set(id, outcome.status === 'failed' && isHandled ? { ...outcome, ...MARKS } : SKIPPED);
     }
   }

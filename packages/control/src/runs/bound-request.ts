@@ -178,6 +178,7 @@ export function requestOf(
     keepsResults: request.keepsResults,
     depth: request.depth,
     on5xx: request.on5xx,
+    watch: request.watch,
     given: request.given,
     only: request.only,
     isTokenBinding,

@@ -2,11 +2,10 @@
  * The times at which a schedule is due, in milliseconds since 1970.
  */
 import type { ScheduleTrigger } from '@stormglass/contract';
-import { dateAt, parseTime, startOfYearMs } from '../service/calendar.ts';
+import { dateAt, startOfYearMs } from '../service/calendar.ts';
 import { shown } from '../service/json-values.ts';
-import { fail, type Failure, must, type Result, succeed } from '@stormglass/core';
+import { fail, type Failure, msOfIsoTime, must, type Result, succeed } from '@stormglass/core';
 import type * as Croner from 'croner';
-import * as z from 'zod';
 
 export interface DueTimes {
   /** Set if the schedule is due only once. */
@@ -20,17 +19,13 @@ export interface DueTimes {
 /** Later times have no year of four digits. */
 const TIME_MS_MAX = startOfYearMs(10_000) - 1;
 
-const ISO_TIME =
-  /^(?<date>\d{4}-\d\d-\d\d)(?:T(?<time>\d\d:\d\d(?::\d\d(?:\.\d+)?)?)(?<offset>Z|[+-]\d\d:?\d\d)?)?$/u;
-
 const invalid = (field: string, detail: string): Result<never> =>
   fail({ type: 'invalid-request', detail: `schedule/${field} ${detail}` });
 
 function once(at: string): Result<DueTimes> {
-  const { date, time = '00:00', offset = 'Z' } = ISO_TIME.exec(at)?.groups ?? {};
-  const atMs = parseTime(`${date}T${time}${offset}`);
-  // `parseTime` takes 30 February for a day in March.
-  if (Number.isNaN(atMs) || !z.iso.date().safeParse(date).success)
+  // Without an offset it is UTC.
+  const atMs = msOfIsoTime(at) ?? msOfIsoTime(`${at}Z`);
+  if (atMs === undefined)
     return invalid('at', `takes ISO 8601, such as 2030-01-31T07:00:00Z; got ${shown(at)}.`);
   return succeed({
     onlyMs: atMs,

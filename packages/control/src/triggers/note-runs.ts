@@ -212,6 +212,7 @@ export class NoteRuns {
     const { triggers, invocations } = this.#deps;
     if (scope.signal.aborted) return undefined;
     const { id, depth } = note;
+    const ofNote = { depth, ...(note.kind === 'change' && { watch: note.trigger }) };
     const plan = note.kind === 'start' ? this.#planOfStart(note) : this.#planOfChange(note);
     if (plan === undefined) {
       triggers.watches.trim(scope.signal);
@@ -226,7 +227,7 @@ export class NoteRuns {
     const submit = async (more?: Pick<BoundRequest, 'startAtMs'>) =>
       bound.ok
         ? invocations.submit(
-            { ...bound, value: { ...bound.value, ...origin, depth, ...more } },
+            { ...bound, value: { ...bound.value, ...origin, ...ofNote, ...more } },
             acceptedIdentity(id),
             true,
             { id, savedWith: [] },

@@ -10,7 +10,6 @@ import {
   fail,
   type Failure,
   type FunctionDefinition,
-  functionForms,
   hasDefault,
   invocationLevel,
   type NodeId,
@@ -111,34 +110,6 @@ export function openPortsOf(
     }
   }
   return succeed({ target, ports });
-}
-
-/** Parameters with these names are most likely those of another platform's signature. */
-const OF_PLATFORMS: ReadonlySet<string> = new Set(['context', 'req', 'callback', 'params']);
-
-/** Says which forms exist, if the target needs a port that no caller is likely to fill. */
-export function formWarningOf({ ports }: OpenPorts): string | undefined {
-  const port = ports.find(
-    ({ name, required, fixed }) => required && !fixed && OF_PLATFORMS.has(name),
-  );
-  return (
-    port &&
-    `${port.node} needs a value for its port ${port.name}, and does not run without one. If it was written for ` +
-      `another platform, name its "form". The forms are ${functionForms.join(', ')}.`
-  );
-}
-
-const ASKS_FOR_KEY = /\bauthLevel\s*:\s*['"`](function|admin)\b/u;
-
-/** For an endpoint that anybody may call: says so if Azure would have asked for a key. */
-export function authLevelWarningOf({ ports }: OpenPorts): string | undefined {
-  for (const { node, eventOf: own } of ports) {
-    const texts = own?.runsAs === 'azure' ? [own.source, ...Object.values(own.files ?? {})] : [];
-    const level = texts.map((text) => ASKS_FOR_KEY.exec(text)?.[1]).find(Boolean);
-    if (level !== undefined)
-      return `${node} has the authLevel ${level}, which has no effect here: with "auth": "none" anybody may call it. Set "auth": "api-key".`;
-  }
-  return undefined;
 }
 
 /** A body grows by escapes, and with each port that gets it. The message to a worker has 64 MB at most. */

@@ -30,14 +30,8 @@ import { idOf, newId, newNonce } from '../catalog/definitions.ts';
 import { checkTrigger, type NamedBody, type Targets } from './check-trigger.ts';
 import { KeyWatches } from './key-watches.ts';
 import { parsePath, shapeOf } from './path-pattern.ts';
-import {
-  fillPorts,
-  authLevelWarningOf,
-  formWarningOf,
-  type OpenPorts,
-  openPortsOf,
-  type PortValues,
-} from './open-ports.ts';
+import { fillPorts, type OpenPorts, openPortsOf, type PortValues } from './open-ports.ts';
+import { warningOf } from './trigger-warnings.ts';
 
 interface TriggersDependencies {
   readonly cluster: ControlCluster;
@@ -190,10 +184,7 @@ export class Triggers {
       ...this.bodyOf(trigger),
       url: http && urlOf() + http.path,
       nextRunAt: schedule && enabled ? this.#schedules?.nextRunAt(trigger) : undefined,
-      warning: open.ok
-        ? (formWarningOf(open.value) ??
-          (http?.auth === 'none' ? authLevelWarningOf(open.value) : undefined))
-        : undefined,
+      warning: warningOf(trigger, open.ok ? open.value : undefined),
     };
   }
 

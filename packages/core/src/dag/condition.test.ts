@@ -5,7 +5,14 @@ import { conditionOf, parseCondition } from './condition.ts';
 
 function valueOf(text: string, result: unknown): unknown {
   const condition = conditionOf(text);
-  return condition.about === 'else' ? 'else' : condition.evaluate({ result });
+  if (condition.about === 'else') return 'else';
+  const value = condition.evaluate(condition.about === 'error' ? { error: result } : { result });
+  return value.ok ? value.value : value.failure;
+}
+
+function mistakeOf(text: string) {
+  const condition = conditionOf(text);
+  return condition.about === 'else' ? undefined : condition.mistake;
 }
 
 test.each([
@@ -17,7 +24,12 @@ test.each([
   ['result.__proto__', JSON.parse('{"__proto__": 1}'), 1],
   ['result == 1', '1', false],
   ['result == null', undefined, false],
-  ['result < 2 || result >= 2', '1', false],
+  ['result < 2 || result >= 2', undefined, false],
+  ['result < 2 || result >= 2', null, false],
+  ["result < 'b'", 'a', true],
+  ["result == 'none' || result > 2", 'none', true],
+  ["error.code == 429 && error.code == '429' && 400 < error.code", { code: '429' }, true],
+  ['error.code == 0', { code: '' }, false],
   ["result.name || 'nobody'", {}, 'nobody'],
   [String.raw`result === 'it\'s'`, "it's", true],
   ['!result > -1.5', 0, false],
@@ -41,6 +53,62 @@ test.each([
   ['('.repeat(100_000), 1_000, 'at most 1000'],
 ])('refusal %#', (text, at, reason) => {
   expect(parseCondition(text)).toEqual({ ok: false, at, reason: expect.stringContaining(reason) });
+});
+
+test.each([
+  ['result.total > 500', { total: '900' }, 'the text "900" with the number 500'],
+  ["!('1' <= result)", 2, 'the text "1" with the number 2'],
+  ['error.code >= 500', { code: 'BUSY' }, 'the text "BUSY" with the number 500'],
+  ['1 < result', 'x'.repeat(201), 'the number 1 with a text of 201 characters'],
+])('%s cannot order a text and a number', (text, result, values) => {
+  const detail = expect.stringContaining(`\`${text}\` compares ${values}.`);
+  expect(valueOf(text, result)).toEqual({ type: 'invalid-condition', detail });
+});
+
+test('a text means what it means in JavaScript, in each of its spellings', () => {
+  const hex = (code: number, digits: number) => code.toString(16).padStart(digits, '0');
+  const spelled = fc.string({ unit: 'binary', minLength: 1, maxLength: 1 }).chain((character) => {
+    const point = character.codePointAt(0) ?? 0;
+    const units = character.split('').map((unit) => `\\u${hex(unit.charCodeAt(0), 4)}`);
+    const spellings = [
+      JSON.stringify(character).slice(1, -1),
+      `\\u{${hex(point, 1)}}`,
+      units.join(''),
+    ];
+    return fc.constantFrom(...spellings.map((spelling) => [spelling, character] as const));
+  });
+  const short = fc.constantFrom<readonly [string, string]>(
+    ...Object.entries({
+      n: '\n',
+      t: '\t',
+      r: '\r',
+      b: '\b',
+      f: '\f',
+      v: '\v',
+      xe9: 'é',
+      '0 ': '\0 ',
+    })
+      .concat([...`\\'"d`].map((same) => [same, same]))
+      .map(([letters, meant]) => [`\\${letters}`, meant] as const),
+  );
+  fc.assert(
+    fc.property(fc.array(fc.oneof(spelled, short)), (parts) => {
+      const text = `"${parts.map(([spelling]) => spelling).join('')}"`;
+      expect(valueOf(text, undefined)).toBe(parts.map(([, meant]) => meant).join(''));
+      expect(mistakeOf(text)).toBeUndefined();
+    }),
+  );
+});
+
+test.each([
+  [String.raw`result == 'C:\users'`, 13, 'no valid escape'],
+  [String.raw`result['\x4']`, 8, 'no valid escape'],
+  [String.raw`'\01'`, 1, 'no valid escape'],
+  [String.raw`'\u{110000}'`, 1, 'no valid escape'],
+  ['error && error.status == 429', 9, 'No error has `status`'],
+  ['error.message.text', 0, 'No error has `message.text`'],
+])('%s still runs, but has a mistake', (text, at, reason) => {
+  expect(mistakeOf(text)).toEqual({ at, reason: expect.stringContaining(reason) });
 });
 
 test('an expression over numbers means what it means in JavaScript', () => {

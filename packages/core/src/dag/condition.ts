@@ -6,33 +6,35 @@
  *     test = side [ ( == != === !== < <= > >= ) side ]
  *     side = '!' side | '(' or ')' | number | text | true | false | null | undefined | path
  *     path = ('result' | 'error') { '.' name | '[' number ']' | '[' text ']' }
- *
- * They mean what JavaScript means, except that a missing member is `undefined` at any depth, only own
- * properties are seen, and no comparison converts a type.
  */
 import { assert } from '../base/assert.ts';
+import type { Result } from '../base/failure.ts';
 import type { DagEdge } from './dag.ts';
+import { COMPARISONS, type ConditionSubject, evaluate, type Expression } from './expression.ts';
 import { FLOW_LIMITS } from './flow-limits.ts';
 
-/** The decoded result of a call, or its error as `{name, message, type, node}`. */
-export type ConditionSubject = { readonly result: unknown } | { readonly error: unknown };
-
-type Evaluate = (subject: ConditionSubject) => unknown;
+/** A fault in a condition's text. `reason` has no full stop, and `at` counts characters from 0. */
+interface Fault {
+  readonly reason: string;
+  readonly at: number;
+}
 
 export type Condition =
   | { readonly about: 'else' }
   | {
       readonly about: 'result' | 'error';
+      readonly expression: Expression;
       /** A condition holds if this value is truthy. */
-      readonly evaluate: Evaluate;
+      readonly evaluate: (subject: ConditionSubject) => Result<unknown>;
       /** It names neither result nor error, and counts as one about the result. */
       readonly isConstant: boolean;
+      /** Saving refuses it. Earlier releases did not, so a stored DAG may have it, and still runs. */
+      readonly mistake: Fault | undefined;
     };
 
 type ParsedCondition =
   | { readonly ok: true; readonly condition: Condition }
-  /** `at` counts characters from 0. */
-  | { readonly ok: false; readonly reason: string; readonly at: number };
+  | ({ readonly ok: false } & Fault);
 
 interface Token {
   readonly kind: 'number' | 'text' | 'name' | 'sign';
@@ -79,39 +81,26 @@ function strayText([character]: string): string {
   return `A condition cannot hold \`${character}\``;
 }
 
-const unquoted = ({ source }: Token): string => source.slice(1, -1).replaceAll(/\\(.)/gu, '$1');
+const ESCAPE =
+  /\\(?:x([\da-fA-F]{2})|u([\da-fA-F]{4})|u\{0*((?:10|[\da-fA-F])?[\da-fA-F]{1,4})\}|(0)(?!\d)|(.))/gu;
+const CONTROLS = new Map(Object.entries({ b: '\b', f: '\f', n: '\n', r: '\r', t: '\t', v: '\v' }));
 
-/** Negative, zero or positive. NaN, for which no comparison holds, unless both are numbers or texts. */
-function order(left: unknown, right: unknown): number {
-  if (typeof left === 'number' && typeof right === 'number')
-    return left === right ? 0 : left - right;
-  if (typeof left !== 'string' || typeof right !== 'string') return Number.NaN;
-  return Number(left > right) - Number(left < right);
+const ERROR_MEMBERS: readonly string[] = ['name', 'message', 'code', 'type', 'node'];
+
+/** An error has a `code` as text, also if it was thrown with a number. */
+function besideNumber(side: Expression, other: Expression): Expression {
+  const isNumber = other.kind === 'constant' && typeof other.value === 'number';
+  return isNumber && side.kind === 'path' && side.names.join() === 'error,code'
+    ? { ...side, readsNumber: true }
+    : side;
 }
-
-const COMPARISONS = new Map<string, (left: unknown, right: unknown) => boolean>([
-  ['==', (left, right) => left === right],
-  ['===', (left, right) => left === right],
-  ['!=', (left, right) => left !== right],
-  ['!==', (left, right) => left !== right],
-  ['<', (left, right) => order(left, right) < 0],
-  ['<=', (left, right) => order(left, right) <= 0],
-  ['>', (left, right) => order(left, right) > 0],
-  ['>=', (left, right) => order(left, right) >= 0],
-]);
-
-const isTruthy: (value: unknown) => boolean = Boolean;
-
-const memberOf = (holder: unknown, name: string): unknown =>
-  holder === null || holder === undefined
-    ? undefined
-    : Object.getOwnPropertyDescriptor(holder, name)?.value;
 
 class Parser {
   readonly #text: string;
   readonly #tokens: readonly Token[];
   #next = 0;
   #root: 'result' | 'error' | undefined;
+  #mistake: Fault | undefined;
 
   constructor(text: string) {
     this.#text = text;
@@ -119,11 +108,18 @@ class Parser {
   }
 
   condition(): Condition {
-    const evaluate = this.#or();
+    const expression = this.#or();
     const rest = this.#tokens[this.#next];
     if (/^(?:and|or)$/iu.test(rest?.source ?? '')) this.#refuse('Say `&&` for and, `||` for or');
     if (rest !== undefined) this.#refuse(`\`${this.#text.slice(rest.at).trim()}\` is left over`);
-    return { about: this.#root ?? 'result', evaluate, isConstant: this.#root === undefined };
+    const source = this.#text.trim();
+    return {
+      about: this.#root ?? 'result',
+      expression,
+      evaluate: (subject) => evaluate(expression, source, subject),
+      isConstant: this.#root === undefined,
+      mistake: this.#mistake,
+    };
   }
 
   #refuse(reason: string, token = this.#tokens[this.#next]): never {
@@ -145,40 +141,28 @@ class Parser {
     if (!this.#skips(sign)) this.#refuse(`\`${sign}\` is missing`);
   }
 
-  #or(): Evaluate {
+  #or(): Expression {
     const left = this.#and();
-    if (!this.#skips('||')) return left;
-    const right = this.#or();
-    return (subject) => {
-      const value = left(subject);
-      return isTruthy(value) ? value : right(subject);
-    };
+    return this.#skips('||') ? { kind: 'or', left, right: this.#or() } : left;
   }
 
-  #and(): Evaluate {
+  #and(): Expression {
     const left = this.#test();
-    if (!this.#skips('&&')) return left;
-    const right = this.#and();
-    return (subject) => {
-      const value = left(subject);
-      return isTruthy(value) ? right(subject) : value;
-    };
+    return this.#skips('&&') ? { kind: 'and', left, right: this.#and() } : left;
   }
 
-  #test(): Evaluate {
+  #test(): Expression {
     const left = this.#side();
-    const compare = COMPARISONS.get(this.#tokens[this.#next]?.source ?? '');
-    if (compare === undefined) return left;
+    const sign = this.#tokens[this.#next]?.source ?? '';
+    if (!COMPARISONS.has(sign)) return left;
     this.#next += 1;
     const right = this.#side();
-    return (subject) => compare(left(subject), right(subject));
+    const sides = { left: besideNumber(left, right), right: besideNumber(right, left) };
+    return { kind: 'comparison', sign, ...sides };
   }
 
-  #side(): Evaluate {
-    if (this.#skips('!')) {
-      const operand = this.#side();
-      return (subject) => !isTruthy(operand(subject));
-    }
+  #side(): Expression {
+    if (this.#skips('!')) return { kind: 'not', operand: this.#side() };
     if (this.#skips('(')) {
       const inner = this.#or();
       this.#close(')');
@@ -187,7 +171,7 @@ class Parser {
     const name = this.#take('name');
     if (name !== undefined && !WORDS.has(name.source)) return this.#path(name);
     const value = name === undefined ? this.#literal() : WORDS.get(name.source);
-    return () => value;
+    return { kind: 'constant', value };
   }
 
   #literal(): number | string {
@@ -197,14 +181,43 @@ class Parser {
       );
     }
     const token = this.#take('number') ?? this.#take('text');
-    if (token !== undefined) return token.kind === 'text' ? unquoted(token) : Number(token.source);
+    if (token !== undefined)
+      return token.kind === 'text' ? this.#unquoted(token) : Number(token.source);
     const found = this.#tokens[this.#next]?.source;
     return this.#refuse(
       found === undefined ? 'The condition ends too early' : `\`${found}\` does not belong here`,
     );
   }
 
-  #path(first: Token): Evaluate {
+  /** Escapes are those of a JavaScript module. */
+  #unquoted({ source, at }: Token): string {
+    const inside = source.slice(1, -1);
+    let text = '';
+    let end = 0;
+    for (const {
+      0: whole,
+      1: byte,
+      2: unit,
+      3: point,
+      4: zero,
+      5: other,
+      index,
+    } of inside.matchAll(ESCAPE)) {
+      if (other !== undefined && /[\dux]/u.test(other)) {
+        const reason = `\`${whole}\` begins no valid escape. Write \`\\\\\` for a backslash`;
+        this.#mistake ??= { reason, at: at + 1 + index };
+      }
+      const meant =
+        other === undefined
+          ? String.fromCodePoint(Number.parseInt(byte ?? unit ?? point ?? zero ?? '', 16))
+          : (CONTROLS.get(other) ?? other);
+      text += inside.slice(end, index) + meant;
+      end = index + whole.length;
+    }
+    return text + inside.slice(end);
+  }
+
+  #path(first: Token): Expression {
     const root = first.source;
     if (root !== 'result' && root !== 'error') {
       this.#refuse(`\`${root}\` is not known here. Say result.${root}`, first);
@@ -222,7 +235,14 @@ class Parser {
     if (call !== undefined) {
       this.#refuse('A condition calls nothing. Compute it in the function and return it', call);
     }
-    return (subject) => path.reduce<unknown>((holder, name) => memberOf(holder, name), subject);
+    const [, member = 'name', ...below] = path;
+    // Every member of an error is a text.
+    const isKnown = ERROR_MEMBERS.includes(member) && /^(?:length|\d*)$/u.test(below.join());
+    if (root === 'error' && !isKnown) {
+      const reason = `No error has \`${path.slice(1).join('.')}\`. It has the texts ${ERROR_MEMBERS.join(', ')}`;
+      this.#mistake ??= { reason, at: first.at };
+    }
+    return { kind: 'path', names: path };
   }
 
   #member(): string | undefined {
@@ -233,7 +253,7 @@ class Parser {
     const inside =
       this.#take('number') ?? this.#take('text') ?? this.#refuse('`[ ]` holds a number or a text');
     this.#close(']');
-    return inside.kind === 'text' ? unquoted(inside) : inside.source;
+    return inside.kind === 'text' ? this.#unquoted(inside) : inside.source;
   }
 }
 
@@ -250,7 +270,7 @@ function parse(text: string): ParsedCondition {
 const PARSED_MAX = 4096;
 const parsed = new Map<string, ParsedCondition>();
 
-/** Never throws, whatever the text holds. A `reason` has no full stop. Memoized: every run asks again. */
+/** Never throws, whatever the text holds. Memoized: every run asks again. */
 export function parseCondition(text: string): ParsedCondition {
   const { conditionLengthMax: lengthMax } = FLOW_LIMITS;
   if (text.length > lengthMax) {

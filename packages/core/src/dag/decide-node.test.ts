@@ -1,5 +1,11 @@
+// When a node runs, and the warnings of saving about that.
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { isErrorEdge } from './condition.ts';
+import type { DagEdge } from './dag.ts';
 import { type DecidedEdge, decideNode } from './decide-node.ts';
+import { edgeWarningsOf } from './edge-warnings.ts';
+import { type NodeOutcome, takenEdges } from './taken-edges.ts';
 
 const taken = (parameter?: string, value?: string): DecidedEdge => ({
   from: 'f',
@@ -44,4 +50,159 @@ test.each([
   ['`false` alone changes nothing', [taken('a', '1'), says(false, untaken())], LACKS_AFTER],
 ])('when a node runs: %s', (_, incoming, decision) => {
   expect(decideNode(incoming, (parameter) => parameter !== 'optional')).toEqual(decision);
+});
+
+const SIGNATURE = {
+  parameters: [
+    { name: 'needed', required: true },
+    { name: 'optional', required: false },
+  ],
+};
+
+function warningsOf(edges: readonly DagEdge[]) {
+  const ids = new Set(edges.flatMap(({ from, to }) => [from, to]));
+  const nodes = [...ids].map((id) => ({ id, function: 'f' }));
+  return edgeWarningsOf({ nodes, edges }, () => SIGNATURE);
+}
+
+/** Such as `a b.needed result.ok`. A first `!` or `?` says that it is required, or that it is not. */
+function edgeOf(text: string): DagEdge {
+  const [, mark, from = '', to = '', parameter, when] =
+    /^([!?])?(\w+) (\w+)(?:\.(\w+))?(?: (.+))?$/u.exec(text) ?? [];
+  return { from, to, parameter, when, required: mark === undefined ? undefined : mark === '!' };
+}
+
+const REVIEW = ['take review.needed result.total > 500', 'take pay else', 'review pay result.ok'];
+const RELEASE = 'reserve release error';
+
+test.each([
+  [
+    ['legal pay result.ok', 'finance pay result.ok'],
+    'legal → pay (result.ok) is not taken, since finance',
+  ],
+  [['!legal pay result.ok', 'finance pay result.ok'], undefined],
+  [['?legal pay result.ok', 'finance pay result.ok'], undefined],
+  [['reserve pay', 'pack pay'], undefined],
+  [['reserve pay', 'pack pay', RELEASE], 'reserve → pay is not taken, since pack → pay is enough'],
+  [['reserve log', 'log pay', 'pack pay', RELEASE], 'log → pay is not taken'],
+  [REVIEW, undefined],
+  [[...REVIEW, 'reserve pay', RELEASE], 'reserve → pay is not taken'],
+  [[...REVIEW, '!reserve pay', RELEASE], undefined],
+  [[...REVIEW, 'reserve pay.needed', RELEASE], undefined],
+  [
+    ['take ask.optional result.total > 500', '!reserve ask'],
+    'take → ask.optional (result.total > 500) is',
+  ],
+  [['a c result.n > 5', 'a c 5 >= result.n'], undefined],
+  [['a c result.n >= 5', 'a c result.n <= 5'], 'is not taken'],
+  [["a b result.k == 'x'", "a c result['k'] == 'y'", 'b d', 'c d'], undefined],
+  [['a c result.x > result.y', 'a c result.y >= result.x', 'a c error'], undefined],
+  [['a undo.needed error', 'b undo.needed error'], undefined],
+  [['a undo error', 'b undo'], 'a → undo (error) is not taken'],
+  [['!a c result.ok', '!a c else'], 'c can never run'],
+])('the warning about %j is %j', (edges, words) => {
+  expect(warningsOf(edges.map(edgeOf)).map(({ detail }) => detail)).toEqual(
+    words === undefined ? [] : [expect.stringContaining(words)],
+  );
+});
+
+test('a long flow is checked, and one with too many branches says so', () => {
+  const diamonds = (count: number) =>
+    Array.from({ length: count }, (_, at) =>
+      [`n${at} a${at} result.ok`, `a${at} n${at + 1}`, `n${at} n${at + 1} else`].map(edgeOf),
+    ).flat();
+  expect(warningsOf(diamonds(300))).toEqual([]);
+  expect(warningsOf(diamonds(999))).toMatchObject([
+    { detail: expect.stringContaining('too many') },
+  ]);
+});
+
+const WHEN = [
+  'result > 1',
+  'result <= 1',
+  'result == 1',
+  '!result',
+  'else',
+  'error',
+  "error.name == 'A'",
+];
+/** One for each set of those conditions that can hold together. */
+const OUTCOMES: readonly NodeOutcome[] = [
+  ...['0', '0.5', '1', '2', 'null', 'true'].map(
+    (value) => ({ status: 'returned', value }) as const,
+  ),
+  ...['A', 'B'].map((name): NodeOutcome => ({
+    status: 'failed',
+    failure: { type: 'function-failed', detail: '', error: { name, message: '', stack: '' } },
+  })),
+];
+
+/** The taken edges of every way through the nodes, by the rules that executors use. */
+function waysOf(ids: readonly string[], edges: readonly DagEdge[]): (readonly DagEdge[])[] {
+  let ways: (readonly DagEdge[])[] = [[]];
+  for (const id of ids) {
+    const outgoing = edges.filter(({ from }) => from === id);
+    const choices = OUTCOMES.flatMap((outcome) => {
+      const found = takenEdges(outgoing, outcome);
+      const chosen = found.ok ? [...found.value.keys()] : [];
+      return outcome.status === 'failed' && chosen.length === 0 ? [] : [chosen];
+    });
+    const distinct = [...new Map(choices.map((one) => [JSON.stringify(one), one])).values()];
+    ways = ways.flatMap((way) =>
+      runsIn(way, id, edges) ? distinct.map((chosen) => [...way, ...chosen]) : [way],
+    );
+  }
+  return ways;
+}
+
+const runsIn = (way: readonly DagEdge[], id: string, edges: readonly DagEdge[]): boolean =>
+  decideNode(
+    edges.filter(({ to }) => to === id).map((edge) => ({ ...edge, isTaken: way.includes(edge) })),
+    (parameter) => parameter === 'needed',
+  ).kind === 'run';
+
+test('saving warns of a node exactly if some run outvotes one of its edges', () => {
+  const ids = ['a', 'b', 'c', 'd'];
+  const drawnEdge = fc
+    .record({
+      ends: fc.subarray(ids, { minLength: 2, maxLength: 2 }),
+      parameter: fc.constantFrom(undefined, undefined, 'needed', 'optional'),
+      when: fc.constantFrom(undefined, undefined, ...WHEN),
+      required: fc.constantFrom(undefined, undefined, undefined, true, false),
+    })
+    .map(({ ends: [from = '', to = ''], ...rest }): DagEdge => ({ from, to, ...rest }));
+  let warned = 0;
+  fc.assert(
+    fc.property(fc.array(drawnEdge, { minLength: 3, maxLength: 8 }), (edges) => {
+      const ways = waysOf(ids, edges);
+      const isAlternative = (one: DagEdge, other: DagEdge): boolean =>
+        (isErrorEdge(one) && isErrorEdge(other)) ||
+        !ways.some((way) => way.includes(one) && way.includes(other));
+      const isOutvoted = (edge: DagEdge, way: readonly DagEdge[]): boolean => {
+        const others = way.filter(
+          ({ to, parameter, required }) =>
+            to === edge.to &&
+            (edge.parameter === 'optional' ||
+              (parameter === edge.parameter && (parameter !== undefined || required !== true))),
+        );
+        return (
+          !way.includes(edge) &&
+          runsIn(way, edge.to, edges) &&
+          others.some(({ required }) => required !== false) &&
+          !others.some((other) => isAlternative(edge, other))
+        );
+      };
+      const due = edges.filter(
+        (edge) => edge.required === undefined && ways.some((way) => isOutvoted(edge, way)),
+      );
+      const { outvoted = [], never = [] } = Object.groupBy(warningsOf(edges), ({ detail }) =>
+        detail.includes('can never run') ? 'never' : 'outvoted',
+      );
+      warned += outvoted.length;
+      expect(new Set(outvoted.map(({ node }) => node))).toEqual(new Set(due.map(({ to }) => to)));
+      expect(never.filter(({ node }) => ways.some((way) => runsIn(way, node, edges)))).toEqual([]);
+    }),
+    { numRuns: 300 },
+  );
+  expect(warned).toBeGreaterThan(10);
 });

@@ -30,8 +30,14 @@ export function withHandlerName(
 
 function refusalOfWhen(when: string): Failure | undefined {
   const parsed = parseCondition(when);
-  if (parsed.ok && parsed.condition.about === 'error') return undefined;
-  const { reason, at } = parsed.ok ? { reason: 'It has to be about `error`', at: 0 } : parsed;
+  const notAboutError = { reason: 'It has to be about `error`', at: 0 };
+  const fault = parsed.ok
+    ? parsed.condition.about === 'error'
+      ? parsed.condition.mistake
+      : notAboutError
+    : parsed;
+  if (fault === undefined) return undefined;
+  const { reason, at } = fault;
   const detail = `"when" of "onFailure" is invalid at position ${at}. ${reason}.`;
   return { type: 'invalid-condition', detail, at };
 }
@@ -72,11 +78,9 @@ export interface FailedRun {
 /** A condition that cannot be evaluated holds, since a clean-up must not be left out in silence. */
 function holds(when: string, error: unknown): boolean {
   const condition = conditionOf(when);
-  try {
-    return condition.about === 'else' || Boolean(condition.evaluate({ error }));
-  } catch {
-    return true;
-  }
+  if (condition.about === 'else') return true;
+  const value = condition.evaluate({ error });
+  return !value.ok || Boolean(value.value);
 }
 
 const objectText = (members: Iterable<readonly [string, EncodedValue | undefined]>): string =>

@@ -1,7 +1,7 @@
 /**
  * The rules of a node's `retry`: which failures it repeats, and after what pause.
  */
-import type { Failure } from '../base/failure.ts';
+import { type Failure, type Result, succeed } from '../base/failure.ts';
 import { conditionOf } from './condition.ts';
 import type { Retry } from './dag.ts';
 import { FLOW_LIMITS } from './flow-limits.ts';
@@ -10,12 +10,20 @@ import { errorOfFailure } from './taken-edges.ts';
 /** The share by which a pause varies, so that runs that failed together do not retry together. */
 const JITTER = 0.2;
 
-/** @param retry the number of the retry that would follow, from 1 */
-export function isRetried({ maxRetries, when }: Retry, retry: number, failure: Failure): boolean {
-  if (retry > maxRetries) return false;
+/**
+ * Fails with `invalid-condition`, which nothing catches.
+ * @param retry the number of the retry that would follow, from 1
+ */
+export function isRetried(
+  { maxRetries, when }: Retry,
+  retry: number,
+  failure: Failure,
+): Result<boolean> {
+  if (retry > maxRetries || failure.type === 'invalid-condition') return succeed(false);
   const condition = when === undefined ? undefined : conditionOf(when);
-  if (condition === undefined || condition.about === 'else') return true;
-  return Boolean(condition.evaluate({ error: errorOfFailure(failure) }));
+  if (condition === undefined || condition.about === 'else') return succeed(true);
+  const holds = condition.evaluate({ error: errorOfFailure(failure) });
+  return holds.ok ? succeed(Boolean(holds.value)) : holds;
 }
 
 /**

@@ -1,8 +1,14 @@
 import { expect, test, vi } from 'vitest';
-import type { Failure } from '../base/failure.ts';
+import { type Failure, succeed } from '../base/failure.ts';
 import type { DagEdge } from './dag.ts';
 import { backOffMs, isRetried } from './retry.ts';
-import { type NodeOutcome, takenEdges } from './taken-edges.ts';
+import { type NodeOutcome, takenEdges as decideEdges } from './taken-edges.ts';
+
+const takenEdges = (edges: readonly DagEdge[], outcome: NodeOutcome) => {
+  const taken = decideEdges(edges, outcome);
+  if (!taken.ok) throw new Error(taken.failure.detail);
+  return taken.value;
+};
 
 const edge = (to: string, fields: Partial<DagEdge>): DagEdge => ({
   from: 'f',
@@ -37,6 +43,7 @@ test.each<[NodeOutcome, Record<string, string | undefined>]>([
     { status: 'failed', failure: BUSY },
     { busy: '"f"', any: '{"name":"Busy","message":"Later.","type":"timeout","node":"f"}' },
   ],
+  [{ status: 'failed', failure: { type: 'invalid-condition', detail: '' } }, {}],
   [{ status: 'skipped' }, {}],
 ])('the edges that %j takes', (outcome, taken) => {
   const found = Array.from(takenEdges(EDGES, outcome), ([{ to }, value]) => [to, value]);
@@ -50,8 +57,10 @@ test('a result is not parsed unless an edge asks about it', () => {
 
 test('a retry needs its condition, and its pause doubles up to a minute, within a fifth', () => {
   const retry = { maxRetries: 2, when: "error.name == 'Busy'" };
-  expect([1, 2, 3].map((number) => isRetried(retry, number, BUSY))).toEqual([true, true, false]);
-  expect(isRetried(retry, 1, TIMEOUT)).toBe(false);
+  expect([1, 2, 3].map((number) => isRetried(retry, number, BUSY))).toEqual(
+    [true, true, false].map(succeed),
+  );
+  expect(isRetried(retry, 1, TIMEOUT)).toEqual(succeed(false));
   expect([1, 2, 100].map((number) => backOffMs(retry, number, 0.5))).toEqual([200, 400, 60_000]);
   expect([0, 1].map((draw) => backOffMs(retry, 1, draw))).toEqual([160, 240]);
 });

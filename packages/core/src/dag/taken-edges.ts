@@ -1,10 +1,11 @@
 /**
  * Decides which edges a node's outcome takes, and what travels along them (docs/protocol.md#flows).
  */
-import type { Failure } from '../base/failure.ts';
+import { type Failure, type Result, succeed } from '../base/failure.ts';
 import type { EncodedValue } from '../base/ids.ts';
-import { conditionOf, type ConditionSubject } from './condition.ts';
+import { conditionOf } from './condition.ts';
 import type { DagEdge } from './dag.ts';
+import { type ConditionSubject, isTruthy } from './expression.ts';
 
 export type NodeOutcome =
   /** `value` is absent when the function returned nothing. */
@@ -16,31 +17,33 @@ export type NodeOutcome =
 export const errorOfFailure = ({ type, detail, node, error }: Failure) => ({
   name: error?.name ?? type,
   message: error?.message ?? detail,
+  ...(error?.code !== undefined && { code: error.code }),
   type,
   node,
 });
 
 /**
  * The taken edges, in their order, each with the JSON text that it carries. A result is parsed only if an
- * edge asks about it.
+ * edge asks about it. The failure `invalid-condition` is the run's: nothing catches it.
  * @param outgoing all edges from the node
  */
 export function takenEdges<Edge extends DagEdge>(
   outgoing: readonly Edge[],
   outcome: NodeOutcome,
-): ReadonlyMap<Edge, EncodedValue | undefined> {
+): Result<ReadonlyMap<Edge, EncodedValue | undefined>> {
   const taken = new Map<Edge, EncodedValue | undefined>();
-  if (outcome.status === 'skipped') return taken;
+  if (outcome.status === 'skipped') return succeed(taken);
   const isFailed = outcome.status === 'failed';
+  if (isFailed && outcome.failure.type === 'invalid-condition') return succeed(taken);
   const whole = isFailed ? JSON.stringify(errorOfFailure(outcome.failure)) : outcome.value;
   let subject: ConditionSubject | undefined;
-  const evaluate = (text: string): unknown => {
+  const evaluate = (text: string): Result<unknown> => {
     if (subject === undefined) {
       const decoded: unknown = whole === undefined ? undefined : JSON.parse(whole);
       subject = isFailed ? { error: decoded } : { result: decoded };
     }
     const condition = conditionOf(text);
-    return condition.about === 'else' ? undefined : condition.evaluate(subject);
+    return condition.about === 'else' ? succeed(undefined) : condition.evaluate(subject);
   };
   // Thousands of edges may carry one large part.
   let texts: Map<unknown, EncodedValue | undefined> | undefined;
@@ -50,17 +53,30 @@ export function takenEdges<Edge extends DagEdge>(
     return texts.get(part);
   };
   const about = isFailed ? 'error' : 'result';
-  const held = new Set(
-    outgoing.filter(
-      ({ when }) => when !== undefined && conditionOf(when).about === about && evaluate(when),
-    ),
-  );
+  const held = new Set<Edge>();
+  for (const edge of outgoing) {
+    if (edge.when === undefined || conditionOf(edge.when).about !== about) continue;
+    const holds = evaluate(edge.when);
+    if (!holds.ok) return holds;
+    if (isTruthy(holds.value)) held.add(edge);
+  }
   for (const edge of outgoing) {
     const { when, value, parameter } = edge;
     const isUsual = when === undefined || (held.size === 0 && conditionOf(when).about === 'else');
     if (!held.has(edge) && (isFailed || !isUsual)) continue;
     if (parameter === undefined) taken.set(edge, undefined);
-    else taken.set(edge, value === undefined ? whole : textOf(evaluate(value)));
+    else if (value === undefined) taken.set(edge, whole);
+    else {
+      const part = evaluate(value);
+      if (!part.ok) return part;
+      taken.set(edge, textOf(part.value));
+    }
   }
-  return taken;
+  return succeed(taken);
+}
+
+/** Whether the `while` of rounds holds. It means what it means on an edge. */
+export function holdsOf(when: string, outcome: NodeOutcome): Result<boolean> {
+  const taken = takenEdges([{ from: '', to: '', when }], outcome);
+  return taken.ok ? succeed(taken.value.size > 0) : taken;
 }

@@ -19,12 +19,21 @@ import {
 import { nestingCycle, nestingDepth } from './sub-dags.ts';
 
 type Body = DagShape & { readonly name?: DagName | undefined };
+type Place = { readonly edge: number } | { readonly node: NodeId };
+type Field = 'when' | 'value' | 'while';
 
 /**
- * Every problem, in the order of nodes and edges, cycles of edges last. Never throws, whatever the body
- * holds. A body without a name cannot be found to contain itself.
+ * Every problem, in the order of nodes and edges, then cycles of edges, then mistakes in conditions.
+ * Never throws, whatever the body holds. A body without a name cannot be found to contain itself.
  */
-export function validateDag(
+export const validateDag = (
+  body: Body,
+  functionOf: FunctionOf,
+  dagOf?: DagOf,
+): readonly DagProblem[] => [...validateStoredDag(body, functionOf, dagOf), ...mistakesIn(body)];
+
+/** Leaves out the mistakes in conditions that earlier releases have accepted, since such a DAG still runs. */
+export function validateStoredDag(
   body: Body,
   functionOf: FunctionOf,
   dagOf: DagOf = NO_DAGS,
@@ -36,6 +45,27 @@ export function validateDag(
     ...nodeProblems(body, signatureOf),
     ...edgeProblems(body, signatureOf),
     ...findCycles(body).map((cycle): DagProblem => ({ type: 'dag-cycle', cycle })),
+  ];
+}
+
+function mistakesIn({ nodes, edges }: DagShape): readonly DagProblem[] {
+  const of = (place: Place, field: Field, text: string | undefined): readonly DagProblem[] => {
+    const parsed = text === undefined ? undefined : parseCondition(text);
+    if (parsed?.ok !== true || parsed.condition.about === 'else') return [];
+    const { mistake } = parsed.condition;
+    return mistake === undefined
+      ? []
+      : [{ type: 'invalid-condition', ...place, field, ...mistake }];
+  };
+  return [
+    ...nodes.flatMap(({ id: node, retry, repeat }) => [
+      ...of({ node }, 'when', retry?.when),
+      ...of({ node }, 'while', repeat?.while),
+    ]),
+    ...edges.flatMap(({ when, value }, edge) => [
+      ...of({ edge }, 'when', when),
+      ...of({ edge }, 'value', value),
+    ]),
   ];
 }
 
@@ -80,8 +110,8 @@ function calleeProblems(node: DagNode, signatureOf: SignatureOf): readonly DagPr
 
 /** @param about the outcome that is there when the text is evaluated; `any` also allows `else` */
 function conditionProblems(
-  place: { readonly edge: number } | { readonly node: NodeId },
-  field: 'when' | 'value' | 'while',
+  place: Place,
+  field: Field,
   text: string | undefined,
   about: 'result' | 'error' | 'either' | 'any',
 ): readonly DagProblem[] {

@@ -16,6 +16,10 @@ test('a time is read as `Date` reads it', () => {
     expect(msOfIsoTime(text)).toBe(Date.parse(text));
 });
 
+test.each(['+01:00', '+0100', '+01'])('the offset %s is an hour', (offset) => {
+  expect(msOfIsoTime(`2027-01-31T12:00:00${offset}`)).toBe(Date.UTC(2027, 0, 31, 11));
+});
+
 test.each(['2027-02-29', '2027-13-01', '2027-04-31', '2027-01-01T25:00Z', '2027-01-01T10:00', 5])(
   '%s is no time',
   (value) => expect(msOfIsoTime(value)).toBeUndefined(),

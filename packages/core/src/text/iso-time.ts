@@ -3,7 +3,7 @@
  */
 const DAY = String.raw`(\d{4})-(\d\d)-(\d\d)`;
 const TIME = String.raw`T(\d\d):([0-5]\d)(?::([0-5]\d)(?:\.(\d+))?)?`;
-const ZONE = String.raw`Z|([+-])([01]\d|2[0-3]):([0-5]\d)`;
+const ZONE = String.raw`Z|([+-])([01]\d|2[0-3])(?::?([0-5]\d))?`;
 const ISO_TIME = new RegExp(`^${DAY}(?:${TIME}(?:${ZONE}))?$`, 'u');
 
 /** The days from 1970 to the first of a month. Years count from March, so that the leap day comes last. */

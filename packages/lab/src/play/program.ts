@@ -22,7 +22,7 @@ import {
   hasWaits,
   isFlow,
   signaturesOf,
-  validateDag,
+  validateStoredDag,
   type WorkerId,
 } from '@stormglass/core';
 import {
@@ -183,7 +183,7 @@ const dagOf = ({ name, version = 1, nodes, edges, timeoutMs }: LabDag): Dag => (
 
 function checkDag({ name, nodes, edges }: Dag, { functions, dags }: Definitions): void {
   demand(nodes.length > 0, `The DAG ${name} has no nodes.`);
-  const [problem] = validateDag(
+  const [problem] = validateStoredDag(
     { name, nodes, edges },
     (id) => functions.get(id),
     (id) => dags.get(id),

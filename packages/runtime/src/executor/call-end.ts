@@ -33,4 +33,11 @@ const UNCAUGHT: ReadonlySet<ProblemType> = new Set([
   'key-deleted',
 ]);
 
+/** The outcome of a call for which a condition could not be evaluated. It fails the run. */
+export const failedCondition = (path: string, failure: Failure): CallOutcome => ({
+  status: 'failed',
+  failure: { ...failure, node: path },
+  isCatchable: false,
+});
+
 export const isCatchable = ({ type }: Failure): boolean => !UNCAUGHT.has(type);

@@ -129,6 +129,7 @@ const describeOutcome = (
           type,
           name: error?.name ?? type,
           message: error?.message ?? detail,
+          ...(error?.code === undefined ? {} : { code: error.code }),
           stack: error?.stack,
           ...(error?.file === undefined ? {} : { file: error.file }),
           line: error?.line,

@@ -239,17 +239,28 @@ export class NodeRunner {
     const time = timer.path(definition.name);
     const nodeTimes = timer.nodeTimes(definition);
     const { edges, isPlain } = local.outgoing(node);
+    const failRun = (failure: Failure): void => {
+      this.#report(local, node, session, failure, { time, nodeTimes });
+      this.#stopOthers(local);
+    };
+    if (outcome.status === 'failed' && !outcome.isCatchable) {
+      failRun(outcome.failure);
+      return;
+    }
+    const decided = isPlain ? undefined : takenEdges(edges, outcome);
+    if (decided?.ok === false) {
+      failRun({ ...decided.failure, node });
+      return;
+    }
+    const taken = decided?.value;
     if (outcome.status === 'returned') {
       if (local.isOneCall && isCausal(session.level) && local.start.isDryRun !== true)
         this.#options.cloud.exposeWrites(node, session);
-      const taken = isPlain ? undefined : takenEdges(edges, outcome);
       this.#passOn(ready, { outcome, session, caught, taken, time, nodeTimes });
       return;
     }
-    const taken = outcome.isCatchable ? takenEdges(edges, outcome) : NO_EDGES;
-    if (taken.size === 0) {
-      this.#report(local, node, session, outcome.failure, { time, nodeTimes });
-      this.#stopOthers(local);
+    if (taken === undefined || taken.size === 0) {
+      failRun(outcome.failure);
       return;
     }
     const withOwn = new Map(caught).set(node, outcome.failure);

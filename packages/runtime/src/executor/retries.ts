@@ -16,7 +16,7 @@ import {
 } from '@stormglass/core';
 import type { Ports } from '../ports/ports.ts';
 import { originOf } from './call-events.ts';
-import { type Abort, type CallEnd, STOPPED } from './call-end.ts';
+import { type Abort, type CallEnd, failedCondition, STOPPED } from './call-end.ts';
 import type { CallTimer } from './call-timer.ts';
 import type { LocalAttempt } from './local-attempt.ts';
 
@@ -61,9 +61,13 @@ export class Retries {
         hasEnded = true;
         abort = undefined;
         const { outcome, session } = end;
-        const isCaught = outcome.status === 'failed' && outcome.isCatchable;
-        if (isCaught && isRetried(policy, retry + 1, outcome.failure))
-          backOff(retry + 1, outcome.failure, session);
+        if (outcome.status !== 'failed' || !outcome.isCatchable) {
+          then(end);
+          return;
+        }
+        const goesOn = isRetried(policy, retry + 1, outcome.failure);
+        if (!goesOn.ok) then({ outcome: failedCondition(id.path, goesOn.failure), session });
+        else if (goesOn.value) backOff(retry + 1, outcome.failure, session);
         else then(end);
       });
       if (!hasEnded) abort = abortCall;

@@ -82,6 +82,8 @@ export interface InvocationRequest {
   readonly on5xx?: 'roll-back' | 'warn' | undefined;
   /** The `depth` of the note that has led to the run. */
   readonly depth?: number | undefined;
+  /** The id of the key trigger that has started the run. */
+  readonly watch?: string | undefined;
 }
 
 /** Keys that `clear` deletes together. Definitions go one by one, since all spaces share the registrar. */
@@ -163,6 +165,7 @@ export class SpaceGateway {
       secrets: invocation.secrets,
       depth: invocation.depth,
       on5xx: invocation.on5xx,
+      watch: invocation.watch,
     });
   }
 

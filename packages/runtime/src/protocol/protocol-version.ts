@@ -13,6 +13,7 @@
  *     An executor asks with `scheduler.timed-out` before a time-out counts; its progress has `leftUs`.
  *     A definition may have `warnings`.
  *     An edge may be `required`.
+ *     A run of a key trigger names it as `watch`, and so do its commits.
  *     A definition may have `onFailure`, and a start then says `keepsOutcomes`.
  *     The controller starts handlers and retries.
  *     A retry names the `firstRun` of its family.

@@ -355,6 +355,8 @@ const schedulerInvoke = z.object({
   on5xx: z.enum(['roll-back', 'warn']).optional(),
   /** The `depth` of the note that has led to the run. Such a run's session is fresh. */
   depth: z.number().optional(),
+  /** The id of the key trigger that has started the run. */
+  watch: z.string().optional(),
   ...invokeOptions,
 });
 

@@ -84,6 +84,9 @@ const artifactBytes = z.number().optional();
 /** The `depth` of the note that has led to the writing run. Absent for any other run. */
 const depth = z.number().optional();
 
+/** The id of the key trigger that has started the writing run. */
+const ownWatch = z.string().optional();
+
 /** The term of the sending storage node. The recipient ignores terms before the newest that it knows. */
 export const term = z.number().optional();
 /** The newest term of the recipient that the sender knows. A later one ignores the message. */
@@ -112,6 +115,7 @@ const storageMerge = z.object({
   artifactBytes,
   invocation: z.string().optional(),
   depth,
+  watch: ownWatch,
   /** The id under which the writes were prepared, if they were. */
   commit: z.string().optional(),
   route,
@@ -265,6 +269,7 @@ const storageCommit = z.object({
   /** Saved in the batch that decides the commit. */
   starts: z.array(commitNote).optional(),
   depth,
+  watch: ownWatch,
   trace: z.boolean(),
   /**
    * Earlier commits of the same key that this commit builds on. The message is ignored unless each of them

@@ -1,8 +1,9 @@
 /**
  * `/api/v1/dags`: registers and lists DAGs.
  */
-import { dagBody, dagDetail, type DagDetail, dagList } from '@stormglass/contract';
+import { dagBody, dagDetail, type DagDetail, dagList, savedDag } from '@stormglass/contract';
 import {
+  dagWarningsOf,
   draftOf,
   emptyDag,
   etagOfDefinition,
@@ -83,8 +84,8 @@ function putDag({ catalog }: ServerContext, resource: Resource<Dag>): Endpoint {
     headers: preconditionHeaders,
     body: dagBody,
     answers: {
-      201: { description: 'New.', schema: dagDetail },
-      200: { description: 'Replaced.', schema: dagDetail },
+      201: { description: 'New.', schema: savedDag },
+      200: { description: 'Replaced.', schema: savedDag },
     },
     problems: [
       'invalid-name',
@@ -121,7 +122,18 @@ function putDag({ catalog }: ServerContext, resource: Resource<Dag>): Endpoint {
       if (refused !== undefined) return refused;
       const saved = await catalog.putDag(draft, precondition, { restores: body.etag });
       if (!saved.ok) return refuseWrite(resource, input, name, saved.failure);
-      return tagged(saved.value.created ? 201 : 200, dagDetailOf(saved.value.definition));
+      const { created, definition } = saved.value;
+      const warnings = await dagWarningsOf(turns, {
+        saved: [definition],
+        present: catalog.dags.all(),
+        functionOf: catalog.functions.named,
+      });
+      const lines = warnings.map(({ dag, detail }) =>
+        dag === name ? detail : `In the DAG ${dag}: ${detail}`,
+      );
+      const warning = lines.length > 0 ? lines.join('\n') : undefined;
+      const answer = { ...dagDetailOf(definition), warning };
+      return tagged(created ? 201 : 200, answer);
     },
   });
 }

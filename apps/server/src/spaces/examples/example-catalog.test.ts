@@ -11,6 +11,9 @@ async function open(server: TestApp, id: string) {
   const installed = await server.send('POST', `/api/v1/examples/${id}/install`);
   expect(installed.statusCode, installed.body).toBe(200);
   expect(installed.json()).toEqual({ dag: example.dag });
+  const path = `/api/v1/dags/${example.dag}`;
+  const savedAgain = await server.send('PUT', path, (await server.send('GET', path)).json());
+  expect([savedAgain.statusCode, savedAgain.json().warning]).toEqual([200, undefined]);
   return async (changed: object = {}, consistency: string = example.consistency) => {
     const body = { arguments: { ...example.arguments, ...changed }, consistency };
     const answer = await server.send('POST', `/api/v1/dags/${example.dag}/invocations`, body);

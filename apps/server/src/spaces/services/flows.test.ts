@@ -250,3 +250,123 @@ test('[EDGE1] a required edge keeps its node from running, wherever the node sta
     unchanged: ['dags/shipping'],
   });
 });
+
+test('[EDGE2] [EDGE3] conditions see the code of an error, and cannot order a text and a number', async () => {
+  await using server = await startWithSteps();
+  const { call, run } = server;
+  const runOf = async (node: object, edges: readonly object[] = [{ when: 'error' }]) => {
+    const saved = await call('PUT', 'dags/d', {
+      nodes: [{ id: 'a', ...node }, step('b')],
+      edges: edges.map((edge) => ({ from: 'a', to: 'b', parameter: 'x', ...edge })),
+    });
+    return 'detail' in saved ? saved : run('d');
+  };
+  const large = [{ when: 'result > 500' }, { when: 'else' }, { when: 'error' }];
+  const mixed = (node: string, text: string) => ({
+    type: 'invalid-condition',
+    node,
+    detail: expect.stringContaining(`> 500\` compares the text "${text}" with the number 500`),
+  });
+  expect(await runOf(step('a', 900), large)).toMatchObject({ result: 900 });
+  expect(await runOf(step('a', '900'), large)).toMatchObject(mixed('a', '900'));
+  await call('PUT', 'dags/order', await call('GET', 'dags/d'));
+  const retry = { maxRetries: 1, delayMs: 0 };
+  expect(await runOf({ dag: 'order', retry })).toMatchObject(mixed('a/a', '900'));
+  const items = { dag: 'order', each: 'x', arguments: { x: ['900'] }, continueOnError: true };
+  expect(await runOf(items)).toMatchObject(mixed('a[0]/a', '900'));
+  const repeat = { while: 'result > 500' };
+  expect(await runOf({ ...step('a', '900'), repeat })).toMatchObject(mixed('a[0]', '900'));
+  const when = 'error.message > 500';
+  expect(await runOf({ function: 'fail', retry: { ...retry, when } })).toMatchObject(
+    mixed('a', 'Later.'),
+  );
+
+  const retriesWith = async (condition: string) => {
+    const { invocation } = await runOf({ function: 'fail', retry: { ...retry, when: condition } });
+    const { events } = await call('GET', `invocations/${invocation}/trace`);
+    return JSON.stringify(events).split('function.retried').length - 1;
+  };
+  expect(await retriesWith("error.code == 'BUSY'")).toBe(1);
+  expect(await retriesWith("error.code != 'BUSY'")).toBe(0);
+  const caught = await runOf({ function: 'fail' }, [{ when: "error.code == 'BUSY'" }]);
+  expect(caught).toMatchObject({ result: { name: 'Busy', code: 'BUSY' } });
+  const rerun = { invocation: caught.invocation, from: ['b'] };
+  expect(await run('d', { rerun })).toMatchObject({ result: { code: 'BUSY' } });
+  const rounds = { function: 'fail', repeat: { while: 'error', max: 2 } };
+  const message = expect.stringContaining('The last error was Busy: Later.');
+  expect(await runOf(rounds)).toMatchObject({
+    result: { name: 'too-many-rounds', code: 'BUSY', message },
+  });
+  expect(await runOf(rounds, [])).toMatchObject({ error: { cause: { name: 'Busy' } } });
+  expect(await runOf(rounds, [{ when: 'error.status == 429' }])).toMatchObject({
+    type: 'invalid-condition',
+    edge: 0,
+  });
+  const escaped = [{ when: String.raw`result == 'caf\u00e9\n'` }];
+  expect(await runOf(step('a', 'café\n'), escaped)).toMatchObject({ result: 'café\n' });
+});
+
+test('[WAIT5] saving warns of what would not run as drawn, and times are kept or refused', async () => {
+  await using server = await startWithSteps();
+  const { call, run } = server;
+  const linesOf = async (path: string, body: object): Promise<readonly string[]> => {
+    const { warning = '', ...rest } = await call('PUT', path, body);
+    expect(rest).not.toHaveProperty('detail');
+    return String(warning).split('\n').filter(Boolean);
+  };
+  const says = (...all: readonly string[]) => all.map((words) => expect.stringContaining(words));
+  const outvoted = 'ship can run although the edge charge → ship is not taken, since pack → ship';
+  expect(await linesOf('dags/shipping', shipping())).toEqual(says(outvoted));
+  for (const required of [true, false])
+    expect(await linesOf('dags/shipping', shipping(required))).toEqual([]);
+
+  const alerting = {
+    nodes: [{ id: 'ask', wait: {} }, step('main'), step('alert')],
+    edges: [
+      { from: 'ask', to: 'main' },
+      { from: 'ask', to: 'alert', when: 'result.total > 500' },
+    ],
+  };
+  const around = { nodes: [{ id: 'part', dag: 'part', timeoutMs: 1_500 }] };
+  const ofPart = ['"timeoutMs" of part does not count the waits', 'result of part has two shapes'];
+  await linesOf('dags/part', { nodes: [step('main'), step('alert')] });
+  expect(await linesOf('dags/around', around)).toEqual([]);
+  expect(await linesOf('dags/part', alerting)).toEqual(says('In the DAG around', ofPart[1]!));
+  expect(await linesOf('dags/around', around)).toEqual(says(...ofPart));
+  const dags = Object.entries({ around, other: shipping() }).map(([name, dag]) => ({
+    name,
+    ...dag,
+  }));
+  expect(await call('POST', 'bundles?dryRun=true', { stormglass: 1, dags })).toMatchObject({
+    dagWarnings: [{ dag: 'other', node: 'ship' }, { dag: 'around' }, { dag: 'around' }],
+  });
+
+  const functions = [
+    code('pair', '(key, value) => value'),
+    code('takes', '(change) => change'),
+    code(
+      'starts',
+      `(cloud, third) => cloud.start('pass', {}, third === 'date' ? new Date() : third)`,
+    ),
+  ];
+  await call('POST', 'bundles', { stormglass: 1, functions });
+  const watching = (name: string, prefix: string) =>
+    linesOf('triggers/t', { function: name, key: { prefix } });
+  expect(await watching('takes', 'order:')).toEqual([]);
+  expect(await watching('takes', 'orders/{id}')).toEqual(says('begin with "orders/"'));
+  expect(await watching('pair', 'order:*')).toEqual(
+    says('no pattern', 'key of pair, value of pair'),
+  );
+
+  const year = new Date().getUTCFullYear();
+  const starting = (third: unknown) =>
+    call('POST', 'functions/starts/invocations', { arguments: { third } });
+  for (const third of [60_000, 'date', `${year}-01-31T12:00:00Z`])
+    expect((await starting(third)).detail).toContain('the third argument is an object');
+  expect(await starting({ at: `${year}-01-31T12:00:00+0100` })).toHaveProperty('result');
+  const until = `${year + 3}-01-31T12:00:00+0100`;
+  const { invocation } = await run('part', { arguments: { ask: { until } } });
+  expect(await call('GET', `invocations/${invocation}`)).toMatchObject({
+    waits: [{ until: `${year + 3}-01-31T11:00:00.000Z` }],
+  });
+});

@@ -103,6 +103,27 @@ test('a trigger that changes its own key ends with trigger-loop', async () => {
   expect(failed).toMatchObject({ startedBy: last.invocation, error: { type: 'trigger-loop' } });
 });
 
+test('[NOTE6] a trigger’s own put of the value that the key has starts no run of it', async () => {
+  const { put, runsOf, untilStatuses } = await start();
+  const source = `export default (cloud, change) => cloud.put(change.key, change.value.toUpperCase())`;
+  await put('functions/shout', { source });
+  await put('triggers/t', { function: 'shout', key: { prefix: 'm' } });
+  await put('keys/m', { value: 'hi' });
+  await untilStatuses('t', ['succeeded', 'succeeded']);
+  await put('triggers/other', { function: 'mirror', key: { prefix: 'm' } });
+  await put('keys/m', { value: 'HI' });
+  await expect.poll(async () => (await runsOf('t'))[2]?.status).toBe('succeeded');
+  const [, , { invocation: by }] = await runsOf('t');
+  await expect
+    .poll(async () => (await runsOf('other')).at(-1)?.result, { timeout: 20_000 })
+    .toEqual({ key: 'm', value: 'HI', by });
+  expect((await runsOf('t')).map(({ startedBy }) => startedBy !== undefined)).toEqual([
+    false,
+    true,
+    false,
+  ]);
+});
+
 test('a disabled trigger misses its changes, and a bundle carries the prefix', async () => {
   const { put, send, runsOf, untilStatuses } = await start();
   const body = { function: 'mirror', key: { prefix: 'a' } };

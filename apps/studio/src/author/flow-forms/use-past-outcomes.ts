@@ -17,8 +17,8 @@ function subjectOf({ events }: InvocationTrace, ids: readonly NodeId[]): PastOut
     .findLast(({ node }) => ids.some((id) => id === node));
   if (end === undefined || end.status === 'cancelled') return 'did not run';
   if (end.error !== undefined) {
-    const { name, message, type } = end.error;
-    return { error: { name, message, type, node: end.node } };
+    const { name, message, code, type } = end.error;
+    return { error: { name, message, code, type, node: end.node } };
   }
   if (end.result === undefined) return { result: undefined };
   const parsed = parseJsonText(end.result);

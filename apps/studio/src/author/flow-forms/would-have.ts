@@ -1,7 +1,7 @@
 /**
  * An output's verdicts on the outcomes of recent runs, and the members that those offer. Pure.
  */
-import { type ConditionSubject, parseCondition } from '@stormglass/core';
+import { type ConditionSubject, parseCondition, type Result } from '@stormglass/core';
 import { type Output } from '../../base/document/outputs.ts';
 import { outputKindOf } from '../../base/text/conditions.ts';
 
@@ -22,11 +22,16 @@ export interface Verdict {
 const valueText = (value: unknown): string =>
   value === undefined ? 'undefined' : JSON.stringify(value);
 
-function valueOf(text: string, subject: ConditionSubject): unknown {
+function evaluated(text: string, subject: ConditionSubject): Result<unknown> | undefined {
   const parsed = parseCondition(text);
   return parsed.ok && parsed.condition.about !== 'else'
     ? parsed.condition.evaluate(subject)
     : undefined;
+}
+
+function valueOf(text: string, subject: ConditionSubject): unknown {
+  const value = evaluated(text, subject);
+  return value?.ok === true ? value.value : undefined;
 }
 
 function isTaken(output: Output, siblings: readonly Output[], subject: ConditionSubject): boolean {
@@ -45,6 +50,8 @@ export function verdictOf(
   { subject }: PastOutcome,
 ): Verdict {
   if (typeof subject === 'string') return { isTaken: undefined, text: subject };
+  if ([output, ...siblings].some(({ when = '' }) => evaluated(when, subject)?.ok === false))
+    return { isTaken: undefined, text: 'fails: text against number' };
   const root = 'error' in subject ? 'error' : 'result';
   const [named] = [output.when, output.value, ...siblings.map(({ when }) => when)]
     .flatMap((text) => PATH.exec(text ?? '')?.[0] ?? [])
@@ -62,7 +69,7 @@ export interface Member {
 
 const MEMBERS_MAX = 5;
 const TYPED_PATH = /(?:^|[\s(!&|=<>])((?:result|error)(?:\.[A-Za-z_$][\w$]*|\[\d+\])*)\.([\w$]*)$/u;
-const ERROR_MEMBERS = { name: undefined, message: undefined, type: undefined };
+const ERROR_MEMBERS = { name: undefined, message: undefined, code: undefined, type: undefined };
 
 function entriesOf(holder: unknown): [string, unknown][] {
   if (Array.isArray(holder) || typeof holder === 'string') return [['length', holder.length]];

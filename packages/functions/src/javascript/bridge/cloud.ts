@@ -187,29 +187,38 @@ const isCount = (value: unknown, max: number): value is number =>
 let warned = list<string>();
 let warnedSlot = -1;
 
+function warnOnce(slot: number, text: string): void {
+  if (warnedSlot !== slot) warned = list();
+  warnedSlot = slot;
+  if (warned.length >= WARNINGS_MAX) return;
+  for (let other = 0; other < warned.length; other += 1) if (warned[other] === text) return;
+  warned[warned.length] = text;
+  writeText(slot, 'warn', text);
+}
+
+/** A `Date` is told by its method, since the tests' kit and the Lab have several classes of it. */
+const isOptions = (value: unknown): value is object =>
+  typeof value === 'object' && value !== null && !isArray(value) && !('getTime' in value);
+
 /**
  * Logs each option that a method does not have, once for a call. Throwing would break functions that
  * have always passed one.
  * @param known the method's only option, if it has one
  */
 function warnOfOptions(slot: number, call: string, options: unknown, known?: string): void {
-  if (typeof options !== 'object' || options === null || isArray(options)) return;
-  if (warnedSlot !== slot) warned = list();
-  warnedSlot = slot;
+  if (!isOptions(options)) {
+    if (known !== undefined && (options ?? undefined) !== undefined)
+      warnOnce(slot, `${call} ignores its last argument, which is not an object, { ${known} }.`);
+    return;
+  }
   const names = keysOf(options);
-  for (let index = 0; index < names.length && warned.length < WARNINGS_MAX; index += 1) {
+  for (let index = 0; index < names.length; index += 1) {
     if (names[index] === known) continue;
     const remedy =
       known === undefined
         ? 'It has no options.'
         : `Its only option is ${known}${known === 'at' ? '' : ', in milliseconds'}.`;
-    const text = `${call} ignores the option ${toText(names[index])}. ${remedy}`;
-    let isNew = true;
-    for (let other = 0; other < warned.length; other += 1)
-      if (warned[other] === text) isNew = false;
-    if (!isNew) continue;
-    warned[warned.length] = text;
-    writeText(slot, 'warn', text);
+    warnOnce(slot, `${call} ignores the option ${toText(names[index])}. ${remedy}`);
   }
 }
 
@@ -350,6 +359,11 @@ function invoke(slot: number, name: unknown, given: unknown): Promise<unknown> {
 }
 
 function startRun(slot: number, name: unknown, given: unknown, options: unknown): Promise<unknown> {
+  // Ignoring a delay or a time here would start the run at once.
+  if (!isOptions(options ?? {}))
+    throw new TypeErrorConstructor(
+      'cloud.start: the third argument is an object, { at }, with a time as toISOString() gives it.',
+    );
   warnOfOptions(slot, 'cloud.start', options, 'at');
   const hasAt = typeof options === 'object' && options !== null && 'at' in options;
   const at = hasAt ? options.at : undefined;

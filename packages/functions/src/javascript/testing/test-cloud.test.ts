@@ -116,6 +116,7 @@ test('an option that a method lacks is logged once, and the call goes on', async
   expect(await cloud.get('k', { type: 'json' })).toBe(1);
   expect(lines).toEqual([
     'warn cloud.put ignores the option ttl. Its only option is ttlMs, in milliseconds.',
+    'warn cloud.put ignores its last argument, which is not an object, { ttlMs }.',
     'warn cloud.get ignores the option type. It has no options.',
   ]);
 });

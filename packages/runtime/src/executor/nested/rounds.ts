@@ -4,24 +4,18 @@
 import {
   conditionOf,
   FLOW_LIMITS,
+  holdsOf,
   nestedCallId,
   PAUSE,
   type Repeat,
   type Session,
-  takenEdges,
+  tooManyRounds,
 } from '@stormglass/core';
 import { type Given, type GivenOutcomes, STATE, textOf } from '../../protocol/values/given.ts';
-import { type Abort, type CallEnd, type CallOutcome, STOPPED } from '../call-end.ts';
+import { type Abort, type CallEnd, failedCondition, STOPPED } from '../call-end.ts';
 import { outcomeOfGiven, pending, returned } from '../given-calls.ts';
 import { failedAt, type RunStep, type Step, Steps, withValue } from './frame.ts';
 import { openWait } from './wait.ts';
-
-/** The condition means what it means on an edge. */
-function holds(when: string, outcome: Exclude<CallOutcome, { status: 'pending' }>): boolean {
-  if (outcome.status === 'stopped' || (outcome.status === 'failed' && !outcome.isCatchable))
-    return false;
-  return takenEdges([{ from: '', to: '', when }], outcome).size > 0;
-}
 
 interface Round {
   /** Counts from 0. */
@@ -33,11 +27,12 @@ interface Round {
 /** @param wallMs tells the time at which a pause begins */
 export function runRounds(
   { frame, id, sources: first }: Step,
-  { while: when, max = FLOW_LIMITS.roundsDefault, into, waitMs }: Repeat,
+  repeat: Repeat,
   { runRound, wallMs }: { readonly runRound: RunStep; readonly wallMs: () => number },
   before: Session,
   then: (end: CallEnd) => void,
 ): Abort {
+  const { while: when, max = FLOW_LIMITS.roundsDefault, into, waitMs } = repeat;
   const steps = new Steps();
   const mayDrop = conditionOf(when).about === 'error';
   const suspend = ({ index, carried }: Round, inside: GivenOutcomes, session: Session): void => {
@@ -66,11 +61,19 @@ export function runRounds(
         const inside = new Map(outcome.inside);
         if (paused !== undefined) inside.set(pause.path, returned(undefined));
         suspend(round, inside, session);
-      } else if (!holds(when, outcome)) then(end);
+        return;
+      }
+      if (outcome.status === 'stopped' || (outcome.status === 'failed' && !outcome.isCatchable)) {
+        then(end);
+        return;
+      }
+      const holds = holdsOf(when, outcome);
+      if (!holds.ok) then({ outcome: failedCondition(step.id.path, holds.failure), session });
+      else if (!holds.value) then(end);
       else if (steps.isAborted) then({ outcome: STOPPED, session });
       else if (index + 1 >= max) {
-        const detail = `After ${max} rounds of ${id.path}, its condition still holds: ${when}`;
-        then({ outcome: failedAt(id, { type: 'too-many-rounds', detail }), session });
+        const last = outcome.status === 'failed' ? outcome.failure : undefined;
+        then({ outcome: failedAt(id, tooManyRounds(id.path, repeat, last)), session });
       } else {
         const isCarried = into !== undefined && outcome.status === 'returned';
         run({ index: index + 1, carried: isCarried ? returned(outcome.value) : carried }, session);

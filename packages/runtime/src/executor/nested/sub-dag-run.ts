@@ -22,7 +22,7 @@ import type { Ports } from '../../ports/ports.ts';
 import type { Argument } from '../../protocol/to-executor.ts';
 import type { SubDag } from '../../protocol/values/sub-dag.ts';
 import { argumentSources, withDefaults } from '../argument-sources.ts';
-import { type CallEnd, type CallOutcome, STOPPED } from '../call-end.ts';
+import { type CallEnd, type CallOutcome, failedCondition, STOPPED } from '../call-end.ts';
 import { emitSkipped, emitTriggered } from '../call-events.ts';
 import { parametersOf } from '../callees.ts';
 import { givenOf, isNew, pending } from '../given-calls.ts';
@@ -221,8 +221,9 @@ export class SubDagRun {
       this.#passOn(node, { outcome, session, taken: new Map() });
     else if (this.#outcome === undefined) {
       const taken = takenEdges(this.#outgoing(node).edges, outcome);
-      if (outcome.status === 'failed' && taken.size === 0) this.stop(outcome);
-      else this.#passOn(node, { outcome, session, taken });
+      if (!taken.ok) this.stop(failedCondition(this.#idOf(node).path, taken.failure));
+      else if (outcome.status === 'failed' && taken.value.size === 0) this.stop(outcome);
+      else this.#passOn(node, { outcome, session, taken: taken.value });
     }
   }
 

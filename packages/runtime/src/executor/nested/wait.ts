@@ -21,7 +21,7 @@ interface WaitPorts {
 export function openWait(
   { local }: Frame,
   id: CallId,
-  { timeoutMs = FLOW_LIMITS.waitMsMax, prompt }: Wait,
+  { timeoutMs, prompt }: Wait,
   { question, until = 'null' }: WaitPorts,
   wallMs: number,
 ): CallOutcome {
@@ -32,6 +32,8 @@ export function openWait(
     return failedAt(id, { type: 'invalid-request', detail, parameter: 'until' });
   }
   if (local.start.isDryRun === true) return { status: 'returned', value: 'null' };
-  const untilMs = Math.min(askedMs, Math.ceil(wallMs) + timeoutMs);
+  // The default must not end a wait before the time that was asked for.
+  const longestMs = timeoutMs ?? (askedMs === Infinity ? FLOW_LIMITS.waitMsMax : Infinity);
+  const untilMs = Math.min(askedMs, Math.ceil(wallMs) + longestMs);
   return pending([[id.path, { status: 'waiting', untilMs, prompt, question }]]);
 }

@@ -422,7 +422,7 @@ export class Commits {
     writes: WritesByKey,
     answer?: InvocationAnswer,
   ): MessageOf<'storage.commit'> {
-    const { identity, trace, depth } = invocation.request;
+    const { identity, trace, depth, watch } = invocation.request;
     const { artifactBytes } = invocation.plan;
     return {
       type: 'storage.commit',
@@ -435,6 +435,7 @@ export class Commits {
       idempotentResult: answer && identity && { identity, answer },
       trace,
       ...(depth !== undefined && { depth }),
+      ...(watch !== undefined && { watch }),
       ...(artifactBytes > 0 && { artifactBytes }),
     };
   }

@@ -27,6 +27,8 @@ export interface MergeRequest {
   readonly invocation?: InvocationId | undefined;
   /** The `depth` of the note that has led to the invocation. */
   readonly depth?: number | undefined;
+  /** The id of the key trigger that has started the invocation. */
+  readonly watch?: string | undefined;
   /** The id under which the writes were prepared, if they were. */
   readonly commit?: string | undefined;
   readonly trace: boolean;

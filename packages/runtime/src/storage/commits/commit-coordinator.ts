@@ -119,6 +119,7 @@ export class CommitCoordinator {
       identityKey: idempotentResult?.identity.key,
       ...(message.replicas && { replicas: message.replicas }),
       ...(message.depth !== undefined && { depth: message.depth }),
+      ...(message.watch !== undefined && { watch: message.watch }),
     };
     const { ownerOf, writesPerPartMax, work, outbox } = this.#options;
     const known = this.#inFlight.get(commitIdOf(record));
@@ -403,7 +404,7 @@ export class CommitCoordinator {
       };
       if (part.owner === id) mergeHere(commit.mergeOf(part), (_, failure) => onMerged(failure));
       else {
-        const { keyspace, invocation, depth, trace, route } = commit.mergeOf(part);
+        const { keyspace, invocation, depth, watch, trace, route } = commit.mergeOf(part);
         const fields = {
           keyspace,
           writes: part.writes,
@@ -412,6 +413,7 @@ export class CommitCoordinator {
           trace,
           route,
           ...(depth !== undefined && { depth }),
+          ...(watch !== undefined && { watch }),
         };
         this.#send(part.owner, { type: 'storage.merge', ...this.#header(), ...fields }, onMerged);
       }

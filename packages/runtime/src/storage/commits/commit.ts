@@ -128,6 +128,7 @@ export class Commit {
       writes: (part ?? this.record).writes,
       invocation: this.record.invocation,
       depth: this.record.depth,
+      watch: this.record.watch,
       commit: part?.id,
       route: (part ?? this.parts[0])?.route,
       conditions: part === undefined ? this.conditions : undefined,

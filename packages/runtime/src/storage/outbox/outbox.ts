@@ -10,7 +10,9 @@ import {
   isWriteId,
   type Key,
   segmentOfId,
+  siblingsOf,
   type SpaceId,
+  valueOf,
   versionOf,
 } from '@stormglass/core';
 import { noteIdOf } from '../../messaging/note-id.ts';
@@ -56,6 +58,12 @@ const isChange = ({ before, after }: Change): boolean =>
     ? !clocksEqual(versionOf(before), versionOf(after))
     : hasValue(before) !== hasValue(after);
 
+function keepsValue({ before, after }: Change): boolean {
+  if (before === undefined || valueOf(before) !== valueOf(after)) return false;
+  const known = new Set(siblingsOf(before).map(({ value }) => value));
+  return siblingsOf(after).every(({ value }) => known.has(value));
+}
+
 export class Outbox {
   readonly watches: Watches;
   readonly feed: NoteFeed;
@@ -76,9 +84,15 @@ export class Outbox {
   }
 
   /** The notes that a write leaves; `undefined` if it leaves none. */
-  notesOf(change: Change, { invocation, depth = 0 }: MergeRequest): EncodedNote[] | undefined {
+  notesOf(
+    change: Change,
+    { invocation, depth = 0, watch }: MergeRequest,
+  ): EncodedNote[] | undefined {
     const { key } = change;
-    const triggers = this.watches.triggersOf(key);
+    // A trigger that puts back what it has tidied must come to an end. Other triggers see every put.
+    const triggers = this.watches
+      .triggersOf(key)
+      .filter((trigger) => trigger !== watch || !keepsValue(change));
     if (triggers.length === 0 || !isChange(change)) return undefined;
     const { address, term, ports } = this.#options;
     const by =

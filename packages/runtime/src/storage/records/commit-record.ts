@@ -31,6 +31,8 @@ export const commitRecord = z.object({
   identityKey: z.string().optional(),
   /** The `depth` of the note that has led to the run, for the notes that its writes leave. */
   depth: z.number().optional(),
+  /** The id of the key trigger that has started the run. */
+  watch: z.string().optional(),
   /** By key, the replica that has promised to take the write. */
   replicas: z.map(z.string(), z.string()).optional(),
   /** In the head of a large commit, whose `writes` are empty: the number of part records. */

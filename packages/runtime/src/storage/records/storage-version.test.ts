@@ -20,7 +20,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   10: 'f9137e5f',
   11: '47187829',
   12: '47187829',
-  13: '63b5b60d',
+  13: 'c87b502f',
 };
 
 test('the record schemas are those of this storage version', () => {

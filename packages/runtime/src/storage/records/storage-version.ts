@@ -47,6 +47,7 @@
  *    A run of a note has its lineage, and the index of due times names each run's line in the queue.
  *    The server's own store has the rounds in which a class buys.
  *    A function may have `warnings`.
+ *    The request and the commit record of a key trigger's run name it as `watch`.
  *    An edge may be `required`, and its DAG is then stored so that earlier releases cannot read it.
  *    A definition may have `onFailure`. A run names its family and its handler, and each retry has a record.
  *    The request of a retry names the `firstRun` of its family.

@@ -1,0 +1,110 @@
+/**
+ * Finds the nodes that can run although an edge into them was refused or has failed, and those whose
+ * required edges keep them from ever running (docs/flows.md#warnings).
+ */
+import type { NodeId } from '../base/ids.ts';
+import { isErrorEdge } from './condition.ts';
+import type { DagShape } from './dag-shape.ts';
+import type { DagEdge } from './dag.ts';
+import { NEVER } from './formulas.ts';
+import { PossibleRuns } from './possible-runs.ts';
+import type { SignatureOf } from './signature.ts';
+
+export interface NodeWarning {
+  readonly node: NodeId;
+  readonly detail: string;
+}
+
+const NAMED_MAX = 5;
+const CONDITION_SHOWN_MAX = 60;
+
+function edgeText({ from, to, parameter, when }: DagEdge): string {
+  const ends = `${from} → ${to}${parameter === undefined ? '' : `.${parameter}`}`;
+  const condition = when?.trim().replaceAll(/\s+/gu, ' ');
+  return condition === undefined || condition.length > CONDITION_SHOWN_MAX
+    ? ends
+    : `${ends} (${condition})`;
+}
+
+export function listText(names: readonly string[]): string {
+  const more = names.length - NAMED_MAX;
+  const shown = more > 0 ? [...names.slice(0, NAMED_MAX), `${more} more`] : names;
+  return shown.length === 1 ? shown.join() : `${shown.slice(0, -1).join(', ')} and ${shown.at(-1)}`;
+}
+
+interface Outvoted {
+  readonly edge: DagEdge;
+  readonly by: DagEdge;
+  readonly hasAlternative: boolean;
+}
+
+/** Finds a run in which the node runs by another edge, without this one and without an alternative to it. */
+function outvotedOf(possible: PossibleRuns, edge: DagEdge): Outvoted | undefined {
+  const { formulas, taken } = possible;
+  const { to, parameter } = edge;
+  const without = formulas.and(possible.runs(to), formulas.not(taken(edge)));
+  if (edge.required !== undefined || without === NEVER) return undefined;
+  const isOptional = parameter !== undefined && !possible.isNeeded(to, parameter);
+  const standsIn = (other: DagEdge): boolean =>
+    isOptional ||
+    (other.parameter === parameter && (parameter !== undefined || other.required !== true));
+  // A handler of several failures is meant for any of them.
+  const { alternatives = [], rivals = [] } = Object.groupBy(
+    possible.edgesInto(to).filter((other) => other !== edge && standsIn(other)),
+    (other) =>
+      (isErrorEdge(edge) && isErrorEdge(other)) || possible.areExclusive(edge, other)
+        ? 'alternatives'
+        : 'rivals',
+  );
+  if (rivals.length === 0) return undefined;
+  const alone = formulas.and(without, formulas.not(formulas.any(alternatives.map(taken))));
+  const by = rivals.find(
+    (other) => other.required !== false && formulas.and(alone, taken(other)) !== NEVER,
+  );
+  return by && { edge, by, hasAlternative: alternatives.length > 0 };
+}
+
+function outvotingText(possible: PossibleRuns, node: NodeId): string | undefined {
+  const found: Outvoted[] = [];
+  for (const edge of possible.edgesInto(node)) {
+    const one = possible.formulas.isExhausted ? undefined : outvotedOf(possible, edge);
+    if (one !== undefined) found.push(one);
+  }
+  const [first, ...others] = found.toSorted(
+    (a, b) => Number(a.hasAlternative) - Number(b.hasAlternative),
+  );
+  if (first === undefined) return undefined;
+  const likewise = others.map(({ edge }) => edgeText(edge));
+  return [
+    `${node} can run although the edge ${edgeText(first.edge)} is not taken, since ${edgeText(first.by)} is enough.`,
+    ...(likewise.length > 0 ? [`It can also run without ${listText(likewise)}.`] : []),
+    `Set "required": true on each edge that ${node} always needs, or "required": false if this is meant.`,
+  ].join(' ');
+}
+
+function neverText(possible: PossibleRuns, node: NodeId): string | undefined {
+  const required = possible.edgesInto(node).filter((edge) => edge.required === true);
+  if (required.length === 0 || possible.runs(node) !== NEVER) return undefined;
+  if (required.some((edge) => possible.taken(edge) === NEVER)) return undefined;
+  return (
+    `${node} can never run: no run takes ${listText(required.map(edgeText))} and all else that it needs. ` +
+    'Remove "required" from edges that are alternatives.'
+  );
+}
+
+/** @param dag is valid */
+export function edgeWarningsOf(dag: DagShape, signatureOf: SignatureOf): readonly NodeWarning[] {
+  if (dag.edges.every(({ when }) => when === undefined)) return [];
+  const possible = new PossibleRuns(dag, signatureOf);
+  const warnings: NodeWarning[] = [];
+  for (const { id: node } of dag.nodes) {
+    if (possible.edgesInto(node).length < 2) continue;
+    const detail = neverText(possible, node) ?? outvotingText(possible, node);
+    if (possible.formulas.isExhausted) {
+      const unknown = `The DAG has too many branches to check whether ${node} and later nodes can run without an edge that they need. Move a part into a sub-DAG.`;
+      return [...warnings, { node, detail: unknown }];
+    }
+    if (detail !== undefined) warnings.push({ node, detail });
+  }
+  return warnings;
+}

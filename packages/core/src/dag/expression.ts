@@ -1,0 +1,108 @@
+/**
+ * A parsed expression of `when`, `value` or `while`, and its value.
+ *
+ * It means what JavaScript means, except that a missing member is `undefined` at any depth, only own
+ * properties are seen, and no comparison converts a type.
+ */
+import { fail, type Result, succeed } from '../base/failure.ts';
+
+/** The decoded result of a call, or its error as `errorOfFailure` gives it. */
+export type ConditionSubject = { readonly result: unknown } | { readonly error: unknown };
+
+export type Expression =
+  | { readonly kind: 'constant'; readonly value: unknown }
+  /** The first name is `result` or `error`. With `readsNumber`, a numeric text counts as a number. */
+  | { readonly kind: 'path'; readonly names: readonly string[]; readonly readsNumber?: true }
+  | { readonly kind: 'not'; readonly operand: Expression }
+  | { readonly kind: 'and' | 'or'; readonly left: Expression; readonly right: Expression }
+  | {
+      readonly kind: 'comparison';
+      readonly sign: string;
+      readonly left: Expression;
+      readonly right: Expression;
+    };
+
+/** Negative, zero or positive. NaN, for which no comparison holds, unless both are numbers or texts. */
+function order(left: unknown, right: unknown): number {
+  if (typeof left === 'number' && typeof right === 'number')
+    return left === right ? 0 : left - right;
+  if (typeof left !== 'string' || typeof right !== 'string') return Number.NaN;
+  return Number(left > right) - Number(left < right);
+}
+
+export const COMPARISONS: ReadonlyMap<string, (left: unknown, right: unknown) => boolean> = new Map(
+  [
+    ['==', (left, right) => left === right],
+    ['===', (left, right) => left === right],
+    ['!=', (left, right) => left !== right],
+    ['!==', (left, right) => left !== right],
+    ['<', (left, right) => order(left, right) < 0],
+    ['<=', (left, right) => order(left, right) <= 0],
+    ['>', (left, right) => order(left, right) > 0],
+    ['>=', (left, right) => order(left, right) >= 0],
+  ],
+);
+
+const isTextAndNumber = (one: unknown, other: unknown): boolean =>
+  typeof one === 'string' && typeof other === 'number';
+
+const memberOf = (holder: unknown, name: string): unknown =>
+  holder === null || holder === undefined
+    ? undefined
+    : Object.getOwnPropertyDescriptor(holder, name)?.value;
+
+const asNumber = (value: unknown): unknown =>
+  typeof value === 'string' && String(Number(value)) === value ? Number(value) : value;
+
+/** A longer text is not cut, since the rest of a secret in it could not be masked. */
+const SHOWN_LENGTH_MAX = 200;
+
+function described(value: unknown): string {
+  if (typeof value !== 'string') return `the number ${JSON.stringify(value)}`;
+  return value.length > SHOWN_LENGTH_MAX
+    ? `a text of ${value.length} characters`
+    : `the text ${JSON.stringify(value)}`;
+}
+
+/**
+ * Fails with `invalid-condition` if it orders a text and a number. Forms, paths and queries give only text,
+ * and `false` would send an order of "900" past the approval of those above 500.
+ * @param source the expression as it was written
+ */
+export function evaluate(
+  whole: Expression,
+  source: string,
+  subject: ConditionSubject,
+): Result<unknown> {
+  let mismatch: string | undefined;
+  const valueOf = (part: Expression): unknown => {
+    switch (part.kind) {
+      case 'constant':
+        return part.value;
+      case 'path': {
+        const value = part.names.reduce<unknown>((holder, name) => memberOf(holder, name), subject);
+        return part.readsNumber === true ? asNumber(value) : value;
+      }
+      case 'not':
+        return !isTruthy(valueOf(part.operand));
+      case 'and':
+      case 'or': {
+        const left = valueOf(part.left);
+        return isTruthy(left) === (part.kind === 'or') ? left : valueOf(part.right);
+      }
+      case 'comparison': {
+        const [left, right] = [valueOf(part.left), valueOf(part.right)];
+        const isMixed = isTextAndNumber(left, right) || isTextAndNumber(right, left);
+        if (isMixed && /[<>]/u.test(part.sign))
+          mismatch ??= `${described(left)} with ${described(right)}`;
+        return COMPARISONS.get(part.sign)?.(left, right);
+      }
+    }
+  };
+  const value = valueOf(whole);
+  if (mismatch === undefined) return succeed(value);
+  const detail = `The condition \`${source}\` compares ${mismatch}. Give both one type, for example with Number() in the function.`;
+  return fail({ type: 'invalid-condition', detail });
+}
+
+export const isTruthy: (value: unknown) => boolean = Boolean;

@@ -1,0 +1,131 @@
+/**
+ * All ways that a run of a DAG can go, as formulas over the outcomes of its nodes. They follow `takenEdges`
+ * and `decideNode`. Any function may return anything, and may fail where an error edge catches that.
+ */
+import type { NodeId } from '../base/ids.ts';
+import { conditionFormulas } from './condition-formulas.ts';
+import { isErrorEdge, parseCondition } from './condition.ts';
+import { type DagShape, topologicalOrder } from './dag-shape.ts';
+import type { DagEdge, DagNode } from './dag.ts';
+import { afterAlternatives } from './decide-node.ts';
+import type { Expression } from './expression.ts';
+import { ALWAYS, type Formula, Formulas, NEVER } from './formulas.ts';
+import { parameterOf } from './parameter-of.ts';
+import { hasDefault, type SignatureOf } from './signature.ts';
+
+/** A condition that does not parse, as a draft may have it, is one about a member of its own. */
+function expressionOf(when: string): Expression | 'else' {
+  const parsed = parseCondition(when);
+  if (!parsed.ok) return { kind: 'path', names: [when] };
+  return parsed.condition.about === 'else' ? 'else' : parsed.condition.expression;
+}
+
+export class PossibleRuns {
+  readonly formulas = new Formulas();
+  readonly #signatureOf: SignatureOf;
+  readonly #nodes: ReadonlyMap<NodeId, DagNode>;
+  readonly #incoming: ReadonlyMap<NodeId, readonly DagEdge[]>;
+  readonly #outgoing: ReadonlyMap<NodeId, readonly DagEdge[]>;
+  /** The nodes that have no formulas yet, the next one last. Most DAGs are asked about few of theirs. */
+  readonly #left: NodeId[];
+  readonly #ends = new Map<NodeId, { readonly runs: Formula; readonly succeeds: Formula }>();
+  readonly #taken = new Map<DagEdge, Formula>();
+
+  /** @param dag has no cycle */
+  constructor(dag: DagShape, signatureOf: SignatureOf) {
+    this.#signatureOf = signatureOf;
+    this.#nodes = new Map(dag.nodes.map((node) => [node.id, node]));
+    this.#incoming = Map.groupBy(dag.edges, ({ to }) => to);
+    this.#outgoing = Map.groupBy(dag.edges, ({ from }) => from);
+    this.#left = topologicalOrder(dag).toReversed();
+  }
+
+  edgesInto(node: NodeId): readonly DagEdge[] {
+    return this.#incoming.get(node) ?? [];
+  }
+
+  edgesFrom(node: NodeId): readonly DagEdge[] {
+    return this.#outgoing.get(node) ?? [];
+  }
+
+  runs(node: NodeId): Formula {
+    return this.#endOf(node)?.runs ?? NEVER;
+  }
+
+  succeeds(node: NodeId): Formula {
+    return this.#endOf(node)?.succeeds ?? NEVER;
+  }
+
+  /** @param edge one of the DAG's own objects */
+  readonly taken = (edge: DagEdge): Formula => {
+    this.#endOf(edge.from);
+    return this.#taken.get(edge) ?? NEVER;
+  };
+
+  /** Whether no run takes both. False if that is too hard to tell. */
+  areExclusive(one: DagEdge, other: DagEdge): boolean {
+    const both = this.formulas.and(this.taken(one), this.taken(other));
+    return both === NEVER && !this.formulas.isExhausted;
+  }
+
+  /** Whether the node is skipped without a value for this port. That of an unknown function is needed. */
+  isNeeded(id: NodeId, port: string): boolean {
+    const node = this.#nodes.get(id);
+    if (node === undefined || hasDefault(node, port)) return false;
+    const signature = this.#signatureOf(node);
+    return signature === undefined || parameterOf(signature, port)?.required === true;
+  }
+
+  #endOf(node: NodeId) {
+    while (!this.#ends.has(node) && !this.formulas.isExhausted) {
+      const next = this.#left.pop();
+      if (next === undefined) break;
+      this.#decideEdges(next, this.#runsIf(next));
+    }
+    return this.#ends.get(node);
+  }
+
+  #runsIf(node: NodeId): Formula {
+    const incoming = this.edgesInto(node);
+    const byPort = Map.groupBy(incoming, ({ parameter }) => parameter);
+    const groups = [
+      ...incoming.filter(({ required }) => required === true).map((edge) => [edge]),
+      afterAlternatives(incoming),
+      ...[...byPort].flatMap(([port, edges]) =>
+        port !== undefined && this.isNeeded(node, port) ? [edges] : [],
+      ),
+      incoming,
+    ];
+    const oneOf = (edges: readonly DagEdge[]): Formula =>
+      edges.length === 0
+        ? ALWAYS
+        : this.formulas.any(edges.map((edge) => this.#taken.get(edge) ?? NEVER));
+    return this.formulas.all(groups.map(oneOf));
+  }
+
+  #decideEdges(node: NodeId, runs: Formula): void {
+    const { formulas } = this;
+    const outgoing = this.edgesFrom(node);
+    const asking = outgoing.flatMap((edge) => {
+      const expression = edge.when === undefined ? undefined : expressionOf(edge.when);
+      return typeof expression === 'object' ? { edge, expression } : [];
+    });
+    const formulaOf = conditionFormulas(
+      formulas,
+      asking.map(({ expression }) => expression),
+    );
+    const holds = new Map(asking.map(({ edge, expression }) => [edge, formulaOf(expression)]));
+    const anyHolds = (isError: boolean): Formula =>
+      formulas.any([...holds].flatMap(([edge, one]) => (isErrorEdge(edge) === isError ? one : [])));
+    // A failure that takes no edge ends the run, so no later node is decided.
+    const isCaught = anyHolds(true);
+    const fails = isCaught === NEVER ? NEVER : formulas.all([runs, isCaught, formulas.variable()]);
+    const succeeds = formulas.and(runs, formulas.not(fails));
+    const otherwise = formulas.not(anyHolds(false));
+    for (const edge of outgoing) {
+      const condition = edge.when === undefined ? ALWAYS : (holds.get(edge) ?? otherwise);
+      this.#taken.set(edge, formulas.and(isErrorEdge(edge) ? fails : succeeds, condition));
+    }
+    this.#ends.set(node, { runs, succeeds });
+  }
+}
