@@ -49,13 +49,14 @@ function Parts({ rows }: { readonly rows: readonly ImportRow[] }) {
 }
 
 function Warnings({ answer }: { readonly answer: BundleImported | undefined }) {
-  const { breaks, missingSecrets, warnings } = answer ?? {};
+  const { breaks, missingSecrets, warnings, dagWarnings } = answer ?? {};
   return (
     <>
       {breaks && <Notice tone="warning">The new parameters do not fit {breaks.join(', ')}.</Notice>}
       {warnings && (
         <WarningList title="Functions use what does not exist here" warnings={warnings} />
       )}
+      {dagWarnings && <WarningList title="A DAG may not run as drawn" warnings={dagWarnings} />}
       {missingSecrets && (
         <Notice tone="warning">
           A bundle has no values of secrets. Add {missingSecrets.join(', ')} in Settings.

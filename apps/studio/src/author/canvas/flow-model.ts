@@ -100,7 +100,8 @@ function describeEdge(edge: DagEdge): string {
     parameter === undefined
       ? `${to} comes after ${from}`
       : `${from} feeds ${to}, parameter ${parameter}`;
-  return outputId(edge) === RESULT_PORT ? ends : `${ends}, by the output ${outputText(edge)}`;
+  const text = outputId(edge) === RESULT_PORT ? ends : `${ends}, by the output ${outputText(edge)}`;
+  return edge.required === true ? `${text}, required` : text;
 }
 
 function handlesOf({ ports, outputs }: NodeFace): NonNullable<FlowNode['handles']> {

@@ -10,6 +10,7 @@ import {
   NOTES_MAX,
 } from '@stormglass/core';
 import type { Backend } from '../../base/backend/backend.ts';
+import type { Command } from '../../base/document/command.ts';
 import { getCallees } from '../../base/document/callee-store.ts';
 import { calleeKey, type CalleeName } from '../../base/document/callees.ts';
 import { getDocument, performGesture } from '../../base/document/document-store.ts';
@@ -21,6 +22,12 @@ import { insertionInto } from './insertion.ts';
 import { announce, interact, type LinkEnd, showNote } from './interaction-store.ts';
 import { linkEdge } from './link-edge.ts';
 import { freeShift, onGrid } from './placement.ts';
+
+/** Connects an edge that no other one rivals. If its node only comes after, it is required. */
+const connectFirst = (edge: DagEdge): Command => ({
+  type: 'connect',
+  edge: edge.parameter === undefined ? { ...edge, required: true } : edge,
+});
 
 /** A new node takes the link in its first parameter. If it has none, it comes after. */
 function edgeTo(backend: Backend, link: LinkEnd, id: NodeId, callee: CalleeName): DagEdge {
@@ -47,7 +54,7 @@ export function addNodeOf(
       ...callee,
       place: freeShift(getDocument(), [wanted])(wanted),
     },
-    ...(edge === undefined ? [] : [{ type: 'connect' as const, edge }]),
+    ...(edge === undefined ? [] : [connectFirst(edge)]),
   );
   selectNode(id);
   announce(edge === undefined ? `Added ${id}.` : `Added ${id}, connected.`);
@@ -85,8 +92,25 @@ export function startNote(place: NodePlace): void {
     interact({ kind: 'writing-note', note: { id: freeNoteId(notes), text: '', ...onGrid(place) } });
 }
 
+/** If the rules cannot be loaded the edge says nothing, and publishing warns where that matters. */
+const loadAfterEdge = () => import('./after-edge.ts').catch(() => undefined);
+
+async function connectFurther(edge: DagEdge): Promise<void> {
+  const rules = await loadAfterEdge();
+  connectBy(edge, rules?.afterEdgeCommands(getDocument(), edge) ?? [{ type: 'connect', edge }]);
+}
+
 export function connectPorts(edge: DagEdge): void {
-  performGesture(`Connect ${edge.from} to ${edge.to}`, { type: 'connect', edge });
+  const isAfter = ({ to, parameter }: DagEdge) => to === edge.to && parameter === undefined;
+  if (isAfter(edge) && getDocument().edges.some(isAfter)) void connectFurther(edge);
+  else {
+    if (isAfter(edge)) void loadAfterEdge();
+    connectBy(edge, [connectFirst(edge)]);
+  }
+}
+
+function connectBy(edge: DagEdge, commands: readonly Command[]): void {
+  performGesture(`Connect ${edge.from} to ${edge.to}`, ...commands);
   announce(
     edge.parameter === undefined
       ? `${edge.to} comes after ${edge.from}.`

@@ -2,6 +2,7 @@ import type { DagEdge } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { applyGesture } from '../../base/document/command.ts';
 import { fromDagBody } from '../../base/document/document.ts';
+import { afterEdgeCommands } from './after-edge.ts';
 import { refusalAtPort, replacedBy } from './connection-rule.ts';
 import { insertionInto } from './insertion.ts';
 
@@ -44,4 +45,26 @@ test('an edge to a taken port replaces the edge there, unless conditions make it
   expect(refusalAtPort(document, undefined, drawn!)).toBeUndefined();
   expect(replacedBy(document, { ...drawn!, when: 'else' })).toBeUndefined();
   expect(refusalAtPort(document, undefined, taken!)?.reason).toBe('Already linked.');
+});
+
+test('a node that is inserted into a required edge is required in its place', () => {
+  expect(inserted({ from: 'a', to: 'b', required: true }).edges).toEqual([
+    { from: 'a', to: 'new' },
+    { from: 'new', to: 'b', required: true },
+  ]);
+});
+
+test.each([
+  [undefined, undefined, [true, true]],
+  ['result.ok', 'result.ok', [true, true]],
+  ['error', 'error', [undefined, undefined]],
+  ['else', 'result.ok', [undefined, undefined]],
+])('after an edge with %j, one with %j makes them required: %j', (first, second, required) => {
+  const document = documentWith(
+    { from: 'a', to: 'c', when: first, required: true },
+    ...(first === 'else' ? [{ from: 'a', to: 'b', parameter: 'x', when: 'result > 500' }] : []),
+  );
+  const commands = afterEdgeCommands(document, { from: 'b', to: 'c', when: second });
+  const { edges } = applyGesture(document, { label: '', commands });
+  expect(edges.filter(({ to }) => to === 'c').map((edge) => edge.required)).toEqual(required);
 });

@@ -25,11 +25,17 @@ function roomFor({ places }: DagDocument, { from, to }: DagEdge, { id, place }: 
   ];
 }
 
-/** The edge's condition and value stay on its first half. An edge without data becomes two of those. */
+/**
+ * The edge's condition and value stay on its first half, and `required` on its second. An edge without data
+ * becomes two of those.
+ */
 export function insertionInto(document: DagDocument, edge: DagEdge, node: Inserted): Command[] {
   const parameter = edge.parameter === undefined ? undefined : node.parameter;
   const first = linkEdge({ ...edge, node: edge.from }, { node: node.id, parameter });
-  const second = linkEdge({ node: node.id }, { node: edge.to, parameter: edge.parameter });
+  const second = {
+    ...linkEdge({ node: node.id }, { node: edge.to, parameter: edge.parameter }),
+    ...(edge.required !== undefined && { required: edge.required }),
+  };
   // The order of the edges into one parameter counts, so those after the edge are connected anew.
   const later = document.edges
     .slice(document.edges.indexOf(edge) + 1)

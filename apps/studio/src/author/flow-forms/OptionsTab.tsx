@@ -1,4 +1,7 @@
-/** The Options tab: a node's wait or retries, its rounds, and the way to its ports and outputs. */
+/**
+ * The Options tab: a node's wait or retries, the edges that it needs, its rounds, and the way to its ports
+ * and outputs.
+ */
 import { type DagNode, FLOW_LIMITS, type Wait } from '@stormglass/core';
 import { Plus } from 'lucide-react';
 import { useEffect, useRef } from 'react';
@@ -10,6 +13,7 @@ import { ttlText } from '../../base/text/format-amount.ts';
 import { Button } from '../../base/ui/Button.tsx';
 import { Select } from '../../base/ui/Select.tsx';
 import { optionsProblem } from './expression-problem.ts';
+import { IncomingEdges } from './IncomingEdges.tsx';
 import { KeptField } from './KeptField.tsx';
 import { countError, countOf } from './port-form.ts';
 import { usePorts } from './use-ports.ts';
@@ -187,6 +191,7 @@ export function OptionsTab({ node }: NodeProps) {
       ) : (
         <WaitFields node={node} wait={node.wait} />
       )}
+      <IncomingEdges node={node.id} />
       <RepeatFields node={node} />
       {ports.length > 0 && (
         <section className={styles['section']}>

@@ -51,6 +51,7 @@ export async function repeatNodes(
     ...repeatCommands(document, backEdge, condition, { id, dag }),
   );
   selectNode(id);
-  showNote(`The nodes are now the DAG ${dag}. Enter opens it.`);
+  const caution = saved.value.warning === undefined ? '' : ', which may not run as drawn';
+  showNote(`The nodes are now the DAG ${dag}${caution}. Enter opens it.`);
   return undefined;
 }

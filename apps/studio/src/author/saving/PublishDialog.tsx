@@ -63,7 +63,7 @@ interface PublishDialogProps {
 
 export function PublishDialog({ question, choose }: PublishDialogProps) {
   const reached = reachedRows(question, nowOf(useBackend()));
-  const { signatures, breaks, warnings } = question;
+  const { signatures, breaks, warnings, dagWarnings } = question;
   const isHarmful = breaks.length > 0;
   return (
     <Dialog
@@ -99,6 +99,7 @@ export function PublishDialog({ question, choose }: PublishDialogProps) {
         {warnings && (
           <WarningList title="The draft uses what does not exist here" warnings={warnings} />
         )}
+        {dagWarnings && <WarningList title="A DAG may not run as drawn" warnings={dagWarnings} />}
         {isHarmful && (
           <Notice tone="warning">
             The new parameters do not fit <strong>{breaks.join(', ')}</strong>, or its callers must

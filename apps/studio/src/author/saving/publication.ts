@@ -25,6 +25,7 @@ export interface Publication {
   readonly followers: readonly DagName[];
   readonly breaks: readonly DagName[];
   readonly warnings?: BundleImported['warnings'];
+  readonly dagWarnings?: BundleImported['dagWarnings'];
 }
 
 const changesOf = (paths: readonly string[], isNew: boolean): Change[] =>
@@ -34,10 +35,10 @@ const changesOf = (paths: readonly string[], isNew: boolean): Change[] =>
   });
 
 export function reachOf(
-  { created, updated, breaks = [], warnings }: BundleImported,
+  { created, updated, breaks = [], warnings, dagWarnings }: BundleImported,
   dags: readonly Pick<DagDetail, 'name' | 'nodes' | 'edges'>[],
   triggers: readonly TriggerDetail[],
-): Pick<Publication, 'changes' | 'dags' | 'triggers' | 'breaks' | 'warnings'> {
+): Pick<Publication, 'changes' | 'dags' | 'triggers' | 'breaks' | 'warnings' | 'dagWarnings'> {
   const changes = [...changesOf(updated, false), ...changesOf(created, true)];
   const isChanged = (kind: Change['kind'], name: string | undefined): boolean =>
     changes.some((one) => one.kind === kind && one.name === name);
@@ -57,5 +58,6 @@ export function reachOf(
     ),
     breaks,
     warnings,
+    dagWarnings,
   };
 }

@@ -21,9 +21,11 @@ const SOURCE_WORDS: Readonly<Record<Exclude<PortSource, 'none'>, (name: string) 
 interface GivesProps {
   readonly form: TriggerForm;
   readonly ports: readonly OpenPort[];
+  /** The server's, while the form is as it was saved. */
+  readonly warning: string | undefined;
 }
 
-export function Gives({ form, ports }: GivesProps) {
+export function Gives({ form, ports, warning }: GivesProps) {
   const body = bodyOf(form, true);
   const sourced = ports.map((port) => ({ port, source: sourceOf(port, body) }));
   const given = sourced.flatMap(({ port, source }) =>
@@ -46,7 +48,12 @@ export function Gives({ form, ports }: GivesProps) {
           {given.length > PORTS_SHOWN_MAX && <li>and {given.length - PORTS_SHOWN_MAX} more</li>}
         </ul>
       )}
-      {missing && (
+      {warning?.split('\n').map((line) => (
+        <Notice key={line} tone="warning" data-testid="trigger-warning">
+          {line}
+        </Notice>
+      ))}
+      {missing && warning === undefined && (
         <Notice tone="warning">
           {missing.node} needs a value for {missing.name}. Add it to the fixed arguments, or nothing
           will run.

@@ -177,7 +177,9 @@ export function TriggerEditor(props: TriggerEditorProps) {
         {form.kind === 'http' && <AddressFields {...fields} />}
         {form.kind === 'schedule' && <ScheduleFields {...fields} />}
         {form.kind === 'key' && <KeyFields {...fields} />}
-        {ports && form.target && <Gives form={form} ports={ports} />}
+        {ports && form.target && (
+          <Gives form={form} ports={ports} warning={draft ? undefined : saved?.warning} />
+        )}
         {form.kind === 'http' && <CallerFields {...fields} />}
         <RunFields {...fields} />
         {mayChange && (

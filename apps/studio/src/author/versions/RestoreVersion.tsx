@@ -1,4 +1,4 @@
-/** Asks before an old version is saved as the newest, and again if that would break DAGs. */
+/** Asks before an old version is saved as the newest, and again if that would break DAGs or has warnings. */
 import type { OfDeleted, Seen } from '@stormglass/client';
 import { useState } from 'react';
 import { useBackend } from '../../base/backend/backend.ts';
@@ -39,6 +39,11 @@ export function RestoreVersion<T extends Definition>({
     if (breaks.some((dag) => !warnedOf.includes(dag))) {
       setWarnedOf(breaks);
       return `Version ${version} has other parameters, which breaks ${breaks.join(', ')}. Restore it all the same?`;
+    }
+    const warnings = preview?.value.dagWarnings?.map(({ detail }) => detail) ?? [];
+    if (warnings.some((one) => !warnedOf.includes(one))) {
+      setWarnedOf(warnings);
+      return `${warnings.join(' ')} Restore it all the same?`;
     }
     const response = await of.restore(backend, name, old.value, seen);
     if (response.ok) changeQuery({ from: undefined, to: undefined, deleted: undefined });

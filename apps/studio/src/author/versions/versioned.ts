@@ -10,12 +10,14 @@ import {
   listFunctionVersions,
   type OfDeleted,
   type PageQuery,
+  previewBundle,
   previewFunction,
   putDag,
   putFunction,
   type Seen,
 } from '@stormglass/client';
 import {
+  type BundleImported,
   dagDetail,
   type DagDetail,
   functionDetail,
@@ -51,12 +53,12 @@ export interface Versioned<T> {
     old: T,
     seen: Seen,
   ) => Promise<ApiResult<unknown>>;
-  /** The DAGs that restoring would break. */
+  /** The DAGs that restoring would break, and its warnings. */
   readonly preview?: (
     backend: Backend,
     name: string,
     old: T,
-  ) => Promise<ApiResult<{ readonly breaks?: readonly string[] | undefined }>>;
+  ) => Promise<ApiResult<Pick<BundleImported, 'breaks' | 'dagWarnings'>>>;
   readonly schema: { safeParse(current: unknown): { readonly data?: T } };
   readonly textOf: (definition: T) => string;
   /** A warning shown before restoring. */
@@ -73,6 +75,11 @@ export const versionedDag: Versioned<DagDetail> = {
   get: getDagVersion,
   restore: (backend, name, old, seen) =>
     putDag(backend, name, old, ifUnchanged(seen)).finally(closeDocument),
+  // The restore itself says why it is refused.
+  preview: (backend, name, old) =>
+    previewBundle(backend, { stormglass: 1, onConflict: 'replace', dags: [{ ...old, name }] }).then(
+      (result) => ({ ok: true, value: { dagWarnings: result.ok ? result.value.dagWarnings : [] } }),
+    ),
   caution: 'Its functions keep today’s code: they have versions of their own.',
   cautionIfDeleted: 'If one of its functions is deleted too, restore that first.',
   schema: dagDetail,

@@ -26,11 +26,12 @@ export interface DagChanges {
   readonly edges: readonly (DagEdge & { readonly change: Change })[];
 }
 
-export const edgeText = ({ from, to, parameter, when, value }: DagEdge): string =>
+export const edgeText = ({ from, to, parameter, when, value, required }: DagEdge): string =>
   [
     parameter === undefined ? `${from} → ${to}` : `${from} → ${to}.${parameter}`,
     ...(when === undefined ? [] : [`when ${when}`]),
     ...(value === undefined ? [] : [`with ${value}`]),
+    ...(required === undefined ? [] : [required ? '(required)' : '(not required)']),
   ].join(' ');
 
 const calleeText = (node: DagNode): string =>

@@ -9,6 +9,7 @@ import { renameNode, type RenameNode } from './commands/rename-node.ts';
 import { setNote, type SetNote } from './commands/set-note.ts';
 import { setOptions, type SetOptions } from './commands/set-options.ts';
 import { setOutput, type SetOutput } from './commands/set-output.ts';
+import { setRequired, type SetRequired } from './commands/set-required.ts';
 import type { DagDocument } from './document.ts';
 import { configure, type Configure } from './commands/configure.ts';
 
@@ -21,7 +22,8 @@ export type Command =
   | RenameNode
   | SetNote
   | SetOptions
-  | SetOutput;
+  | SetOutput
+  | SetRequired;
 
 /** One undo step: its label and its commands in order. */
 export interface Gesture {
@@ -49,6 +51,8 @@ function applyCommand(document: DagDocument, command: Command): DagDocument {
       return setOptions(document, command);
     case 'set-output':
       return setOutput(document, command);
+    case 'set-required':
+      return setRequired(document, command);
   }
 }
 

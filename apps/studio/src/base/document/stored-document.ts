@@ -64,6 +64,7 @@ const commandChecks: {
     isRecord(options) &&
     isNode({ ...options, id, ...(wait === undefined ? { function: id } : { wait }) }),
   'set-output': ({ node, before, after }) => isText(node) && [before, after].every(isOutputIfAny),
+  'set-required': ({ edge, required = false }) => isText(edge) && typeof required === 'boolean',
 };
 
 const isCommandType = (type: unknown): type is Command['type'] =>

@@ -1,14 +1,14 @@
 /**
- * A notice that lists the warnings about functions, each with its place.
+ * A notice that lists the warnings about functions or DAGs, each with its place.
  */
 import type { FunctionWarning } from '@stormglass/core';
 import { Notice } from './Notice.tsx';
 import styles from './WarningList.module.css';
 
-type Warning = FunctionWarning & { readonly function?: string };
+type Warning = FunctionWarning & { readonly function?: string; readonly dag?: string };
 
-const placeOf = ({ function: name, file, line }: Warning): string =>
-  [name, file, line === undefined ? undefined : `line ${line}`].filter(Boolean).join(', ');
+const placeOf = ({ function: name, dag, file, line }: Warning): string =>
+  [name, dag, file, line === undefined ? undefined : `line ${line}`].filter(Boolean).join(', ');
 
 interface WarningListProps {
   readonly title: string;
@@ -16,12 +16,18 @@ interface WarningListProps {
 }
 
 export function WarningList({ title, warnings }: WarningListProps) {
+  const isOfDags = warnings[0]?.dag !== undefined;
   return (
-    <Notice tone="warning" data-testid="function-warnings">
+    <Notice tone="warning" data-testid={isOfDags ? 'dag-warnings' : 'function-warnings'}>
       <strong>{title}</strong>
       {warnings.length > 1 && ` · ${warnings.length} places`}
       {/* A list that scrolls must be reachable by keyboard. */}
-      <ul className={styles['list']} aria-label="Warnings" tabIndex={0}>
+      <ul
+        className={styles['list']}
+        aria-label="Warnings"
+        data-long={isOfDags || undefined}
+        tabIndex={0}
+      >
         {warnings.map((one) => (
           <li key={`${placeOf(one)} ${one.detail}`}>
             <span className={styles['place']}>{placeOf(one)}</span> {one.detail}

@@ -159,12 +159,13 @@ function Edges({ run, edges }: FlowReportProps) {
     <>
       <h3 className={styles['heading']}>{isSkipped ? 'Edges into it' : 'Where it went on'}</h3>
       <ul className={styles['rows']}>
-        {rows.map(({ edge: { from, to, parameter, when, value }, index, isTaken }) => (
+        {rows.map(({ edge: { from, to, parameter, when, value, required }, index, isTaken }) => (
           <li key={index} data-taken={isTaken}>
             <span>
               <code>{when ?? value ?? 'result'}</code> {isSkipped ? 'from' : 'to'}{' '}
               <b>{isSkipped ? from : to}</b>
               {parameter !== undefined && `, as ${parameter}`}
+              {required === true && ', required'}
             </span>
             <span className={styles['quiet']}>{isTaken ? 'taken' : 'not taken'}</span>
           </li>

@@ -75,6 +75,11 @@ function FunctionEdgeView({
       >
         {data?.problem !== undefined && <title>{data.problem}</title>}
         <BaseEdge path={path} interactionWidth={20} className={styles[state] ?? ''} />
+        {data?.edge.required === true && (
+          <text x={labelX} y={labelY} className={styles['required']}>
+            required
+          </text>
+        )}
         {isTaken === true && trigger && versions && (
           <versions.EdgeVersions
             trigger={trigger}

@@ -5,7 +5,7 @@ import { remove } from '../../../base/document/commands/remove.ts';
 import { getDocument, performGesture } from '../../../base/document/document-store.ts';
 import { type DagDocument, edgeKey, type EdgeKey } from '../../../base/document/document.ts';
 import { replacedBy } from '../connection-rule.ts';
-import { connectPorts } from '../gestures.ts';
+import { connectPorts, edgeWithKey } from '../gestures.ts';
 import { announce, interactionStore, showNote } from '../interaction-store.ts';
 
 /** The document that a dragged link is validated against: without the edge that is being moved. */
@@ -23,10 +23,11 @@ export function finishLink(edge: DagEdge): void {
   const replaced = replacedBy(documentForLink(), edge);
   const edges = [movedEdge, replaced && edgeKey(replaced)].filter((key) => key !== undefined);
   if (edges.length === 0) return connectPorts(edge);
+  const required = edgeWithKey(edges[0])?.required;
   performGesture(
     replaced === undefined ? 'Move a connection' : 'Replace a connection',
     { type: 'remove', nodes: [], edges },
-    { type: 'connect', edge },
+    { type: 'connect', edge: required === undefined ? edge : { ...edge, required } },
   );
   const now =
     edge.parameter === undefined
