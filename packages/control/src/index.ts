@@ -101,6 +101,7 @@ export {
 export {
   beginningOf,
   hasRunEnded,
+  hasRunFailed,
   isTrial,
   listed,
   LISTED_LENGTH_MAX,
@@ -111,7 +112,7 @@ export {
   type RunRecord,
   runText,
 } from './protocol/run-record.ts';
-export { FIND_PAST_RUN, type PastRun } from './protocol/run-topics.ts';
+export { FIND_PAST_RUN, type PastRun, type RetryAnswer } from './protocol/run-topics.ts';
 export type { Verdict } from './protocol/scaling-topics.ts';
 export {
   CHANGE_TOPICS,
@@ -132,6 +133,7 @@ export {
   statusOf,
 } from './runs/invocation-record.ts';
 export { InvocationService } from './runs/invocation-service.ts';
+export { forgottenRetry, NO_CONTROLLER } from './directory/retries.ts';
 export { givenOfRerun, mocked } from './directory/rerun.ts';
 export { hasWaitAt, type LateResume, unknownWait } from './runs/waits.ts';
 export { Autoscaler } from './scaling/autoscaler.ts';

@@ -188,6 +188,7 @@ export type { WriteOperation } from './protocol/to-cache.ts';
 export { type Argument, type ArgumentMap } from './protocol/to-executor.ts';
 export { workerStatusMessage } from './protocol/to-scheduler.ts';
 export { capsule } from './protocol/values/capsule.ts';
+export { resultsOfCalls } from './protocol/values/item-results.ts';
 export { isPlatformFault } from './protocol/values/failure.ts';
 export { earlierAttempts } from './protocol/values/restart-reason.ts';
 export type { RegistryChange } from './protocol/values/registry-change.ts';
@@ -274,7 +275,7 @@ export {
   waitsIn,
   withResume,
 } from './idempotency/next-segment.ts';
-export { isNoteId } from './messaging/note-id.ts';
+export { isNoteId, noteIdOf } from './messaging/note-id.ts';
 export type {
   ChangeNote,
   Note,

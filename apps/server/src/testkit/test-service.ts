@@ -3,6 +3,7 @@
  * they are cancelled.
  */
 import {
+  bindPorts,
   type BoundRequest,
   Catalog,
   InvocationService,
@@ -57,6 +58,7 @@ export async function makeTestService(
     schedulers: localSchedulers(cluster, capacity),
     capacity,
     catalog,
+    bindHandler: (target) => bindPorts(catalog, target, () => undefined),
     history: new RunHistory({
       epochMs: 0,
       onRecorded: () => undefined,

@@ -158,7 +158,9 @@ type TextFilter =
 export type InvocationQuery = PageQuery & { readonly [Name in TextFilter]?: string | undefined } & {
   readonly [Name in 'version' | 'minMs' | 'maxMs' | 'nodeMinMs']?: number | string | undefined;
 } & {
-  readonly [Name in 'pinned' | 'restarted' | 'wholeName' | 'wholeNumber']?: boolean | undefined;
+  readonly [Name in 'pinned' | 'retried' | 'restarted' | 'wholeName' | 'wholeNumber']?:
+    | boolean
+    | undefined;
 } & {
   readonly [Name in 'stale' | 'siblings' | 'lost-update' | 'write-skew']?: true | undefined;
 } & { readonly with?: 'marks' | 'total' | 'marks,total' | undefined };

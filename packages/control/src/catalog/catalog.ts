@@ -28,10 +28,12 @@ import {
   type FunctionDefinition,
   functionsCalledBy,
   hasRequiredEdges,
+  handlerNodeOf,
   hasWaits,
   MAIN_SPACE,
   NAME_PATTERN,
   oneAtATime,
+  type OnFailure,
   type Precondition,
   refusalOfHandler,
   type Result,
@@ -274,11 +276,33 @@ export class Catalog {
   }
 
   /** The reason why the handler of this definition could never run. */
-  refusalOfOnFailure(
-    draft: DagDraft | FunctionDraft,
+  refusalOfOnFailure(draft: DagDraft | FunctionDraft): Failure | undefined {
+    return refusalOfOnFailure(this.#cluster, draft, this.lookup());
+  }
+
+  /** That of the version which runs. If its handler has been deleted since, that of the newest version. */
+  readonly onFailureOf = (
+    target: InvocationTarget,
     brought?: BroughtDefinitions,
-  ): Failure | undefined {
-    return refusalOfOnFailure(this.#cluster, draft, this.lookup(brought));
+  ): OnFailure | undefined => {
+    if (target.kind === 'function')
+      return (this.lookup(brought).function(target.name) ?? this.functions.find(target.name))
+        ?.onFailure;
+    const { onFailure } = target.dag;
+    if (onFailure === undefined || this.#findHandler(onFailure) !== undefined) return onFailure;
+    return this.dags.newest(referenceTo(target.dag))?.onFailure ?? onFailure;
+  };
+
+  /** The handler under its current name. One that has been deleted counts as a function that is missing. */
+  readonly handlerOf = (onFailure: OnFailure): InvocationTarget => {
+    const found = this.#findHandler(onFailure);
+    if (found !== undefined && 'nodes' in found) return { kind: 'dag', dag: found };
+    return { kind: 'function', name: found?.name ?? calleeOf(handlerNodeOf(onFailure)) };
+  };
+
+  #findHandler(onFailure: OnFailure): Definition | undefined {
+    const node = handlerNodeOf(onFailure);
+    return this.of(calleeKindOf(node)).find(calleeOf(node));
   }
 
   /** An old version may name a handler that was renamed since. */

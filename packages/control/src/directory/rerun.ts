@@ -15,7 +15,7 @@ import {
 } from '@stormglass/core';
 import { type Given, type GivenOutcomes, parseKeptGiven } from '@stormglass/runtime';
 import type { PastRun } from '../protocol/run-topics.ts';
-import type { RunRecord } from '../protocol/run-record.ts';
+import { hasRunFailed, type RunRecord } from '../protocol/run-record.ts';
 
 type DagShape = Pick<Dag, 'nodes' | 'edges'>;
 
@@ -70,9 +70,18 @@ export function pastRunOf(run: RunRecord, events: readonly EventRecord[]): PastR
     one.status === 'returned' && !isWhole(one.value ?? 'null') ? node : [],
   );
   const end = events.findLast((event) => event.kind === 'invocation.finished');
-  const { status, consistency, arguments: args, program } = run;
+  const { status, consistency, arguments: args, program, related } = run;
   const given = end && parseKeptGiven(end.given ?? '[]');
-  return { kind: program.kind, status, consistency, arguments: args, outcomes, cut, given };
+  return {
+    kind: program.kind,
+    status,
+    consistency,
+    arguments: args,
+    outcomes,
+    cut,
+    given,
+    related,
+  };
 }
 
 const notKept = (node: NodeId | undefined, what: string): Failure => ({
@@ -125,10 +134,14 @@ export function givenOfRerun(
 }
 
 /** The waits that were open begin anew. The new trace shows the skipped nodes, or they would seem done. */
-function retried({ given, status }: PastRun): Result<GivenOutcomes> {
-  if (status !== 'failed' && status !== 'cancelled') {
+function retried({ given, status, related }: PastRun): Result<GivenOutcomes> {
+  if (!hasRunFailed({ status })) {
     const detail = `Only a run that has failed can be retried, and this one is "${status}". Name "only" or "from".`;
     return fail({ type: 'invalid-request', detail });
+  }
+  if (related?.handledBy !== undefined) {
+    const detail = `Its "onFailure" has started as the run ${related.handledBy}, which undoes its work. Start a new run.`;
+    return fail({ type: 'already-handled', detail });
   }
   if (given === undefined)
     return fail(notKept(undefined, 'the outcomes that the failed segment began with'));

@@ -14,7 +14,7 @@ import {
 } from '../ports/run-history.ts';
 import { machineOfInvocation } from '../protocol/invocation-id.ts';
 import type { DefinitionKind, Program } from '../protocol/program.ts';
-import { isTrial, listed, type RunRecord } from '../protocol/run-record.ts';
+import { hasRunFailed, isTrial, listed, type RunRecord } from '../protocol/run-record.ts';
 import type { PastRun } from '../protocol/run-topics.ts';
 import { mapInSlices } from '../service/map-in-slices.ts';
 import { type InvocationId, oneAtATime } from '@stormglass/core';
@@ -148,10 +148,27 @@ export class RunDirectory {
     const resumed = run === undefined ? invocations.find(id) : undefined;
     if (resumed !== undefined) run = runOf(resumed);
     run ??= (await history.find(id)) ?? (await invocations.waits.find(id));
-    return run && this.#withEarlyPin(run);
+    return run && this.#withRetry(this.#withEarlyPin(run));
   }
 
-  async list(filter: RunFilter, limit: number): Promise<RunPage> {
+  /** A run can be shown while the store is out of reach. A retry reads the link again before it starts. */
+  async #withRetry(run: RunRecord): Promise<RunRecord> {
+    const { retries } = this.#deps.invocations.accepted.store;
+    const retriedBy = hasRunFailed(run) && (await retries.retryOf(run.id).catch(ignoreRefusal));
+    return typeof retriedBy === 'string' ? { ...run, retriedBy } : run;
+  }
+
+  async #withRetriedRuns(filter: RunFilter): Promise<RunFilter> {
+    if (filter.retried === undefined) return filter;
+    const retriedRuns = new Set<InvocationId>();
+    for await (const page of this.#deps.invocations.accepted.store.retries.retried())
+      for (const id of page) retriedRuns.add(id);
+    const status = filter.status ?? (filter.retried ? ['failed', 'cancelled'] : undefined);
+    return { ...filter, status, retriedRuns };
+  }
+
+  async list(asked: RunFilter, limit: number): Promise<RunPage> {
+    const filter = await this.#withRetriedRuns(asked);
     const recent = (await this.#inMemory(filter, limit + 1)).map(listed);
     const suspended = await this.#suspended(filter, limit + 1);
     const recorded = (await this.#deps.history.reader()?.list(filter, limit)) ?? {
@@ -165,7 +182,9 @@ export class RunDirectory {
     const all = [...byId.values()]
       .filter(({ ordinal }) => ordinal >= reached)
       .toSorted(newestFirst);
-    const runs = all.slice(0, limit);
+    const page = all.slice(0, limit);
+    const runs =
+      filter.retried === false ? page : await Promise.all(page.map((run) => this.#withRetry(run)));
     return { runs, reached: all.length > limit ? (runs.at(-1)?.ordinal ?? 0) : reached };
   }
 
@@ -185,7 +204,8 @@ export class RunDirectory {
   }
 
   async #countSuspended(filter: RunFilter): Promise<RunTotal> {
-    const { status, targets, ...others } = filter;
+    const { status, targets, retried, retriedRuns: _retriedRuns, ...others } = filter;
+    if (retried === true) return { runs: 0, exact: true };
     const isAll = targets.length === 0 && Object.values(others).every((one) => one === undefined);
     if (isAll && status?.includes('suspended') !== false)
       return { runs: await this.#deps.invocations.waits.countAll(), exact: true };
@@ -193,7 +213,8 @@ export class RunDirectory {
     return { runs: runs.length, exact: reached === 0 };
   }
 
-  async count(filter: RunFilter): Promise<RunTotal> {
+  async count(asked: RunFilter): Promise<RunTotal> {
+    const filter = await this.#withRetriedRuns(asked);
     const ids = (await this.#inMemory(filter, Infinity)).map(({ id }) => id);
     const total = await this.#deps.history.reader()?.count(filter, ids);
     const { runs, exact } = total ?? { runs: ids.length, exact: true };
@@ -326,7 +347,22 @@ export class RunDirectory {
     const run = await this.find(id);
     if (run === undefined) return null;
     const { events } = await this.trace(run, false);
-    return pastRunOf(run, JSON.parse(events.join('')));
+    const { retries } = this.#deps.invocations.accepted.store;
+    const [newest] = run.retriedBy === undefined ? [] : await retries.familyFrom(run.retriedBy);
+    const past = pastRunOf(run, JSON.parse(events.join('')));
+    return { ...past, newest, given: past.given ?? (await this.#givenAtStart(run)) };
+  }
+
+  /** A run that has ended in the queue has no events. Its origin may tell the outcomes that it was given. */
+  async #givenAtStart({
+    attempts,
+    related,
+    trigger,
+    startedBy,
+  }: RunRecord): Promise<PastRun['given']> {
+    if (attempts > 0) return undefined;
+    if (related?.retryOf !== undefined) return (await this.findPast(related.retryOf))?.given;
+    return (trigger ?? startedBy) === undefined ? undefined : new Map();
   }
 
   #withEarlyPin(run: RunRecord): RunRecord {

@@ -46,6 +46,9 @@ export interface RunFilter extends Boundaries {
   readonly nodeHad?: 'error' | 'hit' | 'miss' | 'stale' | undefined;
   readonly nodeMinMs?: number | undefined;
   readonly pinned?: boolean | undefined;
+  readonly retried?: boolean | undefined;
+  /** With `retried`: all runs that have a retry, which their records do not tell. */
+  readonly retriedRuns?: ReadonlySet<string> | undefined;
   readonly restarted?: boolean | undefined;
   readonly stale?: true | undefined;
   readonly siblings?: true | undefined;

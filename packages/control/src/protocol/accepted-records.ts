@@ -84,6 +84,17 @@ const lineage = z.object({
 });
 export type Lineage = z.infer<typeof lineage>;
 
+/** The other runs that a run's record names. */
+export const relatedRuns = z.object({
+  /** For a retry: the run that it goes on with, and the first one of their family. */
+  retryOf: z.string().optional(),
+  firstRun: z.string().optional(),
+  /** For a run of `onFailure`, and for its retries: the run that has failed. */
+  handles: z.string().optional(),
+  handledBy: z.string().optional(),
+});
+export type RelatedRuns = z.infer<typeof relatedRuns>;
+
 export const acceptedInvocation = z.object({
   id: z.string(),
   /** The DAG or function at the time of the request. */
@@ -100,7 +111,8 @@ export const acceptedInvocation = z.object({
       lineage: lineage.optional(),
     })
     .optional(),
-  /** These two outlast `request`, for the history. */
+  /** These three outlast `request`, for the history. */
+  related: relatedRuns.optional(),
   draft: z.object({ sent: z.string(), details: z.string() }).optional(),
   isDryRun: z.boolean().optional(),
   /** Absent once the invocation has ended. */

@@ -3,6 +3,7 @@
  */
 import type { OpenWait } from '@stormglass/contract';
 import type { Failure, InvocationId, WorkerId } from '@stormglass/core';
+import type { RelatedRuns } from './accepted-records.ts';
 import { parseProgram, type Program } from './program.ts';
 
 /** The last fault of the platform that an accepted run has met. */
@@ -30,6 +31,7 @@ export interface RunRecord {
   readonly trigger?: string | undefined;
   /** The run that called `cloud.start`, or that changed the key of `trigger`. */
   readonly startedBy?: InvocationId | undefined;
+  readonly related?: RelatedRuns | undefined;
   readonly draft?: RecordedDraft | undefined;
   readonly isDryRun?: boolean | undefined;
   readonly consistency: string;
@@ -54,7 +56,8 @@ export interface RunRecord {
   /** JSON text in pieces. Large values are pieces of their own, because joining copies them. */
   readonly output: readonly string[];
   readonly session: string;
-  /** Not stored in the record. */
+  /** These two are not stored in the record. */
+  readonly retriedBy?: InvocationId | undefined;
   readonly isPinned?: boolean | undefined;
   /** Only until the run ends, and so not stored. */
   readonly retry?: Retry | undefined;
@@ -66,7 +69,12 @@ export interface RunRecord {
 export const RECORD_SEPARATOR = '\u001E';
 const UNIT = '\u001F';
 
-function originText({ trigger, startedBy }: RunRecord): string {
+const RELATIONS = ['retryOf', 'firstRun', 'handles', 'handledBy'] as const;
+const FIRST_RELATION_WORD = 14;
+
+function originText({ trigger, startedBy, related }: RunRecord): string {
+  if (related !== undefined)
+    return ['', trigger, startedBy, ...RELATIONS.map((name) => related[name])].join(' ');
   if (startedBy !== undefined) return ` ${trigger ?? ''} ${startedBy}`;
   return trigger === undefined ? '' : ` ${trigger}`;
 }
@@ -80,6 +88,9 @@ const headText = (run: RunRecord): string =>
 
 export const hasRunEnded = ({ status }: Pick<RunRecord, 'status'>): boolean =>
   status !== 'running' && status !== 'suspended';
+
+export const hasRunFailed = ({ status }: Pick<RunRecord, 'status'>): boolean =>
+  status === 'failed' || status === 'cancelled';
 
 /** Whether the run only tried something out. Such runs are not traffic. */
 export const isTrial = ({ draft, isDryRun }: Pick<RunRecord, 'draft' | 'isDryRun'>): boolean =>
@@ -104,6 +115,11 @@ export const runPieces = (run: RunRecord): readonly string[] => [
 ];
 
 export const runText = (run: RunRecord): string => runPieces(run).join('');
+
+const relatedIn = (words: readonly string[]): RelatedRuns =>
+  Object.fromEntries(
+    RELATIONS.map((name, at) => [name, words[FIRST_RELATION_WORD + at]]).filter(([, id]) => id),
+  );
 
 export function parseRuns(text: string): readonly RunRecord[] {
   if (text === '') return [];
@@ -132,7 +148,8 @@ export function parseRuns(text: string): readonly RunRecord[] {
       ...(onlySink !== undefined && { onlySink }),
       isAccepted: word(11) === '1',
       ...(word(12) !== '' && { trigger: word(12) }),
-      ...(words.length > 13 && { startedBy: word(13) }),
+      ...(word(13) !== '' && { startedBy: word(13) }),
+      ...(words.length > FIRST_RELATION_WORD && { related: relatedIn(words) }),
       ...(dryRun === '1' && { isDryRun: true }),
       ...(sent !== undefined && { draft: { sent, details } }),
       program,

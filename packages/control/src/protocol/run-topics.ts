@@ -1,7 +1,7 @@
 /**
  * The calls about invocations between controller and machines (docs/protocol.md#the-controller).
  */
-import { allLevels, type InvocationId } from '@stormglass/core';
+import { allLevels, fail, type InvocationId, must, type Result, succeed } from '@stormglass/core';
 import {
   earlierAttempts,
   type InvocationAnswer,
@@ -13,7 +13,13 @@ import {
   storedOutcomes,
 } from '@stormglass/runtime';
 import * as z from 'zod';
-import { storedArguments, storedResponse, trialFields } from './accepted-records.ts';
+import {
+  acceptedInvocation,
+  relatedRuns,
+  storedArguments,
+  storedResponse,
+  trialFields,
+} from './accepted-records.ts';
 import { closedRuns } from './closed-batches.ts';
 import { parseRuns, RECORD_SEPARATOR, type RunRecord, runText } from './run-record.ts';
 import { encoded, QUESTION_TIMEOUT_MS, topic } from './topic.ts';
@@ -94,6 +100,9 @@ const pastRun = z.object({
   cut: z.array(z.string()),
   /** The outcomes that the last segment of a failed run was given; absent if they were not kept. */
   given: storedOutcomes.optional(),
+  related: relatedRuns.optional(),
+  /** The newest run of its family, if it has been retried. */
+  newest: z.string().optional(),
 });
 export type PastRun = z.infer<typeof pastRun>;
 
@@ -107,6 +116,98 @@ export const FIND_PAST_RUN = topic({
     encode: (value, records) => value && records(pastRun).encode(value),
     decode: (body, records) => body && records(pastRun).decode(body),
   }),
+});
+
+const {
+  target,
+  consistency,
+  draft,
+  related,
+  request: storedRequest,
+  waiting,
+} = acceptedInvocation.shape;
+
+const retryRequest = z.object({
+  /** The run that was the newest of its family when the request was bound. */
+  newest: z.string(),
+  /** Absent unless that run has failed or was cancelled. */
+  bound: storedRequest
+    .unwrap()
+    .omit({ identity: true })
+    .extend({ target, consistency, draft, related })
+    .optional(),
+  identity: storedIdentity.optional(),
+  isAsync: z.boolean(),
+});
+export type RetryRequest = z.infer<typeof retryRequest>;
+
+const submission = z.discriminatedUnion('status', [
+  z.object({ status: z.literal('accepted'), invocation: z.string() }),
+  z.object({ status: z.enum(['ended', 'replayed']), answer: storedAnswer }),
+]);
+/** With `joined`, another request has started the retry, and this is its record. */
+export type RetryAnswer =
+  | z.infer<typeof submission>
+  | { readonly status: 'joined'; readonly run: RunRecord };
+
+/** One of the three is there. */
+const retryAnswer = z.object({
+  failure: storedAnswer.shape.failure,
+  submission: submission.optional(),
+  run: z.string().optional(),
+});
+
+/** To the controller: starts the retry of a run, unless it has one. */
+export const RETRY_RUN = topic({
+  name: 'runs.retry',
+  request: encoded<RetryRequest, Uint8Array>({
+    body: bytes,
+    records: [retryRequest],
+    encode: (value, records) => records(retryRequest).encode(value),
+    decode: (body, records) => records(retryRequest).decode(body),
+  }),
+  answer: encoded<Result<RetryAnswer>, Uint8Array>({
+    body: bytes,
+    records: [retryAnswer],
+    encode: (result, records) => {
+      if (!result.ok) return records(retryAnswer).encode({ failure: result.failure });
+      const { value } = result;
+      const parts = value.status === 'joined' ? { run: runText(value.run) } : { submission: value };
+      return records(retryAnswer).encode(parts);
+    },
+    decode: (body, records) => {
+      const { failure, submission: own, run = '' } = records(retryAnswer).decode(body);
+      if (failure !== undefined) return fail(failure);
+      return succeed(own ?? { status: 'joined', run: must(parseRuns(run)[0], 'it has a run') });
+    },
+  }),
+});
+
+/** All that the run of an `onFailure` takes from the run that has failed. */
+const handling = z.object({
+  failed: z.string(),
+  onFailure: z.object({ function: z.string().optional(), dag: z.string().optional() }),
+  /** Port → JSON text. */
+  values: z.map(z.string(), z.string()).readonly(),
+  consistency,
+  depth: z.number(),
+  /** That of the last checkpoint. */
+  sessionToken: z.string().optional(),
+  traceparent: z.string().optional(),
+  unrecorded: waiting.unwrap().shape.unrecorded,
+});
+export type Handling = z.infer<typeof handling>;
+
+/** To the controller: the handler of a synchronous run. Answered when it is durable, also if it was before. */
+export const START_HANDLER = topic({
+  name: 'runs.handle',
+  request: encoded<Handling, Uint8Array>({
+    body: bytes,
+    records: [handling],
+    encode: (value, records) => records(handling).encode(value),
+    decode: (body, records) => records(handling).decode(body),
+  }),
+  answer: z.literal(true),
 });
 
 const assignment = z.object({

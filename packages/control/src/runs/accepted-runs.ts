@@ -5,6 +5,7 @@
 import { type InvocationId, must, segmentOfId, succeed } from '@stormglass/core';
 import {
   acceptedIdentity,
+  type GivenOutcomes,
   ignoreRefusal,
   type InvocationAnswer,
   keptGiven,
@@ -25,6 +26,7 @@ import type { Schedulers } from './assigner.ts';
 import { forClient, recordOf, segmentRequestOf, valuesOf } from './bound-request.ts';
 import { Dispatch } from './dispatch.ts';
 import { DueTimer } from './due-timer.ts';
+import { type BindHandler, FailureHandlers } from './failure-handlers.ts';
 import {
   BUG,
   failedAnswer,
@@ -37,7 +39,7 @@ import { isPinned, lineOfRun, NEW_SEGMENT, type Run, segmentIdOfRun, segmentOf }
 import type { RunRecords } from './run-records.ts';
 import { RunStore } from './run-store.ts';
 import { RunTable, type Take } from './run-table.ts';
-import type { Binding, Effect } from './step.ts';
+import type { Binding, Circumstances, Effect } from './step.ts';
 import { countSuspended } from './suspended-store.ts';
 import { lostSecretIn, lostSecretOf, mapGiven, openWaitsOf, withState } from './waiting-record.ts';
 
@@ -49,6 +51,7 @@ export interface AcceptedRunsDependencies {
   /** How many invocations a scheduler takes at a time. */
   readonly capacity?: number | undefined;
   readonly catalog: RunCatalog;
+  readonly bindHandler: BindHandler;
   readonly history: RunRecorder;
   readonly masking: RunMasking;
   /** Opened for the links of runs that wait. */
@@ -72,6 +75,7 @@ export class AcceptedRuns {
   readonly table: RunTable;
   readonly dispatch: Dispatch;
   readonly programs: KeptPrograms;
+  readonly handlers: FailureHandlers;
   readonly #deps: AcceptedRunsDependencies;
   readonly #records: RunRecords;
   readonly #timer: DueTimer;
@@ -86,11 +90,13 @@ export class AcceptedRuns {
     this.dispatch = new Dispatch({ ...deps, space: cluster.space }, (id) => this.#carry(id));
     const { hasRoom } = this.dispatch;
     const random = (): number => cluster.ports.random.next();
+    const handlerOf: Circumstances['handlerOf'] = (...end) => this.handlers.ofAccepted(...end);
     this.table = new RunTable({
       ...{ store: this.store, scope, onBug },
-      circumstances: () => ({ nowMs: nowMs(), random, hasRoom }),
+      circumstances: () => ({ nowMs: nowMs(), random, hasRoom, handlerOf }),
       onStep: (before, after, effects) => this.#onStep(before, after, effects),
     });
+    this.handlers = new FailureHandlers(deps, records, this);
     this.programs = new KeptPrograms(
       deps,
       () => new Set(this.table.all(true).map(({ saved }) => saved.waiting?.programKey)),
@@ -274,6 +280,8 @@ export class AcceptedRuns {
         return schedulers.cancel(effect.machine, segment);
       case 'recall':
         return void this.#recall(after).catch(this.#deps.onBug);
+      case 'handle':
+        return void this.handlers.enter(effect.handler, true).catch(this.#deps.onBug);
       case 'checkpoint': {
         const waits = openWaitsOf(withState(effect.after, { kept: new Map() }), masking, true);
         emit({ kind: 'invocation.suspended', space, invocation: segment, waits });
@@ -294,9 +302,10 @@ export class AcceptedRuns {
         return undefined;
       case 'end': {
         const { answer, first, isUntold } = effect;
-        const given = answer.failure && this.#givenForRetry(before);
+        const given = answer.failure && this.#givenForRetry(before, effect.checkpoint);
         if (isUntold) emit({ ...finishedEvent(segment, cluster.space, answer), ...given });
-        const record = this.#records.end(recordOf(masking, before), answer, first !== undefined);
+        const started = { ...recordOf(masking, before), related: after.saved.related };
+        const record = this.#records.end(started, answer, first !== undefined);
         this.#leaveSegment(before);
         if (waiting !== undefined) this.programs.sweepLater();
         return this.#deps.onSettled(record, true);
@@ -318,11 +327,16 @@ export class AcceptedRuns {
   }
 
   /** A retry must not go on with a mark in place of a secret's value. */
-  #givenForRetry(run: Run): ReturnType<typeof keptGiven> {
+  #givenForRetry(run: Run, checkpoint: GivenOutcomes | undefined): ReturnType<typeof keptGiven> {
     const { masking } = this.#deps;
-    if (run.saved.request?.given === undefined) return {};
-    const isWhole = lostSecretOf(run.saved, masking) === undefined;
-    return isWhole ? keptGiven(valuesOf(masking, run).given) : { given: '' };
+    const { request } = run.saved;
+    const given = checkpoint ?? request?.given;
+    if (request === undefined || given === undefined) return {};
+    if (lostSecretOf({ ...run.saved, request: { ...request, given } }, masking))
+      return { given: '' };
+    return keptGiven(
+      checkpoint ? mapGiven(checkpoint, masking.unseal) : valuesOf(masking, run).given,
+    );
   }
 
   #discardAnswer(segment: InvocationId): void {

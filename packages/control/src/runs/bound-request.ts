@@ -36,6 +36,7 @@ export interface BoundRequest extends Omit<
   /** The name of the trigger that starts the run. */
   readonly trigger?: string | undefined;
   readonly note?: InvocationRecord['note'];
+  readonly related?: InvocationRecord['related'];
   /** The draft that `definitions` were made from. */
   readonly draft?: InvocationRecord['draft'];
   /** The run is suspended until then, in milliseconds since 1970. */
@@ -62,7 +63,7 @@ export function savedOf(
   { id, startedAtMs, ordinal, program }: Arrival,
   identity: RequestIdentity,
 ): Run['saved'] {
-  const { target, consistency, trigger, note, draft, ...rest } = bound;
+  const { target, consistency, trigger, note, related, draft, ...rest } = bound;
   const { usesUpKey: _usesUpKey, startAtMs: _startAtMs, ...options } = rest;
   const sealed = mapArguments(options.arguments, seal);
   const given = options.given && mapGiven(options.given, seal);
@@ -76,6 +77,7 @@ export function savedOf(
     consistency,
     trigger,
     note,
+    related,
     draft,
     isDryRun: options.isDryRun,
     request,
@@ -111,6 +113,7 @@ export function recordOf(masking: RunMasking, run: Run): InvocationRecord {
     target: saved.target,
     trigger: saved.trigger,
     note: saved.note,
+    related: saved.related,
     draft: saved.draft,
     isDryRun: saved.isDryRun,
     consistency: saved.consistency,

@@ -64,7 +64,12 @@ export class SynchronousCalls {
     const { cluster, masking } = this.#deps;
     const { id } = arrival;
     if (unrecorded !== undefined) masking.beginRun(id, unrecorded);
-    const pending = this.#execute(this.#records.track(request, arrival), request, identity);
+    const pending = this.#execute(
+      this.#records.track(request, arrival),
+      request,
+      identity,
+      unrecorded,
+    );
     this.#pending.set(id, pending);
     onRun?.(id);
     const stopListening = onClose?.(() => {
@@ -83,11 +88,13 @@ export class SynchronousCalls {
     record: InvocationRecord,
     request: BoundRequest,
     identity: RequestIdentity | undefined,
+    unrecorded: Unrecorded | undefined,
   ): Promise<InvocationAnswer | undefined> {
     const { cluster, onBug, onSettled } = this.#deps;
-    const { table, dispatch } = this.#accepted;
+    const { table, dispatch, handlers } = this.#accepted;
     const { id } = record;
     let answer: InvocationAnswer;
+    let handledBy: InvocationId | undefined;
     try {
       const invoked = await cluster.gateway.invokeUnlocked(
         requestOf(this.#deps, id, request, identity),
@@ -109,6 +116,8 @@ export class SynchronousCalls {
         cluster.gateway.idempotency.release(identity.key, isKeyFree ? undefined : reply);
       }
       answer = forClient(cluster, invoked);
+      if (answer.failure !== undefined && answer.invocation === id)
+        handledBy = await handlers.startOfCall(request, answer, unrecorded);
     } catch (error) {
       onBug(error);
       // A bug may come before the call is pending, and must not end it that early.
@@ -124,7 +133,8 @@ export class SynchronousCalls {
     const isDuplicate = answer.invocation !== id;
     const own = isDuplicate ? { ...answer, invocation: id } : answer;
     try {
-      onSettled(this.#records.end(record, own, isDuplicate), false);
+      const ended = handledBy === undefined ? record : { ...record, related: { handledBy } };
+      onSettled(this.#records.end(ended, own, isDuplicate), false);
     } catch (error) {
       // The invocation has taken effect, so its answer stands.
       onBug(error);

@@ -31,6 +31,7 @@ export interface InvocationRecord {
   readonly target: InvocationTarget;
   readonly trigger: RunRecord['trigger'];
   readonly note?: AcceptedInvocation['note'];
+  readonly related?: RunRecord['related'];
   readonly draft?: RunRecord['draft'];
   readonly isDryRun?: RunRecord['isDryRun'];
   readonly consistency: ConsistencyLevel;
@@ -157,7 +158,10 @@ function parametersText(parameters: ReadonlyMap<string, Argument> | undefined): 
 }
 
 /** The arguments as JSON, in the shape of the request. Node and parameter names need no escaping. */
-function argumentsText({ target, arguments: args }: InvocationRecord): string {
+export function argumentsText({
+  target,
+  arguments: args,
+}: Pick<InvocationRecord, 'target' | 'arguments'>): string {
   if (args === undefined) return '';
   if (target.kind === 'function') return parametersText(args.values().next().value);
   let text = '';
@@ -177,6 +181,7 @@ export function runOf(record: InvocationRecord, isAccepted = false): RunRecord {
     program: record.program,
     trigger: record.trigger,
     startedBy: record.note?.by,
+    related: record.related,
     draft: record.draft,
     isDryRun: record.isDryRun,
     consistency: record.consistency,

@@ -254,11 +254,13 @@ export class InvocationService {
       if (late !== undefined) return fail(late);
       if (!bound.ok) return bound;
       const mayWait = this.#mayWait(bound.value);
-      const refusal = this.#refusalOf(bound.value, { isAsync, mayWait }, options);
+      // A retry is saved also if its caller waits, so that its family has one newest run after any crash.
+      const isAccepted = isAsync || mayWait || bound.value.related?.retryOf !== undefined;
+      const refusal = this.#refusalOf(bound.value, { isAccepted, mayWait }, options);
       if (refusal !== undefined) return fail(refusal);
       const request = changeArguments(bound.value, masking.withPlaceholders);
       const arrival = this.#records.arrive(id, request);
-      if (!isAsync && !mayWait) {
+      if (!isAccepted) {
         holdsLock = false;
         return await this.#calls.run(request, arrival, identity, options);
       }
@@ -287,7 +289,7 @@ export class InvocationService {
 
   #refusalOf(
     { target, definitions, draft, sessionToken, startAtMs }: BoundRequest,
-    { isAsync, mayWait }: Readonly<Record<'isAsync' | 'mayWait', boolean>>,
+    { isAccepted, mayWait }: Readonly<Record<'isAccepted' | 'mayWait', boolean>>,
     { savedWith }: SubmitOptions,
   ): Failure | undefined {
     const { cluster, catalog, refusalBySla } = this.#deps;
@@ -297,7 +299,7 @@ export class InvocationService {
     if (bySla) return bySla;
     if (this.#isLimited && this.#countUnderWay() > SPACE_LIMITS.waitingRuns)
       return spaceFull('runs');
-    if (!isAsync && !mayWait) return undefined;
+    if (!isAccepted) return undefined;
     if (mayWait && !accepted.isLeading) return NOT_LEADING;
     if (mayWait && this.#isLimited && accepted.withWaits >= SPACE_LIMITS.suspendedRuns)
       return spaceFull('suspended');

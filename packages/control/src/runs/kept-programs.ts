@@ -2,7 +2,7 @@
  * Keeps the definitions that waiting runs began with, whatever happens to the catalog. The runs of one
  * program share a copy, which goes some time after the last of them has ended.
  */
-import { type InvocationId, must } from '@stormglass/core';
+import { type InvocationId, must, type OnFailure } from '@stormglass/core';
 import { type BroughtDefinitions, type Codec, ignoreRefusal } from '@stormglass/runtime';
 import type { ControlCluster } from '../ports/cluster.ts';
 import type { Endpoints } from '../ports/endpoints.ts';
@@ -26,6 +26,11 @@ export interface RunCatalog {
   readonly programOf: (target: InvocationTarget, drafts?: BroughtDefinitions) => Program;
   readonly targetOf: (program: Program) => InvocationTarget | undefined;
   readonly archiveUnversioned: (target: InvocationTarget) => Promise<Program>;
+  readonly onFailureOf: (
+    target: InvocationTarget,
+    drafts?: BroughtDefinitions,
+  ) => OnFailure | undefined;
+  readonly handlerOf: (onFailure: OnFailure) => InvocationTarget;
   readonly hasWaitNodes: () => boolean;
   readonly mayWait: (target: InvocationTarget, drafts?: BroughtDefinitions) => boolean;
   /** The DAG with its sub-DAGs and functions; `undefined` unless it has a wait. */

@@ -23,6 +23,7 @@ import { parseProgram } from '../protocol/program.ts';
 import { RECORDS } from '../tables/all-tables.ts';
 import { recordOf, suspendedRecordOf } from './bound-request.ts';
 import { userKeyOf } from './kept-programs.ts';
+import { RetryLinks } from './retry-links.ts';
 import { lineOfRun, type Run } from './run.ts';
 import type { Write } from './step.ts';
 import { hasSuspended, MARK, SuspendedStore } from './suspended-store.ts';
@@ -46,6 +47,7 @@ export const hasRuns = async (store: Store): Promise<boolean> =>
 export class RunStore {
   readonly suspended: SuspendedStore;
   readonly ends: WaitEnds;
+  readonly retries: RetryLinks;
   readonly #cluster: ControlCluster;
   readonly #masking: RunMasking;
   readonly #codec: Codec<AcceptedInvocation>;
@@ -58,6 +60,7 @@ export class RunStore {
     this.#partCodec = cluster.ports.codecOf((value) => z.string().parse(value));
     this.suspended = new SuspendedStore(cluster);
     this.ends = new WaitEnds(cluster, nowMs);
+    this.retries = new RetryLinks(cluster);
   }
 
   /** The records of the runs that are not suspended, oldest first. */
@@ -97,8 +100,9 @@ export class RunStore {
     if (write.type === 'answer') {
       const ended = { ...saved, answer: this.#masking.inAnswer(write.answer) };
       const { arguments: args } = recordOf(this.#masking, before);
+      const handler = write.handler === undefined ? [] : [this.#entryOf(write.handler.saved)];
       const save = (record: AcceptedInvocation): Promise<void> =>
-        this.#cluster.ownStore.save([this.#entryOf(record), ...ends], outdated);
+        this.#cluster.ownStore.save([this.#entryOf(record), ...ends, ...handler], outdated);
       // Without the arguments the record fits into the reserve of a full disk.
       return save({ ...ended, arguments: args }).catch(
         (error: unknown) => ignoreRefusal(error) ?? save(ended),

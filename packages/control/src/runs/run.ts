@@ -37,7 +37,7 @@ export type RunState =
    * without that is queued.
    */
   | { readonly status: 'recalling'; readonly segment: Segment; readonly otherwise?: Failure }
-  /** The segment has committed this checkpoint, which the controller's store has refused so far. */
+  /** The controller's store has so far refused this checkpoint, or this failure with its handler. */
   | { readonly status: 'saving'; readonly segment: Segment; readonly answer: InvocationAnswer }
   /** It waits for a value or a time, and is only on disk. */
   | { readonly status: 'suspended' }

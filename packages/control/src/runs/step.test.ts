@@ -4,7 +4,7 @@ import { makeRun, QUEUED, SEGMENT } from '../testkit/test-runs.ts';
 import { step } from './step.ts';
 
 const NOW = 1_000_000;
-const now = { nowMs: NOW, random: () => 1, hasRoom: () => true };
+const now = { nowMs: NOW, random: () => 1, hasRoom: () => true, handlerOf: () => undefined };
 const machine = { id: 'm2', incarnation: 1, address: '' };
 const FAULT = { type: 'unavailable', detail: 'A worker died.' };
 const retry = { failure: FAULT, attempts: 6, atMs: NOW };
@@ -202,4 +202,30 @@ test('a run that another has preceded with its idempotency key has that one’s 
   ]);
   const { failure } = after(first, answered({ ...CHECKPOINT, invocation: 'other' })).write.answer;
   expect(failure).toMatchObject({ type: 'cancelled', detail: expect.stringContaining('other') });
+});
+
+test('a failure is saved with its handler, and a cancelled segment passes on its checkpoint', () => {
+  const handler = makeRun(QUEUED);
+  const asked: unknown[] = [];
+  const handlerOf = (_run, { failure }, committed) =>
+    asked.push([failure.type, committed]) && handler;
+  const failed = { ...RESULT, failure: { type: 'function-failed', detail: 'No.' } };
+  const next = step(STATES.running, answered(failed), { ...now, handlerOf });
+  expect(next).toMatchObject({
+    run: { saved: { related: { handledBy: handler.saved.id } } },
+    write: { type: 'answer', handler },
+    effects: [{ type: 'handle', handler }, { type: 'end' }],
+    ifRefused: { run: { state: { status: 'saving', answer: failed } } },
+  });
+  const cancelled = step(STATES.running, CANCELLED, now).run;
+  expect(step(cancelled, answered(CHECKPOINT), { ...now, handlerOf }).effects).toMatchObject([
+    { type: 'handle' },
+    { type: 'end', checkpoint: CHECKPOINT.checkpoint },
+  ]);
+  for (const answer of [RESULT, { ...failed, invocation: 'other' }])
+    step(STATES.running, answered(answer), { ...now, handlerOf });
+  expect(asked).toEqual([
+    ['function-failed', undefined],
+    ['cancelled', CHECKPOINT],
+  ]);
 });

@@ -42,7 +42,13 @@ export interface Binding {
 
 export type RunEvent =
   /** The run is new, and has the state in which it begins. `entries` become durable with it. */
-  | { readonly type: 'accepted'; readonly entries: readonly StoreEntry[]; readonly pin?: Pin }
+  | {
+      readonly type: 'accepted';
+      readonly entries: readonly StoreEntry[];
+      readonly pin?: Pin;
+      /** It is a handler, which was saved with the failure of its run. */
+      readonly isSaved?: boolean;
+    }
   | { readonly type: 'dispatched'; readonly machine: MachinePeer; readonly binding?: Binding }
   /** The machine had no room, or with `mayRun` its link broke. */
   | { readonly type: 'unanswered'; readonly mayRun: boolean }
@@ -83,12 +89,15 @@ export type Write =
       readonly type: 'answer';
       readonly answer: InvocationAnswer;
       readonly ends?: readonly WaitEnd[];
+      /** The run of `onFailure`, which becomes durable with the answer. */
+      readonly handler?: Run | undefined;
     }
   | { readonly type: 'removal' };
 
 export type Effect =
   | { readonly type: 'cancel'; readonly machine: MachinePeer }
   | { readonly type: 'recall' }
+  | { readonly type: 'handle'; readonly handler: Run }
   /** Asks for the event `due`. */
   | { readonly type: 'wake'; readonly inMs: number }
   /** The segment is over. `after` has the waits that its checkpoint has left open. */
@@ -101,6 +110,8 @@ export type Effect =
       readonly first: InvocationAnswer | undefined;
       /** No scheduler has told the trace of this end. */
       readonly isUntold: boolean;
+      /** The checkpoint that a cancelled segment has committed. A retry goes on from there. */
+      readonly checkpoint?: GivenOutcomes | undefined;
     }
   /** No stored record leads to the segment any more, so storage may drop its answer. */
   | { readonly type: 'discard' };
@@ -123,6 +134,15 @@ export interface Circumstances {
   readonly random: () => number;
   /** Whether the line takes a run from among the suspended ones. */
   readonly hasRoom: (line: string) => boolean;
+  /**
+   * The run of `onFailure` that this failure starts, if any.
+   * @param committed the segment's own answer, if it has committed a checkpoint
+   */
+  readonly handlerOf: (
+    run: Run,
+    last: InvocationAnswer,
+    committed?: InvocationAnswer,
+  ) => Run | undefined;
 }
 
 const REFUSED_MS = 1_000;
@@ -205,7 +225,7 @@ function pinned(run: Run, pin: Pin, nowMs: number): Step & { readonly run: Run }
 
 function accept(
   run: Run,
-  { entries, pin }: Extract<RunEvent, { type: 'accepted' }>,
+  { entries, pin, isSaved = false }: Extract<RunEvent, { type: 'accepted' }>,
   { nowMs }: Circumstances,
 ): Step {
   const { saved, state } = run;
@@ -215,7 +235,7 @@ function accept(
   const { answer } = saved;
   return {
     run: pin === undefined ? run : pinned(run, pin, nowMs).run,
-    write: { type: 'record', entries: [...entries, ...own] },
+    write: isSaved ? undefined : { type: 'record', entries: [...entries, ...own] },
     effects: answer && [{ type: 'end', answer, first: undefined, isUntold: false }],
   };
 }
@@ -306,13 +326,12 @@ function conclude(
   const { saved } = run;
   const { checkpoint } = answer;
   const isOwn = segmentOfId(answer.invocation).run === saved.id;
-  if (checkpoint !== undefined && isOwn && !segment.isCancelled && isWaitingRun(saved)) {
-    const ifRefused: Step = {
-      run: { ...run, state: { status: 'saving', segment, answer } },
-      effects: [{ type: 'wake', inMs: REFUSED_MS }],
-    };
-    return { ...passCheckpoint(run, saved, answer, checkpoint, now), ifRefused };
-  }
+  const saveLater: Step = {
+    run: { ...run, state: { status: 'saving', segment, answer } },
+    effects: [{ type: 'wake', inMs: REFUSED_MS }],
+  };
+  if (checkpoint !== undefined && isOwn && !segment.isCancelled && isWaitingRun(saved))
+    return { ...passCheckpoint(run, saved, answer, checkpoint, now), ifRefused: saveLater };
   const attempts = Math.max(answer.attempts, segment.retry?.attempts ?? 0);
   const isLater = (saved.waiting?.segment ?? 1) > 1 || checkpoint !== undefined;
   const outcome = outcomeOf(run, answer, { isOwn, isUntried: isLater && attempts === 0 });
@@ -331,12 +350,24 @@ function conclude(
   const first = isOwn || checkpoint !== undefined ? undefined : answer;
   // The caller's credentials and unused values must not outlast the run.
   const waiting = saved.waiting && { ...saved.waiting, kept: new Map(), unrecorded: undefined };
+  const handler = isOwn
+    ? last.failure && now.handlerOf(run, last, checkpoint && answer)
+    : undefined;
+  const related = handler ? { ...saved.related, handledBy: handler.saved.id } : saved.related;
   const ended: Step = {
-    run: { ...run, saved: { ...saved, request: undefined, waiting }, state: { status: 'ended' } },
-    effects: [{ type: 'end', answer: last, first, isUntold }],
+    run: {
+      ...run,
+      saved: { ...saved, request: undefined, waiting, related },
+      state: { status: 'ended' },
+    },
+    effects: [
+      ...(handler ? [{ type: 'handle', handler } as const] : []),
+      { type: 'end', answer: last, first, isUntold, checkpoint: isOwn ? checkpoint : undefined },
+    ],
   };
-  // A full disk must not change the result.
-  return { ...ended, write: { type: 'answer', answer: last }, ifRefused: ended };
+  // A full disk must not change the result. A failure waits for the store only if its handler could be lost.
+  const ifRefused = handler ? saveLater : ended;
+  return { ...ended, write: { type: 'answer', answer: last, handler }, ifRefused };
 }
 
 const withCanceller = ({ failure }: InvocationAnswer, { cancelledBy }: Segment) =>

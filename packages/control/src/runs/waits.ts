@@ -69,13 +69,36 @@ export class Waits {
 
   /**
    * Resolves when the value is durable, or with `undefined` if no such run is suspended or has a segment.
+   * A run that has been retried passes the value on to its retry.
    * @param identity a repeat of the request that has ended the wait succeeds again, and changes nothing
    */
-  resume(
+  async resume(
+    id: InvocationId,
+    node: string,
+    resume: Resume,
+    identity?: RequestIdentity,
+  ): Promise<Result<'resumed' | 'replayed'> | undefined> {
+    const resumed = await this.#inFamily(id, (one) => this.#resume(one, node, resume, identity));
+    return resumed?.ok === false && resumed.failure.type === 'already-resumed'
+      ? fail(await this.whyEnded(id, node, resumed.failure))
+      : resumed;
+  }
+
+  /** The first answer that `ask` has for the run or for one of the retries that have followed it. */
+  async #inFamily<T>(
+    id: InvocationId,
+    ask: (id: InvocationId) => Promise<T | undefined>,
+  ): Promise<T | undefined> {
+    const answer = await ask(id);
+    const retry = answer === undefined ? await this.#runs.store.retries.retryOf(id) : undefined;
+    return retry === undefined ? answer : this.#inFamily(retry, ask);
+  }
+
+  #resume(
     id: InvocationId,
     node: string,
     { value, ...source }: Resume,
-    identity?: RequestIdentity,
+    identity: RequestIdentity | undefined,
   ): Promise<Result<'resumed' | 'replayed'> | undefined> {
     const { catalog, masking } = this.#deps;
     const { table, store, programs } = this.#runs;
@@ -98,25 +121,26 @@ export class Waits {
       if (refusal === undefined) return succeed('resumed');
       const wait = progressOf(run.saved).given.get(node);
       const isOverdue = wait?.status === 'waiting' && wait.untilMs <= this.#deps.nowMs();
-      const otherwise = isOverdue
-        ? endedFailure(node, { by: 'timeout', atMs: wait.untilMs })
-        : refusal;
-      return fail(
-        refusal.type === 'already-resumed' ? await this.whyEnded(id, node, otherwise) : refusal,
-      );
+      return fail(isOverdue ? endedFailure(node, { by: 'timeout', atMs: wait.untilMs }) : refusal);
     });
   }
 
   /** The refusal of a resume that comes too late. @param otherwise if no end of the wait is on record */
   async whyEnded(id: InvocationId, node: string, otherwise: Failure): Promise<LateResume> {
-    const { ends } = this.#runs.store;
-    const end =
-      (await ends.find(id, node, KEPT_DAYS)).at(-1) ?? (await ends.find(id, '', KEPT_DAYS)).at(0);
+    const { ends, retries } = this.#runs.store;
+    const family = await retries.familyFrom(id);
+    let end: WaitEnd | undefined;
+    for (const run of family) end ??= (await ends.find(run, node, KEPT_DAYS)).at(-1);
+    end ??= (await ends.find(family[0], '', KEPT_DAYS)).at(0);
     return end === undefined ? otherwise : endedFailure(node, end);
   }
 
   /** The wait as a link shows it: `undefined` if it has ended, and without `until` if it has not begun. */
   findWait(id: InvocationId, node: string): Promise<Partial<OpenWait> | undefined> {
+    return this.#inFamily(id, (one) => this.#findWait(one, node));
+  }
+
+  #findWait(id: InvocationId, node: string): Promise<Partial<OpenWait> | undefined> {
     const { masking, nowMs } = this.#deps;
     return this.#runs.table.withRun(id, async (run) => {
       const saved = segmentOf(run)?.isCancelled === true ? undefined : run?.saved;

@@ -12,17 +12,19 @@ import type { ControlCluster } from '../ports/cluster.ts';
 import type { Endpoints } from '../ports/endpoints.ts';
 import type { RunMasking } from '../ports/masking.ts';
 import type { HistoryPort } from '../ports/run-history.ts';
-import { FIND_PAST_RUN } from '../protocol/run-topics.ts';
+import { FIND_PAST_RUN, START_HANDLER } from '../protocol/run-topics.ts';
 import { machineOfInvocation } from '../protocol/invocation-id.ts';
 import type { InvocationRecord } from '../runs/invocation-record.ts';
 import { InvocationService, type RefusalOf } from '../runs/invocation-service.ts';
 import { KeptResponses } from '../responses/kept-responses.ts';
+import { Retries } from '../directory/retries.ts';
 import { RunDirectory, type RunDirectoryDependencies } from '../directory/run-directory.ts';
 import type { Scope } from '../service/repeat.ts';
 import { type Service, ServiceList } from '../service/service.ts';
 import { boundsOf } from '../service/space-bounds.ts';
 import { ApiKeys } from '../triggers/api-keys.ts';
 import { NoteRuns } from '../triggers/note-runs.ts';
+import { bindPorts } from '../triggers/open-ports.ts';
 import { Schedules } from '../triggers/schedules.ts';
 import { Triggers } from '../triggers/triggers.ts';
 import { onAnyMachine, onController } from './run-placement.ts';
@@ -64,6 +66,7 @@ export interface SpaceControl {
   readonly catalog: Catalog;
   readonly invocations: InvocationService;
   readonly runs: RunDirectory;
+  readonly retries: Retries;
   readonly triggers: Triggers;
   readonly noteRuns: NoteRuns;
   readonly apiKeys: ApiKeys;
@@ -118,6 +121,8 @@ function makeRunServices(deps: SpaceControlDependencies, catalog: Catalog, signa
     ...{ cluster, schedulers, machine, catalog, history, masking, nowMs, onBug },
     scope: { timers: deps.timers ?? ports.timers, signal },
     endpoints: deps.endpoints,
+    bindHandler: (target, values) =>
+      bindPorts(catalog, target, ({ name, eventOf }) => values.get(eventOf ? 'event' : name)),
     onSegmentEnded: (segment) => responses.forget(segment),
     refusalBySla: deps.refusalBySla,
     refusalByLag: deps.refusalByLag,
@@ -149,6 +154,7 @@ export function makeSpaceControl(deps: SpaceControlDependencies): SpaceControl {
   const [queueing, scheduling] = [new AbortController(), new AbortController()];
   const catalog = new Catalog(cluster);
   const { responses, invocations, runs, placed } = makeRunServices(deps, catalog, queueing.signal);
+  const retries = new Retries({ cluster, invocations, runs, history: deps.history });
   const triggers = new Triggers({ cluster, catalog, endpoints });
   const apiKeys = new ApiKeys({ cluster, catalog, triggers, cipher, endpoints });
   const batches = new BatchWriter({ cluster, catalog, triggers });
@@ -183,11 +189,13 @@ export function makeSpaceControl(deps: SpaceControlDependencies): SpaceControl {
     { start: () => invocations.accepted.start() },
     placed.onController,
     {
-      start: (term) =>
-        void (
-          placed.remote &&
-          cluster.machines.calls.serve(FIND_PAST_RUN, (id) => runs.findPast(id), term)
-        ),
+      start: (term) => {
+        if (placed.remote === undefined) return;
+        const { calls } = cluster.machines;
+        calls.serve(FIND_PAST_RUN, (id) => runs.findPast(id), term);
+        calls.serve(START_HANDLER, (one) => invocations.accepted.handlers.accept(one), term);
+        retries.serve(term);
+      },
     },
     { start: () => responses.forgetEnded(), stop: deps.whenLogged },
     { start: () => runs.resumePins() },
@@ -197,7 +205,7 @@ export function makeSpaceControl(deps: SpaceControlDependencies): SpaceControl {
     { stop: () => queueing.abort() },
   ]);
   return {
-    ...{ catalog, invocations, runs, triggers, noteRuns, apiKeys, batches },
+    ...{ catalog, invocations, runs, retries, triggers, noteRuns, apiKeys, batches },
     ...{ ofMachine, ofController, stopSchedules },
     onEvent: (entry) => placed.remote?.onEvent(entry),
   };

@@ -97,7 +97,9 @@ export const RECORDS = {
   // Each of these two is one record, whose key is the prefix.
   rename: { prefix: 'rename', schema: renameIntent },
   batchIntent: { prefix: 'copy', schema: batchIntent },
-  // These have no codec. A former name has an id as text, a due time its run's line, and the others one byte.
+  // These have no codec. A former name and a retried run have an id as text, a due time its run's line, and
+  // the others one byte.
+  retried: { prefix: 'retried/' },
   formerNames: { prefix: 'alias/' },
   earlyPins: { prefix: 'pinned/' },
   suspendedDue: { prefix: 'suspended-due/' },

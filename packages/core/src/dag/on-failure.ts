@@ -9,7 +9,8 @@ import type { DagNode, OnFailure } from './dag.ts';
 import type { SignatureOf } from './signature.ts';
 import { errorOfFailure } from './taken-edges.ts';
 
-const PORTS = ['error', 'arguments', 'results', 'invocation'];
+/** `args` has the value of `arguments`, which no parameter of an ES module can be called. */
+const PORTS = ['error', 'arguments', 'args', 'results', 'invocation'];
 
 /** The handler as a node, for `calleeOf` and for its signature. */
 export const handlerNodeOf = ({ function: name = '', dag }: OnFailure): DagNode =>
@@ -102,5 +103,5 @@ export function handlerValuesOf(
     ['results', objectText(run.results)],
     ['invocation', JSON.stringify(run.invocation)],
   ]);
-  return values.set('event', objectText(values));
+  return values.set('event', objectText(values)).set('args', run.arguments);
 }

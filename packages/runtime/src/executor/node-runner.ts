@@ -435,12 +435,12 @@ function outcomesAfter(
   outcome: NodeEnd['outcome'],
   triggers: Triggers,
 ): GivenOutcomes {
-  const { only = [] } = local.start;
+  const { only = [], keepsOutcomes } = local.start;
   let before: GivenOutcomes | undefined;
   for (const { outcomes } of triggers.values()) before = joinGiven(before, outcomes);
   if (outcome.status === 'pending') return new Map([...(before ?? []), ...outcome.inside]);
   const after = new Map(before);
-  for (const from of triggers.keys()) {
+  for (const from of keepsOutcomes === true ? [] : triggers.keys()) {
     if (after.get(from)?.status === 'returned' && !only.includes(from))
       after.set(from, returned(undefined));
   }

@@ -80,6 +80,8 @@ const executorStart = z.object({
   only: z.array(z.string()).readonly().optional(),
   /** Present, if only as an empty map, whenever the nodes have to report their `outcomes`. */
   given: givenOutcomes.optional(),
+  /** The DAG has `onFailure`, so its checkpoints keep the results that no edge needs any more. */
+  keepsOutcomes: z.boolean().optional(),
   trace: z.boolean(),
 });
 

@@ -8,6 +8,7 @@ import { TextSearch } from './text-search.ts';
 export const hasRecordCondition = (filter: RunFilter): boolean =>
   filter.targets.length > 0 ||
   filter.restarted === true ||
+  filter.retried === true ||
   (
     [
       'trigger',
@@ -60,6 +61,7 @@ export function recordMatcher(filter: RunFilter): (run: RunRecord) => boolean {
     isOneOf(run.program.version, filter.version) &&
     (filter.worker?.some((worker) => run.workers.includes(worker)) ?? true) &&
     (filter.restarted === undefined || filter.restarted === run.attempts > 1) &&
+    (filter.retried === undefined || filter.retried === filter.retriedRuns?.has(run.id)) &&
     (argument?.isInArguments(run) ?? true) &&
     (result?.isInOutput(run) ?? true);
 }

@@ -94,7 +94,7 @@ export async function bindDraft(
   const refused = dag && refuseDag(validateDag(dag, find.function, find.dag));
   if (refused !== undefined) return refused;
   const [unfit] = [...definitions.dags, ...functions].flatMap(
-    (one) => catalog.refusalOfOnFailure(one, definitions) ?? [],
+    (one) => catalog.refusalOfOnFailure(one) ?? [],
   );
   if (unfit !== undefined) return refuseFailure(unfit);
   const draft = {

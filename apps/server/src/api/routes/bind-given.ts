@@ -3,11 +3,16 @@
  */
 import type { Rerun } from '@stormglass/contract';
 import {
+  type BoundRequest,
   FIND_PAST_RUN,
+  forgottenRetry,
   givenOfRerun,
+  hasRunFailed,
   isRecord,
   isReference,
+  isUpgrading,
   mocked,
+  NO_CONTROLLER,
   type PastRun,
   shown,
 } from '@stormglass/control';
@@ -24,6 +29,7 @@ import {
   valueOf,
 } from '@stormglass/core';
 import {
+  type ArgumentMap,
   type BroughtDefinitions,
   type Given,
   type GivenOutcomes,
@@ -37,10 +43,19 @@ export interface BoundGiven {
   readonly only: readonly string[] | undefined;
   /** The first run of the family, if the new run is a retry. */
   readonly firstRun: string | undefined;
+  /** Set if the new run joins that family. */
+  readonly related: BoundRequest['related'];
+  /** For a retry: the arguments of the nodes that do not run again. Its record shows them too. */
+  readonly unused: ArgumentMap;
   /** Node → parameter → value, as `readBody` makes it. */
   readonly arguments: unknown;
   /** That of the earlier run. */
   readonly consistency: ConsistencyLevel | undefined;
+}
+
+/** A retry of a family whose newest run has not failed. It starts nothing. */
+export interface NeedlessRetry {
+  readonly newest: string;
 }
 
 const entriesOf = (value: unknown): [string, unknown][] =>
@@ -78,8 +93,7 @@ async function findPast(
     : await (controller === undefined
         ? undefined
         : cluster.machines.calls.call(controller, FIND_PAST_RUN, id));
-  if (past === undefined)
-    return fail({ type: 'unavailable', detail: 'The controller cannot be reached. Try again.' });
+  if (past === undefined) return fail(NO_CONTROLLER);
   if (past === null)
     return fail({
       type: 'invocation-not-found',
@@ -91,6 +105,38 @@ async function findPast(
     type: 'invalid-request',
     detail: `"rerun" takes a run of a DAG, and ${id} has run a function.`,
   });
+}
+
+/** The run that `rerun` names or, for a retry, the newest one of its family. */
+async function findEarlier(
+  context: ServerContext,
+  named: string,
+  isRetry: boolean,
+): Promise<Result<PastRun & { readonly id: string }>> {
+  const first = await findPast(context, named);
+  const id = (isRetry && first.ok ? first.value.newest : undefined) ?? named;
+  const past = id === named ? first : await findPast(context, id);
+  if (past.ok) return succeed({ ...past.value, id });
+  return id !== named && past.failure.type === 'invocation-not-found'
+    ? fail(forgottenRetry(id))
+    : past;
+}
+
+/** No call gets these, so they need not fit today's functions. */
+function unusedArgumentsOf(
+  { arguments: text }: PastRun,
+  dag: Dag,
+  given: GivenOutcomes,
+): ArgumentMap {
+  const unused: ArgumentMap = new Map();
+  for (const [node, values] of entriesOf(JSON.parse(text || '{}'))) {
+    if (!given.has(node) || dag.nodes.every(({ id }) => id !== node)) continue;
+    const texts = entriesOf(values).map(
+      ([name, one]) => [name, { value: JSON.stringify(one) }] as const,
+    );
+    unused.set(node, new Map(texts));
+  }
+  return unused;
 }
 
 /** The earlier run's arguments, beneath those of the request. */
@@ -120,16 +166,19 @@ function argumentsOf(
   );
 }
 
-/** @param rawBody a schema would drop an entry called `__proto__` */
+interface GivenRequest {
+  /** A schema would drop an entry called `__proto__`. */
+  readonly rawBody: unknown;
+  readonly rerun: Rerun | undefined;
+  readonly brought: BroughtDefinitions | undefined;
+  readonly isDryRun: boolean | undefined;
+}
+
 export async function bindGiven(
   context: ServerContext,
   dag: Dag,
-  {
-    rawBody,
-    rerun,
-    brought,
-  }: { rawBody: unknown; rerun: Rerun | undefined; brought: BroughtDefinitions | undefined },
-): Promise<Result<BoundGiven>> {
+  { rawBody, rerun, brought, isDryRun }: GivenRequest,
+): Promise<Result<BoundGiven | NeedlessRetry>> {
   const body = new Map(entriesOf(rawBody));
   const mocks = new Map<string, Given>();
   for (const [node, value] of entriesOf(body.get('mockResults'))) {
@@ -139,8 +188,15 @@ export async function bindGiven(
     }
     mocks.set(node, mocked(JSON.stringify(value)));
   }
-  const past = rerun && (await findPast(context, rerun.invocation));
+  const isRetry = rerun !== undefined && (rerun.only ?? rerun.from) === undefined;
+  // A dry run commits nothing, and a controller of the last release knows no families.
+  const isInFamily = isRetry && isDryRun !== true && !isUpgrading(context.cluster);
+  const past = rerun && (await findEarlier(context, rerun.invocation, isInFamily));
   if (past?.ok === false) return past;
+  const retried = isRetry ? past?.value : undefined;
+  if (isInFamily && retried?.related?.retryOf !== undefined && !hasRunFailed(retried))
+    return succeed({ newest: retried.id });
+  const firstRun = retried?.related?.firstRun ?? retried?.id;
   const before = rerun && past && givenOfRerun(rerun, past.value, dag, mocks);
   if (before?.ok === false) return before;
   const given = new Map([...(before?.value ?? []), ...mocks]);
@@ -152,7 +208,11 @@ export async function bindGiven(
   return succeed({
     given,
     only: rerun?.only && [...new Set(rerun.only)],
-    firstRun: (rerun?.only ?? rerun?.from) === undefined ? rerun?.invocation : undefined,
+    firstRun,
+    related: isInFamily
+      ? { retryOf: retried?.id, firstRun, handles: retried?.related?.handles }
+      : undefined,
+    unused: retried === undefined ? new Map() : unusedArgumentsOf(retried, dag, given),
     arguments: args.value,
     consistency,
   });

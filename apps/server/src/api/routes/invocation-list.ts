@@ -104,6 +104,7 @@ const listQuery = pageQuery.extend({
       'A number at the end of `argument` must end there: `"user":7` does not find user 70.',
     ),
   pinned: z.stringbool().optional(),
+  retried: z.stringbool().optional().describe('Runs that have a `retriedBy`, or that have none.'),
   restarted: z.stringbool().optional().describe('Runs with more than one attempt.'),
   stale: mark('Traced runs with a stale read.'),
   siblings: mark('Traced runs that read a register with siblings, or left one.'),

@@ -7,15 +7,19 @@ import {
   functionInvocationBody,
   invocationAccepted,
   invocationResult,
+  problem,
   type Rerun,
 } from '@stormglass/contract';
 import {
   bindDagArguments,
   bindFunctionArguments,
   type BoundRequest,
+  hasRunEnded,
   type InvocationTarget,
   outputOf,
   resultsBeside,
+  type RetryAnswer,
+  type RunRecord,
   type Submission,
   withActionParameters,
 } from '@stormglass/control';
@@ -27,7 +31,7 @@ import {
   type Result,
   succeed,
 } from '@stormglass/core';
-import type { ArgumentMap, InvocationAnswer } from '@stormglass/runtime';
+import type { ArgumentMap } from '@stormglass/runtime';
 import * as z from 'zod';
 import { type HttpAnswer, jsonText, refuse, refuseFailure } from '../../http/answer.ts';
 import { bodyEndpoint, type Endpoint, type EndpointInput, paramOf } from '../../http/endpoint.ts';
@@ -79,8 +83,13 @@ function rawArguments(body: unknown): unknown {
     : undefined;
 }
 
-function resultText(answer: InvocationAnswer): readonly string[] {
-  const whole = outputOf(answer);
+function resultText(
+  answer: Readonly<
+    Record<'invocation' | 'consistency' | 'sessionToken', string> &
+      Record<'durationUs' | 'attempts', number>
+  >,
+  whole: ReturnType<typeof outputOf>,
+): readonly string[] {
   const { outputField, output } = whole;
   return [
     `{"invocation":"${answer.invocation}"${outputField === '' ? '' : `,"${outputField}":`}`,
@@ -91,19 +100,34 @@ function resultText(answer: InvocationAnswer): readonly string[] {
   ];
 }
 
-function httpAnswerOf(submitted: Result<Submission>, isAsync: boolean): HttpAnswer {
+const accepted = (invocation: string, isAsync: boolean, isReplayed = false): HttpAnswer =>
+  jsonText(202, `{"invocation":"${invocation}"}`, {
+    location: `/api/v1/invocations/${invocation}`,
+    ...(isAsync && { 'preference-applied': 'respond-async' }),
+    ...(isReplayed && IDEMPOTENT_REPLAYED),
+  });
+
+/** The answer to a retry that has started nothing, from the record of its family's newest run. */
+function joinedAnswerOf(run: RunRecord, isAsync: boolean): HttpAnswer {
+  const { id: invocation, session: sessionToken } = run;
+  if (isAsync || !hasRunEnded(run)) return accepted(invocation, isAsync, true);
+  if (run.outputField === 'error')
+    return refuse({ ...problem.parse(JSON.parse(run.output.join(''))), invocation });
+  return jsonText(200, resultText({ ...run, invocation, sessionToken }, run), IDEMPOTENT_REPLAYED);
+}
+
+function httpAnswerOf(submitted: Result<Submission | RetryAnswer>, isAsync: boolean): HttpAnswer {
   if (!submitted.ok) return refuseFailure(submitted.failure);
-  if (submitted.value.status === 'accepted') {
-    const { invocation } = submitted.value;
-    return jsonText(202, `{"invocation":"${invocation}"}`, {
-      location: `/api/v1/invocations/${invocation}`,
-      ...(isAsync && { 'preference-applied': 'respond-async' }),
-    });
-  }
+  if (submitted.value.status === 'joined') return joinedAnswerOf(submitted.value.run, isAsync);
+  if (submitted.value.status === 'accepted') return accepted(submitted.value.invocation, isAsync);
   const { status, answer } = submitted.value;
   if (answer.failure !== undefined)
     return refuse({ ...problemOf(answer.failure), invocation: answer.invocation });
-  return jsonText(200, resultText(answer), status === 'replayed' ? IDEMPOTENT_REPLAYED : undefined);
+  return jsonText(
+    200,
+    resultText(answer, outputOf(answer)),
+    status === 'replayed' ? IDEMPOTENT_REPLAYED : undefined,
+  );
 }
 
 function invoke(
@@ -119,6 +143,26 @@ function invoke(
   return invocations
     .submit(request, identity.value, isAsync, { onClose: input.onClose, onRun: input.onRun })
     .then((submitted) => httpAnswerOf(submitted, isAsync));
+}
+
+/** @param bound absent if the family's newest run has not failed */
+async function retry(
+  { retries }: ServerContext,
+  input: EndpointInput,
+  path: string,
+  { newest, bound }: { readonly newest: string; readonly bound?: BoundRequest },
+): Promise<HttpAnswer> {
+  const identity = requestIdentityOf(input, path);
+  if (!identity.ok) return refuseFailure(identity.failure);
+  const isAsync = hasPreference(input.header('prefer'), 'respond-async');
+  const traced = bound && inTraceOf(input.header('traceparent'), succeed(bound));
+  const request = {
+    newest,
+    bound: traced?.ok ? traced.value : undefined,
+    identity: identity.value,
+    isAsync,
+  };
+  return httpAnswerOf(await retries.retry(request), isAsync);
 }
 
 const hasGiven = ({ mockResults, rerun }: Options): boolean => (mockResults ?? rerun) !== undefined;
@@ -137,16 +181,20 @@ async function invokeTrial(
   const { rawBody } = input;
   const [name, brought] = [input.param('name'), drafted?.definitions];
   const dag = hasGiven(options) ? (brought?.dags[0] ?? context.catalog.dags.find(name)) : undefined;
-  const given = dag && (await bindGiven(context, dag, { rawBody, rerun: options.rerun, brought }));
-  const bound =
-    given?.ok === false ? given : bind(context, name, rawBody, options, brought, given?.value);
+  const { rerun } = options;
+  const found = dag && (await bindGiven(context, dag, { rawBody, rerun, brought, isDryRun }));
   // An idempotency key must not answer a real request with the result of a dry run.
-  return invoke(
-    context,
-    input,
-    isDryRun ? `${path}?dryRun=true` : path,
-    bound.ok ? succeed({ ...bound.value, ...drafted, isDryRun }) : bound,
-  );
+  const keyedPath = isDryRun ? `${path}?dryRun=true` : path;
+  if (found?.ok === false) return invoke(context, input, keyedPath, found);
+  const given = found?.value;
+  if (given !== undefined && 'newest' in given) return retry(context, input, path, given);
+  const bound = bind(context, name, rawBody, options, brought, given);
+  if (!bound.ok) return invoke(context, input, keyedPath, bound);
+  const request = { ...bound.value, ...drafted, isDryRun };
+  const newest = request.related?.retryOf;
+  return newest === undefined
+    ? invoke(context, input, keyedPath, succeed(request))
+    : retry(context, input, path, { newest, bound: request });
 }
 
 const handlerOf =
@@ -262,6 +310,8 @@ const bindDag: Bind = ({ catalog }, name, rawBody, options, brought, given) => {
     given: given.given,
     only: given.only,
     firstRun: given.firstRun,
+    related: given.related,
+    arguments: new Map([...given.unused, ...bound.value]),
   });
 };
 
@@ -324,6 +374,7 @@ export function invokeRoutes(context: ServerContext): readonly Endpoint[] {
         'invalid-condition',
         'invocation-not-found',
         'result-not-kept',
+        'already-handled',
         'nested-wait',
       ],
       refusalOf: refusalOfUnread(context, 'dag'),

@@ -28,12 +28,16 @@ export const targetField = (
 
 /** The fields that status and trace begin with. */
 export function headOf(catalog: Catalog, run: RunRecord): object {
-  const { id, program, trigger, startedBy, status, consistency, retry } = run;
+  const { id, program, trigger, startedBy, related, status, consistency, retry } = run;
   return {
     invocation: id,
     ...targetField(catalog, program),
     trigger,
     startedBy,
+    retryOf: related?.retryOf,
+    retriedBy: run.retriedBy,
+    handledBy: related?.handledBy,
+    handles: related?.handles,
     isDraft: run.draft && true,
     isDryRun: run.isDryRun,
     status,

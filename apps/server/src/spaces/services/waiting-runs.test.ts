@@ -506,3 +506,126 @@ test('a limited space has room for a number of suspended runs', async () => {
   await owner.send('GET', `/spaces/team/invocations/${ids[0]}?wait=10000`);
   expect(await invoke()).toHaveProperty('invocation');
 });
+
+test('a retry addresses the family: it ships once, under one key, and the first link leads to it', async () => {
+  const { send, register, invoke, resume, statusOf, endOf } = await start();
+  await register('functions/link', {
+    source: 'export default (cloud, value) => cloud.resumeUrl("ok")',
+  });
+  await register('functions/pay', {
+    source: `export default async (cloud) => {
+      if (!(await cloud.get('open'))) throw new Error(cloud.invocation.key);
+      await cloud.update('count', (count = 0) => count + 1);
+      return cloud.invocation.key;
+    }`,
+  });
+  await register('dags/d', {
+    nodes: [
+      { id: 'ask', function: 'link' },
+      { id: 'go', wait: {} },
+      { id: 'pay', function: 'pay' },
+      APPROVAL.nodes[1],
+    ],
+    edges: [
+      { from: 'ask', to: 'go', parameter: 'question' },
+      { from: 'go', to: 'pay' },
+      { from: 'pay', to: 'ok', parameter: 'question' },
+    ],
+  });
+  const retry = (invocation: string, headers?) => invoke({ rerun: { invocation } }, headers);
+  const { invocation: first } = await invoke();
+  const link = (await statusOf(first)).waits[0].question;
+  await resume(first, 1, 'go');
+  const key = (await endOf(first)).error.error.message;
+  const [second, twin] = await Promise.all([retry(first), retry(first)]);
+  expect(second).toMatchObject({ type: 'function-failed', error: { message: key } });
+  expect(twin).toEqual(second);
+
+  await send('PUT', 'keys/open', { value: true });
+  const { invocation: third } = await retry(first);
+  expect(await retry(second.invocation)).toEqual({ code: 202, invocation: third });
+  expect(await statusOf(first)).toMatchObject({ retriedBy: second.invocation });
+  expect(await statusOf(third)).toMatchObject({ retryOf: second.invocation, ...ORDER });
+  expect((await call(link)).json).toMatchObject({ node: 'ok', question: key });
+  expect((await call(link, postJson('"yes"'))).status).toBe(202);
+  expect(await endOf(third)).toMatchObject({ result: 'yes' });
+  expect((await call(link, postJson('"no"'))).json).toMatchObject({ endedBy: 'link' });
+  expect(await retry(first)).toMatchObject({ code: 200, invocation: third, result: 'yes' });
+  expect(await retry(first, { prefer: 'respond-async' })).toEqual({ code: 202, invocation: third });
+  expect((await send('GET', 'keys/count')).value).toBe(1);
+
+  const { invocation: cancelled } = await invoke();
+  await send('DELETE', `invocations/${cancelled}`);
+  const listed = async (query: string) =>
+    (await send('GET', `invocations?${query}`)).invocations.map((one) => [
+      one.invocation,
+      one.retriedBy,
+    ]);
+  expect(await listed('status=failed,cancelled&retried=false')).toEqual([[cancelled, undefined]]);
+  expect(await listed('retried=true')).toEqual([
+    [second.invocation, third],
+    [first, second.invocation],
+  ]);
+  const part = await invoke({ rerun: { invocation: cancelled, only: ['ask'] } });
+  expect(await statusOf(part.invocation)).not.toHaveProperty('retryOf');
+});
+
+test('onFailure starts once with what was committed, follows a rename, and bars a retry', async () => {
+  const { send, register, invoke, suspend, resume, statusOf, endOf } = await start();
+  await register('functions/undo', {
+    source: `export default async (cloud, error, results, invocation, args) =>
+      ({ type: error.type, args, results, invocation, count: await cloud.get('count') })`,
+  });
+  await register('functions/show', {
+    source: 'module.exports = function (arguments) { return arguments; };',
+  });
+  const source = 'export default (value) => { throw new Error(value); }';
+  const onFailure = { function: 'undo', when: "error.message != 'later'" };
+  await register('functions/ship', { source, onFailure: { function: 'show' } });
+  await register('dags/d', { ...shippingWith('ship'), onFailure });
+  const handlerOf = async (id: string) => endOf((await endOf(id)).handledBy);
+
+  const [cancelled, failed, kept] = [await suspend(), await suspend(), await suspend()];
+  await send('PATCH', 'functions/undo', { name: 'giveBack' });
+  await send('DELETE', `invocations/${cancelled}`);
+  expect(await handlerOf(cancelled)).toMatchObject({
+    ...{ function: 'giveBack', handles: cancelled },
+    result: {
+      type: 'cancelled',
+      args: ORDER.arguments,
+      results: { ask: 'order' },
+      invocation: cancelled,
+      count: 3,
+    },
+  });
+  await Promise.all([resume(failed, 'no'), resume(kept, 'later')]);
+  expect((await handlerOf(failed)).result.results).toEqual({ ask: 'order', ok: 'no' });
+  expect(await invoke({ rerun: { invocation: failed } })).toMatchObject({
+    code: 409,
+    type: 'already-handled',
+  });
+  expect(await endOf(kept)).not.toHaveProperty('handledBy');
+
+  const ship = (query = '') =>
+    send('POST', `functions/ship/invocations${query}`, { arguments: { value: 7 } });
+  expect((await handlerOf((await ship()).invocation)).result).toEqual({ value: 7 });
+  expect(await statusOf((await ship('?dryRun=true')).invocation)).not.toHaveProperty('handledBy');
+  await register('functions/ship', {
+    source: source.replace('value', 'value = 0'),
+    onFailure: { function: 'ship' },
+  });
+  const own = await handlerOf((await ship()).invocation);
+  expect([own.status, own.handledBy]).toEqual(['failed', undefined]);
+
+  const refusalOf = async (changed: object) =>
+    (await send('PUT', 'dags/d', { ...APPROVAL, onFailure: changed })).type;
+  expect(await refusalOf({ dag: 'none' })).toBe('unknown-dag');
+  expect(await refusalOf({ function: 'count' })).toBe('missing-argument');
+  expect(await refusalOf({ function: 'undo', when: 'result.ok' })).toBe('invalid-condition');
+  expect(await send('DELETE', 'functions/giveBack')).toMatchObject({
+    type: 'function-in-use',
+    dag: 'd',
+  });
+  const released = await send('PUT', 'dags/d', APPROVAL, { 'stormglass-contract': '19' });
+  expect(released.onFailure).toEqual({ ...onFailure, function: 'giveBack' });
+});

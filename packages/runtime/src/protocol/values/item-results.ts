@@ -76,6 +76,23 @@ export const resultsIn = (text: string): (readonly [number, string])[] =>
     .slice(0, -1)
     .map((record) => [Number.parseInt(record, 10), record.slice(record.indexOf(UNIT) + 1)]);
 
+/**
+ * By path, the results of the calls that these outcomes tell of, with those of items that have not left for
+ * a part. A mock has made no call.
+ */
+export function* resultsOfCalls(
+  given: GivenOutcomes,
+): Generator<readonly [string, string | undefined]> {
+  for (const [path, one] of given) {
+    if (one.status !== 'returned' || one.isMock === true) continue;
+    if (!path.includes(':')) yield [path, one.value];
+    else if (path.endsWith(STATE.results)) {
+      const list = path.slice(0, -STATE.results.length);
+      for (const [index, text] of resultsIn(one.value ?? '')) yield [`${list}[${index}]`, text];
+    }
+  }
+}
+
 const entriesOf = (list: string, done: DoneItems, text: string): GivenOutcomes =>
   new Map([
     [list + STATE.done, { status: 'returned', value: JSON.stringify(done) }],

@@ -129,6 +129,7 @@ export class Dispatcher {
         firstRun: request.firstRun,
         only: request.only,
         given: request.given,
+        keepsOutcomes: plan.dag.onFailure && true,
         trace: request.trace,
       };
       return [executorAddress(executor), message] as const;

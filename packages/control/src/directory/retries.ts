@@ -1,0 +1,134 @@
+/**
+ * Retries the newest run of a family (docs/protocol.md#families-and-handlers). Any machine binds the
+ * request, and the controller decides whether it starts a run.
+ */
+import { fail, type Failure, type InvocationId, type Result, succeed } from '@stormglass/core';
+import { ignoreRefusal, type RequestIdentity } from '@stormglass/runtime';
+import type { ControlCluster } from '../ports/cluster.ts';
+import type { HistoryPort } from '../ports/run-history.ts';
+import { hasRunEnded } from '../protocol/run-record.ts';
+import { RETRY_RUN, type RetryAnswer, type RetryRequest } from '../protocol/run-topics.ts';
+import type { BoundRequest } from '../runs/bound-request.ts';
+import type { InvocationService } from '../runs/invocation-service.ts';
+import { retryIdOf } from '../runs/retry-links.ts';
+import type { RunDirectory } from './run-directory.ts';
+
+interface RetriesDependencies {
+  readonly cluster: ControlCluster;
+  readonly invocations: InvocationService;
+  readonly runs: RunDirectory;
+  readonly history: HistoryPort;
+}
+
+const DAY_MS = 24 * 3_600_000;
+
+export const NO_CONTROLLER: Failure = {
+  type: 'unavailable',
+  detail: 'The controller cannot be reached. Try again.',
+};
+
+export const forgottenRetry = (id: InvocationId): Failure => ({
+  type: 'invocation-not-found',
+  detail: `The run has been retried as ${id}, which is no longer known here.`,
+});
+
+export class Retries {
+  readonly #deps: RetriesDependencies;
+  #sweptDay = 0;
+
+  constructor(deps: RetriesDependencies) {
+    this.#deps = deps;
+  }
+
+  /** Answers the other machines until the term ends. */
+  serve(term: AbortSignal): void {
+    this.#deps.cluster.machines.calls.serve(RETRY_RUN, (request) => this.#decide(request), term);
+  }
+
+  async retry(request: RetryRequest): Promise<Result<RetryAnswer>> {
+    const { cluster, invocations } = this.#deps;
+    if (invocations.accepted.isLeading) return this.#decide(request);
+    const controller = cluster.machines.controller();
+    const answer =
+      controller === undefined
+        ? undefined
+        : await cluster.machines.calls.call(controller, RETRY_RUN, request);
+    return answer ?? fail(NO_CONTROLLER);
+  }
+
+  async #decide({ newest, bound, identity, isAsync }: RetryRequest): Promise<Result<RetryAnswer>> {
+    if (bound === undefined) return this.#answerOf(newest, identity, isAsync);
+    this.#sweepDaily();
+    const started = await this.#start(newest, bound, identity, isAsync);
+    return started?.submitted ?? this.#answerOf(retryIdOf(newest), identity, isAsync);
+  }
+
+  /**
+   * `undefined` if another request has been first. The failed run's turn lasts until its retry is durable.
+   */
+  #start(
+    failed: InvocationId,
+    bound: BoundRequest,
+    identity: RequestIdentity | undefined,
+    isAsync: boolean,
+  ) {
+    const { invocations } = this.#deps;
+    const { table, store } = invocations.accepted;
+    return table.withRun(failed, async () => {
+      if ((await store.retries.retryOf(failed)) !== undefined) return undefined;
+      const { promise: durable, resolve } = Promise.withResolvers<unknown>();
+      const submitted = invocations.submit(succeed(bound), identity, isAsync, {
+        id: retryIdOf(failed),
+        savedWith: [store.retries.entryOf(failed)],
+        onRun: resolve,
+      });
+      await Promise.race([durable, submitted]);
+      return { submitted };
+    });
+  }
+
+  /** The answer of a retry that another request has started. */
+  async #answerOf(
+    id: InvocationId,
+    identity: RequestIdentity | undefined,
+    isAsync: boolean,
+  ): Promise<Result<RetryAnswer>> {
+    const { invocations, runs } = this.#deps;
+    if (!isAsync && !invocations.isHeldUp(id)) await invocations.whenSettled(id);
+    const run = await runs.find(id);
+    const forgotten = forgottenRetry(id);
+    if (run === undefined) return fail(forgotten);
+    if (isAsync || !hasRunEnded(run)) return succeed({ status: 'joined', run });
+    // The request that has started the run gets its first answer, which the history may have masked.
+    const first = identity && (await invocations.submit(fail(forgotten), identity, false));
+    const isNew = first === undefined || (!first.ok && first.failure === forgotten);
+    return isNew ? succeed({ status: 'joined', run }) : first;
+  }
+
+  #sweepDaily(): void {
+    const { nowMs, onBug } = this.#deps.cluster.ports;
+    const day = Math.floor(nowMs() / DAY_MS);
+    if (day === this.#sweptDay) return;
+    this.#sweptDay = day;
+    this.#sweep().catch(ignoreRefusal).catch(onBug);
+  }
+
+  /** A link goes once the history has neither of its runs, and no wait of the family can be resumed. */
+  async #sweep(): Promise<void> {
+    const { invocations, history } = this.#deps;
+    const { retries } = invocations.accepted.store;
+    for await (const page of retries.retried()) {
+      const reader = history.reader();
+      if (reader === undefined || invocations.scope.signal.aborted) return;
+      const known = new Set(await reader.known([...page, ...page.map(retryIdOf)]));
+      const unused: InvocationId[] = [];
+      for (const id of page.filter((one) => !known.has(one) && !known.has(retryIdOf(one)))) {
+        const [newest] = await retries.familyFrom(id);
+        const isInUse =
+          (await invocations.isUnfinished(newest)) || invocations.find(newest) !== undefined;
+        if (!isInUse) unused.push(id);
+      }
+      if (unused.length > 0) await retries.remove(unused);
+    }
+  }
+}
