@@ -62,7 +62,7 @@ test('no two topics have one name, and none that a release asks is gone', () => 
     'outage-reports: all put',
     'responses: archive load save',
     'results: load',
-    'runs: cancel closed ended past running settled',
+    'runs: cancel closed ended handle past retry running settled',
     'scaling: decisions.all decisions.put report samples.all samples.put verdict',
     'table: NAME.change NAME.fetch',
     'telemetry: answered',
