@@ -206,6 +206,7 @@ export type {
   QuestionDetail,
   QuestionStatus,
   Readiness,
+  SavedDag,
   SignInOptions,
   SignInPreview,
   SpaceBody,

@@ -179,7 +179,8 @@ function outcomeOf(node: string, { outcome }: EndedEntry): SeenOutcome | undefin
   if (outcome.status === 'returned')
     return { result: outcome.value === undefined ? undefined : JSON.parse(outcome.value) };
   const { type, detail, error } = outcome.failure;
-  return { error: { name: error?.name ?? type, message: error?.message ?? detail, type, node } };
+  const { name = type, message = detail, code } = error ?? {};
+  return { error: { name, message, code, type, node } };
 }
 
 function faultOfAnswer(

@@ -10,6 +10,7 @@ import { invokeIn } from '../workload/drawn-plan.ts';
 export interface SeenError {
   readonly name: string;
   readonly message: string;
+  readonly code?: string | undefined;
   readonly type: string;
   readonly node: NodeId;
 }

@@ -2,6 +2,7 @@
  * Saving, renaming, bundling and copying DAGs with conditions and sub-DAGs, over HTTP.
  */
 import { CONTRACT_VERSION } from '@stormglass/contract';
+import { PROTOCOL_VERSION } from '@stormglass/runtime';
 import { expect, test } from 'vitest';
 import { makeTestApp, type TestApp } from '../../testkit/test-app.ts';
 import { code } from '../../testkit/test-bundle.ts';
@@ -249,6 +250,18 @@ test('[EDGE1] a required edge keeps its node from running, wherever the node sta
   expect(await call('POST', 'bundles', { stormglass: 1, dags }, released)).toMatchObject({
     unchanged: ['dags/shipping'],
   });
+
+  // A machine of the last release would ignore the field.
+  const { machines } = server.cluster;
+  const older = { ...machines.view(), protocol: PROTOCOL_VERSION - 1 };
+  Object.assign(machines, { view: () => older });
+  const bundle = { stormglass: 1, dags: [{ name: 'new', ...shipping(true) }] };
+  expect([
+    await call('PUT', 'dags/new', shipping(true)),
+    await call('POST', 'bundles', bundle),
+    await run('shipping', { draft: { dag: shipping(true) } }),
+  ]).toMatchObject(Array.from({ length: 3 }, () => ({ type: 'unavailable' })));
+  expect(await call('PUT', 'dags/new', shipping())).toHaveProperty('version');
 });
 
 test('[EDGE2] [EDGE3] conditions see the code of an error, and cannot order a text and a number', async () => {
@@ -302,6 +315,12 @@ test('[EDGE2] [EDGE3] conditions see the code of an error, and cannot order a te
     type: 'invalid-condition',
     edge: 0,
   });
+  // An earlier release has saved this one.
+  const edges = [{ from: 'a', to: 'b', when: "error.status == 429 || error.name == 'Busy'" }];
+  const nodes = [{ id: 'a', function: 'fail' }, step('b', 1)];
+  const dag = { name: 'stored', version: 0, nodes, edges };
+  await server.cluster.gateway.register({ type: 'put-dag', dag });
+  expect(await run('stored')).toMatchObject({ result: 1 });
   const escaped = [{ when: String.raw`result == 'caf\u00e9\n'` }];
   expect(await runOf(step('a', 'café\n'), escaped)).toMatchObject({ result: 'café\n' });
 });
