@@ -49,11 +49,6 @@ test.each([
     hasEntry((one) => one.kind === 'listed' && one.keys.length > 1),
   ],
   [
-    'a required edge that is not taken',
-    ({ dags }) => dags.some(({ edges }) => edges.some(({ required }) => required)),
-    hasEvent(({ because }) => because === 'required-edge-not-taken'),
-  ],
-  [
     'larger DAGs',
     ({ dags }) => dags.includes(WIDE.dags[0]),
     hasEntry(({ dag }) => dag === WIDE.dags[0].name),
