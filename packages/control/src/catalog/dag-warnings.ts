@@ -7,7 +7,8 @@ import {
   edgeWarningsOf,
   type FunctionOf,
   signaturesOf,
-  subDagWarnings,
+  subDagTraitsOf,
+  subDagWarningsOf,
   withSubDags,
 } from '@stormglass/core';
 import type { ControlPorts } from '../ports/ports.ts';
@@ -31,24 +32,33 @@ export async function dagWarningsOf(
   const all = new Map([...present, ...saved].map((dag) => [dag.name, dag]));
   const dagOf = (name: string): DagDraft | undefined => all.get(name);
   const signatureOf = signaturesOf(functionOf, dagOf);
-  const ofSubDags = subDagWarnings(signatureOf, dagOf);
   const names = new Set(saved.map(({ name }) => name));
   const reached = new Set(names);
   for (const [name, dag] of withSubDags(all.keys(), dagOf))
     if (dagsCalledBy(dag).some((inner) => reached.has(inner))) reached.add(name);
-  const lists = await mapInSlices(
-    turns,
-    [...reached].flatMap((name) => dagOf(name) ?? []),
-    (dag) => {
-      const found = names.has(dag.name)
-        ? [...edgeWarningsOf(dag, signatureOf), ...ofSubDags(dag)]
-        : ofSubDags(dag, (inner) => reached.has(inner));
-      const more = found.length - WARNINGS_PER_DAG_MAX;
-      return [
-        ...found.slice(0, WARNINGS_PER_DAG_MAX),
-        ...(more > 0 ? [{ detail: `There are ${more} more warnings.` }] : []),
-      ].map((one) => ({ dag: dag.name, ...one }));
-    },
+  const concerned = [...reached].flatMap((name) => dagOf(name) ?? []);
+  const isAsked = (outer: DagDraft, inner: string): boolean =>
+    names.has(outer.name) || reached.has(inner);
+  const asked = new Set(
+    concerned.flatMap((dag) => dagsCalledBy(dag).filter((inner) => isAsked(dag, inner))),
   );
+  const traits = new Map(
+    await mapInSlices(
+      turns,
+      [...asked].flatMap((name) => dagOf(name) ?? []),
+      (dag) => [dag.name, subDagTraitsOf(dag, signatureOf, dagOf)] as const,
+    ),
+  );
+  const lists = await mapInSlices(turns, concerned, (dag) => {
+    const found = [
+      ...(names.has(dag.name) ? edgeWarningsOf(dag, signatureOf) : []),
+      ...subDagWarningsOf(dag, (inner) => (isAsked(dag, inner) ? traits.get(inner) : undefined)),
+    ];
+    const more = found.length - WARNINGS_PER_DAG_MAX;
+    return [
+      ...found.slice(0, WARNINGS_PER_DAG_MAX),
+      ...(more > 0 ? [{ detail: `There are ${more} more warnings.` }] : []),
+    ].map((one) => ({ dag: dag.name, ...one }));
+  });
   return lists.flat();
 }

@@ -44,6 +44,7 @@ function outvotedOf(possible: PossibleRuns, edge: DagEdge): Outvoted | undefined
   const { to, parameter } = edge;
   const without = formulas.and(possible.runs(to), formulas.not(taken(edge)));
   if (edge.required !== undefined || without === NEVER) return undefined;
+  formulas.spend(possible.edgesInto(to).length);
   const isOptional = parameter !== undefined && !possible.isNeeded(to, parameter);
   const standsIn = (other: DagEdge): boolean =>
     isOptional ||
@@ -98,7 +99,9 @@ export function edgeWarningsOf(dag: DagShape, signatureOf: SignatureOf): readonl
   const possible = new PossibleRuns(dag, signatureOf);
   const warnings: NodeWarning[] = [];
   for (const { id: node } of dag.nodes) {
-    if (possible.edgesInto(node).length < 2) continue;
+    const incoming = possible.edgesInto(node);
+    const isHandler = incoming.every((edge) => edge.required !== true && isErrorEdge(edge));
+    if (incoming.length < 2 || isHandler) continue;
     const detail = neverText(possible, node) ?? outvotingText(possible, node);
     if (possible.formulas.isExhausted) {
       const unknown = `The DAG has too many branches to check whether ${node} and later nodes can run without an edge that they need. Move a part into a sub-DAG.`;

@@ -10,7 +10,7 @@ export const NEVER: Formula = 0;
 export const ALWAYS: Formula = 1;
 
 /** The work is exponential at worst, and holds the server's thread. This is about a tenth of a second. */
-const STEPS_MAX = 200_000;
+const STEPS_MAX = 60_000;
 /** It bounds the depth of the recursion. */
 const VARIABLES_MAX = 2_000;
 /** A row of a table costs far less than a step that is memoized. */
@@ -48,6 +48,11 @@ export class Formulas {
     return this.#steps > STEPS_MAX || this.#known.length > VARIABLES_MAX;
   }
 
+  /** Counts work that is done outside, such as looking at each of so many edges. */
+  spend(rows: number): void {
+    this.#steps += rows / ROWS_PER_STEP;
+  }
+
   choice(count: number): Choice {
     const [first, bits] = [this.#known.length, Math.ceil(Math.log2(count))];
     for (let bit = 0; bit < bits; bit += 1) this.#known.push(new Map());
@@ -62,7 +67,7 @@ export class Formulas {
       const upper = index + 2 ** (left - 1);
       return this.#decision(first + left - 1, from(index, left - 1), from(upper, left - 1));
     };
-    this.#steps += count / ROWS_PER_STEP;
+    this.spend(count);
     return this.isExhausted ? NEVER : from(0, bits);
   }
 
@@ -83,7 +88,7 @@ export class Formulas {
   }
 
   and(a: Formula, b: Formula): Formula {
-    this.#steps += 1 / ROWS_PER_STEP;
+    this.spend(1);
     if (a === NEVER || b === NEVER || this.isExhausted) return NEVER;
     if (a === ALWAYS || a === b) return b;
     if (b === ALWAYS) return a;

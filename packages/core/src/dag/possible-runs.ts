@@ -13,6 +13,9 @@ import { ALWAYS, type Formula, Formulas, NEVER } from './formulas.ts';
 import { parameterOf } from './parameter-of.ts';
 import { hasDefault, type SignatureOf } from './signature.ts';
 
+/** The cost of reading a condition. */
+const ROWS_PER_CHARACTER = 4;
+
 /** A condition that does not parse, as a draft may have it, is one about a member of its own. */
 function expressionOf(when: string): Expression | 'else' {
   const parsed = parseCondition(when);
@@ -106,6 +109,8 @@ export class PossibleRuns {
   #decideEdges(node: NodeId, runs: Formula): void {
     const { formulas } = this;
     const outgoing = this.edgesFrom(node);
+    for (const { when = '' } of outgoing) formulas.spend(when.length * ROWS_PER_CHARACTER);
+    if (formulas.isExhausted) return;
     const asking = outgoing.flatMap((edge) => {
       const expression = edge.when === undefined ? undefined : expressionOf(edge.when);
       return typeof expression === 'object' ? { edge, expression } : [];

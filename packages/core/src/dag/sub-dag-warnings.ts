@@ -2,7 +2,7 @@
  * Finds the nodes whose sub-DAG does not do what they suggest: its time-out leaves its waits out, or its
  * result changes its shape from run to run (docs/flows.md#warnings).
  */
-import type { DagName } from '../base/ids.ts';
+import type { DagName, NodeId } from '../base/ids.ts';
 import { isErrorEdge } from './condition.ts';
 import { type DagShape, sinksOf } from './dag-shape.ts';
 import type { DagEdge, SubDagNode } from './dag.ts';
@@ -36,37 +36,39 @@ function isResultUsed({ repeat }: SubDagNode, outgoing: readonly DagEdge[]): boo
   );
 }
 
-/** The answer remembers each sub-DAG, so it holds only until a definition changes. */
-export function subDagWarnings(
+/** The facts about a DAG that matter to the nodes that run it. */
+interface SubDagTraits {
+  readonly waits: boolean;
+  /** Its sinks, if its result has two shapes. */
+  readonly varyingSinks: readonly NodeId[] | undefined;
+}
+
+export const subDagTraitsOf = (
+  dag: DagShape,
   signatureOf: SignatureOf,
   dagOf: DagOf,
-): (dag: DagShape, isAsked?: (subDag: DagName) => boolean) => readonly NodeWarning[] {
-  const known = new Map<DagShape, { readonly waits: boolean; readonly varies: boolean }>();
-  const textsOf = (node: SubDagNode, outgoing: readonly DagEdge[]): readonly string[] => {
+): SubDagTraits => ({
+  waits: hasWaits(dag, dagOf),
+  varyingSinks: hasTwoShapes(dag, signatureOf) ? sinksOf(dag) : undefined,
+});
+
+/** @param traitsOf `undefined` for a sub-DAG that is not asked about */
+export function subDagWarningsOf(
+  { nodes, edges }: DagShape,
+  traitsOf: (name: DagName) => SubDagTraits | undefined,
+): readonly NodeWarning[] {
+  const outgoing = Map.groupBy(edges, ({ from }) => from);
+  return nodes.flatMap((node) => {
+    if (node.dag === undefined) return [];
     const { id, dag: name, timeoutMs } = node;
-    const inner = dagOf(name);
-    if (inner === undefined) return [];
-    const { waits, varies } = known.get(inner) ?? {
-      waits: hasWaits(inner, dagOf),
-      varies: hasTwoShapes(inner, signatureOf),
-    };
-    known.set(inner, { waits, varies });
+    const { waits = false, varyingSinks: sinks } = traitsOf(name) ?? {};
     return [
       waits &&
         timeoutMs !== undefined &&
         `"timeoutMs" of ${id} does not count the waits in the DAG ${name}, and begins anew after each. To limit a wait, set "timeoutMs" inside its "wait".`,
-      varies &&
-        isResultUsed(node, outgoing) &&
-        `The result of ${id} has two shapes. Of the sinks ${listText(sinksOf(inner))} of the DAG ${name}, one gives its own result if it succeeds alone, and several give an object by their names. Lead them into one last node.`,
-    ].filter((text) => text !== false);
-  };
-  return ({ nodes, edges }, isAsked = () => true) => {
-    const asked = nodes.flatMap((node) =>
-      node.dag !== undefined && isAsked(node.dag) ? node : [],
-    );
-    const outgoing = Map.groupBy(asked.length === 0 ? [] : edges, ({ from }) => from);
-    return asked.flatMap((node) =>
-      textsOf(node, outgoing.get(node.id) ?? []).map((detail) => ({ node: node.id, detail })),
-    );
-  };
+      sinks !== undefined &&
+        isResultUsed(node, outgoing.get(id) ?? []) &&
+        `The result of ${id} has two shapes. Of the sinks ${listText(sinks)} of the DAG ${name}, one gives its own result if it succeeds alone, and several give an object by their names. Lead them into one last node.`,
+    ].flatMap((detail) => (detail === false ? [] : { node: id, detail }));
+  });
 }
