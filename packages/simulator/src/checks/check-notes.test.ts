@@ -8,6 +8,25 @@ const sentencesOf = (step: ClientStep, values: Record<string, number>): string[]
     new Map(Object.entries(values).map(([key, value]) => [`~/${key}`, `${value}`])),
   ).map(({ sentence }) => sentence);
 
+test.each([
+  ['resume', { mark: '7', resumes: '1', read: '7' }, 'suspended', 0],
+  ['resume', { mark: '7', resumes: '2', read: '7' }, 'suspended', 1],
+  ['resume', { mark: '7', resumes: '1', read: 'null' }, 'suspended', 1],
+  ['resume', { mark: '7' }, 'suspended', 1],
+  ['resume', { resumes: '1' }, 'suspended', 1],
+  ['cancel', { mark: '7' }, 'cancelled', 0],
+  ['cancel', { mark: '7' }, 'suspended', 1],
+  ['cancel', {}, 'cancelled', 1],
+])('[SIG1] a %s with %j and a %s run breaks %d rules', (how, keys, status, count) => {
+  const values = new Map(Object.entries(keys).map(([key, value]) => [`~/${key}/s`, value]));
+  const history = [
+    { kind: 'looked-up', name: 's', status },
+    { kind: 'effects', values },
+  ];
+  const clients = [[{ do: 'signal', name: 's', how, fails: false }]];
+  expect(checkNotes(history, { clients })).toHaveLength(count);
+});
+
 test('[SVC6] a start that is lost, doubled, uncommitted or stale is found', () => {
   const step = {
     do: 'start',

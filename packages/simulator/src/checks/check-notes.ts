@@ -16,6 +16,7 @@ import {
 } from '../schedule/note-steps.ts';
 import type { Scenario } from '../schedule/scenario.ts';
 import { queueKeyOf } from './check-accepted.ts';
+import { wrongSignal } from './check-signals.ts';
 import { type Meet, type PromiseName, UNCOUNTED } from './promises.ts';
 import type { Violation } from './violation.ts';
 
@@ -212,8 +213,10 @@ export function checkNotes(
   const requests = history.filter((entry) => entry.kind === 'requested');
   const judged = { history, values, requests, meet };
   const starts = scenario.clients.flat().filter((step) => step.do === 'start');
+  const signals = scenario.clients.flat().filter((step) => step.do === 'signal');
   return [
     ...violationsOfNotes(scenario, values),
+    ...signals.flatMap((step) => ofKind('signalled-run', wrongSignal(step, history, values, meet))),
     ...ofKind('early-removal', earlyRemovals(judged)),
     ...starts.flatMap((step) => ofKind('started-run', lostStarter(step, judged))),
     ...watchedIn(scenario).flatMap((one) => ofKind('triggered-run', wrongManners(one, judged))),

@@ -57,7 +57,7 @@ export interface SingleServerOptions {
   readonly onFault: OnFault;
   /** Storage begins a start after the first, or a compaction, with these contents. */
   readonly onStart: (start: number, held: ReadonlyMap<Key, Capsule>) => void;
-  /** A storage node begins to remove the note with this id. */
+  /** A storage node begins to remove the note that asks for the run with this id. */
   readonly onNoteRemoved: (id: string) => void;
   /** Starts the controller's services. Passed in, so that a page can do without them. */
   readonly startServices: ((server: StartedServer) => Promise<void>) | undefined;
@@ -290,7 +290,7 @@ export class SingleServer implements SimServer {
       for (const key of removed) {
         const bytes = notes.get(key);
         const note = bytes && codec.decode(bytes);
-        if (note !== undefined && 'id' in note) onNoteRemoved(String(note.id));
+        if (note !== undefined && 'id' in note && 'depth' in note) onNoteRemoved(String(note.id));
         notes.delete(key);
       }
     };

@@ -69,6 +69,33 @@ const withoutSecondPhaseNotes: Plant = () => {
   });
 };
 
+/** The end of a wait no longer names the note, so one that comes again is not recognised. */
+const forgetsSignals: Plant = () => {
+  const codec = plainDataCodec((value) => value);
+  const isOfSignal = ({ key, bytes }: StoreEntry): boolean =>
+    key.startsWith('wait-end/') && JSON.stringify(codec.decode(bytes)).includes('"key":"signal');
+  return {
+    controllerStore: (store) => ({
+      ...termStore(() => store),
+      save: (entries, removed) =>
+        store.save(
+          entries.filter((one) => !isOfSignal(one)),
+          removed,
+        ),
+    }),
+  };
+};
+
+const withoutCancellations: Plant = () =>
+  withSent((message) =>
+    message.type === 'storage.commit' && message.idempotentResult !== undefined
+      ? {
+          ...message,
+          starts: message.starts?.filter((note) => note.kind === 'start' || note.resume),
+        }
+      : message,
+  );
+
 const ofSweep = { level: 'lww', hasServices: true } as const;
 
 export const runDefects: readonly Defect[] = [
@@ -92,6 +119,21 @@ export const runDefects: readonly Defect[] = [
     source: 'SVC9',
     what: 'a segment does not continue the session of the one before',
     plant: withoutToken,
+  },
+  {
+    ...ofSweep,
+    name: 'doubled-signal',
+    source: 'SIG1',
+    what: 'a resume whose note comes twice is not recognised',
+    isRare: true,
+    plant: forgetsSignals,
+  },
+  {
+    ...ofSweep,
+    name: 'lost-cancellation',
+    source: 'SIG1',
+    what: "an accepted run's commit lacks its cancellations",
+    plant: withoutCancellations,
   },
   {
     ...ofSweep,

@@ -23,6 +23,8 @@ export interface RequestedEntry {
     | 'change'
     | 'batch'
     | 'start'
+    | 'signal'
+    | 'start signalled'
     | 'watch'
     | 'touch';
   readonly name: string;

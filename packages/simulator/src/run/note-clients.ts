@@ -1,13 +1,21 @@
 /**
- * The clients whose steps leave notes: they start runs, put key triggers, and change watched keys.
+ * The clients whose steps leave notes: they start and signal runs, put key triggers, and change watched keys.
  */
 import { keyValueOf, type Submission } from '@stormglass/control';
-import { type ConsistencyLevel, type Result, succeed } from '@stormglass/core';
+import {
+  type ConsistencyLevel,
+  type InvocationId,
+  must,
+  type Result,
+  succeed,
+} from '@stormglass/core';
 import type { RequestedEntry } from '../history/controller-entries.ts';
 import type { Services } from '../machines/sim-services.ts';
 import {
   type NoteStep,
   partsOfTouch,
+  signalKeysOf,
+  type SignalStep,
   TOUCH_TTL_MS,
   type TouchStep,
   watchKeysOf,
@@ -15,6 +23,7 @@ import {
 } from '../schedule/note-steps.ts';
 import type { Scenario } from '../schedule/scenario.ts';
 import { copier, copyThenWait, starter, toucher } from '../workload/note-functions.ts';
+import { signalled, signaller } from '../workload/signal-functions.ts';
 import { runOf, type ServiceLine, TRIES_MAX } from './service-line.ts';
 import { valuesOf } from './service-requests.ts';
 
@@ -33,6 +42,17 @@ function call({ invocations }: Services, { name, values, level, isAsync }: Call)
     trace: false,
   } as const;
   return invocations.submit(succeed(request), undefined, isAsync);
+}
+
+function startSignalled({ invocations, catalog }: Services, consistency: ConsistencyLevel) {
+  const dag = must(catalog.dags.named(signalled.name), 'The scenario has the DAG');
+  const request = {
+    target: { kind: 'dag', dag },
+    arguments: new Map(),
+    consistency,
+    trace: false,
+  } as const;
+  return invocations.submit(succeed(request), undefined, true);
 }
 
 const detailsOfCall = (submission: Submission): Partial<RequestedEntry> => ({
@@ -80,6 +100,8 @@ export class NoteClients {
   readonly #watches: readonly WatchStep[];
   /** The key triggers whose request was answered with success. */
   readonly #watching = new Set<string>();
+  /** By the name of each signal that was sent, its target, if the client has started that. */
+  readonly #targets = new Map<string, InvocationId | undefined>();
 
   constructor(line: ServiceLine, { clients }: Scenario) {
     this.#line = line;
@@ -97,13 +119,39 @@ export class NoteClients {
         values: { name, runs, fails, afterMs, flushes },
       };
       await line.request(subject, (own) => call(own, asked), detailsOfCall);
-    } else if (step.do === 'watch') {
+    } else if (step.do === 'signal') await this.#signal(client, step);
+    else if (step.do === 'watch') {
       for (let tries = TRIES_MAX; tries > 0; tries -= 1) {
         if ((await line.request(subject, (own) => watch(own, step)))?.ok !== true) continue;
         this.#watching.add(step.name);
         return;
       }
     } else if (this.#isWatched(step)) await this.#touch(client, step);
+  }
+
+  /** @param values the keys of the services, when no note is left */
+  async lookUpTargets(values: ReadonlyMap<string, string>): Promise<void> {
+    for (const [name, started] of this.#targets) {
+      const run = started ?? values.get(signalKeysOf(name)[2])?.slice(1, -1);
+      if (run !== undefined) await this.#line.lookUp(name, run, true);
+    }
+  }
+
+  async #signal(client: number, step: SignalStep): Promise<void> {
+    const line = this.#line;
+    const { name, level, how, startsBeforeMs, fails, flushes = false } = step;
+    let given: InvocationId | undefined;
+    if (startsBeforeMs !== undefined) {
+      const subject = { client, what: 'start signalled', name } as const;
+      const answer = await line.request(subject, (own) => startSignalled(own, level), runOf);
+      if (answer?.ok !== true) return;
+      given = runOf(answer.value).run;
+      await line.wait(startsBeforeMs);
+    }
+    this.#targets.set(name, given);
+    const values = { name, how, given: given ?? null, fails, flushes };
+    const asked = { ...step, name: signaller.name, values };
+    await line.request({ client, what: step.do, name }, (own) => call(own, asked), detailsOfCall);
   }
 
   #isWatched(step: TouchStep): boolean {

@@ -15,6 +15,7 @@ import {
   type ScheduleStep,
   type ServiceStep,
 } from '../schedule/service-steps.ts';
+import { SIGNALLED_WAIT } from '../workload/signal-functions.ts';
 import { NoteClients } from './note-clients.ts';
 import {
   REST_POLL_MS,
@@ -78,7 +79,7 @@ export class ServiceClients {
     if (step.do === 'accept') return this.#accept(client, step);
     if (step.do === 'run-with-waits') return runWithWaits(this.#line, client, step);
     if (step.do === 'schedule') return this.#schedule(client, step);
-    if (step.do === 'start' || step.do === 'watch' || step.do === 'touch')
+    if (step.do === 'start' || step.do === 'signal' || step.do === 'watch' || step.do === 'touch')
       return this.#notes.do(client, step);
     return step.do === 'change' ? this.#change(client, step) : this.#batch(client, step);
   };
@@ -108,7 +109,11 @@ export class ServiceClients {
       if (step.do === 'batch') await this.#recordLastParts(step);
     }
     await this.#recordLeftovers();
+    const hasSignals = all.some((step) => step.do === 'signal');
+    // The last signals may have been delivered only just now.
+    if (hasSignals) await untilEnded();
     const values = must(await line.read(valuesOf), 'The cluster answers at rest');
+    await this.#notes.lookUpTargets(values);
     record({ kind: 'effects', atUs: queue.nowUs, healedAtMs, values });
   }
 
@@ -231,6 +236,7 @@ export class ServiceClients {
 
 const nameOf = (step: object): unknown => ('name' in step ? step.name : undefined);
 
-/** The runs of a trigger that suspends them stay so. */
-const isDone = ({ status, trigger }: RunRecord): boolean =>
-  status !== 'running' && (status !== 'suspended' || trigger !== undefined);
+/** The runs of a trigger that suspends them stay so, and so do those that wait for a signal. */
+const isDone = ({ status, trigger, waits }: RunRecord): boolean =>
+  status !== 'running' &&
+  (status !== 'suspended' || trigger !== undefined || waits?.[0]?.node === SIGNALLED_WAIT);

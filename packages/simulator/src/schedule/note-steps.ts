@@ -57,7 +57,18 @@ export interface TouchStep {
   readonly level?: ConsistencyLevel | undefined;
 }
 
-export type NoteStep = StartStep | WatchStep | TouchStep;
+/** Runs a function that writes, and resumes or cancels a run that waits. */
+export interface SignalStep extends Pick<
+  StartStep,
+  'name' | 'level' | 'isAsync' | 'fails' | 'flushes'
+> {
+  readonly do: 'signal';
+  readonly how: 'resume' | 'cancel';
+  /** The client starts the run this long before. Without it, the function itself does, in the same commit. */
+  readonly startsBeforeMs?: number | undefined;
+}
+
+export type NoteStep = StartStep | SignalStep | WatchStep | TouchStep;
 
 /** How long a value of `expiry` lives. */
 export const TOUCH_TTL_MS = 700;
@@ -70,6 +81,20 @@ export const startKeysOf = (name: string): readonly [count: Key, mark: Key, bega
   `~/started/${name}`,
   `~/mark/${name}`,
   `~/began/${name}`,
+];
+
+/**
+ * The sender of a signal adds 1 to the first key, and puts a mark and the id of its target. Each resume of
+ * that run adds 1 to the fourth, and copies the mark into the last.
+ */
+export const signalKeysOf = (
+  name: string,
+): readonly [ends: Key, mark: Key, target: Key, resumes: Key, read: Key] => [
+  `~/signalled/${name}`,
+  `~/mark/${name}`,
+  `~/target/${name}`,
+  `~/resumes/${name}`,
+  `~/read/${name}`,
 ];
 
 /**

@@ -1,5 +1,5 @@
 /**
- * Draws the clients that start runs, and that change the keys of key triggers.
+ * Draws the clients that start and signal runs, and that change the keys of key triggers.
  */
 import { type ConsistencyLevel, levelTraits } from '@stormglass/core';
 import type { Random } from '@stormglass/runtime';
@@ -29,6 +29,26 @@ export const drawStarts = (
       flushes: drawChance(random, 0.25) && mayFlush(level),
       afterMs: drawChance(random, 0.25) ? drawOne(random, [50, 3_000]) : undefined,
     })),
+  ]),
+];
+
+export const drawSignals = (
+  random: Random,
+  level: ConsistencyLevel,
+  bursts: Client,
+): readonly Client[] => [
+  bursts.flatMap((wait, burst) => [
+    wait,
+    {
+      do: 'signal',
+      name: `signaller${burst}`,
+      level,
+      how: drawOne(random, ['resume', 'resume', 'cancel'] as const),
+      startsBeforeMs: drawOne(random, [undefined, 0, 100]),
+      isAsync: drawChance(random, 0.5),
+      fails: drawChance(random, 0.25),
+      flushes: drawChance(random, 0.25) && mayFlush(level),
+    },
   ]),
 ];
 

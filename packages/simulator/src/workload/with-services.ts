@@ -10,11 +10,12 @@ import { planOf } from '../schedule/waiting-step.ts';
 import { drawChance, drawInteger, drawOne } from '../world/draws.ts';
 import { seededRandom } from '../world/seeded-random.ts';
 import { drawAimedFaults } from './draw-machine-faults.ts';
-import { drawStarts, drawWatches, manyStarts } from './draw-notes.ts';
+import { drawSignals, drawStarts, drawWatches, manyStarts } from './draw-notes.ts';
 import { drawClockJump, drawServiceFaults } from './draw-server-faults.ts';
 import { drawWaitingRun } from './draw-waiting-runs.ts';
 import { leaveEffect } from './leave-effect.ts';
 import { copyThenWait, noteFunctions } from './note-functions.ts';
+import { signalDags, signalFunctions } from './signal-functions.ts';
 import { stageFunctions } from './stage-functions.ts';
 
 type Client = readonly ClientStep[];
@@ -40,6 +41,7 @@ export function withServices(seed: string, level: ConsistencyLevel, scenario: Sc
   const timed = (): readonly Client[] => [
     ...part('waits', machines ? 0.6 : 0.8, (own) => drawWaitingRuns(own, level, burstsAtMs)),
     ...part('starts', 0.5, (own) => drawStarts(own, level, burstsAtMs.map(waitUntil))),
+    ...part('signals', 0.3, (own) => drawSignals(own, level, burstsAtMs.map(waitUntil))),
     ...part('many starts', machines ? 0 : 0.03, () => [
       [waitUntil(burstsAtMs[0] ?? 0), manyStarts(level)],
     ]),
@@ -73,18 +75,21 @@ export function withNeedsOf(scenario: Scenario): Scenario {
   const steps = scenario.clients.flat();
   const waiting = steps.filter((step) => step.do === 'run-with-waits');
   const hasNotes = steps.some((step) => step.do === 'start' || step.do === 'watch');
+  const hasSignals = steps.some((step) => step.do === 'signal');
   const suspends = steps.some((step) => step.do === 'watch' && step.manner === 'suspends');
   return {
     ...scenario,
     functions: [
       ...scenario.functions,
       leaveEffect,
+      ...(hasSignals ? signalFunctions : []),
       ...(hasNotes ? noteFunctions : []),
       ...(waiting.length > 0 ? stageFunctions : []),
     ],
     dags: [
       ...scenario.dags,
       ...waiting.flatMap((step) => planOf(step).dags),
+      ...(hasSignals ? signalDags : []),
       ...(suspends ? [copyThenWait] : []),
     ],
   };

@@ -29,6 +29,7 @@ import {
 import { homeOf, settleHomesOn, stayHome, stayHomeDagOn } from './home-keys.ts';
 import { leaveEffect } from './leave-effect.ts';
 import { noteFunctions } from './note-functions.ts';
+import { signalFunctions } from './signal-functions.ts';
 import { stageFunctions } from './stage-functions.ts';
 import { NARROW, type WorkloadShape } from './workload-shapes.ts';
 
@@ -65,6 +66,7 @@ export const workloadFunctions: readonly ScenarioFunction[] = [
   performWithLeft,
   leaveEffect,
   ...noteFunctions,
+  ...signalFunctions,
   ...stageFunctions,
 ];
 
