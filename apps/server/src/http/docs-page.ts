@@ -1,18 +1,8 @@
 /**
  * The OpenAPI document and the problem types as static pages: no script, nothing from elsewhere.
  */
+import { escapeHtml } from './escape-html.ts';
 import type { OpenApiDocument } from './openapi-document.ts';
-
-const ENTITIES = new Map([
-  ['&', '&amp;'],
-  ['<', '&lt;'],
-  ['>', '&gt;'],
-  ['"', '&quot;'],
-  ["'", '&#39;'],
-]);
-
-const escapeHtml = (text: string): string =>
-  text.replaceAll(/[&<>"']/gu, (character) => ENTITIES.get(character) ?? character);
 
 /** Escaped text in which `code` is marked up. */
 const prose = (text: unknown): string =>

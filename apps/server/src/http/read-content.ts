@@ -40,6 +40,12 @@ const MULTIPART_TYPE = /^multipart\/form-data\s*(?:;|$)/iu;
 const TEXT_TYPE =
   /^(?:$|text\/|application\/(?:[^\s;]*(?:json|xml|yaml|script|graphql)|x-www-form-urlencoded)\s*(?:;|$))/iu;
 
+export function kindOfContent(contentType: string): 'json' | 'urlencoded' | 'multipart' | 'other' {
+  if (JSON_TYPE.test(contentType)) return 'json';
+  if (FORM_TYPE.test(contentType)) return 'urlencoded';
+  return MULTIPART_TYPE.test(contentType) ? 'multipart' : 'other';
+}
+
 /** `request` and `body` are two more levels. */
 const DEPTH_MAX = VALUE_DEPTH_MAX - 1;
 

@@ -3,7 +3,7 @@
  */
 import type { IncomingHttpHeaders } from 'node:http';
 import { CONTRACT_HEADER, type HttpTrigger, releasedValues } from '@stormglass/contract';
-import type { Dag, DagEdge, OnFailure } from '@stormglass/core';
+import type { Dag, DagEdge, DagNode, OnFailure } from '@stormglass/core';
 
 /** An operation that uses this file lists the header, which also puts it into `Vary`. */
 export const contractHeader = {
@@ -80,6 +80,22 @@ export const withStoredHandler = <Body extends Handled>(
   Number(headers[CONTRACT_HEADER]) < ON_FAILURE_CONTRACT && stored?.onFailure !== undefined
     ? { ...body, onFailure: body.onFailure ?? stored.onFailure }
     : body;
+
+const WAIT_CORS_CONTRACT = 20;
+
+/** An older client drops the `cors` of a wait, so each wait keeps that of the stored one with its id. */
+export function withStoredCors(
+  headers: IncomingHttpHeaders,
+  nodes: readonly DagNode[],
+  stored: Graph | undefined,
+): DagNode[] {
+  const isOlder = Number(headers[CONTRACT_HEADER]) < WAIT_CORS_CONTRACT;
+  const byId = new Map(isOlder ? stored?.nodes?.map(({ id, wait }) => [id, wait?.cors]) : []);
+  return nodes.map((node) => {
+    const cors = byId.get(node.id);
+    return node.wait && cors ? { ...node, wait: { cors, ...node.wait } } : node;
+  });
+}
 
 const ROLLBACK_CONTRACT = 20;
 

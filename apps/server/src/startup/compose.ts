@@ -29,7 +29,7 @@ import { Compactions } from '../adapters/cluster/compactions.ts';
 import { systemScalingClock } from '../adapters/cluster/node-ports.ts';
 import type { ProxySettings } from '../config/config.ts';
 import type { TelemetrySettings } from '../config/telemetry-settings.ts';
-import { resumeUrlsOf } from '../api/endpoints/resume-link.ts';
+import { resumeUrlsOf } from '../api/endpoints/link-address.ts';
 import { addEndpointsApp, ownEndpointsPort } from '../api/endpoints/add-endpoints.ts';
 import { type DestinationOf, destinationsOf } from '../api/forwarding/destination.ts';
 import type { HistorySettings } from '../adapters/history/history-service.ts';
@@ -462,7 +462,11 @@ export async function buildApp(dependencies: AppDependencies): Promise<FastifyIn
 
   addEndpointsApp(app, {
     tracing: parts.telemetry?.tracing,
-    spaces: { main: spaces.main.services, find: (name) => spaces.find(name) },
+    spaces: {
+      main: spaces.main.services,
+      find: (name) => spaces.find(name),
+      findById: (id) => spaces.findById(id),
+    },
     codec,
     token: security.token,
     nowMs: context.nowMs,

@@ -9,6 +9,7 @@ import {
   isKey,
   KEY_LENGTH_MAX,
   NAME_PATTERN,
+  ORIGIN_PATTERN,
 } from '@stormglass/core';
 
 const nodeOptions = {
@@ -41,7 +42,11 @@ export const dagNode: z.ZodType<DagNode, DagNode> = z.union([
   z.object({ id: z.string(), dag: z.string(), ...nodeOptions }),
   z.object({
     id: z.string(),
-    wait: z.object({ timeoutMs: z.number().optional(), prompt: z.string().optional() }),
+    wait: z.object({
+      timeoutMs: z.number().optional(),
+      prompt: z.string().optional(),
+      cors: z.object({ origins: z.array(z.string()) }).optional(),
+    }),
     ...nodeOptions,
   }),
 ]);
@@ -92,6 +97,11 @@ const defaults = z
     `expected at most ${FLOW_LIMITS.argumentsLengthMax} characters of JSON (use "$ref" for more)`,
   );
 
+const origin = z
+  .string()
+  .max(300)
+  .regex(ORIGIN_PATTERN, 'expected an origin such as https://shop.example, or *');
+
 const needsEach = (field: string) => ({ path: [field], error: 'expected only beside "each"' });
 
 /** A single object with checks, because a union could not say which field is wrong. */
@@ -108,6 +118,7 @@ const dagNodeBody = z
           .max(FLOW_LIMITS.promptLengthMax)
           .refine(travelsUnchanged, 'expected well-formed text')
           .optional(),
+        cors: z.strictObject({ origins: z.array(origin).max(100) }).optional(),
       })
       .optional(),
     arguments: defaults.optional(),

@@ -294,7 +294,7 @@ export class ImportPlan {
       if (turns.isSliceOver()) await turns.nextTurn();
       const dag = [...this.#dags.copies].find(([, to]) => to === draft.name)?.[0] ?? draft.name;
       if (draft.nodes.length === 0) return { ...emptyDag, dag };
-      const tooEarly = this.#deps.catalog.refusalOfEdges(draft);
+      const tooEarly = this.#deps.catalog.refusalOfNewFields(draft);
       if (tooEarly !== undefined) return { ...tooEarly, dag };
       const [problem] = validateDag(draft, this.#functionAfter, this.#dagAfter);
       if (problem !== undefined) return { ...problem, detail: describeDagProblem(problem), dag };

@@ -188,7 +188,7 @@ export class Catalog {
     { restores }: SaveOptions = {},
   ): Promise<Result<Saved<Dag>>> =>
     this.#change(async () => {
-      const tooEarly = this.refusalOfEdges(draft);
+      const tooEarly = this.refusalOfNewFields(draft);
       if (tooEarly !== undefined) return fail(tooEarly);
       const functionIds = draft.nodes.map((node) => this.#idOfCallee(node));
       const stamp = await this.#stampOfSave(this.dags, draft.name, restores);
@@ -268,8 +268,10 @@ export class Catalog {
     return validateDag(draft, this.functions.named, this.dags.named);
   }
 
-  /** A machine of the last release would ignore `required`, and run a node that must be skipped. */
-  refusalOfEdges(draft: Pick<Dag, 'edges'>): Failure | undefined {
+  /** A machine of the last release would drop these fields, and so run a node that must be skipped. */
+  refusalOfNewFields(draft: Pick<Dag, 'nodes' | 'edges'>): Failure | undefined {
+    if (draft.nodes.some(({ wait }) => wait?.cors !== undefined))
+      return refusalDuringUpgrade(this.#cluster, 'The "cors" of a wait');
     return hasRequiredEdges(draft)
       ? refusalDuringUpgrade(this.#cluster, 'Required edges')
       : undefined;

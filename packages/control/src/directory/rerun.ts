@@ -81,6 +81,7 @@ export function pastRunOf(run: RunRecord, events: readonly EventRecord[]): PastR
     cut,
     given,
     related,
+    isRolledBack: end?.error?.type === 'rolled-back',
   };
 }
 

@@ -17,7 +17,8 @@ import type { DefinitionKind, Program } from '../protocol/program.ts';
 import { hasRunFailed, isTrial, listed, type RunRecord } from '../protocol/run-record.ts';
 import type { PastRun } from '../protocol/run-topics.ts';
 import { mapInSlices } from '../service/map-in-slices.ts';
-import { type InvocationId, oneAtATime } from '@stormglass/core';
+import type { Catalog } from '../catalog/catalog.ts';
+import { type Dag, type InvocationId, oneAtATime } from '@stormglass/core';
 import { sleep } from '../service/repeat.ts';
 import { ignoreRefusal, isNoteId, type Store } from '@stormglass/runtime';
 import type { EventLog } from '../log/event-log.ts';
@@ -35,6 +36,7 @@ const DELIVERY_PAUSES_MS = [5, 10, 20, 40, 80, 160, 320, 640, 1_000];
 
 export interface RunDirectoryDependencies {
   readonly invocations: InvocationService;
+  readonly catalog: Catalog;
   /** On the controller of a cluster, for `main`. */
   readonly remote?: RemoteRuns | undefined;
   readonly history: HistoryPort;
@@ -149,6 +151,24 @@ export class RunDirectory {
     if (resumed !== undefined) run = runOf(resumed);
     run ??= (await history.find(id)) ?? (await invocations.waits.find(id));
     return run && this.#withRetry(this.#withEarlyPin(run));
+  }
+
+  /**
+   * The run's DAG, followed by its sub-DAGs; empty for a function. `undefined` if they are gone: a draft is
+   * not archived, and a limited space forgets old versions.
+   */
+  async dagsOf(id: InvocationId): Promise<readonly Dag[] | undefined> {
+    const { invocations, catalog } = this.#deps;
+    const kept = await invocations.waits.dagsOf(id);
+    const { program } = (kept === undefined ? await this.find(id) : undefined) ?? {};
+    if (program === undefined) return kept;
+    const dags: Dag[] = [];
+    for (const reference of program.kind === 'dag' ? [program, ...program.subDags] : []) {
+      const dag = await catalog.dags.version(reference);
+      if (dag === undefined) return undefined;
+      dags.push({ ...dag, name: reference.name });
+    }
+    return dags;
   }
 
   /** A run can be shown while the store is out of reach. A retry reads the link again before it starts. */

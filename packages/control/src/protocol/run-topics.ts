@@ -101,6 +101,8 @@ const pastRun = z.object({
   /** The outcomes that the last segment of a failed run was given; absent if they were not kept. */
   given: storedOutcomes.optional(),
   related: relatedRuns.optional(),
+  /** It has failed for its response, so its retry must not commit the same. */
+  isRolledBack: z.boolean().optional(),
   /** The newest run of its family, if it has been retried. */
   newest: z.string().optional(),
 });

@@ -15,7 +15,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   21: 'a0a62cec',
   22: '4a8bdf40',
   23: '505e3c36',
-  24: '3d733f8e',
+  24: '8c27baed',
 };
 
 const isTopic = (value: unknown): value is Topic<unknown, unknown> =>

@@ -3,6 +3,7 @@
  */
 import type { OpenWait } from '@stormglass/contract';
 import {
+  type Dag,
   fail,
   type Failure,
   type InvocationId,
@@ -25,7 +26,7 @@ import type { RunRecord } from '../protocol/run-record.ts';
 import { isoTimeOf } from '../service/calendar.ts';
 import type { AcceptedRuns, AcceptedRunsDependencies } from './accepted-runs.ts';
 import { suspendedRecordOf } from './bound-request.ts';
-import { segmentOf } from './run.ts';
+import { type Run, segmentOf } from './run.ts';
 import { countSuspended } from './suspended-store.ts';
 import { KEPT_DAYS } from './wait-ends.ts';
 import { openWaitsOf, progressOf, sealedValue } from './waiting-record.ts';
@@ -100,8 +101,8 @@ export class Waits {
     { value, ...source }: Resume,
     identity: RequestIdentity | undefined,
   ): Promise<Result<'resumed' | 'replayed'> | undefined> {
-    const { catalog, masking } = this.#deps;
-    const { table, store, programs } = this.#runs;
+    const { masking } = this.#deps;
+    const { table, store } = this.#runs;
     return table.withRun(id, async (run, take) => {
       // Asked first, because a retry may have opened the same wait again.
       const days = source.caller === undefined ? 1 : KEPT_DAYS;
@@ -112,8 +113,7 @@ export class Waits {
         return differs.length > 0 ? fail(keyReused(identity.key, differs)) : succeed('replayed');
       }
       if (run === undefined || !isWaitingRun(run.saved)) return undefined;
-      const definitions =
-        (await programs.definitionsOf(run)) ?? catalog.waitingDefinitionsOf(run.saved.target);
+      const definitions = await this.#definitionsOf(run);
       if (definitions === undefined || !hasWaitAt(definitions, node))
         return fail(unknownWait(node));
       const resume = { value: sealedValue(value, masking), ...source };
@@ -149,6 +149,20 @@ export class Waits {
         return undefined;
       return openWaitsOf(saved, masking, false).find((wait) => wait.node === node) ?? { node };
     });
+  }
+
+  /** The DAG and sub-DAGs of the run or its retry, while that can be suspended and has not ended. */
+  dagsOf(id: InvocationId): Promise<readonly Dag[] | undefined> {
+    return this.#inFamily(id, (one) =>
+      this.#runs.table.withRun(one, async (run) =>
+        run && isWaitingRun(run.saved) ? (await this.#definitionsOf(run))?.dags : undefined,
+      ),
+    );
+  }
+
+  async #definitionsOf(run: Run): Promise<BroughtDefinitions | undefined> {
+    const kept = await this.#runs.programs.definitionsOf(run);
+    return kept ?? this.#deps.catalog.waitingDefinitionsOf(run.saved.target);
   }
 
   /** The run, if it is suspended. */

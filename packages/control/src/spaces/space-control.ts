@@ -140,7 +140,7 @@ function makeRunServices(deps: SpaceControlDependencies, catalog: Catalog, signa
   const placed = connect({ invocations, onEnded, isEndAwaited: () => runs.hasEarlyPins });
   const runs: RunDirectory = new RunDirectory({
     ...deps,
-    ...{ invocations, store, onBug },
+    ...{ invocations, catalog, store, onBug },
     remote: placed.remote,
     turns: ports.turns,
     pinsMax: boundsOf(cluster)?.pins,

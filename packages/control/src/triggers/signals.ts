@@ -125,6 +125,8 @@ export class Signals {
     const { runs } = this.#deps;
     const run = await runs.find(note.run);
     if (run === undefined) return 'unknown';
+    if (run.retriedBy !== undefined)
+      return { missed: `The run has ended, and was retried as ${run.retriedBy}.` };
     if (run.status === 'cancelled') return {};
     if (hasRunEnded(run)) return { missed: `The run has ended: ${run.status}.` };
     await runs.cancel(note.run, senderOf(note));

@@ -3,6 +3,7 @@ import { type Failure, succeed } from '../base/failure.ts';
 import type { DagEdge } from './dag.ts';
 import { backOffMs, isRetried } from './retry.ts';
 import { type NodeOutcome, takenEdges as decideEdges } from './taken-edges.ts';
+import { waitAnswersOf } from './wait-answers.ts';
 
 const takenEdges = (edges: readonly DagEdge[], outcome: NodeOutcome) => {
   const taken = decideEdges(edges, outcome);
@@ -74,3 +75,45 @@ test('edges that carry the same part of a result share one text, so that many ta
   expect(stringify).toHaveBeenCalledOnce();
   expect([...taken.values()]).toEqual(['[1]', '[1]', '[1]']);
 });
+
+test.each([
+  [[{ when: 'result.ok' }, { when: 'else', parameter: 'why' }], ['ok boolean'], true],
+  [
+    [{ when: 'result && result.ok' }, { parameter: 'a', value: 'result.note' }],
+    ['ok boolean', 'note any'],
+    true,
+  ],
+  [[{ when: 'result.ok == true' }, { when: 'result.ok == false' }], ['ok boolean'], false],
+  [
+    [{ when: 'result.ok' }, { when: 'result == null' }, { when: 'error.code' }],
+    ['ok boolean'],
+    false,
+  ],
+  [[{ when: 'result' }], [' boolean'], true],
+  [[{ when: 'result', parameter: 'code' }], [' any'], undefined],
+  [[{ when: 'result.a && !result.b' }], ['a boolean', 'b boolean'], undefined],
+  [
+    [{ when: "result.size && result.size == 'L'" }, { when: '5 < result.n' }],
+    ['size text L', 'n number'],
+    undefined,
+  ],
+  [[{ when: 'result.seats.length > 0' }], ['seats any'], undefined],
+  [[{}], [], undefined],
+])(
+  'the edges %j of a wait ask for %j, also behind its sub-DAG',
+  (readers, expected, isTimeoutNo) => {
+    const edges = readers.map((reader) => ({ from: 'in', to: 'next', ...reader }));
+    const [wait, next] = [
+      { id: 'in', wait: {} },
+      { id: 'next', function: 'f' },
+    ];
+    const around = { name: 'around', nodes: [{ id: 'in', dag: 'inner' }, next], edges };
+    const { answers } = waitAnswersOf([{ ...around, nodes: [wait, next] }], 'in');
+    const shown = answers.asked.map(({ path, kind, choices }) =>
+      [path.join('.'), kind, ...choices].join(' '),
+    );
+    expect([shown, answers.yesNo?.isTimeoutNo]).toEqual([expected, isTimeoutNo]);
+    const inner = { name: 'inner', nodes: [wait], edges: [] };
+    expect(waitAnswersOf([around, inner], 'in/in').answers).toEqual(answers);
+  },
+);

@@ -13,6 +13,9 @@ type NodesOf = (name: DagName) => Nodes | undefined;
 /** Ends the path of the wait before a round, as in `settle[3]:pause`. */
 export const PAUSE = ':pause';
 
+/** An entry of a wait's `cors.origins`. Sandboxed frames and local files send `null`. */
+export const ORIGIN_PATTERN = /^(?:\*|null|[A-Za-z][\w+.-]*:\/\/[!-)+-.0-~]+\/?)$/u;
+
 /** Whether one of the DAG's own nodes is a wait, or pauses between its rounds. */
 export const hasOwnWaits = ({ nodes }: Nodes): boolean =>
   nodes.some(({ wait, repeat }) => wait !== undefined || repeat?.waitMs !== undefined);

@@ -76,7 +76,7 @@ export class LabResponses implements FetchService {
 
   /** No host has a name that ends in `.invalid`. */
   readonly resumeUrl: FetchService['resumeUrl'] = (_space, run, path) =>
-    Promise.resolve(`https://lab.invalid/resume/${run}/${encodeURIComponent(path)}`);
+    Promise.resolve({ url: `https://lab.invalid/resume/${run}/${encodeURIComponent(path)}` });
 
   send({ invocation, node }: FetchOrigin, { method, url }: FetchRequest): SentRequest {
     const fitting = this.#responses.filter(

@@ -138,6 +138,8 @@ export class OutboundCalls {
     this.#ask(call, { type: 'link', path: prefix + node }, (answer) => {
       if (answer.type !== 'executor.linked') return;
       const { outcome } = answer;
+      if ('url' in outcome && outcome.warning !== undefined)
+        call.traceBudget?.log('warn', outcome.warning);
       if ('url' in outcome) reply({ status: 'values', values: [JSON.stringify(outcome.url)] });
       else reply({ status: 'refused', failure: outcome.failure });
     });

@@ -93,8 +93,8 @@ export class OutboundRequests {
     invocation: InvocationId,
     path: string,
   ): Promise<MessageOf<'executor.linked'>['outcome']> {
-    const url = await this.#service?.resumeUrl?.(space, segmentOfId(invocation).run, path);
-    if (url !== undefined) return { url };
+    const link = await this.#service?.resumeUrl?.(space, segmentOfId(invocation).run, path);
+    if (link !== undefined) return link;
     return { failure: { type: 'unavailable', detail: 'No link can be made here.' } };
   }
 

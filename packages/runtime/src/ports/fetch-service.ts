@@ -30,9 +30,13 @@ export interface FetchService {
     limits: { readonly timeoutMs: number; readonly responseBytesMax: number },
   ) => SentRequest;
   readonly hmac: (space: SpaceId, request: HmacRequest) => Promise<HmacOutcome>;
-  /** The link that resumes the wait at this path. Absent where no link can be followed. */
+  /** The link that resumes the wait at this path, and a warning for the run's log. Absent without links. */
   readonly resumeUrl?:
-    | ((space: SpaceId, run: InvocationId, path: string) => Promise<string>)
+    | ((
+        space: SpaceId,
+        run: InvocationId,
+        path: string,
+      ) => Promise<{ readonly url: string; readonly warning?: string | undefined }>)
     | undefined;
   /** A text that only equal requests share. */
   readonly digest: (request: FetchRequest) => string;

@@ -19,6 +19,7 @@
  *     A retry names the `firstRun` of its family.
  *     A session and a commit may have signals; `storage.find-start`.
  *     An invocation may say `on5xx`, and fail as `rolled-back`.
+ *     A wait may have `cors`, and a link a `warning`.
  */
 export const PROTOCOL_VERSION = 24;
 

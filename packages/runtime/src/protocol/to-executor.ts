@@ -315,7 +315,10 @@ const executorSigned = z.object({
 const executorLinked = z.object({
   type: z.literal('executor.linked'),
   request: z.number(),
-  outcome: z.union([z.object({ url: z.string() }), z.object({ failure })]),
+  outcome: z.union([
+    z.object({ url: z.string(), warning: z.string().optional() }),
+    z.object({ failure }),
+  ]),
 });
 
 /** The gateway's answer to the `scheduler.outbound` of a list that ends. */

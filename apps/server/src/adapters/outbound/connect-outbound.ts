@@ -4,7 +4,8 @@
  */
 import { isUtf8 } from 'node:buffer';
 import { createHash } from 'node:crypto';
-import type { InvocationId, SpaceId } from '@stormglass/core';
+import type { InvocationId } from '@stormglass/core';
+import type { FetchService } from '@stormglass/runtime';
 import type {
   FetchOutcome,
   FetchRequest,
@@ -52,7 +53,7 @@ export function connectOutbound(
   { client }: Pick<Cluster, 'client'>,
   outbound: Outbound,
   traceparentOf?: (invocation: InvocationId) => string | undefined,
-  resumeUrl?: (space: SpaceId, run: InvocationId, path: string) => Promise<string>,
+  resumeUrl?: FetchService['resumeUrl'],
 ): void {
   client.outbound.connect({
     digest,

@@ -5,6 +5,7 @@ import { decodeSegment, SPACES_SEGMENT, splitPath } from '@stormglass/control';
 import { fail, type Result, succeed } from '@stormglass/core';
 import type { SpaceServices } from '../../spaces/space-services.ts';
 import type { Space } from '../../spaces/space.ts';
+import { isResumeLink, waitOfLink } from './link-address.ts';
 
 export interface Address {
   readonly services: SpaceServices;
@@ -23,6 +24,7 @@ export interface Spaces {
   readonly main: SpaceServices;
   /** Finds the other spaces, which only the controller serves. */
   readonly find: (name: string) => Space | undefined;
+  readonly findById: (id: string) => Space | undefined;
 }
 
 const runNow = <T>(work: () => Promise<T>): Promise<T> => work();
@@ -48,9 +50,25 @@ export function addressOf(url: string, spaces: Spaces): Result<Address> {
   const [first, name] = parts;
   if (first !== SPACES_SEGMENT || name === undefined)
     return succeed({ services: spaces.main, use: runNow, prefix: '', path, parts, queryText });
+  const rest = parts.slice(2);
+  const isLink = isResumeLink({ parts: rest });
+  const space = (isLink ? spaces.findById(name) : undefined) ?? spaces.find(name);
+  const isSigned =
+    isLink &&
+    space !== undefined &&
+    waitOfLink(spaces.main.cluster.signer, space.record.id, rest) !== undefined;
   // A space with a trigger or an API key has started, so a stranger's request starts none.
-  const space = spaces.find(name);
-  const services = space?.openedServices;
+  const services = isSigned ? space.services : space?.openedServices;
+  // A link without its space is answered like any other with a wrong signature.
+  if (isLink && !isSigned)
+    return succeed({
+      services: spaces.main,
+      use: runNow,
+      prefix: '',
+      path,
+      parts: rest.slice(0, 2),
+      queryText,
+    });
   if (space === undefined || services === undefined || services === spaces.main)
     return fail(NOTHING_HERE);
   const prefix = `/${encoded.slice(0, 2).join('/')}`;
@@ -59,7 +77,7 @@ export function addressOf(url: string, spaces: Spaces): Result<Address> {
     use: (work) => space.use(work),
     prefix: `/${SPACES_SEGMENT}/${name}`,
     path: path.slice(prefix.length) || '/',
-    parts: parts.slice(2),
+    parts: rest,
     queryText,
   });
 }

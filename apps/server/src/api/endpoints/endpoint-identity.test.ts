@@ -66,6 +66,9 @@ test('with rollbackOn5xx a server error commits nothing, and without it the log 
   const own = { status: 502, text: 'half done', end: 'rolled-back', warnings: [] };
   for (const path of ['hook', 'dag', 'hook', 'dag'])
     expect(await hook(path, 'write fail')).toMatchObject(own);
+  const rerun = { invocation: (await hook('dag', 'write fail')).headers['x-invocation-id'] };
+  const retry = await server.send('POST', '/api/v1/dags/d/invocations', { rerun });
+  expect(retry.json()).toMatchObject({ type: 'rolled-back' });
   expect(await hook('hook', 'write garble')).toMatchObject({ status: 500, end: 'rolled-back' });
   expect(await get('keys/count')).toMatchObject({ type: 'key-not-found' });
 

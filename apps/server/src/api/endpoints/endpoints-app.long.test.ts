@@ -317,6 +317,9 @@ test.each([
   expect(new EndpointsPort({ host, port: 4_601 }).urlOf(headers)).toBe(url);
   const publicUrl = 'https://hooks.example';
   expect(new EndpointsPort({ host, port: 4_601, publicUrl }).urlOf(headers)).toBe(publicUrl);
+  const warns = (more = {}) =>
+    new EndpointsPort({ host, port: 4_601, ...more }).warnOfLink() !== undefined;
+  expect([warns(), warns({ publicUrl })]).toEqual([host !== '127.0.0.1', false]);
 });
 
 test('a compressed body is unpacked within the limit, and other labels are passed over', async () => {

@@ -19,7 +19,8 @@ import {
   refuseLambdaWithoutSpace,
 } from './lambda/lambda-invoke.ts';
 import { onRefusal, refuse, refuseRequest } from './respond.ts';
-import { answerResumeLink, isResumeLink } from './resume-link.ts';
+import { isResumeLink } from './link-address.ts';
+import { answerResumeLink } from './resume-link.ts';
 import { enabledRoutesOf, matchPaths, type Route, routeFor, type Routes } from './route-table.ts';
 
 type Asked = Pick<IncomingMessage, 'method' | 'url' | 'headers'>;
@@ -129,7 +130,7 @@ export class EndpointsApp {
         refuse(response, type, detail);
     } else if (isLambda(address.value)) await answerLambda(this.#options, address.value, response);
     else if (isResumeLink(address.value))
-      await answerResumeLink(this.#options.codec, address.value, response);
+      await answerResumeLink(this.#options, address.value, response);
     else {
       const route = this.#admit(address.value, request, response);
       if (route !== undefined) await callEndpoint(this.#calls, address.value, route, response);
@@ -142,7 +143,8 @@ export class EndpointsApp {
     const asked = preflightMethodOf(request);
     const withCors = asked === undefined ? undefined : preflightRoute(paths, asked);
     if (asked !== undefined && withCors !== undefined) {
-      answerPreflight(withCors, asked, response);
+      const own = withCors.http.method;
+      answerPreflight(withCors, own === 'ANY' ? asked : own, response);
       return undefined;
     }
     const route = routeFor(paths, request.method ?? '');

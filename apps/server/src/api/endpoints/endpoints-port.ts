@@ -46,6 +46,7 @@ export class EndpointsPort implements EndpointsAccess {
   #publicPort: number;
   #retry: NodeJS.Timeout | undefined;
   #isClosed = false;
+  #hasWarnedOfLink = false;
 
   constructor(options: EndpointsPortOptions) {
     this.#options = options;
@@ -99,6 +100,19 @@ export class EndpointsPort implements EndpointsAccess {
     const isReached = isWildcard(host) || isLoopback(host) === isAskedLocally;
     const bound = isIPv6(host) ? `[${host}]` : host;
     return `http://${isReached ? asked : bound}:${port}`;
+  };
+
+  /** The server's own log has the warning once. */
+  readonly warnOfLink = (): string | undefined => {
+    const { host, publicUrl, trustedProxies = [], warn } = this.#options;
+    const isReachedByOthers = isWildcard(host) || (isLoopback(host) && trustedProxies.length > 0);
+    if (publicUrl !== undefined || !isReachedByOthers) return undefined;
+    const warning =
+      `cloud.resumeUrl has made a link to ${this.urlOf({})}, which works only on the server's own machine. ` +
+      'Set ENDPOINTS_URL to the address under which others reach the port of the endpoints.';
+    if (!this.#hasWarnedOfLink) warn?.(warning);
+    this.#hasWarnedOfLink = true;
+    return warning;
   };
 
   /**

@@ -73,6 +73,8 @@ export class MachinePorts implements EndpointsAccess {
     return this.#own.urlOf(headers, machine?.port);
   };
 
+  readonly warnOfLink = (): string | undefined => this.#own.warnOfLink();
+
   close(): void {
     this.#isClosed = true;
     clearInterval(this.#timer);

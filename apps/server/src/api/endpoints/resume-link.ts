@@ -1,110 +1,154 @@
 /**
- * The links of `cloud.resumeUrl`: `/resume/{run}/{wait}/{signature}` on the endpoints' port.
+ * Answers the requests to a link of `cloud.resumeUrl`: a browser with a page, and other clients with JSON.
  */
 import type { ServerResponse } from 'node:http';
-import { type InvocationId, MAIN_SPACE, type SpaceId } from '@stormglass/core';
-import { alreadyResumed, identifyRequest } from '@stormglass/runtime';
-import { type LateResume, RESUME_SEGMENT, SPACES_SEGMENT } from '@stormglass/control';
-import { isSameSecret } from '../../class/access/secrets.ts';
-import type { SessionTokenSigner } from '../../adapters/cluster/session-token-signer.ts';
+import { problemTypes } from '@stormglass/contract';
+import type { LateResume } from '@stormglass/control';
+import {
+  type Failure,
+  type InvocationId,
+  type WaitAnswers,
+  waitAnswersOf,
+  type Wait,
+} from '@stormglass/core';
+import { alreadyResumed, failureOfRefusal, identifyRequest } from '@stormglass/runtime';
 import type { BodyCodec } from '../../http/body-codec.ts';
 import { digestOf } from '../../http/read-body.ts';
-import { BODY_BYTES_MAX } from '../plugins/problems.ts';
-import type { EndpointsAccess } from '../../spaces/endpoints-access.ts';
+import { answerPreflight, originsOf, preflightMethodOf, setCorsHeaders } from './cors.ts';
 import { type Address, NOTHING_HERE } from './endpoint-address.ts';
+import { waitOfLink } from './link-address.ts';
+import {
+  endedPage,
+  noticePage,
+  questionPage,
+  respondWithPage,
+  savedPage,
+  wantsPage,
+} from './link-page.ts';
+import { readAnswer, valueAt } from './read-answer.ts';
 import { receiveBody } from './receive-body.ts';
 import { refuse, refuseRequest, respondWithJson } from './respond.ts';
 
-type Signer = Pick<SessionTokenSigner, 'signLink'>;
-
-/** The wait's path is in base64, since proxies tamper with an encoded slash. */
-function signedParts(
-  signer: Signer,
-  space: SpaceId,
-  run: InvocationId,
-  wait: string,
-): readonly string[] {
-  return [RESUME_SEGMENT, run, wait, signer.signLink(`${space} ${run} ${wait}`)];
+interface LinkDependencies {
+  readonly codec: BodyCodec;
+  readonly nowMs: () => number;
 }
 
-/** Makes the links of `cloud.resumeUrl`, and opens their port. */
-export const resumeUrlsOf =
-  (signer: Signer, endpoints: EndpointsAccess) =>
-  async (space: SpaceId, run: InvocationId, path: string): Promise<string> => {
-    await endpoints.reopen();
-    const parts = signedParts(signer, space, run, Buffer.from(path).toString('base64url'));
-    const prefix = space === MAIN_SPACE ? [] : [SPACES_SEGMENT, space];
-    return [endpoints.urlOf({}), ...prefix, ...parts].join('/');
-  };
-
-export const isResumeLink = ({ parts }: Address): boolean =>
-  parts.length > 1 && parts[0] === RESUME_SEGMENT;
-
-/** The body as a function's port `request` has it: JSON or a form decoded, else text or bytes. */
-async function valueOf(codec: BodyCodec, { services }: Address, response: ServerResponse) {
-  const bytes = await receiveBody(response, services.cluster);
-  if (!bytes.ok) return bytes;
-  return codec.readContent({
-    bytes: bytes.value,
-    contentType: response.req.headers['content-type'] ?? '',
-    isParsed: true,
-    fields: [],
-    needsWhole: true,
-    needsRaw: false,
-    keyPath: undefined,
-    jsonBytesMax: 2 * BODY_BYTES_MAX,
-  });
+/** One request to a link whose signature is right. */
+interface Visit extends LinkDependencies {
+  readonly address: Address;
+  readonly response: ServerResponse;
+  readonly invocation: InvocationId;
+  readonly node: string;
+  readonly wait: Wait | undefined;
+  readonly answers: WaitAnswers;
 }
 
-/** `GET` changes nothing, since mail programs open links. */
+const ALLOW = ['GET', 'HEAD', 'POST'];
+
+const NO_SUCH_LINK = noticePage(
+  'This link leads nowhere.',
+  'Perhaps only a part of it was copied. Please open it again from the message.',
+);
+const TRY_AGAIN = noticePage('This cannot be done at the moment.', 'Please try again in a minute.');
+
+async function refuseAsEnded(visit: Visit, failure?: LateResume): Promise<void> {
+  const { address, response, invocation, node, wait, nowMs } = visit;
+  const { waits } = address.services.invocations;
+  const ended = () => waits.whyEnded(invocation, node, alreadyResumed(node, 'it has ended'));
+  const late: LateResume = failure ?? (await address.use(ended));
+  const { type, detail, endedBy, endedAt } = late;
+  if (!wantsPage(response)) refuse(response, type, detail, { endedBy, endedAt });
+  else {
+    const page = endedPage(wait?.prompt, late, response.req.method === 'POST', nowMs());
+    respondWithPage(response, problemTypes[type].status, page);
+  }
+}
+
+/** @param refusal of the answer that has just come */
+async function show(visit: Visit, refusal?: Failure): Promise<void> {
+  const { address, response, invocation, node, wait, answers, nowMs } = visit;
+  const open = await address.use(() =>
+    address.services.invocations.waits.findWait(invocation, node),
+  );
+  if (open === undefined) await refuseAsEnded(visit);
+  else if (wantsPage(response)) {
+    const page = questionPage({ prompt: wait?.prompt, ...open, answers }, nowMs(), refusal?.detail);
+    respondWithPage(response, refusal ? problemTypes[refusal.type].status : 200, page);
+  } else if (refusal === undefined)
+    respondWithJson(response, 200, invocation, { invocation, ...open });
+  else refuseRequest(response, { ...refusal, detail: `${refusal.detail} The wait is still open.` });
+}
+
+async function takeAnswer(visit: Visit): Promise<void> {
+  const { address, response, invocation, node, wait, answers, codec, nowMs } = visit;
+  const { cluster, invocations } = address.services;
+  const { 'content-type': contentType = '', 'idempotency-key': sentKey } = response.req.headers;
+  const isFromPage = wantsPage(response);
+  const bytes = await receiveBody(response, cluster);
+  const read = bytes.ok
+    ? await readAnswer(codec, { bytes: bytes.value, contentType, isFromPage }, answers)
+    : bytes;
+  if (!read.ok) return show(visit, read.failure);
+  const resume = { value: JSON.stringify(read.value), by: 'link' } as const;
+  const key = sentKey?.toString();
+  const digests = new Map(key === undefined ? [] : [['value', digestOf(resume.value)]]);
+  const identity = identifyRequest(key, 'link', digests, digestOf);
+  const resumed = identity.ok
+    ? await address.use(() => invocations.waits.resume(invocation, node, resume, identity.value))
+    : identity;
+  if (resumed?.ok !== true) {
+    const failure = resumed?.failure;
+    return isFromPage && failure?.type === 'value-too-large'
+      ? show(visit, { ...failure, detail: 'The answer is too long.' })
+      : refuseAsEnded(visit, failure);
+  }
+  if (!isFromPage) return respondWithJson(response, 202, invocation, { invocation });
+  const isYes = answers.yesNo && Boolean(valueAt(read.value, answers.yesNo.path));
+  return respondWithPage(response, 202, savedPage(wait?.prompt, isYes, nowMs()));
+}
+
+async function answerVisit(visit: Visit): Promise<void> {
+  const { response, wait } = visit;
+  const { method } = response.req;
+  const shared = { origins: originsOf(wait?.cors) };
+  if (shared.origins !== undefined && preflightMethodOf(response.req) !== undefined)
+    return answerPreflight(shared, ALLOW.join(', '), response);
+  setCorsHeaders(shared, response);
+  // `GET` changes nothing, since mail programs open links.
+  if (method === 'GET' || method === 'HEAD') return show(visit);
+  if (method === 'POST') return takeAnswer(visit);
+  response.setHeader('allow', ALLOW.join(', '));
+  const hint = method === 'OPTIONS' ? ' Name the origins of pages in the "cors" of the wait.' : '';
+  const detail = `This address takes ${ALLOW.join(', ')}, not ${method}.${hint}`;
+  return refuse(response, 'method-not-allowed', detail, { allow: ALLOW });
+}
+
 export async function answerResumeLink(
-  codec: BodyCodec,
+  { codec, nowMs }: LinkDependencies,
   address: Address,
   response: ServerResponse,
 ): Promise<void> {
-  const { cluster, invocations } = address.services;
-  const [, invocation = '', wait = ''] = address.parts;
-  const expected = signedParts(cluster.signer, cluster.space, invocation, wait);
-  if (!isSameSecret(address.parts.join('/'), expected.join('/'))) {
-    refuseRequest(response, NOTHING_HERE);
+  const { cluster, runs } = address.services;
+  const link = waitOfLink(cluster.signer, cluster.space, address.parts);
+  response.setHeader('cache-control', 'no-store').setHeader('vary', 'Accept');
+  if (link === undefined) {
+    if (wantsPage(response)) respondWithPage(response, 404, NO_SUCH_LINK);
+    else refuseRequest(response, NOTHING_HERE);
     return;
   }
-  const node = Buffer.from(wait, 'base64url').toString();
-  const { waits } = invocations;
-  const refuseWith = async (failure?: LateResume): Promise<void> => {
-    const ended = () => waits.whyEnded(invocation, node, alreadyResumed(node, 'it has ended'));
-    const { type, detail, endedBy, endedAt } = failure ?? (await address.use(ended));
-    refuse(response, type, detail, { endedBy, endedAt });
-  };
-  const { method } = response.req;
-  response.setHeader('cache-control', 'no-store');
-  if (method === 'GET' || method === 'HEAD') {
-    const open = await address.use(() => waits.findWait(invocation, node));
-    if (open === undefined) await refuseWith();
-    else respondWithJson(response, 200, invocation, { invocation, ...open });
-  } else if (method === 'POST') {
-    const content = await valueOf(codec, address, response);
-    if (!content.ok) {
-      refuseRequest(response, content.failure);
-      return;
-    }
-    const resume = { value: content.value.body ?? 'null', by: 'link' } as const;
-    const key = response.req.headers['idempotency-key']?.toString();
-    const digests = new Map(key === undefined ? [] : [['value', digestOf(resume.value)]]);
-    const identity = identifyRequest(key, 'link', digests, digestOf);
-    const resumed = identity.ok
-      ? await address.use(() => waits.resume(invocation, node, resume, identity.value))
-      : identity;
-    if (resumed?.ok === true) respondWithJson(response, 202, invocation, { invocation });
-    else await refuseWith(resumed?.failure);
-  } else {
-    const allow = ['GET', 'HEAD', 'POST'];
-    response.setHeader('allow', allow.join(', '));
-    refuse(
+  try {
+    const dags = await address.use(() => runs.dagsOf(link.invocation));
+    await answerVisit({
+      codec,
+      nowMs,
+      address,
       response,
-      'method-not-allowed',
-      `This address takes ${allow.join(', ')}, not ${method}.`,
-      { allow },
-    );
+      ...link,
+      ...waitAnswersOf(dags ?? [], link.node),
+    });
+  } catch (error) {
+    if (!wantsPage(response)) throw error;
+    respondWithPage(response, problemTypes[failureOfRefusal(error).type].status, TRY_AGAIN);
   }
 }

@@ -3,13 +3,8 @@
  * one path a named method wins over `ANY`.
  */
 import type { HttpTrigger } from '@stormglass/contract';
-import {
-  originOf,
-  parsePath,
-  parseRequestPath,
-  type Segment,
-  type Trigger,
-} from '@stormglass/control';
+import { parsePath, parseRequestPath, type Segment, type Trigger } from '@stormglass/control';
+import { originsOf } from './cors.ts';
 
 export interface Route {
   readonly trigger: Trigger;
@@ -41,9 +36,7 @@ function routeOf(trigger: Trigger): Route | undefined {
     trigger,
     http,
     segments: parsed.segments,
-    origins:
-      cors &&
-      new Set([cors.origins].flat().map((one) => (one === '*' ? one : (originOf(one) ?? one)))),
+    origins: originsOf(cors),
     idempotencyPath: idempotencyKey === undefined ? undefined : parseRequestPath(idempotencyKey),
   };
 }

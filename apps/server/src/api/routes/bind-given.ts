@@ -45,6 +45,7 @@ export interface BoundGiven {
   readonly firstRun: string | undefined;
   /** Set if the new run joins that family. */
   readonly related: BoundRequest['related'];
+  readonly on5xx: BoundRequest['on5xx'];
   /** For a retry: the arguments of the nodes that do not run again. Its record shows them too. */
   readonly unused: ArgumentMap;
   /** Node → parameter → value, as `readBody` makes it. */
@@ -212,6 +213,7 @@ export async function bindGiven(
     related: isInFamily
       ? { retryOf: retried?.id, firstRun, handles: retried?.related?.handles }
       : undefined,
+    on5xx: retried?.isRolledBack === true ? 'roll-back' : undefined,
     unused: retried === undefined ? new Map() : unusedArgumentsOf(retried, dag, given),
     arguments: args.value,
     consistency,

@@ -33,6 +33,7 @@ import { valueInSlices } from '../../http/value-in-slices.ts';
 import { originalOfDag } from '../../spaces/originals.ts';
 import { scanKeys } from '../../spaces/scan-keys.ts';
 import {
+  withStoredCors,
   withStoredHandler,
   withStoredRequired,
   withStoredRollback,
@@ -165,6 +166,7 @@ function importRoute({ bundles, catalog, triggers }: ServerContext): Endpoint {
       const isDryRun = parsed.query.dryRun === 'true';
       const restored = (dag: NonNullable<typeof sent.dag>) => ({
         ...withStoredHandler(headers, dag, catalog.dags.named(dag.name)),
+        nodes: withStoredCors(headers, dag.nodes, catalog.dags.named(dag.name)),
         edges: withStoredRequired(headers, dag.edges, catalog.dags.named(dag.name)),
       });
       const functions = sent.functions?.map((one) =>

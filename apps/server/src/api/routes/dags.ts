@@ -27,6 +27,7 @@ import { problemFor } from '../../http/problem-document.ts';
 import {
   contractHeader,
   readableRows,
+  withStoredCors,
   withStoredHandler,
   withStoredRequired,
 } from '../../http/released-clients.ts';
@@ -115,8 +116,9 @@ function putDag({ catalog }: ServerContext, resource: Resource<Dag>): Endpoint {
         dag: (one) => (one === name ? one : (catalog.dags.find(one)?.name ?? one)),
       });
       const edges = withStoredRequired(input.headers, body.edges, catalog.dags.named(name));
+      const withCors = withStoredCors(input.headers, nodes, catalog.dags.named(name));
       const whole = withStoredHandler(input.headers, body, catalog.dags.named(name));
-      const draft = catalog.withCurrentHandler(draftOf(name, { ...whole, nodes, edges }));
+      const draft = catalog.withCurrentHandler(draftOf(name, { ...whole, nodes: withCors, edges }));
       if (draft.nodes.length === 0) return refuseFailure(emptyDag);
       const refused = refuseDag(catalog.problemsOf(draft));
       if (refused !== undefined) return refused;

@@ -311,6 +311,7 @@ const bindDag: Bind = ({ catalog }, name, rawBody, options, brought, given) => {
     only: given.only,
     firstRun: given.firstRun,
     related: given.related,
+    on5xx: given.on5xx,
     arguments: new Map([...given.unused, ...bound.value]),
   });
 };

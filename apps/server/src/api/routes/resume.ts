@@ -3,7 +3,7 @@
  */
 import { invocationAccepted, resumeBody } from '@stormglass/contract';
 import { hasWaitAt, type RunRecord, unknownWait } from '@stormglass/control';
-import type { Dag, Failure } from '@stormglass/core';
+import type { Failure } from '@stormglass/core';
 import { alreadyResumed } from '@stormglass/runtime';
 import { type HttpAnswer, jsonText, refuseFailure } from '../../http/answer.ts';
 import { bodyEndpoint, type Endpoint, type EndpointInput } from '../../http/endpoint.ts';
@@ -21,19 +21,13 @@ type WithRun = (
 
 /** Why a run that is neither suspended nor between its waits cannot be resumed. */
 async function refusalOf(
-  { catalog }: ServerContext,
-  { program }: RunRecord,
+  { runs }: ServerContext,
+  { id }: RunRecord,
   node: string,
 ): Promise<Failure> {
-  if (program.kind === 'function') return unknownWait(node);
-  const dags: Dag[] = [];
-  for (const reference of [program, ...program.subDags]) {
-    const dag = await catalog.dags.version(reference);
-    // A draft is not archived, and a limited space forgets old versions.
-    if (dag === undefined) return alreadyResumed(node, 'its run has ended');
-    dags.push({ ...dag, name: reference.name });
-  }
-  return hasWaitAt({ dags }, node) ? alreadyResumed(node, 'its run has ended') : unknownWait(node);
+  const dags = await runs.dagsOf(id);
+  const mayHaveWaited = dags === undefined || hasWaitAt({ dags: [...dags] }, node);
+  return mayHaveWaited ? alreadyResumed(node, 'its run has ended') : unknownWait(node);
 }
 
 export const resumeRoute = (context: ServerContext, withRun: WithRun): Endpoint =>

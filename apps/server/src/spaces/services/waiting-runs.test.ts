@@ -358,6 +358,97 @@ test('a link shows its wait and ends it once; an endpoint answers 202', async ()
   expect(await call(link)).toMatchObject({ status: 409, json: { endedBy: 'link' } });
 });
 
+const FORM = 'application/x-www-form-urlencoded';
+const BROWSER = { accept: 'text/html,application/xhtml+xml,*/*;q=0.8' };
+
+/** Returns the function that starts a run whose wait has this condition, and gives its link. */
+async function linking(send, wait: object = { prompt: 'Ship <b>it</b>?' }) {
+  const source =
+    'export default async (cloud) => ({ "<i>": "</dd>", link: await cloud.resumeUrl("ok") })';
+  await send('PUT', 'functions/link', { source });
+  await send('PUT', 'functions/echo', { source: 'export default (value) => value' });
+  return async (when: string) => {
+    const echoes = ['yes', 'no'].map((id) => ({ id, function: 'echo' }));
+    await send('PUT', 'dags/d', {
+      nodes: [{ id: 'ask', function: 'link' }, { id: 'ok', wait }, ...echoes],
+      edges: [
+        APPROVAL.edges[0],
+        { from: 'ok', to: 'yes', parameter: 'value', when },
+        { from: 'ok', to: 'no', parameter: 'value', when: 'else' },
+      ],
+    });
+    const path = `invocations/${(await send('POST', 'dags/d/invocations', {})).invocation}`;
+    const { link } = (await send('GET', path)).waits[0].question;
+    const post = (body: string, type = FORM, headers = {}) =>
+      call(link, { method: 'POST', body, headers: { 'content-type': type, ...headers } });
+    return { link, post, results: async () => (await send('GET', `${path}?wait=10000`)).results };
+  };
+}
+
+test('a link reads the answer that was meant, or refuses it and leaves the wait open', async () => {
+  const suspend = await linking((await start()).send);
+  const rows: [when: string, body: string, type: string, results: object][] = [
+    ['result.ok', 'ok=false&late=True', FORM, { no: { ok: false, late: true } }],
+    ['result.ok', 'ok=no', FORM, { no: { ok: false } }],
+    ['result.ok', '{"ok": true, "why": "a=b&c"}', FORM, { yes: { ok: true, why: 'a=b&c' } }],
+    ['result.ok', '{"ok": true}', 'text/plain;charset=UTF-8', { yes: { ok: true } }],
+    ['result.ok', '{"ok": "false"}', 'application/json', { no: { ok: false } }],
+    ["result.ok == 'true'", 'ok=true', FORM, { yes: { ok: 'true' } }],
+    ['result.sum.net > 500', 'sum.net=900', FORM, { yes: { sum: { net: 900 } } }],
+    ['result', 'false', FORM, { no: false }],
+    ['result', '123456', 'text/plain', { yes: '123456' }],
+    ['result', '%24value=two+words', FORM, { yes: 'two words' }],
+  ];
+  for (const [when, body, type, results] of rows) {
+    const run = await suspend(when);
+    expect([body, (await run.post(body, type)).status]).toEqual([body, 202]);
+    expect([body, await run.results()]).toEqual([body, results]);
+  }
+  const { link, post } = await suspend('result.ok');
+  for (const body of [
+    '{"ok": tru',
+    "{'ok': true}",
+    'ok=nein',
+    'ok=false&ok=true',
+    'okay=true',
+    'true',
+    '',
+  ])
+    expect([body, (await post(body)).status]).toEqual([body, 400]);
+  expect(await post('ok=true', 'text/plain')).toMatchObject({ status: 400 });
+  expect(await call(link)).toMatchObject({ status: 200 });
+});
+
+test('a browser gets a page from a link, and only the named origins may call it', async () => {
+  const cors = { origins: ['https://shop.example/'] };
+  const suspend = await linking((await start()).send, { prompt: 'Ship <b>it</b>?', cors });
+  const { link, post, results } = await suspend('result.ok');
+  const { text, headers } = await call(link, { headers: BROWSER });
+  for (const part of [
+    'Ship &lt;b&gt;it',
+    '&lt;i&gt;',
+    '&lt;/dd&gt;',
+    'name="ok" value="false"',
+    'counts as No',
+  ])
+    expect(text).toContain(part);
+  expect(headers['content-security-policy']).toContain("default-src 'none'");
+  expect((await post('ok=maybe', FORM, BROWSER)).text).toContain('Nothing is saved.');
+  expect((await post('note=true&ok=false', FORM, BROWSER)).text).toContain('The answer is No.');
+  expect(await results()).toEqual({ no: { ok: false, note: 'true' } });
+  expect(await post('ok=true', FORM, BROWSER)).toMatchObject({
+    status: 409,
+    text: expect.stringMatching(/Answered on .* UTC.*Ship .*changed nothing/u),
+  });
+  const allowed = async (origin: string) => {
+    const asking = { origin, 'access-control-request-method': 'POST' };
+    const answer = await call(link, { method: 'OPTIONS', headers: asking });
+    return answer.headers['access-control-allow-origin'];
+  };
+  expect(await allowed('https://shop.example')).toBe('https://shop.example');
+  expect(await allowed('https://other.example')).toBeUndefined();
+});
+
 test('a mock stands for a call or a wait, and a rerun runs only what it names', async () => {
   const { invoke, count } = await start();
   const mocked = await invoke({ ...ORDER, mockResults: { ok: 'yes' }, keepResults: true });
@@ -482,9 +573,16 @@ test('older clients see no wait in a list', async () => {
   expect(await listed({ 'stormglass-contract': '19' })).toEqual([1, 1]);
 });
 
-test('a limited space has room for a number of suspended runs', async () => {
+test('a limited space has its own links and signals, and room for a number of suspended runs', async () => {
   const { owner } = await makeTestClass();
   await owner.send('PUT', '/spaces/team', {});
+  const sendIn = (prefix: string) => (method, path: string, body) =>
+    owner.json(method, `${prefix}/${path}`, body);
+  const linked = await (await linking(sendIn('/spaces/team')))('result.ok');
+  expect(await call(linked.link.replace(/\/s\/\w+/u, ''))).toMatchObject({ status: 404 });
+  expect(await call(linked.link.replace(/\/s\/\w+/u, '/s/team'))).toMatchObject({ status: 200 });
+  expect(await linked.post('ok=true')).toMatchObject({ status: 202 });
+  expect(await linked.results()).toEqual({ yes: { ok: true } });
   await owner.send('PUT', '/spaces/team/dags/d', { nodes: [{ id: 'ok', wait: {} }], edges: [] });
   const invoke = () => owner.json('POST', '/spaces/team/dags/d/invocations', {});
   const ids: string[] = [];
@@ -497,9 +595,7 @@ test('a limited space has room for a number of suspended runs', async () => {
   await expect
     .poll(() => owner.json('GET', '/spaces/team/invocations?trigger=t'), { interval: 1 })
     .toMatchObject({ invocations: [{ status: 'failed', error: { type: 'space-full' } }] });
-  const inSpace = (prefix: string) =>
-    signalling((method, path: string, body) => owner.json(method, `${prefix}/${path}`, body));
-  const [main, team] = [await inSpace(''), await inSpace('/spaces/team')];
+  const [main, team] = [await signalling(sendIn('')), await signalling(sendIn('/spaces/team'))];
   await main.expectWarning(await main.signal('cancel', ids[0]), /no such run/u);
   await team.expectWarning(await team.signal('wrong', ids[0]), /has no wait/u);
   await team.signal('resume', ids[0]);

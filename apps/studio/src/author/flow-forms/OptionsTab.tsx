@@ -2,7 +2,7 @@
  * The Options tab: a node's wait or retries, the edges that it needs, its rounds, and the way to its ports
  * and outputs.
  */
-import { type DagNode, FLOW_LIMITS, type Wait } from '@stormglass/core';
+import { type DagNode, FLOW_LIMITS, ORIGIN_PATTERN, type Wait } from '@stormglass/core';
 import { Plus } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import { interact } from '../canvas/interaction-store.ts';
@@ -37,6 +37,13 @@ function change(node: DagNode, subject: string, changed: NodeOptions): void {
 
 const timeText = (ms: number | undefined) => (ms === undefined ? undefined : ttlText(ms));
 
+const originsOf = (text = ''): string[] => text.split(/[\s,]+/u).filter((one) => one !== '');
+
+const originsError = (text: string): string | undefined =>
+  originsOf(text).every((one) => ORIGIN_PATTERN.test(one))
+    ? undefined
+    : 'Type origins such as https://shop.example, or *.';
+
 function WaitFields({ node, wait }: NodeProps & { readonly wait: Wait }) {
   const set = (subject: string, changed: Wait) =>
     performGesture(`Change the ${subject} of ${node.id}`, {
@@ -66,6 +73,18 @@ function WaitFields({ node, wait }: NodeProps & { readonly wait: Wait }) {
         value={timeText(wait.timeoutMs)}
         check={waitTimeError}
         onKeep={(text = '') => set('time-out', { timeoutMs: waitMsOf(text) })}
+      />
+      <KeptField
+        node={node.id}
+        label="CORS origins"
+        placeholder="https://shop.example, or *"
+        hint="Scripts of these pages may call the link of cloud.resumeUrl."
+        value={wait.cors?.origins.join(', ')}
+        check={originsError}
+        onKeep={(text) => {
+          const origins = originsOf(text);
+          set('CORS origins', { cors: origins.length === 0 ? undefined : { origins } });
+        }}
       />
     </section>
   );

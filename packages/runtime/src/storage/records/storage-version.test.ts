@@ -20,7 +20,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   10: 'f9137e5f',
   11: '47187829',
   12: '47187829',
-  13: 'c87b502f',
+  13: '4531f0f2',
 };
 
 test('the record schemas are those of this storage version', () => {

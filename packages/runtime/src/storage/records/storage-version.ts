@@ -53,6 +53,7 @@
  *    The request of a retry names the `firstRun` of its family.
  *    A note may be a signal, and a value that a run keeps for a wait may name its `caller`.
  *    An endpoint may say `rollbackOn5xx`, and the request of its run `on5xx`.
+ *    A wait may have `cors`.
  */
 export const STORAGE_VERSION = 13;
 

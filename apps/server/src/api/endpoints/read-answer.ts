@@ -1,0 +1,183 @@
+/**
+ * Reads the body of a `POST` to a wait's link as the value that its sender has meant (docs/waits.md#links).
+ * A wait takes one value only, so a body whose meaning is in doubt is refused.
+ */
+import { isRecord } from '@stormglass/control';
+import {
+  type AskedValue,
+  fail,
+  type Failure,
+  type Result,
+  succeed,
+  type WaitAnswers,
+} from '@stormglass/core';
+import type { BodyCodec } from '../../http/body-codec.ts';
+import { kindOfContent } from '../../http/read-content.ts';
+import { BODY_BYTES_MAX } from '../plugins/problems.ts';
+
+/** The field of a form that stands for the whole value. */
+const WHOLE_FIELD = '$value';
+export const NOTE_FIELD = 'note';
+
+export const fieldOf = (path: readonly string[]): string => path.join('.') || WHOLE_FIELD;
+
+export interface SentAnswer {
+  readonly bytes: Buffer;
+  readonly contentType: string;
+  /** The link's own page has sent it. */
+  readonly isFromPage: boolean;
+}
+
+interface Parsed {
+  readonly value: unknown;
+  readonly as: 'json' | 'form' | 'text';
+}
+
+const JSON_TYPE = 'application/json';
+const YES = /^(?:true|yes|on|1)$/iu;
+const NO = /^(?:false|no|off|0|)$/iu;
+const NUMBER = /^-?(?:\d+\.?\d*|\.\d+)(?:e[+-]?\d+)?$/iu;
+/** Digits alone may be a code, and so stay text. */
+const LIKE_JSON = /^\s*(?:[[{"]|(?:true|false|null)\s*$)/u;
+const LIKE_OBJECT = /^\s*\{/u;
+const ENCODED_JSON = /^%(?:7B|5B)[^=]*=?$/iu;
+
+const unreadable = (detail: string): Failure => ({ type: 'invalid-request', detail });
+
+async function decoded(codec: BodyCodec, bytes: Uint8Array, contentType: string) {
+  const content = await codec.readContent({
+    // The codec's thread takes the bytes away.
+    ...{ bytes: Uint8Array.from(bytes), contentType, jsonBytesMax: 2 * BODY_BYTES_MAX },
+    ...{ isParsed: true, fields: [], needsWhole: true, needsRaw: false, keyPath: undefined },
+  });
+  return content.ok ? succeed(JSON.parse(content.value.body ?? 'null') as unknown) : content;
+}
+
+/** A text that begins like an object has to be one. */
+async function parseText(codec: BodyCodec, text: string): Promise<Result<Parsed>> {
+  const json = LIKE_JSON.test(text)
+    ? await decoded(codec, Buffer.from(text), JSON_TYPE)
+    : undefined;
+  if (json?.ok === true) return succeed({ value: json.value, as: 'json' });
+  return json !== undefined && LIKE_OBJECT.test(text) ? json : succeed({ value: text, as: 'text' });
+}
+
+/** `curl -d` calls every body a form, and `fetch` every string plain text. */
+async function parse(
+  codec: BodyCodec,
+  { bytes, contentType }: SentAnswer,
+): Promise<Result<Parsed>> {
+  if (bytes.length === 0) return succeed({ value: null, as: 'text' });
+  const kind = kindOfContent(contentType);
+  const text = kind === 'urlencoded' ? bytes.toString().replace(/^\uFEFF/u, '') : '';
+  if (ENCODED_JSON.test(text))
+    return parseText(codec, [...new URLSearchParams(text).keys()].join());
+  if (kind === 'urlencoded' && NUMBER.test(text) && `${Number(text)}` === text)
+    return succeed({ value: Number(text), as: 'json' });
+  if (kind === 'urlencoded' && (LIKE_JSON.test(text) || !text.includes('=')))
+    return parseText(codec, text);
+  const read = await decoded(codec, bytes, contentType);
+  if (!read.ok) return read;
+  const { value } = read;
+  if (kind === 'other' && typeof value === 'string') return parseText(codec, value);
+  return succeed({ value, as: kind === 'json' ? 'json' : kind === 'other' ? 'text' : 'form' });
+}
+
+const memberOf = (holder: unknown, name: string): unknown =>
+  isRecord(holder) && Object.hasOwn(holder, name) ? holder[name] : undefined;
+
+export const valueAt = (whole: unknown, path: readonly string[]): unknown =>
+  path.reduce(memberOf, whole);
+
+function withValueAt(whole: unknown, [name, ...rest]: readonly string[], value: unknown): unknown {
+  if (name === undefined) return value;
+  return { ...(isRecord(whole) && whole), [name]: withValueAt(memberOf(whole, name), rest, value) };
+}
+
+function booleansOf(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(booleansOf);
+  const word = typeof value === 'string' && value.length <= 5 ? value.toLowerCase() : '';
+  return word === 'true' || word === 'false' ? word === 'true' : value;
+}
+
+/** The page leaves out what nobody has typed, and a note is text whatever it says. */
+function valueOfForm(fields: object, { asked }: WaitAnswers, isFromPage: boolean): unknown {
+  const byField = new Map(asked.map((one) => [fieldOf(one.path), one]));
+  const entries: [string, unknown][] = [];
+  const nested: [AskedValue['path'], unknown][] = [];
+  for (const [name, sent] of Object.entries(fields)) {
+    if (isFromPage && sent === '') continue;
+    const { kind, path = [name] } = byField.get(name) ?? {};
+    const isText = kind === 'text' || (isFromPage && name === NOTE_FIELD && kind !== 'boolean');
+    const typed: unknown = isFromPage && typeof sent === 'string' ? withLineFeeds(sent) : sent;
+    const value = isText ? typed : booleansOf(typed);
+    if (path.length > 1) nested.push([path, value]);
+    else entries.push([name, value]);
+  }
+  const flat: unknown = Object.fromEntries(entries);
+  return nested.reduce((whole, [path, value]) => withValueAt(whole, path, value), flat);
+}
+
+const withLineFeeds = (text: string): string => text.replaceAll('\r\n', '\n');
+
+/** The value as the wait's conditions need it. JSON that is no text says its own type. */
+function converted(value: unknown, { path, kind }: AskedValue, as: Parsed['as']): Result<unknown> {
+  const name = path.length === 0 ? 'The answer' : fieldOf(path);
+  if (kind !== 'boolean' && kind !== 'number') return succeed(value);
+  if (as === 'form' && Array.isArray(value)) return fail(unreadable(`${name} is given twice.`));
+  if (typeof value !== 'string') return succeed(value);
+  const text = value.trim();
+  if (kind === 'number') {
+    const isNumber = NUMBER.test(text) && Number.isFinite(Number(text));
+    return isNumber ? succeed(Number(text)) : fail(unreadable(`${name} has to be a number.`));
+  }
+  if (YES.test(text) || NO.test(text)) return succeed(YES.test(text));
+  return as === 'json' ? succeed(value) : fail(unreadable(`${name} has to be true or false.`));
+}
+
+/** The refusal of a value that has no place for what the wait's conditions ask. */
+function misfitOf({ value, as }: Parsed, { asked, yesNo }: WaitAnswers): Failure | undefined {
+  const tested = asked.find(({ kind, path }) => kind !== 'any' && path.length > 0);
+  if (as === 'json' && (value === null || isRecord(value))) return undefined;
+  const isMissing = yesNo !== undefined && valueAt(value, yesNo.path) === undefined;
+  if (tested !== undefined && (!isRecord(value) || isMissing))
+    return unreadable(
+      `The answer needs the field ${fieldOf(tested.path)}, in a form or a JSON object.`,
+    );
+  // Any object counts as a yes here.
+  const [only, second] = as === 'form' && isRecord(value) ? Object.values(value) : [];
+  const isNo = only === false || (typeof only === 'string' && NO.test(only));
+  return yesNo?.path.length === 0 && isNo && second === undefined
+    ? unreadable('The answer is true or false itself, without a field.')
+    : undefined;
+}
+
+export async function readAnswer(
+  codec: BodyCodec,
+  sent: SentAnswer,
+  answers: WaitAnswers,
+): Promise<Result<unknown>> {
+  let parsed = await parse(codec, sent);
+  if (parsed.ok && parsed.value.as === 'form' && isRecord(parsed.value.value)) {
+    const whole = memberOf(parsed.value.value, WHOLE_FIELD);
+    if (whole === '') parsed = succeed({ value: null, as: 'text' });
+    else if (typeof whole !== 'string')
+      parsed = succeed({
+        value: valueOfForm(parsed.value.value, answers, sent.isFromPage),
+        as: 'form',
+      });
+    else if (answers.asked[0]?.kind === 'text') parsed = succeed({ value: whole, as: 'text' });
+    else parsed = await parseText(codec, withLineFeeds(whole));
+  }
+  if (!parsed.ok) return parsed;
+  const misfit = misfitOf(parsed.value, answers);
+  if (misfit !== undefined) return fail(misfit);
+  let { value } = parsed.value;
+  for (const asked of answers.asked) {
+    const before = valueAt(value, asked.path);
+    const after = converted(before, asked, parsed.value.as);
+    if (!after.ok) return after;
+    if (after.value !== before) value = withValueAt(value, asked.path, after.value);
+  }
+  return succeed(value);
+}

@@ -1,0 +1,149 @@
+/**
+ * The answers that follow from the edges behind a wait: which parts of its result they look at, and as what.
+ * A form offers those, and converts what is typed into it.
+ */
+import { conditionOf } from './condition.ts';
+import { type DagShape, sinksOf } from './dag-shape.ts';
+import type { Dag, DagEdge, DagNode, Wait } from './dag.ts';
+import { type Expression, isTruthy } from './expression.ts';
+import { nodeAtPath } from './waits.ts';
+
+/** In rising order of precedence: a part that is tested and also compared with a text is a text. */
+const KINDS = ['any', 'boolean', 'number', 'text'] as const;
+
+export interface AskedValue {
+  /** The members that lead to it from the result; empty for the result itself. */
+  readonly path: readonly string[];
+  readonly kind: (typeof KINDS)[number];
+  /** The texts that it is compared with. */
+  readonly choices: readonly string[];
+}
+
+export interface WaitAnswers {
+  /** No path begins with another. */
+  readonly asked: readonly AskedValue[];
+  /** Set if one boolean decides all conditions. `isTimeoutNo`: a time-out takes the edges of `false`. */
+  readonly yesNo?: { readonly path: AskedValue['path']; readonly isTimeoutNo: boolean } | undefined;
+}
+
+/** `truth` is a test without a comparison, and `carried` a value that travels along an edge. */
+type Use = Omit<AskedValue, 'kind'> & { readonly kind: AskedValue['kind'] | 'truth' | 'carried' };
+
+function useOf(
+  names: readonly string[],
+  kind: Use['kind'],
+  choices: readonly string[] = [],
+): Use[] {
+  const [root, ...path] = names;
+  // No field of a form stands for an item or a length.
+  const end = path.findIndex((name) => /^(?:\d+|length)$/u.test(name));
+  if (root !== 'result') return [];
+  return [
+    end < 0 ? { path, kind, choices } : { path: path.slice(0, end), kind: 'carried', choices: [] },
+  ];
+}
+
+function comparedUses(side: Expression, other: Expression): Use[] {
+  if (side.kind !== 'path') return usesOf(side, 'truth');
+  const value = other.kind === 'constant' ? other.value : undefined;
+  if (typeof value === 'string') return useOf(side.names, 'text', value === '' ? [] : [value]);
+  if (typeof value === 'number') return useOf(side.names, 'number');
+  return useOf(side.names, typeof value === 'boolean' ? 'boolean' : 'any');
+}
+
+function usesOf(part: Expression, as: 'truth' | 'carried'): Use[] {
+  switch (part.kind) {
+    case 'constant':
+      return [];
+    case 'path':
+      return useOf(part.names, as);
+    case 'not':
+      return usesOf(part.operand, 'truth');
+    case 'and':
+    case 'or':
+      return [...usesOf(part.left, as), ...usesOf(part.right, as)];
+    case 'comparison':
+      return [...comparedUses(part.left, part.right), ...comparedUses(part.right, part.left)];
+  }
+}
+
+function usesIn(text: string, as: 'truth' | 'carried'): Use[] {
+  const condition = conditionOf(text);
+  return condition.about === 'result' ? usesOf(condition.expression, as) : [];
+}
+
+/** A part that is tested and also travels, such as a comment, is only tested for being there. */
+function askedOf(uses: readonly Use[]): AskedValue {
+  const kinds = new Set(uses.map(({ kind }) => kind));
+  if (kinds.has('truth') && !kinds.has('carried')) kinds.add('boolean');
+  return {
+    path: uses[0]?.path ?? [],
+    kind: KINDS.findLast((kind) => kinds.has(kind)) ?? 'any',
+    choices: [...new Set(uses.flatMap(({ choices }) => choices))],
+  };
+}
+
+type Reader = Pick<DagEdge, 'when' | 'parameter' | 'value'>;
+
+function answersOf(readers: readonly Reader[]): WaitAnswers {
+  const conditions = readers.flatMap(({ when }) => when ?? []);
+  const uses = [
+    ...conditions.flatMap((when) => usesIn(when, 'truth')),
+    ...readers.flatMap(({ parameter, value = 'result' }) =>
+      parameter === undefined ? [] : usesIn(value, 'carried'),
+    ),
+  ];
+  const outer = new Set(
+    uses.flatMap(({ path }) => path.map((_, length) => JSON.stringify(path.slice(0, length)))),
+  );
+  const asked = [...Map.groupBy(uses, ({ path }) => JSON.stringify(path))].flatMap(([name, own]) =>
+    outer.has(name) ? [] : askedOf(own),
+  );
+  const [only, second] = asked.filter(({ kind }) => kind !== 'any');
+  if (only?.kind !== 'boolean' || second !== undefined) return { asked };
+  const { path } = only;
+  const no = path.reduceRight<unknown>((value, name) => ({ [name]: value }), false);
+  const isTimeoutNo = conditions.every((when) => holds(when, no) === holds(when, null));
+  return { asked, yesNo: { path, isTimeoutNo } };
+}
+
+function holds(when: string, result: unknown): boolean {
+  const condition = conditionOf(when);
+  const value = condition.about === 'result' ? condition.evaluate({ result }) : undefined;
+  return value?.ok === true && isTruthy(value.value);
+}
+
+type NamedDag = DagShape & Pick<Dag, 'name'>;
+
+/** The result of a sub-DAG's only sink is that of its node, so the edges behind that node read it too. */
+function readersOf(levels: readonly (readonly [DagShape, DagNode])[]): readonly Reader[] {
+  const readers: Reader[] = [];
+  for (const [dag, { id, each, repeat }] of levels.toReversed()) {
+    // The edges behind a list see all its results.
+    if (each !== undefined) break;
+    if (repeat !== undefined) readers.push({ when: repeat.while });
+    readers.push(...dag.edges.filter(({ from }) => from === id));
+    if (sinksOf(dag).join() !== id) break;
+  }
+  return readers;
+}
+
+/**
+ * The wait at this path, and its answers. A pause, and a path that names no wait, ask for nothing.
+ * @param dags a validated DAG, followed by its sub-DAGs
+ */
+export function waitAnswersOf(
+  dags: readonly NamedDag[],
+  path: string,
+): { readonly wait: Wait | undefined; readonly answers: WaitAnswers } {
+  const levels: (readonly [DagShape, DagNode])[] = [];
+  let [dag] = dags;
+  for (const part of path.split('/')) {
+    const node = dag && nodeAtPath(dag, part, () => undefined)?.node;
+    if (dag === undefined || node === undefined) return { wait: undefined, answers: { asked: [] } };
+    levels.push([dag, node]);
+    dag = dags.find(({ name }) => name === node.dag);
+  }
+  const wait = levels.at(-1)?.[1].wait;
+  return { wait, answers: answersOf(wait === undefined ? [] : readersOf(levels)) };
+}
