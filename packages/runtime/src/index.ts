@@ -62,7 +62,9 @@ export {
   STORE_TIMEOUT_MS,
   ATTEMPT_TIMEOUT_MS_DEFAULT,
   STANDSTILL_MS_MIN,
+  LOST_VALIDATIONS_WITH_REQUESTS_MAX,
 } from './limits.ts';
+export { sequenceOf } from './executor/neighbours.ts';
 export { LinkDecoder, LinkEncoder, type LinkSide } from './link/link-codec.ts';
 export type { LinkLimits } from './link/link-limits.ts';
 export { FrameParts } from './link/session-parts.ts';

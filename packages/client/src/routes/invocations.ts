@@ -162,7 +162,9 @@ export type InvocationQuery = PageQuery & { readonly [Name in TextFilter]?: stri
     | boolean
     | undefined;
 } & {
-  readonly [Name in 'stale' | 'siblings' | 'lost-update' | 'write-skew']?: true | undefined;
+  readonly [Name in 'stale' | 'siblings' | 'lost-update' | 'write-skew' | 'repeated-request']?:
+    | true
+    | undefined;
 } & { readonly with?: 'marks' | 'total' | 'marks,total' | undefined };
 
 /** One page, newest first. */

@@ -40,6 +40,10 @@ export const logLine = z.object({
   ...ofNode,
   level: z.enum(['debug', 'info', 'warn', 'error']),
   text: z.string(),
+  /**
+   * Set in the warning that gives a run the mark `repeated-request`. `key` is absent if none has conflicted.
+   */
+  repeatedRequest: z.object({ host: z.string(), key: z.string().optional() }).optional(),
 });
 
 /**
@@ -58,7 +62,9 @@ export const eventsOmitted = z.object({
   calls: z.number().optional(),
 });
 
-/** The changes that only a cluster on an engine has. `id` is the machine, the storage node or `controller`. */
+/**
+ * The changes that only a cluster on an engine has. `id` is the machine, the storage node or `controller`.
+ */
 const machineChanges = [
   'machine-joined',
   'machine-left',

@@ -96,6 +96,13 @@ const runMarks = z.object({
   'lost-update': z.array(z.object({ key: z.string(), other: z.string().optional() })).optional(),
   /** Keys of which it missed a write of `other`, which missed one of its own. Absent without any. */
   'write-skew': z.array(z.object({ key: z.string(), other: z.string() })).optional(),
+  /**
+   * Hosts to which an abandoned attempt sent an unsafe request that the last did not repeat. Absent without
+   * any.
+   */
+  'repeated-request': z
+    .array(z.object({ host: z.string(), key: z.string().optional() }))
+    .optional(),
   /** The lists may lack keys: the run is untraced, has not ended, or some of its events are missing. */
   incomplete: z.boolean().optional(),
 });

@@ -41,6 +41,8 @@ const trafficRow = z.object({
   incomplete: z.boolean().optional(),
   /** The runs that are marked for write skew. Absent without any. */
   writeSkews: z.number().optional(),
+  /** The runs that are marked for a repeated request. Absent without any. */
+  repeatedRequests: z.number().optional(),
   /** Only for an HTTP endpoint, the most frequent reason first. Absent without any. */
   refused: z.array(refusals).optional(),
   /** `calls` and `errors` are estimated, or leave out untraced runs of DAGs. */

@@ -151,6 +151,8 @@ export const dagTraffic = z.object({
   outdated: z.number().optional(),
   /** The calls of `fetch`, in all attempts. */
   requests: z.number().optional(),
+  /** The runs that are marked for a repeated request. Absent without any. */
+  repeatedRequests: z.number().optional(),
   /** The runs whose events were counted. */
   judged: z.number(),
   /** Runs with `"trace": "off"`, which cannot be judged. */

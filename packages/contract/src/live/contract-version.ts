@@ -38,6 +38,7 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  *     The condition `trigger-loop`.
  *     `follow` may ask for `rounds` frames.
  *     `keys.listed` names its `limit`.
+ *     A `log` line may tell of a `repeatedRequest`, and `traffic` counts `repeatedRequests`.
  *     An edge may be `required`, and a skip names the node that such an edge comes `from`.
  *     `invocation.resumed` may name its `caller`.
  *     The error of a call has its `code`.

@@ -29,7 +29,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   17: '619faffe',
   18: '7cac0277',
   19: '7be8f2bd',
-  20: '936df240',
+  20: 'eaaedeff',
 };
 
 /** FNV-1a over UTF-16 code units. */

@@ -18,7 +18,7 @@ export interface TargetFilter {
   readonly ids: readonly string[];
 }
 
-export type FilterMark = 'stale' | 'siblings' | 'lost-update' | 'write-skew';
+export type FilterMark = 'stale' | 'siblings' | 'lost-update' | 'write-skew' | 'repeated-request';
 
 /** The boundaries are those of `argument`. */
 export interface RunFilter extends Boundaries {
@@ -54,6 +54,7 @@ export interface RunFilter extends Boundaries {
   readonly siblings?: true | undefined;
   readonly 'lost-update'?: true | undefined;
   readonly 'write-skew'?: true | undefined;
+  readonly 'repeated-request'?: true | undefined;
 }
 
 export const isAboutNodes = ({ node, nodeHad, nodeMinMs }: RunFilter): boolean =>
@@ -65,7 +66,7 @@ export const needsEvents = (filter: RunFilter): boolean =>
 
 /** The marks that the filter asks for, the one that is cheaper to find first. */
 export const marksOf = (filter: RunFilter): readonly FilterMark[] =>
-  (['siblings', 'lost-update', 'write-skew', 'stale'] as const).filter(
+  (['repeated-request', 'siblings', 'lost-update', 'write-skew', 'stale'] as const).filter(
     (mark) => filter[mark] === true,
   );
 

@@ -43,7 +43,9 @@ const target = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('function'), name: z.string() }),
 ]);
 
-/** The state of a run that can be suspended. Its `request` is that of the segment that runs, or comes next. */
+/**
+ * The state of a run that can be suspended. Its `request` is that of the segment that runs, or comes next.
+ */
 const waitingState = z.object({
   /** Counts from 1. */
   segment: z.number(),
@@ -69,6 +71,8 @@ const waitingState = z.object({
   /** While the run is suspended: the time under which the index has it. */
   dueMs: z.number().optional(),
   isCancelled: z.boolean().optional(),
+  /** The attempts of the earlier segments, without the first of each. */
+  restarts: z.number().optional(),
   /** The store has had parts with the results of the run's items. */
   hasParts: z.boolean().optional(),
   unrecorded: z
@@ -164,6 +168,7 @@ export const listedRun = z.object({ run: z.string(), waits: z.string() });
 export const storedResponse: z.ZodType<ResponseRecord> = z.object({
   key: z.string(),
   ordinal: z.number(),
+  unsafe: z.object({ node: z.string(), method: z.string(), host: z.string() }).optional(),
   outcome: z.discriminatedUnion('type', [
     z.object({
       type: z.literal('response'),

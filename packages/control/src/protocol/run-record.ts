@@ -11,6 +11,8 @@ export interface Retry {
   readonly failure: Failure;
   /** The attempts up to that fault. */
   readonly attempts: number;
+  /** The validations that it has lost, once it has sent an unsafe request. */
+  readonly lostValidations?: number | undefined;
   /** When the pause after it ends, in milliseconds since 1970. */
   readonly atMs: number;
 }

@@ -15,7 +15,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   21: 'a0a62cec',
   22: '4a8bdf40',
   23: '505e3c36',
-  24: '8c27baed',
+  24: '2fb2646f',
 };
 
 const isTopic = (value: unknown): value is Topic<unknown, unknown> =>

@@ -22,8 +22,9 @@ import { RECORDS } from '../tables/all-tables.ts';
 const PREFIX = RECORDS.responses.prefix;
 const ALL = { limit: Number.MAX_SAFE_INTEGER, onDamaged: () => undefined };
 
-function changeTexts(record: ResponseRecord, change: (text: string) => string): ResponseRecord {
-  const { outcome } = record;
+function changeTexts(given: ResponseRecord, change: (text: string) => string): ResponseRecord {
+  const { outcome, unsafe } = given;
+  const record = { ...given, ...(unsafe && { unsafe: { ...unsafe, host: change(unsafe.host) } }) };
   if (outcome.type === 'error')
     return { ...record, outcome: { ...outcome, message: change(outcome.message) } };
   const changed: FetchOutcome = {

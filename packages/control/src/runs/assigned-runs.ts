@@ -102,7 +102,9 @@ export class AssignedRuns {
     // A new controller does not know of the attempts here, and this scheduler takes no number twice.
     const { attempts = 0, failure } = this.#ended.get(id) ?? {};
     const isAhead = failure !== undefined && attempts > (assignment.earlier?.attempts ?? 0);
-    const earlier = isAhead ? { attempts, cause: failure.detail } : assignment.earlier;
+    const earlier = isAhead
+      ? { ...assignment.earlier, attempts, cause: failure.detail }
+      : assignment.earlier;
     const invoked = this.#client.invokeUnlocked({ ...assignment, earlier });
     if (this.#running.get(id)?.isCancelled === true) this.#client.cancel(id);
     const answer = await invoked;

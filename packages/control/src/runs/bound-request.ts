@@ -124,6 +124,7 @@ export function recordOf(masking: RunMasking, run: Run): InvocationRecord {
     isDuplicate: false,
     weight: 0,
     retry: segmentOf(run)?.retry,
+    restarts: waiting?.restarts,
   };
 }
 
@@ -144,12 +145,13 @@ export function segmentRequestOf(
   const given = values.given ?? (program && new Map());
   const bound = { ...request, target, consistency, arguments: args, given };
   // Without attempts there is nothing to go on from, and the trace begins with the first one.
-  const { attempts = 0, failure } = segmentOf(run)?.retry ?? {};
+  const { attempts = 0, failure, lostValidations } = segmentOf(run)?.retry ?? {};
   return {
     ...requestOf(surroundings, segmentIdOfRun(run), bound, request.identity),
     program,
     isAccepted: true,
-    earlier: failure && attempts > 0 ? { attempts, cause: failure.detail } : undefined,
+    earlier:
+      failure && attempts > 0 ? { attempts, cause: failure.detail, lostValidations } : undefined,
   };
 }
 
@@ -203,6 +205,7 @@ export function forClient(
   acceptedAtMs = Infinity,
 ): InvocationAnswer {
   const { invocation, consistency, attempts, durationUs, failure, workers, checkpoint } = answer;
+  const { lostValidations } = answer;
   const results: InvocationAnswer['results'] = new Map();
   let sessionToken = '';
   // The result of a run that is rolled back is still the response of its endpoint.
@@ -221,6 +224,7 @@ export function forClient(
     results,
     ...(answer.hasOtherSinks === true && { hasOtherSinks: true }),
     ...(checkpoint && { checkpoint }),
+    ...(lostValidations !== undefined && { lostValidations }),
     sessionToken,
     failure,
     workers,

@@ -48,6 +48,8 @@ export interface InvocationRecord {
    */
   readonly isDuplicate: boolean;
   readonly retry?: RunRecord['retry'];
+  /** The attempts before its last checkpoint, without the first of each segment. */
+  readonly restarts?: number | undefined;
 }
 
 /** Assigned when an invocation arrives. An accepted invocation keeps it over a restart. */
@@ -188,7 +190,7 @@ export function runOf(record: InvocationRecord, isAccepted = false): RunRecord {
     status: statusOf(record),
     startedAtMs: record.startedAtMs,
     durationUs: answer?.durationUs ?? 0,
-    attempts: answer?.attempts ?? Math.max(1, record.retry?.attempts ?? 0),
+    attempts: answer?.attempts ?? Math.max(1, record.retry?.attempts ?? 0) + (record.restarts ?? 0),
     workers: answer?.workers ?? [],
     isTraced: record.traced,
     isAccepted,

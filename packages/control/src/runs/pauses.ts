@@ -2,6 +2,7 @@
  * How long an accepted run pauses after a fault of the platform, and when it is given up (ADR 31).
  */
 import type { Failure } from '@stormglass/core';
+import { LOST_VALIDATIONS_WITH_REQUESTS_MAX } from '@stormglass/runtime';
 import type { Retry } from '../protocol/run-record.ts';
 import type { Segment } from './run.ts';
 
@@ -18,7 +19,7 @@ const PAUSED_MS_MAX = 7 * DAY_MS;
 /** The segment as its next pause begins. A random part spreads the runs that one fault has hit. */
 export function withFault(
   segment: Segment,
-  { failure, attempts }: Omit<Retry, 'atMs'>,
+  { failure, attempts, lostValidations = segment.retry?.lostValidations }: Omit<Retry, 'atMs'>,
   { nowMs, random }: { readonly nowMs: number; readonly random: () => number },
 ): Segment {
   const { pauses, pausedMs, retry } = segment;
@@ -30,13 +31,17 @@ export function withFault(
     ...segment,
     machine: undefined,
     isRepeated: false,
-    retry: { failure, attempts: Math.max(attempts, retry?.attempts ?? 0), atMs },
+    retry: { failure, attempts: Math.max(attempts, retry?.attempts ?? 0), lostValidations, atMs },
     pauses: pauses + 1,
     pausedMs: pausedMs + pauseMs,
   };
 }
 
 export const isGivenUp = ({ pausedMs }: Segment): boolean => pausedMs > PAUSED_MS_MAX;
+
+/** Each further try could send its requests anew. */
+export const hasLostTooOften = ({ retry }: Segment): boolean =>
+  (retry?.lostValidations ?? 0) >= LOST_VALIDATIONS_WITH_REQUESTS_MAX;
 
 export const givenUp = (last: Failure): Failure => ({
   ...last,

@@ -23,7 +23,7 @@ import {
 import { isWaitingRun, type WaitEnd, type WaitingRun } from '../protocol/accepted-records.ts';
 import type { InvocationTarget, Program } from '../protocol/program.ts';
 import { failedAnswer } from './invocation-record.ts';
-import { isGivenUp, givenUp, withFault } from './pauses.ts';
+import { hasLostTooOften, isGivenUp, givenUp, withFault } from './pauses.ts';
 import { lineOfRun, NEW_SEGMENT, type Run, type Segment, segmentOf } from './run.ts';
 import { progressOf, withProgress, withState } from './waiting-record.ts';
 
@@ -258,11 +258,12 @@ function dispatch(
 }
 
 function takeAnswer(run: Run, before: Segment, answer: InvocationAnswer, now: Circumstances): Step {
-  const { failure, attempts } = answer;
+  const { failure, attempts, lostValidations } = answer;
   if (failure === undefined || !isPlatformFault(failure)) return conclude(run, before, answer, now);
-  const segment = withFault(before, { failure, attempts }, now);
+  const segment = withFault(before, { failure, attempts, lostValidations }, now);
   const paused = { ...run, state: { status: 'paused', segment } } as const;
   if (segment.isCancelled) return stop(paused, segment, now);
+  if (hasLostTooOften(segment)) return withdraw(paused, segment, failure, now);
   if (isGivenUp(segment)) return withdraw(paused, segment, givenUp(failure), now);
   return { run: paused, effects: [{ type: 'wake', inMs: segment.pausedMs - before.pausedMs }] };
 }
@@ -340,7 +341,7 @@ function conclude(
     ...outcome,
     ...withCanceller(outcome, segment),
     invocation: saved.id,
-    attempts: Math.max(attempts, Number(isLater)),
+    attempts: Math.max(attempts, Number(isLater)) + (saved.waiting?.restarts ?? 0),
     durationUs: Math.max(answer.durationUs, isLater ? sinceStartUs : 0),
   };
   const hasBegun = (segment.retry?.attempts ?? 0) > 0;
@@ -411,7 +412,8 @@ function passCheckpoint(
   const { given, kept } = atCheckpoint(progressOf(saved), checkpoint);
   const { parts, left } = spillResults(given, segment);
   const hasParts = saved.waiting.hasParts ?? (parts.size > 0 || undefined);
-  const state = { segment, hasParts, startAtMs: undefined };
+  const restarts = (saved.waiting.restarts ?? 0) + Math.max(0, answer.attempts - 1);
+  const state = { segment, hasParts, startAtMs: undefined, ...(restarts > 0 && { restarts }) };
   const after = withProgress(withState({ ...saved, request }, state), {
     given: left,
     kept,

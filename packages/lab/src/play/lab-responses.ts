@@ -70,7 +70,9 @@ export class LabResponses implements FetchService {
     return [...this.#unanswered].flatMap(([request, run]) => (isRunning(run) ? [request] : []));
   }
 
-  readonly digest = (request: FetchRequest): string => JSON.stringify(request);
+  /** A response depends on no body, so one with a boundary may count as any other. */
+  readonly digest: FetchService['digest'] = (request, boundary) =>
+    JSON.stringify(boundary === undefined ? request : { ...request, body: '' });
 
   readonly hmac: FetchService['hmac'] = () => Promise.resolve({ type: 'hmac', hex: HMAC });
 

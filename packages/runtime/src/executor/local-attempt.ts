@@ -31,7 +31,6 @@ import {
   spaceOf,
   startSession,
   succeed,
-  topologicalOrder,
   unreadableToken,
   type VectorClock,
   type WorkerId,
@@ -55,8 +54,10 @@ import {
   neighboursIn,
   NO_OUTGOING,
   type Outgoing,
+  sequenceOf,
 } from './neighbours.ts';
 import type { PutPipeline } from './put-pipeline.ts';
+import type { RequestBases } from './request-basis.ts';
 import { WriteBudget } from './space-requests.ts';
 import type { TraceBudget } from './trace-budget.ts';
 import { type Trigger, TriggerInbox } from './trigger-inbox.ts';
@@ -207,6 +208,8 @@ export class LocalAttempt {
   hasInvoked = false;
   /** Made at the first flush; see `FlushedWrites`. */
   flushed: Map<Key, Capsule> | undefined;
+  /** Made at the first unsafe request whose call's commit is validated. */
+  requestBases: RequestBases | undefined;
   /** Nodes and shares of lists placed on this executor that have not finished. */
   nodesLeft: number;
   /** Nodes whose triggers are complete and that have not finished, also during a back-off. */
@@ -258,7 +261,7 @@ export class LocalAttempt {
     this.nodesLeft = nodesHere;
     const drawn = neighboursIn(start.edges);
     const { outgoing, incoming, upstream } =
-      start.isSequential === true ? inSequence(drawn, topologicalOrder(start)) : drawn;
+      start.isSequential === true ? inSequence(drawn, sequenceOf(start)) : drawn;
     this.#upstream = upstream;
     this.inbox = new TriggerInbox(upstream, strategies);
     this.#outgoing = outgoing;

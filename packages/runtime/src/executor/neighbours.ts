@@ -1,7 +1,14 @@
 /**
  * A DAG's edges by node, as an executor asks for them.
  */
-import { type DagEdge, isErrorEdge, type NodeId } from '@stormglass/core';
+import {
+  type DagEdge,
+  isErrorEdge,
+  type NodeId,
+  topNodeOf,
+  topologicalOrder,
+} from '@stormglass/core';
+import type { MessageOf } from '../protocol/role-message.ts';
 
 export interface NumberedEdge extends DagEdge {
   /** Its place among the DAG's edges. */
@@ -75,4 +82,24 @@ export function inSequence(neighbours: Neighbours, order: readonly NodeId[]): Ne
     upstream.set(to, new Set(upstream.get(to)).add(from));
   }
   return { ...neighbours, outgoing, upstream };
+}
+
+/**
+ * The order of the nodes in a sequential attempt. It is topological, and begins with the nodes of the
+ * `senders` and those before them. These then read what they had read side by side, and make the same
+ * requests.
+ */
+export function sequenceOf(
+  start: Pick<MessageOf<'executor.start'>, 'nodes' | 'edges' | 'senders'>,
+): readonly NodeId[] {
+  const { edges, senders = [] } = start;
+  const { upstream } = neighboursIn(edges);
+  const order = topologicalOrder(start);
+  const placed = new Set<NodeId>();
+  for (const sender of new Set(senders.map(topNodeOf))) {
+    const needed = new Set([sender]);
+    for (const node of needed) for (const before of upstream.get(node) ?? []) needed.add(before);
+    for (const node of order) if (needed.has(node)) placed.add(node);
+  }
+  return [...new Set([...placed, ...order])];
 }

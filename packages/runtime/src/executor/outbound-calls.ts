@@ -3,7 +3,7 @@
  * holds no secret, and adds each request to the trace.
  */
 import { PREVIEW_LENGTH_MAX, type RuntimeEvent } from '@stormglass/contract';
-import { copyOfText, isWaitPath } from '@stormglass/core';
+import { copyOfText, isValidating, isWaitPath } from '@stormglass/core';
 import { FETCH_GRACE_MS, FETCHES_PER_CALL_MAX, runLimitsOf } from '../limits.ts';
 import { Requests } from '../messaging/requests.ts';
 import type { CloudReply, CloudRequest } from '../ports/function-host.ts';
@@ -16,9 +16,11 @@ import {
   type FetchRequest,
   type HmacOutcome,
   type HmacRequest,
+  isSafeRequest,
   type OutboundAsk,
 } from '../protocol/values/outbound.ts';
 import type { Call } from './local-attempt.ts';
+import { RequestBases } from './request-basis.ts';
 
 type Answer = MessageOf<'executor.fetched' | 'executor.signed' | 'executor.linked'>;
 type Fetched = Omit<MessageOf<'executor.fetched'>, 'type' | 'request'>;
@@ -192,6 +194,7 @@ export class OutboundCalls {
 
   #message(call: Call, request: number, ask: OutboundAsk): MessageOf<'scheduler.outbound'> {
     const { local, path: node, session } = call;
+    const hasBasis = ask.type === 'fetch' && !isSafeRequest(ask.fetch) && isValidating(session);
     return {
       type: 'scheduler.outbound',
       request,
@@ -201,6 +204,7 @@ export class OutboundCalls {
       node,
       ask,
       commitsAfter: session.commitsAfter && [...session.commitsAfter],
+      ...(hasBasis && { basis: (local.requestBases ??= new RequestBases()).next(session) }),
     };
   }
 

@@ -6,6 +6,7 @@ import { type InvocationId, MAIN_SPACE, segmentOfId, type SpaceId } from '@storm
 import { runLimitsOf } from '../limits.ts';
 import type { FetchService, ResponseKeeper } from '../ports/fetch-service.ts';
 import type { Ports } from '../ports/ports.ts';
+import { SCHEDULER } from '../protocol/address.ts';
 import type { MessageOf, RoleMessage } from '../protocol/role-message.ts';
 import { PARTS_UNAVAILABLE } from '../protocol/values/item-results.ts';
 import { fetchFailed } from '../protocol/values/outbound.ts';
@@ -73,9 +74,22 @@ export class OutboundRequests {
     }
   }
 
-  onEnd({ invocation, isCutShort }: MessageOf<'outbound-end'>): void {
-    this.#runs.get(invocation)?.end(isCutShort);
+  onEnd({ invocation, isCutShort, attempt, space }: MessageOf<'outbound-end'>): void {
+    // An accepted run may have records of an earlier try, though this one has asked for nothing.
+    const run =
+      attempt === undefined || this.#service === undefined
+        ? this.#runs.get(invocation)
+        : this.#runOf({ invocation, space, trace: false }, this.#service);
+    run?.end(isCutShort);
     this.#runs.delete(invocation);
+    if (attempt === undefined) return;
+    void Promise.resolve(run?.abandonedBy(attempt) ?? []).then((abandoned) =>
+      this.#ports.transport.send(SCHEDULER, {
+        type: 'scheduler.outbound-ended',
+        invocation,
+        abandoned,
+      }),
+    );
   }
 
   /**
@@ -98,7 +112,10 @@ export class OutboundRequests {
     return { failure: { type: 'unavailable', detail: 'No link can be made here.' } };
   }
 
-  #runOf(asked: MessageOf<'outbound'>, service: FetchService): RunRequests {
+  #runOf(
+    asked: Pick<MessageOf<'outbound'>, 'invocation' | 'trace' | 'space'>,
+    service: FetchService,
+  ): RunRequests {
     const { invocation, trace, space = MAIN_SPACE } = asked;
     const limits = runLimitsOf(asked.space);
     const run =
@@ -110,6 +127,7 @@ export class OutboundRequests {
         limits,
         service,
         keeper: this.#keepers.get(space),
+        isUpgrading: this.#ports.isUpgrading?.() === true,
       });
     this.#runs.set(invocation, run);
     return run;

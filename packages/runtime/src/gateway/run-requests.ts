@@ -3,15 +3,23 @@
  *
  * A request is known by its node, its content, and the number of equal ones that the node has made before
  * in its attempt. Its position among all requests would not do, since concurrent ones change their order.
+ * The content of an unsafe request lacks its headers, where libraries put random keys, dates and signatures.
  */
+import { copyOfText, must } from '@stormglass/core';
 import { RECORDED_BYTES_MAX, type RunLimits, SAVED_RESPONSE_BYTES_MAX } from '../limits.ts';
-import type { FetchOrigin, FetchService, ResponseKeeper } from '../ports/fetch-service.ts';
+import type {
+  FetchOrigin,
+  FetchService,
+  ResponseKeeper,
+  ResponseRecord,
+} from '../ports/fetch-service.ts';
 import type { MessageOf } from '../protocol/role-message.ts';
 import {
   fetchFailed,
   type FetchOutcome,
   type FetchRequest,
   isSafeRequest,
+  type UnsafeRequest,
 } from '../protocol/values/outbound.ts';
 
 type Asked = MessageOf<'outbound'>;
@@ -23,6 +31,7 @@ interface Entry {
   readonly outcome: Promise<FetchOutcome>;
   /** Set while the request is under way. */
   readonly abort?: () => void;
+  readonly unsafe: UnsafeRequest | undefined;
 }
 
 interface RunRequestsOptions extends Omit<FetchOrigin, 'node'> {
@@ -30,9 +39,12 @@ interface RunRequestsOptions extends Omit<FetchOrigin, 'node'> {
   readonly limits: RunLimits;
   readonly service: FetchService;
   readonly keeper: ResponseKeeper | undefined;
+  /** The run may go on at a machine of the last release, which finds a request only with its headers. */
+  readonly isUpgrading: boolean;
 }
 
 const RECORD_OVERHEAD_BYTES = 256;
+const HOST_LENGTH_MAX = 260;
 
 function sizeOf(outcome: FetchOutcome): number {
   if (outcome.type === 'error') return RECORD_OVERHEAD_BYTES + outcome.message.length;
@@ -46,6 +58,19 @@ const inPlaceOfResponse = (request: FetchRequest, why: string): FetchOutcome | u
     ? undefined
     : fetchFailed(`An earlier attempt has sent this ${request.method}, and ${why}.`);
 
+const BOUNDARY = /^\s*multipart\/.*;\s*boundary="?([^";]+)/iu;
+
+const boundaryOf = ({ headers }: FetchRequest): string | undefined =>
+  BOUNDARY.exec(headers.find(([name]) => name.toLowerCase() === 'content-type')?.[1] ?? '')?.[1];
+
+/** A URL may be a secret's placeholder as a whole, and then stands for its host. */
+const hostOf = ({ url }: FetchRequest): string =>
+  copyOfText((/^[^/]*\/\/(?:[^/?#]*@)?([^/?#]*)/u.exec(url)?.[1] ?? url).slice(0, HOST_LENGTH_MAX));
+
+/** These codes mean that the server has sent nothing, at least to the last host of a redirect. */
+const isRefused = (outcome: FetchOutcome | undefined): boolean =>
+  outcome?.type === 'error' && outcome.code !== 'fetch-failed';
+
 const TOO_LARGE = 'its response was too large to record';
 const ABORTED = 'aborted it';
 
@@ -57,6 +82,10 @@ export class RunRequests {
   readonly #counts = new Map<string, number>();
   /** The key of each unanswered fetch, by its executor and its number there. */
   readonly #unanswered = new Map<string, string>();
+  /** By key, the last attempt that has made the request. */
+  readonly #askedIn = new Map<string, number>();
+  /** Some of the loaded records may have been saved with the headers of an unsafe request. */
+  #hasLoaded = false;
   #lastOrdinal = 0;
   #bytes = 0;
   #hasEnded = false;
@@ -72,16 +101,15 @@ export class RunRequests {
     await this.#loaded;
     // The keeper may have given up on the records.
     if (this.#isCutShort) return undefined;
-    const { limits, service } = this.#options;
-    const request = `${asked.node} ${service.digest(fetch.fetch)}`;
-    const count = (this.#counts.get(`${asked.attempt} ${request}`) ?? 0) + 1;
-    const key = `${count} ${request}`;
+    const { limits } = this.#options;
+    const keys = this.#digestsOf(fetch.fetch).map((digest) => this.#nextKey(asked, digest));
+    const key = keys.find((one) => this.#entries.has(one)) ?? must(keys[0], 'a request has a key');
     const known = this.#entries.get(key);
     if (known === undefined && this.#lastOrdinal >= limits.requests) {
       const message = `A run in this space may send ${limits.requests} requests.`;
       return { outcome: fetchFailed(message), isReplayed: false };
     }
-    this.#counts.set(`${asked.attempt} ${request}`, count);
+    this.#askedIn.set(key, Math.max(asked.attempt, this.#askedIn.get(key) ?? 0));
     const { ordinal, outcome } = known ?? this.#send(key, asked, fetch);
     this.#unanswered.set(idOf(asked), key);
     const answer = { ordinal, outcome: await outcome, isReplayed: known !== undefined };
@@ -101,10 +129,38 @@ export class RunRequests {
     if (isCutShort) for (const { abort } of this.#entries.values()) abort?.();
   }
 
+  /** The unsafe requests that were sent, and that the run's last attempt has not made. */
+  async abandonedBy(attempt: number): Promise<UnsafeRequest[]> {
+    await this.#loaded;
+    return [...this.#entries].flatMap(([key, { unsafe }]) =>
+      unsafe === undefined || this.#askedIn.get(key) === attempt ? [] : [unsafe],
+    );
+  }
+
+  /** The digests under which the request may have been recorded. A new one gets the first. */
+  #digestsOf(request: FetchRequest): readonly string[] {
+    const { service, isUpgrading } = this.#options;
+    if (isSafeRequest(request)) return [service.digest(request)];
+    const bare = service.digest(
+      { ...request, headers: [], redirect: 'follow' },
+      boundaryOf(request),
+    );
+    if (!isUpgrading && !this.#hasLoaded) return [bare];
+    const whole = service.digest(request);
+    return [...new Set(isUpgrading ? [whole, bare] : [bare, whole])];
+  }
+
+  #nextKey({ attempt, node }: Asked, digest: string): string {
+    const count = (this.#counts.get(`${attempt} ${node} ${digest}`) ?? 0) + 1;
+    this.#counts.set(`${attempt} ${node} ${digest}`, count);
+    return `${count} ${node} ${digest}`;
+  }
+
   async #load(): Promise<void> {
     const { keeper, invocation, trace } = this.#options;
-    for (const { key, ordinal, outcome } of (await keeper?.load(invocation)) ?? []) {
-      this.#entries.set(key, { ordinal, outcome: Promise.resolve(outcome) });
+    for (const { key, ordinal, outcome, unsafe } of (await keeper?.load(invocation)) ?? []) {
+      this.#entries.set(key, { ordinal, outcome: Promise.resolve(outcome), unsafe });
+      this.#hasLoaded = true;
       this.#lastOrdinal = Math.max(this.#lastOrdinal, ordinal);
       this.#bytes += sizeOf(outcome);
       // The history may have lost it with the last server.
@@ -120,11 +176,18 @@ export class RunRequests {
       timeoutMs,
       responseBytesMax: limits.bodyBytes,
     });
+    const unsafe = isSafeRequest(fetch)
+      ? undefined
+      : { node, method: fetch.method, host: hostOf(fetch) };
     const aborted = Promise.withResolvers<undefined>();
     const outcome = Promise.race([aborted.promise, sent.outcome]).then(async (received) => {
       if (!this.#hasEnded) {
         if (trace && received !== undefined) keeper?.archive(invocation, ordinal, received);
-        await this.#record(key, ordinal, fetch, received);
+        await this.#record(
+          { key, ordinal, unsafe: isRefused(received) ? undefined : unsafe },
+          fetch,
+          received,
+        );
       }
       return received ?? fetchFailed('The request was aborted.');
     });
@@ -132,15 +195,14 @@ export class RunRequests {
       aborted.resolve(undefined);
       sent.abort();
     };
-    const entry = { ordinal, outcome, abort };
+    const entry = { ordinal, outcome, abort, unsafe };
     this.#entries.set(key, entry);
     return entry;
   }
 
   /** @param received `undefined` if the function has aborted the request */
   async #record(
-    key: string,
-    ordinal: number,
+    { key, ordinal, unsafe }: Omit<ResponseRecord, 'outcome'>,
     request: FetchRequest,
     received: FetchOutcome | undefined,
   ): Promise<void> {
@@ -152,9 +214,10 @@ export class RunRequests {
     const kept = fits ? received : missing;
     const saved = bytes <= SAVED_RESPONSE_BYTES_MAX ? kept : missing;
     // Until then a new attempt waits like the first, so that no function acts on what a crash would forget.
-    if (saved !== undefined) await keeper?.save(invocation, { key, ordinal, outcome: saved });
+    if (saved !== undefined)
+      await keeper?.save(invocation, { key, ordinal, unsafe, outcome: saved });
     if (kept === undefined) this.#entries.delete(key);
-    else this.#entries.set(key, { ordinal, outcome: Promise.resolve(kept) });
+    else this.#entries.set(key, { ordinal, outcome: Promise.resolve(kept), unsafe });
   }
 }
 

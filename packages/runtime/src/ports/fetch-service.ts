@@ -9,6 +9,7 @@ import type {
   FetchRequest,
   HmacOutcome,
   HmacRequest,
+  UnsafeRequest,
 } from '../protocol/values/outbound.ts';
 
 export interface FetchOrigin {
@@ -38,8 +39,8 @@ export interface FetchService {
         path: string,
       ) => Promise<{ readonly url: string; readonly warning?: string | undefined }>)
     | undefined;
-  /** A text that only equal requests share. */
-  readonly digest: (request: FetchRequest) => string;
+  /** A text that only equal requests share. The `boundary` is left out wherever the body has it. */
+  readonly digest: (request: FetchRequest, boundary?: string) => string;
 }
 
 export interface ResponseRecord {
@@ -49,6 +50,8 @@ export interface ResponseRecord {
   readonly ordinal: number;
   /** The outcome for a new attempt. */
   readonly outcome: FetchOutcome;
+  /** Absent for a safe request, and in the records of the last release. */
+  readonly unsafe?: UnsafeRequest | undefined;
 }
 
 /** Keeps the responses of one space's runs beyond this process. */

@@ -8,7 +8,8 @@
  *
  * 23: the last release.
  * 24: a request's identity may name who reads its answer.
- *     A checkpoint has a list's finished items in two entries, and the list asks for the `parts` of their results.
+ *     A checkpoint has a list's finished items in two entries, and the list asks for the `parts` of their
+ *     results.
  *     An invocation may say `sharesTurn`.
  *     An executor asks with `scheduler.timed-out` before a time-out counts; its progress has `leftUs`.
  *     A definition may have `warnings`.
@@ -20,6 +21,8 @@
  *     A session and a commit may have signals; `storage.find-start`.
  *     An invocation may say `on5xx`, and fail as `rolled-back`.
  *     A wait may have `cors`, and a link a `warning`.
+ *     An unsafe request has its `basis`, for which a lock may be asked `ifFree`; a start may name `senders`.
+ *     `scheduler.outbound-ended`; an answer may count `lostValidations`.
  */
 export const PROTOCOL_VERSION = 24;
 

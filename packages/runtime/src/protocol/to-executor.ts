@@ -65,6 +65,11 @@ const executorStart = z.object({
   sliceMs: z.number().optional(),
   /** The calls run one after another, because an earlier attempt put a validated key side by side. */
   isSequential: z.boolean().optional(),
+  /**
+   * With `isSequential`: the paths of the calls that have sent unsafe requests. They run first, in this
+   * order.
+   */
+  senders: z.array(z.string()).readonly().optional(),
   /** The attempt has filled the worker's window, so the scheduler waits for `scheduler.started`. */
   reportsStart: z.boolean().optional(),
   /** When the run arrived. Present if its nodes are timed, because a function has an objective. */

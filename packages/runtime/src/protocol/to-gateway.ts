@@ -102,6 +102,10 @@ const outboundEnd = z.object({
   invocation: z.string(),
   /** It was cancelled or has timed out, so its requests under way end too. */
   isCutShort: z.boolean(),
+  /** Its last attempt. Asks for `scheduler.outbound-ended`. */
+  attempt: z.number().optional(),
+  /** Absent for `main`. */
+  space: z.string().optional(),
 });
 
 export const toGateway = [

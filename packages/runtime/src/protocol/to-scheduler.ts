@@ -8,7 +8,7 @@ import { broughtDefinitions } from './values/dag.ts';
 import { failure } from './values/failure.ts';
 import { givenOutcomes } from './values/given.ts';
 import { nodeTimes } from './values/node-times.ts';
-import { outboundAsk, readableSecrets } from './values/outbound.ts';
+import { outboundAsk, readableSecrets, unsafeRequest } from './values/outbound.ts';
 import { pathTime } from './values/path-time.ts';
 import { registryChange } from './values/registry-change.ts';
 import { earlierAttempts, restartReason } from './values/restart-reason.ts';
@@ -115,6 +115,27 @@ const schedulerOutbound = z.object({
   ask: outboundAsk,
   /** Attempts whose uncommitted writes the call has read. */
   commitsAfter: z.array(z.string()).optional(),
+  /**
+   * With an unsafe request of a call whose commit is validated. It has only what this executor has not told
+   * yet.
+   */
+  basis: z
+    .object({
+      /** The versions that storage must still have. */
+      validated: dependencies,
+      /** The versions of the session's own writes of such keys. */
+      written: dependencies,
+      putSideBySide: z.string().optional(),
+    })
+    .optional(),
+});
+
+/** Answers an `outbound-end` that names the last attempt. */
+const schedulerOutboundEnded = z.object({
+  type: z.literal('scheduler.outbound-ended'),
+  invocation: z.string(),
+  /** The unsafe requests that only earlier attempts have made. */
+  abandoned: z.array(unsafeRequest),
 });
 
 /** Asks for the callee of a `cloud.invoke`. Answered with `executor.resolved`; may arrive more than once. */
@@ -139,8 +160,8 @@ const schedulerCheckStart = z.object({
 });
 
 /**
- * A nested call or start of a limited space is about to begin. Answered with `executor.call-counted`, unless it is one
- * too many, which fails the run. May arrive more than once.
+ * A nested call or start of a limited space is about to begin. Answered with `executor.call-counted`, unless
+ * it is one too many, which fails the run. May arrive more than once.
  */
 const schedulerCountCall = z.object({
   type: z.literal('scheduler.count-call'),
@@ -410,6 +431,7 @@ export const toScheduler = [
   schedulerCheckStart,
   schedulerTimedOut,
   schedulerOutbound,
+  schedulerOutboundEnded,
   schedulerStarted,
   schedulerProgress,
   schedulerReport,

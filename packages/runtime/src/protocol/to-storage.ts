@@ -181,6 +181,10 @@ const storageLock = z.object({
   /** The holder: the request's idempotency key, so that its tries share their locks, or else the run's id. */
   invocation: z.string(),
   keys: z.array(z.string()),
+  /**
+   * The run takes no place in a queue, and is answered with a conflict instead. The last release queues it.
+   */
+  ifFree: z.boolean().optional(),
 });
 
 /** Ends the `storage.lock` with this number. Not answered: if the message is lost, the locks lapse. */

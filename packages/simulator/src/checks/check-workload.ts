@@ -3,6 +3,7 @@
  */
 import type { SimHistory } from '../history/history.ts';
 import type { Scenario, InvokeStep } from '../schedule/scenario.ts';
+import { ORDER } from '../schedule/tries.ts';
 import { additionsIn, COUNTER } from '../workload/drawn-plan.ts';
 import { checkAccepted } from './check-accepted.ts';
 import { checkBatches, checkCopies } from './check-changes.ts';
@@ -14,6 +15,7 @@ import { checkJointLog } from './check-joint-log.ts';
 import { checkLists } from './check-lists.ts';
 import { checkLiveness } from './check-liveness.ts';
 import { checkNotes } from './check-notes.ts';
+import { checkPayments } from './check-payments.ts';
 import { checkSchedules } from './check-schedules.ts';
 import { checkSpace } from './check-space.ts';
 import { checkWaits } from './check-waits.ts';
@@ -28,6 +30,9 @@ export function violationsIn(
   drawn: Scenario,
   meet: Meet = UNCOUNTED,
 ): readonly Violation[] {
+  const payments = checkPayments(whole, drawn);
+  // The other checks follow the items of drawn flows only.
+  if (hasOrders(drawn)) return [...payments, ...checkLiveness(whole, drawn)];
   const { violations, shapes } = checkFlows(whole, drawn);
   const { history, scenario } = withNestedSessions(whole, drawn, shapes);
   return [
@@ -35,8 +40,12 @@ export function violationsIn(
     ...violationsOfKept(withoutDroppedWrites(history), scenario, meet),
     // It counts retries by the calls' addresses, which the sessions of nested calls have lost.
     ...checkFetches(whole),
+    ...payments,
   ];
 }
+
+const hasOrders = ({ clients }: Scenario): boolean =>
+  clients.flat().some((step) => step.do === 'invoke' && step.invocation.startsWith(ORDER));
 
 const violationsOfKept = (
   history: SimHistory,

@@ -5,6 +5,7 @@ import { CALM_SCENARIO } from '../schedule/scenario.ts';
 import { checkFetches } from './check-fetches.ts';
 import { checkLists } from './check-lists.ts';
 import { checkLiveness } from './check-liveness.ts';
+import { checkPayments } from './check-payments.ts';
 import { checkSpace } from './check-space.ts';
 
 const CLUSTER = { ...CALM_SCENARIO, machines: { count: 3, leaseMs: 4_000, faults: [] } };
@@ -182,4 +183,29 @@ describe('a limited space', () => {
       'has room for 13',
     );
   });
+});
+
+test('[PAY1] a payment arrives once, or again with its key and a mark', () => {
+  const paid = (run, body, idempotencyKey = run) => ({
+    kind: 'payment',
+    run,
+    path: 'n',
+    body,
+    idempotencyKey,
+  });
+  const judged = (...history) => kindsOf(checkPayments(history, { network: {} }));
+  const [run, late] = ['order-1', 'order-late-1'];
+  const [marked, answer] = [
+    { kind: 'marked', run: late },
+    { kind: 'answer', invocation: late },
+  ];
+  const twice = [paid(late, '1'), paid(late, '2')];
+  expect(judged(paid(run, '1'), ...twice, marked, answer)).toEqual([]);
+  expect(judged(...twice, answer)).toEqual(['unmarked-repeat']);
+  expect(judged(paid(late, '1'), marked, answer)).toEqual(['needless-mark']);
+  expect(judged(paid(late, '1'), paid(late, '1'))).toEqual(['paid-again']);
+  expect(judged(paid(late, '1'), paid(late, '2', 'other'))).toEqual(['changed-key']);
+  expect(judged(paid(late, '1'), paid(run, '2', late))).toEqual(['shared-key']);
+  expect(judged(paid(run, '1'), paid(run, '2'))).toEqual(['paid-before-conflict']);
+  expect(judged({ kind: 'disturbance' }, paid(run, '1'), paid(run, '2'))).toEqual([]);
 });

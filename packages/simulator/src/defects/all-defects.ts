@@ -6,6 +6,7 @@ import { flowDefects } from './flow-defects.ts';
 import { livenessDefects } from './liveness-defects.ts';
 import { machineDefects } from './machine-defects.ts';
 import { oneBatchDefects } from './one-batch-defects.ts';
+import { paymentDefects } from './payment-defects.ts';
 import { putDefects } from './put-defects.ts';
 import { readDefects } from './read-defects.ts';
 import { replicaDefects } from './replica-defects.ts';
@@ -36,4 +37,5 @@ export const allDefects: readonly Defect[] = [
   ...flowDefects,
   ...validationDefects,
   ...oneBatchDefects,
+  ...paymentDefects,
 ];

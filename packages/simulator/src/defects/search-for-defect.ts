@@ -3,12 +3,13 @@
  */
 import { isSameClass, type Violation } from '../checks/violation.ts';
 import { violationsOf } from '../run/run-schedule.ts';
-import type { Scenario, SeededSchedule } from '../schedule/scenario.ts';
+import { CALM_SCENARIO, type Scenario, type SeededSchedule } from '../schedule/scenario.ts';
 import { shrinkSchedule, type ShrunkSchedule } from '../shrink/shrink-schedule.ts';
 import { withCompactions } from '../workload/draw-compactions.ts';
 import { drawSweptScenario, serverSeedAt } from '../workload/swept-scenario.ts';
 import { withFlows } from '../workload/with-flows.ts';
 import { withJournalFaults } from '../workload/with-journal-faults.ts';
+import { withOrders } from '../workload/with-orders.ts';
 import { withReplicas } from '../workload/with-replicas.ts';
 import { withRequests } from '../workload/with-requests.ts';
 import { withServices } from '../workload/with-services.ts';
@@ -36,6 +37,8 @@ const isOfServer = ({ hasServices, hasMachines }: Defect): boolean =>
 function scenarioFor(defect: Defect, seed: string): Scenario {
   const { level, hasMachines, hasReplicas, hasCompactions } = defect;
   if (isOfServer(defect)) return drawSweptScenario(seed, level);
+  if (defect.hasOrders === true)
+    return withOrders(seed, level, { ...CALM_SCENARIO, sharesMachine: true });
   const world =
     hasMachines === true ? drawMachinesScenario(seed, level) : drawScenario(seed, level);
   const plain =

@@ -354,9 +354,13 @@ export const recordedEvents: readonly RuntimeEvent['kind'][] = [
   'cache.write',
   'invocation.started',
   'commit.refused',
+  'log',
 ];
 
-/** The history entry for a read, a write, or the start or refusal of an attempt; otherwise `undefined`. */
+/**
+ * The history entry for a read, a write, a mark, or the start or refusal of an attempt; otherwise
+ * `undefined`.
+ */
 export function entryOfEvent(atUs: number, event: EmittedEvent): HistoryEntry | undefined {
   switch (event.kind) {
     case 'cache.read': {
@@ -387,6 +391,8 @@ export function entryOfEvent(atUs: number, event: EmittedEvent): HistoryEntry | 
       );
       return { kind: 'attempt', atUs, invocation, attempt, dag, level, placement };
     }
+    case 'log':
+      return event.repeatedRequest && { kind: 'marked', atUs, run: event.invocation };
     case 'commit.refused':
       return { kind: 'commit-refused', atUs, invocation: event.invocation, attempt: event.attempt };
     default:

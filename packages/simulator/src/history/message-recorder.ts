@@ -9,7 +9,6 @@ import {
   ordersAcrossKeys,
   type Session,
   type VectorClock,
-  topologicalOrder,
   withDependencies,
   withoutKey,
 } from '@stormglass/core';
@@ -24,6 +23,7 @@ import {
   type Outcome,
   parseAddress,
   type RoleMessage,
+  sequenceOf,
 } from '@stormglass/runtime';
 import { WATCHED_PREFIX } from './controller-entries.ts';
 import { expiryIn } from './expiry-in.ts';
@@ -68,7 +68,7 @@ export class MessageRecorder {
       case 'executor.start': {
         if (message.isSequential !== true) break;
         const { invocation, attempt } = message.session;
-        const order = topologicalOrder(message);
+        const order = sequenceOf(message);
         this.#record({ kind: 'sequence', atUs: this.#nowUs(), invocation, attempt, order });
         break;
       }

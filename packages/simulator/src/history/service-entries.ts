@@ -72,6 +72,26 @@ interface OutboundEntry {
   readonly body: string;
 }
 
+/** A request has arrived at the service that counts. */
+export interface PaymentEntry {
+  readonly kind: 'payment';
+  readonly atUs: number;
+  /** The id under which the roles know the run, with its segment or try. */
+  readonly run: InvocationId;
+  readonly path: string;
+  readonly idempotencyKey: string;
+  readonly body: string;
+}
+
+export type SentEntry = OutboundEntry | PaymentEntry;
+
+/** A run has got the mark `repeated-request`. */
+interface MarkedEntry {
+  readonly kind: 'marked';
+  readonly atUs: number;
+  readonly run: InvocationId;
+}
+
 /** `fetch` has returned. */
 interface FetchedEntry {
   readonly kind: 'fetched';
@@ -107,7 +127,8 @@ export type ServiceEntry =
   | WaitedEntry
   | ProbeEntry
   | ListedEntry
-  | OutboundEntry
+  | SentEntry
+  | MarkedEntry
   | FetchedEntry
   | SpaceCallEntry
   | SpaceEntry;

@@ -157,7 +157,7 @@ export class SimMachine {
     const { queue, random } = this.#world;
     started.client.outbound.connect(
       simFetchService(queue, random.fork(`web of ${this.name}`), (sent) =>
-        this.recorder.record({ kind: 'outbound', atUs: queue.nowUs, ...sent }),
+        this.recorder.record(sent),
       ),
     );
     this.workers = new MachineWorkers({

@@ -254,9 +254,7 @@ function clusterOf(
 ): SimCluster {
   const { queue, record } = recording;
   const messages = new MessageRecorder(record, () => queue.nowUs);
-  const fetchService = simFetchService(queue, seededRandom(`${seed}/web`), (sent) =>
-    record({ kind: 'outbound', atUs: queue.nowUs, ...sent }),
-  );
+  const fetchService = simFetchService(queue, seededRandom(`${seed}/web`), record);
   const onFault: SingleServerOptions['onFault'] = (kind, machine) =>
     record({ kind, atUs: queue.nowUs, machine });
   const onStart: SingleServerOptions['onStart'] = (start, held) =>

@@ -11,6 +11,8 @@ import {
   playTransactions,
   times,
 } from '../testkit/transactions.ts';
+import { pay } from '../world/payments.ts';
+import { fetchUrl, update, work } from '../world/script.ts';
 
 const SERIAL = 'serializable';
 const SEEDS = times(8, (index) => index + 1);
@@ -89,4 +91,69 @@ test.each(SEEDS)('[VAL11] machines die with their locks and commits, seed %i', a
     true,
   );
   expect(played.faults['machine crash']).toBeGreaterThan(0);
+});
+
+const draw = (key: unknown) => update(String(key), (count = 0) => Number(count) + 1);
+
+async function playPayments(play: Play) {
+  const locks: string[] = [];
+  const onDelivery = (_to: string, { type }: { type: string }) =>
+    void (type === 'storage.lock' && locks.push(type));
+  const played = await playTransactions(play, { onDelivery });
+  const paid = played.history.flatMap((one) => (one.kind === 'payment' ? Number(one.body) : []));
+  expect(played.failures).toEqual([]);
+  return { ...played, locks, paid: paid.toSorted((a, b) => a - b) };
+}
+
+test('[FETCH6] contending orders pay once each, and a safe request takes no lock', async () => {
+  const scripts: Play['scripts'] = {
+    *order() {
+      yield* pay(yield* draw('tickets'));
+    },
+    *look() {
+      yield* draw('tickets');
+      yield* fetchUrl(0, 'GET', 'https://example.com/');
+    },
+  };
+  const orders = times(20, (index) => [calling('order', `o${index}`, 'lww')]);
+  expect((await playPayments({ scripts, clients: orders })).paid).toEqual(
+    times(20, (at) => at + 1),
+  );
+  expect((await playPayments({ scripts, clients: [[calling('look', 'l', 'lww')]] })).locks).toEqual(
+    [],
+  );
+});
+
+test('[FETCH6] runs that lock two keys in opposite orders all end', async () => {
+  const scripts: Play['scripts'] = {
+    *move(from, to) {
+      yield* draw(from);
+      yield* pay(0);
+      yield* draw(to);
+    },
+  };
+  const clients = times(10, (at) => [
+    calling('move', `m${at}`, 'lww', at % 2 === 0 ? ['x', 'y'] : ['y', 'x']),
+  ]);
+  const played = await playPayments({ scripts, clients });
+  expect([played.paid.length, played.valueOf('x'), played.valueOf('y')]).toEqual([10, 10, 10]);
+});
+
+test('[FETCH7] items that update one key pay once each, though the last is the first to pay', async () => {
+  const scripts: Play['scripts'] = {
+    *mail(delayMs) {
+      yield* work(Number(delayMs));
+      yield* pay(yield* draw('tickets'));
+    },
+  };
+  const nodes = [{ id: 'all', function: 'mail', each: 'a', arguments: { a: [30, 20, 10, 1] } }];
+  const played = await playPayments({
+    scripts,
+    dags: [{ name: 'mails', nodes, edges: [] }],
+    clients: [[{ do: 'invoke', invocation: 'i', dag: 'mails', level: 'lww' }]],
+  });
+  expect(played.paid).toEqual([1, 2, 3, 4]);
+  expect(played.events.filter(({ kind }) => kind === 'log')).toMatchObject([
+    { level: 'warn', text: expect.stringContaining('"tickets" side by side') },
+  ]);
 });

@@ -32,3 +32,9 @@ export const TRANSACTION = 'txn-';
 
 export const isTransaction = (invocation: InvocationId | undefined): boolean =>
   invocation?.startsWith(TRANSACTION) === true;
+
+/** The name of each drawn order begins with this. */
+export const ORDER = 'order-';
+
+/** The orders that meet a conflict only after their payment. */
+export const LATE_ORDER = `${ORDER}late-`;

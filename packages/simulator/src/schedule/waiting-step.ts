@@ -34,6 +34,8 @@ export interface WaitingStep {
   readonly concurrency?: number | undefined;
   /** The results of two items are too large to stay in a checkpoint. */
   readonly hasLargeResults?: boolean | undefined;
+  /** Each stage draws a ticket, and pays for it at the service that counts. */
+  readonly pays?: boolean | undefined;
   readonly workMs: number;
   /** The stage behind this wait throws. */
   readonly failsBehind?: number | undefined;
@@ -153,6 +155,7 @@ export function planOf(step: WaitingStep): WaitingPlan {
       failsAt,
       home: homeArgument(turn),
       padding: id === 'then' ? padding : 0,
+      ...(step.pays === true && { pays: true }),
     },
   });
   const peek = { id: 'peek', function: PEEK_FUNCTION, arguments: { name, home: homeArgument(1) } };

@@ -61,5 +61,6 @@ export function drawWaitingRun(
     failsBehind: sometimes(0.12, [0, waits - 1]),
     isAsync: drawChance(random, 0.7),
     againAfterMs: mayRepeat ? sometimes(0.4, [0, 100, 2_000]) : undefined,
+    pays: drawChance(random.fork(`pays ${name}`), 0.25),
   };
 }

@@ -12,7 +12,8 @@ import {
   type StageMark,
   trailKeyOf,
 } from '../schedule/waiting-step.ts';
-import { callId, get, merge, nowUs, put, work } from '../world/script.ts';
+import { pay } from '../world/payments.ts';
+import { callId, get, merge, nowUs, put, update, work } from '../world/script.ts';
 
 const timeOf = (result: unknown): number | null =>
   isRecord(result) ? Number(result['atUs']) : null;
@@ -20,8 +21,18 @@ const timeOf = (result: unknown): number | null =>
 const stage: ScenarioFunction = {
   name: STAGE_FUNCTION,
   isOfServices: true,
-  parameters: ['name', 'workMs', 'failsAt', 'previous', 'value', 'items', 'padding', 'home'],
-  *script(name, workMs, failsAt, previous, value, items, padding) {
+  parameters: [
+    'name',
+    'workMs',
+    'failsAt',
+    'previous',
+    'value',
+    'items',
+    'padding',
+    'pays',
+    'home',
+  ],
+  *script(name, workMs, failsAt, previous, value, items, padding, pays) {
     const { invocation, node } = must(parseCallAddress(yield* callId()), 'A call has an address');
     const atUs = yield* nowUs();
     const [count, markKey] = stageKeysOf(String(name), node);
@@ -36,6 +47,8 @@ const stage: ScenarioFunction = {
     };
     yield* put(markKey, mark);
     yield* work(Number(workMs));
+    if (pays === true)
+      yield* pay(yield* update(`~/tickets/${node}`, (last = 0) => Number(last) + 1));
     yield* merge(count, { kind: 'counter', add: 1 });
     yield* merge(trailKeyOf(String(name)), { kind: 'set', elements: [JSON.stringify(node)] });
     if (node === failsAt) throw new Error('Planned.');

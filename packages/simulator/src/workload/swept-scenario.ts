@@ -18,6 +18,7 @@ import {
 } from './with-features.ts';
 import { withFlows } from './with-flows.ts';
 import { withJournalFaults } from './with-journal-faults.ts';
+import { withOrders } from './with-orders.ts';
 import { withReplicas } from './with-replicas.ts';
 import { withRequests } from './with-requests.ts';
 import { withServices } from './with-services.ts';
@@ -52,6 +53,8 @@ const SHARES = {
   space: [0.1, 0.15],
   fetch: [0.15, 0.15],
   lists: [0.1, 0.15],
+  /** In place of the other clients. */
+  orders: [0.06, 0.06],
 } as const;
 
 /**
@@ -76,6 +79,13 @@ export function drawSweptScenario(
   let scenario = isSingle
     ? drawScenario(seed, level, has('wide DAGs') ? WIDE : NARROW)
     : drawMachinesScenario(seed, level, machines);
+  if (hasReplicas !== true && has('orders')) {
+    scenario = {
+      ...withOrders(seed, level, scenario),
+      ...(has('shared machine') && { sharesMachine: true }),
+    };
+    return hasCompactions(seed) ? withCompactions(seed, scenario) : scenario;
+  }
   const add = (name: keyof typeof SHARES, feature: Feature): void => {
     if (has(name)) scenario = feature(random.fork(name), level, scenario);
   };

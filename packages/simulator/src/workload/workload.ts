@@ -31,6 +31,7 @@ import { leaveEffect } from './leave-effect.ts';
 import { noteFunctions } from './note-functions.ts';
 import { signalFunctions } from './signal-functions.ts';
 import { stageFunctions } from './stage-functions.ts';
+import { orderFunctions } from './with-orders.ts';
 import { NARROW, type WorkloadShape } from './workload-shapes.ts';
 
 /** The storage nodes of most drawn scenarios. */
@@ -68,6 +69,7 @@ export const workloadFunctions: readonly ScenarioFunction[] = [
   ...noteFunctions,
   ...signalFunctions,
   ...stageFunctions,
+  ...orderFunctions,
 ];
 
 /** Equal seeds and levels give equal scenarios. */

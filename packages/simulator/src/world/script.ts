@@ -11,10 +11,8 @@ export interface Work {
   readonly durationMs: number;
 }
 
-/** Requests `cloud.id`. The host answers at once, without the executor. */
-interface OwnId {
-  readonly type: 'id';
-}
+/** Requests `cloud.id` or `cloud.invocation.key`. The host answers at once, without the executor. */
+type OwnId = { readonly type: 'id' } | { readonly type: 'key' };
 
 /** Reads the clock. The host answers at once. */
 interface Now {
@@ -65,6 +63,12 @@ export function* get(key: Key): ScriptRun {
 export function* callId(): ScriptRun<string> {
   const [id] = yield* valuesOf({ type: 'id' });
   return String(id);
+}
+
+/** Stands for `cloud.invocation.key`: it has the texts that the bridge makes its hash of. */
+export function* callKey(): ScriptRun<string> {
+  const [key] = yield* valuesOf({ type: 'key' });
+  return String(key);
 }
 
 /** Microseconds of virtual time. */

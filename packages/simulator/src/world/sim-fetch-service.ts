@@ -1,10 +1,11 @@
 /**
- * The FetchService port: a web server that answers every request with a body of its own.
+ * The FetchService port: a web server that answers every request with a body of its own, and counts payments.
  */
-import type { InvocationId } from '@stormglass/core';
 import type { FetchOutcome, FetchService, Random } from '@stormglass/runtime';
+import type { SentEntry } from '../history/service-entries.ts';
 import { drawOne } from './draws.ts';
 import type { EventQueue } from './event-queue.ts';
+import { KEY_HEADER, PAYMENTS_URL } from './payments.ts';
 
 /** The longest outlasts the replacement of a worker, so that a new attempt meets a request under way. */
 const DELAYS_MS = [1, 5, 30, 150];
@@ -12,16 +13,22 @@ const DELAYS_MS = [1, 5, 30, 150];
 export function simFetchService(
   queue: EventQueue,
   random: Random,
-  onSent: (sent: { invocation: InvocationId; url: string; body: string }) => void,
+  record: (entry: SentEntry) => void,
 ): FetchService {
   let count = 0;
   return {
-    digest: ({ method, url }) => `${method} ${url}`,
+    digest: (request) => JSON.stringify(request),
     hmac: async () => ({ type: 'error', code: 'fetch-failed', message: 'There are no secrets.' }),
-    send: ({ invocation }, { url }) => {
+    send: ({ invocation, node: path }, { url, headers, body: paid = '' }) => {
       count += 1;
       const body = `response ${count} at ${queue.nowUs}`;
-      onSent({ invocation, url, body });
+      const atUs = queue.nowUs;
+      const key = new Map(headers).get(KEY_HEADER) ?? '';
+      record(
+        url.startsWith(PAYMENTS_URL)
+          ? { kind: 'payment', atUs, run: invocation, path, idempotencyKey: key, body: paid }
+          : { kind: 'outbound', atUs, invocation, url, body },
+      );
       const response: FetchOutcome = {
         type: 'response',
         status: 200,

@@ -9,6 +9,8 @@ import {
   type FunctionDefinition,
   type FunctionName,
   must,
+  parseCallAddress,
+  segmentOfId,
 } from '@stormglass/core';
 import {
   type CallListener,
@@ -47,6 +49,7 @@ export interface SimFunctionHostOptions {
 
 interface Call {
   readonly id: string;
+  readonly firstRun: string | undefined;
   readonly definition: FunctionDefinition;
   readonly run: ScriptRun;
   readonly listener: CallListener;
@@ -58,6 +61,11 @@ interface Call {
 type Resumption = { readonly reply: CloudReply } | { readonly thrown: unknown };
 
 const DONE: CloudReply = { status: 'done' };
+
+function keyOf({ id, firstRun }: Call): string {
+  const { invocation, node } = must(parseCallAddress(id), 'A call has an address');
+  return `${firstRun ?? segmentOfId(invocation).run} ${node}`;
+}
 
 export class SimFunctionHost implements FunctionHost {
   readonly #options: SimFunctionHostOptions;
@@ -80,6 +88,7 @@ export class SimFunctionHost implements FunctionHost {
     this.#options.observe?.called(call);
     const run: Call = {
       id: call.id,
+      firstRun: call.firstRun,
       definition: call.definition,
       run: script(...call.arguments.map(decodeArgument)),
       listener,
@@ -130,6 +139,7 @@ export class SimFunctionHost implements FunctionHost {
         return;
       }
       if (step.value.type === 'id') resumption = replyWith(call.id);
+      else if (step.value.type === 'key') resumption = replyWith(keyOf(call));
       else if (step.value.type === 'now') resumption = replyWith(this.#options.queue.nowUs);
       else resumption = this.#request(call, step.value);
     }

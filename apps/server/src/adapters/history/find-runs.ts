@@ -96,7 +96,8 @@ function withEvents(
     const kept = new Set(ids);
     left = left.filter(({ run }) => kept.has(run.id));
   };
-  // Siblings are the cheapest to look for, and stale reads the dearest.
+  // Repeated requests and siblings are the cheapest to look for, and stale reads the dearest.
+  if (marks.includes('repeated-request')) keep(markedAmong(store, left, 'repeated-request'));
   if (marks.includes('siblings')) keep(markedAmong(store, left, 'siblings'));
   for (const key of keys)
     keep(blocksOfRuns(store, left).flatMap((block) => accessorsIn(store, block, key)));

@@ -1,6 +1,7 @@
 /**
- * Which runs had a stale read, met siblings, lost an update or had write skew. Derived from the recorded
- * events on request, so that recording costs nothing more and blocks of every release answer alike.
+ * Which runs had a stale read, met siblings, lost an update, had write skew or repeated a request. Derived
+ * from the recorded events on request, so that recording costs nothing more and blocks of every release
+ * answer alike.
  */
 import type { EventRecord, RunMarks } from '@stormglass/contract';
 import type { FilterMark, RunRecord } from '@stormglass/control';
@@ -10,6 +11,7 @@ import type { BlockStore, EndedRun } from './block-store.ts';
 import { CommitReader } from './key-commits.ts';
 import { type LostUpdateMark, lostUpdatesIn, lostUpdatesOfTrace } from './lost-update-marks.ts';
 import { pinnedTrace } from './pins.ts';
+import { REPEATED_FIELD, repeatersIn } from './repeated-request-marks.ts';
 import { isSettled, type RecordedRead, staleAmong, staleKeysOfTrace } from './stale-reads.ts';
 import {
   blocksOfRuns,
@@ -67,12 +69,14 @@ function marksFrom(
     kinds.includes('invocation.started') &&
     kinds.includes('invocation.finished') &&
     !kinds.includes('events.omitted');
+  const repeated = own.flatMap((one) => (one.kind === 'log' ? (one.repeatedRequest ?? []) : []));
   return {
     stale: firstFew(stale),
     siblings: firstFew(keysOf(own.filter(hasSiblings))),
     'lost-update': [
       ...new Map(lostUpdates.map((one) => [one.key, one])).values().take(KEYS_PER_MARK_MAX),
     ],
+    ...(repeated.length > 0 && { 'repeated-request': repeated.slice(0, KEYS_PER_MARK_MAX) }),
     ...(!isComplete && { incomplete: true }),
   };
 }
@@ -114,7 +118,9 @@ function marksOfBatch(
     const marks = marksFrom(
       kinds,
       keysOf(events.filter((event) => stale.has(event)).map(({ record }) => record())),
-      events.filter(({ text }) => text.includes(SIBLINGS_FIELD)).map(({ record }) => record()),
+      events
+        .filter(({ text }) => text.includes(SIBLINGS_FIELD) || text.includes(REPEATED_FIELD))
+        .map(({ record }) => record()),
       lostUpdates.byRun.get(run.id) ?? [],
     );
     const isFinal = events.every(isSettled) && !lostUpdates.open.has(run.id);
@@ -242,6 +248,7 @@ export function markedRunsFinder(
   const reader = new CommitReader(store);
   return (block) => {
     if (mark === 'siblings') return runsWithSiblingsIn(store, block);
+    if (mark === 'repeated-request') return repeatersIn(store, block);
     if (!batch.has(block))
       batch = mark === 'stale' ? staleRunsUpTo(store, block) : lostUpdateRunsUpTo(reader, block);
     return batch.get(block) ?? [];
@@ -257,6 +264,7 @@ export function markedAmong(
   if (mark === 'write-skew') return [...writeSkewsOf(store, runs).byRun.keys()];
   const blocks = blocksOfRuns(store, runs);
   if (mark === 'siblings') return blocks.flatMap((block) => runsWithSiblingsIn(store, block));
+  if (mark === 'repeated-request') return blocks.flatMap((block) => repeatersIn(store, block));
   if (mark === 'lost-update') {
     const ids = new Set(runs.map(({ run }) => run.id));
     return [...lostUpdatesIn(new CommitReader(store), blocks, ids).byRun.keys()];

@@ -15,6 +15,7 @@ import { findCachedStates } from './cached-states.ts';
 import { Database } from './database.ts';
 import { countRuns } from './find-runs.ts';
 import { newestWritesOf } from './newest-writes.ts';
+import { marksOfRuns } from './run-marks.ts';
 import { trafficFigures } from './traffic-figures.ts';
 import { overviewFigures } from './traffic-overview.ts';
 
@@ -33,6 +34,8 @@ interface Run {
   /** The version of `stock` that `load` reads; by default the stored one. */
   readonly reads?: number;
   readonly puts?: boolean;
+  /** The host of a request that it has repeated. */
+  readonly repeats?: string;
   /** Further keys that `load` reads. */
   readonly alsoReads?: readonly string[];
   readonly draft?: string;
@@ -148,6 +151,10 @@ class History {
       });
     emit('function.finished', { node: 'save', durationUs: durationMs * 1_000, status });
     if (run.puts) this.merge(this.#stored + 1, invocation);
+    if (run.repeats !== undefined) {
+      emit('fetch.finished', { node: 'save', method: 'POST', url: '', bytes: 0, durationUs: 1 });
+      emit('log', { level: 'warn', text: '', repeatedRequest: { host: run.repeats } });
+    }
     emit('invocation.finished', { status });
   }
 
@@ -445,4 +452,17 @@ test('the overview judges a quiet DAG beside a busy one, and knows nothing of un
   ]);
   expect(dags[2]).not.toHaveProperty('hits');
   expect(functions[0]).toMatchObject({ calls: 401, estimated: true });
+});
+
+test('a repeated request marks its run, which the filter finds and the figures count', () => {
+  const history = new History().second([{}, { repeats: 'pay' }, { dag: 'other', repeats: 'mail' }]);
+  const { store } = history.second();
+  expect(history.traffic().repeatedRequests).toBe(1);
+  expect(history.overview().dags[0]?.repeatedRequests).toBe(1);
+  expect(countRuns(store, { targets: [], 'repeated-request': true })).toMatchObject({ runs: 2 });
+  expect(marksOfRuns(store, store.runsOf(1)).map((one) => one['repeated-request'])).toEqual([
+    undefined,
+    [{ host: 'pay' }],
+    [{ host: 'mail' }],
+  ]);
 });

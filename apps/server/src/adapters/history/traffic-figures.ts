@@ -168,10 +168,12 @@ export function* trafficFigures(
   const listed = new Set([...hottest.map(([keyText]) => keyText), ...tried]);
   const forgottenMs = store.database.number('SELECT until_ms FROM dropped');
   const truncated = sumOf(seconds, (second) => second.truncated);
+  const repeatedRequests = (all?.requests ?? 0) > 0 ? window.countRepeatedRequests() : 0;
   return {
     seconds: seconds.length,
     ...recordFigures(seconds, query),
     requests: all && Math.round(all.requests),
+    ...(repeatedRequests > 0 && { repeatedRequests }),
     judged: sumOf(seconds, ({ judged }) => judged),
     untraced: sumOf(seconds, ({ runs, traced }) => runs - traced),
     ...(truncated > 0 && { truncated }),

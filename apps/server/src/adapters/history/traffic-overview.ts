@@ -13,6 +13,7 @@ import { KEYS_JUDGED_MAX, readFigures } from './traffic-figures.ts';
 import { TrafficInterval, type TrafficSum } from './traffic-interval.ts';
 import { increase, largest, TrafficTally } from './traffic-tally.ts';
 import { REMEMBERED_MS } from './traffic-window.ts';
+import { repeatersSince } from './repeated-request-marks.ts';
 import { SkewFinder } from './write-skew-marks.ts';
 
 const INTERVALS_MAX = 30;
@@ -68,6 +69,7 @@ class Row {
   readonly #tally = new TrafficTally();
   lostUpdates = 0;
   writeSkews = 0;
+  repeatedRequests = 0;
   isIncomplete: boolean;
 
   constructor(parts: readonly Part[] = []) {
@@ -102,6 +104,7 @@ class Row {
         lostUpdates: this.lostUpdates,
       }),
       ...(this.writeSkews > 0 && { writeSkews: this.writeSkews }),
+      ...(this.repeatedRequests > 0 && { repeatedRequests: this.repeatedRequests }),
       ...(this.isIncomplete && { incomplete: true }),
       series: Array.from({ length: runs === 0 ? 0 : intervals }, (_, at) => ({
         runs: total(byInterval.get(at) ?? [], (sum) => sum.runs),
@@ -249,6 +252,8 @@ export function* overviewFigures(
   };
   yield* countLostUpdates(store, first * 1_000, rows);
   const areAllCompared = yield* countWriteSkews(store, first * 1_000, rows);
+  for (const { run } of repeatersSince(store, first * 1_000))
+    for (const row of rowsOf(rows, run)) row.repeatedRequests += 1;
   const inDags = callsIn(rows.dag);
   const figuresOf = (name: string, row = new Row()) => row.figures(name, intervals);
   const forgottenMs = store.database.number('SELECT until_ms FROM dropped');

@@ -6,6 +6,7 @@ import { TRAFFIC_SECONDS_MAX } from '@stormglass/contract';
 import { LRUCache } from 'lru-cache';
 import type { BlockStore, EndedRun } from './block-store.ts';
 import { CommitReader } from './key-commits.ts';
+import { repeatersSince } from './repeated-request-marks.ts';
 import { searchDeadline } from './stored-events.ts';
 import { TrafficSecond } from './traffic-second.ts';
 import {
@@ -65,6 +66,12 @@ export const blocksClosedIn = (store: BlockStore, second: number): readonly numb
     .all(second * 1_000, (second + 1) * 1_000)
     .map(({ id }) => Number(id));
 
+const isCounted = ({ run }: EndedRun, selected: SelectedRuns): boolean =>
+  run.program.kind === 'dag' &&
+  run.program.id === selected.dag &&
+  run.isDryRun !== true &&
+  isSelected(codeOf(run), selected);
+
 function runsOf(store: BlockStore, selected: SelectedRuns, second: number): readonly EndedRun[] {
   const { dag } = selected;
   const closed = blocksClosedIn(store, second);
@@ -74,8 +81,7 @@ function runsOf(store: BlockStore, selected: SelectedRuns, second: number): read
   const blocks = closed.filter((block) => withDag.has(block));
   return blocks
     .flatMap((block) => store.runsOf(block).map((run) => ({ run, block })))
-    .filter(({ run: { program } }) => program.kind === 'dag' && program.id === dag)
-    .filter(({ run }) => run.isDryRun !== true && isSelected(codeOf(run), selected));
+    .filter((ended) => isCounted(ended, selected));
 }
 
 /** One query's way through its seconds, in steps, so that blocks are appended in between. */
@@ -122,6 +128,12 @@ export class TrafficWindow {
       if (isJudged) summary.judge(this.#store, nowMs);
       if (isJudged || (known === undefined && summary.runs > 0)) yield;
     }
+  }
+
+  countRepeatedRequests(): number {
+    const { last, seconds } = this.query;
+    const marked = repeatersSince(this.#store, (last - seconds + 1) * 1_000);
+    return marked.filter((ended) => isCounted(ended, this.query)).length;
   }
 
   /** Yields after each key. Returns the figures by the key's JSON text. */

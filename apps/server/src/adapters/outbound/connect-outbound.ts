@@ -33,11 +33,20 @@ function outcomeOf(result: OutboundResult<OutboundResponse>): FetchOutcome {
   };
 }
 
-const digest = ({ method, url, headers, redirect, isBase64Encoded, body }: FetchRequest): string =>
-  createHash('sha256')
+function digest(request: FetchRequest, boundary?: string): string {
+  const { method, url, headers, redirect, isBase64Encoded, body = '' } = request;
+  const parts =
+    boundary === undefined
+      ? body
+      : (isBase64Encoded ? Buffer.from(body, 'base64').toString('latin1') : body).replaceAll(
+          boundary,
+          '',
+        );
+  return createHash('sha256')
     .update(JSON.stringify([method, url, headers, redirect, isBase64Encoded]))
-    .update(body ?? '')
+    .update(parts)
     .digest('base64url');
+}
 
 /** A function that sends a `traceparent` of its own keeps it. */
 const inTrace = (

@@ -72,9 +72,14 @@ async function replaceWorker({ supervisor }: Cluster): Promise<void> {
 test('[FETCH1] a new attempt gets the recorded responses, and waits for one under way', async () => {
   const server = await start(`
     const { attempt } = cloud.invocation;
-    const same = [await post('same'), await post('same')];
+    const multipart = (part) => ({
+      headers: { 'content-type': 'multipart/form-data; boundary=cut' + attempt },
+      body: Uint8Array.from('--cut' + attempt + part, (letter) => letter.charCodeAt(0)),
+    });
+    const same = [await post('same', multipart('\\xff')), await post('same', multipart('\\xff'))];
     const names = attempt === 1 ? ['a', 'b'] : ['b', 'a'];
-    const both = Object.fromEntries(await Promise.all(names.map(async (n) => [n, await post(n)])));
+    const named = async (name) => [name, await post(name, multipart(name))];
+    const both = Object.fromEntries(await Promise.all(names.map(named)));
     return [same, both, await post('new', { body: attempt }), await post('held'), cloud.invocation]`);
   const { service } = server;
   const id = await accept(server);
@@ -94,6 +99,40 @@ test('[FETCH1] a new attempt gets the recorded responses, and waits for one unde
     replayed: true,
     request: 6,
   });
+  const warnings = events.flatMap(({ repeatedRequest }) => repeatedRequest ?? []);
+  expect(warnings).toEqual([{ host: 'a.example' }]);
+});
+
+test('[FETCH9, FETCH10] a run that plain writes overtake is marked, and gives up', async () => {
+  const server = await start(`
+    const count = await cloud.update('count', (last = 0) => last + 1);
+    await post('held', { body: count });`);
+  const { service, send } = server;
+  const overtake = async (requests: number): Promise<void> => {
+    await until(() => service.sent.length === requests);
+    await send('PUT', '/api/v1/keys/count', { value: 100 * requests });
+    service.release();
+  };
+  const id = await accept(server);
+  for (let requests = 1; requests <= 12; requests += 1) await overtake(requests);
+  expect(await resultOf(server, id)).toMatchObject({ status: 503, key: 'count' });
+  const { events } = (await send('GET', `/api/v1/invocations/${id}/trace`)).json();
+  expect(events.filter(({ kind }: { kind: string }) => kind === 'log')).toMatchObject([
+    { level: 'warn', repeatedRequest: { host: 'a.example', key: 'count' } },
+  ]);
+  const nodes = [
+    { id: 'f', function: 'f' },
+    { id: 'pause', wait: {} },
+  ];
+  await send('PUT', '/api/v1/dags/d', { nodes, edges: [{ from: 'f', to: 'pause' }] });
+  const waiting = (await send('POST', '/api/v1/dags/d/invocations', {}, ASYNC)).json().invocation;
+  await overtake(13);
+  await until(() => service.sent.length === 14);
+  service.release();
+  const run = async () => (await send('GET', `/api/v1/invocations/${waiting}`)).json();
+  await expect.poll(run).toMatchObject({ status: 'suspended', attempts: 2 });
+  await send('POST', `/api/v1/invocations/${waiting}/resume`, { node: 'pause' });
+  await expect.poll(run).toMatchObject({ status: 'succeeded', attempts: 2 });
 });
 
 test('[FETCH2, FETCH3] an accepted invocation keeps its responses over a restart, up to 1 MB', async () => {

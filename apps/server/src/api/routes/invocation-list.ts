@@ -110,6 +110,9 @@ const listQuery = pageQuery.extend({
   siblings: mark('Traced runs that read a register with siblings, or left one.'),
   'lost-update': mark('Traced runs whose put of a key missed a write since their read of it.'),
   'write-skew': mark('Traced runs that missed a write of another run, which missed one of theirs.'),
+  'repeated-request': mark(
+    'Traced runs of which an abandoned attempt sent a request that the last did not repeat.',
+  ),
   with: oneOf(['marks', 'total']).describe('`marks`, `total` or both: adds these fields.'),
 });
 

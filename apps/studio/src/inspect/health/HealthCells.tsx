@@ -48,7 +48,8 @@ export function RunBars({ row }: { readonly row: TrafficRow | undefined }) {
 }
 
 const CHECKED =
-  'Traced runs are marked for lost updates, write skew, stale reads and siblings. Their results are not checked.';
+  'Traced runs are marked for lost updates, write skew, repeated requests, stale reads and siblings. ' +
+  'Their results are not checked.';
 
 interface MarksProps {
   readonly row: TrafficRow | undefined;

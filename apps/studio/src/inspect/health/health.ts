@@ -39,9 +39,14 @@ function refusedText(row: TrafficRow): string {
 
 /** The worst first. */
 export function marksOf(row: TrafficRow): readonly HealthMark[] {
-  const { lostUpdates = 0, writeSkews = 0, stale = 0, siblings = 0 } = row;
+  const { lostUpdates = 0, writeSkews = 0, repeatedRequests = 0, stale = 0, siblings = 0 } = row;
   const failures = failuresOf(row);
   const marks: readonly (HealthMark | false)[] = [
+    repeatedRequests > 0 && {
+      text: `repeated requests in ${countText(repeatedRequests, 'run')}`,
+      tone: 'danger',
+      filter: { 'repeated-request': true },
+    },
     lostUpdates > 0 && {
       text: lostText(row, 'lost update'),
       tone: 'danger',
@@ -82,7 +87,9 @@ export function unmarkedText(row: TrafficRow): string {
 }
 
 const harmOf = (row?: TrafficRow): number =>
-  row ? (row.lostUpdates ?? 0) + (row.writeSkews ?? 0) + failuresOf(row) : 0;
+  row
+    ? (row.lostUpdates ?? 0) + (row.writeSkews ?? 0) + (row.repeatedRequests ?? 0) + failuresOf(row)
+    : 0;
 const warningsOf = (row?: TrafficRow): number =>
   (row?.stale ?? 0) + (row?.siblings ?? 0) + refusedOf(row);
 
@@ -101,6 +108,8 @@ export interface HealthHeadline {
 function harmText(row: TrafficRow): string {
   if ((row.lostUpdates ?? 0) > 0) return `lost ${lostText(row, 'update')}`;
   const ofAll = `of ${countText(row.runs, 'run')}`;
+  if (row.repeatedRequests !== undefined)
+    return `repeated requests in ${row.repeatedRequests.toLocaleString('en')} ${ofAll}`;
   return row.writeSkews === undefined
     ? `failed ${row.failed.toLocaleString('en')} ${ofAll}`
     : `had write skew in ${row.writeSkews.toLocaleString('en')} ${ofAll}`;

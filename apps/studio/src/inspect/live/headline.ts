@@ -109,6 +109,16 @@ function noRunsHeadline({ of, seconds, lostBefore }: Counted): Headline {
   return { tone: 'calm', figure: { text: 'No runs' }, ending };
 }
 
+const repeatsHeadline = (traffic: Counted, count: number): Headline => ({
+  tone: 'danger',
+  figure: {
+    text: `${count.toLocaleString('en')} of ${countText(traffic.runs, 'run')}`,
+    href: runsOf(traffic, { 'repeated-request': true }),
+  },
+  ending: 'repeated a request.',
+  note: 'A service may have acted twice. The log of each run names the host and the remedies.',
+});
+
 function failuresHeadline(traffic: Counted): Headline {
   const { runs, failed, nodes } = traffic;
   const node = mostOf(nodes, ({ errors }) => errors);
@@ -123,13 +133,15 @@ function failuresHeadline(traffic: Counted): Headline {
 }
 
 /**
- * Lost updates come before failures, because no caller is told of them.
+ * Lost updates and repeated requests come before failures, because no caller is told of them.
  * @param about the key whose loss a draft or a new version may have repaired
  */
 export function headlineOf(traffic: Counted, about?: string): Headline {
   const { runs, failed, judged, nodes } = traffic;
   const loss = worstLossOf(traffic);
   if (loss !== undefined) return lossHeadline(traffic, loss);
+  if (traffic.repeatedRequests !== undefined)
+    return repeatsHeadline(traffic, traffic.repeatedRequests);
   if (failed > 0) return failuresHeadline(traffic);
   if (runs === 0) return noRunsHeadline(traffic);
   const kept = keptOf(traffic, about);

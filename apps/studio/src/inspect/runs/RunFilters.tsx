@@ -30,6 +30,7 @@ const rareNames = [
 const markLabels = {
   'lost-update': 'a lost update',
   'write-skew': 'write skew',
+  'repeated-request': 'a repeated request',
   stale: 'a stale read',
   siblings: 'siblings',
   restarted: 'a restart',

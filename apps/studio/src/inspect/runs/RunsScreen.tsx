@@ -71,9 +71,14 @@ export function RunsScreen() {
     ({ invocations }) => invocations,
     ({ invocation }) => invocation,
   );
-  const needsTraces = ['lost-update', 'write-skew', 'stale', 'siblings', 'node'].some(
-    (name) => name in filters,
-  );
+  const needsTraces = [
+    'lost-update',
+    'write-skew',
+    'repeated-request',
+    'stale',
+    'siblings',
+    'node',
+  ].some((name) => name in filters);
   const history = newest?.history;
   return (
     <Page title="Runs" section="Runs">

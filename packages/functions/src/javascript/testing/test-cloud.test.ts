@@ -121,7 +121,7 @@ test('an option that a method lacks is logged once, and the call goes on', async
   ]);
 });
 
-test('a call has one key in every attempt, retry, segment and retried run, and no other call has it', () => {
+test('[FETCH8] a call has one key in every attempt, retry and retried run, and it alone', () => {
   const keyAt = (address: string, firstRun?: string) =>
     makeCloud(0, address, firstRun).invocation.key;
   const key = keyAt('e1#i1.1.pay[3]/card');

@@ -5,6 +5,9 @@
  * Items begin in their order, and a failure stops only later ones. So the failure of a list is always that of
  * its first failing item, however the list is shared. An item that waits keeps its place in `concurrency`,
  * and a list with waits is not shared, so the next segment meets the items that have begun first.
+ *
+ * In a sequential attempt, the items that have sent unsafe requests before go ahead of the others. They then
+ * read what they had read side by side, and make the same requests.
  */
 import {
   type EncodedValue,
@@ -51,6 +54,8 @@ export interface ListCall {
   readonly continuesOnError: boolean;
   /** How many items may have begun and not ended. */
   readonly places: number;
+  /** The indexes of the items that go ahead. Such a list has one chain, and no item of it waits. */
+  readonly ahead: ReadonlySet<number>;
   readonly runItem: RunStep;
   readonly loadParts: (parts: string[], then: (loaded: LoadedParts) => void) => void;
   /** The next segment may meet a machine of the last release, which needs an entry for each item. */
@@ -62,6 +67,14 @@ export const resultsTooLarge = (path: string): Failure => ({
   node: path,
   detail: `The results of ${path} take more than ${COMPOSED_LENGTH_MAX / 2 ** 20} MB as JSON. Return less.`,
 });
+
+/** The indexes of the list's items that are, or contain, one of these calls. */
+export const itemsAmong = (list: string, paths: readonly string[] = []): ReadonlySet<number> =>
+  new Set(
+    paths
+      .filter((path) => path.startsWith(`${list}[`))
+      .map((path) => Number.parseInt(path.slice(list.length + 1), 10)),
+  );
 
 interface Chain {
   readonly steps: Steps;
@@ -84,6 +97,8 @@ export class Chains {
   /** Places that no chain has, since a sequential attempt has one chain. */
   #sparePlaces: number;
   #length: number;
+  /** The items that go ahead and have not begun. */
+  readonly #ahead: Iterator<number, undefined>;
   #begun = 0;
   /** Items beyond this index of the list are not needed. */
   #lastIndex = Infinity;
@@ -99,6 +114,9 @@ export class Chains {
     this.#length = this.#done?.length ?? 0;
     this.#sparePlaces = list.places - share.chains;
     this.#then = then;
+    this.#ahead = list.ahead
+      .values()
+      .filter((at) => at < share.items.length && at <= this.#lastIndex);
   }
 
   start(session: Session): void {
@@ -125,13 +143,14 @@ export class Chains {
     const { step, port, continuesOnError, runItem } = this.#list;
     const { share, shares, items } = this.#share;
     this.#passEnded();
-    const at = this.#begun;
+    const ahead = this.#ahead.next().value;
+    const at = ahead ?? this.#begun;
     const index = share + at * shares;
     if (at === items.length || index > this.#lastIndex) {
       this.#end(chain, session);
       return;
     }
-    this.#begun += 1;
+    if (ahead === undefined) this.#begun += 1;
     chain.index = index;
     const item = {
       frame: step.frame,
@@ -152,12 +171,17 @@ export class Chains {
     );
   }
 
-  /** Takes the results of the next items for as long as earlier segments have them. */
+  /** Passes the next items for as long as they go ahead, or earlier segments have their results. */
   #passEnded(): void {
     const { frame, id } = this.#list.step;
     const { share, shares, items } = this.#share;
-    while (frame.given !== undefined && this.#begun < items.length) {
+    while (this.#begun < items.length) {
       const index = share + this.#begun * shares;
+      if (this.#list.ahead.has(index)) {
+        this.#begun += 1;
+        continue;
+      }
+      if (frame.given === undefined) return;
       const undone = nextUndone(this.#done, index);
       if (undone > index) {
         this.#begun = Math.min(items.length, Math.ceil((undone - share) / shares));

@@ -40,7 +40,7 @@ import { isNew, outcomeOfGiven, pending, recalled, returned } from '../given-cal
 import { type Call, type Callings, type LocalAttempt, OUTERMOST } from '../local-attempt.ts';
 import { Retries } from '../retries.ts';
 import { stallsIn, type TimeOuts } from '../time-outs.ts';
-import { Chains, type ListCall } from './chains.ts';
+import { Chains, itemsAmong, type ListCall } from './chains.ts';
 import {
   failedAt,
   type Frame,
@@ -317,8 +317,10 @@ export class NestedRunner {
     const { each, continueOnError, concurrency: places = FLOW_LIMITS.concurrencyDefault } = node;
     const port = must(each, `${node.id} goes through a list`);
     const continuesOnError = continueOnError === true;
+    const mayWait = node.dag !== undefined && step.frame.given !== undefined;
     return {
       ...{ step, port, places, continuesOnError },
+      ahead: itemsAmong(step.id.path, mayWait ? [] : step.frame.local.start.senders),
       runItem: this.#nestedCall(node),
       loadParts: (parts, then) => this.requests.loadParts(step.frame.local, step.id, parts, then),
       isUpgrading: this.#options.ports.isUpgrading?.() === true,

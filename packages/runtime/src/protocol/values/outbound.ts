@@ -71,6 +71,10 @@ export type OutboundAsk = z.infer<typeof outboundAsk>;
 export const isSafeRequest = ({ method }: FetchRequest): boolean =>
   method === 'GET' || method === 'HEAD' || method === 'OPTIONS';
 
+/** An unsafe request as a run's log names it. */
+export const unsafeRequest = z.object({ node: z.string(), method: z.string(), host: z.string() });
+export type UnsafeRequest = z.infer<typeof unsafeRequest>;
+
 export const fetchFailed = (message: string): OutboundError => ({
   type: 'error',
   code: 'fetch-failed',

@@ -28,6 +28,10 @@ export const invocationAnswer = z.object({
   workers: z.array(z.string()).readonly().optional(),
   /** The run has not ended: it is suspended, and `results` is empty. */
   checkpoint: givenOutcomes.optional(),
+  /**
+   * With the failure of an accepted run that has sent an unsafe request: the validations that it has lost.
+   */
+  lostValidations: z.number().optional(),
 });
 export type InvocationAnswer = z.infer<typeof invocationAnswer>;
 

@@ -30,5 +30,10 @@ export const lostReason = (cause: string): RestartReason => ({
 });
 
 /** The attempts of an accepted invocation that is sent again, and the fault that ended the last one. */
-export const earlierAttempts = z.object({ attempts: z.number(), cause: z.string() });
+export const earlierAttempts = z.object({
+  attempts: z.number(),
+  cause: z.string(),
+  /** As in an answer. */
+  lostValidations: z.number().optional(),
+});
 export type EarlierAttempts = z.infer<typeof earlierAttempts>;

@@ -158,6 +158,13 @@ export class Commits {
       then();
       return;
     }
+    this.validate(seen, (failure) =>
+      failure === undefined ? then() : this.#onFailure(invocation, failure, seen),
+    );
+  }
+
+  /** Asks whether storage still has these versions. */
+  validate(seen: Dependencies, then: (failure: Failure | undefined) => void): void {
     const { ring, requests } = this.#options;
     validateReads(
       seen,
@@ -171,7 +178,7 @@ export class Commits {
             { retryMs: REQUEST_RETRY_MS },
           ),
       },
-      (failure) => (failure === undefined ? then() : this.#onFailure(invocation, failure, seen)),
+      then,
     );
   }
 

@@ -1,7 +1,7 @@
 /**
- * Takes and renews the locks of runs that have lost a validation (docs/protocol.md#validation). Nothing waits
- * for a lock to be given back: one that is not renewed lapses. Each renewal also looks whether another try of
- * the run's request has ended, which makes the locks needless.
+ * Takes and renews the locks of runs that have lost a validation, or are about to send an unsafe request
+ * (docs/protocol.md#validation). Nothing waits for a lock to be given back: one that is not renewed lapses.
+ * Each renewal also looks whether another try of the run's request has ended, which makes the locks needless.
  */
 import {
   compareTexts,
@@ -12,7 +12,7 @@ import {
   type VectorClock,
 } from '@stormglass/core';
 import { differingParts } from '../../idempotency/request-identity.ts';
-import { LOCK_RENEWAL_MS } from '../../limits.ts';
+import { LOCK_EXTENSION_MS, LOCK_LIFE_MS, LOCK_RENEWAL_MS } from '../../limits.ts';
 import type { Requests } from '../../messaging/requests.ts';
 import type { Ownership } from '../../ports/ownership.ts';
 import type { Ports } from '../../ports/ports.ts';
@@ -20,6 +20,7 @@ import type { Cancel } from '../../ports/timers.ts';
 import { SCHEDULER, storageAddress } from '../../protocol/address.ts';
 import type { StorageReply } from '../../protocol/from-storage.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
+import { type Conflict, isConflict } from '../../protocol/values/conflict.ts';
 import type { InvocationAnswer } from '../../protocol/values/request-identity.ts';
 import { type Invocation, lockHolderOf } from '../state/invocation.ts';
 
@@ -33,10 +34,18 @@ interface RunLocksOptions {
   readonly onAnswered: (invocation: Invocation, earlier: InvocationAnswer) => void;
 }
 
+interface Ask {
+  readonly owner: StorageId;
+  readonly message: MessageOf<'storage.lock'>;
+}
+
 interface Locking {
   readonly invocation: Invocation;
-  /** The requests so far, by owner. All but the last are granted. */
-  readonly asked: Map<StorageId, MessageOf<'storage.lock'>>;
+  /** The requests so far. All but the pending one are granted. */
+  readonly asked: Set<Ask>;
+  pending: Ask | undefined;
+  readonly held: Set<Key>;
+  cancelPatience: Cancel | undefined;
   cancelRenewal: Cancel | undefined;
   /** The number of the latest look-up of the run's idempotency key. */
   recall: number | undefined;
@@ -55,33 +64,151 @@ export class RunLocks {
     return this.#byRun.has(invocation);
   }
 
-  /** Asks the keys' owners in turn, for a run that has no locks. `then` gets the keys' versions. */
-  take(invocation: Invocation, keys: Iterable<Key>, then: (versions: Dependencies) => void): void {
-    const { ring, requests } = this.#options;
+  /** Whether the run holds the lock of this key, as far as this scheduler knows. */
+  holds(invocation: InvocationId, key: Key): boolean {
+    return this.#byRun.get(invocation)?.held.has(key) === true;
+  }
+
+  /**
+   * Waits for the locks of the keys, at one owner after another. The run keeps those that it holds, unless it
+   * waits too long for the others: it then gives all back and asks in order, so no two runs wait for each
+   * other. `then` gets the present versions of all its keys.
+   */
+  take(
+    invocation: Invocation,
+    keys: ReadonlySet<Key>,
+    then: (versions: Dependencies) => void,
+  ): void {
+    const locking = this.#lockingOf(invocation);
+    const again = [...locking.asked];
+    const added = this.#asksFor(locking, keys, false);
+    const bePatientFor = (delayMs: number): void => {
+      locking.cancelPatience?.();
+      if (again.length === 0) return;
+      locking.cancelPatience = this.#options.ports.timers.after(delayMs, () => {
+        this.release(invocation.id);
+        this.take(invocation, keys, then);
+      });
+    };
+    bePatientFor(LOCK_EXTENSION_MS);
+    this.#askInTurn(locking, added, new Map(), (some) => {
+      // A lock that it believes to hold may have lapsed, and gone to another run.
+      bePatientFor(LOCK_LIFE_MS);
+      this.#askInTurn(locking, again, some, (versions) => {
+        locking.cancelPatience?.();
+        then(versions);
+      });
+    });
+  }
+
+  /** Adds the locks of the keys if nobody has them. `then` gets the conflict otherwise. */
+  takeIfFree(
+    invocation: Invocation,
+    keys: ReadonlySet<Key>,
+    then: (conflict?: Conflict) => void,
+  ): void {
+    const locking = this.#lockingOf(invocation);
+    this.#askInTurn(locking, this.#asksFor(locking, keys, true), new Map(), () => then(), then);
+  }
+
+  /** Ends the run's wait for a lock. It keeps those that it holds. */
+  stopAsking(invocation: InvocationId): void {
+    const locking = this.#byRun.get(invocation);
+    if (locking?.pending === undefined) return;
+    const { pending, held, asked } = locking;
+    locking.pending = undefined;
+    locking.cancelPatience?.();
+    this.#options.requests.cancel(pending.message.request);
+    if (pending.message.keys.every((key) => held.has(key))) return;
+    asked.delete(pending);
+    this.#unlock(pending);
+    if (asked.size === 0) this.release(invocation);
+  }
+
+  /** Ends the run's locks, and its wait for them. */
+  release(invocation: InvocationId): void {
+    const locking = this.#byRun.get(invocation);
+    if (locking === undefined) return;
+    const { requests } = this.#options;
+    this.#byRun.delete(invocation);
+    locking.cancelRenewal?.();
+    locking.cancelPatience?.();
+    if (locking.recall !== undefined) requests.cancel(locking.recall);
+    for (const ask of locking.asked) this.#unlock(ask);
+  }
+
+  close(): void {
+    for (const { cancelRenewal, cancelPatience } of this.#byRun.values()) {
+      cancelRenewal?.();
+      cancelPatience?.();
+    }
+  }
+
+  #lockingOf(invocation: Invocation): Locking {
+    const known = this.#byRun.get(invocation.id);
+    if (known !== undefined) return known;
     const locking: Locking = {
       invocation,
-      asked: new Map(),
+      asked: new Set(),
+      pending: undefined,
+      held: new Set(),
+      cancelPatience: undefined,
       cancelRenewal: undefined,
       recall: undefined,
     };
-    const holder = lockHolderOf(invocation);
     this.#byRun.set(invocation.id, locking);
     this.#renewLater(locking);
-    const byOwner = Map.groupBy(keys, (key) => ring.ownerOf('user', key));
-    const parts = [...byOwner].toSorted(([a], [b]) => compareTexts(a, b)).values();
-    const versions = new Map<Key, VectorClock>();
+    return locking;
+  }
+
+  /** The requests for the keys that the run does not hold, in the order of their owners. */
+  #asksFor({ invocation, held }: Locking, keys: ReadonlySet<Key>, ifFree: boolean): readonly Ask[] {
+    const { ring, requests } = this.#options;
+    const missing = keys.values().filter((key) => !held.has(key));
+    const byOwner = Map.groupBy(missing, (key) => ring.ownerOf('user', key));
+    const sender = {
+      from: SCHEDULER,
+      invocation: lockHolderOf(invocation),
+      ...(ifFree && { ifFree }),
+    };
+    return [...byOwner]
+      .toSorted(([a], [b]) => compareTexts(a, b))
+      .map(([owner, owned]) => ({
+        owner,
+        message: { type: 'storage.lock', request: requests.nextNumber(), ...sender, keys: owned },
+      }));
+  }
+
+  /** A request that is sent again renews its locks, and is answered with the present versions. */
+  #askInTurn(
+    locking: Locking,
+    asks: readonly Ask[],
+    versions: Map<Key, VectorClock>,
+    then: (versions: Map<Key, VectorClock>) => void,
+    onTaken?: (conflict: Conflict) => void,
+  ): void {
+    const left = asks.values();
     const askNext = (): void => {
-      const part = parts.next().value;
-      if (part === undefined) {
+      const ask = left.next().value;
+      locking.pending = ask;
+      if (ask === undefined) {
         then(versions);
         return;
       }
-      const [owner, owned] = part;
-      const header = { request: requests.nextNumber(), from: SCHEDULER };
-      const message = { type: 'storage.lock', ...header, invocation: holder, keys: owned } as const;
-      locking.asked.set(owner, message);
-      requests.send(storageAddress(owner), message, (reply) => {
+      locking.asked.add(ask);
+      this.#options.requests.send(storageAddress(ask.owner), ask.message, (reply) => {
         if (reply.type !== 'storage.write-result') return;
+        const { failure } = reply;
+        if (failure !== undefined && isConflict(failure)) {
+          // A lock that had lapsed is lost too. The run notices that at its next validation.
+          for (const key of ask.message.keys) locking.held.delete(key);
+          locking.asked.delete(ask);
+          if (onTaken !== undefined) {
+            locking.pending = undefined;
+            onTaken(failure);
+            return;
+          }
+        } else for (const key of ask.message.keys) locking.held.add(key);
         for (const [key, version] of reply.versions) versions.set(key, version);
         askNext();
       });
@@ -89,29 +216,20 @@ export class RunLocks {
     askNext();
   }
 
-  /** Ends the run's locks, and its wait for them. */
-  release(invocation: InvocationId): void {
-    const locking = this.#byRun.get(invocation);
-    if (locking === undefined) return;
-    const { ports, requests } = this.#options;
-    this.#byRun.delete(invocation);
-    locking.cancelRenewal?.();
-    if (locking.recall !== undefined) requests.cancel(locking.recall);
-    for (const [owner, { request: lock, from }] of locking.asked) {
-      requests.cancel(lock);
-      ports.transport.send(storageAddress(owner), { type: 'storage.unlock', lock, from });
-    }
-  }
-
-  close(): void {
-    for (const { cancelRenewal } of this.#byRun.values()) cancelRenewal?.();
+  #unlock({ owner, message: { request: lock, from } }: Ask): void {
+    this.#options.requests.cancel(lock);
+    this.#options.ports.transport.send(storageAddress(owner), {
+      type: 'storage.unlock',
+      lock,
+      from,
+    });
   }
 
   #renewLater(locking: Locking): void {
     const { timers, transport } = this.#options.ports;
     locking.cancelRenewal = timers.after(LOCK_RENEWAL_MS, () => {
       this.#renewLater(locking);
-      for (const [owner, message] of [...locking.asked])
+      for (const { owner, message } of [...locking.asked])
         transport.send(storageAddress(owner), message);
       if (this.#byRun.get(locking.invocation.id) === locking) this.#recall(locking);
     });

@@ -17,7 +17,12 @@ import { keptGiven } from '../../protocol/values/item-results.ts';
 import type { InvocationAnswer } from '../../protocol/values/request-identity.ts';
 import type { Pieces } from '../../turns/pieces.ts';
 import { reportingNodes } from '../state/attempt.ts';
-import { type Invocation, isSentAgain, isUnrecorded } from '../state/invocation.ts';
+import {
+  type Invocation,
+  isSentAgain,
+  isUnrecorded,
+  lostWithRequests,
+} from '../state/invocation.ts';
 
 export interface AnswersOptions {
   readonly ports: Ports;
@@ -60,7 +65,11 @@ export class Answers {
   }
 
   ofFailure(invocation: Invocation, failure: Failure): InvocationAnswer {
-    return this.#answerOf(invocation, '', localFailure(invocation.plan.space, failure));
+    const answer = this.#answerOf(invocation, '', localFailure(invocation.plan.space, failure));
+    const lostValidations = isSentAgain(invocation, failure)
+      ? lostWithRequests(invocation)
+      : undefined;
+    return lostValidations === undefined ? answer : { ...answer, lostValidations };
   }
 
   /**

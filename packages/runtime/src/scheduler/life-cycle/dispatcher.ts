@@ -119,6 +119,9 @@ export class Dispatcher {
         timeoutMs,
         sliceMs,
         isSequential: invocation.isSequential ? true : undefined,
+        senders: invocation.isSequential
+          ? invocation.senders && [...invocation.senders]
+          : undefined,
         reportsStart: reportsStart ? true : undefined,
         arrivedUs: plan.hasTimedNodes ? invocation.startedUs : undefined,
         secrets: request.secrets,

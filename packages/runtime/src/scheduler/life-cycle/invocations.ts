@@ -18,6 +18,7 @@ import {
   joinDependencies,
   type Key,
   type MergedSessions,
+  must,
   NO_DEPENDENCIES,
   type NodeId,
   type ProtocolStrategies,
@@ -35,7 +36,9 @@ import {
   ENDED_ATTEMPTS_MAX,
   INVOCATIONS_MAX,
   LOCK_PROBE_MS,
+  LOCKED_TIME_SHARE_MIN,
   LOST_VALIDATIONS_MAX,
+  LOST_VALIDATIONS_WITH_REQUESTS_MAX,
   WAIT_STALL_MS,
 } from '../../limits.ts';
 import { RecentSet } from '../../messaging/recent-set.ts';
@@ -46,6 +49,7 @@ import type { StorageReply } from '../../protocol/from-storage.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
 import { isPlatformFault } from '../../protocol/values/failure.ts';
 import { lengthOfGiven } from '../../protocol/values/given.ts';
+import { isSafeRequest } from '../../protocol/values/outbound.ts';
 import { joinPaths } from '../../protocol/values/path-time.ts';
 import type { InvocationAnswer } from '../../protocol/values/request-identity.ts';
 import { lostReason, reasonOf, type RestartReason } from '../../protocol/values/restart-reason.ts';
@@ -74,7 +78,10 @@ import {
   hasBegun,
   type Invocation,
   type InvocationTerms,
+  isSentAgain,
   isUnrecorded,
+  type LostValidations,
+  lostWithRequests,
   openInvocation,
 } from '../state/invocation.ts';
 import { type Placement, workersOf } from '../state/placement.ts';
@@ -95,14 +102,18 @@ import {
 } from './late-runs.ts';
 import { rollbackOf, warnOfServerError } from './server-errors.ts';
 import { OwnFaults } from './own-faults.ts';
+import { abandonedWarnings, sequenceWarning } from './repeat-warnings.ts';
+import { RequestGate, type RequestGateOptions } from './request-gate.ts';
 import { RetiredVersions } from './retired-versions.ts';
 import { SpaceTurns } from './space-turns.ts';
 import { RunLocks } from '../commit/run-locks.ts';
 import type { Conflict } from '../../protocol/values/conflict.ts';
 import {
   causeOfConflict,
+  causeOfHeldRequest,
   causeOfSideBySide,
   gaveUp,
+  lateForLocks,
   lostAgain,
   refusedEvent,
   stillSideBySide,
@@ -180,6 +191,11 @@ export class Invocations {
   readonly #watch: AttemptWatch;
   readonly #commits: Commits;
   readonly #locks: RunLocks;
+  readonly #gateOptions: RequestGateOptions;
+  /** The gate of each run's current attempt, if that has one. */
+  readonly #gates = new Map<InvocationId, RequestGate>();
+  /** Ended runs whose answers wait for `scheduler.outbound-ended`. */
+  readonly #ending = new Map<InvocationId, readonly [Invocation, InvocationAnswer]>();
   readonly #answers: Answers;
   readonly #circumstances: Circumstances;
   readonly #ownFaults: OwnFaults;
@@ -249,19 +265,30 @@ export class Invocations {
       onLost: (invocation) =>
         this.#repeat(invocation, 'It had read a value that was not committed in the end.'),
     });
+    this.#gateOptions = {
+      timers: ports.timers,
+      locks: this.#locks,
+      commits: this.#commits,
+      onSideBySide: (invocation, key) => this.#runInSequence(invocation, key),
+      onLost: (...lost) => this.#onLostBeforeRequest(...lost),
+    };
     this.#watch = new AttemptWatch({
       ports,
       fleet,
       timeoutMs: options.attemptTimeoutMs,
       onDeadline: (invocation) => this.#onDeadline(invocation),
       onStuck: (invocation, cause) => this.#restartLost(invocation, lostReason(cause), []),
-      onStalled: ({ id }) => this.#locks.release(id),
+      // A run that has sent a request must not lose its keys to another, and its time-out bounds the wait.
+      onStalled: ({ id, senders }) => {
+        if (senders === undefined && this.#gates.get(id)?.isAsking !== true) this.#unlock(id);
+      },
     });
   }
 
   close(): void {
     this.queue.close();
     this.#watch.close();
+    for (const gate of this.#gates.values()) gate.close();
     this.#locks.close();
     this.#merging.pieces.close();
   }
@@ -439,7 +466,7 @@ export class Invocations {
     for (const { attempt } of invocations)
       if (attempt.state.status === 'locking') attempt.state = WAITING;
     for (const invocation of invocations) {
-      this.#locks.release(invocation.id);
+      this.#unlock(invocation.id);
       if (invocation.attempt.state.status === 'waiting')
         this.#park(invocation, this.#ports.clock.nowUs());
     }
@@ -452,6 +479,7 @@ export class Invocations {
       const placement = placementUnderWay(invocation.attempt);
       if (placement === undefined) continue;
       invocation.moves += 1;
+      this.#locks.release(invocation.id);
       if (this.#replaceAttempt(invocation, reason, [])) this.#park(invocation, placement.placedUs);
     }
   }
@@ -526,10 +554,28 @@ export class Invocations {
     invocation.hasOutbound = true;
     this.queue.lineOf(invocation).onWaitsOutside(invocation.attempt);
     const asked = { request, from, space, invocation: invocation.id, attempt, node, trace, ask };
-    this.#commits.whenCommitted(invocation, message, () =>
-      this.#ports.transport.send(gateway, { type: 'outbound', ...asked }),
-    );
+    const isUnsafe = ask.type === 'fetch' && !isSafeRequest(ask.fetch);
+    const send = (): void =>
+      this.#commits.whenCommitted(invocation, message, () => {
+        if (isUnsafe) invocation.senders = (invocation.senders ?? new Set<string>()).add(node);
+        this.#ports.transport.send(gateway, { type: 'outbound', ...asked });
+      });
+    if (
+      message.basis !== undefined &&
+      invocation.request.isDryRun !== true &&
+      !this.#gates.has(invocation.id)
+    )
+      this.#gates.set(invocation.id, new RequestGate(this.#gateOptions, invocation));
+    const gate = this.#gates.get(invocation.id);
+    if (gate !== undefined && isUnsafe) gate.pass(message, send);
+    else if (ask.type !== 'abort' || gate?.abort(message) !== true) send();
     this.queue.dispatch();
+  }
+
+  #unlock(id: InvocationId): void {
+    if (!this.#locks.has(id)) return;
+    this.#locks.release(id);
+    this.#gates.get(id)?.onUnlocked();
   }
 
   /** A call of the invocation has blocked a worker's thread. */
@@ -584,6 +630,7 @@ export class Invocations {
     const { attempt } = invocation;
     const placement = placementUnderWay(attempt);
     if (placement === undefined || !attempt.results.hasAllSinks) return;
+    if (this.#gates.get(invocation.id)?.defers(() => this.#commitIfComplete(invocation))) return;
     const awaited = attempt.results.awaited();
     const lost = awaited.find((node) => !placement.schedule.has(node));
     if (lost !== undefined) {
@@ -698,6 +745,7 @@ export class Invocations {
     if (invocation.isSequential) this.#fail(invocation, stillSideBySide(key));
     else {
       invocation.isSequential = true;
+      invocation.sideBySideKey = key;
       this.#repeat(invocation, causeOfSideBySide(key));
     }
   }
@@ -705,15 +753,33 @@ export class Invocations {
   /** The attempt has lost its validation. The next begins when the run has the locks of its keys. */
   #onRefused(invocation: Owned, conflict: Conflict, seen: Dependencies): void {
     if (invocation.request.trace) this.#ports.events.emit(refusedEvent(invocation, conflict, seen));
-    const lost = lostAgain(invocation, conflict, seen);
-    invocation.lost = lost;
-    if (lost.count === LOST_VALIDATIONS_MAX) {
-      this.#fail(invocation, gaveUp(lost));
+    invocation.lost = lostAgain(invocation, conflict.key, seen);
+    this.#restartForLocks(invocation, causeOfConflict(conflict), invocation.senders !== undefined);
+  }
+
+  #onLostBeforeRequest(invocation: Owned, seen: Dependencies, conflict?: Conflict): void {
+    const key = conflict?.key ?? must(seen.keys().next().value, 'a key was to be locked');
+    invocation.lost = lostAgain(invocation, key, seen, true);
+    const hasAll = [...invocation.lost.keys].every((one) => this.#locks.holds(invocation.id, one));
+    const keepsLocks = hasAll || invocation.senders !== undefined;
+    this.#restartForLocks(invocation, causeOfHeldRequest(conflict), keepsLocks);
+  }
+
+  /** @param keepsLocks no other run changes its keys then, so that it makes the same requests again */
+  #restartForLocks(invocation: Owned, cause: string, keepsLocks: boolean): void {
+    const lost = must(invocation.lost, 'the run has lost');
+    const inAllTries = lostWithRequests(invocation) ?? 0;
+    if (lost.count === LOST_VALIDATIONS_MAX || inAllTries >= LOST_VALIDATIONS_WITH_REQUESTS_MAX) {
+      this.#fail(invocation, gaveUp(Math.max(lost.count, inAllTries), lost.key));
       return;
     }
     invocation.moves += 1;
-    this.#locks.release(invocation.id);
-    this.#restart(invocation, lostReason(causeOfConflict(conflict)), []);
+    if (!keepsLocks || this.#parked !== undefined) this.#locks.release(invocation.id);
+    if (this.#replaceAttempt(invocation, lostReason(cause), [])) {
+      if (this.#parked === undefined) this.#beginWithLocks(invocation, lost);
+      else this.#begin(invocation);
+    }
+    this.queue.dispatch();
   }
 
   /** A run that has lost a validation, and has no locks, first waits for them. */
@@ -721,16 +787,24 @@ export class Invocations {
     const { id, lost } = invocation;
     if (lost === undefined || this.#parked !== undefined || this.#locks.has(id))
       this.#begin(invocation);
-    else this.#beginWithLocks(invocation, lost.keys);
+    else this.#beginWithLocks(invocation, lost);
   }
 
-  #beginWithLocks(invocation: Owned, keys: ReadonlySet<Key>): void {
+  #beginWithLocks(invocation: Owned, lost: LostValidations): void {
     invocation.attempt.state = { status: 'locking' };
     this.#watch.begin(invocation);
-    this.#locks.take(invocation, keys, (versions) => {
+    this.#locks.take(invocation, lost.keys, (versions) => {
+      const nowUs = this.#ports.clock.nowUs();
+      // In a long queue each run would send its request just before its time is over, and commit nothing.
+      const isLate =
+        deadlineUsOf(invocation) - nowUs < LOCKED_TIME_SHARE_MIN * invocation.timeoutMs * 1_000;
+      if (isLate && lost.hasHeldRequest && invocation.senders === undefined) {
+        this.#fail(invocation, lateForLocks(lost));
+        return;
+      }
       invocation.minimumVersions = joinDependencies(invocation.minimumVersions, versions);
       invocation.attempt.state = WAITING;
-      invocation.waitingSinceUs = this.#ports.clock.nowUs();
+      invocation.waitingSinceUs = nowUs;
       this.#begin(invocation);
     });
   }
@@ -830,6 +904,8 @@ export class Invocations {
   #endAttempt(invocation: Owned): void {
     const { state } = invocation.attempt;
     invocation.attempt.state = ENDED;
+    this.#gates.get(invocation.id)?.close();
+    this.#gates.delete(invocation.id);
     this.queue.delete(invocation);
     if (!('placement' in state)) return;
     this.queue.lineOf(invocation).onEnded(invocation.attempt, this.#ports.clock.nowUs() / 1_000);
@@ -882,6 +958,7 @@ export class Invocations {
   onFailed(message: MessageOf<'scheduler.failed'>): void {
     const invocation: Owned | undefined = this.current(message);
     if (invocation === undefined) return;
+    if (this.#gates.get(invocation.id)?.defers(() => this.onFailed(message))) return;
     invocation.attempt.stoppedBy = message.node;
     this.#noteResult(invocation, message);
     if (message.time !== undefined) this.queue.lineOf(invocation).onResult(message.time, false);
@@ -977,15 +1054,49 @@ export class Invocations {
     this.#completed += 1;
     this.#endAttempt(invocation);
     const next = this.#turns.leave(invocation);
-    if (invocation.hasOutbound) {
-      const isCutShort = answer.failure?.type === 'cancelled' || answer.failure?.type === 'timeout';
-      const end = { type: 'outbound-end', invocation: id, isCutShort } as const;
-      this.#ports.transport.send(invocation.request.from, end);
-    }
-    this.#answers.send(invocation, answer);
+    this.#endRequests(invocation, answer);
     this.queue.dispatch();
     for (const one of next) if (one.attempt.state.status === 'waiting') this.#begin(one);
   }
+
+  /**
+   * Answers, once the run's log has its warnings. The gateway knows which requests the attempts have shared.
+   */
+  #endRequests(invocation: Invocation, answer: InvocationAnswer): void {
+    const { id, request, attempt, hasOutbound, sideBySideKey } = invocation;
+    if (sideBySideKey !== undefined && request.trace)
+      this.#ports.events.emit(sequenceWarning(invocation, sideBySideKey));
+    const isAsked = mayHaveAbandoned(invocation, answer);
+    if (isAsked) this.#ending.set(id, [invocation, answer]);
+    if (isAsked || hasOutbound) {
+      this.#ports.transport.send(request.from, {
+        type: 'outbound-end',
+        invocation: id,
+        isCutShort: answer.failure?.type === 'cancelled' || answer.failure?.type === 'timeout',
+        ...(isAsked && { attempt: attempt.number, space: request.space }),
+      });
+    }
+    if (!isAsked) this.#answers.send(invocation, answer);
+  }
+
+  onOutboundEnded({ invocation: id, abandoned }: MessageOf<'scheduler.outbound-ended'>): void {
+    const ending = this.#ending.get(id);
+    if (ending === undefined) return;
+    this.#ending.delete(id);
+    for (const warning of abandonedWarnings(ending[0], abandoned)) this.#ports.events.emit(warning);
+    this.#answers.send(...ending);
+  }
+}
+
+/** Whether the trace ends here, and an attempt before the last may have sent an unsafe request. */
+function mayHaveAbandoned(invocation: Invocation, { failure }: InvocationAnswer): boolean {
+  const { request, attempt, senders } = invocation;
+  if (!request.trace) return false;
+  if (senders === undefined && request.earlier?.lostValidations === undefined) return false;
+  const isGivenUp = (lostWithRequests(invocation) ?? 0) >= LOST_VALIDATIONS_WITH_REQUESTS_MAX;
+  if (isSentAgain(invocation, failure) && !isGivenUp) return false;
+  // Another machine may have had an accepted run, whose attempts then count from 1 again.
+  return attempt.number > 1 || request.isAccepted === true;
 }
 
 /** Whether no flush can have taken effect, and the deadline leaves time for an equally long attempt. */

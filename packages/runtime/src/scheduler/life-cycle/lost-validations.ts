@@ -11,21 +11,34 @@ const quoted = (key: Key): string => JSON.stringify(localName(key));
 const REASONS = {
   changed: 'had changed since the run saw it',
   prepared: 'was just being written',
-  locked: 'was locked by a run that had lost before',
+  locked: 'was locked by another run',
 } as const;
 
 export const causeOfConflict = ({ key, because }: Conflict): string =>
   `Its commit was refused: ${quoted(key)} ${REASONS[because]}.`;
 
-export const lostAgain = (
+export const causeOfHeldRequest = (conflict: Conflict | undefined): string =>
+  `It began again before it sent a request: ${
+    conflict === undefined
+      ? 'its keys could not be locked at once'
+      : `${quoted(conflict.key)} ${REASONS[conflict.because]}`
+  }.`;
+
+export function lostAgain(
   { lost }: Invocation,
-  { key }: Conflict,
+  key: Key,
   seen: Dependencies,
-): LostValidations => ({
-  count: (lost?.count ?? 0) + 1,
-  key,
-  keys: new Set([...(lost?.keys ?? []), ...seen.keys(), key]),
-});
+  isBeforeRequest = false,
+): LostValidations {
+  const keys = new Set([...(lost?.keys ?? []), ...seen.keys(), key]);
+  const isCounted = !isBeforeRequest || keys.size === lost?.keys.size;
+  return {
+    count: (lost?.count ?? 0) + Number(isCounted),
+    hasHeldRequest: isBeforeRequest || lost?.hasHeldRequest === true,
+    key,
+    keys,
+  };
+}
 
 export function refusedEvent(
   { id, attempt }: Invocation,
@@ -44,7 +57,7 @@ export function refusedEvent(
   };
 }
 
-export const gaveUp = ({ count, key }: LostValidations): Failure => ({
+export const gaveUp = (count: number, key: Key): Failure => ({
   type: 'serialization-failure',
   key,
   detail:

@@ -16,7 +16,10 @@ import { SinkResults } from './sink-results.ts';
 import type { Standstills } from './standstills.ts';
 
 export type AttemptState =
-  /** The attempt before it has lost its validation, so the run waits for the locks of its keys. */
+  /**
+   * The attempt before it has lost its validation, or could not lock for a request, so the run waits for the
+   * locks of its keys.
+   */
   | { readonly status: 'locking' }
   /** For its space's turn, or for a worker. */
   | { readonly status: 'waiting' }

@@ -62,10 +62,17 @@ export interface Invocation extends InvocationTerms {
   readonly lost: LostValidations | undefined;
   /** An attempt has put a validated key side by side, so the later ones run their calls one after another. */
   readonly isSequential: boolean;
+  /** That key. */
+  readonly sideBySideKey: Key | undefined;
+  /** The paths of the calls that have sent unsafe requests, in that order. Absent without any. */
+  readonly senders: Set<string> | undefined;
 }
 
 export interface LostValidations {
+  /** It leaves out the losses before a request that have added a key, since those cannot go on for ever. */
   readonly count: number;
+  /** An attempt has ended before an unsafe request. */
+  readonly hasHeldRequest: boolean;
   /** The key of the last refusal. */
   readonly key: Key;
   /** The keys that the run locks: all that it has validated or lost on. */
@@ -105,7 +112,16 @@ export const openInvocation = (
   minimumVersions: NO_DEPENDENCIES,
   lost: undefined,
   isSequential: false,
+  sideBySideKey: undefined,
+  senders: undefined,
 });
+
+/** The validations that an accepted run has lost in all its tries, once it has sent an unsafe request. */
+export function lostWithRequests({ request, senders, lost }: Invocation): number | undefined {
+  const before = request.earlier?.lostValidations;
+  if (request.isAccepted !== true || (senders ?? before) === undefined) return undefined;
+  return (before ?? 0) + (lost?.count ?? 0);
+}
 
 /** Whether the server will send the invocation again, so that this failure is not its end. */
 export const isSentAgain = ({ request }: Invocation, failure: Failure | undefined): boolean =>

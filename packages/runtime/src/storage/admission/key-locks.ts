@@ -1,6 +1,6 @@
 /**
- * The queues of runs that have lost a validation (docs/protocol.md#validation). Locks give progress and never
- * safety, so they live in memory and lapse unless they are renewed.
+ * The queues of runs that have lost a validation, or send a request (docs/protocol.md#validation). No
+ * commit's safety rests on a lock, so they live in memory and lapse unless they are renewed.
  *
  * A request enters the queues of all its keys at once and holds when it is first in each. Runs ask the nodes
  * in one order, so no two wait for each other. The tries of one request share a place, since only one of them
@@ -60,6 +60,19 @@ export class KeyLocks {
     claim.cancelLapse = this.#timers.after(LOCK_LIFE_MS, () => this.#leave(claim));
     if (claim.place.isHeld) claim.onHeld();
     else this.#grant(claim.place);
+  }
+
+  /**
+   * Like {@link lock}, unless the request would have to wait. It then ends, and this returns a key that is
+   * taken.
+   */
+  lockIfFree(request: LockRequest): Key | undefined {
+    this.lock(request);
+    const place = this.#claims.get(request.id)?.place;
+    if (place?.isHeld === true) return undefined;
+    const taken = request.keys.find((key) => this.#firstOf(key) !== place);
+    this.unlock(request.id);
+    return taken ?? request.keys[0];
   }
 
   unlock(id: string): void {

@@ -73,6 +73,7 @@ export const storedAnswer = z.object({
   failure: failure.optional(),
   workers: z.array(z.string()).readonly().optional(),
   checkpoint: storedOutcomes.optional(),
+  lostValidations: z.number().optional(),
 });
 
 export const idempotencyRecord = z.object({

@@ -1,7 +1,8 @@
 /**
  * How data on disk is versioned.
  *
- * `STORAGE_VERSION` numbers the format of a data folder or an engine. Nothing is migrated in bulk: records carry
+ * `STORAGE_VERSION` numbers the format of a data folder or an engine. Nothing is migrated in bulk: records
+ * carry
  * their field names, a version only adds optional fields or new kinds of record, and so the schemas in this
  * folder read records of all supported versions side by side.
  *
@@ -54,6 +55,8 @@
  *    A note may be a signal, and a value that a run keeps for a wait may name its `caller`.
  *    An endpoint may say `rollbackOn5xx`, and the request of its run `on5xx`.
  *    A wait may have `cors`.
+ *    A saved response may name its `unsafe` request, an answer its `lostValidations`, a waiting run its
+ *    `restarts`.
  */
 export const STORAGE_VERSION = 13;
 

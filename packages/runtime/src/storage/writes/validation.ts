@@ -68,12 +68,17 @@ export class Validation {
 
   /** Answers with the keys' versions once the run holds the locks, and the earlier writes are durable. */
   onLock(
-    { from, request, invocation, keys }: MessageOf<'storage.lock'>,
-    reply: (versions: [Key, VectorClock][]) => void,
+    { from, request, invocation, keys, ifFree }: MessageOf<'storage.lock'>,
+    reply: (failure: Failure | undefined, versions: [Key, VectorClock][]) => void,
   ): void {
     const { locks, admission, values, ports } = this.#parts;
     const answer = (): void =>
-      this.withCurrent(keys, () => reply(keys.map((key) => [key, this.#durableVersionOf(key)])));
+      this.withCurrent(keys, () =>
+        reply(
+          undefined,
+          keys.map((key) => [key, this.#durableVersionOf(key)]),
+        ),
+      );
     const afterSaves = (): void => {
       const isSaving = keys.some((key) => values.groupCommit.pending(userKeyOf(key)) !== undefined);
       if (isSaving) values.groupCommit.save([], [], answer);
@@ -82,7 +87,14 @@ export class Validation {
     // A promise ends just before its write is joined, in the same turn.
     const onHeld = (): void =>
       admission.whenReleased(keys, () => ports.timers.atTurnEnd(afterSaves));
-    locks.lock({ id: `${from} ${request}`, holder: invocation, keys, onHeld });
+    const asked = { id: `${from} ${request}`, holder: invocation, keys, onHeld };
+    if (ifFree !== true) {
+      locks.lock(asked);
+      return;
+    }
+    const taken = locks.lockIfFree(asked);
+    if (taken !== undefined)
+      this.withCurrent([taken], () => reply(this.#conflict(taken, 'locked'), []));
   }
 
   /**

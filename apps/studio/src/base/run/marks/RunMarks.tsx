@@ -1,4 +1,7 @@
-/** The marks of a run in every list: its trigger, anomalies, stale reads, siblings and restarts. */
+/**
+ * The marks of a run in every list: its trigger, anomalies, repeated requests, stale reads, siblings and
+ * restarts.
+ */
 import type { InvocationStatus } from '@stormglass/contract';
 import { Link } from 'wouter';
 import { listedRunAddress, runsAddress, whyAddress } from '../../address/addresses.ts';
@@ -20,6 +23,7 @@ const anomalyHints = {
 
 export function RunMarks({ run }: { readonly run: InvocationStatus }) {
   const { marks, attempts, status, trigger } = run;
+  const hosts = [...new Set(marks?.['repeated-request']?.map(({ host }) => host))].join(', ');
   return (
     <span className={styles['marks']}>
       {trigger !== undefined && (
@@ -29,6 +33,16 @@ export function RunMarks({ run }: { readonly run: InvocationStatus }) {
           title={`Started by the trigger ${trigger}. Show only its runs.`}
         >
           trigger <code>{trigger}</code>
+        </Link>
+      )}
+      {hosts !== '' && (
+        <Link
+          href={listedRunAddress(run)}
+          className={badges['badge']}
+          data-tone="danger"
+          title={`The service at ${hosts} may have acted twice. The run's log says why.`}
+        >
+          repeated request <code>{hosts}</code>
         </Link>
       )}
       {anomaliesOf(run).map(({ mark, name, keys }) => (
@@ -65,7 +79,7 @@ export function RunMarks({ run }: { readonly run: InvocationStatus }) {
       {marks?.incomplete === true && status !== 'running' && status !== 'suspended' && (
         <span
           className={styles['unknown']}
-          title="Its trace is off, incomplete or still on its way, so it may have lost updates, write skew, stale reads or siblings that are not marked."
+          title="Its trace is off, incomplete or still on its way, so it may have lost updates, write skew, repeated requests, stale reads or siblings that are not marked."
         >
           unknown
         </span>
