@@ -17,6 +17,8 @@ export interface AskedValue {
   readonly kind: (typeof KINDS)[number];
   /** The texts that it is compared with. */
   readonly choices: readonly string[];
+  /** A boolean that is only tested, and not compared. Any other text than the empty one holds for it. */
+  readonly isTruth?: boolean;
 }
 
 export interface WaitAnswers {
@@ -75,11 +77,13 @@ function usesIn(text: string, as: 'truth' | 'carried'): Use[] {
 /** A part that is tested and also travels, such as a comment, is only tested for being there. */
 function askedOf(uses: readonly Use[]): AskedValue {
   const kinds = new Set(uses.map(({ kind }) => kind));
-  if (kinds.has('truth') && !kinds.has('carried')) kinds.add('boolean');
+  const isTruth = kinds.has('truth') && !kinds.has('carried') && !kinds.has('boolean');
+  if (isTruth) kinds.add('boolean');
   return {
     path: uses[0]?.path ?? [],
     kind: KINDS.findLast((kind) => kinds.has(kind)) ?? 'any',
     choices: [...new Set(uses.flatMap(({ choices }) => choices))],
+    isTruth,
   };
 }
 

@@ -36,6 +36,7 @@ interface Parsed {
 const JSON_TYPE = 'application/json';
 const YES = /^(?:true|yes|on|1)$/iu;
 const NO = /^(?:false|no|off|0|)$/iu;
+const WORD = /^\p{L}+$/u;
 const NUMBER = /^-?(?:\d+\.?\d*|\.\d+)(?:e[+-]?\d+)?$/iu;
 /** Digits alone may be a code, and so stay text. */
 const LIKE_JSON = /^\s*(?:[[{"]|(?:true|false|null)\s*$)/u;
@@ -121,7 +122,11 @@ function valueOfForm(fields: object, { asked }: WaitAnswers, isFromPage: boolean
 const withLineFeeds = (text: string): string => text.replaceAll('\r\n', '\n');
 
 /** The value as the wait's conditions need it. JSON that is no text says its own type. */
-function converted(value: unknown, { path, kind }: AskedValue, as: Parsed['as']): Result<unknown> {
+function converted(
+  value: unknown,
+  { path, kind, isTruth }: AskedValue,
+  as: Parsed['as'],
+): Result<unknown> {
   const name = path.length === 0 ? 'The answer' : fieldOf(path);
   if (kind !== 'boolean' && kind !== 'number') return succeed(value);
   if (as === 'form' && Array.isArray(value)) return fail(unreadable(`${name} is given twice.`));
@@ -131,6 +136,9 @@ function converted(value: unknown, { path, kind }: AskedValue, as: Parsed['as'])
     const isNumber = NUMBER.test(text) && Number.isFinite(Number(text));
     return isNumber ? succeed(Number(text)) : fail(unreadable(`${name} has to be a number.`));
   }
+  // Such texts have always held, and the functions behind the wait may expect them as they are.
+  const isMessage = path.length === 0 && !WORD.test(text);
+  if (isTruth === true && (YES.test(text) || isMessage) && !NO.test(text)) return succeed(value);
   if (YES.test(text) || NO.test(text)) return succeed(YES.test(text));
   return as === 'json' ? succeed(value) : fail(unreadable(`${name} has to be true or false.`));
 }

@@ -390,6 +390,8 @@ test('a link reads the answer that was meant, or refuses it and leaves the wait 
   const rows: [when: string, body: string, type: string, results: object][] = [
     ['result.ok', 'ok=false&late=True', FORM, { no: { ok: false, late: true } }],
     ['result.ok', 'ok=no', FORM, { no: { ok: false } }],
+    ['result.ok', 'ok=yes', FORM, { yes: { ok: 'yes' } }],
+    ['result.ok == true', 'ok=on', FORM, { yes: { ok: true } }],
     ['result.ok', '{"ok": true, "why": "a=b&c"}', FORM, { yes: { ok: true, why: 'a=b&c' } }],
     ['result.ok', '{"ok": true}', 'text/plain;charset=UTF-8', { yes: { ok: true } }],
     ['result.ok', '{"ok": "false"}', 'application/json', { no: { ok: false } }],

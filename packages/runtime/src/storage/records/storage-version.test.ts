@@ -20,7 +20,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   10: 'f9137e5f',
   11: '47187829',
   12: '47187829',
-  13: '4531f0f2',
+  13: '62da6a8d',
 };
 
 test('the record schemas are those of this storage version', () => {
