@@ -26,6 +26,7 @@ export {
 } from './catalog/drafts.ts';
 export { foldEqual, graphOf, haveEqualCode } from './catalog/equal-versions.ts';
 export type { DraftOptions, FunctionDrafter, FunctionLoader } from './catalog/function-ports.ts';
+export { reachOf } from './catalog/invoked-names.ts';
 export { projectOf, projectTextOf, withProject } from './catalog/function-project.ts';
 export type { Skipped } from './log/closed-backlog.ts';
 export {

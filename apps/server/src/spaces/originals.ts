@@ -9,6 +9,7 @@ import {
   idOf,
   notFound,
   type Original,
+  reachOf,
   SPACE_BOUNDS,
 } from '@stormglass/control';
 import {
@@ -26,14 +27,28 @@ import type { SpaceServices } from './space-services.ts';
 
 const RECENT_RUNS = 20;
 
+interface OriginalOptions {
+  readonly withData?: boolean | undefined;
+  /** Adds the callees of `cloud.invoke`, in no order. A copy may rename its parts, which no source follows. */
+  readonly withInvoked?: boolean;
+}
+
 /** The DAG's parts, the handlers that it or they name, and the parts of those. Each DAG follows its own. */
-function partsWithHandlers(catalog: Catalog, dag: Dag): ReturnType<Catalog['partsOf']> {
+function partsWithHandlers(
+  catalog: Catalog,
+  dag: Dag,
+  withInvoked: boolean,
+): ReturnType<Catalog['partsOf']> {
   const nodes = [...dag.nodes];
   for (const seen = new Set<OnFailure>(); ;) {
-    const { dags, functions } = catalog.partsOf({ ...dag, nodes });
+    const whole = { ...dag, nodes };
+    const { dags, functions } = withInvoked
+      ? reachOf(whole, catalog.lookup())
+      : catalog.partsOf(whole);
     const named = [dag, ...dags, ...functions].flatMap(({ onFailure }) => onFailure ?? []);
     const unseen = named.filter((one) => !seen.has(one));
-    if (unseen.length === 0) return { dags: dags.filter((one) => one !== dag), functions };
+    if (unseen.length === 0)
+      return { dags: dags.filter(({ name }) => name !== dag.name), functions };
     for (const one of unseen) seen.add(one);
     nodes.push(...unseen.map(handlerNodeOf));
   }
@@ -42,12 +57,12 @@ function partsWithHandlers(catalog: Catalog, dag: Dag): ReturnType<Catalog['part
 export async function originalOfDag(
   services: SpaceServices,
   name: string,
-  withData: boolean,
+  { withData = false, withInvoked = false }: OriginalOptions,
 ): Promise<Result<Original>> {
   const { catalog, runs, examples } = services;
   const dag = catalog.dags.find(name);
   if (dag === undefined) return fail(notFound('dag', name));
-  const { dags: subDags, functions } = partsWithHandlers(catalog, dag);
+  const { dags: subDags, functions } = partsWithHandlers(catalog, dag, withInvoked);
   const targets = [{ kind: 'dag', ids: [idOf(dag)] }] as const;
   const { runs: recent } = await runs.list({ targets }, RECENT_RUNS);
   // A dry run may be of one node, and then has that node's arguments.

@@ -104,6 +104,7 @@ function withApiServices(
     copies: new Copies(cluster, catalog, batches),
     bundles: new BundleImporter({
       ...{ cluster, catalog, triggers, batches, endpoints, draftFunction, loadFunctions },
+      suspended: parts.invocations.accepted.store.suspended,
       hasSecret: (name) => secrets.get(name) !== undefined,
     }),
   };

@@ -50,9 +50,12 @@ export const previewBundle = (
     body,
   });
 
-/** Takes back the last deploy of the space, all or nothing. */
-export const rollBack = (
+/** Takes back the last deploy of the space, or of `project`, all or nothing. */
+export function rollBack(
   client: Client,
-  options?: RequestOptions,
-): Promise<ApiResult<BundleImported>> =>
-  client.request('POST', '/api/v1/bundles/rollback', { ...options, schema: bundleImported });
+  { project, ...options }: RequestOptions & { readonly project?: string } = {},
+): Promise<ApiResult<BundleImported>> {
+  const query = project === undefined ? '' : `?project=${encodeURIComponent(project)}`;
+  const path = `/api/v1/bundles/rollback${query}`;
+  return client.request('POST', path, { ...options, schema: bundleImported });
+}

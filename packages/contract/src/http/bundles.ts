@@ -54,7 +54,9 @@ export const bundleBody = bundle.extend({
   enableTriggers: z.boolean().optional(),
   /** The bundle is a whole service: each changed function must load, and a rollback can take it back. */
   deploy: z.boolean().optional(),
-  /** Deletes the functions, DAGs and triggers that the bundle lacks. Needs `deploy`. */
+  /** Names the service, so that others can share its space. Needs `deploy`. */
+  project: z.string().min(1).max(214).optional(),
+  /** Deletes the functions, DAGs and triggers that the bundle lacks, but no other project's. Needs `deploy`. */
   prune: z.boolean().optional(),
   /** A name such as `functions/charge` → the `etag` that it must still have, or `null` if it must be free. */
   ifMatch: z.record(z.string(), z.string().nullable()).optional(),
@@ -89,9 +91,27 @@ export const bundleImported = z.object({
   formChanges: z.array(z.object({ name: z.string(), from: z.string(), to: z.string() })).optional(),
   /** Changed functions that keep their ports, though their source looks like another platform's. */
   keptPorts: z.array(z.string()).optional(),
+  /** The project whose deploy a rollback has taken back. */
+  project: z.string().optional(),
+  /** The waiting runs of each function or DAG of which a deploy or a rollback changes a part. */
+  waitingRuns: z
+    .array(
+      z.object({
+        name,
+        /** Runs at a wait, which keep their versions. */
+        suspended: z.number(),
+        /** Delayed starts that will run the new version. */
+        starts: z.number(),
+        /** Delayed starts whose values no longer fit. They will run the version that they fitted. */
+        unfitStarts: z.number(),
+      }),
+    )
+    .optional(),
   // The fields below are in the answer to a deploy only.
   /** The names that the space has and the bundle lacks. `prune` would delete them. */
   stale: names.optional(),
+  /** The bundle's names that another project had deployed last. */
+  takenOver: z.array(z.object({ name, project: z.string() })).optional(),
   /** The settings that the limits of the space have lowered. */
   lowered: z
     .array(z.object({ name, setting: z.string(), from: z.number(), to: z.number() }))

@@ -24,13 +24,22 @@ import { invalidName } from '../catalog/catalog.ts';
 import { draftOf, type FunctionDraft } from '../catalog/drafts.ts';
 import { areEqualFunctions } from '../catalog/equal-versions.ts';
 import type { DraftOptions, FunctionDrafter, FunctionLoader } from '../catalog/function-ports.ts';
+import type { SuspendedStore } from '../runs/suspended-store.ts';
 import { type BatchDependencies, digestOf } from './batch-intent.ts';
 import type { Batch, BatchWriter, Change } from './batch-writer.ts';
 import { formNotesOf, loweredIn, packagesOf, withinLimits } from './deploy-notes.ts';
-import { historyOfDeploy, namesBeyond, planRollback } from './deploys.ts';
+import { projectsIn } from './deploy-history.ts';
+import {
+  type Deployer,
+  historyOfDeploy,
+  namesBeyond,
+  planRollback,
+  takenOverBy,
+} from './deploys.ts';
 import { type Drafts, ImportPlan, pathsOf, unlessEmpty } from './import-plan.ts';
 import { IF_ABSENT, inParts, type KeyValue, keyValueOf, normalized } from './key-values.ts';
 import { secretsNamedBy } from './secret-names.ts';
+import { countWaitingRuns } from './waiting-runs.ts';
 
 /** The values of `data` are JSON text. */
 type Body = z.output<typeof bundleBody>;
@@ -40,6 +49,7 @@ interface ImporterDependencies extends BatchDependencies {
   readonly draftFunction: FunctionDrafter;
   readonly loadFunctions: FunctionLoader;
   readonly endpoints: Endpoints;
+  readonly suspended: SuspendedStore;
   readonly hasSecret: (name: string) => boolean;
 }
 
@@ -95,9 +105,17 @@ export class BundleImporter {
     return taken;
   }
 
-  /** Takes back the last deploy. */
-  rollBack(options: Pick<ImportOptions, 'isDryRun'>): Promise<Result<BundleImported>> {
-    return this.#deps.batches.write(() => planRollback(this.#deps), options);
+  /** Takes back the last deploy: of the project, or for an empty one the last that named none. */
+  rollBack(
+    options: Pick<ImportOptions, 'isDryRun'>,
+    project?: string,
+  ): Promise<Result<BundleImported>> {
+    return this.#deps.batches.write(async () => {
+      const planned = await planRollback(this.#deps, project);
+      if (!planned.ok) return planned;
+      const waitingRuns = await countWaitingRuns(this.#deps, planned.value);
+      return succeed({ ...planned.value, answer: { ...planned.value.answer, waitingRuns } });
+    }, options);
   }
 
   /** Checks and builds functions as an import does, and saves nothing. */
@@ -138,6 +156,8 @@ export class BundleImporter {
     const { cluster } = this.#deps;
     const { functions = [], triggers = [], data = [] } = body;
     if (body.prune === true && body.deploy !== true) return invalid('`prune` needs `deploy`', {});
+    if (body.project !== undefined && body.deploy !== true)
+      return invalid('`project` needs `deploy`', {});
     if (body.deploy === true && body.onConflict !== 'replace')
       return invalid('`deploy` needs `"onConflict": "replace"`', {});
     const dags = dagsOf(body);
@@ -178,7 +198,8 @@ export class BundleImporter {
       withinLimits(this.#deps.cluster.space, draftOf(dag.name, dag)),
     );
     const drafts = { functions, dags, triggers, onConflict, enableTriggers };
-    const removed = body.prune === true ? namesBeyond(this.#deps, drafts) : undefined;
+    const deployer = { project: body.project, projects: await projectsIn(this.#deps) };
+    const removed = body.prune === true ? namesBeyond(this.#deps, drafts, deployer) : undefined;
     const planned = await new ImportPlan(this.#deps, { ...drafts, removed }).make();
     // After the plan, so that no save can slip in between, and before its faults, which it may explain.
     const conflict = this.#conflictOf(body);
@@ -204,7 +225,7 @@ export class BundleImporter {
       missingSecrets: unlessEmpty([...named].filter((name) => !this.#deps.hasSecret(name))),
     };
     const batch = { ...planned.value, keys: changes, answer };
-    return body.deploy === true ? this.#asDeploy(body, drafts, batch) : succeed(batch);
+    return body.deploy === true ? this.#asDeploy(body, drafts, batch, deployer) : succeed(batch);
   }
 
   /** Resolves to the changed functions that loaded only in part. */
@@ -224,7 +245,12 @@ export class BundleImporter {
     return fail({ ...failure, detail: failure.detail + causes.join('') });
   }
 
-  async #asDeploy(body: Body, drafts: Drafts, batch: Planned): Promise<Result<Planned>> {
+  async #asDeploy(
+    body: Body,
+    drafts: Drafts,
+    batch: Planned,
+    deployer: Deployer,
+  ): Promise<Result<Planned>> {
     const { cluster } = this.#deps;
     const loaded = await this.#load(batch);
     if (!loaded.ok) return loaded;
@@ -232,12 +258,17 @@ export class BundleImporter {
     const answer = {
       ...batch.answer,
       stale:
-        body.prune === true ? undefined : unlessEmpty(pathsOf(namesBeyond(this.#deps, drafts))),
+        body.prune === true
+          ? undefined
+          : unlessEmpty(pathsOf(namesBeyond(this.#deps, drafts, deployer))),
+      takenOver: takenOverBy(batch.answer, deployer),
+      waitingRuns: await countWaitingRuns(this.#deps, batch),
       lowered: unlessEmpty(loweredIn(cluster.space, { functions: body.functions ?? [], dags })),
       packages: packagesOf(drafts.functions),
       partlyLoaded: unlessEmpty([...loaded.value]),
     };
-    return succeed({ ...batch, answer, history: await historyOfDeploy(this.#deps, drafts, batch) });
+    const history = await historyOfDeploy(this.#deps, drafts, batch, deployer);
+    return succeed({ ...batch, answer, history });
   }
 
   /** Edited functions are built together, wherever they are in the list. None begins after a failure. */

@@ -1,17 +1,22 @@
 /**
- * The last deploys of a space. Each has what its names meant just before it, which a rollback brings back.
+ * The last deploys of a space, and the project that has deployed each name last. A deploy has what its names
+ * meant just before it, which a rollback brings back.
  */
-import type { Store, StoreEntry } from '@stormglass/runtime';
+import type { StoreEntry } from '@stormglass/runtime';
 import type { ControlCluster } from '../ports/cluster.ts';
+import { mapInSlices } from '../service/map-in-slices.ts';
 import { RECORDS } from '../tables/all-tables.ts';
 import type { Deploy } from '../tables/change-records.ts';
+import type { BatchDependencies } from './batch-intent.ts';
 
 const { prefix: PREFIX, schema: deployRecord } = RECORDS.deploys;
+const { prefix: PROJECTS_KEY, schema: projectsRecord } = RECORDS.projects;
+/** For each project, so that one which is deployed at each save leaves the others their way back. */
 const DEPLOYS_KEPT = 20;
+const DEPLOYS_KEPT_IN_ALL = 200;
 const NUMBER_DIGITS = 10;
 
-const codecIn = ({ ports }: ControlCluster) =>
-  ports.codecOf((stored) => deployRecord.parse(stored));
+const LISTS = ['functions', 'dags', 'triggers'] as const;
 
 /** Changes of the server's own store, saved in one write with the end of a batch. */
 export interface HistoryChange {
@@ -19,36 +24,124 @@ export interface HistoryChange {
   readonly removed: readonly string[];
 }
 
+/** A name such as `functions/charge` → the project that has deployed it last. */
+export type Projects = ReadonlyMap<string, string>;
+
+interface Remembered {
+  readonly key: string;
+  readonly deploy: Deploy;
+}
+
+/** The path with the name that its definition has now; `undefined` if that is gone. */
+function currentPathOf({ catalog, triggers }: BatchDependencies, path: string): string | undefined {
+  const [list, name = ''] = path.split('/');
+  const now =
+    list === 'triggers'
+      ? triggers.get(name)
+      : catalog.of(list === 'dags' ? 'dag' : 'function').find(name);
+  return now && `${list}/${now.name}`;
+}
+
+const codecIn = ({ ports }: ControlCluster) =>
+  ports.codecOf((stored) => deployRecord.parse(stored));
+
 /** Oldest first. */
-const keysIn = async (store: Store): Promise<readonly string[]> =>
-  (await store.scan({ prefix: PREFIX, limit: Number.MAX_SAFE_INTEGER, isKnown: () => true })).map(
-    ({ key }) => key,
-  );
+async function deploysIn(cluster: ControlCluster): Promise<readonly Remembered[]> {
+  const { ownStore, ports } = cluster;
+  const codec = codecIn(cluster);
+  const entries = await ownStore.scan({ prefix: PREFIX, limit: Number.MAX_SAFE_INTEGER });
+  return mapInSlices(ports.turns, entries, ({ key, bytes }) => ({
+    key,
+    deploy: codec.decode(bytes),
+  }));
+}
+
+const projectsCodecIn = ({ cluster }: BatchDependencies) =>
+  cluster.ports.codecOf((stored) => projectsRecord.parse(stored));
+
+/** Of the names that exist now. A function or DAG stays with its project over a rename. */
+export async function projectsIn(deps: BatchDependencies): Promise<Projects> {
+  const bytes = await deps.cluster.ownStore.load(PROJECTS_KEY);
+  const projects = new Map<string, string>();
+  for (const [path, project] of bytes === undefined ? [] : projectsCodecIn(deps).decode(bytes)) {
+    const current = currentPathOf(deps, path);
+    if (current !== undefined) projects.set(current, project);
+  }
+  return projects;
+}
+
+/** @param changes `undefined` leaves a name to no project */
+export function entriesOfProjects(
+  deps: BatchDependencies,
+  before: Projects,
+  changes: readonly (readonly [path: string, project: string | undefined])[],
+): readonly StoreEntry[] {
+  if (changes.every(([path, project]) => before.get(path) === project)) return [];
+  const after = new Map(before);
+  for (const [path, project] of changes) {
+    if (project === undefined) after.delete(path);
+    else after.set(path, project);
+  }
+  return [{ key: PROJECTS_KEY, bytes: projectsCodecIn(deps).encode(after) }];
+}
 
 export async function changeAdding(
   cluster: ControlCluster,
   deploy: Deploy,
 ): Promise<HistoryChange> {
-  const keys = await keysIn(cluster.ownStore);
-  const number = Number(keys.at(-1)?.slice(PREFIX.length) ?? 0) + 1;
+  const all = await deploysIn(cluster);
+  const number = Number(all.at(-1)?.key.slice(PREFIX.length) ?? 0) + 1;
   const key = PREFIX + String(number).padStart(NUMBER_DIGITS, '0');
-  return {
-    saved: [{ key, bytes: codecIn(cluster).encode(deploy) }],
-    removed: keys.slice(0, -(DEPLOYS_KEPT - 1)),
-  };
+  const own = all.filter((one) => one.deploy.project === deploy.project);
+  const surplus = own.slice(0, -(DEPLOYS_KEPT - 1));
+  const removed = surplus.length > 0 ? surplus : all.slice(0, -(DEPLOYS_KEPT_IN_ALL - 1));
+  const bytes = codecIn(cluster).encode(deploy);
+  return { saved: [{ key, bytes }], removed: removed.map((one) => one.key) };
 }
 
-/** The newest deploy, and the change that forgets it. `undefined` if there is nothing to go back to. */
+/**
+ * The deploys that a rollback of the project may take back. One that names no project counts for the project
+ * that has its names, as after an upgrade, and otherwise for those that have deployed nothing.
+ */
+function deploysOf(
+  deps: BatchDependencies,
+  all: readonly Remembered[],
+  projects: Projects,
+  project: string | undefined,
+) {
+  const pathsIn = (deploy: Deploy): string[] =>
+    LISTS.flatMap((list) => deploy[list].map(({ name }) => `${list}/${name}`)).map(
+      (path) => currentPathOf(deps, path) ?? path,
+    );
+  const named = all.filter(({ deploy }) => project !== undefined && deploy.project === project);
+  const own = new Set([
+    ...named.flatMap(({ deploy }) => pathsIn(deploy)),
+    ...projects.keys().filter((path) => projects.get(path) === project),
+  ]);
+  return all.filter(({ deploy }) => {
+    if (deploy.project !== undefined) return deploy.project === project;
+    const paths = pathsIn(deploy);
+    if (own.size > 0) return paths.some((path) => own.has(path));
+    return paths.some((path) => !projects.has(path));
+  });
+}
+
+/**
+ * The newest deploy of a project. `undefined` if there is nothing to go back to.
+ * @param project empty for a folder without one, and `undefined` for whichever has deployed last
+ */
 export async function lastDeployIn(
-  cluster: ControlCluster,
-): Promise<{ readonly deploy: Deploy; readonly change: HistoryChange } | undefined> {
-  const keys = await keysIn(cluster.ownStore);
-  const key = keys.at(-1);
-  const bytes = key === undefined ? undefined : await cluster.ownStore.load(key);
-  if (key === undefined || bytes === undefined) return undefined;
-  const deploy = codecIn(cluster).decode(bytes);
-  const names = [...deploy.functions, ...deploy.dags, ...deploy.triggers];
+  deps: BatchDependencies,
+  projects: Projects,
+  project: string | undefined,
+): Promise<Remembered | undefined> {
+  const all = await deploysIn(deps.cluster);
+  const meant = project ?? all.at(-1)?.deploy.project;
+  const own =
+    meant === undefined ? all : deploysOf(deps, all, projects, meant === '' ? undefined : meant);
+  const last = own.at(-1);
+  const isFirst =
+    own.length === 1 && LISTS.every((list) => last?.deploy[list].every((one) => !one.before));
   // Going back before the first deploy would only delete the service.
-  if (keys.length === 1 && names.every(({ before }) => !before)) return undefined;
-  return { deploy, change: { saved: [], removed: [key] } };
+  return isFirst ? undefined : last;
 }

@@ -9,40 +9,94 @@ import { type Definitions, referenceTo } from '../catalog/definitions.ts';
 import type { Deploy } from '../tables/change-records.ts';
 import type { BatchDependencies } from './batch-intent.ts';
 import type { Batch, Change, Names } from './batch-writer.ts';
-import { changeAdding, type HistoryChange, lastDeployIn } from './deploy-history.ts';
-import { type Drafts, ImportPlan } from './import-plan.ts';
+import {
+  changeAdding,
+  entriesOfProjects,
+  type HistoryChange,
+  lastDeployIn,
+  type Projects,
+  projectsIn,
+} from './deploy-history.ts';
+import { type Drafts, ImportPlan, pathsOf, unlessEmpty } from './import-plan.ts';
 
 type Named = readonly { readonly name: string }[];
 
 const namesOf = (list: Named): string[] => list.map(({ name }) => name);
 
-/** The names that the space has and the drafts lack. */
-export function namesBeyond({ catalog, triggers }: BatchDependencies, drafts: Drafts): Names {
-  const beyond = (present: Named, own: Named): string[] =>
-    [...new Set(namesOf(present)).difference(new Set(namesOf(own)))].toSorted();
+/** The project that deploys, if it has a name, and those of the space's names. */
+export interface Deployer {
+  readonly project: string | undefined;
+  readonly projects: Projects;
+}
+
+const isOfAnother = ({ project, projects }: Deployer, path: string): boolean =>
+  (projects.get(path) ?? project) !== project;
+
+/** A folder without a project, such as an export, takes no project's name that it leaves as it is. */
+const pathsTakenBy = (
+  { created, updated, unchanged }: BundleImported,
+  { project }: Deployer,
+): string[] => [...created, ...updated, ...(project === undefined ? [] : unchanged)];
+
+/** The names that the space has and the drafts lack, but for those of other projects. */
+export function namesBeyond(
+  { catalog, triggers }: BatchDependencies,
+  drafts: Drafts,
+  deployer: Deployer,
+): Names {
+  const beyond = (list: keyof Names, present: Named): string[] =>
+    [...new Set(namesOf(present)).difference(new Set(namesOf(drafts[list])))]
+      .filter((name) => !isOfAnother(deployer, `${list}/${name}`))
+      .toSorted();
   return {
-    functions: beyond(catalog.functions.all(), drafts.functions),
-    dags: beyond(catalog.dags.all(), drafts.dags),
-    triggers: beyond(triggers.all(), drafts.triggers),
+    functions: beyond('functions', catalog.functions.all()),
+    dags: beyond('dags', catalog.dags.all()),
+    triggers: beyond('triggers', triggers.all()),
   };
 }
 
-/** Notes what the names of a deploy mean now. A deploy that changes nothing is not remembered. */
-export function historyOfDeploy(
-  { cluster, catalog, triggers }: BatchDependencies,
+/** The names of a deploy that another project has deployed last. */
+export const takenOverBy = (
+  answer: BundleImported,
+  deployer: Deployer,
+): BundleImported['takenOver'] =>
+  unlessEmpty(
+    pathsTakenBy(answer, deployer)
+      .filter((name) => isOfAnother(deployer, name))
+      .map((name) => ({ name, project: deployer.projects.get(name) ?? '' })),
+  );
+
+/**
+ * Notes what the names of a deploy mean now, and gives them to its project. A deploy that changes nothing
+ * is not remembered.
+ */
+export async function historyOfDeploy(
+  deps: BatchDependencies,
   drafts: Drafts,
-  batch: Omit<Batch, 'keys'>,
-): Promise<HistoryChange> | undefined {
+  batch: Batch & { readonly answer: BundleImported },
+  deployer: Deployer,
+): Promise<HistoryChange | undefined> {
+  const { project, projects } = deployer;
+  const { catalog, triggers } = deps;
   const { removed } = batch;
+  const next = [
+    ...pathsTakenBy(batch.answer, deployer).map((path) => [path, project] as const),
+    ...pathsOf(removed).map((path) => [path, undefined] as const),
+  ];
+  const ofProjects = entriesOfProjects(deps, projects, next);
   const changes = [batch.functions, batch.dags, batch.triggers, ...Object.values(removed ?? {})];
-  if (changes.flat().length === 0) return undefined;
+  if (changes.flat().length === 0)
+    return ofProjects.length === 0 ? undefined : { saved: ofProjects, removed: [] };
   const namesIn = (list: keyof Names) => [...namesOf(drafts[list]), ...(removed?.[list] ?? [])];
   const noted = (named: (name: string) => Definition | undefined) => (name: string) => {
     const before = named(name);
     return { name, before: before && referenceTo(before) };
   };
   const states = new Map(batch.triggers.map(({ name, enabled }) => [name, enabled]));
-  return changeAdding(cluster, {
+  const paths = new Set(next.map(([path]) => path));
+  const added = await changeAdding(deps.cluster, {
+    project,
+    projectsBefore: new Map(projects.entries().filter(([path]) => paths.has(path))),
     functions: namesIn('functions').map(noted(catalog.functions.named)),
     dags: namesIn('dags').map(noted(catalog.dags.named)),
     triggers: namesIn('triggers').map((name) => {
@@ -54,12 +108,30 @@ export function historyOfDeploy(
       };
     }),
   });
+  return { ...added, saved: [...added.saved, ...ofProjects] };
 }
 
-const NOTHING_BEFORE: Failure = {
+const nothingBefore = (project = ''): Failure => ({
   type: 'version-not-found',
-  detail: 'The server remembers no deploy before the last one, so nothing has changed.',
-};
+  detail: `The server remembers no deploy${project && ` of the project ${project}`} before the last one, so nothing has changed.`,
+});
+
+/** The deploy without the names that another project has deployed since, and those names. */
+function ownPartOf(whole: Deploy, deployer: Deployer) {
+  const kept: string[] = [];
+  const own = <T extends { readonly name: string }>(list: keyof Names, noted: readonly T[]): T[] =>
+    noted.filter(({ name }) => {
+      const isKept = isOfAnother(deployer, `${list}/${name}`);
+      if (isKept) kept.push(`${list}/${name}`);
+      return !isKept;
+    });
+  const deploy = {
+    functions: own('functions', whole.functions),
+    dags: own('dags', whole.dags),
+    triggers: own('triggers', whole.triggers),
+  };
+  return { deploy, kept };
+}
 
 async function versionsOf<T extends Definition>(
   definitions: Definitions<T>,
@@ -93,14 +165,25 @@ async function continuing<Draft extends { readonly name: string }, T extends Def
   }));
 }
 
-/** Brings back what the names of the last deploy meant before it, also where they have changed since. */
+/**
+ * Brings back what the names of the last deploy meant before it, also where they have changed since.
+ * @param asked as {@link lastDeployIn} takes a project
+ */
 export async function planRollback(
   deps: BatchDependencies,
+  asked: string | undefined,
 ): Promise<Result<Batch & { readonly answer: BundleImported }>> {
-  const { cluster, catalog, triggers } = deps;
-  const last = await lastDeployIn(cluster);
-  if (last === undefined) return fail(NOTHING_BEFORE);
-  const { deploy, change } = last;
+  const { catalog, triggers } = deps;
+  const projects = await projectsIn(deps);
+  const last = await lastDeployIn(deps, projects, asked);
+  if (last === undefined) return fail(nothingBefore(asked));
+  const project = last.deploy.project ?? asked;
+  // Without any project on either side, nothing tells whose deploy this was.
+  const { deploy, kept } = ownPartOf(last.deploy, {
+    project,
+    projects: project === undefined ? new Map() : projects,
+  });
+  const returned = [...(last.deploy.projectsBefore ?? [])].filter(([path]) => !kept.includes(path));
   const functions = await versionsOf(catalog.functions, deploy.functions);
   if (!functions.ok) return functions;
   const dags = await versionsOf(catalog.dags, deploy.dags);
@@ -125,14 +208,25 @@ export async function planRollback(
     enableTriggers: true,
   }).make();
   if (!planned.ok) return planned;
+  const { answer } = planned.value;
+  const gone = (answer.deleted ?? []).map((path) => [path, undefined] as const);
   return succeed({
     ...planned.value,
+    answer: {
+      ...answer,
+      unchanged: [...answer.unchanged, ...kept],
+      kept: unlessEmpty(kept),
+      project: last.deploy.project,
+    },
     functions: await continuing(planned.value.functions, catalog.functions, deploy.functions),
     dags: await continuing(planned.value.dags, catalog.dags, deploy.dags),
     triggerIds: new Map(
       deploy.triggers.flatMap(({ name, before }) => (before ? [[name, before.id]] : [])),
     ),
     keys: [],
-    history: change,
+    history: {
+      saved: entriesOfProjects(deps, projects, [...returned, ...gone]),
+      removed: [last.key],
+    },
   });
 }

@@ -23,6 +23,7 @@ import { dagWarningsOf } from '../catalog/dag-warnings.ts';
 import { type DagDraft, type FunctionDraft, withCallees, withHandler } from '../catalog/drafts.ts';
 import { handlerInUse, kindOf, refusalOfOnFailure } from '../catalog/handlers.ts';
 import { areEqualDags, areEqualFunctions } from '../catalog/equal-versions.ts';
+import { invokes } from '../catalog/invoked-names.ts';
 import type { NamedBody } from '../triggers/check-trigger.ts';
 import { routeOf } from '../triggers/triggers.ts';
 import { type BatchDependencies, digestOfTrigger } from './batch-intent.ts';
@@ -155,6 +156,7 @@ export class ImportPlan {
     if (onConflict === undefined && taken.length > 0) return fail(namesTaken(taken));
     const failure =
       this.#checkRemoved() ??
+      this.#checkInvoked() ??
       (await this.#checkDags()) ??
       this.#checkHandlers() ??
       (await this.#checkTriggers());
@@ -272,6 +274,27 @@ export class ImportPlan {
       if (gone.has(`${user}s/${name}`) || !gone.has(`${kind}s/${callee[kind]}`)) continue;
       const detail = `The ${NOUNS[kind]} ${callee[kind]} would be deleted, but ${user}s/${name} runs it. Nothing has changed.`;
       return { type: `${kind}-in-use`, detail, [kind]: callee[kind], [user]: name };
+    }
+    return undefined;
+  }
+
+  /** Finds a function that stays, and invokes a name that then leads to nothing. */
+  #checkInvoked(): Failure | undefined {
+    const { removed } = this.#drafts;
+    if (removed === undefined) return undefined;
+    const { functions, dags } = removed;
+    const staying = new Map<string, FunctionDraft>([
+      ...this.#deps.catalog.functions.all().map((one) => [one.name, one] as const),
+      ...this.#functions.drafts(),
+    ]);
+    for (const name of functions) staying.delete(name);
+    for (const name of [...functions, ...dags]) {
+      if (staying.has(name) || (this.#dagAfter(name) && !dags.includes(name))) continue;
+      const caller = staying.values().find((one) => invokes(one, name));
+      if (caller === undefined) continue;
+      const kind = functions.includes(name) ? 'function' : 'dag';
+      const detail = `The ${NOUNS[kind]} ${name} would be deleted, but functions/${caller.name} calls it with cloud.invoke. Nothing has changed.`;
+      return { type: `${kind}-in-use`, detail, [kind]: name };
     }
     return undefined;
   }

@@ -54,7 +54,8 @@ import {
   storedDag,
   storedFunction,
 } from '@stormglass/runtime';
-import { refusalDuringUpgrade } from '../service/upgrade.ts';
+import { FIND_FORMER_NAMES } from '../protocol/catalog-topics.ts';
+import { isUpgrading, refusalDuringUpgrade } from '../service/upgrade.ts';
 import { RECORDS } from '../tables/all-tables.ts';
 import type { Rename } from '../tables/change-records.ts';
 import { dropDamagedRecords } from './damaged-records.ts';
@@ -69,10 +70,17 @@ import {
   type Registration,
 } from './definitions.ts';
 import { type DagDraft, type FunctionDraft, withHandler, withLimitsOf } from './drafts.ts';
+import { earlierDefinitionsOf } from './earlier-versions.ts';
 import { handlerInUse, refusalOfOnFailure } from './handlers.ts';
+import { invokes, type Lookup, reachOf } from './invoked-names.ts';
 
 const { prefix: RENAME_KEY, schema: renameIntent } = RECORDS.rename;
 const RENAME_BYTES_MIN = 64 * 1024;
+
+const FORMER_NAMES_UNKNOWN: Failure = {
+  type: 'unavailable',
+  detail: 'The controller, which knows former names, cannot be reached. Try again.',
+};
 
 export const NOUNS = { dag: 'DAG', function: 'function' } as const;
 
@@ -122,11 +130,6 @@ export interface DefinitionBatch {
   readonly nonce: string;
   /** The drafts are former versions, which come back even if they do not fit each other. */
   readonly isUndo?: boolean;
-}
-
-interface Lookup {
-  readonly function: (name: string) => FunctionDefinition | undefined;
-  readonly dag: (name: string) => Dag | undefined;
 }
 
 interface Changes {
@@ -347,15 +350,17 @@ export class Catalog {
   readonly mayWait = (target: InvocationTarget, brought?: BroughtDefinitions): boolean =>
     target.kind === 'dag' && hasWaits(target.dag, (name) => this.lookup(brought).dag(name));
 
-  /** The DAG, followed by its sub-DAGs, and their functions; `undefined` unless it has a wait. */
+  /** The DAG, followed by all that it runs, also through `cloud.invoke`; `undefined` unless it has a wait. */
   readonly waitingDefinitionsOf = (
     target: InvocationTarget,
     brought?: BroughtDefinitions,
   ): BroughtDefinitions | undefined => {
     if (target.kind !== 'dag' || !this.mayWait(target, brought)) return undefined;
-    const { dags, functions } = this.partsOf(target.dag, this.lookup(brought));
-    return { dags: [target.dag, ...dags], functions: [...functions] };
+    return reachOf(target.dag, this.lookup(brought));
   };
+
+  readonly earlierDefinitionsOf = (program: Program, atMs: number) =>
+    earlierDefinitionsOf(this, program, atMs);
 
   /** Finds definitions by their current names, those that a request brings first. */
   lookup(brought?: BroughtDefinitions): Lookup {
@@ -408,7 +413,7 @@ export class Catalog {
 
   /**
    * Former names do not resolve here: deleting the old name after a rename must not delete the definition.
-   * @param isOfBatch the batch has checked the handlers as a whole, since two may name each other
+   * @param isOfBatch the batch has checked handlers and callers as a whole, since two may name each other
    */
   remove(
     kind: DefinitionKind,
@@ -423,9 +428,50 @@ export class Catalog {
         current &&
         (this.conflictOf(kind, name, precondition) ??
           this.#removalGuard?.(kind, current) ??
-          handlerInUse(kind, name, others));
+          handlerInUse(kind, name, others) ??
+          (isOfBatch ? undefined : this.#refusalByCallers(kind, current)));
       return refusal === undefined ? this.of(kind).remove(name) : fail(refusal);
     });
+  }
+
+  #refusalByCallers(kind: DefinitionKind, callee: Definition): Failure | undefined {
+    const { name } = callee;
+    // The name goes on leading to the function or the DAG that stays.
+    if (this.of(kind === 'dag' ? 'function' : 'dag').named(name) !== undefined) return undefined;
+    // Of those that run each other, one must be the first to go.
+    const { functions: own } = reachOf(callee, this.lookup());
+    const caller = this.functions.all().find((one) => invokes(one, name) && !own.includes(one));
+    if (caller === undefined) return undefined;
+    const detail = `The function ${caller.name} calls ${name} with cloud.invoke. Change or delete ${caller.name} first.`;
+    return { type: `${kind}-in-use`, detail, [kind]: name };
+  }
+
+  /**
+   * Lets `find` follow these names on a machine that is not the controller, which alone has the former names.
+   * Resolves with the failure if that cannot be asked.
+   */
+  async learnFormerNames(
+    names: readonly { readonly kind: DefinitionKind; readonly name: string }[],
+  ): Promise<Failure | undefined> {
+    const asked = names.filter(({ kind, name }) => !this.of(kind).follow(name));
+    if (asked.length === 0 || this.functions.hasArchive) return undefined;
+    const { machines } = this.#cluster;
+    const controller = machines.controller();
+    const ids = controller && (await machines.calls.call(controller, FIND_FORMER_NAMES, asked));
+    if (typeof ids !== 'object')
+      // A controller of the last release does not know the question.
+      return isUpgrading(this.#cluster) ? undefined : FORMER_NAMES_UNKNOWN;
+    for (const [at, { kind, name }] of asked.entries()) this.of(kind).learn(name, ids[at] ?? null);
+    return undefined;
+  }
+
+  /** Answers the other machines until the term ends. */
+  serveFormerNames(term: AbortSignal): void {
+    const idsOf = (names: readonly { kind: DefinitionKind; name: string }[]) =>
+      names
+        .map(({ kind, name }) => this.of(kind).find(name))
+        .map((one) => (one ? idOf(one) : null));
+    this.#cluster.machines.calls.serve(FIND_FORMER_NAMES, idsOf, term);
   }
 
   guardRemovals(guard: RemovalGuard): void {

@@ -127,6 +127,13 @@ export class Definitions<T extends Definition> {
     return named !== undefined;
   }
 
+  /** For such a machine too: takes the id to which the controller says that a name leads. */
+  learn(name: string, id: string | null): void {
+    if (this.#isLoaded) return;
+    if (id === null) this.#aliases.delete(name);
+    else this.#aliases.set(name, id);
+  }
+
   /** The ids of the deleted definitions that had this name: last, before a rename, or in a reference. */
   async deletedWithName(
     name: string,

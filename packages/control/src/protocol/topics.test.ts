@@ -15,7 +15,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   21: 'a0a62cec',
   22: '4a8bdf40',
   23: '505e3c36',
-  24: '2fb2646f',
+  24: 'f4b7261e',
 };
 
 const isTopic = (value: unknown): value is Topic<unknown, unknown> =>
@@ -54,6 +54,7 @@ test('no two topics have one name, and none that a release asks is gone', () => 
   );
   expect(lines).toEqual([
     'accepted: assign assigned cancel',
+    'catalog: former-names',
     'controller: closing',
     'endpoints: needed open',
     'log: closed flush offer open',

@@ -34,6 +34,7 @@ import {
   type InvocationRecord,
   runOf,
 } from './invocation-record.ts';
+import { type Followed, follow } from './follow-target.ts';
 import { KeptPrograms, type RunCatalog } from './kept-programs.ts';
 import { isPinned, lineOfRun, NEW_SEGMENT, type Run, segmentIdOfRun, segmentOf } from './run.ts';
 import type { RunRecords } from './run-records.ts';
@@ -131,7 +132,7 @@ export class AcceptedRuns {
 
   /** Resolves when the run is durable, in one write with `entries`. Only then may its 202 be sent. */
   async accept(run: Run, entries: readonly StoreEntry[] = []): Promise<void> {
-    const { saved, program, state } = run;
+    const { saved, state } = run;
     const counted = Number(mayWait(run));
     const isPinnedNow = mayWait(run) && state.status === 'queued';
     this.#withWaits += counted;
@@ -140,7 +141,7 @@ export class AcceptedRuns {
         type: 'accepted',
         entries,
         ...(isPinnedNow && {
-          pin: this.programs.pinOf(saved.target, program, saved.request?.definitions),
+          pin: this.programs.pinOf(saved.target, saved.request?.definitions),
         }),
       }));
     } finally {
@@ -215,12 +216,16 @@ export class AcceptedRuns {
     if (before === undefined || last === undefined) return 'gone';
     if (status !== 'queued' && status !== 'running') return 'gone';
     const kept = isPinned(before) ? await this.programs.definitionsOf(before) : undefined;
+    const following = isPinned(before) ? undefined : follow(this.#deps.catalog, before);
+    const followed = following instanceof Promise ? await following : following;
     const machine = schedulers.place(last.machine);
     if (machine === undefined) return 'no machine';
     const isNew = machine !== last.machine;
-    const failure = isNew && last.values === undefined && lostSecretOf(before.saved, masking);
+    const next = isNew || status === 'queued' ? followed : undefined;
+    const lostSecret = isNew && last.values === undefined && lostSecretOf(before.saved, masking);
+    const failure = next?.ok === false ? next.failure : lostSecret;
     if (failure) return take({ type: 'unsendable', failure }).then(() => 'gone' as const);
-    const binding = isNew || status === 'queued' ? this.#bindingOf(before) : undefined;
+    const binding = next?.ok === true ? this.#bindingOf(before, next.value) : undefined;
     const release = schedulers.reserve(machine);
     try {
       const { run = before } = await take({
@@ -237,23 +242,24 @@ export class AcceptedRuns {
     }
   }
 
-  /** Follows a change or rename of the target since the run was accepted, which may have brought a wait. */
-  #bindingOf(run: Run): Binding | undefined {
+  /** A change of the target since the run was accepted may have brought a wait. */
+  #bindingOf(run: Run, { earlier, ...followed }: Followed): Binding {
     const { catalog, history } = this.#deps;
     const { id, ordinal, request, waiting, isDryRun } = run.saved;
-    if (isPinned(run)) return undefined;
     const drafts = request?.definitions;
-    // A draft names its parts as they were called when it was sent.
-    const isBrought = drafts !== undefined && run.program.version === 0;
-    const target = isBrought ? run.saved.target : catalog.targetOf(run.program);
-    if (target === undefined) return undefined;
     // After a fault the trace goes on from its earlier attempts.
     const hasBegun = (segmentOf(run)?.retry?.attempts ?? 0) > 0 || waiting !== undefined;
     const firstBlock = hasBegun ? run.firstBlock : history.addStart(id, ordinal);
-    const program = catalog.programOf(target, drafts);
-    const hasWait = isDryRun !== true && catalog.mayWait(target, drafts);
-    const pin = hasWait ? this.programs.pinOf(target, program, drafts) : undefined;
-    return { target, program, firstBlock, pin };
+    if (earlier !== undefined) {
+      // A function's `onFailure` is looked up in its run's own record, since the catalog may have lost it.
+      const isOwn =
+        followed.target.kind === 'function' && earlier.functions[0]?.onFailure !== undefined;
+      const pin = this.programs.pinOfVersions(earlier, isOwn);
+      return { ...followed, firstBlock, pin, isEarlier: true };
+    }
+    const hasWait = isDryRun !== true && catalog.mayWait(followed.target, drafts);
+    const pin = hasWait ? this.programs.pinOf(followed.target, drafts) : undefined;
+    return { ...followed, firstBlock, pin };
   }
 
   #onStep(before: Run | undefined, after: Run | undefined, effects: readonly Effect[]): void {

@@ -150,8 +150,9 @@ export class FailureHandlers {
   #onFailureOf({
     target,
     definitions,
-  }: Pick<BoundRequest, 'target' | 'definitions'>): OnFailure | undefined {
-    return this.#deps.catalog.onFailureOf(target, definitions);
+    program,
+  }: Pick<BoundRequest, 'target' | 'definitions' | 'program'>): OnFailure | undefined {
+    return this.#deps.catalog.onFailureOf(target, definitions ?? program);
   }
 
   #handlingOf(

@@ -4,6 +4,7 @@
  */
 import { type InvocationId, must, type OnFailure } from '@stormglass/core';
 import { type BroughtDefinitions, type Codec, ignoreRefusal } from '@stormglass/runtime';
+import type { Lookup } from '../catalog/invoked-names.ts';
 import type { ControlCluster } from '../ports/cluster.ts';
 import type { Endpoints } from '../ports/endpoints.ts';
 import { storedDefinitions } from '../protocol/accepted-records.ts';
@@ -33,11 +34,17 @@ export interface RunCatalog {
   readonly handlerOf: (onFailure: OnFailure) => InvocationTarget;
   readonly hasWaitNodes: () => boolean;
   readonly mayWait: (target: InvocationTarget, drafts?: BroughtDefinitions) => boolean;
-  /** The DAG with its sub-DAGs and functions; `undefined` unless it has a wait. */
+  /** The DAG with all that it runs; `undefined` unless it has a wait. */
   readonly waitingDefinitionsOf: (
     target: InvocationTarget,
     drafts?: BroughtDefinitions,
   ) => BroughtDefinitions | undefined;
+  readonly lookup: (drafts?: BroughtDefinitions) => Lookup;
+  /** The program with all that it ran at that time; `undefined` if a version is gone. */
+  readonly earlierDefinitionsOf: (
+    program: Program,
+    atMs: number,
+  ) => Promise<BroughtDefinitions | undefined>;
 }
 
 interface KeptProgramsDependencies {
@@ -51,13 +58,18 @@ interface KeptProgramsDependencies {
 /** Its `entries` are empty once it is saved. Until then each new run saves them. */
 type Copy = Extract<Pin, { programKey: string }>;
 
+const versionsOf = ({ dags, functions }: BroughtDefinitions): string =>
+  [...dags, ...functions]
+    .map(({ id, name, version, nonce }) => `${id} ${name} ${version} ${nonce}`)
+    .join(' ');
+
 export class KeptPrograms {
   readonly #deps: KeptProgramsDependencies;
   readonly #cluster: ControlCluster;
   readonly #codec: Codec<BroughtDefinitions>;
   readonly #keysInMemory: () => ReadonlySet<string | undefined>;
-  /** The copies that new runs get, until the next sweep. */
-  readonly #current = new Map<Program, Copy>();
+  /** The copies that new runs get, by the versions in them, until the next sweep. */
+  readonly #current = new Map<string, Copy>();
   /** By key; the one that was used last comes last. */
   readonly #loaded = new Map<string, BroughtDefinitions>();
   #isSweepDue = false;
@@ -71,21 +83,27 @@ export class KeptPrograms {
   }
 
   /** Fixes today's versions. A draft goes into its run's own record, since no other run has it. */
-  pinOf(target: InvocationTarget, program: Program, drafts: BroughtDefinitions | undefined): Pin {
-    const known = drafts === undefined ? this.#current.get(program) : undefined;
-    if (known !== undefined) return known;
+  pinOf(target: InvocationTarget, drafts: BroughtDefinitions | undefined): Pin {
     const { dags = [], functions = [] } =
       this.#deps.catalog.waitingDefinitionsOf(target, drafts) ?? {};
+    return this.pinOfVersions({ dags, functions }, drafts !== undefined);
+  }
+
+  /** @param isOwn the definitions go into the run's own record */
+  pinOfVersions({ dags, functions }: BroughtDefinitions, isOwn = false): Pin {
+    const versions = versionsOf({ dags, functions });
+    const known = isOwn ? undefined : this.#current.get(versions);
+    if (known !== undefined) return known;
     // Executors know code by name and version, and a name may come to stand for another function. So the
     // copies get versions that no registered function has, as a draft has already.
     const renumbered = functions.map((one) =>
       one.version < 0 ? one : { ...one, version: -1 - this.#draw() },
     );
     const definitions = { dags, functions: renumbered };
-    if (drafts !== undefined) return { draft: definitions };
+    if (isOwn) return { draft: definitions };
     const programKey = [this.#draw(), this.#draw()].map((part) => part.toString(36)).join('-');
     const entries = [{ key: PREFIX + programKey, bytes: this.#codec.encode(definitions) }];
-    this.#current.set(program, { programKey, entries });
+    this.#current.set(versions, { programKey, entries });
     this.#remember(programKey, definitions);
     this.sweepLater();
     return { programKey, entries };
@@ -93,13 +111,13 @@ export class KeptPrograms {
 
   /** Call when a run is durable with its pin. @param programKey absent for a draft */
   onSaved(programKey: string | undefined): void {
-    const [program] =
+    const [versions] =
       this.#current
         .entries()
         .find(([, copy]) => copy.programKey === programKey && copy.entries.length > 0) ?? [];
     if (programKey !== undefined) {
-      if (program === undefined) return;
-      this.#current.set(program, { programKey, entries: [] });
+      if (versions === undefined) return;
+      this.#current.set(versions, { programKey, entries: [] });
     }
     // On a cluster, this has every machine open its port for the links.
     this.#deps.endpoints?.reopen().catch(this.#cluster.ports.onBug);

@@ -6,6 +6,7 @@ import { type Failure, type InvocationId, segmentIdOf, segmentOfId } from '@stor
 import {
   acceptedIdentity,
   alreadyResumed,
+  type ArgumentMap,
   atCheckpoint,
   type BroughtDefinitions,
   dueMsOf,
@@ -38,6 +39,10 @@ export interface Binding {
   readonly program: Program;
   readonly firstBlock: number;
   readonly pin?: Pin | undefined;
+  /** The sealed arguments at the ports of the target, if those may have moved. */
+  readonly arguments?: ArgumentMap | undefined;
+  /** The pin has earlier versions, since the arguments do not fit the newest. */
+  readonly isEarlier?: boolean | undefined;
 }
 
 export type RunEvent =
@@ -248,9 +253,13 @@ function dispatch(
 ): Step {
   const state = { status: 'running', segment: { ...segment, machine } } as const;
   if (binding === undefined) return { run: { ...run, state } };
-  const { target, program, firstBlock, pin } = binding;
-  const saved = { ...run.saved, target, program: program.text };
-  const bound = { saved, program, firstBlock, state };
+  const { target, program, firstBlock, pin, arguments: args } = binding;
+  const request = run.saved.request && { ...run.saved.request, ...(args && { arguments: args }) };
+  const saved = { ...run.saved, target, program: program.text, request };
+  const followed = { saved, program, firstBlock, state };
+  const bound = args === undefined ? followed : withSegment(followed, { values: undefined });
+  // Without this pin the newest versions would run, so the run waits until it can be saved.
+  if (pin !== undefined && binding.isEarlier === true) return pinned(bound, pin, nowMs);
   // Without the pin the scheduler refuses the run, which is a fault, so it comes here again.
   return pin === undefined
     ? { run: bound }

@@ -182,6 +182,7 @@ export function makeSpaceControl(deps: SpaceControlDependencies): SpaceControl {
     // A machine that has just become the controller is still loading the registry.
     { start: () => placed.remote && cluster.client.whenRegistryIsCurrent() },
     { start: () => Promise.all([deps.whenAble(), catalog.load()]) },
+    { start: (term) => placed.remote && catalog.serveFormerNames(term) },
     leading([triggers]),
     leading([apiKeys]),
     { start: (term) => batches.undoInterrupted(term) },

@@ -10,7 +10,7 @@ import {
   storedResponse,
   waitEnd,
 } from '../protocol/accepted-records.ts';
-import { batchIntent, deployRecord, renameIntent } from './change-records.ts';
+import { batchIntent, deployRecord, projectsRecord, renameIntent } from './change-records.ts';
 import {
   invitationRecord,
   leadRecord,
@@ -94,8 +94,9 @@ export const RECORDS = {
   deploys: { prefix: 'deploy/', schema: deployRecord },
   spaces: { prefix: 'space/', schema: spaceRecord },
   eras: { prefix: 'era/', schema: eraRecord },
-  // Each of these two is one record, whose key is the prefix.
+  // Each of these three is one record, whose key is the prefix.
   rename: { prefix: 'rename', schema: renameIntent },
+  projects: { prefix: 'deployed-by', schema: projectsRecord },
   batchIntent: { prefix: 'copy', schema: batchIntent },
   // These have no codec. A former name and a retried run have an id as text, a due time its run's line, and
   // the others one byte.

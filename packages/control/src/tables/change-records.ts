@@ -50,6 +50,9 @@ export const batchIntent = z.object({
 });
 export type Intent = z.infer<typeof batchIntent>;
 
+/** A name such as `functions/charge` → the project that has deployed it last. */
+export const projectsRecord = z.map(z.string(), z.string());
+
 /** Without `before` the name was free. The archive has the version. */
 const definitions = z.array(
   z.object({
@@ -59,6 +62,9 @@ const definitions = z.array(
 );
 
 export const deployRecord = z.object({
+  project: z.string().optional(),
+  /** The projects that the deploy's names had before it. */
+  projectsBefore: projectsRecord.optional(),
   functions: definitions,
   dags: definitions,
   triggers: z.array(

@@ -24,7 +24,7 @@ import { type InvocationTarget, makeProgram } from '../protocol/program.ts';
 import type { BoundRequest } from '../runs/bound-request.ts';
 import { repeat, type Scope } from '../service/repeat.ts';
 import type { Trigger } from '../tables/trigger-record.ts';
-import { bindPorts } from './open-ports.ts';
+import { bindValues } from './open-ports.ts';
 import { Lineages } from './lineages.ts';
 import { Signals, type SignalsDependencies } from './signals.ts';
 import type { Triggers } from './triggers.ts';
@@ -258,7 +258,7 @@ export class NoteRuns {
       ? { kind: 'dag', dag }
       : { kind: 'function', name: found?.name ?? name };
     const origin = { target, consistency: dag?.consistency ?? starters, note: { by } };
-    const bound = bindPorts(catalog, target, (port) => values.get(port.name));
+    const bound = bindValues(catalog, target, values);
     if (!bound.ok || atMs === undefined || atMs <= cluster.ports.nowMs()) return { origin, bound };
     return { origin, bound: { ...bound, value: { ...bound.value, startAtMs: atMs } } };
   }

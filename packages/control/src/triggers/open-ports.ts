@@ -174,3 +174,21 @@ export function bindPorts(
   const open = openPortsOf(catalog, target);
   return open.ok ? fillPorts(open.value, valueOf) : open;
 }
+
+/** @param values JSON text by port. One without a port is refused, since the target may just have changed. */
+export function bindValues(
+  catalog: Catalog,
+  target: InvocationTarget,
+  values: ReadonlyMap<string, string>,
+): Result<BoundRequest> {
+  const unused = new Set(values.keys());
+  const bound = bindPorts(catalog, target, ({ name }) => {
+    unused.delete(name);
+    return values.get(name);
+  });
+  const [parameter] = unused;
+  if (!bound.ok || parameter === undefined) return bound;
+  const name = target.kind === 'dag' ? target.dag.name : target.name;
+  const detail = `${name} has no parameter ${parameter}.`;
+  return fail({ type: 'unknown-parameter', detail, parameter });
+}

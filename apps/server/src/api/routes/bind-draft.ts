@@ -15,7 +15,15 @@ import {
   withCallees,
   withinLimits,
 } from '@stormglass/control';
-import { type Dag, type FunctionDefinition, NAME_PATTERN, validateDag } from '@stormglass/core';
+import {
+  calleeKindOf,
+  calleeOf,
+  type Dag,
+  type FunctionDefinition,
+  handlerNodeOf,
+  NAME_PATTERN,
+  validateDag,
+} from '@stormglass/core';
 import type { BroughtDefinitions } from '@stormglass/runtime';
 import * as z from 'zod';
 import { type HttpAnswer, refuseFailure } from '../../http/answer.ts';
@@ -88,6 +96,14 @@ export async function bindDraft(
   const noRoom = await catalog.refusalOfArtifacts(built.value);
   if (noRoom !== undefined) return refuseFailure(noRoom);
   const functions = built.value.map((one) => broughtFunction(catalog, one));
+  const { nodes = [], onFailure } = sent.dag ?? {};
+  const callees = [...nodes, ...(onFailure ? [handlerNodeOf(onFailure)] : [])].flatMap((node) => {
+    const [kind, callee] = [calleeKindOf(node), calleeOf(node)];
+    const isDrafted = kind === 'function' && functions.some((one) => one.name === callee);
+    return node.wait !== undefined || isDrafted ? [] : { kind, name: callee };
+  });
+  const unasked = await catalog.learnFormerNames(callees);
+  if (unasked !== undefined) return refuseFailure(unasked);
   const dag = sent.dag && broughtDag(context, name, sent.dag, functions);
   const definitions = { functions, dags: dag === undefined ? [] : [dag] };
   const find = catalog.lookup(definitions);

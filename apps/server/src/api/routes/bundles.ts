@@ -92,11 +92,11 @@ const dagBundleRoute = (context: ServerContext): Endpoint =>
     method: 'GET',
     path: '/api/v1/dags/{name}/bundle',
     tag,
-    summary: 'One DAG with its functions and sub-DAGs, and the arguments of its newest run',
+    summary: 'One DAG with all that it runs, and the arguments of its newest run',
     answers: { 200: { description: 'The bundle.', schema: bundle } },
     problems: ['dag-not-found'],
     handle: async ({ param }) => {
-      const found = await originalOfDag(context, param('name'), false);
+      const found = await originalOfDag(context, param('name'), { withInvoked: true });
       if (!found.ok) return refuseFailure(found.failure);
       const { dag, subDags, functions, arguments: args = {} } = found.value;
       const secrets = secretsNamedBy(functions);
@@ -203,7 +203,13 @@ const rollbackRoute = ({ bundles }: ServerContext): Endpoint =>
     description:
       'The functions, DAGs and triggers of the last bundle with `deploy` become what they were before it. ' +
       'Keys stay. `dryRun` answers and changes nothing.',
-    query: importQuery,
+    query: importQuery.extend({
+      project: z
+        .string()
+        .max(214)
+        .optional()
+        .describe('Takes the last deploy of this project. If empty, the last that named none.'),
+    }),
     answers: { 200: { description: 'What became of each name.', schema: bundleImported } },
     problems: [
       'version-not-found',
@@ -216,8 +222,8 @@ const rollbackRoute = ({ bundles }: ServerContext): Endpoint =>
       'version-conflict',
       'unavailable',
     ],
-    handle: async (_input, { dryRun }) =>
-      answerResult(await bundles.rollBack({ isDryRun: dryRun === 'true' }), (answer) =>
+    handle: async (_input, { dryRun, project }) =>
+      answerResult(await bundles.rollBack({ isDryRun: dryRun === 'true' }, project), (answer) =>
         json(200, answer),
       ),
   });

@@ -57,7 +57,7 @@ export const copyRoute = ({ spaces, lessons, copies, analyzeFunction }: ServerCo
       const source = spaces.admit(caller, from.space, 'read');
       if (!source.ok) return refuse(source.problem);
       return copy(
-        await source.space.use((services) => originalOfDag(services, from.dag, data ?? false)),
+        await source.space.use((services) => originalOfDag(services, from.dag, { withData: data })),
       );
     },
   });

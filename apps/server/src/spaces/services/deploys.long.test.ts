@@ -122,6 +122,92 @@ test('a prune deletes what the bundle lacks, and a rollback after a restart brin
   expect(await rollBack()).toMatchObject({ type: 'version-not-found' });
 });
 
+test('a prune and a rollback keep to their project', async () => {
+  await using app = await makeTestApp();
+  const { json, deploy, rollBack } = apiOf(app);
+  const nodes = [{ id: 'n', wait: {} }];
+  const as = (project: string | undefined, values: Record<string, number>, prune = false) =>
+    deploy({
+      project,
+      prune,
+      dags: Object.entries(values).map(([name, n]) => ({ name, nodes, timeoutMs: n })),
+    });
+  const valueOf = async (name: string) => (await json('GET', `dags/${name}`)).timeoutMs;
+  await as(undefined, { cart: 1, pay: 1 });
+  await as(undefined, { cart: 2, pay: 1 });
+  // The first deploy under a name changes nothing, and still takes its functions.
+  expect(await as('shop', { cart: 2, pay: 1 })).toMatchObject({ updated: [] });
+  await json('PATCH', 'dags/pay', { name: 'charge' });
+  await json('PUT', 'dags/loose', { nodes });
+  expect(await as('blog', { post: 1, old: 1 })).toMatchObject({ stale: ['dags/loose'] });
+  expect(await rollBack('?project=blog')).toMatchObject({ type: 'version-not-found' });
+  expect(await as('blog', { post: 2 }, true)).toMatchObject({
+    deleted: ['dags/loose', 'dags/old'],
+  });
+  expect(await as(undefined, { cart: 2 }, true)).not.toHaveProperty('deleted');
+  expect(await rollBack('?project=')).toMatchObject({ type: 'version-not-found' });
+  expect(await rollBack('?project=shop')).toMatchObject({ updated: ['dags/cart'] });
+  expect([await valueOf('cart'), await valueOf('post')]).toEqual([1, 2]);
+
+  await as('shop', { cart: 3, charge: 3 });
+  expect(await as('blog', { post: 2, cart: 4 })).toMatchObject({
+    takenOver: [{ name: 'dags/cart', project: 'shop' }],
+  });
+  expect(await rollBack('?project=shop')).toMatchObject({
+    updated: ['dags/charge'],
+    kept: ['dags/cart'],
+  });
+  expect(await rollBack()).toMatchObject({ project: 'blog', updated: ['dags/cart'] });
+  expect(await rollBack()).toMatchObject({ created: ['dags/old', 'dags/loose'] });
+  expect(await as('shop', {})).toMatchObject({
+    stale: ['dags/cart', 'dags/charge', 'dags/loose', 'dags/pay'],
+  });
+});
+
+test('a prune spares what a function invokes, and a deploy counts the runs that wait', async () => {
+  await using app = await makeTestApp();
+  const { json, deploy, rollBack } = apiOf(app);
+  const helper = (value: number) => giving('helper', value);
+  const after = code('after', `export default (cloud) => cloud.invoke('helper')`);
+  const remind = (parameters: string) => code('remind', `export default (${parameters}) => 1`);
+  const later = code(
+    'later',
+    `export default (cloud, values) => cloud.start('remind', values, { at: new Date(Date.now() + 1e9).toISOString() })`,
+  );
+  const nodes = [
+    { id: 'ok', wait: {} },
+    { id: 'after', function: 'after' },
+  ];
+  const dags = [{ name: 'order', nodes, edges: [{ from: 'ok', to: 'after' }] }];
+  await deploy({
+    functions: [helper(1), after, remind('who, note = ""'), later],
+    dags,
+    deploy: false,
+  });
+  await json('POST', 'dags/order/invocations', {});
+  for (const values of [{ who: 1 }, { who: 1, note: 1 }, { who: 'long'.repeat(1_000) }])
+    await json('POST', 'functions/later/invocations', { arguments: { values } });
+  await expect
+    .poll(() => json('GET', 'invocations?status=suspended'))
+    .toMatchObject({ invocations: [{}, {}, {}, {}] });
+  expect(await deploy({ functions: [after, later], dags, prune: true })).toMatchObject({
+    type: 'function-in-use',
+    function: 'helper',
+  });
+  expect(await deploy({ dags: [running('new', { function: 'helper' })] })).not.toHaveProperty(
+    'waitingRuns',
+  );
+  const order = { name: 'dags/order', suspended: 1, starts: 0, unfitStarts: 0 };
+  const starts = { name: 'functions/remind', suspended: 0 };
+  expect(await deploy({ functions: [helper(2), remind('who')] })).toMatchObject({
+    waitingRuns: [order, { ...starts, starts: 2, unfitStarts: 1 }],
+  });
+  expect(await rollBack()).toMatchObject({ waitingRuns: [order, { ...starts, starts: 3 }] });
+  expect(await deploy({ prune: true })).toMatchObject({
+    waitingRuns: [order, { ...starts, starts: 0, unfitStarts: 3 }],
+  });
+});
+
 test.each([
   ['a full disk', 'functions/old'],
   ['a full disk', 'deploy/0000000001'],

@@ -178,6 +178,20 @@ test('a former name is invoked through any machine', async () => {
   await addWorkers(a);
   await a.send('PATCH', '/api/v1/functions/count', { name: 'tally' });
   expect((await invoke(b, 3)).json()).toMatchObject({ result: 3 });
+
+  await addWorkers(b);
+  const nodes = [{ id: 'n', function: 'tally' }];
+  for (const name of ['inner', 'outer']) await a.send('PUT', `/api/v1/dags/${name}`, { nodes });
+  await a.send('PATCH', '/api/v1/dags/inner', { name: 'within' });
+  const run = async (machine: TestMachine, callee: object) => {
+    const draft = { dag: { nodes: [{ id: 'n', ...callee }] } };
+    return (await machine.send('POST', '/api/v1/dags/outer/invocations', { draft })).json();
+  };
+  for (const machine of [a, b]) {
+    expect(await run(machine, { dag: 'inner' })).toMatchObject({ result: 1 });
+    expect(await run(machine, { function: 'count' })).toMatchObject({ result: 1 });
+    expect(await run(machine, { dag: 'none' })).toMatchObject({ type: 'unknown-dag' });
+  }
 });
 
 test('the next controller resumes the suspended runs, on any machine, with one effect each', async () => {

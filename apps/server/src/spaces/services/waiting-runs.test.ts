@@ -212,6 +212,73 @@ test('a run keeps its versions over changes and a restart', async () => {
   expect(await cluster.ownStore.count('suspended')).toBe(0);
 });
 
+test('a run keeps what its sources invoke by name, and a later run gets the newer ones', async () => {
+  const { register, send, suspend, resume, endOf } = await start();
+  const deploy = async (parameter: string) => {
+    const source = `export default (cloud, value) => cloud.invoke('inner', { ${parameter}: value })`;
+    await register('functions/helper', { source: `export default (${parameter}) => ${parameter}` });
+    await register('dags/inner', { nodes: [{ id: 'n', function: 'helper' }] });
+    await register('functions/after', { source });
+  };
+  await deploy('a');
+  await register('dags/d', shippingWith('after'));
+  const first = await suspend();
+  await register('functions/helper', { source: 'export default (a) => a + 1' });
+  const second = await suspend();
+  await deploy('b');
+  await resume(first, 1);
+  expect(await endOf(first)).toMatchObject({ status: 'succeeded', result: 1 });
+  for (const path of ['dags/d', 'functions/after', 'dags/inner', 'functions/helper'])
+    expect(await send('DELETE', path)).toEqual({ code: 204 });
+  await resume(second, 1);
+  expect(await endOf(second)).toMatchObject({ status: 'succeeded', result: 2 });
+});
+
+test('a delayed start runs the newest version that takes its values, else the one that they fitted', async () => {
+  const first = await start();
+  const { register, send } = first;
+  const code = (name: string, source: string) =>
+    register(`functions/${name}`, { source: `export default ${source}` });
+  const names = ['fits', 'renamed', 'added', 'optional', 'moved', 'deleted'];
+  await code('helper', '(who) => `old ${who}`');
+  for (const name of names) await code(name, `(cloud, who) => cloud.invoke('helper', { who })`);
+  await code('greet', '(who) => `hi ${who}`');
+  await register('dags/flow', { nodes: [{ id: 'before', function: 'greet' }] });
+  await register('dags/gone', { nodes: [{ id: 'n', function: 'deleted' }] });
+  await code(
+    'later',
+    `(cloud, names, at) => Promise.all(names.map((name) => cloud.start(name, { who: 'ann' }, { at })))`,
+  );
+  const at = new Date(Date.now() + DAY_MS).toISOString();
+  const { result: ids } = await send('POST', 'functions/later/invocations', {
+    arguments: { names: [...names, 'flow', 'gone'], at },
+  });
+  await expect
+    .poll(() => send('GET', 'invocations?status=suspended'), { interval: 1 })
+    .toMatchObject({ invocations: ids.map(() => ({})) });
+  await code('helper', '(user) => `new ${user}`');
+  await code('fits', '(who, more = "!") => `new ${who}${more}`');
+  await code('renamed', '(user) => `new ${user}`');
+  await code('added', '(who, more) => `new ${more}`');
+  await code('optional', '(user = "nobody") => `new ${user}`');
+  await send('PATCH', 'functions/moved', { name: 'there' });
+  await code('there', '(user) => `new ${user}`');
+  await register('dags/flow', { nodes: [{ id: 'after', function: 'greet' }] });
+  for (const path of ['dags/gone', 'functions/deleted', 'functions/helper'])
+    expect(await send('DELETE', path)).toEqual({ code: 204 });
+  await first.server.app.close();
+  const { advance, endOf } = await start(first.cluster, DAY_MS + 1);
+  await advance(0);
+  const ends = await Promise.all(ids.map(endOf));
+  expect(ends.map(({ result, error }) => error ?? result)).toEqual([
+    'new ann!',
+    ...Array.from({ length: 5 }, () => 'old ann'),
+    'hi ann',
+    'old ann',
+  ]);
+  expect([ends[1].functionVersions, ends[6].dagVersion]).toEqual([{ renamed: 1 }, 2]);
+});
+
 test('a suspended run is cancelled, and keeps what it has committed', async () => {
   const { send, suspend, resume, endOf, count, outlineOf } = await start();
   const id = await suspend();

@@ -57,7 +57,9 @@ export class NestedCalls {
     const { request, from, name } = message;
     const invocation = invocations.current(message);
     if (invocation === undefined) return;
-    const found = plans.ofCallee(invocation.request, name);
+    // The new run does not have the versions that this one keeps.
+    const { space, definitions } = invocation.request;
+    const found = plans.ofCallee({ space, definitions }, name);
     const parameters = found.ok
       ? (found.value.parameters ?? found.value.definitions.get(name)?.parameters)
       : undefined;

@@ -23,12 +23,12 @@ export interface RetiredVersionsOptions {
 
 const NONE: readonly FunctionDefinition[] = [];
 
-/** The drafts of a request, and those functions of its program that the registry no longer has. */
-function broughtBy({ request, plan }: Invocation): readonly FunctionDefinition[] {
+/** The drafts of a request, and the functions of its program, any of which it may come to invoke. */
+function broughtBy({ request }: Invocation): readonly FunctionDefinition[] {
   const { space, definitions, program } = request;
   if (definitions === undefined && program === undefined) return NONE;
-  const drafts = (definitions?.functions ?? []).map((one) => ({ ...one, space }));
-  return [...drafts, ...plan.definitions.values().filter(({ version }) => version < 0)];
+  const kept = program?.functions.filter(({ version }) => version < 0) ?? [];
+  return [...(definitions?.functions ?? []), ...kept].map((one) => ({ ...one, space }));
 }
 
 export class RetiredVersions {

@@ -94,10 +94,16 @@ export class Plans {
   }
 
   /** The plan of a `cloud.invoke`: for the function of this name, or else the DAG. */
-  ofCallee({ space, definitions }: Source, name: string): Result<Plan> {
+  ofCallee({ space, definitions, program }: Source, name: string): Result<Plan> {
     const registry = this.#lookupOf({ space, definitions });
+    const isNamed = (one: { readonly name: string }): boolean => one.name === name;
+    if (program?.functions.some(isNamed) === true)
+      return this.of({ space, program, target: { function: name } });
     if (registry.function(name) !== undefined)
       return this.of({ space, definitions, target: { function: name } });
+    if (program?.dags.some(isNamed) === true)
+      return this.of({ space, program, target: { dag: name } });
+    // A DAG that the run has not kept is of today, and so are its functions.
     if (registry.dag(name) !== undefined)
       return this.of({ space, definitions, target: { dag: name } });
     const detail = `There is no function or DAG ${name}. Register it first.`;

@@ -47,6 +47,7 @@
  *    The server's own store has the ends of waits, and the results of items that have left a checkpoint.
  *    A run of a note has its lineage, and the index of due times names each run's line in the queue.
  *    The server's own store has the rounds in which a class buys.
+ *    A deploy may name its project, and the server's own store has the project of each deployed name.
  *    A function may have `warnings`.
  *    The request and the commit record of a key trigger's run name it as `watch`.
  *    An edge may be `required`, and its DAG is then stored so that earlier releases cannot read it.

@@ -1,0 +1,79 @@
+/**
+ * Puts together, from the archive, the definitions with which a run was accepted.
+ */
+import type { Dag, FunctionDefinition } from '@stormglass/core';
+import type { BroughtDefinitions } from '@stormglass/runtime';
+import type { Definition, Program, VersionReference } from '../protocol/program.ts';
+import type { Definitions } from './definitions.ts';
+import { reachOf } from './invoked-names.ts';
+
+interface Archives {
+  readonly dags: Definitions<Dag>;
+  readonly functions: Definitions<FunctionDefinition>;
+}
+
+/** By the names of then; `undefined` if a version is gone. */
+async function versionsOf<T extends Definition>(
+  definitions: Definitions<T>,
+  references: readonly VersionReference[],
+): Promise<Map<string, T | undefined> | undefined> {
+  const found = new Map<string, T | undefined>();
+  for (const reference of references) {
+    const version = await definitions.version(reference);
+    if (version === undefined) return undefined;
+    found.set(reference.name, { ...version, name: reference.name });
+  }
+  return found;
+}
+
+/** The version that was the newest at a time, under this name. */
+async function versionAt<T extends Definition>(
+  definitions: Definitions<T>,
+  newest: T | undefined,
+  { name, atMs }: { readonly name: string; readonly atMs: number },
+): Promise<T | undefined> {
+  if (newest === undefined) return undefined;
+  for await (const one of definitions.versionsBelow(newest, Infinity))
+    if (Math.floor(one.savedAtMs ?? 0) <= atMs) return { ...one, name };
+  return undefined;
+}
+
+/**
+ * The program's versions, and those that the callees of their `cloud.invoke` had at `atMs`. Resolves with
+ * `undefined` if the archive lacks a part of the program.
+ */
+export async function earlierDefinitionsOf(
+  { dags, functions }: Archives,
+  program: Program,
+  atMs: number,
+): Promise<BroughtDefinitions | undefined> {
+  const isDag = program.kind === 'dag';
+  const knownDags = await versionsOf(dags, isDag ? [program, ...program.subDags] : []);
+  const knownFunctions = await versionsOf(functions, program.functions);
+  const root = (isDag ? knownDags : knownFunctions)?.get(program.name);
+  if (knownDags === undefined || knownFunctions === undefined || root === undefined)
+    return undefined;
+  const learn = async (name: string): Promise<void> => {
+    const when = { name, atMs };
+    const liveDag = await versionAt(dags, dags.find(name), when);
+    if (!knownDags.has(name))
+      knownDags.set(name, liveDag ?? (await versionAt(dags, await dags.findDeleted(name), when)));
+    if (knownFunctions.has(name)) return;
+    // The time of a deletion is not kept, and a DAG may have taken the function's place long before.
+    const deleted = liveDag === undefined ? await functions.findDeleted(name) : undefined;
+    const live = await versionAt(functions, functions.find(name), when);
+    knownFunctions.set(name, live ?? (await versionAt(functions, deleted, when)));
+  };
+  for (;;) {
+    const unknown = new Set<string>();
+    const among =
+      <T>(known: ReadonlyMap<string, T | undefined>) =>
+      (name: string): T | undefined => {
+        if (!known.has(name)) unknown.add(name);
+        return known.get(name);
+      };
+    const reached = reachOf(root, { function: among(knownFunctions), dag: among(knownDags) });
+    if (unknown.size === 0) return reached;
+    for (const name of unknown) await learn(name);
+  }
+}

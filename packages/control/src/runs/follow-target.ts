@@ -1,0 +1,47 @@
+/**
+ * Chooses the versions for an accepted run that has not fixed any: the newest, if its arguments fit them, and
+ * otherwise those that the arguments were bound to.
+ */
+import { fail, type Result, succeed } from '@stormglass/core';
+import type { BroughtDefinitions } from '@stormglass/runtime';
+import type { RunCatalog } from './kept-programs.ts';
+import { refit } from './refit.ts';
+import type { Run } from './run.ts';
+import type { Binding } from './step.ts';
+
+export interface Followed extends Pick<Binding, 'target' | 'program' | 'arguments'> {
+  /** The definitions to run in place of the newest. */
+  readonly earlier?: BroughtDefinitions;
+}
+
+/** `undefined` if the target is deleted, for which the scheduler refuses the run. */
+type Outcome = Result<Followed> | undefined;
+
+async function earlierOr(catalog: RunCatalog, run: Run, otherwise: Outcome): Promise<Outcome> {
+  const { saved, program } = run;
+  // The archive has no drafts, and a dry run must not become one that can be suspended.
+  if (saved.request?.definitions !== undefined || saved.isDryRun === true) return otherwise;
+  const earlier = await catalog.earlierDefinitionsOf(program, saved.startedAtMs);
+  return earlier === undefined ? otherwise : succeed({ target: saved.target, program, earlier });
+}
+
+/** A promise only if the archive is needed, so that no change of the catalog comes before the run is sent. */
+export function follow(catalog: RunCatalog, run: Run): Outcome | Promise<Outcome> {
+  const { request, waiting } = run.saved;
+  const drafts = request?.definitions;
+  // A draft names its parts as they were called when it was sent.
+  const isBrought = drafts !== undefined && run.program.version === 0;
+  const target = isBrought ? run.saved.target : catalog.targetOf(run.program);
+  const isDelayed = waiting?.startAtMs !== undefined;
+  // Deleting a target ends its queue, but what was promised for a later time is kept.
+  if (target === undefined) return isDelayed ? earlierOr(catalog, run, undefined) : undefined;
+  const program = catalog.programOf(target, drafts);
+  if (program.text === run.program.text || request === undefined)
+    return succeed({ target, program });
+  const find = catalog.lookup(drafts);
+  const definition = target.kind === 'dag' ? target.dag : find.function(target.name);
+  const fitting = { isByPort: isDelayed, given: request.given };
+  const fitted = definition && refit(request.arguments, definition, find, fitting);
+  if (fitted?.ok === false) return earlierOr(catalog, run, fail(fitted.failure));
+  return succeed({ target, program, arguments: isDelayed ? fitted?.value : undefined });
+}
