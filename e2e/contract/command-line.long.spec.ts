@@ -69,6 +69,74 @@ test('a folder is deployed, run, exported and imported', async ({ server, api, u
   ]);
 });
 
+test('projects share a space, and runs are listed, retried and cancelled', async ({
+  server,
+  api,
+  unique,
+}) => {
+  const space = unique('runs');
+  await sdk.unwrap(sdk.putSpace(api.client, space));
+  const env = { STORMGLASS_URL: server.url, STORMGLASS_SPACE: space };
+  const run = (...args: string[]) => startCommand(args, env).ended;
+  const json = async (...args: string[]) => linesOf((await run(...args, '--json')).stdout);
+  const [shop, blog] = [test.info().outputPath('shop'), test.info().outputPath('blog')];
+  writeFiles(shop, {
+    'package.json': { name: 'shop' },
+    'functions/ship.js': 'export default () => { throw new Error("no label") }',
+    'dags/order.json': {
+      nodes: [
+        { id: 'ok', wait: {} },
+        { id: 'ship', function: 'ship' },
+      ],
+      edges: [{ from: 'ok', to: 'ship' }],
+    },
+  });
+  const live = { url: server.url.replace('127.0.0.1', 'localhost'), env: { MAIL: 'send' } };
+  writeFiles(blog, {
+    'stormglass.json': { project: 'blog', environments: { live } },
+    'functions/post.js': 'export default () => 1',
+  });
+  await run('deploy', shop);
+  const start = async () => (await run('invoke', 'order')).stdout.trim();
+  const [failed, waiting] = await Promise.all([start(), start()]);
+  await run('resume', failed, 'ok');
+  writeFiles(shop, { 'functions/ship.js': 'export default () => "shipped"', 'trigger/t.json': {} });
+  await expect
+    .poll(() => json('runs', 'order', '--status', 'failed'))
+    .toMatchObject([{ invocation: failed }]);
+  expect(
+    await Promise.all([
+      run('deploy', blog),
+      run('deploy', shop, '--prune'),
+      run('retry', failed, 'none'),
+    ]),
+  ).toMatchObject([
+    { code: 2, stderr: expect.stringContaining('--env live') },
+    { code: 2, stderr: expect.stringMatching(/^trigger: /u) },
+    {
+      code: 1,
+      stdout: expect.stringContaining('no label'),
+      stderr: '1 run retried, 1 run refused, 1 failed again.\n',
+    },
+  ]);
+  expect((await run('deploy', shop)).stderr).toContain('dags/order: 1 waiting run');
+  expect(await json('deploy', blog, '--env', 'live', '--prune')).toEqual([
+    { created: ['functions/post'], updated: [], unchanged: [] },
+  ]);
+  expect((await run('retry', '--all', '--dry-run')).stdout).toContain('1 run would be retried');
+  expect(await json('cancel', '--all')).toMatchObject([
+    { invocation: waiting, outcome: 'cancelled' },
+  ]);
+  const [retried] = await json('retry', '--all', 'order');
+  // The failed segment began with the wait's value.
+  expect(retried).toMatchObject({ outcome: 'retried', status: 'succeeded' });
+  expect(await Promise.all([json('runs', failed), json('retry', failed)])).toMatchObject([
+    [{ family: [{ status: 'failed' }, { status: 'failed' }, { invocation: retried.retriedBy }] }],
+    [{ outcome: 'unchanged', retriedBy: retried.retriedBy }],
+  ]);
+  expect(await json('rollback', shop)).toMatchObject([{ updated: ['functions/ship'] }]);
+});
+
 test('deploy --watch and logs -f outlast mistakes and a restart', async ({ ownServer }) => {
   const api = new ApiDriver(ownServer.url);
   const env = { STORMGLASS_URL: ownServer.url };

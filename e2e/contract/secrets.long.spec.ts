@@ -100,7 +100,7 @@ async function runShop({ url }: ServerProcess, { proxied }: Outside): Promise<st
   ]);
   const [apiKey] = await Promise.all([
     run('api-key create shop --trigger buy'),
-    run('secret set JWT', HIDDEN.JWT),
+    run('secret set JWT', `${HIDDEN.JWT} \r\n\r\n`),
     run('host remove Other.test'),
   ]);
   const [secrets, hosts, apiKeys] = await Promise.all(

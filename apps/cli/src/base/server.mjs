@@ -17,8 +17,11 @@ const SILENCE_MS_MAX = { GET: 60_000, PUT: 60_000, DELETE: 60_000, POST: 11 * 60
 const settingOf = (text = '') => text.trim().replace(/^(["'])(.*)\1$/u, '$2') || undefined;
 
 /** @param {string} text */
+const withScheme = (text) => (text.includes('://') ? text : `http://${text}`);
+
+/** @param {string} text */
 function parseUrl(text) {
-  const whole = text.includes('://') ? text : `http://${text}`;
+  const whole = withScheme(text);
   const url = URL.canParse(whole) ? new URL(whole) : undefined;
   if (url === undefined || !/^https?:$/u.test(url.protocol) || /^[\d:]*$/u.test(text))
     throw wrongUsage(`'${text}' is no address of a server, such as ${URL_DEFAULT}.`);
@@ -37,6 +40,20 @@ function parseObject(text) {
   }
 }
 
+/** @param {string} pathname */
+const prefixOf = (pathname) => pathname.replace(/(?:\/api\/v1)?\/*$/u, '');
+
+/**
+ * Equal for the ways to write one server's address.
+ *
+ * @param {URL} url
+ */
+function placeOf({ hostname, port, pathname }) {
+  const host = hostname.replace(/\.$/u, '');
+  const isLocal = /^(?:localhost|127\.0\.0\.1|0\.0\.0\.0|\[::1?\])$/u.test(host);
+  return `${isLocal ? 'localhost' : host}:${port}${prefixOf(pathname)}`;
+}
+
 export class Server {
   #url;
   #root;
@@ -48,7 +65,7 @@ export class Server {
    */
   constructor(options, env) {
     this.#url = parseUrl(options.url ?? settingOf(env['STORMGLASS_URL']) ?? URL_DEFAULT);
-    const prefix = this.#url.pathname.replace(/(?:\/api\/v1)?\/*$/u, '');
+    const prefix = prefixOf(this.#url.pathname);
     const space = options.space ?? settingOf(env['STORMGLASS_SPACE']);
     this.#root = `${prefix}/api/v1${space === undefined ? '' : `/spaces/${encodeURIComponent(space)}`}`;
     this.#token = settingOf(env['STORMGLASS_TOKEN']);
@@ -57,6 +74,12 @@ export class Server {
     /** Without the password that the URL may have for a proxy. */
     this.address = `${this.#url.origin}${prefix}`;
     this.space = space;
+  }
+
+  /** @param {string} address as people write it; a text that is no address means no server */
+  isAt(address) {
+    const whole = withScheme(address.trim());
+    return URL.canParse(whole) && placeOf(new URL(whole)) === placeOf(this.#url);
   }
 
   /**

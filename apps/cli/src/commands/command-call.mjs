@@ -15,6 +15,9 @@ const OPTIONS = /** @type {const} */ ({
   watch: { type: 'boolean', short: 'w' },
   consistency: { type: 'string' },
   async: { type: 'boolean' },
+  status: { type: 'string', multiple: true },
+  limit: { type: 'string' },
+  all: { type: 'boolean' },
   follow: { type: 'boolean', short: 'f' },
   'ttl-ms': { type: 'string' },
   data: { type: 'boolean' },
@@ -70,11 +73,13 @@ FOLDER is the current one by default:
   dags/NAME.json      a DAG
   triggers/NAME.json  an HTTP endpoint, a schedule or a key trigger
   package.json        npm packages; their versions come from the lock file
-  stormglass.json     {"env": {…}, "environments": {NAME: {"url", "env"}}, "functions": {NAME:
-                       {"timeoutMs", "memoryMb", "objective", "onFailure", "env", "needs", "export", "form"}}}`,
+  stormglass.json     {"project", "env": {…}, "environments": {NAME: {"url", "env"}}, "functions": {NAME:
+                       {"timeoutMs", "memoryMb", "objective", "onFailure", "env", "needs", "export", "form"}}}
+
+The project is "project" of stormglass.json, else "name" of package.json.`,
     options: {
       '--dry-run': 'check and tell, but change nothing',
-      '--prune': 'delete the functions, DAGs and triggers that the folder lacks',
+      '--prune': "delete what the folder lacks, unless it is another project's",
       '-w, --watch': 'deploy again at each save, until Ctrl-C',
     },
   },
@@ -82,7 +87,8 @@ FOLDER is the current one by default:
     operands: '[FOLDER]',
     summary: 'take back the last deploy, all or nothing',
     details: `Functions, DAGs and triggers become what they were before it, and keys stay. The server
-remembers 20 deploys, and each rollback goes one further back. FOLDER matters only for --env.`,
+remembers 20 deploys of a project, and each rollback goes one further back. FOLDER names the
+project. Outside a folder of functions, the last deploy of any project is taken back.`,
     options: { '--dry-run': 'check and tell, but change nothing' },
   },
   invoke: {
@@ -104,6 +110,45 @@ remembers 20 deploys, and each rollback goes one further back. FOLDER matters on
     details: `NODE is the path of the wait. JSON is null by default, and - reads it from standard input:
 
   stormglass resume ID approve '{"ok": true}'`,
+  },
+  runs: {
+    operands: '[NAME]',
+    summary: 'list runs, newest first, or show one with its waits and its family',
+    details: `NAME is a function or a DAG, also a deleted one; dags/NAME and functions/NAME choose. It may
+also be the id of a run. A terminal gets the newest 50, and a pipe or a file all.
+
+  stormglass runs order --status suspended`,
+    options: {
+      '--status STATUS': 'running, suspended, succeeded, failed or cancelled; several with commas',
+      '--limit NUMBER': 'list at most so many',
+      '--all': 'list all, also on a terminal',
+    },
+  },
+  retry: {
+    operands: '[ID…]',
+    summary: 'retry runs that have failed or were cancelled',
+    details: `A retry has today's code, and begins at the run's last checkpoint. Nothing starts if an
+earlier retry goes on or has succeeded. The command waits until each retry has ended or is suspended.
+
+  stormglass retry --all order --dry-run`,
+    options: {
+      '--all [NAME]': 'all failed runs without a retry, or those of this DAG',
+      '--status STATUS': 'with --all: failed, cancelled, or both with a comma',
+      '--async': 'do not wait for the retries',
+      '--dry-run': 'count the runs, but change nothing',
+    },
+  },
+  cancel: {
+    operands: '[ID…]',
+    summary: 'cancel runs that are running or suspended',
+    details: `A run keeps what its checkpoints have committed, and its onFailure starts.
+
+  stormglass cancel --all order --status suspended`,
+    options: {
+      '--all [NAME]': 'all such runs, or those of this function or DAG',
+      '--status STATUS': 'with --all: only the running ones, or the suspended ones',
+      '--dry-run': 'count the runs, but change nothing',
+    },
   },
   logs: {
     operands: '[NAME]',
@@ -128,7 +173,8 @@ It may also be the id of a run. A failed run is a line of level error, with its 
   'secret set': {
     operands: 'NAME',
     summary: 'store or replace a secret, with the value from standard input',
-    details: `A last line break is dropped. A replaced secret keeps what no option changes.
+    details: `Blanks and line ends around one line are dropped; of several lines, only the last line break.
+A replaced secret keeps what no option changes.
 
   stormglass secret set PAY --host api.pay.example < pay.key`,
     options: {
@@ -314,7 +360,7 @@ export function readCall(name, args, env) {
   }
   const operands = parsed.positionals.map(unshielded);
   const expected = COMMANDS[name].operands.split(' ').filter(Boolean);
-  const [extra] = expected.at(-1)?.endsWith('…') ? [] : operands.slice(expected.length);
+  const [extra] = expected.at(-1)?.includes('…') ? [] : operands.slice(expected.length);
   if (extra !== undefined && name === 'secret set')
     throw wrongUsage('The value comes from standard input, and is no argument.');
   if (extra !== undefined) throw wrongUsage(`'${extra}' is one argument too many.`);

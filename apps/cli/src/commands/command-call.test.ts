@@ -21,6 +21,16 @@ test.each([
   expect(read(line, env)).toMatchObject({ server: { address }, operands: ['k'] });
 });
 
+test.each([
+  ['localhost:4600/', true],
+  ['http://[::1]:4600/api/v1', true],
+  ['http://127.0.0.1:4601', false],
+  ['http://127.0.0.1:4600/other', false],
+  ['no address', false],
+])('an environment at %s is the default server: %s', (address, isSame) => {
+  expect(read('get k').server.isAt(address)).toBe(isSame);
+});
+
 test('a negative number is an argument, and help needs none', () => {
   expect(read('put k -1.5')).toMatchObject({ operands: ['k', '-1.5'] });
   expect(read('put -h')).toBe('help');

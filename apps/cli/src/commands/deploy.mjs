@@ -2,13 +2,22 @@
 //
 // `--watch` polls the files that the last deployment looked at. Unlike the system's notifications, that also
 // sees a save by rename, a new folder, an import from outside the folder, and a container's mount.
+import { dirname, resolve } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { CommandFailure, EXIT_CODES, failureOf, isPassing } from '../base/command-failure.mjs';
+import {
+  CommandFailure,
+  EXIT_CODES,
+  failureOf,
+  isPassing,
+  unreadable,
+  wrongUsage,
+} from '../base/command-failure.mjs';
+import { LISTS, SETTINGS_FILE } from '../folder/folder-layout.mjs';
 import { FolderReader } from '../folder/folder-reader.mjs';
 import { endOnSignal, print, remark, report } from '../base/output.mjs';
 import { FolderBundle } from '../folder/read-folder.mjs';
 import { DRY_RUN, post, printOutcomes, remarksOn, tell } from './send-bundle.mjs';
-import { readSettings } from '../folder/settings.mjs';
+import { projectOf, readSettings } from '../folder/settings.mjs';
 import { withFields } from '../base/user-text.mjs';
 
 const POLL_MS = 100;
@@ -20,20 +29,61 @@ const PACKAGES_NAMED_MAX = 3;
 /** @typedef {import('./command-call.mjs').CommandCall} CommandCall */
 
 /**
+ * Whether the refusal is that of an earlier release, which is then asked as it always was.
+ *
+ * @param {unknown} error
+ */
+function knowsNoProjects(error) {
+  const { errors = [] } = failureOf(error).problem;
+  return errors.some(({ field, message }) => field === '/project' && message.includes('no such'));
+}
+
+/**
  * Without `--env`, the server of an environment would get its functions without its variables.
  *
  * @param {CommandCall} call
  * @param {FolderReader} reader
  */
-function remarksOnEnvironment({ server, options }, reader) {
-  const { environments } = readSettings(reader);
-  const meant = environments.filter(
-    ({ url, env }) => Object.keys(env).length > 0 && url.replace(/\/+$/u, '') === server.address,
+function checkEnvironment({ server, options }, reader) {
+  if (options.env !== undefined) return;
+  const meant = readSettings(reader).environments.filter(({ url }) => server.isAt(url));
+  if (meant.every(({ env }) => Object.keys(env).length === 0)) return;
+  const choices = meant.map(({ name }) => `--env ${name}`).join(' or ');
+  throw wrongUsage(
+    `${server.address} is the server of an environment with variables of its own, so nothing was deployed. Add ${choices}.`,
   );
-  return (options.env === undefined ? meant : []).map(
-    ({ name }) =>
-      `This is the server of the environment ${name}, whose "env" counts only with --env ${name}.`,
+}
+
+/**
+ * The server would take a definition that was passed over for one to delete.
+ *
+ * @param {FolderBundle} bundle
+ */
+function checkPrune({ missedDefinitions }) {
+  const [first, ...more] = missedDefinitions;
+  if (first === undefined) return;
+  const others =
+    more.length === 0 ? '' : ` The same goes for ${more.map(({ file }) => file).join(', ')}.`;
+  throw unreadable(
+    `This would be passed over: ${first.reason}.${others} --prune could delete what it defines, so nothing was deployed. Correct that, or move it away.`,
+    { file: first.file },
   );
+}
+
+/**
+ * @param {CommandCall} call
+ * @param {string} bundle JSON text
+ * @param {string | undefined} project
+ */
+async function postDeploy(call, bundle, project) {
+  const { prune } = call.options;
+  const choices = { onConflict: 'replace', enableTriggers: true, deploy: true, prune };
+  try {
+    return await post(call, '/bundles', withFields(bundle, { ...choices, project }));
+  } catch (error) {
+    if (!knowsNoProjects(error)) throw error;
+    return post(call, '/bundles', withFields(bundle, choices));
+  }
 }
 
 /** @param {FolderBundle['unverified'][number]} unverified */
@@ -53,29 +103,20 @@ async function deployOnce(call, reader, told) {
   const { options } = call;
   const bundle = new FolderBundle(reader, options.env);
   const { passedOver, unverified } = bundle;
-  const ofFolder = [
-    ...passedOver.map(({ file, reason }) => `${file} is not deployed: ${reason}.`),
-    ...remarksOnEnvironment(call, reader),
-  ];
+  checkEnvironment(call, reader);
+  if (options.prune) checkPrune(bundle);
+  const ofFolder = passedOver.map(({ file, reason }) => `${file} is not deployed: ${reason}.`);
   /** @param {readonly string[]} sentences */
   const remarkNew = async (sentences) => {
     for (const sentence of sentences) if (told?.includes(sentence) !== true) await remark(sentence);
   };
-  const choices = {
-    onConflict: 'replace',
-    enableTriggers: true,
-    deploy: true,
-    prune: options.prune,
-  };
-  const answer = await post(call, '/bundles', withFields(bundle.text, choices)).catch(
-    async (error) => {
-      const { exitCode, problem } = failureOf(error);
-      if (exitCode !== EXIT_CODES.refused) throw error;
-      // A file that was passed over may be what the refusal misses.
-      if (!options.watch) await remarkNew(ofFolder);
-      throw new CommandFailure(exitCode, bundle.locate(problem));
-    },
-  );
+  const answer = await postDeploy(call, bundle.text, projectOf(reader)).catch(async (error) => {
+    const { exitCode, problem } = failureOf(error);
+    if (exitCode !== EXIT_CODES.refused) throw error;
+    // A file that was passed over may be what the refusal misses.
+    if (!options.watch) await remarkNew(ofFolder);
+    throw new CommandFailure(exitCode, bundle.locate(problem));
+  });
   if (options.json) {
     const own = Object.entries({ passedOver, unverified }).filter(([, list]) => list.length > 0);
     await print(JSON.stringify({ ...answer, ...Object.fromEntries(own) }));
@@ -121,6 +162,8 @@ async function watch(call, folder) {
     const reader = new FolderReader(folder);
     const outcome = await deployOnce(call, reader, told).catch(failureOf);
     const failure = outcome instanceof CommandFailure ? outcome : undefined;
+    // No save mends the command line.
+    if (failure?.problem.type === 'wrong-usage' && told === undefined) throw failure;
     const retries = failure !== undefined && isPassing(failure);
     if (failure !== undefined && failure.problem.type !== waitsFor) {
       await report(failure, call.options.json === true);
@@ -141,7 +184,32 @@ export async function deploy(call) {
   await (watches ? watch(call, folder) : deployOnce(call, reader));
 }
 
+/**
+ * The project of the folder of functions that a path is in: empty if that has none, and `undefined` outside.
+ *
+ * @param {string} path
+ */
+function projectAt(path) {
+  for (let folder = resolve(path); ; folder = dirname(folder)) {
+    const reader = new FolderReader(folder);
+    const isOfFunctions = [SETTINGS_FILE, ...LISTS].some((one) => reader.kindOf(one) !== 'none');
+    if (isOfFunctions) return projectOf(reader) ?? '';
+    if (folder === dirname(folder)) return undefined;
+  }
+}
+
 /** @param {CommandCall} call */
 export async function rollback(call) {
-  await tell(call, await post(call, '/bundles/rollback', '{}'));
+  const [folder = '.'] = call.operands;
+  if (new FolderReader(folder).kindOf('.') !== 'folder')
+    throw unreadable(`${folder} is no folder.`);
+  const project = projectAt(folder);
+  const path = '/bundles/rollback';
+  const answer = await post(call, path, '{}', project === undefined ? {} : { project }).catch(
+    (/** @type {unknown} */ error) => {
+      if (!knowsNoProjects(error)) throw error;
+      return post(call, path, '{}');
+    },
+  );
+  await tell(call, answer);
 }

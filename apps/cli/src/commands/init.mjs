@@ -1,7 +1,7 @@
 // `stormglass init`: the first files of a folder.
 import { existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { dirname, join, resolve } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import { entryPathsOf } from '../folder/folder-layout.mjs';
 import { remark } from '../base/output.mjs';
 
@@ -54,6 +54,19 @@ function hasPackage(folder) {
 }
 
 /**
+ * A name that npm takes, by which deploys tell this folder from others.
+ * @param {string} folder
+ */
+function projectNameOf(folder) {
+  const words = basename(resolve(folder))
+    .toLowerCase()
+    .match(/[a-z\d]+/gu);
+  const name = words?.join('-') ?? 'functions';
+  // A package cannot depend on one of its own name.
+  return name === 'stormglass' ? 'stormglass-functions' : name;
+}
+
+/**
  * Makes `stormglass/testing` importable in a folder that lacks the package.
  * @param {string} folder
  * @param {boolean} isNew false if the folder has had functions, whose files `"type"` would reinterpret
@@ -70,6 +83,7 @@ async function provideKit(folder, isNew) {
     folder,
     'package.json',
     jsonFile({
+      name: projectNameOf(folder),
       private: true,
       ...(isNew && { type: 'module' }),
       scripts: { test: 'node --test' },

@@ -1,6 +1,7 @@
 // Runs one of the commands of docs/cli.md. They only speak HTTP, and need nothing installed.
 import { createApiKey, deleteApiKey, listApiKeys } from './api-keys.mjs';
 import { exportSpace, importBundle } from './bundles.mjs';
+import { cancel, retry } from './change-runs.mjs';
 import { helpOf, isCommand, listOfGroup, readCall, usageOf } from './command-call.mjs';
 import { EXIT_CODES, failureOf } from '../base/command-failure.mjs';
 import { deploy, rollback } from './deploy.mjs';
@@ -11,6 +12,7 @@ import { get, put } from './keys.mjs';
 import { logs } from './logs.mjs';
 import { endWithReader, print, remark, report } from '../base/output.mjs';
 import { resume } from './resume.mjs';
+import { runs } from './runs.mjs';
 import { deleteSecret, listSecrets, setSecret } from './secrets.mjs';
 
 const RUNNERS = {
@@ -19,6 +21,9 @@ const RUNNERS = {
   rollback,
   invoke,
   resume,
+  runs,
+  retry,
+  cancel,
   logs,
   get,
   put,
@@ -49,8 +54,8 @@ export async function runCommand(name, args) {
   }
   try {
     const call = readCall(name, args, process.env);
-    await (call === 'help' ? print(helpOf(name)) : RUNNERS[name](call));
-    return 0;
+    const exitCode = await (call === 'help' ? print(helpOf(name)) : RUNNERS[name](call));
+    return typeof exitCode === 'number' ? exitCode : 0;
   } catch (error) {
     const failure = failureOf(error);
     await report(failure, args.includes('--json'));

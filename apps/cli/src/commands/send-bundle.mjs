@@ -20,6 +20,10 @@ import { withFields } from '../base/user-text.mjs';
  * @property {string[]} [keptPorts]
  * @property {Warning[]} [warnings]
  * @property {{ dag: string, detail: string }[]} [dagWarnings]
+ * @property {string} [project]
+ * @property {{ name: string, project: string }[]} [takenOver]
+ * @property {WaitingRuns[]} [waitingRuns]
+ * @typedef {{ name: string, suspended: number, starts: number, unfitStarts: number }} WaitingRuns
  * @typedef {{ function: string, detail: string, file?: string, line?: number, column?: number }} Warning
  */
 
@@ -51,6 +55,16 @@ async function triggerNotes(server) {
 /** @param {Warning} warning */
 const pathOnServer = ({ function: name, file }) =>
   `functions/${name}${file === undefined ? '' : ` ${file}`}`;
+
+/** @param {WaitingRuns} count */
+function remarksOnWaiting({ name, suspended, starts, unfitStarts }) {
+  return [
+    suspended > 0 && `${counted(suspended, 'waiting run')} will go on with the earlier versions`,
+    starts > 0 && `${counted(starts, 'delayed start')} will run the new version`,
+    unfitStarts > 0 &&
+      `${counted(unfitStarts, 'delayed start')} will run the earlier version, which the values fit`,
+  ].flatMap((sentence) => (sentence === false ? [] : `${name}: ${sentence}.`));
+}
 
 /**
  * The sentences about all that needs the user's attention.
@@ -85,6 +99,14 @@ export function remarksOn({ server: { address, space }, options }, answer, pathO
       ),
     ),
     ...(answer.dagWarnings ?? []).map(({ dag, detail }) => `dags/${dag}: warning: ${detail}`),
+    ...(answer.project === undefined
+      ? []
+      : [`That was a deploy of the project ${answer.project}.`]),
+    ...(answer.takenOver ?? []).map(
+      ({ name, project }) =>
+        `${name} was of the project ${project}, and this deploy takes it over.`,
+    ),
+    ...(answer.waitingRuns ?? []).flatMap(remarksOnWaiting),
     ...breaks.map((name) => `The new parameters do not fit the DAG ${name}.`),
     ...missingSecrets.map(
       (name) =>
@@ -151,10 +173,16 @@ export async function printOutcomes({ server, options }, answer, listsUnchanged 
  * @param {import('./command-call.mjs').CommandCall} call
  * @param {string} path
  * @param {string} [body] JSON text
+ * @param {Record<string, string>} [parameters]
  * @returns {Promise<BundleImported>}
  */
-export const post = async ({ server, options }, path, body) =>
-  JSON.parse(await server.send('POST', options['dry-run'] ? `${path}?dryRun=true` : path, body));
+export async function post({ server, options }, path, body, parameters) {
+  const query = new URLSearchParams({
+    ...parameters,
+    ...(options['dry-run'] && { dryRun: 'true' }),
+  }).toString();
+  return JSON.parse(await server.send('POST', query === '' ? path : `${path}?${query}`, body));
+}
 
 export const DRY_RUN = 'This was a dry run: the server is as it was.';
 

@@ -1,6 +1,12 @@
 // The argument NAME of `invoke` and `logs`: a function, else a DAG. `dags/NAME` and `functions/NAME` choose.
 import { failureOf, refused } from '../base/command-failure.mjs';
 
+/** @param {string} argument */
+export function splitTarget(argument) {
+  const [, chosen, name = ''] = /^(?:(function|dag)s\/)?(.*)$/su.exec(argument) ?? [];
+  return { kinds: chosen === undefined ? ['function', 'dag'] : [chosen], name };
+}
+
 /**
  * @template T
  * @param {string} argument
@@ -8,8 +14,7 @@ import { failureOf, refused } from '../base/command-failure.mjs';
  * target does not exist
  */
 export async function withTarget(argument, ask) {
-  const [, chosen, name = ''] = /^(?:(function|dag)s\/)?(.*)$/su.exec(argument) ?? [];
-  const kinds = chosen === undefined ? ['function', 'dag'] : [chosen];
+  const { kinds, name } = splitTarget(argument);
   for (const kind of kinds) {
     try {
       return await ask({ kind, path: `/${kind}s/${encodeURIComponent(name)}` });

@@ -5,6 +5,8 @@ import { posix } from 'node:path';
 export const SETTINGS_FILE = 'stormglass.json';
 export const MANIFEST_FILE = 'package.json';
 
+export const LISTS = ['functions', 'dags', 'triggers'];
+
 const CODE_EXTENSIONS = ['.js', '.ts', '.mjs', '.cjs', '.mts', '.cts'];
 
 /** Hidden files, editors' backups, tests, declarations and installed packages. */

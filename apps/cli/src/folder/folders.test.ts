@@ -321,6 +321,21 @@ test('code and definitions that are not sent are named, but no test, note or hid
   expect(bundleIn(folder).passedOver.map(({ file }) => file)).toEqual(named);
 });
 
+test('a prune is stopped by what may be a definition, and not by code that nothing imports', () => {
+  const missed = ['Dag', 'tiggers', 'functions/page.tsx', 'functions/pay/main.js'];
+  const folder = folderWith({
+    ...Object.fromEntries(
+      ['Dag/d.json', 'tiggers/t.json', 'targets/t.json'].map((path) => [path, '{}']),
+    ),
+    ...Object.fromEntries(
+      ['page.tsx', 'pay/main.js', 'a/index.js', 'a/old.js'].map((path) => [`functions/${path}`, F]),
+    ),
+    'functions/shared/types.ts': 'export type Id = string',
+    'lib/unused.js': F,
+  });
+  expect(bundleIn(folder).missedDefinitions.map(({ file }) => file)).toEqual(missed);
+});
+
 const WITH_ENVIRONMENTS = {
   'functions/a.js': F,
   'functions/b.js': F,

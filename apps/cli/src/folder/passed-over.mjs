@@ -1,6 +1,6 @@
 // Finds the code and the definitions of a folder that a deploy does not send, and says why.
 import { posix } from 'node:path';
-import { SETTINGS_FILE } from './folder-layout.mjs';
+import { LISTS, SETTINGS_FILE } from './folder-layout.mjs';
 
 /** @typedef {import('./folder-reader.mjs').FolderReader} FolderReader */
 
@@ -9,7 +9,8 @@ const SCRIPT = /\.[cm]?[jt]s$/iu;
 const OTHER_CODE = /\.(?:[jt]sx|vue|svelte|coffee|wasm|py|rb|go|rs|java|kt|cs|php|sh)$/iu;
 const DEFINITION = /\.(?:json[c5]?|ya?ml|toml)$/iu;
 const MISNAMED_SETTINGS = /^\.?stormglass(?:\.config|rc)?\.(?:json[c5]?|ya?ml|toml|[cm]?[jt]s)$/iu;
-const MISNAMED_LIST = /^(?:function|dag|trigger)s?$/iu;
+const EXPORTS_FUNCTION =
+  /\bexport\s+default\b|\bmodule\.exports\b|\bexports?\b.*\b(?:handler|main)\b/u;
 /** Links can lead in a circle. */
 const DEPTH_MAX = 12;
 
@@ -47,22 +48,56 @@ function reasonOf(path) {
 }
 
 /**
+ * The list that a name at the top of the folder was probably meant to be, as `Trigger` or `tiggers`.
+ *
+ * @param {FolderReader} reader
+ * @param {string} file
+ */
+function listMeantBy(reader, file) {
+  const name = file.toLowerCase().replace(/s?$/u, 's');
+  /** @param {string} list */
+  const isSlipFor = (list) => {
+    const odd = (name + list).split('').filter((one) => !name.includes(one) || !list.includes(one));
+    const isNear =
+      name[0] === list[0] && Math.abs(name.length - list.length) <= 1 && odd.length <= 1;
+    return isNear && reader.kindOf(file) === 'folder' && reader.kindOf(list) === 'none';
+  };
+  return LISTS.find((list) => list === name || isSlipFor(list));
+}
+
+/**
+ * Whether a file that was passed over may be a definition, and not just code that nothing imports.
+ *
+ * @param {FolderReader} reader
+ * @param {string} file
+ * @param {ReadonlyMap<string, string>} entries the deployed functions
+ */
+export function mayDefine(reader, file, entries) {
+  const [list, name = '', ...inner] = file.split('/');
+  if (list !== 'functions') return list !== 'lib';
+  if (inner.length === 0) return true;
+  if (entries.has(name)) return false;
+  return (
+    !SCRIPT.test(file) || reader.kindOf(file) !== 'file' || EXPORTS_FUNCTION.test(reader.text(file))
+  );
+}
+
+/**
  * @param {FolderReader} reader
  * @param {ReadonlySet<string>} used the paths that the deploy sends
  * @returns {{ file: string, reason: string }[]}
  */
 export function findPassedOver(reader, used) {
-  const lists = ['functions', 'dags', 'triggers'];
   const atTop = reader.list('.').flatMap((path) => {
     const file = posix.normalize(path);
-    if (used.has(file) || file === SETTINGS_FILE || lists.includes(file)) return [];
+    if (used.has(file) || file === SETTINGS_FILE || LISTS.includes(file)) return [];
     if (MISNAMED_SETTINGS.test(file))
       return [{ file, reason: `the settings are in ${SETTINGS_FILE}, which may have comments` }];
     const isUsed = [...used].some((one) => one.startsWith(`${file}/`));
-    const reason = `the folder is called ${file.toLowerCase().replace(/s?$/u, 's')}`;
-    return MISNAMED_LIST.test(file) && !isUsed ? [{ file, reason }] : [];
+    const list = isUsed ? undefined : listMeantBy(reader, file);
+    return list === undefined ? [] : [{ file, reason: `the folder is called ${list}` }];
   });
-  const below = [...lists, 'lib']
+  const below = [...LISTS, 'lib']
     .flatMap((folder) => filesBelow(reader, folder))
     .flatMap((file) => {
       const reason = used.has(file) ? undefined : reasonOf(file);

@@ -1,10 +1,10 @@
 // Makes a bundle of a folder, and finds the file and line that a refusal of that bundle means.
 import { posix } from 'node:path';
 import { unreadable } from '../base/command-failure.mjs';
-import { functionAt, languageOf, SETTINGS_FILE } from './folder-layout.mjs';
+import { functionAt, languageOf, LISTS, SETTINGS_FILE } from './folder-layout.mjs';
 import { FunctionImports, resolversOf, tableOf } from './imports.mjs';
 import { whyNoIntegrity } from './lock-files.mjs';
-import { findPassedOver } from './passed-over.mjs';
+import { findPassedOver, mayDefine } from './passed-over.mjs';
 import { environmentNamed, readSettings } from './settings.mjs';
 import { isObject, placeAt, withFields, wrongFieldOf } from '../base/user-text.mjs';
 
@@ -13,8 +13,6 @@ import { isObject, placeAt, withFields, wrongFieldOf } from '../base/user-text.m
  * @typedef {import('../base/command-failure.mjs').Problem} Problem
  * @typedef {import('./settings.mjs').FunctionSettings} Settings
  */
-
-const LISTS = ['functions', 'dags', 'triggers'];
 
 /**
  * The path of each function's source, by name.
@@ -102,6 +100,11 @@ export class FolderBundle {
 
   get passedOver() {
     return findPassedOver(this.#reader, this.#used);
+  }
+
+  /** Those of `passedOver` that may be meant as a function, a DAG or a trigger. */
+  get missedDefinitions() {
+    return this.passedOver.filter(({ file }) => mayDefine(this.#reader, file, this.#entries));
   }
 
   /** The versions that are sent without an integrity, by the cause. */

@@ -1,7 +1,7 @@
-// Reads stormglass.json: the settings of functions, the variables that they share, and the environments.
+// Reads stormglass.json: the project, the settings of functions, their variables, and the environments.
 import { dirname, join, relative, resolve } from 'node:path';
 import { unreadable, wrongUsage } from '../base/command-failure.mjs';
-import { SETTINGS_FILE } from './folder-layout.mjs';
+import { MANIFEST_FILE, SETTINGS_FILE } from './folder-layout.mjs';
 import { FolderReader } from './folder-reader.mjs';
 
 /**
@@ -12,7 +12,7 @@ import { FolderReader } from './folder-reader.mjs';
  * @property {Record<string, unknown>} env
  */
 
-const FIELDS = ['functions', 'env', 'environments', '$schema'];
+const FIELDS = ['project', 'functions', 'env', 'environments', '$schema'];
 const FUNCTION_FIELDS = [
   'timeoutMs',
   'memoryMb',
@@ -52,6 +52,20 @@ export function readSettings(reader, file = SETTINGS_FILE) {
     throw unreadable(detail, reader.placeOf(file, [...path, 'url']));
   });
   return { functions, env: reader.objectAt(file, ['env']), environments };
+}
+
+/**
+ * The name under which the folder is deployed, if it has one.
+ *
+ * @param {FolderReader} reader
+ */
+export function projectOf(reader) {
+  const { project } = reader.object(SETTINGS_FILE);
+  const name = project ?? reader.object(MANIFEST_FILE)['name'];
+  if (typeof name === 'string' && name.trim() !== '') return name.trim();
+  if (project === undefined) return undefined;
+  const detail = '"project" must be a name, such as "shop".';
+  throw unreadable(detail, reader.placeOf(SETTINGS_FILE, ['project']));
 }
 
 /**

@@ -1,0 +1,238 @@
+// `stormglass retry` and `stormglass cancel`: for the runs that are named, or for all that match a filter.
+import { EXIT_CODES, failureOf, refused, wrongUsage } from '../base/command-failure.mjs';
+import { print, remark } from '../base/output.mjs';
+import { findRuns, pathOfRun, relativesOf, statusesOf } from './run-list.mjs';
+import { counted, DRY_RUN } from './send-bundle.mjs';
+
+/**
+ * @typedef {import('./command-call.mjs').CommandCall} CommandCall
+ * @typedef {import('./run-list.mjs').Run} Run
+ * @typedef {import('../base/command-failure.mjs').Problem} Problem
+ * @typedef {object} Outcome
+ * @property {'retried' | 'cancelled' | 'unchanged' | 'skipped' | 'refused'} outcome
+ * @property {string} [detail]
+ * @property {string} [retriedBy]
+ * @property {string} [status] of the retry, or else of the run
+ * @property {Problem | undefined} [error] makes the command fail
+ * @typedef {object} Action
+ * @property {'retried' | 'cancelled'} done
+ * @property {readonly string[]} statuses those that `--status` may have
+ * @property {Record<string, string>} filter of `--all`
+ * @property {(call: CommandCall, run: Run) => Promise<Outcome>} take
+ */
+
+const RUNS_AT_ONCE = 8;
+/** The server's `wait` ends with the run, and not at a checkpoint. */
+const POLL_MS = 250;
+
+/** @param {Run} run */
+const isUnderWay = ({ status }) => status === 'running' || status === 'suspended';
+
+/** @param {Run} run */
+const stateOf = (run) => {
+  if (run.status === 'cancelled') return 'was cancelled';
+  return `${isUnderWay(run) ? 'is' : 'has'} ${run.status}`;
+};
+
+/**
+ * A run that `--all` has found need not be one to act on, but one that was named must be.
+ *
+ * @param {CommandCall} call
+ * @param {string} detail
+ * @param {string} [type]
+ * @returns {Outcome}
+ */
+function passOver({ options }, detail, type = 'invalid-request') {
+  if (options.all) return { outcome: 'skipped', detail };
+  throw refused({ type, detail });
+}
+
+/**
+ * @param {CommandCall} call
+ * @param {string} id
+ * @param {(run: Run) => boolean} goesOn
+ */
+async function followWhile({ server }, id, goesOn) {
+  for (;;) {
+    /** @type {Run} */
+    const run = await server.get(`${pathOfRun(id)}?wait=${POLL_MS}`);
+    if (!goesOn(run)) return run;
+  }
+}
+
+/** @type {Action['take']} */
+async function retryOne(call, run) {
+  const { server, options } = call;
+  const newest = (await relativesOf(server, run)).at(-1) ?? run;
+  const { invocation, status, handledBy } = newest;
+  if (status !== 'failed' && status !== 'cancelled') {
+    if (newest === run && run.retryOf === undefined)
+      return passOver(
+        call,
+        `It ${stateOf(run)}. Only a run that has failed or was cancelled can be retried.`,
+      );
+    const detail = `${newest === run ? 'It' : `Its retry ${invocation}`} ${stateOf(newest)}.`;
+    return {
+      outcome: 'unchanged',
+      ...(newest !== run && { retriedBy: invocation }),
+      status,
+      detail,
+    };
+  }
+  if (handledBy !== undefined)
+    return passOver(
+      call,
+      `The run ${handledBy} of onFailure has undone its work.`,
+      'already-handled',
+    );
+  if (run.isDraft === true || run.isDryRun === true)
+    return passOver(
+      call,
+      `It was ${run.isDraft ? 'the run of a draft' : 'a dry run'}, and a retry would be a real one.`,
+    );
+  if (run.dag === undefined)
+    return passOver(call, `Only the run of a DAG can be retried. Invoke ${run.function} again.`);
+  if (options['dry-run']) return { outcome: 'retried' };
+  const path = `/dags/${encodeURIComponent(run.dag)}/invocations`;
+  const body = JSON.stringify({ rerun: { invocation: run.invocation } });
+  // Accepted, so that the retry goes on if this command ends.
+  /** @type {{ invocation: string }} */
+  const { invocation: retriedBy } = JSON.parse(
+    await server.send('POST', path, body, { prefer: 'respond-async' }),
+  );
+  if (options.async) return { outcome: 'retried', retriedBy, detail: `Its retry is ${retriedBy}.` };
+  const next = await followWhile(call, retriedBy, (one) => one.status === 'running');
+  const detail = `Its retry ${retriedBy} ${stateOf(next)}${next.error ? `: ${next.error.detail}` : '.'}`;
+  return { outcome: 'retried', retriedBy, status: next.status, detail, error: next.error };
+}
+
+/** @type {Action['take']} */
+async function cancelOne(call, run) {
+  const { server, options } = call;
+  const retry = isUnderWay(run) ? undefined : (await relativesOf(server, run)).at(-1);
+  if (retry !== undefined && isUnderWay(retry))
+    return passOver(
+      call,
+      `It ${stateOf(run)}, and its retry ${retry.invocation} goes on. Cancel that.`,
+    );
+  if (run.status === 'cancelled')
+    return { outcome: 'unchanged', status: run.status, detail: 'It was cancelled before.' };
+  if (!isUnderWay(run)) return passOver(call, `It ${stateOf(run)} already.`);
+  if (options['dry-run']) return { outcome: 'cancelled' };
+  /** @type {Run} */
+  const answer = JSON.parse(await server.send('DELETE', pathOfRun(run.invocation)));
+  const ended = isUnderWay(answer) ? await followWhile(call, run.invocation, isUnderWay) : answer;
+  const { status, handledBy } = ended;
+  if (status !== 'cancelled') return passOver(call, `It ${stateOf(ended)} meanwhile.`);
+  return {
+    outcome: 'cancelled',
+    status,
+    ...(handledBy && { detail: `The run ${handledBy} of onFailure cleans up.` }),
+  };
+}
+
+/**
+ * The ids that are named, or the runs that match, oldest first.
+ *
+ * @param {CommandCall} call
+ * @param {Action} action
+ * @returns {Promise<readonly (string | Run)[]>}
+ */
+async function chosenBy({ server, operands, options }, action) {
+  const status = statusesOf(options.status, action.statuses);
+  if (!options.all) {
+    if (status !== undefined) throw wrongUsage("'--status' needs '--all'.");
+    if (operands.length === 0) throw wrongUsage('ID is missing. --all takes all runs that match.');
+    if (operands.includes('')) throw wrongUsage('ID is empty.');
+    return [...new Set(operands)];
+  }
+  if (operands.length > 1)
+    throw wrongUsage("'--all' takes one NAME of a function or DAG, and no ids.");
+  // All are found first, or a retry that fails could be found in its turn.
+  const found = [];
+  const filter = { ...action.filter, ...(status && { status }) };
+  for await (const run of findRuns(server, operands[0], filter)) found.push(run);
+  return found.toReversed();
+}
+
+/**
+ * @param {CommandCall} call
+ * @param {Action} action
+ * @param {string | Run} chosen
+ * @returns {Promise<Outcome & { invocation: string }>}
+ */
+async function outcomeOf(call, action, chosen) {
+  const invocation = typeof chosen === 'string' ? chosen : chosen.invocation;
+  try {
+    /** @type {Run} */
+    const run = typeof chosen === 'string' ? await call.server.get(pathOfRun(chosen)) : chosen;
+    return { invocation, ...(await action.take(call, run)) };
+  } catch (error) {
+    const { exitCode, problem } = failureOf(error);
+    if (exitCode !== EXIT_CODES.refused || problem.status === 401) throw error;
+    return { invocation, outcome: 'refused', detail: problem.detail, error: problem };
+  }
+}
+
+/**
+ * @param {CommandCall} call
+ * @param {Action} action
+ * @returns {Promise<number>} the exit code
+ */
+async function changeRuns(call, action) {
+  const { json, 'dry-run': isDryRun } = call.options;
+  const chosen = await chosenBy(call, action);
+  /** @param {string} outcome */
+  const wordOf = (outcome) =>
+    isDryRun && outcome === action.done ? `would be ${outcome}` : outcome;
+  /** @type {Outcome[]} */
+  const outcomes = [];
+  const pending = chosen.values();
+  /** @type {unknown[]} */
+  const stops = [];
+  const work = async () => {
+    for (const one of pending) {
+      const told = await outcomeOf(call, action, one);
+      outcomes.push(told);
+      const text = `${told.invocation}  ${wordOf(told.outcome).padEnd(9)}  ${told.detail ?? ''}`;
+      await print(
+        json ? JSON.stringify({ ...told, isDryRun }) : text.replaceAll(/\s*\n\s*/gu, ' ').trimEnd(),
+      );
+      if (stops.length > 0) return;
+    }
+  };
+  // The requests that are under way when one finds no server still have their outcomes told.
+  await Promise.all(
+    Array.from({ length: RUNS_AT_ONCE }, () => work().catch((error) => stops.push(error))),
+  );
+  const counts = [action.done, 'unchanged', 'skipped', 'refused'].flatMap((kind) => {
+    const { length } = outcomes.filter(({ outcome }) => outcome === kind);
+    return length > 0 || kind === action.done ? `${counted(length, 'run')} ${wordOf(kind)}` : [];
+  });
+  const failed = outcomes.filter(({ outcome, error }) => outcome === 'retried' && error).length;
+  const open = chosen.length - outcomes.length;
+  const more = [failed > 0 && `${failed} failed again`, open > 0 && `${open} without an outcome`];
+  const summary = `${[...counts, ...more].filter(Boolean).join(', ')}.`;
+  await (isDryRun && !json ? print : remark)(summary);
+  if (stops.length > 0) throw stops[0];
+  if (isDryRun) await remark(DRY_RUN);
+  return outcomes.some(({ error }) => error !== undefined) ? EXIT_CODES.refused : 0;
+}
+
+/** @param {CommandCall} call */
+export const retry = (call) =>
+  changeRuns(call, {
+    done: 'retried',
+    statuses: ['failed', 'cancelled'],
+    filter: { status: 'failed', retried: 'false' },
+    take: retryOne,
+  });
+
+/** @param {CommandCall} call */
+export const cancel = (call) =>
+  changeRuns(call, {
+    done: 'cancelled',
+    statuses: ['running', 'suspended'],
+    filter: { status: 'running,suspended' },
+    take: cancelOne,
+  });
