@@ -29,7 +29,7 @@ const RECENT_RUNS = 20;
 
 interface OriginalOptions {
   readonly withData?: boolean | undefined;
-  /** Adds the callees of `cloud.invoke`, in no order. A copy may rename its parts, which no source follows. */
+  /** Adds the callees of `cloud.invoke`, in no order. Not for a copy, which may rename its parts. */
   readonly withInvoked?: boolean;
 }
 

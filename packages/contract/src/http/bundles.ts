@@ -56,7 +56,7 @@ export const bundleBody = bundle.extend({
   deploy: z.boolean().optional(),
   /** Names the service, so that others can share its space. Needs `deploy`. */
   project: z.string().min(1).max(214).optional(),
-  /** Deletes the functions, DAGs and triggers that the bundle lacks, but no other project's. Needs `deploy`. */
+  /** Deletes the definitions that the bundle lacks, but no other project's. Needs `deploy`. */
   prune: z.boolean().optional(),
   /** A name such as `functions/charge` → the `etag` that it must still have, or `null` if it must be free. */
   ifMatch: z.record(z.string(), z.string().nullable()).optional(),
