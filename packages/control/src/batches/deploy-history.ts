@@ -59,7 +59,7 @@ async function deploysIn(cluster: ControlCluster): Promise<readonly Remembered[]
 const projectsCodecIn = ({ cluster }: BatchDependencies) =>
   cluster.ports.codecOf((stored) => projectsRecord.parse(stored));
 
-/** Of the names that exist now. A function or DAG stays with its project over a rename. */
+/** The projects of the names that exist now. A function or DAG stays with its project over a rename. */
 export async function projectsIn(deps: BatchDependencies): Promise<Projects> {
   const bytes = await deps.cluster.ownStore.load(PROJECTS_KEY);
   const projects = new Map<string, string>();
