@@ -107,6 +107,7 @@ catalog:
   diff: 9.0.0
   chrono-node: 2.10.3
   cookie: 2.0.2
+  core-js: 3.52.0
   strip-ansi: ^8.0.0
   '@noble/hashes': 2.5.1
   sucrase: 3.35.1
@@ -121,6 +122,7 @@ catalog:
 
 # Native parts ship prebuilt inside their packages; no install script has to run.
 allowBuilds:
+  core-js: false
   isolated-vm: false
   koffi: false
   lmdb: false

@@ -472,8 +472,8 @@ const functionsZones: readonly Zone[] = [
   {
     name: 'functions testing',
     pattern: /^packages\/functions\/src\/javascript\/testing\//u,
-    own: [/^packages\/functions\/src\/javascript\/(?:bridge|calls)\//u],
-    outside: [...domainPackages, 'node:crypto'],
+    own: [functionsFolders('bridge|calls|host|page|node-modules')],
+    outside: [...domainPackages, 'node:', 'sucrase/'],
   },
   {
     // This code is bundled into artifacts, and runs in isolates.
@@ -795,6 +795,21 @@ const serverFolderZones: readonly Zone[] = [
   outside: serverZone.outside,
 }));
 
+/** The test kit is a server in memory, with the command's reader of folders. Nothing imports it. */
+const testKitZone: Zone = {
+  name: 'test kit',
+  pattern: /^apps\/server\/src\/testing\//u,
+  own: [/^apps\/server\/src\/(?:http|adapters|api)\//u, /^apps\/cli\/src\/(?:base|folder)\//u],
+  outside: [
+    ...serverZone.outside,
+    '@stormglass/functions/testing',
+    '@stormglass/node/link-transport',
+    '@stormglass/node/system-ports',
+    '@stormglass/simulator/control-ports',
+    'core-js/',
+  ],
+};
+
 const findPostgres = /^tools\/launch\/find-postgres\.mjs$/u;
 
 /** The command line runs before anything is installed. Each folder may import those before it. */
@@ -806,8 +821,8 @@ const cliZones: readonly Zone[] = [
     outside: ['node:'],
   })),
   {
-    name: 'template of init',
-    pattern: /^apps\/cli\/template\//u,
+    name: 'template of init, and tests of its kit',
+    pattern: /^apps\/cli\/(?:template|kit-tests)\//u,
     own: [],
     outside: ['node:', 'stormglass/testing'],
   },
@@ -816,6 +831,7 @@ const cliZones: readonly Zone[] = [
 const appZones: readonly Zone[] = [
   ...cliZones,
   ...serverFolderZones,
+  testKitZone,
   serverZone,
   ...studioZones,
   {
@@ -925,7 +941,12 @@ const toolZones: readonly Zone[] = [
     own: [/^tools\//u],
     outside: ['node:', 'oxc-parser', 'vite'],
   },
-  { name: 'examples', pattern: /^examples\//u, own: [], outside: ['zod'] },
+  {
+    name: 'examples',
+    pattern: /^examples\//u,
+    own: [],
+    outside: ['zod', 'node:', 'stormglass/testing'],
+  },
   {
     name: 'root configuration',
     pattern: /^[^/]+\.config\.ts$/u,

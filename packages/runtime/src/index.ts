@@ -19,6 +19,9 @@ export {
 } from './cluster/server-roles.ts';
 export { recordCheckOf } from './storage/records/record-codecs.ts';
 export { createWorkerRoles, type WorkerSetup } from './cluster/worker-roles.ts';
+export { FLUSH_NOT_SERIALIZABLE, LIST_NOT_SERIALIZABLE } from './executor/cloud-api.ts';
+export { tooDeep } from './executor/nested/invokes.ts';
+export { stillSideBySide, updatedAfterFlush } from './scheduler/life-cycle/lost-validations.ts';
 export { Executor } from './executor/executor.ts';
 export { Gateway, type SpaceUsage } from './gateway/gateway.ts';
 export type { InvocationRequest, SpaceGateway } from './gateway/space-gateway.ts';

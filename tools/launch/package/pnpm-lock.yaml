@@ -150,6 +150,9 @@ catalogs:
     cookie:
       specifier: 2.0.2
       version: 2.0.2
+    core-js:
+      specifier: 3.52.0
+      version: 3.52.0
     croner:
       specifier: 11.2.0
       version: 11.2.0
@@ -480,12 +483,18 @@ importers:
         specifier: 'catalog:'
         version: 4.6.7
     devDependencies:
+      '@stormglass/simulator':
+        specifier: workspace:*
+        version: link:../../packages/simulator
       '@types/node':
         specifier: 'catalog:'
         version: 24.19.2
       '@types/ws':
         specifier: 'catalog:'
         version: 8.18.2
+      core-js:
+        specifier: 'catalog:'
+        version: 3.52.0
       vite:
         specifier: 'catalog:'
         version: 8.3.8(@types/node@24.19.2)(jiti@2.7.0)(yaml@2.9.1)
@@ -2864,6 +2873,9 @@ packages:
   cookie@2.0.2:
     resolution: {integrity: sha512-SL0cVuEdETEp7pN0FuZb01toc3vnODEfVUCooxG1SJN0yIirh7JMb9X9bvfCFf0vzzbT68RdbKDHYTiWy7a7iw==}
     engines: {node: '>=22'}
+
+  core-js@3.52.0:
+    resolution: {integrity: sha512-mlIMGqd1XxzbdIJzEYnhj5V/z4ciyZ4V4xsw13z2ZINqviuET66XPGcqsUIWd4pcu7DIc9Ar/p9iwZV6PNDviA==}
 
   crelt@1.0.7:
     resolution: {integrity: sha512-aK6BbWfhf4U/wCcLHKPJl/xa6VkVstRaPywWtMKGwuOLc/wZTyQYuoxgvZnNsBvv7Kg3YTBQYYBCggcviQczuA==}
@@ -6000,6 +6012,8 @@ snapshots:
   cookie@0.7.2: {}
 
   cookie@2.0.2: {}
+
+  core-js@3.52.0: {}
 
   crelt@1.0.7: {}
 

@@ -1,10 +1,29 @@
 // `Cloud` is declared by the stormglass.d.ts that `stormglass init` writes.
 
+type Values = Record<string, Cloud.Value>;
+type Level =
+  | 'lww'
+  | 'repeatable-read'
+  | 'single-key-causal'
+  | 'multi-key-causal'
+  | 'causal'
+  | 'causal-cut'
+  | 'serializable';
+
+/** A function gets only the placeholder of a secret that is not `readable`. */
+export interface TestSecret {
+  value: string;
+  readable?: boolean;
+}
+
+/** For `keys`: `{ stock: lattice.counter(3) }`. */
+export const lattice: Cloud.Lattices;
+
 export interface TestCloudOptions {
-  /** The values that the keys have at first. */
-  keys?: Record<string, Cloud.Value>;
-  /** The values of secrets, for `cloud.secret` and `cloud.hmac`. */
-  secrets?: Record<string, string>;
+  /** The values that the keys have at first, also those of `lattice`. */
+  keys?: Values;
+  /** For `cloud.secret` and `cloud.hmac`. A plain text is a readable secret. */
+  secrets?: Record<string, string | TestSecret>;
   /** The functions of `cloud.invoke`. Each gets its values by name, and a `cloud` over the same keys. */
   functions?: Record<string, (values: any, cloud: Cloud) => unknown>;
   /** Takes each `cloud.start`, except those of an invoked function that throws. None is run. */
@@ -14,7 +33,93 @@ export interface TestCloudOptions {
   cancelled?: string[];
   /** Takes the lines of `cloud.log`, which otherwise go to standard error. */
   log?: (level: string, text: string) => void;
+  /** The level whose refusals apply; `lww` by default. */
+  consistency?: Level;
+  /** An earlier cloud. This one is the next call, with the same keys and options. */
+  after?: Cloud;
+  /** By default each cloud has an `id` of its own. `key` follows from `id` and `node`. */
+  invocation?: Partial<Cloud['invocation']>;
 }
 
-/** A `cloud` with keys of its own, in memory. It checks arguments and joins lattices as a server does. */
+/** The `cloud` of one call, with keys in memory. It checks requests and joins lattices as a server does. */
 export function testCloud(options?: TestCloudOptions): Cloud;
+
+export interface TestFolderOptions {
+  /** The values that the keys have at first, also those of `lattice`. */
+  keys?: Values;
+  /** As on a server, a plain text is not readable. `fetch` below gets the values. */
+  secrets?: Record<string, string | TestSecret>;
+  /** Wins over the `env` of stormglass.json, for all functions. */
+  env?: Record<string, string>;
+  /** Mocks in place of the folder's functions of these names. Each gets its values by name. */
+  functions?: Record<string, (values: any, cloud: Cloud) => unknown>;
+  /** Answers every request. If it throws, the connection has broken. Without it, all are refused. */
+  fetch?: (request: Request) => Response | Promise<Response>;
+  /** The time at which the clock starts; by default the real one. */
+  now?: Date | string | number;
+  /** With `false`, schedules and key triggers start nothing. */
+  triggers?: boolean;
+  /** Takes each log line of each run. */
+  log?: (level: string, text: string) => void;
+}
+
+/** A run at one moment, with the fields of `GET /invocations/{id}`. */
+export interface TestRun {
+  id: string;
+  dag?: string;
+  function?: string;
+  status: 'running' | 'suspended' | 'succeeded' | 'failed' | 'cancelled';
+  arguments?: Values;
+  result?: Cloud.Value;
+  results?: Values;
+  /** `error` in it is the one that a function has thrown. */
+  error?: {
+    type: string;
+    detail: string;
+    node?: string;
+    error?: { name: string; message: string; stack: string; code?: string };
+  };
+  waits?: { node: string; prompt?: string; question?: Cloud.Value; until: string }[];
+  attempts: number;
+  trigger?: string;
+  startedBy?: string;
+  retryOf?: string;
+  retriedBy?: string;
+  handledBy?: string;
+  /** The path of each node, item and round that has begun, once for each time, as in the trace. */
+  calls: string[];
+  logs: string[];
+}
+
+/**
+ * Each method resolves once every run has ended or is suspended. A failed run is a result. A refused request
+ * rejects with an error whose `code` is the problem's type.
+ */
+export interface TestFolder {
+  /** The clock that functions, waits, schedules and expiries go by. */
+  readonly now: Date;
+  /** Runs a function, else a DAG, with values by parameter or open port. `dags/NAME` chooses the DAG. */
+  run(
+    name: string,
+    values?: Values,
+    options?: { mockResults?: Values; consistency?: Level },
+  ): Promise<TestRun>;
+  resume(run: TestRun | string, node: string, value?: Cloud.Value): Promise<TestRun>;
+  cancel(run: TestRun | string): Promise<TestRun>;
+  /** Resolves to the retry of a DAG's failed or cancelled run. */
+  retry(run: TestRun | string): Promise<TestRun>;
+  /** Moves the clock. All that falls due on the way happens at its time. */
+  advance(ms: number): Promise<void>;
+  /** The run as it is now. */
+  find(run: TestRun | string): Promise<TestRun>;
+  /** All runs, or those of one function or DAG, oldest first. */
+  runs(name?: string): Promise<TestRun[]>;
+  get<T = Cloud.Value>(key: string): Promise<T | undefined>;
+  /** Replaces the value, also with one of `lattice`. `undefined` deletes it. */
+  put(key: string, value: Cloud.Value): Promise<void>;
+  list(prefix?: string): Promise<string[]>;
+}
+
+/** Deploys the folder, by default the current one, to a server in memory. Rejects if a deploy would. */
+export function testFolder(folder?: string | URL, options?: TestFolderOptions): Promise<TestFolder>;
+export function testFolder(options: TestFolderOptions): Promise<TestFolder>;

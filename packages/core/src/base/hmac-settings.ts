@@ -1,6 +1,8 @@
 /**
  * Reads the options of `cloud.hmac`, and a secret's value as the key that they describe.
  */
+import { replacePlaceholders } from './placeholder.ts';
+
 const CHOICES = {
   algorithm: ['sha256', 'sha1', 'sha224', 'sha384', 'sha512', 'md5'],
   keyEncoding: ['utf8', 'base64', 'base64url', 'hex'],
@@ -51,4 +53,28 @@ export function hmacSettings(
   return form.test(key)
     ? { algorithm, keyEncoding, encoding, key }
     : `cloud.hmac: the value of the secret ${name} is not ${keyEncoding}.`;
+}
+
+/** No escaping of JSON, URLs or forms changes such a value. */
+const ALWAYS_PLAIN = /^[\w.-]+$/u;
+
+/**
+ * The data of `cloud.hmac` with the values of the secrets whose placeholders it has, or the message of the
+ * error.
+ * @param valueOf `undefined` for a text that only has the form of a placeholder
+ */
+export function hmacData(
+  given: string,
+  valueOf: (placeholder: string, name: string) => string | undefined,
+): { readonly data: string } | string {
+  let unplain: string | undefined;
+  const data = replacePlaceholders(given, (placeholder, name) => {
+    const value = valueOf(placeholder, name)?.trim() ?? placeholder;
+    if (!ALWAYS_PLAIN.test(value)) unplain ??= name;
+    return value;
+  });
+  return unplain === undefined
+    ? { data }
+    : `The data has the placeholder of the secret ${unplain}, whose value may have to be escaped there. ` +
+        `Let functions read it: stormglass secret set ${unplain} --readable.`;
 }

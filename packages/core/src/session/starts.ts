@@ -1,9 +1,10 @@
 /**
  * The starts and signals in a session, and their limits (docs/protocol.md#notes).
  */
-import type { Failure } from '../base/failure.ts';
+import { fail, type Failure, type Result, succeed } from '../base/failure.ts';
 import type { InvocationId } from '../base/ids.ts';
 import { joinEntries, writableMap } from '../collections/grown-map.ts';
+import { msOfIsoTime } from '../text/iso-time.ts';
 import type { Session, Signal, Start } from './session.ts';
 
 const MEGABYTE = 1024 * 1024;
@@ -54,6 +55,19 @@ export function startsFailure(count: number, length: number): Failure | undefine
     'The arguments of all that a run starts or resumes may take 16 MB as JSON. Put large values into ' +
     'keys, and pass their names.';
   return { type: 'value-too-large', detail };
+}
+
+const invalidTime = (detail: string): Result<never> =>
+  fail({ type: 'invalid-request', detail: `cloud.start: ${detail}` });
+
+/** The `at` of a start, in milliseconds since 1970. */
+export function startTimeOf(at: string, nowMs: number): Result<number> {
+  const atMs = msOfIsoTime(at);
+  if (atMs === undefined)
+    return invalidTime('at is a time in ISO 8601, such as 2030-01-31T07:00:00Z.');
+  return atMs - nowMs > START_LIMITS.aheadMsMax
+    ? invalidTime('at may be a year ahead, at most.')
+    : succeed(atMs);
 }
 
 export function lengthOfStart(start: Pick<Start, 'values'> | Omit<Signal, 'call'>): number {

@@ -65,14 +65,14 @@ const PIPELINED_LENGTH_MAX = 64 * 1024;
 /** The keys of a list that its event names. */
 const LISTED_KEYS_TRACED_MAX = 10;
 
-const LIST_NOT_SERIALIZABLE: Failure = {
+export const LIST_NOT_SERIALIZABLE: Failure = {
   type: 'not-serializable',
   detail:
     'cloud.list cannot be used at serializable: a key that appears meanwhile would pass unseen. ' +
     'Keep the names in a set or map, and read that.',
 };
 
-const FLUSH_NOT_SERIALIZABLE: Failure = {
+export const FLUSH_NOT_SERIALIZABLE: Failure = {
   type: 'not-serializable',
   detail:
     'cloud.flush cannot be used at serializable, or after cloud.update or cloud.putIfAbsent: ' +

@@ -31,7 +31,7 @@ import type { FunctionAnalyzer } from './function-analyzer.ts';
 import { refusalOfFields, refusalOfSize } from './function-fields.ts';
 
 interface Dependencies {
-  readonly cluster: Cluster;
+  readonly cluster: Pick<Cluster, 'space'>;
   readonly catalog: Catalog;
   readonly analyzeFunction: FunctionAnalyzer;
   readonly loadBuilder: LoadBuilder;

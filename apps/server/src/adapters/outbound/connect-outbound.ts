@@ -59,7 +59,9 @@ const inTrace = (
 
 /** Call it before any run starts in this process. A later call replaces an earlier one. */
 export function connectOutbound(
-  { client }: Pick<Cluster, 'client'>,
+  {
+    client,
+  }: { readonly client: { readonly outbound: Pick<Cluster['client']['outbound'], 'connect'> } },
   outbound: Outbound,
   traceparentOf?: (invocation: InvocationId) => string | undefined,
   resumeUrl?: FetchService['resumeUrl'],

@@ -2,12 +2,9 @@
  * `cloud.hmac`: signs a function's data with the value of a secret.
  */
 import { createHmac } from 'node:crypto';
-import { hmacSettings, replacePlaceholders } from '@stormglass/core';
+import { hmacData, hmacSettings } from '@stormglass/core';
 import type { HmacRequest } from '@stormglass/runtime';
 import { FetchError } from './fetch-error.ts';
-
-/** No escaping of JSON, URLs or forms changes such a value. */
-const ALWAYS_PLAIN = /^[\w.-]+$/u;
 
 const failed = (message: string): FetchError => new FetchError('fetch-failed', message);
 
@@ -25,16 +22,11 @@ export function hmacOf(
   if (typeof settings === 'string') throw failed(settings);
   const { algorithm, key, keyEncoding, encoding } = settings;
   const given = isBase64Encoded ? Buffer.from(text, 'base64').toString('latin1') : text;
-  const data = replacePlaceholders(given, (placeholder, name) => {
-    if (placeholder !== placeholderOf(name)) return placeholder;
-    const value = valueOf(name).trim();
-    if (ALWAYS_PLAIN.test(value)) return value;
-    throw failed(
-      `The data has the placeholder of the secret ${name}, whose value may have to be escaped there. ` +
-        `Let functions read it: stormglass secret set ${name} --readable.`,
-    );
-  });
+  const filled = hmacData(given, (placeholder, name) =>
+    placeholder === placeholderOf(name) ? valueOf(name) : undefined,
+  );
+  if (typeof filled === 'string') throw failed(filled);
   return createHmac(algorithm, Buffer.from(key, keyEncoding))
-    .update(data, isBase64Encoded ? 'latin1' : 'utf8')
+    .update(filled.data, isBase64Encoded ? 'latin1' : 'utf8')
     .digest(encoding);
 }

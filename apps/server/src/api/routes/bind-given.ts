@@ -4,6 +4,7 @@
 import type { Rerun } from '@stormglass/contract';
 import {
   type BoundRequest,
+  type ControlCluster,
   FIND_PAST_RUN,
   forgottenRetry,
   givenOfRerun,
@@ -15,6 +16,7 @@ import {
   NO_CONTROLLER,
   type PastRun,
   shown,
+  type SpaceControl,
 } from '@stormglass/control';
 import {
   allLevels,
@@ -36,7 +38,10 @@ import {
   isNoteId,
   lengthOfGiven,
 } from '@stormglass/runtime';
-import type { ServerContext } from './server-context.ts';
+
+type Context = Pick<SpaceControl, 'catalog' | 'invocations' | 'runs'> & {
+  readonly cluster: ControlCluster;
+};
 
 export interface BoundGiven {
   readonly given: GivenOutcomes;
@@ -69,7 +74,7 @@ const TOO_LARGE: Failure = {
 
 /** The history has a reference in place of the value of a key trigger's change. A rerun gets today's value. */
 async function withChangedValues(
-  gateway: ServerContext['cluster']['gateway'],
+  gateway: Context['cluster']['gateway'],
   past: PastRun,
 ): Promise<PastRun> {
   const args: unknown = JSON.parse(past.arguments || '{}');
@@ -85,7 +90,7 @@ async function withChangedValues(
 }
 
 async function findPast(
-  { invocations, runs, cluster }: ServerContext,
+  { invocations, runs, cluster }: Context,
   id: string,
 ): Promise<Result<PastRun>> {
   const controller = cluster.machines.controller();
@@ -110,7 +115,7 @@ async function findPast(
 
 /** The run that `rerun` names or, for a retry, the newest one of its family. */
 async function findEarlier(
-  context: ServerContext,
+  context: Context,
   named: string,
   isRetry: boolean,
 ): Promise<Result<PastRun & { readonly id: string }>> {
@@ -176,7 +181,7 @@ interface GivenRequest {
 }
 
 export async function bindGiven(
-  context: ServerContext,
+  context: Context,
   dag: Dag,
   { rawBody, rerun, brought, isDryRun }: GivenRequest,
 ): Promise<Result<BoundGiven | NeedlessRetry>> {

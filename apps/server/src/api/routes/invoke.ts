@@ -61,7 +61,7 @@ interface Options {
 }
 
 type Bind = (
-  context: ServerContext,
+  context: Pick<ServerContext, 'catalog'>,
   name: string,
   rawBody: unknown,
   options: Options,
@@ -291,7 +291,7 @@ const headers = [
   traceparentHeader,
 ];
 
-const bindDag: Bind = ({ catalog }, name, rawBody, options, brought, given) => {
+export const bindDag: Bind = ({ catalog }, name, rawBody, options, brought, given) => {
   const dag = brought?.dags[0] ?? catalog.dags.find(name);
   if (dag === undefined) {
     const detail = `No DAG is called ${name}. PUT /api/v1/dags/${name} first.`;
@@ -316,7 +316,7 @@ const bindDag: Bind = ({ catalog }, name, rawBody, options, brought, given) => {
   });
 };
 
-const bindFunction: Bind = ({ catalog }, name, rawBody, options, brought) => {
+export const bindFunction: Bind = ({ catalog }, name, rawBody, options, brought) => {
   const definition = catalog.lookup(brought).function(name) ?? catalog.functions.find(name);
   if (definition === undefined) {
     const detail = `No function is called ${name}. PUT /api/v1/functions/${name} first.`;

@@ -3,7 +3,8 @@
  * TypeScript that needs generated code is a syntax error, but for the enums and parameter properties of a
  * project.
  */
-import { stripTypeScriptTypes } from 'node:module';
+// A named import would keep the test kit from loading on Node 20, which has no stripper.
+import nodeModule from 'node:module';
 import {
   fail,
   type Failure,
@@ -66,7 +67,7 @@ const codeOf = (error: Error): string =>
  */
 function stripTypes(source: string): Result<string> {
   try {
-    return succeed(stripTypeScriptTypes(source, { mode: 'strip' }));
+    return succeed(nodeModule.stripTypeScriptTypes(source, { mode: 'strip' }));
   } catch (error) {
     if (!(error instanceof Error) || !codeOf(error).includes('TYPESCRIPT')) throw error;
     const detail = sentence(codeOf(error), error.message);
@@ -111,10 +112,10 @@ function loweredOf(input: FunctionSource): FunctionSource {
 }
 
 /** As {@link analyzeFunction}, for a source that may import. */
-export function planFunction(input: FunctionSource): Result<PlannedFunction> {
+export function planFunction(input: FunctionSource, strip = stripTypes): Result<PlannedFunction> {
   const lowered = loweredOf(input);
   const isLowered = lowered.source !== input.source;
-  const analysis = analyzeSource(lowered, stripTypes, planModules, findAnyEntry);
+  const analysis = analyzeSource(lowered, strip, planModules, findAnyEntry);
   if (!analysis.ok) return analysis;
   const { entry, module, files: reached } = analysis.value;
   const { adapter } = entry;

@@ -28,3 +28,18 @@ export function placeholderRefusal(material: Uint8Array | string): string | unde
     `Use cloud.hmac('${name}', data), or let functions read the value: stormglass secret set ${name} --readable.`
   );
 }
+
+/** Throws if a text or bytes, at any depth of the arguments, have a placeholder. */
+export function refusePlaceholders(values: readonly unknown[]): void {
+  // A set, because the arguments may have cycles.
+  const reached = new Set(values);
+  for (const value of reached) {
+    if (typeof value === 'string' || value instanceof Uint8Array) {
+      const message = placeholderRefusal(value);
+      if (message !== undefined)
+        throw Object.assign(new TypeError(message), { code: 'secret-not-readable' });
+    } else if (typeof value === 'object' && value !== null && !ArrayBuffer.isView(value)) {
+      for (const member of Object.values(value)) reached.add(member);
+    }
+  }
+}

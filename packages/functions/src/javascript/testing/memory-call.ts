@@ -1,12 +1,20 @@
 /** Answers the requests of a `cloud` in memory, as an executor does for a real one. */
 import { createHmac, randomUUID } from 'node:crypto';
-import { type EncodedValue, type Failure, hmacSettings, msOfIsoTime } from '@stormglass/core';
+import {
+  type ConsistencyLevel,
+  type EncodedValue,
+  type Failure,
+  hmacData,
+  hmacSettings,
+} from '@stormglass/core';
 import type { CloudReply, CloudRequest } from '@stormglass/runtime';
 import { decode } from '../bridge/decode.ts';
 import { encode } from '../bridge/encode.ts';
+import { type GivenSecrets, secretsOf } from './given.ts';
 import type { MemoryKeys } from './memory-keys.ts';
+import type { MemoryRun } from './memory-run.ts';
 
-type Callee = (values: Record<string, unknown>, cloud: unknown) => unknown;
+export type Callee = (values: Record<string, unknown>, cloud: unknown) => unknown;
 
 interface StartedRun {
   readonly id: string;
@@ -16,7 +24,7 @@ interface StartedRun {
 }
 
 /** The lists of the calls whose effect on a server waits for the commit. */
-export interface Deferred {
+interface Deferred {
   readonly started: StartedRun[];
   readonly resumed: { readonly id: string; readonly node: string; readonly value: unknown }[];
   readonly cancelled: string[];
@@ -24,7 +32,8 @@ export interface Deferred {
 
 export interface TestCloudOptions extends Partial<Deferred> {
   readonly keys?: Readonly<Record<string, unknown>>;
-  readonly secrets?: Readonly<Record<string, string>>;
+  readonly secrets?: GivenSecrets;
+  readonly consistency?: ConsistencyLevel;
   readonly functions?: Readonly<Record<string, Callee>>;
   readonly log?: (level: string, text: string) => void;
 }
@@ -35,17 +44,28 @@ interface MemoryCallOptions {
   readonly id: string;
   readonly keys: MemoryKeys;
   readonly given: TestCloudOptions;
-  readonly cloudOf: (keys: MemoryKeys, deferred: Deferred) => unknown;
+  readonly run: MemoryRun;
+  /** The calls that wait for this one in `cloud.invoke`. */
+  readonly depth: number;
+  /** The `cloud` of a callee. `part` continues this call's path, as `/price[0]`. */
+  readonly cloudOf: (keys: MemoryKeys, given: TestCloudOptions, part: string) => unknown;
 }
 
 const doneOr = (failure: Failure | undefined): CloudReply =>
   failure === undefined ? { status: 'done' } : { status: 'refused', failure };
+
+const unsigned = (code: string, message: string): CloudReply => ({
+  status: 'signed',
+  outcome: { type: 'error', code, message },
+});
 
 const decoded = (values: ReadonlyMap<string, EncodedValue>): Record<string, unknown> =>
   Object.fromEntries(Array.from(values, ([port, text]) => [port, decode(text)]));
 
 export class MemoryCall {
   readonly #options: MemoryCallOptions;
+  /** The invokes so far, by name. */
+  readonly #counts = new Map<string, number>();
   readonly #mail: EncodedValue[] = [];
   readonly #receivers = new Set<(message: EncodedValue) => void>();
 
@@ -60,10 +80,17 @@ export class MemoryCall {
   }
 
   answer(request: CloudRequest): CloudReply | Promise<CloudReply> {
-    const { keys } = this.#options;
+    const { keys, run, depth } = this.#options;
+    const isUpdate = 'isValidated' in request;
+    const refusal =
+      run.take(request, depth) ??
+      (isUpdate && request.type === 'put' ? keys.refusalOfUpdate(request.key) : undefined);
+    if (refusal !== undefined) return doneOr(refusal);
     switch (request.type) {
-      case 'get':
-        return { status: 'values', values: request.keys.map((key) => keys.get(key)) };
+      case 'get': {
+        const read = (key: string) => (isUpdate ? keys.getForUpdate(key) : keys.get(key));
+        return { status: 'values', values: request.keys.map(read) };
+      }
       case 'siblings':
         return { status: 'values', values: [keys.get(request.key)].filter((value) => value) };
       case 'list': {
@@ -115,16 +142,25 @@ export class MemoryCall {
       const detail = `This test has no function ${name}. Pass it as testCloud({ functions: { ${name} } }).`;
       return doneOr({ type: 'function-not-found', detail });
     }
-    const { keys, keep } = this.#options.keys.fork();
-    const deferred: Deferred = { started: [], resumed: [], cancelled: [] };
+    const count = this.#counts.get(name) ?? 0;
+    this.#counts.set(name, count + 1);
     try {
-      const result = encode('The result', await callee(decoded(values), cloudOf(keys, deferred)));
-      const failure = keep();
-      if (failure !== undefined) return doneOr(failure);
-      given.started?.push(...deferred.started);
-      given.resumed?.push(...deferred.resumed);
-      given.cancelled?.push(...deferred.cancelled);
-      return { status: 'values', values: [result] };
+      for (;;) {
+        const { keys, keep, isStale } = this.#options.keys.fork();
+        const deferred: Deferred = { started: [], resumed: [], cancelled: [] };
+        const cloud = cloudOf(keys, { ...given, ...deferred }, `/${name}[${count}]`);
+        // Off the caller's stack, or the bridge would take its updates for the caller's.
+        await Promise.resolve();
+        const result = encode('The result', await callee(decoded(values), cloud));
+        // A server too runs callees again that have updated one key side by side.
+        if (isStale()) continue;
+        const failure = keep();
+        if (failure !== undefined) return doneOr(failure);
+        given.started?.push(...deferred.started);
+        given.resumed?.push(...deferred.resumed);
+        given.cancelled?.push(...deferred.cancelled);
+        return { status: 'values', values: [result] };
+      }
     } catch (thrown) {
       const error = thrown instanceof Error ? thrown : new Error(String(thrown));
       const code = 'code' in error && typeof error.code === 'string' ? error.code : undefined;
@@ -136,8 +172,6 @@ export class MemoryCall {
   }
 
   #start({ name, values, at }: RequestOf<'start'>): CloudReply {
-    if (at !== undefined && msOfIsoTime(at) === undefined)
-      return doneOr({ type: 'invalid-request', detail: 'cloud.start: at is a time in ISO 8601.' });
     const id = `s${randomUUID().replaceAll('-', '').slice(0, 18)}`;
     this.#options.given.started?.push({ id, name, values: decoded(values), ...(at && { at }) });
     return { status: 'values', values: [JSON.stringify(id)] };
@@ -170,21 +204,26 @@ export class MemoryCall {
     });
   }
 
-  #sign({ secret, text, isBase64Encoded, options }: RequestOf<'hmac'>): CloudReply {
-    const value = new Map(Object.entries(this.#options.given.secrets ?? {})).get(secret);
+  #sign({ secret, text, isBase64Encoded = false, options }: RequestOf<'hmac'>): CloudReply {
+    const secrets = secretsOf(this.#options.given.secrets, true);
+    const value = secrets.get(secret)?.value;
     if (value === undefined) {
       const message = `This test has no secret ${secret}. Pass it as testCloud({ secrets: { ${secret} } }).`;
-      return { status: 'signed', outcome: { type: 'error', code: 'secret-not-found', message } };
+      return unsigned('secret-not-found', message);
     }
     const settings = hmacSettings(secret, value, options);
-    if (typeof settings === 'string')
-      return {
-        status: 'signed',
-        outcome: { type: 'error', code: 'fetch-failed', message: settings },
-      };
+    if (typeof settings === 'string') return unsigned('fetch-failed', settings);
+    const given = isBase64Encoded ? Buffer.from(text, 'base64').toString('latin1') : text;
+    const missing: string[] = [];
+    const filled = hmacData(given, (_placeholder, name) => {
+      if (!secrets.has(name)) missing.push(name);
+      return secrets.get(name)?.value;
+    });
+    if (missing[0] !== undefined) return this.#sign({ type: 'hmac', secret: missing[0], text });
+    if (typeof filled === 'string') return unsigned('fetch-failed', filled);
     const { algorithm, key, keyEncoding, encoding } = settings;
     const hex = createHmac(algorithm, Buffer.from(key, keyEncoding))
-      .update(text, isBase64Encoded === true ? 'base64' : 'utf8')
+      .update(filled.data, isBase64Encoded ? 'latin1' : 'utf8')
       .digest(encoding);
     return { status: 'signed', outcome: { type: 'hmac', hex } };
   }

@@ -15,7 +15,7 @@ import {
   valueOf,
   EMPTY_CLOCK,
 } from '@stormglass/core';
-import type { CloudRequest } from '@stormglass/runtime';
+import { type CloudRequest, stillSideBySide } from '@stormglass/runtime';
 
 const WRITER = 'test';
 
@@ -26,14 +26,35 @@ interface Entry {
   readonly expiresAtMs?: number | undefined;
 }
 
+interface Fork {
+  readonly keys: MemoryKeys;
+  /** Brings the fork's writes to the keys that it was made from. */
+  readonly keep: () => Failure | undefined;
+  /** Whether a key that was updated in the fork has been written outside it since. */
+  readonly isStale: () => boolean;
+}
+
 export class MemoryKeys {
   #entries = new Map<Key, Entry>();
   #count = 0;
   #journal: Write[] | undefined;
+  /** By key, the entry that the last update has read. */
+  readonly #readForUpdate = new Map<Key, Entry | undefined>();
 
   get(key: Key): EncodedValue | undefined {
     const capsule = this.#held(key);
     return capsule && valueOf(capsule);
+  }
+
+  getForUpdate(key: Key): EncodedValue | undefined {
+    this.#readForUpdate.set(key, this.#entries.get(key));
+    return this.get(key);
+  }
+
+  /** The failure of an update's put, if the key was written during its `change`. */
+  refusalOfUpdate(key: Key): Failure | undefined {
+    const isUnchanged = this.#readForUpdate.get(key) === this.#entries.get(key);
+    return isUnchanged ? undefined : stillSideBySide(key);
   }
 
   list(prefix: string, after: string | undefined, limit: number): Key[] {
@@ -69,15 +90,18 @@ export class MemoryKeys {
     return undefined;
   }
 
-  /** A callee's view of the keys. Its writes reach these only by `keep`. */
-  fork(): { readonly keys: MemoryKeys; readonly keep: () => Failure | undefined } {
+  /** A callee's view of the keys. */
+  fork(): Fork {
+    const before = new Map(this.#entries);
     const keys = new MemoryKeys();
     const writes: Write[] = [];
     keys.#entries = new Map(this.#entries);
     keys.#count = this.#count;
     keys.#journal = writes;
     const keep = () => writes.map((write) => this.write(write)).find((failure) => failure);
-    return { keys, keep };
+    const isStale = () =>
+      [...keys.#readForUpdate.keys()].some((key) => before.get(key) !== this.#entries.get(key));
+    return { keys, keep, isStale };
   }
 
   #held(key: Key): Capsule | undefined {

@@ -1,55 +1,97 @@
 /**
- * `stormglass/testing`: the bridge's own `cloud`, with its checks and its encoding of values, over keys in
- * memory. tools/launch/package/testing has the build that users import.
+ * `testCloud`: the bridge's own `cloud`, with its checks and its encoding of values, over keys in memory.
  */
-import { NAME_PATTERN, unsignedPlaceholderOf } from '@stormglass/core';
+import { callAddress, invocationLevel } from '@stormglass/core';
 import { makeCloud } from '../bridge/cloud.ts';
-import { encode } from '../bridge/encode.ts';
-import { answerTicket, connectHost, type HostCalls } from '../bridge/host.ts';
+import { answerTicket } from '../bridge/host.ts';
 import { directReply, parseRequest, replyTexts } from '../calls/cloud-codec.ts';
-import { type Deferred, MemoryCall, type TestCloudOptions } from './memory-call.ts';
+import { secretsOf, writeOf } from './given.ts';
+import { MemoryCall, type TestCloudOptions } from './memory-call.ts';
 import { MemoryKeys } from './memory-keys.ts';
+import { MemoryRun } from './memory-run.ts';
+import { newTicket, openSlot } from './slots.ts';
 
-const calls = new Map<number, MemoryCall>();
-let lastTicket = 0;
+type Cloud = ReturnType<typeof makeCloud>;
 
-const hostCalls: HostCalls = {
-  request(slot, operation, ...values) {
-    const reply = calls.get(slot)?.answer(parseRequest(operation, values));
-    if (!(reply instanceof Promise)) return reply && directReply(reply);
-    lastTicket += 1;
-    const ticket = lastTicket;
-    void reply.then(replyTexts).then(([tag, ...texts]) => answerTicket(ticket, tag, texts));
-    return ticket;
-  },
-  log(slot, level, text) {
-    calls.get(slot)?.log(level, text);
-    return true;
-  },
-  placeholder: (name) =>
-    NAME_PATTERN.test(name) ? unsignedPlaceholderOf(undefined, name) : undefined,
-  settle: () => undefined,
-};
-
-function cloudOver(keys: MemoryKeys, given: TestCloudOptions): ReturnType<typeof makeCloud> {
-  const slot = calls.size + 1;
-  const id = `test#run${slot}.1.test`;
-  const cloudOf = (forked: MemoryKeys, deferred: Deferred) =>
-    cloudOver(forked, { ...given, ...deferred });
-  calls.set(slot, new MemoryCall({ id, keys, given, cloudOf }));
-  const cloud = makeCloud(slot, id);
-  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the bridge leaves its members untyped
-  const placeholderOf = cloud.secret as (name: string) => string;
-  const secrets = new Map(Object.entries(given.secrets ?? {}));
-  return { ...cloud, secret: (name: string) => secrets.get(name) ?? placeholderOf(name) };
+interface Invocation {
+  readonly id: string;
+  readonly node: string;
+  readonly attempt: number;
+  readonly retry: number;
+  readonly key?: string;
 }
 
-export function testCloud(options: TestCloudOptions = {}): ReturnType<typeof makeCloud> {
-  connectHost(hostCalls);
-  const keys = new MemoryKeys();
-  for (const [key, given] of Object.entries(options.keys ?? {})) {
-    const value = encode(`testCloud: the value of ${key}`, given);
-    if (value !== undefined) keys.write({ type: 'put', key, value });
+interface CallOptions {
+  /** An earlier cloud, whose keys and options this one goes on with. */
+  readonly after?: object;
+  readonly invocation?: Partial<Invocation>;
+}
+
+interface Setting {
+  readonly keys: MemoryKeys;
+  readonly given: TestCloudOptions;
+}
+
+const settings = new WeakMap<object, Setting>();
+let lastRun = 0;
+
+function cloudOver(setting: Setting, run: MemoryRun, invocation: Invocation, depth = 0): Cloud {
+  const { key, ...place } = invocation;
+  // These signs divide an address.
+  const [plainId, node] = [place.id, place.node].map((text) => text.replaceAll(/[.~]/gu, '_'));
+  const id = callAddress({
+    executor: 'test',
+    invocation: plainId ?? '',
+    attempt: place.attempt,
+    node: `${node}${place.retry === 0 ? '' : `~${place.retry}`}`,
+  });
+  const cloudOf = (keys: MemoryKeys, given: TestCloudOptions, part: string) =>
+    cloudOver({ keys, given }, run, { ...place, node: place.node + part, retry: 0 }, depth + 1);
+  const call = new MemoryCall({ ...setting, id, run, depth, cloudOf });
+  const slot = openSlot({
+    request(operation, values) {
+      const reply = call.answer(parseRequest(operation, values));
+      if (!(reply instanceof Promise)) return directReply(reply);
+      const ticket = newTicket();
+      void reply.then(replyTexts).then(([tag, ...texts]) => answerTicket(ticket, tag, texts));
+      return ticket;
+    },
+    log(level, text) {
+      call.log(level, text);
+      return true;
+    },
+  });
+  const made = makeCloud(slot, id);
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the bridge leaves its members untyped
+  const own = made as { secret: (name: string) => string; invocation: object };
+  const secrets = secretsOf(setting.given.secrets, true);
+  const secret = (name: string): string => {
+    const found = secrets.get(name);
+    return found?.isReadable === true ? found.value : own.secret(name);
+  };
+  const cloud = {
+    ...made,
+    secret,
+    invocation: { ...own.invocation, ...place, ...(key && { key }) },
+  };
+  settings.set(cloud, setting);
+  return cloud;
+}
+
+export function testCloud(options: TestCloudOptions & CallOptions = {}): Cloud {
+  const { after, invocation, ...own } = options;
+  const earlier = after && settings.get(after);
+  if (after !== undefined && earlier === undefined)
+    throw new TypeError('testCloud: after is a cloud that testCloud has returned.');
+  const { keys = new MemoryKeys(), given: inherited } = earlier ?? {};
+  for (const [key, value] of Object.entries(own.keys ?? {})) {
+    keys.write({ type: 'delete', key });
+    const write = writeOf(key, value);
+    if (write !== undefined) keys.write(write);
   }
-  return cloudOver(keys, options);
+  const given = { ...inherited, ...own };
+  lastRun += 1;
+  const { id = `run${lastRun}`, node = 'test', attempt = 1, retry = 0, key } = invocation ?? {};
+  const run = new MemoryRun(invocationLevel(given.consistency, undefined));
+  return cloudOver({ keys, given }, run, { id, node, attempt, retry, ...(key && { key }) });
 }

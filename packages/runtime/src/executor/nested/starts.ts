@@ -8,13 +8,13 @@ import {
   type InvocationId,
   lengthOfStart,
   type Parameter,
-  msOfIsoTime,
   recordStart,
   type Result,
   type Signal,
   type Start,
   START_LIMITS,
   startsFailure,
+  startTimeOf,
   succeed,
 } from '@stormglass/core';
 import { runLimitsOf } from '../../limits.ts';
@@ -40,11 +40,6 @@ const duringUpgrade = (type: string): Failure => ({
   detail:
     `cloud.${type} cannot be used until the cluster's upgrade has ended, ten minutes after its last older ` +
     'machine has left.',
-});
-
-const invalidTime = (detail: string): Failure => ({
-  type: 'invalid-request',
-  detail: `cloud.start: ${detail}`,
 });
 
 export class Starts {
@@ -141,11 +136,9 @@ export class Starts {
 
   #timeOf(at: string): Result<Pick<Start, 'atMs' | 'isAhead'>> {
     const { clock } = this.#options;
-    const atMs = msOfIsoTime(at);
-    if (atMs === undefined)
-      return fail(invalidTime('at is a time in ISO 8601, such as 2030-01-31T07:00:00Z.'));
-    if (atMs - clock.wallMs() > START_LIMITS.aheadMsMax)
-      return fail(invalidTime('at may be a year ahead, at most.'));
+    const time = startTimeOf(at, clock.wallMs());
+    if (!time.ok) return time;
+    const atMs = time.value;
     // Measured from the call's beginning, since the function has read its clock some time after that.
     const beganMs = Math.floor(clock.wallMs() - (clock.nowUs() - this.#call.startedUs) / 1_000);
     return succeed({ atMs, isAhead: atMs - beganMs >= START_LIMITS.aheadMsMin });

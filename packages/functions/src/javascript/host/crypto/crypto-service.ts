@@ -2,7 +2,7 @@
  * The host's side of Web Crypto and of `node:crypto`.
  */
 import type { Allowance } from '../allowance.ts';
-import { placeholderRefusal } from '../placeholder-refusal.ts';
+import { refusePlaceholders } from '../placeholder-refusal.ts';
 import { nodeOperations } from './node-operations.ts';
 import { subtleOperations } from './subtle-operations.ts';
 
@@ -12,20 +12,6 @@ const operations: ReadonlyMap<unknown, Operation> = new Map<string, Operation>([
   ...Object.entries(subtleOperations).map(([name, one]) => [`subtle.${name}`, one] as const),
   ...Object.entries(nodeOperations).map(([name, one]) => [`node.${name}`, one] as const),
 ]);
-
-function refusePlaceholders(values: readonly unknown[]): void {
-  // A set, because the arguments may have cycles.
-  const reached = new Set(values);
-  for (const value of reached) {
-    if (typeof value === 'string' || value instanceof Uint8Array) {
-      const message = placeholderRefusal(value);
-      if (message !== undefined)
-        throw Object.assign(new TypeError(message), { code: 'secret-not-readable' });
-    } else if (typeof value === 'object' && value !== null && !ArrayBuffer.isView(value)) {
-      for (const member of Object.values(value)) reached.add(member);
-    }
-  }
-}
 
 export function computeWithCrypto(
   allowance: Allowance,

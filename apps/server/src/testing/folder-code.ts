@@ -1,0 +1,113 @@
+/**
+ * Reads a folder as `stormglass deploy` does, saves it in a server in memory, and loads its functions
+ * or their mocks.
+ */
+import { resolve } from 'node:path';
+import { bundleBody, type Problem } from '@stormglass/contract';
+import { BundleImporter } from '@stormglass/control';
+import { type FunctionDefinition, succeed } from '@stormglass/core';
+import type { BuildPlan } from '@stormglass/functions/source';
+import { type Callee, type Entry, loadFunction, planInTest } from '@stormglass/functions/testing';
+import { NO_ENDPOINTS } from '@stormglass/simulator/control-ports';
+import { refused } from '../../../cli/src/base/command-failure.mjs';
+import { FolderReader } from '../../../cli/src/folder/folder-reader.mjs';
+import { FolderBundle } from '../../../cli/src/folder/read-folder.mjs';
+import { makeFunctionDrafter } from '../adapters/functions/function-drafter.ts';
+import { problemOf, schemaProblem } from '../http/problem-document.ts';
+import type { MemoryServer } from './memory-server.ts';
+
+export interface CodeOptions {
+  readonly functions?: Readonly<Record<string, Callee>>;
+  readonly env?: Readonly<Record<string, string>>;
+  readonly triggers?: boolean;
+}
+
+const notBuilt = (): never => {
+  throw new Error('A test builds nothing');
+};
+
+export class FolderCode {
+  readonly #folder: string;
+  readonly #options: CodeOptions;
+  readonly #onMockError: (error: unknown) => void;
+  readonly #bundle: FolderBundle;
+  readonly #plans = new Map<string, BuildPlan | undefined>();
+  readonly #entries = new Map<string, Promise<Entry>>();
+
+  constructor(folder: string, options: CodeOptions, onMockError: (error: unknown) => void) {
+    this.#folder = resolve(folder);
+    this.#options = options;
+    this.#onMockError = onMockError;
+    this.#bundle = new FolderBundle(new FolderReader(folder));
+  }
+
+  /** Throws where a deploy would be refused, with the file and the line. */
+  async saveIn(server: MemoryServer): Promise<void> {
+    const { env, triggers, functions: mocks = {} } = this.#options;
+    const sent: unknown = JSON.parse(this.#bundle.text);
+    const parsed = bundleBody.safeParse(sent);
+    if (!parsed.success) throw this.#refusal(schemaProblem(parsed.error, sent, 'body'));
+    const functions = (parsed.data.functions ?? []).map((one) =>
+      env === undefined ? one : { ...one, env: { ...one.env, ...env } },
+    );
+    const unknown = Object.keys(mocks).find((name) => functions.every((one) => one.name !== name));
+    if (unknown !== undefined)
+      throw new TypeError(`testFolder: the folder has no function ${unknown} to mock.`);
+    const importer = new BundleImporter({
+      ...server,
+      endpoints: NO_ENDPOINTS,
+      suspended: server.invocations.accepted.store.suspended,
+      hasSecret: () => true,
+      loadFunctions: notBuilt,
+      draftFunction: makeFunctionDrafter({
+        ...server,
+        loadBuilder: notBuilt,
+        analyzeFunction: async (source) => {
+          const planned = planInTest(source);
+          if (!planned.ok) return planned;
+          this.#plans.set(source.name, planned.value.plan);
+          return succeed({ ...planned.value, plan: undefined });
+        },
+      }),
+    });
+    const body = { ...parsed.data, functions, enableTriggers: triggers !== false };
+    const taken = await importer.take(body, { isDryRun: false, mayInstall: false });
+    if (!taken.ok) throw this.#refusal(problemOf(taken.failure));
+  }
+
+  readonly entryOf = (definition: FunctionDefinition): Promise<Entry> => {
+    const { name } = definition;
+    const entry = this.#entries.get(name) ?? this.#load(definition);
+    this.#entries.set(name, entry);
+    // As on a server, a top level that has failed runs again with the next call.
+    entry.catch(() => this.#entries.delete(name));
+    return entry;
+  };
+
+  async #load(definition: FunctionDefinition): Promise<Entry> {
+    const { name, parameters } = definition;
+    const mock = new Map(Object.entries(this.#options.functions ?? {})).get(name);
+    if (mock === undefined) {
+      const pathOf = (file?: string): string =>
+        resolve(this.#folder, this.#bundle.pathOf(name, file));
+      return loadFunction(definition, this.#plans.get(name), pathOf);
+    }
+    const call = async (cloud: unknown, ...values: readonly unknown[]): Promise<unknown> => {
+      const named = parameters.map((one, index) => [one.name, values[index]] as const);
+      try {
+        return await mock(
+          Object.fromEntries(named.filter(([, value]) => value !== undefined)),
+          cloud,
+        );
+      } catch (error) {
+        this.#onMockError(error);
+        throw error;
+      }
+    };
+    return [call, 0];
+  }
+
+  #refusal(problem: Problem): Error {
+    return Object.assign(refused(this.#bundle.locate(problem)), { code: problem.type });
+  }
+}

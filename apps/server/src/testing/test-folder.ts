@@ -1,0 +1,256 @@
+/**
+ * `testFolder`: a folder on a server in memory, and the things that a test does with it.
+ */
+import { fileURLToPath } from 'node:url';
+import type { RuntimeEvent } from '@stormglass/contract';
+import { hasWaitAt, type RunRecord, unknownWait } from '@stormglass/control';
+import { fail, type Result, valueOf } from '@stormglass/core';
+import {
+  createTestHost,
+  decode,
+  encode,
+  type GivenSecrets,
+  secretsOf,
+  unguarded,
+  writeOf,
+} from '@stormglass/functions/testing';
+import { alreadyResumed, type FetchService } from '@stormglass/runtime';
+import { connectOutbound } from '../adapters/outbound/connect-outbound.ts';
+import { statusText } from '../api/routes/run-text.ts';
+import { type CodeOptions, FolderCode } from './folder-code.ts';
+import { type MemoryServer, startMemoryServer } from './memory-server.ts';
+import { type MockFetch, mockOutbound, reportAssertion } from './mock-outbound.ts';
+import { type RunOptions, submitDag, submitRun, type Values } from './submit-run.ts';
+import { TestClock } from './test-clock.ts';
+
+interface TestFolderOptions extends CodeOptions {
+  readonly keys?: Values;
+  readonly secrets?: GivenSecrets;
+  readonly fetch?: MockFetch;
+  readonly now?: Date | string | number;
+  readonly log?: (level: string, text: string) => void;
+}
+
+const OPTIONS = ['keys', 'secrets', 'env', 'functions', 'fetch', 'now', 'triggers', 'log'];
+const ALL = Number.MAX_SAFE_INTEGER;
+
+/** The calls and the log lines of a run, of every attempt. */
+interface Seen {
+  readonly calls: string[];
+  readonly logs: string[];
+}
+
+type TestRun = Values & Seen & { readonly id: string };
+type RunOrId = string | { readonly id: string };
+
+const idOf = (run: RunOrId): string => (typeof run === 'string' ? run : run.id);
+
+/** A refusal becomes an error whose `code` is the problem's type. */
+function accepted<Value>(result: Result<Value>): Value {
+  if (result.ok) return result.value;
+  throw Object.assign(new Error(result.failure.detail), { code: result.failure.type });
+}
+
+function refuseOthers(call: string, options: object, names: readonly string[]): void {
+  const other = Object.keys(options).find((name) => !names.includes(name));
+  if (other !== undefined)
+    throw new TypeError(`${call} has no option ${other}. It has ${names.join(', ')}.`);
+}
+
+/** Each method resolves when every run has ended or is suspended. */
+class TestFolder {
+  readonly #server: MemoryServer;
+  readonly #clock: TestClock;
+  readonly #seen: ReadonlyMap<string, Seen>;
+
+  constructor(server: MemoryServer, clock: TestClock, seen: ReadonlyMap<string, Seen>) {
+    this.#server = server;
+    this.#clock = clock;
+    this.#seen = seen;
+  }
+
+  get now(): Date {
+    return new Date(this.#clock.nowMs());
+  }
+
+  async run(name: string, values: Values = {}, options: RunOptions = {}): Promise<TestRun> {
+    refuseOthers('run', options, ['mockResults', 'consistency']);
+    return this.#runOf(submitRun(this.#server, name, values, options));
+  }
+
+  async resume(run: RunOrId, node: string, value?: unknown): Promise<TestRun> {
+    const { invocations, runs } = this.#server;
+    const { id } = await this.#record(run);
+    const resume = { value: encode('The value', value) ?? 'null', by: 'request' } as const;
+    const resumed = await this.#clock.settle(invocations.waits.resume(id, node, resume));
+    if (resumed === undefined) {
+      const isLate = hasWaitAt({ dags: [...((await runs.dagsOf(id)) ?? [])] }, node);
+      accepted(fail(isLate ? alreadyResumed(node, 'its run has ended') : unknownWait(node)));
+    } else accepted(resumed);
+    // The resume has led on to the newest run of the family.
+    let newest = await this.#record(id);
+    while (newest.retriedBy !== undefined) newest = await this.#record(newest.retriedBy);
+    return this.#shown(newest);
+  }
+
+  async cancel(run: RunOrId): Promise<TestRun> {
+    const { id } = await this.#record(run);
+    await this.#clock.settle(this.#server.runs.cancel(id));
+    return this.find(id);
+  }
+
+  async retry(run: RunOrId): Promise<TestRun> {
+    const { id, program } = await this.#record(run);
+    const dag = program.kind === 'dag' ? this.#server.catalog.dags.named(program.name) : undefined;
+    const detail = `Only a run of a DAG can be retried, and ${id} has run a function.`;
+    if (dag === undefined) return accepted(fail({ type: 'invalid-request', detail }));
+    return this.#runOf(submitDag(this.#server, dag, {}, { retried: id }));
+  }
+
+  async advance(ms: number): Promise<void> {
+    if (!Number.isFinite(ms) || ms < 0)
+      throw new TypeError('advance takes a number of milliseconds, 0 or more.');
+    await this.#clock.settle(Promise.resolve(), ms);
+  }
+
+  async find(run: RunOrId): Promise<TestRun> {
+    return this.#shown(await this.#record(run));
+  }
+
+  /** Oldest first. */
+  async runs(name?: string): Promise<TestRun[]> {
+    const { runs } = await this.#clock.settle(this.#server.runs.list({ targets: [] }, ALL));
+    const named = runs.filter(({ program }) => name === undefined || program.name === name);
+    // A list has only the beginnings of large values.
+    return Promise.all(named.toReversed().map(({ id }) => this.find(id)));
+  }
+
+  async get(key: string): Promise<unknown> {
+    const capsule = await this.#clock.settle(this.#server.cluster.gateway.get(key));
+    const text = capsule && valueOf(capsule);
+    return text === undefined ? undefined : decode(text);
+  }
+
+  async put(key: string, value: unknown): Promise<void> {
+    await this.#clock.settle(writeKey(this.#server, key, value));
+  }
+
+  async list(prefix = ''): Promise<string[]> {
+    const keys: string[] = [];
+    for (let isComplete = false; !isComplete;) {
+      const range = { prefix, after: keys.at(-1), limit: 1_000 };
+      const page = await this.#clock.settle(this.#server.cluster.gateway.scan(range));
+      keys.push(...page.entries.map(([key]) => key));
+      isComplete = page.complete;
+    }
+    return keys;
+  }
+
+  async #runOf(submitted: ReturnType<typeof submitRun>): Promise<TestRun> {
+    const made = accepted(await this.#clock.settle(submitted));
+    if (made.status === 'joined') return this.find(made.run);
+    return this.find(made.status === 'accepted' ? made.invocation : made.answer.invocation);
+  }
+
+  async #record(run: RunOrId): Promise<RunRecord> {
+    const found = await this.#clock.settle(this.#server.runs.find(idOf(run)));
+    const detail = `This test has no run ${idOf(run)}.`;
+    return found ?? accepted(fail({ type: 'invocation-not-found', detail }));
+  }
+
+  /** The run as the API shows it, less what differs on a real server. */
+  async #shown(run: RunRecord): Promise<TestRun> {
+    const text = (await statusText(this.#server.catalog, run)).join('');
+    const { calls = [], logs = [] } = this.#seen.get(run.id) ?? {};
+    const { invocation: _id, session: _token, workers: _workers, ...status } = Object(decode(text));
+    return { id: run.id, ...status, calls: [...calls], logs: [...logs] };
+  }
+}
+
+/** Replaces the key's value, of whatever kind. `undefined` deletes it. */
+async function writeKey({ cluster: { gateway } }: MemoryServer, key: string, given: unknown) {
+  const write = writeOf(key, given);
+  const held = await gateway.get(key);
+  if (held !== undefined && (held.kind !== 'register' || write?.type !== 'put'))
+    accepted(await gateway.delete(key));
+  if (write?.type === 'put') accepted(await gateway.put(key, write.value));
+  else if (write) accepted(await gateway.write({ key, value: 'null', operand: write.operand }));
+}
+
+/** The time of the next wait, schedule or expiry. */
+async function nextDueMs(
+  { invocations, triggers }: MemoryServer,
+  expiries: Set<number>,
+  nowMs: number,
+) {
+  for (const atMs of expiries) if (atMs < nowMs) expiries.delete(atMs);
+  const [wait] = await invocations.accepted.store.suspended.firstDue(1);
+  const scheduled = triggers
+    .all()
+    .flatMap((one) => triggers.detailOf(one, () => '').nextRunAt ?? []);
+  return [...expiries, ...scheduled.map((time) => Date.parse(time))].reduce(
+    (first, atMs) => Math.min(first, atMs),
+    wait?.dueMs ?? Infinity,
+  );
+}
+
+async function start(folder: string, options: TestFolderOptions, clock: TestClock) {
+  const code = new FolderCode(folder, options, (error) => reportAssertion(error, clock));
+  const secrets = secretsOf(options.secrets, false);
+  const [seen, expiries] = [new Map<string, Seen>(), new Set<number>()];
+  const onEvent = (event: RuntimeEvent): void => {
+    if (event.kind !== 'function.started' && event.kind !== 'log') return;
+    const own = seen.get(event.invocation) ?? { calls: [], logs: [] };
+    seen.set(event.invocation, own);
+    if (event.kind === 'function.started') own.calls.push(event.node ?? event.function);
+    else {
+      own.logs.push(event.text);
+      options.log?.(event.level, event.text);
+    }
+  };
+  const host = createTestHost({
+    time: clock,
+    entryOf: code.entryOf,
+    onExpiry: (atMs) => expiries.add(atMs),
+    onBug: clock.fail,
+  });
+  const readable = new Map(
+    [...secrets].flatMap(([name, { value, isReadable }]) => (isReadable ? [[name, value]] : [])),
+  );
+  const server = await startMemoryServer({ clock, host, readable, onEvent });
+  const connect = (service: FetchService): void =>
+    server.cluster.client.outbound.connect({
+      ...service,
+      digest: (...values) => unguarded(() => service.digest(...values)),
+    });
+  connectOutbound(
+    { client: { outbound: { connect } } },
+    mockOutbound(options.fetch, secrets, clock),
+    undefined,
+    async (_space, run, path) => ({
+      url: `http://localhost/resume/${run}/${encodeURIComponent(path)}`,
+    }),
+  );
+  clock.activity = {
+    isBusy: () => server.invocations.all().some(({ answer }) => answer === undefined),
+    nextDueMs: () => nextDueMs(server, expiries, clock.nowMs()),
+  };
+  // Before the triggers, which would take them for changes.
+  for (const [key, value] of Object.entries(options.keys ?? {})) await writeKey(server, key, value);
+  await code.saveIn(server);
+  return new TestFolder(server, clock, seen);
+}
+
+export async function testFolder(
+  folder: string | URL | TestFolderOptions = '.',
+  options: TestFolderOptions = {},
+): Promise<TestFolder> {
+  if (folder instanceof URL) return testFolder(fileURLToPath(folder), options);
+  if (typeof folder !== 'string') return testFolder('.', folder);
+  refuseOthers('testFolder', options, OPTIONS);
+  const startMs = new Date(options.now ?? Date.now()).getTime();
+  if (Number.isNaN(startMs))
+    throw new TypeError('testFolder: now is a Date, or a time in ISO 8601.');
+  const clock = new TestClock(startMs);
+  return clock.settle(start(folder, options, clock));
+}
