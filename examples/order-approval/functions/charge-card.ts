@@ -1,15 +1,8 @@
-// This made-up bank is busy at every first call, so the node retries. It refuses the card "expired" for good.
-import type { Item, Order, Payment } from '../lib/order.ts';
+// Asks for the money. Whether it has come, the service says later, through the webhook.
+import type { Order } from '../lib/order.ts';
+import { sendOnce } from '../lib/payments.ts';
 
-export default function chargeCard(
-  order: Order,
-  reserved: Item[],
-  currency: string,
-  cloud: Cloud,
-): Payment {
-  if (cloud.invocation.retry === 0)
-    throw Object.assign(new Error('The bank is busy.'), { name: 'Busy' });
-  if (order.card === 'expired') throw new Error('The card has expired.');
-  console.log(`charged for ${reserved.map(({ name }) => name).join(', ')}`);
-  return { order: order.id, amount: `${order.total} ${currency}`, checks: 0, pending: true };
+export default function chargeCard(order: Order, cloud: Cloud) {
+  const { id: reference, card, total: amount } = order;
+  return sendOnce(cloud, '/payments', { reference, card, amount, currency: 'EUR' });
 }

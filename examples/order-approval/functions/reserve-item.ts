@@ -1,7 +1,10 @@
-// Runs once for each item. The checkpoint commits the reservations, so they stand while the order waits.
-import { type Item, reservedKey } from '../lib/order.ts';
+// Runs once for each item. If one is sold out, the writes of all are dropped.
+import { type Item, refusal, stockKey } from '../lib/order.ts';
 
 export default async function reserveItem(item: Item, cloud: Cloud) {
-  await cloud.merge(reservedKey(item.name), cloud.lattice.counter(item.count));
-  return item;
+  const { name, count } = item;
+  await cloud.update<number>(stockKey(name), (left = 0) => {
+    if (left < count) throw refusal('sold-out', `There is not enough ${name} in stock.`);
+    return left - count;
+  });
 }

@@ -3,11 +3,13 @@
  */
 import { execFile } from 'node:child_process';
 import { createHmac } from 'node:crypto';
-import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { once } from 'node:events';
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { builderLoaderOf } from '../../adapters/functions/load-builder.ts';
 import { startMockService } from '../../testkit/mock-service.ts';
 import { makeTestApp } from '../../testkit/test-app.ts';
@@ -16,6 +18,7 @@ import { startTestRegistry } from '../../testkit/test-registry.ts';
 
 const COMMAND = join(import.meta.dirname, '../../../../../tools/launch/package/stormglass.mjs');
 const EXAMPLES = join(import.meta.dirname, '../../../../../examples');
+const PROGRAMS = join(import.meta.dirname, '../../../../cli/kit-tests/programs.test.mjs');
 
 /** Resolves to the address of the endpoints. */
 async function deploy(url: string, folder: string): Promise<string> {
@@ -105,27 +108,60 @@ test(
   },
 );
 
-test('the order waits for its approval, by command or by link, and a refusal frees its items', async () => {
+test("the shop's store agrees with the ledger of its payment service", async () => {
   await using server = await makeTestApp();
   const url = await server.listen();
-  const home = await deploy(url, join(EXAMPLES, 'order-approval'));
+  const { serve, SECRETS } = await import(join(EXAMPLES, 'order-approval/payment-service.mjs'));
+  const service = serve(0, () => `${home}/webhooks/payment`);
+  onTestFinished(() => void service.close().closeAllConnections());
+  await once(service, 'listening');
+  const hosts = [`127.0.0.1:${service.address().port}`];
+  const folder = mkdtempSync(join(tmpdir(), 'stormglass-shop-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  cpSync(join(EXAMPLES, 'order-approval'), folder, { recursive: true });
+  writeFileSync(join(folder, 'stormglass.json'), `{"env": {"PAY_URL": "http://${hosts[0]}"}}`);
+  await server.send('PUT', '/api/v1/outbound-hosts', { hosts });
+  for (const [name, value] of Object.entries(SECRETS))
+    await server.send('PUT', `/api/v1/secrets/${name}`, { value, hosts });
+  for (const [name, value] of Object.entries({ tea: 4, samovar: 6 }))
+    await server.send('PUT', `/api/v1/keys/stock/${name}`, { value });
+  const home = await deploy(url, folder);
   const run = async (...args: string[]) =>
     (await promisify(execFile)(process.execPath, [COMMAND, ...args, '--url', url])).stdout.trim();
-  const endOf = async (id: string) =>
-    (await server.send('GET', `/api/v1/invocations/${id}?wait=30000`)).json();
-  const reserved = async () => (await server.send('GET', '/api/v1/keys/reserved/pot')).json().value;
-  const order = { card: 'valid', basket: { samovar: 1, pot: 1 } };
+  const valueOf = async (key: string) =>
+    (await server.send('GET', `/api/v1/keys/${key}`)).json().value;
+  const order = (basket: object) => call(`${home}/orders`, postJson({ card: 'valid', basket }));
+  const idOf = ({ json }: { json?: unknown }) => (json as { invocation: string }).invocation;
+  const orderOf = (id: string) => expect.poll(() => valueOf(`orders/${id}`));
 
-  const approved = await run('invoke', 'order', JSON.stringify({ take: order }));
-  const ordered = await call(`${home}/orders`, postJson(order));
-  const { invocation: refused } = ordered.json as { invocation: string };
-  expect([ordered.status, await reserved()]).toEqual([202, 2]);
-
+  const small = await Promise.all(Array.from({ length: 6 }, () => order({ tea: 1 })));
+  expect(small.map(({ status }) => status).toSorted()).toEqual([202, 202, 202, 202, 409, 409]);
+  const large = await Promise.all([1, 2, 3].map(() => order({ samovar: 2 })));
+  const [approved, refused, cancelled] = large.map(idOf) as [string, string, string];
   await run('resume', approved, 'approve', '{"ok": true}');
   await expect(run('resume', approved, 'approve')).rejects.toThrow('cannot be resumed');
   const link = /approve at (\S+)/u.exec(await run('logs', refused))![1]!;
   expect((await call(link, postJson({ ok: false, message: 'Too much.' }))).status).toBe(202);
-  expect(await endOf(refused)).toMatchObject({ result: 'Not sold: Too much.' });
-  expect(await endOf(approved)).toMatchObject({ result: 'Shipped for 505 EUR' });
-  expect(await reserved()).toBe(1);
+  await server.send('DELETE', `/api/v1/invocations/${cancelled}`);
+  await orderOf(refused).toMatchObject({ status: 'closed', reason: 'Too much.' });
+  await orderOf(cancelled).toMatchObject({ status: 'closed' });
+  const sold = [approved, ...small.filter(({ status }) => status === 202).map(idOf)];
+  for (const id of sold) await orderOf(id).toMatchObject({ status: 'shipped' });
+  await run('invoke', 'return-order', JSON.stringify({ id: approved }));
+  await orderOf(approved).toMatchObject({ status: 'returned', refund: 're_1' });
+
+  const { payments, refunds } = await (await fetch(`http://${hosts[0]}`)).json();
+  expect(payments.map(({ reference }) => reference).toSorted()).toEqual(sold.toSorted());
+  expect(refunds).toEqual([{ id: 're_1', payment: (await valueOf(`orders/${approved}`)).payment }]);
+  expect([await valueOf('stock/tea'), await valueOf('stock/samovar')]).toEqual([0, 4]);
+});
+
+test('small programs end alike on a server and under the test kit', async () => {
+  await using server = await makeTestApp();
+  const env = { ...process.env, KIT_SERVER_URL: await server.listen() };
+  const args = ['--test', '--test-reporter=tap', PROGRAMS];
+  const { stdout } = await promisify(execFile)(process.execPath, args, { env }).catch(
+    (error) => error,
+  );
+  expect(stdout).toMatch(/^# pass 3\n# fail 0$/mu);
 });
