@@ -43,6 +43,9 @@ function RunRowView({ run }: { readonly run: InvocationStatus }) {
             {run.isDraft === true ? ' draft' : version !== undefined && ` v${version}`}
             {run.isDryRun === true && ', dry run'}
             {run.deleted === true && ', deleted'}
+            {run.retryOf !== undefined && ', retry'}
+            {run.retriedBy !== undefined && ', retried'}
+            {run.handledBy !== undefined && ', handled'}
           </span>
         </span>
       </td>

@@ -1,6 +1,7 @@
-/** Warns when the trace or graph is incomplete, or the run wrote nothing. */
+/** Warns when the trace or graph is incomplete, or the run wrote nothing. Names its family and handler. */
 import { callOf, type InvocationTrace } from '@stormglass/contract';
 import { memo } from 'react';
+import { RelatedRuns } from '../../base/run/result/RelatedRuns.tsx';
 import { countText } from '../../base/text/format-amount.ts';
 import { Notice } from '../../base/ui/Notice.tsx';
 import type { SteppedRun } from './use-stepped-run.ts';
@@ -40,10 +41,17 @@ function TraceNoticesView({ run: { trace, status, graph } }: { readonly run: Ste
     trace.othersOmitted === true && 'Other runs did more with these keys than is shown.',
     graph.isFromTrace && 'The DAG of then could not be loaded. Its nodes are placed anew.',
   ].filter((sentence) => typeof sentence === 'string');
-  if (sentences.length === 0) return null;
+  const { retryOf, retriedBy, handles, handledBy } = trace;
+  const isRelated = (retryOf ?? retriedBy ?? handles ?? handledBy) !== undefined;
+  if (sentences.length === 0 && !isRelated) return null;
   return (
     <div className={styles['notices']}>
-      <Notice tone="warning">{sentences.join(' ')}</Notice>
+      {sentences.length > 0 && <Notice tone="warning">{sentences.join(' ')}</Notice>}
+      {isRelated && (
+        <Notice tone="info">
+          <RelatedRuns run={{ retryOf, retriedBy, handles, handledBy }} />
+        </Notice>
+      )}
     </div>
   );
 }

@@ -9,7 +9,8 @@ export function dagOfRun(
   target: RunTarget = {},
 ): LabDag {
   const name = target.dag === undefined ? target.function : undefined;
-  if (name !== undefined) return { ...dag, name, nodes: [{ id: name, function: name }], edges: [] };
+  if (name !== undefined)
+    return { ...dag, name, nodes: [{ id: name, function: name }], edges: [], onFailure: undefined };
   return [dag, ...dags].find((one) => one.name === target.dag) ?? dag;
 }
 

@@ -3,6 +3,8 @@ import type { InvocationStatus } from '@stormglass/contract';
 import type { NodeId } from '@stormglass/core';
 import { StepForward } from 'lucide-react';
 import { lazy, useState } from 'react';
+import { useLocation } from 'wouter';
+import { runAddress } from '../../address/addresses.ts';
 import { useMayChange } from '../../backend/use-rights.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Suspense } from '../../ui/Suspense.tsx';
@@ -19,12 +21,15 @@ interface RerunProps {
 
 export function Rerun({ run, from, size }: RerunProps) {
   const [isAsking, setAsking] = useState(false);
+  const [, navigate] = useLocation();
   if (!useMayChange() || run?.dag === undefined || run.deleted === true) return null;
   const hasEnded = run.status !== 'running' && run.status !== 'suspended';
-  if (from === undefined ? run.status !== 'failed' : !hasEnded) return null;
+  const mayRetry = hasEnded && run.status !== 'succeeded' && run.handledBy === undefined;
+  if (from === undefined ? !mayRetry : !hasEnded) return null;
+  const retry = from === undefined ? run.retriedBy && runAddress(run.dag, run.retriedBy) : '';
   return (
     <>
-      <Button {...(size && { size })} onPress={() => setAsking(true)}>
+      <Button {...(size && { size })} onPress={() => (retry ? navigate(retry) : setAsking(true))}>
         <StepForward size={14} aria-hidden />
         {from === undefined ? 'Retry run' : 'Rerun from here'}
       </Button>

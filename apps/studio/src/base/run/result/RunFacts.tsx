@@ -1,16 +1,14 @@
-/** The trigger, the starter and the input of the shown run, and the keys that it used. */
-import { getInvocation } from '@stormglass/client';
+/** The trigger, the related runs and the input of the shown run, and the keys that it used. */
 import { useMemo } from 'react';
 import { Link } from 'wouter';
-import { listedRunAddress, subjectOf, triggersAddress } from '../../address/addresses.ts';
+import { subjectOf, triggersAddress } from '../../address/addresses.ts';
 import { KeyLink } from '../marks/KeyLink.tsx';
-import { inputText, shortId } from '../../text/run-texts.ts';
+import { inputText } from '../../text/run-texts.ts';
 import { countText } from '../../text/format-amount.ts';
 import { Mark } from '../marks/Mark.tsx';
 import { accessPreview, markOfRead, markOfWrite } from '../marks/read-outcome.ts';
-import { useBackend } from '../../backend/backend.ts';
-import { useRequest } from '../../backend/queries.ts';
 import { useRun } from '../../backend/run-store.ts';
+import { RelatedRuns } from './RelatedRuns.tsx';
 import styles from './RunOverview.module.css';
 
 const KEYS_OPEN_MAX = 4;
@@ -59,28 +57,6 @@ function UsedKeys() {
   );
 }
 
-/** A run's address has the name of its DAG or function, which only its own record tells. */
-function StartedBy({ invocation }: { readonly invocation: string }) {
-  const backend = useBackend();
-  const { value: run, problem } = useRequest(['starter', invocation], () =>
-    getInvocation(backend, invocation),
-  );
-  const id = <code title={invocation}>{shortId(invocation)}</code>;
-  return (
-    <p data-testid="run-started-by">
-      <strong>Started by</strong>{' '}
-      {run === undefined ? (
-        id
-      ) : (
-        <Link href={listedRunAddress(run)}>
-          {subjectOf(run).name}, run {id}
-        </Link>
-      )}
-      {problem !== undefined && ` ${problem.detail}`}
-    </p>
-  );
-}
-
 export function RunFacts() {
   const record = useRun((run) => run.outcome);
   if (record === undefined) return null;
@@ -94,7 +70,7 @@ export function RunFacts() {
           </Link>
         </p>
       )}
-      {record.startedBy !== undefined && <StartedBy invocation={record.startedBy} />}
+      <RelatedRuns run={record} />
       {record.arguments !== undefined && (
         <details data-testid="run-input">
           <summary>

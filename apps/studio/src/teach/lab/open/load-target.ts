@@ -59,7 +59,8 @@ export async function loadTarget(backend: Backend, target: RunTarget): Promise<L
     { function: (name) => loadFunction(backend, name), dag: (name) => loadGraph(backend, name) },
     graph,
   );
-  return { target, graph, ...callees };
+  const { onFailure } = callees.functions.find(({ name }) => name === alone) ?? {};
+  return { target, graph: onFailure ? { ...graph, onFailure } : graph, ...callees };
 }
 
 /** Adds the graph and code that the experiment lacks. What it has, perhaps edited in the Lab, stays. */

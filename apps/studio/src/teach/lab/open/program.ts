@@ -3,12 +3,13 @@ import type { DagBody } from '@stormglass/contract';
 import type { ExperimentInput } from '@stormglass/contract/lab';
 import type { Callees } from './load-callees.ts';
 
-const labDagOf = (name: string, { nodes, edges, layout, timeoutMs }: DagBody) => ({
+const labDagOf = (name: string, { nodes, edges, layout, timeoutMs, onFailure }: DagBody) => ({
   name,
   nodes,
   edges,
   layout,
   timeoutMs,
+  ...(onFailure && { onFailure }),
 });
 
 export const programOf = (

@@ -1,7 +1,7 @@
 /** The end of a play: the result or failure of each run, and the rule's verdict. */
 import { type Verdict, verdictText } from '@stormglass/contract/lab';
 import type { Result } from '@stormglass/core';
-import { useEffect, useEffectEvent, useState } from 'react';
+import { Fragment, useEffect, useEffectEvent, useState } from 'react';
 import { simulator } from '../../../base/backend/simulator/simulator.ts';
 import { Section, Texts } from '../../../inspect/step/panel/Section.tsx';
 import { Notice } from '../../../base/ui/Notice.tsx';
@@ -13,15 +13,22 @@ import type { Played } from './use-played.ts';
 export function RunOutcomes({ played: { experiment, play } }: { readonly played: Played }) {
   return play.runs.map(({ name, status, results, error, attempts }) => {
     const suffix = `${play.runs.length > 1 ? ` of ${name}` : ''}${attempts > 1 ? `, after ${attempts} attempts` : ''}`;
-    if (status === 'failed')
-      return (
-        <Texts key={name} title={`Failure${suffix}`} texts={[[error?.node ?? '', error?.detail]]} />
-      );
-    if (status !== 'succeeded') return null;
-    const { nodes, edges } = dagOfRun(
+    if (status !== 'succeeded' && status !== 'failed') return null;
+    const { nodes, edges, onFailure } = dagOfRun(
       experiment,
       experiment.runs.find((run) => run.name === name),
     );
+    if (status === 'failed')
+      return (
+        <Fragment key={name}>
+          <Texts title={`Failure${suffix}`} texts={[[error?.node ?? '', error?.detail]]} />
+          {onFailure !== undefined && (
+            <Notice tone="warning">
+              The Lab does not play onFailure, so {onFailure.dag ?? onFailure.function} has not run.
+            </Notice>
+          )}
+        </Fragment>
+      );
     // A skipped node has no entry.
     const sinks = nodes.filter(
       ({ id }) => Object.hasOwn(results, id) && edges.every(({ from }) => from !== id),
