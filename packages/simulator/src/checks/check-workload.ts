@@ -16,6 +16,7 @@ import { checkLists } from './check-lists.ts';
 import { checkLiveness } from './check-liveness.ts';
 import { checkNotes } from './check-notes.ts';
 import { checkPayments } from './check-payments.ts';
+import { checkOrders } from './check-orders.ts';
 import { checkSchedules } from './check-schedules.ts';
 import { checkSpace } from './check-space.ts';
 import { checkWaits } from './check-waits.ts';
@@ -60,6 +61,7 @@ const violationsOfKept = (
   ...checkSpace(history, scenario),
   ...checkAccepted(history, meet),
   ...checkWaits(history, scenario, meet),
+  ...checkOrders(history, scenario, meet),
   ...checkSchedules(history, scenario, meet),
   ...checkNotes(history, scenario, meet),
   ...checkJointLog(history, meet),

@@ -62,6 +62,37 @@ const staysSuspended = withStore((store) => ({
     ),
 }));
 
+const withoutRetryLinks = withStore((store) => ({
+  save: (entries, removed) =>
+    store.save(
+      entries.filter(({ key }) => !key.startsWith('retried/')),
+      removed,
+    ),
+}));
+
+/** The second record of the queue in one write is a handler's. */
+const handlerInMemory = withStore((store) => ({
+  save: (entries, removed) => {
+    const [, handler] = entries.filter(isOfQueue);
+    return store.save(
+      entries.filter((entry) => entry !== handler),
+      removed,
+    );
+  },
+}));
+
+const dropsOutcomes: Plant = () => ({
+  machine: (options, create) => {
+    const { ports } = options;
+    const send: typeof ports.transport.send = (to, message) =>
+      ports.transport.send(
+        to,
+        message.type === 'executor.start' ? { ...message, keepsOutcomes: undefined } : message,
+      );
+    return create({ ...options, ports: { ...ports, transport: { send } } });
+  },
+});
+
 /** Each machine records the answer under a key of its own. */
 const keyOfMachine: Plant = () => ({
   machine: (options, create) => {
@@ -159,6 +190,27 @@ export const serviceDefects: readonly Defect[] = [
     source: 'SVC5',
     what: 'a resumed run keeps its suspended record, and so takes a second value',
     plant: staysSuspended,
+  },
+  {
+    ...ofServices,
+    name: 'forgotten-retry',
+    source: 'SVC20',
+    what: 'a retry is saved without the link from the run that has failed',
+    plant: withoutRetryLinks,
+  },
+  {
+    ...ofServices,
+    name: 'lost-handler',
+    source: 'SVC21',
+    what: "a failure is saved without its handler's run",
+    plant: handlerInMemory,
+  },
+  {
+    ...ofServices,
+    name: 'dropped-result',
+    source: 'SVC21',
+    what: 'a DAG with onFailure keeps only the results that its edges need',
+    plant: dropsOutcomes,
   },
   {
     ...ofServices,

@@ -15,6 +15,8 @@ export interface RequestedEntry {
     | 'accept'
     | 'twin'
     | 'run-with-waits'
+    | 'order'
+    | 'retry'
     | 'resume'
     | 'cancel'
     | 'delete definitions'
@@ -160,7 +162,27 @@ interface NoteRemovedEntry {
   readonly run: InvocationId;
 }
 
+/** The runs of an order at rest. */
+export interface OrderEntry {
+  readonly kind: 'order';
+  readonly atUs: number;
+  readonly name: string;
+  /** The run that its client was told of: with 202, or as a failure of its function. */
+  readonly first: InvocationId | undefined;
+  /** The machine that ran it synchronously has died since. */
+  readonly isHostLost: boolean;
+  readonly runs: readonly {
+    readonly id: InvocationId;
+    readonly status: string;
+    readonly retryOf: InvocationId | undefined;
+    readonly retriedBy: InvocationId | undefined;
+    /** The status of the run that `handledBy` names. */
+    readonly handler: string | undefined;
+  }[];
+}
+
 export type ControllerEntry =
+  | OrderEntry
   | NoteRemovedEntry
   | OutdatedRecordsEntry
   | JointLogEntry

@@ -17,6 +17,7 @@ import {
 } from '../schedule/service-steps.ts';
 import { SIGNALLED_WAIT } from '../workload/signal-functions.ts';
 import { NoteClients } from './note-clients.ts';
+import { OrderClients } from './order-clients.ts';
 import {
   REST_POLL_MS,
   runOf,
@@ -67,17 +68,20 @@ export class ServiceClients {
   readonly #options: ServiceLineOptions;
   readonly #line: ServiceLine;
   readonly #notes: NoteClients;
+  readonly #orders: OrderClients;
   #twins = 0;
 
   constructor(options: ServiceLineOptions) {
     this.#options = options;
     this.#line = new ServiceLine(options);
     this.#notes = new NoteClients(this.#line, options.scenario);
+    this.#orders = new OrderClients(this.#line, options);
   }
 
   readonly do = (client: number, step: ServiceStep): Promise<void> => {
     if (step.do === 'accept') return this.#accept(client, step);
     if (step.do === 'run-with-waits') return runWithWaits(this.#line, client, step);
+    if (step.do === 'order') return this.#orders.do(client, step);
     if (step.do === 'schedule') return this.#schedule(client, step);
     if (step.do === 'start' || step.do === 'signal' || step.do === 'watch' || step.do === 'touch')
       return this.#notes.do(client, step);
@@ -108,6 +112,7 @@ export class ServiceClients {
       if (step.do === 'change') this.#recordCopies(step, true);
       if (step.do === 'batch') await this.#recordLastParts(step);
     }
+    await this.#orders.recordRest();
     await this.#recordLeftovers();
     const hasSignals = all.some((step) => step.do === 'signal');
     // The last signals may have been delivered only just now.

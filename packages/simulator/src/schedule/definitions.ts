@@ -31,9 +31,10 @@ export const definitionOf = ({
   memoryMb: FUNCTION_MEMORY_MB,
 });
 
-export const dagOf = ({ name, nodes, edges }: ScenarioDag) => ({
+export const dagOf = ({ name, nodes, edges, onFailure }: ScenarioDag) => ({
   name,
   nodes: [...nodes],
   edges: [...edges],
+  ...(onFailure && { onFailure }),
   version: 0,
 });

@@ -12,6 +12,7 @@ import type {
   InvocationId,
   Key,
   NodeId,
+  OnFailure,
   StorageId,
   WorkerId,
 } from '@stormglass/core';
@@ -52,6 +53,7 @@ export interface ScenarioDag {
   readonly name: DagName;
   readonly nodes: readonly DagNode[];
   readonly edges: readonly DagEdge[];
+  readonly onFailure?: OnFailure | undefined;
 }
 
 /** A JSON value, or the key it is read from. */

@@ -5,6 +5,7 @@
 import { type ConsistencyLevel, type InvocationId, type Key, segmentOfId } from '@stormglass/core';
 import { isNoteId } from '@stormglass/runtime';
 import type { NoteStep } from './note-steps.ts';
+import type { OrderStep } from './order-step.ts';
 import type { WaitingStep } from './waiting-step.ts';
 
 /** Asks for a 202, and looks the invocation up. */
@@ -58,6 +59,7 @@ export interface BatchStep {
 export type ServiceStep =
   | AcceptStep
   | WaitingStep
+  | OrderStep
   | ScheduleStep
   | ChangeStep
   | BatchStep

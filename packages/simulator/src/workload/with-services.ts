@@ -6,6 +6,7 @@ import type { ConsistencyLevel } from '@stormglass/core';
 import type { Random } from '@stormglass/runtime';
 import type { ClientStep, Scenario } from '../schedule/scenario.ts';
 import type { AcceptStep, Copied } from '../schedule/service-steps.ts';
+import { orderDagOf } from '../schedule/order-step.ts';
 import { planOf } from '../schedule/waiting-step.ts';
 import { drawChance, drawInteger, drawOne } from '../world/draws.ts';
 import { seededRandom } from '../world/seeded-random.ts';
@@ -16,6 +17,7 @@ import { drawWaitingRun } from './draw-waiting-runs.ts';
 import { leaveEffect } from './leave-effect.ts';
 import { copyThenWait, noteFunctions } from './note-functions.ts';
 import { signalDags, signalFunctions } from './signal-functions.ts';
+import { drawOrder, failingOrderFunctions } from './failing-orders.ts';
 import { stageFunctions } from './stage-functions.ts';
 
 type Client = readonly ClientStep[];
@@ -45,6 +47,12 @@ export function withServices(seed: string, level: ConsistencyLevel, scenario: Sc
     ...part('many starts', machines ? 0 : 0.03, () => [
       [waitUntil(burstsAtMs[0] ?? 0), manyStarts(level)],
     ]),
+    ...part('failing orders', 0.3, (own) =>
+      burstsAtMs.map((atMs, burst) => [
+        waitUntil(Math.max(0, atMs - drawOne(own, [0, 300, 900]))),
+        drawOrder(own, `failing${burst}`, level),
+      ]),
+    ),
     ...part('watches', 0.6, (own) => drawWatches(own, level, burstsAtMs.map(waitUntil))),
   ];
   const clients = [
@@ -74,6 +82,7 @@ export function withServices(seed: string, level: ConsistencyLevel, scenario: Sc
 export function withNeedsOf(scenario: Scenario): Scenario {
   const steps = scenario.clients.flat();
   const waiting = steps.filter((step) => step.do === 'run-with-waits');
+  const orders = steps.filter((step) => step.do === 'order');
   const hasNotes = steps.some((step) => step.do === 'start' || step.do === 'watch');
   const hasSignals = steps.some((step) => step.do === 'signal');
   const suspends = steps.some((step) => step.do === 'watch' && step.manner === 'suspends');
@@ -85,11 +94,13 @@ export function withNeedsOf(scenario: Scenario): Scenario {
       ...(hasSignals ? signalFunctions : []),
       ...(hasNotes ? noteFunctions : []),
       ...(waiting.length > 0 ? stageFunctions : []),
+      ...(orders.length > 0 ? failingOrderFunctions : []),
     ],
     dags: [
       ...scenario.dags,
       ...waiting.flatMap((step) => planOf(step).dags),
       ...(hasSignals ? signalDags : []),
+      ...orders.map(orderDagOf),
       ...(suspends ? [copyThenWait] : []),
     ],
   };

@@ -30,6 +30,7 @@ import { homeOf, settleHomesOn, stayHome, stayHomeDagOn } from './home-keys.ts';
 import { leaveEffect } from './leave-effect.ts';
 import { noteFunctions } from './note-functions.ts';
 import { signalFunctions } from './signal-functions.ts';
+import { failingOrderFunctions } from './failing-orders.ts';
 import { stageFunctions } from './stage-functions.ts';
 import { orderFunctions } from './with-orders.ts';
 import { NARROW, type WorkloadShape } from './workload-shapes.ts';
@@ -70,6 +71,7 @@ export const workloadFunctions: readonly ScenarioFunction[] = [
   ...signalFunctions,
   ...stageFunctions,
   ...orderFunctions,
+  ...failingOrderFunctions,
 ];
 
 /** Equal seeds and levels give equal scenarios. */
