@@ -38,6 +38,8 @@ export class SynchronousCalls {
   readonly #records: RunRecords;
   readonly #accepted: AcceptedRuns;
   readonly #pending = new InFlightMap<InvocationId, Promise<InvocationAnswer | undefined>>();
+  /** The pending calls that have failed, while their handlers are started. */
+  readonly #failed = new Set<InvocationId>();
 
   constructor(deps: AcceptedRunsDependencies, records: RunRecords, accepted: AcceptedRuns) {
     this.#deps = deps;
@@ -52,6 +54,11 @@ export class SynchronousCalls {
   /** Resolves when the call has ended; `undefined` if it does not run. */
   whenSettled(id: InvocationId): Promise<InvocationAnswer | undefined> | undefined {
     return this.#pending.get(id);
+  }
+
+  /** Whether the call runs and has no answer yet, so that it can still become an accepted run. */
+  isUnanswered(id: InvocationId): boolean {
+    return this.#pending.has(id) && !this.#failed.has(id);
   }
 
   /** With an identity the caller must hold its lock, which is released at the end. */
@@ -116,14 +123,17 @@ export class SynchronousCalls {
         cluster.gateway.idempotency.release(identity.key, isKeyFree ? undefined : reply);
       }
       answer = forClient(cluster, invoked);
-      if (answer.failure !== undefined && answer.invocation === id)
+      if (answer.failure !== undefined && answer.invocation === id) {
+        this.#failed.add(id);
         handledBy = await handlers.startOfCall(request, answer, unrecorded);
+      }
     } catch (error) {
       onBug(error);
       // A bug may come before the call is pending, and must not end it that early.
       answer = await Promise.resolve(failedAnswer(record, BUG));
     } finally {
       this.#pending.delete(id);
+      this.#failed.delete(id);
       dispatch.startQueued();
     }
     if (isRefusal(answer)) {

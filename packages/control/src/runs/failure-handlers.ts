@@ -64,6 +64,7 @@ export class FailureHandlers {
   readonly #deps: HandlersDependencies;
   readonly #records: RunRecords;
   readonly #accepted: Accepted;
+  #isStopped = false;
 
   constructor(deps: HandlersDependencies, records: RunRecords, accepted: Accepted) {
     this.#deps = deps;
@@ -140,6 +141,11 @@ export class FailureHandlers {
     });
   }
 
+  /** For a space that is deleted, where nothing is left to clean up. */
+  stop(): void {
+    this.#isStopped = true;
+  }
+
   /** No limit refuses a handler: it takes the place of the run that has ended. */
   enter(run: Run, isSaved: boolean): Promise<unknown> {
     const { id, waiting } = run.saved;
@@ -152,6 +158,7 @@ export class FailureHandlers {
     definitions,
     program,
   }: Pick<BoundRequest, 'target' | 'definitions' | 'program'>): OnFailure | undefined {
+    if (this.#isStopped) return undefined;
     return this.#deps.catalog.onFailureOf(target, definitions ?? program);
   }
 

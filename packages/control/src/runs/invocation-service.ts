@@ -199,8 +199,9 @@ export class InvocationService {
     if (run === undefined) this.cancel(id);
   }
 
-  /** Resolves when every invocation has ended, or is suspended. */
+  /** Resolves when every invocation has ended, or is suspended. From now on no `onFailure` starts. */
   async cancelAll(): Promise<void> {
+    this.accepted.handlers.stop();
     const ids = this.all().map(({ id }) => id);
     const settled = ids.flatMap((id) => this.whenSettled(id) ?? []);
     for (const id of ids) this.cancel(id);
@@ -363,7 +364,7 @@ export class InvocationService {
     bound: BoundRequest,
     identity: RequestIdentity,
   ): Promise<Submission> {
-    const call = this.#calls.whenSettled(id) && this.#records.find(id);
+    const call = this.#calls.isUnanswered(id) ? this.#records.find(id) : undefined;
     if (call !== undefined) {
       const request = changeArguments(bound, this.#deps.masking.withPlaceholders);
       const run = this.#newRun(request, call, identity, false);

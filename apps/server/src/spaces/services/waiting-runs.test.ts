@@ -793,4 +793,21 @@ test('onFailure starts once with what was committed, follows a rename, and bars 
   });
   const released = await send('PUT', 'dags/d', APPROVAL, { 'stormglass-contract': '19' });
   expect(released.onFailure).toEqual({ ...onFailure, function: 'giveBack' });
+
+  const { dag, functions } = await send('GET', 'dags/d/bundle');
+  expect(functions.map(({ name }) => name)).toEqual(['count', 'giveBack']);
+  const deploy = (body: object) => send('POST', 'bundles', { stormglass: 1, ...body });
+  const pruned = {
+    onConflict: 'replace',
+    deploy: true,
+    prune: true,
+    dags: [dag],
+    functions: [functions[0]],
+  };
+  expect(await deploy(pruned)).toMatchObject({ type: 'function-in-use', function: 'giveBack' });
+  const changed = [functions[0], { ...functions[1], source: 'export default () => 1' }];
+  const { copies } = await deploy({ onConflict: 'copy', dags: [dag], functions: changed });
+  expect(`functions/${(await send('GET', copies['dags/d'])).onFailure.function}`).toBe(
+    copies['functions/giveBack'],
+  );
 });
