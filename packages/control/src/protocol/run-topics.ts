@@ -200,7 +200,7 @@ const handling = z.object({
 });
 export type Handling = z.infer<typeof handling>;
 
-/** To the controller: the handler of a synchronous run. Answered when it is durable, also if it was before. */
+/** To the controller: the handler of a synchronous run. Answered when it is durable, also if repeated. */
 export const START_HANDLER = topic({
   name: 'runs.handle',
   request: encoded<Handling, Uint8Array>({

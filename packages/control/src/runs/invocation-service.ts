@@ -255,7 +255,7 @@ export class InvocationService {
       if (late !== undefined) return fail(late);
       if (!bound.ok) return bound;
       const mayWait = this.#mayWait(bound.value);
-      // A retry is saved also if its caller waits, so that its family has one newest run after any crash.
+      // A retry is saved also if its caller waits, so that a crash cannot lead to a second one.
       const isAccepted = isAsync || mayWait || bound.value.related?.retryOf !== undefined;
       const refusal = this.#refusalOf(bound.value, { isAccepted, mayWait }, options);
       if (refusal !== undefined) return fail(refusal);
