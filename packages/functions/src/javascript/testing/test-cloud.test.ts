@@ -89,7 +89,7 @@ test('starts are listed, except those of an invoked function that throws', async
   }
   const [started, resumed, cancelled] = [[], [], []];
   const cloud = testCloud({ started, resumed, cancelled, functions: { refuse } });
-  const at = '2030-01-31T07:00:00Z';
+  const at = new Date(Date.now() + 86_400_000).toISOString();
   const id = await cloud.start('remind', { order: 7 }, { at });
   await expect(cloud.invoke('refuse')).rejects.toThrow('No.');
   await expect(cloud.start('remind', {}, { at: 'soon' })).rejects.toThrow(/ISO 8601/u);
