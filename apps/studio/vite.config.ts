@@ -50,6 +50,7 @@ const runModules = [
 
 const panelModules = [
   /\/(?:ArgumentFields|BehindLink|CanvasTools|ClusterStrip|Library|RenameField|RunPanel|Saving)\.tsx$/u,
+  /\/flow-problems\.ts$/u,
 ];
 
 const group = (name: string, patterns: readonly RegExp[]) => ({

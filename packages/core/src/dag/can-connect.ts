@@ -4,9 +4,8 @@
 import type { NodeId } from '../base/ids.ts';
 import type { DagShape } from './dag-shape.ts';
 import type { DagEdge, Parameter } from './dag.ts';
-import { findPath } from './find-cycles.ts';
+import { findPath, loopText } from './find-cycles.ts';
 import { type DagOf, type FunctionOf, type SignatureOf, signaturesOf } from './signature.ts';
-import { loopText } from './validate-dag.ts';
 
 export type ConnectAnswer =
   | { readonly ok: true }

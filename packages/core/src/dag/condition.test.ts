@@ -2,11 +2,12 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { conditionOf, parseCondition } from './condition.ts';
+import { evaluate } from './expression.ts';
 
 function valueOf(text: string, result: unknown): unknown {
   const condition = conditionOf(text);
   if (condition.about === 'else') return 'else';
-  const value = condition.evaluate(condition.about === 'error' ? { error: result } : { result });
+  const value = evaluate(condition, condition.about === 'error' ? { error: result } : { result });
   return value.ok ? value.value : value.failure;
 }
 

@@ -8,9 +8,8 @@
  *     path = ('result' | 'error') { '.' name | '[' number ']' | '[' text ']' }
  */
 import { assert } from '../base/assert.ts';
-import type { Result } from '../base/failure.ts';
 import type { DagEdge } from './dag.ts';
-import { COMPARISONS, type ConditionSubject, evaluate, type Expression } from './expression.ts';
+import type { Expression } from './expression.ts';
 import { FLOW_LIMITS } from './flow-limits.ts';
 
 /** A fault in a condition's text. `reason` has no full stop, and `at` counts characters from 0. */
@@ -24,8 +23,7 @@ export type Condition =
   | {
       readonly about: 'result' | 'error';
       readonly expression: Expression;
-      /** A condition holds if this value is truthy. */
-      readonly evaluate: (subject: ConditionSubject) => Result<unknown>;
+      readonly source: string;
       /** It names neither result nor error, and counts as one about the result. */
       readonly isConstant: boolean;
       /** Saving refuses it. Earlier releases did not, so a stored DAG may have it, and still runs. */
@@ -112,11 +110,10 @@ class Parser {
     const rest = this.#tokens[this.#next];
     if (/^(?:and|or)$/iu.test(rest?.source ?? '')) this.#refuse('Say `&&` for and, `||` for or');
     if (rest !== undefined) this.#refuse(`\`${this.#text.slice(rest.at).trim()}\` is left over`);
-    const source = this.#text.trim();
     return {
       about: this.#root ?? 'result',
       expression,
-      evaluate: (subject) => evaluate(expression, source, subject),
+      source: this.#text.trim(),
       isConstant: this.#root === undefined,
       mistake: this.#mistake,
     };
@@ -154,7 +151,7 @@ class Parser {
   #test(): Expression {
     const left = this.#side();
     const sign = this.#tokens[this.#next]?.source ?? '';
-    if (!COMPARISONS.has(sign)) return left;
+    if (!/^(?:[=!]=|[<>])/u.test(sign)) return left;
     this.#next += 1;
     const right = this.#side();
     const sides = { left: besideNumber(left, right), right: besideNumber(right, left) };

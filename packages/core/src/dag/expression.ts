@@ -65,13 +65,13 @@ function described(value: unknown): string {
 }
 
 /**
+ * A condition holds if this value is truthy.
+ *
  * Fails with `invalid-condition` if it orders a text and a number. Forms, paths and queries give only text,
  * and `false` would send an order of "900" past the approval of those above 500.
- * @param source the expression as it was written
  */
 export function evaluate(
-  whole: Expression,
-  source: string,
+  { expression, source }: { readonly expression: Expression; readonly source: string },
   subject: ConditionSubject,
 ): Result<unknown> {
   let mismatch: string | undefined;
@@ -99,7 +99,7 @@ export function evaluate(
       }
     }
   };
-  const value = valueOf(whole);
+  const value = valueOf(expression);
   if (mismatch === undefined) return succeed(value);
   const detail = `The condition \`${source}\` compares ${mismatch}. Give both one type, for example with Number() in the function.`;
   return fail({ type: 'invalid-condition', detail });

@@ -69,3 +69,7 @@ export function findPath(dag: DagShape, from: NodeId, to: NodeId): readonly Node
   for (let at: NodeId | undefined = to; at !== undefined; at = cameFrom.get(at)) path.unshift(at);
   return path;
 }
+
+/** The nodes of a cycle in words, the first repeated at the end: `a → b → c → a`. */
+export const loopText = (cycle: readonly NodeId[]): string =>
+  [...cycle, ...cycle.slice(0, 1)].join(' → ');

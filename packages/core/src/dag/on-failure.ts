@@ -6,6 +6,7 @@ import type { Failure } from '../base/failure.ts';
 import type { EncodedValue, InvocationId } from '../base/ids.ts';
 import { conditionOf, parseCondition } from './condition.ts';
 import type { DagNode, OnFailure } from './dag.ts';
+import { evaluate } from './expression.ts';
 import type { SignatureOf } from './signature.ts';
 import { errorOfFailure } from './taken-edges.ts';
 
@@ -80,7 +81,7 @@ export interface FailedRun {
 function holds(when: string, error: unknown): boolean {
   const condition = conditionOf(when);
   if (condition.about === 'else') return true;
-  const value = condition.evaluate({ error });
+  const value = evaluate(condition, { error });
   return !value.ok || Boolean(value.value);
 }
 

@@ -4,6 +4,7 @@
 import { type Failure, type Result, succeed } from '../base/failure.ts';
 import { conditionOf } from './condition.ts';
 import type { Retry } from './dag.ts';
+import { evaluate } from './expression.ts';
 import { FLOW_LIMITS } from './flow-limits.ts';
 import { errorOfFailure } from './taken-edges.ts';
 
@@ -22,7 +23,7 @@ export function isRetried(
   if (retry > maxRetries || failure.type === 'invalid-condition') return succeed(false);
   const condition = when === undefined ? undefined : conditionOf(when);
   if (condition === undefined || condition.about === 'else') return succeed(true);
-  const holds = condition.evaluate({ error: errorOfFailure(failure) });
+  const holds = evaluate(condition, { error: errorOfFailure(failure) });
   return holds.ok ? succeed(Boolean(holds.value)) : holds;
 }
 

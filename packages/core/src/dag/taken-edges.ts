@@ -5,7 +5,7 @@ import { type Failure, type Result, succeed } from '../base/failure.ts';
 import type { EncodedValue } from '../base/ids.ts';
 import { conditionOf } from './condition.ts';
 import type { DagEdge } from './dag.ts';
-import { type ConditionSubject, isTruthy } from './expression.ts';
+import { type ConditionSubject, evaluate, isTruthy } from './expression.ts';
 
 export type NodeOutcome =
   /** `value` is absent when the function returned nothing. */
@@ -37,13 +37,13 @@ export function takenEdges<Edge extends DagEdge>(
   if (isFailed && outcome.failure.type === 'invalid-condition') return succeed(taken);
   const whole = isFailed ? JSON.stringify(errorOfFailure(outcome.failure)) : outcome.value;
   let subject: ConditionSubject | undefined;
-  const evaluate = (text: string): Result<unknown> => {
+  const valueOf = (text: string): Result<unknown> => {
     if (subject === undefined) {
       const decoded: unknown = whole === undefined ? undefined : JSON.parse(whole);
       subject = isFailed ? { error: decoded } : { result: decoded };
     }
     const condition = conditionOf(text);
-    return condition.about === 'else' ? succeed(undefined) : condition.evaluate(subject);
+    return condition.about === 'else' ? succeed(undefined) : evaluate(condition, subject);
   };
   // Thousands of edges may carry one large part.
   let texts: Map<unknown, EncodedValue | undefined> | undefined;
@@ -56,7 +56,7 @@ export function takenEdges<Edge extends DagEdge>(
   const held = new Set<Edge>();
   for (const edge of outgoing) {
     if (edge.when === undefined || conditionOf(edge.when).about !== about) continue;
-    const holds = evaluate(edge.when);
+    const holds = valueOf(edge.when);
     if (!holds.ok) return holds;
     if (isTruthy(holds.value)) held.add(edge);
   }
@@ -67,7 +67,7 @@ export function takenEdges<Edge extends DagEdge>(
     if (parameter === undefined) taken.set(edge, undefined);
     else if (value === undefined) taken.set(edge, whole);
     else {
-      const part = evaluate(value);
+      const part = valueOf(value);
       if (!part.ok) return part;
       taken.set(edge, textOf(part.value));
     }

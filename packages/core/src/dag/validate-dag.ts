@@ -5,7 +5,7 @@ import type { DagName, NodeId } from '../base/ids.ts';
 import { isErrorEdge, parseCondition } from './condition.ts';
 import type { DagShape } from './dag-shape.ts';
 import { calleeOf, type DagEdge, type DagNode, type DagProblem } from './dag.ts';
-import { findCycles } from './find-cycles.ts';
+import { findCycles, loopText } from './find-cycles.ts';
 import { FLOW_LIMITS } from './flow-limits.ts';
 import { parameterOf } from './parameter-of.ts';
 import {
@@ -236,7 +236,3 @@ function cycleParts(cycle: readonly NodeId[]): readonly [string, string] {
     'remove one of them, or carry the value over in a key',
   ];
 }
-
-/** The nodes of a cycle in words, the first repeated at the end: `a → b → c → a`. */
-export const loopText = (cycle: readonly NodeId[]): string =>
-  [...cycle, ...cycle.slice(0, 1)].join(' → ');

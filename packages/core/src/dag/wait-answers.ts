@@ -5,6 +5,7 @@
 import { conditionOf } from './condition.ts';
 import { type DagShape, sinksOf } from './dag-shape.ts';
 import type { Dag, DagEdge, DagNode, Wait } from './dag.ts';
+import { evaluate } from './expression.ts';
 import { type Expression, isTruthy } from './expression.ts';
 import { nodeAtPath } from './waits.ts';
 
@@ -113,7 +114,7 @@ function answersOf(readers: readonly Reader[]): WaitAnswers {
 
 function holds(when: string, result: unknown): boolean {
   const condition = conditionOf(when);
-  const value = condition.about === 'result' ? condition.evaluate({ result }) : undefined;
+  const value = condition.about === 'result' ? evaluate(condition, { result }) : undefined;
   return value?.ok === true && isTruthy(value.value);
 }
 

@@ -2,6 +2,7 @@ import type { FunctionSummary } from '@stormglass/contract';
 import { describe, expect, test } from 'vitest';
 import type { DagDocument } from '../../base/document/document.ts';
 import { AFTER_PORT, createFlowModel, type FlowInput } from './flow-model.ts';
+import { flowProblemsOf } from './flow-problems.ts';
 import { RESULT_PORT } from '../../base/document/outputs.ts';
 import { NODE_WIDTH, nodeHeight } from './node-geometry.ts';
 
@@ -41,6 +42,7 @@ const input: FlowInput = {
   heights: new Map(),
   tabStop: 'inc',
   functionProblems: new Map(),
+  findProblems: flowProblemsOf,
 };
 
 describe('the flow model', () => {

@@ -15,7 +15,7 @@ import { calleeKey, type Callees } from '../../base/document/callees.ts';
 import { type DagDocument, edgeKey, type EdgeKey } from '../../base/document/document.ts';
 import { outputId, outputsAmong, outputText, RESULT_PORT } from '../../base/document/outputs.ts';
 import { graphModelOf, type GraphNode } from '../../base/graph/graph-model.ts';
-import { type FlowProblems, flowProblemsOf } from './flow-problems.ts';
+import type { FlowProblems } from './flow-problems.ts';
 import { type NodeFace, nodeFaceOf } from './node-face.ts';
 import { NODE_WIDTH, nodeHeight, portBox, TITLE_ROW } from './node-geometry.ts';
 
@@ -58,6 +58,8 @@ export interface FlowInput {
   readonly tabStop: NodeId | undefined;
   /** Problems by callee, such as those of a function's last save. */
   readonly functionProblems: ReadonlyMap<string, string>;
+  /** Absent until its code has loaded, which the first script does without. */
+  readonly findProblems?: ((document: DagDocument) => FlowProblems) | undefined;
 }
 
 export interface Flow {
@@ -132,17 +134,17 @@ const sameKey = (a: readonly unknown[], b: readonly unknown[]): boolean =>
   a.length === b.length && a.every((part, index) => part === b[index]);
 
 /** The facts about a document that take a pass over all of it. A drag does not change them. */
-interface Survey {
-  readonly document: DagDocument;
+interface Survey extends Pick<FlowInput, 'document' | 'findProblems'> {
   readonly isFlow: boolean;
   readonly problems: FlowProblems;
   readonly outgoing: ReadonlyMap<NodeId, readonly DagEdge[]>;
 }
 
-const surveyOf = (document: DagDocument): Survey => ({
+const surveyOf = ({ document, findProblems }: FlowInput): Survey => ({
   document,
+  findProblems,
   isFlow: isFlow(document),
-  problems: flowProblemsOf(document),
+  problems: findProblems?.(document) ?? { nodes: new Map(), edges: new Map() },
   outgoing: Map.groupBy(document.edges, ({ from }) => from),
 });
 
@@ -223,7 +225,10 @@ export function createFlowModel(): (input: FlowInput) => Flow {
 
   return (input) => {
     const { document, dragged, callees } = input;
-    const survey = last?.document === document ? last : surveyOf(document);
+    const survey =
+      last?.document === document && last.findProblems === input.findProblems
+        ? last
+        : surveyOf(input);
     last = survey;
     const models = graphModelOf(
       document,

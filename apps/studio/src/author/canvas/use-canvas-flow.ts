@@ -13,6 +13,7 @@ import { useBackend } from '../../base/backend/backend.ts';
 import { getDocument, useDocument } from '../../base/document/document-store.ts';
 import { selectionStore, selectMany } from '../../base/document/selection-store.ts';
 import { useFunctions } from '../../base/document/function-store.ts';
+import { deferredModule } from '../../base/ui/deferred-module.ts';
 import { createFlowModel, type FlowEdge, type FlowNode } from './flow-model.ts';
 import { boxOf } from './edges/wires.ts';
 import { insertNode, moveTo } from './gestures.ts';
@@ -113,7 +114,10 @@ const subDagDrafts = (document: DagDocument) =>
         ] as const,
     );
 
+const useFlowProblems = deferredModule(() => import('./flow-problems.ts'));
+
 export function useCanvasFlow() {
+  const findProblems = useFlowProblems()?.flowProblemsOf;
   const [model] = useState(createFlowModel);
   const { dragged, follow, aim, finish } = useDraggedPlaces();
   const [heights, setHeights] = useState<ReadonlyMap<NodeId, number>>(new Map());
@@ -144,8 +148,20 @@ export function useCanvasFlow() {
         heights,
         tabStop,
         functionProblems,
+        findProblems,
       }),
-    [model, document, callees, hasDags, selection, dragged, heights, tabStop, functionProblems],
+    [
+      model,
+      document,
+      callees,
+      hasDags,
+      selection,
+      dragged,
+      heights,
+      tabStop,
+      functionProblems,
+      findProblems,
+    ],
   );
 
   const onNodesChange = useCallback(

@@ -1,7 +1,12 @@
 /**
  * An output's verdicts on the outcomes of recent runs, and the members that those offer. Pure.
  */
-import { type ConditionSubject, parseCondition, type Result } from '@stormglass/core';
+import {
+  type ConditionSubject,
+  evaluateCondition,
+  parseCondition,
+  type Result,
+} from '@stormglass/core';
 import { type Output } from '../../base/document/outputs.ts';
 import { outputKindOf } from '../../base/text/conditions.ts';
 
@@ -25,7 +30,7 @@ const valueText = (value: unknown): string =>
 function evaluated(text: string, subject: ConditionSubject): Result<unknown> | undefined {
   const parsed = parseCondition(text);
   return parsed.ok && parsed.condition.about !== 'else'
-    ? parsed.condition.evaluate(subject)
+    ? evaluateCondition(parsed.condition, subject)
     : undefined;
 }
 
