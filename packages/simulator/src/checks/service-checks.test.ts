@@ -5,6 +5,7 @@ import { CALM_SCENARIO } from '../schedule/scenario.ts';
 import { checkFetches } from './check-fetches.ts';
 import { checkLists } from './check-lists.ts';
 import { checkLiveness } from './check-liveness.ts';
+import { checkOrders } from './check-orders.ts';
 import { checkPayments } from './check-payments.ts';
 import { checkSpace } from './check-space.ts';
 
@@ -208,4 +209,35 @@ test('[PAY1] a payment arrives once, or again with its key and a mark', () => {
   expect(judged(paid(late, '1'), paid(run, '2', late))).toEqual(['shared-key']);
   expect(judged(paid(run, '1'), paid(run, '2'))).toEqual(['paid-before-conflict']);
   expect(judged({ kind: 'disturbance' }, paid(run, '1'), paid(run, '2'))).toEqual([]);
+});
+
+const orderWith = (manner: string, runs: object[], counts: Record<string, number>) => {
+  const values = new Map(
+    Object.entries(counts).map(([part, count]) => [`~/order/x/${part}`, `${count}`]),
+  );
+  const history = [
+    { kind: 'order', name: 'x', first: 'a', isHostLost: false, runs },
+    { kind: 'effects', values },
+  ];
+  const scenario = { clients: [[{ do: 'order', name: 'x', manner }]] };
+  return checkOrders(history, scenario).map(({ sentence }) => sentence);
+};
+
+test('[SVC20] a family ships once, and a failed run names its retry', () => {
+  const first = { id: 'a', status: 'failed', retriedBy: 'b' };
+  const retry = { id: 'b', status: 'succeeded', retryOf: 'a' };
+  expect(orderWith('retried', [first, retry], { ship: 1 })).toEqual([]);
+  expect(orderWith('retried', [first, retry, { ...retry, id: 'c' }], { ship: 2 })).toEqual([
+    'x has shipped 2 times in 2 runs',
+    'x names b as the retry of a, which has [b,c]',
+  ]);
+});
+
+test('[SVC21] a cancelled run is handled once', () => {
+  const runs = [{ id: 'a', status: 'cancelled', handler: 'succeeded' }];
+  expect([0, 1, 2].map((giveBack) => orderWith('handled', runs, { giveBack }))).toEqual([
+    ['x was handled 0 times'],
+    [],
+    ['x was handled 2 times'],
+  ]);
 });

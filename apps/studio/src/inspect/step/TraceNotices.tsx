@@ -1,7 +1,7 @@
 /** Warns when the trace or graph is incomplete, or the run wrote nothing. Names its family and handler. */
 import { callOf, type InvocationTrace } from '@stormglass/contract';
 import { memo } from 'react';
-import { RelatedRuns } from '../../base/run/result/RelatedRuns.tsx';
+import { RelatedRuns } from '../../base/run/marks/RelatedRuns.tsx';
 import { countText } from '../../base/text/format-amount.ts';
 import { Notice } from '../../base/ui/Notice.tsx';
 import type { SteppedRun } from './use-stepped-run.ts';

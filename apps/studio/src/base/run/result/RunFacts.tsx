@@ -8,7 +8,7 @@ import { countText } from '../../text/format-amount.ts';
 import { Mark } from '../marks/Mark.tsx';
 import { accessPreview, markOfRead, markOfWrite } from '../marks/read-outcome.ts';
 import { useRun } from '../../backend/run-store.ts';
-import { RelatedRuns } from './RelatedRuns.tsx';
+import { RelatedRuns } from '../marks/RelatedRuns.tsx';
 import styles from './RunOverview.module.css';
 
 const KEYS_OPEN_MAX = 4;
