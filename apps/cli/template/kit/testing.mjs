@@ -7274,66 +7274,10 @@ function fromEarliest(cycle, positions) {
 	const at = cycle.indexOf(cycle.reduce((a, b) => positionOf(b) < positionOf(a) ? b : a));
 	return [...cycle.slice(at), ...cycle.slice(0, at)];
 }
+var loopText;
 var init_find_cycles = __esmMin((() => {
 	init_assert();
-}));
-function order(left, right) {
-	if (typeof left === "number" && typeof right === "number") return left === right ? 0 : left - right;
-	if (typeof left !== "string" || typeof right !== "string") return NaN;
-	return Number(left > right) - Number(left < right);
-}
-function described(value) {
-	if (typeof value !== "string") return `the number ${JSON.stringify(value)}`;
-	return value.length > SHOWN_LENGTH_MAX ? `a text of ${value.length} characters` : `the text ${JSON.stringify(value)}`;
-}
-function evaluate(whole, source, subject) {
-	let mismatch;
-	const valueOf = (part) => {
-		switch (part.kind) {
-			case "constant": return part.value;
-			case "path": {
-				const value = part.names.reduce((holder, name) => memberOf$1(holder, name), subject);
-				return part.readsNumber === true ? asNumber$1(value) : value;
-			}
-			case "not": return !isTruthy(valueOf(part.operand));
-			case "and":
-			case "or": {
-				const left = valueOf(part.left);
-				return isTruthy(left) === (part.kind === "or") ? left : valueOf(part.right);
-			}
-			case "comparison": {
-				const [left, right] = [valueOf(part.left), valueOf(part.right)];
-				if ((isTextAndNumber(left, right) || isTextAndNumber(right, left)) && /[<>]/u.test(part.sign)) mismatch ??= `${described(left)} with ${described(right)}`;
-				return COMPARISONS.get(part.sign)?.(left, right);
-			}
-		}
-	};
-	const value = valueOf(whole);
-	if (mismatch === void 0) return succeed(value);
-	const detail = `The condition \`${source}\` compares ${mismatch}. Give both one type, for example with Number() in the function.`;
-	return fail({
-		type: "invalid-condition",
-		detail
-	});
-}
-var COMPARISONS, isTextAndNumber, memberOf$1, asNumber$1, SHOWN_LENGTH_MAX, isTruthy;
-var init_expression = __esmMin((() => {
-	init_failure();
-	COMPARISONS = new Map([
-		["==", (left, right) => left === right],
-		["===", (left, right) => left === right],
-		["!=", (left, right) => left !== right],
-		["!==", (left, right) => left !== right],
-		["<", (left, right) => order(left, right) < 0],
-		["<=", (left, right) => order(left, right) <= 0],
-		[">", (left, right) => order(left, right) > 0],
-		[">=", (left, right) => order(left, right) >= 0]
-	]);
-	isTextAndNumber = (one, other) => typeof one === "string" && typeof other === "number";
-	memberOf$1 = (holder, name) => holder === null || holder === void 0 ? void 0 : Object.getOwnPropertyDescriptor(holder, name)?.value;
-	asNumber$1 = (value) => typeof value === "string" && String(Number(value)) === value ? Number(value) : value;
-	SHOWN_LENGTH_MAX = 200;
-	isTruthy = Boolean;
+	loopText = (cycle) => [...cycle, ...cycle.slice(0, 1)].join(" → ");
 }));
 function tokensOf(text) {
 	const tokens = [];
@@ -7406,7 +7350,6 @@ function isErrorEdge({ when }) {
 var SyntaxProblem, TOKEN, TOKEN_KINDS, WORDS, ESCAPE, CONTROLS, ERROR_MEMBERS, Parser$1, PARSED_MAX, parsed$1;
 var init_condition = __esmMin((() => {
 	init_assert();
-	init_expression();
 	init_flow_limits();
 	SyntaxProblem = class extends Error {
 		at;
@@ -7459,11 +7402,10 @@ var init_condition = __esmMin((() => {
 			const rest = this.#tokens[this.#next];
 			if (/^(?:and|or)$/iu.test(rest?.source ?? "")) this.#refuse("Say `&&` for and, `||` for or");
 			if (rest !== void 0) this.#refuse(`\`${this.#text.slice(rest.at).trim()}\` is left over`);
-			const source = this.#text.trim();
 			return {
 				about: this.#root ?? "result",
 				expression,
-				evaluate: (subject) => evaluate(expression, source, subject),
+				source: this.#text.trim(),
 				isConstant: this.#root === void 0,
 				mistake: this.#mistake
 			};
@@ -7502,7 +7444,7 @@ var init_condition = __esmMin((() => {
 		#test() {
 			const left = this.#side();
 			const sign = this.#tokens[this.#next]?.source ?? "";
-			if (!COMPARISONS.has(sign)) return left;
+			if (!/^(?:[=!]=|[<>])/u.test(sign)) return left;
 			this.#next += 1;
 			const right = this.#side();
 			return {
@@ -7587,218 +7529,6 @@ var init_condition = __esmMin((() => {
 	};
 	PARSED_MAX = 4096;
 	parsed$1 = new Map();
-}));
-function withSubDags(names, dagOf) {
-	const ordered = new Map();
-	const entered = new Set();
-	const steps = Array.from(names, (name) => ({ name })).toReversed();
-	for (let step = steps.pop(); step !== void 0; step = steps.pop()) {
-		const { name, finishes } = step;
-		if (finishes !== void 0) ordered.set(name, finishes);
-		const dag = entered.has(name) ? void 0 : dagOf(name);
-		entered.add(name);
-		if (dag === void 0) continue;
-		steps.push({
-			name,
-			finishes: dag
-		});
-		for (const inner of dagsCalledBy(dag).toReversed()) steps.push({ name: inner });
-	}
-	return ordered;
-}
-function nestingCycle(name, body, dagOf) {
-	const paths = new Map([[name, [name]]]);
-	for (const [outer, path] of paths) {
-		const dag = outer === name ? body : dagOf(outer);
-		for (const inner of dag === void 0 ? [] : dagsCalledBy(dag)) {
-			if (inner === name) return path;
-			if (!paths.has(inner)) paths.set(inner, [...path, inner]);
-		}
-	}
-}
-function nestingDepth(body, dagOf) {
-	const depths = new Map();
-	const depthOf = (dag) => Math.max(0, ...dagsCalledBy(dag).map((inner) => 1 + (depths.get(inner) ?? 0)));
-	for (const [name, dag] of withSubDags(dagsCalledBy(body), dagOf)) depths.set(name, depthOf(dag));
-	return depthOf(body);
-}
-var functionsCalledBy, dagsCalledBy;
-var init_sub_dags = __esmMin((() => {
-	functionsCalledBy = ({ nodes }) => [...new Set(nodes.flatMap((node) => node.function ?? []))];
-	dagsCalledBy = ({ nodes }) => [...new Set(nodes.flatMap((node) => node.dag ?? []))];
-}));
-function validateStoredDag(body, functionOf, dagOf = NO_DAGS) {
-	const dags = (name) => name === body.name ? body : dagOf(name);
-	const signatureOf = signaturesOf(functionOf, dags);
-	return [
-		...nestingProblems(body, dags),
-		...nodeProblems(body, signatureOf),
-		...edgeProblems(body, signatureOf),
-		...findCycles(body).map((cycle) => ({
-			type: "dag-cycle",
-			cycle
-		}))
-	];
-}
-function mistakesIn({ nodes, edges }) {
-	const of = (place, field, text) => {
-		const parsed = text === void 0 ? void 0 : parseCondition(text);
-		if (parsed?.ok !== true || parsed.condition.about === "else") return [];
-		const { mistake } = parsed.condition;
-		return mistake === void 0 ? [] : [{
-			type: "invalid-condition",
-			...place,
-			field,
-			...mistake
-		}];
-	};
-	return [...nodes.flatMap(({ id: node, retry, repeat }) => [...of({ node }, "when", retry?.when), ...of({ node }, "while", repeat?.while)]), ...edges.flatMap(({ when, value }, edge) => [...of({ edge }, "when", when), ...of({ edge }, "value", value)])];
-}
-function nestingProblems(body, dagOf) {
-	const cycle = body.name === void 0 ? void 0 : nestingCycle(body.name, body, dagOf);
-	const through = cycle && body.nodes.find((node) => node.dag === (cycle[1] ?? body.name));
-	if (cycle !== void 0 && through !== void 0) return [{
-		type: "dag-cycle",
-		cycle,
-		node: through.id
-	}];
-	const depth = nestingDepth(body, dagOf);
-	return depth > FLOW_LIMITS.nestingMax ? [{
-		type: "invalid-request",
-		depth
-	}] : [];
-}
-function nodeProblems(body, signatureOf) {
-	const seen = new Set();
-	const repeated = new Set();
-	return body.nodes.flatMap((node) => {
-		const isSecond = seen.has(node.id) && !repeated.has(node.id);
-		if (isSecond) repeated.add(node.id);
-		seen.add(node.id);
-		const place = { node: node.id };
-		return [
-			...isSecond ? [{
-				type: "duplicate-node",
-				...place
-			}] : [],
-			...calleeProblems(node, signatureOf),
-			...conditionProblems(place, "when", node.retry?.when, "error"),
-			...conditionProblems(place, "while", node.repeat?.while, "either")
-		];
-	});
-}
-function calleeProblems(node, signatureOf) {
-	const signature = signatureOf(node);
-	if (signature === void 0) return node.dag === void 0 ? [{
-		type: "unknown-function",
-		node: node.id,
-		function: calleeOf(node)
-	}] : [{
-		type: "unknown-dag",
-		node: node.id,
-		dag: node.dag
-	}];
-	return portsNamedBy(node).filter(([, parameter]) => parameterOf(signature, parameter) === void 0).map(([field, parameter]) => ({
-		type: "unknown-parameter",
-		node: node.id,
-		parameter,
-		field
-	}));
-}
-function conditionProblems(place, field, text, about) {
-	if (text === void 0) return [];
-	const refuse = (reason, at) => [{
-		type: "invalid-condition",
-		...place,
-		field,
-		reason,
-		at
-	}];
-	const parsed = parseCondition(text);
-	if (!parsed.ok) return refuse(parsed.reason, parsed.at);
-	const { condition } = parsed;
-	if (about === "any") return [];
-	if (condition.about === "else") return refuse("`else` stands only in \"when\" of an edge", 0);
-	if (about === "either" || condition.isConstant || condition.about === about) return [];
-	return refuse(`Here is no \`${condition.about}\`, only \`${about}\``, text.indexOf(condition.about));
-}
-function edgeConditionProblems(edge, index) {
-	const ofWhen = conditionProblems({ edge: index }, "when", edge.when, "any");
-	const carried = isErrorEdge(edge) ? "error" : "result";
-	const about = ofWhen.length > 0 ? "either" : carried;
-	return [...ofWhen, ...conditionProblems({ edge: index }, "value", edge.value, about)];
-}
-function edgeProblems(body, signatureOf) {
-	const problems = [];
-	const nodes = new Map(body.nodes.map((node) => [node.id, node]));
-	const mayJoin = body.edges.some(({ when }) => when !== void 0);
-	const bindings = new Map();
-	for (const [edge, fields] of body.edges.entries()) {
-		const { from, to, parameter } = fields;
-		const missing = [...new Set([from, to])].filter((node) => !nodes.has(node));
-		problems.push(...missing.map((node) => ({
-			type: "unknown-node",
-			node,
-			edge
-		})), ...edgeConditionProblems(fields, edge));
-		const target = nodes.get(to);
-		if (target === void 0 || parameter === void 0) continue;
-		const signature = signatureOf(target);
-		if (signature !== void 0 && parameterOf(signature, parameter) === void 0) problems.push({
-			type: "unknown-parameter",
-			node: to,
-			parameter,
-			edge
-		});
-		const binding = JSON.stringify([to, parameter]);
-		const times = (bindings.get(binding) ?? 0) + 1;
-		bindings.set(binding, times);
-		if (times === 2 && !mayJoin) problems.push({
-			type: "parameter-bound-twice",
-			node: to,
-			parameter
-		});
-	}
-	return problems;
-}
-function describeDagProblem(problem) {
-	if (problem.type === "invalid-condition") {
-		const place = "edge" in problem ? `edge ${problem.edge}` : problem.node;
-		return `"${problem.field}" of ${place} is invalid at position ${problem.at}. ${problem.reason}.`;
-	}
-	const [wrong, remedy] = sentenceParts(problem);
-	return `${wrong}; ${remedy}.`;
-}
-function sentenceParts(problem) {
-	switch (problem.type) {
-		case "dag-cycle": return "node" in problem ? [`Through node ${problem.node} the DAG would contain itself, ${loopText(problem.cycle)}`, "to run it several times, use \"repeat\""] : cycleParts(problem.cycle);
-		case "invalid-request": return [`Sub-DAGs lie ${problem.depth} deep inside each other`, `keep to ${FLOW_LIMITS.nestingMax}`];
-		case "unknown-dag": return [`Node ${problem.node} names the DAG ${problem.dag}, which is not registered`, "register it first or name another"];
-		case "unknown-function": return [`Node ${problem.node} names the function ${problem.function}, which is not registered`, "register it first or name another"];
-		case "unknown-node": return [`Edge ${problem.edge} names the node ${problem.node}, which is not in the DAG`, "add the node or remove the edge"];
-		case "unknown-parameter":
-			if ("field" in problem) return [`"${problem.field}" names ${problem.parameter}, which is no parameter of ${problem.node}`, "name one that it has"];
-			return [`Edge ${problem.edge} leads to ${problem.node}, which has no parameter ${problem.parameter}`, "lead it into one that it has"];
-		case "duplicate-node": return [`Two nodes have the id ${problem.node}`, "give each an id of its own"];
-		case "parameter-bound-twice": return [`The parameter ${problem.parameter} of ${problem.node} has more than one edge`, "keep one of them"];
-	}
-}
-function cycleParts(cycle) {
-	const [first] = cycle;
-	if (cycle.length === 1) return [`${first} waits for its own result`, `remove the edge from ${first} to itself`];
-	return [`The edges form a cycle, ${loopText(cycle)}`, "remove one of them, or carry the value over in a key"];
-}
-var validateDag, loopText;
-var init_validate_dag = __esmMin((() => {
-	init_condition();
-	init_dag();
-	init_find_cycles();
-	init_flow_limits();
-	init_parameter_of();
-	init_signature();
-	init_sub_dags();
-	validateDag = (body, functionOf, dagOf) => [...validateStoredDag(body, functionOf, dagOf), ...mistakesIn(body)];
-	loopText = (cycle) => [...cycle, ...cycle.slice(0, 1)].join(" → ");
 })), STEPS_MAX$2, VARIABLES_MAX, ROWS_PER_STEP, pairOf, Formulas;
 var init_formulas = __esmMin((() => {
 	init_assert();
@@ -7894,6 +7624,64 @@ var init_formulas = __esmMin((() => {
 			return formula;
 		}
 	};
+}));
+function order(left, right) {
+	if (typeof left === "number" && typeof right === "number") return left === right ? 0 : left - right;
+	if (typeof left !== "string" || typeof right !== "string") return NaN;
+	return Number(left > right) - Number(left < right);
+}
+function described(value) {
+	if (typeof value !== "string") return `the number ${JSON.stringify(value)}`;
+	return value.length > SHOWN_LENGTH_MAX ? `a text of ${value.length} characters` : `the text ${JSON.stringify(value)}`;
+}
+function evaluate({ expression, source }, subject) {
+	let mismatch;
+	const valueOf = (part) => {
+		switch (part.kind) {
+			case "constant": return part.value;
+			case "path": {
+				const value = part.names.reduce((holder, name) => memberOf$1(holder, name), subject);
+				return part.readsNumber === true ? asNumber$1(value) : value;
+			}
+			case "not": return !isTruthy(valueOf(part.operand));
+			case "and":
+			case "or": {
+				const left = valueOf(part.left);
+				return isTruthy(left) === (part.kind === "or") ? left : valueOf(part.right);
+			}
+			case "comparison": {
+				const [left, right] = [valueOf(part.left), valueOf(part.right)];
+				if ((isTextAndNumber(left, right) || isTextAndNumber(right, left)) && /[<>]/u.test(part.sign)) mismatch ??= `${described(left)} with ${described(right)}`;
+				return COMPARISONS.get(part.sign)?.(left, right);
+			}
+		}
+	};
+	const value = valueOf(expression);
+	if (mismatch === void 0) return succeed(value);
+	const detail = `The condition \`${source}\` compares ${mismatch}. Give both one type, for example with Number() in the function.`;
+	return fail({
+		type: "invalid-condition",
+		detail
+	});
+}
+var COMPARISONS, isTextAndNumber, memberOf$1, asNumber$1, SHOWN_LENGTH_MAX, isTruthy;
+var init_expression = __esmMin((() => {
+	init_failure();
+	COMPARISONS = new Map([
+		["==", (left, right) => left === right],
+		["===", (left, right) => left === right],
+		["!=", (left, right) => left !== right],
+		["!==", (left, right) => left !== right],
+		["<", (left, right) => order(left, right) < 0],
+		["<=", (left, right) => order(left, right) <= 0],
+		[">", (left, right) => order(left, right) > 0],
+		[">=", (left, right) => order(left, right) >= 0]
+	]);
+	isTextAndNumber = (one, other) => typeof one === "string" && typeof other === "number";
+	memberOf$1 = (holder, name) => holder === null || holder === void 0 ? void 0 : Object.getOwnPropertyDescriptor(holder, name)?.value;
+	asNumber$1 = (value) => typeof value === "string" && String(Number(value)) === value ? Number(value) : value;
+	SHOWN_LENGTH_MAX = 200;
+	isTruthy = Boolean;
 }));
 function testOf(expression) {
 	if (expression.kind !== "comparison") {
@@ -8256,6 +8044,45 @@ var init_edge_warnings = __esmMin((() => {
 	NAMED_MAX$1 = 5;
 	CONDITION_SHOWN_MAX = 60;
 }));
+function withSubDags(names, dagOf) {
+	const ordered = new Map();
+	const entered = new Set();
+	const steps = Array.from(names, (name) => ({ name })).toReversed();
+	for (let step = steps.pop(); step !== void 0; step = steps.pop()) {
+		const { name, finishes } = step;
+		if (finishes !== void 0) ordered.set(name, finishes);
+		const dag = entered.has(name) ? void 0 : dagOf(name);
+		entered.add(name);
+		if (dag === void 0) continue;
+		steps.push({
+			name,
+			finishes: dag
+		});
+		for (const inner of dagsCalledBy(dag).toReversed()) steps.push({ name: inner });
+	}
+	return ordered;
+}
+function nestingCycle(name, body, dagOf) {
+	const paths = new Map([[name, [name]]]);
+	for (const [outer, path] of paths) {
+		const dag = outer === name ? body : dagOf(outer);
+		for (const inner of dag === void 0 ? [] : dagsCalledBy(dag)) {
+			if (inner === name) return path;
+			if (!paths.has(inner)) paths.set(inner, [...path, inner]);
+		}
+	}
+}
+function nestingDepth(body, dagOf) {
+	const depths = new Map();
+	const depthOf = (dag) => Math.max(0, ...dagsCalledBy(dag).map((inner) => 1 + (depths.get(inner) ?? 0)));
+	for (const [name, dag] of withSubDags(dagsCalledBy(body), dagOf)) depths.set(name, depthOf(dag));
+	return depthOf(body);
+}
+var functionsCalledBy, dagsCalledBy;
+var init_sub_dags = __esmMin((() => {
+	functionsCalledBy = ({ nodes }) => [...new Set(nodes.flatMap((node) => node.function ?? []))];
+	dagsCalledBy = ({ nodes }) => [...new Set(nodes.flatMap((node) => node.dag ?? []))];
+}));
 function nodeAtPath(dag, path, dagOf) {
 	let nodes = dag.nodes;
 	let found;
@@ -8349,13 +8176,13 @@ function takenEdges(outgoing, outcome) {
 	if (isFailed && outcome.failure.type === "invalid-condition") return succeed(taken);
 	const whole = isFailed ? JSON.stringify(errorOfFailure(outcome.failure)) : outcome.value;
 	let subject;
-	const evaluate = (text) => {
+	const valueOf = (text) => {
 		if (subject === void 0) {
 			const decoded = whole === void 0 ? void 0 : JSON.parse(whole);
 			subject = isFailed ? { error: decoded } : { result: decoded };
 		}
 		const condition = conditionOf(text);
-		return condition.about === "else" ? succeed(void 0) : condition.evaluate(subject);
+		return condition.about === "else" ? succeed(void 0) : evaluate(condition, subject);
 	};
 	let texts;
 	const textOf = (part) => {
@@ -8367,7 +8194,7 @@ function takenEdges(outgoing, outcome) {
 	const held = new Set();
 	for (const edge of outgoing) {
 		if (edge.when === void 0 || conditionOf(edge.when).about !== about) continue;
-		const holds = evaluate(edge.when);
+		const holds = valueOf(edge.when);
 		if (!holds.ok) return holds;
 		if (isTruthy(holds.value)) held.add(edge);
 	}
@@ -8378,7 +8205,7 @@ function takenEdges(outgoing, outcome) {
 		if (parameter === void 0) taken.set(edge, void 0);
 		else if (value === void 0) taken.set(edge, whole);
 		else {
-			const part = evaluate(value);
+			const part = valueOf(value);
 			if (!part.ok) return part;
 			taken.set(edge, textOf(part.value));
 		}
@@ -8410,7 +8237,7 @@ function isRetried({ maxRetries, when }, retry, failure) {
 	if (retry > maxRetries || failure.type === "invalid-condition") return succeed(false);
 	const condition = when === void 0 ? void 0 : conditionOf(when);
 	if (condition === void 0 || condition.about === "else") return succeed(true);
-	const holds = condition.evaluate({ error: errorOfFailure(failure) });
+	const holds = evaluate(condition, { error: errorOfFailure(failure) });
 	return holds.ok ? succeed(Boolean(holds.value)) : holds;
 }
 function backOffMs({ delayMs }, retry, draw) {
@@ -8428,6 +8255,7 @@ var JITTER;
 var init_retry = __esmMin((() => {
 	init_failure();
 	init_condition();
+	init_expression();
 	init_flow_limits();
 	init_taken_edges();
 	JITTER = .2;
@@ -8545,7 +8373,7 @@ function refusalOfHandler(onFailure, signatureOf) {
 function holds(when, error) {
 	const condition = conditionOf(when);
 	if (condition.about === "else") return true;
-	const value = condition.evaluate({ error });
+	const value = evaluate(condition, { error });
 	return !value.ok || Boolean(value.value);
 }
 function handlerValuesOf({ when }, run) {
@@ -8562,6 +8390,7 @@ function handlerValuesOf({ when }, run) {
 var PORTS, handlerNodeOf, objectText;
 var init_on_failure = __esmMin((() => {
 	init_condition();
+	init_expression();
 	init_taken_edges();
 	PORTS = [
 		"error",
@@ -8763,6 +8592,178 @@ var init_iso_time = __esmMin((() => {
 	TIME = String.raw`T(\d\d):([0-5]\d)(?::([0-5]\d)(?:\.(\d+))?)?`;
 	ZONE = String.raw`Z|([+-])([01]\d|2[0-3])(?::?([0-5]\d))?`;
 	ISO_TIME = new RegExp(`^${DAY}(?:${TIME}(?:${ZONE}))?$`, "u");
+}));
+function validateStoredDag(body, functionOf, dagOf = NO_DAGS) {
+	const dags = (name) => name === body.name ? body : dagOf(name);
+	const signatureOf = signaturesOf(functionOf, dags);
+	return [
+		...nestingProblems(body, dags),
+		...nodeProblems(body, signatureOf),
+		...edgeProblems(body, signatureOf),
+		...findCycles(body).map((cycle) => ({
+			type: "dag-cycle",
+			cycle
+		}))
+	];
+}
+function mistakesIn({ nodes, edges }) {
+	const of = (place, field, text) => {
+		const parsed = text === void 0 ? void 0 : parseCondition(text);
+		if (parsed?.ok !== true || parsed.condition.about === "else") return [];
+		const { mistake } = parsed.condition;
+		return mistake === void 0 ? [] : [{
+			type: "invalid-condition",
+			...place,
+			field,
+			...mistake
+		}];
+	};
+	return [...nodes.flatMap(({ id: node, retry, repeat }) => [...of({ node }, "when", retry?.when), ...of({ node }, "while", repeat?.while)]), ...edges.flatMap(({ when, value }, edge) => [...of({ edge }, "when", when), ...of({ edge }, "value", value)])];
+}
+function nestingProblems(body, dagOf) {
+	const cycle = body.name === void 0 ? void 0 : nestingCycle(body.name, body, dagOf);
+	const through = cycle && body.nodes.find((node) => node.dag === (cycle[1] ?? body.name));
+	if (cycle !== void 0 && through !== void 0) return [{
+		type: "dag-cycle",
+		cycle,
+		node: through.id
+	}];
+	const depth = nestingDepth(body, dagOf);
+	return depth > FLOW_LIMITS.nestingMax ? [{
+		type: "invalid-request",
+		depth
+	}] : [];
+}
+function nodeProblems(body, signatureOf) {
+	const seen = new Set();
+	const repeated = new Set();
+	return body.nodes.flatMap((node) => {
+		const isSecond = seen.has(node.id) && !repeated.has(node.id);
+		if (isSecond) repeated.add(node.id);
+		seen.add(node.id);
+		const place = { node: node.id };
+		return [
+			...isSecond ? [{
+				type: "duplicate-node",
+				...place
+			}] : [],
+			...calleeProblems(node, signatureOf),
+			...conditionProblems(place, "when", node.retry?.when, "error"),
+			...conditionProblems(place, "while", node.repeat?.while, "either")
+		];
+	});
+}
+function calleeProblems(node, signatureOf) {
+	const signature = signatureOf(node);
+	if (signature === void 0) return node.dag === void 0 ? [{
+		type: "unknown-function",
+		node: node.id,
+		function: calleeOf(node)
+	}] : [{
+		type: "unknown-dag",
+		node: node.id,
+		dag: node.dag
+	}];
+	return portsNamedBy(node).filter(([, parameter]) => parameterOf(signature, parameter) === void 0).map(([field, parameter]) => ({
+		type: "unknown-parameter",
+		node: node.id,
+		parameter,
+		field
+	}));
+}
+function conditionProblems(place, field, text, about) {
+	if (text === void 0) return [];
+	const refuse = (reason, at) => [{
+		type: "invalid-condition",
+		...place,
+		field,
+		reason,
+		at
+	}];
+	const parsed = parseCondition(text);
+	if (!parsed.ok) return refuse(parsed.reason, parsed.at);
+	const { condition } = parsed;
+	if (about === "any") return [];
+	if (condition.about === "else") return refuse("`else` stands only in \"when\" of an edge", 0);
+	if (about === "either" || condition.isConstant || condition.about === about) return [];
+	return refuse(`Here is no \`${condition.about}\`, only \`${about}\``, text.indexOf(condition.about));
+}
+function edgeConditionProblems(edge, index) {
+	const ofWhen = conditionProblems({ edge: index }, "when", edge.when, "any");
+	const carried = isErrorEdge(edge) ? "error" : "result";
+	const about = ofWhen.length > 0 ? "either" : carried;
+	return [...ofWhen, ...conditionProblems({ edge: index }, "value", edge.value, about)];
+}
+function edgeProblems(body, signatureOf) {
+	const problems = [];
+	const nodes = new Map(body.nodes.map((node) => [node.id, node]));
+	const mayJoin = body.edges.some(({ when }) => when !== void 0);
+	const bindings = new Map();
+	for (const [edge, fields] of body.edges.entries()) {
+		const { from, to, parameter } = fields;
+		const missing = [...new Set([from, to])].filter((node) => !nodes.has(node));
+		problems.push(...missing.map((node) => ({
+			type: "unknown-node",
+			node,
+			edge
+		})), ...edgeConditionProblems(fields, edge));
+		const target = nodes.get(to);
+		if (target === void 0 || parameter === void 0) continue;
+		const signature = signatureOf(target);
+		if (signature !== void 0 && parameterOf(signature, parameter) === void 0) problems.push({
+			type: "unknown-parameter",
+			node: to,
+			parameter,
+			edge
+		});
+		const binding = JSON.stringify([to, parameter]);
+		const times = (bindings.get(binding) ?? 0) + 1;
+		bindings.set(binding, times);
+		if (times === 2 && !mayJoin) problems.push({
+			type: "parameter-bound-twice",
+			node: to,
+			parameter
+		});
+	}
+	return problems;
+}
+function describeDagProblem(problem) {
+	if (problem.type === "invalid-condition") {
+		const place = "edge" in problem ? `edge ${problem.edge}` : problem.node;
+		return `"${problem.field}" of ${place} is invalid at position ${problem.at}. ${problem.reason}.`;
+	}
+	const [wrong, remedy] = sentenceParts(problem);
+	return `${wrong}; ${remedy}.`;
+}
+function sentenceParts(problem) {
+	switch (problem.type) {
+		case "dag-cycle": return "node" in problem ? [`Through node ${problem.node} the DAG would contain itself, ${loopText(problem.cycle)}`, "to run it several times, use \"repeat\""] : cycleParts(problem.cycle);
+		case "invalid-request": return [`Sub-DAGs lie ${problem.depth} deep inside each other`, `keep to ${FLOW_LIMITS.nestingMax}`];
+		case "unknown-dag": return [`Node ${problem.node} names the DAG ${problem.dag}, which is not registered`, "register it first or name another"];
+		case "unknown-function": return [`Node ${problem.node} names the function ${problem.function}, which is not registered`, "register it first or name another"];
+		case "unknown-node": return [`Edge ${problem.edge} names the node ${problem.node}, which is not in the DAG`, "add the node or remove the edge"];
+		case "unknown-parameter":
+			if ("field" in problem) return [`"${problem.field}" names ${problem.parameter}, which is no parameter of ${problem.node}`, "name one that it has"];
+			return [`Edge ${problem.edge} leads to ${problem.node}, which has no parameter ${problem.parameter}`, "lead it into one that it has"];
+		case "duplicate-node": return [`Two nodes have the id ${problem.node}`, "give each an id of its own"];
+		case "parameter-bound-twice": return [`The parameter ${problem.parameter} of ${problem.node} has more than one edge`, "keep one of them"];
+	}
+}
+function cycleParts(cycle) {
+	const [first] = cycle;
+	if (cycle.length === 1) return [`${first} waits for its own result`, `remove the edge from ${first} to itself`];
+	return [`The edges form a cycle, ${loopText(cycle)}`, "remove one of them, or carry the value over in a key"];
+}
+var validateDag;
+var init_validate_dag = __esmMin((() => {
+	init_condition();
+	init_dag();
+	init_find_cycles();
+	init_flow_limits();
+	init_parameter_of();
+	init_signature();
+	init_sub_dags();
+	validateDag = (body, functionOf, dagOf) => [...validateStoredDag(body, functionOf, dagOf), ...mistakesIn(body)];
 }));
 function joinMerged(a, b, joinStates, withMetadata) {
 	if (a === b) return a;
@@ -11436,11 +11437,11 @@ var init_src = __esmMin((() => {
 	init_breaks_dag();
 	init_find_cycles();
 	init_signature();
-	init_validate_dag();
 	init_condition();
 	init_edge_warnings();
 	init_possible_runs();
 	init_sub_dag_warnings();
+	init_expression();
 	init_flow_limits();
 	init_dag_shape();
 	init_decide_node();
@@ -11453,9 +11454,9 @@ var init_src = __esmMin((() => {
 	init_parameter_of();
 	init_plan();
 	init_sub_dags();
-	init_expression();
 	init_waits();
 	init_iso_time();
+	init_validate_dag();
 	init_expiry();
 	init_after_restart();
 	init_version_text();
@@ -86506,6 +86507,7 @@ var FailureHandlers = class {
 	#deps;
 	#records;
 	#accepted;
+	#isStopped = false;
 	constructor(deps, records, accepted) {
 		this.#deps = deps;
 		this.#records = records;
@@ -86557,6 +86559,9 @@ var FailureHandlers = class {
 			return true;
 		});
 	}
+	stop() {
+		this.#isStopped = true;
+	}
 	enter(run, isSaved) {
 		const { id, waiting } = run.saved;
 		if (waiting?.unrecorded !== void 0) this.#deps.masking.beginRun(id, waiting.unrecorded);
@@ -86567,6 +86572,7 @@ var FailureHandlers = class {
 		}));
 	}
 	#onFailureOf({ target, definitions, program }) {
+		if (this.#isStopped) return void 0;
 		return this.#deps.catalog.onFailureOf(target, definitions ?? program);
 	}
 	#handlingOf(request, { invocation, failure, attempts }, unrecorded) {
@@ -88207,6 +88213,7 @@ var SynchronousCalls = class {
 	#records;
 	#accepted;
 	#pending = new InFlightMap();
+	#failed = new Set();
 	constructor(deps, records, accepted) {
 		this.#deps = deps;
 		this.#records = records;
@@ -88217,6 +88224,9 @@ var SynchronousCalls = class {
 	}
 	whenSettled(id) {
 		return this.#pending.get(id);
+	}
+	isUnanswered(id) {
+		return this.#pending.has(id) && !this.#failed.has(id);
 	}
 	async run(request, arrival, identity, { unrecorded, onRun, onClose }) {
 		const { cluster, masking } = this.#deps;
@@ -88256,12 +88266,16 @@ var SynchronousCalls = class {
 				cluster.gateway.idempotency.release(identity.key, isKeyFree ? void 0 : reply);
 			}
 			answer = forClient(cluster, invoked);
-			if (answer.failure !== void 0 && answer.invocation === id) handledBy = await handlers.startOfCall(request, answer, unrecorded);
+			if (answer.failure !== void 0 && answer.invocation === id) {
+				this.#failed.add(id);
+				handledBy = await handlers.startOfCall(request, answer, unrecorded);
+			}
 		} catch (error) {
 			onBug(error);
 			answer = await Promise.resolve(failedAnswer(record, BUG));
 		} finally {
 			this.#pending.delete(id);
+			this.#failed.delete(id);
 			dispatch.startQueued();
 		}
 		if (isRefusal(answer)) {
@@ -88623,6 +88637,7 @@ var InvocationService = class {
 		if (run === void 0) this.cancel(id);
 	}
 	async cancelAll() {
+		this.accepted.handlers.stop();
 		const ids = this.all().map(({ id }) => id);
 		const settled = ids.flatMap((id) => this.whenSettled(id) ?? []);
 		for (const id of ids) this.cancel(id);
@@ -88753,7 +88768,7 @@ var InvocationService = class {
 		}) };
 	}
 	async #join(id, bound, identity) {
-		const call = this.#calls.whenSettled(id) && this.#records.find(id);
+		const call = this.#calls.isUnanswered(id) ? this.#records.find(id) : void 0;
 		if (call !== void 0) {
 			const request = changeArguments(bound, this.#deps.masking.withPlaceholders);
 			const run = this.#newRun(request, call, identity, false);
