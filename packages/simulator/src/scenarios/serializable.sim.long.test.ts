@@ -157,3 +157,26 @@ test('[FETCH7] items that update one key pay once each, though the last is the f
     { level: 'warn', text: expect.stringContaining('"tickets" side by side') },
   ]);
 });
+
+test('[FETCH7] items at a concurrency of 1 keep their order, though only the last has paid', async () => {
+  const scripts: Play['scripts'] = {
+    *book(item) {
+      const ticket = yield* draw('tickets');
+      if (item === 3) yield* pay(ticket);
+    },
+    *count() {
+      yield* draw('visits');
+    },
+  };
+  const nodes = [
+    { id: 'all', function: 'book', each: 'a', concurrency: 1, arguments: { a: [1, 2, 3] } },
+    { id: 'left', function: 'count' },
+    { id: 'right', function: 'count' },
+  ];
+  const played = await playPayments({
+    scripts,
+    dags: [{ name: 'books', nodes, edges: [] }],
+    clients: [[{ do: 'invoke', invocation: 'i', dag: 'books', level: 'lww' }]],
+  });
+  expect([played.paid, played.valueOf('visits')]).toEqual([[3], 2]);
+});

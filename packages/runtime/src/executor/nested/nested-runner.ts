@@ -318,9 +318,11 @@ export class NestedRunner {
     const port = must(each, `${node.id} goes through a list`);
     const continuesOnError = continueOnError === true;
     const mayWait = node.dag !== undefined && step.frame.given !== undefined;
+    // With one place, an item must see the writes of all earlier ones.
+    const keepsOrder = mayWait || places === 1;
     return {
       ...{ step, port, places, continuesOnError },
-      ahead: itemsAmong(step.id.path, mayWait ? [] : step.frame.local.start.senders),
+      ahead: itemsAmong(step.id.path, keepsOrder ? [] : step.frame.local.start.senders),
       runItem: this.#nestedCall(node),
       loadParts: (parts, then) => this.requests.loadParts(step.frame.local, step.id, parts, then),
       isUpgrading: this.#options.ports.isUpgrading?.() === true,
