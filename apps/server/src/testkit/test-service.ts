@@ -55,7 +55,7 @@ export async function makeTestService(
     masking: new Masking(NO_SECRETS, () => 0),
     cluster,
     scope: { timers: cluster.ports.timers, signal: new AbortController().signal },
-    schedulers: localSchedulers(cluster, capacity),
+    schedulers: localSchedulers(cluster, () => false, capacity),
     capacity,
     catalog,
     bindHandler: (target) => bindPorts(catalog, target, () => undefined),

@@ -41,6 +41,7 @@ export const HERE: MachinePeer = { id: '', incarnation: 0, address: '' };
 /** The scheduler of this machine alone. @param capacity how many invocations it takes at a time */
 export const localSchedulers = (
   { client, gateway }: Pick<ControlCluster, 'client' | 'gateway'>,
+  hasResponses: (id: InvocationId) => boolean,
   capacity = INVOCATIONS_MAX,
 ): Schedulers => ({
   count: () => 1,
@@ -48,7 +49,8 @@ export const localSchedulers = (
   findRunning: () => Promise.resolve(new Map()),
   place: () => HERE,
   reserve: () => () => undefined,
-  send: (_machine, request) => gateway.invokeUnlocked(request),
+  send: (_machine, request) =>
+    gateway.invokeUnlocked({ ...request, hasResponses: hasResponses(request.invocation) }),
   cancel: (_machine, segment) => gateway.cancel(segment),
 });
 

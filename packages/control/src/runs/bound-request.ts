@@ -29,7 +29,13 @@ interface Surroundings {
 /** A request whose target exists and whose arguments fit the target. */
 export interface BoundRequest extends Omit<
   InvocationRequest,
-  'invocation' | 'target' | 'identity' | 'earlier' | 'recordsOnlyWrites' | 'secrets'
+  | 'invocation'
+  | 'target'
+  | 'identity'
+  | 'earlier'
+  | 'hasResponses'
+  | 'recordsOnlyWrites'
+  | 'secrets'
 > {
   readonly target: InvocationTarget;
   readonly consistency: ConsistencyLevel;

@@ -49,7 +49,7 @@ export interface RunPlacement {
 
 /** Nothing has to be assigned, reported or fetched, so a call costs no more than the gateway's work. */
 export const onController = ({ cluster, responses }: PlacementDependencies): RunPlacement => ({
-  schedulers: localSchedulers(cluster),
+  schedulers: localSchedulers(cluster, (id) => responses.has(id)),
   connect: () => ({
     onMachine: listening(() => cluster.client.outbound.keepWith(cluster.space, responses)),
     onController: {},

@@ -75,6 +75,8 @@ export interface InvocationRequest {
    * No caller waits for the run. The queue never refuses it, and its time-out does not count its wait there.
    */
   readonly isAccepted?: boolean | undefined;
+  /** As in `scheduler.invoke`. */
+  readonly hasResponses?: boolean | undefined;
   /** As in `scheduler.invoke`. Only for a synchronous run. */
   readonly sharesTurn?: boolean | undefined;
   readonly secrets?: ReadableSecrets | undefined;
@@ -146,6 +148,7 @@ export class SpaceGateway {
       identity: identity && this.#qualifyIdentity(identity),
       recordsOnlyWrites: invocation.recordsOnlyWrites,
       earlier: invocation.earlier,
+      hasResponses: invocation.hasResponses,
       consistency: invocation.consistency,
       sessionToken: invocation.sessionToken,
       store: store && this.#qualify(store),

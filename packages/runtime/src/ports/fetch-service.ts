@@ -39,7 +39,7 @@ export interface FetchService {
         path: string,
       ) => Promise<{ readonly url: string; readonly warning?: string | undefined }>)
     | undefined;
-  /** A text that only equal requests share. The `boundary` is left out wherever the body has it. */
+  /** A text that only equal requests share. The `boundary` is left out of the body's delimiters. */
   readonly digest: (request: FetchRequest, boundary?: string) => string;
 }
 

@@ -24,6 +24,7 @@
  *     A wait may have `cors`, and a link a `warning`.
  *     An unsafe request has its `basis`, for which a lock may be asked `ifFree`; a start may name `senders`.
  *     `scheduler.outbound-ended`; an answer may count `lostValidations`.
+ *     An invocation may say `hasResponses`.
  */
 export const PROTOCOL_VERSION = 24;
 

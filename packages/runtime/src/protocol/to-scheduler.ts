@@ -365,6 +365,8 @@ const schedulerInvoke = z.object({
   recordsOnlyWrites: z.boolean().optional(),
   /** The numbers of attempts go on after these, since workers ignore an attempt that has ended. */
   earlier: earlierAttempts.optional(),
+  /** The server has saved responses to requests of an earlier try. */
+  hasResponses: z.boolean().optional(),
   /**
    * No caller waits for the run. The queue never refuses it, and its time-out does not count its wait there.
    */

@@ -39,8 +39,8 @@ function digest(request: FetchRequest, boundary?: string): string {
     boundary === undefined
       ? body
       : (isBase64Encoded ? Buffer.from(body, 'base64').toString('latin1') : body).replaceAll(
-          boundary,
-          '',
+          `--${boundary}`,
+          '--',
         );
   return createHash('sha256')
     .update(JSON.stringify([method, url, headers, redirect, isBase64Encoded]))

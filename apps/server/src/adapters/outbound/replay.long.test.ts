@@ -149,6 +149,35 @@ test('[FETCH2, FETCH3] an accepted invocation keeps its responses over a restart
   await expect.poll(() => second.cluster.ownStore.count('responses/')).toBe(0);
 });
 
+test('a run that paid before a restart is marked, though it sends nothing afterwards', async () => {
+  const first = await start(`
+    if (await cloud.get('closed')) return 'closed';
+    await post('pay');
+    await ask('held')`);
+  const { service } = first;
+  const id = await accept(first);
+  await until(() => service.sent.length === 2);
+  await first.send('PUT', '/api/v1/keys/closed', { value: true });
+  const second = await start('', first, service);
+  expect(await resultOf(second, id)).toBe('closed');
+  const { events } = (await second.send('GET', `/api/v1/invocations/${id}/trace`)).json();
+  const warnings = events.flatMap(({ repeatedRequest }) => repeatedRequest ?? []);
+  expect(warnings).toEqual([{ host: 'a.example' }]);
+});
+
+test('a part that has the text of the boundary makes a request new', async () => {
+  const server = await start(`
+    const headers = { 'content-type': 'multipart/form-data; boundary=0' };
+    const amount = 10 ** cloud.invocation.attempt;
+    return [await post('pay', { headers, body: '--0 ' + amount + ' --0--' }), await post('held')]`);
+  const { service } = server;
+  const id = await accept(server);
+  await until(() => service.sent.length === 2);
+  await replaceWorker(server.cluster);
+  service.release();
+  expect(await resultOf(server, id)).toEqual([3, 2]);
+});
+
 test('a server that stops leaves a request under way to its next start', async () => {
   const first = await start(`return post('held')`);
   const { service } = first;

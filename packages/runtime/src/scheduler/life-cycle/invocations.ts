@@ -944,7 +944,7 @@ export class Invocations {
     earlier: InvocationAnswer,
   ): void {
     this.#stop(invocation, participants);
-    this.#close(invocation, earlier);
+    this.#close(invocation, earlier, true);
   }
 
   /** The caches drop the writes, as those of a failed attempt. */
@@ -1042,7 +1042,8 @@ export class Invocations {
     else this.#commits.recordAnswer(invocation, answer, (first) => this.#close(invocation, first));
   }
 
-  #close(invocation: Invocation, answer: InvocationAnswer): void {
+  /** @param isEarlier the answer is that of another try */
+  #close(invocation: Invocation, answer: InvocationAnswer, isEarlier = false): void {
     const { id } = invocation;
     this.#watch.end(invocation);
     this.#locks.release(id);
@@ -1054,7 +1055,7 @@ export class Invocations {
     this.#completed += 1;
     this.#endAttempt(invocation);
     const next = this.#turns.leave(invocation);
-    this.#endRequests(invocation, answer);
+    this.#endRequests(invocation, answer, isEarlier);
     this.queue.dispatch();
     for (const one of next) if (one.attempt.state.status === 'waiting') this.#begin(one);
   }
@@ -1062,11 +1063,11 @@ export class Invocations {
   /**
    * Answers, once the run's log has its warnings. The gateway knows which requests the attempts have shared.
    */
-  #endRequests(invocation: Invocation, answer: InvocationAnswer): void {
+  #endRequests(invocation: Invocation, answer: InvocationAnswer, isEarlier: boolean): void {
     const { id, request, attempt, hasOutbound, sideBySideKey } = invocation;
     if (sideBySideKey !== undefined && request.trace)
       this.#ports.events.emit(sequenceWarning(invocation, sideBySideKey));
-    const isAsked = mayHaveAbandoned(invocation, answer);
+    const isAsked = mayHaveAbandoned(invocation, answer, isEarlier);
     if (isAsked) this.#ending.set(id, [invocation, answer]);
     if (isAsked || hasOutbound) {
       this.#ports.transport.send(request.from, {
@@ -1089,10 +1090,16 @@ export class Invocations {
 }
 
 /** Whether the trace ends here, and an attempt before the last may have sent an unsafe request. */
-function mayHaveAbandoned(invocation: Invocation, { failure }: InvocationAnswer): boolean {
+function mayHaveAbandoned(
+  invocation: Invocation,
+  { failure }: InvocationAnswer,
+  isEarlier: boolean,
+): boolean {
   const { request, attempt, senders } = invocation;
   if (!request.trace) return false;
-  if (senders === undefined && request.earlier?.lostValidations === undefined) return false;
+  // The saved requests are not abandoned if the try that sent them has given the answer.
+  const hasLeftSome = request.hasResponses === true && !isEarlier;
+  if (!hasLeftSome && (senders ?? request.earlier?.lostValidations) === undefined) return false;
   const isGivenUp = (lostWithRequests(invocation) ?? 0) >= LOST_VALIDATIONS_WITH_REQUESTS_MAX;
   if (isSentAgain(invocation, failure) && !isGivenUp) return false;
   // Another machine may have had an accepted run, whose attempts then count from 1 again.
