@@ -370,7 +370,9 @@ export class RunDirectory {
     const { retries } = this.#deps.invocations.accepted.store;
     const [newest] = run.retriedBy === undefined ? [] : await retries.familyFrom(run.retriedBy);
     const past = pastRunOf(run, JSON.parse(events.join('')));
-    return { ...past, newest, given: past.given ?? (await this.#givenAtStart(run)) };
+    const { firstRun } = run.related ?? {};
+    const { trigger } = (firstRun === undefined ? run : await this.find(firstRun)) ?? {};
+    return { ...past, newest, trigger, given: past.given ?? (await this.#givenAtStart(run)) };
   }
 
   /** A run that has ended in the queue has no events. Its origin may tell the outcomes that it was given. */

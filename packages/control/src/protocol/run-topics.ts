@@ -103,6 +103,8 @@ const pastRun = z.object({
   related: relatedRuns.optional(),
   /** It has failed for its response, so its retry must not commit the same. */
   isRolledBack: z.boolean().optional(),
+  /** The trigger that has started the first run of its family. */
+  trigger: z.string().optional(),
   /** The newest run of its family, if it has been retried. */
   newest: z.string().optional(),
 });

@@ -69,6 +69,12 @@ test('with rollbackOn5xx a server error commits nothing, and without it the log 
   const rerun = { invocation: (await hook('dag', 'write fail')).headers['x-invocation-id'] };
   const retry = await server.send('POST', '/api/v1/dags/d/invocations', { rerun });
   expect(retry.json()).toMatchObject({ type: 'rolled-back' });
+  const thrown = { invocation: (await hook('dag', 'throw')).headers['x-invocation-id'] };
+  for (const steps of ['throw', 'write fail']) {
+    const body = { rerun: thrown, arguments: { hook: { steps } } };
+    const { type } = (await server.send('POST', '/api/v1/dags/d/invocations', body)).json();
+    expect(type).toBe(steps === 'throw' ? 'function-failed' : 'rolled-back');
+  }
   expect(await hook('hook', 'write garble')).toMatchObject({ status: 500, end: 'rolled-back' });
   expect(await get('keys/count')).toMatchObject({ type: 'key-not-found' });
 

@@ -39,7 +39,7 @@ import {
   lengthOfGiven,
 } from '@stormglass/runtime';
 
-type Context = Pick<SpaceControl, 'catalog' | 'invocations' | 'runs'> & {
+type Context = Pick<SpaceControl, 'catalog' | 'invocations' | 'runs' | 'triggers'> & {
   readonly cluster: ControlCluster;
 };
 
@@ -172,6 +172,13 @@ function argumentsOf(
   );
 }
 
+/** A retry treats a response of 500 as its endpoint does, also if the run has failed for another reason. */
+function on5xxOfRetry({ triggers }: Context, past: PastRun): BoundRequest['on5xx'] {
+  const http = past.trigger === undefined ? undefined : triggers.get(past.trigger)?.http;
+  if (past.isRolledBack === true || http?.rollbackOn5xx === true) return 'roll-back';
+  return http && 'warn';
+}
+
 interface GivenRequest {
   /** A schema would drop an entry called `__proto__`. */
   readonly rawBody: unknown;
@@ -218,7 +225,7 @@ export async function bindGiven(
     related: isInFamily
       ? { retryOf: retried?.id, firstRun, handles: retried?.related?.handles }
       : undefined,
-    on5xx: retried?.isRolledBack === true ? 'roll-back' : undefined,
+    on5xx: retried && on5xxOfRetry(context, retried),
     unused: retried === undefined ? new Map() : unusedArgumentsOf(retried, dag, given),
     arguments: args.value,
     consistency,

@@ -2,9 +2,8 @@
  * How data on disk is versioned.
  *
  * `STORAGE_VERSION` numbers the format of a data folder or an engine. Nothing is migrated in bulk: records
- * carry
- * their field names, a version only adds optional fields or new kinds of record, and so the schemas in this
- * folder read records of all supported versions side by side.
+ * carry their field names, a version only adds optional fields or new kinds of record, and so the schemas in
+ * this folder read records of all supported versions side by side.
  *
  * A release refuses a newer format. A folder has the number in the mark of each store, and an engine in the
  * cluster's state. An engine takes it when its upgrade ends, so a new format needs a new `PROTOCOL_VERSION`.
