@@ -7,7 +7,7 @@ import {
   type EventKind,
   type TrafficSelection,
 } from '@stormglass/contract';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { makeProgram, type RunFilter } from '@stormglass/control';
 import { BlockStore } from './block-store.ts';
 import { OpenBlock } from './block.ts';
@@ -318,6 +318,20 @@ test('lost updates count for their key, and for the node whose put buried them',
   expect(nodes.map((node) => node.lostUpdates)).toEqual([
     undefined,
     [{ key: 'stock', updates: 2 }],
+  ]);
+});
+
+test('the newest seconds are judged also when the time for a viewer is up', () => {
+  const history = new History().second([{ puts: true }]);
+  history.traffic();
+  for (const reads of [2, 3, 4]) history.second([{ puts: true, reads }]);
+  let nowMs = 0;
+  const clock = vi.spyOn(performance, 'now').mockImplementation(() => (nowMs += 251));
+  onTestFinished(() => clock.mockRestore());
+  const { judged, keys } = history.traffic();
+  expect(judged).toBe(4);
+  expect(keys).toEqual([
+    { key: 'stock', reads: 4, readsPerSecond: 0.8, updates: 4, lostUpdates: 0 },
   ]);
 });
 

@@ -91,6 +91,11 @@ export class TrafficSecond {
     return this.#awaited.length + this.#activities.length === 0;
   }
 
+  /** Some of its sampled runs have not been judged yet. */
+  get isAwaited(): boolean {
+    return this.#awaited.length > 0;
+  }
+
   /** Reads are judged twice: at once, and when the second has settled. */
   needsJudging(nowMs: number): boolean {
     if (this.isSettled || this.#judgedAtMs === nowMs) return false;

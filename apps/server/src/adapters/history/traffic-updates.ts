@@ -115,6 +115,14 @@ export class UpdateCounts {
     return due?.second ?? Infinity;
   }
 
+  /** The same after a search that was late, for the seconds that it has left out. Samples need none. */
+  overdueFrom(window: readonly Second[]): number {
+    if (window.some(this.#isSampled)) return Infinity;
+    const missed = window.find(({ second, traced }) => traced > 0 && !this.#seconds.has(second));
+    // Its puts may bury the updates just before it.
+    return (missed?.second ?? Infinity) - REJUDGED_SECONDS + 1;
+  }
+
   /** Judges the seconds from `from` to `last`. A search that is late leaves out the oldest. */
   judge(
     reader: CommitReader,

@@ -37,6 +37,8 @@ export interface TrafficQuery extends SelectedRuns {
 
 /** The time for judging the events of earlier seconds, and as much again for the updates of keys. */
 const JUDGING_MS = { once: 3_000, repeated: 250 };
+/** This many of the newest seconds get their first judgement however late it is, or a verdict would lapse. */
+const URGENT_SECONDS = 5;
 
 interface Remembered {
   /** By second since 1970. */
@@ -124,7 +126,8 @@ export class TrafficWindow {
         known ?? new TrafficSecond(second, runsOf(this.#store, query, second), sampleSizeOf(query));
       if (this.#isOver(second)) this.#remembered.seconds.set(second, summary);
       this.#seconds.push(summary);
-      const isJudged = summary.needsJudging(nowMs) && (second > last - 2 || !isLate());
+      const isUrgent = second > last - (summary.isAwaited ? URGENT_SECONDS : 2);
+      const isJudged = summary.needsJudging(nowMs) && (isUrgent || !isLate());
       if (isJudged) summary.judge(this.#store, nowMs);
       if (isJudged || (known === undefined && summary.runs > 0)) yield;
     }
@@ -155,6 +158,8 @@ export class TrafficWindow {
       const from = isRepeated ? counts.dueFrom(window) : (window[0]?.second ?? Infinity);
       const blocksAppends = searchDeadline();
       counts.judge(reader, { from, last }, () => isLate() || blocksAppends());
+      const overdue = counts.overdueFrom(window.slice(-URGENT_SECONDS));
+      counts.judge(reader, { from: overdue, last }, searchDeadline());
       figures.set(keyText, counts.figuresOf(window));
       if (!this.#isOver(last)) counts.forget(last);
       yield;

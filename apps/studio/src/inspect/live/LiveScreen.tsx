@@ -158,7 +158,7 @@ export function LiveScreen({ name }: { readonly name: string }) {
   const { value: dag, problem } = useRequest(['placed DAG', name], () => loadDag(backend, name));
   const draft = useDraft(name, dag?.detail.name === name ? dag.detail.etag : undefined);
   const figures = useFigures(name, Number(span), draft);
-  const { traffic, loss, trial, problem: trafficProblem } = figures;
+  const { traffic, loss, lostKey, trial, problem: trafficProblem } = figures;
   const isConnected = useStore(backend.connection, isCurrent);
   const presenting = usePresenting();
   const main = useRef<HTMLElement>(null);
@@ -185,7 +185,7 @@ export function LiveScreen({ name }: { readonly name: string }) {
   const interruption = isConnected
     ? trafficProblem?.detail
     : 'Not connected: these figures are old.';
-  const kept = traffic && keptOf(traffic, loss?.key);
+  const kept = traffic && keptOf(traffic, lostKey);
   const isRepaired = traffic?.of === 'draft' && kept !== undefined && kept.doubt === undefined;
   return (
     <div className={page['screen']} data-presenting={presenting}>
@@ -200,7 +200,7 @@ export function LiveScreen({ name }: { readonly name: string }) {
           {traffic === undefined ? (
             <p role="status">{trafficProblem?.detail ?? 'Counting runs…'}</p>
           ) : (
-            <LiveHeadline traffic={traffic} about={loss?.key} interruption={interruption} />
+            <LiveHeadline traffic={traffic} about={lostKey} interruption={interruption} />
           )}
         </div>
         {dag !== undefined && (
@@ -213,7 +213,7 @@ export function LiveScreen({ name }: { readonly name: string }) {
             />
             {traffic !== undefined &&
               (traffic.runs > 0 ? (
-                <HotKeys traffic={traffic} about={kept?.key ?? loss?.key} />
+                <HotKeys traffic={traffic} about={kept?.key ?? lostKey} />
               ) : (
                 <NoTraffic dag={name} />
               ))}

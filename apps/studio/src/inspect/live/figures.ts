@@ -17,6 +17,8 @@ export interface Counted extends DagTraffic {
   readonly of?: 'draft' | 'newest';
   /** The updates that were lost in runs which are not counted: older ones, or those of older versions. */
   readonly lostBefore?: number | undefined;
+  /** Judging has lately fallen behind the traffic, so even complete figures count as estimates. */
+  readonly isBehind?: boolean | undefined;
 }
 
 export const mostOf = <T>(
@@ -36,8 +38,8 @@ export const atLevelsText = ({ levels = [] }: Pick<DagTraffic, 'levels'>): strin
     ? ''
     : ` at ${listText(levels.map(({ consistency }) => levelWords(consistency)))}`;
 
-export const isSampled = ({ runs, judged, untraced }: DagTraffic): boolean =>
-  judged > 0 && judged < runs - untraced;
+export const isSampled = ({ runs, judged, untraced, isBehind }: Counted): boolean =>
+  judged > 0 && (judged < runs - untraced || isBehind === true);
 
 /** The Runs page with the DAG's runs since the traffic's first second, or since the first of a selection. */
 export const runsOf = ({ dag, series, of, since }: Counted, filters: Query = {}): string =>

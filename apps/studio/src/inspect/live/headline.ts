@@ -65,9 +65,15 @@ function lossHeadline(traffic: Counted, { key, count, listed }: Loss): Headline 
 const DOUBTS = {
   failed: undefined,
   unjudged: 'Not every run is judged, so a loss may be among the others.',
+  behind: 'Judging has fallen behind. The verdict comes once it keeps up, or the traffic ends.',
   'no-overlap':
     'No two of these runs overlapped, so that proves nothing. Send traffic with several callers.',
 };
+
+function otherKeyText(about: string, noun: Kept['noun']): string {
+  const advice = noun === 'merge' ? ' If these merges take its place, check its readers.' : '';
+  return `No update of ${about} was seen, so that proves nothing about it.${advice}`;
+}
 
 function keptHeadline(traffic: Counted, { key, count, noun, doubt }: Kept, about = ''): Headline {
   const href = runsOf(traffic, { wrote: key });
@@ -80,10 +86,7 @@ function keptHeadline(traffic: Counted, { key, count, noun, doubt }: Kept, about
       figure,
       subject,
       ending: `${whereText(traffic).trim()}.`,
-      note:
-        doubt === 'other-key'
-          ? `No update of ${about} was seen, so that proves nothing about it.`
-          : DOUBTS[doubt],
+      note: doubt === 'other-key' ? otherKeyText(about, noun) : DOUBTS[doubt],
     };
   }
   const { stale } = readsOf(traffic.nodes);
@@ -145,7 +148,8 @@ export function headlineOf(traffic: Counted, about?: string): Headline {
   if (failed > 0) return failuresHeadline(traffic);
   if (runs === 0) return noRunsHeadline(traffic);
   const kept = keptOf(traffic, about);
-  if (kept !== undefined && (kept.doubt === undefined || traffic.of !== undefined))
+  const isVerdictDue = traffic.of !== undefined || kept?.doubt === 'behind';
+  if (kept !== undefined && (kept.doubt === undefined || isVerdictDue))
     return keptHeadline(traffic, kept, about);
   if (traffic.of === 'draft' && about !== undefined && judged > 0)
     return {
@@ -207,6 +211,7 @@ export function basisText(traffic: Counted): string {
     return untraced === runs
       ? 'No run is traced: nodes and keys are unknown'
       : 'No run is counted yet';
+  if (traffic.isBehind === true) return 'The newest runs are counted late';
   const unknown = untraced > 0 ? `${countText(untraced, 'untraced run')} left out` : undefined;
   if (!isSampled(traffic) && truncated > 0)
     return `${countText(truncated, 'trace')} cut short: there were more reads${unknown ? `; ${unknown}` : ''}`;

@@ -7,6 +7,7 @@ import { nodeFiguresOf, wireWidthsOf } from './node-figures.ts';
 import { newestLossOf, noneLostText } from './none-lost.ts';
 import { columnOf, costText } from './repair/repair-texts.ts';
 import { gapsOf, hitShareOf, linesOf, runsScaleOf } from './series-lines.ts';
+import { type Pace, paceAfter } from './steady-verdict.ts';
 import { type Watched, watchWhileVisible } from './traffic-watch.ts';
 
 const AT = '2026-11-23T10:00:00.000Z';
@@ -128,7 +129,7 @@ const JUDGED: Partial<Counted> = {
   keys: [key('stock', { overlapping: 60 })],
 };
 
-test('the verdict is about the key that lost updates, or one that is merged into', () => {
+test('the verdict is about the key that lost updates, whatever else the draft changes', () => {
   const visits = key('visits', { overlapping: 60 });
   const other = trafficWith({ ...JUDGED, keys: [visits, key('stock', { updates: 0 })] });
   expect(headlineOf(other, 'stock')).toMatchObject({
@@ -137,12 +138,45 @@ test('the verdict is about the key that lost updates, or one that is merged into
   });
   expect(columnOf(other, 'stock')[0]).toEqual({ text: 'no updates of this key' });
   const sold = key('sold', { updates: 0, merges: 50, overlapping: 9 });
-  expect(headlineOf({ ...other, keys: [visits, sold] }, 'stock')).toMatchObject({
-    tone: 'success',
-    figure: { text: 'None of 50 merges' },
-    subject: { name: 'sold' },
-  });
-  expect(headlineOf({ ...other, keys: [visits, sold, key('stock')] }, 'stock').tone).toBe('calm');
+  for (const keys of [[sold], [visits, sold], [visits, sold, key('stock')]]) {
+    expect(headlineOf({ ...other, keys }, 'stock').tone).toBe('calm');
+    expect(columnOf({ ...other, keys }, 'stock')[0]?.tone).toBeUndefined();
+  }
+  expect(headlineOf({ ...other, keys: [{ ...sold, key: 'stock' }] }, 'stock').tone).toBe('success');
+});
+
+/** A frame a second: `+` all judged, `-` one run is not yet, `.` the traffic pauses, `x` a loss. */
+function tonesOf(frames: string): string {
+  let pace: Pace | undefined;
+  return Array.from(frames, (frame, index) => {
+    const at = new Date(Date.parse(AT) + index * 1_000).toISOString();
+    const traffic = trafficWith({
+      ...JUDGED,
+      judged: frame === '-' ? 99 : 100,
+      series: [second(frame === '.' ? 0 : 9, { at })],
+      ...(frame === 'x' && { keys: [key('stock', { lostUpdates: 1 })] }),
+    });
+    pace = paceAfter(pace, traffic);
+    const { tone } = headlineOf({ ...traffic, isBehind: pace.heldUntilMs !== undefined }, 'stock');
+    return { success: 'G', danger: 'R', calm: '_', warning: '?' }[tone];
+  }).join('');
+}
+
+test.each([
+  ['--++', '__GG'],
+  ['++-+-++-+-+.', 'GG_________G'],
+  ['+-++++++-++++++++++', 'G_____GG__________G'],
+  ['+-+x', 'G__R'],
+])('a green that is taken back returns only when judging keeps up: %s', (frames, tones) => {
+  expect(tonesOf(frames)).toBe(tones);
+});
+
+test('a sample or an untraced run is not taken for a delay', () => {
+  const pace = paceAfter(undefined, trafficWith());
+  for (const gap of [{ judged: 10 }, { judged: 99, untraced: 1 }])
+    expect(paceAfter(pace, trafficWith({ ...gap, series: [second(9)] }))).not.toHaveProperty(
+      'heldUntilMs',
+    );
 });
 
 test('the headline is green after overlapping runs that were all judged', () => {

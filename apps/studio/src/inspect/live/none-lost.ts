@@ -1,6 +1,7 @@
 /** The line under the headline which says that no update is lost, or none any more. Pure. */
 import type { DagTraffic } from '@stormglass/contract';
 import { countText } from '../../base/text/format-amount.ts';
+import type { Counted } from './figures.ts';
 import { isAllJudged, keptOf } from './updates.ts';
 
 /** Fewer runs without a loss say little about a remedy. */
@@ -25,9 +26,9 @@ export function newestLossOf(
 }
 
 /** Says nothing unless every run was judged: a loss may be among the others. */
-export function noneLostText(traffic: DagTraffic, loss?: NewestLoss): string | undefined {
+export function noneLostText(traffic: Counted, loss?: NewestLoss): string | undefined {
   const { series } = traffic;
-  if (!isAllJudged(traffic)) return undefined;
+  if (!isAllJudged(traffic) || traffic.isBehind === true) return undefined;
   if (loss !== undefined) {
     const runs = series
       .filter(({ at, provisional }) => at > loss.knownAt && provisional !== true)

@@ -1,6 +1,6 @@
 /** The updates in a DAG's traffic: the worst loss, or the finding that there was none. Pure. */
 import type { DagTraffic, TrafficKey } from '@stormglass/contract';
-import { mostOf } from './figures.ts';
+import { type Counted, mostOf } from './figures.ts';
 
 export interface Loss {
   readonly key: string;
@@ -54,11 +54,14 @@ export interface Kept {
   readonly count: number;
   readonly noun: 'update' | 'merge';
   /** Why that proves nothing. Absent if it does. */
-  readonly doubt: 'failed' | 'unjudged' | 'no-overlap' | 'other-key' | undefined;
+  readonly doubt: 'failed' | 'unjudged' | 'behind' | 'no-overlap' | 'other-key' | undefined;
 }
 
-/** @param about the key that lost updates. Only that key, or one that the runs merge into, shows a repair. */
-export function keptOf(traffic: DagTraffic, about?: string): Kept | undefined {
+/**
+ * @param about the key that lost updates. Only its own changes show a repair: nothing tells whether another
+ *   key has taken its place, or the update was simply removed.
+ */
+export function keptOf(traffic: Counted, about?: string): Kept | undefined {
   const { keys, failed } = traffic;
   const own = keys.find(({ key, updates, merges = 0 }) => key === about && updates + merges > 0);
   const mostUpdated = mostOf(keys, ({ updates }) => updates);
@@ -67,13 +70,13 @@ export function keptOf(traffic: DagTraffic, about?: string): Kept | undefined {
     about === undefined ? (mostUpdated ?? mostMerged) : (own ?? mostMerged ?? mostUpdated);
   if (changed === undefined || worstLossOf(traffic) !== undefined) return undefined;
   const { key, updates, merges = 0, overlapping = 0 } = changed;
-  const isUpdated = updates > 0 && (about === undefined || changed === own || merges === 0);
-  const counted = isUpdated
-    ? ({ count: updates, noun: 'update' } as const)
-    : ({ count: merges, noun: 'merge' } as const);
-  if (isUpdated && about !== undefined && key !== about)
-    return { key, ...counted, doubt: 'other-key' };
+  const counted =
+    updates > 0
+      ? ({ count: updates, noun: 'update' } as const)
+      : ({ count: merges, noun: 'merge' } as const);
+  if (about !== undefined && key !== about) return { key, ...counted, doubt: 'other-key' };
   if (failed > 0) return { key, ...counted, doubt: 'failed' };
+  if (traffic.isBehind === true) return { key, ...counted, doubt: 'behind' };
   if (!isAllJudged(traffic)) return { key, ...counted, doubt: 'unjudged' };
   return { key, ...counted, doubt: overlapping > 0 ? undefined : 'no-overlap' };
 }

@@ -7,6 +7,7 @@ import { useBackend } from '../../base/backend/backend.ts';
 import { reloadQueries, useRequest } from '../../base/backend/queries.ts';
 import { useTraffic } from '../../base/traffic/traffic-store.ts';
 import type { Counted } from './figures.ts';
+import { type Pace, paceAfter } from './steady-verdict.ts';
 import { type Watched, watchWhileVisible } from './traffic-watch.ts';
 import type { LiveDraft } from './use-draft.ts';
 import { type Loss, worstLossOf } from './updates.ts';
@@ -15,14 +16,25 @@ import { type Loss, worstLossOf } from './updates.ts';
 const LONGEST = { seconds: TRAFFIC_SECONDS_MAX };
 const NEWEST = { ...LONGEST, newest: true };
 
+interface Paced extends Watched, TrafficSelection {
+  readonly pace?: Pace | undefined;
+}
+
+function pacedAfter(before: Paced, change: Watched): Paced {
+  if (change.traffic === undefined) return { ...before, ...change };
+  const pace = paceAfter(before.pace, change.traffic);
+  const traffic: Counted = { ...change.traffic, isBehind: pace.heldUntilMs !== undefined };
+  return { ...before, ...change, traffic, pace };
+}
+
 function useWatched(dag: string, watch: (TrafficSelection & { seconds: number }) | false): Watched {
   const backend = useBackend();
   const { seconds, draft, newest } = watch || {};
-  const [watched, setWatched] = useState<Watched & TrafficSelection>({});
+  const [watched, setWatched] = useState<Paced>({});
   useEffect(() => {
     if (seconds === undefined) return undefined;
     const stop = watchWhileVisible(backend, { dag, seconds, draft, newest }, document, (change) =>
-      setWatched((before) => ({ ...(before.draft === draft && before), ...change, draft })),
+      setWatched((before) => pacedAfter(before.draft === draft ? before : { draft }, change)),
     );
     return () => {
       stop();
@@ -49,6 +61,8 @@ export interface Figures extends Watched {
   readonly traffic?: Counted | undefined;
   /** The loss that a repair would be about. */
   readonly loss: Loss | undefined;
+  /** The key that a verdict must be about. It stays after a new version has ended the loss. */
+  readonly lostKey: string | undefined;
   /** Present while a draft is compared with what is published. Each side is absent until it has come. */
   readonly trial?: Readonly<Record<'published' | 'draft', DagTraffic | undefined>> | undefined;
 }
@@ -79,19 +93,22 @@ export function useFigures(dag: string, seconds: number, { isDraft, checked }: L
   const loss = isNewestKnown
     ? (worstLossOf(newest) ?? worstLossOf(drafted.traffic))
     : (lossOfAll ?? worstLossOf(earlier ?? undefined));
+  const losses = { loss, lostKey: (loss ?? lossOfAll)?.key };
   const hasRun = isSent || (drafted.traffic?.runs ?? 0) > 0;
   const isTried = isDraft && (hasRun || loss !== undefined);
   const isLater = isSent || lastRunAt(drafted.traffic) > lastRunAt(newest);
-  const trial = isTried ? { published: newest, draft: drafted.traffic } : undefined;
-  if (isTried && drafted.traffic && (chosen === undefined ? isLater : chosen === 'draft'))
-    return { problem: drafted.problem, traffic: { ...drafted.traffic, of: 'draft' }, loss, trial };
+  // Only the published runs tell which key the draft has to repair.
+  const tried = newest && drafted.traffic;
+  const trial = isTried ? { published: newest, draft: tried } : undefined;
+  if (isTried && tried && (chosen === undefined ? isLater : chosen === 'draft'))
+    return { problem: drafted.problem, traffic: { ...tried, of: 'draft' }, ...losses, trial };
   if (newest === undefined || !(isTried || mayBeRepaired)) {
     const traffic = all.traffic && { ...all.traffic, lostBefore: isIdle ? loss?.count : undefined };
-    return { ...all, traffic, loss, trial };
+    return { ...all, traffic, ...losses, trial };
   }
   const lostBefore = mayBeRepaired && loss === undefined ? lossOfAll.count : undefined;
   // The charts keep to the time that was chosen.
   const span = isTried ? {} : { seconds, series: newest.series.slice(-seconds) };
   const traffic = { ...newest, ...span, of: 'newest', lostBefore } as const;
-  return { problem: all.problem, traffic, loss, trial };
+  return { problem: all.problem, traffic, ...losses, trial };
 }

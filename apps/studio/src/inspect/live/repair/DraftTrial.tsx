@@ -28,8 +28,8 @@ const SIDES = [
   ['draft', 'Draft'],
 ] as const;
 
-function Comparison({ figures: { trial, traffic, loss } }: { readonly figures: Figures }) {
-  const columns = SIDES.map(([side]) => columnOf(trial?.[side], loss?.key));
+function Comparison({ figures: { trial, traffic, lostKey } }: { readonly figures: Figures }) {
+  const columns = SIDES.map(([side]) => columnOf(trial?.[side], lostKey));
   const shown = traffic?.of === 'draft' ? 'draft' : 'published';
   return (
     <table className={styles['compared']} data-testid="before-and-after">
@@ -80,7 +80,7 @@ export function DraftTrial({ dag, draft, offer, figures }: DraftTrialProps) {
   const exceptions = useLevelExceptions(dag, levelOf(useDocument()));
   const applied = offer.repairs.filter(({ kind }) => offer.applied.includes(kind));
   const warnings = new Set([offer, ...applied].flatMap((one) => one.warnings.map(warningText)));
-  const kept = tried && keptOf(tried, figures.loss?.key);
+  const kept = tried && keptOf(tried, figures.lostKey);
   const holds = kept !== undefined && kept.doubt === undefined;
   const lost = worstLossOf(published)?.count;
   const publish = async () => {

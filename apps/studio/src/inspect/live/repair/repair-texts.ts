@@ -64,7 +64,7 @@ function lostCell(traffic: DagTraffic, about: string | undefined): Cell {
   }
   if (kept === undefined) return { text: traffic.judged === 0 ? 'unknown' : 'no updates' };
   if (kept.doubt === 'other-key') return { text: 'no updates of this key' };
-  if (kept.doubt === 'unjudged') return { text: 'none seen' };
+  if (kept.doubt === 'unjudged' || kept.doubt === 'behind') return { text: 'none seen' };
   return { text: ofText(0, kept.count), tone: kept.doubt === undefined ? 'success' : undefined };
 }
 
