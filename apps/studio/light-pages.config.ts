@@ -2,7 +2,9 @@
 // Preact in place of React. `vite build -c light-pages.config.ts --mode learn` builds one of them alone.
 import { fileURLToPath } from 'node:url';
 import { build, defineConfig, type Plugin, type UserConfig } from 'vite';
-import { blank, generateScopedName, precompressed, treeshake } from './size.config.ts';
+import { withoutEditorHelp, withoutUnreachable } from './lean-engine.config.ts';
+import { leanZod } from './lean-zod.config.ts';
+import { generateScopedName, precompressed, pureDefinitions, treeshake } from './size.config.ts';
 
 const PAGES = ['learn', 'join'];
 const BUILT_IN = new URL('../../packages/lessons/src/commands/built-in.ts', import.meta.url);
@@ -39,40 +41,6 @@ const shippedLessons: Plugin = {
   },
 };
 
-/** The engine needs the traits of `cloud`'s members, but not the help that the editor shows for them. */
-const withoutEditorHelp: Plugin = {
-  name: 'without-editor-help',
-  transform: {
-    filter: { id: /\/core\/src\/base\/cloud-members\.ts$/u },
-    handler: (code) => ({
-      code: code.replaceAll(
-        /\b(?:type|description|example):\s+(["'])(?:\\.|(?!\1).)*\1,?/gu,
-        blank,
-      ),
-      map: null,
-    }),
-  },
-};
-
-/** Puts `small-zod.ts` in Zod's place, and fails the build if a schema of the engine needs more. */
-const smallZod: Plugin = {
-  name: 'small-zod',
-  resolveId: {
-    order: 'pre',
-    filter: { id: /^zod$/u },
-    handler: () => pathOf('src/teach/learn/engine/small-zod.ts'),
-  },
-  // Most of the warnings are about schemas that are left out, so only the output can tell.
-  onLog: (_level, { code, message }) =>
-    !(code === 'IMPORT_IS_UNDEFINED' && message.includes('small-zod.ts')),
-  renderChunk(code) {
-    const line = /^.*\(void 0\)[(.].*$/mu.exec(code)?.[0];
-    if (line !== undefined)
-      this.error(`small-zod.ts lacks a function that the engine calls: ${line}`);
-    return null;
-  },
-};
-
 /** Three percent smaller than zlib's, in thirty times as long, which only these small pages can afford. */
 const smallestGzip = async (bytes: Buffer) =>
   (await import('@gfx/zopfli')).gzipAsync(bytes, { numiterations: 1 });
@@ -90,11 +58,9 @@ const configOf = (page: string, outDir = 'dist'): UserConfig => ({
   },
   css: { modules: { generateScopedName } },
   worker: {
-    plugins: () => [smallZod, withoutEditorHelp],
+    plugins: () => [withoutUnreachable, withoutEditorHelp, pureDefinitions, leanZod],
     rolldownOptions: {
-      // Drops unused schemas. Not for pages: they call `z.config`, and minified libraries have a `z` too.
-      // Without side effects of reading, a schema with `...fields` in it is dropped too.
-      treeshake: { ...treeshake, manualPureFunctions: ['z'], propertyReadSideEffects: false },
+      treeshake: { ...treeshake, propertyReadSideEffects: false },
       optimization: { inlineConst: { mode: 'all', pass: 3 } },
       // Unlike a page's, a worker's script would keep its `@__PURE__` comments.
       output: { comments: { annotation: false } },

@@ -29,9 +29,39 @@ export const precompressed = (
 export const generateScopedName = (name: string, _file: string, css: string): string =>
   `_${name}_${hash('sha1', css).slice(0, 6)}`;
 
-/** Our packages only define things, so the schemas that only the server uses can be left out. */
+const OUR_PACKAGES = /\/packages\/\w+\/src\//u;
+
+/** Our packages only define things, so the files that only the server uses can be left out. */
 export const treeshake = {
-  moduleSideEffects: (id: string) => (/\/packages\/\w+\/src\//u.test(id) ? false : undefined),
+  moduleSideEffects: (id: string) => (OUR_PACKAGES.test(id) ? false : undefined),
+};
+
+/** The same within a file: a bundler would keep an unused schema, because a call makes it. */
+export const pureDefinitions: Plugin = {
+  name: 'pure-definitions',
+  apply: 'build',
+  transform: {
+    // Parsing is slow, and other files have nothing to drop.
+    filter: {
+      id: OUR_PACKAGES,
+      code: /^(?:export )?const \w+(?:: .+)? = [\w.]+[(<]|from ['"]zod/mu,
+    },
+    handler(code) {
+      const values = this.parse(code, { lang: 'ts' })
+        .body.map((node) => (node.type === 'ExportNamedDeclaration' ? node.declaration : node))
+        .flatMap((node) => (node?.type === 'VariableDeclaration' ? node.declarations : []))
+        .flatMap(({ init }) => (init && /^(?:Call|Object|Array)Exp/u.test(init.type) ? init : []))
+        .filter(({ start, end }) => /\w\(/u.test(code.slice(start, end)));
+      return {
+        code: values.reduceRight(
+          (rest, { start, end }) =>
+            `${rest.slice(0, start)}/* @__PURE__ */ (() => (${rest.slice(start, end)}))()${rest.slice(end)}`,
+          code,
+        ),
+        map: null,
+      };
+    },
+  },
 };
 
 /** Replaces code by spaces. All else keeps its place, so source maps stay right. */

@@ -1,9 +1,10 @@
 /**
  * Puts and deletes of single keys outside any function, optionally conditional or idempotent.
  */
-import { toVersionVector, type VersionVector, versionVector } from '@stormglass/contract';
+import { toVersionVector, type VersionVector } from '@stormglass/contract';
 import {
   applyMerge,
+  assert,
   type Capsule,
   type ConsistencyLevel,
   COUNTS_PER_INCARNATION,
@@ -38,6 +39,7 @@ import {
   writeStamper,
   writeIdOf,
 } from '@stormglass/core';
+import { isVectorClock } from '../encoding/capsule-guards.ts';
 import type { IdempotencyLocks } from '../idempotency/idempotency-locks.ts';
 import type { Clock } from '../ports/clock.ts';
 import { failureOfRefusal } from '../ports/store.ts';
@@ -338,10 +340,9 @@ const ETAG_RESULT = '';
 const conditionsOf = ({ key, precondition }: KeyWrite) =>
   precondition && { conditions: new Map([[key, precondition]]) };
 
-const writtenOf = ({ results }: InvocationAnswer, key: Key, isReplayed: boolean): WrittenKey => ({
-  version: versionVector.parse(
-    JSON.parse(must(results.get(localName(key)), 'the answer to a write names its key')),
-  ),
-  etag: results.get(ETAG_RESULT),
-  isReplayed,
-});
+function writtenOf({ results }: InvocationAnswer, key: Key, isReplayed: boolean): WrittenKey {
+  const text = must(results.get(localName(key)), 'the answer to a write names its key');
+  const version: VersionVector = JSON.parse(text);
+  assert(isVectorClock(new Map(Object.entries(version))), 'the answer to a write is a version');
+  return { version, etag: results.get(ETAG_RESULT), isReplayed };
+}

@@ -4,7 +4,7 @@ import { withBase } from '../address/base-path.ts';
 import { tabStorage } from '../storage/safe-storage.ts';
 import { TouchButton } from '../ui/TouchButton.tsx';
 import { announce } from './announce.ts';
-import { goBack } from './class-actions.ts';
+import { goBack } from './aside.ts';
 import {
   type ClassState,
   classStore,

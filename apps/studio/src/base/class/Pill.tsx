@@ -3,7 +3,7 @@ import { RefreshCw } from 'lucide-react';
 import { lazy, Suspense, useEffect } from 'react';
 import { useCommandKeys } from '../ui/commands.ts';
 import { openLiveRegion } from './announce.ts';
-import { goBack, setAside } from './class-actions.ts';
+import { goBack, setAside } from './aside.ts';
 import {
   type ClassState,
   freeQuestionOf,

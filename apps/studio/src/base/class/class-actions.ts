@@ -7,28 +7,12 @@ import type {
 } from '@stormglass/contract';
 import { oneAtATime } from '@stormglass/core';
 import { call, type Method } from './api.ts';
-import { rememberAside } from './aside-memory.ts';
 import { sendReliably } from './class-link.ts';
-import { classStore, hasPresenter } from './class-store.ts';
+import { classStore } from './class-store.ts';
 
 export { answer, holdAnswer, lead, tap } from './class-link.ts';
 
 const { getState, setState } = classStore;
-
-export function setAside(isAside: boolean): void {
-  rememberAside(isAside);
-  setState({ isAside, lateStep: undefined });
-}
-
-/**
- * Call when the reader steps, selects or opens something. Without a presenter or a connection there is
- * nobody to leave, so the next place that arrives gathers the class.
- */
-export function goAside(): void {
-  if (hasPresenter(getState()) && getState().status === 'connected') setAside(true);
-}
-
-export const goBack = (): void => setAside(false);
 
 export const reportStep = (step: number | undefined): void => setState({ step });
 

@@ -5,7 +5,7 @@ import { navigate, useLocationProperty } from 'wouter/use-browser-location';
 import { withBase } from '../address/base-path.ts';
 import { refreshAuth } from '../backend/auth.ts';
 import { useBackend } from '../backend/backend.ts';
-import { setAside } from '../class/class-actions.ts';
+import { setAside } from '../class/aside.ts';
 import { startClassLink } from '../class/class-link.ts';
 import { classStore, isWithPresenter, useClass } from '../class/class-store.ts';
 import { leadAddress, LED_LAB_PATH } from '../class/lead-address.ts';

@@ -7,7 +7,7 @@ import { withBase } from '../address/base-path.ts';
 import { type Section, sectionsFor } from '../bar/sections.ts';
 import { BackendContext, useBackend } from '../backend/backend.ts';
 import { useAuth } from '../backend/use-rights.ts';
-import { goAside } from '../class/class-actions.ts';
+import { goAside } from '../class/aside.ts';
 import { SpaceButton, TakeCopyButton } from '../spaces/SpaceTools.tsx';
 import { Bar, type BarLinkProps } from '../bar/Bar.tsx';
 import { buttonLook } from '../ui/TouchButton.tsx';

@@ -5,7 +5,7 @@ import type { ComponentProps, MouseEvent, ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { withBase } from '../../base/address/base-path.ts';
 import { sectionsFor } from '../../base/bar/sections.ts';
-import { goAside } from '../../base/class/class-actions.ts';
+import { goAside } from '../../base/class/aside.ts';
 import { isInClass, isSeekingClass, mayPresent, useClass } from '../../base/class/class-store.ts';
 import { Pill } from '../../base/class/Pill.tsx';
 import { Bar, type BarLinkProps } from '../../base/bar/Bar.tsx';

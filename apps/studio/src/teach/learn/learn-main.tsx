@@ -4,7 +4,7 @@ import { options } from 'preact';
 import { createRoot } from 'react-dom/client';
 import '../../base/design/tokens.css';
 import '../../base/design/base.css';
-import { setAside } from '../../base/class/class-actions.ts';
+import { setAside } from '../../base/class/aside.ts';
 import { endClassLink, startClassLink } from '../../base/class/class-link.ts';
 import { applyTheme } from '../../base/design/theme.ts';
 import { isPacked } from './page-parts.ts';

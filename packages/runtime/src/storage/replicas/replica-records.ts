@@ -14,7 +14,7 @@ import {
 import type { Codec } from '../../ports/codec.ts';
 import type { Store, StoreEntry } from '../../ports/store.ts';
 import type { GroupCommit, Saved } from '../values/group-commit.ts';
-import { type ReplicaList, replicaList } from '../records/replica-list.ts';
+import { parseReplicaList, type ReplicaList } from '../records/replica-list.ts';
 import {
   parseReplicaKey,
   REPLICA_PREFIX,
@@ -53,7 +53,7 @@ export class ReplicaRecords {
       const { key, node } = parseReplicaKey(entry.key);
       const { start, ...value } = this.#codec.decode(entry.bytes);
       if (node !== undefined) values.push({ key, node, value, start });
-      else lists.set(key, replicaList.parse(JSON.parse(valueOf(value) ?? 'null')));
+      else lists.set(key, parseReplicaList(valueOf(value) ?? '{}'));
     }
     return { lists, values };
   }

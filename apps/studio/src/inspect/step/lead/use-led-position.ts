@@ -1,7 +1,7 @@
 /** Step's position in a class: the presenter's while one is with the presenter, else one's own. */
 import type { LeadPlace } from '@stormglass/contract';
 import { useLayoutEffect } from 'react';
-import { goAside } from '../../../base/class/class-actions.ts';
+import { goAside } from '../../../base/class/aside.ts';
 import { sendLead } from '../../../base/class/class-link.ts';
 import {
   classStore,

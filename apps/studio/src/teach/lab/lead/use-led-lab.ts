@@ -1,6 +1,6 @@
 /** Shows the presenter's experiment while this tab is with the presenter. An own move is going aside. */
 import { useEffect } from 'react';
-import { goAside } from '../../../base/class/class-actions.ts';
+import { goAside } from '../../../base/class/aside.ts';
 import { classStore, isWithPresenter, useClass } from '../../../base/class/class-store.ts';
 import { labStore, openExperiment } from '../lab-store.ts';
 import { decodeLink } from '../link/decode-link.ts';

@@ -4,7 +4,7 @@ import { Check, OctagonAlert, Play, RotateCcw } from 'lucide-react';
 import { useState } from 'react';
 import { withBase } from '../../../base/address/base-path.ts';
 import { call } from '../../../base/class/api.ts';
-import { goAside } from '../../../base/class/class-actions.ts';
+import { goAside } from '../../../base/class/aside.ts';
 import { useClass } from '../../../base/class/class-store.ts';
 import { levels } from '../../../base/text/levels.ts';
 import { TouchButton } from '../../../base/ui/TouchButton.tsx';

@@ -2,7 +2,7 @@
 import type { ConsistencyLevel } from '@stormglass/core';
 import { fitsTheLab, type Lesson, plainText, type Step } from '@stormglass/lessons';
 import { useMemo } from 'react';
-import { goAside } from '../../../base/class/class-actions.ts';
+import { goAside } from '../../../base/class/aside.ts';
 import { isPacked } from '../page-parts.ts';
 import { showNotice } from '../state/notice.ts';
 import { scriptOf } from './script.ts';
