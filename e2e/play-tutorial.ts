@@ -2,9 +2,9 @@
  * Follows the studio's part of docs/tutorial.md on an empty server. Code and expected outputs come from the
  * page, and a label that is pressed must be one that the page names.
  */
-import { expect } from '@playwright/test';
 import { must } from '@stormglass/core';
 import { sectionOf } from './manual-page.ts';
+import { expect } from './patient-expect.ts';
 import type { StudioDriver } from './studio-driver.ts';
 
 /** Called where the page shows `docs/images/tutorial-<name>.png`. */

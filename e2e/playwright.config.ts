@@ -5,6 +5,7 @@
 import { join } from 'node:path';
 import { defineConfig } from '@playwright/test';
 import { chromiumLaunchOptions } from '../tools/test/browsers.mjs';
+import { EXPECT_MS } from './patient-expect.ts';
 
 // Or every command that a test starts from its sources would strip the same types again.
 process.env['NODE_COMPILE_CACHE'] ??= join(import.meta.dirname, '../.cache/compiled');
@@ -20,7 +21,7 @@ export default defineConfig({
   forbidOnly: process.env['CI'] !== undefined,
   // The longest stories take over a minute on two slow cores.
   timeout: 240_000,
-  expect: { timeout: 10_000 },
+  expect: { timeout: EXPECT_MS },
   reporter: 'list',
   use: {
     viewport: { width: 1920, height: 1200 },

@@ -1,9 +1,10 @@
 /**
  * The page object of the studio: the actions and assertions that stories share.
  */
-import { expect, type Locator, type Page } from '@playwright/test';
+import type { Locator, Page } from '@playwright/test';
 import type { ConsistencyLevel } from '@stormglass/core';
 import type { VersionVector } from '@stormglass/contract';
+import { expect } from './patient-expect.ts';
 import { switchTo } from './switch-to.ts';
 
 /** A mark on a node: one key that it read or wrote, and the version. */

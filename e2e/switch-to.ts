@@ -1,4 +1,5 @@
-import { expect, type Page } from '@playwright/test';
+import type { Page } from '@playwright/test';
+import { expect } from './patient-expect.ts';
 
 const pushAddress = (page: Page, address: string) =>
   page.evaluate((to) => {
