@@ -205,6 +205,10 @@ test('a stale read is found among 400 runs', async ({ api, page, studio }) => {
     await page.getByRole('checkbox', { name: 'a lost update' }).click();
     await expect(page).toHaveURL('runs?lost-update=true');
     await expect(page.getByRole('row', { name: 'take' })).toHaveCount(1);
+    await page.keyboard.press('ControlOrMeta+k');
+    await page.getByTestId('palette-input').fill(slow);
+    await expect(page.getByTestId('palette-option').first()).toContainText('lost update');
+    await page.keyboard.press('Escape');
     await page.getByRole('link', { name: 'lost update stock' }).click();
     const story = page.getByRole('article', { name: 'Lost update of stock' });
     await expect(story).toContainText(`This run missed a write of take ${other}`);

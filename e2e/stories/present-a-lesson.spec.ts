@@ -75,7 +75,11 @@ inRoom(
     await gull.getByRole('radio', { name: 'for family' }).click();
     await expect(footer(eva)).toContainText('2 of 2');
     const [notes] = await Promise.all([eva.waitForEvent('popup'), press(eva, 'q w n')]);
-    await expect(answers(notes)).toHaveText([/^0 1\./u, /^2 2\./u, /^0 3\./u]);
+    await expect(answers(notes)).toHaveText([
+      /^1\..* 0 votes/u,
+      /^2\..* 2 votes/u,
+      /^3\..* 0 votes/u,
+    ]);
     await expect(answers(eva).nth(1)).toHaveText('2 The baby, for family: the door is closed');
 
     await press(notes, 't');

@@ -8,15 +8,13 @@ import { memo, useState } from 'react';
 import { Link } from 'wouter';
 import { dagAddress, liveAddress } from '../base/address/addresses.ts';
 import { changeQuery, useAddressQuery } from '../base/address/use-address-query.ts';
-import { nowOf, useBackend } from '../base/backend/backend.ts';
+import { useBackend } from '../base/backend/backend.ts';
 import { reloadQueries } from '../base/backend/queries.ts';
 import { useAuth, useMayChange } from '../base/backend/use-rights.ts';
 import { hasDraft } from '../base/document/open-document.ts';
 import { FilterField } from '../base/page/FilterField.tsx';
 import { LinkedRow } from '../base/page/LinkedRow.tsx';
-import { StateMark } from '../base/run/marks/StateMark.tsx';
-import { statusWords } from '../base/text/status-words.ts';
-import { dateTimeText, HEALTH_SPAN } from '../base/text/time-text.ts';
+import { HEALTH_SPAN } from '../base/text/time-text.ts';
 import { Button, IconButton } from '../base/ui/Button.tsx';
 import { LongList } from '../base/ui/LongList.tsx';
 import { withBreaks } from '../base/ui/with-breaks.tsx';
@@ -26,26 +24,13 @@ import { Panel, PanelNote } from '../inspect/health/Panel.tsx';
 import type { Health } from '../base/backend/use-health.ts';
 import { latencyText, readsOf, shareText } from '../inspect/live/figures.ts';
 import { DeleteDag } from './DeleteDag.tsx';
+import { LastRunCell } from './LastRunCell.tsx';
 import type { LastRun, useLastRuns } from './use-last-runs.ts';
 import styles from '../inspect/health/Health.module.css';
 
 const EPOCH = '1970-01-01T00:00:00Z';
 /** With this many rows the endpoints and functions are still on a laptop's first screen. */
 const FIRST_ROWS = 6;
-
-function LastRunCell({ last }: { readonly last: LastRun | undefined }) {
-  const backend = useBackend();
-  if (last?.run === undefined)
-    return last && (last.mayBeForgotten ? 'none in the history' : 'no run yet');
-  const { status, startedAt } = last.run;
-  return (
-    <span className={styles['line']} title={statusWords[status]}>
-      <StateMark status={status} size={13} />
-      <span className="visually-hidden">{statusWords[status]}</span>
-      <time dateTime={startedAt}>{dateTimeText(startedAt, nowOf(backend))}</time>
-    </span>
-  );
-}
 
 interface DagRowProps {
   readonly name: DagName;

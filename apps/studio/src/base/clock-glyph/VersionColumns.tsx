@@ -118,7 +118,12 @@ export function VersionColumns({ title, groups, extra, isWide = false }: Version
               </th>
               {hasWrites && <td />}
               {extra !== undefined && (
-                <th scope="colgroup" colSpan={extra.columns.length} className={styles['extra']}>
+                <th
+                  scope="colgroup"
+                  colSpan={extra.columns.length}
+                  className={styles['extra']}
+                  data-extra
+                >
                   {extra.title}
                 </th>
               )}
@@ -141,7 +146,7 @@ export function VersionColumns({ title, groups, extra, isWide = false }: Version
             {hasWrites &&
               (all.some(({ name }) => name !== undefined) ? <th scope="col">Write</th> : <td />)}
             {extra?.columns.map((column, at) => (
-              <th key={at} scope="col" className={styles['extra']}>
+              <th key={at} scope="col" className={styles['extra']} data-extra>
                 {column}
               </th>
             ))}
@@ -184,7 +189,7 @@ export function VersionColumns({ title, groups, extra, isWide = false }: Version
                   </td>
                 )}
                 {extra?.columns.map((_, column) => (
-                  <td key={column} className={styles['extra']}>
+                  <td key={column} className={styles['extra']} data-extra>
                     {row.cells?.[column]}
                   </td>
                 ))}

@@ -40,8 +40,8 @@ interface VersionPictureProps {
   /** The id of a write that is outlined, and in sight. */
   readonly selected?: string | undefined;
   readonly onSelect?: ((id: string) => void) | undefined;
-  /** Leaves out the columns below the picture, where the page has them elsewhere or needs none. */
-  readonly isWithoutColumns?: boolean | undefined;
+  /** The columns that compare the vectors stand below the picture, unless this says otherwise. */
+  readonly columns?: 'elsewhere' | 'none' | undefined;
 }
 
 const VERTICAL_BELOW_PX = 560;
@@ -64,7 +64,7 @@ function useWidth() {
 }
 
 export function VersionPicture(props: VersionPictureProps) {
-  const { writes, holders = [], selected, onSelect, isWithoutColumns = false } = props;
+  const { writes, holders = [], selected, onSelect, columns } = props;
   const [ref, width] = useWidth();
   const [paged, setPaged] = useState<{ readonly last: number; readonly from: unknown }>();
   const [isUnfolded, setUnfolded] = useState(false);
@@ -138,6 +138,7 @@ export function VersionPicture(props: VersionPictureProps) {
                       key={id}
                       {...{ name, card, onSelect }}
                       room={isVertical ? NARROW_CARD_ROOM : Infinity}
+                      isCompared={isConcurrent && columns !== 'none'}
                       isSelected={id === selected}
                     />
                   ),
@@ -153,7 +154,7 @@ export function VersionPicture(props: VersionPictureProps) {
         })}
         {holders.length > 0 && <Holders holders={holders} />}
       </div>
-      {!isWithoutColumns && shown.some(({ write }) => !isTagged(write.version)) && (
+      {columns === undefined && shown.some(({ write }) => !isTagged(write.version)) && (
         <Vectors cards={shown} />
       )}
     </div>
@@ -164,11 +165,14 @@ interface CardProps extends Pick<VersionPictureProps, 'onSelect'> {
   readonly room: number;
   readonly name: string;
   readonly card: PlacedWrite<PictureWrite>;
+  /** Its vector stands in columns, so the card has only the write's name. */
+  readonly isCompared: boolean;
   readonly isSelected: boolean;
 }
 
-function Card({ name, card, isSelected, onSelect, room }: CardProps) {
+function Card({ name, card, isCompared, isSelected, onSelect, room }: CardProps) {
   const { id, version, value, by, note, isLost } = card.write;
+  const shown = { version, writer: writerOfCard(card) };
   const Value = onSelect === undefined ? 'b' : 'button';
   return (
     <div
@@ -191,7 +195,11 @@ function Card({ name, card, isSelected, onSelect, room }: CardProps) {
         <span>{by}</span>
       </div>
       <div className={styles['vector']}>
-        <Version version={version} writer={writerOfCard(card)} room={room} />
+        {isCompared && !isTagged(version) ? (
+          <WriteName {...shown} />
+        ) : (
+          <Version {...shown} room={room} />
+        )}
       </div>
       {note !== undefined && <div className={styles['note']}>{note}</div>}
     </div>

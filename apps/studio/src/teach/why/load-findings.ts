@@ -11,6 +11,7 @@ import {
 } from '@stormglass/client';
 import type { InvocationStatus, InvocationTrace, RunMarks } from '@stormglass/contract';
 import type { InvocationId } from '@stormglass/core';
+import { findMarkedRun } from '../../base/backend/search-runs.ts';
 import { type Finding, lostUpdateOf, skewsOf, type TracedRun } from './findings.ts';
 
 const COMPARED_RUNS_MAX = 20;
@@ -73,12 +74,8 @@ async function rivalsOf(client: Client, { status, trace }: TracedRun): Promise<T
 }
 
 async function marksOf(client: Client, run: TracedRun): Promise<RunMarks | undefined> {
-  const { invocation, startedAt } = run.status;
   if (!run.trace.events.some(({ kind }) => kind === 'storage.merged')) return undefined;
-  // Only lists have marks.
-  const query = { from: startedAt, to: startedAt, with: 'marks', limit: 200 } as const;
-  const { invocations } = await unwrap(listInvocations(client, query));
-  return invocations.find((one) => one.invocation === invocation)?.marks;
+  return (await unwrap(findMarkedRun(client, run.status)))?.marks;
 }
 
 async function markedFindingsOf(client: Client, run: TracedRun, marks: RunMarks | undefined) {

@@ -5,6 +5,7 @@ import { Search } from 'lucide-react';
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
 import { Dialog, Modal, ModalOverlay } from 'react-aria-components';
 import { Shortcut } from '../../ui/Shortcut.tsx';
+import { MarkWords } from '../MarkWords.tsx';
 import { matchEntries, type PaletteEntry, type ScreenEntries } from './palette-entries.ts';
 import { usePaletteEntries } from './use-palette-entries.ts';
 import { useFoundEntries } from './use-found-entries.ts';
@@ -52,6 +53,11 @@ function Options({
           onClick={() => onChoose(entry)}
         >
           <span className={styles['title']}>{entry.title}</span>
+          {entry.marks?.[0] && (
+            <span className={styles['marks']}>
+              <MarkWords words={entry.marks} />
+            </span>
+          )}
           {entry.keys === undefined ? (
             <span className={styles['kind']}>{entry.kind}</span>
           ) : (

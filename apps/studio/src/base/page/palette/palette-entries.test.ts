@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { markWordsOf } from '../../text/mark-words.ts';
 import { type EntryKind, matchEntries } from './palette-entries.ts';
 
 const entry = (kind: EntryKind, title: string) => ({ kind, title, run: () => undefined });
@@ -31,4 +32,13 @@ test('every word counts, in any order, and the kind is a word too', () => {
 
 test('text that matches no title finds nothing', () => {
   expect(titles('xyzzy')).toStrictEqual([]);
+});
+
+test('a found run has the marks of every list, the worst first', () => {
+  const marks = { stale: ['a'], siblings: [], 'lost-update': [{ key: 'a' }] };
+  expect(markWordsOf({ marks, attempts: 2 }).map(({ text }) => text)).toEqual([
+    'lost update',
+    'stale',
+    '1 restart',
+  ]);
 });

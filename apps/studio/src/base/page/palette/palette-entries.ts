@@ -2,6 +2,7 @@
  * The entries of the command palette, and how typed text ranks them. Pure.
  */
 import { foldText } from '@stormglass/core';
+import type { MarkWord } from '../../text/mark-words.ts';
 
 export type EntryKind =
   | 'command'
@@ -19,6 +20,7 @@ export interface PaletteEntry {
   readonly id?: string;
   readonly kind: EntryKind;
   readonly title: string;
+  readonly marks?: readonly MarkWord[];
   /** The entry's keyboard shortcut. */
   readonly keys?: string | undefined;
   readonly run: () => void;

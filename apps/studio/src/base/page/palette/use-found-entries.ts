@@ -9,8 +9,9 @@ import { keyAddress, listedRunAddress, runsAddress } from '../../address/address
 import { inThisSpace } from '../../address/space-address.ts';
 import { type Backend, nowOf, BackendContext } from '../../backend/backend.ts';
 import { TYPING_PAUSE_MS } from '../FilterField.tsx';
+import { markWordsOf } from '../../text/mark-words.ts';
 import { inputText, outputText } from '../../text/run-texts.ts';
-import { searchRuns } from '../../backend/search-runs.ts';
+import { findMarkedRun, searchRuns } from '../../backend/search-runs.ts';
 import { timeText } from '../../text/time-text.ts';
 import { keepPresenting } from '../../address/keep-presenting.ts';
 import type { PaletteEntry } from './palette-entries.ts';
@@ -30,11 +31,22 @@ const entryTo = (href: string, kind: 'run' | 'key', title: string): PaletteEntry
   run: () => keepPresenting(navigate, inThisSpace(href)),
 });
 
-const runEntry = (backend: Backend, run: InvocationStatus) =>
-  entryTo(
+const runEntry = (backend: Backend, run: InvocationStatus): PaletteEntry => ({
+  ...entryTo(
     listedRunAddress(run),
     'run',
     `${timeText(run.startedAt, nowOf(backend))} ${run.dag ?? run.function} · ${inputText(run)} → ${outputText(run)}`,
+  ),
+  marks: markWordsOf(run),
+});
+
+/** Marks cost the server a search, so only the runs that are shown get them. */
+const runEntries = (backend: Backend, runs: readonly InvocationStatus[]): Promise<Found> =>
+  Promise.all(
+    runs.map(async (run) => {
+      const marked = await findMarkedRun(backend, run);
+      return runEntry(backend, (marked.ok ? marked.value : null) ?? run);
+    }),
   );
 
 async function findKeys(backend: Backend, contains: string): Promise<Found> {
@@ -56,7 +68,7 @@ async function findRuns(
   const response = await searchRuns(backend, { [filter]: text, limit: SEARCHED_RUNS });
   if (!response.ok) return [];
   const { invocations, cursor } = response.value;
-  const found = invocations.slice(0, FOUND_MAX).map((run) => runEntry(backend, run));
+  const found = await runEntries(backend, invocations.slice(0, FOUND_MAX));
   if (cursor === undefined && invocations.length <= FOUND_MAX) return found;
   return [
     ...found,
@@ -74,9 +86,9 @@ async function findById(backend: Backend, text: string): Promise<Found> {
   const found = recent.ok
     ? recent.value.invocations.filter(({ invocation }) => invocation.endsWith(text))
     : [];
-  if (found.length > 0) return found.map((run) => runEntry(backend, run));
+  if (found.length > 0) return runEntries(backend, found);
   const response = await getInvocation(backend, text);
-  return response.ok ? [runEntry(backend, response.value)] : [];
+  return response.ok ? runEntries(backend, [response.value]) : [];
 }
 
 async function find(backend: Backend, text: string): Promise<Found> {

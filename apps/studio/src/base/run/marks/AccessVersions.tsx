@@ -1,4 +1,4 @@
-/** The version of a read or a write, or those of the siblings that a read got. */
+/** The version of a read or a write, or the names of the siblings that a read got. */
 import type { Timeline } from '@stormglass/contract';
 import { Version } from '../../clock-glyph/Version.tsx';
 import type { Access } from './access-chips.ts';
@@ -14,5 +14,5 @@ const ROOM = 16;
 
 export const AccessVersions = ({ access, timeline }: AccessVersionsProps) =>
   versionsOfAccess(access, timeline).map((shown, at, all) => (
-    <Version key={at} {...shown} room={ROOM / all.length} isUntitled />
+    <Version key={at} {...shown} room={all.length > 1 ? 0 : ROOM} isUntitled />
   ));

@@ -5,7 +5,7 @@ import { Link } from 'wouter';
 import { BackendContext } from '../../../base/backend/backend.ts';
 import { legendOf } from '../../../base/clock-glyph/clock-entries.ts';
 import { isTagged } from '../../../base/clock-glyph/version-graph.ts';
-import { Version } from '../../../base/clock-glyph/Version.tsx';
+import { Version, WriteName } from '../../../base/clock-glyph/Version.tsx';
 import { VersionColumns } from '../../../base/clock-glyph/VersionColumns.tsx';
 import { type PictureWrite, VersionPicture } from '../../../base/clock-glyph/VersionPicture.tsx';
 import { isCounter, versionInRun } from '../../../base/run/marks/access-versions.ts';
@@ -61,7 +61,14 @@ function Lines({ value, values }: { readonly value: ShownValue } & Pick<ValuesPr
   );
 }
 
+/** Such values have their vectors in columns, and only their names elsewhere. */
+const areCompared = ({ timeline, name, values }: ValuesProps): boolean =>
+  values.length > 1 &&
+  !isCounter(timeline, name) &&
+  values.some(({ version }) => !isTagged(version));
+
 export function ValueCards({ timeline, name, values }: ValuesProps) {
+  const isCompared = areCompared({ timeline, name, values });
   return (
     <div className={styles['values']}>
       {values.map((value, at) => {
@@ -69,7 +76,8 @@ export function ValueCards({ timeline, name, values }: ValuesProps) {
         return (
           <div key={at} className={styles['value']} data-testid="value">
             <p>
-              <b>{withBreaks(value.writer)}</b> {shown && <Version {...shown} />}
+              <b>{withBreaks(value.writer)}</b>{' '}
+              {shown && (isCompared ? <WriteName {...shown} /> : <Version {...shown} />)}
             </p>
             <Lines value={value} values={values} />
           </div>
@@ -85,8 +93,7 @@ export function ComparedVectors({ timeline, name, values }: ValuesProps) {
     label: write?.isOwn === false && 'node' in write.record ? `${writer}, in another run` : writer,
     rows: [{ ...versionInRun(timeline, name, version) }],
   }));
-  const hasVectors = !isCounter(timeline, name) && values.some(({ version }) => !isTagged(version));
-  if (values.length < 2 || !hasVectors) return null;
+  if (!areCompared({ timeline, name, values })) return null;
   return (
     <Section title="Their version vectors">
       <VersionColumns title={`Versions of ${name}`} groups={groups} />
@@ -124,7 +131,7 @@ export function ConcurrentValues({ timeline, name, values, lost = [] }: Concurre
       value: read.preview && shortValue(read.preview),
       by: values.length === 2 ? 'read by both' : 'read by all',
     });
-  return <VersionPicture writes={writes} isWithoutColumns />;
+  return <VersionPicture writes={writes} columns="elsewhere" />;
 }
 
 export function Values(props: ValuesProps) {

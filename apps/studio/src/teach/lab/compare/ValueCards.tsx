@@ -47,7 +47,11 @@ export function ValueCards({ content: { cards, areSiblings }, all }: ValueCardsP
             <p>
               <b className="ellipsis">{card.writer}</b> <small>{isReplaced && 'replaced'}</small>{' '}
               {Object.keys(card.version).length > 0 && (
-                <Version version={card.version} writer={card.worker} room={VERSION_ROOM} />
+                <Version
+                  version={card.version}
+                  writer={card.worker}
+                  room={areSiblings === true && cards.length > 1 ? 0 : VERSION_ROOM}
+                />
               )}
             </p>
             {lines.slice(first, first + LINES_MAX).map((line, row) => {

@@ -2,6 +2,7 @@
 import type { PersonSummary } from '@stormglass/contract';
 import type { Lesson } from '@stormglass/lessons';
 import { numberOf } from '../../../base/class/AnswerGroup.tsx';
+import { countText } from '../../../base/text/format-amount.ts';
 import { Phrase, Prose } from '../prose/Prose.tsx';
 import { KeyList } from './KeyList.tsx';
 import { usePolled } from './use-polled.ts';
@@ -34,15 +35,15 @@ export function Notes({ lesson, step, vote, onPress }: NotesProps) {
               const { count, before } = tallyOf(vote, index);
               return (
                 <li key={numberOf(index)} data-right={isRight}>
-                  {hasCounts && (
-                    <data value={count}>
-                      {count}
-                      {before !== undefined && `, was ${before}`}
-                    </data>
-                  )}{' '}
                   <b>
                     {numberOf(index)}. <Phrase prose={text} /> {isRight && '(right)'}
-                  </b>
+                  </b>{' '}
+                  {hasCounts && (
+                    <data value={count}>
+                      {countText(count, 'vote')}
+                      {before !== undefined && `, was ${before}`}
+                    </data>
+                  )}
                   <Prose prose={why} />
                 </li>
               );

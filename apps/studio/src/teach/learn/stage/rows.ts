@@ -65,7 +65,7 @@ function resultOf(event: StoryEvent): Pick<Cell, 'value' | 'mark' | 'outcome'> {
     case 'skipped':
       return { value: 'not written' };
     case 'flush':
-      return { value };
+      return { value: 'done' };
     case 'stage':
       return { value, mark: markByVerb[event.verb] };
   }

@@ -35,6 +35,14 @@ describe('an open question', () => {
   });
 });
 
+it('has a word for a flush beside the level that refuses it', async () => {
+  const { script, story } = await sceneAt('the-machine-dies', 5, false);
+  const rows = rowsOf([story, await playStory(script.lines, 'serializable')], script);
+  const values = rows.filter(isDifferent).map(({ cells }) => cells.map((cell) => cell?.value));
+  expect(values).toContainEqual(['done', 'refused']);
+  expect(values.flat()).not.toContain('');
+});
+
 it('aligns two levels, and gives a second attempt rows of its own', async () => {
   const { script, story } = await sceneAt('a-causal-cut', 7, false);
   const rows = rowsOf([story, await playStory(script.lines, 'causal-cut')], script);
