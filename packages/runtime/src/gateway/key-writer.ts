@@ -39,7 +39,6 @@ import {
   writeStamper,
   writeIdOf,
 } from '@stormglass/core';
-import { isVectorClock } from '../encoding/capsule-guards.ts';
 import type { IdempotencyLocks } from '../idempotency/idempotency-locks.ts';
 import type { Clock } from '../ports/clock.ts';
 import { failureOfRefusal } from '../ports/store.ts';
@@ -343,6 +342,9 @@ const conditionsOf = ({ key, precondition }: KeyWrite) =>
 function writtenOf({ results }: InvocationAnswer, key: Key, isReplayed: boolean): WrittenKey {
   const text = must(results.get(localName(key)), 'the answer to a write names its key');
   const version: VersionVector = JSON.parse(text);
-  assert(isVectorClock(new Map(Object.entries(version))), 'the answer to a write is a version');
+  assert(
+    Object.values(version).every((count) => Number.isFinite(count)),
+    'the answer to a write is a version',
+  );
   return { version, etag: results.get(ETAG_RESULT), isReplayed };
 }

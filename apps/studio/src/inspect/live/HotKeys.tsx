@@ -23,6 +23,9 @@ const TABS_MAX = 3;
 /** A longer vector takes the room of what a write had read. */
 const ENTRIES_BESIDE_READ_MAX = 7;
 
+const isCrowded = ({ versions = [] }: TrafficKey): boolean =>
+  versions.some(({ version }) => Object.keys(version).length > ENTRIES_BESIDE_READ_MAX);
+
 function Holds({ holds }: { readonly holds: boolean | undefined }) {
   if (holds === undefined) return <span title="It did not answer">?</span>;
   return holds && <span className={styles['holds']} role="img" aria-label="holds it" />;
@@ -34,10 +37,7 @@ function rowOf(
   caches: ReturnType<typeof cachesOf>,
 ): VersionRow {
   const { version, preview, write, stored } = one;
-  const isCrowded = key.versions?.some(
-    (other) => Object.keys(other.version).length > ENTRIES_BESIDE_READ_MAX,
-  );
-  const read = isCrowded === true ? undefined : write?.read?.preview;
+  const read = isCrowded(key) ? undefined : write?.read?.preview;
   return {
     version,
     writer: write?.worker,
@@ -100,7 +100,11 @@ function Versions({ traffic, of }: { readonly traffic: Counted; readonly of: Tra
     .find((writer) => (writerPartsOf(writer)?.slot ?? 1) > 1);
   const behind = caches.filter((cache) => cache.behind > 0);
   return (
-    <div className={styles['versions']} data-testid={`live-key-${key}`}>
+    <div
+      className={styles['versions']}
+      data-crowded={isCrowded(of)}
+      data-testid={`live-key-${key}`}
+    >
       {versions.length > 0 && (
         <VersionColumns
           title={`The newest versions of ${key}`}
