@@ -31,8 +31,10 @@ const LEFT_OUT = Object.entries({
 
 type Statement = ReturnType<Rolldown.PluginContext['parse']>['body'][number];
 
+type Span = Pick<Statement, 'start' | 'end'>;
+
 /** The functions and methods that a statement declares, with their bodies. */
-function functionsIn(statement: Statement) {
+function functionsIn(statement: Statement): { name: Span | null; body: Span | null }[] {
   const node = statement.type === 'ExportNamedDeclaration' ? statement.declaration : statement;
   if (node?.type === 'FunctionDeclaration') return [{ name: node.id, body: node.body }];
   if (node?.type === 'VariableDeclaration')
