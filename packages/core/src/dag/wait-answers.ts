@@ -20,6 +20,8 @@ export interface AskedValue {
   readonly choices: readonly string[];
   /** A boolean that is only tested, and not compared. Any other text than the empty one holds for it. */
   readonly isTruth?: boolean;
+  /** A condition tests it without a comparison, whatever its kind. */
+  readonly isTested?: boolean;
 }
 
 export interface WaitAnswers {
@@ -85,6 +87,7 @@ function askedOf(uses: readonly Use[]): AskedValue {
     kind: KINDS.findLast((kind) => kinds.has(kind)) ?? 'any',
     choices: [...new Set(uses.flatMap(({ choices }) => choices))],
     isTruth,
+    isTested: kinds.has('truth'),
   };
 }
 

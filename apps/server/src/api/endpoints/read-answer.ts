@@ -121,13 +121,23 @@ function valueOfForm(fields: object, { asked }: WaitAnswers, isFromPage: boolean
 
 const withLineFeeds = (text: string): string => text.replaceAll('\r\n', '\n');
 
+/** A part that is tested and also travels may be a decision or a comment, and as a text "no" would hold. */
+function withoutHiddenNo(value: unknown, name: string): Result<unknown> {
+  const text = typeof value === 'string' ? value.trim() : '';
+  if (text === '' || !NO.test(text)) return succeed(value);
+  return text.toLowerCase() === 'false'
+    ? succeed(false)
+    : fail(unreadable(`${name} is "${text}", which would count as yes. To say no, answer false.`));
+}
+
 /** The value as the wait's conditions need it. JSON that is no text says its own type. */
 function converted(
   value: unknown,
-  { path, kind, isTruth }: AskedValue,
+  { path, kind, isTruth, isTested }: AskedValue,
   as: Parsed['as'],
 ): Result<unknown> {
   const name = path.length === 0 ? 'The answer' : fieldOf(path);
+  if (kind === 'any' && isTested === true) return withoutHiddenNo(value, name);
   if (kind !== 'boolean' && kind !== 'number') return succeed(value);
   if (as === 'form' && Array.isArray(value)) return fail(unreadable(`${name} is given twice.`));
   if (typeof value !== 'string') return succeed(value);

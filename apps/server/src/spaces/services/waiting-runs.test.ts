@@ -465,6 +465,7 @@ test('a link reads the answer that was meant, or refuses it and leaves the wait 
     ["result.ok == 'true'", 'ok=true', FORM, { yes: { ok: 'true' } }],
     ['result.sum.net > 500', 'sum.net=900', FORM, { yes: { sum: { net: 900 } } }],
     ['result', 'false', FORM, { no: false }],
+    ['result', '%24value=False', FORM, { no: false }],
     ['result', '123456', 'text/plain', { yes: '123456' }],
     ['result', '%24value=two+words', FORM, { yes: 'two words' }],
   ];
@@ -473,6 +474,8 @@ test('a link reads the answer that was meant, or refuses it and leaves the wait 
     expect([body, (await run.post(body, type)).status]).toEqual([body, 202]);
     expect([body, await run.results()]).toEqual([body, results]);
   }
+  const carried = await suspend('result');
+  expect(await carried.post('%24value=No', FORM, BROWSER)).toMatchObject({ status: 400 });
   const { link, post } = await suspend('result.ok');
   for (const body of [
     '{"ok": tru',
