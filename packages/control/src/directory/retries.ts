@@ -76,8 +76,13 @@ export class Retries {
     const { table, store } = invocations.accepted;
     return table.withRun(failed, async () => {
       if ((await store.retries.retryOf(failed)) !== undefined) return undefined;
+      const kept = await store.ends.unusedValuesOf(failed);
+      // A run with a depth has fresh sessions, so it sees what the callers of `cloud.resume` have committed.
+      const hasCaller = kept?.values().some(({ caller }) => caller !== undefined) === true;
+      const request = hasCaller ? { ...bound, depth: bound.depth ?? 0 } : bound;
       const { promise: durable, resolve } = Promise.withResolvers<unknown>();
-      const submitted = invocations.submit(succeed(bound), identity, isAsync, {
+      const submitted = invocations.submit(succeed(request), identity, isAsync, {
+        kept,
         id: retryIdOf(failed),
         savedWith: [store.retries.entryOf(failed)],
         onRun: resolve,

@@ -43,6 +43,17 @@ const target = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('function'), name: z.string() }),
 ]);
 
+const keptValues = z
+  .map(
+    z.string(),
+    z.object({
+      value: z.string(),
+      by: z.enum(['request', 'link', 'timeout']),
+      caller: z.string().optional(),
+    }),
+  )
+  .readonly();
+
 /**
  * The state of a run that can be suspended. Its `request` is that of the segment that runs, or comes next.
  */
@@ -56,16 +67,7 @@ const waitingState = z.object({
   /** Names the kept definitions. Absent if the request has them, or the run does not wait. */
   programKey: z.string().optional(),
   /** By path, the values for waits that no segment has been given yet. */
-  kept: z
-    .map(
-      z.string(),
-      z.object({
-        value: z.string(),
-        by: z.enum(['request', 'link', 'timeout']),
-        caller: z.string().optional(),
-      }),
-    )
-    .readonly(),
+  kept: keptValues,
   /** The first segment is not queued before this time. It goes with the first checkpoint. */
   startAtMs: z.number().optional(),
   /** While the run is suspended: the time under which the index has it. */
@@ -151,6 +153,9 @@ export type WaitingRun = AcceptedInvocation & {
 export const isWaitingRun = (one: AcceptedInvocation): one is WaitingRun =>
   [one.request, one.waiting, one.program, one.ordinal].every((field) => field !== undefined);
 
+/** In place of a node: the record of the values that a failed run has taken and not used. */
+export const UNUSED_VALUES = ' ';
+
 /** The end of a wait. A cancellation ends all waits of its run, and has no `node`. */
 export const waitEnd = z.object({
   node: z.string(),
@@ -159,6 +164,8 @@ export const waitEnd = z.object({
   atMs: z.number(),
   /** Set if the resume had an idempotency key. */
   request: storedIdentity.optional(),
+  /** Only under the node {@link UNUSED_VALUES}. */
+  kept: keptValues.optional(),
 });
 export type WaitEnd = z.infer<typeof waitEnd>;
 

@@ -23,6 +23,7 @@ import {
   type StoreEntry,
   StoreRefusal,
 } from '@stormglass/runtime';
+import type { WaitEnd } from '../protocol/accepted-records.ts';
 import { invocationId } from '../protocol/invocation-id.ts';
 import type { InvocationTarget } from '../protocol/program.ts';
 import { boundsOf } from '../service/space-bounds.ts';
@@ -48,6 +49,8 @@ interface SubmitOptions extends CallOptions {
   readonly id?: InvocationId;
   /** Entries of `ownStore` that become durable together with the request, if it is accepted under `id`. */
   readonly savedWith?: readonly StoreEntry[];
+  /** For a retry: the values that have come before their waits. */
+  readonly kept?: WaitEnd['kept'];
 }
 
 export type RefusalOf = (target: InvocationRequest['target']) => Failure | undefined;
@@ -318,7 +321,7 @@ export class InvocationService {
     arrival: Arrival,
     identity: RequestIdentity,
     mayWait: boolean,
-    { unrecorded }: CallOptions = {},
+    { unrecorded, kept = new Map() }: SubmitOptions = {},
   ): Run {
     const { program, firstBlock, startedAtMs: segmentAtMs } = arrival;
     const { startAtMs, arguments: args, given } = request;
@@ -326,7 +329,7 @@ export class InvocationService {
     const segment = { ...NEW_SEGMENT, values: { arguments: args, given } };
     if (!mayWait) return { saved, program, firstBlock, state: { status: 'queued', segment } };
     const waiting = {
-      ...{ segment: 1, segmentAtMs, firstBlock, kept: new Map(), startAtMs },
+      ...{ segment: 1, segmentAtMs, firstBlock, kept, startAtMs },
       unrecorded: unrecorded && unrecordedToSave(unrecorded, args),
     };
     const state: Run['state'] =

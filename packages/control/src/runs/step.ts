@@ -21,7 +21,12 @@ import {
   waitsIn,
   withResume,
 } from '@stormglass/runtime';
-import { isWaitingRun, type WaitEnd, type WaitingRun } from '../protocol/accepted-records.ts';
+import {
+  isWaitingRun,
+  UNUSED_VALUES,
+  type WaitEnd,
+  type WaitingRun,
+} from '../protocol/accepted-records.ts';
 import type { InvocationTarget, Program } from '../protocol/program.ts';
 import { failedAnswer } from './invocation-record.ts';
 import { hasLostTooOften, isGivenUp, givenUp, withFault } from './pauses.ts';
@@ -321,7 +326,10 @@ function cancel(
   return {
     run,
     effects,
-    write: { ...(write?.type === 'answer' ? write : { type: 'record' }), ends },
+    write:
+      write?.type === 'answer'
+        ? { ...write, ends: [...ends, ...(write.ends ?? [])] }
+        : { type: 'record', ends },
   };
 }
 
@@ -358,7 +366,7 @@ function conclude(
     checkpoint !== undefined ||
     (answer.attempts === 0 ? hasBegun || isLater : hasBegun && isRecalled);
   const first = isOwn || checkpoint !== undefined ? undefined : answer;
-  // The caller's credentials and unused values must not outlast the run.
+  // The caller's credentials must not outlast the run, and unused values only for its retry.
   const waiting = saved.waiting && { ...saved.waiting, kept: new Map(), unrecorded: undefined };
   const handler = isOwn
     ? last.failure && now.handlerOf(run, last, checkpoint && answer)
@@ -375,9 +383,21 @@ function conclude(
       { type: 'end', answer: last, first, isUntold, checkpoint: isOwn ? checkpoint : undefined },
     ],
   };
-  // A full disk must not change the result. A failure waits for the store only if its handler could be lost.
-  const ifRefused = handler ? saveLater : ended;
-  return { ...ended, write: { type: 'answer', answer: last, handler }, ifRefused };
+  const ends = last.failure && !handler ? unusedValuesOf(run, now) : undefined;
+  // A full disk must not change the result. A failure waits for the store only if something could be lost.
+  const ifRefused = (handler ?? ends) ? saveLater : ended;
+  return {
+    ...ended,
+    write: { type: 'answer', answer: last, handler, ...(ends && { ends }) },
+    ifRefused,
+  };
+}
+
+/** Whoever has sent a value early has had an answer, and will not send it to the retry again. */
+function unusedValuesOf({ saved }: Run, { nowMs }: Circumstances): readonly WaitEnd[] | undefined {
+  const { kept } = saved.waiting ?? {};
+  if (kept === undefined || kept.size === 0) return undefined;
+  return [{ node: UNUSED_VALUES, by: 'request', atMs: Math.floor(nowMs), kept }];
 }
 
 const withCanceller = ({ failure }: InvocationAnswer, { cancelledBy }: Segment) =>

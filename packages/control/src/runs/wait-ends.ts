@@ -5,7 +5,12 @@
 import type { InvocationId } from '@stormglass/core';
 import { type Codec, ignoreRefusal, type StoreEntry } from '@stormglass/runtime';
 import type { ControlCluster } from '../ports/cluster.ts';
-import { type AcceptedInvocation, type WaitEnd, waitEnd } from '../protocol/accepted-records.ts';
+import {
+  type AcceptedInvocation,
+  UNUSED_VALUES,
+  type WaitEnd,
+  waitEnd,
+} from '../protocol/accepted-records.ts';
 import { base64UrlOf, sha256Of } from '../service/digests.ts';
 import { RECORDS } from '../tables/all-tables.ts';
 
@@ -55,6 +60,11 @@ export class WaitEnds {
     );
     const ends = (await Promise.all(pages)).flat().map(({ bytes }) => this.#codec.decode(bytes));
     return ends.toSorted((a, b) => a.atMs - b.atMs);
+  }
+
+  /** The values that came before their waits, and that the run had not used when it failed. */
+  async unusedValuesOf(run: InvocationId): Promise<WaitEnd['kept']> {
+    return (await this.find(run, UNUSED_VALUES, KEPT_DAYS)).at(-1)?.kept;
   }
 
   #today(): number {

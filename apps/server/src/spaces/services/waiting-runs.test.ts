@@ -736,6 +736,15 @@ test('a retry addresses the family: it ships once, under one key, and the first 
   ]);
   const part = await invoke({ rerun: { invocation: cancelled, only: ['ask'] } });
   expect(await statusOf(part.invocation)).not.toHaveProperty('retryOf');
+
+  await send('PUT', 'keys/open', { value: false });
+  const { invocation: early } = await invoke();
+  await resume(early, 'early', 'ok');
+  await resume(early, 1, 'go');
+  await endOf(early);
+  expect(await retry(early)).toMatchObject({ type: 'function-failed' });
+  await send('PUT', 'keys/open', { value: true });
+  expect(await endOf((await retry(early)).invocation)).toMatchObject({ result: 'early' });
 });
 
 test('onFailure starts once with what was committed, follows a rename, and bars a retry', async () => {

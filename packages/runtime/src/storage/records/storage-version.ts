@@ -51,7 +51,7 @@
  *    The request and the commit record of a key trigger's run name it as `watch`.
  *    An edge may be `required`, and its DAG is then stored so that earlier releases cannot read it.
  *    A definition may have `onFailure`. A run names its family and its handler, and each retry has a record.
- *    The request of a retry names the `firstRun` of its family.
+ *    The request of a retry names the `firstRun` of its family, and a failed run leaves it its unused values.
  *    A note may be a signal, and a value that a run keeps for a wait may name its `caller`.
  *    An endpoint may say `rollbackOn5xx`, and the request of its run `on5xx`.
  *    A wait may have `cors`.
