@@ -71,7 +71,7 @@ export class FolderCode {
       }),
     });
     const body = { ...parsed.data, functions, enableTriggers: triggers !== false };
-    const taken = await importer.take(body, { isDryRun: false, mayInstall: false });
+    const taken = await importer.take(body, { isDryRun: false, mayInstall: false, isDeploy: true });
     if (!taken.ok) throw this.#refusal(problemOf(taken.failure));
   }
 

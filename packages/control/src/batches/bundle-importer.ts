@@ -94,7 +94,7 @@ export class BundleImporter {
     if (refusal !== undefined) return fail(refusal);
     const built: Built[] = [];
     const taken = await batches.write(
-      () => this.#plan(body, { ...options, isDeploy: body.deploy }, built),
+      () => this.#plan(body, { isDeploy: body.deploy, ...options }, built),
       options,
     );
     for (const [draft, digest] of built) {
@@ -194,13 +194,14 @@ export class BundleImporter {
       built.push(one.value);
     }
     const functions = built.map(([draft]) => draft);
+    const { isDeploy } = options;
     const dags = dagsOf(body).map((dag) =>
       withinLimits(this.#deps.cluster.space, draftOf(dag.name, dag)),
     );
     const drafts = { functions, dags, triggers, onConflict, enableTriggers };
     const deployer = { project: body.project, projects: await projectsIn(this.#deps) };
     const removed = body.prune === true ? namesBeyond(this.#deps, drafts, deployer) : undefined;
-    const planned = await new ImportPlan(this.#deps, { ...drafts, removed }).make();
+    const planned = await new ImportPlan(this.#deps, { ...drafts, removed, isDeploy }).make();
     // After the plan, so that no save can slip in between, and before its faults, which it may explain.
     const conflict = this.#conflictOf(body);
     if (conflict !== undefined) return fail(conflict);

@@ -13,9 +13,10 @@ import {
   type FunctionDefinition,
   functionsCalledBy,
   isNoteName,
+  mistakesIn,
   type Result,
   succeed,
-  validateDag,
+  validateStoredDag,
   withSubDags,
 } from '@stormglass/core';
 import { emptyDag, NOUNS } from '../catalog/catalog.ts';
@@ -38,6 +39,8 @@ export interface Drafts {
   readonly removed?: Names | undefined;
   readonly onConflict?: ConflictChoice | undefined;
   readonly enableTriggers?: boolean | undefined;
+  /** A deploy refuses new mistakes in conditions. An export or a rollback may have those of a release. */
+  readonly isDeploy?: boolean | undefined;
 }
 
 interface Named {
@@ -319,7 +322,11 @@ export class ImportPlan {
       if (draft.nodes.length === 0) return { ...emptyDag, dag };
       const tooEarly = this.#deps.catalog.refusalOfNewFields(draft);
       if (tooEarly !== undefined) return { ...tooEarly, dag };
-      const [problem] = validateDag(draft, this.#functionAfter, this.#dagAfter);
+      const stored = this.#deps.catalog.dags.named(draft.name);
+      const [problem] = [
+        ...validateStoredDag(draft, this.#functionAfter, this.#dagAfter),
+        ...(this.#drafts.isDeploy === true ? mistakesIn(draft, stored) : []),
+      ];
       if (problem !== undefined) return { ...problem, detail: describeDagProblem(problem), dag };
     }
     return undefined;

@@ -4,8 +4,10 @@
 import type { DagWarning } from '@stormglass/contract';
 import {
   dagsCalledBy,
+  describeDagProblem,
   edgeWarningsOf,
   type FunctionOf,
+  mistakesIn,
   signaturesOf,
   subDagTraitsOf,
   subDagWarningsOf,
@@ -50,7 +52,9 @@ export async function dagWarningsOf(
     ),
   );
   const lists = await mapInSlices(turns, concerned, (dag) => {
+    const mistakes = names.has(dag.name) ? mistakesIn(dag) : [];
     const found = [
+      ...mistakes.map((one) => ({ detail: describeDagProblem(one) })),
       ...(names.has(dag.name) ? edgeWarningsOf(dag, signatureOf) : []),
       ...subDagWarningsOf(dag, (inner) => (isAsked(dag, inner) ? traits.get(inner) : undefined)),
     ];

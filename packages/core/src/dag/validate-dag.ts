@@ -25,12 +25,16 @@ type Field = 'when' | 'value' | 'while';
 /**
  * Every problem, in the order of nodes and edges, then cycles of edges, then mistakes in conditions.
  * Never throws, whatever the body holds. A body without a name cannot be found to contain itself.
+ * A mistake that the stored DAG of its name has already is none, so that this one can be saved again.
  */
 export const validateDag = (
   body: Body,
   functionOf: FunctionOf,
   dagOf?: DagOf,
-): readonly DagProblem[] => [...validateStoredDag(body, functionOf, dagOf), ...mistakesIn(body)];
+): readonly DagProblem[] => [
+  ...validateStoredDag(body, functionOf, dagOf),
+  ...mistakesIn(body, body.name === undefined ? undefined : dagOf?.(body.name)),
+];
 
 /** Leaves out the mistakes in conditions that earlier releases have accepted, since such a DAG still runs. */
 export function validateStoredDag(
@@ -48,9 +52,16 @@ export function validateStoredDag(
   ];
 }
 
-function mistakesIn({ nodes, edges }: DagShape): readonly DagProblem[] {
+const conditionsIn = ({ nodes, edges }: DagShape): readonly (string | undefined)[] => [
+  ...nodes.flatMap(({ retry, repeat }) => [retry?.when, repeat?.while]),
+  ...edges.flatMap(({ when, value }) => [when, value]),
+];
+
+/** @param stored the conditions of this DAG are passed over */
+export function mistakesIn({ nodes, edges }: DagShape, stored?: DagShape): readonly DagProblem[] {
+  const known = new Set(stored && conditionsIn(stored));
   const of = (place: Place, field: Field, text: string | undefined): readonly DagProblem[] => {
-    const parsed = text === undefined ? undefined : parseCondition(text);
+    const parsed = text === undefined || known.has(text) ? undefined : parseCondition(text);
     if (parsed?.ok !== true || parsed.condition.about === 'else') return [];
     const { mistake } = parsed.condition;
     return mistake === undefined

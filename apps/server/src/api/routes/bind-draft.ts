@@ -21,8 +21,9 @@ import {
   type Dag,
   type FunctionDefinition,
   handlerNodeOf,
+  mistakesIn,
   NAME_PATTERN,
-  validateDag,
+  validateStoredDag,
 } from '@stormglass/core';
 import type { BroughtDefinitions } from '@stormglass/runtime';
 import * as z from 'zod';
@@ -107,7 +108,12 @@ export async function bindDraft(
   const dag = sent.dag && broughtDag(context, name, sent.dag, functions);
   const definitions = { functions, dags: dag === undefined ? [] : [dag] };
   const find = catalog.lookup(definitions);
-  const refused = dag && refuseDag(validateDag(dag, find.function, find.dag));
+  const refused =
+    dag &&
+    refuseDag([
+      ...validateStoredDag(dag, find.function, find.dag),
+      ...mistakesIn(dag, catalog.dags.named(name)),
+    ]);
   if (refused !== undefined) return refused;
   const [unfit] = [...definitions.dags, ...functions].flatMap(
     (one) => catalog.refusalOfOnFailure(one) ?? [],

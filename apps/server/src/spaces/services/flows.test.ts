@@ -321,6 +321,15 @@ test('[EDGE2] [EDGE3] conditions see the code of an error, and cannot order a te
   const dag = { name: 'stored', version: 0, nodes, edges };
   await server.cluster.gateway.register({ type: 'put-dag', dag });
   expect(await run('stored')).toMatchObject({ result: 1 });
+  const detail = expect.stringContaining('No error has `status`');
+  expect(await call('PUT', 'dags/stored', { nodes, edges })).toMatchObject({ warning: detail });
+  const exported = {
+    stormglass: 1,
+    dags: [{ name: 'moved', nodes, edges }],
+    onConflict: 'replace',
+  };
+  expect(await call('POST', 'bundles', { ...exported, deploy: true })).toMatchObject({ detail });
+  expect(await call('POST', 'bundles', exported)).toMatchObject({ dagWarnings: [{ detail }] });
   const escaped = [{ when: String.raw`result == 'caf\u00e9\n'` }];
   expect(await runOf(step('a', 'café\n'), escaped)).toMatchObject({ result: 'café\n' });
 });
