@@ -82,6 +82,8 @@ export default defineConfig({
     // Users' folders, which their own tsconfig.json checks.
     'examples/**',
     'apps/cli/template/**',
+    // Written as users write tests, for `node --test` and without types.
+    'apps/cli/kit-tests/**',
   ],
   rules: {
     'house/no-export-star': 'error',

@@ -472,7 +472,7 @@ const functionsZones: readonly Zone[] = [
   {
     name: 'functions testing',
     pattern: /^packages\/functions\/src\/javascript\/testing\//u,
-    own: [functionsFolders('bridge|calls|host|page|node-modules')],
+    own: [functionsFolders('bridge|calls|source|host|page|node-modules')],
     outside: [...domainPackages, 'node:', 'sucrase/'],
   },
   {

@@ -160,7 +160,8 @@ test('functions load in each form of module, with their files, packages and vari
         const box: Box = await Promise.resolve({ size: Size.Big });
         export default () => [old(), name, box.size, data.n, process.env.A, process.env.B];`,
       'functions/lambda.cjs': 'exports.handler = (event, context, done) => done(null, event.n + 1)',
-      'functions/web.js': 'export default () => Response.json(1, { status: 201 })',
+      'functions/web.js':
+        'export default () => Response.json(1, { status: import.meta.status ?? 201 })',
     },
     { env: { B: 'own' } },
   );

@@ -17,7 +17,7 @@
  * @property {number} [edge]
  * @property {string} [package]
  * @property {string} [invocation]
- * @property {{ field: string, message: string }[]} [errors]
+ * @property {{ field: string, message: string }[] | undefined} [errors]
  * @property {{ name?: string, stack?: string }} [error]
  */
 

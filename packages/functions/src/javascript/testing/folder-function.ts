@@ -18,6 +18,7 @@ import {
 } from '../host/analyze-function.ts';
 import { createMemo } from '../page/create-memo.ts';
 import { stripTypes } from '../page/strip-types.ts';
+import { nodesOf, parseModule } from '../source/parse-module.ts';
 import { scopedGlobals } from './scoped-globals.ts';
 
 /** The function, and the index of `cloud` among its parameters. */
@@ -64,6 +65,16 @@ async function packageOf(specifier: string, from: string): Promise<unknown> {
   }
 }
 
+/** As in a build, `import.meta` is an empty object. Every token keeps its place. */
+function withoutImportMeta(code: string): string {
+  const program = code.includes('import.meta') ? parseModule(code, true) : undefined;
+  let text = code;
+  for (const { type, start, end } of program?.ok === true ? nodesOf(program.value) : [])
+    if (type === 'MetaProperty' && code.startsWith('import', start))
+      text = text.slice(0, start) + '({})'.padEnd(end - start) + text.slice(end);
+  return text;
+}
+
 class Modules {
   readonly #planned: readonly PlannedModule[];
   readonly #pathOf: PathOf;
@@ -94,7 +105,10 @@ class Modules {
         code: 'MODULE_NOT_FOUND',
       });
     };
-    const script = transform(code ?? '', { transforms: ['imports'], disableESTransforms: true });
+    const script = transform(withoutImportMeta(code ?? ''), {
+      transforms: ['imports'],
+      disableESTransforms: true,
+    });
     const isModule = format === 'module';
     const given = { ...this.#globals, module, exports: module.exports, require };
     // The inner function lets the module declare these names itself.
