@@ -8606,9 +8606,10 @@ function validateStoredDag(body, functionOf, dagOf = NO_DAGS) {
 		}))
 	];
 }
-function mistakesIn({ nodes, edges }) {
+function mistakesIn({ nodes, edges }, stored) {
+	const known = new Set(stored && conditionsIn(stored));
 	const of = (place, field, text) => {
-		const parsed = text === void 0 ? void 0 : parseCondition(text);
+		const parsed = text === void 0 || known.has(text) ? void 0 : parseCondition(text);
 		if (parsed?.ok !== true || parsed.condition.about === "else") return [];
 		const { mistake } = parsed.condition;
 		return mistake === void 0 ? [] : [{
@@ -8754,7 +8755,7 @@ function cycleParts(cycle) {
 	if (cycle.length === 1) return [`${first} waits for its own result`, `remove the edge from ${first} to itself`];
 	return [`The edges form a cycle, ${loopText(cycle)}`, "remove one of them, or carry the value over in a key"];
 }
-var validateDag;
+var validateDag, conditionsIn;
 var init_validate_dag = __esmMin((() => {
 	init_condition();
 	init_dag();
@@ -8763,7 +8764,8 @@ var init_validate_dag = __esmMin((() => {
 	init_parameter_of();
 	init_signature();
 	init_sub_dags();
-	validateDag = (body, functionOf, dagOf) => [...validateStoredDag(body, functionOf, dagOf), ...mistakesIn(body)];
+	validateDag = (body, functionOf, dagOf) => [...validateStoredDag(body, functionOf, dagOf), ...mistakesIn(body, body.name === void 0 ? void 0 : dagOf?.(body.name))];
+	conditionsIn = ({ nodes, edges }) => [...nodes.flatMap(({ retry, repeat }) => [retry?.when, repeat?.while]), ...edges.flatMap(({ when, value }) => [when, value])];
 }));
 function joinMerged(a, b, joinStates, withMetadata) {
 	if (a === b) return a;
@@ -55621,6 +55623,12 @@ async function packageOf(specifier, from) {
 		throw new Error(`The package ${specifier} cannot be loaded. Run npm install.`, { cause: error });
 	}
 }
+function withoutImportMeta(code) {
+	const program = code.includes("import.meta") ? parseModule(code, true) : void 0;
+	let text = code;
+	for (const { type, start, end } of program?.ok === true ? nodesOf$2(program.value) : []) if (type === "MetaProperty" && code.startsWith("import", start)) text = text.slice(0, start) + "({})".padEnd(end - start) + text.slice(end);
+	return text;
+}
 var Modules = class {
 	#planned;
 	#pathOf;
@@ -55646,7 +55654,7 @@ var Modules = class {
 			if (get !== void 0) return get();
 			throw Object.assign(new Error(`Cannot find module '${specifier}'`), { code: "MODULE_NOT_FOUND" });
 		};
-		const script = (0, import_dist.transform)(code ?? "", {
+		const script = (0, import_dist.transform)(withoutImportMeta(code ?? ""), {
 			transforms: ["imports"],
 			disableESTransforms: true
 		});
@@ -60410,11 +60418,16 @@ var unknownOutcome = (key) => ({
 });
 var ETAG_RESULT = "";
 var conditionsOf$1 = ({ key, precondition }) => precondition && { conditions: new Map([[key, precondition]]) };
-var writtenOf = ({ results }, key, isReplayed) => ({
-	version: versionVector.parse(JSON.parse(must(results.get(localName(key)), "the answer to a write names its key"))),
-	etag: results.get(ETAG_RESULT),
-	isReplayed
-});
+function writtenOf({ results }, key, isReplayed) {
+	const text = must(results.get(localName(key)), "the answer to a write names its key");
+	const version = JSON.parse(text);
+	assert$1(Object.values(version).every((count) => Number.isFinite(count)), "the answer to a write is a version");
+	return {
+		version,
+		etag: results.get(ETAG_RESULT),
+		isReplayed
+	};
+}
 var RegistryCopy = class {
 	#bySpace = new Map();
 	apply(space, change) {
@@ -61406,6 +61419,7 @@ var SpaceGateway = class {
 			identity: identity && this.#qualifyIdentity(identity),
 			recordsOnlyWrites: invocation.recordsOnlyWrites,
 			earlier: invocation.earlier,
+			hasResponses: invocation.hasResponses,
 			consistency: invocation.consistency,
 			sessionToken: invocation.sessionToken,
 			store: store && this.#qualify(store),
@@ -65157,7 +65171,7 @@ var Invocations = class {
 	}
 	#endAsEarlier(invocation, participants, earlier) {
 		this.#stop(invocation, participants);
-		this.#close(invocation, earlier);
+		this.#close(invocation, earlier, true);
 	}
 	#endDryRun(invocation, { participants }) {
 		const answer = this.#answers.ofDryRun(invocation);
@@ -65237,7 +65251,7 @@ var Invocations = class {
 		if (identity === void 0 || mayPass || isUnrecorded(invocation, true)) this.#close(invocation, answer);
 		else this.#commits.recordAnswer(invocation, answer, (first) => this.#close(invocation, first));
 	}
-	#close(invocation, answer) {
+	#close(invocation, answer, isEarlier = false) {
 		const { id } = invocation;
 		this.#watch.end(invocation);
 		this.#locks.release(id);
@@ -65249,14 +65263,14 @@ var Invocations = class {
 		this.#completed += 1;
 		this.#endAttempt(invocation);
 		const next = this.#turns.leave(invocation);
-		this.#endRequests(invocation, answer);
+		this.#endRequests(invocation, answer, isEarlier);
 		this.queue.dispatch();
 		for (const one of next) if (one.attempt.state.status === "waiting") this.#begin(one);
 	}
-	#endRequests(invocation, answer) {
+	#endRequests(invocation, answer, isEarlier) {
 		const { id, request, attempt, hasOutbound, sideBySideKey } = invocation;
 		if (sideBySideKey !== void 0 && request.trace) this.#ports.events.emit(sequenceWarning(invocation, sideBySideKey));
-		const isAsked = mayHaveAbandoned(invocation, answer);
+		const isAsked = mayHaveAbandoned(invocation, answer, isEarlier);
 		if (isAsked) this.#ending.set(id, [invocation, answer]);
 		if (isAsked || hasOutbound) this.#ports.transport.send(request.from, {
 			type: "outbound-end",
@@ -65277,10 +65291,10 @@ var Invocations = class {
 		this.#answers.send(...ending);
 	}
 };
-function mayHaveAbandoned(invocation, { failure }) {
+function mayHaveAbandoned(invocation, { failure }, isEarlier) {
 	const { request, attempt, senders } = invocation;
 	if (!request.trace) return false;
-	if (senders === void 0 && request.earlier?.lostValidations === void 0) return false;
+	if (!(request.hasResponses === true && !isEarlier) && (senders ?? request.earlier?.lostValidations) === void 0) return false;
 	const isGivenUp = (lostWithRequests(invocation) ?? 0) >= 12;
 	if (isSentAgain(invocation, failure) && !isGivenUp) return false;
 	return attempt.number > 1 || request.isAccepted === true;
@@ -72133,16 +72147,20 @@ var ReplicaLinks = class {
 		this.#requests.close();
 	}
 };
-var replicaList = object({
-	tenure: string().optional(),
-	nodes: array(string()),
-	isRecalled: boolean().optional(),
-	wanted: object({
-		count: number(),
-		why: string(),
-		writes: number().optional()
-	}).optional()
-});
+init_src();
+function parseReplicaList(text) {
+	const list = JSON.parse(text);
+	const { tenure = "", nodes, isRecalled = false, wanted = {
+		count: 0,
+		why: ""
+	} } = list;
+	assert$1(Array.isArray(nodes) && [
+		tenure,
+		wanted.why,
+		...nodes
+	].every((one) => typeof one === "string") && [wanted.count, wanted.writes ?? 0].every((one) => Number.isFinite(one)) && typeof isRecalled === "boolean", "a stored list of replicas has its fields");
+	return list;
+}
 init_src();
 var ReplicaRecords = class {
 	#store;
@@ -72169,7 +72187,7 @@ var ReplicaRecords = class {
 				value,
 				start
 			});
-			else lists.set(key, replicaList.parse(JSON.parse(valueOf(value) ?? "null")));
+			else lists.set(key, parseReplicaList(valueOf(value) ?? "{}"));
 		}
 		return {
 			lists,
@@ -78690,13 +78708,13 @@ var NestedRunner = class {
 		const { each, continueOnError, concurrency: places = FLOW_LIMITS.concurrencyDefault } = node;
 		const port = must(each, `${node.id} goes through a list`);
 		const continuesOnError = continueOnError === true;
-		const mayWait = node.dag !== void 0 && step.frame.given !== void 0;
+		const keepsOrder = node.dag !== void 0 && step.frame.given !== void 0 || places === 1;
 		return {
 			step,
 			port,
 			places,
 			continuesOnError,
-			ahead: itemsAmong(step.id.path, mayWait ? [] : step.frame.local.start.senders),
+			ahead: itemsAmong(step.id.path, keepsOrder ? [] : step.frame.local.start.senders),
 			runItem: this.#nestedCall(node),
 			loadParts: (parts, then) => this.requests.loadParts(step.frame.local, step.id, parts, then),
 			isUpgrading: this.#options.ports.isUpgrading?.() === true
@@ -81022,20 +81040,21 @@ var target$1 = discriminatedUnion("kind", [object({
 	kind: literal$1("function"),
 	name: string()
 })]);
+var keptValues = map(string(), object({
+	value: string(),
+	by: _enum([
+		"request",
+		"link",
+		"timeout"
+	]),
+	caller: string().optional()
+})).readonly();
 var waitingState = object({
 	segment: number(),
 	segmentAtMs: number(),
 	firstBlock: number(),
 	programKey: string().optional(),
-	kept: map(string(), object({
-		value: string(),
-		by: _enum([
-			"request",
-			"link",
-			"timeout"
-		]),
-		caller: string().optional()
-	})).readonly(),
+	kept: keptValues,
 	startAtMs: number().optional(),
 	dueMs: number().optional(),
 	isCancelled: boolean().optional(),
@@ -81105,7 +81124,8 @@ var waitEnd = object({
 		"cancellation"
 	]),
 	atMs: number(),
-	request: storedIdentity.optional()
+	request: storedIdentity.optional(),
+	kept: keptValues.optional()
 });
 var listedRun = object({
 	run: string(),
@@ -83105,7 +83125,11 @@ async function dagWarningsOf(turns, { saved, present, functionOf }) {
 	const asked = new Set(concerned.flatMap((dag) => dagsCalledBy(dag).filter((inner) => isAsked(dag, inner))));
 	const traits = new Map(await mapInSlices(turns, [...asked].flatMap((name) => dagOf(name) ?? []), (dag) => [dag.name, subDagTraitsOf(dag, signatureOf, dagOf)]));
 	return (await mapInSlices(turns, concerned, (dag) => {
-		const found = [...names.has(dag.name) ? edgeWarningsOf(dag, signatureOf) : [], ...subDagWarningsOf(dag, (inner) => isAsked(dag, inner) ? traits.get(inner) : void 0)];
+		const found = [
+			...(names.has(dag.name) ? mistakesIn(dag) : []).map((one) => ({ detail: describeDagProblem(one) })),
+			...names.has(dag.name) ? edgeWarningsOf(dag, signatureOf) : [],
+			...subDagWarningsOf(dag, (inner) => isAsked(dag, inner) ? traits.get(inner) : void 0)
+		];
 		const more = found.length - WARNINGS_PER_DAG_MAX;
 		return [...found.slice(0, WARNINGS_PER_DAG_MAX), ...more > 0 ? [{ detail: `There are ${more} more warnings.` }] : []].map((one) => ({
 			dag: dag.name,
@@ -84596,7 +84620,8 @@ var ImportPlan = class {
 				...tooEarly,
 				dag
 			};
-			const [problem] = validateDag(draft, this.#functionAfter, this.#dagAfter);
+			const stored = this.#deps.catalog.dags.named(draft.name);
+			const [problem] = [...validateStoredDag(draft, this.#functionAfter, this.#dagAfter), ...this.#drafts.isDeploy === true ? mistakesIn(draft, stored) : []];
 			if (problem !== void 0) return {
 				...problem,
 				detail: describeDagProblem(problem),
@@ -85202,8 +85227,8 @@ var BundleImporter = class {
 		if (refusal !== void 0) return fail(refusal);
 		const built = [];
 		const taken = await batches.write(() => this.#plan(body, {
-			...options,
-			isDeploy: body.deploy
+			isDeploy: body.deploy,
+			...options
 		}, built), options);
 		for (const [draft, digest] of built) {
 			const saved = catalog.functions.named(draft.name);
@@ -85301,6 +85326,7 @@ var BundleImporter = class {
 			built.push(one.value);
 		}
 		const functions = built.map(([draft]) => draft);
+		const { isDeploy } = options;
 		const drafts = {
 			functions,
 			dags: dagsOf(body).map((dag) => withinLimits(this.#deps.cluster.space, draftOf(dag.name, dag))),
@@ -85315,7 +85341,8 @@ var BundleImporter = class {
 		const removed = body.prune === true ? namesBeyond(this.#deps, drafts, deployer) : void 0;
 		const planned = await new ImportPlan(this.#deps, {
 			...drafts,
-			removed
+			removed,
+			isDeploy
 		}).make();
 		const conflict = this.#conflictOf(body);
 		if (conflict !== void 0) return fail(conflict);
@@ -85778,6 +85805,7 @@ var pastRun = object({
 	given: storedOutcomes.optional(),
 	related: relatedRuns.optional(),
 	isRolledBack: boolean().optional(),
+	trigger: string().optional(),
 	newest: string().optional()
 });
 var FIND_PAST_RUN = topic({
@@ -85962,13 +85990,16 @@ var HERE = {
 	incarnation: 0,
 	address: ""
 };
-var localSchedulers = ({ client, gateway }, capacity = INVOCATIONS_MAX) => ({
+var localSchedulers = ({ client, gateway }, hasResponses, capacity = INVOCATIONS_MAX) => ({
 	count: () => 1,
 	hasRoom: () => client.unansweredInvocations < capacity,
 	findRunning: () => Promise.resolve(new Map()),
 	place: () => HERE,
 	reserve: () => () => void 0,
-	send: (_machine, request) => gateway.invokeUnlocked(request),
+	send: (_machine, request) => gateway.invokeUnlocked({
+		...request,
+		hasResponses: hasResponses(request.invocation)
+	}),
 	cancel: (_machine, segment) => gateway.cancel(segment)
 });
 var Assigner = class {
@@ -87036,6 +87067,9 @@ var WaitEnds = class {
 		}));
 		return (await Promise.all(pages)).flat().map(({ bytes }) => this.#codec.decode(bytes)).toSorted((a, b) => a.atMs - b.atMs);
 	}
+	async unusedValuesOf(run) {
+		return (await this.find(run, " ", 7)).at(-1)?.kept;
+	}
 	#today() {
 		return Math.floor(this.#nowMs() / DAY_MS$2);
 	}
@@ -87449,8 +87483,11 @@ function cancel(before, { isDurable, caller }, now) {
 	return {
 		run,
 		effects,
-		write: {
-			...write?.type === "answer" ? write : { type: "record" },
+		write: write?.type === "answer" ? {
+			...write,
+			ends: [...ends, ...write.ends ?? []]
+		} : {
+			type: "record",
 			ends
 		}
 	};
@@ -87526,16 +87563,28 @@ function conclude(run, segment, answer, now, isRecalled = false) {
 			checkpoint: isOwn ? checkpoint : void 0
 		}]
 	};
-	const ifRefused = handler ? saveLater : ended;
+	const ends = last.failure && !handler ? unusedValuesOf(run, now) : void 0;
+	const ifRefused = handler ?? ends ? saveLater : ended;
 	return {
 		...ended,
 		write: {
 			type: "answer",
 			answer: last,
-			handler
+			handler,
+			...ends && { ends }
 		},
 		ifRefused
 	};
+}
+function unusedValuesOf({ saved }, { nowMs }) {
+	const { kept } = saved.waiting ?? {};
+	if (kept === void 0 || kept.size === 0) return void 0;
+	return [{
+		node: " ",
+		by: "request",
+		atMs: Math.floor(nowMs),
+		kept
+	}];
 }
 var withCanceller = ({ failure }, { cancelledBy }) => failure?.type === "cancelled" && cancelledBy !== void 0 ? { failure: {
 	...failure,
@@ -88707,7 +88756,7 @@ var InvocationService = class {
 		if (startAtMs !== void 0) return void 0;
 		return accepted.dispatch.admits(lineOf(catalog.programOf(target, definitions))) ? void 0 : QUEUE_FULL;
 	}
-	#newRun(request, arrival, identity, mayWait, { unrecorded } = {}) {
+	#newRun(request, arrival, identity, mayWait, { unrecorded, kept = new Map() } = {}) {
 		const { program, firstBlock, startedAtMs: segmentAtMs } = arrival;
 		const { startAtMs, arguments: args, given } = request;
 		const saved = savedOf(this.#deps.masking, request, arrival, identity);
@@ -88731,7 +88780,7 @@ var InvocationService = class {
 			segment: 1,
 			segmentAtMs,
 			firstBlock,
-			kept: new Map(),
+			kept,
 			startAtMs,
 			unrecorded: unrecorded && unrecordedToSave(unrecorded, args)
 		};
@@ -88839,8 +88888,14 @@ var Retries = class {
 		const { table, store } = invocations.accepted;
 		return table.withRun(failed, async () => {
 			if (await store.retries.retryOf(failed) !== void 0) return void 0;
+			const kept = await store.ends.unusedValuesOf(failed);
+			const request = kept?.values().some(({ caller }) => caller !== void 0) === true ? {
+				...bound,
+				depth: bound.depth ?? 0
+			} : bound;
 			const { promise: durable, resolve } = Promise.withResolvers();
-			const submitted = invocations.submit(succeed(bound), identity, isAsync, {
+			const submitted = invocations.submit(succeed(request), identity, isAsync, {
+				kept,
 				id: retryIdOf(failed),
 				savedWith: [store.retries.entryOf(failed)],
 				onRun: resolve
@@ -90421,9 +90476,12 @@ var RunDirectory = class {
 		const { retries } = this.#deps.invocations.accepted.store;
 		const [newest] = run.retriedBy === void 0 ? [] : await retries.familyFrom(run.retriedBy);
 		const past = pastRunOf(run, JSON.parse(events.join("")));
+		const { firstRun } = run.related ?? {};
+		const { trigger } = (firstRun === void 0 ? run : await this.find(firstRun)) ?? {};
 		return {
 			...past,
 			newest,
+			trigger,
 			given: past.given ?? await this.#givenAtStart(run)
 		};
 	}
@@ -93108,7 +93166,7 @@ var RunReporter = class {
 	}
 };
 var onController = ({ cluster, responses }) => ({
-	schedulers: localSchedulers(cluster),
+	schedulers: localSchedulers(cluster, (id) => responses.has(id)),
 	connect: () => ({
 		onMachine: listening(() => cluster.client.outbound.keepWith(cluster.space, responses)),
 		onController: {}
@@ -93412,7 +93470,7 @@ function outcomeOf(result) {
 }
 function digest(request, boundary) {
 	const { method, url, headers, redirect, isBase64Encoded, body = "" } = request;
-	const parts = boundary === void 0 ? body : (isBase64Encoded ? Buffer.from(body, "base64").toString("latin1") : body).replaceAll(boundary, "");
+	const parts = boundary === void 0 ? body : (isBase64Encoded ? Buffer.from(body, "base64").toString("latin1") : body).replaceAll(`--${boundary}`, "--");
 	return createHash("sha256").update(JSON.stringify([
 		method,
 		url,
@@ -96147,7 +96205,8 @@ var FolderCode = class {
 		};
 		const taken = await importer.take(body, {
 			isDryRun: false,
-			mayInstall: false
+			mayInstall: false,
+			isDeploy: true
 		});
 		if (!taken.ok) throw this.#refusal(problemOf(taken.failure));
 	}
@@ -96636,6 +96695,11 @@ function argumentsOf({ arguments: text }, sent, dag, given) {
 	}
 	return succeed(Object.fromEntries(Array.from(merged, ([node, values]) => [node, Object.fromEntries(values)])));
 }
+function on5xxOfRetry({ triggers }, past) {
+	const http = past.trigger === void 0 ? void 0 : triggers.get(past.trigger)?.http;
+	if (past.isRolledBack === true || http?.rollbackOn5xx === true) return "roll-back";
+	return http && "warn";
+}
 async function bindGiven(context, dag, { rawBody, rerun, brought, isDryRun }) {
 	const body = new Map(entriesOf(rawBody));
 	const mocks = new Map();
@@ -96674,7 +96738,7 @@ async function bindGiven(context, dag, { rawBody, rerun, brought, isDryRun }) {
 			firstRun,
 			handles: retried?.related?.handles
 		} : void 0,
-		on5xx: retried?.isRolledBack === true ? "roll-back" : void 0,
+		on5xx: retried && on5xxOfRetry(context, retried),
 		unused: retried === void 0 ? new Map() : unusedArgumentsOf(retried, dag, given),
 		arguments: args.value,
 		consistency
