@@ -118,6 +118,9 @@ async function cancelOne(call, run) {
   if (run.status === 'cancelled')
     return { outcome: 'unchanged', status: run.status, detail: 'It was cancelled before.' };
   if (!isUnderWay(run)) return passOver(call, `It ${stateOf(run)} already.`);
+  // An earlier cancellation may have started it, and nothing would clean up in its place.
+  if (options.all && run.handles !== undefined)
+    return passOver(call, `It cleans up after ${run.handles}. Name its id to cancel it.`);
   if (options['dry-run']) return { outcome: 'cancelled' };
   /** @type {Run} */
   const answer = JSON.parse(await server.send('DELETE', pathOfRun(run.invocation)));
