@@ -135,7 +135,9 @@ test("the shop's store agrees with the ledger of its payment service", async () 
   const orderOf = (id: string) => expect.poll(() => valueOf(`orders/${id}`));
 
   const small = await Promise.all(Array.from({ length: 6 }, () => order({ tea: 1 })));
-  expect(small.map(({ status }) => status).toSorted()).toEqual([202, 202, 202, 202, 409, 409]);
+  expect(small.map(({ status }) => status).toSorted((a, b) => a - b)).toEqual([
+    202, 202, 202, 202, 409, 409,
+  ]);
   const large = await Promise.all([1, 2, 3].map(() => order({ samovar: 2 })));
   const [approved, refused, cancelled] = large.map(idOf) as [string, string, string];
   await run('resume', approved, 'approve', '{"ok": true}');
