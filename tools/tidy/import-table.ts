@@ -325,8 +325,8 @@ const simulatorZone: Zone = {
 
 /** Each folder of the simulator with the folders that it may import, lowest first. */
 const simulatorFolders: Readonly<Record<string, readonly string[]>> = {
-  world: [],
   history: [],
+  world: ['history'],
   schedule: ['world'],
   workload: ['world', 'schedule'],
   trace: ['world', 'history', 'schedule'],

@@ -117,7 +117,8 @@ export class TestClock implements TestTime, Timers {
         // Every promise that can settle does so before this.
         await new Promise((resolve) => setImmediate(resolve));
         if (this.#runDue() || this.#releaseWaiters() || (await this.#move())) continue;
-        if (this.#waiters.size > 0) await new Promise<void>((resolve) => (this.#onChange = resolve));
+        if (this.#waiters.size > 0)
+          await new Promise<void>((resolve) => (this.#onChange = resolve));
       }
     } finally {
       this.#isTurning = false;

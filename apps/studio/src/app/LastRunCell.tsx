@@ -21,7 +21,8 @@ function MarkedRun({ run }: { readonly run: LatestInvocation }) {
   const { value, problem } = useRequest<InvocationStatus | null>(
     ['marked run', run.invocation, run.status],
     () => findMarkedRun(backend, run),
-    (known) => known?.marks?.incomplete === true && nowOf(backend) < endMs + SETTLING_MS && 1_000,
+    (known) =>
+      known?.marks?.incomplete === true && nowOf(backend).getTime() < endMs + SETTLING_MS && 1_000,
   );
   // No tick shows before the marks are known. Until then the run before stays.
   const [before, setBefore] = useState(value);

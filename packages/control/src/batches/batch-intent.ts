@@ -14,7 +14,13 @@ import {
   type ProblemType,
   type Result,
 } from '@stormglass/core';
-import { type Codec, failureOfRefusal, ignoreRefusal, type Store } from '@stormglass/runtime';
+import {
+  type Codec,
+  failureOfRefusal,
+  ignoreRefusal,
+  type Store,
+  type StoreEntry,
+} from '@stormglass/runtime';
 import type { Catalog } from '../catalog/catalog.ts';
 import {
   type Definitions,
@@ -24,7 +30,6 @@ import {
 } from '../catalog/definitions.ts';
 import type { NamedBody } from '../triggers/check-trigger.ts';
 import type { Triggers } from '../triggers/triggers.ts';
-import type { HistoryChange } from './deploy-history.ts';
 import { IF_ABSENT, inParts, keyValueOf, writeValue } from './key-values.ts';
 
 const { prefix: INTENT_KEY, schema: batchIntent } = RECORDS.batchIntent;
@@ -57,6 +62,12 @@ export const digestOfTrigger = (body: Omit<NamedBody, 'name'>): string => {
 
 const isUnchanged = (made: MadeChange, etag: string, content: string): boolean =>
   made.etag === undefined ? made.digest === digestOf(content) : made.etag === etag;
+
+/** Changes of the server's own store, saved in one write with the end of a batch. */
+export interface HistoryChange {
+  readonly saved: readonly StoreEntry[];
+  readonly removed: readonly string[];
+}
 
 export interface BatchDependencies {
   readonly cluster: ControlCluster;

@@ -26,8 +26,13 @@ import { etagOfDefinition, newNonce } from '../catalog/definitions.ts';
 import type { DagDraft, FunctionDraft } from '../catalog/drafts.ts';
 import type { Intent, KeyChange } from '../tables/change-records.ts';
 import type { NamedBody } from '../triggers/check-trigger.ts';
-import { type BatchDependencies, BatchIntent, digestOf, digestOfTrigger } from './batch-intent.ts';
-import type { HistoryChange } from './deploy-history.ts';
+import {
+  type BatchDependencies,
+  BatchIntent,
+  digestOf,
+  digestOfTrigger,
+  type HistoryChange,
+} from './batch-intent.ts';
 import { bytesOfKeys, IF_ABSENT, inParts, type KeyValue, writeValue } from './key-values.ts';
 
 /** Without `before` the name must be free. A definition must still be `before` when it is replaced. */

@@ -7,7 +7,7 @@ import type { ControlCluster } from '../ports/cluster.ts';
 import { mapInSlices } from '../service/map-in-slices.ts';
 import { RECORDS } from '../tables/all-tables.ts';
 import type { Deploy } from '../tables/change-records.ts';
-import type { BatchDependencies } from './batch-intent.ts';
+import type { BatchDependencies, HistoryChange } from './batch-intent.ts';
 
 const { prefix: PREFIX, schema: deployRecord } = RECORDS.deploys;
 const { prefix: PROJECTS_KEY, schema: projectsRecord } = RECORDS.projects;
@@ -17,12 +17,6 @@ const DEPLOYS_KEPT_IN_ALL = 200;
 const NUMBER_DIGITS = 10;
 
 const LISTS = ['functions', 'dags', 'triggers'] as const;
-
-/** Changes of the server's own store, saved in one write with the end of a batch. */
-export interface HistoryChange {
-  readonly saved: readonly StoreEntry[];
-  readonly removed: readonly string[];
-}
 
 /** A name such as `functions/charge` → the project that has deployed it last. */
 export type Projects = ReadonlyMap<string, string>;

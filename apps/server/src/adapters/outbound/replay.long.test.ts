@@ -103,7 +103,7 @@ test('[FETCH1] a new attempt gets the recorded responses, and waits for one unde
   expect(warnings).toEqual([{ host: 'a.example' }]);
 });
 
-test('[FETCH9, FETCH10] a run that plain writes overtake is marked, and gives up', async () => {
+test('[FETCH9] [FETCH10] a run that plain writes overtake is marked, and gives up', async () => {
   const server = await start(`
     const count = await cloud.update('count', (last = 0) => last + 1);
     await post('held', { body: count });`);

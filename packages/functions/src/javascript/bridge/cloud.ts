@@ -464,7 +464,11 @@ function invocationAt(id: string, firstRun: string | undefined) {
  * Creates `cloud` for one call, which the host identifies by `slot`.
  * @param firstRun the first run of the family, if the call's run is a retry
  */
-export function makeCloud(slot: number, id: string, firstRun?: string): Record<keyof typeof cloudMembers, unknown> {
+export function makeCloud(
+  slot: number,
+  id: string,
+  firstRun?: string,
+): Record<keyof typeof cloudMembers, unknown> {
   return {
     id,
     invocation: invocationAt(id, firstRun),
