@@ -382,9 +382,41 @@ const hasItemsAndRound = (invocation: string) => async (api: ApiDriver) => {
   expect((await read(api, 'functions/cached')).warnings).toMatchObject([{ line: 1 }]);
 };
 
+// The project `shop` has deployed both DAGs. Two orders wait at `legal`, and a function has resumed the later
+// `finance` of one. A parcel was cancelled and retried.
+async function hasOrders(api: ApiDriver, [toCancel, approved, retried]: readonly string[]) {
+  const send = (method: string, path: string, body?: object) =>
+    api.http.send(method, `/api/v1/${path}`, body);
+  await send('DELETE', `invocations/${toCancel}`);
+  await send('POST', `invocations/${approved}/resume`, { node: 'legal', value: true });
+  await send('POST', `invocations/${retried}/resume`, { node: 'ok', value: true });
+  await expect.poll(async () => (await api.findKey('shipped'))?.value).toBe(2);
+  await expect
+    .poll(async () => (await api.findKey('given-back'))?.value)
+    .toEqual(['reserved', 'cancelled']);
+  expect((await read(api, 'dags/order')).edges[0]).toHaveProperty('required', true);
+  expect((await read(api, 'triggers/order')).http).toHaveProperty('rollbackOn5xx', true);
+  const functions = [{ name: 'ship', source: 'export default () => 1' }];
+  const blog = { stormglass: 1, deploy: true, onConflict: 'replace', project: 'blog', functions };
+  expect((await send('POST', 'bundles', blog)).body).toHaveProperty('takenOver', [
+    { name: 'functions/ship', project: 'shop' },
+  ]);
+}
+
+const isFormat13 =
+  (batch: string, ...orders: readonly string[]) =>
+  async (api: ApiDriver) => {
+    await hasItemsAndRound(batch)(api);
+    await hasOrders(api, orders);
+  };
+
 testRecorded(
-  'format 13: results of items in parts, a round and a warning',
+  'format 13: results of items in parts, a round, a warning, a handler, a retry and a project',
   13,
-  hasItemsAndRound('s1fso9vumra36kco2ws'),
+  isFormat13('syc9392p8htbk70245s', 'imy9cia225xns0', 'imy9cia5r8sy9v', 'imy9ciab5u7s0q'),
 );
-testRecordedEngine('format 13: the same in an engine', 13, hasItemsAndRound('st3lglw9dwpoito2nog'));
+testRecordedEngine(
+  'format 13: the same in an engine',
+  13,
+  isFormat13('ssrvlfjxzv8zyvqm674', 'imy9cj9v1gacie', 'imy9cj9zdjap6v', 'imy9cja5784msd'),
+);
