@@ -6,6 +6,7 @@ import { flowDefects } from '../defects/flow-defects.ts';
 import { livenessDefects } from '../defects/liveness-defects.ts';
 import { machineDefects } from '../defects/machine-defects.ts';
 import { oneBatchDefects } from '../defects/one-batch-defects.ts';
+import { paymentDefects } from '../defects/payment-defects.ts';
 import { requestDefects } from '../defects/request-defects.ts';
 import { runDefects } from '../defects/run-defects.ts';
 import { serviceDefects } from '../defects/service-defects.ts';
@@ -425,8 +426,8 @@ test('every defect has a schedule, or a reason', () => {
   // Schedules cannot express these defects. A repeated trigger needs a network fault (X4). A commit's
   // writes depend on themselves, which masks closure-without-itself. Schedules have no cluster restart
   // (early-start, forgotten-start), no slow disk (forgotten-commit-dependency), no sets, compaction,
-  // replicas, take-over, machines, outages, flows, validated commits or clients' requests for keys. Each of
-  // their storage nodes is a machine of its own.
+  // replicas, take-over, machines, outages, flows, validated commits, payments or clients' requests for keys.
+  // Each of their storage nodes is a machine of its own.
   const elsewhere = [
     'repeated-triggers',
     'closure-without-itself',
@@ -447,6 +448,7 @@ test('every defect has a schedule, or a reason', () => {
       ...validationDefects,
       ...serviceDefects,
       ...runDefects,
+      ...paymentDefects,
     ].map(({ name }) => name),
   ];
   const played = rows.map(({ defect }) => defect);

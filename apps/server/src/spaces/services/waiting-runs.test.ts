@@ -705,12 +705,12 @@ test('a retry addresses the family: it ships once, under one key, and the first 
   const link = (await statusOf(first)).waits[0].question;
   await resume(first, 1, 'go');
   const key = (await endOf(first)).error.error.message;
-  const [second, twin] = await Promise.all([retry(first), retry(first)]);
+  const second = await retry(first);
   expect(second).toMatchObject({ type: 'function-failed', error: { message: key } });
-  expect(twin).toEqual(second);
 
   await send('PUT', 'keys/open', { value: true });
-  const { invocation: third } = await retry(first);
+  const [{ invocation: third }, twin] = await Promise.all([retry(first), retry(first)]);
+  expect(twin).toEqual({ code: 202, invocation: third });
   expect(await retry(second.invocation)).toEqual({ code: 202, invocation: third });
   expect(await statusOf(first)).toMatchObject({ retriedBy: second.invocation });
   expect(await statusOf(third)).toMatchObject({ retryOf: second.invocation, ...ORDER });

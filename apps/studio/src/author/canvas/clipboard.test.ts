@@ -53,6 +53,7 @@ test('copied nodes survive a round trip through text', () => {
     consistency: undefined,
     timeoutMs: undefined,
     objective: undefined,
+    onFailure: undefined,
   });
 });
 
