@@ -7,12 +7,11 @@ import { fail, type Failure, type Result, succeed } from '@stormglass/core';
 import { NOUNS } from '../catalog/catalog.ts';
 import { type Definitions, referenceTo } from '../catalog/definitions.ts';
 import type { Deploy } from '../tables/change-records.ts';
-import type { BatchDependencies } from './batch-intent.ts';
+import type { BatchDependencies, HistoryChange } from './batch-intent.ts';
 import type { Batch, Change, Names } from './batch-writer.ts';
 import {
   changeAdding,
   entriesOfProjects,
-  type HistoryChange,
   lastDeployIn,
   type Projects,
   projectsIn,

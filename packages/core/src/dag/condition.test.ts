@@ -89,7 +89,7 @@ test('a text means what it means in JavaScript, in each of its spellings', () =>
       xe9: 'é',
       '0 ': '\0 ',
     })
-      .concat([...`\\'"d`].map((same) => [same, same]))
+      .concat(['\\', "'", '"', 'd'].map((same) => [same, same]))
       .map(([letters, meant]) => [`\\${letters}`, meant] as const),
   );
   fc.assert(

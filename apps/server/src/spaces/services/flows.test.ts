@@ -340,7 +340,7 @@ test('[WAIT5] saving warns of what would not run as drawn, and times are kept or
   const linesOf = async (path: string, body: object): Promise<readonly string[]> => {
     const { warning = '', ...rest } = await call('PUT', path, body);
     expect(rest).not.toHaveProperty('detail');
-    return String(warning).split('\n').filter(Boolean);
+    return warning.split('\n').filter(Boolean);
   };
   const says = (...all: readonly string[]) => all.map((words) => expect.stringContaining(words));
   const outvoted = 'ship can run although the edge charge → ship is not taken, since pack → ship';
