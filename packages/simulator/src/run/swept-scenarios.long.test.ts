@@ -14,7 +14,8 @@ const plans = (action) => (scenario) =>
   scenario.clients
     .flat()
     .flatMap((step) => [...(step.arguments?.values() ?? [])])
-    .some((args) => args.get('plan')?.value.some((one) => action in one));
+    .flatMap((args) => args.get('plan')?.value ?? [])
+    .some((one) => typeof one === 'object' && action in one);
 const hasEvent =
   (matches) =>
   ({ events }) =>
