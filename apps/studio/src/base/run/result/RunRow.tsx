@@ -53,6 +53,8 @@ export function RunRow({ entry, href, isShown = false, code }: RunRowProps) {
                 <Count kind="upstream" count={reads.upstream} word="from upstream" />
               </span>
             )}
+            {record?.retriedBy !== undefined && <span>retried</span>}
+            {record?.handledBy !== undefined && <span>handled</span>}
             <code className={styles['id']}>{shortId(invocation)}</code>
           </span>
           <code
