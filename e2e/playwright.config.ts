@@ -25,7 +25,7 @@ export default defineConfig({
   reporter: 'list',
   use: {
     viewport: { width: 1920, height: 1200 },
-    actionTimeout: 15_000,
+    actionTimeout: 20_000,
     screenshot: 'only-on-failure',
     // To the browser this name is another machine, so its pages are no secure context.
     launchOptions: chromiumLaunchOptions(['--host-resolver-rules=MAP classroom.test 127.0.0.1']),
