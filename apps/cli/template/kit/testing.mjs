@@ -85890,7 +85890,7 @@ var START_HANDLER = topic({
 		encode: (value, records) => records(handling).encode(value),
 		decode: (body, records) => records(handling).decode(body)
 	}),
-	answer: literal$1(true)
+	answer: literal$1(true).optional()
 });
 var assignment = object({
 	invocation: string(),
@@ -88870,7 +88870,8 @@ var Retries = class {
 		this.#deps = deps;
 	}
 	serve(term) {
-		this.#deps.cluster.machines.calls.serve(RETRY_RUN, (request) => this.#decide(request), term);
+		const decide = (request) => this.#decide(request).catch((error) => fail(failureOfRefusal(error)));
+		this.#deps.cluster.machines.calls.serve(RETRY_RUN, decide, term);
 	}
 	async retry(request) {
 		const { cluster, invocations } = this.#deps;
@@ -93372,7 +93373,8 @@ function makeSpaceControl(deps) {
 				if (placed.remote === void 0) return;
 				const { calls } = cluster.machines;
 				calls.serve(FIND_PAST_RUN, (id) => runs.findPast(id), term);
-				calls.serve(START_HANDLER, (one) => invocations.accepted.handlers.accept(one), term);
+				const { handlers } = invocations.accepted;
+				calls.serve(START_HANDLER, (one) => handlers.accept(one).catch(ignoreRefusal), term);
 				retries.serve(term);
 			} },
 			{

@@ -3,7 +3,7 @@
  * request, and the controller decides whether it starts a run.
  */
 import { fail, type Failure, type InvocationId, type Result, succeed } from '@stormglass/core';
-import { ignoreRefusal, type RequestIdentity } from '@stormglass/runtime';
+import { failureOfRefusal, ignoreRefusal, type RequestIdentity } from '@stormglass/runtime';
 import type { ControlCluster } from '../ports/cluster.ts';
 import type { HistoryPort } from '../ports/run-history.ts';
 import { hasRunEnded } from '../protocol/run-record.ts';
@@ -42,7 +42,9 @@ export class Retries {
 
   /** Answers the other machines until the term ends. */
   serve(term: AbortSignal): void {
-    this.#deps.cluster.machines.calls.serve(RETRY_RUN, (request) => this.#decide(request), term);
+    const decide = (request: RetryRequest): Promise<Result<RetryAnswer>> =>
+      this.#decide(request).catch((error: unknown) => fail(failureOfRefusal(error)));
+    this.#deps.cluster.machines.calls.serve(RETRY_RUN, decide, term);
   }
 
   async retry(request: RetryRequest): Promise<Result<RetryAnswer>> {

@@ -211,7 +211,8 @@ export const START_HANDLER = topic({
     encode: (value, records) => records(handling).encode(value),
     decode: (body, records) => records(handling).decode(body),
   }),
-  answer: z.literal(true),
+  // Absent if the store has refused it for now.
+  answer: z.literal(true).optional(),
 });
 
 const assignment = z.object({

@@ -3,6 +3,7 @@
  * the simulator start these same lists. Every machine makes those of `main`; other spaces exist only on the
  * controller.
  */
+import { ignoreRefusal } from '@stormglass/runtime';
 import type { LogEntry } from '@stormglass/contract';
 import { type InvocationId, MAIN_SPACE } from '@stormglass/core';
 import { BatchWriter } from '../batches/batch-writer.ts';
@@ -194,7 +195,8 @@ export function makeSpaceControl(deps: SpaceControlDependencies): SpaceControl {
         if (placed.remote === undefined) return;
         const { calls } = cluster.machines;
         calls.serve(FIND_PAST_RUN, (id) => runs.findPast(id), term);
-        calls.serve(START_HANDLER, (one) => invocations.accepted.handlers.accept(one), term);
+        const { handlers } = invocations.accepted;
+        calls.serve(START_HANDLER, (one) => handlers.accept(one).catch(ignoreRefusal), term);
         retries.serve(term);
       },
     },

@@ -27,6 +27,12 @@ export function checkPayments(
     const calls = [...new Set(same.map(callOf))];
     if (calls.length > 1) broken('shared-key', `${calls.join(' and ')} have the one key "${key}"`);
   }
+  // Only two runs that each pay more than once can hold one lock and need the other's.
+  const payingInSteps = [...Map.groupBy(payments, ({ run }) => run)]
+    .filter(([, own]) => new Set(own.map(({ path }) => path)).size > 1)
+    .map(([run]) => run);
+  const mayHaveYielded = (run: string): boolean =>
+    marked.has(run) && payingInSteps.includes(run) && payingInSteps.length > 1;
   const repeaters = new Set<string>();
   for (const [call, copies] of Map.groupBy(payments, ({ run, path }) => `${path} of ${run}`)) {
     const [{ run } = { run: '' }, second] = copies;
@@ -39,7 +45,7 @@ export function checkPayments(
       broken('changed-key', `${paid}, with different keys`);
     if ((isOrder || isCalm) && new Set(copies.map(({ body }) => body)).size < copies.length)
       broken('paid-again', `${paid}: an equal request was sent again`);
-    else if (isCalm && !run.startsWith(LATE_ORDER))
+    else if (isCalm && !run.startsWith(LATE_ORDER) && !mayHaveYielded(run))
       broken(
         'paid-before-conflict',
         `${paid}, though it had read the key before, and met no fault`,

@@ -211,6 +211,20 @@ test('[PAY1] a payment arrives once, or again with its key and a mark', () => {
   expect(judged({ kind: 'disturbance' }, paid(run, '1'), paid(run, '2'))).toEqual([]);
 });
 
+test('[SIM22] a run that gives its locks back to a rival may pay again, with a mark', () => {
+  const payments = [
+    ['order-1', 'a', '1'],
+    ['order-1', 'a', '2'],
+    ['order-1', 'b', '1'],
+    ['order-2', 'a', '1'],
+    ['order-2', 'b', '1'],
+  ].map(([run, path, body]) => ({ kind: 'payment', run, path, body, idempotencyKey: run + path }));
+  const judged = (some) =>
+    kindsOf(checkPayments([...some, { kind: 'marked', run: 'order-1' }], { network: {} }));
+  expect(judged(payments)).toEqual([]);
+  expect(judged(payments.slice(0, -1))).toEqual(['paid-before-conflict']);
+});
+
 const orderWith = (manner: string, runs: object[], counts: Record<string, number>) => {
   const values = new Map(
     Object.entries(counts).map(([part, count]) => [`~/order/x/${part}`, `${count}`]),
