@@ -272,6 +272,7 @@ export {
   type RunMarks,
   type RunTotal,
 } from './http/invocations.ts';
+export { groupNodeOf, type RunGroup, type RunGroupList, runGroupList } from './http/run-groups.ts';
 export { argumentsLine } from './values/arguments-line.ts';
 export {
   keyBody,

@@ -18,6 +18,8 @@ import {
   latestInvocations,
   type RecordedResponse,
   recordedResponse,
+  type RunGroupList,
+  runGroupList,
 } from '@stormglass/contract';
 import {
   type ApiResult,
@@ -158,9 +160,9 @@ type TextFilter =
 export type InvocationQuery = PageQuery & { readonly [Name in TextFilter]?: string | undefined } & {
   readonly [Name in 'version' | 'minMs' | 'maxMs' | 'nodeMinMs']?: number | string | undefined;
 } & {
-  readonly [Name in 'pinned' | 'retried' | 'restarted' | 'wholeName' | 'wholeNumber']?:
-    | boolean
-    | undefined;
+  readonly [
+    Name in 'pinned' | 'retried' | 'dismissed' | 'restarted' | 'wholeName' | 'wholeNumber'
+  ]?: boolean | undefined;
 } & {
   readonly [Name in 'stale' | 'siblings' | 'lost-update' | 'write-skew' | 'repeated-request']?:
     | true
@@ -258,3 +260,35 @@ export const pinInvocation = (
   options?: RequestOptions,
 ): Promise<ApiResult<InvocationStatus>> =>
   client.request('PATCH', path(id), { ...options, schema: invocationStatus, body: { pinned } });
+
+/** Takes a failed run out of its group, or puts it back. */
+export const dismissInvocation = (
+  client: Client,
+  id: string,
+  dismissed: boolean,
+  options?: RequestOptions,
+): Promise<ApiResult<InvocationStatus>> =>
+  client.request('PATCH', path(id), { ...options, schema: invocationStatus, body: { dismissed } });
+
+/** The runs that wait with a prompt, or have failed and are neither retried nor dismissed, by cause. */
+export const listRunGroups = (
+  client: Client,
+  query: Pick<InvocationQuery, 'dag' | 'function' | 'limit'> = {},
+  options?: RequestOptions,
+): Promise<ApiResult<RunGroupList>> =>
+  client.request('GET', `/api/v1/invocations/groups${queryText(query)}`, {
+    ...options,
+    schema: runGroupList,
+  });
+
+/** One page of a group's runs, oldest first. */
+export const listRunsOfGroup = (
+  client: Client,
+  group: string,
+  query: PageQuery = {},
+  options?: RequestOptions,
+): Promise<ApiResult<InvocationPage>> =>
+  client.request('GET', `/api/v1/invocations/groups/${segmentOf(group)}${queryText(query)}`, {
+    ...options,
+    schema: invocationList,
+  });

@@ -171,6 +171,10 @@ export const invocationStatus = z.object({
   /** The DAG or function has been deleted; its name may have been reused. */
   deleted: z.boolean().optional(),
   pinned: z.boolean().optional(),
+  /** Somebody has taken this failed run out of its group. */
+  dismissed: z.boolean().optional(),
+  /** The id of its group, while it has failed or waits with a prompt, and nobody has settled it. */
+  group: z.string().optional(),
   /** The workers of all attempts; known once the invocation has ended. */
   workers: z.array(z.string()).optional(),
   /** In a list with `?with=marks`. */
@@ -178,7 +182,12 @@ export const invocationStatus = z.object({
 });
 export type InvocationStatus = z.infer<typeof invocationStatus>;
 
-export const invocationPatch = z.strictObject({ pinned: z.boolean() });
+export const invocationPatch = z
+  .strictObject({ pinned: z.boolean().optional(), dismissed: z.boolean().optional() })
+  .refine(({ pinned, dismissed }) => (pinned ?? dismissed) !== undefined, {
+    path: ['pinned'],
+    error: 'expected "pinned" or "dismissed"',
+  });
 
 export const historyStatus = z.object({
   /** Runs on disk. */

@@ -250,6 +250,7 @@ export function invocationRoutes(context: ServerContext): readonly Endpoint[] {
       problems: ['invocation-not-found'],
       handle: (input, { pinned }) =>
         withRun(context, input, async (run) => {
+          if (pinned === undefined) return refuse(problemFor('invalid-request', 'Send "pinned".'));
           if (!history.isRecording) return refuse(problemFor('invalid-request', NO_HISTORY));
           if (!pinned) await runs.pin(run.id, false);
           else if (!(await runs.pinIfRoom(run.id))) return refuseFailure(boundReached('pins'));

@@ -1,0 +1,41 @@
+/**
+ * The runs that somebody has to settle, grouped by cause (docs/history.md#to-do).
+ */
+import * as z from 'zod';
+
+const runGroup = z.object({
+  /** The same for all runs of one DAG or function, node and cause, also after a rename or a restart. */
+  id: z.string(),
+  status: z.enum(['suspended', 'failed']),
+  dag: z.string().optional(),
+  function: z.string().optional(),
+  deleted: z.boolean().optional(),
+  /** Its path without the numbers of items and rounds. Absent if the error names no node. */
+  node: z.string().optional(),
+  /** The prompt, or the error's `detail`. Where the errors differ, `…` stands for their numbers and ids. */
+  cause: z.string(),
+  runs: z.number(),
+  /** When its first and its last run started (ISO 8601). */
+  from: z.string(),
+  to: z.string(),
+});
+export type RunGroup = z.infer<typeof runGroup>;
+
+export const runGroupList = z.object({
+  /** Waits come first, then the groups with more runs. */
+  groups: z.array(runGroup),
+  /** The number of groups beyond `limit`. */
+  omitted: z.number(),
+  /** The runs of all groups. One that waits in several groups counts once. */
+  suspended: z.number(),
+  failed: z.number(),
+  /** The kept failed runs that have left their groups. */
+  retried: z.number(),
+  dismissed: z.number(),
+  /** False if the history has more than 500,000 failed runs. Only the newest are counted then. */
+  exact: z.boolean(),
+});
+export type RunGroupList = z.infer<typeof runGroupList>;
+
+/** The path of a call as its group has it: `all[2]/pay` becomes `all/pay`. */
+export const groupNodeOf = (path: string): string => path.replaceAll(/\[\d+\]/gu, '');
