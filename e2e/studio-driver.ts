@@ -352,7 +352,7 @@ export class StudioDriver {
   }
 
   #shownInvocation(): string | undefined {
-    const match = /\/r\/(?<id>[^/?#]+)/u.exec(this.page.url());
+    const match = /(?:\/r\/|[?&]run=)(?<id>[^/?#&]+)/u.exec(this.page.url());
     return match?.groups?.['id'];
   }
 

@@ -163,6 +163,8 @@ const TRIGGERS_BESIDE_CANVAS_MIN = 900;
 
 const STEPPABLE = /^\/[df]\/(?<name>[^/]+)(?:\/r\/(?<run>[^/]+))?\/?$/u;
 
+const RUN_PAGE = /^\/[df]\/[^/]+\/r\/(?<run>[^/]+)\/?$/u;
+
 function ServerScreens() {
   const mayChange = useMayChange();
   const [query] = useSearchParams();
@@ -293,10 +295,24 @@ function ServerScreens() {
           )}
         </Route>
       )}
-      <Route path="/f/:name/r/:run">
+      <Route path={RUN_PAGE}>
         {({ run }) => (
           <Region>
-            <RecordedRunScreen invocation={run} />
+            <RecordedRunScreen invocation={run ?? ''} />
+          </Region>
+        )}
+      </Route>
+      <Route path="/d/:name/runs">
+        {({ name }) => (
+          <Region>
+            <RunsScreen key={name} subject={{ kind: 'dag', name }} />
+          </Region>
+        )}
+      </Route>
+      <Route path="/f/:name/runs">
+        {({ name }) => (
+          <Region>
+            <RunsScreen key={name} subject={{ kind: 'function', name }} />
           </Region>
         )}
       </Route>

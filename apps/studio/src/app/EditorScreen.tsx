@@ -4,7 +4,7 @@
 import '@xyflow/react/dist/style.css';
 import { ReactFlowProvider } from '@xyflow/react';
 import { lazy, useEffect } from 'react';
-import { Link, Redirect, useRoute } from 'wouter';
+import { Link, Redirect } from 'wouter';
 import { useBackend } from '../base/backend/backend.ts';
 import { Button } from '../base/ui/Button.tsx';
 import { loadDialogWindow } from '../base/ui/Dialog.tsx';
@@ -28,8 +28,7 @@ import { loadPublishing, publishDraft } from './load-saving.ts';
 import { redoWithNote, undoWithNote } from './undo-with-note.ts';
 import { useExampleArguments } from './example-arguments.ts';
 import { usePageTitle } from '../base/ui/use-page-title.ts';
-import { usePastRun } from './past/use-past-run.ts';
-import { DELETED_ADDRESS, dagAddress, listedRunAddress } from '../base/address/addresses.ts';
+import { DELETED_ADDRESS, dagAddress } from '../base/address/addresses.ts';
 import { usePresenting } from '../base/page/use-presenting.ts';
 import messageStyles from '../base/ui/Message.module.css';
 import styles from './workspace/Workspace.module.css';
@@ -54,11 +53,6 @@ const ClusterStrip = lazy(async () => {
 
 const Saving = lazy(async () => {
   const [{ Saving: component }] = await Promise.all([import('./Saving.tsx'), loadPublishing()]);
-  return { default: component };
-});
-
-const PastRunScreen = lazy(async () => {
-  const { PastRunScreen: component } = await import('./past/PastRunScreen.tsx');
   return { default: component };
 });
 
@@ -139,14 +133,14 @@ function NotOpen({ name, phase }: NotOpenProps) {
   );
 }
 
-function Editor({ name }: { readonly name: string }) {
+export function EditorScreen({ name }: { readonly name: string }) {
   const backend = useBackend();
   const phase = useOpenDocument((open) => open.phase);
   const openName = useOpenDocument((open) => open.name);
   const presenting = usePresenting();
   usePageTitle(name);
   useReloadedFunctions();
-  useRunFromAddress();
+  useRunFromAddress(name);
   useExampleArguments(name);
   usePrefetchedEditor();
   useEffect(() => {
@@ -187,24 +181,4 @@ function Editor({ name }: { readonly name: string }) {
       </div>
     </ReactFlowProvider>
   );
-}
-
-/** The editor, or a read-only view if the run in the address used another graph or other code. */
-export function EditorScreen({ name }: { readonly name: string }) {
-  const invocation = useRoute('/d/:dag/r/:run')[1]?.run;
-  const decision = usePastRun(invocation, name);
-  if (decision === undefined) return <NotOpen name={name} phase={{ status: 'loading' }} />;
-  const { run, isPast } = decision;
-  // An open DAG may have been renamed since the run was asked for.
-  if (
-    decision.requestedAs === name &&
-    run !== undefined &&
-    run.record.invocation === invocation &&
-    run.record.dag !== name &&
-    // The server does not hear of the rename of a DAG that is not published.
-    (isPast || run.record.dagVersion !== 0)
-  ) {
-    return <Redirect replace to={listedRunAddress(run.record) + location.search} />;
-  }
-  return isPast && run !== undefined ? <PastRunScreen run={run} /> : <Editor name={name} />;
 }

@@ -1,17 +1,14 @@
-/** Keeps the shown invocation equal to what the address says. Used once, by the screen of a DAG. */
+/** Keeps the shown invocation equal to what the address says. Used once, by the editor. */
 import { useEffect } from 'react';
-import { useRoute } from 'wouter';
+import { useAddressQuery } from '../base/address/use-address-query.ts';
 import { useBackend } from '../base/backend/backend.ts';
 import { runStoreOf } from '../base/backend/run-store.ts';
 import { ownRun } from '../base/run/form/own-run.ts';
 
-export function useRunFromAddress(): void {
+export function useRunFromAddress(dag: string): void {
   const backend = useBackend();
-  const [isRun, run] = useRoute('/d/:dag/r/:invocation');
-  const [isDag, document] = useRoute('/d/:dag/*?');
-  const dag = isRun ? run.dag : isDag ? document.dag : undefined;
-  const invocation = isRun ? run.invocation : undefined;
+  const { run } = useAddressQuery();
   useEffect(() => {
-    runStoreOf(backend).show(dag, invocation, ownRun());
-  }, [backend, dag, invocation]);
+    runStoreOf(backend).show(dag, run, ownRun());
+  }, [backend, dag, run]);
 }

@@ -26,7 +26,7 @@ export function PastRunScreen({ run }: { readonly run: PastRun }) {
         tabs={
           <SubjectTabs
             subject={subjectOf(record)}
-            current="Edit"
+            current="Runs"
             invocation={invocation}
             absence={record.deleted === true ? 'deleted' : undefined}
           />

@@ -83,7 +83,7 @@ function Versions<T extends Definition>({ of, name }: VersionsProps<T>) {
       tabs={
         <SubjectTabs
           subject={{ kind: of.kind, name }}
-          current="Versions"
+          current="Changes"
           editedIn={query['dag']}
           absence={isDeleted ? 'deleted' : undefined}
         />

@@ -22,6 +22,11 @@ export const liveAddress = (dag: DagName): string => `${dagAddress(dag)}/live`;
 /** The editor with the dialog of the DAG's settings open. */
 export const dagSettingsAddress = (dag: DagName): string => `${dagAddress(dag)}?open=settings`;
 
+/** Edit, with a run on its canvas if one is named. */
+export const editAddress = (dag: DagName, run?: InvocationId, query: Query = {}): string =>
+  dagAddress(dag) + queryText({ run, ...query });
+
+/** The page of a DAG's run. */
 export const runAddress = (dag: DagName, invocation: InvocationId): string =>
   `${dagAddress(dag)}/r/${encodeURIComponent(invocation)}`;
 
@@ -41,7 +46,7 @@ export function listedRunAddress(run: ListedRun, query: Query = {}): string {
   return `${subjectAddress(subjectOf(run))}/r/${encodeURIComponent(run.invocation)}${queryText(query)}`;
 }
 
-/** The DAG or function that the second level of the top bar is about. */
+/** The DAG or function that the top bar is about. */
 export interface Subject {
   readonly kind: 'dag' | 'function';
   readonly name: string;
@@ -74,8 +79,12 @@ export function codeAddress(
   return page + queryText({ node, ...place });
 }
 
-/** Step at the newest run, whichever that is when the address is opened. */
-export const newestStepAddress = (subject: Subject): string => `${subjectAddress(subject)}?t=live`;
+/** The tab *Runs* of a DAG or a function. */
+export const subjectRunsAddress = (subject: Subject): string => `${subjectAddress(subject)}/runs`;
+
+/** A run's page with its events open. */
+export const runEventsAddress = (run: ListedRun): string =>
+  listedRunAddress(run, { open: 'events' });
 
 /** The Lab with a DAG as this browser has it, unsaved changes included. */
 export const dagLabAddress = (dag: DagName): string => `/lab${queryText({ dag })}`;

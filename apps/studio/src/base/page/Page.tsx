@@ -12,7 +12,7 @@ interface PageProps {
   readonly title: string;
   readonly section?: Section['title'];
   /** The DAG or function that the page is about, with its tabs and buttons; absent for server-wide pages. */
-  readonly subject?: string;
+  readonly subject?: string | undefined;
   readonly tabs?: ReactNode;
   readonly actions?: ReactNode;
   /** The content has the page's heading. */

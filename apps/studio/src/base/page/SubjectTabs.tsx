@@ -1,16 +1,15 @@
-/** The second level of the top bar for a DAG or a function: its tabs, and the way to the Lab. */
+/** The tabs of a DAG or a function in the top bar, and the way to the Lab. */
 import { FlaskConical, Split } from 'lucide-react';
 import { Link } from 'wouter';
 import {
-  dagAddress,
   dagLabAddress,
+  editAddress,
   functionAddress,
-  listedRunAddress,
   liveAddress,
-  newestStepAddress,
   racesAddress,
   runLabAddress,
   type Subject,
+  subjectRunsAddress,
   triggersAddress,
   versionsAddress,
 } from '../address/addresses.ts';
@@ -18,10 +17,11 @@ import { useMayChange } from '../backend/use-rights.ts';
 import { barTabs } from '../bar/Bar.tsx';
 import { BarLink, LongLabel } from './TopBar.tsx';
 
-interface SubjectTabsProps {
+export interface SubjectTabsProps {
   readonly subject: Subject;
-  readonly current: 'Code' | 'Edit' | 'Live' | 'Step' | 'Triggers' | 'Versions';
-  /** The run that is shown. Without one, Step takes the newest. */
+  /** A run's page and Step belong to `Runs`. */
+  readonly current: 'Code' | 'Edit' | 'Live' | 'Runs' | 'Triggers' | 'Changes';
+  /** The run that is shown. Edit opens with it. */
   readonly invocation?: string | undefined;
   /** The DAG from whose editor a function's page was opened. */
   readonly editedIn?: string | undefined;
@@ -32,37 +32,26 @@ interface SubjectTabsProps {
 function tabsOf(props: SubjectTabsProps, mayChange: boolean) {
   const { subject, current, invocation, editedIn, absence } = props;
   const { kind, name } = subject;
-  const run = invocation === undefined ? undefined : { [kind]: name, invocation };
   const dag = kind === 'dag' ? name : editedIn;
-  const step = run ? listedRunAddress(run, { t: 'live' }) : newestStepAddress(subject);
-  const edit = run ? listedRunAddress(run) : dag && dagAddress(dag);
-  const editTitle = dag === undefined ? 'Run' : mayChange ? 'Edit' : 'View';
-  return [
-    ...(kind === 'function'
-      ? [{ id: 'Code', title: 'Code', href: absence ? undefined : functionAddress(name) }]
-      : []),
-    ...(edit === undefined
-      ? []
-      : [{ id: 'Edit', title: editTitle, href: run || absence !== 'deleted' ? edit : undefined }]),
-    ...(kind === 'dag'
-      ? [{ id: 'Live', title: 'Live', href: absence ? undefined : liveAddress(name) }]
-      : []),
-    { id: 'Step', title: 'Step', href: run || absence === undefined ? step : undefined },
-    {
-      id: 'Triggers',
-      title: 'Triggers',
-      href: absence ? undefined : triggersAddress(subject, { dag: editedIn }),
-    },
-    {
-      id: 'Versions',
-      title: 'Versions',
-      href: absence && current !== 'Versions' ? undefined : versionsAddress(kind, name),
-    },
-  ];
+  const tabs = {
+    ...(kind === 'function' && { Code: !absence && functionAddress(name) }),
+    ...(dag !== undefined && {
+      Edit: (absence !== 'deleted' || kind !== 'dag') && editAddress(dag, invocation),
+    }),
+    ...(kind === 'dag' && { Live: !absence && liveAddress(name) }),
+    Runs: subjectRunsAddress(subject),
+    Triggers: !absence && triggersAddress(subject, { dag: editedIn }),
+    Changes: (!absence || current === 'Changes') && versionsAddress(kind, name),
+  };
+  return Object.entries(tabs).map(([id, href]) => ({
+    id,
+    title: id === 'Edit' && !mayChange ? 'View' : id,
+    href: href || undefined,
+  }));
 }
 
 export function SubjectTabs(props: SubjectTabsProps) {
-  const { subject, current, absence } = props;
+  const { subject, current, invocation, absence } = props;
   const hint =
     absence === 'deleted'
       ? `${subject.name} has been deleted. It can be restored from the start page`
@@ -80,8 +69,10 @@ export function SubjectTabs(props: SubjectTabsProps) {
             href={href}
             data-tab={id}
             aria-current={id === current ? 'page' : undefined}
-            // The current tab must not forget the position in its screen.
-            onClick={(event) => id === current && event.preventDefault()}
+            // The current tab must not forget the position in its screen. From a run it leads to the list.
+            onClick={(event) =>
+              id === current && !(id === 'Runs' && invocation) && event.preventDefault()
+            }
           >
             {title}
           </Link>
@@ -97,7 +88,7 @@ export function ToLab(props: { readonly dag: string } | { readonly invocation: s
   return (
     <BarLink href={isDag ? dagLabAddress(props.dag) : runLabAddress(props.invocation)}>
       <FlaskConical size={16} aria-hidden />
-      <LongLabel>{isDag ? 'Open in the Lab' : 'Replay in the Lab'}</LongLabel>
+      <LongLabel>Open in the Lab</LongLabel>
     </BarLink>
   );
 }

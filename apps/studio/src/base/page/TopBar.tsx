@@ -42,7 +42,7 @@ interface TopBarProps {
   /** The name of what is open. A string becomes the page's heading. An element must contain its own. */
   readonly title?: ReactNode;
   readonly tabs?: ReactNode;
-  readonly entries?: ScreenEntries;
+  readonly entries?: ScreenEntries | undefined;
   /** Replaces the state of the connection. */
   readonly badge?: ReactNode;
   /** The buttons of this screen. Without a title they join the first level. */

@@ -5,6 +5,8 @@ import { Button } from '../../base/ui/Button.tsx';
 import { Notice } from '../../base/ui/Notice.tsx';
 import { ListEnd } from '../../base/page/ListEnd.tsx';
 import { NewerButton } from '../../base/page/NewerButton.tsx';
+import type { Subject } from '../../base/address/addresses.ts';
+import { SubjectTabs } from '../../base/page/SubjectTabs.tsx';
 import { Page } from '../../base/page/Page.tsx';
 import {
   type AddressQuery,
@@ -53,10 +55,14 @@ function Total({ shown, filters, cursor }: TotalProps) {
   return totalText(shown, value?.total);
 }
 
-export function RunsScreen() {
+/** With a `subject` it is that DAG's or function's tab *Runs*. */
+export function RunsScreen({ subject }: { readonly subject?: Subject }) {
   const backend = useBackend();
   const filters = Object.fromEntries(
-    Object.entries(useAddressQuery()).filter(([name]) => filterNames.includes(name)),
+    Object.entries({
+      ...useAddressQuery(),
+      ...(subject && { [subject.kind]: subject.name }),
+    }).filter(([name]) => filterNames.includes(name)),
   );
   const isFiltered = Object.keys(filters).length > 0;
   const {
@@ -81,7 +87,12 @@ export function RunsScreen() {
   ].some((name) => name in filters);
   const history = newest?.history;
   return (
-    <Page title="Runs" section="Runs">
+    <Page
+      title="Runs"
+      section="Runs"
+      subject={subject?.name}
+      tabs={subject && <SubjectTabs subject={subject} current="Runs" />}
+    >
       <RunFilters filters={filters} />
       <div className={page['line']}>
         <p role="status" className={page['heading']}>

@@ -104,7 +104,7 @@ const StepBar = memo(({ kind, name, invocation, isDeleted, link }: StepBarProps)
     tabs={
       <SubjectTabs
         subject={{ kind, name }}
-        current="Step"
+        current="Runs"
         invocation={invocation}
         absence={isDeleted ? 'deleted' : undefined}
       />

@@ -18,7 +18,8 @@ import { argumentFieldsOf, type FieldErrors } from './invocation-form.ts';
 import { countText } from '../../text/format-amount.ts';
 import { levelWords } from '../../text/levels.ts';
 import { ProblemNote } from '../result/ProblemNote.tsx';
-import { outerDagsQuery, runAddress } from '../../address/addresses.ts';
+import { editAddress } from '../../address/addresses.ts';
+import { useAddressQuery } from '../../address/use-address-query.ts';
 import {
   changeForm,
   formOf,
@@ -68,6 +69,7 @@ function RunForm({ dag, functions, isDraft, prepare, children }: RunBarProps) {
   const backend = useBackend();
   const { name } = dag;
   const [, navigate] = useLocation();
+  const { from } = useAddressQuery();
   const form = useStore(runFormStore, (forms) => forms.get(name)) ?? formOf(name);
   const fields = useMemo(() => argumentFieldsOf(dag, functions), [dag, functions]);
   const [errors, setErrors] = useState<FieldErrors>(NO_ERRORS);
@@ -102,8 +104,7 @@ function RunForm({ dag, functions, isDraft, prepare, children }: RunBarProps) {
       prepare,
     });
     setIsStarting(false);
-    if (start.status === 'started')
-      navigate(runAddress(start.dag, start.invocation) + outerDagsQuery());
+    if (start.status === 'started') navigate(editAddress(start.dag, start.invocation, { from }));
     else if (start.status === 'refused') setProblem(start.problem);
     else if (start.status === 'incomplete') {
       setErrors(start.errors);

@@ -5,16 +5,16 @@
 import type { InvocationId } from '@stormglass/core';
 import { useEffect, useEffectEvent, useState } from 'react';
 import { useSearchParams } from 'wouter';
-import { type Backend, useBackend } from '../../base/backend/backend.ts';
-import { placeNodes } from '../../author/canvas/layout/tidy.ts';
-import { documentStore } from '../../base/document/document-store.ts';
-import { hasDraft, openDocument } from '../../base/document/open-document.ts';
-import { functionStoreOf, loadFunctions, sameCode } from '../../base/document/function-store.ts';
-import { fromDagBody, sameDocument } from '../../base/document/document.ts';
-import { hasChanges, readStored } from '../../base/document/stored-document.ts';
-import { currentDocument } from '../../base/document/undo-history.ts';
-import { ownRun } from '../../base/run/form/own-run.ts';
-import { loadPastRun, type PastRun, versionsBehind } from '../../base/backend/past-run.ts';
+import { type Backend, useBackend } from '../base/backend/backend.ts';
+import { placeNodes } from '../author/canvas/layout/tidy.ts';
+import { documentStore } from '../base/document/document-store.ts';
+import { hasDraft, openDocument } from '../base/document/open-document.ts';
+import { functionStoreOf, loadFunctions, sameCode } from '../base/document/function-store.ts';
+import { fromDagBody, sameDocument } from '../base/document/document.ts';
+import { hasChanges, readStored } from '../base/document/stored-document.ts';
+import { currentDocument } from '../base/document/undo-history.ts';
+import { ownRun } from '../base/run/form/own-run.ts';
+import { loadPastRun, type PastRun, versionsBehind } from '../base/backend/past-run.ts';
 
 function ranEditorsDraft(backend: Backend, { record, program }: PastRun): boolean {
   const { drafts } = functionStoreOf(backend).getState();
