@@ -109,6 +109,8 @@ async function callEveryRoute(client: sdk.Client, secret: string): Promise<void>
 
   const { invocation } = await sdk.unwrap(sdk.invokeDag(client, 'f'));
   await sdk.pinInvocation(client, invocation, true);
+  await sdk.dismissInvocation(client, invocation, false);
+  await sdk.listRunsOfGroup(client, 'g');
   await sdk.putDag(client, 'waiting', { nodes: [{ id: 'w', wait: {} }] });
   const waiting = await sdk.unwrap(sdk.invokeDagUntilWait(client, 'waiting'));
   await sdk.resumeInvocation(client, waiting.invocation, 'w', true);
@@ -145,6 +147,7 @@ async function callEveryRoute(client: sdk.Client, secret: string): Promise<void>
     sdk.listDeleted,
     sdk.listInvocations,
     sdk.listLatestInvocations,
+    sdk.listRunGroups,
     sdk.listKeys,
     sdk.listExamples,
     sdk.listSpaces,

@@ -200,3 +200,6 @@ export {
 } from './triggers/path-pattern.ts';
 export { parseRequestPath } from './triggers/request-path.ts';
 export { triggerNotFound } from './triggers/triggers.ts';
+export type { CountedGroup } from './directory/run-groups.ts';
+export type { FailedMember, FailurePage } from './ports/run-history.ts';
+export { groupIdOf, membersOf } from './protocol/run-groups.ts';

@@ -124,7 +124,7 @@ export class Retries {
   async #sweep(): Promise<void> {
     const { invocations, history } = this.#deps;
     const { retries } = invocations.accepted.store;
-    for await (const page of retries.retried()) {
+    for await (const page of retries.ids.pages()) {
       const reader = history.reader();
       if (reader === undefined || invocations.scope.signal.aborted) return;
       const known = new Set(await reader.known([...page, ...page.map(retryIdOf)]));
@@ -135,7 +135,7 @@ export class Retries {
           (await invocations.isUnfinished(newest)) || invocations.find(newest) !== undefined;
         if (!isInUse) unused.push(id);
       }
-      if (unused.length > 0) await retries.remove(unused);
+      if (unused.length > 0) await retries.ids.remove(unused);
     }
   }
 }

@@ -3,6 +3,7 @@
  * in the history.
  */
 import type { RunMarks, RunTotal } from '@stormglass/contract';
+import type { ControlCluster } from '../ports/cluster.ts';
 import type { ControlPorts } from '../ports/ports.ts';
 import { needsEvents, newestFirst, type RunFilter } from '../ports/run-filter.ts';
 import {
@@ -25,8 +26,10 @@ import type { EventLog } from '../log/event-log.ts';
 import { RECORDS } from '../tables/all-tables.ts';
 import type { InvocationService } from '../runs/invocation-service.ts';
 import { runOf, statusOf, type InvocationRecord } from '../runs/invocation-record.ts';
+import { Dismissals } from './dismissals.ts';
 import type { RemoteRuns } from './remote-runs.ts';
 import { pastRunOf } from './rerun.ts';
+import { RunGroups } from './run-groups.ts';
 
 const EARLY_PIN_PREFIX = RECORDS.earlyPins.prefix;
 /** The latest run of a DAG is looked for among this many of the newest suspended runs. */
@@ -35,6 +38,7 @@ const RECENT_SUSPENDED_MAX = 500;
 const DELIVERY_PAUSES_MS = [5, 10, 20, 40, 80, 160, 320, 640, 1_000];
 
 export interface RunDirectoryDependencies {
+  readonly cluster: ControlCluster;
   readonly invocations: InvocationService;
   readonly catalog: Catalog;
   /** On the controller of a cluster, for `main`. */
@@ -52,6 +56,8 @@ export interface RunDirectoryDependencies {
 }
 
 export class RunDirectory {
+  readonly groups: RunGroups;
+  readonly dismissals: Dismissals;
   readonly #inTurn = oneAtATime();
   readonly #deps: RunDirectoryDependencies;
   /** Invocations pinned while running. The history pins them when they end. */
@@ -59,6 +65,19 @@ export class RunDirectory {
 
   constructor(deps: RunDirectoryDependencies) {
     this.#deps = deps;
+    const { cluster, history, invocations, turns } = deps;
+    const find = (id: InvocationId) => this.find(id);
+    this.dismissals = new Dismissals(
+      cluster,
+      history,
+      async (id) => (await find(id)) !== undefined,
+    );
+    this.groups = new RunGroups({
+      ...{ history, turns, find },
+      store: invocations.accepted.store,
+      dismissals: this.dismissals,
+      recentFailures: () => this.#inMemory({ targets: [], status: ['failed'] }, Infinity),
+    });
   }
 
   /** Call at start-up, after the accepted invocations have been recovered. */
@@ -150,7 +169,7 @@ export class RunDirectory {
     const resumed = run === undefined ? invocations.find(id) : undefined;
     if (resumed !== undefined) run = runOf(resumed);
     run ??= (await history.find(id)) ?? (await invocations.waits.find(id));
-    return run && this.#withRetry(this.#withEarlyPin(run));
+    return run && this.#withSettlement(this.#withEarlyPin(run));
   }
 
   /**
@@ -172,23 +191,30 @@ export class RunDirectory {
   }
 
   /** A run can be shown while the store is out of reach. A retry reads the link again before it starts. */
-  async #withRetry(run: RunRecord): Promise<RunRecord> {
-    const { retries } = this.#deps.invocations.accepted.store;
-    const retriedBy = hasRunFailed(run) && (await retries.retryOf(run.id).catch(ignoreRefusal));
-    return typeof retriedBy === 'string' ? { ...run, retriedBy } : run;
+  async #withSettlement(run: RunRecord): Promise<RunRecord> {
+    if (!hasRunFailed(run)) return run;
+    const [retriedBy, dismissal] = await Promise.all([
+      this.#deps.invocations.accepted.store.retries.retryOf(run.id).catch(ignoreRefusal),
+      this.dismissals.ids.load(run.id).catch(ignoreRefusal),
+    ]);
+    return { ...run, ...(retriedBy && { retriedBy }), ...(dismissal && { isDismissed: true }) };
   }
 
-  async #withRetriedRuns(filter: RunFilter): Promise<RunFilter> {
-    if (filter.retried === undefined) return filter;
-    const retriedRuns = new Set<InvocationId>();
-    for await (const page of this.#deps.invocations.accepted.store.retries.retried())
-      for (const id of page) retriedRuns.add(id);
-    const status = filter.status ?? (filter.retried ? ['failed', 'cancelled'] : undefined);
-    return { ...filter, status, retriedRuns };
+  async #withSettledRuns(filter: RunFilter): Promise<RunFilter> {
+    const { retried, dismissed } = filter;
+    if ((retried ?? dismissed) === undefined) return filter;
+    const { retries } = this.#deps.invocations.accepted.store;
+    const isSettled = retried === true || dismissed === true;
+    return {
+      ...filter,
+      status: filter.status ?? (isSettled ? ['failed', 'cancelled'] : undefined),
+      retriedRuns: retried === undefined ? undefined : await retries.ids.all(),
+      dismissedRuns: dismissed === undefined ? undefined : await this.dismissals.ids.all(),
+    };
   }
 
   async list(asked: RunFilter, limit: number): Promise<RunPage> {
-    const filter = await this.#withRetriedRuns(asked);
+    const filter = await this.#withSettledRuns(asked);
     const recent = (await this.#inMemory(filter, limit + 1)).map(listed);
     const suspended = await this.#suspended(filter, limit + 1);
     const recorded = (await this.#deps.history.reader()?.list(filter, limit)) ?? {
@@ -203,8 +229,7 @@ export class RunDirectory {
       .filter(({ ordinal }) => ordinal >= reached)
       .toSorted(newestFirst);
     const page = all.slice(0, limit);
-    const runs =
-      filter.retried === false ? page : await Promise.all(page.map((run) => this.#withRetry(run)));
+    const runs = await Promise.all(page.map((run) => this.#withSettlement(run)));
     return { runs, reached: all.length > limit ? (runs.at(-1)?.ordinal ?? 0) : reached };
   }
 
@@ -224,8 +249,9 @@ export class RunDirectory {
   }
 
   async #countSuspended(filter: RunFilter): Promise<RunTotal> {
-    const { status, targets, retried, retriedRuns: _retriedRuns, ...others } = filter;
-    if (retried === true) return { runs: 0, exact: true };
+    const { retriedRuns: _retriedRuns, dismissedRuns: _dismissedRuns, ...asked } = filter;
+    const { status, targets, retried, dismissed, ...others } = asked;
+    if (retried === true || dismissed === true) return { runs: 0, exact: true };
     const isAll = targets.length === 0 && Object.values(others).every((one) => one === undefined);
     if (isAll && status?.includes('suspended') !== false)
       return { runs: await this.#deps.invocations.waits.countAll(), exact: true };
@@ -234,7 +260,7 @@ export class RunDirectory {
   }
 
   async count(asked: RunFilter): Promise<RunTotal> {
-    const filter = await this.#withRetriedRuns(asked);
+    const filter = await this.#withSettledRuns(asked);
     const ids = (await this.#inMemory(filter, Infinity)).map(({ id }) => id);
     const total = await this.#deps.history.reader()?.count(filter, ids);
     const { runs, exact } = total ?? { runs: ids.length, exact: true };

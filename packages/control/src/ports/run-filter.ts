@@ -49,6 +49,9 @@ export interface RunFilter extends Boundaries {
   readonly retried?: boolean | undefined;
   /** With `retried`: all runs that have a retry, which their records do not tell. */
   readonly retriedRuns?: ReadonlySet<string> | undefined;
+  readonly dismissed?: boolean | undefined;
+  /** With `dismissed`, likewise. */
+  readonly dismissedRuns?: ReadonlySet<string> | undefined;
   readonly restarted?: boolean | undefined;
   readonly stale?: true | undefined;
   readonly siblings?: true | undefined;

@@ -5,6 +5,7 @@ import type { EventKind, HeldBefore, RunMarks, RunTotal } from '@stormglass/cont
 import { copyOfText, type InvocationId } from '@stormglass/core';
 import type { ClosedRuns } from '../protocol/closed-batches.ts';
 import type { Program } from '../protocol/program.ts';
+import type { Member } from '../protocol/run-groups.ts';
 import type { RunRecord } from '../protocol/run-record.ts';
 import type { RunFilter } from './run-filter.ts';
 
@@ -45,6 +46,19 @@ export interface TraceText<Text = string> {
   readonly othersOmitted?: boolean | undefined;
 }
 
+export interface FailedMember extends Member {
+  /** The history forgets the run with this block. */
+  readonly block: number;
+}
+
+export interface FailurePage {
+  readonly runs: readonly FailedMember[];
+  readonly lastBlock: number;
+  readonly oldestBlock: number;
+  /** Only on the page that reaches the newest block: the failed runs that only a pin keeps. */
+  readonly pinned?: readonly Member[];
+}
+
 /** Each query rejects with a `StoreRefusal` if the history cannot be read. */
 export interface RunQueries {
   /** Those of the ids whose runs are recorded. */
@@ -52,6 +66,8 @@ export interface RunQueries {
   readonly list: (filter: RunFilter, limit: number) => Promise<RunPage>;
   /** @param others matching runs that count too, and may be recorded as well */
   readonly count: (filter: RunFilter, others: readonly InvocationId[]) => Promise<RunTotal>;
+  /** The failed runs of the next blocks after this one. */
+  readonly failures: (afterBlock: number) => Promise<FailurePage>;
   readonly latest: (dags: readonly string[]) => Promise<LatestRuns>;
   readonly programs: () => Promise<readonly Program[]>;
   readonly marks: (

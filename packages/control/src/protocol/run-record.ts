@@ -58,8 +58,9 @@ export interface RunRecord {
   /** JSON text in pieces. Large values are pieces of their own, because joining copies them. */
   readonly output: readonly string[];
   readonly session: string;
-  /** These two are not stored in the record. */
+  /** These three are not stored in the record. */
   readonly retriedBy?: InvocationId | undefined;
+  readonly isDismissed?: boolean | undefined;
   readonly isPinned?: boolean | undefined;
   /** Only until the run ends, and so not stored. */
   readonly retry?: Retry | undefined;

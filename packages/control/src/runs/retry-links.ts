@@ -4,23 +4,22 @@
  */
 import { utf8ToBytes } from '@noble/hashes/utils.js';
 import type { InvocationId } from '@stormglass/core';
-import { noteIdOf, type Store, type StoreEntry } from '@stormglass/runtime';
+import { noteIdOf, type StoreEntry } from '@stormglass/runtime';
 import type { ControlCluster } from '../ports/cluster.ts';
 import { RECORDS } from '../tables/all-tables.ts';
+import { StoredIds } from './stored-ids.ts';
 
 const PREFIX = RECORDS.retried.prefix;
-const PAGE = 5_000;
-/** A longer text is no id, and no key of the store either. */
-const ID_LENGTH_MAX = 100;
 
 /** A run can have only this one retry, whoever asks for it and however often. */
 export const retryIdOf = (failed: InvocationId): InvocationId => noteIdOf(`retry of ${failed}`);
 
 export class RetryLinks {
-  readonly #cluster: ControlCluster;
+  /** Of the retried runs. */
+  readonly ids: StoredIds;
 
   constructor(cluster: ControlCluster) {
-    this.#cluster = cluster;
+    this.ids = new StoredIds(cluster, PREFIX);
   }
 
   entryOf(failed: InvocationId): StoreEntry {
@@ -29,7 +28,7 @@ export class RetryLinks {
 
   /** `undefined` unless the run has been retried. */
   async retryOf(id: InvocationId): Promise<InvocationId | undefined> {
-    const bytes = id.length > ID_LENGTH_MAX ? undefined : await this.#store.load(PREFIX + id);
+    const bytes = await this.ids.load(id);
     return bytes && String.fromCodePoint(...bytes);
   }
 
@@ -41,28 +40,9 @@ export class RetryLinks {
     return family;
   }
 
-  /** The ids of all retried runs, in pages. */
-  async *retried(): AsyncGenerator<readonly InvocationId[]> {
-    const { turns } = this.#cluster.ports;
-    for (let after: string | undefined; ;) {
-      const page = await this.#store.scan({
-        prefix: PREFIX,
-        after,
-        limit: PAGE,
-        isKnown: () => true,
-      });
-      if (page.length === 0) return;
-      yield page.map(({ key }) => key.slice(PREFIX.length));
-      after = page.at(-1)?.key;
-      if (turns.isSliceOver()) await turns.nextTurn();
-    }
-  }
-
-  remove(ids: readonly InvocationId[]): Promise<void> {
-    return this.#store.remove(ids.map((id) => PREFIX + id));
-  }
-
-  get #store(): Store {
-    return this.#cluster.ownStore;
+  /** Call when a write of these entries has ended. */
+  onWritten(entries: readonly StoreEntry[]): void {
+    for (const { key } of entries)
+      if (key.startsWith(PREFIX)) this.ids.onWritten(key.slice(PREFIX.length));
   }
 }

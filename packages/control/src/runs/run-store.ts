@@ -86,6 +86,18 @@ export class RunStore {
 
   /** Replaces the records of `before` by those of `after`. Resolves when that is durable. */
   write(before: Run, after: Run | undefined, write: Write): Promise<void> {
+    const onWritten = (): void => {
+      for (const run of [before, after])
+        if (run?.state.status === 'suspended' && isWaitingRun(run.saved))
+          this.suspended.onWritten(run.saved);
+      if (write.type === 'record') this.retries.onWritten(write.entries ?? []);
+    };
+    const written = this.#write(before, after, write);
+    written.then(onWritten, onWritten);
+    return written;
+  }
+
+  #write(before: Run, after: Run | undefined, write: Write): Promise<void> {
     if (after === undefined || write.type === 'removal') return this.#remove(before.saved);
     const { saved, state } = after;
     const { id } = saved;

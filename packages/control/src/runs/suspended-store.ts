@@ -1,8 +1,9 @@
 /**
- * The records of suspended runs, with indexes by due time, by node and for lists. No run is in memory.
+ * The records of suspended runs, with indexes by due time, by node and for lists. No run is in memory,
+ * but for the groups of those with a prompt, once somebody asks for them.
  */
 import { utf8ToBytes } from '@noble/hashes/utils.js';
-import { type InvocationId, type NodeId, topNodeOf } from '@stormglass/core';
+import { type InvocationId, type NodeId, oneAtATime, topNodeOf } from '@stormglass/core';
 import { type Codec, type Store, type StoreEntry, waitsIn } from '@stormglass/runtime';
 import type * as z from 'zod';
 import type { ControlCluster } from '../ports/cluster.ts';
@@ -15,6 +16,7 @@ import {
   type WaitingRun,
 } from '../protocol/accepted-records.ts';
 import { parseProgram } from '../protocol/program.ts';
+import { type Member, membersOf } from '../protocol/run-groups.ts';
 import { listed, parseRuns, type RunRecord, runText } from '../protocol/run-record.ts';
 import { RECORDS } from '../tables/all-tables.ts';
 import { progressOf } from './waiting-record.ts';
@@ -29,6 +31,8 @@ const PAGE = 500;
 const SEARCHED_MAX = 20_000;
 /** A count reads an index entry of each run, so it is kept longer as it grows: ten seconds for 100,000. */
 const COUNT_KEPT_MS_PER_RUN = 0.1;
+/** After this many changes without a question, reading all runs anew is no dearer. */
+const CHANGED_MAX = 20_000;
 
 export const MARK = Uint8Array.of(1);
 
@@ -67,6 +71,9 @@ export class SuspendedStore {
   readonly #listCodec: Codec<z.infer<typeof listedRun>>;
   /** The counts that are still fresh, by prefix. */
   readonly #counts = new Map<string, { readonly runs: number; readonly untilMs: number }>();
+  readonly #inTurn = oneAtATime();
+  /** By ordinal: the runs that wait with a prompt, and those whose records may have changed. */
+  #asking: { runs: Map<number, readonly Member[]>; changed: Set<number> } | undefined;
 
   constructor(cluster: ControlCluster) {
     this.#cluster = cluster;
@@ -115,6 +122,52 @@ export class SuspendedStore {
       const [dueMs, id = ''] = key.slice(DUE_PREFIX.length).split('/');
       return { key, id, dueMs: Number(dueMs), line: String.fromCodePoint(...bytes) };
     });
+  }
+
+  /** The run as a list has it. */
+  async listedAt(ordinal: number): Promise<RunRecord | undefined> {
+    const bytes = await this.#cluster.ownStore.load(listKeyOf(ordinal));
+    const row = bytes && this.#listCodec.decode(bytes);
+    const [run] = parseRuns(row?.run ?? '');
+    return row && run && { ...run, waits: JSON.parse(row.waits) };
+  }
+
+  /** Call when a write of the run's records has ended, even with a refusal: it may have taken effect. */
+  onWritten({ ordinal }: WaitingRun): void {
+    if ((this.#asking?.changed.add(ordinal).size ?? 0) > CHANGED_MAX) this.#asking = undefined;
+  }
+
+  /** Each run that waits with a prompt, in each of its groups. */
+  asking(): Promise<readonly (readonly Member[])[]> {
+    return this.#inTurn(() =>
+      this.#updateAsking().catch((error: unknown) => {
+        this.#asking = undefined;
+        throw error;
+      }),
+    );
+  }
+
+  async #updateAsking(): Promise<readonly (readonly Member[])[]> {
+    const isNew = this.#asking === undefined;
+    const { runs, changed } = (this.#asking ??= { runs: new Map(), changed: new Set<number>() });
+    const keep = (ordinal: number, run: RunRecord | undefined): void => {
+      const members = run === undefined ? [] : membersOf(run);
+      if (members.length > 0) runs.set(ordinal, members);
+      else runs.delete(ordinal);
+    };
+    for (let before = isNew ? undefined : 0; before !== 0;) {
+      const page = await this.list(before, () => true, PAGE);
+      for (const run of page.runs) keep(run.ordinal, run);
+      before = page.reached;
+    }
+    for (let left = Array.from(changed); left.length > 0; left = left.slice(PAGE)) {
+      const reads = left.slice(0, PAGE).map(async (ordinal) => {
+        changed.delete(ordinal);
+        keep(ordinal, await this.listedAt(ordinal));
+      });
+      await Promise.all(reads);
+    }
+    return [...runs.values()];
   }
 
   /** Up to `limit` matching runs with an ordinal below `before`, newest first. */

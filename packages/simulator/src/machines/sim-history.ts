@@ -118,6 +118,7 @@ export class SimRunHistory implements HistoryPort {
       reached: 0,
     }),
     count: notSimulated,
+    failures: notSimulated,
     latest: notSimulated,
     programs: notSimulated,
     marks: notSimulated,

@@ -111,6 +111,7 @@ export function makeHistoryService(settings: HistorySettings) {
       search(({ findRuns }) => findRuns(store, filter, limit)),
     count: (filter: RunFilter, counted: readonly InvocationId[]) =>
       search(({ countRuns }) => countRuns(store, filter, counted)),
+    failures: (after: number) => search(({ failuresAfter }) => failuresAfter(store, after)),
     latest: (dags: readonly string[]) => search(({ latestRuns }) => latestRuns(store, dags)),
     marks: (runs: readonly MarkedRun[]) => search(({ marksOfRuns }) => marksOfRuns(store, runs)),
     keyVersions: (query: KeyVersionsQuery) =>

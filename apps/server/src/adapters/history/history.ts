@@ -300,6 +300,7 @@ export class RunHistory implements HistoryPort {
         BirpcReturn<HistoryService>,
         | 'cachedStates'
         | 'count'
+        | 'failures'
         | 'find'
         | 'keyVersions'
         | 'known'

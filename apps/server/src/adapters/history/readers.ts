@@ -1,6 +1,7 @@
 /**
  * The part of the history's thread that is loaded after the start.
  */
+export { failuresAfter } from './failures.ts';
 export { countRuns, findRuns } from './find-runs.ts';
 export { readKeyVersions } from './key-versions.ts';
 export { latestRuns } from './latest-runs.ts';

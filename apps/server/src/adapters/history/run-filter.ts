@@ -9,6 +9,7 @@ export const hasRecordCondition = (filter: RunFilter): boolean =>
   filter.targets.length > 0 ||
   filter.restarted === true ||
   filter.retried === true ||
+  filter.dismissed === true ||
   (
     [
       'trigger',
@@ -62,6 +63,7 @@ export function recordMatcher(filter: RunFilter): (run: RunRecord) => boolean {
     (filter.worker?.some((worker) => run.workers.includes(worker)) ?? true) &&
     (filter.restarted === undefined || filter.restarted === run.attempts > 1) &&
     (filter.retried === undefined || filter.retried === filter.retriedRuns?.has(run.id)) &&
+    (filter.dismissed === undefined || filter.dismissed === filter.dismissedRuns?.has(run.id)) &&
     (argument?.isInArguments(run) ?? true) &&
     (result?.isInOutput(run) ?? true);
 }

@@ -1,9 +1,11 @@
 // A search finds what the list of runs shows.
+import { randomBytes } from 'node:crypto';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { makeTestApp } from '../../testkit/test-app.ts';
+import { startTestCluster } from '../../testkit/test-cluster.ts';
 
 describe.each(['on disk', 'in memory'])('runs %s', (where) => {
   async function start() {
@@ -99,4 +101,40 @@ describe.each(['on disk', 'in memory'])('runs %s', (where) => {
       second,
     ]);
   });
+});
+
+test('groups outlive a restart with their dismissals, and lose the runs that the history forgets', async () => {
+  const folder = await mkdtemp(join(tmpdir(), 'invocation-list-'));
+  onTestFinished(() => rm(folder, { recursive: true }));
+  const history = { path: join(folder, 'runs.db'), bytesMax: 1024 * 1024 };
+  let server = await makeTestApp({ history });
+  onTestFinished(() => server.app.close());
+  const api = async (method: Parameters<typeof server.send>[0], path: string, body?: unknown) =>
+    (await server.send(method, `/api/v1${path}`, body)).json();
+  await api('PUT', '/functions/f', { source: `export default (x) => { throw new Error('No') }` });
+  const fail = async (x = ''): Promise<string> =>
+    (await api('POST', '/functions/f/invocations', { arguments: { x } })).invocation;
+  const [dismissed, pinned] = [await fail(), await fail(), await fail()];
+  await api('PATCH', `/invocations/${dismissed}`, { dismissed: true });
+  await api('PATCH', `/invocations/${pinned}`, { pinned: true });
+  await api('PATCH', '/functions/f', { name: 'g' });
+  const before = await api('GET', '/invocations/groups');
+  expect(before).toMatchObject({ failed: 2, dismissed: 1, groups: [{ function: 'g', runs: 2 }] });
+
+  await server.app.close();
+  server = await makeTestApp({
+    history,
+    cluster: await startTestCluster({ restarts: server.cluster }),
+  });
+  expect(await api('GET', '/invocations/groups')).toEqual(before);
+  for (let run = 0; run < 20; run += 1) {
+    await fail(randomBytes(80_000).toString('base64'));
+    await api('GET', '/invocations/groups');
+  }
+  const kept = await api('GET', '/invocations?status=failed');
+  expect(kept.history.forgotten).toBeGreaterThan(2);
+  const { invocations } = await api('GET', `/invocations/groups/${before.groups[0].id}`);
+  expect(invocations).toEqual(kept.invocations.toReversed());
+  expect(invocations[0].invocation).toBe(pinned);
+  expect(await api('GET', '/invocations/groups')).toMatchObject({ failed: invocations.length });
 });

@@ -105,6 +105,7 @@ const listQuery = pageQuery.extend({
     ),
   pinned: z.stringbool().optional(),
   retried: z.stringbool().optional().describe('Runs that have a `retriedBy`, or that have none.'),
+  dismissed: z.stringbool().optional().describe('Runs that are `dismissed`, or that are not.'),
   restarted: z.stringbool().optional().describe('Runs with more than one attempt.'),
   stale: mark('Traced runs with a stale read.'),
   siblings: mark('Traced runs that read a register with siblings, or left one.'),
@@ -130,6 +131,14 @@ async function targetFilter(
   return [{ kind, ids: await definitions.deletedWithName(name, await runs.programsOf(kind)) }];
 }
 
+export const targetFilters = async (
+  context: ServerContext,
+  names: Readonly<Partial<Record<DefinitionKind, string | undefined>>>,
+): Promise<readonly TargetFilter[]> => [
+  ...(await targetFilter(context, 'dag', names.dag)),
+  ...(await targetFilter(context, 'function', names.function)),
+];
+
 export function invocationListRoute(context: ServerContext): Endpoint {
   const { catalog, history, runs } = context;
   return queryEndpoint({
@@ -152,10 +161,7 @@ export function invocationListRoute(context: ServerContext): Endpoint {
       { headers },
       { cursor, limit, dag, function: name, with: extras = [], ...rest },
     ) => {
-      const targets = [
-        ...(await targetFilter(context, 'dag', dag)),
-        ...(await targetFilter(context, 'function', name)),
-      ];
+      const targets = await targetFilters(context, { dag, function: name });
       const filter = {
         ...rest,
         status: rest.status ?? readableValues(headers, 'status', statuses),

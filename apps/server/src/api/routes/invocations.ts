@@ -36,6 +36,7 @@ import { functionDetailOf } from './functions.ts';
 import { invocationListRoute } from './invocation-list.ts';
 import { latestInvocationsRoute } from './latest-invocations.ts';
 import { resumeRoute } from './resume.ts';
+import { runGroupRoutes } from './run-groups.ts';
 import type { ServerContext } from './server-context.ts';
 
 const tag = 'Invocations';
@@ -208,11 +209,32 @@ async function sourcesOf({ dags, functions }: Catalog, run: RunRecord): Promise<
   };
 }
 
+async function changeRun(
+  { catalog, history, runs }: ServerContext,
+  run: RunRecord,
+  { pinned, dismissed }: z.infer<typeof invocationPatch>,
+): Promise<HttpAnswer> {
+  if (dismissed === true && run.status !== 'failed') {
+    const detail = `Only a run that has failed can be dismissed, and this one is "${run.status}".`;
+    return refuse(problemFor('invalid-request', detail));
+  }
+  if (pinned !== undefined) {
+    if (!history.isRecording) return refuse(problemFor('invalid-request', NO_HISTORY));
+    if (!pinned) await runs.pin(run.id, false);
+    else if (!(await runs.pinIfRoom(run.id))) return refuseFailure(boundReached('pins'));
+  }
+  if (dismissed !== undefined) await runs.dismissals.set(run.id, dismissed);
+  const isDismissed = (dismissed ?? run.isDismissed) === true || undefined;
+  const changed = { ...run, isPinned: pinned ?? run.isPinned, isDismissed };
+  return jsonText(200, await statusText(catalog, changed));
+}
+
 export function invocationRoutes(context: ServerContext): readonly Endpoint[] {
-  const { catalog, history, runs } = context;
+  const { catalog, runs } = context;
   return [
     invocationListRoute(context),
     latestInvocationsRoute(context),
+    ...runGroupRoutes(context),
     queryEndpoint({
       method: 'GET',
       path,
@@ -244,18 +266,11 @@ export function invocationRoutes(context: ServerContext): readonly Endpoint[] {
       method: 'PATCH',
       path,
       tag,
-      summary: 'Pin an invocation, so that the history forgets it last',
+      summary: 'Pin an invocation, so that the history forgets it last, or dismiss a failed one',
       body: invocationPatch,
       answers: { 200: { description: 'Its state after that.', schema: invocationStatus } },
       problems: ['invocation-not-found'],
-      handle: (input, { pinned }) =>
-        withRun(context, input, async (run) => {
-          if (pinned === undefined) return refuse(problemFor('invalid-request', 'Send "pinned".'));
-          if (!history.isRecording) return refuse(problemFor('invalid-request', NO_HISTORY));
-          if (!pinned) await runs.pin(run.id, false);
-          else if (!(await runs.pinIfRoom(run.id))) return refuseFailure(boundReached('pins'));
-          return jsonText(200, await statusText(catalog, { ...run, isPinned: pinned }));
-        }),
+      handle: (input, patch) => withRun(context, input, (run) => changeRun(context, run, patch)),
     }),
     endpoint({
       method: 'DELETE',

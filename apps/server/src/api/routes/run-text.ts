@@ -9,6 +9,7 @@ import {
 } from '@stormglass/contract';
 import {
   beginningOf,
+  groupIdOf,
   hasRunEnded,
   type Catalog,
   type Program,
@@ -82,6 +83,8 @@ export async function statusText(
     attempts: run.attempts,
     workers: hasEnded ? run.workers : undefined,
     pinned: run.isPinned === true,
+    dismissed: run.isDismissed,
+    group: groupIdOf(run),
     marks,
     session: run.session === '' ? undefined : run.session,
   });

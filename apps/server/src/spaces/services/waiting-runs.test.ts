@@ -823,3 +823,56 @@ test('onFailure starts once with what was committed, follows a rename, and bars 
     copies['functions/giveBack'],
   );
 });
+
+test('waits and failures are grouped by cause until they are settled, and two people retry a run once', async () => {
+  const { cluster, server, send, register, invoke, suspend, resume, statusOf, endOf } =
+    await start();
+  await register('functions/pay', {
+    source: `export default (value) => { throw new Error('Order ' + value + ' was declined') }`,
+  });
+  await register('dags/d', shippingWith('pay'));
+  const groups = (query = '') => send('GET', `invocations/groups${query}`);
+  const [a, b, c] = [await suspend(), await suspend(), await suspend()];
+  await invoke({ ...ORDER, draft: { dag: APPROVAL } });
+  const asking = { status: 'suspended', dag: 'd', node: 'ok', cause: 'Ship it?' };
+  expect(await groups()).toMatchObject({ suspended: 3, groups: [{ ...asking, runs: 3 }] });
+
+  await Promise.all([resume(a, 'o-17'), resume(b, 'ann@example.com')]);
+  const [{ group }] = await Promise.all([endOf(a), endOf(b)]);
+  await suspend();
+  await send('POST', 'functions/pay/invocations', { arguments: { value: 1 } });
+  await send('POST', 'functions/pay/invocations?dryRun=true', { arguments: { value: 1 } });
+  expect((await groups()).groups).toMatchObject([
+    { ...asking, runs: 2, id: (await statusOf(c)).group },
+    { status: 'failed', dag: 'd', node: 'ship', cause: 'Order … was declined', runs: 2, id: group },
+    { function: 'pay', cause: 'Order 1 was declined', runs: 1 },
+  ]);
+  expect(await groups('?dag=d&limit=1')).toMatchObject({ suspended: 2, failed: 2, omitted: 1 });
+  const page = await send('GET', `invocations/groups/${group}?limit=1`);
+  expect(page).toMatchObject({ invocations: [{ invocation: a }], total: { runs: 2 } });
+  const rest = await send('GET', `invocations/groups/${group}?cursor=${page.cursor}`);
+  expect(rest).toMatchObject({ invocations: [{ invocation: b }] });
+
+  const dismiss = (id: string, dismissed = true) =>
+    send('PATCH', `invocations/${id}`, { dismissed });
+  expect(await dismiss(c)).toMatchObject({ code: 400 });
+  expect(await dismiss(a)).toMatchObject({ dismissed: true });
+  expect(await statusOf(a)).not.toHaveProperty('group');
+  expect(await groups('?dag=d')).toMatchObject({ failed: 1, dismissed: 1 });
+  const dismissed = await send('GET', 'invocations?dismissed=true');
+  expect(dismissed.invocations).toMatchObject([{ invocation: a, dismissed: true }]);
+  expect(await dismiss(a, false)).toMatchObject({ group });
+  expect(await groups('?dag=d')).toMatchObject({ failed: 2, dismissed: 0 });
+
+  // The second person's page is older than the first retry's failure.
+  const headers = { 'idempotency-key': `retry-${a}`, prefer: 'respond-async' };
+  const { invocation: retry } = await invoke({ rerun: { invocation: a } }, headers);
+  await endOf(retry);
+  expect(await invoke({ rerun: { invocation: a } }, headers)).toMatchObject({ invocation: retry });
+  expect(await statusOf(retry)).not.toHaveProperty('retriedBy');
+  expect(await groups('?dag=d')).toMatchObject({ failed: 2, retried: 1 });
+
+  await server.app.close();
+  const restarted = await start(cluster);
+  expect(await restarted.send('GET', 'invocations/groups')).toMatchObject({ suspended: 2 });
+});

@@ -57,6 +57,7 @@
  *    A wait may have `cors`.
  *    A saved response may name its `unsafe` request, an answer its `lostValidations`, a waiting run its
  *    `restarts`.
+ *    The server's own store has a mark for each dismissed run.
  */
 export const STORAGE_VERSION = 13;
 

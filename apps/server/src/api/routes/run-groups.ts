@@ -1,0 +1,78 @@
+/**
+ * `/api/v1/invocations/groups`: the runs that somebody has to settle, by cause.
+ */
+import { invocationList, type RunGroup, runGroupList } from '@stormglass/contract';
+import { type Catalog, type CountedGroup, LISTED_LENGTH_MAX } from '@stormglass/control';
+import * as z from 'zod';
+import { json, jsonText } from '../../http/answer.ts';
+import { type Endpoint, queryEndpoint } from '../../http/endpoint.ts';
+import { pageQuery } from '../../http/page-query.ts';
+import { targetFilters } from './invocation-list.ts';
+import { statusText } from './run-text.ts';
+import type { ServerContext } from './server-context.ts';
+
+const tag = 'Invocations';
+const path = '/api/v1/invocations/groups';
+
+const groupsQuery = pageQuery
+  .pick({ limit: true })
+  .extend({ dag: z.string().optional(), function: z.string().optional() });
+
+function shownGroup(catalog: Catalog, group: CountedGroup): RunGroup {
+  const { id, status, target, node, cause, runs, fromMs, toMs } = group;
+  const newest = catalog.of(target.kind).newest(target);
+  return {
+    ...{ id, status, [target.kind]: (newest ?? target).name },
+    deleted: newest === undefined || undefined,
+    ...{ node, cause, runs },
+    from: new Date(fromMs).toISOString(),
+    to: new Date(toMs).toISOString(),
+  };
+}
+
+export function runGroupRoutes(context: ServerContext): readonly Endpoint[] {
+  const { catalog, runs } = context;
+  return [
+    queryEndpoint({
+      method: 'GET',
+      path,
+      tag,
+      summary: 'Count the invocations that wait with a prompt or have failed, by cause',
+      description: 'Drafts, dry runs, and failures that were retried or dismissed are left out.',
+      query: groupsQuery,
+      hasFilters: true,
+      isCompressed: true,
+      answers: { 200: { description: 'The groups, and their totals.', schema: runGroupList } },
+      problems: [],
+      handle: async (_input, { limit, ...names }) => {
+        const { groups, ...totals } = await runs.groups.count(await targetFilters(context, names));
+        const shown = groups.slice(0, limit).map((group) => shownGroup(catalog, group));
+        return json(200, { groups: shown, omitted: groups.length - shown.length, ...totals });
+      },
+    }),
+    queryEndpoint({
+      method: 'GET',
+      path: `${path}/{group}`,
+      tag,
+      summary: 'The invocations of a group, oldest first',
+      description: 'A group whose invocations are all settled is empty, like an unknown one.',
+      query: pageQuery,
+      isCompressed: true,
+      answers: { 200: { description: 'One page.', schema: invocationList } },
+      problems: [],
+      handle: async ({ param }, { cursor = 0, limit }) => {
+        const page = await runs.groups.list(param('group'), cursor, limit);
+        const texts = await Promise.all(
+          page.runs.map(async (run) =>
+            (await statusText(catalog, run, LISTED_LENGTH_MAX)).join(''),
+          ),
+        );
+        const tail = JSON.stringify({
+          cursor: page.reached === 0 ? undefined : String(page.reached),
+          total: { runs: page.total, exact: true },
+        });
+        return jsonText(200, `{"invocations":[${texts.join(',')}],${tail.slice(1)}`);
+      },
+    }),
+  ];
+}

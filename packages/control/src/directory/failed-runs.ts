@@ -1,0 +1,75 @@
+/**
+ * An index in memory of the history's failed runs. It is made when somebody first asks, and then reads only
+ * the blocks that have come since. So it needs no stored form, and a run that nobody looks at costs nothing.
+ */
+import { type InvocationId, oneAtATime } from '@stormglass/core';
+import type { FailedMember, HistoryPort } from '../ports/run-history.ts';
+import type { Group, Member } from '../protocol/run-groups.ts';
+
+/** About 100 MB. */
+const RUNS_MAX = 500_000;
+
+export class FailedRuns {
+  readonly #history: HistoryPort;
+  readonly #inTurn = oneAtATime();
+  readonly #runs = new Map<InvocationId, FailedMember>();
+  #lastBlock = 0;
+  #oldestBlock = 0;
+  /** The index lacks runs until the history has dropped this block. */
+  #incompleteUntil = -1;
+
+  constructor(history: HistoryPort) {
+    this.#history = history;
+  }
+
+  /** @param others failed runs that the history may lack */
+  all(others: readonly Member[]): Promise<{ runs: readonly Member[]; exact: boolean }> {
+    return this.#inTurn(async () => {
+      const pinned = await this.#catchUp();
+      const more = new Map([...pinned, ...others].map((run) => [run.id, run]));
+      const runs = [
+        ...this.#runs.values(),
+        ...more.values().filter(({ id }) => !this.#runs.has(id)),
+      ];
+      return { runs, exact: this.#incompleteUntil < this.#oldestBlock };
+    });
+  }
+
+  /** @returns the failed runs that only a pin keeps */
+  async #catchUp(): Promise<readonly Member[]> {
+    // Each page brings copies of its groups.
+    const groups = new Map<string, Group>();
+    for (;;) {
+      const page = await this.#history.reader()?.failures(this.#lastBlock);
+      if (page === undefined) {
+        this.#runs.clear();
+        this.#lastBlock = 0;
+        return [];
+      }
+      for (const run of page.runs) {
+        const group = groups.get(run.group.id) ?? run.group;
+        groups.set(group.id, group);
+        this.#runs.set(run.id, {
+          ...run,
+          group,
+          text: run.text === group.cause ? group.cause : run.text,
+        });
+      }
+      this.#lastBlock = page.lastBlock;
+      this.#forget(page.oldestBlock);
+      if (page.pinned !== undefined) return page.pinned;
+    }
+  }
+
+  #forget(oldestBlock: number): void {
+    if (oldestBlock > this.#oldestBlock)
+      for (const { id, block } of this.#runs.values())
+        if (block < oldestBlock) this.#runs.delete(id);
+    this.#oldestBlock = oldestBlock;
+    for (const { id, block } of this.#runs.values()) {
+      if (this.#runs.size <= RUNS_MAX) return;
+      this.#runs.delete(id);
+      this.#incompleteUntil = Math.max(this.#incompleteUntil, block);
+    }
+  }
+}

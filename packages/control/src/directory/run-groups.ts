@@ -1,0 +1,124 @@
+/**
+ * Counts and lists the runs that somebody has to settle (docs/history.md#to-do).
+ */
+import type { RunGroupList } from '@stormglass/contract';
+import type { ControlPorts } from '../ports/ports.ts';
+import type { TargetFilter } from '../ports/run-filter.ts';
+import type { HistoryPort, RunPage } from '../ports/run-history.ts';
+import { type Group, type Member, membersOf } from '../protocol/run-groups.ts';
+import { listed, type RunRecord } from '../protocol/run-record.ts';
+import type { RunStore } from '../runs/run-store.ts';
+import type { Dismissals } from './dismissals.ts';
+import { FailedRuns } from './failed-runs.ts';
+
+export interface CountedGroup extends Group {
+  cause: string;
+  runs: number;
+  fromMs: number;
+  toMs: number;
+}
+
+type Totals = Omit<RunGroupList, 'groups' | 'omitted'>;
+
+interface RunGroupsDependencies {
+  readonly history: HistoryPort;
+  readonly store: Pick<RunStore, 'retries' | 'suspended'>;
+  readonly dismissals: Dismissals;
+  readonly turns: ControlPorts['turns'];
+  /** The failed runs that the history may lack. */
+  readonly recentFailures: () => Promise<readonly RunRecord[]>;
+  readonly find: (id: string) => Promise<RunRecord | undefined>;
+}
+
+/** Looking at the clock costs more than counting a run. */
+const RUNS_PER_LOOK = 1_024;
+
+const mostUrgentFirst = (a: CountedGroup, b: CountedGroup): number =>
+  Number(a.status === 'failed') - Number(b.status === 'failed') ||
+  b.runs - a.runs ||
+  b.toMs - a.toMs;
+
+export class RunGroups {
+  readonly #deps: RunGroupsDependencies;
+  readonly #failed: FailedRuns;
+
+  constructor(deps: RunGroupsDependencies) {
+    this.#deps = deps;
+    this.#failed = new FailedRuns(deps.history);
+  }
+
+  async count(targets: readonly TargetFilter[]): Promise<Totals & { groups: CountedGroup[] }> {
+    const groups = new Map<string, CountedGroup>();
+    const isWanted = ({ target }: Group): boolean =>
+      targets.every(({ kind, ids }) => kind === target.kind && ids.includes(target.id));
+    const totals = await this.#visit(isWanted, ({ group, text, startedAtMs }) => {
+      let counted = groups.get(group.id);
+      if (counted === undefined) {
+        counted = { ...group, cause: text, runs: 0, fromMs: startedAtMs, toMs: startedAtMs };
+        groups.set(group.id, counted);
+      }
+      if (counted.cause !== text) counted.cause = group.cause;
+      counted.runs += 1;
+      counted.fromMs = Math.min(counted.fromMs, startedAtMs);
+      counted.toMs = Math.max(counted.toMs, startedAtMs);
+    });
+    return { ...totals, groups: [...groups.values()].toSorted(mostUrgentFirst) };
+  }
+
+  /** The group's runs with an ordinal above `after`, oldest first. `reached` is 0 on the last page. */
+  async list(group: string, after: number, limit: number): Promise<RunPage & { total: number }> {
+    const { store, find } = this.#deps;
+    const members: Member[] = [];
+    await this.#visit(
+      ({ id }) => id === group,
+      (member) => {
+        if (member.ordinal > after) members.push(member);
+      },
+    );
+    const page = members.toSorted((a, b) => a.ordinal - b.ordinal).slice(0, limit);
+    const found = await Promise.all(
+      page.map(({ id, ordinal, group: { status } }) =>
+        status === 'failed' ? find(id) : store.suspended.listedAt(ordinal),
+      ),
+    );
+    return {
+      runs: found.filter((run) => run !== undefined).map(listed),
+      reached: members.length > limit ? (page.at(-1)?.ordinal ?? 0) : 0,
+      total: members.length,
+    };
+  }
+
+  /** Calls back with each unsettled run of the wanted groups. */
+  async #visit(isWanted: (group: Group) => boolean, visit: (run: Member) => void): Promise<Totals> {
+    const { store, dismissals, turns, recentFailures } = this.#deps;
+    // Taken first, because a run leaves the memory when the history has it.
+    const recent = (await recentFailures()).flatMap(membersOf);
+    const [{ runs, exact }, asking, retried, dismissed] = await Promise.all([
+      this.#failed.all(recent),
+      store.suspended.asking(),
+      store.retries.ids.all(),
+      dismissals.ids.all(),
+    ]);
+    const totals = { suspended: 0, failed: 0, retried: 0, dismissed: 0, exact };
+    let seen = 0;
+    const isSliceOver = (): boolean => (seen += 1) % RUNS_PER_LOOK === 0 && turns.isSliceOver();
+    for (const members of asking) {
+      if (isSliceOver()) await turns.nextTurn();
+      const wanted = members.filter(({ group }) => isWanted(group));
+      if (wanted.length > 0) totals.suspended += 1;
+      for (const member of wanted) visit(member);
+    }
+    for (const run of runs) {
+      if (isSliceOver()) await turns.nextTurn();
+      if (!isWanted(run.group)) continue;
+      const state = retried.has(run.id)
+        ? 'retried'
+        : dismissed.has(run.id)
+          ? 'dismissed'
+          : 'failed';
+      totals[state] += 1;
+      if (state === 'failed') visit(run);
+    }
+    return totals;
+  }
+}

@@ -1,0 +1,89 @@
+/**
+ * The group of a run that somebody has to settle: its DAG or function, its node and its cause.
+ */
+import { groupNodeOf } from '@stormglass/contract';
+import { copyOfText, type Failure, type InvocationId } from '@stormglass/core';
+import { noteIdOf } from '@stormglass/runtime';
+import { LRUCache } from 'lru-cache';
+import type { Program } from './program.ts';
+import { isTrial, type RunRecord } from './run-record.ts';
+
+export interface Group {
+  readonly id: string;
+  readonly status: 'suspended' | 'failed';
+  readonly target: Pick<Program, 'kind' | 'id' | 'name'>;
+  readonly node: string | undefined;
+  readonly cause: string;
+}
+
+/** All that is kept in memory of a run in a group. */
+export interface Member {
+  readonly id: InvocationId;
+  readonly ordinal: number;
+  readonly startedAtMs: number;
+  readonly group: Group;
+  /** The cause with its numbers and ids. */
+  readonly text: string;
+}
+
+const CAUSE_LENGTH_MAX = 300;
+const ADDRESS = /[^\s@"'(<]+@[^\s@"')>]+/gu;
+const WORD = /[\p{L}\p{N}_]+(?:[-.:,/][\p{L}\p{N}_]+)*/gu;
+
+/** Replaces e-mail addresses, and each word with a digit in it. */
+const withoutIds = (text: string): string =>
+  text.replaceAll(ADDRESS, '…').replaceAll(WORD, (word) => (/\p{N}/u.test(word) ? '…' : word));
+
+/** Saves the hash, and lets the runs of a group share one object. */
+const groups = new LRUCache<string, Group>({ max: 1_000 });
+
+function memberOf(run: RunRecord, path: string | undefined, text: string, cause: string): Member {
+  const { kind, id, name } = run.program;
+  const status = run.status === 'failed' ? 'failed' : 'suspended';
+  const node = kind === 'dag' && path !== undefined ? groupNodeOf(path) : undefined;
+  const key = JSON.stringify([status, kind, id, node, cause]);
+  // Copies, because a slice would keep its whole block in memory.
+  const group = groups.get(key) ?? {
+    id: `g${noteIdOf(key).slice(1)}`,
+    status,
+    target: { kind, id: copyOfText(id), name: copyOfText(name) },
+    node: node && copyOfText(node),
+    cause: copyOfText(cause),
+  };
+  groups.set(key, group);
+  return {
+    ...{ id: copyOfText(run.id), ordinal: run.ordinal, startedAtMs: run.startedAtMs, group },
+    text: text === cause ? group.cause : copyOfText(text),
+  };
+}
+
+function failedMemberOf(run: RunRecord): Member {
+  const {
+    type,
+    detail = '',
+    node,
+    error,
+  }: Partial<Failure> = JSON.parse(run.output.join('') || '{}');
+  const thrown = type === 'function-failed' && error?.message ? error : undefined;
+  const name = thrown?.name === undefined || thrown.name === 'Error' ? '' : `${thrown.name}: `;
+  const whole = thrown === undefined ? detail : name + thrown.message;
+  // Cut twice, so that ids of different lengths do not move the end.
+  const cause = withoutIds(whole.slice(0, 2 * CAUSE_LENGTH_MAX));
+  const cut = (text: string): string =>
+    text.length > CAUSE_LENGTH_MAX ? `${text.slice(0, CAUSE_LENGTH_MAX).toWellFormed()}…` : text;
+  return memberOf(run, node, cut(whole), cut(cause));
+}
+
+/** The run in each of its groups, whether or not it has been retried or dismissed. */
+export function membersOf(run: RunRecord): readonly Member[] {
+  if (isTrial(run)) return [];
+  if (run.status === 'failed') return [failedMemberOf(run)];
+  const members = (run.waits ?? []).flatMap(({ node, prompt }) =>
+    prompt === undefined || prompt === '' ? [] : memberOf(run, node, prompt, prompt),
+  );
+  return [...new Map(members.map((member) => [member.group.id, member])).values()];
+}
+
+/** The id of the run's first group, unless it is settled. */
+export const groupIdOf = (run: RunRecord): string | undefined =>
+  run.retriedBy !== undefined || run.isDismissed === true ? undefined : membersOf(run)[0]?.group.id;
