@@ -438,3 +438,19 @@ export { expiryFactsOf } from './values/expiry.ts';
 export { type RecordedResponse, recordedResponse } from './http/recorded-response.ts';
 export type { Project } from './http/project.ts';
 export type { OpenWait } from './values/open-wait.ts';
+export {
+  invocationEffects,
+  type InvocationEffects,
+  isRiskyToRepeat,
+  type RequestEffect,
+  retryAsksFirst,
+  type WriteEffect,
+} from './http/effects.ts';
+export {
+  type AnswerableWait,
+  type EndedWait,
+  invocationWaits,
+  type InvocationWaits,
+  type WaitAnswer,
+  type WaitConsequence,
+} from './http/waits.ts';

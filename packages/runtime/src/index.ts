@@ -247,7 +247,7 @@ export type {
   ResponseKeeper,
   SentRequest,
 } from './ports/fetch-service.ts';
-export { readableSecrets } from './protocol/values/outbound.ts';
+export { readableSecrets, isSafeRequest } from './protocol/values/outbound.ts';
 export type {
   FetchOutcome,
   FetchRequest,

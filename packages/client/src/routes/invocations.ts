@@ -4,6 +4,8 @@ import {
   type FunctionInvocationBody,
   type HistoryStatus,
   invocationAccepted,
+  invocationEffects,
+  type InvocationEffects,
   invocationList,
   type InvocationPage,
   type InvocationProgram,
@@ -14,6 +16,8 @@ import {
   invocationStatus,
   type InvocationTrace,
   invocationTrace,
+  invocationWaits,
+  type InvocationWaits,
   type LatestInvocation,
   latestInvocations,
   type RecordedResponse,
@@ -213,6 +217,22 @@ export const getProgram = (
   options?: RequestOptions,
 ): Promise<ApiResult<InvocationProgram>> =>
   client.request('GET', `${path(id)}/program`, { ...options, schema: invocationProgram });
+
+/** The committed and dropped writes of a run, and the requests of its family. */
+export const getEffects = (
+  client: Client,
+  id: string,
+  options?: RequestOptions,
+): Promise<ApiResult<InvocationEffects>> =>
+  client.request('GET', `${path(id)}/effects`, { ...options, schema: invocationEffects });
+
+/** A run's open waits with their answers and links, and how the others have ended. */
+export const getWaits = (
+  client: Client,
+  id: string,
+  options?: RequestOptions,
+): Promise<ApiResult<InvocationWaits>> =>
+  client.request('GET', `${path(id)}/waits`, { ...options, schema: invocationWaits });
 
 /** The outcome of one `fetch` of a run. `request` is the number in its event `fetch.finished`. */
 export const getRecordedResponse = (

@@ -1,5 +1,6 @@
 /**
- * A function's `fetch` has ended. Emitted by executors, without headers or bodies.
+ * A function's `fetch` has ended. Emitted by executors, without bodies, and without headers
+ * other than an idempotency key.
  */
 import * as z from 'zod';
 import { ofNode } from './envelope.ts';
@@ -24,4 +25,6 @@ export const fetchFinished = z.object({
   replayed: z.boolean(),
   /** The request's number in its run, from 1, under which the history may have the response. */
   request: z.number().optional(),
+  /** Of an unsafe request: the value of its idempotency header, cut like `url`, or empty if it has none. */
+  idempotencyKey: z.string().optional(),
 });

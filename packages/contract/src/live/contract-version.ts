@@ -42,6 +42,7 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  *     An edge may be `required`, and a skip names the node that such an edge comes `from`.
  *     `invocation.resumed` may name its `caller`.
  *     The error of a call has its `code`.
+ *     `fetch.finished` has the `idempotencyKey` of an unsafe request.
  */
 export const CONTRACT_VERSION = 20;
 

@@ -15,6 +15,7 @@ import {
   alreadyResumed,
   type BroughtDefinitions,
   differingParts,
+  type GivenOutcomes,
   keyReused,
   type RequestIdentity,
   type Resume,
@@ -157,6 +158,13 @@ export class Waits {
       this.#runs.table.withRun(one, async (run) =>
         run && isWaitingRun(run.saved) ? (await this.#definitionsOf(run))?.dags : undefined,
       ),
+    );
+  }
+
+  /** The outcomes, by path, that the run's next segment begins with; empty unless it is suspended. */
+  outcomesOf(id: InvocationId): Promise<GivenOutcomes> {
+    return this.#runs.table.withRun(id, async (run) =>
+      run && isWaitingRun(run.saved) ? progressOf(run.saved).given : new Map(),
     );
   }
 

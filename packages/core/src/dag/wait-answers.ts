@@ -93,6 +93,10 @@ function askedOf(uses: readonly Use[]): AskedValue {
 
 type Reader = Pick<DagEdge, 'when' | 'parameter' | 'value'>;
 
+/** The smallest result that has this value at this path. */
+export const resultWith = (path: AskedValue['path'], part: unknown): unknown =>
+  path.reduceRight((value, name) => ({ [name]: value }), part);
+
 function answersOf(readers: readonly Reader[]): WaitAnswers {
   const conditions = readers.flatMap(({ when }) => when ?? []);
   const uses = [
@@ -110,7 +114,7 @@ function answersOf(readers: readonly Reader[]): WaitAnswers {
   const [only, second] = asked.filter(({ kind }) => kind !== 'any');
   if (only?.kind !== 'boolean' || second !== undefined) return { asked };
   const { path } = only;
-  const no = path.reduceRight<unknown>((value, name) => ({ [name]: value }), false);
+  const no = resultWith(path, false);
   const isTimeoutNo = conditions.every((when) => holds(when, no) === holds(when, null));
   return { asked, yesNo: { path, isTimeoutNo } };
 }
@@ -121,7 +125,7 @@ function holds(when: string, result: unknown): boolean {
   return value?.ok === true && isTruthy(value.value);
 }
 
-type NamedDag = DagShape & Pick<Dag, 'name'>;
+export type NamedDag = DagShape & Pick<Dag, 'name'>;
 
 /** The result of a sub-DAG's only sink is that of its node, so the edges behind that node read it too. */
 function readersOf(levels: readonly (readonly [DagShape, DagNode])[]): readonly Reader[] {

@@ -70,6 +70,14 @@ function refusalOf(request: FetchRequest, bodyBytesMax: number): string | undefi
     : undefined;
 }
 
+const previewOf = (text: string): string => copyOfText(text.slice(0, PREVIEW_LENGTH_MAX));
+
+/** Services spell it `Idempotency-Key`, `X-Idempotency-Key` or `Idempotence-Key`, and PayPal has its own. */
+const IDEMPOTENCY_HEADER = /idempoten(?:cy|ce)[-_]?(?:key|token)$|^paypal-request-id$/iu;
+
+const idempotencyKeyOf = ({ headers }: FetchRequest): string =>
+  headers.find(([name]) => IDEMPOTENCY_HEADER.test(name))?.[1] ?? '';
+
 export class OutboundCalls {
   readonly #ports: Ports;
   readonly #from: Address;
@@ -219,7 +227,7 @@ export class OutboundCalls {
     fetch.reply({ status: 'fetched', outcome });
   }
 
-  #emit(call: Call, { request: { method, url }, startedUs }: Fetch, ending: Ending): void {
+  #emit(call: Call, { request, startedUs }: Fetch, ending: Ending): void {
     const { events, clock } = this.#ports;
     if (call.traceBudget?.take('fetch.finished') !== true) return;
     const { space, invocation, attempt } = call.local;
@@ -232,8 +240,9 @@ export class OutboundCalls {
       node,
       worker,
       executor,
-      method,
-      url: copyOfText(url.slice(0, PREVIEW_LENGTH_MAX)),
+      method: request.method,
+      url: previewOf(request.url),
+      ...(!isSafeRequest(request) && { idempotencyKey: previewOf(idempotencyKeyOf(request)) }),
       durationUs: clock.nowUs() - startedUs,
       ...ending,
     });

@@ -46,7 +46,16 @@ const FORMER_VALUES_MAX = 64;
 /** A caller chooses both its credentials and its body. Beyond this much searching, the body is left out. */
 const SEARCHED_LENGTH_MAX = 2 ** 26;
 const JSON_FIELDS = new Set(['arguments', 'result', 'preview']);
-const TEXT_FIELDS = new Set(['text', 'url', 'message', 'stack', 'detail', 'cause', 'because']);
+const TEXT_FIELDS = new Set([
+  'text',
+  'url',
+  'message',
+  'stack',
+  'detail',
+  'cause',
+  'because',
+  'idempotencyKey',
+]);
 
 const maskOf = (masked: readonly Masked[]): Mask | undefined =>
   masked.length === 0 ? undefined : new Mask(masked);

@@ -1,17 +1,17 @@
 /**
- * `/api/v1/invocations/{id}`: status, trace, program, pinning and cancellation.
+ * `/api/v1/invocations/{id}`: status, trace, effects, waits, program, pinning and cancellation.
  */
 import {
+  invocationEffects,
   invocationPatch,
   invocationProgram,
-  type InvocationProgram,
   invocationStatus,
   invocationTrace,
+  invocationWaits,
   recordedResponse,
 } from '@stormglass/contract';
-import { boundReached, boundsOf, type Catalog, type RunRecord } from '@stormglass/control';
-import { type Dag, segmentIdOf } from '@stormglass/core';
-import { turns } from '@stormglass/node';
+import { boundReached, boundsOf, type RunRecord } from '@stormglass/control';
+import { segmentIdOf } from '@stormglass/core';
 import * as z from 'zod';
 import {
   type HttpAnswer,
@@ -28,15 +28,16 @@ import {
   queryEndpoint,
 } from '../../http/endpoint.ts';
 import { problemFor } from '../../http/problem-document.ts';
+import { effectsOf } from '../../adapters/effects/effects.ts';
 import { headOf, missingOfTrace, statusText } from './run-text.ts';
 import { runWithContact } from '../../spaces/contact.ts';
-import type { DraftDetails } from './bind-draft.ts';
-import { dagDetailOf } from './dags.ts';
-import { functionDetailOf } from './functions.ts';
 import { invocationListRoute } from './invocation-list.ts';
 import { latestInvocationsRoute } from './latest-invocations.ts';
 import { resumeRoute } from './resume.ts';
 import { runGroupRoutes } from './run-groups.ts';
+import { familyOf } from './run-family.ts';
+import { graphOf, sourcesOf } from './run-program.ts';
+import { waitsOf } from './run-waits.ts';
 import type { ServerContext } from './server-context.ts';
 
 const tag = 'Invocations';
@@ -97,16 +98,6 @@ async function statusAfter(
   return withRun(context, input, async (run) =>
     jsonText(200, await statusText(context.catalog, run)),
   );
-}
-
-const detailsOf = ({ draft }: RunRecord): DraftDetails =>
-  draft === undefined ? { functions: [] } : JSON.parse(draft.details);
-
-async function graphOf(catalog: Catalog, run: RunRecord): Promise<Pick<Dag, 'nodes' | 'edges'>> {
-  const { program } = run;
-  if (program.kind === 'function')
-    return { nodes: [{ id: program.name, function: program.name }], edges: [] };
-  return detailsOf(run).dag ?? (await catalog.dags.version(program)) ?? { nodes: [], edges: [] };
 }
 
 function traceRoute(context: ServerContext): Endpoint {
@@ -174,41 +165,6 @@ function responseRoute(context: ServerContext): Endpoint {
   });
 }
 
-async function sourcesOf({ dags, functions }: Catalog, run: RunRecord): Promise<InvocationProgram> {
-  const { program } = run;
-  const drafted = detailsOf(run);
-  const dag = program.kind === 'dag' ? await dags.version(program) : undefined;
-  const details: InvocationProgram['functions'] = [];
-  for (const reference of program.functions) {
-    if (turns.isSliceOver()) await turns.nextTurn();
-    const definition = await functions.version(reference);
-    const newest = functions.newest(reference);
-    const draft = drafted.functions.find(({ name }) => name === reference.name);
-    if (draft !== undefined) {
-      const published = newest ?? functions.named(draft.name);
-      const current = published && { name: published.name, version: published.version };
-      details.push({ ...draft, current });
-    }
-    if (definition === undefined) continue;
-    const current = newest && {
-      name: newest.name,
-      version: newest.version,
-      behind: await functions.changes.since(reference.version, newest),
-    };
-    details.push({ ...functionDetailOf(definition), name: reference.name, current });
-  }
-  const subDags: NonNullable<InvocationProgram['subDags']> = [];
-  for (const reference of program.subDags) {
-    const subDag = await dags.version(reference);
-    if (subDag !== undefined) subDags.push({ ...dagDetailOf(subDag), name: reference.name });
-  }
-  return {
-    dag: drafted.dag ?? (dag && { ...dagDetailOf(dag), name: program.name }),
-    subDags: subDags.length > 0 ? subDags : undefined,
-    functions: details,
-  };
-}
-
 async function changeRun(
   { catalog, history, runs }: ServerContext,
   run: RunRecord,
@@ -248,6 +204,35 @@ export function invocationRoutes(context: ServerContext): readonly Endpoint[] {
     traceRoute(context),
     responseRoute(context),
     resumeRoute(context, (input, then) => withRun(context, input, then)),
+    endpoint({
+      method: 'GET',
+      path: `${path}/effects`,
+      tag,
+      summary:
+        'The writes that an invocation has committed and dropped, and the requests that it has sent',
+      description:
+        'Requests are counted over all attempts and retries. Where `unknown` has a sentence, an empty ' +
+        'list does not mean that there was nothing.',
+      isCompressed: true,
+      answers: { 200: { description: 'As far as the traces tell.', schema: invocationEffects } },
+      problems: ['invocation-not-found'],
+      handle: (input) =>
+        withRun(context, input, async (run) =>
+          jsonText(200, JSON.stringify(effectsOf(run.id, await familyOf(context, run, true)))),
+        ),
+    }),
+    endpoint({
+      method: 'GET',
+      path: `${path}/waits`,
+      tag,
+      summary: 'The open waits of an invocation with their answers, and how the others have ended',
+      answers: { 200: { description: 'Its waits now.', schema: invocationWaits } },
+      problems: ['invocation-not-found'],
+      handle: (input) =>
+        withRun(context, input, async (run) =>
+          jsonText(200, JSON.stringify(await waitsOf(context, run, input.caller))),
+        ),
+    }),
     endpoint({
       method: 'GET',
       path: `${path}/program`,

@@ -1,7 +1,10 @@
 // Runs that wait, through the API, on timers that the test ends.
+import type { ServerResponse } from 'node:http';
+import { retryAsksFirst } from '@stormglass/contract';
 import { SPACE_LIMITS } from '@stormglass/core';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { COUNT_ONCE_OPEN, loseAllAttempts } from '../../testkit/lost-attempts.ts';
+import { startMockService } from '../../testkit/mock-service.ts';
 import { makeTestApp } from '../../testkit/test-app.ts';
 import { makeTestClass } from '../../testkit/test-class.ts';
 import { startTestCluster } from '../../testkit/test-cluster.ts';
@@ -875,4 +878,197 @@ test('waits and failures are grouped by cause until they are settled, and two pe
   await server.app.close();
   const restarted = await start(cluster);
   expect(await restarted.send('GET', 'invocations/groups')).toMatchObject({ suspended: 2 });
+});
+
+const HOLD = `export default async (order, cloud) => {
+  await cloud.update('sold', (sold = 0) => sold + 1);
+  return { ...order, token: crypto.randomUUID() };
+}`;
+const PAY = `export default async (order, cloud) => {
+  await cloud.put('paid', 600);
+  if (order.flushes) await cloud.flush();
+  await cloud.update('sold', (sold = 0) => sold + 10);
+  const { key, id } = cloud.invocation;
+  const keys = { key, id, order: 'pay-' + order.id, token: order.token, random: crypto.randomUUID() };
+  const headers = order.key ? { 'Idempotency-Key': keys[order.key] } : {};
+  if (!(await fetch(order.url, { method: 'POST', headers })).ok) throw new Error('The bank is down');
+}`;
+const CHECKOUT = {
+  nodes: [
+    { id: 'hold', function: 'hold' },
+    { id: 'ok', wait: { timeoutMs: DAY_MS } },
+    { id: 'pay', function: 'pay', retry: { maxRetries: 1, delayMs: 0 } },
+    { id: 'mail', function: 'count' },
+  ],
+  edges: [
+    { from: 'hold', to: 'ok', parameter: 'question' },
+    { from: 'hold', to: 'pay', parameter: 'order' },
+    { from: 'ok', to: 'pay', when: 'result.ok' },
+    { from: 'pay', to: 'mail', parameter: 'value' },
+  ],
+};
+
+/** The bank answers with `bank.status`, or with 0 leaves that to the test. */
+async function startCheckout() {
+  const started = await start();
+  const { send, register, invoke, endOf } = started;
+  const bank: { status: number; held?: ServerResponse } = { status: 503 };
+  const mock = await startMockService((_, response) => {
+    if (bank.status > 0) response.writeHead(bank.status).end();
+    else bank.held = response;
+  });
+  await register('outbound-hosts', { hosts: [mock.host] });
+  await register('functions/hold', { source: HOLD });
+  await register('functions/pay', { source: PAY });
+  await register('dags/d', CHECKOUT);
+  const accept = async (body: object, query = ''): Promise<string> =>
+    (await send('POST', `dags/d/invocations${query}`, body, { prefer: 'respond-async' }))
+      .invocation;
+  const argumentsOf = (order: object) => ({
+    arguments: { hold: { order: { id: 'o-1041', url: mock.url, ...order } } },
+  });
+  return {
+    ...{ ...started, bank, mock, accept, argumentsOf },
+    order: async (order: object, options = {}): Promise<string> =>
+      (await invoke({ ...argumentsOf(order), ...options })).invocation,
+    effectsOf: (id: string) => send('GET', `invocations/${id}/effects`),
+    finalEffectsOf: async (id: string) => {
+      await endOf(id);
+      return send('GET', `invocations/${id}/effects`);
+    },
+  };
+}
+
+test('effects tell what a checkpoint has kept, what a failure has dropped, and what a family has sent', async () => {
+  const { send, order, accept, resume, bank, mock, effectsOf, finalEffectsOf } =
+    await startCheckout();
+  const first = await order({ key: 'key' });
+  const sold = { key: 'sold', node: 'hold', invocation: first, before: null, after: '1' };
+  expect(await effectsOf(first)).toMatchObject({ committed: [sold], dropped: [], requests: [] });
+  const { open } = await send('GET', `invocations/${first}/waits`);
+  expect(open).toMatchObject([
+    {
+      answers: [
+        { label: 'Yes', value: { ok: true }, runs: ['pay', 'mail'], mayRun: [], skips: [] },
+        { label: 'No', value: { ok: false }, runs: [], mayRun: [], skips: ['pay', 'mail'] },
+      ],
+      onTimeout: { answer: 'No' },
+      link: expect.stringContaining(`/resume/${first}/`),
+    },
+  ]);
+
+  await resume(first, { ok: true });
+  const failed = await finalEffectsOf(first);
+  const request = { node: 'pay', method: 'POST', idempotencyKey: 'constant', mayRepeat: true };
+  expect(failed).toMatchObject({
+    committed: [sold],
+    dropped: [
+      { key: 'sold', node: 'pay', before: '1', after: '11' },
+      { key: 'paid', after: '600' },
+    ],
+    requests: [{ ...request, count: 2, outcomes: [{ status: 503, count: 2 }] }],
+  });
+  expect([failed.unknown, retryAsksFirst(failed)]).toEqual([{}, false]);
+
+  bank.status = 200;
+  const second = await accept({ rerun: { invocation: first } });
+  const requests = [{ count: 3, invocations: [first, second], mayRepeat: false }];
+  const done = await finalEffectsOf(second);
+  expect(done).toMatchObject({
+    runs: [
+      { invocation: first, status: 'failed', node: 'pay' },
+      { invocation: second, status: 'succeeded' },
+    ],
+    dropped: [],
+    requests,
+  });
+  expect(done.committed.map(({ key, before, after }) => [key, before, after]).toSorted()).toEqual([
+    ['count', null, '1'],
+    ['paid', null, '600'],
+    ['sold', null, '1'],
+    ['sold', '1', '11'],
+  ]);
+  expect(await effectsOf(first)).toMatchObject({ committed: [sold], requests });
+  expect(mock.received).toHaveLength(3);
+  expect(await send('GET', `invocations/${second}/waits`)).toMatchObject({
+    open: [],
+    ended: [{ node: 'ok', invocation: first, by: 'request', answer: 'Yes' }],
+  });
+});
+
+test('a retry asks first unless the idempotency key will be the same again', async () => {
+  const { register, accept, argumentsOf, finalEffectsOf } = await startCheckout();
+  const judge = async (key?: string) => {
+    const effects = await finalEffectsOf(await accept(argumentsOf({ key })));
+    expect(effects.committed).toEqual([]);
+    return `${effects.requests[0].idempotencyKey} ${retryAsksFirst(effects)}`;
+  };
+  const [hold, , pay] = CHECKOUT.nodes;
+  const edges = CHECKOUT.edges.slice(1, 2);
+  await register('dags/d', { nodes: [hold, pay], edges });
+  expect(await judge()).toBe('none true');
+  expect(await judge('random')).toBe('changed true');
+  // These are the same in both tries, but a retry makes them anew.
+  expect([await judge('id'), await judge('token')]).toEqual(['unproven true', 'unproven true']);
+  await register('dags/d', { nodes: [hold, { id: 'pay', function: 'pay' }], edges });
+  expect([await judge('key'), await judge('order')]).toEqual(['constant false', 'constant false']);
+  expect(await judge('random')).toBe('unproven true');
+});
+
+test('effects follow flushes, handled failures and dry runs', async () => {
+  const { register, accept, argumentsOf, finalEffectsOf, bank } = await startCheckout();
+  const keysOf = async (order: object, query?: string) => {
+    const { committed, dropped } = await finalEffectsOf(await accept(argumentsOf(order), query));
+    return [committed, dropped].map((writes) => writes.map(({ key }) => key).toSorted());
+  };
+  const nodes = [CHECKOUT.nodes[0], { id: 'pay', function: 'pay' }];
+  const edges = CHECKOUT.edges.slice(1, 2);
+  await register('dags/d', { nodes: [{ id: 'hold', function: 'pay' }], edges: [] });
+  expect(await keysOf({ flushes: true })).toEqual([['paid'], ['sold']]);
+  await register('dags/d', {
+    nodes: [...nodes, { id: 'undo', function: 'count' }],
+    edges: [...edges, { from: 'pay', to: 'undo', parameter: 'value', when: 'error' }],
+  });
+  expect(await keysOf({})).toEqual([
+    ['count', 'sold'],
+    ['paid', 'sold'],
+  ]);
+  bank.status = 200;
+  expect(await keysOf({}, '?dryRun=true')).toEqual([[], ['paid', 'sold']]);
+});
+
+test('effects count a request once over a restart, and say unknown where the trace cannot tell', async () => {
+  const { cluster, send, order, resume, bank, mock, effectsOf, finalEffectsOf } =
+    await startCheckout();
+  bank.status = 0;
+  const cancelled = await order({ key: 'key' });
+  await resume(cancelled, { ok: true });
+  await expect.poll(() => mock.received.length).toBe(1);
+  expect(await effectsOf(cancelled)).toMatchObject({ dropped: [] });
+  await send('DELETE', `invocations/${cancelled}`);
+  const cut = await finalEffectsOf(cancelled);
+  expect(cut).toMatchObject({ committed: [{ after: '1' }], dropped: [{ after: '11' }, {}] });
+  expect([cut.unknown.requests, retryAsksFirst(cut)]).toEqual([
+    expect.stringContaining('pay was stopped'),
+    true,
+  ]);
+
+  const restarted = await order({ key: 'key' });
+  await resume(restarted, { ok: true });
+  await expect.poll(() => mock.received.length).toBe(2);
+  bank.status = 200;
+  for (const { id } of cluster.supervisor.workers()) cluster.supervisor.killWorker(id);
+  await cluster.supervisor.addWorker();
+  bank.held?.writeHead(200).end();
+  const once = await finalEffectsOf(restarted);
+  expect(once).toMatchObject({ dropped: [], requests: [{ count: 1 }] });
+  expect([once.committed.length, once.unknown, mock.received.length]).toEqual([4, {}, 2]);
+
+  const untraced = await order({}, { trace: 'off' });
+  await send('DELETE', `invocations/${untraced}`);
+  const unknown = await finalEffectsOf(untraced);
+  expect([Object.keys(unknown.unknown), retryAsksFirst(unknown)]).toEqual([
+    ['writes', 'requests'],
+    true,
+  ]);
 });

@@ -1,5 +1,5 @@
 /** The words for the waits of a suspended run. Pure. */
-import type { OpenWait } from '@stormglass/contract';
+import type { OpenWait, WaitConsequence } from '@stormglass/contract';
 import { PAUSE } from '@stormglass/core';
 import { ageText, countText, durationText } from './format-amount.ts';
 
@@ -22,3 +22,26 @@ export const isPause = ({ node }: OpenWait): boolean => node.endsWith(PAUSE);
 
 export const promptOf = (wait: OpenWait): string | undefined =>
   isPause(wait) ? 'A pause before the next round.' : wait.prompt;
+
+const NAMED_MAX = 4;
+
+/** `pay`, `pay and mail`, or `a, b, c and 5 more`. */
+export function nodesText(nodes: readonly string[]): string {
+  const named =
+    nodes.length > NAMED_MAX
+      ? [...nodes.slice(0, NAMED_MAX - 1), `${nodes.length - NAMED_MAX + 1} more`]
+      : nodes;
+  return [named.slice(0, -1).join(', '), named.at(-1)].filter(Boolean).join(' and ');
+}
+
+/** `pay runs, then mail. refund does not run.` */
+export function consequenceText({ runs, mayRun, skips }: WaitConsequence): string {
+  const [first, ...rest] = runs;
+  return [
+    first !== undefined && `${first} runs${rest.length > 0 ? `, then ${nodesText(rest)}` : ''}.`,
+    mayRun.length > 0 && `${nodesText(mayRun)} may run.`,
+    skips.length > 0 && `${nodesText(skips)} ${skips.length > 1 ? 'do' : 'does'} not run.`,
+  ]
+    .filter(Boolean)
+    .join(' ');
+}

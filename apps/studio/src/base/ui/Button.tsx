@@ -7,8 +7,8 @@ import { Tooltip } from './Tooltip.tsx';
 import styles from './Button.module.css';
 
 interface ButtonProps extends Omit<AriaButtonProps, 'className' | 'style' | 'children'> {
-  readonly variant?: 'primary' | 'outline' | 'plain' | 'danger' | undefined;
-  readonly size?: 'small' | 'medium' | undefined;
+  readonly variant?: 'primary' | 'outline' | 'plain' | 'danger' | 'link' | undefined;
+  readonly size?: 'small' | 'medium' | 'large' | undefined;
   readonly children: ReactNode;
   readonly 'data-testid'?: string | undefined;
 }

@@ -68,7 +68,7 @@ export const outboundAsk = z.discriminatedUnion('type', [
 export type OutboundAsk = z.infer<typeof outboundAsk>;
 
 /** By the rules of HTTP such a request changes nothing, so it is no effect. */
-export const isSafeRequest = ({ method }: FetchRequest): boolean =>
+export const isSafeRequest = ({ method }: Pick<FetchRequest, 'method'>): boolean =>
   method === 'GET' || method === 'HEAD' || method === 'OPTIONS';
 
 /** An unsafe request as a run's log names it. */

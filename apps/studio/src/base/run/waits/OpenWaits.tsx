@@ -1,16 +1,12 @@
 /** The open waits of the shown run, each with its question and a form to resume it. */
-import { resumeInvocation } from '@stormglass/client';
-import type { OpenWait } from '@stormglass/contract';
-import type { InvocationId, NodeId } from '@stormglass/core';
+import type { NodeId } from '@stormglass/core';
 import { useState } from 'react';
-import { useBackend } from '../../backend/backend.ts';
-import { runStoreOf, useRun } from '../../backend/run-store.ts';
-import { useMayChange } from '../../backend/use-rights.ts';
-import { isPause, promptOf } from '../../text/wait-texts.ts';
+import { useRun } from '../../backend/run-store.ts';
+import { promptOf } from '../../text/wait-texts.ts';
 import { Button } from '../../ui/Button.tsx';
-import { Field } from '../../ui/Field.tsx';
 import { openWaitsOf } from './open-waits.ts';
 import { TimeLeft } from './TimeLeft.tsx';
+import { WaitAnswers } from './WaitAnswers.tsx';
 import styles from './Waits.module.css';
 
 const PAGE = 10;
@@ -27,7 +23,6 @@ function questionText(question: unknown): string {
 /** @param node leaves out the waits of all other nodes */
 export function OpenWaits({ node }: { readonly node?: NodeId }) {
   const run = useRun((state) => state);
-  const mayChange = useMayChange();
   const [shown, setShown] = useState(PAGE);
   const waits = openWaitsOf(run, node);
   const { outcome } = run;
@@ -52,7 +47,7 @@ export function OpenWaits({ node }: { readonly node?: NodeId }) {
               {questionText(wait.question)}
             </pre>
           )}
-          {mayChange && <ResumeForm invocation={outcome.invocation} wait={wait} />}
+          <WaitAnswers invocation={outcome.invocation} wait={wait} />
         </div>
       ))}
       {waits.length > shown && (
@@ -61,57 +56,5 @@ export function OpenWaits({ node }: { readonly node?: NodeId }) {
         </Button>
       )}
     </div>
-  );
-}
-
-function ResumeForm({
-  invocation,
-  wait,
-}: {
-  readonly invocation: InvocationId;
-  readonly wait: OpenWait;
-}) {
-  const backend = useBackend();
-  const [text, setText] = useState('');
-  const [refusal, setRefusal] = useState<string>();
-  const [isSending, setSending] = useState(false);
-  const resume = async () => {
-    if (isSending) return;
-    let value: unknown;
-    try {
-      value = text.trim() === '' ? null : JSON.parse(text);
-    } catch {
-      setRefusal('This is not JSON. A text needs quotes, as in "yes".');
-      return;
-    }
-    setSending(true);
-    const response = await resumeInvocation(backend, invocation, wait.node, value);
-    setRefusal(response.ok ? undefined : response.problem.detail);
-    if (response.ok) await runStoreOf(backend).reload();
-    setSending(false);
-  };
-  return (
-    <>
-      <div className={styles['form']}>
-        {!isPause(wait) && (
-          <Field
-            label="Its result, as JSON"
-            placeholder="null"
-            isMono
-            rows={1}
-            value={text}
-            onChange={setText}
-          />
-        )}
-        <Button variant="primary" onPress={() => void resume()}>
-          Resume
-        </Button>
-      </div>
-      {refusal !== undefined && (
-        <p role="alert" className={styles['refusal']}>
-          {refusal}
-        </p>
-      )}
-    </>
   );
 }

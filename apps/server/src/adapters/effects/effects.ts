@@ -1,0 +1,59 @@
+/**
+ * The effects of a run and its family, read from their traces. Where those have gaps, it says so.
+ */
+import { type InvocationEffects, invocationEffects, isRiskyToRepeat } from '@stormglass/contract';
+import type { InvocationId } from '@stormglass/core';
+import * as z from 'zod';
+import { requestsOf, whyRequestsUnknown } from './requests.ts';
+import { type Family, jsonOrNothing, type TracedRun } from './traced-run.ts';
+import { writesOf } from './writes.ts';
+
+const LISTED_MAX = 200;
+const FORGOTTEN = 'The history lacks a run of its family.';
+
+const failedAt = z.object({ node: z.string() });
+
+function whyWritesUnknown({ events, missing }: TracedRun): string | undefined {
+  const isCut = events.some(
+    (one) => one.kind === 'events.omitted' && one.writes + (one.calls ?? 0) > 0,
+  );
+  return missing ?? (isCut ? 'Its trace leaves out some calls or writes.' : undefined);
+}
+
+export function effectsOf(invocation: InvocationId, family: Family): InvocationEffects {
+  const { runs, lacksEarlier, lacksLater } = family;
+  const soFar = runs.slice(0, runs.findIndex(({ run }) => run.id === invocation) + 1);
+  const writes = soFar.map(writesOf);
+  const committed = writes.flatMap((ofRun) => ofRun.committed);
+  const dropped = writes.at(-1)?.dropped ?? [];
+  const requests = requestsOf(runs).toSorted(
+    (a, b) =>
+      Number(isRiskyToRepeat(b)) - Number(isRiskyToRepeat(a)) ||
+      Number(a.isSafe) - Number(b.isSafe) ||
+      b.count - a.count,
+  );
+  const firstReason = (of: readonly TracedRun[], why: typeof whyWritesUnknown) =>
+    of.flatMap((traced) => {
+      const reason = why(traced);
+      if (reason === undefined) return [];
+      return traced.run.id === invocation ? reason : `Run ${traced.run.id}: ${reason}`;
+    })[0];
+  const beyond = ({ length }: readonly unknown[]): number => Math.max(0, length - LISTED_MAX);
+  return {
+    invocation,
+    runs: invocationEffects.shape.runs.parse(
+      runs.map(({ run: { id, status, startedAtMs, outputField, output } }) => ({
+        ...{ invocation: id, status, startedAt: new Date(startedAtMs).toISOString() },
+        ...(outputField === 'error' && failedAt.safeParse(jsonOrNothing(output.join(''))).data),
+      })),
+    ),
+    committed: committed.slice(0, LISTED_MAX),
+    dropped: dropped.slice(0, LISTED_MAX),
+    requests: requests.slice(0, LISTED_MAX),
+    omitted: { committed: beyond(committed), dropped: beyond(dropped), requests: beyond(requests) },
+    unknown: {
+      writes: lacksEarlier ? FORGOTTEN : firstReason(soFar, whyWritesUnknown),
+      requests: lacksEarlier || lacksLater ? FORGOTTEN : firstReason(runs, whyRequestsUnknown),
+    },
+  };
+}

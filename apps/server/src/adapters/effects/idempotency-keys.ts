@@ -1,0 +1,85 @@
+/**
+ * Judges whether a retry would send a request with the idempotency key that it had so far.
+ */
+import type { RequestEffect } from '@stormglass/contract';
+import { committedSegmentsOf, jsonOrNothing, type TracedRun } from './traced-run.ts';
+
+export interface KeyUse {
+  /** Empty for a request without a key, and absent in the events of earlier releases. */
+  readonly key: string | undefined;
+  readonly invocation: string;
+  /** Names one try of the call, in one attempt of one run. */
+  readonly call: string;
+}
+
+/** A shorter value may be part of a key by chance. */
+const TELLING_LENGTH_MIN = 3;
+const RESULT_LENGTH_MIN = 6;
+/** `cloud.invocation.key` is the id of the family's first run, a hyphen, and this hash. */
+const CALL_KEY_END = /^[\da-v]{24}/u;
+
+function scalarsOf(value: unknown): string[] {
+  if (typeof value === 'object' && value !== null) return Object.values(value).flatMap(scalarsOf);
+  return typeof value === 'string' || typeof value === 'number' ? [String(value)] : [];
+}
+
+/** The results of the calls whose segments have committed, or else of the others. */
+const resultsOf = (runs: readonly TracedRun[], areCommitted: boolean): string[] =>
+  runs.flatMap((traced) => {
+    const segments = committedSegmentsOf(traced);
+    return traced.events
+      .filter((event) => event.kind === 'function.finished')
+      .filter(({ segment = 1 }) => segment <= segments === areCommitted)
+      .flatMap(({ result }) => scalarsOf(jsonOrNothing(result)));
+  });
+
+export function keyJudgeOf(
+  runs: readonly TracedRun[],
+): (uses: readonly KeyUse[]) => NonNullable<RequestEffect['idempotencyKey']> {
+  const ids = runs.map(({ run }) => run.id);
+  const first = runs[0]?.run.related?.firstRun ?? ids[0] ?? '';
+  /** The values that every retry has again, longest first. */
+  const lasting = new Set(
+    [
+      ...runs.flatMap(({ run }) => scalarsOf(jsonOrNothing(run.arguments))),
+      ...resultsOf(runs, true),
+    ]
+      .filter(({ length }) => length >= TELLING_LENGTH_MIN)
+      .toSorted((a, b) => b.length - a.length),
+  );
+  /** A retry computes these anew. */
+  const fleeting = resultsOf(runs, false).filter(
+    (value) => value.length >= RESULT_LENGTH_MIN && !lasting.has(value),
+  );
+
+  const withoutCallKey = (key: string): string => {
+    const at = key.indexOf(`${first}-`);
+    const rest = at < 0 ? '' : key.slice(at + first.length + 1);
+    return CALL_KEY_END.test(rest) ? key.slice(0, at) + rest.replace(CALL_KEY_END, '') : key;
+  };
+
+  function isConstant(key: string, uses: readonly KeyUse[]): boolean {
+    if (new Set(uses.map(({ invocation }) => invocation)).size > 1) return true;
+    const own = withoutCallKey(key);
+    if ([...ids, ...fleeting].some((value) => own.includes(value))) return false;
+    if (new Set(uses.map(({ call }) => call)).size > 1) return true;
+    // Sent once, it must consist of lasting values and words: times and random values have digits.
+    const rest = [...lasting].reduce((text, value) => text.replaceAll(value, ''), own);
+    return rest !== key && !/\d{2}|\d[a-z]|[a-z]\d/iu.test(rest);
+  }
+
+  return (uses) => {
+    if (uses.some(({ key }) => key === undefined)) return 'unknown';
+    if (uses.some(({ key }) => key === ''))
+      return uses.every(({ key }) => key === '') ? 'none' : 'changed';
+    const byKey = Map.groupBy(uses, ({ key = '' }) => key);
+    // One call may send several requests to one URL, each with a key of its own.
+    const isStaying = Map.groupBy(uses, ({ call }) => call)
+      .values()
+      .some((ofCall) => new Set(ofCall.map(({ key }) => key)).size === byKey.size);
+    if (!isStaying) return 'changed';
+    return byKey.entries().every(([key, ofKey]) => isConstant(key, ofKey))
+      ? 'constant'
+      : 'unproven';
+  };
+}

@@ -1,0 +1,131 @@
+/**
+ * Counts the requests that a family has sent, over all attempts, tries and retries.
+ */
+import type { RecordOf, RequestEffect } from '@stormglass/contract';
+import { hasRunEnded } from '@stormglass/control';
+import { isSafeRequest } from '@stormglass/runtime';
+import { keyJudgeOf, type KeyUse } from './idempotency-keys.ts';
+import { attemptOf, committedSegmentsOf, newestAttemptsOf, type TracedRun } from './traced-run.ts';
+
+type Fetch = RecordOf<'fetch.finished'>;
+
+interface Sent extends KeyUse {
+  readonly event: Fetch;
+  readonly isCommitted: boolean;
+}
+
+const nameOf = ({ node, method, url }: Fetch): string => JSON.stringify([node, method, url]);
+
+/** Each request of the run once, however many attempts have got its response. */
+function sentBy(traced: TracedRun): Sent[] {
+  const { run, events } = traced;
+  const segments = committedSegmentsOf(traced);
+  const tries = new Map<string, number>();
+  const numbers = new Set<string>();
+  const sent: Sent[] = [];
+  for (const event of events) {
+    if (event.kind === 'function.started') {
+      const place = `${attemptOf(event)} ${event.node}`;
+      tries.set(place, (tries.get(place) ?? 0) + 1);
+    }
+    if (event.kind !== 'fetch.finished') continue;
+    const { segment = 1, replayed, request, idempotencyKey: key } = event;
+    const number = `${segment} ${request}`;
+    if (replayed && numbers.has(number)) continue;
+    numbers.add(number);
+    // An earlier attempt has sent it, and has told of it only if it gave it up.
+    const givenUp = replayed
+      ? sent.findIndex(
+          ({ event: one }) =>
+            one.request === undefined &&
+            one.segment === event.segment &&
+            one.attempt < event.attempt &&
+            nameOf(one) === nameOf(event),
+        )
+      : -1;
+    if (givenUp >= 0) sent.splice(givenUp, 1);
+    const place = `${attemptOf(event)} ${event.node}`;
+    const call = `${run.id} ${place} ${tries.get(place)}`;
+    sent.push({ event, key, call, invocation: run.id, isCommitted: segment <= segments });
+  }
+  return sent;
+}
+
+/** The calls that were stopped or lost. A request that was under way then has no event in that attempt. */
+function interruptedCallsOf(traced: TracedRun): RecordOf<'function.started'>[] {
+  const { run, events, silentFunctions } = traced;
+  const open = new Map<string, RecordOf<'function.started'>>();
+  for (const event of events) {
+    if (event.kind === 'function.started') {
+      const isCode = (event.dag ?? event.items ?? event.given) === undefined;
+      if (isCode && !silentFunctions.has(event.function))
+        open.set(`${attemptOf(event)} ${event.node}`, event);
+    } else if (event.kind === 'function.finished' && event.status !== 'cancelled')
+      open.delete(`${attemptOf(event)} ${event.node}`);
+  }
+  const isNewest = newestAttemptsOf(traced);
+  const segments = committedSegmentsOf(traced);
+  return [...open.values()].filter(
+    (call) => !isNewest(call) || (hasRunEnded(run) && (call.segment ?? 1) > segments),
+  );
+}
+
+/** Why the run may have sent requests that its events do not tell. */
+export function whyRequestsUnknown(traced: TracedRun): string | undefined {
+  const { events, missing } = traced;
+  if (missing !== undefined) return missing;
+  if (
+    events.some(
+      (one) => one.kind === 'events.omitted' && (one.requests ?? 0) + (one.calls ?? 0) > 0,
+    )
+  )
+    return 'Its trace leaves out some calls or requests.';
+  const isNewest = newestAttemptsOf(traced);
+  const interrupted = interruptedCallsOf(traced);
+  const stopped = interrupted.find(isNewest);
+  if (stopped !== undefined)
+    return `${stopped.node} was stopped while it ran, and may have had a request under way.`;
+  // The next attempt tells of such a request only if it makes the same one.
+  const mark = events.filter((one) => one.kind === 'log').find((one) => one.repeatedRequest);
+  return mark?.repeatedRequest !== undefined && interrupted.length > 0
+    ? `An abandoned attempt may have had a request to ${mark.repeatedRequest.host} under way.`
+    : undefined;
+}
+
+function outcomesOf(sent: readonly Sent[]): RequestEffect['outcomes'] {
+  const byOutcome = Map.groupBy(sent, ({ event }) => event.status ?? event.error);
+  return Array.from(byOutcome, ([outcome, { length: count }]) =>
+    typeof outcome === 'number' ? { status: outcome, count } : { error: outcome, count },
+  );
+}
+
+/** The calls that were interrupted, and whose next attempt got no recorded response. */
+function uncountedCallsOf(traced: TracedRun): (string | undefined)[] {
+  const replayed = new Set(
+    traced.events.flatMap((one) =>
+      one.kind === 'fetch.finished' && one.replayed ? [one.node] : [],
+    ),
+  );
+  return interruptedCallsOf(traced).flatMap(({ node }) => (replayed.has(node) ? [] : [node]));
+}
+
+export function requestsOf(runs: readonly TracedRun[]): RequestEffect[] {
+  const groups = Map.groupBy(runs.flatMap(sentBy), ({ event }) => nameOf(event));
+  if (groups.size === 0) return [];
+  const judge = keyJudgeOf(runs);
+  const uncounted = new Set(runs.flatMap(uncountedCallsOf));
+  return [...groups.values()].flatMap((sent) => {
+    const last = sent.at(-1);
+    if (last === undefined) return [];
+    const { node = '', method, url } = last.event;
+    const isSafe = isSafeRequest({ method });
+    return {
+      ...{ node, method, url, isSafe, count: sent.length },
+      ...(uncounted.has(node) && { isLowerBound: true }),
+      outcomes: outcomesOf(sent),
+      invocations: [...new Set(sent.map(({ invocation }) => invocation))],
+      idempotencyKey: isSafe ? undefined : judge(sent),
+      mayRepeat: !last.isCommitted,
+    };
+  });
+}

@@ -1,0 +1,71 @@
+/**
+ * Loads a run and its retries with their traces.
+ */
+import type { InvocationTrace } from '@stormglass/contract';
+import type { RunRecord } from '@stormglass/control';
+import type { Family, TracedRun } from '../../adapters/effects/traced-run.ts';
+import { sourcesOf } from './run-program.ts';
+import { missingOfTrace } from './run-text.ts';
+import type { ServerContext } from './server-context.ts';
+
+/** The traces of so many runs on each side of a run are read. */
+const RELATIVES_MAX = 50;
+
+/** Code without these words has no way to `fetch`. */
+const MAY_FETCH = /fetch|import|require|\bfrom\s*['"]|globalThis/u;
+
+async function tracedRunOf(
+  { catalog, cluster, runs }: ServerContext,
+  run: RunRecord,
+  withKeys: boolean,
+): Promise<TracedRun> {
+  const { events, kinds, epochMs, before = [] } = await runs.trace(run, withKeys);
+  const all: InvocationTrace['events'] = JSON.parse(events.join(''));
+  const program = await sourcesOf(catalog, run);
+  // A retry has no events of the nodes that its earlier run has ended.
+  const hasGiven = all.some((event) => 'given' in event && event.given === true);
+  const nodes = hasGiven ? 0 : (program.dag?.nodes.length ?? 1);
+  const isOfThisStart = (epochMs ?? 0) >= cluster.startedAtMs;
+  const hasBegun = run.attempts > 0 || kinds.length > 0 || !run.isTraced;
+  return {
+    ...{ run, program, before },
+    events: all.filter(({ of }) => of === undefined),
+    others: all.filter(({ of }) => of !== undefined),
+    missing: hasBegun ? missingOfTrace(run, { kinds, nodes, isOfThisStart }) : undefined,
+    silentFunctions: new Set(
+      program.functions.flatMap(({ name, source }) => (MAY_FETCH.test(source) ? [] : name)),
+    ),
+    timeOf: ({ at }) =>
+      epochMs === undefined ? undefined : new Date(epochMs + at / 1_000).toISOString(),
+  };
+}
+
+/** Follows one kind of link. `isWhole` is false if it leads to a run that the history lacks. */
+async function relativesOf(
+  { runs }: ServerContext,
+  start: RunRecord,
+  linkOf: (run: RunRecord) => string | undefined,
+) {
+  const found: RunRecord[] = [];
+  for (let id = linkOf(start); id !== undefined;) {
+    const run = found.length < RELATIVES_MAX ? await runs.find(id) : undefined;
+    if (run === undefined) return { found, isWhole: false };
+    found.push(run);
+    id = linkOf(run);
+  }
+  return { found, isWhole: true };
+}
+
+/** @param withKeys also loads what other runs did to their keys */
+export async function familyOf(
+  context: ServerContext,
+  run: RunRecord,
+  withKeys: boolean,
+): Promise<Family> {
+  const earlier = await relativesOf(context, run, ({ related }) => related?.retryOf);
+  const later = await relativesOf(context, run, ({ retriedBy }) => retriedBy);
+  const runs: TracedRun[] = [];
+  for (const one of [...earlier.found.toReversed(), run, ...later.found])
+    runs.push(await tracedRunOf(context, one, withKeys));
+  return { runs, lacksEarlier: !earlier.isWhole, lacksLater: !later.isWhole };
+}

@@ -1,0 +1,84 @@
+/**
+ * A run's waits as `GET /invocations/{id}/waits` shows them.
+ */
+import type {
+  AnswerableWait,
+  EndedWait,
+  InvocationWaits,
+  PersonDetail,
+} from '@stormglass/contract';
+import type { RunRecord } from '@stormglass/control';
+import { waitChoicesOf } from '@stormglass/core';
+import { jsonOrNothing, type TracedRun } from '../../adapters/effects/traced-run.ts';
+import { refusalOf } from '../../spaces/space-rights.ts';
+import { resumeUrlsOf } from '../endpoints/link-address.ts';
+import { familyOf } from './run-family.ts';
+import type { ServerContext } from './server-context.ts';
+
+const WAITS_MAX = 100;
+
+async function openWaitsOf(
+  { cluster, endpoints, invocations, runs, spaces }: ServerContext,
+  { id, waits = [] }: RunRecord,
+  caller: PersonDetail,
+): Promise<AnswerableWait[]> {
+  if (waits.length === 0) return [];
+  const dags = (await runs.dagsOf(id)) ?? [];
+  const outcomes = await invocations.waits.outcomesOf(id);
+  const outcomeAt = (path: string) => {
+    const given = outcomes.get(path);
+    if (given?.status === 'returned') return { status: given.status, value: given.value };
+    return given?.status === 'waiting' ? undefined : given;
+  };
+  const space = spaces.findById(cluster.space)?.record;
+  const mayResume = space !== undefined && refusalOf(caller, space, 'change') === undefined;
+  const linkTo = resumeUrlsOf(cluster.signer, endpoints);
+  const open: AnswerableWait[] = [];
+  for (const wait of waits.slice(0, WAITS_MAX)) {
+    const { answers, onTimeout } = waitChoicesOf(dags, wait.node, outcomeAt);
+    const link = mayResume ? (await linkTo(cluster.space, id, wait.node)).url : undefined;
+    open.push({ ...wait, answers, onTimeout, link });
+  }
+  return open;
+}
+
+function endedWaitsOf({ run, program, events, timeOf }: TracedRun): EndedWait[] {
+  const dags = program.dag === undefined ? [] : [program.dag, ...(program.subDags ?? [])];
+  const results = new Map<string | undefined, string | undefined>();
+  const open = new Set<string>();
+  for (const event of events) {
+    if (event.kind === 'function.finished') results.set(event.node, event.result);
+    else if (event.kind === 'invocation.resumed') open.delete(event.node);
+    else if (event.kind === 'invocation.suspended')
+      for (const { node } of event.waits) open.add(node);
+  }
+  const resumed = events
+    .filter((event) => event.kind === 'invocation.resumed')
+    .slice(-WAITS_MAX)
+    .map((event): EndedWait => {
+      const { node, by, caller } = event;
+      const result = results.get(node);
+      const answer = waitChoicesOf(dags, node, () => undefined).labelOf(jsonOrNothing(result));
+      return { node, invocation: run.id, by, caller, at: timeOf(event), result, answer };
+    });
+  const end = events.findLast((event) => event.kind === 'invocation.finished');
+  const cancelled = [...(run.status === 'cancelled' ? open : [])].map((node): EndedWait => ({
+    node,
+    invocation: run.id,
+    by: 'cancellation',
+    at: end && timeOf(end),
+  }));
+  return [...resumed, ...cancelled];
+}
+
+export async function waitsOf(
+  context: ServerContext,
+  run: RunRecord,
+  caller: PersonDetail,
+): Promise<InvocationWaits> {
+  const { runs } = await familyOf(context, { ...run, retriedBy: undefined }, false);
+  return {
+    open: await openWaitsOf(context, run, caller),
+    ended: runs.flatMap(endedWaitsOf).slice(-WAITS_MAX),
+  };
+}

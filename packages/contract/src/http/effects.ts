@@ -1,0 +1,85 @@
+/**
+ * The writes and requests of a run and its retries (docs/effects.md#what-a-run-has-done).
+ */
+import * as z from 'zod';
+import { versionVector } from '../values/version-vector.ts';
+
+const writeEffect = z.object({
+  key: z.string(),
+  /** The run of the family that has made it. */
+  invocation: z.string(),
+  /** The path of the last call that wrote the key. Absent for the key of `store`. */
+  node: z.string().optional(),
+  /** Previews of JSON text. `null` stands for no value. Absent if the history does not know it. */
+  before: z.string().nullable().optional(),
+  after: z.string().nullable().optional(),
+  /** The amount that a dropped merge would have added to a counter. */
+  added: z.number().optional(),
+  /** A newer write had reached the key first, so this one has changed nothing. */
+  isSuperseded: z.boolean().optional(),
+  version: versionVector,
+  /** When it was committed, or else made (ISO 8601). */
+  at: z.string().optional(),
+});
+export type WriteEffect = z.infer<typeof writeEffect>;
+
+/** All requests of one call with one method and URL. */
+const requestEffect = z.object({
+  node: z.string(),
+  method: z.string(),
+  /** With the placeholders of secrets. */
+  url: z.string(),
+  /** `GET`, `HEAD` or `OPTIONS`. */
+  isSafe: z.boolean(),
+  /** Over all attempts, tries and retries. A recorded response that was used again does not count. */
+  count: z.number(),
+  /** An attempt has ended in the middle of the call, so `count` may be too low. */
+  isLowerBound: z.boolean().optional(),
+  /** As in `fetch.finished`. */
+  outcomes: z.array(
+    z.object({ status: z.number().optional(), error: z.string().optional(), count: z.number() }),
+  ),
+  /** The runs that have sent it, oldest first. */
+  invocations: z.array(z.string()),
+  /**
+   * Of an unsafe request. `unproven`: it has not changed so far, but nothing shows that a retry would keep
+   * it. `unknown`: an earlier release has recorded the request.
+   */
+  idempotencyKey: z.enum(['constant', 'unproven', 'changed', 'none', 'unknown']).optional(),
+  /** No checkpoint has followed it, so a retry makes its call again. */
+  mayRepeat: z.boolean(),
+});
+export type RequestEffect = z.infer<typeof requestEffect>;
+
+export const invocationEffects = z.object({
+  invocation: z.string(),
+  /** The run's family, oldest first, as far as the history has it. */
+  runs: z.array(
+    z.object({
+      invocation: z.string(),
+      status: z.enum(['running', 'succeeded', 'failed', 'cancelled', 'suspended']),
+      startedAt: z.string(),
+      /** The node that its error names. */
+      node: z.string().optional(),
+    }),
+  ),
+  /** By this run and the earlier ones of its family, in the order of the commits. */
+  committed: z.array(writeEffect),
+  /** This run's writes that nobody has seen or will see: the last one of each key. */
+  dropped: z.array(writeEffect),
+  /** Of the whole family. Those for which a retry asks come first. */
+  requests: z.array(requestEffect),
+  /** The entries beyond the first 200 of each list. */
+  omitted: z.object({ committed: z.number(), dropped: z.number(), requests: z.number() }),
+  /** One sentence each: why there may be more writes, or more requests, than the lists have. */
+  unknown: z.object({ writes: z.string().optional(), requests: z.string().optional() }),
+});
+export type InvocationEffects = z.infer<typeof invocationEffects>;
+
+/** Whether a retry may make the other service act a second time. */
+export const isRiskyToRepeat = ({ isSafe, mayRepeat, idempotencyKey }: RequestEffect): boolean =>
+  mayRepeat && !isSafe && idempotencyKey !== 'constant';
+
+/** Whether a person has to confirm a retry. An unknown request counts as a risky one. */
+export const retryAsksFirst = ({ requests, unknown }: InvocationEffects): boolean =>
+  unknown.requests !== undefined || requests.some(isRiskyToRepeat);

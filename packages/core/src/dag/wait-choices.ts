@@ -1,0 +1,136 @@
+/**
+ * The answers of a wait that fit on buttons, and the nodes that run after each.
+ */
+import type { NodeId } from '../base/ids.ts';
+import { conditionOf } from './condition.ts';
+import { type DagShape, topologicalOrder } from './dag-shape.ts';
+import type { DagEdge } from './dag.ts';
+import { decideNode } from './decide-node.ts';
+import { type NodeOutcome, takenEdges } from './taken-edges.ts';
+import { type NamedDag, resultWith, type WaitAnswers, waitAnswersOf } from './wait-answers.ts';
+import { nodeAtPath } from './waits.ts';
+
+interface Consequence {
+  readonly runs: NodeId[];
+  readonly mayRun: NodeId[];
+  readonly skips: NodeId[];
+}
+
+interface Choice {
+  readonly label: string;
+  readonly value: unknown;
+}
+
+interface WaitChoices {
+  readonly answers: (Choice & Consequence)[];
+  readonly onTimeout: Consequence & { readonly answer: string | undefined };
+  /** The label of the answer that a result gives. */
+  readonly labelOf: (result: unknown) => string | undefined;
+}
+
+const memberOf = (value: unknown, name: string): unknown =>
+  typeof value === 'object' && value !== null
+    ? new Map(Object.entries(value)).get(name)
+    : undefined;
+
+function buttonsOf({ asked, yesNo }: WaitAnswers) {
+  if (yesNo !== undefined)
+    return {
+      path: yesNo.path,
+      parts: new Map<unknown, string>().set(true, 'Yes').set(false, 'No'),
+    };
+  const [only, second] = asked.filter(({ kind }) => kind !== 'any');
+  const texts = only?.kind === 'text' && second === undefined ? only.choices : [];
+  return {
+    path: only?.path ?? [],
+    parts: new Map<unknown, string>(texts.map((one) => [one, one])),
+  };
+}
+
+/** `undefined` for an edge whose node has not ended, or whose condition needs a result of the future. */
+type Taken = Map<DagEdge, boolean | undefined>;
+
+function decideEdges(taken: Taken, edges: readonly DagEdge[], outcome: NodeOutcome): void {
+  const decided = takenEdges(edges, outcome);
+  for (const edge of edges) taken.set(edge, decided.ok ? decided.value.has(edge) : undefined);
+}
+
+/** More taken edges never skip a node, so the two extremes of the unknown ones bound its decision. */
+function fateOf(incoming: readonly DagEdge[], taken: Taken): keyof Consequence {
+  const runsIf = (isLucky: boolean): boolean =>
+    decideNode(
+      incoming.map((edge) => ({ ...edge, isTaken: taken.get(edge) ?? isLucky })),
+      () => !isLucky,
+    ).kind === 'run';
+  if (runsIf(false)) return 'runs';
+  return runsIf(true) ? 'mayRun' : 'skips';
+}
+
+const isOnError = ({ when }: DagEdge): boolean =>
+  when !== undefined && conditionOf(when).about === 'error';
+
+function consequenceOf(
+  dag: DagShape,
+  wait: NodeId,
+  result: unknown,
+  outcomeOf: (node: NodeId) => NodeOutcome | undefined,
+): Consequence {
+  const edgesFrom = Map.groupBy(dag.edges, ({ from }) => from);
+  const edgesTo = Map.groupBy(dag.edges, ({ to }) => to);
+  const consequence: Consequence = { runs: [], mayRun: [], skips: [] };
+  const taken: Taken = new Map();
+  const behind = new Set([wait]);
+  for (const node of topologicalOrder(dag)) {
+    const [incoming = [], outgoing = []] = [edgesTo.get(node), edgesFrom.get(node)];
+    const outcome: NodeOutcome | undefined =
+      node === wait ? { status: 'returned', value: JSON.stringify(result) } : outcomeOf(node);
+    if (outcome !== undefined) {
+      decideEdges(taken, outgoing, outcome);
+      continue;
+    }
+    const fate = fateOf(incoming, taken);
+    // A handler of failures is no consequence of an answer.
+    if (incoming.some((edge) => behind.has(edge.from) && !isOnError(edge))) {
+      behind.add(node);
+      consequence[fate].push(node);
+    }
+    for (const edge of outgoing) {
+      if (fate === 'skips' || isOnError(edge)) taken.set(edge, false);
+      else if (fate === 'runs' && edge.when === undefined) taken.set(edge, true);
+    }
+  }
+  return consequence;
+}
+
+/**
+ * Consequences are those in the wait's own DAG. A wait with items or rounds has none: one answer does not
+ * decide its edges.
+ * @param dags a validated DAG, followed by its sub-DAGs
+ * @param outcomeAt by path, the outcome of a call that has ended
+ */
+export function waitChoicesOf(
+  dags: readonly NamedDag[],
+  path: string,
+  outcomeAt: (path: string) => NodeOutcome | undefined,
+): WaitChoices {
+  const { wait, answers } = waitAnswersOf(dags, path);
+  const prefix = path.slice(0, path.lastIndexOf('/') + 1);
+  const dagOf = (name: string | undefined) => dags.find((one) => one.name === name);
+  const [top] = dags;
+  const dag =
+    prefix === '' ? top : dagOf(top && nodeAtPath(top, prefix.slice(0, -1), dagOf)?.node.dag);
+  const id = path.slice(prefix.length);
+  const after = (result: unknown): Consequence =>
+    wait === undefined || dag?.nodes.some((node) => node.id === id) !== true
+      ? { runs: [], mayRun: [], skips: [] }
+      : consequenceOf(dag, id, result, (node) => outcomeAt(prefix + node));
+  const { path: members, parts } = buttonsOf(answers);
+  return {
+    answers: Array.from(parts, ([part, label]) => {
+      const value = resultWith(members, part);
+      return { label, value, ...after(value) };
+    }),
+    onTimeout: { ...after(null), answer: answers.yesNo?.isTimeoutNo === true ? 'No' : undefined },
+    labelOf: (result) => parts.get(members.reduce(memberOf, result)),
+  };
+}
