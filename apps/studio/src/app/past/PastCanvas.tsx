@@ -15,7 +15,7 @@ import {
   useSteadyView,
 } from '../../author/canvas/viewport.ts';
 import { createFlowModel, type FlowEdge, type FlowNode } from '../../author/canvas/flow-model.ts';
-import { applySelection, withHeights } from '../../author/canvas/use-canvas-flow.ts';
+import { applySelection } from '../../author/canvas/use-canvas-flow.ts';
 import { useTheme } from '../../base/design/theme.ts';
 import type { Callees } from '../../base/document/callees.ts';
 import type { DagDocument } from '../../base/document/document.ts';
@@ -29,11 +29,7 @@ interface PastCanvasProps {
   readonly hasDags: boolean;
 }
 
-function flowOf(
-  { document, callees, hasDags }: PastCanvasProps,
-  selected: NodeId | undefined,
-  heights: ReadonlyMap<NodeId, number>,
-) {
+function flowOf({ document, callees, hasDags }: PastCanvasProps, selected: NodeId | undefined) {
   const { nodes, edges } = createFlowModel()({
     document,
     callees,
@@ -41,7 +37,6 @@ function flowOf(
     selectedNodes: new Set(selected === undefined ? [] : [selected]),
     selectedEdges: new Set(),
     dragged: new Map(),
-    heights,
     tabStop: undefined,
     functionProblems: new Map(),
   });
@@ -58,12 +53,11 @@ function flowOf(
 export function PastCanvas({ document, callees, hasDags }: PastCanvasProps) {
   const region = useRef<HTMLDivElement>(null);
   const [isReady, setReady] = useState(false);
-  const [heights, setHeights] = useState<ReadonlyMap<NodeId, number>>(new Map());
   const selected = useSelectedNode();
   const theme = useTheme();
   const flow = useMemo(
-    () => flowOf({ document, callees, hasDags }, selected, heights),
-    [document, callees, hasDags, selected, heights],
+    () => flowOf({ document, callees, hasDags }, selected),
+    [document, callees, hasDags, selected],
   );
   useNotesInView(document.notes);
   const start = useStartViewport(region, flow.nodes);
@@ -93,10 +87,7 @@ export function PastCanvas({ document, callees, hasDags }: PastCanvasProps) {
           onInit={() => setReady(true)}
           onMoveStart={stopFittingOnUserMove}
           onMove={detail.follow}
-          onNodesChange={(changes) => {
-            applySelection(changes);
-            setHeights((before) => withHeights(before, changes));
-          }}
+          onNodesChange={applySelection}
           nodesDraggable={false}
           nodesConnectable={false}
           edgesFocusable={false}
@@ -108,7 +99,7 @@ export function PastCanvas({ document, callees, hasDags }: PastCanvasProps) {
           aria-label="Canvas"
         >
           <Background gap={24} size={1.5} color="var(--dots)" />
-          <CanvasLayers {...flow} notes={document.notes} detail={detail.level} isReadOnly />
+          <CanvasLayers {...flow} notes={document.notes} isReadOnly />
           <CanvasControls isReadOnly />
         </ReactFlow>
       )}

@@ -161,7 +161,6 @@ export function Canvas({ children }: { readonly children?: ReactNode }) {
               edges={flow.edges}
               notes={notes}
               isDragging={flow.isDragging}
-              detail={detail.level}
             />
           )}
           <CanvasControls />

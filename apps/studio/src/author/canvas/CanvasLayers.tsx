@@ -1,14 +1,12 @@
-/** The parts that the editor's canvas and that of a past run share: routes, values, notes and waits. */
+/** The parts that the editor's canvas and that of a past run share: routes, notes and waits. */
 import type { Note } from '@stormglass/core';
 import { lazy } from 'react';
 import { useStore } from 'zustand';
 import { isOpen, type RunState, shownStatus, useRun } from '../../base/backend/run-store.ts';
 import { valueStore } from '../../base/run/marks/value-store.ts';
-import { EdgeValues } from './edges/EdgeValues.tsx';
 import { useRoutes } from './edges/use-routes.ts';
 import type { Flow } from './flow-model.ts';
 import { useInteraction } from './interaction-store.ts';
-import { type Detail, isBlock } from './viewport.ts';
 import { Suspense } from '../../base/ui/Suspense.tsx';
 
 const StickyNotes = lazy(async () => ({
@@ -31,25 +29,22 @@ const mayWait = (run: RunState): boolean =>
 
 interface CanvasLayersProps extends Flow {
   readonly notes: readonly Note[] | undefined;
-  readonly detail: Detail;
   readonly isDragging?: boolean;
   readonly isReadOnly?: boolean;
 }
 
 export function CanvasLayers(props: CanvasLayersProps) {
-  const { nodes, edges, notes = [], detail, isDragging = false, isReadOnly = false } = props;
-  const hasRun = useRun((run) => run.nodes.size > 0);
+  const { nodes, edges, notes = [], isDragging = false, isReadOnly = false } = props;
   const isWatched = useRun(mayWait);
   const isWriting = useInteraction(({ interaction }) => interaction.kind === 'writing-note');
   const value = useStore(valueStore, ({ open }) => open);
   useRoutes({ nodes, edges }, isDragging);
   return (
     <>
-      {hasRun && !isBlock(detail) && <EdgeValues nodes={nodes} edges={edges} />}
       <Suspense>
         {(notes.length > 0 || isWriting) && <StickyNotes notes={notes} isReadOnly={isReadOnly} />}
       </Suspense>
-      <Suspense>{isWatched && <WaitsLayer nodes={nodes} />}</Suspense>
+      <Suspense>{isWatched && <WaitsLayer />}</Suspense>
       <Suspense>{value && <ValueDialog {...value} />}</Suspense>
     </>
   );

@@ -16,6 +16,7 @@ import { type DagDocument, edgeKey, type EdgeKey } from '../../base/document/doc
 import { outputId, outputsAmong, outputText, RESULT_PORT } from '../../base/document/outputs.ts';
 import { graphModelOf, type GraphNode } from '../../base/graph/graph-model.ts';
 import type { FlowProblems } from './flow-problems.ts';
+import { keepApart } from './layout/keep-apart.ts';
 import { type NodeFace, nodeFaceOf } from './node-face.ts';
 import { NODE_WIDTH, nodeHeight, portBox, TITLE_ROW } from './node-geometry.ts';
 
@@ -28,6 +29,7 @@ export interface FunctionNodeData extends NodeFace, Record<string, unknown> {
   readonly after: readonly DagEdge[];
   /** The ids of the outputs that an edge leaves. Empty in a plain DAG, whose nodes have only one. */
   readonly connected: ReadonlySet<string>;
+  readonly outgoing: readonly DagEdge[];
   readonly isSink: boolean;
   readonly usesCloud: boolean;
   /** A problem that is known without a run, such as a missing function. */
@@ -52,8 +54,6 @@ export interface FlowInput {
   readonly selectedEdges: ReadonlySet<EdgeKey>;
   /** Places while a drag goes on. */
   readonly dragged: ReadonlyMap<NodeId, NodePlace>;
-  /** Heights that the browser reported, where a run makes a node taller than its ports. */
-  readonly heights: ReadonlyMap<NodeId, number>;
   /** The one node in the tab order. */
   readonly tabStop: NodeId | undefined;
   /** Problems by callee, such as those of a function's last save. */
@@ -162,11 +162,12 @@ function buildNode(model: GraphNode<DagNode>, input: FlowInput, survey: Survey):
     node,
     after: model.inputs.filter(({ parameter }) => parameter === undefined),
     connected: new Set(survey.isFlow ? outgoing?.map(outputId) : []),
+    outgoing: outgoing ?? [],
     isSink,
     usesCloud: callee?.usesCloud ?? false,
     problem: problemOf(node, face, input) ?? survey.problems.nodes.get(node.id),
   };
-  const height = input.heights.get(node.id) ?? nodeHeight(face.rows);
+  const height = nodeHeight(face.rows);
   const isSelected = input.selectedNodes.has(node.id);
   return {
     id: node.id,
@@ -190,7 +191,6 @@ function keyOf(model: GraphNode<DagNode>, input: FlowInput, survey: Survey): rea
     input.callees?.get(calleeKey(node)),
     input.callees === undefined,
     node.dag !== undefined && input.hasDags,
-    input.heights.get(node.id),
     input.selectedNodes.has(node.id),
     input.tabStop === node.id,
     input.functionProblems.get(calleeKey(node)),
@@ -222,6 +222,7 @@ export function createFlowModel(): (input: FlowInput) => Flow {
   let entries = new Map<NodeId, NodeEntry>();
   let edges = new Map<DagEdge, FlowEdge>();
   let last: Survey | undefined;
+  let apart: ReadonlyMap<NodeId, NodePlace> = new Map();
 
   return (input) => {
     const { document, dragged, callees } = input;
@@ -232,18 +233,22 @@ export function createFlowModel(): (input: FlowInput) => Flow {
     last = survey;
     const models = graphModelOf(
       document,
-      ({ id }) => dragged.get(id) ?? document.places.get(id),
+      ({ id }) => document.places.get(id),
       (node) => callees?.get(calleeKey(node))?.parameters,
     );
+    const built = models.map((model) => {
+      const [key, before] = [keyOf(model, input, survey), entries.get(model.node.id)];
+      const isSame = before !== undefined && sameKey(before.key, key);
+      const entry = isSame ? before : { key, node: buildNode(model, input, survey) };
+      return { ...model.place, id: model.node.id, height: nodeHeight(entry.node.data.rows), entry };
+    });
+    // A drag moves no other node before it ends.
+    if (dragged.size === 0) apart = keepApart(built);
     entries = new Map(
-      models.map((model) => {
-        const [key, before] = [keyOf(model, input, survey), entries.get(model.node.id)];
-        const isSame = before !== undefined && sameKey(before.key, key);
-        return [
-          model.node.id,
-          isSame ? movedTo(model.place, before) : { key, node: buildNode(model, input, survey) },
-        ];
-      }),
+      built.map(({ id, x, y, entry }) => [
+        id,
+        movedTo(dragged.get(id) ?? apart.get(id) ?? { x, y }, entry),
+      ]),
     );
     edges = new Map(
       document.edges.map((edge, index) => {

@@ -86,7 +86,7 @@ function optionsOf({ retry, timeoutMs, repeat, wait }: DagNode): NodeFace['optio
   if (retry !== undefined)
     options.push({
       kind: 'retry',
-      text: `up to ${countText(retry.maxRetries, 'retry', 'retries')}`,
+      text: `up to ${countText(retry.maxRetries + 1, 'try', 'tries')}`,
     });
   if (timeoutMs !== undefined)
     options.push({ kind: 'time', text: `at most ${timeoutMs / 1000} s` });

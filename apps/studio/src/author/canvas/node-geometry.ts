@@ -6,21 +6,15 @@ import { NODE_WIDTH } from '../../base/graph/graph-model.ts';
 export { NODE_WIDTH };
 export const HEADER_HEIGHT = 40;
 const PORT_HEIGHT = 24;
-const BOTTOM_PADDING = 12;
+/** The two rows for a run, which a node has also without one. */
+const FOOT_HEIGHT = 68;
 export const PORT_SIZE = 12;
 /** Places are multiples of this. */
 export const GRID = 8;
 
-/** 76 for up to one row of ports and outputs. The region for the run grows below it. */
+/** 132 for up to one row of ports and outputs. Neither a run nor the zoom changes it. */
 export const nodeHeight = (rows: number): number =>
-  HEADER_HEIGHT + PORT_HEIGHT * Math.max(1, rows) + BOTTOM_PADDING;
-
-/** Room below the ports for what a run shows there, so that nothing overlaps or moves when it runs. */
-const RUN_ROOM = 64;
-const RUN_ROOM_WITH_KEYS = 160;
-
-export const heightWithRun = (rows: number, usesCloud: boolean): number =>
-  nodeHeight(rows) + (usesCloud ? RUN_ROOM_WITH_KEYS : RUN_ROOM);
+  HEADER_HEIGHT + PORT_HEIGHT * Math.max(1, rows) + FOOT_HEIGHT;
 
 /** Middle of a port's row, from the top of the node. The result port is in the first row. */
 export const portMiddle = (row: number): number =>

@@ -29,8 +29,8 @@ export function freeShift(
   return shift;
 }
 
-/** The height of a typical node with a run shown, in canvas pixels. */
-const NODE_HEIGHT_USUAL = 176;
+/** The height of a typical node in canvas pixels. */
+const NODE_HEIGHT_USUAL = 160;
 
 /** How far apart the columns of a DAG stand. */
 export const COLUMN = NODE_WIDTH + 7 * GRID;

@@ -49,19 +49,6 @@ function applyEdgeSelection(changes: EdgeChangeset<FlowEdge>): void {
   selectMany(nodes, next, selectedNode);
 }
 
-/** Heights grow where a run is shown inside a node; they are no part of the document. */
-export function withHeights(
-  heights: ReadonlyMap<NodeId, number>,
-  changes: NodeChangeset<FlowNode>,
-): ReadonlyMap<NodeId, number> {
-  const measured = changes.getByType('dimensions');
-  if (measured.length === 0) return heights;
-  const next = new Map(heights);
-  for (const { id, dimensions } of measured)
-    if (dimensions !== undefined) next.set(id, dimensions.height);
-  return next;
-}
-
 /** Places while a drag goes on; at its end they become one gesture of the document. */
 function useDraggedPlaces() {
   const backend = useBackend();
@@ -120,7 +107,6 @@ export function useCanvasFlow() {
   const findProblems = useFlowProblems()?.flowProblemsOf;
   const [model] = useState(createFlowModel);
   const { dragged, follow, aim, finish } = useDraggedPlaces();
-  const [heights, setHeights] = useState<ReadonlyMap<NodeId, number>>(new Map());
   const document = useDocument();
   const selection = useStore(selectionStore);
   const callees = useCallees();
@@ -145,7 +131,6 @@ export function useCanvasFlow() {
         selectedNodes: selection.nodes,
         selectedEdges: selection.edges,
         dragged,
-        heights,
         tabStop,
         functionProblems,
         findProblems,
@@ -157,7 +142,6 @@ export function useCanvasFlow() {
       hasDags,
       selection,
       dragged,
-      heights,
       tabStop,
       functionProblems,
       findProblems,
@@ -168,9 +152,6 @@ export function useCanvasFlow() {
     (changes: NodeChangeset<FlowNode>) => {
       applySelection(changes);
       follow(changes);
-      if (changes.getByType('dimensions').length > 0) {
-        setHeights((before) => withHeights(before, changes));
-      }
     },
     [follow],
   );

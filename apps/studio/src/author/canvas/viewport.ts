@@ -10,7 +10,7 @@ import { getDocument } from '../../base/document/document-store.ts';
 import { useFunctions } from '../../base/document/function-store.ts';
 import type { FlowEdge, FlowNode } from './flow-model.ts';
 import { clearRefusal } from './interaction-store.ts';
-import { heightWithRun, NODE_WIDTH } from './node-geometry.ts';
+import { NODE_WIDTH, nodeHeight } from './node-geometry.ts';
 import { noteBoxOf } from './note-geometry.ts';
 import { clearPlace, nextPlace } from './placement.ts';
 
@@ -50,7 +50,7 @@ function fittedViewport(
   const boxes = [
     ...nodes.map(({ position, data }) => ({
       ...position,
-      height: heightWithRun(data.rows, data.usesCloud),
+      height: nodeHeight(data.rows),
     })),
     ...notes.map(noteBoxOf),
   ];
@@ -82,9 +82,9 @@ export type Detail = 'near' | 'far' | 'farther' | 'farthest';
 /** Far out, a node is a block in the colour of its outcome. */
 export const isBlock = (detail: Detail): boolean => detail.startsWith('farthe');
 
-/** Below this zoom, all chips but one are replaced by counts. */
+/** Below this zoom, a node leaves out its lesser words. */
 const FAR_ZOOM = 0.7;
-/** Below this zoom, only the chip of a conflict stays. */
+/** Below this zoom, a node has no value. */
 const FARTHER_ZOOM = 0.4;
 /** Below this zoom, only its mark stays. */
 const FARTHEST_ZOOM = 0.34;
@@ -97,15 +97,24 @@ function detailAt(zoom: number): Detail {
 
 /** `--zoom` is quantised, so that a zoom gesture does not lay out every node on every frame. */
 const STEPS = 50;
-/** Below this zoom fewer than ten characters of a value fit into its node, which then shows a brief form. */
-const VALUE_ZOOM_MIN = 0.56;
+/** Below this zoom a long name needs the room of the ports. */
+const CRAMPED_ZOOM = 0.56;
 /** Below this zoom a legible name no longer fits into its node, and is left out. */
 const PRINT_ZOOM_MIN = 0.2;
 
+const printZoomOf = (zoom: number): number =>
+  Math.floor(Math.min(1, Math.max(PRINT_ZOOM_MIN, zoom)) * STEPS) / STEPS;
+
+/** The size of a node's value in canvas pixels, as the style sheets compute it from `--zoom`. */
+export const printAt = (zoom: number): number =>
+  Math.max(
+    13,
+    Math.ceil((zoom < FAR_ZOOM ? 11.5 : 11) / printZoomOf(Math.max(FARTHER_ZOOM, zoom))),
+  );
+
 function setPrintZoom(element: HTMLElement | null, zoom: number): void {
-  const step = Math.floor(Math.min(1, Math.max(PRINT_ZOOM_MIN, zoom)) * STEPS) / STEPS;
-  const text = String(step);
-  element?.toggleAttribute('data-cramped', zoom < VALUE_ZOOM_MIN);
+  const text = String(printZoomOf(zoom));
+  element?.toggleAttribute('data-cramped', zoom < CRAMPED_ZOOM);
   element?.toggleAttribute('data-nameless', zoom < PRINT_ZOOM_MIN);
   if (element === null || element.style.getPropertyValue('--zoom') === text) return;
   element.style.setProperty('--zoom', text);

@@ -60,7 +60,7 @@ function Pane() {
   return (
     <section>
       {[...(functions?.keys() ?? [])]}
-      <NodeRunBody node="a" isSink />
+      <NodeRunBody node={{ id: 'a' }} edges={[]} isSink width={208} print={13} />
     </section>
   );
 }

@@ -2,7 +2,7 @@
  * The words for what a flow has done in a run: handled failures, retries, items and rounds. Pure.
  */
 import type { CallRun, NodeRun, TriggerRecord } from '@stormglass/contract';
-import { type NodeId, outerPathsOf } from '@stormglass/core';
+import { type DagNode, type NodeId, outerPathsOf } from '@stormglass/core';
 import { countText } from './format-amount.ts';
 
 type Nodes = ReadonlyMap<NodeId, NodeRun>;
@@ -75,4 +75,11 @@ export const listedCalls = ({ nested }: NodeRun): CallRun[] =>
 
 const byPath = new Intl.Collator('en', { numeric: true });
 
-export const retriesText = (count: number): string => countText(count, 'retry', 'retries');
+/** `3 tries`, or `2 of 3 tries` with the node's option. The first call is a try too. */
+export function triesText({ retries = [] }: CallRun, retry?: DagNode['retry']): string {
+  const tries = retries.length + 1;
+  const most = (retry?.maxRetries ?? -1) + 1;
+  return tries <= most
+    ? `${tries} of ${countText(most, 'try', 'tries')}`
+    : countText(tries, 'try', 'tries');
+}

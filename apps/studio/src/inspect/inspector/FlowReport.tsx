@@ -1,4 +1,4 @@
-/** A flow's report on one node: why it was skipped, its retries, its nested calls, and the edges it took. */
+/** A flow's report on one node: why it was skipped, its tries, its nested calls, and the edges it took. */
 import type { CallRun, NodeRun } from '@stormglass/contract';
 import type { DagEdge } from '@stormglass/core';
 import { useState } from 'react';
@@ -10,9 +10,9 @@ import { namesText, skipReason } from '../../base/text/phrases.ts';
 import {
   handlersOf,
   listedCalls,
-  retriesText,
   stackOf,
   takesEdge,
+  triesText,
 } from '../../base/text/flow-texts.ts';
 import { countText, durationText } from '../../base/text/format-amount.ts';
 import { prettyJson } from '../../base/text/sink-results.ts';
@@ -67,7 +67,7 @@ function Retries({ run }: { readonly run: CallRun }) {
   const { retries = [] } = run;
   return (
     <>
-      <h3 className={styles['heading']}>{retriesText(retries.length)}</h3>
+      <h3 className={styles['heading']}>{triesText(run)}</h3>
       <ol className={styles['rows']}>
         {retries.map(({ seq, error, delayMs }) => (
           <li key={seq} title={stripAnsi(error.message)}>
@@ -77,7 +77,7 @@ function Retries({ run }: { readonly run: CallRun }) {
         ))}
         <li>
           <StateMark status={run.status} /> <b>{outcomeWord(run)}</b>
-          {run.status === 'failed' && <span className={styles['quiet']}>not retried</span>}
+          {run.status === 'failed' && <span className={styles['quiet']}>no further try</span>}
         </li>
       </ol>
     </>
@@ -121,7 +121,7 @@ function NestedCall({ call }: { readonly call: CallRun }) {
   const { node, status, skipped, error, result, retries, durationUs, worker } = call;
   const facts = [
     status === 'succeeded' ? undefined : outcomeWord(call),
-    retries && retriesText(retries.length),
+    retries && triesText(call),
     durationUs === undefined ? undefined : durationText(durationUs),
     worker,
   ];

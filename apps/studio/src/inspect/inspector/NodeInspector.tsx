@@ -3,7 +3,7 @@ import type { DagEdge, NodeId } from '@stormglass/core';
 import type { ReactNode } from 'react';
 import { useNodeRun } from '../../base/document/use-node-run.ts';
 import { Tabs } from '../../base/ui/Tabs.tsx';
-import { accessCountsOf } from '../../base/run/marks/access-chips.ts';
+import { accessCountsOf } from '../../base/run/marks/node-accesses.ts';
 import { InputsTab } from './InputsTab.tsx';
 import { openTab, useInspectorTab } from '../../base/document/inspector-tab-store.ts';
 import { ReadsTab } from './ReadsTab.tsx';

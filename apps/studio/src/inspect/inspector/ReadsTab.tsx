@@ -5,7 +5,7 @@ import { useState } from 'react';
 import { useBackend } from '../../base/backend/backend.ts';
 import { Button } from '../../base/ui/Button.tsx';
 import { Version } from '../../base/clock-glyph/Version.tsx';
-import { type Access, accessCountsOf } from '../../base/run/marks/access-chips.ts';
+import { type Access, accessCountsOf } from '../../base/run/marks/node-accesses.ts';
 import { versionsOfAccess } from '../../base/run/marks/access-versions.ts';
 import { AccessPreview } from '../../base/run/marks/AccessPreview.tsx';
 import { omittedWords } from '../../base/text/event-sentence.ts';

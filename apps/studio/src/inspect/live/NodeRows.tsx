@@ -1,25 +1,14 @@
 /** The figures inside one node of the Live view. */
-import { Link } from 'wouter';
+import { ReadBar } from '../../base/run/marks/ReadBar.tsx';
 import { FigureLink } from './FigureLink.tsx';
 import type { CalledNode, NodeFigures } from './node-figures.ts';
 import styles from './LiveGraph.module.css';
 
-function ReadBar({ bar }: Pick<CalledNode, 'bar'>) {
+function Reads({ bar }: Pick<CalledNode, 'bar'>) {
   if (bar.length === 0) return <div className={styles['bar']} />;
   return (
     <div className={styles['bar']} role="group" aria-label={bar.map(({ text }) => text).join(', ')}>
-      {bar.map(({ kind, count, text, href = '' }) => (
-        // The keyboard has the links below the bar, which are large enough to be targets.
-        <Link
-          key={kind}
-          href={href}
-          title={text}
-          tabIndex={-1}
-          aria-hidden
-          data-part={kind}
-          style={{ flexGrow: count }}
-        />
-      ))}
+      <ReadBar shares={bar} />
     </div>
   );
 }
@@ -59,7 +48,7 @@ export function NodeRows({ figures, isCompact, hasErrorRow }: NodeRowsProps) {
           <FigureLink figure={errors} part="errors" />
         </p>
       )}
-      <ReadBar bar={bar} />
+      <Reads bar={bar} />
       {!isCompact && (
         <p className={styles['row']}>
           <FigureLink figure={hits ?? { text: 'no reads' }} part="hits" />

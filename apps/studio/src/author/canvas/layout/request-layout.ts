@@ -1,13 +1,13 @@
 /**
  * Asks the layout's Web Worker for places or routes. Each request starts its own, so it can be abandoned.
  */
-import type { DagNode, NodeId, NodePlace } from '@stormglass/core';
+import type { DagNode, NodePlace } from '@stormglass/core';
 import { calleeKey, type Callees } from '../../../base/document/callees.ts';
 import type { DagDocument } from '../../../base/document/document.ts';
 import { outputsOf } from '../../../base/document/outputs.ts';
 import { edgesByPort, graphModelOf } from '../../../base/graph/graph-model.ts';
 import { nodeFaceOf } from '../node-face.ts';
-import { heightWithRun } from '../node-geometry.ts';
+import { nodeHeight } from '../node-geometry.ts';
 import type { Route, RouteRequest } from './route-wires.ts';
 import type { LayoutRequest } from './tidy-layout.ts';
 
@@ -23,19 +23,16 @@ function canvasShape() {
   return { width: Math.max(720, width - 40), height: Math.max(400, height - 124) };
 }
 
-/** A node's height is the larger of its measured height and the height expected with a run. */
 export function layoutRequestOf(
   document: DagDocument,
   callees: Callees | undefined,
-  heights: ReadonlyMap<NodeId, number>,
 ): LayoutRequest {
   const parametersOf = (node: DagNode) => callees?.get(calleeKey(node))?.parameters;
   const nodes = graphModelOf(document, () => undefined, parametersOf).map((model) => {
     const { id } = model.node;
     const callee = callees?.get(calleeKey(model.node));
     const { rows } = nodeFaceOf(model, callee, outputsOf(document, id));
-    const expected = heightWithRun(rows, callee?.usesCloud ?? false);
-    return { id, height: Math.max(heights.get(id) ?? 0, expected) };
+    return { id, height: nodeHeight(rows) };
   });
   return { nodes, edges: edgesByPort(document, parametersOf), shape: canvasShape() };
 }

@@ -2,7 +2,6 @@
  * Automatic layout of a document: the Tidy command, and places for a DAG that has none.
  */
 import type { NodeId, NodePlace } from '@stormglass/core';
-import { useReactFlow } from '@xyflow/react';
 import { useCallback } from 'react';
 import { type Backend, useBackend } from '../../../base/backend/backend.ts';
 import type { DagDocument } from '../../../base/document/document.ts';
@@ -14,10 +13,8 @@ import { showNote } from '../interaction-store.ts';
 import { useFit } from '../viewport.ts';
 import { layoutRequestOf, requestLayout } from './request-layout.ts';
 
-type Heights = ReadonlyMap<NodeId, number>;
-
-async function tidy(backend: Backend, heights: Heights): Promise<void> {
-  const places = await requestLayout(layoutRequestOf(getDocument(), getCallees(backend), heights));
+async function tidy(backend: Backend): Promise<void> {
+  const places = await requestLayout(layoutRequestOf(getDocument(), getCallees(backend)));
   performGesture(
     'Tidy up',
     { type: 'move-nodes', places: [...places] },
@@ -35,19 +32,15 @@ export async function placeNodes(
 ): Promise<ReadonlyMap<NodeId, NodePlace>> {
   if (getCallees(backend) === undefined) await loadFunctions(backend);
   if (document.nodes.some(({ dag }) => dag !== undefined)) await loadDags(backend);
-  return requestLayout(layoutRequestOf(document, getCallees(backend), new Map()));
+  return requestLayout(layoutRequestOf(document, getCallees(backend)));
 }
 
-/** Returns the Tidy command: lays the nodes out with their measured heights, then fits the view. */
+/** Returns the Tidy command: lays the nodes out, then fits the view. */
 export function useTidy(): () => Promise<void> {
   const backend = useBackend();
-  const { getNodes } = useReactFlow();
   const fit = useFit();
   return useCallback(async () => {
-    const heights = getNodes().flatMap(({ id, measured }) =>
-      measured?.height === undefined ? [] : [[id, measured.height] as const],
-    );
-    await tidy(backend, new Map(heights));
+    await tidy(backend);
     requestAnimationFrame(() => fit());
-  }, [backend, getNodes, fit]);
+  }, [backend, fit]);
 }

@@ -3,7 +3,7 @@
  * outputs on the right, its options and its run below.
  */
 import { calleeOf } from '@stormglass/core';
-import { type NodeProps, useUpdateNodeInternals } from '@xyflow/react';
+import { type NodeProps, useUpdateNodeInternals, useViewportStore } from '@xyflow/react';
 import {
   Database,
   Hourglass,
@@ -18,15 +18,19 @@ import { useStore } from 'zustand';
 import { documentStore } from '../../../base/document/document-store.ts';
 import { openTab } from '../../../base/document/inspector-tab-store.ts';
 import { mockId, runFormStore } from '../../../base/document/run-form-store.ts';
-import { NodeRunBody } from '../../../base/run/marks/NodeRunBody.tsx';
+import { deferredModule } from '../../../base/ui/deferred-module.ts';
 import type { FlowNode } from '../flow-model.ts';
 import { interact, useInteraction } from '../interaction-store.ts';
+import { NODE_WIDTH, nodeHeight } from '../node-geometry.ts';
 import { openSubDag } from '../sub-dag-navigation.ts';
+import { printAt } from '../viewport.ts';
 import { NodeName } from './NodeName.tsx';
 import { AddOutput, OutputRow } from './OutputRow.tsx';
 import { PortRow, TitlePort } from './PortRow.tsx';
 import { withBreaks } from '../../../base/ui/with-breaks.tsx';
 import styles from './FunctionNode.module.css';
+
+const useRunBody = deferredModule(() => import('../../../base/run/marks/NodeRunBody.tsx'));
 
 const OPTION_ICONS = { retry: RotateCw, time: Timer, repeat: Repeat, wait: Hourglass };
 
@@ -115,6 +119,13 @@ function useMeasuredHandles(id: string, { outputs }: FlowNode['data']): void {
   }, [id, handles, measure]);
 }
 
+function Foot({ data: { node, outgoing, isSink } }: Pick<FlowNode, 'data'>) {
+  const body = useRunBody();
+  const print = useViewportStore(({ transform }) => printAt(transform[2]));
+  const size = { width: NODE_WIDTH, print };
+  return body && <body.NodeRunBody node={node} edges={outgoing} isSink={isSink} {...size} />;
+}
+
 function FunctionNodeView({ id, data, selected }: NodeProps<FlowNode>) {
   const isLinkSource = useInteraction(
     ({ interaction }) =>
@@ -125,10 +136,11 @@ function FunctionNodeView({ id, data, selected }: NodeProps<FlowNode>) {
     forms.get(documentStore.getState().name)?.mocks.has(mockId(id)),
   );
   useMeasuredHandles(id, data);
-  const { ports, outputs, options, rows, connected, isSink, problem } = data;
+  const { ports, outputs, options, rows, connected, problem } = data;
   return (
     <div
       className={styles['node']}
+      style={{ height: nodeHeight(rows) }}
       data-testid={`node-${id}`}
       data-selected={selected}
       data-problem={problem !== undefined}
@@ -137,7 +149,7 @@ function FunctionNodeView({ id, data, selected }: NodeProps<FlowNode>) {
     >
       {isMocked === true && <span className={styles['mock']}>mocked</span>}
       <NodeTitle data={data} />
-      <div className={styles['ports']}>
+      <div>
         {Array.from({ length: rows - options.length }, (_, row) => {
           const [port, output] = [ports[row], outputs.find((one) => one.row === row)];
           return (
@@ -172,7 +184,7 @@ function FunctionNodeView({ id, data, selected }: NodeProps<FlowNode>) {
         })}
         <AddOutput node={id} />
       </div>
-      <NodeRunBody node={id} isSink={isSink} />
+      <Foot data={data} />
     </div>
   );
 }

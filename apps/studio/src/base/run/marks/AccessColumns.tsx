@@ -3,7 +3,7 @@ import type { Timeline } from '@stormglass/contract';
 import { legendOf } from '../../clock-glyph/clock-entries.ts';
 import { Version, WriteName } from '../../clock-glyph/Version.tsx';
 import { VersionColumns, type VersionGroup } from '../../clock-glyph/VersionColumns.tsx';
-import type { Access } from './access-chips.ts';
+import type { Access } from './node-accesses.ts';
 import { versionsOfAccess } from './access-versions.ts';
 
 interface AccessColumnsProps {

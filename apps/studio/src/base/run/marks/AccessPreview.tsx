@@ -1,6 +1,6 @@
 /** The value that a read returned or a write wrote, as its event recorded it; siblings one by one. */
 import { nowOf, useBackend } from '../../backend/backend.ts';
-import type { Access } from './access-chips.ts';
+import type { Access } from './node-accesses.ts';
 import { writtenPreview } from './read-outcome.ts';
 import { writtenText } from './written-text.ts';
 import styles from './AccessPreview.module.css';

@@ -1,7 +1,7 @@
 /** The version of a read or a write, or the names of the siblings that a read got. */
 import type { Timeline } from '@stormglass/contract';
 import { Version } from '../../clock-glyph/Version.tsx';
-import type { Access } from './access-chips.ts';
+import type { Access } from './node-accesses.ts';
 import { versionsOfAccess } from './access-versions.ts';
 
 interface AccessVersionsProps {

@@ -7,7 +7,7 @@ import { Dialog } from '../../ui/Dialog.tsx';
 import { type OpenValue, valueStore } from './value-store.ts';
 import styles from './ValueDialog.module.css';
 
-const close = (): void => valueStore.setState({ open: undefined });
+const closeShared = (): void => valueStore.setState({ open: undefined });
 
 /** `undefined` for a text that the trace has cut. */
 function indented(json: string): string | undefined {
@@ -18,7 +18,8 @@ function indented(json: string): string | undefined {
   }
 }
 
-export function ValueDialog({ title, json, node }: OpenValue) {
+export function ValueDialog(props: OpenValue & { readonly onClose?: () => void }) {
+  const { title, json, node, onClose: close = closeShared } = props;
   // The answer of a run has the whole results of its sinks.
   const answered = useRun(
     ({ outcome, nodes }) =>

@@ -15,6 +15,19 @@ export function markOfWrite(write: WriteRecord, isUncommitted = false): MarkKind
   return write.operation === 'merge' ? 'merge' : 'write';
 }
 
+export const markOfAccess = (access: ReadRecord | WriteRecord, isUncommitted = false): MarkKind =>
+  access.kind === 'cache.read' ? markOfRead(access) : markOfWrite(access, isUncommitted);
+
+/** `w1’s cache`, `the store` or `written on w1`. */
+export function originWords(access: ReadRecord | WriteRecord): string {
+  const { worker } = access;
+  if (access.kind === 'cache.write')
+    return `${access.operation === 'merge' ? 'merged' : operationWord[access.operation]} on ${worker}`;
+  if (access.rule === 'session/own-write') return 'its own write';
+  if (access.outcome === 'miss') return 'the store';
+  return `${access.outcome === 'hit' ? worker : (access.from ?? 'another worker')}’s cache`;
+}
+
 /** One word for the outcome, as on the marks' legend. */
 export function outcomeWord(read: Pick<ReadRecord, 'outcome' | 'rule'>): string {
   if (read.rule === 'session/own-write') return 'own write';

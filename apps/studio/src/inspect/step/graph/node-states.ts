@@ -11,7 +11,7 @@ import {
 import { type DagEdge, topNodeOf } from '@stormglass/core';
 import { namesText } from '../../../base/text/phrases.ts';
 import { durationText } from '../../../base/text/format-amount.ts';
-import { retriesText, stackOf } from '../../../base/text/flow-texts.ts';
+import { triesText, stackOf } from '../../../base/text/flow-texts.ts';
 import { callWord, statusWords } from '../../../base/text/status-words.ts';
 import { isCrash, type Scene } from '../scene.ts';
 
@@ -49,8 +49,7 @@ export function nodeStateOf(
   return {
     status,
     word: callWord(run),
-    detail:
-      stackOf(run)?.text ?? (run.retries && `after ${retriesText(run.retries.length)}`) ?? time,
+    detail: stackOf(run)?.text ?? (run.retries && `after ${triesText(run)}`) ?? time,
   };
 }
 

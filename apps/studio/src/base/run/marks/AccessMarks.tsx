@@ -1,0 +1,83 @@
+/** A node's hits, misses and writes in one row. Pointing at it, or the focus, opens their table. */
+import { useState } from 'react';
+import { Button, Tooltip, TooltipTrigger } from 'react-aria-components';
+import { AccessTable, type AccessTableProps, outcomeOf } from './AccessTable.tsx';
+import { AccessVersions } from './AccessVersions.tsx';
+import { Mark } from './Mark.tsx';
+import { markShapes } from './mark-shapes.ts';
+import {
+  accessCountsOf,
+  accessTextsOf,
+  firstAccessesOf,
+  leadingAccessOf,
+  MARKS_MAX,
+  readSharesOf,
+} from './node-accesses.ts';
+import { markOfAccess } from './read-outcome.ts';
+import { ReadBar } from './ReadBar.tsx';
+import styles from './NodeParts.module.css';
+
+export interface AccessMarksProps extends AccessTableProps {
+  /** The monospaced characters that fit into a row. */
+  readonly room: number;
+  readonly isInTabOrder?: boolean;
+  /** Without it a press opens the table, for a finger. */
+  readonly onPress?: (() => void) | undefined;
+}
+
+/** In monospaced characters. */
+const WIDTH = { letter: 0.86, mark: 1.6, bar: 5.5, indent: 2 };
+
+export function AccessMarks({ room, isInTabOrder = true, onPress, ...table }: AccessMarksProps) {
+  const { run, conflictOf, timeline } = table;
+  const [isOpen, setOpen] = useState(false);
+  const hasBar = accessCountsOf(run).reads > MARKS_MAX;
+  const marked = hasBar ? [] : firstAccessesOf(run, MARKS_MAX, conflictOf);
+  const left = room + WIDTH.indent - (hasBar ? WIDTH.bar : marked.length * WIDTH.mark);
+  const texts = accessTextsOf(run);
+  const lead = leadingAccessOf(run, conflictOf);
+  const conflict = lead && conflictOf(lead);
+  const words = conflict && `, ${markShapes[conflict].words} of ${lead.key}`;
+  return (
+    <TooltipTrigger delay={150} closeDelay={100} isOpen={isOpen} onOpenChange={setOpen}>
+      <Button
+        className={`${styles['marks'] ?? ''} nodrag nopan`}
+        aria-label={`${run.node}: ${texts[0] ?? ''}${words ?? ''}`}
+        excludeFromTabOrder={!isInTabOrder}
+        data-testid="access-marks"
+        data-conflict={conflict}
+        data-key={lead?.key}
+        onPress={onPress ?? (() => setOpen(true))}
+      >
+        <span className={styles['shapes']}>
+          {hasBar && <ReadBar shares={readSharesOf(run, conflictOf)} />}
+          {marked.map((access) => (
+            <span
+              key={access.seq}
+              data-testid={access.kind === 'cache.read' ? 'read-chip' : 'write-chip'}
+              data-outcome={outcomeOf(access)}
+              data-key={access.key}
+              data-version={JSON.stringify(access.version)}
+              data-uncommitted={run.uncommitted?.has(access) === true || undefined}
+            >
+              <Mark
+                kind={conflictOf(access) ?? markOfAccess(access, run.uncommitted?.has(access))}
+              />
+            </span>
+          ))}
+        </span>
+        {lead === undefined ? (
+          <span>{texts.find(({ length }) => length * WIDTH.letter <= left)}</span>
+        ) : (
+          <>
+            {lead.key.length + 6 <= left && <code>{lead.key}</code>}
+            {conflict === 'stale' ? 'stale' : <AccessVersions access={lead} timeline={timeline} />}
+          </>
+        )}
+      </Button>
+      <Tooltip className={styles['table'] ?? ''} offset={10} placement="bottom start">
+        <AccessTable {...table} />
+      </Tooltip>
+    </TooltipTrigger>
+  );
+}
