@@ -589,7 +589,7 @@ const studioFolders: Readonly<Record<string, readonly string[]>> = {
   page: ['bar', 'class', 'spaces', 'traffic'],
   canvas: ['document', 'graph', 'library', 'run/marks', 'run/waits', 'bundles'],
   step: ['class', 'graph', 'page', 'run/marks', 'run/trace', 'canvas'],
-  inspector: ['document', 'run/marks', 'step'],
+  inspector: ['document', 'run/marks', 'run/waits', 'step'],
   objective: [],
   editor: ['document', 'saving', 'library', 'canvas', 'bundles', 'objective'],
   inputs: ['document', 'run/form', 'editor'],

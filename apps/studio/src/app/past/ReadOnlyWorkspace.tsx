@@ -39,7 +39,7 @@ function pictureOf({ dag, functions: ran, subDags = [] }: Program) {
     dag ?? { nodes: ran.map(({ name }) => ({ id: name, function: name })) },
   );
   if (dag === undefined || !lacksPlaces(dag)) return { functions, callees, document };
-  const places = new Map(tidyLayout(layoutRequestOf(document, callees, new Map())));
+  const places = new Map(tidyLayout(layoutRequestOf(document, callees)));
   return { functions, callees, document: { ...document, places } };
 }
 

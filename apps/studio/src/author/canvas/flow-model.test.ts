@@ -39,7 +39,6 @@ const input: FlowInput = {
   selectedNodes: new Set(),
   selectedEdges: new Set(),
   dragged: new Map(),
-  heights: new Map(),
   tabStop: 'inc',
   functionProblems: new Map(),
   findProblems: flowProblemsOf,
@@ -64,7 +63,7 @@ describe('the flow model', () => {
 
   test('size and handles are known without drawing', () => {
     const [increment, square] = createFlowModel()(input).nodes;
-    expect(increment?.measured).toStrictEqual({ width: NODE_WIDTH, height: 76 });
+    expect(increment?.measured).toStrictEqual({ width: NODE_WIDTH, height: 132 });
     expect(square?.measured?.height).toBe(nodeHeight(2));
     expect(square?.handles?.every(({ width, height }) => width === 12 && height === 12)).toBe(true);
   });
@@ -142,6 +141,25 @@ describe('the flow model', () => {
     const twice = withEdges(edge, { ...edge, value: 'result.a' });
     expect(twice.nodes[1]?.data.problem).toContain('more than one edge');
     expect(twice.edges[0]?.data?.problem).toContain('more than one edge');
+  });
+
+  test('a mistake in a condition is a problem only if the published DAG lacks it', () => {
+    const drawn = { ...document, edges: [{ from: 'inc', to: 'sq', when: 'error.status == 503' }] };
+    expect(flowProblemsOf(drawn, document).edges.size).toBe(1);
+    expect(flowProblemsOf(drawn, drawn)).toEqual({ nodes: new Map(), edges: new Map() });
+  });
+
+  test('nodes that were saved too close are drawn apart, and stand still during a drag', () => {
+    const places = new Map([
+      ['inc', { x: 0, y: 0 }],
+      ['sq', { x: 40, y: 88 }],
+    ]);
+    const [model, close] = [createFlowModel(), { ...input, document: { ...document, places } }];
+    const apart = { x: 40, y: 152 };
+    expect(model(close).nodes.map(({ position }) => position)).toEqual([{ x: 0, y: 0 }, apart]);
+    const dragged = new Map([['inc', { x: 40, y: 160 }]]);
+    expect(model({ ...close, dragged }).nodes[1]?.position).toEqual(apart);
+    expect(model(input).nodes[1]?.position).toEqual({ x: 288, y: 0 });
   });
 
   test('a screen reader hears the name, the function and where each input comes from', () => {

@@ -133,11 +133,14 @@ export function removeOutput(node: NodeId, before: Output): void {
   showNote(`${label}. Undo brings it back.`);
 }
 
-export function moveTo(places: readonly (readonly [NodeId, NodePlace])[]): void {
+export function moveTo(
+  places: readonly (readonly [NodeId, NodePlace])[],
+  others: typeof places = [],
+): void {
   const [first] = places;
   if (first === undefined) return;
   const name = places.length === 1 ? `Move ${first[0]}` : `Move ${places.length} nodes`;
-  performGesture(name, { type: 'move-nodes', places });
+  performGesture(name, { type: 'move-nodes', places: [...places, ...others] });
 }
 
 export function removeSelected(nodes: ReadonlySet<NodeId>, edges: ReadonlySet<EdgeKey>): void {

@@ -2,7 +2,7 @@
  * React Flow's nodes, edges and change handlers. A drag is local state until it ends as one command.
  */
 import { dagsCalledBy, type NodeId, type NodePlace } from '@stormglass/core';
-import type { EdgeChangeset, NodeChangeset } from '@xyflow/react';
+import { type EdgeChangeset, type NodeChangeset, useReactFlow } from '@xyflow/react';
 import { useCallback, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { useCallees, useDags } from '../../base/document/callee-store.ts';
@@ -10,7 +10,7 @@ import { calleeKey } from '../../base/document/callees.ts';
 import type { DagDocument } from '../../base/document/document.ts';
 import { hasDraft } from '../../base/document/open-document.ts';
 import { useBackend } from '../../base/backend/backend.ts';
-import { getDocument, useDocument } from '../../base/document/document-store.ts';
+import { getDocument, useDocument, useOpenDocument } from '../../base/document/document-store.ts';
 import { selectionStore, selectMany } from '../../base/document/selection-store.ts';
 import { useFunctions } from '../../base/document/function-store.ts';
 import { deferredModule } from '../../base/ui/deferred-module.ts';
@@ -53,6 +53,7 @@ function applyEdgeSelection(changes: EdgeChangeset<FlowEdge>): void {
 function useDraggedPlaces() {
   const backend = useBackend();
   const aimAt = useAimAtEdge();
+  const { getNodes } = useReactFlow();
   const [dragged, setDragged] = useState<Places>(NO_PLACES);
   const latest = useRef<Places>(NO_PLACES);
   const show = useCallback((places: Places) => {
@@ -82,10 +83,15 @@ function useDraggedPlaces() {
     const [places, edge] = [[...latest.current], takeDropEdge()];
     const [id, place] = places[0] ?? [];
     const node = getDocument().nodes.find((one) => one.id === id);
+    // Nodes that were drawn apart keep the places that the user has seen.
+    const pushed = getNodes()
+      .filter((one) => one.position.y !== getDocument().places.get(one.id)?.y)
+      .filter((one) => !latest.current.has(one.id))
+      .map((one) => [one.id, one.position] as const);
     if (edge && node && place) insertNode(backend, node, place, edge);
-    else moveTo(places);
+    else moveTo(places, pushed);
     show(NO_PLACES);
-  }, [backend, show]);
+  }, [backend, getNodes, show]);
   return { dragged, follow, aim, finish };
 }
 
@@ -104,7 +110,12 @@ const subDagDrafts = (document: DagDocument) =>
 const useFlowProblems = deferredModule(() => import('./flow-problems.ts'));
 
 export function useCanvasFlow() {
-  const findProblems = useFlowProblems()?.flowProblemsOf;
+  const problemsOf = useFlowProblems()?.flowProblemsOf;
+  const published = useOpenDocument(({ saved }) => saved?.document);
+  const findProblems = useMemo(
+    () => problemsOf && ((drawn: DagDocument) => problemsOf(drawn, published)),
+    [problemsOf, published],
+  );
   const [model] = useState(createFlowModel);
   const { dragged, follow, aim, finish } = useDraggedPlaces();
   const document = useDocument();

@@ -11,8 +11,10 @@ import { Button } from '../../base/ui/Button.tsx';
 import { selectNode } from '../../base/document/selection-store.ts';
 import { causesText } from '../../base/text/causes-text.ts';
 import { useRun } from '../../base/backend/run-store.ts';
+import { useRunningDuration } from '../../base/backend/use-running-duration.ts';
+import { callWord } from '../../base/text/status-words.ts';
 import { fetchOutcomeText } from '../../base/text/fetch-text.ts';
-import { bytesText, countText } from '../../base/text/format-amount.ts';
+import { bytesText, countText, durationText } from '../../base/text/format-amount.ts';
 import { prettyJson } from '../../base/text/sink-results.ts';
 import { LogLevel } from '../../base/run/marks/LogLevel.tsx';
 import { type ArgumentRow, argumentRowsOf } from './argument-source.ts';
@@ -23,9 +25,11 @@ interface InputsTabProps {
   readonly node: NodeId;
   readonly edges: readonly DagEdge[];
   readonly run: NodeRun | undefined;
+  /** `run` belongs to a run that the shown one retries. */
+  readonly isEarlier: boolean;
 }
 
-export function InputsTab({ node, run, edges }: InputsTabProps) {
+export function InputsTab({ node, run, edges, isEarlier }: InputsTabProps) {
   const record = useRun(({ outcome }) => outcome);
   if (run === undefined) return <NoRunYet what="arguments and its result" />;
   if (run.skipped !== undefined)
@@ -38,6 +42,7 @@ export function InputsTab({ node, run, edges }: InputsTabProps) {
   const triggers = run.triggers.filter(({ taken }) => taken !== false);
   return (
     <div className={styles['tab']}>
+      <Facts run={run} isEarlier={isEarlier} />
       <h3 className={styles['heading']}>Arguments</h3>
       {rows.length === 0 && (
         <p className={styles['quiet']}>
@@ -60,6 +65,22 @@ export function InputsTab({ node, run, edges }: InputsTabProps) {
       {run.logs.length > 0 && <h3 className={styles['heading']}>Log</h3>}
       {run.logs.length > 0 && <LogView logs={run.logs} />}
     </div>
+  );
+}
+
+function Facts({ run, isEarlier }: { readonly run: NodeRun; readonly isEarlier: boolean }) {
+  const runningUs = useRunningDuration(run.status === 'running' ? run.startedAt : undefined);
+  const durationUs = run.durationUs ?? runningUs;
+  const facts = [
+    isEarlier ? `${callWord(run)} in an earlier run` : callWord(run),
+    durationUs !== undefined && durationText(durationUs),
+    run.executor !== undefined && `on executor ${run.executor}`,
+    run.attempt > 1 && `attempt ${run.attempt}${run.cause === undefined ? '' : `: ${run.cause}`}`,
+  ];
+  return (
+    <p className={styles['quiet']} data-testid="node-facts">
+      {facts.filter(Boolean).join(' · ')}
+    </p>
   );
 }
 

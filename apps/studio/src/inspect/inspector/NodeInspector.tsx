@@ -1,13 +1,17 @@
 /** Everything about the selected node: its code, what went in and out, what it read and wrote, and why. */
 import type { DagEdge, NodeId } from '@stormglass/core';
-import type { ReactNode } from 'react';
-import { useNodeRun } from '../../base/document/use-node-run.ts';
+import { type ReactNode, useState } from 'react';
+import { useRun } from '../../base/backend/run-store.ts';
+import { useShownNode } from '../../base/run/marks/use-shown-node.ts';
+import { openWaitsOf } from '../../base/run/waits/open-waits.ts';
+import { OpenWaits } from '../../base/run/waits/OpenWaits.tsx';
 import { Tabs } from '../../base/ui/Tabs.tsx';
 import { accessCountsOf } from '../../base/run/marks/node-accesses.ts';
 import { InputsTab } from './InputsTab.tsx';
 import { openTab, useInspectorTab } from '../../base/document/inspector-tab-store.ts';
 import { ReadsTab } from './ReadsTab.tsx';
 import { WhyTab } from './WhyTab.tsx';
+import styles from './Inspector.module.css';
 
 interface NodeInspectorProps {
   readonly node: NodeId;
@@ -18,18 +22,35 @@ interface NodeInspectorProps {
   readonly optionsTab?: ReactNode;
 }
 
-export function NodeInspector({ node, edges, codeTab, optionsTab }: NodeInspectorProps) {
+export const NodeInspector = (props: NodeInspectorProps) => (
+  <NodeTabs key={props.node} {...props} />
+);
+
+function NodeTabs({ node, edges, codeTab, optionsTab }: NodeInspectorProps) {
   const tab = useInspectorTab();
-  const run = useNodeRun(node);
+  const { run, isEarlier } = useShownNode(node);
+  const isWaiting = useRun((state) => openWaitsOf(state, run?.node ?? node).length > 0);
+  // A waiting node opens at its form, until another tab is asked for.
+  const [tabBehindForm, setTabBehindForm] = useState<string | undefined>(tab);
+  const form = (
+    <div className={styles['tab']}>
+      <OpenWaits node={run?.node ?? node} />
+    </div>
+  );
+  const shown = isWaiting && tabBehindForm === tab ? 'answer' : undefined;
   const reads = run === undefined ? 0 : accessCountsOf(run).reads;
   const first = codeTab === undefined ? 'inputs' : 'code';
   const isAbsent = tab === 'code' || (tab === 'options' && optionsTab === undefined);
   return (
     <Tabs
       label={`About ${node}`}
-      selected={isAbsent ? first : tab}
-      onSelect={openTab}
+      selected={shown ?? (isAbsent ? first : tab)}
+      onSelect={(id) => {
+        setTabBehindForm(id === 'answer' ? tab : undefined);
+        if (id !== 'answer') openTab(id);
+      }}
       items={[
+        ...(isWaiting ? [{ id: 'answer', title: 'Answer', content: form } as const] : []),
         ...(codeTab === undefined
           ? []
           : [{ id: 'code', title: 'Code', content: codeTab } as const]),
@@ -39,7 +60,7 @@ export function NodeInspector({ node, edges, codeTab, optionsTab }: NodeInspecto
         {
           id: 'inputs',
           title: 'Inputs',
-          content: <InputsTab edges={edges} node={node} run={run} />,
+          content: <InputsTab edges={edges} node={node} run={run} isEarlier={isEarlier} />,
         },
         {
           id: 'reads',
