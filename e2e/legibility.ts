@@ -10,8 +10,6 @@ function findFaults(): string[] {
   const TOLERANCE_PX = 1.5;
   /** The canvas moves by dragging, although it hides its overflow. */
   const PANNED = '.react-flow';
-  /** These show their whole text in a card while the pointer or the focus is on them. */
-  const WITH_CARD = '[data-testid$="-chip"]';
   /** These lie over or under other text on purpose, with an opaque ground between. */
   const OVERLAYS =
     'dialog, [role="dialog"], [role="menu"], [role="listbox"], [role="tooltip"], .react-flow__viewport';
@@ -111,7 +109,7 @@ function findFaults(): string[] {
     const style = getComputedStyle(cutBy);
     const isClamped = style.webkitLineClamp !== 'none';
     if (style.textOverflow !== 'ellipsis' && !isClamped) return 'cut off';
-    if (!element.closest(WITH_CARD) && !titlesOf(element).some((title) => title.includes(text)))
+    if (!titlesOf(element).some((title) => title.includes(text)))
       return 'shortened without a title';
     const share = isClamped
       ? cutBy.clientHeight / cutBy.scrollHeight

@@ -19,6 +19,7 @@ const DRAG_STEPS = 10;
 const FIRST_CELL = { x: 150, y: 90 };
 const CELL = { width: 300, height: 210 };
 const TAB_PRESSES_MAX = 80;
+const MARKS_MAX = 5;
 
 const byText = (a: string, b: string): number => a.localeCompare(b);
 
@@ -392,11 +393,52 @@ export class StudioDriver {
   }
 
   reads(node: string): Promise<readonly Mark[]> {
-    return marksOf(this.#runOf(node).getByTestId('read-chip'));
+    return this.#accesses(node, 'read');
   }
 
   writes(node: string): Promise<readonly Mark[]> {
-    return marksOf(this.#runOf(node).getByTestId('write-chip'));
+    return this.#accesses(node, 'write');
+  }
+
+  /** From the marks, or from their table where the node has no room for all of them. */
+  async #accesses(node: string, kind: 'read' | 'write'): Promise<readonly Mark[]> {
+    const run = this.#runOf(node);
+    const isFull = kind === 'write' && (await run.getByTestId(/-chip$/u).count()) === MARKS_MAX;
+    if (!isFull && (await run.getByTestId('read-bar').count()) === 0)
+      return marksOf(run.getByTestId(`${kind}-chip`));
+    const rows = await marksOf((await this.pointAtMarks(node)).locator('tbody tr'));
+    await this.page.mouse.move(0, 0);
+    return rows.filter(({ outcome }) => (outcome === 'write') === (kind === 'write'));
+  }
+
+  /** Returns the table of the node's reads and writes. */
+  async pointAtMarks(node: string): Promise<Locator> {
+    await this.page.mouse.move(0, 0);
+    await expect(this.page.getByTestId('access-table')).toHaveCount(0);
+    await this.#runOf(node).getByTestId('access-marks').hover();
+    const table = this.page.getByTestId('access-table');
+    await expect(table).toBeVisible();
+    return table;
+  }
+
+  /** The size of each node in canvas pixels. Fails if two nodes overlap. */
+  async sizesOfSeparateNodes(): Promise<readonly string[]> {
+    const nodes = this.page.getByTestId('canvas').locator('.react-flow__node');
+    const boxes = await nodes.evaluateAll((found) =>
+      found.map((node) => {
+        const { left, right, top, bottom } = node.getBoundingClientRect();
+        const size = `${node.getAttribute('data-id')} ${node.clientWidth}×${node.clientHeight}`;
+        return { size, left, right, top, bottom };
+      }),
+    );
+    const overlaps = boxes.flatMap((a, at) =>
+      boxes
+        .slice(0, at)
+        .filter((b) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom)
+        .map((b) => `${a.size} and ${b.size}`),
+    );
+    expect(overlaps, 'nodes that overlap').toEqual([]);
+    return boxes.map(({ size }) => size);
   }
 
   /** The keys that a node shows as read, each with how it was found. */
@@ -466,34 +508,18 @@ export class StudioDriver {
 
   // Explaining
 
-  /**
-   * Opens the Why panel for a key that a node read: through its chip, or through the access counts that
-   * replace the chips at low zoom.
-   */
+  /** Opens the Why panel for a key that a node read, through its marks and the list of its reads. */
   async explain(node: string, key: string): Promise<void> {
-    const counts = this.#runOf(node).getByTestId('access-counts');
-    if (await counts.isVisible()) {
-      await counts.click();
-      const read = this.page.getByTestId('access').filter({ hasText: key }).first();
-      await read.getByRole('button', { name: 'Why?' }).click();
-    } else {
-      await this.#runOf(node).locator(`[data-testid="read-chip"][data-key="${key}"]`).click();
-    }
+    await this.#runOf(node).getByTestId('access-marks').click();
+    await this.page.getByTestId('tab-reads').click();
+    const reads = this.page.getByTestId('access').filter({ hasText: key });
+    await reads.getByRole('button', { name: 'Why?' }).first().click();
     await expect(this.page.getByTestId('why')).toBeVisible();
   }
 
   async expectWhy(texts: readonly (string | RegExp)[]): Promise<void> {
     const why = this.page.getByTestId('why');
     for (const text of texts) await expect(why).toContainText(text);
-  }
-
-  /** Hovers over the chip of a read, and returns the text of its tooltip. */
-  async hoverRead(node: string, key: string): Promise<string> {
-    await this.page.mouse.move(0, 0);
-    await this.#runOf(node).locator(`[data-testid="read-chip"][data-key="${key}"]`).hover();
-    const tooltip = this.page.getByRole('tooltip');
-    await expect(tooltip).toBeVisible();
-    return (await tooltip.textContent()) ?? '';
   }
 
   /** The kinds of the events in the table, in order, as far as the table is scrolled. */

@@ -65,14 +65,12 @@ test('draw the weather DAG, run it twice: misses, then hits, and newer versions'
 
   const first = await studio.run();
   await studio.expectSucceeded(...WEATHER_FUNCTIONS);
-  // Five keys are read; the strip of a node shows four of them.
   await studio.expectEveryReadIs('loadWeather', 'miss');
   await studio.expectEveryReadIs('rankMonths', 'miss');
   const [ranking] = await studio.writes('rankMonths');
   expect(ranking).toMatchObject({ key: `weather:${city}:ranking` });
   const coldReads = await studio.reads('loadWeather');
-  // A node has room for three rows.
-  expect(coldReads).toHaveLength(3);
+  expect(coldReads).toHaveLength(5);
   for (const { key, version } of coldReads) {
     expect(weatherKeys).toContain(key);
     expect((await api.key(key)).version).toEqual(version);

@@ -156,8 +156,8 @@ test('nodes are linked, selected, copied and found', async ({ api, page, studio,
     });
     await studio.switchToDag(dag);
     await studio.run();
-    await expect(page.getByTestId('value-from-a')).toHaveText('"o7"');
-    await page.getByTestId('value-of-a').filter({ hasText: '{id:"o7",note:' }).click();
+    await expect(page.getByTestId('value-of-b')).toHaveText('id: "o7"');
+    await page.getByTestId('value-of-a').filter({ hasText: 'x: 0' }).click();
     await expect(page.getByTestId('whole-value')).toContainText(`"${'n'.repeat(300)}"`);
     await studio.answer('Close');
 

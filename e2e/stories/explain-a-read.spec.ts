@@ -40,9 +40,11 @@ test('a read is explained by its cache, and a merge by its counter', async ({
         `cache ${recorded.worker}`,
       ]);
       if (outcome === 'miss') await studio.expectWhy([String(recorded.from)]);
-      const details = await studio.hoverRead('load', key);
-      expect(details).toContain(because);
-      expect(details).toContain(version);
+      const row = (await studio.pointAtMarks('load')).locator(`[data-key="${key}"]`);
+      await expect(row).toContainText(
+        outcome === 'miss' ? 'the store' : `${recorded.worker}’s cache`,
+      );
+      await expect(row).toContainText(version);
       if (outcome === 'miss') continue;
       await page.getByRole('link', { name: 'Show this read in Step' }).click();
       await expect(page.getByTestId('step-panel')).toContainText(because);
@@ -63,7 +65,8 @@ test('a read is explained by its cache, and a merge by its counter', async ({
     const totals: string[] = [];
     for (const { invocation } of runs) {
       await switchTo(page, `/d/views/r/${invocation}`);
-      await expect(page.getByTestId('write-chip')).toContainText('← +1');
+      await page.getByTestId('access-marks').hover();
+      await expect(page.getByTestId('access-table')).toContainText('+1');
       const commit = (await api.trace(invocation)).find(({ kind }) => kind === 'storage.merged');
       await switchTo(page, `/d/views/r/${invocation}?t=${commit?.seq}&key=views`);
       const sentence = page.getByTestId('step-sentence');
@@ -83,9 +86,11 @@ test('the canvas says which writes were concurrent, and Why shows each value', a
   await studio.open();
   await studio.openExample('timeline');
   await studio.chooseLevel('causal');
+  const sizes = await studio.sizesOfSeparateNodes();
   await studio.run();
   await studio.expectSucceeded('compare');
   const caption = page.getByTestId('conflict-caption');
+  expect(await studio.sizesOfSeparateNodes(), 'a run resizes no node').toEqual(sizes);
   for (const size of [
     { width: 1_440, height: 900 },
     { width: 1_024, height: 700 },

@@ -89,8 +89,8 @@ test('a run shows what it kept, what it logged and where it failed', async ({
       await studio.chooseLevel(level);
       await studio.run();
       await studio.expectStatus('flush', 'failed');
-      const chips = page.getByTestId('node-flush-status').getByTestId('write-chip');
-      await expect(chips).toHaveText([/written,(?! not)/u, /written, not committed/u]);
+      const writes = (await studio.pointAtMarks('flush')).locator('tbody tr');
+      await expect(writes).toHaveText([/written on w\d(?!not)/u, /not committed/u]);
       const rows = page.locator('[data-testid="events-row"][data-kind="cache.write"]');
       await expect(rows).toHaveText([/writes \w+ 1 B/u, /writes \w+, not committed 1 B/u]);
       await expect(rows.first()).not.toContainText('not committed');

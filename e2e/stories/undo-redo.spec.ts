@@ -95,7 +95,8 @@ test('add, link, move, delete: back and forth', async ({ api, page, studio, uniq
     const run = await studio.run();
     await studio.expectStatus('approve', 'suspended');
     await expect(page.getByTestId('node-approve-waits')).toContainText(/(?:2 d 23|3 d 0) h left/u);
-    await expect(page.getByTestId('committed')).toHaveText('Committed at checkpoint 1');
+    await expect(page.getByTestId('node-take-tag')).toHaveText('committed');
+    await studio.selectNode('approve');
     const form = page.getByRole('group', { name: 'The wait approve' });
     await expect(form).toContainText('May this order go on?');
     await form.getByRole('textbox').fill('yes');
@@ -105,6 +106,8 @@ test('add, link, move, delete: back and forth', async ({ api, page, studio, uniq
     await expectLegible(page, 'a suspended run');
     await form.getByRole('textbox').fill('"approved"');
     await form.getByRole('button', { name: 'Resume' }).click();
+    await studio.expectStatus('confirm', 'suspended');
+    await studio.selectNode('confirm');
     await expect(page.getByRole('group', { name: 'The wait confirm' })).toContainText('"approved"');
 
     await page.getByRole('link', { name: 'Live', exact: true }).click();

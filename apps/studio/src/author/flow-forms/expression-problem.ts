@@ -1,7 +1,8 @@
 /**
- * Asks core what the server would say to one typed condition or part. Pure.
+ * Asks core what the server would say to one typed condition or part. It takes those of the published DAG.
  */
-import { type DagEdge, type DagNode, validateDag } from '@stormglass/core';
+import { type DagEdge, type DagNode, mistakesIn, validateStoredDag } from '@stormglass/core';
+import { documentStore } from '../../base/document/document-store.ts';
 import type { NodeOptions } from '../../base/document/document.ts';
 import type { Output } from '../../base/document/outputs.ts';
 
@@ -12,9 +13,10 @@ export interface ExpressionProblem {
 }
 
 const problemsOf = (nodes: readonly DagNode[], edges: readonly DagEdge[]) =>
-  validateDag({ nodes, edges }, () => undefined).filter(
-    (problem) => problem.type === 'invalid-condition',
-  );
+  [
+    ...validateStoredDag({ nodes, edges }, () => undefined),
+    ...mistakesIn({ nodes, edges }, documentStore.getState().saved?.document),
+  ].filter((problem) => problem.type === 'invalid-condition');
 
 export const outputProblem = (output: Output, field: keyof Output): ExpressionProblem | undefined =>
   problemsOf([], [{ from: 'a', to: 'b', ...output }]).find((problem) => problem.field === field);

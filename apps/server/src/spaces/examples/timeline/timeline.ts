@@ -6,7 +6,7 @@ import type { ExampleDefinition } from '../example-definition.ts';
 
 /** Wider than in the other examples, so that the versions fit on the edges. */
 const COLUMN = 296;
-const ROW = 296;
+const ROW = 224;
 
 const people = [
   { id: 'ann', name: 'Ann', follows: ['ben'] },

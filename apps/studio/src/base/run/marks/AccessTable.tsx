@@ -58,7 +58,12 @@ export function AccessTable({ run, timeline, conflictOf }: AccessTableProps) {
             const conflict = conflictOf(access);
             const isDropped = run.uncommitted?.has(access) === true;
             return (
-              <tr key={access.seq} data-key={access.key} data-outcome={outcomeOf(access)}>
+              <tr
+                key={access.seq}
+                data-key={access.key}
+                data-outcome={outcomeOf(access)}
+                data-version={JSON.stringify(access.version)}
+              >
                 <td>
                   <Mark kind={conflict ?? markOfAccess(access, isDropped)} />
                   <code>{withBreaks(access.key)}</code>

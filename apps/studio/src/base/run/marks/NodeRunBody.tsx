@@ -59,8 +59,9 @@ function Body(props: NodeRunBodyProps & { readonly run: NodeRun; readonly isComm
   );
   const showAccesses = () => {
     selectNode(node.id);
-    if (lead === undefined) openTab('reads');
-    else explainAccess(backend, lead);
+    const explained = lead ?? (run.reads.length === 1 ? run.reads[0] : undefined);
+    if (explained === undefined) openTab('reads');
+    else explainAccess(backend, explained);
   };
   return (
     <div
