@@ -1,8 +1,15 @@
 /** The parts that the editor's canvas and that of a past run share: routes, notes and waits. */
 import type { Note } from '@stormglass/core';
-import { lazy } from 'react';
+import { lazy, useEffect } from 'react';
 import { useStore } from 'zustand';
-import { isOpen, type RunState, shownStatus, useRun } from '../../base/backend/run-store.ts';
+import { useBackend } from '../../base/backend/backend.ts';
+import {
+  isOpen,
+  type RunState,
+  runStoreOf,
+  shownStatus,
+  useRun,
+} from '../../base/backend/run-store.ts';
 import { valueStore } from '../../base/run/marks/value-store.ts';
 import { useRoutes } from './edges/use-routes.ts';
 import type { Flow } from './flow-model.ts';
@@ -17,15 +24,26 @@ const ValueDialog = lazy(async () => ({
   default: (await import('../../base/run/marks/ValueDialog.tsx')).ValueDialog,
 }));
 
-const WaitsLayer = lazy(async () => ({
-  default: (await import('./waits/WaitsLayer.tsx')).WaitsLayer,
-}));
+const RELOAD_INTERVAL_MS = 2_000;
 
 /** An open run has an outcome only once it has waited. Without a trace, no event tells of a wait. */
 const mayWait = (run: RunState): boolean =>
   run.outcome === undefined
     ? run.trace?.events.length === 0 && isOpen(shownStatus(run))
     : isOpen(run.outcome.status);
+
+/** Not every change of a run's waits has an event. */
+function useFreshWaits(): void {
+  const backend = useBackend();
+  const isWatched = useRun(mayWait);
+  useEffect(() => {
+    if (!isWatched) return undefined;
+    const timer = setInterval(() => {
+      if (!document.hidden) void runStoreOf(backend).reload();
+    }, RELOAD_INTERVAL_MS);
+    return () => clearInterval(timer);
+  }, [backend, isWatched]);
+}
 
 interface CanvasLayersProps extends Flow {
   readonly notes: readonly Note[] | undefined;
@@ -35,16 +53,15 @@ interface CanvasLayersProps extends Flow {
 
 export function CanvasLayers(props: CanvasLayersProps) {
   const { nodes, edges, notes = [], isDragging = false, isReadOnly = false } = props;
-  const isWatched = useRun(mayWait);
   const isWriting = useInteraction(({ interaction }) => interaction.kind === 'writing-note');
   const value = useStore(valueStore, ({ open }) => open);
+  useFreshWaits();
   useRoutes({ nodes, edges }, isDragging);
   return (
     <>
       <Suspense>
         {(notes.length > 0 || isWriting) && <StickyNotes notes={notes} isReadOnly={isReadOnly} />}
       </Suspense>
-      <Suspense>{isWatched && <WaitsLayer />}</Suspense>
       <Suspense>{value && <ValueDialog {...value} />}</Suspense>
     </>
   );

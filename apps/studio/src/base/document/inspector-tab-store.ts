@@ -8,7 +8,7 @@ import { selectNode } from './selection-store.ts';
 import { closeWorkbench } from './workbench-store.ts';
 import { runStoreOf } from '../backend/run-store.ts';
 
-export type InspectorTab = 'code' | 'options' | 'inputs' | 'reads' | 'why';
+export type InspectorTab = 'answer' | 'code' | 'options' | 'inputs' | 'reads' | 'why';
 
 const inspectorTabStore = createStore<{ readonly tab: InspectorTab }>(() => ({
   tab: 'code',

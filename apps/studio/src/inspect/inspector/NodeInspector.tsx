@@ -37,17 +37,18 @@ function NodeTabs({ node, edges, codeTab, optionsTab }: NodeInspectorProps) {
       <OpenWaits node={run?.node ?? node} />
     </div>
   );
-  const shown = isWaiting && tabBehindForm === tab ? 'answer' : undefined;
+  const shown = isWaiting && (tab === 'answer' || tab === tabBehindForm) ? 'answer' : undefined;
   const reads = run === undefined ? 0 : accessCountsOf(run).reads;
   const first = codeTab === undefined ? 'inputs' : 'code';
-  const isAbsent = tab === 'code' || (tab === 'options' && optionsTab === undefined);
+  const isAbsent =
+    tab === 'code' || tab === 'answer' || (tab === 'options' && optionsTab === undefined);
   return (
     <Tabs
       label={`About ${node}`}
       selected={shown ?? (isAbsent ? first : tab)}
       onSelect={(id) => {
-        setTabBehindForm(id === 'answer' ? tab : undefined);
-        if (id !== 'answer') openTab(id);
+        setTabBehindForm(undefined);
+        openTab(id);
       }}
       items={[
         ...(isWaiting ? [{ id: 'answer', title: 'Answer', content: form } as const] : []),

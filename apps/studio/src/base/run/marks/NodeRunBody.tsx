@@ -2,6 +2,7 @@
 import type { NodeRun } from '@stormglass/contract';
 import type { DagEdge, DagNode } from '@stormglass/core';
 import { lazy } from 'react';
+import { useShallow } from 'zustand/react/shallow';
 import { useBackend } from '../../backend/backend.ts';
 import { conflictKindOf, useRunConflicts } from '../../backend/run-conflicts.ts';
 import { useRun } from '../../backend/run-store.ts';
@@ -46,7 +47,9 @@ function Body(props: NodeRunBodyProps & { readonly run: NodeRun; readonly isComm
   const backend = useBackend();
   const isSelected = useSelectedNode() === node.id;
   const { kinds, timeline } = useRunConflicts((state) => state);
-  const wait = useRun((state) => openWaitsOf(state, run.node)[0]);
+  const waits = useRun(useShallow((state) => openWaitsOf(state, run.node)));
+  const invocation = useRun((state) => state.invocation ?? '');
+  const [wait] = waits;
   const handlers = useRun(({ nodes }) => namesText(handlersOf(run, nodes)));
   const cause = useSkipCause(run);
   const conflictOf = (access: Access) => conflictKindOf(kinds, access);
@@ -54,7 +57,15 @@ function Body(props: NodeRunBodyProps & { readonly run: NodeRun; readonly isComm
   const status = wait === undefined ? run.status : 'suspended';
   const answers = wait && (
     <Suspense>
-      <NodeWaits node={run.node} />
+      <NodeWaits
+        invocation={invocation}
+        node={node.id}
+        waits={waits}
+        onOpen={() => {
+          selectNode(node.id);
+          openTab('answer');
+        }}
+      />
     </Suspense>
   );
   const showAccesses = () => {
