@@ -1,6 +1,6 @@
 /** The nodes that a checkpoint has committed: one of the run itself, or of the runs that it retries. */
 import { getTrace } from '@stormglass/client';
-import { type EventRecord, hasEnded, type NodeRun, RunCursor } from '@stormglass/contract';
+import { type EventRecord, type NodeRun, RunCursor } from '@stormglass/contract';
 import type { InvocationId, NodeId } from '@stormglass/core';
 import { useEffect } from 'react';
 import { createStore, useStore } from 'zustand';
@@ -23,7 +23,9 @@ export function checkpointedNodes(records: readonly EventRecord[]): Nodes {
   const nodes =
     memo.get(checkpoint) ??
     new Map(
-      [...new RunCursor().seek(records, at + 1).nodes].filter(([, run]) => hasEnded(run.status)),
+      [...new RunCursor().seek(records, at + 1).nodes].filter(
+        ([, run]) => run.status !== 'waiting' && run.status !== 'running',
+      ),
     );
   memo.set(checkpoint, nodes);
   return nodes;
