@@ -8,6 +8,7 @@ import { useLocation } from 'wouter';
 import { runLabAddress } from '../../base/address/addresses.ts';
 import { isInClass, mayPresent, useClass } from '../../base/class/class-store.ts';
 import { useCommandKeys } from '../../base/ui/commands.ts';
+import { useEarlierNodes } from '../../base/run/marks/committed-nodes.ts';
 import { StepGraph } from './graph/StepGraph.tsx';
 import { Headline } from './Headline.tsx';
 import { Lanes } from './lanes/Lanes.tsx';
@@ -67,6 +68,7 @@ export function Stepper({ run, timeline, head, keys, position, findings, onChang
   );
   const hasClass = useClass(isInClass);
   const mayLead = useClass(mayPresent) && hasClass;
+  const earlier = useEarlierNodes(run.trace.retryOf);
   const ledPlace = useLedPlace(run.trace.invocation);
   const isLed = ledPlace !== undefined;
   const [wantsCode, setWantsCode] = useState(false);
@@ -118,7 +120,13 @@ export function Stepper({ run, timeline, head, keys, position, findings, onChang
       />
       <div className={styles['stage']}>
         <TraceNotices run={run} />
-        <StepGraph graph={run.graph} scene={scene} moves={moves} isPresenting={isPresenting} />
+        <StepGraph
+          graph={run.graph}
+          scene={scene}
+          moves={moves}
+          isPresenting={isPresenting}
+          earlier={earlier}
+        />
         <MovesBar
           landmarks={landmarks}
           isPlaying={player.isPlaying}

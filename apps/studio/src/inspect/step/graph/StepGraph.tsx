@@ -1,5 +1,5 @@
 /** The run's graph at the current step. A click on a node jumps to its call. */
-import { type Moment, RunCursor } from '@stormglass/contract';
+import { type Moment, type NodeRun, RunCursor } from '@stormglass/contract';
 import {
   calleeOf,
   type DagEdge,
@@ -16,7 +16,10 @@ import type { GraphNode } from '../../../base/graph/graph-model.ts';
 import { GraphPicture, type NodeLook } from '../../../base/graph/GraphPicture.tsx';
 import type { WireLook } from '../../../base/graph/WireLine.tsx';
 import { versionTextInRun } from '../../../base/run/marks/access-versions.ts';
+import { ownOrEarlier } from '../../../base/run/marks/committed-nodes.ts';
 import { Mark } from '../../../base/run/marks/Mark.tsx';
+import { NodeRunRows, NodeTag, roomIn } from '../../../base/run/marks/NodeParts.tsx';
+import { oneValueOf } from '../../../base/run/marks/one-value.ts';
 import { takesEdge } from '../../../base/text/flow-texts.ts';
 import type { Box } from '../../../base/ui/use-box.ts';
 import type { Moves } from '../moves.ts';
@@ -35,12 +38,15 @@ interface StepGraphProps {
   readonly lead?: Moment | undefined;
   readonly moves: Moves;
   readonly isPresenting?: boolean;
+  /** The nodes that the runs before a retry have committed. */
+  readonly earlier?: ReadonlyMap<string, NodeRun>;
 }
 
 const nodeOf = ({ isOwn, record }: Moment) =>
   isOwn && 'node' in record ? topNodeOf(record.node ?? '') : undefined;
 
-export function StepGraph({ graph, scene, lead, moves, isPresenting = false }: StepGraphProps) {
+export function StepGraph(props: StepGraphProps) {
+  const { graph, scene, lead, moves, isPresenting = false, earlier } = props;
   const { timeline, head, followed } = scene;
   const isLed = useClass(isWithPresenter);
   const fit = useCallback(
@@ -93,11 +99,27 @@ export function StepGraph({ graph, scene, lead, moves, isPresenting = false }: S
     if (moments !== undefined)
       moves.select(moments.findLast(({ key }) => key === followed) ?? moments[0], isShifted);
   };
-  const nodeLook = (placed: GraphNode<DagNode>, { form }: NodeSize): NodeLook => {
+  const nodeLook = (placed: GraphNode<DagNode>, { form, width }: NodeSize): NodeLook => {
     const { id } = placed.node;
-    const run = view.nodes.get(id);
+    const run = ownOrEarlier(view.nodes.get(id), earlier?.get(id));
+    const isEarlier = run !== view.nodes.get(id);
     const access = accesses.get(id);
-    const state = nodeStateOf(run, calls.get(id), placed.inputs, head, view.summary?.waitsAt);
+    const own = nodeStateOf(run, calls.get(id), placed.inputs, head, view.summary?.waitsAt);
+    const isCommitted = isEarlier && own.status === 'succeeded';
+    const state = isCommitted ? { ...own, word: 'committed', detail: 'earlier' } : own;
+    // While a key is followed, a node shows its access to that key in place of its value and marks.
+    const hasParts =
+      form === 'full' && !isPresenting && !isLed && (followed === undefined || isEarlier);
+    const parts = hasParts && run && (
+      <NodeRunRows
+        node={placed.node}
+        edges={graph.edges}
+        run={run}
+        room={roomIn(width)}
+        status={state.status}
+        word={state.status === 'running' ? state.word : `${state.word} ${state.detail}`.trim()}
+      />
+    );
     const stateRow = <StateRow {...state} worker={run?.worker} attempt={attempt} />;
     const accessMark = access && <Mark kind={markOf(access) ?? 'hit'} size={14} isSpoken />;
     return {
@@ -105,15 +127,19 @@ export function StepGraph({ graph, scene, lead, moves, isPresenting = false }: S
       status: state.status,
       isCurrent: nodeOf(lead ?? head) === id,
       testId: `step-node-${id}`,
-      mark: form !== 'full' && ((form === 'line' && accessMark) || stateRow),
+      mark: parts ? (
+        <NodeTag node={placed.node} run={run} isCommitted={isCommitted} />
+      ) : (
+        form !== 'full' && ((form === 'line' && accessMark) || stateRow)
+      ),
       rows: (
         <>
-          {form === 'full' && stateRow}
-          {form !== 'line' && (
+          {parts || (form === 'full' && stateRow)}
+          {!parts && form !== 'line' && (
             <AccessRow
               status={state.status}
-              followed={followed}
-              result={run?.result}
+              followed={isEarlier ? undefined : followed}
+              result={run?.result && oneValueOf(run.result, { room: roomIn(width, 11) }).text}
               access={access}
               timeline={timeline}
             />
