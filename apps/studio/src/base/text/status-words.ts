@@ -10,7 +10,7 @@ export const statusWords: Readonly<Record<NodeStatus | 'suspended', string>> = {
   succeeded: 'done',
   failed: 'failed',
   cancelled: 'cancelled',
-  skipped: 'not reached',
+  skipped: 'did not run',
 };
 
 /** A short label for a failure: the error's class, or the problem's type. */

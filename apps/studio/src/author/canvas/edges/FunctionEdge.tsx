@@ -10,6 +10,7 @@ import { useStore } from 'zustand';
 import { performGesture } from '../../../base/document/document-store.ts';
 import { selectionStore } from '../../../base/document/selection-store.ts';
 import { runOfNode } from '../../../base/document/use-node-run.ts';
+import { useEarlierOfShown } from '../../../base/run/marks/use-shown-node.ts';
 import type { FlowEdge } from '../flow-model.ts';
 import { PORT_SIZE } from '../node-geometry.ts';
 import { useRun } from '../../../base/backend/run-store.ts';
@@ -43,9 +44,11 @@ function FunctionEdgeView({
     ({ refusal }) => refusal !== undefined && liesOn(refusal.path, source, target),
   );
   const isAlone = useStore(selectionStore, ({ nodes, edges }) => nodes.size + edges.size === 1);
-  const trigger = useRun((run) =>
-    runOfNode(run, target)?.triggeredBy.find(({ from }) => from === runOfNode(run, source)?.node),
-  );
+  const earlier = useEarlierOfShown();
+  const trigger =
+    useRun((run) =>
+      runOfNode(run, target)?.triggeredBy.find(({ from }) => from === runOfNode(run, source)?.node),
+    ) ?? earlier.get(source)?.triggers.find(({ to }) => to === target);
   const isInRun = useRun((run) => runOfNode(run, target) !== undefined);
   const isOfSelectedOutput = useStore(
     selectionStore,

@@ -13,7 +13,7 @@ import {
   MARKS_MAX,
   readSharesOf,
 } from './node-accesses.ts';
-import { markOfAccess } from './read-outcome.ts';
+import { accessValueText, markOfAccess } from './read-outcome.ts';
 import { ReadBar } from './ReadBar.tsx';
 import styles from './NodeParts.module.css';
 
@@ -37,6 +37,8 @@ export function AccessMarks({ room, isInTabOrder = true, onPress, ...table }: Ac
   const texts = accessTextsOf(run);
   const lead = leadingAccessOf(run, conflictOf);
   const conflict = lead && conflictOf(lead);
+  const hasSiblings = lead?.kind === 'cache.read' && lead.siblings > 1;
+  const leadText = conflict === 'stale' ? 'stale' : hasSiblings ? accessValueText(lead) : undefined;
   const words = conflict && `, ${markShapes[conflict].words} of ${lead.key}`;
   return (
     <TooltipTrigger delay={150} closeDelay={100} isOpen={isOpen} onOpenChange={setOpen}>
@@ -70,8 +72,8 @@ export function AccessMarks({ room, isInTabOrder = true, onPress, ...table }: Ac
           <span>{texts.find(({ length }) => length * WIDTH.letter <= left)}</span>
         ) : (
           <>
-            {lead.key.length + 6 <= left && <code>{lead.key}</code>}
-            {conflict === 'stale' ? 'stale' : <AccessVersions access={lead} timeline={timeline} />}
+            {lead.key.length + 8 <= left && <code>{lead.key}</code>}
+            {leadText ?? <AccessVersions access={lead} timeline={timeline} />}
           </>
         )}
       </Button>

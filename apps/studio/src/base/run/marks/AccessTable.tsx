@@ -35,7 +35,8 @@ function valuesOf(access: Access): readonly string[] {
   ];
 }
 
-export function AccessTable({ run, timeline, conflictOf }: AccessTableProps) {
+export function AccessTable(props: AccessTableProps) {
+  const { run, conflictOf } = props;
   const { reads, writes } = accessCountsOf(run);
   const rows = firstAccessesOf(run, ROWS_MAX, conflictOf);
   const rest = reads + writes - rows.length;
@@ -54,43 +55,52 @@ export function AccessTable({ run, timeline, conflictOf }: AccessTableProps) {
           </tr>
         </thead>
         <tbody>
-          {rows.map((access) => {
-            const conflict = conflictOf(access);
-            const isDropped = run.uncommitted?.has(access) === true;
-            return (
-              <tr
-                key={access.seq}
-                data-key={access.key}
-                data-outcome={outcomeOf(access)}
-                data-version={JSON.stringify(access.version)}
-              >
-                <td>
-                  <Mark kind={conflict ?? markOfAccess(access, isDropped)} />
-                  <code>{withBreaks(access.key)}</code>
-                </td>
-                <td>
-                  {valuesOf(access).map((text, at) => (
-                    <b key={at}>{text}</b>
-                  ))}
-                </td>
-                <td>
-                  {originWords(access)}
-                  {isDropped && <em>not committed</em>}
-                  {conflict !== undefined && <em>{markShapes[conflict].words}</em>}
-                </td>
-                <td>
-                  {versionsOfAccess(access, timeline).map((shown, at) => (
-                    <Version key={at} {...shown} isUntitled />
-                  ))}
-                </td>
-              </tr>
-            );
-          })}
+          {rows.map((access) => (
+            <Rows key={access.seq} access={access} {...props} />
+          ))}
         </tbody>
       </table>
       {rest > 0 && <p className={styles['rest']}>and {rest.toLocaleString('en')} more</p>}
     </>
   );
+}
+
+/** A row for each value, so that concurrent ones stand beside their versions. */
+function Rows({
+  access,
+  run,
+  timeline,
+  conflictOf,
+}: AccessTableProps & { readonly access: Access }) {
+  const conflict = conflictOf(access);
+  const isDropped = run.uncommitted?.has(access) === true;
+  const [values, versions] = [valuesOf(access), versionsOfAccess(access, timeline)];
+  return values.map((text, at) => (
+    <tr
+      key={at}
+      data-key={access.key}
+      data-outcome={outcomeOf(access)}
+      data-version={JSON.stringify(access.version)}
+    >
+      {at === 0 && (
+        <th scope="row" rowSpan={values.length}>
+          <Mark kind={conflict ?? markOfAccess(access, isDropped)} />
+          <code>{withBreaks(access.key)}</code>
+        </th>
+      )}
+      <td>
+        <b>{text}</b>
+      </td>
+      {at === 0 && (
+        <td rowSpan={values.length} className={styles['origin']}>
+          {originWords(access)}
+          {isDropped && <em>not committed</em>}
+          {conflict !== undefined && <em>{markShapes[conflict].words}</em>}
+        </td>
+      )}
+      <td>{versions[at] && <Version {...versions[at]} isUntitled />}</td>
+    </tr>
+  ));
 }
 
 export const outcomeOf = (access: Access): string =>

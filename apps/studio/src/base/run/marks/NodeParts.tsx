@@ -86,7 +86,9 @@ export function NodeRunRows(props: NodeRunRowsProps) {
             onPress={props.onAccesses}
           />
         )}
-        {below === undefined && (hasMarks || run.error === undefined) && <Workers run={run} />}
+        {below === undefined &&
+          props.node.wait === undefined &&
+          (hasMarks || run.error === undefined) && <Workers run={run} />}
       </div>
     </div>
   );
@@ -167,7 +169,7 @@ function Workers({ run }: { readonly run: NodeRun }) {
   const time = durationUs === undefined ? '' : `${durationText(durationUs)} `;
   return (
     <small className={styles['aside']} title={`${time}on executor ${executor}`}>
-      <span aria-hidden>
+      <span aria-hidden hidden={status === 'waiting'}>
         {workers.size > 2 ? `${workers.size} workers` : [...workers].toSorted().join(' ')}
       </span>
       <span className="visually-hidden">

@@ -89,7 +89,7 @@ function Body(props: NodeRunBodyProps & { readonly run: NodeRun; readonly isComm
         run={run}
         room={roomIn(props.width, props.print)}
         status={status}
-        word={wait && promptOf(wait)}
+        word={status === 'waiting' ? 'not run yet' : wait && promptOf(wait)}
         note={answers ?? cause}
         timeline={timeline}
         conflictOf={conflictOf}

@@ -23,7 +23,7 @@ export function originWords(access: ReadRecord | WriteRecord): string {
   const { worker } = access;
   if (access.kind === 'cache.write')
     return `${access.operation === 'merge' ? 'merged' : operationWord[access.operation]} on ${worker}`;
-  if (access.rule === 'session/own-write') return 'its own write';
+  if (access.rule === 'session/own-write') return 'this run’s writes';
   if (access.outcome === 'miss') return 'the store';
   return `${access.outcome === 'hit' ? worker : (access.from ?? 'another worker')}’s cache`;
 }

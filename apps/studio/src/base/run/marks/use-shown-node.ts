@@ -4,10 +4,13 @@ import { shownStatus, useRun } from '../../backend/run-store.ts';
 import { useNodeRun } from '../../document/use-node-run.ts';
 import { checkpointedNodes, ownOrEarlier, useEarlierNodes } from './committed-nodes.ts';
 
+export const useEarlierOfShown = () =>
+  useEarlierNodes(useRun(({ outcome, trace }) => (outcome ?? trace)?.retryOf));
+
 export function useShownNode(node: NodeId) {
   const own = useNodeRun(node);
   const id = own?.node ?? node;
-  const earlier = useEarlierNodes(useRun(({ outcome, trace }) => (outcome ?? trace)?.retryOf));
+  const earlier = useEarlierOfShown();
   // Once the run has succeeded everything is committed, which is no news.
   const isCheckpointed = useRun(
     (state) => shownStatus(state) !== 'succeeded' && checkpointedNodes(state.records).has(id),
