@@ -102,7 +102,7 @@ test('two backends in one page each show their own functions and events, even un
     ],
   });
   expect(paneTexts(left, right)).toEqual([
-    expect.stringMatching('^square waiting .* w1/e1$'),
+    expect.stringMatching('^square not run yet .* w1/e1$'),
     expect.stringMatching('^cube running .* w2/e1$'),
   ]);
 });

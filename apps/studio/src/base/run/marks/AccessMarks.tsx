@@ -17,7 +17,7 @@ import { accessValueText, markOfAccess } from './read-outcome.ts';
 import { ReadBar } from './ReadBar.tsx';
 import styles from './NodeParts.module.css';
 
-export interface AccessMarksProps extends AccessTableProps {
+interface AccessMarksProps extends AccessTableProps {
   /** The monospaced characters that fit into a row. */
   readonly room: number;
   readonly isInTabOrder?: boolean;

@@ -89,7 +89,7 @@ function sizeText(value: unknown, isCut: boolean, room: number): string {
   return count === 0 ? `a long ${noun}` : `${count + 1}+ ${noun}s`;
 }
 
-export interface OneValue {
+interface OneValue {
   readonly text: string;
   /** Counts the fields that it leaves out. */
   readonly more?: string;
