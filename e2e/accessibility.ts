@@ -27,10 +27,10 @@ async function violationsIn(page: Page): Promise<readonly Axe.Result[]> {
 
 export async function expectAccessible(page: Page, where: string): Promise<void> {
   const violations = await violationsIn(page);
-  // A chip's size depends on the zoom. WCAG 2.5.8 allows that, because the Reads tab has the same
-  // controls at full size.
+  // The size of a node's value and marks depends on the zoom. WCAG 2.5.8 allows that: the inspector has
+  // the same at full size.
   const isMark = (rule: string, html: string): boolean =>
-    rule === 'target-size' && /data-testid="(?:read|write)-chip"/u.test(html);
+    rule === 'target-size' && /data-testid="(?:access-marks|value-of-)/u.test(html);
   const faults = violations.flatMap(({ id, nodes }) =>
     nodes
       .filter(({ html }) => !isMark(id, html))

@@ -51,7 +51,7 @@ const controlModules = [
 
 /** The views of a run, in the editor, in Step and in a past run. */
 const runModules = [
-  /\/(?:AccessChip|CanvasLayers|ConflictCaption|EdgeVersions|EventsPanel|RunOverview|WorkerCard)\.tsx$/u,
+  /\/(?:NodeRunBody|CanvasLayers|ConflictCaption|EdgeVersions|EventsPanel|RunOverview|WorkerCard)\.tsx$/u,
 ];
 
 const panelModules = [
