@@ -68,7 +68,6 @@ async function runTwice(studio: StudioDriver, onPicture: OnPicture): Promise<voi
     await studio.run();
     await studio.expectSucceeded('count', 'greet');
     await studio.expectReads('count', { [KEY]: outcome });
-    await page.locator('.react-flow__pane').click({ position: { x: 300, y: 350 } });
     await expect(page.getByTestId('result')).toHaveText(JSON.stringify(nextBlock()));
   }
   await studio.explain('count', KEY);
@@ -89,10 +88,11 @@ async function step({ page }: StudioDriver, onPicture: OnPicture): Promise<void>
   }
 }
 
-async function loseAnUpdate({ page }: StudioDriver, onPicture: OnPicture): Promise<void> {
+async function loseAnUpdate(studio: StudioDriver, onPicture: OnPicture): Promise<void> {
+  const { page } = studio;
   const { nextBlock, label } = read('Lose an update');
   await page.getByRole('link', { name: label('Edit'), exact: true }).click();
-  await page.getByRole('link', { name: label('Find races') }).click();
+  await studio.fromRunMenu(label('Open in the Lab'));
   const race = page.getByRole('article');
   await expect(race.getByRole('heading', { level: 3 })).toHaveText(nextBlock());
   await expect(race.getByRole('heading', { level: 4 })).toHaveText(nextBlock());
@@ -126,7 +126,7 @@ async function sendTraffic(studio: StudioDriver, onPicture: OnPicture): Promise<
   await page.getByRole('button', { name: label('Publish…'), exact: true }).click();
   await studio.confirmPublish();
   await studio.expectSaved();
-  await page.getByRole('button', { name: label('Send traffic') }).click();
+  await studio.fromRunMenu(label('Send traffic'));
   await page
     .getByRole('dialog')
     .getByRole('button', { name: label('Start') })
@@ -143,10 +143,7 @@ async function sendTraffic(studio: StudioDriver, onPicture: OnPicture): Promise<
   });
   await onPicture('repaired');
   await panel.getByRole('button', { name: label('Stop') }).click();
-  await expect(page.getByRole('group', { name: 'Sent traffic' })).toHaveAttribute(
-    'data-status',
-    'ended',
-  );
+  await expect(page.getByRole('group', { name: 'Sent traffic' })).toBeHidden();
 }
 
 export async function playTutorial(studio: StudioDriver, onPicture: OnPicture): Promise<void> {

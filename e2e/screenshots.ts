@@ -96,9 +96,8 @@ async function takeAll(studio: StudioDriver, scheme: Scheme): Promise<void> {
   await studio.explain('rank', 'weather:seattle:ranking');
   await take(page, `run-${scheme}`);
 
-  await page.getByTestId('close-run').click();
-  await studio.selectNode('rain');
-  await studio.openWorkbench();
+  await page.getByRole('button', { name: 'Close', exact: true }).click();
+  await page.getByTestId('run-menu').click();
   await take(page, `editor-${scheme}`);
 
   if (scheme === 'light') {

@@ -88,10 +88,48 @@ export class StudioDriver {
     await expect(this.page.getByTestId('canvas')).toHaveAttribute('data-ready', 'true');
   }
 
+  // The bar's menus
+
+  async fromDagMenu(item: string): Promise<void> {
+    await this.page.getByTestId('dag-menu').click();
+    await this.page.getByRole('menuitem', { name: item }).click();
+  }
+
+  async fromRunMenu(item: string): Promise<void> {
+    await this.page.getByTestId('run-menu').click();
+    await this.page.getByRole('menuitem', { name: item }).click();
+  }
+
+  /** Goes from the headline over the canvas to the run's page, does something there, and comes back. */
+  async onRunPage<T>(act: () => Promise<T>): Promise<T> {
+    const { page } = this;
+    if (/\/r\/[^/]+/u.test(page.url())) return act();
+    await page.getByRole('link', { name: 'Open the run' }).press('Enter');
+    const result = await act();
+    await page.goBack();
+    await this.#canvasIsReady();
+    return result;
+  }
+
+  /** Opens the events of the shown run, on its page. */
+  async openEvents(): Promise<void> {
+    await expect(this.page.getByRole('link', { name: 'Open the run' })).toBeVisible();
+    await this.press('ControlOrMeta+j');
+    await expect(this.page.getByTestId('events-row').first()).toBeVisible();
+  }
+
+  /** Does something on the cluster's page in a second tab, so that this one keeps what it shows. */
+  async #onClusterPage(act: (page: Page) => Promise<void>): Promise<void> {
+    const page = await this.page.context().newPage();
+    await page.goto(new URL('/cluster', this.page.url()).href);
+    await act(page);
+    await page.close();
+  }
+
   // Drawing
 
   async renameDag(name: string): Promise<void> {
-    await this.page.getByTestId('dag-name').click();
+    await this.fromDagMenu('Rename');
     await this.page.keyboard.type(name);
     await this.page.keyboard.press('Enter');
     await expect(this.page.getByTestId('dag-name')).toHaveText(name);
@@ -325,7 +363,23 @@ export class StudioDriver {
   // Running
 
   async setArgument(node: string, parameter: string, text: string): Promise<void> {
-    await this.page.getByTestId(`argument-${node}-${parameter}`).fill(text);
+    await this.withArgument(node, parameter, (field) => field.fill(text));
+  }
+
+  async expectArgument(node: string, parameter: string, text: string | RegExp): Promise<void> {
+    await this.withArgument(node, parameter, (field) => expect(field).toHaveValue(text));
+  }
+
+  /** Opens the dialog of the input, unless a refused run has, and closes it afterwards. */
+  async withArgument(
+    node: string,
+    parameter: string,
+    act: (field: Locator) => Promise<void>,
+  ): Promise<void> {
+    if (!this.page.url().includes('open=input')) await this.fromRunMenu('Input…');
+    await act(this.page.getByTestId(`argument-${node}-${parameter}`));
+    await this.page.getByRole('dialog').getByRole('button', { name: 'Close' }).last().click();
+    await expect(this.page.getByRole('dialog')).toBeHidden();
   }
 
   async chooseLevel(level: ConsistencyLevel): Promise<void> {
@@ -361,10 +415,22 @@ export class StudioDriver {
     await expect.poll(() => this.#shownInvocation()).toBe(invocation);
   }
 
+  /** Takes an earlier run from the tab *Runs* onto the canvas. */
   async showRun(invocation: string): Promise<void> {
-    await this.#clearSelection();
-    await this.page.getByTestId(`invocation-${invocation}`).click();
+    await this.openRun(invocation);
+    await this.openTab('Edit');
+    await this.#canvasIsReady();
     await this.expectShownRun(invocation);
+  }
+
+  async openRun(invocation: string): Promise<void> {
+    await this.openTab('Runs');
+    await this.page.locator(`main a[href$="/r/${invocation}"]`).first().click();
+    await this.expectShownRun(invocation);
+  }
+
+  async openTab(name: string): Promise<void> {
+    await this.page.getByRole('navigation', { name: 'Places' }).getByRole('link', { name }).click();
   }
 
   async expectStatus(node: string, status: string): Promise<void> {
@@ -473,19 +539,22 @@ export class StudioDriver {
     await expect(field).toBeFocused();
   }
 
-  /** The problem of the shown run, beside the result. */
+  /** The problem of the shown run, on its page. */
   async expectRunProblem(type: string, text: RegExp): Promise<void> {
-    await this.#clearSelection();
-    const problem = this.page.getByTestId('problem');
-    await expect(problem).toHaveAttribute('data-type', type);
-    await expect(problem).toContainText(text);
+    await this.onRunPage(async () => {
+      const problem = this.page.getByTestId('problem');
+      await expect(problem).toHaveAttribute('data-type', type);
+      await expect(problem).toContainText(text);
+    });
   }
 
   /** The line of the user's own source at which the run failed. */
   async expectFailingLine(line: number, text: string): Promise<void> {
-    const lines = this.page.getByTestId('failing-line');
-    await expect(lines).toHaveAttribute('data-line', String(line));
-    await expect(lines.locator('[data-failing]')).toContainText(text);
+    await this.onRunPage(async () => {
+      const lines = this.page.getByTestId('failing-line');
+      await expect(lines).toHaveAttribute('data-line', String(line));
+      await expect(lines.locator('[data-failing]')).toContainText(text);
+    });
   }
 
   async selectNode(node: string): Promise<void> {
@@ -524,9 +593,13 @@ export class StudioDriver {
 
   /** The kinds of the events in the table, in order, as far as the table is scrolled. */
   async eventKinds(): Promise<readonly string[]> {
-    const rows = this.page.getByTestId('events-row');
-    await expect(rows.first()).toBeVisible();
-    return rows.evaluateAll((found) => found.map((row) => row.getAttribute('data-kind') ?? ''));
+    await this.openEvents();
+    const kinds = await this.page
+      .getByTestId('events-row')
+      .evaluateAll((found) => found.map((row) => row.getAttribute('data-kind') ?? ''));
+    await this.page.goBack();
+    await this.#canvasIsReady();
+    return kinds;
   }
 
   // The cluster and the connection
@@ -542,18 +615,22 @@ export class StudioDriver {
   }
 
   async expectCluster(workers: readonly string[], storage: readonly string[]): Promise<void> {
-    const strip = this.page.getByTestId('cluster-strip');
-    for (const id of workers) {
-      await expect(strip.getByTestId(`worker-${id}`)).toHaveAttribute('data-state', 'running', {
-        timeout: 20_000,
-      });
-    }
-    for (const id of storage) await expect(strip.getByTestId(`storage-${id}`)).toBeVisible();
+    await this.#onClusterPage(async (page) => {
+      for (const id of workers) {
+        await expect(page.getByTestId(`worker-${id}`)).toHaveAttribute('data-state', 'running', {
+          timeout: 20_000,
+        });
+      }
+      for (const id of storage) await expect(page.getByTestId(`storage-${id}`)).toBeVisible();
+    });
   }
 
   async killWorker(id: string): Promise<void> {
-    await this.page.getByTestId(`kill-${id}`).click();
-    await this.page.getByTestId('confirm-kill').click();
+    await this.#onClusterPage(async (page) => {
+      await page.getByTestId(`kill-${id}`).click();
+      await page.getByTestId('confirm-kill').click();
+      await expect(page.getByRole('dialog')).toBeHidden();
+    });
   }
 
   // Finding by name

@@ -80,8 +80,10 @@ spaceTest('the studio works with the keyboard alone', async ({ api, studio, uniq
       await studio.tabTo('example-composition');
       await studio.press('Enter');
       await studio.expectNodes('increment', 'square');
-      await studio.tabTo('argument-increment-x');
-      await studio.press('ControlOrMeta+a', '6');
+      await studio.tabTo('input-card');
+      await studio.press('Enter');
+      await studio.expectKeyboardAt('argument-increment-x');
+      await studio.press('ControlOrMeta+a', '6', 'Escape');
       await studio.tabTo('run');
       await studio.press('Enter');
       await studio.expectSucceeded('increment', 'square');

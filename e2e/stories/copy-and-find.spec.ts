@@ -281,7 +281,7 @@ test('nodes are linked, selected, copied and found', async ({ api, page, studio,
     expect(saved.body.edges).toEqual([{ from: 'a', to: 'b2', parameter: 'x' }]);
 
     // Selected text is copied as text, not as nodes.
-    await page.getByTestId('dag-name').click();
+    await studio.fromDagMenu('Rename');
     await page.getByTestId('dag-name-field').press('ControlOrMeta+a');
     await studio.press('ControlOrMeta+c');
     await page.getByTestId('dag-name-field').fill('');

@@ -158,7 +158,7 @@ test('each tab keeps its own drafts and arguments', async ({ context, saved, stu
     await tab.reload();
     await tab.selectNode(name);
     await tab.expectSource(returning(name));
-    await expect(tab.page.getByTestId('argument-b-y')).toHaveValue(name);
+    await tab.expectArgument('b', 'y', name);
     await tab.page.close();
   }
   const later = new StudioDriver(await context.newPage());

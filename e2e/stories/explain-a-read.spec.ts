@@ -112,15 +112,19 @@ test('the canvas says which writes were concurrent, and Why shows each value', a
       await expect(caption).toContainText(`${node} {${own}, lww: @`);
     }
     await expect(caption).toBeInViewport({ ratio: 1 });
-    const [captionBox, danBox] = await Promise.all(
-      [caption, page.getByTestId('node-dan')].map((one) => one.boundingBox()),
+    const [captionBox, topBox] = await Promise.all(
+      [caption, page.getByTestId('node-phone')].map((one) => one.boundingBox()),
     );
-    expect(captionBox!.y, 'the caption covers no node').toBeGreaterThan(danBox!.y + danBox!.height);
+    expect(captionBox!.y + captionBox!.height, 'the headline covers no node').toBeLessThan(
+      topBox!.y,
+    );
   }
   await caption.getByRole('button', { name: 'Explain' }).click();
   await expect(page.getByTestId('why').getByTestId('value')).toHaveText([/ann-2-/u, /ann-2-/u]);
-  for (let turn = 0; turn < 6; turn += 1)
-    await page.getByRole('button', { name: 'Zoom out' }).click();
+  for (let turn = 0; turn < 6; turn += 1) {
+    await page.getByTestId('zoom').click();
+    await page.getByRole('menuitem', { name: 'Zoom out' }).click();
+  }
   await expect(page.locator('[data-detail="farthest"]')).toBeVisible();
   await expect(
     page.getByTestId('node-compare-status').getByRole('img', { name: 'concurrent values' }),

@@ -42,7 +42,7 @@ test('races are found against the DAG itself, and against the writers of its key
     });
     await api.invokeDag('booking', { checkSeats: { flight: 'LH42' } });
     await studio.openDag('booking');
-    await page.getByRole('link', { name: 'Find races' }).click();
+    await studio.fromRunMenu('Open in the Lab');
 
     const race = page.getByRole('article', { name: 'Lost update against a second run of itself' });
     await expect(race).toContainText(
@@ -69,7 +69,7 @@ test('races are found against the DAG itself, and against the writers of its key
   await test.step('of twenty concurrent runs, only one books the last seat at Serializable', async () => {
     await api.putKey('seats:LH42', 1);
     await studio.openDag('booking');
-    await page.getByTestId('run-options').click();
+    await studio.fromRunMenu('Options of a run');
     await page.getByRole('link', { name: 'Concurrent runs' }).click();
     await expect(page.getByRole('region', { name: 'At Causal' })).toContainText(
       'lost updates among them',

@@ -69,7 +69,7 @@ test('Step takes the newest run, names it, and leads to the others', async ({
   await page.goto(`/d/${name}?t=live`);
   await expect(page.getByText('Nothing to step through yet')).toBeVisible();
   for (const x of [1, 2]) await api.invokeDag(name, { twice: { x } });
-  await link(page, 'Versions').click();
+  await link(page, 'Edit').click();
   await link(page, 'Step').click();
   const run = page.getByTestId('step-run');
   await expect(run).toHaveText(/^Run \S+ at .*\d\d:\d\d:\d\d · x: 2$/u);
@@ -81,13 +81,15 @@ test('Step takes the newest run, names it, and leads to the others', async ({
   await api.invokeDag(name, { twice: { x: 3 } });
   await link(page, 'Next run').click();
   await expect(run).toContainText('x: 3');
-  await test.step('the inspector gives way in a window that shrinks, and opens when asked', async () => {
+  await test.step('the inspector comes with a selection, also in a window that has shrunk', async () => {
     await page.goto(`/d/${name}`);
-    const hide = page.getByRole('button', { name: 'Hide the inspector' });
-    await expect(hide).toBeVisible();
+    const inspector = page.getByRole('region', { name: 'Inspector' });
+    await expect(page.getByTestId('node-twice')).toBeVisible();
+    await expect(inspector).toBeHidden();
     await page.setViewportSize({ width: 390, height: 740 });
-    await page.getByRole('button', { name: 'Show the inspector' }).press('Enter');
-    await expect(hide).toBeVisible();
+    await page.getByTestId('node-twice').click({ position: { x: 60, y: 20 } });
+    await inspector.getByRole('button', { name: 'Close' }).click();
+    await expect(inspector).toBeHidden();
   });
 });
 
@@ -105,7 +107,7 @@ test('a race leads to its lesson, and the Lab back to the DAG', async ({
   );
   await api.putDag(name, { nodes: [{ id: 'count', function: name }] });
   await studio.openDag(name);
-  await link(page, 'Find races').click();
+  await studio.fromRunMenu('Open in the Lab');
   await link(page, 'The lost passenger').first().waitFor();
   await expect(link(page, 'Back to Edit')).toHaveAttribute('href', `/d/${name}`);
   await link(page, 'The lost passenger').first().click();
@@ -126,7 +128,7 @@ test('a race leads to its lesson, and the Lab back to the DAG', async ({
     await studio.saveFunction();
     await studio.expectFunctionSaved();
     await expectAccessible(page, 'function');
-    await link(page, 'Find races').click();
+    await link(page, 'Open in the Lab').click();
     await expect(page.getByRole('article')).toContainText(`both write ${name} = 16`);
     await expect(link(page, 'Back to Edit')).toHaveAttribute('href', `/f/${name}`);
   });
@@ -156,7 +158,7 @@ withToken(
     const text = String.raw`it's "$HOME" ${'`pwd`'} \n '\'' !! @ü🌧`;
     await studio.setArgument('echo', 'text', text);
     await studio.chooseLevel('causal');
-    await page.getByRole('button', { name: 'Call it' }).click();
+    await studio.fromRunMenu('Copy as a request');
     const line = await page
       .getByRole('dialog')
       .getByText(/^curl /u)

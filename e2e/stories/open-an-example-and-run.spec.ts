@@ -1,6 +1,7 @@
 /**
  * Each example that comes with the server: opened from the start screen, run at once.
  */
+import { measureEditor } from '../calm-editor.ts';
 import { expect, test } from '../studio-fixture.ts';
 import { switchTo } from '../switch-to.ts';
 
@@ -17,7 +18,6 @@ test('an example runs, and its runs can be watched and reloaded', async ({
     await studio.open();
     await studio.openExample('composition');
     await studio.expectNodes('increment', 'square');
-    await studio.expectCluster(['w1', 'w2'], ['s1', 's2']);
     await studio.run();
     await studio.expectSucceeded('increment', 'square');
     await studio.expectResult(25);
@@ -26,6 +26,7 @@ test('an example runs, and its runs can be watched and reloaded', async ({
     await studio.expectResult(100);
     expect(await studio.executorOf('square')).toMatch(/^w[12]\/e[12]$/u);
 
+    await expect(page.getByTestId('input-card')).toHaveText(/x\s*9/u);
     const kinds = await studio.eventKinds();
     expect(kinds[0]).toBe('invocation.started');
     expect(kinds).toEqual(
@@ -33,6 +34,20 @@ test('an example runs, and its runs can be watched and reloaded', async ({
     );
     expect(kinds.indexOf('function.finished')).toBeLessThan(kinds.indexOf('function.triggered'));
     expect(kinds).toContain('invocation.finished');
+  });
+
+  await test.step('the editor has at most 35 controls, and 60 % of the window for its canvas', async () => {
+    await expect(page.getByRole('link', { name: 'Open the run' })).toBeVisible();
+    for (const size of [
+      { width: 1_280, height: 720 },
+      { width: 1_440, height: 900 },
+    ]) {
+      await page.setViewportSize(size);
+      await expect(page.getByTestId('new-function')).toBeVisible();
+      await expect.poll(async () => (await measureEditor(page)).canvasShare).toBeGreaterThan(0.6);
+      expect((await measureEditor(page)).controls).toBeLessThanOrEqual(35);
+      expect((await page.getByRole('banner').boundingBox())?.height, 'one row').toBeLessThan(60);
+    }
   });
 
   await test.step('a reload shows the same run of the same DAG', async () => {

@@ -65,7 +65,8 @@ test('a run opens after a crash, edits and a deletion', async ({
 
   await studio.openDag('weather');
   await expect(page).toHaveURL('/d/climate');
-  await expect(page.getByTestId(`invocation-${weather.invocation}`)).toContainText('seattle');
+  await studio.openTab('Runs');
+  await expect(page.getByTestId(`run-${weather.invocation}`)).toContainText('seattle');
 
   await studio.openDag(`timeline/r/${timeline.invocation}`);
   await expect(page.getByTestId('show-changes')).toHaveText('1 version behind: show changes');
@@ -112,11 +113,12 @@ spaceTest(
         await studio.reload();
         await studio.expectNodes('increment');
 
-        await page.getByTestId(`invocation-${old.invocation}`).click();
+        await studio.openRun(old.invocation);
         await studio.expectNodes('increment', 'square');
         await studio.selectNode('increment');
         await studio.press('Delete');
-        await page.goBack();
+        await studio.openTab('Edit');
+        await studio.expectProvenance(/^OTHER$/u);
         await studio.expectNodes('increment');
         await studio.save();
         await studio.expectSaved();

@@ -93,7 +93,7 @@ test('a recorded run opens in the Lab, which says whether it went the same way',
       'export default async (cloud) => { await cloud.get("lots"); await cloud.put("lot", Math.random()) }',
     );
     await switchTo(page, `/f/drawLot/r/${(await api.invokeFunction('drawLot')).invocation}`);
-    await link(page, 'Replay in the Lab').press('Enter');
+    await link(page, 'Open in the Lab').press('Enter');
     await expect(report(page)).toContainText(
       'Step 2 went another way than in the recording: drawLot wrote another value to lot.',
     );
@@ -142,14 +142,14 @@ test('a DAG goes from Edit to the Lab and back', async ({ api, page, studio }) =
     await studio.typeSource(source);
     await studio.chooseLevel('causal-cut');
     await studio.setArgument('count', 'list', 'warehouse');
-    await link(page, 'Open in the Lab').press('Enter');
+    await studio.fromRunMenu('Open in the Lab');
     await expect(page.getByRole('alert')).toHaveText(
       'It needs 1201 keys or more. The Lab takes at most 1000.',
     );
 
     await link(page, 'Back to Edit').press('Enter');
     await studio.setArgument('count', 'list', 'shelf');
-    await link(page, 'Open in the Lab').press('Enter');
+    await studio.fromRunMenu('Open in the Lab');
     await expect
       .poll(() => openedExperiment(page))
       .toMatchObject({
@@ -164,6 +164,7 @@ test('a DAG goes from Edit to the Lab and back', async ({ api, page, studio }) =
         ],
       });
 
+    await page.getByRole('group', { name: 'Mode' }).getByRole('button', { name: 'Play' }).click();
     const other = await page.context().newPage();
     const requests: string[] = [];
     other.on('request', (request) => requests.push(request.url()));
@@ -178,12 +179,13 @@ test('a DAG goes from Edit to the Lab and back', async ({ api, page, studio }) =
     await api.putFunction('mark', `export default (cloud) => cloud.put('mark', 1)`);
     await api.putDag('marking', { nodes: [{ id: 'mark', function: 'mark' }] });
     await studio.switchToDag('marking');
-    await link(page, 'Open in the Lab').click();
+    await studio.fromRunMenu('Open in the Lab');
+    await page.getByRole('group', { name: 'Mode' }).getByRole('button', { name: 'Play' }).click();
     await page.getByRole('button', { name: 'Break a rule' }).click();
     await page.getByRole('button', { name: 'No write is lost' }).click();
     await link(page, 'Back to Edit').click();
     await expect(page.getByTestId('node-mark')).toBeVisible();
-    await link(page, 'Open in the Lab').click();
+    await studio.fromRunMenu('Open in the Lab');
     await expect
       .poll(() => openedExperiment(page))
       .toMatchObject({ rule: { title: 'No write is lost' } });

@@ -21,6 +21,7 @@ test('a large run can be read', async ({ api, page, studio, unique }) => {
     await api.putDag(name, { nodes: [{ id: 'shop', function: name }], edges: [] });
     await studio.openDag(name);
     await studio.run();
+    await studio.openEvents();
     const search = page.getByRole('searchbox', { name: 'Search the events' });
     const rows = page.getByTestId('events-row');
     await search.fill('writes order:555');

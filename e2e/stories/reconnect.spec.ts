@@ -14,17 +14,16 @@ coldTest(
       const invocation = await studio.run();
       await studio.expectResult(25);
       // These parts of the page are loaded on their own, which needs the server.
-      await expect(page.getByTestId('run-options')).toBeVisible();
-      await studio.expectCluster(['w1', 'w2'], ['s1', 's2']);
-      await studio.eventKinds();
+      await expect(page.getByTestId('level')).toBeVisible();
+      await expect(page.getByRole('link', { name: 'Open the run' })).toBeVisible();
       await ownServer.killEverything();
       await studio.expectConnection('reconnecting');
       // The page keeps showing the DAG and the run.
       await studio.expectNodes('increment', 'square');
       await studio.expectShownRun(invocation);
       await studio.pressRun();
-      const runBar = page.getByRole('region', { name: 'Run', exact: true });
-      await expect(runBar.getByTestId('problem')).toContainText('does not answer');
+      const bar = page.getByRole('banner');
+      await expect(bar.getByTestId('problem')).toContainText('does not answer');
 
       await ownServer.start();
       await studio.expectConnection('live');

@@ -29,12 +29,12 @@ test('a node, a DAG and a function are renamed', async ({
     await studio.renameNode('b', 'b-2');
     await studio.expectSucceeded('b-2');
     await studio.undo();
-    await expect(page.getByTestId('argument-b-y')).toHaveValue('42');
+    await studio.expectArgument('b', 'y', '42');
     await expect(page.getByTestId('node-b')).toHaveAttribute('data-selected', 'true');
     await studio.redo();
     const name = unique('renamed');
     await studio.renameDag(name);
-    await expect(page).toHaveURL(`/d/${name}/r/${run}`);
+    await expect(page).toHaveURL(`/d/${name}?run=${run}`);
     await studio.expectSucceeded('b-2');
     await studio.run();
     await studio.expectResult([1, 42]);
@@ -65,18 +65,15 @@ test('a node, a DAG and a function are renamed', async ({
     await studio.expectResult(1);
   });
 
-  await test.step('the events of a renamed node are found, also in a narrow dock', async () => {
+  await test.step('the events of a renamed node keep the name under which it ran', async () => {
     await openSaved();
     await studio.run();
     await studio.expectSucceeded('b');
     await studio.renameNode('b', 'renamed');
     await page.setViewportSize({ width: 1024, height: 700 });
-    const library = page.getByTestId('show-library');
-    if (await library.isVisible()) await library.click();
-    const dock = page.getByTestId('dock');
-    await dock.getByRole('button', { name: 'Only' }).click();
-    await expect.soft(page.getByTestId('events-row').first()).toContainText('b starts');
-    await expect(dock.getByRole('status')).toBeInViewport({ ratio: 0.99 });
+    await studio.expectSucceeded('renamed');
+    await studio.openEvents();
+    await expect(page.getByTestId('events-row').filter({ hasText: 'b starts' })).toHaveCount(1);
   });
 });
 
@@ -93,17 +90,17 @@ test('parameters are renamed', async ({ api, openSaved, page, studio, unique }) 
     await studio.expectLinks(0);
     await studio.undo();
     await expect(page.getByTestId('port-b-left')).toHaveAttribute('data-bound', 'true');
-    await page.getByTestId('discard').click();
+    await studio.fromDagMenu('Discard the draft');
     await studio.answer('Discard');
     await expect(page.getByTestId('port-b-x')).toHaveAttribute('data-bound', 'true');
-    await expect(page.getByTestId('argument-b-y')).toHaveValue('42');
+    await studio.expectArgument('b', 'y', '42');
     await studio.expectSaved();
   });
 
   await test.step('both ends of a connection are dragged to other ports', async () => {
     const saved = await openSaved();
     await api.putFunction(saved.pair, RENAMED_SOURCE);
-    await expect(page.getByTestId('argument-b-right')).toHaveValue('42');
+    await studio.expectArgument('b', 'right', '42');
     await page.getByTestId('port-b-x').dragTo(page.getByTestId('port-b-left'), { steps: 10 });
     await expect(page.getByTestId('port-b-x')).toHaveCount(0);
     await studio.dragToCanvas(saved.one, 0, 0);

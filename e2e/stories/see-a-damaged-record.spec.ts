@@ -4,17 +4,14 @@ import { coldTest as test, expect } from '../cold-fixture.ts';
 
 test('the cluster view names a damaged key until it is written again', async ({
   page,
-  studio,
   api,
   ownServer,
 }) => {
-  await api.putFunction('id', 'export default (x) => x');
-  await api.putDag('one', { nodes: [{ id: 'id', function: 'id' }], edges: [] });
   await api.putKey('orders/17', 'fragile');
   await ownServer.stop();
   flipBit(ownServer.dataDir, 'fragile');
   await ownServer.start();
-  await studio.openDag('one');
+  await page.goto('/cluster');
   const conditions = page.getByTestId('cluster-conditions');
   await expect(conditions).toContainText('1 record is damaged: the key "orders/17"');
   await expectAccessible(page, 'a condition of the cluster');

@@ -63,6 +63,7 @@ test("a function that throws: the node, the words, the user's own line", async (
     await studio.expectResult(7);
     expect((await stored()).body).toMatchObject({ value: 7 });
 
+    await studio.fromRunMenu('Input…');
     await page.getByTestId('edit-inputs').click();
     await studio.answer('Save these inputs');
     await studio.type('untagged\n');

@@ -4,6 +4,7 @@
 import { expectAccessible } from '../accessibility.ts';
 import { coldTest } from '../cold-fixture.ts';
 import { expect, test } from '../studio-fixture.ts';
+import { switchTo } from '../switch-to.ts';
 
 test('a run that is refused, or ends at a limit, leaves the way free for the next', async ({
   api,
@@ -50,18 +51,17 @@ test('a run that is refused, or ends at a limit, leaves the way free for the nex
     });
   }
 
-  await test.step('where no worker can be started, the strip says why', async () => {
+  await test.step('where no worker can be started, the cluster’s page says why', async () => {
     await page.route('**/api/v1/cluster', async (route) => {
       const response = await route.fetch();
-      const failedStarts = { count: 3, reason: 'The system refused: too many open files' };
-      await route.fulfill({ response, json: { ...(await response.json()), failedStarts } });
+      const conditions = [
+        { type: 'worker-start-failed', detail: 'No new worker starts: no memory.' },
+      ];
+      await route.fulfill({ response, json: { ...(await response.json()), conditions } });
     });
-    const [id, dag] = [unique('id'), unique('starts')];
-    await api.putFunction(id, 'export default (x) => x');
-    await api.putDag(dag, { nodes: [{ id, function: id }], edges: [] });
-    await studio.switchToDag(dag);
-    await expect(page.getByTestId('failed-starts')).toHaveText(
-      'No new worker starts. The system refused: too many open files',
+    await switchTo(page, '/cluster');
+    await expect(page.getByTestId('cluster-conditions')).toHaveText(
+      'No new worker starts: no memory.',
     );
   });
 });
@@ -179,7 +179,8 @@ coldTest(
         .poll(async () => JSON.stringify((await api.http.get('/api/v1/cluster')).body))
         .toContain('"stuck"');
       await page.getByTestId('cancel').click();
-      await expect(page.getByRole('region', { name: 'Result' })).toContainText(
+      await page.getByRole('link', { name: 'Open the run' }).click();
+      await expect(page.getByRole('main')).toContainText(
         /only what it had flushed is kept.*did not stop, so its worker w\d+ was ended/u,
       );
     });

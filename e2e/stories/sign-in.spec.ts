@@ -88,15 +88,16 @@ test('a link leads through sign-in to its page, within the budget for bytes @byt
     await expectAccessible(page, 'sign-in');
     await signIn(page);
     await studio.expectConnection('live');
-    const argument = page.getByTestId('argument-increment-x');
-    await expect(argument).toHaveValue('4');
+    await studio.expectArgument('increment', 'x', '4');
     await studio.run();
     await studio.expectResult(25);
 
-    await page.getByRole('button', { name: 'Copy the result' }).click();
-    await argument.fill('');
-    await studio.press('ControlOrMeta+v');
-    await expect(argument).toHaveValue('25');
+    await studio.onRunPage(() => page.getByRole('button', { name: 'Copy the result' }).click());
+    await studio.withArgument('increment', 'x', async (argument) => {
+      await argument.fill('');
+      await studio.press('ControlOrMeta+v');
+      await expect(argument).toHaveValue('25');
+    });
 
     await page.getByRole('button', { name: 'Sign out' }).click();
     await expect(page.getByLabel('Token')).toBeVisible();

@@ -49,16 +49,16 @@ test('an HTTP endpoint is made, called while a draft is tried, switched off and 
       }
     })();
     await switchTo(page, `/d/${saved.dag}`);
-    await expect(page.getByTestId('argument-b-y')).toHaveValue(/seven/u);
+    await studio.expectArgument('b', 'y', /seven/u);
     await studio.setArgument('b', 'y', '0');
     await studio.selectNode('a');
     await studio.typeSource("export default () => 'draft'");
-    await expect(page.getByTestId('run')).toContainText('Run the draft writes real keys');
+    await expect(page.getByRole('banner').getByText('Run writes real keys')).toBeVisible();
     const run = await studio.run();
     await studio.expectResult(['draft', 0]);
     await studio.reload();
     await expect(page.getByTestId('save-state')).toHaveText('Draft');
-    await page.getByTestId('send-traffic').click();
+    await studio.fromRunMenu('Send traffic');
     await expect(page.getByRole('dialog')).toContainText('Calls the draft');
     await studio.answer('Close');
     await studio.pressPublish();

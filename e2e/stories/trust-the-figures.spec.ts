@@ -27,10 +27,11 @@ test('many runs keep their order and hide no other DAG, whatever the clock of th
   await api.http.invokeDag(quiet);
   await expect(page.getByTestId(`dag-${quiet}`)).toContainText('failed');
   await studio.openDag(busy);
-  const rows = page.getByRole('region', { name: 'Runs of this DAG' }).getByTestId(/^invocation-/u);
+  await studio.openTab('Runs');
+  const rows = page.getByTestId(/^run-/u).and(page.getByRole('row'));
   await expect
-    .poll(() => rows.evaluateAll((all) => all.map((row) => row.dataset['testid'])))
-    .toEqual(ids.slice(0, 50).map((id) => `invocation-${id}`));
+    .poll(() => rows.evaluateAll((all) => all.slice(0, 50).map((row) => row.dataset['testid'])))
+    .toEqual(ids.slice(0, 50).map((id) => `run-${id}`));
   await expect(rows.first()).toContainText(DATE_AND_TIME);
 });
 
@@ -49,9 +50,9 @@ test('a page that comes late shows how long a run has run', async ({
   await studio.openDag(name);
   const text = await page
     .getByTestId('provenance')
-    .getByText(/running \d/u)
+    .getByText(/^for \d/u)
     .innerText();
-  expect(text).toMatch(/running (?:[3-9]|\d\d)\.\d+ s/u);
+  expect(text).toMatch(/^for (?:[3-9]|\d\d)\.\d+ s/u);
   await api.http.send('DELETE', `/api/v1/invocations/${id}`);
 });
 
@@ -124,12 +125,12 @@ test('seven tabs wait for a run without a trace, and hold no request for it', as
     const tab = new StudioDriver(await context.newPage());
     // Without a GPU, the animations of seven tabs take all processors.
     await tab.page.emulateMedia({ reducedMotion: 'reduce' });
-    await tab.openDag(`${name}/r/${id}`);
+    await tab.openDag(`${name}?run=${id}`);
     await tab.expectProvenance(/LIVE/u);
     tabs.push(tab);
   }
   await api.http.send('DELETE', `/api/v1/invocations/${id}`);
   for (const { page } of tabs)
-    await expect(page.getByTestId('provenance')).toContainText('cancelled');
+    await expect(page.getByTestId('provenance')).toContainText('Cancelled');
   expect(held).toEqual([]);
 });

@@ -95,9 +95,9 @@ test('behind nginx everything works, or the page says what to set', async ({
     await studio.expectConnection('live');
     const run = await studio.run();
     await studio.reload();
-    await expect(page).toHaveURL(`${base}/d/composition/r/${run}`);
+    await expect(page).toHaveURL(`${base}/d/composition?run=${run}`);
     await studio.expectResult(25);
-    await page.getByRole('button', { name: 'Call it' }).click();
+    await studio.fromRunMenu('Copy as a request');
     await expect(page.getByText(/^curl /u)).toContainText(`${base}/api/v1/dags/composition/`);
     await expect(page.getByRole('dialog')).toContainText('X-Forwarded-Prefix: /below');
     await page.goto(`${base}/lab?run=${run}`);

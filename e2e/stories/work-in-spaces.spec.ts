@@ -165,12 +165,12 @@ test('a follower reads the class space, and a student is told what cannot be cop
       source: 'export default (sum) => sum + 2;',
     });
     await expect(page.getByLabel('Source of bill')).toContainText('sum + 2');
-    await open('Versions', '1 run');
+    await open('Changes', '1 run');
     await open('1 run', '37');
     await open('Step', 'Copy link');
     await open('View', 'As it ran at');
     await expectAccessible(page, 'run');
-    await open('Replay in the Lab', 'Compare');
+    await open('Open in the Lab', 'Compare');
     expect(refused).toEqual([]);
     await page.goto('/s/main/d/trip');
     await expect(

@@ -599,7 +599,10 @@ const studioFolders: Readonly<Record<string, readonly string[]>> = {
   'flow-forms': ['document', 'canvas', 'run/form'],
   workspace: [
     'workbench',
+    'inputs',
     'run/again',
+    'run/form',
+    'run/marks',
     'flow-forms',
     'triggers',
     'document',

@@ -1,11 +1,18 @@
 /**
- * The name of the open DAG, as a button that starts renaming.
+ * The name of the open DAG, with its menu, its settings and the field that renames it.
  */
-import { lazy, useState } from 'react';
-import { Button as AriaButton } from 'react-aria-components';
+import { Download, Trash2 } from 'lucide-react';
+import { lazy } from 'react';
 import { Link, useSearch } from 'wouter';
 import { outerDagsOf, subDagAddress } from '../base/address/addresses.ts';
 import { useOpenDocument } from '../base/document/document-store.ts';
+import { changeQuery, useAddressQuery } from '../base/address/use-address-query.ts';
+import { useBackend } from '../base/backend/backend.ts';
+import { DagMenu } from '../base/page/DagMenu.tsx';
+import { MenuCommand } from '../base/ui/MenuCommand.tsx';
+import { discardDraft } from './load-saving.ts';
+import { download } from './use-editor-entries.ts';
+import { useIsDraft } from './use-is-draft.ts';
 import { TypeAhead } from '../base/ui/TypeAhead.tsx';
 import { Suspense } from '../base/ui/Suspense.tsx';
 import styles from '../base/page/TopBar.module.css';
@@ -37,31 +44,46 @@ function OuterDag() {
   );
 }
 
+const DagSettings = lazy(async () => ({
+  default: (await import('./workspace/DagSettings.tsx')).DagSettings,
+}));
+
+const close = () => changeQuery({ open: undefined });
+
 export function DagTitle() {
-  const name = useOpenDocument((open) => open.name);
-  const isOpen = useOpenDocument((open) => open.phase.status === 'open');
-  const [isRenaming, setRenaming] = useState(false);
-  if (!isOpen) return <h1 className={styles['name']}>{name}</h1>;
-  if (isRenaming) {
+  const backend = useBackend();
+  const name = useOpenDocument((document) => document.name);
+  const isPublished = useOpenDocument((document) => document.saved !== undefined);
+  const isDraft = useIsDraft();
+  const { open } = useAddressQuery();
+  if (open === 'rename') {
     return (
       <Suspense fallback={<TypeAhead />}>
-        <RenameField name={name} onDone={() => setRenaming(false)} />
+        <RenameField name={name} onDone={close} />
       </Suspense>
     );
   }
   return (
     <div className={styles['title']}>
       <OuterDag />
-      <h1 className={styles['heading']} title={name}>
-        <AriaButton
-          className={styles['name'] ?? ''}
-          aria-label={`${name}, rename`}
-          data-testid="dag-name"
-          onPress={() => setRenaming(true)}
-        >
-          {name}
-        </AriaButton>
-      </h1>
+      <DagMenu dag={name}>
+        {isPublished && (
+          <MenuCommand
+            Icon={Download}
+            title="Download as a bundle"
+            onChoose={() => void download(backend, name)}
+          />
+        )}
+        {isPublished && isDraft && (
+          <MenuCommand
+            Icon={Trash2}
+            title="Discard the draft"
+            testId="discard"
+            onChoose={() => void discardDraft(backend)}
+          />
+        )}
+      </DagMenu>
+      <Suspense>{open === 'settings' && <DagSettings dag={name} onClose={close} />}</Suspense>
     </div>
   );
 }

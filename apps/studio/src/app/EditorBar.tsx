@@ -1,66 +1,27 @@
-/**
- * The bar at the top of a DAG: its name, its places, undo and publishing.
- */
-import { lazy, useState } from 'react';
-import { useLocation } from 'wouter';
-import { Redo2, Terminal, Undo2 } from 'lucide-react';
-import { liveAddress } from '../base/address/addresses.ts';
+/** The editor's part of the top bar: the state of the draft, undo, the level, publishing and *Run*. */
+import { lazy } from 'react';
+import { Redo2, Undo2 } from 'lucide-react';
 import { useBackend } from '../base/backend/backend.ts';
 import { Button, IconButton } from '../base/ui/Button.tsx';
-import { redoLabelOf, undoLabelOf, useOpenDocument } from '../base/document/document-store.ts';
-import { DagTitle } from './DagTitle.tsx';
+import { levelOf } from '../base/document/document.ts';
+import {
+  redoLabelOf,
+  undoLabelOf,
+  useDocument,
+  useOpenDocument,
+} from '../base/document/document-store.ts';
 import { BackToLesson } from './FromLesson.tsx';
-import { discardDraft, loadEditorDraft, publishDraft } from './load-saving.ts';
+import { publishDraft } from './load-saving.ts';
+import { RunButton } from './RunButton.tsx';
 import { useIsDraft } from './use-is-draft.ts';
 import { redoWithNote, undoWithNote } from './undo-with-note.ts';
 import { commands } from '../base/ui/commands.ts';
-import { useRun } from '../base/backend/run-store.ts';
-import { FindRaces, SubjectTabs, ToLab } from '../base/page/SubjectTabs.tsx';
-import { LongLabel, TopBar } from '../base/page/TopBar.tsx';
-import { SendTraffic } from '../base/traffic/SendTraffic.tsx';
-import { useEditorEntries } from './use-editor-entries.ts';
-import { useOpenDag } from './use-open-dag.ts';
-import { useIsTriggersShown } from './workspace/use-room-for-triggers.ts';
 import { Suspense } from '../base/ui/Suspense.tsx';
 import styles from '../base/page/TopBar.module.css';
 
-const CallDialog = lazy(async () => {
-  const { CallDialog: component } = await import('../base/run/form/CallDialog.tsx');
-  return { default: component };
-});
-
-function CallButton() {
-  const [isOpen, setOpen] = useState(false);
-  const openDag = useOpenDag();
-  const isSaved = !useIsDraft();
-  return (
-    <>
-      <Button variant="plain" onPress={() => setOpen(true)}>
-        <Terminal size={16} aria-hidden />
-        <LongLabel>Call it</LongLabel>
-      </Button>
-      <Suspense>
-        {isOpen && <CallDialog {...openDag} isSaved={isSaved} onClose={() => setOpen(false)} />}
-      </Suspense>
-    </>
-  );
-}
-
-function TrafficButton({ dag }: { readonly dag: string }) {
-  const backend = useBackend();
-  const [, navigate] = useLocation();
-  const checkDraft = async () => (await loadEditorDraft()).draftForRun(backend);
-  return (
-    <SendTraffic
-      dag={dag}
-      variant="plain"
-      checkDraft={useIsDraft() ? checkDraft : undefined}
-      onStart={(name) => navigate(liveAddress(name))}
-    >
-      <LongLabel>Send traffic</LongLabel>
-    </SendTraffic>
-  );
-}
+const DagLevel = lazy(async () => ({
+  default: (await import('../base/run/form/DagLevel.tsx')).DagLevel,
+}));
 
 function UndoButtons() {
   const undo = useOpenDocument(undoLabelOf);
@@ -91,8 +52,7 @@ function UndoButtons() {
 
 const DRAFT_HINT = 'Callers still get what is published';
 
-function DraftState() {
-  const backend = useBackend();
+export function DraftState() {
   const isDraft = useIsDraft();
   const isPublished = useOpenDocument((open) => open.saved !== undefined);
   return (
@@ -105,17 +65,7 @@ function DraftState() {
       >
         {isDraft ? (isPublished ? 'Draft' : 'Not published yet') : 'Published'}
       </span>
-      {isDraft && isPublished && <span className={styles['stateHint']}>{DRAFT_HINT}</span>}
-      {isDraft && isPublished && (
-        <Button
-          size="small"
-          variant="plain"
-          data-testid="discard"
-          onPress={() => void discardDraft(backend)}
-        >
-          Discard
-        </Button>
-      )}
+      {isDraft && <span className={styles['stateHint']}>Run writes real keys</span>}
     </span>
   );
 }
@@ -135,35 +85,17 @@ function PublishButton() {
   );
 }
 
-export function EditorBar({ dag }: { readonly dag: string }) {
-  const isTriggersShown = useIsTriggersShown();
-  const shown = useRun((run) => run.invocation);
-  const isOnServer = useOpenDocument((open) => open.saved !== undefined);
-  const isOpen = useOpenDocument((open) => open.phase.status === 'open');
+export function EditorActions({ dag }: { readonly dag: string }) {
+  const level = levelOf(useDocument());
   return (
-    <TopBar
-      section="DAGs"
-      title={<DagTitle />}
-      tabs={
-        <>
-          <SubjectTabs
-            subject={{ kind: 'dag', name: dag }}
-            current={isTriggersShown ? 'Triggers' : 'Edit'}
-            invocation={shown}
-            absence={isOnServer ? undefined : 'unsaved'}
-          />
-          {isOpen && <DraftState />}
-        </>
-      }
-      entries={useEditorEntries(dag)}
-    >
+    <>
       <BackToLesson dag={dag} />
-      <FindRaces subject={{ kind: 'dag', name: dag }} />
-      <ToLab dag={dag} />
-      {isOpen && <TrafficButton dag={dag} />}
-      {isOpen && <CallButton />}
       <UndoButtons />
+      <Suspense fallback={<span className={styles['levelComing']} />}>
+        <DagLevel dag={dag} level={level} />
+      </Suspense>
       <PublishButton />
-    </TopBar>
+      <RunButton key={dag} />
+    </>
   );
 }

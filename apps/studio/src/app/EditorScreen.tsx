@@ -1,10 +1,10 @@
 /**
- * The main screen: the DAG in the middle, functions on the left, the inspector on the right, events below.
+ * The editor: the DAG's canvas, the library on its left, and on its right the inspector of a selection.
  */
 import '@xyflow/react/dist/style.css';
 import { ReactFlowProvider } from '@xyflow/react';
 import { lazy, useEffect } from 'react';
-import { Link, Redirect } from 'wouter';
+import { Link, Redirect, useLocation } from 'wouter';
 import { useBackend } from '../base/backend/backend.ts';
 import { Button } from '../base/ui/Button.tsx';
 import { loadDialogWindow } from '../base/ui/Dialog.tsx';
@@ -14,13 +14,16 @@ import { placeNodes } from '../author/canvas/layout/tidy.ts';
 import { loadCodeEditor } from '../author/editor/load-code-editor.ts';
 import { loadFunctions } from '../base/document/function-store.ts';
 import { useRunFromAddress } from './use-run-from-address.ts';
-import { loadRenameField } from './DagTitle.tsx';
-import { loadEventsPanel } from './workspace/Dock.tsx';
+import { DagTitle, loadRenameField } from './DagTitle.tsx';
 import { loadSelectionInspector } from './workspace/InspectorRegion.tsx';
 import { Region } from '../base/ui/Region.tsx';
-import { RunSection } from './RunSection.tsx';
 import { LessonNotice } from './FromLesson.tsx';
-import { EditorBar } from './EditorBar.tsx';
+import { DraftState, EditorActions } from './EditorBar.tsx';
+import { useEditorEntries } from './use-editor-entries.ts';
+import { useIsTriggersShown } from './workspace/use-room-for-triggers.ts';
+import { showNote } from '../author/canvas/interaction-store.ts';
+import { useRun } from '../base/backend/run-store.ts';
+import { SubjectScreen } from '../base/page/SubjectScreen.tsx';
 import { loadCommandPalette } from '../base/page/Tools.tsx';
 import { loadWorkbench, Workspace } from './workspace/Workspace.tsx';
 import { useCommandKeys } from '../base/ui/commands.ts';
@@ -28,10 +31,8 @@ import { loadPublishing, publishDraft } from './load-saving.ts';
 import { redoWithNote, undoWithNote } from './undo-with-note.ts';
 import { useExampleArguments } from './example-arguments.ts';
 import { usePageTitle } from '../base/ui/use-page-title.ts';
-import { DELETED_ADDRESS, dagAddress } from '../base/address/addresses.ts';
-import { usePresenting } from '../base/page/use-presenting.ts';
+import { DELETED_ADDRESS, dagAddress, runEventsAddress } from '../base/address/addresses.ts';
 import messageStyles from '../base/ui/Message.module.css';
-import styles from './workspace/Workspace.module.css';
 
 /** Reloads the functions whenever the page becomes visible, since other clients may have changed them. */
 function useReloadedFunctions(): void {
@@ -46,18 +47,13 @@ function useReloadedFunctions(): void {
   }, [backend]);
 }
 
-const ClusterStrip = lazy(async () => {
-  const { ClusterStrip: component } = await import('../operate/cluster/ClusterStrip.tsx');
-  return { default: component };
-});
-
 const Saving = lazy(async () => {
   const [{ Saving: component }] = await Promise.all([import('./Saving.tsx'), loadPublishing()]);
   return { default: component };
 });
 
 const IDLE_AFTER_MS = 1_000;
-const panelLoaders = [loadEventsPanel, loadDialogWindow, loadCommandPalette, loadRenameField];
+const panelLoaders = [loadDialogWindow, loadCommandPalette, loadRenameField];
 
 /** Prefetches the lazy panels shortly after the editor appears, and the code editor on hover or focus. */
 function usePrefetchedEditor(): void {
@@ -133,14 +129,17 @@ function NotOpen({ name, phase }: NotOpenProps) {
   );
 }
 
-export function EditorScreen({ name }: { readonly name: string }) {
+function Editor({ name }: { readonly name: string }) {
   const backend = useBackend();
   const phase = useOpenDocument((open) => open.phase);
   const openName = useOpenDocument((open) => open.name);
-  const presenting = usePresenting();
   usePageTitle(name);
   useReloadedFunctions();
-  useRunFromAddress(name);
+  const otherRun = useRunFromAddress(name);
+  const invocation = useRun((run) => run.invocation) ?? otherRun?.invocation;
+  const isPublished = useOpenDocument((open) => open.saved !== undefined);
+  const isOpen = phase.status === 'open';
+  const [, navigate] = useLocation();
   useExampleArguments(name);
   usePrefetchedEditor();
   useEffect(() => {
@@ -152,33 +151,43 @@ export function EditorScreen({ name }: { readonly name: string }) {
     save: () => void publishDraft(backend),
     undo: undoWithNote,
     redo: redoWithNote,
+    'toggle-events': () =>
+      invocation === undefined
+        ? showNote('Events belong to a run. Press Run first.')
+        : navigate(runEventsAddress({ dag: name, invocation })),
   });
   return (
-    <ReactFlowProvider>
-      <div className={styles['screen']} data-presenting={presenting}>
-        <EditorBar dag={name} />
-        {phase.status === 'open' ? (
-          <>
-            <Region>
-              <RunSection />
-            </Region>
-            <LessonNotice />
-            <Region>
-              <Saving />
-            </Region>
-            <Region>
-              <Workspace dag={name} />
-            </Region>
-          </>
-        ) : (
-          <NotOpen name={name} phase={phase} />
-        )}
-        <footer className={styles['status']} data-region>
+    <SubjectScreen
+      subject={{ kind: 'dag', name }}
+      current={useIsTriggersShown() ? 'Triggers' : 'Edit'}
+      invocation={invocation}
+      absence={isPublished ? undefined : 'unsaved'}
+      title={isOpen ? <DagTitle /> : undefined}
+      state={isOpen && <DraftState />}
+      actions={isOpen && <EditorActions dag={name} />}
+      entries={useEditorEntries(name)}
+    >
+      {phase.status === 'open' ? (
+        <>
+          <LessonNotice />
           <Region>
-            <ClusterStrip />
+            <Saving />
           </Region>
-        </footer>
-      </div>
+          <Region>
+            <Workspace dag={name} otherRun={otherRun} />
+          </Region>
+        </>
+      ) : (
+        <NotOpen name={name} phase={phase} />
+      )}
+    </SubjectScreen>
+  );
+}
+
+export function EditorScreen({ name }: { readonly name: string }) {
+  return (
+    <ReactFlowProvider>
+      <Editor name={name} />
     </ReactFlowProvider>
   );
 }

@@ -32,7 +32,8 @@ export function LessonNotice() {
         }
       >
         These are the lesson’s functions and data, on the cluster. <b>Run</b> shows every read, but
-        one run alone rarely goes wrong. <b>Find races</b> plays it against other runs.
+        one run alone rarely goes wrong. <b>Open in the Lab</b>, in Run’s menu, plays it against
+        other runs.
       </Notice>
     </div>
   );

@@ -4,7 +4,7 @@
 import type { DagName } from '@stormglass/core';
 import { useLocation } from 'wouter';
 import { triggersAddress } from '../base/address/addresses.ts';
-import { useBackend } from '../base/backend/backend.ts';
+import { type Backend, useBackend } from '../base/backend/backend.ts';
 import { addNodeOf } from '../author/canvas/gestures.ts';
 import { showNote } from '../author/canvas/interaction-store.ts';
 import { usePlaceInView, useReveal } from '../author/canvas/viewport.ts';
@@ -15,17 +15,18 @@ import { levels } from '../base/text/levels.ts';
 import type { ScreenEntries } from '../base/page/palette/palette-entries.ts';
 import { discardDraft } from './load-saving.ts';
 
+export async function download(backend: Backend, dag: DagName): Promise<void> {
+  const { downloadDag } = await import('../author/bundles/download-bundle.ts');
+  showNote((await downloadDag(backend, dag)) ?? `Downloaded ${dag} as it is published.`);
+}
+
 export function useEditorEntries(dag: DagName): ScreenEntries {
   const backend = useBackend();
   const reveal = useReveal();
   const { next } = usePlaceInView();
-  const download = async () => {
-    const { downloadDag } = await import('../author/bundles/download-bundle.ts');
-    showNote((await downloadDag(backend, dag)) ?? `Downloaded ${dag} as it is published.`);
-  };
   const [, navigate] = useLocation();
   return () => [
-    { kind: 'command', title: 'Download as a bundle', run: () => void download() },
+    { kind: 'command', title: 'Download as a bundle', run: () => void download(backend, dag) },
     { kind: 'command', title: 'Discard the draft', run: () => void discardDraft(backend) },
     ...getDocument().nodes.map(({ id }) => ({
       kind: 'node' as const,

@@ -21,7 +21,7 @@ import { followFunctionRename } from '../../base/document/follow-function-rename
 import { loadFunctionList, useFunctions } from '../../base/document/function-store.ts';
 import { Page } from '../../base/page/Page.tsx';
 import { RetryNotice } from '../../base/page/RetryNotice.tsx';
-import { FindRaces, SubjectTabs } from '../../base/page/SubjectTabs.tsx';
+import { SubjectTabs, ToLab } from '../../base/page/SubjectTabs.tsx';
 import { IconButton } from '../../base/ui/Button.tsx';
 import { useCommandKeys } from '../../base/ui/commands.ts';
 import { Region } from '../../base/ui/Region.tsx';
@@ -99,7 +99,7 @@ export function FunctionScreen({ name }: { readonly name: string }) {
       tabs={<SubjectTabs subject={subject} current="Code" />}
       actions={
         <>
-          <FindRaces subject={subject} />
+          <ToLab function={name} />
           {mayChange && published && <DeleteButton published={published} />}
         </>
       }

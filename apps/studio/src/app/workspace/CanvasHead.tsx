@@ -1,81 +1,50 @@
-/**
- * The controls over the top of the canvas: the side panels' toggles, the shown run's band, the DAG's settings.
- */
-import { PanelLeftOpen, PanelRightClose, PanelRightOpen, Settings } from 'lucide-react';
-import { lazy, useState } from 'react';
-import { useSearchParams } from 'wouter';
-import { useOpenDocument } from '../../base/document/document-store.ts';
-import { IconButton } from '../../base/ui/Button.tsx';
-import { ProvenanceBand } from '../../base/run/result/ProvenanceBand.tsx';
+/** The top of the canvas: the way back to a hidden library, the run's headline, and a warning of mocks. */
+import { PanelLeftOpen, X } from 'lucide-react';
+import type { ListedRun } from '../../base/address/addresses.ts';
+import { changeForm } from '../../base/document/run-form-store.ts';
+import { countText } from '../../base/text/format-amount.ts';
+import { Button, IconButton } from '../../base/ui/Button.tsx';
 import { commands } from '../../base/ui/commands.ts';
-import styles from './CanvasHead.module.css';
 import { deferredModule } from '../../base/ui/deferred-module.ts';
-import { Suspense } from '../../base/ui/Suspense.tsx';
+import { useInput } from '../../base/run/form/use-input.ts';
+import styles from './CanvasHead.module.css';
 
-const useBehindLink = deferredModule(() => import('./BehindLink.tsx'));
-
-const DagSettings = lazy(async () => ({
-  default: (await import('./DagSettings.tsx')).DagSettings,
-}));
-
-function SettingsButton() {
-  const dag = useOpenDocument((open) => open.name);
-  const [query, setQuery] = useSearchParams();
-  const [isOpen, setOpen] = useState(query.get('open') === 'settings');
-  const close = (): void => {
-    setOpen(false);
-    if (query.has('open')) setQuery({}, { replace: true });
-  };
-  return (
-    <span className={styles['tool']}>
-      <IconButton label="Settings of the DAG" onPress={() => setOpen(true)}>
-        <Settings size={16} aria-hidden />
-      </IconButton>
-      <Suspense>{isOpen && <DagSettings dag={dag} onClose={close} />}</Suspense>
-    </span>
-  );
-}
-
-interface SidePanel {
-  readonly isOpen: boolean;
-  readonly toggle: () => void;
-}
+const useHeadline = deferredModule(() => import('./RunHeadline.tsx'));
 
 interface CanvasHeadProps {
-  readonly library: SidePanel;
-  readonly inspector: SidePanel;
+  /** Absent while the library is open. */
+  readonly onShowLibrary: (() => void) | undefined;
+  readonly otherRun: ListedRun | undefined;
 }
 
-export function CanvasHead({ library, inspector }: CanvasHeadProps) {
-  const behind = useBehindLink();
-  const InspectorIcon = inspector.isOpen ? PanelRightClose : PanelRightOpen;
+export function CanvasHead({ onShowLibrary, otherRun }: CanvasHeadProps) {
+  const headline = useHeadline();
+  const { dag, mocked } = useInput();
   return (
     <div className={styles['head']}>
-      {library.isOpen ? null : (
+      {onShowLibrary && (
         <span className={styles['tool']}>
           <IconButton
             label="Show the library"
             shortcut={commands['toggle-library'].keys[0]}
             data-testid="show-library"
-            onPress={library.toggle}
+            onPress={onShowLibrary}
           >
             <PanelLeftOpen size={16} aria-hidden />
           </IconButton>
         </span>
       )}
-      <ProvenanceBand />
-      {behind && <behind.BehindLink />}
-      <SettingsButton />
-      <span className={styles['tool']}>
-        <IconButton
-          label={inspector.isOpen ? 'Hide the inspector' : 'Show the inspector'}
-          shortcut={commands['toggle-inspector'].keys[0]}
-          aria-expanded={inspector.isOpen}
-          onPress={inspector.toggle}
+      {headline && <headline.RunHeadline otherRun={otherRun} />}
+      {mocked.length > 0 && (
+        <Button
+          data-mocks
+          aria-label={`Remove the mocks of ${mocked.join(', ')}`}
+          onPress={() => changeForm(dag.name, { mocks: new Map() })}
         >
-          <InspectorIcon size={16} aria-hidden />
-        </IconButton>
-      </span>
+          {countText(mocked.length, 'mock')}
+          <X size={14} aria-hidden />
+        </Button>
+      )}
     </div>
   );
 }

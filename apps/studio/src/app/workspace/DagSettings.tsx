@@ -3,14 +3,9 @@ import { useState } from 'react';
 import { getDocument, performGesture } from '../../base/document/document-store.ts';
 import { HandlerFields } from '../../author/objective/HandlerFields.tsx';
 import { ObjectiveFields } from '../../author/objective/ObjectiveFields.tsx';
-import { levels } from '../../base/text/levels.ts';
 import { ActionDialog } from '../../base/ui/ActionDialog.tsx';
 import { Field } from '../../base/ui/Field.tsx';
-import { Select } from '../../base/ui/Select.tsx';
 import { configureOf, dagFormOf } from './dag-settings.ts';
-import styles from '../../base/ui/Dialog.module.css';
-
-const LEVELS = levels.map(({ level, words }) => ({ id: level, label: words }));
 
 interface DagSettingsProps {
   readonly dag: string;
@@ -27,21 +22,13 @@ export function DagSettings({ dag, onClose }: DagSettingsProps) {
   };
   return (
     <ActionDialog title={`Settings of ${dag}`} action="Apply" perform={perform} onClose={onClose}>
-      <div className={styles['pair']}>
-        <Select
-          label="Level, if a call names none"
-          choices={LEVELS}
-          value={form.level}
-          onChange={(level) => setForm({ ...form, level })}
-        />
-        <Field
-          label="Time-out in ms"
-          hint="Empty: 30 s, or what its functions may take"
-          inputMode="numeric"
-          value={form.timeout}
-          onChange={(timeout) => setForm({ ...form, timeout })}
-        />
-      </div>
+      <Field
+        label="Time-out in ms"
+        hint="Empty: 30 s, or what its functions may take"
+        inputMode="numeric"
+        value={form.timeout}
+        onChange={(timeout) => setForm({ ...form, timeout })}
+      />
       <HandlerFields form={form} onChange={setForm} />
       <ObjectiveFields form={form} onChange={setForm} />
       <p>They hold for all callers once you publish the DAG.</p>

@@ -1,5 +1,5 @@
 /**
- * The right panel: the selected node, or else the triggers or the runs of this DAG.
+ * The right panel: the selected node, or else the triggers of this DAG.
  */
 import type { DagName } from '@stormglass/core';
 import { lazy } from 'react';
@@ -18,8 +18,6 @@ export async function loadSelectionInspector() {
 }
 
 const SelectionInspector = lazy(loadSelectionInspector);
-
-const RunPanel = lazy(async () => ({ default: (await import('./RunPanel.tsx')).RunPanel }));
 
 const TriggersPanel = lazy(async () => {
   const { TriggersPanel: component } = await import('../../author/triggers/TriggersPanel.tsx');
@@ -40,10 +38,7 @@ export function InspectorRegion({ dag, isReplaced }: InspectorRegionProps) {
   const [, navigate] = useLocation();
   return (
     <section className={styles['inspector']} aria-label="Inspector" data-region>
-      <Region>
-        {isSelected && !isReplaced && <SelectionInspector />}
-        {!isSelected && !isTriggersShown && <RunPanel dag={dag} />}
-      </Region>
+      <Region>{isSelected && !isReplaced && <SelectionInspector />}</Region>
       {isTriggersShown && (
         // Only hidden while a node is selected, so that unsaved changes of a trigger stay.
         <div className={styles['triggers']} hidden={isSelected}>

@@ -2,17 +2,27 @@
  * The resizable regions around the canvas.
  */
 import type { DagName } from '@stormglass/core';
-import { lazy, useEffect, useState } from 'react';
+import { lazy, useEffect, useEffectEvent, useLayoutEffect, useSyncExternalStore } from 'react';
 import { Group, Panel, Separator, useDefaultLayout } from 'react-resizable-panels';
 import { useBackend } from '../../base/backend/backend.ts';
 import { Canvas } from '../../author/canvas/Canvas.tsx';
 import { NodePopovers } from './NodePopovers.tsx';
 import { addNodeOf } from '../../author/canvas/gestures.ts';
 import { showNote } from '../../author/canvas/interaction-store.ts';
-import { usePlaceInView, useReveal } from '../../author/canvas/viewport.ts';
-import { selectFunction } from '../../base/document/selection-store.ts';
+import { keepRoomForInput, usePlaceInView, useReveal } from '../../author/canvas/viewport.ts';
+import type { ListedRun } from '../../base/address/addresses.ts';
+import { getDocument, useDocument } from '../../base/document/document-store.ts';
+import {
+  clearSelection,
+  selectFunction,
+  useSelectedNode,
+} from '../../base/document/selection-store.ts';
+import { closeWorkbench } from '../../base/document/workbench-store.ts';
+import { deferredModule } from '../../base/ui/deferred-module.ts';
+import { useInput } from '../../base/run/form/use-input.ts';
+import { awaitDoubleClick, useInspector } from './use-inspector.ts';
 import { CanvasHead } from './CanvasHead.tsx';
-import { Dock } from './Dock.tsx';
+import { WorkbenchDock } from './WorkbenchDock.tsx';
 import { InspectorRegion } from './InspectorRegion.tsx';
 import { Region } from '../../base/ui/Region.tsx';
 import { useCommandKeys } from '../../base/ui/commands.ts';
@@ -40,6 +50,23 @@ export async function loadWorkbench() {
 
 const SelectionWorkbench = lazy(loadWorkbench);
 
+const useInputCard = deferredModule(() => import('./InputCard.tsx'));
+
+/** Stands before the canvas, whose first view must have room for the card *Input*. */
+function RoomForInput({ isHidden }: { readonly isHidden: boolean }) {
+  const isNeeded = useInput().fields.length > 0 && !isHidden;
+  useLayoutEffect(() => {
+    keepRoomForInput(isNeeded);
+    return () => keepRoomForInput(false);
+  }, [isNeeded]);
+  return null;
+}
+
+function onResize(listener: () => void): () => void {
+  window.addEventListener('resize', listener);
+  return () => window.removeEventListener('resize', listener);
+}
+
 const INSPECTOR_MAX = 720;
 
 /** Too narrow for canvas and inspector side by side: an open panel leaves only a strip of the canvas. */
@@ -49,13 +76,19 @@ const isPhone = (): boolean => window.innerWidth < 600;
 function columnWidths(): { readonly library: number; readonly inspector: number } {
   const { innerWidth } = window;
   if (innerWidth < 1_200) return { library: 208, inspector: 280 };
-  return { library: 240, inspector: innerWidth < 1_600 ? 344 : 376 };
+  return { library: 232, inspector: innerWidth < 1_600 ? 344 : 376 };
 }
 
 /** Wide enough for long values, but less than half of the window. */
 const wideInspector = (): number => Math.min(INSPECTOR_MAX, Math.round(window.innerWidth * 0.46));
 
-export function Workspace({ dag }: { readonly dag: DagName }) {
+interface WorkspaceProps {
+  readonly dag: DagName;
+  /** The run of the address, if the canvas cannot show it. */
+  readonly otherRun: ListedRun | undefined;
+}
+
+export function Workspace({ dag, otherRun }: WorkspaceProps) {
   const backend = useBackend();
   const remembered = useDefaultLayout({
     id: 'stormglass.columns',
@@ -71,31 +104,33 @@ export function Workspace({ dag }: { readonly dag: DagName }) {
   }
   const width = columnWidths();
   const library = useLibraryPanel(width.library);
-  const [startsOnPhone] = useState(isPhone);
-  const inspector = useSidePanel({ isOpenAtStart: !startsOnPhone, width: width.inspector });
-  // In a window that shrinks, the panels give way. The canvas does so only for a panel that is asked for.
-  const [mayCoverCanvas, setMayCoverCanvas] = useState(startsOnPhone);
-  const toggleOf = (side: typeof inspector) => () => {
-    if (mayCoverCanvas || side.isOpen || !isPhone()) {
-      side.toggle();
-      return;
-    }
-    setMayCoverCanvas(true);
-    // With a new minimum, the group goes back to the widths of its start.
-    requestAnimationFrame(() => {
-      library.fold();
-      inspector.fold();
-      side.toggle();
-    });
-  };
-  const [toggleLibrary, toggleInspector] = [toggleOf(library), toggleOf(inspector)];
+  const inspector = useSidePanel({ isOpenAtStart: false, width: width.inspector });
+  const isOnPhone = useSyncExternalStore(onResize, isPhone);
   const isTriggersShown = useIsTriggersShown();
+  const hasWorkbench = useWorkbench(library);
+  const selected = useSelectedNode();
+  const hasNode = useDocument().nodes.some(({ id }) => id === selected);
+  const hasInspector = (hasNode || isTriggersShown) && !hasWorkbench;
+  const input = useInputCard();
+  useInspector(inspector, hasInspector, isOnPhone);
   useRoomForTriggers(library, inspector);
-  const hasWorkbench = useWorkbench(library, inspector);
+  // A window that shrinks to a phone's width has no room for the library beside the nodes.
+  const giveWay = useEffectEvent(() => {
+    if (isOnPhone && getDocument().nodes.length > 0) library.fold();
+  });
+  useEffect(() => giveWay(), [isOnPhone, hasInspector]);
+  function toggleInspector() {
+    if (hasInspector) inspector.toggle();
+    else if (hasNode) closeWorkbench();
+    else if (hasWorkbench) clearSelection();
+    else showNote('Select a node to inspect it.');
+  }
   useCommandKeys({
-    'toggle-library': toggleLibrary,
+    'toggle-library': library.toggle,
     'toggle-inspector': toggleInspector,
-    'widen-inspector': () => inspector.widen(wideInspector()),
+    'widen-inspector': () => {
+      if (hasInspector) inspector.widen(wideInspector());
+    },
   });
   return (
     <Group
@@ -113,10 +148,17 @@ export function Workspace({ dag }: { readonly dag: DagName }) {
         </div>
       </Panel>
       <Separator className={styles['separator'] ?? ''} aria-label="Width of the library" />
-      <Panel id="middle-column" minSize={mayCoverCanvas ? 56 : 320}>
-        <Dock workbench={hasWorkbench ? <SelectionWorkbench dag={dag} /> : undefined}>
-          <section className={styles['canvas']} aria-label={`Canvas of ${dag}`} data-region>
+      <Panel id="middle-column" minSize={isOnPhone ? 56 : 320}>
+        <WorkbenchDock workbench={hasWorkbench ? <SelectionWorkbench dag={dag} /> : undefined}>
+          <section
+            className={styles['canvas']}
+            aria-label={`Canvas of ${dag}`}
+            data-region
+            onClickCapture={inspector.isOpen || hasWorkbench ? undefined : awaitDoubleClick}
+          >
+            <RoomForInput isHidden={isTriggersShown} />
             <Canvas>
+              {input && !isTriggersShown && <input.InputCard />}
               {isTriggersShown && (
                 <Region>
                   <TriggerPills dag={dag} />
@@ -127,13 +169,17 @@ export function Workspace({ dag }: { readonly dag: DagName }) {
               <NodePopovers />
             </Region>
             <CanvasHead
-              library={{ ...library, toggle: toggleLibrary }}
-              inspector={{ ...inspector, toggle: toggleInspector }}
+              onShowLibrary={library.isOpen ? undefined : library.toggle}
+              otherRun={otherRun}
             />
           </section>
-        </Dock>
+        </WorkbenchDock>
       </Panel>
-      <Separator className={styles['separator'] ?? ''} aria-label="Width of the inspector" />
+      <Separator
+        className={styles['separator'] ?? ''}
+        aria-label="Width of the inspector"
+        disabled={!hasInspector}
+      />
       <Panel id="inspector-column" minSize={264} maxSize={INSPECTOR_MAX} {...inspector.panel}>
         <div className={styles['side']} hidden={!inspector.isOpen}>
           <InspectorRegion dag={dag} isReplaced={hasWorkbench} />

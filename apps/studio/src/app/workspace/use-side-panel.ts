@@ -32,6 +32,9 @@ export function useSidePanel({ isOpenAtStart, width, onToggle }: SidePanelOption
     current?.resize(isWide ? width : wide);
   };
   const fold = () => panelRef.current?.collapse();
+  const unfold = () => {
+    if (panelRef.current?.isCollapsed() === true) panelRef.current.resize(lastWidth.current);
+  };
   const panel = {
     panelRef,
     collapsible: true,
@@ -43,5 +46,5 @@ export function useSidePanel({ isOpenAtStart, width, onToggle }: SidePanelOption
       if (inPixels >= SQUEEZED_WIDTH) lastWidth.current = inPixels;
     },
   } as const;
-  return { isOpen, toggle, widen, fold, panel };
+  return { isOpen, toggle, widen, fold, unfold, panel };
 }

@@ -9,13 +9,14 @@ import { motionMs } from '../../base/design/motion.ts';
 import { getDocument } from '../../base/document/document-store.ts';
 import { useFunctions } from '../../base/document/function-store.ts';
 import type { FlowEdge, FlowNode } from './flow-model.ts';
+import { INPUT_HEIGHT_MAX, inputCornerOf } from './input-geometry.ts';
 import { clearRefusal } from './interaction-store.ts';
 import { NODE_WIDTH, nodeHeight } from './node-geometry.ts';
 import { noteBoxOf } from './note-geometry.ts';
 import { clearPlace, nextPlace } from './placement.ts';
 
-/** Leaves room for the run's band above and the zoom controls below. */
-const PADDING = { top: '60px', bottom: '64px', x: '20px' } as const;
+/** Leaves room for the run's headline above and the zoom controls below. */
+const PADDING = { top: '60px', bottom: '64px', x: '28px' } as const;
 export const MIN_ZOOM = 0.1;
 
 interface Size {
@@ -30,6 +31,13 @@ const LEFT_ZOOM_MIN = 0.62;
 /** Makes a fitted view include what is drawn up to this many canvas pixels left of the nodes. */
 export function keepRoomAtLeft(width: number): void {
   roomAtLeft = width;
+}
+
+let hasInput = false;
+
+/** Makes a fitted view include the card *Input*. */
+export function keepRoomForInput(isShown: boolean): void {
+  hasInput = isShown;
 }
 
 let shownNotes: readonly Note[] = [];
@@ -55,7 +63,14 @@ function fittedViewport(
     ...notes.map(noteBoxOf),
   ];
   const left = Math.min(...boxes.map(({ x }) => x)) - roomAtLeft;
-  const top = Math.min(...boxes.map(({ y }) => y));
+  const input = inputCornerOf(
+    nodes.map(({ position }) => position),
+    notes,
+  );
+  const top = Math.min(
+    ...boxes.map(({ y }) => y),
+    hasInput ? input.y - INPUT_HEIGHT_MAX : Infinity,
+  );
   const right = Math.max(...boxes.map(({ x }) => x)) + NODE_WIDTH;
   const bottom = Math.max(...boxes.map((box) => box.y + box.height));
   const bounds = { x: left, y: top, width: right - left, height: bottom - top };
@@ -196,7 +211,7 @@ export function useSteadyView(region: RefObject<HTMLElement | null>): void {
   }, [region, getNodes, getViewport, setViewport]);
 }
 
-/** Pixels left free around a revealed node. The top margin clears the run's band. */
+/** Pixels left free around a revealed node. The top margin clears the run's headline. */
 const MARGIN = { x: 24, top: 64, bottom: 72 };
 
 /**

@@ -1,11 +1,15 @@
-/** The inputs of a DAG's run form, each in an editor for JSON. The form follows every valid change. */
-import type { DagDetail } from '@stormglass/contract';
-import { useState } from 'react';
-import type { Callees } from '../../base/document/callees.ts';
-import { changeForm, formOf, type Texts } from '../../base/document/run-form-store.ts';
-import { argumentFieldsOf } from '../../base/run/form/invocation-form.ts';
+/** The input of a DAG's next run: a line or a JSON editor for each field, and the saved inputs. */
+import { useEffect, useState } from 'react';
+import { useStore } from 'zustand';
+import {
+  changeForm,
+  formOf,
+  runFormStore,
+  type Texts,
+} from '../../base/document/run-form-store.ts';
+import { ArgumentField } from '../../base/run/form/ArgumentField.tsx';
+import type { ArgumentField as Field, FieldErrors } from '../../base/run/form/invocation-form.ts';
 import { Button } from '../../base/ui/Button.tsx';
-import { offeredCommands } from '../../base/ui/commands.ts';
 import { DialogWindow } from '../../base/ui/DialogWindow.tsx';
 import { InputField } from './InputField.tsx';
 import { inputError, lineText, spreadText } from './input-text.ts';
@@ -13,42 +17,54 @@ import { SavedInputs } from './SavedInputs.tsx';
 import styles from './Inputs.module.css';
 
 interface InputsDialogProps {
-  readonly dag: DagDetail;
-  readonly functions: Callees;
+  readonly dag: string;
+  readonly fields: readonly Field[];
+  /** Why the last run did not start, by field. */
+  readonly errors: FieldErrors;
+  readonly onErrors: (errors: FieldErrors) => void;
+  readonly onRun: () => void;
   readonly onClose: () => void;
 }
 
-const mapTexts = (texts: Texts, change: (text: string) => string): Texts =>
-  new Map([...texts].map(([id, text]) => [id, change(text)]));
+const spread = (texts: Texts): Texts =>
+  new Map([...texts].map(([id, text]) => [id, spreadText(text)]));
 
-export function InputsDialog({ dag, functions, onClose }: InputsDialogProps) {
-  const { name } = dag;
-  const fields = argumentFieldsOf(dag, functions);
-  const [texts, setTexts] = useState(() => mapTexts(formOf(name).texts, spreadText));
-  const lines = new Map(fields.map(({ id }) => [id, lineText(texts.get(id) ?? '')]));
-  const isValid = fields.every(({ id }) => inputError(texts.get(id) ?? '') === undefined);
+export function InputsDialog({ dag, fields, errors, onErrors, onRun, onClose }: InputsDialogProps) {
+  const { texts } = useStore(runFormStore, (forms) => forms.get(dag)) ?? formOf(dag);
+  // The texts of the JSON editors, while those are shown. The form follows every valid change.
+  const [edited, setEdited] = useState<Texts>();
+  const isValid = fields.every(({ id }) => inputError(edited?.get(id) ?? '') === undefined);
+  const hasErrors = errors.size > 0;
+  useEffect(() => {
+    if (hasErrors) document.querySelector<HTMLElement>('[role="dialog"] [aria-invalid]')?.focus();
+  }, [hasErrors]);
   function type(id: string, text: string) {
-    setTexts(new Map(texts).set(id, text));
-    if (inputError(text) === undefined)
-      changeForm(name, { texts: new Map(formOf(name).texts).set(id, lineText(text)) });
+    changeForm(dag, { texts: new Map(texts).set(id, text) });
+    if (errors.has(id)) onErrors(new Map([...errors].filter(([one]) => one !== id)));
+  }
+  function run() {
+    // Only the lines show why a run does not start.
+    setEdited(undefined);
+    onRun();
   }
   return (
     <DialogWindow
-      title={`Inputs of ${name}`}
+      title={`Input of ${dag}`}
       isWide={fields.length > 2}
       isOpen
       onClose={onClose}
       actions={
         <>
-          <Button onPress={onClose}>Close</Button>
           <Button
-            variant="primary"
+            variant="plain"
+            data-testid="edit-inputs"
             isDisabled={!isValid}
-            onPress={() => {
-              onClose();
-              offeredCommands().get('run')?.();
-            }}
+            onPress={() => setEdited(edited === undefined ? spread(texts) : undefined)}
           >
+            {edited === undefined ? 'Edit as JSON' : 'Edit as lines'}
+          </Button>
+          <Button onPress={onClose}>Close</Button>
+          <Button variant="primary" isDisabled={!isValid} onPress={run}>
             Run
           </Button>
         </>
@@ -59,23 +75,39 @@ export function InputsDialog({ dag, functions, onClose }: InputsDialogProps) {
           JSON, plain text, or <code>{'{"$ref": "key"}'}</code> for a key’s value.{' '}
           <em>Send traffic</em> takes the saved inputs in turn.
         </p>
-        <div className={styles['fields']}>
-          {fields.map(({ id, node, parameter, isRequired, defaultText }) => (
-            <InputField
-              key={id}
-              name={`${node}.${parameter}`}
-              placeholder={isRequired ? 'JSON or text' : (defaultText ?? 'default')}
-              text={texts.get(id) ?? ''}
-              onChange={(text) => type(id, text)}
-            />
-          ))}
+        <div className={styles['fields']} role="group" aria-label="Arguments">
+          {fields.map((field, at) =>
+            edited === undefined ? (
+              <ArgumentField
+                key={field.id}
+                field={field}
+                text={texts.get(field.id) ?? ''}
+                error={errors.get(field.id)}
+                autoFocus={hasErrors ? field.id === [...errors.keys()][0] : at === 0}
+                onChange={(text) => type(field.id, text)}
+                onEnter={run}
+              />
+            ) : (
+              <InputField
+                key={field.id}
+                name={`${field.node}.${field.parameter}`}
+                placeholder={field.isRequired ? 'JSON or text' : (field.defaultText ?? 'default')}
+                text={edited.get(field.id) ?? ''}
+                onChange={(text) => {
+                  setEdited(new Map(edited).set(field.id, text));
+                  if (inputError(text) === undefined) type(field.id, lineText(text));
+                }}
+              />
+            ),
+          )}
         </div>
         <SavedInputs
-          form={name}
-          texts={isValid ? lines : undefined}
+          form={dag}
+          texts={isValid ? new Map(fields.map(({ id }) => [id, texts.get(id) ?? ''])) : undefined}
           onChoose={(chosen) => {
-            setTexts(mapTexts(chosen, spreadText));
-            changeForm(name, { texts: chosen });
+            setEdited(edited && spread(chosen));
+            changeForm(dag, { texts: chosen });
+            onErrors(new Map());
           }}
         />
       </div>

@@ -10,6 +10,7 @@ import {
 } from '../../base/document/run-form-store.ts';
 import { Button, IconButton } from '../../base/ui/Button.tsx';
 import { Field } from '../../base/ui/Field.tsx';
+import { areSame, withoutEmpty } from './saved-name.ts';
 import styles from './Inputs.module.css';
 
 const NAME_LENGTH_MAX = 60;
@@ -21,11 +22,6 @@ interface SavedInputsProps {
   readonly texts: Texts | undefined;
   readonly onChoose: (texts: Texts) => void;
 }
-
-const withoutEmpty = (texts: Texts): Texts => new Map([...texts].filter(([, text]) => text !== ''));
-
-const areSame = (a: Texts, b: Texts): boolean =>
-  a.size === b.size && [...a].every(([id, text]) => b.get(id) === text);
 
 export function SavedInputs({ form, texts, onChoose }: SavedInputsProps) {
   const { saved } = useStore(runFormStore, (forms) => forms.get(form)) ?? formOf(form);

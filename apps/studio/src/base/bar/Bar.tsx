@@ -17,7 +17,7 @@ export interface BarLinkProps {
   readonly children: ReactNode;
 }
 
-interface BarProps {
+export interface BarProps {
   /** Empty for a page that stands alone. Its logo is then no link. */
   readonly sections: readonly Section[];
   readonly current?: Section['title'] | undefined;
@@ -34,7 +34,7 @@ interface BarProps {
   readonly actions?: ReactNode;
 }
 
-const wordmark = (
+export const wordmark = (
   <>
     <StormGlass size={24} />
     <span>Stormglass</span>
@@ -52,12 +52,26 @@ export function LogoBar() {
   );
 }
 
-function closeMenu({ currentTarget }: MouseEvent<HTMLElement>): void {
-  if (currentTarget.matches(':popover-open')) currentTarget.hidePopover();
+/** A click closes the menu, unless it opens another. */
+export function closeMenu({ currentTarget, target }: MouseEvent<HTMLElement>): void {
+  const isOpener = target instanceof Element && target.closest('[popovertarget]') !== null;
+  if (!isOpener && currentTarget.matches(':popover-open')) currentTarget.hidePopover();
+}
+
+export function SectionLinks({ sections, current, Link, title }: BarProps) {
+  return sections.map((section) => (
+    <Link
+      key={section.title}
+      href={section.href}
+      aria-current={section.title === current ? (title ? 'true' : 'page') : undefined}
+    >
+      {section.title}
+    </Link>
+  ));
 }
 
 export function Bar(props: BarProps) {
-  const { sections, current, Link, title } = props;
+  const { sections, Link, title } = props;
   const menu = useId();
   const isAlone = sections.length === 0;
   return (
@@ -86,15 +100,7 @@ export function Bar(props: BarProps) {
               onClickCapture={closeMenu}
             >
               {props.scope}
-              {sections.map((section) => (
-                <Link
-                  key={section.title}
-                  href={section.href}
-                  aria-current={section.title === current ? (title ? 'true' : 'page') : undefined}
-                >
-                  {section.title}
-                </Link>
-              ))}
+              <SectionLinks {...props} />
             </nav>
           </>
         )}

@@ -1,7 +1,4 @@
-/**
- * The state of the live stream in the top bar: latency when live, otherwise the age of the data and the
- * next retry.
- */
+/** A lost connection in the top bar: the age of the data and the next retry. Otherwise it shows nothing. */
 import type { Connection } from '@stormglass/client';
 import { useSyncExternalStore } from 'react';
 import { useStore } from 'zustand';
@@ -12,47 +9,39 @@ import styles from './ConnectionBadge.module.css';
 const timeOf = (atMs: number) => new Date(atMs).toLocaleTimeString(undefined, { hour12: false });
 
 function badgeText(connection: Connection, nowMs: number): string {
-  switch (connection.status) {
-    case 'connecting':
-      return 'connecting';
-    case 'catching-up':
-      return 'catching up';
-    case 'live':
-      return connection.latencyMs === undefined
-        ? 'live'
-        : `live · ${Math.max(1, Math.round(connection.latencyMs))} ms`;
-    case 'reconnecting': {
-      const { retryAtMs } = connection;
-      if (retryAtMs === undefined) return 'reconnecting';
-      const seconds = Math.max(0, Math.ceil((retryAtMs - nowMs) / 1_000));
-      return `reconnecting ${seconds} s`;
-    }
-  }
+  if (connection.status !== 'reconnecting' || connection.retryAtMs === undefined)
+    return 'reconnecting';
+  return `reconnecting ${Math.max(0, Math.ceil((connection.retryAtMs - nowMs) / 1_000))} s`;
 }
 
 export function ConnectionBadge() {
   const backend = useBackend();
   const connection = useStore(backend.connection);
-  const skipped = useStore(backend.live, (state) => state.skipped);
   const nowMs = useNowMs(connection.status === 'reconnecting', 250);
   const isOnline = useSyncExternalStore(subscribeOnline, () => navigator.onLine);
-  const text = badgeText(connection, nowMs);
+  const { status, lostAtMs, reason } = connection;
+  const isLost = status === 'reconnecting' || (status !== 'live' && lostAtMs !== undefined);
+  const age = lostAtMs === undefined ? '' : `last known state of ${timeOf(lostAtMs)}`;
   return (
-    <div className={styles['badge']} data-testid="connection" data-state={connection.status}>
-      <span aria-hidden className={styles['lamp']} />
-      <span className={styles['text']} title={connection.reason}>
-        {text}
-      </span>
-      {connection.lostAtMs !== undefined && (
-        <span className={styles['note']}>last known state of {timeOf(connection.lostAtMs)}</span>
+    <div
+      className={styles['badge']}
+      data-testid="connection"
+      data-state={status}
+      data-news={isLost || undefined}
+    >
+      {isLost && (
+        <>
+          <span aria-hidden className={styles['lamp']} />
+          <span className={styles['text']} title={`${reason ?? ''} ${age}`}>
+            {badgeText(connection, nowMs)}
+          </span>
+          <span className={styles['note']}>{age}</span>
+        </>
       )}
       {connection.status === 'reconnecting' && isOnline && (
         <button type="button" className={styles['retry']} onClick={backend.retryNow}>
           Retry now
         </button>
-      )}
-      {connection.status === 'live' && skipped > 0 && (
-        <span className={styles['note']}>{skipped.toLocaleString()} earlier events summarised</span>
       )}
       <span role="status" className="visually-hidden">
         {announcementOf(connection)}
@@ -63,7 +52,7 @@ export function ConnectionBadge() {
 
 /** The text for screen readers. It has no countdown, so it is announced only when the state changes. */
 function announcementOf(connection: Connection): string {
-  if (connection.status === 'live') return 'Connected. What is shown is live.';
+  if (connection.status === 'live') return 'Connected.';
   if (connection.status !== 'reconnecting' || connection.lostAtMs === undefined) return '';
   return `${connection.reason ?? ''} Showing the last known state of ${timeOf(connection.lostAtMs)}.`;
 }

@@ -1,8 +1,7 @@
 /** The tabs of a DAG or a function in the top bar, and the way to the Lab. */
-import { FlaskConical, Split } from 'lucide-react';
+import { FlaskConical } from 'lucide-react';
 import { Link } from 'wouter';
 import {
-  dagLabAddress,
   editAddress,
   functionAddress,
   liveAddress,
@@ -82,22 +81,22 @@ export function SubjectTabs(props: SubjectTabsProps) {
   );
 }
 
-/** Takes a recorded run to the Lab, or else the DAG as this browser has it. */
-export function ToLab(props: { readonly dag: string } | { readonly invocation: string }) {
-  const isDag = 'dag' in props;
+/** A recorded run opens at its replay. A DAG, as this browser has it, or a function opens at Find races. */
+export function ToLab(
+  props: { readonly dag: string } | { readonly function: string } | { readonly invocation: string },
+) {
+  const href =
+    'invocation' in props
+      ? runLabAddress(props.invocation)
+      : racesAddress(
+          'dag' in props
+            ? { kind: 'dag', name: props.dag }
+            : { kind: 'function', name: props.function },
+        );
   return (
-    <BarLink href={isDag ? dagLabAddress(props.dag) : runLabAddress(props.invocation)}>
+    <BarLink href={href}>
       <FlaskConical size={16} aria-hidden />
       <LongLabel>Open in the Lab</LongLabel>
-    </BarLink>
-  );
-}
-
-export function FindRaces({ subject }: { readonly subject: Subject }) {
-  return (
-    <BarLink href={racesAddress(subject)}>
-      <Split size={16} aria-hidden />
-      <LongLabel>Find races</LongLabel>
     </BarLink>
   );
 }

@@ -1,5 +1,5 @@
 /**
- * The buttons at the end of every top bar, with their shortcuts: palette, shortcut list, theme, account.
+ * The buttons of every top bar, with their shortcuts: palette, shortcut list, theme, account.
  */
 import { Keyboard, Search } from 'lucide-react';
 import { lazy, use, useState } from 'react';
@@ -7,11 +7,12 @@ import { useStore } from 'zustand';
 import { type Backend, BackendContext } from '../backend/backend.ts';
 import { IconButton } from '../ui/Button.tsx';
 import { ThemeSwitch } from '../bar/ThemeSwitch.tsx';
-import { commands, useCommandKeys } from '../ui/commands.ts';
+import { commands, offeredCommands, useCommandKeys } from '../ui/commands.ts';
 import { TypeAhead } from '../ui/TypeAhead.tsx';
 import type { ScreenEntries } from './palette/palette-entries.ts';
 import { walkRegions } from './walk-regions.ts';
 import { Suspense } from '../ui/Suspense.tsx';
+import menuStyles from '../ui/Menu.module.css';
 import styles from './TopBar.module.css';
 
 const Account = lazy(async () => {
@@ -36,7 +37,30 @@ function AccountIfSignedIn({ backend }: { readonly backend: Backend }) {
   return hasCookie && <Account />;
 }
 
-export function Tools({ entries }: { readonly entries?: ScreenEntries | undefined }) {
+/** The theme and the list of keys, as items of the menu of *Stormglass*. */
+export function MenuTools() {
+  return (
+    <>
+      <ThemeSwitch isInMenu />
+      <button
+        type="button"
+        className={menuStyles['item']}
+        onClick={() => offeredCommands().get('keys')?.()}
+      >
+        <Keyboard size={16} aria-hidden />
+        Keyboard shortcuts
+      </button>
+    </>
+  );
+}
+
+interface ToolsProps {
+  readonly entries: ScreenEntries | undefined;
+  /** The bar has a menu with the {@link MenuTools}. */
+  readonly hasMenu: boolean;
+}
+
+export function Tools({ entries, hasMenu }: ToolsProps) {
   const backend = use(BackendContext);
   const [isShowingKeys, setShowingKeys] = useState(false);
   const [isFinding, setFinding] = useState(false);
@@ -58,12 +82,16 @@ export function Tools({ entries }: { readonly entries?: ScreenEntries | undefine
       >
         <Search size={16} aria-hidden />
       </IconButton>
-      <span className={styles['wideOnly']}>
-        <IconButton label="Keyboard shortcuts" shortcut="?" onPress={onShowKeys}>
-          <Keyboard size={16} aria-hidden />
-        </IconButton>
-      </span>
-      <ThemeSwitch />
+      {!hasMenu && (
+        <>
+          <span className={styles['wideOnly']}>
+            <IconButton label="Keyboard shortcuts" shortcut="?" onPress={onShowKeys}>
+              <Keyboard size={16} aria-hidden />
+            </IconButton>
+          </span>
+          <ThemeSwitch />
+        </>
+      )}
       <Suspense fallback={<span className={styles['toolComing']} />}>
         {backend !== undefined && <AccountIfSignedIn backend={backend} />}
       </Suspense>

@@ -1,19 +1,21 @@
 /** The top bar as the studio and the Lab fill it: space, connection and the common tools. */
 import { ArrowLeft } from 'lucide-react';
 import { lazy, type ReactNode, use } from 'react';
-import { Link } from 'wouter';
+import { Link, useRoute } from 'wouter';
 import { useStore } from 'zustand';
 import { withBase } from '../address/base-path.ts';
 import { type Section, sectionsFor } from '../bar/sections.ts';
 import { BackendContext, useBackend } from '../backend/backend.ts';
-import { useAuth } from '../backend/use-rights.ts';
+import { useAuth, useMayChange } from '../backend/use-rights.ts';
 import { goAside } from '../class/aside.ts';
 import { SpaceButton, TakeCopyButton } from '../spaces/SpaceTools.tsx';
 import { Bar, type BarLinkProps } from '../bar/Bar.tsx';
 import { buttonLook } from '../ui/TouchButton.tsx';
 import { trafficStoreOf } from '../traffic/traffic-store.ts';
 import { ConnectionBadge } from './ConnectionBadge.tsx';
-import { Tools } from './Tools.tsx';
+import { DagMenu } from './DagMenu.tsx';
+import { SubjectBar } from './SubjectBar.tsx';
+import { MenuTools, Tools } from './Tools.tsx';
 import type { ScreenEntries } from './palette/palette-entries.ts';
 import { Suspense } from '../ui/Suspense.tsx';
 import styles from './TopBar.module.css';
@@ -23,10 +25,25 @@ const TrafficStatus = lazy(async () => {
   return { default: component };
 });
 
+/** Traffic that has ended stays only if it met failures. */
 function TrafficIfSent() {
-  const wasSent = useStore(trafficStoreOf(useBackend()), (traffic) => traffic !== undefined);
-  return <Suspense>{wasSent && <TrafficStatus />}</Suspense>;
+  const isNews = useStore(
+    trafficStoreOf(useBackend()),
+    (traffic) => traffic !== undefined && (traffic.status === 'sending' || traffic.failed > 0),
+  );
+  return <Suspense>{isNews && <TrafficStatus />}</Suspense>;
 }
+
+const Heading = ({ text }: { readonly text: string }) => (
+  <h1 className={`${styles['subject']} ellipsis`} title={text}>
+    {text}
+  </h1>
+);
+
+const DagHeading = ({ text }: { readonly text: string }) =>
+  useMayChange() ? <DagMenu dag={text} /> : <Heading text={text} />;
+
+const OF_SUBJECT = /^\/(?<kind>[df])\//u;
 
 /** The lessons are a page of their own, which the browser has to load. */
 export function StudioLink(props: BarLinkProps) {
@@ -52,8 +69,13 @@ interface TopBarProps {
 export function TopBar({ section, title, tabs, entries, badge, children }: TopBarProps) {
   const hasServer = use(BackendContext) !== undefined;
   const isSignedOut = useAuth(({ status }) => status === 'signed-out');
+  const kind = useRoute(OF_SUBJECT)[1]?.['kind'];
+  const hasMenu = kind !== undefined && title !== undefined;
+  const Frame = hasMenu ? SubjectBar : Bar;
+  const Title = kind === 'd' ? DagHeading : Heading;
   return (
-    <Bar
+    <Frame
+      menu={<MenuTools />}
       sections={sectionsFor(hasServer ? (isSignedOut ? 'signed-out' : 'signed-in') : 'static Lab')}
       current={section}
       Link={StudioLink}
@@ -63,18 +85,10 @@ export function TopBar({ section, title, tabs, entries, badge, children }: TopBa
           {hasServer && <TrafficIfSent />}
           <span className={styles['badge']}>{badge ?? <ConnectionBadge />}</span>
           {title === undefined && children}
-          <Tools entries={entries} />
+          <Tools entries={entries} hasMenu={hasMenu} />
         </>
       }
-      title={
-        typeof title === 'string' ? (
-          <h1 className={`${styles['subject']} ellipsis`} title={title}>
-            {title}
-          </h1>
-        ) : (
-          title
-        )
-      }
+      title={typeof title === 'string' ? <Title text={title} /> : title}
       actions={
         <>
           {children}
@@ -83,7 +97,7 @@ export function TopBar({ section, title, tabs, entries, badge, children }: TopBa
       }
     >
       {tabs}
-    </Bar>
+    </Frame>
   );
 }
 

@@ -2,6 +2,7 @@ import { type EventRecord, RunCursor } from '@stormglass/contract';
 import { expect, test } from 'vitest';
 import { argumentRowsOf } from '../../inspect/inspector/argument-source.ts';
 import { flowSummaryOf, listedCalls, stackOf } from './flow-texts.ts';
+import { runHeadlineOf } from './run-headline.ts';
 
 const nodesOf = (...events: readonly (readonly [string, object])[]) =>
   new RunCursor().seek(
@@ -48,4 +49,13 @@ test('a joined port names the edge that was taken', () => {
     'error of b',
     'default in the DAG',
   ]);
+});
+
+test('a run’s headline counts its hits, unless it waits or has failed', () => {
+  const run = { status: 'succeeded', failure: undefined, waitsAt: [], reads: 8, hits: 6 } as const;
+  const failure = { type: 'timeout', detail: 'It ran for 10 s.', node: 'pay' };
+  expect(runHeadlineOf(run)).toBe('Done. 6 of 8 reads hit a cache.');
+  expect(runHeadlineOf({ ...run, reads: 0, hits: 0 })).toBe('Done.');
+  expect(runHeadlineOf({ ...run, status: 'suspended', waitsAt: ['ask'] })).toBe('Waiting at ask.');
+  expect(runHeadlineOf({ ...run, status: 'failed', failure })).toBe('pay failed: It ran for 10 s.');
 });

@@ -6,7 +6,7 @@ import { Button } from '../ui/Button.tsx';
 import { Suspense } from '../ui/Suspense.tsx';
 import type { TrafficTarget } from './TrafficDialog.tsx';
 
-const TrafficDialog = lazy(async () => {
+export const TrafficDialog = lazy(async () => {
   const { TrafficDialog: component } = await import('./TrafficDialog.tsx');
   return { default: component };
 });

@@ -19,6 +19,7 @@ export function TrafficStatus() {
       className={styles['status']}
       role="group"
       aria-label="Sent traffic"
+      data-news
       data-status={status}
       data-failed={lastFailure !== undefined || undefined}
     >

@@ -16,7 +16,7 @@ interface CommandInfo {
 
 export const commands = {
   run: { title: 'Run', scope: 'everywhere', keys: ['$mod+Enter'] },
-  'run-alone': { title: 'Run this node alone', scope: 'everywhere', keys: ['$mod+Shift+Enter'] },
+  'run-alone': { title: 'Run one node', scope: 'everywhere', keys: ['$mod+Shift+Enter'] },
   save: { title: 'Publish', scope: 'everywhere', keys: ['$mod+s'] },
   undo: { title: 'Undo', scope: 'everywhere', keys: ['$mod+z'] },
   redo: { title: 'Redo', scope: 'everywhere', keys: ['$mod+Shift+z', 'Control+y'] },
@@ -27,7 +27,11 @@ export const commands = {
     keys: ['$mod+.'],
   },
   'widen-inspector': { title: 'Widen the inspector', scope: 'everywhere', keys: ['$mod+Shift+e'] },
-  'toggle-events': { title: 'Show or hide the events', scope: 'everywhere', keys: ['$mod+j'] },
+  'toggle-events': {
+    title: 'Show or hide the run’s events',
+    scope: 'everywhere',
+    keys: ['$mod+j'],
+  },
   palette: { title: 'Find a command', scope: 'everywhere', keys: ['$mod+k'] },
   keys: { title: 'Show keys', scope: 'everywhere', keys: ['Shift+?', '?'] },
   'next-region': { title: 'Next region', scope: 'everywhere', keys: ['F6'] },

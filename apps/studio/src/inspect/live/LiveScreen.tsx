@@ -16,8 +16,9 @@ import { useDocument, useOpenDocument } from '../../base/document/document-store
 import { levelOf } from '../../base/document/document.ts';
 import { Page } from '../../base/page/Page.tsx';
 import { RetryNotice } from '../../base/page/RetryNotice.tsx';
-import { FindRaces, SubjectTabs } from '../../base/page/SubjectTabs.tsx';
-import { LongLabel, TopBar } from '../../base/page/TopBar.tsx';
+import { SubjectScreen } from '../../base/page/SubjectScreen.tsx';
+import { ToLab } from '../../base/page/SubjectTabs.tsx';
+import { LongLabel } from '../../base/page/TopBar.tsx';
 import { usePresenting } from '../../base/page/use-presenting.ts';
 import { DagLevel } from '../../base/run/form/DagLevel.tsx';
 import { SendTraffic } from '../../base/traffic/SendTraffic.tsx';
@@ -36,7 +37,6 @@ import { SeriesCharts } from './SeriesCharts.tsx';
 import { keptOf } from './updates.ts';
 import { type LiveDraft, useDraft } from './use-draft.ts';
 import { type Figures, useFigures } from './use-figures.ts';
-import page from '../../base/page/Page.module.css';
 import styles from './Live.module.css';
 
 const RepairPanel = lazy(async () => ({
@@ -101,7 +101,7 @@ function Side({ dag, draft, figures }: SideProps) {
   );
 }
 
-function LiveBar({
+function LiveActions({
   name,
   draft,
   span,
@@ -114,23 +114,9 @@ function LiveBar({
 }) {
   const backend = useBackend();
   const level = levelOf(useDocument());
-  const subject = { kind: 'dag', name } as const;
   return (
-    <TopBar
-      section="DAGs"
-      title={name}
-      tabs={
-        <>
-          <SubjectTabs subject={subject} current="Live" />
-          {draft.isDraft && (
-            <span className={styles['draft']} data-testid="save-state" role="status">
-              Draft
-            </span>
-          )}
-        </>
-      }
-    >
-      <FindRaces subject={subject} />
+    <>
+      <ToLab dag={name} />
       <SendTraffic
         dag={name}
         variant="plain"
@@ -146,8 +132,8 @@ function LiveBar({
         value={span}
         onChange={(id) => changeQuery({ seconds: id === '60' ? undefined : id })}
       />
-      {draft.isOpen && <DagLevel dag={name} level={level} isInBar />}
-    </TopBar>
+      {draft.isOpen && <DagLevel dag={name} level={level} />}
+    </>
   );
 }
 
@@ -188,13 +174,25 @@ export function LiveScreen({ name }: { readonly name: string }) {
   const kept = traffic && keptOf(traffic, lostKey);
   const isRepaired = traffic?.of === 'draft' && kept !== undefined && kept.doubt === undefined;
   return (
-    <div className={page['screen']} data-presenting={presenting}>
-      <LiveBar
-        name={name}
-        draft={draft}
-        span={trial ? '1800' : span}
-        isSpanFixed={trial !== undefined}
-      />
+    <SubjectScreen
+      subject={{ kind: 'dag', name }}
+      current="Live"
+      state={
+        draft.isDraft && (
+          <span className={styles['draft']} data-testid="save-state" role="status">
+            Draft
+          </span>
+        )
+      }
+      actions={
+        <LiveActions
+          name={name}
+          draft={draft}
+          span={trial ? '1800' : span}
+          isSpanFixed={trial !== undefined}
+        />
+      }
+    >
       <main ref={main} className={styles['main']}>
         <div className={styles['headline']} data-region>
           {traffic === undefined ? (
@@ -222,6 +220,6 @@ export function LiveScreen({ name }: { readonly name: string }) {
         )}
       </main>
       <Questions />
-    </div>
+    </SubjectScreen>
   );
 }

@@ -4,7 +4,7 @@ import { X } from 'lucide-react';
 import { useState } from 'react';
 import { tabStorage } from '../../base/storage/safe-storage.ts';
 import { IconButton } from '../../base/ui/Button.tsx';
-import styles from './ClusterStrip.module.css';
+import styles from './Cluster.module.css';
 
 const keyOf = ({ type }: Condition): string => `stormglass.closed-condition.${type}`;
 

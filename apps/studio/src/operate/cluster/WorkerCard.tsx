@@ -16,16 +16,14 @@ import { bytesText, countText, durationText } from '../../base/text/format-amoun
 import { ProblemNote } from '../../base/run/result/ProblemNote.tsx';
 import { executorWords } from './executor-words.ts';
 import type { ExecutorRow, WorkerRow } from './worker-rows.ts';
-import styles from './ClusterStrip.module.css';
+import styles from './Cluster.module.css';
 
 interface WorkerCardProps {
   readonly worker: WorkerRow;
   readonly canKill: boolean;
-  /** Leaves out the figures of its cache. */
-  readonly isCompact?: boolean;
 }
 
-export function WorkerCard({ worker, canKill, isCompact }: WorkerCardProps) {
+export function WorkerCard({ worker, canKill }: WorkerCardProps) {
   const { id, state, executors, keys, bytes, hitRate, reads } = worker;
   const mayKill = useHasRole('present');
   const [isAsking, setIsAsking] = useState(false);
@@ -41,7 +39,6 @@ export function WorkerCard({ worker, canKill, isCompact }: WorkerCardProps) {
       data-testid={`worker-${id}`}
       data-state={state}
       data-stuck={worker.isStuck || undefined}
-      data-compact={isCompact}
       onClick={open}
     >
       <Link

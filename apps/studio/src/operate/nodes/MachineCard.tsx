@@ -46,7 +46,7 @@ export function MachineCard({ machine, status, isLive, actions }: MachineCardPro
       <ul className={styles['workers']} aria-label={`Workers of ${id}`}>
         {workers.map((worker) => (
           <li key={worker.id}>
-            <WorkerCard worker={worker} canKill={isLive} isCompact />
+            <WorkerCard worker={worker} canKill={isLive} />
           </li>
         ))}
       </ul>
@@ -71,7 +71,7 @@ export function StorageTable({ label, nodes, status }: StorageTableProps) {
         <thead>
           <tr>
             <th>Node</th>
-            {['Term', 'Keys', 'Memory', 'Tombstones'].map((title) => (
+            {['Term', 'Ring', 'Keys', 'Data', 'Memory', 'Tombstones'].map((title) => (
               <th key={title} data-number>
                 {title}
               </th>
@@ -79,16 +79,25 @@ export function StorageTable({ label, nodes, status }: StorageTableProps) {
           </tr>
         </thead>
         <tbody>
-          {nodes.map(({ id, keys, from }) => {
-            const { term, memoryBytes, tombstones } =
-              status.storage.find((one) => one.id === id) ?? {};
+          {nodes.map(({ id, keys, bytes, from }) => {
+            const {
+              term,
+              ringShare = 0,
+              tier,
+              memoryBytes,
+              tombstones,
+            } = status.storage.find((one) => one.id === id) ?? {};
             return (
               <tr key={id} data-testid={`storage-${id}`}>
                 <th scope="row">
                   {id} {from !== undefined && <span className={styles['from']}>from {from}</span>}
                 </th>
                 <td data-number>{numberText(term)}</td>
+                <td data-number>{percentText(ringShare)}</td>
                 <td data-number>{numberText(keys)}</td>
+                <td data-number title={tier && `On ${tier}`}>
+                  {bytesText(bytes)}
+                </td>
                 <td data-number>{memoryBytes === undefined ? '–' : bytesText(memoryBytes)}</td>
                 <td data-number>{numberText(tombstones)}</td>
               </tr>

@@ -1,5 +1,7 @@
 /** The Nodes page: what happened to the machines over time, and what each has now. */
 import type { ClusterStatus } from '@stormglass/contract';
+import { useStore } from 'zustand';
+import { useBackend } from '../../base/backend/backend.ts';
 import { useNowMs } from '../../base/backend/use-now-ms.ts';
 import { useHasRole } from '../../base/backend/use-rights.ts';
 import { Conditions } from '../cluster/Conditions.tsx';
@@ -35,6 +37,17 @@ export function NodesScreen() {
   );
 }
 
+function Latency() {
+  const latencyMs = useStore(useBackend().connection, (connection) =>
+    connection.status === 'live' ? connection.latencyMs : undefined,
+  );
+  return (
+    latencyMs !== undefined && (
+      <span className={page['quiet']}>{Math.max(1, Math.round(latencyMs))} ms from this page</span>
+    )
+  );
+}
+
 interface NodesProps {
   readonly status: ClusterStatus;
   readonly workers: readonly WorkerRow[];
@@ -42,7 +55,7 @@ interface NodesProps {
 }
 
 function Nodes({ status, workers, isLive }: NodesProps) {
-  const { engine, epoch, storage, conditions = [] } = status;
+  const { engine, epoch, storage, conditions = [], spares = [] } = status;
   const { moves, machines, setEnding, dialog } = useMachines(status, workers);
   const mayEnd = useHasRole('owner') && epoch !== undefined;
   const nowMs = useNowMs(true, 500);
@@ -67,6 +80,16 @@ function Nodes({ status, workers, isLive }: NodesProps) {
       <OverTime {...{ status, history, happenings, news, nowMs }} />
       <div className={page['line']}>
         <h3 className={`${page['heading']} ${styles['grow']}`}>Now</h3>
+        <Latency />
+        {spares.length > 0 && (
+          <span
+            className={page['quiet']}
+            data-testid="spares"
+            title={spares.map(({ pid, state }) => `process ${pid}, ${state}`).join('; ')}
+          >
+            {countText(spares.length, 'spare worker')}
+          </span>
+        )}
         <Compact status={status} />
       </div>
       <ul className={styles['machines']} aria-label="Machines">

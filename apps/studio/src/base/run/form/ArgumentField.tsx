@@ -9,28 +9,28 @@ interface ArgumentFieldProps {
   readonly field: Field;
   readonly text: string;
   readonly error: string | undefined;
+  readonly autoFocus: boolean;
   readonly onChange: (text: string) => void;
+  readonly onEnter: () => void;
 }
 
-export function ArgumentField({ field, text, error, onChange }: ArgumentFieldProps) {
+export function ArgumentField(props: ArgumentFieldProps) {
+  const { field, text, error, autoFocus, onChange, onEnter } = props;
   const typed = readTyped(text);
   const isMissing = error !== undefined && typed.kind === 'empty';
   return (
     <TextField
       className={styles['field'] ?? ''}
       value={text}
+      autoFocus={autoFocus}
       onChange={onChange}
       isInvalid={error !== undefined}
       isRequired={field.isRequired}
       validationBehavior="aria"
     >
       <Label className={styles['label'] ?? ''}>
-        <span className={styles['node']} title={field.node}>
-          {field.node}.
-        </span>
-        <span className={styles['parameter']} title={field.parameter}>
-          {field.parameter}
-        </span>
+        <span className={styles['node']}>{field.node}.</span>
+        {field.parameter}
         {field.isRequired && (
           <span aria-hidden className={styles['required']}>
             *
@@ -45,6 +45,9 @@ export function ArgumentField({ field, text, error, onChange }: ArgumentFieldPro
             isMissing ? '' : field.isRequired ? 'JSON or text' : (field.defaultText ?? 'default')
           }
           title={'JSON, plain text, or {"$ref": "key"} to read it from the store'}
+          onKeyDown={({ key, nativeEvent }) => {
+            if (key === 'Enter' && !nativeEvent.isComposing) onEnter();
+          }}
           autoComplete="off"
           spellCheck={false}
         />

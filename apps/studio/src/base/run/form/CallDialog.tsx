@@ -60,11 +60,7 @@ export function CallDialog({ dag, functions, isSaved, onClose }: CallDialogProps
           <Notice tone="warning">The line leaves out an input. {firstError}</Notice>
         )}
         <Snippet title="POST to this URL" label="Copy the URL" text={invocationsUrl(call)} />
-        <Snippet
-          title="With the form’s inputs and level"
-          label="Copy the curl line"
-          text={curlLine(call)}
-        />
+        <Snippet title="With the card’s input" label="Copy the curl line" text={curlLine(call)} />
         {call.needsToken && (
           <p>
             Set <code>STORMGLASS_TOKEN</code> to the server’s token first.{' '}

@@ -10,14 +10,13 @@ import styles from './LevelPicker.module.css';
 interface DagLevelProps {
   readonly dag: DagName;
   readonly level: ConsistencyLevel;
-  readonly isInBar?: boolean;
 }
 
-export function DagLevel({ dag, level, isInBar }: DagLevelProps) {
+export function DagLevel({ dag, level }: DagLevelProps) {
   const exceptions = useLevelExceptions(dag, level);
   return (
-    <>
-      <LevelPicker value={level} isInBar={isInBar} onChange={setLevel} />
+    <div className={styles['ofDag']} data-second-row>
+      <LevelPicker value={level} isInBar onChange={setLevel} />
       {exceptions[0] !== undefined && (
         <Link
           href={exceptions[0].href}
@@ -28,6 +27,6 @@ export function DagLevel({ dag, level, isInBar }: DagLevelProps) {
           {countText(exceptions.length, 'exception')}
         </Link>
       )}
-    </>
+    </div>
   );
 }

@@ -1,69 +1,66 @@
-/** The less common run options: continuing a session, running without a trace, and concurrent runs. */
-import { Columns2, SlidersHorizontal } from 'lucide-react';
-import { Dialog, DialogTrigger, Popover, Switch } from 'react-aria-components';
+/** The options of a run: continuing a session, running without a trace, mocks, and concurrent runs. */
+import { Columns2 } from 'lucide-react';
+import { Switch } from 'react-aria-components';
 import { Link } from 'wouter';
 import { dagConcurrentAddress } from '../../address/addresses.ts';
-import { IconButton } from '../../ui/Button.tsx';
-import type { RunForm } from '../../document/run-form-store.ts';
+import { changeForm, type RunForm } from '../../document/run-form-store.ts';
+import { namesText } from '../../text/phrases.ts';
+import { Button } from '../../ui/Button.tsx';
+import { DialogWindow } from '../../ui/DialogWindow.tsx';
 import styles from './RunOptions.module.css';
 
 interface RunOptionsProps {
   readonly dag: string;
   readonly form: RunForm;
+  /** The nodes that have a mock. */
+  readonly mocked: readonly string[];
   /** Whether the shown run has ended and left a session to continue. */
   readonly hasSession: boolean;
-  readonly onChange: (change: Partial<RunForm>) => void;
+  readonly onClose: () => void;
 }
 
-export function RunOptions({ dag, form, hasSession, onChange }: RunOptionsProps) {
-  const isUnusual = form.continuesSession || !form.traces;
+export function RunOptions({ dag, form, mocked, hasSession, onClose }: RunOptionsProps) {
   return (
-    <DialogTrigger>
-      <span className={styles['anchor']} data-unusual={isUnusual || undefined}>
-        <IconButton
-          label={isUnusual ? 'Run options (changed)' : 'Run options'}
-          data-testid="run-options"
+    <DialogWindow
+      title="Options of a run"
+      isOpen
+      onClose={onClose}
+      actions={<Button onPress={onClose}>Close</Button>}
+    >
+      <div className={styles['options']}>
+        <Option
+          name="Continue the session"
+          isOn={form.continuesSession}
+          onChange={(continuesSession) => changeForm(dag, { continuesSession })}
         >
-          <SlidersHorizontal size={16} aria-hidden />
-        </IconButton>
-      </span>
-      <Popover placement="bottom end" offset={4} className={styles['popover'] ?? ''}>
-        <Dialog aria-label="Run options" className={styles['dialog'] ?? ''}>
-          <Option
-            name="Continue the session"
-            isOn={form.continuesSession}
-            onChange={(continuesSession) => {
-              onChange({ continuesSession });
-            }}
-          >
-            {hasSession
-              ? 'The next run respects what the shown run saw and wrote.'
-              : 'No finished run is shown: the next run starts a new session.'}
-          </Option>
-          <Option
-            name="Record a trace"
-            isOn={form.traces}
-            onChange={(traces) => {
-              onChange({ traces });
-            }}
-          >
-            {form.traces
-              ? 'Every read, write and trigger appears here.'
-              : 'Nothing but the result is kept of the next run.'}
-          </Option>
-          <div className={styles['option']}>
-            <Link href={dagConcurrentAddress(dag)} className={styles['link'] ?? ''}>
-              <Columns2 size={16} aria-hidden />
-              Concurrent runs
-            </Link>
-            <p className={styles['note']}>
-              Many runs at once, at two levels side by side. The Lab plays them on a copy of the
-              data.
-            </p>
-          </div>
-        </Dialog>
-      </Popover>
-    </DialogTrigger>
+          {hasSession
+            ? 'The next run respects what the shown run saw and wrote.'
+            : 'No finished run is shown: the next run starts a new session.'}
+        </Option>
+        <Option
+          name="Record a trace"
+          isOn={form.traces}
+          onChange={(traces) => changeForm(dag, { traces })}
+        >
+          {form.traces
+            ? 'Every read, write and trigger is recorded.'
+            : 'Nothing but the result is kept of the next run.'}
+        </Option>
+        <div className={styles['option']}>
+          <Link href={dagConcurrentAddress(dag)} className={styles['link'] ?? ''}>
+            <Columns2 size={16} aria-hidden />
+            Concurrent runs
+          </Link>
+          <p className={styles['note']}>
+            Many runs at once, at two levels side by side. The Lab plays them on a copy of the data.
+          </p>
+        </div>
+        <p>
+          {mocked.length === 0 ? 'No result is mocked.' : `Mocked: ${namesText(mocked)}.`} A node’s
+          menu mocks its result. The time-out is among the DAG’s settings.
+        </p>
+      </div>
+    </DialogWindow>
   );
 }
 

@@ -8,6 +8,7 @@ import {
   typedHint,
   typedText,
 } from './invocation-form.ts';
+import { inputRowsOf } from './input-rows.ts';
 import { textsOfRun } from './texts-of-run.ts';
 
 const fn = (name: string, parameters: string[], optional: string[] = []): FunctionSummary => ({
@@ -112,4 +113,35 @@ test('a refusal of the server stands at the field it is about', () => {
       fields,
     ),
   ]).toEqual([['sc-by', 'too large']]);
+});
+
+const open = (node: string, parameter: string, isRequired = true) => ({
+  id: `${node}-${parameter}`,
+  node,
+  parameter,
+  isRequired,
+});
+
+test('the card Input shows the fields of a lone object, and counts a long list', () => {
+  const order = JSON.stringify({
+    id: 'o-1',
+    seats: ['a1', 'a2'],
+    all: Array(24).fill(7),
+    to: { a: 1 },
+  });
+  expect(inputRowsOf([open('a', 'order')], new Map([['a-order', order]]))).toEqual([
+    { name: 'id', value: 'o-1' },
+    { name: 'seats', value: 'a1, a2' },
+    { name: 'all', value: '24 items' },
+    { name: 'to', value: '1 field' },
+  ]);
+});
+
+test('the card Input tells missing values from defaults, and parameters of one name apart', () => {
+  const fields = [open('a', 'limit', false), open('a', 'x'), open('b', 'x')];
+  expect(inputRowsOf(fields, new Map([['b-x', '{"$ref": "k"}']]))).toEqual([
+    { name: 'a.x', value: undefined },
+    { name: 'b.x', value: 'key k' },
+    { name: 'limit', value: 'default' },
+  ]);
 });

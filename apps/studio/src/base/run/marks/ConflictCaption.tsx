@@ -1,4 +1,4 @@
-/** The first conflict of the shown run in a sentence. It keeps its size at every zoom of the canvas. */
+/** The first conflict of the shown run in a sentence, for its headline. */
 import { compareVersions, type Conflict, type Moment, type Timeline } from '@stormglass/contract';
 import { HYBRID_TICKS_PER_MS, LWW_WRITER } from '@stormglass/core';
 import { Fragment } from 'react';

@@ -1,0 +1,173 @@
+/** The editor's one *Run*, with its menu and the dialogs that the menu opens. */
+import {
+  Activity,
+  Braces,
+  ChevronDown,
+  FlaskConical,
+  Play,
+  SlidersHorizontal,
+  SquarePlay,
+  Terminal,
+} from 'lucide-react';
+import { lazy } from 'react';
+import { useLocation } from 'wouter';
+import { showNote } from '../author/canvas/interaction-store.ts';
+import { liveAddress, racesAddress } from '../base/address/addresses.ts';
+import { changeQuery, useAddressQuery } from '../base/address/use-address-query.ts';
+import { useBackend } from '../base/backend/backend.ts';
+import { NativeMenu } from '../base/ui/NativeMenu.tsx';
+import { MenuCommand } from '../base/ui/MenuCommand.tsx';
+import { ProblemNote } from '../base/run/result/ProblemNote.tsx';
+import { TrafficDialog } from '../base/traffic/SendTraffic.tsx';
+import { Button } from '../base/ui/Button.tsx';
+import { commands, offeredCommands } from '../base/ui/commands.ts';
+import { Suspense } from '../base/ui/Suspense.tsx';
+import { loadEditorDraft } from './load-saving.ts';
+import { useIsDraft } from './use-is-draft.ts';
+import { useRunForm } from './use-run-form.ts';
+import buttonStyles from '../base/ui/Button.module.css';
+import styles from './RunButton.module.css';
+
+const InputsDialog = lazy(async () => ({
+  default: (await import('../author/inputs/InputsDialog.tsx')).InputsDialog,
+}));
+
+const CallDialog = lazy(async () => ({
+  default: (await import('../base/run/form/CallDialog.tsx')).CallDialog,
+}));
+
+const RunOptions = lazy(async () => ({
+  default: (await import('../base/run/form/RunOptions.tsx')).RunOptions,
+}));
+
+const opener = (open: string | undefined) => () => changeQuery({ open });
+const close = opener(undefined);
+
+function runOneNode(): void {
+  const run = offeredCommands().get('run-alone');
+  if (run === undefined) showNote('Select the node of a function first.');
+  else run();
+}
+
+export function RunButton() {
+  const backend = useBackend();
+  const [, navigate] = useLocation();
+  const { open } = useAddressQuery();
+  const isDraft = useIsDraft();
+  const { dag, functions, form, fields, mocked, problem, run, ...state } = useRunForm();
+  const isUnusual = form.continuesSession || !form.traces;
+  const checkDraft = async () => (await loadEditorDraft()).draftForRun(backend);
+  return (
+    <div className={styles['run']} data-unusual={isUnusual || undefined}>
+      <Button
+        variant="primary"
+        data-testid="run"
+        isDisabled={dag.nodes.length === 0}
+        isPending={state.isStarting}
+        onPress={run}
+      >
+        <Play size={14} aria-hidden />
+        Run
+      </Button>
+      <NativeMenu
+        label="Ways to run"
+        aria-label={`More ways to run${isUnusual ? ' (options changed)' : ''}`}
+        className={buttonStyles['button']}
+        data-variant="primary"
+        data-testid="run-menu"
+        disabled={dag.nodes.length === 0}
+        data-disabled={dag.nodes.length === 0 || undefined}
+        face={<ChevronDown size={14} aria-hidden />}
+      >
+        <MenuCommand
+          Icon={Play}
+          title="Run"
+          hint={`${isDraft ? 'The draft, once' : 'Once'}. Writes real keys`}
+          keys={commands.run.keys[0]}
+          onChoose={run}
+        />
+        <MenuCommand
+          Icon={SquarePlay}
+          title="Run one node"
+          hint="Changes no key, but fetch sends"
+          keys={commands['run-alone'].keys[0]}
+          onChoose={runOneNode}
+        />
+        <MenuCommand
+          Icon={Activity}
+          title="Send traffic"
+          hint="Many runs at once, shown in Live"
+          testId="send-traffic"
+          onChoose={opener('traffic')}
+        />
+        <hr />
+        <MenuCommand
+          Icon={FlaskConical}
+          title="Open in the Lab"
+          hint="Find races and compare levels, simulated"
+          onChoose={() => navigate(racesAddress({ kind: 'dag', name: dag.name }))}
+        />
+        <MenuCommand
+          Icon={Terminal}
+          title="Copy as a request"
+          hint="Call it with curl, or from a program"
+          onChoose={opener('call')}
+        />
+        <hr />
+        {fields.length > 0 && (
+          <MenuCommand
+            Icon={Braces}
+            title="Input…"
+            hint="What the next run starts with"
+            testId="open-input"
+            onChoose={opener('input')}
+          />
+        )}
+        <MenuCommand
+          Icon={SlidersHorizontal}
+          title="Options of a run…"
+          hint={`${isUnusual ? 'Changed. ' : ''}Session, trace, mocked results`}
+          testId="run-options"
+          onChoose={opener('options')}
+        />
+      </NativeMenu>
+      {problem !== undefined && (
+        <div className={styles['problem']}>
+          <ProblemNote problem={problem} onDismiss={() => state.setProblem(undefined)} />
+        </div>
+      )}
+      <Suspense>
+        {open === 'input' && (
+          <InputsDialog
+            dag={dag.name}
+            fields={fields}
+            errors={state.errors}
+            onErrors={state.setErrors}
+            onRun={run}
+            onClose={close}
+          />
+        )}
+        {open === 'options' && (
+          <RunOptions
+            dag={dag.name}
+            form={form}
+            mocked={mocked}
+            hasSession={state.session !== undefined}
+            onClose={close}
+          />
+        )}
+        {open === 'call' && (
+          <CallDialog dag={dag} functions={functions} isSaved={!isDraft} onClose={close} />
+        )}
+        {open === 'traffic' && (
+          <TrafficDialog
+            dag={dag.name}
+            checkDraft={isDraft ? checkDraft : undefined}
+            onStart={(name) => navigate(liveAddress(name))}
+            onClose={close}
+          />
+        )}
+      </Suspense>
+    </div>
+  );
+}

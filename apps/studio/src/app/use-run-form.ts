@@ -1,0 +1,109 @@
+/** Runs the DAG as it is on the screen. A run brings the draft, and saves nothing. */
+import type { Problem } from '@stormglass/contract';
+import { useEffect, useEffectEvent, useState } from 'react';
+import { tinykeys } from 'tinykeys';
+import { useLocation } from 'wouter';
+import { useStore } from 'zustand';
+import { editAddress } from '../base/address/addresses.ts';
+import { changeQuery, useAddressQuery } from '../base/address/use-address-query.ts';
+import { type Backend, useBackend } from '../base/backend/backend.ts';
+import { useRun } from '../base/backend/run-store.ts';
+import { getCallees } from '../base/document/callee-store.ts';
+import { documentStore, getDocument } from '../base/document/document-store.ts';
+import { toDagDetail } from '../base/document/document.ts';
+import { changeForm, formOf, openForm } from '../base/document/run-form-store.ts';
+import { useOfferedDraft } from '../base/run/form/editor-draft.ts';
+import { argumentFieldsOf, type FieldErrors } from '../base/run/form/invocation-form.ts';
+import { startRun } from '../base/run/form/start-run.ts';
+import { textsOfRun } from '../base/run/form/texts-of-run.ts';
+import { useOfferedCommands } from '../base/ui/commands.ts';
+import { loadEditorDraft } from './load-saving.ts';
+import { NO_FUNCTIONS, useInput } from '../base/run/form/use-input.ts';
+
+const NO_ERRORS: FieldErrors = new Map();
+
+async function prepareDraft(backend: Backend) {
+  const brought = await (await loadEditorDraft()).draftForRun(backend);
+  if (brought === undefined) return undefined;
+  const { name } = documentStore.getState();
+  const functions = getCallees(backend) ?? NO_FUNCTIONS;
+  return {
+    ...brought,
+    name,
+    fields: argumentFieldsOf(toDagDetail(getDocument(), name, 0), functions),
+  };
+}
+
+/** Why the last run did not start. An `unreachable` problem is cleared on reconnection. */
+function useRefusal() {
+  const backend = useBackend();
+  const [problem, setProblem] = useState<Problem | undefined>();
+  const isLive = useStore(backend.connection, ({ status }) => status === 'live');
+  const [wasLive, setWasLive] = useState(isLive);
+  if (isLive !== wasLive) {
+    setWasLive(isLive);
+    if (isLive && problem?.type === 'unreachable') setProblem(undefined);
+  }
+  return [problem, setProblem] as const;
+}
+
+export function useRunForm() {
+  const backend = useBackend();
+  const input = useInput();
+  const { dag, form, fields, mocked } = input;
+  const { name } = dag;
+  const [, navigate] = useLocation();
+  const { from } = useAddressQuery();
+  const [errors, setErrors] = useState(NO_ERRORS);
+  const [problem, setProblem] = useRefusal();
+  const [isStarting, setIsStarting] = useState(false);
+  const session = useRun((run) => (run.dag === name ? run.outcome?.session : undefined));
+  const prepare = () => prepareDraft(backend);
+  useOfferedDraft(name, prepare);
+  useEffect(() => {
+    openForm(name);
+  }, [name]);
+
+  // Fill an empty form with the arguments of the shown run.
+  const nodes = useRun((shown) => (shown.dag === name ? shown.nodes : undefined));
+  useEffect(() => {
+    if (formOf(name).texts.size > 0 || nodes === undefined) return;
+    const texts = textsOfRun(fields, nodes);
+    if (texts.size > 0) changeForm(name, { texts });
+  }, [name, fields, nodes]);
+
+  const start = async () => {
+    if (isStarting || dag.nodes.length === 0) return;
+    setIsStarting(true);
+    setProblem(undefined);
+    setErrors(NO_ERRORS);
+    const begun = await startRun(backend, {
+      session: form.continuesSession ? session : undefined,
+      mocked,
+      prepare,
+    });
+    setIsStarting(false);
+    if (begun.status === 'started') navigate(editAddress(begun.dag, begun.invocation, { from }));
+    else changeQuery({ open: begun.status === 'incomplete' ? 'input' : undefined });
+    if (begun.status === 'refused') setProblem(begun.problem);
+    if (begun.status === 'incomplete') setErrors(begun.errors);
+  };
+  const run = () => void start();
+  const onShortcut = useEffectEvent((event: KeyboardEvent) => {
+    event.preventDefault();
+    event.stopPropagation();
+    run();
+  });
+  useOfferedCommands({ run });
+  // In the capture phase: the code editor has a meaning of its own for this key.
+  useEffect(
+    () =>
+      tinykeys(
+        window,
+        { '$mod+Enter': (event) => onShortcut(event) },
+        { capture: true, ignore: () => false },
+      ),
+    [],
+  );
+  return { ...input, session, errors, setErrors, problem, setProblem, isStarting, run };
+}

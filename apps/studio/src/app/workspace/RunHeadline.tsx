@@ -1,0 +1,184 @@
+/** The headline of the run on the canvas. A failure, a stale read or a conflict takes it. */
+import { isCurrent } from '@stormglass/client';
+import type { Problem } from '@stormglass/contract';
+import { X } from 'lucide-react';
+import { Link } from 'wouter';
+import { useStore } from 'zustand';
+import { listedRunAddress, type ListedRun } from '../../base/address/addresses.ts';
+import { changeQuery } from '../../base/address/use-address-query.ts';
+import { useBackend } from '../../base/backend/backend.ts';
+import { versionsBehind } from '../../base/backend/past-run.ts';
+import { leadingConflictOf, useRunConflicts } from '../../base/backend/run-conflicts.ts';
+import {
+  isOpen,
+  type RunState,
+  runStoreOf,
+  shownDurationUs,
+  shownStatus,
+  useRun,
+} from '../../base/backend/run-store.ts';
+import { useRunningDuration } from '../../base/backend/use-running-duration.ts';
+import { selectNode } from '../../base/document/selection-store.ts';
+import { openWorkbench } from '../../base/document/workbench-store.ts';
+import { ConflictCaption } from '../../base/run/marks/ConflictCaption.tsx';
+import { Mark } from '../../base/run/marks/Mark.tsx';
+import { StateMark } from '../../base/run/marks/StateMark.tsx';
+import { CancelButton } from '../../base/run/result/CancelButton.tsx';
+import { flowSummaryOf } from '../../base/text/flow-texts.ts';
+import { durationText } from '../../base/text/format-amount.ts';
+import { runFailureOf } from '../../base/text/run-failure.ts';
+import { runHeadlineOf } from '../../base/text/run-headline.ts';
+import { behindText, shortId } from '../../base/text/run-texts.ts';
+import { Button, IconButton } from '../../base/ui/Button.tsx';
+import { useOutdatedRun } from './use-outdated-run.ts';
+import styles from './RunHeadline.module.css';
+
+/** More reads than this have only their count. */
+const MARKS_MAX = 12;
+
+function provenanceOf(run: RunState, isLive: boolean) {
+  const status = shownStatus(run);
+  if (isOpen(status)) return isLive ? 'LIVE' : 'LAST KNOWN STATE';
+  if (status === undefined) return run.problem?.status === 404 ? 'NOT FOUND' : 'LOADING';
+  return 'RECORDED';
+}
+
+function problemWords(problem: Problem, isRetained: boolean): string {
+  if (problem.type !== 'invocation-not-found' || !isRetained) return problem.detail;
+  return 'The server started anew and no longer knows this run; this page kept it.';
+}
+
+/** The facts that the sentence leaves out. Most runs have only their duration. */
+function Notes({ run, isLive }: { readonly run: RunState; readonly isLive: boolean }) {
+  const { summary, outcome, problem, nodes, records } = run;
+  const { ran, handled } = flowSummaryOf(nodes);
+  const durationUs = shownDurationUs(run);
+  const runningUs = useRunningDuration(
+    shownStatus(run) === 'running' ? summary?.startedAt : undefined,
+  );
+  const notes = [
+    !isLive && isOpen(shownStatus(run)) && 'last known state',
+    outcome?.isDryRun === true && 'dry run, wrote nothing',
+    ran,
+    handled,
+    summary !== undefined && summary.attempt > 1 && `attempt ${summary.attempt}`,
+    durationUs === undefined
+      ? runningUs !== undefined && `for ${durationText(runningUs)}`
+      : durationText(durationUs),
+    problem && problemWords(problem, records.length > 0),
+  ];
+  return <span>{notes.filter((note) => typeof note === 'string').join(' · ')}</span>;
+}
+
+function Sentence({ run }: { readonly run: RunState }) {
+  const hasConflict = useRunConflicts(
+    ({ conflicts }) => leadingConflictOf(conflicts) !== undefined,
+  );
+  const status = shownStatus(run);
+  if (status === undefined) return run.problem === undefined && <strong>Opening the run…</strong>;
+  if (status === 'succeeded' && hasConflict) return <ConflictCaption />;
+  const reads = [...run.nodes.values()].flatMap((node) => node.reads);
+  const failure = runFailureOf(run.summary, run.outcome, run.nodes);
+  const text = runHeadlineOf({
+    status,
+    failure,
+    waitsAt: run.summary?.waitsAt ?? [],
+    reads: reads.length,
+    hits: reads.filter(({ outcome }) => outcome === 'hit').length,
+  });
+  return (
+    <span className={styles['sentence']}>
+      <StateMark status={status} size={16} />
+      <strong title={text}>{text}</strong>
+      {failure === undefined && reads.length > 0 && reads.length <= MARKS_MAX && (
+        <span className={styles['marks']}>
+          {reads
+            .toSorted((a, b) => a.outcome.localeCompare(b.outcome))
+            .map(({ seq, outcome }) => (
+              <Mark key={seq} kind={outcome} />
+            ))}
+        </span>
+      )}
+    </span>
+  );
+}
+
+function Links({ run }: { readonly run: ListedRun }) {
+  const backend = useBackend();
+  return (
+    <>
+      <Link href={listedRunAddress(run)}>Open the run</Link>
+      <Link href={listedRunAddress(run, { t: 'live' })}>Step</Link>
+      <IconButton
+        label="Stop showing this run"
+        data-testid="close-run"
+        onPress={() => {
+          runStoreOf(backend).setFollow(false);
+          changeQuery({ run: undefined });
+        }}
+      >
+        <X size={14} aria-hidden />
+      </IconButton>
+    </>
+  );
+}
+
+/** @param otherRun the run of the address, if it ran another graph or other code than the canvas has */
+export function RunHeadline({ otherRun }: { readonly otherRun: ListedRun | undefined }) {
+  const run = useRun((state) => state);
+  const isLive = useStore(useBackend().connection, isCurrent);
+  const outdated = useOutdatedRun();
+  const { dag, invocation } = run;
+  if (otherRun !== undefined) {
+    return (
+      <div className={styles['headline']} role="status" data-testid="provenance" data-kind="OTHER">
+        <p className={styles['words']}>
+          Run {shortId(otherRun.invocation)} ran another version, so it is not drawn here.
+        </p>
+        <span className={styles['links']}>
+          <Links run={otherRun} />
+        </span>
+      </div>
+    );
+  }
+  if (invocation === undefined) return null;
+  const status = shownStatus(run);
+  const failed = runFailureOf(run.summary, run.outcome, run.nodes);
+  const culprit = failed?.function === undefined ? undefined : failed.node;
+  const behind = outdated === undefined ? 0 : versionsBehind(outdated);
+  return (
+    <div
+      className={styles['headline']}
+      role="status"
+      aria-live="off"
+      data-testid="provenance"
+      data-kind={provenanceOf(run, isLive)}
+      data-status={status}
+      data-run={invocation}
+    >
+      <div className={styles['words']}>
+        <Sentence run={run} /> <Notes run={run} isLive={isLive} />
+        {behind > 0 && (
+          <Link href={listedRunAddress({ dag, invocation }, { changes: 1 })}>
+            {behindText(behind)}
+          </Link>
+        )}
+      </div>
+      <span className={styles['links']}>
+        {isOpen(status) && <CancelButton key={invocation} invocation={invocation} />}
+        {culprit !== undefined && (
+          <Button
+            size="small"
+            onPress={() => {
+              selectNode(culprit);
+              openWorkbench('focus');
+            }}
+          >
+            Open the code
+          </Button>
+        )}
+        <Links run={{ dag, invocation }} />
+      </span>
+    </div>
+  );
+}

@@ -1,0 +1,42 @@
+/** The inspector is open while it has something to show: a selected node, or the triggers. */
+import { type MouseEvent, useEffect, useEffectEvent } from 'react';
+import { isViewFitted, useReveal } from '../../author/canvas/viewport.ts';
+import { selectionStore } from '../../base/document/selection-store.ts';
+import type { useSidePanel } from './use-side-panel.ts';
+
+/** @param layout changes whenever the panels return to their first widths */
+export function useInspector(
+  inspector: ReturnType<typeof useSidePanel>,
+  isWanted: boolean,
+  layout: unknown,
+): void {
+  const reveal = useReveal();
+  const follow = useEffectEvent(() => (isWanted ? inspector.unfold() : inspector.fold()));
+  useEffect(() => follow(), [isWanted, layout]);
+  // A fitted view makes room by itself. In any other, the panel may have covered the node.
+  useEffect(() => {
+    const { selectedNode } = selectionStore.getState();
+    const isDragged = document.querySelector('.react-flow__node.dragging') !== null;
+    if (inspector.isOpen && selectedNode !== undefined && !isViewFitted() && !isDragged)
+      reveal(selectedNode);
+  }, [inspector.isOpen, reveal]);
+}
+
+const DOUBLE_CLICK_MS = 500;
+
+/**
+ * A click on a node opens the inspector, which moves the node from under the pointer. A small cover takes
+ * the second click of a double click, and passes it on to where the first one went.
+ */
+export function awaitDoubleClick({ target, detail, clientX, clientY }: MouseEvent): void {
+  if (detail !== 1 || !(target instanceof Element) || !target.closest('.react-flow__node')) return;
+  const cover = document.createElement('div');
+  cover.style.cssText = `position:fixed;z-index:99;left:${clientX - 4}px;top:${clientY - 4}px;padding:4px`;
+  cover.addEventListener('mousedown', (event) => event.preventDefault());
+  cover.addEventListener('dblclick', (event) => {
+    cover.remove();
+    target.dispatchEvent(new globalThis.MouseEvent('dblclick', event));
+  });
+  document.body.append(cover);
+  setTimeout(() => cover.remove(), DOUBLE_CLICK_MS);
+}

@@ -1,0 +1,29 @@
+/** The sentence about a run that stands over the editor's canvas. Pure. */
+import type { InvocationStatus } from '@stormglass/contract';
+import { countText } from './format-amount.ts';
+import { namesText } from './phrases.ts';
+import { failureHeadline, type RunFailure } from './run-failure.ts';
+
+interface HeadlineFacts {
+  readonly status: InvocationStatus['status'];
+  readonly failure: RunFailure | undefined;
+  readonly waitsAt: readonly string[];
+  readonly reads: number;
+  readonly hits: number;
+}
+
+const STATES = {
+  running: 'Running',
+  suspended: 'Waiting',
+  succeeded: 'Done',
+  failed: 'Failed',
+  cancelled: 'Cancelled',
+} as const;
+
+export function runHeadlineOf({ status, failure, waitsAt, reads, hits }: HeadlineFacts): string {
+  if (failure !== undefined)
+    return `${failure.node ?? 'The run'} failed: ${failure.thrown === undefined ? failure.detail : failureHeadline(failure)}`;
+  if (status === 'suspended' && waitsAt.length > 0) return `Waiting at ${namesText(waitsAt)}.`;
+  const cache = ` ${hits.toLocaleString('en')} of ${countText(reads, 'read')} hit a cache.`;
+  return `${STATES[status]}.${reads === 0 ? '' : cache}`;
+}
