@@ -24,7 +24,7 @@ const commonModules = [
   /\/(?:request-layout|node-geometry|interaction-store|load-code-editor)\.ts$/u,
   /\/(?:addresses|use-address-query|use-presenting|use-page-title|lesson-origin)\.ts$/u,
   /\/(?:run-failure|run-texts|status-words)\.ts$/u,
-  /\/(?:Dialog|Mark|StateMark|SubjectTabs|SendTraffic|TopBar)\.tsx$/u,
+  /\/(?:Dialog|Mark|StateMark|SubjectScreen|SubjectTabs|SendTraffic|TopBar)\.tsx$/u,
   /\/Message\.module\.css$/u,
   /\/icons\/(?:chevron-down|minus|play|plus|trash|undo-2|x)\.m?js$/u,
 ];
@@ -32,7 +32,7 @@ const commonModules = [
 /** The modules that every screen with a canvas needs. Left to itself, the bundler splits them in two. */
 const canvasModules = [
   /\/@xyflow\/react\/dist\/style\.css$/u,
-  /\/(?:CancelButton|Canvas|workspace\/Dock|ProblemNote)\.tsx$/u,
+  /\/(?:Canvas|ProblemNote)\.tsx$/u,
   /\/(?:past-run|use-renamed-selection)\.ts$/u,
 ];
 
@@ -42,20 +42,19 @@ const canvasModules = [
  */
 const controlModules = [
   /\/base\/ui\/(?:ActionDialog|CopyButton|DialogWindow|Field|LongList|Menu|Select)\.tsx$/u,
-  /\/(?:FilterField|DagLevel|LevelPicker|RunOptions|Version|VersionColumns)\.tsx$/u,
+  /\/(?:FilterField|DagLevel|LevelPicker|Version|VersionColumns)\.tsx$/u,
   /\/base\/\w+\/(?:SideBySide|TextDiff|WireLabel)\.tsx$/u,
-  /\/(?:queries|time-text|version-text|use-live|cluster-store|executor-words|written-text)\.ts$/u,
-  /\/client\/src\/routes\/(?:cluster|keys)\.ts$/u,
-  /\/icons\/(?:skull|sliders-horizontal)\.m?js$/u,
+  /\/(?:queries|time-text|version-text|use-live|written-text)\.ts$/u,
+  /\/client\/src\/routes\/keys\.ts$/u,
 ];
 
 /** The views of a run, in the editor, in Step and in a past run. */
 const runModules = [
-  /\/(?:NodeRunBody|CanvasLayers|ConflictCaption|EdgeVersions|EventsPanel|RunOverview|WorkerCard)\.tsx$/u,
+  /\/(?:NodeRunBody|CanvasLayers|CancelButton|ConflictCaption|EdgeVersions)\.tsx$/u,
 ];
 
 const panelModules = [
-  /\/(?:ArgumentFields|BehindLink|CanvasTools|ClusterStrip|Library|RenameField|RunPanel|Saving)\.tsx$/u,
+  /\/(?:CanvasTools|InputCard|Library|RenameField|RunHeadline|Saving)\.tsx$/u,
   /\/flow-problems\.ts$/u,
 ];
 

@@ -59,7 +59,8 @@ export function InputCard() {
           onClick={() => changeQuery({ open: 'input' })}
         >
           <span>
-            <b>Input</b> {rows.length > ROWS_MAX && `+${rows.length - ROWS_MAX}`}
+            <b>Input</b>{' '}
+            {rows.length > ROWS_MAX && form.saved.size === 0 && `${rows.length - ROWS_MAX} more`}
           </span>
           {rows.slice(0, ROWS_MAX).map(({ name, value }) => (
             <span key={name} className={styles['row']} title={`${name}: ${value ?? 'missing'}`}>
