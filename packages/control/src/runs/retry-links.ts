@@ -15,7 +15,7 @@ const PREFIX = RECORDS.retried.prefix;
 export const retryIdOf = (failed: InvocationId): InvocationId => noteIdOf(`retry of ${failed}`);
 
 export class RetryLinks {
-  /** Of the retried runs. */
+  /** The retried runs. */
   readonly ids: StoredIds;
 
   constructor(cluster: ControlCluster) {
