@@ -104,7 +104,7 @@ async function addNodes(studio: StudioDriver, nameOf: Names) {
     await studio.press('n');
     await studio.type(nameOf(node));
     await expect(studio.page.getByRole('option', { selected: true })).not.toContainText(
-      'new function',
+      'New function',
     );
     await keep(studio, nameOf(node));
     await studio.press('F2');
@@ -125,8 +125,8 @@ async function drawCharge(studio: StudioDriver) {
   await studio.type('EUR');
   await keep(studio, 'charge');
   await studio.press('r');
-  await expect(page.getByLabel('Retries')).toBeFocused();
-  for (const text of ['3', '5000', '200', "error.name == 'Busy'"]) {
+  await expect(page.getByLabel('Tries', { exact: true })).toBeFocused();
+  for (const text of ['4', '5000', '200', "error.name == 'Busy'"]) {
     await studio.type(text);
     await studio.press('Tab');
   }

@@ -34,7 +34,7 @@ async function writeFunctions(studio: StudioDriver, onPicture: OnPicture): Promi
   await expect(page.getByTestId('start-empty')).toHaveText(label('New DAG'));
   await studio.startEmpty();
   await studio.renameDag(typed('welcome'));
-  await expect(page.getByTestId('new-function')).toHaveText(label('New'));
+  await expect(page.getByTestId('new-function')).toHaveText(label('New function'));
   for (const name of [typed('count'), typed('greet')]) {
     await studio.newFunction(name);
     await studio.typeSource(nextBlock());
@@ -53,8 +53,7 @@ async function writeFunctions(studio: StudioDriver, onPicture: OnPicture): Promi
 
 async function connect(studio: StudioDriver, onPicture: OnPicture): Promise<void> {
   const { typed } = read('Connect them');
-  await studio.dragToCanvas('count', 0, 0);
-  await studio.dragToCanvas('greet', 1, 0);
+  await studio.page.locator('.react-flow__pane').click({ position: { x: 8, y: 8 } });
   await studio.link('count', 'greet', typed('visits'));
   await studio.setArgument('count', 'page', typed('home'));
   await studio.setArgument('greet', 'name', typed('Ada'));

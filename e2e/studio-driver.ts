@@ -135,19 +135,33 @@ export class StudioDriver {
     await expect(this.page.getByTestId('dag-name')).toHaveText(name);
   }
 
-  /** Unfolds the examples' functions if the function is among them. */
-  async #libraryItem(name: string): Promise<Locator> {
+  /** Unfolds the library's list if the function is not among its first rows. */
+  async libraryItem(name: string): Promise<Locator> {
     const item = this.page.getByTestId(`library-item-${name}`);
-    await item.waitFor({ state: 'attached' });
-    const fold = this.page.locator('details:not([open])').filter({ has: item });
-    if ((await fold.count()) > 0) await fold.getByTestId('example-functions').click();
+    const more = this.page
+      .getByTestId('more-functions')
+      .and(this.page.locator('[aria-expanded="false"]'));
+    await item.or(more).first().waitFor();
+    if ((await item.count()) === 0) await more.click();
     return item;
+  }
+
+  /** Drags a block of the library onto a node, without releasing the button. */
+  async holdBlock(block: string, node: string): Promise<void> {
+    const to = await center(this.page.getByTestId(`node-${node}`));
+    await this.page
+      .getByRole('navigation', { name: 'Library' })
+      .getByRole('button', { name: new RegExp(`^${block}`, 'u') })
+      .hover();
+    await this.page.mouse.down();
+    await this.page.mouse.move(to.x, to.y, { steps: DRAG_STEPS });
+    await expect(this.page.getByTestId('drop-hint')).toContainText(node);
   }
 
   /** Drags a function from the library to a cell of an imagined grid on the canvas. */
   async dragToCanvas(name: string, column: number, row: number): Promise<void> {
     const { page } = this;
-    const item = await this.#libraryItem(name);
+    const item = await this.libraryItem(name);
     await item.scrollIntoViewIfNeeded();
     const canvas = await page.getByTestId('canvas').boundingBox();
     if (canvas === null) throw new Error('There is no canvas.');
@@ -272,16 +286,16 @@ export class StudioDriver {
 
   // Writing functions
 
+  /** Makes a function, which stays a draft. It gets a node, and its code has the focus. */
   async newFunction(name: string): Promise<void> {
     await this.page.getByTestId('new-function').click();
     await this.page.getByTestId('new-function-name').fill(name);
     await this.page.getByTestId('create-function').click();
-    await this.page.getByTestId(`library-item-${name}`).waitFor();
-    await expect(this.#code()).toBeVisible();
+    await expect(this.page.getByRole('textbox', { name: `Source of ${name}` })).toBeFocused();
   }
 
   async openFunction(name: string): Promise<void> {
-    await (await this.#libraryItem(name)).click();
+    await (await this.libraryItem(name)).click();
     await expect(this.#code()).toBeVisible();
   }
 

@@ -117,7 +117,7 @@ test('nodes are linked, selected, copied and found', async ({ api, page, studio,
     await studio.moveNode('loose', 0, -240);
     await expectInserted('loose');
 
-    await page.getByTestId(`library-item-${pass}`).hover();
+    await (await studio.libraryItem(pass)).hover();
     await page.mouse.down();
     const middle = await middleOf(only);
     await page.mouse.move(middle.x, middle.y, { steps: 10 });

@@ -103,12 +103,15 @@ test('what is saved or deleted elsewhere is never lost unseen', async ({
   await test.step('a function saved or created at the last moment is not replaced', async () => {
     const saved = await openSaved();
     const created = unique('fresh');
-    for (const name of [created, saved.one])
-      await beforeNextPut(page, name, () => api.putFunction(name, returning('theirs')));
     await studio.press('n');
     await page.getByTestId('quick-add').fill(created);
     await studio.press('Enter');
-    await expect(page.getByRole('alert')).toHaveText(`There is already a ${created}.`);
+    await studio.typeSource(returning('mine'));
+    await beforeNextPut(page, created, () => api.putFunction(created, returning('theirs')));
+    await studio.saveFunction();
+    await studio.expectSideBySide('theirs', 'mine');
+    await studio.answer('Take the server’s');
+    await beforeNextPut(page, saved.one, () => api.putFunction(saved.one, returning('theirs')));
     await studio.openFunction(saved.one);
     await studio.typeSource(returning('mine'));
     await studio.saveFunction();
@@ -137,7 +140,8 @@ test('what is saved or deleted elsewhere is never lost unseen', async ({
 
     await studio.startEmpty();
     await studio.openFunction(saved.pair);
-    await page.getByRole('button', { name: `Delete ${saved.pair}`, exact: true }).click();
+    await page.getByTestId('function-menu').click();
+    await page.getByRole('menuitem', { name: 'Delete the function…' }).click();
     await api.putFunction(saved.pair, returning('new'));
     await studio.answer('Delete function');
     await studio.expectSideBySide('new', PAIR_SOURCE);

@@ -26,7 +26,6 @@ test('a syntax error is shown at its line and column until it is mended', async 
   await studio.expectNoSourceProblem();
   await studio.saveFunction();
   await studio.expectFunctionSaved();
-  await studio.dragToCanvas(name, 0, 0);
   await studio.setArgument(name, 'x', '14');
   await studio.run();
   await studio.expectResult(42);

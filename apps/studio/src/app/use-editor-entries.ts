@@ -10,7 +10,7 @@ import { showNote } from '../author/canvas/interaction-store.ts';
 import { usePlaceInView, useReveal } from '../author/canvas/viewport.ts';
 import { getDocument, setLevel } from '../base/document/document-store.ts';
 import { selectNode } from '../base/document/selection-store.ts';
-import { functionStoreOf } from '../base/document/function-store.ts';
+import { draftedFunctions, functionStoreOf } from '../base/document/function-store.ts';
 import { levels } from '../base/text/levels.ts';
 import type { ScreenEntries } from '../base/page/palette/palette-entries.ts';
 import { discardDraft } from './load-saving.ts';
@@ -36,7 +36,7 @@ export function useEditorEntries(dag: DagName): ScreenEntries {
         reveal(id);
       },
     })),
-    ...[...(functionStoreOf(backend).getState().functions?.keys() ?? [])].map((name) => ({
+    ...[...(draftedFunctions(functionStoreOf(backend).getState())?.keys() ?? [])].map((name) => ({
       kind: 'function' as const,
       title: `Add ${name}`,
       run: () => {

@@ -18,7 +18,11 @@ import { useBackend } from '../../base/backend/backend.ts';
 import { useRequest } from '../../base/backend/queries.ts';
 import { useMayChange } from '../../base/backend/use-rights.ts';
 import { followFunctionRename } from '../../base/document/follow-function-rename.ts';
-import { loadFunctionList, useFunctions } from '../../base/document/function-store.ts';
+import {
+  loadFunctionList,
+  unpublishedOf,
+  useFunctions,
+} from '../../base/document/function-store.ts';
 import { Page } from '../../base/page/Page.tsx';
 import { RetryNotice } from '../../base/page/RetryNotice.tsx';
 import { SubjectTabs, ToLab } from '../../base/page/SubjectTabs.tsx';
@@ -77,6 +81,20 @@ function DeleteButton({ published }: { readonly published: FunctionDetail }) {
 }
 
 export function FunctionScreen({ name }: { readonly name: string }) {
+  const isNew = useFunctions((state) => unpublishedOf(state, name) !== undefined);
+  if (!isNew) return <PublishedFunction name={name} />;
+  return (
+    <Page title={name} section="Functions" subject={name}>
+      <div className={styles['code']}>
+        <Region>
+          <EditedCode name={name} />
+        </Region>
+      </div>
+    </Page>
+  );
+}
+
+function PublishedFunction({ name }: { readonly name: string }) {
   const mayChange = useMayChange();
   const { value: published, problem } = usePublished(name);
   const subject = { kind: 'function', name } as const;

@@ -1,4 +1,7 @@
 /** All functions of the space, with their users and their health. */
+import { Link } from 'wouter';
+import { functionAddress } from '../../base/address/addresses.ts';
+import { useFunctions } from '../../base/document/function-store.ts';
 import { useAddressQuery } from '../../base/address/use-address-query.ts';
 import { useMayChange } from '../../base/backend/use-rights.ts';
 import { FilterField } from '../../base/page/FilterField.tsx';
@@ -19,6 +22,9 @@ export function FunctionsScreen() {
   const found = definitions.functions?.filter(({ name }) =>
     name.toLowerCase().includes(find.toLowerCase()),
   );
+  const unpublished = [...useFunctions(({ drafts }) => drafts).values()]
+    .flatMap((draft) => draft.unpublished?.name ?? [])
+    .filter((name) => definitions.functions?.every((one) => one.name !== name));
   return (
     <Page title="Functions" section="Functions">
       <RetryNotice problem={definitions.problem} />
@@ -39,6 +45,12 @@ export function FunctionsScreen() {
             </>
           }
         >
+          {unpublished.map((name) => (
+            <PanelNote key={name}>
+              <Link href={functionAddress(name)}>{name}</Link> is a draft in this browser, and not
+              published yet.
+            </PanelNote>
+          ))}
           {found.length > 0 ? (
             <FunctionTable functions={found} definitions={definitions} health={health} />
           ) : (

@@ -4,19 +4,13 @@
 import type { DagName } from '@stormglass/core';
 import { lazy, useEffect, useEffectEvent, useLayoutEffect, useSyncExternalStore } from 'react';
 import { Group, Panel, Separator, useDefaultLayout } from 'react-resizable-panels';
-import { useBackend } from '../../base/backend/backend.ts';
 import { Canvas } from '../../author/canvas/Canvas.tsx';
 import { NodePopovers } from './NodePopovers.tsx';
-import { addNodeOf } from '../../author/canvas/gestures.ts';
 import { showNote } from '../../author/canvas/interaction-store.ts';
-import { keepRoomForInput, usePlaceInView, useReveal } from '../../author/canvas/viewport.ts';
+import { keepRoomForInput } from '../../author/canvas/viewport.ts';
 import type { ListedRun } from '../../base/address/addresses.ts';
 import { getDocument, useDocument } from '../../base/document/document-store.ts';
-import {
-  clearSelection,
-  selectFunction,
-  useSelectedNode,
-} from '../../base/document/selection-store.ts';
+import { clearSelection, useSelectedNode } from '../../base/document/selection-store.ts';
 import { closeWorkbench } from '../../base/document/workbench-store.ts';
 import { deferredModule } from '../../base/ui/deferred-module.ts';
 import { useInput } from '../../base/run/form/use-input.ts';
@@ -89,19 +83,12 @@ interface WorkspaceProps {
 }
 
 export function Workspace({ dag, otherRun }: WorkspaceProps) {
-  const backend = useBackend();
   const remembered = useDefaultLayout({
     id: 'stormglass.columns',
     storage: browserStorage,
     onlySaveAfterUserInteractions: true,
   });
   useArrivalNote();
-  const { next } = usePlaceInView();
-  const reveal = useReveal();
-  function add(name: string) {
-    const id = addNodeOf(backend, { function: name }, next());
-    requestAnimationFrame(() => reveal(id));
-  }
   const width = columnWidths();
   const library = useLibraryPanel(width.library);
   const inspector = useSidePanel({ isOpenAtStart: false, width: width.inspector });
@@ -143,7 +130,7 @@ export function Workspace({ dag, otherRun }: WorkspaceProps) {
       <Panel id="library-column" minSize={184} maxSize={400} {...library.panel}>
         <div className={styles['side']} hidden={!library.isOpen}>
           <Region>
-            <Library onAdd={add} onOpen={selectFunction} onHide={library.toggle} />
+            <Library onHide={library.toggle} />
           </Region>
         </div>
       </Panel>

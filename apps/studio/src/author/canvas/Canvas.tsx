@@ -31,7 +31,6 @@ import type { FlowEdge, FlowNode } from './flow-model.ts';
 import { CanvasNote } from './interactions/CanvasNote.tsx';
 import { useInteraction } from './interaction-store.ts';
 import { useConnecting } from './interactions/use-connecting.ts';
-import { useLibraryDrop } from './interactions/use-library-drop.ts';
 import { usePaneClick } from './interactions/use-pane-click.ts';
 import { FunctionNode } from './nodes/FunctionNode.tsx';
 import { useCanvasFlow } from './use-canvas-flow.ts';
@@ -71,7 +70,6 @@ export function Canvas({ children }: { readonly children?: ReactNode }) {
   const [instance, setInstance] = useState<ReactFlowInstance<FlowNode, FlowEdge>>();
   const flow = useCanvasFlow();
   const connecting = useConnecting(region);
-  const drop = useLibraryDrop();
   const paneClick = usePaneClick();
   const theme = useTheme();
   const announcement = useInteraction((state) => state.announcement);
@@ -97,7 +95,6 @@ export function Canvas({ children }: { readonly children?: ReactNode }) {
       data-canvas
       data-detail={detail.level}
       tabIndex={-1}
-      {...drop}
     >
       {start === undefined ? null : (
         <ReactFlow<FlowNode, FlowEdge>

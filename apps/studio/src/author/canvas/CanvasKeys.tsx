@@ -16,8 +16,8 @@ import {
 } from '../../base/document/selection-store.ts';
 import { openWorkbench } from '../../base/document/workbench-store.ts';
 import { openOptions } from '../../base/document/inspector-tab-store.ts';
-import { outputId, outputsOf, outputText } from '../../base/document/outputs.ts';
-import { editOutput, selectedOutput } from './selected-output.ts';
+import { firstOutputOf, outputId, outputsOf, outputText } from '../../base/document/outputs.ts';
+import { atSelectedOutput, editOutput, selectedOutput } from './selected-output.ts';
 import { leaveSubDag, openSubDag } from './sub-dag-navigation.ts';
 import { keepFitted, useFit, usePlaceInView, useReveal } from './viewport.ts';
 import { disconnectInputs, removeOutput, removeSelected, startNote } from './gestures.ts';
@@ -33,7 +33,6 @@ import {
 import { duplicateSelected, useClipboard } from './interactions/use-clipboard.ts';
 import { startPicking, usePickingKeys } from './interactions/use-picking-keys.ts';
 import { focusNode } from './focus-node.ts';
-import { clearPlace } from './placement.ts';
 import { nudge } from './nudge.ts';
 import { useTidy } from './layout/tidy.ts';
 import { walk, type WalkDirection } from './walk.ts';
@@ -51,7 +50,12 @@ function focusedNode(region: HTMLElement | null): NodeId | undefined {
 function startConnecting(backend: Backend): void {
   const { selectedNode } = selectionStore.getState();
   if (selectedNode === undefined) showNote('Select the function whose result you want to connect.');
-  else startPicking(backend, selectedNode, selectedOutput() ?? {});
+  else
+    startPicking(
+      backend,
+      selectedNode,
+      selectedOutput() ?? firstOutputOf(getDocument(), selectedNode),
+    );
 }
 
 /** Runs an action on the selected node, or says that it needs one. */
@@ -68,15 +72,6 @@ function walkOutputs(node: NodeId): void {
   selectOutput(node, next && outputId(next));
   if (outputs.length === 1) showNote(`${node} has only its result. Press + to add an output.`);
   else announce(`Output ${outputText(next ?? {})} of ${node}.`);
-}
-
-/** A node that is added while an output is selected goes beside that, connected. */
-function atSelectedOutput() {
-  const { selectedNode: node = '' } = selectionStore.getState();
-  const [output, place] = [selectedOutput(), getDocument().places.get(node)];
-  if (output === undefined || place === undefined) return undefined;
-  const link = { kind: 'result', node, ...output } as const;
-  return { link, place: clearPlace(getDocument(), place) };
 }
 
 function removeSelection(): void {

@@ -3,6 +3,8 @@ import { lazy, type RefObject } from 'react';
 import { CanvasKeys } from './CanvasKeys.tsx';
 import { useInteraction } from './interaction-store.ts';
 import { ConnectionHint } from './interactions/ConnectionHint.tsx';
+import { LibraryDrop } from './interactions/LibraryDrop.tsx';
+import { ListOffer } from './interactions/ListOffer.tsx';
 import { PasteTarget } from './interactions/PasteTarget.tsx';
 import { PickTargetHint } from './interactions/PickTargetHint.tsx';
 import { QuickAdd } from './interactions/QuickAdd.tsx';
@@ -30,6 +32,7 @@ export function CanvasTools({ region }: ToolsProps) {
       <PickTargetHint />
       <SelectionBar />
       <QuickAdd />
+      <ListOffer />
     </>
   );
 }
@@ -43,6 +46,7 @@ export function CanvasOverlays({ region }: ToolsProps) {
     <>
       <Suspense>{menu && <ContextMenu region={region} menu={menu} />}</Suspense>
       <PasteTarget region={region} />
+      <LibraryDrop region={region} />
     </>
   );
 }

@@ -13,10 +13,11 @@ export function EmptyCanvas() {
   if (isAdding) return null;
   return (
     <div className={styles['empty']}>
-      <p className={styles['title']}>Add your first function</p>
+      <p className={styles['title']}>Begin with a function</p>
       <p className={styles['text']}>
-        Drag one from the library, or double click anywhere, or press <kbd>N</kbd> and type a name.
-        Then draw a line from a result to a parameter.
+        Choose <strong>New function</strong> in the library, or drag a function here. Draw a line
+        from a result to a parameter. Then drop <strong>If</strong>, <strong>For each</strong> or{' '}
+        <strong>On error</strong> on a node.
       </p>
       <Button
         variant="primary"
@@ -24,7 +25,7 @@ export function EmptyCanvas() {
         onPress={() => interact({ kind: 'adding', ...middle(), link: undefined })}
       >
         <Plus size={16} aria-hidden />
-        Add a function
+        Add a node
       </Button>
     </div>
   );

@@ -155,7 +155,7 @@ function buildNode(model: GraphNode<DagNode>, input: FlowInput, survey: Survey):
   const face = nodeFaceOf(
     model,
     callee,
-    outputsAmong(input.document.outputs?.get(node.id), outgoing),
+    outputsAmong(node, input.document.outputs?.get(node.id), outgoing),
   );
   const data: FunctionNodeData = {
     ...face,

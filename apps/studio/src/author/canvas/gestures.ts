@@ -1,40 +1,56 @@
 /**
  * The edits that canvas gestures make to the document, each with its undo label.
  */
-import {
-  calleeOf,
-  type DagEdge,
-  freeNoteId,
-  type NodeId,
-  type NodePlace,
-  NOTES_MAX,
-} from '@stormglass/core';
+import { type DagEdge, freeNoteId, type NodeId, type NodePlace, NOTES_MAX } from '@stormglass/core';
 import type { Backend } from '../../base/backend/backend.ts';
-import type { Command } from '../../base/document/command.ts';
+import { applyGesture, type Command } from '../../base/document/command.ts';
 import { getCallees } from '../../base/document/callee-store.ts';
 import { calleeKey, type CalleeName } from '../../base/document/callees.ts';
 import { getDocument, performGesture } from '../../base/document/document-store.ts';
-import { edgeKey, type EdgeKey } from '../../base/document/document.ts';
-import { type Output, outputId, outputText } from '../../base/document/outputs.ts';
+import { type DagDocument, edgeKey, type EdgeKey } from '../../base/document/document.ts';
+import {
+  firstOutputOf,
+  isAnswer,
+  type Output,
+  outputId,
+  outputText,
+} from '../../base/document/outputs.ts';
 import { clearSelection, selectNode, selectOutput } from '../../base/document/selection-store.ts';
-import { unusedNodeId } from '../../base/document/unused-node-id.ts';
 import { insertionInto } from './insertion.ts';
 import { announce, interact, type LinkEnd, showNote } from './interaction-store.ts';
 import { linkEdge } from './link-edge.ts';
+import { newNode } from './new-node.ts';
 import { freeShift, onGrid } from './placement.ts';
 
-/** Connects an edge that no other one rivals. If its node only comes after, it is required. */
-const connectFirst = (edge: DagEdge): Command => ({
+/** The node must not run without such an edge, unless it has an alternative. */
+const isGate = (document: DagDocument, edge: DagEdge): boolean =>
+  edge.parameter === undefined ||
+  (edge.when !== 'else' && isAnswer(document, { ...edge, node: edge.from }));
+
+/** Connects an edge that no other one rivals. */
+const connectFirst = (document: DagDocument, edge: DagEdge): Command => ({
   type: 'connect',
-  edge: edge.parameter === undefined ? { ...edge, required: true } : edge,
+  edge: isGate(document, edge) ? { ...edge, required: true } : edge,
 });
 
-/** A new node takes the link in its first parameter. If it has none, it comes after. */
-function edgeTo(backend: Backend, link: LinkEnd, id: NodeId, callee: CalleeName): DagEdge {
-  if (link.kind === 'parameter') return linkEdge({ node: id }, link);
-  const [parameter] = getCallees(backend)?.get(calleeKey(callee))?.parameters ?? [];
-  return linkEdge(link, { node: id, parameter });
+/** A new node takes the link in its first parameter. Without one, or behind an answer, it comes after. */
+function edgeTo(
+  document: DagDocument,
+  link: LinkEnd,
+  node: NodeId,
+  first: string | undefined,
+): DagEdge {
+  if (link.kind === 'result')
+    return linkEdge(link, { node, parameter: isAnswer(document, link) ? undefined : first });
+  const source = { node, ...firstOutputOf(document, node) };
+  return linkEdge(source, isAnswer(document, source) ? { ...link, parameter: undefined } : link);
 }
+
+const firstPortOf = (backend: Backend, callee: CalleeName): string | undefined =>
+  getCallees(backend)?.get(calleeKey(callee))?.parameters[0];
+
+const documentAfter = (commands: readonly Command[]) =>
+  applyGesture(getDocument(), { label: '', commands });
 
 /** `place` is where the top left corner should be; the node steps aside when something is there. */
 export function addNodeOf(
@@ -43,18 +59,18 @@ export function addNodeOf(
   place: NodePlace,
   link?: LinkEnd,
 ): NodeId {
-  const id = unusedNodeId(getDocument(), calleeOf({ id: '', ...callee }));
   const wanted = onGrid(place);
-  const edge = link === undefined ? undefined : edgeTo(backend, link, id, callee);
+  const { id, commands } = newNode(
+    getDocument(),
+    callee,
+    freeShift(getDocument(), [wanted])(wanted),
+  );
+  const document = documentAfter(commands);
+  const edge = link && edgeTo(document, link, id, firstPortOf(backend, callee));
   performGesture(
     `Add ${id}`,
-    {
-      type: 'add-node',
-      id,
-      ...callee,
-      place: freeShift(getDocument(), [wanted])(wanted),
-    },
-    ...(edge === undefined ? [] : [connectFirst(edge)]),
+    ...commands,
+    ...(edge === undefined ? [] : [connectFirst(document, edge)]),
   );
   selectNode(id);
   announce(edge === undefined ? `Added ${id}.` : `Added ${id}, connected.`);
@@ -71,13 +87,14 @@ export function insertNode(
   wanted: NodePlace,
   edge: DagEdge,
 ): NodeId {
-  const id = node.id ?? unusedNodeId(getDocument(), calleeOf({ ...node, id: '' }));
-  const [parameter] = getCallees(backend)?.get(calleeKey(node))?.parameters ?? [];
   const place = onGrid(wanted);
+  const { id, commands } =
+    node.id === undefined ? newNode(getDocument(), node, place) : { id: node.id, commands: [] };
+  const parameter = firstPortOf(backend, node);
   performGesture(
     `Insert ${id}`,
-    ...(node.id === undefined ? [{ ...node, type: 'add-node', id, place } as const] : []),
-    ...insertionInto(getDocument(), edge, { id, place, parameter }),
+    ...commands,
+    ...insertionInto(documentAfter(commands), edge, { id, place, parameter }),
   );
   selectNode(id);
   showNote(`Inserted ${id} between ${edge.from} and ${edge.to}.`);
@@ -95,17 +112,27 @@ export function startNote(place: NodePlace): void {
 /** If the rules cannot be loaded the edge says nothing, and publishing warns where that matters. */
 const loadAfterEdge = () => import('./after-edge.ts').catch(() => undefined);
 
-async function connectFurther(edge: DagEdge): Promise<void> {
+async function connectFurther(edge: DagEdge, isRivalled: boolean): Promise<void> {
   const rules = await loadAfterEdge();
-  connectBy(edge, rules?.afterEdgeCommands(getDocument(), edge) ?? [{ type: 'connect', edge }]);
+  const document = getDocument();
+  const commands = isRivalled
+    ? (rules?.afterEdgeCommands(document, edge) ?? [{ type: 'connect', edge }])
+    : [connectFirst(document, edge)];
+  connectBy(edge, [...(rules?.newAlternatives(documentAfter(commands)) ?? []), ...commands]);
 }
 
 export function connectPorts(edge: DagEdge): void {
-  const isAfter = ({ to, parameter }: DagEdge) => to === edge.to && parameter === undefined;
-  if (isAfter(edge) && getDocument().edges.some(isAfter)) void connectFurther(edge);
+  const document = getDocument();
+  const rivals = document.edges.filter(
+    ({ to, parameter }) => to === edge.to && parameter === edge.parameter,
+  );
+  const hasGate = [edge, ...rivals].some((one) => isGate(document, one));
+  const isRivalled = hasGate && rivals.length > 0;
+  if (isRivalled || document.edges.filter(({ required }) => required === true).length > 1)
+    void connectFurther(edge, isRivalled);
   else {
-    if (isAfter(edge)) void loadAfterEdge();
-    connectBy(edge, [connectFirst(edge)]);
+    if (hasGate) void loadAfterEdge();
+    connectBy(edge, [connectFirst(document, edge)]);
   }
 }
 

@@ -1,10 +1,14 @@
-import type { DagEdge } from '@stormglass/core';
+import { type DagEdge, edgeWarningsOf, signaturesOf } from '@stormglass/core';
 import { expect, test } from 'vitest';
-import { applyGesture } from '../../base/document/command.ts';
-import { fromDagBody } from '../../base/document/document.ts';
-import { afterEdgeCommands } from './after-edge.ts';
+import { applyGesture, type Command } from '../../base/document/command.ts';
+import { type DagDocument, fromDagBody, toDagBody } from '../../base/document/document.ts';
+import { outputsOf } from '../../base/document/outputs.ts';
+import { afterEdgeCommands, newAlternatives } from './after-edge.ts';
 import { refusalAtPort, replacedBy } from './connection-rule.ts';
 import { insertionInto } from './insertion.ts';
+import { edgesToNode } from './interactions/link-targets.ts';
+import { bringsList, listCommands } from './lists.ts';
+import { APPROVAL, newNode } from './new-node.ts';
 
 const documentWith = (...edges: DagEdge[]) =>
   fromDagBody({
@@ -67,4 +71,108 @@ test.each([
   const commands = afterEdgeCommands(document, { from: 'b', to: 'c', when: second });
   const { edges } = applyGesture(document, { label: '', commands });
   expect(edges.filter(({ to }) => to === 'c').map((edge) => edge.required)).toEqual(required);
+});
+
+const after = (document: DagDocument, commands: readonly Command[]) =>
+  applyGesture(document, { label: '', commands });
+const connected = (document: DagDocument, ...edges: DagEdge[]) =>
+  after(
+    document,
+    edges.map((edge) => ({ type: 'connect', edge })),
+  );
+const place = { x: 0, y: 800 };
+const ok = { from: 'approve', to: 'c', when: 'result.ok' };
+const large = 'result > 500';
+
+function withApproval(...edges: DagEdge[]): DagDocument {
+  const document = documentWith(...edges);
+  return after(document, newNode(document, APPROVAL, place).commands);
+}
+
+function approved(...edges: DagEdge[]) {
+  const document = withApproval(...edges);
+  const wait = { id: 'approve', place, parameter: 'question' };
+  const result = after(document, insertionInto(document, edges[0]!, wait));
+  expect(
+    edgeWarningsOf(
+      result,
+      signaturesOf(() => undefined),
+    ),
+  ).toEqual([]);
+  return result.edges;
+}
+
+test('a new approval has only ok and else, and its answer fills no port of the node it is dropped on', () => {
+  const document = withApproval();
+  expect(outputsOf(document, 'approve')).toEqual([{ when: 'result.ok' }, { when: 'else' }]);
+  const callees = new Map([['f', { parameters: ['x'], optional: [] }]]);
+  const from = { kind: 'result', node: 'approve', when: 'result.ok' } as const;
+  expect(edgesToNode(document, callees, from, { node: 'c', isOnTitle: false })).toEqual([ok]);
+});
+
+test('an approval on an edge leaves the data its way, and the target needs a Yes', () => {
+  const data = { from: 'a', to: 'c', parameter: 'x' };
+  const question = { from: 'a', to: 'approve', parameter: 'question' };
+  expect(approved(data)).toEqual([data, question, { ...ok, required: true }]);
+  expect(approved({ from: 'a', to: 'c', required: true })).toEqual([
+    question,
+    { ...ok, required: true },
+  ]);
+  expect(approved({ ...data, when: large }, { ...data, when: 'else' }).slice(2)).toEqual([
+    { ...question, when: large },
+    ok,
+    { from: 'a', to: 'c', when: 'else' },
+  ]);
+});
+
+test('else is not taken for a condition that has no edge', () => {
+  const refused = connected(withApproval(), { from: 'approve', to: 'b', when: 'else' });
+  const conditions = (document: DagDocument) => toDagBody(document).edges?.map(({ when }) => when);
+  expect(conditions(refused)).toEqual(['!(result.ok)']);
+  expect(conditions(connected(refused, ok))).toEqual(['else', 'result.ok']);
+});
+
+test('required edges become alternatives once they exclude each other, but two approvals never do', () => {
+  const small = { from: 'a', to: 'c', when: 'else', required: true };
+  const asked = { from: 'a', to: 'approve', when: large };
+  const required = (...edges: DagEdge[]) => {
+    const document = connected(withApproval(), { ...ok, required: true }, ...edges);
+    return after(document, newAlternatives(document)).edges.filter((edge) => edge.required).length;
+  };
+  expect(required(small, { from: 'a', to: 'b', when: large })).toBe(2);
+  expect(required(small, asked)).toBe(0);
+  expect(
+    required(
+      small,
+      asked,
+      { from: 'a', to: 'b', when: large },
+      { from: 'b', to: 'c', required: true },
+    ),
+  ).toBe(3);
+});
+
+test('For each sets the port and its edge at once, and an edge keeps its condition', () => {
+  const edge = { from: 'a', to: 'c', parameter: 'seat', when: large };
+  const document = documentWith(edge);
+  const listed = (from: string | undefined) =>
+    after(
+      document,
+      listCommands(document, document.nodes[2]!, { port: 'seat', from, value: 'result.seats' }),
+    );
+  expect(listed('a').nodes[2]?.each).toBe('seat');
+  expect(listed('a').edges).toEqual([{ ...edge, value: 'result.seats' }]);
+  expect(listed('b').edges).toEqual([
+    { from: 'b', to: 'c', parameter: 'seat', value: 'result.seats' },
+  ]);
+  expect(listed(undefined).edges).toEqual([]);
+});
+
+test('each is offered for a list, by the last result or else by its name', () => {
+  const offers = (parameter: string, value: string, result?: string) =>
+    bringsList(documentWith(), { from: 'a', to: 'b', parameter, value }, result);
+  expect(offers('seat', 'result.seats')).toBe(true);
+  expect(offers('seat', 'result.row', '{"row":[1]}')).toBe(true);
+  expect(offers('seat', 'result.seats', '{"seats":3}')).toBe(false);
+  expect(offers('seats', 'result.seats', '{"seats":[1]}')).toBe(false);
+  expect(offers('place', 'result.address')).toBe(false);
 });

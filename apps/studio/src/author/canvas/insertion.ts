@@ -2,6 +2,7 @@
 import type { DagEdge, NodeId, NodePlace } from '@stormglass/core';
 import type { Command } from '../../base/document/command.ts';
 import { type DagDocument, edgeKey } from '../../base/document/document.ts';
+import { firstOutputOf, type Output } from '../../base/document/outputs.ts';
 import { linkEdge } from './link-edge.ts';
 import { COLUMN } from './placement.ts';
 
@@ -26,10 +27,50 @@ function roomFor({ places }: DagDocument, { from, to }: DagEdge, { id, place }: 
 }
 
 /**
+ * The edge's data still reaches its target, which also needs the answer. The other branch of the same
+ * condition, if it joins in that port, stays a way past the wait.
+ */
+function approvalOn(
+  { edges }: DagDocument,
+  edge: DagEdge,
+  { id, parameter }: Inserted,
+  ok: Output,
+): DagEdge[] {
+  const { from, to, when } = edge;
+  const into = edges.filter((other) => other.to === to && other !== edge);
+  const joined = into.filter((other) => other.parameter === edge.parameter);
+  const isOtherBranch = (other: DagEdge) =>
+    other.from === from &&
+    other.when !== undefined &&
+    when !== undefined &&
+    (other.when === 'else') !== (when === 'else');
+  const hasWayPast =
+    joined.length > 0 &&
+    joined.every(isOtherBranch) &&
+    into.every((other) => other.parameter !== undefined);
+  const answer = { from: id, to, ...ok };
+  const question = linkEdge({ ...edge, node: from }, { node: id, parameter });
+  if (edge.parameter === undefined)
+    return [question, { ...answer, ...(edge.required === true && { required: true }) }];
+  if (!hasWayPast) return [question, { ...answer, required: true }];
+  return [question, answer, ...joined.map((other) => ({ from, to, when: other.when }))];
+}
+
+/**
  * The edge's condition and value stay on its first half, and `required` on its second. An edge without data
  * becomes two of those.
  */
 export function insertionInto(document: DagDocument, edge: DagEdge, node: Inserted): Command[] {
+  const output = firstOutputOf(document, node.id);
+  // Only a wait that asks begins with a condition.
+  if (output.when !== undefined)
+    return [
+      { type: 'move-nodes', places: roomFor(document, edge, node) },
+      { type: 'remove', nodes: [], edges: edge.parameter === undefined ? [edgeKey(edge)] : [] },
+      ...approvalOn(document, edge, node, output).map(
+        (one) => ({ type: 'connect', edge: one }) as const,
+      ),
+    ];
   const parameter = edge.parameter === undefined ? undefined : node.parameter;
   const first = linkEdge({ ...edge, node: edge.from }, { node: node.id, parameter });
   const second = {

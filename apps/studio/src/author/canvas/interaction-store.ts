@@ -5,6 +5,7 @@ import type { DagEdge, NodeId, NodePlace, Note } from '@stormglass/core';
 import { createStore, useStore } from 'zustand';
 import type { EdgeKey } from '../../base/document/document.ts';
 import type { Output } from '../../base/document/outputs.ts';
+import type { BlockId } from '../library/blocks.ts';
 import type { Refusal } from './connection-rule.ts';
 
 /** A parameter, or without one the node's title: the node then only comes after the link's other end. */
@@ -33,6 +34,8 @@ export type Interaction =
       readonly active: number;
     }
   | { readonly kind: 'adding-output'; readonly node: NodeId }
+  | { readonly kind: 'choosing-list'; readonly node: NodeId }
+  | { readonly kind: 'handling-error'; readonly node: NodeId }
   | {
       readonly kind: 'editing-output';
       readonly node: NodeId;
@@ -41,6 +44,8 @@ export type Interaction =
       readonly field: keyof Output;
       /** The text to begin with, in place of the field's own. */
       readonly text?: string;
+      /** The output `else` comes along with the new condition. */
+      readonly hasElse?: boolean;
     }
   /** Without a parameter, the node's ports are offered first. */
   | { readonly kind: 'editing-port'; readonly node: NodeId; readonly parameter: string | undefined }
@@ -61,6 +66,8 @@ export type Interaction =
       readonly link: LinkEnd | undefined;
       /** Insert the new node into this edge. */
       readonly edge?: EdgeKey;
+      /** The list offers only what this block needs: a node, a DAG, or the name of a new function. */
+      readonly block?: BlockId;
     };
 
 export interface ShownRefusal extends Refusal {

@@ -10,6 +10,7 @@ import {
   selectOutput,
 } from '../../base/document/selection-store.ts';
 import { interact } from './interaction-store.ts';
+import { clearPlace } from './placement.ts';
 
 /** `undefined` also if an undo has taken the output away. */
 export function selectedOutput(
@@ -25,4 +26,13 @@ export function editOutput(node: NodeId, output: Output): void {
   const field = ['when', 'error'].includes(outputKindOf(output)) ? 'when' : 'value';
   selectOutput(node, outputId(output));
   interact({ kind: 'editing-output', node, output, field });
+}
+
+/** A node that is added while an output is selected goes beside that, connected. */
+export function atSelectedOutput() {
+  const { selectedNode: node = '' } = selectionStore.getState();
+  const [output, place] = [selectedOutput(), getDocument().places.get(node)];
+  if (output === undefined || place === undefined) return undefined;
+  const link = { kind: 'result', node, ...output } as const;
+  return { link, place: clearPlace(getDocument(), place) };
 }

@@ -1,5 +1,6 @@
 /**
  * The dialogs behind a function's chips. A change is saved at once, as a version with the saved code.
+ * That of a new function stays in its draft.
  */
 import { ifUnchanged, putFunction } from '@stormglass/client';
 import type { FunctionBody, FunctionDetail } from '@stormglass/contract';
@@ -8,6 +9,8 @@ import { X } from 'lucide-react';
 import { lazy, useState } from 'react';
 import { type Backend, useBackend } from '../../base/backend/backend.ts';
 import { editFunction, type FunctionCode, loadSource } from '../../base/document/function-store.ts';
+import { draftUnpublished } from '../library/create-function.ts';
+import { draftOf } from '../saving/function-drafts.ts';
 import { HandlerFields } from '../objective/HandlerFields.tsx';
 import { ObjectiveFields } from '../objective/ObjectiveFields.tsx';
 import { ActionDialog, type ActionDialogProps } from '../../base/ui/ActionDialog.tsx';
@@ -41,6 +44,10 @@ async function saveWith(
   saved: FunctionDetail,
   change: Partial<FunctionBody>,
 ): Promise<string | undefined> {
+  if (saved.version === 0) {
+    const { source, language } = draftOf(backend, saved.name) ?? saved;
+    return draftUnpublished(backend, saved.name, { ...saved, source, language, ...change });
+  }
   const response = await putFunction(
     backend,
     saved.name,
@@ -52,11 +59,19 @@ async function saveWith(
 }
 
 /** Unlike code, what these dialogs change has no draft. */
-function PublishingDialog({ children, ...props }: Omit<ActionDialogProps, 'action'>) {
+function PublishingDialog({
+  saved,
+  children,
+  ...props
+}: Omit<ActionDialogProps, 'action'> & Pick<Props, 'saved'>) {
   return (
     <ActionDialog {...props} action="Save">
       {children}
-      <p>Save publishes this at once, for every caller. A draft of the code stays a draft.</p>
+      <p>
+        {saved.version === 0
+          ? 'The function is new, so this is part of its draft.'
+          : 'Save publishes this at once, for every caller. A draft of the code stays a draft.'}
+      </p>
     </ActionDialog>
   );
 }
@@ -67,7 +82,12 @@ function PackageVersion({ name, saved, onClose }: Props & { readonly name: strin
   const perform = () =>
     saveWith(backend, saved, { packages: { ...saved.packages, [name]: range.trim() } });
   return (
-    <PublishingDialog title={`Version of ${name}`} perform={perform} onClose={onClose}>
+    <PublishingDialog
+      saved={saved}
+      title={`Version of ${name}`}
+      perform={perform}
+      onClose={onClose}
+    >
       <Field
         label="Version, range or tag"
         hint="Such as 4.1.0, ^4 or latest. To drop the package, delete its import."
@@ -119,7 +139,12 @@ function Settings({ saved, onOpen, onClose }: Props) {
     return typeof settings === 'string' ? settings : saveWith(backend, saved, settings);
   };
   return (
-    <PublishingDialog title={`Settings of ${saved.name}`} perform={perform} onClose={onClose}>
+    <PublishingDialog
+      saved={saved}
+      title={`Settings of ${saved.name}`}
+      perform={perform}
+      onClose={onClose}
+    >
       <div className={dialog['pair']}>
         <Field
           label="Time-out in ms"
@@ -190,7 +215,13 @@ function Files({ saved, onClose }: Props) {
     return 'Add the new file first, or clear its path.';
   };
   return (
-    <PublishingDialog title={`Files of ${saved.name}`} isWide perform={perform} onClose={onClose}>
+    <PublishingDialog
+      saved={saved}
+      title={`Files of ${saved.name}`}
+      isWide
+      perform={perform}
+      onClose={onClose}
+    >
       <div className={styles['variable']}>
         {shown !== undefined && (
           <>
@@ -277,6 +308,7 @@ function Environment({ saved, onClose }: Props) {
   };
   return (
     <PublishingDialog
+      saved={saved}
       title={`process.env of ${saved.name}`}
       isWide
       perform={perform}

@@ -2,6 +2,8 @@
 import { useEffect } from 'react';
 import { type Interaction, stopInteraction } from '../canvas/interaction-store.ts';
 import { useDocument } from '../../base/document/document-store.ts';
+import { ErrorPopover } from './ErrorPopover.tsx';
+import { ListPopover } from './ListPopover.tsx';
 import { MockPopover } from './MockPopover.tsx';
 import { AddOutputPopover, OutputPopover } from './OutputPopover.tsx';
 import { PortPopover } from './PortPopover.tsx';
@@ -19,6 +21,10 @@ export function OpenPopover({ interaction }: { readonly interaction: AtNode }) {
   switch (interaction.kind) {
     case 'adding-output':
       return <AddOutputPopover node={node.id} />;
+    case 'choosing-list':
+      return <ListPopover key={node.id} node={node} />;
+    case 'handling-error':
+      return <ErrorPopover key={node.id} node={node} />;
     case 'editing-output':
       return <OutputPopover {...interaction} />;
     case 'editing-port':

@@ -92,19 +92,19 @@ function WaitFields({ node, wait }: NodeProps & { readonly wait: Wait }) {
 
 function RetryFields({ node }: NodeProps) {
   const { retry } = node;
-  const set = (next: DagNode['retry']) => change(node, 'retries', { retry: next });
+  const set = (next: DagNode['retry']) => change(node, 'tries', { retry: next });
   return (
     <section className={styles['section']}>
       <h3 className={styles['heading']}>If a call fails or takes too long</h3>
       <div className={styles['pair']}>
         <KeptField
           node={node.id}
-          label="Retries"
-          placeholder="none"
-          value={retry?.maxRetries}
-          check={(text) => countError(text, 0, FLOW_LIMITS.retriesMax)}
-          onKeep={(text = '0') =>
-            set(Number(text) === 0 ? undefined : { ...retry, maxRetries: Number(text) })
+          label="Tries"
+          placeholder="1"
+          value={retry && retry.maxRetries + 1}
+          check={(text) => countError(text, 1, FLOW_LIMITS.retriesMax + 1)}
+          onKeep={(text = '1') =>
+            set(Number(text) === 1 ? undefined : { ...retry, maxRetries: Number(text) - 1 })
           }
         />
         <KeptField
@@ -120,16 +120,16 @@ function RetryFields({ node }: NodeProps) {
         <>
           <KeptField
             node={node.id}
-            label="Pause before the first retry (ms)"
+            label="Pause before the second try (ms)"
             placeholder={String(FLOW_LIMITS.retryDelayDefaultMs)}
-            hint="It doubles with each further retry, up to a minute."
+            hint="It doubles with each further try, up to a minute."
             value={retry.delayMs}
             check={(text) => countError(text, 0, FLOW_LIMITS.retryDelayMaxMs)}
             onKeep={(text = '') => set({ ...retry, delayMs: countOf(text) })}
           />
           <KeptField
             node={node.id}
-            label="Retry only when"
+            label="Try again only when"
             placeholder="any error"
             hint="For example error.name == 'Busy'"
             value={retry.when}

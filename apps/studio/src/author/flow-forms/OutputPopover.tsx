@@ -8,7 +8,8 @@ import {
   showNote,
   stopInteraction,
 } from '../canvas/interaction-store.ts';
-import { type Output } from '../../base/document/outputs.ts';
+import { performGesture } from '../../base/document/document-store.ts';
+import { type Output, outputText } from '../../base/document/outputs.ts';
 import { outputKindOf } from '../../base/text/conditions.ts';
 import { type Choice, Choices } from './Choices.tsx';
 import { outputProblem } from './expression-problem.ts';
@@ -17,16 +18,26 @@ import { NodePopover } from './NodePopover.tsx';
 import { PopoverFoot } from './PopoverFoot.tsx';
 import { WouldHave } from './WouldHave.tsx';
 
-function keep(node: NodeId, before: Output | undefined, after: Output): void {
+export function keepOutput(node: NodeId, before: Output | undefined, after: Output): void {
   stopInteraction();
   putOutput(node, before, after);
   if (before === undefined) showNote('Drag from the new output’s dot, or press C, to connect it.');
 }
 
+function branch(node: NodeId, output: Output): void {
+  stopInteraction();
+  performGesture(
+    `Branch on the result of ${node}`,
+    { type: 'set-output', node, after: output },
+    { type: 'set-output', node, after: { when: 'else' } },
+  );
+  showNote(`Drag from the dots of ${outputText(output)} and else to the nodes that follow.`);
+}
+
 export function AddOutputPopover({ node }: { readonly node: NodeId }) {
   const type = (field: keyof Output) => () =>
     interact({ kind: 'editing-output', node, output: undefined, field });
-  const add = (when: string) => () => keep(node, undefined, { when });
+  const add = (when: string) => () => keepOutput(node, undefined, { when });
   const choices: readonly Choice[] = [
     { title: 'When', hint: 'Goes on if a condition holds of the result', choose: type('when') },
     { title: 'Else', hint: 'Goes on if no condition holds', choose: add('else') },
@@ -50,6 +61,7 @@ export function OutputPopover({
   output,
   field,
   text: given,
+  hasElse = false,
 }: Extract<Interaction, { kind: 'editing-output' }>) {
   const about =
     given === undefined && output !== undefined && outputKindOf(output) === 'error'
@@ -59,7 +71,7 @@ export function OutputPopover({
   const [text, setText] = useState(first);
   const problem = outputProblem({ ...output, [field]: text }, field);
   const typed = { ...output, [field]: text.trim() };
-  const submit = () => keep(node, output, typed);
+  const submit = () => (hasElse ? branch(node, typed) : keepOutput(node, output, typed));
   const label = field === 'when' ? `Go on after ${node} when` : `The part of the ${about} to carry`;
   return (
     <NodePopover

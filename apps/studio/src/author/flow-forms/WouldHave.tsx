@@ -3,7 +3,7 @@ import type { NodeId } from '@stormglass/core';
 import { Check } from 'lucide-react';
 import { useState } from 'react';
 import { useDocument } from '../../base/document/document-store.ts';
-import type { Output } from '../../base/document/outputs.ts';
+import { type Output, outputsOf } from '../../base/document/outputs.ts';
 import { ageText } from '../../base/text/format-amount.ts';
 import { usePastOutcomes } from './use-past-outcomes.ts';
 import { verdictOf } from './would-have.ts';
@@ -11,7 +11,7 @@ import styles from './Forms.module.css';
 
 export function WouldHave({ node, output }: { readonly node: NodeId; readonly output: Output }) {
   const { value: outcomes, problem } = usePastOutcomes(node);
-  const siblings = useDocument().edges.filter(({ from }) => from === node);
+  const siblings = outputsOf(useDocument(), node);
   const [nowMs] = useState(Date.now);
   if (outcomes === undefined) return <p className={styles['quiet']}>{problem?.detail}</p>;
   if (outcomes.length === 0)

@@ -48,7 +48,7 @@ function isTaken(output: Output, siblings: readonly Output[], subject: Condition
 
 const PATH = /\b(?:result|error)(?:\.[A-Za-z_$][\w$]*|\[\d+\]|\["(?:[^"\\]|\\.)*"\])*/u;
 
-/** @param siblings the node's outputs that have an edge: only those count for `else` */
+/** @param siblings the node's outputs, whose conditions decide `else` */
 export function verdictOf(
   output: Output,
   siblings: readonly Output[],

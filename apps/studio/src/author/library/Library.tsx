@@ -1,133 +1,141 @@
-/**
- * The functions on the server: found by typing, dragged or added to the canvas, opened, made and deleted.
- */
-import { FunctionSquare, PanelLeftClose, Plus, Search } from 'lucide-react';
+/** The blocks of a flow and the functions: found by typing, and dragged or clicked onto the canvas. */
+import type { FunctionSummary } from '@stormglass/contract';
+import { PanelLeftClose, Search } from 'lucide-react';
 import { useState } from 'react';
+import { useStore } from 'zustand';
 import { useBackend } from '../../base/backend/backend.ts';
+import { useDocument } from '../../base/document/document-store.ts';
+import { loadFunctions, useFunctions } from '../../base/document/function-store.ts';
+import { selectionStore } from '../../base/document/selection-store.ts';
+import { countText } from '../../base/text/format-amount.ts';
 import { Button, IconButton } from '../../base/ui/Button.tsx';
 import { Field } from '../../base/ui/Field.tsx';
 import { LongList } from '../../base/ui/LongList.tsx';
 import { Notice } from '../../base/ui/Notice.tsx';
-import { LibraryItem } from './LibraryItem.tsx';
+import { BLOCKS, matchBlocks } from './blocks.ts';
+import { pickEntry } from './library-store.ts';
+import { BlockItem, FunctionItem } from './LibraryItem.tsx';
+import { foldFunctions, matchFunctions } from './match-functions.ts';
 import { NewFunction } from './NewFunction.tsx';
-import { useDocument } from '../../base/document/document-store.ts';
-import { loadFunctions, useFunctions } from '../../base/document/function-store.ts';
-import { foldExamples, matchFunctions } from './match-functions.ts';
+import { useListedFunctions } from './use-listed-functions.ts';
 import styles from './Library.module.css';
 
-interface LibraryProps {
-  /** Puts a function on the canvas where there is room. */
-  readonly onAdd: (name: string) => void;
-  /** Shows a function's code. */
-  readonly onOpen: (name: string) => void;
-  /** Folds the library away. */
-  readonly onHide: () => void;
-}
+const listOf = (items: readonly FunctionSummary[], label: string) => (
+  <ul aria-label={label}>
+    <LongList items={items}>
+      {({ name, parameters }) => (
+        <FunctionItem key={name} name={name} ports={parameters.join(', ')} />
+      )}
+    </LongList>
+  </ul>
+);
 
-interface LibraryListProps extends Omit<LibraryProps, 'onHide'> {
-  readonly text: string;
-}
-
-function LibraryList({ text, onAdd, onOpen }: LibraryListProps) {
+function FunctionList({ text }: { readonly text: string }) {
   const backend = useBackend();
-  const functions = useFunctions((state) => state.functions);
-  const { nodes } = useDocument();
+  const functions = useListedFunctions();
+  const drafts = useFunctions((state) => state.drafts);
   const problem = useFunctions((state) => state.listProblem);
+  const open = useStore(selectionStore, ({ openFunction }) => openFunction);
+  const { nodes } = useDocument();
+  const [isUnfolded, setUnfolded] = useState(false);
   if (functions === undefined) {
     if (problem === undefined) return <p className={styles['quiet']}>Loading…</p>;
+    const reload = (
+      <Button size="small" onPress={() => void loadFunctions(backend)}>
+        Try again
+      </Button>
+    );
     return (
-      <div className={styles['notice']}>
-        <Notice
-          tone="danger"
-          actions={
-            <Button size="small" onPress={() => void loadFunctions(backend)}>
-              Retry
-            </Button>
-          }
-        >
-          {problem.detail}
-        </Notice>
-      </div>
+      <Notice tone="danger" actions={reload}>
+        {problem.detail}
+      </Notice>
     );
   }
-  if (functions.size === 0) {
+  if (functions.length === 0)
     return (
-      <div className={styles['none']}>
-        <FunctionSquare size={24} aria-hidden />
-        <p>No functions yet.</p>
-        <p className={styles['quietText']}>
-          A function is a few lines of JavaScript or TypeScript. Its parameters become ports.
-        </p>
-      </div>
+      <p className={styles['quiet']}>
+        A function is a few lines of JavaScript or TypeScript. Its parameters become ports.
+      </p>
     );
-  }
-  const found = matchFunctions([...functions.values()], text);
-  if (found.length === 0) {
-    return <p className={styles['quiet']}>{`0 of ${functions.size} functions match “${text}”.`}</p>;
-  }
-  const { shown, folded } = foldExamples(found, text, nodes);
-  const listOf = (items: typeof found, label: string) => (
-    <ul aria-label={label}>
-      <LongList items={items}>
-        {(summary) => (
-          <LibraryItem key={summary.name} summary={summary} onAdd={onAdd} onOpen={onOpen} />
-        )}
-      </LongList>
-    </ul>
-  );
+  const found = matchFunctions(functions, text);
+  if (found.length === 0)
+    return (
+      <p className={styles['quiet']}>{`0 of ${functions.length} functions match “${text}”.`}</p>
+    );
+  if (text.trim() !== '') return listOf(found, 'Functions');
+  // No row may move under the pointer while the whole list is in use.
+  const wanted = [
+    ...(isUnfolded ? [] : [open]),
+    ...drafts.keys(),
+    ...nodes.map((node) => node.function),
+  ];
+  const { shown, folded } = foldFunctions(found, wanted);
   return (
-    <div className={styles['list']}>
+    <>
       {listOf(shown, 'Functions')}
       {folded.length > 0 && (
-        <details className={styles['examples']}>
-          <summary data-testid="example-functions">From examples ({folded.length})</summary>
-          {listOf(folded, 'Functions from examples')}
-        </details>
+        <Button
+          size="small"
+          variant="plain"
+          aria-expanded={isUnfolded}
+          data-testid="more-functions"
+          onPress={() => setUnfolded(!isUnfolded)}
+        >
+          {isUnfolded ? 'Show fewer' : `Show ${countText(folded.length, 'other function')}`}
+        </Button>
       )}
-    </div>
+      {isUnfolded && listOf(folded, 'Other functions')}
+    </>
   );
 }
 
-export function Library({ onAdd, onOpen, onHide }: LibraryProps) {
+export function Library({ onHide }: { readonly onHide: () => void }) {
   const [text, setText] = useState('');
   const [isCreating, setCreating] = useState(false);
+  const blocks = matchBlocks(text).filter(({ id }) => id !== 'new');
   return (
-    <nav className={styles['library']} aria-label="Function library" data-region>
+    <nav className={styles['library']} aria-label="Library" data-region>
       <div className={styles['head']}>
-        <h2 className={styles['title']}>Functions</h2>
-        <Button
-          size="small"
-          data-testid="new-function"
-          aria-label="New function"
-          onPress={() => setCreating(true)}
-        >
-          <Plus size={14} aria-hidden />
-          New
-        </Button>
-        <IconButton label="Hide the library" onPress={onHide}>
-          <PanelLeftClose size={16} aria-hidden />
-        </IconButton>
-      </div>
-      {isCreating ? (
-        <NewFunction
-          onDone={(name) => {
-            setCreating(false);
-            if (name !== undefined) onOpen(name);
-          }}
-        />
-      ) : null}
-      <div className={styles['search']}>
         <Field
-          label="Search functions"
+          label="Search the library"
           isLabelHidden
-          placeholder="Search"
+          placeholder="Add a node"
           icon={<Search size={16} aria-hidden />}
           value={text}
           onChange={setText}
           data-testid="library-search"
         />
+        <IconButton label="Hide the library" onPress={onHide}>
+          <PanelLeftClose size={16} aria-hidden />
+        </IconButton>
       </div>
-      <LibraryList text={text} onAdd={onAdd} onOpen={onOpen} />
+      <div className={styles['list']}>
+        {blocks.length > 0 && <h2 className={styles['title']}>Flow</h2>}
+        <ul aria-label="Flow">
+          {blocks.map((block) => (
+            <BlockItem
+              key={block.id}
+              block={block}
+              onPress={() => pickEntry({ block: block.id })}
+            />
+          ))}
+        </ul>
+        <h2 className={styles['title']}>Functions</h2>
+        <ul>
+          <BlockItem block={BLOCKS.new} onPress={() => setCreating(true)} />
+        </ul>
+        {isCreating && (
+          <NewFunction
+            onDone={(name) => {
+              setCreating(false);
+              if (name === undefined) return;
+              setText('');
+              pickEntry({ function: name, isNew: true });
+            }}
+          />
+        )}
+        <FunctionList text={text} />
+      </div>
     </nav>
   );
 }

@@ -1,88 +1,115 @@
-/**
- * One function of the library. Dragging it to the canvas, double-clicking it and its plus all add a node.
- */
-import type { FunctionSummary } from '@stormglass/contract';
-import { Database, GripVertical, Plus, Trash2 } from 'lucide-react';
-import { memo, useState } from 'react';
+/** The rows of the library. Each is one control, which can also be dragged to the canvas. */
+import { Code, Database, Plus } from 'lucide-react';
+import { type ComponentProps, memo } from 'react';
 import { useStore } from 'zustand';
-import { selectionStore } from '../../base/document/selection-store.ts';
-import { IconButton } from '../../base/ui/Button.tsx';
-import { DeleteFunction } from './DeleteFunction.tsx';
-import { FUNCTION_DRAG_TYPE } from './function-drag.ts';
 import { useFunctions } from '../../base/document/function-store.ts';
+import { selectFunction, selectionStore } from '../../base/document/selection-store.ts';
+import { IconButton } from '../../base/ui/Button.tsx';
+import type { Block } from './blocks.ts';
+import { dragProps, type LibraryEntry, pickEntry } from './library-store.ts';
 import styles from './Library.module.css';
 
-interface LibraryItemProps {
-  readonly summary: FunctionSummary;
-  readonly onAdd: (name: string) => void;
-  readonly onOpen: (name: string) => void;
+interface RowProps extends ComponentProps<'div'> {
+  readonly entry: LibraryEntry;
+  readonly onPress: () => void;
 }
 
-function LibraryItemView({ summary, onAdd, onOpen }: LibraryItemProps) {
-  const { name } = summary;
-  const drafted = useFunctions((state) => state.drafts.get(name)?.signature);
-  const { parameters, usesCloud } = drafted ?? summary;
-  const [isDeleting, setDeleting] = useState(false);
-  const isOpen = useStore(selectionStore, (selection) => selection.openFunction === name);
-  const hasDraft = useFunctions((state) => state.drafts.has(name));
-  const hasProblem = useFunctions((state) => state.problems.get(name)?.['line'] !== undefined);
-  const state = hasProblem ? 'does not parse' : hasDraft ? 'draft' : undefined;
+/** No `button`, because Firefox does not drag one. */
+function Row({ entry, onPress, ...props }: RowProps) {
   return (
-    <li className={styles['item']} data-open={isOpen}>
-      <div
-        className={styles['main']}
-        role="button"
-        tabIndex={0}
-        draggable
-        data-testid={`library-item-${name}`}
-        aria-description="Opens the code"
-        onClick={() => onOpen(name)}
-        onDoubleClick={() => onAdd(name)}
-        onKeyDown={(event) => {
-          if (event.key !== 'Enter' && event.key !== ' ') return;
-          event.preventDefault();
-          onOpen(name);
-        }}
-        onDragStart={(event) => {
-          event.dataTransfer.setData(FUNCTION_DRAG_TYPE, name);
-          event.dataTransfer.effectAllowed = 'copy';
-        }}
+    <div
+      className={styles['main']}
+      role="button"
+      tabIndex={0}
+      onClick={onPress}
+      onKeyDown={(event) => {
+        if (event.key !== 'Enter' && event.key !== ' ') return;
+        event.preventDefault();
+        onPress();
+      }}
+      {...dragProps(entry)}
+      {...props}
+    />
+  );
+}
+
+export function BlockItem({
+  block,
+  onPress,
+}: {
+  readonly block: Block;
+  readonly onPress: () => void;
+}) {
+  const { id, title, hint, icon: Icon } = block;
+  return (
+    <li className={styles['item']} data-kind={id}>
+      <Row
+        entry={{ block: id }}
+        onPress={onPress}
+        data-testid={id === 'new' ? 'new-function' : `block-${id}`}
       >
-        <GripVertical size={14} aria-hidden className={styles['grip']} />
-        <span className={styles['words']}>
-          <span className={styles['name']}>
-            <span className={styles['nameText']} title={name}>
-              {name}
-            </span>
-            {usesCloud ? (
-              <Database size={12} className={styles['cloud']} aria-label="Uses keys of the store" />
-            ) : null}
-            {state === undefined ? null : (
-              <span className={styles['state']} data-problem={hasProblem}>
-                {state}
-              </span>
-            )}
-          </span>
-          <span className={styles['signature']} title={`(${parameters.join(', ')})`}>
-            ({parameters.join(', ')})
-          </span>
+        <span className={styles['tile']}>
+          <Icon size={18} aria-hidden />
         </span>
-      </div>
-      <span className={styles['actions']}>
-        <IconButton label={`Delete ${name}`} onPress={() => setDeleting(true)}>
-          <Trash2 size={14} aria-hidden />
-        </IconButton>
-        <IconButton
-          label={`Add ${name} to the canvas`}
-          data-testid={`library-add-${name}`}
-          onPress={() => onAdd(name)}
-        >
-          <Plus size={16} aria-hidden />
-        </IconButton>
-      </span>
-      {isDeleting && <DeleteFunction summary={summary} onClose={() => setDeleting(false)} />}
+        <span className={styles['words']}>
+          <strong>{title}</strong>
+          <span className={styles['hint']}>{hint}</span>
+        </span>
+      </Row>
     </li>
   );
 }
 
-export const LibraryItem = memo(LibraryItemView);
+/** A click opens the code. A double click and the plus, which appears under the pointer, add a node. */
+function FunctionItemView({ name, ports }: { readonly name: string; readonly ports: string }) {
+  const isOpen = useStore(selectionStore, (selection) => selection.openFunction === name);
+  const hasDraft = useFunctions((state) => state.drafts.has(name));
+  const usesCloud = useFunctions(
+    ({ drafts, functions }) =>
+      (drafts.get(name)?.signature ?? functions?.get(name))?.usesCloud === true,
+  );
+  const hasProblem = useFunctions((state) => state.problems.get(name)?.['line'] !== undefined);
+  const state = hasProblem ? 'does not parse' : hasDraft ? 'draft' : undefined;
+  const add = () => pickEntry({ function: name });
+  return (
+    <li className={styles['item']} data-kind="function" data-open={isOpen}>
+      <Row
+        entry={{ function: name }}
+        onPress={() => selectFunction(name)}
+        onDoubleClick={add}
+        aria-description="Opens the code"
+        data-testid={`library-item-${name}`}
+      >
+        <span className={styles['tile']}>
+          {usesCloud ? (
+            <Database size={16} aria-label="Uses keys of the store" />
+          ) : (
+            <Code size={16} aria-hidden />
+          )}
+        </span>
+        <span className={styles['words']}>
+          <span className="ellipsis" title={name}>
+            {name}
+          </span>
+          <span className={styles['hint']}>
+            <code className="ellipsis" title={ports}>
+              {ports}
+            </code>
+            {state !== undefined && <span data-problem={hasProblem}>{state}</span>}
+          </span>
+        </span>
+      </Row>
+      <span className={styles['add']}>
+        <IconButton
+          label={`Add ${name} to the canvas`}
+          data-testid={`library-add-${name}`}
+          onPress={add}
+        >
+          <Plus size={16} aria-hidden />
+        </IconButton>
+      </span>
+    </li>
+  );
+}
+
+export const FunctionItem = memo(FunctionItemView);

@@ -1,40 +1,47 @@
-/**
- * Creating a function from nothing but a name: it is registered at once, so that it has ports and can be run.
- */
-import { isConflict, putFunction } from '@stormglass/client';
+/** Creating a function as a draft. The server only checks it, so nobody else sees it before it is published. */
+import { previewFunction } from '@stormglass/client';
 import type { FunctionBody } from '@stormglass/contract';
 import { type FunctionName, NAME_PATTERN } from '@stormglass/core';
 import type { Backend } from '../../base/backend/backend.ts';
-import { functionStoreOf, rememberFunction } from '../../base/document/function-store.ts';
-
-const takenText = (name: string): string => `There is already a ${name}.`;
+import { functionStoreOf, setDraft, unpublishedOf } from '../../base/document/function-store.ts';
 
 /** Why a name cannot be given to a new function, or `undefined`. */
 export function nameErrorOf(backend: Backend, name: string): string | undefined {
   if (name === '') return 'A function needs a name.';
   if (!NAME_PATTERN.test(name)) return 'Letters, digits, - and _; a letter or _ first; 64 at most.';
-  const isTaken = functionStoreOf(backend).getState().functions?.has(name) ?? false;
-  return isTaken ? takenText(name) : undefined;
+  const state = functionStoreOf(backend).getState();
+  const taken = state.functions?.get(name) ?? unpublishedOf(state, name);
+  return taken && `There is already a ${name}.`;
 }
 
-/** Resolves to an error message, or to `undefined` on success. */
-export async function createFunction(
+/** Makes the body the draft of a function that is not published. Resolves to the reason for a refusal. */
+export async function draftUnpublished(
   backend: Backend,
   name: FunctionName,
-  body: FunctionBody = { source: functionTemplate(name) },
+  body: FunctionBody,
 ): Promise<string | undefined> {
-  const error = nameErrorOf(backend, name);
-  if (error !== undefined) return error;
-  const response = await putFunction(backend, name, body, { ifAbsent: true });
-  if (!response.ok) return isConflict(response) ? takenText(name) : response.problem.detail;
-  rememberFunction(backend, {
-    ...response.value,
-    source: body.source,
-    files: body.files,
-    env: body.env,
+  const response = await previewFunction(backend, name, body);
+  if (!response.ok) return response.problem.detail;
+  const { etag: _etag, warnings: _warnings, breaks: _breaks, ...summary } = response.value;
+  const { language, parameters, optional, usesCloud } = summary;
+  const { source, files, env, project } = body;
+  setDraft(backend, name, {
+    source,
+    language,
+    signature: { parameters, optional, usesCloud },
+    isChecked: true,
+    unpublished: { ...summary, name, version: 0, source, files, env, project },
   });
   return undefined;
 }
+
+/** Resolves to an error message, or to `undefined` on success. */
+export const createFunction = async (
+  backend: Backend,
+  name: FunctionName,
+  body: FunctionBody = { source: functionTemplate(name) },
+): Promise<string | undefined> =>
+  nameErrorOf(backend, name) ?? draftUnpublished(backend, name, body);
 
 const RESERVED = new Set(
   (

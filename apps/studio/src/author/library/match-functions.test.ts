@@ -1,6 +1,7 @@
 import type { FunctionSummary } from '@stormglass/contract';
 import { expect, test } from 'vitest';
-import { foldExamples, matchFunctions } from './match-functions.ts';
+import { foldFunctions, matchFunctions } from './match-functions.ts';
+import { matchBlocks } from './blocks.ts';
 
 const summary = (name: string, ...parameters: string[]): FunctionSummary => ({
   name,
@@ -27,16 +28,29 @@ test('an empty search lists all functions by name', () => {
   expect(matchFunctions(all, '').map(({ name }) => name)).toStrictEqual(['a', 'b']);
 });
 
-test('an example’s function is folded, unless the open DAG uses it or a search found it', () => {
+test('an example’s function is folded, unless it is wanted', () => {
   const [own, used, other] = [
     summary('own'),
     { ...summary('used'), example: 'shop' },
     { ...summary('other'), example: 'shop' },
   ];
-  const all = [own, used, other];
-  expect(foldExamples(all, '', [{ function: 'used' }])).toEqual({
+  expect(foldFunctions([own, used, other], ['used'])).toEqual({
     shown: [own, used],
     folded: [other],
   });
-  expect(foldExamples(all, 'o', [])).toEqual({ shown: all, folded: [] });
+});
+
+test('fifty functions take as many rows as six, and the wanted ones are among them', () => {
+  const all = Array.from({ length: 50 }, (_, at) => summary(`f${at}`));
+  const { shown, folded } = foldFunctions(all, ['f49', undefined, 'gone']);
+  expect(shown.map(({ name }) => name)).toEqual(['f0', 'f1', 'f2', 'f3', 'f49']);
+  expect(folded).toHaveLength(45);
+  expect(foldFunctions(all.slice(0, 6), []).folded).toEqual([]);
+});
+
+test('a block is found by the words that people know it by', () => {
+  const found = ['Retry', 'cond', 'list', 'approv', 'sub-dag'].map((text) =>
+    matchBlocks(text).map(({ id }) => id),
+  );
+  expect(found).toEqual([['error'], ['if'], ['each'], ['wait'], ['dag']]);
 });

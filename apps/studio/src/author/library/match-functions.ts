@@ -26,14 +26,27 @@ export function matchFunctions(
     .map(({ summary }) => summary);
 }
 
-/** Sets the examples' functions apart, except those of the open DAG and those that a search has found. */
-export function foldExamples(
+/** The library lists at most so many rows of functions before it is unfolded. */
+const ROWS_MAX = 6;
+
+/**
+ * Keeps the list short. The `wanted` functions come first for its rows, and the examples' others get none.
+ * The row that unfolds the rest counts as one.
+ */
+export function foldFunctions(
   functions: readonly FunctionSummary[],
-  text: string,
-  nodes: readonly { readonly function?: string | undefined }[],
+  wanted: readonly (string | undefined)[],
 ) {
-  const used = new Set(nodes.map((node) => node.function));
-  const isFolded = ({ name, example }: FunctionSummary) =>
-    example !== undefined && !used.has(name) && text.trim() === '';
-  return { shown: functions.filter((one) => !isFolded(one)), folded: functions.filter(isFolded) };
+  const byName = new Map(functions.map((one) => [one.name, one]));
+  const ranked = new Set([
+    ...wanted.flatMap((name) => byName.get(name ?? '') ?? []),
+    ...functions.filter(({ example }) => example === undefined),
+  ]);
+  const fitsWhole = ranked.size === functions.length && ranked.size <= ROWS_MAX;
+  const kept = new Set(fitsWhole ? ranked : [...ranked].slice(0, ROWS_MAX - 1));
+  const folded = functions.filter((one) => !kept.has(one));
+  return {
+    shown: functions.filter((one) => kept.has(one)),
+    folded: folded.toSorted((a, b) => Number(!ranked.has(a)) - Number(!ranked.has(b))),
+  };
 }

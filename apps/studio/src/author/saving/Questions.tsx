@@ -59,7 +59,7 @@ function Conflict({ question: { name, mine, theirs }, choose }: Asking<ConflictQ
   );
 }
 
-function Discard({ question: { names }, choose }: Asking<DiscardQuestion>) {
+function Discard({ question: { names, unpublished }, choose }: Asking<DiscardQuestion>) {
   return (
     <Dialog
       title="Discard the draft?"
@@ -77,6 +77,8 @@ function Discard({ question: { names }, choose }: Asking<DiscardQuestion>) {
       <p>
         Your changes to <strong>{names.join(', ')}</strong> are lost, and you see what is published.
         The runs of the draft keep their code.
+        {unpublished.length > 0 &&
+          ` New functions go with their nodes here: ${unpublished.join(', ')}.`}
       </p>
     </Dialog>
   );

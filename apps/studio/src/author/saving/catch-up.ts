@@ -42,7 +42,7 @@ async function catchUpWithFunctions(backend: Backend): Promise<void> {
   const { functions, drafts, listProblem } = functionStoreOf(backend).getState();
   if (listProblem !== undefined) return;
   for (const name of new Set([...shownFunctions(), ...drafts.keys()])) {
-    if (functions?.has(name) === true) continue;
+    if (functions?.has(name) === true || drafts.get(name)?.unpublished !== undefined) continue;
     // The server resolves a former name to the renamed function.
     const found = await getFunction(backend, name);
     if (found.ok && found.value.name !== name)

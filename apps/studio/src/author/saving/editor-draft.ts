@@ -7,9 +7,11 @@ import {
   documentStore,
   getDocument,
   hasUnsavedChanges,
+  performGesture,
 } from '../../base/document/document-store.ts';
 import { toDagBody } from '../../base/document/document.ts';
-import { setDraft } from '../../base/document/function-store.ts';
+import { functionStoreOf, setDraft, unpublishedOf } from '../../base/document/function-store.ts';
+import { clearSelection } from '../../base/document/selection-store.ts';
 import { catchUp } from './catch-up.ts';
 import { checkDrafts, shownDrafts } from './function-drafts.ts';
 import { promptUser } from './question-store.ts';
@@ -34,6 +36,16 @@ export const draftForRun = (backend: Backend): Promise<{ draft?: Draft } | undef
     return (dag ?? functions) === undefined ? {} : { draft: { dag, functions } };
   });
 
+function removeNodesOf(functions: readonly FunctionName[]): void {
+  const nodes = getDocument().nodes.filter((node) => functions.includes(node.function ?? ''));
+  clearSelection();
+  performGesture(`Delete ${functions.join(', ')}`, {
+    type: 'remove',
+    nodes: nodes.map(({ id }) => id),
+    edges: [],
+  });
+}
+
 /** Asks, and goes back to what is published. With `only`, the DAG and the other functions stay. */
 export const discard = (backend: Backend, only?: FunctionName): Promise<void> =>
   unlessAsking(async () => {
@@ -42,7 +54,11 @@ export const discard = (backend: Backend, only?: FunctionName): Promise<void> =>
     // A DAG that was never published has nothing to go back to.
     const dags = only === undefined && saved !== undefined && isDagChanged() ? [dag] : [];
     const names = [...dags, ...functions];
-    if (names.length === 0 || (await promptUser({ kind: 'discard', names })) !== 'confirm') return;
+    const state = functionStoreOf(backend).getState();
+    const unpublished = functions.filter((name) => unpublishedOf(state, name) !== undefined);
+    const question = { kind: 'discard', names, unpublished } as const;
+    if (names.length === 0 || (await promptUser(question)) !== 'confirm') return;
+    if (unpublished.length > 0) removeNodesOf(unpublished);
     for (const name of functions) setDraft(backend, name, undefined);
     if (dags.length > 0) discardChanges();
   });

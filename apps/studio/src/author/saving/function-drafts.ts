@@ -11,6 +11,7 @@ import {
   rememberFunction,
   sameCode,
   setDraft,
+  unpublishedOf,
 } from '../../base/document/function-store.ts';
 import { renamedNames } from '../../base/document/renamed-names.ts';
 import { shownFunctions } from './catch-up.ts';
@@ -25,7 +26,7 @@ import { serialize } from './serialize.ts';
 export interface CheckedDraft {
   /** The draft's code with the settings of the published version. */
   readonly body: FunctionBody & FunctionCode & { readonly name: FunctionName };
-  /** `undefined` if the function has been deleted. */
+  /** `undefined` if the function is new, or has been deleted. */
   readonly published: FunctionDetail | undefined;
   readonly parameters: readonly string[];
   /** From the published parameters to the draft's. */
@@ -43,7 +44,11 @@ async function check(
   backend: Backend,
   name: FunctionName,
 ): Promise<CheckedDraft | 'refused' | undefined> {
-  const found = orAbsent(await getFunction(backend, name));
+  // The name of a new function may be a former one of another, which the server would answer with.
+  const isNew = unpublishedOf(functionStoreOf(backend).getState(), name) !== undefined;
+  const found = isNew
+    ? ({ ok: true, value: undefined } as const)
+    : orAbsent(await getFunction(backend, name));
   if (!found.ok) {
     noteRefusal(backend, name, found.problem);
     return 'refused';
@@ -53,7 +58,12 @@ async function check(
   const draft = draftOf(backend, name);
   if (draft === undefined) return undefined;
   const { source, language } = draft;
-  const body = { ...published, name: published?.name ?? name, source, language };
+  const body = {
+    ...(draft.unpublished ?? published),
+    name: published?.name ?? name,
+    source,
+    language,
+  };
   let signature = draft.isChecked === true ? draft.signature : undefined;
   if (signature === undefined) {
     const preview = await previewFunction(backend, body.name, body);

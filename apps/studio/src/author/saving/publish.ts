@@ -108,7 +108,8 @@ async function notePublished(backend: Backend, { functions, dag, followers }: Pa
     // This drops the draft, unless the user has typed on.
     await loadSource(backend, body.name);
     const typed = draftOf(backend, body.name);
-    if (typed !== undefined) setDraft(backend, body.name, { ...typed, base: body });
+    if (typed !== undefined)
+      setDraft(backend, body.name, { ...typed, base: body, unpublished: undefined });
     for (const follower of followers) followInFields(follower.name, follower, renames);
   }
   const { name, saved } = documentStore.getState();

@@ -17,6 +17,8 @@ export interface PublishQuestion extends Publication {
 export interface DiscardQuestion {
   readonly kind: 'discard';
   readonly names: readonly string[];
+  /** The functions among them that were never published. */
+  readonly unpublished: readonly string[];
 }
 
 type Question = ConflictQuestion | PublishQuestion | DiscardQuestion;

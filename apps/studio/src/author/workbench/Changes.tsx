@@ -28,6 +28,7 @@ interface ChangesProps {
 
 export function Changes({ saved, source, count }: ChangesProps) {
   const [isOpen, setOpen] = useState(false);
+  if (saved.version === 0) return <span className={styles['badge']}>New, not published</span>;
   return (
     <>
       <span className={styles['badge']}>

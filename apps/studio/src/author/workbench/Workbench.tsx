@@ -97,7 +97,8 @@ function Loaded(props: WorkbenchProps & { readonly saved: FunctionDetail }) {
     () => readInputs(ports, inputs, defaults),
     [ports, inputs, defaults],
   );
-  const changes = useMemo(() => lineChangesOf(saved.source, source), [saved.source, source]);
+  const published = saved.version === 0 ? source : saved.source;
+  const changes = useMemo(() => lineChangesOf(published, source), [published, source]);
 
   const panes = useRef<HTMLDivElement>(null);
   const resultPane = useRef<HTMLElement>(null);

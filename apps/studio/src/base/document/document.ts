@@ -15,10 +15,9 @@ import {
   sinksOf,
   sourcesOf,
 } from '@stormglass/core';
-import { outputId, type WithOutputs } from './outputs.ts';
+import { edgesToSave, outputId, type WithOutputs } from './outputs.ts';
 
 export interface DagDocument extends WithOutputs {
-  readonly nodes: readonly DagNode[];
   /** Top left corner of every node, canvas pixels on the 8 px grid. */
   readonly places: ReadonlyMap<NodeId, NodePlace>;
   readonly notes?: readonly Note[] | undefined;
@@ -110,7 +109,7 @@ function withoutUndefined<T extends object>(fields: T): T {
 export function toDagBody(document: DagDocument): DagBody {
   return {
     nodes: document.nodes.map(nodeBody),
-    edges: document.edges.map(({ from, to, parameter, when, value, required }) =>
+    edges: edgesToSave(document).map(({ from, to, parameter, when, value, required }) =>
       withoutUndefined({ from, to, parameter, when, value, required }),
     ),
     layout: Object.fromEntries([...document.places, ...(document.notes ?? []).map(noteEntry)]),
@@ -143,7 +142,7 @@ export function toDagDetail(document: DagDocument, name: DagName, version: numbe
     name,
     version,
     nodes: [...document.nodes],
-    edges: [...document.edges],
+    edges: [...edgesToSave(document)],
     sources: [...sourcesOf(document)],
     sinks: [...sinksOf(document)],
     ...(body.layout === undefined ? {} : { layout: body.layout }),

@@ -2,7 +2,12 @@
  * The functions on the server, and the source that this browser has changed but not published yet.
  */
 import { type ApiResult, getFunction, listFunctions } from '@stormglass/client';
-import type { FunctionDetail, FunctionSummary, Problem } from '@stormglass/contract';
+import {
+  type FunctionDetail,
+  functionDetail,
+  type FunctionSummary,
+  type Problem,
+} from '@stormglass/contract';
 import type { FunctionName } from '@stormglass/core';
 import { createStore, useStore } from 'zustand';
 import { type Backend, perBackend, useBackend } from '../backend/backend.ts';
@@ -24,6 +29,8 @@ export interface FunctionDraft extends FunctionCode {
   readonly signature?: Callee | undefined;
   /** That text is this one. */
   readonly isChecked?: boolean;
+  /** The settings of a function that was never published. It has the version 0, and no `etag`. */
+  readonly unpublished?: FunctionDetail | undefined;
 }
 
 export const sameCode = (a: FunctionCode | undefined, b: FunctionCode | undefined): boolean =>
@@ -41,7 +48,6 @@ export interface FunctionState {
 }
 
 const DRAFT_PREFIX = 'stormglass.draft.';
-const STORED_FIELDS = 'source language base signature parameters optional usesCloud'.split(' ');
 
 export const functionStoreOf = perBackend(() =>
   createStore<FunctionState>(() => ({
@@ -69,8 +75,24 @@ function parseCode(value: unknown): FunctionDraft | undefined {
   if (!isRecord(value) || typeof value['source'] !== 'string') return undefined;
   const language = value['language'] === 'typescript' ? 'typescript' : 'javascript';
   const signature = parseSignature(value['signature']);
-  return { source: value['source'], language, base: parseCode(value['base']), signature };
+  const unpublished = functionDetail.safeParse(value['unpublished']).data;
+  return {
+    source: value['source'],
+    language,
+    base: parseCode(value['base']),
+    signature,
+    unpublished,
+  };
 }
+
+const printDraft = ({ source, language, base, signature, unpublished }: FunctionDraft): string =>
+  JSON.stringify({
+    source,
+    language,
+    base: base && { source: base.source, language: base.language },
+    signature,
+    unpublished,
+  });
 
 function parseSignature(value: unknown): Callee | undefined {
   const { parameters, optional, usesCloud } = isRecord(value) ? value : {};
@@ -103,7 +125,7 @@ export function setDraft(
   draft: FunctionDraft | undefined,
 ): void {
   if (draft === undefined) draftStorage.remove(DRAFT_PREFIX + name);
-  else draftStorage.writeUnsaved(DRAFT_PREFIX + name, JSON.stringify(draft, STORED_FIELDS));
+  else draftStorage.writeUnsaved(DRAFT_PREFIX + name, printDraft(draft));
   functionStoreOf(backend).setState(({ drafts, problems }) => ({
     drafts: draft === undefined ? without(drafts, name) : withEntry(drafts, name, draft),
     problems: problems.has(name) ? without(problems, name) : problems,
@@ -183,9 +205,14 @@ export function editFunction(
     language,
     base: before ? before.base : saved,
     signature: before?.signature,
+    unpublished: before?.unpublished,
   };
   setDraft(backend, name, sameCode(saved, draft) ? undefined : draft);
 }
+
+/** The stand-in for the published version of a function that exists only in this browser. */
+export const unpublishedOf = ({ functions, drafts }: FunctionState, name: FunctionName) =>
+  functions?.has(name) === true ? undefined : drafts.get(name)?.unpublished;
 
 /** The published functions, with the parameters of their drafts. */
 export function draftedFunctions({ functions, drafts }: FunctionState) {

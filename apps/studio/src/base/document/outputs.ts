@@ -2,7 +2,7 @@
  * A node's outputs. The format has conditions on edges; the editor shows the edges of one node that share
  * `when` and `value` as leaving one output. Pure.
  */
-import type { DagEdge, NodeId } from '@stormglass/core';
+import type { DagEdge, DagNode, NodeId } from '@stormglass/core';
 import { OUTPUT_KINDS, outputKindOf, shortExpression } from '../text/conditions.ts';
 
 export type Output = Pick<DagEdge, 'when' | 'value'>;
@@ -31,27 +31,71 @@ export function outputOfId(id: string): Output {
 export const outputText = ({ when, value }: Output): string =>
   shortExpression([when, value].filter((part) => part !== undefined).join(' → ')) || 'result';
 
-/** The plain result, the outputs that were added, and those that the edges leave. */
+const isCondition = (output: Output): boolean => outputKindOf(output) === 'when';
+
+/**
+ * The plain result, the outputs that were added, and those that the edges leave. A wait with a condition
+ * does not offer its plain result, which would also go on after a No.
+ */
 export function outputsAmong(
+  node: DagNode | undefined,
   added: readonly Output[] = [],
   edges: readonly Output[] = [],
 ): Output[] {
   const distinct = new Map([{}, ...added, ...edges].map((one) => [outputId(one), outputOf(one)]));
+  const isAsking = node?.wait !== undefined && [...distinct.values()].some(isCondition);
+  if (isAsking && edges.every((edge) => outputId(edge) !== RESULT_PORT))
+    distinct.delete(RESULT_PORT);
   const rank = (output: Output) => OUTPUT_KINDS.indexOf(outputKindOf(output));
   return [...distinct.values()].toSorted((a, b) => rank(a) - rank(b));
 }
 
 export interface WithOutputs {
+  readonly nodes: readonly DagNode[];
   readonly edges: readonly DagEdge[];
-  /** Outputs that were added in this browser. One without an edge means nothing, and is not saved. */
+  /** Outputs that were added in this browser. One without an edge is not saved. */
   readonly outputs?: ReadonlyMap<NodeId, readonly Output[]> | undefined;
 }
 
-export const outputsOf = ({ edges, outputs }: WithOutputs, node: NodeId): readonly Output[] =>
+export const outputsOf = (
+  { nodes, edges, outputs }: WithOutputs,
+  node: NodeId,
+): readonly Output[] =>
   outputsAmong(
+    nodes.find(({ id }) => id === node),
     outputs?.get(node),
     edges.filter(({ from }) => from === node),
   );
+
+/** The output that a link leaves if the user has named only the node. */
+export const firstOutputOf = (document: WithOutputs, node: NodeId): Output =>
+  outputsOf(document, node)[0] ?? {};
+
+/** Whether the output is one of a wait's answers, such as `ok`. Its edge lets a node run, and has no data for it. */
+export const isAnswer = (
+  { nodes }: WithOutputs,
+  source: Output & { readonly node: NodeId },
+): boolean =>
+  source.when !== undefined &&
+  source.value === undefined &&
+  nodes.some(({ id, wait }) => id === source.node && wait !== undefined);
+
+/**
+ * The edges as the server must get them. It knows only the conditions that have an edge, so beside one
+ * without, `else` is written out. It would otherwise also be taken when that condition holds.
+ */
+export function edgesToSave(document: WithOutputs): readonly DagEdge[] {
+  const { edges, outputs } = document;
+  return edges.map((edge) => {
+    if (outputs?.has(edge.from) !== true || outputKindOf(edge) !== 'else') return edge;
+    const conditions = outputsOf(document, edge.from)
+      .filter(isCondition)
+      .map(({ when }) => when);
+    const hasEdge = (when?: string) =>
+      edges.some((one) => one.from === edge.from && one.when === when);
+    return conditions.every(hasEdge) ? edge : { ...edge, when: `!(${conditions.join(' || ')})` };
+  });
+}
 
 export const leaves = (edge: DagEdge, node: NodeId, output: Output): boolean =>
   edge.from === node && edge.when === output.when && edge.value === output.value;

@@ -45,7 +45,7 @@ export const commands = {
   'nudge-left': { title: 'Move left', scope: 'canvas', keys: ['Alt+ArrowLeft'] },
   'nudge-up': { title: 'Move up', scope: 'canvas', keys: ['Alt+ArrowUp'] },
   'nudge-down': { title: 'Move down', scope: 'canvas', keys: ['Alt+ArrowDown'] },
-  'quick-add': { title: 'Add a function or a sub-DAG', scope: 'canvas', keys: ['n', '/'] },
+  'quick-add': { title: 'Add a node or a block', scope: 'canvas', keys: ['n', '/'] },
   'add-note': { title: 'Add a note', scope: 'canvas', keys: ['t'] },
   menu: { title: 'Open the context menu', scope: 'canvas', keys: ['Shift+F10', 'ContextMenu'] },
   connect: { title: 'Connect the result or the output', scope: 'canvas', keys: ['c'] },

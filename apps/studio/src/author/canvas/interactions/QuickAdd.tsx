@@ -1,115 +1,86 @@
-/**
- * Adding by typing: a name finds a function, a DAG or the wait, or makes a new function.
- */
-import { withSubDags } from '@stormglass/core';
-import { Hourglass, Plus, Workflow } from 'lucide-react';
-import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
+/** Adding by typing: a name finds a block, a function or a DAG, or makes a new function. */
+import { type KeyboardEvent, useEffect, useEffectEvent, useRef, useState } from 'react';
 import { useBackend } from '../../../base/backend/backend.ts';
-import { createFunction, nameErrorOf } from '../../library/create-function.ts';
-import { matchFunctions } from '../../library/match-functions.ts';
-import { useCallees, useDags } from '../../../base/document/callee-store.ts';
-import { calleeKey } from '../../../base/document/callees.ts';
-import { useOpenDocument } from '../../../base/document/document-store.ts';
+import { getDocument } from '../../../base/document/document-store.ts';
 import { openTab } from '../../../base/document/inspector-tab-store.ts';
-import { useFunctions } from '../../../base/document/function-store.ts';
-import { addNodeOf, edgeWithKey, insertNode } from '../gestures.ts';
-import { useReveal } from '../viewport.ts';
-import { type Interaction, stopInteraction, useInteraction } from '../interaction-store.ts';
+import { selectionStore, selectNode } from '../../../base/document/selection-store.ts';
 import { openWorkbench } from '../../../base/document/workbench-store.ts';
+import { type BlockId, BLOCKS, isForNode } from '../../library/blocks.ts';
+import { createFunction, nameErrorOf } from '../../library/create-function.ts';
+import { type Interaction, stopInteraction, useInteraction } from '../interaction-store.ts';
+import { useReveal } from '../viewport.ts';
+import { nodeUnder } from './pointer-targets.ts';
+import { type AddOption, useAddOptions } from './use-add-options.ts';
+import { useTakeEntry } from './use-take-entry.ts';
 import styles from './QuickAdd.module.css';
-
-const MATCHES_MAX = 7;
-const DAG_MATCHES_MAX = 3;
 
 type Adding = Extract<Interaction, { kind: 'adding' }>;
 
-interface Option {
-  readonly name: string;
-  readonly isNew: boolean;
-  readonly isDag?: true;
-  readonly isWait?: true;
-  readonly signature: string;
-}
-
-const WAIT: Option = {
-  name: 'wait',
-  isNew: false,
-  isWait: true,
-  signature: 'for a resume or a time',
-};
-
-/** The DAGs whose name has the text, except those that contain the open one. */
-function useDagOptions(text: string): readonly Option[] {
-  const dags = useDags(true);
-  const callees = useCallees();
-  const open = useOpenDocument(({ name }) => name);
-  return [...(dags?.keys() ?? [])]
-    .filter((name) => name.toLowerCase().includes(text.toLowerCase()))
-    .filter((name) => !withSubDags([name], (inner) => dags?.get(inner)).has(open))
-    .toSorted((a, b) => a.length - b.length)
-    .slice(0, DAG_MATCHES_MAX)
-    .map((name) => {
-      const ports = callees?.get(calleeKey({ dag: name }))?.parameters ?? [];
-      return { name, isNew: false, isDag: true, signature: `DAG (${ports.join(', ')})` };
-    });
-}
-
-function useOptions(text: string): readonly Option[] {
-  const backend = useBackend();
-  const functions = useFunctions((state) => state.functions);
-  const name = text.trim();
-  const found = matchFunctions([...(functions?.values() ?? [])], name)
-    .slice(0, MATCHES_MAX)
-    .map((summary) => ({
-      name: summary.name,
-      isNew: false,
-      signature: `(${summary.parameters.join(', ')})`,
-    }));
-  const canCreate = name !== '' && nameErrorOf(backend, name) === undefined;
-  const created = canCreate ? [{ name, isNew: true, signature: 'new function' }] : [];
-  const others = [
-    ...useDagOptions(name),
-    ...(WAIT.name.startsWith(name.toLowerCase()) ? [WAIT] : []),
-  ];
-  // These come before the new function only under their whole name, so that Enter still creates.
-  const isNamed = (option: Option) => option.name === name;
-  return [
-    ...found,
-    ...others.filter(isNamed),
-    ...created,
-    ...others.filter((one) => !isNamed(one)),
-  ];
+function questionOf(block: BlockId | undefined): string {
+  if (block === undefined) return 'Type a name to add a node';
+  if (block === 'new') return 'Name of the new function';
+  if (block === 'dag') return 'Which DAG?';
+  const { title } = BLOCKS[block];
+  return getDocument().nodes.length === 0
+    ? `${title} needs a function. Type a name`
+    : `${title}: on which node?`;
 }
 
 function QuickAddList({ adding }: { readonly adding: Adding }) {
   const backend = useBackend();
+  const { block } = adding;
   const [text, setText] = useState('');
   const [active, setActive] = useState(0);
   const [error, setError] = useState<string>();
   const input = useRef<HTMLInputElement>(null);
+  const { add, take } = useTakeEntry();
   const reveal = useReveal();
-  const options = useOptions(text);
+  const options = useAddOptions(text.trim(), block, (adding.link ?? adding.edge) !== undefined);
   useEffect(() => input.current?.focus(), []);
+  useEffect(() => {
+    document.querySelector(`#quick-add-${active}`)?.scrollIntoView({ block: 'nearest' });
+  }, [active]);
 
-  async function choose(option: Option | undefined) {
-    if (option === undefined) {
-      setError(nameErrorOf(backend, text.trim()));
-      return;
+  function applyTo(node: string | undefined) {
+    if (node === undefined || !isForNode(block)) return;
+    selectNode(node);
+    reveal(node);
+    take({ block }, adding, node);
+  }
+  // The node that a block asks for may also be clicked on the canvas.
+  const onClick = useEffectEvent((event: MouseEvent) => {
+    if (
+      event.detail > 0 &&
+      event.target instanceof Element &&
+      event.target.closest('.react-flow__node')
+    )
+      applyTo(nodeUnder(event));
+  });
+  useEffect(() => {
+    window.addEventListener('click', onClick, true);
+    return () => window.removeEventListener('click', onClick, true);
+  }, []);
+
+  async function choose(option: AddOption | undefined) {
+    if (option === undefined)
+      setError(
+        block === undefined || block === 'new' ? nameErrorOf(backend, text.trim()) : undefined,
+      );
+    else if (option.block !== undefined) {
+      const node = isForNode(option.block) ? selectionStore.getState().selectedNode : undefined;
+      take({ block: option.block }, adding, node);
+    } else if (option.callee === undefined) applyTo(option.node);
+    else {
+      const problem =
+        option.isNew === true ? await createFunction(backend, option.name) : undefined;
+      setError(problem);
+      if (problem !== undefined) return;
+      const id = add(option.callee, adding);
+      // The block's form hangs on the node, which must be drawn first.
+      if (isForNode(block)) requestAnimationFrame(() => applyTo(id));
+      else if (option.isNew === true) openWorkbench('focus');
+      else if (option.callee.wait !== undefined) openTab('options');
     }
-    const problem = option.isNew ? await createFunction(backend, option.name) : undefined;
-    setError(problem);
-    if (problem !== undefined) return;
-    const named = option.isDag ? { dag: option.name } : { function: option.name };
-    const callee = option.isWait ? { wait: {} } : named;
-    const edge = edgeWithKey(adding.edge);
-    const id =
-      edge === undefined
-        ? addNodeOf(backend, callee, adding.place, adding.link)
-        : insertNode(backend, callee, adding.place, edge);
-    stopInteraction();
-    if (option.isNew) openWorkbench();
-    if (option.isWait) openTab('options');
-    requestAnimationFrame(() => reveal(id));
   }
 
   function onKeyDown(event: KeyboardEvent) {
@@ -127,11 +98,12 @@ function QuickAddList({ adding }: { readonly adding: Adding }) {
     <div
       className={`nodrag nopan nowheel ${styles['box'] ?? ''}`}
       style={{
-        left: `clamp(8px, ${adding.anchor.x}px, calc(100% - 288px))`,
+        left: `clamp(8px, ${adding.anchor.x}px, calc(100% - 328px))`,
         top: `clamp(8px, ${adding.anchor.y}px, calc(100% - 340px))`,
       }}
       onBlur={(event) => {
-        if (!event.currentTarget.contains(event.relatedTarget)) stopInteraction();
+        const isToNode = isForNode(block) && event.relatedTarget?.closest('.react-flow__node');
+        if (!isToNode && !event.currentTarget.contains(event.relatedTarget)) stopInteraction();
       }}
     >
       <input
@@ -142,8 +114,8 @@ function QuickAddList({ adding }: { readonly adding: Adding }) {
         aria-expanded
         aria-controls="quick-add-list"
         aria-activedescendant={options.length === 0 ? undefined : `quick-add-${active}`}
-        aria-label="Name of a function to add"
-        placeholder="Type a name to add a function or DAG"
+        aria-label={questionOf(block)}
+        placeholder={questionOf(block)}
         spellCheck={false}
         value={text}
         onChange={(event) => {
@@ -158,29 +130,34 @@ function QuickAddList({ adding }: { readonly adding: Adding }) {
           {error}
         </p>
       )}
-      <div id="quick-add-list" role="listbox" aria-label="Functions" className={styles['list']}>
+      {block === 'dag' && options.length === 0 && (
+        <p className={styles['empty']}>
+          {text === ''
+            ? 'There is no other published DAG yet.'
+            : 'No published DAG has this in its name.'}
+        </p>
+      )}
+      <div id="quick-add-list" role="listbox" aria-label="Choices" className={styles['list']}>
         {options.map((option, index) => (
           <div
-            key={`${option.signature} ${option.name}`}
+            key={`${option.id} ${option.hint}`}
             id={`quick-add-${index}`}
             role="option"
             tabIndex={-1}
             aria-selected={index === active}
             className={styles['option']}
-            data-testid={
-              option.isNew
-                ? 'quick-add-new'
-                : `quick-add-${option.isDag ? 'dag-' : ''}${option.isWait ? 'node-' : ''}${option.name}`
-            }
+            data-testid={`quick-add-${option.id}`}
             onPointerMove={() => setActive(index)}
             onMouseDown={(event) => event.preventDefault()}
             onClick={() => void choose(option)}
           >
-            {option.isNew ? <Plus size={14} aria-hidden /> : null}
-            {option.isDag ? <Workflow size={14} aria-hidden /> : null}
-            {option.isWait ? <Hourglass size={14} aria-hidden /> : null}
-            <span className={styles['name']}>{option.name}</span>
-            <span className={styles['signature']}>{option.signature}</span>
+            {option.icon && <option.icon size={14} aria-hidden />}
+            <span className={styles['name']} title={option.name}>
+              {option.name}
+            </span>
+            <span className={styles['hint']} title={option.hint}>
+              {option.hint}
+            </span>
           </div>
         ))}
       </div>
@@ -190,5 +167,7 @@ function QuickAddList({ adding }: { readonly adding: Adding }) {
 
 export function QuickAdd() {
   const interaction = useInteraction((state) => state.interaction);
-  return interaction.kind === 'adding' ? <QuickAddList adding={interaction} /> : null;
+  return interaction.kind === 'adding' ? (
+    <QuickAddList key={interaction.block} adding={interaction} />
+  ) : null;
 }

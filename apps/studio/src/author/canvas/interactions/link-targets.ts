@@ -4,6 +4,7 @@
 import type { DagEdge, NodeId } from '@stormglass/core';
 import { calleeKey, type Callees } from '../../../base/document/callees.ts';
 import type { DagDocument } from '../../../base/document/document.ts';
+import { firstOutputOf, isAnswer } from '../../../base/document/outputs.ts';
 import { refusalOf } from '../connection-rule.ts';
 import type { LinkEnd, LinkTarget, TargetKind } from '../interaction-store.ts';
 import { linkEdge, type LinkSource } from '../link-edge.ts';
@@ -42,7 +43,8 @@ export function targetsOf(
 
 /**
  * The edges that a link dropped on a node could make, the likeliest first. On the title, and on a node
- * without parameters, it only orders the two.
+ * without parameters, it only orders the two. So does a wait's answer, and a branch that finds no free
+ * port on a node that already comes after another.
  */
 export function edgesToNode(
   document: DagDocument,
@@ -50,8 +52,17 @@ export function edgesToNode(
   from: LinkEnd,
   { node, isOnTitle }: { readonly node: NodeId; readonly isOnTitle: boolean },
 ): readonly DagEdge[] {
-  if (from.kind === 'parameter') return [linkEdge({ node }, from)];
-  const ports = isOnTitle ? [] : freeFirst(document, parametersOf(document, callees, node));
-  const targets = ports.length === 0 ? [{ node, parameter: undefined }] : ports;
+  if (from.kind === 'parameter')
+    return [linkEdge({ node, ...firstOutputOf(document, node) }, from)];
+  const ports = freeFirst(document, parametersOf(document, callees, node));
+  const bound = new Set(
+    document.edges.filter(({ to }) => to === node).map(({ parameter }) => parameter),
+  );
+  const isOtherWay =
+    from.when !== undefined &&
+    bound.has(undefined) &&
+    ports.every(({ parameter }) => bound.has(parameter));
+  const isAfter = isOnTitle || ports.length === 0 || isAnswer(document, from) || isOtherWay;
+  const targets = isAfter ? [{ node, parameter: undefined }] : ports;
   return targets.map((target) => linkEdge(from, target));
 }

@@ -38,8 +38,7 @@ async function pasteDag(backend: Backend, body: DagBody): Promise<undefined> {
 }
 
 /**
- * Creates a pasted function, or makes it a draft if the name exists. Resolves to an error message on
- * failure.
+ * Makes a pasted function a draft. Resolves to an error message on failure.
  */
 async function takeFunction(
   backend: Backend,
@@ -47,11 +46,12 @@ async function takeFunction(
   body: FunctionBody,
 ): Promise<string | undefined> {
   const { functions, drafts } = functionStoreOf(backend).getState();
+  if (drafts.get(name)?.source === body.source) return undefined;
   if (functions?.has(name) !== true) return createFunction(backend, name, body);
   const current = await loadSource(backend, name);
   if (!current.ok) return current.problem.detail;
   const code = { source: body.source, language: body.language ?? 'javascript' };
-  if (sameCode(code, current.value) || sameCode(code, drafts.get(name))) return undefined;
+  if (sameCode(code, current.value)) return undefined;
   if (drafts.has(name)) return 'You have a draft of it. Publish or discard that first.';
   // A draft without a base counts as a conflict, so saving shows both versions.
   setDraft(backend, name, code);

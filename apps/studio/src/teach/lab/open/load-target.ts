@@ -27,8 +27,8 @@ async function loadGraph(backend: Backend, name: string): Promise<DagBody> {
 
 /** The server analyses a draft without saving it, since its parameters may have changed. */
 async function loadFunction(backend: Backend, name: string): Promise<RunnableFunction> {
-  const saved = { ...(await answerOf(getFunction(backend, name))), name };
   const draft = functionStoreOf(backend).getState().drafts.get(name);
+  const saved = draft?.unpublished ?? { ...(await answerOf(getFunction(backend, name))), name };
   if (draft === undefined) return withArtifact(backend, saved);
   const code = { source: draft.source, language: draft.language };
   const preview = await previewFunction(backend, name, { ...code, files: saved.files });

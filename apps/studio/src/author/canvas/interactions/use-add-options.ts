@@ -1,0 +1,109 @@
+/** The rows of quick add for a typed text: blocks, functions and DAGs, or only what one block needs. */
+import { foldText, type NodeId, withSubDags } from '@stormglass/core';
+import { Hourglass, type LucideIcon, Plus, Workflow } from 'lucide-react';
+import { useBackend } from '../../../base/backend/backend.ts';
+import { useCallees, useDags } from '../../../base/document/callee-store.ts';
+import { calleeKey, type CalleeName } from '../../../base/document/callees.ts';
+import { useDocument, useOpenDocument } from '../../../base/document/document-store.ts';
+import { type BlockId, isForNode, matchBlocks } from '../../library/blocks.ts';
+import { nameErrorOf } from '../../library/create-function.ts';
+import { matchFunctions } from '../../library/match-functions.ts';
+import { useListedFunctions } from '../../library/use-listed-functions.ts';
+
+const MATCHES_MAX = 7;
+const DAG_MATCHES_MAX = 3;
+
+/** It has one of `callee`, `block` and `node`. */
+export interface AddOption {
+  readonly id: string;
+  readonly name: string;
+  readonly hint: string;
+  readonly icon?: LucideIcon;
+  readonly callee?: CalleeName;
+  readonly isNew?: boolean;
+  readonly block?: BlockId;
+  readonly node?: NodeId;
+}
+
+const PLAIN_WAIT: AddOption = {
+  id: 'node-wait',
+  name: 'Wait',
+  hint: 'For a time or a value',
+  icon: Hourglass,
+  callee: { wait: {} },
+};
+
+/** The DAGs whose name has the text, except those that contain the open one. */
+function useDagOptions(text: string): readonly AddOption[] {
+  const dags = useDags(true);
+  const callees = useCallees();
+  const open = useOpenDocument(({ name }) => name);
+  return [...(dags?.keys() ?? [])]
+    .filter((name) => foldText(name).includes(foldText(text)))
+    .filter((name) => !withSubDags([name], (inner) => dags?.get(inner)).has(open))
+    .toSorted((a, b) => a.length - b.length)
+    .map((name) => {
+      const ports = callees?.get(calleeKey({ dag: name }))?.parameters ?? [];
+      return {
+        id: `dag-${name}`,
+        name,
+        hint: `DAG (${ports.join(', ')})`,
+        icon: Workflow,
+        callee: { dag: name },
+      };
+    });
+}
+
+/** @param isLinked the new node gets an edge, so a block that only changes a node makes no sense */
+export function useAddOptions(
+  text: string,
+  block: BlockId | undefined,
+  isLinked: boolean,
+): readonly AddOption[] {
+  const backend = useBackend();
+  const { nodes } = useDocument();
+  const dags = useDagOptions(text);
+  const found = matchFunctions(useListedFunctions() ?? [], text)
+    .slice(0, MATCHES_MAX)
+    .map(({ name, parameters }) => ({
+      id: name,
+      name,
+      hint: `(${parameters.join(', ')})`,
+      callee: { function: name },
+    }));
+  const fresh = {
+    id: 'new',
+    name: text,
+    hint: 'New function',
+    icon: Plus,
+    callee: { function: text },
+    isNew: true,
+  };
+  const created = nameErrorOf(backend, text) === undefined ? [fresh] : [];
+  if (block === 'new') return created;
+  if (block === 'dag') return dags;
+  if (block !== undefined && nodes.length === 0) return [...found, ...created];
+  if (block !== undefined)
+    return nodes
+      .filter(({ id }) => foldText(id).includes(foldText(text)))
+      .map(({ id }) => ({ id: `to-${id}`, name: id, hint: '', node: id }));
+  const blocks = matchBlocks(text)
+    .filter(({ id }) => !isLinked || !isForNode(id))
+    .map(({ id, title, hint, icon }) => ({
+      id: `block-${id}`,
+      name: title,
+      hint,
+      icon,
+      block: id,
+    }));
+  const others = [
+    ...dags.slice(0, DAG_MATCHES_MAX),
+    ...('wait'.startsWith(foldText(text)) ? [PLAIN_WAIT] : []),
+  ];
+  if (text === '') return [...blocks, ...found, ...others];
+  // These come before the new function only under their whole name, so that Enter still creates.
+  const isNamed = (option: AddOption) =>
+    foldText(option.name) === foldText(text) || option.id === `block-${foldText(text)}`;
+  const rest = [...blocks, ...others];
+  return [...found, ...rest.filter(isNamed), ...created, ...rest.filter((one) => !isNamed(one))];
+}

@@ -1,0 +1,61 @@
+/** Puts an entry of the library on the canvas, or opens the form or the list that it needs first. */
+import type { NodeId, NodePlace } from '@stormglass/core';
+import { useBackend } from '../../../base/backend/backend.ts';
+import type { CalleeName } from '../../../base/document/callees.ts';
+import { getDocument } from '../../../base/document/document-store.ts';
+import { openWorkbench } from '../../../base/document/workbench-store.ts';
+import { isForNode } from '../../library/blocks.ts';
+import type { LibraryEntry } from '../../library/library-store.ts';
+import { addNodeOf, edgeWithKey, insertNode } from '../gestures.ts';
+import { interact, type Interaction, stopInteraction } from '../interaction-store.ts';
+import { APPROVAL } from '../new-node.ts';
+import { clearPlace, COLUMN, onGrid } from '../placement.ts';
+import { useReveal } from '../viewport.ts';
+
+/** Where a new node goes, and what it is connected to. */
+export type Destination = Omit<Extract<Interaction, { kind: 'adding' }>, 'kind' | 'block'>;
+
+const ROW = 200;
+
+/** A free place in the column before the node. */
+function placeBefore(node: NodeId): NodePlace {
+  const document = getDocument();
+  const { x = 0, y = 0 } = document.places.get(node) ?? {};
+  let place = onGrid({ x: x - COLUMN, y });
+  while (clearPlace(document, place).x !== place.x) place = { x: place.x, y: place.y - ROW };
+  return place;
+}
+
+export function useTakeEntry() {
+  const backend = useBackend();
+  const reveal = useReveal();
+
+  function add(callee: CalleeName, { place, link, edge: key }: Destination): NodeId {
+    const edge = edgeWithKey(key);
+    const id =
+      edge === undefined
+        ? addNodeOf(backend, callee, place, link)
+        : insertNode(backend, callee, place, edge);
+    stopInteraction();
+    requestAnimationFrame(() => reveal(id));
+    return id;
+  }
+
+  /** @param node the node that the entry was dropped on, or is meant for */
+  function take(entry: LibraryEntry, to: Destination, node?: NodeId): void {
+    const { block } = entry;
+    if (block === undefined) {
+      add({ function: entry.function }, to);
+      if (entry.isNew === true) openWorkbench('focus');
+    } else if (block === 'wait' && node !== undefined) {
+      const link = { kind: 'parameter', node, parameter: undefined } as const;
+      add(APPROVAL, { ...to, place: placeBefore(node), link });
+    } else if (block === 'wait') add(APPROVAL, to);
+    else if (node === undefined || !isForNode(block)) interact({ ...to, kind: 'adding', block });
+    else if (block === 'if')
+      interact({ kind: 'editing-output', node, output: undefined, field: 'when', hasElse: true });
+    else interact({ kind: block === 'each' ? 'choosing-list' : 'handling-error', node });
+  }
+
+  return { add, take };
+}

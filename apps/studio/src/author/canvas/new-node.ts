@@ -1,0 +1,28 @@
+/** The commands that add a node. A wait with a prompt comes with the outputs `ok` and `else`. Pure. */
+import { calleeOf, type NodeId, type NodePlace } from '@stormglass/core';
+import type { CalleeName } from '../../base/document/callees.ts';
+import type { Command } from '../../base/document/command.ts';
+import type { DagDocument } from '../../base/document/document.ts';
+import { unusedNodeId } from '../../base/document/unused-node-id.ts';
+
+export const APPROVAL = { wait: { timeoutMs: 3 * 24 * 3_600_000, prompt: 'May this go on?' } };
+
+const ANSWERS = ['result.ok', 'else'];
+
+export function newNode(
+  document: DagDocument,
+  callee: CalleeName,
+  place: NodePlace,
+): { readonly id: NodeId; readonly commands: readonly Command[] } {
+  const isApproval = callee.wait?.prompt !== undefined;
+  const id = unusedNodeId(document, isApproval ? 'approve' : calleeOf({ id: '', ...callee }));
+  const outputs = ANSWERS.map((when): Command => ({
+    type: 'set-output',
+    node: id,
+    after: { when },
+  }));
+  return {
+    id,
+    commands: [{ type: 'add-node', id, ...callee, place }, ...(isApproval ? outputs : [])],
+  };
+}

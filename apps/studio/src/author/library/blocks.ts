@@ -1,0 +1,63 @@
+/** The blocks with which the library and quick add begin. */
+import { foldText } from '@stormglass/core';
+import { Copy, Hourglass, type LucideIcon, Plus, RotateCw, Split, Workflow } from 'lucide-react';
+
+export type BlockId = 'if' | 'each' | 'wait' | 'dag' | 'error' | 'new';
+
+export interface Block {
+  readonly id: BlockId;
+  readonly title: string;
+  readonly hint: string;
+  readonly icon: LucideIcon;
+  /** Other words under which a search finds it. */
+  readonly words: string;
+}
+
+export const BLOCKS = {
+  if: {
+    id: 'if',
+    title: 'If',
+    hint: 'Branch on a result',
+    icon: Split,
+    words: 'condition branch when else',
+  },
+  each: {
+    id: 'each',
+    title: 'For each',
+    hint: 'Once per item of a list',
+    icon: Copy,
+    words: 'list loop map',
+  },
+  wait: {
+    id: 'wait',
+    title: 'Wait for approval',
+    hint: 'Ask a person Yes or No',
+    icon: Hourglass,
+    words: 'ask',
+  },
+  dag: {
+    id: 'dag',
+    title: 'Sub-DAG',
+    hint: 'Another DAG as a node',
+    icon: Workflow,
+    words: 'dag subdag',
+  },
+  error: {
+    id: 'error',
+    title: 'On error',
+    hint: 'Try again, or branch',
+    icon: RotateCw,
+    words: 'retry tries catch',
+  },
+  new: { id: 'new', title: 'New function', hint: '', icon: Plus, words: '' },
+} as const satisfies Record<BlockId, Block>;
+
+/** These change a node. The others add one. */
+export const isForNode = (id: BlockId | undefined): id is 'if' | 'each' | 'error' =>
+  id === 'if' || id === 'each' || id === 'error';
+
+/** The blocks with a word that begins with the text. */
+export const matchBlocks = (text: string): readonly Block[] =>
+  Object.values(BLOCKS).filter(({ title, words }) =>
+    foldText(` ${title} ${words}`).includes(` ${foldText(text.trim())}`),
+  );

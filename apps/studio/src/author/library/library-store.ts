@@ -1,0 +1,37 @@
+/** The entry that is on its way from the library to the canvas, by a drag or by a click. */
+import type { FunctionName } from '@stormglass/core';
+import type { DragEvent } from 'react';
+import { createStore } from 'zustand';
+import type { BlockId } from './blocks.ts';
+
+export type LibraryEntry =
+  | { readonly block: BlockId; readonly function?: undefined }
+  | { readonly function: FunctionName; readonly isNew?: boolean; readonly block?: undefined };
+
+interface LibraryState {
+  /** A browser shows the data of a drag only at its end, but the canvas needs it on the way. */
+  readonly dragged: LibraryEntry | undefined;
+  /** The canvas takes it as soon as it has loaded. */
+  readonly picked: LibraryEntry | undefined;
+}
+
+export const libraryStore = createStore<LibraryState>(() => ({
+  dragged: undefined,
+  picked: undefined,
+}));
+
+export const pickEntry = (picked: LibraryEntry): void => libraryStore.setState({ picked });
+
+export const DRAG_TYPE = 'application/x-stormglass-library';
+
+/** The props of a row that can be dragged. Its first child follows the pointer. */
+export const dragProps = (dragged: LibraryEntry) => ({
+  draggable: true,
+  onDragStart({ dataTransfer, currentTarget }: DragEvent<HTMLElement>) {
+    dataTransfer.setData(DRAG_TYPE, dragged.block ?? dragged.function);
+    dataTransfer.effectAllowed = 'copy';
+    dataTransfer.setDragImage(currentTarget.firstElementChild ?? currentTarget, 0, 0);
+    libraryStore.setState({ dragged });
+  },
+  onDragEnd: () => libraryStore.setState({ dragged: undefined }),
+});
