@@ -29,6 +29,7 @@ export async function drawTickets(
     await page.getByTestId(`port-${output}`).dragTo(page.getByTestId(target), { steps: 10 });
     await studio.expectLinks(links);
   };
+  const fit = () => page.getByRole('button', { name: /^Fit/u }).click();
   await studio.startEmpty();
   await onPicture('empty');
   for (const [name, source] of Object.entries(SOURCES)) {
@@ -39,6 +40,7 @@ export async function drawTickets(
   await onPicture('code');
   await page.locator('.react-flow__pane').click({ position: { x: 8, y: 8 } });
   await expect(page.getByTestId('library-item-mail')).toContainText('payment');
+  await fit();
   await link('basket-result', 'port-pay-order', 1);
   await link('holdSeat-result', 'port-pay-held', 2);
   await link('pay-result', 'port-mail-payment', 3);
@@ -53,6 +55,7 @@ export async function drawTickets(
   await keep('result.total > 500');
   await drop('Wait for approval', 'pay');
   await studio.expectLinks(5);
+  await fit();
   await link('basket-else', 'node-pay', 6);
   await link('basket-total > 500', 'port-approve-question', 7);
   await onPicture('drawn');

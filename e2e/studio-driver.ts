@@ -148,6 +148,8 @@ export class StudioDriver {
 
   /** Drags a block of the library onto a node, without releasing the button. */
   async holdBlock(block: string, node: string): Promise<void> {
+    // The view may still be moving.
+    await this.page.getByTestId(`node-${node}`).hover();
     const to = await center(this.page.getByTestId(`node-${node}`));
     await this.page
       .getByRole('navigation', { name: 'Library' })

@@ -203,7 +203,7 @@ test('numbers, pasted texts and dropped files arrive as they are, or are refused
     await studio.expectKeyboardAt('code-editor');
     await studio.press('Escape', 'Escape');
     await expect(page.getByTestId('workbench')).toHaveCount(0);
-    await paste(page, JSON.stringify({ ...pair, name, source: 'export default () => 7' }));
+    await paste(page, JSON.stringify({ ...pair, source: 'export default () => 7' }));
     await studio.expectSource('export default () => 7');
     await studio.pressPublishFunction();
     await studio.expectSideBySide(PAIR_SOURCE, '=> 7');

@@ -59,11 +59,11 @@ spaceTest(
 
       const order = async (id: string, seats: readonly string[], ok?: boolean) => {
         const { body } = await api.http.invokeDag('untitled', { basket: { order: { id, seats } } });
-        const run = String(body['invocation']);
+        const run = body.invocation;
         if (ok !== undefined) await unwrap(resumeInvocation(api.client, run, 'approve', { ok }));
         const { status, result } = await api.awaitInvocation(run);
-        const key = await api.http.get(`/api/v1/keys/${id}`);
-        return [status, result, key.body['value']];
+        const key = await api.http.get<{ value?: unknown }>(`/api/v1/keys/${id}`);
+        return [status, result, key.body.value];
       };
       const seats = ['a1', 'a2', 'a3'];
       expect(await order('yes', seats, true)).toEqual([

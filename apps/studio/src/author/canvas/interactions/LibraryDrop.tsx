@@ -3,6 +3,7 @@ import type { NodeId, NodePlace } from '@stormglass/core';
 import { useReactFlow } from '@xyflow/react';
 import { type RefObject, useEffect, useEffectEvent, useState } from 'react';
 import { useStore } from 'zustand';
+import { getDocument } from '../../../base/document/document-store.ts';
 import { edgeKey } from '../../../base/document/document.ts';
 import { selectionStore } from '../../../base/document/selection-store.ts';
 import { type BlockId, BLOCKS, isForNode } from '../../library/blocks.ts';
@@ -11,7 +12,7 @@ import { nodeElement } from '../focus-node.ts';
 import { useInteraction } from '../interaction-store.ts';
 import { HEADER_HEIGHT, NODE_WIDTH, portMiddle } from '../node-geometry.ts';
 import { atSelectedOutput } from '../selected-output.ts';
-import { usePlaceInView, useReveal } from '../viewport.ts';
+import { keepFitted, usePlaceInView, useReveal } from '../viewport.ts';
 import { nodeUnder } from './pointer-targets.ts';
 import { takeDropEdge, useAimAtEdge } from './use-drop-edge.ts';
 import { useTakeEntry } from './use-take-entry.ts';
@@ -50,6 +51,8 @@ export function LibraryDrop({ region }: { readonly region: RefObject<HTMLDivElem
     libraryStore.setState({ picked: undefined });
     const node = isForNode(entry.block) ? selectionStore.getState().selectedNode : undefined;
     if (node !== undefined) reveal(node);
+    // Nobody chooses the places of clicked nodes, so they must all be in view when the workbench closes.
+    if (getDocument().nodes.length === 0) keepFitted(true);
     take(
       entry,
       { anchor: middle().anchor, place: next(), link: undefined, ...atSelectedOutput() },

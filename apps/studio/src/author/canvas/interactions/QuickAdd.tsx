@@ -4,14 +4,13 @@ import { useBackend } from '../../../base/backend/backend.ts';
 import { getDocument } from '../../../base/document/document-store.ts';
 import { openTab } from '../../../base/document/inspector-tab-store.ts';
 import { selectionStore, selectNode } from '../../../base/document/selection-store.ts';
-import { openWorkbench } from '../../../base/document/workbench-store.ts';
 import { type BlockId, BLOCKS, isForNode } from '../../library/blocks.ts';
 import { createFunction, nameErrorOf } from '../../library/create-function.ts';
 import { type Interaction, stopInteraction, useInteraction } from '../interaction-store.ts';
 import { useReveal } from '../viewport.ts';
 import { nodeUnder } from './pointer-targets.ts';
 import { type AddOption, useAddOptions } from './use-add-options.ts';
-import { useTakeEntry } from './use-take-entry.ts';
+import { openNewCode, useTakeEntry } from './use-take-entry.ts';
 import styles from './QuickAdd.module.css';
 
 type Adding = Extract<Interaction, { kind: 'adding' }>;
@@ -78,7 +77,7 @@ function QuickAddList({ adding }: { readonly adding: Adding }) {
       const id = add(option.callee, adding);
       // The block's form hangs on the node, which must be drawn first.
       if (isForNode(block)) requestAnimationFrame(() => applyTo(id));
-      else if (option.isNew === true) openWorkbench('focus');
+      else if (option.isNew === true) openNewCode();
       else if (option.callee.wait !== undefined) openTab('options');
     }
   }

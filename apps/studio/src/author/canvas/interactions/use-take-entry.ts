@@ -26,6 +26,12 @@ function placeBefore(node: NodeId): NodePlace {
   return place;
 }
 
+/** The focus is asked for a frame later, or the code that was open before would take it. */
+export function openNewCode(): void {
+  openWorkbench();
+  requestAnimationFrame(() => openWorkbench('focus'));
+}
+
 export function useTakeEntry() {
   const backend = useBackend();
   const reveal = useReveal();
@@ -46,7 +52,7 @@ export function useTakeEntry() {
     const { block } = entry;
     if (block === undefined) {
       add({ function: entry.function }, to);
-      if (entry.isNew === true) openWorkbench('focus');
+      if (entry.isNew === true) openNewCode();
     } else if (block === 'wait' && node !== undefined) {
       const link = { kind: 'parameter', node, parameter: undefined } as const;
       add(APPROVAL, { ...to, place: placeBefore(node), link });
