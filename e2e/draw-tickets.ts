@@ -1,4 +1,4 @@
-/** Draws a DAG with a condition, a list, tries and an approval. The keyboard types only names, code and values. */
+/** Draws a DAG with a condition, a list, tries and an approval. Only texts are typed. */
 import { expect } from './patient-expect.ts';
 import type { StudioDriver } from './studio-driver.ts';
 

@@ -39,7 +39,7 @@ test('the editor knows cloud, is wide, and marks mistakes while typing', async (
 spaceTest(
   'the editor helps while drawing and typing, and guards a run',
   async ({ api, page, studio, unique }) => {
-    await test.step('a flow is drawn and published in 30 clicks and drags, and a No does not pay', async () => {
+    await test.step('a flow is published in 30 clicks and drags, and a No does not pay', async () => {
       let presses = 0;
       await page.exposeFunction('countPress', () => (presses += 1));
       await page.addInitScript("addEventListener('pointerdown', () => countPress(), true)");

@@ -1,4 +1,4 @@
-/** Drawing a further edge that a node comes after, or one from a wait's answer to a port. Pure, and loaded after the first script. */
+/** Drawing a further edge that a node needs in order to run. Pure, and loaded after the first script. */
 import { type DagEdge, isErrorEdge, PossibleRuns, signaturesOf } from '@stormglass/core';
 import type { Command } from '../../base/document/command.ts';
 import { type DagDocument, edgeKey } from '../../base/document/document.ts';

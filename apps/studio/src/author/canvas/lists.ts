@@ -51,7 +51,7 @@ export const eachCommand = (node: DagNode, each: string): Command => ({
   options: { ...optionsOf(node), each },
 });
 
-/** Edges that already lead from the list's node to the port keep their conditions. Another source replaces all. */
+/** Edges from the list's node to the port keep their conditions. Another source replaces all edges there. */
 export function listCommands(
   document: DagDocument,
   node: DagNode,

@@ -1,4 +1,4 @@
-/** Creating a function as a draft. The server only checks it, so nobody else sees it before it is published. */
+/** Creating a function as a draft. The server only checks it, so nobody else sees it yet. */
 import { previewFunction } from '@stormglass/client';
 import type { FunctionBody } from '@stormglass/contract';
 import { type FunctionName, NAME_PATTERN } from '@stormglass/core';

@@ -1,4 +1,4 @@
-/** The functions that a node can call: the published ones and the new ones, with the ports of their drafts. */
+/** The functions that a node can call, published or new, with the ports of their drafts. */
 import type { FunctionSummary } from '@stormglass/contract';
 import { useMemo } from 'react';
 import { useFunctions } from '../../base/document/function-store.ts';

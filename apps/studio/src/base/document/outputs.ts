@@ -71,7 +71,7 @@ export const outputsOf = (
 export const firstOutputOf = (document: WithOutputs, node: NodeId): Output =>
   outputsOf(document, node)[0] ?? {};
 
-/** Whether the output is one of a wait's answers, such as `ok`. Its edge lets a node run, and has no data for it. */
+/** Whether the output is one of a wait's answers, such as `ok`. */
 export const isAnswer = (
   { nodes }: WithOutputs,
   source: Output & { readonly node: NodeId },
