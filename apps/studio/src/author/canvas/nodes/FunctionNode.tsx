@@ -37,6 +37,9 @@ const OPTION_ICONS = { retry: RotateCw, time: Timer, repeat: Repeat, wait: Hourg
 /** Ten characters and an ellipsis. Less of a name tells nothing. */
 const NAME_LENGTH_MIN = 11;
 
+/** The characters that one line of a name has from afar. */
+const END_LENGTH = 10;
+
 function NodeMarks({ usesCloud, problem }: Pick<FlowNode['data'], 'usesCloud' | 'problem'>) {
   return (
     <>
@@ -85,6 +88,7 @@ function NodeTitle({ data }: Pick<FlowNode, 'data'>) {
           className={styles['name']}
           title={id}
           data-long={id.length >= NAME_LENGTH_MIN - 1}
+          data-end={id.length > 2 * END_LENGTH ? id.slice(-END_LENGTH) : undefined}
           data-wraps={id.length > NAME_LENGTH_MIN}
         >
           {withBreaks(id)}
