@@ -91,9 +91,11 @@ test('a run shows what it kept, what it logged and where it failed', async ({
       await studio.expectStatus('flush', 'failed');
       const writes = (await studio.pointAtMarks('flush')).locator('tbody tr');
       await expect(writes).toHaveText([/written on w\d(?!not)/u, /not committed/u]);
+      await studio.openEvents();
       const rows = page.locator('[data-testid="events-row"][data-kind="cache.write"]');
       await expect(rows).toHaveText([/writes \w+ 1 B/u, /writes \w+, not committed 1 B/u]);
       await expect(rows.first()).not.toContainText('not committed');
+      await page.goBack();
     }
   });
 
@@ -109,10 +111,12 @@ test('a run shows what it kept, what it logged and where it failed', async ({
     await studio.expectSucceeded('talk');
     await studio.selectNode('talk');
     await page.getByTestId('tab-inputs').click();
+    const events = page.locator('[data-testid="events-row"] [data-level]');
     for (const lines of [
       page.getByRole('list', { name: 'Log lines' }).getByRole('listitem'),
-      page.locator('[data-testid="events-row"] [data-level]'),
+      events,
     ]) {
+      if (lines === events) await studio.openEvents();
       await expect(lines).toHaveText([/info:? a/u, /warn:? b/u, /error:? c/u]);
       await expect(lines.nth(1).getByTestId('log-mark-warn')).toBeVisible();
       await expect(lines.nth(2).getByTestId('log-mark-error')).toBeVisible();

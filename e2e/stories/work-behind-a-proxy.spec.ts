@@ -111,6 +111,7 @@ test('behind nginx everything works, or the page says what to set', async ({
       [...document.styleSheets].flatMap(({ href }) => href ?? []),
     );
     expect(sheets, 'no style sheet is loaded twice').toEqual([...new Set(sheets)]);
+    await page.getByRole('button', { name: 'Stormglass menu' }).click();
     await page.getByRole('link', { name: 'Lessons' }).click();
     await page.getByRole('link', { name: /A causal cut/u }).click();
     await page.reload();

@@ -2,8 +2,8 @@
 import type { NodePlace } from '@stormglass/core';
 import { NODE_WIDTH } from './node-geometry.ts';
 
-/** The height of the card with all its rows. */
-export const INPUT_HEIGHT_MAX = 112;
+/** The height that a fitted view keeps free for the card. */
+export const INPUT_ROOM = 132;
 const GAP = 24;
 
 /** The card's lower left corner: above the leftmost node, and above all else in that column. */

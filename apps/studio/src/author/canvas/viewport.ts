@@ -9,7 +9,7 @@ import { motionMs } from '../../base/design/motion.ts';
 import { getDocument } from '../../base/document/document-store.ts';
 import { useFunctions } from '../../base/document/function-store.ts';
 import type { FlowEdge, FlowNode } from './flow-model.ts';
-import { INPUT_HEIGHT_MAX, inputCornerOf } from './input-geometry.ts';
+import { INPUT_ROOM, inputCornerOf } from './input-geometry.ts';
 import { clearRefusal } from './interaction-store.ts';
 import { NODE_WIDTH, nodeHeight } from './node-geometry.ts';
 import { noteBoxOf } from './note-geometry.ts';
@@ -67,10 +67,7 @@ function fittedViewport(
     nodes.map(({ position }) => position),
     notes,
   );
-  const top = Math.min(
-    ...boxes.map(({ y }) => y),
-    hasInput ? input.y - INPUT_HEIGHT_MAX : Infinity,
-  );
+  const top = Math.min(...boxes.map(({ y }) => y), hasInput ? input.y - INPUT_ROOM : Infinity);
   const right = Math.max(...boxes.map(({ x }) => x)) + NODE_WIDTH;
   const bottom = Math.max(...boxes.map((box) => box.y + box.height));
   const bounds = { x: left, y: top, width: right - left, height: bottom - top };
