@@ -46,7 +46,7 @@ async function writeFunctions(studio: StudioDriver, onPicture: OnPicture): Promi
       .getByTestId(`input-${typed(port)}`)
       .getByRole('textbox')
       .fill(typed(value));
-  await page.getByRole('button', { name: label('Run alone') }).click();
+  await page.getByRole('button', { name: label('Run one node') }).click();
   await expect(page.getByTestId('node-result')).toContainText(nextBlock());
   await onPicture('workbench');
 }

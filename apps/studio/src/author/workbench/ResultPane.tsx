@@ -119,7 +119,7 @@ function OutcomeView({ outcome }: { readonly outcome: Outcome }) {
   );
 }
 
-/** The outcome of *Run alone*: its run, or why the server did not start one. */
+/** The outcome of *Run one node*: its run, or why the server did not start one. */
 export type Trial = { readonly run: NodeOfRun } | { readonly problem: Problem };
 
 interface ResultPaneProps {
@@ -154,7 +154,7 @@ export function ResultPane({ trial, isOutdated, origin, ref }: ResultPaneProps) 
       )}
       {trial === undefined && origin === undefined && (
         <p className={styles['quiet']}>
-          <em>Run alone</em> shows here what the code returns, logs and reads, and what it would
+          <em>Run one node</em> shows here what the code returns, logs and reads, and what it would
           write.
         </p>
       )}

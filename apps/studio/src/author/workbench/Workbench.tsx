@@ -175,7 +175,7 @@ function Loaded(props: WorkbenchProps & { readonly saved: FunctionDetail }) {
             onPress={() => void run()}
           >
             <Play size={14} aria-hidden />
-            Run alone
+            Run one node
             <Shortcut keys={commands['run-alone'].keys[0]} />
           </Button>
         </div>
