@@ -427,7 +427,6 @@ export {
   nodesAfter,
   type NodeStatus,
   outcomeCountsOf,
-  outcomeKinds,
   type ReadRecord,
   type RecordOf,
   type RunView,

@@ -137,9 +137,6 @@ export interface OutcomeCounts {
   readonly write: number;
 }
 
-/** In display order. */
-export const outcomeKinds = ['hit', 'miss', 'upstream', 'write'] as const;
-
 /** Totals the reads, by outcome, and the writes of these nodes. */
 export function outcomeCountsOf(nodes: Iterable<Pick<NodeRun, 'reads' | 'writes'>>): OutcomeCounts {
   const counts = { hit: 0, miss: 0, upstream: 0, write: 0 };
