@@ -618,7 +618,7 @@ const studioFolders: Readonly<Record<string, readonly string[]>> = {
   keys: ['page', 'saving', 'run/marks', 'cluster', 'dashboard'],
   nodes: ['page', 'cluster', 'dashboard'],
   scaling: ['page', 'dashboard', 'objective'],
-  runs: ['page', 'run/again', 'run/marks'],
+  runs: ['page', 'run/again', 'run/marks', 'run/waits'],
   why: ['page', 'step', 'lab'],
   worker: ['page', 'cluster'],
   settings: ['page'],

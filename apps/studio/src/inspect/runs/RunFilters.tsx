@@ -26,6 +26,8 @@ const rareNames = [
   'minMs',
   'maxMs',
   'pinned',
+  'retried',
+  'dismissed',
 ];
 const markLabels = {
   'lost-update': 'a lost update',
@@ -54,7 +56,7 @@ const statusChoices = [
   })),
   { id: 'failed,cancelled', label: 'failed or cancelled' },
 ];
-const pinChoices = [
+const yesOrNo = [
   { id: 'true', label: 'yes' },
   { id: 'false', label: 'no' },
 ];
@@ -68,12 +70,20 @@ const TIME_HINT = 'Try 10:42, since Mar 3, or 10:40 to 10:45.';
 const removeNodeFilter = () =>
   changeQuery(Object.fromEntries(nodeFilterNames.map((name) => [name, undefined])));
 
-export function RunFilters({ filters }: { readonly filters: AddressQuery }) {
+interface RunFiltersProps {
+  readonly filters: AddressQuery;
+  /** The tab of a DAG or a function has no choice of another. */
+  readonly isScoped: boolean;
+}
+
+export function RunFilters({ filters, isScoped }: RunFiltersProps) {
   const backend = useBackend();
   const dags = useRequest(['dags'], () => listDags(backend)).value;
   const functions = useRequest(['functions'], () => listFunctions(backend)).value;
   const triggers = useRequest(['triggers'], () => listTriggers(backend)).value;
-  const rareCount = rareNames.filter((name) => filters[name] !== undefined).length;
+  const rareCount = rareNames.filter(
+    (name) => name in filters && !(isScoped && name === 'function'),
+  ).length;
   const [isExpanded, setExpanded] = useState(rareCount > 0);
   const nodeText = nodeFilterText(filters);
   const choice = (name: string, known: readonly Choice<string>[]) => {
@@ -108,7 +118,7 @@ export function RunFilters({ filters }: { readonly filters: AddressQuery }) {
         />
         <FilterField label="Input contains" placeholder="user: 7" {...text('argument')} />
         <FilterField label="Result contains" {...text('result')} />
-        <Select label="DAG" {...choice('dag', nameChoices(dags))} />
+        <Select label="DAG" isDisabled={isScoped} {...choice('dag', nameChoices(dags))} />
         <Select label="Status" {...choice('status', statusChoices)} />
         <Button aria-expanded={isExpanded} onPress={() => setExpanded(!isExpanded)}>
           <SlidersHorizontal size={14} aria-hidden />
@@ -140,14 +150,20 @@ export function RunFilters({ filters }: { readonly filters: AddressQuery }) {
         <div className={styles['rare']}>
           <FilterField label="Read the key" {...text('read')} />
           <FilterField label="Wrote the key" {...text('wrote')} />
-          <Select label="Function alone" {...choice('function', nameChoices(functions))} />
+          <Select
+            label="Function alone"
+            isDisabled={isScoped}
+            {...choice('function', nameChoices(functions))}
+          />
           <Select label="Trigger" {...choice('trigger', nameChoices(triggers))} />
           <Select label="Level" {...choice('consistency', levelChoices)} />
           <FilterField label="Worker" {...text('worker')} />
           <FilterField label="Version" {...number('version')} />
           <FilterField label="At least, ms" {...number('minMs')} />
           <FilterField label="At most, ms" {...number('maxMs')} />
-          <Select label="Pinned" {...choice('pinned', pinChoices)} />
+          <Select label="Pinned" {...choice('pinned', yesOrNo)} />
+          <Select label="Retried" {...choice('retried', yesOrNo)} />
+          <Select label="Dismissed" {...choice('dismissed', yesOrNo)} />
         </div>
       )}
     </div>

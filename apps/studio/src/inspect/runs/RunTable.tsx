@@ -11,6 +11,7 @@ import { RunState } from '../../base/run/marks/RunState.tsx';
 import { statusWords } from '../../base/text/status-words.ts';
 import { RunAgain } from '../../base/run/again/RunAgain.tsx';
 import { PinButton } from './PinButton.tsx';
+import { UndoDismissal } from './UndoDismissal.tsx';
 import { anomaliesOf, inputText, outputText } from '../../base/text/run-texts.ts';
 import { listedRunAddress } from '../../base/address/addresses.ts';
 import { dateTimeText } from '../../base/text/time-text.ts';
@@ -45,6 +46,7 @@ function RunRowView({ run }: { readonly run: InvocationStatus }) {
             {run.deleted === true && ', deleted'}
             {run.retryOf !== undefined && ', retry'}
             {run.retriedBy !== undefined && ', retried'}
+            {run.dismissed === true && ', dismissed'}
             {run.handledBy !== undefined && ', handled'}
           </span>
         </span>
@@ -79,6 +81,7 @@ function RunRowView({ run }: { readonly run: InvocationStatus }) {
           <Link href={listedRunAddress(run, { t: 'live' })}>Step</Link>
           <RunAgain run={run} isCompact />
           <PinButton run={run} />
+          {run.dismissed === true && <UndoDismissal invocation={run.invocation} />}
         </span>
       </td>
     </LinkedRow>
@@ -116,7 +119,7 @@ export function RunTable({ runs }: { readonly runs: readonly InvocationStatus[] 
             <th style={{ width: 88 }} data-number>
               Duration
             </th>
-            <th style={{ width: 122 }}>
+            <th style={{ width: runs.some(({ dismissed }) => dismissed) ? 160 : 122 }}>
               <span className="visually-hidden">Actions</span>
             </th>
           </tr>

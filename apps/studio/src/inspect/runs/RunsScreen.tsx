@@ -1,137 +1,127 @@
-/** The searchable list of all runs in the history. */
-import type { HistoryStatus } from '@stormglass/contract';
-import { type Backend, nowOf, useBackend } from '../../base/backend/backend.ts';
-import { Button } from '../../base/ui/Button.tsx';
-import { Notice } from '../../base/ui/Notice.tsx';
-import { ListEnd } from '../../base/page/ListEnd.tsx';
-import { NewerButton } from '../../base/page/NewerButton.tsx';
-import type { Subject } from '../../base/address/addresses.ts';
-import { SubjectTabs } from '../../base/page/SubjectTabs.tsx';
+/** *Runs*: the list to work off, and the search of all runs. */
+import { listDags, listRunGroups } from '@stormglass/client';
+import type { RunGroupList } from '@stormglass/contract';
+import { useState } from 'react';
+import { Link, useLocation } from 'wouter';
+import { useStore } from 'zustand';
+import { type Subject, subjectRunsAddress } from '../../base/address/addresses.ts';
+import { useAddressQuery } from '../../base/address/use-address-query.ts';
+import { useBackend } from '../../base/backend/backend.ts';
+import { POLL_INTERVAL_MS, useRequest } from '../../base/backend/queries.ts';
+import { runStoreOf } from '../../base/backend/run-store.ts';
 import { Page } from '../../base/page/Page.tsx';
-import {
-  type AddressQuery,
-  changeQuery,
-  useAddressQuery,
-} from '../../base/address/use-address-query.ts';
-import { useSteadyList } from '../../base/page/use-steady-list.ts';
-import { bytesText, countText } from '../../base/text/format-amount.ts';
-import { filterNames, RunFilters } from './RunFilters.tsx';
-import { RunTable } from './RunTable.tsx';
-import { searchRuns } from '../../base/backend/search-runs.ts';
-import { useRequest } from '../../base/backend/queries.ts';
-import { totalText } from './total-text.ts';
-import { timeText } from '../../base/text/time-text.ts';
+import { RetryNotice } from '../../base/page/RetryNotice.tsx';
+import { SubjectTabs } from '../../base/page/SubjectTabs.tsx';
+import { countText } from '../../base/text/format-amount.ts';
+import { Select } from '../../base/ui/Select.tsx';
+import { AllRuns } from './AllRuns.tsx';
+import { filterNames } from './RunFilters.tsx';
+import { ToDo } from './ToDo.tsx';
 import page from '../../base/page/Page.module.css';
+import styles from './ToDo.module.css';
 
-const PAGE_LENGTH = 50;
+const GROUPS_MAX = 200;
+const VIEWS = { 'to-do': 'To do', all: 'All runs' };
 
-function retentionText(
-  backend: Backend,
-  { runs, bytes, bytesMax, forgotten, forgottenUntil }: HistoryStatus,
-): string {
-  if (bytesMax === 0) return 'Runs are not kept on disk: HISTORY_MB is 0.';
-  const retained = `${countText(runs, 'run')} kept, ${bytesText(bytes)} of ${bytesText(bytesMax)}.`;
-  if (forgotten === 0) return `${retained} None forgotten.`;
-  const until =
-    forgottenUntil === undefined ? '' : ` up to ${timeText(forgottenUntil, nowOf(backend))}`;
-  return `${retained} ${countText(forgotten, 'run')}${until} forgotten to make room; pinned runs go last.`;
-}
-
-const clearFilters = () =>
-  changeQuery(Object.fromEntries(filterNames.map((name) => [name, undefined])));
-
-interface TotalProps {
-  readonly shown: number;
-  readonly filters: AddressQuery;
-  /** Where the rows end. Counting from there leaves out the new runs that are not shown yet. */
-  readonly cursor: string;
-}
-
-function Total({ shown, filters, cursor }: TotalProps) {
-  const backend = useBackend();
-  const { value } = useRequest(['older runs', filters, cursor], () =>
-    searchRuns(backend, { ...filters, cursor, limit: 1, with: 'total' }),
+function Headline({ list: { suspended, failed } }: { readonly list: RunGroupList }) {
+  if (suspended + failed === 0) return 'Nothing is left to do.';
+  const failures = suspended > 0 ? failed.toLocaleString('en') : countText(failed, 'run');
+  return (
+    <>
+      {suspended > 0 && (
+        <>
+          <span data-tone="warning">{countText(suspended, 'run waits', 'runs wait')}</span> for an
+          answer{failed > 0 && ', and '}
+        </>
+      )}
+      {failed > 0 && (
+        <span data-tone="danger">
+          {failures} {failed === 1 ? 'has' : 'have'} failed
+        </span>
+      )}
+      .
+    </>
   );
-  return totalText(shown, value?.total);
+}
+
+function DagChoice() {
+  const backend = useBackend();
+  const [, navigate] = useLocation();
+  const dags = useRequest(['dags'], () => listDags(backend)).value ?? [];
+  return (
+    <Select
+      label="DAG"
+      isLabelHidden
+      value="*"
+      choices={[
+        { id: '*', label: 'All DAGs' },
+        ...dags.map(({ name }) => ({ id: name, label: name })),
+      ]}
+      onChange={(name) => {
+        if (name !== '*') navigate(`${subjectRunsAddress({ kind: 'dag', name })}?view=to-do`);
+      }}
+    />
+  );
+}
+
+function FollowChoice() {
+  const store = runStoreOf(useBackend());
+  const isFollowing = useStore(store.state, ({ follow }) => follow);
+  return (
+    <label className={page['marked']}>
+      <input type="checkbox" checked={isFollowing} onChange={() => store.setFollow(!isFollowing)} />
+      Follow the newest run in Edit
+    </label>
+  );
 }
 
 /** With a `subject` it is that DAG's or function's tab *Runs*. */
 export function RunsScreen({ subject }: { readonly subject?: Subject }) {
   const backend = useBackend();
-  const filters = Object.fromEntries(
-    Object.entries({
-      ...useAddressQuery(),
-      ...(subject && { [subject.kind]: subject.name }),
-    }).filter(([name]) => filterNames.includes(name)),
+  const [path] = useLocation();
+  const query = useAddressQuery();
+  const scope = subject && { [subject.kind]: subject.name };
+  const { value: list, problem } = useRequest(
+    ['run groups', scope],
+    () => listRunGroups(backend, { ...scope, limit: GROUPS_MAX }),
+    POLL_INTERVAL_MS,
   );
-  const isFiltered = Object.keys(filters).length > 0;
-  const {
-    rows,
-    newest,
-    newer,
-    cursor: older,
-    paging,
-  } = useSteadyList(
-    ['runs', filters],
-    (cursor) => searchRuns(backend, { ...filters, limit: PAGE_LENGTH, cursor, with: 'marks' }),
-    ({ invocations }) => invocations,
-    ({ invocation }) => invocation,
-  );
-  const needsTraces = [
-    'lost-update',
-    'write-skew',
-    'repeated-request',
-    'stale',
-    'siblings',
-    'node',
-  ].some((name) => name in filters);
-  const history = newest?.history;
+  // The view stays when its last filter is cleared, or its last run is settled.
+  const [last, setLast] = useState<keyof typeof VIEWS>();
+  const isSearch = query['view'] === 'all' || filterNames.some((name) => name in query);
+  const isToDo = query['view'] === 'to-do' || 'group' in query;
+  const first = (list ?? problem) && (list?.groups.length ? 'to-do' : 'all');
+  const view = isSearch ? 'all' : isToDo ? 'to-do' : (last ?? first);
+  if (view !== last) setLast(view);
+  const Heading = subject === undefined ? 'h1' : 'h2';
   return (
     <Page
       title="Runs"
-      section="Runs"
+      section={subject === undefined ? 'Runs' : subject.kind === 'dag' ? 'DAGs' : 'Functions'}
       subject={subject?.name}
       tabs={subject && <SubjectTabs subject={subject} current="Runs" />}
+      hasOwnHeading
     >
-      <RunFilters filters={filters} />
-      <div className={page['line']}>
-        <p role="status" className={page['heading']}>
-          {newest !== undefined && older === undefined && countText(rows.length, 'run')}
-          {older !== undefined && rows.length > 0 && (
-            <Total shown={rows.length} filters={filters} cursor={older} />
-          )}
-        </p>
-        {isFiltered && (
-          <Button size="small" onPress={clearFilters}>
-            Clear filters
-          </Button>
-        )}
-        <NewerButton {...newer} noun="run" />
-        <span className={page['grow']} />
-        {history !== undefined && (
-          <p className={page['quiet']}>{retentionText(backend, history)}</p>
-        )}
+      <div className={styles['top']}>
+        <Heading className={styles['headline']}>
+          {view === 'to-do' && list !== undefined ? <Headline list={list} /> : 'Runs'}
+        </Heading>
+        {subject?.kind === 'dag' && <FollowChoice />}
+        <nav aria-label="Lists of runs" className={styles['views']}>
+          {Object.entries(VIEWS).map(([id, title]) => (
+            <Link
+              key={id}
+              href={`${path}?view=${id}`}
+              aria-current={id === view ? 'page' : undefined}
+            >
+              {title}
+            </Link>
+          ))}
+        </nav>
+        {subject === undefined && view === 'to-do' && <DagChoice />}
       </div>
-      {history !== undefined && history.lost > 0 && (
-        <Notice tone="warning">
-          {countText(history.lost, 'run')} could not be written to disk since the server started.
-        </Notice>
-      )}
-      {history !== undefined && needsTraces && (
-        <p className={page['quiet']}>
-          {history.bytesMax === 0
-            ? 'This filter searches the history, so it finds nothing here.'
-            : 'This filter searches traces: a run with its trace off is not found.'}
-        </p>
-      )}
-      <RunTable runs={rows} />
-      <ListEnd paging={paging} more="Older runs" isEmpty={rows.length === 0}>
-        {isFiltered
-          ? 'No kept run matches these filters.'
-          : 'Nothing has run yet. Run a DAG here or over HTTP, and it appears in this list.'}
-        {filters['argument'] !== undefined &&
-          ' To find the value of one parameter, type it as name: value.'}
-      </ListEnd>
+      {view === 'all' ? <AllRuns scope={scope} /> : <RetryNotice problem={problem} />}
+      {view === 'to-do' && list !== undefined && <ToDo list={list} subject={subject} />}
     </Page>
   );
 }

@@ -1,0 +1,219 @@
+/** One group in *To do*: its cause, the buttons for its chosen runs, and its rows. */
+import { listInvocations } from '@stormglass/client';
+import type { RunGroup } from '@stormglass/contract';
+import { Check, ChevronDown, ChevronRight, RotateCw, X } from 'lucide-react';
+import { type ReactNode, useEffect, useId, useState } from 'react';
+import { useStore } from 'zustand';
+import { nowOf, useBackend } from '../../base/backend/backend.ts';
+import { POLL_INTERVAL_MS, reloadQueries, useRequest } from '../../base/backend/queries.ts';
+import { useMayChange } from '../../base/backend/use-rights.ts';
+import { countText } from '../../base/text/format-amount.ts';
+import { timeText } from '../../base/text/time-text.ts';
+import { Button, IconButton } from '../../base/ui/Button.tsx';
+import { Notice } from '../../base/ui/Notice.tsx';
+import { ConfirmMany, type Question } from './ConfirmMany.tsx';
+import { GroupTable } from './GroupTable.tsx';
+import { type Action, answersOf, isOpen, type Row, whyLeftOut } from './to-do-rows.ts';
+import { answerText, causeText } from './to-do-texts.ts';
+import { FIRST_RUNS, Worklist } from './worklist.ts';
+import styles from './ToDo.module.css';
+
+const FIRST_ROWS = 5;
+const MORE_RUNS = 500;
+const SUCCESSES_INTERVAL_MS = 15_000;
+const RETRY: Action = { type: 'retry' };
+const ICONS = new Map([
+  ['Yes', <Check key="yes" size={15} aria-hidden />],
+  ['No', <X key="no" size={15} aria-hidden />],
+]);
+
+/** Whether the cause may be gone. */
+function Successes({ group: { dag, function: name, node, to } }: { readonly group: RunGroup }) {
+  const backend = useBackend();
+  const query = { dag, function: name, node: node?.split('/')[0], from: to, status: 'succeeded' };
+  const { value } = useRequest(
+    ['successes', query],
+    () => listInvocations(backend, { ...query, with: 'total', limit: 1 }),
+    SUCCESSES_INTERVAL_MS,
+  );
+  const { runs = 0, exact = true } = value?.total ?? {};
+  if (runs === 0) return null;
+  return (
+    <span data-tone="good">
+      Since then {exact ? '' : 'at least '}
+      {countText(runs, 'run')} {query.node !== undefined && `with ${query.node}`}{' '}
+      {runs === 1 ? 'has' : 'have'} succeeded.
+    </span>
+  );
+}
+
+function About({ group, open }: { readonly group: RunGroup; readonly open: readonly Row[] }) {
+  const now = nowOf(useBackend());
+  if (group.runs === 0) return 'Nothing is left to do here.';
+  if (group.status === 'suspended') {
+    const where = `${group.runs === 1 ? 'It waits' : 'They wait'} at ${group.node}.`;
+    return [where, ...answersOf(open).map(answerText)].join(' ');
+  }
+  const [from, to] = [timeText(group.from, now), timeText(group.to, now)];
+  const reasons = open.flatMap((row) => whyLeftOut(row, RETRY) ?? []);
+  const isOfAll = reasons.length === open.length && new Set(reasons).size === 1;
+  return (
+    <>
+      {from === to ? `At ${to}.` : `From ${from} to ${to}.`}{' '}
+      {reasons.length > 0 && (
+        <span data-tone="warning">
+          {isOfAll ? reasons[0] : `Retry leaves out ${countText(reasons.length, 'run')}.`}{' '}
+        </span>
+      )}
+      {open.length > 0 && <Successes group={group} />}
+    </>
+  );
+}
+
+interface GroupCardProps {
+  readonly group: RunGroup;
+  readonly startsExpanded: boolean;
+  /** A small group near the top has its buttons before it is expanded. */
+  readonly isNearTop: boolean;
+}
+
+export function GroupCard({ group, startsExpanded, isNearTop }: GroupCardProps) {
+  const backend = useBackend();
+  const mayChange = useMayChange();
+  const heading = useId();
+  const [list] = useState(() => new Worklist(backend, group));
+  const { rows, unloaded, isLoaded, problem } = useStore(list.state);
+  const [isExpanded, setExpanded] = useState(startsExpanded);
+  const [shown, setShown] = useState(FIRST_ROWS);
+  const [question, setQuestion] = useState<Question>();
+  const [isChecking, setChecking] = useState(false);
+  const isWanted = isExpanded || isLoaded || (isNearTop && group.runs <= FIRST_ROWS);
+  useEffect(() => {
+    if (isWanted) void list.load();
+  }, [list, isWanted, group.runs, group.to]);
+  useEffect(() => {
+    const inspected = list.state.getState().rows.slice(0, Math.max(shown, FIRST_RUNS));
+    void list.inspect(inspected);
+  }, [list, rows.length, shown]);
+  useEffect(() => {
+    const timer = setInterval(() => {
+      void (list.state.getState().problem === undefined ? list.followRetries() : list.load());
+    }, POLL_INTERVAL_MS);
+    return () => clearInterval(timer);
+  }, [list]);
+
+  const open = rows.filter(isOpen);
+  const chosen = open.filter(({ isChosen }) => isChosen);
+  const dismissed = rows.filter(({ outcome }) => outcome?.type === 'dismissed');
+  const takenBy = (action: Action) => chosen.filter((row) => whyLeftOut(row, action) === undefined);
+
+  async function act(action: Action, taken: readonly Row[]) {
+    setExpanded(true);
+    if (taken.length > 1) setShown(Infinity);
+    await list.perform(action, taken);
+    await Promise.all([reloadQueries(backend), list.load(), list.followRetries()]);
+  }
+  async function ask(action: Action) {
+    setChecking(true);
+    if (action.type !== 'dismiss') await list.inspect(chosen, true);
+    setChecking(false);
+    setQuestion({ action, rows: list.current(chosen).filter(isOpen) });
+  }
+  const many = (action: Action, label: string, isPrimary: boolean, icon?: ReactNode) => {
+    const count = takenBy(action).length;
+    return (
+      <Button
+        key={label}
+        variant={isPrimary ? 'primary' : 'outline'}
+        isDisabled={count === 0 || isChecking}
+        onPress={() => void ask(action)}
+      >
+        {icon}
+        <span className="ellipsis">
+          {label} {count.toLocaleString('en')}
+        </span>
+      </Button>
+    );
+  };
+  const isFailure = group.status === 'failed';
+  const mayRetry = isFailure && open.some((row) => whyLeftOut(row, RETRY) === undefined);
+  const hidden = Math.max(0, rows.length - shown);
+  const Chevron = isExpanded ? ChevronDown : ChevronRight;
+  return (
+    <section
+      className={styles['group']}
+      aria-labelledby={heading}
+      data-testid={`group-${group.id}`}
+    >
+      <header>
+        <IconButton
+          label="Its runs"
+          aria-expanded={isExpanded}
+          onPress={() => setExpanded(!isExpanded)}
+        >
+          <Chevron size={16} aria-hidden />
+        </IconButton>
+        <b className={styles['count']} data-status={group.runs === 0 ? 'settled' : group.status}>
+          {group.runs.toLocaleString('en')}
+        </b>
+        <div className={styles['cause']}>
+          <h2 id={heading}>
+            <span>{group.dag ?? `${group.function}()`} ·</span> {causeText(group)}
+          </h2>
+          <p>
+            <About group={group} open={open} />
+          </p>
+        </div>
+        <div className={styles['buttons']}>
+          {isChecking && <span role="status">Checking…</span>}
+          {dismissed.length > 1 && (
+            <Button onPress={() => void act({ type: 'undo' }, dismissed)}>
+              Undo {countText(dismissed.length, 'dismissal')}
+            </Button>
+          )}
+          {mayChange && isFailure && open.length > 0 && many({ type: 'dismiss' }, 'Dismiss', false)}
+          {mayChange && mayRetry && many(RETRY, 'Retry', true, <RotateCw size={15} aria-hidden />)}
+          {mayChange &&
+            answersOf(open).map(({ label }) =>
+              many({ type: 'answer', label }, `${label} to`, label === 'Yes', ICONS.get(label)),
+            )}
+          {!isExpanded && !mayRetry && answersOf(open).length === 0 && group.runs > 0 && (
+            <Button onPress={() => setExpanded(true)}>Look at each</Button>
+          )}
+        </div>
+      </header>
+      {problem !== undefined && <Notice tone="danger">{problem.detail}</Notice>}
+      {isExpanded && rows.length > 0 && (
+        <GroupTable
+          {...{ group, open }}
+          rows={rows.slice(0, shown)}
+          choose={(some, isChosen) => list.choose(some, isChosen)}
+          act={(action, some) => void act(action, some)}
+        />
+      )}
+      {isExpanded && hidden + unloaded > 0 && (
+        <footer>
+          {hidden > 0 && (
+            <Button variant="link" onPress={() => setShown(shown + FIRST_RUNS)}>
+              {hidden.toLocaleString('en')} more
+            </Button>
+          )}
+          {unloaded > 0 && (
+            <Button variant="link" onPress={() => void list.load(MORE_RUNS)}>
+              {unloaded > MORE_RUNS
+                ? `Add ${MORE_RUNS} of the ${countText(unloaded, 'later run')}`
+                : `Add the ${countText(unloaded, 'later run')}`}
+            </Button>
+          )}
+        </footer>
+      )}
+      {question !== undefined && (
+        <ConfirmMany
+          {...{ group, question }}
+          onConfirm={(taken) => void act(question.action, taken)}
+          onClose={() => setQuestion(undefined)}
+        />
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,107 @@
+/** The rows of a group in *To do*, and what an action takes of them. Pure. */
+import {
+  groupNodeOf,
+  type InvocationEffects,
+  type InvocationPage,
+  type InvocationStatus,
+  type OpenWait,
+  retryAsksFirst,
+  type RunGroup,
+  type RunGroupList,
+  type WaitAnswer,
+} from '@stormglass/contract';
+import { riskText } from './to-do-texts.ts';
+
+export type Action =
+  | { readonly type: 'answer'; readonly label: string }
+  | { readonly type: 'retry' | 'dismiss' | 'undo' };
+
+export type Outcome =
+  | { readonly type: 'sending' | 'dismissed' }
+  | { readonly type: 'answered'; readonly label: string }
+  | {
+      readonly type: 'retried';
+      readonly retry: string;
+      readonly status: InvocationStatus['status'];
+    }
+  /** Somebody else was first. */
+  | { readonly type: 'late'; readonly text: string }
+  /** The run is still to do. */
+  | { readonly type: 'refused'; readonly text: string };
+
+/** A failed run, or one wait of a run. */
+export interface Row {
+  readonly key: string;
+  readonly run: InvocationStatus;
+  readonly wait?: OpenWait | undefined;
+  readonly isChosen: boolean;
+  /** The server no longer has it in the group. */
+  readonly isGone: boolean;
+  readonly effects?: InvocationEffects | undefined;
+  readonly answers?: readonly WaitAnswer[] | undefined;
+  /** Why its effects or answers could not be loaded. */
+  readonly problem?: string | undefined;
+  readonly outcome?: Outcome | undefined;
+}
+
+export const isOpen = ({ isGone, outcome }: Row): boolean =>
+  !isGone && (outcome === undefined || outcome.type === 'refused');
+
+function rowsOf(group: RunGroup, run: InvocationStatus): readonly Row[] {
+  const row = { key: run.invocation, run, isChosen: false, isGone: false };
+  if (group.status === 'failed') return [row];
+  return (run.waits ?? [])
+    .filter(({ node, prompt }) => groupNodeOf(node) === group.node && prompt === group.cause)
+    .map((wait) => ({ ...row, key: `${run.invocation} ${wait.node}`, wait }));
+}
+
+/** Rows keep their places and outcomes. New ones come last, and are chosen only if that is asked for. */
+export function withPage(
+  rows: readonly Row[],
+  group: RunGroup,
+  { invocations, cursor }: Pick<InvocationPage, 'invocations' | 'cursor'>,
+  choosesNew: boolean,
+): readonly Row[] {
+  const fresh = new Map(
+    invocations.flatMap((run) => rowsOf(group, run)).map((one) => [one.key, one]),
+  );
+  const coveredUntil = cursor === undefined ? undefined : invocations.at(-1)?.startedAt;
+  const kept = rows.map((row) => {
+    const isListed = fresh.delete(row.key);
+    const isBeyond = !isListed && coveredUntil !== undefined && row.run.startedAt >= coveredUntil;
+    return isBeyond ? row : { ...row, isGone: !isListed };
+  });
+  return [...kept, ...Array.from(fresh.values(), (row) => ({ ...row, isChosen: choosesNew }))];
+}
+
+/** Groups keep their places, and a settled one stays, so that no button moves under a finger. */
+export function withGroups(shown: readonly RunGroup[], { groups, omitted }: RunGroupList) {
+  const fresh = new Map(groups.map((group) => [group.id, group]));
+  const kept = shown.map((old) => {
+    const group = fresh.get(old.id) ?? (omitted > 0 ? old : { ...old, runs: 0 });
+    fresh.delete(old.id);
+    return group;
+  });
+  return [...kept, ...fresh.values()];
+}
+
+/** Why the action leaves the row out; `undefined` also while its effects or answers are loading. */
+export function whyLeftOut(
+  { run, effects, answers, problem }: Row,
+  action: Action,
+): string | undefined {
+  if (action.type === 'answer') {
+    const isOffered = answers?.some(({ label }) => label === action.label);
+    return isOffered === false ? `Its wait has no answer “${action.label}”.` : problem;
+  }
+  if (action.type !== 'retry') return undefined;
+  if (run.dag === undefined) return 'A function that was called alone has no retry.';
+  if (run.deleted === true) return 'Its DAG has been deleted.';
+  if (run.handledBy !== undefined) return 'Its “On error” has undone its work.';
+  return effects !== undefined && retryAsksFirst(effects) ? riskText(effects) : problem;
+}
+
+/** Each answer that one of the rows offers. */
+export const answersOf = (rows: readonly Row[]): readonly WaitAnswer[] => [
+  ...new Map(rows.flatMap(({ answers = [] }) => answers).map((one) => [one.label, one])).values(),
+];

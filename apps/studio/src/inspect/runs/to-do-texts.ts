@@ -1,0 +1,90 @@
+/** The sentences and cells of *To do*. Pure. */
+import {
+  type InvocationEffects,
+  type InvocationStatus,
+  isRiskyToRepeat,
+  type OpenWait,
+  type RequestEffect,
+  type RunGroup,
+  type WaitAnswer,
+} from '@stormglass/contract';
+import { countText } from '../../base/text/format-amount.ts';
+import { valueWithin } from '../../base/text/short-value.ts';
+import { nodesText } from '../../base/text/wait-texts.ts';
+
+const CELL_LENGTH_MAX = 40;
+
+export const causeText = ({ status, node, cause }: RunGroup): string =>
+  status === 'suspended' ? cause : `${node === undefined ? 'Failed' : `${node} failed`}: ${cause}`;
+
+export function answerText({ label, runs, mayRun }: WaitAnswer): string {
+  const parts = [
+    runs.length > 0 && `${nodesText(runs)} ${runs.length > 1 ? 'run' : 'runs'}`,
+    mayRun.length > 0 && `${nodesText(mayRun)} may run`,
+  ].filter((part) => part !== false);
+  return `After ${label}, ${parts.join(', and ') || 'nothing behind the wait runs'}.`;
+}
+
+const KEY_WORDS = {
+  constant: 'with one idempotency key',
+  unproven: 'with an idempotency key that may change',
+  changed: 'with changing idempotency keys',
+  none: 'without an idempotency key',
+  unknown: 'perhaps without an idempotency key',
+};
+
+function requestText({ method, count, isLowerBound, idempotencyKey }: RequestEffect): string {
+  const times = count === 1 ? 'once' : `${count} times`;
+  const parts = [method, `${isLowerBound === true ? 'at least ' : ''}${times}`];
+  return [...parts, ...(idempotencyKey ? [KEY_WORDS[idempotencyKey]] : [])].join(', ');
+}
+
+export function sentText({ requests, omitted, unknown }: InvocationEffects): string {
+  const [first] = requests;
+  if (first === undefined) return unknown.requests === undefined ? 'nothing' : 'unknown';
+  const others = requests.length - 1 + omitted.requests;
+  const more = unknown.requests === undefined ? '' : ', and perhaps more';
+  return requestText(first) + (others > 0 ? `, and ${countText(others, 'other')}` : more);
+}
+
+export function committedText({ committed, omitted, unknown }: InvocationEffects): string {
+  const writes = countText(committed.length + omitted.committed, 'write');
+  if (unknown.writes !== undefined) return committed.length > 0 ? `at least ${writes}` : 'unknown';
+  return committed.length > 0 ? writes : 'nothing';
+}
+
+export const retriesText = ({ runs }: InvocationEffects): string =>
+  runs.length > 1 ? `${runs.length - 1}, failed` : 'none';
+
+/** Why a retry of the run would ask first. */
+export function riskText({ requests, unknown }: InvocationEffects): string {
+  const risky = requests.find(isRiskyToRepeat);
+  if (risky === undefined) return `Nobody knows what it has sent. ${unknown.requests}`;
+  const key = KEY_WORDS[risky.idempotencyKey ?? 'unknown'];
+  return `A retry may do it twice: ${risky.node} has sent a ${risky.method} ${key}.`;
+}
+
+const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+
+function cellText(value: unknown): string {
+  if (typeof value === 'string') return value;
+  if (!Array.isArray(value)) return valueWithin(JSON.stringify(value) ?? '', CELL_LENGTH_MAX);
+  const text = value.map(cellText).join(', ');
+  return text !== '' && text.length <= CELL_LENGTH_MAX ? text : countText(value.length, 'item');
+}
+
+function inputOf({ dag, arguments: args = {} }: InvocationStatus) {
+  const ofNodes = dag === undefined ? [args] : Object.values(args).filter(isRecord);
+  const entries = ofNodes.flatMap((values) => Object.entries(values));
+  const only = entries.length === 1 ? entries[0]?.[1] : undefined;
+  return isRecord(only) ? only : Object.fromEntries(entries);
+}
+
+/** The values by which a person knows the run: those of the wait's question, else of the input. */
+export function fieldsOf(run: InvocationStatus, wait?: OpenWait): ReadonlyMap<string, string> {
+  const question = wait?.question;
+  const asked = isRecord(question) ? question : { question };
+  const entries = Object.entries(question === undefined ? inputOf(run) : asked);
+  return new Map(entries.map(([name, value]) => [name, cellText(value)]));
+}
