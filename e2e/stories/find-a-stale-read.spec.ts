@@ -5,6 +5,7 @@ import { expectAccessible } from '../accessibility.ts';
 import type { ApiDriver } from '../api-driver.ts';
 import { expectLegible } from '../legibility.ts';
 import { keyPath } from '../raw-http.ts';
+import { RunsDriver } from '../runs-driver.ts';
 import { coldTest as test, expect } from '../cold-fixture.ts';
 import { spaceTest } from '../studio-fixture.ts';
 
@@ -65,7 +66,7 @@ test('a stale read is found among 400 runs', async ({ api, page, studio }) => {
 
   await studio.open();
   await expectAccessible(page, 'start page');
-  await page.getByRole('link', { name: 'Runs', exact: true }).click();
+  await new RunsDriver(page).open('All runs');
   await expect(page.getByText('408 runs kept')).toBeVisible();
   await expect(page.getByText('The newest 50 of 408 runs')).toBeVisible();
   await expectAccessible(page, 'runs');
@@ -259,5 +260,31 @@ spaceTest(
       await studio.find(text, 'user: "ann"');
       await expect(page).toHaveURL(`d/checkout/r/${invocation}`);
     }
+
+    await spaceTest.step('waits and failures are worked off on a phone', async () => {
+      const runs = new RunsDriver(page);
+      await api.putFunction('pay', 'export default () => { throw new Error("The bank is down") }');
+      await api.putDag('order', {
+        nodes: [
+          { id: 'approve', wait: { prompt: 'May it go on?' } },
+          { id: 'pay', function: 'pay' },
+        ],
+        edges: [{ from: 'approve', to: 'pay', when: 'result.ok' }],
+      });
+      for (let order = 0; order < 2; order += 1) await api.http.invokeDag('order');
+      await page.setViewportSize({ width: 390, height: 844 });
+      await page.goto('d/order/runs');
+      await runs.settle('May it go on?', 'Yes to 2');
+      await expect(page.getByText('Answered Yes')).toHaveCount(2);
+      await expect(page.getByRole('heading', { name: '2 runs have failed.' })).toBeVisible();
+      await page.reload();
+      await runs.settle('The bank is down', 'Dismiss 2');
+      await page.getByRole('button', { name: 'Undo 2 dismissals' }).click();
+      await api.putFunction('pay', 'export default () => 1');
+      await runs.settle('The bank is down', 'Retry 2');
+      await expect(page.getByRole('link', { name: 'Retried, and done' })).toHaveCount(2);
+      await expectAccessible(page, 'runs that are settled');
+      await expectLegible(page, 'runs that are settled');
+    });
   },
 );
