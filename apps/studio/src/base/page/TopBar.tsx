@@ -16,6 +16,7 @@ import { ConnectionBadge } from './ConnectionBadge.tsx';
 import { DagMenu } from './DagMenu.tsx';
 import { SubjectBar } from './SubjectBar.tsx';
 import { MenuTools, Tools } from './Tools.tsx';
+import { ToDoCount } from './ToDoCount.tsx';
 import type { ScreenEntries } from './palette/palette-entries.ts';
 import { Suspense } from '../ui/Suspense.tsx';
 import styles from './TopBar.module.css';
@@ -54,6 +55,13 @@ export function StudioLink(props: BarLinkProps) {
   );
 }
 
+const CountedLink = (props: BarLinkProps) => (
+  <StudioLink {...props}>
+    {props.children}
+    {props.href === '/runs' && <ToDoCount />}
+  </StudioLink>
+);
+
 interface TopBarProps {
   readonly section: Section['title'] | undefined;
   /** The name of what is open. A string becomes the page's heading. An element must contain its own. */
@@ -78,7 +86,7 @@ export function TopBar({ section, title, tabs, entries, badge, children }: TopBa
       menu={<MenuTools />}
       sections={sectionsFor(hasServer ? (isSignedOut ? 'signed-out' : 'signed-in') : 'static Lab')}
       current={section}
-      Link={StudioLink}
+      Link={hasMenu ? StudioLink : CountedLink}
       scope={<SpaceButton />}
       tools={
         <>
