@@ -5,6 +5,7 @@ import type { Locator, Page } from '@playwright/test';
 import type { ConsistencyLevel } from '@stormglass/core';
 import type { VersionVector } from '@stormglass/contract';
 import { expect } from './patient-expect.ts';
+import { RunsDriver } from './runs-driver.ts';
 import { switchTo } from './switch-to.ts';
 
 /** A mark on a node: one key that it read or wrote, and the version. */
@@ -441,6 +442,7 @@ export class StudioDriver {
 
   async openRun(invocation: string): Promise<void> {
     await this.openTab('Runs');
+    await new RunsDriver(this.page).show('All runs');
     await this.page.locator(`main a[href$="/r/${invocation}"]`).first().click();
     await this.expectShownRun(invocation);
   }

@@ -6,6 +6,7 @@ import { getDag, getFunction, invokeFunction, listExamples, unwrap } from '@stor
 import type { ApiDriver } from '../api-driver.ts';
 import { coldTest as test, expect } from '../cold-fixture.ts';
 import { spaceTest } from '../studio-fixture.ts';
+import { RunsDriver } from '../runs-driver.ts';
 
 async function runExample(api: ApiDriver, name: string) {
   const examples = await unwrap(listExamples(api.client));
@@ -65,8 +66,9 @@ test('a run opens after a crash, edits and a deletion', async ({
 
   await studio.openDag('weather');
   await expect(page).toHaveURL('/d/climate');
-  await studio.openTab('Runs');
-  await expect(page.getByTestId(`run-${weather.invocation}`)).toContainText('seattle');
+  const runs = new RunsDriver(page);
+  await runs.open('All runs');
+  await expect(runs.row(weather.invocation)).toContainText('seattle');
 
   await studio.openDag(`timeline/r/${timeline.invocation}`);
   await expect(page.getByTestId('show-changes')).toHaveText('1 version behind: show changes');

@@ -3,6 +3,7 @@
  */
 import { StudioDriver } from '../studio-driver.ts';
 import { expect, test } from '../studio-fixture.ts';
+import { RunsDriver } from '../runs-driver.ts';
 
 const DATE_AND_TIME = /[A-Z][a-z]{2} \d+, \d\d:\d\d:\d\d/u;
 const WAITS = 'export default () => new Promise((done) => setTimeout(done, 500_000))';
@@ -27,8 +28,9 @@ test('many runs keep their order and hide no other DAG, whatever the clock of th
   await api.http.invokeDag(quiet);
   await expect(page.getByTestId(`dag-${quiet}`)).toContainText('failed');
   await studio.openDag(busy);
-  await studio.openTab('Runs');
-  const rows = page.getByTestId(/^run-/u).and(page.getByRole('row'));
+  const list = new RunsDriver(page);
+  await list.open('All runs');
+  const rows = list.runs;
   await expect
     .poll(() => rows.evaluateAll((all) => all.slice(0, 50).map((row) => row.dataset['testid'])))
     .toEqual(ids.slice(0, 50).map((id) => `run-${id}`));

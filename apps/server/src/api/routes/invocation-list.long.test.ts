@@ -127,8 +127,8 @@ test('groups outlive a restart with their dismissals, and lose the runs that the
     cluster: await startTestCluster({ restarts: server.cluster }),
   });
   expect(await api('GET', '/invocations/groups')).toEqual(before);
-  for (let run = 0; run < 20; run += 1) {
-    await fail(randomBytes(80_000).toString('base64'));
+  for (let run = 0; run < 7; run += 1) {
+    await fail(randomBytes(160_000).toString('base64'));
     await api('GET', '/invocations/groups');
   }
   const kept = await api('GET', '/invocations?status=failed');

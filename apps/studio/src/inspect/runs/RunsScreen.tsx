@@ -3,12 +3,10 @@ import { listDags, listRunGroups } from '@stormglass/client';
 import type { RunGroupList } from '@stormglass/contract';
 import { useState } from 'react';
 import { Link, useLocation } from 'wouter';
-import { useStore } from 'zustand';
-import { type Subject, subjectRunsAddress } from '../../base/address/addresses.ts';
+import { dagAddress, type Subject, subjectRunsAddress } from '../../base/address/addresses.ts';
 import { useAddressQuery } from '../../base/address/use-address-query.ts';
 import { useBackend } from '../../base/backend/backend.ts';
 import { POLL_INTERVAL_MS, useRequest } from '../../base/backend/queries.ts';
-import { runStoreOf } from '../../base/backend/run-store.ts';
 import { Page } from '../../base/page/Page.tsx';
 import { RetryNotice } from '../../base/page/RetryNotice.tsx';
 import { SubjectTabs } from '../../base/page/SubjectTabs.tsx';
@@ -17,7 +15,6 @@ import { Select } from '../../base/ui/Select.tsx';
 import { AllRuns } from './AllRuns.tsx';
 import { filterNames } from './RunFilters.tsx';
 import { ToDo } from './ToDo.tsx';
-import page from '../../base/page/Page.module.css';
 import styles from './ToDo.module.css';
 
 const GROUPS_MAX = 200;
@@ -64,17 +61,6 @@ function DagChoice() {
   );
 }
 
-function FollowChoice() {
-  const store = runStoreOf(useBackend());
-  const isFollowing = useStore(store.state, ({ follow }) => follow);
-  return (
-    <label className={page['marked']}>
-      <input type="checkbox" checked={isFollowing} onChange={() => store.setFollow(!isFollowing)} />
-      Follow the newest run in Edit
-    </label>
-  );
-}
-
 /** With a `subject` it is that DAG's or function's tab *Runs*. */
 export function RunsScreen({ subject }: { readonly subject?: Subject }) {
   const backend = useBackend();
@@ -106,7 +92,11 @@ export function RunsScreen({ subject }: { readonly subject?: Subject }) {
         <Heading className={styles['headline']}>
           {view === 'to-do' && list !== undefined ? <Headline list={list} /> : 'Runs'}
         </Heading>
-        {subject?.kind === 'dag' && <FollowChoice />}
+        {subject?.kind === 'dag' && (
+          <Link href={dagAddress(subject.name)} title="Edit shows each run as it comes">
+            Follow the newest run
+          </Link>
+        )}
         <nav aria-label="Lists of runs" className={styles['views']}>
           {Object.entries(VIEWS).map(([id, title]) => (
             <Link
