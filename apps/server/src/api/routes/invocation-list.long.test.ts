@@ -103,7 +103,7 @@ describe.each(['on disk', 'in memory'])('runs %s', (where) => {
   });
 });
 
-test('groups outlive a restart with their dismissals, and lose the runs that the history forgets', async () => {
+test('groups and dismissals outlive a restart, and lose the runs that the history forgets', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'invocation-list-'));
   onTestFinished(() => rm(folder, { recursive: true }));
   const history = { path: join(folder, 'runs.db'), bytesMax: 1024 * 1024 };

@@ -827,7 +827,7 @@ test('onFailure starts once with what was committed, follows a rename, and bars 
   );
 });
 
-test('waits and failures are grouped by cause until they are settled, and two people retry a run once', async () => {
+test('waits and failures are grouped until they are settled, and two people retry a run once', async () => {
   const { cluster, server, send, register, invoke, suspend, resume, statusOf, endOf } =
     await start();
   await register('functions/pay', {
