@@ -87,13 +87,13 @@ export function GroupTable({ group, rows, open, choose, act }: GroupTableProps) 
     isWait ? 5 : 2,
   );
   const facts = isWait
-    ? ['Started', 'Time left']
+    ? ['Started', 'Time-out']
     : ['Started', 'Stays committed', 'Sent', 'Retries'];
-  const factsOf = ({ run, wait, effects }: Row) => [
+  const factsOf = ({ run, wait, effects, isGone }: Row) => [
     timeText(run.startedAt, now),
     ...(wait === undefined
       ? [committedText, sentText, retriesText].map((text) => effects && text(effects))
-      : [<TimeLeft key="left" wait={wait} />]),
+      : [isGone ? 'none' : <TimeLeft key="left" wait={wait} />]),
   ];
   const chosen = open.filter(({ isChosen }) => isChosen).length;
   return (

@@ -15,10 +15,15 @@ import { Select } from '../../base/ui/Select.tsx';
 import { AllRuns } from './AllRuns.tsx';
 import { filterNames } from './RunFilters.tsx';
 import { ToDo } from './ToDo.tsx';
+import page from '../../base/page/Page.module.css';
 import styles from './ToDo.module.css';
 
 const GROUPS_MAX = 200;
 const VIEWS = { 'to-do': 'To do', all: 'All runs' };
+
+/** Counting costs the server more as the runs grow: 100,000 of them add five seconds. */
+const intervalOf = (list: RunGroupList | undefined): number =>
+  POLL_INTERVAL_MS + (list ? list.suspended + list.failed + list.retried + list.dismissed : 0) / 20;
 
 function Headline({ list: { suspended, failed } }: { readonly list: RunGroupList }) {
   if (suspended + failed === 0) return 'Nothing is left to do.';
@@ -70,7 +75,7 @@ export function RunsScreen({ subject }: { readonly subject?: Subject }) {
   const { value: list, problem } = useRequest(
     ['run groups', scope],
     () => listRunGroups(backend, { ...scope, limit: GROUPS_MAX }),
-    POLL_INTERVAL_MS,
+    intervalOf,
   );
   // The view stays when its last filter is cleared, or its last run is settled.
   const [last, setLast] = useState<keyof typeof VIEWS>();
@@ -111,6 +116,11 @@ export function RunsScreen({ subject }: { readonly subject?: Subject }) {
         {subject === undefined && view === 'to-do' && <DagChoice />}
       </div>
       {view === 'all' ? <AllRuns scope={scope} /> : <RetryNotice problem={problem} />}
+      {view !== 'all' && (list ?? problem) === undefined && (
+        <p role="status" className={page['empty']}>
+          Counting the runs…
+        </p>
+      )}
       {view === 'to-do' && list !== undefined && <ToDo list={list} subject={subject} />}
     </Page>
   );

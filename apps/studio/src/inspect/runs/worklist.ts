@@ -63,9 +63,7 @@ async function send(client: Client, row: Row, action: Action): Promise<Outcome |
     const resumed = await resumeInvocation(client, run.invocation, wait?.node ?? '', value);
     if (resumed.ok) return { type: 'answered', label };
     const isLate = resumed.problem.type === 'already-resumed';
-    return isLate
-      ? { type: 'late', text: `Too late: your ${label} did not count` }
-      : refused(resumed.problem);
+    return isLate ? { type: 'late', text: `Too late for ${label}` } : refused(resumed.problem);
   }
   const changed = await dismissInvocation(client, run.invocation, action.type === 'dismiss');
   if (!changed.ok) return refused(changed.problem);
