@@ -1,4 +1,4 @@
-/** Measures how calm the editor is: the controls in view, nodes aside, and the canvas's share of the window. */
+/** Measures the editor's controls in view, nodes aside, and its canvas's share of the window. */
 import type { Page } from '@playwright/test';
 
 const CONTROLS = 'a[href], button, input, select, textarea, summary, [role="tab"], [role="option"]';

@@ -21,8 +21,10 @@ const STATES = {
 } as const;
 
 export function runHeadlineOf({ status, failure, waitsAt, reads, hits }: HeadlineFacts): string {
-  if (failure !== undefined)
-    return `${failure.node ?? 'The run'} failed: ${failure.thrown === undefined ? failure.detail : failureHeadline(failure)}`;
+  if (failure !== undefined) {
+    const cause = failure.thrown === undefined ? failure.detail : failureHeadline(failure);
+    return `${failure.node ?? 'The run'} failed: ${cause}`;
+  }
   if (status === 'suspended' && waitsAt.length > 0) return `Waiting at ${namesText(waitsAt)}.`;
   const cache = ` ${hits.toLocaleString('en')} of ${countText(reads, 'read')} hit a cache.`;
   return `${STATES[status]}.${reads === 0 ? '' : cache}`;

@@ -11,7 +11,7 @@ export function clusterAdvice({
     .map(({ name }) => `\`${installedName(dag.name, name)}\``);
   return [
     'Press **Run**. Each node shows the keys that it used, with their values and versions.',
-    'One run alone goes well. Choose **Open in the Lab** in Run’s menu to play the DAG against a second run of itself.',
+    'One run alone goes well. **Open in the Lab**, in Run’s menu, plays two runs against each other.',
     ...(others.length === 0
       ? []
       : [
