@@ -2,6 +2,7 @@
  * Long logs, many events, long names and nested errors can all be read.
  */
 import { expectAccessible } from '../accessibility.ts';
+import { headline, switchToRun } from '../run-page-driver.ts';
 import { expect, test } from '../studio-fixture.ts';
 
 const LONG_NAME = 'W'.repeat(62);
@@ -80,10 +81,8 @@ test('a large run can be read', async ({ api, page, studio, unique }) => {
     }`,
       );
       await api.putDag(name, { nodes: [{ id: LONG_NAME, function: name }], edges: [] });
-      await studio.switchToDag(`${name}/r/${await api.startDag(name, {}, { trace })}`);
-      await expect(page.getByTestId('provenance').locator('strong')).toHaveText(
-        'Run failed: TypeError: outer',
-      );
+      await switchToRun(page, name, await api.startDag(name, {}, { trace }));
+      await expect(headline(page)).toHaveText(`${LONG_NAME} failed: TypeError: outer`);
       await expect(page.getByTestId('problem').getByTestId('causes')).toHaveText(
         /^Code E_X.*Caused by AggregateError: none worked.*1\. RangeError: root.*2\. Error: second/su,
       );

@@ -2,6 +2,7 @@
  * A run that fails says why, and where in the user's own source. The workbench mends it on that run's inputs.
  */
 import { expectAccessible } from '../accessibility.ts';
+import { act, headline, part, switchToRun } from '../run-page-driver.ts';
 import { switchTo } from '../switch-to.ts';
 import { expect, test } from '../studio-fixture.ts';
 
@@ -59,6 +60,7 @@ test("a function that throws: the node, the words, the user's own line", async (
 
   await test.step('the run’s inputs are kept under a name, and run again', async () => {
     await page.getByTestId('run-again').click();
+    await studio.answer('Start run');
     await studio.expectSucceeded('count', 'then');
     await studio.expectResult(7);
     expect((await stored()).body).toMatchObject({ value: 7 });
@@ -76,10 +78,46 @@ test("a function that throws: the node, the words, the user's own line", async (
 
   await test.step('from Runs, what is published runs again', async () => {
     await switchTo(page, `/runs?dag=${dag}&status=failed`);
-    await page.getByRole('button', { name: 'Run again with these inputs' }).click();
-    await studio.answer('Run again');
+    await page.getByRole('button', { name: 'Again, with this input' }).click();
+    await studio.answer('Start run');
     await expect(page).toHaveURL(new RegExp(`/r/(?!${failed})`, 'u'));
     await studio.expectRunProblem('function-failed', /TypeError/u);
     await expect(page.getByTestId('run-input')).toContainText('7');
+  });
+
+  await test.step('a run that fails behind a wait says what stays, and Retry asks first', async () => {
+    const [hold, pay, order] = [unique('hold'), unique('pay'), unique('order')];
+    await api.putFunction(hold, `export default (cloud) => cloud.update('${key}', (n) => n + 1)`);
+    await api.putFunction(
+      pay,
+      `export default async (cloud) => {
+        await cloud.put('${key}:paid', 600);
+        await fetch('http://127.0.0.1:1/charges', { method: 'POST' }).catch(() => {});
+        throw new Error('The bank is down');
+      }`,
+    );
+    await api.putDag(order, {
+      nodes: [
+        { id: 'hold', function: hold },
+        { id: 'approve', wait: { prompt: 'May it go on?' } },
+        { id: 'pay', function: pay },
+      ],
+      edges: [
+        { from: 'hold', to: 'approve' },
+        { from: 'approve', to: 'pay', when: 'result.ok' },
+      ],
+    });
+    await switchToRun(page, order, await api.startDag(order));
+    await expect(headline(page)).toHaveText('May it go on?');
+    await act(page, 'Yes');
+    await expect(headline(page)).toHaveText('pay failed: The bank is down');
+    await expect(part(page, 'Stays committed')).toContainText('7 → 8');
+    await expect(part(page, 'Dropped')).toContainText('600');
+    await act(page, 'Retry');
+    await studio.answer('Retry anyway');
+    await expect(part(page, 'Sent to other services')).toContainText('tried twice');
+    await page.getByRole('link', { name: 'First run' }).click();
+    await act(page, 'Open the retry');
+    await expect(page.getByTestId('run-retry-of')).toBeVisible();
   });
 });

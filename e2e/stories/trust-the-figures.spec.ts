@@ -1,6 +1,7 @@
 /**
  * Times, durations and counts in the studio are those of the server, wherever they stand.
  */
+import { switchToRun } from '../run-page-driver.ts';
 import { StudioDriver } from '../studio-driver.ts';
 import { expect, test } from '../studio-fixture.ts';
 import { RunsDriver } from '../runs-driver.ts';
@@ -101,7 +102,7 @@ test('the inspector counts and explains the reads that were recorded', async ({
     // Repeatable read pins absent keys too, so signal through a key that the run has not read yet.
     while ((await api.awaitInvocation(id, 300)).status === 'running')
       await api.putKey(`${name}:${(await reads()).length + 2}`, true);
-    await studio.switchToDag(`${name}/r/${id}`);
+    await switchToRun(page, name, id);
     await studio.selectNode('a');
     await page.getByTestId('tab-reads').click();
     await page.getByRole('button', { name: 'Why?' }).last().click();

@@ -168,7 +168,8 @@ test('a follower reads the class space, and a student is told what cannot be cop
     await open('Changes', '1 run');
     await open('1 run', '37');
     await open('Step', 'Copy link');
-    await open('View', 'As it ran at');
+    await open('View', 'Read-only.');
+    await open('Open the run', 'Step through this run');
     await expectAccessible(page, 'run');
     await open('Open in the Lab', 'Compare');
     expect(refused).toEqual([]);
@@ -201,6 +202,7 @@ test('a follower reads the class space, and a student is told what cannot be cop
       });
     await studio.openDag('fill');
     await studio.run();
+    await page.getByRole('link', { name: 'Open the run' }).click();
     await expect(page.getByTestId('problem')).toContainText(
       "1,000 keys. Delete some, or ask Eva.This run's writes did not fit",
     );

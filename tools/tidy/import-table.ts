@@ -651,6 +651,10 @@ const studioFolders: Readonly<Record<string, readonly string[]>> = {
   ],
   function: ['document', 'page', 'saving', 'library', 'editor', 'workbench', 'runs', 'health'],
   past: [
+    'why',
+    'run/again',
+    'run/marks',
+    'run/trace',
     'run/waits',
     'document',
     'page',

@@ -93,8 +93,8 @@ const SettingsScreen = lazy(async () => {
   return { default: component };
 });
 
-const RecordedRunScreen = lazy(async () => {
-  const { RecordedRunScreen: component } = await import('./past/RecordedRunScreen.tsx');
+const RunScreen = lazy(async () => {
+  const { RunScreen: component } = await import('./past/RunScreen.tsx');
   return { default: component };
 });
 
@@ -110,11 +110,6 @@ const StepScreen = lazy(async () => {
 
 const LiveScreen = lazy(async () => {
   const { LiveScreen: component } = await import('../inspect/live/LiveScreen.tsx');
-  return { default: component };
-});
-
-const WhyScreen = lazy(async () => {
-  const { WhyScreen: component } = await import('../teach/why/WhyScreen.tsx');
   return { default: component };
 });
 
@@ -163,7 +158,7 @@ const TRIGGERS_BESIDE_CANVAS_MIN = 900;
 
 const STEPPABLE = /^\/[df]\/(?<name>[^/]+)(?:\/r\/(?<run>[^/]+))?\/?$/u;
 
-const RUN_PAGE = /^\/[df]\/[^/]+\/r\/(?<run>[^/]+)\/?$/u;
+const RUN_PAGE = /^\/[df]\/(?<name>[^/]+)\/r\/(?<run>[^/]+)\/?$/u;
 
 function ServerScreens() {
   const mayChange = useMayChange();
@@ -222,7 +217,7 @@ function ServerScreens() {
       <Route path="/runs/:run/why">
         {({ run }) => (
           <Region>
-            <WhyScreen invocation={run} />
+            <RunScreen key={run} invocation={run} />
           </Region>
         )}
       </Route>
@@ -296,9 +291,9 @@ function ServerScreens() {
         </Route>
       )}
       <Route path={RUN_PAGE}>
-        {({ run }) => (
+        {({ name, run }) => (
           <Region>
-            <RecordedRunScreen invocation={run ?? ''} />
+            <RunScreen key={run} name={name} invocation={run ?? ''} />
           </Region>
         )}
       </Route>

@@ -12,6 +12,7 @@ import {
   type Result,
   succeed,
   takenEdges,
+  withAllBehind,
 } from '@stormglass/core';
 import { type Given, type GivenOutcomes, parseKeptGiven } from '@stormglass/runtime';
 import type { PastRun } from '../protocol/run-topics.ts';
@@ -90,13 +91,6 @@ const notKept = (node: NodeId | undefined, what: string): Failure => ({
   node,
   detail: `The history lacks ${what}. It keeps up to 256 KB for a traced run with "keepResults": true.`,
 });
-
-function withAllBehind(nodes: readonly NodeId[], { edges }: DagShape): ReadonlySet<NodeId> {
-  const edgesFrom = Map.groupBy(edges, ({ from }) => from);
-  const reached = new Set(nodes);
-  for (const node of reached) for (const { to } of edgesFrom.get(node) ?? []) reached.add(to);
-  return reached;
-}
 
 /** @param mocks need no outcome from the earlier run */
 export function givenOfRerun(

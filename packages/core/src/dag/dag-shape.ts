@@ -56,3 +56,14 @@ function peel(dag: DagShape): {
   }
   return { order, blocked };
 }
+
+/** These nodes, and all that their edges lead to. */
+export function withAllBehind(
+  nodes: readonly NodeId[],
+  { edges }: Pick<DagShape, 'edges'>,
+): ReadonlySet<NodeId> {
+  const edgesFrom = Map.groupBy(edges, ({ from }) => from);
+  const reached = new Set(nodes);
+  for (const node of reached) for (const { to } of edgesFrom.get(node) ?? []) reached.add(to);
+  return reached;
+}

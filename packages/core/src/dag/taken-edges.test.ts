@@ -4,6 +4,7 @@ import type { DagEdge } from './dag.ts';
 import { backOffMs, isRetried } from './retry.ts';
 import { type NodeOutcome, takenEdges as decideEdges } from './taken-edges.ts';
 import { waitAnswersOf } from './wait-answers.ts';
+import { waitChoicesOf } from './wait-choices.ts';
 
 const takenEdges = (edges: readonly DagEdge[], outcome: NodeOutcome) => {
   const taken = decideEdges(edges, outcome);
@@ -117,3 +118,29 @@ test.each([
     expect(waitAnswersOf([around, inner], 'in/in').answers).toEqual(answers);
   },
 );
+
+test('each text that a wait is compared with is an answer, with the nodes that follow it', () => {
+  const nodes = ['take', 'ship', 'post', 'mail', 'undo'].map((id) => ({ id, function: id }));
+  const dag = {
+    name: 'd',
+    nodes: [...nodes, { id: 'ask', wait: {} }],
+    edges: [
+      { from: 'take', to: 'ship', when: 'result.isSmall' },
+      { from: 'ask', to: 'ship', when: 'result.way == "ship"' },
+      { from: 'ask', to: 'post', when: 'result.way == "post"' },
+      { from: 'ship', to: 'mail', when: 'result.isLate' },
+      { from: 'ship', to: 'undo', when: 'error' },
+    ],
+  };
+  const afterTake = (value: string) =>
+    waitChoicesOf([dag], 'ask', (path) =>
+      path === 'take' ? { status: 'returned', value } : undefined,
+    );
+  const { answers, labelOf } = afterTake('{"isSmall":false}');
+  expect(answers).toEqual([
+    { label: 'ship', value: { way: 'ship' }, runs: ['ship'], mayRun: ['mail'], skips: ['post'] },
+    { label: 'post', value: { way: 'post' }, runs: ['post'], mayRun: [], skips: ['ship', 'mail'] },
+  ]);
+  expect([labelOf({ way: 'post' }), labelOf(null)]).toEqual(['post', undefined]);
+  expect(afterTake('{"isSmall":true}').onTimeout.runs).toEqual(['ship']);
+});

@@ -2,6 +2,7 @@
  * The effects of a run and its family, read from their traces. Where those have gaps, it says so.
  */
 import { type InvocationEffects, invocationEffects, isRiskyToRepeat } from '@stormglass/contract';
+import type { RunRecord } from '@stormglass/control';
 import type { InvocationId } from '@stormglass/core';
 import * as z from 'zod';
 import { requestsOf, whyRequestsUnknown } from './requests.ts';
@@ -11,9 +12,22 @@ import { writesOf } from './writes.ts';
 const LISTED_MAX = 200;
 const FORGOTTEN = 'The history lacks a run of its family.';
 
-const failedAt = z.object({ node: z.string() });
+const IN_DOUBT =
+  'It failed while a part of the cluster was out of reach, so a commit may still have taken effect.';
 
-function whyWritesUnknown({ events, missing }: TracedRun): string | undefined {
+const failure = z.object({ type: z.string(), node: z.string().optional() });
+
+const failureOf = ({ outputField, output }: RunRecord) =>
+  outputField === 'error' ? failure.safeParse(jsonOrNothing(output.join(''))).data : undefined;
+
+const isInDoubt = ({ run, events }: TracedRun): boolean =>
+  failureOf(run)?.type === 'unavailable' &&
+  run.isDryRun !== true &&
+  events.some(({ kind }) => kind === 'cache.write');
+
+function whyWritesUnknown(traced: TracedRun): string | undefined {
+  const { events, missing } = traced;
+  if (isInDoubt(traced)) return IN_DOUBT;
   const isCut = events.some(
     (one) => one.kind === 'events.omitted' && one.writes + (one.calls ?? 0) > 0,
   );
@@ -25,7 +39,9 @@ export function effectsOf(invocation: InvocationId, family: Family): InvocationE
   const soFar = runs.slice(0, runs.findIndex(({ run }) => run.id === invocation) + 1);
   const writes = soFar.map(writesOf);
   const committed = writes.flatMap((ofRun) => ofRun.committed);
-  const dropped = writes.at(-1)?.dropped ?? [];
+  // Where events are missing, a write without a merge may have been committed all the same.
+  const isCertain = soFar.slice(-1).every((one) => one.missing === undefined && !isInDoubt(one));
+  const dropped = (isCertain && writes.at(-1)?.dropped) || [];
   const requests = requestsOf(runs).toSorted(
     (a, b) =>
       Number(isRiskyToRepeat(b)) - Number(isRiskyToRepeat(a)) ||
@@ -42,9 +58,11 @@ export function effectsOf(invocation: InvocationId, family: Family): InvocationE
   return {
     invocation,
     runs: invocationEffects.shape.runs.parse(
-      runs.map(({ run: { id, status, startedAtMs, outputField, output } }) => ({
-        ...{ invocation: id, status, startedAt: new Date(startedAtMs).toISOString() },
-        ...(outputField === 'error' && failedAt.safeParse(jsonOrNothing(output.join(''))).data),
+      runs.map(({ run }) => ({
+        invocation: run.id,
+        status: run.status,
+        startedAt: new Date(run.startedAtMs).toISOString(),
+        node: failureOf(run)?.node,
       })),
     ),
     committed: committed.slice(0, LISTED_MAX),

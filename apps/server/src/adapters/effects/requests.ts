@@ -80,6 +80,8 @@ export function whyRequestsUnknown(traced: TracedRun): string | undefined {
     )
   )
     return 'Its trace leaves out some calls or requests.';
+  if (traced.wasCutOff && traced.silentFunctions.size < traced.program.functions.length)
+    return 'A server ended while it ran, so a request may have gone out that its trace lacks.';
   const isNewest = newestAttemptsOf(traced);
   const interrupted = interruptedCallsOf(traced);
   const stopped = interrupted.find(isNewest);

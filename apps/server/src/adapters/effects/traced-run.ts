@@ -13,6 +13,8 @@ export interface TracedRun {
   readonly before: readonly HeldBefore[];
   /** One sentence: why events are missing. */
   readonly missing: string | undefined;
+  /** A server has ended in the middle of one of its attempts. */
+  readonly wasCutOff: boolean;
   /** The functions whose code cannot send a request. */
   readonly silentFunctions: ReadonlySet<string>;
   /** ISO 8601. */
@@ -32,6 +34,38 @@ interface OfAttempt {
 }
 
 export const attemptOf = ({ segment = 1, attempt }: OfAttempt): string => `${segment}.${attempt}`;
+
+/** After a restart of the server a segment counts its attempts from 1 again. These go on counting. */
+export function withCountedAttempts(events: readonly EventRecord[]) {
+  const bySegment = new Map<number, { readonly newest: number; readonly offset: number }>();
+  const counted = events.map((event) => {
+    if (!('attempt' in event)) return event;
+    const { segment = 1, attempt } = event;
+    let { newest, offset } = bySegment.get(segment) ?? { newest: 0, offset: 0 };
+    if (event.kind === 'invocation.started') {
+      if (attempt + offset <= newest) offset = newest + 1 - attempt;
+      newest = attempt + offset;
+      bySegment.set(segment, { newest, offset });
+    }
+    return offset === 0 ? event : { ...event, attempt: attempt + offset };
+  });
+  return { events: counted, wasCutOff: bySegment.values().some(({ offset }) => offset > 0) };
+}
+
+/** A crash can lose the events of a segment whose checkpoint is durable. */
+export function lacksCheckpoint(
+  { waits = [] }: RunRecord,
+  events: readonly EventRecord[],
+): boolean {
+  const checkpoints = events.filter((event) => event.kind === 'invocation.suspended');
+  const told = new Set(checkpoints.map(({ segment = 1 }) => segment));
+  const { segment: newest = 1 } = events.findLast((one) => one.kind === 'invocation.started') ?? {};
+  if (waits.length === 0) return told.size < newest - 1;
+  const open = new Set(waits.map(({ node }) => node));
+  return (
+    told.size < newest || checkpoints.at(-1)?.waits.some(({ node }) => open.has(node)) !== true
+  );
+}
 
 /** Tells whether an event is of the newest attempt of its segment. */
 export function newestAttemptsOf({ events }: TracedRun): (event: OfAttempt) => boolean {

@@ -3,13 +3,20 @@
  */
 import type { InvocationTrace } from '@stormglass/contract';
 import type { RunRecord } from '@stormglass/control';
-import type { Family, TracedRun } from '../../adapters/effects/traced-run.ts';
+import {
+  type Family,
+  lacksCheckpoint,
+  type TracedRun,
+  withCountedAttempts,
+} from '../../adapters/effects/traced-run.ts';
 import { sourcesOf } from './run-program.ts';
 import { missingOfTrace } from './run-text.ts';
 import type { ServerContext } from './server-context.ts';
 
 /** The traces of so many runs on each side of a run are read. */
 const RELATIVES_MAX = 50;
+
+const NO_CHECKPOINT = 'Its trace lacks the events of a checkpoint.';
 
 /** Code without these words has no way to `fetch`. */
 const MAY_FETCH = /fetch|import|require|\bfrom\s*['"]|globalThis/u;
@@ -27,11 +34,15 @@ async function tracedRunOf(
   const nodes = hasGiven ? 0 : (program.dag?.nodes.length ?? 1);
   const isOfThisStart = (epochMs ?? 0) >= cluster.startedAtMs;
   const hasBegun = run.attempts > 0 || kinds.length > 0 || !run.isTraced;
+  const own = withCountedAttempts(all.filter(({ of }) => of === undefined));
+  const missing =
+    missingOfTrace(run, { kinds, nodes, isOfThisStart }) ??
+    (lacksCheckpoint(run, own.events) ? NO_CHECKPOINT : undefined);
   return {
     ...{ run, program, before },
-    events: all.filter(({ of }) => of === undefined),
+    ...own,
     others: all.filter(({ of }) => of !== undefined),
-    missing: hasBegun ? missingOfTrace(run, { kinds, nodes, isOfThisStart }) : undefined,
+    missing: hasBegun ? missing : undefined,
     silentFunctions: new Set(
       program.functions.flatMap(({ name, source }) => (MAY_FETCH.test(source) ? [] : name)),
     ),

@@ -1072,3 +1072,18 @@ test('effects count a request once over a restart, and say unknown where the tra
     true,
   ]);
 });
+
+test('effects do not claim to know all after the server has ended during a request', async () => {
+  const { cluster, server, order, resume, bank, mock } = await startCheckout();
+  bank.status = 0;
+  const id = await order({ key: 'key' });
+  await resume(id, { ok: true });
+  await expect.poll(() => mock.received.length).toBe(1);
+  await server.app.close();
+  bank.status = 200;
+  const { send, endOf } = await start(cluster);
+  expect(await endOf(id)).toMatchObject({ status: 'succeeded' });
+  const { requests, unknown } = await send('GET', `invocations/${id}/effects`);
+  expect([mock.received.length, requests[0].count]).toEqual([2, 1]);
+  expect(unknown).toHaveProperty('requests');
+});

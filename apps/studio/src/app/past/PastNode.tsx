@@ -12,10 +12,11 @@ import { IconButton } from '../../base/ui/Button.tsx';
 import { clearSelection } from '../../base/document/selection-store.ts';
 import { loadCodeEditor } from '../../author/editor/load-code-editor.ts';
 import { NodeInspector } from '../../inspect/inspector/NodeInspector.tsx';
+import { Rerun } from '../../base/run/again/Rerun.tsx';
 import { OpenWaits } from '../../base/run/waits/OpenWaits.tsx';
 import { Suspense } from '../../base/ui/Suspense.tsx';
 import editorStyles from '../workspace/Workspace.module.css';
-import styles from './Past.module.css';
+import styles from './Run.module.css';
 
 const CodeEditor = lazy(loadCodeEditor);
 
@@ -78,6 +79,7 @@ export function PastNode({ node, ran, subDag, edges }: PastNodeProps) {
       {mayChange && record !== undefined && record.deleted !== true && ran !== undefined && (
         <p className={editorStyles['toWorkbench']}>
           <Link href={workbenchAddress(record, node)}>Open today’s code with these inputs</Link>
+          <Rerun run={record} from={node} />
         </p>
       )}
       <NodeInspector edges={edges} node={node} codeTab={code} />

@@ -1,10 +1,10 @@
-/** A DAG or its run in a space that the person may not change. The DAG follows what others save. */
+/** A DAG in a space that the person may not change. The DAG follows what others save. */
 import { type ApiResult, getDag, getFunction } from '@stormglass/client';
 import { functionsCalledBy } from '@stormglass/core';
-import { Eye } from 'lucide-react';
 import { useEffect } from 'react';
-import { Redirect, useRoute } from 'wouter';
-import { dagAddress } from '../../base/address/addresses.ts';
+import { Link, Redirect } from 'wouter';
+import { dagAddress, runAddress } from '../../base/address/addresses.ts';
+import { useAddressQuery } from '../../base/address/use-address-query.ts';
 import { type Backend, useBackend } from '../../base/backend/backend.ts';
 import { reloadQueries, useRequest } from '../../base/backend/queries.ts';
 import { useRun } from '../../base/backend/run-store.ts';
@@ -12,12 +12,11 @@ import { throttle } from '../../base/backend/throttle.ts';
 import { useHasRole } from '../../base/backend/use-rights.ts';
 import { Page } from '../../base/page/Page.tsx';
 import { RetryNotice } from '../../base/page/RetryNotice.tsx';
-import { SubjectTabs, ToLab } from '../../base/page/SubjectTabs.tsx';
-import { TopBar } from '../../base/page/TopBar.tsx';
+import { SubjectScreen } from '../../base/page/SubjectScreen.tsx';
+import { ToLab } from '../../base/page/SubjectTabs.tsx';
 import { usePageTitle } from '../../base/ui/use-page-title.ts';
 import { type Program, ReadOnlyWorkspace } from './ReadOnlyWorkspace.tsx';
-import { RecordedRunScreen } from './RecordedRunScreen.tsx';
-import styles from './Past.module.css';
+import styles from './Run.module.css';
 
 const RELOAD_INTERVAL_MS = 1_000;
 
@@ -32,9 +31,10 @@ async function loadProgram(backend: Backend, name: string): Promise<ApiResult<Pr
   );
 }
 
-function SavedDag({ name }: { readonly name: string }) {
+export function ReadOnlyScreen({ name }: { readonly name: string }) {
   const backend = useBackend();
   const invocation = useRun((run) => run.invocation);
+  const { run: chosen } = useAddressQuery();
   const hasOwnSpace = useHasRole('edit');
   const { value: program, problem } = useRequest(['program', name], () =>
     loadProgram(backend, name),
@@ -57,34 +57,24 @@ function SavedDag({ name }: { readonly name: string }) {
   }
   if (program.dag.name !== name) return <Redirect replace to={dagAddress(program.dag.name)} />;
   return (
-    <ReadOnlyWorkspace name={name} program={program} dag={name}>
-      <TopBar
-        section="DAGs"
-        title={name}
-        tabs={
-          <SubjectTabs subject={{ kind: 'dag', name }} current="Edit" invocation={invocation} />
-        }
-      >
-        <ToLab dag={name} />
-      </TopBar>
-      <section className={styles['band']} aria-label="This DAG">
-        <Eye size={16} aria-hidden />
+    <SubjectScreen
+      subject={{ kind: 'dag', name }}
+      current="Edit"
+      invocation={invocation}
+      actions={<ToLab dag={name} />}
+    >
+      <main className={styles['viewed']}>
         <p>
           <strong>Read-only.</strong>{' '}
           {hasOwnSpace
             ? 'Take a copy to your own space to change and run it.'
-            : 'Open a run, or play it in the Lab.'}
+            : 'Open a run, or play it in the Lab.'}{' '}
+          {invocation !== undefined && (
+            <Link href={runAddress(name, invocation)}>Open the run</Link>
+          )}
         </p>
-      </section>
-    </ReadOnlyWorkspace>
-  );
-}
-
-export function ReadOnlyScreen({ name }: { readonly name: string }) {
-  const invocation = useRoute('/d/:dag/r/:run')[1]?.run;
-  return invocation === undefined ? (
-    <SavedDag name={name} />
-  ) : (
-    <RecordedRunScreen invocation={invocation} />
+        <ReadOnlyWorkspace name={name} program={program} dag={name} invocation={chosen} />
+      </main>
+    </SubjectScreen>
   );
 }

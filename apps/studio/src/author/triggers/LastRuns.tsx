@@ -2,11 +2,10 @@
 import { listInvocations } from '@stormglass/client';
 import type { TriggerDetail } from '@stormglass/contract';
 import { Link } from 'wouter';
-import { listedRunAddress, runsAddress } from '../../base/address/addresses.ts';
+import { runsAddress } from '../../base/address/addresses.ts';
 import { useBackend } from '../../base/backend/backend.ts';
 import { POLL_INTERVAL_MS, useRequest } from '../../base/backend/queries.ts';
 import { useHealth } from '../../base/backend/use-health.ts';
-import { fromList } from '../../base/run/result/earlier-invocations.ts';
 import { RunRow } from '../../base/run/result/RunRow.tsx';
 import { countText } from '../../base/text/format-amount.ts';
 import { HEALTH_SPAN } from '../../base/text/time-text.ts';
@@ -51,12 +50,7 @@ export function LastRuns({ trigger: { name, http } }: { readonly trigger: Trigge
       {runs !== undefined && runs.length > 0 && (
         <ol aria-label={`Last runs of ${name}`}>
           {runs.map((run) => (
-            <RunRow
-              key={run.invocation}
-              entry={fromList({ ...run, trigger: undefined })}
-              href={listedRunAddress(run)}
-              code={http && httpStatusOf(run)}
-            />
+            <RunRow key={run.invocation} run={run} code={http && httpStatusOf(run)} />
           ))}
         </ol>
       )}

@@ -7,7 +7,7 @@ export function NoRunYet({ what }: { readonly what: string }) {
   return (
     <p className={styles['empty']}>
       {hasRun
-        ? `The shown run knows nothing of this node. Run again to see its ${what}.`
+        ? `The shown run knows nothing of this node. Run it to see its ${what}.`
         : `Run this DAG to see the node's ${what} here.`}
     </p>
   );

@@ -77,8 +77,10 @@ export const RunLine = memo(({ run }: { readonly run: InvocationStatus }) => {
           <Neighbour key={direction.label} run={run} direction={direction} />
         ))}
       <p className="ellipsis" title={input}>
-        <b title={run.invocation}>Run {shortId(run.invocation)}</b> at{' '}
-        <time dateTime={run.startedAt}>{timeText(run.startedAt, nowOf(backend))}</time>
+        <Link href={listedRunAddress(run)} title={`The page of ${run.invocation}`}>
+          <b>Run {shortId(run.invocation)}</b>
+        </Link>{' '}
+        at <time dateTime={run.startedAt}>{timeText(run.startedAt, nowOf(backend))}</time>
         {' · '}
         {input === '' ? 'no input' : <code>{input}</code>}
       </p>

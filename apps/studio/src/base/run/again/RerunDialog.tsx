@@ -1,68 +1,59 @@
-/** Says what a rerun repeats, and starts it. Loaded lazily. */
-import { startDag } from '@stormglass/client';
+/** Says what a new run from one node repeats, and starts it. Loaded lazily. */
+import { getProgram } from '@stormglass/client';
 import type { InvocationStatus } from '@stormglass/contract';
-import type { DagName, NodeId } from '@stormglass/core';
+import { type NodeId, withAllBehind } from '@stormglass/core';
 import { useState } from 'react';
 import { useLocation } from 'wouter';
-import { runAddress } from '../../address/addresses.ts';
 import { useBackend } from '../../backend/backend.ts';
+import { useRequest } from '../../backend/queries.ts';
 import { ActionDialog } from '../../ui/ActionDialog.tsx';
-import { preparerOf } from '../form/editor-draft.ts';
-import { rememberOwnRun } from '../form/own-run.ts';
+import { Select } from '../../ui/Select.tsx';
+import { Repeats } from './Repeats.tsx';
+import { codeWords, startRerun } from './start-rerun.ts';
 import styles from './RunAgain.module.css';
 
 interface RerunDialogProps {
   readonly run: InvocationStatus;
-  readonly dag: DagName;
-  /** Without it, the segment that failed is repeated. */
-  readonly from: NodeId | undefined;
+  /** The node that is chosen at first. */
+  readonly from: NodeId;
   readonly onClose: () => void;
 }
 
-export function RerunDialog({ run, dag, from, onClose }: RerunDialogProps) {
+export function RerunDialog({ run, from: first, onClose }: RerunDialogProps) {
   const backend = useBackend();
   const [, navigate] = useLocation();
-  const [dryRun, setDryRun] = useState(from !== undefined || run.isDryRun === true);
-  const prepare = preparerOf(dag);
-
-  async function start() {
-    const prepared = prepare === undefined ? { name: dag, draft: undefined } : await prepare();
-    if (prepared === undefined) return 'The draft has a problem, which the editor shows.';
-    const { name, draft } = prepared;
-    const rerun = { invocation: run.invocation, from: from === undefined ? undefined : [from] };
-    const body = { rerun, draft, consistency: run.consistency, keepResults: true };
-    const response = await startDag(backend, name, body, { dryRun });
-    if (!response.ok) return response.problem.detail;
-    rememberOwnRun(response.value.invocation);
-    navigate(runAddress(name, response.value.invocation));
-    return undefined;
-  }
-
-  const code = prepare === undefined ? 'as it is published now' : 'as it is in the editor';
+  const [from, setFrom] = useState(first);
+  const [dryRun, setDryRun] = useState(true);
+  const { invocation } = run;
+  const dag = useRequest(['program', invocation], () => getProgram(backend, invocation)).value?.dag;
+  const ids = new Set([...(dag?.nodes.map(({ id }) => id) ?? []), first]);
   return (
     <ActionDialog
-      title={from === undefined ? 'Retry run' : `Rerun from ${from}`}
+      title={`Again from ${from}`}
       action={dryRun ? 'Start dry run' : 'Start run'}
-      perform={start}
+      perform={() => startRerun(backend, run, { from, dryRun }, navigate)}
       onClose={onClose}
     >
-      {from === undefined ? (
-        <p>
-          A new run of <strong>{dag}</strong>, {code}, repeats all that the failed run has not
-          committed, with its writes, and goes on.
-        </p>
-      ) : (
-        <p>
-          A new run of <strong>{dag}</strong>, {code}, calls <strong>{from}</strong> and the nodes
-          behind it. The others keep their results of then, and write nothing.
-          {run.status === 'failed' &&
-            ' Only “Retry run” repeats the writes that the failure dropped.'}
-        </p>
-      )}
+      <Select
+        label="From the node"
+        choices={Array.from(ids, (id) => ({ id, label: id }))}
+        value={from}
+        onChange={setFrom}
+      />
+      <p>
+        A new run of <strong>{run.dag}</strong>, {codeWords(run)}, calls <strong>{from}</strong> and
+        the nodes behind it. The others keep their results of then, and write nothing.
+        {run.status === 'failed' && ' Only Retry repeats the writes that the failure dropped.'}
+      </p>
       <label className={styles['choice']}>
         <input type="checkbox" checked={dryRun} onChange={() => setDryRun(!dryRun)} />
         Dry run: no key is written and waits time out at once, but fetch does send
       </label>
+      <Repeats
+        invocation={invocation}
+        nodes={dag && withAllBehind([from], dag)}
+        isDryRun={dryRun}
+      />
     </ActionDialog>
   );
 }

@@ -1,23 +1,16 @@
-/**
- * *Run again with these inputs*. In the editor of the run's DAG it fills the form and presses Run. Anywhere
- * else a dialog says first what will run.
- */
+/** *Again*: a new run with the input of an earlier one. A dialog first says what it would repeat. */
 import type { InvocationStatus } from '@stormglass/contract';
 import { RotateCw } from 'lucide-react';
 import { lazy, useState } from 'react';
 import { useMayChange } from '../../backend/use-rights.ts';
-import { documentStore } from '../../document/document-store.ts';
 import { Button, IconButton } from '../../ui/Button.tsx';
-import { offeredCommands } from '../../ui/commands.ts';
-import { fillForm } from './fill-form.ts';
-import { maskWarning } from '../form/hidden-inputs.ts';
 import { Suspense } from '../../ui/Suspense.tsx';
 
 const RunAgainDialog = lazy(async () => ({
   default: (await import('./RunAgainDialog.tsx')).RunAgainDialog,
 }));
 
-const LABEL = 'Run again with these inputs';
+const LABEL = 'Again, with this input';
 
 interface RunAgainProps {
   readonly run: InvocationStatus;
@@ -28,21 +21,15 @@ interface RunAgainProps {
 export function RunAgain({ run, isCompact = false }: RunAgainProps) {
   const [isAsking, setAsking] = useState(false);
   if (!useMayChange() || run.deleted === true) return null;
-  function press() {
-    const pressRun = run.dag === documentStore.getState().name && offeredCommands().get('run');
-    const isMasked = maskWarning(JSON.stringify(run.arguments ?? {})) !== undefined;
-    if (pressRun && !isMasked && fillForm(run)) pressRun();
-    else setAsking(true);
-  }
   const icon = <RotateCw size={14} aria-hidden />;
   return (
     <>
       {isCompact ? (
-        <IconButton label={LABEL} onPress={press}>
+        <IconButton label={LABEL} onPress={() => setAsking(true)}>
           {icon}
         </IconButton>
       ) : (
-        <Button size="small" data-testid="run-again" onPress={press}>
+        <Button size="small" data-testid="run-again" onPress={() => setAsking(true)}>
           {icon}
           {LABEL}
         </Button>

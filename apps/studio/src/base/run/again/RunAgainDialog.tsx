@@ -1,4 +1,4 @@
-/** Shows a run's inputs, and starts the published DAG or function with them. Loaded lazily. */
+/** Shows a run's input and what it would repeat, and starts a new run with it. Loaded lazily. */
 import { getInvocation, startDag, startFunction } from '@stormglass/client';
 import type { InvocationStatus } from '@stormglass/contract';
 import type { InvocationId } from '@stormglass/core';
@@ -12,6 +12,9 @@ import { DialogWindow } from '../../ui/DialogWindow.tsx';
 import { Notice } from '../../ui/Notice.tsx';
 import { argumentsByNode, fillForm, keptArguments } from './fill-form.ts';
 import { maskWarning } from '../form/hidden-inputs.ts';
+import { documentStore } from '../../document/document-store.ts';
+import { offeredCommands } from '../../ui/commands.ts';
+import { Repeats } from './Repeats.tsx';
 import styles from './RunAgain.module.css';
 
 interface RunAgainDialogProps {
@@ -30,9 +33,19 @@ export function RunAgainDialog({ invocation, onClose }: RunAgainDialogProps) {
   const [isStarting, setStarting] = useState(false);
   const given = run && keptArguments(run);
   const warning = maskWarning(JSON.stringify(given ?? {}));
+  // In the editor of the run's DAG the new run brings the draft.
+  const pressRun =
+    warning === undefined &&
+    run?.dag === documentStore.getState().name &&
+    offeredCommands().get('run');
 
   async function start(of: InvocationStatus, args: Readonly<Record<string, unknown>>) {
     const { kind, name } = subjectOf(of);
+    if (pressRun && fillForm(of)) {
+      onClose();
+      pressRun();
+      return;
+    }
     const options = { consistency: of.consistency, keepResults: true };
     setStarting(true);
     const response = await (kind === 'dag'
@@ -56,7 +69,7 @@ export function RunAgainDialog({ invocation, onClose }: RunAgainDialogProps) {
   const failure = refusal ?? problem?.detail;
   return (
     <DialogWindow
-      title="Run again with these inputs"
+      title="Again, with this input"
       isOpen
       onClose={onClose}
       actions={
@@ -70,7 +83,7 @@ export function RunAgainDialog({ invocation, onClose }: RunAgainDialogProps) {
                 isPending={isStarting}
                 onPress={() => void start(run, given)}
               >
-                Run again
+                Start run
               </Button>
             </>
           )}
@@ -81,9 +94,11 @@ export function RunAgainDialog({ invocation, onClose }: RunAgainDialogProps) {
         {run !== undefined && given !== undefined && (
           <>
             <p>
-              Runs <strong>{subjectOf(run).name}</strong> as it is published now, and{' '}
+              Runs <strong>{subjectOf(run).name}</strong>{' '}
+              {pressRun ? 'as it is in the editor' : 'as it is published now'}, and{' '}
               <strong>writes real keys</strong>. To try a draft or change the inputs, edit first.
             </p>
+            <Repeats invocation={invocation} />
             <pre tabIndex={0} role="group" aria-label="Inputs">
               {JSON.stringify(given, undefined, 2)}
             </pre>

@@ -10,9 +10,11 @@ import { Button } from '../../ui/Button.tsx';
 
 interface CancelButtonProps {
   readonly invocation: InvocationId;
+  /** By default it is a small button. */
+  readonly look?: 'large' | 'link';
 }
 
-export function CancelButton({ invocation }: CancelButtonProps) {
+export function CancelButton({ invocation, look }: CancelButtonProps) {
   const backend = useBackend();
   const mayChange = useMayChange();
   const [refusal, setRefusal] = useState<string | undefined>();
@@ -25,8 +27,14 @@ export function CancelButton({ invocation }: CancelButtonProps) {
   return (
     <>
       {refusal !== undefined && <span role="alert">{refusal}</span>}
-      <Button variant="danger" size="small" data-testid="cancel" onPress={() => void cancel()}>
-        <Square size={10} aria-hidden /> Cancel
+      <Button
+        variant={look === 'link' ? look : 'danger'}
+        size={look === 'large' ? look : 'small'}
+        data-testid="cancel"
+        onPress={() => void cancel()}
+      >
+        {look !== 'link' && <Square size={10} aria-hidden />}
+        {look === 'link' ? 'Cancel the run' : 'Cancel'}
       </Button>
     </>
   );

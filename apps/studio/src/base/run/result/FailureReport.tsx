@@ -7,7 +7,6 @@ import { useBackend } from '../../backend/backend.ts';
 import { Button } from '../../ui/Button.tsx';
 import { selectNode } from '../../document/selection-store.ts';
 import { openTab } from '../../document/inspector-tab-store.ts';
-import { openWorkbench } from '../../document/workbench-store.ts';
 import { failureHeadline, type RunFailure } from '../../text/run-failure.ts';
 import { useRequest } from '../../backend/queries.ts';
 import { useRun } from '../../backend/run-store.ts';
@@ -42,9 +41,7 @@ export function FailureReport({ failure }: { readonly failure: RunFailure }) {
           size="small"
           onPress={() => {
             selectNode(node);
-            // A past run has no workbench, and shows the code that ran in a tab.
             openTab('code');
-            openWorkbench('focus');
           }}
         >
           <span className="ellipsis">Open the code of {topNodeOf(node)}</span>
@@ -97,11 +94,6 @@ interface SourceLinesProps {
   readonly column: number | undefined;
 }
 
-/** In a low window, the panel may end above the culprit. */
-function reveal(culprit: HTMLElement | null): void {
-  culprit?.scrollIntoView({ block: 'nearest' });
-}
-
 /** The lines around the failure, from the version of the source that ran. */
 function SourceLines({ name, file, line, column }: SourceLinesProps) {
   const backend = useBackend();
@@ -120,11 +112,7 @@ function SourceLines({ name, file, line, column }: SourceLinesProps) {
           </span>
           <span className={styles['code']}>
             {before}
-            {culprit !== undefined && (
-              <mark key={invocation} ref={reveal}>
-                {culprit}
-              </mark>
-            )}
+            {culprit !== undefined && <mark>{culprit}</mark>}
             {after}
           </span>
         </span>

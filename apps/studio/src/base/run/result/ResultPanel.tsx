@@ -1,89 +1,32 @@
-/** The result of the shown run, or its failure. */
-import { lazy } from 'react';
-import { nowOf, useBackend } from '../../backend/backend.ts';
-import { shownDurationUs, shownStatus, useRun } from '../../backend/run-store.ts';
-import { CopyButton } from '../../ui/CopyButton.tsx';
-import { CancelledNote } from './CancelledNote.tsx';
-import { FailureReport } from './FailureReport.tsx';
-import { durationText } from '../../text/format-amount.ts';
-import { levelWords } from '../../text/levels.ts';
-import { StateMark } from '../marks/StateMark.tsx';
-import { ProblemNote } from './ProblemNote.tsx';
-import { runFailureOf } from '../../text/run-failure.ts';
+/** The results of a run that has succeeded, one for each sink. */
+import type { InvocationStatus } from '@stormglass/contract';
+import { useRun } from '../../backend/run-store.ts';
 import { type SinkResult, sinkResultsOf } from '../../text/sink-results.ts';
-import { statusWords } from '../../text/status-words.ts';
-import { dateTimeText } from '../../text/time-text.ts';
-import { Suspense } from '../../ui/Suspense.tsx';
+import { CopyButton } from '../../ui/CopyButton.tsx';
 import styles from './ResultPanel.module.css';
 
-const OpenWaits = lazy(async () => ({
-  default: (await import('../waits/OpenWaits.tsx')).OpenWaits,
-}));
+const SHORT_LENGTH_MAX = 60;
 
-export function ResultPanel() {
-  const backend = useBackend();
-  const run = useRun((state) => state);
-  if (run.invocation === undefined) {
-    return (
-      <section aria-label="Result" className={styles['panel']}>
-        <p className={styles['empty']}>Run this DAG to see its result here.</p>
-      </section>
-    );
-  }
-  const failure = runFailureOf(run.summary, run.outcome, run.nodes);
-  const status = shownStatus(run);
-  const results = sinkResultsOf(run.outcome, run.nodes);
-  const durationUs = shownDurationUs(run);
-  return (
-    <section aria-label="Result" className={styles['panel']}>
-      {status !== undefined && (
-        <p className={styles['status']} role="status">
-          <StateMark status={status} size={16} />
-          <strong>{statusWords[status]}</strong>
-          {durationUs !== undefined && <span>{durationText(durationUs)}</span>}
-          {run.summary !== undefined && <span>{levelWords(run.summary.consistency)}</span>}
-          {run.summary !== undefined && run.summary.attempt > 1 && (
-            <span>{run.summary.attempt} attempts</span>
-          )}
-          {run.outcome !== undefined && (
-            <span>{dateTimeText(run.outcome.startedAt, nowOf(backend))}</span>
-          )}
-        </p>
-      )}
-      {run.problem !== undefined && run.records.length === 0 && (
-        <ProblemNote problem={run.problem} />
-      )}
-      {status === 'suspended' && (
-        <Suspense>
-          <OpenWaits />
-        </Suspense>
-      )}
-      {failure !== undefined && <FailureReport failure={failure} />}
-      {failure === undefined &&
-        status !== 'suspended' &&
-        results.map((result) => <Result key={result.node ?? ''} result={result} />)}
-      {status === 'running' && results.length === 0 && (
-        <p className={styles['empty']}>The result appears here when the last function returns.</p>
-      )}
-      {status === 'cancelled' && <CancelledNote invocation={run.invocation} />}
-    </section>
-  );
+/** Such a result fits into a headline, and needs no panel. */
+export const isShortResult = ({ result, results }: InvocationStatus): boolean =>
+  results === undefined && (JSON.stringify(result) ?? '').length <= SHORT_LENGTH_MAX;
+
+export function ResultPanel({ run }: { readonly run: InvocationStatus }) {
+  const nodes = useRun((state) => state.nodes);
+  return sinkResultsOf(run, nodes).map((one) => <Result key={one.node ?? ''} result={one} />);
 }
 
 function Result({ result }: { readonly result: SinkResult }) {
-  const { node, text, isPreview } = result;
+  const { node, text } = result;
   return (
     <figure className={styles['result']}>
       <figcaption className={styles['node']}>
         <span>{node === undefined ? 'Returned' : `${node} returned`}</span>
-        {text !== undefined && !isPreview && <CopyButton text={text} label="Copy the result" />}
+        {text !== undefined && <CopyButton text={text} label="Copy the result" />}
       </figcaption>
       <pre data-testid="result-value" data-node={node} tabIndex={0} className={styles['value']}>
         {text ?? 'nothing'}
       </pre>
-      {isPreview && (
-        <p className={styles['note']}>Preview; the whole value comes when the run ends.</p>
-      )}
     </figure>
   );
 }

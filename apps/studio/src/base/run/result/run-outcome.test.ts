@@ -1,74 +1,16 @@
-import {
-  type ClusterView,
-  type InvocationStatus,
-  type InvocationSummary,
-  type InvocationView,
-  RunCursor,
-} from '@stormglass/contract';
+import { type InvocationStatus, type InvocationSummary, RunCursor } from '@stormglass/contract';
 import { expect, test } from 'vitest';
-import { earlierInvocationsOf } from './earlier-invocations.ts';
 import { runFailureOf } from '../../text/run-failure.ts';
 import { sinkResultsOf } from '../../text/sink-results.ts';
 
-const listed = (invocation: string, minute: number, dag = 'd'): InvocationStatus => ({
+const listed = (invocation: string, minute: number): InvocationStatus => ({
   invocation,
-  dag,
+  dag: 'd',
   status: 'succeeded',
   consistency: 'lww',
   startedAt: `2026-11-23T10:0${minute}:00Z`,
   durationMs: 1.5,
   attempts: 1,
-});
-const streamed = (invocation: string, startedAt: number, dag = 'd'): InvocationView => ({
-  invocation,
-  dag,
-  consistency: 'causal',
-  status: 'running',
-  attempt: 2,
-  startedAt,
-  nodes: {
-    a: { status: 'running', hits: 2, misses: 1, upstream: 0, writes: 0 },
-    b: { status: 'waiting', hits: 1, misses: 0, upstream: 4, writes: 0 },
-  },
-});
-const view = (...invocations: InvocationView[]): ClusterView => ({
-  workers: {},
-  storages: {},
-  invocations,
-});
-const clusterStartMs = Date.parse('2026-11-23T10:00:00Z');
-
-test('streamed runs come before listed ones, and other DAGs are left out', () => {
-  const entries = earlierInvocationsOf(
-    'd',
-    [listed('i2', 2), listed('other', 2, 'e'), listed('i1', 1)],
-    view(streamed('i3', 240_000_000), streamed('else', 1, 'e')),
-    clusterStartMs,
-  );
-  expect(entries.map(({ invocation }) => invocation)).toEqual(['i3', 'i2', 'i1']);
-  expect(entries[0]).toMatchObject({
-    status: 'running',
-    startedAtMs: clusterStartMs + 240_000,
-    reads: { hits: 3, misses: 1, upstream: 4 },
-  });
-  expect(entries[1]).toMatchObject({ durationUs: 1_500, reads: undefined });
-});
-
-test('an invocation in both list and stream appears once, with the newer state', () => {
-  const entries = earlierInvocationsOf(
-    'd',
-    [listed('i1', 1)],
-    view({ ...streamed('i1', 60_000_000), status: 'failed', durationUs: 7 }),
-    clusterStartMs,
-  );
-  expect(entries).toHaveLength(1);
-  expect(entries[0]).toMatchObject({ status: 'failed', durationUs: 7 });
-});
-
-test('a run that has waited takes its whole duration from the list', () => {
-  const lastSegment = view({ ...streamed('i1', 60_000_000), status: 'succeeded', durationUs: 7 });
-  const [entry] = earlierInvocationsOf('d', [listed('i1', 1)], lastSegment, clusterStartMs);
-  expect(entry?.durationUs).toBe(1_500);
 });
 
 const { nodes } = new RunCursor().seek([

@@ -1,4 +1,4 @@
-/** The events of the run that the editor shows. */
+/** The events of the run that its page shows. */
 import type { EventRecord } from '@stormglass/contract';
 import { useCallback } from 'react';
 import { useBackend } from '../../backend/backend.ts';

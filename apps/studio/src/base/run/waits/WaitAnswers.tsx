@@ -15,7 +15,7 @@ import { Field } from '../../ui/Field.tsx';
 import styles from './Waits.module.css';
 
 /** The wait with its answers and its link. A later wait of the same path has another `until`. */
-export function useAnswerableWait(invocation: InvocationId, { node, until }: OpenWait) {
+function useAnswerableWait(invocation: InvocationId, { node, until }: OpenWait) {
   const backend = useBackend();
   const { value, problem } = useRequest(['waits', invocation, node, until], () =>
     getWaits(backend, invocation),

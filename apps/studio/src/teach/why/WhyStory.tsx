@@ -1,25 +1,17 @@
-/** The page `/runs/:id/why`: the stories of a run's lost updates and skews. */
+/** The stories of a run's lost updates and skews, which its page shows at `/runs/:id/why`. */
 import type { InvocationId } from '@stormglass/core';
 import { Link } from 'wouter';
-import {
-  keyAddress,
-  listedRunAddress,
-  runsAddress,
-  subjectOf,
-} from '../../base/address/addresses.ts';
+import { keyAddress, listedRunAddress, runsAddress } from '../../base/address/addresses.ts';
 import { useAddressQuery } from '../../base/address/use-address-query.ts';
-import { nowOf, useBackend } from '../../base/backend/backend.ts';
+import { useBackend } from '../../base/backend/backend.ts';
 import { useRequest } from '../../base/backend/queries.ts';
 import { legendOf } from '../../base/clock-glyph/clock-entries.ts';
 import { isTagged } from '../../base/clock-glyph/version-graph.ts';
 import { type PictureWrite, VersionPicture } from '../../base/clock-glyph/VersionPicture.tsx';
 import { RaceEvents } from '../lab/races/RaceEvents.tsx';
-import { Page } from '../../base/page/Page.tsx';
 import { RetryNotice } from '../../base/page/RetryNotice.tsx';
 import { SentenceView } from '../../inspect/step/SentenceView.tsx';
 import { countText } from '../../base/text/format-amount.ts';
-import { levelWords } from '../../base/text/levels.ts';
-import { timeText } from '../../base/text/time-text.ts';
 import { OpenBoth, OtherRun } from './FindingLinks.tsx';
 import type { Finding } from './findings.ts';
 import { loadFindings, type RunFindings } from './load-findings.ts';
@@ -29,7 +21,7 @@ import styles from './Why.module.css';
 
 interface CardProps {
   readonly finding: Finding;
-  readonly opened: InvocationId;
+  readonly run: RunFindings['run'];
   readonly isFirst: boolean;
 }
 
@@ -40,11 +32,12 @@ function explanationOf(writes: readonly PictureWrite[]): string {
     : `Each of the two writes is ahead in some column, so neither comes after the other. ${legendOf(versions)}`;
 }
 
-function FindingCard({ finding, opened, isFirst }: CardProps) {
+function FindingCard({ finding, run, isFirst }: CardProps) {
+  const opened = run.invocation;
   const { name, story, remedy, key, writes = [] } = finding;
-  const runs = story.runs.map((run) => ({
-    ...run,
-    label: run.name === opened ? 'this run' : 'the other run',
+  const runs = story.runs.map((one) => ({
+    ...one,
+    label: one.name === opened ? 'this run' : 'the other run',
   }));
   return (
     <article className={races['race']} aria-label={`${name} of ${key}`}>
@@ -76,6 +69,7 @@ function FindingCard({ finding, opened, isFirst }: CardProps) {
         <Link href={keyAddress(key)}>
           The versions of <code>{key}</code>
         </Link>
+        <Link href={listedRunAddress(run, { t: 'live', key })}>Step along this key</Link>
         {name === 'Write skew' && (
           <Link href={runsAddress({ 'write-skew': 'true' })}>All runs with write skew</Link>
         )}
@@ -99,25 +93,16 @@ function scopeText({ run, findings, compared }: RunFindings): string {
 }
 
 function Findings({ found }: { readonly found: RunFindings }) {
-  const backend = useBackend();
   const { key } = useAddressQuery();
   const { run, findings } = found;
   const sorted = findings.toSorted((a, b) => Number(b.key === key) - Number(a.key === key));
   return (
     <div className={styles['findings']}>
-      <div className={page['line']}>
-        <h2 className={page['title']}>A run of {subjectOf(run).name}</h2>
-        <p className={page['quiet']}>
-          {timeText(run.startedAt, nowOf(backend))} · {levelWords(run.consistency)} ·{' '}
-          <code>{run.invocation}</code>
-        </p>
-        <Link href={listedRunAddress(run, { t: 'live', key })}>Step through it</Link>
-      </div>
       {sorted.map((finding, at) => (
         <FindingCard
           key={`${finding.name} ${finding.key}`}
           finding={finding}
-          opened={run.invocation}
+          run={run}
           isFirst={at === 0}
         />
       ))}
@@ -126,20 +111,17 @@ function Findings({ found }: { readonly found: RunFindings }) {
   );
 }
 
-export function WhyScreen({ invocation }: { readonly invocation: InvocationId }) {
+export function WhyStory({ invocation }: { readonly invocation: InvocationId }) {
   const backend = useBackend();
   const { value, problem } = useRequest(['findings', invocation], () =>
     loadFindings(backend, invocation),
   );
-  return (
-    <Page title="Why" section="Runs">
-      {problem !== undefined && <RetryNotice problem={problem} />}
-      {value !== undefined && <Findings found={value} />}
-      {(value ?? problem) === undefined && (
-        <p role="status" className={page['quiet']}>
-          Comparing it with the runs of the same time…
-        </p>
-      )}
-    </Page>
+  if (value !== undefined) return <Findings found={value} />;
+  return problem === undefined ? (
+    <p role="status" className={page['quiet']}>
+      Comparing it with the runs of the same time…
+    </p>
+  ) : (
+    <RetryNotice problem={problem} />
   );
 }

@@ -1,0 +1,219 @@
+/** The one main action of a run's page, which follows the run's state. */
+import { dismissInvocation, getEffects, listRunGroups, queryText } from '@stormglass/client';
+import {
+  type InvocationEffects,
+  type InvocationStatus,
+  isRiskyToRepeat,
+  retryAsksFirst,
+} from '@stormglass/contract';
+import { RotateCw } from 'lucide-react';
+import { type ReactNode, useState } from 'react';
+import { Link, useLocation } from 'wouter';
+import {
+  listedRunAddress,
+  subjectOf,
+  subjectRunsAddress,
+  whyAddress,
+} from '../../base/address/addresses.ts';
+import { useBackend } from '../../base/backend/backend.ts';
+import { reloadQueries, useRequest } from '../../base/backend/queries.ts';
+import { useMayChange } from '../../base/backend/use-rights.ts';
+import { codeWords, startRerun } from '../../base/run/again/start-rerun.ts';
+import { CancelButton } from '../../base/run/result/CancelButton.tsx';
+import { OpenWaits } from '../../base/run/waits/OpenWaits.tsx';
+import { WaitAnswers } from '../../base/run/waits/WaitAnswers.tsx';
+import { repeatWarning, writeCountsOf } from '../../base/text/effect-texts.ts';
+import { countText } from '../../base/text/format-amount.ts';
+import { anomaliesOf } from '../../base/text/run-texts.ts';
+import { ActionDialog } from '../../base/ui/ActionDialog.tsx';
+import { Button } from '../../base/ui/Button.tsx';
+import { Notice } from '../../base/ui/Notice.tsx';
+import { Requests } from './RunCards.tsx';
+import type { RunPage } from './use-run-page.ts';
+import buttons from '../../base/ui/Button.module.css';
+import styles from './Run.module.css';
+
+function MainLink({ href, children }: { readonly href: string; readonly children: ReactNode }) {
+  return (
+    <Link href={href} className={buttons['button'] ?? ''} data-variant="primary" data-size="large">
+      {children}
+    </Link>
+  );
+}
+
+function Retry({ page: { record, effects } }: { readonly page: RunPage }) {
+  const backend = useBackend();
+  const [, navigate] = useLocation();
+  const [question, setQuestion] = useState<{
+    effects?: InvocationEffects;
+    unknown?: string | undefined;
+  }>();
+  const [refusal, setRefusal] = useState<string>();
+  const [isPending, setPending] = useState(false);
+  const start = () => startRerun(backend, record, { dryRun: record.isDryRun === true }, navigate);
+  async function press() {
+    setPending(true);
+    // The page may be behind: somebody else may have retried the run, and sent more.
+    const fresh = await getEffects(backend, record.invocation);
+    if (!fresh.ok) setQuestion({ unknown: fresh.problem.detail });
+    else if (fresh.value.runs.at(-1)?.invocation !== record.invocation)
+      await reloadQueries(backend);
+    else if (retryAsksFirst(fresh.value))
+      setQuestion({ effects: fresh.value, unknown: fresh.value.unknown.requests });
+    else setRefusal(await start());
+    setPending(false);
+  }
+  const warning = effects && repeatWarning(effects);
+  return (
+    <>
+      <div className={styles['main']}>
+        <Button variant="primary" size="large" isPending={isPending} onPress={() => void press()}>
+          <RotateCw size={16} aria-hidden /> Retry
+        </Button>
+        {refusal !== undefined && <Notice tone="danger">{refusal}</Notice>}
+        {warning !== undefined && <p className={styles['warning']}>{warning}</p>}
+      </div>
+      <p>
+        The run goes on from its last checkpoint, or else from its start, {codeWords(record)}. What
+        a checkpoint has committed does not run again.
+      </p>
+      {question !== undefined && (
+        <ActionDialog
+          title="Retry, and perhaps send twice?"
+          action="Retry anyway"
+          variant="danger"
+          perform={start}
+          onClose={() => setQuestion(undefined)}
+        >
+          {question.unknown !== undefined && (
+            <Notice tone="warning">It is unknown what this run has sent. {question.unknown}</Notice>
+          )}
+          <Requests requests={question.effects?.requests.filter(isRiskyToRepeat) ?? []} />
+          <p>
+            Without a constant idempotency key, a service cannot tell a repeated request from a new
+            one. Look at its records before you go on.
+          </p>
+        </ActionDialog>
+      )}
+    </>
+  );
+}
+
+/** The way to the failed run's group, and out of it. */
+function GroupLinks({ run }: { readonly run: InvocationStatus }) {
+  const backend = useBackend();
+  const mayChange = useMayChange();
+  const [refusal, setRefusal] = useState<string>();
+  const subject = subjectOf(run);
+  const isDismissed = run.dismissed === true;
+  const { value } = useRequest(['groups of', subject], () =>
+    listRunGroups(backend, { [subject.kind]: subject.name }),
+  );
+  const others = (value?.groups.find(({ id }) => id === run.group)?.runs ?? 1) - 1;
+  async function toggle() {
+    const response = await dismissInvocation(backend, run.invocation, !isDismissed);
+    setRefusal(response.ok ? undefined : response.problem.detail);
+    await reloadQueries(backend);
+  }
+  return (
+    <div className={styles['links']}>
+      {others > 0 && (
+        <Link href={subjectRunsAddress(subject) + queryText({ group: run.group })}>
+          {others.toLocaleString('en')} more failed like this
+        </Link>
+      )}
+      {isDismissed && <span role="status">Dismissed: it is not in To do.</span>}
+      {mayChange && (
+        <Button variant="link" onPress={() => void toggle()}>
+          {isDismissed ? 'Undo' : 'Dismiss'}
+        </Button>
+      )}
+      {refusal !== undefined && <Notice tone="danger">{refusal}</Notice>}
+    </div>
+  );
+}
+
+function AfterFailure({ page }: { readonly page: RunPage }) {
+  const mayChange = useMayChange();
+  const { record, effects } = page;
+  const { dag, retriedBy, handledBy, deleted = false } = record;
+  if (retriedBy !== undefined) {
+    const newest = effects?.runs.at(-1)?.invocation;
+    const invocation = newest === undefined || newest === record.invocation ? retriedBy : newest;
+    return (
+      <>
+        <div className={styles['main']}>
+          <MainLink href={listedRunAddress({ ...record, invocation })}>Open the retry</MainLink>
+        </div>
+        <p>This run has been retried, and goes on only once.</p>
+      </>
+    );
+  }
+  const obstacle = [
+    dag === undefined && 'A function that was called alone has no retry. Again starts a new run.',
+    deleted && 'Restore the DAG to retry this run.',
+    handledBy !== undefined && 'Its onFailure has started to undo its work, so it has no retry.',
+  ].find(Boolean);
+  return (
+    <>
+      {mayChange && (obstacle ? <p>{obstacle}</p> : <Retry page={page} />)}
+      {(record.group !== undefined || record.dismissed === true) && <GroupLinks run={record} />}
+    </>
+  );
+}
+
+function WhileWaiting({ page: { record, effects } }: { readonly page: RunPage }) {
+  const { invocation, waits = [] } = record;
+  const [only, second] = waits;
+  const cancel = <CancelButton invocation={invocation} look="link" />;
+  if (only === undefined || second !== undefined) {
+    return (
+      <>
+        <OpenWaits />
+        <div className={styles['links']}>{cancel}</div>
+      </>
+    );
+  }
+  const { committed = 0 } = effects === undefined ? {} : writeCountsOf(effects);
+  const kept = `The run’s ${committed === 1 ? 'write stays' : `${countText(committed, 'write')} stay`} committed.`;
+  return (
+    <div role="group" aria-label={`The wait ${only.node}`}>
+      <WaitAnswers
+        key={`${only.node} ${only.until}`}
+        invocation={invocation}
+        wait={only}
+        ifNothingRuns={committed > 0 ? kept : undefined}
+      >
+        {cancel}
+      </WaitAnswers>
+    </div>
+  );
+}
+
+export function RunAction({
+  page,
+  isAtStory,
+}: {
+  readonly page: RunPage;
+  readonly isAtStory: boolean;
+}) {
+  const { status, invocation } = page.record;
+  const isMarked = anomaliesOf({ marks: page.marks }).length > 0;
+  if (status === 'succeeded' && (!isMarked || isAtStory)) return null;
+  return (
+    <section className={styles['action']} aria-label="Next step" data-status={status} data-region>
+      {status === 'running' && (
+        <div className={styles['main']}>
+          <CancelButton invocation={invocation} look="large" />
+        </div>
+      )}
+      {status === 'suspended' && <WhileWaiting page={page} />}
+      {(status === 'failed' || status === 'cancelled') && <AfterFailure page={page} />}
+      {status === 'succeeded' && (
+        <div className={styles['main']}>
+          <MainLink href={whyAddress(invocation)}>Why?</MainLink>
+        </div>
+      )}
+    </section>
+  );
+}

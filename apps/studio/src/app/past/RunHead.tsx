@@ -1,0 +1,257 @@
+/** The top of a run's page: which run it is, what has happened, and its question or input. */
+import { isCurrent } from '@stormglass/client';
+import type { InvocationStatus } from '@stormglass/contract';
+import { topNodeOf, withAllBehind } from '@stormglass/core';
+import stripAnsi from 'strip-ansi';
+import { Link } from 'wouter';
+import { useStore } from 'zustand';
+import { subjectOf, triggersAddress, workbenchAddress } from '../../base/address/addresses.ts';
+import { changeQuery, useAddressQuery } from '../../base/address/use-address-query.ts';
+import { nowOf, useBackend } from '../../base/backend/backend.ts';
+import { versionsBehind } from '../../base/backend/past-run.ts';
+import { isOpen, useRun } from '../../base/backend/run-store.ts';
+import { useMayChange } from '../../base/backend/use-rights.ts';
+import { RelatedRuns } from '../../base/run/marks/RelatedRuns.tsx';
+import { StateMark } from '../../base/run/marks/StateMark.tsx';
+import { isShortResult } from '../../base/run/result/ResultPanel.tsx';
+import { flowSummaryOf } from '../../base/text/flow-texts.ts';
+import { durationText } from '../../base/text/format-amount.ts';
+import { levelWords } from '../../base/text/levels.ts';
+import { failureHeadline, runFailureOf } from '../../base/text/run-failure.ts';
+import { anomaliesOf, behindText, inputText, shortId } from '../../base/text/run-texts.ts';
+import { valueWithin } from '../../base/text/short-value.ts';
+import { timeText } from '../../base/text/time-text.ts';
+import { isPause, nodesText, promptOf, waitingText } from '../../base/text/wait-texts.ts';
+import { Button } from '../../base/ui/Button.tsx';
+import { CopyButton } from '../../base/ui/CopyButton.tsx';
+import { Dialog } from '../../base/ui/Dialog.tsx';
+import {
+  endedWaitText,
+  fieldsOf,
+  RUN_WORDS,
+  timeoutSentence,
+  writesSentence,
+} from './run-story.ts';
+import { RunChanges } from './RunChanges.tsx';
+import type { RunPage } from './use-run-page.ts';
+import styles from './Run.module.css';
+
+interface Props {
+  readonly page: RunPage;
+}
+
+const HEADLINE_LENGTH_MAX = 60;
+const ENDED_WAITS_MAX = 3;
+
+const closeChanges = () => changeQuery({ changes: undefined });
+
+function Facts({ page }: Props) {
+  const backend = useBackend();
+  const { changes } = useAddressQuery();
+  const { record, program } = page;
+  const { invocation, status, trigger, durationMs, attempts, ranAs } = record;
+  const behind = versionsBehind(page);
+  const facts = [
+    timeText(record.startedAt, nowOf(backend)),
+    durationMs !== undefined && durationText(Math.round(durationMs * 1_000)),
+    levelWords(record.consistency),
+    attempts > 1 && `${attempts} attempts`,
+    record.isDraft === true
+      ? 'a draft'
+      : `version\u00A0${(program.dag ?? program.functions[0])?.version ?? '?'}`,
+    record.isDryRun === true && 'dry run, wrote nothing',
+    ranAs !== undefined && `then called ${ranAs}`,
+    record.deleted === true && 'deleted since',
+  ];
+  return (
+    <div className={styles['facts']}>
+      <span className={styles['tag']} data-tone={status}>
+        <StateMark status={status} size={13} /> {RUN_WORDS[status]}
+      </span>
+      <p>
+        Run <code title={invocation}>{shortId(invocation)}</code> ·{' '}
+        {facts.filter(Boolean).join(' · ')}
+      </p>
+      {trigger !== undefined && (
+        <p data-testid="run-trigger">
+          From the trigger{' '}
+          <Link href={triggersAddress(subjectOf(record), { trigger })}>{trigger}</Link>
+        </p>
+      )}
+      <RelatedRuns run={record} />
+      {behind > 0 && (
+        <Button
+          variant="link"
+          data-testid="show-changes"
+          onPress={() => changeQuery({ changes: 1 })}
+        >
+          {behindText(behind)}
+        </Button>
+      )}
+      <Dialog
+        title="Changes since this run"
+        isWide
+        isOpen={changes !== undefined}
+        onClose={closeChanges}
+        actions={<Button onPress={closeChanges}>Close</Button>}
+      >
+        <RunChanges run={page} />
+      </Dialog>
+    </div>
+  );
+}
+
+function Returned({ run }: { readonly run: InvocationStatus }) {
+  const text = JSON.stringify(run.results ?? run.result);
+  if (!isShortResult(run))
+    return (
+      <>
+        Returned <code>{valueWithin(text ?? '', HEADLINE_LENGTH_MAX)}</code>
+      </>
+    );
+  return (
+    <>
+      Returned <code data-testid="result-value">{text ?? 'nothing'}</code>
+    </>
+  );
+}
+
+function Headline({ page: { record, marks } }: Props) {
+  const nodes = useRun((run) => run.nodes);
+  const failure = runFailureOf(undefined, record, nodes);
+  const [anomaly] = anomaliesOf({ marks });
+  const { status, waits = [] } = record;
+  if (failure !== undefined) {
+    const { node, thrown, detail } = failure;
+    const words =
+      thrown?.name === 'Error' && thrown.message ? stripAnsi(thrown.message) : undefined;
+    return (
+      <>
+        {node ?? 'The run'} failed:{' '}
+        <em>{words ?? (thrown === undefined ? detail : failureHeadline(failure))}</em>
+      </>
+    );
+  }
+  if (anomaly !== undefined) {
+    return (
+      <>
+        Done, but with <em>{anomaly.mark === 'lost-update' ? 'a lost update' : anomaly.name}</em> on{' '}
+        {nodesText(anomaly.keys)}
+      </>
+    );
+  }
+  if (status === 'succeeded') return <Returned run={record} />;
+  if (status === 'suspended') {
+    const [only, second] = waits;
+    return (only && !second && promptOf(only)) || `The run ${waitingText(waits)}`;
+  }
+  if (status !== 'running') return 'The run was cancelled';
+  const running = [...nodes.values()].flatMap((one) => (one.status === 'running' ? one.node : []));
+  if (running.length === 0) return 'The run is under way';
+  return `${nodesText(running)} ${running.length === 1 ? 'is' : 'are'} running`;
+}
+
+function Summary({ page: { record, program, effects, waits } }: Props) {
+  const now = nowOf(useBackend());
+  const mayChange = useMayChange();
+  const nodes = useRun((run) => run.nodes);
+  const failure = runFailureOf(undefined, record, nodes);
+  const { status, retry } = record;
+  // A retry has no events of the nodes that an earlier run has ended, although they have run.
+  const behind = withAllBehind([topNodeOf(failure?.node ?? '')], program.dag ?? { edges: [] });
+  const idle = [...nodes.values()]
+    .filter((one) => one.status === 'skipped')
+    .filter((one) => record.retryOf === undefined || behind.has(one.node))
+    .map(({ node }) => node);
+  const [wait, second] = status === 'suspended' ? (waits?.open ?? []) : [];
+  const writes = effects && status !== 'succeeded' && !isOpen(status) && writesSentence(effects);
+  const { handled } = flowSummaryOf(nodes);
+  const ended = (effects?.runs.length ?? 1) > 1 ? [] : (waits?.ended ?? []).slice(-ENDED_WAITS_MAX);
+  const culprit = failure?.function === undefined ? undefined : topNodeOf(failure.node ?? '');
+  return (
+    <p className={styles['summary']}>
+      {writes && (
+        <>
+          <strong>{writes.lead}</strong>
+          {writes.rest}.{' '}
+        </>
+      )}
+      {wait !== undefined && second === undefined && (
+        <>
+          The run waits at <strong>{wait.node}</strong>
+          {isPause(wait)
+            ? ` until ${timeText(wait.until, now)}.`
+            : `. ${timeoutSentence(wait, now)}`}{' '}
+        </>
+      )}
+      {ended.map((one) => `${endedWaitText(one, now)}. `)}
+      {handled !== undefined && `${handled}. `}
+      {idle.length > 0 && `${nodesText(idle)} did not run. `}
+      {retry && `${retry.error.detail} The run goes on at ${timeText(retry.at, now)}. `}
+      {culprit !== undefined && mayChange && record.deleted !== true && (
+        <Link href={workbenchAddress(record, culprit)}>
+          Edit {culprit || failure?.function} with this input
+        </Link>
+      )}
+    </p>
+  );
+}
+
+export function RunHead({ page }: Props) {
+  const isLive = useStore(useBackend().connection, isCurrent);
+  const { record, marks } = page;
+  const { status, invocation, result } = record;
+  const fields = fieldsOf(record);
+  const question = record.waits?.length === 1 ? record.waits[0]?.question : undefined;
+  const isResult = status === 'succeeded' && isShortResult(record);
+  const isMarked = anomaliesOf({ marks }).length > 0;
+  return (
+    <section className={styles['head']} aria-label="This run" data-region>
+      <div
+        data-testid="provenance"
+        data-kind={isOpen(status) ? (isLive ? 'LIVE' : 'LAST KNOWN STATE') : 'RECORDED'}
+        data-status={status}
+        data-run={invocation}
+      >
+        <Facts page={page} />
+        <div className={styles['headline']} aria-live="polite">
+          <h2>
+            <Headline page={page} />
+          </h2>
+          {isResult && result !== undefined && (
+            <CopyButton text={JSON.stringify(result)} label="Copy the result" />
+          )}
+        </div>
+        {isOpen(status) && !isLive && <p>The connection is lost. This is the last known state.</p>}
+        {isResult && isMarked && (
+          <p className={styles['summary']}>
+            <Returned run={record} />
+          </p>
+        )}
+        <Summary page={page} />
+      </div>
+      {fields.length > 0 && (
+        <dl className={styles['fields']}>
+          {fields.map(({ name, text }, at) => (
+            <div key={`${name} ${at}`}>
+              <dt>{name}</dt>
+              <dd>{text}</dd>
+            </div>
+          ))}
+        </dl>
+      )}
+      {question !== undefined && (
+        <details className={styles['whole']}>
+          <summary>The whole question</summary>
+          <pre tabIndex={0}>{JSON.stringify(question, undefined, 2)}</pre>
+        </details>
+      )}
+      {inputText(record) !== '' && (
+        <details className={styles['whole']} data-testid="run-input">
+          <summary>The whole input</summary>
+          <pre tabIndex={0}>{JSON.stringify(record.arguments, undefined, 2)}</pre>
+        </details>
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,136 @@
+/** The one page of a run, of a DAG or of a function. It leaves the editor's document alone. */
+import type { InvocationStatus } from '@stormglass/contract';
+import { type InvocationId, topNodeOf } from '@stormglass/core';
+import { ChevronDown } from 'lucide-react';
+import { lazy, useState } from 'react';
+import { Redirect } from 'wouter';
+import { listedRunAddress, subjectOf } from '../../base/address/addresses.ts';
+import { useAddressQuery } from '../../base/address/use-address-query.ts';
+import { isOpen } from '../../base/backend/run-store.ts';
+import { useMayChange } from '../../base/backend/use-rights.ts';
+import { Page } from '../../base/page/Page.tsx';
+import { RetryNotice } from '../../base/page/RetryNotice.tsx';
+import { SubjectScreen } from '../../base/page/SubjectScreen.tsx';
+import { RerunDialog } from '../../base/run/again/RerunDialog.tsx';
+import { RunAgainDialog } from '../../base/run/again/RunAgainDialog.tsx';
+import { shortId } from '../../base/text/run-texts.ts';
+import { Button } from '../../base/ui/Button.tsx';
+import { Menu } from '../../base/ui/Menu.tsx';
+import { Region } from '../../base/ui/Region.tsx';
+import { usePageTitle } from '../../base/ui/use-page-title.ts';
+import { PinButton } from '../../inspect/runs/PinButton.tsx';
+import { ReadOnlyWorkspace } from './ReadOnlyWorkspace.tsx';
+import { RunAction } from './RunAction.tsx';
+import { RunCards } from './RunCards.tsx';
+import { RunFoot } from './RunFoot.tsx';
+import { RunHead } from './RunHead.tsx';
+import { type RunPage, useRunPage } from './use-run-page.ts';
+import styles from './Run.module.css';
+
+const WhyStory = lazy(async () => ({
+  default: (await import('../../teach/why/WhyStory.tsx')).WhyStory,
+}));
+
+const AGAIN = [
+  { id: 'whole', title: 'A new run with this input…' },
+  { id: 'part', title: 'A dry run from one node…' },
+] as const;
+
+function firstNodeOf({ record, program }: RunPage): string | undefined {
+  const failed = record.error?.['node'];
+  return typeof failed === 'string' ? topNodeOf(failed) : program.dag?.nodes[0]?.id;
+}
+
+function AgainMenu({ page }: { readonly page: RunPage }) {
+  const { record } = page;
+  const [chosen, setChosen] = useState<(typeof AGAIN)[number]['id']>();
+  const close = () => setChosen(undefined);
+  const from = record.dag === undefined || isOpen(record.status) ? undefined : firstNodeOf(page);
+  if (!useMayChange() || record.deleted === true) return null;
+  return (
+    <>
+      <Menu label="Again" items={from === undefined ? [AGAIN[0]] : AGAIN} onChoose={setChosen}>
+        <Button data-testid="again-menu">
+          Again <ChevronDown size={14} aria-hidden />
+        </Button>
+      </Menu>
+      {chosen === 'whole' && <RunAgainDialog invocation={record.invocation} onClose={close} />}
+      {chosen === 'part' && from !== undefined && (
+        <RerunDialog run={record} from={from} onClose={close} />
+      )}
+    </>
+  );
+}
+
+function LoadedRun({ page, isAtStory }: { readonly page: RunPage; readonly isAtStory: boolean }) {
+  const { record, program } = page;
+  const { invocation, dag } = record;
+  const subject = subjectOf(record);
+  usePageTitle(`${subject.name}, run ${shortId(invocation)}`);
+  return (
+    <SubjectScreen
+      subject={subject}
+      current="Runs"
+      invocation={invocation}
+      absence={absenceOf(record)}
+      actions={
+        <>
+          <PinButton run={record} />
+          <AgainMenu page={page} />
+        </>
+      }
+    >
+      <main className={styles['page']}>
+        <RunHead page={page} />
+        <RunAction page={page} isAtStory={isAtStory} />
+        <div className={styles['body']}>
+          {isAtStory && (
+            <section aria-label="Why" data-region>
+              <Region>
+                <WhyStory invocation={invocation} />
+              </Region>
+            </section>
+          )}
+          <RunCards page={page} />
+          <ReadOnlyWorkspace
+            name={subject.name}
+            program={program}
+            dag={dag}
+            invocation={invocation}
+          />
+          <RunFoot run={record} />
+        </div>
+      </main>
+    </SubjectScreen>
+  );
+}
+
+const absenceOf = ({ deleted }: InvocationStatus) => (deleted === true ? 'deleted' : undefined);
+
+interface RunScreenProps {
+  readonly invocation: InvocationId;
+  /** The name in the address. The address of the story has none. */
+  readonly name?: string | undefined;
+}
+
+export function RunScreen({ invocation, name }: RunScreenProps) {
+  const query = useAddressQuery();
+  const { page, problem } = useRunPage(invocation);
+  if (page === undefined) {
+    return (
+      problem && (
+        <Page title={problem.title} section="Runs">
+          <RetryNotice problem={problem} />
+        </Page>
+      )
+    );
+  }
+  return (
+    <>
+      {name !== undefined && name !== subjectOf(page.record).name && (
+        <Redirect replace to={listedRunAddress(page.record, query)} />
+      )}
+      <LoadedRun page={page} isAtStory={name === undefined} />
+    </>
+  );
+}

@@ -1,0 +1,84 @@
+/** The sentences and large fields at the top of a run's page. Pure. */
+import type {
+  AnswerableWait,
+  EndedWait,
+  InvocationEffects,
+  InvocationStatus,
+} from '@stormglass/contract';
+import { isRecord } from '../../base/document/stored-document.ts';
+import { writeCountsOf } from '../../base/text/effect-texts.ts';
+import { countText } from '../../base/text/format-amount.ts';
+import { valueWithin } from '../../base/text/short-value.ts';
+import { timeText } from '../../base/text/time-text.ts';
+import { consequenceText } from '../../base/text/wait-texts.ts';
+
+const FIELDS_MAX = 6;
+const FIELD_LENGTH_MAX = 40;
+
+export const RUN_WORDS: Readonly<Record<InvocationStatus['status'], string>> = {
+  running: 'Running',
+  suspended: 'Waiting',
+  succeeded: 'Done',
+  failed: 'Failed',
+  cancelled: 'Cancelled',
+};
+
+const isPlain = (value: unknown): boolean => typeof value === 'string' || typeof value === 'number';
+
+function fieldText(value: unknown): string {
+  const parts: unknown[] = Array.isArray(value) && value.length > 0 ? value : [value];
+  const text = parts.every(isPlain) ? parts.join(', ') : '';
+  return text !== '' && text.length <= FIELD_LENGTH_MAX
+    ? text
+    : valueWithin(JSON.stringify(value) ?? '', FIELD_LENGTH_MAX);
+}
+
+/** The question's fields, or else the input's. A lone object stands for its members. */
+export function fieldsOf({ waits = [], dag, arguments: given = {} }: InvocationStatus) {
+  const question = waits.length === 1 ? waits[0]?.question : undefined;
+  const parameters = dag === undefined ? [given] : Object.values(given).filter(isRecord);
+  const all: [string, unknown][] =
+    question === undefined
+      ? parameters.flatMap((one) => Object.entries(one))
+      : [['question', question]];
+  const only = all.length === 1 ? all[0]?.[1] : undefined;
+  const fields = isRecord(only) && !Array.isArray(only) ? Object.entries(only) : all;
+  return fields.slice(0, FIELDS_MAX).map(([name, value]) => ({ name, text: fieldText(value) }));
+}
+
+/** For a run that has failed or was cancelled. */
+export function writesSentence(effects: InvocationEffects): { lead: string; rest: string } {
+  const { committed, dropped } = writeCountsOf(effects);
+  const stay = `${countText(committed, 'write')} ${committed === 1 ? 'stays' : 'stay'} committed`;
+  if (effects.unknown.writes !== undefined)
+    return {
+      lead: committed === 0 ? 'It is unknown what stays committed' : `At least ${stay}`,
+      rest: '',
+    };
+  const count = committed === 0 ? countText(dropped, 'write') : dropped.toLocaleString('en');
+  return {
+    lead: committed === 0 ? 'No write is committed' : stay,
+    rest: dropped === 0 ? '' : `, and ${count} ${dropped === 1 ? 'was' : 'were'} dropped`,
+  };
+}
+
+export function timeoutSentence({ until, onTimeout }: AnswerableWait, now: Date): string {
+  const start = `If nobody answers by ${timeText(until, now)}`;
+  return onTimeout.answer === undefined
+    ? `${start}, its result is null. ${consequenceText(onTimeout)}`
+    : `${start}, that counts as ${onTimeout.answer}.`;
+}
+
+/** `approve got Yes by its link at 16:22` */
+export function endedWaitText(
+  { node, by, caller, at, answer, result }: EndedWait,
+  now: Date,
+): string {
+  const when = at === undefined ? '' : ` at ${timeText(at, now)}`;
+  if (by === 'timeout') return `${node} timed out${when}`;
+  if (by === 'cancellation') return `${node} was cancelled${when}`;
+  const way = by === 'link' ? ' by its link' : caller === undefined ? '' : ' from another run';
+  const value =
+    answer ?? (result === undefined ? 'an answer' : valueWithin(result, FIELD_LENGTH_MAX));
+  return `${node} got ${value}${way}${when}`;
+}

@@ -1,0 +1,65 @@
+/** Names the writes and requests of a run that a new one would make again. */
+import { getEffects } from '@stormglass/client';
+import { type InvocationId, type NodeId, topNodeOf } from '@stormglass/core';
+import { useBackend } from '../../backend/backend.ts';
+import { useRequest } from '../../backend/queries.ts';
+import { requestText } from '../../text/effect-texts.ts';
+import { nodesText } from '../../text/wait-texts.ts';
+import { Notice } from '../../ui/Notice.tsx';
+
+interface RepeatsProps {
+  readonly invocation: InvocationId;
+  /** The nodes that run again; by default all. */
+  readonly nodes?: ReadonlySet<NodeId> | undefined;
+  readonly isDryRun?: boolean;
+}
+
+export function Repeats({ invocation, nodes, isDryRun = false }: RepeatsProps) {
+  const backend = useBackend();
+  const { value, problem } = useRequest(['repeats', invocation], () =>
+    getEffects(backend, invocation),
+  );
+  if (value === undefined) {
+    return problem === undefined ? (
+      <p role="status">Looking up what it has written and sent…</p>
+    ) : (
+      <Notice tone="warning">It is unknown what it would repeat. {problem.detail}</Notice>
+    );
+  }
+  const runsAgain = ({ node = '' }: { readonly node?: string | undefined }): boolean =>
+    nodes?.has(topNodeOf(node)) ?? true;
+  const writes = isDryRun ? [] : [...value.committed, ...value.dropped].filter(runsAgain);
+  const keys = [...new Set(writes.map(({ key }) => key))];
+  const requests = [...new Set(value.requests.filter(runsAgain).map(requestText))];
+  const unknown = value.unknown.requests ?? (isDryRun ? undefined : value.unknown.writes);
+  const isCut = Object.values(value.omitted).some((count) => count > 0);
+  if (keys.length + requests.length === 0 && unknown === undefined && !isCut) {
+    const what = isDryRun ? 'sent no request' : 'wrote no key and sent no request';
+    return (
+      <p data-testid="repeats">
+        Last time {nodes ? 'these nodes' : 'it'} {what}.
+      </p>
+    );
+  }
+  return (
+    <Notice tone="warning" data-testid="repeats">
+      {keys.length > 0 && (
+        <p>
+          <strong>It would write again:</strong> {nodesText(keys)}.
+        </p>
+      )}
+      {requests.length > 0 && (
+        <p>
+          <strong>It would send again:</strong> {nodesText(requests)}. A new run has new values of{' '}
+          <code>cloud.invocation.key</code>, so the service may act twice.
+        </p>
+      )}
+      {isCut && <p>The run has more writes or requests than are named here.</p>}
+      {unknown !== undefined && (
+        <p>
+          <strong>It is unknown what else it would repeat.</strong> {unknown}
+        </p>
+      )}
+    </Notice>
+  );
+}

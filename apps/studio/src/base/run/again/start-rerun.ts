@@ -1,0 +1,34 @@
+/** Starts a retry of a DAG's run, or a new run from one of its nodes. */
+import { startDag } from '@stormglass/client';
+import type { InvocationStatus } from '@stormglass/contract';
+import type { NodeId } from '@stormglass/core';
+import { editAddress, runAddress } from '../../address/addresses.ts';
+import type { Backend } from '../../backend/backend.ts';
+import { preparerOf } from '../form/editor-draft.ts';
+import { rememberOwnRun } from '../form/own-run.ts';
+
+export function codeWords({ dag = '', isDraft }: InvocationStatus): string {
+  if (preparerOf(dag) !== undefined) return 'as it is in the editor';
+  return isDraft === true ? 'with the draft of this run' : 'as it is published now';
+}
+
+/** Resolves to a refusal, or to `undefined` once it has gone to the new run. */
+export async function startRerun(
+  backend: Backend,
+  run: InvocationStatus,
+  { from, dryRun }: { readonly from?: NodeId; readonly dryRun: boolean },
+  navigate: (address: string) => void,
+): Promise<string | undefined> {
+  const { invocation, dag = '', consistency } = run;
+  const prepare = preparerOf(dag);
+  const prepared = prepare === undefined ? { name: dag, draft: run.draft } : await prepare();
+  if (prepared === undefined) return 'The draft has a problem, which the editor shows.';
+  const { name, draft } = prepared;
+  const rerun = { invocation, from: from === undefined ? undefined : [from] };
+  const body = { rerun, draft, consistency, keepResults: true };
+  const response = await startDag(backend, name, body, { dryRun });
+  if (!response.ok) return response.problem.detail;
+  if (prepare !== undefined) rememberOwnRun(response.value.invocation);
+  navigate((prepare === undefined ? runAddress : editAddress)(name, response.value.invocation));
+  return undefined;
+}
