@@ -105,7 +105,11 @@ export function Workspace({ dag, otherRun }: WorkspaceProps) {
   const giveWay = useEffectEvent(() => {
     if (isOnPhone && getDocument().nodes.length > 0) library.fold();
   });
-  useEffect(() => giveWay(), [isOnPhone, hasInspector]);
+  useEffect(() => {
+    // With a new minimum, the group first goes back to the widths of its start.
+    const frame = requestAnimationFrame(() => giveWay());
+    return () => cancelAnimationFrame(frame);
+  }, [isOnPhone, hasInspector]);
   function toggleInspector() {
     if (hasInspector) inspector.toggle();
     else if (hasNode) closeWorkbench();

@@ -10,10 +10,6 @@ export const dagAddress = (dag: DagName): string => `/d/${encodeURIComponent(dag
 export const subDagAddress = (dag: DagName, from: readonly DagName[]): string =>
   dagAddress(dag) + queryText({ from: from.length === 0 ? undefined : from.join(',') });
 
-/** The part of the present address that holds the way back from a sub-DAG, for links within that DAG. */
-export const outerDagsQuery = (): string =>
-  queryText({ from: new URLSearchParams(location.search).get('from') ?? undefined });
-
 export const outerDagsOf = (search: string): readonly DagName[] =>
   new URLSearchParams(search).get('from')?.split(',') ?? [];
 
