@@ -2,7 +2,7 @@
  * The code editor: completion for `cloud`, marks while typing, and a run of a draft. A flow is
  * drawn from the library.
  */
-import { listFunctions, resumeInvocation, unwrap } from '@stormglass/client';
+import { getKey, listFunctions, resumeInvocation, unwrap } from '@stormglass/client';
 import { drawTickets } from '../draw-tickets.ts';
 import { expect, spaceTest, test } from '../studio-fixture.ts';
 
@@ -58,12 +58,11 @@ spaceTest(
       expect(presses + 1).toBeLessThanOrEqual(30);
 
       const order = async (id: string, seats: readonly string[], ok?: boolean) => {
-        const { body } = await api.http.invokeDag('untitled', { basket: { order: { id, seats } } });
-        const run = body.invocation;
+        const run = await api.startDag('untitled', { basket: { order: { id, seats } } });
         if (ok !== undefined) await unwrap(resumeInvocation(api.client, run, 'approve', { ok }));
         const { status, result } = await api.awaitInvocation(run);
-        const key = await api.http.get<{ value?: unknown }>(`/api/v1/keys/${id}`);
-        return [status, result, key.body.value];
+        const key = await getKey(api.client, id);
+        return [status, result, key.ok ? key.value.value : key.problem.type];
       };
       const seats = ['a1', 'a2', 'a3'];
       expect(await order('yes', seats, true)).toEqual([
@@ -71,7 +70,7 @@ spaceTest(
         'paid 600',
         seats.map((seat) => `held ${seat}`),
       ]);
-      expect(await order('no', seats, false)).toEqual(['succeeded', undefined, undefined]);
+      expect(await order('no', seats, false)).toEqual(['succeeded', undefined, 'key-not-found']);
       expect(await order('small', ['b1'])).toEqual(['succeeded', 'paid 200', ['held b1']]);
     });
 

@@ -22,7 +22,7 @@ function questionOf(block: BlockId | undefined): string {
   const { title } = BLOCKS[block];
   return getDocument().nodes.length === 0
     ? `${title} needs a function. Type a name`
-    : `${title}: on which node?`;
+    : 'On which node?';
 }
 
 function QuickAddList({ adding }: { readonly adding: Adding }) {
