@@ -15,6 +15,7 @@ import {
 import type { InvocationStatus, Problem, RunGroup } from '@stormglass/contract';
 import { oneAtATime } from '@stormglass/core';
 import { createStore } from 'zustand/vanilla';
+import { retryKeyOf } from '../../base/backend/retry-key.ts';
 import { type Action, isOpen, type Outcome, type Row, whyLeftOut, withPage } from './to-do-rows.ts';
 
 export const FIRST_RUNS = 50;
@@ -46,8 +47,7 @@ async function retry(client: Client, { invocation }: InvocationStatus): Promise<
   const { dag = '', consistency, retriedBy, dismissed } = now.value;
   if (retriedBy !== undefined) return { type: 'late', text: 'Already retried' };
   if (dismissed === true) return { type: 'late', text: 'Already dismissed' };
-  // A retry addresses the family. Without the key, a second person's would retry the first one's retry.
-  const options = { idempotencyKey: `retry-${invocation}` };
+  const options = { idempotencyKey: retryKeyOf(invocation) };
   const body = { rerun: { invocation }, consistency, keepResults: true };
   const started = await startDag(client, dag, body, options);
   if (!started.ok) return refused(started.problem);

@@ -4,6 +4,7 @@ import type { InvocationStatus } from '@stormglass/contract';
 import type { NodeId } from '@stormglass/core';
 import { editAddress, runAddress } from '../../address/addresses.ts';
 import type { Backend } from '../../backend/backend.ts';
+import { retryKeyOf } from '../../backend/retry-key.ts';
 import { preparerOf } from '../form/editor-draft.ts';
 import { rememberOwnRun } from '../form/own-run.ts';
 
@@ -26,7 +27,9 @@ export async function startRerun(
   const { name, draft } = prepared;
   const rerun = { invocation, from: from === undefined ? undefined : [from] };
   const body = { rerun, draft, consistency, keepResults: true };
-  const response = await startDag(backend, name, body, { dryRun });
+  const isRetry = from === undefined && draft === undefined && !dryRun;
+  const idempotencyKey = isRetry ? retryKeyOf(invocation) : undefined;
+  const response = await startDag(backend, name, body, { dryRun, idempotencyKey });
   if (!response.ok) return response.problem.detail;
   if (prepare !== undefined) rememberOwnRun(response.value.invocation);
   navigate((prepare === undefined ? runAddress : editAddress)(name, response.value.invocation));
