@@ -21,7 +21,7 @@ const signedParts = (signer: Signer, space: SpaceId, run: InvocationId, wait: st
 
 /** Makes the links, and opens their port. */
 export const resumeUrlsOf =
-  (signer: Signer, endpoints: EndpointsAccess): FetchService['resumeUrl'] =>
+  (signer: Signer, endpoints: EndpointsAccess): NonNullable<FetchService['resumeUrl']> =>
   async (space, run, path) => {
     await endpoints.reopen();
     const parts = signedParts(signer, space, run, Buffer.from(path).toString('base64url'));
