@@ -108,9 +108,16 @@ export class ServiceLine {
     return answer;
   }
 
-  /** Resolves with `undefined` if no answer comes, or a refusal. */
+  /**
+   * Resolves with `undefined` if no answer comes, or a refusal. As in the server, a controller without a lease
+   * answers no read, since another may have followed it. Writes go in all the same, like those that were
+   * under way when the lease ended.
+   */
   async read<Answer>(read: (services: Services) => Promise<Answer>): Promise<Answer | undefined> {
-    const answer = await this.ask(await this.#controller(), (own) => read(own).then(succeed));
+    const machine = await this.#controller();
+    const answer = await this.ask(machine, async (own) =>
+      succeed(this.#options.hosts.leased.includes(machine) ? await read(own) : undefined),
+    );
     return answer?.ok === true ? answer.value : undefined;
   }
 

@@ -138,6 +138,13 @@ export const keptCases: Readonly<Record<string, (played: Played) => boolean>> = 
     entriesOf(played, 'answer').some(({ invocation }) =>
       entriesOf(played, 'write-result').some((one) => one.invocation === `${invocation}~2`),
     ),
+  'asks-a-controller-that-was-followed': (played) =>
+    entriesOf(played, 'requested').some(
+      ({ run, atUs, isAccepted }) =>
+        isAccepted === true &&
+        entriesOf(played, 'machine-end').some((end) => end.atUs > atUs) &&
+        entriesOf(played, 'looked-up').every((one) => one.run !== run || one.isLast),
+    ),
   'clock-behind-what-was-written': (played) => {
     const [first] = entriesOf(played, 'sent');
     const aheadMs = wallMsOf(first ? newestTimestamp(first.capsule) : 0) + HALF_AN_HOUR_MS;
