@@ -69,7 +69,7 @@ const DRAWS_INPUTS = /inject\('suite'\)|from 'fast-check'/u;
 
 const IN_PAGE = /^packages\/(?:core|contract)\/|\.page\.test\.ts$/u;
 
-/** The sweep of new seeds takes a fixed time, so it is a stage that starts early. */
+/** The sweep of new seeds takes minutes on one core, so it is a stage that starts early. */
 const NEW_SEEDS = 'packages/simulator/src/run/new-seeds.long.test.ts';
 
 /** @type {Tests['has']} */

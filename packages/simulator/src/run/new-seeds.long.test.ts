@@ -1,4 +1,4 @@
-// Three minutes of `npm run simulate`, on seeds that follow from the sources. An alarm prints its replay command.
+// A sweep of `npm run simulate`, on seeds that follow from the sources. An alarm prints its replay command.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
@@ -8,16 +8,20 @@ import { expect, inject, test } from 'vitest';
 const MAIN = join(import.meta.dirname, '../../../../tools/simulate/simulate-main.ts');
 /** Neighbouring seeds of the suite get different schedules. */
 const SEEDS_APART = 100_000;
+/** A count ends each level, so that a slow and a quick machine play the same schedules. */
+const SCHEDULES_A_LEVEL = 40;
+/** With `--minutes` each level gets seeds of its own. These never run out before the test's time does. */
+const TIMED = ['--minutes', '600'];
 
-test('new seeds break no rule', { timeout: 300_000 }, async ({ signal }) => {
+test('new seeds break no rule', { timeout: 600_000 }, async ({ signal }) => {
   const seed = Math.abs(inject('seed')) * SEEDS_APART;
-  const options = ['--minutes', '3', '--threads', '1', '--seed', `${seed}`];
+  const options = [...TIMED, `--schedules=${SCHEDULES_A_LEVEL}`, '--threads=1', `--seed=${seed}`];
   const sweep = spawn(process.execPath, [MAIN, ...options], { signal });
   const [output, errors, [status]] = await Promise.all([
     text(sweep.stdout),
     text(sweep.stderr),
     once(sweep, 'close'),
   ]);
-  expect(output).toMatch(/^[1-9]\d* schedules from seed \d+ on; 0 broke a rule$/mu);
+  expect(output, output).toMatch(/^[1-9]\d* schedules from seed \d+ on; 0 broke a rule$/mu);
   expect({ status, errors }).toMatchObject({ status: 0 });
 });
