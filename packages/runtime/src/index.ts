@@ -55,6 +55,7 @@ export {
   type RegistrationPace,
   RESULTS_LENGTH_MAX,
   RUN_SWEEP_MS,
+  EXPIRY_WAIT_MS_MAX,
   REQUEST_RETRY_MS,
   STORAGE_NODES_DEFAULT,
   runLimitsOf,

@@ -5,6 +5,7 @@ import { type RuntimeEvent, type TimedEvent, publicEventOf } from '@stormglass/c
 import { type Key, type ProtocolStrategies } from '@stormglass/core';
 import {
   ATTEMPT_LEASE_MS,
+  EXPIRY_WAIT_MS_MAX,
   INVOCATION_TIMEOUT_MS_DEFAULT,
   LEASE_SWEEP_MS,
   REGISTRATION_PACE,
@@ -27,7 +28,12 @@ import {
   type HistoryEntry,
 } from '../history/history.ts';
 import { MessageRecorder, observerOf } from '../history/message-recorder.ts';
-import { isSingleServer, type Scenario, type SeededSchedule } from '../schedule/scenario.ts';
+import {
+  CONTROL_MACHINE,
+  isSingleServer,
+  type Scenario,
+  type SeededSchedule,
+} from '../schedule/scenario.ts';
 import type { Tracer } from '../trace/trace-step.ts';
 import { drive } from '../world/drive.ts';
 import { EventQueue } from '../world/event-queue.ts';
@@ -316,6 +322,8 @@ async function recordRest(
   scripts: ClientScripts,
   { played, scenario, history }: RestOptions,
 ): Promise<void> {
+  // Otherwise a final get would delete the due value, and the caches would be read before its push.
+  if (maySweepLate(scenario)) await scripts.wait(EXPIRY_WAIT_MS_MAX);
   // Within one lease every cache registers again and receives the updates that it missed.
   const { leaseMs: registeredMs } = scenario.pace ?? REGISTRATION_PACE;
   await scripts.wait(played.mayLose ? REST_MS + registeredMs : REST_MS);
@@ -341,6 +349,15 @@ const mayLose = ({ network, faults, storages }: Scenario): boolean =>
       (fault.kind === 'partition' && fault.manner === 'lose') ||
       (fault.kind === 'crash' && storages.includes(fault.machine)),
   );
+
+/** One jump of a clock may put a due time far ahead of its owner's timer, and one of the owner's reach it. */
+function maySweepLate({ faults }: Scenario): boolean {
+  const jumps = faults.filter((fault) => fault.kind === 'clock-jump');
+  return (
+    jumps.length > 1 &&
+    jumps.some(({ machine, byMs }) => machine === CONTROL_MACHINE && byMs > REST_MS)
+  );
+}
 
 const hasLeftovers = (cluster: ClientCluster): boolean =>
   cluster.leftovers().some(({ pinned, calls }) => pinned + calls > 0);

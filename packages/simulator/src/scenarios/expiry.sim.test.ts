@@ -3,7 +3,7 @@ import { type ConsistencyLevel, allLevels, isCausal, siblingsOf } from '@stormgl
 import { expect, test } from 'vitest';
 import { violationsIn } from '../checks/check-workload.ts';
 import { runSimulation } from '../run/run-simulation.ts';
-import { CALM_SCENARIO, type ClientStep } from '../schedule/scenario.ts';
+import { CALM_SCENARIO, type ClientStep, CONTROL_MACHINE } from '../schedule/scenario.ts';
 import { perform } from '../workload/drawn-plan.ts';
 import { CROWD_DAG } from '../workload/workload.ts';
 
@@ -11,7 +11,11 @@ const expiring = { put: 'k', value: 'expiring', ttlMs: 100 };
 const lasting = { put: 'k', value: 'lasting' };
 
 /** Each plan runs at its time. Returns the distinct values of k in storage and the caches at rest. */
-async function valuesAtRest(level: ConsistencyLevel, plans: readonly [number, ...unknown[]][]) {
+async function valuesAtRest(
+  level: ConsistencyLevel,
+  plans: readonly [number, ...unknown[]][],
+  more = {},
+) {
   const clients = plans.map(([durationMs, ...value], index): ClientStep[] => [
     { do: 'wait', durationMs },
     {
@@ -22,7 +26,7 @@ async function valuesAtRest(level: ConsistencyLevel, plans: readonly [number, ..
       level,
     },
   ]);
-  const scenario = { ...CALM_SCENARIO, functions: [perform], dags: [CROWD_DAG], clients };
+  const scenario = { ...CALM_SCENARIO, functions: [perform], dags: [CROWD_DAG], clients, ...more };
   const { history } = await runSimulation('1', scenario);
   expect(violationsIn(history, scenario)).toEqual([]);
   const held = history.filter((entry) => entry.kind === 'held');
@@ -43,4 +47,20 @@ test.each(allLevels)('[STO31] %s: only the version with ttlMs goes', async (leve
   expect(await after([0, lasting, { workMs: 300 }], [50, expiring])).toEqual(
     level === 'serializable' ? ['lasting of i0.2'] : isCausal(level) ? ['lasting'] : [],
   );
+});
+
+test('[STO31] a value that is due once its owner’s clock is set ahead goes without a read', async () => {
+  const jump = (machine: string, atMs: number) => ({
+    id: machine,
+    kind: 'clock-jump',
+    machine,
+    atMs,
+    byMs: 3_600_000,
+  });
+  const faults = [jump('w1', 0), jump('w2', 0), jump(CONTROL_MACHINE, 50)];
+  const plans: [number, ...unknown[]][] = [
+    [10, expiring],
+    [100, { get: 'other' }],
+  ];
+  expect(await valuesAtRest('causal', plans, { faults, sharesMachine: true })).toEqual([]);
 });

@@ -11,7 +11,7 @@ import {
   nextExpiryMs,
 } from '@stormglass/core';
 import { memoryBytesOf } from '../../encoding/capsule-size.ts';
-import { ACCESSES_TRACED_MAX } from '../../limits.ts';
+import { ACCESSES_TRACED_MAX, EXPIRY_WAIT_MS_MAX } from '../../limits.ts';
 import type { Ports } from '../../ports/ports.ts';
 import { ignoreRefusal, type Store } from '../../ports/store.ts';
 import type { Cancel } from '../../ports/timers.ts';
@@ -23,8 +23,6 @@ import { EXPIRY_PREFIX, parseExpiryKey, parseStoreKey } from '../records/store-k
 /** The least time between two sweeps, so that keys which expire close together share a save. */
 const SWEEP_GAP_MS = 100;
 const RETRY_MS = 1_000;
-/** Timers do not follow the wall clock when it is set, or when the machine sleeps. */
-const WAIT_MS_MAX = 10_000;
 /** Most sweeps find few keys due, so the pages of the index begin small and double. */
 const PAGE_SIZE = { first: 16, max: 512 };
 /** Values may be large, and stay in memory until their tombstones are saved. */
@@ -111,7 +109,7 @@ export class Expiries {
   #wait(leastMs: number): void {
     this.#cancelWait?.();
     if (this.#nextMs === Infinity) return;
-    const delayMs = Math.min(Math.ceil(this.#nextMs - this.#nowMs()), WAIT_MS_MAX);
+    const delayMs = Math.min(Math.ceil(this.#nextMs - this.#nowMs()), EXPIRY_WAIT_MS_MAX);
     this.#cancelWait = this.#options.ports.timers.after(Math.max(delayMs, leastMs), () => {
       if (this.#nextMs <= this.#nowMs()) this.#sweep();
       else this.#wait(0);
