@@ -135,6 +135,17 @@ test('projects share a space, and runs are listed, retried and cancelled', async
     [{ outcome: 'unchanged', retriedBy: retried.retriedBy }],
   ]);
   expect(await json('rollback', shop)).toMatchObject([{ updated: ['functions/ship'] }]);
+
+  const held = { nodes: [{ id: 'ok', wait: {} }], edges: [] };
+  writeFiles(shop, {
+    'dags/undo.json': held,
+    'dags/order.json': { ...held, onFailure: { dag: 'undo' } },
+  });
+  await run('deploy', shop);
+  await run('cancel', await start());
+  const [cleanUp] = await json('cancel', '--all');
+  expect(cleanUp).toMatchObject({ outcome: 'skipped', detail: expect.stringContaining('cleans up') });
+  expect(await json('cancel', cleanUp.invocation)).toMatchObject([{ outcome: 'cancelled' }]);
 });
 
 test('deploy --watch and logs -f outlast mistakes and a restart', async ({ ownServer }) => {

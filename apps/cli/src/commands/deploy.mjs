@@ -25,6 +25,7 @@ const POLL_MS = 100;
 const QUIET_MS = 30;
 const RETRY_MS = 500;
 const PACKAGES_NAMED_MAX = 3;
+const NO_PROJECTS = 'This server is of an earlier release and knows no projects';
 
 /** @typedef {import('./command-call.mjs').CommandCall} CommandCall */
 
@@ -82,6 +83,10 @@ async function postDeploy(call, bundle, project) {
     return await post(call, '/bundles', withFields(bundle, { ...choices, project }));
   } catch (error) {
     if (!knowsNoProjects(error)) throw error;
+    if (prune)
+      await remark(
+        `${NO_PROJECTS}, so --prune also deletes what other projects have deployed. \`stormglass rollback\` takes a deploy back.`,
+      );
     return post(call, '/bundles', withFields(bundle, choices));
   }
 }
@@ -206,8 +211,9 @@ export async function rollback(call) {
   const project = projectAt(folder);
   const path = '/bundles/rollback';
   const answer = await post(call, path, '{}', project === undefined ? {} : { project }).catch(
-    (/** @type {unknown} */ error) => {
+    async (/** @type {unknown} */ error) => {
       if (!knowsNoProjects(error)) throw error;
+      await remark(`${NO_PROJECTS}, so the last deploy of any project is taken back.`);
       return post(call, path, '{}');
     },
   );

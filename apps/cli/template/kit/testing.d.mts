@@ -1,6 +1,8 @@
 // `Cloud` is declared by the stormglass.d.ts that `stormglass init` writes.
 
 type Values = Record<string, Cloud.Value>;
+/** As a method, so that a mock may declare the values that it expects. */
+type Mock = { call(values: Values, cloud: Cloud): unknown }['call'];
 type Level =
   | 'lww'
   | 'repeatable-read'
@@ -25,11 +27,11 @@ export interface TestCloudOptions {
   /** For `cloud.secret` and `cloud.hmac`. A plain text is a readable secret. */
   secrets?: Record<string, string | TestSecret>;
   /** The functions of `cloud.invoke`. Each gets its values by name, and a `cloud` over the same keys. */
-  functions?: Record<string, (values: any, cloud: Cloud) => unknown>;
+  functions?: Record<string, Mock>;
   /** Takes each `cloud.start`, except those of an invoked function that throws. None is run. */
-  started?: { id: string; name: string; values: Record<string, any>; at?: string }[];
+  started?: { id: string; name: string; values: Values; at?: string }[];
   /** Take each `cloud.resume`, and the id of each `cloud.cancel`, in the same way. */
-  resumed?: { id: string; node: string; value: any }[];
+  resumed?: { id: string; node: string; value: Cloud.Value }[];
   cancelled?: string[];
   /** Takes the lines of `cloud.log`, which otherwise go to standard error. */
   log?: (level: string, text: string) => void;
@@ -52,7 +54,7 @@ export interface TestFolderOptions {
   /** Wins over the `env` of stormglass.json, for all functions. */
   env?: Record<string, string>;
   /** Mocks in place of the folder's functions of these names. Each gets its values by name. */
-  functions?: Record<string, (values: any, cloud: Cloud) => unknown>;
+  functions?: Record<string, Mock>;
   /** Answers every request. If it throws, the connection has broken. Without it, all are refused. */
   fetch?: (request: Request) => Response | Promise<Response>;
   /** The time at which the clock starts; by default the real one. */

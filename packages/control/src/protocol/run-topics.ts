@@ -110,15 +110,26 @@ const pastRun = z.object({
 });
 export type PastRun = z.infer<typeof pastRun>;
 
-/** To the controller: an id. Answered with all that a rerun needs of that run, or `null` if it is unknown. */
+const refusal = storedAnswer.shape.failure.unwrap();
+
+/**
+ * To the controller: an id. Answered with all that a rerun needs of that run, or `null` if it is unknown. A
+ * machine of protocol 23 cannot read a refusal.
+ */
 export const FIND_PAST_RUN = topic({
   name: 'runs.past',
   request: z.string(),
-  answer: encoded<PastRun | null, Uint8Array | null>({
-    body: bytes.nullable(),
-    records: [pastRun],
-    encode: (value, records) => value && records(pastRun).encode(value),
-    decode: (body, records) => body && records(pastRun).decode(body),
+  answer: encoded<Result<PastRun | null>, Uint8Array | { refusal: Uint8Array } | null>({
+    body: z.union([bytes, z.object({ refusal: bytes })]).nullable(),
+    records: [pastRun, refusal],
+    encode: (found, records) =>
+      found.ok
+        ? found.value && records(pastRun).encode(found.value)
+        : { refusal: records(refusal).encode(found.failure) },
+    decode: (body, records) =>
+      body !== null && 'refusal' in body
+        ? fail(records(refusal).decode(body.refusal))
+        : succeed(body && records(pastRun).decode(body)),
   }),
 });
 

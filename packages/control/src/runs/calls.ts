@@ -19,14 +19,26 @@ export interface CallOptions {
 
 /** The state of a request when its caller is answered. A run that has been suspended counts as accepted. */
 export type Submission =
-  | { readonly status: 'accepted'; readonly invocation: InvocationId }
+  | {
+      readonly status: 'accepted';
+      readonly invocation: InvocationId;
+      /** An earlier request with the same idempotency key has started the run. */
+      readonly isReplayed?: true;
+    }
   | { readonly status: 'ended' | 'replayed'; readonly answer: InvocationAnswer };
+
+export const acceptedBefore = (invocation: InvocationId): Submission => ({
+  status: 'accepted',
+  invocation,
+  isReplayed: true,
+});
 
 /** @param answer absent if the run goes on without its caller */
 export function submissionOf(id: InvocationId, answer: InvocationAnswer | undefined): Submission {
   if (answer === undefined) return { status: 'accepted', invocation: id };
-  if (answer.checkpoint !== undefined) return { status: 'accepted', invocation: answer.invocation };
-  return { status: answer.invocation === id ? 'ended' : 'replayed', answer };
+  const isOwn = answer.invocation === id;
+  if (answer.checkpoint === undefined) return { status: isOwn ? 'ended' : 'replayed', answer };
+  return isOwn ? { status: 'accepted', invocation: id } : acceptedBefore(answer.invocation);
 }
 
 /** The scheduler had no room for the call. Nine calls in ten may end so, and none of them leaves a run. */

@@ -37,7 +37,7 @@ import {
   recordOf,
   savedOf,
 } from './bound-request.ts';
-import { type CallOptions, SynchronousCalls, type Submission, submissionOf } from './calls.ts';
+import { acceptedBefore, type CallOptions, SynchronousCalls, type Submission, submissionOf } from './calls.ts';
 import { type Arrival, failedAnswer, type InvocationRecord } from './invocation-record.ts';
 import { lineOf, NEW_SEGMENT, type Run, segmentOf } from './run.ts';
 import { RunRecords } from './run-records.ts';
@@ -127,7 +127,7 @@ export class InvocationService {
       replay: (answer) =>
         answer.checkpoint === undefined
           ? { status: 'replayed', answer: forClient(cluster, answer) }
-          : { status: 'accepted', invocation: answer.invocation },
+          : acceptedBefore(answer.invocation),
       join:
         isAsync && bound.ok ? (running) => this.#join(running, bound.value, identity) : undefined,
     });
@@ -253,7 +253,7 @@ export class InvocationService {
     try {
       // A run that is suspended until its start has no answer that a repeated request would find.
       if (holdsLock && options.id !== undefined && (await this.#exists(id)))
-        return succeed({ status: 'accepted', invocation: id });
+        return succeed(acceptedBefore(id));
       const late = masking.isReady ? undefined : await masking.whenReady();
       if (late !== undefined) return fail(late);
       if (!bound.ok) return bound;
@@ -375,7 +375,7 @@ export class InvocationService {
       await this.accepted.accept({ ...run, state: { status: 'running', segment } });
       if (this.#records.find(id) === call) this.#records.delete(id);
     } else if (!(await this.#exists(id))) throw new StoreRefusal(UNDER_WAY);
-    return { status: 'accepted', invocation: id };
+    return acceptedBefore(id);
   }
 
   async #exists(id: InvocationId): Promise<boolean> {

@@ -3,9 +3,9 @@
  * the simulator start these same lists. Every machine makes those of `main`; other spaces exist only on the
  * controller.
  */
-import { ignoreRefusal } from '@stormglass/runtime';
+import { failureOfRefusal, ignoreRefusal } from '@stormglass/runtime';
 import type { LogEntry } from '@stormglass/contract';
-import { type InvocationId, MAIN_SPACE } from '@stormglass/core';
+import { fail, type InvocationId, MAIN_SPACE, succeed } from '@stormglass/core';
 import { BatchWriter } from '../batches/batch-writer.ts';
 import { Catalog } from '../catalog/catalog.ts';
 import type { ValueCipher } from '../ports/cipher.ts';
@@ -25,6 +25,7 @@ import { type Service, ServiceList } from '../service/service.ts';
 import { boundsOf } from '../service/space-bounds.ts';
 import { ApiKeys } from '../triggers/api-keys.ts';
 import { NoteRuns } from '../triggers/note-runs.ts';
+import { isUpgrading } from '../service/upgrade.ts';
 import { bindPorts } from '../triggers/open-ports.ts';
 import { Schedules } from '../triggers/schedules.ts';
 import { Triggers } from '../triggers/triggers.ts';
@@ -194,7 +195,11 @@ export function makeSpaceControl(deps: SpaceControlDependencies): SpaceControl {
       start: (term) => {
         if (placed.remote === undefined) return;
         const { calls } = cluster.machines;
-        calls.serve(FIND_PAST_RUN, (id) => runs.findPast(id), term);
+        const refuse = (error: unknown) => {
+          if (isUpgrading(cluster)) throw error;
+          return fail(failureOfRefusal(error));
+        };
+        calls.serve(FIND_PAST_RUN, (id) => runs.findPast(id).then(succeed, refuse), term);
         const { handlers } = invocations.accepted;
         calls.serve(START_HANDLER, (one) => handlers.accept(one).catch(ignoreRefusal), term);
         retries.serve(term);

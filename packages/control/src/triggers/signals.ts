@@ -25,6 +25,11 @@ interface Outcome {
 /** `undefined` asks for another try. */
 type Try = Outcome | 'unknown' | undefined;
 
+/** The run that a signal has cancelled. A retry of that one comes after the signal, and goes on. */
+interface Cancelled {
+  run?: InvocationId | undefined;
+}
+
 const NO_SUCH_RUN: Outcome = { missed: 'This space has no such run.' };
 
 const pauseMsAfter = (failures: number): number => Math.min(10 * 2 ** failures, 1_000);
@@ -72,15 +77,15 @@ export class Signals {
   #deliver(scope: Scope, note: SignalNote, onTried: () => void): Promise<Outcome | undefined> {
     const { client, space } = this.#deps.cluster;
     let mayStillStart = isNoteId(note.run);
-    let wasFound = false;
+    const cancelled: Cancelled = {};
     const attempt = async (): Promise<Outcome | undefined> => {
-      const tried = this.#try(note, () => (wasFound = true));
+      const tried = this.#try(note, cancelled);
       this.#tries.add(tried);
       const outcome = await tried.finally(() => this.#tries.delete(tried));
       onTried();
       if (outcome !== 'unknown') return outcome;
       // Without a history, a cancelled run may be forgotten at once.
-      if (wasFound) return {};
+      if (cancelled.run !== undefined) return {};
       if (!mayStillStart) return NO_SUCH_RUN;
       // A start leaves its outbox only when its run is accepted, so one more try settles it.
       mayStillStart = await client.notes.hasStart(space, note.run);
@@ -89,11 +94,11 @@ export class Signals {
     return repeat(scope, attempt, pauseMsAfter);
   }
 
-  async #try(note: SignalNote, onCancelled: () => void): Promise<Try> {
+  async #try(note: SignalNote, cancelled: Cancelled): Promise<Try> {
     try {
       return await (note.resume
         ? this.#resume(note, note.resume)
-        : this.#cancel(note, onCancelled));
+        : this.#cancel(note, cancelled));
     } catch (error) {
       const { type, detail } = failureOfRefusal(error);
       return type === 'space-full' ? { missed: detail } : undefined;
@@ -121,16 +126,21 @@ export class Signals {
   }
 
   /** Only a run with a wait saves its cancellation, so the note stays until the run has ended. */
-  async #cancel(note: SignalNote, onCancelled: () => void): Promise<Try> {
-    const { runs } = this.#deps;
-    const run = await runs.find(note.run);
+  async #cancel(note: SignalNote, cancelled: Cancelled): Promise<Try> {
+    const { invocations, runs } = this.#deps;
+    const id = cancelled.run ?? (await invocations.accepted.store.retries.familyFrom(note.run))[0];
+    const run = await runs.find(id);
     if (run === undefined) return 'unknown';
-    if (run.retriedBy !== undefined)
-      return { missed: `The run has ended, and was retried as ${run.retriedBy}.` };
-    if (run.status === 'cancelled') return {};
-    if (hasRunEnded(run)) return { missed: `The run has ended: ${run.status}.` };
-    await runs.cancel(note.run, senderOf(note));
-    onCancelled();
+    if (run.status === 'cancelled' && (run.retriedBy === undefined || id === cancelled.run))
+      return {};
+    if (run.retriedBy !== undefined) {
+      cancelled.run = undefined;
+      return undefined;
+    }
+    const subject = id === note.run ? 'The run' : `Its retry ${id}`;
+    if (hasRunEnded(run)) return { missed: `${subject} has ended: ${run.status}.` };
+    await runs.cancel(id, senderOf(note));
+    cancelled.run = id;
     return undefined;
   }
 

@@ -17,7 +17,7 @@
  *     An edge may be `required`.
  *     A run of a key trigger names it as `watch`, and so do its commits.
  *     A definition may have `onFailure`, and a start then says `keepsOutcomes`.
- *     The controller starts handlers and retries.
+ *     The controller starts handlers and retries, and may refuse the question for a past run.
  *     A retry names the `firstRun` of its family.
  *     A session and a commit may have signals; `storage.find-start`.
  *     An invocation may say `on5xx`, and fail as `rolled-back`.

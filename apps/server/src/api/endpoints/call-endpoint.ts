@@ -29,7 +29,7 @@ import { refusalOfPlaceholder, replaceSecrets, unrecordedOf } from './request-se
 import {
   isSuccess,
   refuseRequest,
-  respondWithJson,
+  respondAsAccepted,
   respondWithRun,
   respondWithStatus,
 } from './respond.ts';
@@ -192,8 +192,8 @@ export async function callEndpoint(
   else if (submitted.value.status === 'withheld')
     respondWithStatus(response, submitted.value.answer);
   else if (submitted.value.status === 'accepted') {
-    const { invocation } = submitted.value;
-    respondWithJson(response, 202, invocation, { invocation });
+    const { invocation, isReplayed = false } = submitted.value;
+    respondAsAccepted(response, invocation, isReplayed);
   } else {
     const { answer, status } = submitted.value;
     const handler = kind === 'function' ? ports[0]?.eventOf : undefined;

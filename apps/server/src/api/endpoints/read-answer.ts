@@ -36,6 +36,13 @@ interface Parsed {
 const JSON_TYPE = 'application/json';
 const YES = /^(?:true|yes|on|1)$/iu;
 const NO = /^(?:false|no|off|0|)$/iu;
+const PLAIN_YES = /^(?:y|ok|okay|approved?|accept(?:ed)?|confirm(?:ed)?|paid|success)$/iu;
+const LIKE_NO =
+  /^(?:n|f|no|not|nope|never|none|null|undefined|nein|non|false|den(?:y|ied)|(?:reject|declin|refus|cancel|fail|disapprov)\p{L}*)(?![\p{L}\d])/iu;
+/** These two are tried on each word of a member's name. */
+const DECISION =
+  /^(?:is|ok|okay|yes|go|answer|decision|paid|valid|(?:approv|accept|confirm|allow|agree|grant|succe)\p{L}*)$/iu;
+const COMPLAINT = /^(?:err|errors?|failure|fault|problem|reason|warning)$/iu;
 const WORD = /^\p{L}+$/u;
 const NUMBER = /^-?(?:\d+\.?\d*|\.\d+)(?:e[+-]?\d+)?$/iu;
 /** Digits alone may be a code, and so stay text. */
@@ -130,6 +137,20 @@ function withoutHiddenNo(value: unknown, name: string): Result<unknown> {
     : fail(unreadable(`${name} is "${text}", which would count as yes. To say no, answer false.`));
 }
 
+const isNamedLike = (words: RegExp, path: readonly string[]): boolean =>
+  path.at(-1)?.split(/[\W_]+|(?<=[a-z])(?=[A-Z])/u).some((word) => words.test(word)) === true;
+
+/**
+ * Whether a text in a part that is only tested stays as it is, and so holds. Such texts have always held, and
+ * the functions behind the wait may expect them. Only one that may mean no must not.
+ */
+function holdsAsText(text: string, path: readonly string[]): boolean {
+  if (NO.test(text)) return false;
+  if (YES.test(text) || PLAIN_YES.test(text) || isNamedLike(COMPLAINT, path)) return true;
+  if (path.length === 0) return !WORD.test(text);
+  return !isNamedLike(DECISION, path) && !LIKE_NO.test(text);
+}
+
 /** The value as the wait's conditions need it. JSON that is no text says its own type. */
 function converted(
   value: unknown,
@@ -146,9 +167,7 @@ function converted(
     const isNumber = NUMBER.test(text) && Number.isFinite(Number(text));
     return isNumber ? succeed(Number(text)) : fail(unreadable(`${name} has to be a number.`));
   }
-  // Such texts have always held, and the functions behind the wait may expect them as they are.
-  const isMessage = path.length === 0 && !WORD.test(text);
-  if (isTruth === true && (YES.test(text) || isMessage) && !NO.test(text)) return succeed(value);
+  if (isTruth === true && holdsAsText(text, path)) return succeed(value);
   if (YES.test(text) || NO.test(text)) return succeed(YES.test(text));
   return as === 'json' ? succeed(value) : fail(unreadable(`${name} has to be true or false.`));
 }
@@ -157,7 +176,9 @@ function converted(
 function misfitOf({ value, as }: Parsed, { asked, yesNo }: WaitAnswers): Failure | undefined {
   const tested = asked.find(({ kind, path }) => kind !== 'any' && path.length > 0);
   if (as === 'json' && (value === null || isRecord(value))) return undefined;
-  const isMissing = yesNo !== undefined && valueAt(value, yesNo.path) === undefined;
+  // A service leaves out its error when all is well.
+  const isNeeded = yesNo !== undefined && !isNamedLike(COMPLAINT, yesNo.path);
+  const isMissing = isNeeded && valueAt(value, yesNo.path) === undefined;
   if (tested !== undefined && (!isRecord(value) || isMissing))
     return unreadable(
       `The answer needs the field ${fieldOf(tested.path)}, in a form or a JSON object.`,

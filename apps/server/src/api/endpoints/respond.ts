@@ -118,6 +118,15 @@ function responseOf(
   );
 }
 
+export function respondAsAccepted(
+  response: ServerResponse,
+  invocation: string,
+  isReplayed: boolean,
+): void {
+  if (isReplayed && !response.headersSent) response.setHeader('idempotent-replayed', 'true');
+  respondWithJson(response, 202, invocation, { invocation });
+}
+
 /** Whether the run's response has a status below 400. */
 export function isSuccess(answer: InvocationAnswer): boolean {
   const made = answer.failure === undefined ? responseOf(answer) : undefined;

@@ -27,7 +27,7 @@ import {
 } from './link-page.ts';
 import { readAnswer, valueAt } from './read-answer.ts';
 import { receiveBody } from './receive-body.ts';
-import { refuse, refuseRequest, respondWithJson } from './respond.ts';
+import { refuse, refuseRequest, respondAsAccepted, respondWithJson } from './respond.ts';
 
 interface LinkDependencies {
   readonly codec: BodyCodec;
@@ -103,7 +103,7 @@ async function takeAnswer(visit: Visit): Promise<void> {
       ? show(visit, { ...failure, detail: 'The answer is too long.' })
       : refuseAsEnded(visit, failure);
   }
-  if (!isFromPage) return respondWithJson(response, 202, invocation, { invocation });
+  if (!isFromPage) return respondAsAccepted(response, invocation, resumed.value === 'replayed');
   const isYes = answers.yesNo && Boolean(valueAt(read.value, answers.yesNo.path));
   return respondWithPage(response, 202, savedPage(wait?.prompt, isYes, nowMs()));
 }

@@ -94,12 +94,13 @@ async function findPast(
   id: string,
 ): Promise<Result<PastRun>> {
   const controller = cluster.machines.controller();
-  const past = invocations.accepted.isLeading
-    ? await runs.findPast(id)
+  const found = invocations.accepted.isLeading
+    ? succeed(await runs.findPast(id))
     : await (controller === undefined
         ? undefined
         : cluster.machines.calls.call(controller, FIND_PAST_RUN, id));
-  if (past === undefined) return fail(NO_CONTROLLER);
+  if (found?.ok !== true) return found ?? fail(NO_CONTROLLER);
+  const past = found.value;
   if (past === null)
     return fail({
       type: 'invocation-not-found',

@@ -119,7 +119,8 @@ function joinedAnswerOf(run: RunRecord, isAsync: boolean): HttpAnswer {
 function httpAnswerOf(submitted: Result<Submission | RetryAnswer>, isAsync: boolean): HttpAnswer {
   if (!submitted.ok) return refuseFailure(submitted.failure);
   if (submitted.value.status === 'joined') return joinedAnswerOf(submitted.value.run, isAsync);
-  if (submitted.value.status === 'accepted') return accepted(submitted.value.invocation, isAsync);
+  if (submitted.value.status === 'accepted')
+    return accepted(submitted.value.invocation, isAsync, 'isReplayed' in submitted.value);
   const { status, answer } = submitted.value;
   if (answer.failure !== undefined)
     return refuse({ ...problemOf(answer.failure), invocation: answer.invocation });

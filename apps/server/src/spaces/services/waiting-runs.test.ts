@@ -76,11 +76,15 @@ async function start(restarts?, aheadMs = 0) {
 }
 
 test('a run is suspended at its wait, and the first value takes it to its end', async () => {
-  const { send, invoke, resume, statusOf, endOf, count, outlineOf } = await start();
+  const { server, send, invoke, resume, statusOf, endOf, count, outlineOf } = await start();
   const key = { 'idempotency-key': 'k' };
-  const { code, invocation: id } = await invoke(ORDER, key);
-  expect(code).toBe(202);
-  expect(await invoke(ORDER, key)).toMatchObject({ code: 202, invocation: id });
+  const order = async () => {
+    const answer = await server.send('POST', '/api/v1/dags/d/invocations', ORDER, key);
+    return [answer.statusCode, answer.headers['idempotent-replayed'], answer.json().invocation];
+  };
+  const [code, replayed, id] = await order();
+  expect([code, replayed]).toEqual([202, undefined]);
+  expect(await order()).toEqual([202, 'true', id]);
   const waits = [{ node: 'ok', prompt: 'Ship it?', question: 'order' }];
   expect(await statusOf(id)).toMatchObject({ status: 'suspended', waits });
   expect((await send('GET', 'invocations?status=suspended')).invocations).toMatchObject([
@@ -352,6 +356,16 @@ test('[NOTE5] a function resumes and cancels runs only if it commits, and is war
   await expectWarning(await signal('cancel', `s${'0'.repeat(18)}`), /no such run/u);
   expect([await warningsOf(payer), await warningsOf(stopper), await count()]).toEqual([[], [], 3]);
 
+  const retryOf = async (invocation: string) =>
+    (await send('POST', 'dags/d/invocations', { rerun: { invocation } })).invocation;
+  const retried = await retryOf(stopped);
+  const follower = await signal('cancel', stopped);
+  expect((await endOf(retried)).error.detail).toContain(`${follower.invocation} called`);
+  const last = await retryOf(stopped);
+  await signal('resume', stopped);
+  expect(await endOf(last)).toMatchObject({ result: 'paid' });
+  await expectWarning(await signal('cancel', stopped), /Its retry \w+ has ended: succeeded/u);
+
   const early = await signal('early');
   expect(await endOf(early.result)).toMatchObject({ result: 'first' });
   await expectWarning(early, /"ok"\) had no effect/u);
@@ -461,6 +475,10 @@ test('a link reads the answer that was meant, or refuses it and leaves the wait 
     ['result.ok', 'ok=false&late=True', FORM, { no: { ok: false, late: true } }],
     ['result.ok', 'ok=no', FORM, { no: { ok: false } }],
     ['result.ok', 'ok=yes', FORM, { yes: { ok: 'yes' } }],
+    ['result.ok', 'ok=approved', FORM, { yes: { ok: 'approved' } }],
+    ['result.error', 'error=declined', FORM, { yes: { error: 'declined' } }],
+    ['result.error_code', 'id=7', FORM, { no: { id: '7' } }],
+    ['result.payment', 'payment=pi_1', FORM, { yes: { payment: 'pi_1' } }],
     ['result.ok == true', 'ok=on', FORM, { yes: { ok: true } }],
     ['result.ok', '{"ok": true, "why": "a=b&c"}', FORM, { yes: { ok: true, why: 'a=b&c' } }],
     ['result.ok', '{"ok": true}', 'text/plain;charset=UTF-8', { yes: { ok: true } }],
@@ -479,11 +497,13 @@ test('a link reads the answer that was meant, or refuses it and leaves the wait 
   }
   const carried = await suspend('result');
   expect(await carried.post('%24value=No', FORM, BROWSER)).toMatchObject({ status: 400 });
+  expect(await (await suspend('result.ship')).post('ship=not+yet')).toMatchObject({ status: 400 });
   const { link, post } = await suspend('result.ok');
   for (const body of [
     '{"ok": tru',
     "{'ok': true}",
     'ok=nein',
+    'ok=later',
     'ok=false&ok=true',
     'okay=true',
     'true',
