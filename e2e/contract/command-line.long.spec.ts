@@ -144,7 +144,10 @@ test('projects share a space, and runs are listed, retried and cancelled', async
   await run('deploy', shop);
   await run('cancel', await start());
   const [cleanUp] = await json('cancel', '--all');
-  expect(cleanUp).toMatchObject({ outcome: 'skipped', detail: expect.stringContaining('cleans up') });
+  expect(cleanUp).toMatchObject({
+    outcome: 'skipped',
+    detail: expect.stringContaining('cleans up'),
+  });
   expect(await json('cancel', cleanUp.invocation)).toMatchObject([{ outcome: 'cancelled' }]);
 });
 

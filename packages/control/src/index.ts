@@ -183,7 +183,6 @@ export {
   ARGUMENTS_BYTES_MAX,
   ARGUMENTS_TOO_LARGE,
   bindPorts,
-  eventPortOf,
   fillPorts,
   type Port,
   type PortValues,

@@ -18,6 +18,7 @@ export {
   MAIN_RUN,
   waitNameOf,
 } from './experiment.ts';
+export { handlerNameOf, handlerRunsOf, onFailureOfRun } from './handler-runs.ts';
 export { isMessageMove, type MessageMove, type Move, type NodeMove, verbOf } from './move.ts';
 export { formatMove, parseMove, scheduleLines } from './notation.ts';
 export {

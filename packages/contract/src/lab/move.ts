@@ -13,12 +13,13 @@
  *     trigger main.dan>sum     the result of dan reaches sum on another worker
  *     mail main.a>main.b       the oldest message of `cloud.send` from a reaches b
  *     hold push k to w2        holds a message back; `release …` lets it go again, `drop …` loses it
- *     start other              a run of the experiment's `runs` begins
+ *     start other              a run of the experiment's `runs` begins, or one such as `main-onFailure`
  *     write k                  the next of the experiment's `writes` to k
  *     write k=[1,2]            a client writes this JSON, or else this text; `erase k` deletes
  *     evict w2:k               the cache forgets k
  *     crash w1                 the worker dies, and is replaced
  *     resume main.ask=true     the wait at this path gets this JSON, or else this text
+ *     signal a.b>main cancel   the committed `cloud.cancel` or `cloud.resume` of the node b of a reaches main
  *     wait                     time passes until something happens; `wait 100` for so many milliseconds
  *
  * Keys with white space, quotes, `,` or `=` are written as JSON strings. `#` begins a comment line.
@@ -75,6 +76,13 @@ export const labMove = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('evict'), worker: z.string(), keys }),
   z.object({ kind: z.literal('crash'), worker: z.string() }),
   z.object({ kind: z.literal('resume'), run: z.string(), node: z.string(), value: z.unknown() }),
+  z.object({
+    kind: z.literal('signal'),
+    /** In the form `run.node`. */
+    from: z.string(),
+    run: z.string(),
+    action: z.enum(['resume', 'cancel']),
+  }),
   z.object({ kind: z.literal('wait'), durationMs: z.number().optional() }),
 ]);
 export type Move = z.infer<typeof labMove>;

@@ -56,6 +56,8 @@ export function formatMove(move: Move): string {
       return `crash ${move.worker}`;
     case 'resume':
       return `resume ${move.run}.${move.node}=${JSON.stringify(move.value)}`;
+    case 'signal':
+      return `signal ${move.from}>${move.run} ${move.action}`;
     case 'wait':
       return move.durationMs === undefined ? 'wait' : `wait ${move.durationMs}`;
   }
@@ -106,6 +108,14 @@ const forms: readonly Form<Move>[] = [
     node,
     value: parseValue(value),
   })),
+  ...(['resume', 'cancel'] as const).map((action) =>
+    form(`signal (${NAME}\\.${NAME})>(${NAME}) ${action}`, (from = '', run = '') => ({
+      kind: 'signal' as const,
+      from,
+      run,
+      action,
+    })),
+  ),
   form('wait', () => ({ kind: 'wait' })),
   form('wait (\\d{1,6})', (durationMs) => ({ kind: 'wait', durationMs: Number(durationMs) })),
 ];

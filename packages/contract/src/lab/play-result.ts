@@ -71,8 +71,19 @@ const labList = labAccess.extend({
 });
 export type LabList = z.infer<typeof labList>;
 
-/** A way in which runs can affect each other, and in which the offered rules find no anomaly. */
-export const blindSpot = z.enum(['mail', 'fetch', 'expiry', 'discarded-flush', 'signal']);
+/**
+ * A way in which runs can affect each other, and in which the offered rules find no anomaly. The last three
+ * are runs that the Lab does not play, so no rule sees them.
+ */
+export const blindSpot = z.enum([
+  'mail',
+  'fetch',
+  'expiry',
+  'discarded-flush',
+  'signal',
+  'start',
+  'handler',
+]);
 export type BlindSpot = z.infer<typeof blindSpot>;
 
 /** One line of the schedule as it was played. `line` is as written; `move` is the move that was made. */
@@ -92,6 +103,8 @@ const labRunState = z.object({
   name: z.string(),
   status: z.enum(['planned', 'running', 'succeeded', 'failed']),
   level: z.enum(allLevels),
+  /** For a run of `onFailure`: the run whose failure starts it. Without one it stays `planned`. */
+  handles: z.string().optional(),
   /** The number of the newest attempt. Accesses of earlier attempts were discarded. */
   attempts: z.number(),
   /** From the second on: the newest segment, within which `attempts` counts. */
@@ -134,7 +147,7 @@ const observation = z.object({
   blindSpots: z.array(blindSpot).optional(),
   /** The keys that have a value in storage. A key with replicas has their join, as a read would. */
   keys: z.array(labKey),
-  /** Whether every run has ended and every outside write is made. Updates may still be under way. */
+  /** Whether every run has ended, and no outside write or signal is left. Updates may still be under way. */
   isOver: z.boolean(),
 });
 export type Observation = z.infer<typeof observation>;

@@ -2,9 +2,12 @@
  * The scope of a search and the setup of a find, in the words of the Lab and of `npm run simulate`.
  */
 import { type Experiment, type LabSetup, MAIN_RUN } from './experiment.ts';
+import { handlerRunsOf } from './handler-runs.ts';
 import type { SearchResult, SearchScope } from './search-result.ts';
 
-function placementOf({ dag, dags, placement, runs }: Experiment): SearchScope['placement'] {
+function placementOf(experiment: Experiment): SearchScope['placement'] {
+  const { dag, dags, placement } = experiment;
+  const runs = [...experiment.runs, ...handlerRunsOf(experiment)];
   const areFixed = [{ dag: dag.name, function: undefined, placement }, ...runs].flatMap((run) => {
     const nodes = [dag, ...dags].find(({ name }) => name === run.dag)?.nodes;
     const ids = nodes?.map(({ id }) => id) ?? [run.function ?? ''];

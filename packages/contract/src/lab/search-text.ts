@@ -44,8 +44,9 @@ export function triedText({ status, tried, ways, smallest, isConcurrent }: Searc
 const momentText = (step: number): string =>
   step === 0 ? 'before the first step' : `after step ${step}`;
 
-export function verdictText({ status, step, error = '' }: Verdict): string {
-  if (status === 'holds') return 'The rule holds.';
+export function verdictText({ status, step, error = '', blindSpots }: Verdict): string {
+  if (status === 'holds')
+    return `The rule holds.${blindSpots ? ` ${blindSpotsText(blindSpots)}` : ''}`;
   if (status === 'unjudged') return 'The rule could not be judged: a run did not get far enough.';
   if (status === 'broken') return `The rule is broken ${momentText(step)}.`;
   return `The rule failed ${momentText(step)}: ${error.replace(/\.$/u, '')}.`;
@@ -110,7 +111,9 @@ const blindSpotTexts: Readonly<Record<BlindSpot, string>> = {
   fetch: 'what fetch reads or changes at another service',
   expiry: 'a value that expires between two steps',
   'discarded-flush': 'what an attempt flushed before it was discarded',
-  signal: 'what cloud.resume and cloud.cancel do to another run',
+  signal: 'what cloud.resume and cloud.cancel do to a run outside the experiment',
+  start: 'the runs that cloud.start starts',
+  handler: 'an onFailure whose handler the experiment lacks',
 };
 
 export const blindSpotsText = (spots: readonly BlindSpot[]): string =>

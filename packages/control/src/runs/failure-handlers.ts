@@ -3,11 +3,11 @@
  * in one write with the failure. That of a synchronous call is sent to the controller until it has it.
  */
 import {
-  type Failure,
   handlerValuesOf,
   type InvocationId,
   type OnFailure,
   type Result,
+  wasRefused,
 } from '@stormglass/core';
 import {
   acceptedIdentity,
@@ -55,10 +55,6 @@ interface Accepted {
 
 /** A run has at most one handler, so one that is asked for twice is known by its id. */
 const handlerIdOf = (failed: InvocationId): InvocationId => noteIdOf(`handler of ${failed}`);
-
-/** A run without an attempt was refused, unless it was ended from outside or goes on with another's work. */
-const wasRefused = ({ related }: BoundRequest, { type }: Failure, attempts: number): boolean =>
-  attempts === 0 && type !== 'cancelled' && type !== 'timeout' && related?.retryOf === undefined;
 
 export class FailureHandlers {
   readonly #deps: HandlersDependencies;
@@ -171,7 +167,9 @@ export class FailureHandlers {
     if (failure === undefined || isDryRun === true || related?.handles !== undefined)
       return undefined;
     const onFailure = this.#onFailureOf(request);
-    if (onFailure === undefined || wasRefused(request, failure, attempts)) return undefined;
+    // A retry goes on with another's work.
+    const isRefused = related?.retryOf === undefined && wasRefused(failure, attempts);
+    if (onFailure === undefined || isRefused) return undefined;
     const given: GivenOutcomes = request.given ?? new Map();
     const values = handlerValuesOf(onFailure, {
       ...{ invocation, failure },

@@ -37,7 +37,13 @@ import {
   recordOf,
   savedOf,
 } from './bound-request.ts';
-import { acceptedBefore, type CallOptions, SynchronousCalls, type Submission, submissionOf } from './calls.ts';
+import {
+  acceptedBefore,
+  type CallOptions,
+  SynchronousCalls,
+  type Submission,
+  submissionOf,
+} from './calls.ts';
 import { type Arrival, failedAnswer, type InvocationRecord } from './invocation-record.ts';
 import { lineOf, NEW_SEGMENT, type Run, segmentOf } from './run.ts';
 import { RunRecords } from './run-records.ts';

@@ -2,7 +2,14 @@
  * The state machine of an accepted run: what each event does in each state. It is pure. The table saves what
  * a step asks for, and only then takes on its state and carries out its effects.
  */
-import { type Failure, type InvocationId, segmentIdOf, segmentOfId } from '@stormglass/core';
+import {
+  CANCELLED_BETWEEN_SEGMENTS,
+  type Failure,
+  type InvocationId,
+  segmentIdOf,
+  segmentOfId,
+  withCanceller,
+} from '@stormglass/core';
 import {
   acceptedIdentity,
   alreadyResumed,
@@ -158,7 +165,6 @@ export interface Circumstances {
 const REFUSED_MS = 1_000;
 
 const cancelled = (detail: string): Failure => ({ type: 'cancelled', detail });
-const BETWEEN_SEGMENTS = cancelled('It was cancelled between two of its segments.');
 
 /** An event that means nothing in the run's state changes nothing, since it may have been overtaken. */
 export function step(run: Run, event: RunEvent, now: Circumstances): Step {
@@ -356,7 +362,7 @@ function conclude(
   const sinceStartUs = Math.round((now.nowMs - saved.startedAtMs) * 1_000);
   const last = {
     ...outcome,
-    ...withCanceller(outcome, segment),
+    ...(outcome.failure && { failure: withCanceller(outcome.failure, segment.cancelledBy) }),
     invocation: saved.id,
     attempts: Math.max(attempts, Number(isLater)) + (saved.waiting?.restarts ?? 0),
     durationUs: Math.max(answer.durationUs, isLater ? sinceStartUs : 0),
@@ -400,16 +406,6 @@ function unusedValuesOf({ saved }: Run, { nowMs }: Circumstances): readonly Wait
   return [{ node: UNUSED_VALUES, by: 'request', atMs: Math.floor(nowMs), kept }];
 }
 
-const withCanceller = ({ failure }: InvocationAnswer, { cancelledBy }: Segment) =>
-  failure?.type === 'cancelled' && cancelledBy !== undefined
-    ? {
-        failure: {
-          ...failure,
-          detail: `${failure.detail} The run ${cancelledBy} called cloud.cancel.`,
-        },
-      }
-    : undefined;
-
 /** A checkpoint that no segment follows is a cancellation. */
 function outcomeOf(
   { saved }: Run,
@@ -419,7 +415,7 @@ function outcomeOf(
   if (answer.checkpoint === undefined && !(isUntried && answer.failure?.type === 'cancelled'))
     return answer;
   const other = `A request with its idempotency key came first, as the run ${answer.invocation}.`;
-  return failedAnswer(saved, isOwn ? BETWEEN_SEGMENTS : cancelled(other));
+  return failedAnswer(saved, isOwn ? CANCELLED_BETWEEN_SEGMENTS : cancelled(other));
 }
 
 function passCheckpoint(

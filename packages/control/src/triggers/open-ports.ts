@@ -7,6 +7,7 @@ import { lengthOfArguments } from '../runs/invocation-record.ts';
 import type { BoundRequest } from '../runs/bound-request.ts';
 import {
   type ConsistencyLevel,
+  eventFunctionOf,
   fail,
   type Failure,
   type FunctionDefinition,
@@ -57,36 +58,6 @@ function nodesOf(
     : succeed([plannedFunction(definition)]);
 }
 
-/** By sub-DAG, its ports that lead to a handler. The paths to a sub-DAG multiply with each level. */
-const eventPorts = new WeakMap<object, ReadonlyMap<string, FunctionDefinition>>();
-
-/** The port that gets all of a request or a payload, if the function has one. */
-export const eventPortOf = ({
-  isHandler,
-  runsAs,
-  parameters,
-}: FunctionDefinition): string | undefined =>
-  isHandler === true || runsAs === 'openwhisk' ? parameters[0]?.name : undefined;
-
-function eventOf(
-  { definition, subDag }: PlannedNode,
-  port: string,
-): FunctionDefinition | undefined {
-  if (subDag === undefined)
-    return definition && eventPortOf(definition) === port ? definition : undefined;
-  let known = eventPorts.get(subDag);
-  if (known === undefined) {
-    const events = subDag.ports.flatMap(({ node, name }) => {
-      const inner = subDag.plan.get(node);
-      const found = inner && eventOf(inner, name);
-      return found === undefined ? [] : [[name, found] as const];
-    });
-    known = new Map(events);
-    eventPorts.set(subDag, known);
-  }
-  return known.get(port);
-}
-
 /** Fails if a DAG no longer fits its functions. */
 export function openPortsOf(
   catalog: Catalog,
@@ -104,7 +75,7 @@ export function openPortsOf(
         node,
         name,
         required: required && !hasDefault(planned.node, name),
-        eventOf: eventOf(planned, name),
+        eventOf: eventFunctionOf(planned, name),
         fixed: fixedOf?.(node, name),
       });
     }

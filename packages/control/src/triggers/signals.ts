@@ -96,9 +96,7 @@ export class Signals {
 
   async #try(note: SignalNote, cancelled: Cancelled): Promise<Try> {
     try {
-      return await (note.resume
-        ? this.#resume(note, note.resume)
-        : this.#cancel(note, cancelled));
+      return await (note.resume ? this.#resume(note, note.resume) : this.#cancel(note, cancelled));
     } catch (error) {
       const { type, detail } = failureOfRefusal(error);
       return type === 'space-full' ? { missed: detail } : undefined;

@@ -67,6 +67,21 @@ export function refusalOfHandler(
   return { type: 'missing-argument', detail, parameter: port };
 }
 
+export const CANCELLED_BETWEEN_SEGMENTS: Failure = {
+  type: 'cancelled',
+  detail: 'It was cancelled between two of its segments.',
+};
+
+/** A cancellation names the run that has called `cloud.cancel`. */
+export const withCanceller = (failure: Failure, caller: InvocationId | undefined): Failure =>
+  failure.type === 'cancelled' && caller !== undefined
+    ? { ...failure, detail: `${failure.detail} The run ${caller} called cloud.cancel.` }
+    : failure;
+
+/** A run without an attempt was refused and starts no handler, unless it was ended from outside. */
+export const wasRefused = ({ type }: Failure, attempts: number): boolean =>
+  attempts === 0 && type !== 'cancelled' && type !== 'timeout';
+
 /** A run that has ended by an unhandled failure, its time-out or a cancellation. */
 export interface FailedRun {
   readonly invocation: InvocationId;

@@ -101,6 +101,7 @@ export function openChoices(stage: Stage): LabChoice[] {
     ...stage.gate.choices(false),
     ...startChoices(stage),
     ...writeChoices(stage),
+    ...stage.signals.choices(),
     ...resumeChoices(stage, (path) => !isPause(path)),
     ...waitChoices(stage),
   ];
@@ -131,6 +132,7 @@ export function seededLine(stage: Stage, isRanked = false): string | undefined {
     ...stage.gate.choices(false),
     ...startChoices(stage),
     ...writeChoices(stage),
+    ...stage.signals.choices(),
     ...resumeChoices(stage, (path) => stage.program.resumes.has(waitNameOf(path))),
   ];
   if (isRanked && ready.length > 0)

@@ -77,13 +77,14 @@ export class Director implements LabSession {
   }
 
   observe(): Observation {
-    const { runs, recorder, cluster, writes } = this.stage;
+    const { runs, recorder, cluster, writes, signals } = this.stage;
     return {
       runs: runs.map((run) => run.state()),
       accesses: [...recorder.accesses],
       ...recorder.besidesAccesses,
       keys: recorder.keysOf(cluster.stored()),
-      isOver: writes.size === 0 && runs.every(({ hasEnded }) => hasEnded),
+      isOver:
+        writes.size === 0 && signals.isEmpty && runs.every((run) => run.hasEnded || run.isUncalled),
     };
   }
 

@@ -92,7 +92,8 @@ export class FootprintRecorder {
       this.#footprint.add(`timestamp ${move.key}`, 'write');
       this.#onCommit([move.key]);
     } else if (move.kind === 'mail') this.#footprint.add('mail', 'write');
-    else if (move.kind === 'resume') this.#footprint.add(`run ${move.run}`, 'write');
+    else if (move.kind === 'resume' || move.kind === 'signal')
+      this.#footprint.add(`run ${move.run}`, 'write');
     else if (move.kind === 'crash' || move.kind === 'wait')
       this.#footprint.add(EVERYTHING, 'write');
     this.#hasCrashed ||= move.kind === 'crash';

@@ -2,12 +2,14 @@
  * Plays one move on a stage, or says why it cannot happen.
  */
 import type { MessageMove, Move } from '@stormglass/contract/lab';
-import { isKey, isWaitPath } from '@stormglass/core';
+import { type EncodedValue, isKey, isWaitPath, must, segmentOfId } from '@stormglass/core';
 import { REQUEST_RETRY_MS } from '@stormglass/runtime';
 import { awaitsTimer } from './choices.ts';
 import type { OutsideWrite } from './initial-data.ts';
 import { type MoveOutcome, PLAYED, skipped } from './move-outcome.ts';
 import { playNodeMove } from './play-node-move.ts';
+import type { Run } from './run.ts';
+import type { SignalMove } from './signals.ts';
 import type { Stage } from './stage.ts';
 
 /** Longer than any run's time-out. */
@@ -43,6 +45,8 @@ export async function playMove(
       return playFault(stage, move);
     case 'resume':
       return resume(stage, move);
+    case 'signal':
+      return signal(stage, move);
     case 'wait': {
       const outcome = await wait(stage, move.durationMs);
       for (const { segments } of stage.runs) segments.endWaits(stage.time.clock.wallMs());
@@ -90,6 +94,7 @@ function startRun(stage: Stage, name: string): MoveOutcome {
   const run = stage.run(name);
   if (run === undefined) return skipped(`There is no run ${name}.`);
   if (run.status !== 'planned') return skipped(`The run ${name} has already started.`);
+  if (run.isUncalled) return skipped(`No failure of ${run.plan.handles} has started ${name}.`);
   if (!stage.canStart(run))
     return skipped(`${name} cannot come before the end of ${run.plan.continues}.`);
   stage.start(run);
@@ -97,16 +102,45 @@ function startRun(stage: Stage, name: string): MoveOutcome {
 }
 
 function resume(stage: Stage, move: Extract<Move, { kind: 'resume' }>): MoveOutcome {
-  const { node } = move;
   const run = stage.run(move.run);
   if (run === undefined) return skipped(`There is no run ${move.run}.`);
+  const missed = resumeWait(stage, run, { node: move.node, value: JSON.stringify(move.value) });
+  return missed === undefined ? PLAYED : skipped(missed);
+}
+
+function signal(stage: Stage, move: SignalMove): MoveOutcome {
+  const sent = stage.signals.take(move);
+  if (sent === undefined)
+    return skipped(`No cloud.${move.action} of ${move.from} for ${move.run} can come next.`);
+  const { note, choice } = sent;
+  const run = must(stage.run(note.run), 'the run of a signal');
+  const caller = segmentOfId(note.segment).run;
+  const missed = note.resume ? resumeWait(stage, run, note.resume, caller) : cancel(run, caller);
+  const { sentAtStep } = choice;
+  return missed === undefined
+    ? { status: 'played', sentAtStep }
+    : { status: 'changed', sentAtStep, reason: `cloud.${move.action} had no effect. ${missed}` };
+}
+
+/** Returns the reason if it has no effect, as does {@link resumeWait}. */
+function cancel(run: Run, caller: string): string | undefined {
+  if (run.status === 'planned') return `${run.name} has not started.`;
+  if (run.hasEnded) return `${run.name} has ended.`;
+  run.cancel(caller);
+  return undefined;
+}
+
+function resumeWait(
+  stage: Stage,
+  run: Run,
+  { node, value }: { readonly node: string; readonly value: EncodedValue },
+  caller?: string,
+): string | undefined {
   if (!isWaitPath(run.plan.dag, node, (name) => stage.program.dags.get(name)))
-    return skipped(`The run ${run.name} has no wait ${node}.`);
-  if (run.status === 'planned')
-    return skipped(`${node} cannot be resumed before the start of ${run.name}.`);
-  if (run.hasEnded) return skipped(`${node} cannot be resumed: the run has ended.`);
-  const failure = run.segments.resume(node, move.value);
-  return failure === undefined ? PLAYED : skipped(failure.detail);
+    return `The run ${run.name} has no wait ${node}.`;
+  if (run.status === 'planned') return `${node} cannot be resumed before the start of ${run.name}.`;
+  if (run.hasEnded) return `${node} cannot be resumed: the run has ended.`;
+  return run.segments.resume(node, value, caller)?.detail;
 }
 
 async function writePlanned(stage: Stage, key: string): Promise<MoveOutcome> {

@@ -135,3 +135,96 @@ describe('rules and searches across a checkpoint', () => {
     expect(conclusionOf(await searchExperiment(searched, code))).toBe(status);
   });
 });
+
+const shop = (signal: string, rest: Partial<ExperimentInput> = {}, when?: string) =>
+  experimentOf(
+    {
+      take: `(cloud, count) => { await cloud.update('n', (n) => n - count); return count }`,
+      ship: `(cloud) => cloud.get('paid')`,
+      undo: `(cloud, error, results, args) => {
+        if (results.take) await cloud.put('n', (await cloud.get('n')) + results.take);
+        return [error.type, results, args] }`,
+      hook: `(cloud) => { await cloud.put('paid', true); ${signal} }`,
+    },
+    [],
+    {
+      level: 'lww',
+      dag: {
+        name: 'shop',
+        nodes: [{ id: 'take', function: 'take' }, approve, { id: 'ship', function: 'ship' }],
+        edges: [
+          { from: 'take', to: 'approve' },
+          { from: 'approve', to: 'ship', when: 'result' },
+        ],
+        onFailure: { function: 'undo', when },
+      },
+      arguments: { take: { count: 2 } },
+      data: [
+        { key: 'n', value: 5 },
+        { key: 'paid', value: false },
+      ],
+      runs: [{ name: 'pay', function: 'hook' }],
+      ...rest,
+    },
+  );
+const CANCEL = `await cloud.cancel('main')`;
+const [TAKEN, HOOK] = ['main.take@w1 call', 'pay.hook@w2 call'];
+const ruleOf = (test: string) => ({
+  rule: { title: '', source: `export default ({ keys, runs }) => ${test}` },
+});
+
+test.each([
+  [[TAKEN, HOOK], { take: 2 }],
+  [[HOOK], {}],
+])('a cancellation after %j starts onFailure with what is committed', async (lines, results) => {
+  const stale = { caches: { w1: ['n'], w2: ['n'] } };
+  const schedule = [...lines, 'signal pay.hook>main cancel', 'main-onFailure.undo@w1 call'];
+  const { runs, keys, isOver } = await play(shop(CANCEL, stale), schedule);
+  expect(runs).toMatchObject([
+    { error: { type: 'cancelled', detail: expect.stringContaining('pay called cloud.cancel') } },
+    { status: 'succeeded' },
+    { handles: 'main', results: { undo: ['cancelled', results, { take: { count: 2 } }] } },
+  ]);
+  expect([keys[0]?.value, isOver]).toEqual([5, true]);
+});
+
+test('a resume is kept for its wait, shows the writes of its caller, and comes once', async () => {
+  const twice = `await cloud.resume('main', 'approve', 1); await cloud.resume('main', 'approve', 0)`;
+  const signal = 'signal pay.hook>main resume';
+  const lines = [HOOK, 'hold push paid to w1', signal, signal, TAKEN, 'main.ship@w1 call'];
+  const { runs, steps, isOver } = await play(shop(twice, { caches: { w1: ['paid'] } }), lines);
+  expect(runs).toMatchObject([{ results: { ship: true } }, {}, { status: 'planned' }]);
+  expect(steps.slice(1, 4).map(({ status }) => status)).toEqual(['played', 'played', 'changed']);
+  expect(isOver).toBe(true);
+});
+
+test('a call that fails sends no signal, and `when` keeps a handler from starting', async () => {
+  const thrown = await play(shop(`${CANCEL}; throw new Error()`), [HOOK, TAKEN], 20);
+  expect(thrown.runs.map(({ status }) => status)).toEqual(['succeeded', 'failed', 'planned']);
+  const other = shop(CANCEL, {}, "error.type == 'timeout'");
+  const kept = await play(other, [TAKEN, HOOK, 'signal pay.hook>main cancel']);
+  expect([kept.runs[2]?.status, kept.isOver]).toEqual(['planned', true]);
+});
+
+test('a search tries a cancellation at each step, and judges the handler', async () => {
+  const search = (rule: string) => searchExperiment(shop(CANCEL, ruleOf(rule)), code);
+  const restored = await search(`keys.n === (runs.main.status === 'failed' ? 5 : 3)`);
+  expect(restored).toMatchObject({ status: 'complete', broken: 0, unjudged: 0 });
+  expect(restored.blindSpots).toBeUndefined();
+  for (const rule of [
+    `runs['main-onFailure'].status !== 'planned'`,
+    `runs['main-onFailure'].results.undo?.[1].take === undefined`,
+  ])
+    expect([rule, (await search(rule)).broken > 0]).toEqual([rule, true]);
+});
+
+test.each([
+  ['signal', `await cloud.cancel('elsewhere')`, 'undo'],
+  ['start', `await cloud.start('ship')`, 'undo'],
+  ['handler', CANCEL, 'gone'],
+])('any rule says that a %s was not played', async (spot, signal, handler) => {
+  const base = shop(signal, ruleOf('keys.n >= 0'));
+  const dag = { ...base.dag, onFailure: { function: handler } };
+  const { verdict } = await judgeSchedule({ ...base, dag }, code);
+  expect(verdict).toMatchObject({ status: 'holds', blindSpots: [spot] });
+});

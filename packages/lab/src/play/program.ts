@@ -3,10 +3,12 @@
  */
 import {
   type Experiment,
+  handlerRunsOf,
   type LabDag,
   type LabFunction,
   type LabRun,
   MAIN_RUN,
+  onFailureOfRun,
 } from '@stormglass/contract/lab';
 import {
   type ConsistencyLevel,
@@ -17,6 +19,8 @@ import {
   type Key,
   must,
   type NodeId,
+  type OnFailure,
+  refusalOfHandler,
   topologicalOrder,
   hasDefault,
   hasWaits,
@@ -44,9 +48,14 @@ export interface RunPlan {
   readonly retryPlacements: readonly ReadonlyMap<NodeId, WorkerId>[];
   readonly continues: string | undefined;
   readonly hasWaits: boolean;
+  /** Absent for a run of `onFailure` itself, which `handles` the run that it continues. */
+  readonly onFailure: OnFailure | undefined;
+  readonly handles: string | undefined;
+  /** The JSON text of the arguments, in the shape of a request. */
+  readonly argumentsText: string;
 }
 
-interface Definitions {
+export interface Definitions {
   readonly functions: ReadonlyMap<string, FunctionDefinition>;
   readonly dags: ReadonlyMap<string, Dag>;
 }
@@ -61,6 +70,7 @@ export interface Program extends Definitions {
   readonly stamps: Experiment['stamps'];
   /** Whether a call may be skipped, retried or nested. */
   readonly hasFlows: boolean;
+  readonly mayCancel: boolean;
   readonly hasLateNotices: boolean;
   readonly splitsUpdates: boolean;
   readonly seed: string;
@@ -101,9 +111,11 @@ export function programOf(experiment: Experiment, code: LabCode): Program {
 
   const dags = new Map([...experiment.dags, dag].map((one) => [one.name, dagOf(one)]));
   for (const one of dags.values()) checkDag(one, { functions, dags });
+  const handlers = handlerRunsOf(experiment);
   const runs: LabRun[] = [
     { name: MAIN_RUN, dag: dag.name, arguments: experiment.arguments, placement },
     ...experiment.runs,
+    ...handlers,
   ];
   demandDistinct(
     runs.map(({ name }) => name),
@@ -137,10 +149,11 @@ export function programOf(experiment: Experiment, code: LabCode): Program {
     hasFlows:
       dags.values().some(isFlow) ||
       experiment.functions.some((one) => JSON.stringify(one).includes('invoke')),
+    mayCancel: experiment.functions.some((one) => JSON.stringify(one).includes('cancel')),
     hasLateNotices: experiment.setup?.hasLateNotices ?? false,
     splitsUpdates: experiment.setup?.splitsUpdates ?? false,
     ...storageOf(experiment),
-    runs: runs.map((run, index) => planRun(run, index, experiment, { functions, dags })),
+    runs: runs.map((run, index) => planRun(run, index, experiment, { functions, dags }, handlers)),
     data: initialDataOf({ ...experiment, caches: cachesOf(experiment) }),
   };
 }
@@ -173,12 +186,13 @@ function cachesOf({ caches, setup, workers }: Experiment): Experiment['caches'] 
   );
 }
 
-const dagOf = ({ name, version = 1, nodes, edges, timeoutMs }: LabDag): Dag => ({
+const dagOf = ({ name, version = 1, nodes, edges, timeoutMs, onFailure }: LabDag): Dag => ({
   name,
   version,
   nodes,
   edges,
   timeoutMs,
+  onFailure,
 });
 
 function checkDag({ name, nodes, edges }: Dag, { functions, dags }: Definitions): void {
@@ -209,8 +223,15 @@ function planRun(
   index: number,
   experiment: Experiment,
   definitions: Definitions,
+  handlers: readonly LabRun[],
 ): RunPlan {
   const dag = dagOfRun(run, definitions);
+  const isHandler = handlers.includes(run);
+  const onFailure = isHandler ? undefined : onFailureOfRun(experiment, run);
+  if (handlers.some(({ continues }) => continues === run.name)) {
+    const refusal = refusalOfHandler(onFailure, signaturesIn(definitions));
+    demand(refusal === undefined, `${dag.name} cannot run: ${refusal?.detail}`);
+  }
   for (const node of Object.keys({ ...run.arguments, ...run.placement })) {
     demand(
       dag.nodes.some(
@@ -224,6 +245,9 @@ function planRun(
     dag,
     level: run.level ?? experiment.level,
     continues: run.continues,
+    onFailure,
+    handles: isHandler ? run.continues : undefined,
+    argumentsText: argumentsTextOf(run, dag, experiment),
     hasWaits: hasWaits(dag, (name) => definitions.dags.get(name)),
     placement: place(dag, run, experiment, index),
     retryPlacements: (run.name === MAIN_RUN ? (experiment.retryPlacements ?? []) : []).map(
@@ -231,7 +255,7 @@ function planRun(
     ),
     request: {
       target: run.dag === undefined ? { function: dag.name } : { dag: dag.name },
-      arguments: bindArguments(dag, run, definitions),
+      arguments: isHandler ? new Map() : bindArguments(dag, run, definitions),
       store: run.name === MAIN_RUN ? experiment.store : undefined,
     },
   };
@@ -264,11 +288,24 @@ function place(
   return placement;
 }
 
-function bindArguments(dag: Dag, run: LabRun, { functions, dags }: Definitions): ArgumentMap {
-  const signatureOf = signaturesOf(
+const signaturesIn = ({ functions, dags }: Definitions) =>
+  signaturesOf(
     (name) => functions.get(name),
     (name) => dags.get(name),
   );
+
+/** A function that is opened alone is the only node of a DAG with its name and its `onFailure`. */
+function argumentsTextOf(run: LabRun, { name, nodes }: Dag, { functions }: Experiment): string {
+  const isWrapped =
+    nodes.every((node) => node.id === name && node.function === name) &&
+    functions.some((one) => one.name === name && one.onFailure !== undefined);
+  const byNode = Object.entries(run.arguments).filter(([, own]) => Object.keys(own).length > 0);
+  const isAlone = run.dag === undefined || isWrapped;
+  return JSON.stringify(isAlone ? (byNode[0]?.[1] ?? {}) : Object.fromEntries(byNode));
+}
+
+function bindArguments(dag: Dag, run: LabRun, definitions: Definitions): ArgumentMap {
+  const signatureOf = signaturesIn(definitions);
   const byNode = new Map(Object.entries(run.arguments));
   return new Map(
     dag.nodes.map((node) => {

@@ -49,9 +49,6 @@ function blindSpotOf(request: CloudRequest): BlindSpot | undefined {
       return 'mail';
     case 'fetch':
       return 'fetch';
-    case 'resume':
-    case 'cancel':
-      return 'signal';
     case 'put':
       return request.ttlMs === undefined ? undefined : 'expiry';
     case 'get':
@@ -62,6 +59,8 @@ function blindSpotOf(request: CloudRequest): BlindSpot | undefined {
     case 'flush':
     case 'invoke':
     case 'start':
+    case 'resume':
+    case 'cancel':
     case 'sleep':
     case 'hmac':
     case 'resumeUrl':
@@ -123,13 +122,18 @@ export class Recorder {
       this.#onReply(to, message);
   }
 
+  addBlindSpot(spot: BlindSpot): void {
+    const { blindSpots = [] } = this.besidesAccesses;
+    if (!blindSpots.includes(spot))
+      this.besidesAccesses = { ...this.besidesAccesses, blindSpots: [...blindSpots, spot] };
+  }
+
   /** Records the requests that no cache takes part in. */
   onCloudReply(call: GatedCall, request: CloudRequest, reply: CloudReply): void {
     if (reply.status === 'refused') return;
-    const { lists = [], blindSpots = [] } = this.besidesAccesses;
+    const { lists = [] } = this.besidesAccesses;
     const spot = blindSpotOf(request);
-    if (spot !== undefined && !blindSpots.includes(spot))
-      this.besidesAccesses = { ...this.besidesAccesses, blindSpots: [...blindSpots, spot] };
+    if (spot !== undefined) this.addBlindSpot(spot);
     if (request.type === 'flush') this.onCommitted(call.run, call.run.nodeAndAncestors(call.node));
     if (request.type !== 'list' || reply.status !== 'values') return;
     const { run, attempt, node, worker } = call;

@@ -5,14 +5,26 @@ import { PREVIEW_LENGTH_MAX, type RuntimeEvent } from '@stormglass/contract';
 import type { LabAccess, LabRunState } from '@stormglass/contract/lab';
 import {
   type EncodedValue,
+  type Failure,
+  CANCELLED_BETWEEN_SEGMENTS,
+  handlerValuesOf,
   type InvocationId,
   isFlow,
   type NodeId,
   outerPathsOf,
   topNodeOf,
+  wasRefused,
+  withCanceller,
   type WorkerId,
 } from '@stormglass/core';
-import type { EventSink, Gateway, InvocationAnswer, PlaceAttempt } from '@stormglass/runtime';
+import {
+  type ArgumentMap,
+  type EventSink,
+  type Gateway,
+  type InvocationAnswer,
+  type PlaceAttempt,
+  resultsOfCalls,
+} from '@stormglass/runtime';
 import { placeAsPlanned } from '@stormglass/simulator';
 import { callAndAncestors, type Calls } from './ancestors.ts';
 import type { RunPlan } from './program.ts';
@@ -22,6 +34,8 @@ interface RunPorts {
   readonly client: Gateway;
   readonly trace: boolean;
   readonly onCheckpoint: () => void;
+  /** Gets the values for the ports of the handler, if the run's end starts one. */
+  readonly onHandled: (values: ReadonlyMap<string, EncodedValue>) => void;
 }
 
 export class Run {
@@ -38,7 +52,12 @@ export class Run {
   placement: ReadonlyMap<NodeId, WorkerId>;
   /** The calls of functions whose result is noted, and whose event is still to come. */
   readonly #returned = new Set<NodeId>();
-  #answer: InvocationAnswer | undefined;
+  /** For a run of `onFailure`, from the failure that starts it on. */
+  handling: ArgumentMap | undefined;
+  #answer: Pick<InvocationAnswer, 'failure' | 'sessionToken'> | undefined;
+  #ports: RunPorts | undefined;
+  #checkpointToken: string | undefined;
+  #canceller: InvocationId | undefined;
   /** Each attempt of a later segment begins with these. */
   #atCheckpoint: Pick<Run, 'results' | 'skipped'> | undefined;
 
@@ -51,6 +70,11 @@ export class Run {
 
   get hasEnded(): boolean {
     return this.#answer !== undefined;
+  }
+
+  /** Whether this is a run of `onFailure` that no failure has asked for. */
+  get isUncalled(): boolean {
+    return this.plan.handles !== undefined && this.handling === undefined;
   }
 
   /** As events and accesses name it. */
@@ -87,10 +111,19 @@ export class Run {
   }
 
   start(ports: RunPorts, continued: Run | undefined): void {
+    const committed = this.handling && continued && continued.#checkpointToken;
     const sessionToken =
-      continued?.status === 'succeeded' ? continued.#answer?.sessionToken : undefined;
+      continued?.status === 'succeeded' ? continued.#answer?.sessionToken : committed;
     this.status = 'running';
+    this.#ports = ports;
     void this.#runSegment(ports, sessionToken);
+  }
+
+  /** A segment whose commit is under way ends as it would have, but no further one begins. */
+  cancel(caller: InvocationId): void {
+    this.#canceller ??= caller;
+    if (this.segments.isSuspended) this.#endBetweenSegments();
+    else this.#ports?.client.cancel(this.segments.id);
   }
 
   /** Begins an attempt as planned. The nodes of a worker that is down move to the first live one. */
@@ -139,6 +172,7 @@ export class Run {
       name: this.name,
       status: this.status,
       level: this.plan.level,
+      ...(this.plan.handles !== undefined && { handles: this.plan.handles }),
       attempts: this.attempt,
       ...(checkpoints.length > 0 && { checkpoints, segment: this.segment }),
       ...(isSuspended && { waits }),
@@ -155,21 +189,51 @@ export class Run {
     const answer = await ports.client.invoke({
       ...request,
       ...(hasWaits && { given: segments.given, isTokenBinding: segments.number > 1 }),
+      ...(this.handling && {
+        arguments: this.handling,
+        isTokenBinding: sessionToken !== undefined,
+      }),
+      // A run with a depth has fresh sessions.
+      ...((this.handling !== undefined || segments.isSignalled) && { depth: 1 }),
       invocation: segments.id,
       consistency: level,
       sessionToken,
       trace: ports.trace,
     });
     if (answer.checkpoint === undefined) {
-      this.#answer = answer;
-      this.status = answer.failure === undefined ? 'succeeded' : 'failed';
+      this.#end(answer);
       return;
     }
+    this.#checkpointToken = answer.sessionToken;
     this.#atCheckpoint = { results: new Map(this.results), skipped: new Set(this.skipped) };
     this.backingOff.clear();
     ports.onCheckpoint();
     segments.suspend(answer.checkpoint, this.attempt, () => {
-      void this.#runSegment(ports, answer.sessionToken);
+      if (this.#canceller === undefined) void this.#runSegment(ports, answer.sessionToken);
     });
+    if (this.#canceller !== undefined) this.#endBetweenSegments();
+  }
+
+  #endBetweenSegments(): void {
+    this.#end({ failure: CANCELLED_BETWEEN_SEGMENTS, sessionToken: '', attempts: this.attempt });
+    this.segments.cancel(withCanceller(CANCELLED_BETWEEN_SEGMENTS, this.#canceller));
+  }
+
+  #end(answer: Pick<InvocationAnswer, 'failure' | 'sessionToken' | 'attempts'>): void {
+    const failure = answer.failure && withCanceller(answer.failure, this.#canceller);
+    this.#answer = { ...answer, failure };
+    this.status = failure === undefined ? 'succeeded' : 'failed';
+    if (failure !== undefined && !wasRefused(failure, answer.attempts)) this.#handle(failure);
+  }
+
+  #handle(failure: Failure): void {
+    const { onFailure, argumentsText } = this.plan;
+    // After this fault a server runs the segment again, or leaves open whether it has committed.
+    if (onFailure === undefined || failure.type === 'unavailable') return;
+    const values = handlerValuesOf(onFailure, {
+      ...{ invocation: this.name, failure, arguments: argumentsText },
+      results: resultsOfCalls(this.segments.given),
+    });
+    if (values !== undefined) this.#ports?.onHandled(values);
   }
 }

@@ -57,6 +57,7 @@ export const allChoices = (stage: Stage, grain: Grain): LabChoice[] =>
   orIdle(stage, grain, [
     ...readyCalls(stage).map((call) => stepOf(call, grain)),
     ...writeChoices(stage),
+    ...stage.signals.choices(),
     ...readyWaits(stage),
     ...stage.gate.choices(false),
   ]);
@@ -71,10 +72,11 @@ export function searchChoices(stage: Stage, grain: Grain): LabChoice[] {
       .choices(false)
       .filter(({ move }) => !('worker' in move) || hasWork(stage, move.worker)),
   ];
-  const forced = forcedInLastRun(stage, calls, outside, grain);
+  const forced = stage.signals.isEmpty ? forcedInLastRun(stage, calls, outside, grain) : undefined;
   if (forced !== undefined) return [forced];
   return orIdle(stage, grain, [
     ...calls.map((call) => stepOf(call, grain)),
+    ...stage.signals.choices(),
     ...readyWaits(stage),
     ...outside,
   ]);
@@ -103,12 +105,12 @@ const hasSibling = (stage: Stage, call: GatedCall): boolean =>
         other !== call && other.run === call.run && topNodeOf(other.node) === topNodeOf(call.node),
     );
 
-/** Whether the call only has to return, and commits nothing by it. */
+/** Whether the call only has to return, and commits nothing by it. A cancellation races with any end. */
 const endsSilently = (stage: Stage, call: GatedCall): boolean =>
   call.next?.operation === 'return' &&
   (!call.run.mayEndWith(call.node) ||
     hasSibling(stage, call) ||
-    keysToCommit(stage, call).length === 0);
+    (keysToCommit(stage, call).length === 0 && !stage.program.mayCancel));
 
 /**
  * Two cases in which the last unfinished run goes on without branching: the node that joins its branches,

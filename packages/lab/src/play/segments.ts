@@ -2,7 +2,7 @@
  * Takes a run from one segment to the next by the controller's own steps, and emits its events.
  */
 import type { OpenWait } from '@stormglass/contract';
-import { type Failure, type InvocationId, segmentIdOf } from '@stormglass/core';
+import { type EncodedValue, type Failure, type InvocationId, segmentIdOf } from '@stormglass/core';
 import {
   atCheckpoint,
   dueMsOf,
@@ -21,6 +21,8 @@ export class Segments {
   number = 1;
   /** For each checkpoint, the attempt that committed it. */
   checkpoints: readonly number[] = [];
+  /** Whether a function has resumed the run, whose later sessions then see what that one has committed. */
+  isSignalled = false;
   readonly #run: InvocationId;
   readonly #events: EventSink;
   #progress: Progress = { given: new Map(), kept: new Map() };
@@ -72,13 +74,25 @@ export class Segments {
   }
 
   /** A value that comes before its wait is kept for it. */
-  resume(path: string, value: unknown): Failure | undefined {
-    const resume = { value: JSON.stringify(value), by: 'request' } as const;
+  resume(path: string, value: EncodedValue, caller?: InvocationId): Failure | undefined {
+    const resume = { value, by: 'request', caller } as const;
     const resumed = withResume(this.#progress, path, resume, BEFORE_ALL_MS);
     if (!resumed.ok) return resumed.failure;
     this.#progress = resumed.value;
+    this.isSignalled ||= caller !== undefined;
     this.endWaits(BEFORE_ALL_MS);
     return undefined;
+  }
+
+  /** Ends a suspended run, of which no role knows any more. */
+  cancel(error: Failure): void {
+    this.#goOn = undefined;
+    this.#events.emit({
+      kind: 'invocation.finished',
+      invocation: this.id,
+      ...{ status: 'cancelled', durationUs: 0, attempts: this.checkpoints.at(-1) ?? 0 },
+      ...{ heardFrom: [], error: { type: error.type, detail: error.detail } },
+    });
   }
 
   /** Lets a suspended run go on, if one of its waits has a value or is overdue. */
@@ -89,8 +103,8 @@ export class Segments {
     this.#progress = next;
     this.#goOn = undefined;
     this.number += 1;
-    for (const [node, { by }] of next.resumed)
-      this.#events.emit({ kind: 'invocation.resumed', invocation: this.id, node, by });
+    for (const [node, { by, caller }] of next.resumed)
+      this.#events.emit({ kind: 'invocation.resumed', invocation: this.id, node, by, caller });
     goOn();
   }
 }

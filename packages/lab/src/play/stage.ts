@@ -3,6 +3,7 @@
  */
 import { MAIN_RUN } from '@stormglass/contract/lab';
 import {
+  type EncodedValue,
   must,
   nodeAtPath,
   type NodeId,
@@ -14,6 +15,7 @@ import {
 import type { FunctionHost } from '@stormglass/runtime';
 import { type Envelope, seededRandom, type SimLifetime, updatesIn } from '@stormglass/simulator';
 import { GatedCall } from './gated-call.ts';
+import { handlerArguments } from './handler-arguments.ts';
 import type { OutsideWrite } from './initial-data.ts';
 import { LabCluster } from './lab-cluster.ts';
 import { LabResponses } from './lab-responses.ts';
@@ -25,6 +27,7 @@ import type { Program } from './program.ts';
 import { recordedClocks } from './recorded-clocks.ts';
 import { Recorder } from './recorder.ts';
 import { Run } from './run.ts';
+import { Signals } from './signals.ts';
 
 const REQUESTS_MAX = 20_000;
 /** A cache may queue an access behind another call for some milliseconds. Its step waits this long. */
@@ -37,6 +40,7 @@ export class Stage {
   readonly cluster: LabCluster;
   readonly outside: OutsideClient;
   readonly gate: MessageGate;
+  readonly signals: Signals;
   readonly responses: LabResponses;
   readonly runs: readonly Run[];
   /** The experiment's writes that are not made yet. */
@@ -60,6 +64,7 @@ export class Stage {
         : undefined,
     );
     this.runs = program.runs.map((plan) => new Run(plan, this.recorder.sink));
+    this.signals = new Signals(this.recorder, (id) => this.runs.some(({ name }) => name === id));
     this.writes = new Set(program.data.writes);
     this.#functions = new code.PageFunctions();
     this.cluster = new LabCluster({
@@ -115,7 +120,11 @@ export class Stage {
   }
 
   canStart(run: Run): boolean {
-    return run.status === 'planned' && (this.run(run.plan.continues)?.hasEnded ?? true);
+    return (
+      run.status === 'planned' &&
+      !run.isUncalled &&
+      (this.run(run.plan.continues)?.hasEnded ?? true)
+    );
   }
 
   start(run: Run): void {
@@ -123,6 +132,7 @@ export class Stage {
       client: this.cluster.client,
       trace: this.recorder.isTraced || this.program.hasFlows,
       onCheckpoint: () => this.recorder.onCommitted(run),
+      onHandled: (values: ReadonlyMap<string, EncodedValue>) => this.#callHandler(run, values),
     };
     run.start(ports, this.run(run.plan.continues));
   }
@@ -177,6 +187,12 @@ export class Stage {
     await this.cluster.replicate();
   }
 
+  #callHandler(failed: Run, values: ReadonlyMap<string, EncodedValue>): void {
+    const handler = this.runs.find(({ plan }) => plan.handles === failed.name);
+    if (handler === undefined) this.recorder.addBlindSpot('handler');
+    else handler.handling = handlerArguments(handler.plan.dag, values, this.program);
+  }
+
   #intercept(envelope: Envelope): boolean {
     const { fromMachine: from, toMachine: to, message } = envelope;
     if (message.type === 'cache.updates' && this.program.splitsUpdates) {
@@ -187,6 +203,7 @@ export class Stage {
       return true;
     }
     this.recorder.onMessage(envelope);
+    this.signals.onMessage(envelope);
     if (from !== to) return this.gate.keep(envelope, this.recorder.step);
     if (message.type === 'cache.write')
       this.recorder.onRequest(to, { message, operation: message.write.type });

@@ -3,7 +3,14 @@
  * from the values read, so it is the same at levels that track no causes.
  */
 import { coversVersion, type VersionVectors } from '@stormglass/contract';
-import { type Experiment, type LabAccess, type LabList, MAIN_RUN } from '@stormglass/contract/lab';
+import {
+  type Experiment,
+  handlerRunsOf,
+  type LabAccess,
+  type LabList,
+  type LabRun,
+  MAIN_RUN,
+} from '@stormglass/contract/lab';
 import { compareTexts, LWW_WRITER } from '@stormglass/core';
 import { isRead } from '../play/gated-call.ts';
 import { callAndAncestors } from '../play/ancestors.ts';
@@ -78,9 +85,10 @@ function outsideWrites({ moves, states }: PlayedWay) {
 /** Returns a test for the operations that belong to the session of a node. */
 function sessionTest(
   experiment: Experiment,
+  plans: readonly LabRun[],
   { run, segment, node }: Operation,
 ): (other: Operation) => boolean {
-  const planOf = (name: string | undefined) => experiment.runs.find((plan) => plan.name === name);
+  const planOf = (name: string | undefined) => plans.find((plan) => plan.name === name);
   const dag =
     run === MAIN_RUN
       ? experiment.dag
@@ -114,6 +122,7 @@ export function causalHistory(way: PlayedWay): Operation[] {
   const commits = new Map(
     way.end.runs.map((run) => [run.name, run.status === 'succeeded' ? way.endStep(run) : Infinity]),
   );
+  const plans = [...way.experiment.runs, ...handlerRunsOf(way.experiment)];
   const history: Operation[] = [];
   for (const access of [...way.keptAccesses(), ...outsideWrites(way)].toSorted(
     (a, b) => a.step - b.step,
@@ -129,7 +138,7 @@ export function causalHistory(way: PlayedWay): Operation[] {
       past: new Set(),
     };
     const { session, past } = operation;
-    const isInSession = sessionTest(way.experiment, operation);
+    const isInSession = sessionTest(way.experiment, plans, operation);
     for (const earlier of history.toReversed()) {
       if (isInSession(earlier)) session.add(earlier);
       // No level makes the writes that a list shows causes of what follows it.

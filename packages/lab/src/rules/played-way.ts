@@ -18,6 +18,8 @@ import {
 const isKept = ({ error }: LabRunState): boolean =>
   error === undefined || error.type === 'function-failed';
 
+const UNPLAYED: ReadonlySet<BlindSpot> = new Set(['signal', 'start', 'handler']);
+
 export class PlayedWay {
   readonly experiment: Experiment;
   /** The state before the first step, and after each. */
@@ -50,7 +52,10 @@ export class PlayedWay {
   /** Whether the absence of an anomaly means anything: a run succeeded, and the cluster gave none up. */
   get isConclusive(): boolean {
     const { runs } = this.end;
-    return runs.every(isKept) && runs.some(({ status }) => status === 'succeeded');
+    return (
+      runs.every((run) => isKept(run) || run.error?.type === 'cancelled') &&
+      runs.some(({ status }) => status === 'succeeded')
+    );
   }
 
   endStep(run: LabRunState): number {
@@ -66,6 +71,11 @@ export class PlayedWay {
         isKeptAttempt(run, { segment, attempt }) &&
         (status === 'succeeded' || Object.hasOwn(results, node)),
     );
+  }
+
+  /** The blind spots of every rule. */
+  get unplayed(): BlindSpot[] {
+    return (this.end.blindSpots ?? []).filter((spot) => UNPLAYED.has(spot));
   }
 
   get blindSpots(): BlindSpot[] {
@@ -86,7 +96,9 @@ export class PlayedWay {
     });
   }
 
-  #firstStep({ name }: LabRunState, isReached: (run: LabRunState) => boolean): number {
+  #firstStep({ name, status }: LabRunState, isReached: (run: LabRunState) => boolean): number {
+    // Only the end shows that no failure starts a handler.
+    if (status === 'planned') return this.overStep;
     const step = this.states.findIndex(({ runs }) =>
       runs.some((run) => run.name === name && isReached(run)),
     );

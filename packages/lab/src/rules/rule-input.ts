@@ -28,8 +28,8 @@ export class RuleInput {
   undefinedPath: string | undefined;
   /** The path of a node, run or input that the rule named and that no way can have. */
   unknownPath: string | undefined;
-  /** Empty unless the rule asked for an anomaly that the way does not show. */
-  blindSpots: readonly BlindSpot[] = [];
+  /** Only the runs that were not played, unless the rule asked for an anomaly that the way does not show. */
+  blindSpots: readonly BlindSpot[];
   readonly witnesses = new Map<string, Witness>();
   readonly missing = new Set<string>();
   readonly missingKeys = new Set<string>();
@@ -39,6 +39,7 @@ export class RuleInput {
   /** @param storeStep the step after which the rule sees the store */
   constructor(way: PlayedWay, storeStep: number) {
     this.#way = way;
+    this.blindSpots = way.unplayed;
     this.#storeStep = storeStep;
   }
 

@@ -83,7 +83,7 @@ test.each([
   [SELL, undefined],
   [`await cloud.put('z', 1, { ttlMs: 5000 })`, ['expiry']],
   [`await cloud.send(cloud.id, 1); await cloud.recv()`, ['mail']],
-  [`await cloud.resume('other', 'ok'); await cloud.cancel('other')`, ['signal']],
+  [`await cloud.resume('far', 'ok'); await cloud.cancel('far')`, ['signal']],
 ])('a verdict names what the rules cannot see: %s', async (body, spots) => {
   const { status, blindSpots } = await judged('writeSkew', body, AUDIT, 'a, b', 'lww');
   expect([status, blindSpots]).toEqual(['holds', spots]);

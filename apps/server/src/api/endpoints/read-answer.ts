@@ -138,7 +138,10 @@ function withoutHiddenNo(value: unknown, name: string): Result<unknown> {
 }
 
 const isNamedLike = (words: RegExp, path: readonly string[]): boolean =>
-  path.at(-1)?.split(/[\W_]+|(?<=[a-z])(?=[A-Z])/u).some((word) => words.test(word)) === true;
+  path
+    .at(-1)
+    ?.split(/[\W_]+|(?<=[a-z])(?=[A-Z])/u)
+    .some((word) => words.test(word)) === true;
 
 /**
  * Whether a text in a part that is only tested stays as it is, and so holds. Such texts have always held, and

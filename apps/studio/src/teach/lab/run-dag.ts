@@ -1,5 +1,11 @@
 /** The runs of an experiment and their DAGs. A function alone is one node with the function's name. Pure. */
-import { type Experiment, type LabDag, type LabRun, MAIN_RUN } from '@stormglass/contract/lab';
+import {
+  type Experiment,
+  handlerRunsOf,
+  type LabDag,
+  type LabRun,
+  MAIN_RUN,
+} from '@stormglass/contract/lab';
 
 export type RunTarget = Pick<LabRun, 'dag' | 'function'>;
 
@@ -43,4 +49,10 @@ export const allRuns = (experiment: Experiment): LabRun[] => [
     placement: experiment.placement,
   },
   ...experiment.runs,
+];
+
+/** Those, and the runs of `onFailure` that they may start. */
+export const playedRuns = (experiment: Experiment): LabRun[] => [
+  ...allRuns(experiment),
+  ...handlerRunsOf(experiment),
 ];

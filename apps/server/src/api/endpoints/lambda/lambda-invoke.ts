@@ -9,7 +9,6 @@ import {
   ARGUMENTS_BYTES_MAX,
   bindPorts,
   type BoundRequest,
-  eventPortOf,
   LAMBDA_SEGMENT,
   notFound,
   outputOf,
@@ -17,7 +16,7 @@ import {
   shown,
   SPACES_SEGMENT,
 } from '@stormglass/control';
-import { fail, type FunctionDefinition, must, type Result } from '@stormglass/core';
+import { eventPortOf, fail, type FunctionDefinition, must, type Result } from '@stormglass/core';
 import { failureOfRefusal, type InvocationAnswer, type RequestIdentity } from '@stormglass/runtime';
 import { onRunOf } from '../../../http/awaited-run.ts';
 import type { BodyCodec } from '../../../http/body-codec.ts';

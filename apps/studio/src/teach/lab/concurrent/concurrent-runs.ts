@@ -138,7 +138,9 @@ export function summaryOf(
     }),
   );
   const sinks = nodes.map(({ id }) => id).filter((id) => edges.every(({ from }) => from !== id));
-  const ended = runs.map((run) => ({ ...run, text: endingText(run, sinks) }));
+  const ended = runs
+    .filter(({ handles }) => handles === undefined)
+    .map((run) => ({ ...run, text: endingText(run, sinks) }));
   const endings = byLength(Map.groupBy(ended, ({ status, text }) => `${status} ${text}`).values());
   const writes = kept.filter(({ operation }) => ['put', 'merge', 'delete'].includes(operation));
   const shared = byLength(Map.groupBy(writes, ({ key }) => key).values()).filter(

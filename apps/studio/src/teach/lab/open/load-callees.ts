@@ -1,4 +1,4 @@
-/** Loads a program's functions and sub-DAGs at any depth, and those that its code invokes or starts. */
+/** Loads a program's functions and sub-DAGs at any depth, their handlers, and what its code invokes or starts. */
 import type { DagBody } from '@stormglass/contract';
 import { dagsCalledBy, functionsCalledBy } from '@stormglass/core';
 import type { RunnableFunction } from './with-artifact.ts';
@@ -34,7 +34,8 @@ export async function loadCallees(
     if (functions.has(name)) return;
     const loading = load.function(name);
     functions.set(name, loading);
-    await Promise.all(invokedBy(await loading).map(addInvoked));
+    const one = await loading;
+    await Promise.all([...invokedBy(one).map(addInvoked), addHandler(one)]);
   };
   const addDag = async (name: string): Promise<void> => {
     if (dags.has(name)) return;
@@ -47,10 +48,17 @@ export async function loadCallees(
     addFunction(name)
       .catch(() => addDag(name))
       .catch(() => undefined);
+  // The run of long ago may name a handler that is gone. The Lab says so at a failure.
+  const addHandler = async ({ onFailure }: Pick<DagBody, 'onFailure'>): Promise<void> => {
+    if (onFailure === undefined) return;
+    const { dag, function: name = '' } = onFailure;
+    await (dag === undefined ? addFunction(name) : addDag(dag)).catch(() => undefined);
+  };
   const addGraph = async (one: DagBody): Promise<void> => {
     await Promise.all([
       ...functionsCalledBy(one).map(addFunction),
       ...dagsCalledBy(one).map(addDag),
+      addHandler(one),
     ]);
   };
   await addGraph(graph);

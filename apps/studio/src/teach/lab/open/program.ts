@@ -12,6 +12,17 @@ const labDagOf = (name: string, { nodes, edges, layout, timeoutMs, onFailure }: 
   ...(onFailure && { onFailure }),
 });
 
+/** The Lab chooses the level of every run, except that of a handler whose DAG has its own. */
+function otherDagsOf(graph: DagBody, { functions, subDags }: Callees) {
+  const handlers = [graph, ...subDags.values(), ...functions].map(
+    ({ onFailure }) => onFailure?.dag,
+  );
+  return Array.from(subDags, ([name, body]) => ({
+    ...labDagOf(name, body),
+    ...(handlers.includes(name) && { consistency: body.consistency }),
+  }));
+}
+
 export const programOf = (
   dagName: string,
   graph: DagBody,
@@ -19,7 +30,7 @@ export const programOf = (
 ): ExperimentInput => ({
   stormglass: 1,
   dag: labDagOf(dagName, graph),
-  dags: [...subDags].flatMap(([name, body]) => (name === dagName ? [] : labDagOf(name, body))),
+  dags: otherDagsOf(graph, { functions, subDags }).filter(({ name }) => name !== dagName),
   functions: functions.map(
     ({ name, source, language, timeoutMs, files, env, artifact, ...how }) => ({
       name,
@@ -29,6 +40,7 @@ export const programOf = (
       ...(files && { files }),
       ...(env && { env }),
       ...(artifact && { artifact }),
+      ...(how.onFailure && { onFailure: how.onFailure }),
       ...(how.export && { export: how.export }),
       ...(how.form && { form: how.form }),
       ...(how.runsAs === 'ports' && { form: 'ports' as const }),

@@ -206,7 +206,7 @@ export async function replayPair(
   const read = readOf(play, key);
   const write = writesOf(play, SECOND_RUN).findLast((one) => one.key === key);
   const isReproduced =
-    play.runs.every(({ status }) => status === 'succeeded') &&
+    play.runs.every(({ status, handles }) => status === 'succeeded' || handles !== undefined) &&
     read !== undefined &&
     write !== undefined &&
     !coversVersion(read.version, write.version) &&

@@ -44,7 +44,10 @@ export async function loadProgram(
     answerOf(getCluster(client)),
   ]);
   const name = dag?.name ?? functions[0]?.name ?? '';
-  const graph = dag ?? { nodes: [{ id: name, function: name }] };
+  const graph = dag ?? {
+    nodes: [{ id: name, function: name }],
+    onFailure: functions[0]?.onFailure,
+  };
   const loaders = {
     function: async (wanted: string) => {
       const ran = functions.find((one) => one.name === wanted);

@@ -1,34 +1,27 @@
 /** The end of a play: the result or failure of each run, and the rule's verdict. */
-import { type Verdict, verdictText } from '@stormglass/contract/lab';
+import { blindSpotsText, type Verdict, verdictText } from '@stormglass/contract/lab';
 import type { Result } from '@stormglass/core';
-import { Fragment, useEffect, useEffectEvent, useState } from 'react';
+import { useEffect, useEffectEvent, useState } from 'react';
 import { simulator } from '../../../base/backend/simulator/simulator.ts';
 import { Section, Texts } from '../../../inspect/step/panel/Section.tsx';
 import { Notice } from '../../../base/ui/Notice.tsx';
 import { Witnesses } from '../search/Witnesses.tsx';
-import { dagOfRun } from '../run-dag.ts';
+import { dagOfRun, playedRuns } from '../run-dag.ts';
 import { linesOf } from './play-actions.ts';
 import type { Played } from './use-played.ts';
 
 export function RunOutcomes({ played: { experiment, play } }: { readonly played: Played }) {
-  return play.runs.map(({ name, status, results, error, attempts }) => {
+  const outcomes = play.runs.map(({ name, status, results, error, attempts }) => {
     const suffix = `${play.runs.length > 1 ? ` of ${name}` : ''}${attempts > 1 ? `, after ${attempts} attempts` : ''}`;
     if (status !== 'succeeded' && status !== 'failed') return null;
-    const { nodes, edges, onFailure } = dagOfRun(
-      experiment,
-      experiment.runs.find((run) => run.name === name),
-    );
     if (status === 'failed')
       return (
-        <Fragment key={name}>
-          <Texts title={`Failure${suffix}`} texts={[[error?.node ?? '', error?.detail]]} />
-          {onFailure !== undefined && (
-            <Notice tone="warning">
-              The Lab does not play onFailure, so {onFailure.dag ?? onFailure.function} has not run.
-            </Notice>
-          )}
-        </Fragment>
+        <Texts key={name} title={`Failure${suffix}`} texts={[[error?.node ?? '', error?.detail]]} />
       );
+    const { nodes, edges } = dagOfRun(
+      experiment,
+      playedRuns(experiment).find((run) => run.name === name),
+    );
     // A skipped node has no entry.
     const sinks = nodes.filter(
       ({ id }) => Object.hasOwn(results, id) && edges.every(({ from }) => from !== id),
@@ -41,9 +34,20 @@ export function RunOutcomes({ played: { experiment, play } }: { readonly played:
       />
     );
   });
+  return (
+    <>
+      {outcomes}
+      {play.blindSpots?.includes('handler') === true && (
+        <Notice tone="warning">{blindSpotsText(['handler'])}</Notice>
+      )}
+    </>
+  );
 }
 
 const tones = { holds: 'info', broken: 'danger', unjudged: 'warning', failed: 'warning' } as const;
+
+const toneOf = ({ status, blindSpots }: Verdict) =>
+  status === 'holds' && blindSpots !== undefined ? 'warning' : tones[status];
 
 /** Judges a whole way. A broken rule shows from the step that broke it, any other verdict at the end. */
 export function RuleVerdict({ played: { experiment, play, way } }: { readonly played: Played }) {
@@ -64,7 +68,7 @@ export function RuleVerdict({ played: { experiment, play, way } }: { readonly pl
     <>
       <Section title={experiment.rule.title || 'The rule'}>
         {verdict?.ok === true ? (
-          <Notice tone={tones[verdict.value.status]} data-testid="verdict">
+          <Notice tone={toneOf(verdict.value)} data-testid="verdict">
             {verdictText(verdict.value)}
           </Notice>
         ) : (

@@ -36,8 +36,9 @@ function keysOf({ experiment, play, way }: Played): string[] {
 function lastStepSentence({ steps }: PlayResult, described: Sentence | undefined): Sentence {
   const last = steps.at(-1);
   if (last === undefined) return described ?? [];
-  const { move, status } = last;
+  const { move, status, reason } = last;
   if (status === 'skipped') return ['Does not happen: ', ...moveSentence(move)];
+  if (move.kind === 'signal') return [...moveSentence(move), ...(reason ? [`. ${reason}`] : [])];
   const isOutside = move.kind === 'write' || move.kind === 'erase';
   if (described !== undefined && !isOutside && move.kind !== 'resume') return described;
   return moveSentence(move).map((part) =>

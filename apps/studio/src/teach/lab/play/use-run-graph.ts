@@ -1,5 +1,5 @@
 /** The graph of a run of an experiment, with a place for every node. */
-import type { Experiment } from '@stormglass/contract/lab';
+import { type Experiment, handlerRunsOf } from '@stormglass/contract/lab';
 import { useMemo } from 'react';
 import { tidyLayout } from '../../../author/canvas/layout/tidy-layout.ts';
 import { FULL_NODE } from '../../../inspect/step/graph/node-sizes.ts';
@@ -7,11 +7,11 @@ import type { Graph } from '../../../inspect/step/graph/load-graph.ts';
 import { dagOfRun } from '../run-dag.ts';
 
 /** The layout runs in the page, because a page opened from disk cannot load a worker's script. */
-export function useRunGraph({ dag, dags, runs }: Experiment, run: string): Graph {
+export function useRunGraph({ dag, dags, functions, runs }: Experiment, run: string): Graph {
   return useMemo(() => {
     const { nodes, edges, layout } = dagOfRun(
       { dag, dags },
-      runs.find(({ name }) => name === run),
+      [...runs, ...handlerRunsOf({ dag, dags, functions, runs })].find(({ name }) => name === run),
     );
     const saved = new Map(Object.entries(layout ?? {}));
     const places = nodes.every(({ id }) => saved.has(id))
@@ -24,5 +24,5 @@ export function useRunGraph({ dag, dags, runs }: Experiment, run: string): Graph
       edges,
       isFromTrace: false,
     };
-  }, [dag, dags, runs, run]);
+  }, [dag, dags, functions, runs, run]);
 }

@@ -14,7 +14,7 @@ import {
 import { canonicalJson } from '@stormglass/core';
 import type { Sentence } from '../../../base/text/event-sentence.ts';
 import { valueText } from '../schedule-grid/cells.ts';
-import { allRuns, dagOfRun, targetName } from '../run-dag.ts';
+import { dagOfRun, playedRuns, targetName } from '../run-dag.ts';
 import { withTellingParts } from './telling-parts.ts';
 
 const EVENTS_MAX = 12;
@@ -94,7 +94,7 @@ interface Names {
 }
 
 function namesOf(experiment: Experiment): Names {
-  const programs = new Map(allRuns(experiment).map((run) => [run.name, targetName(run)]));
+  const programs = new Map(playedRuns(experiment).map((run) => [run.name, targetName(run)]));
   const program = (run: string) => programs.get(run) ?? CLIENT;
   return {
     program,
@@ -283,7 +283,7 @@ export function raceStory(
   const context = new Set(others.slice(0, EVENTS_MAX - deeds.length));
   const events = all.filter((event) => event.isWitness || context.has(event));
   const runs = [
-    ...allRuns(experiment).map((run) => ({
+    ...playedRuns(experiment).map((run) => ({
       name: run.name,
       title: targetName(run),
       inputs: inputsText(run.arguments),

@@ -136,6 +136,10 @@ export function cellOfMove(move: Move, worker?: string): Cell {
       const label = `${name} is resumed with ${value}`;
       return { lane: OUTSIDE_LANE, name, verb: 'gets', detail: value, label };
     }
+    case 'signal': {
+      const label = `${move.from}’s cloud.${move.action} reaches ${move.run}`;
+      return { lane: OUTSIDE_LANE, name: move.action, detail: move.run, label };
+    }
     case 'wait':
       return { lane: OUTSIDE_LANE, name: 'time', detail: 'passes', label: 'time passes' };
   }

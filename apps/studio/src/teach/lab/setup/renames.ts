@@ -2,6 +2,7 @@
 import {
   type Experiment,
   formatMove,
+  handlerNameOf,
   type LabDag,
   type LabRun,
   MAIN_RUN,
@@ -19,6 +20,8 @@ function requireDistinct(noun: string, names: readonly string[]): void {
 }
 
 function withRunNames<One extends Move>(move: One, nameOf: (run: string) => string): One {
+  if (move.kind === 'signal')
+    return { ...move, from: move.from.replace(/^[^.]+/u, nameOf), run: nameOf(move.run) };
   if ('run' in move) return { ...move, run: nameOf(move.run) };
   if ('message' in move) return { ...move, message: withRunNames(move.message, nameOf) };
   if (move.kind !== 'mail') return move;
@@ -31,7 +34,10 @@ export function renameRuns(
   { runs, schedule, setup }: Pick<Experiment, 'runs' | 'schedule' | 'setup'>,
   names: Names,
 ): Pick<Experiment, 'runs' | 'schedule' | 'setup'> {
-  const nameOf = (run: string) => names.get(run) ?? run;
+  const ofHandlers = new Map(
+    [...names].map(([old, name]) => [handlerNameOf(old), handlerNameOf(name)]),
+  );
+  const nameOf = (run: string) => names.get(run) ?? ofHandlers.get(run) ?? run;
   requireDistinct('run', [MAIN_RUN, ...runs.map(({ name }) => nameOf(name))]);
   if (runs.every(({ name }) => nameOf(name) === name)) return { runs, schedule, setup };
   const lines = schedule.split('\n').map((line) => {
