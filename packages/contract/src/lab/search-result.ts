@@ -41,7 +41,7 @@ export const verdict = z.object({
   missing: z.array(z.string()),
   /** The keys that the rule looked for in the store and did not find. */
   missingKeys: z.array(z.string()).optional(),
-  /** The blind spots of the way, if the rule relied on the absence of an anomaly. */
+  /** The runs that were not played, and all blind spots if the rule relied on the absence of an anomaly. */
   blindSpots: z.array(blindSpot).optional(),
   /** Why the rule failed. */
   error: z.string().optional(),

@@ -1,5 +1,6 @@
 // Invocations on the machines of a cluster, and the controller's view of them.
-import { expect, test } from 'vitest';
+import { StoreRefusal } from '@stormglass/runtime';
+import { expect, test, vi } from 'vitest';
 import { COUNT_ONCE_OPEN, loseAllAttempts } from '../../testkit/lost-attempts.ts';
 import { startTestMachines, type TestMachine } from '../../testkit/test-machines.ts';
 
@@ -221,7 +222,12 @@ test('the next controller resumes the suspended runs, on any machine, with one e
   await expect.poll(() => counted(c)).toBe(66);
   expect(await list(c)).toHaveLength(6);
   const rerun = { rerun: { invocation: ids[5], only: ['before'] } };
-  expect((await c.send('POST', '/api/v1/dags/d/invocations', rerun)).json()).toMatchObject({
-    result: 1,
-  });
+  const again = async (machine: TestMachine) =>
+    (await machine.send('POST', '/api/v1/dags/d/invocations', rerun)).json();
+  expect(await again(c)).toMatchObject({ result: 1 });
+  const refusal = { type: 'unavailable', detail: 'The store is out of reach.' } as const;
+  for (const { cluster } of [b, c])
+    vi.spyOn(cluster.ownStore, 'load').mockRejectedValue(new StoreRefusal(refusal));
+  rerun.rerun.invocation = 'unknown';
+  expect([await again(b), await again(c)]).toMatchObject([refusal, refusal]);
 });
