@@ -38,10 +38,10 @@ const YES = /^(?:true|yes|on|1)$/iu;
 const NO = /^(?:false|no|off|0|)$/iu;
 const PLAIN_YES = /^(?:y|ok|okay|approved?|accept(?:ed)?|confirm(?:ed)?|paid|success)$/iu;
 const LIKE_NO =
-  /^(?:n|f|no|not|nope|never|none|null|undefined|nein|non|false|den(?:y|ied)|(?:reject|declin|refus|cancel|fail|disapprov)\p{L}*)(?![\p{L}\d])/iu;
+  /^(?:(?:n|not?|nope|never|none?|null|nein|false)\b|deny|denied|reject|declin|refus|cancel|fail)/iu;
 /** These two are tried on each word of a member's name. */
 const DECISION =
-  /^(?:is|ok|okay|yes|go|answer|decision|paid|valid|(?:approv|accept|confirm|allow|agree|grant|succe)\p{L}*)$/iu;
+  /^(?:(?:is|ok|okay|go|answer|decision|paid|valid)$|approv|accept|confirm|allow|agree|grant|succe)/iu;
 const COMPLAINT = /^(?:err|errors?|failure|fault|problem|reason|warning)$/iu;
 const WORD = /^\p{L}+$/u;
 const NUMBER = /^-?(?:\d+\.?\d*|\.\d+)(?:e[+-]?\d+)?$/iu;

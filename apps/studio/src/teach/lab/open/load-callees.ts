@@ -1,4 +1,4 @@
-/** Loads a program's functions and sub-DAGs at any depth, their handlers, and what its code invokes or starts. */
+/** Loads a program's functions and sub-DAGs at any depth, their handlers, and the callees of its code. */
 import type { DagBody } from '@stormglass/contract';
 import { dagsCalledBy, functionsCalledBy } from '@stormglass/core';
 import type { RunnableFunction } from './with-artifact.ts';
