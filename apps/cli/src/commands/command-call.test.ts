@@ -1,3 +1,4 @@
+import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { refused } from '../base/command-failure.mjs';
 import { findCommand, readCall } from './command-call.mjs';
@@ -56,7 +57,10 @@ test.each([
   ['deploy --prune', deploy, /knows no projects, so --prune also deletes/u],
   ['rollback', rollback, /knows no projects, so the last deploy of any project/u],
 ])('%s says that an earlier release guards no project', async (line, command, sentence) => {
-  const call = read(`${line} --json ${import.meta.dirname}/../../../../examples/order-approval`);
+  const call = {
+    ...read(`${line} --json .`),
+    operands: [join(import.meta.dirname, '../../../../examples/order-approval')],
+  };
   const errors = [{ field: '/project', message: 'no such field' }];
   vi.spyOn(call.server, 'send')
     .mockRejectedValueOnce(refused({ type: 'invalid-request', detail: '', errors }))
