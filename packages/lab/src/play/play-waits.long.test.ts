@@ -207,13 +207,15 @@ test('a call that fails sends no signal, and `when` keeps a handler from startin
 });
 
 test('a search tries a cancellation at each step, and judges the handler', async () => {
-  const search = (rule: string) => searchExperiment(shop(CANCEL, ruleOf(rule)), code);
+  const search = (rule: string) =>
+    searchExperiment(shop(CANCEL, { ...ruleOf(rule), resumes: { approve: 1 } }), code);
   const restored = await search(`keys.n === (runs.main.status === 'failed' ? 5 : 3)`);
   expect(restored).toMatchObject({ status: 'complete', broken: 0, unjudged: 0 });
   expect(restored.blindSpots).toBeUndefined();
   for (const rule of [
     `runs['main-onFailure'].status !== 'planned'`,
     `runs['main-onFailure'].results.undo?.[1].take === undefined`,
+    `runs['main-onFailure'].results.undo?.[1].approve === undefined`,
   ])
     expect([rule, (await search(rule)).broken > 0]).toEqual([rule, true]);
 });
