@@ -3,6 +3,7 @@ import { succeed, valueOf } from '@stormglass/core';
 import { CONTROLLER } from '@stormglass/runtime';
 import { describe, expect, test } from 'vitest';
 import { violationsIn } from '../checks/check-workload.ts';
+import type { Planted } from '../cluster/planted.ts';
 import { type MachinesHandle, type MachinesOptions, runMachines } from '../run/run-machines.ts';
 import { submit } from '../run/service-requests.ts';
 import { definitionOf } from '../schedule/definitions.ts';
@@ -11,6 +12,15 @@ import { CALM_SCENARIO, type ClientStep, type Scenario } from '../schedule/scena
 import { SERVICE_KEYS } from '../schedule/service-steps.ts';
 import { stayHome } from '../workload/home-keys.ts';
 import { leaveEffect } from '../workload/leave-effect.ts';
+import { start } from '../world/script.ts';
+import { WALL_START_MS } from '../world/sim-clock.ts';
+
+const IN_AN_HOUR = new Date(WALL_START_MS + 3_600_000).toISOString();
+const starter = {
+  name: 'starter',
+  parameters: [],
+  script: () => start(stayHome.name, {}, IN_AN_HOUR),
+};
 
 /** Plays the clients, which must break no rule. */
 async function play(
@@ -21,7 +31,7 @@ async function play(
   const scenario: Scenario = {
     ...CALM_SCENARIO,
     storages: ['s1', 's2', 's3', 's4', 's5', 's6'],
-    functions: [leaveEffect, stayHome],
+    functions: [leaveEffect, stayHome, starter],
     clients,
     machines: { count: 3, leaseMs: 4_000, faults, hasServices: true },
   };
@@ -128,6 +138,36 @@ describe('invocations on three machines', () => {
       expect(entries.map(([, count]) => valueOf(count))).toEqual(Array(8).fill('1'));
     };
     await play([], [], { steerMachines });
+  });
+
+  test('[SVC6] a start that was cancelled stays so when the next controller gets its note', async () => {
+    let keepsNotes = true;
+    const machine: Planted['machine'] = (options, create) => {
+      const { ports } = options;
+      const send: typeof ports.transport.send = (to, message) => {
+        if (!keepsNotes || message.type !== 'storage.remove-notes')
+          ports.transport.send(to, message);
+      };
+      return create({ ...options, ports: { ...ports, transport: { send } } });
+    };
+    const steerMachines = async (handle: MachinesHandle): Promise<void> => {
+      const { machines, queue } = handle;
+      const first = await leader(handle);
+      const { invocations, runs } = first.services!.all;
+      const request = { arguments: new Map(), consistency: 'lww', trace: false } as const;
+      const target = { kind: 'function', name: 'starter' } as const;
+      await invocations.submit(succeed({ ...request, target }), undefined, false);
+      await queue.wait(500);
+      await runs.cancel((await runs.list({ targets: [], status: ['suspended'] }, 1)).runs[0]!.id);
+      await queue.wait(500);
+      expect(await statuses(handle)).toEqual(['cancelled', 'succeeded']);
+      machines.crash(first.host, 0);
+      keepsNotes = false;
+      await leader(handle);
+      await queue.wait(3_000);
+      expect(await statuses(handle)).toEqual(['cancelled', 'succeeded']);
+    };
+    await play([], [], { steerMachines, plant: () => ({ machine }) });
   });
 
   test('runs that end while no machine is the controller reach the next one', async () => {

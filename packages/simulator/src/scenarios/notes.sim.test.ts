@@ -9,7 +9,7 @@ import {
 } from '@stormglass/runtime';
 import { expect, test } from 'vitest';
 import { runSimulation, type SimulationHandle } from '../run/run-simulation.ts';
-import { CALM_SCENARIO, type Scenario } from '../schedule/scenario.ts';
+import { CALM_SCENARIO, FIXED_DELAYS, type Scenario } from '../schedule/scenario.ts';
 import { flush, get, invoke, merge, put, type Script, start, work } from '../world/script.ts';
 
 const ring = new HashRing(CALM_SCENARIO.storages);
@@ -204,6 +204,33 @@ test('[NOTE2] [NOTE3] each change replaces its key’s note, which only its own 
     },
     { sharesMachine: true },
   );
+});
+
+test('[NOTE3] a removal spares a newer note that is on its way to the disk', async () => {
+  const steer = async (handle: SimulationHandle): Promise<void> => {
+    const { client } = handle.cluster;
+    await client.notes.watch('main', [{ trigger: 't', prefix: here }]);
+    await client.put(here, '0');
+    const beside = Array.from({ length: 100 }, (_, at) => `beside${at}`).find(
+      (key) => client.ownerOf(key) === client.ownerOf(here),
+    )!;
+    await client.put(beside, '0');
+    // A save and a load each take 50 µs. Behind the save of another key, one put outlasts the
+    // removal's load. The next begins during that load.
+    for (let leadUs = -325; leadUs < 100; leadUs += 50) {
+      const old = await allNotes(handle);
+      const after = (us: number) => handle.wait((400 + us) / 1_000);
+      await Promise.all([
+        after(0).then(() => client.notes.remove(client.ownerOf(here), old)),
+        after(leadUs - 10).then(() => client.put(beside, `${leadUs}`)),
+        after(leadUs).then(() => client.put(here, `${leadUs}`)),
+      ]);
+      const left = await allNotes(handle);
+      expect(left, `${leadUs}`).toMatchObject([{ key: here }]);
+      expect(left).not.toEqual(old);
+    }
+  };
+  await play({}, steer, FIXED_DELAYS);
 });
 
 test('[NOTE2] a watch recalls the replicas of its keys', async () => {

@@ -89,6 +89,36 @@ test('[STO48] a checkpoint passes no record whose save is reported late', async 
   expect(await keysIn(bases.get('s2'))).toEqual(['a', 'b']);
 });
 
+test('[STO48] a small and a large save to one store stay behind a record under way', async () => {
+  const bases = new Map(IDS.map((id) => [id, memoryStore()]));
+  const first = bases.get('s1')!;
+  const durable = Promise.withResolvers<void>();
+  const save: Store['save'] = (entries, removed) =>
+    durable.promise.then(() => first.save(entries, removed));
+  const { store, saveAll } = start(new Map(bases).set('s1', { ...first, save }));
+  const saved = [
+    saveAll('a'),
+    store('s2').save([entryOf('a', 2)]),
+    store('s3').save([entryOf('a', 1_100_000)]),
+  ];
+  await settled();
+  durable.resolve();
+  await Promise.all(saved);
+  expect((await store('s2').load('a'))?.length).toBe(2);
+  expect((await store('s3').load('a'))?.length).toBe(1_100_000);
+});
+
+test('[STO48] a close waits for a record under way', async () => {
+  const bases = new Map(IDS.map((id) => [id, memoryStore()]));
+  const first = bases.get('s1')!;
+  const save: Store['save'] = (entries, removed) =>
+    settled().then(() => first.save(entries, removed));
+  const { journal, saveAll } = start(new Map(bases).set('s1', { ...first, save }));
+  void saveAll('a');
+  await journal.close();
+  expect(await keysIn(first)).toContain('a');
+});
+
 test('[STO48] a replay changes nothing before it has told of a damaged record', async () => {
   const { bases, saveAll } = start();
   await saveAll('a');
