@@ -1,10 +1,12 @@
 /**
  * A run sends each of its requests once for each retry, and every attempt gets those responses in turn
  * (docs/protocol.md#requests-of-functions). A drawn call requests no URL twice, and none of another node.
+ * Payments have rules of their own.
  */
 import { parseCallAddress } from '@stormglass/core';
 import type { SimHistory } from '../history/history.ts';
 import { retryOf } from '../workload/drawn-plan.ts';
+import { PAYMENTS_URL } from '../world/payments.ts';
 import type { Violation } from './violation.ts';
 
 export function checkFetches(history: SimHistory): readonly Violation[] {
@@ -25,7 +27,7 @@ export function checkFetches(history: SimHistory): readonly Violation[] {
       if (bodies.length > (retries.get(invocation) ?? 0))
         violations.push({ kind: 'sent-twice', sentence: `${invocation} has sent ${url} again` });
       else responses.set(`${invocation} ${url}`, [...bodies, body]);
-    } else if (entry.kind === 'fetched') {
+    } else if (entry.kind === 'fetched' && entry.url !== PAYMENTS_URL) {
       const { call, url, body } = entry;
       const { invocation, attempt } = parseCallAddress(call) ?? {};
       const bodies = responses.get(`${invocation} ${url}`) ?? [];

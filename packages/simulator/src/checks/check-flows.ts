@@ -1,10 +1,10 @@
 /**
- * Compares every attempt of a drawn flow with the interpreter: its calls, their arguments, and its answer.
+ * Compares every attempt of a drawn flow or order with the interpreter: its calls, arguments and answer.
  */
 import { type DagEdge, must, parseCallAddress } from '@stormglass/core';
 import type { AnswerEntry, CalledEntry, EndedEntry, SimHistory } from '../history/history.ts';
 import type { InvokeStep, Scenario, ScenarioDag } from '../schedule/scenario.ts';
-import { isFlowRun, stepOfTry } from '../schedule/tries.ts';
+import { isFlowRun, isOrder, stepOfTry } from '../schedule/tries.ts';
 import { type PlayedFlow, playFlow, type SeenOutcome } from './flow-interpreter.ts';
 import { type FlowShape, sessionOfCall } from './nested-sessions.ts';
 import type { Violation } from './violation.ts';
@@ -37,7 +37,7 @@ export function checkFlows(history: SimHistory, scenario: Scenario): CheckedFlow
     scenario.clients
       .flat()
       .flatMap((step) =>
-        step.do === 'invoke' && isFlowRun(step.invocation)
+        step.do === 'invoke' && (isFlowRun(step.invocation) || isOrder(step.invocation))
           ? [[step.invocation, step] as const]
           : [],
       ),

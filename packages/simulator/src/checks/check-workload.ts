@@ -3,7 +3,6 @@
  */
 import type { SimHistory } from '../history/history.ts';
 import type { Scenario, InvokeStep } from '../schedule/scenario.ts';
-import { ORDER } from '../schedule/tries.ts';
 import { additionsIn, COUNTER } from '../workload/drawn-plan.ts';
 import { checkAccepted } from './check-accepted.ts';
 import { checkBatches, checkCopies } from './check-changes.ts';
@@ -12,6 +11,7 @@ import { checkFetches } from './check-fetches.ts';
 import { checkFlows } from './check-flows.ts';
 import { findViolations } from './check-history.ts';
 import { checkJointLog } from './check-joint-log.ts';
+import { checkLedger } from './check-ledger.ts';
 import { checkLists } from './check-lists.ts';
 import { checkLiveness } from './check-liveness.ts';
 import { checkNotes } from './check-notes.ts';
@@ -21,7 +21,7 @@ import { checkSchedules } from './check-schedules.ts';
 import { checkSpace } from './check-space.ts';
 import { checkWaits } from './check-waits.ts';
 import { withNestedSessions } from './nested-sessions.ts';
-import { outcomesOf } from './outcomes.ts';
+import { possibleSums } from './outcomes.ts';
 import { type Meet, UNCOUNTED } from './promises.ts';
 import type { Violation } from './violation.ts';
 import { withoutDroppedWrites } from './without-dropped-writes.ts';
@@ -31,9 +31,6 @@ export function violationsIn(
   drawn: Scenario,
   meet: Meet = UNCOUNTED,
 ): readonly Violation[] {
-  const payments = checkPayments(whole, drawn);
-  // The other checks follow the items of drawn flows only.
-  if (hasOrders(drawn)) return [...payments, ...checkLiveness(whole, drawn)];
   const { violations, shapes } = checkFlows(whole, drawn);
   const { history, scenario } = withNestedSessions(whole, drawn, shapes);
   return [
@@ -41,12 +38,10 @@ export function violationsIn(
     ...violationsOfKept(withoutDroppedWrites(history), scenario, meet),
     // It counts retries by the calls' addresses, which the sessions of nested calls have lost.
     ...checkFetches(whole),
-    ...payments,
+    ...checkPayments(whole, drawn),
+    ...checkLedger(whole, drawn),
   ];
 }
-
-const hasOrders = ({ clients }: Scenario): boolean =>
-  clients.flat().some((step) => step.do === 'invoke' && step.invocation.startsWith(ORDER));
 
 const violationsOfKept = (
   history: SimHistory,
@@ -69,21 +64,8 @@ const violationsOfKept = (
   ...checkBatches(history),
 ];
 
-/**
- * The counter must include all additions of successful invocations and none of failed ones. One
- * whose outcome is unknown counts fully or not at all.
- */
 function checkCounter(history: SimHistory, scenario: Scenario): readonly string[] {
-  const outcomes = outcomesOf(history, scenario);
-  let possible = new Set([0]);
-  for (const step of scenario.clients.flat()) {
-    if (step.do !== 'invoke') continue;
-    const additions = additionsOf(step);
-    const outcome = outcomes.get(step.invocation);
-    if (additions === 0 || outcome === 'failed') continue;
-    const more = [...possible].map((sum) => sum + additions);
-    possible = new Set(outcome === 'ok' ? more : [...possible, ...more]);
-  }
+  const possible = possibleSums(history, scenario, additionsOf);
   const final = history.find((entry) => entry.kind === 'final' && entry.key === COUNTER);
   const counted = final?.kind === 'final' ? Number(final.value ?? 0) : 0;
   if (final === undefined || possible.has(counted)) return [];

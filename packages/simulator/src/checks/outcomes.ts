@@ -3,7 +3,7 @@
  */
 import type { InvocationId, ProblemType } from '@stormglass/core';
 import type { HistoryEntry, SimHistory } from '../history/history.ts';
-import type { Scenario } from '../schedule/scenario.ts';
+import type { InvokeStep, Scenario } from '../schedule/scenario.ts';
 import { isSpaceRun, stepOfTry } from '../schedule/tries.ts';
 
 /** These failures are not recorded under the idempotency key, so they speak only for their own try. */
@@ -34,6 +34,28 @@ export function outcomesOf(
     else if (!outcomes.has(step)) outcomes.set(step, 'failed');
   }
   return outcomes;
+}
+
+/**
+ * The totals that the invocations may have added: all of the successful ones and none of the failed ones. One
+ * whose outcome is unknown counts fully or not at all.
+ */
+export function possibleSums(
+  history: SimHistory,
+  scenario: Scenario,
+  additionsOf: (step: InvokeStep) => number,
+): ReadonlySet<number> {
+  const outcomes = outcomesOf(history, scenario);
+  let possible = new Set([0]);
+  for (const step of scenario.clients.flat()) {
+    if (step.do !== 'invoke') continue;
+    const additions = additionsOf(step);
+    const outcome = outcomes.get(step.invocation);
+    if (additions === 0 || outcome === 'failed') continue;
+    const more = [...possible].map((sum) => sum + additions);
+    possible = new Set(outcome === 'ok' ? more : [...possible, ...more]);
+  }
+  return possible;
 }
 
 interface EndOfTry {

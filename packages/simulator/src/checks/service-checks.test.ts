@@ -3,6 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { CALM_SCENARIO } from '../schedule/scenario.ts';
 import { checkFetches } from './check-fetches.ts';
+import { checkLedger } from './check-ledger.ts';
 import { checkLists } from './check-lists.ts';
 import { checkLiveness } from './check-liveness.ts';
 import { checkOrders } from './check-orders.ts';
@@ -211,26 +212,98 @@ test('[PAY1] a payment arrives once, or again with its key and a mark', () => {
   expect(judged({ kind: 'disturbance' }, paid(run, '1'), paid(run, '2'))).toEqual([]);
 });
 
-test('[SIM22] a run that gives its locks back to a rival may pay again, with a mark', () => {
-  const payments = [
-    ['order-1', 'a', '1'],
-    ['order-1', 'a', '2'],
-    ['order-1', 'b', '1'],
-    ['order-2', 'a', '1'],
-    ['order-2', 'b', '1'],
-  ].map(([run, path, body]) => ({ kind: 'payment', run, path, body, idempotencyKey: run + path }));
-  const judged = (some) =>
-    kindsOf(checkPayments([...some, { kind: 'marked', run: 'order-1' }], { network: {} }));
-  expect(judged(payments)).toEqual([]);
-  expect(judged(payments.slice(0, -1))).toEqual(['paid-before-conflict']);
+test('[SIM22] a run that has waited in vain and given its locks back may pay again, with a mark', () => {
+  const run = 'order-1';
+  const paid = (body) => ({ kind: 'payment', atUs: 0, run, path: 'a', body, idempotencyKey: 'k' });
+  const queued = (request, atMs, holder = run) => ({
+    kind: 'queued-for-locks',
+    atUs: atMs * 1e3,
+    holder,
+    request,
+    keys: ['y'],
+  });
+  const judged = (between, after = [{ kind: 'marked', run }]) =>
+    kindsOf(checkPayments([paid('1'), ...between, paid('2'), ...after], { network: {} }));
+  const yielded = [queued(1, 5), queued(2, 255)];
+  expect(judged(yielded)).toEqual([]);
+  const refused = {
+    'no mark': judged(yielded, []),
+    'a third copy': judged(yielded, [paid('3'), { kind: 'marked', run }]),
+    'a renewal': judged([queued(1, 5), queued(1, 1_005)]),
+    'no patience': judged([queued(1, 5), queued(2, 100)]),
+    'a later loss': judged([queued(1, 5), { kind: 'attempt', invocation: run }, queued(2, 255)]),
+    'the rival has yielded': judged([queued(1, 5, 'order-2'), queued(2, 255, 'order-2')]),
+  };
+  for (const [name, kinds] of Object.entries(refused))
+    expect(kinds, name).toEqual(['paid-before-conflict']);
 });
 
-const orderWith = (manner: string, runs: object[], counts: Record<string, number>) => {
+const paidTwice = (run: string) =>
+  ['1', '2'].map((body) => ({ kind: 'payment', run, path: 'a', body, idempotencyKey: 'k' }));
+
+test('[SIM23] a try may pay once more if another try of its request has committed', () => {
+  const run = 'order-1~2';
+  const judged = (...more) =>
+    kindsOf(checkPayments([...paidTwice(run), { kind: 'marked', run }, ...more], { network: {} }));
+  const answer = { kind: 'answer', invocation: 'order-1' };
+  expect(judged(answer)).toEqual([]);
+  expect(judged({ ...answer, invocation: 'order-2' })).toEqual(['paid-before-conflict']);
+  expect(judged({ ...answer, failure: 'timeout' })).toEqual(['paid-before-conflict']);
+  expect(judged(answer, { ...paidTwice(run)[0], body: '3' })).toEqual(['paid-before-conflict']);
+});
+
+test('[SIM24] a run has no mark if its server has died before the answer', () => {
+  const invocation = 'order-late-1';
+  const judged = (...more) =>
+    kindsOf(checkPayments([...paidTwice(invocation), ...more], { network: {} }));
+  const [crash, answer] = [{ kind: 'crash' }, { kind: 'answer', invocation }];
+  const lost = { kind: 'unanswered', invocation, why: 'server-lost' };
+  expect(judged(crash, lost, answer)).toEqual([]);
+  expect(judged(answer, crash, lost)).toEqual(['unmarked-repeat']);
+  // A worker has crashed, or the client was impatient.
+  expect([judged(crash, answer), judged(lost, answer)]).toEqual([
+    ['unmarked-repeat'],
+    ['unmarked-repeat'],
+  ]);
+});
+
+test('[PAY2] the store has the tickets of the committed orders, and each has its payment', () => {
+  const invocation = 'order-1';
+  const site = { invocation, attempt: 1 };
+  const scenario = {
+    dags: [{ name: 'd', nodes: [{ id: 'n', arguments: { key: 'x' } }], edges: [] }],
+    clients: [[{ do: 'invoke', invocation, dag: 'd' }]],
+  };
+  const judged = (paidFor: string, stored: string, ...answers) => {
+    const history = [
+      { kind: 'attempt', ...site },
+      { kind: 'write-result', ...site, node: 'n', write: { type: 'put', value: '1' } },
+      { kind: 'payment', run: invocation, path: 'n', body: paidFor, response: 'ok' },
+      { kind: 'fetched', call: `e#${invocation}.1.n`, body: 'ok' },
+      ...answers.map((answer) => ({ kind: 'answer', invocation, attempts: 1, ...answer })),
+      { kind: 'final', key: 'x', value: stored },
+    ];
+    return kindsOf(checkLedger(history, scenario));
+  };
+  const [ok, failed] = [{}, { failure: 'timeout' }];
+  expect([judged('1', '1', ok), judged('1', '0', failed)]).toEqual([[], []]);
+  expect(judged('2', '1', ok)).toEqual(['unpaid', 'ledger']);
+  expect([judged('1', '0', ok), judged('1', '1', failed)]).toEqual([['ledger'], ['ledger']]);
+  // An unanswered order may have committed or not.
+  expect([judged('1', '1'), judged('2', '0'), judged('2', '1')]).toEqual([[], [], ['ledger']]);
+});
+
+const orderWith = (
+  manner: string,
+  runs: object[],
+  counts: Record<string, number>,
+  isHostLost = false,
+) => {
   const values = new Map(
     Object.entries(counts).map(([part, count]) => [`~/order/x/${part}`, `${count}`]),
   );
   const history = [
-    { kind: 'order', name: 'x', first: 'a', isHostLost: false, runs },
+    { kind: 'order', name: 'x', first: 'a', isHostLost, runs },
     { kind: 'effects', values },
   ];
   const scenario = { clients: [[{ do: 'order', name: 'x', manner }]] };
@@ -254,4 +327,12 @@ test('[SVC21] a cancelled run is handled once', () => {
     [],
     ['x was handled 2 times'],
   ]);
+});
+
+test('[SVC21] only the death of its machine excuses a synchronous run from its handler', () => {
+  const runs = [{ id: 'a', status: 'failed', handler: 'succeeded' }];
+  expect(orderWith('synchronous', runs, { giveBack: 0 }, true)).toEqual([]);
+  expect(orderWith('synchronous', runs, { giveBack: 0 })).toEqual(['x was handled 0 times']);
+  expect(orderWith('handled', runs, { giveBack: 0 }, true)).toEqual(['x was handled 0 times']);
+  expect(orderWith('synchronous', runs, { giveBack: 2 }, true)).toEqual(['x was handled 2 times']);
 });

@@ -65,6 +65,13 @@ export class MessageRecorder {
       case 'storage.commit':
         if (parseAddress(message.from).role === CLIENT) this.#onSent(message.writes);
         break;
+      case 'storage.lock': {
+        if (message.ifFree === true) break;
+        const { invocation, request, keys } = message;
+        const holder = invocation.slice(invocation.lastIndexOf('\n') + 1);
+        this.#record({ kind: 'queued-for-locks', atUs: this.#nowUs(), holder, request, keys });
+        break;
+      }
       case 'executor.start': {
         if (message.isSequential !== true) break;
         const { invocation, attempt } = message.session;

@@ -81,6 +81,8 @@ export interface PaymentEntry {
   readonly path: string;
   readonly idempotencyKey: string;
   readonly body: string;
+  /** The body of its response, which no other request gets. */
+  readonly response: string;
 }
 
 export type SentEntry = OutboundEntry | PaymentEntry;
@@ -90,6 +92,16 @@ interface MarkedEntry {
   readonly kind: 'marked';
   readonly atUs: number;
   readonly run: InvocationId;
+}
+
+/** A run's request to wait for locks has reached their owner. A renewal has the same `request`. */
+interface QueuedEntry {
+  readonly kind: 'queued-for-locks';
+  readonly atUs: number;
+  /** The run's idempotency key, or else its id. */
+  readonly holder: string;
+  readonly request: number;
+  readonly keys: readonly Key[];
 }
 
 /** `fetch` has returned. */
@@ -129,6 +141,7 @@ export type ServiceEntry =
   | ListedEntry
   | SentEntry
   | MarkedEntry
+  | QueuedEntry
   | FetchedEntry
   | SpaceCallEntry
   | SpaceEntry;

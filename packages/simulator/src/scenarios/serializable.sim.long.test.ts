@@ -1,5 +1,6 @@
 // Validated commits while storage nodes are taken over, machines die and the cluster is compacted.
 import { expect, test } from 'vitest';
+import { runSchedule } from '../run/run-schedule.ts';
 import { hostsOf, type MachineFault } from '../schedule/machines-plan.ts';
 import type { PlannedFault } from '../schedule/planned-fault.ts';
 import { CALM_SCENARIO, type ClientStep, type InvokeStep } from '../schedule/scenario.ts';
@@ -11,6 +12,7 @@ import {
   playTransactions,
   times,
 } from '../testkit/transactions.ts';
+import { orderFunctions } from '../workload/with-orders.ts';
 import { pay } from '../world/payments.ts';
 import { fetchUrl, update, work } from '../world/script.ts';
 
@@ -137,6 +139,24 @@ test('[FETCH6] runs that lock two keys in opposite orders all end', async () => 
   ]);
   const played = await playPayments({ scripts, clients });
   expect([played.paid.length, played.valueOf('x'), played.valueOf('y')]).toEqual([10, 10, 10]);
+});
+
+test('[SIM22] of two orders that wait for each other, one pays again and is marked', async () => {
+  const dags = ['xy', 'yx'].map((name) => ({
+    name,
+    nodes: name
+      .split('')
+      .map((key) => ({ id: key, function: 'reserveAndPay', arguments: { key } })),
+    edges: [{ from: name.charAt(0), to: name.charAt(1) }],
+  }));
+  const clients = dags.map(({ name: dag }): ClientStep[] => [
+    { do: 'invoke', invocation: `order-${dag}`, dag, level: 'lww', idempotencyKey: `order-${dag}` },
+  ]);
+  const scenario = { ...CALM_SCENARIO, functions: orderFunctions, dags, clients };
+  const { simulation, violations } = await runSchedule({ seed: '1', scenario });
+  expect(violations).toEqual([]);
+  const count = (kind: string) => simulation!.history.filter((one) => one.kind === kind).length;
+  expect([count('payment'), count('marked')]).toEqual([5, 1]);
 });
 
 test('[FETCH7] items that update one key pay once each, though the last is the first to pay', async () => {

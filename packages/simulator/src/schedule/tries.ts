@@ -36,5 +36,7 @@ export const isTransaction = (invocation: InvocationId | undefined): boolean =>
 /** The name of each drawn order begins with this. */
 export const ORDER = 'order-';
 
+export const isOrder = (invocation: InvocationId): boolean => invocation.startsWith(ORDER);
+
 /** The orders that meet a conflict only after their payment. */
 export const LATE_ORDER = `${ORDER}late-`;

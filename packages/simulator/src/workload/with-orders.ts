@@ -2,7 +2,7 @@
  * Replaces the clients of a drawn scenario with orders that draw tickets and pay for them at the service that
  * counts: in one call, in the next node, in items and in branches. Late orders pay before their update.
  */
-import { type ConsistencyLevel, levelTraits } from '@stormglass/core';
+import { type ConsistencyLevel, type Key, levelTraits } from '@stormglass/core';
 import type { ClientStep, Scenario, ScenarioDag, ScenarioFunction } from '../schedule/scenario.ts';
 import { LATE_ORDER, ORDER } from '../schedule/tries.ts';
 import { drawChance, drawInteger, drawOne } from '../world/draws.ts';
@@ -86,6 +86,28 @@ function dagsOver(x: string, y: string): readonly ScenarioDag[] {
     one('read-pay-put', 'readPayPut', { key: x }),
   ];
 }
+
+/** A ticket that an order draws, with the paths of the calls that draw it and pay for it. */
+export interface OrderedTicket {
+  readonly key: Key;
+  readonly drawer: string;
+  readonly payer: string;
+  /** The payment comes before the draw, so its body is not the ticket. */
+  readonly isPaidFirst: boolean;
+}
+
+export const ticketsOf = ({ nodes, edges }: ScenarioDag): readonly OrderedTicket[] =>
+  nodes.flatMap(({ id, function: called, each, arguments: values }) =>
+    [values?.['key']]
+      .flat()
+      .filter((key) => typeof key === 'string')
+      .map((key, index) => {
+        const drawer = each === undefined ? id : `${id}[${index}]`;
+        const payer =
+          edges.find(({ from, parameter }) => from === id && parameter === 'ticket')?.to ?? drawer;
+        return { key, drawer, payer, isPaidFirst: called === 'payAndReserve' };
+      }),
+  );
 
 export function withOrders(seed: string, level: ConsistencyLevel, scenario: Scenario): Scenario {
   const random = seededRandom(`${seed}/orders`);

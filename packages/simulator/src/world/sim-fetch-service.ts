@@ -26,7 +26,15 @@ export function simFetchService(
       const key = new Map(headers).get(KEY_HEADER) ?? '';
       record(
         url.startsWith(PAYMENTS_URL)
-          ? { kind: 'payment', atUs, run: invocation, path, idempotencyKey: key, body: paid }
+          ? {
+              kind: 'payment',
+              atUs,
+              run: invocation,
+              path,
+              idempotencyKey: key,
+              body: paid,
+              response: body,
+            }
           : { kind: 'outbound', atUs, invocation, url, body },
       );
       const response: FetchOutcome = {
