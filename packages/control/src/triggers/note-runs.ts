@@ -167,6 +167,8 @@ export class NoteRuns {
     const { invocations } = this.#deps;
     try {
       await invocations.whenSettled(slot.current);
+      // The term's end settles a run that has not ended. The next controller has it, and the waiting note.
+      if (invocations.scope.signal.aborted) return;
       while (slot.next !== undefined) {
         const { note, isKnown, onDone } = slot.next;
         slot.current = note.id;

@@ -68,24 +68,30 @@ test('a started run is found at once, names its starter, and can be cancelled un
   expect(await send('DELETE', `invocations/${later}`)).toMatchObject({ status: 'cancelled' });
 });
 
-test('changes during a key’s run become one further run, also over a restart', async () => {
+test('changes during a key’s run become one further run, also over restarts', async () => {
   const first = await start();
   await first.put('triggers/t', { function: 'mirror', key: { prefix: 'order:' } });
   await first.put('keys/order:1', { value: 'held' });
   await first.untilStatuses('t', ['running']);
   await first.server.app.close();
-  const { put, send, runsOf, untilStatuses } = await start(first.cluster);
-  await untilStatuses('t', ['running']);
-  await put('keys/order:2', { value: 'other' });
-  await untilStatuses('t', ['running', 'succeeded']);
+  const second = await start(first.cluster);
+  await second.put('keys/order:1', { value: 'held' });
+  await second.put('keys/order:2', { value: 'other' });
+  await second.untilStatuses('t', ['running', 'succeeded']);
+  // A stop ends the wait for the recovered run, which must not let the waiting change in.
+  await second.server.app.close();
+  const { put, send, runsOf, untilStatuses } = await start(second.cluster);
+  await put('keys/order:2', { value: 'another' });
+  await untilStatuses('t', ['running', 'succeeded', 'succeeded']);
   for (const value of [1, 2, 3]) await put('keys/order:1', { value });
   await send('DELETE', 'keys/order:2');
-  await untilStatuses('t', ['running', 'succeeded', 'succeeded']);
+  await untilStatuses('t', ['running', 'succeeded', 'succeeded', 'succeeded']);
   await put('keys/free', { value: true });
-  await untilStatuses('t', ['succeeded', 'succeeded', 'succeeded', 'succeeded']);
+  await untilStatuses('t', ['succeeded', 'succeeded', 'succeeded', 'succeeded', 'succeeded']);
   expect((await runsOf('t')).map(({ result }) => result)).toEqual([
     { key: 'order:1', value: 'held' },
     { key: 'order:2', value: 'other' },
+    { key: 'order:2', value: 'another' },
     { key: 'order:2' },
     { key: 'order:1', value: 3 },
   ]);
