@@ -22,6 +22,7 @@ import { scheduleOf } from '../state/attempt.ts';
 import { deadlineUsOf, type Invocation } from '../state/invocation.ts';
 import { executorsOf, type Placement, workersOf } from '../state/placement.ts';
 import type { Fleet } from '../workers/fleet.ts';
+import { sendersInOrder } from '../state/senders.ts';
 
 export interface DispatcherOptions {
   readonly ports: Ports;
@@ -120,7 +121,7 @@ export class Dispatcher {
         sliceMs,
         isSequential: invocation.isSequential ? true : undefined,
         senders: invocation.isSequential
-          ? invocation.senders && [...invocation.senders]
+          ? invocation.senders && sendersInOrder(invocation.senders)
           : undefined,
         reportsStart: reportsStart ? true : undefined,
         arrivedUs: plan.hasTimedNodes ? invocation.startedUs : undefined,

@@ -119,6 +119,7 @@ import {
   stillSideBySide,
   updatedAfterFlush,
 } from './lost-validations.ts';
+import { withSender } from '../state/senders.ts';
 
 type Writable<Fields> = { -readonly [Name in keyof Fields]: Fields[Name] };
 
@@ -557,7 +558,7 @@ export class Invocations {
     const isUnsafe = ask.type === 'fetch' && !isSafeRequest(ask.fetch);
     const send = (): void =>
       this.#commits.whenCommitted(invocation, message, () => {
-        if (isUnsafe) invocation.senders = (invocation.senders ?? new Set<string>()).add(node);
+        if (isUnsafe) invocation.senders = withSender(invocation.senders, node, attempt);
         this.#ports.transport.send(gateway, { type: 'outbound', ...asked });
       });
     if (

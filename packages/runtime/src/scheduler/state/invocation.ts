@@ -15,6 +15,7 @@ import type { MessageOf } from '../../protocol/role-message.ts';
 import { isPlatformFault } from '../../protocol/values/failure.ts';
 import type { Plan } from '../registry/plan.ts';
 import { type Attempt, firstAttempt, stoodStillUsOf } from './attempt.ts';
+import type { Senders } from './senders.ts';
 
 export interface InvocationTerms {
   readonly plan: Plan;
@@ -64,8 +65,8 @@ export interface Invocation extends InvocationTerms {
   readonly isSequential: boolean;
   /** That key. */
   readonly sideBySideKey: Key | undefined;
-  /** The paths of the calls that have sent unsafe requests, in that order. Absent without any. */
-  readonly senders: Set<string> | undefined;
+  /** Absent until a call has sent an unsafe request. */
+  readonly senders: Senders | undefined;
 }
 
 export interface LostValidations {

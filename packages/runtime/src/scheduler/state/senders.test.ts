@@ -1,0 +1,15 @@
+import { expect, test } from 'vitest';
+import { sendersInOrder, withSender } from './senders.ts';
+
+const orderAfter = (...attempts: string[][]) =>
+  sendersInOrder(
+    attempts
+      .flatMap((paths, attempt) => paths.map((path) => [path, attempt] as const))
+      .reduce((senders, [path, attempt]) => withSender(senders, path, attempt), new Map()),
+  );
+
+test('a sequential attempt begins with the calls that have sent last, in their order', () => {
+  expect(orderAfter(['all[2]'], ['all[3]'])).toEqual(['all[3]', 'all[2]']);
+  expect(orderAfter(['a', 'b', 'a'])).toEqual(['a', 'b']);
+  expect(orderAfter(['a', 'b', 'c'], ['c', 'b'])).toEqual(['c', 'b', 'a']);
+});
