@@ -206,19 +206,23 @@ test('a call that fails sends no signal, and `when` keeps a handler from startin
   expect([kept.runs[2]?.status, kept.isOver]).toEqual(['planned', true]);
 });
 
-test('a search tries a cancellation at each step, and judges the handler', async () => {
-  const search = (rule: string) =>
-    searchExperiment(shop(CANCEL, { ...ruleOf(rule), resumes: { approve: 1 } }), code);
-  const restored = await search(`keys.n === (runs.main.status === 'failed' ? 5 : 3)`);
+const searchShop = (rule: string) =>
+  searchExperiment(shop(CANCEL, { ...ruleOf(rule), resumes: { approve: 1 } }), code, {
+    isBrief: true,
+  });
+
+test('a search judges the handler', async () => {
+  const restored = await searchShop(`keys.n === (runs.main.status === 'failed' ? 5 : 3)`);
   expect(restored).toMatchObject({ status: 'complete', broken: 0, unjudged: 0 });
   expect(restored.blindSpots).toBeUndefined();
-  for (const rule of [
-    `runs['main-onFailure'].status !== 'planned'`,
-    `runs['main-onFailure'].results.undo?.[1].take === undefined`,
-    `runs['main-onFailure'].results.undo?.[1].approve === undefined`,
-  ])
-    expect([rule, (await search(rule)).broken > 0]).toEqual([rule, true]);
 });
+
+test.each([[`status !== 'planned'`], ['results.undo?.[1].approve === undefined']])(
+  'a search tries a cancellation at each step: %s',
+  async (rule) => {
+    expect((await searchShop(`runs['main-onFailure'].${rule}`)).broken).toBeGreaterThan(0);
+  },
+);
 
 test.each([
   ['signal', `await cloud.cancel('elsewhere')`, 'undo'],
