@@ -207,9 +207,13 @@ test('a call that fails sends no signal, and `when` keeps a handler from startin
 });
 
 const searchShop = (rule: string) =>
-  searchExperiment(shop(CANCEL, { ...ruleOf(rule), resumes: { approve: 1 } }), code, {
-    isBrief: true,
-  });
+  searchExperiment(
+    shop(CANCEL, { ...ruleOf(rule), resumes: { approve: 1 }, workers: ['w1'] }),
+    code,
+    {
+      isBrief: true,
+    },
+  );
 
 test('a search judges the handler', async () => {
   const restored = await searchShop(`keys.n === (runs.main.status === 'failed' ? 5 : 3)`);
