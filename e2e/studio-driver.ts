@@ -443,8 +443,8 @@ export class StudioDriver {
   async openRun(invocation: string): Promise<void> {
     await this.openTab('Runs');
     await new RunsDriver(this.page).show('All runs');
-    await this.page.locator(`main a[href$="/r/${invocation}"]`).first().click();
-    await this.expectShownRun(invocation);
+    await this.page.getByTestId(`run-${invocation}`).click();
+    await expect(this.page.getByTestId('provenance')).toHaveAttribute('data-run', invocation);
   }
 
   async openTab(name: string): Promise<void> {
