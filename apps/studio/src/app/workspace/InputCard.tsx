@@ -21,26 +21,27 @@ const ROWS_MAX = 3;
 const REACH = 20;
 
 export function InputCard() {
-  const { dag, form, fields } = useInput();
+  const { dag, form, onCard } = useInput();
   const document = useDocument();
   const functions = useFunctions((state) => state.functions);
   const dags = useDags(document.nodes.some((node) => node.dag !== undefined));
   const places = new Map(useNodes().map(({ id, position }) => [id, position]));
-  if (fields.length === 0 || places.size === 0) return null;
+  if (onCard.length === 0 || places.size === 0) return null;
   const { x, y } = inputCornerOf([...places.values()], document.notes ?? []);
   const ports = openPortsOf(
     document,
     (name) => functions?.get(name),
     (name) => dags?.get(name),
   );
-  const lines = ports.flatMap(({ node, row }) => {
-    const place = places.get(node);
+  const lines = ports.flatMap(({ node, name, row }) => {
+    const isListed = onCard.some((one) => one.node === node && one.parameter === name);
+    const place = isListed ? places.get(node) : undefined;
     // A line to a node further right would pass behind others.
     return place === undefined || place.x >= x + NODE_WIDTH / 2
       ? []
       : `M${x} ${y - REACH}h${8 - REACH}q-8 0-8 8V${place.y + portMiddle(row) - 8}q0 8 8 8H${place.x - 6}`;
   });
-  const rows = inputRowsOf(fields, form.texts);
+  const rows = inputRowsOf(onCard, form.texts);
   const current = savedNameOf(form.saved, form.texts);
   return (
     <ViewportPortal>

@@ -48,7 +48,7 @@ const useInputCard = deferredModule(() => import('./InputCard.tsx'));
 
 /** Stands before the canvas, whose first view must have room for the card *Input*. */
 function RoomForInput({ isHidden }: { readonly isHidden: boolean }) {
-  const isNeeded = useInput().fields.length > 0 && !isHidden;
+  const isNeeded = useInput().onCard.length > 0 && !isHidden;
   useLayoutEffect(() => {
     keepRoomForInput(isNeeded);
     return () => keepRoomForInput(false);

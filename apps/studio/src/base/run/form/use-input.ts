@@ -18,5 +18,11 @@ export function useInput() {
   const form = useStore(runFormStore, (forms) => forms.get(name)) ?? formOf(name);
   const fields = useMemo(() => argumentFieldsOf(dag, functions), [dag, functions]);
   const mocked = dag.nodes.map(({ id }) => id).filter((id) => form.mocks.has(mockId(id)));
-  return { dag, functions, form, fields, mocked };
+  const waits = new Set(dag.nodes.flatMap(({ id, wait }) => (wait === undefined ? [] : id)));
+  // The card leaves out a wait's `until`, which few runs set. The dialog has it.
+  const onCard = fields.filter(
+    ({ id, node, parameter }) =>
+      !waits.has(node) || parameter !== 'until' || (form.texts.get(id) ?? '').trim() !== '',
+  );
+  return { dag, functions, form, fields, onCard, mocked };
 }
