@@ -21,7 +21,7 @@ import styles from './Runs.module.css';
 
 function RunRowView({ run }: { readonly run: InvocationStatus }) {
   const backend = useBackend();
-  const href = listedRunAddress(run, { draft: run.isDraft === true ? 1 : undefined });
+  const href = listedRunAddress(run);
   const name = run.dag ?? `${run.function}()`;
   const version =
     run.dag === undefined ? Object.values(run.functionVersions ?? {})[0] : run.dagVersion;
