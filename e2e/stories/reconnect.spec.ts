@@ -13,6 +13,8 @@ coldTest(
       await studio.openExample('composition');
       const invocation = await studio.run();
       await studio.expectResult(25);
+      await studio.expectCluster(['w1', 'w2'], ['s1', 's2']);
+      expect(await studio.eventKinds()).toContain('invocation.finished');
       // These parts of the page are loaded on their own, which needs the server.
       await expect(page.getByTestId('level')).toBeVisible();
       await expect(page.getByRole('link', { name: 'Open the run' })).toBeVisible();

@@ -65,7 +65,7 @@ test('a node, a DAG and a function are renamed', async ({
     await studio.expectResult(1);
   });
 
-  await test.step('the events of a renamed node keep the name under which it ran', async () => {
+  await test.step('the events of a renamed node are found under its former name, also in a narrow window', async () => {
     await openSaved();
     await studio.run();
     await studio.expectSucceeded('b');
@@ -73,7 +73,12 @@ test('a node, a DAG and a function are renamed', async ({
     await page.setViewportSize({ width: 1024, height: 700 });
     await studio.expectSucceeded('renamed');
     await studio.openEvents();
-    await expect(page.getByTestId('events-row').filter({ hasText: 'b starts' })).toHaveCount(1);
+    await studio.selectNode('b');
+    const events = page.getByRole('region', { name: 'Events of the run' });
+    await events.getByRole('button', { name: 'Only b' }).click();
+    await expect(page.getByTestId('events-row').first()).toContainText('b starts');
+    await expect(events.getByRole('status')).toHaveText(/^\d+ of \d+ events$/u);
+    await expect(events.getByRole('status')).toBeInViewport({ ratio: 0.99 });
   });
 });
 
