@@ -1,6 +1,6 @@
 /**
- * Shows the notices and dialogs of saving, and checks for other clients' changes when the cluster reports
- * any.
+ * Shows the cluster's warnings and the notices and dialogs of saving. Checks for other clients' changes when
+ * the cluster reports any.
  */
 import { useEffect } from 'react';
 import { perBackend, useBackend } from '../base/backend/backend.ts';
@@ -9,6 +9,7 @@ import { Questions } from '../author/saving/Questions.tsx';
 import { catchUp, followSignatures } from '../author/saving/catch-up.ts';
 import { serialize } from '../author/saving/serialize.ts';
 import { questionStore } from '../author/saving/question-store.ts';
+import { ClusterWarnings } from '../operate/cluster/ClusterWarnings.tsx';
 import { SaveNotices } from './SaveNotices.tsx';
 
 const CATCH_UP_INTERVAL_MS = 1_000;
@@ -44,6 +45,7 @@ export function Saving() {
   }, [backend]);
   return (
     <>
+      <ClusterWarnings />
       <SaveNotices />
       <Questions />
     </>

@@ -1,19 +1,23 @@
 /** The warnings of the cluster. Each can be closed for this tab, and comes back when its text changes. */
-import type { Condition } from '@stormglass/contract';
 import { X } from 'lucide-react';
 import { useState } from 'react';
 import { tabStorage } from '../../base/storage/safe-storage.ts';
 import { IconButton } from '../../base/ui/Button.tsx';
 import styles from './Cluster.module.css';
 
-const keyOf = ({ type }: Condition): string => `stormglass.closed-condition.${type}`;
+interface Warning {
+  readonly type: string;
+  readonly detail: string;
+}
 
-export function Conditions({ conditions }: { readonly conditions: readonly Condition[] }) {
+const keyOf = ({ type }: Warning): string => `stormglass.closed-condition.${type}`;
+
+export function Conditions({ conditions }: { readonly conditions: readonly Warning[] }) {
   const [closed, setClosed] = useState<readonly string[]>([]);
   const shown = conditions.filter(
     (one) => !closed.includes(one.detail) && tabStorage.getItem(keyOf(one)) !== one.detail,
   );
-  const close = (one: Condition): void => {
+  const close = (one: Warning): void => {
     tabStorage.setItem(keyOf(one), one.detail);
     setClosed([...closed, one.detail]);
   };

@@ -1,5 +1,5 @@
 /**
- * The strip of a cluster on an engine: its machines, the storage nodes that each holds, and what has just
+ * The rows of a cluster on an engine: its machines, the storage nodes that each holds, and what has just
  * moved. Pure.
  */
 import type { ClusterStatus, MachineStatus } from '@stormglass/contract';
@@ -125,7 +125,7 @@ function namesText(ids: readonly (string | undefined)[]): string {
     : listFormat.format(names.toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true })));
 }
 
-/** The news of the strip; empty while the cluster is calm. */
+/** The news of the machines; empty while the cluster is calm. */
 export function movesText(moves: Moves, rows: readonly MachineRow[]): string {
   const dead = rows.filter(({ state }) => state === 'silent' || state === 'killed');
   const waiting = dead.flatMap(({ nodes }) => nodes).length;

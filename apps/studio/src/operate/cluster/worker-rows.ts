@@ -1,5 +1,5 @@
 /**
- * The rows of the cluster strip: the last polled status, updated with the stream's view. Pure.
+ * The rows of the workers: the last polled status, updated with the stream's view. Pure.
  */
 import type {
   ClusterStatus,
