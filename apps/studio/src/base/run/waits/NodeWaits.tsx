@@ -28,7 +28,13 @@ export function NodeWaits({ invocation, node, waits, onOpen }: NodeWaitsProps) {
       {waits.length > 1 ? (
         opener
       ) : (
-        <WaitAnswers invocation={invocation} wait={first} isCompact otherwise={opener} />
+        <WaitAnswers
+          key={`${invocation} ${first.node}`}
+          invocation={invocation}
+          wait={first}
+          isCompact
+          otherwise={opener}
+        />
       )}
       <TimeLeft wait={first} />
     </div>

@@ -3,7 +3,7 @@ import { getWaits, resumeInvocation } from '@stormglass/client';
 import type { AnswerableWait, OpenWait, WaitAnswer } from '@stormglass/contract';
 import type { InvocationId } from '@stormglass/core';
 import { Check, X } from 'lucide-react';
-import { type ReactNode, useId, useState } from 'react';
+import { type ReactNode, type MouseEvent, useId, useRef, useState } from 'react';
 import { useBackend } from '../../backend/backend.ts';
 import { reloadQueries, useRequest } from '../../backend/queries.ts';
 import { runStoreOf } from '../../backend/run-store.ts';
@@ -29,8 +29,12 @@ const ICONS = new Map([
   ['No', <X key="no" size={16} aria-hidden />],
 ]);
 
+/** A note must not replace an answer that is itself the member `note`. */
+const takesNote = (value: unknown): value is object =>
+  typeof value === 'object' && value !== null && !('note' in value);
+
 const withNote = (value: unknown, note: string): unknown =>
-  note.trim() === '' || typeof value !== 'object' ? value : { ...value, note: note.trim() };
+  note.trim() === '' || !takesNote(value) ? value : { ...value, note: note.trim() };
 
 interface WaitAnswersProps {
   readonly invocation: InvocationId;
@@ -57,6 +61,11 @@ export function WaitAnswers(props: WaitAnswersProps) {
   const [text, setText] = useState('');
   const [refusal, setRefusal] = useState<string>();
   const [isSending, setSending] = useState(false);
+  // The second click of a double click would answer the next wait, whose buttons come to the same place.
+  const clicks = useRef(0);
+  const countClicks = ({ detail }: MouseEvent): void => {
+    clicks.current = detail;
+  };
   if (!mayChange || isLoading) return null;
   const answers = loaded?.answers ?? [];
 
@@ -82,16 +91,21 @@ export function WaitAnswers(props: WaitAnswersProps) {
     }
   }
 
-  const buttonOf = ({ label, value }: WaitAnswer, at: number) => (
+  function choose({ label, value }: WaitAnswer) {
+    if (clicks.current < 2) void send(label, withNote(value, note));
+    clicks.current = 0;
+  }
+
+  const buttonOf = (answer: WaitAnswer, at: number) => (
     <Button
-      key={label}
-      variant={label === 'Yes' ? 'primary' : 'outline'}
+      key={answer.label}
+      variant={answer.label === 'Yes' ? 'primary' : 'outline'}
       size={isCompact ? 'small' : 'large'}
       {...(!isCompact && { 'aria-describedby': `${id}-${at}` })}
-      onPress={() => void send(label, withNote(value, note))}
+      onPress={() => choose(answer)}
     >
-      {ICONS.get(label)}
-      <span className="ellipsis">{label}</span>
+      {ICONS.get(answer.label)}
+      <span className="ellipsis">{answer.label}</span>
     </Button>
   );
   const alert = refusal !== undefined && (
@@ -103,7 +117,7 @@ export function WaitAnswers(props: WaitAnswersProps) {
     return answers.length === 0 ? (
       props.otherwise
     ) : (
-      <div className={styles['compact']}>
+      <div className={styles['compact']} onMouseDownCapture={countClicks}>
         {answers.map(buttonOf)}
         {alert}
       </div>
@@ -117,7 +131,7 @@ export function WaitAnswers(props: WaitAnswersProps) {
     );
   return (
     <div className={styles['waits']}>
-      <div className={styles['answers']}>
+      <div className={styles['answers']} onMouseDownCapture={countClicks}>
         {answers.map((answer, at) => (
           <div key={answer.label}>
             {buttonOf(answer, at)}
@@ -154,7 +168,7 @@ export function WaitAnswers(props: WaitAnswersProps) {
         </>
       )}
       <div className={styles['links']}>
-        {typeof answers[0]?.value === 'object' && linkTo('note', 'Add a note')}
+        {takesNote(answers[0]?.value) && linkTo('note', 'Add a note')}
         {answers.length > 0 && linkTo('json', 'Answer with JSON')}
         <span>{props.children}</span>
       </div>
