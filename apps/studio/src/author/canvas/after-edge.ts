@@ -1,7 +1,7 @@
 /** Drawing a further edge that a node needs in order to run. Pure, and loaded after the first script. */
 import { type DagEdge, isErrorEdge, PossibleRuns, signaturesOf } from '@stormglass/core';
 import type { Command } from '../../base/document/command.ts';
-import { type DagDocument, edgeKey } from '../../base/document/document.ts';
+import { type DagDocument, edgeKey, type EdgeKey } from '../../base/document/document.ts';
 import { edgesToSave } from '../../base/document/outputs.ts';
 
 /**
@@ -33,9 +33,16 @@ export function afterEdgeCommands(document: DagDocument, edge: DagEdge): Command
 
 /**
  * Required edges that have come to exclude each other, through an edge drawn further up, are alternatives.
- * Their node could otherwise never run.
+ * Their node could otherwise never run. Those that did so `before` stay as their author has saved them.
  */
-export function newAlternatives(document: DagDocument): Command[] {
+export function newAlternatives(before: DagDocument, after: DagDocument): Command[] {
+  const known = new Set(exclusiveRequired(before));
+  return exclusiveRequired(after)
+    .filter((edge) => !known.has(edge))
+    .map((edge) => ({ type: 'set-required', edge }));
+}
+
+function exclusiveRequired(document: DagDocument): EdgeKey[] {
   const saved = edgesToSave(document);
   const possible = new PossibleRuns(
     { nodes: document.nodes, edges: saved },
@@ -57,8 +64,6 @@ export function newAlternatives(document: DagDocument): Command[] {
     const areAllAlternatives = ways.every((one) =>
       ways.every((other) => other === one || excludes(one, other)),
     );
-    return areAllAlternatives
-      ? ways.map(({ edge }): Command => ({ type: 'set-required', edge: edgeKey(edge) }))
-      : [];
+    return areAllAlternatives ? ways.map(({ edge }) => edgeKey(edge)) : [];
   });
 }

@@ -118,7 +118,10 @@ async function connectFurther(edge: DagEdge, isRivalled: boolean): Promise<void>
   const commands = isRivalled
     ? (rules?.afterEdgeCommands(document, edge) ?? [{ type: 'connect', edge }])
     : [connectFirst(document, edge)];
-  connectBy(edge, [...(rules?.newAlternatives(documentAfter(commands)) ?? []), ...commands]);
+  connectBy(edge, [
+    ...(rules?.newAlternatives(document, documentAfter(commands)) ?? []),
+    ...commands,
+  ]);
 }
 
 export function connectPorts(edge: DagEdge): void {

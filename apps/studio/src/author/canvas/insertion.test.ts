@@ -137,7 +137,10 @@ test('required edges become alternatives once they exclude each other, but two a
   const asked = { from: 'a', to: 'approve', when: large };
   const required = (...edges: DagEdge[]) => {
     const document = connected(withApproval(), { ...ok, required: true }, ...edges);
-    return after(document, newAlternatives(document)).edges.filter((edge) => edge.required).length;
+    expect(newAlternatives(document, document)).toEqual([]);
+    return after(document, newAlternatives(withApproval(), document)).edges.filter(
+      (edge) => edge.required,
+    ).length;
   };
   expect(required(small, { from: 'a', to: 'b', when: large })).toBe(2);
   expect(required(small, asked)).toBe(0);
