@@ -12,7 +12,7 @@ import { DagMenu } from '../base/page/DagMenu.tsx';
 import { MenuCommand } from '../base/ui/MenuCommand.tsx';
 import { discardDraft } from './load-saving.ts';
 import { download } from './use-editor-entries.ts';
-import { useIsDraft } from './use-is-draft.ts';
+import { useIsDraft } from '../base/document/use-is-draft.ts';
 import { TypeAhead } from '../base/ui/TypeAhead.tsx';
 import { Suspense } from '../base/ui/Suspense.tsx';
 import styles from '../base/page/TopBar.module.css';

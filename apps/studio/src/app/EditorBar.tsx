@@ -13,7 +13,7 @@ import {
 import { BackToLesson } from './FromLesson.tsx';
 import { publishDraft } from './load-saving.ts';
 import { RunButton } from './RunButton.tsx';
-import { useIsDraft } from './use-is-draft.ts';
+import { useIsDraft } from '../base/document/use-is-draft.ts';
 import { redoWithNote, undoWithNote } from './undo-with-note.ts';
 import { commands } from '../base/ui/commands.ts';
 import { Suspense } from '../base/ui/Suspense.tsx';

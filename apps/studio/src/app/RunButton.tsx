@@ -23,7 +23,7 @@ import { Button } from '../base/ui/Button.tsx';
 import { commands, offeredCommands } from '../base/ui/commands.ts';
 import { Suspense } from '../base/ui/Suspense.tsx';
 import { loadEditorDraft } from './load-saving.ts';
-import { useIsDraft } from './use-is-draft.ts';
+import { useIsDraft } from '../base/document/use-is-draft.ts';
 import { useRunForm } from './use-run-form.ts';
 import buttonStyles from '../base/ui/Button.module.css';
 import styles from './RunButton.module.css';

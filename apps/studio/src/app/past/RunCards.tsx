@@ -16,11 +16,12 @@ import { FailureReport } from '../../base/run/result/FailureReport.tsx';
 import { isShortResult, ResultPanel } from '../../base/run/result/ResultPanel.tsx';
 import { outcomeTexts, requestText, sentText } from '../../base/text/effect-texts.ts';
 import { runFailureOf } from '../../base/text/run-failure.ts';
+import { RUN_WORDS } from '../../base/text/run-headline.ts';
 import { shortValue } from '../../base/text/short-value.ts';
 import { timeText } from '../../base/text/time-text.ts';
 import { nodesText } from '../../base/text/wait-texts.ts';
 import { Button } from '../../base/ui/Button.tsx';
-import { endedWaitText, RUN_WORDS } from './run-story.ts';
+import { endedWaitText } from './run-story.ts';
 import type { RunPage } from './use-run-page.ts';
 import styles from './Run.module.css';
 

@@ -11,6 +11,7 @@ import { nowOf, useBackend } from '../../base/backend/backend.ts';
 import { versionsBehind } from '../../base/backend/past-run.ts';
 import { isOpen, useRun } from '../../base/backend/run-store.ts';
 import { useMayChange } from '../../base/backend/use-rights.ts';
+import { Mark } from '../../base/run/marks/Mark.tsx';
 import { RelatedRuns } from '../../base/run/marks/RelatedRuns.tsx';
 import { StateMark } from '../../base/run/marks/StateMark.tsx';
 import { isShortResult } from '../../base/run/result/ResultPanel.tsx';
@@ -18,6 +19,7 @@ import { flowSummaryOf } from '../../base/text/flow-texts.ts';
 import { durationText } from '../../base/text/format-amount.ts';
 import { levelWords } from '../../base/text/levels.ts';
 import { failureHeadline, runFailureOf } from '../../base/text/run-failure.ts';
+import { RUN_WORDS } from '../../base/text/run-headline.ts';
 import { anomaliesOf, behindText, inputText, shortId } from '../../base/text/run-texts.ts';
 import { valueWithin } from '../../base/text/short-value.ts';
 import { timeText } from '../../base/text/time-text.ts';
@@ -25,13 +27,7 @@ import { isPause, nodesText, promptOf, waitingText } from '../../base/text/wait-
 import { Button } from '../../base/ui/Button.tsx';
 import { CopyButton } from '../../base/ui/CopyButton.tsx';
 import { Dialog } from '../../base/ui/Dialog.tsx';
-import {
-  endedWaitText,
-  fieldsOf,
-  RUN_WORDS,
-  timeoutSentence,
-  writesSentence,
-} from './run-story.ts';
+import { endedWaitText, fieldsOf, timeoutSentence, writesSentence } from './run-story.ts';
 import { RunChanges } from './RunChanges.tsx';
 import type { RunPage } from './use-run-page.ts';
 import styles from './Run.module.css';
@@ -51,6 +47,7 @@ function Facts({ page }: Props) {
   const { record, program } = page;
   const { invocation, status, trigger, durationMs, attempts, ranAs } = record;
   const behind = versionsBehind(page);
+  const isMarked = anomaliesOf(page).length > 0;
   const facts = [
     timeText(record.startedAt, nowOf(backend)),
     durationMs !== undefined && durationText(Math.round(durationMs * 1_000)),
@@ -65,8 +62,9 @@ function Facts({ page }: Props) {
   ];
   return (
     <div className={styles['facts']}>
-      <span className={styles['tag']} data-tone={status}>
-        <StateMark status={status} size={13} /> {RUN_WORDS[status]}
+      <span className={styles['tag']} data-tone={isMarked ? 'suspended' : status}>
+        {isMarked ? <Mark kind="lost" size={13} /> : <StateMark status={status} size={13} />}{' '}
+        {RUN_WORDS[status]}
       </span>
       <p>
         Run <code title={invocation}>{shortId(invocation)}</code> ·{' '}

@@ -15,14 +15,6 @@ import { consequenceText } from '../../base/text/wait-texts.ts';
 const FIELDS_MAX = 6;
 const FIELD_LENGTH_MAX = 40;
 
-export const RUN_WORDS: Readonly<Record<InvocationStatus['status'], string>> = {
-  running: 'Running',
-  suspended: 'Waiting',
-  succeeded: 'Done',
-  failed: 'Failed',
-  cancelled: 'Cancelled',
-};
-
 const isPlain = (value: unknown): boolean => typeof value === 'string' || typeof value === 'number';
 
 function fieldText(value: unknown): string {

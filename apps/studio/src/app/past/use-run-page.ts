@@ -8,11 +8,11 @@ import type {
 } from '@stormglass/contract';
 import type { InvocationId } from '@stormglass/core';
 import { useEffect, useRef } from 'react';
-import { type Backend, nowOf, useBackend } from '../../base/backend/backend.ts';
+import { useBackend } from '../../base/backend/backend.ts';
 import type { PastRun } from '../../base/backend/past-run.ts';
 import { POLL_INTERVAL_MS, reloadQueries, useRequest } from '../../base/backend/queries.ts';
 import { isOpen, runStoreOf, shownStatus, useRun } from '../../base/backend/run-store.ts';
-import { findMarkedRun } from '../../base/backend/search-runs.ts';
+import { isSettling, useRunMarks } from '../../base/backend/use-run-marks.ts';
 
 export interface RunPage extends PastRun {
   readonly effects: InvocationEffects | undefined;
@@ -24,12 +24,6 @@ export interface RunPage extends PastRun {
 
 /** No event of a run tells that somebody has retried or dismissed it, or answered an untraced wait. */
 const QUIET_POLL_MS = 5_000;
-/** Events and marks may come this long after a run's end. */
-const SETTLING_MS = 10_000;
-
-const isSettling = (backend: Backend, run: InvocationStatus | undefined): boolean =>
-  run?.durationMs !== undefined &&
-  nowOf(backend).getTime() - Date.parse(run.startedAt) - run.durationMs < SETTLING_MS;
 
 const stageOf = ({ status, waits = [], retriedBy, handledBy }: InvocationStatus): string =>
   JSON.stringify([status, waits.map(({ node, until }) => node + until), retriedBy, handledBy]);
@@ -81,16 +75,11 @@ export function useRunPage(invocation: InvocationId) {
     },
   );
   const waits = useRequest(['waits', invocation], () => getWaits(backend, invocation)).value;
-  const isDone = record?.status === 'succeeded';
-  const marked = useRequest(
-    ['marks', invocation, isDone],
-    () => (isDone ? findMarkedRun(backend, record) : Promise.resolve({ ok: true, value: null })),
-    () => isDone && isSettling(backend, record) && POLL_INTERVAL_MS,
-  ).value;
+  const marks = useRunMarks(record);
   useInStep(invocation, record);
   const page: RunPage | undefined = record &&
     program.value && {
-      ...{ record, program: program.value, waits, marks: marked?.marks },
+      ...{ record, program: program.value, waits, marks },
       ...{ effects: effects.value, effectsProblem: effects.problem },
     };
   return { page, problem: problem ?? program.problem };

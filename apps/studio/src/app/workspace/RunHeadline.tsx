@@ -1,7 +1,8 @@
-/** The headline of the run on the canvas. A failure, a stale read or a conflict takes it. */
+/** The headline of the run on the canvas. A failure, a conflict or a lost update takes it. */
 import { isCurrent } from '@stormglass/client';
-import type { Problem } from '@stormglass/contract';
+import type { InvocationStatus, Problem } from '@stormglass/contract';
 import { X } from 'lucide-react';
+import { lazy, useState } from 'react';
 import { Link } from 'wouter';
 import { useStore } from 'zustand';
 import { listedRunAddress, type ListedRun } from '../../base/address/addresses.ts';
@@ -17,21 +18,33 @@ import {
   shownStatus,
   useRun,
 } from '../../base/backend/run-store.ts';
+import { useRunMarks } from '../../base/backend/use-run-marks.ts';
 import { useRunningDuration } from '../../base/backend/use-running-duration.ts';
+import { useDocument } from '../../base/document/document-store.ts';
+import { levelOf } from '../../base/document/document.ts';
 import { selectNode } from '../../base/document/selection-store.ts';
+import { useIsDraft } from '../../base/document/use-is-draft.ts';
 import { openWorkbench } from '../../base/document/workbench-store.ts';
+import { ownRun } from '../../base/run/form/own-run.ts';
 import { ConflictCaption } from '../../base/run/marks/ConflictCaption.tsx';
 import { Mark } from '../../base/run/marks/Mark.tsx';
 import { StateMark } from '../../base/run/marks/StateMark.tsx';
 import { CancelButton } from '../../base/run/result/CancelButton.tsx';
 import { flowSummaryOf } from '../../base/text/flow-texts.ts';
 import { durationText } from '../../base/text/format-amount.ts';
+import { levelWords } from '../../base/text/levels.ts';
+import { namesText } from '../../base/text/phrases.ts';
 import { runFailureOf } from '../../base/text/run-failure.ts';
 import { runHeadlineOf } from '../../base/text/run-headline.ts';
-import { behindText, shortId } from '../../base/text/run-texts.ts';
+import { anomaliesOf, behindText, shortId } from '../../base/text/run-texts.ts';
 import { Button, IconButton } from '../../base/ui/Button.tsx';
+import { Suspense } from '../../base/ui/Suspense.tsx';
 import { useOutdatedRun } from './use-outdated-run.ts';
 import styles from './RunHeadline.module.css';
+
+const RetryDraftDialog = lazy(async () => ({
+  default: (await import('../../base/run/again/RetryDraftDialog.tsx')).RetryDraftDialog,
+}));
 
 /** More reads than this have only their count. */
 const MARKS_MAX = 12;
@@ -56,7 +69,13 @@ function Notes({ run, isLive }: { readonly run: RunState; readonly isLive: boole
   const runningUs = useRunningDuration(
     shownStatus(run) === 'running' ? summary?.startedAt : undefined,
   );
+  const level = levelOf(useDocument());
+  const hasDraft = useIsDraft();
+  // The canvas also follows the runs of other callers, which ran what is published or their own draft.
+  const isOfOthers = outcome !== undefined && outcome.invocation !== ownRun();
   const notes = [
+    isOfOthers && (outcome.isDraft === true ? 'a draft' : hasDraft && 'without your draft'),
+    isOfOthers && outcome.consistency !== level && levelWords(outcome.consistency),
     !isLive && isOpen(shownStatus(run)) && 'last known state',
     outcome?.isDryRun === true && 'dry run, wrote nothing',
     ran,
@@ -74,9 +93,19 @@ function Sentence({ run }: { readonly run: RunState }) {
   const hasConflict = useRunConflicts(
     ({ conflicts }) => leadingConflictOf(conflicts) !== undefined,
   );
+  const [anomaly] = anomaliesOf({ marks: useRunMarks(run.outcome) });
   const status = shownStatus(run);
   if (status === undefined) return run.problem === undefined && <strong>Opening the run…</strong>;
   if (status === 'succeeded' && hasConflict) return <ConflictCaption />;
+  if (anomaly !== undefined) {
+    const text = `Done, but marked: ${anomaly.name} on ${namesText(anomaly.keys)}.`;
+    return (
+      <span className={styles['sentence']} data-marked>
+        <Mark kind="lost" size={16} />
+        <strong title={text}>{text}</strong>
+      </span>
+    );
+  }
   const reads = [...run.nodes.values()].flatMap((node) => node.reads);
   const failure = runFailureOf(run.summary, run.outcome, run.nodes);
   const text = runHeadlineOf({
@@ -100,6 +129,23 @@ function Sentence({ run }: { readonly run: RunState }) {
         </span>
       )}
     </span>
+  );
+}
+
+/** The run's page retries with the code that is published, so a mended draft is tried from here. */
+function RetryWithDraft({ run }: { readonly run: InvocationStatus }) {
+  const [isAsking, setAsking] = useState(false);
+  const isLeft = run.status === 'failed' && (run.retriedBy ?? run.handledBy) === undefined;
+  if (!useIsDraft() || !isLeft || run.isDraft === true) return null;
+  return (
+    <>
+      <Button size="small" onPress={() => setAsking(true)}>
+        Retry…
+      </Button>
+      <Suspense>
+        {isAsking && <RetryDraftDialog run={run} onClose={() => setAsking(false)} />}
+      </Suspense>
+    </>
   );
 }
 
@@ -177,6 +223,7 @@ export function RunHeadline({ otherRun }: { readonly otherRun: ListedRun | undef
             Open the code
           </Button>
         )}
+        {run.outcome && <RetryWithDraft key={`retry ${invocation}`} run={run.outcome} />}
         <Links run={{ dag, invocation }} />
       </span>
     </div>

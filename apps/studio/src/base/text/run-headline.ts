@@ -12,7 +12,7 @@ interface HeadlineFacts {
   readonly hits: number;
 }
 
-const STATES = {
+export const RUN_WORDS = {
   running: 'Running',
   suspended: 'Waiting',
   succeeded: 'Done',
@@ -27,5 +27,5 @@ export function runHeadlineOf({ status, failure, waitsAt, reads, hits }: Headlin
   }
   if (status === 'suspended' && waitsAt.length > 0) return `Waiting at ${namesText(waitsAt)}.`;
   const cache = ` ${hits.toLocaleString('en')} of ${countText(reads, 'read')} hit a cache.`;
-  return `${STATES[status]}.${reads === 0 ? '' : cache}`;
+  return `${RUN_WORDS[status]}.${reads === 0 ? '' : cache}`;
 }

@@ -1,12 +1,8 @@
 /** Whether the open DAG, or a function that is on its canvas or open, differs from what is published. */
 import { useStore } from 'zustand';
-import {
-  hasUnsavedChanges,
-  useDocument,
-  useOpenDocument,
-} from '../base/document/document-store.ts';
-import { useFunctions } from '../base/document/function-store.ts';
-import { selectionStore } from '../base/document/selection-store.ts';
+import { hasUnsavedChanges, useDocument, useOpenDocument } from './document-store.ts';
+import { useFunctions } from './function-store.ts';
+import { selectionStore } from './selection-store.ts';
 
 export function useIsDraft(): boolean {
   const { nodes } = useDocument();

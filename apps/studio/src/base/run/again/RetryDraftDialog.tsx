@@ -1,0 +1,36 @@
+/** Retries a failed run with the editor's draft, after naming what it may send twice. Loaded lazily. */
+import { getEffects } from '@stormglass/client';
+import type { InvocationStatus } from '@stormglass/contract';
+import { useLocation } from 'wouter';
+import { useBackend } from '../../backend/backend.ts';
+import { useRequest } from '../../backend/queries.ts';
+import { repeatWarning } from '../../text/effect-texts.ts';
+import { ActionDialog } from '../../ui/ActionDialog.tsx';
+import { Notice } from '../../ui/Notice.tsx';
+import { codeWords, startRerun } from './start-rerun.ts';
+
+interface RetryDraftDialogProps {
+  readonly run: InvocationStatus;
+  readonly onClose: () => void;
+}
+
+export function RetryDraftDialog({ run, onClose }: RetryDraftDialogProps) {
+  const backend = useBackend();
+  const [, navigate] = useLocation();
+  const { value, problem } = useRequest(['effects', run.invocation], () =>
+    getEffects(backend, run.invocation),
+  );
+  if ((value ?? problem) === undefined) return null;
+  const warning = value ? repeatWarning(value) : 'It is unknown what this run has sent.';
+  return (
+    <ActionDialog
+      title="Retry with your draft?"
+      action="Retry"
+      perform={() => startRerun(backend, run, { dryRun: run.isDryRun === true }, navigate)}
+      onClose={onClose}
+    >
+      <p>The run goes on from its last checkpoint, or else from its start, {codeWords(run)}.</p>
+      {warning !== undefined && <Notice tone="warning">{warning}</Notice>}
+    </ActionDialog>
+  );
+}
