@@ -1,5 +1,5 @@
 /**
- * Puts an example's arguments into the run form, unless the person has typed something there
+ * Puts an example's arguments into the card Input, unless the person has typed something there
  * before.
  */
 import { listExamples } from '@stormglass/client';
@@ -17,7 +17,7 @@ export function fillForm(dag: DagName, example: Example): void {
 }
 
 /**
- * Fills an empty run form with the example's arguments, so that an example opened by a link is ready to
+ * Fills an empty input with the example's arguments, so that an example opened by a link is ready to
  * run.
  */
 export function useExampleArguments(dag: DagName): void {

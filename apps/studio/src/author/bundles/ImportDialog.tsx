@@ -113,7 +113,7 @@ function Message({ title, onClose, children }: MessageProps) {
   );
 }
 
-/** Fills an empty run form with the arguments that came with the DAG. */
+/** Fills an empty input with the arguments that came with the DAG. */
 function takeArguments(dag: string, { arguments: given = {} }: Bundle): void {
   const byNode = Object.entries(given).flatMap(([node, values]) =>
     isRecord(values) ? [[node, values] as const] : [],

@@ -44,7 +44,7 @@ function Conflict({ question: { name, mine, theirs }, choose }: Asking<ConflictQ
       ) : (
         <div className={styles['form']}>
           <p>
-            Yours is a draft. If you publish it, the other stays under Versions. To combine the two,
+            Yours is a draft. If you publish it, the other stays under Changes. To combine the two,
             cancel and edit yours.
           </p>
           <SideBySide

@@ -1,5 +1,5 @@
 /**
- * The run form of each DAG, stored across reloads. It follows renames, but is not saved with the DAG.
+ * The input and options of each DAG's next run, stored across reloads. They follow renames.
  */
 import type { DagName, FunctionName, NodeId } from '@stormglass/core';
 import { createStore } from 'zustand/vanilla';

@@ -20,7 +20,7 @@ export function skipReason(
   if (because === 'missing-parameter') return `no edge brought its ${parameter}`;
   if (because === 'required-edge-not-taken')
     return `the required edge from ${origin} was not taken`;
-  if (because === 'not-rerun') return 'the rerun leaves it out';
+  if (because === 'not-rerun') return 'this run leaves it out';
   if (because === 'no-after-edge-taken') return 'no edge that it comes after was taken';
   const senders =
     arrived.length === 0 ? 'to it' : `from ${namesText(arrived.map(({ from }) => from))}`;

@@ -15,9 +15,9 @@ export interface TrafficPlan {
   readonly callers: number;
   readonly seconds: number;
   readonly fields: readonly ArgumentField[];
-  /** Field id → its values as in the run form, one on each line. */
+  /** Field id → its values as in the card Input, one on each line. */
   readonly inputs: ReadonlyMap<string, string>;
-  /** The run form's saved inputs, by name. */
+  /** The DAG's saved inputs, by name. */
   readonly saved: ReadonlyMap<string, Texts>;
   /** The calls take `saved` in turn, in place of `inputs`. */
   readonly takesSaved: boolean;

@@ -28,7 +28,7 @@ function readSettings(dag: DagName): z.infer<typeof storedSettings> {
 
 export type PlanChange = Partial<Omit<TrafficPlan, 'fields' | 'saved'>>;
 
-/** Stores only what was changed, so that the rest keeps following the run form. */
+/** Stores only what was changed, so that the rest keeps following the card Input. */
 export function storeSettings(dag: DagName, { inputs, ...change }: PlanChange): void {
   const before = readSettings(dag);
   const lines = new Map([...(before.inputs ?? []), ...(inputs ?? [])]);
@@ -38,7 +38,7 @@ export function storeSettings(dag: DagName, { inputs, ...change }: PlanChange): 
   );
 }
 
-/** The stored choices, else the example's traffic, else the run form, else the example's arguments. */
+/** The stored choices, else the example's traffic, else the card Input, else the example's arguments. */
 export function planOf(
   dag: DagName,
   fields: readonly ArgumentField[],

@@ -1,4 +1,4 @@
-/** How a program calls the open DAG: its URL, and a `curl` line of the run form. */
+/** How a program calls the open DAG: its URL, and a `curl` line of the card Input. */
 import type { DagDetail } from '@stormglass/contract';
 import { useStore } from 'zustand';
 import {

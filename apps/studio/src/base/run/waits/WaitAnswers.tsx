@@ -3,7 +3,7 @@ import { getWaits, resumeInvocation } from '@stormglass/client';
 import type { AnswerableWait, OpenWait, WaitAnswer } from '@stormglass/contract';
 import type { InvocationId } from '@stormglass/core';
 import { Check, X } from 'lucide-react';
-import { type ReactNode, type MouseEvent, useId, useRef, useState } from 'react';
+import { type MouseEvent, type ReactNode, useId, useRef, useState } from 'react';
 import { useBackend } from '../../backend/backend.ts';
 import { reloadQueries, useRequest } from '../../backend/queries.ts';
 import { runStoreOf } from '../../backend/run-store.ts';
