@@ -5,9 +5,9 @@ import type {
   InvocationEffects,
   InvocationStatus,
 } from '@stormglass/contract';
-import { isRecord } from '../../base/document/stored-document.ts';
 import { writeCountsOf } from '../../base/text/effect-texts.ts';
 import { countText } from '../../base/text/format-amount.ts';
+import { knownFieldsOf } from '../../base/text/known-fields.ts';
 import { valueWithin } from '../../base/text/short-value.ts';
 import { timeText } from '../../base/text/time-text.ts';
 import { consequenceText } from '../../base/text/wait-texts.ts';
@@ -25,16 +25,8 @@ function fieldText(value: unknown): string {
     : valueWithin(JSON.stringify(value) ?? '', FIELD_LENGTH_MAX);
 }
 
-/** The question's fields, or else the input's. A lone object stands for its members. */
-export function fieldsOf({ waits = [], dag, arguments: given = {} }: InvocationStatus) {
-  const question = waits.length === 1 ? waits[0]?.question : undefined;
-  const parameters = dag === undefined ? [given] : Object.values(given).filter(isRecord);
-  const all: [string, unknown][] =
-    question === undefined
-      ? parameters.flatMap((one) => Object.entries(one))
-      : [['question', question]];
-  const only = all.length === 1 ? all[0]?.[1] : undefined;
-  const fields = isRecord(only) && !Array.isArray(only) ? Object.entries(only) : all;
+export function fieldsOf(run: InvocationStatus) {
+  const fields = knownFieldsOf(run, run.waits?.length === 1 ? run.waits[0]?.question : undefined);
   return fields.slice(0, FIELDS_MAX).map(([name, value]) => ({ name, text: fieldText(value) }));
 }
 

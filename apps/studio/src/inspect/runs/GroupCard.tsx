@@ -1,12 +1,13 @@
 /** One group in *To do*: its cause, the buttons for its chosen runs, and its rows. */
 import { listInvocations } from '@stormglass/client';
 import type { RunGroup } from '@stormglass/contract';
-import { Check, ChevronDown, ChevronRight, RotateCw, X } from 'lucide-react';
+import { ChevronDown, ChevronRight, RotateCw } from 'lucide-react';
 import { type ReactNode, useEffect, useId, useState } from 'react';
 import { useStore } from 'zustand';
 import { nowOf, useBackend } from '../../base/backend/backend.ts';
 import { POLL_INTERVAL_MS, reloadQueries, useRequest } from '../../base/backend/queries.ts';
 import { useMayChange } from '../../base/backend/use-rights.ts';
+import { ANSWER_ICONS } from '../../base/run/waits/answer-icons.tsx';
 import { countText } from '../../base/text/format-amount.ts';
 import { timeText } from '../../base/text/time-text.ts';
 import { Button, IconButton } from '../../base/ui/Button.tsx';
@@ -22,10 +23,6 @@ const FIRST_ROWS = 5;
 const MORE_RUNS = 500;
 const SUCCESSES_INTERVAL_MS = 15_000;
 const RETRY: Action = { type: 'retry' };
-const ICONS = new Map([
-  ['Yes', <Check key="yes" size={15} aria-hidden />],
-  ['No', <X key="no" size={15} aria-hidden />],
-]);
 
 /** Whether the cause may be gone. */
 function Successes({ group: { dag, function: name, node, to } }: { readonly group: RunGroup }) {
@@ -175,7 +172,12 @@ export function GroupCard({ group, startsExpanded, isNearTop }: GroupCardProps) 
           {mayChange && mayRetry && many(RETRY, 'Retry', true, <RotateCw size={15} aria-hidden />)}
           {mayChange &&
             answersOf(open).map(({ label }) =>
-              many({ type: 'answer', label }, `${label} to`, label === 'Yes', ICONS.get(label)),
+              many(
+                { type: 'answer', label },
+                `${label} to`,
+                label === 'Yes',
+                ANSWER_ICONS.get(label),
+              ),
             )}
           {!isExpanded && !mayRetry && answersOf(open).length === 0 && group.runs > 0 && (
             <Button onPress={() => setExpanded(true)}>Look at each</Button>

@@ -9,6 +9,7 @@ import {
   type WaitAnswer,
 } from '@stormglass/contract';
 import { countText } from '../../base/text/format-amount.ts';
+import { knownFieldsOf } from '../../base/text/known-fields.ts';
 import { valueWithin } from '../../base/text/short-value.ts';
 import { nodesText } from '../../base/text/wait-texts.ts';
 
@@ -64,9 +65,6 @@ export function riskText({ requests, unknown }: InvocationEffects): string {
   return `A retry may do it twice: ${risky.node} has sent a ${risky.method} ${key}.`;
 }
 
-const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
-
 function cellText(value: unknown): string {
   if (typeof value === 'string') return value;
   if (!Array.isArray(value)) return valueWithin(JSON.stringify(value) ?? '', CELL_LENGTH_MAX);
@@ -74,17 +72,9 @@ function cellText(value: unknown): string {
   return text !== '' && text.length <= CELL_LENGTH_MAX ? text : countText(value.length, 'item');
 }
 
-function inputOf({ dag, arguments: args = {} }: InvocationStatus) {
-  const ofNodes = dag === undefined ? [args] : Object.values(args).filter(isRecord);
-  const entries = ofNodes.flatMap((values) => Object.entries(values));
-  const only = entries.length === 1 ? entries[0]?.[1] : undefined;
-  return isRecord(only) ? only : Object.fromEntries(entries);
-}
-
 /** The values by which a person knows the run: those of the wait's question, else of the input. */
 export function fieldsOf(run: InvocationStatus, wait?: OpenWait): ReadonlyMap<string, string> {
-  const question = wait?.question;
-  const asked = isRecord(question) ? question : { question };
-  const entries = Object.entries(question === undefined ? inputOf(run) : asked);
-  return new Map(entries.map(([name, value]) => [name, cellText(value)]));
+  return new Map(
+    knownFieldsOf(run, wait?.question).map(([name, value]) => [name, cellText(value)]),
+  );
 }

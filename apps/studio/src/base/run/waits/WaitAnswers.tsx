@@ -2,7 +2,6 @@
 import { getWaits, resumeInvocation } from '@stormglass/client';
 import type { AnswerableWait, OpenWait, WaitAnswer } from '@stormglass/contract';
 import type { InvocationId } from '@stormglass/core';
-import { Check, X } from 'lucide-react';
 import { type MouseEvent, type ReactNode, useId, useRef, useState } from 'react';
 import { useBackend } from '../../backend/backend.ts';
 import { reloadQueries, useRequest } from '../../backend/queries.ts';
@@ -12,6 +11,7 @@ import { consequenceText, isPause } from '../../text/wait-texts.ts';
 import { Button } from '../../ui/Button.tsx';
 import { CopyButton } from '../../ui/CopyButton.tsx';
 import { Field } from '../../ui/Field.tsx';
+import { ANSWER_ICONS } from './answer-icons.tsx';
 import styles from './Waits.module.css';
 
 /** The wait with its answers and its link. A later wait of the same path has another `until`. */
@@ -23,11 +23,6 @@ function useAnswerableWait(invocation: InvocationId, { node, until }: OpenWait) 
   const wait: AnswerableWait | undefined = value?.open.find((one) => one.node === node);
   return { wait, isLoading: (value ?? problem) === undefined };
 }
-
-const ICONS = new Map([
-  ['Yes', <Check key="yes" size={16} aria-hidden />],
-  ['No', <X key="no" size={16} aria-hidden />],
-]);
 
 /** A note must not replace an answer that is itself the member `note`. */
 const takesNote = (value: unknown): value is object =>
@@ -47,11 +42,10 @@ interface WaitAnswersProps {
   readonly ifNothingRuns?: string | undefined;
   /** Ends the line of links. */
   readonly children?: ReactNode;
-  readonly onAnswered?: (label: string) => void;
 }
 
 export function WaitAnswers(props: WaitAnswersProps) {
-  const { invocation, wait, isCompact = false, onAnswered } = props;
+  const { invocation, wait, isCompact = false } = props;
   const backend = useBackend();
   const mayChange = useMayChange();
   const id = useId();
@@ -69,30 +63,28 @@ export function WaitAnswers(props: WaitAnswersProps) {
   if (!mayChange || isLoading) return null;
   const answers = loaded?.answers ?? [];
 
-  async function send(label: string, value: unknown) {
+  async function send(value: unknown) {
     if (isSending) return;
     setSending(true);
     const response = await resumeInvocation(backend, invocation, wait.node, value);
     setRefusal(response.ok ? undefined : response.problem.detail);
-    if (response.ok) {
-      onAnswered?.(label);
+    if (response.ok)
       await Promise.all([runStoreOf(backend).reload(), isCompact || reloadQueries(backend)]);
-    }
     setSending(false);
   }
 
   function sendTyped() {
-    if (isPause(wait)) return void send('Resume', null);
+    if (isPause(wait)) return void send(null);
     if (text.trim() === '') return setRefusal('Type its result first. A time-out gives null.');
     try {
-      return void send('Resume', JSON.parse(text));
+      return void send(JSON.parse(text));
     } catch {
       return setRefusal('This is not JSON. A text needs quotes, as in "yes".');
     }
   }
 
-  function choose({ label, value }: WaitAnswer) {
-    if (clicks.current < 2) void send(label, withNote(value, note));
+  function choose({ value }: WaitAnswer) {
+    if (clicks.current < 2) void send(withNote(value, note));
     clicks.current = 0;
   }
 
@@ -104,7 +96,7 @@ export function WaitAnswers(props: WaitAnswersProps) {
       {...(!isCompact && { 'aria-describedby': `${id}-${at}` })}
       onPress={() => choose(answer)}
     >
-      {ICONS.get(answer.label)}
+      {ANSWER_ICONS.get(answer.label)}
       <span className="ellipsis">{answer.label}</span>
     </Button>
   );
