@@ -51,13 +51,16 @@ test('a run that is refused, or ends at a limit, leaves the way free for the nex
     });
   }
 
-  await test.step('where no worker can be started, the cluster’s page says why', async () => {
+  await test.step('where no worker can be started, the editor and the cluster say why', async () => {
     await page.route('**/api/v1/cluster', async (route) => {
       const response = await route.fetch();
       const conditions = [
         { type: 'worker-start-failed', detail: 'No new worker starts: no memory.' },
       ];
       await route.fulfill({ response, json: { ...(await response.json()), conditions } });
+    });
+    await expect(page.getByTestId('cluster-conditions')).toContainText('no memory', {
+      timeout: 15_000,
     });
     await switchTo(page, '/cluster');
     await expect(page.getByTestId('cluster-conditions')).toHaveText(
