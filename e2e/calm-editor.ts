@@ -1,7 +1,8 @@
 /** Measures the editor's controls in view, nodes aside, and its canvas's share of the window. */
 import type { Page } from '@playwright/test';
 
-const CONTROLS = 'a[href], button, input, select, textarea, summary, [role="tab"], [role="option"]';
+const CONTROLS =
+  'a[href], button, input, select, textarea, summary, [role=button], [role=tab], [role=option]';
 
 export const measureEditor = (page: Page) =>
   page.evaluate((selector) => {

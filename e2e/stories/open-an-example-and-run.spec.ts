@@ -18,6 +18,7 @@ test('an example runs, and its runs can be watched and reloaded', async ({
     await studio.open();
     await studio.openExample('composition');
     await studio.expectNodes('increment', 'square');
+    await studio.expectCluster(['w1', 'w2'], ['s1', 's2']);
     await studio.run();
     await studio.expectSucceeded('increment', 'square');
     await studio.expectResult(25);
@@ -37,6 +38,12 @@ test('an example runs, and its runs can be watched and reloaded', async ({
   });
 
   await test.step('the editor has at most 35 controls, and 60 % of the window for its canvas', async () => {
+    await studio.withArgument('increment', 'x', async () => {
+      await studio.answer('Save these inputs');
+      await page.getByLabel('Name of these inputs').fill('Nine');
+      await studio.answer('Save');
+    });
+    await expect(page.getByTestId('saved-inputs')).toHaveText('Nine');
     await expect(page.getByRole('link', { name: 'Open the run' })).toBeVisible();
     for (const size of [
       { width: 1_280, height: 720 },
