@@ -6,6 +6,7 @@ import { useLayoutEffect, useMemo } from 'react';
 import { useBackend } from '../../base/backend/backend.ts';
 import { layoutRequestOf } from '../../author/canvas/layout/request-layout.ts';
 import { tidyLayout } from '../../author/canvas/layout/tidy-layout.ts';
+import { notesAbove } from '../../author/canvas/note-geometry.ts';
 import { calleesOf } from '../../base/document/callees.ts';
 import { fromDagBody, lacksPlaces } from '../../base/document/document.ts';
 import { clearSelection, useSelectedNode } from '../../base/document/selection-store.ts';
@@ -20,15 +21,24 @@ export interface Program {
   readonly subDags?: readonly DagDetail[] | undefined;
 }
 
+/** In a narrower window, a graph of more nodes is wrapped into rows, or its names could not be read. */
+const NARROW = { width: 760, nodes: 3 };
+/** What a narrow page leaves for the nodes: the window without the margins, and the canvas's height. */
+const narrowShape = () => ({ width: innerWidth - 82, height: 396 });
+
 function pictureOf({ dag, functions: ran, subDags = [] }: Program) {
   const functions = new Map(ran.map((detail) => [detail.name, detail]));
   const callees = calleesOf(functions, new Map(subDags.map((one) => [one.name, one])));
   const document = fromDagBody(
     dag ?? { nodes: ran.map(({ name }) => ({ id: name, function: name })) },
   );
-  if (dag === undefined || !lacksPlaces(dag)) return { functions, callees, document };
-  const places = new Map(tidyLayout(layoutRequestOf(document, callees)));
-  return { functions, callees, document: { ...document, places } };
+  const isWrapped = innerWidth < NARROW.width && document.nodes.length > NARROW.nodes;
+  const picture = { functions, callees, document, isWrapped };
+  if (dag === undefined || !(isWrapped || lacksPlaces(dag))) return picture;
+  const request = layoutRequestOf(document, callees);
+  const places = new Map(tidyLayout(isWrapped ? { ...request, shape: narrowShape() } : request));
+  const notes = isWrapped ? { notes: notesAbove(document.notes ?? []) } : {};
+  return { ...picture, document: { ...document, places, ...notes } };
 }
 
 /** A card above the graph may have selected the node. */
@@ -57,7 +67,7 @@ export function ReadOnlyWorkspace({ name, program, dag, invocation }: ReadOnlyWo
     return clearSelection;
   }, [backend, dag, invocation]);
   return (
-    <div className={styles['graph']} data-cut={isCut}>
+    <div className={styles['graph']} data-cut={isCut} data-wrapped={picture.isWrapped}>
       <section className={styles['canvas']} aria-label={`Canvas of ${name}`} data-region>
         <ReactFlowProvider key={invocation}>
           <PastCanvas

@@ -12,6 +12,7 @@ import { versionsBehind } from '../../base/backend/past-run.ts';
 import { isOpen, useRun } from '../../base/backend/run-store.ts';
 import { useMayChange } from '../../base/backend/use-rights.ts';
 import { Mark } from '../../base/run/marks/Mark.tsx';
+import { ConflictCaption } from '../../base/run/marks/ConflictCaption.tsx';
 import { RelatedRuns } from '../../base/run/marks/RelatedRuns.tsx';
 import { StateMark } from '../../base/run/marks/StateMark.tsx';
 import { isShortResult } from '../../base/run/result/ResultPanel.tsx';
@@ -227,6 +228,7 @@ export function RunHead({ page }: Props) {
           </p>
         )}
         <Summary page={page} />
+        <ConflictCaption />
       </div>
       {fields.length > 0 && (
         <dl className={styles['fields']}>
