@@ -85,6 +85,7 @@ test('a stale read is found among 400 runs', async ({ api, page, studio }) => {
   ).toBeVisible();
   await expect(page.getByTestId('conflict-caption')).toContainText('quote read a stale price');
   await expectAccessible(page, 'run that was found');
+  await page.getByRole('button', { name: 'Keys', exact: true }).click();
   await page.getByRole('link', { name: 'price', exact: true }).click();
 
   const version = page.getByTestId('key-version').and(page.locator('[aria-current=true]'));

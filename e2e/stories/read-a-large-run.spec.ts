@@ -49,9 +49,8 @@ test('a large run can be read', async ({ api, page, studio, unique }) => {
       nodes: [first, second, LONG_NAME].map((id) => ({ id, function: name })),
       edges: [{ from: first, to: second, parameter: 'x' }],
     });
-    const outside = () =>
-      page
-        .getByRole('region', { name: 'Inspector' })
+    const outside = (region = page.getByRole('region', { name: 'Inspector' })) =>
+      region
         .locator('button, pre, p, h2, h3')
         .evaluateAll((all) =>
           all
@@ -60,9 +59,12 @@ test('a large run can be read', async ({ api, page, studio, unique }) => {
         );
     await studio.switchToDag(name);
     await studio.run();
-    await expect(page.getByRole('button', { name: 'Copy the result' })).toHaveCount(2);
-    await expectAccessible(page, 'long names');
-    expect(await outside()).toEqual([]);
+    await studio.expectSucceeded(first, second, LONG_NAME);
+    await studio.onRunPage(async () => {
+      await expect(page.getByRole('button', { name: 'Copy the result' })).toHaveCount(2);
+      await expectAccessible(page, 'long names');
+      expect(await outside(page.getByRole('main'))).toEqual([]);
+    });
     await studio.selectNode(second);
     for (const tab of ['inputs', 'reads', 'why']) {
       await page.getByTestId(`tab-${tab}`).click();

@@ -71,7 +71,7 @@ test("a function that throws: the node, the words, the user's own line", async (
     await studio.type('untagged\n');
     await page.getByLabel('Value of count.photo').fill('{"id": }');
     await expect(page.getByRole('dialog')).toContainText('does not parse as JSON');
-    await page.getByRole('button', { name: 'untagged', exact: true }).click();
+    await page.getByRole('dialog').getByRole('button', { name: 'untagged', exact: true }).click();
     await expect(page.getByLabel('Value of count.photo')).toHaveText('{"id": 7}');
     await studio.answer('Close');
   });

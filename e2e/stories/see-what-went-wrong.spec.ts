@@ -141,6 +141,7 @@ test('a run shows what it kept, what it logged and where it failed', async ({
     await page.setViewportSize({ width: 1_024, height: 700 });
     await studio.openDag(name);
     await studio.run();
+    await page.getByRole('link', { name: 'Open the run' }).click();
     const culprit = page.getByTestId('failing-line').getByRole('mark');
     await expect(culprit).toHaveText('missing');
     await expect(culprit).toBeInViewport({ ratio: 1 });
@@ -188,7 +189,7 @@ coldTest(
       await page.getByTestId('cancel').click();
       await page.getByRole('link', { name: 'Open the run' }).click();
       await expect(page.getByRole('main')).toContainText(
-        /only what it had flushed is kept.*did not stop, so its worker w\d+ was ended/u,
+        /No write is committed.*did not stop, so its worker w\d+ was ended/u,
       );
     });
   },
