@@ -92,7 +92,7 @@ test("a function that throws: the node, the words, the user's own line", async (
       pay,
       `export default async (cloud) => {
         await cloud.put('${key}:paid', 600);
-        await fetch('http://127.0.0.1:1/charges', { method: 'POST' }).catch(() => {});
+        await fetch('${new URL('/charges', page.url()).href}', { method: 'POST' }).catch(() => {});
         throw new Error('The bank is down');
       }`,
     );
