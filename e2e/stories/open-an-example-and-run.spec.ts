@@ -15,6 +15,8 @@ test('an example runs, and its runs can be watched and reloaded', async ({
   unique,
 }) => {
   await test.step('composition: f(g(x))', async () => {
+    // Its functions give the library one control more, which unfolds them.
+    await api.installExample('weather');
     await studio.open();
     await studio.openExample('composition');
     await studio.expectNodes('increment', 'square');
@@ -50,7 +52,7 @@ test('an example runs, and its runs can be watched and reloaded', async ({
       { width: 1_440, height: 900 },
     ]) {
       await page.setViewportSize(size);
-      await expect(page.getByTestId('new-function')).toBeVisible();
+      await expect(page.getByTestId('more-functions')).toBeVisible();
       await expect.poll(async () => (await measureEditor(page)).canvasShare).toBeGreaterThan(0.6);
       expect((await measureEditor(page)).controls).toBeLessThanOrEqual(35);
       expect((await page.getByRole('banner').boundingBox())?.height, 'one row').toBeLessThan(60);

@@ -24,7 +24,7 @@ export function CanvasControls({ isReadOnly = false }: { readonly isReadOnly?: b
   return (
     <Panel position="bottom-left" className={styles['controls'] ?? ''}>
       <NativeMenu
-        label="Zoom"
+        label="View"
         className={styles['zoom']}
         aria-label={`Zoom ${Math.round(zoom * 100)} %`}
         data-testid="zoom"
@@ -41,6 +41,15 @@ export function CanvasControls({ isReadOnly = false }: { readonly isReadOnly?: b
           title="Set to 100 %"
           onChoose={() => zoomBy((options) => zoomTo(1, options))}
         />
+        {!isReadOnly && (
+          <MenuCommand
+            Icon={Workflow}
+            title="Tidy up"
+            keys="l"
+            testId="tidy"
+            onChoose={() => void tidyAll()}
+          />
+        )}
       </NativeMenu>
       <IconButton
         label="Fit everything in view"
@@ -49,11 +58,6 @@ export function CanvasControls({ isReadOnly = false }: { readonly isReadOnly?: b
       >
         <Maximize size={16} aria-hidden />
       </IconButton>
-      {!isReadOnly && (
-        <IconButton label="Tidy up" shortcut="l" data-testid="tidy" onPress={() => void tidyAll()}>
-          <Workflow size={16} aria-hidden />
-        </IconButton>
-      )}
     </Panel>
   );
 }
