@@ -104,12 +104,7 @@ async function followALargeDag(page: Page, api: ApiDriver): Promise<void> {
   await measure(page, `the editor follows ${NODES} nodes, warming up`);
   await measure(page, `the editor follows ${NODES} nodes`);
   clearInterval(timer);
-  console.log(
-    `the stream is: ${await page
-      .getByRole('banner')
-      .innerText()
-      .then((text) => /live|catching up|reconnecting/u.exec(text)?.[0])}`,
-  );
+  console.log(`the stream is: ${await page.getByTestId('connection').getAttribute('data-state')}`);
   console.log(`${answered} of ${runs.length} runs were answered meanwhile`);
   await Promise.all(runs);
   await page.goto(`/d/large/r/${invocation}?t=live`);

@@ -1,5 +1,5 @@
 /**
- * The strip of a cluster: the machine that serves the live stream is killed there, and the page goes on.
+ * The page of a cluster: the machine that serves the live stream is killed there, and the page goes on.
  */
 import { expect, test } from '@playwright/test';
 import { expectAccessible } from '../accessibility.ts';
@@ -9,7 +9,7 @@ import { switchTo } from '../switch-to.ts';
 
 const shared = shareCluster();
 
-test('the controller is killed in the strip, its storage nodes move, and runs go on', async ({
+test('the controller is killed on the cluster’s page, its storage nodes move, and runs go on', async ({
   page,
 }) => {
   const { cluster } = shared();
@@ -24,15 +24,20 @@ test('the controller is killed in the strip, its storage nodes move, and runs go
   await expect(page.getByTestId('cluster-conditions')).toContainText('no synchronous standby');
   await expect(page.getByTestId(`machine-${id}`)).toContainText('controller');
   await expectAccessible(page, 'the machines of a cluster');
+  const held = page.getByTestId(`machine-${id}`).getByTestId(/^storage-/u);
+  await expect.poll(async () => [10, 11].includes(await held.count())).toBe(true);
+  const heldCount = await held.count();
 
   await page.getByTestId(`kill-${id}`).click();
   await page
     .getByRole('dialog')
     .getByRole('button', { name: `Kill ${id}` })
     .click();
-  await expect(page.getByTestId('headline')).toContainText(`${id} was lost`, { timeout: 30_000 });
   const machines = page.getByRole('list', { name: 'Machines' });
-  await expect(machines.getByTestId(/^machine-/u)).toHaveCount(2, { timeout: 30_000 });
+  const moved = machines.getByTestId(/^storage-/u).getByText(`from ${id}`, { exact: true });
+  await expect(moved).toHaveCount(heldCount, { timeout: 30_000 });
+  await expect(page.getByTestId('headline')).toContainText(`${id} was lost`);
+  await expect(machines.getByTestId(/^machine-/u)).toHaveCount(2);
   await expect(machines.getByTestId(/^storage-/u)).toHaveCount(32);
   await expect(machines).toContainText('controller');
   await studio.expectConnection('live');

@@ -6,6 +6,7 @@ import type { Method } from '@stormglass/client';
 import { expectAccessible } from '../accessibility.ts';
 import type { ApiDriver } from '../api-driver.ts';
 import { coldTest, expect } from '../cold-fixture.ts';
+import { switchTo } from '../switch-to.ts';
 
 const TOKEN = 'correct-horse-battery';
 
@@ -82,7 +83,7 @@ test('a copy goes to the class, to a student, and is shared', async ({
   await expect(page).toHaveURL('/s/class/d/trip');
   await studio.run();
   await studio.expectResult(37);
-  await expect(page).toHaveURL(/\/s\/class\/d\/trip\/r\//u);
+  await expect(page).toHaveURL(/\/s\/class\/d\/trip\?run=/u);
   await expectAccessible(page, 'teacher');
   await studio.deleteNode('bill');
 
@@ -96,7 +97,6 @@ test('a copy goes to the class, to a student, and is shared', async ({
   await studio.expectNodes('quote', 'bill');
   await studio.run();
   await studio.expectResult(37);
-  await expect(page.getByRole('button', { name: /Kill worker/u })).toHaveCount(0);
   await page.getByRole('button', { name: 'Space: Your space' }).press('Enter');
   await expect(page.getByRole('dialog')).toContainText('2 of 50');
   await expectAccessible(page, 'switcher');
@@ -108,6 +108,9 @@ test('a copy goes to the class, to a student, and is shared', async ({
     .getByRole('button', { name: 'Save' })
     .press('Enter');
   await expect(page.getByText('2 people work here')).toBeVisible();
+  await switchTo(page, '/cluster');
+  await expect(page.getByTestId('worker-w1')).toBeVisible();
+  await expect(page.getByRole('button', { name: /Kill worker/u })).toHaveCount(0);
 
   await becomeTern();
   await page.goto('/');
