@@ -160,6 +160,7 @@ test('a follower reads the class space, and a student is told what cannot be cop
     await open('price', 'Runs that read it');
     await open('Functions', 'in 1 DAG');
     await open('bill', 'Used by');
+    await page.getByRole('button', { name: 'Stormglass menu' }).click();
     await open('DAGs', 'This space is read-only.');
     await expectAccessible(page, 'start');
     await open(/^trip/u, 'Read-only.');
