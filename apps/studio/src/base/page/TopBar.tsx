@@ -16,10 +16,12 @@ import { ConnectionBadge } from './ConnectionBadge.tsx';
 import { DagMenu } from './DagMenu.tsx';
 import { SubjectBar } from './SubjectBar.tsx';
 import { MenuTools, Tools } from './Tools.tsx';
-import { ToDoCount } from './ToDoCount.tsx';
 import type { ScreenEntries } from './palette/palette-entries.ts';
 import { Suspense } from '../ui/Suspense.tsx';
 import styles from './TopBar.module.css';
+
+/** It brings the library for queries, which the editor's first picture does without. */
+const ToDoCount = lazy(async () => ({ default: (await import('./ToDoCount.tsx')).ToDoCount }));
 
 const TrafficStatus = lazy(async () => {
   const { TrafficStatus: component } = await import('../traffic/TrafficStatus.tsx');
@@ -58,7 +60,11 @@ export function StudioLink(props: BarLinkProps) {
 const CountedLink = (props: BarLinkProps) => (
   <StudioLink {...props}>
     {props.children}
-    {props.href === '/runs' && <ToDoCount />}
+    {props.href === '/runs' && (
+      <Suspense>
+        <ToDoCount />
+      </Suspense>
+    )}
   </StudioLink>
 );
 
