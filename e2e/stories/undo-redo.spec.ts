@@ -99,12 +99,12 @@ test('add, link, move, delete: back and forth', async ({ api, page, studio, uniq
     await studio.selectNode('approve');
     const form = page.getByRole('group', { name: 'The wait approve' });
     await expect(form).toContainText('May this order go on?');
-    await form.getByRole('textbox').fill('yes');
+    await form.getByLabel('Its result, as JSON').fill('yes');
     await form.getByRole('button', { name: 'Resume' }).click();
     await expect(form.getByRole('alert')).toContainText('This is not JSON');
     await expectAccessible(page, 'a suspended run');
     await expectLegible(page, 'a suspended run');
-    await form.getByRole('textbox').fill('"approved"');
+    await form.getByLabel('Its result, as JSON').fill('"approved"');
     await form.getByRole('button', { name: 'Resume' }).click();
     await studio.expectStatus('confirm', 'suspended');
     await studio.selectNode('confirm');
