@@ -405,11 +405,7 @@ export {
   type VersionVector,
   type VersionVectors,
 } from './values/version-vector.ts';
-export {
-  type ClusterView,
-  INVOCATIONS_IN_VIEW_MAX,
-  type InvocationView,
-} from './views/cluster-view.ts';
+export { type ClusterView, INVOCATIONS_IN_VIEW_MAX } from './views/cluster-view.ts';
 export {
   countMerges,
   countOfOutcome,

@@ -25,6 +25,6 @@ export const fetchFinished = z.object({
   replayed: z.boolean(),
   /** The request's number in its run, from 1, under which the history may have the response. */
   request: z.number().optional(),
-  /** Of an unsafe request: the value of its idempotency header, cut like `url`, or empty if it has none. */
+  /** The value of an unsafe request's idempotency header, cut like `url`, or empty if it has none. */
   idempotencyKey: z.string().optional(),
 });

@@ -42,7 +42,7 @@ const requestEffect = z.object({
   /** The runs that have sent it, oldest first. */
   invocations: z.array(z.string()),
   /**
-   * Of an unsafe request. `unproven`: it has not changed so far, but nothing shows that a retry would keep
+   * The key of an unsafe request. `unproven`: it is unchanged so far, but nothing shows that a retry keeps
    * it. `unknown`: an earlier release has recorded the request.
    */
   idempotencyKey: z.enum(['constant', 'unproven', 'changed', 'none', 'unknown']).optional(),
@@ -67,7 +67,7 @@ export const invocationEffects = z.object({
   committed: z.array(writeEffect),
   /** This run's writes that nobody has seen or will see: the last one of each key. */
   dropped: z.array(writeEffect),
-  /** Of the whole family. Those for which a retry asks come first. */
+  /** The requests of the whole family. Those for which a retry asks come first. */
   requests: z.array(requestEffect),
   /** The entries beyond the first 200 of each list. */
   omitted: z.object({ committed: z.number(), dropped: z.number(), requests: z.number() }),

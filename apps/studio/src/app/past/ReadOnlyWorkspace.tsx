@@ -23,7 +23,7 @@ export interface Program {
 
 /** In a narrower window, a graph of more nodes is wrapped into rows, or its names could not be read. */
 const NARROW = { width: 760, nodes: 3 };
-/** What a narrow page leaves for the nodes: the window without the margins, and the canvas's height. */
+/** The nodes' room on a narrow page: the window without the margins, and the canvas's height. */
 const narrowShape = () => ({ width: innerWidth - 82, height: 396 });
 
 function pictureOf({ dag, functions: ran, subDags = [] }: Program) {

@@ -29,7 +29,7 @@ export const conditionFieldsOf = (node: DagNode, edges: readonly DagEdge[]): rea
 
 const TOKEN = /"(?:[^"\\]|\\.)*"?|[[\]{},]/gu;
 
-/** Of a text that the trace has cut, the members that are whole. */
+/** The parsed value. If the trace has cut its text, the members that are whole. */
 function parsedOf(json: string): { readonly value: unknown; readonly isCut: boolean } {
   try {
     return { value: JSON.parse(json), isCut: false };

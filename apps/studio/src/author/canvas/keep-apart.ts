@@ -3,7 +3,7 @@
  * ports, or was arranged in a release with smaller nodes. Pure.
  */
 import type { NodeId, NodePlace } from '@stormglass/core';
-import { GRID, NODE_WIDTH } from '../node-geometry.ts';
+import { GRID, NODE_WIDTH } from './node-geometry.ts';
 
 interface Standing extends NodePlace {
   readonly id: NodeId;
