@@ -109,7 +109,7 @@ spaceTest(
         const old = await runExample(api, 'composition');
         await studio.openDag('composition');
         await studio.setArgument('increment', 'x', '2');
-        await studio.run();
+        const own = await studio.run();
         await studio.expectResult(9);
         await studio.deleteNode('square');
         await studio.reload();
@@ -121,6 +121,8 @@ spaceTest(
         await studio.press('Delete');
         await studio.openTab('Edit');
         await studio.expectProvenance(/^OTHER$/u);
+        await studio.expectNodes('increment');
+        await studio.openDag(`composition?run=${own}`);
         await studio.expectNodes('increment');
         await studio.save();
         await studio.expectSaved();

@@ -165,6 +165,7 @@ test('a DAG goes from Edit to the Lab and back', async ({ api, page, studio }) =
       });
 
     await page.getByRole('group', { name: 'Mode' }).getByRole('button', { name: 'Play' }).click();
+    await expect.poll(() => openedExperiment(page)).not.toMatchObject({ view: { mode: 'races' } });
     const other = await page.context().newPage();
     const requests: string[] = [];
     other.on('request', (request) => requests.push(request.url()));
