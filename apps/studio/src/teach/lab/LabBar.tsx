@@ -21,11 +21,13 @@ const modes = [
   ['concurrent', 'Concurrent'],
 ] as const;
 
-const waysBack = [
-  ['lessonHref', 'the lesson'],
-  ['editHref', 'Edit'],
-  ['stepHref', 'Step'],
-] as const;
+/** A replay comes from its run's page. */
+const waysBack = (origin: OpenLab['origin'] | undefined) =>
+  [
+    ['lessonHref', 'the lesson'],
+    ['editHref', origin?.stepHref === undefined ? 'Edit' : 'the run'],
+    ['stepHref', 'Step'],
+  ] as const;
 
 function Modes({ current }: { readonly current: LabMode }) {
   useCommandKeys({
@@ -84,7 +86,7 @@ function LabBarView({ title, mode, origin }: LabBarProps) {
       }
     >
       {hasServer &&
-        waysBack.map(
+        waysBack(origin).map(
           ([field, words]) =>
             origin?.[field] !== undefined && (
               <BackLink key={field} href={origin[field]} to={words} />
