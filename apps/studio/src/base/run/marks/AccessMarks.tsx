@@ -40,11 +40,15 @@ export function AccessMarks({ room, isInTabOrder = true, onPress, ...table }: Ac
   const hasSiblings = lead?.kind === 'cache.read' && lead.siblings > 1;
   const leadText = conflict === 'stale' ? 'stale' : hasSiblings ? accessValueText(lead) : undefined;
   const words = conflict && `, ${markShapes[conflict].words} of ${lead.key}`;
+  const [whole = ''] = texts;
+  const short = texts.find(({ length }) => length * WIDTH.letter <= left) ?? '';
+  // A button's name must hold the text that it shows. A version's text is known only to the version.
+  const name = `${run.node}: ${whole.includes(short) ? '' : `${short}, `}${whole}${words ?? ''}`;
   return (
     <TooltipTrigger delay={150} closeDelay={100} isOpen={isOpen} onOpenChange={setOpen}>
       <Button
         className={`${styles['marks'] ?? ''} nodrag nopan`}
-        aria-label={`${run.node}: ${texts[0] ?? ''}${words ?? ''}`}
+        {...(lead === undefined && { 'aria-label': name })}
         excludeFromTabOrder={!isInTabOrder}
         data-testid="access-marks"
         data-conflict={conflict}
@@ -69,9 +73,10 @@ export function AccessMarks({ room, isInTabOrder = true, onPress, ...table }: Ac
           ))}
         </span>
         {lead === undefined ? (
-          <span>{texts.find(({ length }) => length * WIDTH.letter <= left)}</span>
+          <span>{short}</span>
         ) : (
           <>
+            <span className="visually-hidden">{name}: </span>
             {lead.key.length + 8 <= left && <code>{lead.key}</code>}
             {leadText ?? <AccessVersions access={lead} timeline={timeline} />}
           </>
