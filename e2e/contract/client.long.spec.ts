@@ -124,6 +124,7 @@ async function callEveryRoute(client: sdk.Client, secret: string): Promise<void>
   await sdk.getRecordedResponse(client, asked.invocation, 1);
   for (const route of [sdk.getInvocation, sdk.getTrace, sdk.getProgram, sdk.cancelInvocation])
     await route(client, invocation);
+  for (const route of [sdk.getEffects, sdk.getWaits]) await route(client, waiting.invocation);
   for (const route of [sdk.renameDag, sdk.renameFunction]) await route(client, 'f', 'g');
   for (const route of [sdk.deleteDag, sdk.deleteFunction]) await route(client, 'g');
 

@@ -208,6 +208,11 @@ export class ValidRequests {
     }
     if (!path.includes('{')) return {};
     if (path.endsWith('/artifact')) return { name: 'asking' };
+    if (path.endsWith('/groups/{group}')) {
+      await api.http.invokeFunction('used', { x: 'throw' });
+      const found = await api.http.get<{ groups?: { id: string }[] }>('/api/v1/invocations/groups');
+      return { group: found.body.groups?.[0]?.id ?? 'none' };
+    }
     if (path.includes('/responses/'))
       return { id: (await api.invokeFunction('asking')).invocation, request: '1' };
     switch (collection) {
