@@ -122,7 +122,7 @@ export class Retries {
 
   /** A link goes once the history has neither of its runs, and no wait of the family can be resumed. */
   async #sweep(): Promise<void> {
-    const { invocations, history } = this.#deps;
+    const { invocations, history, runs } = this.#deps;
     const { retries } = invocations.accepted.store;
     for await (const page of retries.ids.pages()) {
       const reader = history.reader();
@@ -131,11 +131,15 @@ export class Retries {
       const unused: InvocationId[] = [];
       for (const id of page.filter((one) => !known.has(one) && !known.has(retryIdOf(one)))) {
         const [newest] = await retries.familyFrom(id);
+        // `known` leaves out pinned runs, and some that a new controller has not loaded yet.
         const isInUse =
-          (await invocations.isUnfinished(newest)) || invocations.find(newest) !== undefined;
+          (await invocations.isUnfinished(newest)) ||
+          invocations.find(newest) !== undefined ||
+          ((await runs.find(id)) ?? (await runs.find(retryIdOf(id)))) !== undefined;
         if (!isInUse) unused.push(id);
       }
-      if (unused.length > 0) await retries.ids.remove(unused);
+      // A history that has closed meanwhile finds no run.
+      if (unused.length > 0 && history.isRecording) await retries.ids.remove(unused);
     }
   }
 }

@@ -103,7 +103,7 @@ describe.each(['on disk', 'in memory'])('runs %s', (where) => {
   });
 });
 
-test('groups and dismissals outlive a restart, and lose the runs that the history forgets', async () => {
+test('groups, dismissals and retries outlive a restart, and go with their runs', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'invocation-list-'));
   onTestFinished(() => rm(folder, { recursive: true }));
   const history = { path: join(folder, 'runs.db'), bytesMax: 1024 * 1024 };
@@ -118,6 +118,16 @@ test('groups and dismissals outlive a restart, and lose the runs that the histor
   await api('PATCH', `/invocations/${dismissed}`, { dismissed: true });
   await api('PATCH', `/invocations/${pinned}`, { pinned: true });
   await api('PATCH', '/functions/f', { name: 'g' });
+  await api('PUT', '/dags/d', { nodes: [{ id: 'w', wait: {} }], edges: [] });
+  const cancel = async (body = {}): Promise<string> => {
+    const { invocation } = await api('POST', '/dags/d/invocations', body);
+    await api('DELETE', `/invocations/${invocation}`);
+    return invocation;
+  };
+  const retry = (invocation: string) => cancel({ rerun: { invocation } });
+  const [retried, forgotten] = [await cancel(), await cancel()];
+  const [retriedBy] = [await retry(retried), await retry(forgotten)];
+  await api('PATCH', `/invocations/${retried}`, { pinned: true });
   const before = await api('GET', '/invocations/groups');
   expect(before).toMatchObject({ failed: 2, dismissed: 1, groups: [{ function: 'g', runs: 2 }] });
 
@@ -137,4 +147,9 @@ test('groups and dismissals outlive a restart, and lose the runs that the histor
   expect(invocations).toEqual(kept.invocations.toReversed());
   expect(invocations[0].invocation).toBe(pinned);
   expect(await api('GET', '/invocations/groups')).toMatchObject({ failed: invocations.length });
+
+  // The first retry of a start removes the links of forgotten runs.
+  await retry(await cancel());
+  await expect.poll(() => server.cluster.ownStore.load(`retried/${forgotten}`)).toBeUndefined();
+  expect(await api('GET', `/invocations/${retried}`)).toMatchObject({ retriedBy });
 });
