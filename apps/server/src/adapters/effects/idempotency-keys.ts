@@ -17,40 +17,48 @@ const TELLING_LENGTH_MIN = 3;
 const RESULT_LENGTH_MIN = 6;
 /** `cloud.invocation.key` is the id of the family's first run, a hyphen, and this hash. */
 const CALL_KEY_END = /^[\da-v]{24}/u;
+const WORD = /[\p{L}\p{N}]+/gu;
 
 function scalarsOf(value: unknown): string[] {
   if (typeof value === 'object' && value !== null) return Object.values(value).flatMap(scalarsOf);
   return typeof value === 'string' || typeof value === 'number' ? [String(value)] : [];
 }
 
-/** The results of the calls whose segments have committed, or else of the others. */
-const resultsOf = (runs: readonly TracedRun[], areCommitted: boolean): string[] =>
+/** The successful calls whose segments have committed, or else the others. */
+const callsOf = (runs: readonly TracedRun[], areCommitted: boolean) =>
   runs.flatMap((traced) => {
     const segments = committedSegmentsOf(traced);
     return traced.events
       .filter((event) => event.kind === 'function.finished')
-      .filter(({ segment = 1 }) => segment <= segments === areCommitted)
-      .flatMap(({ result }) => scalarsOf(jsonOrNothing(result)));
+      .filter(({ status }) => status === 'succeeded')
+      .filter(({ segment = 1 }) => segment <= segments === areCommitted);
   });
+
+const resultsOf = (calls: ReturnType<typeof callsOf>): string[] =>
+  calls.flatMap(({ result }) => scalarsOf(jsonOrNothing(result)));
 
 export function keyJudgeOf(
   runs: readonly TracedRun[],
 ): (uses: readonly KeyUse[]) => NonNullable<RequestEffect['idempotencyKey']> {
   const ids = runs.map(({ run }) => run.id);
   const first = runs[0]?.run.related?.firstRun ?? ids[0] ?? '';
-  /** The values that every retry has again, longest first. */
-  const lasting = new Set(
-    [
-      ...runs.flatMap(({ run }) => scalarsOf(jsonOrNothing(run.arguments))),
-      ...resultsOf(runs, true),
-    ]
-      .filter(({ length }) => length >= TELLING_LENGTH_MIN)
-      .toSorted((a, b) => b.length - a.length),
-  );
-  /** A retry computes these anew. */
-  const fleeting = resultsOf(runs, false).filter(
+  /** The values that every retry has again. */
+  const lasting = new Set([
+    ...runs.flatMap(({ run }) => scalarsOf(jsonOrNothing(run.arguments))),
+    ...resultsOf(callsOf(runs, true)),
+  ]);
+  const telling = [...lasting]
+    .filter(({ length }) => length >= TELLING_LENGTH_MIN)
+    .toSorted((a, b) => b.length - a.length);
+  /** A retry makes these calls again, and computes their results anew. */
+  const repeated = callsOf(runs, false);
+  const fleeting = resultsOf(repeated).filter(
     (value) => value.length >= RESULT_LENGTH_MIN && !lasting.has(value),
   );
+  const code = JSON.stringify(runs.at(-1)?.program ?? {});
+  /** Times have digits, and random letters are not in the code. A lone digit numbers a call's requests. */
+  const isFixed = (word: string): boolean =>
+    lasting.has(word) || (/\p{N}/u.test(word) ? word.length === 1 : code.includes(word));
 
   const withoutCallKey = (key: string): string => {
     const at = key.indexOf(`${first}-`);
@@ -62,10 +70,10 @@ export function keyJudgeOf(
     if (new Set(uses.map(({ invocation }) => invocation)).size > 1) return true;
     const own = withoutCallKey(key);
     if ([...ids, ...fleeting].some((value) => own.includes(value))) return false;
-    if (new Set(uses.map(({ call }) => call)).size > 1) return true;
-    // Sent once, it must consist of lasting values and words: times and random values have digits.
-    const rest = [...lasting].reduce((text, value) => text.replaceAll(value, ''), own);
-    return rest !== key && !/\d{2}|\d[a-z]|[a-z]\d/iu.test(rest);
+    // All tries get the same input, which may hold a new value in a form that the trace does not show.
+    if (repeated.length === 0 && new Set(uses.map(({ call }) => call)).size > 1) return true;
+    const rest = telling.reduce((text, value) => text.replaceAll(value, ' '), own);
+    return (rest.match(WORD) ?? []).every(isFixed);
   }
 
   return (uses) => {

@@ -97,13 +97,21 @@ export function writesOf(traced: TracedRun): { committed: WriteEffect[]; dropped
     return { key, invocation, node, before, after: writtenBy(write), version, at: timeOf(write) };
   };
 
+  // If the reply to a commit is lost, the next attempt gets that commit's answer and commits nothing.
+  const merged = writes.filter(isMerged);
+  const segmentsOf = (some: readonly WriteRecord[]) =>
+    new Set(some.map(({ segment = 1 }) => segment));
+  const voided = segmentsOf(merged).difference(segmentsOf(merged.filter(isNewest)));
+
   const dropped: WriteEffect[] = [];
   for (const ofKey of writesByKey.values()) {
     const current = ofKey.filter(isNewest);
     const kept = current.filter((write) => !takenBack.has(write));
     const unmerged = kept.filter((write) => !isMerged(write));
     // The commit is certain, although the trace lacks its merge.
-    const certain = unmerged.findLast(({ segment = 1 }) => segment <= segments);
+    const certain = unmerged.findLast(
+      ({ segment = 1 }) => segment <= segments && !voided.has(segment),
+    );
     if (certain !== undefined && !mergesByKey.has(certain.key))
       committed.push({ ...effectOf(certain), before: undefined });
     const discarded =

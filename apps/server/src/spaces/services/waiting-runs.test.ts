@@ -3,6 +3,7 @@ import type { ServerResponse } from 'node:http';
 import { retryAsksFirst } from '@stormglass/contract';
 import { SPACE_LIMITS } from '@stormglass/core';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { writesOf } from '../../adapters/effects/writes.ts';
 import { COUNT_ONCE_OPEN, loseAllAttempts } from '../../testkit/lost-attempts.ts';
 import { startMockService } from '../../testkit/mock-service.ts';
 import { makeTestApp } from '../../testkit/test-app.ts';
@@ -902,14 +903,18 @@ test('waits and failures are grouped until they are settled, and two people retr
 
 const HOLD = `export default async (order, cloud) => {
   await cloud.update('sold', (sold = 0) => sold + 1);
-  return { ...order, token: crypto.randomUUID() };
+  return { ...order, token: crypto.randomUUID(), notes: 'x'.repeat(order.notes ?? 0) };
 }`;
 const PAY = `export default async (order, cloud) => {
   await cloud.put('paid', 600);
   if (order.flushes) await cloud.flush();
   await cloud.update('sold', (sold = 0) => sold + 10);
   const { key, id } = cloud.invocation;
-  const keys = { key, id, order: 'pay-' + order.id, token: order.token, random: crypto.randomUUID() };
+  const random = crypto.randomUUID();
+  const keys = { key, id, order: 'pay-' + order.id, token: order.token, random, fixed: 'only-once' };
+  keys.letters = order.id + '-' + random.replaceAll(/[0-9-]/g, 'q');
+  keys.shortened = order.token?.slice(0, 18);
+  keys.secret = order.key === 'secret' && 'pay-' + cloud.secret('BANK');
   const headers = order.key ? { 'Idempotency-Key': keys[order.key] } : {};
   if (!(await fetch(order.url, { method: 'POST', headers })).ok) throw new Error('The bank is down');
 }`;
@@ -1017,9 +1022,9 @@ test('effects tell what a checkpoint has kept, what a failure has dropped, and w
 });
 
 test('a retry asks first unless the idempotency key will be the same again', async () => {
-  const { register, accept, argumentsOf, finalEffectsOf } = await startCheckout();
-  const judge = async (key?: string) => {
-    const effects = await finalEffectsOf(await accept(argumentsOf({ key })));
+  const { send, register, accept, argumentsOf, finalEffectsOf, mock } = await startCheckout();
+  const judge = async (key?: string, order = {}) => {
+    const effects = await finalEffectsOf(await accept(argumentsOf({ key, ...order })));
     expect(effects.committed).toEqual([]);
     return `${effects.requests[0].idempotencyKey} ${retryAsksFirst(effects)}`;
   };
@@ -1030,9 +1035,53 @@ test('a retry asks first unless the idempotency key will be the same again', asy
   expect(await judge('random')).toBe('changed true');
   // These are the same in both tries, but a retry makes them anew.
   expect([await judge('id'), await judge('token')]).toEqual(['unproven true', 'unproven true']);
+  // The trace shows neither token: one is changed, and the other's result is cut.
+  expect(await judge('shortened')).toBe('unproven true');
+  expect(await judge('token', { notes: 3_000 })).toBe('unproven true');
   await register('dags/d', { nodes: [hold, { id: 'pay', function: 'pay' }], edges });
   expect([await judge('key'), await judge('order')]).toEqual(['constant false', 'constant false']);
-  expect(await judge('random')).toBe('unproven true');
+  expect(await judge('order', { id: 42 })).toBe('constant false');
+  expect(await judge('fixed')).toBe('constant false');
+  expect([await judge('random'), await judge('letters')]).toEqual([
+    'unproven true',
+    'unproven true',
+  ]);
+
+  const value = 'q7Zk-key-of-the-bank';
+  await register('secrets/BANK', { value, hosts: [mock.host], readable: true });
+  const { invocation } = await finalEffectsOf(await accept(argumentsOf({ key: 'secret' })));
+  const trace = JSON.stringify(await send('GET', `invocations/${invocation}/trace`));
+  expect(trace).toContain('"idempotencyKey":"pay-[secret BANK]"');
+  expect(trace).not.toContain(value);
+});
+
+test('only those who may resume a wait get its link', async () => {
+  await using room = await makeTestClass();
+  const people = [await room.join('follow'), await room.join('edit'), await room.join('present')];
+  await room.owner.send('PUT', '/spaces/class/dags/d', { nodes: [APPROVAL.nodes[1]], edges: [] });
+  const { invocation } = await room.owner.json('POST', '/spaces/class/dags/d/invocations', {});
+  const path = `/spaces/class/invocations/${String(invocation)}/waits`;
+  const answers = await Promise.all(people.map(({ send }) => send('GET', path)));
+  const seen = answers.map(({ body }) => [body.includes('Ship it?'), body.includes('/resume/')]);
+  expect(seen).toEqual([
+    [true, false],
+    [true, false],
+    [true, true],
+  ]);
+});
+
+test('a write without a merge is committed, unless an earlier attempt has made the commit', () => {
+  const attemptWriting = (attempt: number, key: string) => [
+    { kind: 'invocation.started', attempt },
+    { kind: 'cache.write', attempt, key, version: { w1: attempt }, operation: 'put' },
+  ];
+  const merge = { kind: 'storage.merged', key: 'a', incoming: { w1: 1 }, relation: 'new' };
+  const committedKeys = (merges: object[]) =>
+    writesOf({
+      ...{ run: { id: 'i', status: 'succeeded' }, others: [], before: [], timeOf: () => '' },
+      events: [...attemptWriting(1, 'a'), ...merges, ...attemptWriting(2, 'b')],
+    }).committed.map(({ key }) => key);
+  expect([committedKeys([]), committedKeys([merge])]).toEqual([['b'], ['a']]);
 });
 
 test('effects follow flushes, handled failures and dry runs', async () => {
