@@ -63,7 +63,7 @@ test('a retry of many takes the chosen runs once, and none that might pay twice'
     'A retry may do it twice: pay has sent a POST without an idempotency key.',
     'Nobody knows what it has sent. It is untraced.',
     'The server cannot be reached.',
-    'Its “On error” has undone its work.',
+    'Its failure handler has undone its work.',
     'late',
     undefined,
   ]);

@@ -97,7 +97,7 @@ export function whyLeftOut(
   if (action.type !== 'retry') return undefined;
   if (run.dag === undefined) return 'A function that was called alone has no retry.';
   if (run.deleted === true) return 'Its DAG has been deleted.';
-  if (run.handledBy !== undefined) return 'Its “On error” has undone its work.';
+  if (run.handledBy !== undefined) return 'Its failure handler has undone its work.';
   return effects !== undefined && retryAsksFirst(effects) ? riskText(effects) : problem;
 }
 
