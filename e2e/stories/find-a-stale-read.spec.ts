@@ -1,6 +1,7 @@
 /**
  * From "user 7 got a stale value at 10:42" to the read, its writer, and who else got that version.
  */
+import { listRunGroups, unwrap } from '@stormglass/client';
 import { expectAccessible } from '../accessibility.ts';
 import type { ApiDriver } from '../api-driver.ts';
 import { expectLegible } from '../legibility.ts';
@@ -272,7 +273,10 @@ spaceTest(
         ],
         edges: [{ from: 'approve', to: 'pay', when: 'result.ok' }],
       });
-      for (let order = 0; order < 2; order += 1) await api.http.invokeDag('order');
+      for (let order = 0; order < 2; order += 1) await api.startDag('order');
+      await expect
+        .poll(() => unwrap(listRunGroups(api.client, {})))
+        .toMatchObject({ suspended: 2 });
       await page.setViewportSize({ width: 390, height: 844 });
       await page.goto('d/order/runs');
       await runs.settle('May it go on?', 'Yes to 2');
