@@ -3,6 +3,8 @@
  */
 import { expect, spaceTest, test } from '../studio-fixture.ts';
 import { expectAccessibleInBothThemes } from '../accessibility.ts';
+import { act, headline, part } from '../run-page-driver.ts';
+import { RunsDriver } from '../runs-driver.ts';
 import { switchTo } from '../switch-to.ts';
 
 test('every screen in both themes', async ({ page, studio, api, unique }) => {
@@ -33,13 +35,42 @@ test('every screen in both themes', async ({ page, studio, api, unique }) => {
   await expectAccessibleInBothThemes(page, 'palette');
   await studio.press('Escape');
 
-  const failing = unique('failing');
+  const [failing, writing] = [unique('failing'), unique('writing')];
   await api.putFunction(failing, `export default () => { throw new Error('on purpose') }`);
-  await api.putDag(failing, { nodes: [{ id: 'a', function: failing }], edges: [] });
+  await api.putFunction(writing, `export default (cloud) => cloud.put('${writing}', 1)`);
+  await api.putDag(failing, {
+    nodes: [
+      { id: 'write', function: writing },
+      { id: 'approve', wait: { timeoutMs: 3_600_000, prompt: 'May this go on?' } },
+      { id: 'a', function: failing },
+    ],
+    edges: [
+      { from: 'write', to: 'approve' },
+      { from: 'approve', to: 'a', when: 'result.ok' },
+    ],
+  });
   await studio.switchToDag(failing);
   await studio.run();
+  await page.getByTestId('node-approve-waits').getByRole('button', { name: 'Yes' }).click();
   await studio.expectStatus('a', 'failed');
   await expectAccessibleInBothThemes(page, 'failed run');
+
+  const runs = new RunsDriver(page);
+  const waiting = await api.startDag(failing);
+  await runs.open('To do');
+  await expect(runs.group('on purpose').getByRole('button', { name: 'Retry 1' })).toBeEnabled();
+  await expect(runs.row(waiting).getByRole('button', { name: 'Yes' })).toBeVisible();
+  await expectAccessibleInBothThemes(page, 'To do');
+
+  await runs.row(waiting).getByRole('link').first().click();
+  await expect(part(page, 'Next step').getByRole('button', { name: 'Yes' })).toBeVisible();
+  await studio.expectStatus('approve', 'suspended');
+  await expectAccessibleInBothThemes(page, 'the page of a waiting run');
+  await act(page, 'Yes');
+  await expect(headline(page)).toHaveText('a failed: on purpose');
+  await expect(part(page, 'Stays committed')).toContainText(writing);
+  await page.setViewportSize({ width: 390, height: 844 });
+  await expectAccessibleInBothThemes(page, 'the page of a failed run, on a phone');
 });
 
 // In a new space the library is short enough to tab through.
