@@ -139,6 +139,10 @@ export const isTyping = (target: EventTarget | null): boolean =>
 const isChoosing = (target: EventTarget | null): boolean =>
   target instanceof Element && target.matches('[type="radio"], [type="range"]');
 
+/** Enter presses a control that Tab has reached, also inside the canvas. */
+const isOnControl = (target: EventTarget | null): boolean =>
+  target instanceof Element && target.matches(':is(button, a):not([tabindex="-1"])');
+
 /** Undo and plain letters belong to the text field in which they are typed. */
 const staysWithText: ReadonlySet<CommandId> = new Set(['undo', 'redo', 'keys']);
 
@@ -182,6 +186,7 @@ export function isForStep({ target, code, key, shiftKey }: KeyboardEvent): boole
 function isMeant(event: KeyboardEvent, id: CommandId, within: Within): boolean {
   if (commands[id].scope === 'step' || commands[id].scope === 'lab') return isForStep(event);
   if (id === 'back-to-presenter') return isForStep(event) || isChoosing(event.target);
+  if (id === 'code' && isOnControl(event.target)) return false;
   const isOfCanvas = commands[id].scope === 'canvas';
   if (isTyping(event.target) && (isOfCanvas || staysWithText.has(id))) return false;
   return !isOfCanvas || isHere(event, within);
