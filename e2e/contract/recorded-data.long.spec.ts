@@ -408,15 +408,19 @@ const isFormat13 =
   async (api: ApiDriver) => {
     await hasItemsAndRound(batch)(api);
     await hasOrders(api, orders);
+    // Two calls have failed, and one of them was dismissed.
+    await expect
+      .poll(() => read(api, 'invocations/groups'))
+      .toMatchObject({ failed: 1, dismissed: 1 });
   };
 
 testRecorded(
   'format 13: results of items in parts, a round, a warning, a handler, a retry and a project',
   13,
-  isFormat13('syc9392p8htbk70245s', 'imy9cia225xns0', 'imy9cia5r8sy9v', 'imy9ciab5u7s0q'),
+  isFormat13('sgbez622lmtcaela2jm', 'imy9lh6v02oeya', 'imy9lh7178lb9l', 'imy9lh7d4tnyp3'),
 );
 testRecordedEngine(
   'format 13: the same in an engine',
   13,
-  isFormat13('ssrvlfjxzv8zyvqm674', 'imy9cj9v1gacie', 'imy9cj9zdjap6v', 'imy9cja5784msd'),
+  isFormat13('suddtfb44q3edo8tafl', 'imy9lizfn6henk', 'imy9lizs4wacc1', 'imy9lj04jnwwdg'),
 );
