@@ -169,8 +169,8 @@ const shop = (signal: string, rest: Partial<ExperimentInput> = {}, when?: string
   );
 const CANCEL = `await cloud.cancel('main')`;
 const [TAKEN, HOOK] = ['main.take@w1 call', 'pay.hook@w2 call'];
-const ruleOf = (test: string) => ({
-  rule: { title: '', source: `export default ({ keys, runs }) => ${test}` },
+const ruleOf = (claim: string) => ({
+  rule: { title: '', source: `export default ({ keys, runs }) => ${claim}` },
 });
 
 test.each([

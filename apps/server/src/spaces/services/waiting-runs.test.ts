@@ -77,7 +77,7 @@ async function start(restarts?, aheadMs = 0) {
 }
 
 test('a run is suspended at its wait, and the first value takes it to its end', async () => {
-  const { server, send, invoke, resume, statusOf, endOf, count, outlineOf } = await start();
+  const { server, send, resume, statusOf, endOf, count, outlineOf } = await start();
   const key = { 'idempotency-key': 'k' };
   const order = async () => {
     const answer = await server.send('POST', '/api/v1/dags/d/invocations', ORDER, key);

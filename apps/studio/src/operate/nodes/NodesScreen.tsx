@@ -55,7 +55,7 @@ interface NodesProps {
 }
 
 function Nodes({ status, workers, isLive }: NodesProps) {
-  const { engine, epoch, storage, conditions = [], spares = [] } = status;
+  const { engine, epoch, storage, conditions = [], spares } = status;
   const { moves, machines, setEnding, dialog } = useMachines(status, workers);
   const mayEnd = useHasRole('owner') && epoch !== undefined;
   const nowMs = useNowMs(true, 500);

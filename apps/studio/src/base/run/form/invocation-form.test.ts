@@ -138,8 +138,8 @@ test('the card Input shows the fields of a lone object, and counts a long list',
 });
 
 test('the card Input tells missing values from defaults, and parameters of one name apart', () => {
-  const fields = [open('a', 'limit', false), open('a', 'x'), open('b', 'x')];
-  expect(inputRowsOf(fields, new Map([['b-x', '{"$ref": "k"}']]))).toEqual([
+  const ports = [open('a', 'limit', false), open('a', 'x'), open('b', 'x')];
+  expect(inputRowsOf(ports, new Map([['b-x', '{"$ref": "k"}']]))).toEqual([
     { name: 'a.x', value: undefined },
     { name: 'b.x', value: 'key k' },
     { name: 'limit', value: 'default' },
