@@ -5451,7 +5451,7 @@ function asRefusal(error, type, detail) {
 	types$2.set(error, type);
 	return withCode(error, type, detail);
 }
-function refusal(type, detail) {
+function refusal$1(type, detail) {
 	return asRefusal(new ErrorConstructor(detail), type, detail);
 }
 function refusalType(thrown) {
@@ -5604,7 +5604,7 @@ function copyPlain(value, search, depth, isReplaced = false) {
 	return copyPlain(replaced, search, depth + 1, true);
 }
 function fail$1(subject, { what, path, isTooLarge }) {
-	if (isTooLarge) throw refusal("value-too-large", `${subject} ${what}.`);
+	if (isTooLarge) throw refusal$1("value-too-large", `${subject} ${what}.`);
 	throw new TypeErrorConstructor(`${subject}${path === "" || path.length > PATH_LENGTH_MAX$2 ? "" : ` at ${path}`} ${what}.`);
 }
 function encode$1(subject, value) {
@@ -7640,7 +7640,7 @@ function evaluate({ expression, source }, subject) {
 		switch (part.kind) {
 			case "constant": return part.value;
 			case "path": {
-				const value = part.names.reduce((holder, name) => memberOf$1(holder, name), subject);
+				const value = part.names.reduce((holder, name) => memberOf$2(holder, name), subject);
 				return part.readsNumber === true ? asNumber$1(value) : value;
 			}
 			case "not": return !isTruthy(valueOf(part.operand));
@@ -7664,7 +7664,7 @@ function evaluate({ expression, source }, subject) {
 		detail
 	});
 }
-var COMPARISONS, isTextAndNumber, memberOf$1, asNumber$1, SHOWN_LENGTH_MAX, isTruthy;
+var COMPARISONS, isTextAndNumber, memberOf$2, asNumber$1, SHOWN_LENGTH_MAX, isTruthy;
 var init_expression = __esmMin((() => {
 	init_failure();
 	COMPARISONS = new Map([
@@ -7678,7 +7678,7 @@ var init_expression = __esmMin((() => {
 		[">=", (left, right) => order(left, right) >= 0]
 	]);
 	isTextAndNumber = (one, other) => typeof one === "string" && typeof other === "number";
-	memberOf$1 = (holder, name) => holder === null || holder === void 0 ? void 0 : Object.getOwnPropertyDescriptor(holder, name)?.value;
+	memberOf$2 = (holder, name) => holder === null || holder === void 0 ? void 0 : Object.getOwnPropertyDescriptor(holder, name)?.value;
 	asNumber$1 = (value) => typeof value === "string" && String(Number(value)) === value ? Number(value) : value;
 	SHOWN_LENGTH_MAX = 200;
 	isTruthy = Boolean;
@@ -7804,6 +7804,12 @@ function peel(dag) {
 		order,
 		blocked
 	};
+}
+function withAllBehind(nodes, { edges }) {
+	const edgesFrom = Map.groupBy(edges, ({ from }) => from);
+	const reached = new Set(nodes);
+	for (const node of reached) for (const { to } of edgesFrom.get(node) ?? []) reached.add(to);
+	return reached;
 }
 var sinksOf;
 var init_dag_shape = __esmMin((() => {
@@ -8328,6 +8334,25 @@ var indexes;
 var init_keys_read_after = __esmMin((() => {
 	indexes = new WeakMap();
 }));
+function eventFunctionOf({ definition, subDag }, port) {
+	if (subDag === void 0) return definition && eventPortOf(definition) === port ? definition : void 0;
+	let known = eventPorts.get(subDag);
+	if (known === void 0) {
+		const events = subDag.ports.flatMap(({ node, name }) => {
+			const inner = subDag.plan.get(node);
+			const found = inner && eventFunctionOf(inner, name);
+			return found === void 0 ? [] : [[name, found]];
+		});
+		known = new Map(events);
+		eventPorts.set(subDag, known);
+	}
+	return known.get(port);
+}
+var eventPorts, eventPortOf;
+var init_event_ports = __esmMin((() => {
+	eventPorts = new WeakMap();
+	eventPortOf = ({ isHandler, runsAs, parameters }) => isHandler === true || runsAs === "openwhisk" ? parameters[0]?.name : void 0;
+}));
 function withHandlerName(onFailure, rename) {
 	if (onFailure === void 0) return void 0;
 	const { function: name = "", dag, when } = onFailure;
@@ -8387,7 +8412,7 @@ function handlerValuesOf({ when }, run) {
 	]);
 	return values.set("event", objectText(values)).set("args", run.arguments);
 }
-var PORTS, handlerNodeOf, objectText;
+var PORTS, handlerNodeOf, CANCELLED_BETWEEN_SEGMENTS, withCanceller, wasRefused, objectText;
 var init_on_failure = __esmMin((() => {
 	init_condition();
 	init_expression();
@@ -8406,6 +8431,15 @@ var init_on_failure = __esmMin((() => {
 		id: "onFailure",
 		dag
 	};
+	CANCELLED_BETWEEN_SEGMENTS = {
+		type: "cancelled",
+		detail: "It was cancelled between two of its segments."
+	};
+	withCanceller = (failure, caller) => failure.type === "cancelled" && caller !== void 0 ? {
+		...failure,
+		detail: `${failure.detail} The run ${caller} called cloud.cancel.`
+	} : failure;
+	wasRefused = ({ type }, attempts) => attempts === 0 && type !== "cancelled" && type !== "timeout";
 	objectText = (members) => `{${Array.from(members, ([name, text]) => `${JSON.stringify(name)}:${text ?? "null"}`).join()}}`;
 }));
 function plannedFunction(definition) {
@@ -11452,6 +11486,7 @@ var init_src = __esmMin((() => {
 	init_rounds();
 	init_taken_edges();
 	init_keys_read_after();
+	init_event_ports();
 	init_on_failure();
 	init_parameter_of();
 	init_plan();
@@ -31840,7 +31875,7 @@ function connectHost(calls) {
 	host = calls;
 }
 function call(name) {
-	if (host === void 0) throw refusal("internal", "The function is not connected.");
+	if (host === void 0) throw refusal$1("internal", "The function is not connected.");
 	return host[name];
 }
 function callHost(slot, operation, texts) {
@@ -31851,14 +31886,14 @@ function callHost(slot, operation, texts) {
 	try {
 		return apply(call("request"), void 0, values);
 	} catch {
-		throw refusal("internal", NOT_ASKED);
+		throw refusal$1("internal", NOT_ASKED);
 	}
 }
 function askPlaceholder(name) {
 	try {
 		return call("placeholder")(name);
 	} catch {
-		throw refusal("internal", NOT_ASKED);
+		throw refusal$1("internal", NOT_ASKED);
 	}
 }
 function settle$1(slot, tag, ...texts) {
@@ -40264,6 +40299,27 @@ function restartCauseOf(input, decision, fetches) {
 		held: candidatesOf$2(input, decision, fetches)
 	});
 }
+object({
+	groups: array(object({
+		id: string(),
+		status: _enum(["suspended", "failed"]),
+		dag: string().optional(),
+		function: string().optional(),
+		deleted: boolean().optional(),
+		node: string().optional(),
+		cause: string(),
+		runs: number(),
+		from: string(),
+		to: string()
+	})),
+	omitted: number(),
+	suspended: number(),
+	failed: number(),
+	retried: number(),
+	dismissed: number(),
+	exact: boolean()
+});
+var groupNodeOf = (path) => path.replaceAll(/\[\d+\]/gu, "");
 init_src();
 var draftIdOf = (draft) => tagOfText(typeof draft === "string" ? draft : JSON.stringify(draft));
 object({
@@ -48270,7 +48326,7 @@ var listeningIn = (module) => [...usesAmong(LISTENING, module), ...usesOfOlderSe
 });
 var ADDRESS_HEADERS = ["cf-connecting-ip", "x-nf-client-connection-ip"];
 var addressHeadersOf = (modules) => ADDRESS_HEADERS.filter((name) => modules.some(({ javascript }) => javascript.toLowerCase().includes(name)));
-var memberOf = ({ node, module }, key) => {
+var memberOf$1 = ({ node, module }, key) => {
 	const found = node.type === "ObjectExpression" && node.properties.find((one) => keyOf$1(one) === key);
 	return found && "value" in found ? {
 		node: found.value,
@@ -48280,7 +48336,7 @@ var memberOf = ({ node, module }, key) => {
 var listenersOf = ({ call, module }, exports) => call.arguments.map((node) => exports.follow({
 	node,
 	module
-})).map((given) => memberOf(given, "handler") ?? memberOf(given, "fetch") ?? given).map((given) => functionOf$1(given, exports)).filter(({ node }) => isFunctionNode(node));
+})).map((given) => memberOf$1(given, "handler") ?? memberOf$1(given, "fetch") ?? given).map((given) => functionOf$1(given, exports)).filter(({ node }) => isFunctionNode(node));
 var isUnconditional = ({ call, module }) => nodesOf$2(module.program, ({ type }) => !/Function|^If|^Try|^Logical|^Conditional/u.test(type)).some((node) => node === call);
 function listeningAmong(modules, all, named) {
 	if (named.export !== void 0 || (named.form ?? "fetch") !== "fetch") return void 0;
@@ -48321,8 +48377,8 @@ function contextSettingsOf({ chosen, shape, module, named }, exports) {
 	const config = given && exports.follow(given);
 	return {
 		variant: "context",
-		isNetlify: /netlify/iu.test(module.source) || config !== void 0 && (memberOf(config, "path") ?? memberOf(config, "schedule")) !== void 0,
-		paths: textsIn(config && memberOf(config, "path")?.node)
+		isNetlify: /netlify/iu.test(module.source) || config !== void 0 && (memberOf$1(config, "path") ?? memberOf$1(config, "schedule")) !== void 0,
+		paths: textsIn(config && memberOf$1(config, "path")?.node)
 	};
 }
 init_src();
@@ -48338,7 +48394,7 @@ function ownOf(value, exports) {
 		module
 	} : void 0;
 }
-var membersOf$3 = ({ node, module }) => new Map((node.type === "ObjectExpression" ? node.properties : []).flatMap((one) => "value" in one ? [[keyOf$1(one), {
+var membersOf$4 = ({ node, module }) => new Map((node.type === "ObjectExpression" ? node.properties : []).flatMap((one) => "value" in one ? [[keyOf$1(one), {
 	node: one.value,
 	module
 }]] : []));
@@ -48356,7 +48412,7 @@ function registeredEntry(all, exports, named) {
 	const [one, other] = all.filter(({ name }) => named.export === void 0 || (name ?? named.export) === named.export);
 	if (one === void 0 || other !== void 0 && named.export === void 0) return refuse$1(`The source registers ${listed$1(all.map(({ name = "one with a computed name" }) => name))}. Say which is meant: name it in "export".`, other?.call);
 	const { form, method, given, call } = one;
-	const options = membersOf$3(exports.follow(given));
+	const options = membersOf$4(exports.follow(given));
 	if (form === "azure" && !AZURE_TRIGGERS.test(method)) return refuse$1(`app.${method} cannot run here. There are requests, timers and messages.`, call);
 	if (LISTENS.test(makerOf(given, exports))) return refuse$1(NO_SERVER, given);
 	const binding = [
@@ -48441,7 +48497,7 @@ function adaptedExport(form, chosen, search) {
 	const { exports, named } = search;
 	const { name, value, isUnexported } = chosen;
 	const followed = value && exports.follow(value);
-	const method = followed && membersOf$3(followed).get(form === "fetch" ? "fetch" : "handle");
+	const method = followed && membersOf$4(followed).get(form === "fetch" ? "fetch" : "handle");
 	const mayBeObject = (form === "fetch" || form === "knative") && followed?.node.type === "ObjectExpression";
 	if (mayBeObject ? formOfObject(followed, exports, []) !== form : NO_FUNCTION.test(followed?.node.type ?? "")) return refuse$1(`The export \`${name}\` is not what the form ${form} calls.`, value);
 	const own = ownOf(method ?? value, exports);
@@ -48546,7 +48602,7 @@ var findAnyEntry = (module, files, named) => {
 	const plain = usual.ok ? plainEntry(chosen, search) : void 0;
 	if (plain !== void 0) return succeed(plain);
 	const form = named.form ?? formOfExport(chosen, search);
-	const members = chosen.value && form === void 0 ? membersOf$3(exports.follow(chosen.value)) : void 0;
+	const members = chosen.value && form === void 0 ? membersOf$4(exports.follow(chosen.value)) : void 0;
 	const trigger = [
 		"queue",
 		"email",
@@ -49477,12 +49533,12 @@ function calledAsFetch(subject, adapter, env) {
 	]);
 	const context = hasOnly("The context", OF_WORKER);
 	return [[
-		(exported && memberOf(exported, "fetch")) ?? exported,
+		(exported && memberOf$1(exported, "fetch")) ?? exported,
 		REQUEST,
 		env,
 		context
 	], [
-		exported && memberOf(exported, "scheduled"),
+		exported && memberOf$1(exported, "scheduled"),
 		void 0,
 		env,
 		context
@@ -49493,7 +49549,7 @@ function calledOf(subject, env) {
 	const { adapter, isHandler } = entry;
 	if (adapter?.form === "fetch") return calledAsFetch(subject, adapter, env);
 	if (adapter?.registered !== void 0) return registrationsOf(modules, adapter).map(({ given, form }) => [
-		memberOf(exports.follow(given), "handler") ?? given,
+		memberOf$1(exports.follow(given), "handler") ?? given,
 		void 0,
 		form === "azure" ? AZURE_CONTEXT : EXPRESS_RESPONSE
 	]);
@@ -49520,8 +49576,8 @@ var registrationsOf = (modules, { registered }) => modules.flatMap(registrations
 var OF_AZURE = /^(?:storageQueue|serviceBus\w+|event(?:Hub|Grid))$/u;
 function unparsedBodyIn(source, exports) {
 	const config = exports.of(source).get("config");
-	const api = config && memberOf(exports.follow(config), "api");
-	const parser = api && memberOf(api, "bodyParser");
+	const api = config && memberOf$1(exports.follow(config), "api");
+	const parser = api && memberOf$1(api, "bodyParser");
 	return parser?.node.type === "Literal" && parser.node.value === false ? [{
 		...parser,
 		detail: IS_READ
@@ -49543,7 +49599,7 @@ function missingTriggers(subject) {
 			"static",
 			"websocket"
 		].flatMap((name) => {
-			const option = memberOf(exports.follow({
+			const option = memberOf$1(exports.follow({
 				node,
 				module
 			}), name);
@@ -49560,7 +49616,7 @@ function missingTriggers(subject) {
 		"websocket",
 		"routes"
 	].flatMap((name) => {
-		const method = exported && memberOf(exported, name);
+		const method = exported && memberOf$1(exported, name);
 		return method ? {
 			...method,
 			detail: never(name)
@@ -55468,12 +55524,12 @@ var standIn = {
 	https: clientFor("https:")
 };
 init_src();
-var PREFIX$7 = "secret-";
+var PREFIX$8 = "secret-";
 var DECODED_BYTES_MAX = 8192;
 function secretIn(material) {
 	if (typeof material === "string") return secretNamedIn(material);
 	const bytes = Buffer.from(material.buffer, material.byteOffset, material.byteLength);
-	if (bytes.includes(PREFIX$7)) return secretNamedIn(bytes.toString("latin1"));
+	if (bytes.includes(PREFIX$8)) return secretNamedIn(bytes.toString("latin1"));
 	return bytes.length > DECODED_BYTES_MAX ? void 0 : secretNamedIn(bytes.toString("base64url"));
 }
 function placeholderRefusal(material) {
@@ -56204,6 +56260,7 @@ assert$1(true, "A call that keeps to its time slice is not long");
 assert$1(true, "No started attempt restarts behind one time slice");
 var EARLY_TRIGGER_MS = 3e4;
 var RUN_SWEEP_MS = 1e4;
+var EXPIRY_WAIT_MS_MAX = 1e4;
 var ACCESSES_TRACED_MAX = 1e4;
 var NESTED_CALLS_TRACED_MAX = 1e3;
 var NESTED_CALLS_UNDER_WAY_MAX = 1e4;
@@ -57563,10 +57620,10 @@ var SORTED_PER_TURN_MAX = {
 	count: MEMBERS_PER_TURN_MAX / 8,
 	length: 131072
 };
-var membersOf$2 = (capsule) => capsule.kind === "set" ? capsule.elements : capsule.fields;
+var membersOf$3 = (capsule) => capsule.kind === "set" ? capsule.elements : capsule.fields;
 function isLargeCollection$1(found) {
 	if (found === "absent" || found.kind !== "set" && found.kind !== "map") return false;
-	const { size } = membersOf$2(found);
+	const { size } = membersOf$3(found);
 	return size > SORTED_PER_TURN_MAX.count || size > 0 && encodedBytes(found) > SORTED_PER_TURN_MAX.length;
 }
 var fieldText = (name, value) => `${JSON.stringify(name)}:${value}`;
@@ -57631,7 +57688,7 @@ function* mapText(fields) {
 }
 var building = new WeakMap();
 function* collectionText(capsule) {
-	const members = membersOf$2(capsule);
+	const members = membersOf$3(capsule);
 	const shared = building.get(members) ?? {
 		steps: capsule.kind === "set" ? setText(capsule.elements) : mapText(capsule.fields),
 		readers: 0
@@ -63753,6 +63810,12 @@ var notFound$1 = (target) => "dag" in target ? {
 	function: target.function,
 	detail: `There is no function ${target.function}. Register it first.`
 };
+function withSender(before, path, attempt) {
+	const senders = before ?? new Map();
+	if (senders.get(path) !== attempt) senders.delete(path);
+	return senders.set(path, attempt);
+}
+var sendersInOrder = (senders) => [...senders].toSorted(([, a], [, b]) => b - a).map(([path]) => path);
 init_src();
 var Dispatcher = class {
 	#options;
@@ -63816,7 +63879,7 @@ var Dispatcher = class {
 				timeoutMs,
 				sliceMs,
 				isSequential: invocation.isSequential ? true : void 0,
-				senders: invocation.isSequential ? invocation.senders && [...invocation.senders] : void 0,
+				senders: invocation.isSequential ? invocation.senders && sendersInOrder(invocation.senders) : void 0,
 				reportsStart: reportsStart ? true : void 0,
 				arrivedUs: plan.hasTimedNodes ? invocation.startedUs : void 0,
 				secrets: request.secrets,
@@ -64848,7 +64911,7 @@ var Invocations = class {
 		};
 		const isUnsafe = ask.type === "fetch" && !isSafeRequest(ask.fetch);
 		const send = () => this.#commits.whenCommitted(invocation, message, () => {
-			if (isUnsafe) invocation.senders = (invocation.senders ?? new Set()).add(node);
+			if (isUnsafe) invocation.senders = withSender(invocation.senders, node, attempt);
 			this.#ports.transport.send(gateway, {
 				type: "outbound",
 				...asked
@@ -68944,12 +69007,12 @@ var noMembersOf = ({ kind }) => kind === "set" ? {
 	...NO_METADATA,
 	fields: new Map()
 };
-var membersOf$1 = (capsule) => withMembersOf(noMembersOf(capsule), capsule);
+var membersOf$2 = (capsule) => withMembersOf(noMembersOf(capsule), capsule);
 var layerCountOf = (layers) => layers === void 0 ? 0 : 1 + layers.newer.length;
 var layerKeys = (storeKey, from, to) => Array.from({ length: Math.max(0, to - from) }, (_, index) => layerKeyOf(storeKey, from + index));
 function grownLayers(saved, { after, delta }, headBytesMax) {
 	if (saved !== void 0 && saved.oldestBytes <= 2 * encodedBytes(after)) {
-		let members = joinCopies(saved.head, membersOf$1(delta));
+		let members = joinCopies(saved.head, membersOf$2(delta));
 		if (encodedBytes(members) <= headBytesMax) return { layers: {
 			...saved,
 			head: members
@@ -68969,7 +69032,7 @@ function grownLayers(saved, { after, delta }, headBytesMax) {
 			written: members
 		};
 	}
-	const written = membersOf$1(after);
+	const written = membersOf$2(after);
 	return {
 		layers: {
 			oldestBytes: encodedBytes(written),
@@ -69007,10 +69070,10 @@ function layeredSaveOf(storeKey, before, after, sizes) {
 }
 var layerKeysOf = (storeKey, { layerCount = 0 }) => layerKeys(storeKey, 0, layerCount);
 function joinLayers(record, layers) {
-	const [oldest, ...newer] = layers.map(membersOf$1);
+	const [oldest, ...newer] = layers.map(membersOf$2);
 	if (oldest === void 0) return { stored: record };
 	const { layerCount: _, ...rest } = record;
-	const head = membersOf$1(record);
+	const head = membersOf$2(record);
 	return {
 		stored: withMembersOf(rest, [...newer, head].reduce((lower, upper) => joinCopies(lower, upper), oldest)),
 		layers: {
@@ -72598,7 +72661,6 @@ var Term = class {
 init_src();
 var SWEEP_GAP_MS = 100;
 var RETRY_MS$1 = 1e3;
-var WAIT_MS_MAX = 1e4;
 var PAGE_SIZE = {
 	first: 16,
 	max: 512
@@ -72658,7 +72720,7 @@ var Expiries = class {
 	#wait(leastMs) {
 		this.#cancelWait?.();
 		if (this.#nextMs === Infinity) return;
-		const delayMs = Math.min(Math.ceil(this.#nextMs - this.#nowMs()), WAIT_MS_MAX);
+		const delayMs = Math.min(Math.ceil(this.#nextMs - this.#nowMs()), EXPIRY_WAIT_MS_MAX);
 		this.#cancelWait = this.#options.ports.timers.after(Math.max(delayMs, leastMs), () => {
 			if (this.#nextMs <= this.#nowMs()) this.#sweep();
 			else this.#wait(0);
@@ -79337,6 +79399,9 @@ function refusalOf(request, bodyBytesMax) {
 	if (method.length + url.length + head > HEAD_LENGTH_MAX) return `URL and headers are larger than ${HEAD_LENGTH_MAX / 1024} KB.`;
 	return isLarger(request, bodyBytesMax) ? `The body is larger than ${bodyBytesMax / MEGABYTE} MB.` : void 0;
 }
+var previewOf = (text) => copyOfText(text.slice(0, PREVIEW_LENGTH_MAX));
+var IDEMPOTENCY_HEADER = /idempoten(?:cy|ce)[-_]?(?:key|token)$|^paypal-request-id$/iu;
+var idempotencyKeyOf = ({ headers }) => headers.find(([name]) => IDEMPOTENCY_HEADER.test(name))?.[1] ?? "";
 var OutboundCalls = class {
 	#ports;
 	#from;
@@ -79509,7 +79574,7 @@ var OutboundCalls = class {
 			outcome
 		});
 	}
-	#emit(call, { request: { method, url }, startedUs }, ending) {
+	#emit(call, { request, startedUs }, ending) {
 		const { events, clock } = this.#ports;
 		if (call.traceBudget?.take("fetch.finished") !== true) return;
 		const { space, invocation, attempt } = call.local;
@@ -79522,8 +79587,9 @@ var OutboundCalls = class {
 			node,
 			worker,
 			executor,
-			method,
-			url: copyOfText(url.slice(0, PREVIEW_LENGTH_MAX)),
+			method: request.method,
+			url: previewOf(request.url),
+			...!isSafeRequest(request) && { idempotencyKey: previewOf(idempotencyKeyOf(request)) },
 			durationUs: clock.nowUs() - startedUs,
 			...ending
 		});
@@ -81486,6 +81552,7 @@ var RECORDS = {
 		schema: batchIntent$1
 	},
 	retried: { prefix: "retried/" },
+	dismissed: { prefix: "dismissed/" },
 	formerNames: { prefix: "alias/" },
 	earlyPins: { prefix: "pinned/" },
 	suspendedDue: { prefix: "suspended-due/" },
@@ -83972,22 +84039,6 @@ function nodesOf$1({ functions, dags }, target) {
 	const definition = functions.named(target.name);
 	return definition === void 0 ? fail(notFound("function", target.name)) : succeed([plannedFunction(definition)]);
 }
-var eventPorts = new WeakMap();
-var eventPortOf = ({ isHandler, runsAs, parameters }) => isHandler === true || runsAs === "openwhisk" ? parameters[0]?.name : void 0;
-function eventOf({ definition, subDag }, port) {
-	if (subDag === void 0) return definition && eventPortOf(definition) === port ? definition : void 0;
-	let known = eventPorts.get(subDag);
-	if (known === void 0) {
-		const events = subDag.ports.flatMap(({ node, name }) => {
-			const inner = subDag.plan.get(node);
-			const found = inner && eventOf(inner, name);
-			return found === void 0 ? [] : [[name, found]];
-		});
-		known = new Map(events);
-		eventPorts.set(subDag, known);
-	}
-	return known.get(port);
-}
 function openPortsOf(catalog, target, fixedOf) {
 	const nodes = nodesOf$1(catalog, target);
 	if (!nodes.ok) return nodes;
@@ -84000,7 +84051,7 @@ function openPortsOf(catalog, target, fixedOf) {
 				node,
 				name,
 				required: required && !hasDefault(planned.node, name),
-				eventOf: eventOf(planned, name),
+				eventOf: eventFunctionOf(planned, name),
 				fixed: fixedOf?.(node, name)
 			});
 		}
@@ -84131,11 +84182,11 @@ function argumentsOf$1({ arguments: text }) {
 	const parsed = text === void 0 ? void 0 : JSON.parse(text);
 	return isRecord$1(parsed) ? parsed : void 0;
 }
-var membersOf = (value) => isRecord$1(value) ? Object.entries(value) : [];
+var membersOf$1 = (value) => isRecord$1(value) ? Object.entries(value) : [];
 function fixedArgumentsOf(trigger) {
 	const args = argumentsOf$1(trigger);
-	const byNode = trigger.target.kind === "dag" ? membersOf(args) : [["", args]];
-	return new Map(byNode.flatMap(([node, parameters]) => membersOf(parameters).map(([name, value]) => [`${node} ${name}`, isReference(value) ? { ref: String(value.$ref) } : { value: JSON.stringify(value) }])));
+	const byNode = trigger.target.kind === "dag" ? membersOf$1(args) : [["", args]];
+	return new Map(byNode.flatMap(([node, parameters]) => membersOf$1(parameters).map(([name, value]) => [`${node} ${name}`, isReference(value) ? { ref: String(value.$ref) } : { value: JSON.stringify(value) }])));
 }
 function routeOf({ http }) {
 	const parsed = http && parsePath(http.path);
@@ -84745,7 +84796,7 @@ function packagesOf(functions) {
 	const entries = functions.flatMap(({ name, packages }) => packages ? [[name, packages]] : []);
 	return entries.length > 0 ? Object.fromEntries(entries) : void 0;
 }
-var { prefix: PREFIX$6, schema: deployRecord } = RECORDS.deploys;
+var { prefix: PREFIX$7, schema: deployRecord } = RECORDS.deploys;
 var { prefix: PROJECTS_KEY, schema: projectsRecord } = RECORDS.projects;
 var NUMBER_DIGITS = 10;
 var LISTS$1 = [
@@ -84763,7 +84814,7 @@ async function deploysIn(cluster) {
 	const { ownStore, ports } = cluster;
 	const codec = codecIn(cluster);
 	const entries = await ownStore.scan({
-		prefix: PREFIX$6,
+		prefix: PREFIX$7,
 		limit: Number.MAX_SAFE_INTEGER
 	});
 	return mapInSlices(ports.turns, entries, ({ key, bytes }) => ({
@@ -84793,8 +84844,8 @@ function entriesOfProjects(deps, before, changes) {
 }
 async function changeAdding(cluster, deploy) {
 	const all = await deploysIn(cluster);
-	const number = Number(all.at(-1)?.key.slice(PREFIX$6.length) ?? 0) + 1;
-	const key = PREFIX$6 + String(number).padStart(NUMBER_DIGITS, "0");
+	const number = Number(all.at(-1)?.key.slice(PREFIX$7.length) ?? 0) + 1;
+	const key = PREFIX$7 + String(number).padStart(NUMBER_DIGITS, "0");
 	const surplus = all.filter((one) => one.deploy.project === deploy.project).slice(0, -19);
 	const removed = surplus.length > 0 ? surplus : all.slice(0, -199);
 	return {
@@ -85808,14 +85859,15 @@ var pastRun = object({
 	trigger: string().optional(),
 	newest: string().optional()
 });
+var refusal = storedAnswer.shape.failure.unwrap();
 var FIND_PAST_RUN = topic({
 	name: "runs.past",
 	request: string(),
 	answer: encoded$1({
-		body: bytes.nullable(),
-		records: [pastRun],
-		encode: (value, records) => value && records(pastRun).encode(value),
-		decode: (body, records) => body && records(pastRun).decode(body)
+		body: union([bytes, object({ refusal: bytes })]).nullable(),
+		records: [pastRun, refusal],
+		encode: (found, records) => found.ok ? found.value && records(pastRun).encode(found.value) : { refusal: records(refusal).encode(found.failure) },
+		decode: (body, records) => body !== null && "refusal" in body ? fail(records(refusal).decode(body.refusal)) : succeed(body && records(pastRun).decode(body))
 	})
 });
 var { target, consistency, draft, related, request: storedRequest, waiting } = acceptedInvocation.shape;
@@ -86533,7 +86585,6 @@ var DueTimer = class {
 };
 init_src();
 var handlerIdOf = (failed) => noteIdOf(`handler of ${failed}`);
-var wasRefused = ({ related }, { type }, attempts) => attempts === 0 && type !== "cancelled" && type !== "timeout" && related?.retryOf === void 0;
 var FailureHandlers = class {
 	#deps;
 	#records;
@@ -86610,7 +86661,8 @@ var FailureHandlers = class {
 		const { related, isDryRun, consistency, traceparent, depth = 0 } = request;
 		if (failure === void 0 || isDryRun === true || related?.handles !== void 0) return void 0;
 		const onFailure = this.#onFailureOf(request);
-		if (onFailure === void 0 || wasRefused(request, failure, attempts)) return void 0;
+		const isRefused = related?.retryOf === void 0 && wasRefused(failure, attempts);
+		if (onFailure === void 0 || isRefused) return void 0;
 		const given = request.given ?? new Map();
 		const values = handlerValuesOf(onFailure, {
 			invocation,
@@ -86733,7 +86785,7 @@ function follow$1(catalog, run) {
 	});
 }
 init_src();
-var PREFIX$5 = RECORDS.programs.prefix;
+var PREFIX$6 = RECORDS.programs.prefix;
 var USER_PREFIX = RECORDS.programUsers.prefix;
 var SWEEP_MS = 6e5;
 var LOADED_MAX = 16;
@@ -86777,7 +86829,7 @@ var KeptPrograms = class {
 		if (isOwn) return { draft: definitions };
 		const programKey = [this.#draw(), this.#draw()].map((part) => part.toString(36)).join("-");
 		const entries = [{
-			key: PREFIX$5 + programKey,
+			key: PREFIX$6 + programKey,
 			bytes: this.#codec.encode(definitions)
 		}];
 		this.#current.set(versions, {
@@ -86805,7 +86857,7 @@ var KeptPrograms = class {
 	async definitionsOf({ saved }) {
 		const key = saved.waiting?.programKey;
 		if (key === void 0) return saved.request?.program;
-		const bytes = this.#loaded.has(key) ? void 0 : await this.#cluster.ownStore.load(PREFIX$5 + key);
+		const bytes = this.#loaded.has(key) ? void 0 : await this.#cluster.ownStore.load(PREFIX$6 + key);
 		const definitions = this.#loaded.get(key) ?? this.#codec.decode(must(bytes, "a run keeps its program"));
 		this.#remember(key, definitions);
 		return definitions;
@@ -86820,18 +86872,18 @@ var KeptPrograms = class {
 		});
 	}
 	async open() {
-		const hasCopies = await this.#cluster.ownStore.count(PREFIX$5) > 0;
+		const hasCopies = await this.#cluster.ownStore.count(PREFIX$6) > 0;
 		if (hasCopies) this.sweepLater();
 		return hasCopies;
 	}
 	async #sweep() {
 		const { ownStore: store } = this.#cluster;
 		const range = {
-			prefix: PREFIX$5,
+			prefix: PREFIX$6,
 			limit: Number.MAX_SAFE_INTEGER,
 			isKnown: () => true
 		};
-		const keys = (await store.scan(range)).map(({ key }) => key.slice(PREFIX$5.length));
+		const keys = (await store.scan(range)).map(({ key }) => key.slice(PREFIX$6.length));
 		this.#current.clear();
 		for (const key of new Set(keys).difference(this.#keysInMemory())) {
 			if ((await store.scan({
@@ -86839,7 +86891,7 @@ var KeptPrograms = class {
 				limit: 1
 			})).length > 0 || this.#keysInMemory().has(key)) continue;
 			this.#loaded.delete(key);
-			await store.remove([PREFIX$5 + key]);
+			await store.remove([PREFIX$6 + key]);
 		}
 	}
 	#remember(key, definitions) {
@@ -86852,23 +86904,87 @@ var KeptPrograms = class {
 		return Math.floor(random.next() * 2 ** 24) * 2 ** 24 + Math.floor(random.next() * 2 ** 24);
 	}
 };
-var PREFIX$4 = RECORDS.retried.prefix;
+init_src();
 var PAGE$1 = 5e3;
 var ID_LENGTH_MAX = 100;
+var StoredIds = class {
+	#cluster;
+	#prefix;
+	#inTurn = oneAtATime();
+	#changed = new Set();
+	#ids;
+	constructor(cluster, prefix) {
+		this.#cluster = cluster;
+		this.#prefix = prefix;
+	}
+	async load(id) {
+		return id.length > ID_LENGTH_MAX ? void 0 : this.#cluster.ownStore.load(this.#prefix + id);
+	}
+	onWritten(id) {
+		if (this.#ids !== void 0) this.#changed.add(id);
+	}
+	async remove(ids) {
+		try {
+			await this.#cluster.ownStore.remove(ids.map((id) => this.#prefix + id));
+		} finally {
+			for (const id of ids) this.onWritten(id);
+		}
+	}
+	all() {
+		return this.#inTurn(async () => {
+			try {
+				const ids = this.#ids ?? await this.#loadAll();
+				for (const id of Array.from(this.#changed)) {
+					this.#changed.delete(id);
+					if (await this.load(id) === void 0) ids.delete(id);
+					else ids.add(id);
+				}
+				return ids;
+			} catch (error) {
+				this.#ids = void 0;
+				this.#changed.clear();
+				throw error;
+			}
+		});
+	}
+	async *pages() {
+		const { ownStore: store, ports } = this.#cluster;
+		const prefix = this.#prefix;
+		for (let after;;) {
+			const page = await store.scan({
+				prefix,
+				after,
+				limit: PAGE$1,
+				isKnown: () => true
+			});
+			if (page.length === 0) return;
+			yield page.map(({ key }) => key.slice(prefix.length));
+			after = page.at(-1)?.key;
+			if (ports.turns.isSliceOver()) await ports.turns.nextTurn();
+		}
+	}
+	async #loadAll() {
+		const ids = new Set();
+		this.#ids = ids;
+		for await (const page of this.pages()) for (const id of page) ids.add(id);
+		return ids;
+	}
+};
+var PREFIX$5 = RECORDS.retried.prefix;
 var retryIdOf = (failed) => noteIdOf(`retry of ${failed}`);
 var RetryLinks = class {
-	#cluster;
+	ids;
 	constructor(cluster) {
-		this.#cluster = cluster;
+		this.ids = new StoredIds(cluster, PREFIX$5);
 	}
 	entryOf(failed) {
 		return {
-			key: PREFIX$4 + failed,
+			key: PREFIX$5 + failed,
 			bytes: utf8ToBytes(retryIdOf(failed))
 		};
 	}
 	async retryOf(id) {
-		const bytes = id.length > ID_LENGTH_MAX ? void 0 : await this.#store.load(PREFIX$4 + id);
+		const bytes = await this.ids.load(id);
 		return bytes && String.fromCodePoint(...bytes);
 	}
 	async familyFrom(id) {
@@ -86876,2211 +86992,10 @@ var RetryLinks = class {
 		for (let next = await this.retryOf(id); next !== void 0; next = await this.retryOf(next)) family.unshift(next);
 		return family;
 	}
-	async *retried() {
-		const { turns } = this.#cluster.ports;
-		for (let after;;) {
-			const page = await this.#store.scan({
-				prefix: PREFIX$4,
-				after,
-				limit: PAGE$1,
-				isKnown: () => true
-			});
-			if (page.length === 0) return;
-			yield page.map(({ key }) => key.slice(PREFIX$4.length));
-			after = page.at(-1)?.key;
-			if (turns.isSliceOver()) await turns.nextTurn();
-		}
-	}
-	remove(ids) {
-		return this.#store.remove(ids.map((id) => PREFIX$4 + id));
-	}
-	get #store() {
-		return this.#cluster.ownStore;
+	onWritten(entries) {
+		for (const { key } of entries) if (key.startsWith(PREFIX$5)) this.ids.onWritten(key.slice(PREFIX$5.length));
 	}
 };
-init_src();
-var PREFIX$3 = RECORDS.suspended.prefix;
-var DUE_PREFIX = RECORDS.suspendedDue.prefix;
-var LIST_PREFIX = RECORDS.suspendedList.prefix;
-var NODE_PREFIX = RECORDS.suspendedAt.prefix;
-var DIGITS = 16;
-var PAGE = 500;
-var SEARCHED_MAX = 2e4;
-var COUNT_KEPT_MS_PER_RUN = .1;
-var MARK = Uint8Array.of(1);
-var sortable = (number) => String(Math.max(0, Math.ceil(number))).padStart(DIGITS, "0");
-var dueKeyOf = ({ id, waiting }) => `${DUE_PREFIX}${sortable(waiting.dueMs ?? 0)}/${id}`;
-var listKeyOf = (ordinal) => LIST_PREFIX + sortable(Number.MAX_SAFE_INTEGER - ordinal);
-var nodePrefixOf = (dag, node) => `${NODE_PREFIX}${dag}/${node}/`;
-function nodeKeysOf(run) {
-	const { id: dag } = parseProgram(run.program);
-	const nodes = new Set(waitsIn(progressOf(run).given).map(([path]) => topNodeOf(path)));
-	return Array.from(nodes, (node) => nodePrefixOf(dag, node) + run.id);
-}
-var countSuspended = (store) => store.count(PREFIX$3);
-var SuspendedStore = class {
-	#cluster;
-	#codec;
-	#listCodec;
-	#counts = new Map();
-	constructor(cluster) {
-		this.#cluster = cluster;
-		this.#codec = cluster.ports.codecOf((value) => acceptedInvocation.parse(value));
-		this.#listCodec = cluster.ports.codecOf((value) => listedRun.parse(value));
-	}
-	entriesOf(run, shown, line) {
-		const row = {
-			run: runText(listed(shown)),
-			waits: JSON.stringify(shown.waits)
-		};
-		return [
-			{
-				key: PREFIX$3 + run.id,
-				bytes: this.#codec.encode(run)
-			},
-			{
-				key: dueKeyOf(run),
-				bytes: utf8ToBytes(line)
-			},
-			{
-				key: listKeyOf(run.ordinal),
-				bytes: this.#listCodec.encode(row)
-			},
-			...nodeKeysOf(run).map((key) => ({
-				key,
-				bytes: MARK
-			}))
-		];
-	}
-	keysOf(run) {
-		return [
-			PREFIX$3 + run.id,
-			dueKeyOf(run),
-			listKeyOf(run.ordinal),
-			...nodeKeysOf(run)
-		];
-	}
-	async countAt(dag, node, nowMs) {
-		for (const [prefix, { untilMs }] of this.#counts) if (untilMs <= nowMs) this.#counts.delete(prefix);
-		const prefix = nodePrefixOf(dag, node);
-		const known = this.#counts.get(prefix);
-		if (known !== void 0) return known.runs;
-		const runs = await this.#cluster.ownStore.count(prefix);
-		this.#counts.set(prefix, {
-			runs,
-			untilMs: nowMs + Math.floor(runs * COUNT_KEPT_MS_PER_RUN)
-		});
-		return runs;
-	}
-	async load(id) {
-		const bytes = id.length > 100 ? void 0 : await this.#cluster.ownStore.load(PREFIX$3 + id);
-		const run = bytes && this.#codec.decode(bytes);
-		return run && isWaitingRun(run) ? run : void 0;
-	}
-	async firstDue(limit, after) {
-		return (await this.#cluster.ownStore.scan({
-			prefix: DUE_PREFIX,
-			after,
-			limit
-		})).map(({ key, bytes }) => {
-			const [dueMs, id = ""] = key.slice(DUE_PREFIX.length).split("/");
-			return {
-				key,
-				id,
-				dueMs: Number(dueMs),
-				line: String.fromCodePoint(...bytes)
-			};
-		});
-	}
-	async list(before, matches, limit) {
-		const { ownStore: store, ports } = this.#cluster;
-		const runs = [];
-		let after = before === void 0 ? void 0 : listKeyOf(before);
-		let reached = 0;
-		for (let searched = 0; searched < SEARCHED_MAX;) {
-			const pageSize = searched === 0 ? Math.min(limit, PAGE) : PAGE;
-			const page = await store.scan({
-				prefix: LIST_PREFIX,
-				after,
-				limit: pageSize
-			});
-			for (const { bytes } of page) {
-				if (ports.turns.isSliceOver()) await ports.turns.nextTurn();
-				const row = this.#listCodec.decode(bytes);
-				for (const run of parseRuns(row.run)) {
-					reached = run.ordinal;
-					if (matches(run)) runs.push({
-						...run,
-						waits: JSON.parse(row.waits)
-					});
-				}
-				if (runs.length === limit) return {
-					runs,
-					reached
-				};
-			}
-			if (page.length === 0) return {
-				runs,
-				reached: 0
-			};
-			searched += page.length;
-			after = page.at(-1)?.key;
-		}
-		return {
-			runs,
-			reached
-		};
-	}
-};
-var PREFIX$2 = RECORDS.waitEnds.prefix;
-var DAY_MS$2 = 864e5;
-var REMOVED_AT_ONCE_MAX$1 = 1e3;
-var prefixOfDay = (day) => `${PREFIX$2}${String(day).padStart(6, "0")}/`;
-var nameOf = (run, node) => `${base64UrlOf(sha256Of(`${run} ${node}`).subarray(0, 18))}/`;
-var WaitEnds = class {
-	#cluster;
-	#nowMs;
-	#codec;
-	#sweptDay = 0;
-	constructor(cluster, nowMs) {
-		this.#cluster = cluster;
-		this.#nowMs = nowMs;
-		this.#codec = cluster.ports.codecOf((value) => waitEnd.parse(value));
-	}
-	entriesOf({ id, waiting }, ends) {
-		if (ends.length === 0) return [];
-		const day = this.#today();
-		if (day !== this.#sweptDay) {
-			this.#sweptDay = day;
-			this.#sweep(day).catch(ignoreRefusal).catch(this.#cluster.ports.onBug);
-		}
-		return ends.map((end) => ({
-			key: `${prefixOfDay(day)}${nameOf(id, end.node)}${waiting?.segment}`,
-			bytes: this.#codec.encode(end)
-		}));
-	}
-	async find(run, node, days) {
-		const [name, first] = [nameOf(run, node), this.#today() - days];
-		const pages = Array.from({ length: days + 2 }, (_, day) => this.#cluster.ownStore.scan({
-			prefix: prefixOfDay(first + day) + name,
-			limit: 1e3
-		}));
-		return (await Promise.all(pages)).flat().map(({ bytes }) => this.#codec.decode(bytes)).toSorted((a, b) => a.atMs - b.atMs);
-	}
-	async unusedValuesOf(run) {
-		return (await this.find(run, " ", 7)).at(-1)?.kept;
-	}
-	#today() {
-		return Math.floor(this.#nowMs() / DAY_MS$2);
-	}
-	async #sweep(today) {
-		const { ownStore: store } = this.#cluster;
-		const range = {
-			prefix: PREFIX$2,
-			limit: REMOVED_AT_ONCE_MAX$1,
-			isKnown: () => true
-		};
-		for (;;) {
-			const old = (await store.scan(range)).map(({ key }) => key).filter((key) => key < prefixOfDay(today - 7));
-			if (old.length === 0) return;
-			await store.remove(old);
-		}
-	}
-};
-var PREFIX$1 = RECORDS.accepted.prefix;
-var ALL$2 = Number.MAX_SAFE_INTEGER;
-var partKeyOf = (run, part) => `${RECORDS.itemResults.prefix}${run}/${part}`;
-var userKeysOf = ({ id, waiting }) => waiting?.programKey === void 0 ? [] : [userKeyOf(waiting.programKey, id)];
-var partKeysOf = ({ id, request, waiting }) => waiting?.hasParts === true ? partsOf$2(request?.given).map((part) => partKeyOf(id, part)) : [];
-var RunStore = class {
-	suspended;
-	ends;
-	retries;
-	#cluster;
-	#masking;
-	#codec;
-	#partCodec;
-	constructor(cluster, masking, nowMs) {
-		this.#cluster = cluster;
-		this.#masking = masking;
-		this.#codec = cluster.ports.codecOf((value) => acceptedInvocation.parse(value));
-		this.#partCodec = cluster.ports.codecOf((value) => string().parse(value));
-		this.suspended = new SuspendedStore(cluster);
-		this.ends = new WaitEnds(cluster, nowMs);
-		this.retries = new RetryLinks(cluster);
-	}
-	async loadAll() {
-		return (await this.#cluster.ownStore.scan({
-			prefix: PREFIX$1,
-			limit: ALL$2
-		})).map(({ bytes }) => this.#codec.decode(bytes)).toSorted((a, b) => a.startedAtMs - b.startedAtMs || (a.id < b.id ? -1 : 1));
-	}
-	async loadSuspended(id) {
-		const saved = await this.suspended.load(id);
-		if (saved === void 0) return void 0;
-		const [program, { firstBlock }] = [parseProgram(saved.program), saved.waiting];
-		return {
-			saved,
-			program,
-			firstBlock,
-			state: { status: "suspended" }
-		};
-	}
-	async loadPart(run, part) {
-		const bytes = await this.#cluster.ownStore.load(partKeyOf(run, part));
-		return bytes && this.#partCodec.decode(bytes);
-	}
-	write(before, after, write) {
-		if (after === void 0 || write.type === "removal") return this.#remove(before.saved);
-		const { saved, state } = after;
-		const { id } = saved;
-		const wasSuspended = before.state.status === "suspended";
-		const isSuspended = state.status === "suspended" && isWaitingRun(saved);
-		const outdated = [
-			...wasSuspended && isWaitingRun(before.saved) ? this.suspended.keysOf(before.saved) : [],
-			...isSuspended && !wasSuspended ? [PREFIX$1 + id] : [],
-			...new Set(partKeysOf(before.saved)).difference(new Set(partKeysOf(saved)))
-		];
-		const ends = this.ends.entriesOf(saved, write.ends ?? []);
-		if (write.type === "answer") {
-			const ended = {
-				...saved,
-				answer: this.#masking.inAnswer(write.answer)
-			};
-			const { arguments: args } = recordOf(this.#masking, before);
-			const handler = write.handler === void 0 ? [] : [this.#entryOf(write.handler.saved)];
-			const save = (record) => this.#cluster.ownStore.save([
-				this.#entryOf(record),
-				...ends,
-				...handler
-			], outdated);
-			return save({
-				...ended,
-				arguments: args
-			}).catch((error) => ignoreRefusal(error) ?? save(ended));
-		}
-		const shown = isSuspended && suspendedRecordOf(after, saved, this.#masking, true);
-		const entries = [
-			...shown ? this.suspended.entriesOf(saved, shown, lineOfRun(after)) : [this.#entryOf(saved)],
-			...(isSuspended ? userKeysOf(saved) : []).map((key) => ({
-				key,
-				bytes: MARK
-			})),
-			...Array.from(write.parts ?? [], ([part, text]) => ({
-				key: partKeyOf(id, part),
-				bytes: this.#partCodec.encode(text)
-			})),
-			...ends,
-			...write.entries ?? []
-		];
-		const { ownStore: store } = this.#cluster;
-		const length = entries.reduce((sum, { bytes }) => sum + bytes.length, 0);
-		const refused = saved.request && store.reserve?.(length);
-		if (refused !== void 0) return Promise.reject(new StoreRefusal(refused));
-		return store.save(entries, outdated.filter((old) => entries.every(({ key }) => key !== old)));
-	}
-	#entryOf(record) {
-		return {
-			key: PREFIX$1 + record.id,
-			bytes: this.#codec.encode(record)
-		};
-	}
-	async #remove(saved) {
-		const { ownStore: store } = this.#cluster;
-		const range = {
-			prefix: partKeyOf(saved.id, ""),
-			limit: ALL$2,
-			isKnown: () => true
-		};
-		const parts = saved.waiting?.hasParts === true ? await store.scan(range) : [];
-		await store.remove([
-			PREFIX$1 + saved.id,
-			...userKeysOf(saved),
-			...parts.map(({ key }) => key)
-		]);
-	}
-};
-var FIRST_PAUSE_MS = 500;
-var SHORT_PAUSE_MS_MAX = 1e4;
-var LONG_PAUSE_SHARE = 1 / 20;
-var PAUSE_MS_MAX = 3e5;
-var DAY_MS$1 = 864e5;
-var PAUSED_MS_MAX = 7 * DAY_MS$1;
-function withFault(segment, { failure, attempts, lostValidations = segment.retry?.lostValidations }, { nowMs, random }) {
-	const { pauses, pausedMs, retry } = segment;
-	const shortMs = Math.min(FIRST_PAUSE_MS * 2 ** pauses, SHORT_PAUSE_MS_MAX);
-	const wholeMs = Math.min(Math.max(shortMs, pausedMs * LONG_PAUSE_SHARE), PAUSE_MS_MAX);
-	const pauseMs = Math.round(wholeMs * (1 + random()) / 2);
-	const atMs = Math.floor(nowMs) + pauseMs;
-	return {
-		...segment,
-		machine: void 0,
-		isRepeated: false,
-		retry: {
-			failure,
-			attempts: Math.max(attempts, retry?.attempts ?? 0),
-			lostValidations,
-			atMs
-		},
-		pauses: pauses + 1,
-		pausedMs: pausedMs + pauseMs
-	};
-}
-var isGivenUp = ({ pausedMs }) => pausedMs > PAUSED_MS_MAX;
-var hasLostTooOften = ({ retry }) => (retry?.lostValidations ?? 0) >= 12;
-var givenUp = (last) => ({
-	...last,
-	detail: `It was given up after ${PAUSED_MS_MAX / DAY_MS$1} days of faults. The last one: ${last.detail}`
-});
-init_src();
-var REFUSED_MS = 1e3;
-var cancelled = (detail) => ({
-	type: "cancelled",
-	detail
-});
-var BETWEEN_SEGMENTS = cancelled("It was cancelled between two of its segments.");
-function step(run, event, now) {
-	const { state } = run;
-	const isSendable = state.status === "queued" || state.status === "running";
-	switch (event.type) {
-		case "accepted": return accept(run, event, now);
-		case "dispatched": return isSendable ? dispatch(run, state.segment, event, now) : { run };
-		case "unanswered":
-			if (state.status !== "running") return { run };
-			return { run: withSegment(run, event.mayRun ? { isRepeated: true } : { machine: void 0 }) };
-		case "unsendable": return isSendable ? withdraw(run, state.segment, event.failure, now) : { run };
-		case "answered": return state.status === "running" ? takeAnswer(run, state.segment, event.answer, now) : { run };
-		case "recalled": {
-			if (state.status !== "recalling") return { run };
-			const { otherwise } = state;
-			const segment = event.isUnsure ? {
-				...state.segment,
-				isRepeated: true
-			} : state.segment;
-			if (event.answer !== void 0) return conclude(run, segment, event.answer, now, true);
-			if (otherwise !== void 0) return conclude(run, segment, failedAnswer(run.saved, otherwise), now);
-			const queued = {
-				...run,
-				state: {
-					status: "queued",
-					segment
-				}
-			};
-			return segment.isCancelled ? stop(queued, segment, now) : { run: queued };
-		}
-		case "due":
-			if (state.status === "saving") return conclude(run, state.segment, state.answer, now);
-			if (state.status === "paused") return { run: {
-				...run,
-				state: {
-					...state,
-					status: "queued"
-				}
-			} };
-			return state.status === "suspended" ? wake(run, now) : { run };
-		case "resumed": return resume(run, event, now);
-		case "cancelled": return cancel(run, event, now);
-		case "forgotten":
-			if (state.status !== "ended") return { run };
-			return {
-				run: void 0,
-				write: { type: "removal" },
-				effects: [{ type: "discard" }],
-				ifRefused: { run: void 0 }
-			};
-	}
-}
-function withSegment(run, change) {
-	const { state } = run;
-	return "segment" in state ? {
-		...run,
-		state: {
-			...state,
-			segment: {
-				...state.segment,
-				...change
-			}
-		}
-	} : run;
-}
-function pinned(run, pin, nowMs) {
-	const { saved, firstBlock } = run;
-	const waiting = {
-		segment: 1,
-		segmentAtMs: Math.floor(nowMs),
-		kept: new Map(),
-		...saved.waiting,
-		firstBlock
-	};
-	if ("draft" in pin) {
-		const request = saved.request && {
-			...saved.request,
-			program: pin.draft
-		};
-		return {
-			run: {
-				...run,
-				saved: {
-					...saved,
-					waiting,
-					request
-				}
-			},
-			write: { type: "record" }
-		};
-	}
-	const { programKey, entries } = pin;
-	return {
-		run: {
-			...run,
-			saved: {
-				...saved,
-				waiting: {
-					...waiting,
-					programKey
-				}
-			}
-		},
-		write: {
-			type: "record",
-			entries
-		}
-	};
-}
-function accept(run, { entries, pin, isSaved = false }, { nowMs }) {
-	const { saved, state } = run;
-	if (state.status === "suspended" && isWaitingRun(saved)) return {
-		run: suspended(run, saved, nowMs),
-		write: {
-			type: "record",
-			entries
-		}
-	};
-	const own = pin !== void 0 && "entries" in pin ? pin.entries : [];
-	const { answer } = saved;
-	return {
-		run: pin === void 0 ? run : pinned(run, pin, nowMs).run,
-		write: isSaved ? void 0 : {
-			type: "record",
-			entries: [...entries, ...own]
-		},
-		effects: answer && [{
-			type: "end",
-			answer,
-			first: void 0,
-			isUntold: false
-		}]
-	};
-}
-function dispatch(run, segment, { machine, binding }, { nowMs }) {
-	const state = {
-		status: "running",
-		segment: {
-			...segment,
-			machine
-		}
-	};
-	if (binding === void 0) return { run: {
-		...run,
-		state
-	} };
-	const { target, program, firstBlock, pin, arguments: args } = binding;
-	const request = run.saved.request && {
-		...run.saved.request,
-		...args && { arguments: args }
-	};
-	const followed = {
-		saved: {
-			...run.saved,
-			target,
-			program: program.text,
-			request
-		},
-		program,
-		firstBlock,
-		state
-	};
-	const bound = args === void 0 ? followed : withSegment(followed, { values: void 0 });
-	if (pin !== void 0 && binding.isEarlier === true) return pinned(bound, pin, nowMs);
-	return pin === void 0 ? { run: bound } : {
-		...pinned(bound, pin, nowMs),
-		ifRefused: { run: bound }
-	};
-}
-function takeAnswer(run, before, answer, now) {
-	const { failure, attempts, lostValidations } = answer;
-	if (failure === void 0 || !isPlatformFault(failure)) return conclude(run, before, answer, now);
-	const segment = withFault(before, {
-		failure,
-		attempts,
-		lostValidations
-	}, now);
-	const paused = {
-		...run,
-		state: {
-			status: "paused",
-			segment
-		}
-	};
-	if (segment.isCancelled) return stop(paused, segment, now);
-	if (hasLostTooOften(segment)) return withdraw(paused, segment, failure, now);
-	if (isGivenUp(segment)) return withdraw(paused, segment, givenUp(failure), now);
-	return {
-		run: paused,
-		effects: [{
-			type: "wake",
-			inMs: segment.pausedMs - before.pausedMs
-		}]
-	};
-}
-function withdraw(run, segment, otherwise, now) {
-	if (segment.retry === void 0 && !segment.isRepeated) return conclude(run, segment, failedAnswer(run.saved, otherwise), now);
-	return {
-		run: {
-			...run,
-			state: {
-				status: "recalling",
-				segment,
-				otherwise
-			}
-		},
-		effects: [{ type: "recall" }]
-	};
-}
-function stop(run, segment, now) {
-	const { status } = run.state;
-	const { machine, retry } = segment;
-	if (status === "recalling" || status === "saving") return { run };
-	if (machine !== void 0) return {
-		run,
-		effects: [{
-			type: "cancel",
-			machine
-		}]
-	};
-	if (status === "running") return { run };
-	return withdraw(run, segment, cancelled(retry === void 0 ? "It was cancelled before it ran." : `It was cancelled while it waited to run again. The last fault: ${retry.failure.detail}`), now);
-}
-function cancel(before, { isDurable, caller }, now) {
-	const { saved, state } = before;
-	if (state.status === "ended" || saved.waiting?.isCancelled === true) return { run: before };
-	const segment = {
-		...segmentOf(before) ?? NEW_SEGMENT,
-		isCancelled: true,
-		cancelledBy: caller
-	};
-	const stopped = (run) => stop(withSegment(run, segment), segment, now);
-	if (!isDurable || !isWaitingRun(saved)) return state.status === "suspended" ? { run: before } : stopped(before);
-	const ends = [{
-		node: "",
-		by: "cancellation",
-		atMs: Math.floor(now.nowMs)
-	}];
-	const { run, write, effects } = stopped({
-		...before,
-		saved: withState(saved, { isCancelled: true })
-	});
-	return {
-		run,
-		effects,
-		write: write?.type === "answer" ? {
-			...write,
-			ends: [...ends, ...write.ends ?? []]
-		} : {
-			type: "record",
-			ends
-		}
-	};
-}
-function conclude(run, segment, answer, now, isRecalled = false) {
-	const { saved } = run;
-	const { checkpoint } = answer;
-	const isOwn = segmentOfId(answer.invocation).run === saved.id;
-	const saveLater = {
-		run: {
-			...run,
-			state: {
-				status: "saving",
-				segment,
-				answer
-			}
-		},
-		effects: [{
-			type: "wake",
-			inMs: REFUSED_MS
-		}]
-	};
-	if (checkpoint !== void 0 && isOwn && !segment.isCancelled && isWaitingRun(saved)) return {
-		...passCheckpoint(run, saved, answer, checkpoint, now),
-		ifRefused: saveLater
-	};
-	const attempts = Math.max(answer.attempts, segment.retry?.attempts ?? 0);
-	const isLater = (saved.waiting?.segment ?? 1) > 1 || checkpoint !== void 0;
-	const outcome = outcomeOf$1(run, answer, {
-		isOwn,
-		isUntried: isLater && attempts === 0
-	});
-	const sinceStartUs = Math.round((now.nowMs - saved.startedAtMs) * 1e3);
-	const last = {
-		...outcome,
-		...withCanceller(outcome, segment),
-		invocation: saved.id,
-		attempts: Math.max(attempts, Number(isLater)) + (saved.waiting?.restarts ?? 0),
-		durationUs: Math.max(answer.durationUs, isLater ? sinceStartUs : 0)
-	};
-	const hasBegun = (segment.retry?.attempts ?? 0) > 0;
-	const isUntold = checkpoint !== void 0 || (answer.attempts === 0 ? hasBegun || isLater : hasBegun && isRecalled);
-	const first = isOwn || checkpoint !== void 0 ? void 0 : answer;
-	const waiting = saved.waiting && {
-		...saved.waiting,
-		kept: new Map(),
-		unrecorded: void 0
-	};
-	const handler = isOwn ? last.failure && now.handlerOf(run, last, checkpoint && answer) : void 0;
-	const related = handler ? {
-		...saved.related,
-		handledBy: handler.saved.id
-	} : saved.related;
-	const ended = {
-		run: {
-			...run,
-			saved: {
-				...saved,
-				request: void 0,
-				waiting,
-				related
-			},
-			state: { status: "ended" }
-		},
-		effects: [...handler ? [{
-			type: "handle",
-			handler
-		}] : [], {
-			type: "end",
-			answer: last,
-			first,
-			isUntold,
-			checkpoint: isOwn ? checkpoint : void 0
-		}]
-	};
-	const ends = last.failure && !handler ? unusedValuesOf(run, now) : void 0;
-	const ifRefused = handler ?? ends ? saveLater : ended;
-	return {
-		...ended,
-		write: {
-			type: "answer",
-			answer: last,
-			handler,
-			...ends && { ends }
-		},
-		ifRefused
-	};
-}
-function unusedValuesOf({ saved }, { nowMs }) {
-	const { kept } = saved.waiting ?? {};
-	if (kept === void 0 || kept.size === 0) return void 0;
-	return [{
-		node: " ",
-		by: "request",
-		atMs: Math.floor(nowMs),
-		kept
-	}];
-}
-var withCanceller = ({ failure }, { cancelledBy }) => failure?.type === "cancelled" && cancelledBy !== void 0 ? { failure: {
-	...failure,
-	detail: `${failure.detail} The run ${cancelledBy} called cloud.cancel.`
-} } : void 0;
-function outcomeOf$1({ saved }, answer, { isOwn, isUntried }) {
-	if (answer.checkpoint === void 0 && !(isUntried && answer.failure?.type === "cancelled")) return answer;
-	const other = `A request with its idempotency key came first, as the run ${answer.invocation}.`;
-	return failedAnswer(saved, isOwn ? BETWEEN_SEGMENTS : cancelled(other));
-}
-function passCheckpoint(run, saved, answer, checkpoint, now) {
-	const segment = saved.waiting.segment + 1;
-	const request = {
-		...saved.request,
-		identity: acceptedIdentity(segmentIdOf(saved.id, segment)),
-		sessionToken: answer.sessionToken,
-		isTokenBinding: true,
-		on5xx: void 0
-	};
-	const { given, kept } = atCheckpoint(progressOf(saved), checkpoint);
-	const { parts, left } = spillResults(given, segment);
-	const hasParts = saved.waiting.hasParts ?? (parts.size > 0 || void 0);
-	const restarts = (saved.waiting.restarts ?? 0) + Math.max(0, answer.attempts - 1);
-	const state = {
-		segment,
-		hasParts,
-		startAtMs: void 0,
-		...restarts > 0 && { restarts }
-	};
-	const after = withProgress(withState({
-		...saved,
-		request
-	}, state), {
-		given: left,
-		kept
-	});
-	const { run: next, write, effects = [] } = goOn(run, after, now);
-	return {
-		run: next,
-		write: {
-			...write,
-			parts
-		},
-		effects: [{
-			type: "checkpoint",
-			answer: {
-				...answer,
-				invocation: saved.id
-			},
-			after
-		}, ...effects]
-	};
-}
-function resume(run, { node, resume: value, request }, now) {
-	const { saved, state } = run;
-	if (!isWaitingRun(saved) || segmentOf(run)?.isCancelled === true) return {
-		run,
-		refusal: alreadyResumed(node, "its run has ended")
-	};
-	const progress = withResume(progressOf(saved), node, value, now.nowMs);
-	if (!progress.ok) return {
-		run,
-		refusal: progress.failure
-	};
-	const depth = saved.request.depth ?? (value.caller === void 0 ? void 0 : 0);
-	const resumed = withProgress({
-		...saved,
-		request: {
-			...saved.request,
-			depth
-		}
-	}, progress.value);
-	const end = {
-		node,
-		by: value.by,
-		atMs: Math.floor(now.nowMs),
-		request
-	};
-	if (state.status !== "suspended") return {
-		run: {
-			...run,
-			saved: resumed
-		},
-		write: {
-			type: "record",
-			ends: [end]
-		}
-	};
-	const next = goOn(run, resumed, now);
-	return {
-		...next,
-		write: {
-			...next.write,
-			ends: [end, ...next.write.ends ?? []]
-		}
-	};
-}
-function wake(run, now) {
-	const { saved } = run;
-	return isWaitingRun(saved) && now.hasRoom(lineOfRun(run)) ? goOn(run, saved, now) : { run };
-}
-function goOn(run, saved, { nowMs, hasRoom }) {
-	const progress = progressOf(saved);
-	const next = nextSegment(progress, nowMs);
-	if (!(next !== void 0 || (saved.waiting.startAtMs ?? Infinity) <= nowMs) || !hasRoom(lineOfRun({
-		...run,
-		saved
-	}))) return {
-		run: suspended(run, saved, nowMs),
-		write: { type: "record" }
-	};
-	const resumed = next?.resumed ?? new Map();
-	const times = {
-		segmentAtMs: Math.floor(nowMs),
-		dueMs: void 0
-	};
-	const ends = waitsIn(progress.given).filter(([node]) => resumed.get(node)?.by === "timeout").map(([node, { untilMs: atMs }]) => ({
-		node,
-		by: "timeout",
-		atMs
-	}));
-	return {
-		run: {
-			...run,
-			saved: withState(next ? withProgress(saved, next) : saved, times),
-			state: {
-				status: "queued",
-				segment: NEW_SEGMENT
-			}
-		},
-		write: {
-			type: "record",
-			ends
-		},
-		effects: [{
-			type: "begin",
-			resumed
-		}]
-	};
-}
-function suspended(run, saved, nowMs) {
-	const { given, kept } = progressOf(saved);
-	const hasValue = kept.keys().some((node) => given.get(node)?.status === "waiting");
-	const firstMs = Math.min(saved.waiting.startAtMs ?? Infinity, dueMsOf(given));
-	const dueMs = Math.ceil(hasValue ? Math.min(firstMs, nowMs) : firstMs);
-	return {
-		...run,
-		saved: withState(saved, { dueMs }),
-		state: { status: "suspended" }
-	};
-}
-init_src();
-var RunTable = class {
-	#deps;
-	#entries = new InFlightMap();
-	constructor(deps) {
-		this.#deps = deps;
-		deps.scope.signal.addEventListener("abort", () => {
-			for (const entry of [...this.#entries.values()]) {
-				entry.cancelTimer?.();
-				tell(entry, { type: "dropped" });
-			}
-		});
-	}
-	get(id) {
-		return this.#entries.get(id)?.run;
-	}
-	isBusy(id) {
-		const entry = this.#entries.get(id);
-		return (entry?.run ?? entry?.turn) !== void 0;
-	}
-	*all(withUnsaved = false) {
-		for (const { run, saving } of this.#entries.values()) {
-			if (run !== void 0) yield run;
-			if (withUnsaved && saving !== void 0) yield saving;
-		}
-	}
-	restore(run) {
-		this.#entryOf(run.saved.id).run = run;
-		this.#deps.onStep(void 0, run, []);
-	}
-	accept(run, eventOf) {
-		return this.#inTurn(run.saved.id, async (entry) => entry.run === void 0 ? this.#apply(entry, run, eventOf()) : void 0);
-	}
-	send(id, event) {
-		return this.#inTurn(id, async (entry) => entry.run && this.#apply(entry, entry.run, event)).catch(this.#deps.onBug);
-	}
-	withRun(id, work) {
-		return this.#inTurn(id, async (entry) => {
-			const run = entry.run ?? await this.#deps.store.loadSuspended(id);
-			return work(run, async (event) => run ? this.#apply(entry, run, event) : { run });
-		});
-	}
-	watch(id, listener) {
-		const entry = this.#entryOf(id);
-		(entry.watchers ??= new Set()).add(listener);
-		return () => {
-			if (entry.watchers?.delete(listener) === true) this.#dropIfIdle(id, entry);
-		};
-	}
-	whenSettled(id) {
-		const entry = this.#entries.get(id);
-		if (entry === void 0 || segmentOf(entry.run) === void 0) return void 0;
-		if (this.#deps.scope.signal.aborted) return Promise.resolve(void 0);
-		entry.settled ??= new Promise((resolve) => {
-			const stop = this.watch(id, ({ type, answer }) => {
-				if (type === "paused") return;
-				entry.settled = void 0;
-				stop();
-				resolve(answer);
-			});
-		});
-		return entry.settled;
-	}
-	#entryOf(id) {
-		let entry = this.#entries.get(id);
-		if (entry === void 0) {
-			entry = {
-				run: void 0,
-				saving: void 0,
-				turn: void 0,
-				cancelTimer: void 0,
-				settled: void 0,
-				watchers: void 0
-			};
-			this.#entries.set(id, entry);
-		}
-		return entry;
-	}
-	#dropIfIdle(id, { run, turn, watchers }) {
-		if (run === void 0 && turn === void 0 && (watchers?.size ?? 0) === 0) this.#entries.delete(id);
-	}
-	#inTurn(id, work) {
-		const entry = this.#entryOf(id);
-		const previous = entry.turn;
-		const { promise: turn, resolve } = Promise.withResolvers();
-		entry.turn = turn;
-		const done = previous === void 0 ? work(entry) : previous.then(() => work(entry));
-		const release = () => {
-			if (entry.turn === turn) entry.turn = void 0;
-			this.#dropIfIdle(id, entry);
-			resolve();
-		};
-		done.then(release, release);
-		return done;
-	}
-	async #apply(entry, before, event) {
-		const { store, circumstances, onBug } = this.#deps;
-		let next = step(before, event, circumstances());
-		while (next.write !== void 0) {
-			entry.saving = next.run;
-			try {
-				await store.write(before, next.run, next.write);
-				break;
-			} catch (error) {
-				if (next.ifRefused === void 0) throw error;
-				if (!(error instanceof StoreRefusal)) onBug(error);
-				next = next.ifRefused;
-			} finally {
-				entry.saving = void 0;
-			}
-		}
-		const isNew = event.type === "accepted";
-		if (isNew || next.run !== before) this.#enter(entry, isNew ? void 0 : before, next);
-		return next;
-	}
-	#enter(entry, before, { run, effects = [] }) {
-		const { scope, onStep, onBug } = this.#deps;
-		entry.run = run?.state.status === "suspended" ? void 0 : run;
-		if (run?.state.status !== before?.state.status) entry.cancelTimer?.();
-		try {
-			onStep(before, run, effects);
-		} catch (error) {
-			onBug(error);
-		}
-		for (const effect of effects) if (effect.type === "checkpoint") tell(entry, effect);
-		else if (effect.type === "end") tell(entry, {
-			...effect,
-			answer: effect.first ?? effect.answer
-		});
-		else if (effect.type === "wake" && run !== void 0 && !scope.signal.aborted) {
-			const wake = () => void this.send(run.saved.id, { type: "due" });
-			entry.cancelTimer = scope.timers.after(effect.inMs, wake);
-			tell(entry, { type: "paused" });
-		}
-	}
-};
-function tell({ watchers }, news) {
-	for (const listener of [...watchers ?? []]) listener(news);
-}
-init_src();
-var RECOVERED_AT_ONCE_MAX = 200;
-var mayWait = (run) => run?.saved.waiting !== void 0 && run.state.status !== "ended";
-var AcceptedRuns = class {
-	store;
-	table;
-	dispatch;
-	programs;
-	handlers;
-	#deps;
-	#records;
-	#timer;
-	#withWaits = 0;
-	#isLeading = false;
-	constructor(deps, records) {
-		const { cluster, scope, masking, nowMs, onBug } = deps;
-		this.#deps = deps;
-		this.#records = records;
-		this.store = new RunStore(cluster, masking, nowMs);
-		this.dispatch = new Dispatch({
-			...deps,
-			space: cluster.space
-		}, (id) => this.#carry(id));
-		const { hasRoom } = this.dispatch;
-		const random = () => cluster.ports.random.next();
-		const handlerOf = (...end) => this.handlers.ofAccepted(...end);
-		this.table = new RunTable({
-			store: this.store,
-			scope,
-			onBug,
-			circumstances: () => ({
-				nowMs: nowMs(),
-				random,
-				hasRoom,
-				handlerOf
-			}),
-			onStep: (before, after, effects) => this.#onStep(before, after, effects)
-		});
-		this.handlers = new FailureHandlers(deps, records, this);
-		this.programs = new KeptPrograms(deps, () => new Set(this.table.all(true).map(({ saved }) => saved.waiting?.programKey)));
-		const wake = (id) => this.table.withRun(id, async (run, take) => {
-			if (run?.state.status !== "suspended") return void 0;
-			return (await take({ type: "due" })).run === run ? lineOfRun(run) : void 0;
-		});
-		this.#timer = new DueTimer({
-			store: this.store.suspended,
-			scope,
-			nowMs,
-			onBug,
-			hasRoom,
-			wake
-		});
-	}
-	get isLeading() {
-		return this.#isLeading;
-	}
-	get withWaits() {
-		return this.#withWaits;
-	}
-	async start() {
-		const { cluster, catalog, endpoints } = this.#deps;
-		if (boundsOf(cluster) !== void 0) this.#withWaits += await countSuspended(cluster.ownStore);
-		await this.#recoverAll();
-		this.#isLeading = true;
-		const [hasPrograms] = await Promise.all([this.programs.open(), this.#timer.start()]);
-		if (hasPrograms || catalog.hasWaitNodes()) await endpoints?.reopen();
-	}
-	async accept(run, entries = []) {
-		const { saved, state } = run;
-		const counted = Number(mayWait(run));
-		const isPinnedNow = mayWait(run) && state.status === "queued";
-		this.#withWaits += counted;
-		try {
-			await this.table.accept(run, () => ({
-				type: "accepted",
-				entries,
-				...isPinnedNow && { pin: this.programs.pinOf(saved.target, saved.request?.definitions) }
-			}));
-		} finally {
-			this.#withWaits -= counted;
-		}
-	}
-	isDurable(segment) {
-		const run = this.table.get(segmentOfId(segment).run);
-		return run !== void 0 && segmentOf(run) !== void 0 && segmentIdOfRun(run) === segment;
-	}
-	async loadParts(segment, parts) {
-		const { unseal } = this.#deps.masking;
-		const { run } = segmentOfId(segment);
-		const loads = parts.map((part) => this.store.loadPart(run, part).catch(ignoreRefusal));
-		const texts = (await Promise.all(loads)).flatMap((text) => text ? unseal(text) : []);
-		if (texts.length < parts.length) return { failure: PARTS_UNAVAILABLE };
-		const failure = lostSecretIn(texts);
-		return failure === void 0 ? { texts } : { failure };
-	}
-	answer(run, answer, type = "answered") {
-		const { cluster, masking } = this.#deps;
-		const { id, startedAtMs, waiting } = run.saved;
-		const { checkpoint } = answer;
-		const signed = forClient(cluster, answer, waiting !== void 0 && (waiting.segment > 1 || checkpoint !== void 0) ? waiting.segmentAtMs : void 0, startedAtMs);
-		const sealed = checkpoint && masking.readable ? mapGiven(checkpoint, masking.seal) : checkpoint;
-		return this.table.send(id, {
-			type,
-			answer: sealed ? {
-				...signed,
-				checkpoint: sealed
-			} : signed
-		});
-	}
-	async #carry(id) {
-		const { scope, onBug } = this.#deps;
-		const attempt = async () => {
-			const sent = await this.table.withRun(id, (run, take) => this.#send(run, take));
-			if (sent === "gone") return true;
-			if (sent === "no machine") return void 0;
-			const reply = await sent.reply;
-			if (reply === null || reply === void 0) {
-				await this.table.send(id, {
-					type: "unanswered",
-					mayRun: reply === void 0
-				});
-				return;
-			}
-			this.answer(sent.run, reply);
-			return true;
-		};
-		await repeat(scope, () => attempt().catch(ignoreRefusal)).catch((error) => {
-			onBug(error);
-			this.table.send(id, {
-				type: "unsendable",
-				failure: BUG
-			});
-		});
-	}
-	async #send(before, take) {
-		const { schedulers, masking } = this.#deps;
-		const status = before?.state.status;
-		const last = segmentOf(before);
-		if (before === void 0 || last === void 0) return "gone";
-		if (status !== "queued" && status !== "running") return "gone";
-		const kept = isPinned(before) ? await this.programs.definitionsOf(before) : void 0;
-		const following = isPinned(before) ? void 0 : follow$1(this.#deps.catalog, before);
-		const followed = following instanceof Promise ? await following : following;
-		const machine = schedulers.place(last.machine);
-		if (machine === void 0) return "no machine";
-		const isNew = machine !== last.machine;
-		const next = isNew || status === "queued" ? followed : void 0;
-		const lostSecret = isNew && last.values === void 0 && lostSecretOf(before.saved, masking);
-		const failure = next?.ok === false ? next.failure : lostSecret;
-		if (failure) return take({
-			type: "unsendable",
-			failure
-		}).then(() => "gone");
-		const binding = next?.ok === true ? this.#bindingOf(before, next.value) : void 0;
-		const release = schedulers.reserve(machine);
-		try {
-			const { run = before } = await take({
-				type: "dispatched",
-				machine,
-				...binding && { binding }
-			});
-			const segment = must(segmentOf(run), "a dispatched run has a segment");
-			const program = kept ?? (isPinned(run) ? await this.programs.definitionsOf(run) : void 0);
-			const request = segmentRequestOf(this.#deps, run, program);
-			return {
-				run,
-				reply: schedulers.send(machine, request, segment)
-			};
-		} finally {
-			release();
-		}
-	}
-	#bindingOf(run, { earlier, ...followed }) {
-		const { catalog, history } = this.#deps;
-		const { id, ordinal, request, waiting, isDryRun } = run.saved;
-		const drafts = request?.definitions;
-		const firstBlock = (segmentOf(run)?.retry?.attempts ?? 0) > 0 || waiting !== void 0 ? run.firstBlock : history.addStart(id, ordinal);
-		if (earlier !== void 0) {
-			const isOwn = followed.target.kind === "function" && earlier.functions[0]?.onFailure !== void 0;
-			const pin = this.programs.pinOfVersions(earlier, isOwn);
-			return {
-				...followed,
-				firstBlock,
-				pin,
-				isEarlier: true
-			};
-		}
-		const pin = isDryRun !== true && catalog.mayWait(followed.target, drafts) ? this.programs.pinOf(followed.target, drafts) : void 0;
-		return {
-			...followed,
-			firstBlock,
-			pin
-		};
-	}
-	#onStep(before, after, effects) {
-		this.#withWaits += Number(mayWait(after)) - Number(mayWait(before));
-		this.dispatch.follow(before, after);
-		const { waiting } = after?.saved ?? {};
-		if (after !== void 0 && isPinned(after) && !(before && isPinned(before))) this.programs.onSaved(waiting?.programKey);
-		if (after?.state.status === "suspended") this.#timer.note(waiting?.dueMs ?? 0, lineOfRun(after));
-		const run = must(before ?? after, "a step has a run");
-		for (const effect of effects) this.#act(effect, run, after ?? run);
-		if (after?.state.status === "queued") this.dispatch.startQueued();
-	}
-	#act(effect, before, after) {
-		const { cluster, schedulers, masking } = this.#deps;
-		const { id, request, waiting } = before.saved;
-		const segment = segmentIdOfRun(before);
-		const space = boundsOf(cluster) && cluster.space;
-		const emit = (event) => void (request?.trace && cluster.emit(event));
-		switch (effect.type) {
-			case "cancel": return schedulers.cancel(effect.machine, segment);
-			case "recall":
-				this.#recall(after).catch(this.#deps.onBug);
-				return;
-			case "handle":
-				this.handlers.enter(effect.handler, true).catch(this.#deps.onBug);
-				return;
-			case "checkpoint":
-				emit({
-					kind: "invocation.suspended",
-					space,
-					invocation: segment,
-					waits: openWaitsOf(withState(effect.after, { kept: new Map() }), masking, true)
-				});
-				this.#discardAnswer(segment);
-				return this.#leaveSegment(before);
-			case "begin":
-				if (waiting?.unrecorded !== void 0) masking.beginRun(id, waiting.unrecorded);
-				for (const [node, { by, caller }] of effect.resumed) emit({
-					kind: "invocation.resumed",
-					space,
-					invocation: segmentIdOfRun(after),
-					node,
-					by,
-					caller
-				});
-				return;
-			case "end": {
-				const { answer, first, isUntold } = effect;
-				const given = answer.failure && this.#givenForRetry(before, effect.checkpoint);
-				if (isUntold) emit({
-					...finishedEvent(segment, cluster.space, answer),
-					...given
-				});
-				const started = {
-					...recordOf(masking, before),
-					related: after.saved.related
-				};
-				const record = this.#records.end(started, answer, first !== void 0);
-				this.#leaveSegment(before);
-				if (waiting !== void 0) this.programs.sweepLater();
-				return this.#deps.onSettled(record, true);
-			}
-			case "discard": return this.#discardAnswer(segment);
-			case "wake": return;
-		}
-	}
-	#leaveSegment(run) {
-		const { cluster, masking, onSegmentEnded } = this.#deps;
-		const { id, request } = run.saved;
-		if (request !== void 0) cluster.gateway.idempotency.release(request.identity.key);
-		masking.endRun(id);
-		onSegmentEnded?.(segmentIdOfRun(run));
-	}
-	#givenForRetry(run, checkpoint) {
-		const { masking } = this.#deps;
-		const { request } = run.saved;
-		const given = checkpoint ?? request?.given;
-		if (request === void 0 || given === void 0) return {};
-		if (lostSecretOf({
-			...run.saved,
-			request: {
-				...request,
-				given
-			}
-		}, masking)) return { given: "" };
-		return keptGiven(checkpoint ? mapGiven(checkpoint, masking.unseal) : valuesOf(masking, run).given);
-	}
-	#discardAnswer(segment) {
-		const { machines, gateway } = this.#deps.cluster;
-		if (machines.isAlone) gateway.discardAnswer(acceptedIdentity(segment).key);
-	}
-	async #recall(run) {
-		const { id, request } = run.saved;
-		const segment = segmentIdOfRun(run);
-		const { key } = must(request, "a segment has a request").identity;
-		const found = await this.#deps.cluster.gateway.recall(key, segment).catch(ignoreRefusal);
-		return found?.answer.invocation === segment ? this.answer(run, found.answer, "recalled") : this.table.send(id, {
-			type: "recalled",
-			answer: void 0
-		});
-	}
-	async #recoverAll() {
-		const { schedulers, history, onBug } = this.#deps;
-		const all = await this.store.loadAll();
-		if (all.length === 0) return;
-		const running = await schedulers.findRunning();
-		const ids = all.map(({ id }) => id);
-		const recorded = new Set(await history.reader()?.known(ids).catch(ignoreRefusal));
-		let last = Promise.resolve();
-		for (const [index, saved] of all.entries()) {
-			const recovered = this.#recover(saved, recorded.has(saved.id), running, last);
-			last = Promise.all([last, recovered.catch(ignoreRefusal).catch(onBug)]);
-			if ((index + 1) % RECOVERED_AT_ONCE_MAX === 0) await last;
-		}
-		await last;
-	}
-	async #recover(stored, isRecorded, running, turn) {
-		const { cluster, catalog, history, masking } = this.#deps;
-		const { id, request, waiting, answer } = stored;
-		const program = stored.program === void 0 ? await catalog.archiveUnversioned(stored.target) : parseProgram(stored.program);
-		const ordinal = stored.ordinal ?? this.#records.nextOrdinal(stored.startedAtMs);
-		const saved = {
-			...stored,
-			program: program.text,
-			ordinal
-		};
-		const ended = {
-			saved,
-			program,
-			firstBlock: waiting?.firstBlock ?? (isRecorded ? 0 : history.addStart(id, ordinal)),
-			state: { status: "ended" }
-		};
-		if (isRecorded || request === void 0) {
-			this.table.restore(ended);
-			if (isRecorded || answer === void 0) return this.table.send(id, { type: "forgotten" });
-			const record = this.#records.end(recordOf(masking, ended), answer);
-			return history.isRecording && history.addRun(runOf(record, true));
-		}
-		const machine = running.get(segmentIdOfRun(ended));
-		const isCancelled = waiting?.isCancelled === true;
-		const segment = {
-			...NEW_SEGMENT,
-			machine,
-			isRepeated: machine !== void 0,
-			isCancelled
-		};
-		const run = {
-			...ended,
-			state: {
-				status: "recalling",
-				segment
-			}
-		};
-		if (waiting?.unrecorded !== void 0) masking.beginRun(id, waiting.unrecorded);
-		this.table.restore(run);
-		let isUnsure = true;
-		const found = await cluster.gateway.idempotency.runOnce(request.identity, segmentIdOfRun(run), {
-			run: async () => {
-				isUnsure = false;
-				return succeed(void 0);
-			},
-			replay: (recorded) => recorded,
-			join: async () => void 0
-		}).catch((error) => succeed(ignoreRefusal(error)));
-		const recalled = found.ok ? found.value : failedAnswer(saved, found.failure);
-		if (recalled !== void 0) return this.answer(run, recalled, "recalled");
-		await turn;
-		return this.table.send(id, {
-			type: "recalled",
-			answer: void 0,
-			isUnsure
-		});
-	}
-};
-init_src();
-function submissionOf(id, answer) {
-	if (answer === void 0) return {
-		status: "accepted",
-		invocation: id
-	};
-	if (answer.checkpoint !== void 0) return {
-		status: "accepted",
-		invocation: answer.invocation
-	};
-	return {
-		status: answer.invocation === id ? "ended" : "replayed",
-		answer
-	};
-}
-var isRefusal = (answer) => answer.attempts === 0 && answer.failure?.type === "overloaded";
-var SynchronousCalls = class {
-	#deps;
-	#records;
-	#accepted;
-	#pending = new InFlightMap();
-	#failed = new Set();
-	constructor(deps, records, accepted) {
-		this.#deps = deps;
-		this.#records = records;
-		this.#accepted = accepted;
-	}
-	get size() {
-		return this.#pending.size;
-	}
-	whenSettled(id) {
-		return this.#pending.get(id);
-	}
-	isUnanswered(id) {
-		return this.#pending.has(id) && !this.#failed.has(id);
-	}
-	async run(request, arrival, identity, { unrecorded, onRun, onClose }) {
-		const { cluster, masking } = this.#deps;
-		const { id } = arrival;
-		if (unrecorded !== void 0) masking.beginRun(id, unrecorded);
-		const pending = this.#execute(this.#records.track(request, arrival), request, identity, unrecorded);
-		this.#pending.set(id, pending);
-		onRun?.(id);
-		const stopListening = onClose?.(() => {
-			if (!this.#accepted.table.isBusy(id)) cluster.gateway.abandon(id);
-		});
-		const answer = await pending;
-		masking.endRun(id);
-		stopListening?.();
-		if (answer?.failure !== void 0 && isRefusal(answer)) return fail(answer.failure);
-		return succeed(submissionOf(id, answer));
-	}
-	async #execute(record, request, identity, unrecorded) {
-		const { cluster, onBug, onSettled } = this.#deps;
-		const { table, dispatch, handlers } = this.#accepted;
-		const { id } = record;
-		let answer;
-		let handledBy;
-		try {
-			const invoked = await cluster.gateway.invokeUnlocked(requestOf$2(this.#deps, id, request, identity));
-			if (identity !== void 0) {
-				const { type: _type, request: _request, isUnrecorded = false, ...reply } = invoked;
-				const isKeyFree = isUnrecorded && request.usesUpKey?.(reply) === false;
-				if (isUnrecorded && !isKeyFree && !isPlatformFault(reply.failure)) await cluster.gateway.recordAnswer(identity, reply);
-				while (table.isBusy(id) && table.get(id) === void 0) await table.withRun(id, async () => 0);
-				const run = table.get(id);
-				if (run !== void 0) {
-					const settled = table.whenSettled(id);
-					this.#accepted.answer(run, reply);
-					return await settled;
-				}
-				cluster.gateway.idempotency.release(identity.key, isKeyFree ? void 0 : reply);
-			}
-			answer = forClient(cluster, invoked);
-			if (answer.failure !== void 0 && answer.invocation === id) {
-				this.#failed.add(id);
-				handledBy = await handlers.startOfCall(request, answer, unrecorded);
-			}
-		} catch (error) {
-			onBug(error);
-			answer = await Promise.resolve(failedAnswer(record, BUG));
-		} finally {
-			this.#pending.delete(id);
-			this.#failed.delete(id);
-			dispatch.startQueued();
-		}
-		if (isRefusal(answer)) {
-			this.#records.delete(id);
-			return answer;
-		}
-		const isDuplicate = answer.invocation !== id;
-		const own = isDuplicate ? {
-			...answer,
-			invocation: id
-		} : answer;
-		try {
-			const ended = handledBy === void 0 ? record : {
-				...record,
-				related: { handledBy }
-			};
-			onSettled(this.#records.end(ended, own, isDuplicate), false);
-		} catch (error) {
-			onBug(error);
-		}
-		return answer;
-	}
-};
-init_src();
-var ORDINAL_EPOCH_MS = startOfYearMs(2020);
-var ORDINAL_STEP = 40;
-function weightOf({ failure, sessionToken, results }) {
-	if (failure !== void 0) return failure.detail.length + (failure.error?.stack.length ?? 0);
-	let weight = sessionToken.length;
-	for (const value of results.values()) weight += value?.length ?? 0;
-	return weight;
-}
-var RunRecords = class {
-	#deps;
-	#onDropped;
-	#bounds;
-	#records = new InFlightMap();
-	#ended = [];
-	#evicted = 0;
-	#lastOrdinal = 0;
-	#weight = 0;
-	constructor(deps, onDropped) {
-		this.#deps = deps;
-		this.#onDropped = onDropped;
-		this.#bounds = boundsOf(deps.cluster);
-	}
-	has(id) {
-		return this.#records.has(id);
-	}
-	find(id) {
-		return this.#records.get(id);
-	}
-	all() {
-		return this.#records.values();
-	}
-	delete(id) {
-		this.#records.delete(id);
-	}
-	arrive(id, request) {
-		const { catalog, history, nowMs } = this.#deps;
-		const startedAtMs = Math.floor(nowMs());
-		const ordinal = this.nextOrdinal(startedAtMs);
-		return {
-			id,
-			startedAtMs,
-			ordinal,
-			program: catalog.programOf(request.target, request.definitions),
-			firstBlock: history.addStart(id, ordinal)
-		};
-	}
-	nextOrdinal(startedAtMs) {
-		const { history, machine } = this.#deps;
-		const least = Math.max(this.#lastOrdinal + 1, history.lastOrdinal + 1, (startedAtMs - ORDINAL_EPOCH_MS) * 1e3);
-		const own = machine === void 0 ? 0 : numberOfMachine(machine);
-		this.#lastOrdinal = machine === void 0 ? least : Math.ceil((least - own) / ORDINAL_STEP) * ORDINAL_STEP + own;
-		return this.#lastOrdinal;
-	}
-	track(request, { id, startedAtMs, ordinal, program, firstBlock }) {
-		const record = {
-			id,
-			ordinal,
-			firstBlock,
-			program,
-			arguments: this.#deps.masking.inArguments(id, request.arguments),
-			target: request.target,
-			trigger: request.trigger,
-			note: request.note,
-			draft: request.draft,
-			isDryRun: request.isDryRun,
-			consistency: request.consistency,
-			startedAtMs,
-			traced: request.trace,
-			answer: void 0,
-			isDuplicate: false,
-			weight: 0
-		};
-		this.#records.set(id, record);
-		return record;
-	}
-	end(started, answer, isDuplicate = false) {
-		const { draft } = started;
-		const lengthOfDraft = draft === void 0 ? 0 : draft.sent.length + draft.details.length;
-		const record = {
-			...started,
-			answer: this.#deps.masking.inAnswer(answer),
-			isDuplicate,
-			weight: weightOf(answer) + lengthOfArguments(started.arguments) + lengthOfDraft
-		};
-		this.#records.set(record.id, record);
-		this.#ended.push(record.id);
-		this.#weight += record.weight;
-		this.#evict();
-		return record;
-	}
-	drop(id) {
-		this.#weight -= this.#records.get(id)?.weight ?? 0;
-		this.#records.delete(id);
-		this.#onDropped(id);
-	}
-	#evict() {
-		for (let id = this.#ended[this.#evicted]; id !== void 0; id = this.#ended[this.#evicted]) {
-			if (this.#records.has(id) && this.#isWithinLimits()) break;
-			this.#evicted += 1;
-			this.drop(id);
-		}
-		if (this.#evicted < 1e4) return;
-		this.#ended = this.#ended.slice(this.#evicted);
-		this.#evicted = 0;
-	}
-	#isWithinLimits() {
-		return this.#records.size <= (this.#bounds?.retainedRuns ?? 1e4) && this.#weight <= (this.#bounds?.retainedLength ?? 67108864);
-	}
-};
-init_src();
-var unknownWait = (node) => ({
-	type: "unknown-node",
-	node,
-	detail: `The run has no wait ${JSON.stringify(node.slice(0, 200))}. Use a path from its "waits".`
-});
-var hasWaitAt = ({ dags }, path) => dags[0] !== void 0 && isWaitPath(dags[0], path, (name) => dags.find((one) => one.name === name));
-var ENDED_BY = {
-	request: "a request has resumed it",
-	link: "it was resumed through its link",
-	timeout: "it has timed out",
-	cancellation: "its run was cancelled"
-};
-function endedFailure(node, { by, atMs }) {
-	const endedAt = isoTimeOf(atMs);
-	return {
-		...alreadyResumed(node, `${ENDED_BY[by]} at ${endedAt}`),
-		endedBy: by,
-		endedAt
-	};
-}
-var Waits = class {
-	#deps;
-	#runs;
-	constructor(deps, runs) {
-		this.#deps = deps;
-		this.#runs = runs;
-	}
-	async resume(id, node, resume, identity) {
-		const resumed = await this.#inFamily(id, (one) => this.#resume(one, node, resume, identity));
-		return resumed?.ok === false && resumed.failure.type === "already-resumed" ? fail(await this.whyEnded(id, node, resumed.failure)) : resumed;
-	}
-	async #inFamily(id, ask) {
-		const answer = await ask(id);
-		const retry = answer === void 0 ? await this.#runs.store.retries.retryOf(id) : void 0;
-		return retry === void 0 ? answer : this.#inFamily(retry, ask);
-	}
-	#resume(id, node, { value, ...source }, identity) {
-		const { masking } = this.#deps;
-		const { table, store } = this.#runs;
-		return table.withRun(id, async (run, take) => {
-			const days = source.caller === void 0 ? 1 : 7;
-			const first = (identity && await store.ends.find(id, node, days))?.find(({ request }) => request?.key === identity?.key)?.request;
-			if (first !== void 0 && identity !== void 0) {
-				const differs = differingParts(first, identity);
-				return differs.length > 0 ? fail(keyReused(identity.key, differs)) : succeed("replayed");
-			}
-			if (run === void 0 || !isWaitingRun(run.saved)) return void 0;
-			const definitions = await this.#definitionsOf(run);
-			if (definitions === void 0 || !hasWaitAt(definitions, node)) return fail(unknownWait(node));
-			const { refusal } = await take({
-				type: "resumed",
-				node,
-				resume: {
-					value: sealedValue(value, masking),
-					...source
-				},
-				request: identity
-			});
-			if (refusal === void 0) return succeed("resumed");
-			const wait = progressOf(run.saved).given.get(node);
-			const isOverdue = wait?.status === "waiting" && wait.untilMs <= this.#deps.nowMs();
-			return fail(isOverdue ? endedFailure(node, {
-				by: "timeout",
-				atMs: wait.untilMs
-			}) : refusal);
-		});
-	}
-	async whyEnded(id, node, otherwise) {
-		const { ends, retries } = this.#runs.store;
-		const family = await retries.familyFrom(id);
-		let end;
-		for (const run of family) end ??= (await ends.find(run, node, 7)).at(-1);
-		end ??= (await ends.find(family[0], "", 7)).at(0);
-		return end === void 0 ? otherwise : endedFailure(node, end);
-	}
-	findWait(id, node) {
-		return this.#inFamily(id, (one) => this.#findWait(one, node));
-	}
-	#findWait(id, node) {
-		const { masking, nowMs } = this.#deps;
-		return this.#runs.table.withRun(id, async (run) => {
-			const saved = segmentOf(run)?.isCancelled === true ? void 0 : run?.saved;
-			if (saved === void 0 || !isWaitingRun(saved)) return void 0;
-			if (!withResume(progressOf(saved), node, {
-				value: "",
-				by: "link"
-			}, nowMs()).ok) return void 0;
-			return openWaitsOf(saved, masking, false).find((wait) => wait.node === node) ?? { node };
-		});
-	}
-	dagsOf(id) {
-		return this.#inFamily(id, (one) => this.#runs.table.withRun(one, async (run) => run && isWaitingRun(run.saved) ? (await this.#definitionsOf(run))?.dags : void 0));
-	}
-	async #definitionsOf(run) {
-		return await this.#runs.programs.definitionsOf(run) ?? this.#deps.catalog.waitingDefinitionsOf(run.saved.target);
-	}
-	find(id) {
-		return this.#runs.table.withRun(id, async (run) => run?.state.status === "suspended" && isWaitingRun(run.saved) ? suspendedRecordOf(run, run.saved, this.#deps.masking, false) : void 0);
-	}
-	list(before, matches, limit) {
-		return this.#runs.store.suspended.list(before, matches, limit);
-	}
-	countAt(dag, node) {
-		return this.#runs.store.suspended.countAt(dag, node, this.#deps.nowMs());
-	}
-	countAll() {
-		return countSuspended(this.#deps.cluster.ownStore);
-	}
-};
-init_src();
-var QUEUE_FULL = {
-	type: "overloaded",
-	detail: "As many accepted invocations wait for their turn as there is room for. Try again later."
-};
-var NOT_LEADING = {
-	type: "unavailable",
-	detail: "Only the controller takes a run that waits. Try again; send a draft with \"Prefer: respond-async\"."
-};
-var UNDER_WAY = {
-	type: "unavailable",
-	detail: "An equal request is under way. Try again."
-};
-var InvocationService = class {
-	accepted;
-	waits;
-	#deps;
-	#isLimited;
-	#records;
-	#calls;
-	constructor(deps) {
-		this.#deps = deps;
-		this.#isLimited = boundsOf(deps.cluster) !== void 0;
-		this.#records = new RunRecords(deps, (id) => {
-			const { table } = this.accepted;
-			if (table.isBusy(id)) table.send(id, { type: "forgotten" });
-		});
-		this.accepted = new AcceptedRuns(deps, this.#records);
-		this.waits = new Waits(deps, this.accepted);
-		this.#calls = new SynchronousCalls(deps, this.#records, this.accepted);
-	}
-	get scope() {
-		return this.#deps.scope;
-	}
-	get queued() {
-		return this.accepted.dispatch.waiting;
-	}
-	submit(bound, identity, isAsync, options = {}) {
-		const { cluster } = this.#deps;
-		const id = options.id ?? this.newId(!isAsync && !(bound.ok && this.#mayWait(bound.value)));
-		if (identity === void 0) return this.#run(bound, id, void 0, isAsync, options);
-		return cluster.gateway.idempotency.runOnce(identity, id, {
-			run: () => this.#run(bound, id, identity, isAsync, options),
-			replay: (answer) => answer.checkpoint === void 0 ? {
-				status: "replayed",
-				answer: forClient(cluster, answer)
-			} : {
-				status: "accepted",
-				invocation: answer.invocation
-			},
-			join: isAsync && bound.ok ? (running) => this.#join(running, bound.value, identity) : void 0
-		});
-	}
-	refusalOfUnread(target) {
-		return this.#deps.refusalByLag?.(target);
-	}
-	newId(isSynchronous = false) {
-		const { cluster, nowMs } = this.#deps;
-		const machine = isSynchronous ? this.#deps.machine : void 0;
-		const id = invocationId(Math.floor(nowMs()), cluster.ports.random.next(), machine);
-		return this.#isInMemory(id) ? this.newId(isSynchronous) : id;
-	}
-	recordRefused(target, { trigger, consistency: asked }, failure) {
-		const request = {
-			target,
-			consistency: invocationLevel(asked, target.kind === "dag" ? target.dag : void 0),
-			trigger,
-			arguments: new Map(),
-			trace: true
-		};
-		const record = this.#records.track(request, this.#records.arrive(this.newId(), request));
-		this.#deps.onSettled(this.#records.end(record, failedAnswer(record, failure)), false);
-	}
-	recordFailed(id, origin, failure) {
-		const { program, firstBlock, ...arrival } = this.#records.arrive(id, origin);
-		const answer = failedAnswer({
-			id,
-			...origin
-		}, failure);
-		const saved = {
-			...origin,
-			...arrival,
-			program: program.text,
-			arguments: new Map(),
-			answer
-		};
-		return this.accepted.accept({
-			saved,
-			program,
-			firstBlock,
-			state: { status: "ended" }
-		});
-	}
-	async known(ids) {
-		const inMemory = ids.filter((id) => this.#isInMemory(id));
-		const recorded = await this.#deps.history.reader()?.known(ids).catch(ignoreRefusal);
-		return new Set([...inMemory, ...recorded ?? []]);
-	}
-	isUnfinished(id) {
-		return this.accepted.table.withRun(id, async (run) => (run?.state.status ?? "ended") !== "ended");
-	}
-	cancel(id) {
-		const { table } = this.accepted;
-		if (this.#calls.whenSettled(id) !== void 0) this.#deps.cluster.gateway.cancel(id);
-		if (table.isBusy(id)) table.send(id, {
-			type: "cancelled",
-			isDurable: false
-		});
-	}
-	async cancelDurably(id, caller) {
-		const { run } = await this.accepted.table.withRun(id, (_run, take) => take({
-			type: "cancelled",
-			isDurable: true,
-			caller
-		}));
-		if (run === void 0) this.cancel(id);
-	}
-	async cancelAll() {
-		this.accepted.handlers.stop();
-		const ids = this.all().map(({ id }) => id);
-		const settled = ids.flatMap((id) => this.whenSettled(id) ?? []);
-		for (const id of ids) this.cancel(id);
-		await Promise.all(settled);
-	}
-	find(id) {
-		const run = this.accepted.table.get(id);
-		return run && segmentOf(run) ? recordOf(this.#deps.masking, run) : this.#records.find(id);
-	}
-	all() {
-		return [...this.#underWay().map((run) => recordOf(this.#deps.masking, run)), ...this.#records.all()].toSorted((a, b) => b.ordinal - a.ordinal);
-	}
-	whenSettled = (id) => this.accepted.table.whenSettled(id) ?? this.#calls.whenSettled(id);
-	isHeldUp(id) {
-		const run = this.accepted.table.get(id);
-		return run?.state.status === "queued" || segmentOf(run)?.retry !== void 0;
-	}
-	release(ids) {
-		for (const id of ids) this.#records.drop(id);
-	}
-	async #run(bound, id, identity, isAsync, options) {
-		const { masking, cluster } = this.#deps;
-		let holdsLock = identity !== void 0;
-		try {
-			if (holdsLock && options.id !== void 0 && await this.#exists(id)) return succeed({
-				status: "accepted",
-				invocation: id
-			});
-			const late = masking.isReady ? void 0 : await masking.whenReady();
-			if (late !== void 0) return fail(late);
-			if (!bound.ok) return bound;
-			const mayWait = this.#mayWait(bound.value);
-			const isAccepted = isAsync || mayWait || bound.value.related?.retryOf !== void 0;
-			const refusal = this.#refusalOf(bound.value, {
-				isAccepted,
-				mayWait
-			}, options);
-			if (refusal !== void 0) return fail(refusal);
-			const request = changeArguments(bound.value, masking.withPlaceholders);
-			const arrival = this.#records.arrive(id, request);
-			if (!isAccepted) {
-				holdsLock = false;
-				return await this.#calls.run(request, arrival, identity, options);
-			}
-			const run = this.#newRun(request, arrival, identity ?? acceptedIdentity(id), mayWait, options);
-			const answered = await this.#accept(run, isAsync, options);
-			holdsLock &&= run.state.status === "suspended";
-			return succeed(submissionOf(id, await answered.answer));
-		} finally {
-			if (holdsLock && identity !== void 0) cluster.gateway.idempotency.release(identity.key);
-		}
-	}
-	#mayWait({ target, definitions, isDryRun, startAtMs }) {
-		return startAtMs !== void 0 || isDryRun !== true && this.#deps.catalog.mayWait(target, definitions);
-	}
-	#refusalOf({ target, definitions, draft, sessionToken, startAtMs }, { isAccepted, mayWait }, { savedWith }) {
-		const { cluster, catalog, refusalBySla } = this.#deps;
-		const { accepted } = this;
-		const bySla = savedWith === void 0 && draft === void 0 && refusalBySla?.(nameOf$1(target));
-		if (bySla) return bySla;
-		if (this.#isLimited && this.#countUnderWay() > SPACE_LIMITS.waitingRuns) return spaceFull("runs");
-		if (!isAccepted) return void 0;
-		if (mayWait && !accepted.isLeading) return NOT_LEADING;
-		if (mayWait && this.#isLimited && accepted.withWaits >= SPACE_LIMITS.suspendedRuns) return spaceFull("suspended");
-		const byToken = sessionToken && cluster.signer.refusalOf(sessionToken);
-		if (byToken) return byToken;
-		if (startAtMs !== void 0) return void 0;
-		return accepted.dispatch.admits(lineOf(catalog.programOf(target, definitions))) ? void 0 : QUEUE_FULL;
-	}
-	#newRun(request, arrival, identity, mayWait, { unrecorded, kept = new Map() } = {}) {
-		const { program, firstBlock, startedAtMs: segmentAtMs } = arrival;
-		const { startAtMs, arguments: args, given } = request;
-		const saved = savedOf(this.#deps.masking, request, arrival, identity);
-		const segment = {
-			...NEW_SEGMENT,
-			values: {
-				arguments: args,
-				given
-			}
-		};
-		if (!mayWait) return {
-			saved,
-			program,
-			firstBlock,
-			state: {
-				status: "queued",
-				segment
-			}
-		};
-		const waiting = {
-			segment: 1,
-			segmentAtMs,
-			firstBlock,
-			kept,
-			startAtMs,
-			unrecorded: unrecorded && unrecordedToSave(unrecorded, args)
-		};
-		const state = startAtMs === void 0 ? {
-			status: "queued",
-			segment
-		} : { status: "suspended" };
-		return {
-			saved: {
-				...saved,
-				waiting
-			},
-			program,
-			firstBlock,
-			state
-		};
-	}
-	async #accept(run, isAsync, { savedWith, unrecorded, onRun }) {
-		const { masking } = this.#deps;
-		const { id, waiting } = run.saved;
-		const isMasked = waiting !== void 0 && unrecorded !== void 0;
-		if (isMasked) masking.beginRun(id, unrecorded);
-		await this.accepted.accept(run, savedWith).catch((error) => {
-			if (isMasked) masking.endRun(id);
-			throw error;
-		});
-		if (isAsync || this.scope.signal.aborted) return {};
-		onRun?.(id);
-		return { answer: new Promise((resolve) => {
-			const stop = this.accepted.table.watch(id, (news) => {
-				stop();
-				resolve(news.answer);
-			});
-		}) };
-	}
-	async #join(id, bound, identity) {
-		const call = this.#calls.isUnanswered(id) ? this.#records.find(id) : void 0;
-		if (call !== void 0) {
-			const request = changeArguments(bound, this.#deps.masking.withPlaceholders);
-			const run = this.#newRun(request, call, identity, false);
-			const segment = {
-				...NEW_SEGMENT,
-				...segmentOf(run),
-				machine: HERE
-			};
-			await this.accepted.accept({
-				...run,
-				state: {
-					status: "running",
-					segment
-				}
-			});
-			if (this.#records.find(id) === call) this.#records.delete(id);
-		} else if (!await this.#exists(id)) throw new StoreRefusal(UNDER_WAY);
-		return {
-			status: "accepted",
-			invocation: id
-		};
-	}
-	async #exists(id) {
-		return await this.accepted.table.withRun(id, async (run) => run !== void 0) || this.#records.find(id)?.answer !== void 0;
-	}
-	#isInMemory(id) {
-		return this.#records.has(id) || this.accepted.table.get(id) !== void 0;
-	}
-	#underWay(withUnsaved = false) {
-		return [...this.accepted.table.all(withUnsaved)].filter((run) => segmentOf(run) !== void 0);
-	}
-	#countUnderWay() {
-		return this.#calls.size + new Set(this.#underWay(true).map(({ saved }) => saved.id)).size;
-	}
-};
-init_src();
-var DAY_MS = 864e5;
-var NO_CONTROLLER = {
-	type: "unavailable",
-	detail: "The controller cannot be reached. Try again."
-};
-var forgottenRetry = (id) => ({
-	type: "invocation-not-found",
-	detail: `The run has been retried as ${id}, which is no longer known here.`
-});
-var Retries = class {
-	#deps;
-	#sweptDay = 0;
-	constructor(deps) {
-		this.#deps = deps;
-	}
-	serve(term) {
-		const decide = (request) => this.#decide(request).catch((error) => fail(failureOfRefusal(error)));
-		this.#deps.cluster.machines.calls.serve(RETRY_RUN, decide, term);
-	}
-	async retry(request) {
-		const { cluster, invocations } = this.#deps;
-		if (invocations.accepted.isLeading) return this.#decide(request);
-		const controller = cluster.machines.controller();
-		return (controller === void 0 ? void 0 : await cluster.machines.calls.call(controller, RETRY_RUN, request)) ?? fail(NO_CONTROLLER);
-	}
-	async #decide({ newest, bound, identity, isAsync }) {
-		if (bound === void 0) return this.#answerOf(newest, identity, isAsync);
-		this.#sweepDaily();
-		return (await this.#start(newest, bound, identity, isAsync))?.submitted ?? this.#answerOf(retryIdOf(newest), identity, isAsync);
-	}
-	#start(failed, bound, identity, isAsync) {
-		const { invocations } = this.#deps;
-		const { table, store } = invocations.accepted;
-		return table.withRun(failed, async () => {
-			if (await store.retries.retryOf(failed) !== void 0) return void 0;
-			const kept = await store.ends.unusedValuesOf(failed);
-			const request = kept?.values().some(({ caller }) => caller !== void 0) === true ? {
-				...bound,
-				depth: bound.depth ?? 0
-			} : bound;
-			const { promise: durable, resolve } = Promise.withResolvers();
-			const submitted = invocations.submit(succeed(request), identity, isAsync, {
-				kept,
-				id: retryIdOf(failed),
-				savedWith: [store.retries.entryOf(failed)],
-				onRun: resolve
-			});
-			await Promise.race([durable, submitted]);
-			return { submitted };
-		});
-	}
-	async #answerOf(id, identity, isAsync) {
-		const { invocations, runs } = this.#deps;
-		if (!isAsync && !invocations.isHeldUp(id)) await invocations.whenSettled(id);
-		const run = await runs.find(id);
-		const forgotten = forgottenRetry(id);
-		if (run === void 0) return fail(forgotten);
-		if (isAsync || !hasRunEnded(run)) return succeed({
-			status: "joined",
-			run
-		});
-		const first = identity && await invocations.submit(fail(forgotten), identity, false);
-		return first === void 0 || !first.ok && first.failure === forgotten ? succeed({
-			status: "joined",
-			run
-		}) : first;
-	}
-	#sweepDaily() {
-		const { nowMs, onBug } = this.#deps.cluster.ports;
-		const day = Math.floor(nowMs() / DAY_MS);
-		if (day === this.#sweptDay) return;
-		this.#sweptDay = day;
-		this.#sweep().catch(ignoreRefusal).catch(onBug);
-	}
-	async #sweep() {
-		const { invocations, history } = this.#deps;
-		const { retries } = invocations.accepted.store;
-		for await (const page of retries.retried()) {
-			const reader = history.reader();
-			if (reader === void 0 || invocations.scope.signal.aborted) return;
-			const known = new Set(await reader.known([...page, ...page.map(retryIdOf)]));
-			const unused = [];
-			for (const id of page.filter((one) => !known.has(one) && !known.has(retryIdOf(one)))) {
-				const [newest] = await retries.familyFrom(id);
-				if (!(await invocations.isUnfinished(newest) || invocations.find(newest) !== void 0)) unused.push(id);
-			}
-			if (unused.length > 0) await retries.remove(unused);
-		}
-	}
-};
-init_src();
-var MARKS$1 = {
-	isNew: true,
-	isMock: true
-};
-var SKIPPED = {
-	status: "skipped",
-	...MARKS$1
-};
-var mocked = (value) => ({
-	status: "returned",
-	value,
-	...MARKS$1
-});
-function isWhole(text) {
-	try {
-		JSON.parse(text);
-		return text !== "\"[not kept]\"";
-	} catch {
-		return false;
-	}
-}
-function pastOf({ status, result, error, node }) {
-	if (status === "succeeded") return {
-		status: "returned",
-		value: result
-	};
-	if (error === void 0 || !isProblemType(error.type)) return void 0;
-	const { type, name, message, code, stack = "" } = error;
-	return {
-		status: "failed",
-		failure: {
-			type,
-			detail: message,
-			node,
-			error: {
-				name,
-				message,
-				stack,
-				code
-			}
-		}
-	};
-}
-function pastRunOf(run, events) {
-	const attempts = new Map();
-	for (const event of events) if (event.kind === "invocation.started") attempts.set(event.segment, event.attempt);
-	const outcomes = new Map();
-	for (const event of events) {
-		if (event.kind !== "function.finished" && event.kind !== "function.skipped") continue;
-		const { node = "", segment, attempt } = event;
-		if (isNestedPath(node) || attempt !== (attempts.get(segment) ?? attempt)) continue;
-		const past = event.kind === "function.skipped" ? SKIPPED : pastOf(event);
-		if (past !== void 0) outcomes.set(node, past);
-	}
-	const cut = [...outcomes].flatMap(([node, one]) => one.status === "returned" && !isWhole(one.value ?? "null") ? node : []);
-	const end = events.findLast((event) => event.kind === "invocation.finished");
-	const { status, consistency, arguments: args, program, related } = run;
-	const given = end && parseKeptGiven(end.given ?? "[]");
-	return {
-		kind: program.kind,
-		status,
-		consistency,
-		arguments: args,
-		outcomes,
-		cut,
-		given,
-		related,
-		isRolledBack: end?.error?.type === "rolled-back"
-	};
-}
-var notKept = (node, what) => ({
-	type: "result-not-kept",
-	node,
-	detail: `The history lacks ${what}. It keeps up to 256 KB for a traced run with "keepResults": true.`
-});
-function withAllBehind(nodes, { edges }) {
-	const edgesFrom = Map.groupBy(edges, ({ from }) => from);
-	const reached = new Set(nodes);
-	for (const node of reached) for (const { to } of edgesFrom.get(node) ?? []) reached.add(to);
-	return reached;
-}
-function givenOfRerun({ only, from }, past, dag, mocks) {
-	const named = only ?? from;
-	if (named === void 0) return retried(past);
-	const unknown = named.find((node) => dag.nodes.every(({ id }) => id !== node));
-	if (unknown !== void 0) {
-		const detail = `"rerun" names the node ${JSON.stringify(unknown.slice(0, 100))}, which the DAG does not have.`;
-		return fail({
-			type: "unknown-node",
-			node: unknown,
-			detail
-		});
-	}
-	const running = only === void 0 ? withAllBehind(named, dag) : new Set(only);
-	const edgesFrom = Map.groupBy(dag.edges, (edge) => edge.from);
-	const given = new Map();
-	for (const { id } of dag.nodes.filter((node) => !running.has(node.id) && !mocks.has(node.id))) {
-		const edges = edgesFrom.get(id) ?? [];
-		const isInput = edges.some(({ to }) => running.has(to));
-		const outcome = past.outcomes.get(id);
-		const isResult = only === void 0 && edges.length === 0 && outcome !== void 0;
-		if (!isInput && !isResult) given.set(id, SKIPPED);
-		else if (outcome === void 0 || outcome.status === "waiting" || past.cut.includes(id)) return fail(notKept(id, `the result of ${id}`));
-		else if (outcome.status === "returned") given.set(id, mocked(outcome.value));
-		else {
-			const taken = takenEdges(edges, outcome);
-			const isHandled = !taken.ok || taken.value.keys().some(({ to }) => running.has(to));
-			given.set(id, outcome.status === "failed" && isHandled ? {
-				...outcome,
-				...MARKS$1
-			} : SKIPPED);
-		}
-	}
-	return succeed(given);
-}
-function retried({ given, status, related }) {
-	if (!hasRunFailed({ status })) {
-		const detail = `Only a run that has failed can be retried, and this one is "${status}". Name "only" or "from".`;
-		return fail({
-			type: "invalid-request",
-			detail
-		});
-	}
-	if (related?.handledBy !== void 0) {
-		const detail = `Its "onFailure" has started as the run ${related.handledBy}, which undoes its work. Start a new run.`;
-		return fail({
-			type: "already-handled",
-			detail
-		});
-	}
-	if (given === void 0) return fail(notKept(void 0, "the outcomes that the failed segment began with"));
-	const outcomes = new Map();
-	for (const [path, one] of given) if (one.status === "skipped" && !isNestedPath(path)) outcomes.set(path, SKIPPED);
-	else if (one.status !== "waiting") outcomes.set(path, one);
-	return succeed(outcomes);
-}
 var n = channel(`lru-cache:metrics`);
 var r = tracingChannel(`lru-cache`);
 var i = typeof performance == `object` && performance && typeof performance.now == `function` ? performance : Date;
@@ -89815,6 +87730,2286 @@ var h = class e {
 	}
 };
 init_src();
+var CAUSE_LENGTH_MAX = 300;
+var ADDRESS = /[^\s@"'(<]+@[^\s@"')>]+/gu;
+var WORD = /[\p{L}\p{N}_]+(?:[-.:,/][\p{L}\p{N}_]+)*/gu;
+var withoutIds = (text) => text.replaceAll(ADDRESS, "…").replaceAll(WORD, (word) => /\p{N}/u.test(word) ? "…" : word);
+var groups = new h({ max: 1e3 });
+function memberOf(run, path, text, cause) {
+	const { kind, id, name } = run.program;
+	const status = run.status === "failed" ? "failed" : "suspended";
+	const node = kind === "dag" && path !== void 0 ? groupNodeOf(path) : void 0;
+	const key = JSON.stringify([
+		status,
+		kind,
+		id,
+		node,
+		cause
+	]);
+	const group = groups.get(key) ?? {
+		id: `g${noteIdOf(key).slice(1)}`,
+		status,
+		target: {
+			kind,
+			id: copyOfText(id),
+			name: copyOfText(name)
+		},
+		node: node && copyOfText(node),
+		cause: copyOfText(cause)
+	};
+	groups.set(key, group);
+	return {
+		id: copyOfText(run.id),
+		ordinal: run.ordinal,
+		startedAtMs: run.startedAtMs,
+		group,
+		text: text === cause ? group.cause : copyOfText(text)
+	};
+}
+function failedMemberOf(run) {
+	const { type, detail = "", node, error } = JSON.parse(run.output.join("") || "{}");
+	const thrown = type === "function-failed" && error?.message ? error : void 0;
+	const name = thrown?.name === void 0 || thrown.name === "Error" ? "" : `${thrown.name}: `;
+	const whole = thrown === void 0 ? detail : name + thrown.message;
+	const cause = withoutIds(whole.slice(0, 2 * CAUSE_LENGTH_MAX));
+	const cut = (text) => text.length > CAUSE_LENGTH_MAX ? `${text.slice(0, CAUSE_LENGTH_MAX).toWellFormed()}…` : text;
+	return memberOf(run, node, cut(whole), cut(cause));
+}
+function membersOf(run) {
+	if (isTrial(run)) return [];
+	if (run.status === "failed") return [failedMemberOf(run)];
+	const members = (run.waits ?? []).flatMap(({ node, prompt }) => prompt === void 0 || prompt === "" ? [] : memberOf(run, node, prompt, prompt));
+	return [...new Map(members.map((member) => [member.group.id, member])).values()];
+}
+var groupIdOf = (run) => run.retriedBy !== void 0 || run.isDismissed === true ? void 0 : membersOf(run)[0]?.group.id;
+init_src();
+var PREFIX$4 = RECORDS.suspended.prefix;
+var DUE_PREFIX = RECORDS.suspendedDue.prefix;
+var LIST_PREFIX = RECORDS.suspendedList.prefix;
+var NODE_PREFIX = RECORDS.suspendedAt.prefix;
+var DIGITS = 16;
+var PAGE = 500;
+var SEARCHED_MAX = 2e4;
+var COUNT_KEPT_MS_PER_RUN = .1;
+var CHANGED_MAX = 2e4;
+var MARK = Uint8Array.of(1);
+var sortable = (number) => String(Math.max(0, Math.ceil(number))).padStart(DIGITS, "0");
+var dueKeyOf = ({ id, waiting }) => `${DUE_PREFIX}${sortable(waiting.dueMs ?? 0)}/${id}`;
+var listKeyOf = (ordinal) => LIST_PREFIX + sortable(Number.MAX_SAFE_INTEGER - ordinal);
+var nodePrefixOf = (dag, node) => `${NODE_PREFIX}${dag}/${node}/`;
+function nodeKeysOf(run) {
+	const { id: dag } = parseProgram(run.program);
+	const nodes = new Set(waitsIn(progressOf(run).given).map(([path]) => topNodeOf(path)));
+	return Array.from(nodes, (node) => nodePrefixOf(dag, node) + run.id);
+}
+var countSuspended = (store) => store.count(PREFIX$4);
+var SuspendedStore = class {
+	#cluster;
+	#codec;
+	#listCodec;
+	#counts = new Map();
+	#inTurn = oneAtATime();
+	#asking;
+	constructor(cluster) {
+		this.#cluster = cluster;
+		this.#codec = cluster.ports.codecOf((value) => acceptedInvocation.parse(value));
+		this.#listCodec = cluster.ports.codecOf((value) => listedRun.parse(value));
+	}
+	entriesOf(run, shown, line) {
+		const row = {
+			run: runText(listed(shown)),
+			waits: JSON.stringify(shown.waits)
+		};
+		return [
+			{
+				key: PREFIX$4 + run.id,
+				bytes: this.#codec.encode(run)
+			},
+			{
+				key: dueKeyOf(run),
+				bytes: utf8ToBytes(line)
+			},
+			{
+				key: listKeyOf(run.ordinal),
+				bytes: this.#listCodec.encode(row)
+			},
+			...nodeKeysOf(run).map((key) => ({
+				key,
+				bytes: MARK
+			}))
+		];
+	}
+	keysOf(run) {
+		return [
+			PREFIX$4 + run.id,
+			dueKeyOf(run),
+			listKeyOf(run.ordinal),
+			...nodeKeysOf(run)
+		];
+	}
+	async countAt(dag, node, nowMs) {
+		for (const [prefix, { untilMs }] of this.#counts) if (untilMs <= nowMs) this.#counts.delete(prefix);
+		const prefix = nodePrefixOf(dag, node);
+		const known = this.#counts.get(prefix);
+		if (known !== void 0) return known.runs;
+		const runs = await this.#cluster.ownStore.count(prefix);
+		this.#counts.set(prefix, {
+			runs,
+			untilMs: nowMs + Math.floor(runs * COUNT_KEPT_MS_PER_RUN)
+		});
+		return runs;
+	}
+	async load(id) {
+		const bytes = id.length > 100 ? void 0 : await this.#cluster.ownStore.load(PREFIX$4 + id);
+		const run = bytes && this.#codec.decode(bytes);
+		return run && isWaitingRun(run) ? run : void 0;
+	}
+	async firstDue(limit, after) {
+		return (await this.#cluster.ownStore.scan({
+			prefix: DUE_PREFIX,
+			after,
+			limit
+		})).map(({ key, bytes }) => {
+			const [dueMs, id = ""] = key.slice(DUE_PREFIX.length).split("/");
+			return {
+				key,
+				id,
+				dueMs: Number(dueMs),
+				line: String.fromCodePoint(...bytes)
+			};
+		});
+	}
+	async listedAt(ordinal) {
+		const bytes = await this.#cluster.ownStore.load(listKeyOf(ordinal));
+		const row = bytes && this.#listCodec.decode(bytes);
+		const [run] = parseRuns(row?.run ?? "");
+		return row && run && {
+			...run,
+			waits: JSON.parse(row.waits)
+		};
+	}
+	onWritten({ ordinal }) {
+		if ((this.#asking?.changed.add(ordinal).size ?? 0) > CHANGED_MAX) this.#asking = void 0;
+	}
+	asking() {
+		return this.#inTurn(() => this.#updateAsking().catch((error) => {
+			this.#asking = void 0;
+			throw error;
+		}));
+	}
+	async #updateAsking() {
+		const isNew = this.#asking === void 0;
+		const { runs, changed } = this.#asking ??= {
+			runs: new Map(),
+			changed: new Set()
+		};
+		const keep = (ordinal, run) => {
+			const members = run === void 0 ? [] : membersOf(run);
+			if (members.length > 0) runs.set(ordinal, members);
+			else runs.delete(ordinal);
+		};
+		for (let before = isNew ? void 0 : 0; before !== 0;) {
+			const page = await this.list(before, () => true, PAGE);
+			for (const run of page.runs) keep(run.ordinal, run);
+			before = page.reached;
+		}
+		for (let left = Array.from(changed); left.length > 0; left = left.slice(PAGE)) {
+			const reads = left.slice(0, PAGE).map(async (ordinal) => {
+				changed.delete(ordinal);
+				keep(ordinal, await this.listedAt(ordinal));
+			});
+			await Promise.all(reads);
+		}
+		return [...runs.values()];
+	}
+	async list(before, matches, limit) {
+		const { ownStore: store, ports } = this.#cluster;
+		const runs = [];
+		let after = before === void 0 ? void 0 : listKeyOf(before);
+		let reached = 0;
+		for (let searched = 0; searched < SEARCHED_MAX;) {
+			const pageSize = searched === 0 ? Math.min(limit, PAGE) : PAGE;
+			const page = await store.scan({
+				prefix: LIST_PREFIX,
+				after,
+				limit: pageSize
+			});
+			for (const { bytes } of page) {
+				if (ports.turns.isSliceOver()) await ports.turns.nextTurn();
+				const row = this.#listCodec.decode(bytes);
+				for (const run of parseRuns(row.run)) {
+					reached = run.ordinal;
+					if (matches(run)) runs.push({
+						...run,
+						waits: JSON.parse(row.waits)
+					});
+				}
+				if (runs.length === limit) return {
+					runs,
+					reached
+				};
+			}
+			if (page.length === 0) return {
+				runs,
+				reached: 0
+			};
+			searched += page.length;
+			after = page.at(-1)?.key;
+		}
+		return {
+			runs,
+			reached
+		};
+	}
+};
+var PREFIX$3 = RECORDS.waitEnds.prefix;
+var DAY_MS$3 = 864e5;
+var REMOVED_AT_ONCE_MAX$1 = 1e3;
+var prefixOfDay = (day) => `${PREFIX$3}${String(day).padStart(6, "0")}/`;
+var nameOf = (run, node) => `${base64UrlOf(sha256Of(`${run} ${node}`).subarray(0, 18))}/`;
+var WaitEnds = class {
+	#cluster;
+	#nowMs;
+	#codec;
+	#sweptDay = 0;
+	constructor(cluster, nowMs) {
+		this.#cluster = cluster;
+		this.#nowMs = nowMs;
+		this.#codec = cluster.ports.codecOf((value) => waitEnd.parse(value));
+	}
+	entriesOf({ id, waiting }, ends) {
+		if (ends.length === 0) return [];
+		const day = this.#today();
+		if (day !== this.#sweptDay) {
+			this.#sweptDay = day;
+			this.#sweep(day).catch(ignoreRefusal).catch(this.#cluster.ports.onBug);
+		}
+		return ends.map((end) => ({
+			key: `${prefixOfDay(day)}${nameOf(id, end.node)}${waiting?.segment}`,
+			bytes: this.#codec.encode(end)
+		}));
+	}
+	async find(run, node, days) {
+		const [name, first] = [nameOf(run, node), this.#today() - days];
+		const pages = Array.from({ length: days + 2 }, (_, day) => this.#cluster.ownStore.scan({
+			prefix: prefixOfDay(first + day) + name,
+			limit: 1e3
+		}));
+		return (await Promise.all(pages)).flat().map(({ bytes }) => this.#codec.decode(bytes)).toSorted((a, b) => a.atMs - b.atMs);
+	}
+	async unusedValuesOf(run) {
+		return (await this.find(run, " ", 7)).at(-1)?.kept;
+	}
+	#today() {
+		return Math.floor(this.#nowMs() / DAY_MS$3);
+	}
+	async #sweep(today) {
+		const { ownStore: store } = this.#cluster;
+		const range = {
+			prefix: PREFIX$3,
+			limit: REMOVED_AT_ONCE_MAX$1,
+			isKnown: () => true
+		};
+		for (;;) {
+			const old = (await store.scan(range)).map(({ key }) => key).filter((key) => key < prefixOfDay(today - 7));
+			if (old.length === 0) return;
+			await store.remove(old);
+		}
+	}
+};
+var PREFIX$2 = RECORDS.accepted.prefix;
+var ALL$2 = Number.MAX_SAFE_INTEGER;
+var partKeyOf = (run, part) => `${RECORDS.itemResults.prefix}${run}/${part}`;
+var userKeysOf = ({ id, waiting }) => waiting?.programKey === void 0 ? [] : [userKeyOf(waiting.programKey, id)];
+var partKeysOf = ({ id, request, waiting }) => waiting?.hasParts === true ? partsOf$2(request?.given).map((part) => partKeyOf(id, part)) : [];
+var RunStore = class {
+	suspended;
+	ends;
+	retries;
+	#cluster;
+	#masking;
+	#codec;
+	#partCodec;
+	constructor(cluster, masking, nowMs) {
+		this.#cluster = cluster;
+		this.#masking = masking;
+		this.#codec = cluster.ports.codecOf((value) => acceptedInvocation.parse(value));
+		this.#partCodec = cluster.ports.codecOf((value) => string().parse(value));
+		this.suspended = new SuspendedStore(cluster);
+		this.ends = new WaitEnds(cluster, nowMs);
+		this.retries = new RetryLinks(cluster);
+	}
+	async loadAll() {
+		return (await this.#cluster.ownStore.scan({
+			prefix: PREFIX$2,
+			limit: ALL$2
+		})).map(({ bytes }) => this.#codec.decode(bytes)).toSorted((a, b) => a.startedAtMs - b.startedAtMs || (a.id < b.id ? -1 : 1));
+	}
+	async loadSuspended(id) {
+		const saved = await this.suspended.load(id);
+		if (saved === void 0) return void 0;
+		const [program, { firstBlock }] = [parseProgram(saved.program), saved.waiting];
+		return {
+			saved,
+			program,
+			firstBlock,
+			state: { status: "suspended" }
+		};
+	}
+	async loadPart(run, part) {
+		const bytes = await this.#cluster.ownStore.load(partKeyOf(run, part));
+		return bytes && this.#partCodec.decode(bytes);
+	}
+	write(before, after, write) {
+		const onWritten = () => {
+			for (const run of [before, after]) if (run?.state.status === "suspended" && isWaitingRun(run.saved)) this.suspended.onWritten(run.saved);
+			if (write.type === "record") this.retries.onWritten(write.entries ?? []);
+		};
+		const written = this.#write(before, after, write);
+		written.then(onWritten, onWritten);
+		return written;
+	}
+	#write(before, after, write) {
+		if (after === void 0 || write.type === "removal") return this.#remove(before.saved);
+		const { saved, state } = after;
+		const { id } = saved;
+		const wasSuspended = before.state.status === "suspended";
+		const isSuspended = state.status === "suspended" && isWaitingRun(saved);
+		const outdated = [
+			...wasSuspended && isWaitingRun(before.saved) ? this.suspended.keysOf(before.saved) : [],
+			...isSuspended && !wasSuspended ? [PREFIX$2 + id] : [],
+			...new Set(partKeysOf(before.saved)).difference(new Set(partKeysOf(saved)))
+		];
+		const ends = this.ends.entriesOf(saved, write.ends ?? []);
+		if (write.type === "answer") {
+			const ended = {
+				...saved,
+				answer: this.#masking.inAnswer(write.answer)
+			};
+			const { arguments: args } = recordOf(this.#masking, before);
+			const handler = write.handler === void 0 ? [] : [this.#entryOf(write.handler.saved)];
+			const save = (record) => this.#cluster.ownStore.save([
+				this.#entryOf(record),
+				...ends,
+				...handler
+			], outdated);
+			return save({
+				...ended,
+				arguments: args
+			}).catch((error) => ignoreRefusal(error) ?? save(ended));
+		}
+		const shown = isSuspended && suspendedRecordOf(after, saved, this.#masking, true);
+		const entries = [
+			...shown ? this.suspended.entriesOf(saved, shown, lineOfRun(after)) : [this.#entryOf(saved)],
+			...(isSuspended ? userKeysOf(saved) : []).map((key) => ({
+				key,
+				bytes: MARK
+			})),
+			...Array.from(write.parts ?? [], ([part, text]) => ({
+				key: partKeyOf(id, part),
+				bytes: this.#partCodec.encode(text)
+			})),
+			...ends,
+			...write.entries ?? []
+		];
+		const { ownStore: store } = this.#cluster;
+		const length = entries.reduce((sum, { bytes }) => sum + bytes.length, 0);
+		const refused = saved.request && store.reserve?.(length);
+		if (refused !== void 0) return Promise.reject(new StoreRefusal(refused));
+		return store.save(entries, outdated.filter((old) => entries.every(({ key }) => key !== old)));
+	}
+	#entryOf(record) {
+		return {
+			key: PREFIX$2 + record.id,
+			bytes: this.#codec.encode(record)
+		};
+	}
+	async #remove(saved) {
+		const { ownStore: store } = this.#cluster;
+		const range = {
+			prefix: partKeyOf(saved.id, ""),
+			limit: ALL$2,
+			isKnown: () => true
+		};
+		const parts = saved.waiting?.hasParts === true ? await store.scan(range) : [];
+		await store.remove([
+			PREFIX$2 + saved.id,
+			...userKeysOf(saved),
+			...parts.map(({ key }) => key)
+		]);
+	}
+};
+var FIRST_PAUSE_MS = 500;
+var SHORT_PAUSE_MS_MAX = 1e4;
+var LONG_PAUSE_SHARE = 1 / 20;
+var PAUSE_MS_MAX = 3e5;
+var DAY_MS$2 = 864e5;
+var PAUSED_MS_MAX = 7 * DAY_MS$2;
+function withFault(segment, { failure, attempts, lostValidations = segment.retry?.lostValidations }, { nowMs, random }) {
+	const { pauses, pausedMs, retry } = segment;
+	const shortMs = Math.min(FIRST_PAUSE_MS * 2 ** pauses, SHORT_PAUSE_MS_MAX);
+	const wholeMs = Math.min(Math.max(shortMs, pausedMs * LONG_PAUSE_SHARE), PAUSE_MS_MAX);
+	const pauseMs = Math.round(wholeMs * (1 + random()) / 2);
+	const atMs = Math.floor(nowMs) + pauseMs;
+	return {
+		...segment,
+		machine: void 0,
+		isRepeated: false,
+		retry: {
+			failure,
+			attempts: Math.max(attempts, retry?.attempts ?? 0),
+			lostValidations,
+			atMs
+		},
+		pauses: pauses + 1,
+		pausedMs: pausedMs + pauseMs
+	};
+}
+var isGivenUp = ({ pausedMs }) => pausedMs > PAUSED_MS_MAX;
+var hasLostTooOften = ({ retry }) => (retry?.lostValidations ?? 0) >= 12;
+var givenUp = (last) => ({
+	...last,
+	detail: `It was given up after ${PAUSED_MS_MAX / DAY_MS$2} days of faults. The last one: ${last.detail}`
+});
+init_src();
+var REFUSED_MS = 1e3;
+var cancelled = (detail) => ({
+	type: "cancelled",
+	detail
+});
+function step(run, event, now) {
+	const { state } = run;
+	const isSendable = state.status === "queued" || state.status === "running";
+	switch (event.type) {
+		case "accepted": return accept(run, event, now);
+		case "dispatched": return isSendable ? dispatch(run, state.segment, event, now) : { run };
+		case "unanswered":
+			if (state.status !== "running") return { run };
+			return { run: withSegment(run, event.mayRun ? { isRepeated: true } : { machine: void 0 }) };
+		case "unsendable": return isSendable ? withdraw(run, state.segment, event.failure, now) : { run };
+		case "answered": return state.status === "running" ? takeAnswer(run, state.segment, event.answer, now) : { run };
+		case "recalled": {
+			if (state.status !== "recalling") return { run };
+			const { otherwise } = state;
+			const segment = event.isUnsure ? {
+				...state.segment,
+				isRepeated: true
+			} : state.segment;
+			if (event.answer !== void 0) return conclude(run, segment, event.answer, now, true);
+			if (otherwise !== void 0) return conclude(run, segment, failedAnswer(run.saved, otherwise), now);
+			const queued = {
+				...run,
+				state: {
+					status: "queued",
+					segment
+				}
+			};
+			return segment.isCancelled ? stop(queued, segment, now) : { run: queued };
+		}
+		case "due":
+			if (state.status === "saving") return conclude(run, state.segment, state.answer, now);
+			if (state.status === "paused") return { run: {
+				...run,
+				state: {
+					...state,
+					status: "queued"
+				}
+			} };
+			return state.status === "suspended" ? wake(run, now) : { run };
+		case "resumed": return resume(run, event, now);
+		case "cancelled": return cancel(run, event, now);
+		case "forgotten":
+			if (state.status !== "ended") return { run };
+			return {
+				run: void 0,
+				write: { type: "removal" },
+				effects: [{ type: "discard" }],
+				ifRefused: { run: void 0 }
+			};
+	}
+}
+function withSegment(run, change) {
+	const { state } = run;
+	return "segment" in state ? {
+		...run,
+		state: {
+			...state,
+			segment: {
+				...state.segment,
+				...change
+			}
+		}
+	} : run;
+}
+function pinned(run, pin, nowMs) {
+	const { saved, firstBlock } = run;
+	const waiting = {
+		segment: 1,
+		segmentAtMs: Math.floor(nowMs),
+		kept: new Map(),
+		...saved.waiting,
+		firstBlock
+	};
+	if ("draft" in pin) {
+		const request = saved.request && {
+			...saved.request,
+			program: pin.draft
+		};
+		return {
+			run: {
+				...run,
+				saved: {
+					...saved,
+					waiting,
+					request
+				}
+			},
+			write: { type: "record" }
+		};
+	}
+	const { programKey, entries } = pin;
+	return {
+		run: {
+			...run,
+			saved: {
+				...saved,
+				waiting: {
+					...waiting,
+					programKey
+				}
+			}
+		},
+		write: {
+			type: "record",
+			entries
+		}
+	};
+}
+function accept(run, { entries, pin, isSaved = false }, { nowMs }) {
+	const { saved, state } = run;
+	if (state.status === "suspended" && isWaitingRun(saved)) return {
+		run: suspended(run, saved, nowMs),
+		write: {
+			type: "record",
+			entries
+		}
+	};
+	const own = pin !== void 0 && "entries" in pin ? pin.entries : [];
+	const { answer } = saved;
+	return {
+		run: pin === void 0 ? run : pinned(run, pin, nowMs).run,
+		write: isSaved ? void 0 : {
+			type: "record",
+			entries: [...entries, ...own]
+		},
+		effects: answer && [{
+			type: "end",
+			answer,
+			first: void 0,
+			isUntold: false
+		}]
+	};
+}
+function dispatch(run, segment, { machine, binding }, { nowMs }) {
+	const state = {
+		status: "running",
+		segment: {
+			...segment,
+			machine
+		}
+	};
+	if (binding === void 0) return { run: {
+		...run,
+		state
+	} };
+	const { target, program, firstBlock, pin, arguments: args } = binding;
+	const request = run.saved.request && {
+		...run.saved.request,
+		...args && { arguments: args }
+	};
+	const followed = {
+		saved: {
+			...run.saved,
+			target,
+			program: program.text,
+			request
+		},
+		program,
+		firstBlock,
+		state
+	};
+	const bound = args === void 0 ? followed : withSegment(followed, { values: void 0 });
+	if (pin !== void 0 && binding.isEarlier === true) return pinned(bound, pin, nowMs);
+	return pin === void 0 ? { run: bound } : {
+		...pinned(bound, pin, nowMs),
+		ifRefused: { run: bound }
+	};
+}
+function takeAnswer(run, before, answer, now) {
+	const { failure, attempts, lostValidations } = answer;
+	if (failure === void 0 || !isPlatformFault(failure)) return conclude(run, before, answer, now);
+	const segment = withFault(before, {
+		failure,
+		attempts,
+		lostValidations
+	}, now);
+	const paused = {
+		...run,
+		state: {
+			status: "paused",
+			segment
+		}
+	};
+	if (segment.isCancelled) return stop(paused, segment, now);
+	if (hasLostTooOften(segment)) return withdraw(paused, segment, failure, now);
+	if (isGivenUp(segment)) return withdraw(paused, segment, givenUp(failure), now);
+	return {
+		run: paused,
+		effects: [{
+			type: "wake",
+			inMs: segment.pausedMs - before.pausedMs
+		}]
+	};
+}
+function withdraw(run, segment, otherwise, now) {
+	if (segment.retry === void 0 && !segment.isRepeated) return conclude(run, segment, failedAnswer(run.saved, otherwise), now);
+	return {
+		run: {
+			...run,
+			state: {
+				status: "recalling",
+				segment,
+				otherwise
+			}
+		},
+		effects: [{ type: "recall" }]
+	};
+}
+function stop(run, segment, now) {
+	const { status } = run.state;
+	const { machine, retry } = segment;
+	if (status === "recalling" || status === "saving") return { run };
+	if (machine !== void 0) return {
+		run,
+		effects: [{
+			type: "cancel",
+			machine
+		}]
+	};
+	if (status === "running") return { run };
+	return withdraw(run, segment, cancelled(retry === void 0 ? "It was cancelled before it ran." : `It was cancelled while it waited to run again. The last fault: ${retry.failure.detail}`), now);
+}
+function cancel(before, { isDurable, caller }, now) {
+	const { saved, state } = before;
+	if (state.status === "ended" || saved.waiting?.isCancelled === true) return { run: before };
+	const segment = {
+		...segmentOf(before) ?? NEW_SEGMENT,
+		isCancelled: true,
+		cancelledBy: caller
+	};
+	const stopped = (run) => stop(withSegment(run, segment), segment, now);
+	if (!isDurable || !isWaitingRun(saved)) return state.status === "suspended" ? { run: before } : stopped(before);
+	const ends = [{
+		node: "",
+		by: "cancellation",
+		atMs: Math.floor(now.nowMs)
+	}];
+	const { run, write, effects } = stopped({
+		...before,
+		saved: withState(saved, { isCancelled: true })
+	});
+	return {
+		run,
+		effects,
+		write: write?.type === "answer" ? {
+			...write,
+			ends: [...ends, ...write.ends ?? []]
+		} : {
+			type: "record",
+			ends
+		}
+	};
+}
+function conclude(run, segment, answer, now, isRecalled = false) {
+	const { saved } = run;
+	const { checkpoint } = answer;
+	const isOwn = segmentOfId(answer.invocation).run === saved.id;
+	const saveLater = {
+		run: {
+			...run,
+			state: {
+				status: "saving",
+				segment,
+				answer
+			}
+		},
+		effects: [{
+			type: "wake",
+			inMs: REFUSED_MS
+		}]
+	};
+	if (checkpoint !== void 0 && isOwn && !segment.isCancelled && isWaitingRun(saved)) return {
+		...passCheckpoint(run, saved, answer, checkpoint, now),
+		ifRefused: saveLater
+	};
+	const attempts = Math.max(answer.attempts, segment.retry?.attempts ?? 0);
+	const isLater = (saved.waiting?.segment ?? 1) > 1 || checkpoint !== void 0;
+	const outcome = outcomeOf$1(run, answer, {
+		isOwn,
+		isUntried: isLater && attempts === 0
+	});
+	const sinceStartUs = Math.round((now.nowMs - saved.startedAtMs) * 1e3);
+	const last = {
+		...outcome,
+		...outcome.failure && { failure: withCanceller(outcome.failure, segment.cancelledBy) },
+		invocation: saved.id,
+		attempts: Math.max(attempts, Number(isLater)) + (saved.waiting?.restarts ?? 0),
+		durationUs: Math.max(answer.durationUs, isLater ? sinceStartUs : 0)
+	};
+	const hasBegun = (segment.retry?.attempts ?? 0) > 0;
+	const isUntold = checkpoint !== void 0 || (answer.attempts === 0 ? hasBegun || isLater : hasBegun && isRecalled);
+	const first = isOwn || checkpoint !== void 0 ? void 0 : answer;
+	const waiting = saved.waiting && {
+		...saved.waiting,
+		kept: new Map(),
+		unrecorded: void 0
+	};
+	const handler = isOwn ? last.failure && now.handlerOf(run, last, checkpoint && answer) : void 0;
+	const related = handler ? {
+		...saved.related,
+		handledBy: handler.saved.id
+	} : saved.related;
+	const ended = {
+		run: {
+			...run,
+			saved: {
+				...saved,
+				request: void 0,
+				waiting,
+				related
+			},
+			state: { status: "ended" }
+		},
+		effects: [...handler ? [{
+			type: "handle",
+			handler
+		}] : [], {
+			type: "end",
+			answer: last,
+			first,
+			isUntold,
+			checkpoint: isOwn ? checkpoint : void 0
+		}]
+	};
+	const ends = last.failure && !handler ? unusedValuesOf(run, now) : void 0;
+	const ifRefused = handler ?? ends ? saveLater : ended;
+	return {
+		...ended,
+		write: {
+			type: "answer",
+			answer: last,
+			handler,
+			...ends && { ends }
+		},
+		ifRefused
+	};
+}
+function unusedValuesOf({ saved }, { nowMs }) {
+	const { kept } = saved.waiting ?? {};
+	if (kept === void 0 || kept.size === 0) return void 0;
+	return [{
+		node: " ",
+		by: "request",
+		atMs: Math.floor(nowMs),
+		kept
+	}];
+}
+function outcomeOf$1({ saved }, answer, { isOwn, isUntried }) {
+	if (answer.checkpoint === void 0 && !(isUntried && answer.failure?.type === "cancelled")) return answer;
+	const other = `A request with its idempotency key came first, as the run ${answer.invocation}.`;
+	return failedAnswer(saved, isOwn ? CANCELLED_BETWEEN_SEGMENTS : cancelled(other));
+}
+function passCheckpoint(run, saved, answer, checkpoint, now) {
+	const segment = saved.waiting.segment + 1;
+	const request = {
+		...saved.request,
+		identity: acceptedIdentity(segmentIdOf(saved.id, segment)),
+		sessionToken: answer.sessionToken,
+		isTokenBinding: true,
+		on5xx: void 0
+	};
+	const { given, kept } = atCheckpoint(progressOf(saved), checkpoint);
+	const { parts, left } = spillResults(given, segment);
+	const hasParts = saved.waiting.hasParts ?? (parts.size > 0 || void 0);
+	const restarts = (saved.waiting.restarts ?? 0) + Math.max(0, answer.attempts - 1);
+	const state = {
+		segment,
+		hasParts,
+		startAtMs: void 0,
+		...restarts > 0 && { restarts }
+	};
+	const after = withProgress(withState({
+		...saved,
+		request
+	}, state), {
+		given: left,
+		kept
+	});
+	const { run: next, write, effects = [] } = goOn(run, after, now);
+	return {
+		run: next,
+		write: {
+			...write,
+			parts
+		},
+		effects: [{
+			type: "checkpoint",
+			answer: {
+				...answer,
+				invocation: saved.id
+			},
+			after
+		}, ...effects]
+	};
+}
+function resume(run, { node, resume: value, request }, now) {
+	const { saved, state } = run;
+	if (!isWaitingRun(saved) || segmentOf(run)?.isCancelled === true) return {
+		run,
+		refusal: alreadyResumed(node, "its run has ended")
+	};
+	const progress = withResume(progressOf(saved), node, value, now.nowMs);
+	if (!progress.ok) return {
+		run,
+		refusal: progress.failure
+	};
+	const depth = saved.request.depth ?? (value.caller === void 0 ? void 0 : 0);
+	const resumed = withProgress({
+		...saved,
+		request: {
+			...saved.request,
+			depth
+		}
+	}, progress.value);
+	const end = {
+		node,
+		by: value.by,
+		atMs: Math.floor(now.nowMs),
+		request
+	};
+	if (state.status !== "suspended") return {
+		run: {
+			...run,
+			saved: resumed
+		},
+		write: {
+			type: "record",
+			ends: [end]
+		}
+	};
+	const next = goOn(run, resumed, now);
+	return {
+		...next,
+		write: {
+			...next.write,
+			ends: [end, ...next.write.ends ?? []]
+		}
+	};
+}
+function wake(run, now) {
+	const { saved } = run;
+	return isWaitingRun(saved) && now.hasRoom(lineOfRun(run)) ? goOn(run, saved, now) : { run };
+}
+function goOn(run, saved, { nowMs, hasRoom }) {
+	const progress = progressOf(saved);
+	const next = nextSegment(progress, nowMs);
+	if (!(next !== void 0 || (saved.waiting.startAtMs ?? Infinity) <= nowMs) || !hasRoom(lineOfRun({
+		...run,
+		saved
+	}))) return {
+		run: suspended(run, saved, nowMs),
+		write: { type: "record" }
+	};
+	const resumed = next?.resumed ?? new Map();
+	const times = {
+		segmentAtMs: Math.floor(nowMs),
+		dueMs: void 0
+	};
+	const ends = waitsIn(progress.given).filter(([node]) => resumed.get(node)?.by === "timeout").map(([node, { untilMs: atMs }]) => ({
+		node,
+		by: "timeout",
+		atMs
+	}));
+	return {
+		run: {
+			...run,
+			saved: withState(next ? withProgress(saved, next) : saved, times),
+			state: {
+				status: "queued",
+				segment: NEW_SEGMENT
+			}
+		},
+		write: {
+			type: "record",
+			ends
+		},
+		effects: [{
+			type: "begin",
+			resumed
+		}]
+	};
+}
+function suspended(run, saved, nowMs) {
+	const { given, kept } = progressOf(saved);
+	const hasValue = kept.keys().some((node) => given.get(node)?.status === "waiting");
+	const firstMs = Math.min(saved.waiting.startAtMs ?? Infinity, dueMsOf(given));
+	const dueMs = Math.ceil(hasValue ? Math.min(firstMs, nowMs) : firstMs);
+	return {
+		...run,
+		saved: withState(saved, { dueMs }),
+		state: { status: "suspended" }
+	};
+}
+init_src();
+var RunTable = class {
+	#deps;
+	#entries = new InFlightMap();
+	constructor(deps) {
+		this.#deps = deps;
+		deps.scope.signal.addEventListener("abort", () => {
+			for (const entry of [...this.#entries.values()]) {
+				entry.cancelTimer?.();
+				tell(entry, { type: "dropped" });
+			}
+		});
+	}
+	get(id) {
+		return this.#entries.get(id)?.run;
+	}
+	isBusy(id) {
+		const entry = this.#entries.get(id);
+		return (entry?.run ?? entry?.turn) !== void 0;
+	}
+	*all(withUnsaved = false) {
+		for (const { run, saving } of this.#entries.values()) {
+			if (run !== void 0) yield run;
+			if (withUnsaved && saving !== void 0) yield saving;
+		}
+	}
+	restore(run) {
+		this.#entryOf(run.saved.id).run = run;
+		this.#deps.onStep(void 0, run, []);
+	}
+	accept(run, eventOf) {
+		return this.#inTurn(run.saved.id, async (entry) => entry.run === void 0 ? this.#apply(entry, run, eventOf()) : void 0);
+	}
+	send(id, event) {
+		return this.#inTurn(id, async (entry) => entry.run && this.#apply(entry, entry.run, event)).catch(this.#deps.onBug);
+	}
+	withRun(id, work) {
+		return this.#inTurn(id, async (entry) => {
+			const run = entry.run ?? await this.#deps.store.loadSuspended(id);
+			return work(run, async (event) => run ? this.#apply(entry, run, event) : { run });
+		});
+	}
+	watch(id, listener) {
+		const entry = this.#entryOf(id);
+		(entry.watchers ??= new Set()).add(listener);
+		return () => {
+			if (entry.watchers?.delete(listener) === true) this.#dropIfIdle(id, entry);
+		};
+	}
+	whenSettled(id) {
+		const entry = this.#entries.get(id);
+		if (entry === void 0 || segmentOf(entry.run) === void 0) return void 0;
+		if (this.#deps.scope.signal.aborted) return Promise.resolve(void 0);
+		entry.settled ??= new Promise((resolve) => {
+			const stop = this.watch(id, ({ type, answer }) => {
+				if (type === "paused") return;
+				entry.settled = void 0;
+				stop();
+				resolve(answer);
+			});
+		});
+		return entry.settled;
+	}
+	#entryOf(id) {
+		let entry = this.#entries.get(id);
+		if (entry === void 0) {
+			entry = {
+				run: void 0,
+				saving: void 0,
+				turn: void 0,
+				cancelTimer: void 0,
+				settled: void 0,
+				watchers: void 0
+			};
+			this.#entries.set(id, entry);
+		}
+		return entry;
+	}
+	#dropIfIdle(id, { run, turn, watchers }) {
+		if (run === void 0 && turn === void 0 && (watchers?.size ?? 0) === 0) this.#entries.delete(id);
+	}
+	#inTurn(id, work) {
+		const entry = this.#entryOf(id);
+		const previous = entry.turn;
+		const { promise: turn, resolve } = Promise.withResolvers();
+		entry.turn = turn;
+		const done = previous === void 0 ? work(entry) : previous.then(() => work(entry));
+		const release = () => {
+			if (entry.turn === turn) entry.turn = void 0;
+			this.#dropIfIdle(id, entry);
+			resolve();
+		};
+		done.then(release, release);
+		return done;
+	}
+	async #apply(entry, before, event) {
+		const { store, circumstances, onBug } = this.#deps;
+		let next = step(before, event, circumstances());
+		while (next.write !== void 0) {
+			entry.saving = next.run;
+			try {
+				await store.write(before, next.run, next.write);
+				break;
+			} catch (error) {
+				if (next.ifRefused === void 0) throw error;
+				if (!(error instanceof StoreRefusal)) onBug(error);
+				next = next.ifRefused;
+			} finally {
+				entry.saving = void 0;
+			}
+		}
+		const isNew = event.type === "accepted";
+		if (isNew || next.run !== before) this.#enter(entry, isNew ? void 0 : before, next);
+		return next;
+	}
+	#enter(entry, before, { run, effects = [] }) {
+		const { scope, onStep, onBug } = this.#deps;
+		entry.run = run?.state.status === "suspended" ? void 0 : run;
+		if (run?.state.status !== before?.state.status) entry.cancelTimer?.();
+		try {
+			onStep(before, run, effects);
+		} catch (error) {
+			onBug(error);
+		}
+		for (const effect of effects) if (effect.type === "checkpoint") tell(entry, effect);
+		else if (effect.type === "end") tell(entry, {
+			...effect,
+			answer: effect.first ?? effect.answer
+		});
+		else if (effect.type === "wake" && run !== void 0 && !scope.signal.aborted) {
+			const wake = () => void this.send(run.saved.id, { type: "due" });
+			entry.cancelTimer = scope.timers.after(effect.inMs, wake);
+			tell(entry, { type: "paused" });
+		}
+	}
+};
+function tell({ watchers }, news) {
+	for (const listener of [...watchers ?? []]) listener(news);
+}
+init_src();
+var RECOVERED_AT_ONCE_MAX = 200;
+var mayWait = (run) => run?.saved.waiting !== void 0 && run.state.status !== "ended";
+var AcceptedRuns = class {
+	store;
+	table;
+	dispatch;
+	programs;
+	handlers;
+	#deps;
+	#records;
+	#timer;
+	#withWaits = 0;
+	#isLeading = false;
+	constructor(deps, records) {
+		const { cluster, scope, masking, nowMs, onBug } = deps;
+		this.#deps = deps;
+		this.#records = records;
+		this.store = new RunStore(cluster, masking, nowMs);
+		this.dispatch = new Dispatch({
+			...deps,
+			space: cluster.space
+		}, (id) => this.#carry(id));
+		const { hasRoom } = this.dispatch;
+		const random = () => cluster.ports.random.next();
+		const handlerOf = (...end) => this.handlers.ofAccepted(...end);
+		this.table = new RunTable({
+			store: this.store,
+			scope,
+			onBug,
+			circumstances: () => ({
+				nowMs: nowMs(),
+				random,
+				hasRoom,
+				handlerOf
+			}),
+			onStep: (before, after, effects) => this.#onStep(before, after, effects)
+		});
+		this.handlers = new FailureHandlers(deps, records, this);
+		this.programs = new KeptPrograms(deps, () => new Set(this.table.all(true).map(({ saved }) => saved.waiting?.programKey)));
+		const wake = (id) => this.table.withRun(id, async (run, take) => {
+			if (run?.state.status !== "suspended") return void 0;
+			return (await take({ type: "due" })).run === run ? lineOfRun(run) : void 0;
+		});
+		this.#timer = new DueTimer({
+			store: this.store.suspended,
+			scope,
+			nowMs,
+			onBug,
+			hasRoom,
+			wake
+		});
+	}
+	get isLeading() {
+		return this.#isLeading;
+	}
+	get withWaits() {
+		return this.#withWaits;
+	}
+	async start() {
+		const { cluster, catalog, endpoints } = this.#deps;
+		if (boundsOf(cluster) !== void 0) this.#withWaits += await countSuspended(cluster.ownStore);
+		await this.#recoverAll();
+		this.#isLeading = true;
+		const [hasPrograms] = await Promise.all([this.programs.open(), this.#timer.start()]);
+		if (hasPrograms || catalog.hasWaitNodes()) await endpoints?.reopen();
+	}
+	async accept(run, entries = []) {
+		const { saved, state } = run;
+		const counted = Number(mayWait(run));
+		const isPinnedNow = mayWait(run) && state.status === "queued";
+		this.#withWaits += counted;
+		try {
+			await this.table.accept(run, () => ({
+				type: "accepted",
+				entries,
+				...isPinnedNow && { pin: this.programs.pinOf(saved.target, saved.request?.definitions) }
+			}));
+		} finally {
+			this.#withWaits -= counted;
+		}
+	}
+	isDurable(segment) {
+		const run = this.table.get(segmentOfId(segment).run);
+		return run !== void 0 && segmentOf(run) !== void 0 && segmentIdOfRun(run) === segment;
+	}
+	async loadParts(segment, parts) {
+		const { unseal } = this.#deps.masking;
+		const { run } = segmentOfId(segment);
+		const loads = parts.map((part) => this.store.loadPart(run, part).catch(ignoreRefusal));
+		const texts = (await Promise.all(loads)).flatMap((text) => text ? unseal(text) : []);
+		if (texts.length < parts.length) return { failure: PARTS_UNAVAILABLE };
+		const failure = lostSecretIn(texts);
+		return failure === void 0 ? { texts } : { failure };
+	}
+	answer(run, answer, type = "answered") {
+		const { cluster, masking } = this.#deps;
+		const { id, startedAtMs, waiting } = run.saved;
+		const { checkpoint } = answer;
+		const signed = forClient(cluster, answer, waiting !== void 0 && (waiting.segment > 1 || checkpoint !== void 0) ? waiting.segmentAtMs : void 0, startedAtMs);
+		const sealed = checkpoint && masking.readable ? mapGiven(checkpoint, masking.seal) : checkpoint;
+		return this.table.send(id, {
+			type,
+			answer: sealed ? {
+				...signed,
+				checkpoint: sealed
+			} : signed
+		});
+	}
+	async #carry(id) {
+		const { scope, onBug } = this.#deps;
+		const attempt = async () => {
+			const sent = await this.table.withRun(id, (run, take) => this.#send(run, take));
+			if (sent === "gone") return true;
+			if (sent === "no machine") return void 0;
+			const reply = await sent.reply;
+			if (reply === null || reply === void 0) {
+				await this.table.send(id, {
+					type: "unanswered",
+					mayRun: reply === void 0
+				});
+				return;
+			}
+			this.answer(sent.run, reply);
+			return true;
+		};
+		await repeat(scope, () => attempt().catch(ignoreRefusal)).catch((error) => {
+			onBug(error);
+			this.table.send(id, {
+				type: "unsendable",
+				failure: BUG
+			});
+		});
+	}
+	async #send(before, take) {
+		const { schedulers, masking } = this.#deps;
+		const status = before?.state.status;
+		const last = segmentOf(before);
+		if (before === void 0 || last === void 0) return "gone";
+		if (status !== "queued" && status !== "running") return "gone";
+		const kept = isPinned(before) ? await this.programs.definitionsOf(before) : void 0;
+		const following = isPinned(before) ? void 0 : follow$1(this.#deps.catalog, before);
+		const followed = following instanceof Promise ? await following : following;
+		const machine = schedulers.place(last.machine);
+		if (machine === void 0) return "no machine";
+		const isNew = machine !== last.machine;
+		const next = isNew || status === "queued" ? followed : void 0;
+		const lostSecret = isNew && last.values === void 0 && lostSecretOf(before.saved, masking);
+		const failure = next?.ok === false ? next.failure : lostSecret;
+		if (failure) return take({
+			type: "unsendable",
+			failure
+		}).then(() => "gone");
+		const binding = next?.ok === true ? this.#bindingOf(before, next.value) : void 0;
+		const release = schedulers.reserve(machine);
+		try {
+			const { run = before } = await take({
+				type: "dispatched",
+				machine,
+				...binding && { binding }
+			});
+			const segment = must(segmentOf(run), "a dispatched run has a segment");
+			const program = kept ?? (isPinned(run) ? await this.programs.definitionsOf(run) : void 0);
+			const request = segmentRequestOf(this.#deps, run, program);
+			return {
+				run,
+				reply: schedulers.send(machine, request, segment)
+			};
+		} finally {
+			release();
+		}
+	}
+	#bindingOf(run, { earlier, ...followed }) {
+		const { catalog, history } = this.#deps;
+		const { id, ordinal, request, waiting, isDryRun } = run.saved;
+		const drafts = request?.definitions;
+		const firstBlock = (segmentOf(run)?.retry?.attempts ?? 0) > 0 || waiting !== void 0 ? run.firstBlock : history.addStart(id, ordinal);
+		if (earlier !== void 0) {
+			const isOwn = followed.target.kind === "function" && earlier.functions[0]?.onFailure !== void 0;
+			const pin = this.programs.pinOfVersions(earlier, isOwn);
+			return {
+				...followed,
+				firstBlock,
+				pin,
+				isEarlier: true
+			};
+		}
+		const pin = isDryRun !== true && catalog.mayWait(followed.target, drafts) ? this.programs.pinOf(followed.target, drafts) : void 0;
+		return {
+			...followed,
+			firstBlock,
+			pin
+		};
+	}
+	#onStep(before, after, effects) {
+		this.#withWaits += Number(mayWait(after)) - Number(mayWait(before));
+		this.dispatch.follow(before, after);
+		const { waiting } = after?.saved ?? {};
+		if (after !== void 0 && isPinned(after) && !(before && isPinned(before))) this.programs.onSaved(waiting?.programKey);
+		if (after?.state.status === "suspended") this.#timer.note(waiting?.dueMs ?? 0, lineOfRun(after));
+		const run = must(before ?? after, "a step has a run");
+		for (const effect of effects) this.#act(effect, run, after ?? run);
+		if (after?.state.status === "queued") this.dispatch.startQueued();
+	}
+	#act(effect, before, after) {
+		const { cluster, schedulers, masking } = this.#deps;
+		const { id, request, waiting } = before.saved;
+		const segment = segmentIdOfRun(before);
+		const space = boundsOf(cluster) && cluster.space;
+		const emit = (event) => void (request?.trace && cluster.emit(event));
+		switch (effect.type) {
+			case "cancel": return schedulers.cancel(effect.machine, segment);
+			case "recall":
+				this.#recall(after).catch(this.#deps.onBug);
+				return;
+			case "handle":
+				this.handlers.enter(effect.handler, true).catch(this.#deps.onBug);
+				return;
+			case "checkpoint":
+				emit({
+					kind: "invocation.suspended",
+					space,
+					invocation: segment,
+					waits: openWaitsOf(withState(effect.after, { kept: new Map() }), masking, true)
+				});
+				this.#discardAnswer(segment);
+				return this.#leaveSegment(before);
+			case "begin":
+				if (waiting?.unrecorded !== void 0) masking.beginRun(id, waiting.unrecorded);
+				for (const [node, { by, caller }] of effect.resumed) emit({
+					kind: "invocation.resumed",
+					space,
+					invocation: segmentIdOfRun(after),
+					node,
+					by,
+					caller
+				});
+				return;
+			case "end": {
+				const { answer, first, isUntold } = effect;
+				const given = answer.failure && this.#givenForRetry(before, effect.checkpoint);
+				if (isUntold) emit({
+					...finishedEvent(segment, cluster.space, answer),
+					...given
+				});
+				const started = {
+					...recordOf(masking, before),
+					related: after.saved.related
+				};
+				const record = this.#records.end(started, answer, first !== void 0);
+				this.#leaveSegment(before);
+				if (waiting !== void 0) this.programs.sweepLater();
+				return this.#deps.onSettled(record, true);
+			}
+			case "discard": return this.#discardAnswer(segment);
+			case "wake": return;
+		}
+	}
+	#leaveSegment(run) {
+		const { cluster, masking, onSegmentEnded } = this.#deps;
+		const { id, request } = run.saved;
+		if (request !== void 0) cluster.gateway.idempotency.release(request.identity.key);
+		masking.endRun(id);
+		onSegmentEnded?.(segmentIdOfRun(run));
+	}
+	#givenForRetry(run, checkpoint) {
+		const { masking } = this.#deps;
+		const { request } = run.saved;
+		const given = checkpoint ?? request?.given;
+		if (request === void 0 || given === void 0) return {};
+		if (lostSecretOf({
+			...run.saved,
+			request: {
+				...request,
+				given
+			}
+		}, masking)) return { given: "" };
+		return keptGiven(checkpoint ? mapGiven(checkpoint, masking.unseal) : valuesOf(masking, run).given);
+	}
+	#discardAnswer(segment) {
+		const { machines, gateway } = this.#deps.cluster;
+		if (machines.isAlone) gateway.discardAnswer(acceptedIdentity(segment).key);
+	}
+	async #recall(run) {
+		const { id, request } = run.saved;
+		const segment = segmentIdOfRun(run);
+		const { key } = must(request, "a segment has a request").identity;
+		const found = await this.#deps.cluster.gateway.recall(key, segment).catch(ignoreRefusal);
+		return found?.answer.invocation === segment ? this.answer(run, found.answer, "recalled") : this.table.send(id, {
+			type: "recalled",
+			answer: void 0
+		});
+	}
+	async #recoverAll() {
+		const { schedulers, history, onBug } = this.#deps;
+		const all = await this.store.loadAll();
+		if (all.length === 0) return;
+		const running = await schedulers.findRunning();
+		const ids = all.map(({ id }) => id);
+		const recorded = new Set(await history.reader()?.known(ids).catch(ignoreRefusal));
+		let last = Promise.resolve();
+		for (const [index, saved] of all.entries()) {
+			const recovered = this.#recover(saved, recorded.has(saved.id), running, last);
+			last = Promise.all([last, recovered.catch(ignoreRefusal).catch(onBug)]);
+			if ((index + 1) % RECOVERED_AT_ONCE_MAX === 0) await last;
+		}
+		await last;
+	}
+	async #recover(stored, isRecorded, running, turn) {
+		const { cluster, catalog, history, masking } = this.#deps;
+		const { id, request, waiting, answer } = stored;
+		const program = stored.program === void 0 ? await catalog.archiveUnversioned(stored.target) : parseProgram(stored.program);
+		const ordinal = stored.ordinal ?? this.#records.nextOrdinal(stored.startedAtMs);
+		const saved = {
+			...stored,
+			program: program.text,
+			ordinal
+		};
+		const ended = {
+			saved,
+			program,
+			firstBlock: waiting?.firstBlock ?? (isRecorded ? 0 : history.addStart(id, ordinal)),
+			state: { status: "ended" }
+		};
+		if (isRecorded || request === void 0) {
+			this.table.restore(ended);
+			if (isRecorded || answer === void 0) return this.table.send(id, { type: "forgotten" });
+			const record = this.#records.end(recordOf(masking, ended), answer);
+			return history.isRecording && history.addRun(runOf(record, true));
+		}
+		const machine = running.get(segmentIdOfRun(ended));
+		const isCancelled = waiting?.isCancelled === true;
+		const segment = {
+			...NEW_SEGMENT,
+			machine,
+			isRepeated: machine !== void 0,
+			isCancelled
+		};
+		const run = {
+			...ended,
+			state: {
+				status: "recalling",
+				segment
+			}
+		};
+		if (waiting?.unrecorded !== void 0) masking.beginRun(id, waiting.unrecorded);
+		this.table.restore(run);
+		let isUnsure = true;
+		const found = await cluster.gateway.idempotency.runOnce(request.identity, segmentIdOfRun(run), {
+			run: async () => {
+				isUnsure = false;
+				return succeed(void 0);
+			},
+			replay: (recorded) => recorded,
+			join: async () => void 0
+		}).catch((error) => succeed(ignoreRefusal(error)));
+		const recalled = found.ok ? found.value : failedAnswer(saved, found.failure);
+		if (recalled !== void 0) return this.answer(run, recalled, "recalled");
+		await turn;
+		return this.table.send(id, {
+			type: "recalled",
+			answer: void 0,
+			isUnsure
+		});
+	}
+};
+init_src();
+var acceptedBefore = (invocation) => ({
+	status: "accepted",
+	invocation,
+	isReplayed: true
+});
+function submissionOf(id, answer) {
+	if (answer === void 0) return {
+		status: "accepted",
+		invocation: id
+	};
+	const isOwn = answer.invocation === id;
+	if (answer.checkpoint === void 0) return {
+		status: isOwn ? "ended" : "replayed",
+		answer
+	};
+	return isOwn ? {
+		status: "accepted",
+		invocation: id
+	} : acceptedBefore(answer.invocation);
+}
+var isRefusal = (answer) => answer.attempts === 0 && answer.failure?.type === "overloaded";
+var SynchronousCalls = class {
+	#deps;
+	#records;
+	#accepted;
+	#pending = new InFlightMap();
+	#failed = new Set();
+	constructor(deps, records, accepted) {
+		this.#deps = deps;
+		this.#records = records;
+		this.#accepted = accepted;
+	}
+	get size() {
+		return this.#pending.size;
+	}
+	whenSettled(id) {
+		return this.#pending.get(id);
+	}
+	isUnanswered(id) {
+		return this.#pending.has(id) && !this.#failed.has(id);
+	}
+	async run(request, arrival, identity, { unrecorded, onRun, onClose }) {
+		const { cluster, masking } = this.#deps;
+		const { id } = arrival;
+		if (unrecorded !== void 0) masking.beginRun(id, unrecorded);
+		const pending = this.#execute(this.#records.track(request, arrival), request, identity, unrecorded);
+		this.#pending.set(id, pending);
+		onRun?.(id);
+		const stopListening = onClose?.(() => {
+			if (!this.#accepted.table.isBusy(id)) cluster.gateway.abandon(id);
+		});
+		const answer = await pending;
+		masking.endRun(id);
+		stopListening?.();
+		if (answer?.failure !== void 0 && isRefusal(answer)) return fail(answer.failure);
+		return succeed(submissionOf(id, answer));
+	}
+	async #execute(record, request, identity, unrecorded) {
+		const { cluster, onBug, onSettled } = this.#deps;
+		const { table, dispatch, handlers } = this.#accepted;
+		const { id } = record;
+		let answer;
+		let handledBy;
+		try {
+			const invoked = await cluster.gateway.invokeUnlocked(requestOf$2(this.#deps, id, request, identity));
+			if (identity !== void 0) {
+				const { type: _type, request: _request, isUnrecorded = false, ...reply } = invoked;
+				const isKeyFree = isUnrecorded && request.usesUpKey?.(reply) === false;
+				if (isUnrecorded && !isKeyFree && !isPlatformFault(reply.failure)) await cluster.gateway.recordAnswer(identity, reply);
+				while (table.isBusy(id) && table.get(id) === void 0) await table.withRun(id, async () => 0);
+				const run = table.get(id);
+				if (run !== void 0) {
+					const settled = table.whenSettled(id);
+					this.#accepted.answer(run, reply);
+					return await settled;
+				}
+				cluster.gateway.idempotency.release(identity.key, isKeyFree ? void 0 : reply);
+			}
+			answer = forClient(cluster, invoked);
+			if (answer.failure !== void 0 && answer.invocation === id) {
+				this.#failed.add(id);
+				handledBy = await handlers.startOfCall(request, answer, unrecorded);
+			}
+		} catch (error) {
+			onBug(error);
+			answer = await Promise.resolve(failedAnswer(record, BUG));
+		} finally {
+			this.#pending.delete(id);
+			this.#failed.delete(id);
+			dispatch.startQueued();
+		}
+		if (isRefusal(answer)) {
+			this.#records.delete(id);
+			return answer;
+		}
+		const isDuplicate = answer.invocation !== id;
+		const own = isDuplicate ? {
+			...answer,
+			invocation: id
+		} : answer;
+		try {
+			const ended = handledBy === void 0 ? record : {
+				...record,
+				related: { handledBy }
+			};
+			onSettled(this.#records.end(ended, own, isDuplicate), false);
+		} catch (error) {
+			onBug(error);
+		}
+		return answer;
+	}
+};
+init_src();
+var ORDINAL_EPOCH_MS = startOfYearMs(2020);
+var ORDINAL_STEP = 40;
+function weightOf({ failure, sessionToken, results }) {
+	if (failure !== void 0) return failure.detail.length + (failure.error?.stack.length ?? 0);
+	let weight = sessionToken.length;
+	for (const value of results.values()) weight += value?.length ?? 0;
+	return weight;
+}
+var RunRecords = class {
+	#deps;
+	#onDropped;
+	#bounds;
+	#records = new InFlightMap();
+	#ended = [];
+	#evicted = 0;
+	#lastOrdinal = 0;
+	#weight = 0;
+	constructor(deps, onDropped) {
+		this.#deps = deps;
+		this.#onDropped = onDropped;
+		this.#bounds = boundsOf(deps.cluster);
+	}
+	has(id) {
+		return this.#records.has(id);
+	}
+	find(id) {
+		return this.#records.get(id);
+	}
+	all() {
+		return this.#records.values();
+	}
+	delete(id) {
+		this.#records.delete(id);
+	}
+	arrive(id, request) {
+		const { catalog, history, nowMs } = this.#deps;
+		const startedAtMs = Math.floor(nowMs());
+		const ordinal = this.nextOrdinal(startedAtMs);
+		return {
+			id,
+			startedAtMs,
+			ordinal,
+			program: catalog.programOf(request.target, request.definitions),
+			firstBlock: history.addStart(id, ordinal)
+		};
+	}
+	nextOrdinal(startedAtMs) {
+		const { history, machine } = this.#deps;
+		const least = Math.max(this.#lastOrdinal + 1, history.lastOrdinal + 1, (startedAtMs - ORDINAL_EPOCH_MS) * 1e3);
+		const own = machine === void 0 ? 0 : numberOfMachine(machine);
+		this.#lastOrdinal = machine === void 0 ? least : Math.ceil((least - own) / ORDINAL_STEP) * ORDINAL_STEP + own;
+		return this.#lastOrdinal;
+	}
+	track(request, { id, startedAtMs, ordinal, program, firstBlock }) {
+		const record = {
+			id,
+			ordinal,
+			firstBlock,
+			program,
+			arguments: this.#deps.masking.inArguments(id, request.arguments),
+			target: request.target,
+			trigger: request.trigger,
+			note: request.note,
+			draft: request.draft,
+			isDryRun: request.isDryRun,
+			consistency: request.consistency,
+			startedAtMs,
+			traced: request.trace,
+			answer: void 0,
+			isDuplicate: false,
+			weight: 0
+		};
+		this.#records.set(id, record);
+		return record;
+	}
+	end(started, answer, isDuplicate = false) {
+		const { draft } = started;
+		const lengthOfDraft = draft === void 0 ? 0 : draft.sent.length + draft.details.length;
+		const record = {
+			...started,
+			answer: this.#deps.masking.inAnswer(answer),
+			isDuplicate,
+			weight: weightOf(answer) + lengthOfArguments(started.arguments) + lengthOfDraft
+		};
+		this.#records.set(record.id, record);
+		this.#ended.push(record.id);
+		this.#weight += record.weight;
+		this.#evict();
+		return record;
+	}
+	drop(id) {
+		this.#weight -= this.#records.get(id)?.weight ?? 0;
+		this.#records.delete(id);
+		this.#onDropped(id);
+	}
+	#evict() {
+		for (let id = this.#ended[this.#evicted]; id !== void 0; id = this.#ended[this.#evicted]) {
+			if (this.#records.has(id) && this.#isWithinLimits()) break;
+			this.#evicted += 1;
+			this.drop(id);
+		}
+		if (this.#evicted < 1e4) return;
+		this.#ended = this.#ended.slice(this.#evicted);
+		this.#evicted = 0;
+	}
+	#isWithinLimits() {
+		return this.#records.size <= (this.#bounds?.retainedRuns ?? 1e4) && this.#weight <= (this.#bounds?.retainedLength ?? 67108864);
+	}
+};
+init_src();
+var unknownWait = (node) => ({
+	type: "unknown-node",
+	node,
+	detail: `The run has no wait ${JSON.stringify(node.slice(0, 200))}. Use a path from its "waits".`
+});
+var hasWaitAt = ({ dags }, path) => dags[0] !== void 0 && isWaitPath(dags[0], path, (name) => dags.find((one) => one.name === name));
+var ENDED_BY = {
+	request: "a request has resumed it",
+	link: "it was resumed through its link",
+	timeout: "it has timed out",
+	cancellation: "its run was cancelled"
+};
+function endedFailure(node, { by, atMs }) {
+	const endedAt = isoTimeOf(atMs);
+	return {
+		...alreadyResumed(node, `${ENDED_BY[by]} at ${endedAt}`),
+		endedBy: by,
+		endedAt
+	};
+}
+var Waits = class {
+	#deps;
+	#runs;
+	constructor(deps, runs) {
+		this.#deps = deps;
+		this.#runs = runs;
+	}
+	async resume(id, node, resume, identity) {
+		const resumed = await this.#inFamily(id, (one) => this.#resume(one, node, resume, identity));
+		return resumed?.ok === false && resumed.failure.type === "already-resumed" ? fail(await this.whyEnded(id, node, resumed.failure)) : resumed;
+	}
+	async #inFamily(id, ask) {
+		const answer = await ask(id);
+		const retry = answer === void 0 ? await this.#runs.store.retries.retryOf(id) : void 0;
+		return retry === void 0 ? answer : this.#inFamily(retry, ask);
+	}
+	#resume(id, node, { value, ...source }, identity) {
+		const { masking } = this.#deps;
+		const { table, store } = this.#runs;
+		return table.withRun(id, async (run, take) => {
+			const days = source.caller === void 0 ? 1 : 7;
+			const first = (identity && await store.ends.find(id, node, days))?.find(({ request }) => request?.key === identity?.key)?.request;
+			if (first !== void 0 && identity !== void 0) {
+				const differs = differingParts(first, identity);
+				return differs.length > 0 ? fail(keyReused(identity.key, differs)) : succeed("replayed");
+			}
+			if (run === void 0 || !isWaitingRun(run.saved)) return void 0;
+			const definitions = await this.#definitionsOf(run);
+			if (definitions === void 0 || !hasWaitAt(definitions, node)) return fail(unknownWait(node));
+			const { refusal } = await take({
+				type: "resumed",
+				node,
+				resume: {
+					value: sealedValue(value, masking),
+					...source
+				},
+				request: identity
+			});
+			if (refusal === void 0) return succeed("resumed");
+			const wait = progressOf(run.saved).given.get(node);
+			const isOverdue = wait?.status === "waiting" && wait.untilMs <= this.#deps.nowMs();
+			return fail(isOverdue ? endedFailure(node, {
+				by: "timeout",
+				atMs: wait.untilMs
+			}) : refusal);
+		});
+	}
+	async whyEnded(id, node, otherwise) {
+		const { ends, retries } = this.#runs.store;
+		const family = await retries.familyFrom(id);
+		let end;
+		for (const run of family) end ??= (await ends.find(run, node, 7)).at(-1);
+		end ??= (await ends.find(family[0], "", 7)).at(0);
+		return end === void 0 ? otherwise : endedFailure(node, end);
+	}
+	findWait(id, node) {
+		return this.#inFamily(id, (one) => this.#findWait(one, node));
+	}
+	#findWait(id, node) {
+		const { masking, nowMs } = this.#deps;
+		return this.#runs.table.withRun(id, async (run) => {
+			const saved = segmentOf(run)?.isCancelled === true ? void 0 : run?.saved;
+			if (saved === void 0 || !isWaitingRun(saved)) return void 0;
+			if (!withResume(progressOf(saved), node, {
+				value: "",
+				by: "link"
+			}, nowMs()).ok) return void 0;
+			return openWaitsOf(saved, masking, false).find((wait) => wait.node === node) ?? { node };
+		});
+	}
+	dagsOf(id) {
+		return this.#inFamily(id, (one) => this.#runs.table.withRun(one, async (run) => run && isWaitingRun(run.saved) ? (await this.#definitionsOf(run))?.dags : void 0));
+	}
+	outcomesOf(id) {
+		return this.#runs.table.withRun(id, async (run) => run && isWaitingRun(run.saved) ? progressOf(run.saved).given : new Map());
+	}
+	async #definitionsOf(run) {
+		return await this.#runs.programs.definitionsOf(run) ?? this.#deps.catalog.waitingDefinitionsOf(run.saved.target);
+	}
+	find(id) {
+		return this.#runs.table.withRun(id, async (run) => run?.state.status === "suspended" && isWaitingRun(run.saved) ? suspendedRecordOf(run, run.saved, this.#deps.masking, false) : void 0);
+	}
+	list(before, matches, limit) {
+		return this.#runs.store.suspended.list(before, matches, limit);
+	}
+	countAt(dag, node) {
+		return this.#runs.store.suspended.countAt(dag, node, this.#deps.nowMs());
+	}
+	countAll() {
+		return countSuspended(this.#deps.cluster.ownStore);
+	}
+};
+init_src();
+var QUEUE_FULL = {
+	type: "overloaded",
+	detail: "As many accepted invocations wait for their turn as there is room for. Try again later."
+};
+var NOT_LEADING = {
+	type: "unavailable",
+	detail: "Only the controller takes a run that waits. Try again; send a draft with \"Prefer: respond-async\"."
+};
+var UNDER_WAY = {
+	type: "unavailable",
+	detail: "An equal request is under way. Try again."
+};
+var InvocationService = class {
+	accepted;
+	waits;
+	#deps;
+	#isLimited;
+	#records;
+	#calls;
+	constructor(deps) {
+		this.#deps = deps;
+		this.#isLimited = boundsOf(deps.cluster) !== void 0;
+		this.#records = new RunRecords(deps, (id) => {
+			const { table } = this.accepted;
+			if (table.isBusy(id)) table.send(id, { type: "forgotten" });
+		});
+		this.accepted = new AcceptedRuns(deps, this.#records);
+		this.waits = new Waits(deps, this.accepted);
+		this.#calls = new SynchronousCalls(deps, this.#records, this.accepted);
+	}
+	get scope() {
+		return this.#deps.scope;
+	}
+	get queued() {
+		return this.accepted.dispatch.waiting;
+	}
+	submit(bound, identity, isAsync, options = {}) {
+		const { cluster } = this.#deps;
+		const id = options.id ?? this.newId(!isAsync && !(bound.ok && this.#mayWait(bound.value)));
+		if (identity === void 0) return this.#run(bound, id, void 0, isAsync, options);
+		return cluster.gateway.idempotency.runOnce(identity, id, {
+			run: () => this.#run(bound, id, identity, isAsync, options),
+			replay: (answer) => answer.checkpoint === void 0 ? {
+				status: "replayed",
+				answer: forClient(cluster, answer)
+			} : acceptedBefore(answer.invocation),
+			join: isAsync && bound.ok ? (running) => this.#join(running, bound.value, identity) : void 0
+		});
+	}
+	refusalOfUnread(target) {
+		return this.#deps.refusalByLag?.(target);
+	}
+	newId(isSynchronous = false) {
+		const { cluster, nowMs } = this.#deps;
+		const machine = isSynchronous ? this.#deps.machine : void 0;
+		const id = invocationId(Math.floor(nowMs()), cluster.ports.random.next(), machine);
+		return this.#isInMemory(id) ? this.newId(isSynchronous) : id;
+	}
+	recordRefused(target, { trigger, consistency: asked }, failure) {
+		const request = {
+			target,
+			consistency: invocationLevel(asked, target.kind === "dag" ? target.dag : void 0),
+			trigger,
+			arguments: new Map(),
+			trace: true
+		};
+		const record = this.#records.track(request, this.#records.arrive(this.newId(), request));
+		this.#deps.onSettled(this.#records.end(record, failedAnswer(record, failure)), false);
+	}
+	recordFailed(id, origin, failure) {
+		const { program, firstBlock, ...arrival } = this.#records.arrive(id, origin);
+		const answer = failedAnswer({
+			id,
+			...origin
+		}, failure);
+		const saved = {
+			...origin,
+			...arrival,
+			program: program.text,
+			arguments: new Map(),
+			answer
+		};
+		return this.accepted.accept({
+			saved,
+			program,
+			firstBlock,
+			state: { status: "ended" }
+		});
+	}
+	async known(ids) {
+		const inMemory = ids.filter((id) => this.#isInMemory(id));
+		const recorded = await this.#deps.history.reader()?.known(ids).catch(ignoreRefusal);
+		return new Set([...inMemory, ...recorded ?? []]);
+	}
+	isUnfinished(id) {
+		return this.accepted.table.withRun(id, async (run) => (run?.state.status ?? "ended") !== "ended");
+	}
+	cancel(id) {
+		const { table } = this.accepted;
+		if (this.#calls.whenSettled(id) !== void 0) this.#deps.cluster.gateway.cancel(id);
+		if (table.isBusy(id)) table.send(id, {
+			type: "cancelled",
+			isDurable: false
+		});
+	}
+	async cancelDurably(id, caller) {
+		const { run } = await this.accepted.table.withRun(id, (_run, take) => take({
+			type: "cancelled",
+			isDurable: true,
+			caller
+		}));
+		if (run === void 0) this.cancel(id);
+	}
+	async cancelAll() {
+		this.accepted.handlers.stop();
+		const ids = this.all().map(({ id }) => id);
+		const settled = ids.flatMap((id) => this.whenSettled(id) ?? []);
+		for (const id of ids) this.cancel(id);
+		await Promise.all(settled);
+	}
+	find(id) {
+		const run = this.accepted.table.get(id);
+		return run && segmentOf(run) ? recordOf(this.#deps.masking, run) : this.#records.find(id);
+	}
+	all() {
+		return [...this.#underWay().map((run) => recordOf(this.#deps.masking, run)), ...this.#records.all()].toSorted((a, b) => b.ordinal - a.ordinal);
+	}
+	whenSettled = (id) => this.accepted.table.whenSettled(id) ?? this.#calls.whenSettled(id);
+	isHeldUp(id) {
+		const run = this.accepted.table.get(id);
+		return run?.state.status === "queued" || segmentOf(run)?.retry !== void 0;
+	}
+	release(ids) {
+		for (const id of ids) this.#records.drop(id);
+	}
+	async #run(bound, id, identity, isAsync, options) {
+		const { masking, cluster } = this.#deps;
+		let holdsLock = identity !== void 0;
+		try {
+			if (holdsLock && options.id !== void 0 && await this.#exists(id)) return succeed(acceptedBefore(id));
+			const late = masking.isReady ? void 0 : await masking.whenReady();
+			if (late !== void 0) return fail(late);
+			if (!bound.ok) return bound;
+			const mayWait = this.#mayWait(bound.value);
+			const isAccepted = isAsync || mayWait || bound.value.related?.retryOf !== void 0;
+			const refusal = this.#refusalOf(bound.value, {
+				isAccepted,
+				mayWait
+			}, options);
+			if (refusal !== void 0) return fail(refusal);
+			const request = changeArguments(bound.value, masking.withPlaceholders);
+			const arrival = this.#records.arrive(id, request);
+			if (!isAccepted) {
+				holdsLock = false;
+				return await this.#calls.run(request, arrival, identity, options);
+			}
+			const run = this.#newRun(request, arrival, identity ?? acceptedIdentity(id), mayWait, options);
+			const answered = await this.#accept(run, isAsync, options);
+			holdsLock &&= run.state.status === "suspended";
+			return succeed(submissionOf(id, await answered.answer));
+		} finally {
+			if (holdsLock && identity !== void 0) cluster.gateway.idempotency.release(identity.key);
+		}
+	}
+	#mayWait({ target, definitions, isDryRun, startAtMs }) {
+		return startAtMs !== void 0 || isDryRun !== true && this.#deps.catalog.mayWait(target, definitions);
+	}
+	#refusalOf({ target, definitions, draft, sessionToken, startAtMs }, { isAccepted, mayWait }, { savedWith }) {
+		const { cluster, catalog, refusalBySla } = this.#deps;
+		const { accepted } = this;
+		const bySla = savedWith === void 0 && draft === void 0 && refusalBySla?.(nameOf$1(target));
+		if (bySla) return bySla;
+		if (this.#isLimited && this.#countUnderWay() > SPACE_LIMITS.waitingRuns) return spaceFull("runs");
+		if (!isAccepted) return void 0;
+		if (mayWait && !accepted.isLeading) return NOT_LEADING;
+		if (mayWait && this.#isLimited && accepted.withWaits >= SPACE_LIMITS.suspendedRuns) return spaceFull("suspended");
+		const byToken = sessionToken && cluster.signer.refusalOf(sessionToken);
+		if (byToken) return byToken;
+		if (startAtMs !== void 0) return void 0;
+		return accepted.dispatch.admits(lineOf(catalog.programOf(target, definitions))) ? void 0 : QUEUE_FULL;
+	}
+	#newRun(request, arrival, identity, mayWait, { unrecorded, kept = new Map() } = {}) {
+		const { program, firstBlock, startedAtMs: segmentAtMs } = arrival;
+		const { startAtMs, arguments: args, given } = request;
+		const saved = savedOf(this.#deps.masking, request, arrival, identity);
+		const segment = {
+			...NEW_SEGMENT,
+			values: {
+				arguments: args,
+				given
+			}
+		};
+		if (!mayWait) return {
+			saved,
+			program,
+			firstBlock,
+			state: {
+				status: "queued",
+				segment
+			}
+		};
+		const waiting = {
+			segment: 1,
+			segmentAtMs,
+			firstBlock,
+			kept,
+			startAtMs,
+			unrecorded: unrecorded && unrecordedToSave(unrecorded, args)
+		};
+		const state = startAtMs === void 0 ? {
+			status: "queued",
+			segment
+		} : { status: "suspended" };
+		return {
+			saved: {
+				...saved,
+				waiting
+			},
+			program,
+			firstBlock,
+			state
+		};
+	}
+	async #accept(run, isAsync, { savedWith, unrecorded, onRun }) {
+		const { masking } = this.#deps;
+		const { id, waiting } = run.saved;
+		const isMasked = waiting !== void 0 && unrecorded !== void 0;
+		if (isMasked) masking.beginRun(id, unrecorded);
+		await this.accepted.accept(run, savedWith).catch((error) => {
+			if (isMasked) masking.endRun(id);
+			throw error;
+		});
+		if (isAsync || this.scope.signal.aborted) return {};
+		onRun?.(id);
+		return { answer: new Promise((resolve) => {
+			const stop = this.accepted.table.watch(id, (news) => {
+				stop();
+				resolve(news.answer);
+			});
+		}) };
+	}
+	async #join(id, bound, identity) {
+		const call = this.#calls.isUnanswered(id) ? this.#records.find(id) : void 0;
+		if (call !== void 0) {
+			const request = changeArguments(bound, this.#deps.masking.withPlaceholders);
+			const run = this.#newRun(request, call, identity, false);
+			const segment = {
+				...NEW_SEGMENT,
+				...segmentOf(run),
+				machine: HERE
+			};
+			await this.accepted.accept({
+				...run,
+				state: {
+					status: "running",
+					segment
+				}
+			});
+			if (this.#records.find(id) === call) this.#records.delete(id);
+		} else if (!await this.#exists(id)) throw new StoreRefusal(UNDER_WAY);
+		return acceptedBefore(id);
+	}
+	async #exists(id) {
+		return await this.accepted.table.withRun(id, async (run) => run !== void 0) || this.#records.find(id)?.answer !== void 0;
+	}
+	#isInMemory(id) {
+		return this.#records.has(id) || this.accepted.table.get(id) !== void 0;
+	}
+	#underWay(withUnsaved = false) {
+		return [...this.accepted.table.all(withUnsaved)].filter((run) => segmentOf(run) !== void 0);
+	}
+	#countUnderWay() {
+		return this.#calls.size + new Set(this.#underWay(true).map(({ saved }) => saved.id)).size;
+	}
+};
+init_src();
+var DAY_MS$1 = 864e5;
+var NO_CONTROLLER = {
+	type: "unavailable",
+	detail: "The controller cannot be reached. Try again."
+};
+var forgottenRetry = (id) => ({
+	type: "invocation-not-found",
+	detail: `The run has been retried as ${id}, which is no longer known here.`
+});
+var Retries = class {
+	#deps;
+	#sweptDay = 0;
+	constructor(deps) {
+		this.#deps = deps;
+	}
+	serve(term) {
+		const decide = (request) => this.#decide(request).catch((error) => fail(failureOfRefusal(error)));
+		this.#deps.cluster.machines.calls.serve(RETRY_RUN, decide, term);
+	}
+	async retry(request) {
+		const { cluster, invocations } = this.#deps;
+		if (invocations.accepted.isLeading) return this.#decide(request);
+		const controller = cluster.machines.controller();
+		return (controller === void 0 ? void 0 : await cluster.machines.calls.call(controller, RETRY_RUN, request)) ?? fail(NO_CONTROLLER);
+	}
+	async #decide({ newest, bound, identity, isAsync }) {
+		if (bound === void 0) return this.#answerOf(newest, identity, isAsync);
+		this.#sweepDaily();
+		return (await this.#start(newest, bound, identity, isAsync))?.submitted ?? this.#answerOf(retryIdOf(newest), identity, isAsync);
+	}
+	#start(failed, bound, identity, isAsync) {
+		const { invocations } = this.#deps;
+		const { table, store } = invocations.accepted;
+		return table.withRun(failed, async () => {
+			if (await store.retries.retryOf(failed) !== void 0) return void 0;
+			const kept = await store.ends.unusedValuesOf(failed);
+			const request = kept?.values().some(({ caller }) => caller !== void 0) === true ? {
+				...bound,
+				depth: bound.depth ?? 0
+			} : bound;
+			const { promise: durable, resolve } = Promise.withResolvers();
+			const submitted = invocations.submit(succeed(request), identity, isAsync, {
+				kept,
+				id: retryIdOf(failed),
+				savedWith: [store.retries.entryOf(failed)],
+				onRun: resolve
+			});
+			await Promise.race([durable, submitted]);
+			return { submitted };
+		});
+	}
+	async #answerOf(id, identity, isAsync) {
+		const { invocations, runs } = this.#deps;
+		if (!isAsync && !invocations.isHeldUp(id)) await invocations.whenSettled(id);
+		const run = await runs.find(id);
+		const forgotten = forgottenRetry(id);
+		if (run === void 0) return fail(forgotten);
+		if (isAsync || !hasRunEnded(run)) return succeed({
+			status: "joined",
+			run
+		});
+		const first = identity && await invocations.submit(fail(forgotten), identity, false);
+		return first === void 0 || !first.ok && first.failure === forgotten ? succeed({
+			status: "joined",
+			run
+		}) : first;
+	}
+	#sweepDaily() {
+		const { nowMs, onBug } = this.#deps.cluster.ports;
+		const day = Math.floor(nowMs() / DAY_MS$1);
+		if (day === this.#sweptDay) return;
+		this.#sweptDay = day;
+		this.#sweep().catch(ignoreRefusal).catch(onBug);
+	}
+	async #sweep() {
+		const { invocations, history, runs } = this.#deps;
+		const { retries } = invocations.accepted.store;
+		for await (const page of retries.ids.pages()) {
+			const reader = history.reader();
+			if (reader === void 0 || invocations.scope.signal.aborted) return;
+			const known = new Set(await reader.known([...page, ...page.map(retryIdOf)]));
+			const unused = [];
+			for (const id of page.filter((one) => !known.has(one) && !known.has(retryIdOf(one)))) {
+				const [newest] = await retries.familyFrom(id);
+				if (!(await invocations.isUnfinished(newest) || invocations.find(newest) !== void 0 || (await runs.find(id) ?? await runs.find(retryIdOf(id))) !== void 0)) unused.push(id);
+			}
+			if (unused.length > 0 && history.isRecording) await retries.ids.remove(unused);
+		}
+	}
+};
+init_src();
+var MARKS$1 = {
+	isNew: true,
+	isMock: true
+};
+var SKIPPED = {
+	status: "skipped",
+	...MARKS$1
+};
+var mocked = (value) => ({
+	status: "returned",
+	value,
+	...MARKS$1
+});
+function isWhole(text) {
+	try {
+		JSON.parse(text);
+		return text !== "\"[not kept]\"";
+	} catch {
+		return false;
+	}
+}
+function pastOf({ status, result, error, node }) {
+	if (status === "succeeded") return {
+		status: "returned",
+		value: result
+	};
+	if (error === void 0 || !isProblemType(error.type)) return void 0;
+	const { type, name, message, code, stack = "" } = error;
+	return {
+		status: "failed",
+		failure: {
+			type,
+			detail: message,
+			node,
+			error: {
+				name,
+				message,
+				stack,
+				code
+			}
+		}
+	};
+}
+function pastRunOf(run, events) {
+	const attempts = new Map();
+	for (const event of events) if (event.kind === "invocation.started") attempts.set(event.segment, event.attempt);
+	const outcomes = new Map();
+	for (const event of events) {
+		if (event.kind !== "function.finished" && event.kind !== "function.skipped") continue;
+		const { node = "", segment, attempt } = event;
+		if (isNestedPath(node) || attempt !== (attempts.get(segment) ?? attempt)) continue;
+		const past = event.kind === "function.skipped" ? SKIPPED : pastOf(event);
+		if (past !== void 0) outcomes.set(node, past);
+	}
+	const cut = [...outcomes].flatMap(([node, one]) => one.status === "returned" && !isWhole(one.value ?? "null") ? node : []);
+	const end = events.findLast((event) => event.kind === "invocation.finished");
+	const { status, consistency, arguments: args, program, related } = run;
+	const given = end && parseKeptGiven(end.given ?? "[]");
+	return {
+		kind: program.kind,
+		status,
+		consistency,
+		arguments: args,
+		outcomes,
+		cut,
+		given,
+		related,
+		isRolledBack: end?.error?.type === "rolled-back"
+	};
+}
+var notKept = (node, what) => ({
+	type: "result-not-kept",
+	node,
+	detail: `The history lacks ${what}. It keeps up to 256 KB for a traced run with "keepResults": true.`
+});
+function givenOfRerun({ only, from }, past, dag, mocks) {
+	const named = only ?? from;
+	if (named === void 0) return retried(past);
+	const unknown = named.find((node) => dag.nodes.every(({ id }) => id !== node));
+	if (unknown !== void 0) {
+		const detail = `"rerun" names the node ${JSON.stringify(unknown.slice(0, 100))}, which the DAG does not have.`;
+		return fail({
+			type: "unknown-node",
+			node: unknown,
+			detail
+		});
+	}
+	const running = only === void 0 ? withAllBehind(named, dag) : new Set(only);
+	const edgesFrom = Map.groupBy(dag.edges, (edge) => edge.from);
+	const given = new Map();
+	for (const { id } of dag.nodes.filter((node) => !running.has(node.id) && !mocks.has(node.id))) {
+		const edges = edgesFrom.get(id) ?? [];
+		const isInput = edges.some(({ to }) => running.has(to));
+		const outcome = past.outcomes.get(id);
+		const isResult = only === void 0 && edges.length === 0 && outcome !== void 0;
+		if (!isInput && !isResult) given.set(id, SKIPPED);
+		else if (outcome === void 0 || outcome.status === "waiting" || past.cut.includes(id)) return fail(notKept(id, `the result of ${id}`));
+		else if (outcome.status === "returned") given.set(id, mocked(outcome.value));
+		else {
+			const taken = takenEdges(edges, outcome);
+			const isHandled = !taken.ok || taken.value.keys().some(({ to }) => running.has(to));
+			given.set(id, outcome.status === "failed" && isHandled ? {
+				...outcome,
+				...MARKS$1
+			} : SKIPPED);
+		}
+	}
+	return succeed(given);
+}
+function retried({ given, status, related }) {
+	if (!hasRunFailed({ status })) {
+		const detail = `Only a run that has failed can be retried, and this one is "${status}". Name "only" or "from".`;
+		return fail({
+			type: "invalid-request",
+			detail
+		});
+	}
+	if (related?.handledBy !== void 0) {
+		const detail = `Its "onFailure" has started as the run ${related.handledBy}, which undoes its work. Start a new run.`;
+		return fail({
+			type: "already-handled",
+			detail
+		});
+	}
+	if (given === void 0) return fail(notKept(void 0, "the outcomes that the failed segment began with"));
+	const outcomes = new Map();
+	for (const [path, one] of given) if (one.status === "skipped" && !isNestedPath(path)) outcomes.set(path, SKIPPED);
+	else if (one.status !== "waiting") outcomes.set(path, one);
+	return succeed(outcomes);
+}
+init_src();
 var ServiceList = class {
 	#services;
 	#lives = [];
@@ -90040,7 +90235,7 @@ var BatchWriter = class {
 		if (batch.history !== void 0) await this.#intent.remove(batch.history);
 	}
 };
-var PREFIX = RECORDS.responses.prefix;
+var PREFIX$1 = RECORDS.responses.prefix;
 var ALL$1 = {
 	limit: Number.MAX_SAFE_INTEGER,
 	onDamaged: () => void 0
@@ -90111,7 +90306,7 @@ var KeptResponses = class {
 		const note = (key) => this.#note(key.split("/")[1] ?? "", key);
 		const range = {
 			...ALL$1,
-			prefix: PREFIX,
+			prefix: PREFIX$1,
 			isKnown: () => true,
 			onDamaged: note
 		};
@@ -90134,7 +90329,7 @@ var KeptResponses = class {
 		if (!this.has(id)) return [];
 		const stored = await this.#deps.store.scan({
 			...ALL$1,
-			prefix: `${PREFIX}${id}/`
+			prefix: `${PREFIX$1}${id}/`
 		});
 		const { unseal, readable } = this.#deps.masking;
 		const records = stored.map(({ bytes }) => this.#codec.decode(bytes));
@@ -90143,7 +90338,7 @@ var KeptResponses = class {
 	async save(id, record) {
 		const { store, isDurable, onBug } = this.#deps;
 		if (!isDurable(id)) return;
-		const key = `${PREFIX}${id}/${record.key}`;
+		const key = `${PREFIX$1}${id}/${record.key}`;
 		const bytes = this.#codec.encode(changeTexts(record, this.#deps.masking.seal));
 		if (store.reserve?.(bytes.length) !== void 0) return;
 		this.#note(id, key);
@@ -90170,6 +90365,180 @@ var KeptResponses = class {
 		this.#keys.set(id, (this.#keys.get(id) ?? new Set()).add(key));
 	}
 };
+var PREFIX = RECORDS.dismissed.prefix;
+var DAY_MS = 864e5;
+var Dismissals = class {
+	ids;
+	#cluster;
+	#history;
+	#isKnown;
+	#sweptDay = 0;
+	constructor(cluster, history, isKnown) {
+		this.ids = new StoredIds(cluster, PREFIX);
+		this.#cluster = cluster;
+		this.#history = history;
+		this.#isKnown = isKnown;
+	}
+	async set(id, isDismissed) {
+		if (!isDismissed) return this.ids.remove([id]);
+		const { ownStore: store, ports } = this.#cluster;
+		await store.save([{
+			key: PREFIX + id,
+			bytes: MARK
+		}]).finally(() => this.ids.onWritten(id));
+		const day = Math.floor(ports.nowMs() / DAY_MS);
+		if (day === this.#sweptDay) return;
+		this.#sweptDay = day;
+		this.#sweep().catch(ignoreRefusal).catch(ports.onBug);
+	}
+	async #sweep() {
+		for await (const page of this.ids.pages()) {
+			const reader = this.#history.reader();
+			if (reader === void 0) return;
+			const recorded = new Set(await reader.known(page));
+			const unused = [];
+			for (const id of page) if (!recorded.has(id) && !await this.#isKnown(id)) unused.push(id);
+			if (unused.length > 0 && this.#history.isRecording) await this.ids.remove(unused);
+		}
+	}
+};
+init_src();
+var RUNS_MAX = 5e5;
+var FailedRuns = class {
+	#history;
+	#inTurn = oneAtATime();
+	#runs = new Map();
+	#lastBlock = 0;
+	#oldestBlock = 0;
+	#incompleteUntil = -1;
+	constructor(history) {
+		this.#history = history;
+	}
+	all(others) {
+		return this.#inTurn(async () => {
+			const pinned = await this.#catchUp();
+			const more = new Map([...pinned, ...others].map((run) => [run.id, run]));
+			return {
+				runs: [...this.#runs.values(), ...more.values().filter(({ id }) => !this.#runs.has(id))],
+				exact: this.#incompleteUntil < this.#oldestBlock
+			};
+		});
+	}
+	async #catchUp() {
+		const groups = new Map();
+		for (;;) {
+			const page = await this.#history.reader()?.failures(this.#lastBlock);
+			if (page === void 0) {
+				this.#runs.clear();
+				this.#lastBlock = 0;
+				return [];
+			}
+			for (const run of page.runs) {
+				const group = groups.get(run.group.id) ?? run.group;
+				groups.set(group.id, group);
+				this.#runs.set(run.id, {
+					...run,
+					group,
+					text: run.text === group.cause ? group.cause : run.text
+				});
+			}
+			this.#lastBlock = page.lastBlock;
+			this.#forget(page.oldestBlock);
+			if (page.pinned !== void 0) return page.pinned;
+		}
+	}
+	#forget(oldestBlock) {
+		if (oldestBlock > this.#oldestBlock) {
+			for (const { id, block } of this.#runs.values()) if (block < oldestBlock) this.#runs.delete(id);
+		}
+		this.#oldestBlock = oldestBlock;
+		for (const { id, block } of this.#runs.values()) {
+			if (this.#runs.size <= RUNS_MAX) return;
+			this.#runs.delete(id);
+			this.#incompleteUntil = Math.max(this.#incompleteUntil, block);
+		}
+	}
+};
+var RUNS_PER_LOOK = 1024;
+var mostUrgentFirst = (a, b) => Number(a.status === "failed") - Number(b.status === "failed") || b.runs - a.runs || b.toMs - a.toMs;
+var RunGroups = class {
+	#deps;
+	#failed;
+	constructor(deps) {
+		this.#deps = deps;
+		this.#failed = new FailedRuns(deps.history);
+	}
+	async count(targets) {
+		const groups = new Map();
+		const isWanted = ({ target }) => targets.every(({ kind, ids }) => kind === target.kind && ids.includes(target.id));
+		return {
+			...await this.#visit(isWanted, ({ group, text, startedAtMs }) => {
+				let counted = groups.get(group.id);
+				if (counted === void 0) {
+					counted = {
+						...group,
+						cause: text,
+						runs: 0,
+						fromMs: startedAtMs,
+						toMs: startedAtMs
+					};
+					groups.set(group.id, counted);
+				}
+				if (counted.cause !== text) counted.cause = group.cause;
+				counted.runs += 1;
+				counted.fromMs = Math.min(counted.fromMs, startedAtMs);
+				counted.toMs = Math.max(counted.toMs, startedAtMs);
+			}),
+			groups: [...groups.values()].toSorted(mostUrgentFirst)
+		};
+	}
+	async list(group, after, limit) {
+		const { store, find } = this.#deps;
+		const members = [];
+		await this.#visit(({ id }) => id === group, (member) => {
+			if (member.ordinal > after) members.push(member);
+		});
+		const page = members.toSorted((a, b) => a.ordinal - b.ordinal).slice(0, limit);
+		return {
+			runs: (await Promise.all(page.map(({ id, ordinal, group: { status } }) => status === "failed" ? find(id) : store.suspended.listedAt(ordinal)))).filter((run) => run !== void 0).map(listed),
+			reached: members.length > limit ? page.at(-1)?.ordinal ?? 0 : 0,
+			total: members.length
+		};
+	}
+	async #visit(isWanted, visit) {
+		const { store, dismissals, turns, recentFailures } = this.#deps;
+		const recent = (await recentFailures()).flatMap(membersOf);
+		const [{ runs, exact }, asking, retried, dismissed] = await Promise.all([
+			this.#failed.all(recent),
+			store.suspended.asking(),
+			store.retries.ids.all(),
+			dismissals.ids.all()
+		]);
+		const totals = {
+			suspended: 0,
+			failed: 0,
+			retried: 0,
+			dismissed: 0,
+			exact
+		};
+		let seen = 0;
+		const isSliceOver = () => (seen += 1) % RUNS_PER_LOOK === 0 && turns.isSliceOver();
+		for (const members of asking) {
+			if (isSliceOver()) await turns.nextTurn();
+			const wanted = members.filter(({ group }) => isWanted(group));
+			if (wanted.length > 0) totals.suspended += 1;
+			for (const member of wanted) visit(member);
+		}
+		for (const run of runs) {
+			if (isSliceOver()) await turns.nextTurn();
+			if (!isWanted(run.group)) continue;
+			const state = retried.has(run.id) ? "retried" : dismissed.has(run.id) ? "dismissed" : "failed";
+			totals[state] += 1;
+			if (state === "failed") visit(run);
+		}
+		return totals;
+	}
+};
 init_src();
 var EARLY_PIN_PREFIX = RECORDS.earlyPins.prefix;
 var RECENT_SUSPENDED_MAX = 500;
@@ -90185,11 +90554,27 @@ var DELIVERY_PAUSES_MS = [
 	1e3
 ];
 var RunDirectory = class {
+	groups;
+	dismissals;
 	#inTurn = oneAtATime();
 	#deps;
 	#pinnedEarly = new Set();
 	constructor(deps) {
 		this.#deps = deps;
+		const { cluster, history, invocations, turns } = deps;
+		const find = (id) => this.find(id);
+		this.dismissals = new Dismissals(cluster, history, async (id) => await find(id) !== void 0);
+		this.groups = new RunGroups({
+			history,
+			turns,
+			find,
+			store: invocations.accepted.store,
+			dismissals: this.dismissals,
+			recentFailures: () => this.#inMemory({
+				targets: [],
+				status: ["failed"]
+			}, Infinity)
+		});
 	}
 	async resumePins() {
 		const range = {
@@ -90258,7 +90643,7 @@ var RunDirectory = class {
 		const resumed = run === void 0 ? invocations.find(id) : void 0;
 		if (resumed !== void 0) run = runOf(resumed);
 		run ??= await history.find(id) ?? await invocations.waits.find(id);
-		return run && this.#withRetry(this.#withEarlyPin(run));
+		return run && this.#withSettlement(this.#withEarlyPin(run));
 	}
 	async dagsOf(id) {
 		const { invocations, catalog } = this.#deps;
@@ -90276,27 +90661,29 @@ var RunDirectory = class {
 		}
 		return dags;
 	}
-	async #withRetry(run) {
-		const { retries } = this.#deps.invocations.accepted.store;
-		const retriedBy = hasRunFailed(run) && await retries.retryOf(run.id).catch(ignoreRefusal);
-		return typeof retriedBy === "string" ? {
+	async #withSettlement(run) {
+		if (!hasRunFailed(run)) return run;
+		const [retriedBy, dismissal] = await Promise.all([this.#deps.invocations.accepted.store.retries.retryOf(run.id).catch(ignoreRefusal), this.dismissals.ids.load(run.id).catch(ignoreRefusal)]);
+		return {
 			...run,
-			retriedBy
-		} : run;
+			...retriedBy && { retriedBy },
+			...dismissal && { isDismissed: true }
+		};
 	}
-	async #withRetriedRuns(filter) {
-		if (filter.retried === void 0) return filter;
-		const retriedRuns = new Set();
-		for await (const page of this.#deps.invocations.accepted.store.retries.retried()) for (const id of page) retriedRuns.add(id);
-		const status = filter.status ?? (filter.retried ? ["failed", "cancelled"] : void 0);
+	async #withSettledRuns(filter) {
+		const { retried, dismissed } = filter;
+		if ((retried ?? dismissed) === void 0) return filter;
+		const { retries } = this.#deps.invocations.accepted.store;
+		const isSettled = retried === true || dismissed === true;
 		return {
 			...filter,
-			status,
-			retriedRuns
+			status: filter.status ?? (isSettled ? ["failed", "cancelled"] : void 0),
+			retriedRuns: retried === void 0 ? void 0 : await retries.ids.all(),
+			dismissedRuns: dismissed === void 0 ? void 0 : await this.dismissals.ids.all()
 		};
 	}
 	async list(asked, limit) {
-		const filter = await this.#withRetriedRuns(asked);
+		const filter = await this.#withSettledRuns(asked);
 		const recent = (await this.#inMemory(filter, limit + 1)).map(listed);
 		const suspended = await this.#suspended(filter, limit + 1);
 		const recorded = await this.#deps.history.reader()?.list(filter, limit) ?? {
@@ -90310,7 +90697,7 @@ var RunDirectory = class {
 			...recorded.runs
 		].map((run) => [run.id, run])).values()].filter(({ ordinal }) => ordinal >= reached).toSorted(newestFirst);
 		const page = all.slice(0, limit);
-		const runs = filter.retried === false ? page : await Promise.all(page.map((run) => this.#withRetry(run)));
+		const runs = await Promise.all(page.map((run) => this.#withSettlement(run)));
 		return {
 			runs,
 			reached: all.length > limit ? runs.at(-1)?.ordinal ?? 0 : reached
@@ -90330,8 +90717,9 @@ var RunDirectory = class {
 		};
 	}
 	async #countSuspended(filter) {
-		const { status, targets, retried, retriedRuns: _retriedRuns, ...others } = filter;
-		if (retried === true) return {
+		const { retriedRuns: _retriedRuns, dismissedRuns: _dismissedRuns, ...asked } = filter;
+		const { status, targets, retried, dismissed, ...others } = asked;
+		if (retried === true || dismissed === true) return {
 			runs: 0,
 			exact: true
 		};
@@ -90346,7 +90734,7 @@ var RunDirectory = class {
 		};
 	}
 	async count(asked) {
-		const filter = await this.#withRetriedRuns(asked);
+		const filter = await this.#withSettledRuns(asked);
 		const ids = (await this.#inMemory(filter, Infinity)).map(({ id }) => id);
 		const { runs, exact } = await this.#deps.history.reader()?.count(filter, ids) ?? {
 			runs: ids.length,
@@ -90732,22 +91120,22 @@ var Signals = class {
 	#deliver(scope, note, onTried) {
 		const { client, space } = this.#deps.cluster;
 		let mayStillStart = isNoteId(note.run);
-		let wasFound = false;
+		const cancelled = {};
 		const attempt = async () => {
-			const tried = this.#try(note, () => wasFound = true);
+			const tried = this.#try(note, cancelled);
 			this.#tries.add(tried);
 			const outcome = await tried.finally(() => this.#tries.delete(tried));
 			onTried();
 			if (outcome !== "unknown") return outcome;
-			if (wasFound) return {};
+			if (cancelled.run !== void 0) return {};
 			if (!mayStillStart) return NO_SUCH_RUN;
 			mayStillStart = await client.notes.hasStart(space, note.run);
 		};
 		return repeat(scope, attempt, pauseMsAfter$1);
 	}
-	async #try(note, onCancelled) {
+	async #try(note, cancelled) {
 		try {
-			return await (note.resume ? this.#resume(note, note.resume) : this.#cancel(note, onCancelled));
+			return await (note.resume ? this.#resume(note, note.resume) : this.#cancel(note, cancelled));
 		} catch (error) {
 			const { type, detail } = failureOfRefusal(error);
 			return type === "space-full" ? { missed: detail } : void 0;
@@ -90772,15 +91160,20 @@ var Signals = class {
 		if (run === void 0) return "unknown";
 		return { missed: hasRunEnded(run) ? `The run has ended: ${run.status}.` : "The run has no open wait." };
 	}
-	async #cancel(note, onCancelled) {
-		const { runs } = this.#deps;
-		const run = await runs.find(note.run);
+	async #cancel(note, cancelled) {
+		const { invocations, runs } = this.#deps;
+		const id = cancelled.run ?? (await invocations.accepted.store.retries.familyFrom(note.run))[0];
+		const run = await runs.find(id);
 		if (run === void 0) return "unknown";
-		if (run.retriedBy !== void 0) return { missed: `The run has ended, and was retried as ${run.retriedBy}.` };
-		if (run.status === "cancelled") return {};
-		if (hasRunEnded(run)) return { missed: `The run has ended: ${run.status}.` };
-		await runs.cancel(note.run, senderOf(note));
-		onCancelled();
+		if (run.status === "cancelled" && (run.retriedBy === void 0 || id === cancelled.run)) return {};
+		if (run.retriedBy !== void 0) {
+			cancelled.run = void 0;
+			return;
+		}
+		const subject = id === note.run ? "The run" : `Its retry ${id}`;
+		if (hasRunEnded(run)) return { missed: `${subject} has ended: ${run.status}.` };
+		await runs.cancel(id, senderOf(note));
+		cancelled.run = id;
 	}
 	#warn({ run, resume, segment, attempt, call }, reason) {
 		const { cluster } = this.#deps;
@@ -90894,6 +91287,7 @@ var NoteRuns = class {
 		const { invocations } = this.#deps;
 		try {
 			await invocations.whenSettled(slot.current);
+			if (invocations.scope.signal.aborted) return;
 			while (slot.next !== void 0) {
 				const { note, isKnown, onDone } = slot.next;
 				slot.current = note.id;
@@ -93372,7 +93766,11 @@ function makeSpaceControl(deps) {
 			{ start: (term) => {
 				if (placed.remote === void 0) return;
 				const { calls } = cluster.machines;
-				calls.serve(FIND_PAST_RUN, (id) => runs.findPast(id), term);
+				const refuse = (error) => {
+					if (isUpgrading(cluster)) throw error;
+					return fail(failureOfRefusal(error));
+				};
+				calls.serve(FIND_PAST_RUN, (id) => runs.findPast(id).then(succeed, refuse), term);
 				const { handlers } = invocations.accepted;
 				calls.serve(START_HANDLER, (one) => handlers.accept(one).catch(ignoreRefusal), term);
 				retries.serve(term);
@@ -93599,6 +93997,8 @@ async function statusText(catalog, run, lengthMax = Infinity, marks) {
 		attempts: run.attempts,
 		workers: hasEnded ? run.workers : void 0,
 		pinned: run.isPinned === true,
+		dismissed: run.isDismissed,
+		group: groupIdOf(run),
 		marks,
 		session: run.session === "" ? void 0 : run.session
 	});
@@ -93738,6 +94138,7 @@ var SimRunHistory = class {
 			reached: 0
 		}),
 		count: notSimulated,
+		failures: notSimulated,
 		latest: notSimulated,
 		programs: notSimulated,
 		marks: notSimulated,
@@ -96645,8 +97046,9 @@ async function withChangedValues(gateway, past) {
 }
 async function findPast({ invocations, runs, cluster }, id) {
 	const controller = cluster.machines.controller();
-	const past = invocations.accepted.isLeading ? await runs.findPast(id) : await (controller === void 0 ? void 0 : cluster.machines.calls.call(controller, FIND_PAST_RUN, id));
-	if (past === void 0) return fail(NO_CONTROLLER);
+	const found = invocations.accepted.isLeading ? succeed(await runs.findPast(id)) : await (controller === void 0 ? void 0 : cluster.machines.calls.call(controller, FIND_PAST_RUN, id));
+	if (found?.ok !== true) return found ?? fail(NO_CONTROLLER);
+	const past = found.value;
 	if (past === null) return fail({
 		type: "invocation-not-found",
 		detail: `No invocation ${shown(id)} is known here.`
