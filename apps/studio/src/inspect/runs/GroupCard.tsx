@@ -14,20 +14,31 @@ import { Button, IconButton } from '../../base/ui/Button.tsx';
 import { Notice } from '../../base/ui/Notice.tsx';
 import { ConfirmMany, type Question } from './ConfirmMany.tsx';
 import { GroupTable } from './GroupTable.tsx';
-import { type Action, answersOf, isOpen, type Row, whyLeftOut } from './to-do-rows.ts';
-import { answerText, causeText } from './to-do-texts.ts';
+import {
+  type Action,
+  answersOf,
+  failureTimesOf,
+  isOpen,
+  type Row,
+  whyLeftOut,
+} from './to-do-rows.ts';
+import { answerText, causeText, sharedCauseOf } from './to-do-texts.ts';
 import { FIRST_RUNS, Worklist } from './worklist.ts';
 import styles from './ToDo.module.css';
 
 const FIRST_ROWS = 5;
 const MORE_RUNS = 500;
 const SUCCESSES_INTERVAL_MS = 15_000;
+/** A run may wait for days, so it is asked about at every fifth poll only. */
+const POLLS_PER_WAITING = 5;
 const RETRY: Action = { type: 'retry' };
 
-/** Whether the cause may be gone. */
-function Successes({ group: { dag, function: name, node, to } }: { readonly group: RunGroup }) {
+/** Whether the cause may be gone: the successes that started after the last failure. */
+function Successes({ group, lastMs }: { readonly group: RunGroup; readonly lastMs: number }) {
   const backend = useBackend();
-  const query = { dag, function: name, node: node?.split('/')[0], from: to, status: 'succeeded' };
+  const { dag, function: name, node } = group;
+  const from = new Date(lastMs).toISOString();
+  const query = { dag, function: name, node: node?.split('/')[0], from, status: 'succeeded' };
   const { value } = useRequest(
     ['successes', query],
     () => listInvocations(backend, { ...query, with: 'total', limit: 1 }),
@@ -44,25 +55,29 @@ function Successes({ group: { dag, function: name, node, to } }: { readonly grou
   );
 }
 
-function About({ group, open }: { readonly group: RunGroup; readonly open: readonly Row[] }) {
+function About({ group, rows }: { readonly group: RunGroup; readonly rows: readonly Row[] }) {
   const now = nowOf(useBackend());
+  const open = rows.filter(isOpen);
   if (group.runs === 0) return 'Nothing is left to do here.';
   if (group.status === 'suspended') {
     const where = `${group.runs === 1 ? 'It waits' : 'They wait'} at ${group.node}.`;
     return [where, ...answersOf(open).map(answerText)].join(' ');
   }
-  const [from, to] = [timeText(group.from, now), timeText(group.to, now)];
+  const failed = failureTimesOf(group, rows);
+  const [first, last] = failed ?? ([group.from, group.to] as const);
+  const [from, to] = [timeText(first, now), timeText(last, now)];
   const reasons = open.flatMap((row) => whyLeftOut(row, RETRY) ?? []);
   const isOfAll = reasons.length === open.length && new Set(reasons).size === 1;
   return (
     <>
-      {from === to ? `At ${to}.` : `From ${from} to ${to}.`}{' '}
+      {failed === undefined ? 'Started' : 'Failed'}{' '}
+      {from === to ? `at ${to}.` : `from ${from} to ${to}.`}{' '}
       {reasons.length > 0 && (
         <span data-tone="warning">
           {isOfAll ? reasons[0] : `Retry leaves out ${countText(reasons.length, 'run')}.`}{' '}
         </span>
       )}
-      {open.length > 0 && <Successes group={group} />}
+      {open.length > 0 && failed !== undefined && <Successes group={group} lastMs={failed[1]} />}
     </>
   );
 }
@@ -84,17 +99,22 @@ export function GroupCard({ group, startsExpanded, isNearTop }: GroupCardProps) 
   const [shown, setShown] = useState(FIRST_ROWS);
   const [question, setQuestion] = useState<Question>();
   const [isChecking, setChecking] = useState(false);
+  // A link to one more row would take as much room as the row.
+  const visible = rows.length === shown + 1 ? rows.length : shown;
   const isWanted = isExpanded || isLoaded || (isNearTop && group.runs <= FIRST_ROWS);
   useEffect(() => {
     if (isWanted) void list.load();
-  }, [list, isWanted, group.runs, group.to]);
+  }, [list, isWanted, group.runs, group.from, group.to]);
   useEffect(() => {
-    const inspected = list.state.getState().rows.slice(0, Math.max(shown, FIRST_RUNS));
+    const inspected = list.state.getState().rows.slice(0, Math.max(visible, FIRST_RUNS));
     void list.inspect(inspected);
-  }, [list, rows.length, shown]);
+  }, [list, rows.length, visible]);
   useEffect(() => {
+    let polls = 0;
     const timer = setInterval(() => {
-      void (list.state.getState().problem === undefined ? list.followRetries() : list.load());
+      polls += 1;
+      const isWell = list.state.getState().problem === undefined;
+      void (isWell ? list.follow(polls % POLLS_PER_WAITING === 0) : list.load());
     }, POLL_INTERVAL_MS);
     return () => clearInterval(timer);
   }, [list]);
@@ -108,7 +128,7 @@ export function GroupCard({ group, startsExpanded, isNearTop }: GroupCardProps) 
     setExpanded(true);
     if (taken.length > 1) setShown(Infinity);
     await list.perform(action, taken);
-    await Promise.all([reloadQueries(backend), list.load(), list.followRetries()]);
+    await Promise.all([reloadQueries(backend), list.load(), list.follow()]);
   }
   async function ask(action: Action) {
     setChecking(true);
@@ -134,7 +154,11 @@ export function GroupCard({ group, startsExpanded, isNearTop }: GroupCardProps) 
   };
   const isFailure = group.status === 'failed';
   const mayRetry = isFailure && open.some((row) => whyLeftOut(row, RETRY) === undefined);
-  const hidden = Math.max(0, rows.length - shown);
+  const hidden = Math.max(0, rows.length - visible);
+  const { cause, example } = sharedCauseOf(
+    group,
+    (open.length > 0 ? open : rows).map(({ run }) => run),
+  );
   const Chevron = isExpanded ? ChevronDown : ChevronRight;
   return (
     <section
@@ -155,10 +179,11 @@ export function GroupCard({ group, startsExpanded, isNearTop }: GroupCardProps) 
         </b>
         <div className={styles['cause']}>
           <h2 id={heading}>
-            <span>{group.dag ?? `${group.function}()`} ·</span> {causeText(group)}
+            <span>{group.dag ?? `${group.function}()`} ·</span> {causeText({ ...group, cause })}
           </h2>
+          {example !== undefined && <p>For example: {example}</p>}
           <p>
-            <About group={group} open={open} />
+            <About group={group} rows={rows} />
           </p>
         </div>
         <div className={styles['buttons']}>
@@ -188,7 +213,7 @@ export function GroupCard({ group, startsExpanded, isNearTop }: GroupCardProps) 
       {isExpanded && rows.length > 0 && (
         <GroupTable
           {...{ group, open }}
-          rows={rows.slice(0, shown)}
+          rows={rows.slice(0, visible)}
           choose={(some, isChosen) => list.choose(some, isChosen)}
           act={(action, some) => void act(action, some)}
         />
@@ -211,7 +236,8 @@ export function GroupCard({ group, startsExpanded, isNearTop }: GroupCardProps) 
       )}
       {question !== undefined && (
         <ConfirmMany
-          {...{ group, question }}
+          group={{ ...group, cause }}
+          question={question}
           onConfirm={(taken) => void act(question.action, taken)}
           onClose={() => setQuestion(undefined)}
         />

@@ -8,7 +8,7 @@ import { TimeLeft } from '../../base/run/waits/TimeLeft.tsx';
 import { shortId } from '../../base/text/run-texts.ts';
 import { timeText } from '../../base/text/time-text.ts';
 import { Button } from '../../base/ui/Button.tsx';
-import { type Action, isOpen, type Row, whyLeftOut } from './to-do-rows.ts';
+import { type Action, hasCurrentFacts, isOpen, type Row, whyLeftOut } from './to-do-rows.ts';
 import { committedText, fieldsOf, retriesText, sentText } from './to-do-texts.ts';
 import styles from './ToDo.module.css';
 
@@ -22,6 +22,14 @@ const RETRY_WORDS = {
   cancelled: ['Retried, and cancelled', undefined],
 } as const;
 
+const ANSWER_WORDS = {
+  running: ['', undefined],
+  suspended: [', and waits', undefined],
+  succeeded: [', and done', 'good'],
+  failed: [', and then failed', 'danger'],
+  cancelled: [', and cancelled', undefined],
+} as const;
+
 function RowEnd({ row, act }: { readonly row: Row; readonly act: Act }) {
   const { run, wait, outcome, answers, effects } = row;
   const mayChange = useMayChange();
@@ -31,7 +39,14 @@ function RowEnd({ row, act }: { readonly row: Row; readonly act: Act }) {
     </Button>
   );
   if (outcome?.type === 'sending') return 'Sending…';
-  if (outcome?.type === 'answered') return <b data-tone="good">Answered {outcome.label}</b>;
+  if (outcome?.type === 'answered') {
+    const [words, tone] = ANSWER_WORDS[outcome.status];
+    return (
+      <Link href={listedRunAddress(run)} data-tone={tone}>
+        {`Answered ${outcome.label}${words}`}
+      </Link>
+    );
+  }
   if (outcome?.type === 'late') return <b data-tone="warning">{outcome.text}</b>;
   if (outcome?.type === 'dismissed') return <>Dismissed {button('Undo', { type: 'undo' })}</>;
   if (outcome?.type === 'retried') {
@@ -89,11 +104,11 @@ export function GroupTable({ group, rows, open, choose, act }: GroupTableProps) 
   const facts = isWait
     ? ['Started', 'Time-out']
     : ['Started', 'Stays committed', 'Sent', 'Retries'];
-  const factsOf = ({ run, wait, effects, isGone }: Row) => [
+  const factsOf = ({ run, wait, effects }: Row) => [
     timeText(run.startedAt, now),
     ...(wait === undefined
       ? [committedText, sentText, retriesText].map((text) => effects && text(effects))
-      : [isGone ? 'none' : <TimeLeft key="left" wait={wait} />]),
+      : [<TimeLeft key="left" wait={wait} />]),
   ];
   const chosen = open.filter(({ isChosen }) => isChosen).length;
   return (
@@ -155,7 +170,7 @@ export function GroupTable({ group, rows, open, choose, act }: GroupTableProps) 
               ))}
               {factsOf(row).map((fact, column) => (
                 <td key={facts[column]} data-label={facts[column]} data-quiet>
-                  {fact}
+                  {(column === 0 || hasCurrentFacts(row)) && fact}
                   {column === (isWait ? 1 : 2) && note !== undefined && (
                     <p data-tone={row.outcome === undefined ? 'warning' : 'danger'}>{note}</p>
                   )}

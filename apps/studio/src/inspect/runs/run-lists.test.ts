@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { isOpen, whyLeftOut, withGroups } from './to-do-rows.ts';
-import { committedText, fieldsOf, sentText } from './to-do-texts.ts';
+import { failureTimesOf, hasCurrentFacts, isOpen, whyLeftOut, withGroups } from './to-do-rows.ts';
+import { committedText, fieldsOf, sentText, sharedCauseOf } from './to-do-texts.ts';
 import { totalText } from './total-text.ts';
 import { Worklist } from './worklist.ts';
 
@@ -96,6 +96,52 @@ test('each wait gets the value of its own answer, and a late answer is not calle
   ]);
 });
 
+test('an answered row follows its run through another wait to its failure', async () => {
+  const waits = [{ node: 'ok', prompt: 'Go?' }];
+  const run = { invocation: 'a', waits, status: 'suspended' };
+  const group = { id: 'g', status: 'suspended', node: 'ok', cause: 'Go?' };
+  const { list, rows } = listOf(group, [run], () => ({
+    open: [{ node: 'ok', answers: [{ label: 'Yes' }] }],
+  }));
+  await list.load();
+  expect(rows().map(hasCurrentFacts)).toEqual([true]);
+  await list.perform({ type: 'answer', label: 'Yes' }, rows());
+  for (const status of ['running', 'suspended', 'failed']) {
+    run.status = status;
+    await list.follow();
+    expect(rows()).toMatchObject([{ outcome: { type: 'answered', status } }]);
+  }
+  expect(rows().map(hasCurrentFacts)).toEqual([false]);
+});
+
+test('the times of failures are the ends of all runs, and a settled group chooses its next run', async () => {
+  const startedAt = new Date(1_000).toISOString();
+  const runs = [77_000, 5].map((durationMs) => ({
+    invocation: `${durationMs}`,
+    startedAt,
+    durationMs,
+  }));
+  const { list, rows } = listOf(FAILED, runs, () => ({}));
+  await list.load();
+  expect(failureTimesOf({ ...FAILED, runs: 2 }, rows())).toEqual([1_005, 78_000]);
+  expect(failureTimesOf({ ...FAILED, runs: 3 }, rows())).toBeUndefined();
+  runs.splice(0, 2, { invocation: 'next', startedAt, durationMs: 9 });
+  await list.load();
+  expect(failureTimesOf(FAILED, rows())).toEqual([1_009, 1_009]);
+  expect(rows().filter(isOpen)).toMatchObject([{ key: 'next', isChosen: true }]);
+});
+
+test.each([
+  [['Got 503 for o-1', 'Got 503 for o-2'], { cause: 'Got 503 for …' }],
+  [['Got 503 for o-1', 'Got 500 for o-2'], { cause: 'Got … for …', example: 'Got 503 for o-1' }],
+  [[], { cause: 'Got … for …' }],
+])('a cause has the words that its errors share, or else an example: %j', (messages, shown) => {
+  const runs = messages.map((message) => ({
+    error: { type: 'function-failed', error: { message } },
+  }));
+  expect(sharedCauseOf({ ...FAILED, cause: 'Got … for …' }, runs)).toEqual(shown);
+});
+
 test('groups keep their places, and only one that is known to be gone counts as settled', () => {
   const [a, b, c] = ['a', 'b', 'c'].map((id) => ({ ...FAILED, id }));
   expect(withGroups([a, b], { groups: [c, b], omitted: 0 })).toEqual([{ ...a, runs: 0 }, b, c]);
@@ -107,6 +153,7 @@ test('a row shows the question or else the input, and never calls unknown effect
   expect(Object.fromEntries(fieldsOf(run))).toEqual({ id: 'o-1', seats: 'a1, a2' });
   const question = Array.from({ length: 24 }, () => 'seat');
   expect(Object.fromEntries(fieldsOf(run, { question }))).toEqual({ question: '24 items' });
+  expect(fieldsOf(run, { question: { items: question } }).get('items')).toBe('24');
   const unknown = effectsWith([], { writes: 'Untraced.', requests: 'Untraced.' });
   expect([committedText(unknown), sentText(unknown)]).toEqual(['unknown', 'unknown']);
   expect([committedText(effectsWith([])), sentText(effectsWith([]))]).toEqual([

@@ -18,7 +18,11 @@ export type Action =
 
 export type Outcome =
   | { readonly type: 'sending' | 'dismissed' }
-  | { readonly type: 'answered'; readonly label: string }
+  | {
+      readonly type: 'answered';
+      readonly label: string;
+      readonly status: InvocationStatus['status'];
+    }
   | {
       readonly type: 'retried';
       readonly retry: string;
@@ -47,6 +51,22 @@ export interface Row {
 export const isOpen = ({ isGone, outcome }: Row): boolean =>
   !isGone && (outcome === undefined || outcome.type === 'refused');
 
+/** A retry or an answer outdates the row's effects and time-out. A dismissal changes neither. */
+export const hasCurrentFacts = (row: Row): boolean =>
+  isOpen(row) || row.outcome?.type === 'sending' || row.outcome?.type === 'dismissed';
+
+/** The times of the first and the last failure. The server tells only starts, so all runs must be loaded. */
+export function failureTimesOf(
+  group: RunGroup,
+  rows: readonly Row[],
+): readonly [firstMs: number, lastMs: number] | undefined {
+  const ends = rows
+    .filter(({ isGone }) => !isGone)
+    .map(({ run }) => Math.ceil(Date.parse(run.startedAt) + (run.durationMs ?? Number.NaN)));
+  const isKnown = ends.length > 0 && ends.length === group.runs && ends.every(Number.isFinite);
+  return isKnown ? [Math.min(...ends), Math.max(...ends)] : undefined;
+}
+
 function rowsOf(group: RunGroup, run: InvocationStatus): readonly Row[] {
   const row = { key: run.invocation, run, isChosen: false, isGone: false };
   if (group.status === 'failed') return [row];
@@ -55,7 +75,7 @@ function rowsOf(group: RunGroup, run: InvocationStatus): readonly Row[] {
     .map((wait) => ({ ...row, key: `${run.invocation} ${wait.node}`, wait }));
 }
 
-/** Rows keep their places and outcomes. New ones come last, and are chosen only if that is asked for. */
+/** Rows keep their places and outcomes. New ones come last, chosen on request or if no other is open. */
 export function withPage(
   rows: readonly Row[],
   group: RunGroup,
@@ -71,7 +91,8 @@ export function withPage(
     const isBeyond = !isListed && coveredUntil !== undefined && row.run.startedAt >= coveredUntil;
     return isBeyond ? row : { ...row, isGone: !isListed };
   });
-  return [...kept, ...Array.from(fresh.values(), (row) => ({ ...row, isChosen: choosesNew }))];
+  const isChosen = choosesNew || !kept.some(isOpen);
+  return [...kept, ...Array.from(fresh.values(), (row) => ({ ...row, isChosen }))];
 }
 
 /** Groups keep their places, and a settled one stays, so that no button moves under a finger. */

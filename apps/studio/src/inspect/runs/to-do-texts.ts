@@ -14,9 +14,42 @@ import { valueWithin } from '../../base/text/short-value.ts';
 import { nodesText } from '../../base/text/wait-texts.ts';
 
 const CELL_LENGTH_MAX = 40;
+const MESSAGE_LENGTH_MAX = 300;
 
 export const causeText = ({ status, node, cause }: RunGroup): string =>
   status === 'suspended' ? cause : `${node === undefined ? 'Failed' : `${node} failed`}: ${cause}`;
+
+/** The run's error in the form that the server groups by. */
+function messageOf({ error: problem }: InvocationStatus): string {
+  const thrown: unknown = problem?.type === 'function-failed' ? problem['error'] : undefined;
+  if (typeof thrown !== 'object' || thrown === null) return problem?.detail ?? '';
+  const message = 'message' in thrown && typeof thrown.message === 'string' ? thrown.message : '';
+  const name = 'name' in thrown && typeof thrown.name === 'string' ? thrown.name : 'Error';
+  if (message === '') return problem?.detail ?? '';
+  return name === 'Error' ? message : `${name}: ${message}`;
+}
+
+/**
+ * The cause with the words that the runs' errors share, since the server masks every number. If that tells
+ * no more, one whole message is the `example`.
+ */
+export function sharedCauseOf(
+  { status, cause }: RunGroup,
+  runs: readonly InvocationStatus[],
+): { readonly cause: string; readonly example?: string } {
+  if (status !== 'failed' || !cause.includes('…')) return { cause };
+  const messages = runs.map(messageOf);
+  const [example = ''] = messages;
+  if (example === '' || example.length > MESSAGE_LENGTH_MAX) return { cause };
+  const masked = cause.split(' ');
+  const worded = messages.map((message) => message.split(' '));
+  if (worded.some(({ length }) => length !== masked.length)) return { cause, example };
+  const shared = example
+    .split(' ')
+    .map((word, at) => (worded.every((words) => words[at] === word) ? word : masked[at]))
+    .join(' ');
+  return shared === cause && example !== cause ? { cause, example } : { cause: shared };
+}
 
 export function answerText({ label, runs, mayRun }: WaitAnswer): string {
   const parts = [
@@ -65,16 +98,19 @@ export function riskText({ requests, unknown }: InvocationEffects): string {
   return `A retry may do it twice: ${risky.node} has sent a ${risky.method} ${key}.`;
 }
 
-function cellText(value: unknown): string {
+function cellText(value: unknown, name = ''): string {
   if (typeof value === 'string') return value;
   if (!Array.isArray(value)) return valueWithin(JSON.stringify(value) ?? '', CELL_LENGTH_MAX);
-  const text = value.map(cellText).join(', ');
-  return text !== '' && text.length <= CELL_LENGTH_MAX ? text : countText(value.length, 'item');
+  const text = value.map((item) => cellText(item)).join(', ');
+  if (text !== '' && text.length <= CELL_LENGTH_MAX) return text;
+  return /items$/iu.test(name)
+    ? value.length.toLocaleString('en')
+    : countText(value.length, 'item');
 }
 
 /** The values by which a person knows the run: those of the wait's question, else of the input. */
 export function fieldsOf(run: InvocationStatus, wait?: OpenWait): ReadonlyMap<string, string> {
   return new Map(
-    knownFieldsOf(run, wait?.question).map(([name, value]) => [name, cellText(value)]),
+    knownFieldsOf(run, wait?.question).map(([name, value]) => [name, cellText(value, name)]),
   );
 }

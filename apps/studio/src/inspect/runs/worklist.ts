@@ -61,7 +61,7 @@ async function send(client: Client, row: Row, action: Action): Promise<Outcome |
     const { label } = action;
     const value = answers?.find((one) => one.label === label)?.value;
     const resumed = await resumeInvocation(client, run.invocation, wait?.node ?? '', value);
-    if (resumed.ok) return { type: 'answered', label };
+    if (resumed.ok) return { type: 'answered', label, status: 'running' };
     const isLate = resumed.problem.type === 'already-resumed';
     return isLate ? { type: 'late', text: `Too late for ${label}` } : refused(resumed.problem);
   }
@@ -143,12 +143,15 @@ export class Worklist {
     });
   }
 
-  /** Asks what has become of the retries that were under way. */
-  followRetries(): Promise<void> {
+  /** Asks what has become of the retries and answered runs that are running, or else also waiting. */
+  follow(includesWaiting = true): Promise<void> {
     return forEach(this.state.getState().rows, async (row) => {
       const { outcome } = row;
-      if (outcome?.type !== 'retried' || outcome.status !== 'running') return;
-      const now = await getInvocation(this.#client, outcome.retry);
+      if (outcome?.type !== 'retried' && outcome?.type !== 'answered') return;
+      const isWaiting = includesWaiting && outcome.status === 'suspended';
+      if (outcome.status !== 'running' && !isWaiting) return;
+      const followed = outcome.type === 'retried' ? outcome.retry : row.run.invocation;
+      const now = await getInvocation(this.#client, followed);
       if (now.ok) this.#change([row], { outcome: { ...outcome, status: now.value.status } });
     });
   }
