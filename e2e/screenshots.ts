@@ -33,8 +33,8 @@ async function settle(page: Page): Promise<void> {
 }
 
 async function take(page: Page, name: string): Promise<void> {
-  const { width, height } = page.viewportSize() ?? SIZE;
-  await page.mouse.move(width - 2, height - 2);
+  // The bar's corner has no control, and no separator reaches it.
+  await page.mouse.move(1, 1);
   await settle(page);
   await page.screenshot({ path: `${IMAGES}${name}.png`, animations: 'disabled' });
 }

@@ -98,7 +98,7 @@ function writeRow(write: WriteEffect, at: number, isDropped: boolean) {
       </code>
       <span title={whole}>
         {before !== undefined && `${valueText(before)} → `}
-        {isDropped ? <s>{next}</s> : <strong>{next}</strong>}
+        {isDropped ? `${next}, not applied` : <strong>{next}</strong>}
         {isSuperseded && ', but a newer write came first'}
       </span>
       {!isDropped && (
@@ -154,7 +154,11 @@ function Writes({
         </Part>
       )}
       {dropped.length > 0 && (
-        <Part icon={X} title="Dropped" note={`${writersOf(dropped) ?? ''}; no other run saw it`}>
+        <Part
+          icon={X}
+          title="Dropped"
+          note={`written ${writersOf(dropped) ?? 'here'}, never committed`}
+        >
           <Rows omitted={omitted.dropped}>
             {dropped.map((one, index) => writeRow(one, index, true))}
           </Rows>

@@ -13,6 +13,7 @@ import { isOpen, useRun } from '../../base/backend/run-store.ts';
 import { useMayChange } from '../../base/backend/use-rights.ts';
 import { Mark } from '../../base/run/marks/Mark.tsx';
 import { ConflictCaption } from '../../base/run/marks/ConflictCaption.tsx';
+import { refusalOf, skippedBehind } from '../../base/run/marks/refusal.ts';
 import { RelatedRuns } from '../../base/run/marks/RelatedRuns.tsx';
 import { StateMark } from '../../base/run/marks/StateMark.tsx';
 import { isShortResult } from '../../base/run/result/ResultPanel.tsx';
@@ -42,6 +43,11 @@ const ENDED_WAITS_MAX = 3;
 
 const closeChanges = () => changeQuery({ changes: undefined });
 
+function useRefusal({ record, program }: RunPage) {
+  const nodes = useRun((run) => run.nodes);
+  return record.status === 'succeeded' ? refusalOf(program.dag, nodes) : undefined;
+}
+
 function Facts({ page }: Props) {
   const backend = useBackend();
   const { changes } = useAddressQuery();
@@ -49,6 +55,7 @@ function Facts({ page }: Props) {
   const { invocation, status, trigger, durationMs, attempts, ranAs } = record;
   const behind = versionsBehind(page);
   const isMarked = anomaliesOf(page).length > 0;
+  const shape = useRefusal(page) === undefined ? status : 'cancelled';
   const facts = [
     timeText(record.startedAt, nowOf(backend)),
     durationMs !== undefined && durationText(Math.round(durationMs * 1_000)),
@@ -64,7 +71,7 @@ function Facts({ page }: Props) {
   return (
     <div className={styles['facts']}>
       <span className={styles['tag']} data-tone={isMarked ? 'suspended' : status}>
-        {isMarked ? <Mark kind="lost" size={13} /> : <StateMark status={status} size={13} />}{' '}
+        {isMarked ? <Mark kind="lost" size={13} /> : <StateMark status={shape} size={13} />}{' '}
         {RUN_WORDS[status]}
       </span>
       <p>
@@ -115,7 +122,9 @@ function Returned({ run }: { readonly run: InvocationStatus }) {
   );
 }
 
-function Headline({ page: { record, marks } }: Props) {
+function Headline({ page }: Props) {
+  const { record, marks } = page;
+  const refusal = useRefusal(page);
   const nodes = useRun((run) => run.nodes);
   const failure = runFailureOf(undefined, record, nodes);
   const [anomaly] = anomaliesOf({ marks });
@@ -139,6 +148,7 @@ function Headline({ page: { record, marks } }: Props) {
       </>
     );
   }
+  if (refusal !== undefined) return refusal.text;
   if (status === 'succeeded') return <Returned run={record} />;
   if (status === 'suspended') {
     const [only, second] = waits;
@@ -150,23 +160,32 @@ function Headline({ page: { record, marks } }: Props) {
   return `${nodesText(running)} ${running.length === 1 ? 'is' : 'are'} running`;
 }
 
-function Summary({ page: { record, program, effects, waits } }: Props) {
+function Summary({ page }: Props) {
+  const { record, program, effects, waits } = page;
+  const refusal = useRefusal(page);
   const now = nowOf(useBackend());
   const mayChange = useMayChange();
   const nodes = useRun((run) => run.nodes);
   const failure = runFailureOf(undefined, record, nodes);
   const { status, retry } = record;
+  const failed = topNodeOf(failure?.node ?? '');
+  const edges = program.dag?.edges ?? [];
   // A retry has no events of the nodes that an earlier run has ended, although they have run.
-  const behind = withAllBehind([topNodeOf(failure?.node ?? '')], program.dag ?? { edges: [] });
+  const behind = withAllBehind([failed], { edges });
+  // Beside a failure, a node that a condition has skipped would read as one of its results.
+  const isCutShort = status === 'failed' || status === 'cancelled';
+  const kept = new Set(skippedBehind(failed, edges, nodes));
+  const told = new Set(anomaliesOf(page).length > 0 ? [] : refusal?.skipped);
   const idle = [...nodes.values()]
-    .filter((one) => one.status === 'skipped')
+    .filter((one) => one.status === 'skipped' && !told.has(one.node))
+    .filter((one) => !isCutShort || one.skipped === undefined || kept.has(one.node))
     .filter((one) => record.retryOf === undefined || behind.has(one.node))
     .map(({ node }) => node);
   const [wait, second] = status === 'suspended' ? (waits?.open ?? []) : [];
   const writes = effects && status !== 'succeeded' && !isOpen(status) && writesSentence(effects);
   const { handled } = flowSummaryOf(nodes);
   const ended = (effects?.runs.length ?? 1) > 1 ? [] : (waits?.ended ?? []).slice(-ENDED_WAITS_MAX);
-  const culprit = failure?.function === undefined ? undefined : topNodeOf(failure.node ?? '');
+  const culprit = failure?.function === undefined ? undefined : failed;
   return (
     <p className={styles['summary']}>
       {writes && (
@@ -204,6 +223,8 @@ export function RunHead({ page }: Props) {
   const question = record.waits?.length === 1 ? record.waits[0]?.question : undefined;
   const isResult = status === 'succeeded' && isShortResult(record);
   const isMarked = anomaliesOf({ marks }).length > 0;
+  const hasResult = (record.results ?? result) !== undefined;
+  const hasRefusal = useRefusal(page) !== undefined;
   return (
     <section className={styles['head']} aria-label="This run" data-region>
       <div
@@ -222,7 +243,7 @@ export function RunHead({ page }: Props) {
           )}
         </div>
         {isOpen(status) && !isLive && <p>The connection is lost. This is the last known state.</p>}
-        {isResult && isMarked && (
+        {isResult && (isMarked || (hasRefusal && hasResult)) && (
           <p className={styles['summary']}>
             <Returned run={record} />
           </p>

@@ -5,6 +5,7 @@ import type {
   InvocationEffects,
   InvocationStatus,
 } from '@stormglass/contract';
+import { oneValueOf } from '../../base/run/marks/one-value.ts';
 import { writeCountsOf } from '../../base/text/effect-texts.ts';
 import { countText } from '../../base/text/format-amount.ts';
 import { knownFieldsOf } from '../../base/text/known-fields.ts';
@@ -20,9 +21,12 @@ const isPlain = (value: unknown): boolean => typeof value === 'string' || typeof
 function fieldText(value: unknown): string {
   const parts: unknown[] = Array.isArray(value) && value.length > 0 ? value : [value];
   const text = parts.every(isPlain) ? parts.join(', ') : '';
-  return text !== '' && text.length <= FIELD_LENGTH_MAX
-    ? text
-    : valueWithin(JSON.stringify(value) ?? '', FIELD_LENGTH_MAX);
+  if (text !== '' && text.length <= FIELD_LENGTH_MAX) return text;
+  const json = JSON.stringify(value) ?? '';
+  const whole = valueWithin(json, FIELD_LENGTH_MAX + 1);
+  if (whole.length <= FIELD_LENGTH_MAX) return whole;
+  const one = oneValueOf(json, { room: FIELD_LENGTH_MAX });
+  return one.more === undefined ? one.text : `${one.text} and ${one.more}`;
 }
 
 export function fieldsOf(run: InvocationStatus) {

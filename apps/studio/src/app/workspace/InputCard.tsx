@@ -9,7 +9,6 @@ import { changeQuery } from '../../base/address/use-address-query.ts';
 import { NativeMenu } from '../../base/ui/NativeMenu.tsx';
 import { useDags } from '../../base/document/callee-store.ts';
 import { useDocument } from '../../base/document/document-store.ts';
-import { useFunctions } from '../../base/document/function-store.ts';
 import { changeForm } from '../../base/document/run-form-store.ts';
 import { inputRowsOf } from '../../base/run/form/input-rows.ts';
 import { useInput } from '../../base/run/form/use-input.ts';
@@ -21,16 +20,15 @@ const ROWS_MAX = 3;
 const REACH = 20;
 
 export function InputCard() {
-  const { dag, form, onCard } = useInput();
+  const { dag, functions, form, onCard } = useInput();
   const document = useDocument();
-  const functions = useFunctions((state) => state.functions);
   const dags = useDags(document.nodes.some((node) => node.dag !== undefined));
   const places = new Map(useNodes().map(({ id, position }) => [id, position]));
   if (onCard.length === 0 || places.size === 0) return null;
   const { x, y } = inputCornerOf([...places.values()], document.notes ?? []);
   const ports = openPortsOf(
     document,
-    (name) => functions?.get(name),
+    (name) => functions.get(name),
     (name) => dags?.get(name),
   );
   const lines = ports.flatMap(({ node, name, row }) => {

@@ -28,6 +28,7 @@ import { openWorkbench } from '../../base/document/workbench-store.ts';
 import { ownRun } from '../../base/run/form/own-run.ts';
 import { ConflictCaption } from '../../base/run/marks/ConflictCaption.tsx';
 import { Mark } from '../../base/run/marks/Mark.tsx';
+import { refusalOf } from '../../base/run/marks/refusal.ts';
 import { StateMark } from '../../base/run/marks/StateMark.tsx';
 import { CancelButton } from '../../base/run/result/CancelButton.tsx';
 import { flowSummaryOf } from '../../base/text/flow-texts.ts';
@@ -94,6 +95,7 @@ function Sentence({ run }: { readonly run: RunState }) {
     ({ conflicts }) => leadingConflictOf(conflicts) !== undefined,
   );
   const [anomaly] = anomaliesOf({ marks: useRunMarks(run.outcome) });
+  const graph = useDocument();
   const status = shownStatus(run);
   if (status === undefined) return run.problem === undefined && <strong>Opening the run…</strong>;
   if (status === 'succeeded' && hasConflict) return <ConflictCaption />;
@@ -108,8 +110,10 @@ function Sentence({ run }: { readonly run: RunState }) {
   }
   const reads = [...run.nodes.values()].flatMap((node) => node.reads);
   const failure = runFailureOf(run.summary, run.outcome, run.nodes);
+  const refusal = status === 'succeeded' ? refusalOf(graph, run.nodes)?.text : undefined;
   const text = runHeadlineOf({
     status,
+    refusal,
     failure,
     waitsAt: run.summary?.waitsAt ?? [],
     reads: reads.length,
@@ -117,7 +121,7 @@ function Sentence({ run }: { readonly run: RunState }) {
   });
   return (
     <span className={styles['sentence']}>
-      <StateMark status={status} size={16} />
+      <StateMark status={refusal === undefined ? status : 'cancelled'} size={16} />
       <strong title={text}>{text}</strong>
       {failure === undefined && reads.length > 0 && reads.length <= MARKS_MAX && (
         <span className={styles['marks']}>

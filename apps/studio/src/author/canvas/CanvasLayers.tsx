@@ -56,7 +56,7 @@ export function CanvasLayers(props: CanvasLayersProps) {
   const isWriting = useInteraction(({ interaction }) => interaction.kind === 'writing-note');
   const value = useStore(valueStore, ({ open }) => open);
   useFreshWaits();
-  useRoutes({ nodes, edges }, isDragging);
+  useRoutes({ nodes, edges }, isDragging, isReadOnly);
   return (
     <>
       <Suspense>

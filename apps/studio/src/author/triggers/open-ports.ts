@@ -28,15 +28,18 @@ export type PortSource =
   | 'change'
   | 'none';
 
+type Signature = Pick<FunctionSummary, 'parameters' | 'optional'> &
+  Partial<Pick<FunctionSummary, 'runsAs'>>;
+
 /** A handler that an earlier release has saved shows only by its one parameter `event`, with a default. */
-const takesEvent = (summary: FunctionSummary | undefined): boolean =>
+const takesEvent = (summary: Signature | undefined): boolean =>
   summary?.runsAs === undefined
     ? summary?.parameters.join() === 'event' && summary.optional.join() === 'event'
     : summary.runsAs !== 'ports';
 
 export function openPortsOf(
   graph: Graph,
-  functionOf: (name: string) => FunctionSummary | undefined,
+  functionOf: (name: string) => Signature | undefined,
   dagOf?: DagOf,
 ): readonly OpenPort[] {
   const signatureOf = signaturesOf((name) => {

@@ -7,6 +7,7 @@ import { failureHeadline, type RunFailure } from './run-failure.ts';
 interface HeadlineFacts {
   readonly status: InvocationStatus['status'];
   readonly failure: RunFailure | undefined;
+  readonly refusal?: string | undefined;
   readonly waitsAt: readonly string[];
   readonly reads: number;
   readonly hits: number;
@@ -20,11 +21,13 @@ export const RUN_WORDS = {
   cancelled: 'Cancelled',
 } as const;
 
-export function runHeadlineOf({ status, failure, waitsAt, reads, hits }: HeadlineFacts): string {
+export function runHeadlineOf(facts: HeadlineFacts): string {
+  const { status, failure, refusal, waitsAt, reads, hits } = facts;
   if (failure !== undefined) {
     const cause = failure.thrown === undefined ? failure.detail : failureHeadline(failure);
     return `${failure.node ?? 'The run'} failed: ${cause}`;
   }
+  if (refusal !== undefined) return `${RUN_WORDS[status]}. ${refusal}.`;
   if (status === 'suspended' && waitsAt.length > 0) return `Waiting at ${namesText(waitsAt)}.`;
   const cache = ` ${hits.toLocaleString('en')} of ${countText(reads, 'read')} hit a cache.`;
   return `${RUN_WORDS[status]}.${reads === 0 ? '' : cache}`;

@@ -11,13 +11,16 @@ const SETTLE_MS = 80;
 
 const clearRoutes = (): void => routeStore.setState(new Map(), true);
 
-export function useRoutes({ nodes, edges }: Flow, isDragging: boolean): void {
+/** @param isReadOnly an edge that runs back then gets a route too, since nobody can move its nodes */
+export function useRoutes({ nodes, edges }: Flow, isDragging: boolean, isReadOnly: boolean): void {
   const last = useRef<{ readonly text: string; readonly asking: AbortController }>(undefined);
   useEffect(() => {
     if (isDragging) return undefined;
     const timer = setTimeout(() => {
       const boxes = nodes.map(boxOf);
-      const wires = wiresOf(nodes, edges).filter((wire) => passesABox(wire, boxes));
+      const wires = wiresOf(nodes, edges).filter(
+        (wire) => (isReadOnly && wire.end.x < wire.start.x) || passesABox(wire, boxes),
+      );
       const text = JSON.stringify([boxes, wires]);
       if (text === last.current?.text) return;
       last.current?.asking.abort();
@@ -30,7 +33,7 @@ export function useRoutes({ nodes, edges }: Flow, isDragging: boolean): void {
         );
     }, SETTLE_MS);
     return () => clearTimeout(timer);
-  }, [nodes, edges, isDragging]);
+  }, [nodes, edges, isDragging, isReadOnly]);
   useEffect(
     () => () => {
       last.current?.asking.abort();

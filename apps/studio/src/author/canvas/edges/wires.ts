@@ -112,8 +112,8 @@ export function wireThrough(
 }
 
 const CORNER = 12;
-/** React Flow measures ports, which can differ by a border's width from where they are meant to be. */
-const TOLERANCE = 3;
+/** React Flow measures ports, which a border shifts, and a title's port is narrower than the others. */
+const TOLERANCE = 5;
 
 const isNear = (a: NodePlace | undefined, b: NodePlace): boolean =>
   a !== undefined && Math.hypot(a.x - b.x, a.y - b.y) < TOLERANCE;

@@ -3,6 +3,7 @@ import type { NodeId, NodePlace } from '@stormglass/core';
 import { useBackend } from '../../../base/backend/backend.ts';
 import type { CalleeName } from '../../../base/document/callees.ts';
 import { getDocument } from '../../../base/document/document-store.ts';
+import { selectionStore, selectNode } from '../../../base/document/selection-store.ts';
 import { openWorkbench } from '../../../base/document/workbench-store.ts';
 import { isForNode } from '../../library/blocks.ts';
 import type { LibraryEntry } from '../../library/library-store.ts';
@@ -50,6 +51,9 @@ export function useTakeEntry() {
   /** @param node the node that the entry was dropped on, or is meant for */
   function take(entry: LibraryEntry, to: Destination, node?: NodeId): void {
     const { block } = entry;
+    // An open inspector follows. A closed one stays closed, or the node would move under its form.
+    const { selectedNode = node } = selectionStore.getState();
+    if (isForNode(block) && node !== undefined && selectedNode !== node) selectNode(node);
     if (block === undefined) {
       add({ function: entry.function }, to);
       if (entry.isNew === true) openNewCode();

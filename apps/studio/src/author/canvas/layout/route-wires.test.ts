@@ -66,6 +66,7 @@ test('once an end has moved, the edge is a curve until it has a new route', () =
   const { start, end } = wire(a, c);
   const route = routesOf(wire(a, c)).get('edge');
   expect(lineOf(start, end, route).path).not.toContain('C');
+  expect(lineOf(start, { x: end.x + 3, y: end.y + 1 }, route).path).not.toContain('C');
   expect(lineOf(start, { ...end, y: end.y + 8 }, route).path).toContain('C');
 });
 

@@ -16,6 +16,7 @@ import { AccessMarks } from './AccessMarks.tsx';
 import { Mark } from './Mark.tsx';
 import { accessCountsOf, type ConflictOf, leadingAccessOf } from './node-accesses.ts';
 import { conditionFieldsOf, oneValueOf } from './one-value.ts';
+import { isRefused } from './refusal.ts';
 import { StateMark } from './StateMark.tsx';
 import { ValueDialog } from './ValueDialog.tsx';
 import styles from './NodeParts.module.css';
@@ -55,6 +56,7 @@ export function NodeRunRows(props: NodeRunRowsProps) {
   const conflict = lead && conflictOf(lead);
   const reason = run.skipped && skipReason(run.skipped, run.triggeredBy);
   const below = note ?? reason;
+  const isNo = status === 'succeeded' && isRefused(props.node, props.edges, run.result);
   const hasMarks = below === undefined && reads + writes > 0;
   return (
     <div className={styles['rows']} data-state={status}>
@@ -63,7 +65,7 @@ export function NodeRunRows(props: NodeRunRowsProps) {
           {conflict !== undefined && status === 'succeeded' ? (
             <Mark kind={conflict} isSpoken />
           ) : (
-            <StateMark status={status} />
+            <StateMark status={isNo ? 'cancelled' : status} />
           )}
           <Outcome {...props} />
         </p>

@@ -1,8 +1,9 @@
-import type { ReadRecord, WriteRecord } from '@stormglass/contract';
+import type { NodeRun, ReadRecord, WriteRecord } from '@stormglass/contract';
 import { expect, test } from 'vitest';
 import { accessTextsOf, firstAccessesOf, leadingAccessOf, readSharesOf } from './node-accesses.ts';
 import { conditionFieldsOf, oneValueOf } from './one-value.ts';
 import { accessValueText, keyParts, markOfRead, outcomeWord, sourceWords } from './read-outcome.ts';
+import { refusalOf } from './refusal.ts';
 
 const of = { invocation: 'i', attempt: 1, worker: 'w1', node: 'a' };
 const read = (seq: number, key = `k${seq}`, version = { 'w1.1': seq }): ReadRecord => ({
@@ -154,4 +155,32 @@ test('a row shows the value, and for a merge the operand', () => {
     '≥37',
     undefined,
   ]);
+});
+
+const skip = (node: string, from: string) => {
+  const event = { ...of, kind: 'function.skipped', seq: 1, at: 1, node, from } as const;
+  return { skipped: { ...event, because: 'required-edge-not-taken' } } as const;
+};
+
+test('a refusal names the nodes that it has kept from running, and no others', () => {
+  const graph = {
+    nodes: [{ id: 'approve', wait: { timeoutMs: 1_000 } }],
+    edges: [
+      { from: 'approve', to: 'pay', when: 'result.ok' },
+      { from: 'pay', to: 'mail', required: true },
+      { from: 'pay', to: 'gift' },
+    ],
+  };
+  const textAfter = (result: string) => {
+    const nodes = new Map<string, Pick<NodeRun, 'result' | 'skipped'>>([
+      ['approve', { result }],
+      ['pay', skip('pay', 'approve')],
+      ['mail', skip('mail', 'pay')],
+      ['gift', skip('gift', 'birthday')],
+    ]);
+    return refusalOf(graph, nodes)?.text;
+  };
+  expect(textAfter('{"ok":false}')).toBe('approve got No, so pay and mail did not run');
+  expect(textAfter('null')).toBe('approve got no answer, so pay and mail did not run');
+  expect(textAfter('{"ok":true}')).toBeUndefined();
 });
