@@ -51,6 +51,9 @@ catalogs:
     '@lezer/highlight':
       specifier: 1.2.5
       version: 1.2.5
+    '@lezer/python':
+      specifier: 1.1.21
+      version: 1.1.21
     '@noble/hashes':
       specifier: 2.5.1
       version: 2.5.1
@@ -754,6 +757,9 @@ importers:
       '@jridgewell/sourcemap-codec':
         specifier: 'catalog:'
         version: 1.6.0
+      '@lezer/python':
+        specifier: 'catalog:'
+        version: 1.1.21
       '@noble/hashes':
         specifier: 'catalog:'
         version: 2.5.1
@@ -1406,6 +1412,9 @@ packages:
 
   '@lezer/lr@1.4.12':
     resolution: {integrity: sha512-On9HU4oMMiHPMkQDgoTnGahjgG5n/MkN38CgG77sMraKLL+3JBbeQNi1FcCXV9QRqwF9/BUXP3caHyJC1fBOTQ==}
+
+  '@lezer/python@1.1.21':
+    resolution: {integrity: sha512-plTUN2ZkLUjY9Eu+JYZzDueCbw+lFzfe99pkS3cg0mXSsPuiQUxFowwUybDJW1vFdsFKkHnWlThaZi0abXkK+g==}
 
   '@lmdb/lmdb-darwin-arm64@3.5.9':
     resolution: {integrity: sha512-7HlQ5rJEQca3zSyng5H80Fo97GngLUvJ2yyMbK+qpJAeTxA2jNSiu6D3jx9z5i2OwXDAEteGp0nk/nPqxd0W+g==}
@@ -4998,6 +5007,12 @@ snapshots:
   '@lezer/lr@1.4.12':
     dependencies:
       '@lezer/common': 1.5.5
+
+  '@lezer/python@1.1.21':
+    dependencies:
+      '@lezer/common': 1.5.5
+      '@lezer/highlight': 1.2.5
+      '@lezer/lr': 1.4.12
 
   '@lmdb/lmdb-darwin-arm64@3.5.9':
     optional: true

@@ -111,8 +111,17 @@ export function makeFunctionDrafter(deps: Dependencies): FunctionDrafter {
       (await versionSentBack(catalog, name, sent.etag)) ?? catalog.functions.named(name);
     // Editors send no `project`. Without it, a name that means a file of the folder would mean a package.
     const body = { ...sent, project: sent.project ?? projectOf(saved) };
-    const invalid = await refusalOfFields(body);
+    const isPython = body.language === 'python';
+    const invalid = await refusalOfFields(isPython ? { ...body, packages: undefined } : body);
     if (invalid !== undefined) return fail(invalid);
+    if (isPython && cluster.space !== MAIN_SPACE)
+      return fail({
+        type: 'unsupported-language',
+        detail: 'Python functions run only in the space main.',
+      });
+    if (isPython) return (await import('./python-setup.ts')).draftPython(name, body);
+    if ((body.memoryMb ?? 0) > 512)
+      return fail({ type: 'invalid-request', detail: 'memoryMb is at most 512 for JavaScript.' });
     const { source, language, timeoutMs, memoryMb, files, env } = body;
     const analyzed = await analyzeFunction({
       name,
