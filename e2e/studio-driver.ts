@@ -24,7 +24,15 @@ const MARKS_MAX = 5;
 
 const byText = (a: string, b: string): number => a.localeCompare(b);
 
+/** Once the target is at rest: a panel that opens, or a new node, moves the view for some frames. */
 const center = async (target: Locator): Promise<{ x: number; y: number }> => {
+  await target.evaluate(async (element) => {
+    for (let [last, frames] = ['', 0]; frames < 3;) {
+      await new Promise(requestAnimationFrame);
+      const now = JSON.stringify(element.getBoundingClientRect());
+      [last, frames] = [now, now === last ? frames + 1 : 0];
+    }
+  });
   const box = await target.boundingBox();
   if (box === null) throw new Error('It is not on the screen.');
   return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
@@ -89,6 +97,13 @@ export class StudioDriver {
     await expect(this.page.getByTestId('canvas')).toHaveAttribute('data-ready', 'true');
   }
 
+  /** The run's page has a canvas too, which may be there for a moment longer. */
+  async #backFromRunPage(): Promise<void> {
+    await this.page.goBack();
+    await expect(this.page.getByRole('region', { name: 'This run', exact: true })).toHaveCount(0);
+    await this.#canvasIsReady();
+  }
+
   // The bar's menus
 
   async fromDagMenu(item: string): Promise<void> {
@@ -107,8 +122,7 @@ export class StudioDriver {
     if (/\/r\/[^/]+/u.test(page.url())) return act();
     await page.getByRole('link', { name: 'Open the run' }).press('Enter');
     const result = await act();
-    await page.goBack();
-    await this.#canvasIsReady();
+    await this.#backFromRunPage();
     return result;
   }
 
@@ -497,11 +511,14 @@ export class StudioDriver {
 
   /** Returns the table of the node's reads and writes. */
   async pointAtMarks(node: string): Promise<Locator> {
-    await this.page.mouse.move(0, 0);
-    await expect(this.page.getByTestId('access-table')).toHaveCount(0);
-    await this.#runOf(node).getByTestId('access-marks').hover();
     const table = this.page.getByTestId('access-table');
-    await expect(table).toBeVisible();
+    // A tooltip opens only for a pointer that arrives: not if the page scrolls or moves the focus just then.
+    await expect(async () => {
+      await this.page.mouse.move(0, 0, { steps: 2 });
+      await expect(table).toHaveCount(0);
+      await this.#runOf(node).getByTestId('access-marks').hover();
+      await expect(table).toBeVisible({ timeout: 5_000 });
+    }).toPass({ timeout: 40_000 });
     return table;
   }
 
@@ -615,8 +632,7 @@ export class StudioDriver {
     const kinds = await this.page
       .getByTestId('events-row')
       .evaluateAll((found) => found.map((row) => row.getAttribute('data-kind') ?? ''));
-    await this.page.goBack();
-    await this.#canvasIsReady();
+    await this.#backFromRunPage();
     return kinds;
   }
 

@@ -4,6 +4,7 @@
 import { eventRecord, explainRead } from '@stormglass/contract';
 import { versionText } from '@stormglass/core';
 import { coldTest as test, expect } from '../cold-fixture.ts';
+import { switchToRun } from '../run-page-driver.ts';
 import { switchTo } from '../switch-to.ts';
 
 test('a read is explained by its cache, and a merge by its counter', async ({
@@ -64,9 +65,8 @@ test('a read is explained by its cache, and a merge by its counter', async ({
     );
     const totals: string[] = [];
     for (const { invocation } of runs) {
-      await switchTo(page, `/d/views/r/${invocation}`);
-      await page.getByTestId('access-marks').hover();
-      await expect(page.getByTestId('access-table')).toContainText('+1');
+      await switchToRun(page, 'views', invocation);
+      await expect(await studio.pointAtMarks('view')).toContainText('+1');
       const commit = (await api.trace(invocation)).find(({ kind }) => kind === 'storage.merged');
       await switchTo(page, `/d/views/r/${invocation}?t=${commit?.seq}&key=views`);
       const sentence = page.getByTestId('step-sentence');
@@ -112,12 +112,13 @@ test('the canvas says which writes were concurrent, and Why shows each value', a
       await expect(caption).toContainText(`${node} {${own}, lww: @`);
     }
     await expect(caption).toBeInViewport({ ratio: 1 });
-    const [captionBox, topBox] = await Promise.all(
-      [caption, page.getByTestId('node-phone')].map((one) => one.boundingBox()),
-    );
-    expect(captionBox!.y + captionBox!.height, 'the headline covers no node').toBeLessThan(
-      topBox!.y,
-    );
+    const gap = async () => {
+      const [captionBox, topBox] = await Promise.all(
+        [caption, page.getByTestId('node-phone')].map((one) => one.boundingBox()),
+      );
+      return topBox!.y - (captionBox!.y + captionBox!.height);
+    };
+    await expect.poll(gap, { message: 'the headline covers no node' }).toBeGreaterThan(0);
   }
   await caption.getByRole('button', { name: 'Explain' }).click();
   await expect(page.getByTestId('why').getByTestId('value')).toHaveText([/ann-2-/u, /ann-2-/u]);

@@ -52,13 +52,14 @@ test('a run that is refused, or ends at a limit, leaves the way free for the nex
   }
 
   await test.step('where no worker can be started, the editor and the cluster say why', async () => {
-    await page.route('**/api/v1/cluster', async (route) => {
-      const response = await route.fetch();
-      const conditions = [
-        { type: 'worker-start-failed', detail: 'No new worker starts: no memory.' },
-      ];
-      await route.fulfill({ response, json: { ...(await response.json()), conditions } });
-    });
+    // Fetched once: the page polls, and a fetch that is under way at the story's end would throw.
+    const cluster = await (await page.request.get('/api/v1/cluster')).json();
+    const conditions = [
+      { type: 'worker-start-failed', detail: 'No new worker starts: no memory.' },
+    ];
+    await page.route('**/api/v1/cluster', (route) =>
+      route.fulfill({ json: { ...cluster, conditions } }),
+    );
     await expect(page.getByTestId('cluster-conditions')).toContainText('no memory', {
       timeout: 15_000,
     });

@@ -74,13 +74,17 @@ export function useRunPage(invocation: InvocationId) {
       );
     },
   );
-  const waits = useRequest(['waits', invocation], () => getWaits(backend, invocation)).value;
+  const waits = useRequest(['waits', invocation], () => getWaits(backend, invocation));
   const marks = useRunMarks(record);
   useInStep(invocation, record);
-  const page: RunPage | undefined = record &&
-    program.value && {
-      ...{ record, program: program.value, waits, marks },
-      ...{ effects: effects.value, effectsProblem: effects.problem },
-    };
+  // Cards that came later would push the graph and the buttons away under the pointer.
+  const isWhole = effects.isAnswered && waits.isAnswered;
+  const page: RunPage | undefined =
+    isWhole && record !== undefined && program.value !== undefined
+      ? {
+          ...{ record, program: program.value, waits: waits.value, marks },
+          ...{ effects: effects.value, effectsProblem: effects.problem },
+        }
+      : undefined;
   return { page, problem: problem ?? program.problem };
 }

@@ -34,7 +34,7 @@ export function useRequest<T>(
   load: () => Promise<ApiResult<T>>,
   intervalMs?: number | ((value: T | undefined) => number | false),
 ) {
-  const { data, error } = useQuery(
+  const { data, error, isFetched } = useQuery(
     {
       queryKey: key,
       queryFn: () => unwrap(load()),
@@ -43,7 +43,7 @@ export function useRequest<T>(
     },
     queryClientOf(useBackend()),
   );
-  return { value: data, problem: problemOf(error) };
+  return { value: data, problem: problemOf(error), isAnswered: isFetched };
 }
 
 export interface Paged {
