@@ -11,17 +11,12 @@ import {
   type Failure,
   type FunctionDefinition,
   functionVersionId,
-  NAME_PATTERN,
   type PlaceholderOf,
-  type ThrownError,
 } from '@stormglass/core';
 import type { CallListener, FunctionCall, FunctionHost, Outcome } from '@stormglass/runtime';
-import { encode } from '../javascript/bridge/encode.ts';
-import { refusalType } from '../javascript/bridge/refusal.ts';
-import { logLine } from '../javascript/calls/log-line.ts';
 import { functionFailure, memoryFailure, timeoutFailure } from '../javascript/calls/outcomes.ts';
 import { withoutSecrets } from '../javascript/host/readable-secrets.ts';
-import { type Cloud, cloudOf, connectBridge, replyFields, requestOf } from './cloud-calls.ts';
+import { PythonCall, secretOf } from './python-call.ts';
 import { OutgoingFrame, readFrames } from './wire.ts';
 
 const INSTANCES_MAX = 256;
@@ -33,12 +28,10 @@ const json = JSON.stringify;
 interface Active {
   readonly call: FunctionCall;
   readonly listener: CallListener;
-  readonly cloud: Cloud;
   readonly deadlineMs: number;
   timer?: NodeJS.Timeout;
   instance?: Instance | undefined;
-  lastRefusal?: Failure;
-  logLines: number;
+  running?: PythonCall;
 }
 
 interface Instance {
@@ -63,21 +56,6 @@ interface Group {
   count: number;
 }
 
-const rounded = (integer: string): TypeError =>
-  new TypeError(`${integer} is too large for a number in JSON: use str().`);
-
-function thrownOf(raw: unknown): ThrownError {
-  const { name, message, stack, line, column, file, code, cause } = Object(raw);
-  return {
-    ...{ name: String(name), message: String(message), stack: String(stack) },
-    ...(Number.isInteger(line) && { line }),
-    ...(Number.isInteger(column) && { column }),
-    ...(typeof file === 'string' && { file }),
-    ...(typeof code === 'string' && { code }),
-    ...(cause !== undefined && { cause: thrownOf(cause) }),
-  };
-}
-
 export class PythonHost implements FunctionHost {
   coldStarts = 0;
   readonly #launcherPath: string;
@@ -88,7 +66,6 @@ export class PythonHost implements FunctionHost {
   constructor(launcherPath: string, placeholderOf: PlaceholderOf) {
     this.#launcherPath = launcherPath;
     this.#placeholderOf = placeholderOf;
-    connectBridge();
   }
 
   readonly start = (call: FunctionCall, listener: CallListener): void => {
@@ -98,7 +75,7 @@ export class PythonHost implements FunctionHost {
       return;
     }
     const deadlineMs = performance.now() + (call.leftMs ?? call.definition.timeoutMs);
-    const active: Active = { call, listener, cloud: cloudOf(call.id), logLines: 0, deadlineMs };
+    const active: Active = { call, listener, deadlineMs };
     this.#limit(active, Infinity);
     this.#calls.set(call.id, active);
     this.#place(active);
@@ -130,13 +107,8 @@ export class PythonHost implements FunctionHost {
     active.timer = setTimeout(expire, Math.min(timeoutMs, active.deadlineMs - performance.now()));
   }
 
-  #secretOf({ call }: Active, name: string): string | undefined {
-    if (!NAME_PATTERN.test(name)) return undefined;
-    return call.secrets?.get(name) ?? this.#placeholderOf(call.definition.space, name);
-  }
-
   #place(active: Active): void {
-    const { definition, id, arguments: values, decodedArguments, secrets = [] } = active.call;
+    const { definition, secrets = [] } = active.call;
     const fits = (group: Group): boolean =>
       functionVersionId(group.definition) === functionVersionId(definition) &&
       group.secrets === json([...secrets]);
@@ -156,14 +128,14 @@ export class PythonHost implements FunctionHost {
     active.instance = instance;
     if (instance.isReady === true) this.#limit(active, definition.timeoutMs);
     this.#watch(instance.group);
-    const frame = new OutgoingFrame();
-    const named = definition.parameters.flatMap(({ name, required }, at) => {
-      const text = values[at] ?? (required ? 'null' : undefined);
-      return text === undefined ? [] : `${json(name)}:${frame.value(text, decodedArguments?.[at])}`;
+    active.running = new PythonCall({
+      call: active.call,
+      listener: active.listener,
+      placeholderOf: this.#placeholderOf,
+      socket: instance.socket,
+      leftMs: Math.min(definition.timeoutMs, active.deadlineMs - performance.now()),
+      finished: (outcome, fate) => this.#finish(active, outcome, fate),
     });
-    const leftMs = Math.min(definition.timeoutMs, active.deadlineMs - performance.now());
-    const head = ['"call"', json(id), json(active.cloud.invocation), leftMs];
-    frame.send(instance.socket, ...head, `{${named.join(',')}}`);
   }
 
   #launch(first: Active): Group {
@@ -180,7 +152,7 @@ export class PythonHost implements FunctionHost {
     });
     const variables = Object.entries(env).map(([key, value]) => [
       key,
-      typeof value === 'string' ? value : this.#secretOf(first, value.$secret),
+      typeof value === 'string' ? value : secretOf(first.call, this.#placeholderOf, value.$secret),
     ]);
     const load = {
       ...{ name, source, memoryMb, files, env: Object.fromEntries(variables) },
@@ -237,7 +209,7 @@ export class PythonHost implements FunctionHost {
       const { active, isReady } = instance;
       instance.isReady = true;
       if (active === undefined) return;
-      if (isReady === true) this.#onFrame(active, socket, fields, changed);
+      if (isReady === true) active.running?.onFrame(fields, changed);
       else this.#limit(active, active.call.definition.timeoutMs);
     });
     return instance;
@@ -253,80 +225,6 @@ export class PythonHost implements FunctionHost {
       group.watch = undefined;
       tell('idle');
     }, WATCH_MS);
-  }
-
-  #onFrame(active: Active, socket: Socket, [type, ...fields]: unknown[], changed?: string): void {
-    const { call } = active;
-    if (type === 'log') active.logLines = logLine(active, active.logLines, fields[0], fields[1]);
-    else if (type === 'ask') this.#onAsk(active, socket, fields, changed);
-    else if (type === 'threw') {
-      const error = thrownOf(fields[0]);
-      const { lastRefusal } = active;
-      const failure =
-        error.name === 'MemoryError'
-          ? memoryFailure(call.definition)
-          : functionFailure(call.definition, error);
-      const refusal = lastRefusal?.detail === error.message ? lastRefusal : undefined;
-      this.#fail(
-        active,
-        { ...failure, error, ...refusal },
-        fields[1] === true ? 'keep' : 'discard',
-      );
-    } else {
-      if (call.meter !== undefined)
-        call.meter.computedMs += Math.max(0.001, Number(fields[0]) || 0);
-      let value: string | undefined;
-      try {
-        if (changed !== undefined) throw rounded(changed);
-        value = encode('The result', fields[1]);
-      } catch (thrown) {
-        const { name, message } = thrownOf(thrown);
-        const failure = functionFailure(call.definition, {
-          name,
-          message,
-          stack: `${name}: ${message}`,
-        });
-        const isLarge = refusalType(thrown) === 'value-too-large';
-        this.#fail(active, isLarge ? { ...failure, type: 'value-too-large' } : failure, 'keep');
-        return;
-      }
-      this.#finish(active, { status: 'returned', value }, 'keep');
-    }
-  }
-
-  #onAsk(active: Active, socket: Socket, fields: unknown[], changed: string | undefined): void {
-    const ticket = Number(fields[0]);
-    const answer = (fieldsOf: (frame: OutgoingFrame) => readonly string[]): void => {
-      const frame = new OutgoingFrame();
-      if (active.instance !== undefined) frame.send(socket, '"reply"', ticket, ...fieldsOf(frame));
-    };
-    let request: ReturnType<typeof requestOf>;
-    try {
-      if (changed !== undefined) throw rounded(changed);
-      request = requestOf(active.cloud, fields, (name) => this.#secretOf(active, name));
-    } catch (thrown) {
-      const detail = thrownOf(thrown).message.replace(/\b(ttl|timeout)Ms\b/gu, '$1_ms');
-      const isLarge = refusalType(thrown) === 'value-too-large';
-      if (isLarge) active.lastRefusal = { type: 'value-too-large', detail };
-      answer(() =>
-        isLarge ? ['"refused"', json(detail), '"value-too-large"'] : ['"misused"', json(detail)],
-      );
-      return;
-    }
-    if (request.type === 'known') {
-      const { value } = request;
-      answer(() => ['"values"', json([value])]);
-      return;
-    }
-    const timeoutMs = request.type === 'fetch' ? fields[6] : undefined;
-    const abort = () =>
-      active.instance && active.listener.request({ type: 'abort', id: ticket }, () => undefined);
-    const timer = typeof timeoutMs === 'number' ? setTimeout(abort, timeoutMs) : undefined;
-    active.listener.request(request, (reply) => {
-      clearTimeout(timer);
-      if (reply.status === 'refused') active.lastRefusal = reply.failure;
-      answer((frame) => replyFields(reply, frame));
-    });
   }
 
   #onEnded(group: Group, number: number, cause: unknown, code: unknown): void {
@@ -357,6 +255,7 @@ export class PythonHost implements FunctionHost {
   #leave(active: Active, fate: 'keep' | 'discard'): void {
     const { instance } = active;
     clearTimeout(active.timer);
+    active.running?.end();
     this.#calls.delete(active.call.id);
     if (instance === undefined) return;
     active.instance = undefined;
