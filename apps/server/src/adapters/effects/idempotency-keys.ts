@@ -50,9 +50,8 @@ export function keyJudgeOf(
   const telling = [...lasting]
     .filter(({ length }) => length >= TELLING_LENGTH_MIN)
     .toSorted((a, b) => b.length - a.length);
-  /** A retry makes these calls again, and computes their results anew. */
-  const repeated = callsOf(runs, false);
-  const fleeting = resultsOf(repeated).filter(
+  /** A retry makes the uncommitted calls again, and computes their results anew. */
+  const fleeting = resultsOf(callsOf(runs, false)).filter(
     (value) => value.length >= RESULT_LENGTH_MIN && !lasting.has(value),
   );
   const code = JSON.stringify(runs.at(-1)?.program ?? {});
@@ -70,8 +69,7 @@ export function keyJudgeOf(
     if (new Set(uses.map(({ invocation }) => invocation)).size > 1) return true;
     const own = withoutCallKey(key);
     if ([...ids, ...fleeting].some((value) => own.includes(value))) return false;
-    // All tries get the same input, which may hold a new value in a form that the trace does not show.
-    if (repeated.length === 0 && new Set(uses.map(({ call }) => call)).size > 1) return true;
+    // That all tries had the same key proves nothing: it may be a hash of the run's id.
     const rest = telling.reduce((text, value) => text.replaceAll(value, ' '), own);
     return (rest.match(WORD) ?? []).every(isFixed);
   }

@@ -913,6 +913,7 @@ const PAY = `export default async (order, cloud) => {
   const random = crypto.randomUUID();
   const keys = { key, id, order: 'pay-' + order.id, token: order.token, random, fixed: 'only-once' };
   keys.letters = order.id + '-' + random.replaceAll(/[0-9-]/g, 'q');
+  keys.hashed = [...id].reduce((sum, letter) => (sum * 31 + letter.charCodeAt(0)) % 1e9, 0) + 1e9;
   keys.shortened = order.token?.slice(0, 18);
   keys.secret = order.key === 'secret' && 'pay-' + cloud.secret('BANK');
   const headers = order.key ? { 'Idempotency-Key': keys[order.key] } : {};
@@ -1046,6 +1047,10 @@ test('a retry asks first unless the idempotency key will be the same again', asy
     'unproven true',
     'unproven true',
   ]);
+
+  await register('dags/d', { nodes: [{ ...pay, id: 'hold' }], edges: [] });
+  // Both tries have the same hash of the run's id, and no result that could explain it.
+  expect(await judge('hashed')).toBe('unproven true');
 
   const value = 'q7Zk-key-of-the-bank';
   await register('secrets/BANK', { value, hosts: [mock.host], readable: true });
