@@ -123,6 +123,7 @@ export type {
   CallListener,
   FunctionCall,
   FunctionHost,
+  Chunk,
   CloudReply,
   CloudRequest,
   Outcome,

@@ -97,21 +97,25 @@ export function withStoredCors(
   });
 }
 
-const ROLLBACK_CONTRACT = 20;
+const ENDPOINT_OPTIONS_CONTRACT = 20;
 
-type Endpoint = { readonly http?: Pick<HttpTrigger, 'rollbackOn5xx'> | undefined };
+type Endpoint = { readonly http?: Pick<HttpTrigger, 'rollbackOn5xx' | 'stream'> | undefined };
 
-/** An older client drops `rollbackOn5xx` from what it reads, so the stored one stays when it saves. */
-export function withStoredRollback<Body extends Endpoint>(
+/** An older client drops `rollbackOn5xx` and `stream` from what it reads, so they stay when it saves. */
+export function withStoredOptions<Body extends Endpoint>(
   headers: IncomingHttpHeaders,
   body: Body,
   stored: Endpoint | undefined,
 ): Body {
-  const { rollbackOn5xx } = { ...stored?.http, ...body.http };
-  const isOlder = Number(headers[CONTRACT_HEADER]) < ROLLBACK_CONTRACT;
-  return isOlder && body.http !== undefined && rollbackOn5xx !== undefined
-    ? { ...body, http: { ...body.http, rollbackOn5xx } }
-    : body;
+  const isOlder = Number(headers[CONTRACT_HEADER]) < ENDPOINT_OPTIONS_CONTRACT;
+  if (!isOlder || body.http === undefined) return body;
+  const { rollbackOn5xx, stream } = { ...stored?.http, ...body.http };
+  const http = {
+    ...body.http,
+    ...(rollbackOn5xx !== undefined && { rollbackOn5xx }),
+    ...(stream !== undefined && { stream }),
+  };
+  return { ...body, http };
 }
 
 type Graph = Partial<Pick<Dag, 'nodes' | 'edges'>>;

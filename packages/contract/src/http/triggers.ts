@@ -31,6 +31,8 @@ const httpTrigger = z.strictObject({
   keepBodies: z.boolean().optional(),
   /** With true, a run whose response has a status of 500 or above fails, and commits nothing. */
   rollbackOn5xx: z.boolean().optional(),
+  /** With true, a generator's values and a `Response`'s stream are sent as they come (docs/streams.md). */
+  stream: z.boolean().optional(),
 });
 export type HttpTrigger = z.output<typeof httpTrigger>;
 
@@ -84,6 +86,7 @@ export const triggerDetail = z.object({
       idempotencyKey: z.string().optional(),
       keepBodies: z.boolean().optional(),
       rollbackOn5xx: z.boolean().optional(),
+      stream: z.boolean().optional(),
     })
     .optional(),
   schedule: z

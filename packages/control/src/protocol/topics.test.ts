@@ -15,7 +15,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   21: 'a0a62cec',
   22: '4a8bdf40',
   23: '505e3c36',
-  24: '96f1d9df',
+  24: '6af26fe5',
 };
 
 const isTopic = (value: unknown): value is Topic<unknown, unknown> =>

@@ -222,11 +222,11 @@ export class Triggers {
     const targets = this.#targetsWith(given);
     for (const body of bodies) {
       const checked = checkTrigger(body, targets);
-      // A machine of the last release would commit such a run.
-      const tooEarly =
-        body.http?.rollbackOn5xx === true
-          ? refusalDuringUpgrade(this.#deps.cluster, '"rollbackOn5xx"')
-          : undefined;
+      // A machine of the last release would ignore these.
+      const option = (['rollbackOn5xx', 'stream'] as const).find(
+        (one) => body.http?.[one] === true,
+      );
+      const tooEarly = option && refusalDuringUpgrade(this.#deps.cluster, `"${option}"`);
       const failure = checked.ok
         ? (tooEarly ?? (body.schedule && (await this.#schedules?.check(body.schedule))))
         : checked.failure;

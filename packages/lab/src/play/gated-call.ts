@@ -167,6 +167,11 @@ export class GatedCall {
   }
 
   #onRequest(request: CloudRequest, send: () => void): void {
+    // The Lab has no endpoints, so a call only learns that it does not stream.
+    if (request.type === 'chunk') {
+      send();
+      return;
+    }
     if (request.type === 'abort') {
       this.#onAbort(request.id, send);
       return;

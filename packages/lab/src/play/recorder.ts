@@ -65,6 +65,7 @@ function blindSpotOf(request: CloudRequest): BlindSpot | undefined {
     case 'hmac':
     case 'resumeUrl':
     case 'abort':
+    case 'chunk':
       return undefined;
   }
 }

@@ -150,7 +150,13 @@ export class Stage {
     const isServed = (): boolean =>
       call.unanswered
         .values()
-        .every(({ type }) => type === 'abort' || type === 'invoke' || traitsOfRequest(type).isMail);
+        .every(
+          ({ type }) =>
+            type === 'abort' ||
+            type === 'chunk' ||
+            type === 'invoke' ||
+            traitsOfRequest(type).isMail,
+        );
     if (!isServed()) await this.time.pass(BRIEF_WAIT_MS, isServed);
   }
 

@@ -426,6 +426,9 @@ export class CloudApi {
       case 'resumeUrl':
         this.#options.outbound.resumeUrl(call, request.node, reply);
         break;
+      case 'chunk':
+        reply({ status: 'values', values: ['false'] });
+        break;
       case 'abort':
         this.#options.outbound.abort(call, request.id);
         reply({ status: 'done' });
@@ -725,7 +728,7 @@ const isLong = (text: EncodedValue | undefined): text is EncodedValue =>
   text !== undefined && text.length >= DECODED_LENGTH_MIN;
 
 const hasEffect = (request: CloudRequest): request is EffectRequest =>
-  request.type !== 'abort' && traitsOfRequest(request.type).hasEffect;
+  request.type !== 'abort' && request.type !== 'chunk' && traitsOfRequest(request.type).hasEffect;
 
 /** Whether the put of an update would replace a write, such as a callee's, that came after its read. */
 function isOvertaken({ updates, session }: Call, key: Key, write: WriteOperation): boolean {

@@ -29,7 +29,27 @@ type RequestsWith<Arguments extends Record<CloudRequestType, unknown>> = {
 export type CloudRequest =
   | MethodRequest
   /** Gives up the `fetch` with this id, which is then answered as `done`. */
-  | { readonly type: 'abort'; readonly id: number };
+  | { readonly type: 'abort'; readonly id: number }
+  /** Answered as `values` with `true` or `false`. Send the next only after the reply: it is the back pressure. */
+  | { readonly type: 'chunk'; readonly chunk: Chunk };
+
+/** A step of a streamed response (docs/streams.md). */
+export type Chunk =
+  /**
+   * Comes first. `response` is `{statusCode, headers}`, and absent for a generator. After `false` the call
+   * does not stream: it returns the list of the generator's values, or the whole response.
+   */
+  | { readonly kind: 'open'; readonly response?: EncodedValue | undefined }
+  /**
+   * A generator's value, or a part of a response's body. After `false` the caller has hung up: the call
+   * ends the generator or cancels the stream, and returns. Its result does not count once it has streamed.
+   */
+  | { readonly kind: 'event'; readonly value: EncodedValue }
+  | { readonly kind: 'bytes'; readonly base64: string }
+  /** Answered only when the caller hangs up. It may wait beside other chunks. */
+  | { readonly kind: 'hang-up' }
+  /** Commits the writes so far and sends the whole response, while the call goes on. `false` if it cannot. */
+  | { readonly kind: 'response'; readonly response: EncodedValue };
 
 type MethodRequest = RequestsWith<{
   /**

@@ -36,7 +36,7 @@ import {
   withStoredCors,
   withStoredHandler,
   withStoredRequired,
-  withStoredRollback,
+  withStoredOptions,
 } from '../../http/released-clients.ts';
 import type { ServerContext } from './server-context.ts';
 
@@ -178,7 +178,7 @@ function importRoute({ bundles, catalog, triggers }: ServerContext): Endpoint {
         dag: sent.dag && restored(sent.dag),
         dags: sent.dags?.map(restored),
         triggers: sent.triggers?.map((one) =>
-          withStoredRollback(headers, one, triggers.get(one.name)),
+          withStoredOptions(headers, one, triggers.get(one.name)),
         ),
       };
       const taken = await bundles.take(body, { isDryRun, mayInstall: caller.role === 'owner' });

@@ -125,6 +125,8 @@ export class MemoryCall {
       }
       case 'hmac':
         return this.#sign(request);
+      case 'chunk':
+        return { status: 'values', values: ['false'] };
       case 'flush':
       case 'fetch':
       case 'abort':

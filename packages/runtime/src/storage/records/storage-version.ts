@@ -54,6 +54,7 @@
  *    The request of a retry names the `firstRun` of its family, and a failed run leaves it its unused values.
  *    A note may be a signal, and a value that a run keeps for a wait may name its `caller`.
  *    An endpoint may say `rollbackOn5xx`, and the request of its run `on5xx`.
+ *    An endpoint may say `stream`.
  *    A wait may have `cors`.
  *    A saved response may name its `unsafe` request, an answer its `lostValidations`, a waiting run its
  *    `restarts`.

@@ -1,0 +1,15 @@
+/**
+ * The text of a response of the type `text/event-stream`.
+ */
+
+/** Without the last two, proxies collect or compress the events before they pass them on. */
+export const EVENT_STREAM_HEADERS = {
+  'content-type': 'text/event-stream; charset=utf-8',
+  'x-content-type-options': 'nosniff',
+  'cache-control': 'no-cache, no-transform',
+  'x-accel-buffering': 'no',
+} as const;
+
+/** @param name absent for the default, `message` */
+export const eventText = (json: string, name?: string): string =>
+  `${name === undefined ? '' : `event: ${name}\n`}data: ${json.replaceAll(/[\r\n]/gu, '')}\n\n`;
