@@ -6,6 +6,9 @@ settings:
 
 catalogs:
   default:
+    '@astral-sh/ruff-wasm-nodejs':
+      specifier: 0.17.4
+      version: 0.17.4
     '@aws-sdk/client-lambda':
       specifier: 3.1184.0
       version: 3.1184.0
@@ -258,6 +261,9 @@ catalogs:
     puppeteer-core:
       specifier: 26.3.0
       version: 26.3.0
+    pyright:
+      specifier: 1.1.414
+      version: 1.1.414
     qs:
       specifier: 6.17.2
       version: 6.17.2
@@ -350,6 +356,9 @@ importers:
 
   .:
     devDependencies:
+      '@astral-sh/ruff-wasm-nodejs':
+        specifier: 'catalog:'
+        version: 0.17.4
       '@types/node':
         specifier: 'catalog:'
         version: 24.19.2
@@ -377,6 +386,9 @@ importers:
       playwright:
         specifier: 'catalog:'
         version: 1.65.1
+      pyright:
+        specifier: 'catalog:'
+        version: 1.1.414
       typescript:
         specifier: 'catalog:'
         version: 7.0.2
@@ -1083,6 +1095,9 @@ importers:
         version: 6.5.0(vega@6.4.0)
 
 packages:
+
+  '@astral-sh/ruff-wasm-nodejs@0.17.4':
+    resolution: {integrity: sha512-pEaJDh/ZUyfWK4w0NzIkF74brXtZyNN9/NCPluSj3Z9GYmjQxG4SqkVCiLUvxZ0baOAPaShR6nUUWubjexzEfA==}
 
   '@aws-sdk/client-lambda@3.1184.0':
     resolution: {integrity: sha512-8MM+wsVnBK8FMaITamCTQPXOtCFsLcX9aX7vlleeeZfSWGQCLgbVx4a1NYz8VraeilTgi+M0WNWT6puawOkTZQ==}
@@ -3886,6 +3901,11 @@ packages:
   pure-rand@8.4.2:
     resolution: {integrity: sha512-vvuOGgcuPJAirlHvuQw1TrOiw7ptaIXXmIbNuiNOY6lNGJJH49PQ1Kj4nd783nPdQhQdicgOjVI2yI/9BD6/Ng==}
 
+  pyright@1.1.414:
+    resolution: {integrity: sha512-FPZZb51jepDX4eP7TEYDeNFtmE3WgwkkEcJpvH3/QmUSsj0EAy3LXu+xB4T/FWDejtsXlCfFr/rbWFjwuwuXww==}
+    engines: {node: '>=14.0.0'}
+    hasBin: true
+
   qs@6.17.2:
     resolution: {integrity: sha512-bvpC1/FAyCs9N4zOou5SfKHfyzEnDadNuspMmBKFU7enxU6Mx2DMtDhXavBs2G3SC1SpyDhJkOk5InIIMMEksw==}
     engines: {node: '>=0.6'}
@@ -4563,6 +4583,8 @@ packages:
         optional: true
 
 snapshots:
+
+  '@astral-sh/ruff-wasm-nodejs@0.17.4': {}
 
   '@aws-sdk/client-lambda@3.1184.0':
     dependencies:
@@ -7163,6 +7185,10 @@ snapshots:
       - yauzl
 
   pure-rand@8.4.2: {}
+
+  pyright@1.1.414:
+    optionalDependencies:
+      fsevents: 2.3.3
 
   qs@6.17.2:
     dependencies:

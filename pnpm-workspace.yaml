@@ -7,6 +7,7 @@ packages:
 catalogMode: strict
 
 catalog:
+  '@astral-sh/ruff-wasm-nodejs': 0.17.4
   '@aws-sdk/client-lambda': 3.1184.0
   '@azure/functions': 4.17.1
   '@codemirror/autocomplete': 6.20.4
@@ -77,6 +78,7 @@ catalog:
   prom-client: 15.1.3
   playwright: 1.65.1
   puppeteer-core: 26.3.0
+  pyright: 1.1.414
   qs: 6.17.2
   react: 19.3.1
   react-aria-components: 1.22.1

@@ -17,6 +17,7 @@ import {
   HEADLESS_SHELL,
   UNPACKED_FOLDER,
 } from './browsers.mjs';
+import { findPython, PYTHON_MODULES } from './python.mjs';
 
 /** @typedef {keyof typeof debianPackages | 'helm'} Program */
 
@@ -30,6 +31,7 @@ const debianPackages = {
   nginx: { name: 'nginx', find: findNginx },
   postgres: { name: 'postgresql', find: () => findPostgres()[0] },
   promtool: { name: 'prometheus', find: () => findTool('promtool') },
+  python: { name: 'python3', find: findPython },
 };
 
 /** Installing these would start a service. */
@@ -65,6 +67,9 @@ export async function installSystemPrograms(programs) {
   // OpenSSL has the library that nginx needs, and makes its certificate.
   const installed = [...names, ...(names.includes('nginx') ? ['openssl'] : [])];
   await installPackages(installed.filter((name) => !UNPACKED.has(name)));
+  // By themselves, so that their failure costs only the tests of Python.
+  if (names.includes('python3'))
+    await installPackages(PYTHON_MODULES.map((name) => `python3-${name}`));
 }
 
 /**

@@ -828,6 +828,7 @@ const testKitZone: Zone = {
 };
 
 const findPostgres = /^tools\/launch\/find-postgres\.mjs$/u;
+const findPython = /^tools\/test\/python\.mjs$/u;
 
 /** The command line runs before anything is installed. Each folder may import those before it. */
 const cliZones: readonly Zone[] = [
@@ -864,6 +865,7 @@ const appZones: readonly Zone[] = [
       /^tools\/test\/browsers\.mjs$/u,
       /^tools\/launch\/toolchain\.mjs$/u,
       findPostgres,
+      findPython,
       /^tools\/bench\/harness\/(?:api-steps|child-server|process-tree)\.ts$/u,
       /^packages\/node\/src\/(?:free-port|stores\/local-postgres)\.ts$/u,
     ],
@@ -956,7 +958,7 @@ const toolZones: readonly Zone[] = [
     name: 'tools',
     pattern: /^tools\/(?!launch\/)/u,
     own: [/^tools\//u],
-    outside: ['node:', 'oxc-parser', 'vite'],
+    outside: ['node:', '@astral-sh/ruff-wasm-nodejs', 'oxc-parser', 'vite'],
   },
   {
     name: 'examples',
@@ -1009,7 +1011,11 @@ function testZone(path: string): Zone | undefined {
   return {
     name: `tests of ${owner[0]}`,
     pattern: new RegExp(`^${owner[0]}`, 'u'),
-    own: [findPostgres, ...(owner[0] === 'tools/' ? [/^packages\/\w+\/src\/testkit\//u] : [])],
+    own: [
+      findPostgres,
+      findPython,
+      ...(owner[0] === 'tools/' ? [/^packages\/\w+\/src\/testkit\//u] : []),
+    ],
     outside: [
       ...testTools,
       ...(isChecker ? [] : testkits),

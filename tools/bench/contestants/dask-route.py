@@ -1,4 +1,5 @@
 """An HTTP route that submits square(increment(x)) to a local Dask cluster of two workers."""
+
 import asyncio
 import json
 import os
@@ -29,11 +30,13 @@ class Route(RequestHandler):
 
 
 async def main():
-    dask.config.set({
-        "temporary-directory": os.environ["DATA_DIR"],
-        # The profiler would also take CPU time during the other contestants' turns.
-        "distributed.worker.profile.enabled": False,
-    })
+    dask.config.set(
+        {
+            "temporary-directory": os.environ["DATA_DIR"],
+            # The profiler would also take CPU time during the other contestants' turns.
+            "distributed.worker.profile.enabled": False,
+        }
+    )
     cluster = await LocalCluster(
         n_workers=2,
         threads_per_worker=2,

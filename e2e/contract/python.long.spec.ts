@@ -1,0 +1,9 @@
+/** Python functions on one real server. The tests are in the folder `python`, by subject. */
+import { test, withoutPython } from './python/python-fixture.ts';
+import { savingTests } from './python/saving.ts';
+
+// One after the other, so that they share the server.
+test.describe.configure({ mode: 'default' });
+test.skip(...withoutPython);
+
+test.describe('saving', savingTests);

@@ -1,0 +1,42 @@
+// Finds the interpreter with which tests run Python functions.
+import { spawnSync } from 'node:child_process';
+
+/** Debian's packages for these modules have the same names, after `python3-`. */
+export const PYTHON_MODULES = ['pip', 'numpy', 'requests', 'httpx', 'boto3'];
+
+/** Importing the modules would take seconds. */
+const PROBE = `import sys, importlib.util
+if sys.version_info >= (3, 9) and all(map(importlib.util.find_spec, sys.argv[1:])): print(sys.executable)`;
+
+/** @param {string} command */
+function executableOf(command) {
+  const { status, stdout } = spawnSync(command, ['-I', '-c', PROBE, ...PYTHON_MODULES], {
+    encoding: 'utf8',
+  });
+  return (status === 0 && stdout.trim()) || undefined;
+}
+
+/** The path of STORMGLASS_PYTHON, of Debian's interpreter or of the PATH's, if it has all the modules. */
+export function findPython() {
+  const named = process.env['STORMGLASS_PYTHON'];
+  return named
+    ? executableOf(named)
+    : (executableOf('/usr/bin/python3') ?? executableOf('python3'));
+}
+
+const hasJail = () =>
+  spawnSync('bwrap', ['--unshare-all', '--ro-bind', '/', '/', 'true']).status === 0;
+
+/**
+ * The value of `PYTHON` for a server under test, and the arguments of Playwright's and Vitest's `skip`.
+ *
+ * @returns {{ python: string, withoutPython: readonly [boolean, string] }}
+ */
+export function pythonForTests() {
+  const python = findPython();
+  const advice = `needs bubblewrap, and Python 3.9 or newer with ${PYTHON_MODULES.join(', ')}`;
+  return {
+    python: python ?? 'python3',
+    withoutPython: [python === undefined || !hasJail(), advice],
+  };
+}
