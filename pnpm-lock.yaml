@@ -24,6 +24,9 @@ catalogs:
     '@codemirror/lang-javascript':
       specifier: 6.2.5
       version: 6.2.5
+    '@codemirror/lang-python':
+      specifier: 6.2.1
+      version: 6.2.1
     '@codemirror/language':
       specifier: 6.13.1
       version: 6.13.1
@@ -528,6 +531,9 @@ importers:
       '@codemirror/lang-javascript':
         specifier: 'catalog:'
         version: 6.2.5
+      '@codemirror/lang-python':
+        specifier: 'catalog:'
+        version: 6.2.1
       '@codemirror/language':
         specifier: 'catalog:'
         version: 6.13.1
@@ -1194,6 +1200,9 @@ packages:
 
   '@codemirror/lang-javascript@6.2.5':
     resolution: {integrity: sha512-zD4e5mS+50htS7F+TYjBPsiIFGanfVqg4HyUz6WNFikgOPf2BgKlx+TQedI1w6n/IqRBVBbBWmGFdLB/7uxO4A==}
+
+  '@codemirror/lang-python@6.2.1':
+    resolution: {integrity: sha512-IRjC8RUBhn9mGR9ywecNhB51yePWCGgvHfY1lWN/Mrp3cKuHr0isDKia+9HnvhiWNnMpbGhWrkhuWOc09exRyw==}
 
   '@codemirror/language@6.13.1':
     resolution: {integrity: sha512-zfvU2r3TyylQLMj/te+5CnQ0rSqZi8B1oTCBbQkagcLW4Xc6imab6qN+pEJhsuNOLaJqiRyBXp9UhWA1DhVvDw==}
@@ -4777,6 +4786,14 @@ snapshots:
       '@codemirror/view': 6.43.15
       '@lezer/common': 1.5.5
       '@lezer/javascript': 1.5.6
+
+  '@codemirror/lang-python@6.2.1':
+    dependencies:
+      '@codemirror/autocomplete': 6.20.4
+      '@codemirror/language': 6.13.1
+      '@codemirror/state': 6.7.6
+      '@lezer/common': 1.5.5
+      '@lezer/python': 1.1.21
 
   '@codemirror/language@6.13.1':
     dependencies:

@@ -13,6 +13,7 @@ catalog:
   '@codemirror/autocomplete': 6.20.4
   '@codemirror/commands': 6.11.1
   '@codemirror/lang-javascript': 6.2.5
+  '@codemirror/lang-python': 6.2.1
   '@codemirror/language': 6.13.1
   '@codemirror/lint': 6.9.8
   '@codemirror/state': 6.7.6
