@@ -15,7 +15,7 @@ import {
 } from '@stormglass/core';
 import type { CallListener, FunctionCall, FunctionHost, Outcome } from '@stormglass/runtime';
 import { functionFailure, memoryFailure, timeoutFailure } from '../javascript/calls/outcomes.ts';
-import { withoutSecrets } from '../javascript/host/readable-secrets.ts';
+import { withoutSecrets } from '../pool/readable-secrets.ts';
 import { PythonCall, secretOf } from './python-call.ts';
 import { OutgoingFrame, readFrames } from './wire.ts';
 

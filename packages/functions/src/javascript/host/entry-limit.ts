@@ -6,7 +6,7 @@
  * collection or a busy machine, and a cut-off costs every call in the isolate an attempt.
  */
 import type { Allowance } from './allowance.ts';
-import type { Sandbox } from './sandbox.ts';
+import type { IsolateSandbox } from './sandbox.ts';
 
 /** Lets a loop that awaits its requests yield first, which ends its call and spares the isolate. */
 const GRACE_MS = 10;
@@ -14,14 +14,19 @@ const GRACE_MS = 10;
 export class EntryLimit {
   /** Whether {@link enforce} has stopped the latest entry. */
   isExceeded = false;
-  #sandbox: Sandbox | undefined;
+  #sandbox: IsolateSandbox | undefined;
   #endMs = 0;
   #sliceEndMs = 0;
   #checkedMs = 0;
   #longestGapMs = 0;
 
   /** @param sliceMs the entry's time slice, or `limitMs` if it has none */
-  enter(sandbox: Sandbox | undefined, nowMs: number, limitMs: number, sliceMs: number): void {
+  enter(
+    sandbox: IsolateSandbox | undefined,
+    nowMs: number,
+    limitMs: number,
+    sliceMs: number,
+  ): void {
     this.isExceeded = false;
     this.#sandbox = sandbox;
     this.#endMs = nowMs + limitMs + GRACE_MS;

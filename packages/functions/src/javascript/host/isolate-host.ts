@@ -1,12 +1,7 @@
 /**
- * The FunctionHost port on V8 isolates. Isolates are entered on the calling thread, so a cache hit is a
+ * The pool's runner for V8 isolates. Isolates are entered on the calling thread, so a cache hit is a
  * synchronous call out of the isolate and back. An *entry* is one synchronous run inside an isolate; a
  * *slot* is the number by which the bridge identifies a call.
- *
- * A call has an instance of its function to itself until it ends, so no other call sees its module
- * variables. If all instances are busy, more are opened between other work; at the limit, calls
- * wait. A callee of `cloud.invoke` goes first, and may exceed the limit: its callers hold instances until
- * it has ended.
  *
  * Limits are enforced in four ways:
  * - Computing: each entry is limited to the call's remaining time. V8 stops the code at an arbitrary
@@ -19,32 +14,21 @@
  */
 import { setFlagsFromString } from 'node:v8';
 import {
-  assert,
   type Failure,
   type FunctionDefinition,
-  InFlightMap,
   NAME_PATTERN,
   type PlaceholderOf,
   unsignedPlaceholderOf,
 } from '@stormglass/core';
-import {
-  type CallListener,
-  type Cancel,
-  type CloudReply,
-  type FunctionCall,
-  type FunctionHost,
-  Lane,
-  type Outcome,
-  runLimitsOf,
-  runningTimers,
-  type Timers,
-  TurnQueue,
-} from '@stormglass/runtime';
+import { type CloudReply, type FunctionCall, runLimitsOf } from '@stormglass/runtime';
+import { type CallParts, PooledCall, type Runner } from '../../pool/pooled-call.ts';
+import { deferred, gate, PooledHost, type PoolOptions, turns } from '../../pool/pooled-host.ts';
+import { noteSecret } from '../../pool/readable-secrets.ts';
+import type { MemoryBudget } from '../../pool/sandbox.ts';
 import type { DirectReply, Operation } from '../bridge/host.ts';
 import { directReply, parseRequest, replyTexts } from '../calls/cloud-codec.ts';
 import { logLine, takesLogLines } from '../calls/log-line.ts';
 import {
-  busyFailure,
   entryFailure,
   lostFailure,
   settledOutcome,
@@ -54,10 +38,8 @@ import {
 import { alignedTimeoutMs } from './aligned-timeout.ts';
 import { EnteringValues } from './decoded-value.ts';
 import { EntryLimit } from './entry-limit.ts';
-import type { FunctionInstances } from './function-instances.ts';
-import { InstancePool, type MemoryLimit } from './instance-pool.ts';
-import { noteSecret, withoutSecrets } from './readable-secrets.ts';
-import { type Instance, Sandbox, type SandboxCalls } from './sandbox.ts';
+import { isolateMemory, type MemoryLimit } from './isolate-memory.ts';
+import { IsolateSandbox, type Realm, type SandboxCalls } from './sandbox.ts';
 import type { EntryWatch } from './watched-entry.ts';
 import { callWebService } from './web-services.ts';
 
@@ -71,46 +53,16 @@ import { callWebService } from './web-services.ts';
  * - V8 13.6 has `Uint8Array.fromBase64` only behind a flag.
  */
 const V8_FLAGS = ['--stack-size=480', '--no-turboshaft-loop-unrolling', '--js-base-64'];
-/** `rssMbMax` is a little less than the watchdog allows a worker. */
-const MEMORY_LIMIT_DEFAULT: MemoryLimit = { rssMbMax: 960, keptMb: 384, heapsMbMax: 1_024 };
 /** Stands in the watchdog's reports for a function that other spaces must not hear of. */
 const UNNAMED = 'A function';
 /** Time limit of entries that run no user code. */
 const HOUSEKEEPING_MS = 1_000;
-/** How long a call waits for a free instance. */
-const INSTANCE_WAIT_MS_DEFAULT = 10_000;
-/** A waiting call gives up before its invocation times out, so that its caller learns the cause. */
-const WAITING_SHARE_MAX = 0.9;
 
-const SYSTEM_TIME = {
-  clock: { nowUs: () => performance.now() * 1_000 },
-  timers: {
-    after: (delayMs: number, wake: () => void): Cancel => {
-      const timer = setTimeout(wake, delayMs);
-      return () => clearTimeout(timer);
-    },
-  },
-};
-
-const turns = TurnQueue.of(globalThis);
-/**
- * Serialises the entries of all hosts on this thread. A role may react to a request from user code by
- * starting another call, which would run on the first call's stack and time limit. The lane also yields:
- * V8 can then collect the large values that a chain of calls has passed on.
- */
-const gate = new Lane(turns);
-/** Work that is put off. It waits outside the gate, so that a new call can pass it. */
-const deferred = new Lane(turns);
-
-export interface IsolateHostOptions {
+export interface IsolateHostOptions extends PoolOptions {
   /** Beyond this, idle isolates are evicted, and calls wait for an instance. */
   readonly memoryLimit?: Partial<MemoryLimit> | undefined;
-  /** How long a call waits for a free instance before it fails as `overloaded`. Default 10,000. */
-  readonly instanceWaitMs?: number | undefined;
   /** Connects the watchdog. Without it, an entry that V8 cannot interrupt blocks the thread indefinitely. */
   readonly watch?: EntryWatch | undefined;
-  /** As in `Ports`. */
-  readonly stoodStillUs?: (() => number) | undefined;
   /** By default placeholders are unsigned, and no server takes them. */
   readonly placeholderOf?: PlaceholderOf | undefined;
   /** A call ends when its module has loaded, and the function is never called. */
@@ -131,47 +83,15 @@ function threadCpuMs(): number {
   return (user + system) / 1_000;
 }
 
-/**
- * One call between `start` and `finished`.
- */
-class ActiveCall {
-  readonly slot: number;
-  readonly call: FunctionCall;
-  readonly listener: CallListener;
+class ActiveCall extends PooledCall<Realm> {
   /** The tickets of unanswered requests. */
   readonly tickets = new Set<number>();
-  /** The instances of the call's function. */
-  readonly instances: FunctionInstances<ActiveCall>;
-  /** `undefined` while the call waits for an instance. */
-  instance: Instance | undefined;
-  deadlineMs = Number.POSITIVE_INFINITY;
-  /** Set as soon as user code settles, and reported to the listener after the entry. */
-  outcome: Outcome | undefined;
-  /** The call ended before its function did, so its `finally` blocks have not run. */
-  isInterrupted = false;
-  /** The call stalled in an instance with dropped requests, and begins again in one without. */
-  isRerun = false;
-  /** Its instance was opened beyond the limit. */
-  isExtra = false;
-  /** The listener must not be called any more. */
-  isOver = false;
   lastRefusal: Failure | undefined;
   /** CPU time of the call's entries. Measured only under a time slice in a limited space. */
   cpuMs = 0;
-  #cancelTimer: Cancel | undefined;
   #logLines = 0;
   /** The number of requests in the call's current entry. */
-  #requests = 0;
-
-  constructor(
-    slot: number,
-    { call, listener, instances }: Pick<ActiveCall, 'call' | 'listener' | 'instances'>,
-  ) {
-    this.slot = slot;
-    this.call = call;
-    this.listener = listener;
-    this.instances = instances;
-  }
+  requests = 0;
 
   /**
    * Passes a request to the listener. Returns the reply, or `undefined` if the reply is deferred. A
@@ -183,7 +103,7 @@ class ActiveCall {
     ticket: number,
     later: (reply: CloudReply) => void,
   ): CloudReply | undefined {
-    this.#requests += 1;
+    this.requests += 1;
     let answer: CloudReply | undefined;
     let isWaiting = false;
     this.listener.request(parseRequest(operation, values), (reply) => {
@@ -204,25 +124,9 @@ class ActiveCall {
     return undefined;
   }
 
-  get callers(): number {
-    return this.call.callers ?? 0;
-  }
-
   /** Whether the suspended call can never go on, perhaps because it awaits what an earlier call left. */
   get mayAwaitDropped(): boolean {
     return this.tickets.size === 0 && this.instance?.hasDropped === true;
-  }
-
-  takeIdleInstance(): Instance | undefined {
-    this.instances.retireOutdated(this.call.secrets);
-    // Instances that were only skipped could fill the function's limit of instances.
-    if (this.isRerun) this.instances.discardIdle(({ hasDropped }) => hasDropped);
-    return this.instances.takeIdle();
-  }
-
-  /** Whether the call has made a request in its latest entry. */
-  get hasRequested(): boolean {
-    return this.#requests > 0;
   }
 
   charge(cpuMs: number): void {
@@ -231,29 +135,14 @@ class ActiveCall {
     if (cpuBudget !== undefined) cpuBudget.leftMs -= cpuMs;
   }
 
-  noteEntered(): void {
-    this.#requests = 0;
-  }
-
   log(level: unknown, text: unknown): boolean {
     if (this.isOver) return false;
     this.#logLines = logLine(this, this.#logLines, level, text);
     return takesLogLines(this.#logLines);
   }
 
-  /** Keeps the time-out of a waiting call, and cancels any earlier one. */
-  setTimer(cancel: Cancel): void {
-    this.#cancelTimer?.();
-    this.#cancelTimer = cancel;
-  }
-
   #isLong(): boolean {
-    return this.#requests >= ENTRY_REQUESTS_MIN && turns.isSliceOver();
-  }
-
-  end(): void {
-    this.isOver = true;
-    this.#cancelTimer?.();
+    return this.requests >= ENTRY_REQUESTS_MIN && turns.isSliceOver();
   }
 }
 
@@ -266,50 +155,35 @@ interface EntryTime {
   readonly stoodStillMs: number;
 }
 
-class IsolateHost implements FunctionHost {
-  /** The instances that were opened for a call. */
-  coldStarts = 0;
-  readonly #pool: InstancePool<ActiveCall>;
-  readonly #instanceWaitMs: number;
+class IsolateRunner implements Runner {
+  readonly memory: MemoryBudget;
+  readonly #host: PooledHost;
   readonly #loadsOnly: boolean;
-  /** Functions that wait for an instance because other functions' calls fill the pool. */
-  readonly #starved = new Set<FunctionInstances<ActiveCall>>();
-  /** The calls that have callers. */
-  readonly #callees = new Set<ActiveCall>();
   readonly #hostCalls: Omit<SandboxCalls, 'placeholder'>;
   readonly #placeholderOf: PlaceholderOf;
   readonly #entryLimit = new EntryLimit();
   readonly #entering = new EnteringValues();
   readonly #watch: EntryWatch | undefined;
-  readonly #stoodStillMs: () => number;
-  readonly #timers: Pick<Timers, 'after'>;
-  readonly #calls = new InFlightMap<number, ActiveCall>();
-  readonly #slots = new Map<string, number>();
-  /** Calls whose outcome is known. Their listeners are notified after the entry has ended. */
-  readonly #decided: ActiveCall[] = [];
   /** The call whose code runs now. */
   #entered: FunctionCall | undefined;
-  #lastSlot = 0;
   #lastTicket = 0;
   /** An exception that a role threw while handling a request. It is rethrown outside the isolate. */
   #bug: { readonly error: unknown } | undefined;
-  #isClosed = false;
 
-  constructor({
-    memoryLimit,
-    instanceWaitMs = INSTANCE_WAIT_MS_DEFAULT,
-    watch,
-    stoodStillUs,
-    placeholderOf = unsignedPlaceholderOf,
-    loadsOnly = false,
-  }: IsolateHostOptions) {
+  constructor(
+    host: PooledHost,
+    {
+      memoryLimit,
+      watch,
+      placeholderOf = unsignedPlaceholderOf,
+      loadsOnly = false,
+    }: IsolateHostOptions,
+  ) {
+    this.#host = host;
     this.#loadsOnly = loadsOnly;
     for (const flag of V8_FLAGS) setFlagsFromString(flag);
-    this.#pool = new InstancePool<ActiveCall>({ ...MEMORY_LIMIT_DEFAULT, ...memoryLimit });
-    this.#instanceWaitMs = instanceWaitMs;
+    this.memory = isolateMemory(memoryLimit);
     this.#watch = watch;
-    this.#stoodStillMs = () => (stoodStillUs?.() ?? 0) / 1_000;
-    this.#timers = runningTimers({ ...SYSTEM_TIME, stoodStillUs });
     this.#placeholderOf = placeholderOf;
     this.#hostCalls = {
       request: (slot, operation, ...values) => {
@@ -318,7 +192,8 @@ class IsolateHost implements FunctionHost {
       },
       log: (slot, level, text) => {
         this.#entryLimit.enforce();
-        return this.#calls.get(slot)?.log(level, text) ?? false;
+        const active = host.calls.get(slot);
+        return active instanceof ActiveCall && active.log(level, text);
       },
       webService: (name, ...values) => {
         this.#entryLimit.enforce();
@@ -332,177 +207,57 @@ class IsolateHost implements FunctionHost {
     };
   }
 
-  readonly start = (call: FunctionCall, listener: CallListener): void => {
-    const { definition, id } = call;
-    assert(!this.#isClosed, 'nothing is started on a closed host');
-    assert(!this.#slots.has(id), `call ${id} runs already`);
-    assert(
-      call.arguments.length === definition.parameters.length,
-      `${definition.name} is given one argument a parameter`,
-    );
-    this.#lastSlot += 1;
-    const instances = this.#pool.of(definition);
-    instances.calls += 1;
-    const active = new ActiveCall(this.#lastSlot, { call, listener, instances });
-    this.#calls.set(active.slot, active);
-    this.#slots.set(id, active.slot);
-    if (active.callers > 0) this.#callees.add(active);
-    gate.advance(() => this.#run(active));
-  };
-
-  readonly cancel = (id: string): void => {
-    const active = this.#calls.get(this.#slots.get(id) ?? 0);
-    if (active === undefined) return;
-    this.#forget(active);
-    // Not `advance`: no other call's code may run on the canceller's behalf.
-    gate.run(() => {
-      this.#leave(active, 'interrupted');
-      this.#reportDecided();
-    });
-  };
-
-  readonly evict = (versionId: string): void => gate.advance(() => this.#pool.evict(versionId));
-
-  readonly pinnedFunctions = (): readonly string[] => this.#pool.functionNames();
-
-  readonly close = (): void => {
-    this.#isClosed = true;
-    for (const active of this.#calls.values()) this.#forget(active);
-    gate.advance(() => this.#pool.close());
-  };
-
-  #runningMs(): number {
-    return performance.now() - this.#stoodStillMs();
+  makeCall(parts: CallParts): ActiveCall {
+    return new ActiveCall(parts);
   }
 
-  #wakeAfter(active: ActiveCall, delayMs: number, expire: () => void): void {
-    active.setTimer(this.#timers.after(delayMs, () => gate.advance(expire)));
-  }
-
-  #run(active: ActiveCall): void {
-    if (active.isOver) return;
-    const { instances, call } = active;
-    const nowMs = this.#runningMs();
-    if (!active.isRerun) active.deadlineMs = nowMs + (call.leftMs ?? Number.POSITIVE_INFINITY);
-    this.#pool.trim(instances);
-    const idle = active.takeIdleInstance();
-    const isFirst = instances.isEmpty && instances.waiting.size === 0;
-    const instance = idle ?? (isFirst ? this.#open(active) : undefined);
-    if (instance !== undefined) this.#call(active, instance);
-    else if (!active.isOver) this.#wait(active, nowMs);
-  }
-
-  #call(active: ActiveCall, instance: Instance): void {
+  begin(active: ActiveCall, instance: Realm): void {
     const { definition, id, arguments: values, decodedArguments } = active.call;
     active.call.meter?.setWaitsForInstance(false);
     active.instance = instance;
-    active.deadlineMs = Math.min(active.deadlineMs, this.#runningMs() + definition.timeoutMs);
+    active.deadlineMs = Math.min(active.deadlineMs, this.#host.runningMs() + definition.timeoutMs);
     this.#enter(active, (timeoutMs) => {
-      if (definition.isHandler) instance.announce(id, active.deadlineMs - this.#runningMs());
+      if (definition.isHandler) instance.announce(id, active.deadlineMs - this.#host.runningMs());
       const texts = this.#entering.texts(values, decodedArguments);
       if (this.#loadsOnly) instance.dropFunction();
       const result = instance.start(active.slot, active.call, texts, timeoutMs);
       if (result === undefined) return;
       const value = result === true ? undefined : result;
-      this.#decide(active, { status: 'returned', value });
+      this.#host.decide(active, { status: 'returned', value });
     });
     if (active.isOver) return;
-    if (active.mayAwaitDropped && !active.hasRequested) {
+    if (active.mayAwaitDropped && active.requests === 0) {
       // The call has had no effect outside its instance, so it can begin again in another one.
-      active.isRerun = true;
-      this.#leave(active, 'interrupted');
-      this.#run(active);
+      this.#host.rerun(active);
       return;
     }
-    const delayMs = active.deadlineMs - this.#runningMs();
-    this.#wakeAfter(active, delayMs, () => this.#expireSuspended(active));
+    const delayMs = active.deadlineMs - this.#host.runningMs();
+    this.#host.wakeAfter(active, delayMs, () => this.#expireSuspended(active));
   }
 
-  #wait(active: ActiveCall, nowMs: number): void {
-    const { instances, call } = active;
-    const waitMs = (active.deadlineMs - nowMs) * WAITING_SHARE_MAX;
-    instances.waiting.add(active);
-    call.meter?.setWaitsForInstance(true);
-    this.#wakeAfter(active, Math.min(waitMs, this.#instanceWaitMs), () => {
-      const failure = busyFailure(call.definition, instances.size);
-      this.#decide(active, { status: 'failed', failure });
-      this.#reportDecided();
-    });
-    this.#growLater(instances);
-  }
-
-  /** Opens one instance a step, because opening one blocks the thread for milliseconds. */
-  #growLater(instances: FunctionInstances<ActiveCall>): void {
-    if (instances.isGrowing || instances.waiting.size === 0) return;
-    instances.isGrowing = true;
-    deferred.add(() => {
-      instances.isGrowing = false;
-      if (!this.#isClosed) gate.advance(() => this.#grow(instances));
-    });
-  }
-
-  #grow(instances: FunctionInstances<ActiveCall>): void {
-    const first = this.#nextWaiting(instances);
-    if (first === undefined) return;
-    const instance = first.takeIdleInstance() ?? this.#open(first);
-    if (instance !== undefined) {
-      instances.waiting.delete(first);
-      this.#call(first, instance);
-    }
-    if (instance !== undefined || first.isOver) this.#growLater(instances);
-  }
-
-  /** The call with the most callers, and among equals the one that came first. */
-  #nextWaiting({ waiting }: FunctionInstances<ActiveCall>): ActiveCall | undefined {
-    let [next] = waiting;
-    if (this.#callees.size === 0) return next;
-    for (const active of waiting) if (active.callers > (next?.callers ?? 0)) next = active;
-    return next;
-  }
-
-  /**
-   * The sandbox for the call's new instance; `undefined` at a limit. The deepest callee of the worker always
-   * gets one, so some call can always end, and the limits are exceeded by one instance for each level.
-   */
-  #roomFor(active: ActiveCall): Sandbox | 'new' | undefined {
-    const { instances, callers } = active;
-    const room = instances.roomFor();
-    if (room !== undefined && this.#pool.makeRoom(instances)) return room;
-    const isAhead = (other: ActiveCall): boolean =>
-      other.instance !== undefined && other.callers >= callers;
-    active.isExtra = callers > 0 && !this.#callees.values().some(isAhead);
-    if (active.isExtra) return room ?? instances.extraRoom();
-    if (room !== undefined || callers > 0) this.#starved.add(instances);
-    return undefined;
-  }
-
-  /**
-   * Opens an instance and evaluates the function's module. Returns `undefined` if a limit is reached,
-   * or if the module fails, which also fails the call.
-   */
-  #open(active: ActiveCall): Instance | undefined {
-    const { instances, call } = active;
-    const room = this.#roomFor(active);
-    if (room === undefined) return undefined;
-    const sandbox = room === 'new' ? this.#makeSandbox(call.definition) : room;
+  open(active: ActiveCall, sandbox: IsolateSandbox): Realm {
     const instance = sandbox.open(active.slot);
-    this.coldStarts += 1;
     active.instance = instance;
     this.#enter(active, (timeoutMs) => instance.load(timeoutMs), { isLoad: true });
-    if (active.isOver) {
-      // The instance itself is discarded when the call leaves it.
-      if (room === 'new') sandbox.dispose();
-      this.#pool.forgetEmpty(instances);
-      return undefined;
-    }
-    instance.isBusy = true;
-    instances.keep(instance);
-    instances.measure();
     return instance;
   }
 
-  #makeSandbox(definition: FunctionDefinition): Sandbox {
-    const sandbox: Sandbox = new Sandbox({
+  /** Drops an ended call's pending requests, so that the isolate can collect their promises. */
+  leave(active: ActiveCall, instance: Realm): void {
+    if (active.tickets.size === 0) return;
+    const tickets = [...active.tickets];
+    active.tickets.clear();
+    if (instance.sandbox.isDisposed) return;
+    try {
+      instance.drop(tickets, HOUSEKEEPING_MS);
+    } catch {
+      // The isolate had just reached its memory limit.
+      this.#host.abandon(active.instances, instance.sandbox, lostFailure(active.call.definition));
+    }
+  }
+
+  makeSandbox(definition: FunctionDefinition): IsolateSandbox {
+    const sandbox: IsolateSandbox = new IsolateSandbox({
       definition,
       calls: {
         ...this.#hostCalls,
@@ -522,7 +277,8 @@ class IsolateHost implements FunctionHost {
 
   #deliver(active: ActiveCall, ticket: number, reply: CloudReply): void {
     const { instance } = active;
-    if (active.isOver || instance === undefined || !active.tickets.delete(ticket)) return;
+    if (active.isOver || instance === undefined || instance.sandbox.isDisposed) return;
+    if (!active.tickets.delete(ticket)) return;
     this.#enter(active, (timeoutMs) =>
       instance.deliver(ticket, replyTexts(this.#entering.reply(reply)), timeoutMs),
     );
@@ -531,9 +287,9 @@ class IsolateHost implements FunctionHost {
   /** Runs one entry under the call's time limit, then reports the calls that have finished. */
   #enter(active: ActiveCall, action: (timeoutMs: number) => void, { isLoad = false } = {}): void {
     const { definition, id, cpuBudget, meter, sliceMs = Number.POSITIVE_INFINITY } = active.call;
-    const stoodBeforeMs = this.#stoodStillMs();
+    const stoodBeforeMs = this.#host.stoodStillMs();
     const enteredMs = performance.now();
-    active.noteEntered();
+    active.requests = 0;
     const leftMs = Math.ceil(
       Math.min(active.deadlineMs - enteredMs + stoodBeforeMs, definition.timeoutMs),
     );
@@ -544,7 +300,7 @@ class IsolateHost implements FunctionHost {
     // In a limited space, a loop that yields now and then uses up its slice too.
     const isUsedUp = active.cpuMs > sliceMs || (cpuBudget !== undefined && cpuBudget.leftMs <= 0);
     if (isUsedUp && !isLoad) {
-      this.#interrupt(active, { status: 'cut-off' });
+      this.#host.interrupt(active, { status: 'cut-off' });
       return;
     }
     const { cpuMs, mayBeNamed } = runLimitsOf(definition.space);
@@ -570,7 +326,7 @@ class IsolateHost implements FunctionHost {
         timeoutMs,
         isCutOff,
         isStarved,
-        stoodStillMs: this.#stoodStillMs() - stoodBeforeMs,
+        stoodStillMs: this.#host.stoodStillMs() - stoodBeforeMs,
       });
     } finally {
       this.#entered = undefined;
@@ -578,9 +334,9 @@ class IsolateHost implements FunctionHost {
       this.#entryLimit.leave();
       this.#watch?.leave();
       if (meter !== undefined && !isLoad)
-        meter.computedMs += Math.max(0, this.#runningMs() - enteredMs + stoodBeforeMs);
+        meter.computedMs += Math.max(0, this.#host.runningMs() - enteredMs + stoodBeforeMs);
     }
-    this.#reportDecided();
+    this.#host.reportDecided();
     const bug = this.#bug;
     this.#bug = undefined;
     if (bug !== undefined) throw bug.error;
@@ -596,19 +352,22 @@ class IsolateHost implements FunctionHost {
       const isTooLong = spent.isCutOff && failure.type === 'timeout';
       const isEarly = failure.type === 'timeout' && spent.stoodStillMs > 0;
       const early = isEarly && { stoodStillUs: Math.round(spent.stoodStillMs * 1_000) };
-      this.#decide(
+      this.#host.decide(
         active,
         isTooLong
           ? { status: 'cut-off', isStarved: spent.isStarved || undefined }
           : { status: 'failed', failure: this.#blame(active, failure), ...early },
       );
-      if (sandbox !== undefined) this.#abandon(active.instances, sandbox, { isCutOff: isTooLong });
+      if (sandbox !== undefined)
+        this.#host.abandon(active.instances, sandbox, lostFailure(call.definition), {
+          isCutOff: isTooLong,
+        });
       return;
     }
     // An unhandled rejection fails the call, whether the function has returned or is still suspended.
     if (active.outcome === undefined) active.isInterrupted = true;
     const isRefusal = lastRefusal !== undefined && lastRefusal.detail === failure.error?.message;
-    this.#decide(active, {
+    this.#host.decide(active, {
       status: 'failed',
       failure: isRefusal ? { ...failure, ...lastRefusal } : failure,
     });
@@ -622,108 +381,26 @@ class IsolateHost implements FunctionHost {
     // A failure with a node is that of a callee.
     if (failure.type !== 'memory-limit' || failure.node !== undefined) return failure;
     const sandbox = active.instance?.sandbox;
-    const isShared = sandbox?.isCrowded === true || this.#callsIn(sandbox).length > 1;
+    const isShared = sandbox?.isCrowded === true || this.#host.callsIn(sandbox).length > 1;
     if (isShared) active.instances.separate();
     return isShared ? lostFailure(active.call.definition) : failure;
   }
 
-  #callsIn(sandbox: Sandbox | undefined): readonly ActiveCall[] {
-    if (sandbox === undefined) return [];
-    return [...this.#calls.values()].filter(({ instance }) => instance?.sandbox === sandbox);
-  }
-
-  /** Disposes of a broken isolate and fails every undecided call in it. */
-  #abandon(
-    instances: FunctionInstances<ActiveCall>,
-    sandbox: Sandbox,
-    { isCutOff = false } = {},
-  ): void {
-    const calls = this.#callsIn(sandbox);
-    if (calls.length > 1) {
-      if (isCutOff) instances.noteCutOff();
-      else instances.separate();
-    }
-    instances.dispose(sandbox);
-    for (const active of calls) {
-      active.tickets.clear();
-      if (active.outcome !== undefined) continue;
-      this.#decide(active, { status: 'failed', failure: lostFailure(active.call.definition) });
-    }
-    this.#growLater(instances);
-  }
-
-  #decide(active: ActiveCall, outcome: Outcome): void {
-    if (active.isOver) return;
-    if (active.outcome === undefined) this.#decided.push(active);
-    active.outcome = outcome;
-  }
-
-  #reportDecided(): void {
-    for (let next = this.#decided.shift(); next !== undefined; next = this.#decided.shift()) {
-      const { outcome } = next;
-      if (outcome === undefined || next.isOver) continue;
-      this.#forget(next);
-      this.#leave(next, next.isInterrupted ? 'interrupted' : 'ended');
-      next.listener.finished(withoutSecrets(outcome, next.call.secrets));
-    }
-  }
-
   #expire(active: ActiveCall): void {
-    this.#interrupt(active, { status: 'failed', failure: timeoutFailure(active.call.definition) });
+    this.#host.interrupt(active, {
+      status: 'failed',
+      failure: timeoutFailure(active.call.definition),
+    });
   }
 
   #expireSuspended(active: ActiveCall): void {
     const explain = active.mayAwaitDropped ? stalledFailure : timeoutFailure;
-    this.#interrupt(active, { status: 'failed', failure: explain(active.call.definition) });
-  }
-
-  #interrupt(active: ActiveCall, outcome: Outcome): void {
-    active.isInterrupted = true;
-    this.#decide(active, outcome);
-    this.#reportDecided();
-  }
-
-  #forget(active: ActiveCall): void {
-    active.end();
-    active.instances.calls -= 1;
-    active.instances.waiting.delete(active);
-    this.#calls.delete(active.slot);
-    this.#callees.delete(active);
-    this.#slots.delete(active.call.id);
-  }
-
-  /** Frees or discards the call's instance, and wakes waiting calls. */
-  #leave(active: ActiveCall, end: 'ended' | 'interrupted'): void {
-    const { instances, instance } = active;
-    if (instance === undefined) return;
-    active.instance = undefined;
-    this.#dropTickets(active, instance);
-    if (end === 'interrupted' || instance.sandbox.isRetired || active.isExtra)
-      instances.discard(instance);
-    instance.isBusy = false;
-    this.#pool.trim(instances);
-    if (instances.waiting.size > 0) gate.advance(() => this.#grow(instances));
-    if (this.#starved.size === 0) return;
-    for (const starved of this.#starved) this.#growLater(starved);
-    this.#starved.clear();
-  }
-
-  /** Drops an ended call's pending requests, so that the isolate can collect their promises. */
-  #dropTickets(active: ActiveCall, instance: Instance): void {
-    const tickets = [...active.tickets];
-    active.tickets.clear();
-    if (tickets.length === 0 || instance.sandbox.isDisposed) return;
-    try {
-      instance.drop(tickets, HOUSEKEEPING_MS);
-    } catch {
-      // The isolate had just reached its memory limit.
-      this.#abandon(active.instances, instance.sandbox);
-    }
+    this.#host.interrupt(active, { status: 'failed', failure: explain(active.call.definition) });
   }
 
   #request(slot: number, operation: Operation, values: readonly unknown[]): DirectReply {
-    const active = this.#calls.get(slot);
-    if (active === undefined) return ['refused', 'cancelled', 'This call has ended.'];
+    const active = this.#host.calls.get(slot);
+    if (!(active instanceof ActiveCall)) return ['refused', 'cancelled', 'This call has ended.'];
     this.#lastTicket += 1;
     const ticket = this.#lastTicket;
     try {
@@ -738,20 +415,18 @@ class IsolateHost implements FunctionHost {
   }
 
   #settle(slot: number, tag: string, texts: readonly (string | undefined)[]): void {
-    const active = this.#calls.get(slot);
-    if (active === undefined) return;
+    const active = this.#host.calls.get(slot);
+    if (!(active instanceof ActiveCall)) return;
     const outcome = settledOutcome(active.call.definition, active.lastRefusal, tag, texts);
-    if (outcome.status !== 'failed') this.#decide(active, outcome);
+    if (outcome.status !== 'failed') this.#host.decide(active, outcome);
     else {
       const failure = this.#blame(active, outcome.failure);
-      this.#decide(active, { status: 'failed', failure });
+      this.#host.decide(active, { status: 'failed', failure });
     }
   }
 }
 
 /** The executors of a worker share one host. The hosts of a thread run one entry at a time. */
-export function createIsolateHost(
-  options: IsolateHostOptions = {},
-): FunctionHost & { readonly coldStarts: number } {
-  return new IsolateHost(options);
+export function createIsolateHost(options: IsolateHostOptions = {}): PooledHost {
+  return new PooledHost(options, (host) => new IsolateRunner(host, options));
 }

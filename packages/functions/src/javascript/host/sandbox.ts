@@ -5,6 +5,7 @@
 import type { FunctionDefinition } from '@stormglass/core';
 import type { FunctionCall } from '@stormglass/runtime';
 import ivm from 'isolated-vm';
+import type { Instance, Sandbox } from '../../pool/sandbox.ts';
 import type { Leaf } from '../bridge/decode.ts';
 import type { connect, connectLeaves, deliver, drop, install, start } from '../bridge/entries.ts';
 import type { HostCalls } from '../bridge/host.ts';
@@ -56,13 +57,10 @@ export interface SandboxOptions {
   readonly onCatastrophe?: (() => void) | undefined;
 }
 
-export class Sandbox {
+export class IsolateSandbox implements Sandbox {
   readonly definition: FunctionDefinition;
-  /** The sandbox was opened for one instance and gets no other. */
   isSeparate = false;
-  /** The sandbox takes no further calls, and is disposed of when those in it have ended. */
   isRetired = false;
-  /** The secrets that its code has asked for, each with the value that it got if that was readable. */
   readonly secrets = new Map<string, string | undefined>();
   /** The optional bridge modules that the function needs. */
   readonly webModules: readonly string[];
@@ -105,7 +103,7 @@ export class Sandbox {
     return this.#isolate.isDisposed;
   }
 
-  get hasHeapLeft(): boolean {
+  get hasRoom(): boolean {
     const { used_heap_size: used, heap_size_limit: limit } = this.#isolate.getHeapStatisticsSync();
     return used < limit * HEAP_SHARE_MAX;
   }
@@ -129,11 +127,11 @@ export class Sandbox {
     return this.#script;
   }
 
-  /** Creates a realm with only the bridge, for the call in `slot`. {@link Instance.load} adds the function. */
-  open(slot: number): Instance {
+  /** Creates a realm with only the bridge, for the call in `slot`. {@link Realm.load} adds the function. */
+  open(slot: number): Realm {
     this.#instances += 1;
     const { calls } = this.#options;
-    return new Instance({
+    return new Realm({
       sandbox: this,
       isolate: this.#isolate,
       bridge: this.#bridge,
@@ -147,8 +145,8 @@ export class Sandbox {
   }
 }
 
-interface InstanceOptions {
-  readonly sandbox: Sandbox;
+interface RealmOptions {
+  readonly sandbox: IsolateSandbox;
   readonly isolate: ivm.Isolate;
   readonly bridge: ivm.Script;
   readonly calls: SandboxCalls;
@@ -184,13 +182,10 @@ type Entry<Name extends keyof Entries> = ivm.Reference<Entries[Name]>;
  * thread. User code receives only plain values and bridge functions, never an isolated-vm handle, whose
  * methods reach outside the isolate.
  */
-export class Instance {
-  readonly sandbox: Sandbox;
-  /** A call is running or suspended in this instance. */
+export class Realm implements Instance {
+  readonly sandbox: IsolateSandbox;
   isBusy = false;
-  /** Whether a call has taken the instance since the last sweep. */
   isUsed = true;
-  /** An earlier call left requests unanswered, so a module variable may hold a promise that never settles. */
   hasDropped = false;
   readonly #isolate: ivm.Isolate;
   readonly #context: ivm.Context;
@@ -203,7 +198,7 @@ export class Instance {
   readonly #drop: Entry<'drop'>;
   #announce: ivm.Reference<Forms['announceCall']> | undefined;
 
-  constructor({ sandbox, isolate, bridge, calls, slot }: InstanceOptions) {
+  constructor({ sandbox, isolate, bridge, calls, slot }: RealmOptions) {
     this.sandbox = sandbox;
     this.#isolate = isolate;
     this.#context = isolate.createContextSync();

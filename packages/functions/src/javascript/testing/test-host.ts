@@ -22,7 +22,7 @@ import { runIdOf } from '../calls/form-settings.ts';
 import { logLine, takesLogLines } from '../calls/log-line.ts';
 import { settledOutcome, timeoutFailure } from '../calls/outcomes.ts';
 import { parseThrown } from '../calls/thrown-error.ts';
-import { withoutSecrets } from '../host/readable-secrets.ts';
+import { withoutSecrets } from '../../pool/readable-secrets.ts';
 import type { Entry } from './folder-function.ts';
 import { divertGlobals } from './scoped-globals.ts';
 import { callScope, closeSlot, newTicket, openSlot } from './slots.ts';

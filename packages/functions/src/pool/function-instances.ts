@@ -1,45 +1,48 @@
 /**
  * The instances of one function version on one worker, and the calls that wait for an instance.
  *
- * Instances share isolates, which makes an additional one several times cheaper. If a call breaks a shared
- * isolate (endless loop, out of memory), the other calls in it are retried, and for a while each new
- * instance of the function gets its own isolate.
+ * Instances share sandboxes, which makes an additional one several times cheaper. If a call breaks a shared
+ * sandbox (endless loop, out of memory), the other calls in it are retried, and for a while each new
+ * instance of the function gets its own sandbox.
  */
 import type { FunctionDefinition } from '@stormglass/core';
-import type { Instance, Sandbox } from './sandbox.ts';
+import type { Instance, MemoryBudget, Sandbox } from './sandbox.ts';
 
 /**
- * Retired isolates that hold little memory may exceed the sum of heap limits by this factor until their calls
+ * Retired sandboxes that hold little memory may exceed the sum of memory limits by this factor until their calls
  * end.
  */
 const RETIRED_FACTOR_MAX = 2;
-/** How long new instances get their own isolates after a shared one broke. */
+/** How long new instances get their own sandboxes after a shared one broke. */
 const SEPARATE_MS = 10_000;
 
 export class FunctionInstances<Call> {
   readonly definition: FunctionDefinition;
+  readonly budget: MemoryBudget;
   /** Calls between their start and their end, with or without an instance. */
   calls = 0;
+  /** Instances that have a call, but whose process is not ready for it yet. */
+  starting = 0;
   /** In arrival order. */
   readonly waiting = new Set<Call>();
   /** The pool's use counter at this function's last use, for LRU eviction. */
   lastUse = 0;
-  /** The memory of its isolates at the last {@link measure}. */
+  /** The memory of its sandboxes at the last {@link measure}. */
   bytes = 0;
   /** An attempt to open another instance is scheduled for the next turn. */
   isGrowing = false;
   /**
-   * The instances of each isolate, oldest first. Calls take the first idle one, so the newest fall out of
+   * The instances of each sandbox, oldest first. Calls take the first idle one, so the newest fall out of
    * use.
    */
   readonly #sandboxes = new Map<Sandbox, Set<Instance>>();
-  readonly #heapsMbMax: number;
+  readonly #sandboxesMbMax: number;
   #separateUntilMs = Number.NEGATIVE_INFINITY;
   #cutOffMs = Number.NEGATIVE_INFINITY;
 
-  /** @param heapsMbMax the limit on the sum of its isolates' heap limits */
-  constructor(definition: FunctionDefinition, heapsMbMax: number) {
-    this.#heapsMbMax = heapsMbMax;
+  constructor(definition: FunctionDefinition, budget: MemoryBudget) {
+    this.budget = budget;
+    this.#sandboxesMbMax = budget.sandboxesMbMax(definition);
     this.definition = definition;
   }
 
@@ -71,33 +74,34 @@ export class FunctionInstances<Call> {
 
   /**
    * The sandbox for another instance: an existing one, `new`, or `undefined` at the limit. All instances
-   * must be busy. Isolates fill beyond their reserve only when no other may be opened, and then evenly,
+   * must be busy. Sandboxes fill beyond their reserve only when no other may be opened, and then evenly,
    * because a call that breaks one takes all its calls down.
    */
   roomFor(): Sandbox | 'new' | undefined {
+    if (this.size >= this.budget.instancesMax) return undefined;
     const { size } = this.#sandboxes;
-    const heapsMax = Math.max(1, Math.floor(this.#heapsMbMax / this.definition.memoryMb));
-    if (this.#isSeparate) return size < heapsMax ? 'new' : undefined;
+    const sandboxesMax = Math.max(1, Math.floor(this.#sandboxesMbMax / this.definition.memoryMb));
+    if (this.#isSeparate) return size < sandboxesMax ? 'new' : undefined;
     const emptiest = [...this.#sandboxes.keys()]
       .filter(({ isSeparate, isRetired }) => !isSeparate && !isRetired)
       .toSorted((a, b) => a.instances - b.instances)
-      .find(({ hasHeapLeft }) => hasHeapLeft);
+      .find(({ hasRoom }) => hasRoom);
     if (emptiest?.hasReserveLeft === true) return emptiest;
-    if (size < heapsMax) return 'new';
+    if (size < sandboxesMax) return 'new';
     if (emptiest !== undefined) return emptiest;
     const serving = size - this.#retireUnderused();
-    if (serving >= heapsMax || size >= heapsMax * RETIRED_FACTOR_MAX) return undefined;
-    return this.#claimedMb() + this.definition.memoryMb <= this.#heapsMbMax ? 'new' : undefined;
+    if (serving >= sandboxesMax || size >= sandboxesMax * RETIRED_FACTOR_MAX) return undefined;
+    return this.#claimedMb() + this.definition.memoryMb <= this.#sandboxesMbMax ? 'new' : undefined;
   }
 
   /** The sandbox for an instance beyond the limit. */
   extraRoom(): Sandbox | 'new' {
-    const hasRoom = ({ isSeparate, isRetired, hasHeapLeft }: Sandbox): boolean =>
-      !isSeparate && !isRetired && hasHeapLeft;
-    return this.#sandboxes.keys().find(hasRoom) ?? 'new';
+    const isOpen = ({ isSeparate, isRetired, hasRoom }: Sandbox): boolean =>
+      !isSeparate && !isRetired && hasRoom;
+    return this.#sandboxes.keys().find(isOpen) ?? 'new';
   }
 
-  /** The heap limits of the serving sandboxes plus the measured memory of the retired ones. */
+  /** The memory limits of the serving sandboxes plus the measured memory of the retired ones. */
   #claimedMb(): number {
     const { memoryMb } = this.definition;
     let claimedMb = 0;
@@ -187,7 +191,7 @@ export class FunctionInstances<Call> {
     for (const sandbox of this.#sandboxes.keys()) this.dispose(sandbox);
   }
 
-  /** Gives each further call an isolate of its own, so that the call that broke one cannot break the next. */
+  /** Gives each further call a sandbox of its own, so that the call that broke one cannot break the next. */
   separate(): void {
     this.#separateUntilMs = performance.now() + SEPARATE_MS;
     for (const sandbox of this.#sandboxes.keys()) sandbox.isRetired ||= sandbox.instances > 1;
@@ -195,7 +199,7 @@ export class FunctionInstances<Call> {
   }
 
   /**
-   * Notes that a cut-off broke a shared isolate. The call that was cut off moves to another worker, so one
+   * Notes that a cut-off broke a shared sandbox. The call that was cut off moves to another worker, so one
    * is no reason to separate. A series would use up the attempts of the other calls.
    */
   noteCutOff(): void {

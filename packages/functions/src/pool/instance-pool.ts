@@ -5,52 +5,33 @@
 import { type FunctionDefinition, functionVersionId } from '@stormglass/core';
 import { runLimitsOf } from '@stormglass/runtime';
 import { FunctionInstances } from './function-instances.ts';
+import type { MemoryBudget } from './sandbox.ts';
 
-const MB = 2 ** 20;
 /** A function's additional instances are discarded after one to two such periods without use. */
 const IDLE_MS = 10_000;
-/** The isolates' memory is measured at most this often. */
+/** The sandboxes' memory is measured at most this often. */
 const MEASURE_INTERVAL_MS = 20;
 /**
  * A function's further instances leave this much for the first of others, so that no burst locks those out.
  */
 const BURST_MARGIN_MB = 128;
 
-export interface MemoryLimit {
-  /** The resident memory of the process, with room for the heap of each function that is called. */
-  readonly rssMbMax: number;
-  /**
-   * The isolates may always keep this much: the process may be large for other reasons, or slow to shrink.
-   */
-  readonly keptMb: number;
-  /**
-   * The sum of the heap limits of one function's isolates, since its calls may all grow after they have
-   * begun.
-   */
-  readonly heapsMbMax: number;
-}
-
 export class InstancePool<Call> {
-  readonly #limit: MemoryLimit;
   readonly #functions = new Map<string, FunctionInstances<Call>>();
   /** The functions whose memory may have changed since it was measured. */
   readonly #changed = new Set<FunctionInstances<Call>>();
   #uses = 0;
-  /** The largest heap for which room was made since the last measurement. */
-  #roomMb = 0;
+  /** The largest `memoryMb` for which room was made since the last measurement. */
+  readonly #roomMb = new Map<MemoryBudget, number>();
   #sweep: NodeJS.Timeout | undefined;
   #measuredMs = Number.NEGATIVE_INFINITY;
 
-  constructor(limit: MemoryLimit) {
-    this.#limit = limit;
-  }
-
-  of(definition: FunctionDefinition): FunctionInstances<Call> {
+  of(definition: FunctionDefinition, budget: MemoryBudget): FunctionInstances<Call> {
     const label = functionVersionId(definition);
     let instances = this.#functions.get(label);
     if (instances === undefined) {
       this.#disposeReplaced(definition);
-      instances = new FunctionInstances<Call>(definition, this.#limit.heapsMbMax);
+      instances = new FunctionInstances<Call>(definition, budget);
       this.#functions.set(label, instances);
     }
     this.#uses += 1;
@@ -58,25 +39,25 @@ export class InstancePool<Call> {
     return instances;
   }
 
-  /** Evicts idle isolates to fit one more instance. Returns false if busy ones fill the pool. */
+  /** Evicts idle sandboxes to fit one more instance. Returns false if busy ones fill the pool. */
   makeRoom(instances: FunctionInstances<Call>): boolean {
     this.#measureIfDue();
-    if (instances.isEmpty) return this.#evictFor(instances, 0);
+    if (instances.isEmpty) return this.evictFor(instances.budget, instances, 0);
     this.#sweepLater();
-    return this.#evictFor(instances, BURST_MARGIN_MB);
+    return this.evictFor(instances.budget, instances, BURST_MARGIN_MB);
   }
 
   /**
-   * Call this before and after each call, outside any entry. Idle isolates would otherwise fill the worker,
+   * Call this before and after each call, outside any entry. Idle sandboxes would otherwise fill the worker,
    * and the watchdog would blame a running call.
    */
   trim(instances: FunctionInstances<Call>): void {
     this.#changed.add(instances);
     this.#measureIfDue();
     const { memoryMb } = instances.definition;
-    if (memoryMb <= this.#roomMb) return;
-    this.#roomMb = memoryMb;
-    this.#evictFor(instances, memoryMb);
+    if (memoryMb <= (this.#roomMb.get(instances.budget) ?? 0)) return;
+    this.#roomMb.set(instances.budget, memoryMb);
+    this.evictFor(instances.budget, instances, memoryMb);
   }
 
   evict(versionId: string): void {
@@ -106,25 +87,33 @@ export class InstancePool<Call> {
     const nowMs = performance.now();
     if (nowMs - this.#measuredMs < MEASURE_INTERVAL_MS) return;
     this.#measuredMs = nowMs;
-    this.#roomMb = 0;
+    this.#roomMb.clear();
     for (const instances of this.#changed) {
       instances.measure();
       if (instances.calls === 0) this.#changed.delete(instances);
     }
   }
 
+  /** The measured memory of the sandboxes that share this budget. */
+  heldBytes(budget: MemoryBudget): number {
+    let held = 0;
+    for (const one of this.#functions.values()) if (one.budget === budget) held += one.bytes;
+    return held;
+  }
+
   /**
-   * Disposes of others' idle isolates, least recently used first. Returns whether there is then room for
+   * Disposes of the budget's idle sandboxes, least recently used first. Returns whether there is then room for
    * `roomMb`.
    */
-  #evictFor(spared: FunctionInstances<Call>, roomMb: number): boolean {
-    let excess = -this.#limit.keptMb * MB;
-    for (const { bytes } of this.#functions.values()) excess += bytes;
-    if (excess > 0)
-      excess = Math.min(excess, process.memoryUsage.rss() + (roomMb - this.#limit.rssMbMax) * MB);
+  evictFor(
+    budget: MemoryBudget,
+    spared: FunctionInstances<Call> | undefined,
+    roomMb: number,
+  ): boolean {
+    let excess = budget.excessBytes(this.heldBytes(budget), roomMb);
     if (excess <= 0) return true;
     for (const other of [...this.#functions.values()].toSorted((a, b) => a.lastUse - b.lastUse)) {
-      if (other === spared) continue;
+      if (other === spared || other.budget !== budget) continue;
       excess -= other.bytes;
       this.#disposeIdle(other);
       excess += other.bytes;
