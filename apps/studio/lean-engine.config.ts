@@ -24,9 +24,11 @@ const LEFT_OUT = Object.entries({
     /^(?:onRegister|onMembers|onFollow|#changesOf|#storeFrom|#store|#changeOf|#(?:put|delete).*)$/u,
   'runtime/src/storage/records/definitions.ts': /^decode/u,
   // Programs and the controller, of which a lesson has neither.
+  'runtime/src/gateway/cluster-calls.ts': /^watchKeys$/u,
+  'runtime/src/storage/caches/watchers.ts': /^(?:add|on.*|#.*)$/u,
   'runtime/src/gateway/note-calls.ts': /^(?:take|remove|watch|#.*)$/u,
   'runtime/src/gateway/space-gateway.ts':
-    /^(?:register|invokeOnce|recordAnswer|listCache|scan|clear|#cancel|#delete.*)$/u,
+    /^(?:register|invokeOnce|recordAnswer|listCache|watchKeys|scan|clear|#cancel|#delete.*)$/u,
 });
 
 type Statement = ReturnType<Rolldown.PluginContext['parse']>['body'][number];

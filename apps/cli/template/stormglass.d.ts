@@ -105,6 +105,12 @@ interface Cloud {
    */
   resumeUrl(node: string): Promise<string>;
   /**
+   * At an endpoint with stream, keeps the connection open after the run, and sends each key’s newest
+   * value whenever it changes. The run must end without a result. At most 100 keys.
+   * @example await cloud.watch([`room:${room}`])
+   */
+  watch(keys: string | string[]): Promise<void>;
+  /**
    * This invocation’s address, unique for each call of a function.
    * @example await cloud.send(cloud.id, 'a note to myself')
    */

@@ -292,3 +292,4 @@ export type {
   StartNote,
   Watch,
 } from './protocol/values/note.ts';
+export type { KeyState } from './gateway/watched-keys.ts';

@@ -33,6 +33,8 @@ export interface TestCloudOptions {
   /** Take each `cloud.resume`, and the id of each `cloud.cancel`, in the same way. */
   resumed?: { id: string; node: string; value: Cloud.Value }[];
   cancelled?: string[];
+  /** Takes the keys of each `cloud.watch`, in the same way. */
+  watched?: string[];
   /** Takes the lines of `cloud.log`, which otherwise go to standard error. */
   log?: (level: string, text: string) => void;
   /** The level whose refusals apply; `lww` by default. */

@@ -461,6 +461,7 @@ export async function buildApp(dependencies: AppDependencies): Promise<FastifyIn
   await ofMachine.start();
 
   addEndpointsApp(app, {
+    timers: dependencies.timers ?? cluster.ports.timers,
     tracing: parts.telemetry?.tracing,
     spaces: {
       main: spaces.main.services,
@@ -471,6 +472,7 @@ export async function buildApp(dependencies: AppDependencies): Promise<FastifyIn
     token: security.token,
     nowMs: context.nowMs,
   });
+  context.metrics.watchConnections(app.endpoints.watches);
   const guard = addSecurity(app, security, signIns);
   const routes = allRoutes(context, parts);
   // In turns, since a machine's heartbeats need this thread.

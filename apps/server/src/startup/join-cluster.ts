@@ -106,7 +106,10 @@ export async function joinCluster(
       return {
         route: router.route,
         upgrade: router.upgrade,
-        finish: () => handOver(joined, router, server, endpoints),
+        finish: () => {
+          app.endpoints.watches.stop();
+          return handOver(joined, router, server, endpoints);
+        },
         close: async () => {
           stopFollowing();
           stopCounting?.();

@@ -47,6 +47,7 @@ const directFront = (endpoints: EndpointsPort): Front => ({
     return {
       route: (request, response) => app.routing(request, response),
       close: () => {
+        app.endpoints.watches.stop();
         endpoints.close();
         return app.close();
       },

@@ -72,6 +72,8 @@ export const invocationFinished = z.object({
   heardFrom: z.array(z.string()).optional(),
   /** The slug and sentence of the problem, when the invocation failed. */
   error: z.object({ type: z.string(), detail: z.string(), node: z.string().optional() }).optional(),
+  /** The keys that a successful run has passed to `cloud.watch`. */
+  watched: z.array(z.string()).optional(),
   /**
    * For a rerun of a failed run: the outcomes that its last segment began with, as JSON text of no public
    * format. Empty if they take more than 256 KB, and absent if there were none.

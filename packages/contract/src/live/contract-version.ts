@@ -43,6 +43,7 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  *     `invocation.resumed` may name its `caller`.
  *     The error of a call has its `code`.
  *     `fetch.finished` has the `idempotencyKey` of an unsafe request.
+ *     `invocation.finished` names the keys that were `watched`.
  */
 export const CONTRACT_VERSION = 20;
 

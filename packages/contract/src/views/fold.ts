@@ -189,8 +189,8 @@ class RunFold {
   }
 
   /** Ends every open node. The node that the error names has failed, even without an event of its own. */
-  #finish({ status, durationUs, error, at }: RecordOf<'invocation.finished'>): void {
-    this.#summary &&= { ...this.#summary, status, durationUs, error };
+  #finish({ status, durationUs, error, watched, at }: RecordOf<'invocation.finished'>): void {
+    this.#summary &&= { ...this.#summary, status, durationUs, error, ...(watched && { watched }) };
     if (this.#summary?.waitsAt) this.#summary = { ...this.#summary, waitsAt: undefined };
     if (status !== 'succeeded') this.#markUncommitted();
     for (const [node, known] of new Map<NodeId, NodeView | Draft>([

@@ -95,6 +95,8 @@ export interface InvocationSummary {
   readonly error?:
     | { readonly type: string; readonly detail: string; readonly node?: string | undefined }
     | undefined;
+  /** The keys that the run has passed to `cloud.watch`. */
+  readonly watched?: readonly string[] | undefined;
 }
 
 export interface RunView {

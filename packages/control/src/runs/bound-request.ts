@@ -51,6 +51,9 @@ export interface BoundRequest extends Omit<
   readonly usesUpKey?: ((answer: InvocationAnswer) => boolean) | undefined;
 }
 
+/** An answer on its way to a caller, with the keys of `cloud.watch`. */
+export type CallAnswer = InvocationAnswer & { readonly watched?: readonly string[] | undefined };
+
 export const nameOf = (target: InvocationTarget): InvocationRequest['target'] =>
   target.kind === 'dag' ? { dag: target.dag.name } : { function: target.name };
 
@@ -206,12 +209,12 @@ export function requestOf(
  */
 export function forClient(
   { signer }: Pick<ControlCluster, 'signer'>,
-  answer: InvocationAnswer & { readonly isReadOnly?: boolean | undefined },
+  answer: CallAnswer & { readonly isReadOnly?: boolean | undefined },
   segmentAtMs?: number,
   acceptedAtMs = Infinity,
-): InvocationAnswer {
+): CallAnswer {
   const { invocation, consistency, attempts, durationUs, failure, workers, checkpoint } = answer;
-  const { lostValidations } = answer;
+  const { lostValidations, watched } = answer;
   const results: InvocationAnswer['results'] = new Map();
   let sessionToken = '';
   // The result of a run that is rolled back is still the response of its endpoint.
@@ -231,6 +234,7 @@ export function forClient(
     ...(answer.hasOtherSinks === true && { hasOtherSinks: true }),
     ...(checkpoint && { checkpoint }),
     ...(lostValidations !== undefined && { lostValidations }),
+    ...(watched && { watched }),
     sessionToken,
     failure,
     workers,

@@ -5,7 +5,7 @@ import { fail, InFlightMap, type InvocationId, type Result, succeed } from '@sto
 import { type InvocationAnswer, isPlatformFault, type RequestIdentity } from '@stormglass/runtime';
 import type { Unrecorded } from '../ports/masking.ts';
 import type { AcceptedRuns, AcceptedRunsDependencies } from './accepted-runs.ts';
-import { type BoundRequest, forClient, requestOf } from './bound-request.ts';
+import { type BoundRequest, type CallAnswer, forClient, requestOf } from './bound-request.ts';
 import { type Arrival, BUG, failedAnswer, type InvocationRecord } from './invocation-record.ts';
 import type { RunRecords } from './run-records.ts';
 
@@ -25,7 +25,7 @@ export type Submission =
       /** An earlier request with the same idempotency key has started the run. */
       readonly isReplayed?: true;
     }
-  | { readonly status: 'ended' | 'replayed'; readonly answer: InvocationAnswer };
+  | { readonly status: 'ended' | 'replayed'; readonly answer: CallAnswer };
 
 export const acceptedBefore = (invocation: InvocationId): Submission => ({
   status: 'accepted',
@@ -119,7 +119,8 @@ export class SynchronousCalls {
         requestOf(this.#deps, id, request, identity),
       );
       if (identity !== undefined) {
-        const { type: _type, request: _request, isUnrecorded = false, ...reply } = invoked;
+        const { type: _type, request: _request, watched: _watched, ...unsaved } = invoked;
+        const { isUnrecorded = false, ...reply } = unsaved;
         const isKeyFree = isUnrecorded && request.usesUpKey?.(reply) === false;
         if (isUnrecorded && !isKeyFree && !isPlatformFault(reply.failure))
           await cluster.gateway.recordAnswer(identity, reply);

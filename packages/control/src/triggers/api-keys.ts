@@ -68,6 +68,10 @@ export class ApiKeys {
     return this.#table.isCurrent;
   }
 
+  onChange(listener: () => void): () => void {
+    return this.#table.onChange(listener);
+  }
+
   /** Oldest first. */
   all(): readonly ApiKey[] {
     return this.#table

@@ -124,6 +124,13 @@ export const cloudMembers = {
     example: "await cloud.resumeUrl('approve')",
     request: { hasEffect: false, isMail: false, step: 'link', verb: 'makes a link' },
   },
+  watch: {
+    type: '(keys: string | string[]): Promise<void>',
+    description:
+      'At an endpoint with stream, keeps the connection open after the run, and sends each key’s newest value whenever it changes. The run must end without a result. At most 100 keys.',
+    example: 'await cloud.watch([`room:${room}`])',
+    request: { hasEffect: false, isMail: false, step: 'watch', verb: 'watches' },
+  },
   id: {
     type: ': string',
     description: 'This invocation’s address, unique for each call of a function.',

@@ -21,6 +21,8 @@ export const SPACE_LIMITS = {
   /** Nested calls of one attempt. */
   calls: 100,
   suspendedRuns: 20,
+  /** Open connections of `cloud.watch`. */
+  watches: 20,
 } as const;
 
 const DETAILS = {
@@ -32,6 +34,7 @@ const DETAILS = {
     'too many deleted keys are remembered. Use their names again, or ask the owner to compact the cluster.',
   calls: '100 nested calls in a run. Use a shorter list, or fewer rounds.',
   suspended: '20 suspended runs. Resume or cancel some.',
+  watches: '20 connections that watch keys. Close some.',
   runs: 'one run at a time, and too many wait already. Try again in a moment.',
 } as const;
 

@@ -41,10 +41,11 @@ export function withoutWritesSince(before: Session, after: Session): Session {
       .filter((key) => !writes.has(key) && !before.inheritedContext.has(key))
       .filter((key) => after.inheritedContext.has(key)),
   );
-  const { starts: _starts, ...rest } = after;
+  const { starts: _starts, watched: _watched, ...rest } = after;
   return {
     ...rest,
     ...startsOfEither(before, lasting),
+    ...(before.watched && { watched: before.watched }),
     writes,
     causalContext: joinDependencies(before.causalContext, lasting.causalContext),
     inheritedContext:

@@ -94,6 +94,8 @@ export interface Session {
   readonly putSideBySide?: Key | undefined;
   /** By the id of the new run. They share the fate of `writes`. Absent if there are none. */
   readonly starts?: ReadonlyMap<InvocationId, Start | Signal> | undefined;
+  /** The keys of `cloud.watch`, without their space. Those of a failed call are dropped. */
+  readonly watched?: readonly Key[] | undefined;
   /** The session sees all that was committed before it began: its first access to a key asks storage. */
   readonly isFresh?: boolean | undefined;
 }
@@ -128,7 +130,8 @@ export const isEmptySession = (session: Session): boolean =>
   session.participants.length === 0 &&
   session.reportedBy === undefined &&
   session.validated === undefined &&
-  session.starts === undefined;
+  session.starts === undefined &&
+  session.watched === undefined;
 
 /** Whether the session has something to commit. */
 export const hasChanges = ({ writes, starts }: Session): boolean =>

@@ -64,6 +64,7 @@ function blindSpotOf(request: CloudRequest): BlindSpot | undefined {
     case 'sleep':
     case 'hmac':
     case 'resumeUrl':
+    case 'watch':
     case 'abort':
     case 'chunk':
       return undefined;

@@ -12,6 +12,7 @@ import {
   type ExecutorId,
   type Failure,
   isValidating,
+  joinWatched,
   type Key,
   levelTraits,
   localFailure,
@@ -24,6 +25,7 @@ import {
   undroppable,
   valueOf,
   versionOf,
+  watchFailure,
   type WorkerId,
 } from '@stormglass/core';
 import {
@@ -52,6 +54,7 @@ import type { KeyLister } from './key-lister.ts';
 import { KeyOrder } from './key-order.ts';
 import { awaited, type Call, type Callings, type LocalAttempt } from './local-attempt.ts';
 import type { Messenger } from './messenger.ts';
+import { duringUpgrade } from './nested/starts.ts';
 import type { OutboundCalls } from './outbound-calls.ts';
 import { PutPipeline } from './put-pipeline.ts';
 import { qualifyRequest } from './space-requests.ts';
@@ -412,6 +415,9 @@ export class CloudApi {
       case 'cancel':
         (call.callings ??= this.#options.callingsOf(call)).defer(request, reply);
         break;
+      case 'watch':
+        reply(doneOr(this.#watch(call, request.keys)));
+        break;
       case 'sleep':
         this.#sleep(call, request.delayMs, reply);
         break;
@@ -440,6 +446,14 @@ export class CloudApi {
       default:
         request satisfies never;
     }
+  }
+
+  #watch(call: Call, keys: readonly Key[]): Failure | undefined {
+    if (this.#options.ports.isUpgrading?.() === true) return duringUpgrade('watch');
+    const watched = joinWatched(call.session.watched, keys);
+    const failure = watchFailure(watched);
+    if (failure === undefined) call.session = { ...call.session, watched };
+    return failure;
   }
 
   /** Returns the action that has to wait for the scheduler's permission, unless nothing is left to do. */

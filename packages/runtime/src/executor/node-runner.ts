@@ -477,6 +477,7 @@ function summaryOf(
   const hasOnlyRead =
     writes.size === 0 &&
     session.starts === undefined &&
+    session.watched === undefined &&
     reads.size > 0 &&
     commitsAfter === undefined;
   const isShort = causalContext.size + readRequirements.size <= KEYS_PER_TURN_MAX;

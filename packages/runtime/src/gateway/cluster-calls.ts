@@ -34,6 +34,7 @@ import type { IdempotentResult } from '../protocol/values/request-identity.ts';
 import { KeyWriter } from './key-writer.ts';
 import { RegistryCopy } from './registry-copy.ts';
 import type { WriteReply } from './unanswered-writes.ts';
+import { WatchedKeys, type WatchListener } from './watched-keys.ts';
 
 export interface GatewayOptions {
   readonly ports: Ports;
@@ -108,6 +109,7 @@ export class ClusterCalls {
   readonly registry = new RegistryCopy();
   observer: CallObserver | undefined;
   #unanswered = 0;
+  #watched: WatchedKeys | undefined;
 
   constructor(options: GatewayOptions) {
     this.#options = options;
@@ -139,6 +141,7 @@ export class ClusterCalls {
 
   close(): void {
     this.#requests.close();
+    this.#watched?.close();
   }
 
   receive(message: RoleMessage): void {
@@ -165,6 +168,10 @@ export class ClusterCalls {
         break;
       case 'storage.moved':
         this.#requests.resend(message.nodes);
+        this.#watched?.onMoved(message.nodes);
+        break;
+      case 'watch-notice':
+        this.#watched?.onNotice(message);
         break;
       case 'registry-changed':
         this.registry.apply(message.space, message.change);
@@ -206,7 +213,7 @@ export class ClusterCalls {
    * Reads from storage, tombstones included. Rejects with a {@link StoreRefusal} if the record is damaged.
    * @param holder asks for what this node has, without the writes that it has not heard of
    */
-  async get(key: Key, holder?: StorageId): Promise<Capsule | undefined> {
+  async get(key: Key, holder?: StorageId, isWatch?: true): Promise<Capsule | undefined> {
     const to = holder === undefined ? this.#ownerOf(key) : storageAddress(holder);
     const reply = await this.#requestWithRetry('storage.get-result', to, {
       type: 'storage.get',
@@ -215,9 +222,20 @@ export class ClusterCalls {
       key,
       subscribe: false,
       ...(holder !== undefined && { isAny: true }),
+      ...(isWatch && { isWatch }),
     });
     if (reply.failure !== undefined) throw new StoreRefusal(reply.failure);
     return reply.found === 'absent' ? undefined : reply.found;
+  }
+
+  /** See {@link WatchedKeys.watch}. */
+  watchKeys(keys: readonly Key[], listener: WatchListener): () => void {
+    this.#watched ??= new WatchedKeys({
+      ports: this.#ports,
+      ownerOf: (key) => this.ring.ownerOf('user', key),
+      read: (key) => this.get(key, undefined, true),
+    });
+    return this.#watched.watch(keys, listener);
   }
 
   /**

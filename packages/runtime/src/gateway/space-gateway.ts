@@ -45,6 +45,7 @@ import type { EarlierAttempts } from '../protocol/values/restart-reason.ts';
 import type { CacheQuery, ClusterCalls, KeyHolders } from './cluster-calls.ts';
 import type { KeyWrite, WrittenKey } from './key-writer.ts';
 import type { RegistryView } from './registry-copy.ts';
+import type { WatchListener } from './watched-keys.ts';
 
 export interface InvocationRequest {
   readonly invocation: InvocationId;
@@ -229,6 +230,15 @@ export class SpaceGateway {
     } catch (error) {
       throw new StoreRefusal(localFailure(this.#space, failureOfRefusal(error)));
     }
+  }
+
+  /**
+   * Gives the listener each key's committed state, and then newer ones, until the returned function is called.
+   * @param keys distinct
+   */
+  watchKeys(keys: readonly Key[], listener: WatchListener): () => void {
+    const qualified = keys.map((key) => this.#qualify(key));
+    return this.#calls.watchKeys(qualified, listener);
   }
 
   /** The key's version in a worker's cache; `undefined` if the worker does not reply in time. */

@@ -84,6 +84,8 @@ type MethodRequest = RequestsWith<{
   /** These two are answered as `done`. They take effect after the commit. */
   resume: { readonly run: string; readonly node: string; readonly value: EncodedValue };
   cancel: { readonly run: string };
+  /** Answered as `done`. */
+  watch: { readonly keys: readonly Key[] };
   /** Answered as `done` after this time, never at once. */
   sleep: { readonly delayMs: number };
   send: { readonly to: string; readonly message: EncodedValue };

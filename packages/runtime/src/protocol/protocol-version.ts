@@ -25,6 +25,7 @@
  *     An unsafe request has its `basis`, for which a lock may be asked `ifFree`; a start may name `senders`.
  *     `scheduler.outbound-ended`; an answer may count `lostValidations`.
  *     An invocation may say `hasResponses`.
+ *     A session and an answer may have `watched`; a get may say `isWatch`; `storage.renew-watch`.
  */
 export const PROTOCOL_VERSION = 24;
 

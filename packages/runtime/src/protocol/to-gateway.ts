@@ -57,6 +57,8 @@ const invoked = z.object({
   /** Present if the last attempt's executors have measured it. `elapsedUs` always includes the commit. */
   time: z.object({ elapsedUs: z.number(), commitUs: z.number(), path: pathTime }).optional(),
   nodeTimes: nodeTimes.optional(),
+  /** The keys that a successful run has passed to `cloud.watch`. No stored answer has them. */
+  watched: z.array(z.string()).readonly().optional(),
   /**
    * The place that had no room, if the failure is `overloaded`. With 0 attempts the request became no run.
    */
@@ -108,7 +110,19 @@ const outboundEnd = z.object({
   space: z.string().optional(),
 });
 
+/** From a storage node: the keys have changed or were dropped. Without keys it only answers a renewal. */
+const watchNotice = z.object({
+  type: z.literal('watch-notice'),
+  from: z.string(),
+  /** Differs whenever the node has forgotten the gateway's keys. */
+  lease: z.number(),
+  /** Counts the lease's notices with keys, so that a lost one shows. */
+  serial: z.number(),
+  keys: z.array(z.string()).readonly(),
+});
+
 export const toGateway = [
+  watchNotice,
   outbound,
   outboundEnd,
   registered,

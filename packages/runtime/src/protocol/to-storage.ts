@@ -37,6 +37,8 @@ const storageGet = z.object({
   subscribe: z.boolean(),
   /** Asks for what the recipient has, as the key's owner or as a replica. Nothing is collected. */
   isAny: z.boolean().optional(),
+  /** Asks for a `watch-notice` at each key's next change. */
+  isWatch: z.boolean().optional(),
 });
 
 /**
@@ -53,6 +55,14 @@ const storageRegister = z.object({
   entries: z.array(heldEntry),
   /** Keys that cached values depend on but that are not cached. The reply has their stable clocks. */
   polledKeys: z.array(z.string()).optional(),
+});
+
+/** Renews a gateway's lease for notices. Answered with `watch-notice`. */
+const storageRenewWatch = z.object({
+  type: z.literal('storage.renew-watch'),
+  from: z.string(),
+  /** The keys that the gateway no longer watches. */
+  dropped: z.array(z.string()),
 });
 
 const storageUnsubscribe = z.object({
@@ -357,6 +367,7 @@ const storageRelay = z.object({
 export const toStorage = [
   storageGet,
   storageRegister,
+  storageRenewWatch,
   storageUnsubscribe,
   storageMerge,
   storagePrepare,

@@ -33,6 +33,7 @@ import { CacheIndex } from './caches/cache-index.ts';
 import { Pushes } from './caches/pushes.ts';
 import { RollCall } from './caches/roll-call.ts';
 import { Stability } from './caches/stability.ts';
+import { Watchers } from './caches/watchers.ts';
 import { CommitCoordinator } from './commits/commit-coordinator.ts';
 import { CommitRecords } from './commits/commit-records.ts';
 import { IdempotencyStore } from './commits/idempotency-store.ts';
@@ -102,6 +103,7 @@ export interface NodeParts {
   readonly pieces: Pieces;
   readonly values: NodeValues;
   readonly index: CacheIndex;
+  readonly watchers: Watchers;
   readonly quotas: SpaceQuotas;
   readonly promises: KindPromises;
   readonly expiries: Expiries;
@@ -144,6 +146,7 @@ export function buildNodeParts(
   const work = new OpenWork();
   const index = new CacheIndex({ clock, random, pieces, lifetimeMs, isFirst: incarnation === 1 });
   const pushes = new Pushes({ address, transport, index, deltaSizes });
+  const watchers = new Watchers(address, ports);
   const values: NodeValues = new NodeValues({
     store,
     codec: options.codec,
@@ -160,7 +163,10 @@ export function buildNodeParts(
       stability.onDurable(key, after);
       expiries.onDurable(after);
     },
-    onBatch: (changes) => pushes.send(changes),
+    onBatch: (changes) => {
+      pushes.send(changes);
+      if (watchers.hasAny) watchers.onChanged(changes);
+    },
     failed,
   });
   const { codec, durable, groupCommit, heldOf } = values;
@@ -312,7 +318,8 @@ export function buildNodeParts(
     onMerges,
   });
   localNodes?.add({ ...base, validation, merges, isOpen: () => waiting.stage === 'open' });
-  const gets = new Gets({ ...base, pacer: new ReplyPacer(pieces, transport), nextArrival });
+  const pacer = new ReplyPacer(pieces, transport);
+  const gets = new Gets({ ...base, watchers, pacer, nextArrival });
   const term = new Term({
     ...base,
     codec: options.codec,
@@ -329,6 +336,7 @@ export function buildNodeParts(
     pieces,
     values,
     index,
+    watchers,
     quotas,
     promises,
     expiries,

@@ -14,7 +14,7 @@ import {
 import type { Cluster } from '../cluster/cluster.ts';
 import { AnswerCounts } from './answer-counts.ts';
 import { clusterMetrics } from './cluster-metrics.ts';
-import { counter, Counts, Durations, histogram } from './exposition.ts';
+import { counter, Counts, Durations, gauge, histogram } from './exposition.ts';
 import { MachineMetrics } from './machine-metrics.ts';
 import { processMetrics } from './process-metrics.ts';
 import { scalingMetrics } from './scaling-metrics.ts';
@@ -58,6 +58,7 @@ export class Metrics {
   #attempts = 0;
   #crashes = 0;
   #forwarded = 0;
+  #watches = { size: 0 };
   readonly #answers: AnswerCounts;
 
   constructor(answers = new AnswerCounts()) {
@@ -94,6 +95,10 @@ export class Metrics {
 
   watchScaling(scaling: Pick<MachineScaling, 'refused' | 'verdict'>): void {
     this.#scaling = scaling;
+  }
+
+  watchConnections(watches: { readonly size: number }): void {
+    this.#watches = watches;
   }
 
   countForwarded(): void {
@@ -155,6 +160,11 @@ export class Metrics {
         'stormglass_storage_merges_total',
         'Writes of keys that storage nodes here have taken, as the owner or as a replica.',
         Object.entries(merges).map(([role, count]) => [{ role }, count]),
+      ),
+      gauge(
+        'stormglass_watch_connections',
+        'Open connections that watch keys.',
+        this.#watches.size,
       ),
       this.#answers.read(),
       clusterMetrics(status, acceptedWaiting),

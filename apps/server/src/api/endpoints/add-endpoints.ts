@@ -22,7 +22,7 @@ export function ownEndpointsPort(app: FastifyInstance): EndpointsAccess {
 
 export function addEndpointsApp(
   app: FastifyInstance,
-  options: Pick<EndpointsAppOptions, 'spaces' | 'codec' | 'token' | 'nowMs' | 'tracing'>,
+  options: Omit<EndpointsAppOptions, 'onBug'>,
 ): void {
   const onBug = (err: unknown): void => app.log.error({ err }, 'bug');
   app.decorate('endpoints', new EndpointsApp({ ...options, onBug }));

@@ -34,12 +34,14 @@ import {
   respondWithStatus,
 } from './respond.ts';
 import { paramsOf, type Route } from './route-table.ts';
+import { type Watches, watchOf } from './watches.ts';
 
 export interface CallDependencies {
   readonly codec: BodyCodec;
   /** Whether a text is an API key's secret or the server's token. */
   readonly isCredential: (text: string) => boolean;
   readonly nowMs: () => number;
+  readonly watches: Watches;
   readonly tracing?: MachineTracing | undefined;
 }
 
@@ -198,11 +200,14 @@ export async function callEndpoint(
     const { answer, status } = submitted.value;
     const handler = kind === 'function' ? ports[0]?.eventOf : undefined;
     const nothing = handler !== undefined && answersNull(handler) ? 'null' : '';
-    respondWithRun(response, route, answer, {
-      isReplayed: status === 'replayed',
-      nothing,
-      textType: handler && textTypeOf(handler),
-    });
+    const watch = route.http.stream === true ? watchOf(submitted.value) : undefined;
+    if (watch !== undefined) deps.watches.open(address.services, route, response, watch);
+    else
+      respondWithRun(response, route, answer, {
+        isReplayed: status === 'replayed',
+        nothing,
+        textType: handler && textTypeOf(handler),
+      });
     if (status === 'replayed') return;
     deps.tracing?.onAnswered(
       {

@@ -1,18 +1,190 @@
 import { once } from 'node:events';
 import { createServer } from 'node:net';
+import { PassThrough } from 'node:stream';
 import { brotliCompressSync, gzipSync } from 'node:zlib';
+import { allLevels } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { portOf } from '../../startup/serve.ts';
-import { makeTestApp } from '../../testkit/test-app.ts';
+import { makeTestApp, type TestApp } from '../../testkit/test-app.ts';
 import { makeTestClass, TOKEN } from '../../testkit/test-class.ts';
 import { startTestCluster } from '../../testkit/test-cluster.ts';
 import { call, endpointsOf, postJson } from '../../testkit/test-endpoints.ts';
+import { openWatch } from '../../testkit/test-watch.ts';
 import { EndpointsPort } from './endpoints-port.ts';
+import { WatchConnection } from './watch-connection.ts';
 
 const COUNT = `async (cloud) => {
   await cloud.merge('count', cloud.lattice.counter(1));
   return cloud.get('count');
 }`;
+
+const WATCH = `async (keys, cloud, result = null) => {
+  await cloud.watch(keys.split(','));
+  return result;
+}`;
+
+async function watchesIn({ send }: TestApp): Promise<number> {
+  const { body } = await send('GET', '/metrics');
+  return Number(/^stormglass_watch_connections (\d+)$/mu.exec(body)?.[1]);
+}
+
+test('a watch shows the committed states of every kind of value, also after a compaction', async () => {
+  await using server = await makeTestApp();
+  const { serve } = endpointsOf(server.send);
+  const cors = { origins: ['https://app.example'] };
+  const base = await serve('w', WATCH, { stream: true, cors });
+  const run = async (code: string) => {
+    await serve('f', `async (cloud) => { ${code} }`);
+    return (await call(`${base}/f`)).status;
+  };
+  const watch = await openWatch(`${base}/w?keys=k`, { origin: 'https://app.example' });
+  expect(watch.headers).toMatchObject({
+    'content-type': 'text/event-stream; charset=utf-8',
+    'access-control-allow-origin': 'https://app.example',
+  });
+  expect(await watch.next()).toEqual({ key: 'k' });
+  const trace = await server.send(
+    'GET',
+    `/api/v1/invocations/${watch.headers['x-invocation-id']}/trace`,
+  );
+  expect(trace.body).toContain('"watched":["k"]');
+  expect(await run("await cloud.put('k', 'never'); throw new Error('no')")).toBe(500);
+  const many = Array.from({ length: 3_000 }, (_, n) => `e${1_000 + n}`);
+  const steps: [string, unknown][] = [
+    ["put('k', 'a\\nb')", 'a\nb'],
+    ["put('k', null)", null],
+    ["put('k', new Uint8Array([104, 105]))", { $bytes: 'aGk=' }],
+    ["put('k', 'x'.repeat(1e6))", 'x'.repeat(1e6)],
+    ["delete('k')", undefined],
+    [`merge('k', cloud.lattice.set(${JSON.stringify(many)}))`, many],
+    ["merge('k', cloud.lattice.set(['z']))", [...many, 'z']],
+    ["delete('k')", undefined],
+    ["merge('k', cloud.lattice.counter(2))", 2],
+  ];
+  for (const [step, value] of steps) {
+    expect(await run(`await cloud.${step}`)).toBe(204);
+    expect(await watch.next()).toEqual({ key: 'k', value });
+  }
+  expect((await server.cluster.compactor.compact()).ok).toBe(true);
+  await run("await cloud.merge('k', cloud.lattice.counter(1))");
+  expect(await watch.next()).toEqual({ key: 'k', value: 3 });
+  await server.send('DELETE', '/api/v1/keys/k');
+  expect(await watch.next()).toEqual({ key: 'k' });
+  // The value may expire before it is shown.
+  await run("await cloud.put('brief', 1, { ttlMs: 50 })");
+  const brief = await openWatch(`${base}/w?keys=brief`);
+  await expect.poll(brief.next).toEqual({ key: 'brief' });
+});
+
+test('a watch begins with the writes of its run, and has only the keys of calls that succeed', async () => {
+  await using server = await makeTestApp();
+  const { serve, put } = endpointsOf(server.send);
+  await serve('denied', "async (cloud) => { await cloud.watch('secret'); throw new Error('no') }");
+  await serve('granted', "(cloud) => cloud.watch('more')");
+  const code = `async (n, cloud) => {
+    await cloud.watch('own');
+    await Promise.all([cloud.put('own', n), cloud.invoke('denied').catch(() => 0), cloud.invoke('granted')]);
+  }`;
+  let base = '';
+  for (const consistency of allLevels) {
+    base = await serve('own', code, { stream: true }, { consistency });
+    const watch = await openWatch(`${base}/own?n=${consistency}`);
+    const first = [await watch.next(), await watch.next()];
+    expect(first).toContainEqual({ key: 'own', value: consistency });
+    expect(first).toContainEqual({ key: 'more' });
+    await server.send('DELETE', '/api/v1/triggers/own');
+    expect(await watch.next()).toBeUndefined();
+  }
+  await serve('reads', "async (cloud) => { await cloud.get('own'); await cloud.watch('more') }", {
+    stream: true,
+  });
+  expect(await (await openWatch(`${base}/reads`)).next()).toEqual({ key: 'more' });
+  await serve('plain', WATCH);
+  await serve('w', WATCH, { stream: true });
+  expect(await call(`${base}/plain?keys=own`)).toMatchObject({ text: 'null' });
+  expect(
+    await call(`${base}/w`, postJson({ keys: 'own', result: { statusCode: 403 } })),
+  ).toMatchObject({ status: 403 });
+  const keys = (count: number) => Array.from({ length: count }, (_, n) => n).join(',');
+  expect(await call(`${base}/w?keys=${keys(101)}`)).toMatchObject({
+    status: 500,
+    json: { type: 'value-too-large' },
+  });
+  const halves = ['a', 'b'].map((id) => ({ id, function: 'w' }));
+  await put('/dags/both', { nodes: halves, edges: [] });
+  const joined = await server.send('POST', '/api/v1/dags/both/invocations', {
+    arguments: { a: { keys: keys(100) }, b: { keys: 'other' } },
+  });
+  expect(joined.json()).toMatchObject({ type: 'value-too-large' });
+});
+
+test('a watch stays in its space, and ends with its caller, its API key, its space or the server', async () => {
+  await using server = await makeTestApp();
+  await server.send('PUT', '/api/v1/spaces/team', {});
+  const team = await endpointsOf(server.send, '/api/v1/spaces/team').serve('w', WATCH, {
+    stream: true,
+  });
+  const main = await endpointsOf(server.send).serve('w', WATCH, { stream: true, auth: 'api-key' });
+  const { id, secret } = (
+    await server.send('POST', '/api/v1/api-keys', { triggers: ['w'] })
+  ).json();
+  await server.send('PUT', '/api/v1/keys/k', { value: 'of main' });
+  await server.send('PUT', '/api/v1/spaces/team/keys/k', { value: 'of team' });
+  const open = async (base: string, value: string) => {
+    const watch = await openWatch(`${base}/w?keys=k`, { 'x-api-key': secret });
+    expect(await watch.next()).toEqual({ key: 'k', value });
+    return watch;
+  };
+  const ofMain = await open(main, 'of main');
+  const ofTeam = [];
+  while (ofTeam.length < 20) ofTeam.push(await open(team, 'of team'));
+  expect((await call(`${team}/w?keys=k`)).json).toMatchObject({
+    type: 'space-full',
+    limit: 'watches',
+  });
+  expect(await watchesIn(server)).toBe(21);
+  await ofTeam.pop()!.close();
+  await expect.poll(() => watchesIn(server)).toBe(20);
+  await server.send('DELETE', `/api/v1/api-keys/${id}`);
+  expect(await ofMain.next()).toBeUndefined();
+  await server.send('DELETE', '/api/v1/spaces/team');
+  for (const watch of ofTeam) expect(await watch.next()).toBeUndefined();
+  await endpointsOf(server.send).trigger('w', { stream: true });
+  const last = await open(main, 'of main');
+  server.app.endpoints.watches.stop();
+  expect(await last.next()).toBeUndefined();
+  expect(await call(`${main}/w?keys=k`)).toMatchObject({ status: 200, text: '' });
+  expect(await watchesIn(server)).toBe(0);
+});
+
+test('a slow reader of a watch skips states, and a watch has 60 comments in its 15 minutes', async () => {
+  const response = new PassThrough({ highWaterMark: 1, encoding: 'utf8' });
+  const wakes: (() => void)[] = [];
+  let nowMs = 0;
+  const after = (delayMs: number, wake: () => void) => {
+    wakes.push(() => {
+      nowMs += delayMs;
+      wake();
+    });
+    return () => undefined;
+  };
+  const connection = new WatchConnection(response as never, { after }, () => undefined);
+  for (const value of ['1', '2', '3'])
+    for (const key of ['a', 'b']) connection.onState({ key, value });
+  let text = '';
+  response.on('data', (chunk) => (text += chunk));
+  const eventOf = (key: string) => `event: change\ndata: {"key":"${key}","value":3}\n\n`;
+  await expect.poll(() => text).toBe(`:\n\n${eventOf('a')}${eventOf('b')}`);
+  for (const wake of wakes) {
+    await new Promise((resolve) => setImmediate(resolve));
+    wake();
+  }
+  expect([nowMs, response.writableEnded, text.match(/^:$/gmu)?.length]).toEqual([
+    900_000,
+    true,
+    60,
+  ]);
+});
 
 test('a port gets the first of the fixed argument, the path, the body and the query', async () => {
   await using server = await makeTestApp();

@@ -4,7 +4,7 @@
  */
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { isApiKeySecret, isReserved, LAMBDA_SEGMENT } from '@stormglass/control';
-import { StoreRefusal } from '@stormglass/runtime';
+import { StoreRefusal, type Timers } from '@stormglass/runtime';
 import { isSameSecret } from '../../class/access/secrets.ts';
 import type { BodyCodec } from '../../http/body-codec.ts';
 import { apiKeySecretsIn } from './api-key-headers.ts';
@@ -22,6 +22,7 @@ import { onRefusal, refuse, refuseRequest } from './respond.ts';
 import { isResumeLink } from './link-address.ts';
 import { answerResumeLink } from './resume-link.ts';
 import { enabledRoutesOf, matchPaths, type Route, routeFor, type Routes } from './route-table.ts';
+import { Watches } from './watches.ts';
 
 type Asked = Pick<IncomingMessage, 'method' | 'url' | 'headers'>;
 
@@ -30,6 +31,7 @@ export interface EndpointsAppOptions {
   readonly codec: BodyCodec;
   readonly token: string | undefined;
   readonly nowMs: () => number;
+  readonly timers: Pick<Timers, 'after'>;
   readonly tracing?: CallDependencies['tracing'];
   readonly onBug: (error: unknown) => void;
 }
@@ -79,6 +81,7 @@ function preflightRoute(paths: readonly Routes[], method: string): Route | undef
 }
 
 export class EndpointsApp {
+  readonly watches: Watches;
   readonly #options: EndpointsAppOptions;
   readonly #calls: CallDependencies;
 
@@ -87,7 +90,8 @@ export class EndpointsApp {
     this.#options = options;
     const isCredential = (text: string): boolean =>
       isApiKeySecret(text) || (token !== undefined && isSameSecret(text, token));
-    this.#calls = { codec, nowMs, isCredential, tracing };
+    this.watches = new Watches(options.timers);
+    this.#calls = { codec, nowMs, isCredential, watches: this.watches, tracing };
   }
 
   readonly route = (request: IncomingMessage, response: ServerResponse): void => {

@@ -40,8 +40,15 @@ interface Props {
 
 const HEADLINE_LENGTH_MAX = 60;
 const ENDED_WAITS_MAX = 3;
+const WATCHED_KEYS_MAX = 5;
 
 const closeChanges = () => changeQuery({ changes: undefined });
+
+function watchedText(keys: readonly string[]): string {
+  const rest = keys.length - WATCHED_KEYS_MAX;
+  const shown = keys.slice(0, WATCHED_KEYS_MAX).join(', ') || 'no keys';
+  return rest > 0 ? `${shown} and ${rest} more` : shown;
+}
 
 function useRefusal({ record, program }: RunPage) {
   const nodes = useRun((run) => run.nodes);
@@ -54,6 +61,7 @@ function Facts({ page }: Props) {
   const { record, program } = page;
   const { invocation, status, trigger, durationMs, attempts, ranAs } = record;
   const behind = versionsBehind(page);
+  const watched = useRun((run) => run.summary?.watched);
   const isMarked = anomaliesOf(page).length > 0;
   const shape = useRefusal(page) === undefined ? status : 'cancelled';
   const facts = [
@@ -82,6 +90,11 @@ function Facts({ page }: Props) {
         <p data-testid="run-trigger">
           From the trigger{' '}
           <Link href={triggersAddress(subjectOf(record), { trigger })}>{trigger}</Link>
+        </p>
+      )}
+      {watched !== undefined && (
+        <p data-testid="run-watched" title={watched.join('\n')}>
+          Handed to a watch: {watchedText(watched)}
         </p>
       )}
       <RelatedRuns run={record} />

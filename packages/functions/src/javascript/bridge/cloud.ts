@@ -398,6 +398,19 @@ function resumeUrl(slot: number, node: unknown): Promise<unknown> {
   return askOrThrow(slot, 'resumeUrl', texts(node));
 }
 
+function watch(slot: number, given: unknown): Promise<unknown> {
+  const keys = isArray(given) ? given : [given];
+  if (keys.length > KEYS_PER_GET_MAX)
+    throw new TypeErrorConstructor('cloud.watch: a run may watch 100 keys.');
+  const watched = list<string>();
+  for (let index = 0; index < keys.length; index += 1) {
+    const key = keys[index];
+    checkKey('cloud.watch', key);
+    watched[index] = key;
+  }
+  return sendRequest(slot, 'watch', watched, readNothing);
+}
+
 function bytesOf(data: unknown): Uint8Array | undefined {
   if (ArrayBuffer.isView(data)) return new Bytes(data.buffer, data.byteOffset, data.byteLength);
   return data instanceof ArrayBuffer ? new Bytes(data) : undefined;
@@ -522,6 +535,10 @@ export function makeCloud(
     cancel: (run: unknown) =>
       sendRequest(slot, 'cancel', texts(runIdOf('cloud.cancel', run)), readNothing),
     resumeUrl: (node: unknown) => resumeUrl(slot, node),
+    watch: (keys: unknown, options?: unknown) => {
+      warnOfOptions(slot, 'cloud.watch', options);
+      return watch(slot, keys);
+    },
     secret: (name: unknown) => placeholderOf('cloud.secret', name),
     hmac: (name: unknown, data: unknown, options?: unknown) => hmac(slot, name, data, options),
     log: (...values: readonly unknown[]) => {

@@ -71,6 +71,7 @@ function parsePut([key, value, ttlMs]: readonly unknown[]): Extract<CloudRequest
 export function parseRequest(type: Operation, values: readonly unknown[]): CloudRequest {
   switch (type) {
     case 'get':
+    case 'watch':
       return { type, keys: values.map(asText) };
     case 'get-too':
       return { type: 'get', keys: values.map(asText), isWithPrevious: true };

@@ -28,6 +28,7 @@ interface Deferred {
   readonly started: StartedRun[];
   readonly resumed: { readonly id: string; readonly node: string; readonly value: unknown }[];
   readonly cancelled: string[];
+  readonly watched: string[];
 }
 
 export interface TestCloudOptions extends Partial<Deferred> {
@@ -113,6 +114,9 @@ export class MemoryCall {
       case 'cancel':
         this.#options.given.cancelled?.push(request.run);
         return { status: 'done' };
+      case 'watch':
+        this.#options.given.watched?.push(...request.keys);
+        return { status: 'done' };
       case 'send':
         return this.#send(request);
       case 'recv':
@@ -149,7 +153,7 @@ export class MemoryCall {
     try {
       for (;;) {
         const { keys, keep, isStale } = this.#options.keys.fork();
-        const deferred: Deferred = { started: [], resumed: [], cancelled: [] };
+        const deferred: Deferred = { started: [], resumed: [], cancelled: [], watched: [] };
         const cloud = cloudOf(keys, { ...given, ...deferred }, `/${name}[${count}]`);
         // Off the caller's stack, or the bridge would take its updates for the caller's.
         await Promise.resolve();
@@ -161,6 +165,7 @@ export class MemoryCall {
         given.started?.push(...deferred.started);
         given.resumed?.push(...deferred.resumed);
         given.cancelled?.push(...deferred.cancelled);
+        given.watched?.push(...deferred.watched);
         return { status: 'values', values: [result] };
       }
     } catch (thrown) {

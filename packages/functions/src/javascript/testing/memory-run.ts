@@ -6,11 +6,13 @@ import {
   type ConsistencyLevel,
   type Failure,
   FLOW_LIMITS,
+  joinWatched,
   type Key,
   lengthOfStart,
   levelTraits,
   startsFailure,
   startTimeOf,
+  watchFailure,
 } from '@stormglass/core';
 import {
   type CloudRequest,
@@ -33,6 +35,7 @@ export class MemoryRun {
   readonly #written = new Set<Key>();
   #flushed = new Set<Key>();
   #hasUpdated = false;
+  #watched: readonly Key[] = [];
   readonly #starts = { count: 0, length: 0 };
 
   constructor(level: ConsistencyLevel) {
@@ -47,6 +50,7 @@ export class MemoryRun {
     if (request.type === 'list') return this.#validatesAll ? LIST_NOT_SERIALIZABLE : undefined;
     if (request.type === 'flush') return this.#flush();
     if (request.type === 'start') return this.#start(request);
+    if (request.type === 'watch') return this.#watch(request.keys);
     if (request.type === 'invoke')
       return depth >= FLOW_LIMITS.nestingMax ? tooDeep(request.name) : undefined;
     // An update that reads the run's own write has nothing to validate until it puts.
@@ -59,6 +63,13 @@ export class MemoryRun {
     if (request.type === 'put' || request.type === 'merge' || request.type === 'delete')
       this.#written.add(request.key);
     return undefined;
+  }
+
+  #watch(keys: readonly Key[]): Failure | undefined {
+    const watched = joinWatched(this.#watched, keys);
+    const failure = watchFailure(watched);
+    if (failure === undefined) this.#watched = watched;
+    return failure;
   }
 
   #flush(): Failure | undefined {

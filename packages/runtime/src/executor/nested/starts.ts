@@ -35,7 +35,7 @@ export interface StartsOptions {
 
 const COUNT_DIGITS = String(START_LIMITS.countMax).length;
 
-const duringUpgrade = (type: string): Failure => ({
+export const duringUpgrade = (type: string): Failure => ({
   type: 'unavailable',
   detail:
     `cloud.${type} cannot be used until the cluster's upgrade has ended, ten minutes after its last older ` +

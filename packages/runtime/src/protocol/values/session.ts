@@ -67,5 +67,6 @@ export const session: z.ZodType<Session> = z.object({
   validated: dependencies.optional(),
   putSideBySide: z.string().optional(),
   starts,
+  watched: z.array(z.string()).readonly().optional(),
   isFresh: z.boolean().optional(),
 });

@@ -87,6 +87,7 @@ export class Answers {
     const elapsedUs = nowUs - startedUs;
     const durationUs = isRepeatable ? answer.durationUs : elapsedUs;
     const { time: path, committingUs = nowUs } = attempt;
+    const watched = failure === undefined && answer.invocation === id ? attempt.watched : undefined;
     if (request.trace && !isSentAgain(invocation, failure) && answer.checkpoint === undefined) {
       ports.events.emit({
         kind: 'invocation.finished',
@@ -101,6 +102,7 @@ export class Answers {
             ? undefined
             : { type: failure.type, detail: failure.detail, node: failure.node },
         ...(failure && keptGiven(request.given)),
+        ...(watched && { watched: [...watched] }),
       });
     }
     ports.transport.send(request.from, {
@@ -110,6 +112,7 @@ export class Answers {
       durationUs,
       time: path && { elapsedUs, commitUs: nowUs - committingUs, path },
       nodeTimes: attempt.nodeTimes,
+      ...(watched && { watched }),
       ...(isUnrecorded(invocation, failure !== undefined) && { isUnrecorded: true }),
       ...(failure?.type === 'overloaded' && {
         refusal: failure.node === undefined ? 'queue' : 'instances',

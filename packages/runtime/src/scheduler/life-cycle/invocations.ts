@@ -29,6 +29,7 @@ import {
   versionsToValidate,
   type WorkerId,
   hasChanges,
+  watchFailure,
 } from '@stormglass/core';
 import {
   ATTEMPTS_MAX,
@@ -652,7 +653,9 @@ export class Invocations {
     const [mismatched] = mismatches;
     const { unhandled, checkpoint } = invocation.attempt.results;
     const sideBySide = sideBySideKeyOf(session);
-    const tooMany = refusalOfStarts(session);
+    const { watched } = session;
+    const tooMany = refusalOfStarts(session) ?? (watched && watchFailure(watched));
+    if (watched !== undefined) invocation.attempt.watched = watched;
     const failure = unhandled ?? rollbackOf(invocation);
     // Its update has read the session's own write, which others may have replaced since the flush.
     const flushed = invocation.attempt.commits.firstFlushedOf(session.validated?.keys());

@@ -45,6 +45,8 @@ export interface Attempt {
   /** The time of the nodes that have reported, if their executors measure it. */
   readonly time: PathTime | undefined;
   readonly nodeTimes: NodeTimes | undefined;
+  /** The keys of `cloud.watch`, once the sinks' sessions are merged. */
+  readonly watched: readonly string[] | undefined;
   /**
    * The longest that one of its calls has been stalled by storage or for an instance, by the replies to
    * probes.
@@ -74,6 +76,7 @@ const newAttempt = (
   hasEffects: false,
   time: undefined,
   nodeTimes: undefined,
+  watched: undefined,
   stalledUs: 0,
   standstills: undefined,
   committingUs: undefined,

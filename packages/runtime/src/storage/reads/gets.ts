@@ -12,6 +12,7 @@ import type { MessageOf } from '../../protocol/role-message.ts';
 import type { ReplyPacer } from '../../turns/reply-pacer.ts';
 import type { WriteAdmission } from '../admission/write-admission.ts';
 import type { CacheIndex } from '../caches/cache-index.ts';
+import type { Watchers } from '../caches/watchers.ts';
 import { storeKeyOf } from '../records/store-key.ts';
 import type { Replication } from '../replicas/replication.ts';
 import type { Expiries } from '../values/expiries.ts';
@@ -22,6 +23,7 @@ interface GetsParts {
   readonly ports: Ports;
   readonly values: NodeValues;
   readonly index: CacheIndex;
+  readonly watchers: Watchers;
   readonly pacer: ReplyPacer;
   readonly expiries: Expiries;
   readonly admission: WriteAdmission;
@@ -58,6 +60,7 @@ export class Gets {
     const arrival = this.#parts.nextArrival();
     // Subscribe before loading, so that no push is missed and a later unsubscribe is not overtaken.
     const registration = subscribe ? index.add(key, from).id : undefined;
+    if (message.isWatch === true) this.#parts.watchers.add(from, key);
     const storeKey = storeKeyOf(keyspace, key);
     const ofReplica = isAny ? replication.held.durableOf(key) : undefined;
     const answer = (bytes: number): void => {
