@@ -7,13 +7,14 @@ WORKDIR /opt/stormglass
 COPY . .
 RUN node tools/launch/package/build-copy.mjs --this-node
 
-# This base has npm, with which the server installs the packages that functions import.
+# With this base's npm and with pip, the server installs the packages of functions.
 FROM ${BASE}
 RUN apt-get update \
- && apt-get install -y --no-install-recommends bubblewrap ca-certificates tini \
+ && apt-get install -y --no-install-recommends bubblewrap ca-certificates python3 python3-pip tini \
  && rm -rf /var/lib/apt/lists/*
 COPY --from=build /opt/stormglass /opt/stormglass
 RUN ln -s /opt/stormglass/tools/launch/package/stormglass.mjs /usr/local/bin/stormglass \
+ && python3 -m compileall -q /opt/stormglass/packages/functions/src/python \
  && install -d -o 1000 -g 1000 -m 0700 /data
 
 # A number, because Kubernetes cannot tell from a name that it is not root.

@@ -22,6 +22,7 @@ const GENERATED = new Set([
   'test-results',
   'playwright-report',
   'stormglass-data',
+  '__pycache__',
   '.cache',
   '.data',
   '.git',

@@ -542,6 +542,12 @@ const nodeZones: readonly Zone[] = [
     outside: [...nodePackages, 'koffi'],
   },
   {
+    name: 'node python',
+    pattern: /^packages\/node\/src\/python\//u,
+    own: [nodeBase, processes],
+    outside: nodePackages,
+  },
+  {
     name: 'node stores',
     pattern: stores,
     own: [nodeBase],
@@ -784,6 +790,8 @@ const serverZone: Zone = {
     '@stormglass/contract/lab',
     '@stormglass/functions',
     '@stormglass/functions/builder',
+    '@stormglass/functions/python-draft',
+    '@stormglass/node/python',
     '@stormglass/functions/packages',
     '@stormglass/functions/repair',
     '@stormglass/functions/source',

@@ -232,6 +232,8 @@ export {
 } from './http/bundles.ts';
 export {
   FUNCTION_MEMORY_MB_DEFAULT,
+  JAVASCRIPT_MEMORY_MB_MAX,
+  PYTHON_MEMORY_MB_DEFAULT,
   FUNCTION_TIMEOUT_MS_DEFAULT,
   functionArtifact,
   type FunctionArtifact,

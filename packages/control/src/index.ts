@@ -22,6 +22,7 @@ export {
   type FunctionDraft,
   withCallees,
   withHandler,
+  haveOneRuntime,
   withLimitsOf,
 } from './catalog/drafts.ts';
 export { foldEqual, graphOf, haveEqualCode } from './catalog/equal-versions.ts';

@@ -2,11 +2,13 @@
  * The configuration: read once from the environment, checked, frozen.
  */
 import { isIP } from 'node:net';
+import { totalmem } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { originOf } from '@stormglass/control';
 import { LABEL_PATTERN, type Labels, WORKERS_PER_MACHINE_MAX } from '@stormglass/core';
 import { QUEUE_MS_DEFAULT } from '@stormglass/runtime/limits';
 import * as z from 'zod';
+import { devicesOf } from './devices.ts';
 import {
   bare,
   entriesOf,
@@ -45,6 +47,7 @@ const ATTEMPT_TIMEOUT_MS_MIN = 100;
 const ATTEMPT_TIMEOUT_MS_MAX = 600_000;
 const QUEUE_MS_MAX = 86_400_000;
 const SECRETS_KEY_LENGTH_MIN = 32;
+const PYTHON_MEMORY_MB_MIN = 16;
 const LEASE_MS_MIN = 1_000;
 const LEASE_MS_MAX = 600_000;
 
@@ -138,10 +141,21 @@ const environment = z.object({
   CHECK_DATA: z.enum(['yes', 'no']).default('no'),
   /** `off` leaves the previews of stored values out of events. Default `on`. */
   PREVIEWS: z.enum(['on', 'off']).default('on'),
-  /** `offline` uses the installed npm packages only, and never asks a registry. Default `online`. */
+  /** `offline` uses the installed packages only, and never asks a registry. Default `online`. */
   PACKAGES: z.enum(['online', 'offline']).default('online'),
   /** `required` refuses to run functions and builds without their jail. Default `optional`. */
   JAIL: z.enum(['optional', 'required']).default('optional'),
+  /** The interpreter of Python functions: a path, or a name on the PATH. Default `python3`. */
+  PYTHON: z
+    .string()
+    .transform((text) => (text.includes('/') ? folderOf(text) : text))
+    .default('python3'),
+  /** `true` runs Python functions where there is no jail, unless `JAIL` is `required`. Default `false`. */
+  PYTHON_UNJAILED: z.enum(['true', 'false']).default('false'),
+  /** Megabytes for all Python instances of this machine. Default half its memory. */
+  PYTHON_MEMORY_MB: z.coerce.number().int().min(PYTHON_MEMORY_MB_MIN).optional(),
+  /** The device files of labels, such as `{"gpu": ["/dev/nvidia*"]}`. Default none. */
+  DEVICES: z.string().default('{}'),
   /** When set, every API request needs `Authorization: Bearer <token>` or the cookie of a sign-in. */
   STORMGLASS_TOKEN: z.string().trim().optional(),
   /**
@@ -203,6 +217,14 @@ export interface EngineConfig {
   readonly leaseMs: number;
 }
 
+interface PythonConfig {
+  readonly command: string;
+  readonly mayRunUnjailed: boolean;
+  readonly memoryMb: number;
+  /** Files by label. */
+  readonly devices: Readonly<Record<string, readonly string[]>>;
+}
+
 export interface Config {
   readonly host: string;
   readonly port: number;
@@ -227,6 +249,7 @@ export interface Config {
   readonly hasPreviews: boolean;
   readonly arePackagesOffline: boolean;
   readonly isJailRequired: boolean;
+  readonly python: PythonConfig;
   readonly token: string | undefined;
   readonly secretsKey: string | undefined;
   readonly proxies: ProxySettings;
@@ -294,6 +317,17 @@ const endpointsOf = (values: z.infer<typeof environment>) => ({
   isOfLocalCluster: values.STORMGLASS_LOCAL_CLUSTER === 'yes',
 });
 
+/** A container may have less than its host. */
+const machineMemoryMb = (): number =>
+  Math.min(totalmem(), process.constrainedMemory() || Infinity) / 2 ** 20;
+
+const pythonOf = (values: z.infer<typeof environment>, devices: PythonConfig['devices']) => ({
+  command: values.PYTHON,
+  mayRunUnjailed: values.PYTHON_UNJAILED === 'true' && values.JAIL !== 'required',
+  memoryMb: values.PYTHON_MEMORY_MB ?? Math.floor(machineMemoryMb() / 2),
+  devices,
+});
+
 function workersFault(workers: number, workersMax: number, limit: number): string | undefined {
   const [name, most] = workers > limit ? ['WORKERS', workers] : ['WORKERS_MAX', workersMax];
   if (most > limit)
@@ -336,6 +370,8 @@ export function readConfig(variables: NodeJS.ProcessEnv): ConfigResult {
     values;
   const refusal = workersFault(workers, workersMax, limit);
   if (refusal !== undefined) return { ok: false, message: refusal };
+  const devices = devicesOf(values.DEVICES, values.LABELS);
+  if (typeof devices === 'string') return { ok: false, message: devices };
   const names = [...LOOPBACK, host, ...values.ALLOWED_HOSTS];
   const config: Config = {
     host,
@@ -358,6 +394,7 @@ export function readConfig(variables: NodeJS.ProcessEnv): ConfigResult {
     hasPreviews: values.PREVIEWS === 'on',
     arePackagesOffline: values.PACKAGES === 'offline',
     isJailRequired: values.JAIL === 'required',
+    python: pythonOf(values, devices),
     token,
     secretsKey: values.SECRETS_KEY,
     proxies: proxiesOf(variables),

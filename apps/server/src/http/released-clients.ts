@@ -10,7 +10,8 @@ export const contractHeader = {
   name: 'Stormglass-Contract',
   description:
     "The client's contract version. Without it, rows with a value that is newer than version 16 are left out. " +
-    'Below 18, so are DAGs with a sub-DAG or an edge without a parameter, and below 19 those with a wait.',
+    'Below 18, so are DAGs with a sub-DAG or an edge without a parameter, and below 19 those with a wait. ' +
+    'Without it or below 20, so are Python functions.',
 };
 
 type Enumeration = keyof typeof releasedValues;
@@ -117,6 +118,16 @@ export function withStoredOptions<Body extends Endpoint>(
   };
   return { ...body, http };
 }
+
+const PYTHON_CONTRACT = 20;
+
+export const readsPython = (headers: IncomingHttpHeaders): boolean =>
+  Number(headers[CONTRACT_HEADER]) >= PYTHON_CONTRACT;
+
+export const readableFunctions = <T extends { readonly language: string }>(
+  headers: IncomingHttpHeaders,
+  functions: readonly T[],
+): T[] => functions.filter(({ language }) => language !== 'python' || readsPython(headers));
 
 type Graph = Partial<Pick<Dag, 'nodes' | 'edges'>>;
 

@@ -104,6 +104,8 @@ export const machineStatus = z.object({
   release: z.string(),
   /** Its `LABELS`. Functions that need labels run only on a machine that has them all. */
   labels: z.array(z.string()).optional(),
+  /** The version of its Python; absent if it cannot run Python functions. */
+  python: z.string().optional(),
   /** The share of its workers' time that goes into calls, 0 to 1. */
   busy: z.number(),
   /** Present if the machine did not answer in time. Its workers and its scheduler are then not listed. */
@@ -144,6 +146,8 @@ export const clusterStatus = z.object({
   startedAt: z.string(),
   /** In the order of their numbers. A server without an engine is the only one. */
   machines: z.array(machineStatus).optional(),
+  /** The version of Python on the controller, which saves functions; absent if it takes no Python. */
+  python: z.string().optional(),
   /** With an engine: rises with each change of the machines, or of what they hold. */
   epoch: z.number().optional(),
   /** Counts the starts of the whole cluster, and its compactions. */

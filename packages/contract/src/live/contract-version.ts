@@ -44,6 +44,7 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  *     The error of a call has its `code`.
  *     `fetch.finished` has the `idempotencyKey` of an unsafe request.
  *     `invocation.finished` names the keys that were `watched`.
+ *     A function may be Python.
  */
 export const CONTRACT_VERSION = 20;
 

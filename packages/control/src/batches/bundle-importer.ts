@@ -55,6 +55,8 @@ interface ImporterDependencies extends BatchDependencies {
 
 interface ImportOptions extends DraftOptions {
   readonly isDryRun: boolean;
+  /** The sender's lists and exports leave Python functions out, so its `prune` must not delete them. */
+  readonly keepsPython?: boolean | undefined;
 }
 
 type Planned = Batch & { readonly answer: BundleImported };
@@ -200,7 +202,11 @@ export class BundleImporter {
     );
     const drafts = { functions, dags, triggers, onConflict, enableTriggers };
     const deployer = { project: body.project, projects: await projectsIn(this.#deps) };
-    const removed = body.prune === true ? namesBeyond(this.#deps, drafts, deployer) : undefined;
+    const beyond = body.prune === true ? namesBeyond(this.#deps, drafts, deployer) : undefined;
+    const mayGo = (name: string): boolean =>
+      options.keepsPython !== true ||
+      this.#deps.catalog.functions.named(name)?.language !== 'python';
+    const removed = beyond && { ...beyond, functions: beyond.functions.filter(mayGo) };
     const planned = await new ImportPlan(this.#deps, { ...drafts, removed, isDeploy }).make();
     // After the plan, so that no save can slip in between, and before its faults, which it may explain.
     const conflict = this.#conflictOf(body);

@@ -82,6 +82,9 @@ const FORMER_NAMES_UNKNOWN: Failure = {
   detail: 'The controller, which knows former names, cannot be reached. Try again.',
 };
 
+const PYTHON_ONLY_IN_MAIN =
+  'Python functions run only in the space main, because no isolate surrounds them. Use main, or JavaScript.';
+
 export const NOUNS = { dag: 'DAG', function: 'function' } as const;
 
 export const notFound = (kind: DefinitionKind, name: string): Failure => ({
@@ -278,6 +281,15 @@ export class Catalog {
     return hasRequiredEdges(draft)
       ? refusalDuringUpgrade(this.#cluster, 'Required edges')
       : undefined;
+  }
+
+  /** The reason why this space cannot take a function in this language now. */
+  refusalOfLanguage({ language }: { readonly language?: string | undefined }): Failure | undefined {
+    if (language !== 'python') return undefined;
+    const type = 'unsupported-language';
+    if (this.#cluster.space !== MAIN_SPACE) return { type, detail: PYTHON_ONLY_IN_MAIN };
+    const tooEarly = refusalDuringUpgrade(this.#cluster, 'Python');
+    return tooEarly && { ...tooEarly, type };
   }
 
   /** The reason why the handler of this definition could never run. */

@@ -66,6 +66,12 @@ export type FunctionDraft = Omit<FunctionDefinition, 'version'>;
 /** A valid DAG; the caller has checked it against the registered functions. */
 export type DagDraft = Omit<Dag, 'version'>;
 
+/** Whether both are Python, or neither. Files, forms and memory mean nothing across that line. */
+export const haveOneRuntime = (
+  a: { readonly language?: string | undefined },
+  b: { readonly language?: string | undefined },
+): boolean => (a.language === 'python') === (b.language === 'python');
+
 /** The draft with the time-out and memory of the function that it replaces, if there is one. */
 export const withLimitsOf = <T extends FunctionDraft>(
   before: FunctionDefinition | undefined,
@@ -73,4 +79,8 @@ export const withLimitsOf = <T extends FunctionDraft>(
 ): T =>
   before === undefined
     ? draft
-    : { ...draft, timeoutMs: before.timeoutMs, memoryMb: before.memoryMb };
+    : {
+        ...draft,
+        timeoutMs: before.timeoutMs,
+        memoryMb: (haveOneRuntime(before, draft) ? before : draft).memoryMb,
+      };

@@ -22,6 +22,8 @@ export interface Lookup {
 const CALL = /\binvoke\s*(?:<[^()]{1,200}>)?\(\s*['"`](?<name>[\w-]{1,64})['"`](?!\s*\+)/gu;
 const COMMENT_OR_TEXT = /\/\/.*|\/\*[^]*?(?:\*\/|$)|'(?:\\.|[^'\\\n])*'?|"(?:\\.|[^"\\\n])*"?/u;
 const CALL_IN_CODE = new RegExp(`${COMMENT_OR_TEXT.source}|${CALL.source}`, 'gu');
+const PYTHON_NO_CODE = /#.*|'''[^]*?'''|"""[^]*?"""|'(?:\\.|[^'\\\n])*'?|"(?:\\.|[^"\\\n])*"?/u;
+const CALL_IN_PYTHON = new RegExp(`${PYTHON_NO_CODE.source}|${CALL.source}`, 'gu');
 
 function namesIn({ source, files = {} }: FunctionDraft, pattern: RegExp): readonly string[] {
   const calls = [source, ...Object.values(files)].flatMap((text) =>
@@ -41,7 +43,8 @@ function namesMentionedBy(definition: FunctionDraft): readonly string[] {
 
 /** Whether the function's code invokes the name. A comment must not keep anybody from deleting. */
 export const invokes = (caller: FunctionDraft, name: string): boolean =>
-  namesMentionedBy(caller).includes(name) && namesIn(caller, CALL_IN_CODE).includes(name);
+  namesMentionedBy(caller).includes(name) &&
+  namesIn(caller, caller.language === 'python' ? CALL_IN_PYTHON : CALL_IN_CODE).includes(name);
 
 /** The definition, and all that it runs by its nodes or by `cloud.invoke`. It is the first of its list. */
 export function reachOf(root: Definition, find: Lookup): BroughtDefinitions {

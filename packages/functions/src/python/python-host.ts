@@ -5,6 +5,7 @@
  * SPIKE: the pool here is the least that works. The product must share the isolates' pool instead: waiting,
  * callees first, eviction by memory, and retiring after a secret has changed.
  */
+import { topLevelOf } from './read-python.ts';
 import { createConnection, type Socket } from 'node:net';
 import { createInterface } from 'node:readline';
 import {
@@ -159,7 +160,7 @@ export class PythonHost implements FunctionHost {
       ...{ form: definition.runsAs ?? 'ports', export: definition.entry?.exportName },
       usesCloud: definition.cloudPosition !== undefined,
       // SPIKE: the field `javascript` carries the leading imports.
-      leadingImports: JSON.parse(definition.javascript),
+      leadingImports: topLevelOf(definition.source).leadingImports,
     };
     const connecting = path.then((at) => {
       const control = createConnection(at).on('error', () => undefined);

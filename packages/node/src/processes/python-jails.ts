@@ -14,7 +14,7 @@ import { createInterface } from 'node:readline';
 import { listenAt, type SocketDirectory } from '../links/socket-directory.ts';
 import type { Log } from '../log.ts';
 import { withoutOwnFiles } from './child-descriptors.ts';
-import type { Jail } from './jail.ts';
+import type { PythonAccess } from './python-setup.ts';
 
 export const PYTHON_SOCKET = 'python';
 
@@ -25,29 +25,20 @@ interface Wanted {
   readonly memoryMb: number;
 }
 
-export interface PythonSetup {
-  readonly executable: string;
-  /** The interpreter's own folders. */
-  readonly readPaths: readonly string[];
-  /** The folder that holds the package `stormglass`. */
-  readonly runtimePath: string;
-  /** `undefined` only where the owner has allowed that. */
-  readonly jail: Jail | undefined;
-  /** By label. */
-  readonly devices: Readonly<Record<string, readonly string[]>>;
-  /** The folders of those packages that the interpreter lacks, installed if need be. */
-  readonly foldersOf: (packages: Readonly<Record<string, string>>) => Promise<readonly string[]>;
-}
-
 /** Numeric libraries would otherwise start a thread for each core, in every instance. */
 const ENVIRONMENT = { TZ: 'UTC', LANG: 'C.UTF-8', OMP_NUM_THREADS: '1', OPENBLAS_NUM_THREADS: '1' };
 const START =
   'import sys; sys.path.append(sys.argv.pop(1)); import stormglass.fork_server as f; f.main()';
 
-async function launch(setup: PythonSetup, path: string, lease: Socket, line: string, log: Log) {
+async function launch(access: PythonAccess, path: string, lease: Socket, line: string, log: Log) {
   const { packages = {}, needs = [], memoryMb }: Wanted = JSON.parse(line);
+  const opened = await access.open();
+  if (!opened.ok) throw new Error(opened.failure.detail);
+  const setup = opened.value;
   const { executable, runtimePath, jail } = setup;
-  const folders = await setup.foldersOf(packages);
+  const provided = await setup.foldersOf(packages);
+  if (!provided.ok) throw new Error(provided.failure.detail);
+  const folders = provided.value;
   const home = jail === undefined ? await mkdtemp(join(tmpdir(), 'python-')) : '/tmp/home';
   const environment = { ...ENVIRONMENT, HOME: home };
   const python = [executable, '-I', '-B', '-c', START, runtimePath, ...folders];
@@ -90,7 +81,7 @@ async function launch(setup: PythonSetup, path: string, lease: Socket, line: str
 
 export function servePythonJails(
   directory: SocketDirectory,
-  setup: PythonSetup,
+  access: PythonAccess,
   log: Log,
 ): Promise<Server> {
   let count = 0;
@@ -98,7 +89,7 @@ export function servePythonJails(
     lease.on('error', () => undefined);
     createInterface({ input: lease }).once('line', (line) => {
       const path = directory.socketPath(`python-${(count += 1)}`);
-      launch(setup, path, lease, line, log).catch((error: unknown) =>
+      launch(access, path, lease, line, log).catch((error: unknown) =>
         lease.end(`\n${String(error)}\n`),
       );
     });

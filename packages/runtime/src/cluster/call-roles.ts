@@ -2,7 +2,7 @@
  * The scheduler and the gateway of one machine. While it is suspended, no run starts, sends a request or is
  * answered: it may have been ended, and then its caches are out of date.
  */
-import { gatewayWriterOf, type MachineId, type StorageId } from '@stormglass/core';
+import { gatewayWriterOf, type MachineId, type StorageId, offeredLabels } from '@stormglass/core';
 import { Gateway } from '../gateway/gateway.ts';
 import type { Member } from '../membership/cluster-state.ts';
 import type { Ports } from '../ports/ports.ts';
@@ -62,7 +62,7 @@ export class CallRoles {
       queueMs: machine.queueMs,
       writesPerPartMax: machine.tuning?.writesPerPartMax,
       onDrained: machine.onDrained,
-      labels: machine.labels,
+      labels: offeredLabels(machine),
       openBorrowing: machine.loans && borrowingBy(machine.loans),
       pool: machine.pool && poolBy(machine.pool),
       onOvertime: machine.onOvertime,

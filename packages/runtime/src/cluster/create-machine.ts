@@ -158,6 +158,7 @@ class ClusterMachine implements Machine {
       report: () => ({
         ...(this.#roles?.report() ?? { running: 0, busy: 0, settledEpoch: 0 }),
         labels: this.#options.labels,
+        python: this.#options.python,
       }),
       stall: () => this.#roles?.stall(),
       trySave: () => roles().trySave(),

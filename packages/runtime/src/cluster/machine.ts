@@ -47,6 +47,8 @@ export interface MachineOptions extends Pick<
   /** Connects a role to `ports.transport`, and disconnects it. */
   readonly roles: { readonly add: (role: Role) => void; readonly remove: (at: Address) => void };
   readonly loans?: LoanControl | undefined;
+  /** The version of this machine's Python. Without one, Python functions run on lent workers. */
+  readonly python?: string | undefined;
   readonly engine: Engine;
   readonly meter?: EngineMeter | undefined;
   readonly network: MachineNetwork;

@@ -191,6 +191,8 @@ const report = z.object({
   settledEpoch: z.number(),
   /** Not a field of the member, which an older machine would lose when it writes the state. */
   labels: z.array(z.string()).readonly().optional(),
+  /** The version of its Python, if it can run Python functions. */
+  python: z.string().optional(),
   /** It has done the step of a compaction that the state had in this epoch, with the nodes held then. */
   compactedEpoch: z.number().optional(),
   /** The members to which it has no link. */

@@ -14,6 +14,8 @@ export interface MachineView extends MachinePeer {
   /** The share of its workers' time that went into calls, 0 to 1, by its last beat. */
   readonly busy: number;
   readonly labels?: Labels | undefined;
+  /** The version of its Python, if it can run Python functions. */
+  readonly python?: string | undefined;
   readonly leaseMs: number;
   /** A fault in its last report that can cost it its membership. */
   readonly trouble?: 'stalled' | 'unlinked' | undefined;
@@ -48,6 +50,7 @@ export function viewOf(state: ClusterState, reports: Reports): ClusterView {
       running = 0,
       busy = 0,
       labels,
+      python,
       isStalled,
       unlinked = [],
     } = reports.get(memberIdOf(member)) ?? {};
@@ -62,6 +65,7 @@ export function viewOf(state: ClusterState, reports: Reports): ClusterView {
       running,
       busy,
       labels,
+      python,
       leaseMs,
       trouble,
     };

@@ -26,6 +26,7 @@
  *     `scheduler.outbound-ended`; an answer may count `lostValidations`.
  *     An invocation may say `hasResponses`.
  *     A session and an answer may have `watched`; a get may say `isWatch`; `storage.renew-watch`.
+ *     A function may be Python, and a machine reports its `python`.
  */
 export const PROTOCOL_VERSION = 24;
 

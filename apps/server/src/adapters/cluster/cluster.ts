@@ -21,6 +21,7 @@ import type { ImageSource } from './cluster-image.ts';
 import type { Eras } from './eras.ts';
 import type { SessionTokenSigner } from './session-token-signer.ts';
 import type { RefusedRequests } from './refused-requests.ts';
+import type { LoadPython } from './load-python.ts';
 
 export type ValueChanges = EventEmitter<
   Record<`replaced in ${SpaceId}`, [key: Key, before: Capsule]>
@@ -39,6 +40,8 @@ export interface Cluster extends ControlCluster, Pick<ServerRoles, 'ring' | 'com
   readonly startedAtMs: number;
   /** The labels of this machine. */
   readonly labels?: readonly string[] | undefined;
+  /** Absent where functions run in the server's own process, as in tests. */
+  readonly loadPython?: LoadPython | undefined;
   readonly supervisor: Pick<
     Supervisor,
     | 'workers'

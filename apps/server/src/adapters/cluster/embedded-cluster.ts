@@ -4,7 +4,7 @@
  */
 import { EventEmitter } from 'node:events';
 import { EventRouter, soleMachine } from '@stormglass/control';
-import { MAIN_SPACE, type StorageId } from '@stormglass/core';
+import { MAIN_SPACE, PYTHON_LABEL, type StorageId } from '@stormglass/core';
 import {
   monotonicNs,
   type ServerHub,
@@ -34,6 +34,7 @@ import { addWorkers, RoleHost } from './role-host.ts';
 import { SECRET_REPLACED, SessionTokenSigner } from './session-token-signer.ts';
 import { soleController } from './sole-controller.ts';
 import { RefusedRequests } from './refused-requests.ts';
+import { type LoadPython, pythonLoaderOf } from './load-python.ts';
 
 /** Smaller clock errors are not logged. */
 const CLOCK_ERROR_MS_MIN = 5_000;
@@ -51,6 +52,7 @@ interface PartDependencies {
   readonly era: string | undefined;
   readonly placeholderKey: string;
   readonly conditions: Conditions;
+  readonly loadPython: LoadPython;
   readonly router: EventRouter;
   readonly valueChanges: ValueChanges | undefined;
 }
@@ -84,6 +86,8 @@ async function startParts(
   });
   const roles: ServerRoles = createServerRoles({
     ...host.roleOptions,
+    // No other machine could take a call, so the first one that needs Python finds out whether there is any.
+    labels: [...config.labels, PYTHON_LABEL],
     stores,
     storeGroup: deps.storeGroup,
     incarnation: boot,
@@ -129,6 +133,7 @@ export async function startEmbeddedCluster(config: Config, logger: Logger): Prom
     era: boot === 1 ? undefined : era,
     placeholderKey: signer.placeholderKey,
     conditions,
+    loadPython: pythonLoaderOf(config),
   };
   // Start watching before recovery, so that a commit blocked by a full disk is reported.
   folder.watch();
@@ -146,6 +151,7 @@ export async function startEmbeddedCluster(config: Config, logger: Logger): Prom
     startedAtMs,
     supervisor,
     labels: config.labels,
+    loadPython: deps.loadPython,
     signer,
     eras,
     ownStore,

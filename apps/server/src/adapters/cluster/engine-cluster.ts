@@ -51,6 +51,7 @@ import { releaseOf } from './release.ts';
 import { addWorkers, RoleHost } from './role-host.ts';
 import { WATERMARK_AHEAD_MS, watermarkedEngine } from './watermarked-engine.ts';
 import { RefusedRequests } from './refused-requests.ts';
+import { type LoadPython, pythonLoaderOf, pythonVersionOf } from './load-python.ts';
 
 const LINK_KEY_BYTES = 32;
 /** Time for the answer to a request to kill this machine, which may have to pass two machines. */
@@ -89,6 +90,7 @@ interface Parts {
   readonly clock: EngineClock;
   readonly conditions: Conditions;
   readonly host: RoleHost;
+  readonly python: string | undefined;
   readonly jointLog: JointLog;
   readonly changes: MembershipChanges;
   readonly onController: (store: Store) => void;
@@ -100,6 +102,7 @@ function makeMachine(options: EngineClusterOptions, parts: Parts): Machine {
   const engine = watermarkedEngine(connections.engine, clock);
   const machine: Machine = createMachine({
     ...host.roleOptions,
+    python: parts.python,
     roles: host.hub.transport,
     loans: loansOf({
       links: connections.links,
@@ -179,6 +182,7 @@ function controlOf(
 async function startOn(
   connections: MachineConnections,
   options: EngineClusterOptions,
+  { loadPython, python }: { readonly loadPython: LoadPython; readonly python: string | undefined },
 ): Promise<EngineCluster> {
   const { config, conditions, logger } = options;
   const scratch = makeScratchFolder(config.dataDir);
@@ -188,6 +192,7 @@ async function startOn(
   const host = new RoleHost(config, logger, {
     clock,
     conditions,
+    loadPython,
     onEvent: (entry) => jointLog.add(router.append(entry), router.isMasking),
     onReplaced: config.hasPreviews ? (key, before) => jointLog.addReplaced(key, before) : undefined,
   });
@@ -216,6 +221,7 @@ async function startOn(
     clock,
     conditions,
     host,
+    python,
     jointLog,
     changes,
     onController,
@@ -285,6 +291,7 @@ async function startOn(
     startedAtMs: originMs,
     supervisor,
     labels: config.labels,
+    loadPython,
     ...controlOf(controller.promise, log, jointLog, config),
     disk: WITHOUT_FOLDER,
     machines,
@@ -329,7 +336,12 @@ async function startOn(
 export async function startEngineCluster(options: EngineClusterOptions): Promise<EngineCluster> {
   const { config, settings, conditions, logger } = options;
   refuseEmbeddedData(config.dataDir);
-  const connections = await connectMachine(settings, conditions, logger);
+  const loadPython = pythonLoaderOf(config);
+  // The other machines place calls by this one's first report.
+  const [connections, python] = await Promise.all([
+    connectMachine(settings, conditions, logger),
+    pythonVersionOf(loadPython),
+  ]);
   options.onJoining();
-  return startOn(connections, options);
+  return startOn(connections, options, { loadPython, python });
 }

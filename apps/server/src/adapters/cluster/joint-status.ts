@@ -11,6 +11,7 @@ import { type Machines, type OwnStatus, upgradeOf } from '@stormglass/control';
 import type { MachineId, StorageId } from '@stormglass/core';
 import { CONTROLLER } from '@stormglass/runtime';
 import type { Cluster } from './cluster.ts';
+import { pythonVersionOf } from './load-python.ts';
 import { askAllMachines, GET_STATUS, machineIdsOf, statusOfMachine } from './machine-calls.ts';
 import { releaseOf } from './release.ts';
 
@@ -79,9 +80,10 @@ export async function statusOfCluster(main: Cluster, inSpace: Cluster): Promise<
   const { machines, ring } = main;
   const engine = machines.engine();
   if (engine === undefined) {
+    const python = await pythonVersionOf(main.loadPython);
     const own = await statusOfMachine(main, inSpace.space);
     const generation = main.compactor.generation();
-    return { ...own, generation, machines: [onlyMachine(main, own)] };
+    return { ...own, generation, python, machines: [{ ...onlyMachine(main, own), python }] };
   }
   const asked = machineIdsOf(main);
   const answers = await askAllMachines(main, GET_STATUS, inSpace.space);
@@ -101,19 +103,21 @@ export async function statusOfCluster(main: Cluster, inSpace: Cluster): Promise<
   const { failedStarts } = all.find((part) => part.failedStarts !== undefined) ?? {};
   return {
     startedAt: new Date(main.startedAtMs).toISOString(),
-    machines: view.machines.map(({ id, address, state, release, labels = [], busy }) => ({
+    machines: view.machines.map(({ id, address, state, release, labels = [], python, busy }) => ({
       id,
       address,
       state: starting.has(id) ? 'joining' : state,
       isController: view.holders.get(CONTROLLER)?.machine === id,
       release,
       labels: [...labels],
+      python,
       busy,
       ...(asked.includes(id) &&
         !answers.has(id) &&
         state !== 'joining' &&
         !starting.has(id) && { isSilent: true }),
     })),
+    python: view.machines.find(({ id }) => id === machines.controller())?.python,
     epoch: view.epoch,
     generation: view.generation,
     ...upgradeOf(view),

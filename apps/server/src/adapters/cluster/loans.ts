@@ -1,6 +1,7 @@
 /**
  * Connects the scheduler's wish for a worker with other labels to the machines that have them.
  */
+import { offeredLabels } from '@stormglass/core';
 import type { MachineLinks, Supervisor } from '@stormglass/node';
 import type { ClusterView, MachineOptions } from '@stormglass/runtime';
 
@@ -20,7 +21,7 @@ export const loansOf = ({
     view()
       .machines.filter(({ id, state }) => state === 'ready' && id !== links.self.id)
       .toSorted((a, b) => a.busy - b.busy)
-      .map(({ id, labels = [] }) => ({ id, labels })),
+      .map((machine) => ({ id: machine.id, labels: offeredLabels(machine) })),
   borrow: (lender, over) => {
     const loan = { lender, openTunnel: () => links.openTunnel(lender.id, 'worker') };
     const joined = supervisor()?.addWorker({ isExtra: true, loan });

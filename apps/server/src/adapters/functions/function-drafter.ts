@@ -31,7 +31,7 @@ import type { FunctionAnalyzer } from './function-analyzer.ts';
 import { refusalOfFields, refusalOfSize } from './function-fields.ts';
 
 interface Dependencies {
-  readonly cluster: Pick<Cluster, 'space'>;
+  readonly cluster: Pick<Cluster, 'space' | 'loadPython'> & Partial<Pick<Cluster, 'machines'>>;
   readonly catalog: Catalog;
   readonly analyzeFunction: FunctionAnalyzer;
   readonly loadBuilder: LoadBuilder;
@@ -69,7 +69,11 @@ async function build(
 ): Promise<Result<FunctionDraft>> {
   const { allows, wantedBy } = await import('@stormglass/functions/packages');
   const before = catalog.functions.named(draft.name);
-  const sources = { ranges: body.packages, pins: before?.packages, project: body.project };
+  const sources = {
+    ranges: body.packages,
+    pins: before?.language === 'python' ? undefined : before?.packages,
+    project: body.project,
+  };
   const wanted = wantedBy(plan, { ...sources, isDeploy });
   if (!wanted.ok) return wanted;
   const { packages, project } = wanted.value;
@@ -99,6 +103,31 @@ async function build(
   });
 }
 
+const NO_PYTHON = fail({ type: 'unsupported-language', detail: 'Python needs a real server.' });
+
+async function draftInPython(
+  { cluster: { loadPython, machines } }: Dependencies,
+  name: string,
+  body: FunctionBody,
+  { saved, mayInstall }: DraftOptions & { readonly saved: FunctionDefinition | undefined },
+): Promise<Result<FunctionDraft>> {
+  const tooLarge = refusalOfSize(body);
+  if (tooLarge !== undefined) return fail(tooLarge);
+  const python = (await loadPython?.()) ?? NO_PYTHON;
+  if (!python.ok) {
+    const where = machines?.isAlone === false ? `${machines.self} must check the function. ` : '';
+    return fail({ ...python.failure, detail: where + python.failure.detail });
+  }
+  const { checkSyntax, lock } = python.value;
+  const pins = (saved?.language === 'python' && saved.packages) || {};
+  const { draftPython } = await import('@stormglass/functions/python-draft');
+  const drafted = await draftPython(name, body, {
+    checkSyntax,
+    lock: (ranges) => lock(ranges, pins, mayInstall),
+  });
+  return drafted.ok ? succeed(withNeeds(drafted.value, body.needs)) : drafted;
+}
+
 const savedFormOf = (saved: FunctionDefinition | undefined) =>
   saved && { form: formOf(saved), ports: saved.parameters.map(({ name }) => name) };
 
@@ -111,17 +140,9 @@ export function makeFunctionDrafter(deps: Dependencies): FunctionDrafter {
       (await versionSentBack(catalog, name, sent.etag)) ?? catalog.functions.named(name);
     // Editors send no `project`. Without it, a name that means a file of the folder would mean a package.
     const body = { ...sent, project: sent.project ?? projectOf(saved) };
-    const isPython = body.language === 'python';
-    const invalid = await refusalOfFields(isPython ? { ...body, packages: undefined } : body);
+    const invalid = catalog.refusalOfLanguage(body) ?? (await refusalOfFields(body));
     if (invalid !== undefined) return fail(invalid);
-    if (isPython && cluster.space !== MAIN_SPACE)
-      return fail({
-        type: 'unsupported-language',
-        detail: 'Python functions run only in the space main.',
-      });
-    if (isPython) return (await import('./python-setup.ts')).draftPython(name, body);
-    if ((body.memoryMb ?? 0) > 512)
-      return fail({ type: 'invalid-request', detail: 'memoryMb is at most 512 for JavaScript.' });
+    if (body.language === 'python') return draftInPython(deps, name, body, { ...options, saved });
     const { source, language, timeoutMs, memoryMb, files, env } = body;
     const analyzed = await analyzeFunction({
       name,
@@ -135,7 +156,7 @@ export function makeFunctionDrafter(deps: Dependencies): FunctionDrafter {
       env,
       export: body.export,
       form: body.form,
-      saved: savedFormOf(saved),
+      saved: saved?.language === 'python' ? undefined : savedFormOf(saved),
     });
     if (!analyzed.ok) return analyzed;
     const { definition, plan } = analyzed.value;

@@ -2,9 +2,13 @@
  * The rules for `packages`, `files` and `env` that their schema does not state.
  */
 import { posix } from 'node:path';
-import { type FunctionBody, SOURCE_LENGTH_MAX } from '@stormglass/contract';
+import {
+  type FunctionBody,
+  JAVASCRIPT_MEMORY_MB_MAX,
+  SOURCE_LENGTH_MAX,
+} from '@stormglass/contract';
 import { type FunctionDraft, shown } from '@stormglass/control';
-import { type Failure, NAME_PATTERN } from '@stormglass/core';
+import { type Failure, isAdapted, NAME_PATTERN } from '@stormglass/core';
 
 const PATH_LENGTH_MAX = 512;
 const ENV_LENGTH_MAX = 64 * 1024;
@@ -56,19 +60,33 @@ async function refusalOfProject(project: FunctionBody['project']): Promise<Failu
     : invalid(`${shown(wrong)} of \`project.lock\` is no version of a package of the registry.`);
 }
 
-export const refusalOfFields = async ({
-  files,
-  env,
-  packages,
-  project,
-}: FunctionBody): Promise<Failure | undefined> =>
-  refusalOfFiles(files) ??
-  refusalOfEnv(env) ??
-  (await refusalOfPackages(packages)) ??
-  refusalOfProject(project);
+function refusalInPython({ form }: FunctionBody): Failure | undefined {
+  return isAdapted(form)
+    ? invalid(`Python has the forms ports, lambda, openlambda and cloudburst, but not ${form}.`)
+    : undefined;
+}
+
+async function refusalInJavaScript(body: FunctionBody): Promise<Failure | undefined> {
+  const { form, memoryMb = 0 } = body;
+  if (form === 'openlambda' || form === 'cloudburst')
+    return invalid(`The form ${form} needs "language": "python".`);
+  if (memoryMb > JAVASCRIPT_MEMORY_MB_MAX)
+    return invalid(
+      `\`memoryMb\` is at most ${JAVASCRIPT_MEMORY_MB_MAX}, unless the function is Python.`,
+    );
+  return (await refusalOfPackages(body.packages)) ?? refusalOfProject(body.project);
+}
+
+export const refusalOfFields = async (body: FunctionBody): Promise<Failure | undefined> =>
+  refusalOfFiles(body.files) ??
+  refusalOfEnv(body.env) ??
+  (body.language === 'python' ? refusalInPython(body) : refusalInJavaScript(body));
 
 /** @param draft has only the files that it imports */
-export function refusalOfSize({ source, files = {} }: FunctionDraft): Failure | undefined {
+export function refusalOfSize({
+  source,
+  files = {},
+}: Pick<FunctionDraft, 'source' | 'files'>): Failure | undefined {
   const length = Object.values(files).reduce((sum, text) => sum + text.length, source.length);
   if (length <= SOURCE_LENGTH_MAX) return undefined;
   return invalid(

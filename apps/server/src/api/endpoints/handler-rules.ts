@@ -57,7 +57,7 @@ function mayBeBody(decoded: string, code: string): boolean {
 
 /** A webhook often decodes a signature, a password or a field of its form, and reads its body as text. */
 const decodesBody = (code: string): boolean =>
-  /isBase64Encoded(?!\s*:)/u.test(code) ||
+  /isBase64Encoded(?!\s*:)|b64decode\([^)]*body/u.test(code) ||
   code
     .matchAll(DECODED)
     .take(DECODINGS_MAX)

@@ -33,6 +33,9 @@ import { valueInSlices } from '../../http/value-in-slices.ts';
 import { originalOfDag } from '../../spaces/originals.ts';
 import { scanKeys } from '../../spaces/scan-keys.ts';
 import {
+  contractHeader,
+  readableFunctions,
+  readsPython,
   withStoredCors,
   withStoredHandler,
   withStoredRequired,
@@ -70,13 +73,16 @@ const spaceBundleRoute = (context: ServerContext): Endpoint =>
       '`data=true` adds the keys, each with the value that a read would return. They are read one after ' +
       'the other; only a backup is of one moment.',
     query: z.object({ data: flag }),
+    headers: [contractHeader],
     hasFilters: true,
     answers: { 200: { description: 'The bundle.', schema: bundle } },
     problems: [],
-    handle: (_input, { data }) => {
+    handle: ({ headers }, { data }) => {
       const { catalog, triggers, secrets } = context;
       const fields = {
-        functions: streamedList(byName(catalog.functions.all()).map(bundledFunction)),
+        functions: streamedList(
+          byName(readableFunctions(headers, catalog.functions.all())).map(bundledFunction),
+        ),
         dags: streamedList(byName(catalog.dags.all()).map(bundledDag)),
         triggers: streamedList(triggers.all().map((one) => bundledTrigger(triggers, one))),
         secrets: secrets.all().map(({ name }) => name),
@@ -93,9 +99,10 @@ const dagBundleRoute = (context: ServerContext): Endpoint =>
     path: '/api/v1/dags/{name}/bundle',
     tag,
     summary: 'One DAG with all that it runs, and the arguments of its newest run',
+    headers: [contractHeader],
     answers: { 200: { description: 'The bundle.', schema: bundle } },
     problems: ['dag-not-found'],
-    handle: async ({ param }) => {
+    handle: async ({ param, headers }) => {
       const found = await originalOfDag(context, param('name'), { withInvoked: true });
       if (!found.ok) return refuseFailure(found.failure);
       const { dag, subDags, functions, arguments: args = {} } = found.value;
@@ -103,7 +110,7 @@ const dagBundleRoute = (context: ServerContext): Endpoint =>
       return whole({
         dag: bundledDag(dag),
         dags: subDags.length > 0 ? streamedList(byName(subDags).map(bundledDag)) : undefined,
-        functions: streamedList(byName(functions).map(bundledFunction)),
+        functions: streamedList(byName(readableFunctions(headers, functions)).map(bundledFunction)),
         arguments: args,
         secrets: secrets.length > 0 ? secrets : undefined,
       });
@@ -143,6 +150,7 @@ function importRoute({ bundles, catalog, triggers }: ServerContext): Endpoint {
       'syntax-error',
       'unsupported-signature',
       'unsupported-module',
+      'unsupported-language',
       'package-not-found',
       'dag-empty',
       'dag-cycle',
@@ -181,7 +189,10 @@ function importRoute({ bundles, catalog, triggers }: ServerContext): Endpoint {
           withStoredOptions(headers, one, triggers.get(one.name)),
         ),
       };
-      const taken = await bundles.take(body, { isDryRun, mayInstall: caller.role === 'owner' });
+      const keepsPython =
+        !readsPython(headers) && functions?.some(({ language }) => language === 'python') !== true;
+      const mayInstall = caller.role === 'owner';
+      const taken = await bundles.take(body, { isDryRun, mayInstall, keepsPython });
       return answerResult(taken, (answer) => json(200, answer));
     },
   });

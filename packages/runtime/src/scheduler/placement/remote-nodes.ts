@@ -7,7 +7,9 @@ import {
   hasAllLabels,
   type Labels,
   must,
+  neededLabels,
   type NodeId,
+  PYTHON_LABEL,
   type Schedule,
 } from '@stormglass/core';
 import type { Plan } from '../registry/plan.ts';
@@ -38,6 +40,14 @@ const NO_LOANS: LentWorkers = {
   lendersOf: () => [],
   noteUsed: () => undefined,
 };
+
+const writtenLabels = (needs: Labels): Labels => needs.filter((label) => label !== PYTHON_LABEL);
+
+/** Such as `gpu,zone-a and Python`. */
+const inWords = (needs: Labels): string =>
+  [writtenLabels(needs).join(','), needs.includes(PYTHON_LABEL) ? 'Python' : '']
+    .filter((part) => part !== '')
+    .join(' and ');
 
 export class RemoteNodes {
   readonly #labels: Labels;
@@ -74,11 +84,12 @@ export class RemoteNodes {
   /** The failure of a plan that a call on this worker invokes, if the worker lacks one of its labels. */
   refusalOn({ lender }: WorkerState, { definitions }: Plan): Failure | undefined {
     const labels = lender?.labels ?? this.#labels;
-    const unfit = definitions.values().find(({ needs = [] }) => !hasAllLabels(labels, needs));
+    const unfit = definitions.values().find((one) => !hasAllLabels(labels, neededLabels(one)));
     if (unfit === undefined) return undefined;
-    const detail =
-      `${unfit.name} needs ${unfit.needs?.join(',')}, which the worker of its caller lacks. ` +
-      'Give the caller the same needs.';
+    const remedy = hasAllLabels(labels, unfit.needs ?? [])
+      ? 'Give the caller the needs of a label that only machines with Python have.'
+      : 'Give the caller the same needs.';
+    const detail = `${unfit.name} needs ${inWords(neededLabels(unfit))}, which the worker of its caller lacks. ${remedy}`;
     return { type: 'no-placement', detail, function: unfit.name };
   }
 
@@ -95,8 +106,10 @@ export class RemoteNodes {
         'a node',
       ),
     );
-    const [list, them] = [group.needs.join(','), group.needs.length === 1 ? 'it' : 'them all'];
-    const detail = `${name} needs ${list}, and no machine has ${them}. Start one with LABELS=${list}.`;
+    const { needs } = group;
+    const them = needs.length === 1 ? 'it' : 'them all';
+    const settings = (writtenLabels(needs).length > 0 ? 'LABELS=' : '') + inWords(needs);
+    const detail = `${name} needs ${inWords(needs)}, and no machine has ${them}. Start one with ${settings}.`;
     return { type: 'no-placement', detail, function: name, node };
   }
 

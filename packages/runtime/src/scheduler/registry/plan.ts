@@ -14,6 +14,7 @@ import {
   functionVersionId,
   hasWaits,
   type Labels,
+  neededLabels,
   must,
   type NodeId,
   openPorts,
@@ -228,12 +229,12 @@ function needsOf(
   order: readonly NodeId[],
   plan: Pick<Plan, 'definitions' | 'start'>,
 ): Plan['needs'] {
-  if (plan.definitions.values().every(({ needs }) => needs === undefined)) return undefined;
+  if (plan.definitions.values().every((one) => neededLabels(one).length === 0)) return undefined;
   const nodes = new Map(plan.start.nodes.map((node) => [node.id, node]));
   const needs = new Map<NodeId, Labels>();
   for (const id of order) {
     const inside = definitionsIn(plan, must(nodes.get(id), `${id} is a node`));
-    const labels = new Set(inside.flatMap((definition) => definition.needs ?? []));
+    const labels = new Set(inside.flatMap(neededLabels));
     if (labels.size > 0) needs.set(id, [...labels]);
   }
   return needs;

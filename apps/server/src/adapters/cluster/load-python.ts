@@ -1,0 +1,33 @@
+/**
+ * Looks for this machine's Python when it is first needed, and only once.
+ */
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import type { Result } from '@stormglass/core';
+import type { Python } from '@stormglass/node/python';
+import type { Config } from '../../config/config.ts';
+import { PACKAGES_FOLDER } from '../../data/folder-layout.ts';
+
+const RUNTIME = new URL('../../../../../packages/functions/src/python', import.meta.url);
+
+export type LoadPython = () => Promise<Result<Python>>;
+
+export function pythonLoaderOf({ python, dataDir, arePackagesOffline }: Config): LoadPython {
+  let loading: ReturnType<LoadPython> | undefined;
+  return () =>
+    (loading ??= import('@stormglass/node/python').then(({ openPython }) =>
+      openPython({
+        ...python,
+        runtimePath: fileURLToPath(RUNTIME),
+        dataDir,
+        packagesFolder: join(dataDir, PACKAGES_FOLDER),
+        isOffline: arePackagesOffline,
+      }),
+    ));
+}
+
+/** `undefined` if the machine cannot run Python functions. */
+export async function pythonVersionOf(load: LoadPython | undefined): Promise<string | undefined> {
+  const python = await load?.();
+  return python?.ok === true ? python.value.version : undefined;
+}

@@ -1,0 +1,62 @@
+/**
+ * Turns the body of a Python function into its definition. Nothing of the source runs.
+ */
+import {
+  FUNCTION_TIMEOUT_MS_DEFAULT,
+  type FunctionBody,
+  PYTHON_MEMORY_MB_DEFAULT,
+} from '@stormglass/contract';
+import {
+  fail,
+  type Failure,
+  type FunctionDefinition,
+  type Result,
+  succeed,
+} from '@stormglass/core';
+import { readPython } from './read-python.ts';
+
+type PackageTable = Readonly<Record<string, string>>;
+
+interface Interpreter {
+  /** Takes texts by their paths, the source under the empty one. */
+  readonly checkSyntax: (texts: ReadonlyMap<string, string>) => Promise<Failure | undefined>;
+  /** Turns ranges into exact versions. */
+  readonly lock: (ranges: PackageTable) => Promise<Result<PackageTable>>;
+}
+
+const unlessEmpty = <Table extends object>(table: Table | undefined): Table | undefined =>
+  Object.keys(table ?? {}).length > 0 ? table : undefined;
+
+export async function draftPython(
+  name: string,
+  body: FunctionBody,
+  interpreter: Interpreter,
+): Promise<Result<Omit<FunctionDefinition, 'version'>>> {
+  const { source, files = {} } = body;
+  const modules = Object.entries(files).filter(([path]) => path.endsWith('.py'));
+  const mistake = await interpreter.checkSyntax(new Map([['', source], ...modules]));
+  if (mistake !== undefined) return fail(mistake);
+  const entry = readPython(source, body);
+  if (!entry.ok) return entry;
+  const packages = await interpreter.lock(body.packages ?? {});
+  if (!packages.ok) return packages;
+  const { exportName, form, parameters, cloudPosition } = entry.value;
+  return succeed({
+    name,
+    language: 'python',
+    source,
+    javascript: '',
+    parameters,
+    cloudPosition,
+    ...((form === 'lambda' || form === 'openlambda') && { isHandler: true }),
+    export: body.export,
+    form: body.form,
+    ...(form !== 'ports' && { runsAs: form }),
+    entry: { exportName },
+    files: unlessEmpty(files),
+    packages: unlessEmpty(packages.value),
+    env: unlessEmpty(body.env),
+    timeoutMs: body.timeoutMs ?? FUNCTION_TIMEOUT_MS_DEFAULT,
+    memoryMb: body.memoryMb ?? PYTHON_MEMORY_MB_DEFAULT,
+  });
+}
