@@ -1,17 +1,177 @@
 /** Saving Python functions, and their packages. */
-import { expect, test } from './python-fixture.ts';
+import { readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { FunctionDetail } from '@stormglass/client';
+import type { ApiDriver } from '../../api-driver.ts';
+import { newSpace } from '../space-requests.ts';
+import { expect, python, test, WHEELS } from './python-fixture.ts';
+import { buildWheels } from './wheels.ts';
+
+const CURRENT = { 'stormglass-contract': '20' };
+const INC = 'def main(x):\n    return x + 1\n';
+
+const put = ({ http }: ApiDriver, name: string, fields: object = {}) =>
+  http.send<FunctionDetail>('PUT', `/api/v1/functions/${name}`, {
+    language: 'python',
+    source: INC,
+    ...fields,
+  });
+
+const putSource = ({ http }: ApiDriver, name: string, body: string, type = 'text/x-python') =>
+  http.request<FunctionDetail>('PUT', `/api/v1/functions/${name}`, {
+    body,
+    headers: { 'content-type': type },
+  });
+
+const deploy = ({ http }: ApiDriver, project: string, fields: object, headers = CURRENT) => {
+  const bundle = { stormglass: 1, deploy: true, onConflict: 'replace', project, ...fields };
+  return http.send('POST', '/api/v1/bundles', bundle, headers);
+};
+
+function bodyTests(): void {
+  test('a source file changes the language, and brings the memory of that language', async ({
+    api,
+    unique,
+  }) => {
+    const name = unique('inc');
+    await api.putFunction(name, 'export const up = (x) => x', { export: 'up', timeoutMs: 20_000 });
+    const saved = await putSource(api, name, `\uFEFF${INC}`);
+    expect(saved.body).toMatchObject({ language: 'python', parameters: ['x'] });
+    expect(saved.body).toMatchObject({ memoryMb: 256, timeoutMs: 20_000 });
+    expect((await api.invokeFunction(name, { x: 1 })).result).toBe(2);
+    expect((await put(api, name, { memoryMb: 16_384 })).status).toBe(200);
+    expect((await putSource(api, name, INC)).body.memoryMb).toBe(16_384);
+    const back = await putSource(api, name, 'export default (x) => x', 'text/javascript');
+    expect(back.body).toMatchObject({ language: 'javascript', memoryMb: 64 });
+    expect((await api.cluster()).python).toMatch(/^3\.\d+\.\d+$/u);
+  });
+
+  test('a body that cannot run is refused with its cause', async ({ api }) => {
+    const javascript = { language: 'javascript', source: 'export default () => 1' };
+    const invalid = { type: 'invalid-request' };
+    const cases: readonly (readonly [object, object])[] = [
+      [{ source: 'def main():\n    return 1 +\n' }, { type: 'syntax-error', line: 2, column: 15 }],
+      [
+        { files: { 'lib/a.py': '\nreturn 1' } },
+        { type: 'syntax-error', file: 'lib/a.py', line: 2 },
+      ],
+      [{ source: 'def main(): pass\0' }, { type: 'syntax-error' }],
+      [{ memoryMb: 16_385 }, invalid],
+      [{ ...javascript, memoryMb: 513 }, invalid],
+      [{ form: 'azure' }, invalid],
+      [{ ...javascript, form: 'cloudburst' }, invalid],
+      [{ needs: ['$python'] }, invalid],
+      [{ packages: { a: 'https://example.test/a.whl' } }, { ...invalid, package: 'a' }],
+      [{ packages: { 'a @ file:///a': '*' } }, invalid],
+      [{ packages: { '--pre': '' } }, invalid],
+      [{ packages: { a: '>>1' } }, { ...invalid, package: 'a' }],
+    ];
+    for (const [fields, problem] of cases)
+      expect((await put(api, 'refused', fields)).body, JSON.stringify(fields)).toMatchObject(
+        problem,
+      );
+  });
+
+  test('no space but main takes Python: by a PUT, a bundle, a draft or a copy', async ({
+    api,
+    unique,
+  }) => {
+    const [name, space] = [unique('inc'), 'no-python'];
+    await put(api, name);
+    await api.putDag(name, { nodes: [{ id: 'n', function: name }] });
+    await newSpace(api.url, space);
+    const body = { language: 'python', source: INC };
+    const functions = [{ name, ...body }];
+    const requests = [
+      ['PUT', `functions/${name}`, body],
+      ['POST', 'bundles', { stormglass: 1, functions }],
+      ['POST', `functions/${name}/invocations`, { arguments: { x: 1 }, draft: { functions } }],
+      ['POST', 'copies', { from: { space: 'main', dag: name } }],
+    ] as const;
+    for (const [method, path, sent] of requests) {
+      const refused = await api.http.send(method, `/api/v1/spaces/${space}/${path}`, sent);
+      expect(refused.body, path).toMatchObject({ type: 'unsupported-language', function: name });
+    }
+  });
+}
+
+function bundleTests(): void {
+  test('an earlier client sees no Python function, and its prune deletes none', async ({
+    api,
+    unique,
+  }) => {
+    const name = unique('inc');
+    await deploy(api, name, { functions: [{ name, language: 'python', source: INC }] });
+    const isListed = async (path: string, headers: Record<string, string>) => {
+      type Listed = { functions: FunctionDetail[] };
+      const { body } = await api.http.send<Listed>('GET', `/api/v1/${path}`, undefined, headers);
+      return body.functions.some((one) => one.name === name);
+    };
+    const earlier = { 'stormglass-contract': '19' };
+    for (const path of ['functions', 'bundle']) {
+      const seen = await Promise.all([{}, earlier, CURRENT].map((one) => isListed(path, one)));
+      expect(seen, path).toEqual([false, false, true]);
+    }
+    expect((await deploy(api, name, { prune: true }, earlier)).status).toBe(200);
+    expect(await isListed('functions', CURRENT)).toBe(true);
+  });
+
+  test('a deploy loads the module first, and can be taken back', async ({ api, unique }) => {
+    const name = unique('loaded');
+    const deployed = async (source: string) =>
+      (await deploy(api, name, { functions: [{ name, language: 'python', source }] })).body;
+    await deployed(INC);
+    expect(await deployed(`import json\nimport absent\n${INC}`)).toMatchObject({
+      ...{ type: 'unsupported-module', function: name, line: 2 },
+      detail: expect.stringContaining("No module named 'absent'"),
+    });
+    const asks = "import urllib.request\nurllib.request.urlopen('http://service.test/')\n";
+    expect(await deployed(asks + INC)).toMatchObject({ partlyLoaded: [name] });
+    const undone = await api.http.send('POST', `/api/v1/bundles/rollback?project=${name}`);
+    expect(undone.status).toBe(200);
+    expect((await api.invokeFunction(name, { x: 1 })).result).toBe(2);
+  });
+}
+
+function packageTests(): void {
+  test('wheels are pinned with their dependencies, and the pins stay', async ({ api, unique }) => {
+    const name = unique('greet');
+    const source =
+      'import greet, word_list\ndef main():\n    return [greet.VERSION, word_list.VERSION]';
+    const greet = (version: string) => ['greet', version, ['Word.List', 'numpy']] as const;
+    const saved = async (packages: object) =>
+      (await put(api, name, { source, packages })).body.packages;
+    buildWheels(python, WHEELS, [greet('1.0'), ['word_list', '1.0']]);
+    expect(await saved({ Greet: '>=1' })).toEqual({ greet: '1.0', 'word-list': '1.0' });
+    expect((await api.invokeFunction(name)).result).toEqual(['1.0', '1.0']);
+
+    buildWheels(python, WHEELS, [greet('2.0'), ['word_list', '2.0']]);
+    expect(await saved({ greet: '*' })).toEqual({ greet: '1.0', 'word-list': '1.0' });
+    expect(await saved({ greet: '>=2' })).toEqual({ greet: '2.0', 'word-list': '1.0' });
+    expect((await api.invokeFunction(name)).result).toEqual(['2.0', '1.0']);
+
+    // Nothing below needs the index.
+    for (const file of readdirSync(WHEELS)) rmSync(join(WHEELS, file));
+    expect((await putSource(api, name, `${source}\n`)).body.packages).toMatchObject({
+      greet: '2.0',
+    });
+    expect(await saved({ greet: '<2', numpy: '*' })).toEqual({
+      ...{ greet: '1.0', 'word-list': '1.0' },
+      numpy: expect.stringMatching(/^\d/u),
+    });
+  });
+
+  test('a package without a wheel is not found', async ({ api }) => {
+    writeFileSync(join(WHEELS, 'sourced-1.0.tar.gz'), '');
+    expect((await put(api, 'refused', { packages: { sourced: '*' } })).body).toMatchObject({
+      type: 'package-not-found',
+      package: 'sourced',
+    });
+  });
+}
 
 export function savingTests(): void {
-  test('a source sent as text/x-python is saved and called', async ({ api, unique }) => {
-    const name = unique('inc');
-    const saved = await api.http.request('PUT', `/api/v1/functions/${name}`, {
-      body: 'def main(x):\n    return x + 1\n',
-      headers: { 'content-type': 'text/x-python' },
-    });
-    expect(saved.body).toMatchObject({ language: 'python', parameters: ['x'], memoryMb: 256 });
-    const called = await api.http.post(`/api/v1/functions/${name}/invocations`, {
-      arguments: { x: 1 },
-    });
-    expect(called.body).toMatchObject({ result: 2 });
-  });
+  bodyTests();
+  bundleTests();
+  packageTests();
 }

@@ -15,6 +15,22 @@ test('the defaults are loopback, port 4600, two workers of two executors', () =>
   });
 });
 
+test('a label gets the files that match, and a required jail overrules PYTHON_UNJAILED', () => {
+  const variables = {
+    LABELS: 'gpu',
+    DEVICES: `'{"gpu": ["/dev/nul[l]"]}'`,
+    PYTHON_UNJAILED: 'true',
+  };
+  expect(readConfig(variables)).toMatchObject({
+    config: {
+      python: { command: 'python3', mayRunUnjailed: true, devices: { gpu: ['/dev/null'] } },
+    },
+  });
+  expect(readConfig({ ...variables, JAIL: 'required' })).toMatchObject({
+    config: { python: { mayRunUnjailed: false } },
+  });
+});
+
 test.each([
   [{ PORT: 'abc' }, /^PORT does not fit: .*"abc"/u],
   [{ PORT: '70000' }, /^PORT /u],
@@ -24,6 +40,10 @@ test.each([
   [{ ENGINE: 'postgres://db/glass', WORKERS: '16' }, /^WORKERS=16 .* 15 workers/u],
   [{ CLUSTER_ADDRESS: '10.0.0.7' }, /^CLUSTER_ADDRESS .*host:port/u],
   [{ LABELS: 'gpu,*' }, /^LABELS .*not \*/u],
+  [{ DEVICES: 'gpu=/dev/null' }, /^DEVICES does not fit: expected JSON/u],
+  [{ DEVICES: '{"gpu": ["/dev/null"]}' }, /^DEVICES names the label gpu, which LABELS lacks/u],
+  [{ LABELS: 'gpu', DEVICES: '{"gpu": ["/dev/absent*"]}' }, /^DEVICES .* gpu no file/u],
+  [{ PYTHON_MEMORY_MB: '0' }, /^PYTHON_MEMORY_MB /u],
   [{ LEASE_MS: '4' }, /^LEASE_MS /u],
   [{ LOG_LEVEL: 'loud' }, /^LOG_LEVEL /u],
   [{ STORMGLASS_TOKEN: 'correct hörse battery' }, /header.*character 10 is not printable ASCII/u],

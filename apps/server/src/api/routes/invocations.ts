@@ -36,7 +36,6 @@ import { latestInvocationsRoute } from './latest-invocations.ts';
 import { resumeRoute } from './resume.ts';
 import { runGroupRoutes } from './run-groups.ts';
 import { familyOf } from './run-family.ts';
-import { contractHeader, readableFunctions } from '../../http/released-clients.ts';
 import { graphOf, sourcesOf } from './run-program.ts';
 import { waitsOf } from './run-waits.ts';
 import type { ServerContext } from './server-context.ts';
@@ -239,14 +238,13 @@ export function invocationRoutes(context: ServerContext): readonly Endpoint[] {
       path: `${path}/program`,
       tag,
       summary: 'The graph and the sources that an invocation ran',
-      headers: [contractHeader],
       isCompressed: true,
       answers: { 200: { description: 'As they were then.', schema: invocationProgram } },
       problems: ['invocation-not-found'],
       handle: (input) =>
         withRun(context, input, async (run) => {
           const { functions, ...dags } = await sourcesOf(catalog, run);
-          return jsonWithList(200, dags, 'functions', readableFunctions(input.headers, functions));
+          return jsonWithList(200, dags, 'functions', functions);
         }),
     }),
     bodyEndpoint({

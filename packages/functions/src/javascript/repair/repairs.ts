@@ -75,7 +75,20 @@ function usesIn({ calls, names, module }: ParsedCode): readonly string[] {
   ];
 }
 
+const PYTHON_CALL = /\b(?:cloud|cloudburst)\.(?<method>\w+)\(/gu;
+const PYTHON_HTTP =
+  /^[ \t]*(?:import|from)\b.*\b(?:urllib3?|http\.client|requests|httpx|boto3)\b/mu;
+
+/** Python is not rewritten, but a repair of its DAG has the same warnings. */
+function usesInPython({ source, files = {} }: FunctionDetail): ReadonlySet<string> {
+  const code = [source, ...Object.values(files)].join('\n').replaceAll(/^[ \t]*#.*/gmu, '');
+  const methods = Array.from(code.matchAll(PYTHON_CALL), ({ groups }) => groups?.['method'] ?? '');
+  return new Set([...methods, ...(PYTHON_HTTP.test(code) ? ['fetch'] : [])]);
+}
+
 function parseFunction(detail: FunctionDetail): ParsedFunction {
+  if (detail.language === 'python')
+    return { detail, parsed: undefined, used: usesInPython(detail) };
   const parsed = parseCode(detail);
   const files = Object.entries(detail.files ?? {}).map(([file, source]) =>
     parseCode({ ...detail, source, language: file.endsWith('ts') ? 'typescript' : 'javascript' }),
