@@ -217,7 +217,7 @@ export interface EngineConfig {
   readonly leaseMs: number;
 }
 
-interface PythonConfig {
+export interface PythonConfig {
   readonly command: string;
   readonly mayRunUnjailed: boolean;
   readonly memoryMb: number;
