@@ -14,8 +14,8 @@ export interface Requirement {
 }
 
 const NAME = /^(?<name>[a-z\d](?:[\w.-]*[a-z\d])?)(?<extras>\[[\w,. -]+\])?$/iu;
-/** Leaves no room for a URL, a path, a marker or an option. Whether it is a range is for Python to say. */
-const RANGE = /^(?:[<>=~!\d][\w.*+!<>=~, -]*|\*)?$/u;
+/** Leaves no room for a URL, a path, a marker or an option. */
+const CLAUSE = /^\s*(?:[<>]=?|[=~!]=|===)\s*v?\d[\w.*+!-]*\s*$/u;
 
 export function invalidRange(name: string, range: string): Result<never> {
   const detail =
@@ -30,8 +30,9 @@ export function requirementsOf(ranges: PackageTable): Result<readonly Requiremen
   for (const [written, text] of Object.entries(ranges)) {
     const { name, extras = '' } = NAME.exec(written.trim())?.groups ?? {};
     const range = text.trim();
-    if (name === undefined || !RANGE.test(range)) return invalidRange(written, text);
     const specifier = range === '*' ? '' : range.replace(/^\d/u, '==$&');
+    const isRange = specifier === '' || specifier.split(',').every((one) => CLAUSE.test(one));
+    if (name === undefined || !isRange) return invalidRange(written, text);
     requirements.push({
       name: normalisedName(name),
       line: normalisedName(name) + extras + specifier,

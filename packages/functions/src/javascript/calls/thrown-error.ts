@@ -9,7 +9,7 @@ import { explainMissing } from './missing-names.ts';
 /** The file name under which a function is compiled, as its stack lines show it. */
 export function fileNameOf(definition: {
   readonly name: string;
-  readonly language: 'javascript' | 'typescript';
+  readonly language: string;
 }): string {
   return `${definition.name}.${definition.language === 'typescript' ? 'ts' : 'js'}`;
 }

@@ -12,7 +12,7 @@ export type StripTypes = (source: string) => Result<string>;
 export interface SourceText {
   readonly source: string;
   /** JavaScript when absent; never guessed. */
-  readonly language?: 'javascript' | 'typescript' | undefined;
+  readonly language?: 'javascript' | 'typescript' | 'python' | undefined;
   /** Only a text of a project may await at its top level. */
   readonly project?: Project | undefined;
 }

@@ -1,5 +1,5 @@
 // Where functions that need labels run, and how their workers are borrowed and given back.
-import { type Labels, MAIN_SPACE } from '@stormglass/core';
+import { type Labels, MAIN_SPACE, offeredLabels } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { lostReason } from '../../protocol/values/restart-reason.ts';
 import { startScheduler } from '../../testkit/scheduler-stage.ts';
@@ -12,7 +12,7 @@ const M3 = { id: 'm3', labels: ['zone-a', 'gpu'] };
 /** A machine with two workers, and the DAG `plain → infer`, whose second function has these needs. */
 function start(
   lenders: Lender[],
-  { needs = ['gpu'], labels = [] as Labels, space = MAIN_SPACE } = {},
+  { needs = ['gpu'], labels = [] as Labels, space = MAIN_SPACE, isPython = false } = {},
 ) {
   const asked: { lender: Lender; over: (hasJoined: boolean) => void }[] = [];
   const givenBack: string[] = [];
@@ -34,6 +34,7 @@ function start(
   registry.putFunction({
     name: 'infer',
     ...rest,
+    ...(isPython && { language: 'python' }),
     needs,
     parameters: [{ name: 'x', required: false }],
   });
@@ -90,6 +91,24 @@ test('a call is refused at once unless one machine has all its labels', () => {
   expect(invoke('i1')).toEqual([]);
   expect(failures()).toMatchObject([{ type: 'no-placement', function: 'infer', node: 'infer' }]);
   expect(asked).toEqual([]);
+});
+
+test('Python is placed like a label, which no refusal shows', () => {
+  const python = { isPython: true, needs: [] };
+  const lender = { id: 'm3', labels: offeredLabels({ python: '3.12.1' }) };
+  const { invoke, answer, placed } = start([M2, lender], python);
+  invoke('i1');
+  expect(answer('w9')).toBe('m3');
+  expect(placed()).toEqual([['w1', 'w9']]);
+
+  const details = [start([M2], python), start([M2, lender], { isPython: true })].map((one) => {
+    one.invoke('i1');
+    return one.failures()[0]?.detail;
+  });
+  expect(details).toEqual([
+    'infer needs Python, and no machine has it. Start one with Python.',
+    'infer needs gpu and Python, and no machine has them all. Start one with LABELS=gpu and Python.',
+  ]);
 });
 
 test('a machine that has the labels runs the function itself', () => {
