@@ -30,25 +30,30 @@ return load;
 
 interface Compiled {
   readonly source: string;
-  readonly cachedData: ivm.ExternalCopy<ArrayBuffer> | undefined;
+  readonly cachedData: ivm.ExternalCopy<ArrayBuffer>;
 }
 
 /** By the list of modules. Many such lists are possible, and few occur. */
 const compiled = new Map<string, Compiled>();
 const COMPILED_MAX = 256;
 
-/** Compiles these modules and their imports. Later isolates read the bytecode of the first. */
-export function compileBridge(isolate: ivm.Isolate, specifiers: readonly string[]): ivm.Script {
+/**
+ * Compiles these modules and their imports. Later isolates read the bytecode of the first. V8 rejects that once
+ * any of its flags has changed, as they do after a worker's start, and it is then made anew.
+ */
+export function compileBridge(
+  isolate: ivm.Isolate,
+  specifiers: readonly string[],
+): ivm.Script & ivm.CachedDataResult {
   const key = specifiers.join();
-  const filename = 'stormglass:bridge';
   const known = compiled.get(key);
-  if (known?.cachedData !== undefined)
-    return isolate.compileScriptSync(known.source, { filename, cachedData: known.cachedData });
-  const source = sourceOf(specifiers);
+  const source = known?.source ?? sourceOf(specifiers);
   const script: ivm.Script & ivm.CachedDataResult = isolate.compileScriptSync(source, {
-    filename,
+    filename: 'stormglass:bridge',
     produceCachedData: true,
+    ...(known !== undefined && { cachedData: known.cachedData }),
   });
+  if (script.cachedData === undefined) return script;
   if (compiled.size >= COMPILED_MAX) compiled.clear();
   compiled.set(key, { source, cachedData: script.cachedData });
   return script;

@@ -1,5 +1,8 @@
+import { setFlagsFromString } from 'node:v8';
 import type { FunctionDefinition } from '@stormglass/core';
+import ivm from 'isolated-vm';
 import { afterEach, describe, expect, test, vi } from 'vitest';
+import { compileBridge } from './bridge-script.ts';
 import { createIsolateHost, type IsolateHostOptions } from './isolate-host.ts';
 import { defineFunction } from './testkit/define-function.ts';
 import {
@@ -11,6 +14,22 @@ import {
 describeFunctionHostContract('isolated-vm', {
   makeHost: () => createIsolateHost(),
   define: defineFunction,
+});
+
+function isBridgeCacheRejected(): boolean | undefined {
+  const isolate = new ivm.Isolate();
+  const { cachedDataRejected } = compileBridge(isolate, ['./entries.ts']);
+  isolate.dispose();
+  return cachedDataRejected;
+}
+
+test("after a change of V8's flags, only one isolate compiles the bridge again", () => {
+  isBridgeCacheRejected();
+  // A worker's idle collector makes these changes whenever traffic begins or ends.
+  for (const flag of ['--no-memory-reducer-favors-memory', '--memory-reducer-favors-memory']) {
+    setFlagsFromString(flag);
+    expect([1, 2, 3].map(() => isBridgeCacheRejected())).toEqual([true, false, false]);
+  }
 });
 
 test('a function whose requests are all answered synchronously still yields to the event loop', async () => {
