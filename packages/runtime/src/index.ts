@@ -175,6 +175,13 @@ export type {
   WorkerStats,
 } from './protocol/link-frame.ts';
 export {
+  type LeaseNotice,
+  leaseNotice,
+  type LeaseRequest,
+  leaseRequest,
+  leaseUsage,
+} from './protocol/python-lease.ts';
+export {
   helloAnswer,
   logBatch,
   logSummary,

@@ -144,11 +144,14 @@ export class FunctionInstances<Call> {
   retireOutdated(readable: ReadonlyMap<string, string> | undefined): void {
     for (const sandbox of this.#sandboxes.keys()) {
       for (const [name, value] of sandbox.secrets) {
-        if (readable?.get(name) === value) continue;
-        sandbox.isRetired = true;
-        this.discardIdle((instance) => instance.sandbox === sandbox);
+        if (readable?.get(name) !== value) this.retire(sandbox);
       }
     }
+  }
+
+  retire(sandbox: Sandbox): void {
+    sandbox.isRetired = true;
+    this.discardIdle((instance) => instance.sandbox === sandbox);
   }
 
   /** Discards the idle instances that `isUnfit` names. */

@@ -3,95 +3,189 @@
  * inside it: Python has no isolate around it, and must see neither the worker nor any socket's path.
  *
  * A worker connects, and says in one line what the function needs. It gets the path of the fork server's
- * socket, and the jail ends with that connection.
+ * socket, and the jail ends with that connection, its lease.
  */
-import { spawn } from 'node:child_process';
+import { type ChildProcess, spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { mkdtemp, rename, rm } from 'node:fs/promises';
 import type { Server, Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
+import { type LeaseNotice, type LeaseRequest, leaseRequest, leaseUsage } from '@stormglass/runtime';
 import { listenAt, type SocketDirectory } from '../links/socket-directory.ts';
 import type { Log } from '../log.ts';
+import { nodeTimers } from '../system-ports.ts';
 import { withoutOwnFiles } from './child-descriptors.ts';
-import type { PythonAccess } from './python-setup.ts';
+import { prioritise } from './process-priority.ts';
+import { type JailAccount, MachineMemory } from './python-memory.ts';
+import type { PythonAccess, PythonSetup } from './python-setup.ts';
 
 export const PYTHON_SOCKET = 'python';
-
-/** SPIKE: unchecked. The product needs a schema for it, beside those of the link's frames. */
-interface Wanted {
-  readonly packages?: Readonly<Record<string, string>>;
-  readonly needs?: readonly string[];
-  readonly memoryMb: number;
-}
 
 /** Numeric libraries would otherwise start a thread for each core, in every instance. */
 const ENVIRONMENT = { TZ: 'UTC', LANG: 'C.UTF-8', OMP_NUM_THREADS: '1', OPENBLAS_NUM_THREADS: '1' };
 const START =
   'import sys; sys.path.append(sys.argv.pop(1)); import stormglass.fork_server as f; f.main()';
+const JAILED_HOME = '/tmp/home';
+/** As on Lambda. A function with more `memoryMb` gets that much. */
+const TMP_MB_MIN = 512;
+/** So much of the end of a jail's error output explains its end. */
+const ERRORS_LENGTH_MAX = 500;
+/** Without a jail, the fork server gets this long to end its instances. */
+const UNJAILED_STOP_MS = 1_000;
 
-async function launch(access: PythonAccess, path: string, lease: Socket, line: string, log: Log) {
-  const { packages = {}, needs = [], memoryMb }: Wanted = JSON.parse(line);
-  const opened = await access.open();
-  if (!opened.ok) throw new Error(opened.failure.detail);
-  const setup = opened.value;
-  const { executable, runtimePath, jail } = setup;
-  const provided = await setup.foldersOf(packages);
-  if (!provided.ok) throw new Error(provided.failure.detail);
-  const folders = provided.value;
-  const home = jail === undefined ? await mkdtemp(join(tmpdir(), 'python-')) : '/tmp/home';
-  const environment = { ...ENVIRONMENT, HOME: home };
-  const python = [executable, '-I', '-B', '-c', START, runtimePath, ...folders];
-  const readPaths = [...setup.readPaths, runtimePath, ...folders];
-  const devices = needs.flatMap(
-    (label) => (Object.hasOwn(setup.devices, label) && setup.devices[label]) || [],
-  );
-  const [command = '', ...rest] =
-    jail?.wrap(python, {
-      environment,
-      readPaths,
-      devices,
-      tmpMb: Math.max(512, memoryMb),
-      isInit: true,
-    }) ?? python;
-  // Closing a server removes its path, so the socket gets another.
-  const listener = await listenAt(`${path}~`, () => undefined);
-  await rename(`${path}~`, path);
-  const child = withoutOwnFiles(4, (stdio) =>
-    spawn(command, rest, {
-      ...{ env: environment, cwd: '/', detached: true },
-      stdio: ['ignore', 'ignore', 'pipe', Reflect.get(listener, '_handle'), ...stdio.slice(4)],
-    }),
-  );
-  listener.close();
-  let last = '';
-  if (child.stderr)
-    createInterface({ input: child.stderr }).on('line', (text) => log.warn({}, (last = text)));
-  // Without a jail the fork server has to end its instances first.
-  const stop = () => setTimeout(() => child.kill('SIGKILL'), jail ? 0 : 1_000);
-  child.on('error', ({ message }) => (last = message));
-  child.on('close', () => {
-    lease.end(`${last}\n`);
-    for (const made of jail ? [path] : [path, home])
-      void rm(made, { force: true, recursive: true });
-  });
-  if (lease.destroyed) stop();
-  else lease.once('close', stop).write(`${path}\n`);
+const ignore = (): void => undefined;
+
+interface Launch {
+  readonly setup: PythonSetup;
+  readonly request: LeaseRequest;
+  /** The folders of the function's packages. */
+  readonly folders: readonly string[];
+  readonly home: string;
+  /** Of the fork server's socket. */
+  readonly path: string;
 }
 
+function commandOf({ setup, request, folders, home }: Launch): readonly string[] {
+  const { executable, runtimePath, jail } = setup;
+  const python = [executable, '-I', '-B', '-c', START, runtimePath, ...folders];
+  const devices = Object.entries(setup.devices).flatMap(([label, files]) =>
+    request.needs.includes(label) ? files : [],
+  );
+  const inside = {
+    environment: { ...ENVIRONMENT, HOME: home },
+    // Drivers look their devices up in /sys.
+    readPaths: [...setup.readPaths, runtimePath, ...folders, ...(devices.length > 0 ? ['/sys'] : [])],
+    devices,
+    tmpMb: Math.max(TMP_MB_MIN, request.memoryMb),
+    isInit: true,
+  };
+  return jail?.wrap(python, inside) ?? python;
+}
+
+/** The fork server inherits its listening socket as descriptor 3. */
+async function startForkServer(launch: Launch): Promise<ChildProcess> {
+  const { path, home } = launch;
+  const [command = '', ...rest] = commandOf(launch);
+  const listener = await listenAt(`${path}~`, ignore);
+  try {
+    // Closing a server removes its path, so the socket gets another.
+    await rename(`${path}~`, path);
+    return withoutOwnFiles(4, (stdio) =>
+      spawn(command, rest, {
+        env: { ...ENVIRONMENT, HOME: home },
+        cwd: '/',
+        detached: true,
+        stdio: ['ignore', 'ignore', 'pipe', Reflect.get(listener, '_handle'), ...stdio.slice(4)],
+      }),
+    );
+  } finally {
+    listener.close();
+  }
+}
+
+/** Resolves with the cause when the jail has ended. */
+async function runJail(launch: Launch, lease: Socket, { tell }: JailAccount): Promise<string> {
+  const child = await startForkServer(launch);
+  let errors = '';
+  child.stderr?.setEncoding('utf8').on('data', (text: string) => {
+    errors = (errors + text).slice(-ERRORS_LENGTH_MAX);
+  });
+  // Like a worker that computes, so that the server and short calls go first.
+  if (child.pid !== undefined) prioritise(child.pid, 'computing');
+  const stop = (): void => {
+    if (launch.setup.jail !== undefined) child.kill('SIGKILL');
+    else setTimeout(() => child.kill('SIGKILL'), UNJAILED_STOP_MS).unref();
+  };
+  if (lease.destroyed) stop();
+  else lease.once('close', stop);
+  tell({ type: 'started', path: launch.path });
+  await once(child, 'close');
+  const how = child.signalCode ?? `code ${child.exitCode}`;
+  return errors.trim().split('\n').at(-1) || `It exited with ${how}.`;
+}
+
+function parsed(line: string): unknown {
+  try {
+    return JSON.parse(line);
+  } catch {
+    return undefined;
+  }
+}
+
+class PythonJails {
+  readonly #directory: Pick<SocketDirectory, 'socketPath'>;
+  readonly #access: Pick<PythonAccess, 'open'>;
+  readonly #log: Log;
+  #memory: MachineMemory | undefined;
+  #count = 0;
+
+  constructor(
+    directory: Pick<SocketDirectory, 'socketPath'>,
+    access: Pick<PythonAccess, 'open'>,
+    log: Log,
+  ) {
+    this.#directory = directory;
+    this.#access = access;
+    this.#log = log;
+  }
+
+  accept(lease: Socket): void {
+    const tell = (notice: LeaseNotice): void => {
+      if (lease.writable) lease.write(`${JSON.stringify(notice)}\n`);
+    };
+    const end = (detail: string): void => {
+      if (!lease.destroyed) this.#log.warn({ detail }, 'a Python jail has ended or did not start');
+      tell({ type: 'ended', detail });
+      lease.end();
+    };
+    const lines = createInterface({ input: lease.on('error', ignore) }).on('error', ignore);
+    lines.once('line', (first) => {
+      const request = leaseRequest.safeParse(parsed(first)).data;
+      if (request === undefined) {
+        end('The request for it is malformed.');
+        return;
+      }
+      const account = { holder: request.holder, tell };
+      lease.once('close', () => this.#memory?.delete(account));
+      lines.on('line', (line) => {
+        const usage = leaseUsage.safeParse(parsed(line)).data;
+        if (usage === undefined) lease.destroy();
+        else if (!lease.destroyed) this.#memory?.set(account, usage.bytes);
+      });
+      this.#serve(request, lease, account).then(end, (error: unknown) => end(String(error)));
+    });
+  }
+
+  /** Resolves with the cause when the jail has ended, or cannot start. */
+  async #serve(request: LeaseRequest, lease: Socket, account: JailAccount): Promise<string> {
+    const opened = await this.#access.open();
+    if (!opened.ok) return opened.failure.detail;
+    const setup = opened.value;
+    this.#memory ??= new MachineMemory(setup.memoryMb, nodeTimers);
+    const folders = await setup.foldersOf(request.packages);
+    if (!folders.ok) return folders.failure.detail;
+    if (lease.destroyed) return 'It is no longer needed.';
+    this.#count += 1;
+    const path = this.#directory.socketPath(`python-${this.#count}`);
+    const ownHome = setup.jail === undefined ? await mkdtemp(join(tmpdir(), 'python-')) : undefined;
+    try {
+      const launch = { setup, request, folders: folders.value, home: ownHome ?? JAILED_HOME, path };
+      return await runJail(launch, lease, account);
+    } finally {
+      await rm(path, { force: true });
+      if (ownHome !== undefined) await rm(ownHome, { force: true, recursive: true });
+    }
+  }
+}
+
+/** Python is looked for only at the first lease. */
 export function servePythonJails(
-  directory: SocketDirectory,
-  access: PythonAccess,
+  directory: Pick<SocketDirectory, 'socketPath'>,
+  access: Pick<PythonAccess, 'open'>,
   log: Log,
 ): Promise<Server> {
-  let count = 0;
-  return listenAt(directory.socketPath(PYTHON_SOCKET), (lease) => {
-    lease.on('error', () => undefined);
-    createInterface({ input: lease }).once('line', (line) => {
-      const path = directory.socketPath(`python-${(count += 1)}`);
-      launch(access, path, lease, line, log).catch((error: unknown) =>
-        lease.end(`\n${String(error)}\n`),
-      );
-    });
-  });
+  const jails = new PythonJails(directory, access, log);
+  return listenAt(directory.socketPath(PYTHON_SOCKET), (lease) => jails.accept(lease));
 }

@@ -121,7 +121,7 @@ export class Placer {
       this.#fleet.worker(worker)?.window.remove(invocation.attempt);
       this.#addLoad(executor, -1);
     }
-    if (sliceMs !== undefined) return;
+    if (sliceMs !== undefined || invocation.plan.python === 'all') return;
     for (const worker of workersOf(schedule)) {
       this.#fleet.addUnsliced(worker, -1);
       this.#fleet.endReservation(worker, id);
@@ -155,7 +155,9 @@ export class Placer {
     const { history } = this.#options;
     const { plan, attempt, wasCutOff } = invocation;
     const limits = this.limitsOf(plan);
-    const hasEffects = history.hasEffects(plan);
+    // Python blocks no worker, so it needs neither a time slice nor a worker of its own.
+    const mayBlock = plan.python !== 'all';
+    const hasEffects = mayBlock && history.hasEffects(plan);
     const isLastWorker = this.#fleet.untaken === 1;
     // Those that wait must not all begin at once, and nothing would cut off one without a time slice.
     const isSuspect = history.isLong(invocation, isWaiting || (isLastWorker && hasEffects));
@@ -169,7 +171,7 @@ export class Placer {
     const isLong = wasCutOff || (isSuspect && !(mayBeTried && history.takeTrial(invocation)));
     return {
       limits,
-      isAlone: isLong || (hasEffects && !limits.mayShareUnsliced),
+      isAlone: (mayBlock && isLong) || (hasEffects && !limits.mayShareUnsliced),
       hasEffects,
       isBulk: this.bulk.isExpected(invocation),
       isUntried: history.isUntried(plan),
@@ -192,7 +194,7 @@ export class Placer {
       : this.#onThisMachine(plan, request, needs);
     if (ofNodes === undefined) return undefined;
     const schedule = this.#withShares(ofNodes, plan, needs);
-    return { schedule, sliceMs: this.#sliceFor(schedule, needs) };
+    return { schedule, sliceMs: plan.python === 'all' ? undefined : this.#sliceFor(schedule, needs) };
   }
 
   /** A limited space has only short lists, which are no reason to take further workers. */
@@ -351,7 +353,7 @@ export class Placer {
     for (const { executor } of schedule.values()) this.#addLoad(executor, 1);
     if (needs.isBulk) this.bulk.onPlaced(invocation, schedule);
     if (limits.isLimited && isAlone) this.shares.onReserved(invocation);
-    if (sliceMs !== undefined) return;
+    if (sliceMs !== undefined || invocation.plan.python === 'all') return;
     const workers = workersOf(schedule);
     for (const worker of workers) this.#fleet.addUnsliced(worker, 1);
     if (!isAlone || limits.mayShareUnsliced) return;

@@ -48,6 +48,8 @@ export interface Plan {
   readonly artifactBytes: number;
   /** The nodes whose functions need labels, in topological order. Absent if there are none. */
   readonly needs: ReadonlyMap<NodeId, Labels> | undefined;
+  /** How many of its functions are Python, whose calls never hold a worker's thread. */
+  readonly python: 'none' | 'some' | 'all';
   /** Whether a run can be suspended. */
   readonly hasWaits: boolean;
   /** The `each` nodes whose items run side by side, and cannot wait. */
@@ -180,6 +182,7 @@ export function makePlan(target: Target, registry: RegistryLookup, space?: Space
     artifactBytes,
     needs: needsOf(order, { definitions, start }),
     hasWaits: waitsIn(nodes),
+    python: pythonIn([...definitions.values()]),
     lists: nodes.filter(
       (node) => node.each !== undefined && node.concurrency !== 1 && !waitsIn([node]),
     ),
@@ -196,6 +199,12 @@ export function makePlan(target: Target, registry: RegistryLookup, space?: Space
     order,
     start,
   });
+}
+
+function pythonIn(definitions: readonly FunctionDefinition[]): Plan['python'] {
+  const { length } = definitions.filter(({ language }) => language === 'python');
+  if (length === 0) return 'none';
+  return length === definitions.length ? 'all' : 'some';
 }
 
 /** The functions and sub-DAGs of a plan, at any depth. */

@@ -1,0 +1,28 @@
+/**
+ * A function as its fork server gets it (stormglass/preparing.py).
+ */
+import type { FunctionDefinition } from '@stormglass/core';
+import { topLevelOf } from './read-python.ts';
+
+/** Returns JSON text. */
+export function loadOf(
+  definition: FunctionDefinition,
+  secretOf: (name: string) => string | undefined,
+): string {
+  const { name, source, memoryMb, files = {}, env = {} } = definition;
+  const variables = Object.entries(env).map(([key, value]) => [
+    key,
+    typeof value === 'string' ? value : secretOf(value.$secret),
+  ]);
+  return JSON.stringify({
+    name,
+    source,
+    memoryMb,
+    files,
+    env: Object.fromEntries(variables),
+    form: definition.runsAs ?? 'ports',
+    export: definition.entry?.exportName,
+    usesCloud: definition.cloudPosition !== undefined,
+    leadingImports: topLevelOf(source).leadingImports,
+  });
+}
