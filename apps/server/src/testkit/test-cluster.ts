@@ -119,6 +119,7 @@ export function inProcessSupervisor(
     spares: () => [],
     failedStarts: () => undefined,
     coldStarts: () => 0,
+    pythonBytes: () => 0,
     refresh: async () => undefined,
     addWorker: async () => {
       lastNumber += 1;

@@ -94,13 +94,6 @@ export class InstancePool<Call> {
     }
   }
 
-  /** The measured memory of the sandboxes that share this budget. */
-  heldBytes(budget: MemoryBudget): number {
-    let held = 0;
-    for (const one of this.#functions.values()) if (one.budget === budget) held += one.bytes;
-    return held;
-  }
-
   /**
    * Disposes of the budget's idle sandboxes, least recently used first. Returns whether there is then room for
    * `roomMb`.
@@ -110,7 +103,9 @@ export class InstancePool<Call> {
     spared: FunctionInstances<Call> | undefined,
     roomMb: number,
   ): boolean {
-    let excess = budget.excessBytes(this.heldBytes(budget), roomMb);
+    let heldBytes = 0;
+    for (const one of this.#functions.values()) if (one.budget === budget) heldBytes += one.bytes;
+    let excess = budget.excessBytes(heldBytes, roomMb);
     if (excess <= 0) return true;
     for (const other of [...this.#functions.values()].toSorted((a, b) => a.lastUse - b.lastUse)) {
       if (other === spared || other.budget !== budget) continue;

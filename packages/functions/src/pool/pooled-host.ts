@@ -111,11 +111,6 @@ export class PooledHost implements FunctionHost {
     this.#isolates = makeIsolates(this);
   }
 
-  /** The memory of this worker's Python jails, which is no part of its process. */
-  get pythonBytes(): number {
-    return this.#python === undefined ? 0 : this.pool.heldBytes(this.#python.memory);
-  }
-
   readonly start = (call: FunctionCall, listener: CallListener): void => {
     const { definition, id } = call;
     assert(!this.#isClosed, 'nothing is started on a closed host');

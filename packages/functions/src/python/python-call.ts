@@ -19,6 +19,8 @@ export interface PythonCallOptions {
   /** Gets the call's requests and log lines. Its `finished` is the host's to call. */
   readonly listener: Pick<CallListener, 'log' | 'request'>;
   readonly placeholderOf: PlaceholderOf;
+  /** Told of each secret that the function asks for. */
+  readonly onSecret?: (name: string) => void;
   /** The instance's connection. */
   readonly socket: Socket;
   /** The time that the function may take from now. */
@@ -124,7 +126,10 @@ export class PythonCall {
     let request: ReturnType<typeof requestOf>;
     try {
       if (changed !== undefined) throw rounded(changed);
-      request = requestOf(this.#cloud, fields, (name) => secretOf(call, placeholderOf, name));
+      request = requestOf(this.#cloud, fields, (name) => {
+        this.#options.onSecret?.(name);
+        return secretOf(call, placeholderOf, name);
+      });
     } catch (thrown) {
       const detail = thrownOf(thrown).message.replace(/\b(ttl|timeout)Ms\b/gu, '$1_ms');
       const isLarge = refusalType(thrown) === 'value-too-large';

@@ -215,7 +215,9 @@ export class PythonJail implements Sandbox {
     socket.connect(path).write(head);
     socket.on('error', (error) => {
       if ('syscall' in error) return;
-      this.#onEnd(number, { cause: error.message === 'value-too-large' ? 'too-large' : 'malformed' });
+      this.#onEnd(number, {
+        cause: error.message === 'value-too-large' ? 'too-large' : 'malformed',
+      });
     });
     // The fork server then says how the process has ended.
     socket.on('close', () => {

@@ -13,7 +13,12 @@ import { noteSecret } from '../pool/readable-secrets.ts';
 import type { MemoryBudget } from '../pool/sandbox.ts';
 import { loadOf } from './load.ts';
 import { PythonCall, secretOf } from './python-call.ts';
-import { type JailListener, type ProcessEnd, PythonJail, type PythonProcess } from './python-jail.ts';
+import {
+  type JailListener,
+  type ProcessEnd,
+  PythonJail,
+  type PythonProcess,
+} from './python-jail.ts';
 
 const MB = 2 ** 20;
 /** For one function on one worker. */

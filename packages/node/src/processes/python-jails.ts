@@ -56,7 +56,12 @@ function commandOf({ setup, request, folders, home }: Launch): readonly string[]
   const inside = {
     environment: { ...ENVIRONMENT, HOME: home },
     // Drivers look their devices up in /sys.
-    readPaths: [...setup.readPaths, runtimePath, ...folders, ...(devices.length > 0 ? ['/sys'] : [])],
+    readPaths: [
+      ...setup.readPaths,
+      runtimePath,
+      ...folders,
+      ...(devices.length > 0 ? ['/sys'] : []),
+    ],
     devices,
     tmpMb: Math.max(TMP_MB_MIN, request.memoryMb),
     isInit: true,
@@ -114,24 +119,31 @@ function parsed(line: string): unknown {
   }
 }
 
-class PythonJails {
-  readonly #directory: Pick<SocketDirectory, 'socketPath'>;
-  readonly #access: Pick<PythonAccess, 'open'>;
+export class PythonJails {
+  readonly #directory: SocketDirectory;
+  readonly #access: PythonAccess;
   readonly #log: Log;
-  #memory: MachineMemory | undefined;
+  readonly #memory: MachineMemory;
   #count = 0;
 
-  constructor(
-    directory: Pick<SocketDirectory, 'socketPath'>,
-    access: Pick<PythonAccess, 'open'>,
-    log: Log,
-  ) {
+  constructor(directory: SocketDirectory, access: PythonAccess, log: Log) {
     this.#directory = directory;
     this.#access = access;
     this.#log = log;
+    this.#memory = new MachineMemory(access.memoryMb, nodeTimers);
   }
 
-  accept(lease: Socket): void {
+  /** The measured memory of all jails. */
+  get bytes(): number {
+    return this.#memory.bytes;
+  }
+
+  /** Python is looked for only at the first lease. */
+  listen(): Promise<Server> {
+    return listenAt(this.#directory.socketPath(PYTHON_SOCKET), (lease) => this.#accept(lease));
+  }
+
+  #accept(lease: Socket): void {
     const tell = (notice: LeaseNotice): void => {
       if (lease.writable) lease.write(`${JSON.stringify(notice)}\n`);
     };
@@ -148,11 +160,11 @@ class PythonJails {
         return;
       }
       const account = { holder: request.holder, tell };
-      lease.once('close', () => this.#memory?.delete(account));
+      lease.once('close', () => this.#memory.delete(account));
       lines.on('line', (line) => {
         const usage = leaseUsage.safeParse(parsed(line)).data;
         if (usage === undefined) lease.destroy();
-        else if (!lease.destroyed) this.#memory?.set(account, usage.bytes);
+        else if (!lease.destroyed) this.#memory.set(account, usage.bytes);
       });
       this.#serve(request, lease, account).then(end, (error: unknown) => end(String(error)));
     });
@@ -163,7 +175,6 @@ class PythonJails {
     const opened = await this.#access.open();
     if (!opened.ok) return opened.failure.detail;
     const setup = opened.value;
-    this.#memory ??= new MachineMemory(setup.memoryMb, nodeTimers);
     const folders = await setup.foldersOf(request.packages);
     if (!folders.ok) return folders.failure.detail;
     if (lease.destroyed) return 'It is no longer needed.';
@@ -178,14 +189,4 @@ class PythonJails {
       if (ownHome !== undefined) await rm(ownHome, { force: true, recursive: true });
     }
   }
-}
-
-/** Python is looked for only at the first lease. */
-export function servePythonJails(
-  directory: Pick<SocketDirectory, 'socketPath'>,
-  access: Pick<PythonAccess, 'open'>,
-  log: Log,
-): Promise<Server> {
-  const jails = new PythonJails(directory, access, log);
-  return listenAt(directory.socketPath(PYTHON_SOCKET), (lease) => jails.accept(lease));
 }

@@ -27,6 +27,10 @@ export class MachineMemory {
     this.#timers = timers;
   }
 
+  get bytes(): number {
+    return this.#jails.values().reduce((sum, { bytes }) => sum + bytes, 0);
+  }
+
   set(jail: JailAccount, bytes: number): void {
     this.#jails.set(jail, { ...this.#jails.get(jail), bytes });
     this.#shareLater();

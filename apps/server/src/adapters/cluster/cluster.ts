@@ -48,6 +48,7 @@ export interface Cluster extends ControlCluster, Pick<ServerRoles, 'ring' | 'com
     | 'spares'
     | 'failedStarts'
     | 'coldStarts'
+    | 'pythonBytes'
     | 'refresh'
     | 'addWorker'
     | 'drainWorker'

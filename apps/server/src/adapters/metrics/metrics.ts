@@ -14,7 +14,11 @@ import {
 import type { Cluster } from '../cluster/cluster.ts';
 import { AnswerCounts } from './answer-counts.ts';
 import { clusterMetrics } from './cluster-metrics.ts';
+<<<<<<< HEAD
 import { counter, Counts, Durations, gauge, histogram } from './exposition.ts';
+=======
+import { counter, Counts, Durations, gauge, histogram } from './exposition.ts';
+>>>>>>> f06ec6500 (Open the fork server's memory in its test, and import the gauge)
 import { MachineMetrics } from './machine-metrics.ts';
 import { processMetrics } from './process-metrics.ts';
 import { scalingMetrics } from './scaling-metrics.ts';
@@ -150,6 +154,11 @@ export class Metrics {
         'stormglass_cold_starts_total',
         'Calls for which a worker had to open an instance of their function.',
         supervisor.coldStarts(),
+      ),
+      gauge(
+        'stormglass_python_memory_bytes',
+        'Memory of the jails of Python functions, which PYTHON_MEMORY_MB bounds.',
+        supervisor.pythonBytes(),
       ),
       counter(
         'stormglass_forwarded_requests_total',

@@ -67,7 +67,9 @@ class Process:
         """Those of all its threads."""
         if _LISTS_CHILDREN:
             tasks = [self._listed_id] if self.threads == 1 else _names(f"{self.path}/task")
-            ids = [one.decode() for task in tasks for one in _read(f"{self.path}/task/{task}/children").split()]
+            ids = [
+                one.decode() for task in tasks for one in _read(f"{self.path}/task/{task}/children").split()
+            ]
         else:
             own = int(self._listed_id)
             listed = filter(str.isdigit, _names("/proc"))

@@ -194,7 +194,10 @@ export class Placer {
       : this.#onThisMachine(plan, request, needs);
     if (ofNodes === undefined) return undefined;
     const schedule = this.#withShares(ofNodes, plan, needs);
-    return { schedule, sliceMs: plan.python === 'all' ? undefined : this.#sliceFor(schedule, needs) };
+    return {
+      schedule,
+      sliceMs: plan.python === 'all' ? undefined : this.#sliceFor(schedule, needs),
+    };
   }
 
   /** A limited space has only short lists, which are no reason to take further workers. */
