@@ -14,11 +14,7 @@ import {
 import type { Cluster } from '../cluster/cluster.ts';
 import { AnswerCounts } from './answer-counts.ts';
 import { clusterMetrics } from './cluster-metrics.ts';
-<<<<<<< HEAD
 import { counter, Counts, Durations, gauge, histogram } from './exposition.ts';
-=======
-import { counter, Counts, Durations, gauge, histogram } from './exposition.ts';
->>>>>>> f06ec6500 (Open the fork server's memory in its test, and import the gauge)
 import { MachineMetrics } from './machine-metrics.ts';
 import { processMetrics } from './process-metrics.ts';
 import { scalingMetrics } from './scaling-metrics.ts';
