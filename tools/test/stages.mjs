@@ -146,7 +146,8 @@ export const stages = [
     heading: 'Types of the source',
     budgetS: { quick: 55 },
     kind: 'check',
-    command: ['tsc', '-b', 'tsconfig.source.json'],
+    // Each of a project's four checkers would work out the same types again, which doubles the CPU time.
+    command: ['tsc', '-b', 'tsconfig.source.json', '--checkers', '1'],
     inputs: NO_PAGES,
   },
   {
