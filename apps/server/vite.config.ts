@@ -1,8 +1,10 @@
 // Bundles the server and the programs that it starts, for `npm start`. Node loads the bundle in a third of
 // the time that the sources take. Everything else runs from the sources.
+import { spawnSync } from 'node:child_process';
 import { basename, dirname, relative, resolve } from 'node:path';
 import { defineConfig } from 'vite';
 import type { Plugin } from 'vite';
+import { WORKER_FLAGS } from '../../packages/node/src/processes/worker-flags.ts';
 
 const outputFolder = resolve(import.meta.dirname, 'dist');
 
@@ -45,7 +47,8 @@ const filesAreFound: Plugin = {
   },
 };
 
-const builtinImport = /^import \{(?<names>[^}]+)\} from (?<module>"node:[\w/]+");$/gmu;
+const builtinImport =
+  /^import (?<whole>[\w$]+)?(?:, )?(?:\{(?<names>[^}]+)\})? from (?<module>"node:[\w/]+");$/gmu;
 
 /** Importing a module of Node reads all its exports, and so loads the parts that Node would put off. */
 const builtinsLoadLazily: Plugin = {
@@ -53,8 +56,11 @@ const builtinsLoadLazily: Plugin = {
   renderChunk: (code) => ({
     code: code.replaceAll(
       builtinImport,
-      (_text, names: string, module: string) =>
-        `const {${names.replaceAll(' as ', ': ')}} = process.getBuiltinModule(${module});`,
+      (_text, whole: string | undefined, names: string | undefined, module: string) =>
+        [whole, names && `{${names.replaceAll(' as ', ': ')}}`]
+          .filter((binding) => binding !== undefined)
+          .map((binding) => `const ${binding} = process.getBuiltinModule(${module});`)
+          .join(' '),
     ),
     // Every line stays where it was.
     map: null,
@@ -79,8 +85,18 @@ const bridgeIsReady: Plugin = {
   },
 };
 
+/** A jailed worker cannot write Node's compile cache. If this fails, workers only start more slowly. */
+const workerIsCompiled: Plugin = {
+  name: 'worker-is-compiled',
+  writeBundle({ dir = outputFolder }) {
+    const command = [...WORKER_FLAGS, resolve(dir, 'worker-main.js')];
+    const { status, stderr } = spawnSync(process.execPath, command, { env: {}, encoding: 'utf8' });
+    if (status !== 0) this.warn(`The worker could not be compiled ahead: ${stderr}`);
+  },
+};
+
 export default defineConfig({
-  plugins: [nativePackagesStay, filesAreFound, builtinsLoadLazily, bridgeIsReady],
+  plugins: [nativePackagesStay, filesAreFound, builtinsLoadLazily, bridgeIsReady, workerIsCompiled],
   ssr: { noExternal: true },
   build: {
     ssr: 'src/main.ts',

@@ -863,7 +863,7 @@ const appZones: readonly Zone[] = [
   {
     name: 'builds',
     pattern: /^apps\/(?:server|studio)\/[^/]+\.config\.ts$/u,
-    own: [],
+    own: [/^packages\/node\/src\/processes\/worker-flags\.ts$/u],
     outside: ['vite', '@vitejs/plugin-react', '@gfx/zopfli', 'node:'],
   },
   {

@@ -11,23 +11,12 @@ import { withoutOwnFiles } from './child-descriptors.ts';
 import { type Jail, readHostPid } from './jail.ts';
 import { prioritise, type ProcessPriority } from './process-priority.ts';
 import { startErrorOf, type WorkerExit } from './worker-exit.ts';
+import { WORKER_FLAGS } from './worker-flags.ts';
 import { WATCHDOG_FD } from './worker-start.ts';
 
 /** The file descriptor on which bubblewrap reports its child's pid. */
 const JAIL_INFO_FD = 4;
 const LINE_LENGTH_MAX = 64 * 1024;
-
-const NODE_FLAGS = [
-  // isolated-vm is incompatible with Node's start-up snapshot.
-  '--no-node-snapshot',
-  '--disable-warning=ExperimentalWarning',
-  // Otherwise the young generation doubles again and again under load. Isolates set their own size.
-  '--scavenger-max-new-space-capacity-mb=8',
-  // `Uint8Array.toBase64`, for session tokens.
-  '--js-base-64',
-  // As in the server (tools/launch/v8-flags.mjs).
-  '--concurrent-turbofan-max-threads=1',
-];
 
 /** The same time zone in and outside a jail, and no environment otherwise. */
 const ENVIRONMENT = { TZ: 'UTC' };
@@ -79,7 +68,7 @@ export class WorkerProcess {
 
   constructor(options: WorkerProcessOptions) {
     const { entry, jail, log, input } = options;
-    const node = [process.execPath, ...NODE_FLAGS, entry, ...options.arguments];
+    const node = [process.execPath, ...WORKER_FLAGS, entry, ...options.arguments];
     const [command = '', ...rest] =
       jail === undefined
         ? node

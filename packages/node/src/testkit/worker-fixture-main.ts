@@ -2,6 +2,8 @@
 import { enableCompileCache, flushCompileCache } from 'node:module';
 import { fileURLToPath } from 'node:url';
 
-enableCompileCache(fileURLToPath(new URL('../../.cache/compiled', import.meta.url)));
+const directory = fileURLToPath(new URL('../../.cache/compiled', import.meta.url));
+// A jailed process runs as another user and cannot write. It reads what the others have left.
+enableCompileCache({ directory, portable: true });
 await import('./worker-fixture.ts');
 flushCompileCache();
