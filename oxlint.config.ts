@@ -62,7 +62,6 @@ const hasTypes = process.env['STORMGLASS_SUITE'] !== 'quick';
 
 export default defineConfig({
   plugins: ['eslint', 'typescript', 'unicorn', 'oxc', 'import', 'react', 'vitest'],
-  jsPlugins: ['./tools/lint/house.js'],
   categories: { correctness: 'error', suspicious: 'error' },
   options: {
     typeAware: hasTypes,
@@ -86,8 +85,6 @@ export default defineConfig({
     'apps/cli/kit-tests/**',
   ],
   rules: {
-    'house/no-export-star': 'error',
-    'house/zod-namespace-only': 'error',
     'import/no-cycle': 'error',
     'import/no-default-export': 'error',
     'no-var': 'error',
@@ -155,7 +152,7 @@ export default defineConfig({
     },
     {
       // The sources of the examples are user functions: their default export is the function.
-      files: ['**/*.config.ts', 'tools/lint/house.js', 'apps/server/src/spaces/examples/*/*.js'],
+      files: ['**/*.config.ts', 'apps/server/src/spaces/examples/*/*.js'],
       rules: { 'import/no-default-export': 'off' },
     },
   ],

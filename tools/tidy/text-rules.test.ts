@@ -5,6 +5,7 @@ import {
   commentProblems,
   LINE_LENGTH_MAX,
   nameProblems,
+  statementProblems,
   textProblems,
 } from './text-rules.ts';
 
@@ -23,6 +24,26 @@ test('doc comments name their subject', () => {
   const problemsOf = (comment: string) => commentProblems('a.ts', `/**\n * ${comment}\n */`);
   expect(problemsOf('Of these there is no end.')).toHaveLength(1);
   expect(problemsOf('Offset in bytes.')).toEqual([]);
+});
+
+test('exports are named, and zod is imported as a namespace', () => {
+  const isOurs = (path: string) =>
+    isCode(path) && !/^(?:examples|apps\/cli\/template)\//u.test(path);
+  const code = repositoryFiles().filter((file) => isOurs(file.path));
+  expect(code.flatMap((file) => statementProblems(file.path, file.text))).toEqual([]);
+  const refused = [
+    "export * from './a.ts';",
+    "export type * as a from './a.ts';",
+    "import z from 'zod';",
+    "import {\n  z,\n} from 'zod';",
+  ];
+  expect(statementProblems('a.ts', refused.join('\n'))).toHaveLength(refused.length);
+  const allowed = [
+    "import { a } from './a.ts';",
+    "import * as z from 'zod';",
+    "import type { ZodType } from 'zod';",
+  ];
+  expect(statementProblems('a.ts', allowed.join('\n'))).toEqual([]);
 });
 
 test('decision records are numbered without a hole and have the four parts', () => {

@@ -35,13 +35,34 @@ export function textProblems(path: string, text: string): string[] {
   return problems;
 }
 
+const placeOf = (path: string, text: string, index: number): string =>
+  `${path}:${text.slice(0, index).split('\n').length}`;
+
 const nounlessComment = /\/\*\*[\s*]*(?:Of|What|[aA]nd) /gu;
 
 /** A doc comment that begins with one of these words usually hides a noun that has a name. */
 export function commentProblems(path: string, text: string): string[] {
   return [...text.matchAll(nounlessComment)].map(
-    ({ index }) =>
-      `${path}:${text.slice(0, index).split('\n').length}: begin the comment by naming the thing`,
+    ({ index }) => `${placeOf(path, text, index)}: begin the comment by naming the thing`,
+  );
+}
+
+/** As rules of a plugin in JavaScript, these would triple the linter's time. */
+const refusedStatements = [
+  {
+    pattern: /^export (?:type )?\*/gmu,
+    advice: 'name each export, so that a module shows what it offers',
+  },
+  {
+    pattern: /^import (?!type |\* as )[^;']+ from 'zod';/gmu,
+    advice: "write `import * as z from 'zod'`: the named import costs the page 90 KB",
+  },
+];
+
+/** Finds `export *` and a named import of zod, as the formatter writes them. */
+export function statementProblems(path: string, text: string): string[] {
+  return refusedStatements.flatMap(({ pattern, advice }) =>
+    [...text.matchAll(pattern)].map(({ index }) => `${placeOf(path, text, index)}: ${advice}`),
   );
 }
 
