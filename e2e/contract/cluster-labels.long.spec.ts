@@ -1,8 +1,10 @@
 /**
- * A DAG spans machines, because one of its functions needs a label.
+ * A DAG spans machines, because one of its functions needs a label, or Python.
  */
+import { mkdirSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import type { InvocationResult } from '@stormglass/client';
+import { buildWheels, pipWith, pythonForTests } from '../../tools/test/python.mjs';
 import { TestCluster } from '../cluster/test-cluster.ts';
 import { TestEngine, withoutPostgres } from '../cluster/test-engine.ts';
 
@@ -24,6 +26,8 @@ const DAG = {
   ],
 };
 
+const { python, withoutPython } = pythonForTests();
+
 let engine: TestEngine | undefined;
 let cluster: TestCluster;
 
@@ -31,8 +35,12 @@ test.skip(...withoutPostgres);
 test.beforeEach(async () => {
   engine = await TestEngine.start();
   cluster = await TestCluster.create(await engine.newDatabase());
-  await cluster.machine(0).start();
-  await Promise.all([1, 2].map((at) => cluster.machine(at).start({ env: { LABELS: 'gpu,big' } })));
+  const withPython = { PYTHON: python, ...pipWith(test.info().outputDir) };
+  await cluster.machine(0).start({ env: withPython });
+  const envs = [withPython, { PYTHON: '/nonexistent/python' }];
+  await Promise.all(
+    envs.map((env, at) => cluster.machine(at + 1).start({ env: { ...env, LABELS: 'gpu,big' } })),
+  );
   await cluster.whenSettled();
 });
 test.afterEach(async () => {
@@ -40,6 +48,21 @@ test.afterEach(async () => {
   await cluster.dispose();
   await engine?.dispose();
 });
+
+/** The third machine has no Python, and the first no label. So the second installs the pin, and lends. */
+async function callPython(ids: readonly string[]): Promise<void> {
+  const { outputDir } = test.info();
+  mkdirSync(outputDir, { recursive: true });
+  buildWheels(python, outputDir, [['greet', '1.0']]);
+  const source = 'import greet\ndef main():\n    return greet.VERSION';
+  const fields = { language: 'python', packages: { greet: '*' }, needs: ['big'] } as const;
+  await cluster.api(2).putFunction('greeting', source, fields);
+  expect((await cluster.api(2).invokeFunction('greeting')).result).toBe('1.0');
+  const { machines = [], workers } = await cluster.status();
+  const hasPython = (id: string) => machines.find((one) => one.id === id)?.python !== undefined;
+  expect(ids.map((id) => hasPython(id))).toEqual([true, true, false]);
+  expect(workers.find(({ lentTo }) => lentTo === ids[2])).toMatchObject({ machine: ids[1] });
+}
 
 test('C18: a node runs only where its label is; when that machine dies, on another or nowhere', async () => {
   const { http } = cluster.api(0);
@@ -52,7 +75,9 @@ test('C18: a node runs only where its label is; when that machine dies, on anoth
       consistency: 'causal',
     });
   const ids = await Promise.all(cluster.machines.map((machine) => cluster.idOf(machine)));
-  const lent = async () => (await cluster.status()).workers.filter(({ lentTo }) => lentTo);
+  const lent = async () =>
+    (await cluster.status()).workers.filter(({ lentTo }) => lentTo === ids[0]);
+  if (!withoutPython[0]) await test.step('a machine without Python borrows', () => callPython(ids));
 
   const first = await invoke();
   const [worker] = await lent();

@@ -1,5 +1,5 @@
-// Finds the interpreter with which tests run Python functions.
-import { spawnSync } from 'node:child_process';
+// Finds the interpreter with which tests run Python functions, and builds wheels for it.
+import { execFileSync, spawnSync } from 'node:child_process';
 
 /** Debian's packages for these modules have the same names, after `python3-`. */
 export const PYTHON_MODULES = ['pip', 'numpy', 'requests', 'httpx', 'boto3'];
@@ -40,3 +40,35 @@ export function pythonForTests() {
     withoutPython: [python === undefined || !hasJail(), advice],
   };
 }
+
+const BUILD_WHEELS = `import json, sys, zipfile
+for name, version, *requires in json.load(sys.stdin):
+    info = f"{name}-{version}.dist-info"
+    lines = ["Metadata-Version: 2.1", f"Name: {name}", f"Version: {version}"]
+    with zipfile.ZipFile(f"{name}-{version}-py3-none-any.whl", "w") as wheel:
+        wheel.writestr(f"{name}.py", f"VERSION = '{version}'")
+        wheel.writestr(f"{info}/METADATA", "\\n".join(lines + [f"Requires-Dist: {one}" for one in requires]))
+        wheel.writestr(f"{info}/WHEEL", "Wheel-Version: 1.0\\nRoot-Is-Purelib: true\\nTag: py3-none-any")
+        wheel.writestr(f"{info}/RECORD", "")`;
+
+/**
+ * Adds wheels to a folder that stands in for pip's index. Each has one module, with its `VERSION`.
+ *
+ * @param {string} python
+ * @param {string} folder
+ * @param {readonly (readonly [name: string, version: string, ...requires: string[]])[]} wheels
+ */
+export function buildWheels(python, folder, wheels) {
+  execFileSync(python, ['-I', '-c', BUILD_WHEELS], { cwd: folder, input: JSON.stringify(wheels) });
+}
+
+/**
+ * The variables with which pip sees only this folder.
+ *
+ * @param {string} folder
+ */
+export const pipWith = (folder) => ({
+  PIP_FIND_LINKS: folder,
+  PIP_NO_INDEX: '1',
+  PIP_CONFIG_FILE: '/dev/null',
+});

@@ -2,10 +2,9 @@
 import { mkdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { pythonForTests } from '../../../tools/test/python.mjs';
+import { pipWith, pythonForTests } from '../../../tools/test/python.mjs';
 import { ServerProcess } from '../../server-process.ts';
 import { test as shared } from '../../shared-server-fixture.ts';
-import { pipWith } from './wheels.ts';
 
 export const { python, withoutPython } = pythonForTests();
 

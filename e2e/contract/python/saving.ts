@@ -2,10 +2,10 @@
 import { readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { FunctionDetail } from '@stormglass/client';
+import { buildWheels } from '../../../tools/test/python.mjs';
 import type { ApiDriver } from '../../api-driver.ts';
 import { newSpace } from '../space-requests.ts';
 import { expect, python, test, WHEELS } from './python-fixture.ts';
-import { buildWheels } from './wheels.ts';
 
 const CURRENT = { 'stormglass-contract': '20' };
 const INC = 'def main(x):\n    return x + 1\n';
@@ -138,7 +138,7 @@ function packageTests(): void {
     const name = unique('greet');
     const source =
       'import greet, word_list\ndef main():\n    return [greet.VERSION, word_list.VERSION]';
-    const greet = (version: string) => ['greet', version, ['Word.List', 'numpy']] as const;
+    const greet = (version: string) => ['greet', version, 'Word.List', 'numpy'] as const;
     const saved = async (packages: object) =>
       (await put(api, name, { source, packages })).body.packages;
     buildWheels(python, WHEELS, [greet('1.0'), ['word_list', '1.0']]);
