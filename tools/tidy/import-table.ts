@@ -501,7 +501,10 @@ const functionsZones: readonly Zone[] = [
   {
     name: 'functions building',
     pattern: functionsFolders('build|builder|packages'),
-    own: [functionsFolders('host')],
+    own: [
+      functionsFolders('host'),
+      /^packages\/functions\/src\/(?:worker-host|python\/empty-call)\.ts$/u,
+    ],
     outside: [
       ...domainPackages,
       'node:',

@@ -65,6 +65,7 @@ resources:
 scratchSize: 4Gi
 
 # With `required`, a machine does not start without the jail for its workers. The jail needs the next two values.
+# Python functions are refused without it.
 jail: optional
 # RuntimeDefault forbids user namespaces. Copy deploy/seccomp.json to /var/lib/kubelet/seccomp/stormglass.json on
 # each node, and set { type: Localhost, localhostProfile: stormglass.json }.

@@ -133,6 +133,23 @@ function bundleTests(): void {
   });
 }
 
+function callerTests(): void {
+  test('a function that Python invokes is in use, unless a comment names it', async ({
+    api,
+    unique,
+  }) => {
+    const [caller, callee] = [unique('caller'), unique('callee')];
+    const remove = () => api.http.send('DELETE', `/api/v1/functions/${callee}`);
+    await api.putFunction(callee, 'export default () => 1');
+    await put(api, caller, {
+      source: `def main(cloud):\n    return 4 // cloud.invoke("${callee}")`,
+    });
+    expect((await remove()).body).toMatchObject({ type: 'function-in-use' });
+    await put(api, caller, { source: `${INC}# cloud.invoke("${callee}")` });
+    expect((await remove()).status).toBe(204);
+  });
+}
+
 function packageTests(): void {
   test('wheels are pinned with their dependencies, and the pins stay', async ({ api, unique }) => {
     const name = unique('greet');
@@ -173,5 +190,6 @@ function packageTests(): void {
 export function savingTests(): void {
   bodyTests();
   bundleTests();
+  callerTests();
   packageTests();
 }

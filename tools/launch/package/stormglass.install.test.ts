@@ -16,6 +16,7 @@ import { delimiter, dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { projectRoot } from '../toolchain.mjs';
+import { pythonForTests } from '../../test/python.mjs';
 import { manifest } from './package-files.mjs';
 
 const FIRST_START_MS_MAX = 600_000;
@@ -170,7 +171,11 @@ test('a port in use is answered with the option, not with npm start', async () =
 });
 
 test('the files that the server reads beside its build are there', async () => {
-  const url = await start().url();
+  const { python, withoutPython } = pythonForTests();
+  const url = await start({ PYTHON: python }).url();
   expect((await fetch(`${url}/docs/errors/dag-cycle`)).status).toBe(200);
   expect(await call(url, 'POST', 'examples/weather/install', {})).toMatchObject({ dag: 'weather' });
+  if (withoutPython[0]) return;
+  await call(url, 'PUT', 'functions/one', { language: 'python', source: 'def main(): return 1' });
+  expect(await call(url, 'POST', 'functions/one/invocations', {})).toMatchObject({ result: 1 });
 });

@@ -8,7 +8,7 @@ import { TOKEN_FILE } from './token-file.ts';
 
 export const NODES_FOLDER = 'storage';
 export const HISTORY_FOLDER = 'history';
-/** Installed npm packages. No backup has them: a function's version has its own code. */
+/** Installed packages. No backup has them: a function's version has its own code, or its wheels' pins. */
 export const PACKAGES_FOLDER = 'packages';
 /** The folder that has the copies of the history while a backup reads them. */
 export const BACKUP_FOLDER = 'backup.copying';

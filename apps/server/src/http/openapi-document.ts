@@ -92,6 +92,7 @@ const EVERYWHERE =
 const SOURCE_CONTENT = {
   'text/javascript': { schema: { type: 'string' } },
   'text/typescript': { schema: { type: 'string' } },
+  'text/x-python': { schema: { type: 'string' } },
 };
 
 const requestBodyOf = (

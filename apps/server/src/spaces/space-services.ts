@@ -15,7 +15,7 @@ import {
   ServiceList,
   type SpaceControl,
 } from '@stormglass/control';
-import { MAIN_SPACE } from '@stormglass/core';
+import { hasAllLabels, MAIN_SPACE } from '@stormglass/core';
 import type { Timers } from '@stormglass/runtime';
 import type { FunctionAnalyzer } from '../adapters/functions/function-analyzer.ts';
 import { makeFunctionDrafter } from '../adapters/functions/function-drafter.ts';
@@ -82,9 +82,16 @@ function withApiServices(
   const { cluster, analyzeFunction, endpoints, cipher } = deps;
   const { catalog, triggers, batches, runs, history, secrets, masking } = parts;
   const draftFunction = makeFunctionDrafter({ ...deps, catalog });
-  const loadFunctions: FunctionLoader = async (definitions) => {
+  const loadFunctions: FunctionLoader = async (all) => {
+    // A Python module may open a device that only other machines have.
+    const definitions = all.filter(
+      ({ language, needs = [] }) =>
+        language !== 'python' || hasAllLabels(cluster.labels ?? [], needs),
+    );
+    const hasPython = definitions.some(({ language }) => language === 'python');
+    const launcherPath = hasPython ? cluster.supervisor.pythonSocket : undefined;
     const { loadCheck } = await deps.loadBuilder();
-    return loadCheck.run({ definitions, secrets: [...(masking.readable ?? [])] });
+    return loadCheck.run({ definitions, secrets: [...(masking.readable ?? [])], launcherPath });
   };
   const whenReported = (): Promise<void> => runs.whenReported();
   return {

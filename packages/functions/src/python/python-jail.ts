@@ -42,6 +42,8 @@ export interface JailListener {
   readonly allowed: (bytes: number) => void;
   /** The jail has ended by itself, or must be ended. */
   readonly broke: (detail: string) => void;
+  /** The machine cannot run Python. */
+  readonly refused: (detail: string) => void;
   readonly disposed: () => void;
 }
 
@@ -190,6 +192,7 @@ export class PythonJail implements Sandbox {
     if (notice.type === 'started') this.#connectControl(notice.path);
     else if (notice.type === 'allowance') this.#options.listener.allowed(notice.bytes);
     else if (notice.type === 'shed') this.#tell('shed');
+    else if (notice.type === 'refused') this.#options.listener.refused(notice.detail);
     else this.#break(notice.detail);
   }
 

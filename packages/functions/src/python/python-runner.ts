@@ -177,6 +177,12 @@ export class PythonRunner implements Runner {
   #listenerFor(instances: FunctionInstances<PooledCall>, jail: () => PythonJail): JailListener {
     const host = this.#host;
     const { definition } = instances;
+    const { name } = definition;
+    const abandon = (type: Failure['type'], detail: string): void => {
+      host.abandon(instances, jail(), { type, detail, function: name });
+      instances.measure();
+      gate.advance(() => host.reportDecided());
+    };
     return {
       started: (process) => {
         instances.starting -= 1;
@@ -205,13 +211,12 @@ export class PythonRunner implements Runner {
           host.wakeStarved();
         });
       },
-      broke: (cause) => {
-        const { name } = definition;
-        const detail = `The Python jail of the function ${name} has ended. ${cause}`.trim();
-        host.abandon(instances, jail(), { type: 'unavailable', detail, function: name });
-        instances.measure();
-        gate.advance(() => host.reportDecided());
-      },
+      broke: (cause) =>
+        abandon(
+          'unavailable',
+          `The Python jail of the function ${name} has ended. ${cause}`.trim(),
+        ),
+      refused: (cause) => abandon('no-placement', `The function ${name} is Python. ${cause}`),
       disposed: () => {
         this.#jails -= 1;
         if (this.#jails === 0) this.#allowedBytes = Number.POSITIVE_INFINITY;

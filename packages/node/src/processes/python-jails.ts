@@ -173,7 +173,10 @@ export class PythonJails {
   /** Resolves with the cause when the jail has ended, or cannot start. */
   async #serve(request: LeaseRequest, lease: Socket, account: JailAccount): Promise<string> {
     const opened = await this.#access.open();
-    if (!opened.ok) return opened.failure.detail;
+    if (!opened.ok) {
+      account.tell({ type: 'refused', detail: opened.failure.detail });
+      return opened.failure.detail;
+    }
     const setup = opened.value;
     const folders = await setup.foldersOf(request.packages);
     if (!folders.ok) return folders.failure.detail;

@@ -23,6 +23,6 @@ export interface PythonSetup {
 export interface PythonAccess {
   /** The memory that all Python instances of the machine may take. */
   readonly memoryMb: number;
-  /** The first call starts processes. A failure is `no-placement`, with the cause and its remedy. */
+  /** The first call starts processes. A failure has the cause and its remedy. */
   readonly open: () => Promise<Result<PythonSetup>>;
 }

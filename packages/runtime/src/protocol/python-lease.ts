@@ -24,6 +24,8 @@ export const leaseNotice = z.discriminatedUnion('type', [
   z.object({ type: z.literal('allowance'), bytes: z.number() }),
   /** The machine stays beyond `PYTHON_MEMORY_MB`, so the jail must end its largest instance. */
   z.object({ type: z.literal('shed') }),
+  /** This machine cannot run Python at all. Only a single server gets such a call. */
+  z.object({ type: z.literal('refused'), detail: z.string() }),
   z.object({ type: z.literal('ended'), detail: z.string() }),
 ]);
 export type LeaseNotice = z.infer<typeof leaseNotice>;

@@ -54,7 +54,8 @@ export interface Cluster extends ControlCluster, Pick<ServerRoles, 'ring' | 'com
     | 'drainWorker'
     | 'killWorker'
     | 'prepareRenewal'
-  >;
+  > &
+    Partial<Pick<Supervisor, 'pythonSocket'>>;
   readonly signer: SessionTokenSigner;
   readonly eras: Eras;
   readonly disk: Disk & Pick<DataFolder, 'refreshConditions'>;

@@ -1,6 +1,7 @@
 /**
  * Loads functions once before they are saved, in a process that reaches neither keys nor the network.
  */
+import { dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import {
   fail,
@@ -28,6 +29,8 @@ const withLoadTime = (definition: FunctionDefinition): FunctionDefinition => ({
 });
 
 function refusalOf({ name }: FunctionDefinition, { detail, error, ...failure }: Failure): Failure {
+  // A Python jail that did not start says nothing of the module.
+  if (failure.type === 'unavailable') return { ...failure, detail, function: name };
   const { file, line, column } = error?.line === undefined ? failure : error;
   return {
     ...failure,
@@ -66,7 +69,7 @@ export class LoadCheck {
       this.#node.run(['--no-node-snapshot', ENTRY], {
         input: JSON.stringify({ ...task, definitions }),
         environment: {},
-        readPaths: [],
+        readPaths: task.launcherPath === undefined ? [] : [dirname(task.launcherPath)],
         timeLimitMs: Math.min(sumMs, CHECK_MS_MAX),
       }),
     );

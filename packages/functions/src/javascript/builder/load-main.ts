@@ -3,6 +3,8 @@
  */
 import { text } from 'node:stream/consumers';
 import type { FunctionDefinition } from '@stormglass/core';
+import { withEmptyCall } from '../../python/empty-call.ts';
+import { createWorkerHost } from '../../worker-host.ts';
 import { checkLoad, type LoadOutcome } from '../host/check-load.ts';
 import { startWatchdog } from '../host/start-watchdog.ts';
 import { withMapOfImports } from '../build/author-map.ts';
@@ -11,11 +13,18 @@ import type { LoadTask } from './load-task.ts';
 const STANDARD_ERROR = 2;
 
 const { watch, started } = startWatchdog({ reportFd: STANDARD_ERROR });
-const { definitions, secrets }: LoadTask = JSON.parse(await text(process.stdin));
+const { definitions, secrets, launcherPath = '' }: LoadTask = JSON.parse(await text(process.stdin));
 await started;
 
 const load = (definition: FunctionDefinition): Promise<LoadOutcome> =>
-  checkLoad({ definition, secrets: new Map(secrets) }, { watch });
+  checkLoad(
+    {
+      definition: definition.language === 'python' ? withEmptyCall(definition) : definition,
+      secrets: new Map(secrets),
+    },
+    { watch },
+    (options) => createWorkerHost(launcherPath, options),
+  );
 
 /** An error that a package throws as it loads has no line of the author's, so it gets that of the import. */
 async function loadWithPlace(definition: FunctionDefinition): Promise<LoadOutcome> {

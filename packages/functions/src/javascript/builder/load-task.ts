@@ -8,4 +8,6 @@ export interface LoadTask {
   readonly definitions: readonly FunctionDefinition[];
   /** The names and values of the space's readable secrets. */
   readonly secrets: readonly (readonly [string, string])[];
+  /** The socket at which the server starts Python's jails. Absent if no function is Python. */
+  readonly launcherPath?: string | undefined;
 }

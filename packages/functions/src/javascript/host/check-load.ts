@@ -15,8 +15,9 @@ export type LoadOutcome =
 export async function checkLoad(
   { definition, secrets }: Pick<FunctionCall, 'definition' | 'secrets'>,
   options: IsolateHostOptions = {},
+  createHost = createIsolateHost,
 ): Promise<LoadOutcome> {
-  const host = createIsolateHost({ ...options, loadsOnly: true });
+  const host = createHost({ ...options, loadsOnly: true });
   const { promise, resolve } = Promise.withResolvers<LoadOutcome>();
   const timers: NodeJS.Timeout[] = [];
   const listener: CallListener = {

@@ -176,3 +176,14 @@ describe('the repairs of a lost update', () => {
     ]);
   });
 });
+
+it('does not rewrite Python, and warns of what it uses', () => {
+  const source = `import requests
+def main(order, cloud):
+    # cloud.send(order)
+    cloud.put("stock:tea", cloud.get("stock:tea") - 1)
+    cloud.flush()`;
+  const [update, level] = repairsFor(functionOf(source, { language: 'python' })).repairs;
+  expect(update?.draft).toBeUndefined();
+  expect(level?.warnings.map(({ uses }) => uses)).toEqual(['flush', 'fetch']);
+});
