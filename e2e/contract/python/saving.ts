@@ -8,6 +8,7 @@ import { newSpace } from '../space-requests.ts';
 import { expect, python, test, WHEELS } from './python-fixture.ts';
 
 const CURRENT = { 'stormglass-contract': '20' };
+const DEPLOY = { stormglass: 1, deploy: true, onConflict: 'replace' };
 const INC = 'def main(x):\n    return x + 1\n';
 
 const put = ({ http }: ApiDriver, name: string, fields: object = {}) =>
@@ -22,11 +23,6 @@ const putSource = ({ http }: ApiDriver, name: string, body: string, type = 'text
     body,
     headers: { 'content-type': type },
   });
-
-const deploy = ({ http }: ApiDriver, project: string, fields: object, headers = CURRENT) => {
-  const bundle = { stormglass: 1, deploy: true, onConflict: 'replace', project, ...fields };
-  return http.send('POST', '/api/v1/bundles', bundle, headers);
-};
 
 function bodyTests(): void {
   test('a source file changes the language, and brings the memory of that language', async ({
@@ -101,7 +97,7 @@ function bundleTests(): void {
     unique,
   }) => {
     const name = unique('inc');
-    await deploy(api, name, { functions: [{ name, language: 'python', source: INC }] });
+    await put(api, name);
     const isListed = async (path: string, headers: Record<string, string>) => {
       type Listed = { functions: FunctionDetail[] };
       const { body } = await api.http.send<Listed>('GET', `/api/v1/${path}`, undefined, headers);
@@ -112,15 +108,23 @@ function bundleTests(): void {
       const seen = await Promise.all([{}, earlier, CURRENT].map((one) => isListed(path, one)));
       expect(seen, path).toEqual([false, false, true]);
     }
-    expect((await deploy(api, name, { prune: true }, earlier)).status).toBe(200);
-    expect(await isListed('functions', CURRENT)).toBe(true);
+    const prunes = async (headers: Record<string, string>) => {
+      const bundle = { ...DEPLOY, prune: true };
+      const planned = await api.http.send('POST', '/api/v1/bundles?dryRun=true', bundle, headers);
+      expect(planned.status, JSON.stringify(planned.body)).toBe(200);
+      return JSON.stringify(planned.body).includes(name);
+    };
+    expect([await prunes(earlier), await prunes(CURRENT)]).toEqual([false, true]);
   });
 
   test('a deploy loads the module first, and can be taken back', async ({ api, unique }) => {
     const name = unique('loaded');
-    const deployed = async (source: string) =>
-      (await deploy(api, name, { functions: [{ name, language: 'python', source }] })).body;
-    await deployed(INC);
+    const deployed = async (source: string) => {
+      const functions = [{ name, language: 'python', source }];
+      const bundle = { ...DEPLOY, project: name, functions };
+      return (await api.http.send('POST', '/api/v1/bundles', bundle)).body;
+    };
+    await put(api, name);
     expect(await deployed(`import json\nimport absent\n${INC}`)).toMatchObject({
       ...{ type: 'unsupported-module', function: name, line: 2 },
       detail: expect.stringContaining("No module named 'absent'"),
