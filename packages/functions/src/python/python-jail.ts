@@ -37,6 +37,8 @@ export interface JailListener {
   readonly started: (process: PythonProcess) => void;
   /** Not called for a process that has been released. */
   readonly processEnded: (process: PythonProcess, end: ProcessEnd) => void;
+  /** The process has been found asleep, with all its threads and descendants. */
+  readonly rests: (process: PythonProcess) => void;
   /** `isFull`: the jail's `/tmp` has no room left. */
   readonly measured: (isFull: boolean) => void;
   readonly allowed: (bytes: number) => void;
@@ -245,6 +247,9 @@ export class PythonJail implements Sandbox {
       this.memoryBytes = first;
       this.#lease.write(`${json({ bytes: first })}\n`);
       this.#options.listener.measured(second === true);
+    } else if (type === 'rests') {
+      const process = this.#processes.get(first);
+      if (process?.isReady === true) this.#options.listener.rests(process);
     } else if (type === 'ending') {
       if (this.#processes.has(first)) this.#kill(first);
       const cause = (['memory', 'processes', 'shed'] as const).find((one) => one === second);

@@ -198,6 +198,7 @@ export class PythonRunner implements Runner {
           gate.advance(() => this.#fail(active, processFailure(definition, end)));
         host.growLater(instances);
       },
+      rests: (process) => this.#calls.get(process)?.call.onWait?.(),
       measured: (isFull) =>
         gate.advance(() => {
           if (isFull) instances.retire(jail());

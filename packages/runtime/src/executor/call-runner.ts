@@ -45,6 +45,9 @@ import { stallsIn, type TimeOuts } from './time-outs.ts';
 import { TraceBudget } from './trace-budget.ts';
 import { Utilisation } from './utilisation.ts';
 
+/** The requests whose replies may take any time. */
+const WAITING_REQUESTS = new Set<CloudRequest['type']>(['sleep', 'recv', 'fetch', 'chunk']);
+
 const CANCELLED: TracedOutcome = { status: 'cancelled' };
 
 interface CallRunnerOptions {
@@ -331,6 +334,7 @@ export class CallRunner {
     const deadlineUs = Math.min(local.deadlineUs, nesting?.deadlineUs ?? Infinity);
     run.beganUs = call.startedUs - (ports.stoodStillUs?.() ?? 0);
     const leftMs = Math.max(1, (deadlineUs - run.beganUs) / 1_000);
+    const onWait = local.start.reportsWait === true ? () => this.#reportWait(local) : undefined;
     host.start(
       {
         id: call.id,
@@ -344,9 +348,13 @@ export class CallRunner {
         sliceMs: local.start.sliceMs,
         cpuBudget: local.cpuBudget,
         meter: timer,
+        onWait,
       },
       {
-        request: (request, reply) => this.#onRequest(run, call, request, reply),
+        request: (request, reply) => {
+          if (onWait !== undefined && WAITING_REQUESTS.has(request.type)) onWait();
+          this.#onRequest(run, call, request, reply);
+        },
         log: (level, text) => call.traceBudget?.log(level, text),
         finished: (outcome) => {
           run.isOver = true;
@@ -428,6 +436,20 @@ export class CallRunner {
     run.onEnd = (end) => {
       run.abortTimeOut = timeOuts.confirm(local, timeOut, end, onEnd);
     };
+  }
+
+  #reportWait(local: LocalAttempt): void {
+    if (local.hasReportedWait) return;
+    local.hasReportedWait = true;
+    const { ports, executor } = this.#options;
+    const { invocation, attempt } = local;
+    ports.transport.send(SCHEDULER, {
+      type: 'scheduler.started',
+      invocation,
+      attempt,
+      executor,
+      isWaiting: true,
+    });
   }
 
   /** A time-out is not the function's if storage has stalled the call for most of its time. */

@@ -216,6 +216,8 @@ export class LocalAttempt {
   readonly underWay = new Set<NodeId>();
   /** Cancels each back-off that runs. */
   readonly backOffs = new Set<Cancel>();
+  /** The scheduler has been told that a call waits. */
+  hasReportedWait = false;
   /** A failure or restart was sent to the scheduler, so remaining calls do not count as progress. */
   hasReported = false;
   /** The attempt was cancelled; no further call starts. */

@@ -153,6 +153,8 @@ export interface FunctionCall {
   readonly callers?: number | undefined;
   /** Longest uninterrupted computation before the call is cut off. By default only the time-out applies. */
   readonly sliceMs?: number | undefined;
+  /** For a host whose calls can wait without a request, as in Python's `time.sleep`. */
+  readonly onWait?: (() => void) | undefined;
   /** Once this is used up, the call is cut off instead of being started or resumed. */
   readonly cpuBudget?: CpuBudget | undefined;
   /**

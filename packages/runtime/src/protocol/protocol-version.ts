@@ -27,6 +27,7 @@
  *     An invocation may say `hasResponses`.
  *     A session and an answer may have `watched`; a get may say `isWatch`; `storage.renew-watch`.
  *     A function may be Python, and a machine reports its `python`.
+ *     An attempt with Python `reportsWait`.
  */
 export const PROTOCOL_VERSION = 24;
 

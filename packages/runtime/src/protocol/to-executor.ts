@@ -72,6 +72,8 @@ const executorStart = z.object({
   senders: z.array(z.string()).readonly().optional(),
   /** The attempt has filled the worker's window, so the scheduler waits for `scheduler.started`. */
   reportsStart: z.boolean().optional(),
+  /** The attempt has Python, so the scheduler takes it to compute until it hears that a call waits. */
+  reportsWait: z.boolean().optional(),
   /** When the run arrived. Present if its nodes are timed, because a function has an objective. */
   arrivedUs: z.number().optional(),
   secrets: readableSecrets.optional(),

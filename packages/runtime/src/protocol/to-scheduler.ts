@@ -195,6 +195,8 @@ const schedulerStarted = z.object({
   invocation: z.string(),
   attempt: z.number(),
   executor: z.string(),
+  /** This is the report for `reportsWait`. */
+  isWaiting: z.boolean().optional(),
 });
 
 /** Answers `executor.probe`. */

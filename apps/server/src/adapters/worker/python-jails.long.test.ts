@@ -275,6 +275,13 @@ return [os.wait()[1] for _ in range(3)]`;
     expect(await run(definition)).toBe(1);
   });
 
+  test('a call that sleeps without a request is reported to wait', async () => {
+    const { start } = await openStage();
+    let hasWaited = false;
+    start(define('time.sleep(60)'), { onWait: () => void (hasWaited = true) });
+    await expect.poll(() => hasWaited).toBe(true);
+  });
+
   test('the processes of an idle jail stand still until the next call', async () => {
     const { run, processes } = await openStage();
     const definition = define('return os.getpid()');

@@ -56,6 +56,8 @@ class Process:
         self.threads = _number(status, b"Threads")
         state = _field(status, b"State")[:1]
         self.is_stopped = state == [b"T"] or (state == [b"Z"] and self.threads <= 1)
+        # How often it has gone to sleep, if it sleeps now.
+        self.sleeps = _number(status, b"voluntary_ctxt_switches") if state == [b"S"] else None
         if state == [b"Z"] and self.threads > 1:
             # The main thread has ended, and only the others still show the memory.
             tasks = _names(f"{self.path}/task")
@@ -86,6 +88,11 @@ class Process:
             else:
                 pending.append(process.children())
                 yield process
+
+    def computes(self) -> bool:
+        """Whether any of its threads runs now, or waits for the CPU."""
+        tasks = _names(f"{self.path}/task")
+        return any(_field(_read(f"{self.path}/task/{task}/status"), b"State")[:1] == [b"R"] for task in tasks)
 
     def signal(self, number: int) -> None:
         try:

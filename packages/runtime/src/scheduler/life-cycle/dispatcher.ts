@@ -124,6 +124,7 @@ export class Dispatcher {
           ? invocation.senders && sendersInOrder(invocation.senders)
           : undefined,
         reportsStart: reportsStart ? true : undefined,
+        reportsWait: plan.python === 'none' ? undefined : true,
         arrivedUs: plan.hasTimedNodes ? invocation.startedUs : undefined,
         secrets: request.secrets,
         store: request.store,

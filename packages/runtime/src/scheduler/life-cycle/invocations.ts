@@ -412,6 +412,9 @@ export class Invocations {
 
   #place(invocation: Invocation, line: Line): Placement | undefined {
     if (line.isHeldByStorage(this.#ports.clock.nowUs() / 1_000)) return undefined;
+    // A later attempt may hold locks for which those under way wait.
+    const isNewPython = invocation.plan.python !== 'none' && invocation.attempt.number === 1;
+    if (isNewPython && line.isHeldByPython(Math.max(1, this.#fleet.size))) return undefined;
     return this.#placer.place(invocation, this.queue.has(invocation), line);
   }
 
@@ -419,6 +422,7 @@ export class Invocations {
     const { attempt, plan, conflictKeys } = invocation;
     const { schedule, sliceMs, placedUs } = placement;
     line.onBegun(attempt, placement);
+    if (plan.python !== 'none') line.enterPython(attempt);
     this.queue.delete(invocation);
     invocation.waitedUs += placedUs - invocation.waitingSinceUs;
     attempt.state = { status: conflictKeys.size > 0 ? 'pinning' : 'running', placement };
@@ -517,8 +521,12 @@ export class Invocations {
   onStarted(message: MessageOf<'scheduler.started'>): void {
     const invocation = this.current(message);
     if (invocation === undefined) return;
-    this.queue.lineOf(invocation).onSuspended();
-    this.#fleet.executor(message.executor)?.window.acknowledge(invocation.attempt);
+    const line = this.queue.lineOf(invocation);
+    if (message.isWaiting === true) line.onWaiting(invocation.attempt);
+    else {
+      line.onSuspended();
+      this.#fleet.executor(message.executor)?.window.acknowledge(invocation.attempt);
+    }
     this.queue.dispatch();
   }
 

@@ -28,6 +28,9 @@ import { placeByLocality, type PlacementRequest } from './locality.ts';
 import type { RemoteNodes } from './remote-nodes.ts';
 import { SpaceShares } from './space-shares.ts';
 
+/** How long a Python call holds its worker's thread. */
+const PYTHON_THREAD_MS = 0.2;
+
 type Placed = Pick<Placement, 'schedule' | 'sliceMs'>;
 
 /** Places one attempt instead of the policy. Returns `undefined` to wait until a worker joins. */
@@ -99,7 +102,8 @@ export class Placer {
     const { schedule, sliceMs } = placed;
     const { isAlone, isUntried } = needs;
     const { slicedStops } = this.#fleet;
-    const reportsStart = this.#addToWindows(invocation, schedule, line.workMs);
+    const threadMs = invocation.plan.python === 'all' ? PYTHON_THREAD_MS : line.workMs;
+    const reportsStart = this.#addToWindows(invocation, schedule, threadMs);
     const placement = {
       schedule,
       sliceMs,
