@@ -2,7 +2,7 @@
  * A scheduler under load, in simulated time. Workers and storage are models that do one thing at a time, so
  * thousands of calls take a fraction of a second.
  */
-import { must, startSession } from '@stormglass/core';
+import { must, PYTHON_LABEL, startSession } from '@stormglass/core';
 import { parseAddress } from '../protocol/address.ts';
 import type { MessageOf, RoleMessage } from '../protocol/role-message.ts';
 import { lostReason } from '../protocol/values/restart-reason.ts';
@@ -14,6 +14,8 @@ export interface Behaviour {
   readonly sleepMs?: number;
   /** The time that storage needs for the commit of one call. */
   readonly commitMs?: number;
+  /** The function is Python, and all such calls share so many cores beside the workers' threads. */
+  readonly pythonCores?: number;
 }
 
 export interface Answer extends MessageOf<'invoked'> {
@@ -46,6 +48,8 @@ export class LoadStage {
   readonly #threads = new Map<string, Thread>();
   readonly #calls = new Map<string, { readonly name: string; readonly sentMs: number }>();
   readonly #cancelled = new Set<string>();
+  /** The work that each computing Python call has left. */
+  readonly #pythonLeftMs = new Map<Start, number>();
 
   constructor(
     functions: Readonly<Record<string, Behaviour>>,
@@ -53,13 +57,15 @@ export class LoadStage {
   ) {
     this.#behaviours = new Map(Object.entries(functions));
     this.workers = workers;
-    this.scene = startScheduler(workers, workersMax, { queueMs });
+    this.scene = startScheduler(workers, workersMax, { queueMs, labels: [PYTHON_LABEL] });
     for (const name of this.#behaviours.keys()) this.deploy(name);
   }
 
   deploy(name: string): void {
     const registry = this.scene.scheduler.registryOf('main');
-    const code = { language: 'javascript', source: '', javascript: '' } as const;
+    const language =
+      this.#behaviours.get(name)?.pythonCores === undefined ? 'javascript' : 'python';
+    const code = { language, source: '', javascript: '' } as const;
     const version = registry.nextFunctionVersion(name);
     registry.putFunction({
       name,
@@ -128,8 +134,26 @@ export class LoadStage {
       while (thread.freeAtMs < this.nowMs + 1 && thread.tasks.length > 0)
         thread.freeAtMs += thread.tasks.shift()?.() ?? 0;
     }
+    this.#computePython();
     this.nowMs += 1;
     stage.advance(1);
+  }
+
+  #computePython(): void {
+    const { size } = this.#pythonLeftMs;
+    for (const [start, beforeMs] of this.#pythonLeftMs) {
+      const { invocation, attempt } = start.session;
+      const { computeMs, sleepMs = 0, pythonCores = 1 } = this.#behaviourOf(invocation);
+      const leftMs = beforeMs - Math.min(1, pythonCores / size);
+      this.#pythonLeftMs.set(start, leftMs);
+      if (leftMs > 0) continue;
+      this.#pythonLeftMs.delete(start);
+      const { name } = must(this.#calls.get(invocation), 'it was called');
+      const us = computeMs * 1_000;
+      const session = startSession({ invocation, attempt, level: 'lww' });
+      const time = [us, 0, 0, sleepMs * 1_000, us, name, us] as const;
+      this.#tell({ type: 'scheduler.sink', invocation, attempt, node: name, session, time });
+    }
   }
 
   #deliver(to: string, message: RoleMessage): void {
@@ -154,7 +178,15 @@ export class LoadStage {
   #start(start: Start): void {
     const { invocation, attempt } = start.session;
     const { worker, executor } = must([...start.schedule.values()][0], 'a function is one node');
-    const { sleepMs } = this.#behaviourOf(invocation);
+    const { sleepMs, computeMs, pythonCores } = this.#behaviourOf(invocation);
+    if (pythonCores !== undefined) {
+      const started = { type: 'scheduler.started', invocation, attempt, executor } as const;
+      if (start.reportsStart === true) this.#tell(started);
+      if (start.reportsWait === true && sleepMs !== undefined)
+        this.#tell({ ...started, isWaiting: true });
+      this.#after(sleepMs ?? 0, () => this.#pythonLeftMs.set(start, computeMs));
+      return;
+    }
     const resume = (): number =>
       this.#cancelled.has(`${invocation} ${attempt}`) ? 0 : this.#compute(start, worker);
     this.#queue(worker, () => {

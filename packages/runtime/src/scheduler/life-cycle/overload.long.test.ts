@@ -69,6 +69,30 @@ test.each([
   );
 });
 
+// Half a core is a busy machine, on which the pace is too quick.
+test.each([2, 0.5])(
+  '[QUEUE1] Python on %d cores holds an overload from its first call',
+  (pythonCores) => {
+    const load = new LoadStage({ busy: { computeMs: 50, pythonCores }, small: SMALL });
+    const capacity = pythonCores * 20;
+    load.run(LOAD_MS, { busy: capacity * 4, small: 20 });
+    expect(load.drain()).toBeLessThan(3_000);
+    const { busy, small } = Object.groupBy(load.answers, ({ name }) => name);
+    const inTime = served(busy).filter(({ tookMs }) => tookMs <= 5_000);
+    expect(inTime.length / (LOAD_MS / 1_000) / capacity).toBeGreaterThan(0.8);
+    expect(new Set(failures(busy))).toEqual(new Set(['overloaded']));
+    expect([failures(small), p95(small) <= 10]).toEqual([[], true]);
+  },
+);
+
+test('[QUEUE2] Python calls that sleep hold no others back, and get no time slice', () => {
+  const load = new LoadStage({ sleeps: { computeMs: 0.1, sleepMs: 1_000, pythonCores: 2 } });
+  times(200, () => load.call('sleeps'));
+  const starts = load.scene.stage.sent.filter(({ message }) => message.type === 'executor.start');
+  expect(new Set(starts.map(({ message }) => message.sliceMs))).toEqual(new Set([undefined]));
+  expect(load.drain()).toBeLessThan(1_300);
+});
+
 test('[QUEUE2] a thousand calls sleep at once', () => {
   const load = new LoadStage({ sleeps: { computeMs: 0.1, sleepMs: 1_000 } });
   times(1_000, () => load.call('sleeps'));
