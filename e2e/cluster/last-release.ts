@@ -1,9 +1,10 @@
 /**
  * The server of the last release, from the repository's history. Its packages come from pnpm's store, and
- * from the registry only if this release has dropped them.
+ * from the registry only if this release has dropped them. It is built as by `npm start`, because from the
+ * sources each of its jailed workers would strip all types again.
  */
 import { execFile, spawnSync } from 'node:child_process';
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdtemp, realpath, rm, symlink } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
@@ -22,6 +23,7 @@ export const withoutLastRelease = (): [boolean, string] => [
 export async function unpackLastRelease(): Promise<{ readonly main: string } & AsyncDisposable> {
   const folder = await mkdtemp(join(tmpdir(), 'stormglass-release-'));
   const remove = (): Promise<void> => rm(folder, { recursive: true, force: true });
+  const server = join(folder, 'apps/server');
   const archive = join(folder, 'release.tar');
   const install = ['install', '--frozen-lockfile', '--prefer-offline', '--prod'];
   try {
@@ -29,9 +31,15 @@ export async function unpackLastRelease(): Promise<{ readonly main: string } & A
     await run('tar', ['-xf', archive], { cwd: folder });
     const env = toolchainEnvironment();
     await run('pnpm', [...install, '--filter', '@stormglass/server...'], { cwd: folder, env });
+    const vite = await realpath(join(PROJECT, 'apps/server/node_modules/vite'));
+    await symlink(vite, join(server, 'node_modules/vite'));
+    await run(process.execPath, [join(vite, 'bin/vite.js'), 'build'], {
+      cwd: server,
+      env: { ...env, NODE_ENV: 'production' },
+    });
   } catch (error) {
     await remove();
     throw error;
   }
-  return { main: join(folder, 'apps/server/src/main.ts'), [Symbol.asyncDispose]: remove };
+  return { main: join(server, 'dist/main.js'), [Symbol.asyncDispose]: remove };
 }

@@ -81,7 +81,7 @@ test('machines of the last release are replaced one by one, and refused once the
   const env = { LEASE_MS: '15000' };
   const cluster = await TestCluster.create(await engine.newDatabase(), { env });
   cleanUp.defer(() => cluster.dispose());
-  // The first start compiles the sources, for the others too.
+  // The first start fills the compile cache, for the others too.
   await cluster.machine(0).start(release);
   await Promise.all(cluster.machines.slice(1).map((machine) => machine.start(release)));
   await cluster.whenSettled();
