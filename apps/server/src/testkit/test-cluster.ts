@@ -43,6 +43,7 @@ const STORAGE = 's1';
 
 export interface TestCluster extends Cluster {
   readonly nodeStore: Store;
+  readonly hub: ServerHub;
 }
 
 interface TestClusterOptions {
@@ -56,6 +57,9 @@ interface TestClusterOptions {
   readonly isDistant?: boolean;
   /** Closes this cluster and starts on its stores, like a server after a crash. */
   readonly restarts?: TestCluster;
+  readonly onEvent?: () => void;
+  /** Takes the cluster's `close`, for a caller outside a test. */
+  readonly atEnd?: (close: () => Promise<void>) => void;
 }
 
 /** The role as if it were on another machine. Its messages stay in order. */
@@ -167,6 +171,8 @@ export async function startTestCluster({
   queueMs,
   isDistant = false,
   restarts,
+  onEvent,
+  atEnd = onTestFinished,
 }: TestClusterOptions = {}): Promise<TestCluster> {
   await restarts?.close();
   const { ownStore = memoryStore(), nodeStore = memoryStore() } = restarts ?? {};
@@ -175,7 +181,14 @@ export async function startTestCluster({
   const clock = systemClock(monotonicNs());
   const { log, images } = createLogWithImages(eventCapacity);
   const router = new EventRouter(log);
-  const hub = new ServerHub({ clock, log: logger, onEvent: router.append });
+  const hub = new ServerHub({
+    clock,
+    log: logger,
+    onEvent: (entry) => {
+      onEvent?.();
+      router.append(entry);
+    },
+  });
   const { transport, events } = hub;
   const ports: Ports = { clock, timers: nodeTimers, random: systemRandom(), transport, events };
   const incarnation = await new Incarnations(ownStore).next('api');
@@ -209,8 +222,9 @@ export async function startTestCluster({
     for (const { id } of supervisor.workers()) supervisor.killWorker(id);
     for (const role of all) role.close();
   };
-  onTestFinished(close);
+  atEnd(close);
   return {
+    hub,
     client: roles.client,
     ring: roles.ring,
     compactor: roles.compactor,
