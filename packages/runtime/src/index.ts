@@ -68,6 +68,7 @@ export {
   ATTEMPT_TIMEOUT_MS_DEFAULT,
   STANDSTILL_MS_MIN,
   LOST_VALIDATIONS_WITH_REQUESTS_MAX,
+  WATCH_RENEW_MS,
 } from './limits.ts';
 export { sequenceOf } from './executor/neighbours.ts';
 export { LinkDecoder, LinkEncoder, type LinkSide } from './link/link-codec.ts';

@@ -84,6 +84,11 @@ export const pythonCloudMembers = {
     type: '(node: str) -> str',
     example: 'cloud.resume_url("approve")',
   },
+  watch: {
+    name: 'watch',
+    type: '(keys: str | list[str]) -> None',
+    example: 'cloud.watch([f"room:{room}"])',
+  },
   id: { name: 'id', type: ': str', example: 'cloud.send(cloud.id, "a note to myself")' },
   invocation: { name: 'invocation', type: ': Invocation', example: 'cloud.invocation.attempt' },
   send: {

@@ -26,6 +26,8 @@ export interface KeyState {
   readonly key: Key;
   /** Absent if the key has no value. */
   readonly value: EncodedValue | undefined;
+  /** As storage has served it. Absent for a key that was never written. */
+  readonly capsule: Capsule | undefined;
 }
 
 /** Neither method is called before `watch` has returned. */
@@ -179,16 +181,17 @@ export class WatchedKeys {
 
   #onRead(entry: WatchedKey, capsule: Capsule | undefined): void {
     const tag = etagOfValue(capsule);
-    const show = (value: EncodedValue | undefined): void => this.#show(entry, tag, value);
+    const key = localName(entry.key);
+    const show = (value: EncodedValue | undefined): void =>
+      this.#show(entry, tag, { key, value, capsule });
     if (!isWatched(entry) || (tag === entry.tag && entry.joining.size === 0)) this.#pause(entry, 0);
     else if (capsule !== undefined && isLargeCollection(capsule))
       this.#pieces.run(collectionText(capsule), show);
     else show(capsule && valueOf(capsule));
   }
 
-  #show(entry: WatchedKey, tag: string | undefined, value: EncodedValue | undefined): void {
+  #show(entry: WatchedKey, tag: string | undefined, state: KeyState): void {
     const { current, joining } = entry;
-    const state = { key: localName(entry.key), value };
     if (tag !== entry.tag) for (const listener of current) listener.onState(state);
     entry.tag = tag;
     for (const [listener, firstRead] of joining) {
@@ -197,7 +200,7 @@ export class WatchedKeys {
       current.add(listener);
       listener.onState(state);
     }
-    this.#pause(entry, value?.length ?? 0);
+    this.#pause(entry, state.value?.length ?? 0);
   }
 
   /** Bounds the work for a busy key: its changes during the pause become one state. */

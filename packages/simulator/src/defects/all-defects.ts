@@ -19,6 +19,7 @@ import { storeDefects } from './store-defects.ts';
 import { takeOverDefects } from './take-over-defects.ts';
 import { validationDefects } from './validation-defects.ts';
 import { valueDefects } from './value-defects.ts';
+import { watchDefects } from './watch-defects.ts';
 
 export const allDefects: readonly Defect[] = [
   ...readDefects,
@@ -34,6 +35,7 @@ export const allDefects: readonly Defect[] = [
   ...livenessDefects,
   ...replicaDefects,
   ...requestDefects,
+  ...watchDefects,
   ...flowDefects,
   ...validationDefects,
   ...oneBatchDefects,

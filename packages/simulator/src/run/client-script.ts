@@ -24,7 +24,9 @@ import {
   INVOCATION_TIMEOUT_MS_MAX,
   type InvocationAnswer,
   type Gateway,
+  type KeyState,
   type RegistryChange,
+  WATCH_RENEW_MS,
 } from '@stormglass/runtime';
 import type { SimCluster } from '../cluster/sim-cluster.ts';
 import type {
@@ -62,6 +64,7 @@ export type ClientGateway = Pick<
   | 'register'
   | 'get'
   | 'scan'
+  | 'watchKeys'
   | 'put'
   | 'delete'
   | 'write'
@@ -110,6 +113,8 @@ function clientTimeoutMs({ invocation }: RequestSubject, { machines }: Scenario)
 }
 /** The most tries per invocation, including the first. */
 const TRIES_MAX = 5;
+/** The pauses between the gets that a watch must catch up with. They outlast many lost renewals. */
+const CATCH_UP_PAUSES_MS = [20, 100, 500, ...Array.from({ length: 30 }, () => WATCH_RENEW_MS)];
 const UNANSWERED = Symbol('unanswered');
 
 const isUnanswered = (answer: unknown): answer is typeof UNANSWERED => answer === UNANSWERED;
@@ -321,6 +326,9 @@ export class ClientScripts {
       case 'scan':
         await this.#scan(client, step.limit);
         break;
+      case 'watch-key':
+        await this.#watch(client, step.key, step.durationMs);
+        break;
       case 'wait':
         await this.wait(step.durationMs - (step.isFromStart === true ? this.#playedMs() : 0));
         break;
@@ -400,6 +408,44 @@ export class ClientScripts {
     if (asked === undefined) return;
     const { request, answer: capsules } = asked;
     record({ kind: 'found', atUs: queue.nowUs, request, client, capsules });
+  }
+
+  /**
+   * Records each state as a get that began when the state before it came. So the rules for gets judge that
+   * states are committed and never go back. A watch that does not catch up counts as unanswered.
+   */
+  async #watch(client: number, key: Key, durationMs: number): Promise<void> {
+    const { cluster, queue, record } = this.#options;
+    const { client: role, lost } = await cluster.connect({ client, key });
+    const ask = (): number => {
+      this.#lastRequest += 1;
+      record({ kind: 'asked', atUs: queue.nowUs, request: this.#lastRequest });
+      return this.#lastRequest;
+    };
+    let request = ask();
+    const watch: { shown?: KeyState; isOver?: true } = {};
+    const end = (): void => void (watch.isOver = true);
+    void lost.then(end);
+    const stop = role.watchKeys([key], {
+      onFailure: end,
+      onState: (state) => {
+        const capsules = new Map(state.capsule && [[key, state.capsule]]);
+        record({ kind: 'found', atUs: queue.nowUs, request, client, key, capsules });
+        request = ask();
+        watch.shown = state;
+      },
+    });
+    await this.wait(durationMs);
+    for (const pauseMs of CATCH_UP_PAUSES_MS) {
+      const found = await this.#get('get', client, key);
+      await this.wait(pauseMs);
+      const value = found === undefined || found === 'absent' ? undefined : valueOf(found);
+      if (found !== undefined && watch.shown !== undefined && watch.shown.value === value) end();
+      if (watch.isOver === true) break;
+    }
+    stop();
+    if (watch.isOver !== true)
+      record({ kind: 'unanswered', atUs: queue.nowUs, client, key, why: 'silence' });
   }
 
   async #race(client: number, step: Extract<ClientStep, { do: 'race' }>): Promise<void> {

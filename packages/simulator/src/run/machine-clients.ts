@@ -114,6 +114,8 @@ export class MachineClients implements ClientCluster {
       register: (change) => ask((gateway) => gateway.register(change)),
       get: (key) => ask((gateway) => gateway.get(key)),
       scan: (range) => ask((gateway) => gateway.scan(range)),
+      watchKeys: (keys, listener) =>
+        must(machine.serving, 'The machine serves').client.watchKeys(keys, listener),
       put: (key, value) => ask((gateway) => gateway.put(key, value)),
       delete: (key) => ask((gateway) => gateway.delete(key)),
       write: (write, identity) => ask((gateway) => gateway.write(write, identity)),

@@ -77,6 +77,8 @@ function stepLines(step: ClientStep): readonly string[] {
     case 'get':
     case 'delete':
       return [`${step.do}s ${step.key}`];
+    case 'watch-key':
+      return [`watches ${step.key} for ${step.durationMs} ms`];
     case 'scan':
       return [`scans all keys, ${step.limit} a page`];
     case 'wait':

@@ -103,6 +103,8 @@ export type ClientStep =
   | { readonly do: 'get'; readonly key: Key }
   /** Reads all keys with their values, in pages of `limit` keys. */
   | { readonly do: 'scan'; readonly limit: number }
+  /** Watches the key for this time, and then until the watch shows what a get finds. */
+  | { readonly do: 'watch-key'; readonly key: Key; readonly durationMs: number }
   /** With `isFromStart`, the time counts from the client's first step. */
   | { readonly do: 'wait'; readonly durationMs: number; readonly isFromStart?: true }
   /** Waits for the next event of this kind, from `node` if set. */

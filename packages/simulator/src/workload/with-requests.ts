@@ -17,6 +17,7 @@ const SHARED: readonly Key[] = ['a', 'b'];
 const OWN: readonly Key[] = ['own-1', 'own-2', 'own-3'];
 /** Each start gets two clients, and on average this many of all faults get one. */
 const FAULTS_MET = 1.5;
+const WATCHED_SHARE = 0.25;
 
 /** Draws from a stream of its own. Call it last, since it aims at the scenario's faults and compactions. */
 export function withRequests(seed: string, scenario: Scenario): Scenario {
@@ -37,7 +38,20 @@ export function withRequests(seed: string, scenario: Scenario): Scenario {
     const own = random.fork(`client ${client}`);
     return steps.flatMap((step, index) => withNeighbours(own, step, `${client}.${index}`));
   });
-  return { ...scenario, clients: [...clients, ...visitors] };
+  const watching = random.fork('watcher');
+  const watchers = drawChance(watching, WATCHED_SHARE) ? [drawWatcher(watching, moments)] : [];
+  // A watcher takes a visitor's place, so that a schedule costs no more.
+  return { ...scenario, clients: [...clients, ...visitors.slice(watchers.length), ...watchers] };
+}
+
+/** Watches from the start, until after one of the faults. */
+function drawWatcher(
+  random: Random,
+  moments: readonly { readonly atMs: number }[],
+): readonly ClientStep[] {
+  const { atMs } = drawOne(random, [{ atMs: 0 }, ...moments]);
+  const durationMs = atMs + drawInteger(random, { min: 50, max: 300 });
+  return [{ do: 'watch-key', key: drawOne(random, [...SHARED, COUNTER, REUSED]), durationMs }];
 }
 
 function keysOf(step: ClientStep): readonly Key[] {

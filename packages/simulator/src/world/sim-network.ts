@@ -439,6 +439,8 @@ const repeatable: ReadonlySet<RoleMessage['type']> = new Set([
   'storage.find-start',
   'storage.start-found',
   'storage.watch',
+  'storage.renew-watch',
+  'watch-notice',
   'storage.relay',
   'cache.update',
   'cache.updates',
