@@ -15,6 +15,7 @@ import { measureOverload } from './measurements/overload.ts';
 import { measureRatios } from './measurements/ratios.ts';
 import { measureRetwis } from './measurements/retwis.ts';
 import { measureWaiting } from './measurements/waiting.ts';
+import { measureWatches } from './measurements/watches.ts';
 
 interface Bench {
   readonly does: string;
@@ -39,6 +40,7 @@ const benches: ReadonlyMap<string, Bench> = new Map([
   ['growth', { does: 'cost, memory and metadata over ten minutes', run: measureGrowth }],
   ['merges', { does: 'one more member in a large set or map, and a small', run: measureMerges }],
   ['deploys', { does: 'from a saved file to its new code', run: measureDeploys }],
+  ['watches', { does: '10,000 open watches, and a change for 1,000', run: measureWatches }],
   ['class', { does: '200 followers through an hour, played fast', run: measureClass }],
 ]);
 
