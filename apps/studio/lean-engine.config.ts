@@ -24,6 +24,7 @@ const LEFT_OUT = Object.entries({
     /^(?:onRegister|onMembers|onFollow|#changesOf|#storeFrom|#store|#changeOf|#(?:put|delete).*)$/u,
   'runtime/src/storage/records/definitions.ts': /^decode/u,
   // Programs and the controller, of which a lesson has neither.
+  'runtime/src/executor/cloud-api.ts': /^#watch$/u,
   'runtime/src/gateway/cluster-calls.ts': /^watchKeys$/u,
   'runtime/src/storage/caches/watchers.ts': /^(?:add|on.*|#.*)$/u,
   'runtime/src/gateway/note-calls.ts': /^(?:take|remove|watch|#.*)$/u,
