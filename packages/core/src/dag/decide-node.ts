@@ -48,13 +48,15 @@ export function decideNode(
   isNeeded: (parameter: string) => boolean,
 ): NodeDecision {
   const values = new Map<string, EncodedValue | undefined>();
+  let hasAfter = false;
   for (const { from, parameter, required, isTaken, value } of incoming) {
+    hasAfter ||= parameter === undefined;
     if (!isTaken && required === true)
       return { kind: 'skip', because: 'required-edge-not-taken', from };
     if (isTaken && parameter !== undefined && !values.has(parameter)) values.set(parameter, value);
   }
   if (isNoneTaken(incoming)) return { kind: 'skip', because: 'no-edge-taken' };
-  if (isNoneTaken(afterAlternatives(incoming)))
+  if (hasAfter && isNoneTaken(afterAlternatives(incoming)))
     return { kind: 'skip', because: 'no-after-edge-taken' };
   for (const { parameter } of incoming) {
     if (parameter !== undefined && !values.has(parameter) && isNeeded(parameter))

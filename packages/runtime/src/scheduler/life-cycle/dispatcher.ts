@@ -120,9 +120,8 @@ export class Dispatcher {
         timeoutMs,
         sliceMs,
         isSequential: invocation.isSequential ? true : undefined,
-        senders: invocation.isSequential
-          ? invocation.senders && sendersInOrder(invocation.senders)
-          : undefined,
+        ...(invocation.isSequential &&
+          invocation.senders && { senders: sendersInOrder(invocation.senders) }),
         reportsStart: reportsStart ? true : undefined,
         reportsWait: plan.python === 'none' ? undefined : true,
         arrivedUs: plan.hasTimedNodes ? invocation.startedUs : undefined,
@@ -131,10 +130,10 @@ export class Dispatcher {
         isDryRun: request.isDryRun,
         keepsResults: request.keepsResults,
         isTokenBinding: request.isTokenBinding,
-        firstRun: request.firstRun,
+        ...(request.firstRun !== undefined && { firstRun: request.firstRun }),
         only: request.only,
         given: request.given,
-        keepsOutcomes: plan.dag.onFailure && true,
+        ...(plan.dag.onFailure && { keepsOutcomes: true }),
         trace: request.trace,
       };
       return [executorAddress(executor), message] as const;
