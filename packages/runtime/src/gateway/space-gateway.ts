@@ -233,7 +233,7 @@ export class SpaceGateway {
   }
 
   /**
-   * Gives the listener each key's committed state, and then newer ones, until the returned function is called.
+   * Gives the listener each key's committed state, then newer ones, until the returned function is called.
    * @param keys distinct
    */
   watchKeys(keys: readonly Key[], listener: WatchListener): () => void {

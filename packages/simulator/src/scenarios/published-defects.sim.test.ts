@@ -12,6 +12,7 @@ import { runDefects } from '../defects/run-defects.ts';
 import { serviceDefects } from '../defects/service-defects.ts';
 import { takeOverDefects } from '../defects/take-over-defects.ts';
 import { validationDefects } from '../defects/validation-defects.ts';
+import { watchDefects } from '../defects/watch-defects.ts';
 import type { Outcome } from './outcome.ts';
 import { playSchedule, type PlayOptions } from './play-schedule.ts';
 
@@ -443,6 +444,7 @@ test('every defect has a schedule, or a reason', () => {
       ...machineDefects,
       ...oneBatchDefects,
       ...requestDefects,
+      ...watchDefects,
       ...livenessDefects,
       ...flowDefects,
       ...validationDefects,

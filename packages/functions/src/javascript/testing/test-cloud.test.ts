@@ -85,10 +85,11 @@ test('starts are listed, except those of an invoked function that throws', async
   async function refuse(_, cloud) {
     await cloud.start('dropped');
     await cloud.cancel('dropped');
+    await cloud.watch('dropped');
     throw new Error('No.');
   }
-  const [started, resumed, cancelled] = [[], [], []];
-  const cloud = testCloud({ started, resumed, cancelled, functions: { refuse } });
+  const [started, resumed, cancelled, watched] = [[], [], [], []];
+  const cloud = testCloud({ started, resumed, cancelled, watched, functions: { refuse } });
   const at = new Date(Date.now() + 86_400_000).toISOString();
   const id = await cloud.start('remind', { order: 7 }, { at });
   await expect(cloud.invoke('refuse')).rejects.toThrow('No.');
@@ -97,6 +98,10 @@ test('starts are listed, except those of an invoked function that throws', async
   await Promise.all([cloud.resume(id, 'paid'), cloud.cancel(id)]);
   expect([resumed, cancelled]).toEqual([[{ id, node: 'paid', value: null }], [id]]);
   await expect(async () => cloud.cancel(undefined)).rejects.toThrow(/id of a run/u);
+  await cloud.watch(['a', 'b']);
+  const many = Array.from({ length: 99 }, (_, n) => `${n}`);
+  await expect(cloud.watch(many)).rejects.toThrow(/may watch 100 keys/u);
+  expect(watched).toEqual(['a', 'b']);
 });
 
 test('secrets are those that the test gives', async () => {
