@@ -301,3 +301,5 @@ export type {
   Watch,
 } from './protocol/values/note.ts';
 export type { KeyState } from './gateway/watched-keys.ts';
+export type { ChunkListener, OpenResponse } from './ports/fetch-service.ts';
+export type { SentChunk } from './protocol/values/outbound.ts';

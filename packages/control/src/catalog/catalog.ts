@@ -149,6 +149,7 @@ export class Catalog {
   /** A rename that failed half way. It is finished before the next change. */
   #unfinished: Rename | undefined;
   readonly #inTurn = oneAtATime();
+  #dagGuard: ((draft: DagDraft) => Failure | undefined) | undefined;
   #removalGuard: RemovalGuard | undefined;
 
   constructor(cluster: ControlCluster) {
@@ -201,7 +202,7 @@ export class Catalog {
       // The scheduler does not check a DAG that brings its version, and a function may just have gone.
       const [problem] = stamp.version === 0 ? [] : this.problemsOf(draft);
       if (problem !== undefined) return fail({ ...problem, detail: describeDagProblem(problem) });
-      const refusal = this.refusalOfOnFailure(draft);
+      const refusal = this.refusalOfOnFailure(draft) ?? this.#dagGuard?.(draft);
       if (refusal !== undefined) return fail(refusal);
       return this.#put(this.dags, { ...draft, functionIds, ...stamp }, precondition);
     });
@@ -488,6 +489,11 @@ export class Catalog {
 
   guardRemovals(guard: RemovalGuard): void {
     this.#removalGuard = guard;
+  }
+
+  /** `guard` may refuse the save of a single DAG. A batch asks the triggers itself. */
+  guardDags(guard: (draft: DagDraft) => Failure | undefined): void {
+    this.#dagGuard = guard;
   }
 
   /** Runs `work` while no definition changes. It must not wait for a change of the catalog. */

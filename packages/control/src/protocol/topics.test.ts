@@ -15,7 +15,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   21: 'a0a62cec',
   22: '4a8bdf40',
   23: '505e3c36',
-  24: '6af26fe5',
+  24: '33b24986',
 };
 
 const isTopic = (value: unknown): value is Topic<unknown, unknown> =>

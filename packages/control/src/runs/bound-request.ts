@@ -192,6 +192,7 @@ export function requestOf(
     keepsResults: request.keepsResults,
     depth: request.depth,
     on5xx: request.on5xx,
+    stream: request.stream,
     watch: request.watch,
     given: request.given,
     only: request.only,

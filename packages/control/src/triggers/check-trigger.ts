@@ -12,6 +12,7 @@ import { bindDagArguments, bindFunctionArguments } from '../catalog/bind-argumen
 import { originOf } from '../service/origin.ts';
 import { parsePath } from './path-pattern.ts';
 import { parseRequestPath } from './request-path.ts';
+import { refusalOfStream } from './streamed-dags.ts';
 
 export type NamedBody = z.output<typeof triggerBody> & { readonly name: string };
 
@@ -116,7 +117,10 @@ export function checkTrigger(
     return fail(invalid('A trigger has either "http" or "schedule" or "key"'));
   if (key?.prefix.isWellFormed() === false)
     return fail(unexpected('key/prefix', 'text without a lone surrogate', key.prefix));
-  const failure = http && httpFailure(http);
+  const isStreamedDag = http?.stream === true && dag !== undefined;
+  const failure =
+    (http && httpFailure(http)) ??
+    (isStreamedDag ? refusalOfStream(body.name, dag, targets.dag) : undefined);
   if (failure !== undefined) return fail(failure);
   if (JSON.stringify(args).length > ARGUMENTS_LENGTH_MAX)
     return fail(invalid('The arguments of a trigger may have 256 KB; pass {"$ref": key} for more'));

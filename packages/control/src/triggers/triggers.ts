@@ -31,6 +31,7 @@ import { checkTrigger, type NamedBody, type Targets } from './check-trigger.ts';
 import { KeyWatches } from './key-watches.ts';
 import { parsePath, shapeOf } from './path-pattern.ts';
 import { fillPorts, type OpenPorts, openPortsOf, type PortValues } from './open-ports.ts';
+import { refusalOfStream } from './streamed-dags.ts';
 import { warningOf } from './trigger-warnings.ts';
 
 interface TriggersDependencies {
@@ -115,6 +116,11 @@ export class Triggers {
       inTurn: (work) => deps.catalog.inTurn(work),
       saved: () => this.#all,
     });
+    deps.catalog.guardDags((draft) =>
+      this.#refusalOfStreams((name) =>
+        name === draft.name ? draft : deps.catalog.dags.find(name),
+      ),
+    );
     deps.catalog.guardRemovals((kind, definition) => this.#useOf(kind, definition));
   }
 
@@ -232,7 +238,9 @@ export class Triggers {
         : checked.failure;
       if (failure !== undefined) return { ...failure, trigger: body.name };
     }
-    if (bodies.length === 0) return undefined;
+    const replaced = [...bodies.map(({ name }) => name), ...removed];
+    const broken = given && this.#refusalOfStreams(targets.dag, replaced);
+    if (broken !== undefined || bodies.length === 0) return broken;
     return this.#setFailure(bodies, removed);
   }
 
@@ -317,6 +325,15 @@ export class Triggers {
       consistency,
       enabled,
     };
+  }
+
+  /** Why a saved endpoint with `stream` could not run its DAG any more, with the DAGs that `find` gives. */
+  #refusalOfStreams(find: Targets['dag'], replaced: readonly string[] = []): Failure | undefined {
+    return this.#all
+      .filter((one) => one.http?.stream === true && one.target.kind === 'dag')
+      .filter(({ name }) => !replaced.includes(name))
+      .map((one) => refusalOfStream(one.name, this.withTargetName(one).target.name, find))
+      .find((failure) => failure !== undefined);
   }
 
   #targetsWith(given: Targets | undefined): Targets {

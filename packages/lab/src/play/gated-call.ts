@@ -167,8 +167,8 @@ export class GatedCall {
   }
 
   #onRequest(request: CloudRequest, send: () => void): void {
-    // The Lab has no endpoints, so a call only learns that it does not stream.
-    if (request.type === 'chunk') {
+    // Nothing streams in the Lab.
+    if (request.type === 'chunk' || request.type === 'read') {
       send();
       return;
     }

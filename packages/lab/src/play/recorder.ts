@@ -67,6 +67,7 @@ function blindSpotOf(request: CloudRequest): BlindSpot | undefined {
     case 'watch':
     case 'abort':
     case 'chunk':
+    case 'read':
       return undefined;
   }
 }

@@ -154,6 +154,7 @@ export class Stage {
           ({ type }) =>
             type === 'abort' ||
             type === 'chunk' ||
+            type === 'read' ||
             type === 'invoke' ||
             traitsOfRequest(type).isMail,
         );

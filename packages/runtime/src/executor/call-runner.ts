@@ -399,8 +399,10 @@ export class CallRunner {
       this.restart(local, call.path, call.session, lostReason(cause), isLong);
       run.onEnd({ outcome: STOPPED, session: call.session });
     } else if (outcome.status === 'returned') {
+      const { stream } = call;
+      const returned = stream ? { ...outcome, value: stream.resultOf(outcome.value) } : outcome;
       this.#cloud.whenWritten(call, (refused) => {
-        if (refused === undefined) this.#onReturned(run, call, outcome);
+        if (refused === undefined) this.#onReturned(run, call, returned);
         else this.#fail(run, call, refused);
       });
     } else if (isLost(outcome)) {
@@ -499,14 +501,17 @@ export class CallRunner {
     });
   }
 
-  #failed({ local, spec }: Run, failure: Failure): Extract<CallOutcome, { status: 'failed' }> {
+  #failed(
+    { local, spec, call }: Run,
+    failure: Failure,
+  ): Extract<CallOutcome, { status: 'failed' }> {
     const leftUs = local.deadlineUs - runningUs(this.#options.ports);
     const isRunOver = failure.type === 'timeout' && leftUs < DEADLINE_SLACK_US;
     const named = { ...failure, node: spec.id.path, function: spec.definition.name };
     return {
       status: 'failed',
       failure: localFailure(local.space, named),
-      isCatchable: !isRunOver && isCatchable(failure),
+      isCatchable: !isRunOver && call?.stream?.hasSent !== true && isCatchable(failure),
     };
   }
 
@@ -521,6 +526,8 @@ export class CallRunner {
     const { ports, effects, messenger, outbound } = this.#options;
     // The next attempt of a cancelled call takes its requests over.
     if (traced.status !== 'cancelled') outbound.traceUnanswered(call);
+    if (traced.status !== 'returned' && call.stream?.bytes !== undefined)
+      call.traceBudget?.log('warn', `The response broke off after ${call.stream.bytes} bytes.`);
     call.traceBudget?.close();
     const { untraced, cancelSettling } = this.#runs.get(call) ?? {};
     cancelSettling?.();

@@ -48,6 +48,7 @@ import { reasonOf, type RestartReason } from '../protocol/values/restart-reason.
 import { collectionText, isLargeCollection } from '../turns/collection-texts.ts';
 import { Pieces } from '../turns/pieces.ts';
 import { StepQueue } from '../turns/step-queue.ts';
+import { CallStream } from './call-stream.ts';
 import type { EffectGate } from './effect-gate.ts';
 import { FlushedWrites } from './flushed-writes.ts';
 import type { KeyLister } from './key-lister.ts';
@@ -433,7 +434,10 @@ export class CloudApi {
         this.#options.outbound.resumeUrl(call, request.node, reply);
         break;
       case 'chunk':
-        reply({ status: 'values', values: ['false'] });
+        (call.stream ??= this.#streamOf(call)).onChunk(request.chunk, reply);
+        break;
+      case 'read':
+        this.#options.outbound.read(call, request, reply);
         break;
       case 'abort':
         this.#options.outbound.abort(call, request.id);
@@ -454,6 +458,13 @@ export class CloudApi {
     const failure = watchFailure(watched);
     if (failure === undefined) call.session = { ...call.session, watched };
     return failure;
+  }
+
+  #streamOf(call: Call): CallStream {
+    return new CallStream(call, {
+      ask: (ask, then) => this.#options.outbound.askCaller(call, ask, then),
+      flush: (reply) => this.#accept(call, { type: 'flush' }, reply),
+    });
   }
 
   /** Returns the action that has to wait for the scheduler's permission, unless nothing is left to do. */
@@ -742,7 +753,10 @@ const isLong = (text: EncodedValue | undefined): text is EncodedValue =>
   text !== undefined && text.length >= DECODED_LENGTH_MIN;
 
 const hasEffect = (request: CloudRequest): request is EffectRequest =>
-  request.type !== 'abort' && request.type !== 'chunk' && traitsOfRequest(request.type).hasEffect;
+  request.type !== 'abort' &&
+  request.type !== 'chunk' &&
+  request.type !== 'read' &&
+  traitsOfRequest(request.type).hasEffect;
 
 /** Whether the put of an update would replace a write, such as a callee's, that came after its read. */
 function isOvertaken({ updates, session }: Call, key: Key, write: WriteOperation): boolean {

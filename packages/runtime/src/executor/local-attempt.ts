@@ -9,6 +9,7 @@ import {
   decideNode,
   decodeSessionToken,
   type Dependencies,
+  type EncodedValue,
   type ExecutorId,
   fail,
   type Failure,
@@ -36,7 +37,7 @@ import {
   type WorkerId,
 } from '@stormglass/core';
 import { NESTED_CALLS_TRACED_MAX, runLimitsOf } from '../limits.ts';
-import type { CloudReply, CloudRequest, CpuBudget } from '../ports/function-host.ts';
+import type { Chunk, CloudReply, CloudRequest, CpuBudget } from '../ports/function-host.ts';
 import type { Cancel } from '../ports/timers.ts';
 import type { MessageOf } from '../protocol/role-message.ts';
 import type { Argument } from '../protocol/to-executor.ts';
@@ -97,6 +98,17 @@ export interface Callings {
 }
 
 /** A function of the attempt that runs on this executor. */
+/** The response that a call streams. */
+export interface Streaming {
+  /** The caller may have got a part of the response, so the call must not be repeated. */
+  readonly hasSent: boolean;
+  /** The size of the body so far. Absent before the first chunk. */
+  readonly bytes: number | undefined;
+  readonly onChunk: (chunk: Chunk, reply: (reply: CloudReply) => void) => void;
+  /** The call's result: `{streamedBytes}`, or a generator's unsent values as `{streamedEvents}`. */
+  readonly resultOf: (returned: EncodedValue | undefined) => EncodedValue | undefined;
+}
+
 export interface Call extends CallId {
   readonly local: LocalAttempt;
   readonly worker: WorkerId;
@@ -124,6 +136,8 @@ export interface Call extends CallId {
   lists?: StepQueue;
   /** Made at the first update. By key, the version of the session's own write when the update read it. */
   updates?: Map<Key, VectorClock>;
+  /** Made at the first chunk. */
+  stream?: Streaming;
   /** Made at the first flush. */
   flushedWrites: FlushedWrites | undefined;
   /** Puts and deletes that the cache could not answer at once. At `WAITED_PUTS_MAX` they get a pipeline. */

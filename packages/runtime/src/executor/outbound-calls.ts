@@ -1,6 +1,6 @@
 /**
- * Takes a call's `fetch` and `cloud.hmac` to the server of its machine, since a worker has no network and
- * holds no secret, and adds each request to the trace.
+ * Takes a call's `fetch`, `cloud.hmac` and chunks to the server of its machine, since a worker has no network
+ * and holds no secret, and adds each request to the trace.
  */
 import { PREVIEW_LENGTH_MAX, type RuntimeEvent } from '@stormglass/contract';
 import { copyOfText, isValidating, isWaitPath } from '@stormglass/core';
@@ -22,7 +22,9 @@ import {
 import type { Call } from './local-attempt.ts';
 import { RequestBases } from './request-basis.ts';
 
-type Answer = MessageOf<'executor.fetched' | 'executor.signed' | 'executor.linked'>;
+type Answer = MessageOf<
+  'executor.fetched' | 'executor.streamed' | 'executor.signed' | 'executor.linked'
+>;
 type Fetched = Omit<MessageOf<'executor.fetched'>, 'type' | 'request'>;
 type FetchEvent = Extract<RuntimeEvent, { kind: 'fetch.finished' }>;
 type Ending = Pick<FetchEvent, 'status' | 'error' | 'bytes' | 'replayed' | 'request'>;
@@ -33,12 +35,25 @@ interface Fetch {
   readonly number: number;
   readonly startedUs: number;
   readonly reply: (reply: CloudReply) => void;
+  readonly streams: true | undefined;
+  /** Set when the function has got the head of a response that streams. */
+  body?: StreamedBody;
 }
 
-/** Both by the bridge's id, oldest first. */
+interface StreamedBody {
+  readonly status: number;
+  readonly isReplayed: boolean;
+  /** Of the parts so far. Absent until the function asks for one. */
+  bytes?: number;
+  isReading: boolean;
+}
+
+/** All by the bridge's id, oldest first. */
 interface Fetches {
   readonly sent: Map<number, Fetch>;
   readonly waiting: Map<number, Fetch>;
+  /** Those whose streamed body has not been read to its end. They are `sent` until the host has ended it. */
+  readonly open: Map<number, Fetch>;
 }
 
 const MEGABYTE = 1024 * 1024;
@@ -83,7 +98,7 @@ export class OutboundCalls {
   readonly #from: Address;
   readonly #requests: Requests<Answer>;
   readonly #fetches = new Map<Call, Fetches>();
-  /** The numbers of each call's unanswered `cloud.hmac` and `cloud.resumeUrl`. */
+  /** The numbers of each call's unanswered requests other than `fetch`. */
   readonly #asks = new Map<Call, Set<number>>();
 
   constructor(ports: Ports, from: Address, incarnation: number) {
@@ -94,18 +109,22 @@ export class OutboundCalls {
 
   fetch(
     call: Call,
-    { id, request }: Extract<CloudRequest, { type: 'fetch' }>,
+    { id, request, streams }: Extract<CloudRequest, { type: 'fetch' }>,
     reply: Fetch['reply'],
   ): void {
     const number = this.#requests.nextNumber();
-    const fetch = { id, request, number, startedUs: this.#ports.clock.nowUs(), reply };
+    const fetch = { id, request, number, startedUs: this.#ports.clock.nowUs(), reply, streams };
     const { bodyBytes } = runLimitsOf(call.local.space);
     const refusal = refusalOf(request, bodyBytes);
     if (refusal !== undefined) {
       this.#answer(call, fetch, { outcome: fetchFailed(refusal), isReplayed: false });
       return;
     }
-    const fetches = this.#fetches.get(call) ?? { sent: new Map(), waiting: new Map() };
+    const fetches = this.#fetches.get(call) ?? {
+      sent: new Map(),
+      waiting: new Map(),
+      open: new Map(),
+    };
     this.#fetches.set(call, fetches);
     fetches.waiting.set(id, fetch);
     this.#sendNext(call, fetches);
@@ -114,16 +133,47 @@ export class OutboundCalls {
   /** The function has given the request up. */
   abort(call: Call, id: number): void {
     const fetches = this.#fetches.get(call);
-    const fetch = fetches?.sent.get(id) ?? fetches?.waiting.get(id);
+    const fetch = fetches?.sent.get(id) ?? fetches?.waiting.get(id) ?? fetches?.open.get(id);
     if (fetches === undefined || fetch === undefined) return;
-    this.#emit(call, fetch, { error: 'aborted', bytes: 0, replayed: false });
-    fetches.waiting.delete(id);
-    if (fetches.sent.delete(id)) {
+    const isWaiting = fetches.waiting.delete(id);
+    if (fetches.sent.delete(id) || isWaiting)
+      this.#emit(call, fetch, { error: 'aborted', bytes: fetch.body?.bytes ?? 0, replayed: false });
+    fetches.open.delete(id);
+    if (!isWaiting) {
       this.#requests.cancel(fetch.number);
       this.#ports.transport.send(SCHEDULER, this.#message(call, fetch.number, { type: 'abort' }));
       this.#sendNext(call, fetches);
     }
-    fetch.reply({ status: 'done' });
+    if (fetch.body === undefined) fetch.reply({ status: 'done' });
+  }
+
+  read(
+    call: Call,
+    { id, what }: Extract<CloudRequest, { type: 'read' }>,
+    reply: Fetch['reply'],
+  ): void {
+    const open = this.#fetches.get(call)?.open;
+    const { number = 0, body } = open?.get(id) ?? {};
+    if (body === undefined || body.isReading) {
+      reply({ status: 'fetched', outcome: fetchFailed('The body cannot be read any more.') });
+      return;
+    }
+    body.isReading = true;
+    if (what === 'part') body.bytes ??= 0;
+    this.#ask(call, { type: 'read', fetch: number, what }, (answer) => {
+      if (answer.type !== 'executor.fetched') return;
+      const { outcome } = answer;
+      body.isReading = false;
+      if (outcome.type === 'response' && outcome.isStreamed)
+        body.bytes = (body.bytes ?? 0) + outcome.bytes;
+      else open?.delete(id);
+      reply({ status: 'fetched', outcome });
+    });
+  }
+
+  /** For a chunk or a hang-up. `then` does not run once the call has ended. */
+  askCaller(call: Call, ask: OutboundAsk, then: (isOpen: boolean) => void): void {
+    this.#ask(call, ask, (answer) => then(answer.type === 'executor.streamed' && answer.isOpen));
   }
 
   /** `then` does not run once the call has ended. */
@@ -172,8 +222,16 @@ export class OutboundCalls {
 
   /** Adds to the trace the requests whose function has ended before their response came. */
   traceUnanswered(call: Call): void {
-    for (const fetch of this.#fetches.get(call)?.sent.values() ?? [])
-      this.#emit(call, fetch, { error: 'unanswered', bytes: 0, replayed: false });
+    const fetches = this.#fetches.get(call);
+    fetches?.waiting.clear();
+    for (const fetch of fetches?.sent.values() ?? []) {
+      const { id, body } = fetch;
+      if (body === undefined)
+        this.#emit(call, fetch, { error: 'unanswered', bytes: 0, replayed: false });
+      // Nobody will read the rest, so the host can stop making it.
+      else if (body.bytes !== undefined) this.abort(call, id);
+      else this.#emit(call, fetch, { status: body.status, bytes: 0, replayed: body.isReplayed });
+    }
   }
 
   /** The server goes on with the call's requests, since the next attempt may wait for them. */
@@ -192,11 +250,28 @@ export class OutboundCalls {
     fetches.waiting.delete(fetch.id);
     fetches.sent.set(fetch.id, fetch);
     const timeoutMs = call.definition.timeoutMs + FETCH_GRACE_MS;
-    const ask = { type: 'fetch', fetch: fetch.request, timeoutMs } as const;
+    const ask = { type: 'fetch', fetch: fetch.request, timeoutMs, streams: fetch.streams } as const;
     this.#requests.send(SCHEDULER, this.#message(call, fetch.number, ask), (answer) => {
+      if (answer.type !== 'executor.fetched') return;
+      const { outcome, isReplayed } = answer;
+      if (outcome.type === 'response' && outcome.isStreamed) {
+        fetch.body = { status: outcome.status, isReplayed, isReading: false };
+        this.#awaitEnd(call, fetches, fetch);
+        fetch.reply({ status: 'fetched', outcome });
+        return;
+      }
       fetches.sent.delete(fetch.id);
       this.#sendNext(call, fetches);
-      if (answer.type === 'executor.fetched') this.#answer(call, fetch, answer);
+      this.#answer(call, fetch, answer);
+    });
+  }
+
+  #awaitEnd(call: Call, fetches: Fetches, fetch: Fetch): void {
+    fetches.open.set(fetch.id, fetch);
+    this.#ask(call, { type: 'read', fetch: fetch.number, what: 'end' }, (answer) => {
+      if (answer.type !== 'executor.fetched' || !fetches.sent.delete(fetch.id)) return;
+      this.#sendNext(call, fetches);
+      this.#trace(call, fetch, { ...answer, isReplayed: fetch.body?.isReplayed === true });
     });
   }
 
@@ -216,7 +291,12 @@ export class OutboundCalls {
     };
   }
 
-  #answer(call: Call, fetch: Fetch, { outcome, ordinal, isReplayed }: Fetched): void {
+  #answer(call: Call, fetch: Fetch, fetched: Fetched): void {
+    this.#trace(call, fetch, fetched);
+    fetch.reply({ status: 'fetched', outcome: fetched.outcome });
+  }
+
+  #trace(call: Call, fetch: Fetch, { outcome, ordinal, isReplayed }: Fetched): void {
     this.#emit(call, fetch, {
       ...(outcome.type === 'error'
         ? { error: outcome.code, bytes: 0 }
@@ -224,7 +304,6 @@ export class OutboundCalls {
       replayed: isReplayed,
       request: ordinal,
     });
-    fetch.reply({ status: 'fetched', outcome });
   }
 
   #emit(call: Call, { request, startedUs }: Fetch, ending: Ending): void {

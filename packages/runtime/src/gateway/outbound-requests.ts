@@ -4,7 +4,7 @@
  */
 import { type InvocationId, MAIN_SPACE, segmentOfId, type SpaceId } from '@stormglass/core';
 import { runLimitsOf } from '../limits.ts';
-import type { FetchService, ResponseKeeper } from '../ports/fetch-service.ts';
+import type { ChunkListener, FetchService, ResponseKeeper } from '../ports/fetch-service.ts';
 import type { Ports } from '../ports/ports.ts';
 import { SCHEDULER } from '../protocol/address.ts';
 import type { MessageOf, RoleMessage } from '../protocol/role-message.ts';
@@ -18,6 +18,7 @@ export class OutboundRequests {
   readonly #ports: Ports;
   readonly #runs = new Map<InvocationId, RunRequests>();
   readonly #keepers = new Map<SpaceId, ResponseKeeper>();
+  readonly #listeners = new Map<InvocationId, ChunkListener>();
   #service: FetchService | undefined;
   #isClosed = false;
 
@@ -39,6 +40,12 @@ export class OutboundRequests {
     };
   }
 
+  /** Gives the run's chunks to `listener` until the returned function is called. */
+  listen(invocation: InvocationId, listener: ChunkListener): () => void {
+    this.#listeners.set(invocation, listener);
+    return () => void this.#listeners.delete(invocation);
+  }
+
   onOutbound(asked: MessageOf<'outbound'>): void {
     if (this.#isClosed) return;
     const { ask, request, space = MAIN_SPACE } = asked;
@@ -47,7 +54,13 @@ export class OutboundRequests {
       if (!this.#isClosed) this.#ports.transport.send(asked.from, message);
     };
     if (ask.type === 'abort') void this.#runs.get(asked.invocation)?.abort(asked);
-    else if (ask.type === 'link') {
+    else if (ask.type === 'chunk' || ask.type === 'hang-up') {
+      const listener = this.#listeners.get(asked.invocation);
+      const written = ask.type === 'chunk' ? listener?.write(ask.chunk) : listener?.hungUp;
+      void Promise.resolve(written).then((isOpen) =>
+        answer({ type: 'executor.streamed', request, isOpen: isOpen === true }),
+      );
+    } else if (ask.type === 'link') {
       void this.#link(space, asked.invocation, ask.path).then((outcome) =>
         answer({ type: 'executor.linked', request, outcome }),
       );
@@ -68,9 +81,10 @@ export class OutboundRequests {
         .hmac(space, ask)
         .then((outcome) => answer({ type: 'executor.signed', request, outcome }));
     } else {
-      void this.#runOf(asked, service)
-        .fetch(asked, ask)
-        .then((fetched) => fetched && answer({ type: 'executor.fetched', request, ...fetched }));
+      const run = this.#runOf(asked, service);
+      void (ask.type === 'read' ? run.read(asked, ask) : run.fetch(asked, ask)).then(
+        (fetched) => fetched && answer({ type: 'executor.fetched', request, ...fetched }),
+      );
     }
   }
 

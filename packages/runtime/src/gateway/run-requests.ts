@@ -5,11 +5,12 @@
  * in its attempt. Its position among all requests would not do, since concurrent ones change their order.
  * The content of an unsafe request lacks its headers, where libraries put random keys, dates and signatures.
  */
-import { copyOfText, must } from '@stormglass/core';
+import { copyOfText, MAIN_SPACE, must } from '@stormglass/core';
 import { RECORDED_BYTES_MAX, type RunLimits, SAVED_RESPONSE_BYTES_MAX } from '../limits.ts';
 import type {
   FetchOrigin,
   FetchService,
+  OpenResponse,
   ResponseKeeper,
   ResponseRecord,
 } from '../ports/fetch-service.ts';
@@ -21,9 +22,11 @@ import {
   isSafeRequest,
   type UnsafeRequest,
 } from '../protocol/values/outbound.ts';
+import { StreamedBodies } from './streamed-bodies.ts';
 
 type Asked = MessageOf<'outbound'>;
 type Fetch = Extract<Asked['ask'], { type: 'fetch' }>;
+type Read = Extract<Asked['ask'], { type: 'read' }>;
 type Answer = Omit<MessageOf<'executor.fetched'>, 'type' | 'request'>;
 
 interface Entry {
@@ -31,6 +34,10 @@ interface Entry {
   readonly outcome: Promise<FetchOutcome>;
   /** Set while the request is under way. */
   readonly abort?: () => void;
+  /** Set while a request is under way whose response may stream. */
+  readonly opened?: Promise<OpenResponse> | undefined;
+  /** A call has taken a part of the streamed body. */
+  isRead?: true;
   readonly unsafe: UnsafeRequest | undefined;
 }
 
@@ -71,6 +78,9 @@ const hostOf = ({ url }: FetchRequest): string =>
 const isRefused = (outcome: FetchOutcome | undefined): boolean =>
   outcome?.type === 'error' && outcome.code !== 'fetch-failed';
 
+const isWhole = (outcome: FetchOutcome | undefined): outcome is FetchOutcome =>
+  outcome !== undefined && (outcome.type === 'error' || outcome.isStreamed === undefined);
+
 const TOO_LARGE = 'its response was too large to record';
 const ABORTED = 'aborted it';
 
@@ -82,6 +92,7 @@ export class RunRequests {
   readonly #counts = new Map<string, number>();
   /** The key of each unanswered fetch, by its executor and its number there. */
   readonly #unanswered = new Map<string, string>();
+  readonly #streamed = new StreamedBodies();
   /** By key, the last attempt that has made the request. */
   readonly #askedIn = new Map<string, number>();
   /** Some of the loaded records may have been saved with the headers of an unsafe request. */
@@ -104,29 +115,51 @@ export class RunRequests {
     const { limits } = this.#options;
     const keys = this.#digestsOf(fetch.fetch).map((digest) => this.#nextKey(asked, digest));
     const key = keys.find((one) => this.#entries.has(one)) ?? must(keys[0], 'a request has a key');
+    const earlier = this.#entries.get(key);
+    // The parts that an earlier attempt has read are gone.
+    if (earlier?.isRead === true) {
+      earlier.abort?.();
+      await earlier.outcome;
+      if (this.#hasEnded) return undefined;
+    }
     const known = this.#entries.get(key);
     if (known === undefined && this.#lastOrdinal >= limits.requests) {
       const message = `A run in this space may send ${limits.requests} requests.`;
       return { outcome: fetchFailed(message), isReplayed: false };
     }
     this.#askedIn.set(key, Math.max(asked.attempt, this.#askedIn.get(key) ?? 0));
-    const { ordinal, outcome } = known ?? this.#send(key, asked, fetch);
+    const entry = known ?? this.#send(key, asked, fetch);
+    const { ordinal, outcome, opened } = entry;
     this.#unanswered.set(idOf(asked), key);
-    const answer = { ordinal, outcome: await outcome, isReplayed: known !== undefined };
-    this.#unanswered.delete(idOf(asked));
-    return this.#isCutShort ? undefined : answer;
+    const first = await (opened === undefined ? outcome : Promise.race([opened, outcome]));
+    if ('head' in first) {
+      const onRead = (): void => void (entry.isRead = true);
+      this.#streamed.add(idOf(asked), { ordinal, open: first, outcome, onRead });
+    } else this.#unanswered.delete(idOf(asked));
+    const answer = { ordinal, outcome: 'head' in first ? first.head : first };
+    return this.#isCutShort ? undefined : { ...answer, isReplayed: known !== undefined };
+  }
+
+  /** Like {@link fetch}, for the body of a response that streams. */
+  async read({ from }: Asked, { fetch, what }: Read): Promise<Answer | undefined> {
+    const read = await this.#streamed.read(idOf({ from, request: fetch }), what);
+    return this.#isCutShort ? undefined : { ...read, isReplayed: false };
   }
 
   async abort(asked: Asked): Promise<void> {
     await this.#loaded;
     this.#entries.get(this.#unanswered.get(idOf(asked)) ?? '')?.abort?.();
+    this.#streamed.delete(idOf(asked));
   }
 
-  /** Requests that the function has not awaited go on, unless the run was cut short. */
+  /** Requests that the function has not awaited go on, unless the run was cut short or has read a part. */
   end(isCutShort: boolean): void {
     this.#hasEnded = true;
     this.#isCutShort = isCutShort;
-    if (isCutShort) for (const { abort } of this.#entries.values()) abort?.();
+    for (const { abort, opened, isRead } of this.#entries.values()) {
+      if (isCutShort || isRead === true) abort?.();
+      else void opened?.then(({ drain }) => drain());
+    }
   }
 
   /** The unsafe requests that were sent, and that the run's last attempt has not made. */
@@ -168,13 +201,14 @@ export class RunRequests {
     }
   }
 
-  #send(key: string, { node }: Asked, { fetch, timeoutMs }: Fetch): Entry {
+  #send(key: string, { node }: Asked, { fetch, timeoutMs, streams }: Fetch): Entry {
     const { space, invocation, trace, limits, service, keeper } = this.#options;
     this.#lastOrdinal += 1;
     const ordinal = this.#lastOrdinal;
     const sent = service.send({ space, invocation, node }, fetch, {
       timeoutMs,
       responseBytesMax: limits.bodyBytes,
+      streamedBytesMax: streams && (space === MAIN_SPACE ? Infinity : limits.bodyBytes),
     });
     const unsafe = isSafeRequest(fetch)
       ? undefined
@@ -182,7 +216,7 @@ export class RunRequests {
     const aborted = Promise.withResolvers<undefined>();
     const outcome = Promise.race([aborted.promise, sent.outcome]).then(async (received) => {
       if (!this.#hasEnded) {
-        if (trace && received !== undefined) keeper?.archive(invocation, ordinal, received);
+        if (trace && isWhole(received)) keeper?.archive(invocation, ordinal, received);
         await this.#record(
           { key, ordinal, unsafe: isRefused(received) ? undefined : unsafe },
           fetch,
@@ -195,7 +229,7 @@ export class RunRequests {
       aborted.resolve(undefined);
       sent.abort();
     };
-    const entry = { ordinal, outcome, abort, unsafe };
+    const entry = { ordinal, outcome, abort, unsafe, opened: sent.opened };
     this.#entries.set(key, entry);
     return entry;
   }
@@ -207,7 +241,7 @@ export class RunRequests {
     received: FetchOutcome | undefined,
   ): Promise<void> {
     const { keeper, invocation } = this.#options;
-    const bytes = received === undefined ? Infinity : sizeOf(received);
+    const bytes = isWhole(received) ? sizeOf(received) : Infinity;
     const fits = this.#bytes + bytes <= RECORDED_BYTES_MAX;
     if (fits) this.#bytes += bytes;
     const missing = inPlaceOfResponse(request, received === undefined ? ABORTED : TOO_LARGE);
@@ -221,4 +255,4 @@ export class RunRequests {
   }
 }
 
-const idOf = ({ from, request }: Asked): string => `${from} ${request}`;
+const idOf = ({ from, request }: Pick<Asked, 'from' | 'request'>): string => `${from} ${request}`;

@@ -83,6 +83,8 @@ export interface InvocationRequest {
   readonly secrets?: ReadableSecrets | undefined;
   /** As in `scheduler.invoke`. */
   readonly on5xx?: 'roll-back' | 'warn' | undefined;
+  /** Only for a synchronous run. Its chunks go to the listener of `OutboundRequests.listen`. */
+  readonly stream?: MessageOf<'scheduler.invoke'>['stream'];
   /** The `depth` of the note that has led to the run. */
   readonly depth?: number | undefined;
   /** The id of the key trigger that has started the run. */
@@ -169,6 +171,7 @@ export class SpaceGateway {
       secrets: invocation.secrets,
       depth: invocation.depth,
       on5xx: invocation.on5xx,
+      stream: invocation.stream,
       watch: invocation.watch,
     });
   }

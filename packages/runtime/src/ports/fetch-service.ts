@@ -10,7 +10,9 @@ import type {
   HmacOutcome,
   HmacRequest,
   UnsafeRequest,
+  SentChunk,
 } from '../protocol/values/outbound.ts';
+import type { OutboundLimits } from './outbound.ts';
 
 export interface FetchOrigin {
   readonly space: SpaceId;
@@ -18,8 +20,21 @@ export interface FetchOrigin {
   readonly node: NodeId;
 }
 
+/** A response whose body still arrives. */
+export interface OpenResponse {
+  /** It says `isStreamed`, and has no body. */
+  readonly head: FetchOutcome;
+  /** The next bytes as an outcome that says `isStreamed`; `undefined` at the end, also after an error. */
+  readonly read: () => Promise<FetchOutcome | undefined>;
+  /** Takes the rest without waiting for reads, up to the size of a whole response. */
+  readonly drain: () => void;
+}
+
 export interface SentRequest {
+  /** Comes at the body's end. If that was too large to keep, the outcome lacks it and says `isStreamed`. */
   readonly outcome: Promise<FetchOutcome>;
+  /** Resolves at the head of a response that streams, and otherwise never. */
+  readonly opened?: Promise<OpenResponse> | undefined;
   /** Gives the request up. Its outcome does not count afterwards. */
   readonly abort: () => void;
 }
@@ -28,7 +43,7 @@ export interface FetchService {
   readonly send: (
     origin: FetchOrigin,
     request: FetchRequest,
-    limits: { readonly timeoutMs: number; readonly responseBytesMax: number },
+    limits: Pick<OutboundLimits, 'timeoutMs' | 'responseBytesMax' | 'streamedBytesMax'>,
   ) => SentRequest;
   readonly hmac: (space: SpaceId, request: HmacRequest) => Promise<HmacOutcome>;
   /** The link that resumes the wait at this path, and a warning for the run's log. Absent without links. */
@@ -41,6 +56,14 @@ export interface FetchService {
     | undefined;
   /** A text that only equal requests share. The `boundary` is left out of the body's delimiters. */
   readonly digest: (request: FetchRequest, boundary?: string) => string;
+}
+
+/** The caller of an HTTP endpoint, who gets a run's response before its end. */
+export interface ChunkListener {
+  /** Resolves when there is room for the next chunk, or with false if the caller has hung up. */
+  readonly write: (chunk: SentChunk) => Promise<boolean>;
+  /** Resolves when the caller has hung up, and otherwise never. */
+  readonly hungUp: Promise<void>;
 }
 
 export interface ResponseRecord {

@@ -30,6 +30,11 @@ export type CloudRequest =
   | MethodRequest
   /** Gives up the `fetch` with this id, which is then answered as `done`. */
   | { readonly type: 'abort'; readonly id: number }
+  /**
+   * Reads on in the body of a `fetch` whose outcome `isStreamed`. Answered as `fetched`: with the next part,
+   * where the last is empty and not `isStreamed`; or with the whole response, if no part was read.
+   */
+  | { readonly type: 'read'; readonly id: number; readonly what: 'part' | 'whole' }
   /** Answered as `values` with `true` or `false`. Send the next only after the reply: it is the back pressure. */
   | { readonly type: 'chunk'; readonly chunk: Chunk };
 
@@ -92,8 +97,8 @@ type MethodRequest = RequestsWith<{
   hmac: HmacRequest;
   /** Answered with one value, the link. */
   resumeUrl: { readonly node: string };
-  /** No other `fetch` of the call has this `id`. */
-  fetch: { readonly id: number; readonly request: FetchRequest };
+  /** No other `fetch` of the call has this `id`. `streams`: the host can `read` a body in parts. */
+  fetch: { readonly id: number; readonly request: FetchRequest; readonly streams?: true };
   recv: { readonly timeoutMs: number | undefined };
 }>;
 

@@ -24,6 +24,8 @@ export interface OutboundResponse {
   readonly isRedirected: boolean;
   readonly headers: HeaderList;
   readonly body: Uint8Array;
+  /** Set in place of the body if that streams. Gives its next bytes, and `undefined` at its end. */
+  readonly next?: (() => Promise<OutboundResult<Uint8Array | undefined>>) | undefined;
 }
 
 /** The `code` of the `TypeError` with which `fetch` rejects. */
@@ -40,6 +42,8 @@ export type OutboundResult<T> =
 export interface OutboundLimits {
   readonly timeoutMs: number;
   readonly responseBytesMax: number;
+  /** If set, a response of events or of JSON lines streams, up to so many bytes. */
+  readonly streamedBytesMax?: number | undefined;
   /** An `AbortSignal`: nobody waits for the response any more, so the connection can be closed. */
   readonly signal?:
     | {

@@ -28,6 +28,7 @@
  *     A session and an answer may have `watched`; a get may say `isWatch`; `storage.renew-watch`.
  *     A function may be Python, and a machine reports its `python`.
  *     An attempt with Python `reportsWait`.
+ *     An invocation may say `stream`, send chunks, and fail as `stream-broken`. A fetch may be read in parts.
  */
 export const PROTOCOL_VERSION = 24;
 

@@ -9,7 +9,7 @@ import { functionDefinition, schedule } from './values/dag.ts';
 import { failure } from './values/failure.ts';
 import { givenOutcomes } from './values/given.ts';
 import { loadedParts } from './values/item-results.ts';
-import { fetchOutcome, hmacOutcome, readableSecrets } from './values/outbound.ts';
+import { fetchOutcome, hmacOutcome, streamMode, readableSecrets } from './values/outbound.ts';
 import { restartReason } from './values/restart-reason.ts';
 import { nodeTimes } from './values/node-times.ts';
 import { pathTime } from './values/path-time.ts';
@@ -84,6 +84,8 @@ const executorStart = z.object({
   keepsResults: z.boolean().optional(),
   isTokenBinding: z.boolean().optional(),
   firstRun: z.string().optional(),
+  /** Holds for the DAG's only sink. */
+  stream: streamMode.optional(),
   only: z.array(z.string()).readonly().optional(),
   /** Present, if only as an empty map, whenever the nodes have to report their `outcomes`. */
   given: givenOutcomes.optional(),
@@ -311,6 +313,14 @@ const executorFetched = z.object({
   isReplayed: z.boolean(),
 });
 
+/** The gateway's answer to the `scheduler.outbound` of a chunk. */
+const executorStreamed = z.object({
+  type: z.literal('executor.streamed'),
+  request: z.number(),
+  /** False once the caller has hung up. */
+  isOpen: z.boolean(),
+});
+
 /** The gateway's answer to the `scheduler.outbound` of `cloud.hmac`. */
 const executorSigned = z.object({
   type: z.literal('executor.signed'),
@@ -371,6 +381,7 @@ export const toExecutor = [
   executorFlushed,
   executorEffectAllowed,
   executorFetched,
+  executorStreamed,
   executorSigned,
   executorLinked,
   executorPartsLoaded,

@@ -8,7 +8,7 @@ import { broughtDefinitions } from './values/dag.ts';
 import { failure } from './values/failure.ts';
 import { givenOutcomes } from './values/given.ts';
 import { nodeTimes } from './values/node-times.ts';
-import { outboundAsk, readableSecrets, unsafeRequest } from './values/outbound.ts';
+import { outboundAsk, streamMode, readableSecrets, unsafeRequest } from './values/outbound.ts';
 import { pathTime } from './values/path-time.ts';
 import { registryChange } from './values/registry-change.ts';
 import { earlierAttempts, restartReason } from './values/restart-reason.ts';
@@ -378,6 +378,7 @@ const schedulerInvoke = z.object({
   secrets: readableSecrets.optional(),
   /** Set if the result becomes the response of an HTTP endpoint: what a status of 500 or above does. */
   on5xx: z.enum(['roll-back', 'warn']).optional(),
+  stream: streamMode.optional(),
   /** The `depth` of the note that has led to the run. Such a run's session is fresh. */
   depth: z.number().optional(),
   /** The id of the key trigger that has started the run. */

@@ -459,6 +459,7 @@ const repeatable: ReadonlySet<RoleMessage['type']> = new Set([
 const neverLost: ReadonlySet<RoleMessage['type']> = new Set([
   'scheduler.outbound',
   'executor.fetched',
+  'executor.streamed',
 ]);
 
 const mayRepeat = ({ type }: RoleMessage): boolean => repeatable.has(type);

@@ -9,11 +9,14 @@ import type { FetchService } from '@stormglass/runtime';
 import type {
   FetchOutcome,
   FetchRequest,
+  OpenResponse,
   Outbound,
+  OutboundLimits,
   OutboundResponse,
   OutboundResult,
 } from '@stormglass/runtime';
 import type { Cluster } from '../cluster/cluster.ts';
+import { ReadAhead } from './read-ahead.ts';
 
 function outcomeOf(result: OutboundResult<OutboundResponse>): FetchOutcome {
   if (!result.ok) return { type: 'error', code: result.code, message: result.message };
@@ -31,6 +34,38 @@ function outcomeOf(result: OutboundResult<OutboundResponse>): FetchOutcome {
     isBase64Encoded,
     bytes: bytes.length,
   };
+}
+
+/** The outcome of a response without its body, or with a part of that. */
+function streamedOutcomeOf(response: OutboundResponse, bytes = response.body.length): FetchOutcome {
+  const outcome = outcomeOf({ ok: true, value: response });
+  return outcome.type === 'error' ? outcome : { ...outcome, bytes, isStreamed: true };
+}
+
+/** Resolves at the body's end. `open` gets the response at once if it streams. */
+async function follow(
+  sent: OutboundResult<OutboundResponse>,
+  limits: OutboundLimits,
+  aborter: AbortController,
+  open: (response: OpenResponse) => void,
+): Promise<FetchOutcome> {
+  if (!sent.ok || sent.value.next === undefined) return outcomeOf(sent);
+  const head = sent.value;
+  const ahead = new ReadAhead(sent.value.next, limits);
+  const drain = (): void => ahead.drain();
+  aborter.signal.addEventListener('abort', drain);
+  const read = async (): Promise<FetchOutcome | undefined> => {
+    const body = await ahead.read();
+    return body && streamedOutcomeOf({ ...head, url: '', headers: [], body });
+  };
+  open({ head: streamedOutcomeOf(head), read, drain });
+  const ended = await ahead.ended;
+  if (!ended.ok) {
+    aborter.abort();
+    return outcomeOf(ended);
+  }
+  const { body, bytes } = ended.value;
+  return body ? outcomeOf({ ok: true, value: { ...head, body } }) : streamedOutcomeOf(head, bytes);
 }
 
 function digest(request: FetchRequest, boundary?: string): string {
@@ -79,7 +114,9 @@ export function connectOutbound(
         },
         { ...limits, signal: aborter.signal },
       );
-      return { outcome: sent.then(outcomeOf), abort: () => aborter.abort() };
+      const { promise: opened, resolve } = Promise.withResolvers<OpenResponse>();
+      const outcome = sent.then((result) => follow(result, limits, aborter, resolve));
+      return { outcome, opened, abort: () => aborter.abort() };
     },
     resumeUrl,
     hmac: async (space, request) => {

@@ -7,7 +7,7 @@ import { isIP, type LookupFunction } from 'node:net';
 import type { HeaderList } from '@stormglass/runtime';
 import { type Dispatcher, Pool, ProxyAgent } from 'undici';
 import { orUndefined } from '../../data/files.ts';
-import { ResponseBodies } from './response-bodies.ts';
+import { partsOf, ResponseBodies } from './response-bodies.ts';
 import { Semaphore } from './semaphore.ts';
 import type { Parts } from './substitution.ts';
 
@@ -37,7 +37,7 @@ export interface Exchange extends Parts {
   readonly signal: AbortSignal;
 }
 
-/** Whoever has one must call `read` or `discard`. */
+/** Whoever has one must call `read` or `discard`, or get its `parts`. */
 export interface Incoming {
   readonly status: number;
   readonly statusText: string;
@@ -45,6 +45,8 @@ export interface Incoming {
   readonly headers: HeaderList;
   /** The body, decompressed. */
   readonly read: (bytesMax: number) => Promise<Buffer>;
+  /** The same as it arrives; `undefined` if only `read` can decompress it. The request's signal ends it. */
+  readonly parts: () => AsyncIterable<Buffer> | undefined;
   readonly discard: () => void;
 }
 
@@ -117,6 +119,11 @@ export class Connections {
       ),
       read: (bytesMax) =>
         this.#bodies.read(response.body, encoding, { bytesMax, signal }).finally(release),
+      parts: () => {
+        const parts = partsOf(response.body, encoding);
+        // An error may come before the first read, which then throws it.
+        return parts?.on('error', () => undefined).once('close', release);
+      },
       // A short body is read to its end, which keeps the connection.
       discard: () =>
         void response.body

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { redact, ValueFinder } from './redaction.ts';
+import { redact, StreamRedactor, ValueFinder } from './redaction.ts';
 import { asBytesText } from './substitution.ts';
 
 const hide = (text: string, values: Record<string, string>, lengthMax = 2 ** 20): string =>
@@ -57,4 +57,46 @@ test('a response can neither grow beyond its limit nor keep the search busy', ()
   expect(() => hide('a'.repeat(2 ** 20), { A: `${'a'.repeat(8_000)}b` })).toThrow(
     'cannot be searched',
   );
+});
+
+const hiddenOf = (values: readonly string[]) =>
+  values.map((value, index) => ({
+    finder: new ValueFinder(value),
+    placeholder: () => `(${index})`,
+    isWord: value.length < 3,
+  }));
+
+test('a stream is redacted like its whole text, wherever it is split', () => {
+  const signs = fc.constantFrom(...Array.from('an25 "\\/%&\né🔑'));
+  const values = fc.array(fc.string({ unit: signs, minLength: 1, maxLength: 30 }), {
+    maxLength: 2,
+  });
+  fc.assert(
+    fc.property(
+      values,
+      fc.array(fc.constantFrom(...ENCODINGS), { maxLength: 3 }),
+      (given, encodings) => {
+        const all = given.filter((value) => value.trim() !== '');
+        const hidden = hiddenOf(all);
+        const spellings = encodings.flatMap((encode) => all.map((value) => encode(value)));
+        const text = asBytesText(
+          `${spellings.join('')} ${spellings.join('a')} ${spellings.join(' ')}`,
+        );
+        const whole = redact(text, hidden, { lengthMax: Infinity });
+        const inTwo = Array.from(text, (_sign, at) => [text.slice(0, at), text.slice(at)]);
+        for (const parts of [text.split(''), ...inTwo]) {
+          const redactor = new StreamRedactor(hidden, Infinity);
+          expect(parts.map((part) => redactor.push(part)).join('') + redactor.end()).toBe(whole);
+        }
+      },
+    ),
+    { numRuns: 15 },
+  );
+});
+
+test('a stream holds back only what may begin a value', () => {
+  const redactor = new StreamRedactor(hiddenOf(['sk-12345', '{"key":\n"data"}']), Infinity);
+  expect(redactor.push('data: {"key":"sk"}\n\n')).toBe('data: {"key":"sk"}\n\n');
+  expect(redactor.push('a sk%2')).toBe('a ');
+  expect(redactor.push('D12345.')).toBe('(0).');
 });

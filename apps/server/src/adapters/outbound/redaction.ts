@@ -77,16 +77,29 @@ function patternOfSign(sign: string, backslashes: number): string {
   return anyOf([escape + anyOf(escaped), ...unescaped]);
 }
 
+/** More than the escapes of one sign can take, with the most backslashes before it. */
+const CUT_ESCAPE = String.raw`(?:[\\%&\x80-\xff][\\%&#;\w\x80-\xff]{0,600})?`;
+
+/** Like {@link patternOfSign}, but it also takes the end of the text, before the sign or inside it. */
+function patternOrEnd(sign: string, backslashes: number): string {
+  const pattern = patternOfSign(sign, backslashes);
+  return `(?:${pattern === sign ? '' : CUT_ESCAPE}$|${pattern})`;
+}
+
 /** Finds a value in text that has one character for each byte. */
 export class ValueFinder {
   /** V8 cannot compile one pattern for a long value, so each piece of it has its own. */
   readonly #sources: string[] = [];
   readonly #patterns = new Map<string, readonly RegExp[]>();
 
-  constructor(value: string) {
+  readonly #value: string;
+  #ofBeginnings: ValueFinder | undefined;
+
+  constructor(value: string, patternOf = patternOfSign) {
+    this.#value = value;
     // A header has the value without the white space around it.
     const signs = Array.from(value.trim().matchAll(/(\\*)([^\\]?)/gu), ([, run = '', sign = '']) =>
-      patternOfSign(sign, run.length),
+      patternOf(sign, run.length),
     );
     for (let at = 0; at < signs.length; at += PIECE_SIGNS) {
       const end = at + PIECE_SIGNS;
@@ -120,6 +133,11 @@ export class ValueFinder {
     }
   }
 
+  /** Like {@link find}, and then a last place that ends with the text and may be the value's beginning. */
+  findWithBeginning(text: string): Iterable<{ start: number; end: number }> {
+    return (this.#ofBeginnings ??= new ValueFinder(this.#value, patternOrEnd)).find(text, false);
+  }
+
   #patternsFor(flags: string): readonly RegExp[] {
     const patterns =
       this.#patterns.get(flags) ??
@@ -144,20 +162,24 @@ export interface RedactOptions {
   readonly lengthMax: number;
   /** For names of headers and of hosts, which reach the server in lower case. */
   readonly ignoresCase?: boolean;
+  /** For a part of a stream: the text around it, which decides whether a value is a whole word. */
+  readonly around?: readonly [before: string, after: string];
 }
 
 /** @param text has one character for each byte */
 export function redact(
   text: string,
   hidden: Iterable<HiddenValue>,
-  { lengthMax, ignoresCase = false }: RedactOptions,
+  { lengthMax, ignoresCase = false, around: [before, after] = ['', ''] }: RedactOptions,
 ): string {
+  const whole = before + text + after;
   // All are found first, because a short value may also be a part of another's placeholder.
   const found: { start: number; end: number; placeholder: string }[] = [];
   let insertedLength = 0;
   for (const { finder, placeholder: placeholderOf, isWord = false } of hidden) {
     for (const place of finder.find(text, ignoresCase)) {
-      if (isWord && !isWholeWord(text, place.start, place.end)) continue;
+      if (isWord && !isWholeWord(whole, before.length + place.start, before.length + place.end))
+        continue;
       const placeholder = placeholderOf();
       found.push({ ...place, placeholder });
       insertedLength += placeholder.length;
@@ -175,4 +197,46 @@ export function redact(
   result += text.slice(done);
   if (result.length > lengthMax) throw tooLarge('The response', lengthMax);
   return result;
+}
+
+/** More than `isWholeWord` looks back. */
+const CONTEXT_LENGTH = 16;
+
+/** Redacts a text that comes in parts as {@link redact} does the whole. It holds back what may begin a value. */
+export class StreamRedactor {
+  readonly #hidden: readonly HiddenValue[];
+  readonly #lengthMax: number;
+  #before = '';
+  #held = '';
+
+  /** @param lengthMax of one part */
+  constructor(hidden: readonly HiddenValue[], lengthMax: number) {
+    this.#hidden = hidden;
+    this.#lengthMax = lengthMax;
+  }
+
+  /** The text that can be passed on now. May throw a {@link FetchError}. */
+  push(part: string): string {
+    const text = this.#held + part;
+    const places = this.#hidden.flatMap(({ finder }) => [...finder.findWithBeginning(text)]);
+    let cut = text.length;
+    // Values may overlap, and none may be cut.
+    for (const { start, end } of places.toSorted((a, b) => b.end - a.end))
+      if (end === text.length || end > cut) cut = Math.min(cut, start);
+    if (text.length - cut > this.#lengthMax) throw tooLarge('The response', this.#lengthMax);
+    this.#held = text.slice(cut);
+    return this.#pass(text.slice(0, cut));
+  }
+
+  end(): string {
+    const rest = this.#held;
+    this.#held = '';
+    return this.#pass(rest);
+  }
+
+  #pass(text: string): string {
+    const around = [this.#before, this.#held] as const;
+    this.#before = (this.#before + text).slice(-CONTEXT_LENGTH);
+    return redact(text, this.#hidden, { lengthMax: this.#lengthMax, around });
+  }
 }

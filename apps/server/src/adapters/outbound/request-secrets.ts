@@ -6,7 +6,7 @@ import { timingSafeEqual } from 'node:crypto';
 import { isDistinct, isWordOrNumber, replacePlaceholders } from '@stormglass/core';
 import { FetchError } from './fetch-error.ts';
 import { entryOf, isListed, type Target, targetOf } from './host-pattern.ts';
-import { type HiddenValue, redact, ValueFinder } from './redaction.ts';
+import { type HiddenValue, redact, StreamRedactor, ValueFinder } from './redaction.ts';
 import { type OpenSecret, valueOfSecret } from './secrets.ts';
 import { type Parts, substitute } from './substitution.ts';
 
@@ -117,6 +117,14 @@ export class RequestSecrets {
     if (isText || isUtf8(body)) return Buffer.from(hidden, 'latin1');
     const found = all.find((one) => redact(text, [one], { lengthMax: Infinity }) !== text);
     throw cannotHide(found?.name ?? '', 'in bytes that a placeholder would damage');
+  }
+
+  /** The parts of a body of text, without the values. Some may be empty. */
+  async *hideInParts(parts: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
+    const redactor = new StreamRedactor(this.#all(), this.#lengthMax);
+    for await (const part of parts)
+      yield Buffer.from(redactor.push(part.toString('latin1')), 'latin1');
+    yield Buffer.from(redactor.end(), 'latin1');
   }
 
   #all(): readonly HiddenValue[] {

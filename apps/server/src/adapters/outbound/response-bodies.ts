@@ -2,11 +2,14 @@
  * Reads and decompresses the responses to functions' requests, within bounds on the server's memory and on
  * the threads that the disk's writes need too.
  */
-import type { Readable } from 'node:stream';
+import { pipeline, type Readable, type Transform } from 'node:stream';
 import { promisify } from 'node:util';
 import {
   brotliDecompress,
   constants,
+  createBrotliDecompress,
+  createGunzip,
+  createZstdDecompress,
   gunzip,
   inflate,
   inflateRaw,
@@ -63,6 +66,20 @@ export const remainingCodings = (header: string): readonly string[] =>
 
 export const staysCompressed = (header: string): boolean =>
   codingsOf(header).some((coding) => OTHER_COMPRESSION.test(coding));
+
+const IN_PARTS = new Map<string, () => Transform>([
+  ['gzip', () => createGunzip({ finishFlush: constants.Z_SYNC_FLUSH })],
+  ['br', () => createBrotliDecompress({ finishFlush: constants.BROTLI_OPERATION_FLUSH })],
+  ['zstd', () => createZstdDecompress({ finishFlush: constants.ZSTD_e_flush })],
+]);
+
+/** The body, decompressed as it is read; `undefined` if its encoding can be undone only for the whole. */
+export function partsOf(body: Readable, encoding: string): Readable | undefined {
+  const [coding, ...others] = codingsOf(encoding).filter((one) => one !== 'identity');
+  if (coding === undefined) return body;
+  const undo = others.length === 0 ? IN_PARTS.get(coding) : undefined;
+  return undo && pipeline(body, undo(), () => undefined);
+}
 
 interface Reading {
   readonly bytesMax: number;

@@ -33,6 +33,8 @@ const CONNECTION_HEADER =
   /^(?:host|connection|keep-alive|content-length|transfer-encoding|te|trailer|upgrade|expect)$/u;
 const BODY_HEADER = /^content-(?:type|encoding|language|location)$/u;
 const CREDENTIAL_HEADER = /^(?:authorization|proxy-authorization|cookie)$/u;
+const STREAMED_TYPE = /^\s*(?:text\/event-stream|application\/x-ndjson)\s*(?:;|$)/iu;
+const WITHOUT_BODY = new Set([204, 205, 304]);
 const DEFAULT_HEADERS: HeaderList = [
   ['accept', '*/*'],
   ['accept-encoding', 'gzip, deflate, br'],
@@ -67,7 +69,10 @@ interface Sending {
   readonly hosts: readonly string[];
   readonly secrets: RequestSecrets;
   readonly signal: AbortSignal;
+  readonly streams: boolean;
 }
+
+type Followed = OutboundResponse & { readonly parts?: AsyncIterator<Buffer> };
 
 const failed = (message: string): FetchError => new FetchError('fetch-failed', message);
 
@@ -151,6 +156,20 @@ function responseOf(
   return { status, statusText: hideInText(statusText, secrets), headers, body };
 }
 
+/** `undefined` unless the response streams. Its headers describe the body as the function will get it. */
+function streamOf(incoming: Incoming, secrets: RequestSecrets) {
+  const { status, headers: sent } = incoming;
+  const streams = STREAMED_TYPE.test(typeOf(sent)) && !WITHOUT_BODY.has(status);
+  const parts = streams ? incoming.parts() : undefined;
+  if (parts === undefined) return undefined;
+  const mayChange = secrets.hidesAny || sent.some(([name]) => name === 'content-encoding');
+  const headers = sent.filter(
+    ([name]) => !mayChange || !/^content-(?:encoding|length)$/u.test(name),
+  );
+  const head = responseOf({ ...incoming, headers }, Buffer.alloc(0), secrets);
+  return { ...head, parts: secrets.hideInParts(parts) };
+}
+
 const hideInText = (text: string, secrets: RequestSecrets): string =>
   secrets.hideInBody(Buffer.from(text)).toString();
 
@@ -158,6 +177,13 @@ function reasonOf(error: unknown): string {
   // Each address that was tried has an error of its own.
   const cause: unknown = error instanceof AggregateError ? error.errors[0] : error;
   return (cause instanceof Error ? cause.message : String(cause)).trim().replace(/[.:]$/u, '');
+}
+
+function failureOf(error: unknown, secrets: RequestSecrets): OutboundResult<never> {
+  if (error instanceof FetchError) return { ok: false, code: error.code, message: error.message };
+  const reason = orUndefined(() => hideInText(reasonOf(error), secrets));
+  const message = `The request failed: ${reason ?? 'its reason cannot be shown'}.`;
+  return { ok: false, code: 'fetch-failed', message };
 }
 
 export class Sender {
@@ -174,7 +200,7 @@ export class Sender {
   async send(
     request: OutboundRequest,
     { hosts, secrets: all, placeholderOf }: Permissions,
-    { timeoutMs, responseBytesMax, signal: cancel }: OutboundLimits,
+    { timeoutMs, responseBytesMax, streamedBytesMax, signal: cancel }: OutboundLimits,
   ): Promise<OutboundResult<OutboundResponse>> {
     const secrets = new RequestSecrets(all, placeholderOf, responseBytesMax);
     const aborter = new AbortController();
@@ -182,19 +208,32 @@ export class Sender {
     const cancelTimeout = nodeRunningTimers.after(timeoutMs, () =>
       aborter.abort(failed(`The request took longer than ${timeoutMs} ms.`)),
     );
+    signal.addEventListener('abort', cancelTimeout);
     const giveUp = (): void => aborter.abort(failed('The request was aborted.'));
     if (cancel?.aborted === true) giveUp();
     cancel?.addEventListener('abort', giveUp);
-    try {
-      const response = this.#follow(request, { hosts, secrets, signal }, responseBytesMax);
-      return { ok: true, value: await unlessAborted(signal, response) };
-    } catch (error) {
-      if (error instanceof FetchError)
-        return { ok: false, code: error.code, message: error.message };
-      const message = `The request failed: ${orUndefined(() => hideInText(reasonOf(error), secrets)) ?? 'its reason cannot be shown'}.`;
-      return { ok: false, code: 'fetch-failed', message };
-    } finally {
+    const fail = (error: unknown): OutboundResult<never> => {
       cancelTimeout();
+      // A body that streams may still be open.
+      aborter.abort(error);
+      return failureOf(error, secrets);
+    };
+    const streams = streamedBytesMax !== undefined && request.method !== 'HEAD';
+    try {
+      const followed = this.#follow(request, { hosts, secrets, signal, streams }, responseBytesMax);
+      const { parts, ...response } = await unlessAborted(signal, followed);
+      if (parts === undefined) {
+        cancelTimeout();
+        return { ok: true, value: response };
+      }
+      const next = async (): Promise<OutboundResult<Uint8Array | undefined>> => {
+        const step = await unlessAborted(signal, parts.next());
+        if (step.done === true) cancelTimeout();
+        return { ok: true, value: step.done === true ? undefined : step.value };
+      };
+      return { ok: true, value: { ...response, next: () => next().catch(fail) } };
+    } catch (error) {
+      return fail(error);
     }
   }
 
@@ -202,12 +241,8 @@ export class Sender {
     return this.#connections.close();
   }
 
-  async #follow(
-    request: OutboundRequest,
-    sending: Sending,
-    bytesMax: number,
-  ): Promise<OutboundResponse> {
-    const { secrets } = sending;
+  async #follow(request: OutboundRequest, sending: Sending, bytesMax: number): Promise<Followed> {
+    const { secrets, streams } = sending;
     let hop = firstHop(request, secrets);
     let isSecretUrl = !URL.canParse(request.url);
     for (let redirects = 0; redirects <= REDIRECTS_MAX; redirects += 1) {
@@ -216,7 +251,9 @@ export class Sender {
         ? incoming.headers.find(([name]) => name === 'location')?.[1]
         : undefined;
       if (location === undefined || request.redirect === 'manual') {
-        const response = responseOf(incoming, await incoming.read(bytesMax), secrets);
+        const response =
+          (streams ? streamOf(incoming, secrets) : undefined) ??
+          responseOf(incoming, await incoming.read(bytesMax), secrets);
         const href = hop.url.href.replace(/#.*/u, '');
         const url = isSecretUrl ? secrets.hide(href) : href;
         return { ...response, url, isRedirected: redirects > 0 };

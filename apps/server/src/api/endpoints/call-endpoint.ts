@@ -3,7 +3,7 @@
  */
 import type { ServerResponse } from 'node:http';
 import { ARGUMENTS_BYTES_MAX, fillPorts, type Port, type PortValues } from '@stormglass/control';
-import { type FunctionDefinition, succeed } from '@stormglass/core';
+import { type FunctionDefinition, isAdapted, succeed } from '@stormglass/core';
 import { ENDPOINT_HEADER } from '../forwarding/destination.ts';
 import { onRunOf } from '../../http/awaited-run.ts';
 import type { BodyCodec } from '../../http/body-codec.ts';
@@ -34,6 +34,7 @@ import {
   respondWithStatus,
 } from './respond.ts';
 import { paramsOf, type Route } from './route-table.ts';
+import { submitStreamed } from './submit-streamed.ts';
 import { type Watches, watchOf } from './watches.ts';
 
 export interface CallDependencies {
@@ -185,7 +186,10 @@ export async function callEndpoint(
       unrecorded: unrecordedOf(parts, headers, route),
     };
     if (!identity.ok) return identity;
-    const made = await invocations.submit(request, identity.value, false, options);
+    const mayBeEarly = kind === 'function' && isAdapted(ports[0]?.eventOf?.runsAs);
+    const made = await (route.http.stream === true || mayBeEarly
+      ? submitStreamed({ address, route, response }, request, identity.value, options)
+      : invocations.submit(request, identity.value, false, options));
     if (!made.ok || made.value.status !== 'replayed' || identity.value === undefined) return made;
     const isShown = await maySeeReplay({ address, route }, identity.value);
     return isShown ? made : succeed({ status: 'withheld', answer: made.value.answer } as const);

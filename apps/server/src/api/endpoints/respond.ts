@@ -9,7 +9,12 @@ import type { Failure, ProblemType } from '@stormglass/core';
 import type { InvocationAnswer } from '@stormglass/runtime';
 import type { RefusalReason } from '../../adapters/cluster/refused-requests.ts';
 import { writeProblem } from '../../http/answer.ts';
-import { responseOfResult, responseOfSinks, type ResultResponse } from './result-response.ts';
+import {
+  responseOfGenerator,
+  responseOfResult,
+  responseOfSinks,
+  type ResultResponse,
+} from './result-response.ts';
 import type { Route } from './route-table.ts';
 
 const refusalListeners = new WeakMap<ServerResponse, (reason: RefusalReason) => void>();
@@ -65,10 +70,10 @@ export function refuseRequest(response: ServerResponse, failure: Failure): void 
   else refuse(response, type, 'The function or DAG of this endpoint cannot run.', { status: 500 });
 }
 
-function write(
+export function setHeaders(
   response: ServerResponse,
   route: Route,
-  { status, headers, body }: ResultResponse,
+  headers: ResultResponse['headers'],
 ): void {
   const hasCors = route.origins !== undefined;
   for (const [name, value] of headers) {
@@ -76,12 +81,31 @@ function write(
     else if (!response.hasHeader(name) && !(hasCors && name === 'access-control-allow-origin'))
       response.setHeader(name, value);
   }
-  const isBodiless = status === 204 || status === 304;
-  if (!isBodiless) response.setHeader('content-length', Buffer.byteLength(body));
   // Text from a caller must not become a page.
   if (!headers.has('x-content-type-options'))
     response.setHeader('x-content-type-options', 'nosniff');
+}
+
+function write(
+  response: ServerResponse,
+  route: Route,
+  { status, headers, body }: ResultResponse,
+): void {
+  setHeaders(response, route, headers);
+  const isBodiless = status === 204 || status === 304;
+  if (!isBodiless) response.setHeader('content-length', Buffer.byteLength(body));
   response.writeHead(status).end(isBodiless ? undefined : body);
+}
+
+/** For a run that goes on. A result that is no valid response is left to its end. */
+export function respondWithResult(
+  response: ServerResponse,
+  route: Route,
+  invocation: string,
+  result: string,
+): void {
+  const made = responseOfResult(result);
+  if (!('fault' in made)) write(response.setHeader('x-invocation-id', invocation), route, made);
 }
 
 /** An answer about a run that has not ended. It has no `Location`, which would lead into the API. */
@@ -157,7 +181,7 @@ export function respondWithRun(
   answer: InvocationAnswer,
   { isReplayed, nothing, textType }: Responding,
 ): void {
-  // A request that outlasted an outage of the engine has had its 503.
+  // The response has streamed, or the request outlasted an outage of the engine and has had its 503.
   if (response.headersSent) return;
   const { invocation, failure } = answer;
   response.setHeader('x-invocation-id', invocation);
@@ -170,7 +194,8 @@ export function respondWithRun(
     refuse(response, failure.type, detail, { status: isPassing ? 503 : 500, invocation });
     return;
   }
-  const made = responseOf(answer, nothing, textType);
+  const [result = ''] = route.http.stream === true ? answer.results.values() : [];
+  const made = responseOfGenerator(result) ?? responseOf(answer, nothing, textType);
   if ('fault' in made) {
     const detail = `The run ${invocation} returned a response with ${made.fault}.`;
     refuse(response, 'function-failed', detail, { status: 500, invocation });

@@ -4,6 +4,7 @@
 import { isRecord } from '@stormglass/control';
 import { headOfResponse, mayDescribeResponse, type UnusableResponse } from '@stormglass/core';
 import { isStudioCookie } from './credentials.ts';
+import { END_EVENT, EVENT_STREAM_HEADERS, eventText } from './server-sent-events.ts';
 
 export interface ResultResponse {
   readonly status: number;
@@ -65,3 +66,16 @@ export function responseOfResult(text: string, textType = TEXT): ResultResponse 
 }
 
 export const responseOfSinks = (text: string): ResultResponse => typed(JSON_TYPE, text);
+
+export const responseOfEvents = (values: readonly unknown[]): ResultResponse => ({
+  status: 200,
+  headers: new Map(Object.entries(EVENT_STREAM_HEADERS)),
+  body: values.map((value) => eventText(JSON.stringify(value))).join('') + END_EVENT,
+});
+
+/** At an endpoint with `stream`, a generator whose values were not sent leaves them as this result. */
+export function responseOfGenerator(text: string): ResultResponse | undefined {
+  const result: unknown = text.startsWith('{"streamedEvents":[') ? JSON.parse(text) : undefined;
+  const values = isRecord(result) ? result['streamedEvents'] : undefined;
+  return Array.isArray(values) ? responseOfEvents(values) : undefined;
+}

@@ -13,3 +13,6 @@ export const EVENT_STREAM_HEADERS = {
 /** @param name absent for the default, `message` */
 export const eventText = (json: string, name?: string): string =>
   `${name === undefined ? '' : `event: ${name}\n`}data: ${json.replaceAll(/[\r\n]/gu, '')}\n\n`;
+
+/** Follows a generator's values once its run has committed. Browsers ignore an event without data. */
+export const END_EVENT = eventText('null', 'end');

@@ -164,6 +164,17 @@ export function CallerFields(props: FieldsProps) {
         placeholder="the header, or such as request.body.id"
         hint="The same value sent again gets the first response, and nothing runs."
       />
+      <Row title="Response">
+        <label className={styles['option']}>
+          <input
+            type="checkbox"
+            checked={form.stream === true}
+            disabled={!mayChange}
+            onChange={({ target }) => change({ stream: target.checked || undefined })}
+          />
+          Stream it while the function runs
+        </label>
+      </Row>
       <Row title="Server errors">
         <label className={styles['option']}>
           <input

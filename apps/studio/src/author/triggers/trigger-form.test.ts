@@ -17,6 +17,7 @@ test.each<Omit<TriggerDetail, keyof typeof saved>>([
       cors: { origins: ['https://a.example', '*'] },
       idempotencyKey: 'request.text',
       rollbackOn5xx: true,
+      stream: true,
     },
     arguments: { node: { x: { $ref: 'key' } } },
     consistency: 'causal',

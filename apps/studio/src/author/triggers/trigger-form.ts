@@ -21,6 +21,7 @@ export interface TriggerForm {
   /** No field changes it, and saving keeps it. */
   readonly keepBodies?: boolean | undefined;
   readonly rollbackOn5xx: boolean | undefined;
+  readonly stream?: boolean | undefined;
   readonly timing: 'cron' | 'every' | 'at';
   readonly cron: string;
   readonly timezone: string;
@@ -84,6 +85,7 @@ export function formOf(trigger: TriggerDetail, now: Date): TriggerForm {
       idempotencyKey: http.idempotencyKey ?? '',
       keepBodies: http.keepBodies,
       rollbackOn5xx: http.rollbackOn5xx,
+      stream: http.stream,
     }),
     ...(schedule && scheduleFields(schedule)),
     ...key,
@@ -103,6 +105,7 @@ function httpOf({
   idempotencyKey,
   keepBodies,
   rollbackOn5xx,
+  stream,
 }: TriggerForm): TriggerBody['http'] {
   const listed = origins.split(/[\s,]+/u).filter((origin) => origin !== '');
   return {
@@ -113,6 +116,7 @@ function httpOf({
     idempotencyKey: unlessBlank(idempotencyKey),
     keepBodies,
     rollbackOn5xx,
+    stream,
   };
 }
 

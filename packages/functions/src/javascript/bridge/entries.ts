@@ -4,6 +4,7 @@
 import { makeCloud } from './cloud.ts';
 import { decode } from './decode.ts';
 import { encode } from './encode.ts';
+import { isGenerator, runGenerator } from './generators.ts';
 import {
   answerTicket,
   connectHost,
@@ -73,7 +74,7 @@ export function install(entry: UserFunction, position: number): void {
   cloudPosition = position;
 }
 
-type Prepare = (result: unknown) => Promise<unknown> | undefined;
+type Prepare = (result: unknown, slot: number) => Promise<unknown> | undefined;
 
 let prepare: Prepare | undefined;
 
@@ -85,7 +86,11 @@ export function prepareResults(how: Prepare): void {
 /** Whether the result is not ready. If so, the call is settled when it is. */
 function isPutOff(slot: number, result: unknown): boolean {
   if (awaitsUpdates(slot, () => settleResult(slot, result))) return true;
-  const prepared = prepare?.(result);
+  if (isGenerator(result)) {
+    follow(slot, runGenerator(slot, result));
+    return true;
+  }
+  const prepared = prepare?.(result, slot);
   if (prepared !== undefined)
     follow(
       slot,

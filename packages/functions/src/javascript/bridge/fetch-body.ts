@@ -1,5 +1,5 @@
 /**
- * The body of a request or a response. It can be read once, and travels whole.
+ * The body of a request or a response. It can be read once.
  */
 import {
   Blob,
@@ -20,6 +20,8 @@ const { URLSearchParams } = globalThis;
 export interface BodyState {
   content?: Content;
   stream?: ReadableStream;
+  /** Gets all of a received body that streams, in place of its stream. */
+  whole?: () => Promise<Content>;
   isUsed: boolean;
 }
 
@@ -30,31 +32,35 @@ const statesOfStreams = new WeakMap<object, BodyState>();
 const isUsed = ({ isUsed: isTaken, stream }: BodyState): boolean =>
   isTaken || (stream as { _disturbed?: boolean } | undefined)?.['_disturbed'] === true;
 
-function checkUnused(state: BodyState): void {
+export function checkUnused(state: BodyState): void {
   if (isUsed(state) || state.stream?.locked === true)
     throw new TypeError('The body has already been read. Use clone() before.');
+}
+
+export function checkChunk(chunk: unknown): asserts chunk is Uint8Array {
+  if (!(chunk instanceof Uint8Array)) throw new TypeError("A body's chunk is a Uint8Array.");
 }
 
 async function readAll(stream: ReadableStream): Promise<Content> {
   const reader = stream.getReader();
   const chunks: Uint8Array[] = [new Uint8Array()];
   for (let next = await reader.read(); !next.done; next = await reader.read()) {
-    if (!(next.value instanceof Uint8Array)) throw new TypeError("A body's chunk is a Uint8Array.");
-    chunks.push(next.value);
+    const chunk: unknown = next.value;
+    checkChunk(chunk);
+    chunks.push(chunk);
   }
   return joinContents(chunks);
 }
 
-/** Uses the body up. Only a stream of user code makes the result a promise. */
+/** Uses the body up. Only a stream makes the result a promise. */
 export function take(state: BodyState | undefined): Content | Promise<Content> {
   if (state === undefined) return '';
   checkUnused(state);
   state.isUsed = true;
-  const { content, stream } = state;
-  if (content === undefined)
-    return readAll(stream as ReadableStream).then((all) => (state.content = all));
-  stream?.getReader();
-  return content;
+  const { content, stream, whole } = state;
+  if (content !== undefined || whole !== undefined) stream?.getReader();
+  if (content !== undefined) return content;
+  return (whole?.() ?? readAll(stream as ReadableStream)).then((all) => (state.content = all));
 }
 
 /** The body for a request that is made from another. */
@@ -74,6 +80,13 @@ function streamOf(state: BodyState): ReadableStream {
   statesOfStreams.set(state.stream, state);
   if (state.isUsed) state.stream.getReader();
   return state.stream;
+}
+
+/** The state of a received body that streams. A response that is made from its stream shares it. */
+export function receivedStream(stream: ReadableStream, whole: () => Promise<Content>): BodyState {
+  const state = { stream, whole, isUsed: false };
+  statesOfStreams.set(stream, state);
+  return state;
 }
 
 /** Node also takes async iterables, such as its own streams, and their texts. */
@@ -190,11 +203,4 @@ export function cloned(body: Body): BodyState | undefined {
   const [kept, stream] = (state.stream as ReadableStream).tee();
   fill(body, body.headers, { stream: kept, isUsed: false });
   return { stream, isUsed: false };
-}
-
-/** Reads a body that is a stream of user code, so that `toJSON` has its content. */
-export function gather(value: unknown): Promise<unknown> | undefined {
-  const state = value instanceof Body ? stateOf(value) : undefined;
-  if (state === undefined || state.content !== undefined) return undefined;
-  return Promise.resolve(state).then(take);
 }

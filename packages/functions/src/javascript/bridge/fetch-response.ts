@@ -2,7 +2,8 @@
  * `Response`. As a value that leaves the function it is `{statusCode, headers, body, isBase64Encoded}`.
  */
 import { fromBase64, toBase64 } from './base64.ts';
-import { Body, bodyFrom, cloned, fill, stateOf } from './fetch-body.ts';
+import type { Content } from './fetch-blob.ts';
+import { Body, bodyFrom, type BodyState, cloned, fill, stateOf } from './fetch-body.ts';
 import { Headers, sealed } from './fetch-headers.ts';
 import { label } from './web-support.ts';
 
@@ -28,9 +29,10 @@ interface Head {
 }
 
 /** The server's answer to a `fetch`, without the body. */
-interface Received extends Omit<Head, 'type'> {
+export interface Received extends Omit<Head, 'type'> {
   readonly headers: readonly (readonly [string, string])[];
   readonly isBase64Encoded: boolean;
+  readonly isStreamed?: true;
 }
 
 function headOf({ status: input = 200, statusText = '' }: ResponseOptions): Head {
@@ -126,19 +128,11 @@ export class Response extends Body {
   /** Several cookies are a list. The body is there even if it has been read. */
   toJSON() {
     const state = stateOf(this);
-    const headers = new Headers(this.headers);
-    if (received.has(state ?? this))
-      for (const name of [...OF_TRANSFER, 'content-encoding']) headers.delete(name);
-    const cookies = headers.getSetCookie();
     const content = state === undefined ? '' : state.content;
     if (content === undefined)
       throw new TypeError('A Response with a stream can only be the whole result. Read it first.');
     return {
-      statusCode: this.#head.status,
-      headers: {
-        ...Object.fromEntries(headers),
-        ...(cookies.length > 1 && { 'set-cookie': cookies }),
-      },
+      ...describeHead(this),
       body: typeof content === 'string' ? content : toBase64(content),
       isBase64Encoded: typeof content !== 'string',
     };
@@ -147,15 +141,31 @@ export class Response extends Body {
 
 label(Response, 'Response');
 
-/** @param headText the JSON of a {@link Received} */
-export function receivedResponse(method: string, headText: string, body: string): Response {
-  const { headers, isBase64Encoded, ...head } = JSON.parse(headText) as Received;
-  const response = withHead({ ...head, type: 'basic' });
-  const hasBody = method !== 'HEAD' && !WITHOUT_BODY.has(head.status);
+export function describeHead(response: Response) {
+  const headers = new Headers(response.headers);
+  if (received.has(stateOf(response) ?? response))
+    for (const name of [...OF_TRANSFER, 'content-encoding']) headers.delete(name);
+  const cookies = headers.getSetCookie();
+  return {
+    statusCode: response.status,
+    headers: {
+      ...Object.fromEntries(headers),
+      ...(cookies.length > 1 && { 'set-cookie': cookies }),
+    },
+  };
+}
+
+export function receivedContent({ isBase64Encoded }: Received, body: string): Content {
   const content = isBase64Encoded ? fromBase64(body) : body;
   // The server's base64 is sound, so only memory can be missing.
   if (content === undefined) throw new RangeError('Array buffer allocation failed');
-  fill(response, sealed(new Headers(headers)), hasBody ? { content, isUsed: false } : undefined);
+  return content;
+}
+
+export function receivedResponse(method: string, head: Received, state: BodyState): Response {
+  const response = withHead({ ...head, type: 'basic' });
+  const hasBody = method !== 'HEAD' && !WITHOUT_BODY.has(head.status);
+  fill(response, sealed(new Headers(head.headers)), hasBody ? state : undefined);
   received.add(stateOf(response) ?? response);
   return response;
 }

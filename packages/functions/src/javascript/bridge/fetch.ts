@@ -4,11 +4,12 @@
 import { toBase64 } from './base64.ts';
 import { prepareResults } from './entries.ts';
 import { Blob, type Content, File } from './fetch-blob.ts';
-import { gather, stateOf, take } from './fetch-body.ts';
+import { stateOf, take } from './fetch-body.ts';
 import { FormData } from './fetch-form.ts';
 import { Headers } from './fetch-headers.ts';
 import { Request } from './fetch-request.ts';
-import { receivedResponse, Response } from './fetch-response.ts';
+import { type Received, receivedContent, receivedResponse, Response } from './fetch-response.ts';
+import { finishBody, streamedBody } from './fetch-streams.ts';
 import { currentSlot, readNothing, sendRequest } from './host.ts';
 
 let lastId = 0;
@@ -44,10 +45,12 @@ function fetch(...input: ConstructorParameters<typeof Request>): Promise<Respons
     const slot = currentSlot();
     lastId += 1;
     const id = lastId;
+    // The signal may outlive the call, in a module variable.
+    const giveUp = (): void =>
+      void sendRequest(slot, 'abort', [id], readNothing).catch(() => undefined);
     const abort = (): void => {
       reject(signal.reason);
-      // The signal may outlive the call, in a module variable.
-      sendRequest(slot, 'abort', [id], readNothing).catch(() => undefined);
+      giveUp();
     };
     signal.addEventListener('abort', abort, { once: true });
     const send = (content: Content | undefined): Promise<void> | undefined =>
@@ -55,9 +58,13 @@ function fetch(...input: ConstructorParameters<typeof Request>): Promise<Respons
         ? undefined
         : sendRequest(slot, 'fetch', [id, ...textsOf(request, content)], (tag, texts) => {
             const [first, second] = [texts[0] ?? '', texts[1] ?? ''];
-            signal.removeEventListener('abort', abort);
-            if (tag === 'response') resolve(receivedResponse(method, first, second));
-            else reject(Object.assign(failure, { code: first, message: second }));
+            const head = tag === 'response' ? (JSON.parse(first) as Received) : undefined;
+            if (head?.isStreamed !== true) signal.removeEventListener('abort', abort);
+            if (head === undefined) throw Object.assign(failure, { code: first, message: second });
+            const body = head.isStreamed
+              ? streamedBody({ slot, id, signal, giveUp })
+              : { content: receivedContent(head, second), isUsed: false };
+            resolve(receivedResponse(method, head, body));
           });
     const state = stateOf(request);
     const content = state && take(state);
@@ -65,6 +72,6 @@ function fetch(...input: ConstructorParameters<typeof Request>): Promise<Respons
   });
 }
 
-prepareResults(gather);
+prepareResults(finishBody);
 
 export const fetchGlobals = { fetch, Headers, Request, Response, FormData, Blob, File };

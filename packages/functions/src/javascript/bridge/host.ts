@@ -24,7 +24,7 @@ export type DirectReply =
 /**
  * A method of `cloud`, as the bridge names it to the host. `-too` marks a read that belongs to the one
  * before it, `-many` an operand that crosses as one JSON array, and `-validated` a half of an update. `abort`
- * gives up a `fetch`.
+ * gives up a `fetch`, and `read` takes its streamed body. `chunk` is a step of the call's own response.
  */
 export type Operation =
   | CloudRequestType
@@ -33,7 +33,9 @@ export type Operation =
   | 'merge-many'
   | 'get-validated'
   | 'put-validated'
-  | 'abort';
+  | 'abort'
+  | 'read'
+  | 'chunk';
 
 export interface HostCalls {
   readonly request: (

@@ -2,7 +2,13 @@
  * Converts `cloud` requests and replies from and to the strings and numbers that the bridge exchanges.
  */
 import { assert, KEY_PAGE_SIZE_DEFAULT, type MergeOperand, must } from '@stormglass/core';
-import type { CloudReply, CloudRequest, FetchOutcome, FetchRequest } from '@stormglass/runtime';
+import type {
+  Chunk,
+  CloudReply,
+  CloudRequest,
+  FetchOutcome,
+  FetchRequest,
+} from '@stormglass/runtime';
 import type { DirectReply, Operation } from '../bridge/host.ts';
 
 function asText(value: unknown): string {
@@ -61,6 +67,13 @@ function fetchedTexts(outcome: FetchOutcome): [string, ...string[]] {
   if (outcome.type === 'error') return ['error', outcome.code, outcome.message];
   const { body, ...head } = outcome;
   return ['response', JSON.stringify(head), body];
+}
+
+function parseChunk([kind, text]: readonly unknown[]): Chunk {
+  if (kind === 'open') return { kind, response: text === undefined ? text : asText(text) };
+  if (kind === 'event') return { kind, value: asText(text) };
+  if (kind === 'bytes') return { kind, base64: asText(text) };
+  return kind === 'response' ? { kind, response: asText(text) } : { kind: 'hang-up' };
 }
 
 function parsePut([key, value, ttlMs]: readonly unknown[]): Extract<CloudRequest, { type: 'put' }> {
@@ -123,7 +136,11 @@ export function parseRequest(type: Operation, values: readonly unknown[]): Cloud
     case 'send':
       return { type, to: asText(values[0]), message: asText(values[1]) };
     case 'fetch':
-      return { type, id: asNumber(values[0]), request: parseFetch(values.slice(1)) };
+      return { type, id: asNumber(values[0]), request: parseFetch(values.slice(1)), streams: true };
+    case 'read':
+      return { type, id: asNumber(values[0]), what: values[1] === 'whole' ? 'whole' : 'part' };
+    case 'chunk':
+      return { type, chunk: parseChunk(values) };
     case 'hmac':
       return {
         type,

@@ -1,5 +1,5 @@
 /**
- * `waitUntil`. A call's timers and writes end with it, so the call waits for the work that it has been given.
+ * `waitUntil`. A call's timers and writes end with it, so the call goes on after its response.
  */
 import type { HandlerContext } from './serve.ts';
 
@@ -21,6 +21,10 @@ export class Background {
     );
   };
 
+  get hasWork(): boolean {
+    return this.#pending.length > 0;
+  }
+
   async #drain(): Promise<void> {
     // A promise may add further ones.
     while (this.#pending.length > 0) await Promise.all(this.#pending.splice(0));
@@ -34,7 +38,7 @@ export class Background {
 
   /** Waits as long as the call can still return its response. Never rejects. */
   async finishInTime({ getRemainingTimeInMillis }: HandlerContext): Promise<void> {
-    if (this.#pending.length === 0) return;
+    if (!this.hasWork) return;
     const leftMs = getRemainingTimeInMillis?.();
     if (leftMs === undefined) return this.#drain();
     const reserveMs = Math.min(Math.max(leftMs * RESERVE.share, RESERVE.minMs), RESERVE.maxMs);

@@ -3,6 +3,7 @@
  * At a URL the result describes the response. Elsewhere the request has the event as its body, and the result
  * is the response's body, so that such functions can follow each other in a DAG.
  */
+import { theCaller } from './caller.ts';
 import {
   dueTimeOf,
   type Fields,
@@ -133,6 +134,7 @@ function callOf(event: unknown, { cloud, awsRequestId, functionName }: HandlerCo
 }
 
 async function describe(response: Response): Promise<object> {
+  await theCaller()?.stream(response);
   const bytes = new Uint8Array(await response.arrayBuffer());
   const text = textOf(bytes);
   const headers: Record<string, unknown> = Object.fromEntries(response.headers);

@@ -4,7 +4,8 @@
  */
 import type { AdapterSettings } from '../host/analyze-function.ts';
 import { Background } from './background.ts';
-import { dueTimeOf, isFields } from './gateway-event.ts';
+import { theCaller } from './caller.ts';
+import { dueTimeOf, isFields, isGatewayEvent } from './gateway-event.ts';
 import { running } from './running-call.ts';
 import { type Call, type Handler, serve } from './serve.ts';
 
@@ -71,6 +72,7 @@ export function serveWeb(
       if (response instanceof Response) return withCookies(response);
       throw new TypeError(`fetch must return a Response, and returned ${typeof response}.`);
     })(event, handlerContext);
+    if (background.hasWork && isGatewayEvent(event)) await theCaller()?.respond(result);
     await background.finishInTime(handlerContext);
     return result;
   };

@@ -62,7 +62,8 @@ function endsByContext(node: FunctionNode): boolean {
   );
 }
 
-export const GENERATOR = 'A generator cannot be run. Write a function that returns its result.';
+export const GENERATOR =
+  'A handler cannot be a generator. Return a Response with a stream, or write `export default async function* (x) {…}`.';
 
 /**
  * The function that gets the arguments. For `wrap(f)` that is the one which `wrap` returns, if the text shows
@@ -155,7 +156,6 @@ function plainOf(
   if (value === undefined) return refuse(NO_ENTRY);
   const { node, module } = functionOf(value, exports);
   if (!isFunctionNode(node)) return refuse(notAFunction(name, value), value);
-  if (node.generator) return refuse(GENERATOR, { node, module });
   const signature = readSignature(node, module.source);
   if (!signature.ok) return fail({ ...signature.failure, file: module.file });
   return succeed({

@@ -133,6 +133,7 @@ export class MemoryCall {
         return { status: 'values', values: ['false'] };
       case 'flush':
       case 'fetch':
+      case 'read':
       case 'abort':
         // Writes are in place at once, and a test has Node's own `fetch`.
         return { status: 'done' };

@@ -48,10 +48,6 @@ test.each([
     'addEventListener("fetch", ({ request: r }) => { r = new Request(r); fetch(r) })',
   ],
   ['context has no exports', worker('ctx.exports.A.fetch()')],
-  [
-    'one by one',
-    worker('new Response(null, { headers: { "Content-Type": "text/event-stream" } })'),
-  ],
   ['Nothing calls queue', 'export default { fetch() {}, queue() {} }'],
   ['context has no next', 'export default (request, context) => context.next()'],
   ['no geo.city', 'export default (req, context) => new Response(context.geo.city)'],

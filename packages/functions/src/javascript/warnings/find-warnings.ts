@@ -13,7 +13,6 @@ import type { Lack } from './lack.ts';
 import { missingGlobals } from './missing-globals.ts';
 import { missingMembers } from './missing-members.ts';
 import { type KnownModules, missingModules } from './missing-modules.ts';
-import { missingStreams } from './missing-streams.ts';
 
 const WARNINGS_MAX = 20;
 const DETAIL_LENGTH_MAX = 500;
@@ -60,7 +59,6 @@ function lacksOf(
       mayHaveOthers: modules.some(runsPackage),
     }),
     ...modules.flatMap((one) => missingModules(one, exports, build)),
-    ...modules.flatMap(missingStreams),
     ...missingMembers({ entry, modules, exports, variables }),
   ];
   return lacks.toSorted(

@@ -11,7 +11,6 @@ import { firstUnguarded } from './guards.ts';
 import { type Check, hasNot, hasOnly, type Lack, lacksAmong, words } from './lack.ts';
 import { NO_BINDINGS } from './missing-bindings.ts';
 import { NO_ORIGIN } from './missing-origin.ts';
-import { NO_EVENTS } from './missing-streams.ts';
 import { Reads } from './reads.ts';
 
 export interface KnownModules {
@@ -47,8 +46,6 @@ const OF_ANY_MODULE = words('default prototype call apply bind on once off remov
 function checkOf(specifier: string, { nodeExports }: KnownModules): Check | undefined {
   const node = nodeModuleOf(specifier);
   if (node !== undefined) return hasOnly(`node:${node}`, [...nodeExports[node], ...OF_ANY_MODULE]);
-  if (specifier === 'hono/streaming')
-    return (path) => (path.join() === 'streamSSE' ? NO_EVENTS : undefined);
   const lacking = OF_PACKAGES.get(specifier);
   return lacking && hasNot(specifier, lacking);
 }

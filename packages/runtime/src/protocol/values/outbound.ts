@@ -26,6 +26,8 @@ const fetchResponse = z.object({
   isBase64Encoded: z.boolean(),
   /** The size of the body. */
   bytes: z.number(),
+  /** More of the body follows, or has been left out. */
+  isStreamed: z.literal(true).optional(),
 });
 
 /** `code` is that of the `TypeError` which the function gets. */
@@ -55,8 +57,37 @@ export type HmacRequest = z.infer<typeof hmacRequest>;
 export const readableSecrets = z.map(z.string(), z.string());
 export type ReadableSecrets = z.infer<typeof readableSecrets>;
 
+/**
+ * How an HTTP endpoint takes a call's response. `live`: in chunks. `whole`: as the result, in the format of a
+ * stream. `early`: whole, and perhaps before the call's end.
+ */
+export const streamMode = z.enum(['live', 'whole', 'early']);
+
+const sentChunk = z.discriminatedUnion('kind', [
+  z.object({ kind: z.literal('event'), value: z.string() }),
+  /** The first has the `{statusCode, headers}` of its response. */
+  z.object({ kind: z.literal('bytes'), base64: z.string(), response: z.string().optional() }),
+  z.object({ kind: z.literal('response'), response: z.string() }),
+]);
+export type SentChunk = z.infer<typeof sentChunk>;
+
 export const outboundAsk = z.discriminatedUnion('type', [
-  z.object({ type: z.literal('fetch'), fetch: fetchRequest, timeoutMs: z.number() }),
+  /** With `streams`, the answer may be a head that says `isStreamed`. */
+  z.object({
+    type: z.literal('fetch'),
+    fetch: fetchRequest,
+    timeoutMs: z.number(),
+    streams: z.literal(true).optional(),
+  }),
+  /**
+   * Asks about the streamed body of the fetch with the number `fetch`, and is answered like that. `part`: its
+   * next bytes. `whole`: the whole response. `end`: the outcome without the body, once the host has sent all.
+   */
+  z.object({ type: z.literal('read'), fetch: z.number(), what: z.enum(['part', 'whole', 'end']) }),
+  /** For the caller of an endpoint. Answered when there is room for the next. */
+  z.object({ type: z.literal('chunk'), chunk: sentChunk }),
+  /** Answered when that caller has hung up. */
+  z.object({ type: z.literal('hang-up') }),
   /** Ends the fetch with the same `request` number. It gets no answer. */
   z.object({ type: z.literal('abort') }),
   z.object({ type: z.literal('hmac'), ...hmacRequest.shape }),

@@ -9,6 +9,7 @@ import {
   must,
   type Schedule,
   type Session,
+  sinksOf,
   startSession,
 } from '@stormglass/core';
 import { TOKEN_LENGTH_PER_TURN_MAX } from '../../limits.ts';
@@ -131,6 +132,7 @@ export class Dispatcher {
         keepsResults: request.keepsResults,
         isTokenBinding: request.isTokenBinding,
         ...(request.firstRun !== undefined && { firstRun: request.firstRun }),
+        ...(request.stream && sinksOf(plan.dag).length === 1 && { stream: request.stream }),
         only: request.only,
         given: request.given,
         ...(plan.dag.onFailure && { keepsOutcomes: true }),

@@ -568,6 +568,7 @@ export class Invocations {
     const send = (): void =>
       this.#commits.whenCommitted(invocation, message, () => {
         if (isUnsafe) invocation.senders = withSender(invocation.senders, node, attempt);
+        if (ask.type === 'chunk') invocation.hasStreamed = true;
         this.#ports.transport.send(gateway, { type: 'outbound', ...asked });
       });
     if (
@@ -879,7 +880,7 @@ export class Invocations {
     this.queue.dispatch();
   }
 
-  /** @returns whether there is a new attempt; at the attempt limit the invocation fails instead */
+  /** @returns whether there is a new attempt; at the limit, or after a chunk, the invocation fails instead */
   #replaceAttempt(
     invocation: Owned,
     reason: RestartReason,
@@ -887,6 +888,11 @@ export class Invocations {
   ): boolean {
     const { cause, conflicts, minimumVersions } = reason;
     this.#stop(invocation, participants);
+    if (invocation.hasStreamed) {
+      const detail = `${cause} The caller had got a part of the response, so the run cannot begin again.`;
+      this.#answerFailure(invocation, { type: 'stream-broken', detail });
+      return false;
+    }
     invocation.conflictKeys = new Set([...invocation.conflictKeys, ...conflicts]);
     invocation.minimumVersions = joinDependencies(invocation.minimumVersions, minimumVersions);
     const { attempt, plan, moves, conflictKeys } = invocation;

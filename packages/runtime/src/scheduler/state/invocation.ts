@@ -55,6 +55,8 @@ export interface Invocation extends InvocationTerms {
   readonly hasHadEffects: boolean;
   /** The gateway has had a `fetch` or `cloud.hmac` of it, and must hear of its end. */
   readonly hasOutbound: boolean;
+  /** Its caller has got a part of the response, so this attempt is the last. */
+  readonly hasStreamed: boolean;
   /** Keys that earlier attempts read in conflicting versions. */
   readonly conflictKeys: ReadonlySet<Key>;
   /** Clocks that reads must cover, accumulated from earlier attempts. */
@@ -109,6 +111,7 @@ export const openInvocation = (
   hasComputed: false,
   hasHadEffects: false,
   hasOutbound: false,
+  hasStreamed: false,
   conflictKeys: NO_KEYS,
   minimumVersions: NO_DEPENDENCIES,
   lost: undefined,

@@ -1,0 +1,96 @@
+/**
+ * Bodies that travel in parts: that of a response to `fetch`, and that of the call's own response.
+ */
+import { toBase64 } from './base64.ts';
+import { encode } from './encode.ts';
+import { bytesOfContent, type Content } from './fetch-blob.ts';
+import {
+  Body,
+  type BodyState,
+  checkChunk,
+  checkUnused,
+  receivedStream,
+  stateOf,
+  take,
+} from './fetch-body.ts';
+import { describeHead, type Received, receivedContent, Response } from './fetch-response.ts';
+import { sendChunk } from './generators.ts';
+import { currentSlot, sendRequest } from './host.ts';
+
+interface OpenFetch {
+  readonly slot: number;
+  readonly id: number;
+  readonly signal: AbortSignal;
+  /** Tells the server to close the connection. */
+  readonly giveUp: () => void;
+}
+
+export function streamedBody({ slot, id, signal, giveUp }: OpenFetch): BodyState {
+  const read = (what: 'part' | 'whole') =>
+    sendRequest(slot, 'read', [id, what], (tag, texts) => {
+      const [first, second] = [texts[0] ?? '', texts[1] ?? ''];
+      signal.throwIfAborted();
+      if (tag !== 'response') throw Object.assign(new TypeError(second), { code: first });
+      const head = JSON.parse(first) as Received;
+      return { content: receivedContent(head, second), isLast: head.isStreamed !== true };
+    });
+  let isCancelled = false;
+  const stream = new ReadableStream({
+    type: 'bytes',
+    start: (controller) => signal.addEventListener('abort', () => controller.error(signal.reason)),
+    async pull(controller) {
+      const { content, isLast } = await read('part');
+      if (isCancelled) return;
+      if (isLast) {
+        controller.close();
+        controller.byobRequest?.respond(0);
+      } else controller.enqueue(bytesOfContent(content) as Uint8Array<ArrayBuffer>);
+    },
+    cancel() {
+      isCancelled = true;
+      giveUp();
+    },
+  });
+  const whole = async (): Promise<Content> => (await read('whole')).content;
+  return receivedStream(stream, whole);
+}
+
+/** Sends a body that is a stream to the caller, and leaves it empty. Does nothing unless the call streams. */
+async function streamResponse(response: Response, slot: number): Promise<void> {
+  const state = stateOf(response);
+  if (state?.stream === undefined || state.content !== undefined) return;
+  checkUnused(state);
+  if (!(await sendChunk(slot, 'open', JSON.stringify(describeHead(response))))) return;
+  const reader = state.stream.getReader();
+  let cancelled: Promise<void> | undefined;
+  const cancel = (): Promise<void> =>
+    // A source that fails while it stops must not undo the writes of a run whose caller has left.
+    (cancelled ??= reader.cancel(new Error('The caller has hung up.')).catch(() => undefined));
+  // A stream may be silent for long, and its next chunk would tell of a hang-up too late.
+  sendChunk(slot, 'hang-up').then(cancel, () => undefined);
+  for (let next = await reader.read(); !next.done; next = await reader.read()) {
+    const chunk: unknown = next.value;
+    checkChunk(chunk);
+    if (!(await sendChunk(slot, 'bytes', toBase64(chunk)))) await cancel();
+  }
+  await cancelled;
+  state.content = '';
+  delete state.stream;
+}
+
+/** Sends or reads a result's body that is a stream, so that `toJSON` has its content. */
+export function finishBody(value: unknown, slot: number): Promise<unknown> | undefined {
+  const state = value instanceof Body ? stateOf(value) : undefined;
+  if (state === undefined || state.content !== undefined) return undefined;
+  const sent = value instanceof Response ? streamResponse(value, slot) : Promise.resolve();
+  return sent.then(() => state.content ?? take(state));
+}
+
+/** The adapters of other platforms are a part of the function's own code, and find these at `Response`. */
+Object.defineProperty(Response, Symbol.for('stormglass.caller'), {
+  value: {
+    stream: (response: unknown) =>
+      response instanceof Response ? streamResponse(response, currentSlot()) : undefined,
+    respond: (result: object) => sendChunk(currentSlot(), 'response', encode('The result', result)),
+  },
+});

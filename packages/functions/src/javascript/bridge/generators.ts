@@ -1,0 +1,52 @@
+/**
+ * Runs a generator that a call has returned. Its values are events for the caller, or else the call's result.
+ */
+/* oxlint-disable typescript/unbound-method -- the methods are called through `apply` with their receiver */
+import { decode } from './decode.ts';
+import { encode } from './encode.ts';
+import { sendRequest } from './host.ts';
+import { apply, asArray, getPrototypeOf, isPrototypeOf, list } from './primordials.ts';
+
+type Step = (value?: unknown) => IteratorResult<unknown> | Promise<IteratorResult<unknown>>;
+
+function kindOf(example: object) {
+  const { prototype } = getPrototypeOf(example) as { prototype: { next: Step; return: Step } };
+  return { prototype, next: prototype.next, end: prototype.return };
+}
+
+const SYNC = kindOf(function* () {});
+const ASYNC = kindOf(async function* () {});
+
+export const isGenerator = (value: unknown): boolean =>
+  typeof value === 'object' &&
+  (isPrototypeOf(ASYNC.prototype, value) || isPrototypeOf(SYNC.prototype, value));
+
+/** Resolves with whether the call streams, and its caller still listens. */
+export const sendChunk = (
+  slot: number,
+  kind: 'open' | 'event' | 'bytes' | 'hang-up' | 'response',
+  text?: string,
+): Promise<boolean> =>
+  sendRequest(slot, 'chunk', [kind, text], (_tag, texts) => texts[0] === 'true');
+
+/** Resolves with the values that were not sent. */
+export async function runGenerator(slot: number, generator: unknown): Promise<unknown[]> {
+  const { next, end } = isPrototypeOf(ASYNC.prototype, generator) ? ASYNC : SYNC;
+  const isStreamed = await sendChunk(slot, 'open');
+  const values = list<unknown>();
+  try {
+    for (;;) {
+      const step = await apply(next, generator, []);
+      if (step.done === true) break;
+      // Encoded at once, since the generator may go on to change the value.
+      const text = encode('A yielded value', step.value) ?? 'null';
+      if (!isStreamed) values[values.length] = decode(text);
+      else if (!(await sendChunk(slot, 'event', text))) break;
+    }
+  } finally {
+    // A `finally` block may yield too, and the rest of it must still run.
+    let step = await apply(end, generator, []);
+    while (step.done !== true) step = await apply(next, generator, []);
+  }
+  return asArray(values);
+}
