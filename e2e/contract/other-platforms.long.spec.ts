@@ -149,7 +149,8 @@ test('the functions of other platforms run unchanged', async ({ ownServer }) => 
   await test.step('an app has all paths below its endpoint, its env and the state', async () => {
     for (const path of ['/app', '/app/a/b'])
       expect(await (await fetch(url + path)).text()).toBe(path);
-    expect((await api.key('seen')).value).toBe('tea');
+    // The work of `waitUntil` commits after the response.
+    await expect.poll(() => api.key('seen').catch(() => undefined)).toMatchObject({ value: 'tea' });
     expect((await fetch(`${url}/f0/below`)).status).toBe(200);
     expect((await fetch(`${url}/f1/below`)).status).toBe(404);
   });

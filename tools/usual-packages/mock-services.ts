@@ -1,5 +1,6 @@
 /**
- * One server on loopback that answers as DynamoDB, S3, OpenAI, Stripe and Supabase do, and echoes the rest.
+ * One server on loopback that answers as DynamoDB, S3, OpenAI, Anthropic, Stripe and Supabase do, and
+ * echoes the rest.
  */
 import { once } from 'node:events';
 import { createServer, type IncomingMessage } from 'node:http';
@@ -44,14 +45,27 @@ function openAi(body: string): Answer {
   const { messages, stream }: { messages: { content: string }[]; stream?: true } = JSON.parse(body);
   const content = messages[0]?.content.toUpperCase() ?? '';
   if (stream === undefined) return json({ choices: [{ message: { content } }] });
-  const events = content
-    .split('')
-    .map((one) => JSON.stringify({ choices: [{ delta: { content: one } }] }));
+  const events = content.split('').map((one, at) => {
+    const choice = {
+      delta: { content: one },
+      finish_reason: at === content.length - 1 ? 'stop' : null,
+    };
+    return JSON.stringify({ choices: [choice] });
+  });
   return [
     200,
     'text/event-stream',
     [...events, '[DONE]'].map((data) => `data: ${data}\n\n`).join(''),
   ];
+}
+
+function anthropic(): Answer {
+  const deltas = ['H', 'I'].map((one) => ({ index: 0, delta: { type: 'text_delta', text: one } }));
+  const type = 'content_block_delta';
+  const events = deltas.map(
+    (one) => `event: ${type}\ndata: ${JSON.stringify({ type, ...one })}\n\n`,
+  );
+  return [200, 'text/event-stream', events.join('')];
 }
 
 function answerOf(stored: Map<string, string>, request: IncomingMessage, body: string): Answer {
@@ -64,6 +78,7 @@ function answerOf(stored: Map<string, string>, request: IncomingMessage, body: s
   )?.[1];
   if (service === 'dynamodb') return dynamoDb(stored, String(headers['x-amz-target']), body);
   if (service === 's3') return s3(stored, method, pathname, body);
+  if (pathname === '/v1/messages' && headers['x-api-key'] === API_KEY) return anthropic();
   if (authorization !== `Bearer ${API_KEY}`)
     return json({ message: `Refused: ${authorization}` }, 403);
   if (pathname === '/chat/completions') return openAi(body);
@@ -73,6 +88,8 @@ function answerOf(stored: Map<string, string>, request: IncomingMessage, body: s
 
 export async function startMockServices() {
   const stored = new Map<string, string>();
+  /** By `X-Stream`, the rest of an event stream. A function that has got its first event asks for it. */
+  const held = new Map<string, () => void>();
   const server = createServer((request, response) => {
     void text(request).then((given) => {
       const [status, type, body] = answerOf(stored, request, given);
@@ -81,7 +98,14 @@ export async function startMockServices() {
         'content-type': type,
         ...(isEcho && { 'content-encoding': 'gzip' }),
       });
-      return response.end(isEcho ? gzipSync(body) : body);
+      const name = String(request.headers['x-stream']);
+      if (type !== 'text/event-stream' || !('x-stream' in request.headers)) {
+        held.get(request.url?.replace('/echo?go=', '') ?? '')?.();
+        return response.end(isEcho ? gzipSync(body) : body);
+      }
+      const cut = body.indexOf('\n\n') + 2;
+      held.set(name, () => response.end(body.slice(cut)));
+      return response.write(body.slice(0, cut));
     });
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');

@@ -19,6 +19,11 @@ const part = (value: object): string => Buffer.from(JSON.stringify(value)).toStr
 const signed = `${part({ alg: 'RS256' })}.${part({ sub: 'ann' })}`;
 const EVENT = '{"id":"evt_1","object":"event"}';
 
+/** With the headers `HELD`, the mock ends a stream only when `gather` has got its first part. */
+const holding = (name: string): string => `const HELD = { 'x-stream': '${name}' };
+  const gather = (stream) => Array.fromAsync(stream, async (part, at) =>
+    (at === 0 && (await fetch(process.env.MOCK + '/echo?go=${name}')), part));`;
+
 export function environmentFor(host: string): Record<string, string> {
   const now = Math.floor(Date.now() / 1_000);
   const signature = createHmac('sha256', API_KEY).update(`${now}.${EVENT}`).digest('hex');
@@ -193,16 +198,37 @@ export const SAMPLES: readonly Sample[] = [
   },
   {
     packages: { openai: '7.79.0' },
-    tried: 'a completion; a streamed one arrives all at once',
-    source: `import OpenAI from 'openai';
+    tried: 'a completion, also streamed',
+    source: `import OpenAI from 'openai'; ${holding('openai')}
       const { completions } = new OpenAI({ apiKey: process.env.KEY, baseURL: process.env.MOCK }).chat;
       export default async () => {
         const asked = { model: 'm', messages: [{ role: 'user', content: 'hi' }] };
-        const parts = await Array.fromAsync(await completions.create({ ...asked, stream: true }));
+        const stream = await completions.create({ ...asked, stream: true }, { headers: HELD });
+        const parts = await gather(stream);
         return [(await completions.create(asked)).choices[0].message.content,
           parts.map((one) => one.choices[0].delta.content)];
       }`,
     result: ['HI', ['H', 'I']],
+  },
+  {
+    packages: { '@anthropic-ai/sdk': '1.25.0' },
+    tried: 'a streamed message',
+    source: `import Anthropic from '@anthropic-ai/sdk'; ${holding('anthropic')}
+      const { messages } = new Anthropic({ apiKey: process.env.KEY, baseURL: process.env.MOCK });
+      export default async () => {
+        const asked = { model: 'm', max_tokens: 9, stream: true, messages: [{ role: 'user', content: 'hi' }] };
+        return (await gather(await messages.create(asked, { headers: HELD }))).map((one) => one.delta.text);
+      }`,
+    result: ['H', 'I'],
+  },
+  {
+    packages: { ai: '7.1.5', '@ai-sdk/openai-compatible': '3.0.103' },
+    tried: '`streamText`',
+    source: `import { streamText } from 'ai'; ${holding('ai')}
+      import { createOpenAICompatible } from '@ai-sdk/openai-compatible';
+      const provider = createOpenAICompatible({ name: 'mock', apiKey: process.env.KEY, baseURL: process.env.MOCK });
+      export default () => gather(streamText({ model: provider('m'), prompt: 'hi', headers: HELD }).textStream)`,
+    result: ['H', 'I'],
   },
   {
     packages: { '@supabase/supabase-js': '2.120.1' },

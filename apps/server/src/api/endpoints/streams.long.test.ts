@@ -246,7 +246,7 @@ test('a DAG with a wait or several sinks cannot stream, whichever is saved last'
   await expect(server.put('/dags/inner', { nodes: [a, wait], edges: inRow })).rejects.toThrow(
     'a wait',
   );
-  const bundle = { stormglass: 1, dags: [{ name: 'd', nodes: [a, b], edges: [] }] };
+  const bundle = { stormglass: 1, onConflict: 'replace', dags: [{ name: 'd', nodes: [a, b], edges: [] }] };
   expect((await server.send('POST', '/api/v1/bundles', bundle)).body).toContain('several sinks');
   // A released client drops the field from what it has read.
   const { stream: _unknown, ...http } = (await server.get('triggers/t')).http;

@@ -126,6 +126,11 @@ function ResultView({ run }: { readonly run: NodeRun }) {
       </p>
     );
   }
+  const streamed = /^\{"streamedBytes":(\d+)\}$/u.exec(run.result ?? '')?.[1];
+  if (streamed !== undefined)
+    return (
+      <p className={styles['quiet']}>It streamed {bytesText(Number(streamed))} to its caller.</p>
+    );
   if (run.result !== undefined) {
     return (
       <pre className={styles['json']} tabIndex={0}>

@@ -25,6 +25,7 @@ async function run(body: string, outcome?: FetchOutcome) {
   const result = await stage.result(defineFunction(`export default async () => { ${body} }`), {
     answer: (request, reply) => {
       if (request.type === 'sleep') setTimeout(reply, request.delayMs, { status: 'done' });
+      else if (request.type === 'chunk') reply({ status: 'values', values: ['false'] });
       else asked.push(request);
       if (request.type === 'fetch' && outcome !== undefined)
         setImmediate(reply, { status: 'fetched', outcome });
@@ -138,7 +139,7 @@ describe('[HOST13] fetch', () => {
   });
 });
 
-test('[HOST13] a stream is read to its end before it is sent or returned', async () => {
+test('[HOST13] a stream is read to its end before it is sent, or returned unstreamed', async () => {
   const { result, asked } = await run(
     `const stream = () => ReadableStream.from((async function* () {
        yield Uint8Array.of(104); await new Promise((done) => setTimeout(done, 1));

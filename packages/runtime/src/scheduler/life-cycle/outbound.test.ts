@@ -1,5 +1,6 @@
 import { attemptIdOf } from '@stormglass/core';
 import { describe, expect, test } from 'vitest';
+import { lostReason } from '../../protocol/values/restart-reason.ts';
 import { startScheduler } from '../../testkit/scheduler-stage.ts';
 
 function ask(
@@ -57,4 +58,40 @@ describe('[FETCH4] a request', () => {
     expect(pool.started()).toMatchObject([{ sliceMs: undefined }]);
     expect(ask(pool, 'ann', { method: 'POST', attempt: 2 })).toHaveLength(1);
   });
+});
+
+test('a chunk is an effect, and the attempt that has sent one is the last', () => {
+  const pool = startScheduler(3);
+  const { scheduler, stage } = pool;
+  const call = (attempt: number) => ({ invocation: 'ann', attempt, node: 'a' });
+  const send = (attempt: number) => {
+    const asked = { type: 'chunk', chunk: { kind: 'event', value: '1' } } as const;
+    scheduler.receive({
+      type: 'scheduler.outbound',
+      request: 1,
+      from: 'executor',
+      ...call(attempt),
+      ask: asked,
+    });
+    return stage.take('outbound');
+  };
+  const lose = (attempt: number) => {
+    scheduler.receive({
+      type: 'scheduler.restart',
+      ...call(attempt),
+      reason: lostReason('Lost.'),
+      participants: [],
+    });
+    return pool.started();
+  };
+  pool.invoke('ann');
+  expect(send(1)).toEqual([]);
+  expect(pool.started()).toMatchObject([{ sliceMs: undefined }]);
+  expect(lose(2)).toHaveLength(1);
+  expect([send(2).length, send(3).length]).toEqual([0, 1]);
+  expect(lose(3)).toEqual([]);
+  expect(stage.take('invoked')).toMatchObject([
+    { attempts: 3, failure: { type: 'stream-broken' } },
+  ]);
+  expect(send(3)).toEqual([]);
 });
