@@ -434,6 +434,7 @@ export {
 export { expiryFactsOf } from './values/expiry.ts';
 export { type RecordedResponse, recordedResponse } from './http/recorded-response.ts';
 export type { Project } from './http/project.ts';
+export type { HeldBy } from './http/run-limits.ts';
 export type { OpenWait } from './values/open-wait.ts';
 export {
   invocationEffects,

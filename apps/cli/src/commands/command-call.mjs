@@ -74,7 +74,8 @@ FOLDER is the current one by default:
   triggers/NAME.json  an HTTP endpoint, a schedule or a key trigger
   package.json        npm packages; their versions come from the lock file
   stormglass.json     {"project", "env": {…}, "environments": {NAME: {"url", "env"}}, "functions": {NAME:
-                       {"timeoutMs", "memoryMb", "objective", "onFailure", "env", "needs", "export", "form"}}}
+                       {"timeoutMs", "memoryMb", "objective", "onFailure", "limits",
+                        "env", "needs", "export", "form"}}}
 
 The project is "project" of stormglass.json, else "name" of package.json.`,
     options: {

@@ -21,6 +21,7 @@ import { readSettings } from './settings.mjs';
  * @property {number} memoryMb
  * @property {object} [objective]
  * @property {object} [onFailure]
+ * @property {object[]} [limits]
  * @property {object} [env]
  * @property {string[]} [needs]
  * @property {string} [export]
@@ -202,6 +203,7 @@ export function planFolder(reader, { functions, dags, triggers }, environment) {
       memoryMb: memoryMb === DEFAULTS.memoryMb ? undefined : memoryMb,
       objective,
       onFailure: how.onFailure,
+      limits: how.limits,
       env:
         ownEnv.length === 0 && Object.keys(shared).length > 0
           ? undefined

@@ -144,6 +144,7 @@ export class FolderBundle {
       memoryMb,
       objective,
       onFailure,
+      limits,
       needs,
       export: exported,
       form,
@@ -165,6 +166,7 @@ export class FolderBundle {
       memoryMb,
       objective,
       onFailure,
+      limits,
       env:
         tableOf(
           this.#envsOf(name).flatMap((path) =>

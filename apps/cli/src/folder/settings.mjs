@@ -18,6 +18,7 @@ const FUNCTION_FIELDS = [
   'memoryMb',
   'objective',
   'onFailure',
+  'limits',
   'env',
   'needs',
   'packages',

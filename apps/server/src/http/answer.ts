@@ -116,6 +116,7 @@ export function writeProblem(response: ServerResponse, problem: Problem): void {
     'content-type': PROBLEM_TYPE,
     'x-content-type-options': 'nosniff',
     ...(problem.status === 503 && { 'retry-after': RETRY_AFTER_SECONDS }),
+    ...('retryAfterSeconds' in problem && { 'retry-after': String(problem['retryAfterSeconds']) }),
   });
   response.end(JSON.stringify({ ...problem, help }));
 }

@@ -3,7 +3,7 @@
  */
 import type { IncomingHttpHeaders } from 'node:http';
 import { CONTRACT_HEADER, type HttpTrigger, releasedValues } from '@stormglass/contract';
-import type { Dag, DagEdge, DagNode, OnFailure } from '@stormglass/core';
+import type { Dag, DagEdge, DagNode } from '@stormglass/core';
 
 /** An operation that uses this file lists the header, which also puts it into `Vary`. */
 export const contractHeader = {
@@ -68,19 +68,21 @@ export function withStoredRequired(
   });
 }
 
-const ON_FAILURE_CONTRACT = 20;
+const SETTINGS_CONTRACT = 20;
 
-type Handled = { readonly onFailure?: OnFailure | undefined };
+type Settings = Pick<Dag, 'onFailure' | 'limits'>;
 
-/** An older client drops `onFailure` from what it reads, so the stored one stays when that client saves. */
-export const withStoredHandler = <Body extends Handled>(
+/** An older client drops `onFailure` and `limits` from what it reads, so the stored ones stay when it saves. */
+export function withStoredSettings<Body extends Settings>(
   headers: IncomingHttpHeaders,
   body: Body,
-  stored: Handled | undefined,
-): Body =>
-  Number(headers[CONTRACT_HEADER]) < ON_FAILURE_CONTRACT && stored?.onFailure !== undefined
-    ? { ...body, onFailure: body.onFailure ?? stored.onFailure }
-    : body;
+  stored: Settings | undefined,
+): Body {
+  const isOlder = Number(headers[CONTRACT_HEADER]) < SETTINGS_CONTRACT;
+  if (!isOlder) return body;
+  const { onFailure = stored?.onFailure, limits = stored?.limits } = body;
+  return { ...body, ...(onFailure && { onFailure }), ...(limits && { limits }) };
+}
 
 const WAIT_CORS_CONTRACT = 20;
 

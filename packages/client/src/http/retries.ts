@@ -6,7 +6,11 @@ import type { Client } from './client.ts';
 const ATTEMPTS_DEFAULT = 5;
 /** A caller who is asked to wait longer gets the problem instead. */
 const WAIT_MS_MAX = 300_000;
-const TRANSIENT_PROBLEMS = ['unreachable', 'unavailable', 'overloaded'];
+/** A run limit may ask for a day. It is the caller's own rule, so the caller soon hears of it. */
+const LIMIT_WAIT_MS_MAX = 10_000;
+/** These have started nothing. */
+const REFUSALS = ['overloaded', 'too-many-runs'];
+const TRANSIENT_PROBLEMS = ['unreachable', 'unavailable', ...REFUSALS];
 
 export interface RetryOptions {
   /** Including the first. Defaults to 5, with about four seconds of back-off in total. */
@@ -63,12 +67,13 @@ export const withRetries = (
       const result = await client.request(method, path, request);
       if (!result.ok && isInDoubt && result.problem.type === 'storage-full')
         return { ...result, problem: unknownOutcome(result.problem) };
-      isInDoubt ||= !result.ok && result.problem.type !== 'overloaded';
+      isInDoubt ||= !result.ok && !REFUSALS.includes(result.problem.type);
       if (result.ok || attempt >= attemptsMax || !TRANSIENT_PROBLEMS.includes(result.problem.type))
         return result;
       // Those who were refused together must not come back together.
       const askedMs = (result.retryAfterMs ?? 0) * (1 + Math.random() / 5);
-      if (askedMs > WAIT_MS_MAX) return result;
+      const isLimit = result.problem.type === 'too-many-runs';
+      if (askedMs > (isLimit ? LIMIT_WAIT_MS_MAX : WAIT_MS_MAX)) return result;
       await wait(Math.max(askedMs, retryDelayMs(attempt, Math.random())), request.signal);
     }
   },

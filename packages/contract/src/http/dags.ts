@@ -5,6 +5,7 @@ import * as z from 'zod';
 import { allLevels, type DagNode, isNoteName, NOTE_LENGTH_MAX, NOTES_MAX } from '@stormglass/core';
 import { dagEdge, dagEdgesBody, dagNode, dagNodesBody, runTimeoutMs } from './dag-parts.ts';
 import { onFailure, shownOnFailure } from './on-failure.ts';
+import { runLimits, shownLimits } from './run-limits.ts';
 import { objective, shownObjective } from './scaling.ts';
 
 function hasNotesWithinLimits(layout: object): boolean {
@@ -22,6 +23,7 @@ export const dagBody = z.strictObject({
   timeoutMs: runTimeoutMs.optional(),
   objective: objective.optional(),
   onFailure: onFailure.optional(),
+  limits: runLimits.optional(),
   layout: z
     .record(z.string(), z.strictObject({ x: z.number(), y: z.number() }))
     .refine(
@@ -52,6 +54,7 @@ export const dagDetail = z.object({
   timeoutMs: z.number().optional(),
   objective: shownObjective.optional(),
   onFailure: shownOnFailure.optional(),
+  limits: shownLimits.optional(),
   layout: z.record(z.string(), z.object({ x: z.number(), y: z.number() })).optional(),
 });
 export type DagDetail = z.infer<typeof dagDetail>;

@@ -10,6 +10,7 @@ import { bundledFunctions } from './bundles.ts';
 import { type DagBody, dagBody, dagDetail } from './dags.ts';
 import { functionDetail } from './functions.ts';
 import { problem } from './problem.ts';
+import { heldBy } from './run-limits.ts';
 
 /** Repeats the length limits of `isKey`, because the published schema cannot show a refinement. */
 const keyText = z.string().min(1).max(KEY_LENGTH_MAX).refine(isKey, 'expected well-formed text');
@@ -143,6 +144,8 @@ export const invocationStatus = z.object({
   status: z.enum(['running', 'succeeded', 'failed', 'cancelled', 'suspended']),
   /** While the run is `suspended`. */
   waits: z.array(openWait).optional(),
+  /** While a `running` run waits for one of the `limits` of its function or DAG. */
+  heldBy: heldBy.optional(),
   /** The last fault of the platform while an accepted run is `running`, and when the pause after it ends. */
   retry: z.object({ at: z.string(), error: problem }).optional(),
   consistency: z.enum(allLevels),

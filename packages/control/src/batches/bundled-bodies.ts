@@ -27,6 +27,7 @@ export function bundledFunction(definition: FunctionDraft): ItemOf<'functions'> 
     memoryMb,
     objective: definition.objective,
     onFailure: definition.onFailure,
+    limits: definition.limits,
     needs: definition.needs?.toSorted(),
     export: definition.export,
     // Another server does not know that this name has run with ports.
@@ -49,6 +50,7 @@ export function bundledDag(dag: DagDraft): ItemOf<'dags'> {
     timeoutMs,
     objective: dag.objective,
     onFailure: dag.onFailure,
+    limits: dag.limits,
     layout: layout && sorted(layout),
   };
 }

@@ -23,6 +23,7 @@ import { emptyDag, NOUNS } from '../catalog/catalog.ts';
 import { dagWarningsOf } from '../catalog/dag-warnings.ts';
 import { type DagDraft, type FunctionDraft, withCallees, withHandler } from '../catalog/drafts.ts';
 import { handlerInUse, kindOf, refusalOfOnFailure } from '../catalog/handlers.ts';
+import { refusalOfLimits } from '../catalog/limit-paths.ts';
 import { areEqualDags, areEqualFunctions } from '../catalog/equal-versions.ts';
 import { invokes } from '../catalog/invoked-names.ts';
 import type { NamedBody } from '../triggers/check-trigger.ts';
@@ -161,7 +162,7 @@ export class ImportPlan {
       this.#checkRemoved() ??
       this.#checkInvoked() ??
       (await this.#checkDags()) ??
-      this.#checkHandlers() ??
+      this.#checkSettings() ??
       (await this.#checkTriggers());
     if (failure !== undefined) return fail(failure);
     return succeed({
@@ -332,8 +333,8 @@ export class ImportPlan {
     return undefined;
   }
 
-  /** Finds a handler that goes, or that the bundle leaves unable to run. */
-  #checkHandlers(): Failure | undefined {
+  /** Finds a handler that goes, or that the bundle leaves unable to run, or a limit without its port. */
+  #checkSettings(): Failure | undefined {
     const { catalog, cluster } = this.#deps;
     const { removed } = this.#drafts;
     const gone = new Set(pathsOf(removed));
@@ -354,6 +355,7 @@ export class ImportPlan {
       ...(removed?.functions ?? []).map((name) => handlerInUse('function', name, users)),
       ...(removed?.dags ?? []).map((name) => handlerInUse('dag', name, users)),
       ...[...brought, ...mayBreak].map((one) => refusalOfOnFailure(cluster, one, find)),
+      ...brought.map((one) => refusalOfLimits(cluster, one, find)),
     ].find((failure) => failure !== undefined);
   }
 

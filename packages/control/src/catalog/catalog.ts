@@ -8,6 +8,7 @@ import {
   type Definition,
   type DefinitionKind,
   type InvocationTarget,
+  type Limited,
   makeProgram,
   type Program,
   unpublishedId,
@@ -71,8 +72,9 @@ import {
 } from './definitions.ts';
 import { type DagDraft, type FunctionDraft, withHandler, withLimitsOf } from './drafts.ts';
 import { earlierDefinitionsOf } from './earlier-versions.ts';
-import { handlerInUse, refusalOfOnFailure } from './handlers.ts';
+import { handlerInUse, kindOf, refusalOfOnFailure } from './handlers.ts';
 import { invokes, type Lookup, reachOf } from './invoked-names.ts';
+import { refusalOfLimits } from './limit-paths.ts';
 
 const { prefix: RENAME_KEY, schema: renameIntent } = RECORDS.rename;
 const RENAME_BYTES_MIN = 64 * 1024;
@@ -151,6 +153,7 @@ export class Catalog {
   readonly #inTurn = oneAtATime();
   #dagGuard: ((draft: DagDraft) => Failure | undefined) | undefined;
   #removalGuard: RemovalGuard | undefined;
+  #onChanged: (() => void) | undefined;
 
   constructor(cluster: ControlCluster) {
     this.#cluster = cluster;
@@ -202,7 +205,7 @@ export class Catalog {
       // The scheduler does not check a DAG that brings its version, and a function may just have gone.
       const [problem] = stamp.version === 0 ? [] : this.problemsOf(draft);
       if (problem !== undefined) return fail({ ...problem, detail: describeDagProblem(problem) });
-      const refusal = this.refusalOfOnFailure(draft) ?? this.#dagGuard?.(draft);
+      const refusal = this.refusalOfSettings(draft) ?? this.#dagGuard?.(draft);
       if (refusal !== undefined) return fail(refusal);
       return this.#put(this.dags, { ...draft, functionIds, ...stamp }, precondition);
     });
@@ -214,7 +217,7 @@ export class Catalog {
   ): Promise<Result<Saved<FunctionDefinition>>> =>
     this.#change(async () => {
       const next = keepsLimits ? withLimitsOf(this.functions.named(draft.name), draft) : draft;
-      const refusal = this.refusalOfOnFailure(draft) ?? (await this.refusalOfArtifacts([draft]));
+      const refusal = this.refusalOfSettings(draft) ?? (await this.refusalOfArtifacts([draft]));
       if (refusal !== undefined) return fail(refusal);
       const stamp = await this.#stampOfSave(this.functions, draft.name, restores);
       return this.#put(this.functions, { ...next, ...stamp }, precondition);
@@ -297,6 +300,29 @@ export class Catalog {
   refusalOfOnFailure(draft: DagDraft | FunctionDraft): Failure | undefined {
     return refusalOfOnFailure(this.#cluster, draft, this.lookup());
   }
+
+  /** The reason why the `onFailure` or the `limits` of this definition cannot be saved. */
+  refusalOfSettings(draft: DagDraft | FunctionDraft): Failure | undefined {
+    return this.refusalOfOnFailure(draft) ?? refusalOfLimits(this.#cluster, draft, this.lookup());
+  }
+
+  /** The newest version of the target, if it has limits. Those of a draft do not count. */
+  readonly limitedOf = (target: InvocationTarget): Limited | undefined =>
+    limitedOf(
+      target.kind === 'dag' ? this.dags.named(target.dag.name) : this.functions.named(target.name),
+    );
+
+  readonly allLimited = (): readonly Limited[] => this.#all().flatMap((one) => limitedOf(one) ?? []);
+
+  /** Whether only the controller can take a call of the target: it has the waits, and counts the limits. */
+  needsController(target: InvocationTarget): boolean {
+    return this.mayWait(target) || this.limitedOf(target) !== undefined;
+  }
+
+  /** Sets the listener that is called after each change on this machine. */
+  readonly onChanged = (listener: () => void): void => {
+    this.#onChanged = listener;
+  };
 
   /** That of the version which runs. If its handler has been deleted since, that of the newest version. */
   readonly onFailureOf = (
@@ -694,10 +720,13 @@ export class Catalog {
     return this.#inTurn(async () => {
       // If the rename finished later, it would remove a definition saved under the old name meanwhile.
       if (this.#unfinished !== undefined) await this.#finish(this.#unfinished);
-      return change();
+      return change().finally(this.#onChanged);
     });
   }
 }
+
+const limitedOf = (definition: Definition | undefined): Limited | undefined =>
+  definition?.limits && { id: idOf(definition), kind: kindOf(definition), limits: definition.limits };
 
 /** Whether a node or the `onFailure` of the definition names this function or DAG. */
 const runs = (definition: Definition, kind: DefinitionKind, name: string): boolean =>

@@ -33,7 +33,7 @@ function layoutOf(
 }
 
 export function draftOf(name: string, body: z.output<typeof dagBody>): DagDraft {
-  const { layout, nodes, edges, consistency, timeoutMs, objective, onFailure } = body;
+  const { layout, nodes, edges, consistency, timeoutMs, objective, onFailure, limits } = body;
   const rest = {
     nodes,
     edges,
@@ -41,6 +41,7 @@ export function draftOf(name: string, body: z.output<typeof dagBody>): DagDraft 
     timeoutMs,
     ...(objective && { objective }),
     ...(onFailure && { onFailure }),
+    ...(limits?.[0] && { limits }),
   };
   return layout === undefined
     ? { name, ...rest }

@@ -78,6 +78,7 @@ function contentOfFunction(draft: FunctionDraft): readonly unknown[] {
     ...entry,
     ...tables,
     handlerOf(draft),
+    canonicalJson(draft.limits ?? []),
   ];
 }
 
@@ -103,6 +104,7 @@ function contentOfDag(dag: DagDraft): readonly unknown[] {
     timeoutMs,
     objectiveOf(dag),
     handlerOf(dag),
+    canonicalJson(dag.limits ?? []),
   ];
 }
 

@@ -1,7 +1,7 @@
 /**
  * A program names the exact versions that a run used: of its DAG or function, and of the DAG's parts.
  */
-import type { Dag, FunctionDefinition, FunctionName } from '@stormglass/core';
+import type { Dag, FunctionDefinition, FunctionName, RunLimit } from '@stormglass/core';
 
 export type Definition = Dag | FunctionDefinition;
 export type DefinitionKind = 'dag' | 'function';
@@ -12,6 +12,13 @@ export interface VersionReference {
   /** The name at the time of the run. */
   readonly name: string;
   readonly version: number;
+}
+
+/** The newest version of a function or DAG that has limits. */
+export interface Limited {
+  readonly id: string;
+  readonly kind: DefinitionKind;
+  readonly limits: readonly RunLimit[];
 }
 
 export interface Program extends VersionReference {

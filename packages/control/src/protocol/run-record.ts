@@ -1,7 +1,7 @@
 /**
  * A run's record in the history, and its stored form. Values stay JSON text.
  */
-import type { OpenWait } from '@stormglass/contract';
+import type { HeldBy, OpenWait } from '@stormglass/contract';
 import type { Failure, InvocationId, WorkerId } from '@stormglass/core';
 import type { RelatedRuns } from './accepted-records.ts';
 import { parseProgram, type Program } from './program.ts';
@@ -64,6 +64,8 @@ export interface RunRecord {
   readonly isPinned?: boolean | undefined;
   /** Only until the run ends, and so not stored. */
   readonly retry?: Retry | undefined;
+  /** Only while a limit holds the run. */
+  readonly heldBy?: HeldBy | undefined;
   /** Only while the run is suspended. */
   readonly waits?: readonly OpenWait[] | undefined;
 }

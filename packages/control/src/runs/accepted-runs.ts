@@ -23,7 +23,7 @@ import { parseProgram } from '../protocol/program.ts';
 import { repeat, type Scope } from '../service/repeat.ts';
 import { boundsOf } from '../service/space-bounds.ts';
 import type { Schedulers } from './assigner.ts';
-import { forClient, recordOf, segmentRequestOf, valuesOf } from './bound-request.ts';
+import { forClient, recordOf, segmentRequestOf, valuesOf, withFreshSession } from './bound-request.ts';
 import { Dispatch } from './dispatch.ts';
 import { DueTimer } from './due-timer.ts';
 import { type BindHandler, FailureHandlers } from './failure-handlers.ts';
@@ -37,6 +37,7 @@ import {
 import { type Followed, follow } from './follow-target.ts';
 import { KeptPrograms, type RunCatalog } from './kept-programs.ts';
 import { isPinned, lineOfRun, NEW_SEGMENT, type Run, segmentIdOfRun, segmentOf } from './run.ts';
+import { RunLimits } from './run-limits.ts';
 import type { RunRecords } from './run-records.ts';
 import { RunStore } from './run-store.ts';
 import { RunTable, type Take } from './run-table.ts';
@@ -75,6 +76,7 @@ export class AcceptedRuns {
   readonly store: RunStore;
   readonly table: RunTable;
   readonly dispatch: Dispatch;
+  readonly limits: RunLimits;
   readonly programs: KeptPrograms;
   readonly handlers: FailureHandlers;
   readonly #deps: AcceptedRunsDependencies;
@@ -92,10 +94,15 @@ export class AcceptedRuns {
     const { hasRoom } = this.dispatch;
     const random = (): number => cluster.ports.random.next();
     const handlerOf: Circumstances['handlerOf'] = (...end) => this.handlers.ofAccepted(...end);
+    const isHeld = (run: Run): boolean => this.limits.isHeld(run);
     this.table = new RunTable({
       ...{ store: this.store, scope, onBug },
-      circumstances: () => ({ nowMs: nowMs(), random, hasRoom, handlerOf }),
+      circumstances: () => ({ nowMs: nowMs(), random, hasRoom, isHeld, handlerOf }),
       onStep: (before, after, effects) => this.#onStep(before, after, effects),
+    });
+    this.limits = new RunLimits({
+      ...{ scope, nowMs, onBug, table: this.table, allLimited: deps.catalog.allLimited },
+      suspendedOf: (dag) => this.store.suspended.idsOf(dag),
     });
     this.handlers = new FailureHandlers(deps, records, this);
     this.programs = new KeptPrograms(
@@ -124,7 +131,10 @@ export class AcceptedRuns {
   async start(): Promise<void> {
     const { cluster, catalog, endpoints } = this.#deps;
     if (boundsOf(cluster) !== undefined) this.#withWaits += await countSuspended(cluster.ownStore);
+    catalog.onChanged(() => this.limits.review());
+    this.limits.review();
     await this.#recoverAll();
+    this.limits.open();
     this.#isLeading = true;
     const [hasPrograms] = await Promise.all([this.programs.open(), this.#timer.start()]);
     if (hasPrograms || catalog.hasWaitNodes()) await endpoints?.reopen();
@@ -136,6 +146,8 @@ export class AcceptedRuns {
     const counted = Number(mayWait(run));
     const isPinnedNow = mayWait(run) && state.status === 'queued';
     this.#withWaits += counted;
+    const isNew = !this.table.isBusy(saved.id);
+    if (isNew) this.limits.expect(run);
     try {
       await this.table.accept(run, () => ({
         type: 'accepted',
@@ -144,6 +156,9 @@ export class AcceptedRuns {
           pin: this.programs.pinOf(saved.target, saved.request?.definitions),
         }),
       }));
+    } catch (error) {
+      if (isNew) this.limits.withdraw(run);
+      throw error;
     } finally {
       this.#withWaits -= counted;
     }
@@ -233,10 +248,12 @@ export class AcceptedRuns {
         machine,
         ...(binding && { binding }),
       });
+      if (run.state.status === 'held') return 'gone';
       const segment = must(segmentOf(run), 'a dispatched run has a segment');
       const program = kept ?? (isPinned(run) ? await this.programs.definitionsOf(run) : undefined);
       const request = segmentRequestOf(this.#deps, run, program);
-      return { run, reply: schedulers.send(machine, request, segment) };
+      const sent = this.limits.takesTurns(run) ? withFreshSession(request) : request;
+      return { run, reply: schedulers.send(machine, sent, segment) };
     } finally {
       release();
     }
@@ -270,6 +287,7 @@ export class AcceptedRuns {
       this.programs.onSaved(waiting?.programKey);
     if (after?.state.status === 'suspended')
       this.#timer.note(waiting?.dueMs ?? 0, lineOfRun(after));
+    this.limits.follow(before, after);
     const run = must(before ?? after, 'a step has a run');
     for (const effect of effects) this.#act(effect, run, after ?? run);
     if (after?.state.status === 'queued') this.dispatch.startQueued();

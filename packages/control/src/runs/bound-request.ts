@@ -65,6 +65,12 @@ export function changeArguments(
   return args === request.arguments ? request : { ...request, arguments: args };
 }
 
+/** A run with a depth has a fresh session, so it sees what the run before it has committed. */
+export const withFreshSession = <T extends Pick<InvocationRequest, 'depth'>>(request: T): T => ({
+  ...request,
+  depth: request.depth ?? 0,
+});
+
 /** @param bound has placeholders in its arguments already */
 export function savedOf(
   { seal }: RunMasking,

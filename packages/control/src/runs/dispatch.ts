@@ -9,7 +9,7 @@ import type { Schedulers } from './assigner.ts';
 import { lengthOfArguments } from './invocation-record.ts';
 import { lineOfRun, type Run } from './run.ts';
 
-/** The queue is full when this many runs are queued or paused. */
+/** The queue is full when this many runs are held, queued or paused. */
 const WAITING_MAX = 10_000;
 /** The queue is also full when their arguments and given outcomes have this many characters. */
 const WAITING_CHARACTERS_MAX = 256 * 1024 * 1024;
@@ -19,8 +19,9 @@ const SMALL_SHARE = 1 / 100;
 const WOKEN_MAX = 2_000;
 
 interface Load {
-  /** Queued and paused runs. */
+  /** Held, queued and paused runs. */
   waiting: number;
+  held: number;
   characters: number;
   running: number;
 }
@@ -46,7 +47,7 @@ export class Dispatch {
   readonly #start: (id: InvocationId) => Promise<void>;
   /** The line that has waited longest for a turn comes first. */
   readonly #lines = new Map<string, Line>();
-  readonly #all: Load = { waiting: 0, characters: 0, running: 0 };
+  readonly #all: Load = { waiting: 0, held: 0, characters: 0, running: 0 };
   #isRetrying = false;
 
   /** @param start resolves when the run has left its scheduler, and never rejects */
@@ -55,8 +56,13 @@ export class Dispatch {
     this.#start = start;
   }
 
+  /** Without those that a limit holds, which no machine would help. */
   get waiting(): number {
-    return this.#all.waiting;
+    return this.#all.waiting - this.#all.held;
+  }
+
+  get held(): number {
+    return this.#all.held;
   }
 
   get isFull(): boolean {
@@ -70,8 +76,11 @@ export class Dispatch {
   }
 
   /** Whether the line takes a run from among the suspended ones. */
-  readonly hasRoom = (name: string): boolean =>
-    (this.#lines.get(name)?.waiting ?? 0) < WOKEN_MAX && this.admits(name);
+  readonly hasRoom = (name: string): boolean => {
+    const { waiting = 0, held = 0 } = this.#lines.get(name) ?? {};
+    // A queue that is full of held runs may be waiting for just this one.
+    return waiting - held < WOKEN_MAX && (this.admits(name) || waiting + this.waiting === 0);
+  };
 
   /** Call with each change of a run. */
   follow(before: Run | undefined, after: Run | undefined): void {
@@ -92,17 +101,18 @@ export class Dispatch {
 
   #count(run: Run | undefined, sign: 1 | -1): void {
     const status = run?.state.status;
-    if (run === undefined || (status !== 'queued' && status !== 'paused')) return;
+    if (run === undefined || (status !== 'held' && status !== 'queued' && status !== 'paused')) return;
     const name = lineOfRun(run);
     const line = this.#lines.get(name) ?? {
       ...{ name, queued: new Set<InvocationId>() },
-      ...{ waiting: 0, characters: 0, running: 0 },
+      ...{ waiting: 0, held: 0, characters: 0, running: 0 },
     };
     const { id, request } = run.saved;
     const given = request?.given === undefined ? 0 : lengthOfGiven(request.given);
     const characters = lengthOfArguments(request?.arguments) + given;
     for (const load of [line, this.#all]) {
       load.waiting += sign;
+      if (status === 'held') load.held += sign;
       load.characters += sign * characters;
     }
     if (status === 'queued' && sign > 0) line.queued.add(id);
@@ -118,7 +128,7 @@ export class Dispatch {
   /** Returns false if a run has to wait because no scheduler has room. */
   #startWhileRoom(): boolean {
     const { scope, schedulers } = this.#deps;
-    while (this.#all.waiting > 0 && !scope.signal.aborted) {
+    while (this.waiting > 0 && !scope.signal.aborted) {
       const line = this.#nextLane();
       const [id] = line?.queued ?? [];
       if (line === undefined || id === undefined || !this.#hasPlace(line)) return true;

@@ -48,6 +48,7 @@ export interface InvocationRecord {
    */
   readonly isDuplicate: boolean;
   readonly retry?: RunRecord['retry'];
+  readonly heldBy?: RunRecord['heldBy'];
   /** The attempts before its last checkpoint, without the first of each segment. */
   readonly restarts?: number | undefined;
 }
@@ -201,6 +202,7 @@ export function runOf(record: InvocationRecord, isAccepted = false): RunRecord {
     ...(onlySink !== undefined && { onlySink }),
     session: answer?.sessionToken ?? '',
     retry: answer === undefined ? record.retry : undefined,
+    heldBy: record.heldBy,
   };
 }
 

@@ -25,7 +25,7 @@ import {
 } from '@stormglass/runtime';
 import type { WaitEnd } from '../protocol/accepted-records.ts';
 import { invocationId } from '../protocol/invocation-id.ts';
-import type { InvocationTarget } from '../protocol/program.ts';
+import type { InvocationTarget, Limited } from '../protocol/program.ts';
 import { boundsOf } from '../service/space-bounds.ts';
 import { AcceptedRuns, type AcceptedRunsDependencies } from './accepted-runs.ts';
 import { HERE } from './assigner.ts';
@@ -36,6 +36,7 @@ import {
   nameOf,
   recordOf,
   savedOf,
+  withFreshSession,
 } from './bound-request.ts';
 import {
   acceptedBefore,
@@ -44,8 +45,9 @@ import {
   type Submission,
   submissionOf,
 } from './calls.ts';
-import { type Arrival, failedAnswer, type InvocationRecord } from './invocation-record.ts';
+import { type Arrival, failedAnswer, type InvocationRecord, mapArguments } from './invocation-record.ts';
 import { lineOf, NEW_SEGMENT, type Run, segmentOf } from './run.ts';
+import type { RunLimits } from './run-limits.ts';
 import { RunRecords } from './run-records.ts';
 import { unrecordedToSave } from './waiting-record.ts';
 import { Waits } from './waits.ts';
@@ -79,6 +81,10 @@ const NOT_LEADING: Failure = {
   detail:
     'Only the controller takes a run that waits. Try again; send a draft with "Prefer: respond-async".',
 };
+const NOT_COUNTING: Failure = {
+  type: 'unavailable',
+  detail: 'Only the controller takes a run that has limits. Try again.',
+};
 const UNDER_WAY: Failure = {
   type: 'unavailable',
   detail: 'An equal request is under way. Try again.',
@@ -107,6 +113,12 @@ export class InvocationService {
 
   get scope(): ServiceDependencies['scope'] {
     return this.#deps.scope;
+  }
+
+  /** The accepted runs that wait for the scheduler and for a limit, and the requests that a limit has refused. */
+  get load(): Readonly<Record<'queued' | 'held' | 'refused', number>> {
+    const { dispatch, limits } = this.accepted;
+    return { queued: dispatch.waiting, held: dispatch.held, refused: limits.refused };
   }
 
   /** How many accepted invocations wait for the scheduler. */
@@ -219,12 +231,12 @@ export class InvocationService {
 
   find(id: InvocationId): InvocationRecord | undefined {
     const run = this.accepted.table.get(id);
-    return run && segmentOf(run) ? recordOf(this.#deps.masking, run) : this.#records.find(id);
+    return run && segmentOf(run) ? this.#recordOf(run) : this.#records.find(id);
   }
 
   /** Newest first. */
   all(): readonly InvocationRecord[] {
-    const accepted = this.#underWay().map((run) => recordOf(this.#deps.masking, run));
+    const accepted = this.#underWay().map((run) => this.#recordOf(run));
     return [...accepted, ...this.#records.all()].toSorted((a, b) => b.ordinal - a.ordinal);
   }
 
@@ -235,10 +247,11 @@ export class InvocationService {
   readonly whenSettled = (id: InvocationId): Promise<InvocationAnswer | undefined> | undefined =>
     this.accepted.table.whenSettled(id) ?? this.#calls.whenSettled(id);
 
-  /** Whether the accepted invocation waits in the queue, or has met a fault of the platform. */
+  /** Whether the accepted invocation waits for a limit or in the queue, or has met a fault of the platform. */
   isHeldUp(id: InvocationId): boolean {
     const run = this.accepted.table.get(id);
-    return run?.state.status === 'queued' || segmentOf(run)?.retry !== undefined;
+    const status = run?.state.status;
+    return status === 'held' || status === 'queued' || segmentOf(run)?.retry !== undefined;
   }
 
   /** Drops ended invocations that the history has taken over. */
@@ -263,15 +276,30 @@ export class InvocationService {
       const late = masking.isReady ? undefined : await masking.whenReady();
       if (late !== undefined) return fail(late);
       if (!bound.ok) return bound;
+      const limited = this.#limitedOf(bound.value);
+      if (limited !== undefined) {
+        if (!this.accepted.isLeading) return fail(NOT_COUNTING);
+        const count = () => this.accepted.limits.whenCounted(limited);
+        for (let counting = count(); counting && !isAsync; counting = count()) await counting;
+      }
       const mayWait = this.#mayWait(bound.value);
       // A retry is saved also if its caller waits, so that a crash cannot lead to a second one.
       const isAccepted = isAsync || mayWait || bound.value.related?.retryOf !== undefined;
       const refusal = this.#refusalOf(bound.value, { isAccepted, mayWait }, options);
       if (refusal !== undefined) return fail(refusal);
       const request = changeArguments(bound.value, masking.withPlaceholders);
+      const sealed = limited && mapArguments(request.arguments, masking.seal);
+      // A run that is saved with something else has no caller who could try again, and so it waits.
+      const tooMany =
+        sealed && options.savedWith === undefined && this.accepted.limits.refusalOf(limited.id, sealed, isAsync);
+      if (tooMany) return fail(tooMany);
       const arrival = this.#records.arrive(id, request);
       if (!isAccepted) {
         holdsLock = false;
+        if (sealed !== undefined && limited !== undefined)
+          return await this.#callInPlace(limited, { id, arguments: sealed }, request, (one) =>
+            this.#calls.run(one, arrival, identity, options),
+          );
         return await this.#calls.run(request, arrival, identity, options);
       }
       // The identity keeps a restart from running the invocation a second time.
@@ -288,6 +316,40 @@ export class InvocationService {
     } finally {
       if (holdsLock && identity !== undefined) cluster.gateway.idempotency.release(identity.key);
     }
+  }
+
+  #limitedOf({ target, isDryRun }: BoundRequest): Limited | undefined {
+    return isDryRun === true ? undefined : this.#deps.catalog.limitedOf(target);
+  }
+
+  /** The call has its place until it has ended, in whatever way. */
+  async #callInPlace(
+    { id, limits }: Limited,
+    call: Parameters<RunLimits['takePlace']>[1],
+    request: BoundRequest,
+    run: (request: BoundRequest) => Promise<Result<Submission>>,
+  ): Promise<Result<Submission>> {
+    const leave = this.accepted.limits.takePlace(id, call);
+    let submitted: Result<Submission> | undefined;
+    try {
+      submitted = await run(limits.some((one) => one.concurrent) ? withFreshSession(request) : request);
+      return submitted;
+    } finally {
+      leave(submitted?.ok !== false);
+    }
+  }
+
+  /** The key of a limit is an argument, and is as hidden as those. */
+  #recordOf(run: Run): InvocationRecord {
+    const { masking } = this.#deps;
+    const record = recordOf(masking, run);
+    const heldBy = this.accepted.limits.heldBy(run);
+    if (heldBy === undefined) return record;
+    const isShown = heldBy.key !== undefined && run.saved.waiting?.unrecorded?.bodies !== true;
+    const key = isShown
+      ? String(JSON.parse(masking.inJson(record.id, masking.unseal(JSON.stringify(heldBy.key)))))
+      : undefined;
+    return { ...record, heldBy: { limit: heldBy.limit, key } };
   }
 
   #mayWait({ target, definitions, isDryRun, startAtMs }: BoundRequest): boolean {
@@ -345,7 +407,7 @@ export class InvocationService {
 
   /**
    * A run that can be suspended is accepted even if its caller waits. That caller gets the run's id at its
-   * first checkpoint or fault, and otherwise its `answer`.
+   * first checkpoint or fault, or if a limit holds it, and otherwise its `answer`.
    */
   async #accept(run: Run, isAsync: boolean, { savedWith, unrecorded, onRun }: SubmitOptions) {
     const { masking } = this.#deps;
@@ -358,6 +420,7 @@ export class InvocationService {
     });
     if (isAsync || this.scope.signal.aborted) return {};
     onRun?.(id);
+    if (this.accepted.table.get(id)?.state.status === 'held') return {};
     const answer = new Promise<InvocationAnswer | undefined>((resolve) => {
       const stop = this.accepted.table.watch(id, (news) => {
         stop();

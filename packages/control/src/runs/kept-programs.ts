@@ -8,7 +8,7 @@ import type { Lookup } from '../catalog/invoked-names.ts';
 import type { ControlCluster } from '../ports/cluster.ts';
 import type { Endpoints } from '../ports/endpoints.ts';
 import { storedDefinitions } from '../protocol/accepted-records.ts';
-import type { InvocationTarget, Program } from '../protocol/program.ts';
+import type { InvocationTarget, Limited, Program } from '../protocol/program.ts';
 import { type Scope, sleep } from '../service/repeat.ts';
 import { RECORDS } from '../tables/all-tables.ts';
 import type { Run } from './run.ts';
@@ -32,6 +32,9 @@ export interface RunCatalog {
     drafts?: BroughtDefinitions,
   ) => OnFailure | undefined;
   readonly handlerOf: (onFailure: OnFailure) => InvocationTarget;
+  readonly limitedOf: (target: InvocationTarget) => Limited | undefined;
+  readonly allLimited: () => readonly Limited[];
+  readonly onChanged: (listener: () => void) => void;
   readonly hasWaitNodes: () => boolean;
   readonly mayWait: (target: InvocationTarget, drafts?: BroughtDefinitions) => boolean;
   /** The DAG with all that it runs; `undefined` unless it has a wait. */

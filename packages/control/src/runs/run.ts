@@ -26,6 +26,8 @@ export interface Segment {
 }
 
 export type RunState =
+  /** It waits for a place under the `limits` of its function or DAG. */
+  | { readonly status: 'held'; readonly segment: Segment }
   /** It is in line for a scheduler. */
   | { readonly status: 'queued'; readonly segment: Segment }
   /** A scheduler has it, or it is on its way to one. */

@@ -80,6 +80,8 @@ export type RunEvent =
       readonly isUnsure?: boolean;
     }
   | { readonly type: 'due' }
+  /** The run has got its place under its limits, or those have changed. */
+  | { readonly type: 'limited' }
   | {
       readonly type: 'resumed';
       readonly node: string;
@@ -151,6 +153,8 @@ export interface Circumstances {
   readonly random: () => number;
   /** Whether the line takes a run from among the suspended ones. */
   readonly hasRoom: (line: string) => boolean;
+  /** Whether the run's limits have no place for it yet. */
+  readonly isHeld: (run: Run) => boolean;
   /**
    * The run of `onFailure` that this failure starts, if any.
    * @param committed the segment's own answer, if it has committed a checkpoint
@@ -168,6 +172,14 @@ const cancelled = (detail: string): Failure => ({ type: 'cancelled', detail });
 
 /** An event that means nothing in the run's state changes nothing, since it may have been overtaken. */
 export function step(run: Run, event: RunEvent, now: Circumstances): Step {
+  const next = decide(run, event, now);
+  const state = next.run?.state;
+  if (next.run === undefined || state?.status !== 'queued' || !now.isHeld(next.run)) return next;
+  // Every way into the queue leads past the limits.
+  return { ...next, run: { ...next.run, state: { ...state, status: 'held' } } };
+}
+
+function decide(run: Run, event: RunEvent, now: Circumstances): Step {
   const { state } = run;
   const isSendable = state.status === 'queued' || state.status === 'running';
   switch (event.type) {
@@ -201,6 +213,10 @@ export function step(run: Run, event: RunEvent, now: Circumstances): Step {
       if (state.status === 'paused')
         return { run: { ...run, state: { ...state, status: 'queued' } } };
       return state.status === 'suspended' ? wake(run, now) : { run };
+    case 'limited':
+      return state.status === 'held' && !now.isHeld(run)
+        ? { run: { ...run, state: { ...state, status: 'queued' } } }
+        : { run };
     case 'resumed':
       return resume(run, event, now);
     case 'cancelled':
@@ -260,9 +276,13 @@ function dispatch(
   run: Run,
   segment: Segment,
   { machine, binding }: Extract<RunEvent, { type: 'dispatched' }>,
-  { nowMs }: Circumstances,
+  { nowMs, isHeld }: Circumstances,
 ): Step {
-  const state = { status: 'running', segment: { ...segment, machine } } as const;
+  // The run may have followed its name to another definition, whose limits it has not passed.
+  const isStopped = run.state.status === 'queued' && isHeld({ ...run, ...(binding && { program: binding.program }) });
+  const state: Run['state'] = isStopped
+    ? { status: 'held', segment }
+    : { status: 'running', segment: { ...segment, machine } };
   if (binding === undefined) return { run: { ...run, state } };
   const { target, program, firstBlock, pin, arguments: args } = binding;
   const request = run.saved.request && { ...run.saved.request, ...(args && { arguments: args }) };

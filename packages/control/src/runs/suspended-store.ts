@@ -108,6 +108,16 @@ export class SuspendedStore {
     return runs;
   }
 
+  /** The runs of the DAG with this id that have an open wait, in pages. One may come several times. */
+  async *idsOf(dag: string): AsyncGenerator<readonly InvocationId[]> {
+    const range = { prefix: `${NODE_PREFIX}${dag}/`, limit: PAGE };
+    let page = await this.#cluster.ownStore.scan(range);
+    while (page.length > 0) {
+      yield page.map(({ key }) => key.slice(key.lastIndexOf('/') + 1));
+      page = await this.#cluster.ownStore.scan({ ...range, after: page.at(-1)?.key });
+    }
+  }
+
   async load(id: InvocationId): Promise<WaitingRun | undefined> {
     // A longer text is no id, and no key of the store either.
     const bytes = id.length > 100 ? undefined : await this.#cluster.ownStore.load(PREFIX + id);

@@ -5,10 +5,10 @@
 import {
   fail,
   type InTurn,
-  type InvocationId,
   invocationLevel,
   localName,
   MAIN_SPACE,
+  must,
   oneAtATime,
   type Result,
 } from '@stormglass/core';
@@ -46,12 +46,6 @@ interface Change {
   readonly onDone: OnDone;
 }
 
-/** One trigger and key, while a run for them is under way. */
-interface Slot {
-  current: InvocationId;
-  next?: Change | undefined;
-}
-
 /** The run that a note asks for, or why it can only fail. */
 interface Plan {
   readonly origin: Pick<BoundRequest, 'target' | 'consistency' | 'trigger' | 'note'>;
@@ -60,13 +54,14 @@ interface Plan {
 
 const pauseMsAfter = (failures: number): number => Math.min(10 * 2 ** failures, 1_000);
 
-const slotNameOf = ({ trigger, key }: ChangeNote): string => `${trigger} ${key}`;
+const turnNameOf = ({ trigger, key }: ChangeNote): string => `${trigger} ${key}`;
 
 export class NoteRuns {
   readonly #deps: NoteRunsDependencies;
   readonly #lineages: Lineages;
   readonly #signals: Signals;
-  readonly #slots = new Map<string, Slot>();
+  /** By trigger and key: the newest change that waits for its turn. */
+  readonly #next = new Map<string, Change>();
   /** The notes that wait for room, by trigger, and the starts. Only the first of a line asks again. */
   readonly #lines = new Map<string, { readonly inTurn: InTurn; waiting: number }>();
   /** A request counts against a space's room while it is saved, also one that is then suspended. */
@@ -102,11 +97,10 @@ export class NoteRuns {
     // The note of a run that has outlived the last controller may be replaced already.
     for (const { id, note, answer } of invocations.all()) {
       if (note?.lineage !== undefined) this.#lineages.restore(id, note.lineage);
-      if (note?.change === undefined || answer !== undefined || this.#slots.has(note.change))
-        continue;
-      const slot = { current: id };
-      this.#slots.set(note.change, slot);
-      this.#drain(scope, note.change, slot).catch(cluster.ports.onBug);
+      if (note?.change === undefined || answer !== undefined) continue;
+      invocations.accepted.limits
+        .inTurn(note.change, async () => invocations.whenSettled(id))
+        .catch(cluster.ports.onBug);
     }
     this.#started.resolve(scope);
   }
@@ -144,44 +138,42 @@ export class NoteRuns {
     );
   }
 
+  /** The changes of a key run one after another. Resolves when this one has its run, or waits for its turn. */
   #takeChange(scope: Scope, change: Change): Promise<unknown> | undefined {
+    const { cluster, invocations } = this.#deps;
     const { note } = change;
-    const name = slotNameOf(note);
-    const slot = this.#slots.get(name);
-    if (slot !== undefined) {
-      // One run stands for both changes, so the end of a loop must not swallow a change from outside.
-      const waiting = slot.next?.isKnown === false ? slot.next.note.depth : Infinity;
-      const isKnown = change.isKnown || note.id === slot.current;
-      slot.next = { ...change, isKnown, note: { ...note, depth: Math.min(note.depth, waiting) } };
-      return undefined;
-    }
+    const name = turnNameOf(note);
+    const next = this.#next.get(name);
+    // One run stands for both changes, so the end of a loop must not swallow a change from outside.
+    const depth = Math.min(note.depth, next?.isKnown === false ? next.note.depth : Infinity);
+    this.#next.set(name, { ...change, note: { ...note, depth } });
+    if (next !== undefined) return undefined;
     const { promise, resolve } = Promise.withResolvers<void>();
-    const first = { current: '', next: change };
-    this.#slots.set(name, first);
-    this.#drain(scope, name, first, resolve).catch(this.#deps.cluster.ports.onBug).finally(resolve);
-    return promise;
+    invocations.accepted.limits
+      .inTurn(name, (hasWaited) => this.#runChange(scope, name, hasWaited, resolve))
+      .catch(cluster.ports.onBug)
+      .finally(resolve);
+    return this.#next.has(name) ? undefined : promise;
   }
 
-  /** Runs the changes of a key one after another. A note goes only after its run, or the checkpoint of it. */
-  async #drain(scope: Scope, name: string, slot: Slot, onSubmitted?: () => void): Promise<void> {
+  /** A note goes only after its run, or the checkpoint of it. */
+  async #runChange(
+    scope: Scope,
+    name: string,
+    hasWaited: boolean,
+    onSubmitted: () => void,
+  ): Promise<void> {
     const { invocations } = this.#deps;
-    try {
-      await invocations.whenSettled(slot.current);
-      // The term's end settles a run that has not ended. The next controller has it, and the waiting note.
-      if (invocations.scope.signal.aborted) return;
-      while (slot.next !== undefined) {
-        const { note, isKnown, onDone } = slot.next;
-        slot.current = note.id;
-        slot.next = undefined;
-        if (!isKnown && !(await this.#submit(scope, note))) return;
-        onSubmitted?.();
-        await invocations.whenSettled(note.id);
-        if (invocations.scope.signal.aborted) return;
-        onDone(note);
-      }
-    } finally {
-      this.#slots.delete(name);
-    }
+    const { note, isKnown, onDone } = must(this.#next.get(name), 'a turn has its change');
+    this.#next.delete(name);
+    // The term's end settles a run that has not ended. The next controller has it, and the waiting note.
+    if (invocations.scope.signal.aborted) return;
+    // A note that has come twice has waited for its own run.
+    const hasRun = isKnown || (hasWaited && (await invocations.known([note.id])).has(note.id));
+    if (!hasRun && !(await this.#submit(scope, note))) return;
+    onSubmitted();
+    await invocations.whenSettled(note.id);
+    if (!invocations.scope.signal.aborted) onDone(note);
   }
 
   /** Resolves with true once the note needs no further try, and with false if the scope ends first. */
@@ -283,7 +275,7 @@ export class NoteRuns {
       target,
       consistency,
       trigger: trigger.name,
-      note: { by, change: slotNameOf(note) },
+      note: { by, change: turnNameOf(note) },
     };
     const change = { ref: key, change: JSON.stringify({ key, by }) };
     const bound = triggers.bind(trigger, ({ name, eventOf }) =>

@@ -171,11 +171,12 @@ export function makeFunctionDrafter(deps: Dependencies): FunctionDrafter {
   return async (name, body, options) => {
     const drafted = await draftOf(name, body, options);
     if (!drafted.ok) return fail({ ...drafted.failure, function: name });
-    const { objective, onFailure } = body;
+    const { objective, onFailure, limits } = body;
     return succeed({
       ...drafted.value,
       ...(objective && { objective }),
       ...(onFailure && { onFailure }),
+      ...(limits?.[0] && { limits }),
     });
   };
 }

@@ -6,7 +6,7 @@ import type { ClusterStatus, LogEntry } from '@stormglass/contract';
 import { LRUCache } from 'lru-cache';
 import {
   type DefinitionKind,
-  type InvocationRecord,
+  type InvocationRecord, InvocationService,
   isTrial,
   type MachineScaling,
   statusOf,
@@ -107,7 +107,7 @@ export class Metrics {
 
   async read(
     status: ClusterStatus,
-    acceptedWaiting: number,
+    runs: InvocationService['load'],
     { merges, supervisor }: Pick<Cluster, 'merges' | 'supervisor'>,
   ): Promise<string> {
     const { ended, durations } = this.#all;
@@ -131,9 +131,10 @@ export class Metrics {
       counter('stormglass_invocation_failures_total', 'By problem type.', this.#failures.samples()),
       counter(
         'stormglass_invocations_refused_total',
-        'Calls answered with overloaded, by what had no room for them.',
-        Object.entries(this.#scaling?.refused ?? {}).map(([reason, count]) => [{ reason }, count]),
+        'Calls answered with overloaded or too-many-runs, by what had no room for them.',
+        Object.entries({ ...this.#scaling?.refused, 'run-limit': runs.refused }).map(([reason, count]) => [{ reason }, count]),
       ),
+      gauge('stormglass_invocations_held', 'Accepted, and waiting for a run limit.', runs.held),
       this.#named('dag', 'Invocations of a DAG'),
       this.#named('function', 'Invocations of a function, and of DAGs that use it'),
       counter(
@@ -172,7 +173,7 @@ export class Metrics {
         this.#watches.size,
       ),
       this.#answers.read(),
-      clusterMetrics(status, acceptedWaiting),
+      clusterMetrics(status, runs.queued),
       this.machine.read(),
       scalingMetrics(this.#scaling?.verdict()),
     ].join('');

@@ -49,10 +49,10 @@ function pathsAt({ services: { triggers }, parts }: Address): readonly Routes[] 
   });
 }
 
-/** The controller has the runs that wait. */
-function mayWait({ services: { triggers, catalog } }: Address, route: Route | undefined): boolean {
+/** The controller has the runs that wait, and counts limits. */
+function needsController({ services: { triggers, catalog } }: Address, route: Route | undefined): boolean {
   const open = route && triggers.portsOf(route.trigger);
-  return open?.ok === true && catalog.mayWait(open.value.target);
+  return open?.ok === true && catalog.needsController(open.value.target);
 }
 
 /** For a request whose method no endpoint of the path has. */
@@ -121,7 +121,7 @@ export class EndpointsApp {
     if (!main.triggers.isCurrent || !main.apiKeys.isCurrent) return false;
     if (isLambda(address.value)) return isLambdaForMachine(address.value, request);
     const route = routeFor(pathsAt(address.value), request.method ?? '');
-    if (isResumeLink(address.value) || mayWait(address.value, route)) return false;
+    if (isResumeLink(address.value) || needsController(address.value, route)) return false;
     return route?.idempotencyPath === undefined && keyHeaderOf(request) === undefined;
   };
 

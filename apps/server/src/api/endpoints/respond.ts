@@ -65,6 +65,9 @@ export function refuseRequest(response: ServerResponse, failure: Failure): void 
   if (type === 'missing-argument') {
     const how = 'Send it in the query, in a form, or in JSON with Content-Type: application/json.';
     refuse(response, type, `This endpoint needs a value for ${parameter}. ${how}`, { parameter });
+  } else if ('retryAfterSeconds' in failure) {
+    const { retryAfterSeconds } = failure;
+    refuse(response, type, detail, { retryAfterSeconds });
   } else if (OF_THE_REQUEST.has(type)) refuse(response, type, detail, { limit });
   else if (problemTypes[type].status === 503) refuse(response, type, TRY_AGAIN);
   else refuse(response, type, 'The function or DAG of this endpoint cannot run.', { status: 500 });

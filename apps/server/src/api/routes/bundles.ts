@@ -37,7 +37,7 @@ import {
   readableFunctions,
   readsPython,
   withStoredCors,
-  withStoredHandler,
+  withStoredSettings,
   withStoredRequired,
   withStoredOptions,
 } from '../../http/released-clients.ts';
@@ -173,12 +173,12 @@ function importRoute({ bundles, catalog, triggers }: ServerContext): Endpoint {
       if (!parsed.ok) return refuse(parsed.problem);
       const isDryRun = parsed.query.dryRun === 'true';
       const restored = (dag: NonNullable<typeof sent.dag>) => ({
-        ...withStoredHandler(headers, dag, catalog.dags.named(dag.name)),
+        ...withStoredSettings(headers, dag, catalog.dags.named(dag.name)),
         nodes: withStoredCors(headers, dag.nodes, catalog.dags.named(dag.name)),
         edges: withStoredRequired(headers, dag.edges, catalog.dags.named(dag.name)),
       });
       const functions = sent.functions?.map((one) =>
-        withStoredHandler(headers, one, catalog.functions.named(one.name)),
+        withStoredSettings(headers, one, catalog.functions.named(one.name)),
       );
       const body = {
         ...sent,

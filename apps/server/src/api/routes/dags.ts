@@ -28,7 +28,7 @@ import {
   contractHeader,
   readableRows,
   withStoredCors,
-  withStoredHandler,
+  withStoredSettings,
   withStoredRequired,
 } from '../../http/released-clients.ts';
 import type { ServerContext } from './server-context.ts';
@@ -117,7 +117,7 @@ function putDag({ catalog }: ServerContext, resource: Resource<Dag>): Endpoint {
       });
       const edges = withStoredRequired(input.headers, body.edges, catalog.dags.named(name));
       const withCors = withStoredCors(input.headers, nodes, catalog.dags.named(name));
-      const whole = withStoredHandler(input.headers, body, catalog.dags.named(name));
+      const whole = withStoredSettings(input.headers, body, catalog.dags.named(name));
       const draft = catalog.withCurrentHandler(draftOf(name, { ...whole, nodes: withCors, edges }));
       if (draft.nodes.length === 0) return refuseFailure(emptyDag);
       const refused = refuseDag(catalog.problemsOf(draft));

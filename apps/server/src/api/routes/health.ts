@@ -85,7 +85,7 @@ export function healthRoutes({
       handle: async () => {
         const text = await metrics.read(
           await statusOfMachine(cluster, cluster.space),
-          invocations.queued,
+          invocations.load,
           cluster,
         );
         return { kind: 'text', status: 200, text, type: METRICS_TYPE };

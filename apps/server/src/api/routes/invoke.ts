@@ -254,6 +254,7 @@ const problems: readonly ProblemType[] = [
   'timeout',
   'cancelled',
   'overloaded',
+  'too-many-runs',
   'no-placement',
   'not-serializable',
   'serialization-failure',
@@ -334,12 +335,13 @@ export const bindFunction: Bind = ({ catalog }, name, rawBody, options, brought)
     : bound;
 };
 
-function mayWait(catalog: ServerContext['catalog'], name: string): boolean {
+function isForController(catalog: ServerContext['catalog'], kind: 'dag' | 'function', name: string): boolean {
+  if (kind === 'function') return catalog.needsController({ kind, name });
   const dag = catalog.dags.find(name);
-  return dag !== undefined && catalog.mayWait({ kind: 'dag', dag });
+  return dag !== undefined && catalog.needsController({ kind, dag });
 }
 
-/** Only the controller has the queue and the runs that wait, and knows former names. */
+/** Only the controller has the queue and the runs that wait, counts limits, and knows former names. */
 const placeOf = (
   { catalog }: ServerContext,
   kind: 'dag' | 'function',
@@ -348,7 +350,7 @@ const placeOf = (
   needsController: ({ name, headers: { prefer } }) =>
     hasPreference(prefer?.toString(), 'respond-async') ||
     !catalog.of(kind).follow(name) ||
-    (kind === 'dag' && mayWait(catalog, name)),
+    isForController(catalog, kind, name),
 });
 
 export function invokeRoutes(context: ServerContext): readonly Endpoint[] {

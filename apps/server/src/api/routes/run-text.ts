@@ -43,6 +43,7 @@ export function headOf(catalog: Catalog, run: RunRecord): object {
     isDryRun: run.isDryRun,
     status,
     waits: run.waits,
+    heldBy: run.heldBy,
     retry: retry && { at: new Date(retry.atMs).toISOString(), error: problemOf(retry.failure) },
     consistency,
     dagVersion: program.kind === 'dag' ? program.version : undefined,

@@ -2,6 +2,7 @@
 import { useState } from 'react';
 import { getDocument, performGesture } from '../../base/document/document-store.ts';
 import { HandlerFields } from '../../author/objective/HandlerFields.tsx';
+import { LimitFields } from '../../author/objective/LimitFields.tsx';
 import { ObjectiveFields } from '../../author/objective/ObjectiveFields.tsx';
 import { ActionDialog } from '../../base/ui/ActionDialog.tsx';
 import { Field } from '../../base/ui/Field.tsx';
@@ -30,6 +31,7 @@ export function DagSettings({ dag, onClose }: DagSettingsProps) {
         onChange={(timeout) => setForm({ ...form, timeout })}
       />
       <HandlerFields form={form} onChange={setForm} />
+      <LimitFields form={form} onChange={setForm} keyExample="node.port.field" />
       <ObjectiveFields form={form} onChange={setForm} />
       <p>They hold for all callers once you publish the DAG.</p>
     </ActionDialog>

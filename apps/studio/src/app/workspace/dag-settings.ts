@@ -8,13 +8,14 @@ import {
   handlerFormOf,
   onFailureOf,
 } from '../../author/objective/handler-form.ts';
+import { type LimitsForm, limitsFormOf, limitsOf } from '../../author/objective/limits-form.ts';
 import {
   type ObjectiveForm,
   objectiveFormOf,
   objectiveOf,
 } from '../../author/objective/objective-form.ts';
 
-export interface DagForm extends ObjectiveForm, HandlerForm {
+export interface DagForm extends ObjectiveForm, HandlerForm, LimitsForm {
   readonly level: ConsistencyLevel;
   readonly timeout: string;
 }
@@ -24,9 +25,11 @@ export const dagFormOf = ({
   timeoutMs,
   objective,
   onFailure,
+  limits,
 }: DagDocument): DagForm => ({
   ...objectiveFormOf(objective),
   ...handlerFormOf(onFailure),
+  ...limitsFormOf(limits),
   level: consistency ?? 'lww',
   timeout: String(timeoutMs ?? ''),
 });
@@ -38,6 +41,8 @@ export function configureOf(form: DagForm, document: DagDocument): Configure | s
     return 'Give the time-out as a whole number of milliseconds, up to ten minutes.';
   const onFailure = onFailureOf(form);
   if (typeof onFailure === 'string') return onFailure;
+  const limits = limitsOf(form);
+  if (typeof limits === 'string') return limits;
   const objective = objectiveOf(form);
   if (typeof objective === 'string') return objective;
   // A DAG that names no level has `lww`, and stays as it is.
@@ -47,6 +52,7 @@ export function configureOf(form: DagForm, document: DagDocument): Configure | s
     timeoutMs,
     objective,
     onFailure,
+    limits,
     ...(isLevelChanged && { consistency: form.level }),
   };
 }

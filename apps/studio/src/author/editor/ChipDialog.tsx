@@ -12,6 +12,7 @@ import { editFunction, type FunctionCode, loadSource } from '../../base/document
 import { draftUnpublished } from '../library/create-function.ts';
 import { draftOf } from '../saving/function-drafts.ts';
 import { HandlerFields } from '../objective/HandlerFields.tsx';
+import { LimitFields } from '../objective/LimitFields.tsx';
 import { ObjectiveFields } from '../objective/ObjectiveFields.tsx';
 import { ActionDialog, type ActionDialogProps } from '../../base/ui/ActionDialog.tsx';
 import { Button, IconButton } from '../../base/ui/Button.tsx';
@@ -161,6 +162,7 @@ function Settings({ saved, onOpen, onClose }: Props) {
         />
       </div>
       <HandlerFields form={form} onChange={setForm} />
+      <LimitFields form={form} onChange={setForm} keyExample="parameter.field" />
       <ObjectiveFields form={form} onChange={setForm} />
       <Field
         label="Labels that it needs"

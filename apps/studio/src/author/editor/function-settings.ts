@@ -1,17 +1,18 @@
 /** The form of a function's settings: its texts from the function, and back. Pure. */
 import { type FunctionBody, functionBody, type FunctionSummary } from '@stormglass/contract';
 import { type HandlerForm, handlerFormOf, onFailureOf } from '../objective/handler-form.ts';
+import { type LimitsForm, limitsFormOf, limitsOf } from '../objective/limits-form.ts';
 import { type ObjectiveForm, objectiveFormOf, objectiveOf } from '../objective/objective-form.ts';
 
 type Settings = Pick<
   FunctionBody,
-  'timeoutMs' | 'memoryMb' | 'objective' | 'onFailure' | 'needs' | 'export' | 'form'
+  'timeoutMs' | 'memoryMb' | 'objective' | 'onFailure' | 'limits' | 'needs' | 'export' | 'form'
 >;
 
 /** The choice that names no form, so that the server finds it in the source. */
 export const FOUND_FORM = 'found';
 
-export interface FunctionForm extends ObjectiveForm, HandlerForm {
+export interface FunctionForm extends ObjectiveForm, HandlerForm, LimitsForm {
   readonly timeout: string;
   readonly memory: string;
   readonly needs: string;
@@ -22,6 +23,7 @@ export interface FunctionForm extends ObjectiveForm, HandlerForm {
 export const functionFormOf = (saved: Pick<FunctionSummary, keyof Settings>): FunctionForm => ({
   ...objectiveFormOf(saved.objective),
   ...handlerFormOf(saved.onFailure),
+  ...limitsFormOf(saved.limits),
   timeout: String(saved.timeoutMs),
   memory: String(saved.memoryMb),
   needs: saved.needs?.join(', ') ?? '',
@@ -40,6 +42,8 @@ export function settingsOf(form: FunctionForm): Settings | string {
     return 'Give the memory as a whole number of MB, from 8 to 512.';
   const onFailure = onFailureOf(form);
   if (typeof onFailure === 'string') return onFailure;
+  const limits = limitsOf(form);
+  if (typeof limits === 'string') return limits;
   const objective = objectiveOf(form);
   if (typeof objective === 'string') return objective;
   const needs = form.needs.match(/[^\s,]+/gu) ?? [];
@@ -48,6 +52,7 @@ export function settingsOf(form: FunctionForm): Settings | string {
     memoryMb,
     objective: objective ?? undefined,
     onFailure: onFailure ?? undefined,
+    limits: limits ?? undefined,
     needs,
     export: form.export.trim() || undefined,
     form: form.callForm === FOUND_FORM ? undefined : form.callForm,

@@ -90,6 +90,7 @@ export function dagText(dag: DagDetail): string {
     timeoutMs === undefined ? [] : [`time-out ${timeoutMs} ms`],
     objective === undefined ? [] : [`objective ${JSON.stringify(objective)}`],
     onFailure === undefined ? [] : [`on failure ${JSON.stringify(onFailure)}`],
+    (dag.limits ?? []).map((limit) => `limit ${JSON.stringify(limit)}`),
     nodes.flatMap((node) => [`node ${node.id} calls ${calleeText(node)}`, ...optionLines(node)]),
     edges.map((edge) => `edge ${edgeText(edge)}`),
     Object.entries(layout).map(

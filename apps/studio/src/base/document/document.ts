@@ -25,6 +25,7 @@ export interface DagDocument extends WithOutputs {
   readonly timeoutMs?: number | undefined;
   readonly objective?: DagBody['objective'];
   readonly onFailure?: DagBody['onFailure'];
+  readonly limits?: DagBody['limits'];
 }
 
 export const EMPTY_DOCUMENT: DagDocument = { nodes: [], edges: [], places: new Map() };
@@ -49,6 +50,7 @@ export function fromDagBody(body: DagBody | DagDetail): DagDocument {
     timeoutMs: body.timeoutMs,
     objective: body.objective,
     onFailure: body.onFailure,
+    limits: body.limits,
   };
 }
 
@@ -117,6 +119,7 @@ export function toDagBody(document: DagDocument): DagBody {
     ...(document.timeoutMs === undefined ? {} : { timeoutMs: document.timeoutMs }),
     ...(document.objective && { objective: document.objective }),
     ...(document.onFailure && { onFailure: document.onFailure }),
+    ...(document.limits && { limits: document.limits }),
   };
 }
 
@@ -150,6 +153,7 @@ export function toDagDetail(document: DagDocument, name: DagName, version: numbe
     ...(body.timeoutMs === undefined ? {} : { timeoutMs: body.timeoutMs }),
     ...(body.objective && { objective: body.objective }),
     ...(body.onFailure && { onFailure: body.onFailure }),
+    ...(body.limits && { limits: body.limits }),
   };
 }
 

@@ -40,13 +40,14 @@ const commandChecks: {
   readonly [T in Command['type']]: (value: Readonly<Record<string, unknown>>) => boolean;
 } = {
   'add-node': ({ type: _type, place, ...node }) => isNode(node) && isPlace(place),
-  configure: ({ consistency, timeoutMs, objective, onFailure }) =>
+  configure: ({ consistency, timeoutMs, objective, onFailure, limits }) =>
     dagBody.safeParse({
       nodes: [],
       consistency,
       timeoutMs: timeoutMs ?? undefined,
       objective: objective ?? undefined,
       onFailure: onFailure ?? undefined,
+      limits: limits ?? undefined,
     }).success,
   connect: ({ edge }) =>
     isRecord(edge) &&

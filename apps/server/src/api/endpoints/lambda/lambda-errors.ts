@@ -44,15 +44,21 @@ const TYPE_OF: Partial<Record<ProblemType, ErrorType>> = {
   overloaded: 'TooManyRequestsException',
   'space-full': 'TooManyRequestsException',
   'space-not-found': 'ResourceNotFoundException',
+  'too-many-runs': 'TooManyRequestsException',
   'unsupported-media-type': 'UnsupportedMediaTypeException',
 };
 
 /** For a request whose function has not run, or has failed by no fault of its own. */
-export const refusalOf = ({ type, limit, detail }: Failure): LambdaResponse =>
-  serviceError(
+export function refusalOf(failure: Failure): LambdaResponse {
+  const { type, limit, detail } = failure;
+  const response = serviceError(
     limit === 'body' ? 'RequestTooLargeException' : (TYPE_OF[type] ?? 'ServiceException'),
     detail,
   );
+  if (!('retryAfterSeconds' in failure)) return response;
+  const headers = { ...response.headers, 'retry-after': String(failure.retryAfterSeconds) };
+  return { ...response, headers };
+}
 
 const OF_THE_SERVICE: ReadonlySet<ProblemType> = new Set([
   'damaged-record',

@@ -268,7 +268,10 @@ export function isLambdaForMachine(
 ): boolean {
   const named = parseFunctionName(functionTextOf(address, method) ?? '');
   if (named === undefined) return true;
+  const { catalog } = address.services;
   return (
-    headers[INVOCATION_TYPE] !== 'Event' && address.services.catalog.functions.follow(named.name)
+    headers[INVOCATION_TYPE] !== 'Event' &&
+    catalog.functions.follow(named.name) &&
+    !catalog.needsController({ kind: 'function', name: named.name })
   );
 }

@@ -1,5 +1,5 @@
 /**
- * Setting the DAG's own level, time-out, objective and `onFailure`.
+ * Setting the DAG's own level, time-out, objective, `onFailure` and limits.
  */
 import type { DagDocument } from '../document.ts';
 
@@ -9,9 +9,10 @@ export interface Configure extends Pick<DagDocument, 'consistency'> {
   readonly timeoutMs?: number | null | undefined;
   readonly objective?: DagDocument['objective'] | null;
   readonly onFailure?: DagDocument['onFailure'] | null;
+  readonly limits?: DagDocument['limits'] | null;
 }
 
-const settingsText = ({ consistency, timeoutMs, objective, onFailure }: DagDocument): string =>
+const settingsText = ({ consistency, timeoutMs, objective, onFailure, limits }: DagDocument): string =>
   JSON.stringify([
     consistency,
     timeoutMs,
@@ -19,6 +20,7 @@ const settingsText = ({ consistency, timeoutMs, objective, onFailure }: DagDocum
     objective?.p99Ms,
     objective?.rate,
     onFailure,
+    limits,
   ]);
 
 export function configure(document: DagDocument, command: Configure): DagDocument {
@@ -27,6 +29,7 @@ export function configure(document: DagDocument, command: Configure): DagDocumen
     timeoutMs = document.timeoutMs,
     objective = document.objective,
     onFailure = document.onFailure,
+    limits = document.limits,
   } = command;
   const next = {
     ...document,
@@ -34,6 +37,7 @@ export function configure(document: DagDocument, command: Configure): DagDocumen
     timeoutMs: timeoutMs ?? undefined,
     objective: objective ?? undefined,
     onFailure: onFailure ?? undefined,
+    limits: limits ?? undefined,
   };
   return settingsText(next) === settingsText(document) ? document : next;
 }

@@ -1,0 +1,48 @@
+/**
+ * The check of a definition's `limits`: each `key` must begin with a port that a request can fill.
+ */
+import { type DagOf, type Failure, type FunctionOf, planDag } from '@stormglass/core';
+import type { ControlCluster } from '../ports/cluster.ts';
+import { shown } from '../service/json-values.ts';
+import { refusalDuringUpgrade } from '../service/upgrade.ts';
+import type { DagDraft, FunctionDraft } from './drafts.ts';
+import { kindOf } from './handlers.ts';
+
+type Draft = DagDraft | FunctionDraft;
+type Find = { readonly function: FunctionOf; readonly dag: DagOf };
+
+const PORTS_SHOWN_MAX = 20;
+
+/** `undefined` for a DAG that is invalid, which has a problem of its own. */
+function portsOf(draft: Draft, find: Find): readonly string[] | undefined {
+  if (!('nodes' in draft)) return draft.parameters.map(({ name }) => name);
+  const plan = planDag({ ...draft, version: 0 }, find.function, find.dag);
+  if (!plan.ok) return undefined;
+  return [...plan.value.values()].flatMap(({ id, parameters, fromEdges }) =>
+    parameters.flatMap(({ name }) => (fromEdges.has(name) ? [] : `${id}.${name}`)),
+  );
+}
+
+function refusalOfPaths(draft: Draft, find: Find): Failure | undefined {
+  const ports = portsOf(draft, find);
+  for (const [index, { key }] of (draft.limits ?? []).entries()) {
+    if (key === undefined || ports === undefined) continue;
+    if (ports.some((port) => `${key}.`.startsWith(`${port}.`))) continue;
+    const wanted = 'nodes' in draft ? 'a node and one of its open ports' : 'a parameter';
+    const known = ports.slice(0, PORTS_SHOWN_MAX).join(', ') || 'none';
+    const detail = `limits/${index}/key is ${shown(key)}, and has to begin with ${wanted}. ${draft.name} has: ${known}.`;
+    return { type: 'invalid-request', detail };
+  }
+  return undefined;
+}
+
+/** The reason not to save this definition beside those that `find` has. */
+export function refusalOfLimits(
+  cluster: Pick<ControlCluster, 'machines'>,
+  draft: Draft,
+  find: Find,
+): Failure | undefined {
+  if (draft.limits === undefined) return undefined;
+  const refusal = refusalDuringUpgrade(cluster, '"limits"') ?? refusalOfPaths(draft, find);
+  return refusal && { ...refusal, [kindOf(draft)]: draft.name };
+}

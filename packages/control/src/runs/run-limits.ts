@@ -1,0 +1,288 @@
+/**
+ * The `limits` of a space's functions and DAGs, in the controller's memory (docs/protocol.md#run-limits).
+ * The counts follow the table of runs, as the queue does, so they can be made anew from it at any time.
+ */
+import type { HeldBy } from '@stormglass/contract';
+import {
+  canonicalJson,
+  describeLimit,
+  type Failure,
+  type InvocationId,
+} from '@stormglass/core';
+import { type ArgumentMap, ignoreRefusal } from '@stormglass/runtime';
+import type { DefinitionKind, Limited } from '../protocol/program.ts';
+import { repeat } from '../service/repeat.ts';
+import { type Claim, type CountsDependencies, LimitCounts } from './limit-counts.ts';
+import { type LimitKey, limitKeysOf } from './limit-keys.ts';
+import { type Run, segmentOf } from './run.ts';
+import type { RunTable } from './run-table.ts';
+
+interface LimitsDependencies extends CountsDependencies {
+  readonly table: Pick<RunTable, 'all' | 'send' | 'withRun'>;
+  readonly allLimited: () => readonly Limited[];
+  /** The suspended runs of the DAG with this id, in pages. */
+  readonly suspendedOf: (dag: string) => AsyncIterable<readonly InvocationId[]>;
+  readonly onBug: (error: unknown) => void;
+}
+
+/** A synchronous call. Its arguments are sealed, like those of an accepted run. */
+interface Call {
+  readonly id: InvocationId;
+  readonly arguments: ArgumentMap;
+}
+
+interface Target {
+  readonly kind: DefinitionKind;
+  readonly counts: LimitCounts;
+  readonly keys: WeakMap<ArgumentMap, readonly LimitKey[]>;
+  readonly calls: Set<Call>;
+  /** Until its suspended runs are counted. */
+  counting?: Promise<void> | undefined;
+}
+
+interface TooManyRuns extends Failure {
+  readonly retryAfterSeconds: number;
+}
+
+/** With this many runs waiting for one key, a request for it is refused. */
+const HELD_MAX = 1_000;
+
+const isResumed = ({ saved }: Run): boolean => (saved.waiting?.segment ?? 1) > 1;
+
+/** Whether a scheduler has had the segment. It then keeps its place, whatever the limits say now. */
+function hasBegun(run: Run): boolean {
+  const { machine, retry } = segmentOf(run) ?? {};
+  return run.state.status === 'saving' || (machine ?? retry) !== undefined;
+}
+
+function keysOf({ kind, counts, keys }: Target, args: ArgumentMap): readonly LimitKey[] {
+  const found = keys.get(args) ?? limitKeysOf(counts.limits, kind, args);
+  keys.set(args, found);
+  return found;
+}
+
+/** A caller comes after all who wait. */
+const claimOfCall = (target: Target, { id, arguments: args }: Call): Claim => ({
+  ...{ id, ordinal: Infinity, isResumed: false },
+  keys: keysOf(target, args),
+});
+
+export class RunLimits {
+  readonly #deps: LimitsDependencies;
+  /** By the id of the function or DAG. */
+  readonly #targets = new Map<string, Target>();
+  readonly #turns: LimitCounts;
+  #lastTurn = 0;
+  #isOpen = false;
+  #refused = 0;
+
+  constructor(deps: LimitsDependencies) {
+    this.#deps = deps;
+    this.#turns = new LimitCounts(deps, [{ key: 'name', concurrent: 1 }]);
+    this.#turns.open();
+    deps.scope.signal.addEventListener('abort', () => {
+      for (const { counts } of this.#targets.values()) counts.close();
+    });
+  }
+
+  /** How many requests a limit has refused. */
+  get refused(): number {
+    return this.#refused;
+  }
+
+  /** Call when the table has the runs of earlier controllers. None of them has a place before. */
+  open(): void {
+    this.#isOpen = true;
+    for (const [id, target] of this.#targets) this.#open(id, target);
+  }
+
+  /** Takes on the limits of the newest versions. Call before any run is restored, and after each change. */
+  review(): void {
+    const all = new Map(this.#deps.allLimited().map((one) => [one.id, one]));
+    for (const id of new Set([...this.#targets.keys(), ...all.keys()])) {
+      const [before, now] = [this.#targets.get(id), all.get(id)];
+      if (canonicalJson(before?.counts.limits ?? []) !== canonicalJson(now?.limits ?? []))
+        this.#replace(id, before, now);
+    }
+  }
+
+  /** Resolves when {@link refusalOf} can tell; `undefined` if it can now. */
+  whenCounted({ id, limits }: Limited): Promise<void> | undefined {
+    // A request may see a new version before its save has ended.
+    if (canonicalJson(this.#targets.get(id)?.counts.limits ?? []) !== canonicalJson(limits))
+      this.review();
+    return this.#targets.get(id)?.counting;
+  }
+
+  /** @param mayBeHeld the request is answered with 202, so its run can wait */
+  refusalOf(id: string, args: ArgumentMap, mayBeHeld: boolean): TooManyRuns | undefined {
+    const target = this.#targets.get(id);
+    const all = target?.counts.obstaclesOf(claimOfCall(target, { id: '', arguments: args })) ?? [];
+    const obstacle = all.find(({ waiting }) => !mayBeHeld || waiting >= HELD_MAX);
+    if (obstacle === undefined) return undefined;
+    this.#refused += 1;
+    const waitMs = mayBeHeld ? 0 : Math.max(...all.map((one) => one.waitMs));
+    const retryAfterSeconds = Math.max(1, Math.ceil(waitMs / 1_000));
+    const reason = mayBeHeld ? ', and 1,000 runs wait for it already' : '';
+    const detail = `The limit of ${describeLimit(obstacle.limit)} is reached${reason}. Try again in ${retryAfterSeconds} s.`;
+    return { type: 'too-many-runs', detail, retryAfterSeconds };
+  }
+
+  /** Gives its place to a call that {@link refusalOf} has just let pass, until the function is called. */
+  takePlace(id: string, call: Call): (hasRun: boolean) => void {
+    const first = this.#targets.get(id);
+    first?.calls.add(call);
+    first?.counts.start(claimOfCall(first, call));
+    first?.counts.settle();
+    return (hasRun) => {
+      const target = this.#targets.get(id);
+      if (target?.calls.delete(call) !== true) return;
+      target.counts.leave(claimOfCall(target, call), hasRun ? 'ended' : 'refused');
+      target.counts.settle();
+    };
+  }
+
+  /**
+   * A limit of one at a time for each name, for work that is no run yet. `work` begins at once if the name is
+   * free, and is told otherwise.
+   */
+  async inTurn(name: string, work: (hasWaited: boolean) => Promise<unknown>): Promise<void> {
+    this.#lastTurn += 1;
+    const { promise: placed, resolve: onPlaced } = Promise.withResolvers<void>();
+    const ordinal = this.#lastTurn;
+    const claim = { id: String(ordinal), ordinal, isResumed: false, keys: [name], onPlaced };
+    this.#turns.wait(claim);
+    this.#turns.settle();
+    const hasWaited = !this.#turns.isRunning(claim.id);
+    if (hasWaited) await placed;
+    try {
+      await work(hasWaited);
+    } finally {
+      this.#turns.leave(claim, 'ended');
+      this.#turns.settle();
+    }
+  }
+
+  /** Whether the run needs a place that it does not have. */
+  readonly isHeld = (run: Run): boolean =>
+    this.#targetOf(run)?.counts.isRunning(run.saved.id) === false;
+
+  /** Whether the run may have had to wait for the end of another. */
+  takesTurns(run: Run): boolean {
+    return this.#targetOf(run)?.counts.limits.some(({ concurrent }) => concurrent) === true;
+  }
+
+  heldBy(run: Run): HeldBy | undefined {
+    const target = run.state.status === 'held' ? this.#targetOf(run) : undefined;
+    if (target === undefined || !this.isHeld(run)) return undefined;
+    const claim = this.#claimOf(target, run);
+    // Without an obstacle the suspended runs are still being counted.
+    const kept = target.counts.limits.findIndex(({ whileSuspended }) => whileSuspended);
+    const limit = target.counts.obstaclesOf(claim)[0]?.index ?? Math.max(0, kept);
+    return { limit, key: claim.keys[limit] };
+  }
+
+  /** Puts a run in line while it is saved, so that requests which come meanwhile find it there. */
+  expect(run: Run): void {
+    const target = run.state.status === 'queued' ? this.#targetOf(run) : undefined;
+    target?.counts.wait(this.#claimOf(target, run));
+    target?.counts.settle();
+  }
+
+  /** For an expected run that could not be saved. */
+  withdraw(run: Run): void {
+    const target = this.#targetOf(run);
+    target?.counts.leave(this.#claimOf(target, run), 'refused');
+    target?.counts.settle();
+  }
+
+  /** Call with each change of a run. */
+  follow(before: Run | undefined, after: Run | undefined): void {
+    const [from, to] = [before && this.#targetOf(before), after && this.#targetOf(after)];
+    if (before !== undefined && from !== undefined) {
+      const claim = this.#claimOf(from, before);
+      const isSame = to === from && after?.saved.request?.arguments === before.saved.request?.arguments;
+      const hasPaused =
+        after?.state.status === 'suspended' ||
+        (after?.saved.waiting?.segment !== before.saved.waiting?.segment && this.isHeld(before));
+      if (after === undefined || !isSame) from.counts.leave(claim, 'ended');
+      else if (hasPaused) from.counts.leave(claim, isResumed(after) ? 'suspended' : 'ended');
+    }
+    if (after !== undefined && to !== undefined) this.#enter(to, after);
+    from?.counts.settle();
+    if (to !== from) to?.counts.settle();
+    if (after !== undefined) this.#tell(after);
+  }
+
+  #targetOf({ program, saved }: Run): Target | undefined {
+    const counts = saved.request !== undefined && saved.isDryRun !== true;
+    return counts ? this.#targets.get(program.id) : undefined;
+  }
+
+  #claimOf(target: Target, run: Run): Claim {
+    const { id, ordinal, request } = run.saved;
+    const keys = keysOf(target, request?.arguments ?? new Map());
+    const onPlaced = (): void => void this.#deps.table.send(id, { type: 'limited' });
+    return { id, ordinal, isResumed: isResumed(run), keys, onPlaced };
+  }
+
+  #enter(target: Target, run: Run): void {
+    const claim = this.#claimOf(target, run);
+    if (run.state.status === 'suspended') {
+      if (claim.isResumed) target.counts.leave(claim, 'suspended');
+    } else if (hasBegun(run)) target.counts.occupy(claim);
+    else target.counts.wait(claim);
+  }
+
+  /** Its place or its limits may have changed while its last step was saved. */
+  #tell(run: Run): void {
+    const { status } = run.state;
+    if ((status === 'held' || status === 'queued') && this.isHeld(run) !== (status === 'held'))
+      void this.#deps.table.send(run.saved.id, { type: 'limited' });
+  }
+
+  #replace(id: string, before: Target | undefined, now: Limited | undefined): void {
+    before?.counts.close();
+    this.#targets.delete(id);
+    const runs = [...this.#deps.table.all()].filter(({ program }) => program.id === id);
+    if (now !== undefined) {
+      const counts = new LimitCounts(this.#deps, now.limits, before?.counts);
+      const calls = before?.calls ?? new Set();
+      const target: Target = { kind: now.kind, counts, calls, keys: new WeakMap() };
+      this.#targets.set(id, target);
+      for (const call of calls) counts.occupy(claimOfCall(target, call));
+      for (const run of runs) if (this.#targetOf(run) !== undefined) this.#enter(target, run);
+      if (this.#isOpen) this.#open(id, target);
+    }
+    for (const run of runs) this.#tell(run);
+  }
+
+  #open(id: string, target: Target): void {
+    const { scope, onBug } = this.#deps;
+    const open = (): void => {
+      target.counting = undefined;
+      if (this.#targets.get(id) === target && !scope.signal.aborted) target.counts.open();
+    };
+    if (!target.counts.limits.some(({ whileSuspended }) => whileSuspended)) return open();
+    const count = () => this.#countSuspended(id, target).catch(ignoreRefusal);
+    target.counting = repeat(scope, count).catch(onBug).then(open);
+    return undefined;
+  }
+
+  /** Each run is read in its turn, so none is counted after its end. */
+  async #countSuspended(id: string, target: Target): Promise<true> {
+    const { table, suspendedOf, scope } = this.#deps;
+    const count = (run: InvocationId) =>
+      table.withRun(run, async (found) => {
+        if (found !== undefined && this.#targetOf(found) === target) this.#enter(target, found);
+      });
+    for await (const page of suspendedOf(id)) {
+      if (this.#targets.get(id) !== target || scope.signal.aborted) return true;
+      await Promise.all(page.map(count));
+    }
+    // A run whose resume is being saved may have left the index, and is not yet in the table.
+    const resumed = [...table.all(true)].filter((run) => run.program.id === id && isResumed(run));
+    await Promise.all(resumed.map(({ saved }) => count(saved.id)));
+    return true;
+  }
+}
