@@ -70,6 +70,7 @@ async function showRun({ server, options }, run) {
     return print(JSON.stringify({ ...run, family: members }));
   }
   const versions = Object.entries(run.functionVersions ?? {}).map((one) => one.join(' v'));
+  const { heldBy } = run;
   const output = run.results ?? run.result;
   const fields = [
     ['run', run.invocation],

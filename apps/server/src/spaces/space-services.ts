@@ -103,6 +103,7 @@ function withApiServices(
       history,
       whenReported,
       countSuspended: (dag, node) => parts.invocations.waits.countAt(dag, node),
+      countHeld: (dag) => parts.invocations.accepted.dispatch.heldOf(dag),
     }),
     examples: makeExampleCatalog(
       { catalog, gateway: cluster.gateway, replicasMax: cluster.ring.nodes.length },

@@ -141,6 +141,8 @@ export const dagTraffic = z.object({
   runs: z.number(),
   failed: z.number(),
   p95Ms: z.number().optional(),
+  /** The runs that wait for a limit now. Absent if there are none. */
+  held: z.number().optional(),
   /** When the earliest of the runs began (ISO 8601). */
   since: z.string().optional(),
   /** The levels of the runs, the most used first. */

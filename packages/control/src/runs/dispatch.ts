@@ -7,7 +7,7 @@ import { INVOCATIONS_MAX, lengthOfGiven } from '@stormglass/runtime';
 import { repeat, type Scope } from '../service/repeat.ts';
 import type { Schedulers } from './assigner.ts';
 import { lengthOfArguments } from './invocation-record.ts';
-import { lineOfRun, type Run } from './run.ts';
+import { lineOfRun, linesOf, type Run } from './run.ts';
 
 /** The queue is full when this many runs are held, queued or paused. */
 const WAITING_MAX = 10_000;
@@ -67,6 +67,11 @@ export class Dispatch {
 
   get isFull(): boolean {
     return exceeds(this.#all, 1);
+  }
+
+  /** The held runs of the function or DAG with this id. */
+  heldOf(id: string): number {
+    return linesOf({ id }).reduce((sum, name) => sum + (this.#lines.get(name)?.held ?? 0), 0);
   }
 
   /** Whether the line takes a new run. */

@@ -115,15 +115,10 @@ export class InvocationService {
     return this.#deps.scope;
   }
 
-  /** The accepted runs that wait for the scheduler and for a limit, and the requests that a limit has refused. */
+  /** The accepted runs that wait for a scheduler or a limit, and the requests that limits have refused. */
   get load(): Readonly<Record<'queued' | 'held' | 'refused', number>> {
     const { dispatch, limits } = this.accepted;
     return { queued: dispatch.waiting, held: dispatch.held, refused: limits.refused };
-  }
-
-  /** How many accepted invocations wait for the scheduler. */
-  get queued(): number {
-    return this.accepted.dispatch.waiting;
   }
 
   /**

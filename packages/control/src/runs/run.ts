@@ -84,4 +84,6 @@ export function lineOf({ id }: Pick<Program, 'id'>, waiting?: Run['saved']['wait
   return waiting?.startAtMs === undefined ? id : `${id}@`;
 }
 
+export const linesOf = ({ id }: Pick<Program, 'id'>): readonly string[] => [id, `${id}~`, `${id}@`];
+
 export const lineOfRun = ({ program, saved }: Run): string => lineOf(program, saved.waiting);

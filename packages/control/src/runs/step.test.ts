@@ -4,7 +4,10 @@ import { makeRun, QUEUED, SEGMENT } from '../testkit/test-runs.ts';
 import { step } from './step.ts';
 
 const NOW = 1_000_000;
-const now = { nowMs: NOW, random: () => 1, hasRoom: () => true, handlerOf: () => undefined };
+const now = {
+  ...{ nowMs: NOW, random: () => 1, handlerOf: () => undefined },
+  ...{ hasRoom: () => true, isHeld: () => false },
+};
 const machine = { id: 'm2', incarnation: 1, address: '' };
 const FAULT = { type: 'unavailable', detail: 'A worker died.' };
 const retry = { failure: FAULT, attempts: 6, atMs: NOW };
@@ -21,6 +24,7 @@ const waiting = (state, { untilMs = NOW + 5_000, ...more } = {}) =>
   makeRun(state, { given: new Map([open('ok', untilMs)]), waiting: { segment: 2, ...more } });
 
 const STATES = {
+  held: waiting({ status: 'held', segment: SEGMENT }),
   queued: waiting(QUEUED),
   running: waiting({ status: 'running', segment: { ...SEGMENT, machine } }),
   paused: waiting({ status: 'paused', segment: { ...SEGMENT, retry } }),
@@ -63,9 +67,11 @@ const ROWS = [
   [{ type: 'recalled', answer: RESULT }, { recalling: ENDS }],
   [{ type: 'recalled', answer: CHECKPOINT }, { recalling: SUSPENDS }],
   [{ type: 'due' }, { paused: 'queued', saving: SUSPENDS, suspended: 'suspended (record)' }],
+  [{ type: 'limited' }, { held: 'queued' }],
   [
     resumed(),
     {
+      held: 'held (record)',
       ...{ queued: 'queued (record)', running: 'running (record)', paused: 'paused (record)' },
       ...{ recalling: 'recalling (record)', saving: 'saving (record)' },
       ...{ suspended: 'queued (record) begin', ended: 'already-resumed' },
@@ -74,6 +80,7 @@ const ROWS = [
   [
     CANCELLED,
     {
+      held: ENDS,
       ...{ queued: ENDS, running: 'running (record) cancel', paused: 'recalling (record) recall' },
       ...{ recalling: 'recalling (record)', saving: 'saving (record)', suspended: ENDS },
     },
@@ -81,6 +88,7 @@ const ROWS = [
   [
     { type: 'cancelled', isDurable: false },
     {
+      held: ENDS,
       ...{ queued: ENDS, running: 'running cancel', paused: 'recalling recall' },
       ...{ recalling: 'recalling', saving: 'saving' },
     },
@@ -91,6 +99,20 @@ const ROWS = [
 test.each(ROWS)('each state takes %j', (event, expected) => {
   for (const [name, run] of Object.entries(STATES))
     expect([name, outline(run, event)]).toEqual([name, expected[name] ?? '-']);
+});
+
+test('each way into the queue leads past the limits', () => {
+  const full = { ...now, isHeld: () => true };
+  for (const [name, event, expected] of [
+    ['queued', { type: 'accepted', entries: [] }, 'held (record)'],
+    ['queued', { type: 'limited' }, 'held'],
+    ['queued', { type: 'dispatched', machine }, 'held'],
+    ['held', { type: 'limited' }, '-'],
+    ['running', { type: 'limited' }, '-'],
+    ['recalling', { type: 'recalled', answer: undefined }, 'held'],
+    ['suspended', resumed(), 'held (record) begin'],
+  ])
+    expect([name, outline(STATES[name], event, full)]).toEqual([name, expected]);
 });
 
 /** The last step of these events. */

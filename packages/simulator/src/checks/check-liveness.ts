@@ -26,6 +26,7 @@ const OWN_DOING: ReadonlySet<ProblemType> = new Set([
   'version-conflict',
   'invalid-session',
   'space-full',
+  'too-many-runs',
 ]);
 /** The problems that are answered with 503. */
 const NOT_NOW: ReadonlySet<ProblemType> = new Set([

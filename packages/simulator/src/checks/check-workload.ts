@@ -16,6 +16,7 @@ import { checkLists } from './check-lists.ts';
 import { checkLiveness } from './check-liveness.ts';
 import { checkNotes } from './check-notes.ts';
 import { checkPayments } from './check-payments.ts';
+import { checkLimits } from './check-limits.ts';
 import { checkOrders } from './check-orders.ts';
 import { checkSchedules } from './check-schedules.ts';
 import { checkSpace } from './check-space.ts';
@@ -57,6 +58,7 @@ const violationsOfKept = (
   ...checkAccepted(history, meet),
   ...checkWaits(history, scenario, meet),
   ...checkOrders(history, scenario, meet),
+  ...checkLimits(history, scenario, meet),
   ...checkSchedules(history, scenario, meet),
   ...checkNotes(history, scenario, meet),
   ...checkJointLog(history, meet),

@@ -70,6 +70,10 @@ const withoutRetryLinks = withStore((store) => ({
     ),
 }));
 
+const withoutKeptPlaces = withStore((store) => ({
+  scan: async (range) => (range.prefix?.startsWith('suspended-at/') ? [] : store.scan(range)),
+}));
+
 /** The second record of the queue in one write is a handler's. */
 const handlerInMemory = withStore((store) => ({
   save: (entries, removed) => {
@@ -211,6 +215,13 @@ export const serviceDefects: readonly Defect[] = [
     source: 'SVC21',
     what: 'a DAG with onFailure keeps only the results that its edges need',
     plant: dropsOutcomes,
+  },
+  {
+    ...ofServices,
+    name: 'forgotten-place',
+    source: 'SVC22',
+    what: 'a new controller does not count the suspended runs of a limit',
+    plant: withoutKeptPlaces,
   },
   {
     ...ofServices,

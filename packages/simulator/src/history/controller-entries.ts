@@ -16,6 +16,7 @@ export interface RequestedEntry {
     | 'twin'
     | 'run-with-waits'
     | 'order'
+    | 'limited'
     | 'retry'
     | 'resume'
     | 'cancel'

@@ -31,10 +31,11 @@ export const definitionOf = ({
   memoryMb: FUNCTION_MEMORY_MB,
 });
 
-export const dagOf = ({ name, nodes, edges, onFailure }: ScenarioDag) => ({
+export const dagOf = ({ name, nodes, edges, onFailure, limits }: ScenarioDag) => ({
   name,
   nodes: [...nodes],
   edges: [...edges],
   ...(onFailure && { onFailure }),
+  ...(limits && { limits: [...limits] }),
   version: 0,
 });

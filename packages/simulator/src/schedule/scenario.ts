@@ -13,6 +13,7 @@ import type {
   Key,
   NodeId,
   OnFailure,
+  RunLimit,
   StorageId,
   WorkerId,
 } from '@stormglass/core';
@@ -54,6 +55,7 @@ export interface ScenarioDag {
   readonly nodes: readonly DagNode[];
   readonly edges: readonly DagEdge[];
   readonly onFailure?: OnFailure | undefined;
+  readonly limits?: readonly RunLimit[] | undefined;
 }
 
 /** A JSON value, or the key it is read from. */

@@ -5,6 +5,7 @@
 import { type ConsistencyLevel, type InvocationId, type Key, segmentOfId } from '@stormglass/core';
 import { isNoteId } from '@stormglass/runtime';
 import type { NoteStep } from './note-steps.ts';
+import type { LimitedStep } from './limited-step.ts';
 import type { OrderStep } from './order-step.ts';
 import type { WaitingStep } from './waiting-step.ts';
 
@@ -60,6 +61,7 @@ export type ServiceStep =
   | AcceptStep
   | WaitingStep
   | OrderStep
+  | LimitedStep
   | ScheduleStep
   | ChangeStep
   | BatchStep

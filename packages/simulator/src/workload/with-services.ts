@@ -6,6 +6,7 @@ import type { ConsistencyLevel } from '@stormglass/core';
 import type { Random } from '@stormglass/runtime';
 import type { ClientStep, Scenario } from '../schedule/scenario.ts';
 import type { AcceptStep, Copied } from '../schedule/service-steps.ts';
+import { limitedDagOf } from '../schedule/limited-step.ts';
 import { orderDagOf } from '../schedule/order-step.ts';
 import { planOf } from '../schedule/waiting-step.ts';
 import { drawChance, drawInteger, drawOne } from '../world/draws.ts';
@@ -15,6 +16,7 @@ import { drawSignals, drawStarts, drawWatches, manyStarts } from './draw-notes.t
 import { drawClockJump, drawServiceFaults } from './draw-server-faults.ts';
 import { drawWaitingRun } from './draw-waiting-runs.ts';
 import { leaveEffect } from './leave-effect.ts';
+import { drawLimited, takeTurn } from './limited-runs.ts';
 import { copyThenWait, noteFunctions } from './note-functions.ts';
 import { signalDags, signalFunctions } from './signal-functions.ts';
 import { drawOrder, failingOrderFunctions } from './failing-orders.ts';
@@ -55,8 +57,16 @@ export function withServices(seed: string, level: ConsistencyLevel, scenario: Sc
     ),
     ...part('watches', 0.6, (own) => drawWatches(own, level, burstsAtMs.map(waitUntil))),
   ];
+  const limited = part('limits', jump ? 0 : 0.2, (own) =>
+    burstsAtMs.slice(0, 2).map((atMs, burst) => [
+      waitUntil(Math.max(0, atMs - drawOne(own, [0, 300, 900]))),
+      drawLimited(own, `limited${burst}`, level),
+    ]),
+  );
   const clients = [
-    ...part('accepted', 0.6, (own) => drawAccepted(own, level, burstsAtMs)),
+    ...limited,
+    // Limited runs are accepted ones too, and take their time in a sweep.
+    ...part('accepted', limited.length > 0 ? 0 : 0.6, (own) => drawAccepted(own, level, burstsAtMs)),
     ...part('schedules', jump ? 1 : 0.4, (own) => drawSchedules(own, level, burstsAtMs)),
     ...part('changes', machines ? 0.5 : 0.15, (own) => drawChanges(own, burstsAtMs)),
     ...part('batches', machines ? 0.4 : 0.2, (own) => drawBatches(own, burstsAtMs)),
@@ -83,6 +93,7 @@ export function withNeedsOf(scenario: Scenario): Scenario {
   const steps = scenario.clients.flat();
   const waiting = steps.filter((step) => step.do === 'run-with-waits');
   const orders = steps.filter((step) => step.do === 'order');
+  const limited = steps.filter((step) => step.do === 'limited');
   const hasNotes = steps.some((step) => step.do === 'start' || step.do === 'watch');
   const hasSignals = steps.some((step) => step.do === 'signal');
   const suspends = steps.some((step) => step.do === 'watch' && step.manner === 'suspends');
@@ -95,12 +106,14 @@ export function withNeedsOf(scenario: Scenario): Scenario {
       ...(hasNotes ? noteFunctions : []),
       ...(waiting.length > 0 ? stageFunctions : []),
       ...(orders.length > 0 ? failingOrderFunctions : []),
+      ...(limited.length > 0 ? [takeTurn] : []),
     ],
     dags: [
       ...scenario.dags,
       ...waiting.flatMap((step) => planOf(step).dags),
       ...(hasSignals ? signalDags : []),
       ...orders.map(orderDagOf),
+      ...limited.map(limitedDagOf),
       ...(suspends ? [copyThenWait] : []),
     ],
   };

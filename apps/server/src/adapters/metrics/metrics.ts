@@ -6,7 +6,8 @@ import type { ClusterStatus, LogEntry } from '@stormglass/contract';
 import { LRUCache } from 'lru-cache';
 import {
   type DefinitionKind,
-  type InvocationRecord, InvocationService,
+  type InvocationRecord,
+  type InvocationService,
   isTrial,
   type MachineScaling,
   statusOf,

@@ -35,6 +35,7 @@ interface TrafficDependencies {
   /** Resolves when the history has the record of every run answered so far. */
   readonly whenReported: () => Promise<void>;
   readonly countSuspended: (dagId: string, node: string) => Promise<number>;
+  readonly countHeld: (dagId: string) => number;
 }
 
 function graphOf({ nodes, edges }: Dag): TrafficGraph {
@@ -134,9 +135,11 @@ export class TrafficReader {
     const figures = await reader.traffic(query, graphOf(dag));
     const names = figures.keys.map(({ key }) => key);
     const { places, silent } = await placesOfKeys(this.#deps, workers, names);
+    const held = this.#deps.countHeld(idOf(dag));
     return succeed({
       dag: dag.name,
       ...figures,
+      ...(held > 0 && { held }),
       nodes: await Promise.all(figures.nodes.map((node) => this.#withSuspended(dag, node))),
       series: figures.series.map((one, at) =>
         this.#silentSeconds.has(last - seconds + 1 + at) ? { ...one, incomplete: true } : one,

@@ -29,7 +29,7 @@ import { isPause, nodesText, promptOf, waitingText } from '../../base/text/wait-
 import { Button } from '../../base/ui/Button.tsx';
 import { CopyButton } from '../../base/ui/CopyButton.tsx';
 import { Dialog } from '../../base/ui/Dialog.tsx';
-import { endedWaitText, fieldsOf, timeoutSentence, writesSentence } from './run-story.ts';
+import { endedWaitText, fieldsOf, heldSentence, timeoutSentence, writesSentence } from './run-story.ts';
 import { RunChanges } from './RunChanges.tsx';
 import type { RunPage } from './use-run-page.ts';
 import styles from './Run.module.css';
@@ -168,6 +168,7 @@ function Headline({ page }: Props) {
     return (only && !second && promptOf(only)) || `The run ${waitingText(waits)}`;
   }
   if (status !== 'running') return 'The run was cancelled';
+  if (record.heldBy !== undefined) return 'The run waits for its turn';
   const running = [...nodes.values()].flatMap((one) => (one.status === 'running' ? one.node : []));
   if (running.length === 0) return 'The run is under way';
   return `${nodesText(running)} ${running.length === 1 ? 'is' : 'are'} running`;
@@ -218,6 +219,7 @@ function Summary({ page }: Props) {
       {ended.map((one) => `${endedWaitText(one, now)}. `)}
       {handled !== undefined && `${handled}. `}
       {idle.length > 0 && `${nodesText(idle)} did not run. `}
+      {record.heldBy && `${heldSentence(record, record.heldBy, program)} `}
       {retry && `${retry.error.detail} The run goes on at ${timeText(retry.at, now)}. `}
       {culprit !== undefined && mayChange && record.deleted !== true && (
         <Link href={workbenchAddress(record, culprit)}>

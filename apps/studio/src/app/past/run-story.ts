@@ -2,9 +2,12 @@
 import type {
   AnswerableWait,
   EndedWait,
+  HeldBy,
   InvocationEffects,
+  InvocationProgram,
   InvocationStatus,
 } from '@stormglass/contract';
+import { describeLimit } from '@stormglass/core';
 import { oneValueOf } from '../../base/run/marks/one-value.ts';
 import { writeCountsOf } from '../../base/text/effect-texts.ts';
 import { countText } from '../../base/text/format-amount.ts';
@@ -48,6 +51,18 @@ export function writesSentence(effects: InvocationEffects): { lead: string; rest
     lead: committed === 0 ? 'No write is committed' : stay,
     rest: dropped === 0 ? '' : `, and ${count} ${dropped === 1 ? 'was' : 'were'} dropped`,
   };
+}
+
+/** The limits are those of the newest version, so the run's own version has them only if it is that. */
+export function heldSentence(
+  run: InvocationStatus,
+  { limit: index, key }: HeldBy,
+  { dag, functions }: InvocationProgram,
+): string {
+  const limit = run.behind === 0 ? (dag ?? functions[0])?.limits?.[index] : undefined;
+  const name = run.dag ?? run.function;
+  const rule = limit ? `${name} allows ${describeLimit(limit)}` : `Limit ${index + 1} of ${name} holds it`;
+  return key === undefined ? `${rule}.` : `${rule}, and ${fieldText(key)} has reached that limit.`;
 }
 
 export function timeoutSentence({ until, onTimeout }: AnswerableWait, now: Date): string {

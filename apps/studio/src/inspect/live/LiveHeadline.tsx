@@ -25,7 +25,7 @@ export function LiveHeadline({ traffic, about, interruption }: LiveHeadlineProps
   const [lossBefore, setLoss] = useState<NewestLoss>();
   const loss = newestLossOf(traffic, subject?.name, lossBefore);
   if (loss !== lossBefore) setLoss(loss);
-  const { of, lostBefore } = traffic;
+  const { of, lostBefore, held } = traffic;
   const isAboutKey = subject?.preposition === 'of';
   const notes = [
     tone === 'success' || of !== undefined ? undefined : noneLostText(traffic, loss),
@@ -34,6 +34,7 @@ export function LiveHeadline({ traffic, about, interruption }: LiveHeadlineProps
         ? 'Runs before the last change lost updates, and are left out.'
         : `Earlier, ${countText(lostBefore, 'update was', 'updates were')} lost.`),
     note,
+    held !== undefined && `${countText(held, 'run waits', 'runs wait')} for a limit.`,
     !mayChange && isAboutKey && tone === 'danger' && lostUpdateRemedy,
   ].filter(Boolean);
   const warning = interruption ?? silenceText(traffic);

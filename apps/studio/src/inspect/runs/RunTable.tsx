@@ -25,9 +25,10 @@ function RunRowView({ run }: { readonly run: InvocationStatus }) {
   const name = run.dag ?? `${run.function}()`;
   const version =
     run.dag === undefined ? Object.values(run.functionVersions ?? {})[0] : run.dagVersion;
+  const waiting = run.heldBy ? 'waits for a limit' : run.waits && waitingText(run.waits);
   const [input, output, level] = [
     inputText(run),
-    run.waits === undefined ? outputText(run) : waitingText(run.waits),
+    waiting ?? outputText(run),
     levelWords(run.consistency),
   ];
   return (
@@ -64,7 +65,7 @@ function RunRowView({ run }: { readonly run: InvocationStatus }) {
         <code>{input}</code>
       </td>
       <td title={output}>
-        {run.waits !== undefined ? (
+        {waiting !== undefined ? (
           <span className={page['quiet']}>{output}</span>
         ) : run.error === undefined ? (
           <code>{output}</code>
