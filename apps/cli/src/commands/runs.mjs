@@ -77,7 +77,13 @@ async function showRun({ server, options }, run) {
     ['of', [targetOf(run), run.dagVersion && `v${run.dagVersion}`, run.deleted && '(deleted)']],
     ['functions', versions.join(', ')],
     ['status', [run.status, run.waits?.length === 0 && '(waits for its start)']],
-    ['held by', heldBy && [`limits[${heldBy.limit}]`, heldBy.key !== undefined && `for ${JSON.stringify(heldBy.key)}`]],
+    [
+      'held by',
+      heldBy && [
+        `limits[${heldBy.limit}]`,
+        heldBy.key !== undefined && `for ${JSON.stringify(heldBy.key)}`,
+      ],
+    ],
     [
       'started',
       [

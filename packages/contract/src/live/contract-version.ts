@@ -42,6 +42,7 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  *     An edge may be `required`, and a skip names the node that such an edge comes `from`.
  *     `invocation.resumed` may name its `caller`.
  *     The error of a call has its `code`.
+ *     A definition may have `limits`, and `traffic` counts the runs that are `held` by them.
  *     `fetch.finished` has the `idempotencyKey` of an unsafe request.
  *     `invocation.finished` names the keys that were `watched`.
  *     A function may be Python.

@@ -312,7 +312,8 @@ export class Catalog {
       target.kind === 'dag' ? this.dags.named(target.dag.name) : this.functions.named(target.name),
     );
 
-  readonly allLimited = (): readonly Limited[] => this.#all().flatMap((one) => limitedOf(one) ?? []);
+  readonly allLimited = (): readonly Limited[] =>
+    this.#all().flatMap((one) => limitedOf(one) ?? []);
 
   /** Whether only the controller can take a call of the target: it has the waits, and counts the limits. */
   needsController(target: InvocationTarget): boolean {
@@ -726,7 +727,11 @@ export class Catalog {
 }
 
 const limitedOf = (definition: Definition | undefined): Limited | undefined =>
-  definition?.limits && { id: idOf(definition), kind: kindOf(definition), limits: definition.limits };
+  definition?.limits && {
+    id: idOf(definition),
+    kind: kindOf(definition),
+    limits: definition.limits,
+  };
 
 /** Whether a node or the `onFailure` of the definition names this function or DAG. */
 const runs = (definition: Definition, kind: DefinitionKind, name: string): boolean =>

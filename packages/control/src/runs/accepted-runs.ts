@@ -23,7 +23,13 @@ import { parseProgram } from '../protocol/program.ts';
 import { repeat, type Scope } from '../service/repeat.ts';
 import { boundsOf } from '../service/space-bounds.ts';
 import type { Schedulers } from './assigner.ts';
-import { forClient, recordOf, segmentRequestOf, valuesOf, withFreshSession } from './bound-request.ts';
+import {
+  forClient,
+  recordOf,
+  segmentRequestOf,
+  valuesOf,
+  withFreshSession,
+} from './bound-request.ts';
 import { Dispatch } from './dispatch.ts';
 import { DueTimer } from './due-timer.ts';
 import { type BindHandler, FailureHandlers } from './failure-handlers.ts';

@@ -106,7 +106,8 @@ export class Dispatch {
 
   #count(run: Run | undefined, sign: 1 | -1): void {
     const status = run?.state.status;
-    if (run === undefined || (status !== 'held' && status !== 'queued' && status !== 'paused')) return;
+    if (run === undefined || (status !== 'held' && status !== 'queued' && status !== 'paused'))
+      return;
     const name = lineOfRun(run);
     const line = this.#lines.get(name) ?? {
       ...{ name, queued: new Set<InvocationId>() },

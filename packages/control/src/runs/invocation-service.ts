@@ -45,7 +45,12 @@ import {
   type Submission,
   submissionOf,
 } from './calls.ts';
-import { type Arrival, failedAnswer, type InvocationRecord, mapArguments } from './invocation-record.ts';
+import {
+  type Arrival,
+  failedAnswer,
+  type InvocationRecord,
+  mapArguments,
+} from './invocation-record.ts';
 import { lineOf, NEW_SEGMENT, type Run, segmentOf } from './run.ts';
 import type { RunLimits } from './run-limits.ts';
 import { RunRecords } from './run-records.ts';
@@ -286,7 +291,9 @@ export class InvocationService {
       const sealed = limited && mapArguments(request.arguments, masking.seal);
       // A run that is saved with something else has no caller who could try again, and so it waits.
       const tooMany =
-        sealed && options.savedWith === undefined && this.accepted.limits.refusalOf(limited.id, sealed, isAsync);
+        sealed &&
+        options.savedWith === undefined &&
+        this.accepted.limits.refusalOf(limited.id, sealed, isAsync);
       if (tooMany) return fail(tooMany);
       const arrival = this.#records.arrive(id, request);
       if (!isAccepted) {
@@ -327,7 +334,9 @@ export class InvocationService {
     const leave = this.accepted.limits.takePlace(id, call);
     let submitted: Result<Submission> | undefined;
     try {
-      submitted = await run(limits.some((one) => one.concurrent) ? withFreshSession(request) : request);
+      submitted = await run(
+        limits.some((one) => one.concurrent) ? withFreshSession(request) : request,
+      );
       return submitted;
     } finally {
       leave(submitted?.ok !== false);

@@ -98,7 +98,8 @@ export class LimitCounts {
       if (before === undefined || limit.perMs === undefined) continue;
       const alike = before.limits.filter(({ key, perMs }) => key === limit.key && perMs);
       const old = alike.find(({ perMs }) => perMs === limit.perMs) ?? alike[0];
-      for (const { key, starts } of (old && before.#counts[before.limits.indexOf(old)]?.values()) ?? [])
+      for (const { key, starts } of (old && before.#counts[before.limits.indexOf(old)]?.values()) ??
+        [])
         this.#countAt(index, limit, key).starts = [...starts];
     }
   }
@@ -229,7 +230,9 @@ export class LimitCounts {
 
   #hasTurn(claim: Claim): boolean {
     const keyed = this.#countsOf(claim).filter(isKeyed);
-    return keyed.every((count) => count.line[0]?.id === claim.id && this.#fitsOrWakes(claim, count));
+    return keyed.every(
+      (count) => count.line[0]?.id === claim.id && this.#fitsOrWakes(claim, count),
+    );
   }
 
   #fits({ isResumed }: Claim, count: Count): boolean {

@@ -3,12 +3,7 @@
  * The counts follow the table of runs, as the queue does, so they can be made anew from it at any time.
  */
 import type { HeldBy } from '@stormglass/contract';
-import {
-  canonicalJson,
-  describeLimit,
-  type Failure,
-  type InvocationId,
-} from '@stormglass/core';
+import { canonicalJson, describeLimit, type Failure, type InvocationId } from '@stormglass/core';
 import { type ArgumentMap, ignoreRefusal } from '@stormglass/runtime';
 import type { DefinitionKind, Limited } from '../protocol/program.ts';
 import { repeat } from '../service/repeat.ts';
@@ -201,7 +196,8 @@ export class RunLimits {
     const [from, to] = [before && this.#targetOf(before), after && this.#targetOf(after)];
     if (before !== undefined && from !== undefined) {
       const claim = this.#claimOf(from, before);
-      const isSame = to === from && after?.saved.request?.arguments === before.saved.request?.arguments;
+      const isSame =
+        to === from && after?.saved.request?.arguments === before.saved.request?.arguments;
       const hasPaused =
         after?.state.status === 'suspended' ||
         (after?.saved.waiting?.segment !== before.saved.waiting?.segment && this.isHeld(before));

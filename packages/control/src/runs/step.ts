@@ -279,7 +279,9 @@ function dispatch(
   { nowMs, isHeld }: Circumstances,
 ): Step {
   // The run may have followed its name to another definition, whose limits it has not passed.
-  const isStopped = run.state.status === 'queued' && isHeld({ ...run, ...(binding && { program: binding.program }) });
+  const isStopped =
+    run.state.status === 'queued' &&
+    isHeld({ ...run, ...(binding && { program: binding.program }) });
   const state: Run['state'] = isStopped
     ? { status: 'held', segment }
     : { status: 'running', segment: { ...segment, machine } };

@@ -10,7 +10,8 @@ const UNITS = [
   ['second', 1_000],
 ] as const;
 
-const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
+const counted = (count: number, noun: string): string =>
+  `${count} ${noun}${count === 1 ? '' : 's'}`;
 
 function periodOf(perMs: number): string {
   const [unit, ms] = UNITS.find((one) => perMs % one[1] === 0) ?? [];

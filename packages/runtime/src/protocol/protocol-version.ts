@@ -13,7 +13,7 @@
  *     An invocation may say `sharesTurn`.
  *     An executor asks with `scheduler.timed-out` before a time-out counts; its progress has `leftUs`.
  *     A machine may ask the controller for former names.
- *     A definition may have `warnings`.
+ *     A definition may have `warnings` and `limits`.
  *     An edge may be `required`.
  *     A run of a key trigger names it as `watch`, and so do its commits.
  *     A definition may have `onFailure`, and a start then says `keepsOutcomes`.

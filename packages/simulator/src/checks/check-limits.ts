@@ -30,12 +30,24 @@ function turnsOf(history: SimHistory, step: LimitedStep): readonly Turn[] {
     const { status } = lookUps.find((one) => one.name === name && one.isLast) ?? {};
     const timesOf = (node: string) =>
       calls.flatMap((one) => (one.name === turnNameOf(step.name, index, node) ? one.atUs : []));
-    return { ...run, name, outcome, isAccepted, status, first: timesOf('first'), last: timesOf('last') };
+    return {
+      ...run,
+      name,
+      outcome,
+      isAccepted,
+      status,
+      first: timesOf('first'),
+      last: timesOf('last'),
+    };
   });
 }
 
 /** The stretches in which the run has a place under this limit. */
-function spansOf(step: LimitedStep, limit: RunLimit, turn: Turn): readonly (readonly [number, number])[] {
+function spansOf(
+  step: LimitedStep,
+  limit: RunLimit,
+  turn: Turn,
+): readonly (readonly [number, number])[] {
   const { first, last, workMs } = turn;
   const hasSucceeded = turn.isAccepted ? turn.status === 'succeeded' : turn.outcome === 'ok';
   if (!hasSucceeded || first[0] === undefined || last[0] === undefined) return [];
@@ -49,7 +61,9 @@ function spansOf(step: LimitedStep, limit: RunLimit, turn: Turn): readonly (read
 
 function* overlaps(step: LimitedStep, turns: readonly Turn[]): Iterable<string> {
   for (const limit of step.limits) {
-    const spans = turns.flatMap((turn) => spansOf(step, limit, turn).map((span) => ({ turn, span })));
+    const spans = turns.flatMap((turn) =>
+      spansOf(step, limit, turn).map((span) => ({ turn, span })),
+    );
     for (const { turn, span } of spans) {
       const beside = spans
         .filter((other) => limit.key === undefined || other.turn.key === turn.key)
@@ -92,7 +106,10 @@ export function checkLimits(
     const isShared = new Set(keys).size < keys.length;
     meet('the runs of one key take turns', isShared);
     meet('a suspended run keeps its place', isShared && step.limits[0]?.whileSuspended === true);
-    meet('a limit refuses a caller', turns.some(({ outcome }) => outcome === 'too-many-runs'));
+    meet(
+      'a limit refuses a caller',
+      turns.some(({ outcome }) => outcome === 'too-many-runs'),
+    );
     return [...overlaps(step, turns), ...overtakings(step, turns), ...unfinished(turns)].map(
       (wrong) => ({ kind: 'run-limit', sentence: `${step.name} ${wrong}` }),
     );

@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { CALM_SCENARIO } from '../schedule/scenario.ts';
 import { checkFetches } from './check-fetches.ts';
 import { checkLedger } from './check-ledger.ts';
+import { checkLimits } from './check-limits.ts';
 import { checkLists } from './check-lists.ts';
 import { checkLiveness } from './check-liveness.ts';
 import { checkOrders } from './check-orders.ts';
@@ -335,4 +336,28 @@ test('[SVC21] only the death of its machine excuses a synchronous run from its h
   expect(orderWith('synchronous', runs, { giveBack: 0 })).toEqual(['x was handled 0 times']);
   expect(orderWith('handled', runs, { giveBack: 0 }, true)).toEqual(['x was handled 0 times']);
   expect(orderWith('synchronous', runs, { giveBack: 2 }, true)).toEqual(['x was handled 2 times']);
+});
+
+/** Two runs of one key, with the times of the calls of `first` and `last` in milliseconds. */
+const turnsWith = (whileSuspended: boolean, ...times: number[][][]) => {
+  const runs = times.map(() => ({ key: 'ann', workMs: 10, manner: 'accepted' }));
+  const limits = [{ key: 'first.key', concurrent: 1, whileSuspended }];
+  const history = times.flatMap((nodes, run) => [
+    { kind: 'requested', name: `x/${run}`, outcome: 'ok', isAccepted: true },
+    { kind: 'looked-up', name: `x/${run}`, status: 'succeeded', isLast: true },
+    ...['first', 'last'].flatMap((node, at) =>
+      nodes[at].map((ms) => ({ kind: 'service-call', name: `x/${run}/${node}`, atUs: ms * 1_000 })),
+    ),
+  ]);
+  const scenario = { clients: [[{ do: 'limited', name: 'x', limits, runs, waitMs: 100 }]] };
+  return checkLimits([...history, { kind: 'effects' }], scenario).map(({ sentence }) => sentence);
+};
+
+test('[SVC22] the runs of a key take turns, and only a segment that was lost may seem to overlap', () => {
+  const [first, both] = [[[0], [100]], ['x has run x/0 and x/1 at once']];
+  expect(turnsWith(false, first, [[20], [120]])).toEqual([]);
+  expect(turnsWith(true, first, [[20], [120]])).toEqual(both);
+  expect(turnsWith(false, first, [[95], [300]])).toEqual(both);
+  expect(turnsWith(false, first, [[95, 150], [300]])).toEqual([]);
+  expect(turnsWith(true, [[200], [300]], first)).toEqual(['x has begun x/1 before x/0']);
 });

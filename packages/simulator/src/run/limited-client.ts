@@ -25,14 +25,22 @@ function requestOf({ catalog }: Services, step: LimitedStep, index: number, run:
   });
 }
 
-export async function sendLimited(line: ServiceLine, client: number, step: LimitedStep): Promise<void> {
+export async function sendLimited(
+  line: ServiceLine,
+  client: number,
+  step: LimitedStep,
+): Promise<void> {
   for (const [index, run] of step.runs.entries()) {
     await line.wait(run.afterMs);
     const name = turnNameOf(step.name, index);
     const answer = await line.request(
       { client, what: 'limited', name },
       (own) =>
-        own.invocations.submit(requestOf(own, step, index, run), undefined, run.manner !== 'synchronous'),
+        own.invocations.submit(
+          requestOf(own, step, index, run),
+          undefined,
+          run.manner !== 'synchronous',
+        ),
       runOf,
     );
     if (answer?.ok !== true || answer.value.status !== 'accepted') continue;

@@ -28,10 +28,15 @@ export const LIMITED_KEY = 'first.key';
 export const LIMITED_NODES = ['first', 'last'] as const;
 
 /** The name of a run's request. That of its call has the node too. */
-export const turnNameOf = (...parts: readonly [step: string, index: number, node?: string]): string =>
-  parts.join('/');
+export const turnNameOf = (
+  ...parts: readonly [step: string, index: number, node?: string]
+): string => parts.join('/');
 
-export function limitedDagOf({ name, limits, waitMs }: LimitedStep): Pick<Dag, 'name' | 'nodes' | 'edges' | 'limits'> {
+export function limitedDagOf({
+  name,
+  limits,
+  waitMs,
+}: LimitedStep): Pick<Dag, 'name' | 'nodes' | 'edges' | 'limits'> {
   const [first, last] = LIMITED_NODES.map((id) => ({ id, function: LIMITED_FUNCTION }));
   const wait = waitMs === undefined ? undefined : { id: 'pause', wait: { timeoutMs: waitMs } };
   const nodes = [first, wait, last].filter((node) => node !== undefined);

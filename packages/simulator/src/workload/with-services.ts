@@ -58,15 +58,19 @@ export function withServices(seed: string, level: ConsistencyLevel, scenario: Sc
     ...part('watches', 0.6, (own) => drawWatches(own, level, burstsAtMs.map(waitUntil))),
   ];
   const limited = part('limits', jump ? 0 : 0.2, (own) =>
-    burstsAtMs.slice(0, 2).map((atMs, burst) => [
-      waitUntil(Math.max(0, atMs - drawOne(own, [0, 300, 900]))),
-      drawLimited(own, `limited${burst}`, level),
-    ]),
+    burstsAtMs
+      .slice(0, 2)
+      .map((atMs, burst) => [
+        waitUntil(Math.max(0, atMs - drawOne(own, [0, 300, 900]))),
+        drawLimited(own, `limited${burst}`, level),
+      ]),
   );
   const clients = [
     ...limited,
     // Limited runs are accepted ones too, and take their time in a sweep.
-    ...part('accepted', limited.length > 0 ? 0 : 0.6, (own) => drawAccepted(own, level, burstsAtMs)),
+    ...part('accepted', limited.length > 0 ? 0 : 0.6, (own) =>
+      drawAccepted(own, level, burstsAtMs),
+    ),
     ...part('schedules', jump ? 1 : 0.4, (own) => drawSchedules(own, level, burstsAtMs)),
     ...part('changes', machines ? 0.5 : 0.15, (own) => drawChanges(own, burstsAtMs)),
     ...part('batches', machines ? 0.4 : 0.2, (own) => drawBatches(own, burstsAtMs)),

@@ -133,7 +133,9 @@ export class Metrics {
       counter(
         'stormglass_invocations_refused_total',
         'Calls answered with overloaded or too-many-runs, by what had no room for them.',
-        Object.entries({ ...this.#scaling?.refused, 'run-limit': runs.refused }).map(([reason, count]) => [{ reason }, count]),
+        Object.entries({ ...this.#scaling?.refused, 'run-limit': runs.refused }).map(
+          ([reason, count]) => [{ reason }, count],
+        ),
       ),
       gauge('stormglass_invocations_held', 'Accepted, and waiting for a run limit.', runs.held),
       this.#named('dag', 'Invocations of a DAG'),

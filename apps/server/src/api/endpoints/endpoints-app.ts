@@ -50,7 +50,10 @@ function pathsAt({ services: { triggers }, parts }: Address): readonly Routes[] 
 }
 
 /** The controller has the runs that wait, and counts limits. */
-function needsController({ services: { triggers, catalog } }: Address, route: Route | undefined): boolean {
+function needsController(
+  { services: { triggers, catalog } }: Address,
+  route: Route | undefined,
+): boolean {
   const open = route && triggers.portsOf(route.trigger);
   return open?.ok === true && catalog.needsController(open.value.target);
 }

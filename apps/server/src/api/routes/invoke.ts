@@ -335,7 +335,11 @@ export const bindFunction: Bind = ({ catalog }, name, rawBody, options, brought)
     : bound;
 };
 
-function isForController(catalog: ServerContext['catalog'], kind: 'dag' | 'function', name: string): boolean {
+function isForController(
+  catalog: ServerContext['catalog'],
+  kind: 'dag' | 'function',
+  name: string,
+): boolean {
   if (kind === 'function') return catalog.needsController({ kind, name });
   const dag = catalog.dags.find(name);
   return dag !== undefined && catalog.needsController({ kind, dag });

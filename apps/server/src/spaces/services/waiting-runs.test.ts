@@ -1161,3 +1161,61 @@ test('effects do not claim to know all after the server has ended during a reque
   expect([mock.received.length, requests[0].count]).toEqual([2, 1]);
   expect(unknown).toHaveProperty('requests');
 });
+
+const ASYNC = { prefer: 'respond-async' };
+const IN_TURN = [{ key: 'ask.value.customer', concurrent: 1, whileSuspended: true }];
+const orderOf = (customer: string) => ({ arguments: { ask: { value: { customer } } } });
+
+test('a suspended run keeps its place over a restart, and the others of its key follow in order', async () => {
+  const first = await start();
+  await first.register('dags/d', { ...APPROVAL, limits: IN_TURN });
+  const { invocation: ann } = await first.invoke(orderOf('ann'));
+  const accept = async () => (await first.invoke(orderOf('ann'), ASYNC)).invocation;
+  const [second, dropped, third] = [await accept(), await accept(), await accept()];
+  const { invocation: bob } = await first.invoke(orderOf('bob'));
+  await first.server.app.close();
+
+  const { send, invoke, resume, statusOf, endOf, register } = await start(first.cluster);
+  const key = { 'idempotency-key': 'k' };
+  expect(await invoke(orderOf('ann'), key)).toMatchObject({ code: 429, type: 'too-many-runs' });
+  expect(await invoke(orderOf('cy'), key)).toMatchObject({ code: 202 });
+  const held = { status: 'running', heldBy: { limit: 0, key: 'ann' } };
+  expect(await statusOf(second)).toMatchObject(held);
+  await send('DELETE', `invocations/${dropped}`);
+  expect(await endOf(dropped)).toMatchObject({ status: 'cancelled' });
+  await send('POST', 'dags/d/rename', { name: 'e' });
+  await resume(ann, 1);
+  await endOf(ann);
+  expect(await statusOf(second)).not.toHaveProperty('heldBy');
+  expect(await statusOf(third)).toMatchObject(held);
+  expect(await invoke(orderOf('bob'))).toMatchObject({ code: 429 });
+  await send('DELETE', `invocations/${bob}`);
+  expect(await invoke(orderOf('bob'))).toMatchObject({ code: 202 });
+  await register('dags/e', APPROVAL);
+  expect(await statusOf(third)).not.toHaveProperty('heldBy');
+});
+
+test('a rate refuses callers on each way in, holds accepted runs, and outlasts an older client’s save', async () => {
+  const { server, send, register, advance, statusOf, endOf, count } = await start();
+  const put = (limits?, headers?) =>
+    send('PUT', 'functions/count', { source: COUNTING, limits }, headers);
+  expect((await put([{ key: 'valu.x', concurrent: 1 }])).detail).toContain('count has: value.');
+  expect((await put([{ runs: 1 }])).detail).toContain('"runs" with "perMs"');
+  const limits = [{ key: 'value', runs: 1, perMs: DAY_MS }];
+  await put(limits);
+  expect(await put(undefined, { 'stormglass-contract': '19' })).toMatchObject({ limits });
+  const post = (value, headers?, query = '') =>
+    send('POST', `functions/count/invocations${query}`, { arguments: { value } }, headers);
+  expect(await post(7)).toMatchObject({ code: 200 });
+  const url = await endpointsOf(server.send).trigger('count', {}, { function: 'count' });
+  const refused = await call(`${url}/count?value=7`);
+  expect([refused.status, refused.json.type]).toEqual([429, 'too-many-runs']);
+  expect(Number(refused.headers['retry-after'])).toBeGreaterThan(80_000);
+  expect(await post(7, {}, '?dryRun=true')).toMatchObject({ code: 200 });
+  const { invocation } = await post(7, ASYNC);
+  await register('functions/count', { source: COUNTING, limits: [{ concurrent: 9 }, ...limits] });
+  expect(await statusOf(invocation)).toMatchObject({ heldBy: { limit: 1, key: '7' } });
+  await advance(DAY_MS);
+  expect(await endOf(invocation)).toMatchObject({ status: 'succeeded' });
+  expect(await count()).toBe(2);
+});

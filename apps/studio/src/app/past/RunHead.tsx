@@ -29,7 +29,13 @@ import { isPause, nodesText, promptOf, waitingText } from '../../base/text/wait-
 import { Button } from '../../base/ui/Button.tsx';
 import { CopyButton } from '../../base/ui/CopyButton.tsx';
 import { Dialog } from '../../base/ui/Dialog.tsx';
-import { endedWaitText, fieldsOf, heldSentence, timeoutSentence, writesSentence } from './run-story.ts';
+import {
+  endedWaitText,
+  fieldsOf,
+  heldSentence,
+  timeoutSentence,
+  writesSentence,
+} from './run-story.ts';
 import { RunChanges } from './RunChanges.tsx';
 import type { RunPage } from './use-run-page.ts';
 import styles from './Run.module.css';

@@ -61,7 +61,9 @@ export function heldSentence(
 ): string {
   const limit = run.behind === 0 ? (dag ?? functions[0])?.limits?.[index] : undefined;
   const name = run.dag ?? run.function;
-  const rule = limit ? `${name} allows ${describeLimit(limit)}` : `Limit ${index + 1} of ${name} holds it`;
+  const rule = limit
+    ? `${name} allows ${describeLimit(limit)}`
+    : `Limit ${index + 1} of ${name} holds it`;
   return key === undefined ? `${rule}.` : `${rule}, and ${fieldText(key)} has reached that limit.`;
 }
 

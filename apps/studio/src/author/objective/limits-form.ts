@@ -27,7 +27,9 @@ export const limitsFormOf = (limits: readonly RunLimit[] = []): LimitsForm => ({
 
 const limitOf = ({ kind, runs, perMs, key }: LimitRow): RunLimit => ({
   ...(key.trim() !== '' && { key: key.trim() }),
-  ...(kind === 'rate' ? { runs: Number(runs), perMs: Number(perMs) } : { concurrent: Number(runs) }),
+  ...(kind === 'rate'
+    ? { runs: Number(runs), perMs: Number(perMs) }
+    : { concurrent: Number(runs) }),
   ...(kind === 'whileSuspended' && { whileSuspended: true }),
 });
 

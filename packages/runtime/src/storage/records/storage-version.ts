@@ -56,6 +56,7 @@
  *    An endpoint may say `rollbackOn5xx`, and the request of its run `on5xx`.
  *    An endpoint may say `stream`.
  *    A wait may have `cors`.
+ *    A definition may have `limits`.
  *    A function may be Python, in the forms `openlambda` and `cloudburst` too.
  *    A saved response may name its `unsafe` request, an answer its `lostValidations`, a waiting run its
  *    `restarts`.

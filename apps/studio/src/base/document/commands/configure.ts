@@ -12,7 +12,13 @@ export interface Configure extends Pick<DagDocument, 'consistency'> {
   readonly limits?: DagDocument['limits'] | null;
 }
 
-const settingsText = ({ consistency, timeoutMs, objective, onFailure, limits }: DagDocument): string =>
+const settingsText = ({
+  consistency,
+  timeoutMs,
+  objective,
+  onFailure,
+  limits,
+}: DagDocument): string =>
   JSON.stringify([
     consistency,
     timeoutMs,
