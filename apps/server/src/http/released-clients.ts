@@ -72,7 +72,7 @@ const SETTINGS_CONTRACT = 20;
 
 type Settings = Pick<Dag, 'onFailure' | 'limits'>;
 
-/** An older client drops `onFailure` and `limits` from what it reads, so the stored ones stay when it saves. */
+/** An older client drops `onFailure` and `limits` from what it reads, so they stay when it saves. */
 export function withStoredSettings<Body extends Settings>(
   headers: IncomingHttpHeaders,
   body: Body,

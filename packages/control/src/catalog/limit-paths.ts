@@ -30,7 +30,9 @@ function refusalOfPaths(draft: Draft, find: Find): Failure | undefined {
     if (ports.some((port) => `${key}.`.startsWith(`${port}.`))) continue;
     const wanted = 'nodes' in draft ? 'a node and one of its open ports' : 'a parameter';
     const known = ports.slice(0, PORTS_SHOWN_MAX).join(', ') || 'none';
-    const detail = `limits/${index}/key is ${shown(key)}, and has to begin with ${wanted}. ${draft.name} has: ${known}.`;
+    const detail =
+      `limits/${index}/key is ${shown(key)}, and has to begin with ${wanted}. ` +
+      `${draft.name} has: ${known}.`;
     return { type: 'invalid-request', detail };
   }
   return undefined;

@@ -247,7 +247,7 @@ export class InvocationService {
   readonly whenSettled = (id: InvocationId): Promise<InvocationAnswer | undefined> | undefined =>
     this.accepted.table.whenSettled(id) ?? this.#calls.whenSettled(id);
 
-  /** Whether the accepted invocation waits for a limit or in the queue, or has met a fault of the platform. */
+  /** Whether the accepted run is held or queued, or has met a fault of the platform. */
   isHeldUp(id: InvocationId): boolean {
     const run = this.accepted.table.get(id);
     const status = run?.state.status;

@@ -119,7 +119,8 @@ export class RunLimits {
     const waitMs = mayBeHeld ? 0 : Math.max(...all.map((one) => one.waitMs));
     const retryAfterSeconds = Math.max(1, Math.ceil(waitMs / 1_000));
     const reason = mayBeHeld ? ', and 1,000 runs wait for it already' : '';
-    const detail = `The limit of ${describeLimit(obstacle.limit)} is reached${reason}. Try again in ${retryAfterSeconds} s.`;
+    const limit = describeLimit(obstacle.limit);
+    const detail = `The limit of ${limit} is reached${reason}. Try again in ${retryAfterSeconds} s.`;
     return { type: 'too-many-runs', detail, retryAfterSeconds };
   }
 

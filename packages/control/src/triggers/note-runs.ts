@@ -138,7 +138,7 @@ export class NoteRuns {
     );
   }
 
-  /** The changes of a key run one after another. Resolves when this one has its run, or waits for its turn. */
+  /** A key's changes run one after another. Resolves when this one has its run, or waits for its turn. */
   #takeChange(scope: Scope, change: Change): Promise<unknown> | undefined {
     const { cluster, invocations } = this.#deps;
     const { note } = change;

@@ -53,7 +53,7 @@ function spansOf(
   if (!hasSucceeded || first[0] === undefined || last[0] === undefined) return [];
   if (step.waitMs === undefined || limit.whileSuspended === true)
     return [[first[0], last[0] + workMs * 1_000]];
-  // A segment that has lost its machine and its controller gets its place anew, after those that were resumed.
+  // A segment that was lost with its controller gets its place anew, after those that were resumed.
   return [first, last].flatMap(([atUs = 0, again]) =>
     again === undefined ? [[atUs, atUs + workMs * 1_000] as const] : [],
   );

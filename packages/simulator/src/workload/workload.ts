@@ -28,6 +28,7 @@ import {
 } from './drawn-plan.ts';
 import { homeOf, settleHomesOn, stayHome, stayHomeDagOn } from './home-keys.ts';
 import { leaveEffect } from './leave-effect.ts';
+import { takeTurn } from './limited-runs.ts';
 import { noteFunctions } from './note-functions.ts';
 import { signalFunctions } from './signal-functions.ts';
 import { failingOrderFunctions } from './failing-orders.ts';
@@ -72,6 +73,7 @@ export const workloadFunctions: readonly ScenarioFunction[] = [
   ...stageFunctions,
   ...orderFunctions,
   ...failingOrderFunctions,
+  takeTurn,
 ];
 
 /** Equal seeds and levels give equal scenarios. */

@@ -1166,7 +1166,7 @@ const ASYNC = { prefer: 'respond-async' };
 const IN_TURN = [{ key: 'ask.value.customer', concurrent: 1, whileSuspended: true }];
 const orderOf = (customer: string) => ({ arguments: { ask: { value: { customer } } } });
 
-test('a suspended run keeps its place over a restart, and the others of its key follow in order', async () => {
+test('a suspended run keeps its place over a restart, and its key’s others follow in order', async () => {
   const first = await start();
   await first.register('dags/d', { ...APPROVAL, limits: IN_TURN });
   const { invocation: ann } = await first.invoke(orderOf('ann'));
@@ -1183,7 +1183,7 @@ test('a suspended run keeps its place over a restart, and the others of its key 
   expect(await statusOf(second)).toMatchObject(held);
   await send('DELETE', `invocations/${dropped}`);
   expect(await endOf(dropped)).toMatchObject({ status: 'cancelled' });
-  await send('POST', 'dags/d/rename', { name: 'e' });
+  await send('PATCH', 'dags/d', { name: 'e' });
   await resume(ann, 1);
   await endOf(ann);
   expect(await statusOf(second)).not.toHaveProperty('heldBy');
@@ -1195,7 +1195,7 @@ test('a suspended run keeps its place over a restart, and the others of its key 
   expect(await statusOf(third)).not.toHaveProperty('heldBy');
 });
 
-test('a rate refuses callers on each way in, holds accepted runs, and outlasts an older client’s save', async () => {
+test('a rate refuses callers, holds accepted runs, and outlasts an older client’s save', async () => {
   const { server, send, register, advance, statusOf, endOf, count } = await start();
   const put = (limits?, headers?) =>
     send('PUT', 'functions/count', { source: COUNTING, limits }, headers);
