@@ -1,22 +1,30 @@
 /**
  * The check of a definition's `limits`: each `key` must begin with a port that a request can fill.
  */
-import { type DagOf, type Failure, type FunctionOf, planDag } from '@stormglass/core';
+import { type Failure, planDag } from '@stormglass/core';
 import type { ControlCluster } from '../ports/cluster.ts';
 import { shown } from '../service/json-values.ts';
 import { refusalDuringUpgrade } from '../service/upgrade.ts';
 import type { DagDraft, FunctionDraft } from './drafts.ts';
 import { kindOf } from './handlers.ts';
+import type { Lookup } from './invoked-names.ts';
 
 type Draft = DagDraft | FunctionDraft;
-type Find = { readonly function: FunctionOf; readonly dag: DagOf };
+
+interface Find extends Pick<Lookup, 'function'> {
+  readonly dag: (name: string) => DagDraft | undefined;
+}
 
 const PORTS_SHOWN_MAX = 20;
 
 /** `undefined` for a DAG that is invalid, which has a problem of its own. */
 function portsOf(draft: Draft, find: Find): readonly string[] | undefined {
   if (!('nodes' in draft)) return draft.parameters.map(({ name }) => name);
-  const plan = planDag({ ...draft, version: 0 }, find.function, find.dag);
+  const findDag = (name: string) => {
+    const dag = find.dag(name);
+    return dag && { version: 0, ...dag };
+  };
+  const plan = planDag({ ...draft, version: 0 }, find.function, findDag);
   if (!plan.ok) return undefined;
   return [...plan.value.values()].flatMap(({ id, parameters, fromEdges }) =>
     parameters.flatMap(({ name }) => (fromEdges.has(name) ? [] : `${id}.${name}`)),

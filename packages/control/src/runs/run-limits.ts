@@ -187,7 +187,7 @@ export class RunLimits {
 
   /** For an expected run that could not be saved. */
   withdraw(run: Run): void {
-    const target = this.#targetOf(run);
+    const target = run.state.status === 'queued' ? this.#targetOf(run) : undefined;
     target?.counts.leave(this.#claimOf(target, run), 'refused');
     target?.counts.settle();
   }

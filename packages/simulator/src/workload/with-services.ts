@@ -58,12 +58,12 @@ export function withServices(seed: string, level: ConsistencyLevel, scenario: Sc
     ...part('watches', 0.6, (own) => drawWatches(own, level, burstsAtMs.map(waitUntil))),
   ];
   const limited = part('limits', jump ? 0 : 0.2, (own) =>
-    burstsAtMs
-      .slice(0, 2)
-      .map((atMs, burst) => [
-        waitUntil(Math.max(0, atMs - drawOne(own, [0, 300, 900]))),
-        drawLimited(own, `limited${burst}`, level),
-      ]),
+    burstsAtMs.slice(0, 2).map((atMs, burst) => [
+      waitUntil(Math.max(0, atMs - drawOne(own, [0, 300, 900]))),
+      drawLimited(own, `limited${burst}`, level),
+      // No fault begins after the last client has ended.
+      waitUntil(atMs + 1_000),
+    ]),
   );
   const clients = [
     ...limited,
