@@ -55,9 +55,9 @@ groups:
           )
           / sum without (instance, pod, interface, status) (rate(stormglass_http_responses_total[5m])) > 0.01
           or
-          sum without (instance, pod, reason) (rate(stormglass_invocations_refused_total[5m]))
+          sum without (instance, pod, reason) (rate(stormglass_invocations_refused_total{reason!="run-limit"}[5m]))
           / sum without (instance, pod, reason, status) (
-            rate(stormglass_invocations_refused_total[5m]) or rate(stormglass_invocations_total[5m])
+            rate(stormglass_invocations_refused_total{reason!="run-limit"}[5m]) or rate(stormglass_invocations_total[5m])
           ) > 0.01
           or
           sum without (instance, pod, type) (

@@ -29,7 +29,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   17: '619faffe',
   18: '7cac0277',
   19: '7be8f2bd',
-  20: '5089f13c',
+  20: '19d27894',
 };
 
 /** FNV-1a over UTF-16 code units. */

@@ -9,7 +9,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   10: '7c4e70f8',
   11: 'a6456c17',
   12: 'a6456c17',
-  13: '6c2f87f4',
+  13: '7e2e3f01',
 };
 
 const all = [...Object.values(TABLES), ...Object.values(RECORDS)];

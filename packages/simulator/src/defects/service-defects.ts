@@ -71,7 +71,7 @@ const withoutRetryLinks = withStore((store) => ({
 }));
 
 const withoutKeptPlaces = withStore((store) => ({
-  scan: async (range) => (range.prefix?.startsWith('suspended-at/') ? [] : store.scan(range)),
+  scan: async (range) => (range.prefix.startsWith('suspended-at/') ? [] : store.scan(range)),
 }));
 
 /** The second record of the queue in one write is a handler's. */

@@ -20,7 +20,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   10: 'f9137e5f',
   11: '47187829',
   12: '47187829',
-  13: '62da6a8d',
+  13: '44eb627e',
 };
 
 test('the record schemas are those of this storage version', () => {
