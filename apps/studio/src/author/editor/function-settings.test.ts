@@ -6,6 +6,10 @@ test('the form keeps, removes and refuses settings', () => {
     timeoutMs: 500,
     memoryMb: 16,
     objective: { p95Ms: 9 },
+    limits: [
+      { key: 'a.b', concurrent: 2, whileSuspended: true },
+      { runs: 5, perMs: 1_000 },
+    ],
     needs: ['gpu', 'a'],
     export: 'main',
     form: 'azure' as const,
@@ -18,6 +22,7 @@ test('the form keeps, removes and refuses settings', () => {
       ...form,
       timeout: '',
       limit: '',
+      limits: [],
       needs: '',
       export: ' ',
       callForm: 'found',
@@ -27,5 +32,6 @@ test('the form keeps, removes and refuses settings', () => {
     needs: [],
   });
   expect(settingsOf({ ...form, timeout: 'long' })).toContain('time-out');
+  expect(settingsOf({ ...form, limits: [{ ...form.limits[1], perMs: '' }] })).toContain('period');
   expect(settingsOf({ ...form, memory: '4' })).toContain('memory');
 });
