@@ -84,6 +84,8 @@ export interface TestRun {
     error?: { name: string; message: string; stack: string; code?: string };
   };
   waits?: { node: string; prompt?: string; question?: Cloud.Value; until: string }[];
+  /** While the run waits for one of its `limits`. */
+  heldBy?: { limit: number; key?: string };
   attempts: number;
   trigger?: string;
   startedBy?: string;
@@ -96,8 +98,8 @@ export interface TestRun {
 }
 
 /**
- * Each method resolves once every run has ended or is suspended. A failed run is a result. A refused request
- * rejects with an error whose `code` is the problem's type.
+ * Each method resolves once every run has ended, is suspended or waits for a limit. A failed run is a result.
+ * A refused request rejects with an error whose `code` is the problem's type.
  */
 export interface TestFolder {
   /** The clock that functions, waits, schedules and expiries go by. */

@@ -31,7 +31,7 @@ interface Waiter {
 
 /** The clock's view of its server. */
 interface Activity {
-  /** Whether a run is under way, and not suspended. */
+  /** Whether a run is under way, and neither suspended nor held by a limit. */
   readonly isBusy: () => boolean;
   /** The next time at which an idle server has something to do, in milliseconds since 1970. */
   readonly nextDueMs: () => Promise<number>;
@@ -92,7 +92,7 @@ export class TestClock implements TestTime, Timers {
     this.#onChange?.();
   };
 
-  /** Settles like `work`, once every run has ended or is suspended, and `forMs` have passed. */
+  /** Settles like `work`, once every run has ended, is suspended or is held, and `forMs` have passed. */
   async settle<Value>(work: Promise<Value>, forMs = 0): Promise<Value> {
     let isSettled = false;
     const end = (): void => {

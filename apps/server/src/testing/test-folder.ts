@@ -177,7 +177,7 @@ async function writeKey({ cluster: { gateway } }: MemoryServer, key: string, giv
   else if (write) accepted(await gateway.write({ key, value: 'null', operand: write.operand }));
 }
 
-/** The time of the next wait, schedule or expiry. */
+/** The time of the next wait, schedule, expiry or turn under a rate. */
 async function nextDueMs(
   { invocations, triggers }: MemoryServer,
   expiries: Set<number>,
@@ -190,7 +190,7 @@ async function nextDueMs(
     .flatMap((one) => triggers.detailOf(one, () => '').nextRunAt ?? []);
   return [...expiries, ...scheduled.map((time) => Date.parse(time))].reduce(
     (first, atMs) => Math.min(first, atMs),
-    wait?.dueMs ?? Infinity,
+    Math.min(wait?.dueMs ?? Infinity, invocations.accepted.limits.nextDueMs()),
   );
 }
 
@@ -232,7 +232,8 @@ async function start(folder: string, options: TestFolderOptions, clock: TestCloc
     }),
   );
   clock.activity = {
-    isBusy: () => server.invocations.all().some(({ answer }) => answer === undefined),
+    isBusy: () =>
+      server.invocations.all().some(({ answer, heldBy }) => (answer ?? heldBy) === undefined),
     nextDueMs: () => nextDueMs(server, expiries, clock.nowMs()),
   };
   // Before the triggers, which would take them for changes.

@@ -115,6 +115,15 @@ export class LimitCounts {
     for (const counts of this.#counts) for (const count of counts.values()) count.cancelTimer?.();
   }
 
+  /** When a rate next has room for a claim that waits, in milliseconds since 1970. */
+  nextDueMs(): number {
+    return this.#counts
+      .values()
+      .flatMap((counts) => counts.values())
+      .filter(({ cancelTimer }) => cancelTimer !== undefined)
+      .reduce((ms, count) => Math.min(ms, this.#deps.nowMs() + this.#waitMsOf(count)), Infinity);
+  }
+
   isRunning(id: string): boolean {
     return this.#running.has(id);
   }

@@ -85,6 +85,11 @@ export class RunLimits {
     return this.#refused;
   }
 
+  /** When a rate next lets a held run begin; `Infinity` if none waits for one. */
+  nextDueMs(): number {
+    return Math.min(...this.#targets.values().map(({ counts }) => counts.nextDueMs()));
+  }
+
   /** Call when the table has the runs of earlier controllers. None of them has a place before. */
   open(): void {
     this.#isOpen = true;
