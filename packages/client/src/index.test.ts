@@ -156,6 +156,16 @@ test.each([
   expect((await settled(pending)).ok).toBe(true);
 });
 
+test.each([
+  ['1', true],
+  ['60', false],
+])('a run limit that asks for %s s is waited for: %s', async (seconds, isWaitedFor) => {
+  const refusal = problem('too-many-runs', 429);
+  refusal.headers.set('retry-after', seconds);
+  stubFetch(refusal, invoked('a'));
+  expect((await settled(invokeFunction(withRetries(client), 'f'))).ok).toBe(isWaitedFor);
+});
+
 test('lasting failures, and writes that the server does not deduplicate, are not retried', async () => {
   const requests = stubFetch(problem('function-failed', 422));
   await invokeFunction(withRetries(client), 'f');
