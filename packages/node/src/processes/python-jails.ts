@@ -17,7 +17,6 @@ import { listenAt, type SocketDirectory } from '../links/socket-directory.ts';
 import type { Log } from '../log.ts';
 import { nodeTimers } from '../system-ports.ts';
 import { withoutOwnFiles } from './child-descriptors.ts';
-import { prioritise } from './process-priority.ts';
 import { type JailAccount, MachineMemory } from './python-memory.ts';
 import type { PythonAccess, PythonSetup } from './python-setup.ts';
 
@@ -97,8 +96,6 @@ async function runJail(launch: Launch, lease: Socket, { tell }: JailAccount): Pr
   child.stderr?.setEncoding('utf8').on('data', (text: string) => {
     errors = (errors + text).slice(-ERRORS_LENGTH_MAX);
   });
-  // Like a worker that computes, so that the server and short calls go first.
-  if (child.pid !== undefined) prioritise(child.pid, 'computing');
   const stop = (): void => {
     if (launch.setup.jail !== undefined) child.kill('SIGKILL');
     else setTimeout(() => child.kill('SIGKILL'), UNJAILED_STOP_MS).unref();

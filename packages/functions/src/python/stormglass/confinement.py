@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import os
 import resource
 import sys
@@ -10,7 +11,7 @@ _PR_SET_DUMPABLE = 4
 _PR_SET_CHILD_SUBREAPER = 36
 # The processes and threads of a whole jail. Linux does not hold root to it.
 _TASKS_MAX = 4096
-# The fork server must get the CPU while its instances loop.
+# That of a worker that computes, so that the server, short calls and the fork server go first.
 _NICENESS = 3
 
 if sys.platform == "linux":
@@ -27,13 +28,17 @@ else:
         """Only Linux has these settings."""
 
 
+def _set_own(name: str, value: int) -> None:
+    # A container's /proc is read-only, and macOS has none.
+    with contextlib.suppress(OSError), open(f"/proc/self/{name}", "wb", 0) as setting:
+        setting.write(b"%d" % value)
+
+
 def confine_fork_server() -> None:
-    try:
-        # A machine that runs out of memory loses a jail before it loses the server.
-        with open("/proc/self/oom_score_adj", "wb", 0) as score:
-            score.write(b"1000")
-    except OSError:
-        pass  # A container's /proc is read-only.
+    # A machine that runs out of memory loses a jail before it loses the server.
+    _set_own("oom_score_adj", 1000)
+    # The jail is a session, and Linux usually shares the CPU among sessions first.
+    _set_own("autogroup", _NICENESS)
     resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
     _prctl(_PR_SET_CHILD_SUBREAPER, 1)
     # Instances have the same user, and could otherwise write to this process's memory.
