@@ -9,8 +9,8 @@ import type { FunctionDefinition } from '@stormglass/core';
 import type { Instance, MemoryBudget, Sandbox } from './sandbox.ts';
 
 /**
- * Retired sandboxes that hold little memory may exceed the sum of memory limits by this factor until their calls
- * end.
+ * Retired sandboxes that hold little memory may exceed the sum of memory limits by this factor until their
+ * calls end.
  */
 const RETIRED_FACTOR_MAX = 2;
 /** How long new instances get their own sandboxes after a shared one broke. */

@@ -95,8 +95,8 @@ export class InstancePool<Call> {
   }
 
   /**
-   * Disposes of the budget's idle sandboxes, least recently used first. Returns whether there is then room for
-   * `roomMb`.
+   * Disposes of the budget's idle sandboxes, least recently used first. Returns whether there is then room
+   * for `roomMb`.
    */
   evictFor(
     budget: MemoryBudget,

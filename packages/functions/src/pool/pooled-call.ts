@@ -60,7 +60,7 @@ export interface Runner {
   readonly memory: MemoryBudget;
   makeCall(parts: CallParts): PooledCall;
   makeSandbox(definition: FunctionDefinition, first: PooledCall): Sandbox;
-  /** Opens an instance, and gives it to the call. If its module fails at once, the call is over afterwards. */
+  /** Opens an instance, and gives it to the call. If its module fails at once, the call is then over. */
   open(active: PooledCall, sandbox: Sandbox): Instance;
   /** Begins the call in its instance, and sets its time-out. */
   begin(active: PooledCall, instance: Instance): void;

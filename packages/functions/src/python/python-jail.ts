@@ -1,7 +1,7 @@
 /**
- * A worker's end of a Python jail, as a sandbox of the pool. The jail lives as long as its lease, a connection
- * to the server. Each instance is a process in it with a connection of its own, and a control connection leads
- * to the fork server (stormglass/fork_server.py).
+ * A worker's end of a Python jail, as a sandbox of the pool. The jail lives as long as its lease, a
+ * connection to the server. Each instance is a process in it with a connection of its own, and a control
+ * connection leads to the fork server (stormglass/fork_server.py).
  */
 import { createConnection, Socket } from 'node:net';
 import { createInterface } from 'node:readline';

@@ -1,6 +1,6 @@
 /**
- * Starts the jails of Python functions for this machine's workers. Such a jail stands beside the worker's, not
- * inside it: Python has no isolate around it, and must see neither the worker nor any socket's path.
+ * Starts the jails of Python functions for this machine's workers. Such a jail stands beside the worker's,
+ * not inside it: Python has no isolate around it, and must see neither the worker nor any socket's path.
  *
  * A worker connects, and says in one line what the function needs. It gets the path of the fork server's
  * socket, and the jail ends with that connection, its lease.

@@ -1,7 +1,7 @@
 /**
  * Holds the Python jails of all workers of a machine to `PYTHON_MEMORY_MB`. Each worker learns how much the
- * others leave it, and keeps to that by evicting and waiting. Running calls can still grow beyond it, and then
- * the largest jail loses an instance.
+ * others leave it, and keeps to that by evicting and waiting. Running calls can still grow beyond it, and
+ * then the largest jail loses an instance.
  */
 import type { LeaseNotice, Timers } from '@stormglass/runtime';
 

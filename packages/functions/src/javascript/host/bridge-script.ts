@@ -38,8 +38,8 @@ const compiled = new Map<string, Compiled>();
 const COMPILED_MAX = 256;
 
 /**
- * Compiles these modules and their imports. Later isolates read the bytecode of the first. V8 rejects that once
- * any of its flags has changed, as they do after a worker's start, and it is then made anew.
+ * Compiles these modules and their imports. Later isolates read the bytecode of the first. V8 rejects that
+ * once any of its flags has changed, as they do after a worker's start, and it is then made anew.
  */
 export function compileBridge(
   isolate: ivm.Isolate,
