@@ -80,7 +80,7 @@ class Process:
 
     def tree(self) -> Iterator[Process]:
         """Itself and its descendants. Each is read only when it is asked for."""
-        pending = [iter([self])]
+        pending: list[Iterator[Process]] = [iter([self])]
         while pending:
             process = next(pending[-1], None)
             if process is None:
