@@ -1,7 +1,7 @@
 // Back-pressure on a worker's events when the server lags.
 import type { RuntimeEvent, TimedEvent } from '@stormglass/contract';
 import { CausalKnowledge } from '@stormglass/runtime';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import {
   BACKLOG_LENGTH_MAX,
   EventOutbox,
@@ -97,4 +97,33 @@ test.each([
   ['a line that breaks off', '1 log i1', 1],
 ])('%s: the whole batch is refused', (_what, lines, count) => {
   expect(readEventLines(lines, count, 'w1')).toBeUndefined();
+});
+
+test('gathered reads leave together, after a millisecond or before any other event', () => {
+  vi.useFakeTimers();
+  const batches: string[][] = [];
+  const outbox = new EventOutbox({
+    knowledge: new CausalKnowledge('w1.1'),
+    clock: { nowUs: () => 0, wallMs: () => 0 },
+    send: (_first, _count, lines) =>
+      batches.push(lines.split('\n').map((one) => one.split(' ')[1] ?? '')),
+    atTurnEnd: (callback) => setTimeout(callback),
+  });
+  const read = (): void => {
+    outbox.gather();
+    outbox.emit({ kind: 'cache.read', outcome: 'hit' } as RuntimeEvent);
+    vi.advanceTimersByTime(0);
+  };
+  read();
+  read();
+  expect(batches).toEqual([]);
+  vi.runAllTimers();
+  read();
+  outbox.emit(EVENT);
+  vi.advanceTimersByTime(0);
+  vi.useRealTimers();
+  expect(batches).toEqual([
+    ['cache.read=hit', 'cache.read=hit'],
+    ['cache.read=hit', EVENT.kind],
+  ]);
 });

@@ -56,6 +56,8 @@ const highVolumeKinds: ReadonlySet<EventKind> = new Set([
   'log',
 ]);
 
+const GATHER_MS = 1;
+
 type Pending = TimedEvent<EmittedEvent> | (PlainHits & { readonly at: number });
 
 export class EventOutbox implements EventSink {
@@ -68,6 +70,8 @@ export class EventOutbox implements EventSink {
   #ackedLength = 0;
   #isLogBehind = false;
   #isScheduled = false;
+  /** Reads and writes that are not counted yet, so nothing waits for them. Absent outside `gather`. */
+  #gathered: [Pending, number][] | undefined;
 
   constructor(options: EventOutboxOptions) {
     this.#options = options;
@@ -84,7 +88,37 @@ export class EventOutbox implements EventSink {
     this.#add({ at: this.#options.clock.nowUs(), shared, hits }, ESTIMATED_LENGTH * hits.length);
   };
 
+  /**
+   * Holds reads and writes back for a millisecond, or until another event or a message follows. For a call
+   * whose requests each come in a turn of their own, and so would each wake the server.
+   */
+  gather(): void {
+    if (this.#gathered !== undefined) return;
+    this.#gathered = [];
+    setTimeout(() => {
+      this.release();
+      this.#gathered = undefined;
+    }, GATHER_MS).unref();
+  }
+
+  /** Counts the gathered events. A message that follows from them must come after this. */
+  release(): void {
+    if (this.#gathered === undefined) return;
+    for (const [pending, length] of this.#gathered.splice(0)) this.#count(pending, length);
+  }
+
   #add(pending: Pending, length: number): void {
+    if (this.#gathered !== undefined) {
+      if ('hits' in pending || /^cache\.(?:read|write)$/u.test(pending.event.kind)) {
+        this.#gathered.push([pending, length]);
+        return;
+      }
+      this.release();
+    }
+    this.#count(pending, length);
+  }
+
+  #count(pending: Pending, length: number): void {
     if (this.#backlog() >= BACKLOG_LENGTH_HARD_MAX) return;
     this.#pending.push(pending);
     this.#options.knowledge.countEmitted(1);

@@ -21,6 +21,8 @@ export interface CallGuardOptions {
   readonly hasMessages: () => boolean;
   /** Hands everything that is pending to the sockets. */
   readonly flush: () => void;
+  /** Called before each request of a Python call. */
+  readonly gatherEvents?: () => void;
 }
 
 export class CallGuard {
@@ -45,7 +47,13 @@ export class CallGuard {
         const id = functionVersionId(call.definition);
         this.#prepare(this.#durations.get(id), startedAtMs);
         host.start(call, {
-          request: listener.request,
+          request:
+            call.definition.language === 'python'
+              ? (request, reply) => {
+                  this.#options.gatherEvents?.();
+                  listener.request(request, reply);
+                }
+              : listener.request,
           log: listener.log,
           // Measured here because `start` may return early: a call started inside another is queued.
           finished: (outcome) => {

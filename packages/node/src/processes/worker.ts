@@ -184,6 +184,7 @@ class WelcomedWorker {
       nowMs: () => performance.now(),
       hasMessages: () => this.#peers.hasPending || this.#server.hasPending,
       flush: () => this.#flush(),
+      gatherEvents: () => this.#outbox.gather(),
     });
     this.#roles = createRoles(
       {
@@ -263,6 +264,7 @@ class WelcomedWorker {
 
   #sendOut(to: string, message: RoleMessage): boolean {
     const link = this.#linkTo(to);
+    this.#outbox.release();
     link?.sendMessage(to, message);
     return link !== undefined;
   }
@@ -280,6 +282,7 @@ class WelcomedWorker {
   }
 
   #flush(): void {
+    this.#outbox.release();
     this.#outbox.flush();
     this.#server.flush();
     this.#peers.flush();
