@@ -57,9 +57,6 @@ catalogs:
     '@lezer/highlight':
       specifier: 1.2.5
       version: 1.2.5
-    '@lezer/python':
-      specifier: 1.1.21
-      version: 1.1.21
     '@noble/hashes':
       specifier: 2.5.1
       version: 2.5.1
@@ -775,9 +772,6 @@ importers:
       '@jridgewell/sourcemap-codec':
         specifier: 'catalog:'
         version: 1.6.0
-      '@lezer/python':
-        specifier: 'catalog:'
-        version: 1.1.21
       '@noble/hashes':
         specifier: 'catalog:'
         version: 2.5.1

@@ -23,7 +23,6 @@ catalog:
   '@google-cloud/functions-framework': 5.0.5
   '@jridgewell/sourcemap-codec': 1.6.0
   '@lezer/highlight': 1.2.5
-  '@lezer/python': 1.1.21
   '@opentelemetry/api': 1.10.0
   '@opentelemetry/core': 3.1.2
   '@opentelemetry/exporter-trace-otlp-http': 0.302.0

@@ -1,4 +1,5 @@
 /** Python functions on one real server. The tests are in the folder `python`, by subject. */
+import { languageTests } from './python/language.ts';
 import { test, withoutPython } from './python/python-fixture.ts';
 import { savingTests } from './python/saving.ts';
 
@@ -7,3 +8,4 @@ test.describe.configure({ mode: 'default' });
 test.skip(...withoutPython);
 
 test.describe('saving', savingTests);
+test.describe('the language', languageTests);

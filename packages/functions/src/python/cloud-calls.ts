@@ -2,104 +2,115 @@
  * Turns a Python function's use of `cloud` into a request, by calling the bridge's own `cloud`. So both
  * languages have the same checks, limits and JSON text.
  */
-import { isUtf8 } from 'node:buffer';
 import type { CloudReply, CloudRequest } from '@stormglass/runtime';
 import { makeCloud } from '../javascript/bridge/cloud.ts';
 import { decode } from '../javascript/bridge/decode.ts';
-import { connectHost } from '../javascript/bridge/host.ts';
+import { connectHost, type HostCalls, type Operation } from '../javascript/bridge/host.ts';
 import { parseRequest } from '../javascript/calls/cloud-codec.ts';
 import type { OutgoingFrame } from './wire.ts';
 
 const json = JSON.stringify;
-let made: CloudRequest | undefined;
-let placeholderNow: (name: string) => string | undefined = () => undefined;
 
-export function connectBridge(): void {
-  connectHost({
-    request(_slot, operation, ...values) {
-      made = parseRequest(operation, values);
-      // The reply goes to Python as text, so the bridge's promise is of no use.
-      return undefined;
-    },
-    placeholder: (name) => placeholderNow(name),
-    log: () => false,
-    settle: () => undefined,
-  });
-}
+export type Cloud = ReturnType<typeof makeCloud>;
+export const cloudOf = (id: string, firstRun?: string): Cloud => makeCloud(0, id, firstRun);
 
-function applied(owner: unknown, method: unknown, values: readonly unknown[]): unknown {
-  const isOwn = typeof owner === 'object' && owner !== null && Object.hasOwn(owner, String(method));
-  const member: unknown = isOwn ? Reflect.get(owner, String(method)) : undefined;
-  if (typeof member !== 'function') throw new TypeError(`cloud has no method ${String(method)}.`);
+/** A request for the executor, or the value of a method that needs none. */
+export type Asked = CloudRequest | { readonly type: 'known'; readonly value: unknown };
+
+/** These would run in the worker with a function's values. Python has its own, which send `get` and `put`. */
+const NOT_FORWARDED = new Set(['update', 'putIfAbsent', 'log']);
+
+function applied(owner: unknown, method: string, values: readonly unknown[]): unknown {
+  const isOwn = typeof owner === 'object' && owner !== null && Object.hasOwn(owner, method);
+  const member: unknown = isOwn ? Reflect.get(owner, method) : undefined;
+  if (typeof member !== 'function' || NOT_FORWARDED.has(method))
+    throw new TypeError(`cloud has no method ${method.slice(0, 50)}.`);
   return member(...values);
 }
 
-function fetchOf(id: number, [method, url, headers, sent]: readonly unknown[]): CloudRequest {
-  const given = sent instanceof Uint8Array || sent === null ? sent : decode(json(sent));
-  const bytes = given instanceof Uint8Array ? Buffer.from(given) : undefined;
-  // The server replaces placeholders only in text.
-  const encoding = bytes === undefined || isUtf8(bytes) ? 'utf8' : 'base64';
-  const lines = Array.isArray(headers) ? ['', ...headers.flat().map(String)].join('\n') : '';
-  const fields = [
-    String(method),
-    String(url),
-    'manual',
-    lines,
-    bytes?.toString(encoding),
-    encoding,
-  ];
-  return parseRequest('fetch', [id, ...fields]);
+/** Makes the two arguments that JSON cannot carry as the bridge takes them. */
+function argumentsOf(cloud: Cloud, method: string, given: readonly unknown[]): readonly unknown[] {
+  const [first, second] = given;
+  if (method === 'merge' && Array.isArray(second))
+    return [first, applied(cloud.lattice, String(second[0]), [second[1]])];
+  return method === 'hmac' ? [first, decode(json(second ?? null)), given[2]] : given;
 }
 
-export type Cloud = ReturnType<typeof makeCloud>;
-export const cloudOf = (id: string): Cloud => makeCloud(0, id);
+const snakeCase = (name: string): string =>
+  name.replaceAll(/[A-Z]/gu, (letter) => `_${letter.toLowerCase()}`);
 
-/** Returns the request, or the value of a method that needs none. Throws as `cloud` does in JavaScript. */
+/** The bridge's message with Python's names. */
+export const inPythonWords = (message: string): string =>
+  message
+    .replace(/^cloud\.\w+(?:: (?:ttl|timeout)Ms\b)?/u, snakeCase)
+    .replace(', as toISOString() gives it', ', or a datetime')
+    .replace('an object with a value', 'a dict with a value');
+
+function operationOf(operation: Operation, isValidated: boolean): Operation {
+  // Python waits for each reply, so no read belongs to the one before it.
+  if (operation === 'siblings-too') return 'siblings';
+  if (operation === 'get' || operation === 'get-too') return isValidated ? 'get-validated' : 'get';
+  return operation === 'put' && isValidated ? 'put-validated' : operation;
+}
+
+/**
+ * Throws as `cloud` does in JavaScript.
+ * @param operation a method, or a half of one, such as `get for update`
+ */
 export function requestOf(
   cloud: Cloud,
-  [ticket, operation, ...values]: readonly unknown[],
-  placeholderOf: typeof placeholderNow,
-): CloudRequest | { readonly type: 'known'; readonly value: unknown } {
-  if (operation === 'fetch') return fetchOf(Number(ticket), values);
-  const [method, half] = String(operation).split('-');
-  if (method === 'merge' && Array.isArray(values[1]))
-    values[1] = applied(cloud.lattice, values[1][0], [values[1][1]]);
-  if (method === 'hmac' && !(values[1] instanceof Uint8Array)) values[1] = decode(json(values[1]));
-  made = undefined;
-  placeholderNow = placeholderOf;
-  const value = applied(cloud, method, values);
-  if (value instanceof Promise) value.catch(() => undefined);
-  const request = made as CloudRequest | undefined;
-  if (request === undefined) return { type: 'known', value };
-  const isHalf = half === 'validated' && (request.type === 'get' || request.type === 'put');
-  return isHalf ? { ...request, isValidated: true } : request;
+  operation: string,
+  given: readonly unknown[],
+  placeholder: HostCalls['placeholder'],
+): Asked {
+  const [method = '', whole] = operation.split(' for ');
+  const made: CloudRequest[] = [];
+  connectHost({
+    // The reply goes to Python as text, so the bridge's promise is of no use.
+    request: (_slot, asked, ...values) =>
+      void made.push(parseRequest(operationOf(asked, whole !== undefined), values)),
+    placeholder,
+    log: () => false,
+    settle: () => undefined,
+  });
+  try {
+    // `get` would take a list of keys.
+    if (whole !== undefined && Array.isArray(given[0])) applied(cloud, 'delete', [given[0]]);
+    const value = applied(cloud, method, argumentsOf(cloud, method, given));
+    if (value instanceof Promise) value.catch(() => undefined);
+    return made[0] ?? { type: 'known', value };
+  } catch (error) {
+    if (whole !== undefined && error instanceof Error)
+      error.message = error.message.replace(/^cloud\.\w+/u, () => `cloud.${whole.slice(0, 50)}`);
+    throw error;
+  }
 }
 
-/** A status and its fields, as JSON texts. A value stands in a list, which is empty if it is absent. */
-export function replyFields(reply: CloudReply, frame: OutgoingFrame): readonly string[] {
-  switch (reply.status) {
-    case 'values': {
-      const texts = reply.values.map((text, at) => text && frame.value(text, reply.decoded?.[at]));
-      return ['"values"', ...texts.map((text) => `[${text ?? ''}]`)];
-    }
-    case 'message':
-      return ['"values"', json([reply.from]), `[${frame.value(reply.message)}]`];
-    case 'threw':
-      return ['threw', reply.error.message, reply.error.code ?? null, reply.error.name].map((one) =>
-        json(one),
-      );
-    case 'refused':
-      return ['refused', reply.failure.detail, reply.failure.type].map((one) => json(one));
-    case 'signed':
-    case 'fetched': {
-      const { outcome } = reply;
-      if (outcome.type === 'error') return ['"error"', json(outcome.message), json(outcome.code)];
-      if (outcome.type === 'hmac') return ['"values"', json([outcome.hex])];
-      const { status, statusText, headers, body, isBase64Encoded } = outcome;
-      const text = isBase64Encoded ? frame.value(json({ $bytes: body })) : json(body);
-      return ['"response"', json(status), json(statusText), json(headers), text];
-    }
-    default:
-      return ['"values"'];
+const texts = (...fields: readonly unknown[]): readonly string[] =>
+  fields.map((field) => json(field ?? null));
+
+/**
+ * A status and its fields, as JSON texts. A value stands in a list, which is empty if the value is absent.
+ * An error has the arguments of Python's `CloudError`.
+ */
+export function replyFields(
+  reply: CloudReply,
+  frame: OutgoingFrame,
+  ticket: number,
+): readonly string[] {
+  if (reply.status === 'values') {
+    const values = reply.values.map((text, at) => text && frame.value(text, reply.decoded?.[at]));
+    return ['"values"', ...values.map((text) => `[${text ?? ''}]`)];
   }
+  if (reply.status === 'message')
+    return ['"values"', json([reply.from]), `[${frame.value(reply.message)}]`];
+  if (reply.status === 'threw')
+    return texts('error', reply.error.message, reply.error.code, reply.error.name);
+  if (reply.status === 'refused')
+    return texts('error', reply.failure.detail, reply.failure.type, null, ticket);
+  if (reply.status !== 'signed') return texts('values');
+  const { outcome } = reply;
+  return outcome.type === 'hmac'
+    ? texts('values', [outcome.hex])
+    : texts('error', outcome.message, outcome.code);
 }

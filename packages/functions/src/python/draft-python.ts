@@ -40,7 +40,7 @@ export async function draftPython(
   if (!entry.ok) return entry;
   const packages = await interpreter.lock(body.packages ?? {});
   if (!packages.ok) return packages;
-  const { exportName, form, parameters, cloudPosition } = entry.value;
+  const { exportName, form, isHandler, parameters, cloudPosition } = entry.value;
   return succeed({
     name,
     language: 'python',
@@ -48,7 +48,7 @@ export async function draftPython(
     javascript: '',
     parameters,
     cloudPosition,
-    ...((form === 'lambda' || form === 'openlambda') && { isHandler: true }),
+    ...(isHandler && { isHandler }),
     export: body.export,
     form: body.form,
     ...(form !== 'ports' && { runsAs: form }),

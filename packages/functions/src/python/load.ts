@@ -2,7 +2,7 @@
  * A function as its fork server gets it (stormglass/preparing.py).
  */
 import type { FunctionDefinition } from '@stormglass/core';
-import { topLevelOf } from './read-python.ts';
+import { topLevelOf } from './top-level.ts';
 
 /** Returns JSON text. */
 export function loadOf(

@@ -1,18 +1,26 @@
 /**
- * One call in a Python instance: sends its arguments, answers its use of `cloud`, and reads its outcome.
- * Instances, time and memory are the host's.
+ * One call in a Python instance (stormglass/instance.py): sends its arguments, answers its requests, and
+ * reads its outcome. Instances, time and memory are the host's.
  */
 import type { Socket } from 'node:net';
-import { type Failure, NAME_PATTERN, type PlaceholderOf, type ThrownError } from '@stormglass/core';
-import type { CallListener, FunctionCall, Outcome } from '@stormglass/runtime';
-import { encode } from '../javascript/bridge/encode.ts';
-import { refusalType } from '../javascript/bridge/refusal.ts';
+import { type Failure, NAME_PATTERN, type PlaceholderOf } from '@stormglass/core';
+import type { CallListener, CloudReply, FunctionCall, Outcome } from '@stormglass/runtime';
+import { encode, VALUE_LENGTH_MAX } from '../javascript/bridge/encode.ts';
+import { shorten, TEXT_LENGTH_MAX } from '../javascript/bridge/inspect.ts';
+import { refusal, refusalType } from '../javascript/bridge/refusal.ts';
+import { formSettingsOf } from '../javascript/calls/form-settings.ts';
 import { logLine } from '../javascript/calls/log-line.ts';
 import { functionFailure, memoryFailure } from '../javascript/calls/outcomes.ts';
-import { type Cloud, cloudOf, connectBridge, replyFields, requestOf } from './cloud-calls.ts';
+import { isGatewayEvent } from '../javascript/platforms/gateway-event.ts';
+import { olderEventOf } from '../javascript/platforms/lambda-1.ts';
+import { type Cloud, cloudOf, inPythonWords, replyFields, requestOf } from './cloud-calls.ts';
+import { thrownOf } from './python-errors.ts';
+import { type Answer, PythonFetches } from './python-fetches.ts';
 import { OutgoingFrame } from './wire.ts';
 
 const json = JSON.stringify;
+/** Of so many refusals, the last ones, a call can still fail with. */
+const REFUSALS_MAX = 64;
 
 export interface PythonCallOptions {
   readonly call: FunctionCall;
@@ -20,7 +28,7 @@ export interface PythonCallOptions {
   readonly listener: Pick<CallListener, 'log' | 'request'>;
   readonly placeholderOf: PlaceholderOf;
   /** Told of each secret that the function asks for. */
-  readonly onSecret?: (name: string) => void;
+  readonly onSecret?: ((name: string) => void) | undefined;
   /** The instance's connection. */
   readonly socket: Socket;
   /** The time that the function may take from now. */
@@ -39,128 +47,186 @@ export function secretOf(
   return call.secrets?.get(name) ?? placeholderOf(call.definition.space, name);
 }
 
-const rounded = (integer: string): TypeError =>
-  new TypeError(`${integer} is too large for a number in JSON: use str().`);
+function refuseRounded(integer: string | undefined): void {
+  if (integer !== undefined)
+    throw new TypeError(`${integer} is too large for a number in JSON: use str().`);
+}
 
-function thrownOf(raw: unknown): ThrownError {
-  const { name, message, stack, line, column, file, code, cause } = Object(raw);
-  return {
-    ...{ name: String(name), message: String(message), stack: String(stack) },
-    ...(Number.isInteger(line) && { line }),
-    ...(Number.isInteger(column) && { column }),
-    ...(typeof file === 'string' && { file }),
-    ...(typeof code === 'string' && { code }),
-    ...(cause !== undefined && { cause: thrownOf(cause) }),
-  };
+/** The server makes every event in format 2.0. */
+function inFormat1(text: string): string {
+  const event: unknown = JSON.parse(text);
+  return isGatewayEvent(event) ? json(olderEventOf(event)) : text;
+}
+
+function argumentsText(call: FunctionCall, frame: OutgoingFrame): string {
+  const { parameters, runsAs } = call.definition;
+  const named = parameters.flatMap(({ name, required }, at) => {
+    const text = call.arguments[at] ?? (required ? 'null' : undefined);
+    if (text === undefined) return [];
+    const value =
+      runsAs === 'lambda-1.0' ? inFormat1(text) : frame.value(text, call.decodedArguments?.[at]);
+    return `${json(name)}:${value}`;
+  });
+  return `{${named.join(',')}}`;
 }
 
 export class PythonCall {
   readonly #options: PythonCallOptions;
   readonly #cloud: Cloud;
+  /** By the ticket of the refused request. */
+  readonly #refusals = new Map<number, Failure>();
+  #fetches: PythonFetches | undefined;
+  /** The values of a generator that does not stream, and the length of their list's text. */
+  #yielded: { readonly texts: string[]; length: number } | undefined;
   #hasEnded = false;
-  #lastRefusal: Failure | undefined;
   #logLines = 0;
 
   /** Sends the call to its instance. */
   constructor(options: PythonCallOptions) {
     const { call, socket, leftMs } = options;
     this.#options = options;
-    connectBridge();
-    this.#cloud = cloudOf(call.id);
+    this.#cloud = cloudOf(call.id, call.firstRun);
     const frame = new OutgoingFrame();
-    const named = call.definition.parameters.flatMap(({ name, required }, at) => {
-      const text = call.arguments[at] ?? (required ? 'null' : undefined);
-      if (text === undefined) return [];
-      return `${json(name)}:${frame.value(text, call.decodedArguments?.[at])}`;
-    });
+    const { handler } = formSettingsOf(call.definition);
     const head = ['"call"', json(call.id), json(this.#cloud.invocation), leftMs];
-    frame.send(socket, ...head, `{${named.join(',')}}`);
+    frame.send(socket, ...head, argumentsText(call, frame), ...(handler ? [json(handler)] : []));
   }
 
   /** Takes each frame of the instance after its `ready`, as `readFrames` gives it. */
   onFrame([type, ...fields]: unknown[], changed?: string): void {
-    const { call, listener } = this.#options;
     if (this.#hasEnded) return;
-    if (type === 'log')
-      this.#logLines = logLine({ call, listener }, this.#logLines, fields[0], fields[1]);
-    else if (type === 'ask') this.#onAsk(fields, changed);
-    else if (type === 'threw') {
-      const error = thrownOf(fields[0]);
-      const failure =
-        error.name === 'MemoryError'
-          ? memoryFailure(call.definition)
-          : functionFailure(call.definition, error);
-      const refusal = this.#lastRefusal?.detail === error.message ? this.#lastRefusal : undefined;
-      this.#fail({ ...failure, error, ...refusal }, fields[1] === true ? 'keep' : 'discard');
-    } else {
-      if (call.meter !== undefined)
-        call.meter.computedMs += Math.max(0.001, Number(fields[0]) || 0);
-      let value: string | undefined;
-      try {
-        if (changed !== undefined) throw rounded(changed);
-        value = encode('The result', fields[1]);
-      } catch (thrown) {
-        const { name, message } = thrownOf(thrown);
-        const stack = `${name}: ${message}`;
-        const failure = functionFailure(call.definition, { name, message, stack });
-        const isLarge = refusalType(thrown) === 'value-too-large';
-        this.#fail(isLarge ? { ...failure, type: 'value-too-large' } : failure, 'keep');
-        return;
-      }
-      this.#finish({ status: 'returned', value }, 'keep');
-    }
+    if (type === 'ask') this.#onAsk(fields, changed);
+    else if (type === 'log') this.#onLog(fields[0], fields[1]);
+    else if (type === 'close') this.#fetches?.close(Number(fields[0]));
+    else if (type === 'returned' || type === 'threw') {
+      const [cpuMs, isReusable, value, ticket] = fields;
+      const { call, finished } = this.#options;
+      const usedMs = Math.min(Number(cpuMs) || 0, call.definition.timeoutMs);
+      if (call.meter !== undefined) call.meter.computedMs += Math.max(0.001, usedMs);
+      const outcome: Outcome =
+        type === 'returned'
+          ? this.#resultOf(value, changed)
+          : { status: 'failed', failure: this.#failureOf(value, ticket) };
+      const isFull = outcome.status === 'failed' && outcome.failure.error?.name === 'MemoryError';
+      this.end();
+      finished(outcome, isReusable === true && !isFull ? 'keep' : 'discard');
+    } else throw new TypeError('An instance sends no such frame.');
   }
 
   /** For a call that the host ends. Replies that come later are dropped. */
   end(): void {
     this.#hasEnded = true;
+    this.#fetches?.end();
   }
 
-  #onAsk(fields: unknown[], changed: string | undefined): void {
-    const { call, listener, placeholderOf, socket } = this.#options;
-    const ticket = Number(fields[0]);
-    const answer = (fieldsOf: (frame: OutgoingFrame) => readonly string[]): void => {
+  #onLog(level: unknown, text: unknown): void {
+    if (typeof text !== 'string') return;
+    // Without its end of line, a secret that has one would not be masked.
+    const secrets = [...(this.#options.call.secrets?.values() ?? [])];
+    const line = secrets.some((value) => text.endsWith(value)) ? text : text.replace(/\r?\n$/u, '');
+    this.#logLines = logLine(this.#options, this.#logLines, level, shorten(line, TEXT_LENGTH_MAX));
+  }
+
+  #onAsk([number, operation, ...given]: unknown[], changed: string | undefined): void {
+    const { listener, socket } = this.#options;
+    const ticket = Number(number);
+    const answer: Answer = (fieldsOf) => {
       const frame = new OutgoingFrame();
       if (!this.#hasEnded) frame.send(socket, '"reply"', ticket, ...fieldsOf(frame));
     };
-    let request: ReturnType<typeof requestOf>;
+    const reply = (replied: CloudReply): void => {
+      if (replied.status === 'refused') this.#noteRefusal(ticket, replied.failure);
+      answer((frame) => replyFields(replied, frame, ticket));
+    };
+    if (operation === 'fetch' || operation === 'response') {
+      const fetches = (this.#fetches ??= new PythonFetches(listener.request));
+      const [id, ...fields] = given;
+      if (operation === 'response') fetches.read(Number(id), fields[0], answer);
+      else {
+        fetches.send(Number(id), fields);
+        reply({ status: 'done' });
+      }
+      return;
+    }
+    let act: () => void;
     try {
-      if (changed !== undefined) throw rounded(changed);
-      request = requestOf(this.#cloud, fields, (name) => {
-        this.#options.onSecret?.(name);
-        return secretOf(call, placeholderOf, name);
-      });
-    } catch (thrown) {
-      const detail = thrownOf(thrown).message.replace(/\b(ttl|timeout)Ms\b/gu, '$1_ms');
-      const isLarge = refusalType(thrown) === 'value-too-large';
-      if (isLarge) this.#lastRefusal = { type: 'value-too-large', detail };
-      answer(() =>
-        isLarge ? ['"refused"', json(detail), '"value-too-large"'] : ['"misused"', json(detail)],
-      );
+      refuseRounded(changed);
+      act = this.#actionOf(String(operation), given, reply);
+    } catch (error) {
+      const detail = inPythonWords(thrownOf(error).message);
+      const type = 'value-too-large';
+      if (refusalType(error) === type) reply({ status: 'refused', failure: { type, detail } });
+      else answer(() => ['"misused"', json(detail)]);
       return;
     }
-    if (request.type === 'known') {
-      const { value } = request;
-      answer(() => ['"values"', json([value])]);
-      return;
+    act();
+  }
+
+  /** Throws for the function's wrong arguments. An error of the action itself is the platform's. */
+  #actionOf(
+    operation: string,
+    given: readonly unknown[],
+    reply: (reply: CloudReply) => void,
+  ): () => void {
+    const { call, listener, placeholderOf, onSecret } = this.#options;
+    const known = (value: unknown) => () => reply({ status: 'values', values: [json(value)] });
+    if (operation === 'generate') {
+      return () =>
+        listener.request({ type: 'chunk', chunk: { kind: 'open' } }, (opened) => {
+          const streams = opened.status === 'values' && opened.values[0] === 'true';
+          if (!streams) this.#yielded = { texts: [], length: 1 };
+          reply(opened);
+        });
     }
-    const timeoutMs = request.type === 'fetch' ? fields[6] : undefined;
-    const abort = () =>
-      !this.#hasEnded && listener.request({ type: 'abort', id: ticket }, () => undefined);
-    const timer = typeof timeoutMs === 'number' ? setTimeout(abort, timeoutMs) : undefined;
-    listener.request(request, (reply) => {
-      clearTimeout(timer);
-      if (reply.status === 'refused') this.#lastRefusal = reply.failure;
-      answer((frame) => replyFields(reply, frame));
+    if (operation === 'yield') {
+      const value = encode('A yielded value', given[0]) ?? 'null';
+      if (this.#yielded === undefined)
+        return () => listener.request({ type: 'chunk', chunk: { kind: 'event', value } }, reply);
+      this.#yielded.length += value.length + 1;
+      if (this.#yielded.length > VALUE_LENGTH_MAX)
+        throw refusal('value-too-large', 'The list of the yielded values is larger than 16 MB.');
+      this.#yielded.texts.push(value);
+      return known(true);
+    }
+    const asked = requestOf(this.#cloud, operation, given, (name) => {
+      const secret = secretOf(call, placeholderOf, name);
+      if (secret !== undefined) onSecret?.(name);
+      return secret;
     });
+    return asked.type === 'known'
+      ? known(asked.value ?? null)
+      : () => listener.request(asked, reply);
   }
 
-  #fail(failure: Failure, instance: 'keep' | 'discard'): void {
-    this.#finish({ status: 'failed', failure }, instance);
+  #noteRefusal(ticket: number, failure: Failure): void {
+    this.#refusals.set(ticket, failure);
+    const [oldest = ticket] = this.#refusals.keys();
+    if (this.#refusals.size > REFUSALS_MAX) this.#refusals.delete(oldest);
   }
 
-  #finish(outcome: Outcome, instance: 'keep' | 'discard'): void {
-    this.end();
-    this.#options.finished(outcome, instance);
+  #resultOf(result: unknown, changed: string | undefined): Outcome {
+    if (this.#yielded !== undefined)
+      return { status: 'returned', value: `[${this.#yielded.texts.join(',')}]` };
+    try {
+      refuseRounded(changed);
+      return { status: 'returned', value: encode('The result', result) };
+    } catch (error) {
+      const { name, message } = thrownOf(error);
+      const thrown = { name, message, stack: `${name}: ${message}`, code: refusalType(error) };
+      return { status: 'failed', failure: this.#failureOf(thrown, undefined) };
+    }
+  }
+
+  #failureOf(thrown: unknown, ticket: unknown): Failure {
+    const { definition } = this.#options.call;
+    const error = thrownOf(thrown);
+    if (error.name === 'MemoryError') return { ...memoryFailure(definition), error };
+    const failure = functionFailure(definition, error);
+    // Other types decide whether a run starts again, so they come only from the refusals that were sent.
+    if (ticket === null || ticket === undefined)
+      return error.code === 'value-too-large'
+        ? { ...failure, type: error.code, detail: error.message }
+        : failure;
+    return { ...failure, ...this.#refusals.get(Number(ticket)) };
   }
 }

@@ -1,112 +1,172 @@
 /**
- * Finds the function of a Python source and its ports, with the editor's parser. So the studio and the server
- * agree, and neither runs the source. Whether the syntax is right is for CPython to say.
+ * Finds the function of a Python source, its form and its ports. The studio and the server both use this, and
+ * neither runs the source. Whether the syntax is right is for CPython to say.
  */
-import { parser } from '@lezer/python';
 import { fail, type FunctionForm, type Parameter, type Result, succeed } from '@stormglass/core';
-
-type Node = ReturnType<typeof parser.parse>['topNode'];
+import { statementsOf } from './python-lines.ts';
+import { type Defined, topLevelOf } from './top-level.ts';
 
 export interface PythonEntry {
   readonly exportName: string;
   readonly form: FunctionForm;
+  /** Whether the function takes an event, and an endpoint sends its result as Lambda's. */
+  readonly isHandler: boolean;
   readonly parameters: readonly Parameter[];
+  /** Absent if the function cannot reach `cloud`. */
   readonly cloudPosition: number | undefined;
-  /** The imports before any other statement, each with the top-level modules that it names. */
-  readonly leadingImports: readonly (readonly [string, readonly string[]])[];
 }
 
-function* childrenOf(node: Node | null): Generator<Node> {
-  for (let child = node?.firstChild; child; child = child.nextSibling)
-    if (child.name !== 'Comment') yield child;
+interface Named {
+  readonly export?: string | undefined;
+  readonly form?: FunctionForm | undefined;
+  readonly files?: Readonly<Record<string, string>> | undefined;
 }
 
-/** Without `*args` and `**kwargs`. `/` is kept as a name. */
-function parametersOf(definition: Node, textOf: (node: Node) => string): Parameter[] {
-  const parameters: { name: string; required: boolean }[] = [];
-  let before = '';
-  let isNamed = false;
-  for (const node of childrenOf(definition.getChild('ParamList'))) {
-    const text = node.name === 'VariableName' || node.to - node.from <= 2 ? textOf(node) : '';
-    if (before === '(' || before === ',') {
-      isNamed = node.name === 'VariableName' || text === '/';
-      if (isNamed) parameters.push({ name: text.normalize('NFKC'), required: true });
-    }
-    const last = parameters.at(-1);
-    if (node.name === 'AssignOp' && isNamed && last !== undefined) last.required = false;
-    before = node.name === '(' || node.name === ',' ? node.name : '';
+const HANDLER_FORMS: readonly FunctionForm[] = ['lambda', 'lambda-1.0', 'openlambda'];
+const FORMS: readonly FunctionForm[] = ['ports', ...HANDLER_FORMS, 'cloudburst'];
+/** A variable `handler` often belongs to a logger. */
+const OF_LOGGING = /\blogging\b|(?:Stream|File|Null|Queue|Rich|Log)Handler\b/u;
+
+const parametersOf = (defined: Defined | undefined): readonly Parameter[] =>
+  defined?.kind === 'def' ? defined.parameters : [];
+
+const namesOf = (defined: Defined | undefined): readonly string[] =>
+  parametersOf(defined).flatMap(({ name }) => (name === 'cloud' ? [] : name));
+
+/** The form that the parameters show, whatever the function is called. */
+function evidentForm(defined: Defined): FunctionForm | undefined {
+  if (defined.kind === 'class')
+    return defined.methods.get('run')?.[1]?.name === 'cloudburst' ? 'cloudburst' : undefined;
+  const [first = '', second = '', third] = namesOf(defined);
+  if (first === 'cloudburst') return 'cloudburst';
+  const isContext = /^_*(?:(?:lambda_)?context|ctx)?$/u.test(second) && second !== '';
+  return /^_*event$/u.test(first) && isContext && third === undefined ? 'lambda' : undefined;
+}
+
+function formOf(name: string, defined: Defined): FunctionForm {
+  const evident = evidentForm(defined);
+  if (evident !== undefined) return evident;
+  const names = namesOf(defined);
+  const [first, second] = names;
+  if (name === 'lambda_handler') return 'lambda';
+  if (name === 'f' && (defined.kind === 'value' || (first === 'event' && second === undefined)))
+    return 'openlambda';
+  if (name.endsWith('handler')) {
+    if (defined.kind !== 'def' || defined.isOpen || first === 'event') return 'lambda';
+    const isContext = /^_|context|ctx/u.test(second ?? '');
+    if (names.length === 2 && (name === 'handler' || isContext)) return 'lambda';
   }
-  return parameters;
+  if (first === '_') return /^_*(?:context|ctx)?$/u.test(second ?? '.') ? 'lambda' : 'cloudburst';
+  return 'ports';
 }
 
-/** The functions of the top level. A name that is assigned or imported there has `undefined`. */
-export function topLevelOf(source: string) {
-  const textOf = ({ from, to }: Node): string => source.slice(from, to);
-  const names = new Map<string, Parameter[] | undefined>();
-  const leadingImports: [string, string[]][] = [];
-  let isLeading = true;
-  for (const statement of childrenOf(parser.parse(source).topNode)) {
-    const variables = statement.getChildren('VariableName').map(textOf);
-    const definition =
-      statement.name === 'DecoratedStatement'
-        ? statement.getChild('FunctionDefinition')
-        : statement;
-    if (definition?.name === 'FunctionDefinition') {
-      const name = definition.getChild('VariableName');
-      if (name) names.set(textOf(name), parametersOf(definition, textOf));
-    } else if (
-      statement.name === 'AssignStatement' &&
-      statement.firstChild?.name === 'VariableName'
-    )
-      names.set(variables[0] ?? '', undefined);
-    else if (statement.name === 'ImportStatement') {
-      for (const name of variables) names.set(name, undefined);
-      if (isLeading) leadingImports.push([textOf(statement), variables]);
-    }
-    isLeading &&= statement.name === 'ImportStatement' || statement.firstChild?.name === 'String';
-  }
-  return { names, leadingImports };
+function chooseName(
+  names: ReadonlyMap<string, Defined>,
+  own: readonly string[],
+): string | undefined {
+  const handler = names.get('handler');
+  if (names.has('lambda_handler')) return 'lambda_handler';
+  if (handler?.kind === 'def' || (handler?.kind === 'value' && !OF_LOGGING.test(handler.text)))
+    return 'handler';
+  const evident = [...names].flatMap(([name, defined]) =>
+    !name.startsWith('_') &&
+    (evidentForm(defined) ?? (name === 'f' && namesOf(defined)[0] === 'event'))
+      ? name
+      : [],
+  );
+  // Beside another platform's function, a `main` without parameters is there to try it from a shell.
+  const isScript = parametersOf(names.get('main')).length === 0 && evident.length === 1;
+  if (own.includes('main') && !isScript) return 'main';
+  if (own.includes('f')) return 'f';
+  if (evident.length === 1) return evident[0];
+  return own.length === 1 ? own[0] : undefined;
 }
 
-function formOf(name: string, parameters: readonly Parameter[] | undefined): FunctionForm {
-  const [first, second] = (parameters ?? []).map((one) => one.name);
-  if (first === 'cloudburst' || (first === '_' && !name.endsWith('handler'))) return 'cloudburst';
-  if (name === 'f' && first === 'event' && second === undefined) return 'openlambda';
-  const isNamedSo = /^(?:lambda_)?handler$/u.test(name) && (!parameters || second !== undefined);
-  return isNamedSo || (first === 'event' && second === 'context') ? 'lambda' : 'ports';
+/** Whether a handler reads fields that only API Gateway's format 1.0 has, and none that only 2.0 has. */
+function readsFormat1(texts: readonly string[], event: string): boolean {
+  const code = texts
+    .flatMap((text) => statementsOf(text).map(({ tokens }) => tokens.join(' ')))
+    .join('\n')
+    .replaceAll(/(?:\[|\. get \() ['"]([\w-]+)['"] (?:, \{ \} )?[\])]?/gu, '<$1>')
+    .replaceAll(/ (?=[<=])|(?<=[=(]) /gu, '');
+  if (/<(?:rawPath|rawQueryString|routeKey|http|cookies)>/u.test(code)) return false;
+  if (/<(?:httpMethod|multiValueQueryStringParameters|resourcePath)>/u.test(code)) return true;
+  const own = new RegExp(
+    String.raw`\b${event}(?:<(?:path|resource|multiValueHeaders)>|<requestContext><identity>)`,
+    'u',
+  );
+  if (own.test(code)) return true;
+  const headers = /\bheaders=\(?\w+<headers>/u.test(code) ? '|\\bheaders' : '';
+  const read = new RegExp(String.raw`(?:\b${event}<headers>${headers})<([\w-]+)>(?!=[^=])`, 'gu');
+  const names = Array.from(code.matchAll(read), ([, name = '']) => name);
+  return names.some((name) => /^[A-Z]/u.test(name) && !names.includes(name.toLowerCase()));
 }
 
-export function readPython(
-  source: string,
-  named: { readonly export?: string | undefined; readonly form?: FunctionForm | undefined },
-): Result<PythonEntry> {
+/** A class of Cloudburst has the ports of `run`, and then those of its constructor. */
+function portsOf(defined: Defined, form: FunctionForm): readonly Parameter[] {
+  const methods = defined.kind === 'class' ? ['run', '__init__'] : [];
+  const all = [
+    ...parametersOf(defined).slice(form === 'cloudburst' ? 1 : 0),
+    ...methods.flatMap(
+      (name) => (defined.kind === 'class' && defined.methods.get(name)?.slice(2)) || [],
+    ),
+  ];
+  return all.filter(
+    ({ name }, at) => name !== 'cloud' && all.findIndex((one) => one.name === name) === at,
+  );
+}
+
+function missingOf(
+  names: ReadonlyMap<string, Defined>,
+  own: readonly string[],
+  named: Named,
+): string {
+  const has =
+    own.length === 0 ? 'no function' : `the function${own.length > 1 ? 's' : ''} ${own.join(', ')}`;
+  if (named.export !== undefined)
+    return `\`export\` names ${named.export}, but the source has ${has}.`;
+  if (names.get('app')?.kind === 'value')
+    return 'The source makes an `app` for WSGI or ASGI. Wrap it in a Lambda `handler`, or set `export`.';
+  return `The source has ${has}. Call one \`main\`, or name it in \`export\`.`;
+}
+
+export function readPython(source: string, named: Named): Result<PythonEntry> {
   const refuse = (detail: string) => fail({ type: 'unsupported-signature', detail });
-  const { names, leadingImports } = topLevelOf(source);
-  const own = [...names].flatMap(([name, found]) => (found && !name.startsWith('_') ? name : []));
-  const exportName =
-    named.export ??
-    ['lambda_handler', 'handler'].find((name) => names.has(name)) ??
-    ['main', 'f'].find((name) => own.includes(name)) ??
-    (own.length === 1 ? own[0] : undefined);
-  if (exportName === undefined || !names.has(exportName)) {
-    const has = own.length === 0 ? 'no function' : `the functions ${own.join(', ')}`;
-    return refuse(`The source has ${has}. Call one \`main\`, or name it in \`export\`.`);
-  }
-  const found = names.get(exportName);
-  const form = named.form ?? formOf(exportName, found);
-  const isHandler = form === 'lambda' || form === 'openlambda';
-  if (!isHandler && found === undefined) return refuse(`${exportName} must be made with \`def\`.`);
-  if (!isHandler && found?.some(({ name }) => name === '/'))
-    return refuse('Values are passed by name, so take the `/` out of the signature.');
-  const position = found?.findIndex(({ name }) => name === 'cloud') ?? -1;
-  const ports = (found ?? []).slice(form === 'cloudburst' ? 1 : 0);
+  if (named.form !== undefined && !FORMS.includes(named.form))
+    return refuse(`Python has the forms ${FORMS.join(', ')}, and not ${named.form}.`);
+  const { names } = topLevelOf(source);
+  const own = [...names].flatMap(([name, { kind }]) =>
+    kind === 'def' && !name.startsWith('_') ? name : [],
+  );
+  const chosen = named.export ?? chooseName(names, own);
+  const defined = names.get(chosen ?? '');
+  // The routes of an app are no functions to call.
+  const isRoute =
+    named.export === undefined &&
+    new RegExp(String.raw`^@app\..*\s+(?:async )?def ${chosen}\(`, 'mu').test(source);
+  if (chosen === undefined || defined === undefined || isRoute)
+    return refuse(missingOf(names, own, named));
+  const found = named.form ?? formOf(chosen, defined);
+  const modules = Object.entries(named.files ?? {}).flatMap(([path, text]) =>
+    path.endsWith('.py') ? text : [],
+  );
+  const isOlder =
+    found === 'lambda' &&
+    named.form === undefined &&
+    readsFormat1([source, ...modules], namesOf(defined)[0] ?? 'event');
+  const form = isOlder ? 'lambda-1.0' : found;
+  const isHandler = HANDLER_FORMS.includes(form);
+  const isClass = defined.kind === 'class' && form === 'cloudburst' && defined.methods.has('run');
+  if (!isHandler && defined.kind !== 'def' && !isClass)
+    return refuse(`${chosen} must be made with \`def\`, so that its parameters can be read.`);
+  const position = parametersOf(defined).findIndex(({ name }) => name === 'cloud');
+  // Lambda's context and Cloudburst's library have a `cloud`.
+  const implied = form === 'ports' || form === 'openlambda' ? undefined : Number(isHandler);
   return succeed({
-    exportName,
+    exportName: chosen,
     form,
-    parameters: isHandler
-      ? [{ name: 'event', required: false }]
-      : ports.filter(({ name }) => name !== 'cloud'),
-    cloudPosition: position < 0 ? (form === 'cloudburst' ? 0 : undefined) : position,
-    leadingImports,
+    isHandler,
+    parameters: isHandler ? [{ name: 'event', required: false }] : portsOf(defined, form),
+    cloudPosition: position >= 0 ? position : implied,
   });
 }

@@ -63,6 +63,11 @@ const decodesBody = (code: string): boolean =>
     .take(DECODINGS_MAX)
     .some(({ groups }) => mayBeBody(groups?.['inAtob'] ?? groups?.['inBuffer'] ?? '', code));
 
+/** The same rule for Python, where a response's `"isBase64Encoded":` is in quotes. */
+const pythonReadsText = (code: string): boolean =>
+  /(?:\[|\.get\()['"]body['"]|\.body\b/u.test(code) &&
+  !/isBase64Encoded(?!['"]?\s*:)|b64decode\([^\n]{0,100}body|decoded_body/u.test(code);
+
 const takesBase64 = new WeakMap<FunctionDefinition, boolean>();
 
 /**
@@ -75,7 +80,11 @@ export function getsInBase64(definition: FunctionDefinition, contentType = ''): 
   let known = takesBase64.get(definition);
   if (known === undefined) {
     const code = [definition.source, ...Object.values(definition.files ?? {})].join('\n');
-    known = definition.form !== undefined || decodesBody(code) || !READS_BODY.test(code);
+    const readsText =
+      definition.language === 'python'
+        ? pythonReadsText(code)
+        : !decodesBody(code) && READS_BODY.test(code);
+    known = definition.form !== undefined || !readsText;
     takesBase64.set(definition, known);
   }
   return known;

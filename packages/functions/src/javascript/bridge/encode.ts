@@ -28,7 +28,7 @@ import {
 import { refusal } from './refusal.ts';
 
 /** Characters of JSON text. */
-const VALUE_LENGTH_MAX = 16 * 1024 * 1024;
+export const VALUE_LENGTH_MAX = 16 * 1024 * 1024;
 const DEPTH_MAX = 500;
 /** A longer path is left out of the error message. */
 const PATH_LENGTH_MAX = 200;

@@ -4,10 +4,10 @@
 import { inspect, isError, readText, shorten, TEXT_LENGTH_MAX } from './inspect.ts';
 import { isArray, list, stringify, toText } from './primordials.ts';
 
-const NAME_LENGTH_MAX = 200;
-const STACK_LENGTH_MAX = 20_000;
+export const NAME_LENGTH_MAX = 200;
+export const STACK_LENGTH_MAX = 20_000;
 /** Limit on the errors serialised for one thrown error, including itself. */
-const ERRORS_MAX = 20;
+export const ERRORS_MAX = 20;
 
 /** The JSON form of a thrown error. */
 export interface ThrownText {

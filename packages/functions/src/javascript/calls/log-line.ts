@@ -14,7 +14,7 @@ const levels = ['debug', 'info', 'warn', 'error'] as const;
 
 /** Returns the number of lines that the call has written, including this one. */
 export function logLine(
-  { call, listener }: { readonly call: FunctionCall; readonly listener: CallListener },
+  { call, listener }: { readonly call: FunctionCall; readonly listener: Pick<CallListener, 'log'> },
   linesBefore: number,
   level: unknown,
   text: unknown,

@@ -31,7 +31,7 @@ function inUsualSpellings(entries: readonly (readonly [string, unknown])[]): obj
   return headers;
 }
 
-function olderEventOf(event: GatewayEvent): object {
+export function olderEventOf(event: GatewayEvent): object {
   const { http, time, timeEpoch, ...shared } = event.requestContext;
   const { rawPath: path, rawQueryString, pathParameters, body = null } = event;
   const headers = sentHeadersOf(event);

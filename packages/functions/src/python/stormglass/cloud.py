@@ -1,114 +1,216 @@
-"""`cloud` for Python. It only forwards: the checks of arguments are those of the JavaScript `cloud`, on the worker."""
+"""`cloud` for Python. It only forwards, and the worker checks the arguments (cloud-calls.ts)."""
 
-from collections import namedtuple
+from __future__ import annotations
 
-Message = namedtuple("Message", "sender message")
-Invocation = namedtuple("Invocation", "id key node attempt retry")
-Operand = namedtuple("Operand", "kind content")
+import _thread
+import builtins
+from collections.abc import Iterable, Mapping
+from typing import TYPE_CHECKING, Any, Callable, NamedTuple, TypeVar
+
+from .errors import CloudError
+
+if TYPE_CHECKING:
+    from datetime import datetime
+
+    from .wire import Wire
+
+__all__ = ["Cloud", "CloudError", "Invocation", "Lattice", "Lattices", "Message", "values_of"]
+
+_Result = TypeVar("_Result")
 
 
-class CloudError(Exception):
-    """A refusal of the platform, or the error of an invoked function. `code` is the problem's type."""
+class Message(NamedTuple):
+    sender: str
+    message: Any
 
-    def __init__(self, message, code=None, name=None):
-        super().__init__(message)
-        self.code = code
-        self.name = name
+
+class Invocation(NamedTuple):
+    id: str
+    node: str
+    attempt: int
+    retry: int
+    key: str
 
 
 class Lattice:
-    counter = staticmethod(lambda amount: Operand("counter", amount))
-    set = staticmethod(lambda elements: Operand("set", elements if isinstance(elements, (str, bytes)) else list(elements)))
-    map = staticmethod(lambda fields: Operand("map", fields))
-    max = staticmethod(lambda number: Operand("max", number))
+    """An operand of `cloud.merge`."""
+
+    def __init__(self, kind: str, content: object) -> None:
+        self.kind = kind
+        self.content = content
 
 
-def _given(**options):
+class Lattices:
+    @staticmethod
+    def counter(amount: float) -> Lattice:
+        return Lattice("counter", amount)
+
+    @staticmethod
+    def set(items: Iterable[Any]) -> Lattice:
+        # These can be iterated too, but whoever passes one means it as a single item.
+        if isinstance(items, (str, bytes, Mapping)):
+            raise TypeError("cloud.lattice.set takes a list or a set of items.")
+        return Lattice("set", list(items))
+
+    @staticmethod
+    def map(fields: dict[str, Any]) -> Lattice:
+        if not hasattr(fields, "keys"):
+            raise TypeError("cloud.lattice.map takes a dict of fields.")
+        return Lattice("map", dict(fields))
+
+    @staticmethod
+    def max(value: float) -> Lattice:
+        return Lattice("max", value)
+
+
+def values_of(reply: list[Any]) -> list[list[Any]]:
+    """A list for each value of a reply, which is empty if the value is absent. Raises any other reply."""
+    status, *fields = reply
+    if status == "values":
+        return fields
+    raise TypeError(fields[0]) if status == "misused" else CloudError(*fields)
+
+
+def _given(**options: object) -> dict[str, object]:
     return {name: value for name, value in options.items() if value is not None}
 
 
 class Cloud:
-    lattice = Lattice
+    """The `cloud` of one call. Its methods block, and threads may call them."""
 
-    def __init__(self, wire, id, invocation):
-        self._wire = wire
+    lattice = Lattices()
+
+    def __init__(self, wire: Wire, id: str, invocation: dict[str, Any]) -> None:
+        self._wire: Wire | None = wire
+        self._turns: dict[str, _thread.LockType] = {}
+        # The threads that are inside an update, each with its key.
+        self._updating: set[tuple[int, str]] = set()
         self.id = id
         self.invocation = Invocation(**invocation)
 
-    def _ask(self, method, *arguments):
-        """Returns a list for each value: empty if the value is absent."""
+    def get(self, key: str | builtins.list[str], default: Any = None) -> Any:
+        return (self._all if isinstance(key, (list, tuple)) else self._one)("get", key, default=default)
+
+    def siblings(self, key: str) -> builtins.list[Any]:
+        return self._all("siblings", key)
+
+    def list(
+        self, prefix: str = "", *, after: str | None = None, limit: int | None = None
+    ) -> builtins.list[str]:
+        return self._all("list", prefix, _given(after=after, limit=limit))
+
+    def put(self, key: str, value: Any, *, ttl_ms: float | None = None) -> None:
+        self._ask("put", key, value, _given(ttlMs=ttl_ms))
+
+    def update(
+        self, key: str, change: Callable[[Any], Any], default: Any = None, *, ttl_ms: float | None = None
+    ) -> Any:
+        if not callable(change):
+            raise TypeError(
+                "cloud.update: the second argument is a function from the old value to the new one."
+            )
+
+        def update() -> Any:
+            value = change(self._one("get for update", key, default=default))
+            self._ask("put for update", key, value, _given(ttlMs=ttl_ms))
+            return value
+
+        return self._in_turn(key, update)
+
+    def put_if_absent(self, key: str, value: Any, *, ttl_ms: float | None = None) -> bool:
+        def put() -> bool:
+            if self._ask("get for putIfAbsent", key)[0]:
+                return False
+            self._ask("put for putIfAbsent", key, value, _given(ttlMs=ttl_ms))
+            return True
+
+        return self._in_turn(key, put)
+
+    def merge(self, key: str, lattice: Lattice) -> None:
+        self._ask("merge", key, [lattice.kind, lattice.content] if type(lattice) is Lattice else None)
+
+    def delete(self, key: str) -> None:
+        self._ask("delete", key)
+
+    def flush(self) -> None:
+        self._ask("flush")
+
+    def invoke(self, name: str, values: dict[str, Any] | None = None) -> Any:
+        return self._one("invoke", name, {} if values is None else values)
+
+    def start(
+        self, name: str, values: dict[str, Any] | None = None, *, at: str | datetime | None = None
+    ) -> str:
+        return self._one("start", name, {} if values is None else values, _given(at=at))
+
+    def resume(self, id: str, node: str, value: Any = None) -> None:
+        self._ask("resume", id, node, value)
+
+    def cancel(self, id: str) -> None:
+        self._ask("cancel", id)
+
+    def resume_url(self, node: str) -> str:
+        return self._one("resumeUrl", node)
+
+    def watch(self, keys: str | builtins.list[str]) -> None:
+        self._ask("watch", keys)
+
+    def send(self, to: str, message: Any) -> None:
+        self._ask("send", to, message)
+
+    def recv(self, *, timeout_ms: float | None = None) -> Message | None:
+        found = self._all("recv", _given(timeoutMs=None if timeout_ms == float("inf") else timeout_ms))
+        return Message(*found) if found else None
+
+    def sleep(self, ms: float) -> None:
+        self._ask("sleep", ms)
+
+    def secret(self, name: str) -> str:
+        return self._one("secret", name)
+
+    def hmac(
+        self,
+        name: str,
+        data: str | bytes,
+        *,
+        algorithm: str | None = None,
+        key_encoding: str | None = None,
+        encoding: str | None = None,
+    ) -> str:
+        options = _given(algorithm=algorithm, keyEncoding=key_encoding, encoding=encoding)
+        return self._one("hmac", name, data, options)
+
+    def log(self, *values: object) -> None:
+        print(*values)
+
+    def _end(self) -> None:
+        """A `cloud` that is kept in a module's variable must not act for a later call."""
+        self._wire = None
+
+    def _in_turn(self, key: object, update: Callable[[], _Result]) -> _Result:
+        """Two threads that updated a key side by side would read the same value."""
+        name = str(key)
+        own = (_thread.get_ident(), name)
+        if own in self._updating:
+            raise TypeError(
+                "cloud.update: a key cannot be updated inside its own change, which would wait for itself. "
+                "Return the new value instead."
+            )
+        with self._turns.setdefault(name, _thread.allocate_lock()):
+            self._updating.add(own)
+            try:
+                return update()
+            finally:
+                self._updating.remove(own)
+
+    def _ask(self, method: str, *arguments: object) -> builtins.list[builtins.list[Any]]:
         if self._wire is None:
             raise CloudError("This call has ended.", "cancelled")
-        status, *rest = self._wire.ask(method, *arguments)
-        if status == "misused":
-            raise TypeError(rest[0])
-        if status != "values":
-            raise CloudError(*rest)
-        return rest
+        return values_of(self._wire.ask(method, *arguments))
 
-    def _one(self, method, *arguments, default=None):
+    def _one(self, method: str, *arguments: object, default: Any = None) -> Any:
         found = self._ask(method, *arguments)
         return found[0][0] if found and found[0] else default
 
-    def _all(self, method, *arguments, default=None):
+    def _all(self, method: str, *arguments: object, default: Any = None) -> builtins.list[Any]:
         return [one[0] if one else default for one in self._ask(method, *arguments)]
-
-    def get(self, key, default=None):
-        return (self._all if isinstance(key, (list, tuple)) else self._one)("get", key, default=default)
-
-    def siblings(self, key):
-        return self._all("siblings", key)
-
-    def list(self, prefix="", *, after=None, limit=None):
-        return self._all("list", prefix, _given(after=after, limit=limit))
-
-    def put(self, key, value, *, ttl_ms=None):
-        self._ask("put", key, value, _given(ttlMs=ttl_ms))
-
-    def update(self, key, change, default=None, *, ttl_ms=None):
-        value = change(self._one("get-validated", key, default=default))
-        self._ask("put-validated", key, value, _given(ttlMs=ttl_ms))
-        return value
-
-    def put_if_absent(self, key, value, *, ttl_ms=None):
-        if self._ask("get-validated", key)[0]:
-            return False
-        self._ask("put-validated", key, value, _given(ttlMs=ttl_ms))
-        return True
-
-    def merge(self, key, lattice):
-        self._ask("merge", key, lattice if isinstance(lattice, Operand) else None)
-
-    def delete(self, key):
-        self._ask("delete", key)
-
-    def flush(self):
-        self._ask("flush")
-
-    def invoke(self, name, values=None):
-        return self._one("invoke", name, values or {})
-
-    def start(self, name, values=None, *, at=None):
-        return self._one("start", name, values or {}, _given(at=at))
-
-    def resume_url(self, node):
-        return self._one("resumeUrl", node)
-
-    def send(self, to, message):
-        self._ask("send", to, message)
-
-    def recv(self, *, timeout_ms=None):
-        found = self._all("recv", _given(timeoutMs=timeout_ms))
-        return Message(*found) if found else None
-
-    def sleep(self, ms):
-        self._ask("sleep", ms)
-
-    def secret(self, name):
-        return self._one("secret", name)
-
-    def hmac(self, name, data, *, algorithm=None, key_encoding=None, encoding=None):
-        return self._one("hmac", name, data, _given(algorithm=algorithm, keyEncoding=key_encoding, encoding=encoding))
-
-    def log(self, *values):
-        print(*values)

@@ -6,7 +6,7 @@ import gc
 import os
 import sys
 
-from . import instance, outbound
+from . import instance
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
@@ -49,11 +49,10 @@ def _run_leading_imports(load: Load) -> None:
 
 
 def prepare(load: Load, packages: list[str], may_import: bool) -> None:
-    sys.meta_path.insert(0, outbound.PatchOnImport)
-    sys.stdout, sys.stderr = instance.OUTPUTS
     folders = _unpack(load)
     # After the files, since `env` may set HOME.
     os.environ.update(load["env"])
+    instance.adapt_interpreter()
     # No limit holds in the fork server, so a package must not find a module of the author's yet.
     sys.path[:0] = packages
     if may_import:

@@ -1,0 +1,252 @@
+/** Python beside JavaScript: one session at every level, flows, endpoints and outbound requests. */
+import { once } from 'node:events';
+import { createServer, type ServerResponse } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { gzipSync } from 'node:zlib';
+import * as sdk from '@stormglass/client';
+import { allLevels } from '@stormglass/core';
+import type { ApiDriver } from '../../api-driver.ts';
+import { invoke, lambdaClientOf } from '../../lambda-client.ts';
+import { expect, test } from './python-fixture.ts';
+
+const putPython = (api: ApiDriver, name: string, source: string) =>
+  api.putFunction(name, source, { language: 'python', timeoutMs: 30_000 });
+
+async function putEndpoint(api: ApiDriver, name: string, more: object = {}): Promise<string> {
+  const http = { path: `/${name}`, method: 'POST', auth: 'none', ...more };
+  const saved = await api.http.send<{ url: string }>('PUT', `/api/v1/triggers/${name}`, {
+    function: name,
+    http,
+  });
+  expect(saved.status, JSON.stringify(saved.body)).toBeLessThan(300);
+  return saved.body.url;
+}
+
+function sessionTests(): void {
+  test('both languages share a session at every level, and are traced alike', async ({
+    api,
+    unique,
+  }) => {
+    const [py, js, dag] = [unique('py'), unique('js'), unique('dag')];
+    await putPython(
+      api,
+      py,
+      `def main(key, cloud):
+    cloud.put(key, cloud.get(key, b"") + b"p")
+    cloud.update(key + ":n", lambda n: n + 1, 0)
+    print("done")
+    return key`,
+    );
+    await api.putFunction(
+      js,
+      `export default async (key, cloud) => {
+        await cloud.put(key, new Uint8Array([...((await cloud.get(key)) ?? []), 106]));
+        await cloud.update(key + ':n', (n = 0) => n + 1);
+        console.log('done');
+        return key;
+      }`,
+    );
+    await api.putDag(dag, {
+      nodes: [js, py, js].map((name, at) => ({ id: `n${at}`, function: name })),
+      edges: [0, 1].map((at) => ({ from: `n${at}`, to: `n${at + 1}`, parameter: 'key' })),
+    });
+    for (const consistency of allLevels) {
+      const key = unique(consistency);
+      const { invocation } = await api.invokeDag(dag, { n0: { key } }, { consistency });
+      expect((await api.key(key)).value, consistency).toEqual({ $bytes: btoa('jpj') });
+      const events = await api.trace(invocation);
+      const kindsOf = (node: string) =>
+        events.flatMap((one) =>
+          one['node'] === node &&
+          /^(?:cache\.(?:read|write)|log|function\.finished)$/u.test(one.kind)
+            ? one.kind
+            : [],
+        );
+      expect(kindsOf('n1'), consistency).toContain('log');
+      expect(kindsOf('n1'), consistency).toEqual(kindsOf('n2'));
+      await Promise.all(
+        [py, js, py].map((name) => api.invokeFunction(name, { key }, { consistency })),
+      );
+      expect((await api.key(`${key}:n`)).value, consistency).toBe(6);
+    }
+  });
+
+  test('a flow has Python items, retries, conditions, a wait, and calls both ways', async ({
+    api,
+    unique,
+  }) => {
+    const [py, js, dag] = [unique('py'), unique('js'), unique('dag')];
+    await putPython(
+      api,
+      py,
+      `class Busy(Exception): pass
+def main(n, cloud, inner=False):
+    if inner:
+        return n * 10
+    if cloud.invocation.retry == 0:
+        cloud.put("${dag}", "dropped")
+        raise Busy()
+    return cloud.invoke("${js}", {"n": n})`,
+    );
+    await api.putFunction(
+      js,
+      `export default (n, cloud) => cloud.invoke('${py}', { n, inner: true })`,
+    );
+    await putPython(api, `${py}-sum`, 'def main(all, more):\n    return sum(all) + more');
+    await putPython(api, `${py}-go`, 'def main(run, cloud):\n    cloud.resume(run, "hold", 4)');
+    await api.putDag(dag, {
+      nodes: [
+        {
+          id: 'items',
+          function: py,
+          each: 'n',
+          retry: { maxRetries: 1, when: "error.name == 'Busy'" },
+        },
+        { id: 'hold', wait: { timeoutMs: 60_000 } },
+        { id: 'sum', function: `${py}-sum` },
+      ],
+      edges: [
+        { from: 'items', to: 'hold' },
+        { from: 'items', to: 'sum', parameter: 'all', when: 'result[0] == 10' },
+        { from: 'hold', to: 'sum', parameter: 'more' },
+      ],
+    });
+    const run = await api.startDag(dag, { items: { n: [1, 2] } });
+    await api.invokeFunction(`${py}-go`, { run });
+    await expect
+      .poll(() => api.awaitInvocation(run))
+      .toMatchObject({ status: 'succeeded', result: 34 });
+    expect(await api.findKey(dag)).toBeUndefined();
+  });
+}
+
+function httpTests(): void {
+  test("a Lambda handler gets JavaScript's events, at a URL and through Invoke", async ({
+    api,
+    unique,
+  }) => {
+    const [py, js] = [unique('py'), unique('js')];
+    const fields = JSON.stringify([
+      'version',
+      'headers',
+      'body',
+      'isBase64Encoded',
+      'queryStringParameters',
+    ]);
+    const call = async (name: string) => {
+      const body = new URLSearchParams({ a: 'é' });
+      const response = await fetch(`${await putEndpoint(api, name)}?q=1`, { method: 'POST', body });
+      return [response.status, response.headers.get('content-type'), await response.json()];
+    };
+    for (const read of ['httpMethod', 'rawPath']) {
+      await putPython(
+        api,
+        py,
+        `import json
+def lambda_handler(event, context):
+    event["${read}"]
+    return {"statusCode": 201, "body": json.dumps([event[one] for one in ${fields}])}`,
+      );
+      await api.putFunction(
+        js,
+        `export const handler = async (event) => event.${read} &&
+          { statusCode: 201, body: JSON.stringify(${fields}.map((one) => event[one])) }`,
+        { form: read === 'rawPath' ? 'lambda' : 'lambda-1.0' },
+      );
+      expect(await call(py), read).toEqual(await call(js));
+    }
+    const client = lambdaClientOf(
+      await sdk.unwrap(sdk.createApiKey(api.client, { functions: [py] })),
+    );
+    expect(await invoke(client, py, { Payload: '{}' })).toMatchObject({
+      FunctionError: 'Unhandled',
+      result: { errorType: 'KeyError', errorMessage: "'rawPath'" },
+    });
+  });
+
+  test('requests reaches only listed hosts, with secrets, gzip and redirects', async ({
+    api,
+    unique,
+  }) => {
+    const seen: string[] = [];
+    await using service = createServer(({ url, headers }, response) => {
+      seen.push(`${url} ${headers['x-key']}`);
+      if (url === '/old') response.writeHead(307, { location: '/new' }).end();
+      else
+        response
+          .writeHead(200, { 'content-encoding': 'gzip' })
+          .end(gzipSync(String(headers['x-key'])));
+    }).listen(0, '127.0.0.1');
+    await once(service, 'listening');
+    const host = `127.0.0.1:${(service.address() as AddressInfo).port}`;
+    const name = unique('ask');
+    await putPython(
+      api,
+      name,
+      `import requests
+def main(cloud):
+    key = cloud.secret("PYTHON_KEY")
+    try:
+        return requests.post("http://${host}/old", headers={"x-key": key}).text == key
+    except requests.ConnectionError as error:
+        return str(error)`,
+    );
+    expect((await api.invokeFunction(name)).result).toContain('host-not-allowed');
+    await api.http.send('PUT', '/api/v1/outbound-hosts', { hosts: [host] });
+    const value = 'a-value-that-Python-never-sees-7';
+    await api.http.send('PUT', '/api/v1/secrets/PYTHON_KEY', { value, hosts: [host] });
+    expect((await api.invokeFunction(name)).result).toBe(true);
+    expect(seen).toEqual([`/old ${value}`, `/new ${value}`]);
+  });
+}
+
+function streamTests(): void {
+  test('a generator relays a streamed response, and commits when its caller hangs up', async ({
+    api,
+    unique,
+  }) => {
+    const model = Promise.withResolvers<ServerResponse>();
+    await using service = createServer((_request, response) => {
+      response.writeHead(200, { 'content-type': 'application/x-ndjson' }).write('1\n');
+      model.resolve(response);
+    }).listen(0, '127.0.0.1');
+    await once(service, 'listening');
+    const host = `127.0.0.1:${(service.address() as AddressInfo).port}`;
+    await api.http.send('PUT', '/api/v1/outbound-hosts', { hosts: [host] });
+    const name = unique('relay');
+    await putPython(
+      api,
+      name,
+      `import urllib.request
+def main(cloud):
+    try:
+        for line in urllib.request.urlopen("http://${host}"):
+            yield int(line)
+        while True:
+            yield 0
+            cloud.sleep(20)
+    finally:
+        cloud.put("${name}", "closed")`,
+    );
+    const response = await fetch(await putEndpoint(api, name, { stream: true }), {
+      method: 'POST',
+    });
+    let text = '';
+    for await (const part of response.body?.pipeThrough(new TextDecoderStream()) ?? []) {
+      text += part;
+      // The model ends only after its first line has reached the caller.
+      if (text.endsWith('data: 1\n\n')) (await model.promise).end('2\n');
+      if (text.includes('data: 0')) break;
+    }
+    expect(text).toContain('data: 1\n\ndata: 2\n\ndata: 0');
+    await expect
+      .poll(() => api.findKey(name), { timeout: 30_000 })
+      .toMatchObject({ value: 'closed' });
+  });
+}
+
+export function languageTests(): void {
+  sessionTests();
+  httpTests();
+  streamTests();
+}

@@ -1,0 +1,153 @@
+"""Turns the bytes of an HTTP request into a `fetch` (python-fetches.ts), and its response into bytes."""
+
+from __future__ import annotations
+
+import errno
+import itertools
+import re
+import sys
+from typing import TYPE_CHECKING, Any
+
+from .errors import NetworkError
+
+if TYPE_CHECKING:
+    from .wire import Wire
+
+_REQUEST_LINE = re.compile(r"(\S+) (\S+) HTTP/1\.[01]")
+_FRAMING = {"connection", "content-length", "keep-alive", "transfer-encoding"}
+_ids = itertools.count(1)
+
+
+def only_http() -> OSError:
+    return NetworkError(
+        errno.ENETUNREACH,
+        "A function has no sockets. Only blocking HTTP leaves it, "
+        "as from urllib, requests, httpx.Client or boto3.",
+    )
+
+
+def _refusal(reason: str) -> OSError:
+    """urllib wraps only the errors of sending, and its callers expect a `URLError`."""
+    urllib = sys.modules.get("urllib.error")
+    bases = (NetworkError, ConnectionRefusedError, *([urllib.URLError] if urllib else []))
+    kind = type(
+        ConnectionRefusedError.__name__, bases, {"__init__": OSError.__init__, "__str__": OSError.__str__}
+    )
+    error: Any = kind(errno.ECONNREFUSED, reason)
+    error.reason = ConnectionRefusedError(errno.ECONNREFUSED, reason)
+    return error
+
+
+class Exchange:
+    """The request leaves when its last byte is written, also if nobody reads the response."""
+
+    def __init__(self, wire: Wire, host: str, port: int) -> None:
+        self.host, self.scheme = host, "http"
+        self._wire = wire
+        self._authority = f"[{host}]:{port}" if ":" in host else f"{host}:{port}"
+        self._id = next(_ids)
+        self._written, self._body = bytearray(), bytearray()
+        self._method = self._target = ""
+        self._headers: list[tuple[str, str]] = []
+        self._unread = memoryview(b"")
+        self._is_sent = self._has_ended = False
+
+    def write(self, data: memoryview) -> None:
+        if self._is_sent:
+            raise only_http()
+        self._written += data
+        if (self._method or self._take_head()) and self._take_body():
+            self._send()
+
+    def read_into(self, buffer: memoryview, timeout_s: float | None) -> int:
+        while not self._unread and not self._has_ended:
+            if not self._is_sent:
+                raise only_http()
+            self._unread = memoryview(self._receive(timeout_s))
+        count = min(len(buffer), len(self._unread))
+        buffer[:count] = self._unread[:count]
+        self._unread = self._unread[count:]
+        return count
+
+    def close(self) -> None:
+        if self._is_sent and not self._has_ended:
+            self._has_ended = True
+            self._wire.send("close", self._id)
+
+    def _header(self, wanted: str) -> str:
+        return next((value.lower() for name, value in self._headers if name == wanted), "")
+
+    def _take_head(self) -> bool:
+        first, is_whole, _ = self._written.partition(b"\r\n")
+        line = _REQUEST_LINE.fullmatch(first.decode("latin-1"))
+        if (is_whole and line is None) or not self._written[:1].isalpha():
+            raise only_http()
+        head, is_whole, rest = self._written.partition(b"\r\n\r\n")
+        if not is_whole or line is None:
+            return False
+        if not line[2].startswith("/"):
+            raise _refusal(
+                "A function cannot choose a proxy, since the server sends its requests. (fetch-failed)"
+            )
+        self._method, self._target, self._written = line[1], line[2], rest
+        fields = (one.partition(":") for one in head.decode("latin-1").split("\r\n")[1:])
+        self._headers = [(name.lower(), value.strip(" \t")) for name, _, value in fields]
+        if self._header("upgrade") == "websocket":
+            raise only_http()
+        if self._header("expect") == "100-continue":
+            self._unread = memoryview(b"HTTP/1.1 100 Continue\r\n\r\n")
+        return True
+
+    def _take_body(self) -> bool:
+        written = self._written
+        if self._header("transfer-encoding") != "chunked":
+            self._body = written
+            return len(written) >= int(self._header("content-length") or 0)
+        while (start := written.find(b"\r\n") + 2) > 1:
+            size = int(written[:start].split(b";")[0], 16)
+            if size == 0:
+                return written.endswith(b"\r\n\r\n")
+            if len(written) < start + size + 2:
+                break
+            self._body += written[start : start + size]
+            del written[: start + size + 2]
+        return False
+
+    def _send(self) -> None:
+        # The server undoes the compression that it asks for. A client with checksums asks for none.
+        headers = [
+            (name, value)
+            for name, value in self._headers
+            if name not in {*_FRAMING, "expect", "host"}
+            and (name != "accept-encoding" or value == "identity")
+        ]
+        url = f"{self.scheme}://{self._authority}{self._target}"
+        self._wire.ask("fetch", self._id, self._method, url, headers, self._body or None)
+        self._is_sent, self._unread = True, memoryview(b"")
+        self._written = self._body = bytearray()
+
+    def _receive(self, timeout_s: float | None) -> bytes:
+        status, *fields = self._wire.ask("response", self._id, timeout_s and timeout_s * 1000)
+        if status == "timeout":
+            self._has_ended = True
+            # Python 3.9 has a class of its own for this.
+            raise sys.modules["socket"].timeout("timed out")
+        if status == "error":
+            self._has_ended = True
+            raise _refusal(f"{fields[0]} ({fields[1]})")
+        head, body, goes_on = fields
+        self._has_ended = not goes_on
+        if head is not None and not goes_on:
+            return self._head_of(head, f"content-length: {len(body)}") + body
+        begin = b"" if head is None else self._head_of(head, "transfer-encoding: chunked")
+        chunk = b"%x\r\n%b\r\n" % (len(body), body) if body else b""
+        return begin + chunk + (b"" if goes_on else b"0\r\n\r\n")
+
+    def _head_of(self, head: list[Any], framing: str) -> bytes:
+        status, reason, headers = head
+        # The length in the answer to a HEAD is that of the body which a GET would have.
+        is_head = self._method == "HEAD"
+        dropped = _FRAMING - {"content-length"} if is_head else _FRAMING
+        lines = [f"{name}: {value}" for name, value in headers if name not in dropped]
+        lines += ["connection: close"] if is_head else [framing, "connection: close"]
+        return "\r\n".join([f"HTTP/1.1 {status} {reason}", *lines, "", ""]).encode("latin-1", "replace")
