@@ -88,6 +88,31 @@ test('workers are killed, added and drained, and end with the server', async ({ 
     expect((await api.cluster()).workers.map((entry) => entry.pid)).not.toContain(pid);
   });
 
+  await test.step('a worker is killed in the middle of a stream: that is broken, and writes nothing', async () => {
+    const source = `export default async function* (cloud) {
+      await cloud.put('streamed', 1); yield cloud.id.split('/')[0]; await cloud.recv() }`;
+    await api.http.send('PUT', '/api/v1/functions/streams', { source, timeoutMs: 60_000 });
+    const http = { method: 'GET', path: '/streams', auth: 'none', stream: true };
+    const { body } = await api.http.send<{ readonly url: string }>(
+      'PUT',
+      '/api/v1/triggers/streams',
+      {
+        function: 'streams',
+        http,
+      },
+    );
+    let text = '';
+    for await (const part of (await fetch(body.url)).body!.pipeThrough(new TextDecoderStream())) {
+      text += part;
+      const worker = /^data: "(.+)"\n\n$/u.exec(text)?.[1];
+      if (worker !== undefined)
+        await api.http.send('POST', `/api/v1/cluster/workers/${worker}/kill`);
+    }
+    expect(text).toMatch(/^data: "\w+"\n\nevent: error\ndata: \{"type":"stream-broken",.*\n\n$/u);
+    expect((await api.http.send('GET', '/api/v1/keys/streamed')).status).toBe(404);
+    await withReadySpare(api);
+  });
+
   await test.step('a worker killed from outside is noticed and replaced', async () => {
     await api.putFunction('id', 'export default (x) => x');
     const [victim] = (await api.cluster()).workers;

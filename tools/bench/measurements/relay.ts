@@ -37,7 +37,7 @@ export async function measureRelay(): Promise<void> {
   await once(model.listen(0, '127.0.0.1'), 'listening');
   const address = model.address();
   const host = `127.0.0.1:${typeof address === 'object' ? address?.port : ''}`;
-  const server = await startStormglass(undefined, { ENDPOINTS_PORT: '0' });
+  const server = await startStormglass();
   const put = async (path: string, body: object): Promise<unknown> => {
     const headers = { 'content-type': 'application/json' };
     const init = { method: 'PUT', headers, body: JSON.stringify(body) };
