@@ -216,7 +216,7 @@ export const SAMPLES: readonly Sample[] = [
     source: `import Anthropic from '@anthropic-ai/sdk'; ${holding('anthropic')}
       const { messages } = new Anthropic({ apiKey: process.env.KEY, baseURL: process.env.MOCK });
       export default async () => {
-        const asked = { model: 'm', max_tokens: 9, stream: true, messages: [{ role: 'user', content: 'hi' }] };
+        const asked = { model: 'm', max_tokens: 9, stream: true, messages: [] };
         return (await gather(await messages.create(asked, { headers: HELD }))).map((one) => one.delta.text);
       }`,
     result: ['H', 'I'],
@@ -226,8 +226,10 @@ export const SAMPLES: readonly Sample[] = [
     tried: '`streamText`',
     source: `import { streamText } from 'ai'; ${holding('ai')}
       import { createOpenAICompatible } from '@ai-sdk/openai-compatible';
-      const provider = createOpenAICompatible({ name: 'mock', apiKey: process.env.KEY, baseURL: process.env.MOCK });
-      export default () => gather(streamText({ model: provider('m'), prompt: 'hi', headers: HELD }).textStream)`,
+      const { KEY: apiKey, MOCK: baseURL } = process.env;
+      const provider = createOpenAICompatible({ name: 'mock', apiKey, baseURL });
+      export default () =>
+        gather(streamText({ model: provider('m'), prompt: 'hi', headers: HELD }).textStream)`,
     result: ['H', 'I'],
   },
   {

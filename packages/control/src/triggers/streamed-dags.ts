@@ -1,5 +1,5 @@
 /**
- * Which DAGs an endpoint with `stream` can run. The response is that of one call, made while the caller waits.
+ * The DAGs that an endpoint with `stream` can run: one call makes the response, while the caller waits.
  */
 import { type Failure, hasWaits, sinksOf } from '@stormglass/core';
 import type { DagDraft } from '../catalog/drafts.ts';

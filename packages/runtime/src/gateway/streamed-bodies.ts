@@ -1,11 +1,11 @@
 /**
- * The responses to one run's `fetch` whose heads a call has got, and whose bodies it has not read to their end.
+ * The streamed responses to one run's `fetch` whose bodies have not been read to their end.
  */
 import { UNREAD_BYTES_MAX } from '../limits.ts';
 import type { OpenResponse } from '../ports/fetch-service.ts';
 import { fetchFailed, type FetchOutcome } from '../protocol/values/outbound.ts';
 
-export interface StreamedBody {
+interface StreamedBody {
   readonly ordinal: number;
   readonly open: OpenResponse;
   /** Resolves when the response has ended, and is recorded. */

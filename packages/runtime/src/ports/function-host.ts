@@ -35,7 +35,7 @@ export type CloudRequest =
    * where the last is empty and not `isStreamed`; or with the whole response, if no part was read.
    */
   | { readonly type: 'read'; readonly id: number; readonly what: 'part' | 'whole' }
-  /** Answered as `values` with `true` or `false`. Send the next only after the reply: it is the back pressure. */
+  /** Answered as `values` with `true` or `false`. The next chunk waits for the reply. */
   | { readonly type: 'chunk'; readonly chunk: Chunk };
 
 /** A step of a streamed response (docs/streams.md). */

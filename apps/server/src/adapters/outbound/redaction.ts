@@ -202,7 +202,7 @@ export function redact(
 /** More than `isWholeWord` looks back. */
 const CONTEXT_LENGTH = 16;
 
-/** Redacts a text that comes in parts as {@link redact} does the whole. It holds back what may begin a value. */
+/** Like {@link redact}, for a text that comes in parts. It holds back an end that may begin a value. */
 export class StreamRedactor {
   readonly #hidden: readonly HiddenValue[];
   readonly #lengthMax: number;

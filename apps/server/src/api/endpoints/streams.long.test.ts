@@ -97,7 +97,7 @@ test('a generator streams events, and its response is complete only after the co
   expect((await call(`${base}/whole`)).json).toEqual([{ i: 0 }, { i: 1 }]);
 });
 
-test('a failure is a problem before the first chunk; after it nothing repeats, and the stream is broken', async () => {
+test('before the first chunk a failure is a problem; after it the stream breaks', async () => {
   await using server = await start();
   const code = `async function* (cloud, how) {
     ${COUNT};
@@ -259,7 +259,7 @@ test('a DAG with a wait or several sinks cannot stream, whichever is saved last'
   expect(await text((await open(`${base}/t`)).response)).toBe(`data: 1\n\n${END}`);
 });
 
-test('the response of a Worker streams, and leaves after its writes and before the work of waitUntil', async () => {
+test('the response of a Worker leaves after its writes, and before the work of waitUntil', async () => {
   await using server = await start();
   const source = `export default { async fetch(request, env, { cloud, waitUntil }) {
     const how = new URL(request.url).searchParams.get('how');
