@@ -74,6 +74,7 @@ export class Server {
     /** Without the password that the URL may have for a proxy. */
     this.address = `${this.#url.origin}${prefix}`;
     this.space = space;
+    this.isLocal = placeOf(this.#url).startsWith('localhost:');
   }
 
   /** @param {string} address as people write it; a text that is no address means no server */
@@ -135,7 +136,7 @@ export class Server {
     const headers = {
       accept: 'application/json',
       // The commands pass on values that they do not know, so the server may list everything.
-      'stormglass-contract': '19',
+      'stormglass-contract': '20',
       ...(body !== undefined && { 'content-type': 'application/json' }),
       ...(this.#token !== undefined && { authorization: `Bearer ${this.#token}` }),
       ...more,

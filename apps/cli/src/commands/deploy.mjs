@@ -2,6 +2,7 @@
 //
 // `--watch` polls the files that the last deployment looked at. Unlike the system's notifications, that also
 // sees a save by rename, a new folder, an import from outside the folder, and a container's mount.
+import { machine } from 'node:os';
 import { dirname, resolve } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import {
@@ -14,6 +15,7 @@ import {
 } from '../base/command-failure.mjs';
 import { LISTS, SETTINGS_FILE } from '../folder/folder-layout.mjs';
 import { FolderReader } from '../folder/folder-reader.mjs';
+import { USUAL_TARGET } from '../folder/markers.mjs';
 import { endOnSignal, print, remark, report } from '../base/output.mjs';
 import { FolderBundle } from '../folder/read-folder.mjs';
 import { DRY_RUN, post, printOutcomes, remarksOn, tell } from './send-bundle.mjs';
@@ -99,6 +101,23 @@ function remarkOnUnverified({ packages, reason }) {
 }
 
 /**
+ * The markers of a requirements.txt are about the server's Python, so only they cost a request.
+ *
+ * @param {CommandCall} call
+ * @param {FolderReader} reader
+ */
+async function readBundle({ server, options }, reader) {
+  const bundle = new FolderBundle(reader, options.env);
+  if (!bundle.hasMarkers) return bundle;
+  /** @type {{ python?: string }} */
+  const { python: version = USUAL_TARGET.version } = await server.get('/cluster');
+  // macOS has its own name for this processor.
+  const own = machine().replace('arm64', 'aarch64');
+  const target = { version, machine: server.isLocal ? own : USUAL_TARGET.machine };
+  return new FolderBundle(reader, options.env, target);
+}
+
+/**
  * @param {CommandCall} call
  * @param {FolderReader} reader
  * @param {readonly string[]} [told] the remarks of the deploy before, while the folder is watched
@@ -106,11 +125,14 @@ function remarkOnUnverified({ packages, reason }) {
  */
 async function deployOnce(call, reader, told) {
   const { options } = call;
-  const bundle = new FolderBundle(reader, options.env);
+  const bundle = await readBundle(call, reader);
   const { passedOver, unverified } = bundle;
   checkEnvironment(call, reader);
   if (options.prune) checkPrune(bundle);
-  const ofFolder = passedOver.map(({ file, reason }) => `${file} is not deployed: ${reason}.`);
+  const ofFolder = [
+    ...passedOver.map(({ file, reason }) => `${file} is not deployed: ${reason}.`),
+    ...bundle.remarks,
+  ];
   /** @param {readonly string[]} sentences */
   const remarkNew = async (sentences) => {
     for (const sentence of sentences) if (told?.includes(sentence) !== true) await remark(sentence);
@@ -123,7 +145,9 @@ async function deployOnce(call, reader, told) {
     throw new CommandFailure(exitCode, bundle.locate(problem));
   });
   if (options.json) {
-    const own = Object.entries({ passedOver, unverified }).filter(([, list]) => list.length > 0);
+    const own = Object.entries({ passedOver, unverified, remarks: bundle.remarks }).filter(
+      ([, list]) => list.length > 0,
+    );
     await print(JSON.stringify({ ...answer, ...Object.fromEntries(own) }));
     return [];
   }

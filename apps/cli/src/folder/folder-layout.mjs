@@ -4,6 +4,7 @@ import { posix } from 'node:path';
 
 export const SETTINGS_FILE = 'stormglass.json';
 export const MANIFEST_FILE = 'package.json';
+export const REQUIREMENTS_FILE = 'requirements.txt';
 
 export const LISTS = ['functions', 'dags', 'triggers'];
 
@@ -24,7 +25,13 @@ export const mayHaveComments = (path) =>
   !/^(?:dags|triggers)\/|(?:^|\/)package(?:-lock)?\.json$/u.test(path);
 
 /** @param {string} path */
-export const languageOf = (path) => (/\.[cm]?ts$/u.test(path) ? 'typescript' : 'javascript');
+export function languageOf(path) {
+  if (path.endsWith('.py')) return 'python';
+  return /\.[cm]?ts$/u.test(path) ? 'typescript' : 'javascript';
+}
+
+/** @param {string} path */
+export const isPythonTest = (path) => /(?:^|\/)(?:test_[^/]*|[^/]*_test|conftest)\.py$/u.test(path);
 
 /**
  * The name of the function whose source is at this path, if it is such a path.
@@ -32,8 +39,9 @@ export const languageOf = (path) => (/\.[cm]?ts$/u.test(path) ? 'typescript' : '
  * @param {string} path
  */
 export function functionAt(path) {
-  const name = /^functions\/([^/]+)(?:\/index)?\.[cm]?[jt]s$/u.exec(path)?.[1];
-  return path.split('/').some(isIgnored) ? undefined : name;
+  const name = /^functions\/([^/]+)(?:(?:\/index)?\.[cm]?[jt]s|(?:\/main)?\.py)$/u.exec(path)?.[1];
+  const isHelper = isPythonTest(path) || /\/_[^/]*\.py$/u.test(path);
+  return isHelper || path.split('/').some(isIgnored) ? undefined : name;
 }
 
 /**
@@ -42,10 +50,9 @@ export function functionAt(path) {
  * @param {string} name
  */
 export const entryPathsOf = (name) =>
-  CODE_EXTENSIONS.flatMap((ending) => [
-    `functions/${name}${ending}`,
-    `functions/${name}/index${ending}`,
-  ]).filter((path) => functionAt(path) === name);
+  [...CODE_EXTENSIONS.flatMap((ending) => [ending, `/index${ending}`]), '.py', '/main.py']
+    .map((ending) => `functions/${name}${ending}`)
+    .filter((path) => functionAt(path) === name);
 
 export const IMPORTED_EXTENSIONS = [...CODE_EXTENSIONS, '.json'];
 

@@ -11,6 +11,9 @@ import {
   withoutComments,
 } from '../base/user-text.mjs';
 
+/** Links can lead in a circle. */
+const DEPTH_MAX = 12;
+
 /**
  * A folder's state is its names, so that an editor's swap file changes nothing.
  *
@@ -66,6 +69,22 @@ export class FolderReader {
    */
   list(path) {
     return (this.#look(path).names ?? []).map((name) => `${path}/${name}`);
+  }
+
+  /**
+   * The paths at any depth below a folder, without those of virtual environments.
+   *
+   * @param {string} folder
+   * @returns {string[]}
+   */
+  filesBelow(folder) {
+    const paths = this.list(folder);
+    if (paths.includes(`${folder}/pyvenv.cfg`)) return [];
+    return paths.flatMap((path) =>
+      this.kindOf(path) === 'folder' && path.split('/').length < DEPTH_MAX
+        ? this.filesBelow(path)
+        : path,
+    );
   }
 
   /** @param {string} path */

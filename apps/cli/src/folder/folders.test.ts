@@ -436,3 +436,135 @@ test('an export writes neither through a link nor into git', () => {
   expect(() => exportTo(folder, [bundled('a', { '../.git/config': '' })])).toThrow(/no folder/u);
   expect([readdirSync(outside), readdirSync(join(folder, 'functions'))]).toEqual([[], []]);
 });
+
+const PY = 'def main():\n    return 1\n';
+const sentFrom = (folder: string) =>
+  Object.fromEntries(read(folder).functions.map((one: { name: string }) => [one.name, one]));
+const packagesOf = (files: Files) =>
+  sentFrom(folderWith({ 'functions/a.py': PY, ...files }))['a'].packages;
+
+test('a Python function has its folder, lib, and what it names beside it', () => {
+  const folder = folderWith({
+    'functions/a.py': `import os, _shared as s\nopen("rates.csv")\nopen(".env.local")\nopen("m.onnx")\n${PY}`,
+    'functions/_shared.py': 'from b import main',
+    'functions/b.py': `\uFEFF${PY}`,
+    'functions/c.js': F,
+    'functions/rates.csv': '1',
+    'functions/m.onnx': Buffer.from([8, 255, 1]),
+    'functions/.env.local': 'SECRET=1',
+    'functions/_unused.py': '',
+    'functions/test_a.py': '(',
+    'functions/conftest.py': '(',
+    'functions/ocr/main.py': PY,
+    'functions/ocr/steps/__init__.py': '',
+    'functions/ocr/test_ocr.py': '(',
+    'functions/ocr/env/pyvenv.cfg': '',
+    'functions/ocr/env/site.py': '',
+    'functions/ocr/requirements.txt': 'pillow',
+    'lib/money.py': '',
+    'requirements.txt': 'numpy',
+  });
+  const { a, b, c, ocr, ...others } = sentFrom(folder);
+  expect(others).toEqual({});
+  expect(Object.keys(a.files)).toEqual(['_shared.py', 'b.py', 'rates.csv', '../lib/money.py']);
+  expect(b).toMatchObject({ language: 'python', source: PY, packages: { numpy: '*' } });
+  expect(c).toEqual({ name: 'c', language: 'javascript', source: F, project: {} });
+  expect([Object.keys(ocr.files), ocr.packages]).toEqual([
+    ['steps/__init__.py', '../../lib/money.py'],
+    { pillow: '*' },
+  ]);
+  const bundle = bundleIn(folder);
+  expect(bundle.passedOver.map(({ file }) => file)).toEqual(['functions/_unused.py']);
+  expect(bundle.missedDefinitions).toEqual([]);
+  expect(bundle.remarks).toEqual([expect.stringContaining('functions/m.onnx is not deployed')]);
+  const problem = { type: 'syntax-error', detail: '', function: 'ocr', line: 2 };
+  expect(bundle.locate({ ...problem, file: '../../lib/money.py' }).file).toBe('lib/money.py');
+  expect(bundle.locate({ ...problem, line: undefined, package: 'Pillow' })).toMatchObject({
+    file: 'functions/ocr/requirements.txt',
+    line: 1,
+  });
+});
+
+test('requirements.txt is read as people write it', () => {
+  const text = [
+    '# pinned \\',
+    '--index-url https://example.org/simple#x',
+    '-r deps\\base.txt',
+    '--constraint=limits.txt',
+    'NumPy >= 2 , <3  # fast',
+    'requests[socks, security]==2.32.3 \\',
+    '    --hash=sha256:aa \\',
+    '    --hash=sha256:bb',
+    '    # via us',
+    'pywin32; sys_platform == "win32"',
+    'typing_extensions (>=4) ; python_version >= "3.9" and (os_name == \'nt\' or "lin" in sys_platform)',
+    'tomli ; python_version < "3.11"',
+    'six ; python_full_version == "3.12.*" and python_version ~= "3.10"',
+  ].join('\r\n');
+  const files = {
+    'requirements.txt': Buffer.from(`\uFEFF${text}`, 'utf16le'),
+    'deps/base.txt': '\uFEFF-r ../requirements.txt\nnumpy!=2.1.0\nPyYAML',
+    'limits.txt': 'pyyaml<7\nunused==1',
+    'stormglass.json': '{"functions": {"a": {"packages": {"Six": "1.16.0"}}}}',
+  };
+  expect(packagesOf(files)).toEqual({
+    numpy: '!=2.1.0,>=2,<3',
+    pyyaml: '<7',
+    'requests[socks,security]': '==2.32.3',
+    'typing-extensions': '>=4',
+    Six: '1.16.0',
+  });
+  const folder = folderWith({ ...files, 'functions/a.py': PY });
+  expect(bundleIn(folder).remarks).toEqual([
+    expect.stringContaining('requirements.txt:2: --index-url has no effect'),
+    expect.stringContaining('checks no hash'),
+  ]);
+  const older = { version: '3.9.2', machine: 'x86_64' };
+  expect(new FolderBundle(new FolderReader(folder), undefined, older).text).toContain('"tomli"');
+});
+
+test.each([
+  ['git+https://example.org/a.git#egg=a', 'no URL'],
+  ['a @ file:///a.whl', 'no URL'],
+  ['-e .', 'no URL'],
+  ['numpy=2.1', 'is no requirement'],
+  ['numpy pandas', 'is no requirement'],
+  ['-r gone.txt', 'no file gone.txt'],
+  ['a; python_version < 3.9', 'a text in quotes'],
+  ['a; os_name == "posix" an', '`and` or `or`'],
+])('the requirement %s is refused at its line', (line, words) => {
+  const problem = { file: 'requirements.txt', line: 3, detail: expect.stringContaining(words) };
+  expect(() => packagesOf({ 'requirements.txt': `a \\\n >1\n${line}` })).toThrow(
+    expect.objectContaining({ problem: expect.objectContaining(problem) }),
+  );
+});
+
+test('an export of Python deploys as it was, and keeps a requirements.txt that is there', () => {
+  const shared = { language: 'python', source: PY, timeoutMs: 10_000, memoryMb: 256 };
+  const functions = [
+    { ...shared, name: 'a', packages: { numpy: '2.1.0' }, files: { '../lib/m.py': '1' } },
+    {
+      ...shared,
+      name: 'test_b',
+      packages: { numpy: '2.1.0', six: '1.16.0' },
+      files: { 'own.py': '2', '../../lib/m.py': '1' },
+    },
+  ];
+  const exported = (folder: string) => {
+    writeFolder(
+      folder,
+      planFolder(new FolderReader(folder), { functions, dags: [], triggers: [] }),
+    );
+    expect(readdirSync(folder)).not.toContain('package.json');
+    return sentFrom(folder);
+  };
+  const { a, test_b: b } = exported(folderWith({}));
+  expect([a.files, a.packages, a.memoryMb]).toEqual([
+    functions[0]?.files,
+    { numpy: '==2.1.0' },
+    undefined,
+  ]);
+  expect([b.files, b.packages]).toEqual([functions[1]?.files, { numpy: '==2.1.0', six: '1.16.0' }]);
+  const again = exported(folderWith({ 'requirements.txt': 'numpy>=2 # ours\nsix<1.16' }));
+  expect(again['test_b'].packages).toEqual({ numpy: '>=2', six: '1.16.0' });
+});

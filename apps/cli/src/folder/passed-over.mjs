@@ -1,6 +1,6 @@
 // Finds the code and the definitions of a folder that a deploy does not send, and says why.
 import { posix } from 'node:path';
-import { LISTS, SETTINGS_FILE } from './folder-layout.mjs';
+import { isPythonTest, LISTS, SETTINGS_FILE } from './folder-layout.mjs';
 
 /** @typedef {import('./folder-reader.mjs').FolderReader} FolderReader */
 
@@ -11,22 +11,6 @@ const DEFINITION = /\.(?:json[c5]?|ya?ml|toml)$/iu;
 const MISNAMED_SETTINGS = /^\.?stormglass(?:\.config|rc)?\.(?:json[c5]?|ya?ml|toml|[cm]?[jt]s)$/iu;
 const EXPORTS_FUNCTION =
   /\bexport\s+default\b|\bmodule\.exports\b|\bexports?\b.*\b(?:handler|main)\b/u;
-/** Links can lead in a circle. */
-const DEPTH_MAX = 12;
-
-/**
- * @param {FolderReader} reader
- * @param {string} folder
- * @returns {string[]}
- */
-const filesBelow = (reader, folder) =>
-  reader
-    .list(folder)
-    .flatMap((path) =>
-      reader.kindOf(path) === 'folder' && path.split('/').length < DEPTH_MAX
-        ? filesBelow(reader, path)
-        : path,
-    );
 
 /**
  * Why a file that nothing uses matters; `undefined` for a test, a note or data.
@@ -36,12 +20,17 @@ const filesBelow = (reader, folder) =>
 function reasonOf(path) {
   const [list = ''] = path.split('/');
   const isCode = SCRIPT.test(path) || OTHER_CODE.test(path);
+  if (isPythonTest(path) || path.endsWith('/__init__.py')) return undefined;
   if (TEST.test(path) || !(isCode || DEFINITION.test(path))) return undefined;
   if (list === 'dags' || list === 'triggers')
     return `a ${list === 'dags' ? 'DAG' : 'trigger'} is a file ${list}/NAME.json`;
   if (!isCode) return undefined;
   if (/\.[jt]sx$/iu.test(path)) return 'JSX is not compiled';
-  if (!SCRIPT.test(path)) return 'only JavaScript and TypeScript run';
+  if (path.endsWith('.py'))
+    return list === 'lib'
+      ? 'no Python function uses it'
+      : 'no function imports it, and a function is functions/NAME.py or functions/NAME/main.py';
+  if (!SCRIPT.test(path)) return 'only JavaScript, TypeScript and Python run';
   return list === 'lib'
     ? 'no function imports it'
     : `no function imports it, and a function is functions/NAME.ts, functions/NAME/index.ts or a "main" of ${SETTINGS_FILE}`;
@@ -75,7 +64,7 @@ function listMeantBy(reader, file) {
 export function mayDefine(reader, file, entries) {
   const [list, name = '', ...inner] = file.split('/');
   if (list !== 'functions') return list !== 'lib';
-  if (inner.length === 0) return true;
+  if (inner.length === 0) return !/^_.*\.py$/u.test(name);
   if (entries.has(name)) return false;
   return (
     !SCRIPT.test(file) || reader.kindOf(file) !== 'file' || EXPORTS_FUNCTION.test(reader.text(file))
@@ -98,7 +87,7 @@ export function findPassedOver(reader, used) {
     return list === undefined ? [] : [{ file, reason: `the folder is called ${list}` }];
   });
   const below = [...LISTS, 'lib']
-    .flatMap((folder) => filesBelow(reader, folder))
+    .flatMap((folder) => reader.filesBelow(folder))
     .flatMap((file) => {
       const reason = used.has(file) ? undefined : reasonOf(file);
       if (reason === undefined) return [];

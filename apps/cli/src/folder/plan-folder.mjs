@@ -9,6 +9,7 @@ import {
   MANIFEST_FILE,
   SETTINGS_FILE,
 } from './folder-layout.mjs';
+import { planRequirements } from './plan-requirements.mjs';
 import { readSettings } from './settings.mjs';
 
 /**
@@ -37,7 +38,7 @@ import { readSettings } from './settings.mjs';
  */
 
 /** A function without these settings gets them from the server. */
-const DEFAULTS = { timeoutMs: 10_000, memoryMb: 64 };
+const DEFAULTS = { timeoutMs: 10_000, memoryMb: 64, pythonMemoryMb: 256 };
 const OWN_FOLDERS_MAX = 10;
 
 /** @param {unknown} value */
@@ -75,7 +76,9 @@ class CodeLayout {
     if (languageOf(entry) !== language) return false;
     const added = new Map([[entry, source]]);
     for (const [file, text] of Object.entries(files)) {
-      const path = posix.join(entry, '..', file);
+      // Python imports `../lib/money.py` as `lib.money`, however deep the source is.
+      const isShared = language === 'python' && file.startsWith('../');
+      const path = isShared ? file.replace(/^(?:\.\.\/)+/u, '') : posix.join(entry, '..', file);
       if ((added.get(path) ?? text) !== text) return false;
       // At a path like this the file would become a function.
       if (functionAt(path) !== undefined && path !== entry && !this.files.has(path)) return false;
@@ -105,7 +108,7 @@ class CodeLayout {
 }
 
 /** @param {BundledFunction} definition */
-const endingOf = ({ language }) => (language === 'typescript' ? '.ts' : '.js');
+const endingOf = ({ language }) => ({ typescript: '.ts', python: '.py' })[language] ?? '.js';
 
 /**
  * Where the function is in the folder already, and the two usual places.
@@ -117,7 +120,8 @@ const endingOf = ({ language }) => (language === 'typescript' ? '.ts' : '.js');
 function usualEntries(reader, definition, main) {
   const { name, files = {} } = definition;
   const present = [...(typeof main === 'string' ? [main] : []), ...entryPathsOf(name)];
-  const fresh = [name, `${name}/index`].map((stem) => `functions/${stem}${endingOf(definition)}`);
+  const inFolder = `${name}/${definition.language === 'python' ? 'main' : 'index'}`;
+  const fresh = [name, inFolder].map((stem) => `functions/${stem}${endingOf(definition)}`);
   const hasOwnFiles = Object.keys(files).some((file) => !file.startsWith('../'));
   return [
     ...present
@@ -177,7 +181,11 @@ export function planFolder(reader, { functions, dags, triggers }, environment) {
   const { functions: settings, environments, env: ofAll } = readSettings(reader);
   const shared = { ...ofAll, ...environments.find(({ name }) => name === environment)?.env };
   const { files, entries } = layOutCode(reader, functions, settings);
-  const versions = new Map(functions.flatMap((one) => Object.entries(one.packages ?? {})));
+  const ofNpm = functions.filter(({ language }) => language !== 'python');
+  const versions = new Map(ofNpm.flatMap((one) => Object.entries(one.packages ?? {})));
+  const ofPip = functions.filter(({ language }) => language === 'python');
+  const requirements = planRequirements(reader, ofPip, entries);
+  for (const [file, text] of requirements.files) files.set(file, text);
   for (const {
     name,
     timeoutMs,
@@ -190,7 +198,10 @@ export function planFolder(reader, { functions, dags, triggers }, environment) {
     ...how
   } of functions) {
     const entry = entries.get(name) ?? '';
-    const others = Object.entries(packages).filter(([one, exact]) => versions.get(one) !== exact);
+    const usualMemoryMb = how.language === 'python' ? DEFAULTS.pythonMemoryMb : DEFAULTS.memoryMb;
+    const others =
+      requirements.own.get(name) ??
+      Object.entries(packages).filter(([one, exact]) => versions.get(one) !== exact);
     const ownEnv = Object.entries(env ?? {}).filter(
       ([one, value]) => !isDeepStrictEqual(shared[one], value),
     );
@@ -200,7 +211,7 @@ export function planFolder(reader, { functions, dags, triggers }, environment) {
     const own = {
       main: functionAt(entry) === name ? undefined : entry,
       timeoutMs: timeoutMs === DEFAULTS.timeoutMs ? undefined : timeoutMs,
-      memoryMb: memoryMb === DEFAULTS.memoryMb ? undefined : memoryMb,
+      memoryMb: memoryMb === usualMemoryMb ? undefined : memoryMb,
       objective,
       onFailure: how.onFailure,
       limits: how.limits,

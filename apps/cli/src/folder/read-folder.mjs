@@ -4,7 +4,9 @@ import { unreadable } from '../base/command-failure.mjs';
 import { functionAt, languageOf, LISTS, SETTINGS_FILE } from './folder-layout.mjs';
 import { FunctionImports, resolversOf, tableOf } from './imports.mjs';
 import { whyNoIntegrity } from './lock-files.mjs';
+import { USUAL_TARGET } from './markers.mjs';
 import { findPassedOver, mayDefine } from './passed-over.mjs';
+import { PythonFiles } from './python-files.mjs';
 import { environmentNamed, readSettings } from './settings.mjs';
 import { isObject, placeAt, withFields, wrongFieldOf } from '../base/user-text.mjs';
 
@@ -37,7 +39,7 @@ function findEntries(reader, settings) {
     if (typeof main === 'string' && reader.kindOf(main) === 'file')
       entries.set(name, posix.normalize(main));
     if (entries.has(name)) continue;
-    const file = main === undefined ? `functions/${name}.js or .ts` : JSON.stringify(main);
+    const file = main === undefined ? `functions/${name}.js, .ts or .py` : JSON.stringify(main);
     const place = reader.placeOf(SETTINGS_FILE, ['functions', name]);
     throw unreadable(`There is no file ${file}. Correct the name, or remove its settings.`, place);
   }
@@ -61,6 +63,9 @@ export class FolderBundle {
   #entries;
   /** @type {Map<string, FunctionImports>} */
   #imports = new Map();
+  /** @type {Map<string, PythonFiles>} */
+  #python = new Map();
+  #target;
   /** @type {Set<string>} The paths of the files that are sent. */
   #used = new Set();
   /** @type {string[][]} The paths in stormglass.json of the variables of all functions; the last wins. */
@@ -71,9 +76,11 @@ export class FolderBundle {
   /**
    * @param {FolderReader} reader
    * @param {string} [environment]
+   * @param {import('./markers.mjs').PythonTarget} [target] for the markers of requirements.txt
    */
-  constructor(reader, environment) {
+  constructor(reader, environment, target = USUAL_TARGET) {
     this.#reader = reader;
+    this.#target = target;
     if (LISTS.every((list) => reader.kindOf(list) !== 'folder')) {
       const what = reader.kindOf('.') === 'folder' ? 'has no folder functions/' : 'is no folder';
       const name = reader.folder === '.' ? 'This folder' : reader.folder;
@@ -107,6 +114,16 @@ export class FolderBundle {
     return this.passedOver.filter(({ file }) => mayDefine(this.#reader, file, this.#entries));
   }
 
+  /** Whether the bundle depends on the server's Python. */
+  get hasMarkers() {
+    return [...this.#python.values()].some(({ requirements }) => requirements.hasMarkers);
+  }
+
+  /** Sentences about the parts of Python functions that are not sent. */
+  get remarks() {
+    return [...new Set([...this.#python.values()].flatMap((one) => [...one.requirements.remarks]))];
+  }
+
   /** The versions that are sent without an integrity, by the cause. */
   get unverified() {
     const all = [...new Map([...this.#imports.values()].flatMap((one) => [...one.unverified]))];
@@ -123,7 +140,7 @@ export class FolderBundle {
    * @param {string} [file]
    */
   pathOf(name, file = '') {
-    return this.#imports.get(name)?.pathOf(file) ?? name;
+    return (this.#imports.get(name) ?? this.#python.get(name))?.pathOf(file) ?? name;
   }
 
   /** The bundle as JSON. */
@@ -152,11 +169,14 @@ export class FolderBundle {
     const source = reader.text(entry);
     if (source.trim() === '')
       throw unreadable('The file is empty.', { file: entry, line: 1, column: 1 });
-    const imports = new FunctionImports(resolvers, entry, {
-      packages: reader.objectAt(SETTINGS_FILE, ['functions', name, 'packages']),
-      project: reader.objectAt(SETTINGS_FILE, ['functions', name, 'project']),
-    });
-    this.#imports.set(name, imports);
+    const packages = reader.objectAt(SETTINGS_FILE, ['functions', name, 'packages']);
+    const project = reader.objectAt(SETTINGS_FILE, ['functions', name, 'project']);
+    const imports =
+      languageOf(entry) === 'python'
+        ? new PythonFiles(reader, entry, packages, this.#target)
+        : new FunctionImports(resolvers, entry, { packages, project });
+    if (imports instanceof PythonFiles) this.#python.set(name, imports);
+    else this.#imports.set(name, imports);
     for (const file of ['', ...imports.files.keys()]) this.#used.add(imports.pathOf(file));
     return {
       name,
@@ -178,7 +198,7 @@ export class FolderBundle {
       form,
       packages: tableOf(imports.ranges),
       files: tableOf(imports.files),
-      project: imports.project,
+      project: this.#imports.get(name)?.project,
     };
   }
 
@@ -261,6 +281,8 @@ export class FolderBundle {
     const declared = this.#imports.get(name)?.declarations.get(member);
     if (field === 'packages' && !isOwn && declared !== undefined)
       return this.#reader.placeOf(declared.file, declared.field);
+    const required = this.#python.get(name)?.requirements.placeOf(member);
+    if (field === 'packages' && !isOwn && required !== undefined) return required;
     if (setting !== undefined)
       return this.#reader.placeOf(SETTINGS_FILE, ['functions', name, ...path]);
     // An export that is no function fails where no line of the source runs.

@@ -4,8 +4,9 @@
  */
 import { resolve } from 'node:path';
 import { bundleBody, type Problem } from '@stormglass/contract';
-import { BundleImporter } from '@stormglass/control';
+import { BundleImporter, type FunctionDrafter } from '@stormglass/control';
 import { type FunctionDefinition, succeed } from '@stormglass/core';
+import { readPython } from '@stormglass/functions/python';
 import type { BuildPlan } from '@stormglass/functions/source';
 import { type Callee, type Entry, loadFunction, planInTest } from '@stormglass/functions/testing';
 import { NO_ENDPOINTS } from '@stormglass/simulator/control-ports';
@@ -25,6 +26,27 @@ export interface CodeOptions {
 const notBuilt = (): never => {
   throw new Error('A test builds nothing');
 };
+
+/** Python does not run in Node. Such a function is saved with its real ports, and a call needs a mock. */
+const withPythonPorts =
+  (draft: FunctionDrafter): FunctionDrafter =>
+  async (name, body, options) => {
+    if (body.language !== 'python') return draft(name, body, options);
+    const entry = readPython(body.source, body);
+    if (!entry.ok) return entry;
+    const { form, parameters } = entry.value;
+    const isHandler = form === 'lambda' || form === 'openlambda';
+    const source = isHandler
+      ? 'export const handler = (event, context) => {}'
+      : 'export default () => {}';
+    const { timeoutMs, env, needs, objective, onFailure } = body;
+    const drafted = await draft(
+      name,
+      { source, timeoutMs, env, needs, objective, onFailure },
+      options,
+    );
+    return drafted.ok && !isHandler ? succeed({ ...drafted.value, parameters }) : drafted;
+  };
 
 export class FolderCode {
   readonly #folder: string;
@@ -59,16 +81,18 @@ export class FolderCode {
       suspended: server.invocations.accepted.store.suspended,
       hasSecret: () => true,
       loadFunctions: notBuilt,
-      draftFunction: makeFunctionDrafter({
-        ...server,
-        loadBuilder: notBuilt,
-        analyzeFunction: async (source) => {
-          const planned = planInTest(source);
-          if (!planned.ok) return planned;
-          this.#plans.set(source.name, planned.value.plan);
-          return succeed({ ...planned.value, plan: undefined });
-        },
-      }),
+      draftFunction: withPythonPorts(
+        makeFunctionDrafter({
+          ...server,
+          loadBuilder: notBuilt,
+          analyzeFunction: async (source) => {
+            const planned = planInTest(source);
+            if (!planned.ok) return planned;
+            this.#plans.set(source.name, planned.value.plan);
+            return succeed({ ...planned.value, plan: undefined });
+          },
+        }),
+      ),
     });
     const body = { ...parsed.data, functions, enableTriggers: triggers !== false };
     const taken = await importer.take(body, { isDryRun: false, mayInstall: false, isDeploy: true });
@@ -87,6 +111,11 @@ export class FolderCode {
   async #load(definition: FunctionDefinition): Promise<Entry> {
     const { name, parameters } = definition;
     const mock = new Map(Object.entries(this.#options.functions ?? {})).get(name);
+    if (mock === undefined && this.#bundle.pathOf(name).endsWith('.py')) {
+      const error = new Error(`testFolder: ${name} is Python. Give it a mock in \`functions\`.`);
+      this.#onMockError(error);
+      throw error;
+    }
     if (mock === undefined) {
       const pathOf = (file?: string): string =>
         resolve(this.#folder, this.#bundle.pathOf(name, file));
