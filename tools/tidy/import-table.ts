@@ -472,7 +472,10 @@ const functionsZones: readonly Zone[] = [
   {
     name: 'functions testing',
     pattern: /^packages\/functions\/src\/javascript\/testing\//u,
-    own: [functionsFolders('bridge|calls|source|host|page|node-modules')],
+    own: [
+      functionsFolders('bridge|calls|source|host|page|node-modules'),
+      /^packages\/functions\/src\/python\//u,
+    ],
     outside: [...domainPackages, 'node:', 'sucrase/'],
   },
   {

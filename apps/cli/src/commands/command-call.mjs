@@ -11,6 +11,7 @@ const OPTIONS = /** @type {const} */ ({
   json: { type: 'boolean' },
   help: { type: 'boolean', short: 'h' },
   'dry-run': { type: 'boolean' },
+  python: { type: 'boolean' },
   prune: { type: 'boolean' },
   watch: { type: 'boolean', short: 'w' },
   consistency: { type: 'string' },
@@ -61,6 +62,7 @@ const COMMANDS = {
     summary: 'start a folder of functions, with types for your editor',
     details: `Writes a function, a test for \`node --test\`, types and settings. It overwrites only
 stormglass.d.ts and .stormglass/, so run it again after an upgrade. It needs no server.`,
+    options: { '--python': 'a Python function, with a test for `python3 -m unittest` or pytest' },
   },
   deploy: {
     operands: '[FOLDER]',
@@ -69,10 +71,12 @@ stormglass.d.ts and .stormglass/, so run it again after an upgrade. It needs no 
 FOLDER is the current one by default:
 
   functions/NAME.ts   a function: .js, .mjs, .cjs or .ts; or NAME/index.js
+  functions/NAME.py   a Python function; or NAME/main.py
   lib/                shared code, which functions import by its path
   dags/NAME.json      a DAG
   triggers/NAME.json  an HTTP endpoint, a schedule or a key trigger
   package.json        npm packages; their versions come from the lock file
+  requirements.txt    Python packages
   stormglass.json     {"project", "env": {…}, "environments": {NAME: {"url", "env"}}, "functions": {NAME:
                        {"timeoutMs", "memoryMb", "objective", "onFailure", "limits",
                         "env", "needs", "export", "form"}}}

@@ -2,13 +2,19 @@
 import { existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { basename, dirname, join, resolve } from 'node:path';
-import { entryPathsOf } from '../folder/folder-layout.mjs';
+import { entryPathsOf, REQUIREMENTS_FILE, SETTINGS_FILE } from '../folder/folder-layout.mjs';
 import { remark } from '../base/output.mjs';
 
+const IGNORED = 'node_modules\nstormglass-data\n.env\n';
 const TYPES = 'stormglass.d.ts';
 const HELLO = 'functions/hello.ts';
 /** The folder's own copy of `stormglass/testing`, so that its tests run where Stormglass is not installed. */
 const KIT = '.stormglass';
+const PYTHON_KIT = `${KIT}/python`;
+const PYTHON_SOURCES = new URL(
+  '../../../../packages/functions/src/python/stormglass/',
+  import.meta.url,
+);
 const KIT_MANIFEST = {
   name: 'stormglass',
   private: true,
@@ -100,16 +106,64 @@ async function provideKit(folder, isNew) {
     await remark(`To keep stormglass/testing installed: npm install --save-dev ./${KIT}`);
 }
 
-/** @param {import('./command-call.mjs').CommandCall} call */
-export async function init({ operands: [folder = '.'] }) {
+/**
+ * Writes the package `stormglass`: the server's own modules, as far as a test or a client imports them.
+ * @param {string} folder
+ */
+async function providePythonKit(folder) {
+  const home = `${PYTHON_KIT}/stormglass`;
+  rmSync(join(folder, home), { recursive: true, force: true });
+  const modules = new Set(['__init__', 'client', 'testing']);
+  for (const name of modules) {
+    const source = readFileSync(new URL(`${name}.py`, PYTHON_SOURCES), 'utf8');
+    write(folder, `${home}/${name}.py`, source);
+    for (const [, from, names = ''] of source.matchAll(/^ *from \.(\w*) import (.*)/gmu))
+      for (const one of from ? [from] : names.split(', ')) modules.add(one.replace(/\W.*/u, ''));
+  }
+  write(folder, `${home}/cloud.pyi`, template('python/package/cloud.pyi'));
+  write(folder, `${home}/py.typed`, '');
+  write(folder, `${home}/testing.mjs`, template('kit/testing.mjs'));
+  write(folder, `${PYTHON_KIT}/pyproject.toml`, template('python/package/pyproject.toml'));
+  await remark(`wrote  ${PYTHON_KIT}/`);
+}
+
+/** @param {string} folder */
+async function initPython(folder) {
+  const [hello, test, setup] = ['functions/hello.py', 'tests/test_hello.py', 'tests/__init__.py'];
+  if (await writeIfMissing(folder, hello, template(`python/${hello}`), entryPathsOf('hello')))
+    await writeIfMissing(folder, test, template(`python/${test}`));
+  if (!(await writeIfMissing(folder, setup, template(`python/${setup}`))))
+    if (!readFileSync(join(folder, setup), 'utf8').includes(KIT))
+      await remark(`For tests to import stormglass: pip install -e ./${PYTHON_KIT}`);
+  const advice = '# The packages of the Python functions, one a line, such as numpy>=2\n';
+  await writeIfMissing(folder, REQUIREMENTS_FILE, advice);
+  const settings = jsonFile({ project: projectNameOf(folder) });
+  await writeIfMissing(folder, SETTINGS_FILE, settings, [SETTINGS_FILE, 'package.json']);
+  // A file of its own would hide the settings in pyproject.toml.
+  const paths = jsonFile({ extraPaths: [PYTHON_KIT] });
+  await writeIfMissing(folder, 'pyrightconfig.json', paths, [
+    'pyrightconfig.json',
+    'pyproject.toml',
+  ]);
+  await writeIfMissing(folder, '.gitignore', `__pycache__\n.venv\n${IGNORED}`);
+}
+
+/** @param {string} folder */
+async function initJavaScript(folder) {
   const isNew = !existsSync(join(folder, 'functions'));
   if (await writeIfMissing(folder, HELLO, template(HELLO), entryPathsOf('hello')))
     for (const file of ['lib/visits.mjs', 'test/hello.test.mjs'])
       await writeIfMissing(folder, file, template(file));
   await writeIfMissing(folder, TYPES, template(TYPES), []);
   await writeIfMissing(folder, 'tsconfig.json', template('tsconfig.json'));
-  await writeIfMissing(folder, '.gitignore', 'node_modules\nstormglass-data\n.env\n');
+  await writeIfMissing(folder, '.gitignore', IGNORED);
   await provideKit(folder, isNew);
+}
+
+/** @param {import('./command-call.mjs').CommandCall} call */
+export async function init({ operands: [folder = '.'], options: { python = false } }) {
+  await (python ? initPython(folder) : initJavaScript(folder));
+  if (python || existsSync(join(folder, PYTHON_KIT))) await providePythonKit(folder);
   const operand = folder === '.' ? '' : ` ${/^[\w./-]+$/u.test(folder) ? folder : `"${folder}"`}`;
   await remark(`
 With a server running:
@@ -117,5 +171,5 @@ With a server running:
   stormglass invoke hello '{"name": "Ada"}'
 
 Without one, in the folder:
-  node --test`);
+  ${python ? 'python3 -m unittest' : 'node --test'}`);
 }

@@ -1,13 +1,24 @@
 /**
- * The stormglass.d.ts of `stormglass init` has the rows that the editor completes. After a change to a row,
- * run this test with `--update`.
+ * The stormglass.d.ts and the cloud.pyi of `stormglass init` have the rows that the editor completes.
+ * After a change to a row, run this test with `--update`.
  */
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { type CloudMember, cloudMembers, isMethod, latticeMembers } from '@stormglass/core';
+import {
+  type CloudMember,
+  cloudMembers,
+  isMethod,
+  latticeMembers,
+  pythonCloudMembers,
+  pythonLatticeMembers,
+  type PythonMember,
+} from '@stormglass/core';
 import { expect, test } from 'vitest';
 
 const FILE = fileURLToPath(new URL('../../../../cli/template/stormglass.d.ts', import.meta.url));
+const STUBS = fileURLToPath(
+  new URL('../../../../cli/template/python/package/cloud.pyi', import.meta.url),
+);
 
 /** A method that returns values takes their type as an argument. So does the change of an update. */
 function signatureOf(type: string): string {
@@ -59,4 +70,42 @@ test('stormglass.d.ts declares each member of cloud as its row says', async () =
   expect(expected).toContain('get<T = Cloud.Value>(key: string): Promise<T | undefined>;');
   expect(expected).toContain('counter(amount: number): Cloud.Lattice;');
   await expect(expected).toMatchFileSnapshot(FILE);
+});
+
+/** Within the class, `list` is a method. */
+function stubsOf(
+  rows: Readonly<Record<string, PythonMember>>,
+  shared: Readonly<Record<string, CloudMember>>,
+): string {
+  return Object.entries(rows)
+    .flatMap(([id, { name, type, example, description = shared[id]?.description ?? '' }]) => {
+      const [first, ...more] = description.match(/\S.{0,92}(?=\s|$)/gu) ?? [];
+      const doc = [`"""${first}`, ...more, '', `>>> ${example}`, '"""'];
+      const overloads = type.replaceAll('list[', 'builtins.list[').split('\n');
+      if (!type.startsWith('(')) return [`${name}${type}`, ...doc];
+      return overloads.flatMap((one) => {
+        const signature = `def ${name}(self${one.startsWith('()') ? '' : ', '}${one.slice(1)}:`;
+        const broken = signature
+          .replace(/\((.*)\) ->/u, '(\n    $1\n) ->')
+          .replace(', *, ', ', *,\n    ');
+        return [
+          ...(overloads.length > 1 ? ['@overload'] : []),
+          ...(signature.length > 100 ? broken : signature).split('\n'),
+          ...doc.map((line) => line && `    ${line}`),
+        ];
+      });
+    })
+    .map((line) => (line === '' ? '\n' : `    ${line}\n`))
+    .join('');
+}
+
+test('cloud.pyi declares each member of cloud as its Python row says', async () => {
+  const expected = readFileSync(STUBS, 'utf8').replace(/^class Lattices:.*/msu, () =>
+    [
+      `class Lattices:\n${stubsOf(pythonLatticeMembers, latticeMembers)}`,
+      `class Cloud:\n${stubsOf(pythonCloudMembers, cloudMembers)}`,
+    ].join('\n'),
+  );
+  expect(expected).toContain('    def flush(self) -> None:\n');
+  await expect(expected).toMatchFileSnapshot(STUBS);
 });

@@ -10,3 +10,4 @@ export { unguarded } from './guard-cryptography.ts';
 export type { Callee } from './memory-call.ts';
 export { testCloud } from './test-cloud.ts';
 export { createTestHost, type TestTime } from './test-host.ts';
+export { servePython } from './serve-python.ts';

@@ -1,0 +1,199 @@
+# The types of `cloud`, for editors and type checkers. `stormglass init` overwrites this file.
+import builtins
+from collections.abc import Callable, Iterable
+from datetime import datetime
+from typing import Any, NamedTuple, overload
+
+from .errors import CloudError as CloudError
+
+class Message(NamedTuple):
+    sender: str
+    message: Any
+
+class Invocation(NamedTuple):
+    id: str
+    node: str
+    attempt: int
+    retry: int
+    key: str
+
+class Lattice:
+    """A value for `cloud.merge`."""
+
+class Lattices:
+    def counter(self, amount: float) -> Lattice:
+        """Adds to a counter; concurrent additions all count.
+
+        >>> cloud.merge("stock:tea", cloud.lattice.counter(-3))
+        """
+    def set(self, items: Iterable[Any]) -> Lattice:
+        """Adds items to a set; concurrent additions are united.
+
+        >>> cloud.merge("tags", cloud.lattice.set({"wind", "rain"}))
+        """
+    def map(self, fields: dict[str, Any]) -> Lattice:
+        """Sets fields of a map; different fields never conflict.
+
+        >>> cloud.merge("seats", cloud.lattice.map({"a1": "ann", "a2": "ben"}))
+        """
+    def max(self, value: float) -> Lattice:
+        """Keeps the largest value ever joined.
+
+        >>> cloud.merge("high-score", cloud.lattice.max(120))
+        """
+
+class Cloud:
+    @overload
+    def get(self, key: str, default: Any = None) -> Any:
+        """The value at this session’s consistency level, or the default when absent. A list of keys is
+        read in one round trip.
+
+        >>> cloud.get(["price:tea", "price:milk"], 0)
+        """
+    @overload
+    def get(self, key: builtins.list[str], default: Any = None) -> builtins.list[Any]:
+        """The value at this session’s consistency level, or the default when absent. A list of keys is
+        read in one round trip.
+
+        >>> cloud.get(["price:tea", "price:milk"], 0)
+        """
+    def siblings(self, key: str) -> builtins.list[Any]:
+        """Every concurrent value of a key; one element when there is no conflict.
+
+        >>> cloud.siblings("cart:ann")
+        """
+    def list(
+        self, prefix: str = "", *,
+        after: str | None = None, limit: int | None = None
+    ) -> builtins.list[str]:
+        """The names of the keys with this prefix, in order: those in the store, with this session’s own
+        writes. A page has 100 keys, or limit, at most 1,000. For the next page, pass the last key as
+        after.
+
+        >>> cloud.list("fruit:", limit=2)
+        """
+    def put(self, key: str, value: Any, *, ttl_ms: float | None = None) -> None:
+        """Writes. Visible to this session at once, to others when the invocation commits. With ttl_ms
+        this version is deleted after so many milliseconds.
+
+        >>> cloud.put("user:ann", {"city": "Oslo"})
+        """
+    def update(
+        self, key: str, change: Callable[[Any], Any], default: Any = None, *,
+        ttl_ms: float | None = None
+    ) -> Any:
+        """Puts change(value) and returns it. No update is lost, at any level: if the key has changed by
+        the commit, the run starts again.
+
+        >>> cloud.update("visits", lambda count: count + 1, 0)
+        """
+    def put_if_absent(self, key: str, value: Any, *, ttl_ms: float | None = None) -> bool:
+        """Puts the value unless the key has one. Of all callers exactly one gets true, at any level.
+
+        >>> cloud.put_if_absent("name:ann", {"id": 7})
+        """
+    def merge(self, key: str, lattice: Lattice) -> None:
+        """Joins a lattice value into a key without reading it first. Make one with cloud.lattice.
+
+        >>> cloud.merge("following:ann", cloud.lattice.set(["ben"]))
+        """
+    def delete(self, key: str) -> None:
+        """Writes a tombstone, ordered like any other write.
+
+        >>> cloud.delete("draft:ann")
+        """
+    def flush(self) -> None:
+        """Commits what this session has written so far.
+
+        >>> cloud.flush()
+        """
+    lattice: Lattices
+    """Makers of values that join by themselves.
+
+    >>> cloud.merge("likes", cloud.lattice.counter(1))
+    """
+    def invoke(self, name: str, values: dict[str, Any] | None = None) -> Any:
+        """Calls the function of this name, or else the DAG, in this session, with values by parameter.
+        If it fails, its writes are dropped and a CloudError is raised here.
+
+        >>> cloud.invoke("double", {"n": 21})
+        """
+    def start(
+        self, name: str, values: dict[str, Any] | None = None, *,
+        at: str | datetime | None = None
+    ) -> str:
+        """Starts the function of this name, or else the DAG, as a run of its own, and gives its id. The
+        run starts once, and only if this call’s writes commit; with at, a time in ISO 8601, not
+        before then.
+
+        >>> cloud.start("remind", {"user": "ann"}, at="2040-01-01T09:00:00Z")
+        """
+    def resume(self, id: str, node: str, value: Any = None) -> None:
+        """Ends a wait of the run with this id, once, and only if this call’s writes commit. A value
+        that comes before its wait is kept. No such run, or too late, is a warning in this run’s log.
+
+        >>> cloud.resume(run, "paid", {"ok": True})
+        """
+    def cancel(self, id: str) -> None:
+        """Cancels the run with this id, only if this call’s writes commit. No such run, or too late, is
+        a warning in this run’s log.
+
+        >>> cloud.cancel(run)
+        """
+    def resume_url(self, node: str) -> str:
+        """A signed link to a wait of this function’s DAG, the same in every attempt. A GET shows the
+        question, and a POST resumes the run with its body.
+
+        >>> cloud.resume_url("approve")
+        """
+    def watch(self, keys: str | builtins.list[str]) -> None:
+        """At an endpoint with stream, keeps the connection open after the run, and sends each key’s
+        newest value whenever it changes. The run must end without a result. At most 100 keys.
+
+        >>> cloud.watch([f"room:{room}"])
+        """
+    id: str
+    """This invocation’s address, unique for each call of a function.
+
+    >>> cloud.send(cloud.id, "a note to myself")
+    """
+    invocation: Invocation
+    """The run and the node of this call. key is an idempotency key for other services: each node,
+    item and round has its own, and keeps it in every attempt and retry.
+
+    >>> cloud.invocation.attempt
+    """
+    def send(self, to: str, message: Any) -> None:
+        """Sends a message to another running function.
+
+        >>> cloud.send(address, 21)
+        """
+    def recv(self, *, timeout_ms: float | None = None) -> Message | None:
+        """The next message to this function, with its sender, or None at the timeout.
+
+        >>> sender, message = cloud.recv()
+        """
+    def sleep(self, ms: float) -> None:
+        """Waits, within the time that the function may take.
+
+        >>> cloud.sleep(100)
+        """
+    def secret(self, name: str) -> str:
+        """The placeholder of a secret. The server puts the value in its place in a request to one of
+        the secret’s hosts. A readable secret gives its value.
+
+        >>> cloud.secret("PAY")
+        """
+    def hmac(
+        self, name: str, data: str | bytes, *,
+        algorithm: str | None = None, key_encoding: str | None = None, encoding: str | None = None
+    ) -> str:
+        """An HMAC with the value of a secret as the key; by default SHA-256, in hex.
+
+        >>> cloud.hmac("HOOK", text)
+        """
+    def log(self, *values: object) -> None:
+        """Appears in the trace and in the list of events. So do print and logging.
+
+        >>> cloud.log("order", {"items": 2})
+        """
