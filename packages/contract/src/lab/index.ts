@@ -64,3 +64,4 @@ export {
   verdictText,
 } from './search-text.ts';
 export { type CallEvent, type Cue, isCallEvent, type WriteStamp } from './recording.ts';
+export { whyUnplayable } from './unplayable.ts';

@@ -9,6 +9,7 @@ import {
   type LabRun,
   MAIN_RUN,
   onFailureOfRun,
+  whyUnplayable,
 } from '@stormglass/contract/lab';
 import {
   type ConsistencyLevel,
@@ -104,6 +105,8 @@ function definitionOf(source: LabFunction, code: LabCode): FunctionDefinition {
 
 /** Throws an error that names the first problem. */
 export function programOf(experiment: Experiment, code: LabCode): Program {
+  const refusal = whyUnplayable(experiment.functions, [experiment.dag, ...experiment.dags]);
+  if (refusal !== undefined) throw new Error(refusal);
   const { workers, storages, dag, placement, seed } = experiment;
   const functions = new Map(
     experiment.functions.map((source) => [source.name, definitionOf(source, code)]),

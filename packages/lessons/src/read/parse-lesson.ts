@@ -123,11 +123,13 @@ function sortSections(sections: readonly Section[], report: Report) {
 
 /** A misspelt or misplaced block would otherwise go unchecked. */
 function reportStrayBlocks({ blocks }: Section, kinds: readonly string[], report: Report): void {
-  for (const { kind, lineNumber } of blocks.filter((block) => !kinds.includes(block.kind))) {
+  for (const { kind, info, lineNumber } of blocks.filter((block) => !kinds.includes(block.kind))) {
     const [home] = [...headings].find(([, taken]) => taken.includes(kind)) ?? [];
     let remedy = kinds.length === 0 ? 'Remove it.' : `Use one of ${kinds.join(', ')}.`;
     if (home !== undefined) remedy = `Move it under "## ${home}".`;
     if (stepBlocks.includes(kind)) remedy = 'Move it into a numbered step.';
+    if (kinds.includes('js') && /^py(?:thon)?$/u.test(kind))
+      remedy = `A lesson cannot play Python. Write ${quoted(info)} as a "js" block.`;
     report(lineNumber, `A block of the kind ${quoted(kind)} cannot stand here. ${remedy}`);
   }
 }

@@ -1,5 +1,5 @@
 /** Validates the JSON text of a link or file as an experiment. */
-import { experiment, type Experiment } from '@stormglass/contract/lab';
+import { experiment, type Experiment, whyUnplayable } from '@stormglass/contract/lab';
 import { parseJsonText } from '@stormglass/core';
 
 /** A failure's `reason` is a whole message for the user. */
@@ -28,7 +28,11 @@ export function parseExperiment(text: string, subject: string): Opened {
   const parsed = experiment.safeParse(json, {
     error: ({ input }) => (input === undefined ? 'it is missing' : undefined),
   });
-  if (parsed.success) return { ok: true, value: parsed.data };
+  if (parsed.success) {
+    const { functions, dag, dags } = parsed.data;
+    const refusal = whyUnplayable(functions, [dag, ...dags]);
+    return refusal === undefined ? { ok: true, value: parsed.data } : refuse(refusal);
+  }
   const [issue] = parsed.error.issues;
   return refuse(`${subject} has an error in ${issue?.path.join('.')}: ${issue?.message}`);
 }

@@ -1,5 +1,6 @@
 /** Loads a program's functions and sub-DAGs at any depth, their handlers, and the callees of its code. */
 import type { DagBody } from '@stormglass/contract';
+import { whyUnplayable } from '@stormglass/contract/lab';
 import { dagsCalledBy, functionsCalledBy } from '@stormglass/core';
 import type { RunnableFunction } from './with-artifact.ts';
 
@@ -63,7 +64,13 @@ export async function loadCallees(
   };
   await addGraph(graph);
   await Promise.all(invoked.map(addInvoked));
-  return { functions: [...(await loaded(functions)).values()], subDags: await loaded(dags) };
+  const callees = {
+    functions: [...(await loaded(functions)).values()],
+    subDags: await loaded(dags),
+  };
+  const refusal = whyUnplayable(callees.functions, [graph, ...callees.subDags.values()]);
+  if (refusal !== undefined) throw new Error(refusal);
+  return callees;
 }
 
 async function loaded<T>(loading: ReadonlyMap<string, Promise<T>>): Promise<Map<string, T>> {
