@@ -2,11 +2,13 @@
  * The code editor: completion for `cloud`, marks while typing, and a run of a draft. A flow is
  * drawn from the library.
  */
-import { getKey, listFunctions, resumeInvocation, unwrap } from '@stormglass/client';
+import { getCluster, getKey, listFunctions, resumeInvocation, unwrap } from '@stormglass/client';
 import { drawTickets } from '../draw-tickets.ts';
 import { expect, spaceTest, test } from '../studio-fixture.ts';
+import { writePython } from '../write-python.ts';
 
 test('the editor knows cloud, is wide, and marks mistakes while typing', async ({
+  api,
   page,
   studio,
   unique,
@@ -34,6 +36,12 @@ test('the editor knows cloud, is wide, and marks mistakes while typing', async (
   expect(offered.join(' ')).toMatch(/get/u);
   expect(offered.join(' ')).toMatch(/put/u);
   expect(offered.join(' ')).toMatch(/siblings/u);
+
+  await test.step('in Python too', async (step) => {
+    const { python } = await unwrap(getCluster(api.client));
+    step.skip(python === undefined, 'needs bubblewrap, and python3 on the PATH');
+    await writePython(studio, unique('snake'));
+  });
 });
 
 spaceTest(

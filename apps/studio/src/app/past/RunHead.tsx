@@ -38,6 +38,7 @@ import {
 } from './run-story.ts';
 import { RunChanges } from './RunChanges.tsx';
 import type { RunPage } from './use-run-page.ts';
+import { withReadableArrays } from '../../base/text/array-text.ts';
 import styles from './Run.module.css';
 
 interface Props {
@@ -291,7 +292,9 @@ export function RunHead({ page }: Props) {
       {inputText(record) !== '' && (
         <details className={styles['whole']} data-testid="run-input">
           <summary>The whole input</summary>
-          <pre tabIndex={0}>{JSON.stringify(record.arguments, undefined, 2)}</pre>
+          <pre tabIndex={0}>
+            {withReadableArrays(JSON.stringify(record.arguments, undefined, 2) ?? '')}
+          </pre>
         </details>
       )}
     </section>

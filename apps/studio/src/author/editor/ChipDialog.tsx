@@ -8,7 +8,13 @@ import { functionForms } from '@stormglass/core';
 import { X } from 'lucide-react';
 import { lazy, useState } from 'react';
 import { type Backend, useBackend } from '../../base/backend/backend.ts';
-import { editFunction, type FunctionCode, loadSource } from '../../base/document/function-store.ts';
+import {
+  editFunction,
+  type FunctionCode,
+  type Language,
+  loadSource,
+  withCode,
+} from '../../base/document/function-store.ts';
 import { draftUnpublished } from '../library/create-function.ts';
 import { draftOf } from '../saving/function-drafts.ts';
 import { HandlerFields } from '../objective/HandlerFields.tsx';
@@ -46,8 +52,8 @@ async function saveWith(
   change: Partial<FunctionBody>,
 ): Promise<string | undefined> {
   if (saved.version === 0) {
-    const { source, language } = draftOf(backend, saved.name) ?? saved;
-    return draftUnpublished(backend, saved.name, { ...saved, source, language, ...change });
+    const body = withCode(saved, draftOf(backend, saved.name) ?? saved);
+    return draftUnpublished(backend, saved.name, { ...body, ...change });
   }
   const response = await putFunction(
     backend,
@@ -80,8 +86,12 @@ function PublishingDialog({
 function PackageVersion({ name, saved, onClose }: Props & { readonly name: string }) {
   const backend = useBackend();
   const [range, setRange] = useState(saved.packages?.[name] ?? '');
-  const perform = () =>
-    saveWith(backend, saved, { packages: { ...saved.packages, [name]: range.trim() } });
+  const isPython = saved.language === 'python';
+  const perform = () => {
+    const all = Object.entries({ ...saved.packages, [name]: range.trim() });
+    const packages = Object.fromEntries(all.filter(([, one]) => !isPython || one !== ''));
+    return saveWith(backend, saved, { packages });
+  };
   return (
     <PublishingDialog
       saved={saved}
@@ -90,8 +100,12 @@ function PackageVersion({ name, saved, onClose }: Props & { readonly name: strin
       onClose={onClose}
     >
       <Field
-        label="Version, range or tag"
-        hint="Such as 4.1.0, ^4 or latest. To drop the package, delete its import."
+        label={isPython ? 'Version or range' : 'Version, range or tag'}
+        hint={
+          isPython
+            ? 'Such as 2.1.0, >=2 or *. To drop the package, leave this empty.'
+            : 'Such as 4.1.0, ^4 or latest. To drop the package, delete its import.'
+        }
         isMono
         autoFocus
         value={range}
@@ -125,10 +139,48 @@ function NewPackage({ saved, code, onClose }: Props) {
   );
 }
 
-const CALL_FORMS = [
-  { id: FOUND_FORM, label: 'As its source tells' },
-  ...functionForms.map((id) => ({ id, label: id })),
-] as const;
+/** A name on PyPI need not be that of its module, so nothing follows from an import. */
+function NewPythonPackage({ saved, onClose }: Props) {
+  const backend = useBackend();
+  const [text, setText] = useState('');
+  const perform = async () => {
+    const [, name, range = ''] =
+      /^([\w.-]+(?:\[[^\]]*\])?)\s*([<>=!~].*)?$/u.exec(text.trim()) ?? [];
+    if (name === undefined) return 'Give one package, such as numpy or numpy>=2.';
+    if (saved.language !== 'python' && saved.version > 0)
+      return 'Publish the function as Python first.';
+    return saveWith(backend, saved, { packages: { ...saved.packages, [name]: range || '*' } });
+  };
+  return (
+    <PublishingDialog saved={saved} title="Add a package" perform={perform} onClose={onClose}>
+      <Field
+        label="Package"
+        hint="As for pip, with or without a range. The server installs only wheels."
+        placeholder="numpy>=2"
+        isMono
+        autoFocus
+        value={text}
+        onChange={setText}
+      />
+    </PublishingDialog>
+  );
+}
+
+const OF_BOTH: ReadonlySet<string> = new Set(['ports', 'lambda']);
+const OF_PYTHON: ReadonlySet<string> = new Set(['openlambda', 'cloudburst']);
+
+const callFormsOf = (language: Language) =>
+  [
+    { id: FOUND_FORM, label: 'As its source tells' },
+    ...functionForms
+      .filter((id) => OF_BOTH.has(id) || OF_PYTHON.has(id) === (language === 'python'))
+      .map((id) => ({ id, label: id })),
+  ] as const;
+
+function languageOfFile(path: string): Language {
+  if (path.endsWith('.py')) return 'python';
+  return path.endsWith('ts') ? 'typescript' : 'javascript';
+}
 
 function Settings({ saved, onOpen, onClose }: Props) {
   const backend = useBackend();
@@ -136,7 +188,7 @@ function Settings({ saved, onOpen, onClose }: Props) {
   // Another dialog would drop what was typed here.
   const isChanged = JSON.stringify(form) !== JSON.stringify(functionFormOf(saved));
   const perform = async () => {
-    const settings = settingsOf(form);
+    const settings = settingsOf(form, saved.language);
     return typeof settings === 'string' ? settings : saveWith(backend, saved, settings);
   };
   return (
@@ -181,7 +233,7 @@ function Settings({ saved, onOpen, onClose }: Props) {
         />
         <Select
           label="Form of the call"
-          choices={CALL_FORMS}
+          choices={callFormsOf(saved.language)}
           value={form.callForm}
           onChange={(callForm) => setForm({ ...form, callForm })}
         />
@@ -243,7 +295,7 @@ function Files({ saved, onClose }: Props) {
         )}
         <Field
           label="New path"
-          placeholder="prices.js"
+          placeholder={saved.language === 'python' ? 'prices.py' : 'prices.js'}
           isMono
           value={newPath}
           onChange={setNewPath}
@@ -259,7 +311,7 @@ function Files({ saved, onClose }: Props) {
               key={shown}
               label={`Code of ${shown}`}
               source={files.get(shown) ?? ''}
-              language={shown.endsWith('ts') ? 'typescript' : 'javascript'}
+              language={languageOfFile(shown)}
               problem={undefined}
               beside={{ project: saved.project }}
               onChange={(text) => put(shown, text)}
@@ -311,7 +363,7 @@ function Environment({ saved, onClose }: Props) {
   return (
     <PublishingDialog
       saved={saved}
-      title={`process.env of ${saved.name}`}
+      title={`${saved.language === 'python' ? 'os.environ' : 'process.env'} of ${saved.name}`}
       isWide
       perform={perform}
       onClose={onClose}
@@ -358,6 +410,8 @@ function Environment({ saved, onClose }: Props) {
 
 export function ChipDialog({ open, ...props }: Props & { readonly open: OpenChip }) {
   if (open.kind === 'package') return <PackageVersion name={open.name} {...props} />;
+  if (open.kind === 'new-package' && props.code.language === 'python')
+    return <NewPythonPackage {...props} />;
   const Shown = { 'new-package': NewPackage, files: Files, env: Environment, settings: Settings }[
     open.kind
   ];

@@ -21,6 +21,7 @@ import {
   lineNumbers,
 } from '@codemirror/view';
 import { useEffect, useId, useState } from 'react';
+import type { Language } from '../../base/document/function-store.ts';
 import {
   completeCloud,
   completeLanguage,
@@ -37,6 +38,7 @@ import { dropFile } from './drop-file.ts';
 import { changedLines } from './changed-lines.ts';
 import { completeFields, type KnownValues, knownValues } from './field-completion.ts';
 import { useEditorView } from './use-editor-view.ts';
+import { type Python, usePython } from './use-python.ts';
 import styles from './CodeEditor.module.css';
 
 export interface CodeEditorProps {
@@ -44,7 +46,9 @@ export interface CodeEditorProps {
   readonly label: string;
   /** A value that differs from the editor's text replaces that text, as one undo step. */
   readonly source: string;
-  readonly language: 'javascript' | 'typescript';
+  readonly language: Language;
+  /** Whether the server has accepted this text. */
+  readonly isAccepted?: boolean;
   readonly problem: SourceProblem | undefined;
   /** Also marks unknown names and `cloud` methods. Other code is checked only for its syntax. */
   readonly isFunction?: boolean;
@@ -62,8 +66,26 @@ export interface CodeEditorProps {
   readonly onChange?: (source: string) => void;
 }
 
-const languageOf = (language: CodeEditorProps['language']): Extension =>
-  javascript({ typescript: language === 'typescript' });
+const COMPLETIONS = [
+  completeCloud,
+  completeFields,
+  completeParameters,
+  completeLocals,
+  completeLanguage,
+];
+
+function languageOf(language: Language, python: Python | undefined, source: string): Extension {
+  const isPython = language === 'python';
+  return [
+    isPython
+      ? (python?.extensionFor(source) ?? [])
+      : [javascript({ typescript: language === 'typescript' }), hoverTypes],
+    autocompletion({
+      override: isPython ? (python?.completions ?? []) : COMPLETIONS,
+      icons: false,
+    }),
+  ];
+}
 
 /** How long after Esc the Tab key leaves the editor, unless another key is pressed first. */
 const TAB_LEAVES_MS = 10_000;
@@ -82,11 +104,6 @@ const behaviour: Extension = [
   indentOnInput(),
   bracketMatching(),
   closeBrackets(),
-  autocompletion({
-    override: [completeCloud, completeFields, completeParameters, completeLocals, completeLanguage],
-    icons: false,
-  }),
-  hoverTypes,
   dropFile,
   // CodeMirror does not release Tab if Esc closed a list or cleared a selection, so do it here.
   EditorView.domEventObservers({
@@ -111,12 +128,13 @@ const contextSlot = new Compartment();
 export function CodeEditor(props: CodeEditorProps) {
   const { label, source, language, problem, isFunction = false, beside, onChange } = props;
   const { files, env, export: exported, form, project } = beside ?? {};
-  const { values, changed, line, onMount } = props;
+  const { values, changed, line, onMount, isAccepted = false } = props;
+  const python = usePython(language);
   const [summary, setSummary] = useState<string>();
   const hintId = useId();
   const { host, view } = useEditorView(source, onChange, () => [
     behaviour,
-    languageSlot.of(languageOf(language)),
+    languageSlot.of(languageOf(language, python, source)),
     contextSlot.of([]),
     // An explicit tab index lets accessibility checks see the scroll area as focusable.
     EditorView.contentAttributes.of({
@@ -130,8 +148,9 @@ export function CodeEditor(props: CodeEditorProps) {
   useEffect(() => onMount?.(() => view.current?.focus()), [view, onMount]);
 
   useEffect(() => {
-    view.current?.dispatch({ effects: languageSlot.reconfigure(languageOf(language)) });
-  }, [view, language]);
+    const extension = languageOf(language, python, view.current?.state.doc.toString() ?? '');
+    view.current?.dispatch({ effects: languageSlot.reconfigure(extension) });
+  }, [view, language, python]);
 
   useEffect(() => {
     const context = [knownValues.of(values ?? new Map()), changedLines(changed ?? [])];
@@ -143,11 +162,25 @@ export function CodeEditor(props: CodeEditorProps) {
     if (editor === undefined) return;
     checkAgainst(editor, {
       language,
+      python,
+      isAccepted,
       isFunction,
       problem,
       beside: { files, env, export: exported, form, project },
     });
-  }, [view, language, isFunction, problem, files, env, exported, form, project]);
+  }, [
+    view,
+    language,
+    python,
+    isAccepted,
+    isFunction,
+    problem,
+    files,
+    env,
+    exported,
+    form,
+    project,
+  ]);
 
   useEffect(() => {
     const { current: editor } = view;

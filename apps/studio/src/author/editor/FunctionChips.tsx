@@ -63,18 +63,24 @@ export function FunctionChips({ saved, code }: FunctionChipsProps) {
         Settings <span className={styles['size']}>· {settingsText}</span>
       </Chip>
       {Object.entries(packages).map(([name, version]) => {
-        const size = sizeText(packageBytes[name] ?? 0);
+        // The server does not measure the packages of Python.
+        const size = saved.language === 'python' ? '' : ` · ${sizeText(packageBytes[name] ?? 0)}`;
         return (
           <Chip
             key={name}
-            label={`${name} ${version} · ${size}`}
+            label={`${name} ${version}${size}`}
             onPress={() => setOpen({ kind: 'package', name })}
           >
             <Package size={14} aria-hidden />
             <code>
               {name} {version}
-            </code>{' '}
-            <span className={styles['size']}>· {size}</span>
+            </code>
+            {size !== '' && (
+              <>
+                {' '}
+                <span className={styles['size']}>{size.trim()}</span>
+              </>
+            )}
           </Chip>
         );
       })}
@@ -109,7 +115,7 @@ export function FunctionChips({ saved, code }: FunctionChipsProps) {
           File
         </Chip>
       )}
-      {variables === 0 && code.source.includes('process.env') && (
+      {variables === 0 && /process\.env|os\.(?:environ|getenv)/u.test(code.source) && (
         <Chip label="Add a variable" isOffer onPress={() => setOpen({ kind: 'env' })}>
           <Plus size={14} aria-hidden />
           Variable

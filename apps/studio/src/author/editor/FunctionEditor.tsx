@@ -2,10 +2,11 @@
  * The code panel of a function: editor, language, save state and errors.
  */
 import type { FunctionDetail } from '@stormglass/contract';
-import type { FunctionName } from '@stormglass/core';
+import { type FunctionName, MAIN_SPACE } from '@stormglass/core';
 import { Check } from 'lucide-react';
 import { lazy, useEffect, useMemo, useState } from 'react';
 import { useBackend } from '../../base/backend/backend.ts';
+import { useAuth } from '../../base/backend/use-rights.ts';
 import { Button } from '../../base/ui/Button.tsx';
 import { Notice } from '../../base/ui/Notice.tsx';
 import { Select } from '../../base/ui/Select.tsx';
@@ -22,6 +23,8 @@ import { RepairExample } from './RepairExample.tsx';
 import { useAddressQuery } from '../../base/address/use-address-query.ts';
 import { loadCodeEditor } from './load-code-editor.ts';
 import { detailWithFile, type SourceProblem, sourceProblemOf } from './source-problem.ts';
+import { useTypedPorts } from './use-python.ts';
+import { switchLanguage } from '../library/create-function.ts';
 import { FunctionMenu } from '../library/FunctionMenu.tsx';
 import { discard } from '../saving/editor-draft.ts';
 import { checkTyped } from '../saving/function-drafts.ts';
@@ -35,6 +38,7 @@ const CodeEditor = lazy(loadCodeEditor);
 const languages: readonly { readonly id: Language; readonly label: string }[] = [
   { id: 'javascript', label: 'JavaScript' },
   { id: 'typescript', label: 'TypeScript' },
+  { id: 'python', label: 'Python' },
 ];
 
 interface FunctionEditorProps extends Pick<CodeEditorProps, 'values' | 'changed' | 'onMount'> {
@@ -140,7 +144,11 @@ function SaveState({ name }: { readonly name: FunctionName }) {
 export function FunctionEditor({ saved, thrown, ...context }: FunctionEditorProps) {
   const backend = useBackend();
   const { name } = saved;
-  const source = useFunctions((state) => state.drafts.get(name)) ?? saved;
+  const draft = useFunctions((state) => state.drafts.get(name));
+  const source = draft ?? saved;
+  const space = useAuth(({ person }) => backend.space ?? person?.space ?? MAIN_SPACE);
+  const mayBePython = space === MAIN_SPACE || source.language === 'python';
+  useTypedPorts(saved);
   const refused = useFunctions((state) => state.problems.get(name));
   const inSource = useMemo(() => sourceProblemOf(refused) ?? thrown, [refused, thrown]);
   const query = useAddressQuery();
@@ -153,9 +161,9 @@ export function FunctionEditor({ saved, thrown, ...context }: FunctionEditorProp
           label="Language"
           isLabelHidden
           size="small"
-          choices={languages}
+          choices={languages.filter(({ id }) => id !== 'python' || mayBePython)}
           value={source.language}
-          onChange={(language) => editFunction(backend, name, { ...source, language })}
+          onChange={(language) => void switchLanguage(backend, name, source, language)}
         />
         <FunctionChips saved={saved} code={source} />
         <SaveState name={name} />
@@ -186,6 +194,7 @@ export function FunctionEditor({ saved, thrown, ...context }: FunctionEditorProp
             label={`Source of ${name}`}
             source={source.source}
             language={source.language}
+            isAccepted={draft === undefined || draft.isChecked === true}
             problem={inSource}
             line={Number(line) || undefined}
             isFunction

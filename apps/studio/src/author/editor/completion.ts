@@ -4,7 +4,7 @@
 import type { Completion, CompletionContext, CompletionResult } from '@codemirror/autocomplete';
 import { localCompletionSource, scopeCompletionSource } from '@codemirror/lang-javascript';
 import { type CloudMember, cloudMembers, isMethod, latticeMembers } from '@stormglass/core';
-import { CLOUD_DOC, drawExplanation, explanationOf } from './explanation.ts';
+import { CLOUD_DOC, drawExplanation, explanationOf, type Members } from './explanation.ts';
 import { parametersOf } from './signature.ts';
 
 /** The list shows the arguments, the panel beside it the whole type. */
@@ -15,18 +15,22 @@ const optionOf = ([name, member]: [string, CloudMember]): Completion => ({
   info: () => drawExplanation(explanationOf(name, member)),
 });
 
-const cloudOptions = Object.entries(cloudMembers).map(optionOf);
-const latticeOptions = Object.entries(latticeMembers).map(optionOf);
-
 const WORD = /^\w*$/u;
 
-export function completeCloud(context: CompletionContext): CompletionResult | null {
-  const lattice = context.matchBefore(/\bcloud\s*\.\s*lattice\s*\.\s*\w*/u);
-  const member = lattice ?? context.matchBefore(/\bcloud\s*\.\s*\w*/u);
-  if (member === null) return null;
-  const from = member.from + (/\w*$/u.exec(member.text)?.index ?? member.text.length);
-  return { from, options: lattice === null ? cloudOptions : latticeOptions, validFor: WORD };
-}
+export const cloudCompletion =
+  (members: Members) =>
+  (context: CompletionContext): CompletionResult | null => {
+    const lattice = context.matchBefore(/\bcloud\s*\.\s*lattice\s*\.\s*\w*/u);
+    const member = lattice ?? context.matchBefore(/\bcloud\s*\.\s*\w*/u);
+    if (member === null) return null;
+    const from = member.from + (/\w*$/u.exec(member.text)?.index ?? member.text.length);
+    const options = Object.entries(lattice === null ? members.cloud : members.lattice).map(
+      optionOf,
+    );
+    return { from, options, validFor: WORD };
+  };
+
+export const completeCloud = cloudCompletion({ cloud: cloudMembers, lattice: latticeMembers });
 
 /** Completes the function's parameters, except after a dot. */
 export function completeParameters(context: CompletionContext): CompletionResult | null {

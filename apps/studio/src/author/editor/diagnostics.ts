@@ -6,7 +6,9 @@ import { type EditorState, StateEffect, StateField } from '@codemirror/state';
 import type { EditorView } from '@codemirror/view';
 import type { FunctionBody } from '@stormglass/contract';
 import type { Mistake } from '@stormglass/functions/check';
+import type { Language } from '../../base/document/function-store.ts';
 import { offsetOf, type SourceProblem } from './source-problem.ts';
+import type { Python } from './use-python.ts';
 
 const TYPING_PAUSE_MS = 400;
 /** A longer source would hold up typing. Saving still checks its syntax. */
@@ -16,7 +18,9 @@ export type Beside = Pick<FunctionBody, 'files' | 'env' | 'export' | 'form' | 'p
 
 interface Subject {
   readonly beside: Beside;
-  readonly language: 'javascript' | 'typescript';
+  readonly language: Language;
+  readonly python: Python | undefined;
+  readonly isAccepted: boolean;
   readonly isFunction: boolean;
   readonly problem: SourceProblem | undefined;
 }
@@ -40,6 +44,10 @@ function diagnosticOf({ doc }: EditorState, mistake: Mistake, markClass = ''): D
 
 async function mistakesIn(state: EditorState, subject: Subject): Promise<readonly Mistake[]> {
   if (state.readOnly || state.doc.length > CHECKED_LENGTH_MAX) return [];
+  if (subject.language === 'python') {
+    const isSyntaxKnown = subject.isAccepted || subject.problem !== undefined;
+    return subject.python?.mistakesIn(state.doc.toString(), isSyntaxKnown) ?? [];
+  }
   // Loaded only now, because its parsers are large. Without a connection the editor works unchecked.
   const checks = await import('@stormglass/functions/check').catch(() => undefined);
   const check = subject.isFunction ? checks?.checkFunction : checks?.checkSyntax;

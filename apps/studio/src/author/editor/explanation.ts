@@ -6,6 +6,9 @@ import type { CloudMember } from '@stormglass/core';
 export const CLOUD_TYPE = 'cloud: Cloud';
 export const CLOUD_DOC = 'The state of the cluster: keys, lattices and messages. Not a port.';
 
+/** The members of `cloud` and of `cloud.lattice` in one language, by name. */
+export type Members = Readonly<Record<'cloud' | 'lattice', Readonly<Record<string, CloudMember>>>>;
+
 export interface Explanation {
   readonly code: string;
   readonly doc: string;

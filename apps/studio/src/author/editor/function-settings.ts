@@ -34,12 +34,16 @@ export const functionFormOf = (saved: Pick<FunctionSummary, keyof Settings>): Fu
 const numberOf = (text: string) => (text.trim() === '' ? undefined : Number(text));
 
 /** The settings, or a sentence that says what to correct. An empty field takes the default. */
-export function settingsOf(form: FunctionForm): Settings | string {
+export function settingsOf(
+  form: FunctionForm,
+  language: FunctionBody['language'] = 'javascript',
+): Settings | string {
   const [timeoutMs, memoryMb] = [numberOf(form.timeout), numberOf(form.memory)];
   if (!functionBody.shape.timeoutMs.safeParse(timeoutMs).success)
     return 'Give the time-out as a whole number of milliseconds, up to five minutes.';
-  if (!functionBody.shape.memoryMb.safeParse(memoryMb).success)
-    return 'Give the memory as a whole number of MB, from 8 to 512.';
+  const memoryMbMax = language === 'python' ? 16_384 : 512;
+  if (!functionBody.shape.memoryMb.safeParse(memoryMb).success || (memoryMb ?? 0) > memoryMbMax)
+    return `Give the memory as a whole number of MB, from 8 to ${memoryMbMax.toLocaleString('en')}.`;
   const onFailure = onFailureOf(form);
   if (typeof onFailure === 'string') return onFailure;
   const limits = limitsOf(form);

@@ -2,23 +2,24 @@
  * Types on hover: for `cloud` and its members, and for the parameters of the function.
  */
 import { type EditorView, hoverTooltip } from '@codemirror/view';
-import { type CloudMember, cloudMembers, latticeMembers } from '@stormglass/core';
+import { cloudMembers, latticeMembers } from '@stormglass/core';
 import {
   CLOUD_DOC,
   CLOUD_TYPE,
   drawExplanation,
   type Explanation,
   explanationOf,
+  type Members,
 } from './explanation.ts';
 import { parametersOf } from './signature.ts';
 
-function memberExplanation(path: string, word: string): Explanation | undefined {
+function memberExplanation(all: Members, path: string, word: string): Explanation | undefined {
   const members = /\bcloud\s*\.\s*lattice\s*\.\s*$/u.test(path)
-    ? latticeMembers
+    ? all.lattice
     : /\bcloud\s*\.\s*$/u.test(path)
-      ? cloudMembers
+      ? all.cloud
       : {};
-  const member = Object.entries<CloudMember>(members).find(([name]) => name === word);
+  const member = Object.entries(members).find(([name]) => name === word);
   return member === undefined ? undefined : explanationOf(...member);
 }
 
@@ -32,22 +33,30 @@ function parameterExplanation(view: EditorView, word: string): Explanation | und
   return { code, doc: `Input port of this function.${fallback}` };
 }
 
-function explain(view: EditorView, from: number, to: number): Explanation | undefined {
+function explain(
+  all: Members,
+  view: EditorView,
+  from: number,
+  to: number,
+): Explanation | undefined {
   const word = view.state.sliceDoc(from, to);
   const path = view.state.sliceDoc(Math.max(0, from - 80), from);
   const afterDot = /\.\s*$/u.test(path);
-  return afterDot ? memberExplanation(path, word) : parameterExplanation(view, word);
+  return afterDot ? memberExplanation(all, path, word) : parameterExplanation(view, word);
 }
 
-export const hoverTypes = hoverTooltip((view, position) => {
-  const word = view.state.wordAt(position);
-  if (word === null) return null;
-  const explanation = explain(view, word.from, word.to);
-  if (explanation === undefined) return null;
-  return {
-    pos: word.from,
-    end: word.to,
-    above: true,
-    create: () => ({ dom: drawExplanation(explanation) }),
-  };
-});
+export const memberHover = (members: Members) =>
+  hoverTooltip((view, position) => {
+    const word = view.state.wordAt(position);
+    if (word === null) return null;
+    const explanation = explain(members, view, word.from, word.to);
+    if (explanation === undefined) return null;
+    return {
+      pos: word.from,
+      end: word.to,
+      above: true,
+      create: () => ({ dom: drawExplanation(explanation) }),
+    };
+  });
+
+export const hoverTypes = memberHover({ cloud: cloudMembers, lattice: latticeMembers });

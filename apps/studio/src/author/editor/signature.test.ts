@@ -2,6 +2,7 @@ import { ensureSyntaxTree } from '@codemirror/language';
 import { javascript } from '@codemirror/lang-javascript';
 import { EditorState } from '@codemirror/state';
 import { expect, test } from 'vitest';
+import { mistakesIn, signatureOf } from './python-language.ts';
 import { parametersOf } from './signature.ts';
 
 function parametersIn(doc: string) {
@@ -34,4 +35,20 @@ test('an arrow function counts too, and text that does not parse yet has none', 
     ['y', undefined, undefined],
   ]);
   expect(parametersIn('export default')).toStrictEqual([]);
+});
+
+test('Python has ports and marks without the server, which has the last word on syntax', () => {
+  const source =
+    'def main(x, cloud, n=1):\n    cloud.putIfAbsent(x, google.cloud.y)\n    cloud.get(x)\n';
+  expect(signatureOf(source, {})).toEqual({
+    parameters: ['x', 'n'],
+    optional: ['n'],
+    usesCloud: true,
+  });
+  expect(mistakesIn(source, false)).toMatchObject([
+    { line: 2, column: 11, meant: 'put_if_absent' },
+  ]);
+  const broken = 'def main(x):\n    return x +* 2\n';
+  expect(mistakesIn(broken, false)).toMatchObject([{ line: 2 }]);
+  expect(mistakesIn(broken, true)).toEqual([]);
 });

@@ -54,7 +54,7 @@ function FunctionList({ text }: { readonly text: string }) {
   if (functions.length === 0)
     return (
       <p className={styles['quiet']}>
-        A function is a few lines of JavaScript or TypeScript. Its parameters become ports.
+        A function is a few lines of JavaScript, TypeScript or Python. Its parameters become ports.
       </p>
     );
   const found = matchFunctions(functions, text);

@@ -3,7 +3,15 @@ import { previewFunction } from '@stormglass/client';
 import type { FunctionBody } from '@stormglass/contract';
 import { type FunctionName, NAME_PATTERN } from '@stormglass/core';
 import type { Backend } from '../../base/backend/backend.ts';
-import { functionStoreOf, setDraft, unpublishedOf } from '../../base/document/function-store.ts';
+import {
+  editFunction,
+  type FunctionCode,
+  functionStoreOf,
+  type Language,
+  setDraft,
+  unpublishedOf,
+} from '../../base/document/function-store.ts';
+import { checkTyped } from '../saving/function-drafts.ts';
 
 /** Why a name cannot be given to a new function, or `undefined`. */
 export function nameErrorOf(backend: Backend, name: string): string | undefined {
@@ -42,6 +50,27 @@ export const createFunction = async (
   body: FunctionBody = { source: functionTemplate(name) },
 ): Promise<string | undefined> =>
   nameErrorOf(backend, name) ?? draftUnpublished(backend, name, body);
+
+/**
+ * Gives a draft another language, and that language's starting text if it still has its own.
+ * The server is asked at once, since it may have no Python.
+ */
+export async function switchLanguage(
+  backend: Backend,
+  name: FunctionName,
+  before: FunctionCode,
+  language: Language,
+): Promise<void> {
+  const startOf = (one: Language) => (one === 'python' ? PYTHON_TEMPLATE : functionTemplate(name));
+  const source = before.source === startOf(before.language) ? startOf(language) : before.source;
+  editFunction(backend, name, { source, language });
+  if ((before.language === 'python') !== (language === 'python')) await checkTyped(backend, name);
+}
+
+const PYTHON_TEMPLATE = `def main(x, cloud):
+    # A key that nobody has written reads as the default.
+    return cloud.get("my-key", x)
+`;
 
 const RESERVED = new Set(
   (

@@ -12,6 +12,7 @@ import {
   sameCode,
   setDraft,
   unpublishedOf,
+  withCode,
 } from '../../base/document/function-store.ts';
 import { renamedNames } from '../../base/document/renamed-names.ts';
 import { shownFunctions } from './catch-up.ts';
@@ -57,12 +58,9 @@ async function check(
   if (published !== undefined) rememberFunction(backend, published);
   const draft = draftOf(backend, name);
   if (draft === undefined) return undefined;
-  const { source, language } = draft;
   const body = {
-    ...(draft.unpublished ?? published),
+    ...withCode(draft.unpublished ?? published, draft),
     name: published?.name ?? name,
-    source,
-    language,
   };
   let signature = draft.isChecked === true ? draft.signature : undefined;
   if (signature === undefined) {
@@ -76,7 +74,15 @@ async function check(
     }
     const { parameters, optional, usesCloud } = preview.value;
     signature = { parameters, optional, usesCloud };
-    if (typed !== undefined) setDraft(backend, name, { ...typed, signature, isChecked });
+    // A new function shows the settings of the language that it has now.
+    const { language, memoryMb, packages, export: exported, form } = preview.value;
+    const settings = { language, memoryMb, packages, export: exported, form };
+    const unpublished = typed?.unpublished && {
+      ...typed.unpublished,
+      ...(typed.unpublished.language !== language && settings),
+    };
+    if (typed !== undefined)
+      setDraft(backend, name, { ...typed, signature, isChecked, unpublished });
   }
   const { parameters } = signature;
   const renames = { function: name, names: renamedNames(published?.parameters ?? [], parameters) };

@@ -20,6 +20,7 @@ import { spreadText } from '../inputs/input-text.ts';
 import type { NodeOfRun } from './load-run.ts';
 import { writeRowsOf } from './node-accesses.ts';
 import { type Outcome, outcomeOf } from './node-outcome.ts';
+import { withReadableArrays } from '../../base/text/array-text.ts';
 import styles from './Workbench.module.css';
 
 const ROWS_MAX = 100;
@@ -114,7 +115,7 @@ function OutcomeView({ outcome }: { readonly outcome: Outcome }) {
       data-testid="node-result"
       tabIndex={0}
     >
-      {outcome.kind === 'value' ? spreadText(outcome.text) : outcome.text}
+      {outcome.kind === 'value' ? withReadableArrays(spreadText(outcome.text)) : outcome.text}
     </pre>
   );
 }

@@ -3,7 +3,7 @@ import { type ApiResult, invokeDag, invokeFunction } from '@stormglass/client';
 import type { FunctionDetail, InvocationResult } from '@stormglass/contract';
 import type { DagNode, InvocationId } from '@stormglass/core';
 import type { Backend } from '../../base/backend/backend.ts';
-import type { FunctionCode } from '../../base/document/function-store.ts';
+import { type FunctionCode, withCode } from '../../base/document/function-store.ts';
 import { loadNodeOfRun } from './load-run.ts';
 import type { Place } from './place.ts';
 import type { Trial } from './ResultPane.tsx';
@@ -29,7 +29,7 @@ export async function runAlone(
   values: ReadonlyMap<string, unknown>,
 ): Promise<Trial> {
   const { name } = saved;
-  const functions = code && [{ ...saved, source: code.source, language: code.language }];
+  const functions = code && [{ ...withCode(saved, code), name: saved.name }];
   const args = Object.fromEntries(values);
   const options = { consistency: place?.level, keepResults: true };
   const response =

@@ -73,7 +73,7 @@ const withEntry = <V>(map: ReadonlyMap<string, V>, key: string, value: V): Reado
 
 function parseCode(value: unknown): FunctionDraft | undefined {
   if (!isRecord(value) || typeof value['source'] !== 'string') return undefined;
-  const language = value['language'] === 'typescript' ? 'typescript' : 'javascript';
+  const language = functionDetail.shape.language.safeParse(value['language']).data ?? 'javascript';
   const signature = parseSignature(value['signature']);
   const unpublished = functionDetail.safeParse(value['unpublished']).data;
   return {
@@ -209,6 +209,31 @@ export function editFunction(
   };
   setDraft(backend, name, sameCode(saved, draft) ? undefined : draft);
 }
+
+/** Gives a draft the ports that its text seems to have, until the server has checked it. */
+export const showPorts = (backend: Backend, name: FunctionName, signature: Callee): void =>
+  functionStoreOf(backend).setState(({ drafts }) => {
+    const draft = drafts.get(name);
+    const isSame = JSON.stringify(draft?.signature) === JSON.stringify(signature);
+    if (draft === undefined || draft.isChecked === true || isSame) return {};
+    return { drafts: withEntry(drafts, name, { ...draft, signature }) };
+  });
+
+/** A function with other code. The settings that depend on the language return to their defaults. */
+export const withCode = (
+  saved: FunctionDetail | undefined,
+  { source, language }: FunctionCode,
+) => ({
+  ...saved,
+  ...((saved?.language === 'python') !== (language === 'python') && {
+    packages: undefined,
+    memoryMb: undefined,
+    export: undefined,
+    form: undefined,
+  }),
+  source,
+  language,
+});
 
 /** The stand-in for the published version of a function that exists only in this browser. */
 export const unpublishedOf = ({ functions, drafts }: FunctionState, name: FunctionName) =>

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { withReadableArrays } from './array-text.ts';
 import { shortValue } from './short-value.ts';
 
 test.each([
@@ -10,4 +11,18 @@ test.each([
   [`"${'🌧'.repeat(30)}"`, `"${'🌧'.repeat(22)}…`],
 ])('%s is shown as %s', (preview, text) => {
   expect(shortValue(preview)).toBe(text);
+});
+
+test('a numpy array shows as its type, shape and first elements, wherever its text is cut', () => {
+  const bytes = new Uint8Array(new Float32Array([1, 2.5, -3, 0.1]).buffer);
+  const data = { $bytes: btoa(String.fromCodePoint(...bytes)) };
+  const array = { $ndarray: 'float32', shape: [2, 2], data };
+  const json = JSON.stringify(array);
+  expect(shortValue(JSON.stringify({ a: array, b: 1 }))).toBe('{a:float32[2,2],b:1}');
+  expect(withReadableArrays(JSON.stringify(array, undefined, 2))).toBe(
+    'float32[2,2] (1, 2.5, -3, 0.1)',
+  );
+  for (let end = json.indexOf(']') + 1; end < json.length; end += 1)
+    expect(withReadableArrays(json.slice(0, end))).toMatch(/^float32\[2,2\] \((?:1, |…)[^"]*$/u);
+  expect(withReadableArrays(JSON.stringify(json))).toBe(JSON.stringify(json));
 });

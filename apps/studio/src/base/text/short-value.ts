@@ -1,4 +1,5 @@
 /** A value where a row has little room. Pure. */
+import { withShortArrays } from './array-text.ts';
 
 const LENGTH_MAX = 24;
 
@@ -25,7 +26,9 @@ const withBareNames = (json: string): string =>
  */
 export function shortValue(preview: string): string {
   const end = preview.length > LENGTH_MAX ? listEnd(preview) : undefined;
-  const characters = Array.from(withBareNames(end === undefined ? preview : `[…${end}]`));
+  const characters = Array.from(
+    withBareNames(withShortArrays(end === undefined ? preview : `[…${end}]`)),
+  );
   return characters.length > LENGTH_MAX
     ? `${characters.slice(0, LENGTH_MAX - 1).join('')}…`
     : characters.join('');
@@ -35,7 +38,7 @@ const CLOSING: Readonly<Partial<Record<string, string>>> = { '{': '}', '[': ']',
 
 /** A JSON text in at most `length` characters. A cut one keeps its closing bracket: `{id:"o7",…}`. */
 export function valueWithin(json: string, length: number): string {
-  const characters = Array.from(withBareNames(json.slice(0, 8 * length)));
+  const characters = Array.from(withBareNames(withShortArrays(json).slice(0, 8 * length)));
   if (characters.length <= length) return characters.join('');
   const closing = CLOSING[json.charAt(0)] ?? '';
   return `${characters.slice(0, length - 1 - closing.length).join('')}…${closing}`;

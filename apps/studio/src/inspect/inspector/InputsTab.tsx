@@ -19,6 +19,7 @@ import { prettyJson } from '../../base/text/sink-results.ts';
 import { LogLevel } from '../../base/run/marks/LogLevel.tsx';
 import { type ArgumentRow, argumentRowsOf } from './argument-source.ts';
 import { NoRunYet } from './NoRunYet.tsx';
+import { withReadableArrays } from '../../base/text/array-text.ts';
 import styles from './Inspector.module.css';
 
 interface InputsTabProps {
@@ -105,7 +106,7 @@ function ArgumentView({ row }: { readonly row: ArgumentRow }) {
         )}
       </figcaption>
       <pre className={styles['json']} tabIndex={0}>
-        {row.text ?? 'waiting'}
+        {withReadableArrays(row.text ?? 'waiting')}
       </pre>
     </figure>
   );
@@ -134,7 +135,7 @@ function ResultView({ run }: { readonly run: NodeRun }) {
   if (run.result !== undefined) {
     return (
       <pre className={styles['json']} tabIndex={0}>
-        {prettyJson(run.result)}
+        {withReadableArrays(prettyJson(run.result) ?? '')}
       </pre>
     );
   }

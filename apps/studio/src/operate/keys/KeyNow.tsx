@@ -10,6 +10,7 @@ import { ExpiryBadge } from './ExpiryBadge.tsx';
 import { lostUpdateRemedy } from '../../base/text/levels.ts';
 import { lostUpdatesText } from './key-picture.ts';
 import page from '../../base/page/Page.module.css';
+import { withReadableArrays } from '../../base/text/array-text.ts';
 import styles from './Keys.module.css';
 
 const SHOWN_LENGTH_MAX = 20_000;
@@ -22,6 +23,7 @@ interface ValueProps {
 
 function Value({ value, caption, expiresAt }: ValueProps) {
   const text = JSON.stringify(value, undefined, 2) ?? 'nothing';
+  const shown = withReadableArrays(text);
   return (
     <figure>
       <figcaption className={styles['caption']}>
@@ -31,8 +33,8 @@ function Value({ value, caption, expiresAt }: ValueProps) {
         <CopyButton text={text} label="Copy the value" />
       </figcaption>
       <pre className={styles['value']} tabIndex={0}>
-        {text.slice(0, SHOWN_LENGTH_MAX)}
-        {text.length > SHOWN_LENGTH_MAX && '\n… Copy it to get the rest.'}
+        {shown.slice(0, SHOWN_LENGTH_MAX)}
+        {shown.length > SHOWN_LENGTH_MAX && '\n… Copy it to get the rest.'}
       </pre>
     </figure>
   );

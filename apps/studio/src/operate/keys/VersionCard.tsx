@@ -13,6 +13,7 @@ import { ExpiryBadge } from './ExpiryBadge.tsx';
 import { MomentLink } from './MomentLink.tsx';
 import { ReadTable } from './ReadTable.tsx';
 import page from '../../base/page/Page.module.css';
+import { withReadableArrays } from '../../base/text/array-text.ts';
 import styles from './Keys.module.css';
 
 interface VersionProps {
@@ -49,7 +50,7 @@ function Preview({ text }: { readonly text: string | undefined }) {
   if (text === undefined) return <p className={page['quiet']}>Its value was not recorded.</p>;
   return (
     <pre className={styles['value']}>
-      {text}
+      {withReadableArrays(text)}
       {text.length >= VALUE_PREVIEW_LENGTH_MAX && '…'}
     </pre>
   );

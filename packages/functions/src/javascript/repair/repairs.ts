@@ -142,7 +142,9 @@ export function repairsOf(lost: LostUpdate): Repairs {
   const level: readonly Repair[] = isSerializable
     ? []
     : [{ kind: 'serializable', draft: { dag: { ...dag, consistency: 'serializable' } }, warnings }];
-  if (writer === undefined) return { place: undefined, repairs: level, warnings: standing };
+  // The other repairs are written in JavaScript.
+  if (writer === undefined || writer.detail.language === 'python')
+    return { place: undefined, repairs: level, warnings: standing };
   const { detail, parsed, puts } = writer;
   const ofUpdate = updateWarningsOf([writer], all, lost);
   // A flush fails after an update.

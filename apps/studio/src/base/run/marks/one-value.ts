@@ -1,5 +1,6 @@
 /** Chooses the one value of a result that a node shows. Pure. */
 import { type DagEdge, type DagNode, parseCondition } from '@stormglass/core';
+import { withShortArrays } from '../../text/array-text.ts';
 import { countText } from '../../text/format-amount.ts';
 
 type Path = readonly string[];
@@ -108,7 +109,8 @@ interface Choice {
  * @param json may have been cut by the trace
  */
 export function oneValueOf(json: string, { room, fields = [], isWait }: Choice): OneValue {
-  const { value, isCut } = parsedOf(json);
+  if (json.startsWith('{"$ndarray"')) return { text: withShortArrays(json) };
+  const { value, isCut } = parsedOf(withShortArrays(json, '"'));
   const fits = (text: string) => text.length <= room;
   const answer = fields.map((path) => memberAt(value, path)).find((one) => one !== undefined);
   if (isWait === true && typeof answer === 'boolean') return { text: answer ? 'Yes' : 'No' };

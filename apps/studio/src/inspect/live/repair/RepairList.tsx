@@ -66,7 +66,9 @@ export function RepairList({ dag, offer, lostKey, onApplied }: RepairListProps) 
             <Link href={addressOf(place.getLine ?? place.putLine)}>{linesText(place)}</Link>.{' '}
           </>
         )}
-        A repair opens as a draft, which you can try first.
+        {repairs.length === 0
+          ? 'Change the code by hand, so that cloud.update or cloud.merge writes the key.'
+          : 'A repair opens as a draft, which you can try first.'}
       </p>
       <ul className={styles['repairs']}>
         {repairs.map((repair) => (

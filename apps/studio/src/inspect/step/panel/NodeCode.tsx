@@ -69,7 +69,7 @@ export function NodeCode({ graph, node, head, isExcerpt }: NodeCodeProps) {
                 key={index}
                 ref={index + 1 === first ? scrollToMiddle : undefined}
                 data-line={index + 1}
-                data-comment={text.trimStart().startsWith('//') || undefined}
+                data-comment={/^\s*(?:\/\/|# )/u.test(text) || undefined}
                 aria-current={marked.includes(index + 1) || undefined}
               >
                 {text}

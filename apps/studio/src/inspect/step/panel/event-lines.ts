@@ -6,11 +6,12 @@ import type { Moment } from '@stormglass/contract';
 
 type EventRecord = Moment['record'];
 
-const KEY_ARGUMENT = /\(\s*(?<argument>`[^`]*`|'[^']*'|"[^"]*"|[\w$]+)\s*(?<next>.)/uy;
+const KEY_ARGUMENT =
+  /\(\s*(?<format>f(?=['"]))?(?<argument>`[^`]*`|'[^']*'|"[^"]*"|[\w$]+)\s*(?<next>.)/uy;
 
 /** Blanks comments that stand on lines of their own, and keeps every line in its place. */
 const withoutComments = (source: string): string =>
-  source.replaceAll(/^[ \t]*(?:\/\/.*|\/\*[^]*?\*\/)/gmu, (text) =>
+  source.replaceAll(/^[ \t]*(?:\/\/.*|# .*|\/\*[^]*?\*\/)/gmu, (text) =>
     text.replaceAll(/[^\n]/gu, ' '),
   );
 
@@ -18,14 +19,22 @@ const lineAt = (code: string, offset: number): number => code.slice(0, offset).s
 
 export function signatureLine(source: string): number {
   const code = withoutComments(source);
-  const forms = [/\bexport\s+default\b/u, /\b(?:handler|main)\b/u, /\bexports?\b/u];
+  const forms = [
+    /\bexport\s+default\b/u,
+    /\b(?:(?:lambda_)?handler|main)\b/u,
+    /\bexports?\b/u,
+    /^(?:async )?def [^_]/mu,
+  ];
   return lineAt(code, forms.map((form) => code.search(form)).find((at) => at >= 0) ?? 0);
 }
 
 /** Whether the first argument of the call at `offset` can be `key`; `undefined` if the text does not tell. */
 function fitsKey(code: string, offset: number, key: string): boolean | undefined {
   KEY_ARGUMENT.lastIndex = offset;
-  const { argument = '', next } = KEY_ARGUMENT.exec(code)?.groups ?? {};
+  const { format, argument: written = '', next } = KEY_ARGUMENT.exec(code)?.groups ?? {};
+  // Python's f"a{b}" is JavaScript's `a${b}`.
+  const argument = format === undefined ? written : written.replaceAll('{', '${');
+  if (next === '%' || next === '.') return undefined;
   const constants = code.matchAll(/\bconst (?<name>[\w$]+) = (?<text>`[^`]*`|'[^']*'|"[^"]*");/gu);
   const literal = /^[`'"]/u.test(argument)
     ? argument
@@ -48,13 +57,13 @@ function callPatternOf(record: EventRecord): RegExp | undefined {
       // An arrow function without braces returns its body.
       return /\breturn\b|(?<=\bexport default [^{;]*)=>(?!\s*\{)/gu;
     case 'log':
-      return /\b(?:cloud\.log|console\.\w+)(?=\()/gu;
+      return /\b(?:cloud\.log|console\.\w+|print|logg(?:ing|er)\.\w+)(?=\()/gu;
     case 'keys.listed':
       return /\bcloud\s*\.list(?=\()/gu;
     case 'message.sent':
       return /\bcloud\s*\.send(?=\()/gu;
     case 'fetch.finished':
-      return /\bfetch(?=\()/gu;
+      return /\b(?:fetch|urlopen|(?:requests|httpx)\.\w+)(?=\()/gu;
     default:
       return undefined;
   }
