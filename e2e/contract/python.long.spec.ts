@@ -1,5 +1,6 @@
 /** Python functions on one real server. The tests are in the folder `python`, by subject. */
 import { languageTests } from './python/language.ts';
+import { folderTests } from './python/folder.ts';
 import { test, withoutPython } from './python/python-fixture.ts';
 import { savingTests } from './python/saving.ts';
 
@@ -9,3 +10,4 @@ test.skip(...withoutPython);
 
 test.describe('saving', savingTests);
 test.describe('the language', languageTests);
+test.describe('from a folder', folderTests);

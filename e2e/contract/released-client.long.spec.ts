@@ -152,7 +152,9 @@ test('the examples at every level give only released frames, traces and lists', 
   const TRACE = 'get /api/v1/invocations/{id}/trace 200';
   const refusedBy11 = new Set();
   let last = '';
-  for (const example of await unwrap(listExamples(api.client))) {
+  // The election needs Python, and has a test of its own.
+  const examples = (await unwrap(listExamples(api.client))).filter(({ id }) => id !== 'election');
+  for (const example of examples) {
     const { dag } = await api.installExample(example.id);
     for (const consistency of releasedValues.consistency) {
       last = (await api.invokeDag(dag, example.arguments, { consistency })).invocation;

@@ -32,7 +32,10 @@ coldTest(
   async ({ page, api, ownServer }) => {
     coldTest.setTimeout(60_000 + RUNS * 10_000);
     // The keys of gossip have the run's id in their names, and a replay has another id.
-    const examples = (await unwrap(listExamples(api.client))).filter(({ id }) => id !== 'gossip');
+    // The election is Python.
+    const examples = (await unwrap(listExamples(api.client))).filter(
+      ({ id }) => id !== 'gossip' && id !== 'election',
+    );
     for (const { id } of examples) await api.installExample(id);
     const runs: string[] = [];
     for (let index = 0; index < RUNS; index += 1) {

@@ -21,6 +21,7 @@ import type { FunctionAnalyzer } from '../adapters/functions/function-analyzer.t
 import { makeFunctionDrafter } from '../adapters/functions/function-drafter.ts';
 import type { Cipher } from '../adapters/cluster/cipher.ts';
 import type { Cluster } from '../adapters/cluster/cluster.ts';
+import { pythonVersionOf } from '../adapters/cluster/load-python.ts';
 import { type ExampleCatalog, makeExampleCatalog } from './examples/example-catalog.ts';
 import type { HistorySettings } from '../adapters/history/history-service.ts';
 import type { HistoryThread } from '../adapters/history/history-thread.ts';
@@ -107,7 +108,9 @@ function withApiServices(
     }),
     examples: makeExampleCatalog(
       { catalog, gateway: cluster.gateway, replicasMax: cluster.ring.nodes.length },
-      analyzeFunction,
+      { analyzeFunction, draftFunction },
+      async () =>
+        cluster.space === MAIN_SPACE && (await pythonVersionOf(cluster.loadPython)) !== undefined,
     ),
     copies: new Copies(cluster, catalog, batches),
     bundles: new BundleImporter({

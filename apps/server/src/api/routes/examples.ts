@@ -18,10 +18,12 @@ export function exampleRoutes({ examples }: ServerContext): readonly Endpoint[] 
       tag,
       summary: 'The examples that come with the server',
       headers: [contractHeader],
-      answers: { 200: { description: 'All of them, easiest first.', schema: exampleList } },
+      answers: {
+        200: { description: 'Those that can run here, easiest first.', schema: exampleList },
+      },
       problems: [],
-      handle: ({ headers }) => {
-        const rows = readableRows(headers, examples.list).map((row) =>
+      handle: async ({ headers }) => {
+        const rows = readableRows(headers, await examples.offered()).map((row) =>
           hasReadableShapes(headers, row.graph ?? {}) ? row : { ...row, graph: undefined },
         );
         return json(200, { examples: rows });

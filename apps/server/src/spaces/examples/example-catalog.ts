@@ -3,12 +3,12 @@
  */
 import { dagBody, type DagBody, type Example, type ExampleInstalled } from '@stormglass/contract';
 import { oneAtATime, type Result } from '@stormglass/core';
-import type { FunctionAnalyzer } from '../../adapters/functions/function-analyzer.ts';
 import { composition } from './composition/composition.ts';
-import type { ExampleDefinition } from './example-definition.ts';
+import { election } from './election/election.ts';
+import { type ExampleDefinition, isPython } from './example-definition.ts';
 import { keyPrefixOf } from './example-sources.ts';
 import { gossip } from './gossip/gossip.ts';
-import { installExample, type Destination } from './install-example.ts';
+import { installExample, type Destination, type Drafters } from './install-example.ts';
 import { likes } from './likes/likes.ts';
 import { order } from './order/order.ts';
 import { retwis } from './retwis/retwis.ts';
@@ -19,6 +19,8 @@ import { weather } from './weather/weather.ts';
 export interface ExampleCatalog {
   /** Easiest first. */
   readonly list: readonly Example[];
+  /** Those that can run in this space. */
+  readonly offered: () => Promise<readonly Example[]>;
   /** `undefined` when there is no such example. */
   readonly install: (
     id: string,
@@ -35,6 +37,7 @@ const definitions: readonly ExampleDefinition[] = [
   likes,
   retwis,
   gossip,
+  election,
 ];
 
 /** The id of the example that delivered this function, while its code is unchanged. */
@@ -49,29 +52,35 @@ function pictureOf(body: DagBody): NonNullable<Example['graph']> {
   return { nodes, edges, layout };
 }
 
+const list: readonly Example[] = definitions.map(
+  ({ id, title, summary, dag, arguments: args, traffic, consistency, body }) => ({
+    id,
+    title,
+    summary,
+    dag,
+    arguments: args,
+    traffic,
+    graph: pictureOf(body),
+    ...(consistency === undefined ? {} : { consistency }),
+  }),
+);
+
+const inPython = new Set(definitions.filter(isPython).map(({ id }) => id));
+
 export function makeExampleCatalog(
   destination: Destination,
-  analyze: FunctionAnalyzer,
+  drafters: Drafters,
+  runsPython: () => Promise<boolean>,
 ): ExampleCatalog {
   // Installs are serialized, so that concurrent requests for one example create one copy.
   const inTurn = oneAtATime();
   return {
-    list: definitions.map(
-      ({ id, title, summary, dag, arguments: args, traffic, consistency, body }) => ({
-        id,
-        title,
-        summary,
-        dag,
-        arguments: args,
-        traffic,
-        graph: pictureOf(body),
-        ...(consistency === undefined ? {} : { consistency }),
-      }),
-    ),
+    list,
+    offered: async () => ((await runsPython()) ? list : list.filter(({ id }) => !inPython.has(id))),
     install: (id, restoresKeys) => {
       const definition = definitions.find((candidate) => candidate.id === id);
       if (definition === undefined) return Promise.resolve(undefined);
-      return inTurn(() => installExample(destination, analyze, definition, restoresKeys));
+      return inTurn(() => installExample(destination, drafters, definition, restoresKeys));
     },
   };
 }

@@ -5,7 +5,7 @@ import type { DagBody, Example } from '@stormglass/contract';
 import type { Key } from '@stormglass/core';
 
 export interface ExampleDefinition extends Example {
-  /** Files in the example's folder. Each function is named after its file, in camel case. */
+  /** Files of one language in the example's folder. Each names its function, in camel case. */
   readonly functionFiles: readonly string[];
   readonly body: DagBody;
   /** By name, each after its own sub-DAGs. */
@@ -23,8 +23,11 @@ export interface ExampleDefinition extends Example {
 /** Column spacing on the canvas, in pixels: a node is 208 wide, and its run marks need room. */
 export const COLUMN = 264;
 
+export const isPython = ({ functionFiles }: ExampleDefinition): boolean =>
+  functionFiles.some((file) => file.endsWith('.py'));
+
 /** `load-weather.js` → `loadWeather`. */
 export const functionName = (file: string): string =>
   file
-    .replace(/\.js$/u, '')
+    .replace(/\.(?:js|py)$/u, '')
     .replaceAll(/-(?<letter>[a-z])/gu, (_, letter: string) => letter.toUpperCase());

@@ -9,6 +9,7 @@ import {
   type DagDraft,
   draftOf,
   type FunctionDraft,
+  type FunctionDrafter,
   graphOf,
   withCallees,
   withHandler,
@@ -16,14 +17,22 @@ import {
 import { type Key, type Precondition, type Result, succeed, valueOf } from '@stormglass/core';
 import type { KeyWrite, SpaceGateway } from '@stormglass/runtime';
 import type { FunctionAnalyzer } from '../../adapters/functions/function-analyzer.ts';
-import type { ExampleDefinition } from './example-definition.ts';
+import { type ExampleDefinition, isPython } from './example-definition.ts';
 import { keyPrefixAt, keyPrefixOf, sourcesOf, withKeyPrefix } from './example-sources.ts';
+
+/** Little, so that a small machine has room for all instances that wait for each other. */
+const PYTHON_MEMORY_MB = 64;
 
 export interface Destination {
   readonly catalog: Catalog;
   readonly gateway: SpaceGateway;
   /** The most replicas that a key can get now, its owner included. */
   readonly replicasMax: number;
+}
+
+export interface Drafters {
+  readonly analyzeFunction: FunctionAnalyzer;
+  readonly draftFunction: FunctionDrafter;
 }
 
 interface DraftRegistry<Draft> {
@@ -152,17 +161,29 @@ async function installCounter(
 
 export async function installExample(
   destination: Destination,
-  analyze: FunctionAnalyzer,
+  { analyzeFunction, draftFunction }: Drafters,
   definition: ExampleDefinition,
   restoresKeys: boolean,
 ): Promise<Result<ExampleInstalled>> {
   const names = new Map<string, string>();
+  const draftFrom = async (name: string, source: string): Promise<Result<FunctionDraft>> => {
+    if (isPython(definition))
+      return draftFunction(
+        name,
+        { source, language: 'python', memoryMb: PYTHON_MEMORY_MB },
+        { mayInstall: false },
+      );
+    const analyzed = await analyzeFunction({ name, source, version: 0 });
+    if (!analyzed.ok) return analyzed;
+    const { version: _unversioned, ...draft } = analyzed.value.definition;
+    return succeed(draft);
+  };
   const prefix = await keyPrefixFor(destination, definition);
   for (const [functionName, delivered] of sourcesOf(definition)) {
     const source = withKeyPrefix(definition, delivered, prefix);
-    const analyzed = await analyze({ name: functionName, source, version: 0 });
-    if (!analyzed.ok) return analyzed;
-    const { version: _unversioned, ...draft } = analyzed.value.definition;
+    const made = await draftFrom(functionName, source);
+    if (!made.ok) return made;
+    const draft = made.value;
     const name = await register(functionsIn(destination), draft);
     if (!name.ok) return name;
     names.set(draft.name, name.value);
