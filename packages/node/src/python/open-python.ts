@@ -97,7 +97,7 @@ export async function openPython(settings: PythonSettings): Promise<Result<Pytho
       "This machine has no jail, so a Python function could use all the server's files. Install " +
         'bubblewrap on Linux, or accept that with PYTHON_UNJAILED=true. Then restart the server.',
     );
-  const remedy = `Install Python 3.${MINOR_VERSION_MIN} or newer, or name one in PYTHON. Then restart the server.`;
+  const remedy = `Install Python 3.${MINOR_VERSION_MIN} or newer, or set PYTHON, and restart the server.`;
   const found = await runScript<Description>('describe', (args) => [command, ...args], runtimePath);
   if (!found.ok) return refuse(`${command} does not run: ${found.failure.detail}. ${remedy}`);
   const { version, executable, prefixes, tag } = found.value;

@@ -35,7 +35,7 @@ function refusalOf(end: ProgramEnd): Result<never> {
     return fail({ type: 'unavailable', detail, package: name });
   }
   if (name !== undefined) {
-    const detail = `pip finds no wheel of ${requirement} for this Python and machine. Check its name and range.`;
+    const detail = `pip finds no wheel of ${requirement} for this Python. Check its name and range.`;
     return fail({ type: 'package-not-found', detail, package: name });
   }
   if (said !== undefined) return fail({ type: 'package-not-found', detail: said });

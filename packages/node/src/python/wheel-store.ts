@@ -1,6 +1,6 @@
 /**
- * The installed wheels, each in a folder `NAME==VERSION`. A folder gets its name only when it is complete, and
- * never changes afterwards. All of it is a cache, and may be deleted at any time.
+ * The installed wheels, each in a folder `NAME==VERSION`. A folder gets its name only when it is complete,
+ * and never changes afterwards. All of it is a cache, and may be deleted at any time.
  */
 import { existsSync } from 'node:fs';
 import { mkdir, mkdtemp, readdir, rename, rm, stat, writeFile } from 'node:fs/promises';

@@ -89,7 +89,8 @@ export class RemoteNodes {
     const remedy = hasAllLabels(labels, unfit.needs ?? [])
       ? 'Give the caller the needs of a label that only machines with Python have.'
       : 'Give the caller the same needs.';
-    const detail = `${unfit.name} needs ${inWords(neededLabels(unfit))}, which the worker of its caller lacks. ${remedy}`;
+    const needs = inWords(neededLabels(unfit));
+    const detail = `${unfit.name} needs ${needs}, which the worker of its caller lacks. ${remedy}`;
     return { type: 'no-placement', detail, function: unfit.name };
   }
 
