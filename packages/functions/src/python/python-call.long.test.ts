@@ -366,6 +366,20 @@ def main(cloud):
   });
 });
 
+suite('frames', slow, () => {
+  test("stay whole while a signal's handler prints", async () => {
+    using f = start(`import signal
+def main(cloud):
+    signal.signal(signal.SIGALRM, lambda *_: print("tick"))
+    signal.setitimer(signal.ITIMER_REAL, 0.002, 0.002)
+    for _ in range(3):
+        cloud.put("a", b"x" * 6_000_000)
+    signal.setitimer(signal.ITIMER_REAL, 0)
+    return len(cloud.get("a"))`);
+    expect(await f.result()).toBe(6_000_000);
+  });
+});
+
 suite('forms', slow, () => {
   test('ports are passed by name, through decorators, also before a / and after a *', async () => {
     using f = start(`import functools

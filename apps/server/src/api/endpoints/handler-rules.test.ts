@@ -39,6 +39,15 @@ test.each([
   expect(getsInBase64(handler(source, { runsAs: 'lambda', form: 'lambda' }), FORM)).toBe(true);
 });
 
+test.each([
+  ['parse_qs(event.get("body")); return {"isBase64Encoded": False}', false],
+  ['parse_qs(base64.b64decode(event["body"]))', true],
+  ['read(event["body"], event["isBase64Encoded"])', true],
+])('a form comes in base64 to the Python %s: %s', (source, expected) => {
+  const own = handler(source, { runsAs: 'lambda', language: 'python' });
+  expect(getsInBase64(own, FORM)).toBe(expected);
+});
+
 test('a handler that an earlier release has saved is called as it was', () => {
   const released = handler('atob(event.body)', {});
   expect([getsInBase64(released, FORM), answersNull(released)]).toEqual([false, false]);
