@@ -1,6 +1,6 @@
 /** Python functions on one real server. The tests are in the folder `python`, by subject. */
-import { languageTests } from './python/language.ts';
 import { folderTests } from './python/folder.ts';
+import { languageTests } from './python/language.ts';
 import { test, withoutPython } from './python/python-fixture.ts';
 import { savingTests } from './python/saving.ts';
 

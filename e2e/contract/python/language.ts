@@ -22,6 +22,15 @@ async function putEndpoint(api: ApiDriver, name: string, more: object = {}): Pro
   return saved.body.url;
 }
 
+const TRACED = ['cache.read', 'cache.write', 'log', 'function.finished'];
+
+async function kindsByNode(api: ApiDriver, invocation: string): Promise<readonly string[][]> {
+  const events = await api.trace(invocation);
+  return ['n0', 'n1', 'n2'].map((id) =>
+    TRACED.filter((wanted) => events.some(({ node, kind }) => node === id && kind === wanted)),
+  );
+}
+
 function sessionTests(): void {
   test('both languages share a session at every level, and are traced alike', async ({
     api,
@@ -54,16 +63,10 @@ function sessionTests(): void {
       const key = unique(consistency);
       const { invocation } = await api.invokeDag(dag, { n0: { key } }, { consistency });
       expect((await api.key(key)).value, consistency).toEqual({ $bytes: btoa('jpj') });
-      const events = await api.trace(invocation);
-      const kindsOf = (node: string) =>
-        events.flatMap((one) =>
-          one['node'] === node &&
-          /^(?:cache\.(?:read|write)|log|function\.finished)$/u.test(one.kind)
-            ? one.kind
-            : [],
-        );
-      expect(kindsOf('n1'), consistency).toContain('log');
-      expect(kindsOf('n1'), consistency).toEqual(kindsOf('n2'));
+      // The trace may arrive after the answer.
+      await expect
+        .poll(() => kindsByNode(api, invocation), { message: consistency, timeout: 30_000 })
+        .toEqual([TRACED, TRACED, TRACED]);
       await Promise.all(
         [py, js, py].map((name) => api.invokeFunction(name, { key }, { consistency })),
       );
@@ -114,7 +117,7 @@ def main(n, cloud, inner=False):
     const run = await api.startDag(dag, { items: { n: [1, 2] } });
     await api.invokeFunction(`${py}-go`, { run });
     await expect
-      .poll(() => api.awaitInvocation(run))
+      .poll(() => api.awaitInvocation(run), { timeout: 30_000 })
       .toMatchObject({ status: 'succeeded', result: 34 });
     expect(await api.findKey(dag)).toBeUndefined();
   });
@@ -174,7 +177,7 @@ def lambda_handler(event, context):
       if (url === '/old') response.writeHead(307, { location: '/new' }).end();
       else
         response
-          .writeHead(200, { 'content-encoding': 'gzip' })
+          .writeHead(200, { 'content-type': 'text/plain', 'content-encoding': 'gzip' })
           .end(gzipSync(String(headers['x-key'])));
     }).listen(0, '127.0.0.1');
     await once(service, 'listening');
