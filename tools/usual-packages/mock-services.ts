@@ -78,10 +78,10 @@ function answerOf(stored: Map<string, string>, request: IncomingMessage, body: s
   )?.[1];
   if (service === 'dynamodb') return dynamoDb(stored, String(headers['x-amz-target']), body);
   if (service === 's3') return s3(stored, method, pathname, body);
-  if (pathname === '/v1/messages' && headers['x-api-key'] === API_KEY) return anthropic();
   if (authorization !== `Bearer ${API_KEY}`)
     return json({ message: `Refused: ${authorization}` }, 403);
   if (pathname === '/chat/completions') return openAi(body);
+  if (pathname === '/v1/messages') return anthropic();
   if (pathname === '/v1/customers') return json(Object.fromEntries(new URLSearchParams(body)));
   return pathname === '/rest/v1/teas' ? json([{ search }]) : json({}, 404);
 }
