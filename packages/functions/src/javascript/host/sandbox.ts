@@ -27,7 +27,7 @@ import {
 import { fileNameOf } from '../calls/thrown-error.ts';
 import { CONSOLE, webModulesFor } from '../calls/web-globals.ts';
 import { compileBridge, type LoadModule } from './bridge-script.ts';
-import { LEAF_MARK } from './decoded-value.ts';
+import { LEAF_MARK } from './bytes-outline.ts';
 
 const ENTRIES = './entries.ts';
 const FORMS = './module-forms.ts';
