@@ -744,7 +744,7 @@ const studioZone = (folder: string, imports: readonly string[]): Zone => ({
       ? ['@stormglass/lessons', '@stormglass/lessons/engine', '@stormglass/lessons/lab', 'preact']
       : []),
     ...(folder === 'learn' ? ['@oddbird/popover-polyfill'] : []),
-    ...(folder === 'editor' ? ['@stormglass/functions/check'] : []),
+    ...(folder === 'editor' ? ['@stormglass/functions/check', '@stormglass/functions/python'] : []),
     ...(folder === 'live' ? ['@stormglass/functions/repair'] : []),
     ...(folder === 'manual' ? ['markdown-it'] : []),
     ...(folder === 'why' ? ['@stormglass/lab/recorded'] : []),
@@ -833,6 +833,7 @@ const testKitZone: Zone = {
   own: [/^apps\/server\/src\/(?:http|adapters|api)\//u, /^apps\/cli\/src\/(?:base|folder)\//u],
   outside: [
     ...serverZone.outside,
+    '@stormglass/functions/python',
     '@stormglass/functions/testing',
     '@stormglass/node/link-transport',
     '@stormglass/node/system-ports',

@@ -39,6 +39,10 @@ import { readSettings } from './settings.mjs';
 
 /** A function without these settings gets them from the server. */
 const DEFAULTS = { timeoutMs: 10_000, memoryMb: 64, pythonMemoryMb: 256 };
+const ENDINGS = new Map([
+  ['typescript', '.ts'],
+  ['python', '.py'],
+]);
 const OWN_FOLDERS_MAX = 10;
 
 /** @param {unknown} value */
@@ -108,7 +112,7 @@ class CodeLayout {
 }
 
 /** @param {BundledFunction} definition */
-const endingOf = ({ language }) => ({ typescript: '.ts', python: '.py' })[language] ?? '.js';
+const endingOf = ({ language }) => ENDINGS.get(language) ?? '.js';
 
 /**
  * Where the function is in the folder already, and the two usual places.

@@ -2,6 +2,7 @@
  * Reads a folder as `stormglass deploy` does, saves it in a server in memory, and loads its functions
  * or their mocks.
  */
+import { AssertionError } from 'node:assert';
 import { resolve } from 'node:path';
 import { bundleBody, type Problem } from '@stormglass/contract';
 import { BundleImporter, type FunctionDrafter } from '@stormglass/control';
@@ -35,7 +36,7 @@ const withPythonPorts =
     const entry = readPython(body.source, body);
     if (!entry.ok) return entry;
     const { form, parameters } = entry.value;
-    const isHandler = form === 'lambda' || form === 'openlambda';
+    const isHandler = form !== 'ports' && form !== 'cloudburst';
     const source = isHandler
       ? 'export const handler = (event, context) => {}'
       : 'export default () => {}';
@@ -112,7 +113,9 @@ export class FolderCode {
     const { name, parameters } = definition;
     const mock = new Map(Object.entries(this.#options.functions ?? {})).get(name);
     if (mock === undefined && this.#bundle.pathOf(name).endsWith('.py')) {
-      const error = new Error(`testFolder: ${name} is Python. Give it a mock in \`functions\`.`);
+      // As a failed assertion, no error edge of a DAG can hide it.
+      const message = `testFolder: ${name} is Python. Give it a mock in \`functions\`.`;
+      const error = new AssertionError({ message });
       this.#onMockError(error);
       throw error;
     }

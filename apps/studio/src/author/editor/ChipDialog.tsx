@@ -166,7 +166,7 @@ function NewPythonPackage({ saved, onClose }: Props) {
   );
 }
 
-const OF_BOTH: ReadonlySet<string> = new Set(['ports', 'lambda']);
+const OF_BOTH: ReadonlySet<string> = new Set(['ports', 'lambda', 'lambda-1.0']);
 const OF_PYTHON: ReadonlySet<string> = new Set(['openlambda', 'cloudburst']);
 
 const callFormsOf = (language: Language) =>

@@ -1,5 +1,11 @@
 /** The form of a function's settings: its texts from the function, and back. Pure. */
-import { type FunctionBody, functionBody, type FunctionSummary } from '@stormglass/contract';
+import {
+  type FunctionBody,
+  functionBody,
+  type FunctionSummary,
+  JAVASCRIPT_MEMORY_MB_MAX,
+  PYTHON_MEMORY_MB_MAX,
+} from '@stormglass/contract';
 import { type HandlerForm, handlerFormOf, onFailureOf } from '../objective/handler-form.ts';
 import { type LimitsForm, limitsFormOf, limitsOf } from '../objective/limits-form.ts';
 import { type ObjectiveForm, objectiveFormOf, objectiveOf } from '../objective/objective-form.ts';
@@ -41,7 +47,7 @@ export function settingsOf(
   const [timeoutMs, memoryMb] = [numberOf(form.timeout), numberOf(form.memory)];
   if (!functionBody.shape.timeoutMs.safeParse(timeoutMs).success)
     return 'Give the time-out as a whole number of milliseconds, up to five minutes.';
-  const memoryMbMax = language === 'python' ? 16_384 : 512;
+  const memoryMbMax = language === 'python' ? PYTHON_MEMORY_MB_MAX : JAVASCRIPT_MEMORY_MB_MAX;
   if (!functionBody.shape.memoryMb.safeParse(memoryMb).success || (memoryMb ?? 0) > memoryMbMax)
     return `Give the memory as a whole number of MB, from 8 to ${memoryMbMax.toLocaleString('en')}.`;
   const onFailure = onFailureOf(form);
