@@ -6,7 +6,10 @@ import { createIsolateHost, type IsolateHostOptions } from './javascript/host/is
 import type { PooledHost } from './pool/pooled-host.ts';
 
 /** @param launcherPath the socket at which the server starts Python's jails */
-export function createWorkerHost(launcherPath: string, options: IsolateHostOptions): PooledHost {
+export function createWorkerHost(
+  launcherPath: string,
+  options: IsolateHostOptions = {},
+): PooledHost {
   const { placeholderOf = unsignedPlaceholderOf } = options;
   return createIsolateHost({
     ...options,
