@@ -472,10 +472,7 @@ const functionsZones: readonly Zone[] = [
   {
     name: 'functions testing',
     pattern: /^packages\/functions\/src\/javascript\/testing\//u,
-    own: [
-      functionsFolders('bridge|calls|source|host|page|node-modules'),
-      /^packages\/functions\/src\/python\//u,
-    ],
+    own: [functionsFolders('bridge|calls|source|host|page|node-modules')],
     outside: [...domainPackages, 'node:', 'sucrase/'],
   },
   {
@@ -834,6 +831,7 @@ const testKitZone: Zone = {
   outside: [
     ...serverZone.outside,
     '@stormglass/functions/python',
+    '@stormglass/functions/python-testing',
     '@stormglass/functions/testing',
     '@stormglass/node/link-transport',
     '@stormglass/node/system-ports',

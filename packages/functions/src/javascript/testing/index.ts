@@ -10,4 +10,3 @@ export { unguarded } from './guard-cryptography.ts';
 export type { Callee } from './memory-call.ts';
 export { testCloud } from './test-cloud.ts';
 export { createTestHost, type TestTime } from './test-host.ts';
-export { servePython } from './serve-python.ts';

@@ -14,13 +14,17 @@ import {
   unsignedPlaceholderOf,
 } from '@stormglass/core';
 import type { CloudReply } from '@stormglass/runtime';
-import { PythonCall } from '../../python/python-call.ts';
-import { OutgoingFrame, readFrames } from '../../python/wire.ts';
-import { encode } from '../bridge/encode.ts';
-import { type GivenSecrets, secretsOf } from './given.ts';
-import { type Callee, MemoryCall, type TestCloudOptions } from './memory-call.ts';
-import { MemoryKeys } from './memory-keys.ts';
-import { MemoryRun } from './memory-run.ts';
+import { PythonCall } from './python-call.ts';
+import { OutgoingFrame, readFrames } from './wire.ts';
+import { encode } from '../javascript/bridge/encode.ts';
+import { type GivenSecrets, secretsOf } from '../javascript/testing/given.ts';
+import {
+  type Callee,
+  MemoryCall,
+  type TestCloudOptions,
+} from '../javascript/testing/memory-call.ts';
+import { MemoryKeys } from '../javascript/testing/memory-keys.ts';
+import { MemoryRun } from '../javascript/testing/memory-run.ts';
 
 interface PythonOptions {
   readonly secrets: GivenSecrets;
