@@ -8,7 +8,7 @@ import type { ControlCluster } from '../ports/cluster.ts';
 import type { HistoryPort } from '../ports/run-history.ts';
 import { hasRunEnded } from '../protocol/run-record.ts';
 import { RETRY_RUN, type RetryAnswer, type RetryRequest } from '../protocol/run-topics.ts';
-import type { BoundRequest } from '../runs/bound-request.ts';
+import { type BoundRequest, withFreshSession } from '../runs/bound-request.ts';
 import type { InvocationService } from '../runs/invocation-service.ts';
 import { retryIdOf } from '../runs/retry-links.ts';
 import type { RunDirectory } from './run-directory.ts';
@@ -79,9 +79,9 @@ export class Retries {
     return table.withRun(failed, async () => {
       if ((await store.retries.retryOf(failed)) !== undefined) return undefined;
       const kept = await store.ends.unusedValuesOf(failed);
-      // A run with a depth has fresh sessions, so it sees what the callers of `cloud.resume` have committed.
+      // The run must see what the callers of `cloud.resume` have committed.
       const hasCaller = kept?.values().some(({ caller }) => caller !== undefined) === true;
-      const request = hasCaller ? { ...bound, depth: bound.depth ?? 0 } : bound;
+      const request = hasCaller ? withFreshSession(bound) : bound;
       const { promise: durable, resolve } = Promise.withResolvers<unknown>();
       const submitted = invocations.submit(succeed(request), identity, isAsync, {
         kept,

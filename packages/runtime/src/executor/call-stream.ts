@@ -107,7 +107,11 @@ export class CallStream implements Streaming {
     const send = (): void => this.#send(chunk, () => answer(reply, true));
     if (needsEnd) answer(reply, false);
     else if (!hasChanges(session) && writesWaiting === 0 && callings === undefined) send();
-    else this.#ways.flush(({ status }) => (status === 'done' ? send() : answer(reply, false)));
+    else {
+      // The function has not asked for this flush, so it does not expect a new attempt to repeat it.
+      this.hasSent = true;
+      this.#ways.flush(({ status }) => (status === 'done' ? send() : answer(reply, false)));
+    }
   }
 
   #send(chunk: SentChunk, then: (isOpen: boolean) => void): void {

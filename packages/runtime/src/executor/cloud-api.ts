@@ -710,6 +710,7 @@ export class CloudApi {
       from: address,
       flush,
       session: flushedWrites.toSend(session),
+      ...(call.stream?.hasSent === true && { isForResponse: true }),
     };
     const cancel = (): void => this.#flushes.cancel(flush);
     const cancels = this.#cancelsOf(call).add(cancel);

@@ -15,9 +15,11 @@ const capsule = registerOf({
   value: '1',
 });
 
-function callThatAsks(...requests: CloudRequest[]) {
+const callThatAsks = (...requests: CloudRequest[]) => startedCall({}, requests);
+
+function startedCall(start: Partial<MessageOf<'executor.start'>>, requests: CloudRequest[]) {
   const stage = new ExecutorStage('w1', 'causal');
-  stage.start();
+  stage.start(start);
   const call = stage.calls[0]!;
   for (const request of requests) call.request(request, () => undefined);
   const answer = ({ request, session, key }: MessageOf<'cache.write'>) =>
@@ -133,4 +135,13 @@ test('[EXEC11] a flush leaves out what an earlier call has flushed, unless it wa
   expect(stage.calls).toHaveLength(2);
   write('rewritten');
   expect(flush().keys).toEqual(['rewritten', 'refused']);
+});
+
+test('an early response waits for a flush, which makes its attempt the last', () => {
+  const onlySink = { edges: [], stream: 'early' } as const;
+  const respond = { type: 'chunk', chunk: { kind: 'response', response: '1' } } as const;
+  const { stage, answer } = startedCall(onlySink, [put('a'), respond]);
+  answer(stage.take('cache.write')[0]!);
+  expect(stage.take('scheduler.flush')).toMatchObject([{ isForResponse: true }]);
+  expect(stage.take('scheduler.outbound')).toEqual([]);
 });

@@ -97,10 +97,9 @@ export interface Callings {
   readonly abort: () => void;
 }
 
-/** A function of the attempt that runs on this executor. */
 /** The response that a call streams. */
 export interface Streaming {
-  /** The caller may have got a part of the response, so the call must not be repeated. */
+  /** A part of the response, or the flush before it, may have left, so the call must not be repeated. */
   readonly hasSent: boolean;
   /** The size of the body so far. Absent before the first chunk. */
   readonly bytes: number | undefined;
@@ -109,6 +108,7 @@ export interface Streaming {
   readonly resultOf: (returned: EncodedValue | undefined) => EncodedValue | undefined;
 }
 
+/** A function of the attempt that runs on this executor. */
 export interface Call extends CallId {
   readonly local: LocalAttempt;
   readonly worker: WorkerId;

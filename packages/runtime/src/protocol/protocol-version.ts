@@ -29,6 +29,7 @@
  *     A function may be Python, and a machine reports its `python`.
  *     An attempt with Python `reportsWait`.
  *     An invocation may say `stream`, send chunks, and fail as `stream-broken`. A fetch may be read in parts.
+ *     A flush may say `isForResponse`.
  */
 export const PROTOCOL_VERSION = 24;
 

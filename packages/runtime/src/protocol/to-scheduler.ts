@@ -90,6 +90,8 @@ const schedulerFlush = z.object({
   /** Counts the flushes of this function. Idempotent by (invocation, attempt, node, flush). */
   flush: z.number(),
   session,
+  /** The call's response has begun, or follows this flush. The attempt is then the last. */
+  isForResponse: z.boolean().optional(),
 });
 
 /**

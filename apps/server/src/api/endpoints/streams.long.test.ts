@@ -188,6 +188,7 @@ test('a streamed body can be aborted or read whole, and a new attempt does not s
     const method = how === 'conflict' ? 'GET' : 'POST';
     const response = await fetch('${server.mock.url}', { method, signal: aborter.signal });
     if (how === 'whole') return response.text().catch((error) => error.code);
+    if (how === 'nested') return { inner: [response] };
     if (how === 'pass') return new Response(response.body);
     let body = '';
     try {
@@ -209,6 +210,9 @@ test('a streamed body can be aborted or read whole, and a new attempt does not s
   const cut = (upstream: ServerResponse) => upstream.write('1', () => upstream.destroy());
   expect(await run('whole', (upstream) => upstream.end('1\n'))).toBe('1\n');
   expect(await run('pass', (upstream) => upstream.end('1\n'))).toMatchObject({ body: '1\n' });
+  expect(await run('nested', (upstream) => upstream.end('1\n'))).toMatchObject({
+    inner: [{ statusCode: 200, body: '1\n' }],
+  });
   expect(await run('whole', cut)).toBe('fetch-failed');
   expect(await run('whole', (upstream) => upstream.end('x'.repeat(2 ** 24 + 1)))).toBe(
     'fetch-failed',
@@ -246,7 +250,11 @@ test('a DAG with a wait or several sinks cannot stream, whichever is saved last'
   await expect(server.put('/dags/inner', { nodes: [a, wait], edges: inRow })).rejects.toThrow(
     'a wait',
   );
-  const bundle = { stormglass: 1, onConflict: 'replace', dags: [{ name: 'd', nodes: [a, b], edges: [] }] };
+  const bundle = {
+    stormglass: 1,
+    onConflict: 'replace',
+    dags: [{ name: 'd', nodes: [a, b], edges: [] }],
+  };
   expect((await server.send('POST', '/api/v1/bundles', bundle)).body).toContain('several sinks');
   // A released client drops the field from what it has read.
   const { stream: _unknown, ...http } = (await server.get('triggers/t')).http;

@@ -78,7 +78,7 @@ type Prepare = (result: unknown, slot: number) => Promise<unknown> | undefined;
 
 let prepare: Prepare | undefined;
 
-/** Makes results wait for the promise that `how` gives for them, if any, before they are encoded. */
+/** Makes a result wait for the promise that `how` gives for it, or for the error of its encoding. */
 export function prepareResults(how: Prepare): void {
   prepare = how;
 }
@@ -90,7 +90,12 @@ function isPutOff(slot: number, result: unknown): boolean {
     follow(slot, runGenerator(slot, result));
     return true;
   }
-  const prepared = prepare?.(result, slot);
+  return awaitsPrepared(slot, result, result);
+}
+
+/** @param subject the result, or the error with which its encoding has failed */
+function awaitsPrepared(slot: number, result: unknown, subject: unknown): boolean {
+  const prepared = prepare?.(subject, slot);
   if (prepared !== undefined)
     follow(
       slot,
@@ -109,7 +114,7 @@ function settleResult(slot: number, result: unknown): void {
     if (isPutOff(slot, result)) return;
     text = encode('The result', result);
   } catch (error) {
-    settleThrown(slot, error);
+    if (!awaitsPrepared(slot, result, error)) settleThrown(slot, error);
     return;
   }
   settle(slot, 'returned', text);

@@ -13,6 +13,10 @@ const WITHOUT_BODY = new Set([101, 103, 204, 205, 304]);
 const REDIRECTS = new Set([301, 302, 303, 307, 308]);
 /** These describe how a body travelled, which says nothing about the next way that it takes. */
 const OF_TRANSFER = ['connection', 'content-length', 'keep-alive', 'transfer-encoding'];
+const UNREAD = 'A Response with a stream can only be the whole result. Read it first.';
+
+/** For an error of `toJSON`, the received body that it lacked. A result that holds one waits for it. */
+export const unreadBodies = new WeakMap<object, BodyState>();
 
 interface ResponseOptions {
   readonly status?: unknown;
@@ -129,8 +133,11 @@ export class Response extends Body {
   toJSON() {
     const state = stateOf(this);
     const content = state === undefined ? '' : state.content;
-    if (content === undefined)
-      throw new TypeError('A Response with a stream can only be the whole result. Read it first.');
+    if (content === undefined) {
+      const error = new TypeError(UNREAD);
+      if (state?.whole !== undefined && !state.isUsed) unreadBodies.set(error, state);
+      throw error;
+    }
     return {
       ...describeHead(this),
       body: typeof content === 'string' ? content : toBase64(content),

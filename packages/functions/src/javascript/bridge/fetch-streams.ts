@@ -13,7 +13,13 @@ import {
   stateOf,
   take,
 } from './fetch-body.ts';
-import { describeHead, type Received, receivedContent, Response } from './fetch-response.ts';
+import {
+  describeHead,
+  type Received,
+  receivedContent,
+  Response,
+  unreadBodies,
+} from './fetch-response.ts';
 import { sendChunk } from './generators.ts';
 import { currentSlot, sendRequest } from './host.ts';
 
@@ -78,9 +84,10 @@ async function streamResponse(response: Response, slot: number): Promise<void> {
   delete state.stream;
 }
 
-/** Sends or reads a result's body that is a stream, so that `toJSON` has its content. */
+/** Sends or reads a result's body that streams, or the one that an error lacked, so that `toJSON` has it. */
 export function finishBody(value: unknown, slot: number): Promise<unknown> | undefined {
-  const state = value instanceof Body ? stateOf(value) : undefined;
+  // A weak map has nothing for a primitive.
+  const state = value instanceof Body ? stateOf(value) : unreadBodies.get(value as object);
   if (state === undefined || state.content !== undefined) return undefined;
   const sent = value instanceof Response ? streamResponse(value, slot) : Promise.resolve();
   return sent.then(() => state.content ?? take(state));

@@ -548,11 +548,12 @@ export class Invocations {
   }
 
   onFlush(message: MessageOf<'scheduler.flush'>): void {
-    const invocation = this.current(message);
+    const invocation: Owned | undefined = this.current(message);
     if (invocation === undefined) return;
-    this.#commits.whenCommitted(invocation, message.session, () =>
-      this.#commits.flush(invocation, message),
-    );
+    this.#commits.whenCommitted(invocation, message.session, () => {
+      if (message.isForResponse === true) invocation.hasStreamed = true;
+      this.#commits.flush(invocation, message);
+    });
   }
 
   /** A request must not tell of a write that is lost in the end, so it waits like a flush. */
@@ -889,7 +890,7 @@ export class Invocations {
     const { cause, conflicts, minimumVersions } = reason;
     this.#stop(invocation, participants);
     if (invocation.hasStreamed) {
-      const detail = `${cause} The caller had got a part of the response, so the run cannot begin again.`;
+      const detail = `${cause} The response had begun, so the run cannot begin again.`;
       this.#answerFailure(invocation, { type: 'stream-broken', detail });
       return false;
     }

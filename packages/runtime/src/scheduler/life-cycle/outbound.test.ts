@@ -1,4 +1,4 @@
-import { attemptIdOf } from '@stormglass/core';
+import { attemptIdOf, emptySession } from '@stormglass/core';
 import { describe, expect, test } from 'vitest';
 import { lostReason } from '../../protocol/values/restart-reason.ts';
 import { startScheduler } from '../../testkit/scheduler-stage.ts';
@@ -94,4 +94,19 @@ test('a chunk is an effect, and the attempt that has sent one is the last', () =
     { attempts: 3, failure: { type: 'stream-broken' } },
   ]);
   expect(send(3)).toEqual([]);
+});
+
+test.each([
+  [undefined, 1],
+  [true, 0],
+])('after a flush with isForResponse %s, %i new attempts repeat it', (isForResponse, attempts) => {
+  const pool = startScheduler(3);
+  pool.invoke('ann');
+  pool.started();
+  const call = { invocation: 'ann', attempt: 1, node: 'a' };
+  const flush = { from: 'executor', flush: 1, session: emptySession('ann', 1, 'causal') };
+  pool.scheduler.receive({ type: 'scheduler.flush', ...call, ...flush, isForResponse });
+  const lost = { reason: lostReason('Lost.'), participants: [] };
+  pool.scheduler.receive({ type: 'scheduler.restart', ...call, ...lost });
+  expect(pool.started()).toHaveLength(attempts);
 });

@@ -55,7 +55,7 @@ export interface Invocation extends InvocationTerms {
   readonly hasHadEffects: boolean;
   /** The gateway has had a `fetch` or `cloud.hmac` of it, and must hear of its end. */
   readonly hasOutbound: boolean;
-  /** Its caller has got a part of the response, so this attempt is the last. */
+  /** A part of the response, or the flush before it, has left, so this attempt is the last. */
   readonly hasStreamed: boolean;
   /** Keys that earlier attempts read in conflicting versions. */
   readonly conflictKeys: ReadonlySet<Key>;
