@@ -472,7 +472,10 @@ const functionsZones: readonly Zone[] = [
   {
     name: 'functions testing',
     pattern: /^packages\/functions\/src\/javascript\/testing\//u,
-    own: [functionsFolders('bridge|calls|source|host|page|node-modules')],
+    own: [
+      functionsFolders('bridge|calls|source|host|page|node-modules'),
+      /^packages\/functions\/src\/pool\//u,
+    ],
     outside: [...domainPackages, 'node:', 'sucrase/'],
   },
   {
@@ -501,10 +504,7 @@ const functionsZones: readonly Zone[] = [
   {
     name: 'functions building',
     pattern: functionsFolders('build|builder|packages'),
-    own: [
-      functionsFolders('host'),
-      /^packages\/functions\/src\/(?:worker-host|python\/empty-call)\.ts$/u,
-    ],
+    own: [functionsFolders('host')],
     outside: [
       ...domainPackages,
       'node:',
@@ -514,6 +514,12 @@ const functionsZones: readonly Zone[] = [
       'rolldown/',
       'semver/',
     ],
+  },
+  {
+    name: 'functions load check',
+    pattern: /^packages\/functions\/src\/load-main\.ts$/u,
+    own: [/^packages\/functions\/src\//u],
+    outside: [...domainPackages, 'node:'],
   },
   {
     name: 'functions host',

@@ -45,6 +45,7 @@ export const STARTS_ON_DEMAND: readonly string[] = [
   'apps/server/src/http/body-codec.ts',
   'apps/server/src/class/lessons/lesson-checker.ts',
   'apps/server/src/adapters/functions/load-builder.ts',
+  'apps/server/src/adapters/cluster/load-python.ts',
   // Its timers only repeat a save that has failed.
   'packages/runtime/src/testkit/describe-engine-contract.ts',
   // The runner's modules take only the project's root from it.

@@ -45,7 +45,7 @@ function bodyTests(): void {
   test('a body that cannot run is refused with its cause', async ({ api }) => {
     const javascript = { language: 'javascript', source: 'export default () => 1' };
     const invalid = { type: 'invalid-request' };
-    const cases: readonly (readonly [object, object])[] = [
+    const cases: readonly (readonly [object, Record<string, unknown>])[] = [
       [{ source: 'def main():\n    return 1 +\n' }, { type: 'syntax-error', line: 2, column: 15 }],
       [
         { files: { 'lib/a.py': '\nreturn 1' } },

@@ -1,5 +1,5 @@
 /**
- * What 10,000 open watches cost while nothing changes, and how long a change takes to reach 1,000 of them.
+ * The cost of 10,000 open watches while nothing changes, and the time until a change reaches 1,000.
  */
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';

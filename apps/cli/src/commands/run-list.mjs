@@ -20,6 +20,7 @@ import { splitTarget, withTarget } from './target.mjs';
  * @property {boolean} [isDraft]
  * @property {boolean} [isDryRun]
  * @property {boolean} [deleted]
+ * @property {{ limit: number, key?: unknown }} [heldBy]
  * @property {number} [durationMs]
  * @property {number} [dagVersion]
  * @property {Record<string, number>} [functionVersions]

@@ -1,6 +1,7 @@
 /**
  * The Python column of `cloudMembers`, from which the editor's completions and the type stubs are made.
- * It is a table of its own, so that pages without Python do not load it. A test holds stormglass/cloud.py to it.
+ * It is a table of its own, so that pages without Python do not load it.
+ * A test holds stormglass/cloud.py to it.
  */
 import type { cloudMembers, latticeMembers } from './cloud-members.ts';
 

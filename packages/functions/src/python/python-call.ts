@@ -19,7 +19,7 @@ import { type Answer, PythonFetches } from './python-fetches.ts';
 import { OutgoingFrame } from './wire.ts';
 
 const json = JSON.stringify;
-/** Of so many refusals, the last ones, a call can still fail with. */
+/** The number of recent refusals that are kept, since the call may still fail with one of them. */
 const REFUSALS_MAX = 64;
 
 export interface PythonCallOptions {

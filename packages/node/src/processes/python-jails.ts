@@ -42,7 +42,7 @@ interface Launch {
   /** The folders of the function's packages. */
   readonly folders: readonly string[];
   readonly home: string;
-  /** Of the fork server's socket. */
+  /** The path of the fork server's socket. */
   readonly path: string;
 }
 

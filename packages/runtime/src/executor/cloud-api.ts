@@ -49,13 +49,13 @@ import { collectionText, isLargeCollection } from '../turns/collection-texts.ts'
 import { Pieces } from '../turns/pieces.ts';
 import { StepQueue } from '../turns/step-queue.ts';
 import { CallStream } from './call-stream.ts';
+import { duringUpgrade } from './during-upgrade.ts';
 import type { EffectGate } from './effect-gate.ts';
 import { FlushedWrites } from './flushed-writes.ts';
 import type { KeyLister } from './key-lister.ts';
 import { KeyOrder } from './key-order.ts';
 import { awaited, type Call, type Callings, type LocalAttempt } from './local-attempt.ts';
 import type { Messenger } from './messenger.ts';
-import { duringUpgrade } from './nested/starts.ts';
 import type { OutboundCalls } from './outbound-calls.ts';
 import { PutPipeline } from './put-pipeline.ts';
 import { qualifyRequest } from './space-requests.ts';

@@ -43,7 +43,7 @@ interface Fetch {
 interface StreamedBody {
   readonly status: number;
   readonly isReplayed: boolean;
-  /** Of the parts so far. Absent until the function asks for one. */
+  /** The size of the parts so far. Absent until the function asks for one. */
   bytes?: number;
   isReading: boolean;
 }

@@ -2,7 +2,7 @@
  * The lines of a lease: a worker's connection to its own machine's server, for which one Python jail lives.
  * Both ends are of one release, so these have no version.
  */
-import { z } from 'zod';
+import * as z from 'zod';
 
 /** The worker's first line. */
 export const leaseRequest = z.object({

@@ -15,7 +15,7 @@ import type { LoadOutcome } from '../host/check-load.ts';
 import type { NodeInJail } from '../packages/programs.ts';
 import type { LoadTask } from './load-task.ts';
 
-const ENTRY = fileURLToPath(new URL('load-main.ts', import.meta.url));
+const ENTRY = fileURLToPath(new URL('../../load-main.ts', import.meta.url));
 const CHECKS_AT_ONCE = 2;
 /** A function has its own time-out within these bounds. A busy host must not refuse a good function. */
 const LOAD_MS = { min: 5_000, max: 20_000 };

@@ -36,7 +36,7 @@ export class LoneInstance implements Disposable {
   readonly keys = new Map<string, string>();
   readonly requests: CloudRequest[] = [];
   readonly lines: string[] = [];
-  /** What the last call has said should become of the instance. */
+  /** The last call's verdict on the instance. */
   fate: 'keep' | 'discard' | undefined;
   readonly #options: Options;
   readonly #definition: FunctionDefinition;

@@ -18,6 +18,7 @@ import {
   succeed,
 } from '@stormglass/core';
 import { runLimitsOf } from '../../limits.ts';
+import { duringUpgrade } from '../during-upgrade.ts';
 import { noteIdOf } from '../../messaging/note-id.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { CloudRequest } from '../../ports/function-host.ts';
@@ -34,13 +35,6 @@ export interface StartsOptions {
 }
 
 const COUNT_DIGITS = String(START_LIMITS.countMax).length;
-
-export const duringUpgrade = (type: string): Failure => ({
-  type: 'unavailable',
-  detail:
-    `cloud.${type} cannot be used until the cluster's upgrade has ended, ten minutes after its last older ` +
-    'machine has left.',
-});
 
 export class Starts {
   readonly #options: StartsOptions;

@@ -1,14 +1,14 @@
 /**
- * The process that loads functions, one after the other.
+ * The process that loads functions of both languages, one after the other.
  */
 import { text } from 'node:stream/consumers';
 import type { FunctionDefinition } from '@stormglass/core';
-import { withEmptyCall } from '../../python/empty-call.ts';
-import { createWorkerHost } from '../../worker-host.ts';
-import { checkLoad, type LoadOutcome } from '../host/check-load.ts';
-import { startWatchdog } from '../host/start-watchdog.ts';
-import { withMapOfImports } from '../build/author-map.ts';
-import type { LoadTask } from './load-task.ts';
+import { withEmptyCall } from './python/empty-call.ts';
+import { createWorkerHost } from './worker-host.ts';
+import { checkLoad, type LoadOutcome } from './javascript/host/check-load.ts';
+import { startWatchdog } from './javascript/host/start-watchdog.ts';
+import { withMapOfImports } from './javascript/build/author-map.ts';
+import type { LoadTask } from './javascript/builder/load-task.ts';
 
 const STANDARD_ERROR = 2;
 
