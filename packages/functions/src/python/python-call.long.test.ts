@@ -411,6 +411,14 @@ async def main(cloud, wrong=False):
     expect((await f.failure({ wrong: true })).detail).toContain('leave out `await`');
   });
 
+  test('a wrong import names the remedy that fits it', async () => {
+    using f = start('def main(line): exec(line)');
+    const detailOf = async (line: string) => (await f.failure({ line })).detail;
+    expect(await detailOf('import absent')).toContain('requirements.txt');
+    expect(await detailOf('import lib.absent')).toMatch(/No module named 'lib'\.$/u);
+    expect(await detailOf('from .helper import x')).toContain('Leave out the leading dots');
+  });
+
   const event = {
     ...{
       version: '2.0',

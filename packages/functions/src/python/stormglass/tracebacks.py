@@ -48,8 +48,11 @@ def _message_of(error: BaseException, line: str) -> str:
         message = str(error)[:_LENGTH_MAX]
     except Exception:
         return ""
-    if isinstance(error, ModuleNotFoundError):
+    # `lib` is the folder of shared code, so no package would help.
+    if isinstance(error, ModuleNotFoundError) and str(error.name).partition(".")[0] != "lib":
         return f"{message}. Name its package in `packages`, or in requirements.txt"
+    if isinstance(error, ImportError) and message.startswith("attempted relative import"):
+        return f"{message}. Leave out the leading dots, as in `from lib import money` or `import helper`"
     if isinstance(error, TypeError) and "await" in message and re.search(r"\bawait\s+[\w.]*cloud\.", line):
         return f"{message}. The methods of cloud block, so leave out `await`"
     reason = next((one.strerror for one in _wrapped_in(error) if isinstance(one, NetworkError)), None)
