@@ -70,7 +70,7 @@ export function folderTests(): void {
 
     writeFiles(folder, {
       'functions/folder_price/main.py':
-        'from lib import money\ndef main():\n    return money.CENTS\n',
+        'from lib import money\ndef main(n=1):\n    return money.share(n)\n',
       'functions/folder_js.js': `export default (cloud) => cloud.invoke('folder_price')`,
       'lib/money.py': '\nCENTS = (1,,)\n',
     });
@@ -78,11 +78,14 @@ export function folderTests(): void {
     writeFiles(folder, { 'lib/money.py': '\n\nCENTS = 1 / 0\n' });
     expect((await command('deploy', folder)).stderr).toMatch(/^lib\/money\.py:3:.*ZeroDivision/mu);
     writeFiles(folder, {
-      'lib/money.py': 'CENTS = 250\n',
+      'lib/money.py': 'CENTS = 250\ndef share(n):\n    return CENTS / n\n',
       'requirements.txt': 'numpy>=1\nnone-such ; python_version < "3.9"\n',
     });
     expect(await command('deploy', folder)).toMatchObject({ code: 0 });
     expect((await command('invoke', 'folder_js')).stdout).toBe('250\n');
+    expect((await command('invoke', 'folder_price', '{"n": 0}')).stderr).toMatch(
+      /money\.py", line 3, in share\n +return CENTS \/ n$/mu,
+    );
     expect((await command('invoke', 'hello', '{"name": "Ada"}')).stdout).toContain(
       'Ada! This is visit 1.',
     );

@@ -35,9 +35,16 @@ export function printRows(rows, whenEmpty) {
   return print(rows.map((row) => row.map(padded).join('  ').trimEnd()).join('\n'));
 }
 
-/** @param {{ stack?: string } | undefined} error */
-export const framesOf = (error) =>
-  error?.stack?.split('\n').filter((line) => /^\s+at /u.test(line)) ?? [];
+/**
+ * The lines of a JavaScript stack or a Python traceback, without the error's message.
+ *
+ * @param {{ stack?: string } | undefined} error
+ */
+export function framesOf(error) {
+  const stack = error?.stack ?? '';
+  const traceback = /^Traceback \(most recent call last\):(?:\n {2}.*)+/u.exec(stack)?.[0];
+  return traceback?.split('\n') ?? stack.split('\n').filter((line) => /^\s+at /u.test(line));
+}
 
 /**
  * Indented for a person, and on one line for a program.
