@@ -101,7 +101,7 @@ function Facts({ page }: Props) {
       )}
       {watched !== undefined && (
         <p data-testid="run-watched" title={watched.join('\n')}>
-          Handed to a watch: {watchedText(watched)}
+          Lets its caller watch {watchedText(watched)}
         </p>
       )}
       <RelatedRuns run={record} />

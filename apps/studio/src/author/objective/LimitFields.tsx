@@ -8,9 +8,13 @@ import styles from '../../base/ui/Dialog.module.css';
 
 const LIMITS_MAX = 4;
 const KINDS = [
-  { id: 'concurrent', label: 'Runs at a time' },
-  { id: 'whileSuspended', label: 'Also suspended runs' },
-  { id: 'rate', label: 'Runs in a period' },
+  { id: 'concurrent', label: 'Runs at a time', description: 'A suspended run gives up its place' },
+  {
+    id: 'whileSuspended',
+    label: 'Unfinished runs',
+    description: 'A suspended run keeps its place',
+  },
+  { id: 'rate', label: 'Runs in a period', description: 'Counts the runs that begin' },
   { id: 'removed', label: 'Remove this limit' },
 ] as const;
 
