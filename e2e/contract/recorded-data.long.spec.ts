@@ -403,11 +403,25 @@ async function hasOrders(api: ApiDriver, [toCancel, approved, retried]: readonly
   ]);
 }
 
+// One run of `turn` is suspended and keeps the only place, for which the other waits.
+async function hasLimitsStreamAndPython(api: ApiDriver, [ahead, held]: readonly string[]) {
+  await expect.poll(() => read(api, `invocations/${held}`)).toMatchObject({ heldBy: { limit: 0 } });
+  await api.http.send('POST', `/api/v1/invocations/${ahead}/resume`, { node: 'ok', value: 1 });
+  await expect.poll(() => read(api, `invocations/${held}`)).toMatchObject({ status: 'suspended' });
+  expect((await read(api, 'functions/words')).limits).toEqual([{ runs: 100, perMs: 1_000 }]);
+  expect((await read(api, 'triggers/words')).http).toHaveProperty('stream', true);
+  expect(await read(api, 'functions/half')).toMatchObject({
+    language: 'python',
+    runsAs: 'openlambda',
+  });
+}
+
 const isFormat13 =
-  (batch: string, ...orders: readonly string[]) =>
+  (batch: string, orders: readonly string[], turns: readonly string[]) =>
   async (api: ApiDriver) => {
     await hasItemsAndRound(batch)(api);
     await hasOrders(api, orders);
+    await hasLimitsStreamAndPython(api, turns);
     // Two calls have failed, and one of them was dismissed.
     await expect
       .poll(() => read(api, 'invocations/groups'))
@@ -415,12 +429,20 @@ const isFormat13 =
   };
 
 testRecorded(
-  'format 13: results of items in parts, a round, a warning, a handler, a retry and a project',
+  'format 13: results of items in parts, a round, a warning, a handler, a retry, a project, limits and Python',
   13,
-  isFormat13('sgbez622lmtcaela2jm', 'imy9lh6v02oeya', 'imy9lh7178lb9l', 'imy9lh7d4tnyp3'),
+  isFormat13(
+    'sfpqpyzowt4kck86vj6',
+    ['imy9tew0hjcpf9', 'imy9tewaue9mk4', 'imy9tewncy01mz'],
+    ['imy9tezk942m9x', 'imy9tezrw78z7j'],
+  ),
 );
 testRecordedEngine(
   'format 13: the same in an engine',
   13,
-  isFormat13('suddtfb44q3edo8tafl', 'imy9lizfn6henk', 'imy9lizs4wacc1', 'imy9lj04jnwwdg'),
+  isFormat13(
+    'si2nzw6vr8bjm5qdru4',
+    ['imy9thfdsej7s1', 'imy9thfqf9rowp', 'imy9thg2w7mj2j'],
+    ['imy9thhlh8khx5', 'imy9thhsi3o15x'],
+  ),
 );
