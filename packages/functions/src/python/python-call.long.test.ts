@@ -251,6 +251,10 @@ loop.append(loop)`;
         '2030-01-02T00:00:00.000000000',
       ],
       'b"", bytearray(b"a"), memoryview(b"abc")[::2]': [bytes(''), bytes('a'), bytes('ac')],
+      '{"b": b"b" * 5000, 1: b"a" * 5000}': {
+        b: bytes('b'.repeat(5_000)),
+        1: bytes('a'.repeat(5_000)),
+      },
       'np.array([[1, 2], [3, 4]], ">u2").T': array('uint16', [2, 2], [1, 0, 3, 0, 2, 0, 4, 0]),
       'np.array(True), np.zeros((0, 2), "f4")': [
         array('bool', [], [1]),

@@ -16,7 +16,7 @@ import { olderEventOf } from '../javascript/platforms/lambda-1.ts';
 import { type Cloud, cloudOf, inPythonWords, replyFields, requestOf } from './cloud-calls.ts';
 import { thrownOf } from './python-errors.ts';
 import { type Answer, PythonFetches } from './python-fetches.ts';
-import { OutgoingFrame } from './wire.ts';
+import { OutgoingFrame, withLeaves } from './wire.ts';
 
 const json = JSON.stringify;
 /** The number of recent refusals that are kept, since the call may still fail with one of them. */
@@ -93,7 +93,11 @@ export class PythonCall {
   }
 
   /** Takes each frame of the instance after its `ready`, as `readFrames` gives it. */
-  onFrame([type, ...fields]: unknown[], changed?: string): void {
+  onFrame(
+    [type, ...fields]: unknown[],
+    changed: string | undefined,
+    leaves: readonly Buffer[],
+  ): void {
     if (this.#hasEnded) return;
     if (type === 'ask') this.#onAsk(fields, changed);
     else if (type === 'log') this.#onLog(fields[0], fields[1]);
@@ -105,7 +109,7 @@ export class PythonCall {
       if (call.meter !== undefined) call.meter.computedMs += Math.max(0.001, usedMs);
       const outcome: Outcome =
         type === 'returned'
-          ? this.#resultOf(value, changed)
+          ? this.#resultOf(value, changed, leaves)
           : { status: 'failed', failure: this.#failureOf(value, ticket) };
       const isFull = outcome.status === 'failed' && outcome.failure.error?.name === 'MemoryError';
       this.end();
@@ -204,12 +208,16 @@ export class PythonCall {
     if (this.#refusals.size > REFUSALS_MAX) this.#refusals.delete(oldest);
   }
 
-  #resultOf(result: unknown, changed: string | undefined): Outcome {
+  #resultOf(result: unknown, changed: string | undefined, leaves: readonly Buffer[]): Outcome {
     if (this.#yielded !== undefined)
       return { status: 'returned', value: `[${this.#yielded.texts.join(',')}]` };
     try {
       refuseRounded(changed);
-      return { status: 'returned', value: encode('The result', result) };
+      const outline = encode('The result', result);
+      const value = outline && withLeaves(outline, leaves);
+      if (value !== undefined && value.length > VALUE_LENGTH_MAX)
+        throw refusal('value-too-large', 'The result is larger than 16 MB.');
+      return { status: 'returned', value };
     } catch (error) {
       const { name, message } = thrownOf(error);
       const thrown = { name, message, stack: `${name}: ${message}`, code: refusalType(error) };

@@ -113,10 +113,10 @@ function openCall(path: string, place: Place, name: string, values: object = {})
       leftMs: 10_000,
       finished: () => undefined,
     });
-    readFrames(socket, (fields, changed) => {
+    readFrames(socket, (fields, changed, leaves) => {
       const [type, outcome] = fields;
       if (type === 'mock-raised') reject(Object.assign(new Error(), outcome));
-      else if (type !== 'mock-returned') call.onFrame(fields, changed);
+      else if (type !== 'mock-returned') call.onFrame(fields, changed, leaves);
       else if (changed === undefined) resolve(outcome);
       else reject(new TypeError(`${changed} is too large for a number in JSON: use str().`));
     });

@@ -74,8 +74,8 @@ export class LoneInstance implements Disposable {
     const usesCloud = cloudPosition !== undefined;
     const load = { name: 'f', source, form, export: exportName, usesCloud, folder, root: folder };
     new OutgoingFrame().send(socket, JSON.stringify(load));
-    readFrames(socket, (fields, changed) => {
-      if (fields[0] !== 'ready') this.#onFrame(fields, changed);
+    readFrames(socket, (fields, ...rest) => {
+      if (fields[0] !== 'ready') this.#onFrame(fields, ...rest);
     });
   }
 
@@ -104,7 +104,7 @@ export class LoneInstance implements Disposable {
           resolve(finished);
         },
       });
-      this.#onFrame = (fields, changed) => running.onFrame(fields, changed);
+      this.#onFrame = (...frame) => running.onFrame(...frame);
     });
     return Promise.race([outcome, this.#ended]);
   }
