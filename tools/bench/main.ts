@@ -12,6 +12,7 @@ import { measureMerges } from './measurements/merges.ts';
 import { measureSpaces } from './measurements/spaces.ts';
 import { measureNeighbours } from './measurements/neighbours.ts';
 import { measureOverload } from './measurements/overload.ts';
+import { measurePython } from './measurements/python.ts';
 import { measureRatios } from './measurements/ratios.ts';
 import { measureRelay } from './measurements/relay.ts';
 import { measureRetwis } from './measurements/retwis.ts';
@@ -41,6 +42,7 @@ const benches: ReadonlyMap<string, Bench> = new Map([
   ['growth', { does: 'cost, memory and metadata over ten minutes', run: measureGrowth }],
   ['merges', { does: 'one more member in a large set or map, and a small', run: measureMerges }],
   ['relay', { does: "a model's tokens through a function", run: measureRelay }],
+  ['python', { does: 'cold start, warm call and a get, beside JavaScript', run: measurePython }],
   ['deploys', { does: 'from a saved file to its new code', run: measureDeploys }],
   ['watches', { does: '10,000 open watches, and a change for 1,000', run: measureWatches }],
   ['class', { does: '200 followers through an hour, played fast', run: measureClass }],

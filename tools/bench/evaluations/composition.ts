@@ -10,11 +10,17 @@ import type { Contestant } from '../harness/measure.ts';
 import { checkedPost } from '../harness/one-client.ts';
 import { freePort } from '../../../packages/node/src/free-port.ts';
 import type { ContestantName } from '../harness/servers.ts';
-import { fillStormglass, requests, STORED_KEYS } from '../harness/workloads.ts';
+import {
+  addPythonComposition,
+  fillStormglass,
+  requests,
+  STORED_KEYS,
+} from '../harness/workloads.ts';
 
 const IN_MEMORY = 'Nothing synced to disk';
 const ON_DISK = 'Results on disk before the answer';
 const OWN = 'Stormglass';
+const OWN_PYTHON = 'Stormglass, Python';
 const OWN_DURABLE = 'Stormglass, two puts';
 
 export async function measureCompositions(context: Context): Promise<BarsPlot> {
@@ -36,11 +42,16 @@ export async function measureCompositions(context: Context): Promise<BarsPlot> {
   };
 
   const stored = requests.storedComposition();
-  const { url } = await context.stormglass();
+  const own = await context.stormglass();
+  const { url } = own;
   await fillStormglass(url);
+  const inPython = await context.attempt('Python', () =>
+    addPythonComposition(context.clientOf(own)),
+  );
   await start(IN_MEMORY, 'Fastify alone', 'bare');
   enter(IN_MEMORY, 'Stormglass, one function', url, requests.square());
   enter(IN_MEMORY, OWN, url, requests.composition());
+  if (inPython) enter(IN_MEMORY, OWN_PYTHON, url, inPython);
   await start(IN_MEMORY, 'Fastify with Redis', 'redis', stored, { REDIS_FSYNC: 'false' });
   await start(IN_MEMORY, 'Dask', 'dask');
   enter(ON_DISK, OWN_DURABLE, url, stored);
@@ -60,7 +71,7 @@ export async function measureCompositions(context: Context): Promise<BarsPlot> {
     entrants,
     context.quick
       ? { rounds: 2, turnMs: 400, warmUpMs: 1_000 }
-      : { rounds: 5, turnMs: 800, warmUpMs: 4_000 },
+      : { rounds: 4, turnMs: 500, warmUpMs: 3_500 },
   );
   return {
     kind: 'bars',
@@ -75,17 +86,21 @@ export async function measureCompositions(context: Context): Promise<BarsPlot> {
 }
 
 export function compositionFinding(bars: readonly Bar[]): string {
-  const sentence = (opening: string, name: string): string => {
+  const sentence = (opening: string, name: string, onlyRival?: string): string => {
     const own = bars.find((bar) => bar.name === name);
     if (own === undefined) throw new Error(`${name} was not measured`);
     const verdicts = bars
       .filter((bar) => bar.group === own.group && !isStormglass(bar.name))
+      .filter((bar) => onlyRival === undefined || bar.name === onlyRival)
       .toSorted((a, b) => a.median - b.median)
       .map((bar) => `${compareTimes(own.median, bar.median)} ${bar.name}`);
     return `${opening} ${figure(own.median)} ms${verdicts.length > 0 ? ': ' : ''}${listOf(verdicts)}.`;
   };
   return [
     sentence('Stormglass answers in a median of', OWN),
+    ...(bars.some(({ name }) => name === OWN_PYTHON)
+      ? [sentence('With Python functions it takes', OWN_PYTHON, 'Dask')]
+      : []),
     sentence('With both results on disk it takes', OWN_DURABLE),
   ].join(' ');
 }
@@ -133,6 +148,7 @@ export const composition: Evaluation = {
       plots: [plot],
       differences: [
         `Stormglass runs each function in an isolate of a worker process, and traces every call. Its two puts are one commit, at keys drawn at random from ${figure(STORED_KEYS)}.`,
+        "Cloudburst's functions are Python. Stormglass runs each Python function in a process and a jail of its own. Its other rows are JavaScript.",
         'Fastify runs both functions inside its route, without isolation. With Redis it stores both results at such keys, in one MSET, also without fsync, where Stormglass stores nothing.',
         'Dask runs Python on two workers. Its time includes a Tornado route, which submits both tasks at once.',
         'Durable Objects are two objects in a local workerd. Each commits its result to the row of such a key in its own SQLite.',

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { Context } from '../harness/context.ts';
 import type { Evaluation, Result } from '../harness/evaluation.ts';
-import { updateManual } from '../report/manual.ts';
+import { updateManual, updateReadme, updateSections } from '../report/manual.ts';
 import { parseOptions } from './options.ts';
 import { pageOf } from '../report/page.ts';
 import type { Report } from '../report/report.ts';
@@ -117,6 +117,35 @@ test("the manual takes a whole run's results in place of the old ones, and refus
   expect(await readdir(join(folder, 'images/evaluation'))).toHaveLength(3);
 });
 
+test('a part of a run replaces only its sections, plots and headlines', async () => {
+  const folder = await mkdtemp(join(tmpdir(), 'stormglass-manual-'));
+  onTestFinished(() => rm(folder, { recursive: true }));
+  const [file, readme] = [join(folder, 'page'), join(folder, 'readme')];
+  await writeFile(file, '<!-- results -->\n<!-- end of results -->\n\n## Method');
+  await writeFile(readme, '<!-- figures -->\n<!-- end of figures -->');
+  const saying = (name: string, text: string, plots: number) =>
+    evaluationOf(name, async () => ({
+      ...result,
+      finding: text,
+      headline: text,
+      plots: result.plots.slice(0, plots),
+    }));
+  const all = [saying('a', 'Old a', 2), saying('b', 'Old b', 0), saying('c', 'Old c', 0)];
+  const whole = await reportOf(all);
+  await updateManual(file, whole, all);
+  await updateReadme(readme, whole);
+
+  const part = await reportOf([saying('a', 'New $& a', 0), bad, saying('c', 'New c', 0)]);
+  await updateSections(file, part);
+  await updateReadme(readme, part);
+  const page = await readFile(file, 'utf8');
+  expect(page.match(/^## \w+|(?:Old|New).*|Measured again|end of results/gmu)?.join()).toBe(
+    '## a,Measured again,New $& a,## b,Old b,## c,Measured again,New c,end of results,## Method',
+  );
+  expect(await readdir(join(folder, 'images/evaluation'))).toEqual([]);
+  expect(await readFile(readme, 'utf8')).toMatch(/- New \$& a .*\n- Old b .*\n- New c /u);
+});
+
 const optionsOf = (line: string, env = {}) =>
   parseOptions(line.split(' '), { INIT_CWD: '/here', ...env }, [good, bad]);
 
@@ -131,5 +160,4 @@ test('the command line is read as people type it', () => {
   expect(optionsOf('all', { npm_config_quick: 'true' }).quick).toBe(true);
   expect(() => optionsOf('god')).toThrow('no evaluation "god"');
   expect(() => optionsOf('--fast')).toThrow(/'--fast'\.$/u);
-  expect(() => optionsOf('good --docs')).toThrow('leave out the names');
 });

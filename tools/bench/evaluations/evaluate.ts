@@ -3,7 +3,7 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { evaluations } from './all.ts';
 import { reasonOf } from '../harness/context.ts';
-import { updateManual, updateReadme } from '../report/manual.ts';
+import { updateManual, updateReadme, updateSections } from '../report/manual.ts';
 import { parseOptions, usageOf, type Options } from './options.ts';
 import { pageOf } from '../report/page.ts';
 import { amend, readReport, saveReport, type Report } from '../report/report.ts';
@@ -54,7 +54,8 @@ export async function evaluate(args: readonly string[], signal: AbortSignal): Pr
   console.log(`Page:    ${out}.html\nFigures: ${chosen.length === 0 ? from : `${out}.json`}`);
   if (!docs) return;
   const manual = join(import.meta.dirname, '../../../docs/evaluation.md');
-  await updateManual(manual, report, evaluations);
+  const isPart = report.sections.length < evaluations.length;
+  await (isPart ? updateSections(manual, report) : updateManual(manual, report, evaluations));
   await updateReadme(join(manual, '../../README.md'), report);
   console.log(`Manual:  ${manual}`);
 }

@@ -10,20 +10,28 @@ import { sources } from './sources.ts';
 import { compareTimes, figure, listOf } from '../report/wording.ts';
 import { timeBatch } from '../harness/measure.ts';
 import { readMetric } from '../harness/metrics.ts';
+import { environmentFor } from '../harness/programs.ts';
 import { sumArrays } from '../contestants/functions/sum-arrays.ts';
 
 const ARRAYS = 10;
 const HOT = 'Stormglass, hot';
+const HOT_PYTHON = 'Stormglass, hot, Python';
 const COLD = 'Stormglass, cold';
 const REDIS = 'Fastify with Redis';
 const HELD = 'Fastify, arrays in its own memory';
 
+const LIMITS = { memoryMb: 512, timeoutMs: 60_000 };
+const SUM_IN_PYTHON = `import numpy
+
+def main(keys, cloud):
+    return sum(int(numpy.frombuffer(one, "uint8").sum(dtype="uint32")) for one in cloud.get(keys))`;
+
 /** `coldCalls` is per turn. The first size has the long warm-up that V8 needs to optimise the servers. */
 const sizes = [
-  { label: '80 KB', bytes: 80e3, coldCalls: 40, turnMs: 700, warmUpMs: 4_000 },
-  { label: '800 KB', bytes: 800e3, coldCalls: 25, turnMs: 700, warmUpMs: 700 },
-  { label: '8 MB', bytes: 8e6, coldCalls: 5, turnMs: 1_000, warmUpMs: 1_000 },
-  { label: '80 MB', bytes: 80e6, coldCalls: 1, turnMs: 1_500, warmUpMs: 1_500 },
+  { label: '80 KB', bytes: 80e3, coldCalls: 40, turnMs: 500, warmUpMs: 4_000 },
+  { label: '800 KB', bytes: 800e3, coldCalls: 25, turnMs: 500, warmUpMs: 500 },
+  { label: '8 MB', bytes: 8e6, coldCalls: 5, turnMs: 700, warmUpMs: 700 },
+  { label: '80 MB', bytes: 80e6, coldCalls: 1, turnMs: 1_000, warmUpMs: 1_000 },
 ];
 
 interface Input {
@@ -94,9 +102,10 @@ export function localityFinding(bars: readonly Bar[]): string {
     ...compare('With hot caches, Stormglass is', HOT, REDIS, 'Redis'),
     ...compare('Cold, it is', COLD, REDIS, 'Redis'),
   ];
-  return (
-    besideRedis.length > 0 ? besideRedis : compare('A hot call is', HOT, COLD, 'a cold one')
-  ).join(' ');
+  return [
+    ...(besideRedis.length > 0 ? besideRedis : compare('A hot call is', HOT, COLD, 'a cold one')),
+    ...compare('A hot call in Python is', HOT_PYTHON, HOT, 'JavaScript'),
+  ].join(' ');
 }
 
 function headlineOf(bars: readonly Bar[]): string {
@@ -119,13 +128,19 @@ export const locality: Evaluation = {
     source: sources.cloudburstCode,
   },
   run: async (context) => {
-    const server = await context.stormglass();
+    const withNumpy = await context.attempt('Python', () => environmentFor('Python'));
+    const server = await context.stormglass(withNumpy);
     const own = context.clientOf(server);
     // The declaration follows the export, so that V8 optimises it once, as in the Fastify route.
     const sum = `async (keys, cloud) => sumArrays(await cloud.get(keys));\n${String(sumArrays)}`;
-    await own.register({ sum }, { memoryMb: 512, timeoutMs: 60_000 });
+    await own.register({ sum }, LIMITS);
+    const inPython =
+      withNumpy &&
+      (await context.attempt('Python', () =>
+        own.putFunction('sumInPython', SUM_IN_PYTHON, { ...LIMITS, language: 'python' }),
+      ));
     const rival = await startRival(context);
-    const [rounds, share] = context.quick ? [1, 0.4] : [5, 1];
+    const [rounds, share] = context.quick ? [1, 0.4] : [3, 1];
 
     const bars: Bar[] = [];
     let coldReads = 0;
@@ -154,6 +169,7 @@ export const locality: Evaluation = {
       const contestants = [
         { name: COLD, turn: cold },
         hot(HOT, own, 'sum'),
+        ...(inPython ? [hot(HOT_PYTHON, own, 'sumInPython')] : []),
         ...(rival ? [hot(REDIS, rival.api, 'sum'), hot(HELD, rival.api, 'sumHeld')] : []),
       ];
       const turns = await context.inTurns(contestants, rounds, ({ turn }, round) => turn(round));
@@ -172,7 +188,8 @@ export const locality: Evaluation = {
       headline: headlineOf(bars),
       plots: [{ kind: 'bars', title: 'Sum of ten arrays, one client', unit: 'ms', bars }],
       differences: [
-        'All run the same summing code. Stormglass runs it in an isolate and traces every call; Fastify runs it inside its route.',
+        'All but the Python row run the same summing code. Stormglass runs it in an isolate and traces every call; Fastify runs it inside its route.',
+        "The Python function sums with numpy. It runs in a jail beside the worker, so each call copies the arrays from the worker's cache over a socket.",
         'Fastify fetches the arrays from Redis for every call, in one MGET over a Unix socket. Across a network that trip would cost more, and a cache hit would not.',
         'Fastify with the arrays in its own memory is the lower bound: HTTP and the sum alone.',
       ],

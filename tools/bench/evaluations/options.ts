@@ -26,7 +26,7 @@ ${evaluations.map(({ name, title }) => `  ${name.padEnd(13)} ${title}`).join('\n
   --quick       takes fewer measurements
   --out FILE    writes the page there, and the JSON beside it
   --from FILE   draws the JSON of an earlier run, and measures only the named evaluations again
-  --docs        also puts the results into docs/evaluation.md and the README; needs all evaluations`;
+  --docs        also puts the results into docs/evaluation.md and the README; with names, only theirs`;
 
 function parse(args: readonly string[]) {
   try {
@@ -59,8 +59,6 @@ export function parseOptions(
   const unknown = words.find((word) => !known.has(word));
   if (unknown !== undefined) throw new Error(`There is no evaluation "${unknown}".`);
   const isAll = words.length === 0 || words.includes('all');
-  if (!isAll && values.docs && values.from === undefined)
-    throw new Error('--docs takes a whole run, so leave out the names, or add --from.');
   // npm runs scripts in the project's root, wherever the command was typed.
   const typed = (path: string): string => resolve(env['INIT_CWD'] ?? '.', path);
   const out = (values.out ?? values.from ?? 'evaluation').replace(/\/$/u, '/evaluation');

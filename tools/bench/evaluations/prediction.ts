@@ -8,33 +8,8 @@ import type { Evaluation, Result } from '../harness/evaluation.ts';
 import type { Bar } from '../harness/plot.ts';
 import { sources } from './sources.ts';
 import { compareTimes, figure } from '../report/wording.ts';
-import {
-  combine,
-  infer,
-  LAYER_WIDTHS,
-  makeImage,
-  makeWeights,
-  predict,
-  resize,
-} from '../contestants/functions/model.ts';
 import type { Contestant } from '../harness/measure.ts';
-
-const ONE_PROCESS = 'one process';
-
-const asJson = (bytes: Buffer) => ({ $bytes: bytes.toString('base64') });
-
-async function install(api: ApiClient, weights: Buffer): Promise<void> {
-  const stages = { resize: String(resize), infer: String(infer), combine: String(combine) };
-  await api.register(stages);
-  await api.putKey('model', asJson(weights));
-  await api.putDag('predict', {
-    nodes: Object.keys(stages).map((id) => ({ id, function: id })),
-    edges: [
-      { from: 'resize', to: 'infer', parameter: 'patches' },
-      { from: 'infer', to: 'combine', parameter: 'scores' },
-    ],
-  });
-}
+import { ONE_PROCESS, openRealModel, openSyntheticModel } from './prediction-models.ts';
 
 function findingOf([own, alone]: readonly Bar[]): string {
   const ms = Number(own?.median);
@@ -47,42 +22,33 @@ function findingOf([own, alone]: readonly Bar[]): string {
 }
 
 async function run(context: Context): Promise<Result> {
-  const weights = makeWeights();
-  const cases = [1, 2, 3]
-    .map(makeImage)
-    .map((image) => ({ image: asJson(image), expected: predict(image, weights) }));
+  const { own, alone, cases, title, workload, differences } =
+    (await context.attempt('The real model', () => openRealModel(context))) ??
+    (await openSyntheticModel(context));
   const predicting = (name: string, client: ApiClient): Contestant => {
     let calls = 0;
     const call = async (): Promise<void> => {
       calls += 1;
-      const { image, expected } = cases[calls % cases.length] ?? {};
-      const args = { resize: { image }, infer: { model: { $ref: 'model' }, widths: LAYER_WIDTHS } };
+      const { args, expected } = cases[calls % cases.length] ?? {};
       deepStrictEqual(await client.resultOfDag('predict', args), expected);
     };
     return { name, call };
   };
-  const api = context.clientOf(await context.stormglass());
-  await install(api, weights);
-  const alone = await context.contestant(ONE_PROCESS, 'predictor');
   context.progress('The DAG and one process take turns');
   const bars = await context.latencies(
     [
-      predicting('Stormglass', api),
+      predicting('Stormglass', own),
       ...(alone ? [predicting(ONE_PROCESS, context.clientOf(alone))] : []),
     ],
-    { rounds: context.quick ? 5 : 20, turnMs: 600, warmUpMs: 2_000 },
+    { rounds: context.quick ? 5 : 12, turnMs: 600, warmUpMs: 3_000 },
   );
   return {
-    workload:
-      'A chain of three functions resizes an image of 256 × 256 pixels, runs a neural network on it, and picks ' +
-      `the five best classes. The network is synthetic: plain JavaScript, with ${figure(weights.length / 1e6)} MB ` +
-      'of seeded weights, since functions can use neither machine code nor WebAssembly. One client.',
+    workload,
     finding: findingOf(bars),
-    plots: [{ kind: 'bars', title: 'One prediction, by a synthetic model', unit: 'ms', bars }],
+    plots: [{ kind: 'bars', title, unit: 'ms', bars }],
     differences: [
-      'Both run the same code behind HTTP, and write nothing.',
-      'One process keeps the weights in a variable. Stormglass reads them from a key at every call, through its cache, and traces the run.',
-      'Stormglass lowers the priority of a worker that computes for long. If other programs keep the cores busy, it gets about half the share of the one process.',
+      ...differences,
+      'Stormglass lowers the priority of a function that computes for long. If other programs keep the cores busy, it gets a smaller share than the one process.',
     ],
   };
 }

@@ -19,11 +19,17 @@ const linesOf = (rates: Record<string, number[]>) =>
 
 test('composition names losses, ties and wins among those of the same durability', () => {
   const bars = [
-    ...barsOf('memory', { Stormglass: 1, Dask: 12, Fastify: 0.25, Redis: 1.05 }),
+    ...barsOf('memory', {
+      Stormglass: 1,
+      Dask: 12,
+      Fastify: 0.25,
+      Redis: 1.05,
+      'Stormglass, Python': 3,
+    }),
     ...barsOf('disk', { 'Stormglass, two puts': 2 }),
   ];
   expect(compositionFinding(bars)).toBe(
-    'Stormglass answers in a median of 1 ms: 4 times slower than Fastify, about as fast as Redis and 12 times faster than Dask. With both results on disk it takes 2 ms.',
+    'Stormglass answers in a median of 1 ms: 4 times slower than Fastify, about as fast as Redis and 12 times faster than Dask. With Python functions it takes 3 ms: 4 times faster than Dask. With both results on disk it takes 2 ms.',
   );
 });
 
@@ -33,6 +39,9 @@ test('locality compares with Redis, and without it hot with cold', () => {
     /hot.* 2 times faster than Redis at 8 MB\. Cold.* 3 times slower/u,
   );
   expect(localityFinding(own)).toBe('A hot call is 6 times faster than a cold one at 8 MB.');
+  expect(localityFinding([...own, ...barsOf('8 MB', { 'Stormglass, hot, Python': 3 })])).toMatch(
+    /in Python is 3 times slower than JavaScript at 8 MB\.$/u,
+  );
 });
 
 test('throughput is quoted at the skews where Stormglass fares worst and best', () => {

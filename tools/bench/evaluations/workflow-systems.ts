@@ -168,9 +168,13 @@ export async function openRestate(context: Context): Promise<System | undefined>
   return { name, server, workflows };
 }
 
-export async function openBullMq(context: Context): Promise<System | undefined> {
-  const name = 'BullMQ';
-  const server = await context.contestant(name, 'bullmq-orders');
+/** A system whose client library stands behind two Fastify routes. */
+export async function openBehindRoutes(
+  context: Context,
+  name: string,
+  file: 'bullmq-orders' | 'temporal-orders',
+): Promise<System | undefined> {
+  const server = await context.contestant(name, file);
   if (server === undefined) return undefined;
   const api = context.clientOf(server);
   const workflows = atBothGranularities(

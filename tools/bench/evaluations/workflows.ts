@@ -16,7 +16,7 @@ import {
   AT_WAIT,
   EACH_ITEM,
   ONE_FUNCTION,
-  openBullMq,
+  openBehindRoutes,
   openRestate,
   openStormglass,
   type System,
@@ -113,7 +113,8 @@ async function run(context: Context): Promise<Result> {
   const systems = [
     await openStormglass(context, [WAIT_MS, LONG_WAIT_MS]),
     await openRestate(context),
-    await openBullMq(context),
+    await openBehindRoutes(context, 'BullMQ', 'bullmq-orders'),
+    await openBehindRoutes(context, 'Temporal (development server)', 'temporal-orders'),
   ].filter((system) => system !== undefined);
   const isIn = ({ name }: { readonly name: string }): boolean => !context.isLeftOut(name);
   const remaining = (): Workflow[] =>
@@ -175,6 +176,8 @@ async function run(context: Context): Promise<Result> {
       'Saved at the wait, Stormglass calls a function for each item, in an isolate and traced, or loops in one. Restate loops in one step of a workflow, and BullMQ in one job that then delays itself.',
       'To save each item, Restate has a step for each and BullMQ a child job. Stormglass has no such setting: each item looks its key up, puts its result and flushes, eight at a time.',
       'Restate (one partition) keeps a handler in memory during so short a wait. Redis syncs every write, and ticks 500 times a second, or BullMQ would wake up to 100 ms late.',
+      'Temporal is its development server on SQLite, which syncs every commit, with one worker of its TypeScript SDK. That says little about a Temporal cluster on a database server. Its timers are set to fire within 10 ms, and not the default second.',
+      'Temporal loops in one local activity. To save each item it has a local activity for each, and saves their results together before the sum, which is an ordinary activity. Its client, like that of BullMQ, stands behind a Fastify route.',
       `A client starts a run with one request, and awaits it with another. With this wait, ${clients} clients cannot exceed ${figure((clients * 1_000) / WAIT_MS)} runs a second.`,
       `All processes of ${resumed} were killed during a longer wait. After a restart every run ended, with the sum from before.`,
     ],

@@ -121,6 +121,7 @@ export const contestants = {
   bare: 'bare route',
   floor: 'floor',
   predictor: 'one process',
+  ocr: 'one Python process',
   'redis-functions': 'Fastify + Redis',
   redis: 'Fastify + Redis',
   'durable-objects': 'Durable Objects',
@@ -131,11 +132,12 @@ export const contestants = {
   'redis-arrays': 'Fastify + Redis',
   'bullmq-orders': 'BullMQ',
   'restate-orders': 'Restate',
+  'temporal-orders': 'Temporal',
   'thread-pool': 'Fastify + threads',
 } as const;
 export type ContestantName = keyof typeof contestants;
 
-const programOf: Partial<Record<ContestantName, ProgramName>> = {
+const programOf: Partial<Record<ContestantName, ProgramName | readonly ProgramName[]>> = {
   'redis-functions': 'Redis',
   redis: 'Redis',
   bullmq: 'Redis',
@@ -146,11 +148,16 @@ const programOf: Partial<Record<ContestantName, ProgramName>> = {
   memcached: 'memcached',
   'bullmq-orders': 'Redis',
   'restate-orders': 'Restate',
+  // The later one's PATH holds.
+  'temporal-orders': ["Temporal's SDK", 'Temporal'],
+  ocr: 'onnxruntime',
 };
 
 async function environmentOf(name: ContestantName): Promise<NodeJS.ProcessEnv> {
-  const program = programOf[name];
-  return program === undefined ? {} : environmentFor(program);
+  const env: NodeJS.ProcessEnv = {};
+  for (const program of [programOf[name] ?? []].flat())
+    Object.assign(env, await environmentFor(program));
+  return env;
 }
 
 /** Installs the contestant's program if need be. */

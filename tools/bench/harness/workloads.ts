@@ -63,6 +63,15 @@ export async function fillStormglass(url: string): Promise<void> {
   await register('keys/large-bytes', { value: { $bytes: bytes } });
 }
 
+/** Throws if the server cannot run Python. Returns the request for square(increment(x)) in Python. */
+export async function addPythonComposition(api: ApiClient): Promise<BenchRequest> {
+  const options = { language: 'python' } as const;
+  await api.putFunction('incrementInPython', 'def main(x):\n    return x + 1', options);
+  await api.putFunction('squareInPython', 'def main(x):\n    return x * x', options);
+  await api.putDag('python-composition', chain('incrementInPython', 'squareInPython'));
+  return invocation('dags/python-composition', { increment: { x: 4 } }, {});
+}
+
 /** The server's address for the request. Creates the HTTP endpoint that it needs. */
 export async function originFor(url: string, { path, endpointOf }: BenchRequest): Promise<string> {
   if (endpointOf === undefined) return url;

@@ -1,65 +1,96 @@
 /** Puts a run's results into docs/evaluation.md, and its headlines into the README. */
-import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { drawPlot } from './draw-plot.ts';
 import type { Evaluation } from '../harness/evaluation.ts';
 import { bullets, circumstancesList, withBlock } from './markdown.ts';
-import type { Report } from './report.ts';
+import { circumstancesOf, type Report, type Section } from './report.ts';
 import { listOf } from './wording.ts';
 
 const IMAGES = 'images/evaluation';
 
-/**
- * Changes nothing unless the report has a result for each of the `required` evaluations.
- */
-export async function updateManual(
-  file: string,
-  report: Report,
-  required: readonly Pick<Evaluation, 'name'>[],
-): Promise<void> {
-  const folder = dirname(file);
+type Measured = Extract<Section, { status: 'measured' }>;
+type Named = readonly Pick<Evaluation, 'name'>[];
+
+/** Throws unless the report has a result for each of the `required` evaluations. */
+function measuredOf(file: string, report: Report, required: Named): Measured[] {
   const measured = report.sections.filter((section) => section.status === 'measured');
   const missing = required
     .map(({ name }) => name)
     .filter((name) => !measured.some((one) => one.name === name));
   if (missing.length > 0)
     throw new Error(`${file} is unchanged: the run has no result for ${listOf(missing)}.`);
+  return measured;
+}
 
+const imageOf = (name: string, index: number): string => `${name}-${index + 1}.svg`;
+
+function textOf({ name, title, result, published, leftOut }: Measured, note = ''): string {
+  return [
+    `## ${title}`,
+    `\`npm run evaluate -- ${name}\`. ${result.workload}`,
+    note,
+    `**Result.** ${result.finding}`,
+    ...result.plots.map((plot, index) => `![${plot.title}](${IMAGES}/${imageOf(name, index)})`),
+    bullets([
+      ...result.differences,
+      ...leftOut.map((one) => `${one.name} is left out: ${one.reason}`),
+    ]),
+    published ? `**Published.** ${published.text} Source: ${published.source}.` : '',
+  ]
+    .filter(Boolean)
+    .join('\n\n');
+}
+
+/** Writes the page with the sections' plots, and removes the images that it does not show. */
+async function save(file: string, page: string, sections: readonly Measured[]): Promise<void> {
+  const folder = join(dirname(file), IMAGES);
   const images = new Map<string, string>();
-  const blocks = [circumstancesList(report)];
-  for (const { name, title, result, published, leftOut } of measured) {
-    blocks.push(
-      `## ${title}`,
-      `\`npm run evaluate -- ${name}\`. ${result.workload}`,
-      `**Result.** ${result.finding}`,
-    );
-    for (const [index, plot] of result.plots.entries()) {
-      const path = `${IMAGES}/${name}-${index + 1}.svg`;
-      images.set(path, await drawPlot(plot, 'wide'));
-      blocks.push(`![${plot.title}](${path})`);
-    }
-    blocks.push(
-      bullets([
-        ...result.differences,
-        ...leftOut.map((one) => `${one.name} is left out: ${one.reason}`),
-      ]),
-      published ? `**Published.** ${published.text} Source: ${published.source}.` : '',
-    );
+  for (const { name, result } of sections) {
+    for (const [index, plot] of result.plots.entries())
+      images.set(imageOf(name, index), await drawPlot(plot, 'wide'));
   }
-  const page = withBlock(await readFile(file, 'utf8'), 'results', blocks);
-  await rm(join(folder, IMAGES), { recursive: true, force: true });
-  await mkdir(join(folder, IMAGES), { recursive: true });
-  for (const [path, svg] of images) await writeFile(join(folder, path), svg);
+  await mkdir(folder, { recursive: true });
+  for (const image of await readdir(folder))
+    if (!page.includes(`${IMAGES}/${image}`)) await rm(join(folder, image));
+  for (const [image, svg] of images) await writeFile(join(folder, image), svg);
   await writeFile(file, page);
 }
 
+/** Replaces all results. Changes nothing unless each of the `required` evaluations has one. */
+export async function updateManual(file: string, report: Report, required: Named): Promise<void> {
+  const measured = measuredOf(file, report, required);
+  const blocks = [circumstancesList(report), ...measured.map((section) => textOf(section))];
+  await save(file, withBlock(await readFile(file, 'utf8'), 'results', blocks), measured);
+}
+
+/** Replaces only the sections that have a result. Each names its run, since the page's head names another. */
+export async function updateSections(file: string, report: Report): Promise<void> {
+  const measured = measuredOf(file, report, []);
+  const { Machine, Versions, Run } = Object.fromEntries(circumstancesOf(report));
+  const note = `*Measured again in a later run: ${Run} ${Machine}. ${Versions}.*`;
+  const parts = (await readFile(file, 'utf8')).split(/^(?=## |<!-- end of results)/mu);
+  for (const section of measured) {
+    const at = parts.findIndex((part) => part.startsWith(`## ${section.title}\n`));
+    if (at === -1) throw new Error(`${file} is unchanged: it has no section "${section.title}".`);
+    parts[at] = `${textOf(section, note)}\n\n`;
+  }
+  await save(file, parts.join(''), measured);
+}
+
+/** A headline ends with its evaluation's name, by which a later part of a run finds it. */
 export async function updateReadme(file: string, { machine, sections }: Report): Promise<void> {
-  const headlines = sections.flatMap((section) =>
-    section.status === 'measured' ? (section.result.headline ?? []) : [],
+  const page = await readFile(file, 'utf8');
+  const headlines = new Map(
+    [...page.matchAll(/^- (.*) <!-- (\w+) -->$/gmu)].map(([, text, name]) => [name, text]),
   );
+  for (const section of sections) {
+    if (section.status === 'measured' && section.result.headline !== undefined)
+      headlines.set(section.name, section.result.headline);
+  }
   const blocks = [
     `On ${machine.cores} cores, which hold both the clients and the servers:`,
-    bullets(headlines),
+    bullets([...headlines].map(([name, text]) => `${text} <!-- ${name} -->`)),
   ];
-  await writeFile(file, withBlock(await readFile(file, 'utf8'), 'figures', blocks));
+  await writeFile(file, withBlock(page, 'figures', blocks));
 }
