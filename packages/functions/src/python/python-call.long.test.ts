@@ -280,6 +280,7 @@ loop.append(loop)`;
       'b"x" * 13_000_000',
       'cloud.put("a", "x" * 17_000_000)',
       'b"x" * 110_000_000',
+      '["x" * 1000] * 20_000',
     ])
       expect((await f.failure({ code })).type, code).toBe('value-too-large');
     expect(f.fate).toBe('keep');

@@ -143,7 +143,7 @@ export function readPython(source: string, named: Named): Result<PythonEntry> {
   // The routes of an app are no functions to call.
   const isRoute =
     named.export === undefined &&
-    new RegExp(String.raw`^@app\..*\s+(?:async )?def ${chosen}\(`, 'mu').test(source);
+    new RegExp(String.raw`^@app\..*[\r\n]\s*(?:async )?def ${chosen}\(`, 'mu').test(source);
   if (chosen === undefined || defined === undefined || isRoute)
     return refuse(missingOf(names, own, named));
   const found = named.form ?? formOf(chosen, defined);
