@@ -96,9 +96,18 @@ async function runJail(launch: Launch, lease: Socket, { tell }: JailAccount): Pr
   child.stderr?.setEncoding('utf8').on('data', (text: string) => {
     errors = (errors + text).slice(-ERRORS_LENGTH_MAX);
   });
+  // The whole group: a jail that bubblewrap is still setting up would outlive it.
+  const kill = (): void => {
+    const isRunning = child.exitCode === null && child.signalCode === null;
+    try {
+      if (isRunning && child.pid !== undefined) process.kill(-child.pid, 'SIGKILL');
+    } catch {
+      // macOS refuses the signal if the group has just ended.
+    }
+  };
   const stop = (): void => {
-    if (launch.setup.jail !== undefined) child.kill('SIGKILL');
-    else setTimeout(() => child.kill('SIGKILL'), UNJAILED_STOP_MS).unref();
+    if (launch.setup.jail === undefined) setTimeout(kill, UNJAILED_STOP_MS).unref();
+    else kill();
   };
   if (lease.destroyed) stop();
   else lease.once('close', stop);

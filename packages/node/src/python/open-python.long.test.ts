@@ -45,6 +45,19 @@ describe.skipIf(withoutPython[0])('with Python', () => {
     expect((await opened({ mayRunUnjailed: true })).jail).toBeUndefined();
   });
 
+  test('a bubblewrap before 0.7 is not asked for the size of /tmp', async () => {
+    const words = async () => (await opened()).jail?.wrap([], { environment: {}, tmpMb: 8 }) ?? [];
+    const [bubblewrap] = await words();
+    const older = join(root, 'older');
+    mkdirSync(older);
+    const script = `#!/bin/sh\n[ "$1" = --help ] || exec ${bubblewrap} "$@"`;
+    writeFileSync(join(older, 'bwrap'), script, { mode: 0o755 });
+    vi.stubEnv('PATH', `${older}:${process.env['PATH']}`);
+    const withoutSize = await words();
+    expect(withoutSize).toContain('/dev/shm');
+    expect(withoutSize).not.toContain('--size');
+  });
+
   test(
     'a machine installs the pins that it lacks, and offline it has only those',
     { timeout: 180_000 },

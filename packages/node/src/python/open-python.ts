@@ -91,7 +91,7 @@ async function checkSyntax(
 export async function openPython(settings: PythonSettings): Promise<Result<Python>> {
   const { command, runtimePath, devices, dataDir, isOffline } = settings;
   // First, because on macOS a missing Python opens a dialog.
-  const jail = await openJail({ codePaths: [], log: SILENT_LOG });
+  const jail = await openJail({ codePaths: [], limitsTmp: true, log: SILENT_LOG });
   if (jail === undefined && !settings.mayRunUnjailed)
     return refuse(
       "This machine has no jail, so a Python function could use all the server's files. Install " +

@@ -29,8 +29,9 @@ const withLoadTime = (definition: FunctionDefinition): FunctionDefinition => ({
 });
 
 function refusalOf({ name }: FunctionDefinition, { detail, error, ...failure }: Failure): Failure {
-  // A Python jail that did not start says nothing of the module.
-  if (failure.type === 'unavailable') return { ...failure, detail, function: name };
+  // A Python jail that did not start, or that a full machine has ended, says nothing of the module.
+  if (failure.type === 'unavailable' || failure.type === 'overloaded')
+    return { ...failure, detail, function: name };
   const { file, line, column } = error?.line === undefined ? failure : error;
   return {
     ...failure,
