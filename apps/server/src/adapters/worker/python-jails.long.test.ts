@@ -3,7 +3,8 @@
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { readFileSync } from 'node:fs';
+import { readFileSync, readlinkSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
@@ -163,14 +164,14 @@ describe.skipIf(withoutPython[0])('Python jails', () => {
 except PermissionError:
     fork_server = False
 return {
-    "interfaces": [line.split(":")[0].strip() for line in open("/proc/self/net/dev") if ":" in line],
+    "network": os.readlink("/proc/self/ns/net") == "${readlinkSync('/proc/self/ns/net')}",
     "sources": os.path.exists(${JSON.stringify(import.meta.filename)}),
     "path": "PATH" in os.environ,
     "writable": [one for one in ("/", "/dev", sys.prefix) if os.access(one, os.W_OK)],
     "forkServer": fork_server,
 }`);
     expect(await run(looks)).toEqual({
-      interfaces: expect.not.arrayContaining(['eth0']),
+      network: false,
       sources: false,
       path: false,
       writable: [],
@@ -223,9 +224,11 @@ return [os.read(device, 4).decode(), os.path.exists("/sys/class"), os.access("/s
         failed('function-failed', 'more than 64 processes'),
       ],
       ['an exit', `${detach(0)}\nos._exit(3)`, failed('function-failed', 'exit code 3')],
-    ])('one instance ends for %s, with its descendants', async (_cause, body, outcome) => {
+    ])('one instance ends for %s, with its descendants', async (cause, body, outcome) => {
       const { start, processes } = await openStage(setup());
-      const definition = define(afterFirst(`${body}\ntime.sleep(60)\nos._exit(0)`));
+      // Otherwise the forks could reach the limit on memory first.
+      const memoryMb = cause === 'forks' ? 1_024 : 64;
+      const definition = define(afterFirst(`${body}\ntime.sleep(60)\nos._exit(0)`), { memoryMb });
       const bystander = start(definition);
       await bystander.asleep;
       const before = processes();
@@ -290,9 +293,9 @@ return [os.wait()[1] for _ in range(3)]`;
     expect(await run(definition)).toBe(pid);
   });
 
-  test('[JAIL4] instances of a function that names /tmp do not share it', async () => {
+  test.each(['/tmp/mine', 'mine'])('[JAIL4] instances do not share the path %s', async (path) => {
     const { start } = await openStage();
-    const definition = define('os.mkdir("/tmp/mine")\ncloud.sleep(1)\nreturn 1');
+    const definition = define(`os.mkdir("${path}")\ncloud.sleep(1)\nreturn 1`);
     const first = start(definition);
     await first.asleep;
     expect([await start(definition).finish(), await first.finish()]).toEqual([1, 1]);
@@ -339,6 +342,8 @@ return [os.wait()[1] for _ in range(3)]`;
   test.each([
     ['b"\\x01\\0\\0\\0\\0\\0\\0\\0?"', 'function-failed'],
     ['b"\\xff\\xff\\xff\\x7f\\0\\0\\0\\0"', 'value-too-large'],
+    ['bytes([0, 0, 0, 0, 0, 0, 0, 1])', 'value-too-large'],
+    ['bytes([0, 0, 32, 1, 0, 0, 0, 0]) + b"[" * (18 << 20)', 'value-too-large'],
   ])('the frame %s fails only its call', async (bytes, type) => {
     const { start } = await openStage();
     const definition = define(
@@ -347,11 +352,25 @@ for descriptor in range(3, 16):
     if os.path.exists(f"/proc/self/fd/{descriptor}") and stat.S_ISSOCK(os.fstat(descriptor).st_mode):
         os.write(descriptor, ${bytes})
 time.sleep(60)`),
+      { memoryMb: 128 },
     );
     const bystander = start(definition);
     await bystander.asleep;
     expect(await start(definition).outcome).toMatchObject(failed(type));
     expect(await bystander.finish()).toBe(1);
+  });
+
+  test('a jail that is still being set up ends with its lease', async () => {
+    // The child stands for bubblewrap's, which follows its parent's end only once the jail stands.
+    const { start, host, processes } = await openStage({
+      jail: { wrap: () => ['/bin/sh', '-c', '/bin/sleep 60 & wait'] },
+    });
+    const call = start(define('return 1'));
+    await expect.poll(processes).toHaveLength(2);
+    const [, child] = processes();
+    host.cancel(call.id);
+    const commandLine = () => readFile(`/proc/${child}/cmdline`, 'utf8').catch(() => '');
+    await expect.poll(commandLine).toBe('');
   });
 
   test('without a jail, a function runs, and its processes end with the host', async () => {

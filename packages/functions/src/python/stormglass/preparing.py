@@ -1,4 +1,4 @@
-"""Makes the fork server ready for a function: its environment, files and first imports."""
+"""Gives the fork server a function's environment and first imports, and each instance its files."""
 
 from __future__ import annotations
 
@@ -16,13 +16,13 @@ if TYPE_CHECKING:
     Load = dict[str, Any]
 
 
-def _unpack(load: Load) -> list[str]:
+def _unpack(load: Load, root: str) -> list[str]:
     """Writes the files, so that `open` finds them too, and returns the folders to import from.
 
     `../lib/money.py` is imported as `lib.money`.
     """
     files: dict[str, str] = load["files"]
-    folders = [os.path.join(os.environ["HOME"], "code")]
+    folders = [root]
     for _ in range(max((path.count("../") for path in files), default=0)):
         folders.insert(0, os.path.join(folders[0], "function"))
     load["folder"], load["root"] = folders[0], folders[-1]
@@ -49,22 +49,19 @@ def _run_leading_imports(load: Load) -> None:
 
 
 def prepare(load: Load, packages: list[str], may_import: bool) -> None:
-    folders = _unpack(load)
-    # After the files, since `env` may set HOME.
     os.environ.update(load["env"])
     instance.adapt_interpreter()
-    # No limit holds in the fork server, so a package must not find a module of the author's yet.
     sys.path[:0] = packages
     if may_import:
         _run_leading_imports(load)
-    sys.path[:0] = folders
     # Otherwise each instance's collector would write to, and so copy, every page.
     gc.freeze()
 
 
-def take_temporary_folder(path: str) -> None:
-    """Gives an instance a `TMPDIR` of its own."""
-    os.makedirs(path, exist_ok=True)
-    os.environ["TMPDIR"] = path
+def take_folder(load: Load, path: str) -> None:
+    """Gives an instance its own working folder and `TMPDIR`, so that no other call's file has its name."""
+    sys.path[:0] = _unpack(load, os.path.join(path, "code"))
+    os.environ["TMPDIR"] = os.path.join(path, "tmp")
+    os.mkdir(os.environ["TMPDIR"])
     if "tempfile" in sys.modules:
         vars(sys.modules["tempfile"])["tempdir"] = None

@@ -65,6 +65,9 @@ class Process:
         # Resident memory that no file on a disk backs.
         self.bytes = (_number(status, b"RssAnon") + _number(status, b"RssShmem")) * 1024
 
+    def again(self) -> Process:
+        return Process(self._listed_id, self.parent)
+
     def children(self) -> Iterator[Process]:
         """Those of all its threads."""
         if _LISTS_CHILDREN:
@@ -111,7 +114,8 @@ def proportional_bytes(tree: list[Process]) -> int:
     total = 0
     for process, rollup in rollups.items():
         if not _field(rollup, b"Pss_Anon"):
-            total += process.bytes
+            # It hides its pages, or has ended since it was listed, and then has none.
+            total += process.again().bytes
         # Between `vfork` and `exec`, a child shows its parent's memory.
         elif process.parent is None or rollup != rollups.get(process.parent):
             total += (_number(rollup, b"Pss_Anon") + _number(rollup, b"Pss_Shmem")) * 1024
