@@ -4,6 +4,7 @@
 import {
   type EncodedValue,
   type Failure,
+  type FunctionDefinition,
   hasChanges,
   isValidating,
   serverErrorOf,
@@ -35,6 +36,12 @@ const answer = (reply: Reply, yes: boolean): void =>
 
 const bytesOfBase64 = (text: string): number =>
   (text.length / 4) * 3 - (text.endsWith('==') ? 2 : Number(text.endsWith('=')));
+
+const VALIDATED_WRITE = /cloud\s*\??\.\s*(?:update|putIfAbsent)\b/u;
+
+/** Work after the response could not repeat an update that loses a conflict, and would be lost. */
+const mayUpdate = ({ source, files = {} }: FunctionDefinition): boolean =>
+  [source, ...Object.values(files)].some((text) => VALIDATED_WRITE.test(text));
 
 export class CallStream implements Streaming {
   hasSent = false;
@@ -98,12 +105,13 @@ export class CallStream implements Streaming {
   }
 
   #respond(chunk: Extract<SentChunk, { kind: 'response' }>, reply: Reply): void {
-    const { session, updates, callings, writesWaiting } = this.#call;
+    const { session, updates, callings, writesWaiting, definition } = this.#call;
     // Only the run's end commits validated writes, starts and signals, or rolls a server error back.
     const needsEnd =
       isValidating(session) ||
       (updates ?? session.starts) !== undefined ||
-      serverErrorOf(chunk.response) !== undefined;
+      serverErrorOf(chunk.response) !== undefined ||
+      mayUpdate(definition);
     const send = (): void => this.#send(chunk, () => answer(reply, true));
     if (needsEnd) answer(reply, false);
     else if (!hasChanges(session) && writesWaiting === 0 && callings === undefined) send();

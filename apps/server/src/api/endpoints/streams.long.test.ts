@@ -271,7 +271,7 @@ test('the response of a Worker leaves after its writes, and before the work of w
   await using server = await start();
   const source = `export default { async fetch(request, env, { cloud, waitUntil }) {
     const how = new URL(request.url).searchParams.get('how');
-    await (how === 'update' ? cloud.update('own', () => how) : cloud.put('own', how));
+    await (how === 'update' ? cloud[how]('own', () => how) : cloud.put('own', how));
     const work = how === 'update' ? cloud.sleep(1) : fetch('${server.mock.url}');
     waitUntil(work.then(() => cloud.put('later', how)));
     return new Response(how === 'stream' ? (async function* () { yield 'o'; yield 'k' })() : 'ok');
@@ -289,4 +289,15 @@ test('the response of a Worker leaves after its writes, and before the work of w
   // Only the run's end can commit an update.
   expect((await call(`${base}/plain?how=update`)).text).toBe('ok');
   expect((await server.get('keys/later')).value).toBe('update');
+  // Nor may the work lose its update, which it could not make on a key that is flushed.
+  await server.serve(
+    'count',
+    `export default { async fetch(request, env, { cloud, waitUntil }) {
+      await cloud.put('hits', 1);
+      waitUntil(cloud.sleep(1).then(() => cloud.update('hits', (hits) => hits + 1)));
+      return new Response('ok');
+    } }`,
+  );
+  await server.ended(await call(`${base}/count`));
+  expect((await server.get('keys/hits')).value).toBe(2);
 });
