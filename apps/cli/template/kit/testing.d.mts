@@ -95,6 +95,8 @@ export interface TestRun {
   /** The path of each node, item and round that has begun, once for each time, as in the trace. */
   calls: string[];
   logs: string[];
+  /** The keys of `cloud.watch`, if the run has called it and succeeded. */
+  watched?: string[];
 }
 
 /**

@@ -34,10 +34,11 @@ interface TestFolderOptions extends CodeOptions {
 const OPTIONS = ['keys', 'secrets', 'env', 'functions', 'fetch', 'now', 'triggers', 'log'];
 const ALL = Number.MAX_SAFE_INTEGER;
 
-/** The calls and the log lines of a run, of every attempt. */
+/** The calls and the log lines of a run, of every attempt, and the keys of its `cloud.watch`. */
 interface Seen {
   readonly calls: string[];
   readonly logs: string[];
+  readonly watched?: readonly string[];
 }
 
 type TestRun = Values & Seen & { readonly id: string };
@@ -161,9 +162,15 @@ class TestFolder {
   /** The run as the API shows it, less what differs on a real server. */
   async #shown(run: RunRecord): Promise<TestRun> {
     const text = (await statusText(this.#server.catalog, run)).join('');
-    const { calls = [], logs = [] } = this.#seen.get(run.id) ?? {};
+    const { calls = [], logs = [], watched } = this.#seen.get(run.id) ?? {};
     const { invocation: _id, session: _token, workers: _workers, ...status } = Object(decode(text));
-    return { id: run.id, ...status, calls: [...calls], logs: [...logs] };
+    return {
+      id: run.id,
+      ...status,
+      calls: [...calls],
+      logs: [...logs],
+      ...(watched && { watched }),
+    };
   }
 }
 
@@ -199,6 +206,10 @@ async function start(folder: string, options: TestFolderOptions, clock: TestCloc
   const secrets = secretsOf(options.secrets, false);
   const [seen, expiries] = [new Map<string, Seen>(), new Set<number>()];
   const onEvent = (event: RuntimeEvent): void => {
+    if (event.kind === 'invocation.finished' && event.watched !== undefined) {
+      const { invocation, watched } = event;
+      seen.set(invocation, { calls: [], logs: [], ...seen.get(invocation), watched });
+    }
     if (event.kind !== 'function.started' && event.kind !== 'log') return;
     const own = seen.get(event.invocation) ?? { calls: [], logs: [] };
     seen.set(event.invocation, own);
