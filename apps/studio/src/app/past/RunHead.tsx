@@ -24,6 +24,7 @@ import { failureHeadline, runFailureOf } from '../../base/text/run-failure.ts';
 import { RUN_WORDS } from '../../base/text/run-headline.ts';
 import { anomaliesOf, behindText, inputText, shortId } from '../../base/text/run-texts.ts';
 import { valueWithin } from '../../base/text/short-value.ts';
+import { streamedText } from '../../base/text/streamed-text.ts';
 import { timeText } from '../../base/text/time-text.ts';
 import { isPause, nodesText, promptOf, waitingText } from '../../base/text/wait-texts.ts';
 import { Button } from '../../base/ui/Button.tsx';
@@ -129,6 +130,8 @@ function Facts({ page }: Props) {
 
 function Returned({ run }: { readonly run: InvocationStatus }) {
   const text = JSON.stringify(run.results ?? run.result);
+  const streamed = streamedText(text);
+  if (streamed !== undefined) return `Streamed ${streamed}`;
   if (!isShortResult(run))
     return (
       <>

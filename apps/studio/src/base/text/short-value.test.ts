@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { withReadableArrays } from './array-text.ts';
 import { shortValue } from './short-value.ts';
+import { streamedText } from './streamed-text.ts';
 
 test.each([
   ['1', '1'],
@@ -25,4 +26,9 @@ test('a numpy array shows as its type, shape and first elements, wherever its te
   for (let end = json.indexOf(']') + 1; end < json.length; end += 1)
     expect(withReadableArrays(json.slice(0, end))).toMatch(/^float32\[2,2\] \((?:1, |…)[^"]*$/u);
   expect(withReadableArrays(JSON.stringify(json))).toBe(JSON.stringify(json));
+});
+
+test('only the result of a streamed run is shown as a size', () => {
+  const results = ['{"streamedBytes":2048}', '{"streamedBytes":1,"a":1}', undefined];
+  expect(results.map(streamedText)).toEqual(['2.0 KB to its caller', undefined, undefined]);
 });

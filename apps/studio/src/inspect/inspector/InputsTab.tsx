@@ -16,6 +16,7 @@ import { callWord } from '../../base/text/status-words.ts';
 import { fetchOutcomeText } from '../../base/text/fetch-text.ts';
 import { bytesText, countText, durationText } from '../../base/text/format-amount.ts';
 import { prettyJson } from '../../base/text/sink-results.ts';
+import { streamedText } from '../../base/text/streamed-text.ts';
 import { LogLevel } from '../../base/run/marks/LogLevel.tsx';
 import { type ArgumentRow, argumentRowsOf } from './argument-source.ts';
 import { NoRunYet } from './NoRunYet.tsx';
@@ -127,11 +128,8 @@ function ResultView({ run }: { readonly run: NodeRun }) {
       </p>
     );
   }
-  const streamed = /^\{"streamedBytes":(\d+)\}$/u.exec(run.result ?? '')?.[1];
-  if (streamed !== undefined)
-    return (
-      <p className={styles['quiet']}>It streamed {bytesText(Number(streamed))} to its caller.</p>
-    );
+  const streamed = streamedText(run.result);
+  if (streamed !== undefined) return <p className={styles['quiet']}>It streamed {streamed}.</p>;
   if (run.result !== undefined) {
     return (
       <pre className={styles['json']} tabIndex={0}>
