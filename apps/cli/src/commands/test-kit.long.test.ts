@@ -50,12 +50,13 @@ test('the test that init writes passes with nothing installed, also after npm in
   expect(tests(process.env['npm_node_execpath'] ?? process.execPath)).toMatch(/^# pass [12]$/mu);
 });
 
-test.for(['apps/cli/kit-tests/folder.test.mjs', 'examples/order-approval/test/shop.test.mjs'])(
-  '%s passes on the Node that ran npm test, which may be Node 20',
-  (file) => {
-    const node = process.env['npm_node_execpath'] ?? process.execPath;
-    const args = ['--test', '--test-reporter=tap', join(ROOT, file)];
-    const { stdout } = spawnSync(node, args, { encoding: 'utf8' });
-    expect(stdout).toMatch(/^# pass [1-9]\d*\n# fail 0\n# cancelled 0$/mu);
-  },
-);
+test.for([
+  'apps/cli/kit-tests/folder.test.mjs',
+  'examples/order-approval/test/shop.test.mjs',
+  'examples/chat-agent/test/chat.test.mjs',
+])('%s passes on the Node that ran npm test, which may be Node 20', (file) => {
+  const node = process.env['npm_node_execpath'] ?? process.execPath;
+  const args = ['--test', '--test-reporter=tap', join(ROOT, file)];
+  const { stdout } = spawnSync(node, args, { encoding: 'utf8' });
+  expect(stdout).toMatch(/^# pass [1-9]\d*\n# fail 0\n# cancelled 0$/mu);
+});
