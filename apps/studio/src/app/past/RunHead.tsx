@@ -54,7 +54,7 @@ const closeChanges = () => changeQuery({ changes: undefined });
 
 function watchedText(keys: readonly string[]): string {
   const rest = keys.length - WATCHED_KEYS_MAX;
-  const shown = keys.slice(0, WATCHED_KEYS_MAX).join(', ') || 'no keys';
+  const shown = keys.slice(0, WATCHED_KEYS_MAX).join(', ') || 'none';
   return rest > 0 ? `${shown} and ${rest} more` : shown;
 }
 
@@ -102,7 +102,7 @@ function Facts({ page }: Props) {
       )}
       {watched !== undefined && (
         <p data-testid="run-watched" title={watched.join('\n')}>
-          Lets its caller watch {watchedText(watched)}
+          Keys that its caller may watch: {watchedText(watched)}
         </p>
       )}
       <RelatedRuns run={record} />

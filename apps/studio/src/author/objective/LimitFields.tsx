@@ -56,7 +56,7 @@ export function LimitFields<Form extends LimitsForm>(props: LimitFieldsProps<For
               />
               {row.kind === 'rate' && (
                 <Field
-                  label="Period (ms)"
+                  label="Period in ms"
                   value={row.perMs}
                   onChange={(perMs) => change({ perMs })}
                 />

@@ -1,4 +1,4 @@
-/** Formats a thrown error's `code`, `cause` and `errors`, one per line. Pure. */
+/** Formats a thrown error's message, and its `code`, `cause` and `errors`, one per line. Pure. */
 import type { ThrownError } from '@stormglass/core';
 import stripAnsi from 'strip-ansi';
 
@@ -18,6 +18,10 @@ const linesOf = ({ code, errors = [], cause }: Thrown): readonly string[] => [
   ...errors.flatMap((error, index) => nestedLines(`${index + 1}.`, error)),
   ...(cause === undefined ? [] : nestedLines('Caused by', cause)),
 ];
+
+/** An error where there is no room for its name. Python's `KeyError` has only the key as its message. */
+export const messageText = ({ name, message }: Pick<Thrown, 'name' | 'message'>): string =>
+  stripAnsi(name === 'KeyError' ? `${name}: ${message}` : message);
 
 /** `undefined` if the error has none of these fields. */
 export function causesText(error: Thrown | undefined): string | undefined {

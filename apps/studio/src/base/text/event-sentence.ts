@@ -5,6 +5,7 @@
 import type { EventKind, EventRecord, ReadRecord, RecordOf } from '@stormglass/contract';
 import { parseCallAddress } from '@stormglass/core';
 import stripAnsi from 'strip-ansi';
+import { messageText } from './causes-text.ts';
 import { fetchText } from './fetch-text.ts';
 import { countText, durationText, ttlText } from './format-amount.ts';
 import { mergeText } from './merge-text.ts';
@@ -78,7 +79,7 @@ const describers: { readonly [K in EventKind]: (record: RecordOf<K>, isOwn: bool
           ],
     'function.finished': ({ node, status, error }) => {
       if (status === 'failed')
-        return [`${node} fails${error === undefined ? '' : `: ${stripAnsi(error.message)}`}`];
+        return [`${node} fails${error === undefined ? '' : `: ${messageText(error)}`}`];
       return [`${node} is ${status === 'succeeded' ? 'done' : 'cancelled'}`];
     },
     'function.triggered': ({ from, to, taken }) => {

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { withReadableArrays } from './array-text.ts';
+import { messageText } from './causes-text.ts';
 import { shortValue } from './short-value.ts';
 import { streamedText } from './streamed-text.ts';
 
@@ -31,4 +32,9 @@ test('a numpy array shows as its type, shape and first elements, wherever its te
 test('only the result of a streamed run is shown as a size', () => {
   const results = ['{"streamedBytes":2048}', '{"streamedBytes":1,"a":1}', undefined];
   expect(results.map(streamedText)).toEqual(['2.0 KB to its caller', undefined, undefined]);
+});
+
+test("an error shows as its message, but Python's KeyError keeps its name", () => {
+  expect(messageText({ name: 'Error', message: 'no card' })).toBe('no card');
+  expect(messageText({ name: 'KeyError', message: "'x'" })).toBe("KeyError: 'x'");
 });

@@ -6,8 +6,8 @@ import type { NodeRun, NodeStatus, Timeline } from '@stormglass/contract';
 import type { DagEdge, DagNode } from '@stormglass/core';
 import { Lock } from 'lucide-react';
 import { type MouseEvent, type ReactNode, useMemo, useState } from 'react';
-import stripAnsi from 'strip-ansi';
 import { conflictKindOf } from '../../backend/run-conflicts.ts';
+import { messageText } from '../../text/causes-text.ts';
 import { stackOf, triesText } from '../../text/flow-texts.ts';
 import { durationText } from '../../text/format-amount.ts';
 import { skipReason } from '../../text/phrases.ts';
@@ -108,7 +108,7 @@ function Outcome(props: NodeRunRowsProps) {
     </small>
   );
   if (run.error !== undefined && status === 'failed') {
-    const message = stripAnsi(run.error.message);
+    const message = messageText(run.error);
     return (
       <b className={styles['error']} title={`${failureWord(run)}: ${message}`}>
         <span className="visually-hidden">{failureWord(run)} </span>
