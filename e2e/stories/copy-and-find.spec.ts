@@ -288,11 +288,11 @@ test('nodes are linked, selected, copied and found', async ({ api, page, studio,
     await studio.press('ControlOrMeta+v');
     await expect(page.getByTestId('dag-name-field')).toHaveValue(other);
   });
-});
 
-test('an example that is opened by its address has its arguments', async ({ api, studio }) => {
-  await api.installExample('composition');
-  await studio.openDag('composition');
-  await studio.run();
-  await studio.expectSucceeded('increment', 'square');
+  await test.step('an example that is opened by its address has its arguments', async () => {
+    await api.installExample('composition');
+    await studio.openDag('composition');
+    await studio.run();
+    await studio.expectSucceeded('increment', 'square');
+  });
 });
