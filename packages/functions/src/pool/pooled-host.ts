@@ -87,7 +87,7 @@ export class PooledHost implements FunctionHost {
   readonly #isolates: Runner;
   readonly #loadPython: PoolOptions['loadPython'];
   #python: Runner | undefined;
-  #pythonLoaded: Promise<void> | undefined;
+  #isPythonAskedFor = false;
   /** By id, the starts of the calls that came before Python's runner was loaded. */
   readonly #early = new Map<string, () => void>();
   /** Functions that wait for an instance because other functions' calls fill the pool. */
@@ -248,7 +248,9 @@ export class PooledHost implements FunctionHost {
     }
     if (this.#python !== undefined) return this.#python;
     this.#early.set(call.id, () => this.start(call, listener));
-    this.#pythonLoaded ??= this.#loadPython(this).then((runner) => this.#startEarly(runner));
+    if (!this.#isPythonAskedFor)
+      void this.#loadPython(this).then((runner) => this.#startEarly(runner));
+    this.#isPythonAskedFor = true;
     return undefined;
   }
 

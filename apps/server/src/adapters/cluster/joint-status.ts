@@ -117,7 +117,7 @@ export async function statusOfCluster(main: Cluster, inSpace: Cluster): Promise<
         state !== 'joining' &&
         !starting.has(id) && { isSilent: true }),
     })),
-    python: view.machines.find(({ id }) => id === machines.controller())?.python,
+    python: view.machines.find(({ id }) => id === view.holders.get(CONTROLLER)?.machine)?.python,
     epoch: view.epoch,
     generation: view.generation,
     ...upgradeOf(view),

@@ -54,6 +54,7 @@ test('copied nodes survive a round trip through text', () => {
     timeoutMs: undefined,
     objective: undefined,
     onFailure: undefined,
+    limits: undefined,
   });
 });
 

@@ -183,7 +183,7 @@ def main(order, cloud):
     # cloud.send(order)
     cloud.put("stock:tea", cloud.get("stock:tea") - 1)
     cloud.flush()`;
-  const [update, level] = repairsFor(functionOf(source, { language: 'python' })).repairs;
-  expect(update?.draft).toBeUndefined();
+  const [level, ...others] = repairsFor(functionOf(source, { language: 'python' })).repairs;
+  expect([level?.kind, others]).toEqual(['serializable', []]);
   expect(level?.warnings.map(({ uses }) => uses)).toEqual(['flush', 'fetch']);
 });
