@@ -103,8 +103,11 @@ export class EventOutbox implements EventSink {
 
   /** Counts the gathered events. A message that follows from them must come after this. */
   release(): void {
-    if (this.#gathered === undefined) return;
-    for (const [pending, length] of this.#gathered.splice(0)) this.#count(pending, length);
+    const gathered = this.#gathered;
+    if (gathered === undefined) return;
+    this.#gathered = undefined;
+    for (const [pending, length] of gathered) this.#add(pending, length);
+    this.#gathered = [];
   }
 
   #add(pending: Pending, length: number): void {
@@ -115,10 +118,6 @@ export class EventOutbox implements EventSink {
       }
       this.release();
     }
-    this.#count(pending, length);
-  }
-
-  #count(pending: Pending, length: number): void {
     if (this.#backlog() >= BACKLOG_LENGTH_HARD_MAX) return;
     this.#pending.push(pending);
     this.#options.knowledge.countEmitted(1);
