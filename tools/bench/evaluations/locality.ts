@@ -28,10 +28,10 @@ def main(keys, cloud):
 
 /** `coldCalls` is per turn. The first size has the long warm-up that V8 needs to optimise the servers. */
 const sizes = [
-  { label: '80 KB', bytes: 80e3, coldCalls: 40, turnMs: 500, warmUpMs: 4_000 },
-  { label: '800 KB', bytes: 800e3, coldCalls: 25, turnMs: 500, warmUpMs: 500 },
-  { label: '8 MB', bytes: 8e6, coldCalls: 5, turnMs: 700, warmUpMs: 700 },
-  { label: '80 MB', bytes: 80e6, coldCalls: 1, turnMs: 1_000, warmUpMs: 1_000 },
+  { label: '80 KB', bytes: 80e3, coldCalls: 40, turnMs: 700, warmUpMs: 4_000 },
+  { label: '800 KB', bytes: 800e3, coldCalls: 25, turnMs: 700, warmUpMs: 700 },
+  { label: '8 MB', bytes: 8e6, coldCalls: 5, turnMs: 1_000, warmUpMs: 1_000 },
+  { label: '80 MB', bytes: 80e6, coldCalls: 1, turnMs: 1_500, warmUpMs: 1_500 },
 ];
 
 interface Input {
@@ -140,7 +140,7 @@ export const locality: Evaluation = {
         own.putFunction('sumInPython', SUM_IN_PYTHON, { ...LIMITS, language: 'python' }),
       ));
     const rival = await startRival(context);
-    const [rounds, share] = context.quick ? [1, 0.4] : [3, 1];
+    const [rounds, share] = context.quick ? [1, 0.4] : [5, 1];
 
     const bars: Bar[] = [];
     let coldReads = 0;
