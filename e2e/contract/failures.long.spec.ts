@@ -55,6 +55,8 @@ test('workers are killed, added and drained, and end with the server', async ({ 
       ],
       edges: [{ from: 'a', to: 'b', parameter: 'before' }],
     });
+    // The first status waits for the search for Python, which could outlast b.
+    await api.cluster();
     const args = { a: { key: 'count', ms: 10 }, b: { key: 'count', ms: 1_500 } };
     const invocation = await api.startDag('chain', args, { consistency: 'causal' });
 
@@ -101,6 +103,7 @@ test('workers are killed, added and drained, and end with the server', async ({ 
         http,
       },
     );
+    const before = (await api.cluster()).workers.map(({ pid }) => pid);
     let text = '';
     for await (const part of (await fetch(body.url)).body!.pipeThrough(new TextDecoderStream())) {
       text += part;
@@ -110,6 +113,12 @@ test('workers are killed, added and drained, and end with the server', async ({ 
     }
     expect(text).toMatch(/^data: "\w+"\n\nevent: error\ndata: \{"type":"stream-broken",.*\n\n$/u);
     expect((await api.http.send('GET', '/api/v1/keys/streamed')).status).toBe(404);
+    // A worker that is being replaced has the pid 0, which must not reach the next step's kill.
+    await waitUntil('the worker is replaced', 30_000, async () => {
+      const { workers } = await api.cluster();
+      const areRunning = workers.every(({ state }) => state === 'running');
+      return areRunning && workers.some(({ pid }) => !before.includes(pid));
+    });
     await withReadySpare(api);
   });
 

@@ -98,6 +98,8 @@ test('a call that computes is seen and cancelled only in its own space', async (
 }) => {
   const [busy, idle] = [await newSpace(server.url, 'busy'), await newSpace(server.url, 'idle')];
   await busy.putFunction('spin', 'export default () => { for (;;); }');
+  // The first status waits for the search for Python, which could outlast the call.
+  await api.cluster();
   const id = await busy.startFunction('spin');
   await expect
     .poll(async () => JSON.stringify(await busy.cluster()), { intervals: [50] })

@@ -44,6 +44,8 @@ test('[STILL1] [STILL2] [STILL3] [STILL4] runs without a caller outlast a stop o
   await api.http.send('PUT', '/api/v1/outbound-hosts', { hosts: [host] });
   for (const [name, source] of Object.entries(SOURCES))
     await api.http.send('PUT', `/api/v1/functions/${name}`, { source, timeoutMs: TIMEOUT_MS });
+  // The first status waits for the search for Python, which could outlast the calls.
+  await api.cluster();
 
   const accept = async (name: string, round: string): Promise<string> => {
     const body = { arguments: { round, url: `http://${host}/` } };
