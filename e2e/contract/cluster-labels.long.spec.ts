@@ -58,10 +58,13 @@ async function callPython(ids: readonly string[]): Promise<void> {
   const fields = { language: 'python', packages: { greet: '*' }, needs: ['big'] } as const;
   await cluster.api(2).putFunction('greeting', source, fields);
   expect((await cluster.api(2).invokeFunction('greeting')).result).toBe('1.0');
-  const { machines = [], workers } = await cluster.status();
+  const { machines = [] } = await cluster.status();
   const hasPython = (id: string) => machines.find((one) => one.id === id)?.python !== undefined;
   expect(ids.map((id) => hasPython(id))).toEqual([true, true, false]);
-  expect(workers.find(({ lentTo }) => lentTo === ids[2])).toMatchObject({ machine: ids[1] });
+  // A status lacks the workers of a machine that answers late.
+  await expect
+    .poll(async () => (await cluster.status()).workers.find(({ lentTo }) => lentTo === ids[2]))
+    .toMatchObject({ machine: ids[1] });
 }
 
 test('C18: a node runs only where its label is; when that machine dies, on another or nowhere', async () => {
