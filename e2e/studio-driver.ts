@@ -359,6 +359,8 @@ export class StudioDriver {
     await expect(this.page.getByTestId('code-problem')).toContainText(
       `Line ${place.line}, column ${place.column}`,
     );
+    // Leaving the code checks it too. A Publish that is still under way would take the next text.
+    await expect(editor.locator('[data-pending]')).toHaveCount(0);
     const mark = editor.locator('.cm-lint-marker-error');
     await expect(mark).toBeVisible();
     // The marker is drawn anew after each check of the code.
@@ -382,7 +384,11 @@ export class StudioDriver {
     await this.#code().click();
     await this.page.keyboard.press('ControlOrMeta+End');
     await this.page.keyboard.type(text);
-    const options = this.page.locator('.cm-tooltip-autocomplete .cm-completionLabel');
+    // The list for an earlier letter stays, disabled, until that for the last one has come.
+    const list = this.page.locator(
+      '.cm-tooltip-autocomplete:not(.cm-tooltip-autocomplete-disabled)',
+    );
+    const options = list.locator('.cm-completionLabel');
     await expect(options.first()).toBeVisible();
     return options.allTextContents();
   }
@@ -626,9 +632,11 @@ export class StudioDriver {
     for (const text of texts) await expect(why).toContainText(text);
   }
 
-  /** The kinds of the events in the table, in order, as far as the table is scrolled. */
+  /** The kinds of the events of a short run, in order, once its last has come. */
   async eventKinds(): Promise<readonly string[]> {
     await this.openEvents();
+    const end = this.page.locator('[data-testid="events-row"][data-kind="invocation.finished"]');
+    await expect(end.first()).toBeAttached();
     const kinds = await this.page
       .getByTestId('events-row')
       .evaluateAll((found) => found.map((row) => row.getAttribute('data-kind') ?? ''));

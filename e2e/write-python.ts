@@ -31,6 +31,7 @@ export async function writePython(studio: StudioDriver, name: string): Promise<v
   await studio.expectResult(3);
   await studio.setArgument(name, 'count', '0');
   const failed = await studio.run();
+  await studio.expectStatus(name, 'failed');
   await page.goto(`./lab?run=${failed}`);
   await expect(page.getByText(`${name} is a Python function.`)).toBeVisible();
 }

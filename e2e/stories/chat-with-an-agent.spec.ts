@@ -87,7 +87,8 @@ test('a chat streams, takes turns, asks before it orders, and is followed in a s
   const expectIdle = async () => {
     const running = () => unwrap(listInvocations(api.client, { status: 'running' }));
     await expect.poll(running).toMatchObject({ invocations: [] });
-    await expect(page.locator('form')).toHaveAttribute('aria-busy', 'false');
+    for (const one of [page, phone])
+      await expect(one.locator('form')).toHaveAttribute('aria-busy', 'false');
   };
 
   const streamed =
@@ -160,6 +161,8 @@ test('a chat streams, takes turns, asks before it orders, and is followed in a s
 
   await test.step('a new conversation has none of that', async () => {
     await phone.getByRole('link', { name: 'New conversation' }).click();
+    // Before the new page's script has run, Enter only begins a line.
+    await phone.waitForURL(({ href }) => href !== address);
     await expect(saved(phone)).toHaveCount(0);
     await say(phone, 'Hi');
     await expect(saved(phone)).toHaveText(echoOf('Hi'));
