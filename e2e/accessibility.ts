@@ -20,8 +20,16 @@ async function violationsIn(page: Page): Promise<readonly Axe.Result[]> {
   }
   return page.evaluate(async (runOnly) => {
     const options: Axe.RunOptions = { runOnly, resultTypes: ['violations'], iframes: false };
+    // Colours are judged at rest, not while a button that has just been enabled still fades in.
+    const atRest = new CSSStyleSheet();
+    atRest.replaceSync('*, ::before, ::after { transition: none !important }');
+    document.adoptedStyleSheets = [...document.adoptedStyleSheets, atRest];
+    for (const animation of document.getAnimations())
+      if (animation.effect?.getComputedTiming().endTime !== Infinity) animation.finish();
     // React Aria keeps past announcements for seven seconds, also of a button that has gone since.
-    return (await axe.run({ exclude: '[data-live-announcer]' }, options)).violations;
+    const { violations } = await axe.run({ exclude: '[data-live-announcer]' }, options);
+    document.adoptedStyleSheets = document.adoptedStyleSheets.filter((sheet) => sheet !== atRest);
+    return violations;
   }, WCAG);
 }
 

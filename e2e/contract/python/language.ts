@@ -173,7 +173,7 @@ def lambda_handler(event, context):
   }) => {
     const seen: string[] = [];
     await using service = createServer(({ url, headers }, response) => {
-      seen.push(`${url} ${headers['x-key']}`);
+      seen.push(`${url} ${String(headers['x-key'])}`);
       if (url === '/old') response.writeHead(307, { location: '/new' }).end();
       else
         response

@@ -92329,7 +92329,10 @@ var InvocationService = class {
 			if (limited !== void 0) {
 				if (!this.accepted.isLeading) return fail$1(NOT_COUNTING);
 				const count = () => this.accepted.limits.whenCounted(limited);
-				for (let counting = count(); counting && !isAsync; counting = count()) await counting;
+				for (let counting = count(); counting !== void 0; counting = count()) {
+					if (isAsync) break;
+					await counting;
+				}
 			}
 			const mayWait = this.#mayWait(bound.value);
 			const isAccepted = isAsync || mayWait || bound.value.related?.retryOf !== void 0;

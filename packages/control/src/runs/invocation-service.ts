@@ -280,7 +280,10 @@ export class InvocationService {
       if (limited !== undefined) {
         if (!this.accepted.isLeading) return fail(NOT_COUNTING);
         const count = () => this.accepted.limits.whenCounted(limited);
-        for (let counting = count(); counting && !isAsync; counting = count()) await counting;
+        for (let counting = count(); counting !== undefined; counting = count()) {
+          if (isAsync) break;
+          await counting;
+        }
       }
       const mayWait = this.#mayWait(bound.value);
       // A retry is saved also if its caller waits, so that a crash cannot lead to a second one.

@@ -12,7 +12,7 @@ import { decodeForIsolates } from '../javascript/host/decoded-value.ts';
 import { LoneInstance, type Options } from './testkit/lone-instance.ts';
 
 const { python, withoutPython } = pythonForTests();
-const suite = describe.skipIf(withoutPython[0]);
+const [isSkipped] = withoutPython;
 const slow = { timeout: 120_000 };
 const start = (source: string, options?: Options) => new LoneInstance(python, source, options);
 const values = (...all: readonly unknown[]): CloudReply => ({
@@ -25,7 +25,7 @@ const bytes = (data: string | Buffer) => ({ $bytes: Buffer.from(data).toString('
 const evaluating = (head = ''): string =>
   `${head}\ndef main(code, cloud, given=None):\n    return eval(code, {**globals(), **locals()})\n`;
 
-suite('cloud', slow, () => {
+describe.skipIf(isSkipped)('cloud', slow, () => {
   test('has each member of cloudMembers, with the signature of its Python column', async () => {
     using f = start(`import inspect
 def main(cloud):
@@ -46,7 +46,7 @@ def main(cloud):
       );
       expect(
         Object.values(column)
-          .map(({ name }) => name)
+          .map(({ name }) => String(name))
           .toSorted(),
       ).toEqual(snake.toSorted());
       expect(Object.keys(found[at] ?? {}).toSorted()).toEqual(snake.toSorted());
@@ -217,7 +217,7 @@ def main(cloud, waits=False):
   });
 });
 
-suite('values', slow, () => {
+describe.skipIf(isSkipped)('values', slow, () => {
   const head = `import collections, dataclasses, datetime, decimal, numpy as np
 @dataclasses.dataclass
 class Point:
@@ -318,7 +318,7 @@ loop.append(loop)`;
   });
 });
 
-suite('errors and output', slow, () => {
+describe.skipIf(isSkipped)('errors and output', slow, () => {
   test('an error has the frames of the author, the innermost file and line, and its cause', async () => {
     using f = start(
       '\uFEFFfrom lib import money\r\n\r\ndef main(text):\r\n\treturn money.parse(text)\r\n',
@@ -371,7 +371,7 @@ def main(cloud):
   });
 });
 
-suite('frames', slow, () => {
+describe.skipIf(isSkipped)('frames', slow, () => {
   test("stay whole while a signal's handler prints", async () => {
     using f = start(`import signal
 def main(cloud):
@@ -385,7 +385,7 @@ def main(cloud):
   });
 });
 
-suite('forms', slow, () => {
+describe.skipIf(isSkipped)('forms', slow, () => {
   test('ports are passed by name, through decorators, also before a / and after a *', async () => {
     using f = start(`import functools
 def twice(function):
@@ -516,8 +516,11 @@ def lambda_handler(event, context):
   });
 });
 
-suite.each(['def', 'async def'])('a generator made with %s', slow, (keyword) => {
-  const source = `${keyword} main(cloud, size=0):
+describe.skipIf(isSkipped).each(['def', 'async def'])(
+  'a generator made with %s',
+  slow,
+  (keyword) => {
+    const source = `${keyword} main(cloud, size=0):
     try:
         seen = []
         for n in range(3):
@@ -526,28 +529,29 @@ suite.each(['def', 'async def'])('a generator made with %s', slow, (keyword) => 
     finally:
         cloud.put("last", n)`;
 
-  test('gives the list of its values, each as it was when yielded', async () => {
-    using f = start(source);
-    expect(await f.result()).toEqual([[0], [0, 1], [0, 1, 2]]);
-    expect((await f.failure({ size: 9_000_000 })).type).toBe('value-too-large');
-    expect(f.keys.get('last')).toBe('1');
-  });
-
-  test('streams them, and is closed when the caller hangs up', async () => {
-    using f = start(source, {
-      answer: ({ type }) => (type === 'chunk' ? values(f.requests.length < 3) : undefined),
+    test('gives the list of its values, each as it was when yielded', async () => {
+      using f = start(source);
+      expect(await f.result()).toEqual([[0], [0, 1], [0, 1, 2]]);
+      expect((await f.failure({ size: 9_000_000 })).type).toBe('value-too-large');
+      expect(f.keys.get('last')).toBe('1');
     });
-    await f.result();
-    expect(f.requests).toEqual([
-      { type: 'chunk', chunk: { kind: 'open' } },
-      { type: 'chunk', chunk: { kind: 'event', value: '[0]' } },
-      { type: 'chunk', chunk: { kind: 'event', value: '[0,1]' } },
-      { type: 'put', key: 'last', value: '1' },
-    ]);
-  });
-});
 
-suite('HTTP', slow, () => {
+    test('streams them, and is closed when the caller hangs up', async () => {
+      using f = start(source, {
+        answer: ({ type }) => (type === 'chunk' ? values(f.requests.length < 3) : undefined),
+      });
+      await f.result();
+      expect(f.requests).toEqual([
+        { type: 'chunk', chunk: { kind: 'open' } },
+        { type: 'chunk', chunk: { kind: 'event', value: '[0]' } },
+        { type: 'chunk', chunk: { kind: 'event', value: '[0,1]' } },
+        { type: 'put', key: 'last', value: '1' },
+      ]);
+    });
+  },
+);
+
+describe.skipIf(isSkipped)('HTTP', slow, () => {
   const head = `import asyncio, http.client, smtplib, socket, urllib.error, urllib.request, httpx, requests
 def _catch(kind, action):
     try: action()

@@ -93,7 +93,7 @@ test('reads any text without throwing', () => {
     '\n',
     ' ',
     'import ',
-    ...'(){}[]:,=\\#*',
+    ...'(){}[]:,=\\#*'.split(''),
   ];
   fc.assert(
     fc.property(fc.array(fc.constantFrom(...pieces), { maxLength: 40 }), (parts) => {

@@ -52,7 +52,8 @@ async function open(url: string) {
   const parts = response.setEncoding('utf8').iterator({ destroyOnReturn: false });
   let body = '';
   const until = async (wanted?: string): Promise<string> => {
-    while (wanted === undefined || !body.includes(wanted)) {
+    const hasCome = () => wanted !== undefined && body.includes(wanted);
+    while (!hasCome()) {
       const part = await parts.next();
       if (part.done === true) break;
       body += String(part.value);

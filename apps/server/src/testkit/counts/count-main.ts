@@ -71,9 +71,9 @@ function callsByFunction(scripts: readonly Profiler.ScriptCoverage[]): Map<strin
     if (!url.startsWith('file:') || NOT_COUNTED.test(url)) continue;
     for (const { functionName, ranges } of functions) {
       // Rounding down leaves out what happens once for all calls.
-      const count = Math.floor((ranges[0]?.count ?? 0) / CALLS + 0.1);
+      const times = Math.floor((ranges[0]?.count ?? 0) / CALLS + 0.1);
       const name = nameOf(url, functionName);
-      if (count > 0) calls.set(name, (calls.get(name) ?? 0) + count);
+      if (times > 0) calls.set(name, (calls.get(name) ?? 0) + times);
     }
   }
   return calls;

@@ -17,7 +17,8 @@ function hostWithoutSlices(): FunctionHost {
   const host = createIsolateHost({});
   const start = host.start.bind(host);
   return Object.assign(host, {
-    start: ((call, listener) => start({ ...call, sliceMs: undefined }, listener)) as typeof start,
+    start: ((call, listener) =>
+      start({ ...call, sliceMs: undefined }, listener)) satisfies typeof start,
   });
 }
 
@@ -66,6 +67,7 @@ async function joinWorker({ hub, client, ring }: TestCluster, folder: string): P
 
 export async function startLinkedServer(folder: string) {
   const totals = { messages: 0, logEntries: 0 };
+  // oxlint-disable-next-line typescript/unbound-method -- it is called with its link below
   const { sendMessage } = Link.prototype;
   Link.prototype.sendMessage = function (to, message) {
     totals.messages += 1;

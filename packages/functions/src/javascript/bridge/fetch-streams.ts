@@ -50,7 +50,7 @@ export function streamedBody({ slot, id, signal, giveUp }: OpenFetch): BodyState
       if (isLast) {
         controller.close();
         controller.byobRequest?.respond(0);
-      } else controller.enqueue(bytesOfContent(content) as Uint8Array<ArrayBuffer>);
+      } else controller.enqueue(bytesOfContent(content));
     },
     cancel() {
       isCancelled = true;

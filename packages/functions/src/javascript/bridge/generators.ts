@@ -1,7 +1,6 @@
 /**
  * Runs a generator that a call has returned. Its values are events for the caller, or else the call's result.
  */
-/* oxlint-disable typescript/unbound-method -- the methods are called through `apply` with their receiver */
 import { decode } from './decode.ts';
 import { encode } from './encode.ts';
 import { sendRequest } from './host.ts';

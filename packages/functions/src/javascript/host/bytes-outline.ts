@@ -44,6 +44,7 @@ export function bytesOutlineOf(
       new RegExp(`"${LEAF_MARK}(\\d+)"`, 'gu'),
       (_mark, index, at) =>
         standIn(
+          // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- all leaves are bytes here
           must(leaves[index], 'a leaf').copy() as Uint8Array,
           isAfterData(decoded.outline, at),
         ),
