@@ -72,7 +72,8 @@ const newerValues = new Set<unknown>([
 ]).difference(new Set(Object.values(releasedValues).flat()));
 
 /**
- * An answer about one run, function, DAG or trigger is always whole: only who uses a feature meets its values there.
+ * An answer about one run, function, DAG or trigger is always whole: only who uses a feature meets its
+ * values there.
  */
 const ABOUT_ONE = /\/(?:(?:dags|functions|triggers)\/\{name\}|invocations\/\{id\})/u;
 
