@@ -106,9 +106,10 @@ test('C10: somebody without the key is refused, and the cluster goes on', async 
 test('a commit whose writes all depend on each other crosses the links', async () => {
   const { cluster } = shared();
   await cluster.api().putFunction('write', WRITE, { timeoutMs: 60_000 });
-  const large = { prefix: 'large:', count: 4_000, value: 7 };
+  // Enough for a commit in parts. `machine-links.test.ts` proves that the bytes do not grow with its square.
+  const large = { prefix: 'large:', count: 300, value: 7 };
   await cluster.api(1).invokeFunction('write', large, { consistency: 'causal' });
-  expect((await cluster.api(2).key('large:3999')).value).toBe(7);
+  expect((await cluster.api(2).key('large:299')).value).toBe(7);
 });
 
 test('a long value that another machine has replaced is found at once', async () => {

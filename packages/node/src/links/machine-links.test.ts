@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import { connect, createServer, type Socket } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { connect as connectTls } from 'node:tls';
+import { EMPTY_CLOCK, registerOf } from '@stormglass/core';
 import type { MachinePeer, RoleMessage } from '@stormglass/runtime';
 import { expect, onTestFinished, test } from 'vitest';
 import { SILENT_LOG } from '../log.ts';
@@ -86,6 +87,23 @@ test('[PEER2] messages, notices and calls arrive in their order, and nobody betw
   b.links.send('m1', 'client', receipt(3));
   await expect.poll(() => a.seen.messages).toEqual([['m2', 'client', receipt(3)]]);
   expect(await b.links.call('m2', 'note', 'to itself')).toBe(5);
+});
+
+test('the writes of a commit that all depend on each other cross with one copy of their dependencies', async () => {
+  const [a, b] = await Promise.all([machine('m1'), machine('m2')]);
+  const wire = await wireTo(b);
+  await linked(a, b, [a.peer, wire.peer]);
+  const keys = Array.from({ length: 1_000 }, (_, at) => `large:${at}`);
+  const dependencies = new Map(keys.map((key) => [key, new Map([['w1', 1]])]));
+  const write = { writer: 'w1.1', timestamp: 1, context: EMPTY_CLOCK, value: '7', dependencies };
+  const writes = keys.map((key, at) => [key, registerOf({ ...write, counter: at + 1 })]);
+  b.links.serve('last', () => b.seen.messages.length);
+  a.links.send('m2', 'storage/s1', { type: 'storage.commit', writes });
+  expect(await a.links.call('m2', 'last', 0)).toBe(1);
+  const [[, , arrived]] = b.seen.messages;
+  expect(arrived.writes).toHaveLength(keys.length);
+  expect(arrived.writes.at(-1)).toEqual(writes.at(-1));
+  expect(Buffer.concat(wire.bytes).length).toBeLessThan(200 * keys.length);
 });
 
 test('a call fails without a link, a handler or a result, and when its link breaks', async () => {
