@@ -458,9 +458,11 @@ export class CallRunner {
   #excuse({ timer, startedUs, definition }: Call, failure: Failure): Failure {
     if (failure.type !== 'timeout') return failure;
     const stalledUs = timer.functionStalledUs();
-    if (stalledUs <= (this.#options.ports.clock.nowUs() - startedUs) / 2) return failure;
+    const spanUs = this.#options.ports.clock.nowUs() - startedUs;
+    if (stalledUs <= spanUs / 2) return failure;
     const waited = `${definition.name} waited ${Math.round(stalledUs / 1_000)} ms for storage`;
-    return { type: 'unavailable', detail: `${waited}, and its time ran out. Try again.` };
+    const detail = `${waited}, and its time ran out. Try again.`;
+    return { type: 'unavailable', detail, timedOutAfterMs: Math.round(spanUs / 1_000) };
   }
 
   #onReturned(run: Run, call: Call, outcome: Extract<Outcome, { status: 'returned' }>): void {

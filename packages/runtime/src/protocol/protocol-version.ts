@@ -15,6 +15,7 @@
  *     A machine may ask the controller for former names.
  *     A definition may have `warnings` and `limits`.
  *     An edge may be `required`.
+ *     A failure may have `timedOutAfterMs`.
  *     A run of a key trigger names it as `watch`, and so do its commits.
  *     A definition may have `onFailure`, and a start then says `keepsOutcomes`.
  *     The controller starts handlers and retries, and may refuse the question for a past run.

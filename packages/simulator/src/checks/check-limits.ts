@@ -93,6 +93,22 @@ function* unfinished(turns: readonly Turn[]): Iterable<string> {
     if (outcome === 'too-many-runs' && first.length > 0) yield `has run ${name}, which it refused`;
 }
 
+/** The step's client sends one request after another, so only earlier runs can have a limit's places. */
+function* needlessRefusals({ limits }: LimitedStep, turns: readonly Turn[]): Iterable<string> {
+  for (const [index, { name, key, outcome }] of turns.entries()) {
+    if (outcome !== 'too-many-runs') continue;
+    const admitted = turns.slice(0, index).filter((one) => one.outcome !== 'too-many-runs');
+    const mayBeReached = (limit: RunLimit): boolean => {
+      const counted = admitted.filter((one) => limit.key === undefined || one.key === key);
+      const open = counted.filter((one) => one.isAccepted || one.outcome !== 'ok');
+      return (
+        counted.length >= (limit.runs ?? Infinity) || open.length >= (limit.concurrent ?? Infinity)
+      );
+    };
+    if (!limits.some(mayBeReached)) yield `has refused ${name}, although every limit had a place`;
+  }
+}
+
 export function checkLimits(
   history: SimHistory,
   { clients }: Scenario,
@@ -110,8 +126,11 @@ export function checkLimits(
       'a limit refuses a caller',
       turns.some(({ outcome }) => outcome === 'too-many-runs'),
     );
-    return [...overlaps(step, turns), ...overtakings(step, turns), ...unfinished(turns)].map(
-      (wrong) => ({ kind: 'run-limit', sentence: `${step.name} ${wrong}` }),
-    );
+    return [
+      ...overlaps(step, turns),
+      ...overtakings(step, turns),
+      ...needlessRefusals(step, turns),
+      ...unfinished(turns),
+    ].map((wrong) => ({ kind: 'run-limit', sentence: `${step.name} ${wrong}` }));
   });
 }

@@ -6,6 +6,7 @@ import { type ProblemType, SPACE_LIMITS } from '@stormglass/core';
 import { ATTEMPTS_MAX, LOST_VALIDATIONS_MAX, STORE_TIMEOUT_MS } from '@stormglass/runtime';
 import type { SimHistory } from '../history/history.ts';
 import type { DisturbanceEntry, WaitedEntry } from '../history/service-entries.ts';
+import { turnNameOf } from '../schedule/limited-step.ts';
 import type { Scenario } from '../schedule/scenario.ts';
 import { isFlowRun, isSpaceRun, isTransaction } from '../schedule/tries.ts';
 import { OF_CALLS } from './check-flows.ts';
@@ -18,6 +19,8 @@ import type { Violation } from './violation.ts';
 const RECOVERY_MS = { single: 8_000, machines: 12_000 };
 /** A request to a cluster at rest meets only the delays of the network and the disks. */
 const PROBE_MS_MAX = 5_000;
+/** Slow messages alone may use up a time-out below this. */
+const SHORT_TIMEOUT_MS = 1_000;
 
 /** The refusals that clients of drawn workloads bring about themselves. */
 const OWN_DOING: ReadonlySet<ProblemType> = new Set([
@@ -26,7 +29,6 @@ const OWN_DOING: ReadonlySet<ProblemType> = new Set([
   'version-conflict',
   'invalid-session',
   'space-full',
-  'too-many-runs',
 ]);
 /** The problems that are answered with 503. */
 const NOT_NOW: ReadonlySet<ProblemType> = new Set([
@@ -54,9 +56,18 @@ export function checkLiveness(history: SimHistory, scenario: Scenario): readonly
     ],
     recoveryUs: RECOVERY_MS[scenario.machines === undefined ? 'single' : 'machines'] * 1000,
   };
+  const limited = new Set<string | undefined>(
+    scenario.clients
+      .flat()
+      .filter((step) => step.do === 'limited')
+      .flatMap(({ name, runs }) => runs.map((_, index) => turnNameOf(name, index))),
+  );
   return history.flatMap((entry): readonly Violation[] => {
     switch (entry.kind) {
       case 'waited':
+        // `checkLimits` judges whether the limit was reached.
+        if (entry.failure?.type === 'too-many-runs' && limited.has(entry.key))
+          return hang(entry, faults);
         return [...hang(entry, faults), ...unexcusedFailure(entry, faults)];
       case 'machine-end': {
         if (isShortlyAfter(entry.atUs, faults)) return [];
@@ -99,8 +110,7 @@ function unexcusedFailure(request: WaitedEntry, faults: Faults): readonly Violat
   if (failure === undefined || OWN_DOING.has(failure.type)) return [];
   // `checkFlows` judges whether a call of the flow has failed like this.
   const isOfCall = OF_CALLS.has(failure.type);
-  // A node's time-out may be so short that slow messages use it up without any fault.
-  const isExcused = /waited \d{1,3} ms for storage, and its time/u.test(failure.detail);
+  const isExcused = (failure.timedOutAfterMs ?? Infinity) < SHORT_TIMEOUT_MS;
   if ((isOfCall || isExcused) && isFlowRun(request.invocation)) return [];
   if (failure.type === 'function-failed' && isTransaction(request.invocation)) return [];
   // Plain writers never wait, so they can overtake every attempt.
@@ -139,7 +149,7 @@ function hasPersisted({ run, invocation, failure, atUs, sinceUs }: WaitedEntry):
   // A later try that joins a run has seen only the end of it.
   if (run.invocation !== invocation) return true;
   // Only the nodes of flows have time-outs that end before the wait for storage does.
-  if (isFlowRun(invocation) && failure?.detail.includes('time ran out') === true) return true;
+  if (isFlowRun(invocation) && failure?.timedOutAfterMs !== undefined) return true;
   const patienceMs = isSpaceRun(invocation) ? SPACE_LIMITS.timeoutMs : STORE_TIMEOUT_MS;
   return run.attempts >= ATTEMPTS_MAX || atUs - sinceUs >= patienceMs * 1000;
 }

@@ -30,11 +30,11 @@ const waited = (fromS, untilS, type?, { attempts = 1, invocation = 'i' } = {}) =
   run: { invocation, attempts },
 });
 const probe = (tookS, problem?) => ({ kind: 'probe', sinceUs: 0, atUs: tookS * 1e6, problem });
-const ranOut = (invocation) => ({
+const ranOut = (invocation, timedOutAfterMs?) => ({
   ...waited(2, 3, 'unavailable'),
   invocation,
   run: { invocation, attempts: 1 },
-  failure: { type: 'unavailable', detail: "The run's time ran out." },
+  failure: { type: 'unavailable', detail: "The run's time ran out.", timedOutAfterMs },
 });
 const FULL = { isFull: true };
 
@@ -55,8 +55,11 @@ test.each([
     [],
   ],
   ['a quick 503 of the first attempt', [fault(1, 9), waited(2, 3, 'unavailable')], ['gave-up']],
-  ['a quick 503 of a flow whose time ran out', [fault(1, 9), ranOut('flow-0-1')], []],
-  ['the same of a run that has far more time', [fault(1, 9), ranOut('c0-1')], ['gave-up']],
+  ['a quick 503 of a flow whose time ran out', [fault(1, 9), ranOut('flow-0-1', 1_000)], []],
+  ['the same if only its words say so', [fault(1, 9), ranOut('flow-0-1')], ['gave-up']],
+  ["a node's short time-out without a fault", [ranOut('flow-0-1', 150)], []],
+  ["a node's long time-out without a fault", [ranOut('flow-0-1', 1_000)], ['needless-failure']],
+  ['the same of a run that has far more time', [fault(1, 9), ranOut('c0-1', 1_000)], ['gave-up']],
   ['a quick 503 from a full engine', [fault(1, 9, FULL), waited(2, 3, 'unavailable')], []],
   ['a 507 from a full engine', [fault(1, 9, FULL), waited(2, 3, 'storage-full')], []],
   ['a 507 in another fault', [fault(1, 9), waited(2, 3, 'storage-full')], ['needless-failure']],
@@ -360,4 +363,29 @@ test('[SVC22] the runs of a key take turns, and only a segment that was lost may
   expect(turnsWith(false, first, [[95], [300]])).toEqual(both);
   expect(turnsWith(false, first, [[95, 150], [300]])).toEqual([]);
   expect(turnsWith(true, [[200], [300]], first)).toEqual(['x has begun x/1 before x/0']);
+});
+
+test('[SVC22] [SIM25] only a limit that an earlier run may have reached refuses a caller', () => {
+  const refusalAfter = (key, isAccepted, limit = { key: 'first.key', concurrent: 1 }) => {
+    const runs = [{ key }, { key: 'ann' }];
+    const history = [
+      { kind: 'requested', name: 'x/0', outcome: 'ok', isAccepted },
+      { kind: 'looked-up', name: 'x/0', status: 'succeeded', isLast: true },
+      { kind: 'requested', name: 'x/1', outcome: 'too-many-runs' },
+      { ...waited(0, 1, 'too-many-runs'), key: 'x/1' },
+      { kind: 'effects' },
+    ];
+    const scenario = {
+      ...CLUSTER,
+      clients: [[{ do: 'limited', name: 'x', limits: [limit], runs }]],
+    };
+    return kindsOf([...checkLimits(history, scenario), ...checkLiveness(history, scenario)]);
+  };
+  expect(refusalAfter('ann', true)).toEqual([]);
+  expect(refusalAfter('bob', true)).toEqual(['run-limit']);
+  expect(refusalAfter('ann', false)).toEqual(['run-limit']);
+  expect(refusalAfter('bob', false, { runs: 1, perMs: 500 })).toEqual([]);
+  expect(kindsOf(checkLiveness([waited(0, 1, 'too-many-runs')], CLUSTER))).toEqual([
+    'needless-failure',
+  ]);
 });

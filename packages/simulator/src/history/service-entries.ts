@@ -34,7 +34,7 @@ export interface WaitedEntry {
   readonly invocation?: InvocationId | undefined;
   readonly key?: Key | undefined;
   readonly isAnswered: boolean;
-  readonly failure?: Pick<Failure, 'type' | 'detail'> | undefined;
+  readonly failure?: Pick<Failure, 'type' | 'detail' | 'timedOutAfterMs'> | undefined;
   /** Set for the answer of an invocation: the try whose run it was, and the number of its attempts. */
   readonly run?: { readonly invocation: InvocationId; readonly attempts: number } | undefined;
 }

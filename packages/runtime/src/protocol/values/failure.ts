@@ -15,6 +15,7 @@ export const failure: z.ZodType<Failure> = z.object({
   parameter: z.string().optional(),
   key: z.string().optional(),
   limit: z.string().optional(),
+  timedOutAfterMs: z.number().optional(),
   differs: z.array(z.string()).optional(),
   trigger: z.string().optional(),
   package: z.string().optional(),

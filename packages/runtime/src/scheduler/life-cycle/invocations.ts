@@ -813,7 +813,7 @@ export class Invocations {
       const isLate =
         deadlineUsOf(invocation) - nowUs < LOCKED_TIME_SHARE_MIN * invocation.timeoutMs * 1_000;
       if (isLate && lost.hasHeldRequest && invocation.senders === undefined) {
-        this.#fail(invocation, lateForLocks(lost));
+        this.#fail(invocation, lateForLocks(lost, invocation.timeoutMs));
         return;
       }
       invocation.minimumVersions = joinDependencies(invocation.minimumVersions, versions);

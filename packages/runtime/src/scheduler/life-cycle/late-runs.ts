@@ -47,16 +47,18 @@ export function platformFailureOf(
   { ports, fleet, history, hadOutageSince }: Circumstances,
 ): Failure | undefined {
   const { attempt, request, plan, startedUs, timeoutMs, wasCutOff, lost } = invocation;
-  if (lost !== undefined && attempt.state.status === 'locking') return lateForLocks(lost);
+  if (lost !== undefined && attempt.state.status === 'locking')
+    return lateForLocks(lost, timeoutMs);
   if (attempt.state.status === 'waiting')
     return overloaded(request, `No worker was free for it within ${timeoutMs} ms.`);
   // The queue has cost an accepted invocation no time, and nor has an outage while it was there.
   const freeUs = request.isAccepted === true ? invocation.waitedUs : 0;
-  if (hadOutageSince?.(startedUs + freeUs) === true) return IN_OUTAGE;
+  const late = { timedOutAfterMs: timeoutMs };
+  if (hadOutageSince?.(startedUs + freeUs) === true) return { ...IN_OUTAGE, ...late };
   const nowUs = ports.clock.nowUs();
   // Before the run's deadline, the limit that was reached is the function's own or its space's.
   if (nowUs < requestedDeadlineUs(invocation) - EARLY_US) return undefined;
-  if (lost !== undefined) return lateForLocks(lost);
+  if (lost !== undefined) return lateForLocks(lost, timeoutMs);
   const waitedUs = invocation.waitedUs - freeUs + heldUpUs(invocation, fleet, nowUs);
   // A function that may loop would have used up any time, so it is excused only if it has lost half of it.
   const share = wasCutOff || history.isUntried(plan) ? 1 / 2 : 1 / 10;
@@ -65,8 +67,8 @@ export function platformFailureOf(
     return overloaded(request, waited);
   }
   const halfUs = (timeoutMs * 1_000) / 2;
-  if (invocation.lostUs > halfUs) return LOST;
-  return waitedUs + attempt.stalledUs > halfUs ? STALLED : undefined;
+  if (invocation.lostUs > halfUs) return { ...LOST, ...late };
+  return waitedUs + attempt.stalledUs > halfUs ? { ...STALLED, ...late } : undefined;
 }
 
 type TimeOut = Pick<

@@ -65,9 +65,10 @@ export const gaveUp = (count: number, key: Key): Failure => ({
     'Plain writes of a key wait for no lock, so let its other writers use cloud.update too.',
 });
 
-export const lateForLocks = ({ key }: LostValidations): Failure => ({
+export const lateForLocks = ({ key }: LostValidations, timeoutMs: number): Failure => ({
   type: 'serialization-failure',
   key,
+  timedOutAfterMs: timeoutMs,
   detail: `The run's time ran out while it took turns with others at ${quoted(key)}. It committed nothing. Try again.`,
 });
 
