@@ -15,7 +15,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   21: 'a0a62cec',
   22: '4a8bdf40',
   23: '505e3c36',
-  24: 'bd0f72c4',
+  24: '17f2fd34',
 };
 
 const isTopic = (value: unknown): value is Topic<unknown, unknown> =>
