@@ -52,7 +52,7 @@ The engine is ENGINE. Without it, each starts a PostgreSQL of its own in --data-
   --machines NUMBER  default ${MACHINES.usual}
   --min NUMBER       with either, as many machines run as the load needs: by default
   --max NUMBER       from 1 to ${MACHINES.usualMax}
-${optionLines(dataDir, '1 for each machine')}`;
+${optionLines(dataDir, '2 each; 1 with --max')}`;
 
 const MACHINES = { usual: 3, usualMax: 4, max: 32 };
 
