@@ -795,6 +795,7 @@ const serverZone: Zone = {
     '@stormglass/runtime/limits',
     '@stormglass/control',
     '@stormglass/node',
+    '@stormglass/node/files',
     '@stormglass/node/thread',
     '@stormglass/contract/lab',
     '@stormglass/functions',

@@ -5,9 +5,9 @@ import { createReadStream, existsSync, renameSync, rmSync, statSync } from 'node
 import { type FileHandle, open } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { text } from 'node:stream/consumers';
+import { flushToDisk, sizeOf } from '@stormglass/node/files';
 import type { Config } from '../config/config.ts';
 import { BACKUP_BEGINNING, checkBackup } from '../data/backup-file.ts';
-import { flushToDisk, sizeOf } from '../data/files.ts';
 import { backupBytesOf } from './backup-sources.ts';
 import { CommandFailed } from './command-failed.ts';
 import { withProgress } from './progress-line.ts';

@@ -6,6 +6,7 @@ import { mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Failure, must, type SpaceId, type StorageId } from '@stormglass/core';
 import { nodeTimers } from '@stormglass/node';
+import { identityOf, makePrivate, makeTreePrivate } from '@stormglass/node/files';
 import {
   type Clock,
   describeStoreKey,
@@ -19,7 +20,6 @@ import type { Logger } from 'pino';
 import { CannotStart } from '../config/cannot-start.ts';
 import type { Conditions } from './conditions.ts';
 import { DataLock, LOCK_FILE, PID_FILE } from './data-lock.ts';
-import { identityOf, makePrivate, makeTreePrivate } from './files.ts';
 import { BACKUP_FOLDER, DATA_ENTRIES, PACKAGES_FOLDER } from './folder-layout.ts';
 import {
   DAMAGE_REMEDY,

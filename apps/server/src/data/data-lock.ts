@@ -7,8 +7,9 @@
 import { readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
+import { orUndefined } from '@stormglass/core';
+import { handOver, identityOf } from '@stormglass/node/files';
 import { CannotStart } from '../config/cannot-start.ts';
-import { handOver, identityOf, orUndefined } from './files.ts';
 import { clearAddress } from './server-address.ts';
 
 export const LOCK_FILE = 'server.lock';

@@ -4,8 +4,9 @@
  */
 import { accessSync, constants, existsSync, readdirSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import type { StorageId } from '@stormglass/core';
+import { orUndefined, type StorageId } from '@stormglass/core';
 import { dataFileOf, faultOfLmdbFile, openLmdbStore, storedCodec } from '@stormglass/node';
+import { sizeOf } from '@stormglass/node/files';
 import {
   describeStoreKey,
   outdatedChanges,
@@ -18,7 +19,6 @@ import {
 import type { Logger } from 'pino';
 import { CannotStart } from '../config/cannot-start.ts';
 import type { Config } from '../config/config.ts';
-import { orUndefined, sizeOf } from './files.ts';
 import { folderOfStore, NODES_FOLDER } from './folder-layout.ts';
 import { belongsTo, formatOf, OWN_STORE, readMark, type OpenStore } from './store-marks.ts';
 

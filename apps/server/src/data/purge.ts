@@ -7,11 +7,11 @@
  */
 import { renameSync, rmSync, statfsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import type { SpaceId } from '@stormglass/core';
+import { orUndefined, type SpaceId } from '@stormglass/core';
 import { dataFileOf, type LmdbStore, openLmdbStore } from '@stormglass/node';
+import { flushToDisk } from '@stormglass/node/files';
 import { isLeftOver, type Store } from '@stormglass/runtime';
 import type { Logger } from 'pino';
-import { flushToDisk, orUndefined } from './files.ts';
 import { markFileSize, OWN_STORE, type OpenStore } from './store-marks.ts';
 
 /** The id of a deleted space follows, or nothing. */

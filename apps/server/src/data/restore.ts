@@ -8,9 +8,9 @@ import { appendFileSync, existsSync, mkdirSync, readdirSync, renameSync, rmSync 
 import { dirname, join } from 'node:path';
 import { must } from '@stormglass/core';
 import { dataFileOf, openLmdbStore } from '@stormglass/node';
+import { flushToDisk, handOver } from '@stormglass/node/files';
 import { STORAGE_VERSION } from '@stormglass/runtime';
 import type { Frame } from './backup-file.ts';
-import { flushToDisk, handOver } from './files.ts';
 import { DATA_ENTRIES, folderOfStore } from './folder-layout.ts';
 import { type OpenStore, renewMarks } from './store-marks.ts';
 

@@ -3,9 +3,9 @@
  */
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { orUndefined } from '@stormglass/core';
 import { CannotStart } from '../config/cannot-start.ts';
 import { DataLock } from './data-lock.ts';
-import { orUndefined } from './files.ts';
 import { NODES_FOLDER } from './folder-layout.ts';
 import { OWN_STORE } from './store-marks.ts';
 

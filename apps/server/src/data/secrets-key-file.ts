@@ -3,7 +3,7 @@
  */
 import { readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { flushToDisk } from './files.ts';
+import { flushToDisk } from '@stormglass/node/files';
 
 export const SECRETS_KEY_FILE = 'secrets.key';
 

@@ -3,8 +3,8 @@
  */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { orUndefined } from '@stormglass/core';
 import * as z from 'zod';
-import { orUndefined } from './files.ts';
 
 export const ADDRESS_FILE = 'server.json';
 /** Names the server that answers with a backup. Seen from another container, its address may be another's. */

@@ -7,8 +7,8 @@
  */
 import { createReadStream, existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { sizeOf } from '@stormglass/node/files';
 import { encodeBackup, type Frame } from './backup-file.ts';
-import { sizeOf } from './files.ts';
 import type { KeyTest } from './purge.ts';
 import { SECRETS_KEY_FILE } from './secrets-key-file.ts';
 import { formatOf, OWN_STORE, type OpenStore } from './store-marks.ts';

@@ -8,6 +8,7 @@
 import { randomUUID } from 'node:crypto';
 import { assert, must } from '@stormglass/core';
 import { type LmdbStore, storedCodec } from '@stormglass/node';
+import { sizeOf } from '@stormglass/node/files';
 import {
   ignoreRefusal,
   STORAGE_VERSION,
@@ -16,7 +17,6 @@ import {
   type StoreEntry,
 } from '@stormglass/runtime';
 import * as z from 'zod';
-import { sizeOf } from './files.ts';
 
 /** The name of the server's own store, and of its folder. */
 export const OWN_STORE = 'cluster';

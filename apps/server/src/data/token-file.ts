@@ -4,9 +4,9 @@
 import { randomBytes } from 'node:crypto';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { sizeOf } from '@stormglass/node/files';
 import { CannotStart } from '../config/cannot-start.ts';
 import { tokenFault } from '../config/setting-texts.ts';
-import { sizeOf } from './files.ts';
 
 export const TOKEN_FILE = 'token';
 /** The record of the controller's store that has the file of an imported folder. */

@@ -7,9 +7,8 @@
 import { createCipheriv, createDecipheriv, hkdfSync, randomBytes } from 'node:crypto';
 import { join } from 'node:path';
 import { Table, type TableCluster, TABLES } from '@stormglass/control';
-import { fail, type Failure, must, type Result, succeed } from '@stormglass/core';
+import { fail, type Failure, must, orUndefined, type Result, succeed } from '@stormglass/core';
 import { storedCodec } from '@stormglass/node';
-import { orUndefined } from '../../data/files.ts';
 import { readSecretsKey, SECRETS_KEY_FILE, writeSecretsKey } from '../../data/secrets-key-file.ts';
 
 const ALGORITHM = 'aes-256-gcm';

@@ -8,7 +8,7 @@ import {
   type StatementSync,
 } from 'node:sqlite';
 import { constants, zstdCompressSync, zstdDecompressSync } from 'node:zlib';
-import { sizeOf } from '../../data/files.ts';
+import { sizeOf } from '@stormglass/node/files';
 import { claimWal, releaseWal, removeForeignWal } from './wal-owner.ts';
 
 const FORMAT = 1;

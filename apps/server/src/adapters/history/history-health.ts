@@ -4,7 +4,7 @@
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
 import type { Failure } from '@stormglass/core';
-import { identityOf, sizeOf } from '../../data/files.ts';
+import { identityOf, sizeOf } from '@stormglass/node/files';
 
 const WATCH_INTERVAL_MS = 1_000;
 

@@ -5,9 +5,8 @@ import { copyFileSync, existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync }
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { SPACE_DATA_PREFIX, storePrefixOf } from '@stormglass/control';
-import { MAIN_SPACE, type SpaceId } from '@stormglass/core';
+import { MAIN_SPACE, orUndefined, type SpaceId } from '@stormglass/core';
 import type { ReadableStore, StoreEntry } from '@stormglass/runtime';
-import { orUndefined } from '../../data/files.ts';
 import { historyFileOf, historyFileOfSpace, spaceHistoriesOf } from '../../data/folder-layout.ts';
 import { BlockStore } from './block-store.ts';
 import { Database } from './database.ts';

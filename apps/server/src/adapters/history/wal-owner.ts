@@ -15,7 +15,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import type { DatabaseSync } from 'node:sqlite';
-import { orUndefined } from '../../data/files.ts';
+import { orUndefined } from '@stormglass/core';
 
 /** Where the header has `PRAGMA application_id`, a signed 32-bit number. */
 const ID_OFFSET = 68;

@@ -4,9 +4,9 @@
  */
 import { readFileSync } from 'node:fs';
 import { isIP, type LookupFunction } from 'node:net';
+import { orUndefined } from '@stormglass/core';
 import type { HeaderList } from '@stormglass/runtime';
 import { type Dispatcher, Pool, ProxyAgent } from 'undici';
-import { orUndefined } from '../../data/files.ts';
 import { partsOf, ResponseBodies } from './response-bodies.ts';
 import { Semaphore } from './semaphore.ts';
 import type { Parts } from './substitution.ts';

@@ -5,7 +5,7 @@
 import { readFileSync, statSync } from 'node:fs';
 import { isIP } from 'node:net';
 import { join } from 'node:path';
-import { orUndefined } from '../../data/files.ts';
+import { orUndefined } from '@stormglass/core';
 
 export interface NameFilePaths {
   readonly hosts: string;

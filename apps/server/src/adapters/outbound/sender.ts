@@ -5,6 +5,7 @@
  * A hop has placeholders, unless its whole URL is a secret. Only the connection gets the values.
  */
 import { networkInterfaces } from 'node:os';
+import { orUndefined } from '@stormglass/core';
 import { nodeRunningTimers } from '@stormglass/node';
 import type {
   HeaderList,
@@ -14,7 +15,6 @@ import type {
   OutboundResult,
 } from '@stormglass/runtime';
 import type { ProxySettings } from '../../config/config.ts';
-import { orUndefined } from '../../data/files.ts';
 import { judgeAddress } from './address-rule.ts';
 import { Connections, type Incoming } from './connections.ts';
 import { FetchError } from './fetch-error.ts';

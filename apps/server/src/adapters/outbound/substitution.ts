@@ -2,9 +2,8 @@
  * Puts the values of secrets in place of their placeholders in a request. The function could not encode a
  * value that it does not have, so each is encoded here as its place requires.
  */
-import { replacePlaceholders } from '@stormglass/core';
+import { orUndefined, replacePlaceholders } from '@stormglass/core';
 import type { HeaderList } from '@stormglass/runtime';
-import { orUndefined } from '../../data/files.ts';
 import { FetchError, tooLarge } from './fetch-error.ts';
 
 /** A body that is full of placeholders would otherwise grow two hundredfold. */

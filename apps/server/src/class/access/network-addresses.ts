@@ -4,9 +4,9 @@
 import { isIPv6 } from 'node:net';
 import { type NetworkInterfaceInfo, networkInterfaces } from 'node:os';
 import type { ClassAddress } from '@stormglass/contract';
+import { orUndefined } from '@stormglass/core';
 import { isLoopback } from '../../config/config.ts';
 import { isWildcard } from '../../config/setting-texts.ts';
-import { orUndefined } from '../../data/files.ts';
 
 type Interfaces = NodeJS.Dict<readonly Pick<NetworkInterfaceInfo, 'address' | 'internal'>[]>;
 

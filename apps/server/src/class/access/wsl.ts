@@ -4,7 +4,7 @@
 import { execFileSync } from 'node:child_process';
 import { release } from 'node:os';
 import type { ClassDetail } from '@stormglass/contract';
-import { orUndefined } from '../../data/files.ts';
+import { orUndefined } from '@stormglass/core';
 
 const ASK_TIMEOUT_MS = 2_000;
 

@@ -10,8 +10,7 @@ import {
   PLACE_LENGTH_MAX,
 } from '@stormglass/contract';
 import { type LeadRecord, Table, type TableCluster, TABLES } from '@stormglass/control';
-import { fail, type Result, succeed } from '@stormglass/core';
-import { orUndefined } from '../../data/files.ts';
+import { fail, orUndefined, type Result, succeed } from '@stormglass/core';
 
 export const AWAY_AFTER_MS = 10_000;
 const KEY = 'newest';

@@ -9,8 +9,10 @@ import {
   MACHINES_MAX,
   must,
   numberOfMachine,
+  orUndefined,
 } from '@stormglass/core';
 import { storedCodec } from '@stormglass/node';
+import { sizeOf } from '@stormglass/node/files';
 import {
   CONTROLLER,
   type Engine,
@@ -24,7 +26,6 @@ import {
 import { SECRETS_KEY_RECORD } from '../../adapters/cluster/cipher.ts';
 import { lastStartIn, workerIncarnationsIn } from '../../adapters/cluster/incarnations.ts';
 import { FolderInUse } from '../../data/data-lock.ts';
-import { orUndefined, sizeOf } from '../../data/files.ts';
 import { HISTORY_FOLDER } from '../../data/folder-layout.ts';
 import { describeDamage } from '../../data/open-stores.ts';
 import { type KeyTest, Purge } from '../../data/purge.ts';

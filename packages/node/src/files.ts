@@ -11,17 +11,9 @@ import {
   statSync,
 } from 'node:fs';
 import { join } from 'node:path';
+import { orUndefined } from '@stormglass/core';
 
 const OWNER_BITS = 0o700;
-
-/** Runs a best-effort operation; `undefined` if it throws. */
-export function orUndefined<T>(attempt: () => T): T | undefined {
-  try {
-    return attempt();
-  } catch {
-    return undefined;
-  }
-}
 
 /** Device and inode, which reveal that a file was replaced; `undefined` if it is missing. */
 export function identityOf(path: string): string | undefined {
