@@ -27,6 +27,7 @@ import type { HistorySettings } from '../adapters/history/history-service.ts';
 import type { HistoryThread } from '../adapters/history/history-thread.ts';
 import { RunHistory } from '../adapters/history/history.ts';
 import type { Metrics } from '../adapters/metrics/metrics.ts';
+import { trafficSourcesOf } from '../adapters/cluster/traffic-sources.ts';
 import { TrafficReader } from '../adapters/traffic/traffic-reader.ts';
 import type { EndpointsAccess } from './endpoints-access.ts';
 import { Masking } from '../adapters/outbound/masking.ts';
@@ -99,7 +100,7 @@ function withApiServices(
     ...parts,
     ...{ cluster, analyzeFunction, draftFunction, endpoints, cipher },
     traffic: new TrafficReader({
-      cluster,
+      cluster: trafficSourcesOf(cluster),
       catalog,
       history,
       whenReported,

@@ -1,13 +1,12 @@
 /**
  * Turns the history files of a stopped data folder into records of the controller's store, and back.
  */
-import { copyFileSync, existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { copyFileSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { SPACE_DATA_PREFIX, storePrefixOf } from '@stormglass/control';
-import { MAIN_SPACE, orUndefined, type SpaceId } from '@stormglass/core';
+import { MAIN_SPACE, type SpaceId } from '@stormglass/core';
 import type { ReadableStore, StoreEntry } from '@stormglass/runtime';
-import { historyFileOf, historyFileOfSpace, spaceHistoriesOf } from '../../data/folder-layout.ts';
 import { BlockStore } from './block-store.ts';
 import { Database } from './database.ts';
 import { FileRecords } from './file-records.ts';
@@ -23,18 +22,6 @@ import {
 const NO_BUDGET = Number.MAX_SAFE_INTEGER;
 
 const prefixOf = (space: SpaceId): string => (space === MAIN_SPACE ? '' : storePrefixOf(space));
-
-function fileOf(dataDir: string, space: SpaceId): string {
-  const main = historyFileOf(dataDir);
-  return space === MAIN_SPACE ? main : historyFileOfSpace(main, space);
-}
-
-/** The history file of each space that has one. */
-export function historyFilesIn(dataDir: string): ReadonlyMap<SpaceId, string> {
-  const spaces = orUndefined(() => readdirSync(spaceHistoriesOf(historyFileOf(dataDir)))) ?? [];
-  const files = [MAIN_SPACE, ...spaces].map((space) => [space, fileOf(dataDir, space)] as const);
-  return new Map(files.filter(([, file]) => existsSync(file)));
-}
 
 /** Reads a copy of the file, because opening it writes to it. */
 export function* historyEntriesOf(space: SpaceId, file: string): Generator<StoreEntry> {
@@ -69,22 +56,22 @@ export function spaceOfHistoryKey(key: string): SpaceId | undefined {
 
 /** Makes the history files of a new data folder. One is open at a time. */
 export class HistoryFileMaker {
-  readonly #dataDir: string;
+  readonly #fileOf: (space: SpaceId) => string;
   readonly #source: ReadableStore;
   #open:
     | { readonly space: SpaceId; readonly store: BlockStore; readonly records: FileRecords }
     | undefined;
 
   /** @param source the controller's store */
-  constructor(dataDir: string, source: ReadableStore) {
-    this.#dataDir = dataDir;
+  constructor(fileOf: (space: SpaceId) => string, source: ReadableStore) {
+    this.#fileOf = fileOf;
     this.#source = source;
   }
 
   async add(space: SpaceId, entries: readonly StoreEntry[]): Promise<void> {
     if (this.#open?.space !== space) {
       this.close();
-      const file = fileOf(this.#dataDir, space);
+      const file = this.#fileOf(space);
       mkdirSync(dirname(file), { recursive: true });
       const store = new BlockStore(new Database(file, NO_BUDGET));
       this.#open = { space, store, records: new FileRecords(store) };

@@ -5,10 +5,10 @@
 import { type CommittedWrite, committedWriteOf, isRepeatedMerge } from '@stormglass/contract';
 import { copyOfText, type InvocationId } from '@stormglass/core';
 import { LRUCache } from 'lru-cache';
+import { codeOf, type RunCode } from './run-code.ts';
 import type { BlockStore, EndedRun } from './block-store.ts';
 import { isSettled } from './stale-reads.ts';
 import { dropsIn, blocksOfRuns, eventsWith, keyTextOf, type StoredEvent } from './stored-events.ts';
-import { codeOf, type RunCode } from './traffic-selection.ts';
 
 export interface Commit extends CommittedWrite, Pick<StoredEvent, 'block' | 'epochMs' | 'timeUs'> {
   /** The id of its run's DAG or function, once the run has ended. */

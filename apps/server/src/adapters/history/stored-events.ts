@@ -163,6 +163,8 @@ export function* eventsOfKey(
 
 /** The longest time-out of a run. Stands in for the age of a run that has not ended. */
 export const RUN_MS_MAX = 600_000;
+/** A run whose events have not come by then stays unjudged. */
+export const EVENTS_AWAITED_MS = 15_000;
 
 /** Events of a run may reach the log this long after its answer. */
 const LATE_EVENTS_MS = 60_000;

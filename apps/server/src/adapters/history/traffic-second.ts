@@ -9,15 +9,13 @@ import type { BlockStore, EndedRun } from './block-store.ts';
 import { DurationHistogram } from './duration-histogram.ts';
 import { activitiesOf, type RunActivity } from './node-activity.ts';
 import { LOGGED_LATE_MS } from './stale-reads.ts';
-import type { LocatedRun } from './stored-events.ts';
+import { EVENTS_AWAITED_MS, type LocatedRun } from './stored-events.ts';
 import { increase, TrafficTally } from './traffic-tally.ts';
 
 /** The most runs of one second whose events are read. */
 export const JUDGED_PER_SECOND_MAX = 200;
 /** After this time the log has all changes that a read of the second can have missed. */
 const SETTLED_MS = 2 * LOGGED_LATE_MS;
-/** A run whose events have not come by then stays unjudged. */
-export const EVENTS_AWAITED_MS = 15_000;
 
 /** A checksum is linear, so similar ids would be picked together. The multiplication scatters them. */
 const hashOf = (id: string): number => Math.imul(crc32(id), 0x9e_37_79_b1);

@@ -7,15 +7,10 @@ import { LRUCache } from 'lru-cache';
 import type { BlockStore, EndedRun } from './block-store.ts';
 import { CommitReader } from './key-commits.ts';
 import { repeatersSince } from './repeated-request-marks.ts';
+import { codeOf } from './run-code.ts';
 import { searchDeadline } from './stored-events.ts';
 import { TrafficSecond } from './traffic-second.ts';
-import {
-  codeOf,
-  isSelected,
-  sampleSizeOf,
-  type SelectedRuns,
-  selectionName,
-} from './traffic-selection.ts';
+import { isSelected, sampleSizeOf, type SelectedRuns, selectionName } from './traffic-selection.ts';
 import { UpdateCounts, type UpdateFigures } from './traffic-updates.ts';
 
 /** Rates are of this many whole seconds. */

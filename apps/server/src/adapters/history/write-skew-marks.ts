@@ -14,6 +14,7 @@ import { LRUCache } from 'lru-cache';
 import type { BlockStore, EndedRun } from './block-store.ts';
 import {
   blocksOfRuns,
+  EVENTS_AWAITED_MS,
   eventsOfRun,
   eventsOfRunsIn,
   keyTextOf,
@@ -21,7 +22,6 @@ import {
   RUN_MS_MAX,
   type StoredEvent,
 } from './stored-events.ts';
-import { EVENTS_AWAITED_MS } from './traffic-second.ts';
 
 type WriteSkewMark = NonNullable<RunMarks['write-skew']>[number];
 

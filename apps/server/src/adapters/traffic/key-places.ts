@@ -10,13 +10,16 @@ import {
 } from '@stormglass/contract';
 import { etagOf, isDeleted, type Key, versionOf, type WorkerId } from '@stormglass/core';
 import { ignoreRefusal } from '@stormglass/runtime';
-import type { Cluster } from '../cluster/cluster.ts';
 import type { RunHistory } from '../history/history.ts';
+import type { TrafficSources } from './traffic-sources.ts';
 import { unlessSlow } from './unless-slow.ts';
 
 type Places = Pick<TrafficKey, 'store' | 'silentStore' | 'caches' | 'versions'>;
 
-async function storedVersion({ gateway }: Cluster, key: Key): Promise<Omit<Places, 'caches'>> {
+async function storedVersion(
+  { gateway }: TrafficSources,
+  key: Key,
+): Promise<Omit<Places, 'caches'>> {
   const asked = gateway.get(key, 'any').then((capsule) => ({ capsule }), ignoreRefusal);
   const answer = await unlessSlow(asked);
   if (answer === undefined) return { silentStore: true };
@@ -27,7 +30,7 @@ async function storedVersion({ gateway }: Cluster, key: Key): Promise<Omit<Place
 }
 
 /** Asks the store first, so that a cache which lacks that version has really been behind. */
-async function askPlaces(cluster: Cluster, workers: readonly WorkerId[], key: Key) {
+async function askPlaces(cluster: TrafficSources, workers: readonly WorkerId[], key: Key) {
   const { store, silentStore } = await storedVersion(cluster, key);
   const answers = await Promise.all(
     workers.map(async (worker) => ({ worker, answer: await cluster.gateway.peek(worker, key) })),
@@ -42,7 +45,7 @@ async function askPlaces(cluster: Cluster, workers: readonly WorkerId[], key: Ke
 
 /** The places of each key, in the same order, and the workers that did not answer in time. */
 export async function placesOfKeys(
-  { cluster, history }: { readonly cluster: Cluster; readonly history: RunHistory },
+  { cluster, history }: { readonly cluster: TrafficSources; readonly history: RunHistory },
   workers: readonly WorkerId[],
   keys: readonly Key[],
 ): Promise<{ readonly places: readonly Places[]; readonly silent: readonly WorkerId[] }> {

@@ -5,12 +5,12 @@
 import {
   type DagTraffic,
   type Down,
+  problemOf,
   type TrafficSelection,
   trafficWatchName,
 } from '@stormglass/contract';
 import type { Result } from '@stormglass/core';
 import type { Timers } from '@stormglass/runtime';
-import { problemOf } from '../../http/problem-document.ts';
 
 /** Timers and clocks differ a little, and the second must be over. */
 const AFTER_SECOND_MS = 20;

@@ -11,14 +11,12 @@ import {
 import { type Catalog, idOf, notFound, referenceTo } from '@stormglass/control';
 import { type Dag, fail, type Failure, type Result, succeed } from '@stormglass/core';
 import { failureOfRefusal } from '@stormglass/runtime';
-import type { Cluster } from '../cluster/cluster.ts';
-import { askAllMachines, LIST_REFUSED, LIST_WORKERS } from '../cluster/machine-calls.ts';
-import { refusalsOf } from '../cluster/refused-requests.ts';
 import type { RunHistory } from '../history/history.ts';
 import type { TrafficGraph } from '../history/traffic-figures.ts';
 import { edgeName } from '../history/traffic-tally.ts';
 import { placesOfKeys } from './key-places.ts';
 import type { TrafficWatch } from './traffic-feed.ts';
+import type { TrafficSources } from './traffic-sources.ts';
 import { unlessSlow } from './unless-slow.ts';
 
 type Asker = 'request' | 'watch';
@@ -29,7 +27,7 @@ const NO_HISTORY: Failure = {
 };
 
 interface TrafficDependencies {
-  readonly cluster: Cluster;
+  readonly cluster: TrafficSources;
   readonly catalog: Catalog;
   readonly history: RunHistory;
   /** Resolves when the history has the record of every run answered so far. */
@@ -101,11 +99,9 @@ export class TrafficReader {
 
   async #withRefusals({ triggers, from }: TrafficOverview): Promise<TrafficOverview['triggers']> {
     if (triggers.length === 0) return triggers;
-    const { cluster } = this.#deps;
-    const request = { space: cluster.space, fromMs: Date.parse(from) };
-    const all = [...(await askAllMachines(cluster, LIST_REFUSED, request)).values()].flat();
+    const refusalsOf = await this.#deps.cluster.listRefusals(Date.parse(from));
     return triggers.map((row) => {
-      const refused = refusalsOf(row.name, all);
+      const refused = refusalsOf(row.name);
       return refused.length === 0 ? row : { ...row, refused };
     });
   }
@@ -160,14 +156,10 @@ export class TrafficReader {
   async #askMachines() {
     const { cluster, history } = this.#deps;
     const askedAt = Math.floor(history.nowMs() / 1_000);
-    const answers = await askAllMachines(cluster, LIST_WORKERS, null);
-    const silentMachines = cluster.machines
-      .view()
-      .machines.filter(({ id, state }) => state !== 'joining' && !answers.has(id))
-      .map(({ id }) => id);
+    const { workers, silentMachines } = await cluster.listWorkers();
     if (silentMachines.length > 0) this.#silentSeconds.add(askedAt - 1).add(askedAt);
     for (const second of this.#silentSeconds)
       if (second < askedAt - TRAFFIC_SECONDS_MAX) this.#silentSeconds.delete(second);
-    return { workers: [...answers.values()].flat(), silentMachines };
+    return { workers, silentMachines };
   }
 }

@@ -31,6 +31,7 @@ import { OWN_STORE, type OpenStore, ownStoreOf } from '../../data/store-marks.ts
 import { latestWatermark, watermarkEntry } from '../../data/time-watermark.ts';
 import { TOKEN_FILE, TOKEN_KEY } from '../../data/token-file.ts';
 import { HistoryFileMaker, spaceOfHistoryKey } from '../../adapters/history/history-transfer.ts';
+import { historyFileIn } from '../../data/folder-layout.ts';
 import { CommandFailed } from '../command-failed.ts';
 import {
   isSamePosition,
@@ -150,7 +151,7 @@ async function copyController(
   { own, folder }: { readonly own: Store; readonly folder: string },
   count: (bytes: number) => void,
 ): Promise<void> {
-  const histories = new HistoryFileMaker(folder, controller);
+  const histories = new HistoryFileMaker((space) => historyFileIn(folder, space), controller);
   try {
     for await (const { entries, bytes } of scanPages(controller)) {
       for (const [space, group] of Map.groupBy(entries, ({ key }) => spaceOfHistoryKey(key))) {

@@ -26,14 +26,14 @@ import {
 import { SECRETS_KEY_RECORD } from '../../adapters/cluster/cipher.ts';
 import { lastStartIn, workerIncarnationsIn } from '../../adapters/cluster/incarnations.ts';
 import { FolderInUse } from '../../data/data-lock.ts';
-import { HISTORY_FOLDER } from '../../data/folder-layout.ts';
+import { HISTORY_FOLDER, historyFilesIn } from '../../data/folder-layout.ts';
 import { describeDamage } from '../../data/open-stores.ts';
 import { type KeyTest, Purge } from '../../data/purge.ts';
 import { readSecretsKey } from '../../data/secrets-key-file.ts';
 import { type OpenStore, ownStoreOf, readMark } from '../../data/store-marks.ts';
 import { watermarkEntry, watermarkOfFolder } from '../../data/time-watermark.ts';
 import { TOKEN_FILE, TOKEN_KEY } from '../../data/token-file.ts';
-import { historyEntriesOf, historyFilesIn } from '../../adapters/history/history-transfer.ts';
+import { historyEntriesOf } from '../../adapters/history/history-transfer.ts';
 import { CommandFailed } from '../command-failed.ts';
 import { EngineFilling, refuseFilledEngine } from './engine-filling.ts';
 import { type Report, shareCounter } from '../progress-line.ts';
