@@ -41,6 +41,7 @@ export const UNIT_FOLDERS = [
   'packages/lessons',
   'packages/functions',
   'packages/node',
+  'packages/history',
   'packages/contract',
   'packages/client',
   'apps/cli',

@@ -272,7 +272,6 @@ const serverPackages = [
   'pino',
   'prom-client',
   'msgpackr',
-  'birpc',
   'cookie',
   '@remix-run/multipart-parser',
   'ipaddr.js',
@@ -570,6 +569,22 @@ const nodeZones: readonly Zone[] = [
   },
 ];
 
+const historyZones = layersOf(
+  'history',
+  ['store', 'traces', 'marks', 'keys', 'search', 'traffic', 'service', 'live'],
+  [
+    ...domainPackages,
+    '@stormglass/control',
+    '@stormglass/node',
+    '@stormglass/node/files',
+    '@stormglass/runtime/limits',
+    'node:',
+    'birpc',
+    'lru-cache',
+    'zod',
+  ],
+);
+
 const clientZone: Zone = {
   name: 'client',
   pattern: /^packages\/client\/src\//u,
@@ -805,6 +820,7 @@ const serverZone: Zone = {
     '@stormglass/functions/packages',
     '@stormglass/functions/repair',
     '@stormglass/functions/source',
+    '@stormglass/history',
     '@stormglass/lessons',
     '@stormglass/lessons/',
     'node:',
@@ -1008,6 +1024,7 @@ const zones: readonly Zone[] = [
   ...lessonsZones,
   ...functionsZones,
   ...nodeZones,
+  ...historyZones,
   ...contractZones,
   clientZone,
   ...appZones,
@@ -1017,6 +1034,7 @@ const zones: readonly Zone[] = [
 const testTools = ['vitest', 'vitest/node', 'fast-check'];
 const testkits = [
   '@stormglass/core/testkit',
+  '@stormglass/history/testkit',
   '@stormglass/runtime/testkit',
   '@stormglass/runtime/fingerprint',
 ];
@@ -1057,6 +1075,7 @@ function testZone(path: string): Zone | undefined {
         : []),
       ...(owner[0] === 'packages/control/' ? ['@stormglass/runtime'] : []),
       ...(owner[0] === 'packages/node/' ? ['@stormglass/functions'] : []),
+      ...(owner[0] === 'packages/history/' ? [...domainPackages, '@stormglass/control'] : []),
       ...(owner[0] === 'apps/studio/' ? ['@stormglass/lessons/read'] : []),
       ...(owner[0] === 'apps/cli/' ? ['vite'] : []),
       ...(owner[0] === 'tools/' ? ['yaml', 'vite'] : []),

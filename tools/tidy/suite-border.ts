@@ -41,7 +41,7 @@ const FOR_LONG_TESTS: readonly { module: RegExp; name?: RegExp; does: string }[]
 export const STARTS_ON_DEMAND: readonly string[] = [
   'apps/server/src/class/access/wsl.ts',
   'apps/server/src/adapters/functions/function-analyzer.ts',
-  'apps/server/src/adapters/history/history-thread.ts',
+  'packages/history/src/service/history-thread.ts',
   'apps/server/src/http/body-codec.ts',
   'apps/server/src/class/lessons/lesson-checker.ts',
   'apps/server/src/adapters/functions/load-builder.ts',

@@ -455,6 +455,9 @@ importers:
       '@stormglass/functions':
         specifier: workspace:*
         version: link:../../packages/functions
+      '@stormglass/history':
+        specifier: workspace:*
+        version: link:../../packages/history
       '@stormglass/lessons':
         specifier: workspace:*
         version: link:../../packages/lessons
@@ -464,9 +467,6 @@ importers:
       '@stormglass/runtime':
         specifier: workspace:*
         version: link:../../packages/runtime
-      birpc:
-        specifier: 'catalog:'
-        version: 4.2.0
       cookie:
         specifier: 'catalog:'
         version: 2.0.2
@@ -872,6 +872,40 @@ importers:
       faas-js-runtime:
         specifier: 'catalog:'
         version: 4.0.1
+      vitest:
+        specifier: 'catalog:'
+        version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@24.19.2)(@vitest/browser-playwright@5.1.1)(@vitest/ui@5.1.1)(vite@8.3.8(@types/node@24.19.2)(jiti@2.7.0)(yaml@2.9.1))
+
+  packages/history:
+    dependencies:
+      '@stormglass/contract':
+        specifier: workspace:*
+        version: link:../contract
+      '@stormglass/control':
+        specifier: workspace:*
+        version: link:../control
+      '@stormglass/core':
+        specifier: workspace:*
+        version: link:../core
+      '@stormglass/node':
+        specifier: workspace:*
+        version: link:../node
+      '@stormglass/runtime':
+        specifier: workspace:*
+        version: link:../runtime
+      birpc:
+        specifier: 'catalog:'
+        version: 4.2.0
+      lru-cache:
+        specifier: 'catalog:'
+        version: 11.6.6
+      zod:
+        specifier: 'catalog:'
+        version: 4.6.7
+    devDependencies:
+      '@types/node':
+        specifier: 'catalog:'
+        version: 24.19.2
       vitest:
         specifier: 'catalog:'
         version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@24.19.2)(@vitest/browser-playwright@5.1.1)(@vitest/ui@5.1.1)(vite@8.3.8(@types/node@24.19.2)(jiti@2.7.0)(yaml@2.9.1))

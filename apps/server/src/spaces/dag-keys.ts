@@ -24,9 +24,9 @@ import {
   spaceFull,
   succeed,
 } from '@stormglass/core';
+import type { TracedKeys } from '@stormglass/history';
 import { turns } from '@stormglass/node';
 import type { Cluster } from '../adapters/cluster/cluster.ts';
-import type { TracedKeys } from '../adapters/history/read-trace.ts';
 import { scanKeys } from './scan-keys.ts';
 import type { SpaceServices } from './space-services.ts';
 

@@ -3,8 +3,8 @@
  */
 import { type PersonDetail, type Problem, problemOf } from '@stormglass/contract';
 import { type InSpace, SpaceDirectory, spaceNotFound } from '@stormglass/control';
+import { HistoryThread } from '@stormglass/history';
 import type { SignIns } from '../class/access/sign-ins.ts';
-import { HistoryThread } from '../adapters/history/history-thread.ts';
 import { refusalOf, type SpaceAction } from './space-rights.ts';
 import { Space, type SpaceDependencies } from './space.ts';
 

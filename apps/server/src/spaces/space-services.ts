@@ -16,6 +16,12 @@ import {
   type SpaceControl,
 } from '@stormglass/control';
 import { hasAllLabels, MAIN_SPACE } from '@stormglass/core';
+import {
+  type HistorySettings,
+  type HistoryThread,
+  RunHistory,
+  TrafficReader,
+} from '@stormglass/history';
 import type { Timers } from '@stormglass/runtime';
 import type { FunctionAnalyzer } from '../adapters/functions/function-analyzer.ts';
 import { makeFunctionDrafter } from '../adapters/functions/function-drafter.ts';
@@ -23,12 +29,8 @@ import type { Cipher } from '../adapters/cluster/cipher.ts';
 import type { Cluster } from '../adapters/cluster/cluster.ts';
 import { pythonVersionOf } from '../adapters/cluster/load-python.ts';
 import { type ExampleCatalog, makeExampleCatalog } from './examples/example-catalog.ts';
-import type { HistorySettings } from '../adapters/history/history-service.ts';
-import type { HistoryThread } from '../adapters/history/history-thread.ts';
-import { RunHistory } from '../adapters/history/history.ts';
 import type { Metrics } from '../adapters/metrics/metrics.ts';
 import { trafficSourcesOf } from '../adapters/cluster/traffic-sources.ts';
-import { TrafficReader } from '../adapters/traffic/traffic-reader.ts';
 import type { EndpointsAccess } from './endpoints-access.ts';
 import { Masking } from '../adapters/outbound/masking.ts';
 import { OutboundHosts } from '../adapters/outbound/outbound-hosts.ts';

@@ -11,6 +11,7 @@ import {
   SPACES_SEGMENT,
 } from '@stormglass/control';
 import { fail, oneAtATime, SPACE_LIMITS, succeed } from '@stormglass/core';
+import { type HistorySettings, TrafficFeed } from '@stormglass/history';
 import { nodeTimers } from '@stormglass/node';
 import { failureOfRefusal } from '@stormglass/runtime';
 import type { Logger } from 'pino';
@@ -18,8 +19,6 @@ import type { FunctionAnalyzer } from '../adapters/functions/function-analyzer.t
 import type { Cluster } from '../adapters/cluster/cluster.ts';
 import { clusterOfSpace } from '../adapters/cluster/space-cluster.ts';
 import { historyFileOfSpace } from '../data/folder-layout.ts';
-import type { HistorySettings } from '../adapters/history/history-service.ts';
-import { TrafficFeed } from '../adapters/traffic/traffic-feed.ts';
 import { manageServices, type ServicesDependencies, type SpaceServices } from './space-services.ts';
 
 /** The dependencies of `main`, from which each space derives its own. */

@@ -15,6 +15,7 @@ import {
   ServiceList,
 } from '@stormglass/control';
 import { MAIN_SPACE } from '@stormglass/core';
+import type { HistorySettings, HistoryThread } from '@stormglass/history';
 import { turns } from '@stormglass/node';
 import type { Timers } from '@stormglass/runtime';
 import type { FastifyInstance } from 'fastify';
@@ -32,8 +33,6 @@ import type { TelemetrySettings } from '../config/telemetry-settings.ts';
 import { resumeUrlsOf } from '../api/endpoints/link-address.ts';
 import { addEndpointsApp, ownEndpointsPort } from '../api/endpoints/add-endpoints.ts';
 import { type DestinationOf, destinationsOf } from '../api/forwarding/destination.ts';
-import type { HistorySettings } from '../adapters/history/history-service.ts';
-import type { HistoryThread } from '../adapters/history/history-thread.ts';
 import type { BodyCodec } from '../http/body-codec.ts';
 import { addEndpoint, type Endpoint } from '../http/endpoint.ts';
 import { LessonStore } from '../class/lessons/lesson-store.ts';

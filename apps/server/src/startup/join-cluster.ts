@@ -6,6 +6,7 @@ import { flushCompileCache } from 'node:module';
 import type { RequestListener, Server } from 'node:http';
 import { Server as TcpServer } from 'node:net';
 import { setTimeout as delay } from 'node:timers/promises';
+import { HistoryThread } from '@stormglass/history';
 import type { FastifyInstance } from 'fastify';
 import {
   type EngineCluster,
@@ -17,7 +18,6 @@ import type { EndpointsPort } from '../api/endpoints/endpoints-port.ts';
 import { followController, MachinePorts } from '../api/endpoints/machine-ports.ts';
 import { isForEndpoint } from '../api/forwarding/destination.ts';
 import { RequestRouter, until } from '../api/forwarding/request-router.ts';
-import { HistoryThread } from '../adapters/history/history-thread.ts';
 import type { AnswerCounts } from '../adapters/metrics/answer-counts.ts';
 import { Metrics } from '../adapters/metrics/metrics.ts';
 import { MachineHistory } from '../api/outages/machine-history.ts';

@@ -10,9 +10,9 @@ import {
   localSchedulers,
 } from '@stormglass/control';
 import { succeed } from '@stormglass/core';
+import { RunHistory } from '@stormglass/history';
 import type { ArgumentMap } from '@stormglass/runtime';
 import type { Cluster } from '../adapters/cluster/cluster.ts';
-import { RunHistory } from '../adapters/history/history.ts';
 import { startTestCluster } from './test-cluster.ts';
 import { Masking } from '../adapters/outbound/masking.ts';
 

@@ -13,6 +13,7 @@ import {
   termStore,
 } from '@stormglass/control';
 import { type MachineId, MAIN_SPACE } from '@stormglass/core';
+import { eventPacker } from '@stormglass/history';
 import {
   delayedMs,
   EngineClock,
@@ -36,7 +37,6 @@ import type { Config, EngineConfig } from '../../config/config.ts';
 import type { Conditions } from '../../data/conditions.ts';
 import { makeScratchFolder, refuseEmbeddedData } from '../../data/scratch-folder.ts';
 import { createLogWithImages } from './cluster-image.ts';
-import { eventPacker } from '../history/closed-parts.ts';
 import { watchBacklog } from './backlog.ts';
 import { announceIn, type Cluster, type ValueChanges, WITHOUT_FOLDER } from './cluster.ts';
 import { connectMachine, type MachineConnections } from './connections.ts';

@@ -1,11 +1,11 @@
 import type { EmittedEvent, LogEntry } from '@stormglass/contract';
 import { JointLog } from '@stormglass/control';
 import { must } from '@stormglass/core';
+import { eventPacker } from '@stormglass/history';
 import { MachineLinks, ServerHub } from '@stormglass/node';
 import { CONTROLLER, type MachineView } from '@stormglass/runtime';
 import { pino } from 'pino';
 import { expect, onTestFinished, test } from 'vitest';
-import { eventPacker } from '../history/closed-parts.ts';
 import { nodePorts } from './node-ports.ts';
 import { testCalls } from '../../testkit/test-calls.ts';
 

@@ -1,4 +1,4 @@
-import type { TrafficSources } from '../traffic/traffic-sources.ts';
+import type { TrafficSources } from '@stormglass/history';
 import type { Cluster } from './cluster.ts';
 import { askAllMachines, LIST_REFUSED, LIST_WORKERS } from './machine-calls.ts';
 import { refusalsOf } from './refused-requests.ts';

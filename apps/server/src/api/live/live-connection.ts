@@ -13,13 +13,13 @@ import {
 } from '@stormglass/contract';
 import type { EventLog } from '@stormglass/control';
 import type { InvocationId } from '@stormglass/core';
+import type { TrafficFeed } from '@stormglass/history';
 import { turns } from '@stormglass/node';
 import { Lane } from '@stormglass/runtime';
 import type { WebSocket } from 'ws';
 import type { ClassConnection, ClassStream } from '../../class/classroom/class-stream.ts';
 import type { ImageSource } from '../../adapters/cluster/cluster-image.ts';
 import { problemFor, schemaProblem } from '../../http/problem-document.ts';
-import type { TrafficFeed } from '../../adapters/traffic/traffic-feed.ts';
 import { Subscription } from './subscription.ts';
 import { TrafficWatches } from './traffic-watches.ts';
 

@@ -2,7 +2,7 @@
  * The DAGs whose traffic one connection watches.
  */
 import { TRAFFIC_SECONDS_DEFAULT, trafficWatchName, type Up } from '@stormglass/contract';
-import type { TrafficFeed } from '../../adapters/traffic/traffic-feed.ts';
+import type { TrafficFeed } from '@stormglass/history';
 
 export class TrafficWatches {
   readonly #send: (frame: string) => void;

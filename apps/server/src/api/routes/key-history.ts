@@ -20,9 +20,9 @@ import {
   valueOf,
   versionOf,
 } from '@stormglass/core';
+import type { KeyVersions } from '@stormglass/history';
 import type { Cluster } from '../../adapters/cluster/cluster.ts';
 import { askAllMachines, LIST_WORKERS } from '../../adapters/cluster/machine-calls.ts';
-import type { KeyVersions } from '../../adapters/history/key-versions.ts';
 import type { pageQuery } from '../../http/page-query.ts';
 import { targetField } from './run-text.ts';
 import type { ServerContext } from './server-context.ts';

@@ -11,9 +11,9 @@ import {
   type Result,
   succeed,
 } from '@stormglass/core';
+import { keyStateText } from '@stormglass/history';
 import { turns } from '@stormglass/node';
 import { failureOfRefusal } from '@stormglass/runtime';
-import { keyStateText } from '../../adapters/history/key-state-text.ts';
 import { jsonText, refuseFailure } from '../../http/answer.ts';
 import { bodyEndpoint, type Endpoint } from '../../http/endpoint.ts';
 import { valueInSlices } from '../../http/value-in-slices.ts';

@@ -6,6 +6,7 @@ import { existsSync, mkdirSync, readdirSync, statSync, writeFileSync } from 'nod
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { must } from '@stormglass/core';
+import { HistoryFileMaker, spaceOfHistoryKey } from '@stormglass/history';
 import { storedCodec } from '@stormglass/node';
 import {
   type ClusterState,
@@ -30,7 +31,6 @@ import { writeSecretsKey } from '../../data/secrets-key-file.ts';
 import { OWN_STORE, type OpenStore, ownStoreOf } from '../../data/store-marks.ts';
 import { latestWatermark, watermarkEntry } from '../../data/time-watermark.ts';
 import { TOKEN_FILE, TOKEN_KEY } from '../../data/token-file.ts';
-import { HistoryFileMaker, spaceOfHistoryKey } from '../../adapters/history/history-transfer.ts';
 import { historyFileIn } from '../../data/folder-layout.ts';
 import { CommandFailed } from '../command-failed.ts';
 import {

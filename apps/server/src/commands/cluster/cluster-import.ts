@@ -11,6 +11,7 @@ import {
   numberOfMachine,
   orUndefined,
 } from '@stormglass/core';
+import { historyEntriesOf } from '@stormglass/history';
 import { storedCodec } from '@stormglass/node';
 import { sizeOf } from '@stormglass/node/files';
 import {
@@ -33,7 +34,6 @@ import { readSecretsKey } from '../../data/secrets-key-file.ts';
 import { type OpenStore, ownStoreOf, readMark } from '../../data/store-marks.ts';
 import { watermarkEntry, watermarkOfFolder } from '../../data/time-watermark.ts';
 import { TOKEN_FILE, TOKEN_KEY } from '../../data/token-file.ts';
-import { historyEntriesOf } from '../../adapters/history/history-transfer.ts';
 import { CommandFailed } from '../command-failed.ts';
 import { EngineFilling, refuseFilledEngine } from './engine-filling.ts';
 import { type Report, shareCounter } from '../progress-line.ts';

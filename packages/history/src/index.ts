@@ -1,0 +1,14 @@
+/**
+ * Past runs in SQLite, and the traffic that is counted from them.
+ */
+export { keyStateText } from './keys/key-state-text.ts';
+export type { KeyVersions } from './keys/key-versions.ts';
+export { TrafficFeed } from './live/traffic-feed.ts';
+export { TrafficReader } from './live/traffic-reader.ts';
+export type { TrafficSources } from './live/traffic-sources.ts';
+export type { HistorySettings } from './service/history-service.ts';
+export { HistoryThread } from './service/history-thread.ts';
+export { RunHistory } from './service/history.ts';
+export { eventPacker } from './store/closed-parts.ts';
+export { historyEntriesOf, HistoryFileMaker, spaceOfHistoryKey } from './store/history-transfer.ts';
+export type { TracedKeys } from './traces/read-trace.ts';

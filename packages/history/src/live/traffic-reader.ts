@@ -1,0 +1,165 @@
+/**
+ * Puts a DAG's traffic together: the history's figures, the places of its hottest keys, and the machines
+ * that are silent. Also asks the history for the overview of a space.
+ */
+import {
+  type DagTraffic,
+  TRAFFIC_SECONDS_MAX,
+  type TrafficNode,
+  type TrafficOverview,
+} from '@stormglass/contract';
+import { type Catalog, idOf, notFound, referenceTo } from '@stormglass/control';
+import { type Dag, fail, type Failure, type Result, succeed } from '@stormglass/core';
+import { failureOfRefusal } from '@stormglass/runtime';
+import type { RunHistory } from '../service/history.ts';
+import type { TrafficGraph } from '../traffic/traffic-figures.ts';
+import { edgeName } from '../traffic/traffic-tally.ts';
+import { placesOfKeys } from './key-places.ts';
+import type { TrafficWatch } from './traffic-feed.ts';
+import type { TrafficSources } from './traffic-sources.ts';
+import { unlessSlow } from './unless-slow.ts';
+
+type Asker = 'request' | 'watch';
+
+const NO_HISTORY: Failure = {
+  type: 'unavailable',
+  detail: 'Traffic is counted from the history, and this server records none. See HISTORY_MB.',
+};
+
+interface TrafficDependencies {
+  readonly cluster: TrafficSources;
+  readonly catalog: Catalog;
+  readonly history: RunHistory;
+  /** Resolves when the history has the record of every run answered so far. */
+  readonly whenReported: () => Promise<void>;
+  readonly countSuspended: (dagId: string, node: string) => Promise<number>;
+  readonly countHeld: (dagId: string) => number;
+}
+
+function graphOf({ nodes, edges }: Dag): TrafficGraph {
+  // Two nodes have an edge for each parameter, and one trigger for all of them.
+  const pairs = Map.groupBy(edges.entries(), ([, edge]) => edgeName(edge));
+  return {
+    nodes: nodes.map(({ id }) => id),
+    edges: [...pairs.values()].flatMap((alike) => {
+      const isBranch = alike.length > 1 && alike.some(([, { when }]) => when !== undefined);
+      const branches = isBranch ? alike.map(([index]) => index) : undefined;
+      return alike.slice(0, 1).map(([, { from, to }]) => ({ from, to, branches }));
+    }),
+  };
+}
+
+export class TrafficReader {
+  readonly #deps: TrafficDependencies;
+  /** The seconds since 1970 in which a machine was asked and did not answer. */
+  readonly #silentSeconds = new Set<number>();
+
+  constructor(deps: TrafficDependencies) {
+    this.#deps = deps;
+  }
+
+  /**
+   * @param asker a `request` gets every run that was answered before it, so its window ends with the running
+   *   second; that of a `watch` ends with the last whole one
+   */
+  async read(watch: TrafficWatch, asker: Asker): Promise<Result<DagTraffic>> {
+    const name = watch.dag;
+    const { dags } = this.#deps.catalog;
+    const dag = dags.find(name);
+    if (dag === undefined) return fail(dags.damageOf(name) ?? notFound('dag', name));
+    try {
+      return await this.#read(dag, watch, asker);
+    } catch (error) {
+      return fail(failureOfRefusal(error));
+    }
+  }
+
+  /** @param triggers the names of the space's triggers */
+  async overview(seconds: number, triggers: readonly string[]): Promise<Result<TrafficOverview>> {
+    const { catalog, history } = this.#deps;
+    try {
+      const { silentMachines } = await this.#catchUp('request');
+      const figures = await history.reader()?.trafficOverview({
+        seconds,
+        nowMs: history.nowMs(),
+        dags: catalog.dags.all().map(referenceTo),
+        functions: catalog.functions.all().map(referenceTo),
+        triggers,
+      });
+      if (figures === undefined) return fail(NO_HISTORY);
+      return succeed({
+        ...figures,
+        triggers: await this.#withRefusals(figures),
+        ...(silentMachines.length > 0 && { silentMachines }),
+      });
+    } catch (error) {
+      return fail(failureOfRefusal(error));
+    }
+  }
+
+  async #withRefusals({ triggers, from }: TrafficOverview): Promise<TrafficOverview['triggers']> {
+    if (triggers.length === 0) return triggers;
+    const refusalsOf = await this.#deps.cluster.listRefusals(Date.parse(from));
+    return triggers.map((row) => {
+      const refused = refusalsOf(row.name);
+      return refused.length === 0 ? row : { ...row, refused };
+    });
+  }
+
+  /** Waits until the history has what the asker may expect, and resolves to the machines' answers. */
+  async #catchUp(asker: Asker) {
+    const { cluster, whenReported } = this.#deps;
+    const [machines] = await Promise.all([
+      this.#askMachines(),
+      unlessSlow(cluster.whenLogged()),
+      asker === 'request' && unlessSlow(whenReported()),
+    ]);
+    return machines;
+  }
+
+  async #read(dag: Dag, watch: TrafficWatch, asker: Asker): Promise<Result<DagTraffic>> {
+    const { seconds, draft, newest } = watch;
+    const { catalog, history } = this.#deps;
+    const { workers, silentMachines } = await this.#catchUp(asker);
+    const reader = history.reader();
+    if (reader === undefined) return fail(NO_HISTORY);
+    const nowMs = history.nowMs();
+    const last = Math.floor(nowMs / 1_000) - (asker === 'watch' ? 1 : 0);
+    const program = catalog.programOf({ kind: 'dag', dag }).text;
+    const selected = { dag: idOf(dag), program, draft, newest };
+    const query = { ...selected, last, seconds, nowMs, isRepeated: asker === 'watch' };
+    const figures = await reader.traffic(query, graphOf(dag));
+    const names = figures.keys.map(({ key }) => key);
+    const { places, silent } = await placesOfKeys(this.#deps, workers, names);
+    const held = this.#deps.countHeld(idOf(dag));
+    return succeed({
+      dag: dag.name,
+      ...figures,
+      ...(held > 0 && { held }),
+      nodes: await Promise.all(figures.nodes.map((node) => this.#withSuspended(dag, node))),
+      series: figures.series.map((one, at) =>
+        this.#silentSeconds.has(last - seconds + 1 + at) ? { ...one, incomplete: true } : one,
+      ),
+      keys: figures.keys.map((key, at) => ({ ...key, caches: [], ...places[at] })),
+      ...(silentMachines.length > 0 && { silentMachines }),
+      ...(silent.length > 0 && { silentWorkers: [...silent] }),
+    });
+  }
+
+  async #withSuspended(dag: Dag, figures: TrafficNode): Promise<TrafficNode> {
+    const node = dag.nodes.find(({ id }) => id === figures.id);
+    if ((node?.wait ?? node?.dag ?? node?.repeat) === undefined) return figures;
+    const suspended = await this.#deps.countSuspended(idOf(dag), figures.id);
+    return suspended === 0 ? figures : { ...figures, suspended };
+  }
+
+  async #askMachines() {
+    const { cluster, history } = this.#deps;
+    const askedAt = Math.floor(history.nowMs() / 1_000);
+    const { workers, silentMachines } = await cluster.listWorkers();
+    if (silentMachines.length > 0) this.#silentSeconds.add(askedAt - 1).add(askedAt);
+    for (const second of this.#silentSeconds)
+      if (second < askedAt - TRAFFIC_SECONDS_MAX) this.#silentSeconds.delete(second);
+    return { workers, silentMachines };
+  }
+}

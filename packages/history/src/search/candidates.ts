@@ -1,0 +1,157 @@
+/**
+ * The ways to the runs that may match a filter: through the records, through the events of a key, or through
+ * the events of a mark. A search takes the way that reads the fewest blocks.
+ */
+import { type FilterMark, marksOf, type RunFilter } from '@stormglass/control';
+import type { BlockStore, EndedRun } from '../store/block-store.ts';
+import { triggerTerm } from '../store/block.ts';
+import { accessorsIn, blocksWithKey, type KeyFilter, keyFiltersOf } from './key-filter.ts';
+import { hasRecordCondition, textSearchesOf } from './run-filter.ts';
+import { markedRunsFinder } from '../marks/run-marks.ts';
+
+/** One step of a search, which goes from the newest block to the oldest. A run may come in several steps. */
+export interface Step {
+  readonly runs: readonly EndedRun[];
+  /** With this step, all candidates that began in this block or a later one have come. */
+  readonly block: number;
+}
+
+/** The number of blocks after a run's end that are searched for its late events. */
+const LATE_BLOCKS = 100;
+/** The events of a block cost as much to search as the records of this many blocks. */
+const RECORDS_PER_EVENTS = 4;
+/** The events of a block cost as much to search as the value ranges of this many blocks. */
+const RANGES_PER_EVENTS = 100;
+const FIRST_STRETCH_BLOCKS = 16;
+
+/** The blocks from `last` back to `first` whose value ranges allow a match, some hundred at a time. */
+function* blocksWithin(
+  store: BlockStore,
+  { before, from, to, minMs }: RunFilter,
+  first = 0,
+  last = store.newest,
+): Generator<readonly number[], undefined> {
+  const select = store.database.statement(
+    `SELECT id FROM blocks
+     WHERE id BETWEEN ? AND ?
+       AND min_ordinal < ? AND max_started_ms >= ? AND min_started_ms <= ? AND max_duration_us >= ?
+     ORDER BY id DESC LIMIT 256`,
+  );
+  const bounds = [before ?? Infinity, from ?? 0, to ?? Infinity, Math.floor((minMs ?? 0) * 1_000)];
+  for (let top = last; top >= first;) {
+    const ids = select.all(first, top, ...bounds).map(({ id }) => Number(id));
+    if (ids.length > 0) yield ids;
+    top = (ids.at(-1) ?? first) - 1;
+  }
+}
+
+/** The blocks whose value ranges and terms allow a match, newest first. */
+function* recordBlocks(
+  store: BlockStore,
+  filter: RunFilter,
+  first?: number,
+  last?: number,
+): Generator<number> {
+  const choices = [
+    filter.trigger?.map(triggerTerm),
+    filter.status,
+    filter.consistency,
+    filter.worker,
+    ...filter.targets.map(({ ids }) => ids),
+  ].filter((terms) => terms !== undefined);
+  for (const ids of blocksWithin(store, filter, first, last)) {
+    const allowed = choices.map(
+      (terms) => new Set(terms.flatMap((term) => [...store.withTerm(term, ids.at(-1), ids[0])])),
+    );
+    yield* ids.filter((id) => allowed.every((blocks) => blocks.has(id)));
+  }
+}
+
+function* byRecord(store: BlockStore, filter: RunFilter, first?: number): Generator<Step> {
+  const searches = Object.values(textSearchesOf(filter)).filter((one) => one !== undefined);
+  for (const block of recordBlocks(store, filter, first)) {
+    const text = searches.length === 0 ? undefined : store.runTextOf(block);
+    const mayMatch = text === undefined || searches.every((search) => search.mayBeIn(text));
+    yield { block, runs: mayMatch ? store.runsOf(block, text).map((run) => ({ run, block })) : [] };
+  }
+}
+
+/** The blocks that can have events of a matching run; `undefined` if no run can match. */
+function eventBlocks(store: BlockStore, filter: RunFilter) {
+  const lastEnd = blocksWithin(store, filter).next().value?.[0];
+  if (lastEnd === undefined) return undefined;
+  return {
+    first: filter.from === undefined ? store.oldest : store.openAt(filter.from - 1),
+    lastEnd,
+    last: Math.min(lastEnd + LATE_BLOCKS, store.newest),
+  };
+}
+
+function* byMark(
+  store: BlockStore,
+  filter: RunFilter,
+  mark: Exclude<FilterMark, 'write-skew'>,
+  first = 0,
+): Generator<Step> {
+  const range = eventBlocks(store, filter);
+  if (range === undefined) return;
+  const markedIn = markedRunsFinder(store, mark);
+  for (let block = range.last; block >= Math.max(first, range.first); block -= 1)
+    yield { block, runs: store.findAll(markedIn(block)) };
+}
+
+function* byKey(store: BlockStore, key: KeyFilter, blocks: readonly number[]): Generator<Step> {
+  for (const block of blocks) yield { block, runs: store.findAll(accessorsIn(store, block, key)) };
+}
+
+/** The steps for the runs that began from the block `first` on. */
+function byRarest(store: BlockStore, filter: RunFilter, first: number, last: number) {
+  const [rarest] = keyFiltersOf(filter)
+    .map((key) => ({ key, blocks: blocksWithKey(store, key, first, last) }))
+    .toSorted((a, b) => a.blocks.length - b.blocks.length);
+  if (rarest === undefined) return byRecord(store, filter, first);
+  const { key, blocks } = rarest;
+  const asMany = blocks.length * RECORDS_PER_EVENTS;
+  const isRare =
+    blocks.length * RANGES_PER_EVENTS <= last - first ||
+    [...recordBlocks(store, filter, first, last).take(asMany)].length === asMany;
+  if (isRare) return byKey(store, key, blocks);
+  return filter.siblings === true && !hasRecordCondition(filter)
+    ? byMark(store, filter, 'siblings', first)
+    : byRecord(store, filter, first);
+}
+
+/**
+ * A key can be rare at one time and common at another, so the way is chosen anew for each stretch of blocks.
+ * The stretches grow, so that choosing never costs much more than the search so far.
+ */
+function* byStretches(store: BlockStore, filter: RunFilter): Generator<Step> {
+  let rest = filter;
+  let top = Infinity;
+  for (let length = FIRST_STRETCH_BLOCKS; ; length *= 4) {
+    const range = eventBlocks(store, rest);
+    if (range === undefined) return;
+    const first = Math.min(top, range.lastEnd) - length;
+    const isLast = first <= range.first;
+    for (const { block, runs } of byRarest(store, rest, Math.max(first, range.first), range.last))
+      yield { block: Math.min(block, top), runs };
+    if (isLast) return;
+    top = first;
+    const before = Math.min(rest.before ?? Infinity, store.lastOrdinalAt(first - 1) + 1);
+    rest = { ...filter, before };
+  }
+}
+
+/** The steps of a search, and the marks that their runs have not been tested for. */
+export function candidatesOf(
+  store: BlockStore,
+  filter: RunFilter,
+): { readonly steps: Generator<Step>; readonly marks: readonly FilterMark[] } {
+  const marks = marksOf(filter);
+  if (keyFiltersOf(filter).length > 0) return { steps: byStretches(store, filter), marks };
+  // No term tells of a mark, so its way reads the events of every block. Write skew is found from records.
+  const [mark, ...others] = marks;
+  return mark === undefined || mark === 'write-skew' || hasRecordCondition(filter)
+    ? { steps: byRecord(store, filter), marks }
+    : { steps: byMark(store, filter, mark), marks: others };
+}

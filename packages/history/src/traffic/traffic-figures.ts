@@ -1,0 +1,202 @@
+/**
+ * Adds the seconds of a window up to the figures of a DAG's traffic.
+ */
+import type { DagTraffic, TrafficKey, TrafficNode } from '@stormglass/contract';
+import { allLevels, type Key } from '@stormglass/core';
+import type { BlockStore } from '../store/block-store.ts';
+import { DurationHistogram } from './duration-histogram.ts';
+import type { TrafficSecond } from './traffic-second.ts';
+import { edgeName, largest, type ReadCounts, TrafficTally } from './traffic-tally.ts';
+import type { UpdateFigures } from './traffic-updates.ts';
+import { RATE_SECONDS, type TrafficQuery, TrafficWindow } from './traffic-window.ts';
+
+const KEYS_LISTED_MAX = 10;
+/** Beside the listed keys, this many of the most updated ones are searched for lost updates. */
+export const KEYS_JUDGED_MAX = 10;
+
+/** The nodes and edges that the figures are wanted for. */
+export interface TrafficGraph {
+  readonly nodes: readonly string[];
+  readonly edges: readonly {
+    readonly from: string;
+    readonly to: string;
+    /** The indices of the edges between the two nodes, if a run may take only some of them. */
+    readonly branches?: readonly number[] | undefined;
+  }[];
+}
+
+/** The part of the answer that the history knows. */
+export interface TrafficFigures extends Omit<DagTraffic, 'dag' | 'keys'> {
+  readonly keys: readonly Omit<TrafficKey, 'store' | 'caches' | 'versions'>[];
+}
+
+const sumOf = (seconds: readonly TrafficSecond[], count: (one: TrafficSecond) => number): number =>
+  seconds.reduce((sum, second) => sum + count(second), 0);
+
+/** The tally of all traced runs, as the judged ones let it be estimated; `undefined` if it is unknown. */
+function estimate(seconds: readonly TrafficSecond[]): TrafficTally | undefined {
+  const judged = seconds.filter((second) => second.judged > 0);
+  if (judged.length === 0 && seconds.some(({ runs }) => runs > 0)) return undefined;
+  // The seconds without a judged run are taken to be like the others.
+  const factor = sumOf(seconds, ({ traced }) => traced) / sumOf(judged, ({ traced }) => traced);
+  const tally = new TrafficTally();
+  for (const second of judged) tally.add(second.tally, (factor * second.traced) / second.judged);
+  return tally;
+}
+
+export const readFigures = ({ hit, miss, stale }: ReadCounts, weight = 1) => ({
+  hits: Math.round(hit * weight),
+  misses: Math.round(miss * weight),
+  stale: Math.round(stale * weight),
+});
+
+const NO_READS: ReadCounts = { hit: 0, miss: 0, stale: 0 };
+
+const rateOf = (count = 0): number => Math.round((10 * count) / RATE_SECONDS) / 10;
+
+function secondFigures(summary: TrafficSecond, forgottenMs: number): DagTraffic['series'][number] {
+  const { second, runs, failed, p95Ms, judged, traced, tally } = summary;
+  return {
+    at: new Date(second * 1_000).toISOString(),
+    runs,
+    failed,
+    p95Ms,
+    ...(judged > 0 && readFigures(tally.reads, traced / judged)),
+    ...(runs === 0 && readFigures(NO_READS)),
+    ...(!summary.isSettled && { provisional: true }),
+    ...(second * 1_000 <= forgottenMs && { incomplete: true }),
+  };
+}
+
+function nodeFigures(id: string, all?: TrafficTally, recent?: TrafficTally): TrafficNode {
+  if (all === undefined) return { id };
+  const { calls = 0, errors = 0, durations, reads = NO_READS } = all.nodes.get(id) ?? {};
+  return {
+    id,
+    calls: Math.round(calls),
+    callsPerSecond: recent && rateOf(recent.nodes.get(id)?.calls),
+    errors: Math.round(errors),
+    p95Ms: durations?.p95Ms(),
+    ...readFigures(reads),
+  };
+}
+
+const keyOf = (keyText: string): Key => JSON.parse(keyText);
+
+type Updates = ReadonlyMap<string, UpdateFigures>;
+
+function lostUpdatesAt(node: string, updates: Updates): Pick<TrafficNode, 'lostUpdates'> {
+  const lostUpdates = [...updates]
+    .map(([keyText, { lostByNode }]) => ({
+      key: keyOf(keyText),
+      updates: lostByNode.get(node) ?? 0,
+    }))
+    .filter((one) => one.updates > 0)
+    .toSorted((a, b) => b.updates - a.updates);
+  return lostUpdates.length === 0 ? {} : { lostUpdates };
+}
+
+function updateFigures(figures: UpdateFigures | undefined) {
+  const { updates = 0, lostUpdates = 0, lostUpdateRun, isIncomplete = false } = figures ?? {};
+  const { merges = 0, overlapping = 0 } = figures ?? {};
+  return {
+    updates,
+    lostUpdates,
+    lostUpdateRun,
+    ...(merges > 0 && { merges }),
+    ...(overlapping > 0 && { overlapping }),
+    ...(isIncomplete && { incomplete: true }),
+  };
+}
+
+/** The figures that the records of all runs give. */
+function recordFigures(seconds: readonly TrafficSecond[], { program, draft }: TrafficQuery) {
+  const durations = new DurationHistogram();
+  for (const second of seconds) durations.addAll(second.durations);
+  const runs = sumOf(seconds, (second) => second.runs);
+  const outdated = runs - sumOf(seconds, ({ programs }) => programs.get(program) ?? 0);
+  const sinceMs = seconds.reduce((min, second) => Math.min(min, second.sinceMs), Infinity);
+  return {
+    runs,
+    failed: sumOf(seconds, ({ failed }) => failed),
+    restarted: sumOf(seconds, ({ restarted }) => restarted),
+    p95Ms: durations.p95Ms(),
+    levels: allLevels
+      .map((consistency) => ({
+        consistency,
+        runs: sumOf(seconds, ({ levels }) => levels.get(consistency) ?? 0),
+      }))
+      .filter((level) => level.runs > 0)
+      .toSorted((a, b) => b.runs - a.runs),
+    ...(runs > 0 && { since: new Date(sinceMs).toISOString() }),
+    ...(draft === undefined && outdated > 0 && { outdated }),
+  };
+}
+
+/** The most read keys. Among equals, those that the DAG updates come first. */
+function hottestOf({ keys, puts }: TrafficTally): readonly (readonly [string, number])[] {
+  const putsOf = (keyText: string): number => puts.get(keyText) ?? 0;
+  return [...keys]
+    .toSorted(([a, m], [b, n]) => n - m || putsOf(b) - putsOf(a) || (a < b ? -1 : 1))
+    .slice(0, KEYS_LISTED_MAX);
+}
+
+/** Yields after each piece of work, so that the thread can append blocks in between. */
+export function* trafficFigures(
+  store: BlockStore,
+  query: TrafficQuery,
+  graph: TrafficGraph,
+): Generator<undefined, TrafficFigures> {
+  const window = new TrafficWindow(store, query);
+  yield* window.summarise();
+  const { seconds } = window;
+  const [all, recent] = [estimate(seconds), estimate(window.recent)];
+  const hottest = all === undefined ? [] : hottestOf(all);
+  const updated =
+    all === undefined
+      ? []
+      : [
+          ...hottest.filter(
+            ([keyText]) =>
+              all.puts.has(keyText) || (query.draft !== undefined && all.merges.has(keyText)),
+          ),
+          ...largest(all.puts, KEYS_JUDGED_MAX),
+        ];
+  const updates = yield* window.countUpdates([...new Map(updated).keys()]);
+  // A repair is judged by the key that lost updates, however seldom that is read.
+  const tried = query.draft === undefined ? [] : updated.map(([keyText]) => keyText);
+  const listed = new Set([...hottest.map(([keyText]) => keyText), ...tried]);
+  const forgottenMs = store.database.number('SELECT until_ms FROM dropped');
+  const truncated = sumOf(seconds, (second) => second.truncated);
+  const repeatedRequests = (all?.requests ?? 0) > 0 ? window.countRepeatedRequests() : 0;
+  return {
+    seconds: seconds.length,
+    ...recordFigures(seconds, query),
+    requests: all && Math.round(all.requests),
+    ...(repeatedRequests > 0 && { repeatedRequests }),
+    judged: sumOf(seconds, ({ judged }) => judged),
+    untraced: sumOf(seconds, ({ runs, traced }) => runs - traced),
+    ...(truncated > 0 && { truncated }),
+    series: seconds.map((second) => secondFigures(second, forgottenMs)),
+    nodes: graph.nodes.map((id) => ({
+      ...nodeFigures(id, all, recent),
+      ...lostUpdatesAt(id, updates),
+    })),
+    edges: graph.edges.map(({ branches, ...edge }) => ({
+      ...edge,
+      calls: all && Math.round(all.edges.get(edgeName(edge)) ?? 0),
+      callsPerSecond: all && recent && rateOf(recent.edges.get(edgeName(edge))),
+      branches: branches?.map((index) => ({
+        index,
+        calls: all && Math.round(all.edges.get(edgeName({ ...edge, index })) ?? 0),
+        callsPerSecond: all && recent && rateOf(recent.edges.get(edgeName({ ...edge, index }))),
+      })),
+    })),
+    keys: Array.from(listed, (keyText) => ({
+      key: keyOf(keyText),
+      reads: Math.round(all?.keys.get(keyText) ?? 0),
+      readsPerSecond: rateOf(recent?.keys.get(keyText)),
+      ...updateFigures(updates.get(keyText)),
+    })),
+  };
+}

@@ -1,0 +1,123 @@
+/**
+ * The summary of one second of a DAG's or function's traffic: its runs in the blocks that were closed in that
+ * second. The records of all runs are counted, and the events of a sample.
+ */
+import { crc32 } from 'node:zlib';
+import { isTrial } from '@stormglass/control';
+import { copyOfText } from '@stormglass/core';
+import type { BlockStore, EndedRun } from '../store/block-store.ts';
+import { DurationHistogram } from './duration-histogram.ts';
+import { activitiesOf, type RunActivity } from '../search/node-activity.ts';
+import { LOGGED_LATE_MS } from '../marks/stale-reads.ts';
+import { EVENTS_AWAITED_MS, type LocatedRun } from '../store/stored-events.ts';
+import { increase, TrafficTally } from './traffic-tally.ts';
+
+/** The most runs of one second whose events are read. */
+export const JUDGED_PER_SECOND_MAX = 200;
+/** After this time the log has all changes that a read of the second can have missed. */
+const SETTLED_MS = 2 * LOGGED_LATE_MS;
+
+/** A checksum is linear, so similar ids would be picked together. The multiplication scatters them. */
+const hashOf = (id: string): number => Math.imul(crc32(id), 0x9e_37_79_b1);
+
+/** The hash of an id tells nothing about its run, and is the same for every viewer and controller. */
+function sampleOf(runs: readonly EndedRun[], size: number): readonly EndedRun[] {
+  if (runs.length <= size) return runs;
+  const hashes = Uint32Array.from(runs, ({ run }) => hashOf(run.id));
+  const hashMax = hashes.toSorted()[size - 1] ?? 0;
+  return runs.filter((_, at) => (hashes[at] ?? 0) <= hashMax);
+}
+
+/** The runs of these blocks that count as traffic. */
+export const trafficIn = (store: BlockStore, blocks: readonly number[]): readonly EndedRun[] =>
+  blocks.flatMap((block) =>
+    store.runsOf(block).flatMap((run) => (isTrial(run) ? [] : { run, block })),
+  );
+
+export class TrafficSecond {
+  /** Seconds since 1970. */
+  readonly second: number;
+  readonly runs: number;
+  readonly failed: number;
+  readonly restarted: number;
+  readonly traced: number;
+  /** When the earliest run began; `Infinity` without one. */
+  readonly sinceMs: number;
+  /** The runs by their level, and by the text of their program. */
+  readonly levels = new Map<string, number>();
+  readonly programs = new Map<string, number>();
+  readonly durations = new DurationHistogram();
+  readonly p95Ms: number | undefined;
+  /** The counts of the `judged` runs. */
+  tally = new TrafficTally();
+  judged = 0;
+  truncated = 0;
+  /** The sampled runs whose events have not been found yet. */
+  #awaited: readonly LocatedRun[];
+  /** The runs that failed before their first attempt. They reached no node, and may have no event. */
+  readonly #unstarted: ReadonlySet<string>;
+  /** The judged runs, until their marks have settled. */
+  #activities: readonly RunActivity[] = [];
+  #judgedAtMs: number | undefined;
+
+  constructor(second: number, ended: readonly EndedRun[], sampleSize = JUDGED_PER_SECOND_MAX) {
+    const traced = ended.filter(({ run }) => run.isTraced);
+    for (const { run } of ended) {
+      this.durations.add(run.durationUs);
+      increase(this.levels, run.consistency, 1);
+      increase(this.programs, run.program.text, 1);
+    }
+    this.sinceMs = ended.reduce((min, { run }) => Math.min(min, run.startedAtMs), Infinity);
+    this.restarted = ended.filter(({ run }) => run.attempts > 1).length;
+    this.second = second;
+    this.runs = ended.length;
+    this.failed = ended.filter(({ run }) => run.status === 'failed').length;
+    this.traced = traced.length;
+    this.p95Ms = this.durations.p95Ms();
+    const sample = sampleOf(traced, sampleSize);
+    this.#unstarted = new Set(
+      sample.flatMap(({ run }) => (run.attempts === 0 ? copyOfText(run.id) : [])),
+    );
+    this.#awaited = sample.map(({ block, run: { id, firstBlock, startedAtMs } }) => ({
+      block,
+      run: { id: copyOfText(id), firstBlock, startedAtMs },
+    }));
+  }
+
+  /** Its tally no longer changes. */
+  get isSettled(): boolean {
+    return this.#awaited.length + this.#activities.length === 0;
+  }
+
+  /** Some of its sampled runs have not been judged yet. */
+  get isAwaited(): boolean {
+    return this.#awaited.length > 0;
+  }
+
+  /** Reads are judged twice: at once, and when the second has settled. */
+  needsJudging(nowMs: number): boolean {
+    if (this.isSettled || this.#judgedAtMs === nowMs) return false;
+    return this.#awaited.length > 0 || this.#ageMs(nowMs) >= SETTLED_MS;
+  }
+
+  judge(store: BlockStore, nowMs: number): void {
+    const found = activitiesOf(store, this.#awaited).filter(
+      ({ run, hasEnd }) => hasEnd || this.#unstarted.has(run.id),
+    );
+    const ids = new Set(found.map(({ run }) => run.id));
+    const activities = [...this.#activities, ...found];
+    const ageMs = this.#ageMs(nowMs);
+    this.#awaited =
+      ageMs >= EVENTS_AWAITED_MS ? [] : this.#awaited.filter(({ run }) => !ids.has(run.id));
+    const isFinal = ageMs >= SETTLED_MS && this.#awaited.length === 0;
+    if (found.length > 0 || isFinal) this.tally = TrafficTally.of(store, activities);
+    this.judged = activities.length;
+    this.truncated = activities.filter(({ isTruncated }) => isTruncated).length;
+    this.#activities = isFinal ? [] : activities;
+    this.#judgedAtMs = nowMs;
+  }
+
+  #ageMs(nowMs: number): number {
+    return nowMs - (this.second + 1) * 1_000;
+  }
+}
