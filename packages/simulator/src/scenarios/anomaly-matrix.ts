@@ -77,10 +77,10 @@ and take a level whose column prevents it. f and g are consecutive functions of 
 **x**: the anomaly occurs. **ok**: it does not. **ok (restart)**: it does not, because the DAG was run
 again. **both kept**: nothing is lost, the values stand side by side. **UNAV**: the read is refused.
 
-A row judges one schedule, and another order or placement may show the same anomaly. S4a, S5, S6 and S13
-read on one worker, which multi-key-causal needs. And if a commit falls between the two reads of S6b,
-only causal-cut and serializable prevent the fractured read. Find races, in the Lab, tries the orders of
-your DAG.
+Each row judges one schedule. Another order of events, or another placement, may still show the anomaly
+at a level that is ok here. For example, multi-key-causal prevents S4a, S5, S6 and S13 only because both
+reads are on one worker. And if the commit falls between the two reads of S6b, only causal-cut and
+serializable prevent the fractured read. To try all orders of your own DAG, use Find races in the Lab.
 `;
 
 const BETWEEN = `
