@@ -23,6 +23,17 @@ test('the package has the manifests that the lockfile was made from', () => {
   expect(devDependencies).toEqual(rootManifest.devDependencies);
 });
 
+test.each([
+  ...manifests.filter((path) => path.endsWith('/package.json')),
+  'apps/cli/template/python/package/pyproject.toml',
+  'deploy/helm/stormglass/Chart.yaml',
+])('%s has the version of the root package.json', (path) => {
+  const found = String(inCheckout(path)).match(
+    /(?<=^ *"?(?:version|appVersion)"?(?::| =) "?)[\d.]+/gmu,
+  );
+  expect(new Set(found)).toEqual(new Set([rootManifest.version]));
+});
+
 test('nothing makes a package manager install or build inside the clone of a git URL', () => {
   const triggers = /^(?:build|prepare|prepack|(?:pre)?publish|(?:pre|post)?install)$/u;
   expect(Object.keys(rootManifest.scripts).filter((name) => triggers.test(name))).toEqual([]);

@@ -168,7 +168,11 @@ export interface OpenApiDocument {
 
 const documentedPath = (path: string): string => path.replaceAll('...}', '}');
 
-export function openApiDocument(endpoints: readonly EndpointDescription[]): OpenApiDocument {
+/** @param version the release that has these endpoints */
+export function openApiDocument(
+  endpoints: readonly EndpointDescription[],
+  version: string,
+): OpenApiDocument {
   const paths = new Map<string, Record<string, JsonObject>>();
   for (const endpoint of endpoints) {
     const path = documentedPath(endpoint.path);
@@ -180,7 +184,7 @@ export function openApiDocument(endpoints: readonly EndpointDescription[]): Open
     openapi: '3.1.0',
     info: {
       title: 'Stormglass',
-      version: '1',
+      version,
       description:
         'Functions, DAGs of functions, invocations, keys, and the cluster they run on. ' +
         'Bodies are JSON or MessagePack; in JSON a binary value is `{"$bytes": base64}`. ' +

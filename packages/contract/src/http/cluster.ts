@@ -142,6 +142,8 @@ export const condition = z.object({
 export type Condition = z.infer<typeof condition>;
 
 export const clusterStatus = z.object({
+  /** The release of the answering machine, such as `1.0.0`. Releases before that one leave it out. */
+  version: z.string().optional(),
   /** ISO 8601. */
   startedAt: z.string(),
   /** In the order of their numbers. A server without an engine is the only one. */

@@ -13,7 +13,7 @@ const START_TIMEOUT_MS = 60_000;
 /** How long a machine tries to get ready for a compaction. */
 export const PREPARE_WAIT_MS = 10_000;
 
-const ownStatus = clusterStatus.omit({ machines: true, engine: true });
+const ownStatus = clusterStatus.omit({ version: true, machines: true, engine: true });
 /** One machine's part of the cluster's status. `storage` has the nodes that it holds, if they answer. */
 export type OwnStatus = z.infer<typeof ownStatus>;
 

@@ -83,7 +83,8 @@ export async function statusOfCluster(main: Cluster, inSpace: Cluster): Promise<
     const python = await pythonVersionOf(main.loadPython);
     const own = await statusOfMachine(main, inSpace.space);
     const generation = main.compactor.generation();
-    return { ...own, generation, python, machines: [{ ...onlyMachine(main, own), python }] };
+    const only = { ...onlyMachine(main, own), python };
+    return { version: releaseOf(), ...own, generation, python, machines: [only] };
   }
   const asked = machineIdsOf(main);
   const answers = await askAllMachines(main, GET_STATUS, inSpace.space);
@@ -102,6 +103,7 @@ export async function statusOfCluster(main: Cluster, inSpace: Cluster): Promise<
   const conditions = conditionsOf(parts);
   const { failedStarts } = all.find((part) => part.failedStarts !== undefined) ?? {};
   return {
+    version: releaseOf(),
     startedAt: new Date(main.startedAtMs).toISOString(),
     machines: view.machines.map(({ id, address, state, release, labels = [], python, busy }) => ({
       id,

@@ -2,6 +2,7 @@
  * The OpenAPI document and its page cover every operation.
  */
 import { expect, test } from 'vitest';
+import { releaseOf } from '../../adapters/cluster/release.ts';
 import { makeTestApp } from '../../testkit/test-app.ts';
 
 const named = [
@@ -33,6 +34,8 @@ test('the document has every operation, its schemas and its problems', async () 
   await using server = await makeTestApp();
   const document = (await server.send('GET', '/openapi.json')).json();
   expect(document.openapi).toBe('3.1.0');
+  const { version } = (await server.send('GET', '/api/v1/cluster')).json();
+  expect([document.info.version, version]).toEqual([releaseOf(), releaseOf()]);
   for (const [method, path] of named) {
     const operation = document.paths[path]?.[method];
     expect(operation, `${method} ${path}`).toMatchObject({ summary: expect.any(String) });

@@ -3,6 +3,7 @@
  */
 import { readFileSync } from 'node:fs';
 import type { FastifyInstance } from 'fastify';
+import { releaseOf } from '../../adapters/cluster/release.ts';
 import { docsPage, helpPage } from '../../http/docs-page.ts';
 import type { EndpointDescription } from '../../http/endpoint-description.ts';
 import { type OpenApiDocument, openApiDocument } from '../../http/openapi-document.ts';
@@ -17,7 +18,7 @@ const ERRORS_MANUAL = new URL('../../../../../docs/errors.md', import.meta.url);
 
 export function addOpenApi(app: FastifyInstance, endpoints: readonly EndpointDescription[]): void {
   let made: OpenApiDocument | undefined;
-  const document = (): OpenApiDocument => (made ??= openApiDocument(endpoints));
+  const document = (): OpenApiDocument => (made ??= openApiDocument(endpoints, releaseOf()));
   app.get('/openapi.json', FOR_EVERY_ROLE, ({ headers }, reply) => {
     const url = prefixOf(headers);
     const json = JSON.stringify({ ...document(), ...(url !== '' && { servers: [{ url }] }) });
