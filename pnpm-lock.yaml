@@ -222,6 +222,9 @@ catalogs:
     memcache:
       specifier: 1.12.1
       version: 1.12.1
+    minisearch:
+      specifier: 7.2.0
+      version: 7.2.0
     msgpackr:
       specifier: 2.1.4
       version: 2.1.4
@@ -288,6 +291,9 @@ catalogs:
     semver:
       specifier: 7.8.6
       version: 7.8.6
+    stemmer:
+      specifier: 2.0.1
+      version: 2.0.1
     string_decoder:
       specifier: 1.3.0
       version: 1.3.0
@@ -591,6 +597,9 @@ importers:
       markdown-it:
         specifier: 'catalog:'
         version: 15.0.3
+      minisearch:
+        specifier: 'catalog:'
+        version: 7.2.0
       preact:
         specifier: 'catalog:'
         version: 11.3.0
@@ -606,6 +615,9 @@ importers:
       react-resizable-panels:
         specifier: 'catalog:'
         version: 4.24.0(@types/react@19.3.0)(react-dom@19.3.1(react@19.3.1))(react@19.3.1)
+      stemmer:
+        specifier: 'catalog:'
+        version: 2.0.1
       strip-ansi:
         specifier: 'catalog:'
         version: 8.0.0
@@ -3632,6 +3644,9 @@ packages:
     resolution: {integrity: sha512-tEBHqDnIoM/1rXME1zgka9g6Q2lcoCkxHLuc7ODJ5BxbP5d4c2Z5cGgtXAku59200Cx7diuHTOYfSBD8n6mm8A==}
     engines: {node: '>=16 || 14 >=14.17'}
 
+  minisearch@7.2.0:
+    resolution: {integrity: sha512-dqT2XBYUOZOiC5t2HRnwADjhNS2cecp9u+TJRiJ1Qp/f5qjkeT5APcGPjHw+bz89Ms8Jp+cG4AlE+QZ/QnDglg==}
+
   mitt@3.0.1:
     resolution: {integrity: sha512-vKivATfr97l2/QBCYAkXYDbrIWPM2IIKEl7YPhjCvKlG3kE2gm+uBo6nEXK3M5/Ffh/FLpKExzOQ3JJoJGFKBw==}
 
@@ -4179,6 +4194,10 @@ packages:
 
   std-env@4.3.0:
     resolution: {integrity: sha512-OtU/EgQ1kIm5KwqQpBC6ZEMXrZRui11w8zgfTWp8cdO9B8OaPsbA8bTHO2P+HNo1VlUTGMVBwPhydu6poeXiag==}
+
+  stemmer@2.0.1:
+    resolution: {integrity: sha512-bkWvSX2JR4nSZFfs113kd4C6X13bBBrg4fBKv2pVdzpdQI2LA5pZcWzTFNdkYsiUNl13E4EzymSRjZ0D55jBYg==}
+    hasBin: true
 
   string-width@7.2.0:
     resolution: {integrity: sha512-tsaTIkKW9b4N+AEj+SVA+WhJzV7/zMhcSu78mLKWSk7cXMOSHsBKFWUs0fWwq8QyK3MgJBQRX6Gbi4kYbdvGkQ==}
@@ -6845,6 +6864,8 @@ snapshots:
 
   minipass@7.1.3: {}
 
+  minisearch@7.2.0: {}
+
   mitt@3.0.1: {}
 
   modern-tar@0.8.7: {}
@@ -7522,6 +7543,8 @@ snapshots:
   statuses@2.0.2: {}
 
   std-env@4.3.0: {}
+
+  stemmer@2.0.1: {}
 
   string-width@7.2.0:
     dependencies:

@@ -118,6 +118,8 @@ catalog:
   uqr: 0.1.3
   jsqr: 1.4.0
   markdown-it: 15.0.3
+  minisearch: 7.2.0
+  stemmer: 2.0.1
   yaml: 2.9.1
   '@oddbird/popover-polyfill': 0.7.3
   '@remix-run/multipart-parser': ^1.1.1

@@ -92,6 +92,8 @@ export default defineConfig({
         hostType === 'html' || file.includes('Editor') ? chunks : [],
     },
     reportCompressedSize: false,
+    // The manual's script has the text of all its pages.
+    chunkSizeWarningLimit: 1000,
     rolldownOptions: {
       treeshake,
       // Shared modules compress better as one file than as many.

@@ -50,6 +50,27 @@ test('every page has the same sections and theme switch', async ({ page }) => {
       1280,
     );
   });
+  await test.step('its search leads to a heading by keyboard, and Back to the results', async () => {
+    const field = page.getByRole('searchbox', { name: 'Search the manual' });
+    const summary = page.getByRole('main').getByRole('status');
+    const best = page.getByRole('list', { name: 'Results' }).getByRole('link').first();
+    await field.fill('qqqzzz');
+    await expect(summary).toHaveText('Nothing found for “qqqzzz”.');
+    // A problem's type is its heading for good.
+    await field.fill('malformed-msgpakc');
+    await expect(summary).toContainText('“malformed-msgpack” instead of');
+    await field.press('ArrowDown');
+    await expect(best).toBeFocused();
+    await page.keyboard.press('Enter');
+    await expect(page).toHaveURL('/manual/errors#malformed-msgpack');
+    const heading = page.getByRole('heading', { name: 'malformed-msgpack' });
+    await expect(heading).toBeFocused();
+    await expect(heading).toBeInViewport();
+    await page.goBack();
+    await expect(best).toContainText('malformed-msgpack');
+    await link(page, 'All pages').click();
+    await expect(page.getByRole('article').getByRole('link', { name: 'Glossary' })).toBeVisible();
+  });
   await page.setViewportSize({ width: 360, height: 740 });
   await page.getByRole('button', { name: 'Menu' }).click();
   await expectAccessible(page, 'menu');

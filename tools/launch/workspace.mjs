@@ -70,9 +70,14 @@ function builtApp(app, result) {
   const folders = [`apps/${app}`, ...packageFolders.map((folder) => `${folder}/src`)];
   // The Lab's start page has the server's examples built in, and the studio has the manual.
   if (app === 'studio') folders.push('apps/server/src/spaces/examples', 'lessons', 'docs');
+  const pages = app === 'studio' ? ['SECURITY.md', 'packages/client/README.md'] : [];
   return {
     root: projectRoot,
-    files: [...manifests, ...folders.flatMap((folder) => sourcesBelow(projectRoot, folder))],
+    files: [
+      ...manifests,
+      ...pages,
+      ...folders.flatMap((folder) => sourcesBelow(projectRoot, folder)),
+    ],
     result,
     stampFile: `apps/${app}/.cache/build-stamp`,
   };

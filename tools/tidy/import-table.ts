@@ -764,7 +764,9 @@ const studioZone = (folder: string, imports: readonly string[]): Zone => ({
     ...(folder === 'learn' ? ['@oddbird/popover-polyfill'] : []),
     ...(folder === 'editor' ? ['@stormglass/functions/check', '@stormglass/functions/python'] : []),
     ...(folder === 'live' ? ['@stormglass/functions/repair'] : []),
-    ...(folder === 'manual' ? ['markdown-it'] : []),
+    ...(folder === 'manual'
+      ? ['markdown-it', 'minisearch', 'minisearch/SearchableMap', 'stemmer']
+      : []),
     ...(folder === 'why' ? ['@stormglass/lab/recorded'] : []),
     ...(folder === 'lab' ? ['virtual:lab-example/'] : []),
   ],

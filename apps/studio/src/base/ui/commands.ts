@@ -34,6 +34,7 @@ export const commands = {
   },
   palette: { title: 'Find a command', scope: 'everywhere', keys: ['$mod+k'] },
   keys: { title: 'Show keys', scope: 'everywhere', keys: ['Shift+?', '?'] },
+  'search-manual': { title: 'Manual: search', scope: 'everywhere', keys: ['/', 'Shift+/'] },
   'next-region': { title: 'Next region', scope: 'everywhere', keys: ['F6'] },
   'previous-region': { title: 'Previous region', scope: 'everywhere', keys: ['Shift+F6'] },
   'back-to-presenter': { title: 'Back to the presenter', scope: 'everywhere', keys: ['g'] },
@@ -144,7 +145,7 @@ const isOnControl = (target: EventTarget | null): boolean =>
   target instanceof Element && target.matches(':is(button, a):not([tabindex="-1"])');
 
 /** Undo and plain letters belong to the text field in which they are typed. */
-const staysWithText: ReadonlySet<CommandId> = new Set(['undo', 'redo', 'keys']);
+const staysWithText: ReadonlySet<CommandId> = new Set(['undo', 'redo', 'keys', 'search-manual']);
 
 const offered = new Map<CommandId, () => void>();
 

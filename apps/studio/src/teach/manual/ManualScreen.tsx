@@ -1,24 +1,29 @@
 /** A page of the manual. It comes with the studio, so it needs no internet. */
-import { type MouseEvent, use, useEffect, useRef } from 'react';
+import { type MouseEvent, useEffect, useMemo, useRef } from 'react';
 import { Link } from 'wouter';
 import { navigate, useLocationProperty } from 'wouter/use-browser-location';
 import { manualAddress } from '../../base/address/addresses.ts';
 import { withBase } from '../../base/address/base-path.ts';
 import { inThisSpace } from '../../base/address/space-address.ts';
+import { useAddressQuery } from '../../base/address/use-address-query.ts';
 import { Page } from '../../base/page/Page.tsx';
-import { pageLoaders, pictureUrls } from './manual-files.ts';
-import { fileOfPage, type ManualFiles, type RenderedPage, renderPage } from './render-page.ts';
+import { ALL_PAGES, AllPages } from './AllPages.tsx';
+import { pageTexts, pictureUrls, release } from './manual-files.ts';
+import { fileOfPage } from './parse-page.ts';
+import { type ManualFiles, type RenderedPage, renderPage } from './render-page.ts';
+import { Search } from './Search.tsx';
 import frame from '../../base/page/Page.module.css';
 import styles from './Manual.module.css';
 
 const files: ManualFiles = {
-  hasPage: (file) => pageLoaders.has(file),
+  hasPage: (file) => pageTexts.has(file),
   pictureUrl: (file) => pictureUrls.get(file),
   hrefOf: (page) => inThisSpace(manualAddress(page)),
 };
 
 const GUIDES = {
-  README: 'All pages',
+  README: 'Find your task',
+  [ALL_PAGES]: 'All pages',
   tutorial: 'Tutorial',
   concepts: 'Concepts',
   cloud: 'The cloud object',
@@ -26,18 +31,10 @@ const GUIDES = {
   glossary: 'Glossary',
 };
 
-/** By file. React needs the same promise at each rendering. */
-const rendered = new Map<string, Promise<RenderedPage> | undefined>();
-
-function renderedOf(file: string): Promise<RenderedPage> | undefined {
-  if (!rendered.has(file))
-    rendered.set(
-      file,
-      pageLoaders
-        .get(file)?.()
-        .then((text) => renderPage(file, text, files)),
-    );
-  return rendered.get(file);
+function renderedOf(page: string): RenderedPage | undefined {
+  const file = fileOfPage(page);
+  const text = pageTexts.get(file);
+  return text === undefined ? undefined : renderPage(file, text, files);
 }
 
 /** Follows a link to another page of the manual without loading the studio again. */
@@ -49,58 +46,69 @@ function followInPage(event: MouseEvent): void {
   navigate(href);
 }
 
-function Text({ page, text }: { readonly page: string; readonly text: RenderedPage }) {
+function Text({ text }: { readonly text: RenderedPage }) {
   const article = useRef<HTMLElement>(null);
   const hash = useLocationProperty(() => location.hash);
   useEffect(() => {
     const heading =
-      hash === '' ? null : article.current?.querySelector(`#${CSS.escape(hash.slice(1))}`);
+      hash === ''
+        ? null
+        : article.current?.querySelector<HTMLElement>(`#${CSS.escape(hash.slice(1))}`);
     if (heading) heading.scrollIntoView();
     else article.current?.closest('main')?.scrollTo(0, 0);
+    // A chosen result is gone with its focus. Tab and the arrow keys go on from the heading.
+    if (document.activeElement === document.body)
+      (heading ?? article.current?.querySelector('h1'))?.focus({ preventScroll: true });
   }, [hash, text]);
   return (
-    <div className={styles['manual']}>
-      <article
-        ref={article}
-        className={styles['text']}
-        onClickCapture={followInPage}
-        // The parser escapes all HTML of the manual's own pages.
-        dangerouslySetInnerHTML={{ __html: text.html }}
-      />
-      <nav aria-label="Manual" className={styles['contents']}>
-        {Object.entries(GUIDES).map(([guide, title]) => (
-          <Link
-            key={guide}
-            href={manualAddress(guide)}
-            aria-current={guide === page ? 'page' : undefined}
-          >
-            {title}
-          </Link>
-        ))}
-        <a href={withBase('/docs')}>Routes of the API</a>
-        {text.sections.length > 0 && <strong>On this page</strong>}
-        {text.sections.map(({ id, title }) => (
-          <Link key={id} href={`${manualAddress(page)}#${id}`}>
-            {title}
-          </Link>
-        ))}
-      </nav>
+    <article
+      ref={article}
+      className={styles['text']}
+      onClickCapture={followInPage}
+      // The parser escapes all HTML of the manual's own pages.
+      dangerouslySetInnerHTML={{ __html: text.html }}
+    />
+  );
+}
+
+function NoPage() {
+  return (
+    <div className={frame['empty']}>
+      <h1 className="visually-hidden">Manual</h1>
+      The manual has no such page. See <Link href={manualAddress(ALL_PAGES)}>all pages</Link>.
     </div>
   );
 }
 
 export function ManualScreen({ page }: { readonly page: string }) {
-  const loading = renderedOf(fileOfPage(page));
-  const text = loading && use(loading);
+  const text = useMemo(() => renderedOf(page), [page]);
+  const isSearching = (useAddressQuery()['q'] ?? '').trim() !== '';
+  const sections = isSearching ? [] : (text?.sections ?? []);
+  const isList = page === ALL_PAGES;
   return (
-    <Page title={text?.title ?? 'Manual'} section="Manual" hasOwnHeading={text !== undefined}>
-      {text === undefined ? (
-        <p className={frame['empty']}>
-          The manual has no such page. See <Link href={manualAddress('README')}>all pages</Link>.
-        </p>
-      ) : (
-        <Text page={page} text={text} />
-      )}
+    <Page title={text?.title ?? (isList ? 'All pages' : 'Manual')} section="Manual" hasOwnHeading>
+      <div className={styles['manual']}>
+        <Search>{text ? <Text text={text} /> : isList ? <AllPages /> : <NoPage />}</Search>
+        <nav aria-label="Manual" className={styles['contents']}>
+          <p className={frame['quiet']}>Stormglass {release}</p>
+          {Object.entries(GUIDES).map(([guide, title]) => (
+            <Link
+              key={guide}
+              href={manualAddress(guide)}
+              aria-current={guide === page && !isSearching ? 'page' : undefined}
+            >
+              {title}
+            </Link>
+          ))}
+          <a href={withBase('/docs')}>Routes of the API</a>
+          {sections.length > 0 && <strong>On this page</strong>}
+          {sections.map(({ id, title }) => (
+            <Link key={id} href={`${manualAddress(page)}#${id}`}>
+              {title}
+            </Link>
+          ))}
+        </nav>
+      </div>
     </Page>
   );
 }

@@ -1,12 +1,17 @@
-/** The manual's pages and pictures by their paths in the repository. The build makes a file of each. */
+/** The manual's pages and pictures by their paths in the repository, and the release that they describe. */
 
 const byPath = <T>(found: Record<string, T>): ReadonlyMap<string, T> =>
   new Map(Object.entries(found).map(([path, value]) => [path.replace(/^(?:\.\.\/)+/u, ''), value]));
 
-export const pageLoaders = byPath(
+/** All are in one script, since the search reads them all. A hundred small ones would also build slower. */
+export const pageTexts = byPath(
   import.meta.glob<string>(
-    ['../../../../../docs/**/*.md', '../../../../../packages/client/README.md'],
-    { query: '?raw', import: 'default' },
+    [
+      '../../../../../docs/**/*.md',
+      '../../../../../packages/client/README.md',
+      '../../../../../SECURITY.md',
+    ],
+    { query: '?raw', import: 'default', eager: true },
   ),
 );
 
@@ -16,4 +21,8 @@ export const pictureUrls = byPath(
     import: 'default',
     eager: true,
   }),
+);
+
+export const [release] = Object.values(
+  import.meta.glob<string>('../../../../../package.json', { import: 'version', eager: true }),
 );

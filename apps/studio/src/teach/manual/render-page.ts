@@ -1,14 +1,6 @@
 /** Turns a page of the manual into HTML whose links and pictures work inside the studio. Pure. */
-import MarkdownIt, { type Token } from 'markdown-it';
-
-const CLIENT = { page: 'client', file: 'packages/client/README.md' };
-
-/** @param page as in the address, such as `adr/README` */
-export const fileOfPage = (page: string): string =>
-  page === CLIENT.page ? CLIENT.file : `docs/${page}.md`;
-
-const pageOfFile = (file: string): string =>
-  file === CLIENT.file ? CLIENT.page : file.slice('docs/'.length, -'.md'.length);
+import type { Token } from 'markdown-it';
+import { anchorOf, markdown, pageOfFile, parsePage, plainText, targetOf } from './parse-page.ts';
 
 export interface ManualFiles {
   readonly hasPage: (file: string) => boolean;
@@ -23,37 +15,21 @@ export interface RenderedPage {
   readonly html: string;
 }
 
-/** HTML in a page stays text. */
-const markdown = new MarkdownIt({ html: false });
 // A table or a listing that scrolls must be reachable by keyboard.
 markdown.renderer.rules['table_open'] = () => '<table tabindex="0">\n';
 markdown.renderer.rules['fence'] = (tokens, at) =>
   `<pre tabindex="0"><code>${markdown.utils.escapeHtml(tokens[at]?.content ?? '')}</code></pre>\n`;
 
-/** The same as on GitHub, for which the pages' links are written. */
-const anchorOf = (heading: string): string =>
-  heading
-    .toLowerCase()
-    .replaceAll(/[^\p{L}\d _-]/gu, '')
-    .replaceAll(' ', '-');
-
-function resolve(reference: string, from: string) {
-  const { protocol, pathname, hash } = new URL(reference, `file:///${from}`);
-  return protocol === 'file:' ? { file: pathname.slice(1), hash } : undefined;
-}
-
 function rewriteLinks(tokens: readonly Token[], from: string, files: ManualFiles): void {
   for (const [at, token] of tokens.entries()) {
-    const attribute = token.type === 'image' ? 'src' : 'href';
-    const reference = token.attrGet(attribute);
-    const target = reference === null ? undefined : resolve(String(reference), from);
+    const target = targetOf(token, from);
     if (target === undefined) continue;
     const { file, hash } = target;
     const url = files.hasPage(file)
       ? files.hrefOf(pageOfFile(file)) + hash
       : files.pictureUrl(file);
     if (url !== undefined) {
-      token.attrSet(attribute, url);
+      token.attrSet(token.type === 'image' ? 'src' : 'href', url);
       continue;
     }
     // The server has no source files to show, so the link becomes text that names the file.
@@ -64,11 +40,12 @@ function rewriteLinks(tokens: readonly Token[], from: string, files: ManualFiles
 }
 
 export function renderPage(file: string, text: string, files: ManualFiles): RenderedPage {
-  const tokens = markdown.parse(text.replaceAll(/^<!--.*?-->$/gmsu, ''), {});
+  const tokens = parsePage(text);
   const headings = tokens.flatMap((token, at) => {
     if (token.type !== 'heading_open') return [];
-    const title = (tokens[at + 1]?.children ?? []).map(({ content }) => content).join('');
+    const title = plainText(tokens[at + 1]);
     token.attrSet('id', anchorOf(title));
+    token.attrSet('tabindex', '-1');
     return { id: anchorOf(title), title, tag: token.tag };
   });
   for (const { children } of tokens) rewriteLinks(children ?? [], file, files);

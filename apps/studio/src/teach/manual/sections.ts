@@ -1,0 +1,62 @@
+/** Cuts the manual's pages into the sections that a search finds. Pure. */
+import type { Token } from 'markdown-it';
+import { anchorOf, pageOfFile, parsePage, plainText, targetOf } from './parse-page.ts';
+
+/** A paragraph, a list's item, a table's row or a listing. */
+export interface Passage {
+  readonly kind: 'prose' | 'row' | 'code';
+  readonly text: string;
+  /** The code in a row's first cell: the setting, field or command that the row defines. */
+  readonly names: readonly string[];
+  /** The addresses of the sections that it links to. */
+  readonly links: readonly string[];
+}
+
+/** The text from one heading to the next. */
+export interface Section {
+  /** The page and the heading's anchor, such as `cli#deploys`. A page's first section has no anchor. */
+  readonly address: string;
+  readonly page: string;
+  readonly pageTitle: string;
+  readonly heading: string;
+  readonly passages: Passage[];
+}
+
+function passageOf(kind: Passage['kind'], cells: readonly Token[], file: string): Passage {
+  const targets = cells.flatMap(({ children }) =>
+    (children ?? []).flatMap((child) => targetOf(child, file) ?? []),
+  );
+  const defined = kind === 'row' ? (cells[0]?.children ?? []) : [];
+  return {
+    kind,
+    text: cells.map(plainText).filter(Boolean).join(' · '),
+    names: defined.filter(({ type }) => type === 'code_inline').map(({ content }) => content),
+    links: targets.map((target) => pageOfFile(target.file) + target.hash),
+  };
+}
+
+export function sectionsOf(file: string, text: string): Section[] {
+  const page = pageOfFile(file);
+  const tokens = parsePage(text);
+  const sections: Section[] = [];
+  let cells: Token[] = [];
+  for (const [at, token] of tokens.entries()) {
+    const passages = sections.at(-1)?.passages;
+    const opener = tokens[at - 1]?.type;
+    if (opener === 'heading_open') {
+      const heading = plainText(token);
+      const [first] = sections;
+      const address = first === undefined ? page : `${page}#${anchorOf(heading)}`;
+      sections.push({ address, page, pageTitle: first?.heading ?? heading, heading, passages: [] });
+    } else if (opener === 'paragraph_open') passages?.push(passageOf('prose', [token], file));
+    else if (opener === 'td_open') cells.push(token);
+    else if (token.type === 'tr_close' && cells.length > 0) {
+      passages?.push(passageOf('row', cells, file));
+      cells = [];
+    } else if (token.type === 'fence') {
+      const code = token.content.replaceAll(/\s+/gu, ' ').trim();
+      passages?.push({ kind: 'code', text: code, names: [], links: [] });
+    }
+  }
+  return sections;
+}
