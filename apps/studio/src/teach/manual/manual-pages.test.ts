@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { ManualSearch } from './manual-search.ts';
+import { fileOfPage } from './parse-page.ts';
 import { renderPage } from './render-page.ts';
 
 const CLOUD = '/docs/cloud.md';
@@ -31,8 +32,7 @@ test('headings get the anchors that the pages link to', () => {
 
 describe('the search', () => {
   const pages = {
-    README:
-      '# Tasks\n\n| I want to | Read |\n|---|---|\n| keep staging apart | [Ships](ships.md#harbours) |',
+    README: `# Tasks\n\n| I want to | Read |\n|---|---|\n| keep staging apart | [Ships](/${fileOfPage('ships')}#harbours) |`,
     ships: `# Ships
 Ships put cargo under a cloud. Many runs are too slow. Their data is in a dir.
 ## Harbours
@@ -45,8 +45,6 @@ ${'Nothing happens here. '.repeat(20)}Painters need staging, apart from *ladders
     names: `# Names
 ## \`cloud.put\`
 It writes a key. Beyond a limit it throws \`too-many-runs\`.
-## too-many-runs
-Wait.
 ## Settings
 | Variable | Meaning |
 |---|---|
@@ -55,18 +53,19 @@ Wait.
 \`\`\`sh
 # no heading
 \`\`\``,
+    errors: '# Errors\n## too-many-runs\nWait.',
     'adr/0001-keys': '# 1. Keys\n## Mail\nWhy.',
   };
   const manual = new ManualSearch(
-    new Map(Object.entries(pages).map(([page, text]) => [`docs/${page}.md`, text])),
+    new Map(Object.entries(pages).map(([page, text]) => [fileOfPage(page), text])),
   );
   const addresses = (query: string) => manual.search(query).hits.map(({ address }) => address);
 
   test.each([
     ['a name', 'cloud.put', 'names#cloudput'],
     ['a name as it is called', 'cloud.put(key)', 'names#cloudput'],
-    ['a heading before a mention', 'too-many-runs', 'names#too-many-runs'],
-    ['a name in words', 'too many runs', 'names#too-many-runs'],
+    ['a heading before a mention', 'too-many-runs', 'errors#too-many-runs'],
+    ['a name in words', 'too many runs', 'errors#too-many-runs'],
     ['a setting', 'DATA_DIR', 'names#settings'],
     ['a setting as a flag', '--data-dir', 'names#settings'],
     ['a question', 'How do I roll back?', 'ships#deploys'],

@@ -21,9 +21,9 @@ const WEAKEST = 0.2;
 /** Pasted text is cut here, so that a search stays quick. */
 const WORDS_MAX = 24;
 const BOOST = { heading: 2, tasks: 2, names: 0.7, pageTitle: 0.7, text: 1 };
-/** These pages explain how Stormglass is built. Those that say how to use it come first. */
-const INTERNALS = /^(?:adr\/.*|protocol|simulator|checkers|scenarios|studio)$/u;
-const INTERNALS_BOOST = 0.7;
+/** Pages on errors and on the inner workings. Those that say how to do something come first. */
+const SECOND_CHOICE = /^(?:errors|adr\/.*|protocol|simulator|checkers|scenarios|studio)$/u;
+const SECOND_CHOICE_BOOST = 0.7;
 /** The higher this is, the more a term in a heading or a task counts than a passing mention. */
 const SATURATION = 4;
 /** A word in fewer sections than this counts no more for it: it is often only an example. */
@@ -32,7 +32,13 @@ const SYNONYM_BOOST = 0.7;
 /** A name counts for more than the words that it is made of. */
 const NAME_BOOST = 3;
 /** The gain of a section whose task has the whole query. */
-const TASK_GAIN = 1;
+const TASK_GAIN = 1.2;
+/** The gain of a section with the whole query in one passage. */
+const PASSAGE_GAIN = 0.4;
+/** The gain of a section whose heading is the query. */
+const HEADING_GAIN = 2;
+/** Only so many sections are read for those gains. */
+const CANDIDATES = 80;
 
 type Entry = Record<keyof typeof BOOST, string> & { readonly id: number };
 
@@ -57,6 +63,15 @@ function tasksOf(contents: readonly Section[]): ReadonlyMap<string, readonly str
     for (const address of links) tasks.set(address, [...(tasks.get(address) ?? []), text]);
   return tasks;
 }
+
+/** The same for `too-many-runs` and "what is too many runs". */
+const topicOf = (words: readonly string[]): string =>
+  termOf(
+    words
+      .flatMap(partsOf)
+      .filter((word) => !isFiller(word))
+      .join(''),
+  );
 
 const sum = (numbers: Iterable<number>): number => [...numbers].reduce((a, b) => a + b, 0);
 
@@ -112,10 +127,13 @@ export class ManualSearch {
         if (section) scores.set(section, (scores.get(section) ?? 0) + weight * share);
       }
     }
-    const hits = Array.from(scores, ([section, score]) => ({
-      section,
-      score: score * this.#boostOf(section, weights),
-    }))
+    const hits = [...scores]
+      .toSorted(([, a], [, b]) => b - a)
+      .slice(0, CANDIDATES)
+      .map(([section, score]) => ({
+        section,
+        score: score * this.#boostOf(section, words, weights),
+      }))
       .toSorted((a, b) => b.score - a.score)
       .filter(({ score }, at, [best]) => at < HITS_MAX && score >= WEAKEST * (best?.score ?? 0))
       .map(({ section: { address, pageTitle, heading, passages } }) => {
@@ -125,10 +143,19 @@ export class ManualSearch {
     return { hits, corrections, missing };
   }
 
-  #boostOf({ address, page }: Section, weights: Weights): number {
-    const covered = (this.#tasks.get(address) ?? []).map((task) => weightOf(task, weights));
-    const share = Math.max(0, ...covered) / sum(weights.values());
-    return (INTERNALS.test(page) ? INTERNALS_BOOST : 1) + TASK_GAIN * share ** 2;
+  #boostOf(
+    { address, page, heading, passages }: Section,
+    words: readonly string[],
+    weights: Weights,
+  ): number {
+    const coverage = (texts: readonly string[]) =>
+      (Math.max(0, ...texts.map((text) => weightOf(text, weights))) / sum(weights.values())) ** 2;
+    return (
+      (SECOND_CHOICE.test(page) ? SECOND_CHOICE_BOOST : 1) +
+      (topicOf(wordsOf(heading)) === topicOf(words) ? HEADING_GAIN : 0) +
+      TASK_GAIN * coverage(this.#tasks.get(address) ?? []) +
+      PASSAGE_GAIN * coverage(passages.map(({ text }) => text))
+    );
   }
 
   #has(word: string): boolean {
