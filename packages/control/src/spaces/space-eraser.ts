@@ -2,7 +2,7 @@
  * Removes the data of deleted spaces, a few at a time, because `main` shares the registrar and the disk with
  * them. A removal that fails is logged and retried.
  */
-import { must, oneAtATime } from '@stormglass/core';
+import { fewAtATime } from '@stormglass/core';
 import type { ControlPorts } from '../ports/ports.ts';
 import { repeat } from '../service/repeat.ts';
 import type { SpaceLife } from './space-life.ts';
@@ -17,8 +17,7 @@ const pauseMsAfter = (failures: number): number =>
 export class SpaceEraser {
   readonly #ports: ControlPorts;
   readonly #signal: AbortSignal;
-  readonly #queues = Array.from({ length: ERASED_AT_ONCE_MAX }, oneAtATime);
-  #lastQueue = 0;
+  readonly #inTurn = fewAtATime(ERASED_AT_ONCE_MAX);
 
   /** @param signal leaves the remaining spaces to the next controller */
   constructor(ports: ControlPorts, signal: AbortSignal) {
@@ -38,9 +37,7 @@ export class SpaceEraser {
   async #attempt(space: SpaceLife<unknown>): Promise<true | undefined> {
     try {
       await space.stop();
-      this.#lastQueue = (this.#lastQueue + 1) % ERASED_AT_ONCE_MAX;
-      const inTurn = must(this.#queues[this.#lastQueue], 'the index is in range');
-      await inTurn(() => (this.#signal.aborted ? undefined : space.erase()));
+      await this.#inTurn(() => (this.#signal.aborted ? undefined : space.erase()));
       return true;
     } catch (error) {
       const message = `The data of the deleted space ${space.record.name} could not be removed. The server will try again.`;

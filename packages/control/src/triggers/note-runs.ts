@@ -4,8 +4,8 @@
  */
 import {
   fail,
-  type InTurn,
   invocationLevel,
+  Limiter,
   localName,
   MAIN_SPACE,
   must,
@@ -63,7 +63,7 @@ export class NoteRuns {
   /** By trigger and key: the newest change that waits for its turn. */
   readonly #next = new Map<string, Change>();
   /** The notes that wait for room, by trigger, and the starts. Only the first of a line asks again. */
-  readonly #lines = new Map<string, { readonly inTurn: InTurn; waiting: number }>();
+  readonly #lines = new Limiter(1);
   /** A request counts against a space's room while it is saved, also one that is then suspended. */
   readonly #admitted: <T>(work: () => Promise<T>) => Promise<T>;
   readonly #submitting = new Set<Promise<unknown>>();
@@ -190,16 +190,8 @@ export class NoteRuns {
       }
     };
     const line = note.kind === 'change' ? note.trigger : '';
-    if (!this.#lines.has(line) && (await attempt()) === true) return true;
-    const own = this.#lines.get(line) ?? { inTurn: oneAtATime(), waiting: 0 };
-    this.#lines.set(line, own);
-    own.waiting += 1;
-    try {
-      return (await own.inTurn(() => repeat(scope, attempt, pauseMsAfter))) === true;
-    } finally {
-      own.waiting -= 1;
-      if (own.waiting === 0) this.#lines.delete(line);
-    }
+    if (!this.#lines.isBusy(line) && (await attempt()) === true) return true;
+    return (await this.#lines.run(() => repeat(scope, attempt, pauseMsAfter), line)) === true;
   }
 
   async #try(scope: Scope, note: StartNote | ChangeNote): Promise<true | undefined> {

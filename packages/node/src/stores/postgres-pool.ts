@@ -3,6 +3,7 @@
  * the primary again after every failure that leaves it in doubt.
  */
 import { setTimeout as delay } from 'node:timers/promises';
+import { Limiter } from '@stormglass/core';
 import { EngineFailure } from '@stormglass/runtime';
 import type { QueryResultRow } from 'pg';
 import type { Log } from '../log.ts';
@@ -40,25 +41,12 @@ interface Session {
   readonly idle: { readonly connection: PostgresConnection; readonly sinceMs: number }[];
 }
 
-class LaneState {
+class LaneState extends Limiter {
   /** Multiplies the deadline. It doubles with each miss, so that a slow server is not given up for ever. */
   patience = 1;
-  #free: number;
-  readonly #waiting: (() => void)[] = [];
 
   constructor(lane: Lane) {
-    this.#free = CONNECTIONS_MAX[lane];
-  }
-
-  async enter(): Promise<void> {
-    if (this.#free > 0) this.#free -= 1;
-    else await new Promise<void>((resolve) => void this.#waiting.push(resolve));
-  }
-
-  leave(): void {
-    const next = this.#waiting.shift();
-    if (next === undefined) this.#free += 1;
-    else next();
+    super(CONNECTIONS_MAX[lane]);
   }
 }
 

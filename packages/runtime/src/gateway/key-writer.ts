@@ -18,6 +18,7 @@ import {
   type InvocationId,
   isDeleted,
   type Key,
+  Limiter,
   localName,
   type MachineId,
   type MergeOperand,
@@ -34,10 +35,10 @@ import {
   versionOf,
   withoutEra,
   withTombstonesOf,
+  writeIdOf,
   type WriterId,
   type WriteStamper,
   writeStamper,
-  writeIdOf,
 } from '@stormglass/core';
 import type { IdempotencyLocks } from '../idempotency/idempotency-locks.ts';
 import type { Clock } from '../ports/clock.ts';
@@ -49,7 +50,6 @@ import type {
   InvocationAnswer,
   RequestIdentity,
 } from '../protocol/values/request-identity.ts';
-import { KeyLocks } from './key-locks.ts';
 import { UnansweredWrites, type WriteReply } from './unanswered-writes.ts';
 
 /** A `null` value deletes the key. */
@@ -99,7 +99,7 @@ export interface KeyWriterOptions {
 export class KeyWriter {
   readonly #options: KeyWriterOptions;
   readonly #unanswered = new UnansweredWrites();
-  readonly #locks = new KeyLocks();
+  readonly #locks = new Limiter(Infinity);
   readonly #stamper: WriteStamper;
   /** Unlike the writer id, no other gateway has had it. */
   readonly #name: string;
@@ -179,12 +179,16 @@ export class KeyWriter {
   ): Promise<Result<T>> {
     if (this.#pause !== undefined)
       return this.#pause.promise.then(() => this.#makeAndStore(write, store));
-    const mode = write.precondition === undefined ? 'shared' : 'exclusive';
-    const written = this.#locks.hold(write.key, mode, async () => {
+    const work = async (): Promise<Result<T>> => {
       const made = await this.#make(write);
       return made.ok ? store(made.value) : made;
-    });
-    const onEnded = (): void => void this.#open.delete(written);
+    };
+    const wait = this.#locks.enter(write.key, { isExclusive: write.precondition !== undefined });
+    const written = wait === undefined ? work() : wait.then(work);
+    const onEnded = (): void => {
+      this.#locks.leave(write.key);
+      this.#open.delete(written);
+    };
     this.#open.add(written);
     written.then(onEnded, onEnded);
     return written;

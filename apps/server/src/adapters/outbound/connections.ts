@@ -4,11 +4,10 @@
  */
 import { readFileSync } from 'node:fs';
 import { isIP, type LookupFunction } from 'node:net';
-import { orUndefined } from '@stormglass/core';
+import { Limiter, orUndefined } from '@stormglass/core';
 import type { HeaderList } from '@stormglass/runtime';
 import { type Dispatcher, Pool, ProxyAgent } from 'undici';
 import { partsOf, ResponseBodies } from './response-bodies.ts';
-import { Semaphore } from './semaphore.ts';
 import type { Parts } from './substitution.ts';
 
 /** A pool without requests has no connections after a few seconds, so only its object is kept. */
@@ -90,16 +89,16 @@ export class Connections {
   readonly #pools = new Map<string, Dispatcher>();
   readonly #bodies = new ResponseBodies();
   readonly #requestsMax: number;
-  readonly #slots: Semaphore;
-  /** The origins with requests that wait or are under way. */
-  readonly #origins = new Map<string, { readonly slots: Semaphore; requests: number }>();
+  readonly #slots: Limiter;
+  readonly #slotsByOrigin: Limiter;
   #underWay = 0;
   #sockets = 0;
   #isClosed = false;
 
   constructor(requestsMax = requestsMaxOfSystem()) {
     this.#requestsMax = requestsMax;
-    this.#slots = new Semaphore(requestsMax);
+    this.#slots = new Limiter(requestsMax);
+    this.#slotsByOrigin = new Limiter(Math.floor(requestsMax * ORIGIN_SHARE));
   }
 
   /** Waits while too many requests are under way. */
@@ -142,31 +141,18 @@ export class Connections {
 
   /** Resolves with the function that gives the slots back. */
   async #acquire({ origin, signal }: Exchange): Promise<() => void> {
-    const ofOrigin = this.#origins.get(origin) ?? {
-      slots: new Semaphore(Math.floor(this.#requestsMax * ORIGIN_SHARE)),
-      requests: 0,
-    };
-    this.#origins.set(origin, ofOrigin);
-    ofOrigin.requests += 1;
-    const held: Semaphore[] = [];
-    const leave = (): void => {
-      for (const slots of held) slots.release();
-      ofOrigin.requests -= 1;
-      if (ofOrigin.requests === 0) this.#origins.delete(origin);
-    };
+    await this.#slotsByOrigin.enter(origin, { signal });
     try {
-      for (const slots of [ofOrigin.slots, this.#slots]) {
-        await slots.acquire(signal);
-        held.push(slots);
-      }
+      await this.#slots.enter(undefined, { signal });
     } catch (error) {
-      leave();
+      this.#slotsByOrigin.leave(origin);
       throw error;
     }
     this.#underWay += 1;
     return () => {
       this.#underWay -= 1;
-      leave();
+      this.#slotsByOrigin.leave(origin);
+      this.#slots.leave();
     };
   }
 
