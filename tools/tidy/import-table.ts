@@ -589,7 +589,7 @@ const clientZone: Zone = {
   name: 'client',
   pattern: /^packages\/client\/src\//u,
   own: [],
-  outside: ['@stormglass/contract'],
+  outside: ['@stormglass/contract', '@stormglass/core'],
 };
 
 /** The studio's folders that know no screen and no document. They import no other folder. */

@@ -1,4 +1,6 @@
 /** The delay before a reconnection or a retry. */
+import { backOffMs } from '@stormglass/core';
+
 const RETRY_DELAY_MS_MIN = 250;
 const RETRY_DELAY_MS_MAX = 8_000;
 
@@ -7,6 +9,6 @@ const RETRY_DELAY_MS_MAX = 8_000;
  * return at once.
  */
 export function retryDelayMs(failures: number, jitter: number): number {
-  const nominal = Math.min(RETRY_DELAY_MS_MAX, RETRY_DELAY_MS_MIN * 2 ** Math.max(0, failures - 1));
+  const nominal = backOffMs(Math.max(0, failures - 1), RETRY_DELAY_MS_MIN, RETRY_DELAY_MS_MAX);
   return Math.round(nominal * (1 - jitter / 5));
 }

@@ -715,6 +715,9 @@ importers:
       '@stormglass/contract':
         specifier: workspace:*
         version: link:../contract
+      '@stormglass/core':
+        specifier: workspace:*
+        version: link:../core
     devDependencies:
       vitest:
         specifier: 'catalog:'

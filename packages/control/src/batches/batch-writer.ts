@@ -4,11 +4,8 @@
  * The changes are listed on disk first, so that a failure or a restart can undo them. Keys go first, since
  * they are the bulk and no code depends on them yet.
  */
-import type { ControlPorts } from '../ports/ports.ts';
-import type { Definition, VersionReference } from '../protocol/program.ts';
-import { mapInSlices } from '../service/map-in-slices.ts';
-import { repeat } from '../service/repeat.ts';
 import {
+  backOffMs,
   type Dag,
   fail,
   type Failure,
@@ -22,6 +19,10 @@ import {
   utf8BytesOf,
 } from '@stormglass/core';
 import { failureOfRefusal } from '@stormglass/runtime';
+import type { ControlPorts } from '../ports/ports.ts';
+import type { Definition, VersionReference } from '../protocol/program.ts';
+import { mapInSlices } from '../service/map-in-slices.ts';
+import { repeat } from '../service/repeat.ts';
 import { etagOfDefinition, newNonce } from '../catalog/definitions.ts';
 import type { DagDraft, FunctionDraft } from '../catalog/drafts.ts';
 import type { Intent, KeyChange } from '../tables/change-records.ts';
@@ -66,7 +67,7 @@ const RECORD_BYTES = 256;
 const REPLACED_BYTES_MAX = 64 * 1024 * 1024;
 
 /** Each try reads all keys of the batch, so the pauses grow. */
-const undoPauseMs = (failures: number): number => Math.min(500 * 2 ** failures, 60_000);
+const undoPauseMs = (failures: number): number => backOffMs(failures, 500, 60_000);
 
 const conditional = <Draft>({ draft, before, continues }: Change<Draft, Definition>) => ({
   draft,

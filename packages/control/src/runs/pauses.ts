@@ -1,7 +1,7 @@
 /**
  * How long an accepted run pauses after a fault of the platform, and when it is given up (ADR 31).
  */
-import type { Failure } from '@stormglass/core';
+import { backOffMs, type Failure } from '@stormglass/core';
 import { LOST_VALIDATIONS_WITH_REQUESTS_MAX } from '@stormglass/runtime';
 import type { Retry } from '../protocol/run-record.ts';
 import type { Segment } from './run.ts';
@@ -23,7 +23,7 @@ export function withFault(
   { nowMs, random }: { readonly nowMs: number; readonly random: () => number },
 ): Segment {
   const { pauses, pausedMs, retry } = segment;
-  const shortMs = Math.min(FIRST_PAUSE_MS * 2 ** pauses, SHORT_PAUSE_MS_MAX);
+  const shortMs = backOffMs(pauses, FIRST_PAUSE_MS, SHORT_PAUSE_MS_MAX);
   const wholeMs = Math.min(Math.max(shortMs, pausedMs * LONG_PAUSE_SHARE), PAUSE_MS_MAX);
   const pauseMs = Math.round((wholeMs * (1 + random())) / 2);
   const atMs = Math.floor(nowMs) + pauseMs;

@@ -2,7 +2,7 @@
  * Removes the data of deleted spaces, a few at a time, because `main` shares the registrar and the disk with
  * them. A removal that fails is logged and retried.
  */
-import { fewAtATime } from '@stormglass/core';
+import { backOffMs, fewAtATime } from '@stormglass/core';
 import type { ControlPorts } from '../ports/ports.ts';
 import { repeat } from '../service/repeat.ts';
 import type { SpaceLife } from './space-life.ts';
@@ -12,7 +12,7 @@ const RETRY_MS_MIN = 250;
 const RETRY_MS_MAX = 60_000;
 
 const pauseMsAfter = (failures: number): number =>
-  Math.min(RETRY_MS_MIN * 2 ** (failures - 1), RETRY_MS_MAX);
+  backOffMs(failures - 1, RETRY_MS_MIN, RETRY_MS_MAX);
 
 export class SpaceEraser {
   readonly #ports: ControlPorts;

@@ -3,6 +3,7 @@
  * and so does its idempotency key, so a note that comes twice runs once.
  */
 import {
+  backOffMs,
   fail,
   invocationLevel,
   Limiter,
@@ -52,7 +53,7 @@ interface Plan {
   readonly bound: Result<BoundRequest>;
 }
 
-const pauseMsAfter = (failures: number): number => Math.min(10 * 2 ** failures, 1_000);
+const pauseMsAfter = (failures: number): number => backOffMs(failures, 10, 1_000);
 
 const turnNameOf = ({ trigger, key }: ChangeNote): string => `${trigger} ${key}`;
 

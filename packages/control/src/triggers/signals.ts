@@ -2,7 +2,7 @@
  * Carries out the committed `cloud.resume` and `cloud.cancel` of one space (docs/protocol.md#notes). A note
  * goes only when its effect is durable, or its sender's log has the warning that it has none.
  */
-import { type InvocationId, segmentOfId } from '@stormglass/core';
+import { backOffMs, type InvocationId, segmentOfId } from '@stormglass/core';
 import { failureOfRefusal, isNoteId, type SignalNote } from '@stormglass/runtime';
 import type { RunDirectory } from '../directory/run-directory.ts';
 import type { ControlCluster } from '../ports/cluster.ts';
@@ -32,7 +32,7 @@ interface Cancelled {
 
 const NO_SUCH_RUN: Outcome = { missed: 'This space has no such run.' };
 
-const pauseMsAfter = (failures: number): number => Math.min(10 * 2 ** failures, 1_000);
+const pauseMsAfter = (failures: number): number => backOffMs(failures, 10, 1_000);
 
 const senderOf = ({ segment }: SignalNote): InvocationId => segmentOfId(segment).run;
 

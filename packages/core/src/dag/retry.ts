@@ -1,6 +1,7 @@
 /**
  * The rules of a node's `retry`: which failures it repeats, and after what pause.
  */
+import { backOffMs } from '../base/back-off.ts';
 import { type Failure, type Result, succeed } from '../base/failure.ts';
 import { conditionOf } from './condition.ts';
 import type { Retry } from './dag.ts';
@@ -31,9 +32,9 @@ export function isRetried(
  * @param retry counts from 1
  * @param draw uniform between 0 and 1
  */
-export function backOffMs({ delayMs }: Retry, retry: number, draw: number): number {
+export function retryPauseMs({ delayMs }: Retry, retry: number, draw: number): number {
   const { retryDelayDefaultMs, retryDelayMaxMs } = FLOW_LIMITS;
-  const meanMs = Math.min((delayMs ?? retryDelayDefaultMs) * 2 ** (retry - 1), retryDelayMaxMs);
+  const meanMs = backOffMs(retry - 1, delayMs ?? retryDelayDefaultMs, retryDelayMaxMs);
   return Math.round(meanMs * (1 + JITTER * (2 * draw - 1)));
 }
 
@@ -42,6 +43,6 @@ export function longestWithRetriesMs(policy: Retry | undefined, callMs: number):
   let totalMs = callMs;
   if (policy === undefined) return totalMs;
   for (let retry = 1; retry <= policy.maxRetries; retry += 1)
-    totalMs += backOffMs(policy, retry, 1) + callMs;
+    totalMs += retryPauseMs(policy, retry, 1) + callMs;
   return totalMs;
 }

@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest';
 import { type Failure, succeed } from '../base/failure.ts';
 import type { DagEdge } from './dag.ts';
-import { backOffMs, isRetried } from './retry.ts';
+import { isRetried, retryPauseMs } from './retry.ts';
 import { type NodeOutcome, takenEdges as decideEdges } from './taken-edges.ts';
 import { waitAnswersOf } from './wait-answers.ts';
 import { waitChoicesOf } from './wait-choices.ts';
@@ -63,8 +63,8 @@ test('a retry needs its condition, and its pause doubles up to a minute, within 
     [true, true, false].map(succeed),
   );
   expect(isRetried(retry, 1, TIMEOUT)).toEqual(succeed(false));
-  expect([1, 2, 100].map((number) => backOffMs(retry, number, 0.5))).toEqual([200, 400, 60_000]);
-  expect([0, 1].map((draw) => backOffMs(retry, 1, draw))).toEqual([160, 240]);
+  expect([1, 2, 100].map((number) => retryPauseMs(retry, number, 0.5))).toEqual([200, 400, 60_000]);
+  expect([0, 1].map((draw) => retryPauseMs(retry, 1, draw))).toEqual([160, 240]);
 });
 
 test('edges that carry the same part of a result share one text, so that many take no more memory', () => {

@@ -6,7 +6,7 @@ import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { type FrameRoute, PeerCalls } from '@stormglass/control/peer-calls';
 import { type PeerHandler, PeerUnreachable } from '@stormglass/control/peers';
-import { assert, type MachineId, must, numberOfMachine } from '@stormglass/core';
+import { assert, backOffMs, type MachineId, must, numberOfMachine } from '@stormglass/core';
 import {
   type Address,
   linkVersionFor,
@@ -249,7 +249,7 @@ export class MachineLinks implements MachineNetwork, LinkedPeers {
     };
     this.#members.set(peer.id, member);
     // The probe tells the dialler of this machine sooner than its next beat would.
-    void (this.#isDialler(member) ? this.#connect(member, REDIAL_MS_MIN) : this.#probe(member));
+    void (this.#isDialler(member) ? this.#connect(member, 0) : this.#probe(member));
   }
 
   #forget(member: Member): void {
@@ -272,22 +272,22 @@ export class MachineLinks implements MachineNetwork, LinkedPeers {
     throw new Error(`${id} is no member any more`);
   }
 
-  async #connect(member: Member, pauseMs: number): Promise<void> {
+  async #connect(member: Member, redials: number): Promise<void> {
     let socket: Socket;
     try {
       socket = await this.#dial(member, 'link');
     } catch (cause) {
       this.#noteProblem(member, reasonOf(cause));
-      this.#connectLater(member, pauseMs);
+      this.#connectLater(member, redials);
       return;
     }
     this.#follow(member, socket);
   }
 
-  #connectLater(member: Member, pauseMs: number): void {
+  #connectLater(member: Member, redials: number): void {
     if (!this.#isCurrent(member) || !this.#isDialler(member)) return;
-    const nextPauseMs = Math.min(2 * pauseMs, REDIAL_MS_MAX);
-    member.redial = setTimeout(() => void this.#connect(member, nextPauseMs), pauseMs);
+    const pauseMs = backOffMs(redials, REDIAL_MS_MIN, REDIAL_MS_MAX);
+    member.redial = setTimeout(() => void this.#connect(member, redials + 1), pauseMs);
   }
 
   /** Resolves with the reason why the member cannot be dialled, or with `undefined`. */
@@ -380,7 +380,7 @@ export class MachineLinks implements MachineNetwork, LinkedPeers {
       member.link = undefined;
       this.#calls.onBroken(link, `The link to ${id} broke: ${reason}`);
       this.#noteProblem(member, reason);
-      this.#connectLater(member, REDIAL_MS_MIN);
+      this.#connectLater(member, 0);
       this.#announce(id, false);
     };
     const link: MachineLink = new MachineLink(

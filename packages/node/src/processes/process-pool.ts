@@ -5,6 +5,7 @@
 import { randomUUID } from 'node:crypto';
 import { rm } from 'node:fs/promises';
 import type { FailedStarts, SpareStatus } from '@stormglass/contract';
+import { backOffMs } from '@stormglass/core';
 import type { LinkFrame } from '@stormglass/runtime';
 import { SERVER_SOCKET, type SocketDirectory } from '../links/socket-directory.ts';
 import type { Link } from '../links/link.ts';
@@ -32,7 +33,7 @@ const RESTART_DELAY_MS_MAX = 1_000;
 
 /** Exponential back-off before a restart. The first of consecutive failures has no delay. */
 export const restartDelayMs = (failures: number): number =>
-  failures <= 1 ? 0 : Math.min(RESTART_DELAY_MS_MAX, RESTART_DELAY_MS_MIN * 2 ** (failures - 2));
+  failures <= 1 ? 0 : backOffMs(failures - 2, RESTART_DELAY_MS_MIN, RESTART_DELAY_MS_MAX);
 
 export interface ProcessPoolOptions {
   /** The module that a worker process runs. */

@@ -3,7 +3,6 @@
  * session to an outcome.
  */
 import {
-  backOffMs,
   type CallId,
   errorOfFailure,
   type ExecutorId,
@@ -11,6 +10,7 @@ import {
   isRetried,
   retriedCallId,
   type Retry,
+  retryPauseMs,
   type Session,
   type WorkerId,
 } from '@stormglass/core';
@@ -73,7 +73,7 @@ export class Retries {
       if (!hasEnded) abort = abortCall;
     };
     const backOff = (retry: number, failure: Failure, session: Session): void => {
-      const delayMs = backOffMs(policy, retry, random.next());
+      const delayMs = retryPauseMs(policy, retry, random.next());
       this.#emitRetried(local, id, { retry, delayMs, failure });
       timer.begin('outside');
       const end = (): void => {

@@ -8,7 +8,7 @@ import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import type { Writable } from 'node:stream';
 import { setTimeout as delay } from 'node:timers/promises';
-import type { Result } from '@stormglass/core';
+import { backOffMs, type Result } from '@stormglass/core';
 import { freePort } from '@stormglass/node';
 import { MACHINE_HEADER } from '../../api/forwarding/forwarder.ts';
 import { request } from '../../http/node-http.ts';
@@ -116,9 +116,10 @@ export class LocalMachine {
   /** Replaces the process whenever it ends. Resolves when the cluster stops and the last one has ended. */
   async keepRunning(): Promise<void> {
     const { stopping } = this.#options;
-    let pauseMs = REPLACE_AFTER_MS;
+    let failures = 0;
     for (await this.#ended; !stopping.aborted; await this.#ended) {
       if (!this.#isRetired) {
+        const pauseMs = backOffMs(failures, REPLACE_AFTER_MS, REPLACE_AFTER_MS_MAX);
         console.log(
           `  ${this.description} ${this.#fate}. A new one starts in ${pauseMs / 1000} s.`,
         );
@@ -128,7 +129,7 @@ export class LocalMachine {
       if (!this.#isWanted && !stopping.aborted) await this.#whenWantedOrStopping();
       const hasStarted = await this.start();
       if (hasStarted) console.log(`  ${this.description} has joined.`);
-      pauseMs = hasStarted ? REPLACE_AFTER_MS : Math.min(2 * pauseMs, REPLACE_AFTER_MS_MAX);
+      failures = hasStarted ? 0 : failures + 1;
     }
   }
 

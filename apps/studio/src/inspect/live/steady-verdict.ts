@@ -3,6 +3,7 @@
  * away for a while. It is never held, since a loss may be among the runs that are not judged yet. Pure.
  */
 import type { DagTraffic } from '@stormglass/contract';
+import { backOffMs } from '@stormglass/core';
 import { isAllJudged } from './updates.ts';
 
 /** Judging has to keep up this long after its first lapse, and twice as long after each further one. */
@@ -36,6 +37,6 @@ export function paceAfter(before: Pace | undefined, traffic: DagTraffic): Pace {
     return { isJudged, lapses: earlier };
   if (isJudged && before !== undefined) return before;
   const lapses = earlier + Number(wasJudged);
-  const holdMs = Math.min(HOLD_MS_MAX, FIRST_HOLD_MS * 2 ** (lapses - 1));
+  const holdMs = backOffMs(lapses - 1, FIRST_HOLD_MS, HOLD_MS_MAX);
   return { isJudged: false, lapses, heldUntilMs: nowMs + holdMs };
 }
