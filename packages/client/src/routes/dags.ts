@@ -9,85 +9,36 @@ import {
   savedDag,
   type TrafficSelection,
   dagTraffic,
-  type VersionList,
-  versionList,
 } from '@stormglass/contract';
+import type { ApiResult, Client, RequestOptions } from '../http/client.ts';
+import { queryText } from '../http/query.ts';
 import {
-  type ApiResult,
-  type Client,
-  ignoredBody,
-  type RequestOptions,
-  segmentOf,
-  type WriteOptions,
-} from '../http/client.ts';
-import { type PageQuery, queryText } from '../http/query.ts';
-import { mapResult } from '../http/results.ts';
-import type { OfDeleted } from './deleted.ts';
+  deleteRoute,
+  getRoute,
+  listRoute,
+  pathOf,
+  putRoute,
+  renameRoute,
+  versionRoute,
+  versionsRoute,
+} from './definition-routes.ts';
 
-const path = (name: string) => `/api/v1/dags/${segmentOf(name)}`;
+export const listDags = /* @__PURE__ */ listRoute<'dags', DagDetail>('dags', dagList);
 
-export const listDags = (
-  client: Client,
-  options?: RequestOptions,
-): Promise<ApiResult<readonly DagDetail[]>> =>
-  client
-    .request('GET', '/api/v1/dags', { ...options, schema: dagList })
-    .then((result) => mapResult(result, (list) => list.dags));
-
-export const getDag = (
-  client: Client,
-  name: string,
-  options?: RequestOptions,
-): Promise<ApiResult<DagDetail>> =>
-  client.request('GET', path(name), { ...options, schema: dagDetail });
+export const getDag = /* @__PURE__ */ getRoute<DagDetail>('dags', dagDetail);
 
 /** Creates or replaces a DAG. Its functions must exist. */
-export const putDag = (
-  client: Client,
-  name: string,
-  body: DagBody,
-  options?: WriteOptions,
-): Promise<ApiResult<SavedDag>> =>
-  client.request('PUT', path(name), { ...options, schema: savedDag, body });
+export const putDag = /* @__PURE__ */ putRoute<DagBody, SavedDag>('dags', savedDag);
 
-export const deleteDag = (
-  client: Client,
-  name: string,
-  options?: WriteOptions,
-): Promise<ApiResult<undefined>> =>
-  client.request('DELETE', path(name), { ...options, schema: ignoredBody });
+export const deleteDag = /* @__PURE__ */ deleteRoute('dags');
 
 /** Versions and past invocations move to the new name. Fails with `name-taken`. */
-export const renameDag = (
-  client: Client,
-  name: string,
-  newName: string,
-  options?: WriteOptions,
-): Promise<ApiResult<DagDetail>> =>
-  client.request('PATCH', path(name), { ...options, schema: dagDetail, body: { name: newName } });
+export const renameDag = /* @__PURE__ */ renameRoute<DagDetail>('dags', dagDetail);
 
 /** One page, newest first. */
-export const listDagVersions = (
-  client: Client,
-  name: string,
-  page: PageQuery & OfDeleted = {},
-  options?: RequestOptions,
-): Promise<ApiResult<VersionList>> =>
-  client.request('GET', `${path(name)}/versions${queryText(page)}`, {
-    ...options,
-    schema: versionList,
-  });
+export const listDagVersions = /* @__PURE__ */ versionsRoute('dags');
 
-export const getDagVersion = (
-  client: Client,
-  name: string,
-  version: number,
-  { deleted, ...options }: RequestOptions & OfDeleted = {},
-): Promise<ApiResult<DagDetail>> =>
-  client.request('GET', `${path(name)}/versions/${version}${queryText({ deleted })}`, {
-    ...options,
-    schema: dagDetail,
-  });
+export const getDagVersion = /* @__PURE__ */ versionRoute<DagDetail>('dags', dagDetail);
 
 /** The figures of the DAG's runs in the last `seconds`, by default 60. */
 export const getDagTraffic = (
@@ -96,7 +47,7 @@ export const getDagTraffic = (
   query: TrafficSelection & { readonly seconds?: number } = {},
   options?: RequestOptions,
 ): Promise<ApiResult<DagTraffic>> =>
-  client.request('GET', `${path(name)}/traffic${queryText(query)}`, {
+  client.request('GET', `${pathOf('dags', name)}/traffic${queryText(query)}`, {
     ...options,
     schema: dagTraffic,
   });

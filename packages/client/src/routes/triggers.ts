@@ -5,46 +5,20 @@ import {
   triggerDetail,
   triggerList,
 } from '@stormglass/contract';
-import {
-  type ApiResult,
-  type Client,
-  ignoredBody,
-  type RequestOptions,
-  segmentOf,
-  type WriteOptions,
-} from '../http/client.ts';
-import { mapResult } from '../http/results.ts';
-
-const path = (name: string) => `/api/v1/triggers/${segmentOf(name)}`;
+import { deleteRoute, getRoute, listRoute, putRoute } from './definition-routes.ts';
 
 /** By name. */
-export const listTriggers = (
-  client: Client,
-  options?: RequestOptions,
-): Promise<ApiResult<readonly TriggerDetail[]>> =>
-  client
-    .request('GET', '/api/v1/triggers', { ...options, schema: triggerList })
-    .then((result) => mapResult(result, (list) => list.triggers));
+export const listTriggers = /* @__PURE__ */ listRoute<'triggers', TriggerDetail>(
+  'triggers',
+  triggerList,
+);
 
-export const getTrigger = (
-  client: Client,
-  name: string,
-  options?: RequestOptions,
-): Promise<ApiResult<TriggerDetail>> =>
-  client.request('GET', path(name), { ...options, schema: triggerDetail });
+export const getTrigger = /* @__PURE__ */ getRoute<TriggerDetail>('triggers', triggerDetail);
 
 /** Creates or replaces a trigger. Its function or DAG must exist. */
-export const putTrigger = (
-  client: Client,
-  name: string,
-  body: TriggerBody,
-  options?: WriteOptions,
-): Promise<ApiResult<TriggerDetail>> =>
-  client.request('PUT', path(name), { ...options, schema: triggerDetail, body });
+export const putTrigger = /* @__PURE__ */ putRoute<TriggerBody, TriggerDetail>(
+  'triggers',
+  triggerDetail,
+);
 
-export const deleteTrigger = (
-  client: Client,
-  name: string,
-  options?: WriteOptions,
-): Promise<ApiResult<undefined>> =>
-  client.request('DELETE', path(name), { ...options, schema: ignoredBody });
+export const deleteTrigger = /* @__PURE__ */ deleteRoute('triggers');
