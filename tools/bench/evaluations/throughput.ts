@@ -4,7 +4,7 @@ import { isStormglass, type LinesPlot } from '../harness/plot.ts';
 import { sources } from './sources.ts';
 import { compareRates, figure, listOf } from '../report/wording.ts';
 import { callsPerSecond, quantile } from '../harness/measure.ts';
-import { zipf } from '../harness/zipf.ts';
+import { Zipf } from '../harness/zipf.ts';
 import { CheckedStore, keyOf } from './checked-store.ts';
 import {
   openLmdb,
@@ -123,7 +123,8 @@ export const throughput: Evaluation = {
     const points: { operation: string; name: string; x: number; y: number }[] = [];
     for (const skew of skews) {
       context.progress(`Zipf ${skew}`);
-      const draw = zipf(keys, skew, Math.random);
+      const zipf = new Zipf({ ranks: keys, exponent: skew });
+      const draw = (): number => zipf.draw({ next: Math.random });
       for (const operation of ['put', 'get'] as const) {
         const turns = await context.inTurns(remaining(), rounds, async (store, round) => {
           const rate = await callsPerSecond(

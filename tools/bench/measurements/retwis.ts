@@ -18,7 +18,7 @@ import { Ledger, type Tweet } from './retwis-ledger.ts';
 import type { ChildServer } from '../harness/child-server.ts';
 import { startStormglass } from '../harness/servers.ts';
 import { untilTaken } from '../harness/until-taken.ts';
-import { zipf } from '../harness/zipf.ts';
+import { Zipf } from '../harness/zipf.ts';
 
 const SKEW = 1.5;
 /** These levels do not order the writes of different keys. */
@@ -76,7 +76,8 @@ function randomFrom(seed: number): () => number {
 
 function drawFollows(users: number, random: () => number): Follows {
   const followeeCount = Math.min(50, users - 1);
-  const draw = zipf(users, SKEW, random);
+  const zipf = new Zipf({ ranks: users, exponent: SKEW });
+  const draw = (): number => zipf.draw({ next: random });
   return Array.from({ length: users }, (_, user) => {
     const followees = new Set<number>();
     for (let tries = 0; followees.size < followeeCount; tries += 1) {

@@ -18,7 +18,7 @@ import {
   seededRandom,
 } from '@stormglass/simulator';
 import { put } from '@stormglass/simulator/script';
-import { Zipf } from './zipf.ts';
+import { Zipf } from '../../../harness/zipf.ts';
 
 export interface WorkloadOptions {
   readonly seed: string;
