@@ -247,6 +247,7 @@ const controlZones = layersOf(
     'runs',
     'responses',
     'directory',
+    'effects',
     'triggers',
     'batches',
     'scaling',

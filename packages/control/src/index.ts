@@ -137,6 +137,15 @@ export {
 export { InvocationService } from './runs/invocation-service.ts';
 export { forgottenRetry, NO_CONTROLLER } from './directory/retries.ts';
 export { givenOfRerun, mocked } from './directory/rerun.ts';
+export { effectsOf } from './effects/effects.ts';
+export {
+  type Family,
+  jsonOrNothing,
+  lacksCheckpoint,
+  type TracedRun,
+  withCountedAttempts,
+} from './effects/traced-run.ts';
+export { writesOf } from './effects/writes.ts';
 export { hasWaitAt, type LateResume, unknownWait } from './runs/waits.ts';
 export { Autoscaler } from './scaling/autoscaler.ts';
 export { MachineScaling } from './scaling/machine-scaling.ts';

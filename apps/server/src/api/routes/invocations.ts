@@ -10,7 +10,7 @@ import {
   invocationWaits,
   recordedResponse,
 } from '@stormglass/contract';
-import { boundReached, boundsOf, type RunRecord } from '@stormglass/control';
+import { boundReached, boundsOf, effectsOf, type RunRecord } from '@stormglass/control';
 import { segmentIdOf } from '@stormglass/core';
 import * as z from 'zod';
 import {
@@ -28,7 +28,6 @@ import {
   queryEndpoint,
 } from '../../http/endpoint.ts';
 import { problemFor } from '../../http/problem-document.ts';
-import { effectsOf } from '../../adapters/effects/effects.ts';
 import { headOf, missingOfTrace, statusText } from './run-text.ts';
 import { runWithContact } from '../../spaces/contact.ts';
 import { invocationListRoute } from './invocation-list.ts';

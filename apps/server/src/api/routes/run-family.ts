@@ -2,13 +2,13 @@
  * Loads a run and its retries with their traces.
  */
 import type { InvocationTrace } from '@stormglass/contract';
-import type { RunRecord } from '@stormglass/control';
 import {
   type Family,
   lacksCheckpoint,
+  type RunRecord,
   type TracedRun,
   withCountedAttempts,
-} from '../../adapters/effects/traced-run.ts';
+} from '@stormglass/control';
 import { sourcesOf } from './run-program.ts';
 import { missingOfTrace } from './run-text.ts';
 import type { ServerContext } from './server-context.ts';

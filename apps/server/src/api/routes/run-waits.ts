@@ -7,9 +7,8 @@ import type {
   InvocationWaits,
   PersonDetail,
 } from '@stormglass/contract';
-import type { RunRecord } from '@stormglass/control';
+import { jsonOrNothing, type RunRecord, type TracedRun } from '@stormglass/control';
 import { waitChoicesOf } from '@stormglass/core';
-import { jsonOrNothing, type TracedRun } from '../../adapters/effects/traced-run.ts';
 import { refusalOf } from '../../spaces/space-rights.ts';
 import { resumeUrlsOf } from '../endpoints/link-address.ts';
 import { familyOf } from './run-family.ts';

@@ -1,9 +1,9 @@
 // Runs that wait, through the API, on timers that the test ends.
 import type { ServerResponse } from 'node:http';
 import { retryAsksFirst } from '@stormglass/contract';
+import { writesOf } from '@stormglass/control';
 import { SPACE_LIMITS } from '@stormglass/core';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { writesOf } from '../../adapters/effects/writes.ts';
 import { COUNT_ONCE_OPEN, loseAllAttempts } from '../../testkit/lost-attempts.ts';
 import { startMockService } from '../../testkit/mock-service.ts';
 import { makeTestApp } from '../../testkit/test-app.ts';

@@ -2,8 +2,8 @@
  * Counts the requests that a family has sent, over all attempts, tries and retries.
  */
 import type { RecordOf, RequestEffect } from '@stormglass/contract';
-import { hasRunEnded } from '@stormglass/control';
 import { isSafeRequest } from '@stormglass/runtime';
+import { hasRunEnded } from '../protocol/run-record.ts';
 import { keyJudgeOf, type KeyUse } from './idempotency-keys.ts';
 import { attemptOf, committedSegmentsOf, newestAttemptsOf, type TracedRun } from './traced-run.ts';
 

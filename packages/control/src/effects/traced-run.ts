@@ -2,7 +2,7 @@
  * A run with all that its effects are read from.
  */
 import type { EventRecord, HeldBefore, InvocationProgram } from '@stormglass/contract';
-import type { RunRecord } from '@stormglass/control';
+import type { RunRecord } from '../protocol/run-record.ts';
 
 export interface TracedRun {
   readonly run: RunRecord;

@@ -11,7 +11,7 @@ import {
   type WriteEffect,
   type WriteRecord,
 } from '@stormglass/contract';
-import { hasRunFailed } from '@stormglass/control';
+import { hasRunFailed } from '../protocol/run-record.ts';
 import { attemptOf, committedSegmentsOf, newestAttemptsOf, type TracedRun } from './traced-run.ts';
 
 type Merge = RecordOf<'storage.merged'>;

@@ -2,9 +2,9 @@
  * The effects of a run and its family, read from their traces. Where those have gaps, it says so.
  */
 import { type InvocationEffects, invocationEffects, isRiskyToRepeat } from '@stormglass/contract';
-import type { RunRecord } from '@stormglass/control';
 import type { InvocationId } from '@stormglass/core';
 import * as z from 'zod';
+import type { RunRecord } from '../protocol/run-record.ts';
 import { requestsOf, whyRequestsUnknown } from './requests.ts';
 import { type Family, jsonOrNothing, type TracedRun } from './traced-run.ts';
 import { writesOf } from './writes.ts';
