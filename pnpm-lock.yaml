@@ -470,6 +470,9 @@ importers:
       '@stormglass/node':
         specifier: workspace:*
         version: link:../../packages/node
+      '@stormglass/outbound':
+        specifier: workspace:*
+        version: link:../../packages/outbound
       '@stormglass/runtime':
         specifier: workspace:*
         version: link:../../packages/runtime
@@ -479,9 +482,6 @@ importers:
       fastify:
         specifier: 'catalog:'
         version: 5.12.10
-      ipaddr.js:
-        specifier: 'catalog:'
-        version: 2.5.0
       lru-cache:
         specifier: 'catalog:'
         version: 11.6.6
@@ -494,9 +494,6 @@ importers:
       prom-client:
         specifier: 'catalog:'
         version: 15.1.3
-      undici:
-        specifier: 'catalog:'
-        version: 8.12.4
       ws:
         specifier: 'catalog:'
         version: 8.23.4
@@ -1029,6 +1026,40 @@ importers:
       '@types/pg':
         specifier: 'catalog:'
         version: 8.23.1
+      fast-check:
+        specifier: 'catalog:'
+        version: 4.10.2
+      vitest:
+        specifier: 'catalog:'
+        version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@24.19.2)(@vitest/browser-playwright@5.1.1)(@vitest/ui@5.1.1)(vite@8.3.8(@types/node@24.19.2)(jiti@2.7.0)(yaml@2.9.1))
+
+  packages/outbound:
+    dependencies:
+      '@stormglass/contract':
+        specifier: workspace:*
+        version: link:../contract
+      '@stormglass/control':
+        specifier: workspace:*
+        version: link:../control
+      '@stormglass/core':
+        specifier: workspace:*
+        version: link:../core
+      '@stormglass/node':
+        specifier: workspace:*
+        version: link:../node
+      '@stormglass/runtime':
+        specifier: workspace:*
+        version: link:../runtime
+      ipaddr.js:
+        specifier: 'catalog:'
+        version: 2.5.0
+      undici:
+        specifier: 'catalog:'
+        version: 8.12.4
+    devDependencies:
+      '@types/node':
+        specifier: 'catalog:'
+        version: 24.19.2
       fast-check:
         specifier: 'catalog:'
         version: 4.10.2

@@ -42,6 +42,7 @@ export const UNIT_FOLDERS = [
   'packages/functions',
   'packages/node',
   'packages/history',
+  'packages/outbound',
   'packages/contract',
   'packages/client',
   'apps/cli',

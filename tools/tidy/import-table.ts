@@ -275,9 +275,7 @@ const serverPackages = [
   'msgpackr',
   'cookie',
   '@remix-run/multipart-parser',
-  'ipaddr.js',
   'lru-cache',
-  'undici',
 ];
 const studioPackages = [
   'react',
@@ -586,6 +584,12 @@ const historyZones = layersOf(
   ],
 );
 
+const outboundZones = layersOf(
+  'outbound',
+  ['base', 'secrets', 'network', 'service'],
+  [...domainPackages, '@stormglass/control', '@stormglass/node', 'node:', 'ipaddr.js', 'undici'],
+);
+
 const clientZone: Zone = {
   name: 'client',
   pattern: /^packages\/client\/src\//u,
@@ -824,6 +828,7 @@ const serverZone: Zone = {
     '@stormglass/functions/repair',
     '@stormglass/functions/source',
     '@stormglass/history',
+    '@stormglass/outbound',
     '@stormglass/lessons',
     '@stormglass/lessons/',
     'node:',
@@ -1028,6 +1033,7 @@ const zones: readonly Zone[] = [
   ...functionsZones,
   ...nodeZones,
   ...historyZones,
+  ...outboundZones,
   ...contractZones,
   clientZone,
   ...appZones,
@@ -1038,6 +1044,7 @@ const testTools = ['vitest', 'vitest/node', 'fast-check'];
 const testkits = [
   '@stormglass/core/testkit',
   '@stormglass/history/testkit',
+  '@stormglass/outbound/testkit',
   '@stormglass/runtime/testkit',
   '@stormglass/runtime/fingerprint',
 ];

@@ -6,6 +6,7 @@ import { totalmem } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { originOf } from '@stormglass/control';
 import { LABEL_PATTERN, type Labels, WORKERS_PER_MACHINE_MAX } from '@stormglass/core';
+import type { ProxySettings } from '@stormglass/outbound';
 import { QUEUE_MS_DEFAULT } from '@stormglass/runtime/limits';
 import * as z from 'zod';
 import { devicesOf } from './devices.ts';
@@ -296,12 +297,6 @@ function engineOf(values: z.infer<typeof environment>): EngineConfig | undefined
 }
 
 /** `HTTP_PROXY`, `HTTPS_PROXY` and the entries of `NO_PROXY`, for the requests of functions. */
-export interface ProxySettings {
-  readonly http: string | undefined;
-  readonly https: string | undefined;
-  readonly exceptions: readonly string[];
-}
-
 /** As in other programs, each name counts in lower case too, and that one first. */
 function proxiesOf(variables: NodeJS.ProcessEnv): ProxySettings {
   const read = (name: string): string | undefined =>

@@ -5,7 +5,7 @@
 import type { ServerResponse } from 'node:http';
 import type { Readable } from 'node:stream';
 import { fail, type Failure, type Result, succeed } from '@stormglass/core';
-import { BodyBudget, type BodyRefusal } from './body-budget.ts';
+import { BodyBudget, type BodyRefusal } from '@stormglass/node';
 
 /** The rest of a refused body is drained up to this size, so that the client can read the refusal. */
 export const DISCARDED_BYTES_MAX = 128 * 1024 * 1024;

@@ -4,8 +4,8 @@
  */
 import { CLASS_SPACE } from '@stormglass/control';
 import type { SpaceId } from '@stormglass/core';
+import type { OutboundSettings } from '@stormglass/outbound';
 import { ignoreRefusal } from '@stormglass/runtime';
-import type { OutboundSettings } from '../adapters/outbound/server-outbound.ts';
 import type { ServerSpaces } from './server-spaces.ts';
 
 export async function outboundSettingsOf(

@@ -22,6 +22,7 @@ import {
   RunHistory,
   TrafficReader,
 } from '@stormglass/history';
+import { Masking, OutboundHosts, Secrets } from '@stormglass/outbound';
 import type { Timers } from '@stormglass/runtime';
 import type { FunctionAnalyzer } from '../adapters/functions/function-analyzer.ts';
 import { makeFunctionDrafter } from '../adapters/functions/function-drafter.ts';
@@ -32,9 +33,6 @@ import { type ExampleCatalog, makeExampleCatalog } from './examples/example-cata
 import type { Metrics } from '../adapters/metrics/metrics.ts';
 import { trafficSourcesOf } from '../adapters/cluster/traffic-sources.ts';
 import type { EndpointsAccess } from './endpoints-access.ts';
-import { Masking } from '../adapters/outbound/masking.ts';
-import { OutboundHosts } from '../adapters/outbound/outbound-hosts.ts';
-import { Secrets } from '../adapters/outbound/secrets.ts';
 import type { LoadBuilder } from '../adapters/functions/load-builder.ts';
 
 type ControlServices = Omit<

@@ -4,15 +4,13 @@
  */
 import { replacePlaceholders, unsignedPlaceholderOf } from '@stormglass/core';
 import type { Secret } from '@stormglass/functions/testing';
+import { FetchError, hmacOf, substitute } from '@stormglass/outbound';
 import type {
   Outbound,
   OutboundRequest,
   OutboundResponse,
   OutboundResult,
 } from '@stormglass/runtime';
-import { FetchError } from '../adapters/outbound/fetch-error.ts';
-import { hmacOf } from '../adapters/outbound/hmac.ts';
-import { substitute } from '../adapters/outbound/substitution.ts';
 import type { TestClock } from './test-clock.ts';
 
 // A test may replace the global ones.

@@ -14,8 +14,8 @@ import {
   unguarded,
   writeOf,
 } from '@stormglass/functions/testing';
+import { connectOutbound } from '@stormglass/outbound';
 import { alreadyResumed, type FetchService } from '@stormglass/runtime';
-import { connectOutbound } from '../adapters/outbound/connect-outbound.ts';
 import { statusText } from '../api/routes/run-text.ts';
 import { type CodeOptions, FolderCode } from './folder-code.ts';
 import { type MemoryServer, startMemoryServer } from './memory-server.ts';

@@ -11,10 +11,10 @@ import {
 } from '@stormglass/control';
 import { succeed } from '@stormglass/core';
 import { RunHistory } from '@stormglass/history';
+import { Masking } from '@stormglass/outbound';
 import type { ArgumentMap } from '@stormglass/runtime';
 import type { Cluster } from '../adapters/cluster/cluster.ts';
 import { startTestCluster } from './test-cluster.ts';
-import { Masking } from '../adapters/outbound/masking.ts';
 
 const NONE: readonly never[] = [];
 const NO_SECRETS = {

@@ -17,9 +17,9 @@ import {
   SIBLINGS_FIELD,
   type StoredEvent,
 } from '@stormglass/history/testkit';
+import { Masking } from '@stormglass/outbound';
 import { expect, test } from 'vitest';
 import { eventBytesOf } from './event-bytes.ts';
-import { Masking } from '../outbound/masking.ts';
 
 const KEYS = ['plain', 'a\tb\n"key":"c', 'absent', 'Ωmega'];
 const TOKEN = 'a-token-of-the-caller';

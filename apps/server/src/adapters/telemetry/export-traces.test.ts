@@ -1,6 +1,6 @@
+import { startMockService } from '@stormglass/outbound/testkit';
 import { expect, test, vi } from 'vitest';
 import { readTelemetrySettings } from '../../config/telemetry-settings.ts';
-import { startMockService } from '../../testkit/mock-service.ts';
 import { makeTestApp } from '../../testkit/test-app.ts';
 import { call, endpointsOf } from '../../testkit/test-endpoints.ts';
 

@@ -5,7 +5,7 @@
 import querystring from 'node:querystring';
 import type { Unrecorded } from '@stormglass/control';
 import type { Failure } from '@stormglass/core';
-import type { Secrets } from '../../adapters/outbound/secrets.ts';
+import type { Secrets } from '@stormglass/outbound';
 import { cookiesOf, CREDENTIAL_NAME } from './credentials.ts';
 import type { RequestParts } from './request-values.ts';
 import type { Route } from './route-table.ts';

@@ -3,8 +3,8 @@ import { EventEmitter, once } from 'node:events';
 import { type IncomingMessage, request, type ServerResponse } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { constants, createGzip } from 'node:zlib';
+import { startMockService } from '@stormglass/outbound/testkit';
 import { expect, test } from 'vitest';
-import { startMockService } from '../../testkit/mock-service.ts';
 import { makeTestApp } from '../../testkit/test-app.ts';
 import { call, endpointsOf, postJson } from '../../testkit/test-endpoints.ts';
 

@@ -1,7 +1,7 @@
 // What functions get of secrets and of callers' credentials, and what the server records of them.
 import { createHmac } from 'node:crypto';
+import { startMockService } from '@stormglass/outbound/testkit';
 import { expect, test } from 'vitest';
-import { startMockService } from '../../testkit/mock-service.ts';
 import { makeTestApp, type TestApp } from '../../testkit/test-app.ts';
 import { startTestCluster } from '../../testkit/test-cluster.ts';
 import { call, endpointsOf, postJson } from '../../testkit/test-endpoints.ts';

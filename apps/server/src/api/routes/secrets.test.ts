@@ -1,7 +1,7 @@
 // Hosts and secrets as functions use them: in `main`, in the spaces of a class, and on several machines.
 import { createHmac } from 'node:crypto';
+import { startMockService } from '@stormglass/outbound/testkit';
 import { expect, test } from 'vitest';
-import { startMockService } from '../../testkit/mock-service.ts';
 import { makeTestApp } from '../../testkit/test-app.ts';
 import { makeTestClass } from '../../testkit/test-class.ts';
 import { startTestCluster } from '../../testkit/test-cluster.ts';

@@ -10,6 +10,7 @@ import {
 } from '@stormglass/contract';
 import { invalidName, shown } from '@stormglass/control';
 import { NAME_PATTERN } from '@stormglass/core';
+import { canBeFound, normalEntry, secretNotFound } from '@stormglass/outbound';
 import {
   answerResult,
   type HttpAnswer,
@@ -20,9 +21,6 @@ import {
 } from '../../http/answer.ts';
 import { bodyEndpoint, endpoint, type Endpoint } from '../../http/endpoint.ts';
 import { problemFor } from '../../http/problem-document.ts';
-import { normalEntry } from '../../adapters/outbound/host-pattern.ts';
-import { canBeFound } from '../../adapters/outbound/redaction.ts';
-import { secretNotFound } from '../../adapters/outbound/secrets.ts';
 import type { ServerContext } from './server-context.ts';
 
 const tag = 'Outbound hosts and secrets';

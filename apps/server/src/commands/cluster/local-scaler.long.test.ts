@@ -1,5 +1,5 @@
+import { startMockService } from '@stormglass/outbound/testkit';
 import { expect, test } from 'vitest';
-import { startMockService } from '../../testkit/mock-service.ts';
 import { followWanted } from './local-scaler.ts';
 
 test('the limits are sent until they are taken, and then the places follow what is wanted', async () => {

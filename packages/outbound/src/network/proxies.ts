@@ -2,9 +2,14 @@
  * Chooses the proxy of a request by `HTTP_PROXY`, `HTTPS_PROXY` and `NO_PROXY`.
  */
 import ipaddr from 'ipaddr.js';
-import type { ProxySettings } from '../../config/config.ts';
-import { FetchError } from './fetch-error.ts';
-import { addressOfHost, type Target } from './host-pattern.ts';
+import { FetchError } from '../base/fetch-error.ts';
+import { addressOfHost, type Target } from '../base/host-pattern.ts';
+
+export interface ProxySettings {
+  readonly http: string | undefined;
+  readonly https: string | undefined;
+  readonly exceptions: readonly string[];
+}
 
 const WITH_PORT = /^(?<name>\[.*\]|[^:]*):(?<port>\d+)$/u;
 

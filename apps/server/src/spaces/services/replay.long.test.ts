@@ -2,14 +2,14 @@ import { EventEmitter } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { connectOutbound } from '@stormglass/outbound';
 import type { Outbound, OutboundLimits } from '@stormglass/runtime';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import type { Cluster } from '../cluster/cluster.ts';
+import type { Cluster } from '../../adapters/cluster/cluster.ts';
 import { makeTestApp, type TestApp } from '../../testkit/test-app.ts';
 import { makeTestClass } from '../../testkit/test-class.ts';
 import { startTestCluster } from '../../testkit/test-cluster.ts';
 import { startTestMachines } from '../../testkit/test-machines.ts';
-import { connectOutbound } from './connect-outbound.ts';
 
 const FUNCTION = '/api/v1/functions/f';
 const ASYNC = { prefer: 'respond-async' };

@@ -16,8 +16,8 @@ import {
   zstdDecompress,
 } from 'node:zlib';
 import { must, oneAtATime } from '@stormglass/core';
-import { BodyBudget, type BodyRefusal } from '../../http/body-budget.ts';
-import { FetchError, tooLarge } from './fetch-error.ts';
+import { BodyBudget, type BodyRefusal } from '@stormglass/node';
+import { FetchError, tooLarge } from '../base/fetch-error.ts';
 
 const ENCODINGS_MAX = 3;
 /** Bodies that decompress to less never wait for larger ones. */

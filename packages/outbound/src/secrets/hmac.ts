@@ -4,7 +4,7 @@
 import { createHmac } from 'node:crypto';
 import { hmacData, hmacSettings } from '@stormglass/core';
 import type { HmacRequest } from '@stormglass/runtime';
-import { FetchError } from './fetch-error.ts';
+import { FetchError } from '../base/fetch-error.ts';
 
 const failed = (message: string): FetchError => new FetchError('fetch-failed', message);
 

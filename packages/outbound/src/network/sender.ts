@@ -14,17 +14,16 @@ import type {
   OutboundResponse,
   OutboundResult,
 } from '@stormglass/runtime';
-import type { ProxySettings } from '../../config/config.ts';
 import { judgeAddress } from './address-rule.ts';
 import { Connections, type Incoming } from './connections.ts';
-import { FetchError } from './fetch-error.ts';
-import { addressOfHost, entryOf, isListed, type Target, targetOf } from './host-pattern.ts';
+import { FetchError } from '../base/fetch-error.ts';
+import { addressOfHost, entryOf, isListed, type Target, targetOf } from '../base/host-pattern.ts';
 import { NameResolver } from './name-resolver.ts';
-import { proxyFor } from './proxies.ts';
-import { RequestSecrets } from './request-secrets.ts';
+import { proxyFor, type ProxySettings } from './proxies.ts';
+import { RequestSecrets } from '../secrets/request-secrets.ts';
 import { remainingCodings, staysCompressed } from './response-bodies.ts';
-import type { OpenSecret } from './secrets.ts';
-import { TEXT_TYPE, typeOf } from './substitution.ts';
+import type { OpenSecret } from '../secrets/secrets.ts';
+import { TEXT_TYPE, typeOf } from '../secrets/substitution.ts';
 
 const REDIRECTS_MAX = 20;
 const REDIRECT_STATUSES = new Set([301, 302, 303, 307, 308]);

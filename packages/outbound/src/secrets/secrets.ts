@@ -20,9 +20,16 @@ import {
   succeed,
 } from '@stormglass/core';
 import { signedPlaceholders } from '@stormglass/node';
-import type { Cipher } from '../cluster/cipher.ts';
-import type { Cluster } from '../cluster/cluster.ts';
-import { FetchError } from './fetch-error.ts';
+import { FetchError } from '../base/fetch-error.ts';
+
+/** Encrypts the values. A value opens only with the `context` that it was encrypted for. */
+interface Cipher {
+  /** Whether this machine has the key that the controller keeps. */
+  readonly isCurrent: boolean;
+  whenCurrent(): Promise<Failure | undefined>;
+  encrypt(value: string, context: string): Promise<Result<Uint8Array<ArrayBuffer>>>;
+  decryptNow(encrypted: Uint8Array, context: string): Result<string>;
+}
 
 export interface OpenSecret extends SecretDetail {
   /** A failure if its key is gone. */
@@ -67,7 +74,10 @@ export class Secrets {
   readonly #opened = new WeakMap<SecretRecord, OpenSecret>();
   #last: Opening | undefined;
 
-  constructor(cluster: TableCluster & Pick<Cluster, 'signer'>, cipher: Cipher) {
+  constructor(
+    cluster: TableCluster & { readonly signer: { readonly placeholderKey: string } },
+    cipher: Cipher,
+  ) {
     this.#table = new Table(cluster, TABLES.secrets);
     this.#cipher = cipher;
     this.#space = cluster.space;

@@ -6,7 +6,7 @@ import { lookup, Resolver } from 'node:dns/promises';
 import { oneAtATime } from '@stormglass/core';
 import { nodeRunningTimers } from '@stormglass/node';
 import type { Timers } from '@stormglass/runtime';
-import { FetchError } from './fetch-error.ts';
+import { FetchError } from '../base/fetch-error.ts';
 import { type NameFilePaths, NameFiles, SYSTEM_NAME_FILES } from './name-files.ts';
 
 const DEADLINE_MS = 10_000;

@@ -1,7 +1,7 @@
 // The rules for hosts and addresses, as pure functions. Nothing here is resolved or dialled.
 import { expect, test } from 'vitest';
 import { judgeAddress } from './address-rule.ts';
-import { isListed, normalEntry, targetOf } from './host-pattern.ts';
+import { isListed, normalEntry, targetOf } from '../base/host-pattern.ts';
 
 const words = (text: string): string[] => text.trim().split(/\s+/u);
 const judge = (address: string, port: number, hosts: string[] = []) =>

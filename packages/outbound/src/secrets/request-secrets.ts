@@ -4,8 +4,8 @@
 import { isUtf8 } from 'node:buffer';
 import { timingSafeEqual } from 'node:crypto';
 import { isDistinct, isWordOrNumber, replacePlaceholders } from '@stormglass/core';
-import { FetchError } from './fetch-error.ts';
-import { entryOf, isListed, type Target, targetOf } from './host-pattern.ts';
+import { FetchError } from '../base/fetch-error.ts';
+import { entryOf, isListed, type Target, targetOf } from '../base/host-pattern.ts';
 import { type HiddenValue, redact, StreamRedactor, ValueFinder } from './redaction.ts';
 import { type OpenSecret, valueOfSecret } from './secrets.ts';
 import { type Parts, substitute } from './substitution.ts';

@@ -6,7 +6,7 @@
  * such as base64, are not found.
  */
 import { isWholeWord } from '@stormglass/core';
-import { FetchError, tooLarge } from './fetch-error.ts';
+import { FetchError, tooLarge } from '../base/fetch-error.ts';
 import { asBytesText } from './substitution.ts';
 
 /** JSON in a string of JSON doubles the backslashes. This allows for three levels. */

@@ -3,7 +3,7 @@
  * point it anywhere, so an address outside the public internet has to be listed itself.
  */
 import ipaddr from 'ipaddr.js';
-import { addressOfHost, hostAtPort } from './host-pattern.ts';
+import { addressOfHost, hostAtPort } from '../base/host-pattern.ts';
 
 type Address = ipaddr.IPv4 | ipaddr.IPv6;
 

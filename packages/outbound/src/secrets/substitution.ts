@@ -4,7 +4,7 @@
  */
 import { orUndefined, replacePlaceholders } from '@stormglass/core';
 import type { HeaderList } from '@stormglass/runtime';
-import { FetchError, tooLarge } from './fetch-error.ts';
+import { FetchError, tooLarge } from '../base/fetch-error.ts';
 
 /** A body that is full of placeholders would otherwise grow two hundredfold. */
 const INSERTED_LENGTH_MAX = 16 * 2 ** 20;

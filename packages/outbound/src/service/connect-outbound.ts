@@ -5,17 +5,17 @@
 import { isUtf8 } from 'node:buffer';
 import { createHash } from 'node:crypto';
 import type { InvocationId } from '@stormglass/core';
-import type { FetchService } from '@stormglass/runtime';
 import type {
   FetchOutcome,
   FetchRequest,
+  FetchService,
+  Gateway,
   OpenResponse,
   Outbound,
   OutboundLimits,
   OutboundResponse,
   OutboundResult,
 } from '@stormglass/runtime';
-import type { Cluster } from '../cluster/cluster.ts';
 import { ReadAhead } from './read-ahead.ts';
 
 function outcomeOf(result: OutboundResult<OutboundResponse>): FetchOutcome {
@@ -94,9 +94,7 @@ const inTrace = (
 
 /** Call it before any run starts in this process. A later call replaces an earlier one. */
 export function connectOutbound(
-  {
-    client,
-  }: { readonly client: { readonly outbound: Pick<Cluster['client']['outbound'], 'connect'> } },
+  { client }: { readonly client: { readonly outbound: Pick<Gateway['outbound'], 'connect'> } },
   outbound: Outbound,
   traceparentOf?: (invocation: InvocationId) => string | undefined,
   resumeUrl?: FetchService['resumeUrl'],

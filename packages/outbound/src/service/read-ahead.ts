@@ -3,7 +3,7 @@
  * also keeps the whole body for the record, as long as that is within the size of a whole response.
  */
 import type { OutboundLimits, OutboundResponse, OutboundResult } from '@stormglass/runtime';
-import { tooLarge } from './fetch-error.ts';
+import { tooLarge } from '../base/fetch-error.ts';
 
 /** The host has to wait while the function has so much to read. */
 const AHEAD_BYTES_MAX = 1024 * 1024;

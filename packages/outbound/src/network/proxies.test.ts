@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { targetOf } from './host-pattern.ts';
+import { targetOf } from '../base/host-pattern.ts';
 import { proxyFor } from './proxies.ts';
 
 function choose(text: string, exceptions: string[], https?: string) {

@@ -11,7 +11,7 @@ import { succeed } from '@stormglass/core';
 import { signedPlaceholders } from '@stormglass/node';
 import type { OutboundLimits, OutboundRequest } from '@stormglass/runtime';
 import { expect, onTestFinished, test } from 'vitest';
-import { startMockService } from '../../testkit/mock-service.ts';
+import { startMockService } from '../testkit/mock-service.ts';
 import { Sender } from './sender.ts';
 
 const VALUE = 'sk "Live"/7+&=\\é';

@@ -4,8 +4,8 @@
  * it on takes several times its size.
  */
 import type { Readable } from 'node:stream';
-import { nodeTimers } from '@stormglass/node';
 import type { Cancel, Timers } from '@stormglass/runtime';
+import { nodeTimers } from './system-ports.ts';
 
 const MEGABYTE = 1024 * 1024;
 /** A body of up to this size never waits. */

@@ -8,7 +8,7 @@ import { Limiter, orUndefined } from '@stormglass/core';
 import type { HeaderList } from '@stormglass/runtime';
 import { type Dispatcher, Pool, ProxyAgent } from 'undici';
 import { partsOf, ResponseBodies } from './response-bodies.ts';
-import type { Parts } from './substitution.ts';
+import type { Parts } from '../secrets/substitution.ts';
 
 /** A pool without requests has no connections after a few seconds, so only its object is kept. */
 const POOLS_MAX = 256;

@@ -4,12 +4,12 @@
 import type { Server } from 'node:http';
 import type { SpaceId } from '@stormglass/core';
 import type { Outbound, OutboundResult } from '@stormglass/runtime';
-import type { ProxySettings } from '../../config/config.ts';
-import { FetchError } from './fetch-error.ts';
-import { hmacOf } from './hmac.ts';
+import { FetchError } from '../base/fetch-error.ts';
+import { hmacOf } from '../secrets/hmac.ts';
 import type { OutboundHosts } from './outbound-hosts.ts';
-import { type Secrets, valueOfSecret } from './secrets.ts';
-import type { Sender } from './sender.ts';
+import type { ProxySettings } from '../network/proxies.ts';
+import { type Secrets, valueOfSecret } from '../secrets/secrets.ts';
+import type { Sender } from '../network/sender.ts';
 
 export interface OutboundSettings {
   /** The space may call the hosts of all these lists. */
@@ -42,7 +42,7 @@ export class ServerOutbound implements Outbound {
 
   readonly send: Outbound['send'] = (space, request, limits) =>
     this.#withSettings(space, async (settings) => {
-      this.#sender ??= import('./sender.ts').then(
+      this.#sender ??= import('../network/sender.ts').then(
         (module) =>
           new module.Sender({ ownPort: () => this.#findOwnPort(), proxies: this.#deps.proxies }),
       );
