@@ -24,7 +24,7 @@ import { FetchError } from '../base/fetch-error.ts';
 
 /** Encrypts the values. A value opens only with the `context` that it was encrypted for. */
 interface Cipher {
-  /** Whether this machine has the key that the controller keeps. */
+  /** Whether this machine has the kept key, if there is one. */
   readonly isCurrent: boolean;
   whenCurrent(): Promise<Failure | undefined>;
   encrypt(value: string, context: string): Promise<Result<Uint8Array<ArrayBuffer>>>;
