@@ -4,6 +4,7 @@ import type {
   FunctionInvocationBody,
   InvocationResult,
 } from '@stormglass/contract';
+import { oneAtATime } from '@stormglass/core';
 import type { ApiResult, Client, IdempotentOptions } from './http/client.ts';
 import { invokeDag, invokeFunction } from './routes/invocations.ts';
 
@@ -23,8 +24,8 @@ type PendingResult = Promise<ApiResult<InvocationResult>>;
  */
 export class Session {
   readonly #client: Client;
+  readonly #inTurn = oneAtATime();
   #fields: SessionFields;
-  #queue: Promise<unknown> = Promise.resolve();
 
   constructor(client: Client, { consistency = 'causal', token }: SessionOptions = {}) {
     this.#client = client;
@@ -57,11 +58,10 @@ export class Session {
   }
 
   #enqueue(invoke: () => PendingResult): PendingResult {
-    const pending = this.#queue.then(invoke).then((result) => {
+    return this.#inTurn(async () => {
+      const result = await invoke();
       if (result.ok) this.#fields = { ...this.#fields, session: result.value.session };
       return result;
     });
-    this.#queue = Promise.allSettled([pending]);
-    return pending;
   }
 }

@@ -14,31 +14,40 @@ import type { ApiResult, Client, RequestOptions } from '../http/client.ts';
 import { queryText } from '../http/query.ts';
 import {
   deleteRoute,
+  type GetRoute,
   getRoute,
+  type ListRoute,
   listRoute,
   pathOf,
+  type PutRoute,
   putRoute,
+  type RenameRoute,
   renameRoute,
+  type VersionRoute,
   versionRoute,
+  type VersionsRoute,
   versionsRoute,
 } from './definition-routes.ts';
 
-export const listDags = /* @__PURE__ */ listRoute<'dags', DagDetail>('dags', dagList);
+export const listDags: ListRoute<DagDetail> = /* @__PURE__ */ listRoute('dags', dagList);
 
-export const getDag = /* @__PURE__ */ getRoute<DagDetail>('dags', dagDetail);
+export const getDag: GetRoute<DagDetail> = /* @__PURE__ */ getRoute('dags', dagDetail);
 
 /** Creates or replaces a DAG. Its functions must exist. */
-export const putDag = /* @__PURE__ */ putRoute<DagBody, SavedDag>('dags', savedDag);
+export const putDag: PutRoute<DagBody, SavedDag> = /* @__PURE__ */ putRoute('dags', savedDag);
 
 export const deleteDag = /* @__PURE__ */ deleteRoute('dags');
 
 /** Versions and past invocations move to the new name. Fails with `name-taken`. */
-export const renameDag = /* @__PURE__ */ renameRoute<DagDetail>('dags', dagDetail);
+export const renameDag: RenameRoute<DagDetail> = /* @__PURE__ */ renameRoute('dags', dagDetail);
 
 /** One page, newest first. */
-export const listDagVersions = /* @__PURE__ */ versionsRoute('dags');
+export const listDagVersions: VersionsRoute = /* @__PURE__ */ versionsRoute('dags');
 
-export const getDagVersion = /* @__PURE__ */ versionRoute<DagDetail>('dags', dagDetail);
+export const getDagVersion: VersionRoute<DagDetail> = /* @__PURE__ */ versionRoute(
+  'dags',
+  dagDetail,
+);
 
 /** The figures of the DAG's runs in the last `seconds`, by default 60. */
 export const getDagTraffic = (

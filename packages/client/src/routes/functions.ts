@@ -14,25 +14,34 @@ import type { ApiResult, Client, RequestOptions } from '../http/client.ts';
 import { queryText } from '../http/query.ts';
 import {
   deleteRoute,
+  type GetRoute,
   getRoute,
+  type ListRoute,
   listRoute,
   pathOf,
+  type PutRoute,
   putRoute,
+  type RenameRoute,
   renameRoute,
+  type VersionRoute,
   versionRoute,
+  type VersionsRoute,
   versionsRoute,
 } from './definition-routes.ts';
 import type { OfDeleted } from './deleted.ts';
 
-export const listFunctions = /* @__PURE__ */ listRoute<'functions', FunctionSummary>(
+export const listFunctions: ListRoute<FunctionSummary> = /* @__PURE__ */ listRoute(
   'functions',
   functionList,
 );
 
-export const getFunction = /* @__PURE__ */ getRoute<FunctionDetail>('functions', functionDetail);
+export const getFunction: GetRoute<FunctionDetail> = /* @__PURE__ */ getRoute(
+  'functions',
+  functionDetail,
+);
 
 /** Creates or replaces a function. `syntax-error` and `unsupported-signature` have `line` and `column`. */
-export const putFunction = /* @__PURE__ */ putRoute<FunctionBody, FunctionSaved>(
+export const putFunction: PutRoute<FunctionBody, FunctionSaved> = /* @__PURE__ */ putRoute(
   'functions',
   functionSaved,
 );
@@ -41,15 +50,15 @@ export const putFunction = /* @__PURE__ */ putRoute<FunctionBody, FunctionSaved>
 export const deleteFunction = /* @__PURE__ */ deleteRoute('functions');
 
 /** Versions and past invocations move to the new name. Fails with `name-taken`. */
-export const renameFunction = /* @__PURE__ */ renameRoute<FunctionDetail>(
+export const renameFunction: RenameRoute<FunctionDetail> = /* @__PURE__ */ renameRoute(
   'functions',
   functionDetail,
 );
 
 /** One page, newest first. */
-export const listFunctionVersions = /* @__PURE__ */ versionsRoute('functions');
+export const listFunctionVersions: VersionsRoute = /* @__PURE__ */ versionsRoute('functions');
 
-export const getFunctionVersion = /* @__PURE__ */ versionRoute<FunctionDetail>(
+export const getFunctionVersion: VersionRoute<FunctionDetail> = /* @__PURE__ */ versionRoute(
   'functions',
   functionDetail,
 );

@@ -5,18 +5,29 @@ import {
   triggerDetail,
   triggerList,
 } from '@stormglass/contract';
-import { deleteRoute, getRoute, listRoute, putRoute } from './definition-routes.ts';
+import {
+  deleteRoute,
+  type GetRoute,
+  getRoute,
+  type ListRoute,
+  listRoute,
+  type PutRoute,
+  putRoute,
+} from './definition-routes.ts';
 
 /** By name. */
-export const listTriggers = /* @__PURE__ */ listRoute<'triggers', TriggerDetail>(
+export const listTriggers: ListRoute<TriggerDetail> = /* @__PURE__ */ listRoute(
   'triggers',
   triggerList,
 );
 
-export const getTrigger = /* @__PURE__ */ getRoute<TriggerDetail>('triggers', triggerDetail);
+export const getTrigger: GetRoute<TriggerDetail> = /* @__PURE__ */ getRoute(
+  'triggers',
+  triggerDetail,
+);
 
 /** Creates or replaces a trigger. Its function or DAG must exist. */
-export const putTrigger = /* @__PURE__ */ putRoute<TriggerBody, TriggerDetail>(
+export const putTrigger: PutRoute<TriggerBody, TriggerDetail> = /* @__PURE__ */ putRoute(
   'triggers',
   triggerDetail,
 );
