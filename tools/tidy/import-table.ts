@@ -586,7 +586,7 @@ const historyZones = layersOf(
 
 const outboundZones = layersOf(
   'outbound',
-  ['base', 'secrets', 'network', 'service'],
+  ['base', 'secrets', 'network', 'service', 'offline.ts'],
   [...domainPackages, '@stormglass/control', '@stormglass/node', 'node:', 'ipaddr.js', 'undici'],
 );
 
@@ -866,6 +866,7 @@ const testKitZone: Zone = {
     '@stormglass/functions/testing',
     '@stormglass/node/link-transport',
     '@stormglass/node/system-ports',
+    '@stormglass/outbound/offline',
     '@stormglass/simulator/control-ports',
     'core-js/',
   ],

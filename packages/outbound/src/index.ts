@@ -1,14 +1,11 @@
 /**
  * Sends the requests of functions, and keeps their secrets out of everything else.
  */
-export { FetchError } from './base/fetch-error.ts';
 export { normalEntry } from './base/host-pattern.ts';
 export type { ProxySettings } from './network/proxies.ts';
-export { hmacOf } from './secrets/hmac.ts';
 export { Masking } from './secrets/masking.ts';
 export { canBeFound } from './secrets/redaction.ts';
 export { secretNotFound, Secrets } from './secrets/secrets.ts';
-export { substitute } from './secrets/substitution.ts';
 export { connectOutbound } from './service/connect-outbound.ts';
 export { OutboundHosts } from './service/outbound-hosts.ts';
 export { type OutboundSettings, ServerOutbound } from './service/server-outbound.ts';

@@ -4,7 +4,7 @@
  */
 import { replacePlaceholders, unsignedPlaceholderOf } from '@stormglass/core';
 import type { Secret } from '@stormglass/functions/testing';
-import { FetchError, hmacOf, substitute } from '@stormglass/outbound';
+import { FetchError, hmacOf, substitute } from '@stormglass/outbound/offline';
 import type {
   Outbound,
   OutboundRequest,

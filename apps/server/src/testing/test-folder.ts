@@ -14,7 +14,7 @@ import {
   unguarded,
   writeOf,
 } from '@stormglass/functions/testing';
-import { connectOutbound } from '@stormglass/outbound';
+import { connectOutbound } from '@stormglass/outbound/offline';
 import { alreadyResumed, type FetchService } from '@stormglass/runtime';
 import { statusText } from '../api/routes/run-text.ts';
 import { type CodeOptions, FolderCode } from './folder-code.ts';
