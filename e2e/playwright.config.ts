@@ -31,7 +31,8 @@ export default defineConfig({
     launchOptions: chromiumLaunchOptions(['--host-resolver-rules=MAP classroom.test 127.0.0.1']),
   },
   projects: [
-    { name: 'contract', testDir: 'contract' },
+    // A poll may have to outlast the start of a process, beside another test's cluster.
+    { name: 'contract', testDir: 'contract', timeout: 400_000, expect: { timeout: 60_000 } },
     { name: 'studio', testDir: 'stories' },
     { name: 'firefox', testDir: 'firefox' },
   ],

@@ -13,7 +13,7 @@ export interface Frame {
   readonly [field: string]: unknown;
 }
 
-const WAIT_MS = 10_000;
+const WAIT_MS = 60_000;
 
 export class RawStream {
   readonly frames: Frame[] = [];

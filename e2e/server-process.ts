@@ -4,17 +4,27 @@ import { mkdtemp } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { freePort } from '../packages/node/src/free-port.ts';
 import { ChildServer } from '../tools/bench/harness/child-server.ts';
+import { reservePort } from './reserve-port.ts';
 
 export { waitUntil } from '../tools/bench/harness/child-server.ts';
 export { descendantsOf, isAlive } from '../tools/bench/harness/process-tree.ts';
-export { freePort };
+export { freePort } from '../packages/node/src/free-port.ts';
 
 const PROJECT = fileURLToPath(new URL('..', import.meta.url));
 /** `npm test` names the built server, which users run and which starts faster than its sources. */
 const MAIN = join(PROJECT, process.env['STORMGLASS_E2E_SERVER'] ?? 'apps/server/src/main.ts');
-const READY_TIMEOUT_MS = 30_000;
+/** Only a hang reaches this. A machine's own limits allow a stop of over 40 s. */
+export const HANG_MS = 90_000;
+
+/**
+ * Other tests share the cores. With the defaults, a server that is short of CPU time for a second or two
+ * refuses calls as `overloaded`, and runs the attempts of a silent worker again.
+ */
+export const PATIENT = { QUEUE_MS: '60000', ATTEMPT_TIMEOUT_MS: '10000' };
+
+/** For tests in which the server has to notice a stopped worker or a lost message as it does for users. */
+export const USUAL_PROBES = { ATTEMPT_TIMEOUT_MS: '' };
 
 interface ServerOptions {
   /** Further environment variables, such as WORKERS. */
@@ -52,7 +62,7 @@ export class ServerProcess extends ChildServer {
     const dataDir = await mkdtemp(join(tmpdir(), 'stormglass-e2e-'));
     if (options.dataArchive !== undefined)
       execFileSync('tar', ['-xzf', options.dataArchive, '-C', dataDir]);
-    return new ServerProcess(await freePort(), dataDir, options);
+    return new ServerProcess(await reservePort(), dataDir, options);
   }
 
   static async start(options: ServerOptions = {}): Promise<ServerProcess> {
@@ -66,14 +76,15 @@ export class ServerProcess extends ChildServer {
     env,
     main = MAIN,
     wrapper = [],
-    readyMsMax = READY_TIMEOUT_MS,
+    readyMsMax = HANG_MS,
   }: StartOptions = {}): Promise<void> {
     const { PATH = '', HOME = '' } = process.env;
     return this.launch({
       command: [...wrapper, ...this.#command, main],
       cwd: PROJECT,
-      env: { PATH, HOME, LOG_LEVEL: 'warn', ...this.#env, ...env },
+      env: { PATH, HOME, LOG_LEVEL: 'warn', ...PATIENT, ...this.#env, ...env },
       readyMsMax,
+      endMsMax: HANG_MS,
     });
   }
 }

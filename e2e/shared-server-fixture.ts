@@ -4,7 +4,7 @@
  */
 import { test as base } from '@playwright/test';
 import { ApiDriver } from './api-driver.ts';
-import { ServerProcess } from './server-process.ts';
+import { HANG_MS, ServerProcess } from './server-process.ts';
 
 export interface PerTest {
   readonly api: ApiDriver;
@@ -29,7 +29,7 @@ export const test = base.extend<PerTest, PerWorker>({
       await using server = await ServerProcess.start();
       await use({ url: server.url });
     },
-    { scope: 'worker', timeout: 60_000 },
+    { scope: 'worker', timeout: HANG_MS },
   ],
   api: async ({ server }, use) => {
     await use(new ApiDriver(server.url));

@@ -6,10 +6,13 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { descendantsOf, freePort, isAlive, waitUntil } from '../server-process.ts';
+import { reservePort } from '../reserve-port.ts';
+import { descendantsOf, HANG_MS, isAlive, PATIENT, waitUntil } from '../server-process.ts';
+import { LONG_LEASE } from './test-cluster.ts';
 
 const PROJECT = fileURLToPath(new URL('../..', import.meta.url));
-const WAIT_MS = 60_000;
+/** One worker a machine starts sooner. */
+const SETTINGS = { ...PATIENT, ...LONG_LEASE, ENGINE: undefined, WORKERS: '1', WORKERS_MAX: '4' };
 
 const launcher = `
   import { endTogether } from './tools/launch/child-process.mjs';
@@ -35,19 +38,21 @@ export class LocalCommand {
   }
 
   static async create(): Promise<LocalCommand> {
-    return new LocalCommand(await freePort(), await mkdtemp(join(tmpdir(), 'stormglass-local-')));
+    return new LocalCommand(
+      await reservePort(),
+      await mkdtemp(join(tmpdir(), 'stormglass-local-')),
+    );
   }
 
   async start(options: readonly string[] = [], variables: NodeJS.ProcessEnv = {}): Promise<void> {
     const args = ['--input-type=module', '-e', launcher, ...this.#args, ...options];
-    // One worker a machine starts sooner.
-    const env = { ...process.env, ENGINE: undefined, WORKERS: '1', WORKERS_MAX: '4', ...variables };
+    const env = { ...process.env, ...SETTINGS, ...variables };
     const child = spawn(process.execPath, args, { cwd: PROJECT, env, stdio: 'pipe' });
     this.#child = child;
     this.output = '';
     for (const stream of [child.stdout, child.stderr])
       stream.on('data', (chunk: Buffer) => (this.output += chunk.toString()));
-    await waitUntil('the cluster is ready', WAIT_MS, () => {
+    await waitUntil('the cluster is ready', HANG_MS, () => {
       if (child.exitCode !== null) throw new Error(`The command has ended:\n${this.output}`);
       return this.output.includes('Ctrl-C stops everything');
     });
@@ -69,7 +74,7 @@ export class LocalCommand {
     child.kill(signal);
     const hasEnded = (): boolean =>
       (child.exitCode ?? child.signalCode) !== null && !pids.some(isAlive);
-    await waitUntil('every process has ended', WAIT_MS, hasEnded);
+    await waitUntil('every process has ended', HANG_MS, hasEnded);
     return child.exitCode;
   }
 

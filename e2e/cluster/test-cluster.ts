@@ -5,10 +5,16 @@
 import type { ClusterStatus } from '@stormglass/contract';
 import { ApiDriver } from '../api-driver.ts';
 import { RawHttp } from '../raw-http.ts';
-import { ServerProcess, waitUntil } from '../server-process.ts';
+import { HANG_MS, ServerProcess, USUAL_PROBES, waitUntil } from '../server-process.ts';
 import { RoamingClient } from './roaming-client.ts';
 
-const SETTLE_MS_MAX = 40_000;
+/** For a cluster in which no machine is killed: none is ended because it was short of CPU time. */
+export const LONG_LEASE = { LEASE_MS: '30000' };
+/** For a cluster whose test waits out each kill, or repeats the requests that the gap refuses. */
+export const DOUBLE_LEASE = { LEASE_MS: '8000' };
+
+/** Links between machines break in these tests, and lose messages. */
+const SETTINGS = { ...USUAL_PROBES, CLUSTER_PORT: '0', WORKERS: '1', WORKERS_MAX: '2' };
 
 type Environment = Readonly<Record<string, string>>;
 
@@ -34,7 +40,7 @@ export class TestCluster {
     engine: string,
     { machines = 3, env }: ClusterOptions = {},
   ): Promise<TestCluster> {
-    const all = { ENGINE: engine, CLUSTER_PORT: '0', WORKERS: '1', WORKERS_MAX: '2', ...env };
+    const all = { ...SETTINGS, ENGINE: engine, ...env };
     const created = Array.from({ length: machines }, () => ServerProcess.create({ env: all }));
     return new TestCluster(await Promise.all(created), all);
   }
@@ -96,7 +102,7 @@ export class TestCluster {
    */
   async whenSettled(): Promise<void> {
     let status: ClusterStatus | undefined;
-    await waitUntil('the cluster has settled', SETTLE_MS_MAX, async () => {
+    await waitUntil('the cluster has settled', HANG_MS, async () => {
       status = await this.status();
       const { machines = [], storage } = status;
       const shares = machines.map(

@@ -7,10 +7,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { LocalPostgres } from '../../packages/node/src/stores/local-postgres.ts';
 import { findPostgres, POSTGRES_ADVICE } from '../../tools/launch/find-postgres.mjs';
-import { waitUntil } from '../server-process.ts';
+import { reservePort } from '../reserve-port.ts';
+import { HANG_MS, waitUntil } from '../server-process.ts';
 
 const programs = findPostgres();
-const STANDBY_MS_MAX = 30_000;
 
 /** The arguments of `test.skip`. */
 export const withoutPostgres = [programs.length === 0, POSTGRES_ADVICE] as const;
@@ -46,10 +46,11 @@ export class TestEngine {
 
   static async start({ standbys = 0 } = {}): Promise<TestEngine> {
     const folder = await mkdtemp(join(tmpdir(), 'stormglass-engine-'));
-    const start = (number: number, more: { standbyOf?: LocalPostgres }): Promise<LocalPostgres> =>
+    const start = async (number: number, more: { standbyOf?: LocalPostgres }) =>
       LocalPostgres.start({
         folder: join(folder, String(number)),
         programs,
+        port: await reservePort(),
         isDisposable: true,
         settings: standbys > 0 ? REPLICATED : {},
         ...more,
@@ -79,7 +80,7 @@ export class TestEngine {
     const received = await Promise.all(
       standbys.map(async (server) => {
         await follow(server, undefined);
-        await waitUntil('a standby has stopped receiving', STANDBY_MS_MAX, async () => {
+        await waitUntil('a standby has stopped receiving', HANG_MS, async () => {
           return (await server.query('SELECT FROM pg_stat_wal_receiver')).length === 0;
         });
         const [row] = await server.query(`SELECT pg_last_wal_receive_lsn() - '0/0' AS bytes`);

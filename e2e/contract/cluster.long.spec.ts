@@ -10,6 +10,7 @@ import { LocalCommand } from '../cluster/local-command.ts';
 import { RoamingClient } from '../cluster/roaming-client.ts';
 import { withoutPostgres } from '../cluster/test-engine.ts';
 import { RawStream } from '../raw-stream.ts';
+import { USUAL_PROBES } from '../server-process.ts';
 
 const test = base.extend<{ command: LocalCommand }>({
   // oxlint-disable-next-line no-empty-pattern -- Playwright reads this pattern
@@ -25,7 +26,7 @@ test.skip(...withoutPostgres);
 test('cluster local: three machines serve in turn, and the controller is killed under load without a loss', async ({
   command,
 }) => {
-  await command.start();
+  await command.start([], { ...USUAL_PROBES, LEASE_MS: undefined });
   const client = new RoamingClient(() => [command.url]);
   const answering = new Set<string | null>();
   for (let count = 0; count < 3; count += 1)
@@ -76,9 +77,7 @@ test('a stopped machine is replaced, a killed command leaves no process, and the
   await api.putKey('kept', 'over a start');
   const streams = await Promise.all([RawStream.open(command.url), RawStream.open(command.url)]);
   expect((await api.http.send('DELETE', '/api/v1/cluster/machines/m2')).status).toBe(202);
-  await expect
-    .poll(() => command.output, { timeout: 40_000 })
-    .toMatch(/m2 .* has stopped[^]*m2 .* has joined/u);
+  await expect.poll(() => command.output).toMatch(/m2 .* has stopped[^]*m2 .* has joined/u);
   const holders = async () => new Set((await api.cluster()).storage.map(({ machine }) => machine));
   await expect.poll(holders).toEqual(new Set(['m1', 'm2']));
   for (const stream of streams) stream.close();

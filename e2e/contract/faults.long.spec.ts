@@ -7,10 +7,13 @@ import { allLevels, type ConsistencyLevel } from '@stormglass/core';
 import { expect, test } from '../contract-fixture.ts';
 import { historyOf } from '../faults/history-of.ts';
 import { recordRun, type RecordedInvocation, type Fault } from '../faults/record-run.ts';
+import { USUAL_PROBES } from '../server-process.ts';
 
 const FAULTS: readonly Fault[] = ['worker killed', 'worker paused', 'everything killed'];
 
 const ANSWERED_MIN = 6;
+
+test.use({ serverEnv: USUAL_PROBES });
 
 const answeredAt = (level: ConsistencyLevel, invocations: readonly RecordedInvocation[]): number =>
   invocations.filter((one) => one.level === level && one.outcome.status === 'ok').length;

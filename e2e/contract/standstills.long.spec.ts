@@ -9,6 +9,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { InvocationStatus } from '@stormglass/client';
 import { ApiDriver } from '../api-driver.ts';
 import { expect, test } from '../contract-fixture.ts';
+import { USUAL_PROBES } from '../server-process.ts';
 
 const TIMEOUT_MS = 3_000;
 /** Longer than a request of the function may take, too. */
@@ -31,10 +32,11 @@ const SOURCES = {
   oversleeps: counting(`await cloud.sleep(${TIMEOUT_MS + 500})`),
 };
 
+test.use({ serverEnv: USUAL_PROBES });
+
 test('[STILL1] [STILL2] [STILL3] [STILL4] runs without a caller outlast a stop of all processes, of the server, and of the workers', async ({
   ownServer,
 }) => {
-  test.setTimeout(120_000);
   const api = new ApiDriver(ownServer.url);
   const service = createServer().listen(0, '127.0.0.1');
   await once(service, 'listening');

@@ -5,10 +5,9 @@ import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { ApiDriver } from '../api-driver.ts';
 import { expect, test } from '../contract-fixture.ts';
-import { freePort, type ServerProcess } from '../server-process.ts';
+import { reservePort } from '../reserve-port.ts';
+import type { ServerProcess } from '../server-process.ts';
 import { read } from './history-requests.ts';
-
-test.describe.configure({ timeout: 120_000 });
 
 const BACKUP_MAIN = join(import.meta.dirname, '../../apps/server/src/commands/backup-main.ts');
 
@@ -54,7 +53,7 @@ async function crash(server: ServerProcess, env = {}): Promise<void> {
 test('a link resumes its run after a crash, and the next segment outlives another', async ({
   ownServer,
 }) => {
-  const env = { ENDPOINTS_PORT: String(await freePort()) };
+  const env = { ENDPOINTS_PORT: String(await reservePort()) };
   await crash(ownServer, env);
   const { api, id } = await withApproval(ownServer);
   const before = await read(api, `invocations/${id}`);

@@ -6,7 +6,7 @@ import { writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { checkHistory, parseHistory } from '@stormglass/checker';
 import { allLevels } from '@stormglass/core';
-import { ServerProcess } from '../server-process.ts';
+import { ServerProcess, USUAL_PROBES } from '../server-process.ts';
 import { drawChance } from './draw.ts';
 import { historyOf } from './history-of.ts';
 import { recordRun, type Fault, type RecordedRun } from './record-run.ts';
@@ -46,7 +46,7 @@ function outcomesOf({ invocations }: RecordedRun): string {
   return [...found].map(([name, times]) => `${times} ${name}`).join(', ');
 }
 
-const server = await ServerProcess.start();
+const server = await ServerProcess.start({ env: USUAL_PROBES });
 try {
   const run = await recordRun(server, {
     levels: chosen,

@@ -3,7 +3,7 @@ import { mkdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pipWith, pythonForTests } from '../../../tools/test/python.mjs';
-import { ServerProcess } from '../../server-process.ts';
+import { HANG_MS, ServerProcess } from '../../server-process.ts';
 import { test as shared } from '../../shared-server-fixture.ts';
 
 export const { python, withoutPython } = pythonForTests();
@@ -22,7 +22,7 @@ export const test = shared.extend({
       await use(server);
       rmSync(WHEELS, { recursive: true });
     },
-    { scope: 'worker', timeout: 60_000 },
+    { scope: 'worker', timeout: HANG_MS },
   ],
 });
 

@@ -48,7 +48,7 @@ export class ApiSteps {
   }
 
   /** The invocation's status when it has ended, or after `waitMs`. */
-  awaitInvocation(id: string, waitMs = 20_000) {
+  awaitInvocation(id: string, waitMs = 60_000) {
     return sdk.unwrap(sdk.getInvocation(this.client, id, { wait: waitMs }));
   }
 

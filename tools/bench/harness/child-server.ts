@@ -32,6 +32,8 @@ interface Launch {
   /** The whole environment. The ports and the data folder are added unless it names them. */
   readonly env: NodeJS.ProcessEnv;
   readonly readyMsMax: number;
+  /** How long a stop or a kill may take. Default 10 s. */
+  readonly endMsMax?: number;
   /** Gives the server a session of its own, as `npm start` does, and passes its errors to the console. */
   readonly isMeasured?: boolean;
 }
@@ -169,7 +171,7 @@ export class ChildServer {
   #waitForEnd(pids: readonly number[]): Promise<void> {
     return waitUntil(
       'the server and its workers have ended',
-      STOP_TIMEOUT_MS,
+      this.#launched?.endMsMax ?? STOP_TIMEOUT_MS,
       () => !this.isRunning && !pids.some(isAlive),
     );
   }
