@@ -7,11 +7,13 @@ import { ApiDriver } from '../api-driver.ts';
 import { expect, test } from '../contract-fixture.ts';
 import { waitUntil } from '../server-process.ts';
 
-const ADD = `export default async (n, ms = 0, cloud) => {
+const ADD = `export default async (n, waits = false, cloud) => {
   await cloud.merge('count', cloud.lattice.counter(n))
-  await cloud.recv({ timeoutMs: ms })
+  while (waits && !(await cloud.get('go'))) await cloud.sleep(50)
   return n
 }`;
+const LIMITS = { timeoutMs: 120_000 };
+const WAIT_MS = 60_000;
 
 const accept = async (
   api: ApiDriver,
@@ -33,33 +35,37 @@ test('an invocation interrupted by a crash runs again, and takes effect once', a
   ownServer,
 }) => {
   const api = new ApiDriver(ownServer.url);
-  await api.putFunction('add', ADD);
+  await api.putFunction('add', ADD, LIMITS);
   const [plain, idempotent] = [
-    await accept(api, { n: 1, ms: 2_000 }),
-    await accept(api, { n: 10, ms: 2_000 }, { 'idempotency-key': 'ten' }),
+    await accept(api, { n: 1, waits: true }),
+    await accept(api, { n: 10, waits: true }, { 'idempotency-key': 'ten' }),
   ];
   const before = await stateOf(api, plain);
   expect(before.status).toBe('running');
   await ownServer.killEverything();
   await ownServer.start();
   expect(await stateOf(api, plain)).toEqual(before);
-  expect(await accept(api, { n: 10, ms: 2_000 }, { 'idempotency-key': 'ten' })).toBe(idempotent);
-  expect(await stateOf(api, plain, 20_000)).toMatchObject({ status: 'succeeded', result: 1 });
-  expect(await stateOf(api, idempotent, 20_000)).toMatchObject({ status: 'succeeded', result: 10 });
+  expect(await accept(api, { n: 10, waits: true }, { 'idempotency-key': 'ten' })).toBe(idempotent);
+  await api.putKey('go', true);
+  expect(await stateOf(api, plain, WAIT_MS)).toMatchObject({ status: 'succeeded', result: 1 });
+  expect(await stateOf(api, idempotent, WAIT_MS)).toMatchObject({
+    status: 'succeeded',
+    result: 10,
+  });
   expect((await api.key('count')).value).toBe(11);
 });
 
 test('the outcome of an accepted invocation survives restarts', async ({ ownServer }) => {
   const api = new ApiDriver(ownServer.url);
-  await api.putFunction('add', ADD);
+  await api.putFunction('add', ADD, LIMITS);
   const ids = [
     await accept(api, { n: 2 }),
     // This invocation fails: a counter takes only numbers.
     await accept(api, { n: 'two' }),
-    await accept(api, { n: 4, ms: 20_000 }),
+    await accept(api, { n: 4, waits: true }),
   ];
   await api.http.send('DELETE', `/api/v1/invocations/${ids[2]}`);
-  const states = () => Promise.all(ids.map((id) => stateOf(api, id, 20_000)));
+  const states = () => Promise.all(ids.map((id) => stateOf(api, id, WAIT_MS)));
   const before = await states();
   expect(before.map(({ status }) => status)).toEqual(['succeeded', 'failed', 'cancelled']);
   for (let restarts = 0; restarts < 2; restarts += 1) {
@@ -78,7 +84,7 @@ test('after a crash under load every accepted invocation takes effect once', asy
   ownServer,
 }) => {
   const api = new ApiDriver(ownServer.url);
-  await api.putFunction('add', ADD);
+  await api.putFunction('add', ADD, LIMITS);
   const accepted: string[] = [];
   let sent = 0;
   const acceptUntilDown = async (): Promise<void> => {
@@ -90,11 +96,11 @@ test('after a crash under load every accepted invocation takes effect once', asy
     }
   };
   const clients = Array.from({ length: 20 }, acceptUntilDown);
-  await waitUntil('some are accepted', 20_000, () => accepted.length > 100);
+  await waitUntil('some are accepted', WAIT_MS, () => accepted.length > 100);
   await ownServer.killEverything();
   await Promise.all(clients);
   await ownServer.start();
-  const ended = await Promise.all(accepted.map((id) => stateOf(api, id, 20_000)));
+  const ended = await Promise.all(accepted.map((id) => stateOf(api, id, WAIT_MS)));
   expect(new Set(ended.map(({ status }) => status))).toEqual(new Set(['succeeded']));
   const count = (await api.key('count')).value;
   expect(count).toBeGreaterThanOrEqual(accepted.length);

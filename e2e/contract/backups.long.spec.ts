@@ -47,8 +47,6 @@ const test = base.extend<{ folder: string; run: Run }>({
   },
 });
 
-test.describe.configure({ timeout: 120_000 });
-
 const UPDATE =
   'export default async (key, value, cloud) => { await cloud.get(key); await cloud.put(key, value) }';
 const CAUSAL_LEVELS = allLevels.filter(isCausal);

@@ -4,19 +4,21 @@
 import { expect, test } from '../contract-fixture.ts';
 import { expectHealthy } from './expect-healthy.ts';
 
+/** The most that a function can have. No test here is about time. */
+const timeoutMs = 300_000;
+
 test('a function may write ten thousand keys and more, again and again, and go on with its session', async ({
   api,
   unique,
 }) => {
-  // Six calls, each with a time limit of its own.
-  test.setTimeout(400_000);
+  test.slow();
   const name = unique('write');
   await api.putFunction(
     name,
     `export default async (prefix, n, cloud) => {
       for (let i = 0; i < n; i += 1) await cloud.put(prefix + i, i)
     }`,
-    { timeoutMs: 60_000 },
+    { timeoutMs },
   );
   for (const [consistency, n] of [
     ['causal', 10_000],
@@ -24,7 +26,7 @@ test('a function may write ten thousand keys and more, again and again, and go o
   ] as const) {
     const prefix = unique(consistency);
     const write = (session?: string) =>
-      api.http.invokeFunction(name, { prefix, n }, { consistency, session, timeoutMs: 60_000 });
+      api.http.invokeFunction(name, { prefix, n }, { consistency, session, timeoutMs });
     const written = await write();
     expect(written.status).toBe(200);
     expect((await write()).status).toBe(200);
@@ -47,17 +49,17 @@ test('very many requests that are not awaited do not keep others waiting', async
   }`;
   await api.putFunction(get, flood('cloud.get(key + i)', ''), {
     memoryMb: 256,
-    timeoutMs: 40_000,
+    timeoutMs,
   });
   await api.putFunction(put, flood('cloud.put(key + i, i)', 'await Promise.all(all)'), {
     memoryMb: 256,
-    timeoutMs: 40_000,
+    timeoutMs,
   });
   for (const [name, consistency] of [
     [get, 'causal'],
     [put, 'lww'],
   ] as const) {
-    const answer = await api.http.invokeFunction(name, { key }, { consistency, timeoutMs: 40_000 });
+    const answer = await api.http.invokeFunction(name, { key }, { consistency, timeoutMs });
     expect(answer.body).toMatchObject({ result: 20_000 });
     await expectHealthy(api, unique);
   }

@@ -8,6 +8,7 @@ import { CONTRACT_VERSION } from '@stormglass/contract';
 import { reportWait, shareCluster } from '../cluster-fixture.ts';
 import { CountingLoad } from '../cluster/counting-load.ts';
 import { RoamingClient } from '../cluster/roaming-client.ts';
+import { LONG_LEASE } from '../cluster/test-cluster.ts';
 import { RawStream } from '../raw-stream.ts';
 import { RawHttp } from '../raw-http.ts';
 import { ServerProcess } from '../server-process.ts';
@@ -15,7 +16,7 @@ import { ServerProcess } from '../server-process.ts';
 /** The fewest after which new writer ids would break the bound below. The simulator's C11 has sixty. */
 const REPLACEMENTS = 4;
 
-const shared = shareCluster();
+const shared = shareCluster({ env: LONG_LEASE });
 
 test("C11: machines are replaced one by one without an error, and a hot counter's clock stops growing", async () => {
   test.slow();
@@ -64,7 +65,7 @@ test('a machine that is stopped while it starts hands over what it has been give
   const machine = await ServerProcess.create({ env: cluster.env });
   const started = machine.start().catch(() => undefined);
   try {
-    await expect.poll(changes, { timeout: 30_000, intervals: [5] }).toEqual(['machine-joined']);
+    await expect.poll(changes, { intervals: [5] }).toEqual(['machine-joined']);
   } finally {
     await Promise.all([machine.dispose(), started]);
   }
@@ -107,7 +108,7 @@ test('a machine with bad settings is refused with the remedy, and the cluster go
     const machine = await ServerProcess.create({ env: { ...cluster.env, CLUSTER_ADDRESS } });
     try {
       const ended = expect(machine.start()).rejects.toThrow('exit code 0');
-      await expect.poll(() => machine.output, { timeout: 25_000 }).toContain('CLUSTER_ADDRESS');
+      await expect.poll(() => machine.output).toContain('CLUSTER_ADDRESS');
       const http = new RawHttp(machine.url);
       expect((await http.get('/healthz')).status).toBe(200);
       expect(await http.get('/readyz')).toMatchObject({

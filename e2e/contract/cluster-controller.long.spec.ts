@@ -13,12 +13,15 @@ import {
   unwrap,
 } from '@stormglass/client';
 import { reportWait, shareCluster } from '../cluster-fixture.ts';
+import { DOUBLE_LEASE } from '../cluster/test-cluster.ts';
 import { invoke, lambdaClientOf } from '../lambda-client.ts';
 import { RawHttp } from '../raw-http.ts';
 
-const shared = shareCluster();
+const shared = shareCluster({ env: DOUBLE_LEASE });
 
 const ACCEPTED = 100;
+/** So many of them have ended before the kill. Their burst reaches every machine. */
+const EARLY = 16;
 const ASYNC = { prefer: 'respond-async' };
 /** Waits, so that runs are under way whenever a machine dies. */
 const COUNT = `export default async (key, ms, cloud) => {
@@ -37,7 +40,7 @@ const count = (http: RawHttp, key: string, ms: number, headers = {}, root = '/ap
 const valueOf = async (http: RawHttp, key: string, root = '/api/v1') =>
   (await http.get<{ value: unknown }>(`${root}/keys/${key}`)).body.value;
 const endOf = async (http: RawHttp, id: string, root = '/api/v1') =>
-  (await http.get<InvocationStatus>(`${root}/invocations/${id}?wait=30000`)).body;
+  (await http.get<InvocationStatus>(`${root}/invocations/${id}?wait=60000`)).body;
 
 /** Runs `work` for each number below `total`, some at a time. */
 async function inLanes<T>(total: number, work: (at: number) => Promise<T>): Promise<T[]> {
@@ -65,7 +68,7 @@ async function startTicking(http: RawHttp): Promise<() => Promise<void>> {
   const untilNextRun = async () => {
     const newest = async () => (await runs())[0]?.invocation;
     const before = await newest();
-    await expect.poll(newest, { timeout: 20_000, intervals: [100] }).not.toBe(before);
+    await expect.poll(newest, { intervals: [100] }).not.toBe(before);
   };
   await untilNextRun();
   return async () => {
@@ -84,14 +87,20 @@ test('C7: accepted invocations and due times take effect once and are found, alt
   await http.putFunction('count', COUNT);
   const expectEachTickOnce = await startTicking(http);
   const controller = await cluster.controller();
-  const ids = await inLanes(ACCEPTED, async (at) => {
-    if (at === ACCEPTED * 0.6) await controller.killEverything();
-    // The first ones end before the kill, the next outlast the controller's move, and the last come after it.
+  const accept = async (at: number, ms: number) => {
     const headers = { ...ASYNC, 'idempotency-key': `c7-${at}` };
-    const { status, body } = await count(http, 'c7', (at % 5) ** 2 * 300, headers);
+    const { status, body } = await count(http, 'c7', ms, headers);
     expect([200, 202]).toContain(status);
     return body.invocation;
+  };
+  const early = await inLanes(EARLY, (at) => accept(at, 1_000));
+  await Promise.all(early.map((id) => endOf(http, id)));
+  // Some of these are under way at the kill, and the last come after it.
+  const later = await inLanes(ACCEPTED - EARLY, async (at) => {
+    if (at === ACCEPTED / 2) await controller.killEverything();
+    return accept(EARLY + at, (at % 5) ** 2 * 300);
   });
+  const ids = [...early, ...later];
   const ends = await inLanes(ACCEPTED, (at) => endOf(http, ids[at] ?? ''));
   expect(ends.filter(({ status }) => status !== 'succeeded')).toEqual([]);
   expect(await valueOf(http, 'c7')).toBe(ACCEPTED);
@@ -117,10 +126,13 @@ test('an idempotency key gives one effect and one answer through all machines at
     expect(answers.map(({ status, body }) => [status, body])).toEqual(
       all.map(() => [200, first?.body]),
     );
-    const trace = await cluster.api(at).http.trace(first?.body.invocation ?? '');
-    expect(trace.map(({ kind }) => kind)).toEqual(
-      expect.arrayContaining(['invocation.started', 'storage.merged', 'invocation.finished']),
-    );
+    const kinds = async () =>
+      (await cluster.api(at).http.trace(first?.body.invocation ?? '')).map(({ kind }) => kind);
+    await expect
+      .poll(kinds)
+      .toEqual(
+        expect.arrayContaining(['invocation.started', 'storage.merged', 'invocation.finished']),
+      );
   });
   expect(await valueOf(cluster.roaming(), 'once')).toBe(6);
 });

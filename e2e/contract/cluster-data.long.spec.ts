@@ -7,7 +7,7 @@ import { existsSync, globSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { findPostgres } from '../../tools/launch/find-postgres.mjs';
 import { ApiDriver } from '../api-driver.ts';
-import { TestCluster } from '../cluster/test-cluster.ts';
+import { DOUBLE_LEASE, TestCluster } from '../cluster/test-cluster.ts';
 import { TestEngine, withoutPostgres } from '../cluster/test-engine.ts';
 import { transfer } from '../cluster/transfer.ts';
 import { expect, test } from '../contract-fixture.ts';
@@ -21,7 +21,7 @@ const UPDATE = `export default async (value, cloud) => {
   return before;
 }`;
 const CAUSAL = { consistency: 'causal' } as const;
-const OPTIONS = { machines: 2, env: { LEASE_MS: '2000' } };
+const OPTIONS = { machines: 2, env: DOUBLE_LEASE };
 
 let engine: TestEngine;
 const disposables: { dispose: () => Promise<void> }[] = [];
@@ -31,7 +31,7 @@ const disposed = <T extends (typeof disposables)[number]>(one: T): T => {
 };
 
 test.skip(...withoutPostgres);
-test.describe.configure({ mode: 'default', timeout: 180_000 });
+test.describe.configure({ mode: 'default' });
 test.beforeAll(async () => {
   engine = await TestEngine.start();
 });

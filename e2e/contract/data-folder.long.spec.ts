@@ -12,8 +12,6 @@ import { flipBit } from '../data-files.ts';
 import { ServerProcess } from '../server-process.ts';
 import { findRuns, read } from './history-requests.ts';
 
-test.describe.configure({ timeout: 120_000 });
-
 const GET = 'export default (key, cloud) => cloud.get(key)';
 const PUT =
   'export default async (keys, value, cloud) => { for (const key of keys) await cloud.put(key, value) }';

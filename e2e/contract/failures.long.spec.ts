@@ -5,19 +5,20 @@ import { connect, type Socket } from 'node:net';
 import { ApiDriver } from '../api-driver.ts';
 import type { StreamEvent } from '../raw-http.ts';
 import { expect, test } from '../contract-fixture.ts';
-import { isAlive, ServerProcess, waitUntil } from '../server-process.ts';
+import { HANG_MS, isAlive, ServerProcess, waitUntil } from '../server-process.ts';
 
-const SLOW = `export default async (key, ms, before = 0, cloud) => {
+const SLOW = `export default async (key, waits, before = 0, cloud) => {
   await cloud.merge(key, cloud.lattice.counter(1))
-  await cloud.recv({ timeoutMs: ms })
+  while (waits && !(await cloud.get('go'))) await cloud.sleep(50)
   return before + 1
 }`;
 
 const BUSY_MS = 3_500;
+const LIMITS = { timeoutMs: 120_000 };
 
 /** The cluster once no process is starting any more. */
 async function withReadySpare(api: ApiDriver) {
-  await waitUntil('the spare is ready', 30_000, async () =>
+  await waitUntil('the spare is ready', HANG_MS, async () =>
     (await api.cluster()).spares.some(({ state }) => state === 'ready'),
   );
   return api.cluster();
@@ -47,7 +48,7 @@ test('workers are killed, added and drained, and end with the server', async ({ 
   const api = new ApiDriver(ownServer.url);
 
   await test.step('a worker is killed in the middle of a DAG: it runs again, and takes effect once', async () => {
-    await api.putFunction('slow', SLOW);
+    await api.putFunction('slow', SLOW, LIMITS);
     await api.putDag('chain', {
       nodes: [
         { id: 'a', function: 'slow' },
@@ -55,13 +56,11 @@ test('workers are killed, added and drained, and end with the server', async ({ 
       ],
       edges: [{ from: 'a', to: 'b', parameter: 'before' }],
     });
-    // The first status waits for the search for Python, which could outlast b.
-    await api.cluster();
-    const args = { a: { key: 'count', ms: 10 }, b: { key: 'count', ms: 1_500 } };
+    const args = { a: { key: 'count', waits: false }, b: { key: 'count', waits: true } };
     const invocation = await api.startDag('chain', args, { consistency: 'causal' });
 
     let running: StreamEvent | undefined;
-    await waitUntil('b runs', 10_000, async () => {
+    await waitUntil('b runs', HANG_MS, async () => {
       running = (await api.trace(invocation)).find(
         ({ kind, node }) => kind === 'function.started' && node === 'b',
       );
@@ -71,11 +70,12 @@ test('workers are killed, added and drained, and end with the server', async ({ 
     const pid = (await api.cluster()).workers.find(({ id }) => id === worker)!.pid;
     const killed = await api.http.send('POST', `/api/v1/cluster/workers/${worker}/kill`);
     expect(killed.status).toBe(202);
+    await waitUntil('the worker has ended', HANG_MS, () => !isAlive(pid));
+    await api.putKey('go', true);
 
     const end = await api.awaitInvocation(invocation);
     expect(end).toMatchObject({ status: 'succeeded', result: 2 });
     expect(end.attempts).toBeGreaterThanOrEqual(2);
-    expect(isAlive(pid)).toBe(false);
     expect((await api.key('count')).value).toBe(2);
 
     const events = await api.trace(invocation);
@@ -83,7 +83,7 @@ test('workers are killed, added and drained, and end with the server', async ({ 
     expect(starts.map(({ attempt }) => attempt)).toEqual(starts.map((_, index) => index + 1));
     expect(events.filter(({ kind }) => kind === 'invocation.finished')).toHaveLength(1);
 
-    await waitUntil('the worker is replaced', 15_000, async () => {
+    await waitUntil('the worker is replaced', HANG_MS, async () => {
       const { workers } = await api.cluster();
       return workers.filter(({ state }) => state === 'running').length === 2;
     });
@@ -114,7 +114,7 @@ test('workers are killed, added and drained, and end with the server', async ({ 
     expect(text).toMatch(/^data: "\w+"\n\nevent: error\ndata: \{"type":"stream-broken",.*\n\n$/u);
     expect((await api.http.send('GET', '/api/v1/keys/streamed')).status).toBe(404);
     // A worker that is being replaced has the pid 0, which must not reach the next step's kill.
-    await waitUntil('the worker is replaced', 30_000, async () => {
+    await waitUntil('the worker is replaced', HANG_MS, async () => {
       const { workers } = await api.cluster();
       const areRunning = workers.every(({ state }) => state === 'running');
       return areRunning && workers.some(({ pid }) => !before.includes(pid));
@@ -126,7 +126,7 @@ test('workers are killed, added and drained, and end with the server', async ({ 
     await api.putFunction('id', 'export default (x) => x');
     const [victim] = (await api.cluster()).workers;
     process.kill(victim!.pid, 'SIGKILL');
-    await waitUntil('the worker is replaced', 15_000, async () => {
+    await waitUntil('the worker is replaced', HANG_MS, async () => {
       const { workers } = await api.cluster();
       const running = workers.filter(({ state }) => state === 'running');
       return running.length === 2 && running.every(({ pid }) => pid !== victim!.pid);
@@ -143,29 +143,30 @@ test('workers are killed, added and drained, and end with the server', async ({ 
     const { id } = added.body;
     const stateOf = async () =>
       (await api.cluster()).workers.find((entry) => entry.id === id)?.state;
-    await expect.poll(stateOf, { timeout: 15_000 }).toBe('running');
+    await expect.poll(stateOf).toBe('running');
     expect((await api.http.send('DELETE', `/api/v1/cluster/workers/${id}`)).status).toBe(202);
-    await expect.poll(stateOf, { timeout: 15_000 }).toBeUndefined();
+    await expect.poll(stateOf).toBeUndefined();
   });
 
   await test.step('SIGINT ends the server and all its processes', async () => {
     await api.putKey('k', 1);
     const pids = ownServer.processes();
     ownServer.signal('SIGINT');
-    await waitUntil('every process has ended', 10_000, () => !pids.some(isAlive));
+    await waitUntil('every process has ended', HANG_MS, () => !pids.some(isAlive));
     await ownServer.start();
     expect((await api.key('k')).value).toBe(1);
   });
 
   await test.step('no worker outlives the server', async () => {
-    await api.putFunction('busy', 'export default () => { for (;;) {} }', { timeoutMs: 60_000 });
+    await api.putFunction('busy', 'export default () => { for (;;) {} }', LIMITS);
     await withReadySpare(api);
-    await api.startFunction('busy', {}, { timeoutMs: 60_000 });
+    await api.startFunction('busy', {}, LIMITS);
     const reported = (await api.cluster()).workers.map(({ pid }) => pid);
-    expect(reported).toHaveLength(2);
+    // The pool may have added a worker beside the busy one.
+    expect(reported.length).toBeGreaterThanOrEqual(2);
     const pids = [...new Set([...reported, ...ownServer.processes()])];
     ownServer.signal('SIGKILL');
-    await waitUntil('every process has ended', 10_000, () => !pids.some(isAlive));
+    await waitUntil('every process has ended', HANG_MS, () => !pids.some(isAlive));
     expect(pids.filter(isAlive)).toEqual([]);
   });
 });
@@ -188,7 +189,7 @@ test('where no worker can be started, the cluster says why and tries again', asy
         for (const socket of sockets) socket.resume().on('close', resolve);
       });
       process.kill(pid, 'SIGKILL');
-      await waitUntil('the server has noticed', 15_000, async () => {
+      await waitUntil('the server has noticed', HANG_MS, async () => {
         const now = await api.cluster();
         const running = now.workers.filter(({ state }) => state === 'running');
         return [...running, ...now.spares].every((one) => one.pid !== pid);
@@ -196,7 +197,7 @@ test('where no worker can be started, the cluster says why and tries again', asy
     }
     const failedStarts = async () => (await api.cluster()).failedStarts;
     await expect
-      .poll(failedStarts, { timeout: 15_000 })
+      .poll(failedStarts)
       .toMatchObject({ reason: 'The system refused: too many open files' });
     expect(await api.http.get('/readyz')).toMatchObject({
       status: 503,
@@ -204,7 +205,7 @@ test('where no worker can be started, the cluster says why and tries again', asy
     });
     expect(server.output).toContain('ulimit -n');
     for (const socket of idle) socket.destroy();
-    await expect.poll(failedStarts, { timeout: 30_000 }).toBeUndefined();
+    await expect.poll(failedStarts).toBeUndefined();
     expect((await api.invokeFunction('id', { x: 7 })).result).toBe(7);
   } finally {
     await server.dispose();

@@ -26,12 +26,14 @@ export async function startPaused(api: ApiDriver, name: string, key: string) {
     `export default async (key, cloud) => {
       await cloud.get(key)
       console.log(cloud.id)
-      await cloud.recv({ timeoutMs: 9000 })
+      await cloud.recv()
       return cloud.get(key)
     }`,
+    { timeoutMs: 120_000 },
   );
   const id = await api.startFunction(name, { key }, { consistency: 'repeatable-read' });
-  const address = async () => (await api.trace(id)).find(({ kind }) => kind === 'log')?.['text'];
+  const address = async () =>
+    (await api.trace(id)).findLast(({ kind }) => kind === 'log')?.['text'];
   await expect.poll(address).toBeDefined();
   /** Wakes the paused invocation. Resolves to the waker's id when both have ended. */
   const resume = async () => {

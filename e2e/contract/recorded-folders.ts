@@ -6,6 +6,7 @@ import { copyFileSync, existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { ApiDriver } from '../api-driver.ts';
+import { LONG_LEASE } from '../cluster/test-cluster.ts';
 import { TestEngine, withoutPostgres } from '../cluster/test-engine.ts';
 import { transfer } from '../cluster/transfer.ts';
 import { test } from '../contract-fixture.ts';
@@ -17,14 +18,14 @@ type Use = (api: ApiDriver, server: ServerProcess) => Promise<void>;
 /** The files that a recording has beside the server's data. */
 const NOTES = ['session-token.txt', 'issued.json'];
 
-/** A recorded run may be paused because no machine had this label. */
-const LABELLED = { LABELS: 'gpu' };
+/** A recorded run may be paused because no machine had this label. One worker starts sooner than two. */
+const SETTINGS = { LABELS: 'gpu', WORKERS: '1', WORKERS_MAX: '1', ...LONG_LEASE };
 
 const archiveOf = (format: Format): string =>
   join(import.meta.dirname, `recorded-data/format-${format}.tar.gz`);
 
 export async function withFolder(format: Format, use: Use): Promise<void> {
-  const server = await ServerProcess.start({ dataArchive: archiveOf(format), env: LABELLED });
+  const server = await ServerProcess.start({ dataArchive: archiveOf(format), env: SETTINGS });
   try {
     await use(new ApiDriver(server.url), server);
   } finally {
@@ -47,7 +48,7 @@ async function withCluster(format: Format, use: Use): Promise<void> {
     for (const server of [machine, single]) {
       for (const name of NOTES.filter((one) => existsSync(join(source.dataDir, one))))
         copyFileSync(join(source.dataDir, name), join(server.dataDir, name));
-      await server.start({ env: LABELLED });
+      await server.start({ env: SETTINGS });
       await test.step(server === machine ? 'imported' : 'exported', () =>
         use(new ApiDriver(server.url), server),
       );
@@ -81,7 +82,7 @@ export function testRecordedEngine(title: string, format: Format, use: Use): voi
     const dump = readFileSync(join(import.meta.dirname, `recorded-data/engine-${format}.sql.gz`));
     await engine.primary.query(gunzipSync(dump).toString(), new URL(served).pathname.slice(1));
     await using machine = await ServerProcess.start({
-      env: { ...LABELLED, ENGINE: served, CLUSTER_PORT: '0' },
+      env: { ...SETTINGS, ENGINE: served, CLUSTER_PORT: '0' },
     });
     await use(new ApiDriver(machine.url), machine);
   });

@@ -14,14 +14,15 @@ const LOOKS = {
 const bookingBy = (look: string) => `export default async (room, who, cloud) => {
   const isTaken = ${look}
   console.log(cloud.id)
-  await cloud.recv({ timeoutMs: 9000 })
+  await cloud.recv()
   await cloud.put(room + ':' + who, !isTaken)
 }`;
 
 /** Resolves when the run has looked, to a function that lets it end. */
 async function startBooking(api: ApiDriver, name: string, room: string, who: string, consistency) {
   const id = await api.startFunction(name, { room, who }, { consistency });
-  const address = async () => (await api.trace(id)).find(({ kind }) => kind === 'log')?.['text'];
+  const address = async () =>
+    (await api.trace(id)).findLast(({ kind }) => kind === 'log')?.['text'];
   await expect.poll(address).toBeDefined();
   return async () => {
     await api.http.invokeFunction(`${name}_wake`, { id: await address() });
@@ -39,7 +40,7 @@ test('two bookings of one room are marked only if neither saw the other', async 
     ['get', 'causal'],
   ] as const) {
     const [name, room, quiet] = [unique(`book_${way}`), unique(`room-${way}`), unique(`q-${way}`)];
-    await api.putFunction(name, bookingBy(LOOKS[way]));
+    await api.putFunction(name, bookingBy(LOOKS[way]), { timeoutMs: 120_000 });
     await api.putFunction(`${name}_wake`, 'export default (id, cloud) => cloud.send(id, 1)');
     // The new keys come after the last one that the lists find.
     await api.putKey(`${room}:about`, 'a room');
