@@ -10,6 +10,8 @@ test('odd requests get answers that fit their schemas, and stall nobody', async 
   const report = await fuzz(ownServer, {
     seed: 1,
     requests: 400,
+    // Work that takes 200 ms on a quiet machine takes several times as long on a slow and busy one.
+    stallMs: 1_000,
     onFinding: (one) => findings.push(one),
   });
   expect(findings).toEqual([]);

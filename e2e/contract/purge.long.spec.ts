@@ -61,7 +61,6 @@ async function work(client: sdk.Client, who: string): Promise<void> {
 }
 
 test('a removed person, a deleted space and a closed class leave nothing in the files', async () => {
-  test.setTimeout(120_000);
   const server = await ServerProcess.start({ env: { STORMGLASS_TOKEN: token, LOG_LEVEL: 'info' } });
   const { url } = server;
   const owner = sdk.createClient({ url, token });

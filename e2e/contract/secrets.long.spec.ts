@@ -11,13 +11,13 @@ import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { DatabaseSync } from 'node:sqlite';
 import { zstdDecompressSync } from 'node:zlib';
-import { TestCluster } from '../cluster/test-cluster.ts';
+import { LONG_LEASE, TestCluster } from '../cluster/test-cluster.ts';
 import { TestEngine, withoutPostgres } from '../cluster/test-engine.ts';
 import { linesOf, startCommand, writeFiles } from '../command-process.ts';
 import { expect, test } from '../contract-fixture.ts';
 import { ServerProcess } from '../server-process.ts';
 
-test.describe.configure({ mode: 'default', timeout: 180_000 });
+test.describe.configure({ mode: 'default' });
 
 const HIDDEN = { PAY: 'pay_4f9c2e7b1d8a', JWT: 'jwt_6a1e9d3c7f20', USER: 'user_0b5d8f2a6c41' };
 
@@ -180,15 +180,16 @@ test('nor in what a cluster does, whose controller is another machine', async ()
   const engine = await TestEngine.start();
   const cluster = await TestCluster.create(await engine.newDatabase(), {
     machines: 2,
-    env: outside.env,
+    env: { ...outside.env, ...LONG_LEASE },
   });
   try {
-    await Promise.all(cluster.machines.map((machine) => machine.start({ readyMsMax: 90_000 })));
-    await cluster.whenSettled();
+    await cluster.startAll();
     const controller = await cluster.controller();
     const other = cluster.machines.find((machine) => machine !== controller)!;
     const answers = await runShop(other, outside);
     await Promise.all(cluster.machines.map((machine) => machine.stop()));
+    // A running PostgreSQL may remove a file between its listing and its reading.
+    await engine.primary.stop();
     const data = cluster.machines.flatMap(({ dataDir }) => filesIn(dataDir));
     expectNoValueIn({
       answers,

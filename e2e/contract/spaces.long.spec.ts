@@ -8,6 +8,9 @@ import { ApiDriver } from '../api-driver.ts';
 import { expect, test } from '../contract-fixture.ts';
 import { fill, newSpace } from './space-requests.ts';
 
+/** A run in a space has two seconds, which must not go into waiting behind the requests of 199 others. */
+const AT_ONCE = 20;
+
 test('200 spaces with the same names never meet, outlast a crash, and go with the class', async ({
   ownServer,
 }) => {
@@ -15,17 +18,19 @@ test('200 spaces with the same names never meet, outlast a crash, and go with th
   const { url } = ownServer;
   const main = new ApiDriver(url);
   await fill(main, 'same', 'main');
-  const spaces = await Promise.all(
-    Array.from({ length: 200 }, async (_none, index) => {
-      const name = `s${index}`;
-      const api = await newSpace(url, name);
-      const { result, invocation } = await fill(api, 'same', name);
-      expect(result).toBe(`old ${name}`);
-      // Reading the run waits until the history has written it.
-      await api.awaitInvocation(invocation);
-      return { name, api, invocation };
-    }),
-  );
+  const makeSpace = async (name: string) => {
+    const api = await newSpace(url, name);
+    const { result, invocation } = await fill(api, 'same', name);
+    expect(result).toBe(`old ${name}`);
+    // Reading the run waits until the history has written it.
+    await api.awaitInvocation(invocation);
+    return { name, api, invocation };
+  };
+  const spaces: Awaited<ReturnType<typeof makeSpace>>[] = [];
+  while (spaces.length < 200) {
+    const names = Array.from({ length: AT_ONCE }, (_none, at) => `s${spaces.length + at}`);
+    spaces.push(...(await Promise.all(names.map(makeSpace))));
+  }
   await ownServer.killEverything();
   await ownServer.start();
   await Promise.all(

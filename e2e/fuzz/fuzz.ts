@@ -26,6 +26,8 @@ export interface FuzzOptions {
   /** Request number n has the seed `seed + n`. */
   readonly seed: number;
   readonly requests: number;
+  /** A longer wait of the second client is a stall. Default 200 ms, which needs a quiet machine. */
+  readonly stallMs?: number;
   readonly onFinding: (sentence: string) => void;
 }
 
@@ -99,6 +101,7 @@ class FuzzRun {
   readonly #api: ApiDriver;
   readonly #valid: ValidRequests;
   readonly #onFinding: FuzzOptions['onFinding'];
+  readonly #stallMs: number;
   /** The last two requests: a stall caused by one may only show during the next. */
   #recent: readonly SentRequest[] = [];
   /** The second client's longest wait since {@link #takeWaitMs}. */
@@ -106,11 +109,12 @@ class FuzzRun {
   #onProbed: (() => void) | undefined;
   #explainedCrashes = 0;
 
-  constructor(server: ServerProcess, onFinding: FuzzOptions['onFinding']) {
+  constructor(server: ServerProcess, { onFinding, stallMs = STALL_MS }: FuzzOptions) {
     this.#server = server;
     this.#api = new ApiDriver(server.url);
     this.#valid = new ValidRequests(this.#api);
     this.#onFinding = onFinding;
+    this.#stallMs = stallMs;
   }
 
   onWait(waitMs: number): void {
@@ -144,7 +148,7 @@ class FuzzRun {
     const sent = { description, operation, request };
     this.#recent = [...this.#recent.slice(-1), sent];
     await this.#send(sent);
-    if (this.#takeWaitMs() > STALL_MS) await this.#confirmStall(this.#recent);
+    if (this.#takeWaitMs() > this.#stallMs) await this.#confirmStall(this.#recent);
   }
 
   #takeWaitMs(): number {
@@ -161,7 +165,7 @@ class FuzzRun {
         this.#onProbed = resolve;
       });
       waitMs = this.#takeWaitMs();
-      if (waitMs <= STALL_MS) return;
+      if (waitMs <= this.#stallMs) return;
     }
     const requests = suspects.map(({ description }) => description).join(', or ');
     this.#onFinding(`a stall of ${waitMs.toFixed(0)} ms at ${requests}`);
@@ -198,7 +202,7 @@ class FuzzRun {
 }
 
 export async function fuzz(server: ServerProcess, options: FuzzOptions): Promise<FuzzReport> {
-  const run = new FuzzRun(server, options.onFinding);
+  const run = new FuzzRun(server, options);
   const workerData = { url: server.url, pid: server.pid };
   const watch = new Worker(new URL('stall-watch-main.ts', import.meta.url), {
     workerData,
