@@ -5,6 +5,7 @@ import { type InvocationEffects, invocationEffects, isRiskyToRepeat } from '@sto
 import type { InvocationId } from '@stormglass/core';
 import * as z from 'zod';
 import type { RunRecord } from '../protocol/run-record.ts';
+import { isoTimeOf } from '../service/calendar.ts';
 import { requestsOf, whyRequestsUnknown } from './requests.ts';
 import { type Family, jsonOrNothing, type TracedRun } from './traced-run.ts';
 import { writesOf } from './writes.ts';
@@ -61,7 +62,7 @@ export function effectsOf(invocation: InvocationId, family: Family): InvocationE
       runs.map(({ run }) => ({
         invocation: run.id,
         status: run.status,
-        startedAt: new Date(run.startedAtMs).toISOString(),
+        startedAt: isoTimeOf(run.startedAtMs),
         node: failureOf(run)?.node,
       })),
     ),

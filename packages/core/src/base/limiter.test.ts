@@ -22,7 +22,7 @@ test('a task waits for the one before it, and runs although that one fails', asy
 function usersOf(limiter: Limiter) {
   const names: string[] = [];
   return {
-    enter(name: string, ...entry: Parameters<Limiter['enter']>) {
+    enter: (name: string, ...entry: Parameters<Limiter['enter']>) => {
       Promise.resolve(limiter.enter(...entry)).then(
         () => names.push(name),
         (reason) => names.push(`${name} ${reason}`),
