@@ -5,6 +5,7 @@ import jsQR from 'jsqr';
 import { expectAccessible } from '../accessibility.ts';
 import { startBadWifi } from '../bad-wifi.ts';
 import { expectLegible } from '../legibility.ts';
+import { putTogether, startPayments } from '../overlapping-orders.ts';
 import { callAs, joinClass, test } from '../room-fixture.ts';
 import { expect } from '../studio-fixture.ts';
 import { expectWithinBudget } from '../byte-budgets.ts';
@@ -407,12 +408,14 @@ test('codes are typed late or again, and an uploaded lesson opens', async ({ eva
   });
 });
 
-/** Eva's own tap goes out together with the phone's, so both fall into one second. */
-async function buyTwice(eva: Page, phone: Page): Promise<void> {
-  await phone.route('**/rounds/*/mine', (route) => {
-    const path = route.request().url().split('/api/v1')[1]!;
-    return Promise.all([route.continue(), callAs(eva, 'PUT', path, {})]);
+/** When the phone taps, Eva does too. Both taps reach the server together, and so run in one batch. */
+async function buyTwice(eva: Page, phone: Page, port: number): Promise<void> {
+  await phone.route('**/rounds/*/mine', async (route) => {
+    await putTogether(port, new URL(route.request().url()).pathname, [phone, eva]);
+    await route.continue();
   });
+  using payments = await startPayments(eva);
+  payments.holdUntilThereAre(2);
   const stock = () => callAs(eva, 'GET', '/spaces/class/keys/shop:stock:tea');
   const headline = eva.getByRole('heading', { level: 1 });
   await eva.getByRole('link', { name: 'Everybody buys a tea' }).click();
@@ -465,7 +468,7 @@ test('a phone without WebSockets follows, votes and buys, gets more time, and co
   await expect(button(eva, 'Invite')).toContainText('1 here');
   await callAs(eva, 'PATCH', `/questions/${id}`, { status: 'shown' });
   await test.step('the class buys, and loses an update until the shop is repaired', async () => {
-    await buyTwice(eva, phone);
+    await buyTwice(eva, phone, ownServer.port);
     await eva.keyboard.press('Escape');
   });
   await leadTo(eva, 1);
