@@ -4,6 +4,7 @@
 import { StreamSwitch } from '../stream-switch.ts';
 import { coldTest } from '../cold-fixture.ts';
 import { expect } from '../studio-fixture.ts';
+import { PATIENT, wake } from '../wake-call.ts';
 
 coldTest(
   'the page notices a server that dies or stands still',
@@ -90,15 +91,16 @@ coldTest('the page catches up after its stream was cut', async ({ api, page, stu
       await cloud.put(key, ms)
       return before + ms
     }`,
+        PATIENT,
       );
       await api.putDag(dag, {
         nodes: ['a', 'b'].map((id) => ({ id, function: slow })),
         edges: [{ from: 'a', to: 'b', parameter: 'before' }],
       });
       await studio.switchToDag(dag);
-      // Node `a` must still be running when the stream is cut, even on a busy machine.
+      // Node `a` waits until it is woken.
       for (const [node, ms] of [
-        ['a', '3000'],
+        ['a', '200000'],
         ['b', '400'],
       ] as const) {
         await studio.setArgument(node, 'key', `${dag}:${node}`);
@@ -109,6 +111,7 @@ coldTest('the page catches up after its stream was cut', async ({ api, page, stu
       await wire.turnOff();
       await studio.expectConnection('reconnecting');
       await studio.expectProvenance(/^LAST KNOWN STATE$/u);
+      await wake(api, invocation);
       const end = await api.awaitInvocation(invocation);
       expect(end.status).toBe('succeeded');
       await studio.expectStatus('a', 'running');
@@ -118,7 +121,7 @@ coldTest('the page catches up after its stream was cut', async ({ api, page, stu
       await studio.expectConnection('live');
       await studio.expectSucceeded('a', 'b');
       await studio.expectReads('a', { [`${dag}:a`]: 'miss' });
-      await studio.expectResult(3_400);
+      await studio.expectResult(200_400);
       // The page resumed after its last event instead of replaying everything.
       expect(wire.subscriptions[before]).toBeGreaterThan(0);
     },

@@ -5,6 +5,7 @@ import { expectAccessible } from '../accessibility.ts';
 import { coldTest } from '../cold-fixture.ts';
 import { expect, test } from '../studio-fixture.ts';
 import { switchTo } from '../switch-to.ts';
+import { PATIENT } from '../wake-call.ts';
 
 test('a run that is refused, or ends at a limit, leaves the way free for the next', async ({
   api,
@@ -32,7 +33,7 @@ test('a run that is refused, or ends at a limit, leaves the way free for the nex
     [
       'a memory bomb',
       'export default () => { const all = []; for (;;) all.push({ n: all.length }) }',
-      { memoryMb: 16 },
+      { memoryMb: 16, ...PATIENT },
       'memory-limit',
     ],
   ] as const) {
@@ -60,9 +61,7 @@ test('a run that is refused, or ends at a limit, leaves the way free for the nex
     await page.route('**/api/v1/cluster', (route) =>
       route.fulfill({ json: { ...cluster, conditions } }),
     );
-    await expect(page.getByTestId('cluster-conditions')).toContainText('no memory', {
-      timeout: 15_000,
-    });
+    await expect(page.getByTestId('cluster-conditions')).toContainText('no memory');
     await switchTo(page, '/cluster');
     await expect(page.getByTestId('cluster-conditions')).toHaveText(
       'No new worker starts: no memory.',
@@ -158,10 +157,10 @@ coldTest(
       await api.putFunction(
         'slow',
         `export default async (x, cloud) => {
-      if ((await cloud.get('go')) !== true) await cloud.recv({ timeoutMs: 60_000 })
+      if ((await cloud.get('go')) !== true) await cloud.recv()
       return x
     }`,
-        { timeoutMs: 60_000 },
+        PATIENT,
       );
       await api.putDag('slowly', { nodes: [{ id: 'a', function: 'slow' }], edges: [] });
       await studio.openDag('slowly');
@@ -169,6 +168,7 @@ coldTest(
       await studio.setArgument('a', 'x', '2500');
       await studio.run();
       await studio.expectStatus('a', 'running');
+      await studio.expectReads('a', { go: 'miss' });
       await api.putKey('go', true);
       const [worker = ''] = (await studio.executorOf('a')).split('/');
       await studio.killWorker(worker);

@@ -1,45 +1,28 @@
 /**
  * Step: the state of caches and storage at any moment of a run, and the causal order of two events.
  */
-import { callAddress } from '@stormglass/core';
 import { expectAccessible, expectAccessibleInBothThemes } from '../accessibility.ts';
 import type { ApiDriver } from '../api-driver.ts';
 import { coldTest } from '../cold-fixture.ts';
 import { expect, test } from '../studio-fixture.ts';
 import { expectAfter, panel, sentence, openStep, runTimeline } from '../step-driver.ts';
 import { switchTo } from '../switch-to.ts';
+import { lastRead, PATIENT, wake } from '../wake-call.ts';
 
 async function openShop(api: ApiDriver) {
   await api.putFunction('post', 'export default (cloud, price) => cloud.put("price", price)');
-  await api.putFunction('wake', 'export default (cloud, to) => cloud.send(to, "go")');
   await api.putFunction(
     'quote',
     'export default async (cloud) => { await cloud.get("price"); await cloud.recv(); return cloud.get("price") }',
-    { timeoutMs: 120_000 },
+    PATIENT,
   );
   await api.invokeFunction('post', { price: 1_111 });
 }
 
 /** A run that reads the shop's price, waits for mail, and reads it again. */
 async function startWaiting(api: ApiDriver) {
-  const invocation = await api.startFunction(
-    'quote',
-    {},
-    { consistency: 'repeatable-read', timeoutMs: 120_000 },
-  );
-  const lastRead = async () =>
-    (await api.trace(invocation)).findLast(({ kind }) => kind === 'cache.read');
-  const wake = async () => {
-    const read = await lastRead();
-    const to = callAddress({
-      executor: String(read?.executor),
-      invocation,
-      attempt: Number(read?.attempt),
-      node: 'quote',
-    });
-    await api.invokeFunction('wake', { to });
-  };
-  return { address: `/f/quote/r/${invocation}?t=live`, lastRead, wake };
+  const invocation = await api.startFunction('quote', {}, { consistency: 'repeatable-read' });
+  return { address: `/f/quote/r/${invocation}?t=live`, invocation };
 }
 
 coldTest('two concurrent writes are seen in Edit and in Step', async ({ page, studio }) => {
@@ -145,14 +128,14 @@ coldTest(
     await openShop(api);
 
     await coldTest.step('a live run reads a stale value, which leads to its writer', async () => {
-      const { address, wake } = await startWaiting(api);
+      const { address, invocation } = await startWaiting(api);
       await page.goto(address);
       await expect(sentence(page)).toHaveText(/^quote reads price/u);
       await expect(page.getByTestId('step-provenance')).toHaveText('LIVE');
       await expectAfter(page, 'Home', /^The run starts/u);
       await page.getByRole('button', { name: 'Back to live' }).click();
       await api.invokeFunction('post', { price: 2_222 });
-      await wake();
+      await wake(api, invocation);
       await expect(sentence(page)).toHaveText(/^The client has the answer/u);
       await expect(page.getByTestId('step-provenance')).toHaveText('RECORDED');
 
@@ -174,15 +157,15 @@ coldTest(
     await coldTest.step(
       'a crash and the second attempt, also when the server is gone',
       async () => {
-        const { address, lastRead, wake } = await startWaiting(api);
+        const { address, invocation } = await startWaiting(api);
         await switchTo(page, address);
         await expect(sentence(page)).toHaveText(/^quote reads price/u);
-        const read = await lastRead();
+        const read = await lastRead(api, invocation);
         await api.http.send('POST', `/api/v1/cluster/workers/${read?.worker}/kill`);
         await expect
-          .poll(async () => (await lastRead())?.attempt)
+          .poll(async () => (await lastRead(api, invocation))?.attempt)
           .toBeGreaterThan(Number(read?.attempt));
-        await wake();
+        await wake(api, invocation);
         await expect(sentence(page)).toHaveText(/^The client has the answer/u);
         await expectAfter(page, 'x', `${read?.worker} crashes, with quote on it`);
         await expect(page.getByTestId('step-node-quote')).toContainText('lost in the crash');

@@ -5,6 +5,7 @@ import { switchToRun } from '../run-page-driver.ts';
 import { StudioDriver } from '../studio-driver.ts';
 import { expect, test } from '../studio-fixture.ts';
 import { RunsDriver } from '../runs-driver.ts';
+import { lastRead, PATIENT, wake } from '../wake-call.ts';
 
 const DATE_AND_TIME = /[A-Z][a-z]{2} \d+, \d\d:\d\d:\d\d/u;
 const WAITS = 'export default () => new Promise((done) => setTimeout(done, 500_000))';
@@ -90,18 +91,17 @@ test('the inspector counts and explains the reads that were recorded', async ({
       name,
       `export default async (cloud) => {
     await cloud.get('${name}');
-    for (let n = 0; !(await cloud.get('${name}:' + n)); n += 1) await new Promise((done) => setTimeout(done, 50));
+    await cloud.recv();
     return cloud.get('${name}');
   }`,
+      PATIENT,
     );
     await api.putDag(name, alone(name));
     const id = await api.startDag(name, {}, { consistency: 'repeatable-read' });
-    const reads = async () => (await api.trace(id)).filter(({ kind }) => kind === 'cache.read');
-    await expect.poll(reads).not.toEqual([]);
+    await expect.poll(() => lastRead(api, id)).toBeDefined();
     await api.putKey(name, 'new');
-    // Repeatable read pins absent keys too, so signal through a key that the run has not read yet.
-    while ((await api.awaitInvocation(id, 300)).status === 'running')
-      await api.putKey(`${name}:${(await reads()).length + 2}`, true);
+    await wake(api, id);
+    await api.awaitInvocation(id);
     await switchToRun(page, name, id);
     await studio.selectNode('a');
     await page.getByTestId('tab-reads').click();
