@@ -4,7 +4,8 @@
 import type { Locator, Page } from '@playwright/test';
 import type { ConsistencyLevel } from '@stormglass/core';
 import type { VersionVector } from '@stormglass/contract';
-import { expect } from './patient-expect.ts';
+import { expectShown } from './brief-texts.ts';
+import { expect, EXPECT_MS } from './patient-expect.ts';
 import { RunsDriver } from './runs-driver.ts';
 import { switchTo } from './switch-to.ts';
 
@@ -21,6 +22,8 @@ const FIRST_CELL = { x: 150, y: 90 };
 const CELL = { width: 300, height: 210 };
 const TAB_PRESSES_MAX = 80;
 const MARKS_MAX = 5;
+
+export const CANVAS_NOTE = '[data-testid="canvas-note"]';
 
 const byText = (a: string, b: string): number => a.localeCompare(b);
 
@@ -372,7 +375,7 @@ export class StudioDriver {
         .boundingBox();
       expect(marked.y).toBeGreaterThan(line!.y);
       expect(marked.y).toBeLessThan(line!.y + line!.height);
-    }).toPass({ timeout: 10_000 });
+    }).toPass({ timeout: EXPECT_MS });
   }
 
   async expectNoSourceProblem(): Promise<void> {
@@ -558,9 +561,9 @@ export class StudioDriver {
   }
 
   async expectEveryReadIs(node: string, outcome: string): Promise<void> {
-    await expect.poll(async () => (await this.reads(node)).length).toBeGreaterThan(0);
-    const marks = await this.reads(node);
-    expect(marks.map((mark) => mark.outcome)).toEqual(marks.map(() => outcome));
+    await expect
+      .poll(async () => [...new Set((await this.reads(node)).map((mark) => mark.outcome))])
+      .toEqual([outcome]);
   }
 
   async expectResult(value: unknown): Promise<void> {
@@ -686,9 +689,9 @@ export class StudioDriver {
     await expect(this.page.getByTestId('palette-input')).toHaveCount(0);
   }
 
-  /** Expects the canvas note that reports the last action. */
+  /** Expects the canvas note that reports an action, though it may have gone by now. */
   async expectNote(sentence: RegExp): Promise<void> {
-    await expect(this.page.getByTestId('canvas-note')).toHaveText(sentence);
+    await expectShown(this.page, CANVAS_NOTE, sentence);
   }
 
   // The keyboard

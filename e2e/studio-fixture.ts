@@ -3,8 +3,9 @@
  */
 import { putSpace, unwrap } from '@stormglass/client';
 import { ApiDriver } from './api-driver.ts';
+import { recordTexts } from './brief-texts.ts';
 import { test as shared } from './shared-server-fixture.ts';
-import { StudioDriver } from './studio-driver.ts';
+import { CANVAS_NOTE, StudioDriver } from './studio-driver.ts';
 
 export interface PerStory {
   readonly studio: StudioDriver;
@@ -28,6 +29,7 @@ export const test = shared.extend<PerStory>({
     { auto: true },
   ],
   studio: async ({ page }, use) => {
+    await recordTexts(page, CANVAS_NOTE);
     await use(new StudioDriver(page));
   },
 });

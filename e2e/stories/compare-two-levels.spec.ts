@@ -3,6 +3,7 @@
  */
 import type { Page } from '@playwright/test';
 import { expectAccessible } from '../accessibility.ts';
+import { expectShown, recordTexts } from '../brief-texts.ts';
 import { expect, test } from '../studio-fixture.ts';
 import { switchTo } from '../switch-to.ts';
 
@@ -16,6 +17,7 @@ async function press(page: Page, ...names: string[]): Promise<void> {
 }
 
 test('two levels are compared, and the comparison is passed on', async ({ context, page }) => {
+  await recordTexts(page, 'button');
   await test.step('a newcomer loses an update, and sees a level that keeps it', async () => {
     await page.goto('/');
     await page.getByRole('link', { name: 'Lab', exact: true }).click();
@@ -65,7 +67,7 @@ test('two levels are compared, and the comparison is passed on', async ({ contex
     await expect(headline(page)).toHaveText('First difference: step 4, thread reads questions');
     await cell(page, 3).click();
     await press(page, 'Copy link');
-    await expect(button(page, 'Copied')).toBeVisible();
+    await expectShown(page, 'button', /^Copied$/u);
     const link = await page.evaluate(() => navigator.clipboard.readText());
     const other = await context.newPage();
     await other.goto(link);

@@ -1,6 +1,7 @@
 /**
  * Step leads from the start of a run to its conflict, and a link opens the same moment.
  */
+import { expectShown, recordTexts } from '../brief-texts.ts';
 import { expect, test } from '../studio-fixture.ts';
 import { expectAfter, panel, sentence, openStep, runTimeline } from '../step-driver.ts';
 
@@ -11,6 +12,7 @@ test('by keyboard from the start to a conflict, and a link opens the same moment
   studio,
   context,
 }) => {
+  await recordTexts(page, 'button');
   await runTimeline(studio, 'causal');
   await openStep(page);
   await expectAfter(page, 'Home', /^The run starts: 6 nodes/u);
@@ -36,7 +38,7 @@ test('by keyboard from the start to a conflict, and a link opens the same moment
 
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.getByRole('button', { name: 'Copy link' }).press('Enter');
-  await expect(page.getByRole('button', { name: 'Copied' })).toBeVisible();
+  await expectShown(page, 'button', /^Copied$/u);
   const link = await page.evaluate(() => navigator.clipboard.readText());
   await expect(page).toHaveURL(link);
   const other = await context.newPage();
