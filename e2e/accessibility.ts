@@ -13,7 +13,10 @@ const WCAG = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'];
 
 const AXE_FILE = createRequire(import.meta.url).resolve('axe-core/axe.min.js');
 
-async function violationsIn(page: Page): Promise<readonly Axe.Result[]> {
+/** A page under traffic never rests, so its last check stands. */
+const CHECKS_MAX = 3;
+
+async function check(page: Page) {
   // A script tag would be refused by the page's security policy.
   if (await page.evaluate(() => !('axe' in globalThis))) {
     await page.evaluate(`${readFileSync(AXE_FILE, 'utf8')};undefined`);
@@ -26,24 +29,40 @@ async function violationsIn(page: Page): Promise<readonly Axe.Result[]> {
     document.adoptedStyleSheets = [...document.adoptedStyleSheets, atRest];
     for (const animation of document.getAnimations())
       if (animation.effect?.getComputedTiming().endTime !== Infinity) animation.finish();
+    let hasChanged = false;
+    const changes = new MutationObserver(() => (hasChanged = true));
+    changes.observe(document.body, { subtree: true, childList: true, attributes: true });
     // React Aria keeps past announcements for seven seconds, also of a button that has gone since.
     const { violations } = await axe.run({ exclude: '[data-live-announcer]' }, options);
     document.adoptedStyleSheets = document.adoptedStyleSheets.filter((sheet) => sheet !== atRest);
-    return violations;
+    changes.disconnect();
+    return { violations, hasChanged };
   }, WCAG);
 }
 
-export async function expectAccessible(page: Page, where: string): Promise<void> {
-  const violations = await violationsIn(page);
+function faultsOf(violations: readonly Axe.Result[]): string[] {
   // The size of a node's value and marks depends on the zoom. WCAG 2.5.8 allows that: the inspector has
   // the same at full size.
   const isMark = (rule: string, html: string): boolean =>
     rule === 'target-size' && /data-testid="(?:access-marks|value-of-)/u.test(html);
-  const faults = violations.flatMap(({ id, nodes }) =>
+  return violations.flatMap(({ id, nodes }) =>
     nodes
       .filter(({ html }) => !isMark(id, html))
       .map((node) => `${id}: ${node.target.join(' ')} ${node.html.slice(0, 160)}`),
   );
+}
+
+/**
+ * The page goes on while axe works. If a button is enabled meanwhile, axe mixes what it knows of the old
+ * state with the new one, so faults of a page that has changed are looked for again.
+ */
+export async function expectAccessible(page: Page, where: string): Promise<void> {
+  let faults: string[] = [];
+  for (let checks = 0; checks < CHECKS_MAX; checks += 1) {
+    const { violations, hasChanged } = await check(page);
+    faults = faultsOf(violations);
+    if (faults.length === 0 || !hasChanged) break;
+  }
   expect(faults, where).toEqual([]);
 }
 
