@@ -9,6 +9,7 @@ import { keyPath } from '../raw-http.ts';
 import { RunsDriver } from '../runs-driver.ts';
 import { coldTest as test, expect } from '../cold-fixture.ts';
 import { spaceTest } from '../studio-fixture.ts';
+import { PATIENT } from '../wake-call.ts';
 
 const timeZone = 'Asia/Kolkata';
 test.use({ timezoneId: timeZone });
@@ -19,7 +20,7 @@ const QUOTE = `export default async (cloud, user, slow = false) => {
   if (!slow) return { price }
   await cloud.put('waiting', cloud.id)
   await cloud.flush()
-  await cloud.recv({ timeoutMs: 9000 })
+  await cloud.recv({ timeoutMs: 200_000 })
   return { price: await cloud.get('price') }
 }`;
 
@@ -28,13 +29,13 @@ const TAKE = `export default async (cloud, slow) => {
   if (slow) {
     await cloud.put('taking', cloud.id)
     await cloud.flush()
-    await cloud.recv({ timeoutMs: 9000 })
+    await cloud.recv({ timeoutMs: 200_000 })
   }
   await cloud.put('stock', stock - 1)
 }`;
 
 async function openShop(api: ApiDriver) {
-  await api.putFunction('quote', QUOTE);
+  await api.putFunction('quote', QUOTE, PATIENT);
   await api.putFunction('setPrice', `export default (cloud, price) => cloud.put('price', price)`);
   await api.putFunction('wake', `export default (cloud, id) => cloud.send(id, 'go')`);
   await api.putDag('checkout', { nodes: [{ id: 'quote', function: 'quote' }], edges: [] });
@@ -196,7 +197,7 @@ test('a stale read is found among 400 runs', async ({ api, page, studio }) => {
   });
 
   await test.step('a lost update names the other run, and opens both in the Lab', async () => {
-    await api.putFunction('take', TAKE);
+    await api.putFunction('take', TAKE, PATIENT);
     const slow = await api.startFunction('take', { slow: true });
     await expect.poll(() => api.findKey('taking')).toBeDefined();
     const other = (await api.invokeFunction('take', { slow: false })).invocation;

@@ -16,5 +16,5 @@ test('the cluster view names a damaged key until it is written again', async ({
   await expect(conditions).toContainText('1 record is damaged: the key "orders/17"');
   await expectAccessible(page, 'a condition of the cluster');
   await api.putKey('orders/17', 'whole');
-  await expect(conditions).toBeHidden({ timeout: 15_000 });
+  await expect(conditions).toBeHidden();
 });
