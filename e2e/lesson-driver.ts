@@ -3,6 +3,7 @@
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, type Locator, type Page } from '@playwright/test';
+import { EXPECT_MS } from './patient-expect.ts';
 
 const FOLDER = new URL('../lessons/', import.meta.url);
 const TABS_MAX = 60;
@@ -52,7 +53,7 @@ async function expectStory(page: Page, step: string): Promise<void> {
     const tree = await page.getByRole('table', { name: 'Events' }).ariaSnapshot();
     for (const [, key, value] of reads)
       expect(tree).toMatch(new RegExp(`row ".*reads .*${key} .*${value}`, 'u'));
-  }).toPass({ intervals: [20], timeout: 10_000 });
+  }).toPass({ intervals: [20], timeout: EXPECT_MS });
 }
 
 /** Starts at step 1 and ends at the reveal. `inspect` is called on each screen with the name of its kind. */

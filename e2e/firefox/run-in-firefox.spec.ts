@@ -10,7 +10,12 @@ const byId = (id: string) => `[data-testid="${id}"]`;
 
 test('an example misses the caches, and then hits', async ({ ownServer }) => {
   test.skip(executablePath === undefined, 'Firefox is not installed.');
-  await using browser = await launch({ browser: 'firefox', executablePath: executablePath! });
+  // A first start makes a profile, which is most of the story. So the story's own time limits it.
+  await using browser = await launch({
+    browser: 'firefox',
+    executablePath: executablePath!,
+    timeout: 0,
+  });
   const page = await browser.newPage();
   const errors: unknown[] = [];
   page.on('pageerror', (error) => errors.push(error));

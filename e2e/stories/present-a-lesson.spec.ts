@@ -24,9 +24,9 @@ const footer = (page: Page) => page.getByRole('contentinfo');
 const answers = (page: Page) => page.getByLabel('Answers').getByRole('listitem');
 const lastRead = (page: Page) => page.getByRole('row', { name: 'Cleo reads photo' }).last();
 
-/** No text is below 20 px as drawn, and nothing is cut off. */
-async function expectReadable(page: Page): Promise<void> {
-  const faults = await page.locator('#root *').evaluateAll((elements) =>
+/** The elements whose text is below 20 px as drawn, or is cut off. */
+const unreadable = (page: Page) =>
+  page.locator('#root *').evaluateAll((elements) =>
     elements.flatMap((element) => {
       if (element.getBoundingClientRect().width <= 1) return [];
       const style = element.ownerDocument.defaultView!.getComputedStyle(element);
@@ -43,8 +43,8 @@ async function expectReadable(page: Page): Promise<void> {
         : [];
     }),
   );
-  expect(faults).toEqual([]);
-}
+
+const expectReadable = (page: Page) => expect.poll(() => unreadable(page)).toEqual([]);
 
 inRoom(
   'an hour in small: invite, lead, vote twice, reveal, wall',

@@ -64,6 +64,7 @@ test('a link leads through sign-in to its page, within the budget for bytes @byt
     const loading = new Set<unknown>();
     page.on('request', (request) => loading.add(request));
     page.on('requestfinished', (request) => loading.delete(request));
+    page.on('requestfailed', (request) => loading.delete(request));
     const prefetched = page.waitForResponse(/CommandPalette.*\.js/u, { timeout: 0 });
     await page.goto(`http://classroom.test:${(meter.address() as AddressInfo).port}/d/weather`);
     await signIn(page);
