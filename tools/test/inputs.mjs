@@ -23,6 +23,8 @@ export class Checkout {
   #named = new Map();
   /** @type {Map<string, string>} */
   #digests = new Map();
+  /** @type {Map<string, readonly string[]>} */
+  #below = new Map();
   #fileSet;
   /** @type {readonly string[]} */
   files;
@@ -43,7 +45,10 @@ export class Checkout {
 
   /** @param {string} folder */
   below(folder) {
-    return this.files.filter((file) => file.startsWith(`${folder}/`));
+    const prefix = `${folder}/`;
+    const files = this.#below.get(folder) ?? this.files.filter((file) => file.startsWith(prefix));
+    this.#below.set(folder, files);
+    return files;
   }
 
   /** @param {Iterable<string>} files */

@@ -3,13 +3,16 @@ import { glossaryProblems, glossaryTerms, wordsOf } from './glossary.ts';
 import { fileText, isCode, isTest, repositoryFiles } from './repository.ts';
 
 test('the glossary names identifiers that exist', () => {
+  const terms = glossaryTerms(fileText('docs/glossary.md'));
+  const identifiers = terms.flatMap((term) => term.identifiers);
   const words = new Set<string>();
   for (const file of repositoryFiles()) {
     if (!/^(?:packages|apps\/server)\//u.test(file.path)) continue;
     if (!isCode(file.path) || isTest(file.path)) continue;
+    // Parsing is slow, and most files cannot add an identifier that is still missing.
+    if (!identifiers.some((name) => !words.has(name) && file.text.includes(name))) continue;
     for (const word of wordsOf(file.path, file.text)) words.add(word);
   }
-  const terms = glossaryTerms(fileText('docs/glossary.md'));
   expect(terms.length).toBeGreaterThan(20);
   expect(glossaryProblems(terms, words)).toEqual([]);
 });

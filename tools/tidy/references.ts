@@ -13,6 +13,8 @@ const link = /(?<=\]\(|\b(?:src|srcset)=")(?![a-z]+:)[^\s)"]+/gu;
 const pageMention = /(?<![\w./*-])[\w.][\w./-]*\.md\b(?:#[\w-]+)?/gu;
 const quotedPath = /(?<=`)(?:apps|docs|e2e|packages|tools)\/[\w./-]+(?=`)/gu;
 const adrNumber = /(?<=\bADR )\d+/gu;
+/** A quick look at a line of code, which spares most lines the patterns above. */
+const mayRefer = /\.md|`\w+\/|ADR /u;
 const buildOutput = /\/(?:dist|\.cache)(?:\/|$)/u;
 
 /** The anchors that GitHub gives to a page's headings. */
@@ -47,6 +49,7 @@ export function referenceProblems(
     pages.keys().some((page) => page.startsWith(`docs/adr/${number.padStart(4, '0')}-`));
 
   return text.split('\n').flatMap((line, index) => {
+    if (!pages.has(path) && !mayRefer.test(line)) return [];
     const all = (pattern: RegExp): string[] => line.match(pattern) ?? [];
     const missing = new Set([
       ...(pages.has(path) ? all(link) : []).filter((each) => !resolves(each, folder)),

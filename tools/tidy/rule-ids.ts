@@ -26,6 +26,7 @@ export function statedRules(spec: string): { ids: Set<string>; repeated: string[
 /** Ids in the string literals of a test file: test names mostly, comments never. */
 export function quotedRules(path: string, text: string): Set<string> {
   const ids = new Set<string>();
+  if (idsIn(text).length === 0) return ids;
   const add = (value: string): void => {
     for (const id of idsIn(value)) ids.add(id);
   };
