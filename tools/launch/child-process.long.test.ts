@@ -60,7 +60,7 @@ async function launch() {
 }
 
 async function expectGone(pids: readonly number[]): Promise<void> {
-  await expect.poll(() => pids.filter(isAlive), { timeout: 10_000 }).toEqual([]);
+  await expect.poll(() => pids.filter(isAlive)).toEqual([]);
 }
 
 test('SIGINT is passed on once, waited for, and its exit code handed on', async () => {

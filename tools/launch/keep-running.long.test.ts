@@ -1,9 +1,11 @@
 // `npm start` restarts a server that crashes, but not one that was stopped or cannot start.
 import { type ChildProcess, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { afterEach, expect, test } from 'vitest';
+import { afterEach, expect, onTestFinished, test } from 'vitest';
 
 const moduleUrl = (name: string): string => pathToFileURL(join(import.meta.dirname, name)).href;
 
@@ -46,9 +48,9 @@ const answering = `
 
 test('a server that was killed, or ended with a bug, is started again; Ctrl-C ends it', async () => {
   const { child, lines, ended, pids } = launch(answering);
-  await expect.poll(pids, { timeout: 10_000 }).toHaveLength(1);
+  await expect.poll(pids).toHaveLength(1);
   process.kill(pids()[0]!, 'SIGKILL');
-  await expect.poll(pids, { timeout: 10_000 }).toHaveLength(2);
+  await expect.poll(pids).toHaveLength(2);
   expect(lines.filter((line) => line.includes('signal 9; somebody killed it'))).toHaveLength(1);
   child.kill('SIGINT');
   expect(await ended).toBe(0);
@@ -63,8 +65,17 @@ test('after a crash the next server checks its data, and its refusal is the end'
 });
 
 test('the pause grows, and Ctrl-C ends it too', async () => {
-  const { child, lines, ended } = launch(`process.send('ready', () => process.exit(70))`, 250);
-  await expect.poll(() => lines.join('\n'), { timeout: 10_000 }).toContain('again in 0.5 s');
+  const folder = mkdtempSync(join(tmpdir(), 'keep-running-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  // The third server stays, so that a signal that comes after the pause has the same effect.
+  const failsTwice = `
+    const starts = ${JSON.stringify(join(folder, 'starts'))};
+    fs.appendFileSync(starts, '.');
+    if (fs.statSync(starts).size > 2) process.on('disconnect', () => process.exit(0));
+    else process.send('ready', () => process.exit(70));
+  `;
+  const { child, lines, ended } = launch(failsTwice, 250);
+  await expect.poll(() => lines.join('\n')).toContain('again in 0.5 s');
   expect(lines.join('\n')).toContain('exit code 70');
   child.kill('SIGINT');
   expect(await ended).toBe(130);
@@ -72,13 +83,13 @@ test('the pause grows, and Ctrl-C ends it too', async () => {
 
 test('a machine that lost its place in the cluster is started again, even if it never answered', async () => {
   const { lines } = launch('process.exit(75)');
-  await expect.poll(() => lines.length, { timeout: 10_000 }).toBeGreaterThan(1);
+  await expect.poll(() => lines.length).toBeGreaterThan(1);
   expect(lines[1]).toMatch(/lost its place in the cluster.*starts again/u);
 });
 
 test('so is one that was killed while it waited for its engine', async () => {
   const { lines } = launch(`process.kill(process.pid, 'SIGKILL')`);
-  await expect.poll(() => lines.length, { timeout: 10_000 }).toBeGreaterThan(1);
+  await expect.poll(() => lines.length).toBeGreaterThan(1);
   expect(lines[1]).toMatch(/somebody killed it.*starts again/u);
 });
 

@@ -201,7 +201,7 @@ test('[PEER3] both ends notice a link that has gone silent, and it comes back', 
   a.links.onLink(() => (wire.isCut = b.seen.links.length === 1));
   b.links.onLink(() => (wire.isCut = a.seen.links.length === 1));
   const both = () => [a.seen.links, b.seen.links];
-  await expect.poll(both, { timeout: 15_000 }).toEqual([
+  await expect.poll(both).toEqual([
     ['m2 up', 'm2 down', 'm2 up'],
     ['m1 up', 'm1 down', 'm1 up'],
   ]);

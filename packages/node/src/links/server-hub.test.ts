@@ -112,7 +112,7 @@ test('the backlog of a worker counts what it has not read, and is nothing for ot
   send('cache/w1', { type: 'storage.forget', cache: 'x'.repeat(8_000_000) });
   expect(backlogBytes('cache/w1')).toBeGreaterThan(8_000_000);
   expect([backlogBytes('cache/w2'), backlogBytes('gateway')]).toEqual([0, 0]);
-  await vi.waitFor(() => expect(frames).toHaveLength(1), { timeout: 10_000 });
+  await vi.waitFor(() => expect(frames).toHaveLength(1));
   await expect.poll(() => backlogBytes('cache/w1')).toBe(0);
 });
 

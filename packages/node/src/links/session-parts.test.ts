@@ -60,7 +60,7 @@ test('a large session arrives whole and in its place, in many frames', async () 
   const { seen, sender } = await linked();
   const frames = [sinkOf(1, '1'), sinkOf(1_200, '2'), sinkOf(1, '3')];
   for (const frame of frames) sender.send(frame);
-  await expect.poll(() => seen.received.length, { timeout: 10_000 }).toBe(3);
+  await expect.poll(() => seen.received.length).toBe(3);
   const textOf = (value: unknown) =>
     JSON.stringify(value, (_, part) => (part instanceof Map ? [...part] : part));
   expect(JSON.parse(textOf(seen.received))).toEqual(JSON.parse(textOf(frames)));

@@ -23,5 +23,5 @@ test.runIf(hasGlibc)('[MEM1] memory that was freed goes back to the system', asy
   // By itself the C library only shrinks its heap from the end, where the last block stays.
   for (const block of blocks.slice(0, -1)) free(block);
   expect(usedMb() - beforeMb).toBeGreaterThan(96);
-  await expect.poll(() => usedMb() - beforeMb, { timeout: 20_000 }).toBeLessThan(32);
+  await expect.poll(() => usedMb() - beforeMb).toBeLessThan(32);
 });

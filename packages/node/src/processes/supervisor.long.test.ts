@@ -138,10 +138,6 @@ interface Description {
 
 const described = (text: string): Description => JSON.parse(text.slice(text.indexOf('{')));
 
-/** A worker takes some time to start, more on a busy machine. */
-const eventually = (check: () => void | Promise<void>): Promise<void> =>
-  vi.waitFor(check, { timeout: 15_000 });
-
 async function listeningPort(): Promise<number> {
   const server = createServer((socket) => socket.destroy());
   onTestFinished(() => void server.close());
@@ -160,8 +156,8 @@ async function expectToLiveThrough(cluster: TestCluster): Promise<void> {
   const rounds = 200;
   const way = 'w2,w1,w2,w2,w1';
   for (let round = 0; round < rounds; round += 1) sendCommand('w1', `relay:${way};${round}`);
-  await eventually(() => expect(answers).toHaveLength(rounds));
-  await eventually(() => expect(events).toHaveLength(2 + rounds * 6));
+  await vi.waitFor(() => expect(answers).toHaveLength(rounds));
+  await vi.waitFor(() => expect(events).toHaveLength(2 + rounds * 6));
   for (let round = 0; round < rounds; round += 1) {
     expect(events.filter((id) => id.startsWith(`${round}@`))).toEqual(
       `w1,${way}`.split(',').map((worker) => `${round}@${worker}`),
@@ -170,7 +166,7 @@ async function expectToLiveThrough(cluster: TestCluster): Promise<void> {
 
   const before = supervisor.workers().find(({ id }) => id === 'w2')!;
   process.kill(before.pid, 'SIGKILL');
-  await eventually(() =>
+  await vi.waitFor(() =>
     expect(reports.slice(2).map(describeReport)).toEqual(['w2 lost', 'w2 joined']),
   );
   expect(isAlive(before.pid)).toBe(false);
@@ -188,8 +184,8 @@ async function expectToLiveThrough(cluster: TestCluster): Promise<void> {
   // In both directions, over links to the new process.
   answers.length = 0;
   sendCommand('w1', 'relay:w2,w1;after');
-  await eventually(() => expect(answers).toEqual(['w1: after arrived']));
-  await eventually(() => expect(events.slice(-3)).toEqual(['after@w1', 'after@w2', 'after@w1']));
+  await vi.waitFor(() => expect(answers).toEqual(['w1: after arrived']));
+  await vi.waitFor(() => expect(events.slice(-3)).toEqual(['after@w1', 'after@w2', 'after@w1']));
 }
 
 test('workers join and report their statistics', async () => {
@@ -197,7 +193,7 @@ test('workers join and report their statistics', async () => {
   expect(reports.map(describeReport).toSorted()).toEqual(['w1 joined', 'w2 joined']);
   expect(events.toSorted()).toEqual(['worker-joined w1', 'worker-joined w2']);
   // On a busy machine a refresh can time out.
-  await eventually(async () => {
+  await vi.waitFor(async () => {
     await supervisor.refresh();
     expect(supervisor.workers()[0]).toMatchObject({
       id: 'w1',
@@ -235,7 +231,7 @@ test('the same in a jail: no environment, no network, its own process ids', asyn
   expect(worker.jailed).toBe(true);
   answers.length = 0;
   sendCommand('w1', `describe:${await listeningPort()}`);
-  await eventually(() => expect(answers).toHaveLength(1));
+  await vi.waitFor(() => expect(answers).toHaveLength(1));
   const inside = described(answers[0]!);
   expect(inside).toMatchObject({ reached: 'ECONNREFUSED' });
   expect(Object.keys(inside.env).filter((name) => name !== 'PWD')).toEqual(['TZ']);
@@ -249,7 +245,7 @@ test('a worker that a signal of its own ends is reported as a crash', async () =
   const { supervisor, reports } = await startCluster(1);
   // Like SIGSEGV it is no signal for stopping, and it leaves no core file.
   process.kill(supervisor.workers()[0]!.pid, 'SIGUSR2');
-  await eventually(() => expect(reports[1]).toMatchObject({ status: 'lost', isCrash: true }));
+  await vi.waitFor(() => expect(reports[1]).toMatchObject({ status: 'lost', isCrash: true }));
 });
 
 test('a worker’s exit report names the call that brought it down', async () => {
@@ -257,7 +253,7 @@ test('a worker’s exit report names the call that brought it down', async () =>
   const place = { executor: 'w1/e2', invocation: 'i1', attempt: 3, node: 'sum' };
   const report = { failedCall: callAddress(place), type: 'timeout', detail: 'too long' };
   sendCommand('w1', `exitReport:${JSON.stringify(report)}`);
-  await eventually(() => expect(reports.map(describeReport)).toContain('w1 lost'));
+  await vi.waitFor(() => expect(reports.map(describeReport)).toContain('w1 lost'));
   expect(reports[1]?.failedCall).toEqual({
     invocation: 'i1',
     attempt: 3,
@@ -277,9 +273,9 @@ test('a drained worker goes on until it is stopped, and is not replaced', async 
   expect(supervisor.workers()[0]).toMatchObject({ state: 'draining' });
   sendCommand('w1', 'emit:still here');
   sendCommand('w1', 'echo:still here');
-  await eventually(() => expect(answers).toEqual(['w1: still here']));
+  await vi.waitFor(() => expect(answers).toEqual(['w1: still here']));
   expect(supervisor.stopWorker('w1')).toBe(true);
-  await eventually(() => expect(supervisor.workers().map(({ id }) => id)).toEqual(['w2']));
+  await vi.waitFor(() => expect(supervisor.workers().map(({ id }) => id)).toEqual(['w2']));
   expect(isAlive(pid)).toBe(false);
   expect(reports.at(-1)).toMatchObject({ worker: 'w1', status: 'lost' });
   expect(events.slice(2)).toEqual(['worker-draining w1', 'still here', 'worker-left w1']);
@@ -291,9 +287,9 @@ test('a worker is told of an upgrade, and of its end', async () => {
   const clusterProtocol = () => protocol;
   const { answers, sendCommand } = await startCluster(1, { machine: 'm1', clusterProtocol });
   sendCommand('w1', 'isUpgrading:');
-  await eventually(() => expect(answers).toEqual(['w1: true']));
+  await vi.waitFor(() => expect(answers).toEqual(['w1: true']));
   protocol += 1;
-  await eventually(() => {
+  await vi.waitFor(() => {
     sendCommand('w1', 'isUpgrading:');
     expect(answers).toContain('w1: false');
   });
@@ -302,7 +298,7 @@ test('a worker is told of an upgrade, and of its end', async () => {
 test('without a jail the environment is empty all the same', async () => {
   const { answers, sendCommand } = await startCluster(1);
   sendCommand('w1', `describe:${await listeningPort()}`);
-  await eventually(() => expect(answers).toHaveLength(1));
+  await vi.waitFor(() => expect(answers).toHaveLength(1));
   // The same connection succeeds here, so the refusal in a jail is the jail's.
   expect(described(answers[0]!)).toMatchObject({ env: { TZ: 'UTC' }, reached: 'connected' });
 });
@@ -326,22 +322,25 @@ test.for([false, true])(
 test('a worker’s output is logged with its name', async () => {
   const { lines, sendCommand } = await startCluster(1);
   sendCommand('w1', 'print:a line of text');
-  await eventually(() =>
+  await vi.waitFor(() =>
     expect(lines.find((line) => line.startsWith('a line of text'))).toContain('"worker":"w1"'),
   );
 });
 
 test('[POOL1] a worker is dead when its watchdog is silent, not when a call keeps its thread', async () => {
   const { answers, reports, supervisor, sendCommand } = await startCluster(2, {
-    heartbeatTimeoutMs: 2_000,
+    heartbeatTimeoutMs: 4_000,
   });
-  sendCommand('w1', 'call:6000');
-  // The message sent before the call arrives long before the call ends.
-  await eventually(() => expect(answers).toEqual(['w1: before the call']));
+  const hold = await mkdtemp(join(tmpdir(), 'supervisor-test-'));
+  onTestFinished(() => rm(hold, { recursive: true, force: true }));
+  sendCommand('w1', `call:7000,${hold}`);
+  // The message sent before the call arrives although the call has not ended.
+  await vi.waitFor(() => expect(answers).toEqual(['w1: before the call']));
   process.kill(supervisor.workers()[1]!.pid, 'SIGSTOP');
-  await eventually(() => expect(reports.slice(2).map(describeReport)).toContain('w2 lost'));
+  await vi.waitFor(() => expect(reports.slice(2).map(describeReport)).toContain('w2 lost'));
   expect(answers).toEqual(['w1: before the call']);
-  await eventually(() => expect(answers).toHaveLength(2));
+  await rm(hold, { recursive: true });
+  await vi.waitFor(() => expect(answers).toHaveLength(2));
   expect(reports.map(describeReport)).not.toContain('w1 lost');
 });
 
@@ -351,15 +350,15 @@ test('[POOL2] a spare immediately replaces a lost worker or becomes an extra one
     const [one] = supervisor.spares();
     return one?.state === 'ready' ? `${one.id} ${one.pid}` : '';
   };
-  await eventually(() => expect(spare()).not.toBe(''));
+  await vi.waitFor(() => expect(spare()).not.toBe(''));
   const first = spare();
   expect(supervisor.workers().map(({ id }) => id)).toEqual(['w1']);
   expect(events).toEqual(['worker-joined w1']);
   supervisor.killWorker('w1');
-  await eventually(() => expect(supervisor.workers()[0]).toMatchObject({ incarnation: 2 }));
+  await vi.waitFor(() => expect(supervisor.workers()[0]).toMatchObject({ incarnation: 2 }));
   expect(first).toContain(String(supervisor.workers()[0]!.pid));
   // A new spare starts, and becomes the next worker.
-  await eventually(() => expect(spare()).not.toBe(''));
+  await vi.waitFor(() => expect(spare()).not.toBe(''));
   const second = spare();
   expect(second).not.toBe(first);
   expect(await supervisor.addWorker()).toBe('w2');
@@ -379,13 +378,13 @@ test.skipIf(!existsSync('/proc/self/autogroup'))(
       return Number(readFileSync(`/proc/${pid}/autogroup`, 'utf8').replace(/.*nice/su, ''));
     };
     expect(niceness()).toBe(0);
-    await eventually(() => expect(supervisor.spares()[0]!.state).toBe('ready'));
+    await vi.waitFor(() => expect(supervisor.spares()[0]!.state).toBe('ready'));
     await supervisor.addWorker({ isExtra: true });
     expect(supervisor.spares()[0]!.state).toBe('starting');
     expect(niceness()).toBeGreaterThan(0);
     supervisor.killWorker('w1');
-    await eventually(() => expect(supervisor.missing()).toBe(1));
-    await eventually(() => expect(niceness()).toBe(0));
+    await vi.waitFor(() => expect(supervisor.missing()).toBe(1));
+    await vi.waitFor(() => expect(niceness()).toBe(0));
   },
 );
 
@@ -393,8 +392,8 @@ test('[POOL6] a lost worker counts as missing until replaced; a starting extra w
   const { supervisor } = await startCluster(1);
   expect(supervisor.missing()).toBe(0);
   supervisor.killWorker('w1');
-  await eventually(() => expect(supervisor.missing()).toBe(1));
-  await eventually(() => expect(supervisor.missing()).toBe(0));
+  await vi.waitFor(() => expect(supervisor.missing()).toBe(1));
+  await vi.waitFor(() => expect(supervisor.missing()).toBe(0));
   const joined = [supervisor.addWorker({ isExtra: true }), supervisor.addWorker()];
   expect(supervisor.missing()).toBe(1);
   await Promise.all(joined);
@@ -406,7 +405,7 @@ test('[POOL6] an extra worker takes the id of one that has left, and never that 
   const addExtra = () => supervisor.addWorker({ isExtra: true });
   expect(await addExtra()).toBe('w3');
   for (const id of ['w2', 'w3']) supervisor.stopWorker(id);
-  await eventually(() => expect(supervisor.workers()).toHaveLength(1));
+  await vi.waitFor(() => expect(supervisor.workers()).toHaveLength(1));
   const added = await Promise.all([supervisor.addWorker(), addExtra(), addExtra()]);
   expect(added).toEqual(['w4', 'w3', 'w5']);
   expect(supervisor.workers().find(({ id }) => id === 'w3')?.incarnation).toBe(2);
@@ -418,7 +417,7 @@ test('[POOL6] workers that are added and drained in turn make do with a few ids'
   for (let round = 0; round < 4; round += 1) {
     supervisor.drainWorker(ids[round]!);
     supervisor.stopWorker(ids[round]!);
-    await eventually(() => expect(supervisor.workers()).toEqual([]));
+    await vi.waitFor(() => expect(supervisor.workers()).toEqual([]));
     ids.push(await supervisor.addWorker());
   }
   expect(ids).toEqual(['w1', 'w2', 'w3', 'w1', 'w2']);
@@ -430,7 +429,7 @@ test('the processes of workers that are expected start before those are added', 
   expect(begun).toHaveLength(2);
   await Promise.all([supervisor.addWorker(), supervisor.addWorker()]);
   expect(new Set(supervisor.workers().map(({ pid }) => pid))).toEqual(new Set(begun));
-  await eventually(() => expect(supervisor.spares()).toMatchObject([{ state: 'ready' }]));
+  await vi.waitFor(() => expect(supervisor.spares()).toMatchObject([{ state: 'ready' }]));
 });
 
 test('a worker that cannot start is given up with the reason', async () => {
@@ -468,11 +467,11 @@ test('a worker counts as busy while the parts of a session arrive', async () => 
     },
   });
   sendCommand('w1', 'echo:started');
-  await eventually(() => expect(answers).toHaveLength(1));
+  await vi.waitFor(() => expect(answers).toHaveLength(1));
   busy.length = 0;
   sendCommand('w1', 'sink:1001');
   sendCommand('w1', 'echo:sent');
-  await eventually(() => expect(answers).toHaveLength(2));
+  await vi.waitFor(() => expect(answers).toHaveLength(2));
   expect(busy).toContain('w1');
 });
 
@@ -480,7 +479,7 @@ test('close ends every process, a busy one too', async () => {
   const { supervisor, sendCommand, answers } = await startCluster(2);
   const pids = supervisor.workers().map(({ pid }) => pid);
   sendCommand('w1', 'call:60000');
-  await eventually(() => expect(answers).toHaveLength(1));
+  await vi.waitFor(() => expect(answers).toHaveLength(1));
   await supervisor.close();
   expect(pids.filter(isAlive)).toEqual([]);
   expect(supervisor.workers()).toEqual([]);
@@ -503,7 +502,7 @@ test.for([
     expect(pids).toHaveLength(2);
     expect(pids.every(isAlive)).toBe(true);
     server.kill('SIGKILL');
-    await vi.waitFor(() => expect(pids.filter(isAlive)).toEqual([]), { timeout: 10_000 });
+    await vi.waitFor(() => expect(pids.filter(isAlive)).toEqual([]));
   },
 );
 
@@ -512,7 +511,7 @@ test.each([cacheAddress('w2'), SCHEDULER])(
   async (to) => {
     const { answers, sendCommand } = await startCluster(2);
     sendCommand('w1', `backlog:${to}`);
-    await vi.waitFor(() => expect(answers).toHaveLength(1), { timeout: 10_000 });
+    await vi.waitFor(() => expect(answers).toHaveLength(1));
     expect(answers).toEqual([`w1: 1 MB to ${to}`]);
   },
 );

@@ -5,16 +5,25 @@ import { join } from 'node:path';
 import { inspect } from 'node:util';
 import type { Batch } from '@stormglass/runtime';
 import { describeEngineContract } from '@stormglass/runtime/testkit';
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import {
+  afterAll,
+  beforeAll,
+  beforeEach,
+  describe,
+  expect,
+  onTestFinished,
+  test,
+  vi,
+} from 'vitest';
 import { findPostgres } from '../../../../tools/launch/find-postgres.mjs';
 import { freePort } from '../free-port.ts';
 import { SILENT_LOG } from '../log.ts';
 import { EngineRefused } from './engine-refused.ts';
 import { LocalPostgres } from './local-postgres.ts';
+import { PostgresConnection } from './postgres-connection.ts';
 import { openPostgresEngine, type PostgresEngine } from './postgres-engine.ts';
 
 const programs = findPostgres();
-const SOON = { timeout: 20_000 };
 
 /** Private to its owner, so that as root the servers' user cannot enter it. */
 let folder: string;
@@ -63,10 +72,22 @@ async function refusalOf(url: string): Promise<string> {
 async function configure(server: LocalPostgres, name: string, value: string): Promise<void> {
   await server.query(`ALTER SYSTEM SET ${name} = '${value}'`);
   await server.query('SELECT pg_reload_conf()');
-  await expect.poll(() => server.query(`SHOW ${name}`), SOON).toEqual([{ [name]: value }]);
+  await expect.poll(() => server.query(`SHOW ${name}`)).toEqual([{ [name]: value }]);
+}
+
+/** Until the result is called. On a disk that other tests keep busy, a commit can miss the usual deadline. */
+function extendDeadlines(): () => void {
+  const { prototype } = PostgresConnection;
+  const query = Reflect.get(prototype, 'query');
+  const spy = vi.spyOn(prototype, 'query').mockImplementation(function (statement, values) {
+    return query.call(this, statement, values, 60_000);
+  });
+  return () => spy.mockRestore();
 }
 
 describe.skipIf(programs.length === 0)('on PostgreSQL', () => {
+  let restoreDeadlines: () => void;
+  beforeEach(() => (restoreDeadlines = extendDeadlines()));
   beforeAll(async () => {
     folder = mkdtempSync(join(tmpdir(), 'stormglass-postgres-'));
     postgres = await start('first');
@@ -158,7 +179,7 @@ describe.skipIf(programs.length === 0)('on PostgreSQL', () => {
       onTestFinished(() => configure(postgres, 'default_transaction_read_only', 'off'));
       const cause = /it is read-only.*make room/u;
       expect(await refusalOf(url)).toMatch(cause);
-      await expect.poll(() => engine.confirm('s1').catch(String), SOON).toMatch(cause);
+      await expect.poll(() => engine.confirm('s1').catch(String)).toMatch(cause);
     });
 
     test.each([
@@ -251,7 +272,7 @@ describe.skipIf(programs.length === 0)('on PostgreSQL', () => {
     await install('pg_hba.conf', rules.join('\n'));
     await postgres.query('SELECT pg_reload_conf()');
     await expect
-      .poll(() => refusalOf(urlOf('sslmode=disable&user=strict')), SOON)
+      .poll(() => refusalOf(urlOf('sslmode=disable&user=strict')))
       .toContain('pg_hba.conf admits');
     expect(await isEncrypted('sslmode=allow&user=strict')).toBe(true);
   });
@@ -271,7 +292,7 @@ describe.skipIf(programs.length === 0)('on PostgreSQL', () => {
     const deposed = engine.save([batchOf(2, ['b'])]).catch((error: unknown) => error);
     // PostgreSQL reports success to a client whose wait for the standby is cancelled.
     const cancel = `SELECT pg_cancel_backend(pid) FROM pg_stat_activity WHERE wait_event = 'SyncRep'`;
-    await expect.poll(() => postgres.query(cancel), SOON).toHaveLength(1);
+    await expect.poll(() => postgres.query(cancel)).toHaveLength(1);
     expect(await deposed).toMatchObject({
       outcome: 'unknown',
       message: expect.stringContaining('cancelled'),
@@ -281,8 +302,10 @@ describe.skipIf(programs.length === 0)('on PostgreSQL', () => {
     expect(await engine.confirm('s1')).toEqual({ term: 1, batch: 1 });
     expect(await engine.save([batchOf(2, ['b'])])).toEqual([true]);
     expect(engine.status()).toMatchObject({ standbys: 0, isReplicated: false });
+    restoreDeadlines();
     expect(await refusalOf(postgres.url())).toContain('its commits hang');
     await configure(postgres, 'synchronous_standby_names', '');
-    expect(await refusalOf(url)).toMatch(/Both .* take writes/u);
+    // A start notices only a rival that answers within half a second of the first primary.
+    await expect.poll(() => refusalOf(url)).toMatch(/Both .* take writes/u);
   });
 });

@@ -2,7 +2,7 @@
  * A worker process for tests. Its only role, at `cache/<worker>`, executes the command in the `cache`
  * field of a `storage.forget` and replies with `scheduler.report`.
  */
-import { readdirSync, writeSync } from 'node:fs';
+import { existsSync, readdirSync, writeSync } from 'node:fs';
 import { connect } from 'node:net';
 import { clockOf, emptySession, type FunctionDefinition } from '@stormglass/core';
 import { startWatchdog } from '@stormglass/functions';
@@ -33,10 +33,12 @@ const busyFunction: FunctionDefinition = {
   memoryMb: 8,
 };
 
-/** Blocks the thread for as many milliseconds as the call's id says. */
+/** The call's id is `<ms>` or `<ms>,<path>`. Blocks the thread that long, then while the path exists. */
 const busyHost: FunctionHost = {
   start: (call, listener) => {
-    spinFor(Number(call.id));
+    const [durationMs, path = ''] = call.id.split(',');
+    spinFor(Number(durationMs));
+    while (existsSync(path));
     listener.finished({ status: 'returned', value: undefined });
   },
   cancel: () => undefined,
@@ -91,11 +93,11 @@ function createRoles(
       report(`${Math.floor((ports.transport.backlogBytes?.(to) ?? 0) / 1_000_000)} MB to ${to}`);
     },
     spin: (durationMs) => spinFor(Number(durationMs)),
-    /** Runs a guarded call of this duration. */
-    call: (durationMs) => {
+    /** Runs a guarded call of {@link busyHost}. */
+    call: (id) => {
       report('before the call');
       host.start(
-        { id: durationMs, definition: busyFunction, arguments: [] },
+        { id, definition: busyFunction, arguments: [] },
         {
           request: () => undefined,
           log: () => undefined,

@@ -9,7 +9,8 @@ import { createIsolateHost } from '../host/isolate-host.ts';
 import { bundle } from './bundle.ts';
 import { CODE_PATHS } from './testkit/code-paths.ts';
 
-const host = createIsolateHost();
+// Running time stands still, so that no slow machine misses a deadline.
+const host = createIsolateHost({ stoodStillUs: () => performance.now() * 1_000 });
 afterAll(() => host.close());
 let count = 0;
 
@@ -34,15 +35,17 @@ async function built(source: string, more: Partial<FunctionSource> = {}) {
   const definition = { ...planned.value.definition, artifact: artifact.value };
   expect(definition.warnings).toBeUndefined();
   const lines: string[] = [];
+  const delaysMs: number[] = [];
   async function call(event: unknown): Promise<unknown> {
     const outcome = await new Promise<Outcome>((finished) =>
       host.start(
         { id: String((count += 1)), definition, arguments: [JSON.stringify(event)] },
         {
-          request: (request, reply) =>
-            void setTimeout(reply, request.type === 'sleep' ? request.delayMs : 0, {
-              status: 'done',
-            }).unref(),
+          request: (request, reply) => {
+            const delayMs = request.type === 'sleep' ? request.delayMs : 0;
+            delaysMs.push(delayMs);
+            setTimeout(reply, delayMs, { status: 'done' }).unref();
+          },
           log: (...line) => void lines.push(JSON.stringify(line)),
           finished,
         },
@@ -50,7 +53,7 @@ async function built(source: string, more: Partial<FunctionSource> = {}) {
     );
     return outcome.status === 'returned' ? JSON.parse(outcome.value ?? 'null') : outcome;
   }
-  return { call, lines };
+  return { call, lines, delaysMs };
 }
 
 const json = (value: unknown) => ({ statusCode: 200, body: JSON.stringify(value) });
@@ -150,7 +153,7 @@ test("a Worker has its cron, the caller's address, request.cf and timingSafeEqua
 });
 
 test('a waitUntil that outlasts the call leaves its response, and one that rejects fails a schedule', async () => {
-  const { call, lines } = await built(
+  const { call, lines, delaysMs } = await built(
     `export default {
       fetch(request, env, ctx) { ctx.waitUntil(new Promise(() => {})); return Response.json(1) },
       scheduled(controller, env, ctx) { ctx.waitUntil(Promise.reject(new Error('no backup'))) },
@@ -159,6 +162,7 @@ test('a waitUntil that outlasts the call leaves its response, and one that rejec
   );
   expect(await call(at('GET'))).toMatchObject(json(1));
   expect(lines.join()).toContain('waitUntil did not settle');
+  expect(delaysMs[0]).toBeLessThanOrEqual(3_600);
   expect(await call(DUE)).toMatchObject({ failure: { error: { message: 'no backup' } } });
 }, 30_000);
 

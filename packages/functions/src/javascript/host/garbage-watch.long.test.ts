@@ -27,5 +27,5 @@ test('[HOST12] large results that nobody holds any more are collected', async ()
   expect(externalMb() - beforeMb).toBeGreaterThan(150);
   vi.runOnlyPendingTimers();
   vi.useRealTimers();
-  await expect.poll(() => externalMb() - beforeMb, { timeout: 5_000 }).toBeLessThan(32);
+  await expect.poll(() => externalMb() - beforeMb).toBeLessThan(32);
 });

@@ -438,7 +438,7 @@ describe('keys named like parts of a prototype', () => {
 });
 
 describe('memory', () => {
-  const limits = { memoryMb: 8, timeoutMs: 5_000 };
+  const limits = { memoryMb: 8 };
 
   test.each([
     ['objects', 'const a = []; for (;;) a.push({ x: [1, 2, 3] })'],

@@ -1,7 +1,7 @@
 import { setFlagsFromString } from 'node:v8';
 import type { FunctionDefinition } from '@stormglass/core';
 import ivm from 'isolated-vm';
-import { afterEach, describe, expect, test, vi } from 'vitest';
+import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { compileBridge } from './bridge-script.ts';
 import { createIsolateHost, type IsolateHostOptions } from './isolate-host.ts';
 import { defineFunction } from './testkit/define-function.ts';
@@ -41,11 +41,13 @@ test('a function whose requests are all answered synchronously still yields to t
   };
   setImmediate(turn);
   const asks = defineFunction(`export default async (cloud) => {
-    const end = Date.now() + 400
-    while (Date.now() < end) await cloud.put('k', 1)
+    while ((await cloud.get('turns')) <= 2);
     return 'done'
   }`);
-  expect(await stage.result(asks)).toBe('done');
+  const result = await stage.result(asks, {
+    answer: (_request, reply) => reply({ status: 'values', values: [String(turns)] }),
+  });
+  expect(result).toBe('done');
   expect(turns).toBeGreaterThan(2);
   stage.host.close();
 });
@@ -89,9 +91,6 @@ test('calls that wait for a later turn can all be cancelled before one of them r
   expect(ended).toEqual(['a']);
   host.close();
 });
-
-/** Opening an instance takes milliseconds, many more on a busy machine. */
-const LATER = { timeout: 15_000 };
 
 describe('instances', () => {
   const stages: HostStage[] = [];
@@ -157,7 +156,7 @@ describe('instances', () => {
     const burst = Array.from({ length: 40 }, () =>
       stage.run(takes, { arguments: ['0'], answer: replies.answer }),
     );
-    await expect.poll(() => replies.pending.length, LATER).toBe(40);
+    await expect.poll(() => replies.pending.length).toBe(40);
     while (replies.pending.length > 0) replies.next({ status: 'none' });
     await Promise.all(burst);
     const tooMuch = { arguments: ['64'] };
@@ -172,7 +171,7 @@ describe('instances', () => {
     const results = Array.from({ length: 40 }, (_, n) =>
       stage.result(definition, { arguments: [String(n)], answer: replies.answer }),
     );
-    await expect.poll(() => replies.pending.length, LATER).toBe(40);
+    await expect.poll(() => replies.pending.length).toBe(40);
     while (replies.pending.length > 0) replies.next({ status: 'values', values: ['1'] });
     expect(await Promise.all(results)).toEqual(Array.from({ length: 40 }, (_, n) => n));
   });
@@ -244,7 +243,7 @@ describe('instances', () => {
     const { pending, answer } = new PendingReplies();
     const ids = Array.from({ length: calls }, () => crypto.randomUUID());
     for (const id of ids) void stage.run(definition, { id, answer });
-    await vi.waitUntil(() => pending.length === calls, LATER);
+    await vi.waitUntil(() => pending.length === calls);
     return ids;
   }
 
@@ -311,7 +310,7 @@ describe('instances', () => {
     const stage = openStage({ instanceWaitMs: 1_500, memoryLimit: { heapsMbMax: 32 } });
     const replies = new PendingReplies();
     const first = Array.from({ length: 3 }, () => stage.run(heavy, { answer: replies.answer }));
-    await expect.poll(() => replies.pending.length, LATER).toBe(3);
+    await expect.poll(() => replies.pending.length).toBe(3);
     const refusal = {
       type: 'overloaded',
       detail:
@@ -332,7 +331,7 @@ describe('instances', () => {
     const stage = openStage({ instanceWaitMs: 60_000, memoryLimit: { heapsMbMax: 32 } });
     const replies = new PendingReplies();
     const first = Array.from({ length: 3 }, () => stage.run(heavy, { answer: replies.answer }));
-    await expect.poll(() => replies.pending.length, LATER).toBe(3);
+    await expect.poll(() => replies.pending.length).toBe(3);
     const waiting = stage.run(heavy, { id: 'waiting' });
     const callees = Array.from({ length: 3 }, () => stage.result(heavy, { callers: 1 }));
     expect(await Promise.all(callees)).toEqual([2 ** 20, 2 ** 20, 2 ** 20]);
@@ -346,7 +345,7 @@ describe('instances', () => {
     const replies = new PendingReplies();
     const takes = defineFunction(
       'export default async (mb, cloud) => { const a = Array.from({ length: mb }, () => new Array(131072).fill(1.5)); await cloud.get("k"); return a.length }',
-      { memoryMb: 32, timeoutMs: 20_000 },
+      { memoryMb: 32 },
     );
     const hold = (mb: string, calls: number) =>
       Array.from({ length: calls }, () =>
@@ -354,11 +353,11 @@ describe('instances', () => {
       );
     // Five instances, which are opened in one isolate as long as that is nearly empty.
     const first = hold('0', 5);
-    await expect.poll(() => replies.pending.length, LATER).toBe(5);
+    await expect.poll(() => replies.pending.length).toBe(5);
     while (replies.pending.length > 0) replies.next({ status: 'none' });
     await Promise.all(first);
     const small = hold('5', 4);
-    await expect.poll(() => replies.pending.length, LATER).toBe(4);
+    await expect.poll(() => replies.pending.length).toBe(4);
     const large = { arguments: ['28'], answer: replies.answer };
     const again = { status: 'failed', failure: { type: 'unavailable' } };
     const outcome = await stage.run(takes, large);
@@ -366,7 +365,7 @@ describe('instances', () => {
     for (const lost of await Promise.all(small)) expect(lost).toMatchObject(again);
     replies.pending.length = 0;
     const alone = [stage.result(takes, large), stage.result(takes, large)];
-    await expect.poll(() => replies.pending.length, LATER).toBe(2);
+    await expect.poll(() => replies.pending.length).toBe(2);
     while (replies.pending.length > 0) replies.next({ status: 'none' });
     expect(await Promise.all(alone)).toEqual([28, 28]);
     expect(await stage.failure(takes, { arguments: ['64'] })).toMatchObject({
@@ -377,18 +376,24 @@ describe('instances', () => {
 
 test('[POOL4] a call is cut off when it computes for longer than its time slice, not when it waits', async () => {
   const stage = new HostStage(createIsolateHost());
-  const outcomeOf = (source: string): Promise<string> =>
+  onTestFinished(() => void vi.useRealTimers());
+  const outcomeOf = (source: string, sliceMs: number): Promise<string> =>
     new Promise((resolve) => {
       const definition = defineFunction(source);
-      const call = { id: source, definition, arguments: [], sliceMs: 50 };
+      const call = { id: source, definition, arguments: [], sliceMs };
       stage.host.start(call, {
-        request: (_request, reply) => void setTimeout(() => reply({ status: 'none' }), 200),
+        request: (_request, reply) =>
+          void setImmediate(() => {
+            vi.advanceTimersByTime(2 * sliceMs);
+            reply({ status: 'none' });
+          }),
         log: () => undefined,
         finished: ({ status }) => resolve(status),
       });
     });
-  expect(await outcomeOf('export default () => { for (;;); }')).toBe('cut-off');
-  expect(await outcomeOf('export default async (cloud) => { await cloud.recv() }')).toBe(
+  expect(await outcomeOf('export default () => { for (;;); }', 50)).toBe('cut-off');
+  vi.useFakeTimers({ toFake: ['performance'] });
+  expect(await outcomeOf('export default async (cloud) => { await cloud.recv() }', 20_000)).toBe(
     'returned',
   );
   stage.host.close();
@@ -401,7 +406,7 @@ test('[POOL4] the watchdog gives a call with a time slice as long as its functio
     leave: () => undefined,
   };
   const host = createIsolateHost({ watch });
-  const definition = defineFunction('export default () => { for (;;); }', { timeoutMs: 5_000 });
+  const definition = defineFunction('export default () => { for (;;); }');
   const status = await new Promise((resolve) => {
     host.start(
       { id: 'loop', definition, arguments: [], sliceMs: 50 },
@@ -445,7 +450,7 @@ test('[SPACE5] short calls are cut off once they have used up their shared CPU b
   const statuses: string[] = [];
   while (statuses.length < 200 && !statuses.includes('cut-off')) {
     host.start(
-      { id: 'short', definition, arguments: [], sliceMs: 1_000, cpuBudget },
+      { id: 'short', definition, arguments: [], sliceMs: 30_000, cpuBudget },
       {
         request: () => undefined,
         log: () => undefined,

@@ -148,7 +148,6 @@ describe('[HOST10] after a call that left a request unanswered', () => {
     defineFunction(
       `let last, calls = 0
       export default async (cloud) => { ${body}; last = cloud.sleep(5); return ++calls }`,
-      { timeoutMs: 1_000 },
     );
 
   test.each([
@@ -172,7 +171,7 @@ describe('[HOST10] after a call that left a request unanswered', () => {
     const replies = new PendingReplies();
     const { pending, answer } = replies;
     const earlier = Array.from({ length: 5 }, () => stage.result(definition, { answer }));
-    await vi.waitUntil(() => pending.length === earlier.length, { timeout: 15_000 });
+    await vi.waitUntil(() => pending.length === earlier.length);
     earlier.forEach(() => replies.next({ status: 'done' }));
     await Promise.all(earlier);
     await stage.result(definition, sleeping);
@@ -184,12 +183,11 @@ describe('[HOST10] after a call that left a request unanswered', () => {
     const definition = defineFunction(
       `let last
       export default async (cloud) => { console.log('begins'); await last; last = cloud.sleep(5) }`,
-      { timeoutMs: 10_000 },
     );
     await stage.result(definition, sleeping);
     const pause = pausableClock();
     vi.spyOn(stage.logs, 'push').mockImplementationOnce(() => {
-      pause(10_000);
+      pause(definition.timeoutMs);
       return 0;
     });
     expect(await stage.failure(definition, sleeping)).toMatchObject({ type: 'timeout' });
@@ -199,7 +197,7 @@ describe('[HOST10] after a call that left a request unanswered', () => {
     const stage = openStage();
     const definition = leaving('await cloud.flush(); await last');
     await stage.result(definition, sleeping);
-    expect(await stage.failure(definition, sleeping)).toMatchObject({
+    expect(await stage.failure({ ...definition, timeoutMs: 1_000 }, sleeping)).toMatchObject({
       type: 'timeout',
       detail: expect.stringContaining('an earlier call'),
     });
@@ -210,10 +208,10 @@ describe('[HOST10] after a call that left a request unanswered', () => {
     const stage = openStage();
     const definition = defineFunction(
       'export default (isLast, cloud) => isLast ? new Promise(() => {}) : void cloud.sleep(5)',
-      { timeoutMs: 500 },
     );
     await stage.result(definition, sleeping);
-    expect(await stage.failure(definition, { arguments: ['true'] })).toMatchObject({
+    const hurried = { ...definition, timeoutMs: 500 };
+    expect(await stage.failure(hurried, { arguments: ['true'] })).toMatchObject({
       detail: 'The function f ran longer than 500 ms.',
     });
   });
@@ -256,15 +254,15 @@ describe('[HOST11] time spent in the host counts', () => {
   });
 
   test('towards a time slice', async () => {
-    const definition = defineFunction(loop('crypto.randomUUID()'), { timeoutMs: 10_000 });
+    const definition = defineFunction(loop('crypto.randomUUID()'));
     expect(await openStage().run(definition, { sliceMs: 700 })).toMatchObject({
       status: 'cut-off',
     });
   });
 
   test.each([
-    ['one pause does not use up a time slice', [6_000], { status: 'returned' }],
-    ['repeated pauses use up a time slice', [6_000, 6_000], { status: 'cut-off' }],
+    ['one pause does not use up a time slice', [21_000], { status: 'returned' }],
+    ['repeated pauses use up a time slice', [21_000, 21_000], { status: 'cut-off' }],
     ['one pause uses up the time limit of a sliced call', [61_000], { status: 'cut-off' }],
   ])('%s', async (_name, pausesMs, expected) => {
     const pause = pausableClock();
@@ -273,7 +271,7 @@ describe('[HOST11] time spent in the host counts', () => {
       { timeoutMs: 60_000 },
     );
     const outcome = await openStage().run(definition, {
-      sliceMs: 5_000,
+      sliceMs: 20_000,
       answer: (_request, reply) => {
         pause(pausesMs.shift() ?? 0);
         reply({ status: 'done' });
@@ -289,10 +287,10 @@ test.each(['new TextDecoder().decode(view)', 'await crypto.subtle.digest("SHA-1"
     const definition = defineFunction(
       `export default async () => {
         const bytes = new Uint8Array(32 * 2 ** 20)
-        for (let at = 0; at < 2000; at++) { const view = bytes.subarray(at, at + 8); ${step} }
+        for (let at = 0; at < 12_000; at++) { const view = bytes.subarray(at, at + 8); ${step} }
         return new TextDecoder().decode(new TextEncoder().encode('a view').subarray(2))
       }`,
-      { memoryMb: 128, timeoutMs: 5_000 },
+      { memoryMb: 128, timeoutMs: 30_000 },
     );
     expect(await openStage().result(definition)).toBe('view');
   },

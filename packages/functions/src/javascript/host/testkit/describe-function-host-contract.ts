@@ -266,10 +266,7 @@ function describeResults({ define, openStage }: Suite): void {
     'Array(3e6).fill("abcd")',
     'new Uint8Array(13 * 2 ** 20)',
   ])('%s is too large', async (expression) => {
-    const definition = define(`export default () => ${expression}`, {
-      memoryMb: 256,
-      timeoutMs: 10_000,
-    });
+    const definition = define(`export default () => ${expression}`, { memoryMb: 256 });
     expect(await openStage().failure(definition)).toMatchObject({ type: 'value-too-large' });
   });
 }
@@ -350,7 +347,7 @@ function describeRequests({ define, openStage }: Suite): void {
       delete Array.prototype.toJSON;
       return 'merged';
     }`;
-    const definition = { ...define(source), timeoutMs: 30_000, memoryMb: 128 };
+    const definition = define(source, { memoryMb: 128 });
     const result = await stage.result(definition, {
       answer: (_, reply) => reply({ status: 'done' }),
     });
@@ -359,7 +356,7 @@ function describeRequests({ define, openStage }: Suite): void {
     const fields =
       request?.type === 'merge' && request.operand.kind === 'map' ? request.operand.fields : [];
     expect([fields.length, fields.at(-1)]).toEqual([150_000, ['"149999', '1']]);
-  }, 60_000);
+  });
 
   test('every operation, as roles see it', async () => {
     const stage = openStage();
@@ -624,7 +621,7 @@ function describeManyCalls({ define, openStage }: Suite): void {
         answer: (_request, reply) => pending.set(id, reply),
       }),
     );
-    await expect.poll(() => pending.size, { timeout: 10_000 }).toBe(3);
+    await expect.poll(() => pending.size).toBe(3);
     for (const id of ['c', 'a', 'b']) pending.get(id)?.(value(`"for ${id}"`));
     expect(await Promise.all(results)).toEqual([
       [0, 'a', 'for a'],
@@ -782,9 +779,9 @@ function describeTime({ define, openStage }: Suite): void {
   ])('%s ends at the invocation’s deadline', async (_name, source) => {
     const stage = openStage();
     const startedMs = performance.now();
-    const definition = define(source, { timeoutMs: 15_000 });
+    const definition = define(source, { timeoutMs: 60_000 });
     expect(await stage.failure(definition, { leftMs: 100 })).toMatchObject({ type: 'timeout' });
-    expect(performance.now() - startedMs).toBeLessThan(10_000);
+    expect(performance.now() - startedMs).toBeLessThan(definition.timeoutMs);
   });
 
   test('a request that is not answered in time', async () => {
@@ -803,10 +800,11 @@ function describeTime({ define, openStage }: Suite): void {
     const replies = new PendingReplies();
     const definition = define(
       'export default async (spin, cloud) => { if (spin) for (;;); return await cloud.get("k") }',
-      limits,
     );
     const waiting = stage.failure(definition, { arguments: ['false'], answer: replies.answer });
-    expect(await stage.failure(definition, { arguments: ['true'] })).toMatchObject({
+    expect(
+      await stage.failure({ ...definition, ...limits }, { arguments: ['true'] }),
+    ).toMatchObject({
       type: 'timeout',
     });
     expect(await waiting).toMatchObject({ type: 'unavailable' });

@@ -1,7 +1,6 @@
 /**
- * A worker process as the watchdog's tests need it: `watched-process-main.ts <growthMb> <timeoutMs>
- * <source>` runs one call of the source and prints its outcome. Without a source it only stays
- * alive.
+ * A worker process as the watchdog's tests need it: `watched-process-main.ts <growthMb> <graceMs> <timeoutMs>
+ * <source>` runs one call of the source and prints its outcome. Without a source it only stays alive.
  *
  * A get of the key `cpuMs` returns the thread's CPU time. Any other request parks the thread, as V8 does
  * after a fatal out-of-memory error. A real one cannot be provoked reliably, because it depends on the
@@ -12,8 +11,12 @@ import { analyzeFunction } from '../analyze-function.ts';
 import { createIsolateHost } from '../isolate-host.ts';
 import { startWatchdog } from '../start-watchdog.ts';
 
-const [growthMb, timeoutMs, source] = process.argv.slice(2);
-const watchdog = startWatchdog({ reportFd: 3, growthMb: Number(growthMb) });
+const [growthMb, graceMs, timeoutMs, source] = process.argv.slice(2);
+const watchdog = startWatchdog({
+  reportFd: 3,
+  growthMb: Number(growthMb),
+  graceMs: Number(graceMs),
+});
 await watchdog.started;
 writeSync(1, 'ready\n');
 if (source === undefined) setInterval(() => {}, 1_000);
