@@ -18,18 +18,26 @@ const ISOLATED = new Set(['tools', 'install', 'functions', 'client']);
 // Only long tests of this package need a process of their own, and each costs a second.
 if (process.env['STORMGLASS_SUITE'] !== 'quick') ISOLATED.add('node');
 
+/**
+ * How long a test waits for a condition: three times the longest that a busy machine holds a process up.
+ * Like the time limit of a test, it only ends a hang.
+ */
+const WAIT_MS_MAX = 30_000;
+
 const launchOptions = chromiumLaunchOptions();
 const seeded = {
   setupFiles: [join(import.meta.dirname, 'tools/test/seed-properties.ts')],
   provide: {
     suite: process.env['STORMGLASS_SUITE'] === 'long' ? ('long' as const) : ('quick' as const),
     seed: Number(process.env['STORMGLASS_SEED'] ?? 1),
+    waitMsMax: WAIT_MS_MAX,
   },
 };
 
 const setupInNode = [
   ...seeded.setupFiles,
   join(import.meta.dirname, 'tools/test/guard-quick-tests.ts'),
+  join(import.meta.dirname, 'tools/test/patient-waits.ts'),
   ...(process.env['STORMGLASS_COST_NOTES']
     ? [join(import.meta.dirname, 'tools/test/record-cost.ts')]
     : []),
@@ -46,8 +54,7 @@ function project(name: string, root: string, include: readonly string[]) {
       include: [...include],
       exclude: [...ignored, pageTests],
       environment: 'node',
-      // The default of one second would assert on speed: a thread may take longer to start.
-      expect: { poll: { timeout: 15_000 } },
+      expect: { poll: { timeout: WAIT_MS_MAX } },
       // Node runs the sources as it does in production, a fifth faster than Vite's runner. JSX needs Vite.
       experimental: { viteModuleRunner: root === 'apps/studio', nodeLoader: false },
       // Or every test process, and every command that a test starts, would strip the same types again.
@@ -96,8 +103,8 @@ export default defineConfig({
     passWithNoTests: true,
     // Vitest would leave one core to itself, although it hardly computes.
     maxWorkers: '100%',
-    // Three times what the longest takes beside four other busy processes.
-    testTimeout: 60_000,
-    hookTimeout: 60_000,
+    // Five times what the longest takes in a whole run on two cores. Longer tests set their own limit.
+    testTimeout: 180_000,
+    hookTimeout: 180_000,
   },
 });

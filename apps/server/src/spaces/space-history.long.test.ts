@@ -53,7 +53,7 @@ test('a history is reopened after its shared thread has crashed', { timeout: 60_
   thread.postMessage(null, []);
   await once(thread, 'error');
   expect(await pin(earlier)).toBe(404);
-  await expect.poll(() => pin(earlier), { timeout: 20_000 }).toBe(200);
+  await expect.poll(() => pin(earlier)).toBe(200);
   expect(await pin(await run())).toBe(200);
 });
 

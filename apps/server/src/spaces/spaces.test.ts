@@ -157,9 +157,7 @@ test('the queue of a space is bounded, and runs after a restart without a reques
 
   await using room = await makeTestClass(await startTestCluster({ restarts: before.cluster }));
   const { owner, cluster } = room;
-  await expect
-    .poll(() => cluster.client.schedulerStatus(), { timeout: 20_000 })
-    .toMatchObject({ completed: 17 });
+  await expect.poll(() => cluster.client.schedulerStatus()).toMatchObject({ completed: 17 });
   const location = String(answers[0]?.headers.location).replace('/api/v1', '');
   expect((await owner.send('GET', location)).json()).toMatchObject({
     status: 'succeeded',
@@ -230,7 +228,7 @@ test('a refused delete is logged and retried', async () => {
   vi.spyOn(ownStore, 'remove').mockRejectedValueOnce(new StoreRefusal(NO_ROOM));
   expect((await server.send('DELETE', '/api/v1/spaces/team')).statusCode).toBe(204);
   expect(lines.join('')).toContain('could not be removed');
-  await expect.poll(() => ownStore.count('space'), { timeout: 10_000 }).toBe(0);
+  await expect.poll(() => ownStore.count('space')).toBe(0);
 });
 
 test('a save in main waits for only a few deletes while the class closes', async () => {

@@ -188,7 +188,7 @@ test('respond-async is answered with a Location, and wait is a long poll', async
   const location = answer.headers.location ?? '';
   expect(location).toBe(`/api/v1/invocations/${answer.json().invocation}`);
   expect((await server.send('GET', `${location}?wait=1`)).json().status).toBe('running');
-  const polled = server.send('GET', `${location}?wait=10000`);
+  const polled = server.send('GET', `${location}?wait=30000`);
   await server.cluster.supervisor.addWorker();
   expect((await polled).json()).toMatchObject({
     status: 'succeeded',

@@ -38,6 +38,11 @@ import { soleController } from '../adapters/cluster/sole-controller.ts';
 import { Conditions } from '../data/conditions.ts';
 import { createLogWithImages } from '../adapters/cluster/cluster-image.ts';
 import { RefusedRequests } from '../adapters/cluster/refused-requests.ts';
+import { warmUp } from '../adapters/worker/warm-up.ts';
+
+// As a real worker does. Otherwise a process's first call compiles the host within its own time limit, which
+// in a space is two seconds.
+await warmUp();
 
 const STORAGE = 's1';
 
@@ -57,6 +62,8 @@ interface TestClusterOptions {
   readonly isDistant?: boolean;
   /** Closes this cluster and starts on its stores, like a server after a crash. */
   readonly restarts?: TestCluster;
+  /** By default all time is running time. */
+  readonly stoodStillUs?: Ports['stoodStillUs'];
   readonly onEvent?: () => void;
   /** Takes the cluster's `close`, for a caller outside a test. */
   readonly atEnd?: (close: () => Promise<void>) => void;
@@ -136,7 +143,11 @@ export function inProcessSupervisor(
         ...setup,
         ports,
         decodeValue: decodeForIsolates,
-        createHost: () => createIsolateHost({ placeholderOf: signedPlaceholders(placeholderKey) }),
+        createHost: () =>
+          createIsolateHost({
+            placeholderOf: signedPlaceholders(placeholderKey),
+            stoodStillUs: ports.stoodStillUs,
+          }),
       });
       workers.set(worker, roles);
       for (const role of roles.all) transport.add(role);
@@ -171,6 +182,7 @@ export async function startTestCluster({
   queueMs,
   isDistant = false,
   restarts,
+  stoodStillUs,
   onEvent,
   atEnd = onTestFinished,
 }: TestClusterOptions = {}): Promise<TestCluster> {
@@ -190,7 +202,14 @@ export async function startTestCluster({
     },
   });
   const { transport, events } = hub;
-  const ports: Ports = { clock, timers: nodeTimers, random: systemRandom(), transport, events };
+  const ports: Ports = {
+    clock,
+    timers: nodeTimers,
+    random: systemRandom(),
+    transport,
+    events,
+    stoodStillUs,
+  };
   const incarnation = await new Incarnations(ownStore).next('api');
   const eras = await Eras.load(ownStore, incarnation);
   await eras.begin(startedAtMs);

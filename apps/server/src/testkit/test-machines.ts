@@ -170,7 +170,7 @@ export async function startTestMachines(count: number, { hasHistory = true } = {
       const to =
         app.destinationOf({ method, url, headers }).by === 'machine'
           ? app
-          : await vi.waitUntil(() => controller, { timeout: 10_000, interval: 5 });
+          : await vi.waitUntil(() => controller, { interval: 5 });
       return senderTo(to)(method, url, body, headers);
     };
     let ended: Promise<void> | undefined;

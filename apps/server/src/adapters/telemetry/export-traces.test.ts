@@ -148,7 +148,7 @@ test('a schedule’s span serves no request, and batches have the size that is a
       await send('PUT', '/api/v1/triggers/t', { function: 'f', schedule });
       const hasEnded = async () =>
         (await send('GET', '/api/v1/invocations')).body.includes('"succeeded"');
-      await vi.waitUntil(hasEnded, { timeout: 10_000 });
+      await vi.waitUntil(hasEnded);
     },
     { OTEL_BSP_MAX_EXPORT_BATCH_SIZE: '1' },
   );

@@ -11,7 +11,6 @@ import { call, endpointsOf, postJson } from '../../testkit/test-endpoints.ts';
 const STREAM = { stream: true };
 const END = 'event: end\ndata: null\n\n';
 const EVENTS = { 'content-type': 'text/event-stream' };
-const LATER = { timeout: 20_000 };
 
 /** A server, and a mock whose responses the test writes. */
 async function start() {
@@ -38,7 +37,7 @@ async function start() {
     },
     ended: async ({ headers }: Pick<IncomingMessage, 'headers'>) => {
       const run = () => get(`invocations/${String(headers['x-invocation-id'])}`);
-      await expect.poll(async () => (await run()).status, LATER).not.toBe('running');
+      await expect.poll(async () => (await run()).status).not.toBe('running');
       return run();
     },
   };

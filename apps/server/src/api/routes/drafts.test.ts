@@ -68,7 +68,7 @@ test('an accepted draft of a DAG that does not exist opens with its graph and co
     prefer: 'respond-async',
   });
   const run = `/invocations/${accepted.json().invocation}`;
-  const status = await get(server, `${run}?wait=5000`);
+  const status = await get(server, `${run}?wait=30000`);
   expect(status).toMatchObject({ dag: 'fresh', result: 8, isDraft: true, dagVersion: 0 });
   expect(status.draft).toEqual(draft);
   expect(status).not.toHaveProperty('deleted');

@@ -45,14 +45,12 @@ test('C15, C16: replicas count exactly while a machine leaves, and a delete brin
   const atOwners = machines.reduce((sum, { cluster }) => sum + cluster.merges.owner, 0);
   expect(atOwners).toBeLessThanOrEqual(30);
   await Promise.all([likeOn(machines.slice(0, 2), 'two'), machines[2]!.end()]);
-  await vi.waitFor(
-    async () =>
-      expect((await replicas()).replicas.map(({ preview }) => preview)).toEqual([
-        '101',
-        '101',
-        '101',
-      ]),
-    { timeout: 10_000 },
+  await vi.waitFor(async () =>
+    expect((await replicas()).replicas.map(({ preview }) => preview)).toEqual([
+      '101',
+      '101',
+      '101',
+    ]),
   );
   expect((await send('GET', `${KEY}?replica=any`)).json()).toMatchObject({ value: 101 });
   expect(keyList.parse((await send('GET', '/api/v1/keys')).json()).keys).toHaveLength(1);

@@ -6,7 +6,6 @@ import { makeTestClass } from '../../testkit/test-class.ts';
 import { AWAY_AFTER_MS } from './lead-register.ts';
 
 const atStep = (step: number) => ({ lesson: { id: 'a-cache-hit', step } });
-const eventually = <T>(read: () => T) => expect.poll(read, { timeout: 5_000 });
 
 afterEach(() => vi.useRealTimers());
 
@@ -19,10 +18,10 @@ test('a follower whose socket is full skips to the newest place', async () => {
   serverSide.cork();
   for (const step of [1, 2, 3, 4]) {
     await room.owner.send('PUT', '/lead', atStep(step));
-    await eventually(() => quick.last('lead')?.at).toEqual(atStep(step));
+    await expect.poll(() => quick.last('lead')?.at).toEqual(atStep(step));
   }
   serverSide.uncork();
-  await eventually(() => slow.last('lead')?.at).toEqual(atStep(4));
+  await expect.poll(() => slow.last('lead')?.at).toEqual(atStep(4));
   expect(slow.all('lead').map(({ at }) => at)).toEqual([atStep(1), atStep(4)]);
 });
 
@@ -57,13 +56,13 @@ test('people count once however many tabs they have, and too many tabs end the o
   await Promise.all(Array.from({ length: STREAMS_PER_PERSON_MAX }, () => tern.follow()));
   await oldest.closed;
   await aside.send({ type: 'here', status: 'aside', step: 3 });
-  await eventually(() => eva.last('people')).toMatchObject({ here: 2, aside: 1 });
+  await expect.poll(() => eva.last('people')).toMatchObject({ here: 2, aside: 1 });
   expect(await room.owner.json('GET', '/people')).toMatchObject([
     { status: 'with' },
     { status: 'aside', step: 3 },
   ]);
   aside.socket.close();
-  await eventually(() => eva.last('people')).toMatchObject({ here: 1, aside: 0 });
+  await expect.poll(() => eva.last('people')).toMatchObject({ here: 1, aside: 0 });
   expect(await room.owner.json('GET', '/people')).toMatchObject([{}, { status: 'away' }]);
 });
 

@@ -12,7 +12,6 @@ import { QUESTIONS_MAX } from './questions.ts';
 type Room = Awaited<ReturnType<typeof makeTestClass>>;
 
 const atStep = (step: number) => ({ lesson: { id: 'a-cache-hit', step } });
-const eventually = <T>(read: () => T) => expect.poll(read, { timeout: 5_000 });
 
 async function ask({ owner }: Room, body: object = { text: 'Which?', answers: ['a', 'b', 'c'] }) {
   return `/questions/${questionDetail.parse(await owner.json('POST', '/questions', body)).id}`;
@@ -34,11 +33,13 @@ test('followers get the newest place, at most ten times a second, and latecomers
   ];
   const startedMs = performance.now();
   for (let step = 1; step <= 40; step += 1) await eva.send({ type: 'lead', at: atStep(step) });
-  await eventually(() => early.last('lead')).toMatchObject({
-    by: 'Eva',
-    status: 'leading',
-    at: atStep(40),
-  });
+  await expect
+    .poll(() => early.last('lead'))
+    .toMatchObject({
+      by: 'Eva',
+      status: 'leading',
+      at: atStep(40),
+    });
   expect(early.all('lead').length).toBeLessThanOrEqual(2 + (performance.now() - startedMs) / 100);
   expect((await tern.follow()).all('lead')).toEqual([early.last('lead')]);
   expect(early.all('events')).toEqual([]);
@@ -110,10 +111,9 @@ test('counts are hidden while open, for Present once closed, and for all once sh
   ]) {
     expect((await room.owner.json('PATCH', path, { status }))['counts']).toEqual(forEva);
     expect((await tern.json('GET', path))['counts']).toEqual(forTern);
-    await eventually(() => [wall.last('question'), phone.last('question')]).toMatchObject([
-      { status },
-      { status, answered: 1, mine: 1 },
-    ]);
+    await expect
+      .poll(() => [wall.last('question'), phone.last('question')])
+      .toMatchObject([{ status }, { status, answered: 1, mine: 1 }]);
     expect([wall.last('question')?.counts, phone.last('question')?.counts]).toEqual([
       forEva,
       forTern,

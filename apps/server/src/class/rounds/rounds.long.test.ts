@@ -1,6 +1,7 @@
 /** Rounds from outside, played by phones without browsers. Their counts are held against the store. */
 import { keyDetail, type RoundState, roundState, shopRepairs } from '@stormglass/contract';
 import { expect, test } from 'vitest';
+import { steadyRunningTime } from '../../testkit/steady-running-time.ts';
 import { makeTestClass } from '../../testkit/test-class.ts';
 import { startTestCluster, type TestCluster } from '../../testkit/test-cluster.ts';
 import { BATCH_MAX, STOCK } from './rounds.ts';
@@ -27,8 +28,12 @@ async function draftsIn({ owner }: Room) {
   };
 }
 
-async function classOf(size: number, cluster?: TestCluster) {
-  const room = await makeTestClass(cluster ?? (await startTestCluster({ workers: 2 })));
+/** A batch of runs has two seconds, and shares its thread with all phones. */
+const startCluster = (options: { restarts?: TestCluster } = {}) =>
+  startTestCluster({ workers: 2, stoodStillUs: steadyRunningTime(), ...options });
+
+async function classOf(size: number) {
+  const room = await makeTestClass(await startCluster());
   const { link } = await room.invite('follow', { peopleMax: size });
   const phones: Awaited<ReturnType<Room['signIn']>>[] = [];
   while (phones.length < size) phones.push(await room.signIn(link, `Person ${phones.length + 1}`));
@@ -180,7 +185,7 @@ test('a round goes on after a restart, with its repair and its waiting taps', as
   await Promise.all(others.map((phone) => tap(phone, 2)));
   await before.app.close();
 
-  const cluster = await startTestCluster({ workers: 2, restarts: before.cluster });
+  const cluster = await startCluster({ restarts: before.cluster });
   await using room = await makeTestClass(cluster);
   await tap(room.visitor(ann!.headers), 2);
   const closed = await close(room, 2);

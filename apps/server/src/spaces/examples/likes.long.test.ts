@@ -18,25 +18,20 @@ test('the trace of a like shows it at one replica, and then the gossip to the tw
     await send('POST', INSTALL);
     const { invocation, result } = (await send(...RUN)).json();
     expect(result).toBe(total);
-    await vi.waitFor(
-      async () => {
-        const trace = await send('GET', `/api/v1/invocations/${invocation}/trace?with=keys`);
-        const timeline = timelineOf(invocationTrace.parse(trace.json()));
-        const having = (value: number, step: number) =>
-          [...heldAt(timeline, 'likes:storm', step)].filter(
-            ([place, { preview }]) => /^s\d+$/u.test(place) && preview === String(value),
-          ).length;
-        const commit = timeline.moments.find(
-          ({ isOwn, record }) => isOwn && 'isReplica' in record,
-        )!;
-        expect([
-          having(total - 1, 0),
-          having(total, commit.step),
-          having(total, timeline.steps.length),
-        ]).toEqual([3, 1, 3]);
-      },
-      { timeout: 10_000 },
-    );
+    await vi.waitFor(async () => {
+      const trace = await send('GET', `/api/v1/invocations/${invocation}/trace?with=keys`);
+      const timeline = timelineOf(invocationTrace.parse(trace.json()));
+      const having = (value: number, step: number) =>
+        [...heldAt(timeline, 'likes:storm', step)].filter(
+          ([place, { preview }]) => /^s\d+$/u.test(place) && preview === String(value),
+        ).length;
+      const commit = timeline.moments.find(({ isOwn, record }) => isOwn && 'isReplica' in record)!;
+      expect([
+        having(total - 1, 0),
+        having(total, commit.step),
+        having(total, timeline.steps.length),
+      ]).toEqual([3, 1, 3]);
+    });
   }
 });
 

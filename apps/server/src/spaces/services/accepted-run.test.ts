@@ -28,7 +28,7 @@ async function start(definition: object = { source: COUNT_ONCE_OPEN }, restarts?
   return {
     ...{ cluster, clock, timers, send, advance },
     invoke: (headers: object = LATER) => send('POST', 'functions/f/invocations', {}, headers),
-    endOf: (id: string) => send('GET', `invocations/${id}?wait=10000`),
+    endOf: (id: string) => send('GET', `invocations/${id}?wait=30000`),
     open: () => send('PUT', 'keys/open', { value: true }),
     count: async () => (await send('GET', 'keys/count')).value,
     /** The attempts' numbers and the ends in the run's trace. */

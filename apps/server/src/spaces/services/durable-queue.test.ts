@@ -18,7 +18,7 @@ const BODY = { arguments: { x: 1 } };
 const source = 'export default (x) => x + 1';
 
 const statusOf = async ({ send }: TestApp, id: string) =>
-  (await send('GET', `/api/v1/invocations/${id}?wait=5000`)).json();
+  (await send('GET', `/api/v1/invocations/${id}?wait=30000`)).json();
 
 async function acceptWithoutWorkers(): Promise<{ cluster: TestCluster; id: string }> {
   const cluster = await startTestCluster({ workers: 0 });

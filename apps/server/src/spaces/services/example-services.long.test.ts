@@ -55,7 +55,7 @@ test('the URL shortener escapes, counts every click, and forgets an expired link
     postJson({ url: 'https://example.org', expiresIn: 0.001 }),
   );
   const { code, shortUrl } = made.json as { code: string; shortUrl: string };
-  await expect.poll(async () => (await call(shortUrl)).status, { timeout: 20_000 }).toBe(404);
+  await expect.poll(async () => (await call(shortUrl)).status).toBe(404);
   await server.send('PUT', `/api/v1/keys/clicks/${code}`, { value: 1 });
   await server.send('POST', '/api/v1/functions/sweep/invocations', {});
   expect((await server.send('GET', '/api/v1/keys?prefix=clicks/')).json().keys).toMatchObject([

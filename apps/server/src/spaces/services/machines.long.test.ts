@@ -35,7 +35,7 @@ const counted = async (machine: TestMachine) =>
   (await get<{ value?: number }>(machine, 'keys/count')).value;
 const running = ({ cluster }: TestMachine) => cluster.client.unansweredInvocations;
 const ends = (machine: TestMachine, ids: readonly string[]) =>
-  Promise.all(ids.map(async (id) => (await get(machine, `invocations/${id}?wait=10000`)).status));
+  Promise.all(ids.map(async (id) => (await get(machine, `invocations/${id}?wait=30000`)).status));
 
 test.for([true, false])(
   'the controller has every run as soon as it is answered (history: %s)',
@@ -75,7 +75,7 @@ test('a draft and a dry run go to any machine, also when they are accepted', asy
     ...[a, b, a, b].map((one) => send(one, ASYNC)),
   ]);
   const runs = await Promise.all(
-    answers.map((answer) => get(a, `invocations/${answer.json<Run>().invocation}?wait=10000`)),
+    answers.map((answer) => get(a, `invocations/${answer.json<Run>().invocation}?wait=30000`)),
   );
   for (const run of runs) expect(run).toMatchObject({ result: -1, draft, isDryRun: true });
   expect(new Set(runs.slice(2).flatMap(({ workers }) => workers)).size).toBe(2);

@@ -41,7 +41,6 @@ async function start(restarts?) {
       expect
         .poll(async () => (await runsOf(trigger)).map(({ status }) => status), {
           interval: 5,
-          timeout: 20_000,
         })
         .toEqual(statuses),
   };
@@ -53,7 +52,7 @@ test('a started run is found at once, names its starter, and can be cancelled un
   await put('dags/d', { nodes, edges: [], consistency: 'causal' });
   const values = { key: 'written' };
   const { invocation: startedBy, result: id } = await invoke({ name: 'd', values });
-  expect(await send('GET', `invocations/${id}?wait=10000`)).toMatchObject({
+  expect(await send('GET', `invocations/${id}?wait=30000`)).toMatchObject({
     ...{ startedBy, dag: 'd', consistency: 'causal' },
     ...{ status: 'succeeded', result: 'before' },
   });
@@ -121,7 +120,7 @@ test('[NOTE6] a trigger’s own put of the value that the key has starts no run 
   await expect.poll(async () => (await runsOf('t'))[2]?.status).toBe('succeeded');
   const [, , { invocation: by }] = await runsOf('t');
   await expect
-    .poll(async () => (await runsOf('other')).at(-1)?.result, { timeout: 20_000 })
+    .poll(async () => (await runsOf('other')).at(-1)?.result)
     .toEqual({ key: 'm', value: 'HI', by });
   expect((await runsOf('t')).map(({ startedBy }) => startedBy !== undefined)).toEqual([
     false,

@@ -14,7 +14,7 @@ import { startTestMachines } from '../../testkit/test-machines.ts';
 const FUNCTION = '/api/v1/functions/f';
 const ASYNC = { prefer: 'respond-async' };
 const MEGABYTE = 1024 * 1024;
-const until = <T>(check: () => T) => vi.waitUntil(check, { timeout: 10_000, interval: 2 });
+const until = <T>(check: () => T) => vi.waitUntil(check, { interval: 2 });
 
 /** Answers with the request's number. A path that begins with `held` waits for `release`. */
 class Service implements Outbound {
@@ -60,7 +60,7 @@ const accept = async ({ send }: Pick<TestApp, 'send'>): Promise<string> =>
   (await send('POST', `${FUNCTION}/invocations`, {}, ASYNC)).json().invocation;
 
 const resultOf = async ({ send }: Pick<TestApp, 'send'>, id: string): Promise<unknown> => {
-  const { result, error } = (await send('GET', `/api/v1/invocations/${id}?wait=10000`)).json();
+  const { result, error } = (await send('GET', `/api/v1/invocations/${id}?wait=30000`)).json();
   return error ?? result;
 };
 

@@ -63,7 +63,6 @@ async function startAt(minutes: number, { root = '/api/v1', ...options }: Start 
   const settle = () =>
     vi.waitUntil(async () => (await runs()).every(({ status }) => status !== 'running'), {
       interval: 2,
-      timeout: 10_000,
     });
   const put = async (schedule: ScheduleTrigger, rest?: TriggerBody) => {
     if ((await send('GET', '/functions/f')).statusCode === 404)

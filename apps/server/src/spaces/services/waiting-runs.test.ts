@@ -67,7 +67,7 @@ async function start(restarts?, aheadMs = 0) {
     resume: (id: string, value?: unknown, node = 'ok') =>
       send('POST', `invocations/${id}/resume`, { node, value }),
     statusOf: (id: string) => send('GET', `invocations/${id}`),
-    endOf: (id: string) => send('GET', `invocations/${id}?wait=10000`),
+    endOf: (id: string) => send('GET', `invocations/${id}?wait=30000`),
     count: async () => (await send('GET', 'keys/count')).value,
     outlineOf: async (id: string) =>
       (await send('GET', `invocations/${id}/trace`)).events
@@ -466,7 +466,7 @@ async function linking(send, wait: object = { prompt: 'Ship <b>it</b>?' }) {
     const { link } = (await send('GET', path)).waits[0].question;
     const post = (body: string, type = FORM, headers = {}) =>
       call(link, { method: 'POST', body, headers: { 'content-type': type, ...headers } });
-    return { link, post, results: async () => (await send('GET', `${path}?wait=10000`)).results };
+    return { link, post, results: async () => (await send('GET', `${path}?wait=30000`)).results };
   };
 }
 
@@ -695,7 +695,7 @@ test('a limited space has its own links and signals, and room for a number of su
   await main.expectWarning(await main.signal('cancel', ids[0]), /no such run/u);
   await team.expectWarning(await team.signal('wrong', ids[0]), /has no wait/u);
   await team.signal('resume', ids[0]);
-  await owner.send('GET', `/spaces/team/invocations/${ids[0]}?wait=10000`);
+  await owner.send('GET', `/spaces/team/invocations/${ids[0]}?wait=30000`);
   expect(await invoke()).toHaveProperty('invocation');
 });
 

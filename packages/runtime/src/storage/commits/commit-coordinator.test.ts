@@ -372,7 +372,7 @@ test('[STO2] a commit of thousands of keys yields to other requests and still co
       stage.advance(0);
       expect(stage.take('storage.write-result')).toMatchObject([{ request: 1 }]);
     },
-    { interval: 1, timeout: 10_000 },
+    { interval: 1 },
   );
   expect(await store.count('user/')).toBe(mine.length);
   stage.node.close();
