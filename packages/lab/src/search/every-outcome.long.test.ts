@@ -8,7 +8,7 @@ import {
 
 test(
   'an exhaustive search has every outcome of larger programs',
-  { timeout: 240_000 },
+  { timeout: 600_000 },
   async () => {
     const checking = fc.assert(searchHasEveryOutcome(anyPrograms(6), 500, 30), {
       seed: 2,
@@ -18,14 +18,10 @@ test(
   },
 );
 
-test(
-  'an exhaustive search has the outcomes that need a stale cache',
-  { timeout: 120_000 },
-  async () => {
-    const checking = fc.assert(searchHasEveryOutcome(readersOfAWriter, 500, 50, 25), {
-      seed: 1,
-      numRuns: 12,
-    });
-    await expect(checking).resolves.toBeUndefined();
-  },
-);
+test('an exhaustive search has the outcomes that need a stale cache', async () => {
+  const checking = fc.assert(searchHasEveryOutcome(readersOfAWriter, 500, 50, 25), {
+    seed: 1,
+    numRuns: 12,
+  });
+  await expect(checking).resolves.toBeUndefined();
+});

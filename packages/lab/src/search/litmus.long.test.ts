@@ -96,7 +96,7 @@ async function conclusionAt(experiment: Experiment) {
 }
 
 describe('without a hint, the search finds at exactly the levels that allow it', () => {
-  test.each(tests)('$name', { timeout: 60_000 }, async ({ runs, anomaly, levels }) => {
+  test.each(tests)('$name', async ({ runs, anomaly, levels }) => {
     const source = `export default ({ runs, siblings }) => {
       const [a, b] = Object.values(runs).map(({ results }) => Object.values(results).flat());
       return !(${anomaly});
