@@ -5260,6 +5260,10 @@ var init_assert = __esmMin((() => {
 		name = "AssertionFailure";
 	};
 }));
+var backOffMs;
+var init_back_off = __esmMin((() => {
+	backOffMs = (doublings, firstMs, maxMs) => Math.min(firstMs * 2 ** doublings, maxMs);
+}));
 function topNodeOf(path) {
 	const end = path.search(/[/[]/u);
 	return end === -1 ? path : path.slice(0, end);
@@ -5806,30 +5810,81 @@ var init_machine = __esmMin((() => {
 	ordinalBaseOf = (machine, incarnation) => machine === void 0 ? 0 : (incarnation * 100 + numberOfMachine(machine)) * ORDINALS_PER_RUN;
 	machineOfWorker = (worker) => machineIdOf(Math.floor(Number(worker.slice(1)) / 16) + 1);
 }));
-function fewAtATime(count) {
-	const waiting = [];
-	let free = count;
-	const leave = () => {
-		const next = waiting.shift();
-		if (next === void 0) free += 1;
-		else next();
-	};
-	return (task) => {
-		if (free === 0) return new Promise((resolve) => void waiting.push(resolve)).then(task).finally(leave);
-		free -= 1;
-		return new Promise((resolve) => resolve(task())).finally(leave);
-	};
+function fewAtATime(places) {
+	const limiter = new Limiter(places);
+	return (task) => limiter.run(task);
 }
-var init_few_at_a_time = __esmMin((() => {}));
-function oneAtATime() {
-	let last = Promise.resolve();
-	return (task) => {
-		const done = last.then(() => task());
-		last = done.catch(() => void 0);
-		return done;
+var Limiter, oneAtATime;
+var init_limiter = __esmMin((() => {
+	Limiter = class {
+		#places;
+		#lines = new Map();
+		constructor(places) {
+			this.#places = places;
+		}
+		isBusy(key) {
+			return this.#lines.has(key);
+		}
+		run(task, key) {
+			const done = Promise.resolve(this.enter(key)).then(() => task());
+			const leave = () => this.leave(key);
+			done.then(leave, leave);
+			return done;
+		}
+		enter(key, { isExclusive = false, signal } = {}) {
+			if (signal?.aborted === true) return Promise.reject(signal.reason);
+			const line = this.#lines.get(key) ?? {
+				taken: 0,
+				waiting: []
+			};
+			this.#lines.set(key, line);
+			const { waiting } = line;
+			if (waiting.length === 0 && this.#take(line, isExclusive)) return void 0;
+			return new Promise((resolve, reject) => {
+				const giveUp = () => {
+					waiting.splice(waiting.indexOf(waiter), 1);
+					reject(signal?.reason);
+					this.#admit(key, line);
+				};
+				const admit = () => {
+					signal?.removeEventListener("abort", giveUp);
+					resolve();
+				};
+				const waiter = {
+					isExclusive,
+					admit
+				};
+				waiting.push(waiter);
+				signal?.addEventListener("abort", giveUp);
+			});
+		}
+		leave(key) {
+			const line = this.#lines.get(key);
+			if (line === void 0) return;
+			line.taken = line.taken === Infinity ? 0 : line.taken - 1;
+			this.#admit(key, line);
+		}
+		#take(line, isExclusive) {
+			const isFree = line.taken < (isExclusive ? 1 : this.#places);
+			if (isFree) line.taken += isExclusive ? Infinity : 1;
+			return isFree;
+		}
+		#admit(key, line) {
+			const { waiting } = line;
+			while (waiting[0] !== void 0 && this.#take(line, waiting[0].isExclusive)) waiting.shift()?.admit();
+			if (line.taken === 0 && waiting.length === 0) this.#lines.delete(key);
+		}
 	};
+	oneAtATime = () => fewAtATime(1);
+}));
+function orUndefined(attempt) {
+	try {
+		return attempt();
+	} catch {
+		return;
+	}
 }
-var init_one_at_a_time = __esmMin((() => {}));
+var init_or_undefined = __esmMin((() => {}));
 function versionConflict({ ifMatch, ifNoneMatch }, etag, subject) {
 	const conflict = (what) => ({
 		type: "version-conflict",
@@ -7860,19 +7915,20 @@ function isRetried({ maxRetries, when }, retry, failure) {
 	const holds = evaluate(condition, { error: errorOfFailure(failure) });
 	return holds.ok ? succeed(Boolean(holds.value)) : holds;
 }
-function backOffMs({ delayMs }, retry, draw) {
+function retryPauseMs({ delayMs }, retry, draw) {
 	const { retryDelayDefaultMs, retryDelayMaxMs } = FLOW_LIMITS;
-	const meanMs = Math.min((delayMs ?? retryDelayDefaultMs) * 2 ** (retry - 1), retryDelayMaxMs);
+	const meanMs = backOffMs(retry - 1, delayMs ?? retryDelayDefaultMs, retryDelayMaxMs);
 	return Math.round(meanMs * (1 + JITTER * (2 * draw - 1)));
 }
 function longestWithRetriesMs(policy, callMs) {
 	let totalMs = callMs;
 	if (policy === void 0) return totalMs;
-	for (let retry = 1; retry <= policy.maxRetries; retry += 1) totalMs += backOffMs(policy, retry, 1) + callMs;
+	for (let retry = 1; retry <= policy.maxRetries; retry += 1) totalMs += retryPauseMs(policy, retry, 1) + callMs;
 	return totalMs;
 }
 var JITTER;
 var init_retry = __esmMin((() => {
+	init_back_off();
 	init_failure();
 	init_condition();
 	init_expression();
@@ -11091,6 +11147,7 @@ function utf8BytesOf(text) {
 var init_utf8_bytes = __esmMin((() => {}));
 var init_src$1 = __esmMin((() => {
 	init_assert();
+	init_back_off();
 	init_call_address();
 	init_call_id();
 	init_cloud_members();
@@ -11099,8 +11156,8 @@ var init_src$1 = __esmMin((() => {
 	init_ids();
 	init_label();
 	init_machine();
-	init_few_at_a_time();
-	init_one_at_a_time();
+	init_limiter();
+	init_or_undefined();
 	init_precondition();
 	init_placeholder();
 	init_space_limits();
@@ -25548,33 +25605,6 @@ var UNKNOWN_OUTCOME = {
 	detail: "Storage did not answer, and the engine is full now, so this write may or may not have taken effect. Free some room; send an Idempotency-Key to learn the outcome of such a write."
 };
 var failureOfRepeatedWrite = (failure) => failure.type === "storage-full" ? UNKNOWN_OUTCOME : failure;
-var KeyLocks$1 = class {
-	#locks = new Map();
-	hold(key, mode, work) {
-		const lock = this.#locks.get(key) ?? {
-			users: 0,
-			lastExclusive: void 0,
-			shared: new Set()
-		};
-		this.#locks.set(key, lock);
-		const before = mode === "exclusive" ? [...lock.shared] : [];
-		if (lock.lastExclusive !== void 0) before.push(lock.lastExclusive);
-		const done = before.length === 0 ? work() : Promise.allSettled(before).then(work);
-		if (mode === "exclusive") {
-			lock.lastExclusive = done;
-			lock.shared.clear();
-		} else lock.shared.add(done);
-		const release = () => {
-			lock.shared.delete(done);
-			if (lock.lastExclusive === done) lock.lastExclusive = void 0;
-			lock.users -= 1;
-			if (lock.users === 0) this.#locks.delete(key);
-		};
-		lock.users += 1;
-		done.then(release, release);
-		return done;
-	}
-};
 init_src$1();
 var UnansweredWrites = class {
 	#byKey = new Map();
@@ -25613,7 +25643,7 @@ init_src$1();
 var KeyWriter = class {
 	#options;
 	#unanswered = new UnansweredWrites();
-	#locks = new KeyLocks$1();
+	#locks = new Limiter(Infinity);
 	#stamper;
 	#name;
 	#pause;
@@ -25663,12 +25693,16 @@ var KeyWriter = class {
 	}
 	#makeAndStore(write, store) {
 		if (this.#pause !== void 0) return this.#pause.promise.then(() => this.#makeAndStore(write, store));
-		const mode = write.precondition === void 0 ? "shared" : "exclusive";
-		const written = this.#locks.hold(write.key, mode, async () => {
+		const work = async () => {
 			const made = await this.#make(write);
 			return made.ok ? store(made.value) : made;
-		});
-		const onEnded = () => void this.#open.delete(written);
+		};
+		const wait = this.#locks.enter(write.key, { isExclusive: write.precondition !== void 0 });
+		const written = wait === void 0 ? work() : wait.then(work);
+		const onEnded = () => {
+			this.#locks.leave(write.key);
+			this.#open.delete(written);
+		};
 		this.#open.add(written);
 		written.then(onEnded, onEnded);
 		return written;
@@ -26390,6 +26424,7 @@ var failure$1 = object({
 	parameter: string().optional(),
 	key: string().optional(),
 	limit: string().optional(),
+	timedOutAfterMs: number().optional(),
 	differs: array(string()).optional(),
 	trigger: string().optional(),
 	package: string().optional(),
@@ -29649,9 +29684,10 @@ var gaveUp = (count, key) => ({
 	key,
 	detail: `The run lost ${count} validations, the last on ${quoted$1(key)}, and committed nothing. Try again. Plain writes of a key wait for no lock, so let its other writers use cloud.update too.`
 });
-var lateForLocks = ({ key }) => ({
+var lateForLocks = ({ key }, timeoutMs) => ({
 	type: "serialization-failure",
 	key,
+	timedOutAfterMs: timeoutMs,
 	detail: `The run's time ran out while it took turns with others at ${quoted$1(key)}. It committed nothing. Try again.`
 });
 var causeOfSideBySide = (key) => `Two of its calls used ${quoted$1(key)} side by side, so they now run one after another.`;
@@ -29680,18 +29716,28 @@ var LOST = {
 };
 function platformFailureOf(invocation, { ports, fleet, history, hadOutageSince }) {
 	const { attempt, request, plan, startedUs, timeoutMs, wasCutOff, lost } = invocation;
-	if (lost !== void 0 && attempt.state.status === "locking") return lateForLocks(lost);
+	if (lost !== void 0 && attempt.state.status === "locking") return lateForLocks(lost, timeoutMs);
 	if (attempt.state.status === "waiting") return overloaded(request, `No worker was free for it within ${timeoutMs} ms.`);
 	const freeUs = request.isAccepted === true ? invocation.waitedUs : 0;
-	if (hadOutageSince?.(startedUs + freeUs) === true) return IN_OUTAGE;
+	const late = { timedOutAfterMs: timeoutMs };
+	if (hadOutageSince?.(startedUs + freeUs) === true) return {
+		...IN_OUTAGE,
+		...late
+	};
 	const nowUs = ports.clock.nowUs();
 	if (nowUs < requestedDeadlineUs(invocation) - EARLY_US) return void 0;
-	if (lost !== void 0) return lateForLocks(lost);
+	if (lost !== void 0) return lateForLocks(lost, timeoutMs);
 	const waitedUs = invocation.waitedUs - freeUs + heldUpUs(invocation, fleet, nowUs);
 	if (waitedUs > (wasCutOff || history.isUntried(plan) ? 1 / 2 : 1 / 10) * timeoutMs * 1e3) return overloaded(request, `It waited ${Math.round(waitedUs / 1e3)} of its ${timeoutMs} ms for a worker.`);
 	const halfUs = timeoutMs * 1e3 / 2;
-	if (invocation.lostUs > halfUs) return LOST;
-	return waitedUs + attempt.stalledUs > halfUs ? STALLED : void 0;
+	if (invocation.lostUs > halfUs) return {
+		...LOST,
+		...late
+	};
+	return waitedUs + attempt.stalledUs > halfUs ? {
+		...STALLED,
+		...late
+	} : void 0;
 }
 function excuseOf(invocation, nowUs, timeOut) {
 	const { attempt, request, excuses, timeoutMs } = invocation;
@@ -30780,7 +30826,7 @@ var Invocations = class {
 		this.#locks.take(invocation, lost.keys, (versions) => {
 			const nowUs = this.#ports.clock.nowUs();
 			if (deadlineUsOf(invocation) - nowUs < .2 * invocation.timeoutMs * 1e3 && lost.hasHeldRequest && invocation.senders === void 0) {
-				this.#fail(invocation, lateForLocks(lost));
+				this.#fail(invocation, lateForLocks(lost, invocation.timeoutMs));
 				return;
 			}
 			invocation.minimumVersions = joinDependencies(invocation.minimumVersions, versions);
@@ -41413,10 +41459,12 @@ var CallRunner = class {
 	#excuse({ timer, startedUs, definition }, failure) {
 		if (failure.type !== "timeout") return failure;
 		const stalledUs = timer.functionStalledUs();
-		if (stalledUs <= (this.#options.ports.clock.nowUs() - startedUs) / 2) return failure;
+		const spanUs = this.#options.ports.clock.nowUs() - startedUs;
+		if (stalledUs <= spanUs / 2) return failure;
 		return {
 			type: "unavailable",
-			detail: `${`${definition.name} waited ${Math.round(stalledUs / 1e3)} ms for storage`}, and its time ran out. Try again.`
+			detail: `${`${definition.name} waited ${Math.round(stalledUs / 1e3)} ms for storage`}, and its time ran out. Try again.`,
+			timedOutAfterMs: Math.round(spanUs / 1e3)
 		};
 	}
 	#onReturned(run, call, outcome) {
@@ -43159,7 +43207,7 @@ var Retries$1 = class {
 			if (!hasEnded) abort = abortCall;
 		};
 		const backOff = (retry, failure, session) => {
-			const delayMs = backOffMs(policy, retry, random.next());
+			const delayMs = retryPauseMs(policy, retry, random.next());
 			this.#emitRetried(local, id, {
 				retry,
 				delayMs,
@@ -90748,6 +90796,7 @@ var RunStore = class {
 		]);
 	}
 };
+init_src$1();
 var FIRST_PAUSE_MS = 500;
 var SHORT_PAUSE_MS_MAX = 1e4;
 var LONG_PAUSE_SHARE = 1 / 20;
@@ -90756,7 +90805,7 @@ var DAY_MS$2 = 864e5;
 var PAUSED_MS_MAX = 7 * DAY_MS$2;
 function withFault(segment, { failure, attempts, lostValidations = segment.retry?.lostValidations }, { nowMs, random }) {
 	const { pauses, pausedMs, retry } = segment;
-	const shortMs = Math.min(FIRST_PAUSE_MS * 2 ** pauses, SHORT_PAUSE_MS_MAX);
+	const shortMs = backOffMs(pauses, FIRST_PAUSE_MS, SHORT_PAUSE_MS_MAX);
 	const wholeMs = Math.min(Math.max(shortMs, pausedMs * LONG_PAUSE_SHARE), PAUSE_MS_MAX);
 	const pauseMs = Math.round(wholeMs * (1 + random()) / 2);
 	const atMs = Math.floor(nowMs) + pauseMs;
@@ -92756,7 +92805,7 @@ var listening = (listen) => ({ start: (signal) => signal.addEventListener("abort
 init_src$1();
 var RECORD_BYTES = 256;
 var REPLACED_BYTES_MAX = 67108864;
-var undoPauseMs = (failures) => Math.min(500 * 2 ** failures, 6e4);
+var undoPauseMs = (failures) => backOffMs(failures, 500, 6e4);
 var conditional = ({ draft, before, continues }) => ({
 	draft,
 	continues,
@@ -93805,7 +93854,7 @@ var Lineages = class {
 };
 init_src$1();
 var NO_SUCH_RUN = { missed: "This space has no such run." };
-var pauseMsAfter$1 = (failures) => Math.min(10 * 2 ** failures, 1e3);
+var pauseMsAfter$1 = (failures) => backOffMs(failures, 10, 1e3);
 var senderOf = ({ segment }) => segmentOfId(segment).run;
 var Signals = class {
 	#deps;
@@ -93904,14 +93953,14 @@ var Signals = class {
 	}
 };
 init_src$1();
-var pauseMsAfter = (failures) => Math.min(10 * 2 ** failures, 1e3);
+var pauseMsAfter = (failures) => backOffMs(failures, 10, 1e3);
 var turnNameOf = ({ trigger, key }) => `${trigger} ${key}`;
 var NoteRuns = class {
 	#deps;
 	#lineages;
 	#signals;
 	#next = new Map();
-	#lines = new Map();
+	#lines = new Limiter(1);
 	#admitted;
 	#submitting = new Set();
 	#started = Promise.withResolvers();
@@ -94008,19 +94057,8 @@ var NoteRuns = class {
 			}
 		};
 		const line = note.kind === "change" ? note.trigger : "";
-		if (!this.#lines.has(line) && await attempt() === true) return true;
-		const own = this.#lines.get(line) ?? {
-			inTurn: oneAtATime(),
-			waiting: 0
-		};
-		this.#lines.set(line, own);
-		own.waiting += 1;
-		try {
-			return await own.inTurn(() => repeat(scope, attempt, pauseMsAfter)) === true;
-		} finally {
-			own.waiting -= 1;
-			if (own.waiting === 0) this.#lines.delete(line);
-		}
+		if (!this.#lines.isBusy(line) && await attempt() === true) return true;
+		return await this.#lines.run(() => repeat(scope, attempt, pauseMsAfter), line) === true;
 	}
 	async #try(scope, note) {
 		const { triggers, invocations } = this.#deps;
@@ -96545,6 +96583,77 @@ var FetchError = class extends Error {
 	}
 };
 var tooLarge = (what, bytesMax) => new FetchError("fetch-failed", `${what} is larger than ${bytesMax / 2 ** 20} MB.`);
+init_src$1();
+var failed = (message) => new FetchError("fetch-failed", message);
+function hmacOf({ secret, text, isBase64Encoded = false, options }, valueOf, placeholderOf) {
+	const settings = hmacSettings(secret, valueOf(secret), options);
+	if (typeof settings === "string") throw failed(settings);
+	const { algorithm, key, keyEncoding, encoding } = settings;
+	const filled = hmacData(isBase64Encoded ? Buffer.from(text, "base64").toString("latin1") : text, (placeholder, name) => placeholder === placeholderOf(name) ? valueOf(name) : void 0);
+	if (typeof filled === "string") throw failed(filled);
+	return createHmac(algorithm, Buffer.from(key, keyEncoding)).update(filled.data, isBase64Encoded ? "latin1" : "utf8").digest(encoding);
+}
+init_src$1();
+var INSERTED_LENGTH_MAX = 16 * 2 ** 20;
+var asBytesText = (text) => Buffer.from(text).toString("latin1");
+var inPath = (value) => encodeURI(value).replaceAll(/[?#]/gu, encodeURIComponent);
+var inQuery = (value) => encodeURIComponent(value);
+var inJson = (value) => JSON.stringify(value).slice(1, -1);
+var inXml = (value) => value.replaceAll(/["&'<>]/gu, (sign) => `&#${sign.charCodeAt(0)};`);
+var inHeader = (value, name) => {
+	const text = asBytesText(value.trim());
+	if (!/[^\t -~\u0080-\u00FF]/u.test(text)) return text;
+	throw new FetchError("fetch-failed", `The secret ${name} has a line break or a control character, which a header cannot carry.`);
+};
+var typeOf = (headers) => headers.find(([name]) => name === "content-type")?.[1].split(";", 1)[0]?.trim().toLowerCase() ?? "";
+var BASE64_HEADER = /^(?<scheme>\S+ +)?(?<encoded>[A-Za-z\d+/]{56,}={0,2})$/u;
+var TEXT_TYPE = /^text\/|^multipart\/|json$|xml$|^application\/x-www-form-urlencoded$/u;
+function encodingOf(type, body) {
+	if (type.endsWith("json")) return inJson;
+	if (type.endsWith("xml")) return inXml;
+	if (type === "application/x-www-form-urlencoded") return inQuery;
+	let isJson;
+	return (value, name) => {
+		const escaped = inJson(value, name);
+		if (escaped === value) return value;
+		isJson ??= orUndefined(() => JSON.parse(body)) !== void 0;
+		return isJson ? escaped : value;
+	};
+}
+function substitute({ path, query, headers, body }, valueOf, onEncoded) {
+	let insertedLength = 0;
+	const replace = (text, encode) => replacePlaceholders(text, (placeholder, name) => {
+		const value = valueOf(placeholder, name);
+		if (value === void 0) return placeholder;
+		insertedLength += value.length;
+		if (insertedLength > INSERTED_LENGTH_MAX) throw tooLarge("The request", INSERTED_LENGTH_MAX);
+		return encode(value, name);
+	});
+	const replaceInHeader = (value) => {
+		const { scheme = "", encoded } = BASE64_HEADER.exec(value)?.groups ?? {};
+		if (encoded === void 0) return replace(value, inHeader);
+		const decoded = Buffer.from(encoded, "base64").toString("latin1");
+		const replaced = replace(decoded, (one) => asBytesText(one.trim()));
+		if (replaced === decoded) return value;
+		const sent = Buffer.from(replaced, "latin1").toString("base64");
+		onEncoded(sent, encoded);
+		return scheme + sent;
+	};
+	const type = typeOf(headers);
+	const replaceInBody = () => {
+		if (typeof body === "string") return replace(body, encodingOf(type, body));
+		if (body === void 0 || !TEXT_TYPE.test(type)) return body;
+		const text = Buffer.from(body.buffer, body.byteOffset, body.length).toString("latin1");
+		const encode = encodingOf(type, text);
+		return Buffer.from(replace(text, (value, name) => asBytesText(encode(value, name))), "latin1");
+	};
+	return {
+		path: replace(path, inPath),
+		query: replace(query, inQuery),
+		headers: headers.map(([name, value]) => [name, replaceInHeader(value)]),
+		body: replaceInBody()
+	};
+}
 var AHEAD_BYTES_MAX = 1048576;
 var Bytes = class {
 	length = 0;
@@ -100320,84 +100429,6 @@ async function startMemoryServer(options) {
 	return {
 		...control,
 		cluster
-	};
-}
-init_src$1();
-var failed = (message) => new FetchError("fetch-failed", message);
-function hmacOf({ secret, text, isBase64Encoded = false, options }, valueOf, placeholderOf) {
-	const settings = hmacSettings(secret, valueOf(secret), options);
-	if (typeof settings === "string") throw failed(settings);
-	const { algorithm, key, keyEncoding, encoding } = settings;
-	const filled = hmacData(isBase64Encoded ? Buffer.from(text, "base64").toString("latin1") : text, (placeholder, name) => placeholder === placeholderOf(name) ? valueOf(name) : void 0);
-	if (typeof filled === "string") throw failed(filled);
-	return createHmac(algorithm, Buffer.from(key, keyEncoding)).update(filled.data, isBase64Encoded ? "latin1" : "utf8").digest(encoding);
-}
-function orUndefined(attempt) {
-	try {
-		return attempt();
-	} catch {
-		return;
-	}
-}
-init_src$1();
-var INSERTED_LENGTH_MAX = 16 * 2 ** 20;
-var asBytesText = (text) => Buffer.from(text).toString("latin1");
-var inPath = (value) => encodeURI(value).replaceAll(/[?#]/gu, encodeURIComponent);
-var inQuery = (value) => encodeURIComponent(value);
-var inJson = (value) => JSON.stringify(value).slice(1, -1);
-var inXml = (value) => value.replaceAll(/["&'<>]/gu, (sign) => `&#${sign.charCodeAt(0)};`);
-var inHeader = (value, name) => {
-	const text = asBytesText(value.trim());
-	if (!/[^\t -~\u0080-\u00FF]/u.test(text)) return text;
-	throw new FetchError("fetch-failed", `The secret ${name} has a line break or a control character, which a header cannot carry.`);
-};
-var typeOf = (headers) => headers.find(([name]) => name === "content-type")?.[1].split(";", 1)[0]?.trim().toLowerCase() ?? "";
-var BASE64_HEADER = /^(?<scheme>\S+ +)?(?<encoded>[A-Za-z\d+/]{56,}={0,2})$/u;
-var TEXT_TYPE = /^text\/|^multipart\/|json$|xml$|^application\/x-www-form-urlencoded$/u;
-function encodingOf(type, body) {
-	if (type.endsWith("json")) return inJson;
-	if (type.endsWith("xml")) return inXml;
-	if (type === "application/x-www-form-urlencoded") return inQuery;
-	let isJson;
-	return (value, name) => {
-		const escaped = inJson(value, name);
-		if (escaped === value) return value;
-		isJson ??= orUndefined(() => JSON.parse(body)) !== void 0;
-		return isJson ? escaped : value;
-	};
-}
-function substitute({ path, query, headers, body }, valueOf, onEncoded) {
-	let insertedLength = 0;
-	const replace = (text, encode) => replacePlaceholders(text, (placeholder, name) => {
-		const value = valueOf(placeholder, name);
-		if (value === void 0) return placeholder;
-		insertedLength += value.length;
-		if (insertedLength > INSERTED_LENGTH_MAX) throw tooLarge("The request", INSERTED_LENGTH_MAX);
-		return encode(value, name);
-	});
-	const replaceInHeader = (value) => {
-		const { scheme = "", encoded } = BASE64_HEADER.exec(value)?.groups ?? {};
-		if (encoded === void 0) return replace(value, inHeader);
-		const decoded = Buffer.from(encoded, "base64").toString("latin1");
-		const replaced = replace(decoded, (one) => asBytesText(one.trim()));
-		if (replaced === decoded) return value;
-		const sent = Buffer.from(replaced, "latin1").toString("base64");
-		onEncoded(sent, encoded);
-		return scheme + sent;
-	};
-	const type = typeOf(headers);
-	const replaceInBody = () => {
-		if (typeof body === "string") return replace(body, encodingOf(type, body));
-		if (body === void 0 || !TEXT_TYPE.test(type)) return body;
-		const text = Buffer.from(body.buffer, body.byteOffset, body.length).toString("latin1");
-		const encode = encodingOf(type, text);
-		return Buffer.from(replace(text, (value, name) => asBytesText(encode(value, name))), "latin1");
-	};
-	return {
-		path: replace(path, inPath),
-		query: replace(query, inQuery),
-		headers: headers.map(([name, value]) => [name, replaceInHeader(value)]),
-		body: replaceInBody()
 	};
 }
 init_src$1();
