@@ -5,7 +5,7 @@ import { connect, type Socket } from 'node:net';
 import { ApiDriver } from '../api-driver.ts';
 import type { StreamEvent } from '../raw-http.ts';
 import { expect, test } from '../contract-fixture.ts';
-import { HANG_MS, isAlive, ServerProcess, waitUntil } from '../server-process.ts';
+import { HANG_MS, isAlive, PATIENT, ServerProcess, waitUntil } from '../server-process.ts';
 
 const SLOW = `export default async (key, waits, before = 0, cloud) => {
   await cloud.merge(key, cloud.lattice.counter(1))
@@ -13,7 +13,8 @@ const SLOW = `export default async (key, waits, before = 0, cloud) => {
   return before + 1
 }`;
 
-const BUSY_MS = 3_500;
+/** Longer than the scheduler would wait for a worker that does not answer its probes. */
+const BUSY_MS = 1.5 * Number(PATIENT.ATTEMPT_TIMEOUT_MS);
 const LIMITS = { timeoutMs: 120_000 };
 
 /** The cluster once no process is starting any more. */
@@ -32,10 +33,10 @@ test('a function that computes for seconds, or reads in a tight loop, runs once'
     while (Date.now() < end) ${act}
     return 'done'
   }`;
-  await api.putFunction('compute', until(';'));
-  await api.putFunction('ask', until("await cloud.get('k')"));
+  await api.putFunction('compute', until(';'), LIMITS);
+  await api.putFunction('ask', until("await cloud.get('k')"), LIMITS);
   // Tracing is off because the function makes hundreds of thousands of reads.
-  const options = { consistency: 'causal', trace: 'off' } as const;
+  const options = { consistency: 'causal', trace: 'off', ...LIMITS } as const;
   const invoke = (name: string, ms: number) => api.http.invokeFunction(name, { ms }, options);
   for (const name of ['compute', 'ask']) {
     // A short call first, so that the worker does not expect the long one.

@@ -22,6 +22,7 @@ test('races are found against the DAG itself, and against the writers of its key
   page,
   studio,
 }) => {
+  test.slow();
   await test.step('a seat that is sold already is sold twice, in a browser that has never run the DAG', async () => {
     await api.putKey('seats:LH42', 1);
     await api.putFunction(

@@ -56,7 +56,8 @@ afterAll(async () => {
   rmSync(project, { recursive: true });
 }, 60_000);
 
-test.concurrent.for(
+// One at a time, since a build has 30 s of wall time.
+test.for(
   SAMPLES.map((sample, index) => [Object.keys(sample.packages).join(), index, sample] as const),
 )('%s', { timeout: 120_000 }, async ([, index, { source, result }]) => {
   await send('PUT', `functions/f${index}`, {
