@@ -123,6 +123,7 @@ export type { EventSink } from './ports/event-sink.ts';
 export type {
   CallListener,
   FunctionCall,
+  NextCall,
   FunctionHost,
   Chunk,
   CloudReply,

@@ -17,8 +17,9 @@ export interface CallParts {
 }
 
 export class PooledCall<Own extends Instance = Instance> implements CallParts {
-  readonly slot: number;
-  readonly call: FunctionCall;
+  /** These two change when the call hands over to the next. */
+  slot: number;
+  call: FunctionCall;
   readonly listener: CallListener;
   readonly instances: FunctionInstances<PooledCall>;
   readonly runner: Runner;
@@ -58,6 +59,8 @@ export class PooledCall<Own extends Instance = Instance> implements CallParts {
 /** Runs the calls of one language. It is only ever given the calls, sandboxes and instances that it made. */
 export interface Runner {
   readonly memory: MemoryBudget;
+  /** As in `FunctionHost`. */
+  readonly returnsAtOnce?: (definition: FunctionDefinition) => boolean;
   makeCall(parts: CallParts): PooledCall;
   makeSandbox(definition: FunctionDefinition, first: PooledCall): Sandbox;
   /** Opens an instance, and gives it to the call. If its module fails at once, the call is then over. */

@@ -16,6 +16,7 @@ import {
   type FunctionCall,
   type FunctionHost,
   Lane,
+  type NextCall,
   type Outcome,
   runningTimers,
   type Timers,
@@ -83,6 +84,7 @@ export class PooledHost implements FunctionHost {
   readonly calls = new InFlightMap<number, PooledCall>();
   readonly stoodStillMs: () => number;
   readonly timers: Pick<Timers, 'after'>;
+  readonly returnsAtOnce: FunctionHost['returnsAtOnce'];
   readonly #instanceWaitMs: number;
   readonly #isolates: Runner;
   readonly #loadPython: PoolOptions['loadPython'];
@@ -109,6 +111,7 @@ export class PooledHost implements FunctionHost {
     this.stoodStillMs = () => (stoodStillUs?.() ?? 0) / 1_000;
     this.timers = runningTimers({ ...SYSTEM_TIME, stoodStillUs });
     this.#isolates = makeIsolates(this);
+    this.returnsAtOnce = this.#isolates.returnsAtOnce;
   }
 
   readonly start = (call: FunctionCall, listener: CallListener): void => {
@@ -157,6 +160,17 @@ export class PooledHost implements FunctionHost {
 
   runningMs(): number {
     return performance.now() - this.stoodStillMs();
+  }
+
+  /** Turns a call that has returned into the next one, which keeps its instance and its listener. */
+  handOver(active: PooledCall, next: NextCall): void {
+    this.calls.delete(active.slot);
+    this.#slots.delete(active.call.id);
+    this.#lastSlot += 1;
+    active.slot = this.#lastSlot;
+    active.call = { ...active.call, id: next.id, arguments: next.arguments, leftMs: next.leftMs };
+    this.calls.set(active.slot, active);
+    this.#slots.set(next.id, active.slot);
   }
 
   /** Sets the call's only timer. */

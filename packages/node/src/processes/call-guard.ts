@@ -39,6 +39,7 @@ export class CallGuard {
   wrap(host: FunctionHost): FunctionHost {
     return {
       cancel: (id) => host.cancel(id),
+      returnsAtOnce: host.returnsAtOnce,
       evict: (versionId) => host.evict?.(versionId),
       pinnedFunctions: () => host.pinnedFunctions(),
       close: () => host.close(),

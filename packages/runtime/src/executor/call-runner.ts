@@ -24,7 +24,7 @@ import {
   STANDSTILL_MS_MIN,
   STARVED_ATTEMPTS_MAX,
 } from '../limits.ts';
-import type { CloudReply, CloudRequest, FunctionHost, Outcome } from '../ports/function-host.ts';
+import type { CloudReply, CloudRequest, FunctionHost, NextCall, Outcome } from '../ports/function-host.ts';
 import type { Ports } from '../ports/ports.ts';
 import type { Cancel } from '../ports/timers.ts';
 import type { DecodedValues } from '../ports/value-decoder.ts';
@@ -77,7 +77,19 @@ export interface CallSpec {
   readonly store?: Key | undefined;
   /** Absent for a node of the run's own DAG. */
   readonly nesting?: Nesting | undefined;
+  /** Only for a function that {@link CallRunner.returnsAtOnce}, and without references among `sources`. */
+  readonly next?: TakeNext | undefined;
 }
+
+/**
+ * Takes the result of a call, and gives the call that follows from the same session, in the same entry. The
+ * end of the last call is then reported in place of the first's. `undefined` leaves the result untaken.
+ */
+export type TakeNext = (
+  value: EncodedValue | undefined,
+) =>
+  | { readonly id: CallId; readonly values: CallInput['values']; readonly nesting: Nesting }
+  | undefined;
 
 /** A call from the reading of its arguments to its end. */
 interface Run {
@@ -121,6 +133,11 @@ export class CallRunner {
   /** The share of the last period in which calls ran or waited here. */
   utilisation(): number {
     return this.#utilisation.share();
+  }
+
+  /** Whether the function's calls can share an entry. */
+  returnsAtOnce(definition: FunctionDefinition): boolean {
+    return this.#options.host.returnsAtOnce?.(definition) === true;
   }
 
   /** Calls `begin` when the executor has room for a call, unless the attempt is cancelled by then. */
@@ -349,6 +366,7 @@ export class CallRunner {
         cpuBudget: local.cpuBudget,
         meter: timer,
         onWait,
+        next: spec.next && ((value) => this.#handOver(run, call, value, deadlineUs)),
       },
       {
         request: (request, reply) => {
@@ -364,6 +382,31 @@ export class CallRunner {
         },
       },
     );
+  }
+
+  /** Passes the record of a call on to the next. The call has made no request, so only its names change. */
+  #handOver(
+    run: Run,
+    call: Call,
+    value: EncodedValue | undefined,
+    deadlineUs: number,
+  ): NextCall | undefined {
+    const { local, id: before } = call;
+    const next = local.hasReported || call.mailbox.isUsed ? undefined : run.spec.next?.(value);
+    if (next === undefined) return undefined;
+    const { executor, ports, messenger } = this.#options;
+    const { values, nesting } = next;
+    const { path, name } = next.id;
+    const { invocation, attempt } = local.start.session;
+    if (run.untraced === undefined) emitFinished(ports, call, { status: 'returned', value }, false);
+    const id = callAddress({ executor, invocation, attempt, node: path, name });
+    Object.assign(call, { path, name, id, nesting, startedUs: ports.clock.nowUs() });
+    call.traceBudget = nesting.isTraced ? new TraceBudget(ports.events, originOf(call)) : undefined;
+    messenger.reopen(call, before);
+    if (nesting.isTraced) emitStarted(ports, call, values);
+    run.untraced = !nesting.isTraced && local.trace ? values : undefined;
+    run.beganUs = call.startedUs - (ports.stoodStillUs?.() ?? 0);
+    return { id, arguments: values, leftMs: Math.max(1, (deadlineUs - run.beganUs) / 1_000) };
   }
 
   /** Most requests are answered at once, and those read no clock. */
@@ -509,7 +552,7 @@ export class CallRunner {
   ): Extract<CallOutcome, { status: 'failed' }> {
     const leftUs = local.deadlineUs - runningUs(this.#options.ports);
     const isRunOver = failure.type === 'timeout' && leftUs < DEADLINE_SLACK_US;
-    const named = { ...failure, node: spec.id.path, function: spec.definition.name };
+    const named = { ...failure, node: (call ?? spec.id).path, function: spec.definition.name };
     return {
       status: 'failed',
       failure: localFailure(local.space, named),

@@ -108,7 +108,7 @@ export interface Streaming {
   readonly resultOf: (returned: EncodedValue | undefined) => EncodedValue | undefined;
 }
 
-/** A function of the attempt that runs on this executor. */
+/** A function of the attempt that runs on this executor. Items that share an entry pass one record on. */
 export interface Call extends CallId {
   readonly local: LocalAttempt;
   readonly worker: WorkerId;
@@ -125,7 +125,7 @@ export interface Call extends CallId {
   /** Made at the first `cloud.invoke`, start or signal. */
   callings: Callings | undefined;
   /** `undefined` if the call is not traced. */
-  readonly traceBudget: TraceBudget | undefined;
+  traceBudget: TraceBudget | undefined;
   /** Counts the groups of reads that the function asked for together. */
   readGroup: number;
   /** Writes that the cache has not answered yet. */

@@ -88,6 +88,12 @@ export class Messenger {
     this.#calls.set(call.id, call);
   }
 
+  /** The call's record, with its unused mailbox, has passed from the call `from` to the next. */
+  reopen(call: Call, from: string): void {
+    this.#calls.delete(from);
+    this.#calls.set(call.id, call);
+  }
+
   close(call: Call): void {
     const { id, mailbox } = call;
     this.#calls.delete(id);

@@ -158,7 +158,7 @@ export interface FunctionCall {
   readonly callers?: number | undefined;
   /** Longest uninterrupted computation before the call is cut off. By default only the time-out applies. */
   readonly sliceMs?: number | undefined;
-  /** For a host whose calls can wait without a request, as in Python's `time.sleep`. */
+  /** Called if the call waits without a request: in Python's `time.sleep`, or for a promise despite `next`. */
   readonly onWait?: (() => void) | undefined;
   /** Once this is used up, the call is cut off instead of being started or resumed. */
   readonly cpuBudget?: CpuBudget | undefined;
@@ -169,7 +169,15 @@ export interface FunctionCall {
   readonly meter?:
     | { computedMs: number; setWaitsForInstance: (waits: boolean) => void }
     | undefined;
+  /**
+   * Only for a function that the host says `returnsAtOnce`. The host may call it in place of `finished`, if the
+   * call has returned without a request. If it gives a next call, the present one is over, and the next begins
+   * in the same entry, with the same listener, meter and time limit. It must not send messages.
+   */
+  readonly next?: ((value: EncodedValue | undefined) => NextCall | undefined) | undefined;
 }
+
+export type NextCall = Pick<FunctionCall, 'id' | 'arguments' | 'leftMs'>;
 
 export interface CallListener {
   /**
@@ -186,6 +194,8 @@ export interface FunctionHost {
   readonly start: (call: FunctionCall, listener: CallListener) => void;
   /** Ends an unfinished call. Its listener is not called again. */
   readonly cancel: (id: string) => void;
+  /** Whether the function can neither wait nor leave work behind, so that its calls may share an entry. */
+  readonly returnsAtOnce?: ((definition: FunctionDefinition) => boolean) | undefined;
   /** Frees the idle instances of a function version, if the host keeps any. */
   readonly evict?: (versionId: string) => void;
   /** Names of the functions of `main` that are compiled and warm. */

@@ -19,10 +19,13 @@ import {
   defineProperty,
   ErrorConstructor,
   getPrototypeOf,
+  indexOf,
   list,
   PromiseConstructor,
   promisePrototype,
+  slice,
   subscribe,
+  toNumber,
 } from './primordials.ts';
 import { refusalType } from './refusal.ts';
 import { thrownText } from './thrown.ts';
@@ -172,6 +175,15 @@ export function start(
   firstRun: string | undefined,
   ...texts: readonly (string | undefined)[]
 ): string | true | undefined {
+  return call(slot, id, firstRun, texts);
+}
+
+function call(
+  slot: number,
+  id: string,
+  firstRun: string | undefined,
+  texts: readonly (string | undefined)[],
+): string | true | undefined {
   enterSlot(slot);
   try {
     const result: unknown = apply(
@@ -194,6 +206,40 @@ export function start(
   } catch (error) {
     settleThrown(slot, error);
     return undefined;
+  }
+}
+
+/**
+ * Takes the JSON of a call's result. Returns the next call, if this entry has one: its slot and its
+ * arguments, each followed by a vertical tab, which JSON never contains. An absent argument is empty.
+ */
+export type HandOver = (slot: number, result: string | undefined) => string | undefined;
+
+let handOver: HandOver = () => undefined;
+
+export function connectList(take: HandOver): void {
+  handOver = take;
+}
+
+/**
+ * Calls a function without `cloud` for as long as the host has a next call. A call that throws or waits ends
+ * the entry, and reports through `settle`.
+ */
+export function startList(firstSlot: number, ...first: readonly (string | undefined)[]): void {
+  let slot = firstSlot;
+  let result = call(slot, '', undefined, first);
+  while (result !== undefined) {
+    const next = handOver(slot, result === true ? undefined : result);
+    if (next === undefined) return;
+    let end = indexOf(next, '\v');
+    slot = toNumber(slice(next, 0, end));
+    const texts = list<string | undefined>();
+    while (end + 1 < next.length) {
+      const from = end + 1;
+      end = indexOf(next, '\v', from);
+      texts[texts.length] = end === from ? undefined : slice(next, from, end);
+    }
+    result = call(slot, '', undefined, texts);
   }
 }
 

@@ -10,6 +10,9 @@
  * - Heap: V8 disposes of the isolate, and its other calls fail as `unavailable`.
  * - Uninterruptible built-ins and memory outside the heap: see start-watchdog.ts.
  *
+ * Calls that return at once may share an entry, one after another (ADR 43). The host hears of each result
+ * before the next call begins, so a limit always ends the call that has exceeded it, and none runs twice.
+ *
  * Deadlines are in running time. Only V8's limit on an entry cannot be put off after a standstill.
  */
 import { setFlagsFromString } from 'node:v8';
@@ -25,6 +28,7 @@ import { type CallParts, PooledCall, type Runner } from '../../pool/pooled-call.
 import { deferred, gate, PooledHost, type PoolOptions, turns } from '../../pool/pooled-host.ts';
 import { noteSecret } from '../../pool/readable-secrets.ts';
 import type { MemoryBudget } from '../../pool/sandbox.ts';
+import type { HandOver } from '../bridge/entries.ts';
 import type { DirectReply, Operation } from '../bridge/host.ts';
 import { directReply, parseRequest, replyTexts } from '../calls/cloud-codec.ts';
 import { logLine, takesLogLines } from '../calls/log-line.ts';
@@ -35,6 +39,7 @@ import {
   stalledFailure,
   timeoutFailure,
 } from '../calls/outcomes.ts';
+import { returnsAtOnce } from '../calls/returns-at-once.ts';
 import { alignedTimeoutMs } from './aligned-timeout.ts';
 import { EnteringValues } from './decoded-value.ts';
 import { EntryLimit } from './entry-limit.ts';
@@ -57,6 +62,8 @@ const V8_FLAGS = ['--stack-size=480', '--no-turboshaft-loop-unrolling', '--js-ba
 const UNNAMED = 'A function';
 /** Time limit of entries that run no user code. */
 const HOUSEKEEPING_MS = 1_000;
+/** No further call begins in an entry this old. Its limits are this much longer, so the last has its own. */
+const HAND_OVER_MS = 1;
 
 export interface IsolateHostOptions extends PoolOptions {
   /** Beyond this, idle isolates are evicted, and calls wait for an instance. */
@@ -89,7 +96,7 @@ class ActiveCall extends PooledCall<Realm> {
   lastRefusal: Failure | undefined;
   /** CPU time of the call's entries. Measured only under a time slice in a limited space. */
   cpuMs = 0;
-  #logLines = 0;
+  logLines = 0;
   /** The number of requests in the call's current entry. */
   requests = 0;
 
@@ -137,8 +144,8 @@ class ActiveCall extends PooledCall<Realm> {
 
   log(level: unknown, text: unknown): boolean {
     if (this.isOver) return false;
-    this.#logLines = logLine(this, this.#logLines, level, text);
-    return takesLogLines(this.#logLines);
+    this.logLines = logLine(this, this.logLines, level, text);
+    return takesLogLines(this.logLines);
   }
 
   #isLong(): boolean {
@@ -157,6 +164,7 @@ interface EntryTime {
 
 class IsolateRunner implements Runner {
   readonly memory: MemoryBudget;
+  readonly returnsAtOnce = returnsAtOnce;
   readonly #host: PooledHost;
   readonly #loadsOnly: boolean;
   readonly #hostCalls: Omit<SandboxCalls, 'placeholder'>;
@@ -166,6 +174,12 @@ class IsolateRunner implements Runner {
   readonly #watch: EntryWatch | undefined;
   /** The call whose code runs now. */
   #entered: FunctionCall | undefined;
+  #enteredMs = 0;
+  /** The time limit of the present entry, as the watchdog has it. */
+  #limitMs = 0;
+  #watchedName = UNNAMED;
+  /** The part of the present entry that its earlier calls have been metered for. */
+  #meteredMs = 0;
   #lastTicket = 0;
   /** An exception that a role threw while handling a request. It is rethrown outside the isolate. */
   #bug: { readonly error: unknown } | undefined;
@@ -216,7 +230,10 @@ class IsolateRunner implements Runner {
     active.call.meter?.setWaitsForInstance(false);
     active.instance = instance;
     active.deadlineMs = Math.min(active.deadlineMs, this.#host.runningMs() + definition.timeoutMs);
-    this.#enter(active, (timeoutMs) => {
+    const { next, onWait } = active.call;
+    const startList = (timeoutMs: number): void =>
+      instance.startList(active.slot, values, timeoutMs, this.#handOver);
+    const start = (timeoutMs: number): void => {
       if (definition.isHandler) instance.announce(id, active.deadlineMs - this.#host.runningMs());
       const texts = this.#entering.texts(values, decodedArguments);
       if (this.#loadsOnly) instance.dropFunction();
@@ -224,7 +241,10 @@ class IsolateRunner implements Runner {
       if (result === undefined) return;
       const value = result === true ? undefined : result;
       this.#host.decide(active, { status: 'returned', value });
-    });
+    };
+    if (next === undefined) this.#enter(active, start);
+    else this.#enter(active, startList, { spareMs: HAND_OVER_MS });
+    if (next !== undefined && !active.isOver) onWait?.();
     if (active.isOver) return;
     if (active.mayAwaitDropped && active.requests === 0) {
       // The call has had no effect outside its instance, so it can begin again in another one.
@@ -284,8 +304,41 @@ class IsolateRunner implements Runner {
     );
   }
 
+  readonly #handOver: HandOver = (slot, value) => {
+    const active = this.#host.calls.get(slot);
+    if (!(active instanceof ActiveCall)) return undefined;
+    const elapsedMs = performance.now() - this.#enteredMs;
+    const { meter, definition } = active.call;
+    try {
+      if (elapsedMs < HAND_OVER_MS && active.requests === 0) {
+        if (meter !== undefined) meter.computedMs += elapsedMs - this.#meteredMs;
+        this.#meteredMs = elapsedMs;
+        const next = active.call.next?.(value);
+        if (next !== undefined) {
+          const { leftMs = Infinity } = next;
+          this.#host.handOver(active, next);
+          active.logLines = 0;
+          active.deadlineMs = this.#host.runningMs() + Math.min(leftMs, definition.timeoutMs);
+          this.#watch?.leave();
+          this.#watch?.enter(next.id, this.#limitMs, this.#watchedName);
+          let texts = `${active.slot}\v`;
+          for (const text of next.arguments) texts += `${text ?? ''}\v`;
+          return texts;
+        }
+      }
+    } catch (error) {
+      this.#bug ??= { error };
+    }
+    this.#host.decide(active, { status: 'returned', value });
+    return undefined;
+  };
+
   /** Runs one entry under the call's time limit, then reports the calls that have finished. */
-  #enter(active: ActiveCall, action: (timeoutMs: number) => void, { isLoad = false } = {}): void {
+  #enter(
+    active: ActiveCall,
+    action: (timeoutMs: number) => void,
+    { isLoad = false, spareMs = 0 } = {},
+  ): void {
     const { definition, id, cpuBudget, meter, sliceMs = Number.POSITIVE_INFINITY } = active.call;
     const stoodBeforeMs = this.#host.stoodStillMs();
     const enteredMs = performance.now();
@@ -308,13 +361,17 @@ class IsolateRunner implements Runner {
     const isSliced = !isLoad || isMetered;
     const isCutOff = isSliced && sliceMs < leftMs;
     const cpuBeforeMs = isCutOff ? threadCpuMs() : undefined;
-    const limitMs = alignedTimeoutMs(enteredMs, leftMs);
-    const timeoutMs = isCutOff ? sliceMs : limitMs;
+    const limitMs = alignedTimeoutMs(enteredMs, leftMs + spareMs);
+    const timeoutMs = isCutOff ? sliceMs + spareMs : limitMs;
     // The watchdog enforces the function's limit, not the slice: overrunning a slice is harmless, and
     // disposing of an isolate with many pending requests is slow.
-    this.#watch?.enter(id, limitMs, mayBeNamed ? definition.name : UNNAMED);
+    this.#watchedName = mayBeNamed ? definition.name : UNNAMED;
+    this.#watch?.enter(id, limitMs, this.#watchedName);
     this.#entryLimit.enter(active.instance?.sandbox, enteredMs, limitMs, timeoutMs);
     this.#entered = active.call;
+    this.#enteredMs = enteredMs;
+    this.#limitMs = limitMs;
+    this.#meteredMs = 0;
     try {
       action(timeoutMs);
       if (cpuBeforeMs !== undefined && isMetered) active.charge(threadCpuMs() - cpuBeforeMs);
@@ -333,8 +390,10 @@ class IsolateRunner implements Runner {
       this.#entering.clear();
       this.#entryLimit.leave();
       this.#watch?.leave();
-      if (meter !== undefined && !isLoad)
-        meter.computedMs += Math.max(0, this.#host.runningMs() - enteredMs + stoodBeforeMs);
+      if (meter !== undefined && !isLoad) {
+        const ranMs = this.#host.runningMs() - enteredMs + stoodBeforeMs;
+        meter.computedMs += Math.max(0, ranMs - this.#meteredMs);
+      }
     }
     this.#host.reportDecided();
     const bug = this.#bug;

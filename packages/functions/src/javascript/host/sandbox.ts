@@ -7,7 +7,17 @@ import type { FunctionCall } from '@stormglass/runtime';
 import ivm from 'isolated-vm';
 import type { Instance, Sandbox } from '../../pool/sandbox.ts';
 import type { Leaf } from '../bridge/decode.ts';
-import type { connect, connectLeaves, deliver, drop, install, start } from '../bridge/entries.ts';
+import type {
+  connect,
+  connectLeaves,
+  connectList,
+  deliver,
+  drop,
+  HandOver,
+  install,
+  start,
+  startList,
+} from '../bridge/entries.ts';
 import type { HostCalls } from '../bridge/host.ts';
 import type {
   announceCall,
@@ -163,6 +173,8 @@ interface Entries {
   ) => ReturnType<typeof connectLeaves>;
   readonly install: typeof install;
   readonly start: typeof start;
+  readonly connectList: typeof connectList;
+  readonly startList: typeof startList;
   readonly deliver: typeof deliver;
   readonly drop: typeof drop;
 }
@@ -196,6 +208,7 @@ export class Realm implements Instance {
   readonly #start: Entry<'start'>;
   readonly #deliver: Entry<'deliver'>;
   readonly #drop: Entry<'drop'>;
+  #startList: Entry<'startList'> | undefined;
   #announce: ivm.Reference<Forms['announceCall']> | undefined;
 
   constructor({ sandbox, isolate, bridge, calls, slot }: RealmOptions) {
@@ -295,6 +308,21 @@ export class Realm implements Instance {
     timeoutMs: number,
   ): ReturnType<typeof start> {
     return this.#start.applySync(undefined, [slot, id, firstRun, ...texts], { timeout: timeoutMs });
+  }
+
+  /** @param handOver the same function in every call */
+  startList(
+    slot: number,
+    texts: readonly (string | undefined)[],
+    timeoutMs: number,
+    handOver: HandOver,
+  ): void {
+    if (this.#startList === undefined) {
+      const entry = this.#exportsOf<Entries>(ENTRIES);
+      entry('connectList').applySync(undefined, [handOver]);
+      this.#startList = entry('startList');
+    }
+    this.#startList.applySync(undefined, [slot, ...texts], { timeout: timeoutMs });
   }
 
   deliver(

@@ -6,6 +6,9 @@
  * its first failing item, however the list is shared. An item that waits keeps its place in `concurrency`,
  * and a list with waits is not shared, so the next segment meets the items that have begun first.
  *
+ * Items that return at once have one chain, since they could only take turns on the thread. Each hands its
+ * entry over to the next (ADR 43).
+ *
  * In a sequential attempt, the items that have sent unsafe requests before go ahead of the others. They then
  * read what they had read side by side, and make the same requests.
  */
@@ -29,6 +32,7 @@ import {
   withDoneItems,
 } from '../../protocol/values/item-results.ts';
 import type { CallEnd } from '../call-end.ts';
+import type { TakeNext } from '../call-runner.ts';
 import { recalled, returned } from '../given-calls.ts';
 import { type RunStep, type Step, Steps, withValue } from './frame.ts';
 
@@ -56,6 +60,8 @@ export interface ListCall {
   readonly places: number;
   /** The indexes of the items that go ahead. Such a list has one chain, and no item of it waits. */
   readonly ahead: ReadonlySet<number>;
+  /** The items return at once, and read no keys. */
+  readonly sharesEntries: boolean;
   readonly runItem: RunStep;
   readonly loadParts: (parts: string[], then: (loaded: LoadedParts) => void) => void;
   /** The next segment may meet a machine of the last release, which needs an entry for each item. */
@@ -80,6 +86,8 @@ interface Chain {
   readonly steps: Steps;
   /** The index in the list of its latest item. */
   index: number;
+  /** The place of that item in the share. */
+  at: number;
 }
 
 export class Chains {
@@ -120,10 +128,8 @@ export class Chains {
   }
 
   start(session: Session): void {
-    const chains = Array.from({ length: this.#share.chains }, () => ({
-      steps: new Steps(),
-      index: -1,
-    }));
+    const length = Math.min(this.#share.chains, this.#list.sharesEntries ? 1 : Infinity);
+    const chains = Array.from({ length }, () => ({ steps: new Steps(), index: -1, at: -1 }));
     for (const chain of chains) this.#running.add(chain);
     for (const chain of chains) this.#next(chain, session);
   }
@@ -152,23 +158,56 @@ export class Chains {
     }
     if (ahead === undefined) this.#begun += 1;
     chain.index = index;
+    chain.at = at;
+    const sources = withValue(step.sources, port, must(items[at], 'an item'));
     const item = {
       frame: step.frame,
       id: nestedCallId(step.id, `[${index}]`),
-      sources: withValue(step.sources, port, must(items[at], 'an item')),
+      sources,
       mayDrop: continuesOnError,
+      next: this.#list.sharesEntries ? this.#takeNextIn(chain, sources) : undefined,
     };
     chain.steps.next(() =>
       runItem(item, session, (end) => {
+        const last = chain.index;
         chain.index = -1;
         const isFatal = end.outcome.status === 'failed' && !end.outcome.isCatchable;
-        if (index <= this.#lastIndex || isFatal) this.#take(at, index, end);
+        if (last <= this.#lastIndex || isFatal) this.#take(chain.at, last, end);
         if (end.outcome.status === 'pending') this.#sparePlaces -= 1;
         if (end.outcome.status === 'pending' && this.#sparePlaces < 0)
           this.#end(chain, end.session);
         else this.#next(chain, end.session);
       }),
     );
+  }
+
+  /** Declines wherever `#take` or `#passEnded` would have more to do. */
+  #takeNextIn(chain: Chain, sources: Step['sources']): TakeNext {
+    const { frame, id: listId } = this.#list.step;
+    const { share, shares, items } = this.#share;
+    const isTraced = frame.local.trace;
+    const [traced, untraced] = [
+      { ...frame, isTraced: true },
+      { ...frame, isTraced: false },
+    ];
+    const portAt = sources.findIndex(({ parameter }) => parameter === this.#list.port);
+    const others = sources.map((source) => ('ref' in source ? undefined : source.value));
+    return (result = 'null') => {
+      const at = this.#begun;
+      const index = share + at * shares;
+      if (at === items.length || index > this.#lastIndex || this.#done !== undefined)
+        return undefined;
+      const id = nestedCallId(listId, `[${index}]`);
+      if (this.#length + result.length > COMPOSED_LENGTH_MAX || frame.given?.has(id.path) === true)
+        return undefined;
+      this.#results[chain.at] = result;
+      this.#length += result.length;
+      this.#begun += 1;
+      chain.index = index;
+      chain.at = at;
+      const nesting = isTraced && frame.tally.take() ? traced : untraced;
+      return { id, values: others.with(portAt, items[at]), nesting };
+    };
   }
 
   /** Passes the next items for as long as they go ahead, or earlier segments have their results. */

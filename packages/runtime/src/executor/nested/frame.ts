@@ -5,6 +5,7 @@ import type { CallId, Failure, Key, Session } from '@stormglass/core';
 import type { GivenOutcomes } from '../../protocol/values/given.ts';
 import type { ArgumentSource } from '../argument-sources.ts';
 import type { Abort, CallEnd, CallOutcome } from '../call-end.ts';
+import type { TakeNext } from '../call-runner.ts';
 import type { CallTimer } from '../call-timer.ts';
 import type { Callees } from '../callees.ts';
 import type { LocalAttempt, Nesting } from '../local-attempt.ts';
@@ -30,6 +31,8 @@ export interface Step {
   readonly mayDrop: boolean;
   /** The key that the result is also written to. */
   readonly store?: Key | undefined;
+  /** For an item whose list shares entries. */
+  readonly next?: TakeNext | undefined;
 }
 
 /** `then` runs once, possibly before this returns, unless the attempt ends first. */

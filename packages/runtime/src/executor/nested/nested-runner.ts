@@ -302,6 +302,7 @@ export class NestedRunner {
       timeoutMs: node.timeoutMs,
       mayDrop,
       nesting: frame,
+      next: step.next,
     };
     return this.#options.calls.run(frame.local, spec, session, (end) => {
       frame.timer.absorb(timer, frame.width);
@@ -320,9 +321,18 @@ export class NestedRunner {
     const mayWait = node.dag !== undefined && step.frame.given !== undefined;
     // With one place, an item must see the writes of all earlier ones.
     const keepsOrder = mayWait || places === 1;
+    const { local, callees } = step.frame;
+    const ahead = itemsAmong(step.id.path, keepsOrder ? [] : local.start.senders);
+    // In a limited space the scheduler counts each item before it begins.
+    const sharesEntries =
+      node.function !== undefined &&
+      node.retry === undefined &&
+      ahead.size === 0 &&
+      !runLimitsOf(local.space).isLimited &&
+      step.sources.every((one) => one.parameter === port || !('ref' in one)) &&
+      this.#options.calls.returnsAtOnce(functionOf(callees, node.function));
     return {
-      ...{ step, port, places, continuesOnError },
-      ahead: itemsAmong(step.id.path, keepsOrder ? [] : step.frame.local.start.senders),
+      ...{ step, port, places, continuesOnError, ahead, sharesEntries },
       runItem: this.#nestedCall(node),
       loadParts: (parts, then) => this.requests.loadParts(step.frame.local, step.id, parts, then),
       isUpgrading: this.#options.ports.isUpgrading?.() === true,
