@@ -821,6 +821,7 @@ const serverZone: Zone = {
     '@stormglass/node/thread',
     '@stormglass/contract/lab',
     '@stormglass/functions',
+    '@stormglass/functions/at-once',
     '@stormglass/functions/builder',
     '@stormglass/functions/python-draft',
     '@stormglass/node/python',

@@ -33,6 +33,7 @@ export interface MachineOptions extends Pick<
   | 'storageMemoryBytesMax'
   | 'attemptTimeoutMs'
   | 'queueMs'
+  | 'returnsAtOnce'
   | 'hotKeyWrites'
   | 'onMerges'
   | 'onStoreFailure'

@@ -24,7 +24,13 @@ import {
   STANDSTILL_MS_MIN,
   STARVED_ATTEMPTS_MAX,
 } from '../limits.ts';
-import type { CloudReply, CloudRequest, FunctionHost, NextCall, Outcome } from '../ports/function-host.ts';
+import type {
+  CloudReply,
+  CloudRequest,
+  FunctionHost,
+  NextCall,
+  Outcome,
+} from '../ports/function-host.ts';
 import type { Ports } from '../ports/ports.ts';
 import type { Cancel } from '../ports/timers.ts';
 import type { DecodedValues } from '../ports/value-decoder.ts';
@@ -118,21 +124,16 @@ interface CallInput {
 }
 
 export class CallRunner {
+  readonly busy: Utilisation;
   readonly #options: CallRunnerOptions;
   readonly #cloud: CloudApi;
   readonly #runs = new Map<Call, Run>();
   readonly #waiting: { readonly local: LocalAttempt; readonly begin: () => void }[] = [];
-  readonly #utilisation: Utilisation;
 
   constructor(options: CallRunnerOptions) {
     this.#options = options;
-    this.#utilisation = new Utilisation(options.ports.clock);
+    this.busy = new Utilisation(options.ports.clock);
     this.#cloud = options.cloud;
-  }
-
-  /** The share of the last period in which calls ran or waited here. */
-  utilisation(): number {
-    return this.#utilisation.share();
   }
 
   /** Whether the function's calls can share an entry. */
@@ -143,7 +144,7 @@ export class CallRunner {
   /** Calls `begin` when the executor has room for a call, unless the attempt is cancelled by then. */
   whenFree(local: LocalAttempt, begin: () => void): void {
     if (local.isCancelled) return;
-    if (this.#runs.size < CALLS_PER_EXECUTOR_MAX) begin();
+    if (this.#runs.size < CALLS_PER_EXECUTOR_MAX || local.begun !== undefined) begin();
     else this.#waiting.push({ local, begin });
   }
 
@@ -210,6 +211,7 @@ export class CallRunner {
   cancelAll(local: LocalAttempt): void {
     local.isCancelled = true;
     local.cancelWaits();
+    local.group?.drop(local);
     for (const call of local.calls) {
       this.#options.host.cancel(call.id);
       this.#end(call, CANCELLED, STOPPED);
@@ -306,7 +308,8 @@ export class CallRunner {
       return;
     }
     const { executor, worker, ports, host, effects, messenger } = this.#options;
-    const { invocation, attempt } = local;
+    const { invocation, attempt, begun } = local;
+    local.begun = undefined;
     const { timer, timeoutMs, nesting } = spec;
     const isTraced = nesting?.isTraced ?? local.trace;
     const { node, path, retry, name } = spec.id;
@@ -321,7 +324,7 @@ export class CallRunner {
       id: callAddress({ executor, invocation, attempt, node: path, name }),
       definition: timeoutMs === undefined ? spec.definition : { ...spec.definition, timeoutMs },
       mailbox: new Mailbox(ports.timers),
-      startedUs: ports.clock.nowUs(),
+      startedUs: begun?.startedUs ?? ports.clock.nowUs(),
       timer,
       session,
       nesting,
@@ -344,15 +347,15 @@ export class CallRunner {
     timer.beginFunction();
     local.calls.add(call);
     this.#runs.set(call, run);
-    this.#utilisation.begin();
+    this.busy.begin();
     messenger.open(call);
-    if (isTraced) emitStarted(ports, call, values);
-    else if (local.trace) run.untraced = values;
+    if (isTraced && begun === undefined) emitStarted(ports, call, values);
+    if (!isTraced && local.trace) run.untraced = values;
     const deadlineUs = Math.min(local.deadlineUs, nesting?.deadlineUs ?? Infinity);
     run.beganUs = call.startedUs - (ports.stoodStillUs?.() ?? 0);
     const leftMs = Math.max(1, (deadlineUs - run.beganUs) / 1_000);
     const onWait = local.start.reportsWait === true ? () => this.#reportWait(local) : undefined;
-    host.start(
+    (begun ?? host).start(
       {
         id: call.id,
         firstRun: local.start.firstRun,
@@ -584,7 +587,7 @@ export class CallRunner {
       emitFinished(ports, call, traced, isDropped);
     call.local.calls.delete(call);
     this.#runs.delete(call);
-    this.#utilisation.end();
+    this.busy.end();
     effects.forget(call);
     messenger.close(call);
     outbound.forget(call);

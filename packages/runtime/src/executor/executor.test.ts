@@ -322,3 +322,133 @@ test('a failed call whose cache never answers asks for a new attempt, and is not
   expect(stage.take('scheduler.restart')).toHaveLength(1);
   expect(stage.executor.statistics().calls).toBe(0);
 });
+
+const HERE = { worker: 'w1', executor: 'w1/e1' };
+const THROWN = { status: 'failed', failure: { type: 'function-failed', detail: 'no' } } as const;
+const argumentsOf = (value: string) => new Map([['f', new Map([['x', { value }]])]]);
+
+/** Both nodes are here, traced, and return at once. */
+function startHere(x: string, more: Parameters<ExecutorStage['start']>[0] = {}): ExecutorStage {
+  const stage = new ExecutorStage('w1', 'lww');
+  const schedule = new Map(['f', 'g'].map((node) => [node, HERE]));
+  stage.returnsAtOnce = true;
+  stage.start({ schedule, arguments: argumentsOf(x), trace: true, ...more }, ['x']);
+  return stage;
+}
+
+const startGroup = (): ExecutorStage =>
+  startHere('1', {
+    others: [2, 3].map((n) => ({
+      invocation: `i${n}`,
+      arguments: argumentsOf(`${n}`),
+      timeoutMs: 10_000,
+    })),
+  });
+
+/** Plays a host whose functions double their argument, until no call is left. */
+function doubleAll(stage: ExecutorStage, { from = 0, handsOver = true } = {}): void {
+  for (let at = from; at < stage.started.length; at += 1) {
+    const { arguments: first, next } = stage.started[at]!;
+    let value = '';
+    for (let values: typeof first | undefined = first; values !== undefined;) {
+      value = `${2 * Number(values[0])}`;
+      stage.calls[at]!.log('info', `gives ${value}`);
+      values = handsOver ? next?.(value)?.arguments : undefined;
+    }
+    stage.calls[at]!.finished({ status: 'returned', value });
+    for (const trigger of stage.take('executor.trigger')) stage.executor.receive(trigger);
+  }
+}
+
+const traceOf = ({ emitted }: ExecutorStage, run: string) =>
+  emitted.filter((event) => 'invocation' in event && event.invocation === run);
+const endsOf = (stage: ExecutorStage, run: string): string[] =>
+  traceOf(stage, run).flatMap((event) =>
+    event.kind === 'function.finished' ? `${event.node} ${event.status}` : [],
+  );
+const resultsOf = (stage: ExecutorStage): string[] =>
+  [
+    ...stage.take('scheduler.results').flatMap(({ results }) => results),
+    ...stage.take('scheduler.sink'),
+  ]
+    .map(({ invocation, value }) => `${invocation} ${value}`)
+    .toSorted();
+
+const LIST = { nodes: [{ id: 'f', function: 'f', each: 'x' }], edges: [] };
+
+test('[ENT1] items that share an entry have the events and results of items that do not', () => {
+  const [shared, apart] = [true, false].map((handsOver) => {
+    const stage = startHere('[1,2,3]', LIST);
+    doubleAll(stage, { handsOver });
+    return stage;
+  });
+  expect([shared!.started.length, apart!.started.length]).toEqual([1, 3]);
+  expect(shared!.emitted).toEqual(apart!.emitted);
+  expect(resultsOf(shared!)).toEqual(['i1 [2,4,6]']);
+});
+
+test('[ENT1] a failure and a cancellation name the item that the entry has reached', () => {
+  const [failed, cancelled] = [0, 1].map(() => {
+    const stage = startHere('[1,2,3]', LIST);
+    stage.started[0]!.next!('2');
+    return stage;
+  });
+  failed!.calls[0]!.finished(THROWN);
+  expect(failed!.take('scheduler.failed')).toMatchObject([{ failure: { node: 'f[1]' } }]);
+  cancelled!.executor.receive({ type: 'executor.cancel', invocation: 'i1', attempt: 1 });
+  expect(cancelled!.cancelled).toEqual(['w1/e1#i1.1.f[1]']);
+  expect(endsOf(cancelled!, 'i1').slice(0, 2)).toEqual(['f[0] succeeded', 'f[1] cancelled']);
+});
+
+test('[ENT2] a group takes one entry for each node, and a member has the trace of a lone call', () => {
+  const [group, lone] = [startGroup(), startHere('1')];
+  for (const stage of [group, lone]) doubleAll(stage);
+  expect([group.started.length, group.sent.length]).toEqual([2, 1]);
+  expect(resultsOf(group)).toEqual(['i1 4', 'i2 8', 'i3 12']);
+  expect(traceOf(group, 'i1')).toEqual(lone.emitted);
+  expect(traceOf(group, 'i3').map(({ kind }) => kind)).toEqual(
+    lone.emitted.map(({ kind }) => kind),
+  );
+});
+
+test('[ENT2] a member fails alone, and the others go on from where they are', () => {
+  const stage = startGroup();
+  stage.started[0]!.next!('2');
+  stage.calls[0]!.finished(THROWN);
+  expect(stage.started.slice(1).map(({ id }) => id)).toEqual(['w1/e1#i1.1.g', 'w1/e1#i3.1.f']);
+  doubleAll(stage, { from: 1 });
+  expect(stage.take('scheduler.failed')).toMatchObject([{ invocation: 'i2', node: 'f' }]);
+  expect(traceOf(stage, 'i2')).toMatchObject([{ kind: 'function.started' }, { status: 'failed' }]);
+  expect(resultsOf(stage)).toEqual(['i1 4', 'i3 12']);
+});
+
+test('[ENT2] a call that waits passes to its member, and holds no other member up', () => {
+  const stage = startGroup();
+  stage.started[0]!.onWait!();
+  doubleAll(stage, { from: 1 });
+  expect(resultsOf(stage)).toEqual(['i2 8', 'i3 12']);
+  const from = stage.started.length;
+  stage.calls[0]!.finished({ status: 'returned', value: '2' });
+  for (const trigger of stage.take('executor.trigger')) stage.executor.receive(trigger);
+  doubleAll(stage, { from });
+  expect(resultsOf(stage)).toEqual(['i1 4']);
+});
+
+test('[ENT2] a member is cancelled alone, whether its call has begun or not', () => {
+  const stage = startGroup();
+  stage.executor.receive({ type: 'executor.probe', invocation: 'i3', attempt: 1 });
+  expect(stage.take('scheduler.progress')).toMatchObject([{ isBusy: true }]);
+  for (const invocation of ['i2', 'i1'])
+    stage.executor.receive({ type: 'executor.cancel', invocation, attempt: 1 });
+  doubleAll(stage, { from: 1 });
+  expect(stage.cancelled).toEqual(['w1/e1#i1.1.f']);
+  expect([endsOf(stage, 'i1'), endsOf(stage, 'i2')]).toEqual([['f cancelled'], []]);
+  expect(resultsOf(stage)).toEqual(['i3 12']);
+});
+
+test('[ENT2] a member with less time gets an entry of its own', () => {
+  const others = [{ invocation: 'i2', arguments: argumentsOf('2'), timeoutMs: 50 }];
+  const stage = startHere('1', { others });
+  doubleAll(stage);
+  expect(stage.started.map(({ leftMs }) => leftMs)).toEqual([10_000, 50, 10_000, 50]);
+});

@@ -158,7 +158,7 @@ export interface FunctionCall {
   readonly callers?: number | undefined;
   /** Longest uninterrupted computation before the call is cut off. By default only the time-out applies. */
   readonly sliceMs?: number | undefined;
-  /** Called if the call waits without a request: in Python's `time.sleep`, or for a promise despite `next`. */
+  /** Called if the call waits without a request: in Python's `time.sleep`, or despite a `next`. */
   readonly onWait?: (() => void) | undefined;
   /** Once this is used up, the call is cut off instead of being started or resumed. */
   readonly cpuBudget?: CpuBudget | undefined;
@@ -170,9 +170,9 @@ export interface FunctionCall {
     | { computedMs: number; setWaitsForInstance: (waits: boolean) => void }
     | undefined;
   /**
-   * Only for a function that the host says `returnsAtOnce`. The host may call it in place of `finished`, if the
-   * call has returned without a request. If it gives a next call, the present one is over, and the next begins
-   * in the same entry, with the same listener, meter and time limit. It must not send messages.
+   * Only for a function that `returnsAtOnce`. The host may call it before `finished`, if the call has
+   * returned without a request. If it gives a next call, the present one is over, and the next begins in
+   * the same entry, with the same listener, meter and time limit. It must not send messages.
    */
   readonly next?: ((value: EncodedValue | undefined) => NextCall | undefined) | undefined;
 }

@@ -31,6 +31,7 @@
  *     An attempt with Python `reportsWait`.
  *     An invocation may say `stream`, send chunks, and fail as `stream-broken`. A fetch may be read in parts.
  *     A flush may say `isForResponse`.
+ *     A start may have `others`, which no lent worker gets; `scheduler.results`.
  */
 export const PROTOCOL_VERSION = 24;
 

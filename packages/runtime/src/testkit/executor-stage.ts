@@ -24,13 +24,18 @@ export class ExecutorStage extends RoleStage {
   readonly calls: CallListener[] = [];
   readonly cpuBudgets: (CpuBudget | undefined)[] = [];
   readonly meters: FunctionCall['meter'][] = [];
+  readonly started: FunctionCall[] = [];
+  readonly cancelled: string[] = [];
+  returnsAtOnce = false;
   readonly #host: FunctionHost = {
+    returnsAtOnce: () => this.returnsAtOnce,
     start: (call, listener) => {
+      this.started.push(call);
       this.cpuBudgets.push(call.cpuBudget);
       this.meters.push(call.meter);
       this.calls.push(listener);
     },
-    cancel: () => undefined,
+    cancel: (id) => void this.cancelled.push(id),
     pinnedFunctions: () => [],
     close: () => undefined,
   };
@@ -52,7 +57,7 @@ export class ExecutorStage extends RoleStage {
     this.session = startSession({ invocation: 'i1', attempt: 1, level });
   }
 
-  start(more: Partial<MessageOf<'executor.start'>> = {}): void {
+  start(more: Partial<MessageOf<'executor.start'>> = {}, parameters: readonly string[] = []): void {
     const definition = (name: string) => ({
       space: more.space,
       name,
@@ -60,7 +65,7 @@ export class ExecutorStage extends RoleStage {
       source: '',
       javascript: '',
       language: 'javascript' as const,
-      parameters: [],
+      parameters: parameters.map((parameter) => ({ name: parameter, required: true })),
       timeoutMs: 1_000,
       memoryMb: 8,
     });

@@ -12,7 +12,10 @@ import { RoleStage } from './role-stage.ts';
 export function startScheduler(
   workers: number,
   workersMax = 6,
-  options?: Pick<SchedulerOptions, 'labels' | 'openBorrowing' | 'queueMs' | 'hadOutageSince'> & {
+  options?: Pick<
+    SchedulerOptions,
+    'labels' | 'openBorrowing' | 'queueMs' | 'hadOutageSince' | 'returnsAtOnce'
+  > & {
     /** The executors do not report that they have got to an attempt. */
     readonly isSilent?: boolean;
   },

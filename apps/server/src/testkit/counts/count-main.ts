@@ -50,9 +50,10 @@ async function rest(durationMs: number): Promise<void> {
   await ask('GET', 'invocations?limit=1');
 }
 
-async function run({ target, body, expected }: Load): Promise<void> {
+async function run({ target, body, expected, together = 1 }: Load): Promise<void> {
   for (let call = 0; call < CALLS; call += 1) {
-    await ask('POST', `${target}/invocations`, body, expected);
+    const invoke = () => ask('POST', `${target}/invocations`, body, expected);
+    await Promise.all(Array.from({ length: together }, invoke));
     for (let turn = 0; turn < TURNS_TO_REST; turn += 1) await nextTurn();
   }
   await rest(LOG_DELAY_MS);

@@ -8,6 +8,8 @@ export interface Load {
   readonly body: object;
   /** A part of the answer. */
   readonly expected: string;
+  /** The number of calls that arrive in one turn. Its figures are for all of them. */
+  readonly together?: number;
 }
 
 const range = (length: number): number[] => Array.from({ length }, (_, n) => n);
@@ -60,12 +62,14 @@ const timeline: Load = {
   expected: '"replyTo"',
 };
 
+const composition: Load = {
+  target: 'dags/composition',
+  body: { arguments: { increment: { x: 4 } } },
+  expected: '"result":25',
+};
+
 export const LOADS: Readonly<Record<string, Load>> = {
-  'f(g(x))': {
-    target: 'dags/composition',
-    body: { arguments: { increment: { x: 4 } } },
-    expected: '"result":25',
-  },
+  'f(g(x))': composition,
   'ten hits': {
     target: 'functions/readTen',
     body: { arguments: { keys: TEN_KEYS } },
@@ -83,4 +87,5 @@ export const LOADS: Readonly<Record<string, Load>> = {
     body: { arguments: { square: { x: range(100) } } },
     expected: ',9801]',
   },
+  '16 f(g(x)) at once': { ...composition, together: 16 },
 };

@@ -1,5 +1,6 @@
 import { setFlagsFromString } from 'node:v8';
 import type { FunctionDefinition } from '@stormglass/core';
+import type { FunctionCall, Outcome } from '@stormglass/runtime';
 import ivm from 'isolated-vm';
 import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { compileBridge } from './bridge-script.ts';
@@ -460,4 +461,88 @@ test('[SPACE5] short calls are cut off once they have used up their shared CPU b
   }
   expect([...new Set(statuses)]).toEqual(['returned', 'cut-off']);
   host.close();
+});
+
+describe('calls that share an entry', () => {
+  afterEach(() => void vi.restoreAllMocks());
+
+  /**
+   * Calls the function with 0, 1 and 2, and returns what the host has said. The clock stands until the last
+   * call begins, so that no entry ends by its age.
+   */
+  async function runThree(source: string, more: Partial<FunctionCall> = {}, timeoutMs = 60_000) {
+    const said: string[] = [];
+    const watch = { enter: (id: string) => void said.push(`${id} begins`), leave: () => undefined };
+    const host = createIsolateHost({ watch });
+    const definition = defineFunction(source, { timeoutMs });
+    const { promise, resolve } = Promise.withResolvers<Outcome>();
+    const clock = vi.spyOn(performance, 'now').mockReturnValue(performance.now());
+    let at = 0;
+    const next: FunctionCall['next'] = (value) => {
+      if (at === 2) return undefined;
+      said.push(`${at} gives ${value}`);
+      at += 1;
+      if (at === 2) clock.mockRestore();
+      return { id: `${at}`, arguments: [`${at}`, undefined] };
+    };
+    host.start(
+      { id: '0', definition, arguments: ['0', undefined], next, ...more },
+      {
+        request: ({ type }) => void said.push(`${at} asks ${type}`),
+        log: (_level, text) => void said.push(`${at} logs ${text}`),
+        finished: resolve,
+      },
+    );
+    const outcome = await promise;
+    host.close();
+    // The first entry loads the module.
+    return { said: said.slice(1), outcome };
+  }
+
+  const endingWith = (last: string): string =>
+    `export default (n, text = 'n') => { if (n === 2) { ${last} } return text + n }`;
+  const UNTIL_LAST = ['0 begins', '0 gives "n0"', '1 begins', '1 gives "n1"', '2 begins'];
+
+  test.each([
+    ['return', { status: 'returned', value: undefined }, {}],
+    ['throw new Error("no")', { failure: { error: { message: 'no', line: 1 } } }, {}],
+    ['return { then: (done) => done(7) }', { status: 'returned', value: '7' }, {}],
+    ['for (;;);', { status: 'cut-off' }, { sliceMs: 500 }],
+    ['for (;;);', { failure: { type: 'timeout' } }, { leftMs: 500 }],
+    [
+      'for (const all = []; ; ) all.push(new Array(1000).fill(n))',
+      { failure: { type: 'memory-limit' } },
+      {},
+    ],
+  ])('[ENT1] the third of them ends alone, and once: %s', async (last, outcome, more) => {
+    expect(await runThree(endingWith(last), more)).toMatchObject({ said: UNTIL_LAST, outcome });
+  });
+
+  test('[ENT1] each has its own log lines and its own console', async () => {
+    const { said } = await runThree('export default (n, _) => console.count()');
+    expect(said.filter((line) => line.includes('logs'))).toEqual(
+      [0, 1, 2].map((n) => `${n} logs default: 1`),
+    );
+  });
+
+  test('[ENT1] one that has made a request hands nothing over', async () => {
+    const { said } = await runThree('export default (n, _) => void setTimeout(() => {}, 5)');
+    expect(said).toEqual(['0 begins', '0 asks sleep']);
+  });
+
+  test.each([
+    ['(x) => x + 1', true],
+    ['(x) => console.log(new URL(x), crypto.randomUUID())', true],
+    ['(x, cloud) => x', false],
+    ['async (x) => x', false],
+    ['(x) => void Promise.reject(x)', false],
+    ['(x) => void fetch(x)', false],
+    ['(x) => void queueMicrotask(() => x)', false],
+    ['(x) => crypto.subtle.digest("SHA-1", x)', false],
+    ['function* (x) { yield x }', false],
+  ])('[ENT1] %s returns at once: %s', (code, isAtOnce) => {
+    const host = createIsolateHost();
+    expect(host.returnsAtOnce?.(defineFunction(`export default ${code}`))).toBe(isAtOnce);
+    host.close();
+  });
 });

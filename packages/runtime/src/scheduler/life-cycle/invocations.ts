@@ -93,6 +93,7 @@ import { causeOfBacklog, isWithinLimit, overloaded, refuse } from './admission.t
 import { failureOfLastAttempt, remainderWithout, sendLost } from './after-loss.ts';
 import { Answers } from './answers.ts';
 import { AttemptWatch } from './attempt-watch.ts';
+import { CallGroups } from './call-groups.ts';
 import { Dispatcher } from './dispatcher.ts';
 import {
   type Circumstances,
@@ -165,6 +166,7 @@ export interface InvocationsOptions {
   readonly attemptTimeoutMs: number;
   readonly queueMs: number;
   readonly writesPerPartMax: number | undefined;
+  readonly returnsAtOnce: ((definition: FunctionDefinition) => boolean) | undefined;
   /** An invocation waits for a worker. */
   readonly onWaiting: () => void;
 }
@@ -190,6 +192,7 @@ export class Invocations {
   readonly #onWaiting: () => void;
   readonly #merging: Merging;
   readonly #dispatcher: Dispatcher;
+  readonly #groups: CallGroups | undefined;
   readonly #watch: AttemptWatch;
   readonly #commits: Commits;
   readonly #locks: RunLocks;
@@ -212,7 +215,7 @@ export class Invocations {
   #completed = 0;
 
   constructor(options: InvocationsOptions) {
-    const { ports, fleet, clusterStart } = options;
+    const { ports, fleet, clusterStart, returnsAtOnce } = options;
     const pieces = new Pieces(ports.timers);
     this.#ports = ports;
     this.#fleet = fleet;
@@ -229,6 +232,9 @@ export class Invocations {
       begin: (invocation) => this.#begin(invocation),
     });
     this.#dispatcher = new Dispatcher(options);
+    this.#groups =
+      returnsAtOnce &&
+      new CallGroups({ timers: ports.timers, dispatcher: this.#dispatcher, returnsAtOnce });
     this.#answers = new Answers({
       ports,
       pieces,
@@ -289,6 +295,7 @@ export class Invocations {
 
   close(): void {
     this.queue.close();
+    this.#groups?.close();
     this.#watch.close();
     for (const gate of this.#gates.values()) gate.close();
     this.#locks.close();
@@ -415,7 +422,8 @@ export class Invocations {
     // A later attempt may hold locks for which those under way wait.
     const isNewPython = invocation.plan.python !== 'none' && invocation.attempt.number === 1;
     if (isNewPython && line.isHeldByPython(Math.max(1, this.#fleet.size))) return undefined;
-    return this.#placer.place(invocation, this.queue.has(invocation), line);
+    const ofGroup = line.underWay > 1 ? this.#groups?.scheduleFor(invocation) : undefined;
+    return this.#placer.place(invocation, this.queue.has(invocation), line, ofGroup);
   }
 
   #start(invocation: Owned, line: Line, placement: Placement): void {
@@ -437,7 +445,8 @@ export class Invocations {
       this.#watch.begin(invocation);
     this.#dispatcher.announce(invocation, placement);
     if (conflictKeys.size > 0) this.#dispatcher.pin(invocation, placement);
-    else this.#dispatcher.start(invocation, placement);
+    else if (line.underWay <= 1 || this.#groups?.take(invocation, placement, line) !== true)
+      this.#dispatcher.start(invocation, placement);
   }
 
   #wait(invocation: Invocation): void {
@@ -458,7 +467,7 @@ export class Invocations {
     else if (restart !== undefined) this.#restart(invocation, restart, session.participants);
     else {
       invocation.attempt.state = { status: 'running', placement };
-      this.#dispatcher.start(invocation, placement, session);
+      this.#dispatcher.start(invocation, placement, { pinned: session });
     }
   }
 

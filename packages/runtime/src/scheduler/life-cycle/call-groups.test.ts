@@ -1,0 +1,66 @@
+// Which calls the scheduler groups, and that each member stays an invocation of its own.
+import { emptySession, encodeSessionToken, MAIN_SPACE } from '@stormglass/core';
+import { expect, test } from 'vitest';
+import type { MessageOf } from '../../protocol/role-message.ts';
+import { startScheduler } from '../../testkit/scheduler-stage.ts';
+
+/** Two workers, and a function that is known to be short. */
+function startWarm() {
+  const started = startScheduler(2, 2, { returnsAtOnce: () => true });
+  const { scheduler, stage } = started;
+  const invoke = (invocation: string, more?: Partial<MessageOf<'scheduler.invoke'>>): void =>
+    scheduler.receive({
+      type: 'scheduler.invoke',
+      request: 1,
+      from: 'client',
+      invocation,
+      target: { function: 'f' },
+      arguments: new Map(),
+      consistency: 'lww',
+      trace: true,
+      ...more,
+    });
+  const starts = (): string[] =>
+    stage
+      .take('executor.start')
+      .map(({ session, others = [] }) => [session, ...others].map((one) => one.invocation).join());
+  started.invoke(MAIN_SPACE, 'defines');
+  started.cancel('defines');
+  invoke('first');
+  const sink = { invocation: 'first', attempt: 1, node: 'f' };
+  scheduler.receive({ type: 'scheduler.sink', ...sink, session: emptySession('first', 1, 'lww') });
+  stage.sent.length = 0;
+  return { ...started, invoke, starts };
+}
+
+test('[ENT2] a lone call starts at once, and those beside it in one message at the end of the turn', async () => {
+  const { scheduler, stage, invoke, starts, cancel } = startWarm();
+  for (const invocation of ['a', 'b', 'c', 'd']) invoke(invocation);
+  expect(starts()).toEqual(['a']);
+  cancel('b');
+  await Promise.resolve();
+  expect(starts()).toEqual(['c,d']);
+  const results = ['d', 'c'].map((invocation) => ({ invocation, value: `"${invocation}"` }));
+  scheduler.receive({ type: 'scheduler.results', node: 'f', level: 'lww', results });
+  expect(
+    stage.take('invoked').map((one) => [one.invocation, one.failure?.type ?? one.results.get('f')]),
+  ).toEqual([
+    ['b', 'cancelled'],
+    ['d', '"d"'],
+    ['c', '"c"'],
+  ]);
+});
+
+test.each<[string, Partial<MessageOf<'scheduler.invoke'>>]>([
+  ['another level', { consistency: 'causal' }],
+  ['no trace', { trace: false }],
+  ['a session token', { sessionToken: encodeSessionToken(emptySession('before', 1, 'lww')) }],
+  ['a key for its result', { store: 'k' }],
+  ['a dry run', { isDryRun: true }],
+])('[ENT2] a call with %s joins no group', async (_, more) => {
+  const { invoke, starts } = startWarm();
+  for (const invocation of ['a', 'b', 'other', 'c'])
+    invoke(invocation, invocation === 'other' ? more : {});
+  await Promise.resolve();
+  expect(starts()).toEqual(['a', 'other', 'b,c']);
+});
