@@ -96,21 +96,32 @@ export {
   encodedEntry,
   type EncodedEntry,
   entriesOf,
+  type EventEntry,
   logEntry,
   type LogEntry,
   publicEventOf,
-  type ReadOutcome,
 } from './events/log-entry.ts';
 export { mergeFactsOf, operandFactsOf } from './events/merge-facts.ts';
+export { HitNumbers, NumberedHits } from './events/hit-numbers.ts';
+export { packReads, READ_SEPARATOR } from './events/packed-reads.ts';
 export {
-  packReads,
   type PlainHit,
   type PlainHits,
-  READ_SEPARATOR,
   readsOfHits,
   type ReadSummary,
-  textOfHits,
-} from './events/packed-reads.ts';
+} from './events/plain-hits.ts';
+export {
+  HIT_SEPARATOR,
+  isHiddenInRunLines,
+  lettersOf,
+  lineEvents,
+  PLAIN_HIT,
+  readCountsOf,
+  type ReadOutcome,
+  RUN_LINE,
+  textOfRunLine,
+} from './events/run-line.ts';
+export { type EventOfRun, fitsRunLine, RunLineWriter } from './events/run-line-writer.ts';
 export type { ReadCandidate } from './events/read-candidate.ts';
 export { candidatesOf, isPlainHit, restartCauseOf } from './events/read-facts.ts';
 export {

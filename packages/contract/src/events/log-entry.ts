@@ -13,24 +13,34 @@ import {
 import { cacheRead } from './cache-events.ts';
 import { countReadsIn, unpackReads } from './packed-reads.ts';
 import { becauseOf } from './read-sentences.ts';
+import {
+  expandRunLine,
+  HIT_SEPARATOR,
+  lettersOf,
+  type ReadOutcome,
+  RUN_LINE,
+  type RunLine,
+  textOfRunLine,
+} from './run-line.ts';
 import { type EventKind, runtimeEvent, type RuntimeEvent } from './runtime-event.ts';
 
 export interface CountedRead {
   readonly worker: WorkerId;
   readonly outcome: ReadOutcome;
 }
-export type ReadOutcome = Extract<RuntimeEvent, { kind: 'cache.read' }>['outcome'];
 
 export interface LogEntry {
   /** Microseconds since the cluster started. */
   readonly at: number;
-  readonly kind: EventKind;
+  readonly kind: EventKind | typeof RUN_LINE;
   readonly invocation: InvocationId | undefined;
   /**
-   * The number of events. Only the hits of one get are more than 1 (packed-reads.ts), and of them `event`
-   * and `text` need {@link entriesOf} first.
+   * The number of events. Only a run line and packed reads may have more than 1, and of them `event` and
+   * `text` need {@link entriesOf} first.
    */
   readonly count: number;
+  /** Set if `kind` is `run-line`. It has the text of every version that it names. */
+  readonly line?: RunLine | undefined;
   /** For a `cache.read`, the fields that totals count, available without parsing the text. */
   readonly read: CountedRead | undefined;
   /** For a `storage.merged`, the storage node. */
@@ -93,15 +103,18 @@ class LocalEvent implements LogEntry {
 }
 
 /** An event that happened in this process. */
-export function logEntry(at: number, emitted: EmittedEvent): LogEntry {
+export function logEntry(at: number, emitted: EmittedEvent): EventEntry {
   if (emitted.space === undefined) return new LocalEvent(at, publicEventOf(emitted));
   const { space, ...event } = emitted;
   return new LocalEvent(at, publicEventOf(event), space);
 }
 
+/** The entry of exactly one event. */
+export type EventEntry = LogEntry & { readonly kind: EventKind };
+
 export interface EncodedEntry {
   readonly at: number;
-  readonly kind: EventKind;
+  readonly kind: LogEntry['kind'];
   readonly invocation?: InvocationId | undefined;
   /** Set for a `cache.read`. */
   readonly outcome?: ReadOutcome | undefined;
@@ -110,7 +123,13 @@ export interface EncodedEntry {
   /** Set if the text has lost its field `space` already. */
   readonly space?: SpaceId | undefined;
   readonly text: string;
+  /** The hits of a run line, if `text` is only its head. */
+  readonly hits?: readonly string[] | undefined;
 }
+
+type EncodedEvent = EncodedEntry & { readonly kind: EventKind };
+
+const isOfOneKind = (encoded: EncodedEntry): encoded is EncodedEvent => encoded.kind !== RUN_LINE;
 
 /** Workers put `space` first, so that the server finds it without parsing the event. */
 const SPACE_FIELD = /^\{"space":"([^"]+)",/u;
@@ -131,7 +150,7 @@ class RemoteEvent implements LogEntry {
   #event: RuntimeEvent | undefined;
 
   constructor(
-    { at, kind, invocation, outcome, mergedAt, space, text }: EncodedEntry,
+    { at, kind, invocation, outcome, mergedAt, space, text }: EncodedEvent,
     worker: WorkerId,
   ) {
     this.at = at;
@@ -175,15 +194,58 @@ class RemoteEvent implements LogEntry {
   }
 }
 
+class RunLineEntry implements LogEntry {
+  readonly at: number;
+  readonly kind = RUN_LINE;
+  readonly invocation: InvocationId | undefined;
+  readonly count: number;
+  readonly length: number;
+  readonly line: RunLine;
+  readonly worker: WorkerId;
+  readonly space: SpaceId | undefined;
+  readonly read = undefined;
+  readonly mergedAt = undefined;
+
+  constructor({ at, invocation, space, text, hits }: EncodedEntry, worker: WorkerId) {
+    const field = SPACE_FIELD.exec(text);
+    const own = field === null ? text : `{${text.slice(field[0].length)}`;
+    const parts = hits === undefined ? own.split(HIT_SEPARATOR) : undefined;
+    const head = parts?.shift() ?? own;
+    // A line without its letters reads as one damaged event.
+    this.line = { letters: lettersOf(head) ?? 's', head, hits: hits ?? parts ?? [] };
+    this.at = at;
+    this.invocation = invocation;
+    this.count = this.line.letters.length;
+    this.length = head.length;
+    for (const hit of this.line.hits) this.length += hit.length + 1;
+    this.worker = worker;
+    this.space = space ?? field?.[1];
+  }
+
+  event(): RuntimeEvent {
+    throw new Error('A run line has to be expanded first');
+  }
+
+  text(): string {
+    return JSON.stringify(this.event());
+  }
+
+  rawText(): string {
+    return textOfRunLine(this.line);
+  }
+}
+
 /**
- * An event received from a worker or another machine, parsed on first use. If the text is invalid or
- * contradicts its metadata, the entry reads as an error log line.
+ * An event or a run line received from a worker or another machine, parsed on first use. If the text is
+ * invalid or contradicts its metadata, the event reads as an error log line.
  */
 export const encodedEntry = (encoded: EncodedEntry, worker: WorkerId): LogEntry =>
-  new RemoteEvent(entryOfRun(encoded), worker);
+  isOfOneKind(encoded)
+    ? new RemoteEvent(entryOfRun(encoded), worker)
+    : new RunLineEntry(encoded, worker);
 
 /** Roles know a later segment by an id of its own. Its events name the run, and the segment's number. */
-function entryOfRun(encoded: EncodedEntry): EncodedEntry {
+function entryOfRun(encoded: EncodedEvent): EncodedEvent {
   const { invocation } = encoded;
   if (invocation?.includes('~') !== true) return encoded;
   const { run, segment } = segmentOfId(invocation);
@@ -200,15 +262,22 @@ function eventOfRun(event: EmittedEvent): EmittedEvent {
 }
 
 /** One entry for each event that this one stands for. */
-export function entriesOf(entry: LogEntry): readonly LogEntry[] {
-  if (entry.count === 1) return [entry];
-  const { at, kind, invocation, read, space, worker = '' } = entry;
-  return unpackReads(entry.rawText()).map((text) =>
-    encodedEntry({ at, kind, invocation, outcome: read?.outcome, space, text }, worker),
-  );
+export function entriesOf(entry: LogEntry): readonly EventEntry[] {
+  if (isOneEvent(entry)) return [entry];
+  const { at, invocation, read, space, line, worker = '' } = entry;
+  const events: readonly EncodedEvent[] =
+    line === undefined
+      ? unpackReads(entry.rawText()).map((text) => {
+          return { at, kind: 'cache.read', invocation, outcome: read?.outcome, text };
+        })
+      : expandRunLine(at, invocation ?? '', line);
+  return events.map((event) => new RemoteEvent(entryOfRun({ ...event, space }), worker));
 }
 
-type EntryText = Omit<EncodedEntry, 'at'>;
+const isOneEvent = (entry: LogEntry): entry is EventEntry =>
+  entry.count === 1 && entry.kind !== RUN_LINE;
+
+type EntryText = Pick<EncodedEvent, 'kind' | 'invocation' | 'text'>;
 
 function parseEvent({ kind, invocation, text }: EntryText): RuntimeEvent | undefined {
   let json: unknown;

@@ -1,72 +1,12 @@
 /**
- * The plain hits of one get, which travel and are stored as one text until somebody looks at them.
+ * Packed reads, which blocks of formats 12 and 13 have, and which machines of protocol 23 send.
  *
- * The text is the JSON of the fields that the reads share, without its end, and then after each tab the rest
- * of one read. JSON has no tabs of its own, so every other event is a text of one part. Each read has its
- * version and preview with it: looked up later, they might be forgotten, or not yet durable.
+ * The text is the JSON of the fields that the hits of one get share, without its end, and then after each tab
+ * the rest of one read. JSON has no tabs of its own, so every other event is a text of one part.
  */
-import type * as z from 'zod';
-import type { SpaceId } from '@stormglass/core';
-import type { cacheRead } from './cache-events.ts';
-
-type Read = z.infer<typeof cacheRead>;
-
-/** The fields of a read that follow from the state that it returns. */
-export type ReadSummary = Pick<
-  Read,
-  'version' | 'siblings' | 'lattice' | 'bytes' | 'etag' | 'preview' | 'values'
->;
-
-/** A read that was served the cache's live copy, without a fetch. */
-export interface PlainHit extends Pick<Read, 'key' | 'rule' | 'required'> {
-  /** Pass the same object for the same state: its text is made once. */
-  readonly summary: ReadSummary;
-}
-
-export interface PlainHits {
-  readonly shared: Omit<Read, keyof PlainHit | keyof ReadSummary | 'found' | 'because' | 'held'> & {
-    readonly space?: SpaceId | undefined;
-  };
-  /** Not empty. */
-  readonly hits: readonly PlainHit[];
-}
-
 export const READ_SEPARATOR = '\t';
 
-/** The events that the hits stand for. */
-export const readsOfHits = ({ shared, hits }: PlainHits) =>
-  hits.map(({ key, rule, required, summary }) => ({
-    ...shared,
-    key,
-    rule,
-    required,
-    ...summary,
-    found: summary.version,
-  }));
-
-const summaryTexts = new WeakMap<ReadSummary, string>();
-
-/** The fields, and the end of the object. */
-function textOfSummary(summary: ReadSummary): string {
-  let text = summaryTexts.get(summary);
-  if (text === undefined) {
-    text = JSON.stringify({ ...summary, found: summary.version }).slice(1);
-    summaryTexts.set(summary, text);
-  }
-  return text;
-}
-
-export function textOfHits({ shared, hits }: PlainHits): string {
-  let text = `${JSON.stringify(shared).slice(0, -1)},`;
-  for (const { key, rule, required, summary } of hits) {
-    text += `${READ_SEPARATOR}"key":${JSON.stringify(key)},"rule":"${rule}",`;
-    if (required !== undefined) text += `"required":${JSON.stringify(required)},`;
-    text += textOfSummary(summary);
-  }
-  return text;
-}
-
-/** Packs the JSON texts of reads, without sharing any field. */
+/** Packs masked reads again, for a history that machines of protocol 23 may still have to read. */
 export const packReads = (texts: readonly string[]): string =>
   ['{', ...texts.map((text) => text.slice(1))].join(READ_SEPARATOR);
 

@@ -2,7 +2,7 @@
  * The end of a log from its first unread closed group on. Groups that the log would have evicted by now are
  * dropped unopened. Only their totals remain, and the means to tell which runs are under way.
  */
-import { INVOCATIONS_IN_VIEW_MAX, type LogEntry } from '@stormglass/contract';
+import { entriesOf, INVOCATIONS_IN_VIEW_MAX, type LogEntry } from '@stormglass/contract';
 import type { InvocationId } from '@stormglass/core';
 import type { ClosedEvents } from '../protocol/closed-batches.ts';
 import { AccessTotals, type ClosedGroup, type Outline, outlineOf } from './closed-group.ts';
@@ -100,7 +100,9 @@ export class ClosedBacklog {
       const ids = new Set<InvocationId | undefined>(pairs.map(([id]) => id));
       let seq = first;
       for (const entry of group.open()) {
-        if (ids.has(entry.invocation) && isOutline(entry)) outline.push([seq, entry]);
+        const events = ids.has(entry.invocation) ? entriesOf(entry) : [];
+        for (const [index, event] of events.entries())
+          if (isOutline(event)) outline.push([seq + index, event]);
         seq += entry.count;
       }
     }

@@ -1,7 +1,7 @@
 /**
  * Closes a machine's batch of events, and opens a group of closed batches when somebody reads it.
  */
-import type { LogEntry, ReadOutcome } from '@stormglass/contract';
+import { type LogEntry, readCountsOf, type ReadOutcome } from '@stormglass/contract';
 import type { InvocationId, MachineId, StorageId } from '@stormglass/core';
 import type { ClosedEvents } from '../protocol/closed-batches.ts';
 import { machineOfInvocation, periodOfInvocation } from '../protocol/invocation-id.ts';
@@ -70,6 +70,8 @@ function crossingRunsOf(entries: readonly LogEntry[]): Pick<ClosedEvents, 'begun
   return { begun: [...begun.keys()], ended };
 }
 
+const OUTCOMES = ['hit', 'miss', 'upstream'] as const;
+
 /** Reads by worker and merges by storage node, which images show. */
 export class AccessTotals {
   readonly #reads: Record<ReadOutcome, Map<string, number>> = {
@@ -89,7 +91,7 @@ export class AccessTotals {
   }
 
   rows(): Pick<ClosedEvents, 'reads' | 'merges'> {
-    const reads = (['hit', 'miss', 'upstream'] as const).flatMap((outcome) =>
+    const reads = OUTCOMES.flatMap((outcome) =>
       Array.from(this.#reads[outcome], ([worker, count]): ClosedEvents['reads'][number] => [
         worker,
         outcome,
@@ -105,7 +107,11 @@ export type Outline = Pick<ClosedEvents, 'reads' | 'merges' | 'begun' | 'ended'>
 
 export function outlineOf(entries: readonly LogEntry[]): Outline {
   const totals = new AccessTotals();
-  for (const { read, mergedAt, count } of entries) {
+  for (const { read, mergedAt, count, line, worker = '' } of entries) {
+    const counts = line && readCountsOf(line.letters);
+    if (counts !== undefined)
+      for (const outcome of OUTCOMES)
+        if (counts[outcome] > 0) totals.addReads(worker, outcome, counts[outcome]);
     if (read !== undefined) totals.addReads(read.worker, read.outcome, count);
     if (mergedAt !== undefined) totals.addMerges(mergedAt, count);
   }

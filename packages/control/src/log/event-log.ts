@@ -1,17 +1,22 @@
 /**
  * A ring of the newest events, addressed by sequence number. Each reader has its own cursor, so a slow
- * reader costs the log nothing, and events are parsed only on demand. Packed reads have a number each, and
- * share their text. Closed groups get their numbers at once, and enter the ring when the log is next read.
+ * reader costs the log nothing, and events are parsed only on demand. The events of a run line have a number
+ * each, and share its text. Closed groups get their numbers at once, and enter the ring when the log is next
+ * read.
  */
 import {
   type CountedRead,
+  type EventEntry,
   type EventKind,
   eventKinds,
   type EventRecord,
   encodedEntry,
+  type EncodedEntry,
   entriesOf,
   type ReadOutcome,
+  lineEvents,
   type LogEntry,
+  RUN_LINE,
 } from '@stormglass/contract';
 import { type InvocationId, must } from '@stormglass/core';
 import { ClosedBacklog, type Skipped } from './closed-backlog.ts';
@@ -26,11 +31,9 @@ const EVENT_LOG_CAPACITY = 32_768;
  */
 const EVENT_LOG_LENGTH_MAX = 16 * 1024 * 1024;
 
-/** Holds the texts of the events, numbered from 1, where they cost the garbage collector nothing. */
+/** Holds the texts of the entries, numbered from 1, where they cost the garbage collector nothing. */
 export interface TextRing {
   readonly push: (text: string) => void;
-  /** Appends the newest text again, without taking room for it. */
-  readonly repeat: () => void;
   readonly at: (number: number) => string;
   readonly dropOldest: () => void;
 }
@@ -50,21 +53,37 @@ export interface TracedEvent {
 }
 
 /** The metadata of an event, available without parsing it. */
-export interface EventHead extends Pick<LogEntry, 'kind' | 'invocation' | 'read' | 'mergedAt'> {
+export interface EventHead extends Pick<EventEntry, 'kind' | 'invocation' | 'read' | 'mergedAt'> {
   readonly run: RunSummary | undefined;
 }
 
-const numberOfKind = new Map(eventKinds.map((kind, number) => [kind, number]));
+const numberOfKind = new Map<string, number>(eventKinds.map((kind, number) => [kind, number]));
 const outcomes: readonly ReadOutcome[] = ['hit', 'miss', 'upstream'];
 const NO_READ = 0;
 const SERVER = 'server';
+
+/** The numbers of the kind and of the outcome that a letter of a run line stands for. */
+const numbersOfLetter = new Map(
+  Object.entries(lineEvents).map(([letter, { kind, outcome }]) => [
+    letter,
+    {
+      kind: numberOfKind.get(kind) ?? 0,
+      read: outcome === undefined ? NO_READ : 1 + outcomes.indexOf(outcome),
+    },
+  ]),
+);
 
 export class EventLog {
   readonly runs = new RunSummaries();
   readonly #capacity: number;
   readonly #lengthMax: number;
   readonly #bytes: TextRing;
+  /** The number of the entry's text in `#bytes`. */
+  readonly #textNumbers: Float64Array;
+  /** The time of the entry. A run line has those of its events in its text. */
   readonly #at: Float64Array;
+  /** 1 for the events of a run line. */
+  readonly #inRunLine: Uint8Array;
   readonly #kinds: Uint8Array;
   /** 1 + the index of a read's outcome; 0 for other events. */
   readonly #reads: Uint8Array;
@@ -81,12 +100,11 @@ export class EventLog {
   readonly #texts = new Map<number, string>();
   readonly #listeners = new Set<(entry: LogEntry) => void>();
   readonly #follower: LogFollower | undefined;
-  /** The events of the packed reads that were last read, and the number of the last one. */
-  #unpacked: { readonly last: number; readonly entries: readonly LogEntry[] } | undefined;
+  /** The events of the entry that was last expanded, and the number of the last one. */
+  #expanded: { readonly last: number; readonly entries: readonly EventEntry[] } | undefined;
   readonly #closedListeners = new Set<(group: ClosedGroup) => void>();
   #backlog: ClosedBacklog | undefined;
-  /** The events that never entered the ring, and so have no number in `#bytes`. */
-  #skipped = 0;
+  #newestText = 0;
   #newest = 0;
   #oldest = 1;
   /** Characters of all events in the ring. */
@@ -102,7 +120,9 @@ export class EventLog {
     this.#lengthMax = lengthMax;
     this.#follower = follower;
     this.#bytes = ringOf(capacity);
+    this.#textNumbers = new Float64Array(capacity);
     this.#at = new Float64Array(capacity);
+    this.#inRunLine = new Uint8Array(capacity);
     this.#kinds = new Uint8Array(capacity);
     this.#reads = new Uint8Array(capacity);
     this.#places = new Uint16Array(capacity);
@@ -164,29 +184,29 @@ export class EventLog {
   /** Empties the ring, and goes on after `seq`. */
   #skipTo(seq: number): void {
     while (this.#size > 0) this.#dropOldest();
-    this.#skipped += seq - this.#newest;
     this.#newest = seq;
     this.#oldest = seq + 1;
   }
 
   #push(entry: LogEntry): void {
     while (this.#isFullFor(entry)) this.#dropOldest();
-    const { kind, invocation, read, length, count } = entry;
+    const { kind, invocation, read, length, count, line } = entry;
     const kindNumber = numberOfKind.get(kind) ?? 0;
     const outcome = read === undefined ? NO_READ : 1 + outcomes.indexOf(read.outcome);
     const place = this.#numberOfPlace(read?.worker ?? entry.mergedAt ?? entry.worker ?? SERVER);
     const owner = this.runs.count(entry) ?? invocation;
     this.#bytes.push(entry.rawText());
+    this.#newestText += 1;
     for (let following = count - 1; following >= 0; following -= 1) {
-      if (following < count - 1) {
-        if (this.#size >= this.#capacity) this.#dropOldest();
-        this.#bytes.repeat();
-      }
+      if (this.#newest - this.#oldest + 1 >= this.#capacity) this.#dropOldest();
+      const own = line && numbersOfLetter.get(line.letters.charAt(count - 1 - following));
       this.#newest += 1;
       const at = this.#newest % this.#capacity;
       this.#at[at] = entry.at;
-      this.#kinds[at] = kindNumber;
-      this.#reads[at] = outcome;
+      this.#textNumbers[at] = this.#newestText;
+      this.#inRunLine[at] = line === undefined ? 0 : 1;
+      this.#kinds[at] = own?.kind ?? kindNumber;
+      this.#reads[at] = own?.read ?? outcome;
       this.#places[at] = place;
       this.#lengths[at] = following === 0 ? length : 0;
       this.#following[at] = following;
@@ -198,7 +218,7 @@ export class EventLog {
   readonly head = (seq: number): EventHead | undefined =>
     this.#has(seq) ? this.#head(seq) : undefined;
 
-  readonly entry = (seq: number): LogEntry | undefined =>
+  readonly entry = (seq: number): EventEntry | undefined =>
     this.#has(seq) ? this.#entry(seq) : undefined;
 
   /** JSON text of the record. */
@@ -282,28 +302,25 @@ export class EventLog {
     return known >= 0 ? known : this.#placeNames.push(place) - 1;
   }
 
-  #entry(seq: number): LogEntry {
+  #entry(seq: number): EventEntry {
     const following = this.#following[seq % this.#capacity] ?? 0;
     const last = seq + following;
-    if (this.#unpacked?.last !== last) {
-      const entry = this.#wholeEntry(seq);
-      if (entry.count === 1) return entry;
-      this.#unpacked = { last, entries: entriesOf(entry) };
-    }
+    if (this.#expanded?.last !== last)
+      this.#expanded = { last, entries: entriesOf(this.#wholeEntry(seq)) };
     return must(
-      this.#unpacked.entries.at(-1 - following),
+      this.#expanded.entries.at(-1 - following),
       'an entry has the events that it counts',
     );
   }
 
   #wholeEntry(seq: number): LogEntry {
     const at = seq % this.#capacity;
-    const encoded = {
+    const encoded: EncodedEntry = {
       at: this.#at[at] ?? 0,
-      kind: this.#kindAt(at),
+      kind: this.#inRunLine[at] === 1 ? RUN_LINE : this.#kindAt(at),
       invocation: this.#invocationAt(at),
       outcome: this.#readAt(at)?.outcome,
-      text: this.#bytes.at(seq - this.#skipped),
+      text: this.#bytes.at(this.#textNumbers[at] ?? 0),
     };
     return encodedEntry(encoded, this.#placeAt(at));
   }
@@ -327,7 +344,7 @@ export class EventLog {
     this.#length -= this.#lengths[at] ?? 0;
     this.#owners[at] = undefined;
     this.#texts.delete(seq);
-    this.#bytes.dropOldest();
+    if (this.#following[at] === 0) this.#bytes.dropOldest();
   }
 }
 

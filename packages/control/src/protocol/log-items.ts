@@ -4,10 +4,10 @@
  */
 import {
   encodedEntry,
-  type EventKind,
   eventKinds,
   type LogEntry,
   type ReadOutcome,
+  RUN_LINE,
 } from '@stormglass/contract';
 import { type MachineId, must } from '@stormglass/core';
 
@@ -32,7 +32,9 @@ export const isEntry = (item: LogItem): item is LogEntry => !('type' in item);
 const NONE = '-';
 const SERVER = 'server';
 const ENTRY_FIELDS = /^(\S+) (\S+) ([^ ]*) (\S+) (\S+) (\S+) /u;
-const kinds = new Map<string, EventKind>(eventKinds.map((kind) => [kind, kind]));
+const kinds = new Map<string, LogEntry['kind']>(
+  ([...eventKinds, RUN_LINE] as const).map((kind) => [kind, kind]),
+);
 const outcomes: readonly ReadOutcome[] = ['hit', 'miss', 'upstream'];
 
 /** An entry is `at kind invocation outcome place space json`; a mark begins with `>` or `<`. */

@@ -10,6 +10,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   11: 'a6456c17',
   12: 'a6456c17',
   13: '7e2e3f01',
+  14: '7e2e3f01',
 };
 
 const all = [...Object.values(TABLES), ...Object.values(RECORDS)];

@@ -2,7 +2,16 @@
  * The unit in which the history is written and forgotten: the events of some milliseconds, and the runs
  * that ended in them. Blocks are indexed instead of runs, so that a run costs little more than its text.
  */
-import { type LogEntry, READ_SEPARATOR } from '@stormglass/contract';
+import {
+  HIT_SEPARATOR,
+  HitNumbers,
+  lettersOf,
+  lineEvents,
+  type LogEntry,
+  PLAIN_HIT,
+  READ_SEPARATOR,
+  RUN_LINE,
+} from '@stormglass/contract';
 import { type InvocationId, totalLength } from '@stormglass/core';
 import { isNoteId } from '@stormglass/runtime';
 import {
@@ -31,7 +40,10 @@ export interface Block {
   /** Search terms. The history's thread adds the terms for keys. */
   readonly terms: readonly string[];
   readonly runs: Chunks;
-  /** Lines of `seq at kind invocation json`. Packed reads share a line, which has the `seq` of the first. */
+  /**
+   * Lines of `seq at kind invocation json`. A run line has the `seq` of its first event, and the numbers of
+   * its hits are those of this block.
+   */
   readonly events: Chunks;
   /** The parts that machines have closed, in their stored form, and the hashes of their terms. */
   readonly closed?: {
@@ -60,16 +72,37 @@ export const keyTerm = (access: 'read' | 'change', keyText: string): string =>
 
 /** Omits the opening quote: a search that begins with a rare character is several times faster. */
 const KEY_FIELD = 'key":';
+const KEY_START = `${KEY_FIELD}"`;
 const keyedLine =
   /^[^ ]+ [^ ]+ (?:(?<read>cache\.read)|cache\.|storage\.).*?"key":(?<key>"(?:[^"\\]|\\.)*")/su;
 
 /** The JSON text of the key that first follows `from`. A match of a pattern would cost several objects. */
 function keyAfter(line: string, from: number): string {
-  const start = line.indexOf(`${KEY_FIELD}"`, from) + KEY_FIELD.length;
+  const start = line.indexOf(KEY_START, from) + KEY_FIELD.length;
   if (start < KEY_FIELD.length) return '';
   let end = start + 1;
   while (end < line.length && line[end] !== '"') end += line[end] === '\\' ? 2 : 1;
   return line.slice(start, end + 1);
+}
+
+const runLine = new RegExp(`^[^ ]+ [^ ]+ ${RUN_LINE} `, 'u');
+
+/**
+ * Only parsing would tell which event has which key. So a key of the head counts for each access that the
+ * head has: a term too many costs a search one block.
+ */
+function addKeysOfRunLine(line: string, read: Set<string>, changed: Set<string>): void {
+  const firstHit = line.indexOf(HIT_SEPARATOR);
+  const sets = new Set<Set<string>>();
+  for (const letter of new Set(lettersOf(line.slice(line.indexOf('{'))))) {
+    const kind = letter === PLAIN_HIT ? undefined : lineEvents[letter]?.kind;
+    if (kind?.startsWith('cache.') === true) sets.add(kind === 'cache.read' ? read : changed);
+  }
+  for (let at = line.indexOf(KEY_START); at >= 0; at = line.indexOf(KEY_START, at + 1)) {
+    const key = keyAfter(line, at);
+    if (firstHit >= 0 && at > firstHit) read.add(key);
+    else for (const set of sets) set.add(key);
+  }
 }
 
 /** Strings of this size are still made in the young generation. */
@@ -92,6 +125,10 @@ export function keyTermsOfLines(slices: Iterable<readonly string[]>): readonly s
   const [read, changed] = [new Set<string>(), new Set<string>()];
   for (const lines of slices) {
     for (const line of lines) {
+      if (runLine.test(line)) {
+        addKeysOfRunLine(line, read, changed);
+        continue;
+      }
       const found = keyedLine.exec(line);
       if (found === null) continue;
       (found[1] === undefined ? changed : read).add(found[2] ?? '');
@@ -115,8 +152,8 @@ function isWorthKeeping(entry: LogEntry): boolean {
 }
 
 /** @param seq that of the entry's first event */
-export const eventLineOf = (seq: number, entry: LogEntry): string =>
-  `${seq} ${entry.at} ${entry.kind} ${entry.invocation ?? '-'} ${entry.rawText()}`;
+export const eventLineOf = (seq: number, entry: LogEntry, text = entry.rawText()): string =>
+  `${seq} ${entry.at} ${entry.kind} ${entry.invocation ?? '-'} ${text}`;
 
 /** A longer run is handed to the history's thread in pieces. */
 const JOINED_LENGTH_MAX = 256 * 1024;
@@ -192,6 +229,7 @@ export class OpenBlock {
   readonly #groups: EventsHead = [];
   readonly #runs = new TextChunks(RECORD_SEPARATOR);
   readonly #events = new TextChunks('\n');
+  readonly #numbers = new HitNumbers();
   #lastInvocation: InvocationId | undefined;
 
   constructor(id: number) {
@@ -206,15 +244,17 @@ export class OpenBlock {
   /** @param seq that of the entry's last event */
   addEvent(seq: number, entry: LogEntry): void {
     if (!isWorthKeeping(entry)) return;
-    const { kind, invocation } = entry;
+    const { kind, invocation, line } = entry;
     if (invocation !== undefined && invocation !== this.#lastInvocation) {
       this.#lastInvocation = invocation;
       if (!this.#started.has(invocation)) this.#terms.add(invocation);
     }
     if (kind === 'cluster.changed') this.#terms.add(WORKER_END_TERM);
-    const line = eventLineOf(seq - entry.count + 1, entry);
-    this.#events.add(line);
-    this.length += line.length;
+    const text = line === undefined ? entry.rawText() : line.head + this.#numbers.write(line.hits);
+    const stored = eventLineOf(seq - entry.count + 1, entry, text);
+    this.#events.add(stored);
+    // A reader puts the texts of the hits back, so they count.
+    this.length += stored.length + (line === undefined ? 0 : entry.length - text.length);
   }
 
   addRun(run: RunRecord): void {

@@ -4,7 +4,13 @@
  */
 import type { SQLOutputValue } from 'node:sqlite';
 import { crc32 } from 'node:zlib';
-import type { LogEntry } from '@stormglass/contract';
+import {
+  HIT_SEPARATOR,
+  type LogEntry,
+  NumberedHits,
+  RUN_LINE,
+  textOfRunLine,
+} from '@stormglass/contract';
 import {
   type ClosedRuns,
   type EventPacker,
@@ -26,7 +32,7 @@ const HASH_BYTES = 4;
 const compressed = (text: string): Uint8Array => compress(text) ?? new Uint8Array();
 
 const mayHaveKey = ({ kind }: LogEntry): boolean =>
-  kind.startsWith('cache.') || kind.startsWith('storage.');
+  kind === RUN_LINE || kind.startsWith('cache.') || kind.startsWith('storage.');
 
 function termsOf(entries: readonly LogEntry[]): Uint8Array {
   const lines = entries.filter(mayHaveKey).map((entry) => eventLineOf(0, entry));
@@ -82,10 +88,24 @@ export const firstBlocksOf = (stored: SQLOutputValue | undefined): ReadonlyMap<s
 
 const seqOf = (line: string): number => Number(line.slice(0, line.indexOf(' ')));
 
-/** The lines of a block's events, in the order of the log. */
+const NUMBERED_HIT = new RegExp(`${HIT_SEPARATOR}\\d`, 'u');
+
+/** The lines that the controller wrote itself, with the text of each hit in place of its number. */
+function ownLinesOf(own: Uint8Array | undefined): string {
+  const text = decompress(own);
+  if (!NUMBERED_HIT.test(text)) return text;
+  const numbered = new NumberedHits();
+  const withTexts = (line: string): string => {
+    const parts = line.includes(HIT_SEPARATOR) ? numbered.read(line) : undefined;
+    return parts === undefined ? line : textOfRunLine(parts);
+  };
+  return text.split('\n').map(withTexts).join('\n');
+}
+
+/** The lines of a block's events, in the order of the log. Each can be read alone. */
 export function eventTextOf(stored: SQLOutputValue | undefined): string {
   const { head, closed, own } = partsOf<EventsHead>(stored);
-  if (head === undefined) return decompress(own);
+  if (head === undefined) return ownLinesOf(own);
   const parts = closed.values();
   const lines: string[] = [];
   for (const [first, senders] of head) {
@@ -99,7 +119,7 @@ export function eventTextOf(stored: SQLOutputValue | undefined): string {
     }
   }
   if (own === undefined) return lines.join('\n');
-  return [...lines, ...decompress(own).split('\n')]
+  return [...lines, ...ownLinesOf(own).split('\n')]
     .toSorted((a, b) => seqOf(a) - seqOf(b))
     .join('\n');
 }

@@ -7,7 +7,12 @@ import {
   eventKinds,
   type EventRecord,
   encodedEntry,
+  entriesOf,
+  isHiddenInRunLines,
+  lettersOf,
+  lineEvents,
   READ_SEPARATOR,
+  RUN_LINE,
 } from '@stormglass/contract';
 import { recordOf, type RunRecord } from '@stormglass/control';
 import type { InvocationId, Key } from '@stormglass/core';
@@ -18,7 +23,7 @@ import {
   SILENT_ATTEMPT_TIMEOUTS,
 } from '@stormglass/runtime/limits';
 import { type BlockStore, termsOfRun } from './block-store.ts';
-import { keyTerm, type Block } from './block.ts';
+import { eventLineOf, keyTerm, type Block } from './block.ts';
 
 export type RecordOf<Kind extends EventKind> = Extract<EventRecord, { kind: Kind }>;
 
@@ -37,14 +42,26 @@ export interface StoredEvent {
 
 const kinds = new Map<string, EventKind>(eventKinds.map((kind) => [kind, kind]));
 
-/** The events of a line that contain `part`. That is all of them, unless the line has packed reads. */
+/** The events of a line that contain `part`. That is all of them, unless it has several. */
 function parseLine(
   line: string,
   block: number,
-  { epochMs, driftMs }: Pick<Block, 'epochMs' | 'driftMs'>,
+  clocks: Pick<Block, 'epochMs' | 'driftMs'>,
   part = '',
 ): readonly StoredEvent[] {
+  const { epochMs, driftMs } = clocks;
   const [first, at, kindText = '', id] = line.split(' ', 4);
+  if (kindText === RUN_LINE) {
+    const text = line.slice(line.indexOf('{'));
+    const entry = encodedEntry(
+      { at: Number(at), kind: RUN_LINE, invocation: id, text },
+      'A worker',
+    );
+    return entriesOf(entry).flatMap((event, index) => {
+      const single = eventLineOf(Number(first) + index, event);
+      return single.includes(part) ? parseLine(single, block, clocks) : [];
+    });
+  }
   const kind = kinds.get(kindText) ?? 'log';
   const invocation = id === '-' ? undefined : id;
   const eventOf = (seq: number, text: string): StoredEvent => {
@@ -73,19 +90,41 @@ function parseLine(
   );
 }
 
-/** In the order of the log. */
-export function eventsWith(store: BlockStore, block: number, part: string): readonly StoredEvent[] {
-  const text = store.eventsOf(block);
-  const clocks = store.clocksOf(block);
-  const events: StoredEvent[] = [];
+function* linesWith(text: string, part: string): Generator<string> {
   for (let at = text.indexOf(part); at >= 0;) {
     const lineBreak = text.indexOf('\n', at);
     const end = lineBreak < 0 ? text.length : lineBreak;
-    const line = text.slice(text.lastIndexOf('\n', at) + 1, end);
-    for (const event of parseLine(line, block, clocks, part)) events.push(event);
+    yield text.slice(text.lastIndexOf('\n', at) + 1, end);
     at = text.indexOf(part, end);
   }
-  return events;
+}
+
+const isRunLine = (line: string): boolean => line.split(' ', 3)[2] === RUN_LINE;
+
+/** Whether a run line has an event of such a kind, which its letters tell. */
+const hasKind = (line: string, isWanted: (kind: string) => boolean): boolean =>
+  new Set(lettersOf(line.slice(line.indexOf('{'))))
+    .values()
+    .some((letter) => isWanted(lineEvents[letter]?.kind ?? ''));
+
+/**
+ * In the order of the log.
+ * @param part a kind or an id after a space, or the start of a field, with its name
+ */
+export function eventsWith(store: BlockStore, block: number, part: string): readonly StoredEvent[] {
+  const text = store.eventsOf(block);
+  const clocks = store.clocksOf(block);
+  const eventsIn = (lines: IteratorObject<string>): StoredEvent[] =>
+    lines.flatMap((line) => parseLine(line, block, clocks, part)).toArray();
+  if (!isHiddenInRunLines(part)) return eventsIn(linesWith(text, part));
+  const mayHavePart = (line: string): boolean =>
+    part.startsWith('"') || hasKind(line, (kind) => part.includes(kind));
+  return [
+    ...eventsIn(linesWith(text, part).filter((line) => !isRunLine(line))),
+    ...eventsIn(
+      linesWith(text, ` ${RUN_LINE} `).filter((line) => isRunLine(line) && mayHavePart(line)),
+    ),
+  ].toSorted((a, b) => a.seq - b.seq);
 }
 
 /** The events of these runs that have one of these kinds, in the order of the log. */
@@ -103,11 +142,12 @@ export function eventsOfRunsIn(
     const end = lineBreak < 0 ? text.length : lineBreak;
     const kindAt = text.indexOf(' ', text.indexOf(' ', start) + 1) + 1;
     const idAt = text.indexOf(' ', kindAt) + 1;
-    const isWanted =
-      runs.has(text.slice(idAt, text.indexOf(' ', idAt))) &&
-      wanted.has(text.slice(kindAt, idAt - 1));
-    if (isWanted)
-      for (const event of parseLine(text.slice(start, end), block, clocks)) events.push(event);
+    if (runs.has(text.slice(idAt, text.indexOf(' ', idAt)))) {
+      const [kind, line] = [text.slice(kindAt, idAt - 1), text.slice(start, end)];
+      if (kind === RUN_LINE ? hasKind(line, (one) => wanted.has(one)) : wanted.has(kind))
+        for (const event of parseLine(line, block, clocks))
+          if (wanted.has(event.kind)) events.push(event);
+    }
     start = end + 1;
   }
   return events;

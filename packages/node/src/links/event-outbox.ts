@@ -1,8 +1,10 @@
 /**
  * The EventSink port of a worker, and the format of the batches that it sends to the server.
  *
- * Events are numbered and sent at the end of the event-loop turn, behind that turn's messages; each
- * message carries the count of events before it. A batch waits in the log for all causes that the
+ * The events of a run share a run line. Lines are numbered and sent at the end of the event-loop turn, behind
+ * that turn's messages; each message carries the count of lines before it.
+ *
+ * A batch waits in the log for all causes that the
  * worker has learnt by then. No two batches wait for each other, because a turn handles only messages
  * that were read before it began.
  */
@@ -11,20 +13,28 @@ import {
   encodedEntry,
   type EventKind,
   eventKinds,
+  type EventOfRun,
+  fitsRunLine,
+  HitNumbers,
   type LogEntry,
+  NumberedHits,
   type PlainHits,
   type ReadOutcome,
-  textOfHits,
+  readsOfHits,
+  RUN_LINE,
+  RunLineWriter,
   type TimedEvent,
 } from '@stormglass/contract';
-import type { WorkerId } from '@stormglass/core';
+import type { InvocationId, WorkerId } from '@stormglass/core';
 import type { CausalKnowledge, Clock, EventSink } from '@stormglass/runtime';
 
 export interface EventOutboxOptions {
   readonly knowledge: CausalKnowledge;
   readonly clock: Clock;
   readonly omitsPreviews?: boolean | undefined;
-  /** Sends a batch of `count` events, one per line. `first` is the number of events sent before. */
+  /** While it returns true, each event gets a line of its own, which older machines can read. */
+  readonly isUpgrading?: (() => boolean) | undefined;
+  /** Sends a batch of `count` lines. `first` is the number of lines sent before. */
   readonly send: (first: number, count: number, lines: string) => void;
   /** Runs the callback just before the messages of the current turn are written. */
   readonly atTurnEnd: (callback: () => void) => void;
@@ -57,13 +67,21 @@ const highVolumeKinds: ReadonlySet<EventKind> = new Set([
 ]);
 
 const GATHER_MS = 1;
+/** A run line takes no more after this many events, because a reader of one expands all. */
+const LINE_EVENTS_MAX = 512;
 
 type Pending = TimedEvent<EmittedEvent> | (PlainHits & { readonly at: number });
+type Line = TimedEvent<EmittedEvent> | RunLineWriter;
 
 export class EventOutbox implements EventSink {
   readonly omitsPreviews: boolean | undefined;
   readonly #options: EventOutboxOptions;
-  #pending: Pending[] = [];
+  #pending: Line[] = [];
+  /** The pending run lines that their run's next event may join. */
+  readonly #open = new Map<InvocationId, RunLineWriter>();
+  /** They last as long as the link: a worker that loses it ends. */
+  readonly #numbers = new HitNumbers();
+  #hasRunLines = false;
   #pendingLength = 0;
   #sent = 0;
   #sentLength = 0;
@@ -83,7 +101,6 @@ export class EventOutbox implements EventSink {
     this.#add({ at: at ?? this.#options.clock.nowUs(), event }, length);
   };
 
-  /** The hits are one line, and count as one event in the causal order. */
   readonly emitHits = ({ shared, hits }: PlainHits): void => {
     this.#add({ at: this.#options.clock.nowUs(), shared, hits }, ESTIMATED_LENGTH * hits.length);
   };
@@ -119,8 +136,18 @@ export class EventOutbox implements EventSink {
       this.release();
     }
     if (this.#backlog() >= BACKLOG_LENGTH_HARD_MAX) return;
-    this.#pending.push(pending);
-    this.#options.knowledge.countEmitted(1);
+    // An upgrade never begins again.
+    this.#hasRunLines ||= this.#options.isUpgrading?.() !== true;
+    const { at } = pending;
+    if ('hits' in pending) {
+      if (this.#hasRunLines) this.#lineFor(at, pending.shared).addHits(at, pending);
+      else for (const event of readsOfHits(pending)) this.#addLine({ at, event });
+    } else if (this.#hasRunLines && fitsRunLine(pending.event)) {
+      this.#lineFor(at, pending.event).add(at, pending.event);
+    } else {
+      this.#open.clear();
+      this.#addLine(pending);
+    }
     this.#pendingLength += length;
     if (this.#pendingLength >= BATCH_LENGTH_MAX) this.flush();
     if (this.#isScheduled) return;
@@ -129,6 +156,36 @@ export class EventOutbox implements EventSink {
       this.#isScheduled = false;
       this.flush();
     });
+  }
+
+  /**
+   * An event that joins its run's line passes the later lines. It may pass only the `function.*` events of
+   * other runs, which cannot have caused it. So every other event closes the lines of all other runs.
+   */
+  #lineFor(at: number, event: EventOfRun): RunLineWriter {
+    const open = this.#open;
+    let line = open.get(event.invocation);
+    if (
+      line === undefined ||
+      line.space !== event.space ||
+      line.letters.length >= LINE_EVENTS_MAX
+    ) {
+      line = new RunLineWriter(at, event);
+      // Two segments of a run keep their order.
+      if (line.run !== event.invocation) open.clear();
+      open.set(event.invocation, line);
+      this.#addLine(line);
+    }
+    if (open.size > 1 && !event.kind.startsWith('function.')) {
+      open.clear();
+      open.set(event.invocation, line);
+    }
+    return line;
+  }
+
+  #addLine(line: Line): void {
+    this.#pending.push(line);
+    this.#options.knowledge.countEmitted(1);
   }
 
   /** True unless the server lags: the server logs every event, with or without viewers. */
@@ -152,10 +209,11 @@ export class EventOutbox implements EventSink {
     if (this.#pending.length === 0) return;
     const events = this.#pending;
     this.#pending = [];
+    this.#open.clear();
     this.#pendingLength = 0;
     const first = this.#sent;
     this.#sent += events.length;
-    const lines = writeEventLines(events);
+    const lines = writeEventLines(events, this.#numbers);
     this.#sentLength += lines.length;
     this.#options.send(first, events.length, lines);
   }
@@ -164,8 +222,10 @@ export class EventOutbox implements EventSink {
 const NO_INVOCATION = '-';
 
 /** The meaning of each text in a line's second field. */
-const heads = new Map<string, { kind: EventKind; outcome: ReadOutcome | undefined }>([
-  ...eventKinds.map((kind) => [kind, { kind, outcome: undefined }] as const),
+const heads = new Map<string, { kind: LogEntry['kind']; outcome: ReadOutcome | undefined }>([
+  ...([...eventKinds, RUN_LINE] as const).map(
+    (kind) => [kind, { kind, outcome: undefined }] as const,
+  ),
   ...(['hit', 'miss', 'upstream'] as const).map(
     (outcome) => [`cache.read=${outcome}`, { kind: 'cache.read', outcome }] as const,
   ),
@@ -174,24 +234,24 @@ const heads = new Map<string, { kind: EventKind; outcome: ReadOutcome | undefine
 /**
  * Encodes an event as `at kind invocation json`, where the kind of a read is `cache.read=outcome`. The
  * prefix lets the server index the event without parsing its JSON. The prefix fields contain no spaces,
- * and JSON contains no line breaks.
+ * and JSON contains no line breaks. A run line has the same prefix.
  */
-function lineOf(pending: Pending): string {
-  if ('hits' in pending)
-    return `${pending.at} cache.read=hit ${pending.shared.invocation} ${textOfHits(pending)}`;
-  const { at, event } = pending;
+function lineOf(line: Line, numbers: HitNumbers): string {
+  if (line instanceof RunLineWriter)
+    return `${line.at} ${RUN_LINE} ${line.run} ${line.head}${numbers.write(line.hits)}`;
+  const { at, event } = line;
   const invocation = 'invocation' in event ? event.invocation : undefined;
   const kind = event.kind === 'cache.read' ? `cache.read=${event.outcome}` : event.kind;
   return `${at} ${kind} ${invocation ?? NO_INVOCATION} ${JSON.stringify(event)}`;
 }
 
-export function writeEventLines(events: readonly Pending[]): string {
+export function writeEventLines(events: readonly Line[], numbers = new HitNumbers()): string {
   let lines = '';
-  for (const timed of events) lines += lines === '' ? lineOf(timed) : `\n${lineOf(timed)}`;
+  for (const line of events) lines += `${lines === '' ? '' : '\n'}${lineOf(line, numbers)}`;
   return lines;
 }
 
-function readLine(line: string, worker: WorkerId): LogEntry | undefined {
+function readLine(line: string, worker: WorkerId, numbered: NumberedHits): LogEntry | undefined {
   const atEnd = line.indexOf(' ');
   const kindEnd = line.indexOf(' ', atEnd + 1);
   const invocationEnd = line.indexOf(' ', kindEnd + 1);
@@ -201,27 +261,35 @@ function readLine(line: string, worker: WorkerId): LogEntry | undefined {
   if (!Number.isFinite(at) || head === undefined) return undefined;
   const { kind, outcome } = head;
   const invocation = line.slice(kindEnd + 1, invocationEnd);
+  const text = line.slice(invocationEnd + 1);
+  const parts = kind === RUN_LINE ? numbered.read(text) : undefined;
+  if (kind === RUN_LINE && parts === undefined) return undefined;
   return encodedEntry(
     {
       at,
       kind,
       invocation: invocation === NO_INVOCATION ? undefined : invocation,
       outcome,
-      text: line.slice(invocationEnd + 1),
+      text: parts?.head ?? text,
+      hits: parts?.hits,
     },
     worker,
   );
 }
 
-/** Decodes a batch at the server. Returns `undefined` unless it has exactly `count` valid lines. */
+/**
+ * Decodes a batch at the server. Returns `undefined` unless it has exactly `count` valid lines.
+ * @param numbered has read the worker's earlier batches. No entry depends on it, or on the worker, afterwards.
+ */
 export function readEventLines(
   lines: string,
   count: number,
   worker: WorkerId,
+  numbered = new NumberedHits(),
 ): readonly LogEntry[] | undefined {
   const entries: LogEntry[] = [];
   for (const line of lines.split('\n')) {
-    const event = readLine(line, worker);
+    const event = readLine(line, worker, numbered);
     if (event === undefined) return undefined;
     entries.push(event);
   }

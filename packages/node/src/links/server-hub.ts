@@ -2,7 +2,7 @@
  * The server's end of all links to workers: the Transport and EventSink ports of the roles that
  * live in the server, and the merge of everybody's events into one causal order.
  */
-import { logEntry, type LogEntry } from '@stormglass/contract';
+import { logEntry, type LogEntry, NumberedHits } from '@stormglass/contract';
 import type { WorkerId } from '@stormglass/core';
 import {
   type Address,
@@ -62,6 +62,8 @@ export interface Attachment {
   ackedLength: number;
   /** The causes that frames have carried since the worker's last batch; its next batch waits for them. */
   causes: Map<Source, number>;
+  /** The versions that the worker's run lines name by number. */
+  readonly hits: NumberedHits;
 }
 
 /**
@@ -176,6 +178,7 @@ export class ServerHub {
       processedLength: 0,
       ackedLength: 0,
       causes: new Map(),
+      hits: new NumberedHits(),
     };
     const refuseEvents = (): void => link.close('Not the next events');
     link.carryCauses(this.#knowledge);
@@ -226,7 +229,9 @@ export class ServerHub {
     from.causes = new Map();
     this.#later(() => {
       const entries =
-        first === this.#merge.offeredBy(source) ? readEventLines(lines, count, worker) : undefined;
+        first === this.#merge.offeredBy(source)
+          ? readEventLines(lines, count, worker, from.hits)
+          : undefined;
       if (entries === undefined) refused();
       else this.#merge.offer(source, first, entries, causes);
       this.#acknowledge(from, lines.length);

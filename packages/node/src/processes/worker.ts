@@ -162,10 +162,12 @@ class WelcomedWorker {
     this.#log = log;
     this.#server = server;
     server.carryCauses(knowledge);
+    const isUpgrading = (): boolean => this.#clusterProtocol < PROTOCOL_VERSION;
     this.#outbox = new EventOutbox({
       knowledge,
       clock,
       omitsPreviews: welcome.omitsPreviews,
+      isUpgrading,
       send: (first, count, lines) => server.sendEvents(first, count, lines),
       atTurnEnd: (callback) => server.beforeFlush(callback),
     });
@@ -202,7 +204,7 @@ class WelcomedWorker {
           random: systemRandom(),
           transport: this.#transport,
           events: this.#outbox,
-          isUpgrading: () => this.#clusterProtocol < PROTOCOL_VERSION,
+          isUpgrading,
         },
       },
       (host) => this.#guard.wrap(host),

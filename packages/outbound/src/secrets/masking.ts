@@ -2,7 +2,16 @@
  * Keeps the values of a space's secrets, and the credentials of its callers, out of the records of runs. It
  * changes nothing that a function or its caller gets, except by {@link Masking.withPlaceholders}.
  */
-import { encodedEntry, entriesOf, logEntry, type LogEntry, packReads } from '@stormglass/contract';
+import {
+  encodedEntry,
+  entriesOf,
+  type EventOfRun,
+  logEntry,
+  type LogEntry,
+  packReads,
+  RUN_LINE,
+  RunLineWriter,
+} from '@stormglass/contract';
 import { mapArguments, type RunMasking, type Unrecorded } from '@stormglass/control';
 import {
   type Failure,
@@ -59,6 +68,22 @@ const TEXT_FIELDS = new Set([
 
 const maskOf = (masked: readonly Masked[]): Mask | undefined =>
   masked.length === 0 ? undefined : new Mask(masked);
+
+/** The text of an entry whose events have these texts in place of their own. */
+function joinedText(
+  { at, kind, invocation = '' }: LogEntry,
+  events: readonly LogEntry[],
+  texts: readonly string[],
+): string {
+  if (kind !== RUN_LINE) return texts.length === 1 ? texts.join('') : packReads(texts);
+  const line = new RunLineWriter(at, { invocation });
+  for (const [index, event] of events.entries()) {
+    const masked: EventOfRun = JSON.parse(texts[index] ?? '');
+    // An event that could not be read is a log line by now, and keeps the letter that it came with.
+    line.add(event.at, masked, event.read?.outcome ?? event.kind);
+  }
+  return line.head;
+}
 
 /** @param field the name under which the value stands; all members of `arguments` count as that */
 function maskFields(
@@ -160,12 +185,13 @@ export class Masking implements RunMasking {
     const raw = entry.rawText();
     const masks = this.#masksOf(run).filter((mask) => mask.mayBeIn(raw));
     const bodies =
-      run?.bodies === true && (kind.startsWith('function.') || kind === 'invocation.finished');
+      run?.bodies === true &&
+      (kind === RUN_LINE || kind.startsWith('function.') || kind === 'invocation.finished');
     if (masks.length === 0 && !bodies) return entry;
     const entries = entriesOf(entry);
     const texts = entries.map((one) => JSON.stringify(maskFields(one.event(), '', masks, bodies)));
     if (entries.every((one, index) => one.text() === texts[index])) return entry;
-    const text = texts.length === 1 ? texts.join('') : packReads(texts);
+    const text = joinedText(entry, entries, texts);
     const head = { at, kind, invocation, space, mergedAt, outcome: read?.outcome };
     const masked = encodedEntry({ ...head, text }, worker ?? '');
     return worker === undefined ? logEntry(at, { ...masked.event(), space }) : masked;

@@ -32,6 +32,7 @@
  *     An invocation may say `stream`, send chunks, and fail as `stream-broken`. A fetch may be read in parts.
  *     A flush may say `isForResponse`.
  *     A start may have `others`, which no lent worker gets; `scheduler.results`.
+ *     A batch of events may have run lines.
  */
 export const PROTOCOL_VERSION = 24;
 

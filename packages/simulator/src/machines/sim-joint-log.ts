@@ -29,7 +29,7 @@ function textRingOf(): TextRing {
   const at = (number: number): string => texts.get(number) ?? '';
   const push = (text: string): void => void texts.set((newest += 1), text);
   const dropOldest = (): void => void texts.delete((dropped += 1));
-  return { at, push, dropOldest, repeat: () => push(at(newest)) };
+  return { at, push, dropOldest };
 }
 
 export class SimJointLog {

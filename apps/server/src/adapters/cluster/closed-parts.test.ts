@@ -1,5 +1,13 @@
 // Batches that machines have closed read everywhere as if the controller had logged each of their events.
-import { type ClusterView, type EmittedEvent, logEntry } from '@stormglass/contract';
+import {
+  type ClusterView,
+  type EmittedEvent,
+  encodedEntry,
+  logEntry,
+  RUN_LINE,
+  RunLineWriter,
+  textOfRunLine,
+} from '@stormglass/contract';
 import {
   type ClosedGroup,
   closeEvents,
@@ -41,6 +49,19 @@ const merged = (invocation: string) =>
     ...{ kind: 'storage.merged', invocation, storage: 's1', key: `key of ${invocation}` },
     ...{ incoming: { w: 1 }, after: { w: 1 }, relation: 'new', lattice: 'register', siblings: 1 },
   });
+/** A node of the run starts, and reads two cached keys. */
+function runLine(invocation: string) {
+  const of = { invocation, attempt: 1, node: 'n', worker: 'w1' };
+  const start = { kind: 'function.started', ...of, function: 'f' } as const;
+  const line = new RunLineWriter(1, start);
+  line.add(1, start);
+  const summary = { version: { w: 1 }, siblings: 1, bytes: 1 };
+  line.addHits(2, {
+    shared: { kind: 'cache.read', ...of, outcome: 'hit', durationUs: 1 },
+    hits: ['all', `read by ${invocation}`].map((key) => ({ key, rule: 'lww/local', summary })),
+  });
+  return encodedEntry({ at: 1, kind: RUN_LINE, invocation, text: textOfRunLine(line) }, 'w1');
+}
 const joined = (id: string) => entry({ kind: 'cluster.changed', change: 'storage-joined', id });
 const sent = (mark: number): LogItem => ({ type: 'sent', mark });
 const received = (machine: string, mark: number): LogItem => ({
@@ -59,7 +80,7 @@ const group = (feeds: Record<string, LogItem[]>): ClosedGroup =>
 const wholeRun = (n: number, id = idOf(n)): ClosedGroup =>
   group({
     m3: [received('m2', n), merged(id), sent(n)],
-    m2: [started(id), sent(n), received('m3', n), finished(id)],
+    m2: [started(id), runLine(id), sent(n), received('m3', n), finished(id)],
   });
 
 const recordOf = (n: number, firstBlock: number): RunRecord => ({
@@ -85,11 +106,12 @@ test('the history finds closed runs, and numbers their events as the live log do
   };
   log.onAppend((one) => block.addEvent(log.newest, one));
   log.onClosed((one) => block.addClosedEvents(log.newest, one));
-  log.appendClosed(group({ m2: [started(idOf(1))] }));
+  log.appendClosed(group({ m2: [started(idOf(1)), runLine(idOf(1))] }));
   write();
   log.appendClosed(wholeRun(2));
   block.addStart(idOf(3));
   log.append(started(idOf(3)));
+  log.append(runLine(idOf(3)));
   log.appendClosed(group({ m3: [merged(idOf(1)), merged(idOf(3))] }));
   log.append(finished(idOf(3)));
   block.addRun(recordOf(3, 2));
@@ -108,12 +130,17 @@ test('the history finds closed runs, and numbers their events as the live log do
     const { events } = readTrace(store, run, false);
     expect(events.map(({ kind }) => kind)).toEqual([
       'invocation.started',
+      'function.started',
+      'cache.read',
+      'cache.read',
       'storage.merged',
       'invocation.finished',
     ]);
     expect(events).toEqual(log.trace(run.id).map(({ text }) => JSON.parse(text())));
-    const found = findRuns(store, { targets: [], wrote: `key of ${run.id}` }, 9).runs;
-    expect(found.map(({ id }) => id)).toEqual([run.id]);
+    for (const filter of [{ wrote: `key of ${run.id}` }, { read: `read by ${run.id}` }]) {
+      const found = findRuns(store, { targets: [], ...filter }, 9).runs;
+      expect(found.map(({ id }) => id)).toEqual([run.id]);
+    }
   }
 });
 
@@ -127,9 +154,10 @@ test('an image counts the events that passed a log unread, and knows which runs 
       else for (const each of one.open()) log.append(each);
     };
     log.append(joined('s1'));
+    log.append(entry({ kind: 'cluster.changed', change: 'worker-joined', id: 'w1' }));
     add(group({ m2: [started('ends')] }));
     await image();
-    add(group({ m2: [started('lasts'), started('passes')] }));
+    add(group({ m2: [started('lasts'), runLine('lasts'), started('passes')] }));
     add(group({ m2: [finished('ends')] }));
     log.append(finished('passes'));
     for (let n = 1; n <= 50; n += 1) add(wholeRun(n));
@@ -142,9 +170,11 @@ test('an image counts the events that passed a log unread, and knows which runs 
     );
     const running = [...statuses.keys()].filter((id) => statuses.get(id) === 'running');
     const texts = [log.oldest, log.newest].map(log.text);
-    return { seq, running, ends: statuses.get('ends'), storages: view.storages, texts };
+    const { storages, workers } = view;
+    return { seq, running, ends: statuses.get('ends'), storages, workers, texts };
   };
   const closed = await imageOf(true);
   expect(closed).toMatchObject({ running: ['lasts'], storages: { s1: { merges: 51 } } });
+  expect(closed.workers).toMatchObject({ w1: { hits: 102 } });
   expect(closed).toEqual(await imageOf(false));
 });

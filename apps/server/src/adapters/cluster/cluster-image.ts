@@ -13,7 +13,7 @@ import {
   emptyClusterView,
   type EventKind,
   INVOCATIONS_IN_VIEW_MAX,
-  type LogEntry,
+  type EventEntry,
   type ReadOutcome,
   reduceClusterView,
 } from '@stormglass/contract';
@@ -65,7 +65,7 @@ export interface ImageSource {
 interface DeferredEvent {
   readonly seq: number;
   readonly run: RunSummary;
-  readonly entry: LogEntry;
+  readonly entry: EventEntry;
 }
 
 const isProgressOfEndedRun = ({ run, entry }: DeferredEvent): boolean =>
@@ -142,7 +142,7 @@ export class ClusterImage implements ImageSource, LogFollower {
     return must(this.#followed, 'an image needs the log that it follows');
   }
 
-  #entryAt(seq: number): LogEntry {
+  #entryAt(seq: number): EventEntry {
     return must(this.#log.entry(seq), 'the log has what it has the head of');
   }
 
@@ -235,7 +235,7 @@ export class ClusterImage implements ImageSource, LogFollower {
     this.#skippedMerges.clear();
   }
 
-  #foldForRun(run: RunSummary | undefined, seq: number, entry: LogEntry): void {
+  #foldForRun(run: RunSummary | undefined, seq: number, entry: EventEntry): void {
     if (run !== undefined && isProgressOfEndedRun({ seq, run, entry }) && run.hasGaps) return;
     this.#fold(seq, entry);
     if (run !== undefined) run.isInView = true;
@@ -244,7 +244,7 @@ export class ClusterImage implements ImageSource, LogFollower {
     }
   }
 
-  #fold(seq: number, entry: LogEntry): void {
+  #fold(seq: number, entry: EventEntry): void {
     // A rejoining worker resets its counters, so pending counts are applied first.
     if (entry.kind === 'cluster.changed') this.#countSkipped();
     this.#view = reduceClusterView(this.#view, recordOf(seq, entry));

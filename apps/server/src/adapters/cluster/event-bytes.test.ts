@@ -6,7 +6,7 @@ const CAPACITY = 64;
 
 test('texts of any length come back while they are kept, however often the ring grows and wraps', () => {
   const text = fc.tuple(fc.string({ unit: 'grapheme', minLength: 1 }), fc.nat(60_000));
-  const step = fc.oneof(text, fc.constantFrom('drop' as const, 'repeat' as const));
+  const step = fc.oneof(text, fc.constant('drop' as const));
   fc.assert(
     fc.property(fc.array(step, { minLength: 200, maxLength: 400 }), (steps) => {
       const bytes = new EventBytes(CAPACITY);
@@ -23,10 +23,8 @@ test('texts of any length come back while they are kept, however often the ring 
           continue;
         }
         if (kept.length === CAPACITY) drop();
-        const whole = next === 'repeat' ? kept.at(-1) : next[0].padEnd(next[1], 'x');
-        if (whole === undefined) continue;
-        if (next === 'repeat') bytes.repeat();
-        else bytes.push(whole);
+        const whole = next[0].padEnd(next[1], 'x');
+        bytes.push(whole);
         kept.push(whole);
       }
       expect(kept.map((_, index) => bytes.at(oldest + index) === kept[index])).not.toContain(false);

@@ -25,16 +25,6 @@ export class EventBytes {
     // One UTF-16 unit takes at most three bytes.
     const start = this.#roomFor(text.length * 3);
     const length = this.#bytes.write(text, start);
-    this.#add(start, length);
-  }
-
-  /** Appends the newest string again, which takes no room. */
-  repeat(): void {
-    const at = this.#newest % this.#capacity;
-    this.#add(this.#starts[at] ?? 0, this.#lengths[at] ?? 0);
-  }
-
-  #add(start: number, length: number): void {
     this.#newest += 1;
     this.#starts[this.#newest % this.#capacity] = start;
     this.#lengths[this.#newest % this.#capacity] = length;
@@ -74,11 +64,6 @@ export class EventBytes {
       const at = number % this.#capacity;
       const start = this.#starts[at] ?? 0;
       const length = this.#lengths[at] ?? 0;
-      // A repeated string ends where the one before it did.
-      if (start + length === runEnd) {
-        this.#starts[at] = end - length;
-        continue;
-      }
       if (start !== runEnd) {
         copyRun();
         runStart = start;

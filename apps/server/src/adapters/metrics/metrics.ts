@@ -2,7 +2,7 @@
  * The contents of `/metrics`. Invocations and events are counted as they occur; the rest is read on
  * request.
  */
-import type { ClusterStatus, LogEntry } from '@stormglass/contract';
+import { type ClusterStatus, type LogEntry, readCountsOf } from '@stormglass/contract';
 import { LRUCache } from 'lru-cache';
 import {
   type DefinitionKind,
@@ -87,7 +87,11 @@ export class Metrics {
   }
 
   countEvent(entry: LogEntry): void {
-    const { read } = entry;
+    const { read, line } = entry;
+    const counts = line && readCountsOf(line.letters);
+    if (counts !== undefined)
+      for (const [outcome, count] of Object.entries(counts))
+        if (count > 0) this.#reads.add(outcome, count);
     if (read !== undefined) this.#reads.add(read.outcome, entry.count);
     if (entry.kind !== 'cluster.changed') return;
     const event = entry.event();

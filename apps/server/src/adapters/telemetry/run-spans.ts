@@ -75,7 +75,7 @@ export class RunSpans {
 
   /** The events of a run that the sampler has dropped are not even parsed. */
   readonly add = (entry: LogEntry): void => {
-    const { invocation, kind, at } = entry;
+    const { invocation, kind } = entry;
     if (invocation === undefined) return;
     const run = this.#runs.get(invocation);
     if (run === undefined) {
@@ -84,8 +84,10 @@ export class RunSpans {
         this.#startRun(event, entry);
       return;
     }
-    run.lastAt = at;
-    for (const one of entriesOf(entry)) this.#follow(run, one.event(), at);
+    for (const one of entriesOf(entry)) {
+      run.lastAt = one.at;
+      this.#follow(run, one.event(), one.at);
+    }
   };
 
   readonly addAnswer = (answer: Answered): void => {

@@ -21,6 +21,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   11: '47187829',
   12: '47187829',
   13: '44eb627e',
+  14: '44eb627e',
 };
 
 test('the record schemas are those of this storage version', () => {

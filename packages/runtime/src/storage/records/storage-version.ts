@@ -61,8 +61,9 @@
  *    A saved response may name its `unsafe` request, an answer its `lostValidations`, a waiting run its
  *    `restarts`.
  *    The server's own store has a mark for each dismissed run.
+ * 14: a line of the history may be a run line, whose hits have numbers within their block.
  */
-export const STORAGE_VERSION = 13;
+export const STORAGE_VERSION = 14;
 
 /** The oldest version whose data folders still open whole. */
 export const STORAGE_VERSION_MIN = 1;
