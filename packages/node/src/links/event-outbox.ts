@@ -4,9 +4,8 @@
  * The events of a run share a run line. Lines are numbered and sent at the end of the event-loop turn, behind
  * that turn's messages; each message carries the count of lines before it.
  *
- * A batch waits in the log for all causes that the
- * worker has learnt by then. No two batches wait for each other, because a turn handles only messages
- * that were read before it began.
+ * A batch waits in the log for all causes that the worker has learnt by then. No two batches wait for each
+ * other, because a turn handles only messages that were read before it began.
  */
 import {
   type EmittedEvent,
