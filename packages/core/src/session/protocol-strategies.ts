@@ -11,6 +11,7 @@ import {
   type NodeId,
 } from '../base/ids.ts';
 import type { Dependencies } from '../clock/dependencies.ts';
+import type { VectorClock } from '../clock/vector-clock.ts';
 import { dependencySetsOf } from '../lattice/capsule-view.ts';
 import type { Capsule, CapsuleOrAbsent, RegisterWrite } from '../lattice/capsule.ts';
 import { lacksBase } from '../lattice/delta.ts';
@@ -22,6 +23,7 @@ import { type MergedSessions, mergeSessions } from './merge-sessions.ts';
 import type { ReadDecision, ReadInput } from './read-decision.ts';
 import { type ReadToRecord, recordRead, recordWrite, type WriteToRecord } from './session-steps.ts';
 import type { Session } from './session.ts';
+import { isSettled } from './settled-hit.ts';
 import { valueFor } from './value-for.ts';
 
 export interface ProtocolStrategies {
@@ -29,6 +31,8 @@ export interface ProtocolStrategies {
   readonly decideRead: (input: ReadInput) => ReadDecision;
   /** Adds a read to the session's reads, requirements and causal context (defects 5, 12 and 15). */
   readonly recordRead: (session: Session, read: ReadToRecord) => Session;
+  /** Whether a causal read of this version, given the key's stable clock, binds nothing later. */
+  readonly isSettled: (capsule: CapsuleOrAbsent, stable: VectorClock | undefined) => boolean;
   /** Adds a write to the session (defect 10). */
   readonly recordWrite: (session: Session, write: WriteToRecord) => Session;
   /** Joins sessions at a fan-in, at several sinks, and after overlapping requests (defects 7 and 11). */
@@ -70,6 +74,7 @@ export interface AttemptName {
 export const correctedProtocol: ProtocolStrategies = {
   decideRead,
   recordRead,
+  isSettled,
   recordWrite,
   mergeSessions,
   withoutWritesSince,

@@ -1,7 +1,18 @@
-// The plain hits of one get, which are emitted together.
+// The plain hits of one get, which are emitted together, and the settled hits among them.
 import { type PlainHits, readsOfHits } from '@stormglass/contract';
-import { qualify } from '@stormglass/core';
-import { expect, test } from 'vitest';
+import {
+  allLevels,
+  type ConsistencyLevel,
+  correctedProtocol,
+  decideRead,
+  type ProtocolStrategies,
+  qualify,
+  registerOf,
+  versionOf,
+  withRequirement,
+} from '@stormglass/core';
+import fc from 'fast-check';
+import { expect, inject, test } from 'vitest';
 import { withLocalEvents } from '../cluster/local-events.ts';
 import { CacheStage, causal } from '../testkit/cache-stage.ts';
 
@@ -54,4 +65,110 @@ test('[CACHE45] hits in a space name it first, and have local keys', () => {
   stage.get(stage.session('lww'), key, key);
   expect(emitted.flatMap(readsOfHits)).toMatchObject([{ key: 'k' }, { key: 'k' }]);
   expect(Object.entries(emitted[0]!.shared)[0]).toEqual(['space', 'ann']);
+});
+
+const KEYS = ['a', 'b', 'c', qualify('ann', 'a')];
+const anyKey = fc.constantFrom(...KEYS);
+const anyRun = fc.nat(2);
+const anyGet = fc.record({
+  type: fc.constant('get'),
+  run: anyRun,
+  keys: fc.array(anyKey, { minLength: 1, maxLength: 5 }),
+  // Another branch of the attempt has a session without its reads, but the same pins.
+  isBranch: fc.boolean(),
+});
+const anyStep = fc.oneof(
+  { arbitrary: anyGet, weight: 6 },
+  { arbitrary: fc.record({ type: fc.constant('stabilise') }), weight: 2 },
+  { arbitrary: fc.record({ type: fc.constant('answer') }), weight: 2 },
+  fc.record({ type: fc.constantFrom('push', 'delete'), key: anyKey, needs: fc.option(anyKey) }),
+  fc.record({ type: fc.constantFrom('put', 'return', 'require'), run: anyRun, key: anyKey }),
+  fc.record({ type: fc.constantFrom('finish', 'end'), run: anyRun }),
+  fc.record({ type: fc.constantFrom('evict', 'evict', 'lapse'), key: anyKey }),
+);
+type Step = typeof anyStep extends fc.Arbitrary<infer Drawn> ? Drawn : never;
+
+/** Plays three runs beside a changing store, and returns all that the cache has sent and emitted. */
+function play(levels: ConsistencyLevel[], steps: Step[], strategies: ProtocolStrategies) {
+  const stage = new CacheStage({ registration: 1, strategies, keysPerTurnMax: 3 });
+  const sent: unknown[] = [];
+  const stored = new Map(KEYS.slice(1).map((key) => [key, causal(key, ['x', 1])]));
+  const versions = () => new Map([...stored].map(([key, capsule]) => [key, versionOf(capsule)]));
+  const sessions = levels.map((level, run) => stage.session(level, `i${run}`));
+  const { send } = stage.ports.transport;
+  Object.assign(stage.ports.transport, {
+    send: (...[to, message]: Parameters<typeof send>) => {
+      sent.push(structuredClone(message));
+      send(to, message);
+      if (message.type !== 'cache.get-result' && message.type !== 'cache.write-result') return;
+      const run = sessions.findIndex((one) => one.invocation === message.session.invocation);
+      if (run >= 0) sessions[run] = message.session;
+    },
+  });
+  const answer = () => {
+    for (const fetch of stage.takeFetches()) stage.reply(fetch, stored.get(fetch.key) ?? 'absent');
+  };
+  stage.get(stage.session('lww', 'warm'), ...KEYS.slice(0, 3));
+  answer();
+  for (const [at, step] of steps.entries()) {
+    const run = 'run' in step ? step.run : 0;
+    const session = sessions[run]!;
+    const { level, invocation } = session;
+    if (step.type === 'get') {
+      const asking = step.isBranch ? stage.session(level, invocation) : session;
+      stage.sendGet(asking, step.keys, 'n', true);
+    } else if (step.type === 'answer') answer();
+    else if (step.type === 'stabilise') {
+      stage.advance(200);
+      stage.registered({ stable: versions() });
+    } else if (step.type === 'push' || step.type === 'delete') {
+      const write = {
+        writer: 'x',
+        counter: at + 2,
+        timestamp: 2 ** 50 + at,
+        context: versionOf(stored.get(step.key)),
+        dependencies: new Map([...versions()].filter(([key]) => key === step.needs)),
+        value: step.type === 'push' ? `${at}` : null,
+      };
+      stored.set(step.key, registerOf(write));
+      stage.push(step.key, registerOf(write));
+    } else if (step.type === 'put' || step.type === 'return') {
+      stage.sendWrite(session, step.key, { type: 'put', value: `${at}` });
+      if (step.type === 'return')
+        stage.cache.receive({ type: 'cache.returned', node: 'n', session: sessions[run]! });
+    } else if (step.type === 'require')
+      sessions[run] = withRequirement(session, step.key, versionOf(stored.get(step.key)));
+    else if (step.type === 'evict') stage.cache.evict(step.key);
+    else if (step.type === 'lapse') stage.advance(25_000);
+    else {
+      stage.finish(invocation);
+      if (step.type === 'finish') sessions[run] = stage.session(level, `i${run}-${at}`);
+    }
+    sent.push(stage.cache.statistics());
+  }
+  stage.advance(1);
+  return { sent, emitted: stage.emitted };
+}
+
+test.each(allLevels)('[CACHE46] %s: settled hits change no message and no event', (level) => {
+  let settled = 0;
+  const withShortWay: ProtocolStrategies = {
+    ...correctedProtocol,
+    isSettled: (...given) => {
+      const isSettled = correctedProtocol.isSettled(...given);
+      if (isSettled) settled += 1;
+      return isSettled;
+    },
+  };
+  // A cache asks a replaced `decideRead` about every read.
+  const withoutShortWay = { ...correctedProtocol, decideRead: decideRead.bind(undefined) };
+  const anySteps = fc.array(anyStep, { minLength: 15, maxLength: 30 });
+  fc.assert(
+    fc.property(fc.constantFrom(...allLevels), anySteps, (other, steps) => {
+      const levels = [level, 'causal' as const, other];
+      expect(play(levels, steps, withShortWay)).toEqual(play(levels, steps, withoutShortWay));
+    }),
+    { numRuns: inject('suite') === 'long' ? 200 : 20 },
+  );
+  expect(settled).toBeGreaterThan(0);
 });

@@ -125,6 +125,13 @@ export const sessionDefects: readonly Defect[] = [
     plant: withDecisions({ recordRead: recordDirectDependency }),
   },
   {
+    name: 'settled-too-early',
+    source: 'CACHE46',
+    what: 'a version counts as settled before it and its dependencies are stable',
+    level: 'causal',
+    plant: withDecisions({ isSettled: () => true }),
+  },
+  {
     name: 'repeated-triggers',
     source: 'published code',
     what: 'a trigger that comes twice is never recognised',
