@@ -20,6 +20,7 @@ import { memoryBytesOf } from '../encoding/capsule-size.ts';
 import { KEYS_WITHOUT_VALUE_MAX } from '../limits.ts';
 import { DecodedForms } from './decoded-forms.ts';
 import { DependencyIndex } from './dependency-index.ts';
+import { UnreadKeys } from './unread-keys.ts';
 
 export interface CacheEntry {
   readonly latest: CapsuleOrAbsent;
@@ -66,6 +67,7 @@ export class CachedVersions {
   readonly dependencies: DependencyIndex;
   /** The decoded forms of the `latest` versions. */
   readonly decoded = new DecodedForms();
+  readonly unread = new UnreadKeys();
   #bytes = 0;
 
   /** @param onLeft called with a version that is replaced in the cut or evicted from it */
@@ -101,6 +103,7 @@ export class CachedVersions {
   /** Returns the key's entry and marks it as most recently used. */
   use(key: Key): CacheEntry | undefined {
     const entry = this.#entries.get(key);
+    if (this.unread.pushes.size > 0) this.unread.pushes.delete(key);
     if (entry === undefined || this.#newest.has(key)) return entry;
     this.#entries.delete(key);
     this.#entries.set(key, entry);
@@ -144,6 +147,7 @@ export class CachedVersions {
     this.#entries.delete(key);
     this.#oldest.delete(key);
     this.#withoutValue.delete(key);
+    this.unread.pushes.delete(key);
     this.#bytes -= entry.bytes;
     this.dependencies.remove(key);
     this.decoded.drop(key);

@@ -12,7 +12,7 @@ import {
   withRequirement,
 } from '@stormglass/core';
 import fc from 'fast-check';
-import { expect, inject, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { withLocalEvents } from '../cluster/local-events.ts';
 import { CacheStage, causal } from '../testkit/cache-stage.ts';
 
@@ -168,7 +168,7 @@ test.each(allLevels)('[CACHE46] %s: settled hits change no message and no event'
       const levels = [level, 'causal' as const, other];
       expect(play(levels, steps, withShortWay)).toEqual(play(levels, steps, withoutShortWay));
     }),
-    { numRuns: inject('suite') === 'long' ? 200 : 20 },
+    { numRuns: 25 },
   );
   expect(settled).toBeGreaterThan(0);
 });

@@ -1,0 +1,33 @@
+/**
+ * Keys that a cache holds only because of a plain put. If nobody reads such a key here, each commit of it
+ * would still be pushed, reported and made stable. So the cache drops the key, and later puts leave it out.
+ */
+import type { Key } from '@stormglass/core';
+import { RecentSet } from '../messaging/recent-set.ts';
+
+/** An unread key is dropped at this push. */
+const PUSHES_MAX = 2;
+/** Dropped keys that are remembered. A put fetches an older one again. */
+const DROPPED_MAX = 10_000;
+
+export class UnreadKeys {
+  /** The number of pushes of each cached key that has not been read since a put fetched it. */
+  readonly pushes = new Map<Key, number>();
+  readonly #dropped = new RecentSet(DROPPED_MAX);
+
+  /** Counts a push, and returns whether the key has had too many without a read. */
+  countPush(key: Key): boolean {
+    const before = this.pushes.get(key);
+    if (before === undefined) return false;
+    this.pushes.set(key, before + 1);
+    return before + 1 >= PUSHES_MAX;
+  }
+
+  noteDropped(key: Key): void {
+    this.#dropped.add(key);
+  }
+
+  wasDropped(key: Key): boolean {
+    return this.#dropped.has(key);
+  }
+}
