@@ -151,12 +151,12 @@ export class KeyQueues {
   #contendedKey(access: Access): Key | undefined {
     const { session, node } = access;
     const isRead = access.type === 'cache.get';
+    const afterUs = this.#ports.clock.nowUs() - WRITERS_WAIT_MS * 1_000;
     return keysOf(access).find((key) => {
       if (session.writes.has(key)) return false;
       if (isRead ? session.reads.has(key) : hasSeen(session, key)) return false;
       const queue = this.#queues.get(key);
       if (queue !== undefined) return queue.node === node;
-      const afterUs = this.#ports.clock.nowUs() - WRITERS_WAIT_MS * 1_000;
       return this.#attempts.writers.pendingCount(key, node, afterUs) > 0 && !this.#isBypassed(key);
     });
   }
