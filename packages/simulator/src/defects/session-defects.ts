@@ -129,6 +129,7 @@ export const sessionDefects: readonly Defect[] = [
     source: 'CACHE46',
     what: 'a version counts as settled before it and its dependencies are stable',
     level: 'causal',
+    isRare: true,
     plant: withDecisions({ isSettled: () => true }),
   },
   {

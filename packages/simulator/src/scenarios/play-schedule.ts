@@ -13,10 +13,12 @@ import type { RegistrationPace } from '@stormglass/runtime';
 import type { Plant } from '../cluster/planted.ts';
 import type { SimCluster } from '../cluster/sim-cluster.ts';
 import { runSimulation } from '../run/run-simulation.ts';
+import type { ScenarioFunction } from '../schedule/scenario.ts';
 import { SchedulePlayer } from '../scripted/schedule-player.ts';
 import { scenarioOf } from '../scripted/scripted-scenario.ts';
 import { parseLine, scheduleOf, sourceLines } from '../scripted/scripted-schedule.ts';
 import { ringOf } from '../scripted/stage-steps.ts';
+import { getAll } from '../world/script.ts';
 import type { ClockError } from '../world/sim-clock.ts';
 import { END_MARK, Outcome, type Mark } from './outcome.ts';
 
@@ -28,6 +30,8 @@ export interface PlayOptions {
   readonly seed?: string | undefined;
   /** Puts a defect in the place of a part that works. */
   readonly plant?: Plant | undefined;
+  /** By `run.node`, keys that the node reads in one get before its steps. The notation has no such get. */
+  readonly readsFirst?: Readonly<Record<string, readonly Key[]>> | undefined;
 }
 
 /**
@@ -52,7 +56,11 @@ export async function playSchedule(text: string, options: PlayOptions): Promise<
     afterTurn: (step, cluster) =>
       step.kind === 'mark' ? mark(step.mark, cluster, schedule.keys) : undefined,
   });
-  const scenario = { ...scenarioOf(schedule, player, options.clocks), pace: PACE };
+  const scripted = scenarioOf(schedule, player, options.clocks);
+  const functions = scripted.functions.map((one) =>
+    withFirstGet(one, options.readsFirst?.[one.name]),
+  );
+  const scenario = { ...scripted, functions, pace: PACE };
   const simulation = await runSimulation(options.seed ?? '1', scenario, {
     plant: options.plant,
     ring: ringOf(schedule),
@@ -64,6 +72,20 @@ export async function playSchedule(text: string, options: PlayOptions): Promise<
   });
   const { answers, envelopes } = player;
   return new Outcome({ simulation, scenario, runs: schedule.runs, answers, envelopes, marks });
+}
+
+function withFirstGet(
+  scripted: ScenarioFunction,
+  keys: readonly Key[] | undefined,
+): ScenarioFunction {
+  if (keys === undefined) return scripted;
+  return {
+    ...scripted,
+    *script(...values) {
+      yield* getAll(keys);
+      return yield* scripted.script(...values);
+    },
+  };
 }
 
 const SEEDS = ['1', '2', '3'];

@@ -20,6 +20,7 @@ interface DefectInScenario {
   readonly defect: string;
   readonly level: ConsistencyLevel;
   readonly schedule: string;
+  readonly readsFirst?: PlayOptions['readsFirst'];
   /** Extracts the result to compare. */
   readonly seen: (outcome: Outcome) => unknown;
   readonly corrected: unknown;
@@ -53,6 +54,19 @@ const rows: readonly DefectInScenario[] = [
     seen: saw('d', 'l'),
     corrected: ['new'],
     defective: ['old'],
+  },
+  {
+    defect: 'settled-too-early',
+    level: 'causal',
+    schedule: `${staleDependency}
+      warm C1:p
+      hold store>C2
+      d.f@C1 get p
+      d.g@C2 get l`,
+    readsFirst: { 'd.f': ['k', 'p'] },
+    seen: (outcome) => ({ l: outcome.saw('d', 'l'), isAlarm: outcome.violations().length > 0 }),
+    corrected: { l: ['new'], isAlarm: false },
+    defective: { l: ['old'], isAlarm: true },
   },
   {
     defect: 'no-null-test',
@@ -459,12 +473,13 @@ test('every defect has a schedule, or a reason', () => {
   );
 });
 
-test.each(rows)('$defect', async ({ defect, level, schedule, seen, corrected, defective }) => {
+test.each(rows)('$defect', async (row) => {
+  const { defect, level, schedule, readsFirst, seen, corrected, defective } = row;
   const { plant } = must(
     allDefects.find(({ name }) => name === defect),
     `There is no defect ${defect}`,
   );
-  const options = { level, levels: writers };
+  const options = { level, levels: writers, readsFirst };
   expect(seen(await playSchedule(schedule, options))).toEqual(corrected);
   expect(seen(await playSchedule(schedule, { ...options, plant }))).toEqual(defective);
 });
