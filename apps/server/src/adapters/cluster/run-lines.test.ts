@@ -23,7 +23,7 @@ import {
 } from '@stormglass/history/testkit';
 import { describe, expect, test } from 'vitest';
 import { eventBytesOf } from './event-bytes.ts';
-import { Masking } from '../outbound/masking.ts';
+import { Masking } from '@stormglass/outbound';
 
 const KEYS = ['plain', 'a\tb\n"key":"c', 'absent', 'Ωmega'];
 const TOKEN = 'a-token-of-the-caller';
