@@ -446,3 +446,18 @@ testRecordedEngine(
     ['imy9thhlh8khx5', 'imy9thhsi3o15x'],
   ),
 );
+
+// The first run has got four cached keys twice, so its second hits are numbers. Of two later runs, one lost an update.
+testRecorded('format 14: run lines', 14, async (api) => {
+  const reads = (await api.trace('imya1iilej35j4')).filter(({ kind }) => kind === 'cache.read');
+  const hits = [
+    { key: 'a', outcome: 'hit', preview: '1' },
+    { key: 'b', outcome: 'hit', preview: String.raw`"two\t"` },
+    { key: 'c"x', outcome: 'hit', preview: '[3]' },
+    { key: 'none', outcome: 'hit', siblings: 0 },
+  ];
+  expect(reads).toMatchObject([...hits, ...hits]);
+  expect(await findRuns(api, { read: 'b' })).toContain('imya1iilej35j4');
+  const { invocations } = await read(api, 'invocations?read=n&with=marks');
+  expect(invocations[0].marks['lost-update']).toEqual([{ key: 'n', other: 'imya1ikpv8u4xt' }]);
+});
