@@ -4,9 +4,9 @@ import { expect, test } from 'vitest';
 import type { MessageOf } from '../../protocol/role-message.ts';
 import { startScheduler } from '../../testkit/scheduler-stage.ts';
 
-/** Two workers, and a function that is known to be short. */
-function startWarm() {
-  const started = startScheduler(2, 2, { returnsAtOnce: () => true });
+/** A function that is known to be short. */
+function startWarm(workers = 2) {
+  const started = startScheduler(workers, 2, { returnsAtOnce: () => true });
   const { scheduler, stage } = started;
   const invoke = (invocation: string, more?: Partial<MessageOf<'scheduler.invoke'>>): void =>
     scheduler.receive({
@@ -63,4 +63,24 @@ test.each<[string, Partial<MessageOf<'scheduler.invoke'>>]>([
     invoke(invocation, invocation === 'other' ? more : {});
   await Promise.resolve();
   expect(starts()).toEqual(['a', 'other', 'b,c']);
+});
+
+test('[ENT2] the members of a group that is not sent yet restart if its worker is lost', async () => {
+  const { scheduler, invoke, starts, join } = startWarm(1);
+  for (const invocation of ['a', 'slow']) invoke(invocation);
+  await Promise.resolve();
+  invoke('b');
+  expect(starts()).toEqual(['a', 'slow']);
+  // From now on one call fills a window, and so sends the open group ahead of itself.
+  scheduler.receive({
+    type: 'scheduler.results',
+    node: 'f',
+    level: 'lww',
+    results: [{ invocation: 'slow', time: [0, 0, 0, 0, 80_000, 'f', 0] }],
+  });
+  join('w2');
+  scheduler.receive({ type: 'scheduler.worker', worker: 'w1', executors: [], status: 'lost' });
+  scheduler.receive({ type: 'scheduler.started', invocation: 'a', attempt: 2, executor: 'w2/e1' });
+  await Promise.resolve();
+  expect(starts()).toEqual(['a', 'b']);
 });

@@ -11,10 +11,12 @@ import type { Plan } from '../registry/plan.ts';
 import { placementUnderWay } from '../state/attempt.ts';
 import type { Invocation } from '../state/invocation.ts';
 import { executorsOf, type Placement } from '../state/placement.ts';
+import type { Fleet } from '../workers/fleet.ts';
 import type { Dispatcher } from './dispatcher.ts';
 
 interface CallGroupsOptions {
   readonly timers: Timers;
+  readonly fleet: Fleet;
   readonly dispatcher: Dispatcher;
   /** As in `FunctionHost`. */
   readonly returnsAtOnce: (definition: FunctionDefinition) => boolean;
@@ -87,7 +89,11 @@ export class CallGroups {
     );
     this.#open.delete(plan);
     if (first === undefined) return;
-    this.#options.dispatcher.start(first.invocation, first.placement, {
+    const { fleet, dispatcher } = this.#options;
+    // The attempts of a lost worker restart one by one, and the first may get here before the members' turn.
+    if (executorsOf(first.placement.schedule).some((id) => fleet.executor(id) === undefined))
+      return;
+    dispatcher.start(first.invocation, first.placement, {
       others: others.length === 0 ? undefined : others.map(({ invocation }) => invocation),
     });
   }

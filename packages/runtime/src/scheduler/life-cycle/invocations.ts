@@ -234,7 +234,7 @@ export class Invocations {
     this.#dispatcher = new Dispatcher(options);
     this.#groups =
       returnsAtOnce &&
-      new CallGroups({ timers: ports.timers, dispatcher: this.#dispatcher, returnsAtOnce });
+      new CallGroups({ timers: ports.timers, fleet, dispatcher: this.#dispatcher, returnsAtOnce });
     this.#answers = new Answers({
       ports,
       pieces,
