@@ -452,3 +452,12 @@ test('[ENT2] a member with less time gets an entry of its own', () => {
   doubleAll(stage);
   expect(stage.started.map(({ leftMs }) => leftMs)).toEqual([10_000, 50, 10_000, 50]);
 });
+
+test('[ENT2] if an entry is lost, the members that have returned in it restart too', () => {
+  const stage = startGroup();
+  stage.started[0]!.next!('2');
+  stage.calls[0]!.finished({ status: 'failed', failure: { type: 'unavailable', detail: 'lost' } });
+  doubleAll(stage, { from: 1 });
+  expect(stage.take('scheduler.restart').map(({ invocation }) => invocation)).toEqual(['i1', 'i2']);
+  expect(resultsOf(stage)).toEqual(['i3 12']);
+});

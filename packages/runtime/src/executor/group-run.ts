@@ -18,6 +18,7 @@ import type { Ports } from '../ports/ports.ts';
 import { SCHEDULER } from '../protocol/address.ts';
 import type { MessageOf } from '../protocol/role-message.ts';
 import type { PathTime } from '../protocol/values/path-time.ts';
+import { lostReason } from '../protocol/values/restart-reason.ts';
 import { runningUs } from '../turns/running-time.ts';
 import {
   emitFinished,
@@ -26,7 +27,7 @@ import {
   originOf,
   type TracedCall,
 } from './call-events.ts';
-import type { CallRunner } from './call-runner.ts';
+import { type CallRunner, isLost } from './call-runner.ts';
 import { pathAfter } from './call-timer.ts';
 import { functionOf } from './callees.ts';
 import type { LocalAttempt } from './local-attempt.ts';
@@ -176,6 +177,7 @@ export class GroupRun {
         this.#goOn();
         return;
       }
+      if (outcome.status === 'failed' && isLost(outcome)) this.#restartDone(outcome.failure.detail);
       // The scheduler hears of a cut-off before another member can hold the thread.
       this.#dissolve(({ call: { meter }, listener }) => {
         if (meter !== undefined) meter.computedMs += this.#meter.computedMs;
@@ -193,6 +195,14 @@ export class GroupRun {
     if (values === undefined || Math.abs(ownLimitMs - limitMs) > LIMIT_SLACK_MS) return undefined;
     this.#end(value);
     return this.#begin(member, values, leftMs);
+  }
+
+  /** A call that has returned may have left the work that failed the entry, so its result does not count. */
+  #restartDone(cause: string): void {
+    for (const { local } of this.#done.splice(0)) {
+      local.group = undefined;
+      this.#options.calls.restart(local, this.#stage.node, local.start.session, lostReason(cause));
+    }
   }
 
   #leftMsOf({ local }: Member): number {

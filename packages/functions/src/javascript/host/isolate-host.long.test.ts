@@ -525,6 +525,26 @@ describe('calls that share an entry', () => {
     );
   });
 
+  test('[ENT1] the unhandled rejection of one fails no other, and then each runs alone', async () => {
+    const host = createIsolateHost();
+    const source = `let kept
+      export default (n) => { if (n === 0) kept = Promise.reject(new Error('of 0')) }`;
+    const definition = defineFunction(source, { timeoutMs: 60_000 });
+    vi.spyOn(performance, 'now').mockReturnValue(performance.now());
+    const runTwo = (): Promise<Outcome> => {
+      const { promise, resolve } = Promise.withResolvers<Outcome>();
+      const rest = [{ id: '1', arguments: ['1'] }];
+      host.start(
+        { id: '0', definition, arguments: ['0'], next: () => rest.pop() },
+        { request: () => undefined, log: () => undefined, finished: resolve },
+      );
+      return promise;
+    };
+    expect(await runTwo()).toMatchObject({ failure: { type: 'unavailable' } });
+    expect(await runTwo()).toMatchObject({ failure: { error: { message: 'of 0' } } });
+    host.close();
+  });
+
   test('[ENT1] one that has made a request hands nothing over', async () => {
     const { said } = await runThree('export default (n, _) => void setTimeout(() => {}, 5)');
     expect(said).toEqual(['0 begins', '0 asks sleep']);

@@ -19,6 +19,7 @@ import { setFlagsFromString } from 'node:v8';
 import {
   type Failure,
   type FunctionDefinition,
+  functionVersionId,
   NAME_PATTERN,
   type PlaceholderOf,
   unsignedPlaceholderOf,
@@ -34,6 +35,7 @@ import { directReply, parseRequest, replyTexts } from '../calls/cloud-codec.ts';
 import { logLine, takesLogLines } from '../calls/log-line.ts';
 import {
   entryFailure,
+  leftWorkFailure,
   lostFailure,
   settledOutcome,
   stalledFailure,
@@ -172,6 +174,8 @@ class IsolateRunner implements Runner {
   readonly #entryLimit = new EntryLimit();
   readonly #entering = new EnteringValues();
   readonly #watch: EntryWatch | undefined;
+  /** The function versions whose calls have left work behind in a shared entry. They share no more. */
+  readonly #leavingWork = new Set<string>();
   /** The call whose code runs now. */
   #entered: FunctionCall | undefined;
   #enteredMs = 0;
@@ -180,6 +184,7 @@ class IsolateRunner implements Runner {
   #watchedName = UNNAMED;
   /** The part of the present entry that its earlier calls have been metered for. */
   #meteredMs = 0;
+  #hasHandedOver = false;
   #lastTicket = 0;
   /** An exception that a role threw while handling a request. It is rethrown outside the isolate. */
   #bug: { readonly error: unknown } | undefined;
@@ -242,7 +247,8 @@ class IsolateRunner implements Runner {
       const value = result === true ? undefined : result;
       this.#host.decide(active, { status: 'returned', value });
     };
-    if (next === undefined) this.#enter(active, start);
+    const isAlone = next === undefined || this.#leavingWork.has(functionVersionId(definition));
+    if (isAlone) this.#enter(active, start);
     else this.#enter(active, startList, { spareMs: HAND_OVER_MS });
     if (next !== undefined && !active.isOver) onWait?.();
     if (active.isOver) return;
@@ -317,6 +323,7 @@ class IsolateRunner implements Runner {
         if (next !== undefined) {
           const { leftMs = Infinity } = next;
           this.#host.handOver(active, next);
+          this.#hasHandedOver = true;
           active.logLines = 0;
           active.deadlineMs = this.#host.runningMs() + Math.min(leftMs, definition.timeoutMs);
           this.#watch?.leave();
@@ -372,6 +379,7 @@ class IsolateRunner implements Runner {
     this.#enteredMs = enteredMs;
     this.#limitMs = limitMs;
     this.#meteredMs = 0;
+    this.#hasHandedOver = false;
     try {
       action(timeoutMs);
       if (cpuBeforeMs !== undefined && isMetered) active.charge(threadCpuMs() - cpuBeforeMs);
@@ -407,6 +415,16 @@ class IsolateRunner implements Runner {
     const isDisposed = sandbox?.isDisposed ?? false;
     const end = { ...spent, isDisposed, isStopped: this.#entryLimit.isExceeded };
     const { failure, isBroken } = entryFailure(call.definition, error, end);
+    // Microtasks and unhandled rejections come at the end of an entry, and may be those of any of its calls.
+    if (this.#hasHandedOver && (!isBroken || active.outcome !== undefined)) {
+      const { definition } = call;
+      this.#leavingWork.add(functionVersionId(definition));
+      active.isInterrupted = true;
+      this.#host.decide(active, { status: 'failed', failure: leftWorkFailure(definition) });
+      if (isBroken && sandbox !== undefined)
+        this.#host.abandon(active.instances, sandbox, lostFailure(definition));
+      return;
+    }
     if (isBroken) {
       const isTooLong = spent.isCutOff && failure.type === 'timeout';
       const isEarly = failure.type === 'timeout' && spent.stoodStillMs > 0;
