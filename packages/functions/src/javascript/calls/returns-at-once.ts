@@ -18,7 +18,7 @@ const SYNCHRONOUS_MODULES: ReadonlySet<string> = new Set([
 ]);
 
 /** Microtasks run when an entry ends, so a later call would be blamed for those of an earlier one. */
-const MAY_WAIT = /[aA]sync|\b(?:Promise|await|yield|import|subtle|nextTick)\b/u;
+const MAY_WAIT = /[aA]sync|\b(?:Promise|await|yield|import|subtle|nextTick|eval)\b|\bFunction\(/u;
 
 const known = new WeakMap<FunctionDefinition, boolean>();
 

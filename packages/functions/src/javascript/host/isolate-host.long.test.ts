@@ -560,6 +560,8 @@ describe('calls that share an entry', () => {
     ['(x) => void queueMicrotask(() => x)', false],
     ['(x) => crypto.subtle.digest("SHA-1", x)', false],
     ['function* (x) { yield x }', false],
+    ['(x) => eval(x)', false],
+    ['(x) => new Function(x)()', false],
   ])('[ENT1] %s returns at once: %s', (code, isAtOnce) => {
     const host = createIsolateHost();
     expect(host.returnsAtOnce?.(defineFunction(`export default ${code}`))).toBe(isAtOnce);
