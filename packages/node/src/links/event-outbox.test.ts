@@ -108,6 +108,8 @@ test.each([
   ['a line that breaks off', '1 log i1', 1],
   ['a version that was never sent', '1 run-line i1 {"events":"*","fields":[]}\t0', 1],
   ['a number beyond the limit', '1 run-line i1 {"events":"*","fields":[]}\t9999"key":"k"', 1],
+  ['too many events', `1 run-line i1 {"events":"${'s'.repeat(20_000)}"}`, 1],
+  ['too many hits', `1 run-line i1 {"events":"*"}\t0"key":"k"${'\t0'.repeat(20_000)}`, 1],
 ])('%s: the whole batch is refused', (_what, lines, count) => {
   expect(readEventLines(lines, count, 'w1')).toBeUndefined();
 });

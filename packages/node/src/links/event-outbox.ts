@@ -68,6 +68,11 @@ const highVolumeKinds: ReadonlySet<EventKind> = new Set([
 const GATHER_MS = 1;
 /** A run line takes no more after this many events, because a reader of one expands all. */
 const LINE_EVENTS_MAX = 512;
+/**
+ * The server refuses a batch with more events in run lines, because two characters can stand for a hit of a
+ * thousand. An outbox stays below it even with all traced hits of a get at the end of a full batch.
+ */
+const BATCH_EVENTS_MAX = 16_384;
 
 type Pending = TimedEvent<EmittedEvent> | (PlainHits & { readonly at: number });
 type Line = TimedEvent<EmittedEvent> | RunLineWriter;
@@ -287,9 +292,12 @@ export function readEventLines(
   numbered = new NumberedHits(),
 ): readonly LogEntry[] | undefined {
   const entries: LogEntry[] = [];
+  let inRunLines = 0;
   for (const line of lines.split('\n')) {
     const event = readLine(line, worker, numbered);
     if (event === undefined) return undefined;
+    if (event.line !== undefined) inRunLines += Math.max(event.count, event.line.hits.length);
+    if (inRunLines > BATCH_EVENTS_MAX) return undefined;
     entries.push(event);
   }
   return entries.length === count ? entries : undefined;
