@@ -139,11 +139,15 @@ export function expandRunLine(at: number, run: string, line: RunLine): readonly 
   const values = valuesOf(line.head).values();
   const hits = line.hits.values();
   const next = (): unknown => values.next().value;
+  const nextNumber = (): number => {
+    const value = next();
+    return typeof value === 'number' && Number.isSafeInteger(value) ? value : 0;
+  };
   const last: Fields = { invocation: run };
   const nextEvent = (meaning: LineEvent): unknown => {
-    const present = Number(next());
-    if (present === 0 || Number.isNaN(present)) return next();
-    const changed = Number(next());
+    const present = nextNumber();
+    if (present === 0) return next();
+    const changed = nextNumber();
     const event: Fields = { kind: meaning.kind };
     for (const [bit, name] of namesOf(meaning).entries()) {
       if ((present & (1 << bit)) === 0) continue;
@@ -161,7 +165,7 @@ export function expandRunLine(at: number, run: string, line: RunLine): readonly 
     const event = nextEvent(meaning);
     const id = isFields(event) ? event['invocation'] : undefined;
     const one = {
-      at: typeof afterUs === 'number' ? at + afterUs : at,
+      at: typeof afterUs === 'number' && Number.isFinite(at + afterUs) ? at + afterUs : at,
       kind: meaning.kind,
       outcome: meaning.outcome,
       invocation: typeof id === 'string' && (id === run || id.startsWith(`${run}~`)) ? id : run,
@@ -171,7 +175,7 @@ export function expandRunLine(at: number, run: string, line: RunLine): readonly 
       events.push(one);
       continue;
     }
-    const [count, required] = [Number(next()), next()];
+    const [count, required] = [nextNumber(), next()];
     let index = 0;
     do {
       const vector = isFields(required) ? required[index] : undefined;

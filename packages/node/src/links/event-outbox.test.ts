@@ -354,6 +354,9 @@ test.each([
   ['{"events":"s**","fields":[0,0,7,0,1,0,9]}', 3],
   ['{"events":"s","fields":[0,0,{"kind":"function.started","invocation":"i2"}]}', 1],
   ['{"events":"?"}', 1],
+  ['{"events":"s","fields":[0,{"toString":0}]}', 1],
+  ['{"events":"s","fields":[0,1,{"toString":0}]}', 1],
+  ['{"events":"*","fields":[0,1,0,{"toString":0}]}', 1],
 ])('the damaged run line %s reads as one error for each event', (line, count) => {
   const [entry] = readEventLines(`1 run-line i1 ${line}`, 1, 'w1')!;
   expect(entry!.count).toBe(count);
