@@ -134,6 +134,12 @@ export function namesOf({ fields }: LineEvent): readonly string[] {
   return names;
 }
 
+/**
+ * A line names a value once, and all its events may repeat it. Events beyond this many characters of
+ * repetition read as damaged. The keys and previews of a full line take a fraction of it.
+ */
+const REPEATED_LENGTH_MAX = 32 * 1024 * 1024;
+
 /** One event for each letter, whatever else the line has. Nothing is validated here. */
 export function expandRunLine(at: number, run: string, line: RunLine): readonly ExpandedEvent[] {
   const values = valuesOf(line.head).values();
@@ -160,6 +166,7 @@ export function expandRunLine(at: number, run: string, line: RunLine): readonly 
     return event;
   };
   const events: ExpandedEvent[] = [];
+  let room = line.head.length + REPEATED_LENGTH_MAX;
   for (let meaning; (meaning = lineEvents[line.letters.charAt(events.length)]) !== undefined;) {
     const afterUs = next();
     const event = nextEvent(meaning);
@@ -169,9 +176,10 @@ export function expandRunLine(at: number, run: string, line: RunLine): readonly 
       kind: meaning.kind,
       outcome: meaning.outcome,
       invocation: typeof id === 'string' && (id === run || id.startsWith(`${run}~`)) ? id : run,
-      text: isFields(event) ? JSON.stringify(event) : '',
+      text: room > 0 && isFields(event) ? JSON.stringify(event) : '',
     };
     if (line.letters[events.length] !== PLAIN_HIT) {
+      room -= one.text.length;
       events.push(one);
       continue;
     }
@@ -179,7 +187,8 @@ export function expandRunLine(at: number, run: string, line: RunLine): readonly 
     let index = 0;
     do {
       const vector = isFields(required) ? required[index] : undefined;
-      const text = textOfHit(one.text, hits.next().value, vector);
+      const text = textOfHit(room > 0 ? one.text : '', hits.next().value, vector);
+      room -= one.text.length;
       events.push({ ...one, text });
       index += 1;
     } while (index < count && line.letters[events.length] === PLAIN_HIT);

@@ -364,3 +364,15 @@ test.each([
     Array.from({ length: count }, () => ({ kind: 'log', level: 'error', invocation: 'i1' })),
   );
 });
+
+test('a line that repeats a long value in each event expands to a bounded text', () => {
+  const name = 'f'.repeat(2 ** 20);
+  const { outbox, link } = linked();
+  for (let count = 0; count < 100; count += 1)
+    outbox.emit({ kind: 'function.started', invocation: 'i1', ...ORIGIN, function: name });
+  outbox.flush();
+  const lengths = link.entries.flatMap(entriesOf).map(({ length }) => length);
+  expect(lengths).toHaveLength(100);
+  expect(lengths[0]).toBeGreaterThan(2 ** 20);
+  expect(lengths.reduce((sum, length) => sum + length)).toBeLessThan(40 * 2 ** 20);
+});
