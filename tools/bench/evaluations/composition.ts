@@ -56,7 +56,7 @@ export async function measureCompositions(context: Context): Promise<BarsPlot> {
   await start(IN_MEMORY, 'Dask', 'dask');
   enter(ON_DISK, OWN_DURABLE, url, stored);
   await start(ON_DISK, 'Fastify with Redis (fsync)', 'redis', stored);
-  await start(ON_DISK, 'Durable Objects', 'durable-objects', stored);
+  await start(ON_DISK, 'Durable Objects', 'workerd', stored);
   await start(ON_DISK, 'BullMQ', 'bullmq');
   const port = await freePort();
   if (await context.contestant('Restate', 'restate', { INGRESS_PORT: String(port) })) {

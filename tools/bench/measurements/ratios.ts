@@ -127,7 +127,7 @@ const comparisons: readonly Comparison[] = [
     name: 'two durable puts',
     clients: 32,
     request: storedComposition(),
-    beside: besideContestant('durable-objects', storedComposition()),
+    beside: besideContestant('workerd', storedComposition()),
   },
   {
     name: 'two durable puts, causal',
