@@ -3,6 +3,7 @@
  * bench: `npm run bench -- help` lists them.
  */
 import { abandonable, runAndExit } from './harness/runner.ts';
+import { refusalsSoFar } from './harness/until-taken.ts';
 import { measureClass } from './measurements/class.ts';
 import { measureCluster } from './measurements/cluster.ts';
 import { compareCompositions } from './evaluations/composition-table.ts';
@@ -18,6 +19,7 @@ import { measureRelay } from './measurements/relay.ts';
 import { measureRetwis } from './measurements/retwis.ts';
 import { measureWaiting } from './measurements/waiting.ts';
 import { measureWatches } from './measurements/watches.ts';
+import { refusalsText } from './report/wording.ts';
 
 interface Bench {
   readonly does: string;
@@ -50,7 +52,11 @@ const benches: ReadonlyMap<string, Bench> = new Map([
 
 async function bench([name = 'waiting', ...args]: readonly string[]): Promise<void> {
   const chosen = benches.get(name);
-  if (chosen !== undefined) return void (await chosen.run(args));
+  if (chosen !== undefined) {
+    await chosen.run(args);
+    for (const sentence of refusalsText(refusalsSoFar())) console.log(sentence);
+    return;
+  }
   console.log('npm run bench -- BENCH [its options, which stand at the top of its file]');
   for (const [known, { does }] of benches) console.log(`  ${known.padEnd(12)} ${does}`);
   console.log(

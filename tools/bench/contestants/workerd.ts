@@ -1,13 +1,27 @@
 /**
- * Two Durable Objects in `workerd`, the runtime of Cloudflare. Each writes its result to the row of the given
- * key in its SQLite. With an object for each key, no two calls would share a sync.
+ * The fair peer: `workerd`, the runtime of Cloudflare, which isolates functions too.
+ *
+ * - Each function of f(g(x)) is a Worker of its own, which the route calls by RPC.
+ * - The ten keys are in the storage of one Durable Object.
+ * - For the two puts, each function is a Durable Object, and writes its result to the row of the given key
+ *   in its SQLite. With an object for each key, no two calls would share a sync.
  */
 import { mkdir, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { supervise } from './supervise.ts';
 
-const objects = `
+const workerOf = (expression: string): string => `
+import { WorkerEntrypoint } from 'cloudflare:workers';
+
+export default class extends WorkerEntrypoint {
+  run(x) {
+    return ${expression};
+  }
+}
+`;
+
+const routes = `
 import { DurableObject } from 'cloudflare:workers';
 
 class Step extends DurableObject {
@@ -39,35 +53,65 @@ export class Square extends Step {
   }
 }
 
+export class Keys extends DurableObject {
+  store(key, value) {
+    this.ctx.storage.kv.put(key, value);
+  }
+  readTen(keys) {
+    return keys.filter((key) => this.ctx.storage.kv.get(key) !== undefined).length;
+  }
+}
+
 const objectOf = (namespace) => namespace.get(namespace.idFromName('only'));
+
+async function invoke(name, { increment, square, keys }, env) {
+  if (name === 'composition') return env.squareWorker.run(await env.incrementWorker.run(increment.x));
+  if (name === 'readTen') return objectOf(env.keys).readTen(keys);
+  if (name !== 'kept-composition') throw new Error('There is no route for ' + name);
+  const next = await objectOf(env.increment).run(increment.x, increment.key);
+  return objectOf(env.square).run(next, square.key);
+}
 
 export default {
   async fetch(request, env) {
     if (request.method === 'GET') return new Response('ready');
-    const { arguments: { increment, square } } = await request.json();
-    const next = await objectOf(env.increment).run(increment.x, increment.key);
-    return Response.json({ result: await objectOf(env.square).run(next, square.key) });
+    // http://HOST/api/v1/KIND/NAME
+    const name = request.url.split('/')[6];
+    const body = await request.json();
+    if (request.method === 'POST') return Response.json({ result: await invoke(name, body.arguments, env) });
+    await objectOf(env.keys).store(name, body.value);
+    return Response.json({});
   },
 };
 `;
+
+const modules = { routes, increment: workerOf('x + 1'), square: workerOf('x * x') };
+
+const moduleOf = (name: keyof typeof modules): string =>
+  `modules = [(name = "${name}", esModule = embed "${name}.js")], compatibilityDate = "2026-01-01"`;
 
 const config = (port: string, disk: string): string => `
 using Workerd = import "/workerd/workerd.capnp";
 const config :Workerd.Config = (
   services = [
     (name = "functions", worker = .functions),
+    (name = "increment", worker = (${moduleOf('increment')})),
+    (name = "square", worker = (${moduleOf('square')})),
     (name = "disk", disk = (path = "${disk}", writable = true)),
   ],
   sockets = [(name = "http", address = "127.0.0.1:${port}", http = (), service = "functions")],
 );
 const functions :Workerd.Worker = (
-  modules = [(name = "objects", esModule = embed "objects.js")],
-  compatibilityDate = "2026-01-01",
+  ${moduleOf('routes')},
   bindings = [
+    (name = "incrementWorker", service = "increment"),
+    (name = "squareWorker", service = "square"),
+    (name = "keys", durableObjectNamespace = "Keys"),
     (name = "increment", durableObjectNamespace = "Increment"),
     (name = "square", durableObjectNamespace = "Square"),
   ],
   durableObjectNamespaces = [
+    (className = "Keys", uniqueKey = "keys", enableSql = true, preventEviction = true),
     (className = "Increment", uniqueKey = "increment", enableSql = true, preventEviction = true),
     (className = "Square", uniqueKey = "square", enableSql = true, preventEviction = true),
   ],
@@ -78,6 +122,7 @@ const functions :Workerd.Worker = (
 const folder = process.env['DATA_DIR'] ?? tmpdir();
 const disk = join(folder, 'objects');
 await mkdir(disk);
-await writeFile(join(folder, 'objects.js'), objects);
+for (const [name, source] of Object.entries(modules))
+  await writeFile(join(folder, `${name}.js`), source);
 await writeFile(join(folder, 'config.capnp'), config(process.env['PORT'] ?? '0', disk));
 supervise('workerd', ['serve', join(folder, 'config.capnp')]);

@@ -6,7 +6,8 @@ import type { Context } from '../harness/context.ts';
 import type { Evaluation, Result } from '../harness/evaluation.ts';
 import type { Bar } from '../harness/plot.ts';
 import { sources } from './sources.ts';
-import { compareTimes, figure } from '../report/wording.ts';
+import { comparisonTable, type Entry } from '../report/comparison.ts';
+import { figure, whereas } from '../report/wording.ts';
 import { exampleSource } from '../contestants/functions/examples.ts';
 import { gather } from '../contestants/functions/stateful.ts';
 import type { Contestant } from '../harness/measure.ts';
@@ -87,14 +88,25 @@ function gathering(name: string, api: ApiClient): Contestant {
   return { name, call };
 }
 
-function findingOf(bars: readonly Bar[]): string {
-  const ms = (name: string): number => Number(bars.find((bar) => bar.name === name)?.median);
-  const own =
-    `Push-sum takes ${figure(ms(GOSSIP))} ms, of which ${figure(ms(MEETING))} go into starting the members ` +
-    `and exchanging addresses. It is ${compareTimes(ms(GOSSIP), ms(KEYS))} gathering through keys.`;
-  return Number.isNaN(ms(REDIS))
-    ? own
-    : `${own} That takes ${figure(ms(KEYS))} ms, and is ${compareTimes(ms(KEYS), ms(REDIS))} the same gathering over Redis (fsync).`;
+function conclusionOf(bars: readonly Bar[]): Pick<Result, 'finding' | 'tables'> {
+  const entryOf = (name: string): Entry => ({
+    name,
+    value: Number(bars.find((bar) => bar.name === name)?.median),
+  });
+  const [pushSum, keys] = [entryOf(GOSSIP), entryOf(KEYS)];
+  const redis = [entryOf(REDIS)].filter(({ value }) => !Number.isNaN(value));
+  const overRedis = redis.map(({ value }) => `gathering over Redis takes ${figure(value)} ms`);
+  const cases = [
+    { ...pushSum, beside: [keys] },
+    { ...keys, beside: redis },
+  ];
+  return {
+    finding:
+      `Ten functions learn the mean of their values in ${figure(pushSum.value)} ms by gossip, and in ` +
+      `${figure(keys.value)} ms by gathering them through keys${whereas(overRedis)}. ` +
+      `Starting the members and exchanging addresses takes ${figure(entryOf(MEETING).value)} ms of the gossip's time.`,
+    tables: [comparisonTable('Median ms', cases)],
+  };
 }
 
 async function run(context: Context): Promise<Result> {
@@ -125,7 +137,7 @@ async function run(context: Context): Promise<Result> {
       `studio's example, sends messages until all are within ${100 * TOLERANCE} %: ` +
       `${Math.min(...rounds)} to ${Math.max(...rounds)} rounds with ${SEEDS} seeds. To gather, each writes ` +
       'its value, and polls for the others every millisecond. One client.',
-    finding: findingOf(bars),
+    ...conclusionOf(bars),
     plots: [{ kind: 'bars', title: 'Until all ten know the mean', unit: 'ms', bars }],
     differences: [
       'Gathering is exact. Push-sum is approximate, and is told beforehand how many rounds its seed needs.',

@@ -2,10 +2,11 @@
 import { Client } from 'undici';
 import type { BenchRequest } from '../harness/closed-loop.ts';
 import type { Context } from '../harness/context.ts';
-import type { Evaluation } from '../harness/evaluation.ts';
+import type { Evaluation, Table } from '../harness/evaluation.ts';
 import { isStormglass, type Bar, type BarsPlot } from '../harness/plot.ts';
 import { sources } from './sources.ts';
-import { compareTimes, figure, listOf } from '../report/wording.ts';
+import { comparisonTable } from '../report/comparison.ts';
+import { figure, whereas } from '../report/wording.ts';
 import type { Contestant } from '../harness/measure.ts';
 import { checkedPost } from '../harness/one-client.ts';
 import { freePort } from '../../../packages/node/src/free-port.ts';
@@ -22,6 +23,9 @@ const ON_DISK = 'Results on disk before the answer';
 const OWN = 'Stormglass';
 const OWN_PYTHON = 'Stormglass, Python';
 const OWN_DURABLE = 'Stormglass, two puts';
+const BARE = 'Fastify alone';
+const WORKERD = 'workerd';
+const OBJECTS = 'Durable Objects';
 
 export async function measureCompositions(context: Context): Promise<BarsPlot> {
   const entrants: (Contestant & { readonly group: string })[] = [];
@@ -48,15 +52,16 @@ export async function measureCompositions(context: Context): Promise<BarsPlot> {
   const inPython = await context.attempt('Python', () =>
     addPythonComposition(context.clientOf(own)),
   );
-  await start(IN_MEMORY, 'Fastify alone', 'bare');
+  await start(IN_MEMORY, BARE, 'bare');
   enter(IN_MEMORY, 'Stormglass, one function', url, requests.square());
   enter(IN_MEMORY, OWN, url, requests.composition());
   if (inPython) enter(IN_MEMORY, OWN_PYTHON, url, inPython);
+  await start(IN_MEMORY, WORKERD, 'workerd');
   await start(IN_MEMORY, 'Fastify with Redis', 'redis', stored, { REDIS_FSYNC: 'false' });
   await start(IN_MEMORY, 'Dask', 'dask');
   enter(ON_DISK, OWN_DURABLE, url, stored);
   await start(ON_DISK, 'Fastify with Redis (fsync)', 'redis', stored);
-  await start(ON_DISK, 'Durable Objects', 'workerd', stored);
+  await start(ON_DISK, OBJECTS, 'workerd', stored);
   await start(ON_DISK, 'BullMQ', 'bullmq');
   const port = await freePort();
   if (await context.contestant('Restate', 'restate', { INGRESS_PORT: String(port) })) {
@@ -86,37 +91,37 @@ export async function measureCompositions(context: Context): Promise<BarsPlot> {
 }
 
 export function compositionFinding(bars: readonly Bar[]): string {
-  const sentence = (opening: string, name: string, onlyRival?: string): string => {
-    const own = bars.find((bar) => bar.name === name);
+  const medianOf = (name: string): number | undefined =>
+    bars.find((bar) => bar.name === name)?.median;
+  const takes = (name: string, verb: string, ...rivals: readonly string[]): string => {
+    const own = medianOf(name);
     if (own === undefined) throw new Error(`${name} was not measured`);
-    const verdicts = bars
-      .filter((bar) => bar.group === own.group && !isStormglass(bar.name))
-      .filter((bar) => onlyRival === undefined || bar.name === onlyRival)
-      .toSorted((a, b) => a.median - b.median)
-      .map((bar) => `${compareTimes(own.median, bar.median)} ${bar.name}`);
-    return `${opening} ${figure(own.median)} ms${verdicts.length > 0 ? ': ' : ''}${listOf(verdicts)}.`;
-  };
-  return [
-    sentence('Stormglass answers in a median of', OWN),
-    ...(bars.some(({ name }) => name === OWN_PYTHON)
-      ? [sentence('With Python functions it takes', OWN_PYTHON, 'Dask')]
-      : []),
-    sentence('With both results on disk it takes', OWN_DURABLE),
-  ].join(' ');
-}
-
-function headlineOf(bars: readonly Bar[]): string {
-  const msOf = (name: string): number => Number(bars.find((bar) => bar.name === name)?.median);
-  const beside = (own: string, ...rivals: readonly string[]): string => {
-    const verdicts = rivals
-      .filter((rival) => !Number.isNaN(msOf(rival)))
-      .map((rival) => `${compareTimes(msOf(own), msOf(rival))} ${rival}`);
-    return `**${figure(msOf(own))} ms**${verdicts.length > 0 ? ', ' : ''}${listOf(verdicts)}`;
+    const others = rivals.flatMap((rival) => {
+      const ms = medianOf(rival);
+      return ms === undefined ? [] : [`${rival} ${verb} ${figure(ms)} ms`];
+    });
+    return `${figure(own)} ms${whereas(others)}`;
   };
   return (
-    `A call of two chained functions takes ${beside(OWN, 'Fastify alone')}. With both results on disk it ` +
-    `takes ${beside(OWN_DURABLE, 'Durable Objects', 'Restate')}.`
+    `A call of two chained functions takes ${takes(OWN, 'takes', WORKERD, BARE)}. ` +
+    `With both results on disk it takes ${takes(OWN_DURABLE, 'take', OBJECTS)}.`
   );
+}
+
+/** Each case stands beside the others of its durability, and Python beside the other Python. */
+export function compositionTable(bars: readonly Bar[]): Table {
+  const cases = bars
+    .filter(({ name }) => [OWN, OWN_PYTHON, OWN_DURABLE].includes(name))
+    .map((own) => ({
+      name: own.name,
+      value: own.median,
+      beside: bars
+        .filter(({ name, group }) => group === own.group && !isStormglass(name))
+        .filter(({ name }) => own.name !== OWN_PYTHON || name === 'Dask')
+        .toSorted((a, b) => a.median - b.median)
+        .map(({ name, median }) => ({ name, value: median })),
+    }));
+  return comparisonTable('Median ms', cases);
 }
 
 export const composition: Evaluation = {
@@ -141,15 +146,18 @@ export const composition: Evaluation = {
   },
   run: async (context) => {
     const plot = await measureCompositions(context);
+    const finding = compositionFinding(plot.bars);
     return {
       workload: 'One client calls square(increment(x)) over HTTP, and waits for each answer.',
-      finding: compositionFinding(plot.bars),
-      headline: headlineOf(plot.bars),
+      finding,
+      headline: finding,
+      tables: [compositionTable(plot.bars)],
       plots: [plot],
       differences: [
         `Stormglass runs each function in an isolate of a worker process, and traces every call. Its two puts are one commit, at keys drawn at random from ${figure(STORED_KEYS)}.`,
         "Cloudburst's functions are Python. Stormglass runs each Python function in a process and a jail of its own. Its other rows are JavaScript.",
         'Fastify runs both functions inside its route, without isolation. With Redis it stores both results at such keys, in one MSET, also without fsync, where Stormglass stores nothing.',
+        'workerd isolates too: each function is a Worker of its own, which the route calls by RPC. It has one process, and traces nothing.',
         'Dask runs Python on two workers. Its time includes a Tornado route, which submits both tasks at once.',
         'Durable Objects are two objects in a local workerd. Each commits its result to the row of such a key in its own SQLite.',
         'BullMQ (two jobs behind a Fastify route, on Redis with fsync) and Restate (two steps of one handler, one partition) do more: they also save the request, and resume it after a crash. Stormglass would need the client to repeat these calls.',

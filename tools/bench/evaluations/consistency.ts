@@ -10,10 +10,10 @@ import {
 } from './simulated/anomalies/published-workload.ts';
 import type { ApiClient } from '../harness/api-client.ts';
 import { barOf, type Context } from '../harness/context.ts';
-import type { Evaluation, Result } from '../harness/evaluation.ts';
+import type { Evaluation, Result, Table } from '../harness/evaluation.ts';
 import type { Bar } from '../harness/plot.ts';
 import { sources } from './sources.ts';
-import { figure, times } from '../report/wording.ts';
+import { figure, ratio } from '../report/wording.ts';
 
 /** The executions of one level in one turn. */
 const TURN = 200;
@@ -113,12 +113,22 @@ async function measureLatencies(context: Context, measured: number): Promise<Bar
   return [...turns].map(([{ name }, durations]) => barOf(name, durations.flat()));
 }
 
-/** The range of the stronger levels' ratios to `lww`, which is the first bar. */
+/** The time at `lww`, which is the first bar, and at the slowest of the stronger levels. */
 function costOf([lww, ...stronger]: readonly Bar[], field: 'median' | 'p99'): string {
-  const ratios = stronger.map((bar) => Number(bar[field]) / Number(lww?.[field]));
-  const most = Math.max(...ratios);
-  return `${Math.min(...ratios).toPrecision(2)} to ${times(most)} as long (most at ${consistencyLevels[ratios.indexOf(most) + 1]})`;
+  const most = Math.max(...stronger.map((bar) => Number(bar[field])));
+  return `${figure(Number(lww?.[field]))} ms at lww, and at most ${figure(most)} ms at a stronger level`;
 }
+
+const tableOf = (bars: readonly Bar[]): Table => ({
+  head: ['Case', 'Median ms', 'Ratio to lww', 'p99 ms', 'Ratio to lww'],
+  rows: bars.map((bar) => [
+    bar.name,
+    ...(['median', 'p99'] as const).flatMap((field) => [
+      figure(Number(bar[field])),
+      ratio(Number(bar[field]), Number(bars[0]?.[field])),
+    ]),
+  ]),
+});
 
 async function run(context: Context): Promise<Result> {
   const { keys, zipf, dags, clients, workers, refreshMs } = PUBLISHED_WORKLOAD;
@@ -132,10 +142,11 @@ async function run(context: Context): Promise<Result> {
       `${clients} clients run ${dags} random chains of 2 to 5 functions, ${figure(executions)} runs at each level. ` +
       `Each function reads one or two of ${figure(keys)} keys (zipf ${zipf}), and the last writes one that was read.`,
     finding:
-      `A run takes ${figure(Number(bars[0]?.median))} ms at lww. The stronger levels take ${costOf(bars, 'median')} at ` +
-      `the median, and ${costOf(bars, 'p99')} at the 99th percentile, where Cloudburst published 2.8 to 8.9 times. ` +
+      `A typical run of a short chain takes ${costOf(bars, 'median')} of consistency. ` +
+      `The 99th percentile is ${costOf(bars, 'p99')}. ` +
       `In the simulator, ${forbidden.causal} of ${figure(simulated.executions)} runs at lww show an anomaly that ` +
       `causal forbids, and ${forbidden['repeatable-read']} one that repeatable-read forbids.`,
+    tables: [tableOf(bars)],
     plots: [
       { kind: 'bars', title: 'One run of a chain, on a real server', unit: 'ms', bars },
       {

@@ -51,12 +51,13 @@ export function elasticityFinding({ capacity, seconds }: LoadStep, busySeconds: 
   const p99 = quantile(waitsMs, 0.99);
   const isMet = p99 <= OBJECTIVE_MS && failuresOf(settled) === 0;
   return (
-    `One machine takes ${figure(capacity)} calls a second. The cluster grew from ${first} to ${most} machines, ` +
-    (reached(most) !== reached(first + 1)
-      ? `of which the first came ${reached(first + 1)} after the step and the last ${reached(most)} after it. `
-      : `${reached(most)} after the step. `) +
-    `Of the ${figure(sumOf(busy, ({ offered }) => offered))} calls of the high load, ${figure(failuresOf(busy))} were refused or took over ${TIMEOUT_MS / 1_000} s. ` +
-    `In its last ${settled.length} s the cluster answered ${figure(sumOf(settled, goodputOf) / settled.length)} of ${busy[0]?.offered} calls a second, ` +
+    `When the load rises to ${LOADS.busy} times what a machine can take, the cluster grows by itself from ${first} to ${most} machines within ${reached(most)}, ` +
+    `and ${figure(failuresOf(busy))} of ${figure(sumOf(busy, ({ offered }) => offered))} calls are refused or take over ${TIMEOUT_MS / 1_000} s. ` +
+    `One machine takes ${figure(capacity)} calls a second. ` +
+    (reached(most) === reached(first + 1)
+      ? ''
+      : `The first new one came after ${reached(first + 1)}. `) +
+    `In the last ${settled.length} s of the high load the cluster answered ${figure(sumOf(settled, goodputOf) / settled.length)} of ${busy[0]?.offered} calls a second, ` +
     `with a p99 of ${figure(p99)} ms: the objective was ${isMet ? 'met' : 'still missed'}. No acknowledged addition was lost.`
   );
 }
@@ -136,7 +137,7 @@ function simulatePolicies(): Result {
     );
   return {
     workload: `Simulated: ${MINUTES} minutes of changing load, skew and failures, as in npm run simulate -- --policy.`,
-    finding: `In the simulation, the objective holds for ${listOf(outcomes)}.`,
+    finding: `In a simulation of changing load, the latency objective holds for ${listOf(outcomes)}.`,
     plots: [
       {
         kind: 'lines',

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { Context } from '../harness/context.ts';
 import type { Evaluation, Result } from '../harness/evaluation.ts';
+import { afterRefusal } from '../harness/until-taken.ts';
 import { updateManual, updateReadme, updateSections } from '../report/manual.ts';
 import { parseOptions } from './options.ts';
 import { pageOf } from '../report/page.ts';
@@ -14,6 +15,7 @@ const result: Result = {
   workload: 'A workload.',
   finding: 'It costs $& more.',
   differences: ['Redis <keeps> nothing.'],
+  tables: [{ head: ['Case', 'Ratio'], rows: [['<keeps>', '0.31']] }],
   plots: [
     {
       kind: 'bars',
@@ -42,6 +44,7 @@ const evaluationOf = (name: string, run: Evaluation['run']): Evaluation => ({
 });
 const good = evaluationOf('good', async (context) => {
   await context.attempt('Dask', () => Promise.reject(new Error('no Python')));
+  await afterRefusal(0);
   return result;
 });
 const bad = evaluationOf('bad', async (context) => {
@@ -98,6 +101,8 @@ test('the page draws each kind of plot, names what failed or is missing, and loa
   expect(page).toContain('failed:</strong> Stormglass: answered 24');
   expect(page).toContain('Dask is left out:</strong> no Python');
   expect(page).toContain('Source: A paper');
+  expect(page).toContain('<td>0.31</td>');
+  expect(page).toContain('after one refusal with 503');
   expect(page).not.toMatch(/NaN|<keeps>|<script|src=|href="[^#]/u);
 });
 
@@ -113,6 +118,7 @@ test("the manual takes a whole run's results in place of the old ones, and refus
   expect(page).toMatch(
     /^Before.*A quick run.*It costs \$& more.*good-3\.svg.*Dask is left out.*After$/su,
   );
+  expect(page).toMatch(/## good\n\n\*\*Result\.\*\* It costs.*\| 0\.31 \|.*one refusal with 503/su);
   expect(page).not.toContain('Outdated');
   expect(await readdir(join(folder, 'images/evaluation'))).toHaveLength(3);
 });
@@ -140,10 +146,12 @@ test('a part of a run replaces only its sections, plots and headlines', async ()
   await updateReadme(readme, part);
   const page = await readFile(file, 'utf8');
   expect(page.match(/^## \w+|(?:Old|New).*|Measured again|end of results/gmu)?.join()).toBe(
-    '## a,Measured again,New $& a,## b,Old b,## c,Measured again,New c,end of results,## Method',
+    '## a,New $& a,Measured again,## b,Old b,## c,New c,Measured again,end of results,## Method',
   );
   expect(await readdir(join(folder, 'images/evaluation'))).toEqual([]);
-  expect(await readFile(readme, 'utf8')).toMatch(/- New \$& a .*\n- Old b .*\n- New c /u);
+  expect(await readFile(readme, 'utf8')).toMatch(
+    /- \*\*a\.\*\* New \$& a .*\n- \*\*b\.\*\* Old b .*\n- \*\*c\.\*\* New c /u,
+  );
 });
 
 const optionsOf = (line: string, env = {}) =>

@@ -4,10 +4,10 @@ import { deleteKey, unwrap } from '@stormglass/client';
 import { Redis } from 'ioredis';
 import type { ApiClient } from '../harness/api-client.ts';
 import { barOf, type Context } from '../harness/context.ts';
-import type { Evaluation } from '../harness/evaluation.ts';
+import type { Evaluation, Table } from '../harness/evaluation.ts';
 import type { Bar } from '../harness/plot.ts';
 import { sources } from './sources.ts';
-import { compareTimes, figure, listOf } from '../report/wording.ts';
+import { ABSENT, figure, listOf, ratio, verdictOf } from '../report/wording.ts';
 import { timeBatch } from '../harness/measure.ts';
 import { readMetric } from '../harness/metrics.ts';
 import { environmentFor } from '../harness/programs.ts';
@@ -18,7 +18,11 @@ const HOT = 'Stormglass, hot';
 const HOT_PYTHON = 'Stormglass, hot, Python';
 const COLD = 'Stormglass, cold';
 const REDIS = 'Fastify with Redis';
+const REMOTE = 'Fastify with a delayed Redis';
 const HELD = 'Fastify, arrays in its own memory';
+
+/** Added to each round trip to the delayed Redis. It stands for a network within one data centre. */
+const NETWORK_DELAY_MS = 0.5;
 
 const LIMITS = { memoryMb: 512, timeoutMs: 60_000 };
 const SUM_IN_PYTHON = `import numpy
@@ -75,7 +79,10 @@ async function timeCold(api: ApiClient, bytes: number, calls: number): Promise<n
 }
 
 async function startRival(context: Context): Promise<{ api: ApiClient; redis: Redis } | undefined> {
-  const server = await context.contestant(REDIS, 'redis-arrays', { REDIS_FSYNC: 'false' });
+  const server = await context.contestant(REDIS, 'redis-arrays', {
+    REDIS_FSYNC: 'false',
+    NETWORK_DELAY_MS: String(NETWORK_DELAY_MS),
+  });
   if (server === undefined) return undefined;
   const api = context.clientOf(server);
   const redis = new Redis({ path: `${server.dataDir}/redis.sock`, retryStrategy: null });
@@ -83,41 +90,72 @@ async function startRival(context: Context): Promise<{ api: ApiClient; redis: Re
   return { api, redis };
 }
 
+/** The stated delay beside the measured one, which includes the relay's own work. */
+async function delayText(rival: ApiClient): Promise<string> {
+  const pingMs = async (isRemote: boolean): Promise<string> =>
+    figure(Number((await rival.invokeFunction('roundTrip', { isRemote })).result));
+  return (
+    `The delayed Redis is the same one behind a relay on loopback, which holds each request for ${NETWORK_DELAY_MS} ms, as a network might. ` +
+    `A PING took a median of ${await pingMs(true)} ms through the relay, and ${await pingMs(false)} ms without it. ` +
+    'The relay also copies every reply on the same cores, so large arrays lose more than that delay.'
+  );
+}
+
+const msOf = (bars: readonly Bar[], name: string, size: string | undefined): number =>
+  Number(bars.find((bar) => bar.name === name && bar.group === size)?.median);
+
 export function localityFinding(bars: readonly Bar[]): string {
-  const compare = (
-    opening: string,
-    name: string,
-    rival: string,
-    rivalInWords: string,
-  ): string[] => {
-    const verdicts = bars
-      .filter((bar) => bar.name === name)
-      .flatMap(({ group, median }) => {
-        const other = bars.find((bar) => bar.name === rival && bar.group === group);
-        return other ? [`${compareTimes(median, other.median)} ${rivalInWords} at ${group}`] : [];
-      });
-    return verdicts.length === 0 ? [] : [`${opening} ${listOf(verdicts)}.`];
+  const compare = (opening: string, name: string, rival: string): string[] => {
+    const compared = bars.filter(
+      (bar) => bar.name === name && !Number.isNaN(msOf(bars, rival, bar.group)),
+    );
+    const byVerdict = Map.groupBy(compared, ({ group, median }) =>
+      verdictOf(median, msOf(bars, rival, group)),
+    );
+    const clauses = [...byVerdict].map(([verdict, some]) =>
+      some.length > 1 && byVerdict.size === 1
+        ? `${verdict} at every size`
+        : `${verdict} at ${listOf(some.map(({ group }) => group ?? ''))}`,
+    );
+    return clauses.length === 0 ? [] : [`${opening} ${clauses.join(', and ')}.`];
   };
-  const besideRedis = [
-    ...compare('With hot caches, Stormglass is', HOT, REDIS, 'Redis'),
-    ...compare('Cold, it is', COLD, REDIS, 'Redis'),
-  ];
+  const subject = 'a function that finds its data in the cache is';
+  const besideLocal = compare(`Beside reading from a local Redis, ${subject}`, HOT, REDIS);
+  if (besideLocal.length === 0)
+    return compare(`Beside reading from storage, ${subject}`, HOT, COLD).join(' ');
   return [
-    ...(besideRedis.length > 0 ? besideRedis : compare('A hot call is', HOT, COLD, 'a cold one')),
-    ...compare('A hot call in Python is', HOT_PYTHON, HOT, 'JavaScript'),
+    ...besideLocal,
+    ...compare(`Beside a Redis with ${NETWORK_DELAY_MS} ms of added delay, it is`, HOT, REMOTE),
+    ...compare('With a cold cache and beside the local Redis, it is', COLD, REDIS),
   ].join(' ');
 }
 
-function headlineOf(bars: readonly Bar[]): string {
-  const msOf = (name: string, size: string): number =>
-    Number(bars.find((bar) => bar.name === name && bar.group === size)?.median);
-  const beside = (name: string, size: string): string =>
-    compareTimes(msOf(name, size), msOf(REDIS, size));
-  if (Number.isNaN(msOf(REDIS, '8 MB'))) return localityFinding(bars);
-  return (
-    `Summing 8 MB from the cache is **${beside(HOT, '8 MB')} from a local Redis**. Summing 80 KB is ` +
-    `${beside(HOT, '80 KB')} with Redis, and with a cold cache ${beside(COLD, '80 KB')} with Redis.`
+export function localityTables(bars: readonly Bar[]): Table[] {
+  const groups = [...new Set(bars.map(({ group }) => group ?? ''))];
+  const rowOf = (name: string, cellOf: (size: string) => string): string[] => [
+    name,
+    ...groups.map(cellOf),
+  ];
+  const medians = [...new Set(bars.map(({ name }) => name))].map((name) =>
+    rowOf(name, (size) => {
+      const ms = msOf(bars, name, size);
+      return Number.isNaN(ms) ? ABSENT : figure(ms);
+    }),
   );
+  const pairs = [
+    ['Hot ÷ local Redis', HOT, REDIS],
+    ['Hot ÷ delayed Redis', HOT, REMOTE],
+    ['Cold ÷ local Redis', COLD, REDIS],
+    ['Cold ÷ delayed Redis', COLD, REMOTE],
+    ['Hot, Python ÷ JavaScript', HOT_PYTHON, HOT],
+  ] as const;
+  const ratios = pairs.map(([label, name, rival]) =>
+    rowOf(label, (size) => ratio(msOf(bars, name, size), msOf(bars, rival, size))),
+  );
+  return [
+    { head: ['Median ms', ...groups], rows: medians },
+    { head: ['Ratio of the times', ...groups], rows: ratios },
+  ];
 }
 
 export const locality: Evaluation = {
@@ -170,13 +208,21 @@ export const locality: Evaluation = {
         { name: COLD, turn: cold },
         hot(HOT, own, 'sum'),
         ...(inPython ? [hot(HOT_PYTHON, own, 'sumInPython')] : []),
-        ...(rival ? [hot(REDIS, rival.api, 'sum'), hot(HELD, rival.api, 'sumHeld')] : []),
+        ...(rival
+          ? [
+              hot(REDIS, rival.api, 'sum'),
+              hot(REMOTE, rival.api, 'sumRemote'),
+              hot(HELD, rival.api, 'sumHeld'),
+            ]
+          : []),
       ];
       const turns = await context.inTurns(contestants, rounds, ({ turn }, round) => turn(round));
       for (const [{ name }, taken] of turns)
         bars.push({ ...barOf(name, taken.flat()), group: label });
     }
 
+    const delay = rival && (await context.attempt(REMOTE, () => delayText(rival.api)));
+    const finding = localityFinding(bars);
     const reads = async (outcome: string): Promise<string> =>
       figure(await readMetric(server.url, `stormglass_cache_reads_total{outcome="${outcome}"}`));
     return {
@@ -184,13 +230,15 @@ export const locality: Evaluation = {
         'One client calls a function that adds every byte of ten random arrays; the sizes are their totals. ' +
         'Hot calls read the same keys again. Each cold call reads new keys, which were just written to storage and are in no cache. ' +
         `The run made ${figure(coldReads)} cold reads; the caches counted ${await reads('miss')} misses and ${await reads('hit')} hits.`,
-      finding: localityFinding(bars),
-      headline: headlineOf(bars),
+      finding,
+      headline: finding,
+      tables: localityTables(bars),
       plots: [{ kind: 'bars', title: 'Sum of ten arrays, one client', unit: 'ms', bars }],
       differences: [
         'All but the Python row run the same summing code. Stormglass runs it in an isolate and traces every call; Fastify runs it inside its route.',
         "The Python function sums with numpy. It runs in a jail beside the worker, so each call copies the arrays from the worker's cache over a socket.",
-        'Fastify fetches the arrays from Redis for every call, in one MGET over a Unix socket. Across a network that trip would cost more, and a cache hit would not.',
+        'Fastify fetches the arrays from Redis for every call, in one MGET. The local Redis is behind a Unix socket.',
+        ...(delay === undefined ? [] : [delay]),
         'Fastify with the arrays in its own memory is the lower bound: HTTP and the sum alone.',
       ],
     };

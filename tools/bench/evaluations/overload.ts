@@ -14,7 +14,7 @@ import {
   type Send,
 } from '../harness/open-loop.ts';
 import type { Axis, LinesPlot } from '../harness/plot.ts';
-import { figure, listOf } from '../report/wording.ts';
+import { ABSENT, figure, percent } from '../report/wording.ts';
 
 const OWN = 'Stormglass';
 const PATIENT = 'Stormglass, QUEUE_MS of a minute';
@@ -130,33 +130,43 @@ async function offer(
   return judge(replies, endMs);
 }
 
-export function overloadFinding(steps: readonly Step[], capacity: number): string {
-  const percent = ({ goodput }: Step): string => `${Math.round((100 * goodput) / capacity)} %`;
+/** Quotes the load at which Stormglass fares worst. */
+export function overloadConclusion(
+  steps: readonly Step[],
+  capacity: number,
+): Pick<Result, 'finding' | 'tables'> {
   const [worst] = steps
     .filter(({ name, times }) => name === OWN && times > 1)
     .toSorted((a, b) => a.goodput - b.goodput);
   if (worst === undefined) throw new Error(`${OWN} was not measured`);
-  const waited = ({ medianMs }: Step): string =>
-    medianMs === undefined ? 'no answer' : `a median of ${figure(medianMs / 1_000)} s`;
-  const others = steps
-    .filter(({ name, times }) => name !== OWN && times === worst.times)
-    .map((step) => `${percent(step)} for "${step.name}" (${waited(step)})`);
   const slowest = (name: string): string =>
     `${figure(Math.max(...steps.filter((step) => step.name === name).map((step) => step.slowestMs)) / 1_000)} s`;
   const failing = [...Map.groupBy(steps, ({ name }) => name)].flatMap(([name, own]) => {
     const errors = own.reduce((sum, step) => sum + step.errors, 0);
     return errors === 0 ? [] : [` "${name}" failed ${figure(errors)} calls with errors.`];
   });
-  return (
-    `Stormglass can run ${figure(capacity)} calls a second. In its worst overload, ${worst.times} times that, ` +
-    `its goodput is ${percent(worst)} of the capacity, with ${waited(worst)}, and it refuses ${Math.round(worst.refusedPercent)} % of the calls.` +
-    (others.length === 0 ? '' : ` At that load, goodput is ${listOf(others)}.`) +
-    ` Stormglass takes the start of an overload for a burst, so its slowest answer took ${slowest(OWN)}` +
+  const finding =
+    `An overloaded server answers at least ${percent(worst.goodput / capacity)} as many calls in time as it can run, which here is ${figure(capacity)} a second. ` +
+    `Stormglass takes the start of an overload for a burst, so its slowest answer took ${slowest(OWN)}` +
     (steps.some(({ name }) => name === BOUNDED)
-      ? `, and that of the bounded queue ${slowest(BOUNDED)}.`
+      ? `, and that of Fastify with a bounded queue ${slowest(BOUNDED)}.`
       : '.') +
-    failing.join('')
-  );
+    failing.join('');
+  const head = [
+    `At ${worst.times} times the capacity, Stormglass's worst load`,
+    'Goodput ÷ capacity',
+    'Median s',
+    'Refused',
+  ];
+  const rows = steps
+    .filter(({ times }) => times === worst.times)
+    .map(({ name, goodput, medianMs, refusedPercent }) => [
+      name,
+      percent(goodput / capacity),
+      medianMs === undefined ? ABSENT : figure(medianMs / 1_000),
+      percent(refusedPercent / 100),
+    ]);
+  return { finding, tables: [{ head, rows }] };
 }
 
 function plotOf(
@@ -220,7 +230,7 @@ async function run(context: Context): Promise<Result> {
     workload:
       `Calls of a function that computes for about ${Math.round((WORKERS * 1_000) / capacity)} ms arrive at a fixed rate, whatever the answers do. Each server has ${WORKERS} workers. ` +
       `Goodput counts the answers that take at most ${IN_TIME_MS / 1_000} s. Each load begins with empty queues, and its last ${JUDGED_MS / 1_000} s are measured.`,
-    finding: overloadFinding(steps, capacity),
+    ...overloadConclusion(steps, capacity),
     plots: [
       plotOf(
         steps,

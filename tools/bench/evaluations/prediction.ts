@@ -7,18 +7,21 @@ import type { Context } from '../harness/context.ts';
 import type { Evaluation, Result } from '../harness/evaluation.ts';
 import type { Bar } from '../harness/plot.ts';
 import { sources } from './sources.ts';
-import { compareTimes, figure } from '../report/wording.ts';
+import { comparisonTable } from '../report/comparison.ts';
+import { figure, whereas } from '../report/wording.ts';
 import type { Contestant } from '../harness/measure.ts';
 import { ONE_PROCESS, openRealModel, openSyntheticModel } from './prediction-models.ts';
 
-function findingOf([own, alone]: readonly Bar[]): string {
+function conclusionOf([own, ...alone]: readonly Bar[]): Pick<Result, 'finding' | 'tables'> {
   const ms = Number(own?.median);
-  const taken = `A prediction takes ${figure(ms)} ms in Stormglass`;
-  if (alone === undefined) return `${taken}.`;
-  return (
-    `${taken}, which is ${compareTimes(ms, alone.median)} the same code in one process ` +
-    `(${figure(alone.median)} ms). The ratio is ${(ms / alone.median).toFixed(2)}; Cloudburst published 1.07.`
+  const beside = alone.map(({ name, median }) => ({ name, value: median }));
+  const others = beside.map(
+    ({ value }) => `the same code in one process takes ${figure(value)} ms`,
   );
+  return {
+    finding: `A model that is served as a DAG takes ${figure(ms)} ms for a prediction${whereas(others)}.`,
+    tables: [comparisonTable('Median ms', [{ name: 'Stormglass', value: ms, beside }])],
+  };
 }
 
 async function run(context: Context): Promise<Result> {
@@ -44,7 +47,7 @@ async function run(context: Context): Promise<Result> {
   );
   return {
     workload,
-    finding: findingOf(bars),
+    ...conclusionOf(bars),
     plots: [{ kind: 'bars', title, unit: 'ms', bars }],
     differences: [
       ...differences,

@@ -2,9 +2,10 @@
  * The social network of `npm run bench -- retwis`, beside the same functions over Redis.
  */
 import { barOf, type Context } from '../harness/context.ts';
-import type { Evaluation, Result } from '../harness/evaluation.ts';
+import type { Evaluation, Result, Table } from '../harness/evaluation.ts';
 import { sources } from './sources.ts';
-import { compareRates, figure, listOf } from '../report/wording.ts';
+import { comparisonTable, type Entry } from '../report/comparison.ts';
+import { figure, listOf, whereas } from '../report/wording.ts';
 import { emptyQuarter, Network, type Quarter } from '../measurements/retwis.ts';
 
 const REDIS = 'Fastify with Redis (fsync)';
@@ -41,13 +42,17 @@ async function startNetworks(context: Context): Promise<Entrant[]> {
   return [...entrants, { name: REDIS, network }];
 }
 
+function headlineOf([lww, causal, redis]: readonly Figures[]): string {
+  if (lww === undefined || causal === undefined) throw new Error('A level was not measured');
+  const beside = redis ? [`Fastify with Redis serves ${figure(rateOf(redis))}`] : [];
+  return (
+    `A small Twitter clone serves ${figure(rateOf(lww))} requests a second with last-writer-wins and ` +
+    `${figure(rateOf(causal))} with causal consistency${whereas(beside)}.`
+  );
+}
+
 function findingOf(all: readonly Figures[]): string {
-  const redis = all.find(({ name }) => name === REDIS);
   const placeOf = (at: number): string => (at < LEVELS.length ? `at ${LEVELS[at]}` : 'with Redis');
-  const rates = all.slice(0, LEVELS.length).map((own, at) => {
-    const beside = redis ? `, ${compareRates(rateOf(own), rateOf(redis))} ${REDIS}` : '';
-    return `${figure(rateOf(own))} requests a second ${placeOf(at)}${beside}`;
-  });
   const counted = (field: 'stale' | 'fractured' | 'repliesAlone'): string =>
     all.every((one) => one[field] === 0)
       ? 'No timeline'
@@ -57,21 +62,21 @@ function findingOf(all: readonly Figures[]): string {
           ),
         );
   return (
-    `Stormglass serves ${rates.join(', and ')}. ${counted('stale')} lacked the newest acknowledged tweet. ` +
+    `${headlineOf(all)} ${counted('stale')} lacked the newest acknowledged tweet. ` +
     `${counted('fractured')} found a tweet's id before the tweet. ` +
     `${counted('repliesAlone')} had a reply whose original could not be read. ` +
     'After the load, every acknowledged tweet was read back from the store.'
   );
 }
 
-function headlineOf([lww, causal, redis]: readonly Figures[]): string {
-  if (lww === undefined || causal === undefined) throw new Error('A level was not measured');
-  const beside = redis
-    ? `, **${compareRates(rateOf(lww), rateOf(redis))} Fastify with Redis**`
-    : '';
-  return (
-    `A small Twitter clone serves ${figure(rateOf(lww))} requests a second${beside}. Causal consistency has ` +
-    `**${Math.round((100 * rateOf(causal)) / rateOf(lww))} % of the throughput** of last-writer-wins.`
+function tableOf(all: readonly Figures[]): Table {
+  const entries = all.map((one): Entry => ({ name: one.name, value: rateOf(one) }));
+  const redis = entries.slice(LEVELS.length);
+  return comparisonTable(
+    'Requests a second',
+    entries
+      .slice(0, LEVELS.length)
+      .map((own, at) => ({ ...own, beside: [...entries.slice(0, at), ...redis] })),
   );
 }
 
@@ -99,6 +104,7 @@ async function run(context: Context): Promise<Result> {
       'over 60 keys, in four reads that depend on each other.',
     finding: findingOf(all),
     headline: headlineOf(all),
+    tables: [tableOf(all)],
     plots: [
       {
         kind: 'counts',

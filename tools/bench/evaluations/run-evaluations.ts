@@ -3,7 +3,10 @@ import { once } from 'node:events';
 import { programVersions } from '../harness/programs.ts';
 import { Context, reasonOf } from '../harness/context.ts';
 import type { Evaluation } from '../harness/evaluation.ts';
+import { refusalsSoFar } from '../harness/until-taken.ts';
+import { table } from '../report/markdown.ts';
 import { newReport, type Outcome, type Report } from '../report/report.ts';
+import { refusalsText } from '../report/wording.ts';
 
 const SIGN_OF_LIFE_MS = 15_000;
 
@@ -25,6 +28,7 @@ export async function* runEvaluations(
       if (!signal.aborted) print(`${String(seconds()).padStart(5)} s  ${text}`);
     };
     const context = new Context(quick, progress);
+    const refusalsBefore = refusalsSoFar();
     const running = run(context).then(
       (result): Outcome => ({ status: 'measured', result }),
       (error: unknown): Outcome => ({ status: 'failed', reason: reasonOf(error) }),
@@ -34,7 +38,12 @@ export async function* runEvaluations(
     clearInterval(signOfLife);
     if (outcome === undefined) return;
     progress(outcome.status === 'measured' ? outcome.result.finding : `Failed: ${outcome.reason}`);
-    const section = { ...about, ...outcome, seconds: seconds(), leftOut: context.leftOut };
+    const tables = outcome.status === 'measured' ? (outcome.result.tables ?? []) : [];
+    for (const { head, rows } of tables) print(`\n${table(head, rows)}`);
+    const refusals = refusalsSoFar() - refusalsBefore;
+    for (const sentence of refusalsText(refusals)) progress(sentence);
+    const { leftOut } = context;
+    const section = { ...about, ...outcome, seconds: seconds(), refusals, leftOut };
     report = {
       ...report,
       versions: { ...report.versions, ...Object.fromEntries(programVersions) },

@@ -1,8 +1,8 @@
 /** Anna's throughput under skew: puts and gets a second, as the load gathers on a few keys. */
-import type { Evaluation } from '../harness/evaluation.ts';
-import { isStormglass, type LinesPlot } from '../harness/plot.ts';
+import type { Evaluation, Table } from '../harness/evaluation.ts';
+import type { LinesPlot } from '../harness/plot.ts';
 import { sources } from './sources.ts';
-import { compareRates, figure, listOf } from '../report/wording.ts';
+import { compareRates, figure, listOf, ratio, whereas } from '../report/wording.ts';
 import { callsPerSecond, quantile } from '../harness/measure.ts';
 import { Zipf } from '../harness/zipf.ts';
 import { CheckedStore, keyOf } from './checked-store.ts';
@@ -19,6 +19,7 @@ const CLIENTS = 32;
 const HOT_KEYS = 8;
 const OWN = 'Stormglass';
 const REPLICATED = 'Stormglass with replicas';
+const ROUTES = 'Fastify with Redis (fsync)';
 const VOLATILE = { redis: 'Redis (in memory)', memcached: 'memcached' };
 
 const plans = {
@@ -34,35 +35,28 @@ const pointsOf = (lines: Lines, name: string): Lines[number]['points'] =>
 const rateAt = (lines: Lines, name: string, skew: number | undefined): number =>
   pointsOf(lines, name).find(({ x }) => x === skew)?.y ?? Number.NaN;
 
-/** Compares with the slowest and the fastest rival, at the worst and the best skew beside the slowest. */
-function besideRivals(lines: Lines, verb: string, unit: string): string {
-  const ranked = pointsOf(lines, OWN)
-    .map(({ x: skew, y: own }) => {
-      const rivals = lines
-        .filter(({ name }) => !isStormglass(name))
-        .map(({ name }) => ({ name, rate: rateAt(lines, name, skew) }))
-        .toSorted((a, b) => a.rate - b.rate);
-      const verdicts = rivals
-        .filter((_, place) => place === 0 || place === rivals.length - 1)
-        .map(({ name, rate }) => `${compareRates(own, rate)} ${name}`);
-      return { skew, own, verdicts, share: own / (rivals[0]?.rate ?? 1) };
-    })
-    .toSorted((a, b) => a.share - b.share);
-  const [worst, best] = [ranked[0], ranked.at(-1)];
-  if (worst === undefined || best === undefined) throw new Error(`${OWN} was not measured`);
-  const colon = worst.verdicts.length > 0 ? ': ' : '';
-  return (
-    `At its worst, Zipf ${worst.skew}, Stormglass ${verb} ${figure(worst.own)} ${unit} a second${colon}${listOf(worst.verdicts)}. ` +
-    `At its best, Zipf ${best.skew}, it ${verb} ${figure(best.own)}${colon}${best.verdicts[0] ?? ''}.`
-  );
+/** The lowest and the highest rate of a line: "1,059 to 2,087". */
+function rangeOf(lines: Lines, name: string): string {
+  const rates = pointsOf(lines, name).map(({ y }) => y);
+  return `${figure(Math.min(...rates))} to ${figure(Math.max(...rates))}`;
+}
+
+/** A row for each skew, with Stormglass's rate and its ratio to each other line. */
+export function throughputTable(operations: string, lines: Lines): Table {
+  const others = lines.map(({ name }) => name).filter((name) => name !== OWN);
+  return {
+    head: ['Zipf', `${operations} a second`, ...others.map((name) => `÷ ${name}`)],
+    rows: pointsOf(lines, OWN).map(({ x: skew, y: own }) => [
+      String(skew),
+      figure(own),
+      ...others.map((name) => ratio(own, rateAt(lines, name, skew))),
+    ]),
+  };
 }
 
 /** Names the rates of the stores whose puts cost no sync, and so are in no comparison. */
 function volatilePutsOf(lines: Lines): string {
-  const ranges = lines.map(({ name, points }) => {
-    const rates = points.map(({ y }) => y);
-    return `${name} takes ${figure(Math.min(...rates))} to ${figure(Math.max(...rates))} a second`;
-  });
+  const ranges = lines.map(({ name }) => `${name} takes ${rangeOf(lines, name)} a second`);
   return ranges.length === 0
     ? ''
     : ` Puts that a crash would lose are not compared: ${listOf(ranges)}.`;
@@ -70,9 +64,13 @@ function volatilePutsOf(lines: Lines): string {
 
 export function throughputFinding(puts: Lines, gets: Lines): string {
   const highest = pointsOf(puts, OWN).at(-1)?.x;
+  if (highest === undefined) throw new Error(`${OWN} was not measured`);
   const replicated = compareRates(rateAt(puts, REPLICATED, highest), rateAt(puts, OWN, highest));
+  const rates = (name: string): string =>
+    `${rangeOf(puts, name)} durable puts or ${rangeOf(gets, name)} gets`;
+  const beside = pointsOf(puts, ROUTES).length > 0 ? [`${ROUTES} takes ${rates(ROUTES)}`] : [];
   return (
-    `${besideRivals(puts, 'takes', 'durable puts')} ${besideRivals(gets, 'serves', 'gets')} ` +
+    `As a key-value store, one server takes ${rates(OWN)} a second, depending on the skew${whereas(beside)}. ` +
     `At the highest skew, puts with replicas are ${replicated} without.`
   );
 }
@@ -98,7 +96,7 @@ export const throughput: Evaluation = {
     const opened = [
       await openStormglass(context, OWN),
       replicated,
-      await openRedisRoutes(context, 'Fastify with Redis (fsync)'),
+      await openRedisRoutes(context, ROUTES),
       await openRedis(context, 'Redis (fsync)', { fsync: true }),
       await context.attempt('LMDB', () => openLmdb(context, 'LMDB')),
       await openRedis(context, VOLATILE.redis, { fsync: false }),
@@ -156,6 +154,7 @@ export const throughput: Evaluation = {
     return {
       workload: `${CLIENTS} clients put or get one of ${figure(keys)} keys at a time. At Zipf 4, the hottest key gets 92 % of the requests. Every value read is checked, and after each turn of puts a sample of the keys is read back.`,
       finding: throughputFinding(puts, gets),
+      tables: [throughputTable('Durable puts', puts), throughputTable('Gets', gets)],
       plots: [plotOf('Durable puts', puts), plotOf('Gets', gets)],
       differences: [
         'Each put or get of Stormglass is an HTTP request that runs a function, untraced and at lww, so a get may come from a cache that lags. Fastify with Redis takes the same requests, without isolation, and is the closest comparison. The others are stores alone.',

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { compositionFinding } from './composition.ts';
+import { compositionFinding, compositionTable } from './composition.ts';
 import { elasticityFinding } from './elasticity.ts';
-import { localityFinding } from './locality.ts';
-import { judge, overloadFinding } from './overload.ts';
-import { throughputFinding } from './throughput.ts';
-import { checkReceipt, workflowsFinding } from './workflows.ts';
+import { localityFinding, localityTables } from './locality.ts';
+import { judge, overloadConclusion } from './overload.ts';
+import { throughputFinding, throughputTable } from './throughput.ts';
+import { checkReceipt, workflowsFinding, workflowsTables } from './workflows.ts';
 
 const barsOf = (group: string, medians: Record<string, number>) =>
   Object.entries(medians).map(([name, median]) => ({ name, group, median }));
@@ -17,47 +17,71 @@ const linesOf = (rates: Record<string, number[]>) =>
     ],
   }));
 
-test('composition names losses, ties and wins among those of the same durability', () => {
+test('composition names its losses, and compares only those of the same durability', () => {
   const bars = [
     ...barsOf('memory', {
       Stormglass: 1,
       Dask: 12,
-      Fastify: 0.25,
-      Redis: 1.05,
+      'Fastify alone': 0.25,
+      workerd: 0.5,
       'Stormglass, Python': 3,
     }),
     ...barsOf('disk', { 'Stormglass, two puts': 2 }),
   ];
   expect(compositionFinding(bars)).toBe(
-    'Stormglass answers in a median of 1 ms: 4 times slower than Fastify, about as fast as Redis and 12 times faster than Dask. With Python functions it takes 3 ms: 4 times faster than Dask. With both results on disk it takes 2 ms.',
+    'A call of two chained functions takes 1 ms, where workerd takes 0.5 ms and Fastify alone takes 0.25 ms. With both results on disk it takes 2 ms.',
   );
+  expect(compositionTable(bars).rows).toEqual([
+    ['Stormglass', '1', 'Fastify alone', '0.25', '4.00'],
+    ['', '', 'workerd', '0.5', '2.00'],
+    ['', '', 'Dask', '12', '0.083'],
+    ['Stormglass, Python', '3', 'Dask', '12', '0.25'],
+    ['Stormglass, two puts', '2', '–', '–', '–'],
+  ]);
 });
 
-test('locality compares with Redis, and without it hot with cold', () => {
-  const own = barsOf('8 MB', { 'Stormglass, hot': 1, 'Stormglass, cold': 6 });
-  expect(localityFinding([...own, ...barsOf('8 MB', { 'Fastify with Redis': 2 })])).toMatch(
-    /hot.* 2 times faster than Redis at 8 MB\. Cold.* 3 times slower/u,
+test('locality compares with both Redises, and without them hot with cold', () => {
+  const own = ['80 KB', '8 MB'].flatMap((size) =>
+    barsOf(size, { 'Stormglass, hot': 1, 'Stormglass, cold': 6, 'Stormglass, hot, Python': 3 }),
   );
-  expect(localityFinding(own)).toBe('A hot call is 6 times faster than a cold one at 8 MB.');
-  expect(localityFinding([...own, ...barsOf('8 MB', { 'Stormglass, hot, Python': 3 })])).toMatch(
-    /in Python is 3 times slower than JavaScript at 8 MB\.$/u,
-  );
+  const all = [
+    ...own,
+    ...barsOf('80 KB', { 'Fastify with Redis': 0.5, 'Fastify with a delayed Redis': 1.05 }),
+    ...barsOf('8 MB', { 'Fastify with Redis': 2, 'Fastify with a delayed Redis': 4 }),
+  ];
+  expect(localityFinding(all).split(/(?<=\.) /u)).toEqual([
+    'Beside reading from a local Redis, a function that finds its data in the cache is slower at 80 KB, and faster at 8 MB.',
+    'Beside a Redis with 0.5 ms of added delay, it is about as fast at 80 KB, and faster at 8 MB.',
+    'With a cold cache and beside the local Redis, it is slower at every size.',
+  ]);
+  expect(localityTables(all)[1]?.rows).toEqual([
+    ['Hot ÷ local Redis', '2.00', '0.50'],
+    ['Hot ÷ delayed Redis', '0.95', '0.25'],
+    ['Cold ÷ local Redis', '12.00', '3.00'],
+    ['Cold ÷ delayed Redis', '5.71', '1.50'],
+    ['Hot, Python ÷ JavaScript', '3.00', '3.00'],
+  ]);
+  expect(localityFinding(own)).toMatch(/^Beside reading from storage.* faster at every size\.$/u);
+  expect(localityTables(own)[1]?.rows[0]).toEqual(['Hot ÷ local Redis', '–', '–']);
 });
 
-test('throughput is quoted at the skews where Stormglass fares worst and best', () => {
+test('throughput is quoted from its worst skew to its best, beside the closest rival', () => {
+  const rival = 'Fastify with Redis (fsync)';
   const puts = linesOf({
     Stormglass: [200, 100],
     'Stormglass with replicas': [200, 50],
-    Redis: [1_600, 400],
+    [rival]: [1_600, 400],
   });
-  const gets = linesOf({ Stormglass: [200, 300], Redis: [40, 100] });
+  const gets = linesOf({ Stormglass: [200, 300], [rival]: [40, 100] });
   expect(throughputFinding(puts, gets)).toBe(
-    'At its worst, Zipf 1, Stormglass takes 200 durable puts a second: 8 times slower than Redis. ' +
-      'At its best, Zipf 4, it takes 100: 4 times slower than Redis. ' +
-      'At its worst, Zipf 4, Stormglass serves 300 gets a second: 3 times faster than Redis. ' +
-      'At its best, Zipf 1, it serves 200: 5 times faster than Redis. ' +
+    'As a key-value store, one server takes 100 to 200 durable puts or 200 to 300 gets a second, depending on the skew, ' +
+      `where ${rival} takes 400 to 1,600 durable puts or 40 to 100 gets. ` +
       'At the highest skew, puts with replicas are 2 times slower than without.',
   );
+  expect(throughputTable('Gets', gets).rows).toEqual([
+    ['1', '200', '5.00'],
+    ['4', '300', '3.00'],
+  ]);
 });
 
 test('workflows are compared within their granularity of saving, and losses are named', () => {
@@ -74,9 +98,13 @@ test('workflows are compared within their granularity of saving, and losses are 
     group,
     count: 6_000 / median ** 2,
   }));
-  expect(workflowsFinding(bars, rates)).toMatch(
-    /20 ms.*2 times slower.*15 end.*4 times slower.* 5 ms.*2 times faster.*240 end.*30 ms.*about as fast/u,
+  expect(workflowsFinding(rates)).toMatch(
+    /ends 15 durable.* 240 with.*Restate, ends 60\. With each.* 6\.67.*Restate, ends 6\.24\.$/u,
   );
+  expect(workflowsTables(bars, rates).map(({ rows }) => rows.map((row) => row.at(-1)))).toEqual([
+    ['0.25', '4.00', '1.07'],
+    ['2.00', '0.50', '0.97'],
+  ]);
 });
 
 test('a workflow with a wrong total or a short wait is refused', () => {
@@ -115,9 +143,13 @@ test('overload is quoted at the load where Stormglass fares worst', () => {
     { ...usual, name: 'Stormglass', times: 4, goodput: 80 },
     { ...usual, name: 'Fastify', times: 4, goodput: 99, errors: 2 },
   ];
-  expect(overloadFinding(steps, 100)).toMatch(
-    /4 times that, its goodput is 80 %.*99 % for "Fastify".*"Fastify" failed 2 calls/u,
-  );
+  const { finding, tables } = overloadConclusion(steps, 100);
+  expect(finding).toMatch(/at least 80 %.*"Fastify" failed 2 calls/u);
+  expect(tables?.[0]?.head[0]).toMatch(/^At 4 times/u);
+  expect(tables?.[0]?.rows).toEqual([
+    ['Stormglass', '80 %', '1', '70 %'],
+    ['Fastify', '99 %', '1', '70 %'],
+  ]);
 });
 
 /** Four seconds at twice a capacity of 1, in which each machine answers one call. */
@@ -134,6 +166,6 @@ const stepOf = (counts: readonly number[]) => ({
 test('elasticity fails unless a machine comes, and does not call an objective met beside refusals', () => {
   expect(() => elasticityFinding(stepOf([1, 1, 1, 1]), 4)).toThrow(/No machine came.*wanted 2/u);
   expect(elasticityFinding(stepOf([1, 1, 1, 2]), 4)).toMatch(
-    /from 1 to 2 machines, 3 s after.* 8 calls of the high load, 3 were refused.*still missed/u,
+    /from 1 to 2 machines within 3 s, and 3 of 8 calls are refused.*still missed/u,
   );
 });

@@ -8,10 +8,11 @@ import {
   type Receipt,
 } from '../contestants/functions/orders.ts';
 import { barOf, type Context } from '../harness/context.ts';
-import type { Evaluation, Result } from '../harness/evaluation.ts';
+import type { Evaluation, Result, Table } from '../harness/evaluation.ts';
 import { callsPerSecond, quantile, timeBatch } from '../harness/measure.ts';
 import { isStormglass, type Bar, type CountsPlot } from '../harness/plot.ts';
-import { compareRates, compareTimes, figure, listOf } from '../report/wording.ts';
+import { type Compared, comparisonTable } from '../report/comparison.ts';
+import { figure, listOf, whereas } from '../report/wording.ts';
 import {
   AT_WAIT,
   EACH_ITEM,
@@ -75,38 +76,47 @@ async function checkResumption({ server, workflows }: System): Promise<void> {
 
 type Rates = CountsPlot['counts'];
 
-export function workflowsFinding(bars: readonly Bar[], rates: Rates): string {
-  const sentence = (opening: string, group: string, name: string): string => {
-    const figures = bars
-      .filter((bar) => bar.group === group)
-      .map((bar) => ({
-        name: bar.name,
-        ms: bar.median,
-        rate:
-          rates.find((one) => one.group === group && one.name === bar.name)?.count ?? Number.NaN,
-      }));
-    const own = figures.find((one) => one.name === name);
+/** Stormglass's three cases, each beside the other systems that save as often. */
+function casesOf(figures: Rates): readonly [Compared, Compared, Compared] {
+  const caseOf = (label: string, group: string, name: string): Compared => {
+    const ofGroup = figures.filter((one) => one.group === group);
+    const own = ofGroup.find((one) => one.name === name);
     if (own === undefined) throw new Error(`${name} was not measured`);
-    const rivals = figures.filter((one) => !isStormglass(one.name));
-    const beside = (compare: (rival: (typeof figures)[number]) => string): string =>
-      rivals.length === 0
-        ? ''
-        : ` (${listOf(rivals.map((rival) => `${compare(rival)} ${rival.name}`))})`;
-    return (
-      `${opening} takes ${figure(own.ms)} ms beyond its wait${beside(({ ms }) => compareTimes(own.ms, ms))}, ` +
-      `and with many at once, ${figure(own.rate)} end a second${beside(({ rate }) => compareRates(own.rate, rate))}.`
-    );
+    const beside = ofGroup
+      .filter((one) => !isStormglass(one.name))
+      .map((one) => ({ name: one.name, value: one.count }));
+    return { name: label, value: own.count, beside };
   };
   return [
-    sentence('Saved at the wait, a run with a call for each item', AT_WAIT, 'Stormglass'),
-    sentence(
-      'With the items in one function, as the others have them, a run',
-      AT_WAIT,
-      ONE_FUNCTION,
-    ),
-    sentence('With each item saved, a run', EACH_ITEM, 'Stormglass'),
-  ].join(' ');
+    caseOf(`${AT_WAIT}, a call for each item`, AT_WAIT, 'Stormglass'),
+    caseOf(`${AT_WAIT}, items in one function`, AT_WAIT, ONE_FUNCTION),
+    caseOf(EACH_ITEM, EACH_ITEM, 'Stormglass'),
+  ];
 }
+
+export function workflowsFinding(rates: Rates): string {
+  const [calls, loop, saved] = casesOf(rates);
+  const fastestOther = ({ beside }: Compared): string =>
+    whereas(
+      beside
+        .toSorted((a, b) => b.value - a.value)
+        .slice(0, 1)
+        .map(({ name, value }) => `the fastest other system, ${name}, ends ${figure(value)}`),
+    );
+  return (
+    `One server ends ${figure(calls.value)} durable workflows a second with a call for each of ${ITEMS} items, and ` +
+    `${figure(loop.value)} with the items in one function${fastestOther(loop)}. ` +
+    `With each item saved, it ends ${figure(saved.value)}${fastestOther(saved)}.`
+  );
+}
+
+export const workflowsTables = (bars: readonly Bar[], rates: Rates): Table[] => [
+  comparisonTable('Runs a second', casesOf(rates)),
+  comparisonTable(
+    'One run, ms beyond its wait',
+    casesOf(bars.map((bar) => ({ ...bar, count: bar.median }))),
+  ),
+];
 
 async function run(context: Context): Promise<Result> {
   const { rounds, turnMs, warmUpMs, clients } = context.quick ? plans.quick : plans.whole;
@@ -167,7 +177,8 @@ async function run(context: Context): Promise<Result> {
       `A run prices the ${ITEMS} items of an order, adds them up, gives every second order a discount, waits ${WAIT_MS} ms and ships. ` +
       'Each system syncs the request to disk before it acknowledges it, the sum and the timer at the wait, and the answer before a client sees it. ' +
       `"${AT_WAIT}" saves nothing else, so a crash before the wait repeats all items. "${EACH_ITEM}" also syncs each item's result before the sum uses it.`,
-    finding: workflowsFinding(bars, counts),
+    finding: workflowsFinding(counts),
+    tables: workflowsTables(bars, counts),
     plots: [
       { kind: 'bars', title: `One run, beyond its wait of ${WAIT_MS} ms`, unit: 'ms', bars },
       { kind: 'counts', title: `${clients} runs at once`, unit: 'Runs a second', counts },

@@ -9,13 +9,23 @@ export interface Published {
   readonly plot?: Plot;
 }
 
+export interface Table {
+  readonly head: readonly string[];
+  readonly rows: readonly (readonly string[])[];
+}
+
 export interface Result {
   /** The workload, with the sizes of this run. */
   readonly workload: string;
-  /** The conclusion, computed from the measured figures, also where Stormglass loses. */
+  /**
+   * The conclusion, computed from the measured figures, also where Stormglass loses. Its first sentence says
+   * what they mean for a user, and must be clear without the workload.
+   */
   readonly finding: string;
-  /** The finding in short, for the README's list. It alone is Markdown. */
+  /** The start of the finding, for the README's list. */
   readonly headline?: string;
+  /** The ratios, which the finding leaves out. */
+  readonly tables?: readonly Table[];
   readonly plots: readonly Plot[];
   /** How the contestants' work or durability differs, one difference each. */
   readonly differences: readonly string[];

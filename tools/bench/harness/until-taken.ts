@@ -3,6 +3,17 @@ import { setTimeout as sleep } from 'node:timers/promises';
 const TRIES_MAX = 5;
 const PAUSE_MS = 200;
 
+let refusals = 0;
+
+/** The 503s that this process has repeated. A bench takes the difference of two readings. */
+export const refusalsSoFar = (): number => refusals;
+
+/** Counts a 503, and waits until it is time to repeat its request. */
+export function afterRefusal(pauseMs: number): Promise<void> {
+  refusals += 1;
+  return sleep(pauseMs);
+}
+
 /**
  * Repeats a call that the server refuses as overloaded, which it does even to a closed loop when the
  * computer stalls. The caller times the repetition as waiting.
@@ -15,8 +26,7 @@ export async function untilTaken<T>(call: () => Promise<T>): Promise<T> {
       return await call();
     } catch (error) {
       if (tries === TRIES_MAX || !String(error).includes('"type":"overloaded"')) throw error;
-      console.log('  A call was refused as overloaded, and is repeated.');
-      await sleep(tries * PAUSE_MS);
+      await afterRefusal(tries * PAUSE_MS);
     }
   }
 }

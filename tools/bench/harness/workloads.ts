@@ -48,6 +48,11 @@ export const STORED_KEYS = 10_000;
 /** The keys that `readTen` reads. */
 const tenKeys = Array.from({ length: 10 }, (_, n) => `ten-${n}`);
 
+export async function putTenKeys(url: string): Promise<void> {
+  for (const key of tenKeys)
+    await put(url, { path: `/api/v1/keys/${key}`, body: { value: { key, text: 'abc' } } });
+}
+
 export async function fillStormglass(url: string): Promise<void> {
   const register = (path: string, body: object): Promise<void> =>
     put(url, { path: `/api/v1/${path}`, body });
@@ -57,7 +62,7 @@ export async function fillStormglass(url: string): Promise<void> {
   await register('dags/composition', chain('increment', 'square'));
   await register('dags/kept-composition', chain('incrementAndKeep', 'squareAndKeep'));
   await register('keys/bench', { value: 25 });
-  for (const key of tenKeys) await register(`keys/${key}`, { value: { key, text: 'abc' } });
+  await putTenKeys(url);
   await register('keys/large-text', { value: 'a'.repeat(LARGE_BYTES) });
   const bytes = Buffer.alloc(LARGE_BYTES, 'a').toString('base64');
   await register('keys/large-bytes', { value: { $bytes: bytes } });

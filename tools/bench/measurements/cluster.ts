@@ -148,8 +148,15 @@ async function measureController(
   return cost;
 }
 
-/** Returns the seconds until all keys take puts again. */
-async function measureKill([first, , last]: readonly ChildServer[]): Promise<number> {
+interface KillFigures {
+  /** The time until all keys take puts again. */
+  readonly killSeconds: number;
+  /** The 503s that were repeated meanwhile. */
+  readonly killRefusals?: number;
+}
+
+async function measureKill([first, , last]: readonly ChildServer[]): Promise<KillFigures> {
+  let killRefusals = 0;
   last?.signal('SIGKILL');
   const killedMs = performance.now();
   // A put that waits too long for the hand-over gets 503.
@@ -157,8 +164,9 @@ async function measureKill([first, , last]: readonly ChildServer[]): Promise<num
     put(first?.url ?? '', { path: `/api/v1/keys/probe-${n}`, body: { value: n } }).then(
       () => true,
       (error: unknown) => {
-        if (String(error).includes('HTTP/1.1 503')) return false;
-        throw error;
+        if (!String(error).includes('HTTP/1.1 503')) throw error;
+        killRefusals += 1;
+        return false;
       },
     );
   await Promise.all(
@@ -167,8 +175,10 @@ async function measureKill([first, , last]: readonly ChildServer[]): Promise<num
     ),
   );
   const seconds = ((performance.now() - killedMs) / 1_000).toFixed(1);
-  console.log(`After kill -9 of a machine, the last of ${PROBED_KEYS} puts took ${seconds} s.`);
-  return Number(seconds);
+  console.log(
+    `After kill -9 of a machine, the last of ${PROBED_KEYS} puts took ${seconds} s. Repeated after a 503: ${killRefusals}.`,
+  );
+  return { killSeconds: Number(seconds), killRefusals };
 }
 
 /** `pg_dump` holds one snapshot for its whole length, so PostgreSQL keeps every version of the rows that are saved. */
@@ -211,11 +221,11 @@ async function startSetups(postgres: LocalPostgres, started: ChildServer[]): Pro
   return setups;
 }
 
-export interface ClusterFigures {
+export interface ClusterFigures extends KillFigures {
+  /** For each call, the single server comes first. */
   readonly setups: readonly SetupFigures[];
   /** The cost for f(g(x)), which asks nothing of the controller's storage nodes. */
   readonly controller: ControllerCost;
-  readonly killSeconds: number;
 }
 
 export async function measureCluster(args: readonly string[]): Promise<ClusterFigures> {
@@ -261,7 +271,7 @@ export async function measureCluster(args: readonly string[]): Promise<ClusterFi
     return {
       setups: figures,
       controller,
-      killSeconds: await measureKill(setups.at(-1)?.servers ?? []),
+      ...(await measureKill(setups.at(-1)?.servers ?? [])),
     };
   } finally {
     await Promise.all(started.map((server) => server.dispose()));

@@ -29,6 +29,7 @@ const IN_TIME_MS = 5_000;
 const PEAK_SECONDS = 3;
 const BURST = 200;
 const PROBES_PER_SECOND = 10;
+const DEFAULTS = { multiples: [4, 10], seconds: 10 };
 
 const compute = (millions: number): string => `const sum = (${String(churn)})(0, ${millions}e6);`;
 
@@ -38,6 +39,8 @@ interface Load {
   /** The closed-loop callers that reach the peak. */
   readonly callers: number;
   readonly consistency?: string;
+  /** Its name in docs/performance.md. Calls that only compute are in the evaluation of overload. */
+  readonly quotedAs?: string;
 }
 
 const loads: readonly Load[] = [
@@ -47,6 +50,7 @@ const loads: readonly Load[] = [
     name: 'waits, then computes',
     code: `async (cloud) => { await cloud.sleep(200); ${compute(2)} return sum }`,
     callers: 48,
+    quotedAs: 'wait, and then compute',
   },
   {
     name: 'only waits',
@@ -61,6 +65,7 @@ const loads: readonly Load[] = [
     }`,
     callers: 16,
     consistency: 'causal',
+    quotedAs: 'write shared counters',
   },
 ];
 
@@ -73,7 +78,7 @@ function p95(replies: readonly Reply[]): string {
 }
 
 function row(name: string, ...cells: readonly string[]): void {
-  console.log(name.padEnd(34) + cells.map((cell) => cell.padStart(10)).join(''));
+  console.log(name.padEnd(38) + cells.map((cell) => cell.padStart(10)).join(''));
 }
 
 interface Senders {
@@ -82,10 +87,25 @@ interface Senders {
   readonly health: Send;
 }
 
-async function overloadCells(
+export interface OverloadFigures {
+  readonly name: string;
+  /** The offered load, as a multiple of the peak. */
+  readonly times: number;
+  /** The answers in time, as a share of the peak. */
+  readonly goodput: number;
+  /** The mean of the served calls. */
+  readonly attempts: number;
+  /** From the end of the load to its last answer. */
+  readonly recoverySeconds: number;
+  /** Calls that were neither served nor refused, and probes that were not served. */
+  readonly errors: number;
+}
+
+async function measureStep(
+  name: string,
   { busy, small, health }: Senders,
   { peak, times, seconds }: { peak: number; times: number; seconds: number },
-): Promise<readonly string[]> {
+): Promise<OverloadFigures> {
   const endMs = performance.now() + seconds * 1_000;
   const [replies, ofSmall, ofHealth] = await Promise.all([
     atRate(busy, peak * times, seconds),
@@ -99,20 +119,26 @@ async function overloadCells(
     ({ sentMs, tookMs }) => tookMs <= IN_TIME_MS && sentMs + tookMs <= endMs,
   );
   const unserved = [...ofSmall, ...ofHealth].filter((reply) => !isServed(reply));
-  return [
-    (good.length / seconds / peak).toFixed(2),
-    (served.reduce((sum, reply) => sum + attemptsOf(reply), 0) / served.length).toFixed(2),
+  const goodput = good.length / seconds / peak;
+  const attempts =
+    served.reduce((sum, reply) => sum + attemptsOf(reply), 0) / Math.max(1, served.length);
+  const errors = replies.length - served.length - refused.length + unserved.length;
+  row(
+    `${name}, ${times} × ${peak.toFixed(0)}/s`,
+    goodput.toFixed(2),
+    attempts.toFixed(2),
     ...[served, refused, ofSmall, ofHealth].map(p95),
     recoverySeconds.toFixed(1),
-    String(replies.length - served.length - refused.length + unserved.length),
-  ];
+    String(errors),
+  );
+  return { name, times, goodput, attempts, recoverySeconds, errors };
 }
 
 async function measureLoad(
   { name, code, callers, consistency }: Load,
   { multiples, seconds }: { multiples: readonly number[]; seconds: number },
   checkout?: string,
-): Promise<void> {
+): Promise<OverloadFigures[]> {
   const server = await startStormglass(checkout);
   const api = new ApiClient(server.url);
   const ofBusy = new OpenLoopClient(server.url);
@@ -132,16 +158,31 @@ async function measureLoad(
     // The first round warms the workers up.
     await peakOf(senders.busy, callers, PEAK_SECONDS);
     const peak = await peakOf(senders.busy, callers, PEAK_SECONDS);
-    for (const times of multiples) {
-      const cells = await overloadCells(senders, { peak, times, seconds });
-      row(`${name}, ${times} × ${peak.toFixed(0)}/s`, ...cells);
-    }
+    const steps: OverloadFigures[] = [];
+    for (const times of multiples)
+      steps.push(await measureStep(name, senders, { peak, times, seconds }));
     const burst = await Promise.all(Array.from({ length: BURST }, () => senders.busy()));
     console.log(`  of ${BURST} at once, ${burst.filter(isServed).length} were served`);
+    return steps;
   } finally {
     await Promise.all([api, ofBusy, ofSmall, ofHealth].map((client) => client.close()));
     await server.dispose();
   }
+}
+
+function printHead(): void {
+  console.log('Goodput: answers within 5 s, as a share of the peak. Times are p95, in seconds.');
+  row('', 'goodput', 'attempts', 'served', 'refused', 'small', '/healthz', 'recovery', 'errors');
+}
+
+export async function measureQuotedOverload(): Promise<OverloadFigures[]> {
+  const all: OverloadFigures[] = [];
+  printHead();
+  for (const load of loads) {
+    if (load.quotedAs !== undefined)
+      all.push(...(await measureLoad({ ...load, name: load.quotedAs }, DEFAULTS)));
+  }
+  return all;
 }
 
 export async function measureOverload(args: readonly string[]): Promise<void> {
@@ -149,8 +190,8 @@ export async function measureOverload(args: readonly string[]): Promise<void> {
     args: [...args],
     allowPositionals: true,
     options: {
-      times: { type: 'string', default: '4,10' },
-      seconds: { type: 'string', default: '10' },
+      times: { type: 'string', default: DEFAULTS.multiples.join() },
+      seconds: { type: 'string', default: String(DEFAULTS.seconds) },
       against: { type: 'string' },
     },
   });
@@ -159,8 +200,7 @@ export async function measureOverload(args: readonly string[]): Promise<void> {
     seconds: Number(values.seconds),
   };
   const words = positionals.join(' ').toLowerCase();
-  console.log('Goodput: answers within 5 s, as a share of the peak. Times are p95, in seconds.');
-  row('', 'goodput', 'attempts', 'served', 'refused', 'small', '/healthz', 'recovery', 'errors');
+  printHead();
   for (const load of loads.filter(({ name }) => name.includes(words))) {
     await measureLoad(load, options);
     if (values.against !== undefined)

@@ -34,7 +34,22 @@ async function timeColdStarts(context: Context, api: ApiClient): Promise<Bar[]> 
   return [...turns].map(([{ name }, durations]) => barOf(name, durations));
 }
 
-export async function measurePython(): Promise<void> {
+/** Median milliseconds. */
+type Medians = Readonly<Record<(typeof languages)[number]['name'], number>>;
+
+export interface PythonFigures {
+  /** The interpreter, with its version. */
+  readonly python: string;
+  readonly coldStart: Medians;
+  readonly hotGet: Medians;
+}
+
+const mediansOf = ([javascript, python]: readonly Bar[]): Medians => ({
+  javascript: Number(javascript?.median),
+  python: Number(python?.median),
+});
+
+export async function measurePython(): Promise<PythonFigures> {
   const context = new Context(false, console.log);
   try {
     const api = context.clientOf(await context.stormglass());
@@ -56,14 +71,17 @@ export async function measurePython(): Promise<void> {
         { rounds: 3, turnMs: 400, warmUpMs },
       );
     const cold = await timeColdStarts(context, api);
+    const warm = await time('1', { x: 1 }, 2, 2_500);
+    const hot = await time('length', {}, BYTES, 500);
     const rows = Object.entries({
       'cold start': cold,
-      'warm call': await time('1', { x: 1 }, 2, 2_500),
-      'hot get of 8 MB': await time('length', {}, BYTES, 500),
+      'warm call': warm,
+      'hot get of 8 MB': hot,
     }).map(([name, bars]) => [name, ...bars.map(({ median }) => figure(median))]);
     if (context.leftOut.length > 0) throw new Error('A call failed.');
     const python = `Python ${(await api.cluster()).python}`;
     console.log(table(['median over HTTP, in ms', 'JavaScript', python], rows));
+    return { python, coldStart: mediansOf(cold), hotGet: mediansOf(hot) };
   } finally {
     await context.end();
   }

@@ -1,18 +1,20 @@
 /**
- * `npm run bench -- ratios [words]`: the cost of several kinds of calls, each compared with a
- * baseline. The two sides alternate, so background load affects both alike. CPU time, from Linux's
+ * `npm run bench -- ratios [words]`: the cost of several kinds of calls, each compared with its
+ * baselines. The sides alternate, so background load affects all alike. CPU time, from Linux's
  * `/proc`, hardly depends on that; calls a second and waiting times do.
  *
  *     npm run bench -- ratios traced            only those whose name has the word
+ *     npm run bench -- ratios workerd           only those with this baseline
  *     npm run bench -- ratios --against FOLDER  beside the same calls of another checkout
  *     npm run bench -- ratios --rounds 20 --seconds 1
  */
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { drive, type BenchRequest, type LoadResult } from '../harness/closed-loop.ts';
+import { drive, jsonOf, type BenchRequest, type LoadResult } from '../harness/closed-loop.ts';
 import { descendantsOf } from '../harness/process-tree.ts';
 import { cpuNs } from '../harness/process-usage.ts';
-import { fillStormglass, originFor, requests } from '../harness/workloads.ts';
+import { refusalsSoFar } from '../harness/until-taken.ts';
+import { fillStormglass, originFor, putTenKeys, requests } from '../harness/workloads.ts';
 import type { ChildServer } from '../harness/child-server.ts';
 import {
   contestants,
@@ -41,7 +43,10 @@ interface Comparison {
   readonly request: BenchRequest;
   /** A dedicated server, for comparisons in which both sides must have served the same calls before. */
   readonly server?: ServerName;
-  readonly beside: Side;
+  /** They take turns with one measurement of the case, so that it has one figure. */
+  readonly beside: readonly Side[];
+  /** The result that Stormglass and workerd must give before they are measured. */
+  readonly result?: number;
   /** The minimum number of measured calls, for costs that may grow with use. */
   readonly callsMin?: number;
   /** Whether docs/performance.md does without it. */
@@ -51,6 +56,11 @@ interface Comparison {
 const besideContestant = (server: ContestantName, request: BenchRequest): Side => ({
   server,
   label: contestants[server],
+  request,
+});
+const besideObjects = (request: BenchRequest): Side => ({
+  server: 'workerd',
+  label: `${contestants.workerd}, Durable Objects`,
   request,
 });
 const besideItself = (label: string, request: BenchRequest): Side => ({
@@ -64,7 +74,7 @@ const withHistory = (name: string, request: BenchRequest): Comparison => ({
   clients: 32,
   request,
   server: 'history',
-  beside: { server: 'no history', label: 'HISTORY_MB=0', request },
+  beside: [{ server: 'no history', label: 'HISTORY_MB=0', request }],
 });
 
 const causal = { consistency: 'causal' };
@@ -72,87 +82,91 @@ const lww = { consistency: 'lww' };
 const untraced = { trace: 'off' } as const;
 const { composition, storedComposition, countMany, replace, count, readTen, lengthOf } = requests;
 
+/** The names of the three cases that workerd runs too. */
+export const PEER_CASES = {
+  composition: 'f(g(x)), traced',
+  reads: 'ten cached keys read',
+  puts: 'two durable puts',
+} as const;
+
 const comparisons: readonly Comparison[] = [
   {
-    name: 'f(g(x)), traced',
+    name: PEER_CASES.composition,
     clients: 32,
     request: composition(),
-    beside: besideContestant('bare', composition()),
+    beside: [
+      besideContestant('workerd', composition()),
+      besideContestant('bare', composition()),
+      besideItself('trace off', composition(untraced)),
+    ],
+    result: 25,
   },
-  {
-    name: 'f(g(x)), trace off',
-    clients: 32,
-    request: composition(untraced),
-    beside: besideContestant('bare', composition()),
-  },
-  {
-    name: 'f(g(x)), traced',
-    clients: 32,
-    request: composition(),
-    beside: besideItself('trace off', composition(untraced)),
-  },
+  // The evaluation of composition has the manual's figure for one client.
   {
     name: 'f(g(x)), traced, alone',
     clients: 1,
     request: composition(),
-    beside: besideContestant('bare', composition()),
+    beside: [besideContestant('bare', composition())],
+    isExtra: true,
   },
   {
     name: 'f(g(x)), trace off',
     clients: 32,
     request: composition(untraced),
-    beside: besideContestant('floor', composition()),
+    beside: [besideContestant('bare', composition()), besideContestant('floor', composition())],
     isExtra: true,
   },
   {
     name: 'f(g(x)) at an endpoint',
     clients: 32,
     request: requests.compositionAtEndpoint(),
-    beside: besideItself('the API', composition()),
+    beside: [besideItself('the API', composition())],
     isExtra: true,
   },
   {
-    name: 'ten cached keys read',
+    name: PEER_CASES.reads,
     clients: 32,
     request: readTen(),
-    beside: besideContestant('bare', composition()),
+    beside: [besideObjects(readTen()), besideContestant('bare', composition())],
+    result: 10,
   },
   {
     name: 'one key read, one counted',
     clients: 32,
     request: count(),
-    beside: besideContestant('redis', count()),
+    beside: [besideContestant('redis', count())],
   },
   {
-    name: 'two durable puts',
+    name: PEER_CASES.puts,
     clients: 32,
     request: storedComposition(),
-    beside: besideContestant('workerd', storedComposition()),
+    beside: [besideObjects(storedComposition())],
+    result: 25,
   },
   {
     name: 'two durable puts, causal',
     clients: 1,
     request: storedComposition(causal),
-    beside: besideItself('lww', storedComposition(lww)),
+    beside: [besideItself('lww', storedComposition(lww))],
     callsMin: 20_000,
   },
   {
     name: '100 counter merges, causal',
     clients: 1,
     request: countMany(causal),
-    beside: besideItself('lww', countMany(lww)),
+    beside: [besideItself('lww', countMany(lww))],
   },
   {
     name: 'all get and put one key, causal',
     clients: 50,
     request: replace(causal),
-    beside: besideItself('lww', replace(lww)),
+    beside: [besideItself('lww', replace(lww))],
   },
   {
     name: '8 MB of bytes read',
     clients: 1,
     request: lengthOf('large-bytes'),
-    beside: besideItself('8 MB of text', lengthOf('large-text')),
+    beside: [besideItself('8 MB of text', lengthOf('large-text'))],
     isExtra: true,
   },
   // It leaves a record of each call behind, so it is the last on its server.
@@ -160,7 +174,7 @@ const comparisons: readonly Comparison[] = [
     name: 'f(g(x)) with an Idempotency-Key',
     clients: 32,
     request: { ...composition(), hasIdempotencyKey: true },
-    beside: besideItself('no key', composition()),
+    beside: [besideItself('no key', composition())],
   },
   withHistory('f(g(x))', composition()),
   withHistory('ten keys read', readTen()),
@@ -170,6 +184,7 @@ const comparisons: readonly Comparison[] = [
 interface Round extends LoadResult {
   readonly serverUs: number;
   readonly workersUs: number;
+  readonly refusals: number;
 }
 
 async function measureRound(
@@ -180,12 +195,13 @@ async function measureRound(
   const workers = descendantsOf(pid);
   const ofWorkers = (): number => workers.reduce((sum, worker) => sum + cpuNs(worker), 0);
   const origin = await originFor(url, request);
-  const before = { server: cpuNs(pid), workers: ofWorkers() };
+  const before = { server: cpuNs(pid), workers: ofWorkers(), refusals: refusalsSoFar() };
   const run = await drive(origin, request, until);
   return {
     ...run,
     serverUs: (cpuNs(pid) - before.server) / run.calls / 1_000,
     workersUs: (ofWorkers() - before.workers) / run.calls / 1_000,
+    refusals: refusalsSoFar() - before.refusals,
   };
 }
 
@@ -200,6 +216,8 @@ interface RatioFigures {
   readonly medianUs: number;
   /** How much longer a call takes in the last quarter of the rounds than in the first. */
   readonly growth: number;
+  /** The 503s that were repeated in the measured rounds. */
+  readonly refusals: number;
 }
 
 function figuresOf(rounds: readonly Round[]): RatioFigures {
@@ -212,6 +230,7 @@ function figuresOf(rounds: readonly Round[]): RatioFigures {
     callsPerSecond: 1 / timeOf(rounds),
     medianUs: lowerQuartile(rounds.map((round) => round.medianUs)),
     growth: timeOf(rounds.slice(-quarter)) / timeOf(rounds.slice(0, quarter)),
+    refusals: rounds.reduce((sum, round) => sum + round.refusals, 0),
   };
 }
 
@@ -219,7 +238,8 @@ function row(name: string, ...cells: readonly string[]): void {
   console.log(name.padEnd(42) + cells.map((cell) => cell.padStart(12)).join(''));
 }
 
-function report({ name, clients, baseline, own, beside }: Ratio): void {
+/** Prints the ratios of one case. */
+function report(ratios: readonly Ratio[]): void {
   const absolute = (label: string, figures: RatioFigures): void =>
     row(
       label,
@@ -228,16 +248,19 @@ function report({ name, clients, baseline, own, beside }: Ratio): void {
       figures.callsPerSecond.toFixed(0),
       `${figures.medianUs.toFixed(0)} µs`,
       figures.growth.toFixed(2),
+      String(figures.refusals),
     );
-  absolute(`${name}, ${clients} client${clients === 1 ? '' : 's'}`, own);
-  absolute(`  beside ${baseline}`, beside);
-  row(
-    '  ratio',
-    (own.cpuUs / beside.cpuUs).toFixed(2),
-    '',
-    (own.callsPerSecond / beside.callsPerSecond).toFixed(2),
-    (own.medianUs / beside.medianUs).toFixed(2),
-  );
+  for (const [at, { name, clients, baseline, own, beside }] of ratios.entries()) {
+    if (at === 0) absolute(`${name}, ${clients} client${clients === 1 ? '' : 's'}`, own);
+    absolute(`  beside ${baseline}`, beside);
+    row(
+      '  ratio',
+      (own.cpuUs / beside.cpuUs).toFixed(2),
+      '',
+      (own.callsPerSecond / beside.callsPerSecond).toFixed(2),
+      (own.medianUs / beside.medianUs).toFixed(2),
+    );
+  }
 }
 
 class Servers {
@@ -263,7 +286,11 @@ class Servers {
   }
 
   async #start(name: ServerName): Promise<ChildServer> {
-    if (isContestant(name)) return startContestant(name);
+    if (isContestant(name)) {
+      const contestant = await startContestant(name);
+      if (name === 'workerd') await putTenKeys(contestant.url);
+      return contestant;
+    }
     const server = await startStormglass(
       name === 'another checkout' ? this.#checkout : undefined,
       name === 'no history' ? { HISTORY_MB: '0' } : {},
@@ -284,44 +311,63 @@ export interface Ratio {
 
 export interface Ratios {
   readonly ratios: readonly Ratio[];
-  /** A sentence for each comparison whose baseline cannot run here. */
+  /** A sentence for each baseline that cannot run here. */
   readonly leftOut: readonly string[];
+}
+
+/** The closed loop reads only the status of an answer. */
+async function checkResult({ url }: ChildServer, side: Side, expected: number): Promise<void> {
+  const response = await fetch(url + side.request.path, {
+    method: 'POST',
+    headers: { 'content-type': 'application/json' },
+    body: jsonOf(side.request),
+  });
+  const text = await response.text();
+  if (!response.ok || JSON.parse(text).result !== expected)
+    throw new Error(`${side.label} answered ${text.slice(0, 300)}, not a result of ${expected}.`);
 }
 
 async function compare(
   servers: Servers,
-  { name, clients, request, server = 'stormglass', beside, callsMin = 0 }: Comparison,
+  { name, clients, request, server = 'stormglass', beside, result, callsMin = 0 }: Comparison,
   { rounds, seconds }: Turns,
-): Promise<Ratio> {
-  const warmUps =
-    WARM_UP_ROUNDS[servers.has(server) && servers.has(beside.server) ? 'used' : 'new'];
-  const sides = [
-    { server: await servers.get(server), request, taken: [] as Round[] },
-    { server: await servers.get(beside.server), request: beside.request, taken: [] as Round[] },
-  ] as const;
+): Promise<Ratio[]> {
+  // Each case of workerd runs other code in it than the one before.
+  const isUsed = (one: ServerName): boolean => servers.has(one) && one !== 'workerd';
+  const areUsed = isUsed(server) && beside.every((side) => isUsed(side.server));
+  const warmUps = WARM_UP_ROUNDS[areUsed ? 'used' : 'new'];
+  const enter = async (side: Side) => {
+    const running = await servers.get(side.server);
+    if (result !== undefined && (side.server === server || side.server === 'workerd'))
+      await checkResult(running, side, result);
+    return { ...side, running, taken: new Array<Round>() };
+  };
+  const own = await enter({ server, label: 'Stormglass', request });
+  const sides = [own];
+  for (const side of beside) sides.push(await enter(side));
   // Alternate the sides: a side that idled during the other's warm-up measured a tenth slower.
   for (let round = 0; round < (callsMin === 0 ? warmUps : 0); round += 1) {
     for (const side of sides)
-      await drive(await originFor(side.server.url, side.request), side.request, {
+      await drive(await originFor(side.running.url, side.request), side.request, {
         clients,
         ...WARM_UP,
       });
   }
   const callsOf = (taken: readonly Round[]): number =>
     taken.reduce((sum, round) => sum + round.calls, 0);
-  for (let round = 0; round < rounds || callsOf(sides[0].taken) < callsMin; round += 1) {
+  for (let round = 0; round < rounds || callsOf(own.taken) < callsMin; round += 1) {
     for (const side of round % 2 === 0 ? sides : sides.toReversed()) {
-      side.taken.push(await measureRound(side.server, side.request, { clients, seconds }));
+      side.taken.push(await measureRound(side.running, side.request, { clients, seconds }));
     }
   }
-  return {
+  return sides.slice(1).map((side) => ({
     name,
     clients,
-    baseline: beside.label,
-    isBesideItself: !isContestant(beside.server),
-    own: figuresOf(sides[0].taken),
-    beside: figuresOf(sides[1].taken),
-  };
+    baseline: side.label,
+    isBesideItself: !isContestant(side.server),
+    own: figuresOf(own.taken),
+    beside: figuresOf(side.taken),
+  }));
 }
 
 interface Turns {
@@ -336,25 +382,28 @@ async function compareAll(
 ): Promise<Ratios> {
   const servers = new Servers(checkout);
   const ratios: Ratio[] = [];
-  const leftOut: string[] = [];
+  const leftOut = new Set<string>();
   try {
-    row('', 'CPU µs', 'of server', 'calls/s', 'median', 'last/first');
+    row('', 'CPU µs', 'of server', 'calls/s', 'median', 'last/first', '503s');
     for (const comparison of chosen) {
-      const { server } = comparison.beside;
-      const missing = isContestant(server) ? await missingFor(server) : undefined;
-      if (missing !== undefined) {
-        console.log(`${comparison.name}: ${missing}`);
-        leftOut.push(missing);
-        continue;
+      const beside: Side[] = [];
+      for (const side of comparison.beside) {
+        const missing = isContestant(side.server) ? await missingFor(side.server) : undefined;
+        if (missing === undefined) beside.push(side);
+        else {
+          console.log(`${comparison.name}: ${missing}`);
+          leftOut.add(missing);
+        }
       }
-      const ratio = await compare(servers, comparison, turns);
-      report(ratio);
-      ratios.push(ratio);
+      if (beside.length === 0) continue;
+      const ofCase = await compare(servers, { ...comparison, beside }, turns);
+      report(ofCase);
+      ratios.push(...ofCase);
     }
   } finally {
     await servers.end();
   }
-  return { ratios, leftOut };
+  return { ratios, leftOut: [...leftOut] };
 }
 
 /** The comparisons of docs/performance.md, each for the same short time. */
@@ -378,7 +427,14 @@ export async function measureRatios(args: readonly string[]): Promise<void> {
   if (!(rounds >= 1 && seconds > 0))
     throw new Error('--rounds and --seconds take numbers above 0.');
   const words = positionals.join(' ').toLowerCase();
-  const chosen = comparisons.filter(({ name }) => name.toLowerCase().includes(words));
+  const hasWords = (text: string): boolean => text.toLowerCase().includes(words);
+  const named = comparisons.filter(({ name }) => hasWords(name));
+  const chosen =
+    named.length > 0
+      ? named
+      : comparisons
+          .map((one) => ({ ...one, beside: one.beside.filter(({ label }) => hasWords(label)) }))
+          .filter(({ beside }) => beside.length > 0);
   if (chosen.length === 0) {
     const names = comparisons.map(({ name }) => `  ${name}`).join('\n');
     throw new Error(`No comparison has ${JSON.stringify(words)} in its name. There are:\n${names}`);
@@ -388,7 +444,7 @@ export async function measureRatios(args: readonly string[]): Promise<void> {
   else {
     const besideCheckout = (one: Comparison): Comparison => ({
       ...one,
-      beside: { server: 'another checkout', label: against, request: one.request },
+      beside: [{ server: 'another checkout', label: against, request: one.request }],
     });
     await compareAll(chosen.map(besideCheckout), { rounds, seconds }, resolve(against));
   }

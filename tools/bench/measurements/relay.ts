@@ -32,7 +32,25 @@ async function delaysMsAt(url: string): Promise<number[]> {
   return delaysMs;
 }
 
-export async function measureRelay(): Promise<void> {
+/** The milliseconds from the sending of a token to its arrival. */
+interface Delays {
+  readonly median: number;
+  readonly p95: number;
+}
+
+export interface RelayFigures {
+  readonly straight: Delays;
+  readonly relayed: Delays;
+}
+
+function reportDelays(name: string, delaysMs: readonly number[]): Delays {
+  const sorted = delaysMs.toSorted((a, b) => a - b);
+  const [median, p95] = [quantile(sorted, 0.5), quantile(sorted, 0.95)];
+  console.log(`${name.padEnd(10)} median ${median.toFixed(1)} ms, p95 ${p95.toFixed(1)} ms`);
+  return { median, p95 };
+}
+
+export async function measureRelay(): Promise<RelayFigures> {
   const model = createServer((_request, response) => void sendTokens(response));
   await once(model.listen(0, '127.0.0.1'), 'listening');
   const address = model.address();
@@ -57,17 +75,15 @@ export async function measureRelay(): Promise<void> {
       await put('triggers/relay', { function: 'relay', http }),
     );
     await delaysMsAt(url);
-    const ways = [
-      { name: 'straight', url: `http://${host}`, delaysMs: new Array<number>() },
-      { name: 'relayed', url, delaysMs: new Array<number>() },
-    ];
-    for (let round = 0; round < ROUNDS; round += 1)
-      for (const way of ways) way.delaysMs.push(...(await delaysMsAt(way.url)));
-    for (const { name, delaysMs } of ways) {
-      const sorted = delaysMs.toSorted((a, b) => a - b);
-      const [median, p95] = [0.5, 0.95].map((share) => quantile(sorted, share).toFixed(1));
-      console.log(`${name.padEnd(10)} median ${median} ms, p95 ${p95} ms`);
+    const [straight, relayed]: [number[], number[]] = [[], []];
+    for (let round = 0; round < ROUNDS; round += 1) {
+      straight.push(...(await delaysMsAt(`http://${host}`)));
+      relayed.push(...(await delaysMsAt(url)));
     }
+    return {
+      straight: reportDelays('straight', straight),
+      relayed: reportDelays('relayed', relayed),
+    };
   } finally {
     model.close().closeAllConnections();
     await server.dispose();

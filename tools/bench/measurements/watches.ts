@@ -10,6 +10,7 @@ import { quantile } from '../harness/measure.ts';
 import { readMetric } from '../harness/metrics.ts';
 import { anonymousMb, cpuNs } from '../harness/process-usage.ts';
 import { startStormglass } from '../harness/servers.ts';
+import { afterRefusal } from '../harness/until-taken.ts';
 
 const WATCHES = 10_000;
 const PER_ROOM = 1_000;
@@ -40,15 +41,33 @@ async function openWatch(url: URL, user: number): Promise<Socket> {
   if (String(head).startsWith('HTTP/1.1 200')) return socket.resume();
   socket.destroy();
   if (!String(head).startsWith('HTTP/1.1 503')) throw new Error(String(head));
-  await sleep(100);
+  await afterRefusal(100);
   return openWatch(url, user);
 }
 
-async function idleCostOf(pid: number) {
+/** The cost of the server's own process. */
+interface IdleCost {
+  readonly cpuPercent: number;
+  readonly mb: number;
+}
+
+export interface WatchesFigures {
+  readonly open: number;
+  readonly without: IdleCost;
+  readonly idle: IdleCost;
+  /** The time from a put until the last of its `watches` has it. */
+  readonly change: {
+    readonly watches: number;
+    readonly medianMs: number;
+    readonly longestMs: number;
+  };
+}
+
+async function idleCostOf(pid: number): Promise<IdleCost> {
   const beforeNs = cpuNs(pid);
   await sleep(IDLE_MS);
   const cpuPercent = (cpuNs(pid) - beforeNs) / (IDLE_MS * 10_000);
-  return { 'CPU, %': Number(cpuPercent.toFixed(1)), MB: Math.round(anonymousMb(pid)) };
+  return { cpuPercent: Number(cpuPercent.toFixed(1)), mb: Math.round(anonymousMb(pid)) };
 }
 
 async function timeChange(api: ApiClient, sockets: readonly Socket[], value: string) {
@@ -58,7 +77,7 @@ async function timeChange(api: ApiClient, sockets: readonly Socket[], value: str
   return performance.now() - beganMs;
 }
 
-export async function measureWatches(): Promise<void> {
+export async function measureWatches(): Promise<WatchesFigures> {
   const server = await startStormglass();
   const api = new ApiClient(server.url);
   const sockets: Socket[] = [];
@@ -74,15 +93,20 @@ export async function measureWatches(): Promise<void> {
     // The history still takes in the runs.
     await sleep(IDLE_MS);
     const open = await readMetric(server.url, 'stormglass_watch_connections');
-    console.table({ 'no watch': without, [`${open} watches`]: await idleCostOf(server.pid) });
+    const idle = await idleCostOf(server.pid);
+    console.table({ 'no watch': without, [`${open} watches`]: idle });
     const durations: number[] = [];
     for (let change = 0; change < CHANGES; change += 1) {
       await sleep(300);
       durations.push(await timeChange(api, sockets.slice(0, PER_ROOM), `change ${change}.`));
     }
     const sorted = durations.toSorted((a, b) => a - b);
-    const [median, most] = [quantile(sorted, 0.5), Math.max(...sorted)].map(Math.round);
-    console.log(`From a put to the last of ${PER_ROOM} watches: ${median} ms, at most ${most}`);
+    const medianMs = Math.round(quantile(sorted, 0.5));
+    const longestMs = Math.round(quantile(sorted, 1));
+    console.log(
+      `From a put to the last of ${PER_ROOM} watches: ${medianMs} ms, at most ${longestMs}`,
+    );
+    return { open, without, idle, change: { watches: PER_ROOM, medianMs, longestMs } };
   } finally {
     for (const socket of sockets) socket.destroy();
     await api.close();

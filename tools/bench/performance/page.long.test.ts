@@ -1,6 +1,10 @@
+import { readFile } from 'node:fs/promises';
 import { expect, test } from 'vitest';
+import type { Ratio } from '../measurements/ratios.ts';
 import { amend, type Report } from '../report/report.ts';
 import { type BenchSection, performancePage } from './page.ts';
+import { pageParts } from './parts.ts';
+import { ratiosText } from './texts.ts';
 
 const reportOf = (...sections: BenchSection[]): Report<BenchSection> => ({
   startedAt: '2026-01-02T03:04:05Z',
@@ -50,4 +54,52 @@ test('a run that lacks a bench, or a page that lacks its marks, is refused', () 
     'lacks cluster',
   );
   expect(() => performancePage('', run, parts)).toThrow('lacks <!-- run -->');
+});
+
+test('only a bench that repeated refused calls says so', () => {
+  const refused = reportOf({ ...measured('class', 1), refusals: 3 }, measured('cluster', 2));
+  expect(performancePage(page, refused, parts).match(/\w+ costs|3 refusals|503/gu)).toEqual([
+    'class costs',
+    '3 refusals',
+    '503',
+    'cluster costs',
+  ]);
+});
+
+test("the manual's page has a place for every bench of the whole run", async () => {
+  const manual = await readFile(new URL('../../../docs/performance.md', import.meta.url), 'utf8');
+  const failed = pageParts.map(
+    ({ name }): BenchSection => ({ name, seconds: 0, status: 'failed', reason: 'no time' }),
+  );
+  const written = performancePage(manual, reportOf(...failed), pageParts);
+  expect(written.match(/no time/gu)).toHaveLength(pageParts.length);
+});
+
+const figuresAt = (callsPerSecond: number): Ratio['own'] => ({
+  callsPerSecond,
+  cpuUs: 1e6 / callsPerSecond,
+  serverUs: 0,
+  medianUs: 1_000,
+  growth: 1,
+  refusals: 0,
+});
+const compositionBeside = (baseline: string, rate: number): Ratio => ({
+  name: 'f(g(x)), traced',
+  clients: 32,
+  baseline,
+  isBesideItself: false,
+  own: figuresAt(4_000),
+  beside: figuresAt(rate),
+});
+
+test('a case has one figure beside all its baselines, and only workerd is called so', () => {
+  const bare = compositionBeside('bare route', 20_000);
+  const ratios = [compositionBeside('workerd', 5_000), bare];
+  const [sentence, table] = ratiosText({ ratios, leftOut: [] });
+  expect(sentence).toMatch(/answers 4,000 calls.*where workerd.*answers 5,000\.$/u);
+  expect(table?.split('\n').slice(2)).toEqual([
+    '| f(g(x)), traced | 32 | 4,000 | 1 | 250 | workerd | 0.80 | 1.25 |',
+    '|  |  |  |  |  | bare route | 0.20 | 5.00 |',
+  ]);
+  expect(ratiosText({ ratios: [bare], leftOut: [] })[0]).not.toContain('workerd');
 });

@@ -1,6 +1,7 @@
 /** Puts a run's figures into docs/performance.md. */
 import { circumstancesList, withBlock } from '../report/markdown.ts';
 import type { Outcome, Part, Report } from '../report/report.ts';
+import { refusalsText } from '../report/wording.ts';
 import type { PagePart } from './parts.ts';
 
 export type BenchSection = Part & Outcome<unknown>;
@@ -19,7 +20,7 @@ export function performancePage(
       text,
       name,
       section.status === 'measured'
-        ? paragraphsOf(section.result)
+        ? [...paragraphsOf(section.result), ...refusalsText(section.refusals)]
         : [`This bench failed in that run: ${section.reason.split('\n')[0]}`],
     );
   }

@@ -2,12 +2,14 @@
 import { reasonOf } from '../harness/context.ts';
 import { programVersions } from '../harness/programs.ts';
 import { abandonable, runAndExit } from '../harness/runner.ts';
+import { refusalsSoFar } from '../harness/until-taken.ts';
 import type { Outcome } from '../report/report.ts';
 import { pageParts } from './parts.ts';
 
 export interface PartMessage {
   readonly outcome: Outcome<unknown>;
   readonly versions: Readonly<Record<string, string>>;
+  readonly refusals: number;
 }
 
 async function measure([name]: readonly string[]): Promise<void> {
@@ -18,7 +20,8 @@ async function measure([name]: readonly string[]): Promise<void> {
     (result): Outcome<unknown> => ({ status: 'measured', result }),
     (error: unknown): Outcome<unknown> => ({ status: 'failed', reason: reasonOf(error) }),
   );
-  const message: PartMessage = { outcome, versions: Object.fromEntries(programVersions) };
+  const versions = Object.fromEntries(programVersions);
+  const message: PartMessage = { outcome, versions, refusals: refusalsSoFar() };
   await new Promise((done) => void process.send?.(message, done));
 }
 

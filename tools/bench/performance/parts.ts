@@ -2,16 +2,24 @@
 import { measureClass } from '../measurements/class.ts';
 import { measureCluster } from '../measurements/cluster.ts';
 import { measureQuotedNeighbours } from '../measurements/neighbours.ts';
+import { measureQuotedOverload } from '../measurements/overload.ts';
+import { measurePython } from '../measurements/python.ts';
 import { measureQuotedRatios } from '../measurements/ratios.ts';
+import { measureRelay } from '../measurements/relay.ts';
 import { measureQuotedSpaces } from '../measurements/spaces.ts';
+import { measureWatches } from '../measurements/watches.ts';
 import { measureQuotedMetadata } from './metadata.ts';
 import {
   classText,
   clusterText,
   metadataText,
   neighboursText,
+  overloadText,
+  pythonText,
   ratiosText,
+  relayText,
   spacesText,
+  watchesText,
 } from './texts.ts';
 
 export interface PagePart {
@@ -38,8 +46,12 @@ const SHORT_CLUSTER = ['--rounds', '4', '--warm-up', '5', '--no-snapshot'];
 export const pageParts: readonly PagePart[] = [
   part('ratios', measureQuotedRatios, ratiosText),
   part('neighbours', measureQuotedNeighbours, neighboursText),
+  part('overload', measureQuotedOverload, overloadText),
   part('metadata', measureQuotedMetadata, metadataText),
   part('cluster', () => measureCluster(SHORT_CLUSTER), clusterText),
   part('spaces', measureQuotedSpaces, spacesText),
+  part('python', measurePython, pythonText),
+  part('relay', measureRelay, relayText),
+  part('watches', measureWatches, watchesText),
   part('class', () => measureClass(['--minutes', '30']), classText),
 ];

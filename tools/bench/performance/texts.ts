@@ -1,15 +1,25 @@
-/** The tables and sentences of docs/performance.md, from the figures of each bench. */
+/**
+ * The sentences and tables of docs/performance.md, from the figures of each bench. Each text begins with
+ * their meaning for a user.
+ */
+import { contestants } from '../harness/servers.ts';
 import type { ClassFigures } from '../measurements/class.ts';
 import type { ClusterFigures } from '../measurements/cluster.ts';
 import type { NeighbourWaits } from '../measurements/neighbours.ts';
-import type { Ratio, Ratios } from '../measurements/ratios.ts';
+import type { OverloadFigures } from '../measurements/overload.ts';
+import type { PythonFigures } from '../measurements/python.ts';
+import { PEER_CASES, type Ratio, type Ratios } from '../measurements/ratios.ts';
+import type { RelayFigures } from '../measurements/relay.ts';
 import type { SpacesFigures } from '../measurements/spaces.ts';
+import type { WatchesFigures } from '../measurements/watches.ts';
 import { table } from '../report/markdown.ts';
-import { figure } from '../report/wording.ts';
+import { figure, listOf, percent, ratio, whereas } from '../report/wording.ts';
 import type { MetadataFigures } from './metadata.ts';
 
 const whole = (value: number): string => Math.round(value).toLocaleString('en-US');
-const ratio = (own: number, other: number): string => (own / other).toFixed(2);
+
+/** The highest of the figures that a table shows, as it shows them. */
+const highest = (values: readonly number[]): string => whole(Math.max(...values));
 
 const ratioCells = ({ baseline, own, beside }: Ratio): string[] => [
   baseline,
@@ -17,50 +27,112 @@ const ratioCells = ({ baseline, own, beside }: Ratio): string[] => [
   ratio(own.cpuUs, beside.cpuUs),
 ];
 
-export const ratiosText = ({ ratios, leftOut }: Ratios): string[] => [
-  table(
-    [
-      'Case',
-      'Clients',
-      'Calls/s',
-      'Median ms',
-      'CPU µs a call',
-      'Baseline',
-      'Calls/s ratio',
-      'CPU ratio',
-    ],
-    ratios
-      .filter(({ isBesideItself }) => !isBesideItself)
-      .map((one) => [
-        one.name,
-        whole(one.clients),
-        whole(one.own.callsPerSecond),
-        figure(one.own.medianUs / 1_000),
-        whole(one.own.cpuUs),
+const peerCalls = [
+  [PEER_CASES.composition, 'calls of two chained functions'],
+  [PEER_CASES.reads, 'calls that read ten cached keys'],
+  [PEER_CASES.puts, 'calls that make two durable puts'],
+] as const;
+
+function capacityText(ratios: readonly Ratio[]): string {
+  // workerd is a case's first baseline, unless it is left out.
+  const cases = peerCalls.flatMap(([name, calls]) => {
+    const first = ratios.find((one) => one.name === name);
+    return first === undefined ? [] : [{ ...first, calls }];
+  });
+  const rates = cases.map(({ own, calls }) => `${whole(own.callsPerSecond)} ${calls}`);
+  const ofPeer = cases
+    .filter(({ baseline }) => baseline.startsWith(contestants.workerd))
+    .map(({ beside }) => whole(beside.callsPerSecond));
+  const peer =
+    ofPeer.length === cases.length
+      ? [`workerd, which also isolates functions, answers ${listOf(ofPeer)}`]
+      : [];
+  return `In a second, one server answers ${rates.join(', or ')}${whereas(peer)}.`;
+}
+
+function featuresText(features: readonly Ratio[]): string[] {
+  const shareOf = ({ own, beside }: Ratio): number => own.callsPerSecond / beside.callsPerSecond;
+  const [costliest] = features.toSorted((a, b) => shareOf(a) - shareOf(b));
+  if (costliest === undefined) return [];
+  return [
+    `With any one of these features, a server keeps at least ${percent(shareOf(costliest))} of the rate that it has without it:`,
+    table(
+      ['Case', 'Clients', 'Beside', 'Calls/s ratio', 'CPU ratio'],
+      features.map((one) => [one.name, whole(one.clients), ...ratioCells(one)]),
+    ),
+  ];
+}
+
+export function ratiosText({ ratios, leftOut }: Ratios): string[] {
+  const besideOthers = ratios.filter(({ isBesideItself }) => !isBesideItself);
+  const ownCells = ({ name, clients, own }: Ratio): string[] => [
+    name,
+    whole(clients),
+    whole(own.callsPerSecond),
+    figure(own.medianUs / 1_000),
+    whole(own.cpuUs),
+  ];
+  return [
+    capacityText(besideOthers),
+    table(
+      [
+        'Case',
+        'Clients',
+        'Calls/s',
+        'Median ms',
+        'CPU µs a call',
+        'Baseline',
+        'Calls/s ratio',
+        'CPU ratio',
+      ],
+      besideOthers.map((one, at) => [
+        ...ownCells(one).map((cell) => (besideOthers[at - 1]?.name === one.name ? '' : cell)),
         ...ratioCells(one),
       ]),
-  ),
-  ...leftOut,
-  'The cost of a feature, beside the same calls without it:',
-  table(
-    ['Case', 'Clients', 'Beside', 'Calls/s ratio', 'CPU ratio'],
-    ratios
-      .filter(({ isBesideItself }) => isBesideItself)
-      .map((one) => [one.name, whole(one.clients), ...ratioCells(one)]),
-  ),
-];
+    ),
+    ...leftOut,
+    ...featuresText(ratios.filter(({ isBesideItself }) => isBesideItself)),
+  ];
+}
 
-export const neighboursText = (loads: readonly NeighbourWaits[]): string[] => [
-  table(
-    ['While', '`square`, p95', 'longest', 'A get and a put, p95', 'longest'],
-    loads.map(({ name, call, write }) => [
-      name,
-      ...[call.p95, call.longest, write.p95, write.longest].map(whole),
-    ]),
-  ),
-];
+export function neighboursText(loads: readonly NeighbourWaits[]): string[] {
+  const waits = loads.flatMap(({ call, write }) => [call, write]);
+  return [
+    `Beside somebody else's large or long calls, 19 of 20 small calls are answered within ${highest(waits.map(({ p95 }) => p95))} ms, ` +
+      `but one may wait for ${highest(waits.map(({ longest }) => longest))} ms.`,
+    table(
+      ['While', '`square`, p95 ms', 'longest', 'A get and a put, p95 ms', 'longest'],
+      loads.map(({ name, call, write }) => [
+        name,
+        ...[call.p95, call.longest, write.p95, write.longest].map(whole),
+      ]),
+    ),
+  ];
+}
+
+export function overloadText(steps: readonly OverloadFigures[]): string[] {
+  const least = Math.min(...steps.map(({ goodput }) => goodput));
+  const recoverySeconds = Math.max(...steps.map((step) => step.recoverySeconds));
+  return [
+    `At up to ${highest(steps.map(({ times }) => times))} times its peak rate, a server still answers at least ${percent(least)} of that peak in time, ` +
+      `and has caught up ${recoverySeconds.toFixed(1)} s after the load ends.`,
+    table(
+      ['Calls that', 'Times the peak', 'Goodput', 'Attempts a call', 'Caught up in s', 'Errors'],
+      steps.map((step) => [
+        step.name,
+        whole(step.times),
+        percent(step.goodput),
+        step.attempts.toFixed(2),
+        step.recoverySeconds.toFixed(1),
+        whole(step.errors),
+      ]),
+    ),
+  ];
+}
 
 export const metadataText = ({ executions, sizes }: MetadataFigures): string[] => [
+  `Causal consistency adds a median of up to ${highest(sizes.map(({ median }) => median))} bytes to a version, ` +
+    `and up to ${highest(sizes.map(({ median, p99 = median }) => p99))} bytes at the 99th percentile.`,
   table(
     [`Bytes of a version, in ${whole(executions)} DAGs`, 'Zipf', 'Median', 'p99'],
     sizes.map(({ name, zipf, median, p99 = median }) => [
@@ -72,30 +144,89 @@ export const metadataText = ({ executions, sizes }: MetadataFigures): string[] =
   ),
 ];
 
-export const clusterText = ({ setups, controller, killSeconds }: ClusterFigures): string[] => [
-  table(
-    ['Case', 'On', 'Calls/s', 'CPU µs a call', "PostgreSQL's µs", 'Its requests in 1,000 calls'],
-    setups.map(({ call, setup, callUs, cpuUs, engineCpuUs, engineRequests }) => [
-      call,
-      setup,
-      ...[1e6 / callUs, cpuUs, engineCpuUs, 1_000 * engineRequests].map(whole),
-    ]),
-  ),
-  `While nobody watches, a call to another machine costs the controller's thread ${controller.threadRatio.toFixed(2)} of what ` +
-    `it costs its own server's thread, and the controller's whole process ${controller.processRatio.toFixed(2)}.`,
-  `After \`kill -9\` of one of three machines, its keys took puts again in ${figure(killSeconds)} s.`,
-];
+/** The table has only ratios to the single server, whose own figures are those of `ratiosText`. */
+export function clusterText(figures: ClusterFigures): string[] {
+  const { setups, controller, killSeconds, killRefusals = 0 } = figures;
+  const machines = [...Map.groupBy(setups, ({ call }) => call).values()].flatMap(
+    ([single, ...others]) => (single ? others.map((one) => ({ ...one, single })) : []),
+  );
+  const costs = machines.map(({ cpuUs, single }) => cpuUs / single.cpuUs);
+  return [
+    `In a cluster a call takes ${ratio(Math.min(...costs), 1)} to ${ratio(Math.max(...costs), 1)} times the CPU that it takes on a single server, ` +
+      `and the keys of a killed machine take puts again after ${figure(killSeconds)} s.`,
+    table(
+      [
+        'Case',
+        'On',
+        'Calls/s ÷ single server',
+        'CPU ÷ single server',
+        "PostgreSQL's µs a call",
+        'Its requests in 1,000 calls',
+      ],
+      machines.map(({ call, setup, callUs, cpuUs, engineCpuUs, engineRequests, single }) => [
+        call,
+        setup,
+        ratio(single.callUs, callUs),
+        ratio(cpuUs, single.cpuUs),
+        whole(engineCpuUs),
+        whole(1_000 * engineRequests),
+      ]),
+    ),
+    `While nobody watches, a call to another machine costs the controller's thread ${controller.threadRatio.toFixed(2)} of what ` +
+      `it costs its own server's thread, and the controller's whole process ${controller.processRatio.toFixed(2)}.`,
+    killRefusals === 0
+      ? ''
+      : `After the kill, the clients repeated ${whole(killRefusals)} of their puts because of a 503.`,
+  ];
+}
 
 const gigabytes = (mb: number): string => `${(mb / 1_000).toFixed(1)} GB`;
 
-export const spacesText = ({ spaces, emptyMb, filledMb, cases }: SpacesFigures): string[] => [
-  `All processes together take ${gigabytes(emptyMb)} without spaces, and ${gigabytes(filledMb)} with ${spaces} spaces of two ` +
-    'functions each. Beside endless loops in other spaces, a small DAG takes this many milliseconds:',
+export function spacesText({ spaces, emptyMb, filledMb, cases }: SpacesFigures): string[] {
+  const waits = cases.flatMap(({ main, other }) => [main, other]);
+  return [
+    `While other spaces run endless loops, a small DAG is answered in a median of up to ${highest(waits.map(({ median }) => median))} ms, ` +
+      `and at worst in ${highest(waits.map(({ longest }) => longest))} ms.`,
+    table(
+      ['Beside', 'In `main`, median ms', 'longest', 'In another space, median ms', 'longest'],
+      cases.map(({ name, main, other }) => [
+        name,
+        ...[main.median, main.longest, other.median, other.longest].map(whole),
+      ]),
+    ),
+    `All processes together take ${gigabytes(emptyMb)} without spaces, and ${gigabytes(filledMb)} with ${spaces} spaces of two functions each.`,
+  ];
+}
+
+export const pythonText = ({ python, coldStart, hotGet }: PythonFigures): string[] => [
+  `The first call of a Python function that was just saved takes ${figure(coldStart.python)} ms, ` +
+    `where that of a JavaScript function takes ${figure(coldStart.javascript)} ms.`,
   table(
-    ['Beside', 'In `main`, median', 'longest', 'In another space, median', 'longest'],
-    cases.map(({ name, main, other }) => [
+    ['Median ms, one client', python, 'JavaScript', 'Ratio'],
+    Object.entries({ 'cold start': coldStart, 'hot get of 8 MB': hotGet }).map(([name, ms]) => [
       name,
-      ...[main.median, main.longest, other.median, other.longest].map(whole),
+      figure(ms.python),
+      figure(ms.javascript),
+      ratio(ms.python, ms.javascript),
+    ]),
+  ),
+];
+
+export const relayText = ({ straight, relayed }: RelayFigures): string[] => [
+  `A model's token reaches its caller through a function in a median of ${figure(relayed.median)} ms, ` +
+    `where it takes ${figure(straight.median)} ms straight from the model. ` +
+    `The 95th percentiles are ${figure(relayed.p95)} and ${figure(straight.p95)} ms.`,
+];
+
+export const watchesText = ({ open, without, idle, change }: WatchesFigures): string[] => [
+  `With ${whole(open)} watches open, a put reaches all ${whole(change.watches)} that follow its key in a median of ` +
+    `${whole(change.medianMs)} ms, and at most ${whole(change.longestMs)}.`,
+  table(
+    ['While nothing changes', "The server's process, % of a core", 'MB'],
+    Object.entries({ 'no watch': without, 'all watches open': idle }).map(([name, cost]) => [
+      name,
+      cost.cpuPercent.toFixed(1),
+      whole(cost.mb),
     ]),
   ),
 ];

@@ -3,15 +3,20 @@
  * `performance.json`, or in the file of `--out`.
  *
  *     npm run bench -- all --docs                                 also writes the page
+ *     npm run bench -- all --docs --evaluate                      also runs and writes the evaluations
  *     npm run bench -- all --docs --from performance.json         writes the page from an earlier run
  *     npm run bench -- all --docs --from performance.json class   the same, but measures `class` again
  */
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
 import { readFile, writeFile } from 'node:fs/promises';
+import { availableParallelism, loadavg } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { amend, newReport, readReport, type Report, saveReport } from '../report/report.ts';
+import { evaluate } from '../evaluations/evaluate.ts';
+import { waitUntil } from '../harness/child-server.ts';
+import { amend, isBusy, newReport, readReport, type Report, saveReport } from '../report/report.ts';
+import { refusalsText } from '../report/wording.ts';
 import { type BenchSection, performancePage } from './page.ts';
 import type { PartMessage } from './part-main.ts';
 import { pageParts } from './parts.ts';
@@ -19,6 +24,8 @@ import { pageParts } from './parts.ts';
 const PAGE = join(import.meta.dirname, '../../../docs/performance.md');
 /** Over twice what the longest part takes on two quiet cores. */
 const PART_MINUTES_MAX = 10;
+/** Enough for the load average to forget the benches. */
+const CALM_MS_MAX = 90_000;
 
 /** A part that crashes or hangs ends with its process and its servers, and the others still run. */
 async function measureApart(name: string, signal: AbortSignal): Promise<PartMessage> {
@@ -34,7 +41,7 @@ async function measureApart(name: string, signal: AbortSignal): Promise<PartMess
   const reason = child.killed
     ? `It took over ${PART_MINUTES_MAX} minutes.`
     : `It ended with exit code ${exitCode}.`;
-  return message ?? { outcome: { status: 'failed', reason }, versions: {} };
+  return message ?? { outcome: { status: 'failed', reason }, versions: {}, refusals: 0 };
 }
 
 /** Yields the report so far after each part. */
@@ -46,19 +53,28 @@ async function* measureParts(
   for (const [index, name] of names.entries()) {
     console.log(`\n${name} (${index + 1} of ${names.length})`);
     const startMs = performance.now();
-    const { outcome, versions } = await measureApart(name, signal);
+    const { outcome, versions, refusals } = await measureApart(name, signal);
     if (signal.aborted) return;
     const seconds = Math.round((performance.now() - startMs) / 1_000);
     console.log(
       outcome.status === 'failed' ? `Failed: ${outcome.reason}` : `It took ${seconds} s.`,
     );
+    for (const sentence of refusalsText(refusals)) console.log(sentence);
     report = {
       ...report,
       versions: { ...report.versions, ...versions },
-      sections: [...report.sections, { name, seconds, ...outcome }],
+      sections: [...report.sections, { name, seconds, refusals, ...outcome }],
     };
     yield report;
   }
+}
+
+/** Waits first, or the evaluations would report the benches' own load as a busy machine. */
+async function evaluateWhenCalm(args: readonly string[], signal: AbortSignal): Promise<void> {
+  const isCalm = (): boolean => !isBusy(loadavg()[0] ?? 0, availableParallelism());
+  console.log('\nThe evaluations begin when the load average has fallen.');
+  await waitUntil('calm', CALM_MS_MAX, () => signal.aborted || isCalm()).catch(() => undefined);
+  if (!signal.aborted) await evaluate(args, signal);
 }
 
 /** npm runs scripts in the project's root, wherever the command was typed. */
@@ -68,7 +84,12 @@ export async function measureAll(args: readonly string[], signal: AbortSignal): 
   const { values, positionals } = parseArgs({
     args: [...args],
     allowPositionals: true,
-    options: { docs: { type: 'boolean' }, from: { type: 'string' }, out: { type: 'string' } },
+    options: {
+      docs: { type: 'boolean' },
+      evaluate: { type: 'boolean' },
+      from: { type: 'string' },
+      out: { type: 'string' },
+    },
   });
   const { docs, from, out = from ?? 'performance.json' } = values;
   const names = pageParts.map(({ name }) => name);
@@ -77,6 +98,8 @@ export async function measureAll(args: readonly string[], signal: AbortSignal): 
     throw new Error(`The page has no part "${unknown}". It has ${names.join(', ')}.`);
   if (docs && from === undefined && positionals.length > 0)
     throw new Error('--docs takes a whole run, so leave out the names, or add --from.');
+  if (values.evaluate && (from !== undefined || positionals.length > 0))
+    throw new Error('--evaluate takes a whole run, so leave out the names and --from.');
   const earlier = from === undefined ? undefined : await readReport<BenchSection>(typed(from));
   const chosen = earlier === undefined && positionals.length === 0 ? names : positionals;
   let last = earlier;
@@ -92,7 +115,13 @@ export async function measureAll(args: readonly string[], signal: AbortSignal): 
     process.exitCode ??= 1;
   }
   if (chosen.length > 0) console.log(`Figures: ${typed(out)}`);
-  if (!docs) return;
-  await writeFile(PAGE, performancePage(await readFile(PAGE, 'utf8'), last, pageParts));
-  console.log(`Manual:  ${PAGE}`);
+  try {
+    // Before the page is written, or the evaluations would name a changed checkout.
+    if (values.evaluate) await evaluateWhenCalm(docs ? ['--docs'] : [], signal);
+  } finally {
+    if (docs) {
+      await writeFile(PAGE, performancePage(await readFile(PAGE, 'utf8'), last, pageParts));
+      console.log(`Manual:  ${PAGE}`);
+    }
+  }
 }

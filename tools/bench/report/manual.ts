@@ -3,9 +3,9 @@ import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { drawPlot } from './draw-plot.ts';
 import type { Evaluation } from '../harness/evaluation.ts';
-import { bullets, circumstancesList, withBlock } from './markdown.ts';
+import { bullets, circumstancesList, table, withBlock } from './markdown.ts';
 import { circumstancesOf, type Report, type Section } from './report.ts';
-import { listOf } from './wording.ts';
+import { listOf, refusalsText } from './wording.ts';
 
 const IMAGES = 'images/evaluation';
 
@@ -25,15 +25,18 @@ function measuredOf(file: string, report: Report, required: Named): Measured[] {
 
 const imageOf = (name: string, index: number): string => `${name}-${index + 1}.svg`;
 
-function textOf({ name, title, result, published, leftOut }: Measured, note = ''): string {
+function textOf(section: Measured, note = ''): string {
+  const { name, title, result, published, leftOut, refusals } = section;
   return [
     `## ${title}`,
+    `**Result.** ${result.finding}`,
     `\`npm run evaluate -- ${name}\`. ${result.workload}`,
     note,
-    `**Result.** ${result.finding}`,
+    ...(result.tables ?? []).map(({ head, rows }) => table(head, rows)),
     ...result.plots.map((plot, index) => `![${plot.title}](${IMAGES}/${imageOf(name, index)})`),
     bullets([
       ...result.differences,
+      ...refusalsText(refusals),
       ...leftOut.map((one) => `${one.name} is left out: ${one.reason}`),
     ]),
     published ? `**Published.** ${published.text} Source: ${published.source}.` : '',
@@ -86,7 +89,7 @@ export async function updateReadme(file: string, { machine, sections }: Report):
   );
   for (const section of sections) {
     if (section.status === 'measured' && section.result.headline !== undefined)
-      headlines.set(section.name, section.result.headline);
+      headlines.set(section.name, `**${section.title}.** ${section.result.headline}`);
   }
   const blocks = [
     `On ${machine.cores} cores, which hold both the clients and the servers:`,

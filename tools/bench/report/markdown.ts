@@ -1,5 +1,6 @@
 /** The parts of the manual that a command writes, each between two marks. */
 import { circumstancesOf, type Part, type Report } from './report.ts';
+import { ABSENT } from './wording.ts';
 
 export const bullets = (items: readonly string[]): string =>
   items.map((item) => `- ${item}`).join('\n');
@@ -7,11 +8,11 @@ export const bullets = (items: readonly string[]): string =>
 export const circumstancesList = (report: Report<Part>): string =>
   bullets(circumstancesOf(report).map(([label, text]) => `**${label}:** ${text}`));
 
-/** A column whose cells all begin with a digit is set flush right. */
+const isFigure = (cell = ''): boolean => cell === '' || cell === ABSENT || /^\d/u.test(cell);
+
+/** A column of figures is set flush right. */
 export function table(head: readonly string[], rows: readonly (readonly string[])[]): string {
-  const rule = head.map((_, at) =>
-    rows.every((row) => /^\d/u.test(row[at] ?? '')) ? '---:' : '---',
-  );
+  const rule = head.map((_, at) => (rows.every((row) => isFigure(row[at])) ? '---:' : '---'));
   const lineOf = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`;
   return [lineOf(head), `|${rule.join('|')}|`, ...rows.map(lineOf)].join('\n');
 }

@@ -1,9 +1,11 @@
 /** `evaluation.html`: one file, without scripts, that loads nothing. */
 import { drawPlot } from './draw-plot.ts';
+import type { Table } from '../harness/evaluation.ts';
 import type { Plot } from '../harness/plot.ts';
 import { colours } from './palette.ts';
 import { describePlot, type Layout } from './plot-spec.ts';
 import { circumstancesOf, type Report, type Section } from './report.ts';
+import { refusalsText } from './wording.ts';
 
 const variables = (scheme: 'light' | 'dark'): string =>
   Object.entries(colours)
@@ -23,6 +25,8 @@ nav { display: flex; flex-wrap: wrap; gap: 6px 20px }
 section { margin-top: 36px; padding-top: 28px; border-top: 1px solid var(--grid) }
 .finding, .problem { margin: 14px 0; padding-left: 14px; border-left: 3px solid var(--own) }
 .finding { font-size: 16px } .problem { border-color: var(--alert) }
+.table { margin: 14px 0; overflow-x: auto; overflow-wrap: normal } table { border-collapse: collapse }
+th, td { padding: 3px 16px 3px 0; border-bottom: 1px solid var(--grid); text-align: left }
 .columns { display: grid; grid-template-columns: minmax(0, 1fr); gap: 16px 36px; align-items: start }
 aside { padding: 0 16px 10px; border: 1px solid var(--grid); border-radius: 8px }
 .plot { margin: 0 -10px 8px } svg { display: block; max-width: 100%; height: auto }
@@ -38,6 +42,13 @@ async function figureOf(plot: Plot, layouts: readonly Layout[]): Promise<string>
     layouts.map(async (layout) => `<div class="${layout}">${await drawPlot(plot, layout)}</div>`),
   );
   return `<div class="plot" role="img" aria-label="${escaped(describePlot(plot))}">${drawings.join('')}</div>`;
+}
+
+function tableOf({ head, rows }: Table): string {
+  const rowOf = (tag: 'th' | 'td', cells: readonly string[]): string =>
+    `<tr>${cells.map((cell) => `<${tag}>${escaped(cell)}</${tag}>`).join('')}</tr>`;
+  const body = rows.map((row) => rowOf('td', row)).join('');
+  return `<div class="table"><table>${rowOf('th', head)}${body}</table></div>`;
 }
 
 const problem = (heading: string, reason: string): string =>
@@ -56,12 +67,14 @@ async function bodyOf(section: Section): Promise<string> {
     .join('');
   if (section.status === 'failed')
     return problem('This evaluation failed', section.reason) + leftOut;
-  const { workload, finding, plots, differences } = section.result;
+  const { workload, finding, tables = [], plots, differences } = section.result;
   const figures = await Promise.all(plots.map((one) => figureOf(one, ['wide', 'narrow'])));
-  const items = differences.map((difference) => `<li>${escaped(difference)}</li>`).join('');
+  const items = [...differences, ...refusalsText(section.refusals)]
+    .map((difference) => `<li>${escaped(difference)}</li>`)
+    .join('');
   return `
-<p>${escaped(workload)}</p>
-<p class="finding">${escaped(finding)}</p>${leftOut}
+<p class="finding">${escaped(finding)}</p>
+<p>${escaped(workload)}</p>${leftOut}${tables.map(tableOf).join('')}
 <div class="columns">
 <div>${figures.join('')}${items && `<h3>What differs</h3><ul class="note">${items}</ul>`}</div>
 ${await asideOf(section)}

@@ -13,6 +13,8 @@ export type Outcome<R = Result> =
 export interface Part {
   readonly name: string;
   readonly seconds: number;
+  /** The 503s after which its clients repeated a request. */
+  readonly refusals?: number;
 }
 
 export type Section = Outcome &
@@ -38,6 +40,9 @@ export interface Report<S extends Part = Section> {
   /** The names of the sections that were measured after the run. */
   readonly repeated?: readonly string[];
 }
+
+/** Whether other work would distort a run that begins at this load average. */
+export const isBusy = (load: number, cores: number): boolean => load > cores / 2;
 
 export function newReport(quick: boolean): Report<never> {
   const git = spawnSync('git', ['describe', '--always', '--dirty', '--exclude=*'], {
@@ -106,7 +111,7 @@ export function circumstancesOf(report: Report<Part>): (readonly [string, string
     [
       'Run',
       `${report.startedAt.slice(0, 10)}, ${(seconds / 60).toFixed(1)} minutes, begun at a load average of ${figure(load)}.` +
-        (load > cores / 2 ? ' The machine was busy, which distorts the figures.' : '') +
+        (isBusy(load, cores) ? ' The machine was busy, which distorts the figures.' : '') +
         (report.quick ? ' A quick run: short warm-ups and few measurements.' : '') +
         (report.repeated ? ` Measured afterwards: ${listOf(report.repeated)}.` : ''),
     ],

@@ -8,21 +8,49 @@ export const figure = (value: number): string =>
   );
 
 /** A ratio with two significant digits: "2.4 times". */
-export const times = (ratio: number): string =>
+const times = (ratio: number): string =>
   `${ratio.toLocaleString('en-US', { maximumSignificantDigits: 2 })} times`;
+
+/** A table's cell for a figure that was not measured. */
+export const ABSENT = '–';
+
+/** A quotient for a table, with two decimals, or as many as two significant digits need: 8.68, 0.0077. */
+export function ratio(own: number, other: number): string {
+  const value = own / other;
+  if (!Number.isFinite(value)) return ABSENT;
+  return value < 0.1 ? value.toPrecision(2) : value.toFixed(2);
+}
+
+/** A share in whole per cent: "51 %". */
+export const percent = (share: number): string => `${Math.round(100 * share)} %`;
 
 /** Two runs on one machine differ by about this ratio. */
 const NOISE = 1.1;
 
-/** Compares two durations: "2.4 times faster than", "about as fast as", "3 times slower than". */
-export function compareTimes(own: number, other: number): string {
-  if (own > other * NOISE) return `${times(own / other)} slower than`;
-  return other > own * NOISE ? `${times(other / own)} faster than` : 'about as fast as';
+/** Compares two durations, without a figure. */
+export function verdictOf(own: number, other: number): 'faster' | 'about as fast' | 'slower' {
+  if (own > other * NOISE) return 'slower';
+  return other > own * NOISE ? 'faster' : 'about as fast';
 }
 
-/** Compares two throughputs, in the words of `compareTimes`. */
-export const compareRates = (own: number, other: number): string => compareTimes(other, own);
+/** Compares two throughputs: "2.4 times faster than", "about as fast as", "3 times slower than". */
+export function compareRates(own: number, other: number): string {
+  const verdict = verdictOf(other, own);
+  if (verdict === 'about as fast') return 'about as fast as';
+  return `${times(Math.max(own / other, other / own))} ${verdict} than`;
+}
 
 /** "a, b and c" */
 export const listOf = (items: readonly string[]): string =>
   new Intl.ListFormat('en-GB').format(items);
+
+/** The end of a sentence that names the others' figures: ", where a and b". Empty without any. */
+export const whereas = (clauses: readonly string[]): string =>
+  clauses.length === 0 ? '' : `, where ${listOf(clauses)}`;
+
+/** A sentence on the 503s that a bench has repeated, or none. */
+export function refusalsText(refusals = 0): string[] {
+  if (refusals === 0) return [];
+  const count = refusals === 1 ? 'one refusal' : `${figure(refusals)} refusals`;
+  return [`The clients repeated their requests after ${count} with 503, warm-ups included.`];
+}
