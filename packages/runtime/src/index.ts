@@ -199,7 +199,12 @@ export {
 export type { RegistryView } from './gateway/registry-copy.ts';
 export { answersOfGet, keysOfGet } from './protocol/get-keys.ts';
 export { type MessageOf, type RoleMessage, roleMessage } from './protocol/role-message.ts';
-export { PROTOCOL_VERSION, protocolMismatch } from './protocol/protocol-version.ts';
+export {
+  admitsLastRelease,
+  allowsRunLines,
+  PROTOCOL_VERSION,
+  protocolMismatch,
+} from './protocol/protocol-version.ts';
 export { threadReport, type ThreadReport } from './protocol/thread-report.ts';
 export type { WriteOperation } from './protocol/to-cache.ts';
 export { type Argument, type ArgumentMap } from './protocol/to-executor.ts';

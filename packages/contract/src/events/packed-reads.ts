@@ -1,12 +1,12 @@
 /**
- * Packed reads, which blocks of formats 12 and 13 have, and which machines of protocol 23 send.
+ * Packed reads, which blocks of formats 12 and 13 have, and which machines before protocol 25 send.
  *
  * The text is the JSON of the fields that the hits of one get share, without its end, and then after each tab
  * the rest of one read. JSON has no tabs of its own, so every other event is a text of one part.
  */
 export const READ_SEPARATOR = '\t';
 
-/** Packs masked reads again, for a history that machines of protocol 23 may still have to read. */
+/** Packs masked reads again, for a history that machines before protocol 25 may still have to read. */
 export const packReads = (texts: readonly string[]): string =>
   ['{', ...texts.map((text) => text.slice(1))].join(READ_SEPARATOR);
 

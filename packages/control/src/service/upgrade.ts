@@ -4,7 +4,7 @@
 import type { ClusterStatus } from '@stormglass/contract';
 import type { Machines } from '../ports/machines.ts';
 import type { Failure } from '@stormglass/core';
-import { type ClusterView, PROTOCOL_VERSION } from '@stormglass/runtime';
+import { admitsLastRelease, type ClusterView, PROTOCOL_VERSION } from '@stormglass/runtime';
 import { isoTimeOf } from './calendar.ts';
 
 /** The field of the cluster's status that tells of a pending upgrade, or no field. */
@@ -19,10 +19,10 @@ export function upgradeOf({ protocol, upgradeAtMs }: ClusterView): Pick<ClusterS
  * would misread may then be sent or saved. Roles ask `Ports.isUpgrading`.
  */
 export const isUpgrading = ({ machines }: { readonly machines: Pick<Machines, 'view'> }): boolean =>
-  machines.view().protocol < PROTOCOL_VERSION;
+  admitsLastRelease(machines.view().protocol);
 
 /**
- * The reason to refuse a feature while the cluster speaks an older protocol.
+ * The reason to refuse a feature while the cluster speaks the last release's protocol.
  * @param what begins a sentence
  */
 export function refusalDuringUpgrade(

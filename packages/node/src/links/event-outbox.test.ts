@@ -148,13 +148,13 @@ test('gathered reads leave together, after a millisecond or before any other eve
 });
 
 /** An outbox, and the entries that the server makes of its batches. */
-function linked(isUpgrading?: () => boolean) {
+function linked(clusterProtocol?: () => number) {
   const numbered = new NumberedHits();
   const link = { nowUs: 1_000, length: 0, entries: [] as LogEntry[] };
   const outbox = new EventOutbox({
     knowledge: new CausalKnowledge('w1.1'),
     clock: { nowUs: () => link.nowUs, wallMs: () => 0 },
-    isUpgrading,
+    clusterProtocol,
     send: (first, count, lines) => {
       expect(first).toBe(link.entries.length);
       link.entries.push(...readEventLines(lines, count, 'w1', numbered)!);
@@ -333,10 +333,10 @@ test('a version crosses the link once, and again when its number was given to an
   expect(entriesOf(link.entries[1]!)[0]!.event()).toMatchObject({ key: 'k' });
 });
 
-test('during an upgrade each event has a line of its own', () => {
-  let isUpgrading = true;
-  const { outbox, link } = linked(() => isUpgrading);
-  for (isUpgrading of [true, false]) {
+test.for([23, 24])('during an upgrade from %i each event has a line of its own', (older) => {
+  let protocol = older;
+  const { outbox, link } = linked(() => protocol);
+  for (protocol of [older, 25]) {
     outbox.emit(startOf('i1'));
     outbox.emitHits(hitsOn(['a', 'b']));
   }

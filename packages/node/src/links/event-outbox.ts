@@ -25,14 +25,20 @@ import {
   type TimedEvent,
 } from '@stormglass/contract';
 import type { InvocationId, WorkerId } from '@stormglass/core';
-import type { CausalKnowledge, Clock, EventSink } from '@stormglass/runtime';
+import {
+  allowsRunLines,
+  type CausalKnowledge,
+  type Clock,
+  type EventSink,
+  PROTOCOL_VERSION,
+} from '@stormglass/runtime';
 
 export interface EventOutboxOptions {
   readonly knowledge: CausalKnowledge;
   readonly clock: Clock;
   readonly omitsPreviews?: boolean | undefined;
-  /** While it returns true, each event gets a line of its own, which older machines can read. */
-  readonly isUpgrading?: (() => boolean) | undefined;
+  /** Until this version has run lines, each event gets a line of its own, which older machines can read. */
+  readonly clusterProtocol?: (() => number) | undefined;
   /** Sends a batch of `count` lines. `first` is the number of lines sent before. */
   readonly send: (first: number, count: number, lines: string) => void;
   /** Runs the callback just before the messages of the current turn are written. */
@@ -141,7 +147,7 @@ export class EventOutbox implements EventSink {
     }
     if (this.#backlog() >= BACKLOG_LENGTH_HARD_MAX) return;
     // An upgrade never begins again.
-    this.#hasRunLines ||= this.#options.isUpgrading?.() !== true;
+    this.#hasRunLines ||= allowsRunLines(this.#options.clusterProtocol?.() ?? PROTOCOL_VERSION);
     const { at } = pending;
     if ('hits' in pending) {
       if (this.#hasRunLines) this.#lineFor(at, pending.shared).addHits(at, pending);

@@ -9,7 +9,7 @@ import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import type { RuntimeEvent } from '@stormglass/contract';
 import { callAddress } from '@stormglass/core';
-import { cacheAddress, type MessageOf, PROTOCOL_VERSION, SCHEDULER } from '@stormglass/runtime';
+import { cacheAddress, type MessageOf, SCHEDULER } from '@stormglass/runtime';
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import { ServerHub } from '../links/server-hub.ts';
 import type { Log } from '../log.ts';
@@ -283,7 +283,7 @@ test('a drained worker goes on until it is stopped, and is not replaced', async 
 });
 
 test('a worker is told of an upgrade, and of its end', async () => {
-  let protocol = PROTOCOL_VERSION - 1;
+  let protocol = 23;
   const clusterProtocol = () => protocol;
   const { answers, sendCommand } = await startCluster(1, { machine: 'm1', clusterProtocol });
   sendCommand('w1', 'isUpgrading:');

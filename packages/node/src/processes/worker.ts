@@ -5,6 +5,7 @@
 import { createConnection, type Server, type Socket } from 'node:net';
 import { type MachineId, machineOfWorker, type WorkerId } from '@stormglass/core';
 import {
+  admitsLastRelease,
   CausalKnowledge,
   type FunctionHost,
   type LinkFrame,
@@ -162,12 +163,11 @@ class WelcomedWorker {
     this.#log = log;
     this.#server = server;
     server.carryCauses(knowledge);
-    const isUpgrading = (): boolean => this.#clusterProtocol < PROTOCOL_VERSION;
     this.#outbox = new EventOutbox({
       knowledge,
       clock,
       omitsPreviews: welcome.omitsPreviews,
-      isUpgrading,
+      clusterProtocol: () => this.#clusterProtocol,
       send: (first, count, lines) => server.sendEvents(first, count, lines),
       atTurnEnd: (callback) => server.beforeFlush(callback),
     });
@@ -204,7 +204,7 @@ class WelcomedWorker {
           random: systemRandom(),
           transport: this.#transport,
           events: this.#outbox,
-          isUpgrading,
+          isUpgrading: () => admitsLastRelease(this.#clusterProtocol),
         },
       },
       (host) => this.#guard.wrap(host),

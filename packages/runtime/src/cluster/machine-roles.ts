@@ -36,7 +36,7 @@ import type { Store } from '../ports/store.ts';
 import type { Cancel } from '../ports/timers.ts';
 import type { Address } from '../ports/transport.ts';
 import { cacheAddress, MEMBERSHIP, parseAddress } from '../protocol/address.ts';
-import { PROTOCOL_VERSION } from '../protocol/protocol-version.ts';
+import { admitsLastRelease } from '../protocol/protocol-version.ts';
 import type { RoleMessage } from '../protocol/role-message.ts';
 import { HashRing } from '../storage/hash-ring.ts';
 import type { StorageNode } from '../storage/storage-node.ts';
@@ -86,7 +86,7 @@ export class MachineRoles {
     const { machine, self, hasLease, hurry } = options;
     this.#options = options;
     this.#state = state;
-    const isUpgrading = (): boolean => this.#state.protocol < PROTOCOL_VERSION;
+    const isUpgrading = (): boolean => admitsLastRelease(this.#state.protocol);
     this.#ports = withLocalEvents({ ...machine.ports, isUpgrading });
     this.#ring = new HashRing(storageIdsOf(state));
     this.#stores = new EngineStores({

@@ -1,9 +1,11 @@
 // When the cluster's protocol rises.
 import { expect, test } from 'vitest';
 import { UPGRADE_DELAY_MS } from '../limits.ts';
-import { PROTOCOL_VERSION } from '../protocol/protocol-version.ts';
+import { PROTOCOL_VERSION, PROTOCOL_VERSION_MIN } from '../protocol/protocol-version.ts';
 import { STORAGE_VERSION } from '../storage/records/storage-version.ts';
 import { MachineStage } from '../testkit/machine-stage.ts';
+import { type Member, memberIdOf, memberlessState, type Report } from './cluster-state.ts';
+import { withUpgrade } from './upgrade.ts';
 
 const OLDER = PROTOCOL_VERSION - 1;
 /** Few beats in ten minutes. */
@@ -13,7 +15,7 @@ const changed = (json: string, fields: object): string =>
   JSON.stringify({ ...(JSON.parse(json) as object), ...fields });
 
 /** Writes the state as the release before does. */
-async function rewriteAsOlder({ engine }: MachineStage, protocol = OLDER): Promise<void> {
+async function rewriteAsOlder({ engine }: MachineStage, protocol: number): Promise<void> {
   const view = await engine.view();
   const state = changed(view.state, { version: 1, protocol, upgradeAtMs: undefined });
   await engine.change({ epoch: view.epoch, state, ended: [], joined: [], moved: [] });
@@ -22,32 +24,52 @@ async function rewriteAsOlder({ engine }: MachineStage, protocol = OLDER): Promi
 const formatIn = async ({ engine }: MachineStage): Promise<unknown> =>
   JSON.parse((await engine.view()).state).version;
 
-test('[MEMBER14] the protocol rises ten minutes after the last older machine has left', async () => {
-  const stage = new MachineStage();
-  const { engine } = stage;
-  const { machine } = await stage.start({ leaseMs });
-  const beat: typeof engine.beat = (member, report) =>
-    engine.beat(member, changed(report, { protocol: OLDER }));
-  const change: typeof engine.change = (asked) =>
-    asked.state.includes('upgradeAtMs') ? new Promise(() => undefined) : engine.change(asked);
-  const older = await stage.start({ leaseMs, engine: { ...engine, beat, change } });
-  await rewriteAsOlder(stage);
-  await stage.advance(leaseMs / 2);
-  expect(machine.view()).toMatchObject({ protocol: OLDER, upgradeAtMs: undefined });
+test.for([PROTOCOL_VERSION_MIN, OLDER])(
+  '[MEMBER14] the protocol rises ten minutes after the last machine of %i has left',
+  async (protocol) => {
+    const stage = new MachineStage();
+    const { engine } = stage;
+    const { machine } = await stage.start({ leaseMs });
+    const beat: typeof engine.beat = (member, report) =>
+      engine.beat(member, changed(report, { protocol }));
+    const change: typeof engine.change = (asked) =>
+      asked.state.includes('upgradeAtMs') ? new Promise(() => undefined) : engine.change(asked);
+    const older = await stage.start({ leaseMs, engine: { ...engine, beat, change } });
+    await rewriteAsOlder(stage, protocol);
+    await stage.advance(leaseMs / 2);
+    expect(machine.view()).toMatchObject({ protocol, upgradeAtMs: undefined });
 
-  await stage.result(older.machine.leave());
-  await stage.advance(UPGRADE_DELAY_MS - 1_000);
-  expect(machine.view()).toMatchObject({ protocol: OLDER, upgradeAtMs: expect.any(Number) });
-  // An older machine has come and gone between two beats.
-  await rewriteAsOlder(stage);
-  await stage.advance(UPGRADE_DELAY_MS - 1_000);
-  expect([machine.view().protocol, await formatIn(stage)]).toEqual([OLDER, 1]);
-  await stage.advance(leaseMs / 2);
-  expect(machine.view()).toMatchObject({ protocol: PROTOCOL_VERSION, upgradeAtMs: undefined });
-  expect(await formatIn(stage)).toBe(STORAGE_VERSION);
+    await stage.result(older.machine.leave());
+    await stage.advance(UPGRADE_DELAY_MS - 1_000);
+    expect(machine.view()).toMatchObject({ protocol, upgradeAtMs: expect.any(Number) });
+    // An older machine has come and gone between two beats.
+    await rewriteAsOlder(stage, protocol);
+    await stage.advance(UPGRADE_DELAY_MS - 1_000);
+    expect([machine.view().protocol, await formatIn(stage)]).toEqual([protocol, 1]);
+    await stage.advance(leaseMs / 2);
+    expect(machine.view()).toMatchObject({ protocol: PROTOCOL_VERSION, upgradeAtMs: undefined });
+    expect(await formatIn(stage)).toBe(STORAGE_VERSION);
+  },
+);
+
+test('[MEMBER14] members of a version in between keep the time that they have set for theirs', () => {
+  const [self, other] = ['m1', 'm2'].map((id) => ({ id, incarnation: 1 }) as Member);
+  const state = {
+    ...memberlessState({ storageNodes: 1, generation: 1, term: 1, isImporting: false }),
+    members: [self!, other!],
+    founding: { era: 'era1', shared: '' },
+    protocol: PROTOCOL_VERSION_MIN,
+    upgradeAtMs: 1_000,
+  };
+  const beside = (protocol: number) => {
+    const reports = new Map([[memberIdOf(other!), { protocol } as Report]]);
+    return withUpgrade(state, { self: self!, reports, engineMs: 2_000 });
+  };
+  expect(beside(OLDER)).toBe(state);
+  expect(beside(PROTOCOL_VERSION_MIN)).toEqual({ ...state, upgradeAtMs: undefined });
 });
 
-test.for([OLDER, 19])(
+test.for([OLDER, PROTOCOL_VERSION_MIN, 19])(
   '[MEMBER14] it rises at once if the members of %i are all dead',
   async (protocol) => {
     const stage = new MachineStage();

@@ -16,7 +16,7 @@ import {
  * nothing changes.
  *
  * A member's version is in its report, because an older machine that writes the state drops the fields that
- * it does not know. So its join also drops `upgradeAtMs`, even if no member sees it before it is gone again.
+ * it does not know.
  */
 export function withUpgrade(
   state: ClusterState,
@@ -25,9 +25,11 @@ export function withUpgrade(
   if (state.protocol >= PROTOCOL_VERSION) return state;
   const others = state.members.filter(({ id }) => id !== seen.self.id);
   const reports = others.map((member) => seen.reports.get(memberIdOf(member)));
-  if (reports.some((report) => report !== undefined && (report.protocol ?? 0) < PROTOCOL_VERSION))
+  const oldest = Math.min(...reports.flatMap((report) => (report ? (report.protocol ?? 0) : [])));
+  if (oldest <= state.protocol)
     return state.upgradeAtMs === undefined ? state : { ...state, upgradeAtMs: undefined };
-  if (reports.includes(undefined)) return state;
+  // Members of a version in between set the time for their own, and would set it again if it were cleared.
+  if (oldest < PROTOCOL_VERSION || reports.includes(undefined)) return state;
   // While no machine serves, this is a start of the whole cluster.
   if (state.founding === undefined || seen.engineMs >= (state.upgradeAtMs ?? Infinity))
     return { ...state, ...OF_THIS_RELEASE };

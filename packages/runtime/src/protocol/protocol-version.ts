@@ -2,9 +2,9 @@
  * The version of everything that the processes of a cluster exchange: link frames, the role messages
  * inside them, and thread reports. The public contract and the records on disk have their own versions.
  *
- * All changes between two releases share one number, and a release speaks its own and that of the last
- * release. So the code asks one question, `isUpgrading`. After a release, delete the branches that ask it,
- * and raise both numbers.
+ * A release speaks every version from that of the last release on. The additions of 24 wait while
+ * `isUpgrading`, which is true only at 23: a cluster of 24 already uses them, and keeps them during its
+ * upgrade. After a release, delete the branches for older versions, and raise both numbers.
  *
  * 23: the last release.
  * 24: a request's identity may name who reads its answer.
@@ -31,13 +31,20 @@
  *     An attempt with Python `reportsWait`.
  *     An invocation may say `stream`, send chunks, and fail as `stream-broken`. A fetch may be read in parts.
  *     A flush may say `isForResponse`.
- *     A start may have `others`, which no lent worker gets; `scheduler.results`.
- *     A batch of events may have run lines.
+ * 25: a batch of events may have run lines, once the cluster speaks this version.
+ *     A start may have `others`, answered by `scheduler.results`. Both stay on their machine, since no lent
+ *     worker gets a call group.
  */
-export const PROTOCOL_VERSION = 24;
+export const PROTOCOL_VERSION = 25;
 
 /** The version of the last release: the oldest that is accepted from a peer. */
 export const PROTOCOL_VERSION_MIN = 23;
+
+/** Whether a cluster that speaks this version may have a machine of the last release. */
+export const admitsLastRelease = (version: number): boolean => version <= PROTOCOL_VERSION_MIN;
+
+/** Whether every machine of a cluster that speaks this version can read run lines. */
+export const allowsRunLines = (version: number): boolean => version >= 25;
 
 /** The reason to refuse a peer that announces this version, or `undefined` if the peer is accepted. */
 export function protocolMismatch(version: number): string | undefined {

@@ -183,9 +183,7 @@ test('a delivery that was answered during an upgrade is known after it', async (
   const hook = () => call(`${base}/hook`, postJson({ id: 1 }, { authorization: 'Bearer 1' }));
   const { machines } = server.cluster;
   const view = machines.view();
-  const older = vi
-    .spyOn(machines, 'view')
-    .mockReturnValue({ ...view, protocol: view.protocol - 1 });
+  const older = vi.spyOn(machines, 'view').mockReturnValue({ ...view, protocol: 23 });
   await hook();
   older.mockRestore();
   const again = await hook();

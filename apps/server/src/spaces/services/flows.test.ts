@@ -2,7 +2,6 @@
  * Saving, renaming, bundling and copying DAGs with conditions and sub-DAGs, over HTTP.
  */
 import { CONTRACT_VERSION } from '@stormglass/contract';
-import { PROTOCOL_VERSION } from '@stormglass/runtime';
 import { expect, test } from 'vitest';
 import { makeTestApp, type TestApp } from '../../testkit/test-app.ts';
 import { code } from '../../testkit/test-bundle.ts';
@@ -253,7 +252,7 @@ test('[EDGE1] a required edge keeps its node from running, wherever the node sta
 
   // A machine of the last release would ignore the field.
   const { machines } = server.cluster;
-  const older = { ...machines.view(), protocol: PROTOCOL_VERSION - 1 };
+  const older = { ...machines.view(), protocol: 23 };
   Object.assign(machines, { view: () => older });
   const bundle = { stormglass: 1, dags: [{ name: 'new', ...shipping(true) }] };
   expect([
@@ -262,6 +261,10 @@ test('[EDGE1] a required edge keeps its node from running, wherever the node sta
     await run('shipping', { draft: { dag: shipping(true) } }),
   ]).toMatchObject(Array.from({ length: 3 }, () => ({ type: 'unavailable' })));
   expect(await call('PUT', 'dags/new', shipping())).toHaveProperty('version');
+
+  // A cluster of protocol 24 has the feature, and keeps it during its upgrade.
+  older.protocol = 24;
+  expect(await call('PUT', 'dags/new', shipping(true))).toHaveProperty('version', 2);
 });
 
 test('[EDGE2] [EDGE3] conditions see the code of an error, and cannot order a text and a number', async () => {
