@@ -264,9 +264,13 @@ export class JointMerge {
         const items = isClosed(content) ? readItems(decompress(content.bytes)) : content;
         return { machine, incarnation, items };
       });
-      for (const [at, entry] of inCausalOrder(read).entries()) {
+      let events = 0;
+      for (const entry of inCausalOrder(read)) {
         admit(entry);
-        if (at % EVENTS_PER_STEP === EVENTS_PER_STEP - 1) yield;
+        events += entry.count;
+        if (events < EVENTS_PER_STEP) continue;
+        events = 0;
+        yield;
       }
     }
     for (const { done } of batches) done?.(true);

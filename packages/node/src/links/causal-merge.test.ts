@@ -108,6 +108,26 @@ describe('CausalMerge', () => {
     expect(isDrained).toBe(true);
   });
 
+  test('a turn is limited by the events that its entries stand for, and admits at least one', () => {
+    const admitted: number[] = [];
+    const turns: (() => void)[] = [];
+    const merge = new CausalMerge<number>({
+      admit: (events) => admitted.push(events),
+      eventsIn: (events) => events,
+      later: (step) => turns.push(step),
+    });
+    merge.open('w1.1');
+    merge.offer('w1.1', 0, [512, 200, 200, 200, 200, 10_000, 4]);
+    expect(admitted.splice(0)).toEqual([512]);
+    merge.offer('w1.1', 7, [400]);
+    expect(admitted.splice(0)).toEqual([200, 200]);
+    for (const expected of [[200, 200], [10_000], [4, 400]]) {
+      turns.shift()!();
+      expect(admitted.splice(0)).toEqual(expected);
+    }
+    expect([turns, merge.buffered]).toEqual([[], 0]);
+  });
+
   test('an event emitted while another is admitted comes after it', () => {
     const admitted: string[] = [];
     const merge: CausalMerge = new CausalMerge({

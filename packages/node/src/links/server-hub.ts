@@ -100,6 +100,7 @@ export class ServerHub {
         else onEvent(entry);
         if (typeof entry === 'function' || entry.worker === undefined) this.#onOwnLogged();
       },
+      eventsIn: (entry) => (typeof entry === 'function' ? 1 : entry.count),
       overflowed: (events) => log.warn({ events }, 'events are logged without their causes'),
       later: inLaterTurn,
     });

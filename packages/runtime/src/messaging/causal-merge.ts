@@ -8,13 +8,18 @@ import type { LogEntry } from '@stormglass/contract';
 import { assert, must } from '@stormglass/core';
 import type { Causes, Source } from './causal-knowledge.ts';
 
-/** Limit on buffered events. Above it, all are admitted regardless of order, to bound memory. */
+/** Limit on buffered entries. Above it, all are admitted regardless of order, to bound memory. */
 const BUFFERED_EVENTS_MAX = 50_000;
-/** Events admitted in one go. One cause can release the thousands of events of a large commit. */
+/**
+ * Events admitted in one go, besides the rest of the last entry. One cause can release the thousands of
+ * events of a large commit.
+ */
 const EVENTS_PER_TURN_MAX = 300;
 
 export interface CausalMergeOptions<Entry = LogEntry> {
   readonly admit: (entry: Entry) => void;
+  /** The events that an entry stands for, as a run line does. Causes count it once. Default 1. */
+  readonly eventsIn?: ((entry: Entry) => number) | undefined;
   /** Called when events were admitted out of order because the buffer was full. */
   readonly overflowed?: ((events: number) => void) | undefined;
   /** Runs the step in a later turn. */
@@ -43,6 +48,7 @@ interface SourceState<Entry> {
 
 export class CausalMerge<Entry = LogEntry> {
   readonly #options: CausalMergeOptions<Entry>;
+  readonly #eventsIn: (entry: Entry) => number;
   readonly #sources = new Map<Source, SourceState<Entry>>();
   #buffered = 0;
   #isAdmitting = false;
@@ -51,6 +57,7 @@ export class CausalMerge<Entry = LogEntry> {
 
   constructor(options: CausalMergeOptions<Entry>) {
     this.#options = options;
+    this.#eventsIn = options.eventsIn ?? (() => 1);
   }
 
   /** How many events wait for a cause or for their turn. */
@@ -94,10 +101,14 @@ export class CausalMerge<Entry = LogEntry> {
 
   #enqueue(state: SourceState<Entry>, segment: Segment<Entry>): void {
     state.queue.push(segment);
-    const { length } = segment.events;
-    this.#buffered += length;
+    const { events } = segment;
+    this.#buffered += events.length;
     // During a pause each offer admits as many events as it brings, so that the backlog does not grow.
-    this.#advance(this.#isPaused ? length : EVENTS_PER_TURN_MAX);
+    this.#advance(
+      this.#isPaused
+        ? events.reduce((sum, one) => sum + this.#eventsIn(one), 0)
+        : EVENTS_PER_TURN_MAX,
+    );
     const { bufferedMax = BUFFERED_EVENTS_MAX } = this.#options;
     if (this.#buffered > bufferedMax) this.#advance(Number.POSITIVE_INFINITY);
     if (this.#buffered > bufferedMax) this.#admitAll();
@@ -128,7 +139,7 @@ export class CausalMerge<Entry = LogEntry> {
       hasMoved = false;
       for (const state of this.#sources.values()) {
         while (state.queue[0] !== undefined && this.#isReady(state, state.queue[0])) {
-          if (left === 0) return false;
+          if (left <= 0) return false;
           left -= this.#admitHead(state, left);
           hasMoved = true;
         }
@@ -157,7 +168,13 @@ export class CausalMerge<Entry = LogEntry> {
   #admitHead(state: SourceState<Entry>, eventsMax: number): number {
     const segment = must(state.queue[0], 'a head to admit');
     const { events, admitted } = segment;
-    const count = Math.min(events.length - admitted, eventsMax);
+    let count = 0;
+    let eventCount = 0;
+    for (; eventCount < eventsMax; count += 1) {
+      const entry = events[admitted + count];
+      if (entry === undefined) break;
+      eventCount += this.#eventsIn(entry);
+    }
     segment.admitted += count;
     if (segment.admitted === events.length) state.queue.shift();
     this.#buffered -= count;
@@ -167,7 +184,7 @@ export class CausalMerge<Entry = LogEntry> {
       state.admitted += 1;
       this.#options.admit(entry);
     }
-    return count;
+    return eventCount;
   }
 
   #admitAll(): void {
