@@ -103,8 +103,13 @@ function changesOf(timeline: Timeline, key: string): Multimap<Change> {
     for (const { place, ...state } of held.get(key) ?? [])
       changes.add(place, { ...state, step: BEFORE_THE_RUN });
   };
+  // A trace has no evictions, but `before` lacks a cache that has evicted the key since its last push.
+  const isEvicted = ({ record }: Moment) =>
+    record.kind === 'cache.update' &&
+    timeline.before.get(key)?.every(({ place }) => place !== record.worker) === true;
   assume(timeline.initial);
-  for (const moment of moments) if (moment.step === BEFORE_THE_RUN) note(changes, moment);
+  for (const moment of moments)
+    if (moment.step === BEFORE_THE_RUN && !isEvicted(moment)) note(changes, moment);
   assume(timeline.before);
   for (const moment of moments) if (moment.step !== BEFORE_THE_RUN) note(changes, moment);
   memo.set(accesses, changes);

@@ -90,6 +90,20 @@ test('each place has its version of a key, and the step that replaces it', () =>
   expect(held.get('w2')).toMatchObject({ standing: 'older', untilStep: 18 });
 });
 
+test('a cache that has evicted a key since its push does not hold it', () => {
+  const [key, version] = ['posts:ben', { lww: 1 }];
+  const push = { kind: 'cache.update', seq: 1, at: -60_000_000, worker: 'w3', from: 's1' };
+  const trace = {
+    invocation: 'run',
+    events: [eventRecord.parse({ ...push, key, version }), ...events],
+  };
+  const isHeld = (...places: string[]) => {
+    const before = places.map((place) => ({ key, place, version }));
+    return heldAt(timelineOf({ ...trace, before }), key, 0).has('w3');
+  };
+  expect([isHeld(), isHeld('s1', 'w3'), isHeld('s1')]).toEqual([true, true, false]);
+});
+
 test('any t leads to a step', () => {
   expect(([0, 1, 87, 88, 'live', 9_999] as const).map((t) => headAt(timeline, t)?.step)).toEqual([
     0, 0, 9, 9, 35, 35,
