@@ -447,7 +447,8 @@ testRecordedEngine(
   ),
 );
 
-// The first run has got four cached keys twice, so its second hits are numbers. Of two later runs, one lost an update.
+// The first run has got four cached keys twice, so its second hits are numbers.
+// Of two later runs, one lost an update.
 testRecorded('format 14: run lines', 14, async (api) => {
   const reads = (await api.trace('imya1iilej35j4')).filter(({ kind }) => kind === 'cache.read');
   const hits = [

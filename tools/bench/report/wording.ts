@@ -8,8 +8,8 @@ export const figure = (value: number): string =>
   );
 
 /** A ratio with two significant digits: "2.4 times". */
-const times = (ratio: number): string =>
-  `${ratio.toLocaleString('en-US', { maximumSignificantDigits: 2 })} times`;
+const times = (factor: number): string =>
+  `${factor.toLocaleString('en-US', { maximumSignificantDigits: 2 })} times`;
 
 /** A table's cell for a figure that was not measured. */
 export const ABSENT = '–';

@@ -289,7 +289,7 @@ function readLine(line: string, worker: WorkerId, numbered: NumberedHits): LogEn
 
 /**
  * Decodes a batch at the server. Returns `undefined` unless it has exactly `count` valid lines.
- * @param numbered has read the worker's earlier batches. No entry depends on it, or on the worker, afterwards.
+ * @param numbered has read the worker's earlier batches. No entry keeps it, or the worker.
  */
 export function readEventLines(
   lines: string,
