@@ -447,18 +447,43 @@ testRecordedEngine(
   ),
 );
 
-// The first run has got four cached keys twice, so its second hits are numbers.
-// Of two later runs, one lost an update.
-testRecorded('format 14: run lines', 14, async (api) => {
-  const reads = (await api.trace('imya1iilej35j4')).filter(({ kind }) => kind === 'cache.read');
-  const hits = [
-    { key: 'a', outcome: 'hit', preview: '1' },
-    { key: 'b', outcome: 'hit', preview: String.raw`"two\t"` },
-    { key: 'c"x', outcome: 'hit', preview: '[3]' },
-    { key: 'none', outcome: 'hit', siblings: 0 },
-  ];
-  expect(reads).toMatchObject([...hits, ...hits]);
-  expect(await findRuns(api, { read: 'b' })).toContain('imya1iilej35j4');
-  const { invocations } = await read(api, 'invocations?read=n&with=marks');
-  expect(invocations[0].marks['lost-update']).toEqual([{ key: 'n', other: 'imya1ikpv8u4xt' }]);
-});
+// `reader` has got four cached keys twice, so its second hits are numbers. The last run has overwritten the
+// update of `overwritten`. Each of `grouped` has squared 4 + 1 in the middle of a call group.
+const isFormat14 =
+  (reader: string, overwritten: string, grouped: readonly string[]) => async (api: ApiDriver) => {
+    const reads = (await api.trace(reader)).filter(({ kind }) => kind === 'cache.read');
+    const hits = [
+      { key: 'a', outcome: 'hit', preview: '1' },
+      { key: 'b', outcome: 'hit', preview: String.raw`"two\t"` },
+      { key: 'c"x', outcome: 'hit', preview: '[3]' },
+      { key: 'none', outcome: 'hit', siblings: 0 },
+    ];
+    expect(reads).toMatchObject([...hits, ...hits]);
+    expect(await findRuns(api, { read: 'b' })).toContain(reader);
+    const { invocations } = await read(api, 'invocations?read=n&with=marks');
+    expect(invocations[0].marks['lost-update']).toEqual([{ key: 'n', other: overwritten }]);
+    for (const invocation of grouped) {
+      const calls = (await api.trace(invocation)).filter(({ kind }) =>
+        kind.startsWith('function.'),
+      );
+      expect(calls).toMatchObject([
+        { kind: 'function.started', node: 'inc', invocation },
+        { kind: 'function.finished', node: 'inc', result: '5' },
+        { kind: 'function.triggered', from: 'inc' },
+        { kind: 'function.started', node: 'square' },
+        { kind: 'function.finished', node: 'square', result: '25' },
+      ]);
+    }
+  };
+
+testRecorded(
+  'format 14: run lines, also of a call group',
+  14,
+  isFormat14('imya8s2rgo57cm', 'imya8s4dzbjgby', ['imya8s8j2k2rnw']),
+);
+// The controller was m1. The other machine has closed its events.
+testRecordedEngine(
+  'format 14: the same in an engine',
+  14,
+  isFormat14('imya8ts3u9bt4x-m2', 'imya8ttxafymcr-m2', ['imya8toqb0oauf-m2', 'imya8tr7rqregu-m1']),
+);
