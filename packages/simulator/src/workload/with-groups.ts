@@ -6,12 +6,13 @@ import { drawChance, drawInteger, drawOne } from '../world/draws.ts';
 import { GROUP_DAG, groupFunctions, MEMBER } from './group-functions.ts';
 import type { Feature } from './with-features.ts';
 
-const CLIENTS = 5;
-const ROUNDS = 5;
+/** So many that each worker gets several calls of a round. */
+const CLIENTS = 8;
+const ROUNDS = 3;
 
 export const withGroups: Feature = (random, level, scenario) => {
   // The faults of a single server come within half a second, and those of machines within ten.
-  const periodMs = drawInteger(random, { min: 10, max: scenario.machines ? 2_000 : 100 });
+  const periodMs = drawInteger(random, { min: 10, max: scenario.machines ? 4_000 : 200 });
   const clients = Array.from({ length: CLIENTS }, (_, client) =>
     Array.from({ length: ROUNDS }, (__, round): readonly ClientStep[] => {
       const invocation = `${MEMBER}${client}-${round}`;

@@ -5,7 +5,7 @@ import type { MessageOf } from '../../protocol/role-message.ts';
 import { startScheduler } from '../../testkit/scheduler-stage.ts';
 
 /** A function that is known to be short. */
-function startWarm(workers = 2) {
+function startWarm(workers = 1) {
   const started = startScheduler(workers, 2, { returnsAtOnce: () => true });
   const { scheduler, stage } = started;
   const invoke = (invocation: string, more?: Partial<MessageOf<'scheduler.invoke'>>): void =>
@@ -62,11 +62,22 @@ test.each<[string, Partial<MessageOf<'scheduler.invoke'>>]>([
   for (const invocation of ['a', 'b', 'other', 'c'])
     invoke(invocation, invocation === 'other' ? more : {});
   await Promise.resolve();
-  expect(starts()).toEqual(['a', 'other', 'b,c']);
+  expect(starts().toSorted()).toEqual(['a', 'b,c', 'other']);
+});
+
+test('[ENT2] the calls of a turn spread evenly over the workers, in one group for each', async () => {
+  const { stage, invoke } = startWarm(2);
+  for (const invocation of 'abcdefgh') invoke(invocation);
+  await Promise.resolve();
+  expect(
+    stage
+      .take('executor.start')
+      .map(({ schedule, others = [] }) => `${1 + others.length} on ${schedule.get('f')?.worker}`),
+  ).toEqual(['1 on w1', '4 on w2', '3 on w1']);
 });
 
 test('[ENT2] the members of a group that is not sent yet restart if its worker is lost', async () => {
-  const { scheduler, invoke, starts, join } = startWarm(1);
+  const { scheduler, invoke, starts, join } = startWarm();
   for (const invocation of ['a', 'slow']) invoke(invocation);
   await Promise.resolve();
   invoke('b');

@@ -1,8 +1,10 @@
 /**
  * Gathers a turn's calls of one linear DAG into a call group (ADR 43), which has one placement and one
  * message each way. Each member stays an invocation of its own, and any later attempt of it runs alone.
+ *
+ * Any call may turn out to be long. So each worker gets a group, and calls spread as they would alone.
  */
-import type { FunctionDefinition, Schedule } from '@stormglass/core';
+import type { ExecutorId, FunctionDefinition, Schedule } from '@stormglass/core';
 import { GROUP_CALL_MS_MAX, GROUP_VALUES_LENGTH_MAX, GROUP_WORK_MS_MAX } from '../../limits.ts';
 import type { Timers } from '../../ports/timers.ts';
 import { isOneFunction } from '../../protocol/values/sub-dag.ts';
@@ -11,7 +13,7 @@ import type { Plan } from '../registry/plan.ts';
 import { placementUnderWay } from '../state/attempt.ts';
 import type { Invocation } from '../state/invocation.ts';
 import { executorsOf, type Placement } from '../state/placement.ts';
-import type { Fleet } from '../workers/fleet.ts';
+import { type Fleet, hasRoom, type WorkerState } from '../workers/fleet.ts';
 import type { Dispatcher } from './dispatcher.ts';
 
 interface CallGroupsOptions {
@@ -27,10 +29,16 @@ interface Member {
   readonly placement: Placement;
 }
 
+interface Group {
+  readonly executor: ExecutorId;
+  readonly worker: WorkerState;
+  readonly members: [Member, ...Member[]];
+}
+
 export class CallGroups {
   readonly #options: CallGroupsOptions;
   readonly #groupable = new WeakMap<Plan, boolean>();
-  readonly #open = new Map<Plan, [Member, ...Member[]]>();
+  readonly #open = new Map<Plan, Set<Group>>();
   #isTurnEndSet = false;
 
   constructor(options: CallGroupsOptions) {
@@ -41,58 +49,75 @@ export class CallGroups {
     this.#open.clear();
   }
 
-  /** The schedule of the group that the invocation can join, if one is open. */
+  /** The schedule of an open group that the invocation can join, if no worker with room has less load. */
   scheduleFor(invocation: Invocation): Schedule | undefined {
-    const first = this.#open.get(invocation.plan)?.[0];
-    const fits =
-      first !== undefined && isAlike(first.invocation, invocation) && isPlain(invocation);
-    return fits ? first.placement.schedule : undefined;
+    const groups = this.#open.get(invocation.plan);
+    if (groups === undefined || !isPlain(invocation)) return undefined;
+    const { fleet } = this.#options;
+    let leastLoad = Infinity;
+    for (const worker of fleet.freeWorkers())
+      if (hasRoom(worker)) leastLoad = Math.min(leastLoad, fleet.loadOf(worker));
+    for (const { worker, members } of groups) {
+      if (fleet.loadOf(worker) <= leastLoad && isAlike(members[0].invocation, invocation))
+        return members[0].placement.schedule;
+    }
+    return undefined;
   }
 
   /** Starts the placed attempt by the end of this turn. Returns `false` if the caller has to start it. */
   take(invocation: Invocation, placement: Placement, { workMs }: Line): boolean {
     const { plan } = invocation;
-    const { schedule, sliceMs } = placement;
-    const group = this.#open.get(plan);
     if (placement.reportsStart) {
       // The worker's report stands for all that was placed before.
-      this.#send(plan);
+      this.#sendAll(plan);
       return false;
     }
-    if (group === undefined)
-      return workMs <= GROUP_CALL_MS_MAX && this.#openWith(invocation, placement);
-    if (this.scheduleFor(invocation) !== schedule || group[0].placement.sliceMs !== sliceMs)
-      return false;
-    group.push({ invocation, placement });
-    if (group.length * workMs >= GROUP_WORK_MS_MAX) this.#send(plan);
-    return true;
+    if (workMs > GROUP_CALL_MS_MAX || !this.#mayGroup(plan) || !isPlain(invocation)) return false;
+    const [executor, other] = executorsOf(placement.schedule);
+    if (placement.isAlone || executor === undefined || other !== undefined) return false;
+    const member = { invocation, placement };
+    for (const group of this.#open.get(plan) ?? []) {
+      if (group.executor !== executor || !fits(group, member)) continue;
+      group.members.push(member);
+      if (group.members.length * workMs >= GROUP_WORK_MS_MAX) this.#send(plan, group);
+      return true;
+    }
+    return this.#openWith(member, executor);
   }
 
-  #openWith(invocation: Invocation, placement: Placement): boolean {
-    if (!this.#mayGroup(invocation.plan) || !isPlain(invocation)) return false;
-    if (placement.isAlone || executorsOf(placement.schedule).length > 1) return false;
-    this.#open.set(invocation.plan, [{ invocation, placement }]);
-    if (!this.#isTurnEndSet) this.#options.timers.atTurnEnd(this.#onTurnEnd);
+  #openWith(member: Member, executor: ExecutorId): boolean {
+    const { fleet, timers } = this.#options;
+    const { plan } = member.invocation;
+    const state = fleet.executor(executor);
+    const worker = state && fleet.worker(state.worker);
+    if (worker === undefined) return false;
+    const groups = this.#open.get(plan) ?? new Set<Group>();
+    this.#open.set(plan, groups.add({ executor, worker, members: [member] }));
+    if (!this.#isTurnEndSet) timers.atTurnEnd(this.#onTurnEnd);
     this.#isTurnEndSet = true;
     return true;
   }
 
   readonly #onTurnEnd = (): void => {
     this.#isTurnEndSet = false;
-    for (const plan of this.#open.keys()) this.#send(plan);
+    for (const plan of this.#open.keys()) this.#sendAll(plan);
   };
 
+  #sendAll(plan: Plan): void {
+    for (const group of this.#open.get(plan) ?? []) this.#send(plan, group);
+  }
+
   /** Leaves out the members that were cancelled or moved meanwhile. */
-  #send(plan: Plan): void {
-    const [first, ...others] = (this.#open.get(plan) ?? []).filter(
+  #send(plan: Plan, group: Group): void {
+    const { fleet, dispatcher } = this.#options;
+    const groups = this.#open.get(plan);
+    groups?.delete(group);
+    if (groups?.size === 0) this.#open.delete(plan);
+    const [first, ...others] = group.members.filter(
       ({ invocation, placement }) => placementUnderWay(invocation.attempt) === placement,
     );
-    this.#open.delete(plan);
-    if (first === undefined) return;
-    const { fleet, dispatcher } = this.#options;
     // The attempts of a lost worker restart one by one, and the first may get here before the members' turn.
-    if (executorsOf(first.placement.schedule).some((id) => fleet.executor(id) === undefined))
-      return;
+    if (first === undefined || fleet.executor(group.executor) === undefined) return;
     dispatcher.start(first.invocation, first.placement, {
       others: others.length === 0 ? undefined : others.map(({ invocation }) => invocation),
     });
@@ -129,6 +154,9 @@ function isLinear({ dag: { nodes, edges }, order, limits, needs, hasTimedNodes }
 
 const isAlike = (one: Invocation, other: Invocation): boolean =>
   one.level === other.level && one.request.trace === other.request.trace;
+
+const fits = ({ members: [first] }: Group, { invocation, placement }: Member): boolean =>
+  first.placement.sliceMs === placement.sliceMs && isAlike(first.invocation, invocation);
 
 /** Whether the attempt's start differs from another's only in its id, its short arguments and its time. */
 function isPlain({ attempt, request, isSequential }: Invocation): boolean {
