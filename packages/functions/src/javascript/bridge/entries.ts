@@ -230,7 +230,7 @@ export function startList(firstSlot: number, ...first: readonly (string | undefi
   let result = call(slot, '', undefined, first);
   while (result !== undefined) {
     const next = handOver(slot, result === true ? undefined : result);
-    if (next === undefined) return;
+    if (next === undefined) break;
     let end = indexOf(next, '\v');
     slot = toNumber(slice(next, 0, end));
     const texts = list<string | undefined>();
@@ -241,6 +241,8 @@ export function startList(firstSlot: number, ...first: readonly (string | undefi
     }
     result = call(slot, '', undefined, texts);
   }
+  // The microtasks that run next may be those of any of the calls.
+  if (slot !== firstSlot) enterSlot(0);
 }
 
 /** Delivers the deferred reply for a ticket. */

@@ -545,6 +545,26 @@ describe('calls that share an entry', () => {
     host.close();
   });
 
+  test.each(['return', 'throw new Error("no")', 'return { then: (done) => done(7) }'])(
+    '[ENT1] a line that the first leaves behind does not go to the last: %s',
+    async (last) => {
+      const { said, outcome } = await runThree(`export default (n, _) => {
+        if (n === 0) globalThis['Pro' + 'mise'].resolve().then(() => console.log('of 0'))
+        if (n === 2) { ${last} }
+      }`);
+      expect(said.filter((line) => line.includes('logs'))).toEqual([]);
+      expect(outcome).toMatchObject({ failure: { type: 'unavailable' } });
+    },
+  );
+
+  test('[ENT1] one that shares its entry with no other keeps the lines that it leaves behind', async () => {
+    const source = 'export default (n, _) => void Promise.resolve().then(() => console.log(n))';
+    expect(await runThree(source, { next: () => undefined })).toMatchObject({
+      said: ['0 begins', '0 logs 0'],
+      outcome: { status: 'returned' },
+    });
+  });
+
   test('[ENT1] one that has made a request hands nothing over', async () => {
     const { said } = await runThree('export default (n, _) => void setTimeout(() => {}, 5)');
     expect(said).toEqual(['0 begins', '0 asks sleep']);

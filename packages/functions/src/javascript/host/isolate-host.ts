@@ -185,6 +185,8 @@ class IsolateRunner implements Runner {
   /** The part of the present entry that its earlier calls have been metered for. */
   #meteredMs = 0;
   #hasHandedOver = false;
+  /** Work that one of the present entry's calls has left behind has written a log line. */
+  #hasStrayLine = false;
   #lastTicket = 0;
   /** An exception that a role threw while handling a request. It is rethrown outside the isolate. */
   #bug: { readonly error: unknown } | undefined;
@@ -212,7 +214,9 @@ class IsolateRunner implements Runner {
       log: (slot, level, text) => {
         this.#entryLimit.enforce();
         const active = host.calls.get(slot);
-        return active instanceof ActiveCall && active.log(level, text);
+        if (active instanceof ActiveCall) return active.log(level, text);
+        this.#hasStrayLine ||= this.#hasHandedOver;
+        return this.#hasHandedOver;
       },
       webService: (name, ...values) => {
         this.#entryLimit.enforce();
@@ -380,8 +384,10 @@ class IsolateRunner implements Runner {
     this.#limitMs = limitMs;
     this.#meteredMs = 0;
     this.#hasHandedOver = false;
+    this.#hasStrayLine = false;
     try {
       action(timeoutMs);
+      if (this.#hasStrayLine) this.#loseToLeftWork(active);
       if (cpuBeforeMs !== undefined && isMetered) active.charge(threadCpuMs() - cpuBeforeMs);
     } catch (error) {
       const isStarved =
@@ -417,12 +423,9 @@ class IsolateRunner implements Runner {
     const { failure, isBroken } = entryFailure(call.definition, error, end);
     // Microtasks and unhandled rejections come at the end of an entry, and may be those of any of its calls.
     if (this.#hasHandedOver && (!isBroken || active.outcome !== undefined)) {
-      const { definition } = call;
-      this.#leavingWork.add(functionVersionId(definition));
-      active.isInterrupted = true;
-      this.#host.decide(active, { status: 'failed', failure: leftWorkFailure(definition) });
+      this.#loseToLeftWork(active);
       if (isBroken && sandbox !== undefined)
-        this.#host.abandon(active.instances, sandbox, lostFailure(definition));
+        this.#host.abandon(active.instances, sandbox, lostFailure(call.definition));
       return;
     }
     if (isBroken) {
@@ -448,6 +451,14 @@ class IsolateRunner implements Runner {
       status: 'failed',
       failure: isRefusal ? { ...failure, ...lastRefusal } : failure,
     });
+  }
+
+  /** Nothing tells whose work it was, so the entry's calls have to run again, each in an entry of its own. */
+  #loseToLeftWork(active: ActiveCall): void {
+    const { definition } = active.call;
+    this.#leavingWork.add(functionVersionId(definition));
+    active.isInterrupted = true;
+    this.#host.decide(active, { status: 'failed', failure: leftWorkFailure(definition) });
   }
 
   /**

@@ -323,8 +323,10 @@ export class NestedRunner {
     const keepsOrder = mayWait || places === 1;
     const { local, callees } = step.frame;
     const ahead = itemsAmong(step.id.path, keepsOrder ? [] : local.start.senders);
-    // In a limited space the scheduler counts each item before it begins.
+    // In a limited space the scheduler counts each item before it begins. Work that an item leaves behind
+    // costs an attempt, and must not cost another on each worker.
     const sharesEntries =
+      local.attempt === 1 &&
       node.function !== undefined &&
       node.retry === undefined &&
       ahead.size === 0 &&
