@@ -4,6 +4,7 @@ import {
   clockOf,
   type ConsistencyLevel,
   type Dependencies,
+  emptySession,
   encodeSessionToken,
   NO_DEPENDENCIES,
   recordRead,
@@ -347,6 +348,7 @@ const startGroup = (): ExecutorStage =>
 
 /** Plays a host whose functions double their argument, until no call is left. */
 function doubleAll(stage: ExecutorStage, { from = 0, handsOver = true } = {}): void {
+  stage.advance(0);
   for (let at = from; at < stage.started.length; at += 1) {
     const { arguments: first, next } = stage.started[at]!;
     let value = '';
@@ -387,6 +389,13 @@ test('[ENT1] items that share an entry have the events and results of items that
   expect(resultsOf(shared!)).toEqual(['i1 [2,4,6]']);
 });
 
+test('[ENT1] the items of a later attempt share no entry', () => {
+  const session = emptySession('i1', 2, 'lww');
+  const stage = startHere('[1,2,3]', { ...LIST, session });
+  doubleAll(stage);
+  expect([stage.started.length, resultsOf(stage)]).toEqual([3, ['i1 [2,4,6]']]);
+});
+
 test('[ENT1] a failure and a cancellation name the item that the entry has reached', () => {
   const [failed, cancelled] = [0, 1].map(() => {
     const stage = startHere('[1,2,3]', LIST);
@@ -415,6 +424,7 @@ test('[ENT2] a member fails alone, and the others go on from where they are', ()
   const stage = startGroup();
   stage.started[0]!.next!('2');
   stage.calls[0]!.finished(THROWN);
+  stage.advance(0);
   expect(stage.started.slice(1).map(({ id }) => id)).toEqual(['w1/e1#i1.1.g', 'w1/e1#i3.1.f']);
   doubleAll(stage, { from: 1 });
   expect(stage.take('scheduler.failed')).toMatchObject([{ invocation: 'i2', node: 'f' }]);
@@ -444,6 +454,29 @@ test('[ENT2] a member is cancelled alone, whether its call has begun or not', ()
   expect(stage.cancelled).toEqual(['w1/e1#i1.1.f']);
   expect([endsOf(stage, 'i1'), endsOf(stage, 'i2')]).toEqual([['f cancelled'], []]);
   expect(resultsOf(stage)).toEqual(['i3 12']);
+});
+
+test('[ENT2] after a long call each member goes on alone, in a turn of its own', () => {
+  const stage = startGroup();
+  stage.meters[0]!.computedMs += 50;
+  stage.calls[0]!.finished({ status: 'returned', value: '2' });
+  expect(stage.started).toHaveLength(1);
+  stage.executor.receive({ type: 'executor.probe', invocation: 'i3', attempt: 1 });
+  expect(stage.take('scheduler.progress')).toMatchObject([{ isBusy: true }]);
+  stage.executor.receive({ type: 'executor.cancel', invocation: 'i2', attempt: 1 });
+  stage.advance(0);
+  expect(stage.started.slice(1).map(({ id }) => id)).toEqual(['w1/e1#i1.1.g', 'w1/e1#i3.1.f']);
+  doubleAll(stage, { from: 1 });
+  expect(resultsOf(stage)).toEqual(['i1 4', 'i3 12']);
+});
+
+test('[ENT2] the statistics count each member as one call', () => {
+  const stage = startGroup();
+  expect(stage.executor.statistics().calls).toBe(3);
+  stage.started[0]!.onWait!();
+  expect(stage.executor.statistics().calls).toBe(3);
+  doubleAll(stage, { from: 1 });
+  expect(stage.executor.statistics().calls).toBe(1);
 });
 
 test('[ENT2] a member with less time gets an entry of its own', () => {

@@ -1,6 +1,6 @@
 /**
  * Runs a call group through its linear DAG, node by node, with each node's calls as one list (ADR 43). It
- * handles only calls that return a short result at once. At anything else the group dissolves: each member
+ * handles only calls that soon return a short result. At anything else the group dissolves: each member
  * goes on alone from the node that it has reached, and the call under way passes to its member.
  */
 import {
@@ -12,13 +12,14 @@ import {
   type NodeId,
   type WorkerId,
 } from '@stormglass/core';
-import { GROUP_VALUES_LENGTH_MAX } from '../limits.ts';
+import { GROUP_VALUES_LENGTH_MAX, WINDOW_MS } from '../limits.ts';
 import type { CallListener, FunctionCall, FunctionHost, NextCall } from '../ports/function-host.ts';
 import type { Ports } from '../ports/ports.ts';
 import { SCHEDULER } from '../protocol/address.ts';
 import type { MessageOf } from '../protocol/role-message.ts';
 import type { PathTime } from '../protocol/values/path-time.ts';
 import { lostReason } from '../protocol/values/restart-reason.ts';
+import type { Pieces } from '../turns/pieces.ts';
 import { runningUs } from '../turns/running-time.ts';
 import {
   emitFinished,
@@ -45,6 +46,7 @@ interface GroupRunOptions {
   readonly host: FunctionHost;
   readonly calls: CallRunner;
   readonly nodes: NodeRunner;
+  readonly pieces: Pieces;
   readonly onAttemptDone: (local: LocalAttempt) => void;
 }
 
@@ -88,6 +90,8 @@ export class GroupRun {
   #current: MemberCall | undefined;
   #passed: Passed | undefined;
   #isOver = false;
+  /** The time that the ended calls of all members have computed. */
+  #computedMs = 0;
 
   /** The hosts that measure add to it, and each call takes its part. */
   readonly #meter = {
@@ -174,7 +178,9 @@ export class GroupRun {
     finished: (outcome) => {
       if (!this.#isOver && outcome.status === 'returned' && isShort(outcome.value)) {
         this.#end(outcome.value);
-        this.#goOn();
+        // No member may wait for all the long calls of a node before it gets to the next.
+        if (this.#computedMs > WINDOW_MS) this.#dissolve();
+        else this.#goOn();
         return;
       }
       if (outcome.status === 'failed' && isLost(outcome)) this.#restartDone(outcome.failure.detail);
@@ -261,6 +267,7 @@ export class GroupRun {
     member.value = value;
     member.time = pathAfter(member.time, definition.name, this.#meter.computedMs);
     local.nodesLeft -= 1;
+    this.#computedMs += this.#meter.computedMs;
     this.#meter.computedMs = 0;
     this.#current = undefined;
     this.#done.push(member);
@@ -299,9 +306,18 @@ export class GroupRun {
     if (after === undefined) this.#report();
     if (this.#passed !== undefined) first?.(this.#passed);
     for (const member of this.#done.splice(0))
-      this.#release(member, node, must(after, 'the last stage has reported'));
-    for (const member of this.#waiting.splice(0).toReversed()) this.#release(member, before, node);
+      this.#releaseLater(member, node, must(after, 'the last stage has reported'));
+    for (const member of this.#waiting.splice(0).toReversed())
+      this.#releaseLater(member, before, node);
     return this.#passed;
+  }
+
+  /**
+   * The host would only queue calls that begin while it reports, and their durations would include each
+   * other's. The executor also reads cancellations in between.
+   */
+  #releaseLater(member: Member, from: NodeId | undefined, to: NodeId): void {
+    this.#options.pieces.later(() => this.#release(member, from, to));
   }
 
   #release({ local, value, time }: Member, from: NodeId | undefined, to: NodeId): void {
