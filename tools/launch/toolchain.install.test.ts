@@ -2,6 +2,7 @@
 import { execFile } from 'node:child_process';
 import {
   cpSync,
+  mkdirSync,
   mkdtempSync,
   readdirSync,
   readFileSync,
@@ -10,10 +11,11 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, onTestFinished, test } from 'vitest';
 import { isOlder, requirePlatform } from './platform.mjs';
+import { projectRoot } from './toolchain.mjs';
 
 function newProject(): string {
   const root = mkdtempSync(join(tmpdir(), 'stormglass-toolchain-'));
@@ -54,11 +56,16 @@ test('an image keeps its own Node, unless that is too old', { timeout: 600_000 }
 test('Node is kept until it is older than the lowest version', { timeout: 600_000 }, async () => {
   const root = newProject();
   const { nodePackage, nodeMin } = requirePlatform();
-  await ensureToolchainIn(root);
-  expect((await ensureToolchainIn(root)).stdout).toBe('');
-
-  const manifest = join(root, '.toolchain/node_modules', nodePackage, 'package.json');
+  // An old toolchain needs no programs that run, and installing one would double the test's time.
+  const toolchain = join(root, '.toolchain');
+  const manifest = join(toolchain, 'node_modules', nodePackage, 'package.json');
+  for (const folder of [dirname(manifest), join(toolchain, 'bin')])
+    mkdirSync(folder, { recursive: true });
+  for (const program of ['node', 'pnpm']) writeFileSync(join(toolchain, 'bin', program), '');
+  cpSync(join(projectRoot, '.toolchain/stamp'), join(toolchain, 'stamp'));
   writeFileSync(manifest, JSON.stringify({ name: nodePackage, version: '24.9.0' }));
+
   expect((await ensureToolchainIn(root)).stdout).toContain('Node 24.9.0 in .toolchain lacks');
   expect(isOlder(JSON.parse(readFileSync(manifest, 'utf8')).version, nodeMin)).toBe(false);
+  expect((await ensureToolchainIn(root)).stdout).toBe('');
 });
