@@ -11,7 +11,9 @@ import { NODE_BINARY } from './toolchain.mjs';
  */
 export function runLessonCommand(root, args, env) {
   const main = join(root, 'packages/lessons/src/commands/lesson-main.ts');
+  // The command runs from its sources, and compiling them is a third of the time of a grade.
+  const cached = { NODE_COMPILE_CACHE: join(root, 'apps/server/.cache/compiled'), ...env };
   return exitCode(
-    startProcess(join(root, NODE_BINARY), [main, ...args], { env, stdio: 'inherit' }),
+    startProcess(join(root, NODE_BINARY), [main, ...args], { env: cached, stdio: 'inherit' }),
   );
 }
