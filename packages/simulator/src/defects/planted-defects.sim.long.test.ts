@@ -7,10 +7,26 @@ import { lengthOf } from '../schedule/describe-schedule.ts';
 import { innerPartsOf, outerPartsOf, scenarioOf } from '../shrink/schedule-parts.ts';
 import { drawScenario } from '../workload/workload.ts';
 import { allDefects } from './all-defects.ts';
-import { searchForDefect, shrinkFound } from './search-for-defect.ts';
+import { searchForDefect, shrinkFound, tryDefect } from './search-for-defect.ts';
 
 /** The search budget here; `npm run simulate:defects` has 20,000. */
 const SMOKE_SCHEDULES = 300;
+
+/**
+ * The number of a schedule that has shown the defect, for those whose search takes seconds. It is tried
+ * first, and a miss only costs the search. `npm run simulate:defects` prints the current numbers.
+ */
+const LAST_FOUND_AT = new Map([
+  ['covered-condition', 14],
+  ['early-start', 167],
+  ['forgotten-value', 29],
+  ['hang-after-outage', 10],
+  ['merge-ignores-promise', 299],
+  ['read-only-unvalidated', 54],
+  ['repeat-without-record', 133],
+  ['repeated-triggers', 169],
+  ['validate-while-reopening', 62],
+]);
 
 const isEverything = () => true;
 
@@ -19,8 +35,9 @@ test('no two defects have one name', () => {
 });
 
 test.each(allDefects.filter(({ isRare }) => isRare !== true))('$name is found', async (defect) => {
-  const { found } = await searchForDefect(defect, SMOKE_SCHEDULES);
-  expect(found).toBeDefined();
+  const number = LAST_FOUND_AT.get(defect.name) ?? Infinity;
+  const again = number <= SMOKE_SCHEDULES ? await tryDefect(defect, number) : undefined;
+  expect(again ?? (await searchForDefect(defect, SMOKE_SCHEDULES)).found).toBeDefined();
 });
 
 // Thousands of runs.

@@ -72,6 +72,13 @@ async function brokenByDefect(
   return planted.filter((violation) => !corrected.some((other) => isSameClass(violation, other)));
 }
 
+/** Runs one schedule of the defect's search. The first has the number 1. */
+export async function tryDefect(defect: Defect, number: number): Promise<Found | undefined> {
+  const seed = `${isOfServer(defect) ? serverSeedAt(number - 1) : number}`;
+  const [violation] = await brokenByDefect(defect, { seed, scenario: scenarioFor(defect, seed) });
+  return violation === undefined ? undefined : { seed, violation };
+}
+
 /** Seeds from 1 on, at the level whose promise the defect breaks. */
 export async function searchForDefect(
   defect: Defect,
@@ -79,10 +86,8 @@ export async function searchForDefect(
   onSchedule: (schedules: number) => void = () => undefined,
 ): Promise<SearchResult> {
   for (let schedules = 1; schedules <= schedulesMax; schedules += 1) {
-    const seed = `${isOfServer(defect) ? serverSeedAt(schedules - 1) : schedules}`;
-    const schedule = { seed, scenario: scenarioFor(defect, seed) };
-    const [violation] = await brokenByDefect(defect, schedule);
-    if (violation !== undefined) return { schedules, found: { seed, violation } };
+    const found = await tryDefect(defect, schedules);
+    if (found !== undefined) return { schedules, found };
     onSchedule(schedules);
   }
   return { schedules: schedulesMax, found: undefined };
