@@ -57,7 +57,7 @@ async function reportOf(
   { signal } = new AbortController(),
 ): Promise<Report> {
   const reports = await Array.fromAsync(
-    runEvaluations(evaluations, { quick: true, signal, print: () => undefined }),
+    runEvaluations(evaluations, { quick: true, load: 0, signal, print: () => undefined }),
   );
   return JSON.parse(JSON.stringify(reports.at(-1)));
 }

@@ -3,6 +3,7 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { evaluations } from './all.ts';
 import { reasonOf } from '../harness/context.ts';
+import { busyCores } from '../harness/process-usage.ts';
 import { updateManual, updateReadme, updateSections } from '../report/manual.ts';
 import { parseOptions, usageOf, type Options } from './options.ts';
 import { pageOf } from '../report/page.ts';
@@ -16,7 +17,8 @@ async function measure(
 ): Promise<Report | undefined> {
   const earlier = from === undefined ? undefined : await readReport(from);
   const names = evaluations.map(({ name }) => name);
-  const how = { quick: earlier?.quick ?? quick, signal, print: console.log };
+  const load = chosen.length === 0 ? 0 : await busyCores();
+  const how = { quick: earlier?.quick ?? quick, load, signal, print: console.log };
   let last = earlier;
   for await (const report of runEvaluations(chosen, how)) {
     last = amend(earlier, report, names);
@@ -54,7 +56,9 @@ export async function evaluate(args: readonly string[], signal: AbortSignal): Pr
   console.log(`Page:    ${out}.html\nFigures: ${chosen.length === 0 ? from : `${out}.json`}`);
   if (!docs) return;
   const manual = join(import.meta.dirname, '../../../docs/evaluation.md');
-  const isPart = report.sections.length < evaluations.length;
+  // A failed evaluation keeps its older section, so that the others' results are not lost.
+  const isPart =
+    report.sections.filter(({ status }) => status === 'measured').length < evaluations.length;
   await (isPart ? updateSections(manual, report) : updateManual(manual, report, evaluations));
   await updateReadme(join(manual, '../../README.md'), report);
   console.log(`Manual:  ${manual}`);

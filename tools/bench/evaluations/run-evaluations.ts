@@ -10,12 +10,20 @@ import { refusalsText } from '../report/wording.ts';
 
 const SIGN_OF_LIFE_MS = 15_000;
 
+interface How {
+  readonly quick: boolean;
+  /** The cores that other programs keep busy. */
+  readonly load: number;
+  readonly signal: AbortSignal;
+  readonly print: (line: string) => void;
+}
+
 /** Yields the report so far after each evaluation. Once `signal` aborts, it cleans up and ends. */
 export async function* runEvaluations(
   evaluations: readonly Evaluation[],
-  { quick, signal, print }: { quick: boolean; signal: AbortSignal; print: (line: string) => void },
+  { quick, load, signal, print }: How,
 ): AsyncGenerator<Report> {
-  let report: Report = newReport(quick);
+  let report: Report = newReport(quick, load);
   const interrupted = once(signal, 'abort').then(() => undefined);
   for (const [index, { run, ...about }] of evaluations.entries()) {
     if (signal.aborted) return;

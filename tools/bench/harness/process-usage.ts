@@ -3,6 +3,8 @@
  * depends on what else runs.
  */
 import { readdirSync, readFileSync } from 'node:fs';
+import { cpus } from 'node:os';
+import { setTimeout as sleep } from 'node:timers/promises';
 
 function taskCpuNs(pid: number, task: number | string): number {
   try {
@@ -27,6 +29,17 @@ export function anonymousMb(pid: number): number {
   } catch {
     return 0;
   }
+}
+
+const SAMPLE_MS = 2_000;
+
+/** The cores that all programs keep busy now. The load average remembers work for minutes after its end. */
+export async function busyCores(): Promise<number> {
+  const workedMs = (): number =>
+    cpus().reduce((sum, { times }) => sum + times.user + times.nice + times.sys + times.irq, 0);
+  const [before, startMs] = [workedMs(), performance.now()];
+  await sleep(SAMPLE_MS);
+  return (workedMs() - before) / (performance.now() - startMs);
 }
 
 function namesIn(folder: string): readonly string[] {

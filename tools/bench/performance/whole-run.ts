@@ -10,12 +10,11 @@
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
 import { readFile, writeFile } from 'node:fs/promises';
-import { availableParallelism, loadavg } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { evaluate } from '../evaluations/evaluate.ts';
-import { waitUntil } from '../harness/child-server.ts';
-import { amend, isBusy, newReport, readReport, type Report, saveReport } from '../report/report.ts';
+import { busyCores } from '../harness/process-usage.ts';
+import { amend, newReport, readReport, type Report, saveReport } from '../report/report.ts';
 import { refusalsText } from '../report/wording.ts';
 import { type BenchSection, performancePage } from './page.ts';
 import type { PartMessage } from './part-main.ts';
@@ -24,8 +23,6 @@ import { pageParts } from './parts.ts';
 const PAGE = join(import.meta.dirname, '../../../docs/performance.md');
 /** Over twice what the longest part takes on two quiet cores. */
 const PART_MINUTES_MAX = 10;
-/** Enough for the load average to forget the benches. */
-const CALM_MS_MAX = 90_000;
 
 /** A part that crashes or hangs ends with its process and its servers, and the others still run. */
 async function measureApart(name: string, signal: AbortSignal): Promise<PartMessage> {
@@ -49,7 +46,9 @@ async function* measureParts(
   names: readonly string[],
   signal: AbortSignal,
 ): AsyncGenerator<Report<BenchSection>> {
-  let report: Report<BenchSection> = newReport(false);
+  if (names.length === 0) return;
+  let report: Report<BenchSection> = newReport(false, await busyCores());
+  console.log(`Other programs keep ${report.machine.load.toFixed(2)} cores busy.`);
   for (const [index, name] of names.entries()) {
     console.log(`\n${name} (${index + 1} of ${names.length})`);
     const startMs = performance.now();
@@ -67,14 +66,6 @@ async function* measureParts(
     };
     yield report;
   }
-}
-
-/** Waits first, or the evaluations would report the benches' own load as a busy machine. */
-async function evaluateWhenCalm(args: readonly string[], signal: AbortSignal): Promise<void> {
-  const isCalm = (): boolean => !isBusy(loadavg()[0] ?? 0, availableParallelism());
-  console.log('\nThe evaluations begin when the load average has fallen.');
-  await waitUntil('calm', CALM_MS_MAX, () => signal.aborted || isCalm()).catch(() => undefined);
-  if (!signal.aborted) await evaluate(args, signal);
 }
 
 /** npm runs scripts in the project's root, wherever the command was typed. */
@@ -117,7 +108,7 @@ export async function measureAll(args: readonly string[], signal: AbortSignal): 
   if (chosen.length > 0) console.log(`Figures: ${typed(out)}`);
   try {
     // Before the page is written, or the evaluations would name a changed checkout.
-    if (values.evaluate) await evaluateWhenCalm(docs ? ['--docs'] : [], signal);
+    if (values.evaluate) await evaluate(docs ? ['--docs'] : [], signal);
   } finally {
     if (docs) {
       await writeFile(PAGE, performancePage(await readFile(PAGE, 'utf8'), last, pageParts));

@@ -1,10 +1,10 @@
 /** A run of evaluations or benches, as its JSON holds it. */
 import { spawnSync } from 'node:child_process';
 import { readFile, writeFile } from 'node:fs/promises';
-import { availableParallelism, cpus, loadavg, machine, totalmem, type } from 'node:os';
+import { availableParallelism, cpus, machine, totalmem, type } from 'node:os';
 import { reasonOf, type LeftOut } from '../harness/context.ts';
 import type { Published, Result } from '../harness/evaluation.ts';
-import { figure, listOf } from './wording.ts';
+import { listOf, percent } from './wording.ts';
 
 export type Outcome<R = Result> =
   | { readonly status: 'measured'; readonly result: R }
@@ -32,7 +32,7 @@ export interface Report<S extends Part = Section> {
     readonly cores: number;
     readonly memoryGb: number;
     readonly system: string;
-    /** The load average of the minute before the run. */
+    /** The cores that other programs kept busy just before the run. */
     readonly load: number;
   };
   readonly versions: Readonly<Record<string, string>>;
@@ -41,10 +41,10 @@ export interface Report<S extends Part = Section> {
   readonly repeated?: readonly string[];
 }
 
-/** Whether other work would distort a run that begins at this load average. */
-export const isBusy = (load: number, cores: number): boolean => load > cores / 2;
+/** Other work on a larger share of the cores distorts a run. */
+const BUSY_SHARE = 0.25;
 
-export function newReport(quick: boolean): Report<never> {
+export function newReport(quick: boolean, load: number): Report<never> {
   const git = spawnSync('git', ['describe', '--always', '--dirty', '--exclude=*'], {
     cwd: import.meta.dirname,
     encoding: 'utf8',
@@ -57,7 +57,7 @@ export function newReport(quick: boolean): Report<never> {
       cores: availableParallelism(),
       memoryGb: Math.round(totalmem() / 2 ** 30),
       system: `${type()} ${machine()}`,
-      load: loadavg()[0] ?? 0,
+      load,
     },
     versions: {
       ...(git.status === 0 && { Stormglass: git.stdout.trim() }),
@@ -110,8 +110,8 @@ export function circumstancesOf(report: Report<Part>): (readonly [string, string
     ['Versions', versions.join(', ')],
     [
       'Run',
-      `${report.startedAt.slice(0, 10)}, ${(seconds / 60).toFixed(1)} minutes, begun at a load average of ${figure(load)}.` +
-        (isBusy(load, cores) ? ' The machine was busy, which distorts the figures.' : '') +
+      `${report.startedAt.slice(0, 10)}, ${(seconds / 60).toFixed(1)} minutes, begun while other programs took ${percent(load / cores)} of the CPU.` +
+        (load / cores > BUSY_SHARE ? ' The machine was busy, which distorts the figures.' : '') +
         (report.quick ? ' A quick run: short warm-ups and few measurements.' : '') +
         (report.repeated ? ` Measured afterwards: ${listOf(report.repeated)}.` : ''),
     ],
