@@ -76,7 +76,7 @@ export async function measureCompositions(context: Context): Promise<BarsPlot> {
     entrants,
     context.quick
       ? { rounds: 2, turnMs: 400, warmUpMs: 1_000 }
-      : { rounds: 5, turnMs: 800, warmUpMs: 4_000 },
+      : { rounds: 4, turnMs: 800, warmUpMs: 4_000 },
   );
   return {
     kind: 'bars',

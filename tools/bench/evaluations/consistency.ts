@@ -132,14 +132,14 @@ const tableOf = (bars: readonly Bar[]): Table => ({
 
 async function run(context: Context): Promise<Result> {
   const { keys, zipf, dags, clients, workers, refreshMs } = PUBLISHED_WORKLOAD;
-  const executions = context.quick ? 800 : PUBLISHED_WORKLOAD.executions;
-  const bars = await measureLatencies(context, executions);
+  const [timed, executions] = context.quick ? [800, 800] : [2_000, PUBLISHED_WORKLOAD.executions];
+  const bars = await measureLatencies(context, timed);
   context.progress('Counting the anomalies of lww in the simulator');
   const simulated = await evaluateLevel({ ...PUBLISHED_WORKLOAD, executions }, 'lww');
   const { forbidden } = simulated.counts.strict;
   return {
     workload:
-      `${clients} clients run ${dags} random chains of 2 to 5 functions, ${figure(executions)} runs at each level. ` +
+      `${clients} clients run ${dags} random chains of 2 to 5 functions, ${figure(timed)} runs at each level. ` +
       `Each function reads one or two of ${figure(keys)} keys (zipf ${zipf}), and the last writes one that was read.`,
     finding:
       `A typical run of a short chain takes ${costOf(bars, 'median')} of consistency. ` +

@@ -178,7 +178,7 @@ export const locality: Evaluation = {
         own.putFunction('sumInPython', SUM_IN_PYTHON, { ...LIMITS, language: 'python' }),
       ));
     const rival = await startRival(context);
-    const [rounds, share] = context.quick ? [1, 0.4] : [5, 1];
+    const [rounds, share] = context.quick ? [1, 0.4] : [3, 1];
 
     const bars: Bar[] = [];
     let coldReads = 0;

@@ -31,6 +31,9 @@ const LONG_WAIT_MS = 4_000;
 /** The clocks of timers and functions differ, so a wait may look this much shorter than it was. */
 const CLOCK_SLACK_MS = 10;
 
+/** A turn lasts until its last run ends. After this long, a contestant takes no further turn. */
+const MEASURED_MS_ENOUGH = 8_000;
+
 const plans = {
   quick: { rounds: 1, turnMs: 700, warmUpMs: 500, clients: 16 },
   whole: { rounds: 3, turnMs: 1_000, warmUpMs: 2_500, clients: 50 },
@@ -144,13 +147,18 @@ async function run(context: Context): Promise<Result> {
 
   // The many runs come first, because they warm the servers up far sooner than one client does.
   context.progress(`${clients} runs at once`);
-  const ofMany = await context.inTurns(remaining(), rounds, (workflow, round) =>
-    callsPerSecond(
+  const measuredMs = new Map<Workflow, number>();
+  const ofMany = await context.inTurns(remaining(), rounds, async (workflow, round) => {
+    const [beforeMs, startMs] = [measuredMs.get(workflow) ?? 0, performance.now()];
+    if (beforeMs >= MEASURED_MS_ENOUGH) return [];
+    const rate = await callsPerSecond(
       clients,
       (_, elapsedMs) => elapsedMs < (round === 0 ? warmUpMs : turnMs),
       () => runOnce(workflow),
-    ),
-  );
+    );
+    if (round > 0) measuredMs.set(workflow, beforeMs + performance.now() - startMs);
+    return [rate];
+  });
   context.progress('One run at a time');
   const ofOne = await context.inTurns(remaining(), rounds, (workflow, round) =>
     timeBatch({ name: workflow.name, call: () => runOnce(workflow) }, round === 0 ? 0 : turnMs),
@@ -167,7 +175,7 @@ async function run(context: Context): Promise<Result> {
     name: workflow.name,
     group: workflow.group,
     count: quantile(
-      (ofMany.get(workflow) ?? []).toSorted((a, b) => a - b),
+      (ofMany.get(workflow) ?? []).flat().toSorted((a, b) => a - b),
       0.5,
     ),
   }));
@@ -184,7 +192,7 @@ async function run(context: Context): Promise<Result> {
       { kind: 'counts', title: `${clients} runs at once`, unit: 'Runs a second', counts },
     ],
     differences: [
-      'Saved at the wait, Stormglass calls a function for each item, in an isolate and traced, or loops in one. Restate loops in one step of a workflow, and BullMQ in one job that then delays itself.',
+      'Saved at the wait, Stormglass calls a function for each item, in an isolate and traced, or loops in one. These calls share entries into the isolate, which those of an async function would not. Restate loops in one step of a workflow, and BullMQ in one job that then delays itself.',
       'To save each item, Restate has a step for each and BullMQ a child job. Stormglass has no such setting: each item looks its key up, puts its result and flushes, eight at a time.',
       'Restate (one partition) keeps a handler in memory during so short a wait. Redis syncs every write, and ticks 500 times a second, or BullMQ would wake up to 100 ms late.',
       'Temporal is its development server on SQLite, which syncs every commit, with one worker of its TypeScript SDK. That says little about a Temporal cluster on a database server. Its timers are set to fire within 10 ms, and not the default second.',
