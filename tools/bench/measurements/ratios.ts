@@ -9,6 +9,7 @@
  *     npm run bench -- ratios --rounds 20 --seconds 1
  */
 import { resolve } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { drive, jsonOf, type BenchRequest, type LoadResult } from '../harness/closed-loop.ts';
 import { descendantsOf } from '../harness/process-tree.ts';
@@ -28,6 +29,11 @@ import {
 const WARM_UP = { calls: 4_000, seconds: 1 };
 /** Servers that an earlier comparison has warmed up need fewer. */
 const WARM_UP_ROUNDS = { new: 10, used: 3 };
+/**
+ * Stormglass closes a block of its history and applies its journal up to 100 ms after an answer. Without this
+ * pause, that work would not count as its own, and would slow the next side down.
+ */
+const AFTER_ROUND_MS = 120;
 
 type ServerName = ContestantName | 'stormglass' | 'history' | 'no history' | 'another checkout';
 
@@ -197,6 +203,7 @@ async function measureRound(
   const origin = await originFor(url, request);
   const before = { server: cpuNs(pid), workers: ofWorkers(), refusals: refusalsSoFar() };
   const run = await drive(origin, request, until);
+  await sleep(AFTER_ROUND_MS);
   return {
     ...run,
     serverUs: (cpuNs(pid) - before.server) / run.calls / 1_000,
