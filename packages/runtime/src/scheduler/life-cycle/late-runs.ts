@@ -126,8 +126,11 @@ export const givenEffects = ({ hasHadEffects }: Invocation, failure: Failure): F
 export function timeoutDetail(invocation: Invocation): string {
   const { timeoutMs, plan } = invocation;
   const { state, results } = invocation.attempt;
-  const awaited =
-    state.status === 'merging' ? 'Merging what its sinks had seen' : results.awaited().join(', ');
+  const sinks = results.awaited();
+  // The scheduler hears only from sinks, so one of them may not even have begun.
+  const isAfterOthers = plan.dag.edges.some(({ to }) => sinks.includes(to));
+  const named = sinks.join(', ') + (isAfterOthers ? ', or an earlier node,' : '');
+  const awaited = state.status === 'merging' ? 'Merging what its sinks had seen' : named;
   const late = `${awaited} did not finish within`;
   return deadlineUsOf(invocation) < requestedDeadlineUs(invocation)
     ? `${late} ${plan.limits.runningMs} ms, the limit in this space. Look for a loop that does not end.`

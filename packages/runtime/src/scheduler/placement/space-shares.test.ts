@@ -54,6 +54,19 @@ test('[SPACE3] the runs of a space take turns, and each has its 2 s', () => {
   expect(stage.take('invoked')).toEqual([]);
 });
 
+test('a late run blames no sink that may not have begun', () => {
+  const { scheduler, stage, invoke, invokeAgain } = startScheduler(2);
+  invoke('a', 'parallel');
+  const nodes = ['a', 'b'].map((id) => ({ id, function: 'f' }));
+  const edges = [{ from: 'a', to: 'b' }];
+  scheduler.registryOf('a').putDag({ name: 'd', version: 2, nodes, edges });
+  invokeAgain('a', 'chain');
+  for (const named of ['a, b', 'b, or an earlier node,']) {
+    stage.advance(2_000);
+    expect(stage.take('invoked')[0]?.failure?.detail).toMatch(new RegExp(`^${named} did not`, 'u'));
+  }
+});
+
 test('[SPACE3] consecutive runs with sharesTurn run together, and beside no other run', () => {
   const { invoke, invokeAgain, cancel, started } = startScheduler(2);
   const share = (id: string) => invokeAgain('a', id, undefined, true);
