@@ -7307,7 +7307,7 @@ function evaluate({ expression, source }, subject) {
 		switch (part.kind) {
 			case "constant": return part.value;
 			case "path": {
-				const value = part.names.reduce((holder, name) => memberOf$2(holder, name), subject);
+				const value = part.names.reduce((holder, name) => memberOf$3(holder, name), subject);
 				return part.readsNumber === true ? asNumber$1(value) : value;
 			}
 			case "not": return !isTruthy(valueOf(part.operand));
@@ -7331,7 +7331,7 @@ function evaluate({ expression, source }, subject) {
 		detail
 	});
 }
-var COMPARISONS, isTextAndNumber, memberOf$2, asNumber$1, SHOWN_LENGTH_MAX, isTruthy;
+var COMPARISONS, isTextAndNumber, memberOf$3, asNumber$1, SHOWN_LENGTH_MAX, isTruthy;
 var init_expression = __esmMin((() => {
 	init_failure();
 	COMPARISONS = new Map([
@@ -7345,7 +7345,7 @@ var init_expression = __esmMin((() => {
 		[">=", (left, right) => order(left, right) >= 0]
 	]);
 	isTextAndNumber = (one, other) => typeof one === "string" && typeof other === "number";
-	memberOf$2 = (holder, name) => holder === null || holder === void 0 ? void 0 : Object.getOwnPropertyDescriptor(holder, name)?.value;
+	memberOf$3 = (holder, name) => holder === null || holder === void 0 ? void 0 : Object.getOwnPropertyDescriptor(holder, name)?.value;
 	asNumber$1 = (value) => typeof value === "string" && String(Number(value)) === value ? Number(value) : value;
 	SHOWN_LENGTH_MAX = 200;
 	isTruthy = Boolean;
@@ -9680,9 +9680,11 @@ function seenByKey(session) {
 		if (read === void 0 || read.isAhead === true) seen.set(key, clock);
 	}
 	const uncovered = isCausal(session.level) ? NO_DEPENDENCIES : inheritedContext;
-	reads.forEach(({ version, isAhead }, key) => {
-		if (isAhead !== true) seen.set(key, seenAfter(uncovered.get(key) ?? EMPTY_CLOCK, version));
-	});
+	for (const [key, { version, isAhead }] of reads) {
+		if (isAhead === true) continue;
+		const before = uncovered.get(key);
+		seen.set(key, before === void 0 ? version : seenAfter(before, version));
+	}
 	for (const [key, capsule] of writes) {
 		const before = seen.get(key);
 		if (before === void 0) continue;
@@ -9692,7 +9694,9 @@ function seenByKey(session) {
 	return seen;
 }
 function requiredVersionOf(session, key) {
-	return joinClocks(session.reads.get(key)?.version ?? EMPTY_CLOCK, session.readRequirements.get(key)?.clock ?? EMPTY_CLOCK);
+	const read = session.reads.get(key)?.version;
+	const required = session.readRequirements.get(key)?.clock ?? EMPTY_CLOCK;
+	return read === void 0 ? required : joinClocks(read, required);
 }
 function recordRead(session, read) {
 	if (levelTraits[session.level].ordersPerKeyOnly) return recordReplaced(session, read);
@@ -10414,6 +10418,32 @@ var init_decide_read = __esmMin((() => {
 	hasVersion = (copy, version) => copy !== void 0 && clocksEqual(versionOf(copy), version);
 	storageMayHave = ({ storeAsked, local }, version) => !storeAsked && covers(version, versionOf(local));
 }));
+function isSettled(capsule, stable) {
+	if (capsule === "absent") return true;
+	if (!covers(stable ?? EMPTY_CLOCK, versionOf(capsule))) return false;
+	return dependencySetsOf(capsule).every(({ size }) => size === 0);
+}
+function recordSettledRead(session, key, read, self) {
+	const reads = writableMap(session.reads, true).set(key, read);
+	if (reads === session.reads && session.participants.includes(self)) return session;
+	return {
+		...session,
+		reads,
+		participants: withMember(session.participants, self)
+	};
+}
+var settledRules, isNewToSession;
+var init_settled_hit = __esmMin((() => {
+	init_vector_clock();
+	init_grown_map();
+	init_capsule_view();
+	init_session_steps();
+	settledRules = {
+		lww: "lww/local",
+		causal: "causal/first-local"
+	};
+	isNewToSession = (session, key) => !session.writes.has(key) && !session.readRequirements.has(key) && !session.reads.has(key);
+}));
 function valueFor({ writes }, key, found) {
 	if (found === "absent") return void 0;
 	const own = writes.get(key);
@@ -10447,10 +10477,12 @@ var init_protocol_strategies = __esmMin((() => {
 	init_drop_writes();
 	init_merge_sessions();
 	init_session_steps();
+	init_settled_hit();
 	init_value_for();
 	correctedProtocol = {
 		decideRead,
 		recordRead,
+		isSettled,
 		recordWrite,
 		mergeSessions,
 		withoutWritesSince,
@@ -11225,6 +11257,7 @@ var init_src$1 = __esmMin((() => {
 	init_session_for_keys();
 	init_session_steps();
 	init_session_token();
+	init_settled_hit();
 	init_session();
 	init_validation();
 	init_starts();
@@ -12368,7 +12401,7 @@ var host;
 function connectHost(calls) {
 	host = calls;
 }
-function call(name) {
+function call$1(name) {
 	if (host === void 0) throw refusal$1("internal", "The function is not connected.");
 	return host[name];
 }
@@ -12378,14 +12411,14 @@ function callHost(slot, operation, texts) {
 	values[1] = operation;
 	for (let index = 0; index < texts.length; index += 1) values[index + 2] = texts[index];
 	try {
-		return apply(call("request"), void 0, values);
+		return apply(call$1("request"), void 0, values);
 	} catch {
 		throw refusal$1("internal", NOT_ASKED);
 	}
 }
 function askPlaceholder(name) {
 	try {
-		return call("placeholder")(name);
+		return call$1("placeholder")(name);
 	} catch {
 		throw refusal$1("internal", NOT_ASKED);
 	}
@@ -12395,7 +12428,7 @@ function settle$1(slot, tag, ...texts) {
 	values[0] = slot;
 	values[1] = tag;
 	for (let index = 0; index < texts.length; index += 1) values[index + 2] = texts[index];
-	apply(call("settle"), void 0, values);
+	apply(call$1("settle"), void 0, values);
 }
 var pending$1 = { __proto__: null };
 var none = list$1();
@@ -12470,7 +12503,7 @@ function writeText(slot, level, text) {
 	if (slot === silencedSlot) return;
 	const line = shorten(text, TEXT_LENGTH_MAX);
 	try {
-		if (!call("log")(slot, level, line)) silencedSlot = slot;
+		if (!call$1("log")(slot, level, line)) silencedSlot = slot;
 	} catch {}
 }
 function writeLine(slot, level, values) {
@@ -13617,9 +13650,9 @@ function extend(schema, shape) {
 		const existingShape = sourceShape(schema);
 		for (const key of Reflect.ownKeys(shape)) if (Object.getOwnPropertyDescriptor(existingShape, key) !== void 0) throw new Error("Cannot overwrite keys on object schemas containing refinements. Use `.safeExtend()` instead.");
 	}
-	return clone(schema, mergeDefs(schema._zod.def, { shape: extended(schema, shape) }));
+	return clone(schema, mergeDefs(schema._zod.def, { shape: extended$1(schema, shape) }));
 }
-function extended(schema, shape) {
+function extended$1(schema, shape) {
 	const newShape = {};
 	mirrorShape(newShape, schema, Reflect.ownKeys(sourceShape(schema)));
 	mirrorProps(newShape, shape);
@@ -13627,7 +13660,7 @@ function extended(schema, shape) {
 }
 function safeExtend(schema, shape) {
 	if (!isPlainObject$1(shape)) throw new Error("Invalid input to safeExtend: expected a plain object");
-	return clone(schema, mergeDefs(schema._zod.def, { shape: extended(schema, shape) }));
+	return clone(schema, mergeDefs(schema._zod.def, { shape: extended$1(schema, shape) }));
 }
 function merge(a, b) {
 	if (!b?._zod?.def) throw new Error("Invalid input to merge: expected an object schema. To merge a plain shape, use `.extend()`.");
@@ -21047,17 +21080,6 @@ var init_problem = __esmMin((() => {
 	});
 	HELP_PATH = "/docs/errors";
 }));
-var readsOfHits;
-var init_packed_reads = __esmMin((() => {
-	readsOfHits = ({ shared, hits }) => hits.map(({ key, rule, required, summary }) => ({
-		...shared,
-		key,
-		rule,
-		required,
-		...summary,
-		found: summary.version
-	}));
-}));
 function takenVersionOf({ held, version }) {
 	const taken = held.filter((candidate) => candidate.source !== "own-write" && isTaken$1(candidate));
 	return (taken.length === 1 ? taken[0]?.version : void 0) ?? version;
@@ -21245,6 +21267,17 @@ var init_log_entry = __esmMin((() => {
 		because: true,
 		held: true
 	});
+}));
+var readsOfHits;
+var init_plain_hits = __esmMin((() => {
+	readsOfHits = ({ shared, hits }) => hits.map(({ key, rule, required, summary }) => ({
+		...shared,
+		key,
+		rule,
+		required,
+		...summary,
+		found: summary.version
+	}));
 }));
 function copiesOf(input, fetches) {
 	const { pinned, snapshot, local, storeAsked } = input;
@@ -21541,7 +21574,7 @@ var init_src = __esmMin((() => {
 	init_problem();
 	init_run_limits();
 	init_log_entry();
-	init_packed_reads();
+	init_plain_hits();
 	init_read_facts();
 	init_read_sentences();
 	init_scaling();
@@ -21615,6 +21648,7 @@ var EARLY_TRIGGER_MS = 3e4;
 var RUN_SWEEP_MS = 1e4;
 var EXPIRY_WAIT_MS_MAX = 1e4;
 var ACCESSES_TRACED_MAX = 1e4;
+var GROUP_VALUES_LENGTH_MAX = 4096;
 var NESTED_CALLS_TRACED_MAX = 1e3;
 var NESTED_CALLS_UNDER_WAY_MAX = 1e4;
 var COMPOSED_LENGTH_MAX = 16777216;
@@ -22367,6 +22401,30 @@ var DependencyIndex = class {
 	}
 };
 var isSame = (a, b) => a === b || a.length === b.length && a.every((one, index) => one === b[index]);
+var PUSHES_MAX = 2;
+var DROPPED_MAX$1 = 1e4;
+var DROPPED_US_MAX = 6e7;
+var UnreadKeys = class {
+	pushes = new Map();
+	#dropped = new RecentSet(DROPPED_MAX$1);
+	#forgetAtUs = -Infinity;
+	countPush(key) {
+		const before = this.pushes.get(key);
+		if (before === void 0) return false;
+		this.pushes.set(key, before + 1);
+		return before + 1 >= PUSHES_MAX;
+	}
+	noteDropped(key, nowUs) {
+		if (nowUs >= this.#forgetAtUs) {
+			this.#dropped = new RecentSet(DROPPED_MAX$1);
+			this.#forgetAtUs = nowUs + DROPPED_US_MAX;
+		}
+		this.#dropped.add(key);
+	}
+	wasDropped(key, nowUs) {
+		return nowUs < this.#forgetAtUs && this.#dropped.has(key);
+	}
+};
 init_src$1();
 var ENTRY_BYTES$1 = 750;
 var CLOCK_BYTES = 200;
@@ -22387,6 +22445,7 @@ var CachedVersions = class {
 	#withoutValue = new Set();
 	dependencies;
 	decoded = new DecodedForms();
+	unread = new UnreadKeys();
 	#bytes = 0;
 	constructor(strategies, onLeft = () => void 0) {
 		this.#strategies = strategies;
@@ -22410,6 +22469,7 @@ var CachedVersions = class {
 	}
 	use(key) {
 		const entry = this.#entries.get(key);
+		if (this.unread.pushes.size > 0) this.unread.pushes.delete(key);
 		if (entry === void 0 || this.#newest.has(key)) return entry;
 		this.#entries.delete(key);
 		this.#entries.set(key, entry);
@@ -22457,6 +22517,7 @@ var CachedVersions = class {
 		this.#entries.delete(key);
 		this.#oldest.delete(key);
 		this.#withoutValue.delete(key);
+		this.unread.pushes.delete(key);
 		this.#bytes -= entry.bytes;
 		this.dependencies.remove(key);
 		this.decoded.drop(key);
@@ -22745,12 +22806,12 @@ var KeyQueues = class {
 	#contendedKey(access) {
 		const { session, node } = access;
 		const isRead = access.type === "cache.get";
+		const afterUs = this.#ports.clock.nowUs() - 25e4;
 		return keysOf$2(access).find((key) => {
 			if (session.writes.has(key)) return false;
 			if (isRead ? session.reads.has(key) : hasSeen(session, key)) return false;
 			const queue = this.#queues.get(key);
 			if (queue !== void 0) return queue.node === node;
-			const afterUs = this.#ports.clock.nowUs() - 25e4;
 			return this.#attempts.writers.pendingCount(key, node, afterUs) > 0 && !this.#isBypassed(key);
 		});
 	}
@@ -23114,6 +23175,50 @@ var RecordedDependencies = class {
 		this.#answered.set(attempt, byNode.set(message.node, sets));
 	}
 };
+init_src$1();
+var SETTLED_MAX = 8192;
+var SettledVersions = class {
+	isEnabled;
+	#state;
+	#latest = new WeakMap();
+	#inCut = new WeakMap();
+	#count = 0;
+	constructor(state) {
+		this.#state = state;
+		this.isEnabled = [
+			"decideRead",
+			"recordRead",
+			"pinnedVersion"
+		].every((name) => state.strategies[name] === correctedProtocol[name]);
+	}
+	of(key, isFromCut) {
+		const entry = this.#state.versions.use(key);
+		if (entry === void 0) return void 0;
+		return (isFromCut ? this.#inCut : this.#latest).get(entry) ?? this.#settle(key, entry, isFromCut);
+	}
+	#settle(key, entry, isFromCut) {
+		const { id, registrations, strategies } = this.#state;
+		const capsule = isFromCut ? entry.causalCut : entry.latest;
+		if (capsule === void 0) return void 0;
+		if (isFromCut && !strategies.isSettled(capsule, registrations.stable.of(key))) return void 0;
+		this.#state.observe(capsule);
+		this.#count += 1;
+		if (this.#count % SETTLED_MAX === 0) {
+			this.#latest = new WeakMap();
+			this.#inCut = new WeakMap();
+		}
+		const settled = {
+			capsule,
+			read: {
+				version: versionOf(capsule),
+				holders: [id]
+			},
+			hit: void 0
+		};
+		(isFromCut ? this.#inCut : this.#latest).set(entry, settled);
+		return settled;
+	}
+};
 init_src();
 init_src$1();
 var REMEMBERED_SIZE_MIN = 16;
@@ -23127,6 +23232,7 @@ var Reader = class {
 	#state;
 	#upstream;
 	#recorded;
+	#settled;
 	#pieces;
 	#keyQueues;
 	#keysPerTurnMax;
@@ -23136,6 +23242,7 @@ var Reader = class {
 	constructor(state, pieces, keyQueues, keysPerTurnMax) {
 		this.#keyQueues = keyQueues;
 		this.#recorded = new RecordedDependencies(state, Math.min(keysPerTurnMax, REMEMBERED_SIZE_MIN));
+		this.#settled = new SettledVersions(state);
 		this.#upstream = new Requests(state.ports, state.incarnation);
 		this.#pieces = pieces;
 		this.#keysPerTurnMax = keysPerTurnMax;
@@ -23149,6 +23256,7 @@ var Reader = class {
 			found: message.keys.map(() => void 0),
 			reads,
 			isInOrder: message.type === "cache.get" && message.keys.length > 1 && ordersAcrossKeys(message.session.level),
+			settledRule: this.#settled.isEnabled ? settledRuleOf(message) : void 0,
 			begun: 0,
 			isReading: false,
 			session: message.session,
@@ -23177,7 +23285,7 @@ var Reader = class {
 		}));
 		if (request.waitingFor === 0) this.#reply(request, {});
 		else if (request.isInOrder) this.#fetchMissing(request);
-		else this.#eachRead(reads, (read) => this.#advance(read));
+		else this.#readSideBySide(request, 0);
 	}
 	onPin(message) {
 		const { keys, session } = message;
@@ -23215,7 +23323,7 @@ var Reader = class {
 			for (const read of reads.slice(first, end)) visit(read);
 			this.#endStep();
 			if (end < reads.length) this.#inLaterTurn(() => takeFrom(end));
-			else done?.();
+			else done();
 		};
 		takeFrom(0);
 	}
@@ -23242,11 +23350,23 @@ var Reader = class {
 		};
 		this.#eachRead(request.reads, fetchIfMissing, onFetched);
 	}
+	#readSideBySide(request, first) {
+		const { reads } = request;
+		const end = Math.min(first + this.#keysPerTurnMax, reads.length);
+		for (let at = first; at < end; at += 1) {
+			at = this.#serveSettled(request, at, end);
+			const read = at < end ? reads[at] : void 0;
+			if (read !== void 0) this.#advance(read);
+		}
+		this.#endStep();
+		if (end < reads.length) this.#inLaterTurn(() => this.#readSideBySide(request, end));
+	}
 	#readInOrder(request) {
 		const { reads } = request;
 		const end = request.begun + this.#keysPerTurnMax;
 		request.isReading = true;
 		while (!request.isAnswered && request.waitingFor === reads.length - request.begun) {
+			request.begun = this.#serveSettled(request, request.begun, end);
 			const read = reads[request.begun];
 			if (read === void 0) break;
 			if (request.begun === end) {
@@ -23258,6 +23378,45 @@ var Reader = class {
 		}
 		request.isReading = false;
 		this.#endStep();
+	}
+	#serveSettled(request, first, end) {
+		const { settledRule: rule, reads, message } = request;
+		if (rule === void 0 || request.isAnswered || this.#hasEnded(request)) return first;
+		const { attempts, counts, id, speculative } = this.#state;
+		const { invocation, attempt, level } = request.session;
+		const { pinsVersions, ordersAcrossKeys: isFromCut } = levelTraits[level];
+		const tracedEnd = message.trace ? ACCESSES_TRACED_MAX : 0;
+		let pins = pinsVersions ? attempts.find(invocation, attempt)?.pins : void 0;
+		let at = first;
+		for (; at < end; at += 1) {
+			const read = reads[at];
+			if (read === void 0 || read.hasFetched) break;
+			const { key } = read;
+			if (!isNewToSession(request.session, key) || pins?.has(key) === true) break;
+			const settled = this.#settled.of(key, isFromCut);
+			if (settled === void 0 || speculative.of(key) !== void 0) break;
+			const { capsule } = settled;
+			if (pinsVersions) {
+				if (!request.hasOwnSession) ensureOwnSession(request);
+				request.session = recordSettledRead(request.session, key, settled.read, id);
+				pins ??= this.#state.openAttempt(request.session).pins;
+				pins.set(key, capsule);
+			}
+			if (at < tracedEnd) {
+				settled.hit ??= {
+					key,
+					rule,
+					required: void 0,
+					summary: this.#summaryOf(capsule)
+				};
+				this.#gather(read, settled.hit);
+			}
+			request.found[at] = capsule;
+		}
+		counts.hits += at - first;
+		request.waitingFor -= at - first;
+		if (request.waitingFor === 0) this.#reply(request, {});
+		return at;
 	}
 	#resume(read) {
 		this.#advance(read);
@@ -23532,13 +23691,9 @@ var Reader = class {
 		if (message.type === "cache.pin") return;
 		const { id, ports } = this.#state;
 		const { capsule, required } = decision;
-		const summary = capsule === "absent" ? ABSENT : this.#summaryOf(capsule);
+		const summary = this.#summaryOf(capsule);
 		if (held === void 0 && !read.hasFetched && read.speculative === void 0 && capsule === read.localBefore) {
-			if (this.#gathered?.first.request !== read.request) this.#emitHits();
-			(this.#gathered ??= {
-				first: read,
-				hits: []
-			}).hits.push({
+			this.#gather(read, {
 				key: read.key,
 				rule: decision.rule,
 				required: required && toVersionVector(required),
@@ -23577,6 +23732,13 @@ var Reader = class {
 			commitsAfter: read.speculative?.last.map(invocationOf)
 		});
 	}
+	#gather(read, hit) {
+		if (this.#gathered?.first.request !== read.request) this.#emitHits();
+		(this.#gathered ??= {
+			first: read,
+			hits: []
+		}).hits.push(hit);
+	}
 	#emitHits() {
 		if (this.#gathered === void 0) return;
 		const { first, hits } = this.#gathered;
@@ -23609,6 +23771,7 @@ var Reader = class {
 		})) emit(read);
 	}
 	#summaryOf(capsule) {
+		if (capsule === "absent") return ABSENT;
 		const known = this.#summaries.get(capsule);
 		if (known !== void 0) return known;
 		const withPreviews = this.#state.ports.events.omitsPreviews !== true;
@@ -23640,6 +23803,11 @@ var Reader = class {
 	}
 };
 var isValidated = ({ message }) => message.type === "cache.get" && message.isValidated === true;
+function settledRuleOf(message) {
+	if (message.type === "cache.pin" || message.isValidated === true) return void 0;
+	const { level } = message.session;
+	return levelTraits[level].recordsReads && message.keys.length < 2 ? void 0 : settledRules[level];
+}
 var mayBeMetLater = (rule) => rule === "causal/unmet" || rule === "causal-cut/unmet";
 var includes = (served, speculative) => served === speculative || served !== "absent" && covers(versionOf(served), versionOf(speculative));
 var isTraced = ({ request, index }) => request.message.trace && index < 1e4;
@@ -24203,8 +24371,14 @@ var StoreFetches = class {
 	#sinceBacklogMovedMs() {
 		return (this.#state.ports.clock.nowUs() - this.#backlogMovedUs) / 1e3;
 	}
-	addCommitted(key, isTraced) {
-		if (!this.#restart(key)) this.add(key, false, () => void 0, isTraced);
+	addCommitted(key, isTraced, isPlainPut) {
+		const { versions, ports } = this.#state;
+		if (this.#restart(key)) return;
+		if (isPlainPut && versions.unread.wasDropped(key, ports.clock.nowUs())) return;
+		const onFetched = () => {
+			if (isPlainPut && versions.peek(key) !== void 0) versions.unread.pushes.set(key, 0);
+		};
+		this.add(key, false, onFetched, isTraced);
 	}
 	isFetching(key) {
 		return this.#pending.has(key);
@@ -24995,6 +25169,12 @@ var Cache = class {
 			this.#state.emitUpdate(key, capsule);
 		}
 		if (changed.length > 0) fetches.tryAdmit(changed);
+		for (const [key] of writes) {
+			if (!versions.unread.countPush(key) || fetches.isBusy(key)) continue;
+			if (!isPlainPut(this.peek(key) ?? "absent")) continue;
+			versions.unread.noteDropped(key, this.#ports.clock.nowUs());
+			this.evict(key);
+		}
 	}
 	#lacksBase(key, incoming) {
 		return this.#state.strategies.lacksBase(this.peek(key), incoming);
@@ -25066,9 +25246,11 @@ var Cache = class {
 		const changed = [];
 		for (const [key, capsule] of message.committed) {
 			const lacksBase = this.#lacksBase(key, capsule);
+			const isPlain = isPlainPut(capsule);
 			if (running?.written.has(key) === true) attempts.writers.publish(running, key, capsule, lacksBase);
+			if (!isPlain) this.#state.versions.unread.pushes.delete(key);
 			this.#state.observe(capsule);
-			if (lacksBase || this.#state.versions.peek(key) === void 0) this.#state.fetches.addCommitted(key, message.trace);
+			if (lacksBase || this.#state.versions.peek(key) === void 0) this.#state.fetches.addCommitted(key, message.trace, isPlain);
 			else if (this.#state.merge(key, capsule)) {
 				changed.push(key);
 				if (message.trace) this.#state.emitUpdate(key, capsule, "commit");
@@ -25094,7 +25276,7 @@ var Cache = class {
 		for (const key of snapshot?.keys() ?? []) this.#onReleased(key, void 0);
 		const isTraced = trace && this.#ports.events.isListening("cache.released");
 		for (const [key, pinned] of pins) {
-			this.#onReleased(key, pinned);
+			if (this.#state.versions.peek(key)?.causalCut !== pinned) this.#onReleased(key, pinned);
 			if (!isTraced || tracedPins?.has(key) !== true) continue;
 			this.#ports.events.emit({
 				kind: "cache.released",
@@ -25240,6 +25422,7 @@ var Cache = class {
 		}
 	}
 };
+var isPlainPut = (capsule) => capsule !== "absent" && capsule.kind === "register" && capsule.writes.every(({ counter, value }) => counter === void 0 && value !== null);
 function isSameVersion(a, b) {
 	if (a === b) return true;
 	if (a === void 0 || b === void 0 || a === "absent" || b === "absent") return false;
@@ -25317,6 +25500,7 @@ async function compactServer(parts, generation) {
 	}) : fail$1(GIVEN_UP);
 }
 var CONTROLLER = "controller";
+var admitsLastRelease = (version) => version <= 23;
 var StoreRefusal = class extends Error {
 	name = "StoreRefusal";
 	failure;
@@ -29122,6 +29306,335 @@ function functionsIn(node, subDags) {
 	const inside = withSubDags([node.dag], (name) => subDags?.get(name));
 	return [...new Set(inside.values().flatMap((dag) => functionsCalledBy(dag)))];
 }
+var SendWindow = class {
+	#sent = [];
+	#workMs = 0;
+	get hasRoom() {
+		return this.#workMs < 10;
+	}
+	add(attempt, workMs) {
+		this.#sent.push({
+			attempt,
+			workMs
+		});
+		this.#workMs += workMs;
+	}
+	acknowledge(attempt) {
+		this.#drop(0, this.#indexOf(attempt) + 1);
+	}
+	remove(attempt) {
+		const index = this.#indexOf(attempt);
+		if (index !== -1) this.#drop(index, 1);
+	}
+	#indexOf(attempt) {
+		return this.#sent.findIndex((sent) => sent.attempt === attempt);
+	}
+	#drop(from, count) {
+		if (count === 0) return;
+		for (const { workMs } of this.#sent.splice(from, count)) this.#workMs -= workMs;
+		if (this.#sent.length === 0) this.#workMs = 0;
+	}
+};
+init_src$1();
+var Fleet = class {
+	revision = 0;
+	load = 0;
+	slicedStops = 0;
+	#workers = new Map();
+	#lent = new Map();
+	#executors = new Map();
+	#availability = {
+		revision: -1,
+		isTaken: false,
+		untaken: 0,
+		workers: [],
+		executors: []
+	};
+	join(worker, executors, isExtra = false, lender) {
+		this.leave(worker);
+		const window = new SendWindow();
+		const warm = new Set();
+		const states = executors.map((id) => ({
+			id,
+			worker,
+			window,
+			load: 0,
+			report: void 0,
+			definitions: new Set(),
+			warm
+		}));
+		const joined = {
+			id: worker,
+			lender,
+			isExtra,
+			isDraining: false,
+			isSuspect: false,
+			busyAtUs: -Infinity,
+			computing: void 0,
+			reservation: void 0,
+			window,
+			unsliced: 0,
+			slicedStops: new Map(),
+			bulkAttempts: 0,
+			bulkUntilUs: 0,
+			executors: states,
+			keys: new Set()
+		};
+		this.#workers.set(worker, joined);
+		if (lender !== void 0) this.#lent.set(worker, joined);
+		for (const state of states) this.#executors.set(state.id, state);
+		this.revision += 1;
+	}
+	leave(worker) {
+		for (const { id, load } of this.#workers.get(worker)?.executors ?? []) {
+			this.#executors.delete(id);
+			this.load -= load;
+		}
+		this.revision += 1;
+		this.#workers.delete(worker);
+		this.#lent.delete(worker);
+	}
+	drain(worker) {
+		const state = this.#workers.get(worker);
+		if (state !== void 0) state.isDraining = true;
+		this.revision += 1;
+	}
+	takeUnsent(executor, definitions) {
+		const unsent = [];
+		for (const definition of definitions) {
+			this.warm(executor, qualify(definition.space, definition.name));
+			const version = functionVersionId(definition);
+			if (executor.definitions.has(version)) continue;
+			executor.definitions.add(version);
+			unsent.push(definition);
+		}
+		return unsent;
+	}
+	forgetDefinitions(executor) {
+		this.#executors.get(executor)?.definitions.clear();
+	}
+	evict(versionId) {
+		for (const { definitions } of this.#executors.values()) definitions.delete(versionId);
+		for (const { slicedStops } of this.#workers.values()) slicedStops.delete(versionId);
+	}
+	forgetWarm(name) {
+		for (const { warm } of this.#executors.values()) warm.delete(name);
+	}
+	suspect(worker, isSuspect) {
+		const state = this.#workers.get(worker);
+		if (state !== void 0) state.isSuspect = isSuspect;
+		this.revision += 1;
+	}
+	noteBusy(worker, atUs) {
+		const state = this.#workers.get(worker);
+		if (state !== void 0) state.busyAtUs = atUs;
+	}
+	noteComputing(worker, computing) {
+		if (worker.computing === void 0 !== (computing === void 0)) this.revision += 1;
+		worker.computing = computing;
+	}
+	noteDone(invocation) {
+		for (const worker of this.#workers.values()) if (worker.computing?.invocation === invocation) this.noteComputing(worker, void 0);
+	}
+	addUnsliced(worker, attempts) {
+		const state = this.#workers.get(worker);
+		if (state !== void 0) state.unsliced = Math.max(0, state.unsliced + attempts);
+	}
+	noteSlicedStop(workers, versionIds) {
+		this.slicedStops += 1;
+		for (const worker of workers) for (const id of versionIds) this.#workers.get(worker)?.slicedStops.set(id, this.slicedStops);
+	}
+	reserve(worker, reservation) {
+		const state = this.#workers.get(worker);
+		if (state !== void 0) state.reservation = reservation;
+		this.revision += 1;
+	}
+	endReservation(worker, invocation) {
+		const state = this.#workers.get(worker);
+		if (state?.reservation?.invocation !== invocation) return;
+		state.reservation = void 0;
+		this.revision += 1;
+	}
+	get size() {
+		return this.#workers.size - this.#lent.size;
+	}
+	lentWorkers() {
+		return [...this.#lent.values()];
+	}
+	workers() {
+		return [...this.#workers.values()];
+	}
+	get isTaken() {
+		return this.#currentAvailability().isTaken;
+	}
+	freeWorkers() {
+		return this.#currentAvailability().workers;
+	}
+	get hasRoom() {
+		return this.freeWorkers().some(hasRoom$1);
+	}
+	get total() {
+		return this.#workers.size;
+	}
+	get untaken() {
+		return this.#currentAvailability().untaken;
+	}
+	loadOf({ executors }) {
+		return executors.reduce((sum, { load }) => sum + load, 0);
+	}
+	isBusy(executor, nowUs) {
+		return this.wasBusyAfter(executor, nowUs - BUSY_REPORT_TTL_MS * 1e3);
+	}
+	wasBusyAfter(executor, sinceUs) {
+		const worker = this.#executors.get(executor)?.worker;
+		const state = worker === void 0 ? void 0 : this.#workers.get(worker);
+		return state !== void 0 && state.busyAtUs > sinceUs;
+	}
+	addLoad(executor, nodes) {
+		const after = Math.max(0, executor.load + nodes);
+		this.load += after - executor.load;
+		executor.load = after;
+	}
+	reported(executor, report) {
+		const state = this.#executors.get(executor);
+		if (state !== void 0) state.report = report;
+	}
+	warm(executor, name) {
+		if (executor.warm.has(name)) return;
+		executor.warm.add(name);
+		this.revision += 1;
+	}
+	utilisation() {
+		const own = [...this.#executors.values()].filter(({ worker }) => !this.#lent.has(worker));
+		return own.reduce((total, { report }) => total + (report?.utilisation ?? 0), 0) / Math.max(1, own.length);
+	}
+	workerIds() {
+		return [...this.#workers.keys()];
+	}
+	worker(id) {
+		return this.#workers.get(id);
+	}
+	executor(id) {
+		return this.#executors.get(id);
+	}
+	candidates() {
+		return this.#currentAvailability().executors;
+	}
+	#currentAvailability() {
+		if (this.#availability.revision === this.revision) return this.#availability;
+		const open = [...this.#workers.values()].filter(({ isDraining, lender }) => !isDraining && lender === void 0);
+		const untaken = open.filter((worker) => !isTaken(worker));
+		const trusted = untaken.filter(({ isSuspect }) => !isSuspect);
+		const free = trusted.length > 0 ? trusted : untaken;
+		this.#availability = {
+			revision: this.revision,
+			isTaken: untaken.length < open.length || this.#lent.values().some(isTaken),
+			untaken: untaken.length,
+			workers: free,
+			executors: free.flatMap(({ executors }) => executors)
+		};
+		return this.#availability;
+	}
+	isIdle(worker) {
+		return this.#workers.get(worker)?.executors.every(({ load }) => load === 0) ?? true;
+	}
+};
+var hasRoom$1 = ({ window }) => window.hasRoom;
+var isTaken = ({ computing, reservation }) => computing !== void 0 || reservation !== void 0;
+var CallGroups = class {
+	#options;
+	#groupable = new WeakMap();
+	#open = new Map();
+	#isTurnEndSet = false;
+	constructor(options) {
+		this.#options = options;
+	}
+	close() {
+		this.#open.clear();
+	}
+	scheduleFor(invocation) {
+		const groups = this.#open.get(invocation.plan);
+		if (groups === void 0 || !isPlain(invocation)) return void 0;
+		const { fleet } = this.#options;
+		let leastLoad = Infinity;
+		for (const worker of fleet.freeWorkers()) if (hasRoom$1(worker)) leastLoad = Math.min(leastLoad, fleet.loadOf(worker));
+		for (const { worker, members } of groups) if (fleet.loadOf(worker) <= leastLoad && isAlike(members[0].invocation, invocation)) return members[0].placement.schedule;
+	}
+	take(invocation, placement, { workMs }) {
+		const { plan } = invocation;
+		if (placement.reportsStart) {
+			this.#sendAll(plan);
+			return false;
+		}
+		if (workMs > .5 || !this.#mayGroup(plan) || !isPlain(invocation)) return false;
+		const [executor, other] = executorsOf(placement.schedule);
+		if (placement.isAlone || executor === void 0 || other !== void 0) return false;
+		const member = {
+			invocation,
+			placement
+		};
+		for (const group of this.#open.get(plan) ?? []) {
+			if (group.executor !== executor || !fits(group, member)) continue;
+			group.members.push(member);
+			if (group.members.length * workMs >= 4) this.#send(plan, group);
+			return true;
+		}
+		return this.#openWith(member, executor);
+	}
+	#openWith(member, executor) {
+		const { fleet, timers } = this.#options;
+		const { plan } = member.invocation;
+		const state = fleet.executor(executor);
+		const worker = state && fleet.worker(state.worker);
+		if (worker === void 0) return false;
+		const groups = this.#open.get(plan) ?? new Set();
+		this.#open.set(plan, groups.add({
+			executor,
+			worker,
+			members: [member]
+		}));
+		if (!this.#isTurnEndSet) timers.atTurnEnd(this.#onTurnEnd);
+		this.#isTurnEndSet = true;
+		return true;
+	}
+	#onTurnEnd = () => {
+		this.#isTurnEndSet = false;
+		for (const plan of this.#open.keys()) this.#sendAll(plan);
+	};
+	#sendAll(plan) {
+		for (const group of this.#open.get(plan) ?? []) this.#send(plan, group);
+	}
+	#send(plan, group) {
+		const { fleet, dispatcher } = this.#options;
+		const groups = this.#open.get(plan);
+		groups?.delete(group);
+		if (groups?.size === 0) this.#open.delete(plan);
+		const [first, ...others] = group.members.filter(({ invocation, placement }) => placementUnderWay(invocation.attempt) === placement);
+		if (first === void 0 || fleet.executor(group.executor) === void 0) return;
+		dispatcher.start(first.invocation, first.placement, { others: others.length === 0 ? void 0 : others.map(({ invocation }) => invocation) });
+	}
+	#mayGroup(plan) {
+		const { returnsAtOnce } = this.#options;
+		const isGroupable = this.#groupable.get(plan) ?? (isLinear(plan) && plan.definitions.values().every(returnsAtOnce));
+		this.#groupable.set(plan, isGroupable);
+		return isGroupable;
+	}
+};
+function isLinear({ dag: { nodes, edges }, order, limits, needs, hasTimedNodes }) {
+	if (limits.isLimited || needs !== void 0 || hasTimedNodes) return false;
+	const senders = new Set(edges.map(({ from }) => from));
+	return nodes.every((node) => isOneFunction(node) && node.retry === void 0) && senders.size === nodes.length - 1 && edges.every(({ from, to, parameter, when, value }) => order[order.indexOf(from) + 1] === to && parameter !== void 0 && (when ?? value) === void 0);
+}
+var isAlike = (one, other) => one.level === other.level && one.request.trace === other.request.trace;
+var fits = ({ members: [first] }, { invocation, placement }) => first.placement.sliceMs === placement.sliceMs && isAlike(first.invocation, invocation);
+function isPlain({ attempt, request, isSequential }) {
+	const { sessionToken, secrets, store, stream, given, only, depth, firstRun } = request;
+	if ((sessionToken ?? secrets ?? store ?? stream ?? given ?? only ?? depth ?? firstRun) !== void 0 || attempt.number > 1 || isSequential) return false;
+	if (request.isDryRun === true || request.keepsResults === true) return false;
+	let length = 0;
+	for (const parameters of request.arguments.values()) for (const argument of parameters.values()) length += "ref" in argument ? Infinity : argument.value.length;
+	return length <= GROUP_VALUES_LENGTH_MAX;
+}
 init_src$1();
 var Registries = class {
 	#bySpace = new Map();
@@ -29543,7 +30056,7 @@ var Dispatcher = class {
 			trace: invocation.request.trace
 		});
 	}
-	start(invocation, placement, pinned) {
+	start(invocation, placement, { pinned, others } = {}) {
 		const { ports } = this.#options;
 		const clusterStart = this.#options.clusterStart();
 		const { id, attempt, level, plan, request, minimumVersions } = invocation;
@@ -29551,7 +30064,8 @@ var Dispatcher = class {
 		const { dag, nodes, edges, subDags, withoutCloud, versions } = plan.start;
 		const isPlain = pinned === void 0 && minimumVersions.size === 0 && request.depth === void 0;
 		const session = isPlain ? emptySession(id, attempt.number, level) : pinned ?? this.#constrainedSession(invocation);
-		const timeoutMs = Math.max(0, (deadlineUsOf(invocation) - ports.clock.nowUs()) / 1e3);
+		const nowUs = ports.clock.nowUs();
+		const timeoutMs = Math.max(0, (deadlineUsOf(invocation) - nowUs) / 1e3);
 		const executors = executorsOf(schedule);
 		const messages = executors.map((executor) => {
 			const message = {
@@ -29586,6 +30100,7 @@ var Dispatcher = class {
 				only: request.only,
 				given: request.given,
 				...plan.dag.onFailure && { keepsOutcomes: true },
+				...others && { others: others.map((other) => memberOf$2(other, nowUs)) },
 				trace: request.trace
 			};
 			return [executorAddress(executor), message];
@@ -29634,6 +30149,11 @@ var Dispatcher = class {
 		return plan.dag.nodes.flatMap((node) => takesPart(schedule, node, executor) ? fleet.takeUnsent(state, definitionsIn(plan, node)) : []);
 	}
 };
+var memberOf$2 = (invocation, nowUs) => ({
+	invocation: invocation.id,
+	arguments: invocation.request.arguments,
+	timeoutMs: Math.max(0, (deadlineUsOf(invocation) - nowUs) / 1e3)
+});
 var longTokenOf = ({ request: { sessionToken } }) => (sessionToken?.length ?? 0) > 65536 ? sessionToken : void 0;
 function argumentsFor(all, schedule, executor) {
 	const needed = new Map();
@@ -29767,7 +30287,10 @@ var givenEffects = ({ hasHadEffects }, failure) => hasHadEffects && failure.type
 function timeoutDetail(invocation) {
 	const { timeoutMs, plan } = invocation;
 	const { state, results } = invocation.attempt;
-	const late = `${state.status === "merging" ? "Merging what its sinks had seen" : results.awaited().join(", ")} did not finish within`;
+	const sinks = results.awaited();
+	const isAfterOthers = plan.dag.edges.some(({ to }) => sinks.includes(to));
+	const named = sinks.join(", ") + (isAfterOthers ? ", or an earlier node," : "");
+	const late = `${state.status === "merging" ? "Merging what its sinks had seen" : named} did not finish within`;
 	return deadlineUsOf(invocation) < requestedDeadlineUs(invocation) ? `${late} ${plan.limits.runningMs} ms, the limit in this space. Look for a loop that does not end.` : `${late} ${timeoutMs} ms. Raise "timeoutMs", or look for a function that waits.`;
 }
 init_src$1();
@@ -30305,6 +30828,7 @@ var Invocations = class {
 	#onWaiting;
 	#merging;
 	#dispatcher;
+	#groups;
 	#watch;
 	#commits;
 	#locks;
@@ -30322,7 +30846,7 @@ var Invocations = class {
 	#parked;
 	#completed = 0;
 	constructor(options) {
-		const { ports, fleet, clusterStart } = options;
+		const { ports, fleet, clusterStart, returnsAtOnce } = options;
 		const pieces = new Pieces(ports.timers);
 		this.#ports = ports;
 		this.#fleet = fleet;
@@ -30342,6 +30866,12 @@ var Invocations = class {
 			begin: (invocation) => this.#begin(invocation)
 		});
 		this.#dispatcher = new Dispatcher(options);
+		this.#groups = returnsAtOnce && new CallGroups({
+			timers: ports.timers,
+			fleet,
+			dispatcher: this.#dispatcher,
+			returnsAtOnce
+		});
 		this.#answers = new Answers$1({
 			ports,
 			pieces,
@@ -30398,6 +30928,7 @@ var Invocations = class {
 	}
 	close() {
 		this.queue.close();
+		this.#groups?.close();
 		this.#watch.close();
 		for (const gate of this.#gates.values()) gate.close();
 		this.#locks.close();
@@ -30494,7 +31025,8 @@ var Invocations = class {
 	#place(invocation, line) {
 		if (line.isHeldByStorage(this.#ports.clock.nowUs() / 1e3)) return void 0;
 		if (invocation.plan.python !== "none" && invocation.attempt.number === 1 && line.isHeldByPython(Math.max(1, this.#fleet.size))) return void 0;
-		return this.#placer.place(invocation, this.queue.has(invocation), line);
+		const ofGroup = line.underWay > 1 ? this.#groups?.scheduleFor(invocation) : void 0;
+		return this.#placer.place(invocation, this.queue.has(invocation), line, ofGroup);
 	}
 	#start(invocation, line, placement) {
 		const { attempt, plan, conflictKeys } = invocation;
@@ -30514,7 +31046,7 @@ var Invocations = class {
 		else if (Number.isFinite(plan.limits.runningMs) || line.isAccepted) this.#watch.begin(invocation);
 		this.#dispatcher.announce(invocation, placement);
 		if (conflictKeys.size > 0) this.#dispatcher.pin(invocation, placement);
-		else this.#dispatcher.start(invocation, placement);
+		else if (line.underWay <= 1 || this.#groups?.take(invocation, placement, line) !== true) this.#dispatcher.start(invocation, placement);
 	}
 	#wait(invocation) {
 		const refusal = this.#placer.remote.refusalOf(invocation.plan);
@@ -30535,7 +31067,7 @@ var Invocations = class {
 				status: "running",
 				placement
 			};
-			this.#dispatcher.start(invocation, placement, session);
+			this.#dispatcher.start(invocation, placement, { pinned: session });
 		}
 	}
 	pause() {
@@ -31637,241 +32169,6 @@ var FunctionHistory = class {
 		this.#predictions.delete(versionId);
 	}
 };
-var SendWindow = class {
-	#sent = [];
-	#workMs = 0;
-	get hasRoom() {
-		return this.#workMs < 10;
-	}
-	add(attempt, workMs) {
-		this.#sent.push({
-			attempt,
-			workMs
-		});
-		this.#workMs += workMs;
-	}
-	acknowledge(attempt) {
-		this.#drop(0, this.#indexOf(attempt) + 1);
-	}
-	remove(attempt) {
-		const index = this.#indexOf(attempt);
-		if (index !== -1) this.#drop(index, 1);
-	}
-	#indexOf(attempt) {
-		return this.#sent.findIndex((sent) => sent.attempt === attempt);
-	}
-	#drop(from, count) {
-		if (count === 0) return;
-		for (const { workMs } of this.#sent.splice(from, count)) this.#workMs -= workMs;
-		if (this.#sent.length === 0) this.#workMs = 0;
-	}
-};
-init_src$1();
-var Fleet = class {
-	revision = 0;
-	load = 0;
-	slicedStops = 0;
-	#workers = new Map();
-	#lent = new Map();
-	#executors = new Map();
-	#availability = {
-		revision: -1,
-		isTaken: false,
-		untaken: 0,
-		workers: [],
-		executors: []
-	};
-	join(worker, executors, isExtra = false, lender) {
-		this.leave(worker);
-		const window = new SendWindow();
-		const warm = new Set();
-		const states = executors.map((id) => ({
-			id,
-			worker,
-			window,
-			load: 0,
-			report: void 0,
-			definitions: new Set(),
-			warm
-		}));
-		const joined = {
-			id: worker,
-			lender,
-			isExtra,
-			isDraining: false,
-			isSuspect: false,
-			busyAtUs: -Infinity,
-			computing: void 0,
-			reservation: void 0,
-			window,
-			unsliced: 0,
-			slicedStops: new Map(),
-			bulkAttempts: 0,
-			bulkUntilUs: 0,
-			executors: states,
-			keys: new Set()
-		};
-		this.#workers.set(worker, joined);
-		if (lender !== void 0) this.#lent.set(worker, joined);
-		for (const state of states) this.#executors.set(state.id, state);
-		this.revision += 1;
-	}
-	leave(worker) {
-		for (const { id, load } of this.#workers.get(worker)?.executors ?? []) {
-			this.#executors.delete(id);
-			this.load -= load;
-		}
-		this.revision += 1;
-		this.#workers.delete(worker);
-		this.#lent.delete(worker);
-	}
-	drain(worker) {
-		const state = this.#workers.get(worker);
-		if (state !== void 0) state.isDraining = true;
-		this.revision += 1;
-	}
-	takeUnsent(executor, definitions) {
-		const unsent = [];
-		for (const definition of definitions) {
-			this.warm(executor, qualify(definition.space, definition.name));
-			const version = functionVersionId(definition);
-			if (executor.definitions.has(version)) continue;
-			executor.definitions.add(version);
-			unsent.push(definition);
-		}
-		return unsent;
-	}
-	forgetDefinitions(executor) {
-		this.#executors.get(executor)?.definitions.clear();
-	}
-	evict(versionId) {
-		for (const { definitions } of this.#executors.values()) definitions.delete(versionId);
-		for (const { slicedStops } of this.#workers.values()) slicedStops.delete(versionId);
-	}
-	forgetWarm(name) {
-		for (const { warm } of this.#executors.values()) warm.delete(name);
-	}
-	suspect(worker, isSuspect) {
-		const state = this.#workers.get(worker);
-		if (state !== void 0) state.isSuspect = isSuspect;
-		this.revision += 1;
-	}
-	noteBusy(worker, atUs) {
-		const state = this.#workers.get(worker);
-		if (state !== void 0) state.busyAtUs = atUs;
-	}
-	noteComputing(worker, computing) {
-		if (worker.computing === void 0 !== (computing === void 0)) this.revision += 1;
-		worker.computing = computing;
-	}
-	noteDone(invocation) {
-		for (const worker of this.#workers.values()) if (worker.computing?.invocation === invocation) this.noteComputing(worker, void 0);
-	}
-	addUnsliced(worker, attempts) {
-		const state = this.#workers.get(worker);
-		if (state !== void 0) state.unsliced = Math.max(0, state.unsliced + attempts);
-	}
-	noteSlicedStop(workers, versionIds) {
-		this.slicedStops += 1;
-		for (const worker of workers) for (const id of versionIds) this.#workers.get(worker)?.slicedStops.set(id, this.slicedStops);
-	}
-	reserve(worker, reservation) {
-		const state = this.#workers.get(worker);
-		if (state !== void 0) state.reservation = reservation;
-		this.revision += 1;
-	}
-	endReservation(worker, invocation) {
-		const state = this.#workers.get(worker);
-		if (state?.reservation?.invocation !== invocation) return;
-		state.reservation = void 0;
-		this.revision += 1;
-	}
-	get size() {
-		return this.#workers.size - this.#lent.size;
-	}
-	lentWorkers() {
-		return [...this.#lent.values()];
-	}
-	workers() {
-		return [...this.#workers.values()];
-	}
-	get isTaken() {
-		return this.#currentAvailability().isTaken;
-	}
-	freeWorkers() {
-		return this.#currentAvailability().workers;
-	}
-	get hasRoom() {
-		return this.freeWorkers().some(hasRoom$1);
-	}
-	get total() {
-		return this.#workers.size;
-	}
-	get untaken() {
-		return this.#currentAvailability().untaken;
-	}
-	loadOf({ executors }) {
-		return executors.reduce((sum, { load }) => sum + load, 0);
-	}
-	isBusy(executor, nowUs) {
-		return this.wasBusyAfter(executor, nowUs - BUSY_REPORT_TTL_MS * 1e3);
-	}
-	wasBusyAfter(executor, sinceUs) {
-		const worker = this.#executors.get(executor)?.worker;
-		const state = worker === void 0 ? void 0 : this.#workers.get(worker);
-		return state !== void 0 && state.busyAtUs > sinceUs;
-	}
-	addLoad(executor, nodes) {
-		const after = Math.max(0, executor.load + nodes);
-		this.load += after - executor.load;
-		executor.load = after;
-	}
-	reported(executor, report) {
-		const state = this.#executors.get(executor);
-		if (state !== void 0) state.report = report;
-	}
-	warm(executor, name) {
-		if (executor.warm.has(name)) return;
-		executor.warm.add(name);
-		this.revision += 1;
-	}
-	utilisation() {
-		const own = [...this.#executors.values()].filter(({ worker }) => !this.#lent.has(worker));
-		return own.reduce((total, { report }) => total + (report?.utilisation ?? 0), 0) / Math.max(1, own.length);
-	}
-	workerIds() {
-		return [...this.#workers.keys()];
-	}
-	worker(id) {
-		return this.#workers.get(id);
-	}
-	executor(id) {
-		return this.#executors.get(id);
-	}
-	candidates() {
-		return this.#currentAvailability().executors;
-	}
-	#currentAvailability() {
-		if (this.#availability.revision === this.revision) return this.#availability;
-		const open = [...this.#workers.values()].filter(({ isDraining, lender }) => !isDraining && lender === void 0);
-		const untaken = open.filter((worker) => !isTaken(worker));
-		const trusted = untaken.filter(({ isSuspect }) => !isSuspect);
-		const free = trusted.length > 0 ? trusted : untaken;
-		this.#availability = {
-			revision: this.revision,
-			isTaken: untaken.length < open.length || this.#lent.values().some(isTaken),
-			untaken: untaken.length,
-			workers: free,
-			executors: free.flatMap(({ executors }) => executors)
-		};
-		return this.#availability;
-	}
-	isIdle(worker) {
-		return this.#workers.get(worker)?.executors.every(({ load }) => load === 0) ?? true;
-	}
-};
-var hasRoom$1 = ({ window }) => window.hasRoom;
-var isTaken = ({ computing, reservation }) => computing !== void 0 || reservation !== void 0;
 init_src$1();
 var BUSY_LOAD = 4;
 var WARM_STEP = 32;
@@ -32031,11 +32328,11 @@ var Placer = class {
 	get mayGrow() {
 		return this.#fleet.size < this.#options.workersMax;
 	}
-	place(invocation, isWaiting, line) {
+	place(invocation, isWaiting, line, ofGroup) {
 		if (this.#mustWait(invocation.plan)) return void 0;
 		const placedUs = this.#options.ports.clock.nowUs();
 		const needs = this.#needsOf(invocation, isWaiting, line.paced(placedUs / 1e3));
-		const placed = this.#choose(invocation, needs);
+		const placed = (ofGroup && this.#join(ofGroup, needs)) ?? this.#choose(invocation, needs);
 		if (placed === void 0) return void 0;
 		const { schedule, sliceMs } = placed;
 		const { isAlone, isUntried } = needs;
@@ -32098,6 +32395,14 @@ var Placer = class {
 			isBulk: this.bulk.isExpected(invocation),
 			isUntried: history.isUntried(plan),
 			paced
+		};
+	}
+	#join(schedule, needs) {
+		if (needs.isAlone || needs.isBulk || this.#options.place !== void 0) return void 0;
+		const [place] = schedule.values();
+		for (const executor of this.#fleet.candidates()) if (executor.id === place?.executor && hasRoom$1(executor)) return {
+			schedule,
+			sliceMs: this.#sliceFor(schedule, needs)
 		};
 	}
 	#choose(invocation, needs) {
@@ -33244,6 +33549,7 @@ var Scheduler = class {
 			attemptTimeoutMs: options.attemptTimeoutMs ?? 2e3,
 			queueMs: options.queueMs ?? 1e3,
 			writesPerPartMax: options.writesPerPartMax,
+			returnsAtOnce: options.returnsAtOnce,
 			onWaiting: evaluate
 		});
 		this.pause = new Pause({
@@ -33389,6 +33695,9 @@ var Scheduler = class {
 				break;
 			case "scheduler.sink":
 				this.#longSteps.take(message.invocation, isLong$1(message.session.causalContext), () => this.#invocations.onSink(message));
+				break;
+			case "scheduler.results":
+				this.#onResults(message);
 				break;
 			case "scheduler.session":
 				this.#invocations.onSession(message);
@@ -33560,6 +33869,22 @@ var Scheduler = class {
 		const refusal = admitted.ok ? this.#remote.refusalOf(admitted.value.plan) : admitted.failure;
 		if (refusal !== void 0) refuse$2(request, refusal, this.#ports);
 		else if (admitted.ok) this.#invocations.take(request, admitted.value);
+	}
+	#onResults({ node, level, results }) {
+		for (const { invocation, value, time } of results) {
+			const sink = {
+				invocation,
+				attempt: 1,
+				node,
+				value,
+				time,
+				session: emptySession(invocation, 1, level)
+			};
+			this.#invocations.onSink({
+				type: "scheduler.sink",
+				...sink
+			});
+		}
 	}
 	#onReport(message) {
 		const keys = this.#fleet.worker(message.worker)?.keys;
@@ -40430,6 +40755,7 @@ var createServerRoles = (options) => {
 		clusterStart: incarnation,
 		attemptTimeoutMs: options.attemptTimeoutMs,
 		queueMs: options.queueMs,
+		returnsAtOnce: options.returnsAtOnce,
 		strategies: tuning?.strategies,
 		writesPerPartMax: tuning?.writesPerPartMax,
 		onDrained: options.onDrained,
@@ -40706,6 +41032,26 @@ var NO_PATH = [
 	"",
 	0
 ];
+var NO_WAITS$1 = {
+	reading: 0,
+	storing: 0,
+	outside: 0
+};
+function pathAfter(before, name, computedMs) {
+	return computedMs === 0 ? void 0 : extended(before ?? NO_PATH, name, computedMs, NO_WAITS$1);
+}
+function extended(before, name, computedMs, { reading, storing, outside }) {
+	const computedUs = Math.round(computedMs * 1e3);
+	return [
+		before[0] + computedUs,
+		before[1] + reading,
+		before[2] + storing,
+		before[3] + outside,
+		before[4] + computedUs,
+		computedUs >= before[6] ? name : before[5],
+		Math.max(computedUs, before[6])
+	];
+}
 var CallTimer = class {
 	computedMs = 0;
 	#clock;
@@ -40799,30 +41145,18 @@ var CallTimer = class {
 		return this.#awaited > this.#awaitedOutside && waitUs >= 1e5 ? waitUs : 0;
 	}
 	path(name) {
-		return this.computedMs === 0 ? void 0 : this.#after(this.#before ?? NO_PATH, name);
+		if (this.computedMs === 0) return void 0;
+		return extended(this.#before ?? NO_PATH, name, this.computedMs, this.#waitedUs);
 	}
 	nodeTimes({ name, objective }) {
 		if (this.#readyUs === void 0 || objective === void 0) return this.#nodesBefore;
-		const path = this.#after(NO_PATH, name);
+		const path = extended(NO_PATH, name, this.computedMs, this.#waitedUs);
 		const elapsedUs = Math.max(this.#clock.nowUs() - this.#readyUs, path[0]);
 		return [...this.#nodesBefore ?? [], {
 			function: name,
 			elapsedUs,
 			path
 		}];
-	}
-	#after(before, name) {
-		const { reading, storing, outside } = this.#waitedUs;
-		const computedUs = Math.round(this.computedMs * 1e3);
-		return [
-			before[0] + computedUs,
-			before[1] + reading,
-			before[2] + storing,
-			before[3] + outside,
-			before[4] + computedUs,
-			computedUs >= before[6] ? name : before[5],
-			Math.max(computedUs, before[6])
-		];
 	}
 };
 var MailOrder = class {
@@ -41122,22 +41456,22 @@ var WAITING_REQUESTS = new Set([
 ]);
 var CANCELLED = { status: "cancelled" };
 var CallRunner = class {
+	busy;
 	#options;
 	#cloud;
 	#runs = new Map();
 	#waiting = [];
-	#utilisation;
 	constructor(options) {
 		this.#options = options;
-		this.#utilisation = new Utilisation(options.ports.clock);
+		this.busy = new Utilisation(options.ports.clock);
 		this.#cloud = options.cloud;
 	}
-	utilisation() {
-		return this.#utilisation.share();
+	returnsAtOnce(definition) {
+		return this.#options.host.returnsAtOnce?.(definition) === true;
 	}
 	whenFree(local, begin) {
 		if (local.isCancelled) return;
-		if (this.#runs.size < 4096) begin();
+		if (this.#runs.size < 4096 || local.begun !== void 0) begin();
 		else this.#waiting.push({
 			local,
 			begin
@@ -41191,6 +41525,7 @@ var CallRunner = class {
 	cancelAll(local) {
 		local.isCancelled = true;
 		local.cancelWaits();
+		local.group?.drop(local);
 		for (const call of local.calls) {
 			this.#options.host.cancel(call.id);
 			this.#end(call, CANCELLED, STOPPED);
@@ -41291,7 +41626,8 @@ var CallRunner = class {
 			return;
 		}
 		const { executor, worker, ports, host, effects, messenger } = this.#options;
-		const { invocation, attempt } = local;
+		const { invocation, attempt, begun } = local;
+		local.begun = void 0;
 		const { timer, timeoutMs, nesting } = spec;
 		const isTraced = nesting?.isTraced ?? local.trace;
 		const { node, path, retry, name } = spec.id;
@@ -41315,7 +41651,7 @@ var CallRunner = class {
 				timeoutMs
 			},
 			mailbox: new Mailbox(ports.timers),
-			startedUs: ports.clock.nowUs(),
+			startedUs: begun?.startedUs ?? ports.clock.nowUs(),
 			timer,
 			session,
 			nesting,
@@ -41341,15 +41677,15 @@ var CallRunner = class {
 		timer.beginFunction();
 		local.calls.add(call);
 		this.#runs.set(call, run);
-		this.#utilisation.begin();
+		this.busy.begin();
 		messenger.open(call);
-		if (isTraced) emitStarted(ports, call, values);
-		else if (local.trace) run.untraced = values;
+		if (isTraced && begun === void 0) emitStarted(ports, call, values);
+		if (!isTraced && local.trace) run.untraced = values;
 		const deadlineUs = Math.min(local.deadlineUs, nesting?.deadlineUs ?? Infinity);
 		run.beganUs = call.startedUs - (ports.stoodStillUs?.() ?? 0);
 		const leftMs = Math.max(1, (deadlineUs - run.beganUs) / 1e3);
 		const onWait = local.start.reportsWait === true ? () => this.#reportWait(local) : void 0;
-		host.start({
+		(begun ?? host).start({
 			id: call.id,
 			firstRun: local.start.firstRun,
 			definition: call.definition,
@@ -41361,7 +41697,8 @@ var CallRunner = class {
 			sliceMs: local.start.sliceMs,
 			cpuBudget: local.cpuBudget,
 			meter: timer,
-			onWait
+			onWait,
+			next: spec.next && ((value) => this.#handOver(run, call, value, deadlineUs))
 		}, {
 			request: (request, reply) => {
 				if (onWait !== void 0 && WAITING_REQUESTS.has(request.type)) onWait();
@@ -41374,6 +41711,43 @@ var CallRunner = class {
 				else effects.afterHeld(call, () => this.#onFinished(run, call, outcome));
 			}
 		});
+	}
+	#handOver(run, call, value, deadlineUs) {
+		const { local, id: before } = call;
+		const next = local.hasReported || call.mailbox.isUsed ? void 0 : run.spec.next?.(value);
+		if (next === void 0) return void 0;
+		const { executor, ports, messenger } = this.#options;
+		const { values, nesting } = next;
+		const { path, name } = next.id;
+		const { invocation, attempt } = local.start.session;
+		if (run.untraced === void 0) emitFinished(ports, call, {
+			status: "returned",
+			value
+		}, false);
+		const id = callAddress({
+			executor,
+			invocation,
+			attempt,
+			node: path,
+			name
+		});
+		Object.assign(call, {
+			path,
+			name,
+			id,
+			nesting,
+			startedUs: ports.clock.nowUs()
+		});
+		call.traceBudget = nesting.isTraced ? new TraceBudget(ports.events, originOf$1(call)) : void 0;
+		messenger.reopen(call, before);
+		if (nesting.isTraced) emitStarted(ports, call, values);
+		run.untraced = !nesting.isTraced && local.trace ? values : void 0;
+		run.beganUs = call.startedUs - (ports.stoodStillUs?.() ?? 0);
+		return {
+			id,
+			arguments: values,
+			leftMs: Math.max(1, (deadlineUs - run.beganUs) / 1e3)
+		};
 	}
 	#onRequest(run, call, request, reply) {
 		let isAnswered = false;
@@ -41506,7 +41880,7 @@ var CallRunner = class {
 		const isRunOver = failure.type === "timeout" && leftUs < 5e3;
 		const named = {
 			...failure,
-			node: spec.id.path,
+			node: (call ?? spec.id).path,
 			function: spec.definition.name
 		};
 		return {
@@ -41538,7 +41912,7 @@ var CallRunner = class {
 		if (untraced === void 0 || traced.status === "failed") emitFinished(ports, call, traced, isDropped);
 		call.local.calls.delete(call);
 		this.#runs.delete(call);
-		this.#utilisation.end();
+		this.busy.end();
 		effects.forget(call);
 		messenger.close(call);
 		outbound.forget(call);
@@ -42048,6 +42422,8 @@ var LocalAttempt = class {
 	nodesLeft;
 	underWay = new Set();
 	backOffs = new Set();
+	group;
+	begun;
 	hasReportedWait = false;
 	hasReported = false;
 	isCancelled = false;
@@ -42130,6 +42506,7 @@ var LocalAttempt = class {
 		return this.#token;
 	}
 	get isBusy() {
+		if (this.group !== void 0) return true;
 		return !this.hasReported && (this.calls.size > 0 || this.underWay.size > 0);
 	}
 	get finished() {
@@ -42853,6 +43230,275 @@ var EffectGate = class {
 	}
 };
 init_src$1();
+var LIMIT_SLACK_MS = 1;
+var GroupRun = class {
+	#options;
+	#sliceMs;
+	#stage;
+	#waiting;
+	#done = [];
+	#current;
+	#passed;
+	#isOver = false;
+	#computedMs = 0;
+	#meter = {
+		computedMs: 0,
+		setWaitsForInstance: (waits) => {
+			if (waits || this.#isOver) this.#dissolve()?.call.meter?.setWaitsForInstance(waits);
+		}
+	};
+	constructor(options, locals) {
+		const first = must(locals[0], "a group has a member");
+		const source = must(first.sourcesOn(options.executor)[0], "a DAG has a source");
+		this.#options = options;
+		this.#sliceMs = first.start.sliceMs;
+		this.#stage = stageOf(first, source.id, void 0);
+		this.#waiting = [];
+		for (const local of locals.toReversed()) {
+			local.group = this;
+			this.#waiting.push({
+				local,
+				value: void 0,
+				time: void 0
+			});
+		}
+	}
+	start() {
+		this.#options.calls.busy.begin();
+		this.#goOn();
+	}
+	drop(local) {
+		const current = this.#current;
+		local.group = void 0;
+		this.#waiting = this.#waiting.filter((member) => member.local !== local);
+		this.#done = this.#done.filter((member) => member.local !== local);
+		if (current?.local !== local) return;
+		this.#options.host.cancel(current.id);
+		emitFinished(this.#options.ports, current, { status: "cancelled" }, false);
+		this.#current = void 0;
+		this.#meter.computedMs = 0;
+		this.#goOn();
+	}
+	#goOn() {
+		const { after, node } = this.#stage;
+		const [first] = this.#done;
+		if (after === void 0) this.#report();
+		else if (this.#waiting.length === 0 && first !== void 0) {
+			this.#stage = stageOf(first.local, after, node);
+			this.#waiting = this.#done.splice(0).toReversed();
+		}
+		const member = this.#waiting.at(-1);
+		const values = member && this.#valuesOf(member);
+		if (member === void 0 || values === void 0) {
+			this.#dissolve();
+			return;
+		}
+		const { definition } = this.#stage;
+		const { id, leftMs } = this.#begin(member, values, this.#leftMsOf(member));
+		const limitMs = Math.min(leftMs, definition.timeoutMs);
+		this.#options.host.start({
+			id,
+			definition,
+			arguments: values,
+			leftMs,
+			sliceMs: this.#sliceMs,
+			meter: this.#meter,
+			onWait: () => void this.#dissolve(),
+			next: (value) => this.#handOver(value, limitMs)
+		}, this.#listener);
+	}
+	#listener = {
+		request: (request, reply) => this.#dissolve()?.listener.request(request, reply),
+		log: (level, text) => {
+			const call = this.#current;
+			this.#passed?.listener.log(level, text);
+			if (call?.local.trace !== true) return;
+			call.traceBudget ??= new TraceBudget(this.#options.ports.events, originOf$1(call));
+			call.traceBudget.log(level, text);
+		},
+		finished: (outcome) => {
+			if (!this.#isOver && outcome.status === "returned" && isShort(outcome.value)) {
+				this.#end(outcome.value);
+				if (this.#computedMs > 10) this.#dissolve();
+				else this.#goOn();
+				return;
+			}
+			if (outcome.status === "failed" && isLost(outcome)) this.#restartDone(outcome.failure.detail);
+			this.#dissolve(({ call: { meter }, listener }) => {
+				if (meter !== void 0) meter.computedMs += this.#meter.computedMs;
+				listener.finished(outcome);
+			});
+		}
+	};
+	#handOver(value, limitMs) {
+		const member = this.#waiting.at(-1);
+		if (member === void 0 || !isShort(value)) return void 0;
+		const values = this.#valuesOf(member);
+		const leftMs = this.#leftMsOf(member);
+		const ownLimitMs = Math.min(leftMs, this.#stage.definition.timeoutMs);
+		if (values === void 0 || Math.abs(ownLimitMs - limitMs) > LIMIT_SLACK_MS) return void 0;
+		this.#end(value);
+		return this.#begin(member, values, leftMs);
+	}
+	#restartDone(cause) {
+		for (const { local } of this.#done.splice(0)) {
+			local.group = void 0;
+			this.#options.calls.restart(local, this.#stage.node, local.start.session, lostReason(cause));
+		}
+	}
+	#leftMsOf({ local }) {
+		return Math.max(1, (local.deadlineUs - runningUs(this.#options.ports)) / 1e3);
+	}
+	#valuesOf({ local, value }) {
+		const { node, definition, ports } = this.#stage;
+		const given = local.argumentsOf(node);
+		const values = [];
+		for (const { name } of definition.parameters) {
+			const argument = ports.has(name) ? { value } : given?.get(name);
+			if (argument !== void 0 && "ref" in argument) return void 0;
+			values.push(argument?.value);
+		}
+		return values;
+	}
+	#begin(member, values, leftMs) {
+		const { executor, worker, ports } = this.#options;
+		const { node, definition } = this.#stage;
+		const { local } = member;
+		const { session } = local.start;
+		const { invocation, attempt } = session;
+		const call = {
+			member,
+			local,
+			executor,
+			worker,
+			definition,
+			session,
+			leftMs,
+			id: callAddress({
+				executor,
+				invocation,
+				attempt,
+				node
+			}),
+			path: node,
+			retry: 0,
+			arguments: values,
+			startedUs: ports.clock.nowUs(),
+			traceBudget: void 0
+		};
+		this.#waiting.pop();
+		this.#current = call;
+		emitStarted(ports, call, values);
+		return call;
+	}
+	#end(value) {
+		const { ports } = this.#options;
+		const { after, definition } = this.#stage;
+		const call = must(this.#current, "a call of the group is under way");
+		const { member, local, session } = call;
+		emitFinished(ports, call, {
+			status: "returned",
+			value
+		}, false);
+		if (after !== void 0 && local.trace && ports.events.isListening("function.triggered")) emitTriggered(ports, call, after, {
+			session,
+			value
+		});
+		member.value = value;
+		member.time = pathAfter(member.time, definition.name, this.#meter.computedMs);
+		local.nodesLeft -= 1;
+		this.#computedMs += this.#meter.computedMs;
+		this.#meter.computedMs = 0;
+		this.#current = void 0;
+		this.#done.push(member);
+	}
+	#report() {
+		const { ports, onAttemptDone } = this.#options;
+		const level = this.#done[0]?.local.start.session.level;
+		if (level === void 0) return;
+		const results = [];
+		for (const { local, value, time } of this.#done.splice(0)) {
+			local.group = void 0;
+			onAttemptDone(local);
+			results.push({
+				invocation: local.invocation,
+				value,
+				time
+			});
+		}
+		const { node } = this.#stage;
+		ports.transport.send(SCHEDULER, {
+			type: "scheduler.results",
+			node,
+			level,
+			results
+		});
+	}
+	#dissolve(first) {
+		const { node, before, after } = this.#stage;
+		const current = this.#current;
+		if (!this.#isOver) this.#options.calls.busy.end();
+		this.#isOver = true;
+		this.#current = void 0;
+		if (current !== void 0) {
+			const start = (call, listener) => this.#passed = {
+				call,
+				listener
+			};
+			current.local.begun = {
+				startedUs: current.startedUs,
+				start
+			};
+			this.#release(current.member, before, node);
+		}
+		if (after === void 0) this.#report();
+		if (this.#passed !== void 0) first?.(this.#passed);
+		for (const member of this.#done.splice(0)) this.#releaseLater(member, node, must(after, "the last stage has reported"));
+		for (const member of this.#waiting.splice(0).toReversed()) this.#releaseLater(member, before, node);
+		return this.#passed;
+	}
+	#releaseLater(member, from, to) {
+		this.#options.pieces.later(() => this.#release(member, from, to));
+	}
+	#release({ local, value, time }, from, to) {
+		const { invocation, attempt, start } = local;
+		const triggers = new Map();
+		if (from !== void 0) {
+			const edge = {
+				from,
+				to,
+				value,
+				time,
+				session: start.session
+			};
+			triggers.set(from, {
+				type: "executor.trigger",
+				invocation,
+				attempt,
+				...edge
+			});
+		}
+		local.group = void 0;
+		this.#options.nodes.start(local, to, triggers);
+	}
+};
+var isShort = (value) => value === void 0 || value.length <= 4096;
+function stageOf(local, node, before) {
+	const { function: name, timeoutMs } = local.nodeOf(node);
+	const definition = functionOf$1(local.callees, must(name, `${node} is one function`));
+	const edges = before === void 0 ? [] : local.outgoing(before).edges;
+	return {
+		node,
+		definition: timeoutMs === void 0 ? definition : {
+			...definition,
+			timeoutMs
+		},
+		before,
+		after: local.outgoing(node).targets[0],
+		ports: new Set(edges.map(({ parameter }) => parameter))
+	};
+}
+init_src$1();
 var UNANSWERED = {
 	type: "unavailable",
 	detail: `Storage did not list its keys within ${ENGINE_STORE_TIMEOUT_MS} ms. Try again.`
@@ -42933,6 +43579,10 @@ var Messenger = class {
 		this.#requests = new Requests(options.ports, options.incarnation);
 	}
 	open(call) {
+		this.#calls.set(call.id, call);
+	}
+	reopen(call, from) {
+		this.#calls.delete(from);
 		this.#calls.set(call.id, call);
 	}
 	close(call) {
@@ -43335,9 +43985,11 @@ var Chains = class {
 		this.#ahead = list.ahead.values().filter((at) => at < share.items.length && at <= this.#lastIndex);
 	}
 	start(session) {
-		const chains = Array.from({ length: this.#share.chains }, () => ({
+		const length = Math.min(this.#share.chains, this.#list.sharesEntries ? 1 : Infinity);
+		const chains = Array.from({ length }, () => ({
 			steps: new Steps(),
-			index: -1
+			index: -1,
+			at: -1
 		}));
 		for (const chain of chains) this.#running.add(chain);
 		for (const chain of chains) this.#next(chain, session);
@@ -43363,20 +44015,56 @@ var Chains = class {
 		}
 		if (ahead === void 0) this.#begun += 1;
 		chain.index = index;
+		chain.at = at;
+		const sources = withValue(step.sources, port, must(items[at], "an item"));
 		const item = {
 			frame: step.frame,
 			id: nestedCallId(step.id, `[${index}]`),
-			sources: withValue(step.sources, port, must(items[at], "an item")),
-			mayDrop: continuesOnError
+			sources,
+			mayDrop: continuesOnError,
+			next: this.#list.sharesEntries ? this.#takeNextIn(chain, sources) : void 0
 		};
 		chain.steps.next(() => runItem(item, session, (end) => {
+			const last = chain.index;
 			chain.index = -1;
 			const isFatal = end.outcome.status === "failed" && !end.outcome.isCatchable;
-			if (index <= this.#lastIndex || isFatal) this.#take(at, index, end);
+			if (last <= this.#lastIndex || isFatal) this.#take(chain.at, last, end);
 			if (end.outcome.status === "pending") this.#sparePlaces -= 1;
 			if (end.outcome.status === "pending" && this.#sparePlaces < 0) this.#end(chain, end.session);
 			else this.#next(chain, end.session);
 		}));
+	}
+	#takeNextIn(chain, sources) {
+		const { frame, id: listId } = this.#list.step;
+		const { share, shares, items } = this.#share;
+		const isTraced = frame.local.trace;
+		const [traced, untraced] = [{
+			...frame,
+			isTraced: true
+		}, {
+			...frame,
+			isTraced: false
+		}];
+		const portAt = sources.findIndex(({ parameter }) => parameter === this.#list.port);
+		const others = sources.map((source) => "ref" in source ? void 0 : source.value);
+		return (result = "null") => {
+			const at = this.#begun;
+			const index = share + at * shares;
+			if (at === items.length || index > this.#lastIndex || this.#done !== void 0) return void 0;
+			const id = nestedCallId(listId, `[${index}]`);
+			if (this.#length + result.length > 16777216 || frame.given?.has(id.path) === true) return void 0;
+			this.#results[chain.at] = result;
+			this.#length += result.length;
+			this.#begun += 1;
+			chain.index = index;
+			chain.at = at;
+			const nesting = isTraced && frame.tally.take() ? traced : untraced;
+			return {
+				id,
+				values: others.with(portAt, items[at]),
+				nesting
+			};
+		};
 	}
 	#passEnded() {
 		const { frame, id } = this.#list.step;
@@ -44733,7 +45421,8 @@ var NestedRunner = class {
 			timer,
 			timeoutMs: node.timeoutMs,
 			mayDrop,
-			nesting: frame
+			nesting: frame,
+			next: step.next
 		};
 		return this.#options.calls.run(frame.local, spec, session, (end) => {
 			frame.timer.absorb(timer, frame.width);
@@ -44748,12 +45437,15 @@ var NestedRunner = class {
 		const port = must(each, `${node.id} goes through a list`);
 		const continuesOnError = continueOnError === true;
 		const keepsOrder = node.dag !== void 0 && step.frame.given !== void 0 || places === 1;
+		const { local, callees } = step.frame;
+		const ahead = itemsAmong(step.id.path, keepsOrder ? [] : local.start.senders);
 		return {
 			step,
 			port,
 			places,
 			continuesOnError,
-			ahead: itemsAmong(step.id.path, keepsOrder ? [] : step.frame.local.start.senders),
+			ahead,
+			sharesEntries: local.attempt === 1 && node.function !== void 0 && node.retry === void 0 && ahead.size === 0 && !runLimitsOf(local.space).isLimited && step.sources.every((one) => one.parameter === port || !("ref" in one)) && this.#options.calls.returnsAtOnce(functionOf$1(callees, node.function)),
 			runItem: this.#nestedCall(node),
 			loadParts: (parts, then) => this.requests.loadParts(step.frame.local, step.id, parts, then),
 			isUpgrading: this.#options.ports.isUpgrading?.() === true
@@ -45732,6 +46424,7 @@ var Executor = class {
 	#pruner;
 	#lister;
 	#nested;
+	#pieces;
 	#definitions = new Definitions$1();
 	#attempts = new InFlightMap();
 	#early = new Map();
@@ -45751,6 +46444,7 @@ var Executor = class {
 		this.#worker = options.worker;
 		this.#ports = options.ports;
 		this.#host = options.host;
+		this.#pieces = new Pieces(options.ports.timers);
 		this.#strategies = options.strategies ?? correctedProtocol;
 		this.#effects = new EffectGate(options.ports, this.address, options.incarnation);
 		this.#messenger = new Messenger({
@@ -45826,7 +46520,8 @@ var Executor = class {
 	receive(message) {
 		switch (message.type) {
 			case "executor.start":
-				this.#onStart(message);
+				if (message.others === void 0) this.#onStart(message);
+				else this.#onGroup(message);
 				if (message.reportsStart === true) this.#reportStarted(message);
 				break;
 			case "executor.trigger":
@@ -45900,6 +46595,7 @@ var Executor = class {
 		for (const { cancel } of this.#early.values()) cancel();
 		for (const local of this.#attempts.values()) local.cancelWaits();
 		this.#cancelSweep?.();
+		this.#pieces.close();
 		this.#cloud.close();
 		this.#nested.close();
 		this.#pruner.close();
@@ -45909,19 +46605,52 @@ var Executor = class {
 	}
 	statistics() {
 		let calls = 0;
-		for (const local of this.#attempts.values()) calls += local.calls.size;
-		const utilisation = this.#calls.utilisation();
+		for (const local of this.#attempts.values()) calls += local.group === void 0 ? local.calls.size : 1;
+		const utilisation = this.#calls.busy.share();
 		return {
 			calls,
 			utilisation,
 			pinnedFunctions: this.#host.pinnedFunctions()
 		};
 	}
-	#onStart(message) {
+	#onGroup({ others = [], ...first }) {
+		const { attempt, level } = first.session;
+		const members = [];
+		this.#onStart(first, members);
+		for (const { invocation, arguments: values, timeoutMs } of others) {
+			const session = emptySession(invocation, attempt, level);
+			this.#onStart({
+				...first,
+				definitions: [],
+				session,
+				arguments: values,
+				timeoutMs
+			}, members);
+		}
+		if ((members[0]?.callees.functions.values())?.every((one) => this.#calls.returnsAtOnce(one)) !== true) {
+			for (const local of members) this.#startSources(local);
+			return;
+		}
+		new GroupRun({
+			executor: this.id,
+			worker: this.#worker,
+			ports: this.#ports,
+			host: this.#host,
+			calls: this.#calls,
+			nodes: this.#runner,
+			pieces: this.#pieces,
+			onAttemptDone: (local) => this.#end(local)
+		}, members).start();
+	}
+	#onStart(message, members) {
 		const id = attemptIdOf(message.session);
 		this.#definitions.add(message.definitions);
 		if (this.#attempts.has(id) || this.#ended.has(id)) return;
-		const parts = this.#partsOf(message);
+		const callees = members?.[0]?.callees;
+		const parts = callees ? {
+			callees,
+			nodesHere: message.nodes.length
+		} : this.#partsOf(message);
 		if (parts === void 0) return;
 		this.#sweepLater();
 		const deadlineUs = runningUs(this.#ports) + message.timeoutMs * 1e3;
@@ -45932,7 +46661,8 @@ var Executor = class {
 			worker: this.#worker
 		});
 		this.#attempts.set(id, local);
-		this.#startSources(local);
+		if (members === void 0) this.#startSources(local);
+		else members.push(local);
 		const early = this.#early.get(id);
 		if (early === void 0) return;
 		this.#early.delete(id);
@@ -67301,6 +68031,9 @@ function callArguments(slot, id, firstRun, texts) {
 	return values;
 }
 function start$1(slot, id, firstRun, ...texts) {
+	return call(slot, id, firstRun, texts);
+}
+function call(slot, id, firstRun, texts) {
 	enterSlot(slot);
 	try {
 		const result = apply(userFunction, void 0, callArguments(slot, id, firstRun, texts));
@@ -83134,7 +83867,7 @@ var FIND_FORMER_NAMES = topic({
 	answer: array(string().nullable()),
 	timeoutMs: QUESTION_TIMEOUT_MS
 });
-var isUpgrading = ({ machines }) => machines.view().protocol < 24;
+var isUpgrading = ({ machines }) => admitsLastRelease(machines.view().protocol);
 function refusalDuringUpgrade(cluster, what) {
 	if (!isUpgrading(cluster)) return void 0;
 	return {
@@ -87925,7 +88658,7 @@ function soleMachine(storageNodes, originMs, ports, release) {
 		epoch: 1,
 		generation: 1,
 		originMs,
-		protocol: 24,
+		protocol: 25,
 		machines: [{
 			...self,
 			state: "ready",
