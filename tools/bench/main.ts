@@ -62,6 +62,7 @@ async function bench([name = 'waiting', ...args]: readonly string[]): Promise<vo
   console.log(
     `  ${'all'.padEnd(12)} those that docs/performance.md quotes; --docs writes that page`,
   );
+  console.log(`  ${''.padEnd(12)} --evaluate adds the evaluations to the same run`);
   if (name !== 'help' && name !== '--help') process.exitCode = 2;
 }
 

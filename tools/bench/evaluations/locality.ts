@@ -117,7 +117,8 @@ export function localityFinding(bars: readonly Bar[]): string {
         ? `${verdict} at every size`
         : `${verdict} at ${listOf(some.map(({ group }) => group ?? ''))}`,
     );
-    return clauses.length === 0 ? [] : [`${opening} ${clauses.join(', and ')}.`];
+    if (clauses.length > 1) clauses.push(`and ${clauses.pop()}`);
+    return clauses.length === 0 ? [] : [`${opening} ${clauses.join(', ')}.`];
   };
   const subject = 'a function that finds its data in the cache is';
   const besideLocal = compare(`Beside reading from a local Redis, ${subject}`, HOT, REDIS);
