@@ -111,9 +111,23 @@ function foreignSessionsOf({ label, plans }: RecordedInvocation, calls: Calls): 
   );
 }
 
-const attemptsOf = ({ outcome }: RecordedInvocation, hasForeign: boolean): readonly unknown[] => [
+/** The edges of the shape, and those along which the calls have found each other's marks. */
+function edgesOf(shape: string, performed: readonly Performed[] = []): readonly unknown[] {
+  const drawn = shapes[shape]?.edges ?? [];
+  const found = performed.flatMap(({ follows, node }) =>
+    follows === undefined || drawn.some(({ from, to }) => from === follows && to === node)
+      ? []
+      : [{ from: follows, to: node }],
+  );
+  return [...drawn, ...found].map(({ from, to }) => [from, to]);
+}
+
+const attemptsOf = (
+  { outcome, shape }: RecordedInvocation,
+  hasForeign: boolean,
+): readonly unknown[] => [
   outcome.status === 'ok'
-    ? { number: outcome.attempts, status: 'committed' }
+    ? { number: outcome.attempts, status: 'committed', edges: edgesOf(shape, outcome.performed) }
     : { number: 1, status: outcome.status === 'failed' ? 'abandoned' : 'unknown' },
   ...(hasForeign ? [{ number: ABANDONED, status: 'abandoned' }] : []),
 ];
@@ -155,7 +169,7 @@ export function historyOf({ invocations, atRest }: RecordedRun): HistoryJson {
       id: invocation.label,
       level: invocation.level,
       ...(invocation.continues === undefined ? {} : { continues: invocation.continues }),
-      edges: (shapes[invocation.shape]?.edges ?? []).map(({ from, to }) => [from, to]),
+      edges: edgesOf(invocation.shape),
       attempts: attemptsOf(
         invocation,
         Object.keys(invocation.plans).some((node) =>

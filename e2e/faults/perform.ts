@@ -29,15 +29,32 @@ export interface Performed {
   /** The call's `cloud.id`, which differs between attempts. */
   readonly by: string;
   readonly seen: readonly Observation[];
+  /** The node whose mark the call has found, and whose session it therefore continues. */
+  readonly follows?: string;
+}
+
+/**
+ * At `serializable`, a repeated attempt may run its calls one after another (docs/protocol.md#validation).
+ * Its answer does not say so, and a kill may take its trace. So each call of a repeated attempt puts a key
+ * of its own, and looks for that of the node before it.
+ */
+export interface Marks {
+  readonly own: string;
+  readonly previous: string | undefined;
 }
 
 export const PERFORM = 'perform';
 
 export const performSource = `export default async function perform(
-  node, plan, left = [], right = [], cloud
+  node, plan, marks = null, left = [], right = [], cloud
 ) {
   const by = cloud.id
   const seen = []
+  let follows
+  if (marks && cloud.invocation.attempt > 1) {
+    await cloud.put(marks.own, node)
+    if (marks.previous) follows = await cloud.get(marks.previous)
+  }
   for (const action of plan) {
     const { key, label } = action
     if (action.kind === 'put') await cloud.put(key, { write: label, by })
@@ -52,7 +69,7 @@ export const performSource = `export default async function perform(
       seen.push({ action, state: (await cloud.get(key)) ?? null })
     } else seen.push({ action })
   }
-  return [...left, ...right, { node, by, seen }]
+  return [...left, ...right, { node, by, seen, follows }]
 }
 `;
 

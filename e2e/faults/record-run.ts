@@ -3,7 +3,7 @@
  */
 import { setTimeout as delay } from 'node:timers/promises';
 import type { InvocationResult, KeyDetail, Problem } from '@stormglass/client';
-import type { ConsistencyLevel } from '@stormglass/core';
+import { type ConsistencyLevel, levelTraits } from '@stormglass/core';
 import { ApiDriver } from '../api-driver.ts';
 import { keyPath, type RawHttp } from '../raw-http.ts';
 import { waitUntil, type ServerProcess } from '../server-process.ts';
@@ -13,6 +13,7 @@ import {
   performSource,
   shapes,
   type Action,
+  type Marks,
   type Performed,
   type TaggedValue,
 } from './perform.ts';
@@ -124,8 +125,13 @@ class RecordingClient {
     plans: Readonly<Record<string, readonly Action[]>>,
     session: string | undefined,
   ): Promise<Pick<RecordedInvocation, 'requests' | 'outcome'> & { readonly session?: string }> {
+    const keys = Object.keys(plans).map((node) => `ran/${label}.${node}`);
+    const marksAt = (at: number): Marks | undefined =>
+      levelTraits[this.#level].validatesAll
+        ? { own: keys[at]!, previous: keys[at - 1] }
+        : undefined;
     const args = Object.fromEntries(
-      Object.entries(plans).map(([node, plan]) => [node, { node, plan }]),
+      Object.entries(plans).map(([node, plan], at) => [node, { node, plan, marks: marksAt(at) }]),
     );
     const untilMs = performance.now() + RETRY_TIMEOUT_MS;
     for (let requests = 1; ; requests += 1) {
