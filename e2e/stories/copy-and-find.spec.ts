@@ -201,6 +201,7 @@ test('nodes are linked, selected, copied and found', async ({ api, page, studio,
     await page.mouse.up();
     const bar = page.getByTestId('selection-bar');
     await expect(bar).toContainText('2 selected');
+    expect((await studio.placeOf('a')).x).toBe(a.x);
     await studio.moveNode('a', 40, 160);
     expect((await studio.placeOf('b')).y).toBeGreaterThan(b.y + 80);
     await studio.undo();

@@ -108,6 +108,8 @@ export function Canvas({ children }: { readonly children?: ReactNode }) {
           onNodesChange={flow.onNodesChange}
           onEdgesChange={flow.onEdgesChange}
           onNodeDragStart={stopFitting}
+          // The first node in the box opens the inspector, and a refit would move the others away.
+          onSelectionStart={stopFitting}
           onNodeDrag={flow.onDrag}
           onNodeDragStop={flow.onDragStop}
           onSelectionDragStop={flow.onSelectionDragStop}
