@@ -11,7 +11,6 @@ import { EXPECT_MS } from './patient-expect.ts';
 process.env['NODE_COMPILE_CACHE'] ??= join(import.meta.dirname, '../.cache/compiled');
 
 export default defineConfig({
-  outputDir: 'test-results',
   // Node strips the types itself, in a fraction of the time that Playwright's Babel takes.
   build: { external: ['**/*.ts', '**/*.mjs'] },
   workers: 2,
@@ -35,5 +34,6 @@ export default defineConfig({
     { name: 'contract', testDir: 'contract', timeout: 400_000, expect: { timeout: 60_000 } },
     { name: 'studio', testDir: 'stories' },
     { name: 'firefox', testDir: 'firefox' },
-  ],
+    // A run empties its folder, so a shared one would lose the evidence of an earlier stage's failure.
+  ].map((project) => Object.assign(project, { outputDir: `test-results/${project.name}` })),
 });
