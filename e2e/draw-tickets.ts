@@ -26,7 +26,7 @@ export async function drawTickets(
     await page.getByRole('button', { name: 'Keep' }).click();
   };
   const link = async (output: string, target: string, links: number) => {
-    await page.getByTestId(`port-${output}`).dragTo(page.getByTestId(target), { steps: 10 });
+    await studio.drag(page.getByTestId(`port-${output}`), page.getByTestId(target));
     await studio.expectLinks(links);
   };
   const fit = () => page.getByRole('button', { name: /^Fit/u }).click();

@@ -205,8 +205,19 @@ export class StudioDriver {
 
   /** Drags a link to the parameter without releasing the button. */
   async holdLink(from: string, to: string, parameter: string): Promise<void> {
-    const start = await center(this.page.getByTestId(`port-${from}-result`));
-    const end = await center(this.page.getByTestId(`port-${to}-${parameter}`));
+    const port = (name: string) => this.page.getByTestId(`port-${name}`);
+    await this.#hold(port(`${from}-result`), port(`${to}-${parameter}`));
+  }
+
+  /** Playwright's `dragTo` loses the drag on a canvas whose view is still moving. */
+  async drag(from: Locator, to: Locator): Promise<void> {
+    await this.#hold(from, to);
+    await this.release();
+  }
+
+  async #hold(from: Locator, to: Locator): Promise<void> {
+    const start = await center(from);
+    const end = await center(to);
     await this.page.mouse.move(start.x, start.y);
     await this.page.mouse.down();
     await this.page.mouse.move(end.x, end.y, { steps: DRAG_STEPS });

@@ -106,12 +106,13 @@ test('parameters are renamed', async ({ api, openSaved, page, studio, unique }) 
     const saved = await openSaved();
     await api.putFunction(saved.pair, RENAMED_SOURCE);
     await studio.expectArgument('b', 'right', '42');
-    await page.getByTestId('port-b-x').dragTo(page.getByTestId('port-b-left'), { steps: 10 });
+    await studio.drag(page.getByTestId('port-b-x'), page.getByTestId('port-b-left'));
     await expect(page.getByTestId('port-b-x')).toHaveCount(0);
     await studio.dragToCanvas(saved.one, 0, 0);
-    await page
-      .locator('.react-flow__edgeupdater-source')
-      .dragTo(page.getByTestId(`port-${saved.one}-result`), { steps: 10 });
+    await studio.drag(
+      page.locator('.react-flow__edgeupdater-source'),
+      page.getByTestId(`port-${saved.one}-result`),
+    );
     await studio.deleteNode('a');
     await studio.run();
     await studio.expectResult([1, 42]);
