@@ -150,7 +150,9 @@ test('a race leads to its lesson, and the Lab back to the DAG', async ({
     await studio.expectFunctionSaved();
     await expectAccessible(page, 'function');
     await link(page, 'Open in the Lab').click();
-    await expect(page.getByRole('article')).toContainText(`both write ${name} = 16`);
+    // The race against the DAG may have been found by now too.
+    const race = page.getByRole('article', { name: 'Lost update against a second run of itself' });
+    await expect(race).toContainText(`both write ${name} = 16`);
     await expect(link(page, 'Back to Edit')).toHaveAttribute('href', `/f/${name}`);
   });
 });
