@@ -100,6 +100,10 @@ test('since resumes without a hole and without a repetition', async ({ api, uniq
   const lastSeq = seen.at(-1)!.seq;
 
   const missed = (await api.invokeFunction(count, { key })).invocation;
+  // In a cluster the answer may overtake the events, which would then not be missed.
+  using witness = await RawStream.open(server.url);
+  witness.subscribe({ invocation: missed, since: lastSeq });
+  await witness.untilEvent('the end of the second', ended(missed));
   using again = await RawStream.open(server.url);
   expect(again.helloSeq).toBeGreaterThan(lastSeq);
   again.subscribe({ since: lastSeq, protocol: CONTRACT_VERSION });
