@@ -5,7 +5,7 @@
 import { join } from 'node:path';
 import { defineConfig } from '@playwright/test';
 import { chromiumLaunchOptions } from '../tools/test/browsers.mjs';
-import { EXPECT_MS } from './patient-expect.ts';
+import { EXPECT_MS } from './drivers/patient-expect.ts';
 
 // Or every command that a test starts from its sources would strip the same types again.
 process.env['NODE_COMPILE_CACHE'] ??= join(import.meta.dirname, '../.cache/compiled');

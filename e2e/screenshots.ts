@@ -7,11 +7,11 @@ import type { Browser, Page } from '@playwright/test';
 import { getDag, getFunction, putTrigger, unwrap } from '@stormglass/client';
 import { mkdir } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
-import { ApiDriver } from './api-driver.ts';
-import { launchChromium } from './launch-chromium.ts';
-import { playTutorial } from './play-tutorial.ts';
-import { ServerProcess } from './server-process.ts';
-import { StudioDriver } from './studio-driver.ts';
+import { ApiDriver } from './drivers/api-driver.ts';
+import { launchChromium } from './drivers/launch-chromium.ts';
+import { playTutorial } from './drivers/play-tutorial.ts';
+import { ServerProcess } from './drivers/server-process.ts';
+import { StudioDriver } from './drivers/studio-driver.ts';
 
 const IMAGES = fileURLToPath(new URL('../docs/images/', import.meta.url));
 const SIZE = { width: 1440, height: 900 };

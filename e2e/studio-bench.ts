@@ -3,9 +3,9 @@
  * The page's CPU time depends less on the machine's load than the frame rate does.
  */
 import type { Locator, Page } from '@playwright/test';
-import { ApiDriver } from './api-driver.ts';
-import { launchChromium } from './launch-chromium.ts';
-import { ServerProcess } from './server-process.ts';
+import { ApiDriver } from './drivers/api-driver.ts';
+import { launchChromium } from './drivers/launch-chromium.ts';
+import { ServerProcess } from './drivers/server-process.ts';
 
 const MEASURED_MS = 5_000;
 const NODES = 200;

@@ -4,7 +4,7 @@
  */
 import { expect } from '@playwright/test';
 import type { InvocationResult, KeyDetail } from '@stormglass/client';
-import { keyPath } from '../raw-http.ts';
+import { keyPath } from '../drivers/raw-http.ts';
 import type { RoamingClient } from './roaming-client.ts';
 
 const CLIENTS = 3;

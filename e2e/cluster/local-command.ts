@@ -6,8 +6,8 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { reservePort } from '../reserve-port.ts';
-import { descendantsOf, HANG_MS, isAlive, PATIENT, waitUntil } from '../server-process.ts';
+import { reservePort } from '../drivers/reserve-port.ts';
+import { descendantsOf, HANG_MS, isAlive, PATIENT, waitUntil } from '../drivers/server-process.ts';
 import { LONG_LEASE } from './test-cluster.ts';
 
 const PROJECT = fileURLToPath(new URL('../..', import.meta.url));

@@ -4,7 +4,7 @@
  */
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Method, Problem } from '@stormglass/client';
-import { RawHttp, type RawResponse } from '../raw-http.ts';
+import { RawHttp, type RawResponse } from '../drivers/raw-http.ts';
 
 const RETRY_DELAY_MS = 25;
 const RETRY_MS_MAX = 60_000;

@@ -3,9 +3,9 @@
  * test.
  */
 import type { ClusterStatus } from '@stormglass/contract';
-import { ApiDriver } from '../api-driver.ts';
-import { RawHttp } from '../raw-http.ts';
-import { HANG_MS, ServerProcess, USUAL_PROBES, waitUntil } from '../server-process.ts';
+import { ApiDriver } from '../drivers/api-driver.ts';
+import { RawHttp } from '../drivers/raw-http.ts';
+import { HANG_MS, ServerProcess, USUAL_PROBES, waitUntil } from '../drivers/server-process.ts';
 import { RoamingClient } from './roaming-client.ts';
 
 /** For a cluster in which no machine is killed: none is ended because it was short of CPU time. */

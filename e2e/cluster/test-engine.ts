@@ -7,8 +7,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { LocalPostgres } from '../../packages/node/src/stores/local-postgres.ts';
 import { findPostgres, POSTGRES_ADVICE } from '../../tools/launch/find-postgres.mjs';
-import { reservePort } from '../reserve-port.ts';
-import { HANG_MS, waitUntil } from '../server-process.ts';
+import { reservePort } from '../drivers/reserve-port.ts';
+import { HANG_MS, waitUntil } from '../drivers/server-process.ts';
 
 const programs = findPostgres();
 

@@ -3,9 +3,9 @@
  * if every process is killed in between.
  */
 import type { InvocationStatus } from '@stormglass/client';
-import { ApiDriver } from '../api-driver.ts';
-import { expect, test } from '../contract-fixture.ts';
-import { waitUntil } from '../server-process.ts';
+import { ApiDriver } from '../drivers/api-driver.ts';
+import { expect, test } from '../fixtures/contract-fixture.ts';
+import { waitUntil } from '../drivers/server-process.ts';
 
 const ADD = `export default async (n, waits = false, cloud) => {
   await cloud.merge('count', cloud.lattice.counter(n))

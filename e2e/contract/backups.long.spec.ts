@@ -15,11 +15,11 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { allLevels, isCausal } from '@stormglass/core';
-import { ApiDriver } from '../api-driver.ts';
-import { test as base, expect } from '../contract-fixture.ts';
-import { keyPath } from '../raw-http.ts';
-import type { ServerProcess } from '../server-process.ts';
-import { addSecret, useSecret } from '../signing-function.ts';
+import { ApiDriver } from '../drivers/api-driver.ts';
+import { test as base, expect } from '../fixtures/contract-fixture.ts';
+import { keyPath } from '../drivers/raw-http.ts';
+import type { ServerProcess } from '../drivers/server-process.ts';
+import { addSecret, useSecret } from '../fixtures/signing-function.ts';
 import { findRuns, read } from './history-requests.ts';
 
 const LAUNCHER = join(import.meta.dirname, '../../tools/launch/backup.mjs');

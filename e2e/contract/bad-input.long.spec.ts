@@ -1,7 +1,7 @@
 /**
  * Functions that make tens of thousands of requests leave the cluster healthy.
  */
-import { expect, test } from '../contract-fixture.ts';
+import { expect, test } from '../fixtures/contract-fixture.ts';
 import { expectHealthy } from './expect-healthy.ts';
 
 /** The most that a function can have. No test here is about time. */

@@ -2,7 +2,7 @@
  * Bad input gets a problem document, changes nothing, and leaves the cluster healthy.
  */
 import type { Problem } from '@stormglass/client';
-import { expect, test } from '../shared-server-fixture.ts';
+import { expect, test } from '../fixtures/shared-server-fixture.ts';
 import { expectHealthy } from './expect-healthy.ts';
 
 const JSON_TYPE = { 'content-type': 'application/json' };

@@ -1,8 +1,8 @@
 /**
  * MessagePack bodies mean the same as JSON bodies, and carry bytes as binary.
  */
-import { keyPath } from '../raw-http.ts';
-import { expect, test } from '../shared-server-fixture.ts';
+import { keyPath } from '../drivers/raw-http.ts';
+import { expect, test } from '../fixtures/shared-server-fixture.ts';
 import { pack, unpack } from './msgpack.ts';
 
 const MSGPACK = 'application/msgpack';

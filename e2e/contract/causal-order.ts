@@ -3,7 +3,7 @@
  */
 import type { DagBody } from '@stormglass/client';
 import type { VersionVector } from '@stormglass/contract';
-import type { StreamEvent } from '../raw-http.ts';
+import type { StreamEvent } from '../drivers/raw-http.ts';
 import { expect } from '@playwright/test';
 
 type Matches = (event: StreamEvent) => boolean;

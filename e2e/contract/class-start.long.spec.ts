@@ -2,8 +2,8 @@
 import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import * as sdk from '@stormglass/client';
-import { expect, test } from '../contract-fixture.ts';
-import { ServerProcess } from '../server-process.ts';
+import { expect, test } from '../fixtures/contract-fixture.ts';
+import { ServerProcess } from '../drivers/server-process.ts';
 
 test('a class gets a token and a link for its owner, and survives a kill', async () => {
   const server = await ServerProcess.start({ env: { STORMGLASS_CLASS: 'yes', HOST: '127.0.0.1' } });

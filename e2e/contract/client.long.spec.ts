@@ -1,8 +1,8 @@
 /** `@stormglass/client` against a real server. */
 import * as sdk from '@stormglass/client';
-import { expect, test } from '../contract-fixture.ts';
-import { publishedOperations } from '../published-api.ts';
-import { ServerProcess } from '../server-process.ts';
+import { expect, test } from '../fixtures/contract-fixture.ts';
+import { publishedOperations } from '../drivers/published-api.ts';
+import { ServerProcess } from '../drivers/server-process.ts';
 
 const ADD = `export default (cloud) => cloud.merge('count', cloud.lattice.counter(1))`;
 

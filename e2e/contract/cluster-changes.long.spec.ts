@@ -5,13 +5,13 @@ import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
 import { expect, test } from '@playwright/test';
 import { CONTRACT_VERSION } from '@stormglass/contract';
-import { reportWait, shareCluster } from '../cluster-fixture.ts';
+import { reportWait, shareCluster } from '../fixtures/cluster-fixture.ts';
 import { CountingLoad } from '../cluster/counting-load.ts';
 import { RoamingClient } from '../cluster/roaming-client.ts';
 import { LONG_LEASE } from '../cluster/test-cluster.ts';
-import { RawStream } from '../raw-stream.ts';
-import { RawHttp } from '../raw-http.ts';
-import { ServerProcess } from '../server-process.ts';
+import { RawStream } from '../drivers/raw-stream.ts';
+import { RawHttp } from '../drivers/raw-http.ts';
+import { ServerProcess } from '../drivers/server-process.ts';
 
 /** The fewest after which new writer ids would break the bound below. The simulator's C11 has sixty. */
 const REPLACEMENTS = 4;

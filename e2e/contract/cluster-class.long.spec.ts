@@ -3,7 +3,7 @@
  */
 import { expect, test } from '@playwright/test';
 import * as sdk from '@stormglass/client';
-import { shareCluster } from '../cluster-fixture.ts';
+import { shareCluster } from '../fixtures/cluster-fixture.ts';
 import { DOUBLE_LEASE } from '../cluster/test-cluster.ts';
 
 const token = 'the-token-of-this-class';

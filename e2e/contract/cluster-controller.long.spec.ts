@@ -12,10 +12,10 @@ import {
   listApiKeys,
   unwrap,
 } from '@stormglass/client';
-import { reportWait, shareCluster } from '../cluster-fixture.ts';
+import { reportWait, shareCluster } from '../fixtures/cluster-fixture.ts';
 import { DOUBLE_LEASE } from '../cluster/test-cluster.ts';
-import { invoke, lambdaClientOf } from '../lambda-client.ts';
-import { RawHttp } from '../raw-http.ts';
+import { invoke, lambdaClientOf } from '../drivers/lambda-client.ts';
+import { RawHttp } from '../drivers/raw-http.ts';
 
 const shared = shareCluster({ env: DOUBLE_LEASE });
 

@@ -6,13 +6,13 @@ import { hash } from 'node:crypto';
 import { existsSync, globSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { findPostgres } from '../../tools/launch/find-postgres.mjs';
-import { ApiDriver } from '../api-driver.ts';
+import { ApiDriver } from '../drivers/api-driver.ts';
 import { DOUBLE_LEASE, TestCluster } from '../cluster/test-cluster.ts';
 import { TestEngine, withoutPostgres } from '../cluster/test-engine.ts';
 import { transfer } from '../cluster/transfer.ts';
-import { expect, test } from '../contract-fixture.ts';
-import { ServerProcess } from '../server-process.ts';
-import { addSecret, useSecret } from '../signing-function.ts';
+import { expect, test } from '../fixtures/contract-fixture.ts';
+import { ServerProcess } from '../drivers/server-process.ts';
+import { addSecret, useSecret } from '../fixtures/signing-function.ts';
 import { read } from './history-requests.ts';
 
 const UPDATE = `export default async (value, cloud) => {

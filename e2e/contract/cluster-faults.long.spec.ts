@@ -8,13 +8,13 @@ import { expect, test } from '@playwright/test';
 import { checkHistory, parseHistory } from '@stormglass/checker';
 import type { KeyDetail, KeyReplicas } from '@stormglass/client';
 import { allLevels } from '@stormglass/core';
-import { reportWait, shareCluster } from '../cluster-fixture.ts';
+import { reportWait, shareCluster } from '../fixtures/cluster-fixture.ts';
 import { CountingLoad } from '../cluster/counting-load.ts';
 import type { TestCluster } from '../cluster/test-cluster.ts';
-import { historyOf } from '../faults/history-of.ts';
-import { recordDuring } from '../faults/record-run.ts';
-import { keyPath, RawHttp } from '../raw-http.ts';
-import { ServerProcess } from '../server-process.ts';
+import { historyOf } from '../soak/faults/history-of.ts';
+import { recordDuring } from '../soak/faults/record-run.ts';
+import { keyPath, RawHttp } from '../drivers/raw-http.ts';
+import { ServerProcess } from '../drivers/server-process.ts';
 
 /** As long as Patroni takes, and longer than every request waits. */
 const FAILOVER_MS = 25_000;

@@ -7,11 +7,11 @@ import { connect as connectTls } from 'node:tls';
 import { expect, test } from '@playwright/test';
 import * as sdk from '@stormglass/client';
 import { must } from '@stormglass/core';
-import { ApiDriver } from '../api-driver.ts';
-import { shareCluster } from '../cluster-fixture.ts';
-import type { StreamEvent } from '../raw-http.ts';
-import { RawStream } from '../raw-stream.ts';
-import type { ServerProcess } from '../server-process.ts';
+import { ApiDriver } from '../drivers/api-driver.ts';
+import { shareCluster } from '../fixtures/cluster-fixture.ts';
+import type { StreamEvent } from '../drivers/raw-http.ts';
+import { RawStream } from '../drivers/raw-stream.ts';
+import type { ServerProcess } from '../drivers/server-process.ts';
 import { expectCausalOrder } from './causal-order.ts';
 
 const shared = shareCluster();

@@ -2,12 +2,12 @@
  * Three machines in network namespaces, between which packets vanish while clients still reach all of them.
  */
 import { test as base, expect } from '@playwright/test';
-import { reportWait } from '../cluster-fixture.ts';
+import { reportWait } from '../fixtures/cluster-fixture.ts';
 import { CountingLoad } from '../cluster/counting-load.ts';
 import { TestCluster } from '../cluster/test-cluster.ts';
 import { TestEngine, withoutPostgres } from '../cluster/test-engine.ts';
 import { TestNetwork, withoutNamespaces } from '../cluster/test-network.ts';
-import { keyPath } from '../raw-http.ts';
+import { keyPath } from '../drivers/raw-http.ts';
 
 const test = base.extend<{ stage: { cluster: TestCluster; network: TestNetwork } }>({
   // oxlint-disable-next-line no-empty-pattern -- Playwright reads this pattern

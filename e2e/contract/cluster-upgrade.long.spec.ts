@@ -2,7 +2,7 @@
  * Real machines of the last release are replaced one by one, under load and with runs that wait.
  */
 import { expect, test } from '@playwright/test';
-import type { ApiDriver } from '../api-driver.ts';
+import type { ApiDriver } from '../drivers/api-driver.ts';
 import { CountingLoad } from '../cluster/counting-load.ts';
 import { unpackLastRelease, withoutLastRelease } from '../cluster/last-release.ts';
 import type { RoamingClient } from '../cluster/roaming-client.ts';

@@ -3,14 +3,14 @@
  */
 import { test as base, expect } from '@playwright/test';
 import { compactCluster, unwrap } from '@stormglass/client';
-import { ApiDriver } from '../api-driver.ts';
-import { reportWait } from '../cluster-fixture.ts';
+import { ApiDriver } from '../drivers/api-driver.ts';
+import { reportWait } from '../fixtures/cluster-fixture.ts';
 import { CountingLoad } from '../cluster/counting-load.ts';
 import { LocalCommand } from '../cluster/local-command.ts';
 import { RoamingClient } from '../cluster/roaming-client.ts';
 import { withoutPostgres } from '../cluster/test-engine.ts';
-import { RawStream } from '../raw-stream.ts';
-import { USUAL_PROBES } from '../server-process.ts';
+import { RawStream } from '../drivers/raw-stream.ts';
+import { USUAL_PROBES } from '../drivers/server-process.ts';
 
 const test = base.extend<{ command: LocalCommand }>({
   // oxlint-disable-next-line no-empty-pattern -- Playwright reads this pattern

@@ -2,9 +2,9 @@
 import { renameSync } from 'node:fs';
 import { join } from 'node:path';
 import * as sdk from '@stormglass/client';
-import { ApiDriver } from '../api-driver.ts';
-import { linesOf, startCommand, writeFiles } from '../command-process.ts';
-import { expect, test } from '../contract-fixture.ts';
+import { ApiDriver } from '../drivers/api-driver.ts';
+import { linesOf, startCommand, writeFiles } from '../drivers/command-process.ts';
+import { expect, test } from '../fixtures/contract-fixture.ts';
 
 const SHOP = {
   'functions/price.ts': `import { cents } from '../lib/money.ts';

@@ -1,7 +1,7 @@
 /** A trace in which two values of one key meet. */
 import { expect } from '@playwright/test';
-import type { ApiDriver } from '../api-driver.ts';
-import type { StreamEvent } from '../raw-http.ts';
+import type { ApiDriver } from '../drivers/api-driver.ts';
+import type { StreamEvent } from '../drivers/raw-http.ts';
 
 const READ = 'export default async (key, a, b, cloud) => { await cloud.get(key) }';
 const WRITE =

@@ -2,8 +2,8 @@
  * DAGs: registered, replaced, shown, deleted; and each way in which one is refused.
  */
 import type { DagBody, DagDetail } from '@stormglass/client';
-import type { ApiDriver } from '../api-driver.ts';
-import { expect, test } from '../shared-server-fixture.ts';
+import type { ApiDriver } from '../drivers/api-driver.ts';
+import { expect, test } from '../fixtures/shared-server-fixture.ts';
 
 /** Registers `double(x)` and `add(a, b)` under unique names. */
 async function functionsFor(api: ApiDriver, unique: (prefix: string) => string) {

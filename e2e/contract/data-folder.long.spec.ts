@@ -5,11 +5,11 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { globSync, renameSync, statSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { allLevels } from '@stormglass/core';
-import { ApiDriver } from '../api-driver.ts';
-import { keyPath } from '../raw-http.ts';
-import { expect, test } from '../contract-fixture.ts';
-import { flipBit } from '../data-files.ts';
-import { ServerProcess } from '../server-process.ts';
+import { ApiDriver } from '../drivers/api-driver.ts';
+import { keyPath } from '../drivers/raw-http.ts';
+import { expect, test } from '../fixtures/contract-fixture.ts';
+import { flipBit } from '../fixtures/data-files.ts';
+import { ServerProcess } from '../drivers/server-process.ts';
 import { findRuns, read } from './history-requests.ts';
 
 const GET = 'export default (key, cloud) => cloud.get(key)';

@@ -1,7 +1,7 @@
 /**
  * The fields of a trace that describe values and reads: previews, siblings, candidates, groups, order.
  */
-import { expect, test } from '../shared-server-fixture.ts';
+import { expect, test } from '../fixtures/shared-server-fixture.ts';
 import { ofKind, traceOfConflict } from './conflict-trace.ts';
 
 test('writes, triggers, reads and merges show both values of a conflict', async ({

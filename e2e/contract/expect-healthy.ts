@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test';
-import type { ApiDriver } from '../api-driver.ts';
+import type { ApiDriver } from '../drivers/api-driver.ts';
 
 /** The server still registers and runs a function. */
 export async function expectHealthy(

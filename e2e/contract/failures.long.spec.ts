@@ -2,10 +2,10 @@
  * Processes that die: a worker in the middle of a DAG, the server, everything at once.
  */
 import { connect, type Socket } from 'node:net';
-import { ApiDriver } from '../api-driver.ts';
-import type { StreamEvent } from '../raw-http.ts';
-import { expect, test } from '../contract-fixture.ts';
-import { HANG_MS, isAlive, PATIENT, ServerProcess, waitUntil } from '../server-process.ts';
+import { ApiDriver } from '../drivers/api-driver.ts';
+import type { StreamEvent } from '../drivers/raw-http.ts';
+import { expect, test } from '../fixtures/contract-fixture.ts';
+import { HANG_MS, isAlive, PATIENT, ServerProcess, waitUntil } from '../drivers/server-process.ts';
 
 const SLOW = `export default async (key, waits, before = 0, cloud) => {
   await cloud.merge(key, cloud.lattice.counter(1))

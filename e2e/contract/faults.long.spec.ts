@@ -4,10 +4,10 @@
 import { writeFile } from 'node:fs/promises';
 import { checkHistory, parseHistory } from '@stormglass/checker';
 import { allLevels, type ConsistencyLevel } from '@stormglass/core';
-import { expect, test } from '../contract-fixture.ts';
-import { historyOf } from '../faults/history-of.ts';
-import { recordRun, type RecordedInvocation, type Fault } from '../faults/record-run.ts';
-import { USUAL_PROBES } from '../server-process.ts';
+import { expect, test } from '../fixtures/contract-fixture.ts';
+import { historyOf } from '../soak/faults/history-of.ts';
+import { recordRun, type RecordedInvocation, type Fault } from '../soak/faults/record-run.ts';
+import { USUAL_PROBES } from '../drivers/server-process.ts';
 
 const FAULTS: readonly Fault[] = ['worker killed', 'worker paused', 'everything killed'];
 

@@ -6,7 +6,7 @@ import { basename } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import { expect, test } from '@playwright/test';
-import { expectWithinBudget } from '../byte-budgets.ts';
+import { expectWithinBudget } from '../fixtures/byte-budgets.ts';
 
 const DIST = fileURLToPath(new URL('../../apps/studio/dist/', import.meta.url));
 

@@ -2,8 +2,8 @@
  * The DAG of docs/flows.md takes each of its paths on real workers.
  */
 import type { DagBody } from '@stormglass/client';
-import { sectionsOf } from '../manual-page.ts';
-import { expect, test } from '../shared-server-fixture.ts';
+import { sectionsOf } from '../drivers/manual-page.ts';
+import { expect, test } from '../fixtures/shared-server-fixture.ts';
 
 const SOURCES = {
   takeOrder: '(total, items) => ({ total, items })',

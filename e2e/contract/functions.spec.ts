@@ -2,7 +2,7 @@
  * Functions: registered, replaced, shown, deleted; parameters are ports.
  */
 import type { FunctionSummary } from '@stormglass/client';
-import { expect, test } from '../shared-server-fixture.ts';
+import { expect, test } from '../fixtures/shared-server-fixture.ts';
 
 test('a function is registered, replaced, shown, listed and deleted', async ({ api, unique }) => {
   const name = unique('square');

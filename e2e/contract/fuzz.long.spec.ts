@@ -1,8 +1,8 @@
 /**
  * A short run of `npm run fuzz`, which also validates responses against the OpenAPI document.
  */
-import { expect, test } from '../contract-fixture.ts';
-import { fuzz } from '../fuzz/fuzz.ts';
+import { expect, test } from '../fixtures/contract-fixture.ts';
+import { fuzz } from '../soak/fuzz/fuzz.ts';
 
 test('odd requests get answers that fit their schemas, and stall nobody', async ({ ownServer }) => {
   test.slow();

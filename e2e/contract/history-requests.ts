@@ -2,7 +2,7 @@
  * Requests shared by the tests of the history.
  */
 import { expect } from '@playwright/test';
-import type { ApiDriver } from '../api-driver.ts';
+import type { ApiDriver } from '../drivers/api-driver.ts';
 
 /** The body of a GET below `/api/v1/` that has to succeed. */
 export async function read(api: ApiDriver, path: string) {

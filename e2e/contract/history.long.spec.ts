@@ -2,9 +2,9 @@
  * Every run is kept, can be found, and opens as it was.
  */
 import { randomBytes } from 'node:crypto';
-import { ApiDriver } from '../api-driver.ts';
-import { expect, test } from '../contract-fixture.ts';
-import { ServerProcess } from '../server-process.ts';
+import { ApiDriver } from '../drivers/api-driver.ts';
+import { expect, test } from '../fixtures/contract-fixture.ts';
+import { ServerProcess } from '../drivers/server-process.ts';
 import { findRuns, read, startPaused } from './history-requests.ts';
 
 const oneNode = (name: string) => ({ nodes: [{ id: 'n', function: name }], edges: [] });

@@ -1,7 +1,7 @@
 /**
  * Runs are found by every filter, in the order of their starts.
  */
-import { expect, test } from '../shared-server-fixture.ts';
+import { expect, test } from '../fixtures/shared-server-fixture.ts';
 import { findRuns, read, startPaused } from './history-requests.ts';
 
 test('each filter finds its runs, page by page', async ({ api, unique }) => {

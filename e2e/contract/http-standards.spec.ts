@@ -4,8 +4,8 @@
 import { once } from 'node:events';
 import { request } from 'node:http';
 import { problemTypes } from '@stormglass/contract';
-import { keyPath } from '../raw-http.ts';
-import { expect, test } from '../shared-server-fixture.ts';
+import { keyPath } from '../drivers/raw-http.ts';
+import { expect, test } from '../fixtures/shared-server-fixture.ts';
 
 test('a request with an unsupported Upgrade is served normally', async ({ api, unique }) => {
   for (const upgrade of ['h2c', 'TLS/1.2']) {

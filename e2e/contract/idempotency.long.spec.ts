@@ -2,10 +2,10 @@
  * A request with an `Idempotency-Key` takes effect once, even if every process is killed in between.
  */
 import type { KeyWritten, Problem } from '@stormglass/client';
-import { ApiDriver } from '../api-driver.ts';
-import { keyPath, type RawResponse } from '../raw-http.ts';
-import { expect, test } from '../contract-fixture.ts';
-import { waitUntil } from '../server-process.ts';
+import { ApiDriver } from '../drivers/api-driver.ts';
+import { keyPath, type RawResponse } from '../drivers/raw-http.ts';
+import { expect, test } from '../fixtures/contract-fixture.ts';
+import { waitUntil } from '../drivers/server-process.ts';
 import { ADD, FAIL, idempotent, READ } from './idempotent-requests.ts';
 
 test('requests take effect once over crashes', async ({ ownServer }) => {

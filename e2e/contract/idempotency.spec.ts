@@ -2,8 +2,8 @@
  * A request with an `Idempotency-Key` takes effect once, however often it is sent.
  */
 import type { InvocationResult, Problem } from '@stormglass/client';
-import { keyPath } from '../raw-http.ts';
-import { expect, test } from '../shared-server-fixture.ts';
+import { keyPath } from '../drivers/raw-http.ts';
+import { expect, test } from '../fixtures/shared-server-fixture.ts';
 import { ADD, FAIL, idempotent, READ } from './idempotent-requests.ts';
 
 test('the same request is run once and answered the same', async ({ api, unique }) => {

@@ -1,7 +1,7 @@
 /** Functions and requests shared by the tests of `Idempotency-Key`. */
 import type { InvocationResult } from '@stormglass/client';
-import type { ApiDriver } from '../api-driver.ts';
-import type { RawResponse } from '../raw-http.ts';
+import type { ApiDriver } from '../drivers/api-driver.ts';
+import type { RawResponse } from '../drivers/raw-http.ts';
 
 export const ADD = `export default async (key, n, ms = 0, cloud) => {
   await cloud.merge(key, cloud.lattice.counter(n))

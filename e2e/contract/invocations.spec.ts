@@ -3,7 +3,7 @@
  */
 import type { InvocationResult, InvocationStatus } from '@stormglass/client';
 import { allLevels } from '@stormglass/core';
-import { expect, test } from '../shared-server-fixture.ts';
+import { expect, test } from '../fixtures/shared-server-fixture.ts';
 
 const BUMP = `export default async (key, cloud) => {
   const next = ((await cloud.get(key)) ?? 0) + 1

@@ -1,8 +1,8 @@
 /**
  * The history of a key goes on over a restart.
  */
-import { ApiDriver } from '../api-driver.ts';
-import { expect, test } from '../contract-fixture.ts';
+import { ApiDriver } from '../drivers/api-driver.ts';
+import { expect, test } from '../fixtures/contract-fixture.ts';
 import { read } from './history-requests.ts';
 
 test('a read after a restart belongs to the version from before it', async ({ ownServer }) => {

@@ -1,8 +1,8 @@
 /**
  * The history of a key: versions, writers, reads, and the writes of other invocations in a trace.
  */
-import type { StreamEvent } from '../raw-http.ts';
-import { expect, test } from '../shared-server-fixture.ts';
+import type { StreamEvent } from '../drivers/raw-http.ts';
+import { expect, test } from '../fixtures/shared-server-fixture.ts';
 import { read, startPaused } from './history-requests.ts';
 
 const PUT = 'export default (key, value, cloud) => cloud.put(key, value)';

@@ -1,9 +1,9 @@
 /** `POST /api/v1/key-lookups`, and the replaced values that the history keeps for it. */
 import { randomBytes } from 'node:crypto';
 import { lookUpKeys, unwrap } from '@stormglass/client';
-import { ApiDriver } from '../api-driver.ts';
-import { expect, test } from '../contract-fixture.ts';
-import { ServerProcess } from '../server-process.ts';
+import { ApiDriver } from '../drivers/api-driver.ts';
+import { expect, test } from '../fixtures/contract-fixture.ts';
+import { ServerProcess } from '../drivers/server-process.ts';
 import { ofKind, traceOfConflict } from './conflict-trace.ts';
 
 /** Writes five values of 20 KB to one key, and returns the indexes of those that can be looked up. */

@@ -3,8 +3,8 @@
  * or DAG.
  */
 import type { KeyPage, KeyWritten } from '@stormglass/client';
-import { keyPath } from '../raw-http.ts';
-import { expect, test } from '../shared-server-fixture.ts';
+import { keyPath } from '../drivers/raw-http.ts';
+import { expect, test } from '../fixtures/shared-server-fixture.ts';
 import { isNewer } from './causal-order.ts';
 
 test('a key is written, read, overwritten and deleted', async ({ api, unique }) => {

@@ -3,9 +3,9 @@
  */
 import type { LambdaClient } from '@aws-sdk/client-lambda';
 import * as sdk from '@stormglass/client';
-import { ApiDriver } from '../api-driver.ts';
-import { expect, test } from '../shared-server-fixture.ts';
-import { invoke, lambdaClientOf } from '../lambda-client.ts';
+import { ApiDriver } from '../drivers/api-driver.ts';
+import { expect, test } from '../fixtures/shared-server-fixture.ts';
+import { invoke, lambdaClientOf } from '../drivers/lambda-client.ts';
 
 const HANDLER = `exports.handler = async (event, context) => {
   for (const line of event?.log ?? []) console.log(line);

@@ -2,7 +2,7 @@
  * Calls that touch thousands of keys or many megabytes. Puts are pipelined, and commits are made in parts.
  */
 import type { KeyPage } from '@stormglass/client';
-import { expect, test } from '../shared-server-fixture.ts';
+import { expect, test } from '../fixtures/shared-server-fixture.ts';
 
 const LIMITS = { timeoutMs: 60_000 };
 

@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import * as sdk from '@stormglass/client';
-import { expect, test } from '../contract-fixture.ts';
+import { expect, test } from '../fixtures/contract-fixture.ts';
 
 const COMMAND = fileURLToPath(
   new URL('../../packages/lessons/src/commands/lesson-main.ts', import.meta.url),

@@ -2,8 +2,8 @@
  * The history's count of lost updates equals what the key's value shows, and only their runs are marked.
  */
 import { allLevels, consistencyLevels, levelTraits } from '@stormglass/core';
-import { ApiDriver } from '../api-driver.ts';
-import { expect, test } from '../contract-fixture.ts';
+import { ApiDriver } from '../drivers/api-driver.ts';
+import { expect, test } from '../fixtures/contract-fixture.ts';
 import { findRuns, read } from './history-requests.ts';
 
 const TAKE = `export default async (key, cloud) => {

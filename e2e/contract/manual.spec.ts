@@ -3,8 +3,8 @@
  */
 import { putSecret, unwrap } from '@stormglass/client';
 import { cloudMembers, latticeMembers } from '@stormglass/core';
-import { expect, test } from '../shared-server-fixture.ts';
-import { sectionsOf } from '../manual-page.ts';
+import { expect, test } from '../fixtures/shared-server-fixture.ts';
+import { sectionsOf } from '../drivers/manual-page.ts';
 const SHOWN_RESULT = /\n\/\/ → (?<json>.+)$/u;
 
 test('every member of cloud has a row in the table, and a section with the row’s example', async ({

@@ -1,8 +1,8 @@
 /**
  * The metrics of a new server, as Prometheus reads them.
  */
-import { ApiDriver } from '../api-driver.ts';
-import { expect, test } from '../contract-fixture.ts';
+import { ApiDriver } from '../drivers/api-driver.ts';
+import { expect, test } from '../fixtures/contract-fixture.ts';
 
 test('metrics count from the start, by function, and say 0 where there is nothing', async ({
   ownServer,

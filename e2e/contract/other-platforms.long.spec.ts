@@ -7,9 +7,9 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { get } from 'node:http';
 import { json } from 'node:stream/consumers';
 import * as sdk from '@stormglass/client';
-import { ApiDriver } from '../api-driver.ts';
-import { startCommand, writeFiles } from '../command-process.ts';
-import { expect, test } from '../contract-fixture.ts';
+import { ApiDriver } from '../drivers/api-driver.ts';
+import { startCommand, writeFiles } from '../drivers/command-process.ts';
+import { expect, test } from '../fixtures/contract-fixture.ts';
 
 const PAGE = new URL('../../docs/other-platforms.md', import.meta.url);
 const HEAD = '| Platform | `form` | A function that returns what it is sent |';

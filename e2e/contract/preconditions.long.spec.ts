@@ -1,9 +1,9 @@
 /**
  * Tags stay valid over a restart, and hold in a long race.
  */
-import { ApiDriver } from '../api-driver.ts';
-import { keyPath } from '../raw-http.ts';
-import { expect, test } from '../contract-fixture.ts';
+import { ApiDriver } from '../drivers/api-driver.ts';
+import { keyPath } from '../drivers/raw-http.ts';
+import { expect, test } from '../fixtures/contract-fixture.ts';
 import { bodies, IF_NEW, ifMatch } from './conditional-requests.ts';
 
 test('tags outlast a restart, and an idempotent write is replayed', async ({ ownServer }) => {

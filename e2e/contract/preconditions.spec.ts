@@ -1,8 +1,8 @@
 /**
  * `ETag`, `If-Match` and `If-None-Match`: when two clients replace the same version, one gets a conflict.
  */
-import { keyPath } from '../raw-http.ts';
-import { expect, test } from '../shared-server-fixture.ts';
+import { keyPath } from '../drivers/raw-http.ts';
+import { expect, test } from '../fixtures/shared-server-fixture.ts';
 import { bodies, IF_NEW, ifMatch } from './conditional-requests.ts';
 
 test.beforeEach(({ api }) => api.putFunction('tagged', 'export default () => 1'));

@@ -6,9 +6,9 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync, zstdDecompressSync } from 'node:zlib';
 import * as sdk from '@stormglass/client';
-import { expect, test } from '../contract-fixture.ts';
-import { RawHttp } from '../raw-http.ts';
-import { ServerProcess } from '../server-process.ts';
+import { expect, test } from '../fixtures/contract-fixture.ts';
+import { RawHttp } from '../drivers/raw-http.ts';
+import { ServerProcess } from '../drivers/server-process.ts';
 
 const token = 'a-token-of-sixteen-characters';
 const ZSTD_MAGIC = Buffer.from('28b52ffd', 'hex');

@@ -7,10 +7,10 @@ import { createHmac } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as sdk from '@stormglass/client';
-import type { ApiDriver } from '../api-driver.ts';
-import { expect, test } from '../contract-fixture.ts';
-import { flipBit } from '../data-files.ts';
-import type { ServerProcess } from '../server-process.ts';
+import type { ApiDriver } from '../drivers/api-driver.ts';
+import { expect, test } from '../fixtures/contract-fixture.ts';
+import { flipBit } from '../fixtures/data-files.ts';
+import type { ServerProcess } from '../drivers/server-process.ts';
 import { findRuns, read } from './history-requests.ts';
 import {
   stopEngine,

@@ -5,12 +5,12 @@
 import { copyFileSync, existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { ApiDriver } from '../api-driver.ts';
+import { ApiDriver } from '../drivers/api-driver.ts';
 import { LONG_LEASE } from '../cluster/test-cluster.ts';
 import { TestEngine, withoutPostgres } from '../cluster/test-engine.ts';
 import { transfer } from '../cluster/transfer.ts';
-import { test } from '../contract-fixture.ts';
-import { ServerProcess } from '../server-process.ts';
+import { test } from '../fixtures/contract-fixture.ts';
+import { ServerProcess } from '../drivers/server-process.ts';
 
 type Format = number | `${number}-${string}`;
 type Use = (api: ApiDriver, server: ServerProcess) => Promise<void>;

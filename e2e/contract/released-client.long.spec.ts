@@ -14,9 +14,9 @@ import {
 } from '@stormglass/contract';
 import { allLevels } from '@stormglass/core';
 import { Ajv2020 } from 'ajv/dist/2020.js';
-import { ApiDriver } from '../api-driver.ts';
-import { expect, test } from '../contract-fixture.ts';
-import { RawStream } from '../raw-stream.ts';
+import { ApiDriver } from '../drivers/api-driver.ts';
+import { expect, test } from '../fixtures/contract-fixture.ts';
+import { RawStream } from '../drivers/raw-stream.ts';
 import { type JsonSchema, misfits } from './schema-misfits.ts';
 
 interface Operation {

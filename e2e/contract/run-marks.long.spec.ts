@@ -2,9 +2,9 @@
  * Runs are marked, filtered and counted by their stale reads, siblings and restarts.
  */
 import { randomBytes } from 'node:crypto';
-import { ApiDriver } from '../api-driver.ts';
-import { expect, test } from '../contract-fixture.ts';
-import { ServerProcess } from '../server-process.ts';
+import { ApiDriver } from '../drivers/api-driver.ts';
+import { expect, test } from '../fixtures/contract-fixture.ts';
+import { ServerProcess } from '../drivers/server-process.ts';
 import { findRuns, read, startPaused } from './history-requests.ts';
 
 const PUT = 'export default (key, value, cloud) => cloud.put(key, value)';

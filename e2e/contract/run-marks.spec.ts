@@ -1,7 +1,7 @@
 /**
  * The list of runs and the history of a key agree on which reads are stale.
  */
-import { expect, test } from '../shared-server-fixture.ts';
+import { expect, test } from '../fixtures/shared-server-fixture.ts';
 import { findRuns, read, startPaused } from './history-requests.ts';
 
 const PUT = 'export default (key, value, cloud) => cloud.put(key, value)';

@@ -13,9 +13,9 @@ import { DatabaseSync } from 'node:sqlite';
 import { zstdDecompressSync } from 'node:zlib';
 import { LONG_LEASE, TestCluster } from '../cluster/test-cluster.ts';
 import { TestEngine, withoutPostgres } from '../cluster/test-engine.ts';
-import { linesOf, startCommand, writeFiles } from '../command-process.ts';
-import { expect, test } from '../contract-fixture.ts';
-import { ServerProcess } from '../server-process.ts';
+import { linesOf, startCommand, writeFiles } from '../drivers/command-process.ts';
+import { expect, test } from '../fixtures/contract-fixture.ts';
+import { ServerProcess } from '../drivers/server-process.ts';
 
 test.describe.configure({ mode: 'default' });
 

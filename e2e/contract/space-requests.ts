@@ -1,6 +1,6 @@
 /** Requests shared by the tests of spaces. */
 import * as sdk from '@stormglass/client';
-import { ApiDriver } from '../api-driver.ts';
+import { ApiDriver } from '../drivers/api-driver.ts';
 
 const SWAP = `export default async (cloud, key, value) => {
   const before = await cloud.get(key);

@@ -4,8 +4,8 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import * as sdk from '@stormglass/client';
-import { ApiDriver } from '../api-driver.ts';
-import { expect, test } from '../contract-fixture.ts';
+import { ApiDriver } from '../drivers/api-driver.ts';
+import { expect, test } from '../fixtures/contract-fixture.ts';
 import { fill, newSpace } from './space-requests.ts';
 
 /** A run in a space has two seconds, which must not go into waiting behind the requests of 199 others. */

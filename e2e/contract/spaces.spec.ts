@@ -1,10 +1,10 @@
 // Spaces on a real cluster: nothing of one is reachable from another.
 import * as sdk from '@stormglass/client';
 import { CONTRACT_VERSION } from '@stormglass/contract';
-import { ApiDriver } from '../api-driver.ts';
-import { expect, test } from '../shared-server-fixture.ts';
-import { publishedOperations } from '../published-api.ts';
-import { RawStream } from '../raw-stream.ts';
+import { ApiDriver } from '../drivers/api-driver.ts';
+import { expect, test } from '../fixtures/shared-server-fixture.ts';
+import { publishedOperations } from '../drivers/published-api.ts';
+import { RawStream } from '../drivers/raw-stream.ts';
 import { fill, newSpace } from './space-requests.ts';
 
 /** The import gives it an artifact. The host is not listed, so its run has a refusal as its response. */

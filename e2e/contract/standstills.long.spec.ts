@@ -7,9 +7,9 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { InvocationStatus } from '@stormglass/client';
-import { ApiDriver } from '../api-driver.ts';
-import { expect, test } from '../contract-fixture.ts';
-import { USUAL_PROBES } from '../server-process.ts';
+import { ApiDriver } from '../drivers/api-driver.ts';
+import { expect, test } from '../fixtures/contract-fixture.ts';
+import { USUAL_PROBES } from '../drivers/server-process.ts';
 
 const TIMEOUT_MS = 3_000;
 /** Longer than a request of the function may take, too. */

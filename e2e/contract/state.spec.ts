@@ -3,8 +3,8 @@
  * siblings or are ordered, depending on the level.
  */
 import { getKeyHistory, putKey, unwrap } from '@stormglass/client';
-import { keyPath } from '../raw-http.ts';
-import { expect, test } from '../shared-server-fixture.ts';
+import { keyPath } from '../drivers/raw-http.ts';
+import { expect, test } from '../fixtures/shared-server-fixture.ts';
 
 const WRITE = 'export default async (key, value, cloud) => { await cloud.put(key, value) }';
 const READ = 'export default async (key, cloud) => cloud.get(key)';

@@ -3,8 +3,8 @@
  */
 import { CONTRACT_VERSION } from '@stormglass/contract';
 import type { DagBody } from '@stormglass/client';
-import { expect, test } from '../shared-server-fixture.ts';
-import { RawStream } from '../raw-stream.ts';
+import { expect, test } from '../fixtures/shared-server-fixture.ts';
+import { RawStream } from '../drivers/raw-stream.ts';
 import { expectCausalOrder } from './causal-order.ts';
 
 const COUNT = `export default async (key, input = 0, cloud) => {

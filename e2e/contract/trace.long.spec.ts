@@ -1,7 +1,7 @@
 /**
  * A trace that would be too long says what it leaves out.
  */
-import { expect, test } from '../contract-fixture.ts';
+import { expect, test } from '../fixtures/contract-fixture.ts';
 
 test('a function that reads without end is answered, and its trace says what it leaves out', async ({
   api,

@@ -2,8 +2,8 @@
  * Traces: causes precede effects, a miss precedes hits, and versions grow with each write.
  */
 import type { DagBody } from '@stormglass/client';
-import type { StreamEvent } from '../raw-http.ts';
-import { expect, test } from '../shared-server-fixture.ts';
+import type { StreamEvent } from '../drivers/raw-http.ts';
+import { expect, test } from '../fixtures/shared-server-fixture.ts';
 import { expectCausalOrder, isNewer } from './causal-order.ts';
 
 const TOUCH = `export default async (key, input = [], cloud) => {

@@ -3,7 +3,7 @@
  */
 import * as sdk from '@stormglass/client';
 import type { DagTraffic } from '@stormglass/contract';
-import { expect, test } from '../shared-server-fixture.ts';
+import { expect, test } from '../fixtures/shared-server-fixture.ts';
 import { newSpace } from './space-requests.ts';
 
 const TAKE = `export default async (n, cloud) => {

@@ -4,10 +4,10 @@
 import { execFile, spawnSync } from 'node:child_process';
 import { promisify } from 'node:util';
 import { createApiKey, putSpace, unwrap } from '@stormglass/client';
-import { ApiDriver } from '../api-driver.ts';
-import { COMMAND } from '../command-process.ts';
-import { expect, test } from '../contract-fixture.ts';
-import { sectionOf } from '../manual-page.ts';
+import { ApiDriver } from '../drivers/api-driver.ts';
+import { COMMAND } from '../drivers/command-process.ts';
+import { expect, test } from '../fixtures/contract-fixture.ts';
+import { sectionOf } from '../drivers/manual-page.ts';
 
 /** The variables and shell functions that a block defines, which a reader's shell would remember. */
 const DEFINITION = /^\w+=.*$|^\w+\(\) \{$[^]*?^\}$/gmu;

@@ -2,9 +2,9 @@
  * Values arrive unchanged in every supported encoding, or the request is refused with a reason.
  */
 import type { KeyDetail } from '@stormglass/client';
-import type { ApiDriver } from '../api-driver.ts';
-import { keyPath } from '../raw-http.ts';
-import { expect, test } from '../shared-server-fixture.ts';
+import type { ApiDriver } from '../drivers/api-driver.ts';
+import { keyPath } from '../drivers/raw-http.ts';
+import { expect, test } from '../fixtures/shared-server-fixture.ts';
 
 const as = (type: string, body: string | Buffer) => ({
   headers: { 'content-type': type },

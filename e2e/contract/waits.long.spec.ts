@@ -3,10 +3,10 @@
  */
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
-import { ApiDriver } from '../api-driver.ts';
-import { expect, test } from '../contract-fixture.ts';
-import { reservePort } from '../reserve-port.ts';
-import type { ServerProcess } from '../server-process.ts';
+import { ApiDriver } from '../drivers/api-driver.ts';
+import { expect, test } from '../fixtures/contract-fixture.ts';
+import { reservePort } from '../drivers/reserve-port.ts';
+import type { ServerProcess } from '../drivers/server-process.ts';
 import { read } from './history-requests.ts';
 
 const BACKUP_MAIN = join(import.meta.dirname, '../../apps/server/src/commands/backup-main.ts');

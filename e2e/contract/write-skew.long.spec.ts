@@ -1,8 +1,8 @@
 /**
  * Runs that each miss the other's write are marked, found and counted, and runs that take turns are not.
  */
-import type { ApiDriver } from '../api-driver.ts';
-import { expect, test } from '../contract-fixture.ts';
+import type { ApiDriver } from '../drivers/api-driver.ts';
+import { expect, test } from '../fixtures/contract-fixture.ts';
 import { findRuns, read } from './history-requests.ts';
 
 const LOOKS = {

@@ -3,7 +3,7 @@
  */
 import { launch } from 'puppeteer-core';
 import { findFirefox } from '../../tools/test/browsers.mjs';
-import { expect, test } from '../contract-fixture.ts';
+import { expect, test } from '../fixtures/contract-fixture.ts';
 
 const executablePath = findFirefox();
 const byId = (id: string) => `[data-testid="${id}"]`;

@@ -1,11 +1,11 @@
 /**
  * axe finds no violation on any screen in either theme, and the studio works without a mouse.
  */
-import { expect, spaceTest, test } from '../studio-fixture.ts';
-import { expectAccessibleInBothThemes } from '../accessibility.ts';
-import { act, headline, part } from '../run-page-driver.ts';
-import { RunsDriver } from '../runs-driver.ts';
-import { switchTo } from '../switch-to.ts';
+import { expect, spaceTest, test } from '../fixtures/studio-fixture.ts';
+import { expectAccessibleInBothThemes } from '../drivers/accessibility.ts';
+import { act, headline, part } from '../drivers/run-page-driver.ts';
+import { RunsDriver } from '../drivers/runs-driver.ts';
+import { switchTo } from '../drivers/switch-to.ts';
 
 test('every screen in both themes', async ({ page, studio, api, unique }) => {
   test.slow();

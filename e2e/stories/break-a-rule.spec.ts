@@ -4,9 +4,9 @@
 import { readFile } from 'node:fs/promises';
 import { deflateSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
-import { expectAccessible } from '../accessibility.ts';
-import { expect, test } from '../studio-fixture.ts';
-import { switchTo } from '../switch-to.ts';
+import { expectAccessible } from '../drivers/accessibility.ts';
+import { expect, test } from '../fixtures/studio-fixture.ts';
+import { switchTo } from '../drivers/switch-to.ts';
 
 const source = `export default async (cloud) => cloud.put('n', (await cloud.get('n')) + 1)`;
 

@@ -2,10 +2,10 @@
  * The main job: draw the weather DAG with the mouse, run it on the real cluster, and see misses,
  * then hits, and versions that grow.
  */
-import type { ApiDriver } from '../api-driver.ts';
+import type { ApiDriver } from '../drivers/api-driver.ts';
 import { isNewer } from '../contract/causal-order.ts';
-import type { StudioDriver } from '../studio-driver.ts';
-import { expect, test } from '../studio-fixture.ts';
+import type { StudioDriver } from '../drivers/studio-driver.ts';
+import { expect, test } from '../fixtures/studio-fixture.ts';
 
 const WEATHER_FUNCTIONS = [
   'loadWeather',

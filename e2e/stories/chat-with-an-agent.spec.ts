@@ -7,9 +7,9 @@ import { listInvocations, putOutboundHosts, putSecret, unwrap } from '@stormglas
 import { EventEmitter, once } from 'node:events';
 import { cpSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { expectAccessible } from '../accessibility.ts';
-import { coldTest as test, expect } from '../cold-fixture.ts';
-import { startCommand, writeFiles } from '../command-process.ts';
+import { expectAccessible } from '../drivers/accessibility.ts';
+import { coldTest as test, expect } from '../fixtures/cold-fixture.ts';
+import { startCommand, writeFiles } from '../drivers/command-process.ts';
 
 const EXAMPLE = fileURLToPath(new URL('../../examples/chat-agent', import.meta.url));
 const { MODEL_KEY, serve } = await import(`${EXAMPLE}/model-service.mjs`);

@@ -2,10 +2,10 @@
  * A newcomer loses an update on the Lab's start page, compares levels, and passes an experiment on.
  */
 import type { Page } from '@playwright/test';
-import { expectAccessible } from '../accessibility.ts';
-import { expectShown, recordTexts } from '../brief-texts.ts';
-import { expect, test } from '../studio-fixture.ts';
-import { switchTo } from '../switch-to.ts';
+import { expectAccessible } from '../drivers/accessibility.ts';
+import { expectShown, recordTexts } from '../drivers/brief-texts.ts';
+import { expect, test } from '../fixtures/studio-fixture.ts';
+import { switchTo } from '../drivers/switch-to.ts';
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const pane = (page: Page, side: 'Left' | 'Right') => page.getByRole('region', { name: `${side}:` });

@@ -2,8 +2,8 @@
  * Versions of a DAG and of a function are compared and restored, and go along with a new name.
  */
 import { deleteFunction, unwrap } from '@stormglass/client';
-import { expectAccessible } from '../accessibility.ts';
-import { expect, spaceTest as test } from '../studio-fixture.ts';
+import { expectAccessible } from '../drivers/accessibility.ts';
+import { expect, spaceTest as test } from '../fixtures/studio-fixture.ts';
 
 const chain = (first: string, second: string) => ({
   nodes: [

@@ -1,9 +1,9 @@
 /**
  * In the settings, a function gets a host, a secret and an API key.
  */
-import { expectAccessible } from '../accessibility.ts';
-import { expectLegible } from '../legibility.ts';
-import { expect, spaceTest as test } from '../studio-fixture.ts';
+import { expectAccessible } from '../drivers/accessibility.ts';
+import { expectLegible } from '../drivers/legibility.ts';
+import { expect, spaceTest as test } from '../fixtures/studio-fixture.ts';
 
 test('hosts, secrets and API keys are added and removed', async ({ api, page, studio }) => {
   await api.putFunction('sign', "export default (cloud) => cloud.hmac('HOOK', '')");

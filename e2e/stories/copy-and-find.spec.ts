@@ -2,8 +2,8 @@
  * An invalid link is refused while it is drawn. Nodes are copied as text, within a DAG and between two.
  * Everything is found by typing its name.
  */
-import { expectAccessible } from '../accessibility.ts';
-import { expect, test } from '../studio-fixture.ts';
+import { expectAccessible } from '../drivers/accessibility.ts';
+import { expect, test } from '../fixtures/studio-fixture.ts';
 
 test('nodes are linked, selected, copied and found', async ({ api, page, studio, unique }) => {
   const edge = (label: string) => page.getByRole('img', { name: label, includeHidden: true });

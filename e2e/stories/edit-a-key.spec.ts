@@ -1,8 +1,8 @@
 /**
  * A key is created, found, edited and deleted with the keyboard, and keeps its history.
  */
-import { expectAccessible } from '../accessibility.ts';
-import { expect, spaceTest as test } from '../studio-fixture.ts';
+import { expectAccessible } from '../drivers/accessibility.ts';
+import { expect, spaceTest as test } from '../fixtures/studio-fixture.ts';
 
 const KEY = 'Größe/100% %2F?#<b>🌧/history';
 

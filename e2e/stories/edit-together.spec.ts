@@ -1,9 +1,9 @@
 /** Two people, or two tabs, edit the same thing, and nobody's work is overwritten. */
 import type { Page } from '@playwright/test';
-import { expectAccessible } from '../accessibility.ts';
-import { PAIR_SOURCE, expect, graphOf, test } from '../editing-fixture.ts';
-import { StudioDriver } from '../studio-driver.ts';
-import { switchTo } from '../switch-to.ts';
+import { expectAccessible } from '../drivers/accessibility.ts';
+import { PAIR_SOURCE, expect, graphOf, test } from '../fixtures/editing-fixture.ts';
+import { StudioDriver } from '../drivers/studio-driver.ts';
+import { switchTo } from '../drivers/switch-to.ts';
 
 const returning = (text: string) => `export default () => '${text}'`;
 

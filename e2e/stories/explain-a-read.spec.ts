@@ -3,9 +3,9 @@
  */
 import { eventRecord, explainRead } from '@stormglass/contract';
 import { versionText } from '@stormglass/core';
-import { coldTest as test, expect } from '../cold-fixture.ts';
-import { switchToRun } from '../run-page-driver.ts';
-import { switchTo } from '../switch-to.ts';
+import { coldTest as test, expect } from '../fixtures/cold-fixture.ts';
+import { switchToRun } from '../drivers/run-page-driver.ts';
+import { switchTo } from '../drivers/switch-to.ts';
 
 test('a read is explained by its cache, and a merge by its counter', async ({
   api,

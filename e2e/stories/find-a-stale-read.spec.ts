@@ -2,14 +2,14 @@
  * From "user 7 got a stale value at 10:42" to the read, its writer, and who else got that version.
  */
 import { listRunGroups, unwrap } from '@stormglass/client';
-import { expectAccessible } from '../accessibility.ts';
-import type { ApiDriver } from '../api-driver.ts';
-import { expectLegible } from '../legibility.ts';
-import { keyPath } from '../raw-http.ts';
-import { RunsDriver } from '../runs-driver.ts';
-import { coldTest as test, expect } from '../cold-fixture.ts';
-import { spaceTest } from '../studio-fixture.ts';
-import { PATIENT } from '../wake-call.ts';
+import { expectAccessible } from '../drivers/accessibility.ts';
+import type { ApiDriver } from '../drivers/api-driver.ts';
+import { expectLegible } from '../drivers/legibility.ts';
+import { keyPath } from '../drivers/raw-http.ts';
+import { RunsDriver } from '../drivers/runs-driver.ts';
+import { coldTest as test, expect } from '../fixtures/cold-fixture.ts';
+import { spaceTest } from '../fixtures/studio-fixture.ts';
+import { PATIENT } from '../drivers/wake-call.ts';
 
 const timeZone = 'Asia/Kolkata';
 test.use({ timezoneId: timeZone });

@@ -3,10 +3,10 @@
  */
 import type { Page } from '@playwright/test';
 import { deleteKey, unwrap } from '@stormglass/client';
-import { expectAccessible } from '../accessibility.ts';
-import { expectLegible } from '../legibility.ts';
-import { expect, test } from '../studio-fixture.ts';
-import { switchTo } from '../switch-to.ts';
+import { expectAccessible } from '../drivers/accessibility.ts';
+import { expectLegible } from '../drivers/legibility.ts';
+import { expect, test } from '../fixtures/studio-fixture.ts';
+import { switchTo } from '../drivers/switch-to.ts';
 
 /** A level prevents a race only when all ways are tried, and restarts make those many. */
 const EVERY_WAY = { timeout: 45_000 };

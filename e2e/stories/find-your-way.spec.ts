@@ -2,9 +2,9 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import type { Page } from '@playwright/test';
-import { expectAccessible } from '../accessibility.ts';
-import { coldTest } from '../cold-fixture.ts';
-import { expect, test } from '../studio-fixture.ts';
+import { expectAccessible } from '../drivers/accessibility.ts';
+import { coldTest } from '../fixtures/cold-fixture.ts';
+import { expect, test } from '../fixtures/studio-fixture.ts';
 
 const link = (page: Page, name: string) => page.getByRole('link', { name, exact: true });
 const sections = (page: Page) =>

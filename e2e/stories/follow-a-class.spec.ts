@@ -2,13 +2,13 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import jsQR from 'jsqr';
-import { expectAccessible } from '../accessibility.ts';
-import { startBadWifi } from '../bad-wifi.ts';
-import { expectLegible } from '../legibility.ts';
-import { putTogether, startPayments } from '../overlapping-orders.ts';
-import { callAs, joinClass, test } from '../room-fixture.ts';
-import { expect } from '../studio-fixture.ts';
-import { expectWithinBudget } from '../byte-budgets.ts';
+import { expectAccessible } from '../drivers/accessibility.ts';
+import { startBadWifi } from '../drivers/bad-wifi.ts';
+import { expectLegible } from '../drivers/legibility.ts';
+import { putTogether, startPayments } from '../fixtures/overlapping-orders.ts';
+import { callAs, joinClass, test } from '../fixtures/room-fixture.ts';
+import { expect } from '../fixtures/studio-fixture.ts';
+import { expectWithinBudget } from '../fixtures/byte-budgets.ts';
 
 const CAMERA_PX = 150;
 

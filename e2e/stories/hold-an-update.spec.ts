@@ -1,10 +1,10 @@
 /**
  * Play: one order of events breaks a rule, and another keeps it.
  */
-import { expectAccessible } from '../accessibility.ts';
-import { expect, test } from '../studio-fixture.ts';
-import { button, expectAfter, open, shop } from '../play-driver.ts';
-import { panel } from '../step-driver.ts';
+import { expectAccessible } from '../drivers/accessibility.ts';
+import { expect, test } from '../fixtures/studio-fixture.ts';
+import { button, expectAfter, open, shop } from '../drivers/play-driver.ts';
+import { panel } from '../drivers/step-driver.ts';
 
 test('a held update breaks the rule, and a second way keeps it', async ({ page }) => {
   await open(page, shop);

@@ -2,10 +2,10 @@
  * The page of a cluster: the machine that serves the live stream is killed there, and the page goes on.
  */
 import { expect, test } from '@playwright/test';
-import { expectAccessible } from '../accessibility.ts';
-import { shareCluster } from '../cluster-fixture.ts';
-import { StudioDriver } from '../studio-driver.ts';
-import { switchTo } from '../switch-to.ts';
+import { expectAccessible } from '../drivers/accessibility.ts';
+import { shareCluster } from '../fixtures/cluster-fixture.ts';
+import { StudioDriver } from '../drivers/studio-driver.ts';
+import { switchTo } from '../drivers/switch-to.ts';
 
 const shared = shareCluster();
 

@@ -2,7 +2,7 @@
  * A result is lost between two workers in the Lab, and the cluster recovers once time passes.
  */
 import { deflateSync } from 'node:zlib';
-import { expect, test } from '../studio-fixture.ts';
+import { expect, test } from '../fixtures/studio-fixture.ts';
 
 const experiment = {
   stormglass: 1,

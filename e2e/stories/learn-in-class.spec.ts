@@ -1,10 +1,10 @@
 /** A follower's lesson: its cost in bytes, two votes on a question, and a solution that is handed in. */
-import { expectAccessible } from '../accessibility.ts';
-import { startBadWifi } from '../bad-wifi.ts';
-import { makeOldPhone } from '../old-phone.ts';
-import { callAs, joinClass, test } from '../room-fixture.ts';
-import { expect } from '../studio-fixture.ts';
-import { expectWithinBudget } from '../byte-budgets.ts';
+import { expectAccessible } from '../drivers/accessibility.ts';
+import { startBadWifi } from '../drivers/bad-wifi.ts';
+import { makeOldPhone } from '../fixtures/old-phone.ts';
+import { callAs, joinClass, test } from '../fixtures/room-fixture.ts';
+import { expect } from '../fixtures/studio-fixture.ts';
+import { expectWithinBudget } from '../fixtures/byte-budgets.ts';
 
 test('an old phone loads little, votes twice and hands in @bytes', async ({
   eva,

@@ -1,8 +1,8 @@
 /**
  * An example's card opens the original example, even after somebody has changed it.
  */
-import { expectAccessible } from '../accessibility.ts';
-import { expect, spaceTest as test } from '../studio-fixture.ts';
+import { expectAccessible } from '../drivers/accessibility.ts';
+import { expect, spaceTest as test } from '../fixtures/studio-fixture.ts';
 
 test('a changed DAG is copied, and only the example’s own data is restored', async ({
   page,

@@ -1,9 +1,9 @@
 /**
  * Each example that comes with the server: opened from the start screen, run at once.
  */
-import { measureEditor } from '../calm-editor.ts';
-import { expect, test } from '../studio-fixture.ts';
-import { switchTo } from '../switch-to.ts';
+import { measureEditor } from '../drivers/calm-editor.ts';
+import { expect, test } from '../fixtures/studio-fixture.ts';
+import { switchTo } from '../drivers/switch-to.ts';
 
 // React Aria looks up its own texts in the browser's language.
 test.use({ locale: 'de-DE' });

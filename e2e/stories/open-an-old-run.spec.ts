@@ -1,12 +1,12 @@
 /**
  * A run opens as it was, whatever has happened to the server, its DAG and its functions since.
  */
-import { expectAccessible } from '../accessibility.ts';
+import { expectAccessible } from '../drivers/accessibility.ts';
 import { getDag, getFunction, invokeFunction, listExamples, unwrap } from '@stormglass/client';
-import type { ApiDriver } from '../api-driver.ts';
-import { coldTest as test, expect } from '../cold-fixture.ts';
-import { spaceTest } from '../studio-fixture.ts';
-import { RunsDriver } from '../runs-driver.ts';
+import type { ApiDriver } from '../drivers/api-driver.ts';
+import { coldTest as test, expect } from '../fixtures/cold-fixture.ts';
+import { spaceTest } from '../fixtures/studio-fixture.ts';
+import { RunsDriver } from '../drivers/runs-driver.ts';
 
 async function runExample(api: ApiDriver, name: string) {
   const examples = await unwrap(listExamples(api.client));

@@ -5,11 +5,11 @@
 import type { Page } from '@playwright/test';
 import { listExamples, unwrap } from '@stormglass/client';
 import { consistencyLevels, must } from '@stormglass/core';
-import { expectAccessible } from '../accessibility.ts';
-import type { ApiDriver } from '../api-driver.ts';
-import { coldTest } from '../cold-fixture.ts';
-import { expect, test } from '../studio-fixture.ts';
-import { switchTo } from '../switch-to.ts';
+import { expectAccessible } from '../drivers/accessibility.ts';
+import type { ApiDriver } from '../drivers/api-driver.ts';
+import { coldTest } from '../fixtures/cold-fixture.ts';
+import { expect, test } from '../fixtures/studio-fixture.ts';
+import { switchTo } from '../drivers/switch-to.ts';
 
 const RUNS = Number(process.env['REPLAY_RUNS'] ?? 18);
 

@@ -1,9 +1,9 @@
 /** Other keyboards, pointers and files. */
 import { writeFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
-import { expectAccessible } from '../accessibility.ts';
-import { PAIR_SOURCE, expect, graphOf, test } from '../editing-fixture.ts';
-import { switchTo } from '../switch-to.ts';
+import { expectAccessible } from '../drivers/accessibility.ts';
+import { PAIR_SOURCE, expect, graphOf, test } from '../fixtures/editing-fixture.ts';
+import { switchTo } from '../drivers/switch-to.ts';
 
 /** Pastes now, or on the next `trigger` event: Firefox pastes when the middle button is released. */
 const paste = (page: Page, text: string, trigger?: string) =>

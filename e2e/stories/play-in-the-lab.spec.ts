@@ -1,10 +1,10 @@
 /**
  * Play: choosing what comes next, taking it back, and changing the experiment.
  */
-import { expectAccessible } from '../accessibility.ts';
-import { expect, test } from '../studio-fixture.ts';
-import { button, expectAfter, open, shop } from '../play-driver.ts';
-import { panel } from '../step-driver.ts';
+import { expectAccessible } from '../drivers/accessibility.ts';
+import { expect, test } from '../fixtures/studio-fixture.ts';
+import { button, expectAfter, open, shop } from '../drivers/play-driver.ts';
+import { panel } from '../drivers/step-driver.ts';
 
 test('an experiment is played with faults, other data and other code', async ({ page }) => {
   await test.step('a crash empties the cache that a dropped update left stale', async () => {

@@ -5,10 +5,10 @@ import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import type { Page } from '@playwright/test';
-import { expectAccessible } from '../accessibility.ts';
-import { lessonTexts, titleOf } from '../lesson-driver.ts';
-import { callAs, joinClass, test as inRoom } from '../room-fixture.ts';
-import { expect, test } from '../studio-fixture.ts';
+import { expectAccessible } from '../drivers/accessibility.ts';
+import { lessonTexts, titleOf } from '../drivers/lesson-driver.ts';
+import { callAs, joinClass, test as inRoom } from '../fixtures/room-fixture.ts';
+import { expect, test } from '../fixtures/studio-fixture.ts';
 
 const PROJECTOR = { width: 1280, height: 720 };
 const COMMAND = fileURLToPath(

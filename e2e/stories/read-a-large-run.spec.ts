@@ -1,9 +1,9 @@
 /**
  * Long logs, many events, long names and nested errors can all be read.
  */
-import { expectAccessible } from '../accessibility.ts';
-import { headline, switchToRun } from '../run-page-driver.ts';
-import { expect, test } from '../studio-fixture.ts';
+import { expectAccessible } from '../drivers/accessibility.ts';
+import { headline, switchToRun } from '../drivers/run-page-driver.ts';
+import { expect, test } from '../fixtures/studio-fixture.ts';
 
 const LONG_NAME = 'W'.repeat(62);
 

@@ -1,9 +1,9 @@
 /** A DAG with long names can be read on every screen, on a desktop, a small laptop and a phone. */
 import type { Page } from '@playwright/test';
-import type { ApiDriver } from '../api-driver.ts';
-import { expectLegible, illegibleTexts } from '../legibility.ts';
-import { coldTest } from '../cold-fixture.ts';
-import { expect, test } from '../studio-fixture.ts';
+import type { ApiDriver } from '../drivers/api-driver.ts';
+import { expectLegible, illegibleTexts } from '../drivers/legibility.ts';
+import { coldTest } from '../fixtures/cold-fixture.ts';
+import { expect, test } from '../fixtures/studio-fixture.ts';
 
 const SIZES = [
   { width: 1440, height: 900 },

@@ -1,10 +1,10 @@
 /**
  * The page shows that its connection is lost, marks its data as stale, and catches up afterwards.
  */
-import { StreamSwitch } from '../stream-switch.ts';
-import { coldTest } from '../cold-fixture.ts';
-import { expect } from '../studio-fixture.ts';
-import { PATIENT, wake } from '../wake-call.ts';
+import { StreamSwitch } from '../drivers/stream-switch.ts';
+import { coldTest } from '../fixtures/cold-fixture.ts';
+import { expect } from '../fixtures/studio-fixture.ts';
+import { PATIENT, wake } from '../drivers/wake-call.ts';
 
 coldTest(
   'the page notices a server that dies or stands still',

@@ -1,7 +1,7 @@
 /** Arguments, connections and runs follow a renamed node, DAG, function and parameter. */
-import { expectAccessible } from '../accessibility.ts';
-import { PAIR_SOURCE, expect, graphOf, test as editing } from '../editing-fixture.ts';
-import { switchTo } from '../switch-to.ts';
+import { expectAccessible } from '../drivers/accessibility.ts';
+import { PAIR_SOURCE, expect, graphOf, test as editing } from '../fixtures/editing-fixture.ts';
+import { switchTo } from '../drivers/switch-to.ts';
 
 const RENAMED_SOURCE = 'export default (left = 0, right = 0) => [left, right]';
 

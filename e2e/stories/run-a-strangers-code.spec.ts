@@ -12,7 +12,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { deflateSync } from 'node:zlib';
 import type { Frame, Page } from '@playwright/test';
-import { expect, test } from '../studio-fixture.ts';
+import { expect, test } from '../fixtures/studio-fixture.ts';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 const CONTENT_TYPES: Readonly<Record<string, string>> = {

@@ -1,6 +1,6 @@
-import { expectAccessible } from '../accessibility.ts';
-import { flipBit } from '../data-files.ts';
-import { coldTest as test, expect } from '../cold-fixture.ts';
+import { expectAccessible } from '../drivers/accessibility.ts';
+import { flipBit } from '../fixtures/data-files.ts';
+import { coldTest as test, expect } from '../fixtures/cold-fixture.ts';
 
 test('the cluster view names a damaged key until it is written again', async ({
   page,

@@ -1,10 +1,10 @@
 /**
  * A run that fails says why, and where in the user's own source. The workbench mends it on that run's inputs.
  */
-import { expectAccessible } from '../accessibility.ts';
-import { act, headline, part, switchToRun } from '../run-page-driver.ts';
-import { switchTo } from '../switch-to.ts';
-import { expect, test } from '../studio-fixture.ts';
+import { expectAccessible } from '../drivers/accessibility.ts';
+import { act, headline, part, switchToRun } from '../drivers/run-page-driver.ts';
+import { switchTo } from '../drivers/switch-to.ts';
+import { expect, test } from '../fixtures/studio-fixture.ts';
 
 test("a function that throws: the node, the words, the user's own line", async ({
   api,

@@ -1,11 +1,11 @@
 /**
  * A run that cannot start or that fails says why, where it happened, in the user's own source.
  */
-import { expectAccessible } from '../accessibility.ts';
-import { coldTest } from '../cold-fixture.ts';
-import { expect, test } from '../studio-fixture.ts';
-import { switchTo } from '../switch-to.ts';
-import { PATIENT } from '../wake-call.ts';
+import { expectAccessible } from '../drivers/accessibility.ts';
+import { coldTest } from '../fixtures/cold-fixture.ts';
+import { expect, test } from '../fixtures/studio-fixture.ts';
+import { switchTo } from '../drivers/switch-to.ts';
+import { PATIENT } from '../drivers/wake-call.ts';
 
 test('a run that is refused, or ends at a limit, leaves the way free for the next', async ({
   api,

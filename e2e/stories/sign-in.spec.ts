@@ -6,10 +6,10 @@ import { createServer } from 'node:http';
 import { connect, createServer as createTcpServer, type AddressInfo } from 'node:net';
 import { pipeline } from 'node:stream';
 import type { Page } from '@playwright/test';
-import { expectAccessible } from '../accessibility.ts';
-import { servePageWithClient } from '../client-in-page.ts';
-import { coldTest, expect } from '../cold-fixture.ts';
-import { expectWithinBudget } from '../byte-budgets.ts';
+import { expectAccessible } from '../drivers/accessibility.ts';
+import { servePageWithClient } from '../drivers/client-in-page.ts';
+import { coldTest, expect } from '../fixtures/cold-fixture.ts';
+import { expectWithinBudget } from '../fixtures/byte-budgets.ts';
 
 const TOKEN = 'correct-horse-battery';
 const BEARER = { authorization: `Bearer ${TOKEN}` };

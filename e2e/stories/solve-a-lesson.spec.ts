@@ -2,8 +2,8 @@
  * A lesson's task, from the first wrong solution to its functions on the cluster.
  */
 import type { Page } from '@playwright/test';
-import { expectAccessible } from '../accessibility.ts';
-import { expect, test } from '../studio-fixture.ts';
+import { expectAccessible } from '../drivers/accessibility.ts';
+import { expect, test } from '../fixtures/studio-fixture.ts';
 
 const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
 

@@ -1,13 +1,13 @@
 /**
  * Step: the state of caches and storage at any moment of a run, and the causal order of two events.
  */
-import { expectAccessible, expectAccessibleInBothThemes } from '../accessibility.ts';
-import type { ApiDriver } from '../api-driver.ts';
-import { coldTest } from '../cold-fixture.ts';
-import { expect, test } from '../studio-fixture.ts';
-import { expectAfter, panel, sentence, openStep, runTimeline } from '../step-driver.ts';
-import { switchTo } from '../switch-to.ts';
-import { lastRead, PATIENT, wake } from '../wake-call.ts';
+import { expectAccessible, expectAccessibleInBothThemes } from '../drivers/accessibility.ts';
+import type { ApiDriver } from '../drivers/api-driver.ts';
+import { coldTest } from '../fixtures/cold-fixture.ts';
+import { expect, test } from '../fixtures/studio-fixture.ts';
+import { expectAfter, panel, sentence, openStep, runTimeline } from '../drivers/step-driver.ts';
+import { switchTo } from '../drivers/switch-to.ts';
+import { lastRead, PATIENT, wake } from '../drivers/wake-call.ts';
 
 async function openShop(api: ApiDriver) {
   await api.putFunction('post', 'export default (cloud, price) => cloud.put("price", price)');

@@ -1,9 +1,9 @@
 /**
  * Step leads from the start of a run to its conflict, and a link opens the same moment.
  */
-import { expectShown, recordTexts } from '../brief-texts.ts';
-import { expect, test } from '../studio-fixture.ts';
-import { expectAfter, panel, sentence, openStep, runTimeline } from '../step-driver.ts';
+import { expectShown, recordTexts } from '../drivers/brief-texts.ts';
+import { expect, test } from '../fixtures/studio-fixture.ts';
+import { expectAfter, panel, sentence, openStep, runTimeline } from '../drivers/step-driver.ts';
 
 const CONFLICT = 'compare reads posts:ann: two values, and neither knows the other';
 

@@ -5,9 +5,15 @@ import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
-import { expectAccessible } from '../accessibility.ts';
-import { lessonText, lessonTexts, pressByKeyboard, takeLesson, titleOf } from '../lesson-driver.ts';
-import { expect, test } from '../studio-fixture.ts';
+import { expectAccessible } from '../drivers/accessibility.ts';
+import {
+  lessonText,
+  lessonTexts,
+  pressByKeyboard,
+  takeLesson,
+  titleOf,
+} from '../drivers/lesson-driver.ts';
+import { expect, test } from '../fixtures/studio-fixture.ts';
 
 const COMMAND = fileURLToPath(
   new URL('../../packages/lessons/src/commands/lesson-main.ts', import.meta.url),

@@ -1,8 +1,8 @@
 /** A DAG gets a URL in the studio, is called there while its code is changed, and loses the URL again. */
-import { expectAccessible } from '../accessibility.ts';
-import { expect, test } from '../editing-fixture.ts';
-import { expectLegible } from '../legibility.ts';
-import { switchTo } from '../switch-to.ts';
+import { expectAccessible } from '../drivers/accessibility.ts';
+import { expect, test } from '../fixtures/editing-fixture.ts';
+import { expectLegible } from '../drivers/legibility.ts';
+import { switchTo } from '../drivers/switch-to.ts';
 
 test('an HTTP endpoint is made, called while a draft is tried, switched off and deleted', async ({
   api,

@@ -1,11 +1,11 @@
 /**
  * Times, durations and counts in the studio are those of the server, wherever they stand.
  */
-import { switchToRun } from '../run-page-driver.ts';
-import { StudioDriver } from '../studio-driver.ts';
-import { expect, test } from '../studio-fixture.ts';
-import { RunsDriver } from '../runs-driver.ts';
-import { lastRead, PATIENT, wake } from '../wake-call.ts';
+import { switchToRun } from '../drivers/run-page-driver.ts';
+import { StudioDriver } from '../drivers/studio-driver.ts';
+import { expect, test } from '../fixtures/studio-fixture.ts';
+import { RunsDriver } from '../drivers/runs-driver.ts';
+import { lastRead, PATIENT, wake } from '../drivers/wake-call.ts';
 
 const DATE_AND_TIME = /[A-Z][a-z]{2} \d+, \d\d:\d\d:\d\d/u;
 const WAITS = 'export default () => new Promise((done) => setTimeout(done, 500_000))';

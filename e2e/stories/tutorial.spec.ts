@@ -1,9 +1,9 @@
 /**
  * Story: a newcomer follows docs/tutorial.md, from an empty server to a repaired lost update.
  */
-import { sectionsOf } from '../manual-page.ts';
-import { playTutorial } from '../play-tutorial.ts';
-import { coldTest as test, expect } from '../cold-fixture.ts';
+import { sectionsOf } from '../drivers/manual-page.ts';
+import { playTutorial } from '../drivers/play-tutorial.ts';
+import { coldTest as test, expect } from '../fixtures/cold-fixture.ts';
 
 test('the tutorial goes as its page says', async ({ studio }) => {
   const renewable: string[] = [];

@@ -2,10 +2,10 @@
  * Every edit can be undone and redone, also after a reload. So can the parts of a flow.
  */
 import { getDag, resumeInvocation, unwrap } from '@stormglass/client';
-import { expectAccessible } from '../accessibility.ts';
-import { expectLegible } from '../legibility.ts';
-import { drawOrderDag, orderDagOf, saveOrderParts } from '../order-dag.ts';
-import { expect, test } from '../studio-fixture.ts';
+import { expectAccessible } from '../drivers/accessibility.ts';
+import { expectLegible } from '../drivers/legibility.ts';
+import { drawOrderDag, orderDagOf, saveOrderParts } from '../fixtures/order-dag.ts';
+import { expect, test } from '../fixtures/studio-fixture.ts';
 
 test('add, link, move, delete: back and forth', async ({ api, page, studio, unique }) => {
   const [source, target] = [unique('source'), unique('target')];

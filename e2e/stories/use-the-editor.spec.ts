@@ -3,9 +3,9 @@
  * drawn from the library.
  */
 import { getCluster, getKey, listFunctions, resumeInvocation, unwrap } from '@stormglass/client';
-import { drawTickets } from '../draw-tickets.ts';
-import { expect, spaceTest, test } from '../studio-fixture.ts';
-import { writePython } from '../write-python.ts';
+import { drawTickets } from '../drivers/draw-tickets.ts';
+import { expect, spaceTest, test } from '../fixtures/studio-fixture.ts';
+import { writePython } from '../drivers/write-python.ts';
 
 test('the editor knows cloud, is wide, and marks mistakes while typing', async ({
   api,

@@ -1,6 +1,6 @@
 /** The cluster's three places on a single server: replicas of a key, a compaction, and an objective. */
-import { expectAccessible } from '../accessibility.ts';
-import { coldTest as test, expect } from '../cold-fixture.ts';
+import { expectAccessible } from '../drivers/accessibility.ts';
+import { coldTest as test, expect } from '../fixtures/cold-fixture.ts';
 
 test('a key gets a replica, the store is compacted, and an objective is set', async ({
   api,

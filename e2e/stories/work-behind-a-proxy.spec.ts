@@ -1,10 +1,10 @@
 /** The studio, a class and the client behind nginx: as the manual sets it up, and as people often do. */
 import * as sdk from '@stormglass/client';
 import { findNginx } from '../../tools/test/browsers.mjs';
-import { sectionOf } from '../manual-page.ts';
-import { startNginx } from '../nginx-process.ts';
-import { freePort } from '../server-process.ts';
-import { coldTest as test, expect } from '../cold-fixture.ts';
+import { sectionOf } from '../drivers/manual-page.ts';
+import { startNginx } from '../drivers/nginx-process.ts';
+import { freePort } from '../drivers/server-process.ts';
+import { coldTest as test, expect } from '../fixtures/cold-fixture.ts';
 
 const TOKEN = 'correct-horse-battery';
 const KEYS = ['page:https://a.test/x', '..', 'a/../b', '100%2F', '/', 'a+b &c/history'];

@@ -3,10 +3,10 @@
  */
 import type { Page } from '@playwright/test';
 import type { Method } from '@stormglass/client';
-import { expectAccessible } from '../accessibility.ts';
-import type { ApiDriver } from '../api-driver.ts';
-import { coldTest, expect } from '../cold-fixture.ts';
-import { switchTo } from '../switch-to.ts';
+import { expectAccessible } from '../drivers/accessibility.ts';
+import type { ApiDriver } from '../drivers/api-driver.ts';
+import { coldTest, expect } from '../fixtures/cold-fixture.ts';
+import { switchTo } from '../drivers/switch-to.ts';
 
 const TOKEN = 'correct-horse-battery';
 

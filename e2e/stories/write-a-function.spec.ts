@@ -1,7 +1,7 @@
 /**
  * Writing a function in the page: a syntax error at its line, and ports from the signature.
  */
-import { expect, test } from '../studio-fixture.ts';
+import { expect, test } from '../fixtures/studio-fixture.ts';
 
 test('a syntax error is shown at its line and column until it is mended', async ({
   api,

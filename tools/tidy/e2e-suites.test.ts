@@ -9,9 +9,9 @@ const STORIES_MAX = 98;
 
 const ALLOWED = [
   // It starts the shared server, and gives out no way to stop it.
-  'e2e/shared-server-fixture.ts',
+  'e2e/fixtures/shared-server-fixture.ts',
   // Its timer only ends a wait that has failed.
-  'e2e/raw-stream.ts',
+  'e2e/drivers/raw-stream.ts',
 ];
 
 const texts = new Map(repositoryFiles().map(({ path, text }) => [path, text]));
@@ -22,7 +22,7 @@ test('a quick end-to-end test starts no server, cluster, command or PostgreSQL',
   expect(quick.length).toBeGreaterThan(QUICK_STORIES.length);
   expect(
     borderProblems(quick, texts, ALLOWED),
-    'Use e2e/shared-server-fixture.ts, or move the test to a *.long.spec.ts or a long story',
+    'Use e2e/fixtures/shared-server-fixture.ts, or move the test to a *.long.spec.ts or a long story',
   ).toEqual([]);
 });
 

@@ -44,7 +44,7 @@ describe('the border', () => {
     ["import { help } from './entry.ts';", 'starts processes'],
     ["import { runProgram } from '@stormglass/node';", 'starts processes'],
     ["import { LocalPostgres } from '@stormglass/node';", 'needs PostgreSQL'],
-    ["import { ServerProcess } from '../../../e2e/server-process.ts';", 'starts processes'],
+    ["import { ServerProcess } from '../../../e2e/drivers/server-process.ts';", 'starts processes'],
     ["import { ThreadPool as Pool } from '@stormglass/node';", 'starts threads'],
     ["import threads from 'node:worker_threads';", 'starts threads'],
     ["import { openPostgresEngine } from '@stormglass/node';", 'needs PostgreSQL'],

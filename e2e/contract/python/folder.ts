@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { listExamples, unwrap } from '@stormglass/client';
-import { COMMAND, startCommand, writeFiles } from '../../command-process.ts';
+import { COMMAND, startCommand, writeFiles } from '../../drivers/command-process.ts';
 import { expect, python, test } from './python-fixture.ts';
 
 const KIT_AND_CLIENT = `import unittest

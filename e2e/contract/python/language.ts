@@ -5,8 +5,8 @@ import type { AddressInfo } from 'node:net';
 import { gzipSync } from 'node:zlib';
 import * as sdk from '@stormglass/client';
 import { allLevels } from '@stormglass/core';
-import type { ApiDriver } from '../../api-driver.ts';
-import { invoke, lambdaClientOf } from '../../lambda-client.ts';
+import type { ApiDriver } from '../../drivers/api-driver.ts';
+import { invoke, lambdaClientOf } from '../../drivers/lambda-client.ts';
 import { expect, test } from './python-fixture.ts';
 
 const putPython = (api: ApiDriver, name: string, source: string) =>

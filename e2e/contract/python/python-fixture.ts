@@ -3,8 +3,8 @@ import { mkdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pipWith, pythonForTests } from '../../../tools/test/python.mjs';
-import { HANG_MS, ServerProcess } from '../../server-process.ts';
-import { test as shared } from '../../shared-server-fixture.ts';
+import { HANG_MS, ServerProcess } from '../../drivers/server-process.ts';
+import { test as shared } from '../../fixtures/shared-server-fixture.ts';
 
 export const { python, withoutPython } = pythonForTests();
 

@@ -3,7 +3,7 @@ import { readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { FunctionDetail } from '@stormglass/client';
 import { buildWheels } from '../../../tools/test/python.mjs';
-import type { ApiDriver } from '../../api-driver.ts';
+import type { ApiDriver } from '../../drivers/api-driver.ts';
 import { newSpace } from '../space-requests.ts';
 import { expect, python, test, WHEELS } from './python-fixture.ts';
 

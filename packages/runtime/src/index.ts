@@ -19,7 +19,7 @@ export {
 } from './cluster/server-roles.ts';
 export { recordCheckOf } from './storage/records/record-codecs.ts';
 export { createWorkerRoles, type WorkerSetup } from './cluster/worker-roles.ts';
-export { FLUSH_NOT_SERIALIZABLE, LIST_NOT_SERIALIZABLE } from './executor/cloud-api.ts';
+export { FLUSH_NOT_SERIALIZABLE, LIST_NOT_SERIALIZABLE } from './executor/cloud/cloud-api.ts';
 export { tooDeep } from './executor/nested/invokes.ts';
 export { stillSideBySide, updatedAfterFlush } from './scheduler/life-cycle/lost-validations.ts';
 export { Executor } from './executor/executor.ts';
@@ -70,7 +70,7 @@ export {
   LOST_VALIDATIONS_WITH_REQUESTS_MAX,
   WATCH_RENEW_MS,
 } from './limits.ts';
-export { sequenceOf } from './executor/neighbours.ts';
+export { sequenceOf } from './executor/attempt/neighbours.ts';
 export { LinkDecoder, LinkEncoder, type LinkSide } from './link/link-codec.ts';
 export type { LinkLimits } from './link/link-limits.ts';
 export { FrameParts } from './link/session-parts.ts';

@@ -37,18 +37,24 @@ import type { DecodedValues } from '../ports/value-decoder.ts';
 import { SCHEDULER } from '../protocol/address.ts';
 import { lostReason, type RestartReason } from '../protocol/values/restart-reason.ts';
 import { runningUs } from '../turns/running-time.ts';
-import { absentReference, referredValue, type ArgumentSource } from './argument-sources.ts';
-import { type Abort, type CallEnd, type CallOutcome, isCatchable, STOPPED } from './call-end.ts';
-import { emitFinished, emitStarted, originOf, type TracedOutcome } from './call-events.ts';
-import { type CallTimer, waitOf } from './call-timer.ts';
-import type { CloudApi } from './cloud-api.ts';
-import type { EffectGate } from './effect-gate.ts';
-import type { Call, LocalAttempt, Nesting } from './local-attempt.ts';
-import { Mailbox } from './mailbox.ts';
-import type { Messenger } from './messenger.ts';
-import type { OutboundCalls } from './outbound-calls.ts';
-import { stallsIn, type TimeOuts } from './time-outs.ts';
-import { TraceBudget } from './trace-budget.ts';
+import { absentReference, referredValue, type ArgumentSource } from './attempt/argument-sources.ts';
+import {
+  type Abort,
+  type CallEnd,
+  type CallOutcome,
+  isCatchable,
+  STOPPED,
+} from './attempt/call-end.ts';
+import { emitFinished, emitStarted, originOf, type TracedOutcome } from './attempt/call-events.ts';
+import { type CallTimer, waitOf } from './attempt/call-timer.ts';
+import type { CloudApi } from './cloud/cloud-api.ts';
+import type { EffectGate } from './cloud/effect-gate.ts';
+import type { Call, LocalAttempt, Nesting } from './attempt/local-attempt.ts';
+import { Mailbox } from './attempt/mailbox.ts';
+import type { Messenger } from './cloud/messenger.ts';
+import type { OutboundCalls } from './cloud/outbound-calls.ts';
+import { stallsIn, type TimeOuts } from './attempt/time-outs.ts';
+import { TraceBudget } from './attempt/trace-budget.ts';
 import { Utilisation } from './utilisation.ts';
 
 /** The requests whose replies may take any time. */

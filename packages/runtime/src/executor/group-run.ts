@@ -27,14 +27,14 @@ import {
   emitTriggered,
   originOf,
   type TracedCall,
-} from './call-events.ts';
+} from './attempt/call-events.ts';
 import { type CallRunner, isLost } from './call-runner.ts';
-import { pathAfter } from './call-timer.ts';
-import { functionOf } from './callees.ts';
-import type { LocalAttempt } from './local-attempt.ts';
+import { pathAfter } from './attempt/call-timer.ts';
+import { functionOf } from './attempt/callees.ts';
+import type { LocalAttempt } from './attempt/local-attempt.ts';
 import type { NodeRunner } from './node-runner.ts';
-import { TraceBudget } from './trace-budget.ts';
-import type { Trigger } from './trigger-inbox.ts';
+import { TraceBudget } from './attempt/trace-budget.ts';
+import type { Trigger } from './attempt/trigger-inbox.ts';
 
 /** Calls share the time limit of an entry if their own differ by at most this. */
 const LIMIT_SLACK_MS = 1;

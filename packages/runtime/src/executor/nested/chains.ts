@@ -31,9 +31,9 @@ import {
   resultsIn,
   withDoneItems,
 } from '../../protocol/values/item-results.ts';
-import type { CallEnd } from '../call-end.ts';
+import type { CallEnd } from '../attempt/call-end.ts';
 import type { TakeNext } from '../call-runner.ts';
-import { recalled, returned } from '../given-calls.ts';
+import { recalled, returned } from '../attempt/given-calls.ts';
 import { type RunStep, type Step, Steps, withValue } from './frame.ts';
 
 /** Every `shares`th item of a list, beginning at the index `share`. */

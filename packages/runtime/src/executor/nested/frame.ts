@@ -3,12 +3,12 @@
  */
 import type { CallId, Failure, Key, Session } from '@stormglass/core';
 import type { GivenOutcomes } from '../../protocol/values/given.ts';
-import type { ArgumentSource } from '../argument-sources.ts';
-import type { Abort, CallEnd, CallOutcome } from '../call-end.ts';
+import type { ArgumentSource } from '../attempt/argument-sources.ts';
+import type { Abort, CallEnd, CallOutcome } from '../attempt/call-end.ts';
 import type { TakeNext } from '../call-runner.ts';
-import type { CallTimer } from '../call-timer.ts';
-import type { Callees } from '../callees.ts';
-import type { LocalAttempt, Nesting } from '../local-attempt.ts';
+import type { CallTimer } from '../attempt/call-timer.ts';
+import type { Callees } from '../attempt/callees.ts';
+import type { LocalAttempt, Nesting } from '../attempt/local-attempt.ts';
 
 export interface Frame extends Nesting {
   readonly local: LocalAttempt;

@@ -14,12 +14,12 @@ import {
 } from '@stormglass/core';
 import type { CloudReply, CloudRequest } from '../../ports/function-host.ts';
 import { reasonOf } from '../../protocol/values/restart-reason.ts';
-import { argumentSources } from '../argument-sources.ts';
-import type { CallEnd } from '../call-end.ts';
+import { argumentSources } from '../attempt/argument-sources.ts';
+import type { CallEnd } from '../attempt/call-end.ts';
 import type { CallRunner } from '../call-runner.ts';
-import { CallTally } from '../call-tally.ts';
-import { misfitOf, parametersOf } from '../callees.ts';
-import { awaited, type Call, type Callings, OUTERMOST } from '../local-attempt.ts';
+import { CallTally } from '../attempt/call-tally.ts';
+import { misfitOf, parametersOf } from '../attempt/callees.ts';
+import { awaited, type Call, type Callings, OUTERMOST } from '../attempt/local-attempt.ts';
 import { type RunStep, Steps } from './frame.ts';
 import type { Invoked } from './scheduler-requests.ts';
 import { Starts, type StartsOptions } from './starts.ts';

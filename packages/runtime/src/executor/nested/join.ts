@@ -3,9 +3,9 @@
  */
 import type { CallId, ProtocolStrategies, Session } from '@stormglass/core';
 import { reasonOf } from '../../protocol/values/restart-reason.ts';
-import { type CallOutcome, STOPPED } from '../call-end.ts';
+import { type CallOutcome, STOPPED } from '../attempt/call-end.ts';
 import type { CallRunner } from '../call-runner.ts';
-import type { LocalAttempt } from '../local-attempt.ts';
+import type { LocalAttempt } from '../attempt/local-attempt.ts';
 
 interface Joined {
   readonly session: Session;

@@ -29,17 +29,22 @@ import { shareIdOf } from '../../protocol/values/shares.ts';
 import type { SubDag } from '../../protocol/values/sub-dag.ts';
 import { Pieces } from '../../turns/pieces.ts';
 import { runningUs } from '../../turns/running-time.ts';
-import { absentReference, referredValue } from '../argument-sources.ts';
-import { type Abort, type CallEnd, type CallOutcome, STOPPED } from '../call-end.ts';
+import { absentReference, referredValue } from '../attempt/argument-sources.ts';
+import { type Abort, type CallEnd, type CallOutcome, STOPPED } from '../attempt/call-end.ts';
 import type { CallRunner } from '../call-runner.ts';
-import { CallTally } from '../call-tally.ts';
-import { CallTimer } from '../call-timer.ts';
-import { type Definitions, functionOf, subDagOf } from '../callees.ts';
-import type { CloudApi } from '../cloud-api.ts';
-import { isNew, outcomeOfGiven, pending, recalled, returned } from '../given-calls.ts';
-import { type Call, type Callings, type LocalAttempt, OUTERMOST } from '../local-attempt.ts';
-import { Retries } from '../retries.ts';
-import { stallsIn, type TimeOuts } from '../time-outs.ts';
+import { CallTally } from '../attempt/call-tally.ts';
+import { CallTimer } from '../attempt/call-timer.ts';
+import { type Definitions, functionOf, subDagOf } from '../attempt/callees.ts';
+import type { CloudApi } from '../cloud/cloud-api.ts';
+import { isNew, outcomeOfGiven, pending, recalled, returned } from '../attempt/given-calls.ts';
+import {
+  type Call,
+  type Callings,
+  type LocalAttempt,
+  OUTERMOST,
+} from '../attempt/local-attempt.ts';
+import { Retries } from '../attempt/retries.ts';
+import { stallsIn, type TimeOuts } from '../attempt/time-outs.ts';
 import { Chains, itemsAmong, type ListCall } from './chains.ts';
 import {
   failedAt,

@@ -12,11 +12,11 @@ import {
   type WorkerId,
 } from '@stormglass/core';
 import type { Ports } from '../../ports/ports.ts';
-import { type CallEnd, type CallOutcome, isCatchable } from '../call-end.ts';
-import { emitFinished, emitStarted, originOf, type TracedCall } from '../call-events.ts';
+import { type CallEnd, type CallOutcome, isCatchable } from '../attempt/call-end.ts';
+import { emitFinished, emitStarted, originOf, type TracedCall } from '../attempt/call-events.ts';
 import type { CallRunner } from '../call-runner.ts';
-import type { CloudApi } from '../cloud-api.ts';
-import { TraceBudget } from '../trace-budget.ts';
+import type { CloudApi } from '../cloud/cloud-api.ts';
+import { TraceBudget } from '../attempt/trace-budget.ts';
 import type { Step } from './frame.ts';
 
 interface OuterCallOptions {

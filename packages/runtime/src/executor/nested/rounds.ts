@@ -12,8 +12,8 @@ import {
   tooManyRounds,
 } from '@stormglass/core';
 import { type Given, type GivenOutcomes, STATE, textOf } from '../../protocol/values/given.ts';
-import { type Abort, type CallEnd, failedCondition, STOPPED } from '../call-end.ts';
-import { outcomeOfGiven, pending, returned } from '../given-calls.ts';
+import { type Abort, type CallEnd, failedCondition, STOPPED } from '../attempt/call-end.ts';
+import { outcomeOfGiven, pending, returned } from '../attempt/given-calls.ts';
 import { failedAt, type RunStep, type Step, Steps, withValue } from './frame.ts';
 import { openWait } from './wait.ts';
 

@@ -18,8 +18,8 @@ import type { Ports } from '../../ports/ports.ts';
 import { executorAddress, SCHEDULER } from '../../protocol/address.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
 import type { LoadedParts } from '../../protocol/values/item-results.ts';
-import type { Callees, Definitions } from '../callees.ts';
-import type { LocalAttempt } from '../local-attempt.ts';
+import type { Callees, Definitions } from '../attempt/callees.ts';
+import type { LocalAttempt } from '../attempt/local-attempt.ts';
 
 /** A function or DAG that `cloud.invoke` runs like a node. */
 export interface Invoked {

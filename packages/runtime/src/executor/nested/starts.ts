@@ -18,12 +18,12 @@ import {
   succeed,
 } from '@stormglass/core';
 import { runLimitsOf } from '../../limits.ts';
-import { duringUpgrade } from '../during-upgrade.ts';
+import { duringUpgrade } from '../cloud/during-upgrade.ts';
 import { noteIdOf } from '../../messaging/note-id.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { CloudRequest } from '../../ports/function-host.ts';
-import { misfitOf } from '../callees.ts';
-import type { Call } from '../local-attempt.ts';
+import { misfitOf } from '../attempt/callees.ts';
+import type { Call } from '../attempt/local-attempt.ts';
 import type { SchedulerRequests } from './scheduler-requests.ts';
 
 type Request = Extract<CloudRequest, { type: 'start' }>;

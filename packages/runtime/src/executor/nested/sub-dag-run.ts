@@ -21,11 +21,11 @@ import { COMPOSED_LENGTH_MAX } from '../../limits.ts';
 import type { Ports } from '../../ports/ports.ts';
 import type { Argument } from '../../protocol/to-executor.ts';
 import type { SubDag } from '../../protocol/values/sub-dag.ts';
-import { argumentSources, withDefaults } from '../argument-sources.ts';
-import { type CallEnd, type CallOutcome, failedCondition, STOPPED } from '../call-end.ts';
-import { emitSkipped, emitTriggered } from '../call-events.ts';
-import { parametersOf } from '../callees.ts';
-import { givenOf, isNew, pending } from '../given-calls.ts';
+import { argumentSources, withDefaults } from '../attempt/argument-sources.ts';
+import { type CallEnd, type CallOutcome, failedCondition, STOPPED } from '../attempt/call-end.ts';
+import { emitSkipped, emitTriggered } from '../attempt/call-events.ts';
+import { parametersOf } from '../attempt/callees.ts';
+import { givenOf, isNew, pending } from '../attempt/given-calls.ts';
 import {
   inSequence,
   type Neighbours,
@@ -33,7 +33,7 @@ import {
   NO_OUTGOING,
   type NumberedEdge,
   type Outgoing,
-} from '../neighbours.ts';
+} from '../attempt/neighbours.ts';
 import { resultsTooLarge } from './chains.ts';
 import { failedAt, type RunStep, type Step, Steps } from './frame.ts';
 import type { Join } from './join.ts';

@@ -8,8 +8,8 @@ import {
   msOfIsoTime,
   type Wait,
 } from '@stormglass/core';
-import type { CallOutcome } from '../call-end.ts';
-import { pending } from '../given-calls.ts';
+import type { CallOutcome } from '../attempt/call-end.ts';
+import { pending } from '../attempt/given-calls.ts';
 import { failedAt, type Frame } from './frame.ts';
 
 interface WaitPorts {

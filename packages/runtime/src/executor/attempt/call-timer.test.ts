@@ -1,0 +1,67 @@
+import { expect, test } from 'vitest';
+import { ExecutorStage } from '../../testkit/executor-stage.ts';
+
+const GET = { type: 'get', keys: ['k'] };
+const SLEEP = { type: 'sleep', durationMs: 5_000 };
+
+test.each([
+  ['a read', [GET], 'unavailable'],
+  ['a sleep', [SLEEP], 'timeout'],
+  ['nothing', [], 'timeout'],
+])('[QUEUE4] a function whose time ends while it waits for %s', (_, requests, type) => {
+  const stage = new ExecutorStage('w1', 'lww');
+  stage.start();
+  const [call] = stage.calls;
+  for (const request of requests) call.request(request, () => {});
+  stage.advance(1_000);
+  call.finished({ status: 'failed', failure: { type: 'timeout', detail: 'f ran too long.' } });
+  expect(stage.take('scheduler.failed')).toMatchObject([{ failure: { type } }]);
+});
+
+test.each([10, 250])('[QUEUE4] a loop of reads of %i ms is to blame for its time-out', (readMs) => {
+  const stage = new ExecutorStage('w1', 'lww');
+  stage.start();
+  const [call] = stage.calls;
+  for (let read = 0; read < 1_000 / readMs; read += 1) {
+    call.request(GET, () => {});
+    stage.advance(readMs);
+    const [{ request, session }] = stage.take('cache.get');
+    stage.executor.receive({ type: 'cache.get-result', request, session, found: ['absent'] });
+  }
+  call.finished({ status: 'failed', failure: { type: 'timeout', detail: 'f ran too long.' } });
+  const [{ request, stalledUs }] = stage.take('scheduler.timed-out');
+  expect(stalledUs).toBe(readMs === 10 ? 0 : 1_000_000);
+  stage.executor.receive({ type: 'executor.timeout-stands', request });
+  expect(stage.take('scheduler.failed')).toMatchObject([{ failure: { type: 'timeout' } }]);
+});
+
+test.each([
+  ['has computed', 30_000, []],
+  ['was kept from its thread', 0, [{ stalledUs: expect.toSatisfy((us) => us >= 20_000_000) }]],
+])(
+  '[STILL2] a late time-out is in doubt only if others are to blame: the call %s',
+  (_, computedMs, asked) => {
+    const stage = new ExecutorStage('w1', 'lww');
+    stage.start({ timeoutMs: 60_000 });
+    stage.meters[0].computedMs = computedMs;
+    stage.advance(30_000);
+    stage.calls[0].finished({
+      status: 'failed',
+      failure: { type: 'timeout', detail: 'f ran too long.' },
+    });
+    expect(stage.take('scheduler.timed-out')).toMatchObject(asked);
+  },
+);
+
+test('[QUEUE4] a probe learns how long a call has waited for an instance and for storage', () => {
+  const stage = new ExecutorStage('w1', 'lww');
+  stage.start();
+  for (const waits of [true, false]) {
+    stage.meters[0].setWaitsForInstance(waits);
+    stage.advance(300);
+  }
+  stage.calls[0].request(GET, () => {});
+  stage.advance(200);
+  stage.executor.receive({ type: 'executor.probe', invocation: 'i1', attempt: 1 });
+  expect(stage.take('scheduler.progress')).toMatchObject([{ stalledUs: 500_000 }]);
+});

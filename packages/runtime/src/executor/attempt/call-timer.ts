@@ -1,0 +1,189 @@
+/**
+ * Splits the time of one call into computing and the kinds of waiting, for objectives (docs/scaling.md).
+ */
+import type { FunctionDefinition } from '@stormglass/core';
+import { WAIT_STALL_MS } from '../../limits.ts';
+import type { Clock } from '../../ports/clock.ts';
+import type { CloudRequest } from '../../ports/function-host.ts';
+import type { NodeTimes } from '../../protocol/values/node-times.ts';
+import { joinPaths, type PathTime } from '../../protocol/values/path-time.ts';
+import type { Trigger } from './trigger-inbox.ts';
+
+type Wait = 'reading' | 'storing' | 'outside';
+
+const WAITS: Partial<Record<CloudRequest['type'], Wait>> = {
+  get: 'reading',
+  siblings: 'reading',
+  list: 'reading',
+  put: 'storing',
+  delete: 'storing',
+  merge: 'storing',
+  flush: 'storing',
+};
+
+export const waitOf = ({ type }: CloudRequest): Wait => WAITS[type] ?? 'outside';
+
+const NO_PATH: PathTime = [0, 0, 0, 0, 0, '', 0];
+const NO_WAITS = { reading: 0, storing: 0, outside: 0 } as const;
+
+/** The path after a call that has only computed; `undefined` with a host that measures nothing. */
+export function pathAfter(
+  before: PathTime | undefined,
+  name: string,
+  computedMs: number,
+): PathTime | undefined {
+  return computedMs === 0 ? undefined : extended(before ?? NO_PATH, name, computedMs, NO_WAITS);
+}
+
+function extended(
+  before: PathTime,
+  name: string,
+  computedMs: number,
+  { reading, storing, outside }: Readonly<Record<Wait, number>>,
+): PathTime {
+  const computedUs = Math.round(computedMs * 1_000);
+  return [
+    before[0] + computedUs,
+    before[1] + reading,
+    before[2] + storing,
+    before[3] + outside,
+    before[4] + computedUs,
+    computedUs >= before[6] ? name : before[5],
+    Math.max(computedUs, before[6]),
+  ];
+}
+
+export class CallTimer {
+  /** The host adds to it. */
+  computedMs = 0;
+  readonly #clock: Clock;
+  readonly #before: PathTime | undefined;
+  readonly #nodesBefore: NodeTimes | undefined;
+  /** When the node could have begun; `undefined` unless the run's nodes are timed. */
+  readonly #readyUs: number | undefined;
+  readonly #waitedUs = { reading: 0, storing: 0, outside: 0 };
+  #awaited = 0;
+  #awaitedOutside = 0;
+  #longestStallUs = 0;
+  /** The longest stall since the function began. */
+  #ownStallUs = 0;
+  /** The sum of the stalls since then. */
+  #ownStallsUs = 0;
+  #instanceWaitUs = 0;
+  #instanceSinceUs: number | undefined;
+  #sinceUs = 0;
+
+  constructor(clock: Clock, triggers: Iterable<Trigger>, arrivedUs: number | undefined) {
+    this.#clock = clock;
+    this.#readyUs = arrivedUs;
+    for (const { time, sentUs, nodeTimes } of triggers) {
+      this.#before = joinPaths(this.#before, time);
+      if (this.#readyUs === undefined) continue;
+      this.#readyUs = Math.max(this.#readyUs, sentUs ?? clock.nowUs());
+      if (nodeTimes !== undefined) this.#nodesBefore = [...(this.#nodesBefore ?? []), ...nodeTimes];
+    }
+  }
+
+  get waitsOutside(): boolean {
+    return this.#awaitedOutside > 0;
+  }
+
+  /** The times that the triggers have brought, which a skipped node passes on. */
+  get timesBefore(): Pick<Trigger, 'time' | 'nodeTimes'> {
+    return { time: this.#before, nodeTimes: this.#nodesBefore };
+  }
+
+  /** A retry's time-out is not excused by the stalls of the calls before it. */
+  forgetStalls(): void {
+    this.#longestStallUs = 0;
+  }
+
+  /**
+   * Adds the times of a nested call that has ended.
+   * @param width how many ran side by side, whose waits count once
+   */
+  absorb(inner: CallTimer, width: number): void {
+    this.computedMs += inner.computedMs;
+    this.#ownStallsUs += inner.stallsUs() / width;
+    for (const wait of ['reading', 'storing', 'outside'] as const)
+      this.#waitedUs[wait] += Math.round(inner.#waitedUs[wait] / width);
+  }
+
+  setWaitsForInstance(waits: boolean): void {
+    this.#instanceWaitUs = this.instanceWaitUs();
+    this.#instanceSinceUs = waits ? this.#clock.nowUs() : undefined;
+  }
+
+  instanceWaitUs(): number {
+    const sinceUs = this.#instanceSinceUs;
+    return this.#instanceWaitUs + (sinceUs === undefined ? 0 : this.#clock.nowUs() - sinceUs);
+  }
+
+  begin(wait: Wait): void {
+    if (this.#awaited === 0) this.#sinceUs = this.#clock.nowUs();
+    this.#awaited += 1;
+    if (wait === 'outside') this.#awaitedOutside += 1;
+  }
+
+  /** Waits that overlap count once: each moment goes to the one that ends next. */
+  end(wait: Wait): void {
+    const nowUs = this.#clock.nowUs();
+    this.#waitedUs[wait] += nowUs - this.#sinceUs;
+    this.#longestStallUs = Math.max(this.#longestStallUs, this.#stallUntil(nowUs));
+    this.#ownStallUs = Math.max(this.#ownStallUs, this.#stallUntil(nowUs));
+    this.#ownStallsUs += this.#stallUntil(nowUs);
+    this.#sinceUs = nowUs;
+    this.#awaited -= 1;
+    if (wait === 'outside') this.#awaitedOutside -= 1;
+  }
+
+  /**
+   * The longest that the call has done nothing but wait for storage. Waits do not add up, or a loop of slow
+   * flushes would be excused each time, and an accepted run of it would never end.
+   */
+  stalledUs(): number {
+    const stalledUs = Math.max(this.#longestStallUs, this.#stallUntil(this.#clock.nowUs()));
+    return Math.max(0, stalledUs - this.computedMs * 1_000);
+  }
+
+  /** The function begins, and with it its time-out. */
+  beginFunction(): void {
+    this.#ownStallUs = 0;
+    this.#ownStallsUs = 0;
+  }
+
+  /** Like {@link stalledUs}, without the reading of arguments, which uses none of the function's time. */
+  functionStalledUs(): number {
+    const stalledUs = Math.max(this.#ownStallUs, this.#stallUntil(this.#clock.nowUs()));
+    return Math.max(0, stalledUs - this.computedMs * 1_000);
+  }
+
+  /** All long waits for storage since the function began, also those of nested calls that have ended. */
+  stallsUs(): number {
+    return this.#ownStallsUs + this.#stallUntil(this.#clock.nowUs());
+  }
+
+  #stallUntil(nowUs: number): number {
+    const waitUs = nowUs - this.#sinceUs;
+    const isForStorage = this.#awaited > this.#awaitedOutside;
+    return isForStorage && waitUs >= WAIT_STALL_MS * 1_000 ? waitUs : 0;
+  }
+
+  /** The path up to the end of this call; `undefined` with a host that measures nothing. */
+  path(name: string): PathTime | undefined {
+    if (this.computedMs === 0) return undefined;
+    return extended(this.#before ?? NO_PATH, name, this.computedMs, this.#waitedUs);
+  }
+
+  /** Those that the triggers have brought, and this call's if its function has an objective. */
+  nodeTimes({
+    name,
+    objective,
+  }: Pick<FunctionDefinition, 'name' | 'objective'>): NodeTimes | undefined {
+    if (this.#readyUs === undefined || objective === undefined) return this.#nodesBefore;
+    const path = extended(NO_PATH, name, this.computedMs, this.#waitedUs);
+    // `#readyUs` may be by another machine's clock.
+    const elapsedUs = Math.max(this.#clock.nowUs() - this.#readyUs, path[0]);
+    return [...(this.#nodesBefore ?? []), { function: name, elapsedUs, path }];
+  }
+}

@@ -1,0 +1,80 @@
+/**
+ * The functions and sub-DAGs that nodes run, in the versions of one plan.
+ */
+import {
+  type DagNode,
+  type Failure,
+  type FunctionDefinition,
+  type FunctionName,
+  functionVersionId,
+  must,
+  type Parameter,
+  type SpaceId,
+  type Start,
+  WAIT_SIGNATURE,
+} from '@stormglass/core';
+import type { SubDag, SubDags } from '../../protocol/values/sub-dag.ts';
+
+export interface Callees {
+  readonly functions: ReadonlyMap<FunctionName, FunctionDefinition>;
+  readonly subDags: SubDags | undefined;
+}
+
+/** A function version that this executor was never sent, or has lost. */
+export interface MissingDefinition {
+  readonly missing: string;
+}
+
+export const functionOf = ({ functions }: Callees, name: FunctionName): FunctionDefinition =>
+  must(functions.get(name), `${name} has come with its definition`);
+
+export const subDagOf = ({ subDags }: Callees, name: string): SubDag =>
+  must(subDags?.get(name), `${name} has come with the plan`);
+
+export const parametersOf = (callees: Callees, node: DagNode): FunctionDefinition['parameters'] => {
+  if (node.function !== undefined) return functionOf(callees, node.function).parameters;
+  return (node.dag === undefined ? WAIT_SIGNATURE : subDagOf(callees, node.dag)).parameters;
+};
+
+/** The failure of a `cloud.invoke` or `cloud.start` whose values do not fit the parameters. */
+export function misfitOf(
+  { name, values }: Pick<Start, 'name' | 'values'>,
+  parameters: readonly Parameter[],
+): Failure | undefined {
+  const unknown = values.keys().find((given) => parameters.every((one) => one.name !== given));
+  if (unknown !== undefined) {
+    const known = parameters.map((one) => one.name).join(', ') || 'none';
+    const detail = `${name} has no parameter ${unknown}. It has: ${known}.`;
+    return { type: 'unknown-parameter', detail, parameter: unknown };
+  }
+  const missing = parameters.find((one) => one.required && !values.has(one.name))?.name;
+  if (missing === undefined) return undefined;
+  return {
+    type: 'missing-argument',
+    detail: `${name} needs a value for ${missing}.`,
+    parameter: missing,
+  };
+}
+
+/** The definitions that an executor has been sent. */
+export class Definitions {
+  readonly #byVersion = new Map<string, FunctionDefinition>();
+
+  add(definitions: readonly FunctionDefinition[]): void {
+    for (const definition of definitions)
+      this.#byVersion.set(functionVersionId(definition), definition);
+  }
+
+  delete(versionId: string): void {
+    this.#byVersion.delete(versionId);
+  }
+
+  find(
+    space: SpaceId | undefined,
+    name: FunctionName,
+    versions: ReadonlyMap<FunctionName, number>,
+  ): FunctionDefinition | MissingDefinition {
+    const id = functionVersionId({ space, name, version: versions.get(name) ?? 0 });
+    return this.#byVersion.get(id) ?? { missing: id };
+  }
+}

@@ -1,0 +1,42 @@
+/**
+ * Converts between the outcomes of calls and the entries of a checkpoint.
+ */
+import type { NodeOutcome } from '@stormglass/core';
+import type { Given, GivenOutcomes } from '../../protocol/values/given.ts';
+import type { CallOutcome } from './call-end.ts';
+
+export const pending = (inside: Iterable<readonly [string, Given]>): CallOutcome => ({
+  status: 'pending',
+  inside: new Map(inside),
+});
+
+export const returned = (value: string | undefined): Given => ({ status: 'returned', value });
+
+/** The outcome of a call that is given, and so is not made. A skipped node has none. */
+export function outcomeOfGiven(path: string, given: Given | undefined): CallOutcome | undefined {
+  switch (given?.status) {
+    case 'returned':
+      return { status: 'returned', value: given.value };
+    case 'failed':
+      return { status: 'failed', failure: given.failure, isCatchable: true };
+    case 'waiting':
+      return pending([[path, given]]);
+    default:
+      return undefined;
+  }
+}
+
+export const isNew = (given: Given | undefined): boolean =>
+  given !== undefined && 'isNew' in given && given.isNew === true;
+
+/** The outcome that an earlier segment has left for a call. No event tells of it again. */
+export function recalled(all: GivenOutcomes | undefined, path: string): CallOutcome | undefined {
+  const given = all?.get(path);
+  return isNew(given) ? undefined : outcomeOfGiven(path, given);
+}
+
+/** @param isNeeded whether an edge or the result may still need the value */
+export function givenOf(outcome: NodeOutcome, isNeeded: boolean): Given {
+  if (outcome.status === 'returned') return returned(isNeeded ? outcome.value : undefined);
+  return outcome.status === 'failed' ? { status: 'failed', failure: outcome.failure } : outcome;
+}

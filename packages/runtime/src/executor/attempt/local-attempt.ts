@@ -1,0 +1,469 @@
+/**
+ * One attempt of an invocation as one executor sees it: the DAG with its arguments and placement, the
+ * triggers received, and the calls running here.
+ */
+import {
+  type CallId,
+  type Capsule,
+  type DagNode,
+  decideNode,
+  decodeSessionToken,
+  type Dependencies,
+  type EncodedValue,
+  type ExecutorId,
+  fail,
+  type Failure,
+  type FunctionDefinition,
+  type InvocationId,
+  type Key,
+  keysReadAfter,
+  levelTraits,
+  MAIN_SPACE,
+  must,
+  NO_DEPENDENCIES,
+  type NodeDecision,
+  type NodeId,
+  parameterOf,
+  type ProtocolStrategies,
+  type Result,
+  type Session,
+  type SessionToken,
+  type SpaceId,
+  spaceOf,
+  startSession,
+  succeed,
+  unreadableToken,
+  type VectorClock,
+  type WorkerId,
+} from '@stormglass/core';
+import { NESTED_CALLS_TRACED_MAX, runLimitsOf } from '../../limits.ts';
+import type {
+  Chunk,
+  CloudReply,
+  CloudRequest,
+  CpuBudget,
+  FunctionHost,
+} from '../../ports/function-host.ts';
+import type { Cancel } from '../../ports/timers.ts';
+import type { MessageOf } from '../../protocol/role-message.ts';
+import type { Argument } from '../../protocol/to-executor.ts';
+import type { StepQueue } from '../../turns/step-queue.ts';
+import { withDefaults } from './argument-sources.ts';
+import type { CallTally, TraceRoom } from './call-tally.ts';
+import type { CallTimer } from './call-timer.ts';
+import { type Callees, parametersOf } from './callees.ts';
+import type { FlushedWrites } from './flushed-writes.ts';
+import type { KeyOrder } from './key-order.ts';
+import type { Mailbox } from './mailbox.ts';
+import {
+  inSequence,
+  type Neighbours,
+  neighboursIn,
+  NO_OUTGOING,
+  type Outgoing,
+  sequenceOf,
+} from './neighbours.ts';
+import type { PutPipeline } from './put-pipeline.ts';
+import type { RequestBases } from './request-basis.ts';
+import { WriteBudget } from './space-requests.ts';
+import type { TraceBudget } from './trace-budget.ts';
+import { type Trigger, TriggerInbox } from './trigger-inbox.ts';
+
+/** Where a nested call stands. */
+export interface Nesting {
+  /** The sub-DAGs and invokes around it. */
+  readonly depth: number;
+  /** The functions that wait for it in `cloud.invoke`. */
+  readonly callers: number;
+  /** When the first of the sub-DAGs around it times out, in microseconds since the cluster started. */
+  readonly deadlineUs: number;
+  /** If not, it has events only if it fails. */
+  readonly isTraced: boolean;
+  readonly tally: CallTally;
+  /** The sub-DAG that it stands in, and what the paths of that one's nodes begin with. */
+  readonly scope?: { readonly prefix: string; readonly nodes: readonly DagNode[] } | undefined;
+}
+
+export const OUTERMOST = { depth: 0, callers: 0, deadlineUs: Infinity } as const;
+
+/** The requests of one call that run other functions, or signal other runs. */
+export interface Callings {
+  /** Takes a request whose effect waits for the commit. */
+  readonly defer: (
+    request: Extract<CloudRequest, { type: 'start' | 'resume' | 'cancel' }>,
+    reply: (reply: CloudReply) => void,
+  ) => void;
+  readonly invoke: (
+    request: Extract<CloudRequest, { type: 'invoke' }>,
+    reply: (reply: CloudReply) => void,
+  ) => void;
+  /** Calls `then` once every request is answered or aborted. */
+  readonly whenIdle: (then: () => void) => void;
+  /** Stops the callees, and drops their writes. */
+  readonly abort: () => void;
+}
+
+/** The response that a call streams. */
+export interface Streaming {
+  /** A part of the response, or the flush before it, may have left, so the call must not be repeated. */
+  readonly hasSent: boolean;
+  /** The size of the body so far. Absent before the first chunk. */
+  readonly bytes: number | undefined;
+  readonly onChunk: (chunk: Chunk, reply: (reply: CloudReply) => void) => void;
+  /** The call's result: `{streamedBytes}`, or a generator's unsent values as `{streamedEvents}`. */
+  readonly resultOf: (returned: EncodedValue | undefined) => EncodedValue | undefined;
+}
+
+/** A function of the attempt that runs on this executor. Items that share an entry pass one record on. */
+export interface Call extends CallId {
+  readonly local: LocalAttempt;
+  readonly worker: WorkerId;
+  readonly executor: ExecutorId;
+  /** The call's address. */
+  readonly id: string;
+  readonly definition: FunctionDefinition;
+  readonly mailbox: Mailbox;
+  readonly startedUs: number;
+  readonly timer: CallTimer;
+  session: Session;
+  /** `undefined` for a node of the run's own DAG. */
+  readonly nesting: Nesting | undefined;
+  /** Made at the first `cloud.invoke`, start or signal. */
+  callings: Callings | undefined;
+  /** `undefined` if the call is not traced. */
+  traceBudget: TraceBudget | undefined;
+  /** Counts the groups of reads that the function asked for together. */
+  readGroup: number;
+  /** Writes that the cache has not answered yet. */
+  writesWaiting: number;
+  /** Made at the first write. */
+  keyOrder: KeyOrder | undefined;
+  /** Made at the first list. One runs at a time, since each keeps all storage nodes busy. */
+  lists?: StepQueue;
+  /** Made at the first update. By key, the version of the session's own write when the update read it. */
+  updates?: Map<Key, VectorClock>;
+  /** Made at the first chunk. */
+  stream?: Streaming;
+  /** Made at the first flush. */
+  flushedWrites: FlushedWrites | undefined;
+  /** Puts and deletes that the cache could not answer at once. At `WAITED_PUTS_MAX` they get a pipeline. */
+  waitedPuts: number;
+  pipeline: PutPipeline | undefined;
+  /** Keys and bytes accessed so far, as a fraction of the bulk threshold. */
+  bulkShare: number;
+  /** Set when the function returns with writes pending; called when all are done or one is refused. */
+  onWritten: ((failure: Failure | undefined) => void) | undefined;
+  /** Reads, writes and flushes that are sent and not answered. */
+  unanswered: number;
+  /** Set when the function has ended and the call waits for those answers. */
+  onSettled: (() => void) | undefined;
+}
+
+/** Counts a request of the call as unanswered until `take` has had its answer. */
+export function awaited<Answer>(
+  call: Call,
+  take: (answer: Answer) => void,
+): (answer: Answer) => void {
+  call.unanswered += 1;
+  return (answer) => {
+    const { onSettled } = call;
+    call.unanswered -= 1;
+    take(answer);
+    if (call.unanswered === 0) onSettled?.();
+  };
+}
+
+/** Memoised by node list, which the attempts of one plan share. */
+const nodeIndexes = new WeakMap<readonly DagNode[], ReadonlyMap<NodeId, DagNode>>();
+
+function nodesById(nodes: readonly DagNode[]): ReadonlyMap<NodeId, DagNode> {
+  const known = nodeIndexes.get(nodes);
+  if (known !== undefined) return known;
+  const index = new Map(nodes.map((node) => [node.id, node]));
+  nodeIndexes.set(nodes, index);
+  return index;
+}
+
+const FOREIGN_TOKEN: Failure = {
+  type: 'invalid-session',
+  detail: 'The session token belongs to another space. Start without a token.',
+};
+
+const isTokenOf = (space: SpaceId, { causalContext, seen }: SessionToken): boolean =>
+  [...causalContext.keys(), ...seen.keys()].every((key) => spaceOf(key) === space);
+
+/** The executors of a worker share its thread, so each gets a part of the time, by its number of nodes. */
+function cpuBudgetOf(
+  { space, sliceMs, schedule }: MessageOf<'executor.start'>,
+  worker: WorkerId,
+  nodesHere: number,
+): CpuBudget | undefined {
+  const { cpuMs } = runLimitsOf(space);
+  if (cpuMs === Infinity || sliceMs === undefined) return undefined;
+  const onWorker = [...schedule.values()].filter((place) => place.worker === worker);
+  return { leftMs: (cpuMs * nodesHere) / onWorker.length };
+}
+
+interface AwaitedList {
+  readonly onShareEnded: (message: MessageOf<'executor.share-ended'>) => void;
+}
+
+interface RunningShare {
+  readonly stopAfter: (index: number) => void;
+}
+
+export class LocalAttempt {
+  readonly start: MessageOf<'executor.start'>;
+  /** `undefined` for `main`, which has no write budget either. */
+  readonly space: SpaceId | undefined;
+  readonly writeBudget: WriteBudget | undefined;
+  readonly cpuBudget: CpuBudget | undefined;
+  readonly inbox: TriggerInbox;
+  readonly calls = new Set<Call>();
+  readonly callees: Callees;
+  readonly traceRoom: TraceRoom = { left: NESTED_CALLS_TRACED_MAX };
+  /** Nested calls here that have begun and not ended. */
+  nestedUnderWay = 0;
+  /** A call here has used `cloud.invoke`. */
+  hasInvoked = false;
+  /** Made at the first flush; see `FlushedWrites`. */
+  flushed: Map<Key, Capsule> | undefined;
+  /** Made at the first unsafe request whose call's commit is validated. */
+  requestBases: RequestBases | undefined;
+  /** Nodes and shares of lists placed on this executor that have not finished. */
+  nodesLeft: number;
+  /** Nodes whose triggers are complete and that have not finished, also during a back-off. */
+  readonly underWay = new Set<NodeId>();
+  /** Cancels each back-off that runs. */
+  readonly backOffs = new Set<Cancel>();
+  /** The group that runs the attempt's nodes, for as long as it is a member. */
+  group: { readonly drop: (local: LocalAttempt) => void } | undefined;
+  /** The attempt's next call, which its group has begun. `start` takes that over, in place of the host's. */
+  begun: { readonly startedUs: number; readonly start: FunctionHost['start'] } | undefined;
+  /** The scheduler has been told that a call waits. */
+  hasReportedWait = false;
+  /** A failure or restart was sent to the scheduler, so remaining calls do not count as progress. */
+  hasReported = false;
+  /** The attempt was cancelled; no further call starts. */
+  isCancelled = false;
+  /** When the invocation times out, in the worker's running time. */
+  readonly deadlineUs: number;
+  /** How long the worker had stood still when the attempt came. */
+  readonly stoodStillBeforeUs: number;
+  readonly #nodesHere: number;
+  readonly #outgoing: Neighbours['outgoing'];
+  readonly #incoming: Neighbours['incoming'];
+  readonly #upstream: Neighbours['upstream'];
+  #cancels: Set<Cancel> | undefined;
+  #lists: Map<NodeId, AwaitedList> | undefined;
+  #shares: Map<NodeId, RunningShare> | undefined;
+  #token: Result<SessionToken> | undefined;
+  #continued: Session | undefined;
+  #withoutCloud: ReadonlySet<NodeId> | undefined;
+
+  constructor(
+    start: MessageOf<'executor.start'>,
+    { callees, nodesHere }: { readonly callees: Callees; readonly nodesHere: number },
+    {
+      strategies,
+      deadlineUs,
+      stoodStillBeforeUs = 0,
+      worker,
+    }: {
+      readonly worker: WorkerId;
+      readonly strategies: ProtocolStrategies;
+      readonly deadlineUs: number;
+      readonly stoodStillBeforeUs?: number | undefined;
+    },
+  ) {
+    this.start = start;
+    this.space = start.space;
+    this.writeBudget = runLimitsOf(start.space).isLimited ? new WriteBudget() : undefined;
+    this.cpuBudget = cpuBudgetOf(start, worker, nodesHere);
+    this.deadlineUs = deadlineUs;
+    this.stoodStillBeforeUs = stoodStillBeforeUs;
+    this.callees = callees;
+    this.#nodesHere = nodesHere;
+    this.nodesLeft = nodesHere;
+    const drawn = neighboursIn(start.edges);
+    const { outgoing, incoming, upstream } =
+      start.isSequential === true ? inSequence(drawn, sequenceOf(start)) : drawn;
+    this.#upstream = upstream;
+    this.inbox = new TriggerInbox(upstream, strategies);
+    this.#outgoing = outgoing;
+    this.#incoming = incoming;
+  }
+
+  /** Cancels each timer and request of a nested call. */
+  get cancels(): Set<Cancel> {
+    return (this.#cancels ??= new Set());
+  }
+
+  /** The lists of nodes here that wait for their shares. */
+  get lists(): Map<NodeId, AwaitedList> {
+    return (this.#lists ??= new Map());
+  }
+
+  /** The shares that have come for lists of nodes elsewhere. */
+  get shares(): Map<NodeId, RunningShare> {
+    return (this.#shares ??= new Map());
+  }
+
+  get invocation(): InvocationId {
+    return this.start.session.invocation;
+  }
+
+  get attempt(): number {
+    return this.start.session.attempt;
+  }
+
+  /**
+   * The session of the source nodes, or with a token the session that it continues. Fails if the token is
+   * unreadable or of another space.
+   */
+  firstSession(): Result<Session> {
+    const { session, isTokenBinding } = this.start;
+    const token = this.#decodedToken();
+    if (token === undefined) return succeed(session);
+    if (!token.ok) return token;
+    this.#continued ??= {
+      ...startSession({ ...session, token: token.value, isTokenBinding }),
+      ...(session.isFresh === true && { isFresh: true }),
+    };
+    return succeed(this.#continued);
+  }
+
+  /** The causal context of the session token; empty without a valid one. */
+  tokenContext(): Dependencies {
+    const token = this.#decodedToken();
+    return token?.ok === true ? token.value.causalContext : NO_DEPENDENCIES;
+  }
+
+  /** Takes effect only before the first call of {@link firstSession}. */
+  replaceTokenContext(causalContext: Dependencies): void {
+    if (this.#token?.ok === true) this.#token = succeed({ ...this.#token.value, causalContext });
+  }
+
+  #decodedToken(): Result<SessionToken> | undefined {
+    const { sessionToken, clusterStart } = this.start;
+    if (sessionToken === undefined || this.#token !== undefined) return this.#token;
+    const token = decodeSessionToken(sessionToken, clusterStart);
+    if (token === undefined) this.#token = fail(unreadableToken(sessionToken));
+    else if (isTokenOf(this.space ?? MAIN_SPACE, token)) this.#token = succeed(token);
+    else this.#token = fail(FOREIGN_TOKEN);
+    return this.#token;
+  }
+
+  /** Whether the attempt makes progress here, or is about to. */
+  get isBusy(): boolean {
+    if (this.group !== undefined) return true;
+    return !this.hasReported && (this.calls.size > 0 || this.underWay.size > 0);
+  }
+
+  /** Functions of the attempt that have finished here. */
+  get finished(): number {
+    return this.#nodesHere - this.nodesLeft;
+  }
+
+  /** Whether the invocation makes one call, and nothing else. */
+  get isOneCall(): boolean {
+    const { nodes } = this.start;
+    const only = nodes.length === 1 && !this.hasInvoked ? nodes[0] : undefined;
+    return (
+      only !== undefined &&
+      (only.retry ?? only.each ?? only.repeat ?? only.dag ?? only.wait) === undefined
+    );
+  }
+
+  get trace(): boolean {
+    return this.start.trace;
+  }
+
+  /** Nodes without an incoming edge that are placed on `executor`. */
+  sourcesOn(executor: string): readonly DagNode[] {
+    return this.start.nodes.filter(
+      ({ id }) => !this.#upstream.has(id) && this.start.schedule.get(id)?.executor === executor,
+    );
+  }
+
+  /** Whether an edge into the node is pending. A hidden edge decides nothing. */
+  isPending(node: NodeId, triggers: ReadonlyMap<NodeId, Trigger>): boolean {
+    const incoming = this.#incoming.get(node) ?? [];
+    return incoming.some(({ from }) => triggers.get(from)?.isPending === true);
+  }
+
+  /** @param triggers by upstream node, all of them */
+  decide(node: NodeId, triggers: ReadonlyMap<NodeId, Trigger>): NodeDecision {
+    const incoming = (this.#incoming.get(node) ?? []).map(
+      ({ from, parameter, required, index }) => {
+        const { taken, value } = must(triggers.get(from), `${from} has triggered ${node}`);
+        const brought = taken === undefined ? { value } : taken.find(({ edge }) => edge === index);
+        return { from, parameter, required, isTaken: brought !== undefined, value: brought?.value };
+      },
+    );
+    return decideNode(
+      incoming,
+      (parameter) =>
+        parameterOf({ parameters: parametersOf(this.callees, this.nodeOf(node)) }, parameter)
+          ?.required === true && this.argumentsOf(node)?.has(parameter) !== true,
+    );
+  }
+
+  /** The caller's arguments for the node, and its defaults. */
+  argumentsOf(node: NodeId): ReadonlyMap<string, Argument> | undefined {
+    return withDefaults(this.nodeOf(node), this.start.arguments.get(node), this.space);
+  }
+
+  nodeOf(node: NodeId): DagNode {
+    return must(nodesById(this.start.nodes).get(node), `${node} is a node of the DAG`);
+  }
+
+  outgoing(node: NodeId): Outgoing {
+    return this.#outgoing.get(node) ?? NO_OUTGOING;
+  }
+
+  cancelWaits(): void {
+    for (const cancel of this.backOffs) cancel();
+    this.backOffs.clear();
+    for (const cancel of this.#cancels ?? []) cancel();
+    this.#cancels = undefined;
+  }
+
+  /** Nodes on `executor` that wait for one of `nodes`. */
+  missingFrom(nodes: readonly NodeId[], executor: ExecutorId): readonly NodeId[] {
+    const origins = new Set(nodes);
+    return this.start.edges.flatMap(({ from, to }) =>
+      origins.has(from) &&
+      this.start.schedule.get(to)?.executor === executor &&
+      !this.inbox.hasArrived(from, to)
+        ? [to]
+        : [],
+    );
+  }
+
+  /**
+   * The keys that can still be read once `from` has triggered `to`. `undefined` if any key can, or if the
+   * result is stored.
+   */
+  keysReadAfter(from: NodeId, to: NodeId): ReadonlySet<Key> | undefined {
+    const { edges, store, session, isSequential } = this.start;
+    if (store !== undefined || isSequential === true) return undefined;
+    const withoutCloud = (this.#withoutCloud ??= new Set(this.start.withoutCloud));
+    const keysOf = (node: NodeId): readonly Key[] | undefined =>
+      withoutCloud.has(node)
+        ? [...(this.argumentsOf(node)?.values() ?? [])].flatMap((one) =>
+            'ref' in one ? [one.ref] : [],
+          )
+        : undefined;
+    // Where branches join, the reads of each are checked against the requirements of the others.
+    const withBranches = levelTraits[session.level].readsFormCut;
+    return keysReadAfter({ edges }, { from, to }, { keysOf, withBranches });
+  }
+
+  /** Whether the final session comes from a single node. */
+  get hasOneSink(): boolean {
+    let sinks = this.start.nodes.length;
+    for (const { isSink } of this.#outgoing.values()) if (!isSink) sinks -= 1;
+    return sinks === 1;
+  }
+}

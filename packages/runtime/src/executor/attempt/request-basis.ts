@@ -1,0 +1,35 @@
+/**
+ * The part of a session that the scheduler settles before an unsafe request leaves
+ * (docs/protocol.md#requests-of-functions).
+ */
+import {
+  type Key,
+  type Session,
+  sideBySideKeyOf,
+  type VectorClock,
+  versionOf,
+  versionsToValidate,
+} from '@stormglass/core';
+import type { MessageOf } from '../../protocol/role-message.ts';
+
+type Basis = MessageOf<'scheduler.outbound'>['basis'];
+
+/** Remembers what one executor has told of one attempt, or each item of a list would repeat all before it. */
+export class RequestBases {
+  readonly #validated = new Map<Key, VectorClock>();
+  readonly #written = new Map<Key, unknown>();
+
+  next(session: Session): Basis {
+    const validated = new Map<Key, VectorClock>();
+    const written = new Map<Key, VectorClock>();
+    for (const [key, version] of versionsToValidate(session) ?? []) {
+      if (this.#validated.get(key) !== version) validated.set(key, version);
+      this.#validated.set(key, version);
+      const own = session.writes.get(key);
+      if (own?.kind !== 'register' || this.#written.get(key) === own) continue;
+      written.set(key, versionOf(own));
+      this.#written.set(key, own);
+    }
+    return { validated, written, putSideBySide: sideBySideKeyOf(session) };
+  }
+}

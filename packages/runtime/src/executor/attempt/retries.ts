@@ -1,0 +1,116 @@
+/**
+ * Repeats a failed call within its attempt, after a back-off. The call may be anything that runs from a
+ * session to an outcome.
+ */
+import {
+  type CallId,
+  errorOfFailure,
+  type ExecutorId,
+  type Failure,
+  isRetried,
+  retriedCallId,
+  type Retry,
+  retryPauseMs,
+  type Session,
+  type WorkerId,
+} from '@stormglass/core';
+import type { Ports } from '../../ports/ports.ts';
+import { originOf } from './call-events.ts';
+import { type Abort, type CallEnd, failedCondition, STOPPED } from './call-end.ts';
+import type { CallTimer } from './call-timer.ts';
+import type { LocalAttempt } from './local-attempt.ts';
+
+/** Makes one call. If that fails in a way that can be caught, its session must lack the call's writes. */
+type Once = (id: CallId, session: Session, then: (end: CallEnd) => void) => Abort;
+
+interface RetriedCall {
+  readonly id: CallId;
+  readonly retry: Retry | undefined;
+  readonly timer: CallTimer;
+  /** The retry that was under way at the last checkpoint. */
+  readonly from?: number;
+}
+
+interface RetriesOptions {
+  readonly ports: Ports;
+  readonly worker: WorkerId;
+  readonly executor: ExecutorId;
+}
+
+export class Retries {
+  readonly #options: RetriesOptions;
+
+  constructor(options: RetriesOptions) {
+    this.#options = options;
+  }
+
+  /** `then` gets the end of the last call. It does not run if the attempt ends during a back-off. */
+  run(
+    local: LocalAttempt,
+    { id, retry: policy, timer, from = 0 }: RetriedCall,
+    first: Session,
+    once: Once,
+    then: (end: CallEnd) => void,
+  ): Abort {
+    if (policy === undefined) return once(id, first, then);
+    const { timers, random } = this.#options.ports;
+    let abort: Abort | undefined;
+    const call = (retry: number, before: Session): void => {
+      let hasEnded = false;
+      const abortCall = once(retriedCallId(id, retry), before, (end) => {
+        hasEnded = true;
+        abort = undefined;
+        const { outcome, session } = end;
+        if (outcome.status !== 'failed' || !outcome.isCatchable) {
+          then(end);
+          return;
+        }
+        const goesOn = isRetried(policy, retry + 1, outcome.failure);
+        if (!goesOn.ok) then({ outcome: failedCondition(id.path, goesOn.failure), session });
+        else if (goesOn.value) backOff(retry + 1, outcome.failure, session);
+        else then(end);
+      });
+      if (!hasEnded) abort = abortCall;
+    };
+    const backOff = (retry: number, failure: Failure, session: Session): void => {
+      const delayMs = retryPauseMs(policy, retry, random.next());
+      this.#emitRetried(local, id, { retry, delayMs, failure });
+      timer.begin('outside');
+      const end = (): void => {
+        local.backOffs.delete(cancel);
+        timer.end('outside');
+        timer.forgetStalls();
+      };
+      const cancel = timers.after(delayMs, () => {
+        end();
+        call(retry, session);
+      });
+      local.backOffs.add(cancel);
+      abort = () => {
+        abort = undefined;
+        cancel();
+        end();
+        then({ outcome: STOPPED, session });
+      };
+    };
+    call(from, first);
+    return () => abort?.();
+  }
+
+  #emitRetried(
+    local: LocalAttempt,
+    { path }: CallId,
+    facts: { readonly retry: number; readonly delayMs: number; readonly failure: Failure },
+  ): void {
+    const { ports, worker, executor } = this.#options;
+    if (!local.trace || !ports.events.isListening('function.retried')) return;
+    const { type, name, message } = errorOfFailure(facts.failure);
+    ports.events.emit({
+      kind: 'function.retried',
+      ...originOf({ local, path, worker, executor }),
+      retry: facts.retry,
+      delayMs: facts.delayMs,
+      error: { type, name, message },
+    });
+  }
+}

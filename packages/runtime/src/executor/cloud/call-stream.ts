@@ -1,0 +1,133 @@
+/**
+ * The response that one call streams to the caller of an HTTP endpoint (docs/streams.md).
+ */
+import {
+  type EncodedValue,
+  type Failure,
+  type FunctionDefinition,
+  hasChanges,
+  isValidating,
+  serverErrorOf,
+  utf8BytesOf,
+} from '@stormglass/core';
+import { CHUNK_BYTES_MAX } from '../../limits.ts';
+import type { Chunk, CloudReply } from '../../ports/function-host.ts';
+import type { OutboundAsk, SentChunk } from '../../protocol/values/outbound.ts';
+import type { Call, Streaming } from '../attempt/local-attempt.ts';
+
+type Reply = (reply: CloudReply) => void;
+
+interface Ways {
+  /** Asks the gateway. `isOpen` is false once the caller has hung up. */
+  readonly ask: (ask: OutboundAsk, then: (isOpen: boolean) => void) => void;
+  readonly flush: (reply: Reply) => void;
+}
+
+/** `data: ` and the empty line. */
+const EVENT_FRAME_BYTES = 8;
+
+const TOO_LARGE: Failure = {
+  type: 'value-too-large',
+  detail: `A chunk may have ${CHUNK_BYTES_MAX / 2 ** 20} MB.`,
+};
+
+const answer = (reply: Reply, yes: boolean): void =>
+  reply({ status: 'values', values: [String(yes)] });
+
+const bytesOfBase64 = (text: string): number =>
+  (text.length / 4) * 3 - (text.endsWith('==') ? 2 : Number(text.endsWith('=')));
+
+const VALIDATED_WRITE = /cloud\s*\??\.\s*(?:update|putIfAbsent)\b/u;
+
+/** Work after the response could not repeat an update that loses a conflict, and would be lost. */
+const mayUpdate = ({ source, files = {} }: FunctionDefinition): boolean =>
+  [source, ...Object.values(files)].some((text) => VALIDATED_WRITE.test(text));
+
+export class CallStream implements Streaming {
+  hasSent = false;
+  bytes: number | undefined;
+  readonly #call: Call;
+  readonly #ways: Ways;
+  #format: 'event' | 'bytes' | undefined;
+  /** It leaves with the first chunk, so that a failure before that can still be a problem. */
+  #head: EncodedValue | undefined;
+  #isSending = false;
+  #awaitsHangUp = false;
+
+  constructor(call: Call, ways: Ways) {
+    this.#call = call;
+    this.#ways = ways;
+  }
+
+  onChunk(chunk: Chunk, reply: Reply): void {
+    const { local, node, nesting } = this.#call;
+    const mode =
+      nesting === undefined && local.outgoing(node).isSink ? local.start.stream : undefined;
+    // A host that does not wait for its replies would fill the server's memory.
+    if (mode === undefined || (this.#isSending && chunk.kind !== 'hang-up')) answer(reply, false);
+    else if (chunk.kind === 'open') {
+      const { response } = chunk;
+      // The scheduler judges a server error before the commit, and needs the whole response for that.
+      const isFit = response === undefined || serverErrorOf(response) === undefined;
+      const opens = mode !== 'early' && isFit && this.#format === undefined;
+      if (opens)
+        [this.#format, this.#head] = [response === undefined ? 'event' : 'bytes', response];
+      answer(reply, opens && mode === 'live');
+    } else if (mode === 'whole') answer(reply, false);
+    else if (chunk.kind === 'response') this.#respond(chunk, reply);
+    else if (chunk.kind === this.#format) this.#sendPart(chunk, reply);
+    else if (chunk.kind === 'hang-up' && !this.#awaitsHangUp) {
+      this.#awaitsHangUp = true;
+      this.#ways.ask({ type: 'hang-up' }, () => answer(reply, false));
+    } else answer(reply, false);
+  }
+
+  resultOf(returned: EncodedValue | undefined): EncodedValue | undefined {
+    if (this.bytes !== undefined) return `{"streamedBytes":${this.bytes}}`;
+    if (this.#format !== 'event') return returned;
+    return `{"streamedEvents":${returned?.startsWith('[') === true ? returned : '[]'}}`;
+  }
+
+  #sendPart(chunk: Exclude<SentChunk, { kind: 'response' }>, reply: Reply): void {
+    const isEvent = chunk.kind === 'event';
+    const size = isEvent ? utf8BytesOf(chunk.value) : bytesOfBase64(chunk.base64);
+    if (size > CHUNK_BYTES_MAX) {
+      reply({ status: 'refused', failure: TOO_LARGE });
+      return;
+    }
+    const response = this.#head;
+    const before = (this.bytes ??= 0);
+    this.#head = undefined;
+    this.#send(isEvent ? chunk : { ...chunk, response }, (isOpen) => {
+      if (isOpen) this.bytes = before + size + (isEvent ? EVENT_FRAME_BYTES : 0);
+      answer(reply, isOpen);
+    });
+  }
+
+  #respond(chunk: Extract<SentChunk, { kind: 'response' }>, reply: Reply): void {
+    const { session, updates, callings, writesWaiting, definition } = this.#call;
+    // Only the run's end commits validated writes, starts and signals, or rolls a server error back.
+    const needsEnd =
+      isValidating(session) ||
+      (updates ?? session.starts) !== undefined ||
+      serverErrorOf(chunk.response) !== undefined ||
+      mayUpdate(definition);
+    const send = (): void => this.#send(chunk, () => answer(reply, true));
+    if (needsEnd) answer(reply, false);
+    else if (!hasChanges(session) && writesWaiting === 0 && callings === undefined) send();
+    else {
+      // The function has not asked for this flush, so it does not expect a new attempt to repeat it.
+      this.hasSent = true;
+      this.#ways.flush(({ status }) => (status === 'done' ? send() : answer(reply, false)));
+    }
+  }
+
+  #send(chunk: SentChunk, then: (isOpen: boolean) => void): void {
+    this.hasSent = true;
+    this.#isSending = true;
+    this.#ways.ask({ type: 'chunk', chunk }, (isOpen) => {
+      this.#isSending = false;
+      then(isOpen);
+    });
+  }
+}

@@ -1,0 +1,785 @@
+/**
+ * Serves the `cloud` requests of user functions: reads and writes through the worker's cache, flushes
+ * through the scheduler, mail through the messenger. Each reply of the cache extends the call's session.
+ */
+import {
+  type AttemptId,
+  attemptIdOf,
+  type CapsuleOrAbsent,
+  clocksEqual,
+  type CloudRequestType,
+  type EncodedValue,
+  type ExecutorId,
+  type Failure,
+  isValidating,
+  joinWatched,
+  type Key,
+  levelTraits,
+  localFailure,
+  type NodeId,
+  type ProtocolStrategies,
+  recordFlush,
+  type Session,
+  siblingsOf,
+  traitsOfRequest,
+  undroppable,
+  valueOf,
+  versionOf,
+  watchFailure,
+  type WorkerId,
+} from '@stormglass/core';
+import {
+  BULK_BYTES_MIN,
+  BULK_KEYS_MIN,
+  DECODED_LENGTH_MIN,
+  REQUEST_RETRY_MS,
+  WAITED_PUTS_MAX,
+} from '../../limits.ts';
+import { Requests } from '../../messaging/requests.ts';
+import type { CloudReply, CloudRequest } from '../../ports/function-host.ts';
+import type { Ports } from '../../ports/ports.ts';
+import type { Cancel } from '../../ports/timers.ts';
+import type { Address } from '../../ports/transport.ts';
+import type { DecodedValueOf, DecodedValues } from '../../ports/value-decoder.ts';
+import { cacheAddress, SCHEDULER } from '../../protocol/address.ts';
+import type { MessageOf } from '../../protocol/role-message.ts';
+import type { WriteOperation } from '../../protocol/to-cache.ts';
+import { reasonOf, type RestartReason } from '../../protocol/values/restart-reason.ts';
+import { collectionText, isLargeCollection } from '../../turns/collection-texts.ts';
+import { Pieces } from '../../turns/pieces.ts';
+import { StepQueue } from '../../turns/step-queue.ts';
+import { CallStream } from './call-stream.ts';
+import { duringUpgrade } from './during-upgrade.ts';
+import type { EffectGate } from './effect-gate.ts';
+import { FlushedWrites } from '../attempt/flushed-writes.ts';
+import type { KeyLister } from './key-lister.ts';
+import { KeyOrder } from '../attempt/key-order.ts';
+import { awaited, type Call, type Callings, type LocalAttempt } from '../attempt/local-attempt.ts';
+import type { Messenger } from './messenger.ts';
+import type { OutboundCalls } from './outbound-calls.ts';
+import { PutPipeline } from '../attempt/put-pipeline.ts';
+import { qualifyRequest } from '../attempt/space-requests.ts';
+
+/** Longer than any function may run, and within the range of a timer. */
+const SLEEP_MS_MAX = 24 * 60 * 60 * 1_000;
+
+/** A function waits for the put of a longer value, so that a pipeline holds little memory. */
+const PIPELINED_LENGTH_MAX = 64 * 1024;
+
+/** The keys of a list that its event names. */
+const LISTED_KEYS_TRACED_MAX = 10;
+
+export const LIST_NOT_SERIALIZABLE: Failure = {
+  type: 'not-serializable',
+  detail:
+    'cloud.list cannot be used at serializable: a key that appears meanwhile would pass unseen. ' +
+    'Keep the names in a set or map, and read that.',
+};
+
+export const FLUSH_NOT_SERIALIZABLE: Failure = {
+  type: 'not-serializable',
+  detail:
+    'cloud.flush cannot be used at serializable, or after cloud.update or cloud.putIfAbsent: ' +
+    'such writes commit only once the run is validated, at its end.',
+};
+
+type List = Extract<CloudRequest, { type: 'list' }>;
+type Replacement = Extract<CloudRequest, { type: 'put' | 'delete' }>;
+/** The fields of a get that say how the function asked. */
+type Asked = Pick<MessageOf<'cache.get'>, 'together' | 'allSiblings' | 'isValidated'>;
+type Get = Extract<CloudRequest, { type: 'get' }>;
+type EffectRequest = Extract<CloudRequest, { type: CloudRequestType<{ hasEffect: true }> }>;
+type Writer = Pick<Call, 'local' | 'path' | 'session'>;
+type Reply = (reply: CloudReply) => void;
+type Values = readonly (EncodedValue | undefined)[];
+type ValuesOf = (found: readonly CapsuleOrAbsent[]) => Values;
+
+/** A call, or a node that is about to be called, that waits for the values of a read. */
+interface ValuesReader {
+  readonly local: LocalAttempt;
+  readonly isWaiting: () => boolean;
+  readonly take: (values: Values) => void;
+}
+
+type GetResult = MessageOf<'cache.get-result'>;
+type WriteResult = MessageOf<'cache.write-result'>;
+
+interface CloudApiOptions {
+  readonly ports: Ports;
+  readonly worker: WorkerId;
+  readonly executor: ExecutorId;
+  readonly incarnation: number;
+  readonly effects: EffectGate;
+  readonly messenger: Messenger;
+  readonly outbound: OutboundCalls;
+  readonly lister: KeyLister;
+  readonly decodedValueOf: DecodedValueOf | undefined;
+  readonly address: Address;
+  readonly strategies: ProtocolStrategies;
+  readonly callingsOf: (call: Call) => Callings;
+  /** Restarts an attempt that cannot continue consistently. The pending request gets no reply. */
+  readonly restart: (call: Call, reason: RestartReason) => void;
+}
+
+export class CloudApi {
+  readonly #options: CloudApiOptions;
+  readonly #cache: Address;
+  // The cache is in the same process, so gets and writes need neither retries nor time-outs.
+  readonly #gets: Requests<GetResult>;
+  readonly #writes: Requests<WriteResult>;
+  readonly #flushes: Requests<Failure | undefined>;
+  /** Cancels the pending sleeps, lists and flushes of each call. */
+  readonly #cancels = new Map<Call, Set<Cancel>>();
+  readonly #pieces: Pieces;
+  readonly #compacting = new Set<AttemptId>();
+  /** The last prefetched key that holds no register. The cache reports it before `send` returns. */
+  #lastOfOtherKind: Key | undefined;
+
+  constructor(options: CloudApiOptions) {
+    this.#options = options;
+    this.#cache = cacheAddress(options.worker);
+    this.#gets = new Requests(options.ports);
+    this.#writes = new Requests(options.ports);
+    this.#flushes = new Requests(options.ports, options.incarnation);
+    this.#pieces = new Pieces(options.ports.timers);
+  }
+
+  onRequest(call: Call, request: CloudRequest, reply: Reply): void {
+    const { space, writeBudget } = call.local;
+    const refused = writeBudget?.take(request);
+    if (refused !== undefined) reply(doneOr(refused));
+    else {
+      this.#accept(call, qualifyRequest(space, request), (answer) =>
+        reply(answer.status === 'refused' ? doneOr(localFailure(space, answer.failure)) : answer),
+      );
+    }
+  }
+
+  #accept(call: Call, request: CloudRequest, reply: Reply): void {
+    const { pipeline } = call;
+    if (pipeline === undefined) this.#serve(call, request, reply);
+    else if (request.type === 'put' || request.type === 'delete')
+      this.#enqueue(call, pipeline, request, reply);
+    else {
+      pipeline.afterPuts(() => {
+        // A flush must not commit half of what the function believes it has written.
+        if (pipeline.failure === undefined || request.type !== 'flush')
+          this.#serve(call, request, reply);
+        else reply(doneOr(pipeline.failure));
+      });
+    }
+  }
+
+  /** Reads the keys that a node's arguments refer to. `then` may run before this returns. */
+  readArguments(
+    local: LocalAttempt,
+    { path: node, isTraced }: { readonly path: string; readonly isTraced: boolean },
+    session: Session,
+    keys: Key[],
+    then: (result: GetResult) => void,
+  ): void {
+    const message: MessageOf<'cache.get'> = {
+      type: 'cache.get',
+      request: this.#nextCacheRequest(),
+      from: this.#options.address,
+      executor: this.#options.executor,
+      node,
+      session,
+      trace: isTraced,
+      isOnlyCall: local.isOneCall,
+      together: 0,
+      keys,
+    };
+    this.#gets.send(this.#cache, message, then);
+  }
+
+  /** Passes on the values that {@link readArguments} has found. `then` may run before this returns. */
+  withArgumentValues(
+    local: LocalAttempt,
+    { session, found }: GetResult,
+    keys: readonly Key[],
+    then: (values: Values) => void,
+  ): void {
+    const reader = { local, isWaiting: () => !local.isCancelled, take: then };
+    this.#withValues(found, (some) => this.#valuesFor(session, keys, some), reader);
+  }
+
+  /** The cache's decoded forms of values that were just read, each from the key at its index. */
+  decodedValuesOf(keys: readonly (Key | undefined)[], values: Values): DecodedValues | undefined {
+    const { decodedValueOf } = this.#options;
+    if (decodedValueOf === undefined || !values.some(isLong)) return undefined;
+    return values.map((text, index) => {
+      const key = keys[index];
+      return key !== undefined && isLong(text) ? decodedValueOf(key, text) : undefined;
+    });
+  }
+
+  /**
+   * Calls `done` once all writes and callees of a returned function, awaited or not, have ended, or a write is
+   * refused.
+   */
+  whenWritten(call: Call, done: (failure: Failure | undefined) => void): void {
+    const { pipeline } = call;
+    const then = (failure: Failure | undefined): void => {
+      if (failure === undefined && call.callings !== undefined)
+        call.callings.whenIdle(() => done(undefined));
+      else done(failure);
+    };
+    const afterOthers = (): void => {
+      if (call.writesWaiting === 0 || pipeline?.failure !== undefined) then(pipeline?.failure);
+      else call.onWritten = then;
+    };
+    if (pipeline === undefined) afterOthers();
+    else {
+      pipeline.hasReturned = true;
+      pipeline.afterPuts(afterOthers);
+    }
+  }
+
+  /** Puts a sink's result under `key`, in the call's session. */
+  storeResult(
+    call: Call,
+    key: Key,
+    value: EncodedValue,
+    then: (failure: Failure | undefined) => void,
+  ): void {
+    this.#sendWrite(call, key, { type: 'put', value }, call.local.trace, ({ session, failure }) => {
+      call.session = session;
+      then(failure);
+    });
+  }
+
+  /** Like {@link storeResult}, for a sink that consists of nested calls. */
+  store(writer: Writer, key: Key, value: EncodedValue, then: (result: WriteResult) => void): void {
+    const message = this.#writeMessage(writer, key, { type: 'put', value }, writer.local.trace);
+    this.#writes.send(this.#cache, message, then);
+  }
+
+  /** Lets later calls of the function read the writes of an invocation's only call before the commit. */
+  exposeWrites(node: NodeId, session: Session): void {
+    this.#options.ports.transport.send(this.#cache, { type: 'cache.returned', node, session });
+  }
+
+  /**
+   * Begins no further access of a call whose function has ended, and calls `then` when its session has the
+   * answers to those under way.
+   */
+  settle(call: Call, then: () => void): void {
+    call.pipeline?.clear();
+    call.keyOrder?.close();
+    call.onWritten = undefined;
+    call.onSettled = () => undefined;
+    call.callings?.abort();
+    call.onSettled = then;
+    if (call.unanswered === 0) then();
+  }
+
+  /** Frees the writer slots of the writes that `whole` has and `kept` lacks. */
+  releaseWrites(kept: Session, whole: Session): void {
+    const { invocation, attempt } = whole;
+    const versions = [...whole.writes].flatMap(([key, capsule]) => {
+      const left = kept.writes.get(key);
+      return left === capsule ? [] : [{ key, dropped: versionOf(capsule), kept: versionOf(left) }];
+    });
+    const message = { type: 'cache.drop', invocation, attempt, versions } as const;
+    this.#options.ports.transport.send(this.#cache, message);
+  }
+
+  /** Has the cache drop the stable reads of a finished session. `then` may run before this returns. */
+  compactSession(session: Session, then: (compacted: Session) => void): void {
+    const request = this.#nextCacheRequest();
+    const message = { type: 'cache.end', request, from: this.#options.address, session } as const;
+    const attempt = attemptIdOf(session);
+    this.#compacting.add(attempt);
+    this.#writes.send(this.#cache, message, (result) => {
+      this.#compacting.delete(attempt);
+      then(result.session);
+    });
+  }
+
+  /** Whether the attempt's functions have ended, and its result waits for {@link compactSession}. */
+  isCompacting(attempt: AttemptId): boolean {
+    return this.#compacting.has(attempt);
+  }
+
+  onGetResult(message: GetResult): void {
+    this.#gets.onReply(message.request, message);
+  }
+
+  onWriteResult(message: WriteResult): void {
+    this.#writes.onReply(message.request, message);
+  }
+
+  onOtherKind({ key }: MessageOf<'cache.other-kind'>): void {
+    this.#lastOfOtherKind = key;
+  }
+
+  onFlushed({ flush, failure }: MessageOf<'executor.flushed'>): void {
+    this.#flushes.onReply(flush, failure);
+  }
+
+  /** Drops the queued accesses, sleeps and flushes of a call that has ended. */
+  forget(call: Call): void {
+    call.pipeline?.clear();
+    call.keyOrder?.close();
+    call.lists?.clear();
+    call.callings?.abort();
+    for (const cancel of this.#cancels.get(call) ?? []) cancel();
+    this.#cancels.delete(call);
+  }
+
+  close(): void {
+    this.#pieces.close();
+    for (const cancels of this.#cancels.values()) for (const cancel of cancels) cancel();
+  }
+
+  #enqueue(call: Call, pipeline: PutPipeline, request: Replacement, reply: Reply): void {
+    const { key } = request;
+    const write = operationOf(request);
+    const { ports, address } = this.#options;
+    ports.transport.send(this.#cache, { type: 'cache.prefetch', from: address, key });
+    // A refusal that can be foreseen goes to the put itself, where the function can catch it.
+    const mayBeRefused = this.#lastOfOtherKind === key || call.session.writes.has(key);
+    const isLarge = write.type === 'put' && write.value.length > PIPELINED_LENGTH_MAX;
+    const mustWait = mayBeRefused || pipeline.isFull || isLarge;
+    pipeline.add((next) =>
+      this.#write(call, key, write, (answer) => {
+        if (mustWait) reply(answer);
+        next(!mustWait && answer.status === 'refused' ? answer.failure : undefined);
+      }),
+    );
+    if (!mustWait) reply({ status: 'done' });
+  }
+
+  #replace(call: Call, request: Replacement, reply: Reply): void {
+    const isAlone = call.writesWaiting === 0;
+    this.#write(call, request.key, operationOf(request), reply);
+    // Puts that the function does not await one by one overlap anyway.
+    if (!isAlone || call.writesWaiting === 0) return;
+    call.waitedPuts += 1;
+    if (call.waitedPuts === WAITED_PUTS_MAX) call.pipeline = new PutPipeline(this.#pieces);
+  }
+
+  /** Notifies the scheduler once, when the call crosses the bulk threshold. */
+  #reportIfBulk(call: Call, keys: number, bytes: number): void {
+    if (call.bulkShare >= 1) return;
+    call.bulkShare += keys / BULK_KEYS_MIN + bytes / BULK_BYTES_MIN;
+    if (call.bulkShare < 1) return;
+    const {
+      local: { invocation, attempt },
+      node,
+      worker,
+    } = call;
+    this.#options.ports.transport.send(SCHEDULER, {
+      type: 'scheduler.bulk',
+      invocation,
+      attempt,
+      node,
+      worker,
+    });
+  }
+
+  #serve(call: Call, request: CloudRequest, reply: Reply): void {
+    if (hasEffect(request)) {
+      const effect = this.#prepareEffect(call, request, reply);
+      if (effect !== undefined) this.#options.effects.whenAllowed(call, effect);
+      return;
+    }
+    switch (request.type) {
+      case 'get':
+        this.#read(call, request, reply, (found) =>
+          this.#valuesFor(call.session, request.keys, found),
+        );
+        break;
+      case 'siblings':
+        this.#read(call, { ...request, keys: [request.key], allSiblings: true }, reply, ([found]) =>
+          siblingValues(found),
+        );
+        break;
+      case 'list':
+        if (levelTraits[call.session.level].validatesAll) reply(doneOr(LIST_NOT_SERIALIZABLE));
+        else if (call.keyOrder === undefined) this.#list(call, request, reply);
+        else call.keyOrder.flush(() => this.#list(call, request, reply));
+        break;
+      case 'put':
+      case 'delete':
+        this.#replace(call, request, reply);
+        break;
+      case 'merge':
+        this.#write(call, request.key, { type: 'merge', operand: request.operand }, reply);
+        break;
+      case 'invoke':
+        (call.callings ??= this.#options.callingsOf(call)).invoke(request, reply);
+        break;
+      case 'start':
+      case 'resume':
+      case 'cancel':
+        (call.callings ??= this.#options.callingsOf(call)).defer(request, reply);
+        break;
+      case 'watch':
+        reply(doneOr(this.#watch(call, request.keys)));
+        break;
+      case 'sleep':
+        this.#sleep(call, request.delayMs, reply);
+        break;
+      case 'fetch':
+        this.#options.outbound.fetch(call, request, reply);
+        break;
+      case 'hmac':
+        this.#options.outbound.hmac(call, request, (outcome) =>
+          reply({ status: 'signed', outcome }),
+        );
+        break;
+      case 'resumeUrl':
+        this.#options.outbound.resumeUrl(call, request.node, reply);
+        break;
+      case 'chunk':
+        (call.stream ??= this.#streamOf(call)).onChunk(request.chunk, reply);
+        break;
+      case 'read':
+        this.#options.outbound.read(call, request, reply);
+        break;
+      case 'abort':
+        this.#options.outbound.abort(call, request.id);
+        reply({ status: 'done' });
+        break;
+      case 'recv':
+        // Its time-out must not run while an earlier message of this call is held back.
+        this.#options.effects.afterHeld(call, () => call.mailbox.receive(request.timeoutMs, reply));
+        break;
+      default:
+        request satisfies never;
+    }
+  }
+
+  #watch(call: Call, keys: readonly Key[]): Failure | undefined {
+    if (this.#options.ports.isUpgrading?.() === true) return duringUpgrade('watch');
+    const watched = joinWatched(call.session.watched, keys);
+    const failure = watchFailure(watched);
+    if (failure === undefined) call.session = { ...call.session, watched };
+    return failure;
+  }
+
+  #streamOf(call: Call): CallStream {
+    return new CallStream(call, {
+      ask: (ask, then) => this.#options.outbound.askCaller(call, ask, then),
+      flush: (reply) => this.#accept(call, { type: 'flush' }, reply),
+    });
+  }
+
+  /** Returns the action that has to wait for the scheduler's permission, unless nothing is left to do. */
+  #prepareEffect(call: Call, request: EffectRequest, reply: Reply): (() => void) | undefined {
+    switch (request.type) {
+      case 'flush':
+        // The scheduler carries it out, so it needs no permission.
+        if (call.keyOrder === undefined) this.#flush(call, reply);
+        else call.keyOrder.flush(() => this.#flush(call, reply));
+        return undefined;
+      case 'send':
+        return this.#options.messenger.accept(call, request, reply);
+      default:
+        return request satisfies never;
+    }
+  }
+
+  #valuesFor(session: Session, keys: readonly Key[], found: readonly CapsuleOrAbsent[]): Values {
+    const { valueFor } = this.#options.strategies;
+    return found.map((one, index) => valueFor(session, keys[index] ?? '', one));
+  }
+
+  /** Passes on the values of `found`: at once, or after the turns that large sets and maps take. */
+  #withValues(found: readonly CapsuleOrAbsent[], valuesOf: ValuesOf, reader: ValuesReader): void {
+    if (!found.some(isLargeCollection)) {
+      reader.take(valuesOf(found));
+      return;
+    }
+    const { clock } = this.#options.ports;
+    const { cpuBudget } = reader.local;
+    const steps = valuesInSteps(found, valuesOf);
+    const step = (): void => {
+      const beganUs = clock.nowUs();
+      const next = steps.next();
+      if (cpuBudget !== undefined) cpuBudget.leftMs -= (clock.nowUs() - beganUs) / 1_000;
+      if (next.done === true) reader.take(next.value);
+      else this.#pieces.later(() => (reader.isWaiting() ? step() : steps.return([])));
+    };
+    step();
+  }
+
+  #list(call: Call, { prefix, after, limit }: List, reply: Reply): void {
+    const { ports, lister } = this.#options;
+    const listing = { prefix, after, limit, space: call.local.space, writes: call.session.writes };
+    (call.lists ??= new StepQueue(this.#pieces)).add((next) => {
+      const cancels = this.#cancelsOf(call);
+      const beganUs = ports.clock.nowUs();
+      const cancel = lister.list(listing, (listed) => {
+        cancels.delete(cancel);
+        if (listed.ok) {
+          const keys = listed.value;
+          call.traceBudget?.listed({
+            prefix,
+            after,
+            limit,
+            count: keys.length,
+            keys: keys.slice(0, LISTED_KEYS_TRACED_MAX),
+            durationUs: ports.clock.nowUs() - beganUs,
+          });
+          reply({ status: 'values', values: keys.map((key) => JSON.stringify(key)) });
+        } else reply(doneOr(listed.failure));
+        next();
+      });
+      cancels.add(cancel);
+    });
+  }
+
+  #sleep(call: Call, delayMs: number, reply: Reply): void {
+    const cancels = this.#cancelsOf(call);
+    const cancel = this.#options.ports.timers.after(Math.min(delayMs, SLEEP_MS_MAX), () => {
+      cancels.delete(cancel);
+      reply({ status: 'done' });
+    });
+    cancels.add(cancel);
+  }
+
+  #read(
+    call: Call,
+    {
+      keys,
+      isWithPrevious,
+      allSiblings,
+      isValidated,
+    }: Omit<Get, 'type'> & Pick<Asked, 'allSiblings'>,
+    reply: Reply,
+    valuesOf: ValuesOf,
+  ): void {
+    if (isWithPrevious !== true) call.readGroup += 1;
+    const asked = { together: call.readGroup, allSiblings, isValidated };
+    if (call.keyOrder === undefined) this.#sendRead(call, keys, asked, reply, valuesOf);
+    else call.keyOrder.read(keys, () => this.#sendRead(call, keys, asked, reply, valuesOf));
+  }
+
+  #sendRead(
+    call: Call,
+    keys: readonly Key[],
+    { together, allSiblings, isValidated }: Asked,
+    reply: Reply,
+    valuesOf: ValuesOf,
+  ): void {
+    const base = call.session;
+    const trace = call.traceBudget?.take('cache.read', keys.length) ?? false;
+    const { path: node, local } = call;
+    const message: MessageOf<'cache.get'> = {
+      type: 'cache.get',
+      request: this.#nextCacheRequest(),
+      from: this.#options.address,
+      executor: call.executor,
+      node,
+      session: base,
+      trace,
+      isOnlyCall: local.isOneCall,
+      together,
+      ...(allSiblings === true && { allSiblings }),
+      ...(isValidated === true && { isValidated }),
+      keys: [...keys],
+    };
+    this.#reportIfBulk(call, keys.length, 0);
+    const onResult = (result: GetResult): void => {
+      // The call has ended, so the reply and its session are discarded.
+      if (!call.local.calls.has(call)) return;
+      if (!this.#joinSession(call, base, result.session)) return;
+      if (isValidated === true)
+        for (const key of keys)
+          (call.updates ??= new Map()).set(key, versionOf(base.writes.get(key)));
+      if (result.restart !== undefined) this.#options.restart(call, result.restart);
+      else if (result.failure !== undefined) reply({ status: 'refused', failure: result.failure });
+      else {
+        this.#withValues(result.found, valuesOf, {
+          local: call.local,
+          isWaiting: () => call.local.calls.has(call),
+          take: (values) => {
+            const bytes = values.reduce((sum, value) => sum + (value?.length ?? 0), 0);
+            this.#reportIfBulk(call, 0, bytes);
+            reply({ status: 'values', values, decoded: this.decodedValuesOf(keys, values) });
+          },
+        });
+      }
+    };
+    this.#gets.send(this.#cache, message, awaited(call, onResult));
+  }
+
+  /** Gets and writes share one sequence: the simulator's recorder pairs replies by number alone. */
+  #nextCacheRequest(): number {
+    return this.#gets.nextNumber();
+  }
+
+  #sendWrite(
+    call: Call,
+    key: Key,
+    write: WriteOperation,
+    trace: boolean,
+    then: (result: WriteResult) => void,
+  ): void {
+    const message = this.#writeMessage(call, key, write, trace);
+    this.#writes.send(this.#cache, message, awaited(call, then));
+  }
+
+  #writeMessage(
+    { local, path: node, session }: Writer,
+    key: Key,
+    write: WriteOperation,
+    trace: boolean,
+  ): MessageOf<'cache.write'> {
+    return {
+      type: 'cache.write',
+      request: this.#nextCacheRequest(),
+      from: this.#options.address,
+      executor: this.#options.executor,
+      node,
+      session,
+      trace,
+      isOnlyCall: local.isOneCall,
+      key,
+      write,
+    };
+  }
+
+  #write(call: Call, key: Key, write: WriteOperation, reply: Reply): void {
+    const trace = call.traceBudget?.take('cache.write') ?? false;
+    this.#reportIfBulk(call, 1, write.type === 'put' ? write.value.length : 0);
+    call.writesWaiting += 1;
+    call.keyOrder ??= new KeyOrder(this.#pieces);
+    call.keyOrder.write(key, (end) => {
+      if (isOvertaken(call, key, write)) call.session = { ...call.session, putSideBySide: key };
+      const base = call.session;
+      this.#sendWrite(call, key, write, trace, ({ session, failure }) => {
+        call.writesWaiting -= 1;
+        call.flushedWrites?.noteWritten(key);
+        if (this.#joinSession(call, base, session))
+          end(() => this.#answerWrite(call, failure, reply));
+      });
+    });
+  }
+
+  #answerWrite(call: Call, failure: Failure | undefined, reply: Reply): void {
+    const { onWritten, pipeline } = call;
+    if (pipeline?.hasReturned === true) pipeline.failure ??= failure;
+    if (onWritten === undefined) reply(doneOr(failure));
+    else if (call.writesWaiting === 0 || failure !== undefined) {
+      call.onWritten = undefined;
+      onWritten(failure);
+    }
+  }
+
+  /**
+   * Joins a reply's session into the call's; requests of one function may overlap. If their reads conflict,
+   * restarts the attempt and returns false.
+   */
+  #joinSession(call: Call, base: Session, next: Session): boolean {
+    if (next === base || next === call.session) return true;
+    if (call.session === base) {
+      call.session = next;
+      return true;
+    }
+    const merged = this.#options.strategies.mergeSessions([call.session, next], true);
+    call.session = merged.session;
+    const [conflict] = merged.conflicts;
+    if (conflict === undefined) return true;
+    const cause = `${call.path} read ${conflict} in versions that do not go together.`;
+    this.#options.restart(call, reasonOf(merged, cause));
+    return false;
+  }
+
+  #flush(call: Call, reply: Reply): void {
+    if (isValidating(call.session)) {
+      reply(doneOr(FLUSH_NOT_SERIALIZABLE));
+      return;
+    }
+    const { invocation, attempt } = call.local;
+    const { ports, address } = this.#options;
+    const flush = this.#flushes.nextNumber();
+    const flushedWrites = (call.flushedWrites ??= new FlushedWrites(
+      call.session,
+      (call.local.flushed ??= new Map()),
+    ));
+    const session = flushedWrites.withoutFlushed(undroppable(call.session));
+    const message: MessageOf<'scheduler.flush'> = {
+      type: 'scheduler.flush',
+      invocation,
+      attempt,
+      node: call.path,
+      from: address,
+      flush,
+      session: flushedWrites.toSend(session),
+      ...(call.stream?.hasSent === true && { isForResponse: true }),
+    };
+    const cancel = (): void => this.#flushes.cancel(flush);
+    const cancels = this.#cancelsOf(call).add(cancel);
+    this.#flushes.start(
+      flush,
+      () => ports.transport.send(SCHEDULER, message),
+      awaited(call, (failure) => {
+        cancels.delete(cancel);
+        if (failure === undefined) flushedWrites.noteDurable(session, call.session);
+        // `unavailable` leaves the outcome open, and a write that may be durable cannot be dropped.
+        if (failure === undefined || failure.type === 'unavailable')
+          call.session = recordFlush(call.session, session);
+        reply(doneOr(failure));
+      }),
+      { retryMs: REQUEST_RETRY_MS },
+    );
+  }
+
+  #cancelsOf(call: Call): Set<Cancel> {
+    const cancels = this.#cancels.get(call) ?? new Set();
+    this.#cancels.set(call, cancels);
+    return cancels;
+  }
+}
+
+/** The other values are picked in the first step, since they depend on the session as it is then. */
+function* valuesInSteps(
+  found: readonly CapsuleOrAbsent[],
+  valuesOf: ValuesOf,
+): Generator<undefined, Values> {
+  const values = [...valuesOf(found.map((one) => (isLargeCollection(one) ? 'absent' : one)))];
+  for (const [index, one] of found.entries()) {
+    if (!isLargeCollection(one)) continue;
+    const first = found.indexOf(one);
+    values[index] = first < index ? values[first] : yield* collectionText(one);
+  }
+  return values;
+}
+
+const isLong = (text: EncodedValue | undefined): text is EncodedValue =>
+  text !== undefined && text.length >= DECODED_LENGTH_MIN;
+
+const hasEffect = (request: CloudRequest): request is EffectRequest =>
+  request.type !== 'abort' &&
+  request.type !== 'chunk' &&
+  request.type !== 'read' &&
+  traitsOfRequest(request.type).hasEffect;
+
+/** Whether the put of an update would replace a write, such as a callee's, that came after its read. */
+function isOvertaken({ updates, session }: Call, key: Key, write: WriteOperation): boolean {
+  const read = write.type === 'put' && write.isValidated === true ? updates?.get(key) : undefined;
+  return read !== undefined && !clocksEqual(read, versionOf(session.writes.get(key)));
+}
+
+function operationOf(request: Replacement): WriteOperation {
+  if (request.type === 'delete') return { type: 'delete' };
+  const { type, value, ttlMs, isValidated } = request;
+  if (isValidated === true) return { type, value, ttlMs, isValidated };
+  return ttlMs === undefined ? { type, value } : { type, value, ttlMs };
+}
+
+const doneOr = (failure: Failure | undefined): CloudReply =>
+  failure === undefined ? { status: 'done' } : { status: 'refused', failure };
+
+const siblingValues = (found: CapsuleOrAbsent | undefined): readonly EncodedValue[] => {
+  if (found === undefined || found === 'absent') return [];
+  if (found.kind !== 'register') {
+    const value = valueOf(found);
+    return value === undefined ? [] : [value];
+  }
+  return siblingsOf(found).flatMap(({ value }) => (value === null ? [] : [value]));
+};

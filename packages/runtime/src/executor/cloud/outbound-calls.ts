@@ -1,0 +1,329 @@
+/**
+ * Takes a call's `fetch`, `cloud.hmac` and chunks to the server of its machine, since a worker has no network
+ * and holds no secret, and adds each request to the trace.
+ */
+import { PREVIEW_LENGTH_MAX, type RuntimeEvent } from '@stormglass/contract';
+import { copyOfText, isValidating, isWaitPath } from '@stormglass/core';
+import { FETCH_GRACE_MS, FETCHES_PER_CALL_MAX, runLimitsOf } from '../../limits.ts';
+import { Requests } from '../../messaging/requests.ts';
+import type { CloudReply, CloudRequest } from '../../ports/function-host.ts';
+import type { Ports } from '../../ports/ports.ts';
+import type { Address } from '../../ports/transport.ts';
+import { SCHEDULER } from '../../protocol/address.ts';
+import type { MessageOf } from '../../protocol/role-message.ts';
+import {
+  fetchFailed,
+  type FetchRequest,
+  type HmacOutcome,
+  type HmacRequest,
+  isSafeRequest,
+  type OutboundAsk,
+} from '../../protocol/values/outbound.ts';
+import type { Call } from '../attempt/local-attempt.ts';
+import { RequestBases } from '../attempt/request-basis.ts';
+
+type Answer = MessageOf<
+  'executor.fetched' | 'executor.streamed' | 'executor.signed' | 'executor.linked'
+>;
+type Fetched = Omit<MessageOf<'executor.fetched'>, 'type' | 'request'>;
+type FetchEvent = Extract<RuntimeEvent, { kind: 'fetch.finished' }>;
+type Ending = Pick<FetchEvent, 'status' | 'error' | 'bytes' | 'replayed' | 'request'>;
+
+interface Fetch {
+  readonly id: number;
+  readonly request: FetchRequest;
+  readonly number: number;
+  readonly startedUs: number;
+  readonly reply: (reply: CloudReply) => void;
+  readonly streams: true | undefined;
+  /** Set when the function has got the head of a response that streams. */
+  body?: StreamedBody;
+}
+
+interface StreamedBody {
+  readonly status: number;
+  readonly isReplayed: boolean;
+  /** The size of the parts so far. Absent until the function asks for one. */
+  bytes?: number;
+  isReading: boolean;
+}
+
+/** All by the bridge's id, oldest first. */
+interface Fetches {
+  readonly sent: Map<number, Fetch>;
+  readonly waiting: Map<number, Fetch>;
+  /** Those whose streamed body has not been read to its end. They are `sent` until the host has ended it. */
+  readonly open: Map<number, Fetch>;
+}
+
+const MEGABYTE = 1024 * 1024;
+/** More than HTTP servers commonly take. */
+const HEAD_LENGTH_MAX = 128 * 1024;
+
+function isLarger({ body = '', isBase64Encoded }: FetchRequest, bytesMax: number): boolean {
+  if (isBase64Encoded) {
+    const padding = body.endsWith('==') ? 2 : Number(body.endsWith('='));
+    return (body.length / 4) * 3 - padding > bytesMax;
+  }
+  if (body.length * 3 <= bytesMax) return false;
+  let bytes = body.length;
+  for (let index = 0; index < body.length && bytes <= bytesMax; index += 1) {
+    // Each half of a surrogate pair takes two bytes.
+    const unit = body.charCodeAt(index);
+    if (unit >= 0x80) bytes += unit < 0x8_00 || (unit >= 0xd8_00 && unit < 0xe0_00) ? 1 : 2;
+  }
+  return bytes > bytesMax;
+}
+
+function refusalOf(request: FetchRequest, bodyBytesMax: number): string | undefined {
+  const { method, url, headers } = request;
+  const head = headers.reduce((sum, [name, value]) => sum + name.length + value.length, 0);
+  if (method.length + url.length + head > HEAD_LENGTH_MAX)
+    return `URL and headers are larger than ${HEAD_LENGTH_MAX / 1024} KB.`;
+  return isLarger(request, bodyBytesMax)
+    ? `The body is larger than ${bodyBytesMax / MEGABYTE} MB.`
+    : undefined;
+}
+
+const previewOf = (text: string): string => copyOfText(text.slice(0, PREVIEW_LENGTH_MAX));
+
+/** Services spell it `Idempotency-Key`, `X-Idempotency-Key` or `Idempotence-Key`, and PayPal has its own. */
+const IDEMPOTENCY_HEADER = /idempoten(?:cy|ce)[-_]?(?:key|token)$|^paypal-request-id$/iu;
+
+const idempotencyKeyOf = ({ headers }: FetchRequest): string =>
+  headers.find(([name]) => IDEMPOTENCY_HEADER.test(name))?.[1] ?? '';
+
+export class OutboundCalls {
+  readonly #ports: Ports;
+  readonly #from: Address;
+  readonly #requests: Requests<Answer>;
+  readonly #fetches = new Map<Call, Fetches>();
+  /** The numbers of each call's unanswered requests other than `fetch`. */
+  readonly #asks = new Map<Call, Set<number>>();
+
+  constructor(ports: Ports, from: Address, incarnation: number) {
+    this.#ports = ports;
+    this.#from = from;
+    this.#requests = new Requests(ports, incarnation);
+  }
+
+  fetch(
+    call: Call,
+    { id, request, streams }: Extract<CloudRequest, { type: 'fetch' }>,
+    reply: Fetch['reply'],
+  ): void {
+    const number = this.#requests.nextNumber();
+    const fetch = { id, request, number, startedUs: this.#ports.clock.nowUs(), reply, streams };
+    const { bodyBytes } = runLimitsOf(call.local.space);
+    const refusal = refusalOf(request, bodyBytes);
+    if (refusal !== undefined) {
+      this.#answer(call, fetch, { outcome: fetchFailed(refusal), isReplayed: false });
+      return;
+    }
+    const fetches = this.#fetches.get(call) ?? {
+      sent: new Map(),
+      waiting: new Map(),
+      open: new Map(),
+    };
+    this.#fetches.set(call, fetches);
+    fetches.waiting.set(id, fetch);
+    this.#sendNext(call, fetches);
+  }
+
+  /** The function has given the request up. */
+  abort(call: Call, id: number): void {
+    const fetches = this.#fetches.get(call);
+    const fetch = fetches?.sent.get(id) ?? fetches?.waiting.get(id) ?? fetches?.open.get(id);
+    if (fetches === undefined || fetch === undefined) return;
+    const isWaiting = fetches.waiting.delete(id);
+    if (fetches.sent.delete(id) || isWaiting)
+      this.#emit(call, fetch, { error: 'aborted', bytes: fetch.body?.bytes ?? 0, replayed: false });
+    fetches.open.delete(id);
+    if (!isWaiting) {
+      this.#requests.cancel(fetch.number);
+      this.#ports.transport.send(SCHEDULER, this.#message(call, fetch.number, { type: 'abort' }));
+      this.#sendNext(call, fetches);
+    }
+    if (fetch.body === undefined) fetch.reply({ status: 'done' });
+  }
+
+  read(
+    call: Call,
+    { id, what }: Extract<CloudRequest, { type: 'read' }>,
+    reply: Fetch['reply'],
+  ): void {
+    const open = this.#fetches.get(call)?.open;
+    const { number = 0, body } = open?.get(id) ?? {};
+    if (body === undefined || body.isReading) {
+      reply({ status: 'fetched', outcome: fetchFailed('The body cannot be read any more.') });
+      return;
+    }
+    body.isReading = true;
+    if (what === 'part') body.bytes ??= 0;
+    this.#ask(call, { type: 'read', fetch: number, what }, (answer) => {
+      if (answer.type !== 'executor.fetched') return;
+      const { outcome } = answer;
+      body.isReading = false;
+      if (outcome.type === 'response' && outcome.isStreamed)
+        body.bytes = (body.bytes ?? 0) + outcome.bytes;
+      else open?.delete(id);
+      reply({ status: 'fetched', outcome });
+    });
+  }
+
+  /** For a chunk or a hang-up. `then` does not run once the call has ended. */
+  askCaller(call: Call, ask: OutboundAsk, then: (isOpen: boolean) => void): void {
+    this.#ask(call, ask, (answer) => then(answer.type === 'executor.streamed' && answer.isOpen));
+  }
+
+  /** `then` does not run once the call has ended. */
+  hmac(call: Call, request: HmacRequest, then: (outcome: HmacOutcome) => void): void {
+    this.#ask(call, { ...request, type: 'hmac' }, (answer) => {
+      if (answer.type === 'executor.signed') then(answer.outcome);
+    });
+  }
+
+  /** @param node a wait of the DAG that the call stands in */
+  resumeUrl(call: Call, node: string, reply: Fetch['reply']): void {
+    const { start } = call.local;
+    const { prefix, nodes } = call.nesting?.scope ?? { prefix: '', nodes: start.nodes };
+    if (!isWaitPath({ nodes }, node, (name) => start.subDags?.get(name))) {
+      const message = `The DAG of ${call.path} has no wait ${JSON.stringify(node)}.`;
+      reply({
+        status: 'threw',
+        error: { name: 'Error', message, stack: '', code: 'unknown-node' },
+      });
+      return;
+    }
+    this.#ask(call, { type: 'link', path: prefix + node }, (answer) => {
+      if (answer.type !== 'executor.linked') return;
+      const { outcome } = answer;
+      if ('url' in outcome && outcome.warning !== undefined)
+        call.traceBudget?.log('warn', outcome.warning);
+      if ('url' in outcome) reply({ status: 'values', values: [JSON.stringify(outcome.url)] });
+      else reply({ status: 'refused', failure: outcome.failure });
+    });
+  }
+
+  #ask(call: Call, ask: OutboundAsk, then: (answer: Answer) => void): void {
+    const number = this.#requests.nextNumber();
+    const numbers = this.#asks.get(call) ?? new Set();
+    this.#asks.set(call, numbers.add(number));
+    const message = this.#message(call, number, ask);
+    this.#requests.send(SCHEDULER, message, (answer) => {
+      numbers.delete(number);
+      then(answer);
+    });
+  }
+
+  onAnswer(answer: Answer): void {
+    this.#requests.onReply(answer.request, answer);
+  }
+
+  /** Adds to the trace the requests whose function has ended before their response came. */
+  traceUnanswered(call: Call): void {
+    const fetches = this.#fetches.get(call);
+    fetches?.waiting.clear();
+    for (const fetch of fetches?.sent.values() ?? []) {
+      const { id, body } = fetch;
+      if (body === undefined)
+        this.#emit(call, fetch, { error: 'unanswered', bytes: 0, replayed: false });
+      // Nobody will read the rest, so the host can stop making it.
+      else if (body.bytes !== undefined) this.abort(call, id);
+      else this.#emit(call, fetch, { status: body.status, bytes: 0, replayed: body.isReplayed });
+    }
+  }
+
+  /** The server goes on with the call's requests, since the next attempt may wait for them. */
+  forget(call: Call): void {
+    if (this.#fetches.size + this.#asks.size === 0) return;
+    for (const { number } of this.#fetches.get(call)?.sent.values() ?? [])
+      this.#requests.cancel(number);
+    for (const number of this.#asks.get(call) ?? []) this.#requests.cancel(number);
+    this.#fetches.delete(call);
+    this.#asks.delete(call);
+  }
+
+  #sendNext(call: Call, fetches: Fetches): void {
+    const [fetch] = fetches.waiting.values();
+    if (fetch === undefined || fetches.sent.size >= FETCHES_PER_CALL_MAX) return;
+    fetches.waiting.delete(fetch.id);
+    fetches.sent.set(fetch.id, fetch);
+    const timeoutMs = call.definition.timeoutMs + FETCH_GRACE_MS;
+    const ask = { type: 'fetch', fetch: fetch.request, timeoutMs, streams: fetch.streams } as const;
+    this.#requests.send(SCHEDULER, this.#message(call, fetch.number, ask), (answer) => {
+      if (answer.type !== 'executor.fetched') return;
+      const { outcome, isReplayed } = answer;
+      if (outcome.type === 'response' && outcome.isStreamed) {
+        fetch.body = { status: outcome.status, isReplayed, isReading: false };
+        this.#awaitEnd(call, fetches, fetch);
+        fetch.reply({ status: 'fetched', outcome });
+        return;
+      }
+      fetches.sent.delete(fetch.id);
+      this.#sendNext(call, fetches);
+      this.#answer(call, fetch, answer);
+    });
+  }
+
+  #awaitEnd(call: Call, fetches: Fetches, fetch: Fetch): void {
+    fetches.open.set(fetch.id, fetch);
+    this.#ask(call, { type: 'read', fetch: fetch.number, what: 'end' }, (answer) => {
+      if (answer.type !== 'executor.fetched' || !fetches.sent.delete(fetch.id)) return;
+      this.#sendNext(call, fetches);
+      this.#trace(call, fetch, { ...answer, isReplayed: fetch.body?.isReplayed === true });
+    });
+  }
+
+  #message(call: Call, request: number, ask: OutboundAsk): MessageOf<'scheduler.outbound'> {
+    const { local, path: node, session } = call;
+    const hasBasis = ask.type === 'fetch' && !isSafeRequest(ask.fetch) && isValidating(session);
+    return {
+      type: 'scheduler.outbound',
+      request,
+      from: this.#from,
+      invocation: local.invocation,
+      attempt: local.attempt,
+      node,
+      ask,
+      commitsAfter: session.commitsAfter && [...session.commitsAfter],
+      ...(hasBasis && { basis: (local.requestBases ??= new RequestBases()).next(session) }),
+    };
+  }
+
+  #answer(call: Call, fetch: Fetch, fetched: Fetched): void {
+    this.#trace(call, fetch, fetched);
+    fetch.reply({ status: 'fetched', outcome: fetched.outcome });
+  }
+
+  #trace(call: Call, fetch: Fetch, { outcome, ordinal, isReplayed }: Fetched): void {
+    this.#emit(call, fetch, {
+      ...(outcome.type === 'error'
+        ? { error: outcome.code, bytes: 0 }
+        : { status: outcome.status, bytes: outcome.bytes }),
+      replayed: isReplayed,
+      request: ordinal,
+    });
+  }
+
+  #emit(call: Call, { request, startedUs }: Fetch, ending: Ending): void {
+    const { events, clock } = this.#ports;
+    if (call.traceBudget?.take('fetch.finished') !== true) return;
+    const { space, invocation, attempt } = call.local;
+    const { path: node, worker, executor } = call;
+    events.emit({
+      kind: 'fetch.finished',
+      space,
+      invocation,
+      attempt,
+      node,
+      worker,
+      executor,
+      method: request.method,
+      url: previewOf(request.url),
+      ...(!isSafeRequest(request) && { idempotencyKey: previewOf(idempotencyKeyOf(request)) }),
+      durationUs: clock.nowUs() - startedUs,
+      ...ending,
+    });
+  }
+}
