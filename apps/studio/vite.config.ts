@@ -1,6 +1,7 @@
 // The studio's build. In development the API comes from the server at port 4600.
+import { readFileSync } from 'node:fs';
 import react from '@vitejs/plugin-react';
-import { defineConfig } from 'vite';
+import { defineConfig, type Plugin } from 'vite';
 import { labExamples } from './lab-examples.config.ts';
 import { labFrame } from './lab-frame.config.ts';
 import { lightPages } from './light-pages.config.ts';
@@ -58,6 +59,18 @@ const panelModules = [
   /\/flow-problems\.ts$/u,
 ];
 
+/** The fonts may be passed on only with their licences. */
+const fontLicences: Plugin = {
+  name: 'font-licences',
+  generateBundle() {
+    for (const font of ['inter', 'jetbrains-mono']) {
+      const file = new URL(`node_modules/@fontsource-variable/${font}/LICENSE`, import.meta.url);
+      const source = readFileSync(file);
+      this.emitFile({ type: 'asset', fileName: `assets/${font}-LICENSE.txt`, source });
+    }
+  },
+};
+
 const group = (name: string, patterns: readonly RegExp[]) => ({
   name,
   test: (id: string) => patterns.some((pattern) => pattern.test(id)),
@@ -73,6 +86,7 @@ export default defineConfig({
     pureDefinitions,
     labExamples,
     labFrame,
+    fontLicences,
     precompressed(),
     lightPages,
   ],

@@ -5,6 +5,8 @@ import { StrictMode } from 'react';
 import { I18nProvider } from 'react-aria-components';
 import { createRoot } from 'react-dom/client';
 import { Router } from 'wouter';
+import '@fontsource-variable/inter/wght.css';
+import '@fontsource-variable/jetbrains-mono/wght.css';
 import './base/design/tokens.css';
 import './base/design/base.css';
 // oxlint-disable-next-line import/no-unassigned-import -- it must run before the imports below define schemas

@@ -45,6 +45,12 @@ catalogs:
     '@fastify/static':
       specifier: 10.1.11
       version: 10.1.11
+    '@fontsource-variable/inter':
+      specifier: 5.3.2
+      version: 5.3.2
+    '@fontsource-variable/jetbrains-mono':
+      specifier: 5.3.1
+      version: 5.3.1
     '@gfx/zopfli':
       specifier: ^1.0.15
       version: 1.0.15
@@ -549,6 +555,12 @@ importers:
       '@dagrejs/dagre':
         specifier: 'catalog:'
         version: 3.1.3
+      '@fontsource-variable/inter':
+        specifier: 'catalog:'
+        version: 5.3.2
+      '@fontsource-variable/jetbrains-mono':
+        specifier: 'catalog:'
+        version: 5.3.1
       '@lezer/highlight':
         specifier: 'catalog:'
         version: 1.2.5
@@ -1358,6 +1370,12 @@ packages:
 
   '@fastify/static@10.1.11':
     resolution: {integrity: sha512-WjEpDqkzOziIipghh4ki3ZNfLCmI1kRWlYKar3+9FiuY2LzoeogKiDqxIH68r6vYUSxvUzyEiV1BOP0yfW+glQ==}
+
+  '@fontsource-variable/inter@5.3.2':
+    resolution: {integrity: sha512-uCZvVMkXSHx/ZIfx4ahVFFH1iyI+Lm2utPI5X12NXXfoAjWBm50tC6N9clm5vBrAl0Fm0sa5Vrnr1qYGcEs67A==}
+
+  '@fontsource-variable/jetbrains-mono@5.3.1':
+    resolution: {integrity: sha512-vMT6GZLekHGSS+WxmiIcIiA7rStudDPKVMNezDVonS/8cVB12vyF0bhGAHWWBJuTq4c8VYf36/N+eMLhlPsQBg==}
 
   '@gfx/zopfli@1.0.15':
     resolution: {integrity: sha512-7mBgpi7UD82fsff5ThQKet0uBTl4BYerQuc+/qA1ELTwWEiIedRTcD3JgiUu9wwZ2kytW8JOb165rSdAt8PfcQ==}
@@ -5003,6 +5021,10 @@ snapshots:
       fastify-plugin: 6.0.1
       fastq: 1.20.3
       glob: 14.0.6
+
+  '@fontsource-variable/inter@5.3.2': {}
+
+  '@fontsource-variable/jetbrains-mono@5.3.1': {}
 
   '@gfx/zopfli@1.0.15':
     dependencies:
