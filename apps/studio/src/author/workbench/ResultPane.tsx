@@ -5,12 +5,8 @@ import stripAnsi from 'strip-ansi';
 import { KeyLink } from '../../base/run/marks/KeyLink.tsx';
 import { LogLevel } from '../../base/run/marks/LogLevel.tsx';
 import { Mark } from '../../base/run/marks/Mark.tsx';
-import {
-  accessPreview,
-  accessValueText,
-  markOfRead,
-  outcomeWord,
-} from '../../base/run/marks/read-outcome.ts';
+import { accessPreview, accessValueText, markOfRead } from '../../base/run/marks/read-outcome.ts';
+import { outcomeWord } from '../../base/text/event-words.ts';
 import { fetchOutcomeText } from '../../base/text/fetch-text.ts';
 import { countText, durationText } from '../../base/text/format-amount.ts';
 import { shortValue } from '../../base/text/short-value.ts';

@@ -8,14 +8,13 @@ import { Version } from '../../base/clock-glyph/Version.tsx';
 import { type Access, accessCountsOf } from '../../base/run/marks/node-accesses.ts';
 import { versionsOfAccess } from '../../base/run/marks/access-versions.ts';
 import { AccessPreview } from '../../base/run/marks/AccessPreview.tsx';
-import { omittedWords } from '../../base/text/event-sentence.ts';
+import { omittedWords, outcomeWord } from '../../base/text/event-words.ts';
 import { bytesText, countText, durationText } from '../../base/text/format-amount.ts';
 import { Mark } from '../../base/run/marks/Mark.tsx';
 import {
   markOfRead,
   markOfWrite,
   operationWord,
-  outcomeWord,
   sourceWords,
 } from '../../base/run/marks/read-outcome.ts';
 import { conflictKindOf, useRunConflicts } from '../../base/backend/run-conflicts.ts';

@@ -4,7 +4,6 @@
  */
 import {
   compareVersions,
-  type EventKind,
   heldAt,
   type Moment,
   stalenessOf,
@@ -12,6 +11,7 @@ import {
 } from '@stormglass/contract';
 import type { DagEdge } from '@stormglass/core';
 import { eventSentence, type Sentence, staleSentence } from '../../base/text/event-sentence.ts';
+import { wordsOf } from '../../base/text/event-words.ts';
 import { capital, namesText, skipReason } from '../../base/text/phrases.ts';
 import { ageText, durationText } from '../../base/text/format-amount.ts';
 import { skipCause } from '../../base/text/skip-cause.ts';
@@ -137,39 +137,13 @@ export function timeText({ atUs, movedUs }: Moment): string {
 
 /** The node, worker or run that performed the event. */
 export function actorOf({ record, isOwn }: Moment): string {
-  if (record.kind === 'cache.update') return record.worker;
-  if (record.kind === 'cluster.changed') return record.id;
-  if (record.kind === 'function.triggered' || record.kind === 'storage.gossip') return record.from;
-  if (record.kind === 'storage.merged' && record.invocation === undefined)
-    return record.expired === true ? 'the store' : 'a client';
+  const actor = wordsOf(record).actor?.(record);
+  if (actor !== undefined) return actor;
   if (!isOwn) return 'another run';
   return ('node' in record ? record.node : undefined) ?? 'the run';
 }
 
-const actionNames: Partial<Record<EventKind, string>> = {
-  'cache.read': 'read',
-  'cache.write': 'write',
-  'keys.listed': 'list',
-  'cache.update': 'update',
-  'storage.merged': 'commit',
-  'storage.gossip': 'gossip',
-  'function.started': 'start',
-  'function.finished': 'end',
-  'function.skipped': 'skip',
-  'function.retried': 'retry',
-  'commit.refused': 'refusal',
-  'function.triggered': 'hand-over',
-  'invocation.started': 'start',
-  'invocation.suspended': 'checkpoint',
-  'invocation.resumed': 'resume',
-  'invocation.finished': 'end',
-  'message.sent': 'message',
-  'message.received': 'receipt',
-  'fetch.finished': 'request',
-  'cluster.changed': 'crash',
-};
-
-const actionNameOf = ({ record }: Moment): string => actionNames[record.kind] ?? 'step';
+const actionNameOf = ({ record }: Moment): string => wordsOf(record).noun ?? 'step';
 
 export function pairSentence({ a, b, chain, stale }: Pair): Sentence {
   // Names of nodes and machines have no space, and keep their case.

@@ -2,7 +2,8 @@ import type { NodeRun, ReadRecord, WriteRecord } from '@stormglass/contract';
 import { expect, test } from 'vitest';
 import { accessTextsOf, firstAccessesOf, leadingAccessOf, readSharesOf } from './node-accesses.ts';
 import { conditionFieldsOf, oneValueOf } from './one-value.ts';
-import { accessValueText, keyParts, markOfRead, outcomeWord, sourceWords } from './read-outcome.ts';
+import { accessValueText, keyParts, markOfRead, sourceWords } from './read-outcome.ts';
+import { outcomeWord } from '../../text/event-words.ts';
 import { refusalOf } from './refusal.ts';
 
 const of = { invocation: 'i', attempt: 1, worker: 'w1', node: 'a' };

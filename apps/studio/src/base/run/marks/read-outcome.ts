@@ -28,19 +28,6 @@ export function originWords(access: ReadRecord | WriteRecord): string {
   return `${access.outcome === 'hit' ? worker : (access.from ?? 'another worker')}’s cache`;
 }
 
-/** One word for the outcome, as on the marks' legend. */
-export function outcomeWord(read: Pick<ReadRecord, 'outcome' | 'rule'>): string {
-  if (read.rule === 'session/own-write') return 'own write';
-  switch (read.outcome) {
-    case 'hit':
-      return markOfRead(read) === 'pinned' ? 'pinned' : 'hit';
-    case 'miss':
-      return 'miss';
-    case 'upstream':
-      return 'upstream';
-  }
-}
-
 /** `from cache w1`, `from store s2`, or `from this cache`. */
 export function sourceWords(read: ReadRecord): string {
   const { from, outcome } = read;

@@ -10,13 +10,8 @@ import { Field } from '../../ui/Field.tsx';
 import { type Choice, Select } from '../../ui/Select.tsx';
 import { EventDialog } from './EventDialog.tsx';
 import { EventTableRow } from './EventTableRow.tsx';
-import {
-  type EventGroup,
-  eventRowOf,
-  housekeepingWords,
-  isHousekeeping,
-  isInGroup,
-} from './event-row.ts';
+import { eventRowOf, housekeepingWords, isHousekeeping } from './event-row.ts';
+import { type EventGroup, wordsOf } from '../../text/event-words.ts';
 import { searchEvents } from './event-search.ts';
 import { countText } from '../../text/format-amount.ts';
 import { EVENT_ROW_HEIGHT, useRowWindow } from './use-row-window.ts';
@@ -227,7 +222,7 @@ const isUncommitted = (record: EventRecord, nodes: ReadonlyMap<NodeId, NodeRun>)
 
 function isShown(record: EventRecord, group: Filter): boolean {
   if (group === 'all') return true;
-  return group === 'main' ? !isHousekeeping(record) : isInGroup(record, group);
+  return group === 'main' ? !isHousekeeping(record) : wordsOf(record).group === group;
 }
 
 function filtered(

@@ -1,6 +1,6 @@
-import { eventKinds, type EventRecord } from '@stormglass/contract';
+import type { EventRecord } from '@stormglass/contract';
 import { expect, test } from 'vitest';
-import { eventGroups, eventRowOf, isInGroup } from './event-row.ts';
+import { eventRowOf } from './event-row.ts';
 
 const of = {
   seq: 1,
@@ -110,11 +110,4 @@ test('omitted events are reported as counts', () => {
   expect(
     eventRowOf({ kind: 'events.omitted', ...of, reads: 390_000, writes: 1, messages: 0 }),
   ).toEqual({ node: 'a', sentence: 'Counted, but not told one by one: 390,000 reads and 1 write' });
-});
-
-test('every kind is in exactly one group', () => {
-  const groups = Object.values(eventGroups).flat();
-  expect(groups.toSorted()).toEqual([...eventKinds].toSorted());
-  expect(isInGroup({ kind: 'log', ...of, level: 'info', text: 'x' }, 'logs')).toBe(true);
-  expect(isInGroup({ kind: 'log', ...of, level: 'info', text: 'x' }, 'reads')).toBe(false);
 });

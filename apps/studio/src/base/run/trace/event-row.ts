@@ -6,18 +6,17 @@ import {
   type EventKind,
   type EventRecord,
   type NodeStatus,
-  type RecordOf,
   savedBy,
   type VersionVector,
 } from '@stormglass/contract';
 import { writerOfWrite } from '../marks/access-versions.ts';
 import { eventSentence, sentenceText, staleSentence } from '../../text/event-sentence.ts';
-import { bytesText, countText, durationText } from '../../text/format-amount.ts';
-import { levelWords } from '../../text/levels.ts';
-import { leavesSiblings, mergeText } from '../../text/merge-text.ts';
+import { wordsOf } from '../../text/event-words.ts';
+import { bytesText, countText } from '../../text/format-amount.ts';
+import { leavesSiblings } from '../../text/merge-text.ts';
 import { shortValue } from '../../text/short-value.ts';
 import type { MarkKind } from '../marks/mark-shapes.ts';
-import { accessValueText, markOfRead, markOfWrite, outcomeWord } from '../marks/read-outcome.ts';
+import { accessValueText, markOfRead, markOfWrite } from '../marks/read-outcome.ts';
 
 export interface EventRow {
   readonly sentence: string;
@@ -38,6 +37,7 @@ export function eventRowOf(
   isUncommitted = false,
   conflict?: Conflict['kind'],
 ): EventRow {
+  const words = wordsOf(record);
   const isStale = conflict === 'stale' && record.kind === 'cache.read';
   const sentence = sentenceText(
     isStale ? staleSentence(record) : eventSentence(record, !('of' in record)),
@@ -46,13 +46,28 @@ export function eventRowOf(
   return {
     sentence: sentence + fate,
     mark: (isUncommitted ? undefined : conflict) ?? markOfEvent(record, isUncommitted),
-    node: 'node' in record ? record.node : undefined,
+    node: nodeOf(record),
     key: 'key' in record ? record.key : undefined,
     value: valueTextOf(record),
-    version: 'version' in record && !isOfCounter(record) ? record.version : undefined,
+    version: isOfCounter(record) ? undefined : versionOf(record),
     writer: record.kind === 'cache.write' ? writerOfWrite(record) : undefined,
-    ...particularsOf(record),
+    state: words.state?.(record),
+    detail: words.detail?.(record) ?? sizeOf(record),
   };
+}
+
+const sizeOf = (record: EventRecord): string | undefined =>
+  'bytes' in record ? bytesText(record.bytes) : undefined;
+
+function nodeOf(record: EventRecord): string | undefined {
+  if (record.kind === 'function.triggered') return record.from;
+  return 'node' in record ? record.node : undefined;
+}
+
+function versionOf(record: EventRecord): VersionVector | undefined {
+  if (record.kind === 'storage.gossip') return savedBy(record)?.version;
+  if (record.kind === 'storage.merged') return record.after;
+  return 'version' in record ? record.version : undefined;
 }
 
 const isOfCounter = (record: EventRecord): boolean =>
@@ -81,71 +96,6 @@ export function markOfEvent(record: EventRecord, isUncommitted = false): MarkKin
   return marks[record.kind];
 }
 
-function particularsOf(record: EventRecord): Omit<EventRow, 'sentence'> {
-  switch (record.kind) {
-    case 'invocation.started':
-      return {
-        state: 'running',
-        detail: record.attempt === 1 ? levelWords(record.consistency) : `attempt ${record.attempt}`,
-      };
-    case 'invocation.suspended':
-      return { state: 'suspended' };
-    case 'invocation.finished':
-      return { state: record.status };
-    case 'function.started':
-      return {
-        state: 'running',
-        detail: `${record.function}, ${record.executor ?? record.worker}`,
-      };
-    case 'function.finished':
-      return {
-        state: record.status,
-        detail: record.error?.name ?? durationText(record.durationUs),
-      };
-    case 'function.skipped':
-      return { state: 'skipped' };
-    case 'function.retried':
-      return { state: 'waiting' };
-    case 'commit.refused':
-      return { state: 'failed' };
-    case 'function.triggered':
-      return { node: record.from, detail: `${bytesText(record.bytes)}${payloadText(record)}` };
-    case 'cache.read':
-      return { detail: `${outcomeWord(record)}, ${durationText(record.durationUs)}` };
-    case 'fetch.finished':
-      return {
-        detail: [
-          ...(record.status === undefined ? [] : [bytesText(record.bytes)]),
-          durationText(record.durationUs),
-        ].join(', '),
-      };
-    case 'keys.listed':
-      return { detail: durationText(record.durationUs) };
-    case 'cache.update':
-      return { detail: `from ${record.from}` };
-    case 'storage.gossip':
-      return { version: savedBy(record)?.version };
-    case 'storage.merged':
-      return {
-        version: isOfCounter(record) ? undefined : record.after,
-        detail:
-          record.lattice === undefined ? `${record.storage}: ${mergeText(record)}` : record.storage,
-      };
-    default:
-      return 'bytes' in record ? { detail: bytesText(record.bytes) } : {};
-  }
-}
-
-function payloadText(record: RecordOf<'function.triggered'>): string {
-  const reads = Object.keys(record.readSet).length;
-  const dependencies = Object.keys(record.dependencies).length;
-  const parts = [
-    ...(reads > 0 ? [countText(reads, 'read')] : []),
-    ...(dependencies > 0 ? [countText(dependencies, 'dependency', 'dependencies')] : []),
-  ];
-  return parts.length === 0 ? '' : `, session carries ${parts.join(' and ')}`;
-}
-
 /** Cache-internal events, hidden by default. */
 const housekeeping: ReadonlySet<EventKind> = new Set<EventKind>([
   'cache.pinned',
@@ -165,43 +115,3 @@ export function housekeepingWords(records: readonly EventRecord[]): string {
     ? countText(left.length, 'pin or release', 'pins and releases')
     : countText(left.length, 'cache event');
 }
-
-/** The event kinds that each filter selects. */
-export const eventGroups = {
-  reads: ['cache.read', 'keys.listed'],
-  writes: ['cache.write', 'storage.merged'],
-  functions: [
-    'function.started',
-    'function.finished',
-    'function.skipped',
-    'function.retried',
-    'function.triggered',
-  ],
-  caches: [
-    'cache.update',
-    'cache.evicted',
-    'cache.pinned',
-    'cache.released',
-    'storage.gossip',
-    'storage.replicated',
-  ],
-  logs: ['log', 'message.sent', 'message.received'],
-  requests: ['fetch.finished'],
-  run: [
-    'invocation.started',
-    'commit.refused',
-    'invocation.suspended',
-    'invocation.resumed',
-    'invocation.finished',
-    'events.omitted',
-    'cluster.changed',
-    'plan.made',
-  ],
-} as const satisfies Readonly<Record<string, readonly EventKind[]>>;
-
-export type EventGroup = keyof typeof eventGroups;
-
-export const isInGroup = (record: EventRecord, group: EventGroup): boolean => {
-  const kinds: readonly EventKind[] = eventGroups[group];
-  return kinds.includes(record.kind);
-};

@@ -3,7 +3,8 @@ import type { ReadRecord } from '@stormglass/contract';
 import { useState } from 'react';
 import { clockWords } from '../../../base/clock-glyph/clock-entries.ts';
 import { AccessColumns } from '../../../base/run/marks/AccessColumns.tsx';
-import { outcomeWord, sourceWords } from '../../../base/run/marks/read-outcome.ts';
+import { sourceWords } from '../../../base/run/marks/read-outcome.ts';
+import { outcomeWord } from '../../../base/text/event-words.ts';
 import { bytesText, durationText } from '../../../base/text/format-amount.ts';
 import styles from './Panel.module.css';
 

@@ -18,8 +18,8 @@ import { keyAddress } from '../../../base/address/addresses.ts';
 import { wallTimeText } from '../../../base/clock-glyph/clock-entries.ts';
 import { Version } from '../../../base/clock-glyph/Version.tsx';
 import { VersionColumns } from '../../../base/clock-glyph/VersionColumns.tsx';
-import { capital } from '../../../base/text/phrases.ts';
-import { latticeRules, mergeText } from '../../../base/text/merge-text.ts';
+import { wordsOf } from '../../../base/text/event-words.ts';
+import { latticeRules } from '../../../base/text/merge-text.ts';
 import { Mark } from '../../../base/run/marks/Mark.tsx';
 import type { Moves } from '../moves.ts';
 import { type EventScene, markOf } from '../scene.ts';
@@ -134,6 +134,7 @@ function Access({
   const hasServer = use(BackendContext) !== undefined;
   const etag = 'etag' in record ? record.etag : undefined;
   const lattice = 'lattice' in record ? record.lattice : undefined;
+  const note = wordsOf(record).note?.(record);
   const title =
     record.kind === 'cache.write' && record.operation === 'merge'
       ? 'What is merged into'
@@ -148,16 +149,7 @@ function Access({
       }
     >
       <Values timeline={timeline} name={name} values={values} />
-      {record.kind === 'storage.merged' && (
-        <p className={styles['why']}>{capital(mergeText(record))}.</p>
-      )}
-      {record.kind === 'storage.gossip' && (
-        <p className={styles['why']}>
-          {record.isCollected === true
-            ? `${record.to} owns the key and needs its whole value, so it asks and does not wait for gossip.`
-            : `This is gossip: ${record.to} joins what ${record.from} had with its own value. Order and repeats do not change the result.`}
-        </p>
-      )}
+      {note !== undefined && <p className={styles['why']}>{note}</p>}
       {lattice !== undefined && <p className={styles['why']}>{latticeRules[lattice]}</p>}
       <p className={styles['links']}>
         {hasServer && (
@@ -271,29 +263,6 @@ function Lost({ scene: { timeline, head }, moves }: WhyProps) {
 /** The details of a step that involves no key. */
 function Facts({ head: { record, causes } }: { readonly head: Moment }) {
   switch (record.kind) {
-    case 'function.started':
-      return (
-        <Texts
-          title={`What ${record.node} is given`}
-          texts={Object.entries(record.arguments ?? {})}
-        />
-      );
-    case 'function.finished':
-      return record.error === undefined ? (
-        <Texts title={`What ${record.node} returns`} texts={[['', record.result]]} />
-      ) : (
-        <Texts
-          title={`Why ${record.node} fails`}
-          texts={[['', record.error.stack ?? record.error.message]]}
-        />
-      );
-    case 'function.retried':
-      return (
-        <Texts
-          title={`Why ${record.node} is retried`}
-          texts={[[record.error.name, record.error.message]]}
-        />
-      );
     case 'commit.refused': {
       const { key, read, found } = record;
       return (
@@ -312,32 +281,6 @@ function Facts({ head: { record, causes } }: { readonly head: Moment }) {
         </Section>
       );
     }
-    case 'invocation.started': {
-      const byWorker = Map.groupBy(Object.entries(record.schedule), ([, { worker }]) => worker);
-      return (
-        <>
-          <Texts title="Why again" texts={[['', record.cause]]} />
-          <Texts
-            title="Where the nodes will run"
-            texts={[...byWorker].map(([worker, nodes]) => [
-              worker,
-              nodes.map(([node]) => node).join(', '),
-            ])}
-          />
-        </>
-      );
-    }
-    case 'invocation.finished':
-      return record.error === undefined ? (
-        <Texts
-          title="The answer"
-          texts={causes.flatMap(({ record: end }) =>
-            end.kind === 'function.finished' ? [[end.node ?? '', end.result] as const] : [],
-          )}
-        />
-      ) : (
-        <Texts title="Why it ends" texts={[['', record.error.detail]]} />
-      );
     case 'log':
       return (
         <Texts
@@ -351,9 +294,12 @@ function Facts({ head: { record, causes } }: { readonly head: Moment }) {
       );
     case 'fetch.finished':
       return <RequestFacts record={record} />;
-    case 'cluster.changed':
-      return <Texts title={`How ${record.id} ended`} texts={[['', record.detail]]} />;
-    default:
-      return null;
+    default: {
+      const facts = wordsOf(record).facts?.(
+        record,
+        causes.map((cause) => cause.record),
+      );
+      return facts?.map((fact) => <Texts key={fact.title} {...fact} />);
+    }
   }
 }

@@ -3,6 +3,7 @@
  * its line, so the others are found in the text: by the method of `cloud`, and by the form of the key.
  */
 import type { Moment } from '@stormglass/contract';
+import { wordsOf } from '../../../base/text/event-words.ts';
 
 type EventRecord = Moment['record'];
 
@@ -47,28 +48,6 @@ function fitsKey(code: string, offset: number, key: string): boolean | undefined
     : key.startsWith(start) && rest.every((part) => key.includes(part));
 }
 
-function callPatternOf(record: EventRecord): RegExp | undefined {
-  switch (record.kind) {
-    case 'cache.read':
-      return /\bcloud\s*\.(?:get\w*|siblings)(?=\()/gu;
-    case 'cache.write':
-      return new RegExp(String.raw`\bcloud\s*\.${record.operation}(?=\()`, 'gu');
-    case 'function.finished':
-      // An arrow function without braces returns its body.
-      return /\breturn\b|(?<=\bexport default [^{;]*)=>(?!\s*\{)/gu;
-    case 'log':
-      return /\b(?:cloud\.log|console\.\w+|print|logg(?:ing|er)\.\w+)(?=\()/gu;
-    case 'keys.listed':
-      return /\bcloud\s*\.list(?=\()/gu;
-    case 'message.sent':
-      return /\bcloud\s*\.send(?=\()/gu;
-    case 'fetch.finished':
-      return /\b(?:fetch|urlopen|(?:requests|httpx)\.\w+)(?=\()/gu;
-    default:
-      return undefined;
-  }
-}
-
 /** Several lines if the text allows several, and none if it shows no such call. */
 export function linesOfEvent(source: string, record: EventRecord): readonly number[] {
   if (record.kind === 'function.started') return [signatureLine(source)];
@@ -77,7 +56,7 @@ export function linesOfEvent(source: string, record: EventRecord): readonly numb
       ? []
       : [record.error.line];
   const code = withoutComments(source);
-  const pattern = callPatternOf(record);
+  const pattern = wordsOf(record).code?.(record);
   const calls = [...(pattern === undefined ? [] : code.matchAll(pattern))].filter(
     ({ index, 0: text }) =>
       !('key' in record) || fitsKey(code, index + text.length, record.key ?? '') !== false,
