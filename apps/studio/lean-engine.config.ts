@@ -15,12 +15,6 @@ const LEFT_OUT = Object.entries({
     /^(?:count|resolve|parametersOf|loadParts|#.*)$/u,
   'runtime/src/protocol/values/item-results.ts': /^doneItemsOf$/u,
   'core/src/dag/condition.ts': /^parseCondition$/u,
-  // Calls that share an entry. A lesson's functions wait at each line.
-  'runtime/src/executor/executor.ts': /^#onGroup$/u,
-  'runtime/src/executor/call-runner.ts': /^#handOver$/u,
-  'runtime/src/scheduler/life-cycle/call-groups.ts': /^(?:scheduleFor|take|#.*)$/u,
-  'runtime/src/scheduler/placement/placer.ts': /^#join$/u,
-  'runtime/src/scheduler/scheduler.ts': /^#onResults$/u,
   // Requests to other services, and messages between functions.
   'runtime/src/executor/outbound-calls.ts': /^(?:fetch|abort|hmac|resumeUrl)$/u,
   'runtime/src/gateway/outbound-requests.ts': /^(?:onOutbound|#.*)$/u,

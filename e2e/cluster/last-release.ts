@@ -10,7 +10,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { toolchainEnvironment } from '../../tools/launch/toolchain.mjs';
 
-const COMMIT = '2383c545';
+const COMMIT = '2e60df47';
 const PROJECT = join(import.meta.dirname, '../..');
 const run = promisify(execFile);
 

@@ -110,12 +110,10 @@ test('machines of the last release are replaced one by one, and refused once the
     await replace(first, release);
     await expect.poll(upgrade).toEqual({ from: expect.any(Number), to: expect.any(Number) });
   });
-  const python = { language: 'python', source: 'def main(): pass' };
-  const refused = await cluster.api().http.send('PUT', '/api/v1/functions/python', python);
-  expect(refused.body).toMatchObject({
-    type: 'unsupported-language',
-    detail: expect.stringContaining('upgrade'),
-  });
+  // What the last release could do is not refused meanwhile.
+  const limited = { source: COUNT, limits: [{ concurrent: 1 }] };
+  const saved = await cluster.api().http.send('PUT', '/api/v1/functions/limited', limited);
+  expect(saved.status).toBe(201);
   await replace(first, {});
   await expect.poll(upgrade).toHaveProperty('endsAt');
   await load.finish();

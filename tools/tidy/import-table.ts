@@ -821,7 +821,6 @@ const serverZone: Zone = {
     '@stormglass/node/thread',
     '@stormglass/contract/lab',
     '@stormglass/functions',
-    '@stormglass/functions/at-once',
     '@stormglass/functions/builder',
     '@stormglass/functions/python-draft',
     '@stormglass/node/python',

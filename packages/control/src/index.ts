@@ -158,7 +158,7 @@ export { listening, type Service, ServiceList } from './service/service.ts';
 export { boundReached, boundsOf, SPACE_BOUNDS } from './service/space-bounds.ts';
 export { termStore } from './service/term-store.ts';
 export { dagWarningsOf } from './catalog/dag-warnings.ts';
-export { isUpgrading, refusalDuringUpgrade, upgradeOf } from './service/upgrade.ts';
+export { upgradeOf } from './service/upgrade.ts';
 export { following, makeSpaceControl, type SpaceControl } from './spaces/space-control.ts';
 export { SpaceDirectory } from './spaces/space-directory.ts';
 export { type ManagedServices, SpaceLife } from './spaces/space-life.ts';

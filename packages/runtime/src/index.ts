@@ -201,7 +201,6 @@ export { answersOfGet, keysOfGet } from './protocol/get-keys.ts';
 export { type MessageOf, type RoleMessage, roleMessage } from './protocol/role-message.ts';
 export {
   admitsLastRelease,
-  allowsRunLines,
   PROTOCOL_VERSION,
   protocolMismatch,
 } from './protocol/protocol-version.ts';

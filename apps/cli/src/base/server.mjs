@@ -136,7 +136,7 @@ export class Server {
     const headers = {
       accept: 'application/json',
       // The commands pass on values that they do not know, so the server may list everything.
-      'stormglass-contract': '20',
+      'stormglass-contract': '21',
       ...(body !== undefined && { 'content-type': 'application/json' }),
       ...(this.#token !== undefined && { authorization: `Bearer ${this.#token}` }),
       ...more,

@@ -6,7 +6,6 @@ import type { WorkerStatus } from '@stormglass/contract';
 import { EventRouter, soleMachine } from '@stormglass/control';
 import { MAIN_SPACE, type WorkerId } from '@stormglass/core';
 import { createIsolateHost, decodeForIsolates } from '@stormglass/functions';
-import { returnsAtOnce } from '@stormglass/functions/at-once';
 import {
   monotonicNs,
   nodeTimers,
@@ -216,7 +215,6 @@ export async function startTestCluster({
   await eras.begin(startedAtMs);
   const roles = createServerRoles({
     queueMs,
-    returnsAtOnce,
     ports,
     stores: new Map([[STORAGE, nodeStore]]),
     codecOf: storedCodec,

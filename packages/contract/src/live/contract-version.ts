@@ -46,8 +46,9 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  *     `fetch.finished` has the `idempotencyKey` of an unsafe request.
  *     `invocation.finished` names the keys that were `watched`.
  *     A function may be Python.
+ * 21: the release 1.1.0.
  */
-export const CONTRACT_VERSION = 20;
+export const CONTRACT_VERSION = 21;
 
 /** The oldest version still served: all its frames and fields still exist, with the same meaning. */
 export const CONTRACT_VERSION_MIN = 4;

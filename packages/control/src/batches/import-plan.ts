@@ -321,8 +321,6 @@ export class ImportPlan {
       if (turns.isSliceOver()) await turns.nextTurn();
       const dag = [...this.#dags.copies].find(([, to]) => to === draft.name)?.[0] ?? draft.name;
       if (draft.nodes.length === 0) return { ...emptyDag, dag };
-      const tooEarly = this.#deps.catalog.refusalOfNewFields(draft);
-      if (tooEarly !== undefined) return { ...tooEarly, dag };
       const stored = this.#deps.catalog.dags.named(draft.name);
       const [problem] = [
         ...validateStoredDag(draft, this.#functionAfter, this.#dagAfter),
@@ -335,7 +333,7 @@ export class ImportPlan {
 
   /** Finds a handler that goes, or that the bundle leaves unable to run, or a limit without its port. */
   #checkSettings(): Failure | undefined {
-    const { catalog, cluster } = this.#deps;
+    const { catalog } = this.#deps;
     const { removed } = this.#drafts;
     const gone = new Set(pathsOf(removed));
     const brought = [...this.#functions.drafts().values(), ...this.#dags.drafts().values()];
@@ -354,8 +352,8 @@ export class ImportPlan {
     return [
       ...(removed?.functions ?? []).map((name) => handlerInUse('function', name, users)),
       ...(removed?.dags ?? []).map((name) => handlerInUse('dag', name, users)),
-      ...[...brought, ...mayBreak].map((one) => refusalOfOnFailure(cluster, one, find)),
-      ...brought.map((one) => refusalOfLimits(cluster, one, find)),
+      ...[...brought, ...mayBreak].map((one) => refusalOfOnFailure(one, find)),
+      ...brought.map((one) => refusalOfLimits(one, find)),
     ].find((failure) => failure !== undefined);
   }
 

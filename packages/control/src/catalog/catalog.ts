@@ -28,7 +28,6 @@ import {
   type Failure,
   type FunctionDefinition,
   functionsCalledBy,
-  hasRequiredEdges,
   handlerNodeOf,
   hasWaits,
   MAIN_SPACE,
@@ -56,7 +55,6 @@ import {
   storedFunction,
 } from '@stormglass/runtime';
 import { FIND_FORMER_NAMES } from '../protocol/catalog-topics.ts';
-import { isUpgrading, refusalDuringUpgrade } from '../service/upgrade.ts';
 import { RECORDS } from '../tables/all-tables.ts';
 import type { Rename } from '../tables/change-records.ts';
 import { dropDamagedRecords } from './damaged-records.ts';
@@ -198,8 +196,6 @@ export class Catalog {
     { restores }: SaveOptions = {},
   ): Promise<Result<Saved<Dag>>> =>
     this.#change(async () => {
-      const tooEarly = this.refusalOfNewFields(draft);
-      if (tooEarly !== undefined) return fail(tooEarly);
       const functionIds = draft.nodes.map((node) => this.#idOfCallee(node));
       const stamp = await this.#stampOfSave(this.dags, draft.name, restores);
       // The scheduler does not check a DAG that brings its version, and a function may just have gone.
@@ -278,32 +274,21 @@ export class Catalog {
     return validateDag(draft, this.functions.named, this.dags.named);
   }
 
-  /** A machine of the last release would drop these fields, and so run a node that must be skipped. */
-  refusalOfNewFields(draft: Pick<Dag, 'nodes' | 'edges'>): Failure | undefined {
-    if (draft.nodes.some(({ wait }) => wait?.cors !== undefined))
-      return refusalDuringUpgrade(this.#cluster, 'The "cors" of a wait');
-    return hasRequiredEdges(draft)
-      ? refusalDuringUpgrade(this.#cluster, 'Required edges')
-      : undefined;
-  }
-
   /** The reason why this space cannot take a function in this language now. */
   refusalOfLanguage({ language }: { readonly language?: string | undefined }): Failure | undefined {
     if (language !== 'python') return undefined;
-    const type = 'unsupported-language';
-    if (this.#cluster.space !== MAIN_SPACE) return { type, detail: PYTHON_ONLY_IN_MAIN };
-    const tooEarly = refusalDuringUpgrade(this.#cluster, 'Python');
-    return tooEarly && { ...tooEarly, type };
+    if (this.#cluster.space === MAIN_SPACE) return undefined;
+    return { type: 'unsupported-language', detail: PYTHON_ONLY_IN_MAIN };
   }
 
   /** The reason why the handler of this definition could never run. */
   refusalOfOnFailure(draft: DagDraft | FunctionDraft): Failure | undefined {
-    return refusalOfOnFailure(this.#cluster, draft, this.lookup());
+    return refusalOfOnFailure(draft, this.lookup());
   }
 
   /** The reason why the `onFailure` or the `limits` of this definition cannot be saved. */
   refusalOfSettings(draft: DagDraft | FunctionDraft): Failure | undefined {
-    return this.refusalOfOnFailure(draft) ?? refusalOfLimits(this.#cluster, draft, this.lookup());
+    return this.refusalOfOnFailure(draft) ?? refusalOfLimits(draft, this.lookup());
   }
 
   /** The newest version of the target, if it has limits. Those of a draft do not count. */
@@ -498,9 +483,7 @@ export class Catalog {
     const { machines } = this.#cluster;
     const controller = machines.controller();
     const ids = controller && (await machines.calls.call(controller, FIND_FORMER_NAMES, asked));
-    if (typeof ids !== 'object')
-      // A controller of the last release does not know the question.
-      return isUpgrading(this.#cluster) ? undefined : FORMER_NAMES_UNKNOWN;
+    if (typeof ids !== 'object') return FORMER_NAMES_UNKNOWN;
     for (const [at, { kind, name }] of asked.entries()) this.of(kind).learn(name, ids[at] ?? null);
     return undefined;
   }

@@ -8,9 +8,7 @@ import {
   refusalOfHandler,
   signaturesOf,
 } from '@stormglass/core';
-import type { ControlCluster } from '../ports/cluster.ts';
 import type { DefinitionKind } from '../protocol/program.ts';
-import { refusalDuringUpgrade } from '../service/upgrade.ts';
 import type { DagDraft, FunctionDraft } from './drafts.ts';
 
 type Draft = DagDraft | FunctionDraft;
@@ -19,7 +17,6 @@ export const kindOf = (draft: Draft): DefinitionKind => ('nodes' in draft ? 'dag
 
 /** The reason not to save or run this definition beside those that `find` has. It may name itself. */
 export function refusalOfOnFailure(
-  cluster: Pick<ControlCluster, 'machines'>,
   draft: Draft,
   find: { readonly function: FunctionOf; readonly dag: DagOf },
 ): Failure | undefined {
@@ -28,8 +25,7 @@ export function refusalOfOnFailure(
     (name) => (name === draft.name && 'source' in draft ? draft : find.function(name)),
     (name) => (name === draft.name && 'nodes' in draft ? draft : find.dag(name)),
   );
-  const refusal =
-    refusalDuringUpgrade(cluster, '"onFailure"') ?? refusalOfHandler(draft.onFailure, signatureOf);
+  const refusal = refusalOfHandler(draft.onFailure, signatureOf);
   return refusal && { ...refusal, [kindOf(draft)]: draft.name };
 }
 

@@ -2,9 +2,7 @@
  * The check of a definition's `limits`: each `key` must begin with a port that a request can fill.
  */
 import { type Failure, planDag } from '@stormglass/core';
-import type { ControlCluster } from '../ports/cluster.ts';
 import { shown } from '../service/json-values.ts';
-import { refusalDuringUpgrade } from '../service/upgrade.ts';
 import type { DagDraft, FunctionDraft } from './drafts.ts';
 import { kindOf } from './handlers.ts';
 import type { Lookup } from './invoked-names.ts';
@@ -47,12 +45,8 @@ function refusalOfPaths(draft: Draft, find: Find): Failure | undefined {
 }
 
 /** The reason not to save this definition beside those that `find` has. */
-export function refusalOfLimits(
-  cluster: Pick<ControlCluster, 'machines'>,
-  draft: Draft,
-  find: Find,
-): Failure | undefined {
+export function refusalOfLimits(draft: Draft, find: Find): Failure | undefined {
   if (draft.limits === undefined) return undefined;
-  const refusal = refusalDuringUpgrade(cluster, '"limits"') ?? refusalOfPaths(draft, find);
+  const refusal = refusalOfPaths(draft, find);
   return refusal && { ...refusal, [kindOf(draft)]: draft.name };
 }

@@ -25,7 +25,6 @@ import { type Service, ServiceList } from '../service/service.ts';
 import { boundsOf } from '../service/space-bounds.ts';
 import { ApiKeys } from '../triggers/api-keys.ts';
 import { NoteRuns } from '../triggers/note-runs.ts';
-import { isUpgrading } from '../service/upgrade.ts';
 import { bindPorts } from '../triggers/open-ports.ts';
 import { Schedules } from '../triggers/schedules.ts';
 import { Triggers } from '../triggers/triggers.ts';
@@ -195,10 +194,7 @@ export function makeSpaceControl(deps: SpaceControlDependencies): SpaceControl {
       start: (term) => {
         if (placed.remote === undefined) return;
         const { calls } = cluster.machines;
-        const refuse = (error: unknown) => {
-          if (isUpgrading(cluster)) throw error;
-          return fail(failureOfRefusal(error));
-        };
+        const refuse = (error: unknown) => fail(failureOfRefusal(error));
         calls.serve(FIND_PAST_RUN, (id) => runs.findPast(id).then(succeed, refuse), term);
         const { handlers } = invocations.accepted;
         calls.serve(START_HANDLER, (one) => handlers.accept(one).catch(ignoreRefusal), term);

@@ -10,7 +10,6 @@ import type { BoundRequest } from '../runs/bound-request.ts';
 import { base64UrlOf, sha256Of } from '../service/digests.ts';
 import { isRecord, isReference } from '../service/json-values.ts';
 import { boundReached, boundsOf } from '../service/space-bounds.ts';
-import { refusalDuringUpgrade } from '../service/upgrade.ts';
 import { TABLES } from '../tables/all-tables.ts';
 import { Table } from '../tables/table.ts';
 import type { Trigger } from '../tables/trigger-record.ts';
@@ -228,13 +227,8 @@ export class Triggers {
     const targets = this.#targetsWith(given);
     for (const body of bodies) {
       const checked = checkTrigger(body, targets);
-      // A machine of the last release would ignore these.
-      const option = (['rollbackOn5xx', 'stream'] as const).find(
-        (one) => body.http?.[one] === true,
-      );
-      const tooEarly = option && refusalDuringUpgrade(this.#deps.cluster, `"${option}"`);
       const failure = checked.ok
-        ? (tooEarly ?? (body.schedule && (await this.#schedules?.check(body.schedule))))
+        ? body.schedule && (await this.#schedules?.check(body.schedule))
         : checked.failure;
       if (failure !== undefined) return { ...failure, trigger: body.name };
     }

@@ -148,13 +148,12 @@ test('gathered reads leave together, after a millisecond or before any other eve
 });
 
 /** An outbox, and the entries that the server makes of its batches. */
-function linked(clusterProtocol?: () => number) {
+function linked() {
   const numbered = new NumberedHits();
   const link = { nowUs: 1_000, length: 0, entries: [] as LogEntry[] };
   const outbox = new EventOutbox({
     knowledge: new CausalKnowledge('w1.1'),
     clock: { nowUs: () => link.nowUs, wallMs: () => 0 },
-    clusterProtocol,
     send: (first, count, lines) => {
       expect(first).toBe(link.entries.length);
       link.entries.push(...readEventLines(lines, count, 'w1', numbered)!);
@@ -331,22 +330,6 @@ test('a version crosses the link once, and again when its number was given to an
   send(Array.from({ length: 8_200 }, (_, index) => `other${index}`));
   expect([send(['k']), send(['other8199']), send(['other0'])]).toEqual(['text', 'number', 'text']);
   expect(entriesOf(link.entries[1]!)[0]!.event()).toMatchObject({ key: 'k' });
-});
-
-test.for([23, 24])('during an upgrade from %i each event has a line of its own', (older) => {
-  let protocol = older;
-  const { outbox, link } = linked(() => protocol);
-  for (protocol of [older, 25]) {
-    outbox.emit(startOf('i1'));
-    outbox.emitHits(hitsOn(['a', 'b']));
-  }
-  outbox.flush();
-  expect(link.entries.map(({ kind }) => kind)).toEqual([
-    'function.started',
-    'cache.read',
-    'cache.read',
-    'run-line',
-  ]);
 });
 
 test.each([

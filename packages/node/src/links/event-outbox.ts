@@ -19,26 +19,17 @@ import {
   NumberedHits,
   type PlainHits,
   type ReadOutcome,
-  readsOfHits,
   RUN_LINE,
   RunLineWriter,
   type TimedEvent,
 } from '@stormglass/contract';
 import type { InvocationId, WorkerId } from '@stormglass/core';
-import {
-  allowsRunLines,
-  type CausalKnowledge,
-  type Clock,
-  type EventSink,
-  PROTOCOL_VERSION,
-} from '@stormglass/runtime';
+import { type CausalKnowledge, type Clock, type EventSink } from '@stormglass/runtime';
 
 export interface EventOutboxOptions {
   readonly knowledge: CausalKnowledge;
   readonly clock: Clock;
   readonly omitsPreviews?: boolean | undefined;
-  /** Until this version has run lines, each event gets a line of its own, which older machines can read. */
-  readonly clusterProtocol?: (() => number) | undefined;
   /** Sends a batch of `count` lines. `first` is the number of lines sent before. */
   readonly send: (first: number, count: number, lines: string) => void;
   /** Runs the callback just before the messages of the current turn are written. */
@@ -91,7 +82,6 @@ export class EventOutbox implements EventSink {
   readonly #open = new Map<InvocationId, RunLineWriter>();
   /** They last as long as the link: a worker that loses it ends. */
   readonly #numbers = new HitNumbers();
-  #hasRunLines = false;
   #pendingLength = 0;
   #sent = 0;
   #sentLength = 0;
@@ -146,13 +136,10 @@ export class EventOutbox implements EventSink {
       this.release();
     }
     if (this.#backlog() >= BACKLOG_LENGTH_HARD_MAX) return;
-    // An upgrade never begins again.
-    this.#hasRunLines ||= allowsRunLines(this.#options.clusterProtocol?.() ?? PROTOCOL_VERSION);
     const { at } = pending;
     if ('hits' in pending) {
-      if (this.#hasRunLines) this.#lineFor(at, pending.shared).addHits(at, pending);
-      else for (const event of readsOfHits(pending)) this.#addLine({ at, event });
-    } else if (this.#hasRunLines && fitsRunLine(pending.event)) {
+      this.#lineFor(at, pending.shared).addHits(at, pending);
+    } else if (fitsRunLine(pending.event)) {
       this.#lineFor(at, pending.event).add(at, pending.event);
     } else {
       this.#open.clear();

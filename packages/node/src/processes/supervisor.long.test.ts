@@ -283,7 +283,7 @@ test('a drained worker goes on until it is stopped, and is not replaced', async 
 });
 
 test('a worker is told of an upgrade, and of its end', async () => {
-  let protocol = 23;
+  let protocol = 25;
   const clusterProtocol = () => protocol;
   const { answers, sendCommand } = await startCluster(1, { machine: 'm1', clusterProtocol });
   sendCommand('w1', 'isUpgrading:');

@@ -167,7 +167,6 @@ class WelcomedWorker {
       knowledge,
       clock,
       omitsPreviews: welcome.omitsPreviews,
-      clusterProtocol: () => this.#clusterProtocol,
       send: (first, count, lines) => server.sendEvents(first, count, lines),
       atTurnEnd: (callback) => server.beforeFlush(callback),
     });

@@ -60,7 +60,6 @@ export class CallRoles {
       hadOutageSince: (sinceUs) => !options.hasLease() || sinceUs < this.#outageAtUs,
       attemptTimeoutMs: machine.attemptTimeoutMs,
       queueMs: machine.queueMs,
-      returnsAtOnce: machine.returnsAtOnce,
       writesPerPartMax: machine.tuning?.writesPerPartMax,
       onDrained: machine.onDrained,
       labels: offeredLabels(machine),

@@ -97,13 +97,6 @@ describe('joining', () => {
     expect(slow.nodes).toHaveLength(6);
   });
 
-  test('[MEMBER22] beside an older release it takes its share at once, as that release expects', async () => {
-    const stage = new MachineStage();
-    await stage.start();
-    await rewrite(stage, { protocol: 23 });
-    expect((await stage.start({ takesNodesLater: true })).nodes).toHaveLength(3);
-  });
-
   test('[MEMBER2] of machines that start together one founds the generation', async () => {
     const stage = new MachineStage();
     const all = [stage.launch(), stage.launch(), stage.launch()];

@@ -33,7 +33,6 @@ export interface MachineOptions extends Pick<
   | 'storageMemoryBytesMax'
   | 'attemptTimeoutMs'
   | 'queueMs'
-  | 'returnsAtOnce'
   | 'hotKeyWrites'
   | 'onMerges'
   | 'onStoreFailure'

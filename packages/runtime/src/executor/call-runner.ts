@@ -130,16 +130,21 @@ interface CallInput {
 }
 
 export class CallRunner {
-  readonly busy: Utilisation;
   readonly #options: CallRunnerOptions;
   readonly #cloud: CloudApi;
   readonly #runs = new Map<Call, Run>();
   readonly #waiting: { readonly local: LocalAttempt; readonly begin: () => void }[] = [];
+  readonly #utilisation: Utilisation;
 
   constructor(options: CallRunnerOptions) {
     this.#options = options;
-    this.busy = new Utilisation(options.ports.clock);
+    this.#utilisation = new Utilisation(options.ports.clock);
     this.#cloud = options.cloud;
+  }
+
+  /** The share of the last period in which calls ran or waited here. */
+  utilisation(): number {
+    return this.#utilisation.share();
   }
 
   /** Whether the function's calls can share an entry. */
@@ -150,7 +155,7 @@ export class CallRunner {
   /** Calls `begin` when the executor has room for a call, unless the attempt is cancelled by then. */
   whenFree(local: LocalAttempt, begin: () => void): void {
     if (local.isCancelled) return;
-    if (this.#runs.size < CALLS_PER_EXECUTOR_MAX || local.begun !== undefined) begin();
+    if (this.#runs.size < CALLS_PER_EXECUTOR_MAX) begin();
     else this.#waiting.push({ local, begin });
   }
 
@@ -217,7 +222,6 @@ export class CallRunner {
   cancelAll(local: LocalAttempt): void {
     local.isCancelled = true;
     local.cancelWaits();
-    local.group?.drop(local);
     for (const call of local.calls) {
       this.#options.host.cancel(call.id);
       this.#end(call, CANCELLED, STOPPED);
@@ -314,8 +318,7 @@ export class CallRunner {
       return;
     }
     const { executor, worker, ports, host, effects, messenger } = this.#options;
-    const { invocation, attempt, begun } = local;
-    local.begun = undefined;
+    const { invocation, attempt } = local;
     const { timer, timeoutMs, nesting } = spec;
     const isTraced = nesting?.isTraced ?? local.trace;
     const { node, path, retry, name } = spec.id;
@@ -330,7 +333,7 @@ export class CallRunner {
       id: callAddress({ executor, invocation, attempt, node: path, name }),
       definition: timeoutMs === undefined ? spec.definition : { ...spec.definition, timeoutMs },
       mailbox: new Mailbox(ports.timers),
-      startedUs: begun?.startedUs ?? ports.clock.nowUs(),
+      startedUs: ports.clock.nowUs(),
       timer,
       session,
       nesting,
@@ -353,15 +356,15 @@ export class CallRunner {
     timer.beginFunction();
     local.calls.add(call);
     this.#runs.set(call, run);
-    this.busy.begin();
+    this.#utilisation.begin();
     messenger.open(call);
-    if (isTraced && begun === undefined) emitStarted(ports, call, values);
-    if (!isTraced && local.trace) run.untraced = values;
+    if (isTraced) emitStarted(ports, call, values);
+    else if (local.trace) run.untraced = values;
     const deadlineUs = Math.min(local.deadlineUs, nesting?.deadlineUs ?? Infinity);
     run.beganUs = call.startedUs - (ports.stoodStillUs?.() ?? 0);
     const leftMs = Math.max(1, (deadlineUs - run.beganUs) / 1_000);
     const onWait = local.start.reportsWait === true ? () => this.#reportWait(local) : undefined;
-    (begun ?? host).start(
+    host.start(
       {
         id: call.id,
         firstRun: local.start.firstRun,
@@ -593,7 +596,7 @@ export class CallRunner {
       emitFinished(ports, call, traced, isDropped);
     call.local.calls.delete(call);
     this.#runs.delete(call);
-    this.busy.end();
+    this.#utilisation.end();
     effects.forget(call);
     messenger.close(call);
     outbound.forget(call);

@@ -337,15 +337,6 @@ function startHere(x: string, more: Parameters<ExecutorStage['start']>[0] = {}):
   return stage;
 }
 
-const startGroup = (): ExecutorStage =>
-  startHere('1', {
-    others: [2, 3].map((n) => ({
-      invocation: `i${n}`,
-      arguments: argumentsOf(`${n}`),
-      timeoutMs: 10_000,
-    })),
-  });
-
 /** Plays a host whose functions double their argument, until no call is left. */
 function doubleAll(stage: ExecutorStage, { from = 0, handsOver = true } = {}): void {
   stage.advance(0);
@@ -407,90 +398,4 @@ test('[ENT1] a failure and a cancellation name the item that the entry has reach
   cancelled!.executor.receive({ type: 'executor.cancel', invocation: 'i1', attempt: 1 });
   expect(cancelled!.cancelled).toEqual(['w1/e1#i1.1.f[1]']);
   expect(endsOf(cancelled!, 'i1').slice(0, 2)).toEqual(['f[0] succeeded', 'f[1] cancelled']);
-});
-
-test('[ENT2] a group takes one entry for each node, and a member has the trace of a lone call', () => {
-  const [group, lone] = [startGroup(), startHere('1')];
-  for (const stage of [group, lone]) doubleAll(stage);
-  expect([group.started.length, group.sent.length]).toEqual([2, 1]);
-  expect(resultsOf(group)).toEqual(['i1 4', 'i2 8', 'i3 12']);
-  expect(traceOf(group, 'i1')).toEqual(lone.emitted);
-  expect(traceOf(group, 'i3').map(({ kind }) => kind)).toEqual(
-    lone.emitted.map(({ kind }) => kind),
-  );
-});
-
-test('[ENT2] a member fails alone, and the others go on from where they are', () => {
-  const stage = startGroup();
-  stage.started[0]!.next!('2');
-  stage.calls[0]!.finished(THROWN);
-  stage.advance(0);
-  expect(stage.started.slice(1).map(({ id }) => id)).toEqual(['w1/e1#i1.1.g', 'w1/e1#i3.1.f']);
-  doubleAll(stage, { from: 1 });
-  expect(stage.take('scheduler.failed')).toMatchObject([{ invocation: 'i2', node: 'f' }]);
-  expect(traceOf(stage, 'i2')).toMatchObject([{ kind: 'function.started' }, { status: 'failed' }]);
-  expect(resultsOf(stage)).toEqual(['i1 4', 'i3 12']);
-});
-
-test('[ENT2] a call that waits passes to its member, and holds no other member up', () => {
-  const stage = startGroup();
-  stage.started[0]!.onWait!();
-  doubleAll(stage, { from: 1 });
-  expect(resultsOf(stage)).toEqual(['i2 8', 'i3 12']);
-  const from = stage.started.length;
-  stage.calls[0]!.finished({ status: 'returned', value: '2' });
-  for (const trigger of stage.take('executor.trigger')) stage.executor.receive(trigger);
-  doubleAll(stage, { from });
-  expect(resultsOf(stage)).toEqual(['i1 4']);
-});
-
-test('[ENT2] a member is cancelled alone, whether its call has begun or not', () => {
-  const stage = startGroup();
-  stage.executor.receive({ type: 'executor.probe', invocation: 'i3', attempt: 1 });
-  expect(stage.take('scheduler.progress')).toMatchObject([{ isBusy: true }]);
-  for (const invocation of ['i2', 'i1'])
-    stage.executor.receive({ type: 'executor.cancel', invocation, attempt: 1 });
-  doubleAll(stage, { from: 1 });
-  expect(stage.cancelled).toEqual(['w1/e1#i1.1.f']);
-  expect([endsOf(stage, 'i1'), endsOf(stage, 'i2')]).toEqual([['f cancelled'], []]);
-  expect(resultsOf(stage)).toEqual(['i3 12']);
-});
-
-test('[ENT2] after a long call each member goes on alone, in a turn of its own', () => {
-  const stage = startGroup();
-  stage.meters[0]!.computedMs += 50;
-  stage.calls[0]!.finished({ status: 'returned', value: '2' });
-  expect(stage.started).toHaveLength(1);
-  stage.executor.receive({ type: 'executor.probe', invocation: 'i3', attempt: 1 });
-  expect(stage.take('scheduler.progress')).toMatchObject([{ isBusy: true }]);
-  stage.executor.receive({ type: 'executor.cancel', invocation: 'i2', attempt: 1 });
-  stage.advance(0);
-  expect(stage.started.slice(1).map(({ id }) => id)).toEqual(['w1/e1#i1.1.g', 'w1/e1#i3.1.f']);
-  doubleAll(stage, { from: 1 });
-  expect(resultsOf(stage)).toEqual(['i1 4', 'i3 12']);
-});
-
-test('[ENT2] the statistics count each member as one call', () => {
-  const stage = startGroup();
-  expect(stage.executor.statistics().calls).toBe(3);
-  stage.started[0]!.onWait!();
-  expect(stage.executor.statistics().calls).toBe(3);
-  doubleAll(stage, { from: 1 });
-  expect(stage.executor.statistics().calls).toBe(1);
-});
-
-test('[ENT2] a member with less time gets an entry of its own', () => {
-  const others = [{ invocation: 'i2', arguments: argumentsOf('2'), timeoutMs: 50 }];
-  const stage = startHere('1', { others });
-  doubleAll(stage);
-  expect(stage.started.map(({ leftMs }) => leftMs)).toEqual([10_000, 50, 10_000, 50]);
-});
-
-test('[ENT2] if an entry is lost, the members that have returned in it restart too', () => {
-  const stage = startGroup();
-  stage.started[0]!.next!('2');
-  stage.calls[0]!.finished({ status: 'failed', failure: { type: 'unavailable', detail: 'lost' } });
-  doubleAll(stage, { from: 1 });
-  expect(stage.take('scheduler.restart').map(({ invocation }) => invocation)).toEqual(['i1', 'i2']);
-  expect(resultsOf(stage)).toEqual(['i3 12']);
 });

@@ -141,7 +141,6 @@ export class OutboundRequests {
         limits,
         service,
         keeper: this.#keepers.get(space),
-        isUpgrading: this.#ports.isUpgrading?.() === true,
       });
     this.#runs.set(invocation, run);
     return run;

@@ -46,8 +46,6 @@ interface RunRequestsOptions extends Omit<FetchOrigin, 'node'> {
   readonly limits: RunLimits;
   readonly service: FetchService;
   readonly keeper: ResponseKeeper | undefined;
-  /** The run may go on at a machine of the last release, which finds a request only with its headers. */
-  readonly isUpgrading: boolean;
 }
 
 const RECORD_OVERHEAD_BYTES = 256;
@@ -172,15 +170,14 @@ export class RunRequests {
 
   /** The digests under which the request may have been recorded. A new one gets the first. */
   #digestsOf(request: FetchRequest): readonly string[] {
-    const { service, isUpgrading } = this.#options;
+    const { service } = this.#options;
     if (isSafeRequest(request)) return [service.digest(request)];
     const bare = service.digest(
       { ...request, headers: [], redirect: 'follow' },
       boundaryOf(request),
     );
-    if (!isUpgrading && !this.#hasLoaded) return [bare];
-    const whole = service.digest(request);
-    return [...new Set(isUpgrading ? [whole, bare] : [bare, whole])];
+    // Up to format 12, a request was recorded with its headers.
+    return this.#hasLoaded ? [...new Set([bare, service.digest(request)])] : [bare];
   }
 
   #nextKey({ attempt, node }: Asked, digest: string): string {

@@ -3,7 +3,6 @@
  * one when the reports allow it, so the compaction does not depend on the machine that began it.
  */
 import { COMPACTION_WAIT_MS_MAX } from '../limits.ts';
-import { admitsLastRelease } from '../protocol/protocol-version.ts';
 import {
   type ClusterState,
   isServing,
@@ -36,7 +35,7 @@ export function withCompaction(
   const { compaction } = state;
   const sinceEpoch = state.epoch + 1;
   if (compaction === undefined) {
-    if (!seen.isWanted || admitsLastRelease(state.protocol)) return state;
+    if (!seen.isWanted) return state;
     const untilMs = Math.ceil(seen.engineMs) + COMPACTION_WAIT_MS_MAX;
     return { ...state, compaction: { step: 'pausing', sinceEpoch, untilMs } };
   }

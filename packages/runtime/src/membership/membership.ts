@@ -8,7 +8,7 @@ import { type Engine, EngineFailure, type EngineView } from '../ports/engine.ts'
 import type { MachineNetwork, MachineNetworkListener } from '../ports/machine-network.ts';
 import type { Cancel, Timers } from '../ports/timers.ts';
 import { MEMBERSHIP } from '../protocol/address.ts';
-import { admitsLastRelease, PROTOCOL_VERSION } from '../protocol/protocol-version.ts';
+import { PROTOCOL_VERSION } from '../protocol/protocol-version.ts';
 import { BrokenLinks } from './broken-links.ts';
 import {
   changeOf,
@@ -333,7 +333,7 @@ export class Membership {
     }
     // The founder has every store anyway.
     const isHeldBack = isStarting && founding === undefined && next.founder !== id;
-    next = withStarting(next, id, isHeldBack && !admitsLastRelease(next.protocol));
+    next = withStarting(next, id, isHeldBack);
     next = withAssigned(next, released);
     return withCompaction(next, { isWanted: wantsCompaction, reports: this.#reports, engineMs });
   }

@@ -4,10 +4,7 @@ import { UPGRADE_DELAY_MS } from '../limits.ts';
 import { PROTOCOL_VERSION, PROTOCOL_VERSION_MIN } from '../protocol/protocol-version.ts';
 import { STORAGE_VERSION } from '../storage/records/storage-version.ts';
 import { MachineStage } from '../testkit/machine-stage.ts';
-import { type Member, memberIdOf, memberlessState, type Report } from './cluster-state.ts';
-import { withUpgrade } from './upgrade.ts';
 
-const OLDER = PROTOCOL_VERSION - 1;
 /** Few beats in ten minutes. */
 const leaseMs = 200_000;
 
@@ -24,7 +21,7 @@ async function rewriteAsOlder({ engine }: MachineStage, protocol: number): Promi
 const formatIn = async ({ engine }: MachineStage): Promise<unknown> =>
   JSON.parse((await engine.view()).state).version;
 
-test.for([PROTOCOL_VERSION_MIN, OLDER])(
+test.for([PROTOCOL_VERSION_MIN])(
   '[MEMBER14] the protocol rises ten minutes after the last machine of %i has left',
   async (protocol) => {
     const stage = new MachineStage();
@@ -52,24 +49,7 @@ test.for([PROTOCOL_VERSION_MIN, OLDER])(
   },
 );
 
-test('[MEMBER14] members of a version in between keep the time that they have set for theirs', () => {
-  const [self, other] = ['m1', 'm2'].map((id) => ({ id, incarnation: 1 }) as Member);
-  const state = {
-    ...memberlessState({ storageNodes: 1, generation: 1, term: 1, isImporting: false }),
-    members: [self!, other!],
-    founding: { era: 'era1', shared: '' },
-    protocol: PROTOCOL_VERSION_MIN,
-    upgradeAtMs: 1_000,
-  };
-  const beside = (protocol: number) => {
-    const reports = new Map([[memberIdOf(other!), { protocol } as Report]]);
-    return withUpgrade(state, { self: self!, reports, engineMs: 2_000 });
-  };
-  expect(beside(OLDER)).toBe(state);
-  expect(beside(PROTOCOL_VERSION_MIN)).toEqual({ ...state, upgradeAtMs: undefined });
-});
-
-test.for([OLDER, PROTOCOL_VERSION_MIN, 19])(
+test.for([PROTOCOL_VERSION_MIN, 19])(
   '[MEMBER14] it rises at once if the members of %i are all dead',
   async (protocol) => {
     const stage = new MachineStage();

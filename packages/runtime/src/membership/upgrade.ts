@@ -25,11 +25,9 @@ export function withUpgrade(
   if (state.protocol >= PROTOCOL_VERSION) return state;
   const others = state.members.filter(({ id }) => id !== seen.self.id);
   const reports = others.map((member) => seen.reports.get(memberIdOf(member)));
-  const oldest = Math.min(...reports.flatMap((report) => (report ? (report.protocol ?? 0) : [])));
-  if (oldest <= state.protocol)
+  if (reports.some((report) => report !== undefined && (report.protocol ?? 0) < PROTOCOL_VERSION))
     return state.upgradeAtMs === undefined ? state : { ...state, upgradeAtMs: undefined };
-  // Members of a version in between set the time for their own, and would set it again if it were cleared.
-  if (oldest < PROTOCOL_VERSION || reports.includes(undefined)) return state;
+  if (reports.includes(undefined)) return state;
   // While no machine serves, this is a start of the whole cluster.
   if (state.founding === undefined || seen.engineMs >= (state.upgradeAtMs ?? Infinity))
     return { ...state, ...OF_THIS_RELEASE };

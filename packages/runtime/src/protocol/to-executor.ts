@@ -91,10 +91,6 @@ const executorStart = z.object({
   given: givenOutcomes.optional(),
   /** The DAG has `onFailure`, so its checkpoints keep the results that no edge needs any more. */
   keepsOutcomes: z.boolean().optional(),
-  /** The further members of a group: first attempts whose starts would differ only in these fields. */
-  others: z
-    .array(z.object({ invocation: z.string(), arguments: argumentMap, timeoutMs: z.number() }))
-    .optional(),
   trace: z.boolean(),
 });
 

@@ -36,16 +36,6 @@ const schedulerSink = z.object({
   nodeTimes: nodeTimes.optional(),
 });
 
-/** Stands for the `scheduler.sink` of each member of a call group: attempt 1, with an empty session. */
-const schedulerResults = z.object({
-  type: z.literal('scheduler.results'),
-  node: z.string(),
-  level: z.enum(allLevels),
-  results: z.array(
-    z.object({ invocation: z.string(), value: z.string().optional(), time: pathTime.optional() }),
-  ),
-});
-
 /**
  * The full session of a node whose triggers omit part of it (`reportedBy`), needed for the commit and the
  * token. May arrive after the sinks, and more than once.
@@ -437,7 +427,6 @@ export const toScheduler = [
   schedulerListCaches,
   schedulerAttempts,
   schedulerSink,
-  schedulerResults,
   schedulerSession,
   schedulerBulk,
   schedulerFailed,

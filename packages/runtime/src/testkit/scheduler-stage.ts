@@ -12,10 +12,7 @@ import { RoleStage } from './role-stage.ts';
 export function startScheduler(
   workers: number,
   workersMax = 6,
-  options?: Pick<
-    SchedulerOptions,
-    'labels' | 'openBorrowing' | 'queueMs' | 'hadOutageSince' | 'returnsAtOnce'
-  > & {
+  options?: Pick<SchedulerOptions, 'labels' | 'openBorrowing' | 'queueMs' | 'hadOutageSince'> & {
     /** The executors do not report that they have got to an attempt. */
     readonly isSilent?: boolean;
   },

@@ -9,7 +9,7 @@ import type { DisturbanceEntry, WaitedEntry } from '../history/service-entries.t
 import { turnNameOf } from '../schedule/limited-step.ts';
 import type { Scenario } from '../schedule/scenario.ts';
 import { isFlowRun, isSpaceRun, isTransaction } from '../schedule/tries.ts';
-import { isMember } from '../workload/group-functions.ts';
+import { isAppending } from '../workload/appending-functions.ts';
 import { OF_CALLS } from './check-flows.ts';
 import type { Violation } from './violation.ts';
 
@@ -114,8 +114,7 @@ function unexcusedFailure(request: WaitedEntry, faults: Faults): readonly Violat
   const isExcused = (failure.timedOutAfterMs ?? Infinity) < SHORT_TIMEOUT_MS;
   if ((isOfCall || isExcused) && isFlowRun(request.invocation)) return [];
   if (failure.type === 'function-failed' && isTransaction(request.invocation)) return [];
-  // `checkGroups` judges whether the member's function had to throw.
-  if (failure.type === 'function-failed' && isMember(request.invocation)) return [];
+  if (failure.type === 'function-failed' && isAppending(request.invocation)) return [];
   // Plain writers never wait, so they can overtake every attempt.
   const hasLostAll = (request.run?.attempts ?? 0) >= LOST_VALIDATIONS_MAX;
   if (failure.type === 'serialization-failure' && hasLostAll) return [];

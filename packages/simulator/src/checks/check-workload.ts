@@ -9,7 +9,6 @@ import { checkBatches, checkCopies } from './check-changes.ts';
 import { checkExpiries } from './check-expiries.ts';
 import { checkFetches } from './check-fetches.ts';
 import { checkFlows } from './check-flows.ts';
-import { checkGroups } from './check-groups.ts';
 import { findViolations } from './check-history.ts';
 import { checkJointLog } from './check-joint-log.ts';
 import { checkLedger } from './check-ledger.ts';
@@ -42,7 +41,6 @@ export function violationsIn(
     ...checkFetches(whole),
     ...checkPayments(whole, drawn),
     ...checkLedger(whole, drawn),
-    ...checkGroups(whole, drawn, meet),
   ];
 }
 

@@ -22,8 +22,6 @@ import {
   stamped,
   writes,
 } from '../testkit/small-history.ts';
-import { checkGroups } from './check-groups.ts';
-import { UNCOUNTED } from './promises.ts';
 
 const atUs = 0;
 const [one, two] = [stamped('"one"', 1), stamped('"two"', 2)];
@@ -293,14 +291,4 @@ test('[SIM17] a later dot of its writer is no proof of an unanswered write that 
   const scenario = { clients: [[invoke('i')]], machines };
   expect(alarmsIn(after(), scenario)).toEqual([]);
   expect(alarmsIn(after(lost), scenario)).toEqual(['below-dependency']);
-});
-
-test('[GRP1] a member of a call group may fail only if its own argument makes it throw', () => {
-  const failed = [{ kind: 'answer', atUs, invocation: 'member', failure: 'function-failed' }];
-  const alarmsWith = (value) => {
-    const given = new Map([['x', new Map([['text', { value }]])]]);
-    const clients = [[invoke('member', { dag: 'appended', arguments: given })]];
-    return checkGroups(failed, { clients }, UNCOUNTED).map(({ kind }) => kind);
-  };
-  expect([alarmsWith('aX!'), alarmsWith('a')]).toEqual([[], ['group']]);
 });

@@ -1,6 +1,6 @@
 /**
- * The promises of docs/waits.md, docs/triggers.md, `cloud.start` and groups, each with its rule in SPEC.md.
- * A schedule *meets* a promise if that rule had a case to judge. A rule that never has one finds nothing.
+ * The promises of docs/waits.md, docs/triggers.md and `cloud.start`, each with its rule in SPEC.md. A schedule
+ * *meets* a promise if that rule had a case to judge. A rule that never has one cannot find anything.
  */
 export const PROMISES = {
   'a 202 takes effect once': 'SVC1',
@@ -74,8 +74,6 @@ export const PROMISES = {
   'a watched key gets no replicas': 'SVC12',
   'a note stays until its run is durable': 'SVC14',
   'the joint log has each event once, also from closed batches': 'SVC13',
-  'a member of a group gets its own result': 'GRP1',
-  'a member of a group fails alone': 'GRP1',
 } as const;
 
 export type PromiseName = keyof typeof PROMISES;

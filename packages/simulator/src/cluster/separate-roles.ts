@@ -14,7 +14,7 @@ import {
   storageAddress,
   StorageNode,
 } from '@stormglass/runtime';
-import { CONTROL_MACHINE, returnsAtOnceIn } from '../schedule/scenario.ts';
+import { CONTROL_MACHINE } from '../schedule/scenario.ts';
 import { SimLifetime } from '../world/sim-lifetime.ts';
 import type { SimDisk, SimStore } from '../world/sim-store.ts';
 import type { Interceptor } from './planted.ts';
@@ -68,7 +68,6 @@ export class SeparateRoles implements SimServer {
       hasTakeOvers: true,
       place: steering.place,
       replicaFor: steering.replicaFor,
-      returnsAtOnce: returnsAtOnceIn(scenario),
       writesPerPartMax: scenario.writesPerPartMax,
     });
     this.client = new Gateway({

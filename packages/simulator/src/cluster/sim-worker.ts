@@ -10,7 +10,7 @@ import {
   type RoleMessage,
   type WorkerSetup,
 } from '@stormglass/runtime';
-import { returnsAtOnceIn, type ScenarioWorker } from '../schedule/scenario.ts';
+import type { ScenarioWorker } from '../schedule/scenario.ts';
 import type { Script } from '../world/script.ts';
 import { SimFunctionHost } from '../world/sim-function-host.ts';
 import { SimLifetime } from '../world/sim-lifetime.ts';
@@ -113,7 +113,6 @@ export class SimWorker {
       lifetime: this.lifetime,
       scripts,
       startUs: scenario.functionStartUs,
-      returnsAtOnce: returnsAtOnceIn(scenario),
       observe,
     });
     const host = this.#deps.steering.hostOf?.(this.lifetime, scripted) ?? scripted;

@@ -23,7 +23,7 @@ import {
   type StorePart,
 } from '@stormglass/runtime';
 import type { ServerMoment } from '../schedule/planned-fault.ts';
-import { CONTROL_MACHINE, returnsAtOnceIn, SERVER_MACHINE } from '../schedule/scenario.ts';
+import { CONTROL_MACHINE, SERVER_MACHINE } from '../schedule/scenario.ts';
 import { drawChance } from '../world/draws.ts';
 import { SimLifetime } from '../world/sim-lifetime.ts';
 import { type SimDisk, type SimStore, withSave } from '../world/sim-store.ts';
@@ -210,7 +210,6 @@ export class SingleServer implements SimServer {
     const { pace, writesPerPartMax, deltaSizes, hotKeyWrites } = scenario;
     const options: ServerRolesOptions = {
       ...{ ports, codecOf, incarnation, hotKeyWrites },
-      returnsAtOnce: returnsAtOnceIn(scenario),
       stores: journal.stores,
       storeGroup: scenario.sharesMachine === true ? journal : undefined,
       ring: ring instanceof HashRing ? ring : undefined,

@@ -36,8 +36,6 @@ export interface Defect {
   readonly hasFlows?: boolean | undefined;
   /** Whether only schedules with contending transactions can show it. */
   readonly hasTransactions?: boolean | undefined;
-  /** Whether only schedules with groups of calls can show it. */
-  readonly hasGroups?: boolean | undefined;
   /** Whether only orders that pay can show it. They run on a single server without faults. */
   readonly hasOrders?: boolean | undefined;
   /** Whether finding it takes more schedules than the test suite runs. */

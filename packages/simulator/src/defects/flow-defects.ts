@@ -1,14 +1,12 @@
 /**
- * Defects in the dropping of a failed call's writes (docs/protocol.md#flows), and in groups of calls.
+ * Defects in the dropping of a failed call's writes (docs/protocol.md#flows).
  */
 import {
   attemptIdOf,
   type Capsule,
   correctedProtocol,
-  type EncodedValue,
   type ProtocolStrategies,
 } from '@stormglass/core';
-import type { FunctionHost } from '@stormglass/runtime';
 import type { Plant } from '../cluster/planted.ts';
 import { type Defect, withDecisions } from './defect.ts';
 
@@ -35,18 +33,6 @@ const rememberedShares: Plant = () => {
   return withDecisions(replaced)();
 };
 
-/** Each call that hands its entry over gives the result of the entry's first. */
-const withFirstResults = (host: FunctionHost): FunctionHost => ({
-  start: ({ next, ...call }, listener) => {
-    let first: EncodedValue | undefined;
-    host.start({ ...call, next: next && ((value) => next((first ??= value))) }, listener);
-  },
-  returnsAtOnce: host.returnsAtOnce,
-  cancel: (id) => host.cancel(id),
-  pinnedFunctions: () => host.pinnedFunctions(),
-  close: () => host.close(),
-});
-
 export const flowDefects: readonly Defect[] = [
   {
     name: 'dropped-dots',
@@ -68,13 +54,5 @@ export const flowDefects: readonly Defect[] = [
     level: 'lww',
     hasFlows: true,
     plant: rememberedShares,
-  },
-  {
-    name: 'wrong-member',
-    source: 'ADR 43',
-    what: "a member of a group gets another member's result",
-    level: 'lww',
-    hasGroups: true,
-    plant: () => ({ host: withFirstResults }),
   },
 ];

@@ -8,7 +8,6 @@ import { shrinkSchedule, type ShrunkSchedule } from '../shrink/shrink-schedule.t
 import { withCompactions } from '../workload/draw-compactions.ts';
 import { drawSweptScenario, serverSeedAt } from '../workload/swept-scenario.ts';
 import { withFlows } from '../workload/with-flows.ts';
-import { withGroups } from '../workload/with-groups.ts';
 import { withJournalFaults } from '../workload/with-journal-faults.ts';
 import { withOrders } from '../workload/with-orders.ts';
 import { withReplicas } from '../workload/with-replicas.ts';
@@ -42,7 +41,6 @@ function scenarioFor(defect: Defect, seed: string): Scenario {
     return withOrders(seed, level, { ...CALM_SCENARIO, sharesMachine: true });
   const world =
     hasMachines === true ? drawMachinesScenario(seed, level) : drawScenario(seed, level);
-  if (defect.hasGroups === true) return withGroups(seededRandom(`${seed}/groups`), level, world);
   const plain =
     defect.sharesMachine === true
       ? withJournalFaults(seededRandom(`${seed}/journal`), level, { ...world, sharesMachine: true })

@@ -109,13 +109,6 @@ export interface EndedEntry {
   readonly outcome: Outcome;
 }
 
-/** A message that starts a group of calls, or has the results of several of its members. */
-interface GroupEntry {
-  readonly kind: 'group-start' | 'group-results';
-  readonly atUs: number;
-  readonly members: readonly InvocationId[];
-}
-
 /** An answer on its way to a client; a second one for an invocation would be a second entry. */
 export interface AnswerEntry {
   readonly kind: 'answer';
@@ -312,7 +305,6 @@ export type HistoryEntry =
   | SeenEntry
   | CalledEntry
   | EndedEntry
-  | GroupEntry
   | AnswerEntry
   | AskedEntry
   | FoundEntry

@@ -72,15 +72,7 @@ export class MessageRecorder {
         this.#record({ kind: 'queued-for-locks', atUs: this.#nowUs(), holder, request, keys });
         break;
       }
-      case 'scheduler.results': {
-        const members = message.results.map(({ invocation }) => invocation);
-        if (members.length > 1)
-          this.#record({ kind: 'group-results', atUs: this.#nowUs(), members });
-        break;
-      }
       case 'executor.start': {
-        const members = [message.session, ...(message.others ?? [])].map((one) => one.invocation);
-        if (members.length > 1) this.#record({ kind: 'group-start', atUs: this.#nowUs(), members });
         if (message.isSequential !== true) break;
         const { invocation, attempt } = message.session;
         const order = sequenceOf(message);

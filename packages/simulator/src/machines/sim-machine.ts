@@ -25,7 +25,7 @@ import { SimEnvironment } from '../cluster/sim-environment.ts';
 import type { HistoryEntry } from '../history/history.ts';
 import { MessageRecorder, observerOf } from '../history/message-recorder.ts';
 import type { Host, MachinesPlan, Moment } from '../schedule/machines-plan.ts';
-import { returnsAtOnceIn, type Scenario } from '../schedule/scenario.ts';
+import type { Scenario } from '../schedule/scenario.ts';
 import { EFFECT_FUNCTION } from '../schedule/service-steps.ts';
 import type { Tracer } from '../trace/trace-step.ts';
 import type { EventQueue } from '../world/event-queue.ts';
@@ -258,7 +258,6 @@ export class SimMachine {
       codecOf,
       storageMemoryBytesMax: plan.storageBytesMax,
       hotKeyWrites: scenario.hotKeyWrites,
-      returnsAtOnce: returnsAtOnceIn(scenario),
       labels: labelsOf(plan, host),
       loans: this.loans,
       tuning: {
@@ -319,7 +318,6 @@ export class SimMachine {
     };
     return {
       start,
-      returnsAtOnce: inner.returnsAtOnce,
       cancel: (id) => inner.cancel(id),
       pinnedFunctions: () => inner.pinnedFunctions(),
       close: () => inner.close(),

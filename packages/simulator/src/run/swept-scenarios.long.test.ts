@@ -2,7 +2,6 @@
 import { expect, test } from 'vitest';
 import { parseScheduleText, scheduleText } from '../schedule/schedule-text.ts';
 import { drawSweptScenario } from '../workload/swept-scenario.ts';
-import { GROUP_DAG } from '../workload/group-functions.ts';
 import { WIDE } from '../workload/workload-shapes.ts';
 import { drawScenario, workloadFunctions } from '../workload/workload.ts';
 import { runSchedule } from './run-schedule.ts';
@@ -49,11 +48,6 @@ test.each([
     'a list of several keys',
     plans('list'),
     hasEntry((one) => one.kind === 'listed' && one.keys.length > 1),
-  ],
-  [
-    '[GRP1] the results of a group',
-    ({ dags }) => dags.includes(GROUP_DAG),
-    hasEntry(({ kind }) => kind === 'group-results'),
   ],
   [
     'larger DAGs',

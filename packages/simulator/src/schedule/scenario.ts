@@ -17,7 +17,7 @@ import type {
   StorageId,
   WorkerId,
 } from '@stormglass/core';
-import type { DeltaSizes, FunctionHost, RegistrationPace } from '@stormglass/runtime';
+import type { DeltaSizes, RegistrationPace } from '@stormglass/runtime';
 import type { Range } from '../world/draws.ts';
 import type { Script } from '../world/script.ts';
 import { EXACT_CLOCK, type ClockError } from '../world/sim-clock.ts';
@@ -43,8 +43,6 @@ export interface ScenarioFunction {
   readonly required?: readonly string[] | undefined;
   /** Default true. If false, the script must not make `cloud` requests. */
   readonly usesCloud?: boolean | undefined;
-  /** Only without `cloud`: its calls may share an entry, and be grouped. */
-  readonly returnsAtOnce?: boolean | undefined;
   /** The labels that its machine must have. */
   readonly needs?: readonly string[] | undefined;
   /** Its runs come through the controller's services, and keep the usual time-out on machines too. */
@@ -222,14 +220,6 @@ export const isSingleServer = ({ sharesMachine, hasServices, faults }: Scenario)
       fault.kind === 'compaction' ||
       (fault.kind === 'crash' && [CONTROL_MACHINE, SERVER_MACHINE].includes(fault.machine)),
   );
-
-/** Tells the hosts and the scheduler which functions return at once. `undefined` if none does. */
-export function returnsAtOnceIn({ functions }: Scenario): FunctionHost['returnsAtOnce'] {
-  const names = functions.flatMap(({ name, returnsAtOnce }) =>
-    returnsAtOnce === true ? name : [],
-  );
-  return names.length === 0 ? undefined : ({ name }) => names.includes(name);
-}
 
 export const faultsOf = ({
   faults,

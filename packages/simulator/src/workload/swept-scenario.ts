@@ -17,7 +17,6 @@ import {
   withSpace,
 } from './with-features.ts';
 import { withFlows } from './with-flows.ts';
-import { withGroups } from './with-groups.ts';
 import { withJournalFaults } from './with-journal-faults.ts';
 import { withOrders } from './with-orders.ts';
 import { withReplicas } from './with-replicas.ts';
@@ -54,7 +53,6 @@ const SHARES = {
   space: [0.1, 0.15],
   fetch: [0.15, 0.15],
   lists: [0.1, 0.15],
-  groups: [0.1, 0.1],
   /** In place of the other clients. */
   orders: [0.06, 0.06],
 } as const;
@@ -108,7 +106,6 @@ export function drawSweptScenario(
   add('lists', withLists);
   add('space', withSpace);
   add('lent workers', withLentWorkers);
-  add('groups', withGroups);
   if (hasReplicas !== false) add('hot keys', withHotKeys);
   if (hasReplicas ?? has('replicas')) scenario = withReplicas(seed, level, scenario);
   if (hasCompactions(seed)) scenario = withCompactions(seed, scenario);

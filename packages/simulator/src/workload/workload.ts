@@ -27,7 +27,7 @@ import {
   type PlanStyle,
 } from './drawn-plan.ts';
 import { homeOf, settleHomesOn, stayHome, stayHomeDagOn } from './home-keys.ts';
-import { groupFunctions } from './group-functions.ts';
+import { appendingFunctions } from './appending-functions.ts';
 import { leaveEffect } from './leave-effect.ts';
 import { takeTurn } from './limited-runs.ts';
 import { noteFunctions } from './note-functions.ts';
@@ -75,7 +75,7 @@ export const workloadFunctions: readonly ScenarioFunction[] = [
   ...orderFunctions,
   ...failingOrderFunctions,
   takeTurn,
-  ...groupFunctions,
+  ...appendingFunctions,
 ];
 
 /** Equal seeds and levels give equal scenarios. */

@@ -44,7 +44,6 @@ export interface SimFunctionHostOptions {
   readonly scripts: ReadonlyMap<FunctionName, Script>;
   /** The delay before a call's first step. */
   readonly startUs: Range;
-  readonly returnsAtOnce?: FunctionHost['returnsAtOnce'];
   readonly observe: FunctionObserver | undefined;
 }
 
@@ -55,8 +54,6 @@ interface Call {
   readonly run: ScriptRun;
   readonly listener: CallListener;
   readonly timeoutMs: number;
-  /** The call as it was started, for as long as it may hand over to a next one. */
-  inEntry: FunctionCall | undefined;
   cancelTimeout: Cancel;
 }
 
@@ -71,7 +68,6 @@ function keyOf({ id, firstRun }: Call): string {
 }
 
 export class SimFunctionHost implements FunctionHost {
-  readonly returnsAtOnce: FunctionHost['returnsAtOnce'];
   readonly #options: SimFunctionHostOptions;
   readonly #timers: Timers;
   readonly #calls = new Map<string, Call>();
@@ -82,16 +78,11 @@ export class SimFunctionHost implements FunctionHost {
     const clock = { nowUs: () => queue.nowUs };
     const { stoodStillUs } = lifetime;
     this.#options = options;
-    this.returnsAtOnce = options.returnsAtOnce;
     this.#timers = runningTimers({ clock, timers: simTimers(queue, lifetime), stoodStillUs });
   }
 
   start(call: FunctionCall, listener: CallListener): void {
-    this.#begin(call, listener, drawInteger(this.#options.random, this.#options.startUs));
-  }
-
-  #begin(call: FunctionCall, listener: CallListener, delayUs: number): void {
-    const { scripts } = this.#options;
+    const { random, startUs, scripts } = this.#options;
     const { name, timeoutMs } = call.definition;
     const script = must(scripts.get(name), `The scenario has no script for the function ${name}`);
     this.#options.observe?.called(call);
@@ -102,7 +93,6 @@ export class SimFunctionHost implements FunctionHost {
       run: script(...call.arguments.map(decodeArgument)),
       listener,
       timeoutMs,
-      inEntry: call.next && call,
       cancelTimeout: () => undefined,
     };
     this.#calls.set(call.id, run);
@@ -110,6 +100,7 @@ export class SimFunctionHost implements FunctionHost {
     run.cancelTimeout = this.#later(timeoutMs * 1000, run, () =>
       this.#fail(run, 'timeout', `The function ${name} ran longer than ${timeoutMs} ms.`),
     );
+    const delayUs = drawInteger(random, startUs);
     if (delayUs === 0) this.#advance(run, { reply: DONE });
     else this.#later(delayUs, run, () => this.#advance(run, { reply: DONE }));
   }
@@ -139,9 +130,6 @@ export class SimFunctionHost implements FunctionHost {
         this.#return(call, step.value);
         return;
       }
-      const { inEntry } = call;
-      call.inEntry = undefined;
-      inEntry?.onWait?.();
       if (step.value.type === 'work') {
         this.#later(step.value.durationMs * 1000, call, () => this.#advance(call, { reply: DONE }));
         return;
@@ -202,15 +190,7 @@ export class SimFunctionHost implements FunctionHost {
   #return(call: Call, value: unknown): void {
     const encoded: EncodedValue | undefined =
       value === undefined ? undefined : JSON.stringify(value);
-    const outcome = { status: 'returned', value: encoded } as const;
-    const next = call.inEntry?.next?.(encoded);
-    if (call.inEntry === undefined || next === undefined) {
-      this.#finish(call, outcome);
-      return;
-    }
-    this.#end(call);
-    this.#options.observe?.ended?.(call.id, outcome);
-    this.#begin({ ...call.inEntry, id: next.id, arguments: next.arguments }, call.listener, 0);
+    this.#finish(call, { status: 'returned', value: encoded });
   }
 
   #fail(call: Call, type: Failure['type'], detail: string, error?: Failure['error']): void {

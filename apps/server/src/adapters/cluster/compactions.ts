@@ -3,8 +3,8 @@
  * on the controller; the compaction itself is the runtime's (docs/protocol.md#compaction).
  */
 import type { Compaction } from '@stormglass/contract';
-import { refusalDuringUpgrade, repeat, sleep } from '@stormglass/control';
-import { fail, MAIN_SPACE, type Result } from '@stormglass/core';
+import { repeat, sleep } from '@stormglass/control';
+import { fail, type Failure, MAIN_SPACE, type Result } from '@stormglass/core';
 import { COMPACTION_GRACE_MS } from '@stormglass/runtime';
 import type { Logger } from 'pino';
 import type { Cluster } from './cluster.ts';
@@ -86,9 +86,8 @@ export class Compactions {
   }
 
   /** Each storage node has to save the new generation, so a full disk would keep the pause from ending. */
-  #refusal(): ReturnType<typeof refusalDuringUpgrade> {
-    const { cluster } = this.#options;
-    return refusalDuringUpgrade(cluster, 'Compaction') ?? cluster.ownStore.reserve?.(0);
+  #refusal(): Failure | undefined {
+    return this.#options.cluster.ownStore.reserve?.(0);
   }
 
   async #compact(): Promise<Result<Compaction>> {

@@ -177,19 +177,6 @@ test("a delivery with renewed credentials runs once, and gets only the first res
   expect((await server.send('GET', '/api/v1/keys/count')).json().value).toBe(3);
 });
 
-test('a delivery that was answered during an upgrade is known after it', async () => {
-  await using server = await makeTestApp();
-  const base = await endpointsOf(server.send).serve('hook', '() => 1', BY_ID);
-  const hook = () => call(`${base}/hook`, postJson({ id: 1 }, { authorization: 'Bearer 1' }));
-  const { machines } = server.cluster;
-  const view = machines.view();
-  const older = vi.spyOn(machines, 'view').mockReturnValue({ ...view, protocol: 23 });
-  await hook();
-  older.mockRestore();
-  const again = await hook();
-  expect([isReplayed(again), again.text]).toEqual([true, '1']);
-});
-
 test('the header does not count for a read', async () => {
   await using server = await makeTestApp();
   const base = await endpointsOf(server.send).serve('f', '(x) => x');

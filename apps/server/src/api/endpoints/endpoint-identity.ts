@@ -6,7 +6,6 @@
  */
 import type { IncomingMessage } from 'node:http';
 import { fail, type Failure, type Result, succeed } from '@stormglass/core';
-import { isUpgrading } from '@stormglass/control';
 import { identifyRequest, READER_PART, type RequestIdentity } from '@stormglass/runtime';
 import { digestOf } from '../../http/read-body.ts';
 import { type Content, keyOf } from '../../http/read-content.ts';
@@ -86,8 +85,7 @@ export async function identityOf(
   const isByCredentials =
     ofCredentials === ofAll ||
     (apiKey === null && route.idempotencyPath === undefined) ||
-    // The release of format 12 looks for every answer under its credentials, and has stored them so.
-    isUpgrading(cluster) ||
+    // The release of format 12 has stored every answer under its credentials.
     (await cluster.gateway.recall(ofCredentials)) !== undefined;
   if (isByCredentials) return succeed(identityWith(ofCredentials));
   if (apiKey !== null) return succeed(identityWith(ofAll));

@@ -89,8 +89,6 @@ export async function bindDraft(
   const name = param('name');
   if (sent.dag !== undefined && !NAME_PATTERN.test(name)) return refuseFailure(invalidName(name));
   if (sent.dag?.nodes.length === 0) return refuseFailure(emptyDag);
-  const tooEarly = sent.dag && catalog.refusalOfNewFields(sent.dag);
-  if (tooEarly !== undefined) return refuseFailure(tooEarly);
   const mayInstall = caller.role === 'owner';
   const built = await bundles.draftFunctions(sent.functions ?? [], { mayInstall });
   if (!built.ok) return refuseFailure(built.failure);

@@ -11,7 +11,6 @@ import {
   hasRunFailed,
   isRecord,
   isReference,
-  isUpgrading,
   mocked,
   NO_CONTROLLER,
   type PastRun,
@@ -203,8 +202,8 @@ export async function bindGiven(
     mocks.set(node, mocked(JSON.stringify(value)));
   }
   const isRetry = rerun !== undefined && (rerun.only ?? rerun.from) === undefined;
-  // A dry run commits nothing, and a controller of the last release knows no families.
-  const isInFamily = isRetry && isDryRun !== true && !isUpgrading(context.cluster);
+  // A dry run commits nothing.
+  const isInFamily = isRetry && isDryRun !== true;
   const past = rerun && (await findEarlier(context, rerun.invocation, isInFamily));
   if (past?.ok === false) return past;
   const retried = isRetry ? past?.value : undefined;

@@ -9,7 +9,7 @@ import {
   shopRepairs,
   tapBody,
 } from '@stormglass/contract';
-import { refusalDuringUpgrade, type Round, shown } from '@stormglass/control';
+import { type Round, shown } from '@stormglass/control';
 import { invocationLevel, type Result, succeed } from '@stormglass/core';
 import type * as z from 'zod';
 import type { Rounds } from '../../class/rounds/rounds.ts';
@@ -64,8 +64,6 @@ async function open(
   const drafted = draft && (await bindDraft(context, { ...input, param: () => dag.name }, draft));
   if (drafted !== undefined && 'kind' in drafted) return drafted;
   const consistency = invocationLevel(asked, drafted?.definitions.dags[0] ?? dag);
-  const tooEarly = refusalDuringUpgrade(context.cluster, 'Rounds');
-  if (tooEarly !== undefined) return refuseFailure(tooEarly);
   const opened = await rounds.open({ dag: dag.name, key, consistency, repair, ...drafted });
   return answerResult(opened, (round) => privateJson(201, rounds.viewOf(input.caller, round)));
 }

@@ -249,22 +249,6 @@ test('[EDGE1] a required edge keeps its node from running, wherever the node sta
   expect(await call('POST', 'bundles', { stormglass: 1, dags }, released)).toMatchObject({
     unchanged: ['dags/shipping'],
   });
-
-  // A machine of the last release would ignore the field.
-  const { machines } = server.cluster;
-  const older = { ...machines.view(), protocol: 23 };
-  Object.assign(machines, { view: () => older });
-  const bundle = { stormglass: 1, dags: [{ name: 'new', ...shipping(true) }] };
-  expect([
-    await call('PUT', 'dags/new', shipping(true)),
-    await call('POST', 'bundles', bundle),
-    await run('shipping', { draft: { dag: shipping(true) } }),
-  ]).toMatchObject(Array.from({ length: 3 }, () => ({ type: 'unavailable' })));
-  expect(await call('PUT', 'dags/new', shipping())).toHaveProperty('version');
-
-  // A cluster of protocol 24 has the feature, and keeps it during its upgrade.
-  older.protocol = 24;
-  expect(await call('PUT', 'dags/new', shipping(true))).toHaveProperty('version', 2);
 });
 
 test('[EDGE2] [EDGE3] conditions see the code of an error, and cannot order a text and a number', async () => {

@@ -24,34 +24,6 @@ const WAITS: Partial<Record<CloudRequest['type'], Wait>> = {
 export const waitOf = ({ type }: CloudRequest): Wait => WAITS[type] ?? 'outside';
 
 const NO_PATH: PathTime = [0, 0, 0, 0, 0, '', 0];
-const NO_WAITS = { reading: 0, storing: 0, outside: 0 } as const;
-
-/** The path after a call that has only computed; `undefined` with a host that measures nothing. */
-export function pathAfter(
-  before: PathTime | undefined,
-  name: string,
-  computedMs: number,
-): PathTime | undefined {
-  return computedMs === 0 ? undefined : extended(before ?? NO_PATH, name, computedMs, NO_WAITS);
-}
-
-function extended(
-  before: PathTime,
-  name: string,
-  computedMs: number,
-  { reading, storing, outside }: Readonly<Record<Wait, number>>,
-): PathTime {
-  const computedUs = Math.round(computedMs * 1_000);
-  return [
-    before[0] + computedUs,
-    before[1] + reading,
-    before[2] + storing,
-    before[3] + outside,
-    before[4] + computedUs,
-    computedUs >= before[6] ? name : before[5],
-    Math.max(computedUs, before[6]),
-  ];
-}
 
 export class CallTimer {
   /** The host adds to it. */
@@ -171,8 +143,7 @@ export class CallTimer {
 
   /** The path up to the end of this call; `undefined` with a host that measures nothing. */
   path(name: string): PathTime | undefined {
-    if (this.computedMs === 0) return undefined;
-    return extended(this.#before ?? NO_PATH, name, this.computedMs, this.#waitedUs);
+    return this.computedMs === 0 ? undefined : this.#after(this.#before ?? NO_PATH, name);
   }
 
   /** Those that the triggers have brought, and this call's if its function has an objective. */
@@ -181,9 +152,23 @@ export class CallTimer {
     objective,
   }: Pick<FunctionDefinition, 'name' | 'objective'>): NodeTimes | undefined {
     if (this.#readyUs === undefined || objective === undefined) return this.#nodesBefore;
-    const path = extended(NO_PATH, name, this.computedMs, this.#waitedUs);
+    const path = this.#after(NO_PATH, name);
     // `#readyUs` may be by another machine's clock.
     const elapsedUs = Math.max(this.#clock.nowUs() - this.#readyUs, path[0]);
     return [...(this.#nodesBefore ?? []), { function: name, elapsedUs, path }];
+  }
+
+  #after(before: PathTime, name: string): PathTime {
+    const { reading, storing, outside } = this.#waitedUs;
+    const computedUs = Math.round(this.computedMs * 1_000);
+    return [
+      before[0] + computedUs,
+      before[1] + reading,
+      before[2] + storing,
+      before[3] + outside,
+      before[4] + computedUs,
+      computedUs >= before[6] ? name : before[5],
+      Math.max(computedUs, before[6]),
+    ];
   }
 }

@@ -37,13 +37,7 @@ import {
   type WorkerId,
 } from '@stormglass/core';
 import { NESTED_CALLS_TRACED_MAX, runLimitsOf } from '../../limits.ts';
-import type {
-  Chunk,
-  CloudReply,
-  CloudRequest,
-  CpuBudget,
-  FunctionHost,
-} from '../../ports/function-host.ts';
+import type { Chunk, CloudReply, CloudRequest, CpuBudget } from '../../ports/function-host.ts';
 import type { Cancel } from '../../ports/timers.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
 import type { Argument } from '../../protocol/to-executor.ts';
@@ -236,10 +230,6 @@ export class LocalAttempt {
   readonly underWay = new Set<NodeId>();
   /** Cancels each back-off that runs. */
   readonly backOffs = new Set<Cancel>();
-  /** The group that runs the attempt's nodes, for as long as it is a member. */
-  group: { readonly drop: (local: LocalAttempt) => void } | undefined;
-  /** The attempt's next call, which its group has begun. `start` takes that over, in place of the host's. */
-  begun: { readonly startedUs: number; readonly start: FunctionHost['start'] } | undefined;
   /** The scheduler has been told that a call waits. */
   hasReportedWait = false;
   /** A failure or restart was sent to the scheduler, so remaining calls do not count as progress. */
@@ -356,7 +346,6 @@ export class LocalAttempt {
 
   /** Whether the attempt makes progress here, or is about to. */
   get isBusy(): boolean {
-    if (this.group !== undefined) return true;
     return !this.hasReported && (this.calls.size > 0 || this.underWay.size > 0);
   }
 

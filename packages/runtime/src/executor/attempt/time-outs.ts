@@ -42,8 +42,7 @@ export class TimeOuts {
   ): Abort | undefined {
     const { mayHaveWaited, ...times } = timeOut;
     const isOwn = !mayHaveWaited && times.cutShortUs + times.stalledUs === 0;
-    // A lent worker's scheduler may be of the release before.
-    if (isOwn || end.outcome.status !== 'failed' || this.#ports.isUpgrading?.() === true) {
+    if (isOwn || end.outcome.status !== 'failed') {
       then(end);
       return undefined;
     }

@@ -49,7 +49,6 @@ import { collectionText, isLargeCollection } from '../../turns/collection-texts.
 import { Pieces } from '../../turns/pieces.ts';
 import { StepQueue } from '../../turns/step-queue.ts';
 import { CallStream } from './call-stream.ts';
-import { duringUpgrade } from './during-upgrade.ts';
 import type { EffectGate } from './effect-gate.ts';
 import { FlushedWrites } from '../attempt/flushed-writes.ts';
 import type { KeyLister } from './key-lister.ts';
@@ -453,7 +452,6 @@ export class CloudApi {
   }
 
   #watch(call: Call, keys: readonly Key[]): Failure | undefined {
-    if (this.#options.ports.isUpgrading?.() === true) return duringUpgrade('watch');
     const watched = joinWatched(call.session.watched, keys);
     const failure = watchFailure(watched);
     if (failure === undefined) call.session = { ...call.session, watched };

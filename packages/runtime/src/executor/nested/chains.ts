@@ -33,7 +33,7 @@ import {
 } from '../../protocol/values/item-results.ts';
 import type { CallEnd } from '../attempt/call-end.ts';
 import type { TakeNext } from '../call-runner.ts';
-import { recalled, returned } from '../attempt/given-calls.ts';
+import { recalled } from '../attempt/given-calls.ts';
 import { type RunStep, type Step, Steps, withValue } from './frame.ts';
 
 /** Every `shares`th item of a list, beginning at the index `share`. */
@@ -64,8 +64,6 @@ export interface ListCall {
   readonly sharesEntries: boolean;
   readonly runItem: RunStep;
   readonly loadParts: (parts: string[], then: (loaded: LoadedParts) => void) => void;
-  /** The next segment may meet a machine of the last release, which needs an entry for each item. */
-  readonly isUpgrading: boolean;
 }
 
 export const resultsTooLarge = (path: string): Failure => ({
@@ -303,10 +301,7 @@ export class Chains {
     const results = new Map<number, EncodedValue>();
     // It passes over the holes.
     this.#results.forEach((result, index) => results.set(index, result));
-    const ended =
-      this.#list.isUpgrading && this.#done === undefined
-        ? Array.from(results, ([index, one]) => [`${id.path}[${index}]`, returned(one)] as const)
-        : withDoneItems(frame.given, id.path, results);
+    const ended = withDoneItems(frame.given, id.path, results);
     return new Map([...this.#pending.flatMap((one) => [...one]), ...ended]);
   }
 }

@@ -127,8 +127,8 @@ export class NestedRunner {
         : given;
     const runnerOf = (node: DagNode): RunStep => this.#nestedNode(node);
     const { requests } = this;
-    const { clock, isUpgrading } = ports;
-    return new Invokes({ calls, strategies, requests, runnerOf, clock, isUpgrading }, call);
+    const { clock } = ports;
+    return new Invokes({ calls, strategies, requests, runnerOf, clock }, call);
   }
 
   /** Runs a share of another executor's list, and answers with its results. */
@@ -342,7 +342,6 @@ export class NestedRunner {
       ...{ step, port, places, continuesOnError, ahead, sharesEntries },
       runItem: this.#nestedCall(node),
       loadParts: (parts, then) => this.requests.loadParts(step.frame.local, step.id, parts, then),
-      isUpgrading: this.#options.ports.isUpgrading?.() === true,
     };
   }
 

@@ -18,7 +18,6 @@ import {
   succeed,
 } from '@stormglass/core';
 import { runLimitsOf } from '../../limits.ts';
-import { duringUpgrade } from '../cloud/during-upgrade.ts';
 import { noteIdOf } from '../../messaging/note-id.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { CloudRequest } from '../../ports/function-host.ts';
@@ -31,7 +30,6 @@ type Request = Extract<CloudRequest, { type: 'start' }>;
 export interface StartsOptions {
   readonly requests: SchedulerRequests;
   readonly clock: Clock;
-  readonly isUpgrading: (() => boolean) | undefined;
 }
 
 const COUNT_DIGITS = String(START_LIMITS.countMax).length;
@@ -75,10 +73,6 @@ export class Starts {
     request: Extract<CloudRequest, { type: 'resume' | 'cancel' }>,
     then: (failure: Failure | undefined) => void,
   ): void {
-    if (this.#options.isUpgrading?.() === true) {
-      then(duringUpgrade(request.type));
-      return;
-    }
     const { local, path, worker } = this.#call;
     const { run } = request;
     const resume =

@@ -31,13 +31,6 @@ export interface DispatcherOptions {
   readonly clusterStart: () => number | undefined;
 }
 
-interface StartTerms {
-  /** The session that {@link Dispatcher.pin} has resulted in. */
-  readonly pinned?: Session | undefined;
-  /** The further members of the attempt's group. */
-  readonly others?: readonly Invocation[] | undefined;
-}
-
 export class Dispatcher {
   readonly #options: DispatcherOptions;
 
@@ -91,8 +84,9 @@ export class Dispatcher {
 
   /**
    * Sends the schedule to every executor that takes part; sources start when it arrives.
+   * @param pinned the session that {@link pin} has resulted in
    */
-  start(invocation: Invocation, placement: Placement, { pinned, others }: StartTerms = {}): void {
+  start(invocation: Invocation, placement: Placement, pinned?: Session): void {
     const { ports } = this.#options;
     const clusterStart = this.#options.clusterStart();
     const { id, attempt, level, plan, request, minimumVersions } = invocation;
@@ -103,8 +97,7 @@ export class Dispatcher {
     const session = isPlain
       ? emptySession(id, attempt.number, level)
       : (pinned ?? this.#constrainedSession(invocation));
-    const nowUs = ports.clock.nowUs();
-    const timeoutMs = Math.max(0, (deadlineUsOf(invocation) - nowUs) / 1_000);
+    const timeoutMs = Math.max(0, (deadlineUsOf(invocation) - ports.clock.nowUs()) / 1_000);
     const executors = executorsOf(schedule);
     const messages = executors.map((executor) => {
       const message: MessageOf<'executor.start'> = {
@@ -143,7 +136,6 @@ export class Dispatcher {
         only: request.only,
         given: request.given,
         ...(plan.dag.onFailure && { keepsOutcomes: true }),
-        ...(others && { others: others.map((other) => memberOf(other, nowUs)) }),
         trace: request.trace,
       };
       return [executorAddress(executor), message] as const;
@@ -204,12 +196,6 @@ export class Dispatcher {
     );
   }
 }
-
-const memberOf = (invocation: Invocation, nowUs: number) => ({
-  invocation: invocation.id,
-  arguments: invocation.request.arguments,
-  timeoutMs: Math.max(0, (deadlineUsOf(invocation) - nowUs) / 1_000),
-});
 
 /**
  * The request's token, if it is too long for the scheduler to decode. A restarted attempt then pins without

@@ -93,7 +93,6 @@ import { causeOfBacklog, isWithinLimit, overloaded, refuse } from './admission.t
 import { failureOfLastAttempt, remainderWithout, sendLost } from './after-loss.ts';
 import { Answers } from './answers.ts';
 import { AttemptWatch } from './attempt-watch.ts';
-import { CallGroups } from './call-groups.ts';
 import { Dispatcher } from './dispatcher.ts';
 import {
   type Circumstances,
@@ -166,7 +165,6 @@ export interface InvocationsOptions {
   readonly attemptTimeoutMs: number;
   readonly queueMs: number;
   readonly writesPerPartMax: number | undefined;
-  readonly returnsAtOnce: ((definition: FunctionDefinition) => boolean) | undefined;
   /** An invocation waits for a worker. */
   readonly onWaiting: () => void;
 }
@@ -192,7 +190,6 @@ export class Invocations {
   readonly #onWaiting: () => void;
   readonly #merging: Merging;
   readonly #dispatcher: Dispatcher;
-  readonly #groups: CallGroups | undefined;
   readonly #watch: AttemptWatch;
   readonly #commits: Commits;
   readonly #locks: RunLocks;
@@ -215,7 +212,7 @@ export class Invocations {
   #completed = 0;
 
   constructor(options: InvocationsOptions) {
-    const { ports, fleet, clusterStart, returnsAtOnce } = options;
+    const { ports, fleet, clusterStart } = options;
     const pieces = new Pieces(ports.timers);
     this.#ports = ports;
     this.#fleet = fleet;
@@ -232,9 +229,6 @@ export class Invocations {
       begin: (invocation) => this.#begin(invocation),
     });
     this.#dispatcher = new Dispatcher(options);
-    this.#groups =
-      returnsAtOnce &&
-      new CallGroups({ timers: ports.timers, fleet, dispatcher: this.#dispatcher, returnsAtOnce });
     this.#answers = new Answers({
       ports,
       pieces,
@@ -295,7 +289,6 @@ export class Invocations {
 
   close(): void {
     this.queue.close();
-    this.#groups?.close();
     this.#watch.close();
     for (const gate of this.#gates.values()) gate.close();
     this.#locks.close();
@@ -422,8 +415,7 @@ export class Invocations {
     // A later attempt may hold locks for which those under way wait.
     const isNewPython = invocation.plan.python !== 'none' && invocation.attempt.number === 1;
     if (isNewPython && line.isHeldByPython(Math.max(1, this.#fleet.size))) return undefined;
-    const ofGroup = line.underWay > 1 ? this.#groups?.scheduleFor(invocation) : undefined;
-    return this.#placer.place(invocation, this.queue.has(invocation), line, ofGroup);
+    return this.#placer.place(invocation, this.queue.has(invocation), line);
   }
 
   #start(invocation: Owned, line: Line, placement: Placement): void {
@@ -445,8 +437,7 @@ export class Invocations {
       this.#watch.begin(invocation);
     this.#dispatcher.announce(invocation, placement);
     if (conflictKeys.size > 0) this.#dispatcher.pin(invocation, placement);
-    else if (line.underWay <= 1 || this.#groups?.take(invocation, placement, line) !== true)
-      this.#dispatcher.start(invocation, placement);
+    else this.#dispatcher.start(invocation, placement);
   }
 
   #wait(invocation: Invocation): void {
@@ -467,7 +458,7 @@ export class Invocations {
     else if (restart !== undefined) this.#restart(invocation, restart, session.participants);
     else {
       invocation.attempt.state = { status: 'running', placement };
-      this.#dispatcher.start(invocation, placement, { pinned: session });
+      this.#dispatcher.start(invocation, placement, session);
     }
   }
 

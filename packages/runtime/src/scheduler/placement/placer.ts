@@ -20,7 +20,7 @@ import type { Plan } from '../registry/plan.ts';
 import { isUnderWay, scheduleOf } from '../state/attempt.ts';
 import type { Invocation } from '../state/invocation.ts';
 import { type Placement, workersOf } from '../state/placement.ts';
-import { type Fleet, hasRoom, type WorkerState } from '../workers/fleet.ts';
+import type { Fleet, WorkerState } from '../workers/fleet.ts';
 import { BulkCalls, hasBulkWork } from './bulk-calls.ts';
 import type { FunctionHistory } from './function-history.ts';
 import { withShares } from './list-shares.ts';
@@ -88,18 +88,16 @@ export class Placer {
   /**
    * Chooses the attempt's executors and takes them until {@link release}. `undefined` if it has to wait.
    * @param isWaiting whether the attempt has been refused before
-   * @param ofGroup the schedule of a group that the attempt joins, if its executor still takes work
    */
   place(
     invocation: Invocation,
     isWaiting: boolean,
     line: Pick<Line, 'workMs' | 'paced'>,
-    ofGroup?: Schedule,
   ): Placement | undefined {
     if (this.#mustWait(invocation.plan)) return undefined;
     const placedUs = this.#options.ports.clock.nowUs();
     const needs = this.#needsOf(invocation, isWaiting, line.paced(placedUs / 1_000));
-    const placed = (ofGroup && this.#join(ofGroup, needs)) ?? this.#choose(invocation, needs);
+    const placed = this.#choose(invocation, needs);
     if (placed === undefined) return undefined;
     const { schedule, sliceMs } = placed;
     const { isAlone, isUntried } = needs;
@@ -183,16 +181,6 @@ export class Placer {
       isUntried: history.isUntried(plan),
       paced,
     };
-  }
-
-  #join(schedule: Schedule, needs: Needs): Placed | undefined {
-    if (needs.isAlone || needs.isBulk || this.#options.place !== undefined) return undefined;
-    const [place] = schedule.values();
-    for (const executor of this.#fleet.candidates()) {
-      if (executor.id === place?.executor && hasRoom(executor))
-        return { schedule, sliceMs: this.#sliceFor(schedule, needs) };
-    }
-    return undefined;
   }
 
   #choose(invocation: Invocation, needs: Needs): Placed | undefined {
