@@ -1,9 +1,11 @@
-/** Compared versions of one key: a row for each, a column for each writer, and a write's own entry strong. */
+/** Compared versions of one key: a row for each, at most five columns, and a write's own entry filled. */
 import type { ShownVersion } from '@stormglass/core';
+import { ChevronRight } from 'lucide-react';
 import { type ReactNode, useLayoutEffect, useRef, useState } from 'react';
-import { entryTitlesOf } from './clock-entries.ts';
-import { versionColumnsOf, type VersionColumnsView } from './version-columns.ts';
-import { Count, Version, withPrimes } from './Version.tsx';
+import { legendOf, rawEntryText } from './clock-entries.ts';
+import { legendOfColumns, pageOf, type SmallVectors } from './small-vectors.ts';
+import { versionColumnsOf } from './version-columns.ts';
+import { withPrimes } from './Version.tsx';
 import styles from './Version.module.css';
 
 export interface VersionRow {
@@ -11,52 +13,38 @@ export interface VersionRow {
   readonly version?: ShownVersion['version'] | undefined;
   readonly writer?: ShownVersion['writer'];
   readonly value?: ReactNode;
-  /** Stands after the vector: usually a `WriteName`, perhaps inside a link. */
+  /** Stands after the vector, and says who wrote it. */
   readonly name?: ReactNode;
   readonly note?: ReactNode;
   /** One for each of the table's `extra.columns`. */
   readonly cells?: readonly ReactNode[] | undefined;
+  /** The first two selected rows are on every page. */
+  readonly isSelected?: boolean | undefined;
 }
 
 export interface VersionGroup {
   readonly label?: ReactNode;
-  /** Draws a line along the rows. It also colours the label's `<b>`. */
+  /** Concurrent rows stand on red. It also colours the `<b>` of label and caption. */
   readonly order?: 'concurrent' | 'ordered' | undefined;
   readonly rows: readonly VersionRow[];
+  /** Stands below the rows. */
+  readonly caption?: ReactNode;
 }
 
 interface VersionColumnsProps {
   /** Names the table for a screen reader. */
   readonly title: string;
+  /** Oldest first: those at the start are the first to move to a further page. */
   readonly groups: readonly VersionGroup[];
+  readonly isNewestFirst?: boolean;
+  /** Those of the whole screen, so that chips and table agree. They are used if they have all rows. */
+  readonly vectors?: SmallVectors | undefined;
   /** Columns after the versions, such as the places that hold them. */
   readonly extra?: { readonly title: string; readonly columns: readonly ReactNode[] } | undefined;
-  /** Fills its parent's width, and heads the vector's columns with what they are. */
+  /** Fills its parent's width, and says below how to read the vectors. */
   readonly isWide?: boolean;
-}
-
-interface VectorProps {
-  readonly row: VersionRow;
-  readonly counts: VersionColumnsView['rows'][number];
-  readonly writers: readonly string[];
-}
-
-function Vector({ row: { version, writer }, counts, writers }: VectorProps) {
-  if (version === undefined) return <td colSpan={Math.max(1, writers.length)} />;
-  if (writers.length === 0)
-    return (
-      <td>
-        <Version version={version} writer={writer} />
-      </td>
-    );
-  const titles = entryTitlesOf(version);
-  return counts.map(({ text, isOwn }, column) => (
-    <td key={column} className={styles['count']} data-count>
-      <span data-own={isOwn || undefined} title={titles.get(writers[column] ?? '')}>
-        <Count text={text} />
-      </span>
-    </td>
-  ));
+  /** For a lesson, whose text quotes the entries as they are. */
+  readonly isRaw?: boolean;
 }
 
 /** Whether the table needs more than its frame's width, unless it is drawn tightly. */
@@ -80,124 +68,165 @@ function useIsTight() {
   return [ref, neededPx !== undefined] as const;
 }
 
-export function VersionColumns({ title, groups, extra, isWide = false }: VersionColumnsProps) {
+/** The columns, and each row's cells. A row without cells is on another page. */
+function tableOf(props: VersionColumnsProps, isRaw: boolean, page: number) {
+  const rows = props.groups.flatMap((group) => group.rows);
+  const shown = rows.flatMap(({ version, writer }) => (version ? { version, writer } : []));
+  if (isRaw) {
+    const raw = versionColumnsOf(rows.map(({ version = {}, writer }) => ({ version, writer })));
+    const cells = new Map(rows.map((row, at) => [row, raw.rows[at]]));
+    const legend = legendOf(shown.map(({ version }) => version));
+    return { columns: raw.columns, cells, legend, folded: 0, more: 0 };
+  }
+  const selected = rows.flatMap(({ version, isSelected }) => (isSelected && version ? [version] : []));
+  const { vectors, more } =
+    props.vectors && shown.every(({ version }) => props.vectors?.countsOf(version))
+      ? { vectors: props.vectors, more: 0 }
+      : pageOf(props.isNewestFirst ? shown.toReversed() : shown, selected, page);
+  const cellsOf = ({ version, writer }: VersionRow) => {
+    if (version === undefined) return [];
+    const own = vectors.ownOf({ version, writer });
+    return vectors.countsOf(version)?.map((count, at) => ({ text: `${count}`, isOwn: at === own }));
+  };
+  const cells = new Map(rows.map((row) => [row, cellsOf(row)]));
+  return { ...vectors, cells, legend: legendOfColumns(vectors), more };
+}
+
+export function VersionColumns(props: VersionColumnsProps) {
+  const { title, extra, isWide = false } = props;
   const [frame, isTight] = useIsTight();
+  const [isOpened, setOpened] = useState(false);
+  const [page, setPage] = useState(0);
+  const { columns, cells, legend, folded, more } = tableOf(props, props.isRaw ?? isOpened, page);
+  const groups = props.groups
+    .map((group) => ({ ...group, rows: group.rows.filter((row) => cells.get(row)) }))
+    .filter(({ rows }) => rows.length > 0);
   const all = groups.flatMap(({ rows }) => rows);
-  const {
-    writers,
-    isTimestamps,
-    rows: counts,
-  } = versionColumnsOf(all.map(({ version = {}, writer }) => ({ version, writer })));
-  const hasVersions = all.some(({ version }) => version !== undefined);
   // In a tight table a label stands above its rows.
   const hasLabels = !isTight && groups.some(({ label }) => label !== undefined);
   const hasValues = all.some(({ value }) => value !== undefined);
-  // A name repeats the strong entry, so it is the first to give way.
-  const hasRoomForNames = !isTight || isWide || writers.length === 0;
-  const hasWrites = all.some(
-    ({ name, note }) => (name !== undefined && hasRoomForNames) || note !== undefined,
+  const hasNotes = folded > 0 || all.some(({ name, note }) => (name ?? note) !== undefined);
+  const span = [hasLabels, hasValues, hasNotes, ...columns, ...(extra?.columns ?? [])].filter(
+    Boolean,
+  ).length;
+  const link = (text: string, onClick: () => void) => (
+    <button type="button" className={styles['link']} onClick={onClick}>
+      {text}
+    </button>
   );
-  const width = Math.max(Number(hasVersions), writers.length);
-  const span = width + Number(hasValues) + Number(hasWrites) + (extra?.columns.length ?? 0);
-  const corner = hasLabels && <td className={styles['label']} />;
   return (
-    <div ref={frame} className={styles['frame']} role="group" aria-label={title} tabIndex={0}>
-      <table
-        className={styles['columns']}
-        data-wide={isWide || undefined}
-        data-tight={isTight || undefined}
-        data-testid="version-columns"
-      >
-        <thead>
-          {isWide && (
+    <div className={styles['table']} role="group" aria-label={title}>
+      <div ref={frame} className={styles['frame']} tabIndex={0}>
+        <table
+          className={styles['columns']}
+          data-wide={isWide || undefined}
+          data-tight={isTight || undefined}
+          data-testid="version-columns"
+        >
+          <thead>
             <tr>
-              {corner}
-              {hasValues && <td />}
-              <th scope="colgroup" colSpan={width} className={styles['extra']}>
-                {isTimestamps ? 'Last writer wins' : 'Version vector'}
-              </th>
-              {hasWrites && <td />}
-              {extra !== undefined && (
-                <th
-                  scope="colgroup"
-                  colSpan={extra.columns.length}
-                  className={styles['extra']}
-                  data-extra
-                >
-                  {extra.title}
+              {hasLabels && <td />}
+              {hasValues && <th scope="col">Value</th>}
+              {columns.map(({ writer, name }) => (
+                <th key={writer} scope="col" className={styles['count']} data-writer>
+                  {withPrimes(name)}
                 </th>
+              ))}
+              {hasNotes && (
+                <td className={styles['write']}>
+                  {folded > 0 && (
+                    <button
+                      type="button"
+                      className={styles['folded']}
+                      title="No order of these rows depends on them"
+                      onClick={() => setOpened(true)}
+                    >
+                      {folded} folded <ChevronRight size="1em" aria-hidden />
+                    </button>
+                  )}
+                </td>
               )}
-            </tr>
-          )}
-          <tr>
-            {corner}
-            {hasValues && <th scope="col">Value</th>}
-            {writers.length === 0 || isTimestamps
-              ? hasVersions && (
-                  <th scope="col" className={styles['extra']}>
-                    {isTimestamps ? 'Timestamp' : 'Version'}
-                  </th>
-                )
-              : writers.map((writer) => (
-                  <th key={writer} scope="col" className={styles['writer']} data-writer>
-                    {withPrimes(writer)}
-                  </th>
-                ))}
-            {hasWrites &&
-              (all.some(({ name }) => name !== undefined) ? <th scope="col">Write</th> : <td />)}
-            {extra?.columns.map((column, at) => (
-              <th key={at} scope="col" className={styles['extra']} data-extra>
-                {column}
-              </th>
-            ))}
-          </tr>
-        </thead>
-        {groups.map(({ label, order, rows }, group) => (
-          <tbody key={group}>
-            {isTight && label !== undefined && (
-              <tr>
-                <th
-                  scope="rowgroup"
-                  colSpan={span}
-                  className={styles['heading']}
-                  data-order={order}
-                >
-                  {label}
+              {extra?.columns.map((column, at) => (
+                <th key={at} scope="col" className={styles['extra']} title={extra.title} data-extra>
+                  {column}
                 </th>
-              </tr>
-            )}
-            {rows.map((row, at) => (
-              <tr key={at} data-testid="version-row">
-                {hasLabels && at === 0 && (
-                  <th
-                    scope="rowgroup"
-                    rowSpan={rows.length}
-                    className={styles['label']}
-                    data-order={order}
-                  >
-                    <div>{label}</div>
+              ))}
+            </tr>
+          </thead>
+          {groups.map(({ label, order, rows, caption }, group) => (
+            <tbody key={group} data-order={order}>
+              {isTight && label !== undefined && (
+                <tr>
+                  <th scope="rowgroup" colSpan={span} className={styles['heading']}>
+                    {label}
                   </th>
-                )}
-                {hasValues && <td className={styles['value']}>{row.value}</td>}
-                {hasVersions && (
-                  <Vector row={row} counts={counts[all.indexOf(row)] ?? []} writers={writers} />
-                )}
-                {hasWrites && (
-                  <td className={styles['write']}>
-                    {row.name !== undefined && <span>{row.name}</span>}
-                    {row.note !== undefined && <span>{row.note}</span>}
+                </tr>
+              )}
+              {rows.map((row, at) => (
+                <tr key={at} aria-current={row.isSelected || undefined} data-testid="version-row">
+                  {hasLabels &&
+                    at === 0 &&
+                    (label === undefined ? (
+                      <td rowSpan={rows.length} />
+                    ) : (
+                      <th scope="rowgroup" rowSpan={rows.length} className={styles['label']}>
+                        {label}
+                      </th>
+                    ))}
+                  {hasValues && <td className={styles['value']}>{row.value}</td>}
+                  {columns.map(({ writer }, column) => {
+                    const cell = row.version && cells.get(row)?.[column];
+                    const raw = row.version && rawEntryText(row.version, writer);
+                    return (
+                      <td key={writer} className={styles['count']} data-count>
+                        {cell && (
+                          <span
+                            tabIndex={-1}
+                            title={raw}
+                            data-raw={raw}
+                            data-own={cell.isOwn || undefined}
+                          >
+                            {cell.text}
+                          </span>
+                        )}
+                      </td>
+                    );
+                  })}
+                  {hasNotes && (
+                    <td className={styles['write']}>
+                      {row.name !== undefined && <span>{row.name}</span>}
+                      {row.note !== undefined && <span>{row.note}</span>}
+                    </td>
+                  )}
+                  {extra?.columns.map((_, column) => (
+                    <td key={column} className={styles['extra']} data-extra>
+                      {row.cells?.[column]}
+                    </td>
+                  ))}
+                </tr>
+              ))}
+              {caption !== undefined && (
+                <tr>
+                  <td colSpan={span} className={styles['caption']}>
+                    <p>{caption}</p>
                   </td>
-                )}
-                {extra?.columns.map((_, column) => (
-                  <td key={column} className={styles['extra']} data-extra>
-                    {row.cells?.[column]}
-                  </td>
-                ))}
-              </tr>
-            ))}
-          </tbody>
-        ))}
-      </table>
+                </tr>
+              )}
+            </tbody>
+          ))}
+        </table>
+      </div>
+      {props.isRaw === undefined && columns.length > 0 && (
+        <p className={styles['legend']}>
+          {isWide &&
+            !isOpened &&
+            'Each writer counts its writes in these rows. The filled cell is the write’s own. '}
+          {legend !== '' && <>{withPrimes(legend)} </>}
+          {more > 0 && link(`${more} more`, () => setPage(page + 1))}
+          {page > 0 && !isOpened && link('Newest', () => setPage(0))}
+          {link(isOpened ? 'Small numbers' : 'Raw entries', () => setOpened(!isOpened))}
+        </p>
+      )}
     </div>
   );
 }

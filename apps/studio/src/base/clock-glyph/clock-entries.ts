@@ -20,6 +20,7 @@ import {
   writeCountText,
   writeName,
   type WriterId,
+  writerName,
   writerPartsOf,
 } from '@stormglass/core';
 import { isTagged } from './version-graph.ts';
@@ -50,9 +51,12 @@ function entryWords({ writer, count }: Pick<VersionEntry, 'writer' | 'count'>): 
   return `write ${parts.write} of ${worker}${restarts > 0 ? after : ''}`;
 }
 
-/** The meaning of each entry, by its name. */
-export const entryTitlesOf = (version: VersionVector): ReadonlyMap<string, string> =>
-  new Map(versionEntriesOf(withoutEras(version)).map((entry) => [entry.name, entryWords(entry)]));
+/** One entry as events name it, with its meaning. */
+export function rawEntryText(version: VersionVector, writer: WriterId): string {
+  const count = countIn(withoutEras(version), writer);
+  const entry = `${writerName(writer)}: ${writeCountText(writer, count)}`;
+  return count === 0 ? entry : `${entry} is ${entryWords({ writer, count })}`;
+}
 
 /** Sentences on what these versions show beyond workers and their counts. */
 export function legendOf(versions: readonly VersionVector[]): string {

@@ -3,6 +3,7 @@ import { HYBRID_TICKS_PER_MS, type Ordering, type ShownVersion, writeName } from
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { fittedText } from './clock-entries.ts';
+import { pageOf, type SmallVectors, smallVectorsOf } from './small-vectors.ts';
 import { versionColumnsOf } from './version-columns.ts';
 
 const NOON = new Date(2026, 10, 23, 12).getTime() * HYBRID_TICKS_PER_MS;
@@ -34,8 +35,8 @@ function inBraces(shown: ShownVersion, room: number): Seen | undefined {
 }
 
 function inColumns(shown: readonly ShownVersion[]): readonly Seen[] {
-  const { writers, rows } = versionColumnsOf(shown);
-  return rows.map((row) => new Map(row.map(({ text }, at) => [writers[at]!, text])));
+  const { columns, rows } = versionColumnsOf(shown);
+  return rows.map((row) => new Map(row.map(({ text }, at) => [columns[at]!.name, text])));
 }
 
 const write = fc.record({
@@ -111,9 +112,9 @@ test('each write has a name of its own, which is its strong entry', () => {
   fc.assert(
     fc.property(history, (versions) => {
       const writes = versions.filter(({ writer }) => writer !== undefined);
-      const { writers, rows } = versionColumnsOf(writes);
+      const { columns, rows } = versionColumnsOf(writes);
       const strong = rows.map((row) =>
-        row.flatMap(({ text, isOwn }, at) => (isOwn ? `@${writers[at]}·${text}` : [])).join(),
+        row.flatMap(({ text, isOwn }, at) => (isOwn ? `@${columns[at]!.name}·${text}` : [])).join(),
       );
       expect(strong).toEqual(writes.map(writeName));
       expect(new Set(strong).size).toBe(writes.length);
@@ -134,7 +135,73 @@ test('columns also order versions that include last-writer-wins writes', () => {
   );
 });
 
-test('too many writers get no columns, and never only some', () => {
-  const version = Object.fromEntries(Array.from({ length: 65 }, (_, at) => [`w${at + 1}.1`, 1]));
-  expect(versionColumnsOf([{ version }])).toMatchObject({ writers: [], rows: [[]] });
+const smallOf = ({ columns, countsOf }: SmallVectors, version: VersionVector) => {
+  const counts = countsOf(version);
+  return counts && Object.fromEntries(columns.map(({ name }, at) => [name, counts[at]!]));
+};
+
+/** Any vectors at all, whose writers are mostly unknown. */
+const anyVersions = fc.array(
+  fc.record({
+    version: fc.dictionary(
+      fc.constantFrom(...'lww api.1 api3.1 w1.1 w1.1-2 w1.1-7 w1.2 w2.1 w3.1 w4.1'.split(' ')),
+      fc.constantFrom(0, 1_000_001, 1_000_023, 3_000_010),
+    ),
+    writer: fc.constantFrom(undefined, undefined, 'w1', 'w2'),
+  }),
+  { minLength: 1, maxLength: 12, size: 'max' },
+);
+const longHistory = fc.array(write, { minLength: 30, maxLength: 40 }).map(historyOf);
+
+test('small vectors have at most five columns and numbers below 100, and keep every order', () => {
+  const found = new Set<Ordering | 'paged'>();
+  const screens = fc.oneof(history, longHistory, anyVersions);
+  fc.assert(
+    fc.property(screens, fc.array(fc.nat(), { maxLength: 2 }), (versions, picks) => {
+      const selected = picks.map((pick) => versions[pick % versions.length]!.version);
+      const seen = new Set<VersionVector>();
+      for (let page = 0, more = 1; more > 0; page += 1) {
+        const { vectors, ...rest } = pageOf(versions, selected, page);
+        more = rest.more;
+        if (page > 0) found.add('paged');
+        const rows = versions.flatMap(({ version }) => {
+          const small = smallOf(vectors, version);
+          return small === undefined ? [] : { version, small };
+        });
+        expect(vectors.columns.length).toBeLessThanOrEqual(5);
+        expect(selected.map((version) => smallOf(vectors, version))).not.toContain(undefined);
+        for (const one of rows) {
+          const orders = rows.map(({ version }) => compareVersions(one.version, version));
+          expect(rows.map(({ small }) => compareVersions(one.small, small))).toEqual(orders);
+          expect(Math.max(0, ...Object.values(one.small))).toBeLessThanOrEqual(rows.length);
+          for (const order of orders) found.add(order);
+          seen.add(one.version);
+        }
+      }
+      expect(seen.size).toBe(new Set(versions.map(({ version }) => version)).size);
+    }),
+    { ...seeded, numRuns: 40 },
+  );
+  expect(found.size).toBe(5);
+});
+
+test('of 150 writes in a row, the newest 99 count from 1 to 99', () => {
+  const writes = Array.from({ length: 150 }, (_, at) => ({ version: { 'w1.1': 2_000_000 + at } }));
+  const { vectors, more } = pageOf(writes, [], 0);
+  expect(more).toBe(51);
+  expect([51, 149].map((at) => vectors.countsOf(writes[at]!.version))).toEqual([[1], [99]]);
+});
+
+test('columns in which the rows agree fold, and the kept ones of a worker are named in order', () => {
+  const read = { 'api.1': 7, lww: NOON, 'w1.1-3': 2_000_020, 'w1.1-5': 2_000_018, 'w2.1': 9 };
+  const writes = [
+    { version: { ...read, 'w1.1-3': 2_000_023 }, writer: 'w1' },
+    { version: { ...read, 'w1.1-5': 2_000_024 }, writer: 'w1' },
+  ];
+  const vectors = smallVectorsOf([{ version: read }, ...writes]);
+  expect(writes.map(({ version }) => smallOf(vectors, version))).toEqual([
+    { w1: 2, 'w1′': 1 },
+    { w1: 1, 'w1′': 2 },
+  ]);
+  expect([vectors.folded, ...writes.map(vectors.ownOf)]).toEqual([3, 0, 1]);
 });

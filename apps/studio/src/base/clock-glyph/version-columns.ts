@@ -1,4 +1,4 @@
-/** Versions of one key as rows, with a column for each writer that any of them has. Pure. */
+/** The raw entries of a key's versions as rows, with a column for each writer that any of them has. Pure. */
 import {
   differingWriters,
   HYBRID_TICKS_PER_MS,
@@ -8,18 +8,14 @@ import {
   wallMsOf,
   withoutEras,
   writeCountText,
+  type WriterId,
   writerName,
 } from '@stormglass/core';
 import { wallTimeText } from './clock-entries.ts';
 
-/** Nobody compares more columns. Larger vectors are shown by their names. */
-const COLUMNS_MAX = 64;
-
-export interface VersionColumnsView {
-  /** Empty if all versions are absent, or if there are too many writers. */
-  readonly writers: readonly string[];
-  /** Whether the versions are last-writer-wins writes, which have no vectors. */
-  readonly isTimestamps: boolean;
+interface VersionColumnsView {
+  /** Empty if all versions are absent. */
+  readonly columns: readonly { readonly writer: WriterId; readonly name: string }[];
   readonly rows: readonly (readonly { readonly text: string; readonly isOwn: boolean }[])[];
 }
 
@@ -46,7 +42,7 @@ function timeTexts(counts: readonly number[]): (timestamp: number) => string {
 export function versionColumnsOf(shown: readonly ShownVersion[]): VersionColumnsView {
   const clocks = shown.map(({ version }) => new Map(Object.entries(withoutEras(version))));
   const all = differingWriters([{}, ...shown.map(({ version }) => version)]);
-  const columns = (all.length > COLUMNS_MAX ? [] : all).map((writer) => {
+  const columns = all.map((writer) => {
     const counts = clocks.map((clock) => clock.get(writer) ?? 0);
     const hasTimes = isTimestamp(writer, Math.max(...counts));
     const isOneTime = new Set([0, ...counts]).size === 2 && all.length > 1;
@@ -54,11 +50,10 @@ export function versionColumnsOf(shown: readonly ShownVersion[]): VersionColumns
     const texts = counts.map((count) =>
       count > 0 && timeText !== undefined ? timeText(count) : writeCountText(writer, count),
     );
-    return { writer, hasTimes, texts };
+    return { writer, texts };
   });
   return {
-    writers: columns.map(({ writer }) => writerName(writer)),
-    isTimestamps: columns.length === 1 && columns.every(({ hasTimes }) => hasTimes),
+    columns: columns.map(({ writer }) => ({ writer, name: writerName(writer) })),
     rows: shown.map((one, at) => {
       const own = ownEntryOf(one)?.writer;
       return columns.map(({ writer, texts }) => ({ text: texts[at] ?? '', isOwn: writer === own }));

@@ -146,7 +146,7 @@ function Pairs({ lesson, story }: { readonly lesson: Lesson; readonly story: Pla
       <ol className={styles['pairs']} aria-label="Pairs of vectors">
         {pairs.map((groups, at) => (
           <li key={at}>
-            <VersionColumns title={`Pair ${at + 1}`} groups={groups} />
+            <VersionColumns title={`Pair ${at + 1}`} groups={groups} isRaw />
             <i role="img" aria-label="to fill in" />
           </li>
         ))}

@@ -16,7 +16,7 @@ function Pair({ view: { key, writes, hidesOrder } }: { readonly view: WritesView
   }));
   return (
     <div className={styles['pair']}>
-      <VersionColumns title={`Two versions of ${key}`} groups={groups} />
+      <VersionColumns title={`Two versions of ${key}`} groups={groups} isRaw />
       {!hidesOrder && <p data-testid="pair-order">{orderOfPair(writes)}</p>}
     </div>
   );
