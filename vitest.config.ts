@@ -12,7 +12,7 @@ const pageTests = '**/*.page.test.ts';
 /** Tests that install from the registry. */
 const installTests = '**/*.install.test.ts';
 /** Tests that start, wait, sweep or search. */
-const longTests = '**/*.long.test.ts';
+const longTests = '**/*.{long,soak}.test.ts';
 /** These start processes and threads, or keep state in modules. The files of the others share a process. */
 const ISOLATED = new Set(['tools', 'install', 'functions', 'client']);
 // Only long tests of this package need a process of their own, and each costs a second.
@@ -28,7 +28,10 @@ const launchOptions = chromiumLaunchOptions();
 const seeded = {
   setupFiles: [join(import.meta.dirname, 'tools/test/seed-properties.ts')],
   provide: {
-    suite: process.env['STORMGLASS_SUITE'] === 'long' ? ('long' as const) : ('quick' as const),
+    suite:
+      (process.env['STORMGLASS_SUITE'] ?? 'quick') === 'quick'
+        ? ('quick' as const)
+        : ('long' as const),
     seed: Number(process.env['STORMGLASS_SEED'] ?? 1),
     waitMsMax: WAIT_MS_MAX,
   },
@@ -38,9 +41,6 @@ const setupInNode = [
   ...seeded.setupFiles,
   join(import.meta.dirname, 'tools/test/guard-quick-tests.ts'),
   join(import.meta.dirname, 'tools/test/patient-waits.ts'),
-  ...(process.env['STORMGLASS_COST_NOTES']
-    ? [join(import.meta.dirname, 'tools/test/record-cost.ts')]
-    : []),
 ];
 
 function project(name: string, root: string, include: readonly string[]) {

@@ -1,5 +1,5 @@
 /**
- * Three projects over the real server: `contract` speaks the public API and needs no browser, `studio`
+ * Projects over the real server: `contract` and `soak` speak the public API and need no browser, `studio`
  * drives Chromium, and `firefox` the system's Firefox.
  */
 import { join } from 'node:path';
@@ -32,6 +32,7 @@ export default defineConfig({
   projects: [
     // A poll may have to outlast the start of a process, beside another test's cluster.
     { name: 'contract', testDir: 'contract', timeout: 400_000, expect: { timeout: 60_000 } },
+    { name: 'soak', testDir: 'soak', timeout: 400_000, expect: { timeout: 60_000 } },
     { name: 'studio', testDir: 'stories' },
     { name: 'firefox', testDir: 'firefox' },
     // A run empties its folder, so a shared one would lose the evidence of an earlier stage's failure.

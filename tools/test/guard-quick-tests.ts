@@ -1,6 +1,5 @@
 /**
- * Set-up of every test file in Node: a quick test fails if it starts a process or a thread. The house rule in
- * `tools/tidy/suite-border.ts` cannot see this where the product starts one only for some inputs.
+ * Set-up of every test file in Node: a quick test fails if it starts a process or a thread.
  */
 import childProcess from 'node:child_process';
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';

@@ -17,16 +17,28 @@ import { stageGroups, stages } from './stages.mjs';
  */
 
 /** @typedef {{ stage: Stage, parts: readonly Part[], unchanged: number }} PlannedStage */
-/** @typedef {{ suite: Suite, isFiltered: boolean, stages: readonly PlannedStage[] }} Plan */
+/**
+ * @typedef {object} Plan
+ * @property {Suite} suite
+ * @property {boolean} isFiltered
+ * @property {boolean} showsCosts whether the summary has a long list of the slowest files
+ * @property {number} minutes how long the soak starts new stages
+ * @property {readonly PlannedStage[]} stages
+ */
+
+const SOAK_MINUTES = 60;
 
 const stageNames = [...stages.map(({ name }) => name), ...stageGroups.keys()];
 
 export const USAGE = `Usage: npm test -- [--changed] [STAGE…] [FILTER…]
        npm run test:long -- [--changed] [STAGE…] [FILTER…]
+       npm run test:soak -- [--minutes ${SOAK_MINUTES}] [STAGE…] [FILTER…]
+       npm run test:costs -- [--long] [STAGE…] [FILTER…]
 
   STAGE      ${stageNames.join(' ')}
-  FILTER     a part of a test file's path, perhaps with :LINE; the file runs in whichever suite it is
-  --changed  leaves out what has passed with the same inputs`;
+  FILTER     a part of a test file's path, perhaps with :LINE; it finds quick and long files alike
+  --changed  leaves out what has passed with the same inputs
+  --minutes  the soak plays rounds with new seeds, and starts no stage after this time`;
 
 /** Lockfile, configuration and this runner: every result depends on them. @param {Checkout} checkout */
 const commonInputs = (checkout) =>
@@ -63,20 +75,39 @@ function filterOf(word) {
 
 /**
  * @param {readonly string[]} args
+ * @returns {{ flags: string[], words: string[], suite: Suite, minutes: number } | string} or what is wrong
+ */
+function readArguments(args) {
+  const all = args.flatMap((arg) => (arg.startsWith('--minutes=') ? arg.split('=') : [arg]));
+  const isSoak = all.includes('--soak');
+  const known = isSoak ? ['--soak', '--minutes'] : ['--long', '--changed', '--costs'];
+  const flags = all.filter((arg) => arg.startsWith('-'));
+  const unknownFlag = flags.find((flag) => !known.includes(flag));
+  if (unknownFlag !== undefined) return `There is no option ${unknownFlag}.`;
+  const minutes = flags.includes('--minutes')
+    ? Number(all[all.lastIndexOf('--minutes') + 1])
+    : SOAK_MINUTES;
+  if (!(minutes > 0)) return '--minutes needs a number above 0.';
+  const words = all.filter((arg, at) => !arg.startsWith('-') && all[at - 1] !== '--minutes');
+  const suite = isSoak ? 'soak' : flags.includes('--long') ? 'long' : 'quick';
+  return { flags, words, suite, minutes };
+}
+
+/**
+ * @param {readonly string[]} args
  * @param {Checkout} checkout
  * @param {ReadonlyMap<string, string>} stamps the digest with which each part last passed
  * @returns {Plan | string} the plan, or why there is none
  */
 export function planRun(args, checkout, stamps) {
-  const flags = args.filter((arg) => arg.startsWith('-'));
-  const unknownFlag = flags.find((flag) => flag !== '--long' && flag !== '--changed');
-  if (unknownFlag !== undefined) return `There is no option ${unknownFlag}.`;
-  /** @type {Suite} */
-  const suite = flags.includes('--long') ? 'long' : 'quick';
-  const words = args.filter((arg) => !arg.startsWith('-'));
+  const read = readArguments(args);
+  if (typeof read === 'string') return read;
+  const { flags, words, suite, minutes } = read;
   const named = words.filter((word) => stageNames.includes(word));
   const filters = words.filter((word) => !stageNames.includes(word)).map(filterOf);
   const isFiltered = filters.length > 0;
+  /** @type {Suite[]} */
+  const suites = isFiltered && suite !== 'soak' ? ['quick', 'long'] : [suite];
   const testFiles = checkout.files.filter(isTestFile);
   const digestOfTest = testDigests(checkout);
 
@@ -90,8 +121,6 @@ export function planRun(args, checkout, stamps) {
         ? []
         : [{ ...whole, digest: checkout.digestOf(inputs) }];
     }
-    /** @type {Suite[]} */
-    const suites = isFiltered ? ['quick', 'long'] : [suite];
     return testFiles
       .filter((file) => suites.some((each) => stage.has(file, each, checkout)))
       .flatMap((file) => {
@@ -107,7 +136,7 @@ export function planRun(args, checkout, stamps) {
     if (named.includes(name)) return true;
     const isMeant =
       named.length === 0 || named.some((word) => stageGroups.get(word)?.includes(name));
-    return isMeant && (isFiltered || budgetS[suite] !== undefined);
+    return isMeant && suites.some((each) => budgetS[each] !== undefined);
   };
   const chosen = stages
     .filter(isChosen)
@@ -124,8 +153,19 @@ export function planRun(args, checkout, stamps) {
     const parts = all.filter(({ id, digest }) => !mayBeLeftOut || stamps.get(id) !== digest);
     return { stage, parts, unchanged: all.length - parts.length };
   });
-  return { suite, isFiltered, stages: planned };
+  return { suite, isFiltered, showsCosts: flags.includes('--costs'), minutes, stages: planned };
 }
+
+/**
+ * The plan of each of the soak's rounds after the first.
+ *
+ * @param {Plan} plan
+ * @returns {Plan}
+ */
+export const laterRoundOf = (plan) => ({
+  ...plan,
+  stages: plan.stages.filter(({ stage }) => stage.runsOnce !== true),
+});
 
 /**
  * The parts that have passed whole. A skipped test has proved nothing, and a failure outside all files may

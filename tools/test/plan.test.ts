@@ -13,6 +13,8 @@ const PAGE = ['docs/clocks', 'md'].join('.');
 
 const CORE = 'packages/core/src/clock.test.ts';
 const SWEEP = 'packages/runtime/src/sweep.test.ts';
+const SEARCH = 'packages/runtime/src/search.soak.test.ts';
+const FUZZ = 'e2e/soak/fuzz.spec.ts';
 const LONG = 'packages/runtime/src/load.long.test.ts';
 const STUDIO = 'apps/studio/src/view.test.tsx';
 const CONTRACT = 'e2e/contract/keys.spec.ts';
@@ -30,7 +32,9 @@ const FILES = {
   'apps/studio/package.json': dependsOn('core'),
   'apps/studio/src/view.tsx': '',
   [CORE]: `read('../../../${PAGE}')`,
-  [SWEEP]: `inject('suite')`,
+  [SWEEP]: "import fc from 'fast-check'",
+  [SEARCH]: '',
+  [FUZZ]: '',
   [LONG]: '',
   [STUDIO]: '',
   [CONTRACT]: '',
@@ -79,10 +83,23 @@ test.each([
   },
 );
 
-test('a long file runs in the long suite only, and a quick one that draws its inputs in both', () => {
+test('a file runs in the suite of its name, and one with properties in the soak too', () => {
   const { root } = smallCheckout();
   expect(namesOf(partsOf(root, ['unit']))).toEqual([STUDIO, CORE, SWEEP]);
-  expect(namesOf(partsOf(root, ['--long', 'unit']))).toEqual([LONG, SWEEP]);
+  expect(namesOf(partsOf(root, ['--long', 'unit']))).toEqual([LONG]);
+  expect(namesOf(partsOf(root, ['--soak']))).toEqual([SEARCH, SWEEP, FUZZ]);
+});
+
+test('the soak takes its minutes, and only its own filters find its files', () => {
+  const { root } = smallCheckout();
+  const planOf = (...args) => planRun(['--soak', ...args], new Checkout(root), new Map());
+  expect(planOf()).toMatchObject({ minutes: 60 });
+  expect(planOf('--minutes', '5')).toMatchObject({ minutes: 5, isFiltered: false });
+  expect(planOf('--minutes=0.5', 'fuzz')).toMatchObject({ minutes: 0.5, isFiltered: true });
+  expect(planOf('--minutes', 'many')).toContain('needs a number');
+  expect(namesOf(partsOf(root, ['--soak', 'runtime']))).toEqual([SEARCH, SWEEP]);
+  expect(namesOf(partsOf(root, ['runtime']))).toEqual([LONG, SWEEP]);
+  expect(() => partsOf(root, ['--minutes', '5'])).toThrow('no option --minutes');
 });
 
 test('a stage of the long suite alone runs in the quick one only where it is named', () => {
@@ -94,7 +111,7 @@ test('a stage of the long suite alone runs in the quick one only where it is nam
 
 test('every test file of this repository is in one of the suites', () => {
   const planned = new Set(
-    namesOf([...partsOf(projectRoot, []), ...partsOf(projectRoot, ['--long'])]),
+    namesOf([[], ['--long'], ['--soak']].flatMap((args) => partsOf(projectRoot, args))),
   );
   const files = new Checkout(projectRoot).files.filter(isTestFile);
   expect(files.length).toBeGreaterThan(100);
@@ -127,7 +144,6 @@ test('what passed in one suite has not passed in the other', () => {
   expect(namesOf(partsOf(root, ['--long', '--changed', 'lint'], stamps))).toEqual(['lint']);
   expect(namesOf(partsOf(root, ['--long', '--changed', 'unit', 'e2e'], stamps))).toEqual([
     LONG,
-    SWEEP,
     LONG_CONTRACT,
     LONG_STORY,
   ]);

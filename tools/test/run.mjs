@@ -1,37 +1,29 @@
-// `npm test` and `npm run test:long`: each stage under its own heading. A failing stage does not hide the
-// others.
+// `npm test`, `npm run test:long` and `npm run test:soak`: each stage under its own heading. A failing stage
+// does not hide the others.
+import { randomInt } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { endingSignal, endTogether } from '../launch/child-process.mjs';
 import { ensureToolchain, projectRoot } from '../launch/toolchain.mjs';
 import { ensureInstalled } from '../launch/workspace.mjs';
 import { Checkout } from './inputs.mjs';
-import { greenParts, phasesOf, planRun, USAGE } from './plan.mjs';
+import { greenParts, laterRoundOf, phasesOf, planRun, USAGE } from './plan.mjs';
 import { REPORTS_FOLDER, runStage } from './run-stage.mjs';
 import { SUITE_BUDGET_S } from './stages.mjs';
-import { stageLine, summaryLines } from './summary.mjs';
+import { hasFailed, soakLines, stageLine, summaryLines } from './summary.mjs';
 import { installSystemPrograms } from './system-programs.mjs';
 
 /** The digest of the inputs with which each part last passed, one part a line. */
 const STAMPS_FILE = join(projectRoot, '.cache/test-stamps');
+
+/** The sweep multiplies a seed, and the product has to be a safe integer. */
+const SEEDS = 1_000_000_000;
 
 function readStamps() {
   const lines = existsSync(STAMPS_FILE) ? readFileSync(STAMPS_FILE, 'utf8').split('\n') : [];
   return new Map(
     lines.map((line) => line.split('\t')).map(([id = '', digest = '']) => [id, digest]),
   );
-}
-
-/**
- * The long suite draws other inputs whenever the code changes, but the same code always gets the same ones.
- *
- * @param {import('./stages.mjs').Suite} suite
- * @param {Checkout} checkout
- */
-function seedOf(suite, checkout) {
-  if (suite === 'quick') return '1';
-  const sources = checkout.below('packages').filter((file) => file.endsWith('.ts'));
-  return String(Number.parseInt(checkout.digestOf(sources).slice(0, 7), 16));
 }
 
 const args = process.argv.slice(2);
@@ -48,9 +40,10 @@ if (typeof plan === 'string') {
   process.exit(2);
 }
 const { suite } = plan;
-const seed = process.env['STORMGLASS_SEED'] || seedOf(suite, checkout);
+const givenSeed = process.env['STORMGLASS_SEED'] || undefined;
+const endMs = suite === 'soak' ? startedMs + plan.minutes * 60_000 : Infinity;
 
-const hasLongTests = suite === 'long' || plan.isFiltered;
+const hasLongTests = suite !== 'quick' || plan.isFiltered;
 
 /** @param {import('./plan.mjs').PlannedStage} planned */
 const needsOf = ({ stage, parts }) =>
@@ -74,9 +67,10 @@ mkdirSync(REPORTS_FOLDER, { recursive: true });
 /**
  * @param {import('./plan.mjs').PlannedStage} planned
  * @param {import('./plan.mjs').Plan} whole
+ * @param {string} seed
  * @returns {Promise<import('./summary.mjs').StageResult>}
  */
-async function runAndStamp(planned, whole) {
+async function runAndStamp(planned, whole, seed) {
   const { stage, parts, unchanged } = planned;
   if (needsOf(planned).length > 0) await (unit.includes(planned) ? programsOfUnit : systemPrograms);
   const stageStartedMs = performance.now();
@@ -89,7 +83,7 @@ async function runAndStamp(planned, whole) {
   const green = new Set(greenParts(parts, results));
   for (const part of parts) {
     if (!green.has(part)) stamps.delete(part.id);
-    else if (!whole.isFiltered) stamps.set(part.id, part.digest);
+    else if (!whole.isFiltered && suite !== 'soak') stamps.set(part.id, part.digest);
   }
   writeFileSync(STAMPS_FILE, [...stamps].map((stamp) => stamp.join('\t')).join('\n'));
 
@@ -107,19 +101,58 @@ async function runAndStamp(planned, whole) {
   return result;
 }
 
-/** @type {Map<import('./plan.mjs').PlannedStage, import('./summary.mjs').StageResult>} */
-const resultOf = new Map();
-for (const lanes of phasesOf(plan)) {
-  await Promise.all(
-    lanes.map(async (lane) => {
-      for (const planned of lane) resultOf.set(planned, await runAndStamp(planned, plan));
-    }),
-  );
+/**
+ * The results of the stages that have started in time, in the order of the plan.
+ *
+ * @param {import('./plan.mjs').Plan} round
+ * @param {string} seed
+ */
+async function runRound(round, seed) {
+  /** @type {Map<import('./plan.mjs').PlannedStage, import('./summary.mjs').StageResult>} */
+  const resultOf = new Map();
+  for (const lanes of phasesOf(round)) {
+    await Promise.all(
+      lanes.map(async (lane) => {
+        for (const planned of lane) {
+          if (performance.now() < endMs)
+            resultOf.set(planned, await runAndStamp(planned, round, seed));
+        }
+      }),
+    );
+  }
+  return round.stages.flatMap((planned) => resultOf.get(planned) ?? []);
 }
-const finished = plan.stages.flatMap((planned) => resultOf.get(planned) ?? []);
 
-if (suite === 'long') console.log(`\nProperty tests ran with STORMGLASS_SEED=${seed}`);
-const run = { suite, durationMs: performance.now() - startedMs, budgetS: SUITE_BUDGET_S[suite] };
-console.log(summaryLines(finished, run).join('\n'));
-const hasFailed = finished.some(({ results }) => results.some(({ status }) => status === 'failed'));
-process.exitCode = hasFailed ? 1 : 0;
+/**
+ * A round with a failure is the last, since the next one would overwrite its evidence. A given seed has one
+ * round.
+ *
+ * @param {import('./plan.mjs').Plan} first
+ */
+async function soak(first) {
+  /** @type {import('./summary.mjs').Round[]} */
+  const rounds = [];
+  for (let round = first; round.stages.length > 0; round = laterRoundOf(first)) {
+    const seed = givenSeed ?? String(randomInt(2, SEEDS));
+    console.log(`\n==== Round ${rounds.length + 1}, with STORMGLASS_SEED=${seed}`);
+    const stages = await runRound(round, seed);
+    rounds.push({ seed, stages });
+    if (hasFailed(stages) || givenSeed !== undefined || performance.now() >= endMs) break;
+  }
+  return rounds;
+}
+
+const rounds = suite === 'soak' ? await soak(plan) : undefined;
+const finished =
+  rounds?.flatMap(({ stages }) => stages) ?? (await runRound(plan, givenSeed ?? '1'));
+const run = {
+  suite,
+  durationMs: performance.now() - startedMs,
+  budgetS: SUITE_BUDGET_S[suite],
+  showsCosts: plan.showsCosts,
+};
+const names = plan.stages.map(({ stage }) => stage.name);
+console.log(
+  [...summaryLines(finished, run), ...(rounds ? soakLines(rounds, names) : [])].join('\n'),
+);
+process.exitCode = hasFailed(finished) ? 1 : 0;

@@ -4,7 +4,7 @@ import { inject } from 'vitest';
 
 declare module 'vitest' {
   export interface ProvidedContext {
-    /** A sweep tries more cases in the long suite. */
+    /** A sweep tries more cases outside the quick suite. */
     readonly suite: 'quick' | 'long';
     readonly seed: number;
   }

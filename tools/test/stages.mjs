@@ -1,7 +1,6 @@
-// What `npm test` (the quick suite) and `npm run test:long` consist of.
-import { isTestFile } from './inputs.mjs';
+// What `npm test` (the quick suite), `npm run test:long` and `npm run test:soak` consist of.
 
-/** @typedef {'quick' | 'long'} Suite */
+/** @typedef {'quick' | 'long' | 'soak'} Suite */
 /** @typedef {import('./inputs.mjs').Checkout} Checkout */
 
 /**
@@ -14,7 +13,7 @@ import { isTestFile } from './inputs.mjs';
  * @property {(file: string) => readonly string[]} folders the folders on which a test file depends, with
  *   the packages that they depend on
  * @property {readonly import('./system-programs.mjs').Program[]} [needs] installed first, where that is possible
- * @property {readonly import('./system-programs.mjs').Program[]} [needsInLong] further ones for the long suite
+ * @property {readonly import('./system-programs.mjs').Program[]} [needsInLong] further ones outside the quick suite
  * @typedef {Tests & { kind: 'vitest', projects: readonly string[] }} VitestStage
  * @typedef {Tests & { kind: 'playwright', project: string }} PlaywrightStage
  */
@@ -24,11 +23,12 @@ import { isTestFile } from './inputs.mjs';
  * @property {string} name
  * @property {string} heading
  * @property {Partial<Record<Suite, number>>} budgetS seconds on two cores, in each suite that has the stage
+ * @property {boolean} [runsOnce] whether only the soak's first round has it, because no seed changes it
  * @typedef {StageHead & (Check | Build | VitestStage | PlaywrightStage)} Stage
  */
 
-/** @type {Record<Suite, number>} */
-export const SUITE_BUDGET_S = { quick: 5 * 60, long: 25 * 60 };
+/** @type {Partial<Record<Suite, number>>} */
+export const SUITE_BUDGET_S = { quick: 4 * 60, long: 20 * 60 };
 
 /** The Vitest projects that run in Node, each named after its folder. */
 export const UNIT_FOLDERS = [
@@ -57,38 +57,36 @@ const NO_PAGES = /(?<!\.(?:md|png|svg))$/u;
 const packageOf = (file) => file.split('/').slice(0, 2).join('/');
 
 /**
- * Whether a file of Vitest runs in the long suite only, and so may start, wait for and search anything.
+ * Whether a file of Vitest is outside the quick suite, and so may start, wait for and search anything.
  *
  * @param {string} file
  */
-export const isLongFile = (file) => /\.(?:long|page|install)\.test\.tsx?$/u.test(file);
+export const isLongFile = (file) => /\.(?:long|soak|page|install)\.test\.tsx?$/u.test(file);
 
-/**
- * A quick file runs in the long suite too if it meets other inputs there: fast-check has another seed, and
- * a test that asks which suite runs takes more cases.
- */
-const DRAWS_INPUTS = /inject\('suite'\)|from 'fast-check'/u;
+/** The soak runs a property test again, because fast-check has a new seed there. */
+const HAS_PROPERTIES = /from 'fast-check'/u;
 
 const IN_PAGE = /^packages\/(?:core|contract)\/|\.page\.test\.ts$/u;
 
-/** The sweep of new seeds takes minutes on one core, so it is a stage that starts early. */
-const NEW_SEEDS = 'packages/simulator/src/run/new-seeds.long.test.ts';
+/** The sweep takes minutes on one core, so it is a stage that starts early. */
+const SWEEP = 'packages/simulator/src/run/sweep.long.test.ts';
 
 /** @type {Tests['has']} */
 function isUnitFile(file, suite, checkout) {
-  if (file === NEW_SEEDS) return false;
-  if (/\.long\.test\.tsx?$/u.test(file)) return suite === 'long';
-  if (!UNIT_FOLDERS.includes(packageOf(file)) || isLongFile(file)) return false;
-  if (suite === 'quick') return true;
-  // The stage `page` meets the other inputs already.
-  return !IN_PAGE.test(file) && DRAWS_INPUTS.test(String(checkout.read(file)));
+  const kind = /\.(long|soak|page|install)\.test\.tsx?$/u.exec(file)?.[1] ?? 'quick';
+  const isOfUnit =
+    kind === 'long' ||
+    kind === 'soak' ||
+    (kind === 'quick' && UNIT_FOLDERS.includes(packageOf(file)));
+  if (!isOfUnit || file === SWEEP) return false;
+  return kind === suite || (suite === 'soak' && HAS_PROPERTIES.test(String(checkout.read(file))));
 }
 
 /** End-to-end tests run the server and the commands of its packages. */
 const SERVER_SIDE = ['e2e', 'apps/cli', 'apps/server', 'tools/launch'];
 
-/** The stories of `npm test`: one for each main flow, each alone in its file. */
-export const QUICK_STORIES = [
+/** The stories of `npm test`: one for each main flow. */
+const QUICK_STORIES = [
   'build-the-weather-dag',
   'write-a-function',
   'see-a-failure',
@@ -98,12 +96,12 @@ export const QUICK_STORIES = [
 ].map((name) => `e2e/stories/${name}.spec.ts`);
 
 /**
- * The suite of an end-to-end file. A house rule keeps the quick ones on the shared server.
+ * The suite of a contract test or a story.
  *
  * @param {string} file
  * @returns {Suite}
  */
-export function suiteOfSpec(file) {
+function suiteOfSpec(file) {
   if (file.startsWith('e2e/contract/')) return file.endsWith('.long.spec.ts') ? 'long' : 'quick';
   return QUICK_STORIES.includes(file) ? 'quick' : 'long';
 }
@@ -155,7 +153,7 @@ export const stages = [
   {
     name: 'unit',
     heading: 'Unit and property tests',
-    budgetS: { quick: 130, long: 370 },
+    budgetS: { quick: 130, long: 370, soak: 300 },
     kind: 'vitest',
     projects: [...UNIT_FOLDERS.map((folder) => folder.replace(/.*\//u, '')), 'tools'],
     needsInLong: ['bubblewrap', 'postgres', 'python'],
@@ -164,11 +162,11 @@ export const stages = [
   },
   {
     name: 'sweep',
-    heading: 'New seeds in the simulator',
-    budgetS: { long: 190 },
+    heading: 'A sweep of seeds in the simulator',
+    budgetS: { long: 190, soak: 190 },
     kind: 'vitest',
     projects: ['simulator'],
-    has: (file) => file === NEW_SEEDS,
+    has: (file) => file === SWEEP,
     folders: (file) => [packageOf(file)],
   },
   {
@@ -220,6 +218,16 @@ export const stages = [
     folders: () => [...SERVER_SIDE, 'apps/studio'],
   },
   {
+    name: 'soak',
+    heading: 'The fuzzer, and random faults on real processes',
+    budgetS: { soak: 240 },
+    kind: 'playwright',
+    project: 'soak',
+    needs: ['bubblewrap', 'postgres'],
+    has: (file) => /^e2e\/soak\/[^/]+$/u.test(file),
+    folders: () => SERVER_SIDE,
+  },
+  {
     name: 'install',
     heading: 'The packages, packed and installed',
     budgetS: { long: 110 },
@@ -238,20 +246,6 @@ export const stages = [
     ],
   },
 ];
-
-/**
- * The stages of `npm test` that run test files, each with its files.
- *
- * @param {Checkout} checkout
- */
-export const quickTestStages = (checkout) =>
-  stages.flatMap((stage) => {
-    if (!('has' in stage) || stage.budgetS.quick === undefined) return [];
-    const files = checkout.files.filter(
-      (file) => isTestFile(file) && stage.has(file, 'quick', checkout),
-    );
-    return [{ ...stage, files }];
-  });
 
 /** @type {ReadonlyMap<string, readonly string[]>} */
 export const stageGroups = new Map([['e2e', ['contract', 'stories', 'firefox']]]);

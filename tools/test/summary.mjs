@@ -13,12 +13,22 @@ import { countsOf } from './reports.mjs';
  * @property {number} ran how many parts ran
  */
 
+/** @typedef {{ seed: string, stages: readonly StageResult[] }} Round one pass of the soak */
+
 const FAILURES_MAX = 5;
 const MESSAGE_LINES_MAX = 8;
 const LINE_LENGTH_MAX = 160;
 const SLOW_FILES_SHOWN = 10;
+const COSTS_SHOWN = 60;
 /** A slower test belongs in the long suite. */
 const QUICK_TEST_MAX_MS = 20_000;
+
+const HOW_TO_KEEP = [
+  "  a property      add fast-check's counterexample to the property's `examples`",
+  "  a schedule      shrink it with the printed command, and keep the file in the simulator's regressions",
+  '  a request       send it in a test of its route, or in e2e/contract/bad-input.spec.ts',
+  '  a real fault    write the order of events from e2e/test-results/soak as a scenario or a contract test',
+];
 
 /** @param {number} durationMs */
 const seconds = (durationMs) => `${(durationMs / 1_000).toFixed(1).padStart(7)} s`;
@@ -89,9 +99,13 @@ export function failureLines(results) {
  * Time never fails a run: machines differ too much.
  *
  * @param {readonly StageResult[]} stages
- * @param {{ suite: import('./stages.mjs').Suite, durationMs: number, budgetS: number }} run
+ * @param {object} run
+ * @param {import('./stages.mjs').Suite} run.suite
+ * @param {number} run.durationMs
+ * @param {number | undefined} run.budgetS
+ * @param {boolean} [run.showsCosts]
  */
-export function summaryLines(stages, { suite, durationMs, budgetS }) {
+export function summaryLines(stages, { suite, durationMs, budgetS, showsCosts = false }) {
   const results = stages.flatMap((stage) => stage.results);
   const tooSlow = results.filter(
     (test) => suite === 'quick' && test.durationMs > QUICK_TEST_MAX_MS,
@@ -99,7 +113,7 @@ export function summaryLines(stages, { suite, durationMs, budgetS }) {
   const skipped = results.filter(({ status }) => status === 'skipped');
   const { passed, failed } = countsOf(results);
   return [
-    ...slowestFileLines(results, SLOW_FILES_SHOWN),
+    ...slowestFileLines(results, showsCosts ? COSTS_SHOWN : SLOW_FILES_SHOWN),
     ...section(
       `Tests above ${QUICK_TEST_MAX_MS / 1_000} s, which may belong in test:long`,
       tooSlow.map((test) => `${seconds(test.durationMs)}  ${test.file}  ${test.title}`),
@@ -114,5 +128,34 @@ export function summaryLines(stages, { suite, durationMs, budgetS }) {
     ...failureLines(results),
     '',
     `tests: ${passed} passed, ${failed} failed`,
+  ];
+}
+
+/** @param {readonly StageResult[]} stages */
+export const hasFailed = (stages) =>
+  stages.some(({ results }) => results.some(({ status }) => status === 'failed'));
+
+/**
+ * The end of the soak's output: what it has covered, and what to do with a finding.
+ *
+ * @param {readonly Round[]} rounds
+ * @param {readonly string[]} planned the names of its stages
+ */
+export function soakLines(rounds, planned) {
+  const started = new Set(rounds.flatMap(({ stages }) => stages.map(({ name }) => name)));
+  const missed = planned.filter((name) => !started.has(name));
+  const findings = rounds.flatMap(({ seed, stages }) =>
+    stages
+      .filter((stage) => hasFailed([stage]))
+      .map(({ name }) => `  STORMGLASS_SEED=${seed} npm run test:soak -- ${name}`),
+  );
+  return [
+    `seeds: ${rounds.map(({ seed }) => seed).join(' ')}`,
+    ...(missed.length > 0 ? [`The time was over before these stages: ${missed.join(', ')}`] : []),
+    ...section('To play a finding again', findings),
+    ...section(
+      'To keep it, since a seed draws other inputs after the next change',
+      findings.length === 0 ? [] : HOW_TO_KEEP,
+    ),
   ];
 }

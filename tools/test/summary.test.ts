@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { projectRoot } from '../launch/toolchain.mjs';
 import { playwrightResults, vitestResults } from './reports.mjs';
-import { failureLines, slowestFileLines, summaryLines } from './summary.mjs';
+import { failureLines, slowestFileLines, soakLines, summaryLines } from './summary.mjs';
 
 test('a failed story is named with its message and its place', () => {
   const noise = Array.from({ length: 20 }, (_, line) => `waiting ${line}`);
@@ -109,4 +109,19 @@ test('the summary has each time beside its budget, and names slow, skipped and u
     '',
     'tests: 1 passed, 0 failed',
   ]);
+});
+
+test('the soak names the command that plays a finding again, and the stages that had no time', () => {
+  const stage = (name: string, status: string) => ({ name, results: [{ status }] });
+  const passed = { seed: '7', stages: [stage('unit', 'passed'), stage('sweep', 'passed')] };
+  const failed = { seed: '8', stages: [stage('unit', 'passed'), stage('sweep', 'failed')] };
+  expect(soakLines([passed], ['unit', 'sweep', 'soak'])).toEqual([
+    'seeds: 7',
+    'The time was over before these stages: soak',
+  ]);
+  const lines = soakLines([passed, failed], ['unit', 'sweep']);
+  expect(lines.filter((line) => line.includes('test:soak'))).toEqual([
+    '  STORMGLASS_SEED=8 npm run test:soak -- sweep',
+  ]);
+  expect(lines.join('\n')).toContain('regressions');
 });

@@ -5,8 +5,8 @@ import { writeFile } from 'node:fs/promises';
 import { checkHistory, parseHistory } from '@stormglass/checker';
 import { allLevels, type ConsistencyLevel } from '@stormglass/core';
 import { expect, test } from '../fixtures/contract-fixture.ts';
-import { historyOf } from '../soak/faults/history-of.ts';
-import { recordRun, type RecordedInvocation, type Fault } from '../soak/faults/record-run.ts';
+import { historyOf } from './faults/history-of.ts';
+import { recordRun, type RecordedInvocation, type Fault } from './faults/record-run.ts';
 import { USUAL_PROBES } from '../drivers/server-process.ts';
 
 const FAULTS: readonly Fault[] = ['worker killed', 'worker paused', 'everything killed'];
@@ -25,7 +25,7 @@ test('every level keeps its promises while workers are killed and the server sta
   const run = await recordRun(ownServer, {
     levels: allLevels,
     clientsPerLevel: 1,
-    durationMs: 6_000,
+    durationMs: 30_000,
     faultEveryMs: 1_000,
     isEnough: ({ invocations, faults }) =>
       FAULTS.every((fault) => faults.has(fault)) &&

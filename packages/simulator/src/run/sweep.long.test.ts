@@ -1,4 +1,4 @@
-// A sweep of `npm run simulate`, on seeds that follow from the sources. An alarm prints its replay command.
+// A sweep of `npm run simulate`, on fixed seeds, or on new ones in the soak. An alarm prints its replay command.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
@@ -13,7 +13,7 @@ const SCHEDULES_A_LEVEL = 40;
 /** With `--minutes` each level gets seeds of its own. These never run out before the test's time does. */
 const TIMED = ['--minutes', '600'];
 
-test('new seeds break no rule', { timeout: 600_000 }, async ({ signal }) => {
+test('the swept seeds break no rule', { timeout: 600_000 }, async ({ signal }) => {
   const seed = Math.abs(inject('seed')) * SEEDS_APART;
   const options = [...TIMED, `--schedules=${SCHEDULES_A_LEVEL}`, '--threads=1', `--seed=${seed}`];
   const sweep = spawn(process.execPath, [MAIN, ...options], { signal });

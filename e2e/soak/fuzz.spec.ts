@@ -1,15 +1,16 @@
 /**
- * A short run of `npm run fuzz`, which also validates responses against the OpenAPI document.
+ * A run of `npm run fuzz`, which also validates responses against the OpenAPI document.
  */
 import { expect, test } from '../fixtures/contract-fixture.ts';
-import { fuzz } from '../soak/fuzz/fuzz.ts';
+import { fuzz } from './fuzz/fuzz.ts';
+import { SEED } from './seed.ts';
 
 test('odd requests get answers that fit their schemas, and stall nobody', async ({ ownServer }) => {
   test.slow();
   const findings: string[] = [];
   const report = await fuzz(ownServer, {
-    seed: 1,
-    requests: 400,
+    seed: SEED,
+    requests: 2_000,
     // Work that takes 200 ms on a quiet machine takes several times as long on a slow and busy one.
     stallMs: 1_000,
     onFinding: (one) => findings.push(one),
