@@ -24,6 +24,8 @@ export default defineConfig({
   reporter: 'list',
   use: {
     viewport: { width: 1920, height: 1200 },
+    // Contexts that a story makes itself inherit it.
+    reducedMotion: 'reduce',
     actionTimeout: 20_000,
     screenshot: 'only-on-failure',
     // To the browser this name is another machine, so its pages are no secure context.

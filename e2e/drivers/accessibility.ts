@@ -1,43 +1,40 @@
 /**
  * Accessibility checks with axe, which is loaded once for each document and runs inside the page. Frames
- * are left out: the only one, the Lab's sandbox, is never shown.
+ * are left out: the only one, the Lab's sandbox, is never shown. A check is slow, so only one story checks each
+ * screen or dialog.
  */
 import { expect, type Page } from '@playwright/test';
 import type Axe from 'axe-core';
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
+import { idle } from './idle.ts';
 
 declare const axe: typeof Axe;
 
 const WCAG = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'];
+/** The only rules that a theme can break. */
+const COLOUR_RULES = ['color-contrast', 'link-in-text-block'];
 
 const AXE_FILE = createRequire(import.meta.url).resolve('axe-core/axe.min.js');
 
 /** A page under traffic never rests, so its last check stands. */
 const CHECKS_MAX = 3;
 
-async function check(page: Page) {
+async function check(page: Page, rules: string[]) {
   // A script tag would be refused by the page's security policy.
   if (await page.evaluate(() => !('axe' in globalThis))) {
     await page.evaluate(`${readFileSync(AXE_FILE, 'utf8')};undefined`);
   }
   return page.evaluate(async (runOnly) => {
     const options: Axe.RunOptions = { runOnly, resultTypes: ['violations'], iframes: false };
-    // Colours are judged at rest, not while a button that has just been enabled still fades in.
-    const atRest = new CSSStyleSheet();
-    atRest.replaceSync('*, ::before, ::after { transition: none !important }');
-    document.adoptedStyleSheets = [...document.adoptedStyleSheets, atRest];
-    for (const animation of document.getAnimations())
-      if (animation.effect?.getComputedTiming().endTime !== Infinity) animation.finish();
     let hasChanged = false;
     const changes = new MutationObserver(() => (hasChanged = true));
     changes.observe(document.body, { subtree: true, childList: true, attributes: true });
     // React Aria keeps past announcements for seven seconds, also of a button that has gone since.
     const { violations } = await axe.run({ exclude: '[data-live-announcer]' }, options);
-    document.adoptedStyleSheets = document.adoptedStyleSheets.filter((sheet) => sheet !== atRest);
     changes.disconnect();
     return { violations, hasChanged };
-  }, WCAG);
+  }, rules);
 }
 
 function faultsOf(violations: readonly Axe.Result[]): string[] {
@@ -56,21 +53,22 @@ function faultsOf(violations: readonly Axe.Result[]): string[] {
  * The page goes on while axe works. If a button is enabled meanwhile, axe mixes what it knows of the old
  * state with the new one, so faults of a page that has changed are looked for again.
  */
-export async function expectAccessible(page: Page, where: string): Promise<void> {
+export async function expectAccessible(page: Page, where: string, rules = WCAG): Promise<void> {
+  await idle(page);
   let faults: string[] = [];
   for (let checks = 0; checks < CHECKS_MAX; checks += 1) {
-    const { violations, hasChanged } = await check(page);
+    const { violations, hasChanged } = await check(page, rules);
     faults = faultsOf(violations);
     if (faults.length === 0 || !hasChanged) break;
   }
   expect(faults, where).toEqual([]);
 }
 
-/** For a page that follows the system's theme, and has reduced motion, so that colours change at once. */
+/** For a page that follows the system's theme. */
 export async function expectAccessibleInBothThemes(page: Page, where: string): Promise<void> {
   for (const colorScheme of ['dark', 'light'] as const) {
     await page.emulateMedia({ colorScheme });
     await expect(page.locator('html')).toHaveAttribute('data-theme', colorScheme);
-    await expectAccessible(page, `${where}, ${colorScheme}`);
+    await expectAccessible(page, `${where}, ${colorScheme}`, colorScheme === 'dark' ? COLOUR_RULES : WCAG);
   }
 }

@@ -5,6 +5,7 @@ import type { Locator, Page } from '@playwright/test';
 import type { ConsistencyLevel } from '@stormglass/core';
 import type { VersionVector } from '@stormglass/contract';
 import { expectShown } from './brief-texts.ts';
+import { idle } from './idle.ts';
 import { expect, EXPECT_MS } from './patient-expect.ts';
 import { RunsDriver } from './runs-driver.ts';
 import { switchTo } from './switch-to.ts';
@@ -29,6 +30,7 @@ const byText = (a: string, b: string): number => a.localeCompare(b);
 
 /** Once the target is at rest: a panel that opens, or a new node, moves the view for some frames. */
 const center = async (target: Locator): Promise<{ x: number; y: number }> => {
+  await idle(target.page());
   await target.evaluate(async (element) => {
     for (let [last, frames] = ['', 0]; frames < 3;) {
       await new Promise(requestAnimationFrame);
@@ -155,6 +157,7 @@ export class StudioDriver {
 
   /** Unfolds the library's list if the function is not among its first rows. */
   async libraryItem(name: string): Promise<Locator> {
+    await idle(this.page);
     const item = this.page.getByTestId(`library-item-${name}`);
     const more = this.page
       .getByTestId('more-functions')
@@ -166,8 +169,6 @@ export class StudioDriver {
 
   /** Drags a block of the library onto a node, without releasing the button. */
   async holdBlock(block: string, node: string): Promise<void> {
-    // The view may still be moving.
-    await this.page.getByTestId(`node-${node}`).hover();
     const to = await center(this.page.getByTestId(`node-${node}`));
     await this.page
       .getByRole('navigation', { name: 'Library' })
@@ -506,6 +507,7 @@ export class StudioDriver {
 
   /** The executor that a node shows, such as `w1/e2`. */
   async executorOf(node: string): Promise<string> {
+    await idle(this.page);
     const text = (await this.#runOf(node).textContent()) ?? '';
     return /w\d\/e\d/u.exec(text)?.[0] ?? '';
   }
@@ -520,6 +522,7 @@ export class StudioDriver {
 
   /** From the marks, or from their table where the node has no room for all of them. */
   async #accesses(node: string, kind: 'read' | 'write'): Promise<readonly Mark[]> {
+    await idle(this.page);
     const run = this.#runOf(node);
     const isFull = kind === 'write' && (await run.getByTestId(/-chip$/u).count()) === MARKS_MAX;
     if (!isFull && (await run.getByTestId('read-bar').count()) === 0)
@@ -544,6 +547,7 @@ export class StudioDriver {
 
   /** The size of each node in canvas pixels. Fails if two nodes overlap. */
   async sizesOfSeparateNodes(): Promise<readonly string[]> {
+    await idle(this.page);
     const nodes = this.page.getByTestId('canvas').locator('.react-flow__node');
     const boxes = await nodes.evaluateAll((found) =>
       found.map((node) => {

@@ -4,6 +4,7 @@
 import { type ApiResult, ProblemError, unwrap } from '@stormglass/client';
 import type { Problem } from '@stormglass/contract';
 import { keepPreviousData, QueryClient, useInfiniteQuery, useQuery } from '@tanstack/react-query';
+import { useBusy, whileBusy } from '../ui/busy.ts';
 import { type Backend, perBackend, useBackend } from './backend.ts';
 
 /** The cache key of a request: every value that its result depends on. */
@@ -26,7 +27,7 @@ function problemOf(error: Error | null): Problem | undefined {
 
 /** Reloads every query on the screen, after a write or to retry. */
 export const reloadQueries = (backend: Backend): Promise<void> =>
-  queryClientOf(backend).invalidateQueries();
+  whileBusy(queryClientOf(backend).invalidateQueries());
 
 /** The last good value stays while there is a problem. */
 export function useRequest<T>(
@@ -43,6 +44,7 @@ export function useRequest<T>(
     },
     queryClientOf(useBackend()),
   );
+  useBusy(!isFetched);
   return { value: data, problem: problemOf(error), isAnswered: isFetched };
 }
 
@@ -72,6 +74,7 @@ export function usePages<Page extends Paged>(
     },
     queryClientOf(useBackend()),
   );
+  useBusy(query.isFetching);
   const paging: Paging = {
     problem: problemOf(query.error),
     hasMore: query.hasNextPage,

@@ -6,6 +6,7 @@ import { getTrace } from '@stormglass/client';
 import type { Conflict, EventRecord, Timeline } from '@stormglass/contract';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
+import { beginWork } from '../ui/busy.ts';
 import { type Backend, perBackend, useBackend } from './backend.ts';
 import { isOpen, DWELL_MS, type RunState, runStoreOf, shownStatus } from './run-store.ts';
 
@@ -55,21 +56,27 @@ const conflictStoreOf = perBackend((backend) => {
   const run = runStoreOf(backend).state;
   let wanted: string | undefined;
   let timer: ReturnType<typeof setTimeout> | undefined;
+  let endWork: (() => void) | undefined;
   let endedAtMs = Number.NEGATIVE_INFINITY;
   const load = async (invocation: string) => {
     // Without the server the run keeps the marks of its own events.
     const loaded = await loadConflicts(backend, invocation).catch(() => NONE);
-    if (wanted === invocation) store.setState(loaded);
+    if (wanted !== invocation) return;
+    store.setState(loaded);
+    endWork?.();
   };
   const follow = (state: RunState) => {
     const invocation = endedRunOf(state);
     if (invocation === wanted) return;
     wanted = invocation;
     clearTimeout(timer);
+    endWork?.();
     if (store.getState().timeline !== undefined) store.setState(NONE);
     if (invocation === undefined) return;
     const isBusy = state.chosen === undefined && performance.now() - endedAtMs < BUSY_REST_MS;
     endedAtMs = performance.now();
+    // Under traffic the wait begins anew with each run, so the page would never be at rest.
+    if (!isBusy) endWork = beginWork();
     timer = setTimeout(() => void load(invocation), isBusy ? BUSY_REST_MS : REST_MS);
   };
   run.subscribe(follow);

@@ -12,6 +12,7 @@ import type { FunctionName } from '@stormglass/core';
 import { createStore, useStore } from 'zustand';
 import { type Backend, perBackend, useBackend } from '../backend/backend.ts';
 import { draftStorage } from '../storage/draft-storage.ts';
+import { whileBusy } from '../ui/busy.ts';
 import type { Callee } from './callees.ts';
 import { isRecord, isTexts } from './stored-document.ts';
 
@@ -134,7 +135,7 @@ export function setDraft(
 
 /** Reloads the summaries only, so that code on the screen does not change. */
 export async function loadFunctionList(backend: Backend): Promise<void> {
-  const response = await listFunctions(backend);
+  const response = await whileBusy(listFunctions(backend));
   if (!response.ok) {
     functionStoreOf(backend).setState({ listProblem: response.problem });
     return;
@@ -186,7 +187,7 @@ export async function loadSource(
   backend: Backend,
   name: FunctionName,
 ): Promise<ApiResult<FunctionDetail>> {
-  const response = await getFunction(backend, name);
+  const response = await whileBusy(getFunction(backend, name));
   if (response.ok) rememberFunction(backend, response.value);
   return response;
 }

@@ -3,10 +3,12 @@
  * begins anew after every other update, so a steady stream of events would keep the fallback for good.
  */
 import { Suspense as ReactSuspense, type SuspenseProps, useEffect, useReducer } from 'react';
+import { useBusy } from './busy.ts';
 
 const RETRY_MS = 500;
 
 function Retrying({ retry }: { readonly retry: () => void }) {
+  useBusy(true);
   useEffect(() => {
     const timer = setInterval(retry, RETRY_MS);
     return () => clearInterval(timer);

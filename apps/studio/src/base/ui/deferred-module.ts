@@ -4,6 +4,7 @@
  */
 import { useEffect } from 'react';
 import { createStore, useStore } from 'zustand';
+import { whileBusy } from './busy.ts';
 
 /**
  * Returns a hook for the module, which is `undefined` until it has loaded. Loading begins when a component
@@ -14,7 +15,7 @@ export function deferredModule<Module>(load: () => Promise<Module>): () => Modul
   let loading: Promise<void> | undefined;
   return function useModule() {
     useEffect(() => {
-      loading ??= load().then(
+      loading ??= whileBusy(load()).then(
         (module) => store.setState({ module }),
         () => (loading = undefined),
       );

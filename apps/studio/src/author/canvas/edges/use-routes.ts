@@ -1,5 +1,6 @@
 /** Keeps the routes of the edges up to date with the places and heights of the nodes. */
 import { useEffect, useRef } from 'react';
+import { beginWork } from '../../../base/ui/busy.ts';
 import type { Flow } from '../flow-model.ts';
 import { showNote } from '../interaction-store.ts';
 import { requestRoutes } from '../layout/request-layout.ts';
@@ -16,7 +17,9 @@ export function useRoutes({ nodes, edges }: Flow, isDragging: boolean, isReadOnl
   const last = useRef<{ readonly text: string; readonly asking: AbortController }>(undefined);
   useEffect(() => {
     if (isDragging) return undefined;
+    const endWork = beginWork();
     const timer = setTimeout(() => {
+      endWork();
       const boxes = nodes.map(boxOf);
       const wires = wiresOf(nodes, edges).filter(
         (wire) => (isReadOnly && wire.end.x < wire.start.x) || passesABox(wire, boxes),
@@ -32,7 +35,10 @@ export function useRoutes({ nodes, edges }: Flow, isDragging: boolean, isReadOnl
           () => showNote('The layout could not be loaded, so some edges pass behind nodes.'),
         );
     }, SETTLE_MS);
-    return () => clearTimeout(timer);
+    return () => {
+      clearTimeout(timer);
+      endWork();
+    };
   }, [nodes, edges, isDragging, isReadOnly]);
   useEffect(
     () => () => {

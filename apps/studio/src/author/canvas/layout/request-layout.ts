@@ -6,6 +6,7 @@ import { calleeKey, type Callees } from '../../../base/document/callees.ts';
 import type { DagDocument } from '../../../base/document/document.ts';
 import { outputsOf } from '../../../base/document/outputs.ts';
 import { edgesByPort, graphModelOf } from '../../../base/graph/graph-model.ts';
+import { beginWork } from '../../../base/ui/busy.ts';
 import { nodeFaceOf } from '../node-face.ts';
 import { nodeHeight } from '../node-geometry.ts';
 import type { Route, RouteRequest } from './route-wires.ts';
@@ -46,9 +47,14 @@ function ask<Value>(request: LayoutRequest | RouteRequest, signal?: AbortSignal)
     ({ data }: MessageEvent<readonly (readonly [string, Value])[]>) => resolve(new Map(data)),
   );
   worker.addEventListener('error', (event) => reject(new Error(event.message)));
-  signal?.addEventListener('abort', () => worker.terminate());
+  const endWork = beginWork();
+  const end = (): void => {
+    worker.terminate();
+    endWork();
+  };
+  signal?.addEventListener('abort', end);
   worker.postMessage(request);
-  return promise.finally(() => worker.terminate());
+  return promise.finally(end);
 }
 
 export const requestLayout = (request: LayoutRequest) => ask<NodePlace>(request);

@@ -125,7 +125,7 @@ export function SearchScreen({ experiment }: { readonly experiment: Experiment }
           </Button>
         </div>
       </div>
-      <div className={styles['outcome']}>
+      <div className={styles['outcome']} aria-busy={isSearching}>
         <SideBySide experiment={experiment} />
         <div className={styles['notices']}>
           {problem !== undefined && <Notice tone="danger">{problem}</Notice>}
