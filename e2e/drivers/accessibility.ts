@@ -69,6 +69,10 @@ export async function expectAccessibleInBothThemes(page: Page, where: string): P
   for (const colorScheme of ['dark', 'light'] as const) {
     await page.emulateMedia({ colorScheme });
     await expect(page.locator('html')).toHaveAttribute('data-theme', colorScheme);
-    await expectAccessible(page, `${where}, ${colorScheme}`, colorScheme === 'dark' ? COLOUR_RULES : WCAG);
+    await expectAccessible(
+      page,
+      `${where}, ${colorScheme}`,
+      colorScheme === 'dark' ? COLOUR_RULES : WCAG,
+    );
   }
 }

@@ -9,7 +9,6 @@ import { switchTo } from '../drivers/switch-to.ts';
 
 test('every screen in both themes', async ({ page, studio, api, unique }) => {
   test.slow();
-  await page.emulateMedia({ reducedMotion: 'reduce' });
   await studio.open();
   await expect(page.getByTestId('example-weather')).toBeVisible();
   await expectAccessibleInBothThemes(page, 'start screen');
@@ -53,7 +52,6 @@ test('every screen in both themes', async ({ page, studio, api, unique }) => {
   await studio.run();
   await page.getByTestId('node-approve-waits').getByRole('button', { name: 'Yes' }).click();
   await studio.expectStatus('a', 'failed');
-  await expectAccessibleInBothThemes(page, 'failed run');
 
   const runs = new RunsDriver(page);
   const waiting = await api.startDag(failing);

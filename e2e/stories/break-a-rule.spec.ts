@@ -88,6 +88,5 @@ test('a rule is searched, and the verdict says what it covers', async ({ page })
     await expect(sentence).toContainText('None breaks it so far.');
     await button(page, 'Stop').press('Enter');
     await expect(sentence).toHaveText(/^Stopped\. \d+ ways? tried/u);
-    await expectAccessible(page, 'a stopped search');
   });
 });

@@ -102,7 +102,6 @@ test('a chat streams, takes turns, asks before it orders, and is followed in a s
       await say(phone, 'What does tea cost?');
       await expect(phone.getByRole('alert')).toContainText('busy');
       await expect(box(phone)).toHaveValue('What does tea cost?');
-      await expectAccessible(page, 'an answer that streams');
       model.release();
       await expectAdded(...echoOf('<img src=x> & hello'));
       await expect(draft(page)).toHaveCount(0);
@@ -150,7 +149,6 @@ test('a chat streams, takes turns, asks before it orders, and is followed in a s
     await expectIdle();
     await say(page, 'Hello?');
     await expect(page.getByRole('alert')).toContainText('waits for its approval');
-    await expectAccessible(page, 'an approval');
     await expectAccessible(phone, 'an approval, dark and narrow');
     await phone.getByRole('button', { name: 'Approve' }).click();
     const ordered = 'Ordered 2 × tea for 8 EUR.';

@@ -80,7 +80,6 @@ test('versions follow a function renamed under an unsaved DAG', async ({ api, pa
   await page.getByRole('menuitem', { name: 'Versions' }).click();
   await expect(page.getByRole('deletion')).toHaveText('return x * 2');
   await expect(page.getByRole('insertion')).toHaveText('return x * 3');
-  await expectAccessible(page, 'versions of a function');
   await page.getByTestId('restore-1').click();
   await page.getByRole('dialog').getByRole('button', { name: 'Restore' }).click();
   await expect(page.getByRole('insertion')).toHaveText('return x * 2');

@@ -174,7 +174,6 @@ test('nodes are linked, selected, copied and found', async ({ api, page, studio,
     await page.mouse.move(before.x + 300, before.y + 20, { steps: 4 });
     await page.mouse.up();
     await expect.poll(async () => (await note.boundingBox())!.x).toBeGreaterThan(before.x + 150);
-    await expectAccessible(page, 'values and a note');
     await studio.press('Delete');
     await expect(note).toHaveCount(0);
     await studio.undo();

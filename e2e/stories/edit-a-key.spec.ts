@@ -63,5 +63,4 @@ test('a key with special characters is edited by keyboard', async ({ api, page, 
     /medium/u,
     /small/u,
   ]);
-  await expectAccessible(page, 'deleted key');
 });

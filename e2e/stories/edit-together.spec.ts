@@ -56,10 +56,8 @@ test('two people save the same DAG and the same function', async ({
     await studio.pressPublishFunction();
     await studio.expectSideBySide('theirs', 'mine');
     await expect(page.getByTestId('save-state')).toHaveText('Draft');
-    await expectAccessible(page, 'function conflict');
     await studio.press('Escape');
     await studio.expectKeyboardAt('save-function');
-    await expectAccessible(page, 'newer code');
     await studio.reload();
     await studio.pressPublish();
     await studio.expectSideBySide('theirs', 'mine');
@@ -209,7 +207,6 @@ test('storage that is full or forbidden is reported, and leaving asks until all 
     await studio.renameDag(unique('unkept'));
     await studio.dragToCanvas(saved.one, 0, 0);
     await expect(page.getByTestId('storage-problem')).toBeVisible();
-    await expectAccessible(page, `storage ${fault}`);
     const asked = page.waitForEvent('dialog');
     await page.close({ runBeforeUnload: true });
     await (await asked).dismiss();

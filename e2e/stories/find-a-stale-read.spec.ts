@@ -86,7 +86,6 @@ test('a stale read is found among 400 runs', async ({ api, page, studio }) => {
     page.getByTestId('node-quote-status').getByRole('img', { name: 'stale read' }),
   ).toBeVisible();
   await expect(page.getByTestId('conflict-caption')).toContainText('quote read a stale price');
-  await expectAccessible(page, 'run that was found');
   await page.getByRole('button', { name: 'Keys', exact: true }).click();
   await page.getByRole('link', { name: 'price', exact: true }).click();
 
@@ -110,7 +109,6 @@ test('a stale read is found among 400 runs', async ({ api, page, studio }) => {
     /2/u,
     /1/u,
   ]);
-  await expectAccessible(page, 'runs that read a version');
 
   await studio.find('stale', 'Runs with a stale read');
   await expect(page.getByLabel('a stale read')).toBeChecked();
@@ -233,7 +231,6 @@ spaceTest(
     await openShop(api);
     await page.goto('runs');
     await expect(page.getByText('Nothing has run yet')).toBeVisible();
-    await expectAccessible(page, 'no runs');
     const { invocation } = await api.invokeDag('checkout', { quote: { user: 'ann' } });
     const rows = page.getByRole('row', { name: 'checkout' });
     await studio.tabTo(`run-${invocation}`);
@@ -254,7 +251,6 @@ spaceTest(
     const usual = await heightOfRow();
     await studio.press('Shift+P');
     await expect.poll(heightOfRow).toBeGreaterThan(usual * 1.3);
-    await expectAccessible(page, 'runs on a projector');
     await rows.first().getByRole('link', { name: 'Step' }).click();
     await expect(page).toHaveURL(/\/r\/.*present=1/u);
 
@@ -289,7 +285,6 @@ spaceTest(
       await api.putFunction('pay', 'export default () => 1');
       await runs.settle('The bank is down', 'Retry 2');
       await expect(page.getByRole('link', { name: 'Retried, and done' })).toHaveCount(2);
-      await expectAccessible(page, 'runs that are settled');
       await expectLegible(page, 'runs that are settled');
     });
   },

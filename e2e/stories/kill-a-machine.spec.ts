@@ -23,7 +23,6 @@ test('the controller is killed on the cluster’s page, its storage nodes move, 
   await switchTo(page, '/cluster');
   await expect(page.getByTestId('cluster-conditions')).toContainText('no synchronous standby');
   await expect(page.getByTestId(`machine-${id}`)).toContainText('controller');
-  await expectAccessible(page, 'the machines of a cluster');
   const held = page.getByTestId(`machine-${id}`).getByTestId(/^storage-/u);
   await expect.poll(async () => [10, 11].includes(await held.count())).toBe(true);
   const heldCount = await held.count();

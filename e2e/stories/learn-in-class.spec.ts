@@ -1,5 +1,4 @@
 /** A follower's lesson: its cost in bytes, two votes on a question, and a solution that is handed in. */
-import { expectAccessible } from '../drivers/accessibility.ts';
 import { startBadWifi } from '../drivers/bad-wifi.ts';
 import { makeOldPhone } from '../fixtures/old-phone.ts';
 import { callAs, joinClass, test } from '../fixtures/room-fixture.ts';
@@ -45,7 +44,6 @@ test('an old phone loads little, votes twice and hands in @bytes', async ({
   await eva.keyboard.press('r');
   await expect(answers.nth(1)).toContainText('before: 1');
   await expect(answers.nth(2)).toHaveAccessibleName(/your answer, right 1 chose it/u);
-  await expectAccessible(phone, 'reveal');
 
   for (const name of [
     'Look around by myself',

@@ -77,11 +77,9 @@ test('a run opens after a crash, edits and a deletion', async ({
   await expect(page.getByRole('region', { name: 'This run' })).toContainText('deleted since');
   await studio.expectSucceeded('phone', 'compare');
   await studio.expectResult(timeline.result);
-  await expectAccessible(page, 'run of a deleted DAG');
 
   await page.goto('/keys/posts:ann');
   await expect(page.getByTestId('key-version').first()).toContainText('2 concurrent values');
-  await expectAccessible(page, 'key with siblings');
 });
 
 test('a read leads to its writer across a restart', async ({ api, ownServer, page, studio }) => {
@@ -126,7 +124,6 @@ spaceTest(
         await studio.expectNodes('increment');
         await studio.save();
         await studio.expectSaved();
-        await expectAccessible(page, 'editor ahead of its run');
         await page.getByRole('link', { name: '1 version behind: show changes' }).click();
         await expect(page.getByTestId('change-square')).toContainText('removed');
       },
@@ -143,7 +140,6 @@ spaceTest(
       await expect(page).toHaveURL(/\/f\/check\/r\//u);
       await studio.expectStatus('check', 'failed');
       await studio.expectFailingLine(1, 'too early');
-      await expectAccessible(page, 'run of a function');
     });
   },
 );

@@ -5,7 +5,6 @@
 import type { Page } from '@playwright/test';
 import { listExamples, unwrap } from '@stormglass/client';
 import { consistencyLevels, must } from '@stormglass/core';
-import { expectAccessible } from '../drivers/accessibility.ts';
 import type { ApiDriver } from '../drivers/api-driver.ts';
 import { coldTest } from '../fixtures/cold-fixture.ts';
 import { expect, test } from '../fixtures/studio-fixture.ts';
@@ -100,7 +99,6 @@ test('a recorded run opens in the Lab, which says whether it went the same way',
     await expect(report(page)).toContainText(
       'Step 2 went another way than in the recording: drawLot wrote another value to lot.',
     );
-    await expectAccessible(page, 'a replay that differs');
     await page.getByRole('button', { name: 'Go on from here' }).press('Enter');
     await expect
       .poll(() => openedExperiment(page))

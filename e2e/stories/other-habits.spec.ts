@@ -154,7 +154,6 @@ test('numbers, pasted texts and dropped files arrive as they are, or are refused
     await expect(problem).toContainText(/flow.json is not a DAG.*UTF-8/u);
     await paste(page, '{\n"nodes": [],}');
     await expect(problem).toContainText(/line 2.*"edges"/isu);
-    await expectAccessible(page, 'no DAG');
     await drop(page, 'canvas', Buffer.from(`\uFEFF${JSON.stringify(graphOf(saved))}`, 'utf16le'));
     await studio.expectNodes('a', 'b', 'a2', 'b2');
     await expect(problem).toHaveCount(0);

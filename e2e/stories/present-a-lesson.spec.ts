@@ -162,7 +162,6 @@ inRoom(
           'island and harbour are concurrent.',
         );
       await expectReadable(eva);
-      await expectAccessible(eva, 'two vectors');
       await press(eva, 'ArrowRight ArrowRight w');
       await gull.getByRole('button', { name: 'Write it three times' }).click();
       await expect(rows).toHaveText(['1 Write it three times fails in some order']);

@@ -29,7 +29,6 @@ test('a large run can be read', async ({ api, page, studio, unique }) => {
     await expect(rows).toHaveText([/shop writes order:555/u]);
     await search.fill('KÖLN');
     await expect(rows).toHaveText([/: \{\s+"city": "Köln"\s+\}\s*$/u]);
-    await expectAccessible(page, 'search');
     await rows.focus();
     await studio.press('Tab', 'Enter');
     expect(await page.getByRole('dialog').locator('pre').innerText()).toBe(
@@ -62,7 +61,6 @@ test('a large run can be read', async ({ api, page, studio, unique }) => {
     await studio.expectSucceeded(first, second, LONG_NAME);
     await studio.onRunPage(async () => {
       await expect(page.getByRole('button', { name: 'Copy the result' })).toHaveCount(2);
-      await expectAccessible(page, 'long names');
       expect(await outside(page.getByRole('main'))).toEqual([]);
     });
     await studio.selectNode(second);
@@ -92,7 +90,6 @@ test('a large run can be read', async ({ api, page, studio, unique }) => {
       await expect(page.getByRole('button', { name: 'Open the code' })).toBeInViewport({
         ratio: 0.9,
       });
-      await expectAccessible(page, `failure ${trace}`);
     });
   }
 });

@@ -64,7 +64,7 @@ async function bookTwice(api: ApiDriver): Promise<string> {
   return (await api.invokeDag(DAG, {}, { consistency: 'causal' })).invocation;
 }
 
-test.use({ viewport: SIZES[0], reducedMotion: 'reduce' });
+test.use({ viewport: SIZES[0] });
 
 coldTest('long names can be read from Edit to the Lab', async ({ page, studio, api }) => {
   const run = await bookTwice(api);

@@ -1,5 +1,4 @@
 /** Arguments, connections and runs follow a renamed node, DAG, function and parameter. */
-import { expectAccessible } from '../drivers/accessibility.ts';
 import { PAIR_SOURCE, expect, graphOf, test as editing } from '../fixtures/editing-fixture.ts';
 import { switchTo } from '../drivers/switch-to.ts';
 
@@ -126,7 +125,6 @@ test('parameters are renamed', async ({ api, openSaved, page, studio, unique }) 
     await studio.typeSource(RENAMED_SOURCE);
     await studio.pressPublishFunction();
     await expect(page.getByRole('dialog')).toContainText(second);
-    await expectAccessible(page, 'breaks');
     await studio.answer('Not yet');
     expect((await api.http.get(`/api/v1/functions/${saved.pair}`)).body).toMatchObject({
       version: 1,

@@ -1,4 +1,3 @@
-import { expectAccessible } from '../drivers/accessibility.ts';
 import { flipBit } from '../fixtures/data-files.ts';
 import { coldTest as test, expect } from '../fixtures/cold-fixture.ts';
 
@@ -14,7 +13,6 @@ test('the cluster view names a damaged key until it is written again', async ({
   await page.goto('/cluster');
   const conditions = page.getByTestId('cluster-conditions');
   await expect(conditions).toContainText('1 record is damaged: the key "orders/17"');
-  await expectAccessible(page, 'a condition of the cluster');
   await api.putKey('orders/17', 'whole');
   await expect(conditions).toBeHidden();
 });

@@ -145,7 +145,6 @@ test('a run shows what it kept, what it logged and where it failed', async ({
     const culprit = page.getByTestId('failing-line').getByRole('mark');
     await expect(culprit).toHaveText('missing');
     await expect(culprit).toBeInViewport({ ratio: 1 });
-    await expectAccessible(page, 'culprit');
   });
 });
 

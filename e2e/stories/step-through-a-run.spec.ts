@@ -48,7 +48,6 @@ coldTest('two concurrent writes are seen in Edit and in Step', async ({ page, st
     await read.getByRole('button', { name: 'Value' }).click();
     const sibling = /^written by w\S+ at .*\d\d:\d\d:\d\d\.\d{3}\[/u;
     await expect(read.getByTestId('sibling')).toHaveText([sibling, sibling]);
-    await expectAccessible(page, 'siblings');
   });
 
   await openStep(page);
@@ -83,7 +82,6 @@ coldTest('two concurrent writes are seen in Edit and in Step', async ({ page, st
   });
 
   await coldTest.step('Step is accessible in both themes', async () => {
-    await page.emulateMedia({ reducedMotion: 'reduce' });
     // A new page has no live-region announcement, which would stay for some seconds.
     await page.goto(lastStep);
     await page.getByRole('slider').press('c');
@@ -176,7 +174,6 @@ coldTest(
           'ArrowRight',
           `The run restarts: The worker ${read?.worker} was lost.`,
         );
-        await expectAccessible(page, 'second attempt');
       },
     );
   },

@@ -126,8 +126,6 @@ test('seven tabs wait for a run without a trace, and hold no request for it', as
   const tabs: StudioDriver[] = [];
   while (tabs.length < 7) {
     const tab = new StudioDriver(await context.newPage());
-    // Without a GPU, the animations of seven tabs take all processors.
-    await tab.page.emulateMedia({ reducedMotion: 'reduce' });
     await tab.openDag(`${name}?run=${id}`);
     await tab.expectProvenance(/LIVE/u);
     tabs.push(tab);

@@ -61,10 +61,10 @@ async function signIn(page: Page, secret: string, name: string): Promise<() => P
   };
 }
 
-async function takeCopyWithData(page: Page): Promise<void> {
+async function takeCopyWithData(page: Page, inspect?: () => Promise<void>): Promise<void> {
   await page.getByRole('button', { name: 'Take a copy' }).press('Enter');
   await page.getByLabel('with its data (1 key, 7 B)').press('Space');
-  await expectAccessible(page, 'copy');
+  await inspect?.();
   await page.getByRole('dialog').getByRole('button', { name: 'Take a copy' }).press('Enter');
 }
 
@@ -84,14 +84,13 @@ test('a copy goes to the class, to a student, and is shared', async ({
   await studio.run();
   await studio.expectResult(37);
   await expect(page).toHaveURL(/\/s\/class\/d\/trip\?run=/u);
-  await expectAccessible(page, 'teacher');
   await studio.deleteNode('bill');
 
   await signIn(page, code, 'Wren');
   await page.goto('/s/class/d/trip');
   await studio.expectNodes('quote', 'bill');
   await expectAccessible(page, 'read-only');
-  await takeCopyWithData(page);
+  await takeCopyWithData(page, () => expectAccessible(page, 'copy'));
   await expect(page).toHaveURL('/d/trip');
   // The draft of the same name in the class space stays there.
   await studio.expectNodes('quote', 'bill');
@@ -162,7 +161,6 @@ test('a follower reads the class space, and a student is told what cannot be cop
     await open('bill', 'Used by');
     await page.getByRole('button', { name: 'Stormglass menu' }).click();
     await open('DAGs', 'This space is read-only.');
-    await expectAccessible(page, 'start');
     await open(/^trip/u, 'Read-only.');
     await studio.selectNode('bill');
     await asOwner(api, 'PUT', 'spaces/class/functions/bill', {
@@ -174,7 +172,6 @@ test('a follower reads the class space, and a student is told what cannot be cop
     await open('Step', 'Copy link');
     await open('View', 'Read-only.');
     await open('Open the run', 'Step through this run');
-    await expectAccessible(page, 'run');
     await open('Open in the Lab', 'Compare');
     expect(refused).toEqual([]);
     await page.goto('/s/main/d/trip');

@@ -62,7 +62,11 @@ function Tried({ report }: { readonly report: RaceReport }) {
   const hasSpace = useSpace() !== undefined;
   const result = report.trials.find((trial) => trial.result !== undefined)?.result;
   return (
-    <aside className={styles['tried']} aria-label="What was tried" aria-busy={report.status === 'searching'}>
+    <aside
+      className={styles['tried']}
+      aria-label="What was tried"
+      aria-busy={report.status === 'searching'}
+    >
       <h3>Rivals</h3>
       <ul>
         {[...report.trials.entries()].map(([at, trial]) => (
