@@ -62,7 +62,7 @@ export class StudioDriver {
   // Navigation. Addresses are relative, because the base URL may name a space.
 
   async open(): Promise<void> {
-    await this.page.goto('../');
+    await this.page.goto('./');
     await this.expectConnection('live');
   }
 
