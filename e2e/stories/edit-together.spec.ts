@@ -195,7 +195,7 @@ test('storage that is full or forbidden is reported, and leaving asks until all 
   saved,
   unique,
 }) => {
-  for (const [fault, cause] of Object.entries(storageFaults)) {
+  for (const cause of Object.values(storageFaults)) {
     await using context = await browser.newContext();
     const page = (await context.newPage()).on('pageerror', (error) =>
       pageErrors.push(String(error.stack)),

@@ -1,7 +1,7 @@
 /**
  * Step: the state of caches and storage at any moment of a run, and the causal order of two events.
  */
-import { expectAccessible, expectAccessibleInBothThemes } from '../drivers/accessibility.ts';
+import { expectAccessibleInBothThemes } from '../drivers/accessibility.ts';
 import type { ApiDriver } from '../drivers/api-driver.ts';
 import { coldTest } from '../fixtures/cold-fixture.ts';
 import { expect, test } from '../fixtures/studio-fixture.ts';
