@@ -15,6 +15,7 @@ import { ATTEMPTS_MAX } from '../../limits.ts';
 import { executorAddress } from '../../protocol/address.ts';
 import { isShareId } from '../../protocol/values/shares.ts';
 import type { Ports } from '../../ports/ports.ts';
+import { isSequential } from '../state/contention.ts';
 import type { Invocation } from '../state/invocation.ts';
 
 /**
@@ -31,10 +32,11 @@ export interface Remainder {
 
 /** The attempt's schedule without the worker; `undefined` if the attempt must restart. */
 export const remainderWithout = (
-  { plan, level, isSequential, attempt: { state, results } }: Invocation,
+  { plan, level, contention, attempt: { state, results } }: Invocation,
   worker: WorkerId,
 ): Remainder | undefined => {
-  if (state.status !== 'running' || needsItsPins(level) || isSequential) return undefined;
+  if (state.status !== 'running' || needsItsPins(level) || isSequential(contention))
+    return undefined;
   const { schedule } = state.placement;
   const lost = new Set(schedule.keys().filter((node) => schedule.get(node)?.worker === worker));
   const isUnfinished = plan.sinks.some((sink) => lost.has(sink) && !results.has(sink));
@@ -71,7 +73,8 @@ export const sendLost = (
 const BLAMED_ATTEMPTS_MIN = 3 * ATTEMPTS_MAX;
 
 /** The failure of an invocation that has reached the attempt limit. */
-export function failureOfLastAttempt({ attempt, crashes }: Invocation, cause: string): Failure {
+export function failureOfLastAttempt({ attempt, isolation }: Invocation, cause: string): Failure {
+  const { crashes } = isolation;
   const detail = `${attempt.number} attempts did not complete; the last one stopped because: ${cause}`;
   if (crashes < ATTEMPTS_MAX || attempt.number < BLAMED_ATTEMPTS_MIN)
     return { type: 'unavailable', detail };

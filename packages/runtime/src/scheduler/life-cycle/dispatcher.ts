@@ -20,6 +20,7 @@ import type { ArgumentMap } from '../../protocol/to-executor.ts';
 import { isShareId, takesPart } from '../../protocol/values/shares.ts';
 import { definitionsIn, type Plan } from '../registry/plan.ts';
 import { scheduleOf } from '../state/attempt.ts';
+import { isSequential } from '../state/contention.ts';
 import { deadlineUsOf, type Invocation } from '../state/invocation.ts';
 import { executorsOf, type Placement, workersOf } from '../state/placement.ts';
 import type { Fleet } from '../workers/fleet.ts';
@@ -120,8 +121,8 @@ export class Dispatcher {
         sessionToken: isPlain ? request.sessionToken : longTokenOf(invocation),
         timeoutMs,
         sliceMs,
-        isSequential: invocation.isSequential ? true : undefined,
-        ...(invocation.isSequential &&
+        isSequential: isSequential(invocation.contention) ? true : undefined,
+        ...(isSequential(invocation.contention) &&
           invocation.senders && { senders: sendersInOrder(invocation.senders) }),
         reportsStart: reportsStart ? true : undefined,
         reportsWait: plan.python === 'none' ? undefined : true,

@@ -10,7 +10,6 @@ import {
   type Capsule,
   type Dependencies,
   type Failure,
-  FLOW_LIMITS,
   type FunctionDefinition,
   InFlightMap,
   type InvocationId,
@@ -24,21 +23,15 @@ import {
   type ProtocolStrategies,
   type Schedule,
   type Session,
-  sideBySideKeyOf,
   type SpaceId,
   versionsToValidate,
   type WorkerId,
   hasChanges,
-  watchFailure,
 } from '@stormglass/core';
 import {
-  ATTEMPTS_MAX,
-  CONFLICTS_MAX,
   ENDED_ATTEMPTS_MAX,
   INVOCATIONS_MAX,
   LOCK_PROBE_MS,
-  LOCKED_TIME_SHARE_MIN,
-  LOST_VALIDATIONS_MAX,
   LOST_VALIDATIONS_WITH_REQUESTS_MAX,
   WAIT_STALL_MS,
 } from '../../limits.ts';
@@ -49,14 +42,12 @@ import type { Ports } from '../../ports/ports.ts';
 import type { StorageReply } from '../../protocol/from-storage.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
 import { isPlatformFault } from '../../protocol/values/failure.ts';
-import { lengthOfGiven } from '../../protocol/values/given.ts';
 import { isSafeRequest } from '../../protocol/values/outbound.ts';
 import { joinPaths } from '../../protocol/values/path-time.ts';
 import type { InvocationAnswer } from '../../protocol/values/request-identity.ts';
-import { lostReason, reasonOf, type RestartReason } from '../../protocol/values/restart-reason.ts';
+import { lostReason, type RestartReason } from '../../protocol/values/restart-reason.ts';
 import { Pieces } from '../../turns/pieces.ts';
 import { Commits } from '../commit/commits.ts';
-import { refusalOfStarts } from '../commit/start-notes.ts';
 import type { ReplicaRoutes } from '../commit/replica-routes.ts';
 import type { FunctionHistory } from '../placement/function-history.ts';
 import type { Placer } from '../placement/placer.ts';
@@ -81,7 +72,6 @@ import {
   type InvocationTerms,
   isSentAgain,
   isUnrecorded,
-  type LostValidations,
   lostWithRequests,
   openInvocation,
 } from '../state/invocation.ts';
@@ -101,7 +91,7 @@ import {
   platformFailureOf,
   timeoutDetail,
 } from './late-runs.ts';
-import { rollbackOf, warnOfServerError } from './server-errors.ts';
+import { warnOfServerError } from './server-errors.ts';
 import { OwnFaults } from './own-faults.ts';
 import { abandonedWarnings, sequenceWarning } from './repeat-warnings.ts';
 import { RequestGate, type RequestGateOptions } from './request-gate.ts';
@@ -113,13 +103,26 @@ import {
   causeOfConflict,
   causeOfHeldRequest,
   causeOfSideBySide,
-  gaveUp,
+  failureOfLosses,
+  isLateForLocks,
   lateForLocks,
-  lostAgain,
   refusedEvent,
   stillSideBySide,
-  updatedAfterFlush,
 } from './lost-validations.ts';
+import {
+  afterLoss,
+  afterSideBySide,
+  isSequential,
+  type LostValidations,
+} from '../state/contention.ts';
+import {
+  afterComputing,
+  afterCrash,
+  afterMove,
+  afterPlacement,
+  lastAttemptOf,
+} from '../state/isolation.ts';
+import { verdictOf } from './verdict.ts';
 import { withSender } from '../state/senders.ts';
 
 type Writable<Fields> = { -readonly [Name in keyof Fields]: Fields[Name] };
@@ -130,13 +133,6 @@ interface Owned extends Writable<Invocation> {
 }
 
 const ENDED: AttemptState = { status: 'ended' };
-
-const CHECKPOINT_TOO_LARGE: Failure = {
-  type: 'value-too-large',
-  detail:
-    `The results and questions that the run has to keep while it waits take more than ` +
-    `${FLOW_LIMITS.checkpointLengthMax / 2 ** 20} MB as JSON. Keep large values in keys.`,
-};
 
 /** Such a failure gets no idempotency record, because a retry may succeed. */
 const isTransient = (failure: Failure): boolean =>
@@ -427,10 +423,10 @@ export class Invocations {
     invocation.waitedUs += placedUs - invocation.waitingSinceUs;
     attempt.state = { status: conflictKeys.size > 0 ? 'pinning' : 'running', placement };
     attempt.standstills = new Standstills(this.#ports);
-    invocation.isSliced = sliceMs !== undefined;
+    invocation.isolation = afterPlacement(invocation.isolation, sliceMs !== undefined);
     invocation.workers =
       attempt.number === 1 ? workersOf(schedule) : cachesOf(schedule, invocation.workers);
-    if (invocation.lost !== undefined && this.#locks.has(invocation.id))
+    if (invocation.contention.lost !== undefined && this.#locks.has(invocation.id))
       this.#watch.begin(invocation, LOCK_PROBE_MS);
     // The running time counts from here, which brings the deadline forward.
     else if (Number.isFinite(plan.limits.runningMs) || line.isAccepted)
@@ -484,7 +480,7 @@ export class Invocations {
     for (const invocation of [...this.#inFlight.values()]) {
       const placement = placementUnderWay(invocation.attempt);
       if (placement === undefined) continue;
-      invocation.moves += 1;
+      invocation.isolation = afterMove(invocation.isolation);
       this.#locks.release(invocation.id);
       if (this.#replaceAttempt(invocation, reason, [])) this.#park(invocation, placement.placedUs);
     }
@@ -593,7 +589,7 @@ export class Invocations {
   /** A call of the invocation has blocked a worker's thread. */
   noteComputed(invocation: Owned, forMs: number): void {
     this.queue.lineOf(invocation).onComputing(forMs);
-    invocation.hasComputed = true;
+    invocation.isolation = afterComputing(invocation.isolation);
   }
 
   /** The invocation has come to use further functions, through `cloud.invoke`. */
@@ -658,33 +654,14 @@ export class Invocations {
   }
 
   #commit(invocation: Owned, placement: Placement, merged: MergedSessions): void {
-    const { session, conflicts, mismatches } = merged;
-    const [conflict] = conflicts;
-    const [mismatched] = mismatches;
-    const { unhandled, checkpoint } = invocation.attempt.results;
-    const sideBySide = sideBySideKeyOf(session);
-    const { watched } = session;
-    const tooMany = refusalOfStarts(session) ?? (watched && watchFailure(watched));
-    if (watched !== undefined) invocation.attempt.watched = watched;
-    const failure = unhandled ?? rollbackOf(invocation);
-    // Its update has read the session's own write, which others may have replaced since the flush.
-    const flushed = invocation.attempt.commits.firstFlushedOf(session.validated?.keys());
-    if (conflict !== undefined) {
-      const cause = `Two sinks read ${conflict} in versions that do not go together.`;
-      this.#restart(invocation, reasonOf(merged, cause), session.participants);
-    } else if (flushed !== undefined) this.#fail(invocation, updatedAfterFlush(flushed));
-    else if (sideBySide !== undefined) this.#runInSequence(invocation, sideBySide);
-    else if (failure !== undefined)
-      this.#failIfValid(invocation, versionsToValidate(session), failure);
-    else if (mismatched !== undefined) {
-      this.#fail(invocation, {
-        type: 'lattice-mismatch',
-        key: mismatched,
-        detail: `Two branches wrote ${mismatched} as lattices of different kinds.`,
-      });
-    } else if (checkpoint && lengthOfGiven(checkpoint) > FLOW_LIMITS.checkpointLengthMax) {
-      this.#fail(invocation, CHECKPOINT_TOO_LARGE);
-    } else if (tooMany !== undefined) this.#fail(invocation, tooMany);
+    const { session } = merged;
+    if (session.watched !== undefined) invocation.attempt.watched = session.watched;
+    const verdict = verdictOf(invocation, merged);
+    if (verdict.type === 'restart') this.#restart(invocation, verdict.reason, session.participants);
+    else if (verdict.type === 'run-in-sequence') this.#runInSequence(invocation, verdict.key);
+    else if (verdict.type === 'fail') this.#fail(invocation, verdict.failure);
+    else if (verdict.type === 'fail-if-valid')
+      this.#failIfValid(invocation, versionsToValidate(session), verdict.failure);
     else if (invocation.request.isDryRun === true) {
       invocation.attempt.state = { status: 'committing', placement };
       this.queue.lineOf(invocation).onResult(invocation.attempt.time, false);
@@ -756,10 +733,9 @@ export class Invocations {
   }
 
   #runInSequence(invocation: Owned, key: Key): void {
-    if (invocation.isSequential) this.#fail(invocation, stillSideBySide(key));
+    if (isSequential(invocation.contention)) this.#fail(invocation, stillSideBySide(key));
     else {
-      invocation.isSequential = true;
-      invocation.sideBySideKey = key;
+      invocation.contention = afterSideBySide(invocation.contention, key);
       this.#repeat(invocation, causeOfSideBySide(key));
     }
   }
@@ -767,27 +743,28 @@ export class Invocations {
   /** The attempt has lost its validation. The next begins when the run has the locks of its keys. */
   #onRefused(invocation: Owned, conflict: Conflict, seen: Dependencies): void {
     if (invocation.request.trace) this.#ports.events.emit(refusedEvent(invocation, conflict, seen));
-    invocation.lost = lostAgain(invocation, conflict.key, seen);
+    invocation.contention = afterLoss(invocation.contention, conflict.key, seen.keys());
     this.#restartForLocks(invocation, causeOfConflict(conflict), invocation.senders !== undefined);
   }
 
   #onLostBeforeRequest(invocation: Owned, seen: Dependencies, conflict?: Conflict): void {
     const key = conflict?.key ?? must(seen.keys().next().value, 'a key was to be locked');
-    invocation.lost = lostAgain(invocation, key, seen, true);
-    const hasAll = [...invocation.lost.keys].every((one) => this.#locks.holds(invocation.id, one));
+    const contention = afterLoss(invocation.contention, key, seen.keys(), true);
+    invocation.contention = contention;
+    const hasAll = [...contention.lost.keys].every((one) => this.#locks.holds(invocation.id, one));
     const keepsLocks = hasAll || invocation.senders !== undefined;
     this.#restartForLocks(invocation, causeOfHeldRequest(conflict), keepsLocks);
   }
 
   /** @param keepsLocks no other run changes its keys then, so that it makes the same requests again */
   #restartForLocks(invocation: Owned, cause: string, keepsLocks: boolean): void {
-    const lost = must(invocation.lost, 'the run has lost');
-    const inAllTries = lostWithRequests(invocation) ?? 0;
-    if (lost.count === LOST_VALIDATIONS_MAX || inAllTries >= LOST_VALIDATIONS_WITH_REQUESTS_MAX) {
-      this.#fail(invocation, gaveUp(Math.max(lost.count, inAllTries), lost.key));
+    const lost = must(invocation.contention.lost, 'the run has lost');
+    const failure = failureOfLosses(invocation, lost);
+    if (failure !== undefined) {
+      this.#fail(invocation, failure);
       return;
     }
-    invocation.moves += 1;
+    invocation.isolation = afterMove(invocation.isolation);
     if (!keepsLocks || this.#parked !== undefined) this.#locks.release(invocation.id);
     if (this.#replaceAttempt(invocation, lostReason(cause), [])) {
       if (this.#parked === undefined) this.#beginWithLocks(invocation, lost);
@@ -798,7 +775,8 @@ export class Invocations {
 
   /** A run that has lost a validation, and has no locks, first waits for them. */
   #beginAgain(invocation: Owned): void {
-    const { id, lost } = invocation;
+    const { id } = invocation;
+    const { lost } = invocation.contention;
     if (lost === undefined || this.#parked !== undefined || this.#locks.has(id))
       this.#begin(invocation);
     else this.#beginWithLocks(invocation, lost);
@@ -809,10 +787,7 @@ export class Invocations {
     this.#watch.begin(invocation);
     this.#locks.take(invocation, lost.keys, (versions) => {
       const nowUs = this.#ports.clock.nowUs();
-      // In a long queue each run would send its request just before its time is over, and commit nothing.
-      const isLate =
-        deadlineUsOf(invocation) - nowUs < LOCKED_TIME_SHARE_MIN * invocation.timeoutMs * 1_000;
-      if (isLate && lost.hasHeldRequest && invocation.senders === undefined) {
+      if (isLateForLocks(invocation, nowUs)) {
         this.#fail(invocation, lateForLocks(lost, invocation.timeoutMs));
         return;
       }
@@ -825,8 +800,7 @@ export class Invocations {
 
   /** Restarts an attempt that `moves.ts` wants elsewhere. The attempt limit does not count it. */
   move(invocation: Owned, { reason, isCutOff, request }: Move): void {
-    invocation.moves += 1;
-    invocation.wasCutOff ||= isCutOff === true;
+    invocation.isolation = afterMove(invocation.isolation, isCutOff);
     if (request !== undefined) invocation.attempt.stoppedBy = request.node;
     this.#restart(invocation, reason, request?.participants ?? []);
   }
@@ -835,7 +809,7 @@ export class Invocations {
   moveTogether(invocations: Iterable<Owned>, reason: RestartReason): void {
     const replaced: Owned[] = [];
     for (const invocation of invocations) {
-      invocation.moves += 1;
+      invocation.isolation = afterMove(invocation.isolation);
       if (this.#replaceAttempt(invocation, reason, [])) replaced.push(invocation);
     }
     for (const invocation of replaced) this.#beginAgain(invocation);
@@ -848,7 +822,8 @@ export class Invocations {
       const { id, attempt } = invocation;
       const placement = placementUnderWay(attempt);
       if (placement === undefined || !workersOf(placement.schedule).includes(worker)) continue;
-      if (isCrash === true && failedCall === undefined) invocation.crashes += 1;
+      if (isCrash === true && failedCall === undefined)
+        invocation.isolation = afterCrash(invocation.isolation);
       if (failedCall?.invocation === id && failedCall.attempt === attempt.number) {
         const { type, detail, node } = failedCall;
         this.#fail(invocation, { type, detail, node });
@@ -871,7 +846,7 @@ export class Invocations {
 
   /** Restarts an attempt that other invocations kept from committing. The attempt limit does not count it. */
   #repeat(invocation: Owned, cause: string): void {
-    invocation.moves += 1;
+    invocation.isolation = afterMove(invocation.isolation);
     this.#watch.begin(invocation);
     this.#restart(invocation, lostReason(cause), []);
   }
@@ -896,8 +871,8 @@ export class Invocations {
     }
     invocation.conflictKeys = new Set([...invocation.conflictKeys, ...conflicts]);
     invocation.minimumVersions = joinDependencies(invocation.minimumVersions, minimumVersions);
-    const { attempt, plan, moves, conflictKeys } = invocation;
-    if (attempt.number >= ATTEMPTS_MAX + moves + Math.min(conflictKeys.size, CONFLICTS_MAX)) {
+    const { attempt, plan, isolation, conflictKeys } = invocation;
+    if (attempt.number >= lastAttemptOf(isolation, conflictKeys.size)) {
       this.#answerFailure(invocation, failureOfLastAttempt(invocation, cause));
       return false;
     }
@@ -946,7 +921,7 @@ export class Invocations {
     const notice = { caches: session.participants, committed, final: true, attempt };
     this.#commits.notifyCaches(invocation, notice, () => {
       const computedUs =
-        invocation.hasComputed && 'placement' in state
+        invocation.isolation.hasComputed && 'placement' in state
           ? this.#ports.clock.nowUs() - state.placement.placedUs
           : 0;
       this.#history.noteDone(invocation, computedUs);
@@ -1083,7 +1058,8 @@ export class Invocations {
    * Answers, once the run's log has its warnings. The gateway knows which requests the attempts have shared.
    */
   #endRequests(invocation: Invocation, answer: InvocationAnswer, isEarlier: boolean): void {
-    const { id, request, attempt, hasOutbound, sideBySideKey } = invocation;
+    const { id, request, attempt, hasOutbound } = invocation;
+    const { sideBySideKey } = invocation.contention;
     if (sideBySideKey !== undefined && request.trace)
       this.#ports.events.emit(sequenceWarning(invocation, sideBySideKey));
     const isAsked = mayHaveAbandoned(invocation, answer, isEarlier);

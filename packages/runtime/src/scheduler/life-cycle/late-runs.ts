@@ -46,7 +46,8 @@ export function platformFailureOf(
   invocation: Invocation,
   { ports, fleet, history, hadOutageSince }: Circumstances,
 ): Failure | undefined {
-  const { attempt, request, plan, startedUs, timeoutMs, wasCutOff, lost } = invocation;
+  const { attempt, request, plan, startedUs, timeoutMs, isolation } = invocation;
+  const { lost } = invocation.contention;
   if (lost !== undefined && attempt.state.status === 'locking')
     return lateForLocks(lost, timeoutMs);
   if (attempt.state.status === 'waiting')
@@ -61,7 +62,7 @@ export function platformFailureOf(
   if (lost !== undefined) return lateForLocks(lost, timeoutMs);
   const waitedUs = invocation.waitedUs - freeUs + heldUpUs(invocation, fleet, nowUs);
   // A function that may loop would have used up any time, so it is excused only if it has lost half of it.
-  const share = wasCutOff || history.isUntried(plan) ? 1 / 2 : 1 / 10;
+  const share = isolation.wasCutOff || history.isUntried(plan) ? 1 / 2 : 1 / 10;
   if (waitedUs > share * timeoutMs * 1_000) {
     const waited = `It waited ${Math.round(waitedUs / 1_000)} of its ${timeoutMs} ms for a worker.`;
     return overloaded(request, waited);

@@ -3,8 +3,14 @@
  */
 import { type RuntimeEvent, toVersionVector } from '@stormglass/contract';
 import { type Dependencies, type Failure, type Key, localName } from '@stormglass/core';
+import {
+  LOCKED_TIME_SHARE_MIN,
+  LOST_VALIDATIONS_MAX,
+  LOST_VALIDATIONS_WITH_REQUESTS_MAX,
+} from '../../limits.ts';
 import type { Conflict } from '../../protocol/values/conflict.ts';
-import type { Invocation, LostValidations } from '../state/invocation.ts';
+import type { LostValidations } from '../state/contention.ts';
+import { deadlineUsOf, type Invocation, lostWithRequests } from '../state/invocation.ts';
 
 const quoted = (key: Key): string => JSON.stringify(localName(key));
 
@@ -24,22 +30,6 @@ export const causeOfHeldRequest = (conflict: Conflict | undefined): string =>
       : `${quoted(conflict.key)} ${REASONS[conflict.because]}`
   }.`;
 
-export function lostAgain(
-  { lost }: Invocation,
-  key: Key,
-  seen: Dependencies,
-  isBeforeRequest = false,
-): LostValidations {
-  const keys = new Set([...(lost?.keys ?? []), ...seen.keys(), key]);
-  const isCounted = !isBeforeRequest || keys.size === lost?.keys.size;
-  return {
-    count: (lost?.count ?? 0) + Number(isCounted),
-    hasHeldRequest: isBeforeRequest || lost?.hasHeldRequest === true,
-    key,
-    keys,
-  };
-}
-
 export function refusedEvent(
   { id, attempt }: Invocation,
   { key, found, because }: Conflict,
@@ -57,13 +47,31 @@ export function refusedEvent(
   };
 }
 
-export const gaveUp = (count: number, key: Key): Failure => ({
+const gaveUp = (count: number, key: Key): Failure => ({
   type: 'serialization-failure',
   key,
   detail:
     `The run lost ${count} validations, the last on ${quoted(key)}, and committed nothing. Try again. ` +
     'Plain writes of a key wait for no lock, so let its other writers use cloud.update too.',
 });
+
+/** The failure of a run that has lost too often to begin again. */
+export function failureOfLosses(
+  invocation: Invocation,
+  lost: LostValidations,
+): Failure | undefined {
+  const inAllTries = lostWithRequests(invocation) ?? 0;
+  const isOver =
+    lost.count === LOST_VALIDATIONS_MAX || inAllTries >= LOST_VALIDATIONS_WITH_REQUESTS_MAX;
+  return isOver ? gaveUp(Math.max(lost.count, inAllTries), lost.key) : undefined;
+}
+
+/** In a long queue each run would send its request just before its time is over, and commit nothing. */
+export function isLateForLocks(invocation: Invocation, nowUs: number): boolean {
+  const { contention, senders, timeoutMs } = invocation;
+  if (contention.lost?.hasHeldRequest !== true || senders !== undefined) return false;
+  return deadlineUsOf(invocation) - nowUs < LOCKED_TIME_SHARE_MIN * timeoutMs * 1_000;
+}
 
 export const lateForLocks = ({ key }: LostValidations, timeoutMs: number): Failure => ({
   type: 'serialization-failure',

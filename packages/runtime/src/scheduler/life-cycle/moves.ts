@@ -193,7 +193,7 @@ export class Moves {
     const { clock, onChange, onOvertime } = this.#options;
     const invocation = this.#invocations.get(computing.invocation);
     // The time slice will end the call, unless it is in an operation that cannot be interrupted.
-    if (invocation?.isSliced === true && computing.forMs < 2 * SLICE_MS) return;
+    if (invocation?.isolation.isSliced === true && computing.forMs < 2 * SLICE_MS) return;
     if (invocation !== undefined) this.#noteComputing(invocation, computing.node, computing.forMs);
     const nowUs = clock.nowUs();
     const call = this.#callOf(worker, computing, nowUs);
@@ -257,7 +257,7 @@ export class Moves {
   /** The call's invocation, if that attempt runs with a time slice. */
   #slicedOf(call: ComputingCall): Invocation | undefined {
     const invocation = this.#invocations.current(call);
-    return invocation?.isSliced === true ? invocation : undefined;
+    return invocation?.isolation.isSliced === true ? invocation : undefined;
   }
 
   /** Moves the attempt, and the other time-sliced ones that are now expected to be cut off too. */

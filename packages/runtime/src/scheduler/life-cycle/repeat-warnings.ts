@@ -33,7 +33,8 @@ export function abandonedWarnings(
   invocation: Invocation,
   abandoned: readonly UnsafeRequest[],
 ): Warning[] {
-  const { lost, sideBySideKey, conflictKeys, attempt } = invocation;
+  const { conflictKeys, attempt } = invocation;
+  const { lost, sideBySideKey } = invocation.contention;
   const key = lost?.key ?? sideBySideKey ?? conflictKeys.values().next().value;
   const cause =
     key === undefined

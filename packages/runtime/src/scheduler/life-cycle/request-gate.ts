@@ -18,6 +18,7 @@ import type { MessageOf } from '../../protocol/role-message.ts';
 import { type Conflict, isConflict } from '../../protocol/values/conflict.ts';
 import type { Commits } from '../commit/commits.ts';
 import type { RunLocks } from '../commit/run-locks.ts';
+import { isSequential } from '../state/contention.ts';
 import type { Invocation } from '../state/invocation.ts';
 
 type Outbound = MessageOf<'scheduler.outbound'>;
@@ -121,8 +122,8 @@ export class RequestGate {
   }
 
   #sideBySideKeyOf({ written, putSideBySide }: Basis, path: string): Key | undefined {
-    const { isSequential, plan } = this.#invocation;
-    if (putSideBySide !== undefined || isSequential) return putSideBySide;
+    const { contention, plan } = this.#invocation;
+    if (putSideBySide !== undefined || isSequential(contention)) return putSideBySide;
     for (const [key, version] of written) {
       const other = this.#written.get(key);
       if (other !== undefined && covers(other.version, version)) continue;

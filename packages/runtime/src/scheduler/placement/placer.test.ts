@@ -50,7 +50,7 @@ function stageOfTwo() {
   const opened = openInvocation(request, { plan: planOfSlow(), level: 'lww', timeoutMs: 1_000 }, 0);
   /** Where a call would be placed; it leaves the fleet as it was. */
   function workerFor(isLong: boolean): string | undefined {
-    const invocation = { ...opened, wasCutOff: isLong };
+    const invocation = { ...opened, isolation: { ...opened.isolation, wasCutOff: isLong } };
     const placement = placer.place(invocation, false, { workMs: 1, paced: () => new Map() });
     if (placement !== undefined) placer.release(invocation, placement);
     return placement?.schedule.get('slow')?.worker;

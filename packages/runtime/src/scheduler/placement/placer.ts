@@ -140,8 +140,8 @@ export class Placer {
   /** A call that may be short can pass one that waits for workers of its own. */
   mayOvertake(invocation: Invocation, first: Invocation): boolean {
     const { history } = this.#options;
-    const isLong = invocation.wasCutOff || history.wasLong(invocation);
-    return !isLong && (first.wasCutOff || history.isLong(first, true));
+    const isLong = invocation.isolation.wasCutOff || history.wasLong(invocation);
+    return !isLong && (first.isolation.wasCutOff || history.isLong(first, true));
   }
 
   /** The limits that placement follows. Without room for a second worker, there is no pool to ration. */
@@ -157,7 +157,8 @@ export class Placer {
 
   #needsOf(invocation: Invocation, isWaiting: boolean, paced: Needs['paced']): Needs {
     const { history } = this.#options;
-    const { plan, attempt, wasCutOff } = invocation;
+    const { plan, attempt } = invocation;
+    const { wasCutOff } = invocation.isolation;
     const limits = this.limitsOf(plan);
     // Python blocks no worker, so it needs neither a time slice nor a worker of its own.
     const mayBlock = plan.python !== 'all';

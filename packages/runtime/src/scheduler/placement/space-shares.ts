@@ -60,7 +60,7 @@ export class SpaceShares {
     if (!invocation.plan.limits.isLimited) return 0;
     if (this.#isRunaway(invocation)) return 4;
     if (!isUntried) return 1;
-    return invocation.wasCutOff ? 3 : 2;
+    return invocation.isolation.wasCutOff ? 3 : 2;
   }
 
   #mayReserve(invocation: Invocation): boolean {

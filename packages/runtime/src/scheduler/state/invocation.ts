@@ -15,6 +15,8 @@ import type { MessageOf } from '../../protocol/role-message.ts';
 import { isPlatformFault } from '../../protocol/values/failure.ts';
 import type { Plan } from '../registry/plan.ts';
 import { type Attempt, firstAttempt, stoodStillUsOf } from './attempt.ts';
+import { type Contention, UNCONTENDED } from './contention.ts';
+import { firstIsolation, type Isolation } from './isolation.ts';
 import type { Senders } from './senders.ts';
 
 export interface InvocationTerms {
@@ -39,18 +41,10 @@ export interface Invocation extends InvocationTerms {
   readonly waitingSinceUs: number;
   /** A restart replaces it with a new object. */
   readonly attempt: Attempt;
-  /** Restarts that do not count against the attempt limit, such as moves off a blocked worker. */
-  readonly moves: number;
-  /** Attempts whose worker a function may have brought down. */
-  readonly crashes: number;
+  readonly isolation: Isolation;
+  readonly contention: Contention;
   /** The workers on which any attempt was placed. */
   readonly workers: readonly WorkerId[];
-  /** The latest attempt that was placed had a time slice. */
-  readonly isSliced: boolean;
-  /** An attempt has exceeded its time slice, so later attempts get none. */
-  readonly wasCutOff: boolean;
-  /** A call of one of its attempts has blocked a worker's thread. */
-  readonly hasComputed: boolean;
   /** One of its attempts has been allowed a flush, a message or a request that may change something. */
   readonly hasHadEffects: boolean;
   /** The gateway has had a `fetch` or `cloud.hmac` of it, and must hear of its end. */
@@ -61,25 +55,8 @@ export interface Invocation extends InvocationTerms {
   readonly conflictKeys: ReadonlySet<Key>;
   /** Clocks that reads must cover, accumulated from earlier attempts. */
   readonly minimumVersions: Dependencies;
-  /** Absent until an attempt has lost its validation. */
-  readonly lost: LostValidations | undefined;
-  /** An attempt has put a validated key side by side, so the later ones run their calls one after another. */
-  readonly isSequential: boolean;
-  /** That key. */
-  readonly sideBySideKey: Key | undefined;
   /** Absent until a call has sent an unsafe request. */
   readonly senders: Senders | undefined;
-}
-
-export interface LostValidations {
-  /** It leaves out the losses before a request that have added a key, since those cannot go on for ever. */
-  readonly count: number;
-  /** An attempt has ended before an unsafe request. */
-  readonly hasHeldRequest: boolean;
-  /** The key of the last refusal. */
-  readonly key: Key;
-  /** The keys that the run locks: all that it has validated or lost on. */
-  readonly keys: ReadonlySet<Key>;
 }
 
 const NO_WORKERS: readonly WorkerId[] = [];
@@ -101,30 +78,24 @@ export const openInvocation = (
   lostUs: 0,
   excuses: 0,
   attempt: firstAttempt(terms.plan, request.earlier),
-  moves: request.earlier?.attempts ?? 0,
-  crashes: 0,
+  isolation: firstIsolation(request.earlier?.attempts),
+  contention: UNCONTENDED,
   waitedUs: 0,
   waitingSinceUs: startedUs,
   workers: NO_WORKERS,
-  isSliced: false,
-  wasCutOff: false,
-  hasComputed: false,
   hasHadEffects: false,
   hasOutbound: false,
   hasStreamed: false,
   conflictKeys: NO_KEYS,
   minimumVersions: NO_DEPENDENCIES,
-  lost: undefined,
-  isSequential: false,
-  sideBySideKey: undefined,
   senders: undefined,
 });
 
 /** The validations that an accepted run has lost in all its tries, once it has sent an unsafe request. */
-export function lostWithRequests({ request, senders, lost }: Invocation): number | undefined {
+export function lostWithRequests({ request, senders, contention }: Invocation): number | undefined {
   const before = request.earlier?.lostValidations;
   if (request.isAccepted !== true || (senders ?? before) === undefined) return undefined;
-  return (before ?? 0) + (lost?.count ?? 0);
+  return (before ?? 0) + (contention.lost?.count ?? 0);
 }
 
 /** Whether the server will send the invocation again, so that this failure is not its end. */

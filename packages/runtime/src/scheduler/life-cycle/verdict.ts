@@ -1,0 +1,61 @@
+/**
+ * Decides what becomes of an attempt whose sessions have all been merged.
+ */
+import {
+  type Failure,
+  FLOW_LIMITS,
+  type Key,
+  type MergedSessions,
+  sideBySideKeyOf,
+  watchFailure,
+} from '@stormglass/core';
+import { lengthOfGiven } from '../../protocol/values/given.ts';
+import { reasonOf, type RestartReason } from '../../protocol/values/restart-reason.ts';
+import { refusalOfStarts } from '../commit/start-notes.ts';
+import type { Invocation } from '../state/invocation.ts';
+import { updatedAfterFlush } from './lost-validations.ts';
+import { rollbackOf } from './server-errors.ts';
+
+type Verdict =
+  | { readonly type: 'commit' }
+  | { readonly type: 'restart'; readonly reason: RestartReason }
+  | { readonly type: 'run-in-sequence'; readonly key: Key }
+  | { readonly type: 'fail'; readonly failure: Failure }
+  /** The failure may stem from a stale read. */
+  | { readonly type: 'fail-if-valid'; readonly failure: Failure };
+
+const COMMIT: Verdict = { type: 'commit' };
+
+const CHECKPOINT_TOO_LARGE: Failure = {
+  type: 'value-too-large',
+  detail:
+    `The results and questions that the run has to keep while it waits take more than ` +
+    `${FLOW_LIMITS.checkpointLengthMax / 2 ** 20} MB as JSON. Keep large values in keys.`,
+};
+
+export function verdictOf(invocation: Invocation, merged: MergedSessions): Verdict {
+  const { session, conflicts, mismatches } = merged;
+  const { results, commits } = invocation.attempt;
+  const [conflict] = conflicts;
+  if (conflict !== undefined) {
+    const cause = `Two sinks read ${conflict} in versions that do not go together.`;
+    return { type: 'restart', reason: reasonOf(merged, cause) };
+  }
+  // Its update has read the session's own write, which others may have replaced since the flush.
+  const flushed = commits.firstFlushedOf(session.validated?.keys());
+  if (flushed !== undefined) return { type: 'fail', failure: updatedAfterFlush(flushed) };
+  const sideBySide = sideBySideKeyOf(session);
+  if (sideBySide !== undefined) return { type: 'run-in-sequence', key: sideBySide };
+  const failure = results.unhandled ?? rollbackOf(invocation);
+  if (failure !== undefined) return { type: 'fail-if-valid', failure };
+  const [key] = mismatches;
+  if (key !== undefined) {
+    const detail = `Two branches wrote ${key} as lattices of different kinds.`;
+    return { type: 'fail', failure: { type: 'lattice-mismatch', key, detail } };
+  }
+  const { checkpoint } = results;
+  if (checkpoint && lengthOfGiven(checkpoint) > FLOW_LIMITS.checkpointLengthMax)
+    return { type: 'fail', failure: CHECKPOINT_TOO_LARGE };
+  const tooMany = refusalOfStarts(session) ?? (session.watched && watchFailure(session.watched));
+  return tooMany === undefined ? COMMIT : { type: 'fail', failure: tooMany };
+}

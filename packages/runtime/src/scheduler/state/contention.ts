@@ -1,0 +1,48 @@
+/**
+ * The validations that a run has lost, against other runs or among its own calls
+ * (docs/protocol.md#validation).
+ */
+import type { Key } from '@stormglass/core';
+
+export interface LostValidations {
+  /** It leaves out the losses before a request that have added a key, since those cannot go on for ever. */
+  readonly count: number;
+  /** An attempt has ended before an unsafe request. */
+  readonly hasHeldRequest: boolean;
+  /** The key of the last refusal. */
+  readonly key: Key;
+  /** The keys that the run locks: all that it has validated or lost on. */
+  readonly keys: ReadonlySet<Key>;
+}
+
+export interface Contention {
+  /** Absent until an attempt has lost its validation. */
+  readonly lost?: LostValidations;
+  /** A validated key that two calls of an attempt have put side by side. */
+  readonly sideBySideKey?: Key;
+}
+
+export const UNCONTENDED: Contention = {};
+
+/** Whether the run's attempts make their calls one after another. */
+export const isSequential = ({ sideBySideKey }: Contention): boolean => sideBySideKey !== undefined;
+
+export const afterSideBySide = (before: Contention, sideBySideKey: Key): Contention => ({
+  ...before,
+  sideBySideKey,
+});
+
+/** @param validated the keys that the attempt has validated beside `key`, on which it has lost */
+export function afterLoss(
+  before: Contention,
+  key: Key,
+  validated: Iterable<Key>,
+  isBeforeRequest = false,
+): Contention & { readonly lost: LostValidations } {
+  const { lost } = before;
+  const keys = new Set([...(lost?.keys ?? []), ...validated, key]);
+  const isCounted = !isBeforeRequest || keys.size === lost?.keys.size;
+  const count = (lost?.count ?? 0) + Number(isCounted);
+  const hasHeldRequest = isBeforeRequest || lost?.hasHeldRequest === true;
+  return { ...before, lost: { count, hasHeldRequest, key, keys } };
+}
