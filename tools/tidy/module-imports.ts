@@ -1,16 +1,23 @@
 // Parses a module for its imports: static imports, re-exports, and `import()` of a literal.
 import { parseSync } from 'oxc-parser';
 
-/** The specifiers in the order they stand; type-only imports count, since they couple as well. */
-export function moduleImports(path: string, text: string): string[] {
+export interface ModuleImport {
+  readonly specifier: string;
+  /** It names only types, so it couples the files but loads nothing. */
+  readonly isType: boolean;
+}
+
+/** The imports in the order they stand. */
+export function moduleImports(path: string, text: string): ModuleImport[] {
   const { module } = parseSync(path, text);
-  const found: { readonly start: number; readonly specifier: string }[] = [];
-  for (const { start, moduleRequest } of module.staticImports) {
-    found.push({ start, specifier: moduleRequest.value });
+  const found: (ModuleImport & { readonly start: number })[] = [];
+  for (const { start, moduleRequest, entries } of module.staticImports) {
+    const isType = entries.length > 0 && entries.every((entry) => entry.isType);
+    found.push({ start, specifier: moduleRequest.value, isType });
   }
   for (const { entries } of module.staticExports) {
-    for (const { start, moduleRequest } of entries) {
-      if (moduleRequest) found.push({ start, specifier: moduleRequest.value });
+    for (const { start, moduleRequest, isType } of entries) {
+      if (moduleRequest) found.push({ start, specifier: moduleRequest.value, isType });
     }
   }
   for (const { start, moduleRequest } of module.dynamicImports) {
@@ -18,8 +25,7 @@ export function moduleImports(path: string, text: string): string[] {
       text.slice(moduleRequest.start, moduleRequest.end),
     );
     const specifier = literal?.groups?.['specifier'];
-    if (specifier !== undefined) found.push({ start, specifier });
+    if (specifier !== undefined) found.push({ start, specifier, isType: false });
   }
-  const inOrder = found.toSorted((a, b) => a.start - b.start).map((entry) => entry.specifier);
-  return [...new Set(inOrder)];
+  return found.toSorted((a, b) => a.start - b.start);
 }

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { isCoreSource, purityProblems } from './purity.ts';
 import { repositoryFiles } from './repository.ts';
 
-test('core has no way around the linter and the import table', () => {
+test('core has no way around the linter and the rules on imports', () => {
   const files = repositoryFiles().filter((file) => isCoreSource(file.path));
   expect(files.length).toBeGreaterThan(50);
   expect(files.flatMap((file) => purityProblems(file.path, file.text))).toEqual([]);

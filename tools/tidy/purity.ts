@@ -1,4 +1,4 @@
-// Keeps packages/core pure. The linter and the import table forbid names; this file finds the constructs
+// Keeps packages/core pure. The linter and the rules on imports forbid names; this file finds the constructs
 // that reach the host without one.
 
 /** Core as it ships: no tests, no test tools. */

@@ -1,0 +1,85 @@
+// The rules on imports that carry a promise. The packages' manifests say which package may use which.
+import { posix } from 'node:path';
+import type { Imports } from './import-circles.ts';
+import { isTest } from './repository.ts';
+
+interface Rule {
+  /** The promise, which a refusal quotes. */
+  readonly says: string;
+  /** The files that are held to it. */
+  readonly of: RegExp;
+  /** Whether it also holds for the files that those import, at any depth. */
+  readonly isDeep?: true;
+  /** `target` is a path from the root if the import is relative, and else its specifier. */
+  readonly refuses: (target: string, path: string) => boolean;
+}
+
+const ROLE = /^packages\/runtime\/src\/(storage|cache|executor|scheduler|gateway|membership)\//u;
+/** The stored format is no part of the storage role. */
+const RECORDS = /^packages\/runtime\/src\/storage\/records\//u;
+const MESSAGES = /^packages\/runtime\/src\/protocol\/(?!values\/given\.ts)/u;
+const HEAVY =
+  /^(?:react-aria|@xyflow\/|@codemirror\/|@tanstack\/|zod|markdown-it|yaml|@stormglass\/lessons\/read)/u;
+
+const isOwnFile = (target: string): boolean => /^(?:apps|packages|tools)\//u.test(target);
+const roleOf = (path: string): string | undefined => ROLE.exec(path)?.[1];
+
+const rules: readonly Rule[] = [
+  {
+    says: 'pure packages use no Node, so that they run in a page',
+    of: /^packages\/(?:core|contract|client|runtime|control|checker|simulator|lab|lessons)\/src\/(?!commands\/)/u,
+    refuses: (target) => /^(?:node:|@stormglass\/node)/u.test(target),
+  },
+  {
+    says: 'no role imports another',
+    of: ROLE,
+    refuses: (target, path) =>
+      ROLE.test(target) && !RECORDS.test(target) && roleOf(target) !== roleOf(path),
+  },
+  {
+    says: 'the checker imports no product code, so that it shares no mistake with it',
+    of: /^packages\/checker\/src\/(?!commands\/)/u,
+    refuses: (target) => !target.startsWith('packages/checker/'),
+  },
+  {
+    says: 'stored records import no message or public schema, whose changes must not reach the disk',
+    of: RECORDS,
+    refuses: (target) => MESSAGES.test(target) || target.startsWith('@stormglass/contract'),
+  },
+  {
+    says: 'launchers and the command line import only Node, since they run before anything is installed',
+    of: /^(?:apps\/cli\/src|tools\/launch|tools\/test)\/.*\.mjs$/u,
+    refuses: (target) =>
+      !target.startsWith('node:') && !(isOwnFile(target) && target.endsWith('.mjs')),
+  },
+  {
+    says: 'the light pages import no heavy library, since a whole class loads them at once',
+    of: /^apps\/studio\/src\/teach\/(?:learn|join)\/[\w-]+-main\.tsx$/u,
+    isDeep: true,
+    refuses: (target) => HEAVY.test(target),
+  },
+];
+
+const targetOf = (path: string, specifier: string): string =>
+  specifier.startsWith('.')
+    ? posix.join(posix.dirname(path), specifier).replace(/\?.*$/u, '')
+    : specifier;
+
+/**
+ * One sentence for each import that a rule refuses.
+ * @param loaded the imports without those of types alone, which are all that a page loads
+ */
+export function importProblems(imports: Imports, loaded: Imports = imports): string[] {
+  return rules.flatMap(({ says, of, isDeep, refuses }) => {
+    const problems: string[] = [];
+    const held = new Set(imports.keys().filter((path) => of.test(path) && !isTest(path)));
+    for (const path of held) {
+      for (const specifier of (isDeep ? loaded : imports).get(path) ?? []) {
+        const target = targetOf(path, specifier);
+        if (refuses(target, path)) problems.push(`${path} imports '${specifier}', but ${says}`);
+        else if (isDeep && loaded.has(target)) held.add(target);
+      }
+    }
+    return problems;
+  });
+}
