@@ -1,6 +1,7 @@
 /**
- * Prints the steps of one call of each load as JSON, or with `--update` writes them to `budgets.json`.
- * Calls come from V8's precise coverage, without Node's own code, isolates and other threads.
+ * Prints the figures of one call of each load as JSON. With `--update` it writes them to `budgets.json`, and
+ * shows them beside the number of JavaScript calls. That number does not predict CPU time, so it has no budget.
+ * It comes from V8's precise coverage, without Node's own code, isolates and other threads.
  */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import type { Profiler } from 'node:inspector';
@@ -59,60 +60,40 @@ async function run({ target, body, expected, together = 1 }: Load): Promise<void
   await rest(LOG_DELAY_MS);
 }
 
-/** A library has one name for all its functions, and a file has one for its anonymous ones. */
-function nameOf(url: string, functionName: string): string {
-  const library = /.*\/node_modules\/((?:@[^/]+\/)?[^/]+)/u.exec(url)?.[1];
-  const file = url.slice(ROOT.length).replace(/^\w+\/(\w+)\/src\/(?:.*\/)?/u, '$1/');
-  return library ?? `${file} ${functionName}`.trim();
-}
+const callsIn = (scripts: readonly Profiler.ScriptCoverage[]): number =>
+  scripts
+    .filter(({ url }) => url.startsWith('file:') && !NOT_COUNTED.test(url))
+    .flatMap(({ functions }) => functions)
+    // Rounding down leaves out what happens once for all calls.
+    .reduce((sum, { ranges }) => sum + Math.floor((ranges[0]?.count ?? 0) / CALLS + 0.1), 0);
 
-function callsByFunction(scripts: readonly Profiler.ScriptCoverage[]): Map<string, number> {
-  const calls = new Map<string, number>();
-  for (const { url, functions } of scripts) {
-    if (!url.startsWith('file:') || NOT_COUNTED.test(url)) continue;
-    for (const { functionName, ranges } of functions) {
-      // Rounding down leaves out what happens once for all calls.
-      const times = Math.floor((ranges[0]?.count ?? 0) / CALLS + 0.1);
-      const name = nameOf(url, functionName);
-      if (times > 0) calls.set(name, (calls.get(name) ?? 0) + times);
-    }
-  }
-  return calls;
-}
-
-async function count(load: Load): Promise<[Figures, Map<string, number>]> {
+async function count(load: Load): Promise<Figures & { readonly calls: number }> {
   await run(load);
   for (let ms = 0; ms < WARM_UP_MS; ms += 100) await rest(100);
   await inspector.post('Profiler.takePreciseCoverage');
   const before = server.totals();
   await run(load);
   const after = server.totals();
-  const calls = callsByFunction((await inspector.post('Profiler.takePreciseCoverage')).result);
+  const calls = callsIn((await inspector.post('Profiler.takePreciseCoverage')).result);
   const perCall = (figure: keyof typeof after): number =>
     Math.round((after[figure] - before[figure]) / CALLS);
-  const figures = {
-    calls: calls.values().reduce((sum, one) => sum + one, 0),
+  return {
+    calls,
     messages: perCall('messages'),
     logEntries: perCall('logEntries'),
     bytes: perCall('bytes'),
   };
-  return [figures, calls];
 }
 
 for (const [path, body] of SETUP) await ask('PUT', path, body);
 inspector.connect();
 await inspector.post('Profiler.enable');
 await inspector.post('Profiler.startPreciseCoverage', { callCount: true, detailed: false });
-const counts: Counts = { loads: {}, functions: {} };
-for (const [column, [name, load]] of Object.entries(LOADS).entries()) {
-  const [figures, calls] = await count(load);
-  counts.loads[name] = figures;
-  for (const [called, times] of calls)
-    (counts.functions[called] ??= Object.keys(LOADS).map(() => 0))[column] = times;
-}
+const counts: Counts = {};
+for (const [name, load] of Object.entries(LOADS)) counts[name] = await count(load);
 const isUpdate = process.argv.includes('--update');
 if (isUpdate) {
   writeFileSync(BUDGETS_FILE, textOfCounts(counts));
-  console.table(counts.loads);
+  console.table(counts);
 }
 process.stdout.write(isUpdate ? '' : textOfCounts(counts), () => process.exit(0));
