@@ -125,7 +125,6 @@ catalog:
   yaml: 2.9.1
   '@oddbird/popover-polyfill': 0.7.3
   '@remix-run/multipart-parser': ^1.1.1
-  '@gfx/zopfli': ^1.0.15
 
 # Native parts ship prebuilt inside their packages; no install script has to run.
 allowBuilds:

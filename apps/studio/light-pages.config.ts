@@ -2,9 +2,7 @@
 // Preact in place of React. `vite build -c light-pages.config.ts --mode learn` builds one of them alone.
 import { fileURLToPath } from 'node:url';
 import { build, defineConfig, type Plugin, type UserConfig } from 'vite';
-import { withoutEditorHelp, withoutUnreachable } from './lean-engine.config.ts';
-import { leanZod } from './lean-zod.config.ts';
-import { generateScopedName, precompressed, pureDefinitions, treeshake } from './size.config.ts';
+import { generateScopedName, precompressed, treeshake } from './size.config.ts';
 
 const PAGES = ['learn', 'join'];
 const BUILT_IN = new URL('../../packages/lessons/src/commands/built-in.ts', import.meta.url);
@@ -41,13 +39,9 @@ const shippedLessons: Plugin = {
   },
 };
 
-/** Three percent smaller than zlib's, in thirty times as long, which only these small pages can afford. */
-const smallestGzip = async (bytes: Buffer) =>
-  (await import('@gfx/zopfli')).gzipAsync(bytes, { numiterations: 1 });
-
 const configOf = (page: string, outDir = 'dist'): UserConfig => ({
   root: pathOf('.'),
-  plugins: [shippedLessons, precompressed(smallestGzip)],
+  plugins: [shippedLessons, precompressed],
   resolve: {
     alias: [
       { find: /^react(?:-dom)?$/u, replacement: preact('compat') },
@@ -58,7 +52,6 @@ const configOf = (page: string, outDir = 'dist'): UserConfig => ({
   },
   css: { modules: { generateScopedName } },
   worker: {
-    plugins: () => [withoutUnreachable, withoutEditorHelp, pureDefinitions, leanZod],
     rolldownOptions: {
       treeshake: { ...treeshake, propertyReadSideEffects: false },
       optimization: { inlineConst: { mode: 'all', pass: 3 } },

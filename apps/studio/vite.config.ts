@@ -5,14 +5,7 @@ import { defineConfig, type Plugin } from 'vite';
 import { labExamples } from './lab-examples.config.ts';
 import { labFrame } from './lab-frame.config.ts';
 import { lightPages } from './light-pages.config.ts';
-import { leanZod } from './lean-zod.config.ts';
-import {
-  generateScopedName,
-  leanFlow,
-  precompressed,
-  pureDefinitions,
-  treeshake,
-} from './size.config.ts';
+import { generateScopedName, precompressed, treeshake } from './size.config.ts';
 
 const server = { target: 'http://127.0.0.1:4600', ws: true };
 const proxy = { '/api': server };
@@ -79,17 +72,7 @@ const group = (name: string, patterns: readonly RegExp[]) => ({
 export default defineConfig({
   // Chunks and workers find each other by relative addresses, so the build works below any path.
   base: './',
-  plugins: [
-    react(),
-    leanZod,
-    leanFlow,
-    pureDefinitions,
-    labExamples,
-    labFrame,
-    fontLicences,
-    precompressed(),
-    lightPages,
-  ],
+  plugins: [react(), labExamples, labFrame, fontLicences, precompressed, lightPages],
   // React Flow brings a stand-in for what older Reacts lack.
   resolve: { alias: { 'react-compiler-runtime': 'react/compiler-runtime' } },
   css: { modules: { generateScopedName } },
