@@ -1,12 +1,16 @@
 // Installs the dependencies and builds the apps, each only when its inputs have changed.
+import { execFile } from 'node:child_process';
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { promisify } from 'node:util';
 import { attempt, step } from './progress.mjs';
-import { pnpmPath, projectRoot, toolchainEnvironment } from './toolchain.mjs';
+import { NODE_BINARY, pnpmPath, projectRoot, toolchainEnvironment } from './toolchain.mjs';
 import { sourcesBelow, whenChanged } from './when-changed.mjs';
 
 export const BUILT_SERVER = 'apps/server/dist/main.js';
 export const BUILT_STUDIO = 'apps/studio/dist/index.html';
+/** The test kit as this checkout's sources give it. The one in git is that of the last release. */
+export const BUILT_KIT = 'apps/cli/.cache/kit/testing.mjs';
 
 const packageFolders = readdirSync(join(projectRoot, 'packages'))
   .toSorted()
@@ -111,4 +115,20 @@ export async function ensureServerBuilt() {
     `    It could not be built, so its sources run. 'npm run with -- pnpm --filter @stormglass/server build' says why.`,
   );
   return 'apps/server/src/main.ts';
+}
+
+/** Builds the test kit in a checkout that is installed. A package has only the kit in git. */
+export async function ensureKitBuilt() {
+  const builder = join(projectRoot, 'tools/kit/build-kit-main.ts');
+  if (!existsSync(builder) || !existsSync(join(projectRoot, 'node_modules/vite'))) return;
+  const server = builtApp('server', BUILT_KIT);
+  const own = ['apps/cli/src', 'tools/kit'].flatMap((folder) => sourcesBelow(projectRoot, folder));
+  const files = [...server.files, ...own];
+  await whenChanged({ ...server, files, stampFile: `${BUILT_KIT}.stamp` }, async () => {
+    // No progress is shown, since the output is that of the command that needs the kit.
+    await promisify(execFile)(join(projectRoot, NODE_BINARY), [builder, join(projectRoot, BUILT_KIT)], {
+      env: { ...toolchainEnvironment(), NODE_ENV: 'production' },
+    });
+    return true;
+  });
 }

@@ -7,7 +7,7 @@ import { runClusterCommand } from '../cluster-command.mjs';
 import { launchServer } from '../launch-server.mjs';
 import { runLessonCommand } from '../lesson-command.mjs';
 import { requirePlatform } from '../platform.mjs';
-import { BUILT_SERVER } from '../workspace.mjs';
+import { BUILT_SERVER, ensureKitBuilt } from '../workspace.mjs';
 import { cacheFolder, ensureCopy } from './cached-copy.mjs';
 import { findCommand } from '../../../apps/cli/src/commands/command-call.mjs';
 import {
@@ -41,6 +41,7 @@ function read(args) {
 async function main() {
   const found = findCommand(process.argv.slice(2));
   if (found !== undefined) {
+    if (found.name === 'init') await ensureKitBuilt();
     const { runCommand } = await import('../../../apps/cli/src/commands/run-command.mjs');
     return runCommand(found.name, found.args);
   }

@@ -24,6 +24,12 @@ const KIT_MANIFEST = {
 /** @param {string} file */
 const template = (file) => readFileSync(new URL(`../../template/${file}`, import.meta.url));
 
+/** In a checkout, the launcher has just built the kit from the sources. */
+function kit() {
+  const fresh = new URL('../../.cache/kit/testing.mjs', import.meta.url);
+  return existsSync(fresh) ? readFileSync(fresh) : template('kit/testing.mjs');
+}
+
 /** @param {object} value */
 const jsonFile = (value) => `${JSON.stringify(value, undefined, 2)}\n`;
 
@@ -80,8 +86,8 @@ function projectNameOf(folder) {
 async function provideKit(folder, isNew) {
   const isInstalled = hasPackage(folder);
   if (!isInstalled || existsSync(join(folder, KIT))) {
-    for (const file of ['testing.mjs', 'testing.d.mts'])
-      write(folder, join(KIT, file), template(`kit/${file}`));
+    write(folder, join(KIT, 'testing.mjs'), kit());
+    write(folder, join(KIT, 'testing.d.mts'), template('kit/testing.d.mts'));
     write(folder, join(KIT, 'package.json'), jsonFile(KIT_MANIFEST));
     await remark(`wrote  ${KIT}/`);
   }
@@ -122,7 +128,7 @@ async function providePythonKit(folder) {
   }
   write(folder, `${home}/cloud.pyi`, template('python/package/cloud.pyi'));
   write(folder, `${home}/py.typed`, '');
-  write(folder, `${home}/testing.mjs`, template('kit/testing.mjs'));
+  write(folder, `${home}/testing.mjs`, kit());
   write(folder, `${PYTHON_KIT}/pyproject.toml`, template('python/package/pyproject.toml'));
   await remark(`wrote  ${PYTHON_KIT}/`);
 }

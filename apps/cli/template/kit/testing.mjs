@@ -1,4 +1,5 @@
 // Built from apps/server/src/testing/kit.ts of Stormglass. Do not edit it.
+// Stormglass is under the Apache License 2.0. The notices of the libraries in it are at the end.
 import nodeModule, { createRequire, isBuiltin, syncBuiltinESMExports } from "node:module";
 import { connect } from "node:net";
 import { createInterface } from "node:readline";
@@ -7307,7 +7308,7 @@ function evaluate({ expression, source }, subject) {
 		switch (part.kind) {
 			case "constant": return part.value;
 			case "path": {
-				const value = part.names.reduce((holder, name) => memberOf$3(holder, name), subject);
+				const value = part.names.reduce((holder, name) => memberOf$2(holder, name), subject);
 				return part.readsNumber === true ? asNumber$1(value) : value;
 			}
 			case "not": return !isTruthy(valueOf(part.operand));
@@ -7331,7 +7332,7 @@ function evaluate({ expression, source }, subject) {
 		detail
 	});
 }
-var COMPARISONS, isTextAndNumber, memberOf$3, asNumber$1, SHOWN_LENGTH_MAX, isTruthy;
+var COMPARISONS, isTextAndNumber, memberOf$2, asNumber$1, SHOWN_LENGTH_MAX, isTruthy;
 var init_expression = __esmMin((() => {
 	init_failure();
 	COMPARISONS = new Map([
@@ -7345,7 +7346,7 @@ var init_expression = __esmMin((() => {
 		[">=", (left, right) => order(left, right) >= 0]
 	]);
 	isTextAndNumber = (one, other) => typeof one === "string" && typeof other === "number";
-	memberOf$3 = (holder, name) => holder === null || holder === void 0 ? void 0 : Object.getOwnPropertyDescriptor(holder, name)?.value;
+	memberOf$2 = (holder, name) => holder === null || holder === void 0 ? void 0 : Object.getOwnPropertyDescriptor(holder, name)?.value;
 	asNumber$1 = (value) => typeof value === "string" && String(Number(value)) === value ? Number(value) : value;
 	SHOWN_LENGTH_MAX = 200;
 	isTruthy = Boolean;
@@ -13650,9 +13651,9 @@ function extend(schema, shape) {
 		const existingShape = sourceShape(schema);
 		for (const key of Reflect.ownKeys(shape)) if (Object.getOwnPropertyDescriptor(existingShape, key) !== void 0) throw new Error("Cannot overwrite keys on object schemas containing refinements. Use `.safeExtend()` instead.");
 	}
-	return clone(schema, mergeDefs(schema._zod.def, { shape: extended$1(schema, shape) }));
+	return clone(schema, mergeDefs(schema._zod.def, { shape: extended(schema, shape) }));
 }
-function extended$1(schema, shape) {
+function extended(schema, shape) {
 	const newShape = {};
 	mirrorShape(newShape, schema, Reflect.ownKeys(sourceShape(schema)));
 	mirrorProps(newShape, shape);
@@ -13660,7 +13661,7 @@ function extended$1(schema, shape) {
 }
 function safeExtend(schema, shape) {
 	if (!isPlainObject$1(shape)) throw new Error("Invalid input to safeExtend: expected a plain object");
-	return clone(schema, mergeDefs(schema._zod.def, { shape: extended$1(schema, shape) }));
+	return clone(schema, mergeDefs(schema._zod.def, { shape: extended(schema, shape) }));
 }
 function merge(a, b) {
 	if (!b?._zod?.def) throw new Error("Invalid input to merge: expected an object schema. To merge a plain shape, use `.extend()`.");
@@ -21648,7 +21649,6 @@ var EARLY_TRIGGER_MS = 3e4;
 var RUN_SWEEP_MS = 1e4;
 var EXPIRY_WAIT_MS_MAX = 1e4;
 var ACCESSES_TRACED_MAX = 1e4;
-var GROUP_VALUES_LENGTH_MAX = 4096;
 var NESTED_CALLS_TRACED_MAX = 1e3;
 var NESTED_CALLS_UNDER_WAY_MAX = 1e4;
 var COMPOSED_LENGTH_MAX = 16777216;
@@ -25500,7 +25500,6 @@ async function compactServer(parts, generation) {
 	}) : fail$1(GIVEN_UP);
 }
 var CONTROLLER = "controller";
-var admitsLastRelease = (version) => version <= 23;
 var StoreRefusal = class extends Error {
 	name = "StoreRefusal";
 	failure;
@@ -27045,16 +27044,14 @@ var RunRequests = class {
 		return [...this.#entries].flatMap(([key, { unsafe }]) => unsafe === void 0 || this.#askedIn.get(key) === attempt ? [] : [unsafe]);
 	}
 	#digestsOf(request) {
-		const { service, isUpgrading } = this.#options;
+		const { service } = this.#options;
 		if (isSafeRequest(request)) return [service.digest(request)];
 		const bare = service.digest({
 			...request,
 			headers: [],
 			redirect: "follow"
 		}, boundaryOf(request));
-		if (!isUpgrading && !this.#hasLoaded) return [bare];
-		const whole = service.digest(request);
-		return [...new Set(isUpgrading ? [whole, bare] : [bare, whole])];
+		return this.#hasLoaded ? [...new Set([bare, service.digest(request)])] : [bare];
 	}
 	#nextKey({ attempt, node }, digest) {
 		const count = (this.#counts.get(`${attempt} ${node} ${digest}`) ?? 0) + 1;
@@ -27260,8 +27257,7 @@ var OutboundRequests = class {
 			trace,
 			limits,
 			service,
-			keeper: this.#keepers.get(space),
-			isUpgrading: this.#ports.isUpgrading?.() === true
+			keeper: this.#keepers.get(space)
 		});
 		this.#runs.set(invocation, run);
 		return run;
@@ -29306,335 +29302,6 @@ function functionsIn(node, subDags) {
 	const inside = withSubDags([node.dag], (name) => subDags?.get(name));
 	return [...new Set(inside.values().flatMap((dag) => functionsCalledBy(dag)))];
 }
-var SendWindow = class {
-	#sent = [];
-	#workMs = 0;
-	get hasRoom() {
-		return this.#workMs < 10;
-	}
-	add(attempt, workMs) {
-		this.#sent.push({
-			attempt,
-			workMs
-		});
-		this.#workMs += workMs;
-	}
-	acknowledge(attempt) {
-		this.#drop(0, this.#indexOf(attempt) + 1);
-	}
-	remove(attempt) {
-		const index = this.#indexOf(attempt);
-		if (index !== -1) this.#drop(index, 1);
-	}
-	#indexOf(attempt) {
-		return this.#sent.findIndex((sent) => sent.attempt === attempt);
-	}
-	#drop(from, count) {
-		if (count === 0) return;
-		for (const { workMs } of this.#sent.splice(from, count)) this.#workMs -= workMs;
-		if (this.#sent.length === 0) this.#workMs = 0;
-	}
-};
-init_src$1();
-var Fleet = class {
-	revision = 0;
-	load = 0;
-	slicedStops = 0;
-	#workers = new Map();
-	#lent = new Map();
-	#executors = new Map();
-	#availability = {
-		revision: -1,
-		isTaken: false,
-		untaken: 0,
-		workers: [],
-		executors: []
-	};
-	join(worker, executors, isExtra = false, lender) {
-		this.leave(worker);
-		const window = new SendWindow();
-		const warm = new Set();
-		const states = executors.map((id) => ({
-			id,
-			worker,
-			window,
-			load: 0,
-			report: void 0,
-			definitions: new Set(),
-			warm
-		}));
-		const joined = {
-			id: worker,
-			lender,
-			isExtra,
-			isDraining: false,
-			isSuspect: false,
-			busyAtUs: -Infinity,
-			computing: void 0,
-			reservation: void 0,
-			window,
-			unsliced: 0,
-			slicedStops: new Map(),
-			bulkAttempts: 0,
-			bulkUntilUs: 0,
-			executors: states,
-			keys: new Set()
-		};
-		this.#workers.set(worker, joined);
-		if (lender !== void 0) this.#lent.set(worker, joined);
-		for (const state of states) this.#executors.set(state.id, state);
-		this.revision += 1;
-	}
-	leave(worker) {
-		for (const { id, load } of this.#workers.get(worker)?.executors ?? []) {
-			this.#executors.delete(id);
-			this.load -= load;
-		}
-		this.revision += 1;
-		this.#workers.delete(worker);
-		this.#lent.delete(worker);
-	}
-	drain(worker) {
-		const state = this.#workers.get(worker);
-		if (state !== void 0) state.isDraining = true;
-		this.revision += 1;
-	}
-	takeUnsent(executor, definitions) {
-		const unsent = [];
-		for (const definition of definitions) {
-			this.warm(executor, qualify(definition.space, definition.name));
-			const version = functionVersionId(definition);
-			if (executor.definitions.has(version)) continue;
-			executor.definitions.add(version);
-			unsent.push(definition);
-		}
-		return unsent;
-	}
-	forgetDefinitions(executor) {
-		this.#executors.get(executor)?.definitions.clear();
-	}
-	evict(versionId) {
-		for (const { definitions } of this.#executors.values()) definitions.delete(versionId);
-		for (const { slicedStops } of this.#workers.values()) slicedStops.delete(versionId);
-	}
-	forgetWarm(name) {
-		for (const { warm } of this.#executors.values()) warm.delete(name);
-	}
-	suspect(worker, isSuspect) {
-		const state = this.#workers.get(worker);
-		if (state !== void 0) state.isSuspect = isSuspect;
-		this.revision += 1;
-	}
-	noteBusy(worker, atUs) {
-		const state = this.#workers.get(worker);
-		if (state !== void 0) state.busyAtUs = atUs;
-	}
-	noteComputing(worker, computing) {
-		if (worker.computing === void 0 !== (computing === void 0)) this.revision += 1;
-		worker.computing = computing;
-	}
-	noteDone(invocation) {
-		for (const worker of this.#workers.values()) if (worker.computing?.invocation === invocation) this.noteComputing(worker, void 0);
-	}
-	addUnsliced(worker, attempts) {
-		const state = this.#workers.get(worker);
-		if (state !== void 0) state.unsliced = Math.max(0, state.unsliced + attempts);
-	}
-	noteSlicedStop(workers, versionIds) {
-		this.slicedStops += 1;
-		for (const worker of workers) for (const id of versionIds) this.#workers.get(worker)?.slicedStops.set(id, this.slicedStops);
-	}
-	reserve(worker, reservation) {
-		const state = this.#workers.get(worker);
-		if (state !== void 0) state.reservation = reservation;
-		this.revision += 1;
-	}
-	endReservation(worker, invocation) {
-		const state = this.#workers.get(worker);
-		if (state?.reservation?.invocation !== invocation) return;
-		state.reservation = void 0;
-		this.revision += 1;
-	}
-	get size() {
-		return this.#workers.size - this.#lent.size;
-	}
-	lentWorkers() {
-		return [...this.#lent.values()];
-	}
-	workers() {
-		return [...this.#workers.values()];
-	}
-	get isTaken() {
-		return this.#currentAvailability().isTaken;
-	}
-	freeWorkers() {
-		return this.#currentAvailability().workers;
-	}
-	get hasRoom() {
-		return this.freeWorkers().some(hasRoom$1);
-	}
-	get total() {
-		return this.#workers.size;
-	}
-	get untaken() {
-		return this.#currentAvailability().untaken;
-	}
-	loadOf({ executors }) {
-		return executors.reduce((sum, { load }) => sum + load, 0);
-	}
-	isBusy(executor, nowUs) {
-		return this.wasBusyAfter(executor, nowUs - BUSY_REPORT_TTL_MS * 1e3);
-	}
-	wasBusyAfter(executor, sinceUs) {
-		const worker = this.#executors.get(executor)?.worker;
-		const state = worker === void 0 ? void 0 : this.#workers.get(worker);
-		return state !== void 0 && state.busyAtUs > sinceUs;
-	}
-	addLoad(executor, nodes) {
-		const after = Math.max(0, executor.load + nodes);
-		this.load += after - executor.load;
-		executor.load = after;
-	}
-	reported(executor, report) {
-		const state = this.#executors.get(executor);
-		if (state !== void 0) state.report = report;
-	}
-	warm(executor, name) {
-		if (executor.warm.has(name)) return;
-		executor.warm.add(name);
-		this.revision += 1;
-	}
-	utilisation() {
-		const own = [...this.#executors.values()].filter(({ worker }) => !this.#lent.has(worker));
-		return own.reduce((total, { report }) => total + (report?.utilisation ?? 0), 0) / Math.max(1, own.length);
-	}
-	workerIds() {
-		return [...this.#workers.keys()];
-	}
-	worker(id) {
-		return this.#workers.get(id);
-	}
-	executor(id) {
-		return this.#executors.get(id);
-	}
-	candidates() {
-		return this.#currentAvailability().executors;
-	}
-	#currentAvailability() {
-		if (this.#availability.revision === this.revision) return this.#availability;
-		const open = [...this.#workers.values()].filter(({ isDraining, lender }) => !isDraining && lender === void 0);
-		const untaken = open.filter((worker) => !isTaken(worker));
-		const trusted = untaken.filter(({ isSuspect }) => !isSuspect);
-		const free = trusted.length > 0 ? trusted : untaken;
-		this.#availability = {
-			revision: this.revision,
-			isTaken: untaken.length < open.length || this.#lent.values().some(isTaken),
-			untaken: untaken.length,
-			workers: free,
-			executors: free.flatMap(({ executors }) => executors)
-		};
-		return this.#availability;
-	}
-	isIdle(worker) {
-		return this.#workers.get(worker)?.executors.every(({ load }) => load === 0) ?? true;
-	}
-};
-var hasRoom$1 = ({ window }) => window.hasRoom;
-var isTaken = ({ computing, reservation }) => computing !== void 0 || reservation !== void 0;
-var CallGroups = class {
-	#options;
-	#groupable = new WeakMap();
-	#open = new Map();
-	#isTurnEndSet = false;
-	constructor(options) {
-		this.#options = options;
-	}
-	close() {
-		this.#open.clear();
-	}
-	scheduleFor(invocation) {
-		const groups = this.#open.get(invocation.plan);
-		if (groups === void 0 || !isPlain(invocation)) return void 0;
-		const { fleet } = this.#options;
-		let leastLoad = Infinity;
-		for (const worker of fleet.freeWorkers()) if (hasRoom$1(worker)) leastLoad = Math.min(leastLoad, fleet.loadOf(worker));
-		for (const { worker, members } of groups) if (fleet.loadOf(worker) <= leastLoad && isAlike(members[0].invocation, invocation)) return members[0].placement.schedule;
-	}
-	take(invocation, placement, { workMs }) {
-		const { plan } = invocation;
-		if (placement.reportsStart) {
-			this.#sendAll(plan);
-			return false;
-		}
-		if (workMs > .5 || !this.#mayGroup(plan) || !isPlain(invocation)) return false;
-		const [executor, other] = executorsOf(placement.schedule);
-		if (placement.isAlone || executor === void 0 || other !== void 0) return false;
-		const member = {
-			invocation,
-			placement
-		};
-		for (const group of this.#open.get(plan) ?? []) {
-			if (group.executor !== executor || !fits(group, member)) continue;
-			group.members.push(member);
-			if (group.members.length * workMs >= 4) this.#send(plan, group);
-			return true;
-		}
-		return this.#openWith(member, executor);
-	}
-	#openWith(member, executor) {
-		const { fleet, timers } = this.#options;
-		const { plan } = member.invocation;
-		const state = fleet.executor(executor);
-		const worker = state && fleet.worker(state.worker);
-		if (worker === void 0) return false;
-		const groups = this.#open.get(plan) ?? new Set();
-		this.#open.set(plan, groups.add({
-			executor,
-			worker,
-			members: [member]
-		}));
-		if (!this.#isTurnEndSet) timers.atTurnEnd(this.#onTurnEnd);
-		this.#isTurnEndSet = true;
-		return true;
-	}
-	#onTurnEnd = () => {
-		this.#isTurnEndSet = false;
-		for (const plan of this.#open.keys()) this.#sendAll(plan);
-	};
-	#sendAll(plan) {
-		for (const group of this.#open.get(plan) ?? []) this.#send(plan, group);
-	}
-	#send(plan, group) {
-		const { fleet, dispatcher } = this.#options;
-		const groups = this.#open.get(plan);
-		groups?.delete(group);
-		if (groups?.size === 0) this.#open.delete(plan);
-		const [first, ...others] = group.members.filter(({ invocation, placement }) => placementUnderWay(invocation.attempt) === placement);
-		if (first === void 0 || fleet.executor(group.executor) === void 0) return;
-		dispatcher.start(first.invocation, first.placement, { others: others.length === 0 ? void 0 : others.map(({ invocation }) => invocation) });
-	}
-	#mayGroup(plan) {
-		const { returnsAtOnce } = this.#options;
-		const isGroupable = this.#groupable.get(plan) ?? (isLinear(plan) && plan.definitions.values().every(returnsAtOnce));
-		this.#groupable.set(plan, isGroupable);
-		return isGroupable;
-	}
-};
-function isLinear({ dag: { nodes, edges }, order, limits, needs, hasTimedNodes }) {
-	if (limits.isLimited || needs !== void 0 || hasTimedNodes) return false;
-	const senders = new Set(edges.map(({ from }) => from));
-	return nodes.every((node) => isOneFunction(node) && node.retry === void 0) && senders.size === nodes.length - 1 && edges.every(({ from, to, parameter, when, value }) => order[order.indexOf(from) + 1] === to && parameter !== void 0 && (when ?? value) === void 0);
-}
-var isAlike = (one, other) => one.level === other.level && one.request.trace === other.request.trace;
-var fits = ({ members: [first] }, { invocation, placement }) => first.placement.sliceMs === placement.sliceMs && isAlike(first.invocation, invocation);
-function isPlain({ attempt, request, isSequential }) {
-	const { sessionToken, secrets, store, stream, given, only, depth, firstRun } = request;
-	if ((sessionToken ?? secrets ?? store ?? stream ?? given ?? only ?? depth ?? firstRun) !== void 0 || attempt.number > 1 || isSequential) return false;
-	if (request.isDryRun === true || request.keepsResults === true) return false;
-	let length = 0;
-	for (const parameters of request.arguments.values()) for (const argument of parameters.values()) length += "ref" in argument ? Infinity : argument.value.length;
-	return length <= GROUP_VALUES_LENGTH_MAX;
-}
 init_src$1();
 var Registries = class {
 	#bySpace = new Map();
@@ -30056,7 +29723,7 @@ var Dispatcher = class {
 			trace: invocation.request.trace
 		});
 	}
-	start(invocation, placement, { pinned, others } = {}) {
+	start(invocation, placement, pinned) {
 		const { ports } = this.#options;
 		const clusterStart = this.#options.clusterStart();
 		const { id, attempt, level, plan, request, minimumVersions } = invocation;
@@ -30064,8 +29731,7 @@ var Dispatcher = class {
 		const { dag, nodes, edges, subDags, withoutCloud, versions } = plan.start;
 		const isPlain = pinned === void 0 && minimumVersions.size === 0 && request.depth === void 0;
 		const session = isPlain ? emptySession(id, attempt.number, level) : pinned ?? this.#constrainedSession(invocation);
-		const nowUs = ports.clock.nowUs();
-		const timeoutMs = Math.max(0, (deadlineUsOf(invocation) - nowUs) / 1e3);
+		const timeoutMs = Math.max(0, (deadlineUsOf(invocation) - ports.clock.nowUs()) / 1e3);
 		const executors = executorsOf(schedule);
 		const messages = executors.map((executor) => {
 			const message = {
@@ -30100,7 +29766,6 @@ var Dispatcher = class {
 				only: request.only,
 				given: request.given,
 				...plan.dag.onFailure && { keepsOutcomes: true },
-				...others && { others: others.map((other) => memberOf$2(other, nowUs)) },
 				trace: request.trace
 			};
 			return [executorAddress(executor), message];
@@ -30149,11 +29814,6 @@ var Dispatcher = class {
 		return plan.dag.nodes.flatMap((node) => takesPart(schedule, node, executor) ? fleet.takeUnsent(state, definitionsIn(plan, node)) : []);
 	}
 };
-var memberOf$2 = (invocation, nowUs) => ({
-	invocation: invocation.id,
-	arguments: invocation.request.arguments,
-	timeoutMs: Math.max(0, (deadlineUsOf(invocation) - nowUs) / 1e3)
-});
 var longTokenOf = ({ request: { sessionToken } }) => (sessionToken?.length ?? 0) > 65536 ? sessionToken : void 0;
 function argumentsFor(all, schedule, executor) {
 	const needed = new Map();
@@ -30828,7 +30488,6 @@ var Invocations = class {
 	#onWaiting;
 	#merging;
 	#dispatcher;
-	#groups;
 	#watch;
 	#commits;
 	#locks;
@@ -30846,7 +30505,7 @@ var Invocations = class {
 	#parked;
 	#completed = 0;
 	constructor(options) {
-		const { ports, fleet, clusterStart, returnsAtOnce } = options;
+		const { ports, fleet, clusterStart } = options;
 		const pieces = new Pieces(ports.timers);
 		this.#ports = ports;
 		this.#fleet = fleet;
@@ -30866,12 +30525,6 @@ var Invocations = class {
 			begin: (invocation) => this.#begin(invocation)
 		});
 		this.#dispatcher = new Dispatcher(options);
-		this.#groups = returnsAtOnce && new CallGroups({
-			timers: ports.timers,
-			fleet,
-			dispatcher: this.#dispatcher,
-			returnsAtOnce
-		});
 		this.#answers = new Answers$1({
 			ports,
 			pieces,
@@ -30928,7 +30581,6 @@ var Invocations = class {
 	}
 	close() {
 		this.queue.close();
-		this.#groups?.close();
 		this.#watch.close();
 		for (const gate of this.#gates.values()) gate.close();
 		this.#locks.close();
@@ -31025,8 +30677,7 @@ var Invocations = class {
 	#place(invocation, line) {
 		if (line.isHeldByStorage(this.#ports.clock.nowUs() / 1e3)) return void 0;
 		if (invocation.plan.python !== "none" && invocation.attempt.number === 1 && line.isHeldByPython(Math.max(1, this.#fleet.size))) return void 0;
-		const ofGroup = line.underWay > 1 ? this.#groups?.scheduleFor(invocation) : void 0;
-		return this.#placer.place(invocation, this.queue.has(invocation), line, ofGroup);
+		return this.#placer.place(invocation, this.queue.has(invocation), line);
 	}
 	#start(invocation, line, placement) {
 		const { attempt, plan, conflictKeys } = invocation;
@@ -31046,7 +30697,7 @@ var Invocations = class {
 		else if (Number.isFinite(plan.limits.runningMs) || line.isAccepted) this.#watch.begin(invocation);
 		this.#dispatcher.announce(invocation, placement);
 		if (conflictKeys.size > 0) this.#dispatcher.pin(invocation, placement);
-		else if (line.underWay <= 1 || this.#groups?.take(invocation, placement, line) !== true) this.#dispatcher.start(invocation, placement);
+		else this.#dispatcher.start(invocation, placement);
 	}
 	#wait(invocation) {
 		const refusal = this.#placer.remote.refusalOf(invocation.plan);
@@ -31067,7 +30718,7 @@ var Invocations = class {
 				status: "running",
 				placement
 			};
-			this.#dispatcher.start(invocation, placement, { pinned: session });
+			this.#dispatcher.start(invocation, placement, session);
 		}
 	}
 	pause() {
@@ -32169,6 +31820,241 @@ var FunctionHistory = class {
 		this.#predictions.delete(versionId);
 	}
 };
+var SendWindow = class {
+	#sent = [];
+	#workMs = 0;
+	get hasRoom() {
+		return this.#workMs < 10;
+	}
+	add(attempt, workMs) {
+		this.#sent.push({
+			attempt,
+			workMs
+		});
+		this.#workMs += workMs;
+	}
+	acknowledge(attempt) {
+		this.#drop(0, this.#indexOf(attempt) + 1);
+	}
+	remove(attempt) {
+		const index = this.#indexOf(attempt);
+		if (index !== -1) this.#drop(index, 1);
+	}
+	#indexOf(attempt) {
+		return this.#sent.findIndex((sent) => sent.attempt === attempt);
+	}
+	#drop(from, count) {
+		if (count === 0) return;
+		for (const { workMs } of this.#sent.splice(from, count)) this.#workMs -= workMs;
+		if (this.#sent.length === 0) this.#workMs = 0;
+	}
+};
+init_src$1();
+var Fleet = class {
+	revision = 0;
+	load = 0;
+	slicedStops = 0;
+	#workers = new Map();
+	#lent = new Map();
+	#executors = new Map();
+	#availability = {
+		revision: -1,
+		isTaken: false,
+		untaken: 0,
+		workers: [],
+		executors: []
+	};
+	join(worker, executors, isExtra = false, lender) {
+		this.leave(worker);
+		const window = new SendWindow();
+		const warm = new Set();
+		const states = executors.map((id) => ({
+			id,
+			worker,
+			window,
+			load: 0,
+			report: void 0,
+			definitions: new Set(),
+			warm
+		}));
+		const joined = {
+			id: worker,
+			lender,
+			isExtra,
+			isDraining: false,
+			isSuspect: false,
+			busyAtUs: -Infinity,
+			computing: void 0,
+			reservation: void 0,
+			window,
+			unsliced: 0,
+			slicedStops: new Map(),
+			bulkAttempts: 0,
+			bulkUntilUs: 0,
+			executors: states,
+			keys: new Set()
+		};
+		this.#workers.set(worker, joined);
+		if (lender !== void 0) this.#lent.set(worker, joined);
+		for (const state of states) this.#executors.set(state.id, state);
+		this.revision += 1;
+	}
+	leave(worker) {
+		for (const { id, load } of this.#workers.get(worker)?.executors ?? []) {
+			this.#executors.delete(id);
+			this.load -= load;
+		}
+		this.revision += 1;
+		this.#workers.delete(worker);
+		this.#lent.delete(worker);
+	}
+	drain(worker) {
+		const state = this.#workers.get(worker);
+		if (state !== void 0) state.isDraining = true;
+		this.revision += 1;
+	}
+	takeUnsent(executor, definitions) {
+		const unsent = [];
+		for (const definition of definitions) {
+			this.warm(executor, qualify(definition.space, definition.name));
+			const version = functionVersionId(definition);
+			if (executor.definitions.has(version)) continue;
+			executor.definitions.add(version);
+			unsent.push(definition);
+		}
+		return unsent;
+	}
+	forgetDefinitions(executor) {
+		this.#executors.get(executor)?.definitions.clear();
+	}
+	evict(versionId) {
+		for (const { definitions } of this.#executors.values()) definitions.delete(versionId);
+		for (const { slicedStops } of this.#workers.values()) slicedStops.delete(versionId);
+	}
+	forgetWarm(name) {
+		for (const { warm } of this.#executors.values()) warm.delete(name);
+	}
+	suspect(worker, isSuspect) {
+		const state = this.#workers.get(worker);
+		if (state !== void 0) state.isSuspect = isSuspect;
+		this.revision += 1;
+	}
+	noteBusy(worker, atUs) {
+		const state = this.#workers.get(worker);
+		if (state !== void 0) state.busyAtUs = atUs;
+	}
+	noteComputing(worker, computing) {
+		if (worker.computing === void 0 !== (computing === void 0)) this.revision += 1;
+		worker.computing = computing;
+	}
+	noteDone(invocation) {
+		for (const worker of this.#workers.values()) if (worker.computing?.invocation === invocation) this.noteComputing(worker, void 0);
+	}
+	addUnsliced(worker, attempts) {
+		const state = this.#workers.get(worker);
+		if (state !== void 0) state.unsliced = Math.max(0, state.unsliced + attempts);
+	}
+	noteSlicedStop(workers, versionIds) {
+		this.slicedStops += 1;
+		for (const worker of workers) for (const id of versionIds) this.#workers.get(worker)?.slicedStops.set(id, this.slicedStops);
+	}
+	reserve(worker, reservation) {
+		const state = this.#workers.get(worker);
+		if (state !== void 0) state.reservation = reservation;
+		this.revision += 1;
+	}
+	endReservation(worker, invocation) {
+		const state = this.#workers.get(worker);
+		if (state?.reservation?.invocation !== invocation) return;
+		state.reservation = void 0;
+		this.revision += 1;
+	}
+	get size() {
+		return this.#workers.size - this.#lent.size;
+	}
+	lentWorkers() {
+		return [...this.#lent.values()];
+	}
+	workers() {
+		return [...this.#workers.values()];
+	}
+	get isTaken() {
+		return this.#currentAvailability().isTaken;
+	}
+	freeWorkers() {
+		return this.#currentAvailability().workers;
+	}
+	get hasRoom() {
+		return this.freeWorkers().some(hasRoom$1);
+	}
+	get total() {
+		return this.#workers.size;
+	}
+	get untaken() {
+		return this.#currentAvailability().untaken;
+	}
+	loadOf({ executors }) {
+		return executors.reduce((sum, { load }) => sum + load, 0);
+	}
+	isBusy(executor, nowUs) {
+		return this.wasBusyAfter(executor, nowUs - BUSY_REPORT_TTL_MS * 1e3);
+	}
+	wasBusyAfter(executor, sinceUs) {
+		const worker = this.#executors.get(executor)?.worker;
+		const state = worker === void 0 ? void 0 : this.#workers.get(worker);
+		return state !== void 0 && state.busyAtUs > sinceUs;
+	}
+	addLoad(executor, nodes) {
+		const after = Math.max(0, executor.load + nodes);
+		this.load += after - executor.load;
+		executor.load = after;
+	}
+	reported(executor, report) {
+		const state = this.#executors.get(executor);
+		if (state !== void 0) state.report = report;
+	}
+	warm(executor, name) {
+		if (executor.warm.has(name)) return;
+		executor.warm.add(name);
+		this.revision += 1;
+	}
+	utilisation() {
+		const own = [...this.#executors.values()].filter(({ worker }) => !this.#lent.has(worker));
+		return own.reduce((total, { report }) => total + (report?.utilisation ?? 0), 0) / Math.max(1, own.length);
+	}
+	workerIds() {
+		return [...this.#workers.keys()];
+	}
+	worker(id) {
+		return this.#workers.get(id);
+	}
+	executor(id) {
+		return this.#executors.get(id);
+	}
+	candidates() {
+		return this.#currentAvailability().executors;
+	}
+	#currentAvailability() {
+		if (this.#availability.revision === this.revision) return this.#availability;
+		const open = [...this.#workers.values()].filter(({ isDraining, lender }) => !isDraining && lender === void 0);
+		const untaken = open.filter((worker) => !isTaken(worker));
+		const trusted = untaken.filter(({ isSuspect }) => !isSuspect);
+		const free = trusted.length > 0 ? trusted : untaken;
+		this.#availability = {
+			revision: this.revision,
+			isTaken: untaken.length < open.length || this.#lent.values().some(isTaken),
+			untaken: untaken.length,
+			workers: free,
+			executors: free.flatMap(({ executors }) => executors)
+		};
+		return this.#availability;
+	}
+	isIdle(worker) {
+		return this.#workers.get(worker)?.executors.every(({ load }) => load === 0) ?? true;
+	}
+};
+var hasRoom$1 = ({ window }) => window.hasRoom;
+var isTaken = ({ computing, reservation }) => computing !== void 0 || reservation !== void 0;
 init_src$1();
 var BUSY_LOAD = 4;
 var WARM_STEP = 32;
@@ -32328,11 +32214,11 @@ var Placer = class {
 	get mayGrow() {
 		return this.#fleet.size < this.#options.workersMax;
 	}
-	place(invocation, isWaiting, line, ofGroup) {
+	place(invocation, isWaiting, line) {
 		if (this.#mustWait(invocation.plan)) return void 0;
 		const placedUs = this.#options.ports.clock.nowUs();
 		const needs = this.#needsOf(invocation, isWaiting, line.paced(placedUs / 1e3));
-		const placed = (ofGroup && this.#join(ofGroup, needs)) ?? this.#choose(invocation, needs);
+		const placed = this.#choose(invocation, needs);
 		if (placed === void 0) return void 0;
 		const { schedule, sliceMs } = placed;
 		const { isAlone, isUntried } = needs;
@@ -32395,14 +32281,6 @@ var Placer = class {
 			isBulk: this.bulk.isExpected(invocation),
 			isUntried: history.isUntried(plan),
 			paced
-		};
-	}
-	#join(schedule, needs) {
-		if (needs.isAlone || needs.isBulk || this.#options.place !== void 0) return void 0;
-		const [place] = schedule.values();
-		for (const executor of this.#fleet.candidates()) if (executor.id === place?.executor && hasRoom$1(executor)) return {
-			schedule,
-			sliceMs: this.#sliceFor(schedule, needs)
 		};
 	}
 	#choose(invocation, needs) {
@@ -33549,7 +33427,6 @@ var Scheduler = class {
 			attemptTimeoutMs: options.attemptTimeoutMs ?? 2e3,
 			queueMs: options.queueMs ?? 1e3,
 			writesPerPartMax: options.writesPerPartMax,
-			returnsAtOnce: options.returnsAtOnce,
 			onWaiting: evaluate
 		});
 		this.pause = new Pause({
@@ -33695,9 +33572,6 @@ var Scheduler = class {
 				break;
 			case "scheduler.sink":
 				this.#longSteps.take(message.invocation, isLong$1(message.session.causalContext), () => this.#invocations.onSink(message));
-				break;
-			case "scheduler.results":
-				this.#onResults(message);
 				break;
 			case "scheduler.session":
 				this.#invocations.onSession(message);
@@ -33869,22 +33743,6 @@ var Scheduler = class {
 		const refusal = admitted.ok ? this.#remote.refusalOf(admitted.value.plan) : admitted.failure;
 		if (refusal !== void 0) refuse$2(request, refusal, this.#ports);
 		else if (admitted.ok) this.#invocations.take(request, admitted.value);
-	}
-	#onResults({ node, level, results }) {
-		for (const { invocation, value, time } of results) {
-			const sink = {
-				invocation,
-				attempt: 1,
-				node,
-				value,
-				time,
-				session: emptySession(invocation, 1, level)
-			};
-			this.#invocations.onSink({
-				type: "scheduler.sink",
-				...sink
-			});
-		}
 	}
 	#onReport(message) {
 		const keys = this.#fleet.worker(message.worker)?.keys;
@@ -40755,7 +40613,6 @@ var createServerRoles = (options) => {
 		clusterStart: incarnation,
 		attemptTimeoutMs: options.attemptTimeoutMs,
 		queueMs: options.queueMs,
-		returnsAtOnce: options.returnsAtOnce,
 		strategies: tuning?.strategies,
 		writesPerPartMax: tuning?.writesPerPartMax,
 		onDrained: options.onDrained,
@@ -41032,26 +40889,6 @@ var NO_PATH = [
 	"",
 	0
 ];
-var NO_WAITS$1 = {
-	reading: 0,
-	storing: 0,
-	outside: 0
-};
-function pathAfter(before, name, computedMs) {
-	return computedMs === 0 ? void 0 : extended(before ?? NO_PATH, name, computedMs, NO_WAITS$1);
-}
-function extended(before, name, computedMs, { reading, storing, outside }) {
-	const computedUs = Math.round(computedMs * 1e3);
-	return [
-		before[0] + computedUs,
-		before[1] + reading,
-		before[2] + storing,
-		before[3] + outside,
-		before[4] + computedUs,
-		computedUs >= before[6] ? name : before[5],
-		Math.max(computedUs, before[6])
-	];
-}
 var CallTimer = class {
 	computedMs = 0;
 	#clock;
@@ -41145,18 +40982,30 @@ var CallTimer = class {
 		return this.#awaited > this.#awaitedOutside && waitUs >= 1e5 ? waitUs : 0;
 	}
 	path(name) {
-		if (this.computedMs === 0) return void 0;
-		return extended(this.#before ?? NO_PATH, name, this.computedMs, this.#waitedUs);
+		return this.computedMs === 0 ? void 0 : this.#after(this.#before ?? NO_PATH, name);
 	}
 	nodeTimes({ name, objective }) {
 		if (this.#readyUs === void 0 || objective === void 0) return this.#nodesBefore;
-		const path = extended(NO_PATH, name, this.computedMs, this.#waitedUs);
+		const path = this.#after(NO_PATH, name);
 		const elapsedUs = Math.max(this.#clock.nowUs() - this.#readyUs, path[0]);
 		return [...this.#nodesBefore ?? [], {
 			function: name,
 			elapsedUs,
 			path
 		}];
+	}
+	#after(before, name) {
+		const { reading, storing, outside } = this.#waitedUs;
+		const computedUs = Math.round(this.computedMs * 1e3);
+		return [
+			before[0] + computedUs,
+			before[1] + reading,
+			before[2] + storing,
+			before[3] + outside,
+			before[4] + computedUs,
+			computedUs >= before[6] ? name : before[5],
+			Math.max(computedUs, before[6])
+		];
 	}
 };
 var MailOrder = class {
@@ -41287,7 +41136,7 @@ var TimeOuts = class {
 	}
 	confirm(local, timeOut, end, then) {
 		const { mayHaveWaited, ...times } = timeOut;
-		if (!mayHaveWaited && times.cutShortUs + times.stalledUs === 0 || end.outcome.status !== "failed" || this.#ports.isUpgrading?.() === true) {
+		if (!mayHaveWaited && times.cutShortUs + times.stalledUs === 0 || end.outcome.status !== "failed") {
 			then(end);
 			return;
 		}
@@ -41456,22 +41305,25 @@ var WAITING_REQUESTS = new Set([
 ]);
 var CANCELLED = { status: "cancelled" };
 var CallRunner = class {
-	busy;
 	#options;
 	#cloud;
 	#runs = new Map();
 	#waiting = [];
+	#utilisation;
 	constructor(options) {
 		this.#options = options;
-		this.busy = new Utilisation(options.ports.clock);
+		this.#utilisation = new Utilisation(options.ports.clock);
 		this.#cloud = options.cloud;
+	}
+	utilisation() {
+		return this.#utilisation.share();
 	}
 	returnsAtOnce(definition) {
 		return this.#options.host.returnsAtOnce?.(definition) === true;
 	}
 	whenFree(local, begin) {
 		if (local.isCancelled) return;
-		if (this.#runs.size < 4096 || local.begun !== void 0) begin();
+		if (this.#runs.size < 4096) begin();
 		else this.#waiting.push({
 			local,
 			begin
@@ -41525,7 +41377,6 @@ var CallRunner = class {
 	cancelAll(local) {
 		local.isCancelled = true;
 		local.cancelWaits();
-		local.group?.drop(local);
 		for (const call of local.calls) {
 			this.#options.host.cancel(call.id);
 			this.#end(call, CANCELLED, STOPPED);
@@ -41626,8 +41477,7 @@ var CallRunner = class {
 			return;
 		}
 		const { executor, worker, ports, host, effects, messenger } = this.#options;
-		const { invocation, attempt, begun } = local;
-		local.begun = void 0;
+		const { invocation, attempt } = local;
 		const { timer, timeoutMs, nesting } = spec;
 		const isTraced = nesting?.isTraced ?? local.trace;
 		const { node, path, retry, name } = spec.id;
@@ -41651,7 +41501,7 @@ var CallRunner = class {
 				timeoutMs
 			},
 			mailbox: new Mailbox(ports.timers),
-			startedUs: begun?.startedUs ?? ports.clock.nowUs(),
+			startedUs: ports.clock.nowUs(),
 			timer,
 			session,
 			nesting,
@@ -41677,15 +41527,15 @@ var CallRunner = class {
 		timer.beginFunction();
 		local.calls.add(call);
 		this.#runs.set(call, run);
-		this.busy.begin();
+		this.#utilisation.begin();
 		messenger.open(call);
-		if (isTraced && begun === void 0) emitStarted(ports, call, values);
-		if (!isTraced && local.trace) run.untraced = values;
+		if (isTraced) emitStarted(ports, call, values);
+		else if (local.trace) run.untraced = values;
 		const deadlineUs = Math.min(local.deadlineUs, nesting?.deadlineUs ?? Infinity);
 		run.beganUs = call.startedUs - (ports.stoodStillUs?.() ?? 0);
 		const leftMs = Math.max(1, (deadlineUs - run.beganUs) / 1e3);
 		const onWait = local.start.reportsWait === true ? () => this.#reportWait(local) : void 0;
-		(begun ?? host).start({
+		host.start({
 			id: call.id,
 			firstRun: local.start.firstRun,
 			definition: call.definition,
@@ -41912,7 +41762,7 @@ var CallRunner = class {
 		if (untraced === void 0 || traced.status === "failed") emitFinished(ports, call, traced, isDropped);
 		call.local.calls.delete(call);
 		this.#runs.delete(call);
-		this.busy.end();
+		this.#utilisation.end();
 		effects.forget(call);
 		messenger.close(call);
 		outbound.forget(call);
@@ -42111,10 +41961,6 @@ var CallStream = class {
 		});
 	}
 };
-var duringUpgrade = (type) => ({
-	type: "unavailable",
-	detail: `cloud.${type} cannot be used until the cluster's upgrade has ended, ten minutes after its last older machine has left.`
-});
 var FlushedWrites = class {
 	#unflushed;
 	#durable;
@@ -42422,8 +42268,6 @@ var LocalAttempt = class {
 	nodesLeft;
 	underWay = new Set();
 	backOffs = new Set();
-	group;
-	begun;
 	hasReportedWait = false;
 	hasReported = false;
 	isCancelled = false;
@@ -42506,7 +42350,6 @@ var LocalAttempt = class {
 		return this.#token;
 	}
 	get isBusy() {
-		if (this.group !== void 0) return true;
 		return !this.hasReported && (this.calls.size > 0 || this.underWay.size > 0);
 	}
 	get finished() {
@@ -42893,7 +42736,6 @@ var CloudApi = class {
 		}
 	}
 	#watch(call, keys) {
-		if (this.#options.ports.isUpgrading?.() === true) return duringUpgrade("watch");
 		const watched = joinWatched(call.session.watched, keys);
 		const failure = watchFailure(watched);
 		if (failure === void 0) call.session = {
@@ -43229,275 +43071,6 @@ var EffectGate = class {
 		this.#requests.close();
 	}
 };
-init_src$1();
-var LIMIT_SLACK_MS = 1;
-var GroupRun = class {
-	#options;
-	#sliceMs;
-	#stage;
-	#waiting;
-	#done = [];
-	#current;
-	#passed;
-	#isOver = false;
-	#computedMs = 0;
-	#meter = {
-		computedMs: 0,
-		setWaitsForInstance: (waits) => {
-			if (waits || this.#isOver) this.#dissolve()?.call.meter?.setWaitsForInstance(waits);
-		}
-	};
-	constructor(options, locals) {
-		const first = must(locals[0], "a group has a member");
-		const source = must(first.sourcesOn(options.executor)[0], "a DAG has a source");
-		this.#options = options;
-		this.#sliceMs = first.start.sliceMs;
-		this.#stage = stageOf(first, source.id, void 0);
-		this.#waiting = [];
-		for (const local of locals.toReversed()) {
-			local.group = this;
-			this.#waiting.push({
-				local,
-				value: void 0,
-				time: void 0
-			});
-		}
-	}
-	start() {
-		this.#options.calls.busy.begin();
-		this.#goOn();
-	}
-	drop(local) {
-		const current = this.#current;
-		local.group = void 0;
-		this.#waiting = this.#waiting.filter((member) => member.local !== local);
-		this.#done = this.#done.filter((member) => member.local !== local);
-		if (current?.local !== local) return;
-		this.#options.host.cancel(current.id);
-		emitFinished(this.#options.ports, current, { status: "cancelled" }, false);
-		this.#current = void 0;
-		this.#meter.computedMs = 0;
-		this.#goOn();
-	}
-	#goOn() {
-		const { after, node } = this.#stage;
-		const [first] = this.#done;
-		if (after === void 0) this.#report();
-		else if (this.#waiting.length === 0 && first !== void 0) {
-			this.#stage = stageOf(first.local, after, node);
-			this.#waiting = this.#done.splice(0).toReversed();
-		}
-		const member = this.#waiting.at(-1);
-		const values = member && this.#valuesOf(member);
-		if (member === void 0 || values === void 0) {
-			this.#dissolve();
-			return;
-		}
-		const { definition } = this.#stage;
-		const { id, leftMs } = this.#begin(member, values, this.#leftMsOf(member));
-		const limitMs = Math.min(leftMs, definition.timeoutMs);
-		this.#options.host.start({
-			id,
-			definition,
-			arguments: values,
-			leftMs,
-			sliceMs: this.#sliceMs,
-			meter: this.#meter,
-			onWait: () => void this.#dissolve(),
-			next: (value) => this.#handOver(value, limitMs)
-		}, this.#listener);
-	}
-	#listener = {
-		request: (request, reply) => this.#dissolve()?.listener.request(request, reply),
-		log: (level, text) => {
-			const call = this.#current;
-			this.#passed?.listener.log(level, text);
-			if (call?.local.trace !== true) return;
-			call.traceBudget ??= new TraceBudget(this.#options.ports.events, originOf$1(call));
-			call.traceBudget.log(level, text);
-		},
-		finished: (outcome) => {
-			if (!this.#isOver && outcome.status === "returned" && isShort(outcome.value)) {
-				this.#end(outcome.value);
-				if (this.#computedMs > 10) this.#dissolve();
-				else this.#goOn();
-				return;
-			}
-			if (outcome.status === "failed" && isLost(outcome)) this.#restartDone(outcome.failure.detail);
-			this.#dissolve(({ call: { meter }, listener }) => {
-				if (meter !== void 0) meter.computedMs += this.#meter.computedMs;
-				listener.finished(outcome);
-			});
-		}
-	};
-	#handOver(value, limitMs) {
-		const member = this.#waiting.at(-1);
-		if (member === void 0 || !isShort(value)) return void 0;
-		const values = this.#valuesOf(member);
-		const leftMs = this.#leftMsOf(member);
-		const ownLimitMs = Math.min(leftMs, this.#stage.definition.timeoutMs);
-		if (values === void 0 || Math.abs(ownLimitMs - limitMs) > LIMIT_SLACK_MS) return void 0;
-		this.#end(value);
-		return this.#begin(member, values, leftMs);
-	}
-	#restartDone(cause) {
-		for (const { local } of this.#done.splice(0)) {
-			local.group = void 0;
-			this.#options.calls.restart(local, this.#stage.node, local.start.session, lostReason(cause));
-		}
-	}
-	#leftMsOf({ local }) {
-		return Math.max(1, (local.deadlineUs - runningUs(this.#options.ports)) / 1e3);
-	}
-	#valuesOf({ local, value }) {
-		const { node, definition, ports } = this.#stage;
-		const given = local.argumentsOf(node);
-		const values = [];
-		for (const { name } of definition.parameters) {
-			const argument = ports.has(name) ? { value } : given?.get(name);
-			if (argument !== void 0 && "ref" in argument) return void 0;
-			values.push(argument?.value);
-		}
-		return values;
-	}
-	#begin(member, values, leftMs) {
-		const { executor, worker, ports } = this.#options;
-		const { node, definition } = this.#stage;
-		const { local } = member;
-		const { session } = local.start;
-		const { invocation, attempt } = session;
-		const call = {
-			member,
-			local,
-			executor,
-			worker,
-			definition,
-			session,
-			leftMs,
-			id: callAddress({
-				executor,
-				invocation,
-				attempt,
-				node
-			}),
-			path: node,
-			retry: 0,
-			arguments: values,
-			startedUs: ports.clock.nowUs(),
-			traceBudget: void 0
-		};
-		this.#waiting.pop();
-		this.#current = call;
-		emitStarted(ports, call, values);
-		return call;
-	}
-	#end(value) {
-		const { ports } = this.#options;
-		const { after, definition } = this.#stage;
-		const call = must(this.#current, "a call of the group is under way");
-		const { member, local, session } = call;
-		emitFinished(ports, call, {
-			status: "returned",
-			value
-		}, false);
-		if (after !== void 0 && local.trace && ports.events.isListening("function.triggered")) emitTriggered(ports, call, after, {
-			session,
-			value
-		});
-		member.value = value;
-		member.time = pathAfter(member.time, definition.name, this.#meter.computedMs);
-		local.nodesLeft -= 1;
-		this.#computedMs += this.#meter.computedMs;
-		this.#meter.computedMs = 0;
-		this.#current = void 0;
-		this.#done.push(member);
-	}
-	#report() {
-		const { ports, onAttemptDone } = this.#options;
-		const level = this.#done[0]?.local.start.session.level;
-		if (level === void 0) return;
-		const results = [];
-		for (const { local, value, time } of this.#done.splice(0)) {
-			local.group = void 0;
-			onAttemptDone(local);
-			results.push({
-				invocation: local.invocation,
-				value,
-				time
-			});
-		}
-		const { node } = this.#stage;
-		ports.transport.send(SCHEDULER, {
-			type: "scheduler.results",
-			node,
-			level,
-			results
-		});
-	}
-	#dissolve(first) {
-		const { node, before, after } = this.#stage;
-		const current = this.#current;
-		if (!this.#isOver) this.#options.calls.busy.end();
-		this.#isOver = true;
-		this.#current = void 0;
-		if (current !== void 0) {
-			const start = (call, listener) => this.#passed = {
-				call,
-				listener
-			};
-			current.local.begun = {
-				startedUs: current.startedUs,
-				start
-			};
-			this.#release(current.member, before, node);
-		}
-		if (after === void 0) this.#report();
-		if (this.#passed !== void 0) first?.(this.#passed);
-		for (const member of this.#done.splice(0)) this.#releaseLater(member, node, must(after, "the last stage has reported"));
-		for (const member of this.#waiting.splice(0).toReversed()) this.#releaseLater(member, before, node);
-		return this.#passed;
-	}
-	#releaseLater(member, from, to) {
-		this.#options.pieces.later(() => this.#release(member, from, to));
-	}
-	#release({ local, value, time }, from, to) {
-		const { invocation, attempt, start } = local;
-		const triggers = new Map();
-		if (from !== void 0) {
-			const edge = {
-				from,
-				to,
-				value,
-				time,
-				session: start.session
-			};
-			triggers.set(from, {
-				type: "executor.trigger",
-				invocation,
-				attempt,
-				...edge
-			});
-		}
-		local.group = void 0;
-		this.#options.nodes.start(local, to, triggers);
-	}
-};
-var isShort = (value) => value === void 0 || value.length <= 4096;
-function stageOf(local, node, before) {
-	const { function: name, timeoutMs } = local.nodeOf(node);
-	const definition = functionOf$1(local.callees, must(name, `${node} is one function`));
-	const edges = before === void 0 ? [] : local.outgoing(before).edges;
-	return {
-		node,
-		definition: timeoutMs === void 0 ? definition : {
-			...definition,
-			timeoutMs
-		},
-		before,
-		after: local.outgoing(node).targets[0],
-		ports: new Set(edges.map(({ parameter }) => parameter))
-	};
-}
 init_src$1();
 var UNANSWERED = {
 	type: "unavailable",
@@ -44150,7 +43723,7 @@ var Chains = class {
 		const { id, frame } = this.#list.step;
 		const results = new Map();
 		this.#results.forEach((result, index) => results.set(index, result));
-		const ended = this.#list.isUpgrading && this.#done === void 0 ? Array.from(results, ([index, one]) => [`${id.path}[${index}]`, returned(one)]) : withDoneItems(frame.given, id.path, results);
+		const ended = withDoneItems(frame.given, id.path, results);
 		return new Map([...this.#pending.flatMap((one) => [...one]), ...ended]);
 	}
 };
@@ -44181,10 +43754,6 @@ var Starts = class {
 		this.#whenCounted(check);
 	}
 	signal(request, then) {
-		if (this.#options.isUpgrading?.() === true) {
-			then(duringUpgrade(request.type));
-			return;
-		}
 		const { local, path, worker } = this.#call;
 		const { run } = request;
 		const resume = request.type === "resume" ? {
@@ -45228,14 +44797,13 @@ var NestedRunner = class {
 		} : given;
 		const runnerOf = (node) => this.#nestedNode(node);
 		const { requests } = this;
-		const { clock, isUpgrading } = ports;
+		const { clock } = ports;
 		return new Invokes({
 			calls,
 			strategies,
 			requests,
 			runnerOf,
-			clock,
-			isUpgrading
+			clock
 		}, call);
 	}
 	runShare(local, message, then) {
@@ -45447,8 +45015,7 @@ var NestedRunner = class {
 			ahead,
 			sharesEntries: local.attempt === 1 && node.function !== void 0 && node.retry === void 0 && ahead.size === 0 && !runLimitsOf(local.space).isLimited && step.sources.every((one) => one.parameter === port || !("ref" in one)) && this.#options.calls.returnsAtOnce(functionOf$1(callees, node.function)),
 			runItem: this.#nestedCall(node),
-			loadParts: (parts, then) => this.requests.loadParts(step.frame.local, step.id, parts, then),
-			isUpgrading: this.#options.ports.isUpgrading?.() === true
+			loadParts: (parts, then) => this.requests.loadParts(step.frame.local, step.id, parts, then)
 		};
 	}
 	#runList(node, step, outer) {
@@ -46424,7 +45991,6 @@ var Executor = class {
 	#pruner;
 	#lister;
 	#nested;
-	#pieces;
 	#definitions = new Definitions$1();
 	#attempts = new InFlightMap();
 	#early = new Map();
@@ -46444,7 +46010,6 @@ var Executor = class {
 		this.#worker = options.worker;
 		this.#ports = options.ports;
 		this.#host = options.host;
-		this.#pieces = new Pieces(options.ports.timers);
 		this.#strategies = options.strategies ?? correctedProtocol;
 		this.#effects = new EffectGate(options.ports, this.address, options.incarnation);
 		this.#messenger = new Messenger({
@@ -46520,8 +46085,7 @@ var Executor = class {
 	receive(message) {
 		switch (message.type) {
 			case "executor.start":
-				if (message.others === void 0) this.#onStart(message);
-				else this.#onGroup(message);
+				this.#onStart(message);
 				if (message.reportsStart === true) this.#reportStarted(message);
 				break;
 			case "executor.trigger":
@@ -46595,7 +46159,6 @@ var Executor = class {
 		for (const { cancel } of this.#early.values()) cancel();
 		for (const local of this.#attempts.values()) local.cancelWaits();
 		this.#cancelSweep?.();
-		this.#pieces.close();
 		this.#cloud.close();
 		this.#nested.close();
 		this.#pruner.close();
@@ -46605,52 +46168,19 @@ var Executor = class {
 	}
 	statistics() {
 		let calls = 0;
-		for (const local of this.#attempts.values()) calls += local.group === void 0 ? local.calls.size : 1;
-		const utilisation = this.#calls.busy.share();
+		for (const local of this.#attempts.values()) calls += local.calls.size;
+		const utilisation = this.#calls.utilisation();
 		return {
 			calls,
 			utilisation,
 			pinnedFunctions: this.#host.pinnedFunctions()
 		};
 	}
-	#onGroup({ others = [], ...first }) {
-		const { attempt, level } = first.session;
-		const members = [];
-		this.#onStart(first, members);
-		for (const { invocation, arguments: values, timeoutMs } of others) {
-			const session = emptySession(invocation, attempt, level);
-			this.#onStart({
-				...first,
-				definitions: [],
-				session,
-				arguments: values,
-				timeoutMs
-			}, members);
-		}
-		if ((members[0]?.callees.functions.values())?.every((one) => this.#calls.returnsAtOnce(one)) !== true) {
-			for (const local of members) this.#startSources(local);
-			return;
-		}
-		new GroupRun({
-			executor: this.id,
-			worker: this.#worker,
-			ports: this.#ports,
-			host: this.#host,
-			calls: this.#calls,
-			nodes: this.#runner,
-			pieces: this.#pieces,
-			onAttemptDone: (local) => this.#end(local)
-		}, members).start();
-	}
-	#onStart(message, members) {
+	#onStart(message) {
 		const id = attemptIdOf(message.session);
 		this.#definitions.add(message.definitions);
 		if (this.#attempts.has(id) || this.#ended.has(id)) return;
-		const callees = members?.[0]?.callees;
-		const parts = callees ? {
-			callees,
-			nodesHere: message.nodes.length
-		} : this.#partsOf(message);
+		const parts = this.#partsOf(message);
 		if (parts === void 0) return;
 		this.#sweepLater();
 		const deadlineUs = runningUs(this.#ports) + message.timeoutMs * 1e3;
@@ -46661,8 +46191,7 @@ var Executor = class {
 			worker: this.#worker
 		});
 		this.#attempts.set(id, local);
-		if (members === void 0) this.#startSources(local);
-		else members.push(local);
+		this.#startSources(local);
 		const early = this.#early.get(id);
 		if (early === void 0) return;
 		this.#early.delete(id);
@@ -83867,14 +83396,6 @@ var FIND_FORMER_NAMES = topic({
 	answer: array(string().nullable()),
 	timeoutMs: QUESTION_TIMEOUT_MS
 });
-var isUpgrading = ({ machines }) => admitsLastRelease(machines.view().protocol);
-function refusalDuringUpgrade(cluster, what) {
-	if (!isUpgrading(cluster)) return void 0;
-	return {
-		type: "unavailable",
-		detail: `${what} cannot be used until the cluster's upgrade has ended, ten minutes after its last older machine has left.`
-	};
-}
 init_src$1();
 init_zod();
 var storedArgument = union([object({ value: string() }), object({
@@ -85281,10 +84802,10 @@ async function earlierDefinitionsOf({ dags, functions }, program, atMs) {
 }
 init_src$1();
 var kindOf = (draft) => "nodes" in draft ? "dag" : "function";
-function refusalOfOnFailure(cluster, draft, find) {
+function refusalOfOnFailure(draft, find) {
 	if (draft.onFailure === void 0) return void 0;
 	const signatureOf = signaturesOf((name) => name === draft.name && "source" in draft ? draft : find.function(name), (name) => name === draft.name && "nodes" in draft ? draft : find.dag(name));
-	const refusal = refusalDuringUpgrade(cluster, "\"onFailure\"") ?? refusalOfHandler(draft.onFailure, signatureOf);
+	const refusal = refusalOfHandler(draft.onFailure, signatureOf);
 	return refusal && {
 		...refusal,
 		[kindOf(draft)]: draft.name
@@ -85332,9 +84853,9 @@ function refusalOfPaths(draft, find) {
 		};
 	}
 }
-function refusalOfLimits(cluster, draft, find) {
+function refusalOfLimits(draft, find) {
 	if (draft.limits === void 0) return void 0;
-	const refusal = refusalDuringUpgrade(cluster, "\"limits\"") ?? refusalOfPaths(draft, find);
+	const refusal = refusalOfPaths(draft, find);
 	return refusal && {
 		...refusal,
 		[kindOf(draft)]: draft.name
@@ -85408,8 +84929,6 @@ var Catalog = class {
 		return kind === "dag" ? this.dags : this.functions;
 	}
 	putDag = (draft, precondition, { restores } = {}) => this.#change(async () => {
-		const tooEarly = this.refusalOfNewFields(draft);
-		if (tooEarly !== void 0) return fail$1(tooEarly);
 		const functionIds = draft.nodes.map((node) => this.#idOfCallee(node));
 		const stamp = await this.#stampOfSave(this.dags, draft.name, restores);
 		const [problem] = stamp.version === 0 ? [] : this.problemsOf(draft);
@@ -85492,28 +85011,19 @@ var Catalog = class {
 	problemsOf(draft) {
 		return validateDag(draft, this.functions.named, this.dags.named);
 	}
-	refusalOfNewFields(draft) {
-		if (draft.nodes.some(({ wait }) => wait?.cors !== void 0)) return refusalDuringUpgrade(this.#cluster, "The \"cors\" of a wait");
-		return hasRequiredEdges(draft) ? refusalDuringUpgrade(this.#cluster, "Required edges") : void 0;
-	}
 	refusalOfLanguage({ language }) {
 		if (language !== "python") return void 0;
-		const type = "unsupported-language";
-		if (this.#cluster.space !== "main") return {
-			type,
+		if (this.#cluster.space === "main") return void 0;
+		return {
+			type: "unsupported-language",
 			detail: PYTHON_ONLY_IN_MAIN
-		};
-		const tooEarly = refusalDuringUpgrade(this.#cluster, "Python");
-		return tooEarly && {
-			...tooEarly,
-			type
 		};
 	}
 	refusalOfOnFailure(draft) {
-		return refusalOfOnFailure(this.#cluster, draft, this.lookup());
+		return refusalOfOnFailure(draft, this.lookup());
 	}
 	refusalOfSettings(draft) {
-		return this.refusalOfOnFailure(draft) ?? refusalOfLimits(this.#cluster, draft, this.lookup());
+		return this.refusalOfOnFailure(draft) ?? refusalOfLimits(draft, this.lookup());
 	}
 	limitedOf = (target) => limitedOf(target.kind === "dag" ? this.dags.named(target.dag.name) : this.functions.named(target.name));
 	allLimited = () => this.#all().flatMap((one) => limitedOf(one) ?? []);
@@ -85634,7 +85144,7 @@ var Catalog = class {
 		const { machines } = this.#cluster;
 		const controller = machines.controller();
 		const ids = controller && await machines.calls.call(controller, FIND_FORMER_NAMES, asked);
-		if (typeof ids !== "object") return isUpgrading(this.#cluster) ? void 0 : FORMER_NAMES_UNKNOWN;
+		if (typeof ids !== "object") return FORMER_NAMES_UNKNOWN;
 		for (const [at, { kind, name }] of asked.entries()) this.of(kind).learn(name, ids[at] ?? null);
 	}
 	serveFormerNames(term) {
@@ -87204,9 +86714,7 @@ var Triggers = class {
 		const targets = this.#targetsWith(given);
 		for (const body of bodies) {
 			const checked = checkTrigger(body, targets);
-			const option = ["rollbackOn5xx", "stream"].find((one) => body.http?.[one] === true);
-			const tooEarly = option && refusalDuringUpgrade(this.#deps.cluster, `"${option}"`);
-			const failure = checked.ok ? tooEarly ?? (body.schedule && await this.#schedules?.check(body.schedule)) : checked.failure;
+			const failure = checked.ok ? body.schedule && await this.#schedules?.check(body.schedule) : checked.failure;
 			if (failure !== void 0) return {
 				...failure,
 				trigger: body.name
@@ -87578,11 +87086,6 @@ var ImportPlan = class {
 				...emptyDag,
 				dag
 			};
-			const tooEarly = this.#deps.catalog.refusalOfNewFields(draft);
-			if (tooEarly !== void 0) return {
-				...tooEarly,
-				dag
-			};
 			const stored = this.#deps.catalog.dags.named(draft.name);
 			const [problem] = [...validateStoredDag(draft, this.#functionAfter, this.#dagAfter), ...this.#drafts.isDeploy === true ? mistakesIn(draft, stored) : []];
 			if (problem !== void 0) return {
@@ -87593,7 +87096,7 @@ var ImportPlan = class {
 		}
 	}
 	#checkSettings() {
-		const { catalog, cluster } = this.#deps;
+		const { catalog } = this.#deps;
 		const { removed } = this.#drafts;
 		const gone = new Set(pathsOf(removed));
 		const brought = [...this.#functions.drafts().values(), ...this.#dags.drafts().values()];
@@ -87611,8 +87114,8 @@ var ImportPlan = class {
 		return [
 			...(removed?.functions ?? []).map((name) => handlerInUse("function", name, users)),
 			...(removed?.dags ?? []).map((name) => handlerInUse("dag", name, users)),
-			...[...brought, ...mayBreak].map((one) => refusalOfOnFailure(cluster, one, find)),
-			...brought.map((one) => refusalOfLimits(cluster, one, find))
+			...[...brought, ...mayBreak].map((one) => refusalOfOnFailure(one, find)),
+			...brought.map((one) => refusalOfLimits(one, find))
 		].find((failure) => failure !== void 0);
 	}
 	#dagWarnings() {
@@ -88658,7 +88161,7 @@ function soleMachine(storageNodes, originMs, ports, release) {
 		epoch: 1,
 		generation: 1,
 		originMs,
-		protocol: 25,
+		protocol: 26,
 		machines: [{
 			...self,
 			state: "ready",
@@ -97232,10 +96735,7 @@ function makeSpaceControl(deps) {
 			{ start: (term) => {
 				if (placed.remote === void 0) return;
 				const { calls } = cluster.machines;
-				const refuse = (error) => {
-					if (isUpgrading(cluster)) throw error;
-					return fail$1(failureOfRefusal(error));
-				};
+				const refuse = (error) => fail$1(failureOfRefusal(error));
 				calls.serve(FIND_PAST_RUN, (id) => runs.findPast(id).then(succeed, refuse), term);
 				const { handlers } = invocations.accepted;
 				calls.serve(START_HANDLER, (one) => handlers.accept(one).catch(ignoreRefusal), term);
@@ -101334,7 +100834,7 @@ async function bindGiven(context, dag, { rawBody, rerun, brought, isDryRun }) {
 		mocks.set(node, mocked(JSON.stringify(value)));
 	}
 	const isRetry = rerun !== void 0 && (rerun.only ?? rerun.from) === void 0;
-	const isInFamily = isRetry && isDryRun !== true && !isUpgrading(context.cluster);
+	const isInFamily = isRetry && isDryRun !== true;
 	const past = rerun && await findEarlier(context, rerun.invocation, isInFamily);
 	if (past?.ok === false) return past;
 	const retried = isRetry ? past?.value : void 0;
@@ -101823,3 +101323,846 @@ async function testFolder(folder = ".", options = {}) {
 	return clock.settle(start(folder, options, clock));
 }
 export { lattice, servePython, testCloud, testFolder };
+
+// ===== @jridgewell/gen-mapping 0.3.13 =====
+//
+// Copyright 2024 Justin Ridgewell <justin@ridgewell.name>
+//
+// Permission is hereby granted, free of charge, to any person obtaining a copy
+// of this software and associated documentation files (the "Software"), to deal
+// in the Software without restriction, including without limitation the rights
+// to use, copy, modify, merge, publish, distribute, sublicense, and/or sell
+// copies of the Software, and to permit persons to whom the Software is
+// furnished to do so, subject to the following conditions:
+//
+// The above copyright notice and this permission notice shall be included in
+// all copies or substantial portions of the Software.
+//
+// THE SOFTWARE IS PROVIDED "AS IS", WITHOUT WARRANTY OF ANY KIND, EXPRESS OR
+// IMPLIED, INCLUDING BUT NOT LIMITED TO THE WARRANTIES OF MERCHANTABILITY,
+// FITNESS FOR A PARTICULAR PURPOSE AND NONINFRINGEMENT. IN NO EVENT SHALL THE
+// AUTHORS OR COPYRIGHT HOLDERS BE LIABLE FOR ANY CLAIM, DAMAGES OR OTHER
+// LIABILITY, WHETHER IN AN ACTION OF CONTRACT, TORT OR OTHERWISE, ARISING FROM,
+// OUT OF OR IN CONNECTION WITH THE SOFTWARE OR THE USE OR OTHER DEALINGS IN THE
+// SOFTWARE.
+//
+// ===== @jridgewell/resolve-uri 3.1.3 =====
+//
+// Copyright 2019 Justin Ridgewell <jridgewell@google.com>
+//
+// Permission is hereby granted, free of charge, to any person obtaining a copy
+// of this software and associated documentation files (the "Software"), to deal
+// in the Software without restriction, including without limitation the rights
+// to use, copy, modify, merge, publish, distribute, sublicense, and/or sell
+// copies of the Software, and to permit persons to whom the Software is
+// furnished to do so, subject to the following conditions:
+//
+// The above copyright notice and this permission notice shall be included in
+// all copies or substantial portions of the Software.
+//
+// THE SOFTWARE IS PROVIDED "AS IS", WITHOUT WARRANTY OF ANY KIND, EXPRESS OR
+// IMPLIED, INCLUDING BUT NOT LIMITED TO THE WARRANTIES OF MERCHANTABILITY,
+// FITNESS FOR A PARTICULAR PURPOSE AND NONINFRINGEMENT. IN NO EVENT SHALL THE
+// AUTHORS OR COPYRIGHT HOLDERS BE LIABLE FOR ANY CLAIM, DAMAGES OR OTHER
+// LIABILITY, WHETHER IN AN ACTION OF CONTRACT, TORT OR OTHERWISE, ARISING FROM,
+// OUT OF OR IN CONNECTION WITH THE SOFTWARE OR THE USE OR OTHER DEALINGS IN THE
+// SOFTWARE.
+//
+// ===== @jridgewell/sourcemap-codec 1.6.0 =====
+//
+// Copyright 2024 Justin Ridgewell <justin@ridgewell.name>
+//
+// Permission is hereby granted, free of charge, to any person obtaining a copy
+// of this software and associated documentation files (the "Software"), to deal
+// in the Software without restriction, including without limitation the rights
+// to use, copy, modify, merge, publish, distribute, sublicense, and/or sell
+// copies of the Software, and to permit persons to whom the Software is
+// furnished to do so, subject to the following conditions:
+//
+// The above copyright notice and this permission notice shall be included in
+// all copies or substantial portions of the Software.
+//
+// THE SOFTWARE IS PROVIDED "AS IS", WITHOUT WARRANTY OF ANY KIND, EXPRESS OR
+// IMPLIED, INCLUDING BUT NOT LIMITED TO THE WARRANTIES OF MERCHANTABILITY,
+// FITNESS FOR A PARTICULAR PURPOSE AND NONINFRINGEMENT. IN NO EVENT SHALL THE
+// AUTHORS OR COPYRIGHT HOLDERS BE LIABLE FOR ANY CLAIM, DAMAGES OR OTHER
+// LIABILITY, WHETHER IN AN ACTION OF CONTRACT, TORT OR OTHERWISE, ARISING FROM,
+// OUT OF OR IN CONNECTION WITH THE SOFTWARE OR THE USE OR OTHER DEALINGS IN THE
+// SOFTWARE.
+//
+// ===== @jridgewell/trace-mapping 0.3.31 =====
+//
+// Copyright 2024 Justin Ridgewell <justin@ridgewell.name>
+//
+// Permission is hereby granted, free of charge, to any person obtaining a copy
+// of this software and associated documentation files (the "Software"), to deal
+// in the Software without restriction, including without limitation the rights
+// to use, copy, modify, merge, publish, distribute, sublicense, and/or sell
+// copies of the Software, and to permit persons to whom the Software is
+// furnished to do so, subject to the following conditions:
+//
+// The above copyright notice and this permission notice shall be included in
+// all copies or substantial portions of the Software.
+//
+// THE SOFTWARE IS PROVIDED "AS IS", WITHOUT WARRANTY OF ANY KIND, EXPRESS OR
+// IMPLIED, INCLUDING BUT NOT LIMITED TO THE WARRANTIES OF MERCHANTABILITY,
+// FITNESS FOR A PARTICULAR PURPOSE AND NONINFRINGEMENT. IN NO EVENT SHALL THE
+// AUTHORS OR COPYRIGHT HOLDERS BE LIABLE FOR ANY CLAIM, DAMAGES OR OTHER
+// LIABILITY, WHETHER IN AN ACTION OF CONTRACT, TORT OR OTHERWISE, ARISING FROM,
+// OUT OF OR IN CONNECTION WITH THE SOFTWARE OR THE USE OR OTHER DEALINGS IN THE
+// SOFTWARE.
+//
+// ===== @noble/hashes 2.5.1 =====
+//
+// The MIT License (MIT)
+//
+// Copyright (c) 2022 Paul Miller (https://paulmillr.com)
+//
+// Permission is hereby granted, free of charge, to any person obtaining a copy
+// of this software and associated documentation files (the “Software”), to deal
+// in the Software without restriction, including without limitation the rights
+// to use, copy, modify, merge, publish, distribute, sublicense, and/or sell
+// copies of the Software, and to permit persons to whom the Software is
+// furnished to do so, subject to the following conditions:
+//
+// The above copyright notice and this permission notice shall be included in
+// all copies or substantial portions of the Software.
+//
+// THE SOFTWARE IS PROVIDED “AS IS”, WITHOUT WARRANTY OF ANY KIND, EXPRESS OR
+// IMPLIED, INCLUDING BUT NOT LIMITED TO THE WARRANTIES OF MERCHANTABILITY,
+// FITNESS FOR A PARTICULAR PURPOSE AND NONINFRINGEMENT. IN NO EVENT SHALL THE
+// AUTHORS OR COPYRIGHT HOLDERS BE LIABLE FOR ANY CLAIM, DAMAGES OR OTHER
+// LIABILITY, WHETHER IN AN ACTION OF CONTRACT, TORT OR OTHERWISE, ARISING FROM,
+// OUT OF OR IN CONNECTION WITH THE SOFTWARE OR THE USE OR OTHER DEALINGS IN
+// THE SOFTWARE.
+//
+// ===== abort-controller 3.0.0 =====
+//
+// MIT License
+//
+// Copyright (c) 2017 Toru Nagashima
+//
+// Permission is hereby granted, free of charge, to any person obtaining a copy
+// of this software and associated documentation files (the "Software"), to deal
+// in the Software without restriction, including without limitation the rights
+// to use, copy, modify, merge, publish, distribute, sublicense, and/or sell
+// copies of the Software, and to permit persons to whom the Software is
+// furnished to do so, subject to the following conditions:
+//
+// The above copyright notice and this permission notice shall be included in all
+// copies or substantial portions of the Software.
+//
+// THE SOFTWARE IS PROVIDED "AS IS", WITHOUT WARRANTY OF ANY KIND, EXPRESS OR
+// IMPLIED, INCLUDING BUT NOT LIMITED TO THE WARRANTIES OF MERCHANTABILITY,
+// FITNESS FOR A PARTICULAR PURPOSE AND NONINFRINGEMENT. IN NO EVENT SHALL THE
+// AUTHORS OR COPYRIGHT HOLDERS BE LIABLE FOR ANY CLAIM, DAMAGES OR OTHER
+// LIABILITY, WHETHER IN AN ACTION OF CONTRACT, TORT OR OTHERWISE, ARISING FROM,
+// OUT OF OR IN CONNECTION WITH THE SOFTWARE OR THE USE OR OTHER DEALINGS IN THE
+// SOFTWARE.
+//
+// ===== acorn 8.19.0 =====
+//
+// MIT License
+//
+// Copyright (C) 2012-2022 by various contributors (see AUTHORS)
+//
+// Permission is hereby granted, free of charge, to any person obtaining a copy
+// of this software and associated documentation files (the "Software"), to deal
+// in the Software without restriction, including without limitation the rights
+// to use, copy, modify, merge, publish, distribute, sublicense, and/or sell
+// copies of the Software, and to permit persons to whom the Software is
+// furnished to do so, subject to the following conditions:
+//
+// The above copyright notice and this permission notice shall be included in
+// all copies or substantial portions of the Software.
+//
+// THE SOFTWARE IS PROVIDED "AS IS", WITHOUT WARRANTY OF ANY KIND, EXPRESS OR
+// IMPLIED, INCLUDING BUT NOT LIMITED TO THE WARRANTIES OF MERCHANTABILITY,
+// FITNESS FOR A PARTICULAR PURPOSE AND NONINFRINGEMENT. IN NO EVENT SHALL THE
+// AUTHORS OR COPYRIGHT HOLDERS BE LIABLE FOR ANY CLAIM, DAMAGES OR OTHER
+// LIABILITY, WHETHER IN AN ACTION OF CONTRACT, TORT OR OTHERWISE, ARISING FROM,
+// OUT OF OR IN CONNECTION WITH THE SOFTWARE OR THE USE OR OTHER DEALINGS IN
+// THE SOFTWARE.
+//
+// ===== core-js 3.52.0 =====
+//
+// Copyright (c) 2013–2025 Denis Pushkarev (zloirock.ru)
+// Copyright (c) 2025–2026 CoreJS Company (core-js.io)
+//
+// Permission is hereby granted, free of charge, to any person obtaining a copy
+// of this software and associated documentation files (the "Software"), to deal
+// in the Software without restriction, including without limitation the rights
+// to use, copy, modify, merge, publish, distribute, sublicense, and/or sell
+// copies of the Software, and to permit persons to whom the Software is
+// furnished to do so, subject to the following conditions:
+//
+// The above copyright notice and this permission notice shall be included in
+// all copies or substantial portions of the Software.
+//
+// THE SOFTWARE IS PROVIDED "AS IS", WITHOUT WARRANTY OF ANY KIND, EXPRESS OR
+// IMPLIED, INCLUDING BUT NOT LIMITED TO THE WARRANTIES OF MERCHANTABILITY,
+// FITNESS FOR A PARTICULAR PURPOSE AND NONINFRINGEMENT. IN NO EVENT SHALL THE
+// AUTHORS OR COPYRIGHT HOLDERS BE LIABLE FOR ANY CLAIM, DAMAGES OR OTHER
+// LIABILITY, WHETHER IN AN ACTION OF CONTRACT, TORT OR OTHERWISE, ARISING FROM,
+// OUT OF OR IN CONNECTION WITH THE SOFTWARE OR THE USE OR OTHER DEALINGS IN
+// THE SOFTWARE.
+//
+// ===== croner 11.2.0 =====
+//
+// The MIT License (MIT)
+//
+// Copyright (c) 2015-2026 Hexagon <github.com/Hexagon>
+//
+// Permission is hereby granted, free of charge, to any person obtaining a copy
+// of this software and associated documentation files (the "Software"), to deal
+// in the Software without restriction, including without limitation the rights
+// to use, copy, modify, merge, publish, distribute, sublicense, and/or sell
+// copies of the Software, and to permit persons to whom the Software is
+// furnished to do so, subject to the following conditions:
+//
+// The above copyright notice and this permission notice shall be included in all
+// copies or substantial portions of the Software.
+//
+// THE SOFTWARE IS PROVIDED "AS IS", WITHOUT WARRANTY OF ANY KIND, EXPRESS OR
+// IMPLIED, INCLUDING BUT NOT LIMITED TO THE WARRANTIES OF MERCHANTABILITY,
+// FITNESS FOR A PARTICULAR PURPOSE AND NONINFRINGEMENT. IN NO EVENT SHALL THE
+// AUTHORS OR COPYRIGHT HOLDERS BE LIABLE FOR ANY CLAIM, DAMAGES OR OTHER
+// LIABILITY, WHETHER IN AN ACTION OF CONTRACT, TORT OR OTHERWISE, ARISING FROM,
+// OUT OF OR IN CONNECTION WITH THE SOFTWARE OR THE USE OR OTHER DEALINGS IN THE
+// SOFTWARE.
+//
+// ===== eslint-scope 9.1.2 =====
+//
+// Copyright JS Foundation and other contributors, https://js.foundation
+// Copyright (C) 2012-2013 Yusuke Suzuki (twitter: @Constellation) and other contributors.
+//
+// Redistribution and use in source and binary forms, with or without
+// modification, are permitted provided that the following conditions are met:
+//
+//   * Redistributions of source code must retain the above copyright
+//     notice, this list of conditions and the following disclaimer.
+//   * Redistributions in binary form must reproduce the above copyright
+//     notice, this list of conditions and the following disclaimer in the
+//     documentation and/or other materials provided with the distribution.
+//
+// THIS SOFTWARE IS PROVIDED BY THE COPYRIGHT HOLDERS AND CONTRIBUTORS "AS IS"
+// AND ANY EXPRESS OR IMPLIED WARRANTIES, INCLUDING, BUT NOT LIMITED TO, THE
+// IMPLIED WARRANTIES OF MERCHANTABILITY AND FITNESS FOR A PARTICULAR PURPOSE
+// ARE DISCLAIMED. IN NO EVENT SHALL <COPYRIGHT HOLDER> BE LIABLE FOR ANY
+// DIRECT, INDIRECT, INCIDENTAL, SPECIAL, EXEMPLARY, OR CONSEQUENTIAL DAMAGES
+// (INCLUDING, BUT NOT LIMITED TO, PROCUREMENT OF SUBSTITUTE GOODS OR SERVICES;
+// LOSS OF USE, DATA, OR PROFITS; OR BUSINESS INTERRUPTION) HOWEVER CAUSED AND
+// ON ANY THEORY OF LIABILITY, WHETHER IN CONTRACT, STRICT LIABILITY, OR TORT
+// (INCLUDING NEGLIGENCE OR OTHERWISE) ARISING IN ANY WAY OUT OF THE USE OF
+// THIS SOFTWARE, EVEN IF ADVISED OF THE POSSIBILITY OF SUCH DAMAGE.
+//
+// ===== esrecurse 4.3.0 =====
+//
+// ### License
+//
+// Copyright (C) 2014 [Yusuke Suzuki](https://github.com/Constellation)
+//  (twitter: [@Constellation](https://twitter.com/Constellation)) and other contributors.
+//
+// Redistribution and use in source and binary forms, with or without
+// modification, are permitted provided that the following conditions are met:
+//
+//   * Redistributions of source code must retain the above copyright
+//     notice, this list of conditions and the following disclaimer.
+//
+//   * Redistributions in binary form must reproduce the above copyright
+//     notice, this list of conditions and the following disclaimer in the
+//     documentation and/or other materials provided with the distribution.
+//
+// THIS SOFTWARE IS PROVIDED BY THE COPYRIGHT HOLDERS AND CONTRIBUTORS "AS IS"
+// AND ANY EXPRESS OR IMPLIED WARRANTIES, INCLUDING, BUT NOT LIMITED TO, THE
+// IMPLIED WARRANTIES OF MERCHANTABILITY AND FITNESS FOR A PARTICULAR PURPOSE
+// ARE DISCLAIMED. IN NO EVENT SHALL <COPYRIGHT HOLDER> BE LIABLE FOR ANY
+// DIRECT, INDIRECT, INCIDENTAL, SPECIAL, EXEMPLARY, OR CONSEQUENTIAL DAMAGES
+// (INCLUDING, BUT NOT LIMITED TO, PROCUREMENT OF SUBSTITUTE GOODS OR SERVICES;
+// LOSS OF USE, DATA, OR PROFITS; OR BUSINESS INTERRUPTION) HOWEVER CAUSED AND
+// ON ANY THEORY OF LIABILITY, WHETHER IN CONTRACT, STRICT LIABILITY, OR TORT
+// (INCLUDING NEGLIGENCE OR OTHERWISE) ARISING IN ANY WAY OUT OF THE USE OF
+// THIS SOFTWARE, EVEN IF ADVISED OF THE POSSIBILITY OF SUCH DAMAGE.
+//
+// ===== estraverse 5.3.0 =====
+//
+// Redistribution and use in source and binary forms, with or without
+// modification, are permitted provided that the following conditions are met:
+//
+//   * Redistributions of source code must retain the above copyright
+//     notice, this list of conditions and the following disclaimer.
+//   * Redistributions in binary form must reproduce the above copyright
+//     notice, this list of conditions and the following disclaimer in the
+//     documentation and/or other materials provided with the distribution.
+//
+// THIS SOFTWARE IS PROVIDED BY THE COPYRIGHT HOLDERS AND CONTRIBUTORS "AS IS"
+// AND ANY EXPRESS OR IMPLIED WARRANTIES, INCLUDING, BUT NOT LIMITED TO, THE
+// IMPLIED WARRANTIES OF MERCHANTABILITY AND FITNESS FOR A PARTICULAR PURPOSE
+// ARE DISCLAIMED. IN NO EVENT SHALL <COPYRIGHT HOLDER> BE LIABLE FOR ANY
+// DIRECT, INDIRECT, INCIDENTAL, SPECIAL, EXEMPLARY, OR CONSEQUENTIAL DAMAGES
+// (INCLUDING, BUT NOT LIMITED TO, PROCUREMENT OF SUBSTITUTE GOODS OR SERVICES;
+// LOSS OF USE, DATA, OR PROFITS; OR BUSINESS INTERRUPTION) HOWEVER CAUSED AND
+// ON ANY THEORY OF LIABILITY, WHETHER IN CONTRACT, STRICT LIABILITY, OR TORT
+// (INCLUDING NEGLIGENCE OR OTHERWISE) ARISING IN ANY WAY OUT OF THE USE OF
+// THIS SOFTWARE, EVEN IF ADVISED OF THE POSSIBILITY OF SUCH DAMAGE.
+//
+// ===== event-target-shim 5.0.1 =====
+//
+// The MIT License (MIT)
+//
+// Copyright (c) 2015 Toru Nagashima
+//
+// Permission is hereby granted, free of charge, to any person obtaining a copy
+// of this software and associated documentation files (the "Software"), to deal
+// in the Software without restriction, including without limitation the rights
+// to use, copy, modify, merge, publish, distribute, sublicense, and/or sell
+// copies of the Software, and to permit persons to whom the Software is
+// furnished to do so, subject to the following conditions:
+//
+// The above copyright notice and this permission notice shall be included in all
+// copies or substantial portions of the Software.
+//
+// THE SOFTWARE IS PROVIDED "AS IS", WITHOUT WARRANTY OF ANY KIND, EXPRESS OR
+// IMPLIED, INCLUDING BUT NOT LIMITED TO THE WARRANTIES OF MERCHANTABILITY,
+// FITNESS FOR A PARTICULAR PURPOSE AND NONINFRINGEMENT. IN NO EVENT SHALL THE
+// AUTHORS OR COPYRIGHT HOLDERS BE LIABLE FOR ANY CLAIM, DAMAGES OR OTHER
+// LIABILITY, WHETHER IN AN ACTION OF CONTRACT, TORT OR OTHERWISE, ARISING FROM,
+// OUT OF OR IN CONNECTION WITH THE SOFTWARE OR THE USE OR OTHER DEALINGS IN THE
+// SOFTWARE.
+//
+// ===== lines-and-columns 1.2.4 =====
+//
+// The MIT License (MIT)
+//
+// Copyright (c) 2015 Brian Donovan
+//
+// Permission is hereby granted, free of charge, to any person obtaining a copy
+// of this software and associated documentation files (the "Software"), to deal
+// in the Software without restriction, including without limitation the rights
+// to use, copy, modify, merge, publish, distribute, sublicense, and/or sell
+// copies of the Software, and to permit persons to whom the Software is
+// furnished to do so, subject to the following conditions:
+//
+// The above copyright notice and this permission notice shall be included in
+// all copies or substantial portions of the Software.
+//
+// THE SOFTWARE IS PROVIDED "AS IS", WITHOUT WARRANTY OF ANY KIND, EXPRESS OR
+// IMPLIED, INCLUDING BUT NOT LIMITED TO THE WARRANTIES OF MERCHANTABILITY,
+// FITNESS FOR A PARTICULAR PURPOSE AND NONINFRINGEMENT. IN NO EVENT SHALL THE
+// AUTHORS OR COPYRIGHT HOLDERS BE LIABLE FOR ANY CLAIM, DAMAGES OR OTHER
+// LIABILITY, WHETHER IN AN ACTION OF CONTRACT, TORT OR OTHERWISE, ARISING FROM,
+// OUT OF OR IN CONNECTION WITH THE SOFTWARE OR THE USE OR OTHER DEALINGS IN
+// THE SOFTWARE.
+//
+// ===== lru-cache 11.6.6 =====
+//
+// # Blue Oak Model License
+//
+// Version 1.0.0
+//
+// ## Purpose
+//
+// This license gives everyone as much permission to work with
+// this software as possible, while protecting contributors
+// from liability.
+//
+// ## Acceptance
+//
+// In order to receive this license, you must agree to its
+// rules.  The rules of this license are both obligations
+// under that agreement and conditions to your license.
+// You must not do anything with this software that triggers
+// a rule that you cannot or will not follow.
+//
+// ## Copyright
+//
+// Each contributor licenses you to do everything with this
+// software that would otherwise infringe that contributor's
+// copyright in it.
+//
+// ## Notices
+//
+// You must ensure that everyone who gets a copy of
+// any part of this software from you, with or without
+// changes, also gets the text of this license or a link to
+// <https://blueoakcouncil.org/license/1.0.0>.
+//
+// ## Excuse
+//
+// If anyone notifies you in writing that you have not
+// complied with [Notices](#notices), you can keep your
+// license by taking all practical steps to comply within 30
+// days after the notice.  If you do not do so, your license
+// ends immediately.
+//
+// ## Patent
+//
+// Each contributor licenses you to do everything with this
+// software that would otherwise infringe any patent claims
+// they can license or become able to license.
+//
+// ## Reliability
+//
+// No contributor can revoke this license.
+//
+// ## No Liability
+//
+// ***As far as the law allows, this software comes as is,
+// without any warranty or condition, and no contributor
+// will be liable to anyone for any damages related to this
+// software or this license, under any kind of legal claim.***
+//
+// ===== murmurhash 2.0.1 =====
+//
+// ## License (MIT)
+//
+// Copyright (c) 2020 Gary Court, Derek Perez
+//
+// Permission is hereby granted, free of charge, to any person obtaining a copy of this software and associated documentation files (the "Software"), to deal in the Software without restriction, including without limitation the rights to use, copy, modify, merge, publish, distribute, sublicense, and/or sell copies of the Software, and to permit persons to whom the Software is furnished to do so, subject to the following conditions:
+//
+// The above copyright notice and this permission notice shall be included in all copies or substantial portions of the Software.
+//
+// THE SOFTWARE IS PROVIDED "AS IS", WITHOUT WARRANTY OF ANY KIND, EXPRESS OR IMPLIED, INCLUDING BUT NOT LIMITED TO THE WARRANTIES OF MERCHANTABILITY, FITNESS FOR A PARTICULAR PURPOSE AND NONINFRINGEMENT. IN NO EVENT SHALL THE AUTHORS OR COPYRIGHT HOLDERS BE LIABLE FOR ANY CLAIM, DAMAGES OR OTHER LIABILITY, WHETHER IN AN ACTION OF CONTRACT, TORT OR OTHERWISE, ARISING FROM, OUT OF OR IN CONNECTION WITH THE SOFTWARE OR THE USE OR OTHER DEALINGS IN THE SOFTWARE.
+//
+// ===== process 0.11.10 =====
+//
+// (The MIT License)
+//
+// Copyright (c) 2013 Roman Shtylman <shtylman@gmail.com>
+//
+// Permission is hereby granted, free of charge, to any person obtaining
+// a copy of this software and associated documentation files (the
+// 'Software'), to deal in the Software without restriction, including
+// without limitation the rights to use, copy, modify, merge, publish,
+// distribute, sublicense, and/or sell copies of the Software, and to
+// permit persons to whom the Software is furnished to do so, subject to
+// the following conditions:
+//
+// The above copyright notice and this permission notice shall be
+// included in all copies or substantial portions of the Software.
+//
+// THE SOFTWARE IS PROVIDED 'AS IS', WITHOUT WARRANTY OF ANY KIND,
+// EXPRESS OR IMPLIED, INCLUDING BUT NOT LIMITED TO THE WARRANTIES OF
+// MERCHANTABILITY, FITNESS FOR A PARTICULAR PURPOSE AND NONINFRINGEMENT.
+// IN NO EVENT SHALL THE AUTHORS OR COPYRIGHT HOLDERS BE LIABLE FOR ANY
+// CLAIM, DAMAGES OR OTHER LIABILITY, WHETHER IN AN ACTION OF CONTRACT,
+// TORT OR OTHERWISE, ARISING FROM, OUT OF OR IN CONNECTION WITH THE
+// SOFTWARE OR THE USE OR OTHER DEALINGS IN THE SOFTWARE.
+//
+// ===== readable-stream 4.8.0 =====
+//
+// Node.js is licensed for use as follows:
+//
+// """
+// Copyright Node.js contributors. All rights reserved.
+//
+// Permission is hereby granted, free of charge, to any person obtaining a copy
+// of this software and associated documentation files (the "Software"), to
+// deal in the Software without restriction, including without limitation the
+// rights to use, copy, modify, merge, publish, distribute, sublicense, and/or
+// sell copies of the Software, and to permit persons to whom the Software is
+// furnished to do so, subject to the following conditions:
+//
+// The above copyright notice and this permission notice shall be included in
+// all copies or substantial portions of the Software.
+//
+// THE SOFTWARE IS PROVIDED "AS IS", WITHOUT WARRANTY OF ANY KIND, EXPRESS OR
+// IMPLIED, INCLUDING BUT NOT LIMITED TO THE WARRANTIES OF MERCHANTABILITY,
+// FITNESS FOR A PARTICULAR PURPOSE AND NONINFRINGEMENT. IN NO EVENT SHALL THE
+// AUTHORS OR COPYRIGHT HOLDERS BE LIABLE FOR ANY CLAIM, DAMAGES OR OTHER
+// LIABILITY, WHETHER IN AN ACTION OF CONTRACT, TORT OR OTHERWISE, ARISING
+// FROM, OUT OF OR IN CONNECTION WITH THE SOFTWARE OR THE USE OR OTHER DEALINGS
+// IN THE SOFTWARE.
+// """
+//
+// This license applies to parts of Node.js originating from the
+// https://github.com/joyent/node repository:
+//
+// """
+// Copyright Joyent, Inc. and other Node contributors. All rights reserved.
+// Permission is hereby granted, free of charge, to any person obtaining a copy
+// of this software and associated documentation files (the "Software"), to
+// deal in the Software without restriction, including without limitation the
+// rights to use, copy, modify, merge, publish, distribute, sublicense, and/or
+// sell copies of the Software, and to permit persons to whom the Software is
+// furnished to do so, subject to the following conditions:
+//
+// The above copyright notice and this permission notice shall be included in
+// all copies or substantial portions of the Software.
+//
+// THE SOFTWARE IS PROVIDED "AS IS", WITHOUT WARRANTY OF ANY KIND, EXPRESS OR
+// IMPLIED, INCLUDING BUT NOT LIMITED TO THE WARRANTIES OF MERCHANTABILITY,
+// FITNESS FOR A PARTICULAR PURPOSE AND NONINFRINGEMENT. IN NO EVENT SHALL THE
+// AUTHORS OR COPYRIGHT HOLDERS BE LIABLE FOR ANY CLAIM, DAMAGES OR OTHER
+// LIABILITY, WHETHER IN AN ACTION OF CONTRACT, TORT OR OTHERWISE, ARISING
+// FROM, OUT OF OR IN CONNECTION WITH THE SOFTWARE OR THE USE OR OTHER DEALINGS
+// IN THE SOFTWARE.
+// """
+//
+// ===== safe-buffer 5.2.1 =====
+//
+// The MIT License (MIT)
+//
+// Copyright (c) Feross Aboukhadijeh
+//
+// Permission is hereby granted, free of charge, to any person obtaining a copy
+// of this software and associated documentation files (the "Software"), to deal
+// in the Software without restriction, including without limitation the rights
+// to use, copy, modify, merge, publish, distribute, sublicense, and/or sell
+// copies of the Software, and to permit persons to whom the Software is
+// furnished to do so, subject to the following conditions:
+//
+// The above copyright notice and this permission notice shall be included in
+// all copies or substantial portions of the Software.
+//
+// THE SOFTWARE IS PROVIDED "AS IS", WITHOUT WARRANTY OF ANY KIND, EXPRESS OR
+// IMPLIED, INCLUDING BUT NOT LIMITED TO THE WARRANTIES OF MERCHANTABILITY,
+// FITNESS FOR A PARTICULAR PURPOSE AND NONINFRINGEMENT. IN NO EVENT SHALL THE
+// AUTHORS OR COPYRIGHT HOLDERS BE LIABLE FOR ANY CLAIM, DAMAGES OR OTHER
+// LIABILITY, WHETHER IN AN ACTION OF CONTRACT, TORT OR OTHERWISE, ARISING FROM,
+// OUT OF OR IN CONNECTION WITH THE SOFTWARE OR THE USE OR OTHER DEALINGS IN
+// THE SOFTWARE.
+//
+// ===== semver 7.8.6 =====
+//
+// The ISC License
+//
+// Copyright (c) Isaac Z. Schlueter and Contributors
+//
+// Permission to use, copy, modify, and/or distribute this software for any
+// purpose with or without fee is hereby granted, provided that the above
+// copyright notice and this permission notice appear in all copies.
+//
+// THE SOFTWARE IS PROVIDED "AS IS" AND THE AUTHOR DISCLAIMS ALL WARRANTIES
+// WITH REGARD TO THIS SOFTWARE INCLUDING ALL IMPLIED WARRANTIES OF
+// MERCHANTABILITY AND FITNESS. IN NO EVENT SHALL THE AUTHOR BE LIABLE FOR
+// ANY SPECIAL, DIRECT, INDIRECT, OR CONSEQUENTIAL DAMAGES OR ANY DAMAGES
+// WHATSOEVER RESULTING FROM LOSS OF USE, DATA OR PROFITS, WHETHER IN AN
+// ACTION OF CONTRACT, NEGLIGENCE OR OTHER TORTIOUS ACTION, ARISING OUT OF OR
+// IN CONNECTION WITH THE USE OR PERFORMANCE OF THIS SOFTWARE.
+//
+// ===== string_decoder 1.3.0 =====
+//
+// Node.js is licensed for use as follows:
+//
+// """
+// Copyright Node.js contributors. All rights reserved.
+//
+// Permission is hereby granted, free of charge, to any person obtaining a copy
+// of this software and associated documentation files (the "Software"), to
+// deal in the Software without restriction, including without limitation the
+// rights to use, copy, modify, merge, publish, distribute, sublicense, and/or
+// sell copies of the Software, and to permit persons to whom the Software is
+// furnished to do so, subject to the following conditions:
+//
+// The above copyright notice and this permission notice shall be included in
+// all copies or substantial portions of the Software.
+//
+// THE SOFTWARE IS PROVIDED "AS IS", WITHOUT WARRANTY OF ANY KIND, EXPRESS OR
+// IMPLIED, INCLUDING BUT NOT LIMITED TO THE WARRANTIES OF MERCHANTABILITY,
+// FITNESS FOR A PARTICULAR PURPOSE AND NONINFRINGEMENT. IN NO EVENT SHALL THE
+// AUTHORS OR COPYRIGHT HOLDERS BE LIABLE FOR ANY CLAIM, DAMAGES OR OTHER
+// LIABILITY, WHETHER IN AN ACTION OF CONTRACT, TORT OR OTHERWISE, ARISING
+// FROM, OUT OF OR IN CONNECTION WITH THE SOFTWARE OR THE USE OR OTHER DEALINGS
+// IN THE SOFTWARE.
+// """
+//
+// This license applies to parts of Node.js originating from the
+// https://github.com/joyent/node repository:
+//
+// """
+// Copyright Joyent, Inc. and other Node contributors. All rights reserved.
+// Permission is hereby granted, free of charge, to any person obtaining a copy
+// of this software and associated documentation files (the "Software"), to
+// deal in the Software without restriction, including without limitation the
+// rights to use, copy, modify, merge, publish, distribute, sublicense, and/or
+// sell copies of the Software, and to permit persons to whom the Software is
+// furnished to do so, subject to the following conditions:
+//
+// The above copyright notice and this permission notice shall be included in
+// all copies or substantial portions of the Software.
+//
+// THE SOFTWARE IS PROVIDED "AS IS", WITHOUT WARRANTY OF ANY KIND, EXPRESS OR
+// IMPLIED, INCLUDING BUT NOT LIMITED TO THE WARRANTIES OF MERCHANTABILITY,
+// FITNESS FOR A PARTICULAR PURPOSE AND NONINFRINGEMENT. IN NO EVENT SHALL THE
+// AUTHORS OR COPYRIGHT HOLDERS BE LIABLE FOR ANY CLAIM, DAMAGES OR OTHER
+// LIABILITY, WHETHER IN AN ACTION OF CONTRACT, TORT OR OTHERWISE, ARISING
+// FROM, OUT OF OR IN CONNECTION WITH THE SOFTWARE OR THE USE OR OTHER DEALINGS
+// IN THE SOFTWARE.
+// """
+//
+// ===== sucrase 3.35.1 =====
+//
+// The MIT License (MIT)
+//
+// Copyright (c) 2012-2018 various contributors (see AUTHORS)
+//
+// Permission is hereby granted, free of charge, to any person obtaining a copy
+// of this software and associated documentation files (the "Software"), to deal
+// in the Software without restriction, including without limitation the rights
+// to use, copy, modify, merge, publish, distribute, sublicense, and/or sell
+// copies of the Software, and to permit persons to whom the Software is
+// furnished to do so, subject to the following conditions:
+//
+// The above copyright notice and this permission notice shall be included in all
+// copies or substantial portions of the Software.
+//
+// THE SOFTWARE IS PROVIDED "AS IS", WITHOUT WARRANTY OF ANY KIND, EXPRESS OR
+// IMPLIED, INCLUDING BUT NOT LIMITED TO THE WARRANTIES OF MERCHANTABILITY,
+// FITNESS FOR A PARTICULAR PURPOSE AND NONINFRINGEMENT. IN NO EVENT SHALL THE
+// AUTHORS OR COPYRIGHT HOLDERS BE LIABLE FOR ANY CLAIM, DAMAGES OR OTHER
+// LIABILITY, WHETHER IN AN ACTION OF CONTRACT, TORT OR OTHERWISE, ARISING FROM,
+// OUT OF OR IN CONNECTION WITH THE SOFTWARE OR THE USE OR OTHER DEALINGS IN THE
+// SOFTWARE.
+//
+// ===== ts-interface-checker 0.1.13 =====
+//
+// Apache License
+//                            Version 2.0, January 2004
+//                         http://www.apache.org/licenses/
+//
+//    TERMS AND CONDITIONS FOR USE, REPRODUCTION, AND DISTRIBUTION
+//
+//    1. Definitions.
+//
+//       "License" shall mean the terms and conditions for use, reproduction,
+//       and distribution as defined by Sections 1 through 9 of this document.
+//
+//       "Licensor" shall mean the copyright owner or entity authorized by
+//       the copyright owner that is granting the License.
+//
+//       "Legal Entity" shall mean the union of the acting entity and all
+//       other entities that control, are controlled by, or are under common
+//       control with that entity. For the purposes of this definition,
+//       "control" means (i) the power, direct or indirect, to cause the
+//       direction or management of such entity, whether by contract or
+//       otherwise, or (ii) ownership of fifty percent (50%) or more of the
+//       outstanding shares, or (iii) beneficial ownership of such entity.
+//
+//       "You" (or "Your") shall mean an individual or Legal Entity
+//       exercising permissions granted by this License.
+//
+//       "Source" form shall mean the preferred form for making modifications,
+//       including but not limited to software source code, documentation
+//       source, and configuration files.
+//
+//       "Object" form shall mean any form resulting from mechanical
+//       transformation or translation of a Source form, including but
+//       not limited to compiled object code, generated documentation,
+//       and conversions to other media types.
+//
+//       "Work" shall mean the work of authorship, whether in Source or
+//       Object form, made available under the License, as indicated by a
+//       copyright notice that is included in or attached to the work
+//       (an example is provided in the Appendix below).
+//
+//       "Derivative Works" shall mean any work, whether in Source or Object
+//       form, that is based on (or derived from) the Work and for which the
+//       editorial revisions, annotations, elaborations, or other modifications
+//       represent, as a whole, an original work of authorship. For the purposes
+//       of this License, Derivative Works shall not include works that remain
+//       separable from, or merely link (or bind by name) to the interfaces of,
+//       the Work and Derivative Works thereof.
+//
+//       "Contribution" shall mean any work of authorship, including
+//       the original version of the Work and any modifications or additions
+//       to that Work or Derivative Works thereof, that is intentionally
+//       submitted to Licensor for inclusion in the Work by the copyright owner
+//       or by an individual or Legal Entity authorized to submit on behalf of
+//       the copyright owner. For the purposes of this definition, "submitted"
+//       means any form of electronic, verbal, or written communication sent
+//       to the Licensor or its representatives, including but not limited to
+//       communication on electronic mailing lists, source code control systems,
+//       and issue tracking systems that are managed by, or on behalf of, the
+//       Licensor for the purpose of discussing and improving the Work, but
+//       excluding communication that is conspicuously marked or otherwise
+//       designated in writing by the copyright owner as "Not a Contribution."
+//
+//       "Contributor" shall mean Licensor and any individual or Legal Entity
+//       on behalf of whom a Contribution has been received by Licensor and
+//       subsequently incorporated within the Work.
+//
+//    2. Grant of Copyright License. Subject to the terms and conditions of
+//       this License, each Contributor hereby grants to You a perpetual,
+//       worldwide, non-exclusive, no-charge, royalty-free, irrevocable
+//       copyright license to reproduce, prepare Derivative Works of,
+//       publicly display, publicly perform, sublicense, and distribute the
+//       Work and such Derivative Works in Source or Object form.
+//
+//    3. Grant of Patent License. Subject to the terms and conditions of
+//       this License, each Contributor hereby grants to You a perpetual,
+//       worldwide, non-exclusive, no-charge, royalty-free, irrevocable
+//       (except as stated in this section) patent license to make, have made,
+//       use, offer to sell, sell, import, and otherwise transfer the Work,
+//       where such license applies only to those patent claims licensable
+//       by such Contributor that are necessarily infringed by their
+//       Contribution(s) alone or by combination of their Contribution(s)
+//       with the Work to which such Contribution(s) was submitted. If You
+//       institute patent litigation against any entity (including a
+//       cross-claim or counterclaim in a lawsuit) alleging that the Work
+//       or a Contribution incorporated within the Work constitutes direct
+//       or contributory patent infringement, then any patent licenses
+//       granted to You under this License for that Work shall terminate
+//       as of the date such litigation is filed.
+//
+//    4. Redistribution. You may reproduce and distribute copies of the
+//       Work or Derivative Works thereof in any medium, with or without
+//       modifications, and in Source or Object form, provided that You
+//       meet the following conditions:
+//
+//       (a) You must give any other recipients of the Work or
+//           Derivative Works a copy of this License; and
+//
+//       (b) You must cause any modified files to carry prominent notices
+//           stating that You changed the files; and
+//
+//       (c) You must retain, in the Source form of any Derivative Works
+//           that You distribute, all copyright, patent, trademark, and
+//           attribution notices from the Source form of the Work,
+//           excluding those notices that do not pertain to any part of
+//           the Derivative Works; and
+//
+//       (d) If the Work includes a "NOTICE" text file as part of its
+//           distribution, then any Derivative Works that You distribute must
+//           include a readable copy of the attribution notices contained
+//           within such NOTICE file, excluding those notices that do not
+//           pertain to any part of the Derivative Works, in at least one
+//           of the following places: within a NOTICE text file distributed
+//           as part of the Derivative Works; within the Source form or
+//           documentation, if provided along with the Derivative Works; or,
+//           within a display generated by the Derivative Works, if and
+//           wherever such third-party notices normally appear. The contents
+//           of the NOTICE file are for informational purposes only and
+//           do not modify the License. You may add Your own attribution
+//           notices within Derivative Works that You distribute, alongside
+//           or as an addendum to the NOTICE text from the Work, provided
+//           that such additional attribution notices cannot be construed
+//           as modifying the License.
+//
+//       You may add Your own copyright statement to Your modifications and
+//       may provide additional or different license terms and conditions
+//       for use, reproduction, or distribution of Your modifications, or
+//       for any such Derivative Works as a whole, provided Your use,
+//       reproduction, and distribution of the Work otherwise complies with
+//       the conditions stated in this License.
+//
+//    5. Submission of Contributions. Unless You explicitly state otherwise,
+//       any Contribution intentionally submitted for inclusion in the Work
+//       by You to the Licensor shall be under the terms and conditions of
+//       this License, without any additional terms or conditions.
+//       Notwithstanding the above, nothing herein shall supersede or modify
+//       the terms of any separate license agreement you may have executed
+//       with Licensor regarding such Contributions.
+//
+//    6. Trademarks. This License does not grant permission to use the trade
+//       names, trademarks, service marks, or product names of the Licensor,
+//       except as required for reasonable and customary use in describing the
+//       origin of the Work and reproducing the content of the NOTICE file.
+//
+//    7. Disclaimer of Warranty. Unless required by applicable law or
+//       agreed to in writing, Licensor provides the Work (and each
+//       Contributor provides its Contributions) on an "AS IS" BASIS,
+//       WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or
+//       implied, including, without limitation, any warranties or conditions
+//       of TITLE, NON-INFRINGEMENT, MERCHANTABILITY, or FITNESS FOR A
+//       PARTICULAR PURPOSE. You are solely responsible for determining the
+//       appropriateness of using or redistributing the Work and assume any
+//       risks associated with Your exercise of permissions under this License.
+//
+//    8. Limitation of Liability. In no event and under no legal theory,
+//       whether in tort (including negligence), contract, or otherwise,
+//       unless required by applicable law (such as deliberate and grossly
+//       negligent acts) or agreed to in writing, shall any Contributor be
+//       liable to You for damages, including any direct, indirect, special,
+//       incidental, or consequential damages of any character arising as a
+//       result of this License or out of the use or inability to use the
+//       Work (including but not limited to damages for loss of goodwill,
+//       work stoppage, computer failure or malfunction, or any and all
+//       other commercial damages or losses), even if such Contributor
+//       has been advised of the possibility of such damages.
+//
+//    9. Accepting Warranty or Additional Liability. While redistributing
+//       the Work or Derivative Works thereof, You may choose to offer,
+//       and charge a fee for, acceptance of support, warranty, indemnity,
+//       or other liability obligations and/or rights consistent with this
+//       License. However, in accepting such obligations, You may act only
+//       on Your own behalf and on Your sole responsibility, not on behalf
+//       of any other Contributor, and only if You agree to indemnify,
+//       defend, and hold each Contributor harmless for any liability
+//       incurred by, or claims asserted against, such Contributor by reason
+//       of your accepting any such warranty or additional liability.
+//
+//    END OF TERMS AND CONDITIONS
+//
+//    APPENDIX: How to apply the Apache License to your work.
+//
+//       To apply the Apache License to your work, attach the following
+//       boilerplate notice, with the fields enclosed by brackets "{}"
+//       replaced with your own identifying information. (Don't include
+//       the brackets!)  The text should be enclosed in the appropriate
+//       comment syntax for the file format. We also recommend that a
+//       file or class name and description of purpose be included on the
+//       same "printed page" as the copyright notice for easier
+//       identification within third-party archives.
+//
+//    Copyright {yyyy} {name of copyright owner}
+//
+//    Licensed under the Apache License, Version 2.0 (the "License");
+//    you may not use this file except in compliance with the License.
+//    You may obtain a copy of the License at
+//
+//        http://www.apache.org/licenses/LICENSE-2.0
+//
+//    Unless required by applicable law or agreed to in writing, software
+//    distributed under the License is distributed on an "AS IS" BASIS,
+//    WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+//    See the License for the specific language governing permissions and
+//    limitations under the License.
+//
+// ===== unenv 2.0.0-rc.25 =====
+//
+// MIT License
+//
+// Copyright (c) Pooya Parsa <pooya@pi0.io>
+//
+// Permission is hereby granted, free of charge, to any person obtaining a copy
+// of this software and associated documentation files (the "Software"), to deal
+// in the Software without restriction, including without limitation the rights
+// to use, copy, modify, merge, publish, distribute, sublicense, and/or sell
+// copies of the Software, and to permit persons to whom the Software is
+// furnished to do so, subject to the following conditions:
+//
+// The above copyright notice and this permission notice shall be included in all
+// copies or substantial portions of the Software.
+//
+// THE SOFTWARE IS PROVIDED "AS IS", WITHOUT WARRANTY OF ANY KIND, EXPRESS OR
+// IMPLIED, INCLUDING BUT NOT LIMITED TO THE WARRANTIES OF MERCHANTABILITY,
+// FITNESS FOR A PARTICULAR PURPOSE AND NONINFRINGEMENT. IN NO EVENT SHALL THE
+// AUTHORS OR COPYRIGHT HOLDERS BE LIABLE FOR ANY CLAIM, DAMAGES OR OTHER
+// LIABILITY, WHETHER IN AN ACTION OF CONTRACT, TORT OR OTHERWISE, ARISING FROM,
+// OUT OF OR IN CONNECTION WITH THE SOFTWARE OR THE USE OR OTHER DEALINGS IN THE
+// SOFTWARE.
+//
+// ===== zod 4.6.7 =====
+//
+// MIT License
+//
+// Copyright (c) 2025 Colin McDonnell
+//
+// Permission is hereby granted, free of charge, to any person obtaining a copy
+// of this software and associated documentation files (the "Software"), to deal
+// in the Software without restriction, including without limitation the rights
+// to use, copy, modify, merge, publish, distribute, sublicense, and/or sell
+// copies of the Software, and to permit persons to whom the Software is
+// furnished to do so, subject to the following conditions:
+//
+// The above copyright notice and this permission notice shall be included in all
+// copies or substantial portions of the Software.
+//
+// THE SOFTWARE IS PROVIDED "AS IS", WITHOUT WARRANTY OF ANY KIND, EXPRESS OR
+// IMPLIED, INCLUDING BUT NOT LIMITED TO THE WARRANTIES OF MERCHANTABILITY,
+// FITNESS FOR A PARTICULAR PURPOSE AND NONINFRINGEMENT. IN NO EVENT SHALL THE
+// AUTHORS OR COPYRIGHT HOLDERS BE LIABLE FOR ANY CLAIM, DAMAGES OR OTHER
+// LIABILITY, WHETHER IN AN ACTION OF CONTRACT, TORT OR OTHERWISE, ARISING FROM,
+// OUT OF OR IN CONNECTION WITH THE SOFTWARE OR THE USE OR OTHER DEALINGS IN THE
+// SOFTWARE.

@@ -613,7 +613,7 @@ export class CallRunner {
 }
 
 /** The function threw nothing: another call broke the shared isolate, so the attempt may run again. */
-export const isLost = (outcome: Outcome): boolean =>
+const isLost = (outcome: Outcome): boolean =>
   outcome.status === 'failed' &&
   outcome.failure.type === 'unavailable' &&
   outcome.failure.error === undefined;
