@@ -126,9 +126,13 @@ export async function ensureKitBuilt() {
   const files = [...server.files, ...own];
   await whenChanged({ ...server, files, stampFile: `${BUILT_KIT}.stamp` }, async () => {
     // No progress is shown, since the output is that of the command that needs the kit.
-    await promisify(execFile)(join(projectRoot, NODE_BINARY), [builder, join(projectRoot, BUILT_KIT)], {
-      env: { ...toolchainEnvironment(), NODE_ENV: 'production' },
-    });
+    await promisify(execFile)(
+      join(projectRoot, NODE_BINARY),
+      [builder, join(projectRoot, BUILT_KIT)],
+      {
+        env: { ...toolchainEnvironment(), NODE_ENV: 'production' },
+      },
+    );
     return true;
   });
 }

@@ -78,7 +78,9 @@ function tableOf(props: VersionColumnsProps, isRaw: boolean, page: number) {
     const legend = legendOf(shown.map(({ version }) => version));
     return { columns: raw.columns, cells, legend, folded: 0, more: 0 };
   }
-  const selected = rows.flatMap(({ version, isSelected }) => (isSelected && version ? [version] : []));
+  const selected = rows.flatMap(({ version, isSelected }) =>
+    isSelected && version ? [version] : [],
+  );
   const { vectors, more } =
     props.vectors && shown.every(({ version }) => props.vectors?.countsOf(version))
       ? { vectors: props.vectors, more: 0 }
