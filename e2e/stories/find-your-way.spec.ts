@@ -22,16 +22,14 @@ test('every page has the same sections and theme switch', async ({ page }) => {
     'Manual',
     'Settings',
   ];
-  await page.goto('/learn/a-cache-hit');
+  await page.goto('/learn');
   await page.getByRole('button', { name: 'Theme' }).press('Enter');
   await expect(page.getByRole('menuitemradio', { name: 'As the system' })).toBeFocused();
   await page.keyboard.press('ArrowUp');
   await page.keyboard.press('Enter');
   for (const title of titles) {
     await link(page, title).first().click();
-    // Under Keys and Cluster the current page is one of the cluster's places.
-    const current = ['Keys', 'Cluster'].includes(title) ? 'true' : 'page';
-    await expect(link(page, title).first()).toHaveAttribute('aria-current', current);
+    await expect(link(page, title).first()).toHaveAttribute('aria-current', 'page');
     await expect(sections(page)).toHaveText(titles);
     await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
   }

@@ -18,7 +18,7 @@ test('a key gets a replica, the store is compacted, and an objective is set', as
   await api.putKey('likes', 2);
   await expect(page.getByRole('region', { name: 'Replicas' })).toContainText('took 1 write');
 
-  await place('Nodes').click();
+  await page.getByRole('link', { name: 'Cluster', exact: true }).click();
   await page.getByRole('button', { name: 'Compact now' }).click();
   await confirm('Compact');
   await expect(page.getByRole('region', { name: 'What happened' })).toContainText('was compacted');

@@ -1,13 +1,12 @@
 /**
- * The top bar of every page: the product's sections, and below them what is open. It needs no library,
- * since the lessons have it too. On a phone it is one line, with the sections in a menu.
+ * The top bar of every page, in one row. It shows the product's sections, or folds them into a menu to make
+ * room for what is open. It needs no library, since the lessons have it too.
  */
-import { Menu } from 'lucide-react';
+import { ChevronDown } from 'lucide-react';
 import { type ComponentType, type MouseEvent, type ReactNode, useId } from 'react';
 import type { Section } from './sections.ts';
 import { StormGlass } from '../ui/StormGlass.tsx';
 import styles from './Bar.module.css';
-import buttonStyles from '../ui/Button.module.css';
 
 export interface BarLinkProps {
   readonly href: string;
@@ -17,26 +16,28 @@ export interface BarLinkProps {
   readonly children: ReactNode;
 }
 
-export interface BarProps {
-  /** Empty for a page that stands alone. Its logo is then no link. */
+interface BarProps {
+  /** Empty for a page that stands alone. Its logo then leads nowhere. */
   readonly sections: readonly Section[];
   readonly current?: Section['title'] | undefined;
   /** Each page has its own way to follow a link. */
   readonly Link: ComponentType<BarLinkProps>;
-  /** Stands before the sections, which it applies to. */
+  /** Stands after the sections, if they are folded for a title. */
+  readonly menu?: ReactNode;
+  /** Stands after the logo, and applies to all that follows. */
   readonly scope?: ReactNode;
-  /** The end of the first level. */
-  readonly tools?: ReactNode;
-  /** The name of what is open. Without it there is no second level. */
+  /** The name of what is open. */
   readonly title?: ReactNode;
-  /** The rest of the second level: tabs, then `actions` at its end. */
+  /** Its tabs. */
   readonly children?: ReactNode;
+  readonly tools?: ReactNode;
+  /** The page's own buttons, at the end. */
   readonly actions?: ReactNode;
 }
 
-export const wordmark = (
+const wordmark = (
   <>
-    <StormGlass size={24} />
+    <StormGlass size={26} />
     <span>Stormglass</span>
   </>
 );
@@ -45,79 +46,77 @@ export const wordmark = (
 export function LogoBar() {
   return (
     <header className={styles['bar']}>
-      <div className={styles['site']}>
-        <span className={styles['wordmark']}>{wordmark}</span>
-      </div>
+      <span className={styles['wordmark']}>{wordmark}</span>
     </header>
   );
 }
 
 /** A click closes the menu, unless it opens another. */
-export function closeMenu({ currentTarget, target }: MouseEvent<HTMLElement>): void {
+function closeMenu({ currentTarget, target }: MouseEvent<HTMLElement>): void {
   const isOpener = target instanceof Element && target.closest('[popovertarget]') !== null;
   if (!isOpener && currentTarget.matches(':popover-open')) currentTarget.hidePopover();
 }
 
-export function SectionLinks({ sections, current, Link, title }: BarProps) {
-  return sections.map((section) => (
-    <Link
-      key={section.title}
-      href={section.href}
-      aria-current={section.title === current ? (title ? 'true' : 'page') : undefined}
-    >
-      {section.title}
-    </Link>
-  ));
-}
-
 export function Bar(props: BarProps) {
-  const { sections, Link, title } = props;
-  const menu = useId();
-  const isAlone = sections.length === 0;
+  const { sections, current, Link, title } = props;
+  const id = useId();
+  const isFolded = title !== undefined;
   return (
-    <header className={styles['bar']} data-region>
-      <div className={styles['site']}>
-        {isAlone ? (
-          <span className={styles['wordmark']}>{wordmark}</span>
-        ) : (
-          <>
-            <button
-              type="button"
-              className={`${buttonStyles['icon']} ${styles['opener']}`}
-              aria-label="Menu"
-              popoverTarget={menu}
-            >
-              <Menu size={20} aria-hidden />
-            </button>
+    <header className={styles['bar']} data-region data-folded={isFolded}>
+      {sections.length === 0 ? (
+        <span className={styles['wordmark']}>{wordmark}</span>
+      ) : (
+        <>
+          <button
+            type="button"
+            className={styles['wordmark']}
+            aria-label="Stormglass menu"
+            popoverTarget={id}
+          >
+            {wordmark}
+            <ChevronDown size={14} aria-hidden />
+          </button>
+          {!isFolded && (
             <Link href="/" className={styles['wordmark'] ?? ''} aria-label="Stormglass, start">
               {wordmark}
             </Link>
-            <nav
-              id={menu}
-              popover="auto"
-              aria-label="Sections"
-              className={styles['sections']}
-              onClickCapture={closeMenu}
-            >
-              {props.scope}
-              <SectionLinks {...props} />
-            </nav>
-          </>
-        )}
-        <div className={styles['tools']}>{props.tools}</div>
-      </div>
-      {title !== undefined && (
-        <div className={styles['subject']}>
+          )}
+          {props.scope}
+          <nav
+            id={id}
+            popover="auto"
+            aria-label="Sections"
+            className={styles['sections']}
+            onClickCapture={closeMenu}
+          >
+            {sections.map(({ title: name, href }) => (
+              <Link
+                key={name}
+                href={href}
+                aria-current={name === current ? (isFolded ? 'true' : 'page') : undefined}
+              >
+                {name}
+              </Link>
+            ))}
+            {isFolded && props.menu}
+          </nav>
+        </>
+      )}
+      {isFolded && (
+        <>
           <div className={styles['title']}>{title}</div>
           <div className={styles['detail']} data-bar-detail>
             {props.children}
-            <div className={styles['actions']}>{props.actions}</div>
           </div>
-        </div>
+        </>
       )}
+      <div className={styles['tools']}>{props.tools}</div>
+      <div className={styles['actions']} data-bar-detail>
+        {props.actions}
+      </div>
     </header>
   );
 }
 
-/** The class of a row of tabs on the second level. The current one has `aria-current` or `aria-pressed`. */
+/** The class of a row of tabs. The current one has `aria-current` or `aria-pressed`. */
 export const barTabs = styles['tabs'];

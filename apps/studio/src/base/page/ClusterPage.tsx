@@ -1,4 +1,4 @@
-/** The frame of the cluster's places: Keys, Nodes and Scaling. */
+/** The frame of the cluster's places: Nodes and Scaling. */
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
 import { NODES_ADDRESS, SCALING_ADDRESS } from '../address/addresses.ts';
@@ -6,33 +6,25 @@ import { useHasRole } from '../backend/use-rights.ts';
 import { barTabs } from '../bar/Bar.tsx';
 import { Page } from './Page.tsx';
 
-const PLACES = { Keys: '/keys', Nodes: NODES_ADDRESS, Scaling: SCALING_ADDRESS } as const;
+const PLACES = { Nodes: NODES_ADDRESS, Scaling: SCALING_ADDRESS } as const;
 
 interface ClusterPageProps {
-  readonly title: string;
   readonly place: keyof typeof PLACES;
   readonly children: ReactNode;
 }
 
-export function ClusterPage({ title, place, children }: ClusterPageProps) {
-  const isOwner = useHasRole('owner');
-  const places = Object.entries(PLACES).filter(([name]) => isOwner || name !== 'Scaling');
-  const tabs = (
-    <nav aria-label="Places" className={barTabs}>
-      {places.map(([name, href]) => (
-        <Link key={name} href={href} aria-current={name === place ? 'page' : undefined}>
-          {name}
-        </Link>
-      ))}
-    </nav>
-  );
+export function ClusterPage({ place, children }: ClusterPageProps) {
   return (
-    <Page
-      title={title}
-      subject="cluster"
-      tabs={tabs}
-      section={place === 'Keys' ? place : 'Cluster'}
-    >
+    <Page title={place} section="Cluster">
+      {useHasRole('owner') && (
+        <nav aria-label="Places" className={barTabs}>
+          {Object.entries(PLACES).map(([name, href]) => (
+            <Link key={name} href={href} aria-current={name === place ? 'page' : undefined}>
+              {name}
+            </Link>
+          ))}
+        </nav>
+      )}
       {children}
     </Page>
   );

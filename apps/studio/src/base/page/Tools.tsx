@@ -41,6 +41,7 @@ function AccountIfSignedIn({ backend }: { readonly backend: Backend }) {
 export function MenuTools() {
   return (
     <>
+      <hr />
       <ThemeSwitch isInMenu />
       <button
         type="button"
@@ -65,9 +66,8 @@ export function Tools({ entries, hasMenu }: ToolsProps) {
   const [isShowingKeys, setShowingKeys] = useState(false);
   const [isFinding, setFinding] = useState(false);
   const onFind = () => setFinding(true);
-  const onShowKeys = () => setShowingKeys(true);
   useCommandKeys({
-    keys: onShowKeys,
+    keys: () => setShowingKeys(true),
     palette: onFind,
     'next-region': () => walkRegions(1),
     'previous-region': () => walkRegions(-1),
@@ -82,16 +82,7 @@ export function Tools({ entries, hasMenu }: ToolsProps) {
       >
         <Search size={16} aria-hidden />
       </IconButton>
-      {!hasMenu && (
-        <>
-          <span className={styles['wideOnly']}>
-            <IconButton label="Keyboard shortcuts" shortcut="?" onPress={onShowKeys}>
-              <Keyboard size={16} aria-hidden />
-            </IconButton>
-          </span>
-          <ThemeSwitch />
-        </>
-      )}
+      {!hasMenu && <ThemeSwitch />}
       <Suspense fallback={<span className={styles['toolComing']} />}>
         {backend !== undefined && <AccountIfSignedIn backend={backend} />}
       </Suspense>

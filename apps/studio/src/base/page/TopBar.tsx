@@ -14,7 +14,6 @@ import { buttonLook } from '../ui/TouchButton.tsx';
 import { trafficStoreOf } from '../traffic/traffic-store.ts';
 import { ConnectionBadge } from './ConnectionBadge.tsx';
 import { DagMenu } from './DagMenu.tsx';
-import { SubjectBar } from './SubjectBar.tsx';
 import { MenuTools, Tools } from './Tools.tsx';
 import type { ScreenEntries } from './palette/palette-entries.ts';
 import { Suspense } from '../ui/Suspense.tsx';
@@ -76,7 +75,7 @@ interface TopBarProps {
   readonly entries?: ScreenEntries | undefined;
   /** Replaces the state of the connection. */
   readonly badge?: ReactNode;
-  /** The buttons of this screen. Without a title they join the first level. */
+  /** The buttons of this screen. */
   readonly children?: ReactNode;
 }
 
@@ -84,11 +83,10 @@ export function TopBar({ section, title, tabs, entries, badge, children }: TopBa
   const hasServer = use(BackendContext) !== undefined;
   const isSignedOut = useAuth(({ status }) => status === 'signed-out');
   const kind = useRoute(OF_SUBJECT)[1]?.['kind'];
-  const hasMenu = kind !== undefined && title !== undefined;
-  const Frame = hasMenu ? SubjectBar : Bar;
+  const hasMenu = title !== undefined;
   const Title = kind === 'd' ? DagHeading : Heading;
   return (
-    <Frame
+    <Bar
       menu={<MenuTools />}
       sections={sectionsFor(hasServer ? (isSignedOut ? 'signed-out' : 'signed-in') : 'static Lab')}
       current={section}
@@ -98,7 +96,6 @@ export function TopBar({ section, title, tabs, entries, badge, children }: TopBa
         <>
           {hasServer && <TrafficIfSent />}
           <span className={styles['badge']}>{badge ?? <ConnectionBadge />}</span>
-          {title === undefined && children}
           <Tools entries={entries} hasMenu={hasMenu} />
         </>
       }
@@ -106,12 +103,12 @@ export function TopBar({ section, title, tabs, entries, badge, children }: TopBa
       actions={
         <>
           {children}
-          <TakeCopyButton />
+          {hasMenu && <TakeCopyButton />}
         </>
       }
     >
       {tabs}
-    </Frame>
+    </Bar>
   );
 }
 

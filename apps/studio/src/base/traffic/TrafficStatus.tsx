@@ -3,6 +3,7 @@ import { X } from 'lucide-react';
 import { Link } from 'wouter';
 import { liveAddress } from '../address/addresses.ts';
 import { useBackend } from '../backend/backend.ts';
+import { countText } from '../text/format-amount.ts';
 import { Button, IconButton } from '../ui/Button.tsx';
 import { dismissTraffic } from './send-traffic.ts';
 import { useTraffic } from './traffic-store.ts';
@@ -26,10 +27,13 @@ export function TrafficStatus() {
       <Link href={liveAddress(dag)} className="ellipsis" title={dag}>
         {dag}
       </Link>
-      <span className={styles['progress']}>{progressText(traffic)}</span>
+      <span className={styles['progress']}>
+        {status === 'sending' && `${countText(traffic.callers, 'caller')}, `}
+        <span>{progressText(traffic)}</span>
+      </span>
       <span title={lastFailure}>{countsText(traffic)}</span>
       {status === 'sending' ? (
-        <Button size="small" variant="primary" onPress={stop}>
+        <Button size="small" variant="plain" onPress={stop}>
           Stop
         </Button>
       ) : (

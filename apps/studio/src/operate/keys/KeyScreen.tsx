@@ -10,7 +10,7 @@ import { POLL_INTERVAL_MS, useRequest } from '../../base/backend/queries.ts';
 import { Button } from '../../base/ui/Button.tsx';
 import { useCommandKeys } from '../../base/ui/commands.ts';
 import { Notice } from '../../base/ui/Notice.tsx';
-import { ClusterPage } from '../../base/page/ClusterPage.tsx';
+import { Page } from '../../base/page/Page.tsx';
 import { ListEnd } from '../../base/page/ListEnd.tsx';
 import { NewerButton } from '../../base/page/NewerButton.tsx';
 import { RetryNotice } from '../../base/page/RetryNotice.tsx';
@@ -90,7 +90,7 @@ function KeyPage({ name }: { readonly name: Key }) {
   const listedCount = Math.max(LISTED_AT_FIRST, shown.findIndex(({ etag }) => etag === chosen) + 1);
   const isFolded = !isUnfolded && !isStaleOnly && shown.length > listedCount;
   return (
-    <ClusterPage title={name} place="Keys">
+    <Page title={name} section="Keys">
       <RetryNotice problem={problem} />
       <KeyNow name={name} now={now} updates={newest?.updates}>
         <Link href={runsAddress({ read: name })}>Runs that read it</Link>
@@ -160,7 +160,7 @@ function KeyPage({ name }: { readonly name: Key }) {
         </section>
         {now?.detail !== undefined && <Replicas name={name} isCounter={isCounter} />}
       </div>
-    </ClusterPage>
+    </Page>
   );
 }
 

@@ -10,7 +10,7 @@ import { Button } from '../../base/ui/Button.tsx';
 import { FilterField } from '../../base/page/FilterField.tsx';
 import { KeyTable } from '../../base/page/KeyTable.tsx';
 import { ListEnd } from '../../base/page/ListEnd.tsx';
-import { ClusterPage } from '../../base/page/ClusterPage.tsx';
+import { Page } from '../../base/page/Page.tsx';
 import { useAddressQuery } from '../../base/address/use-address-query.ts';
 import { countText } from '../../base/text/format-amount.ts';
 import { WriteKey } from './WriteKey.tsx';
@@ -31,7 +31,7 @@ export function KeysScreen() {
   const keys = pages.flatMap((one) => one.keys);
   const sought = contains ?? prefix;
   return (
-    <ClusterPage title="Keys" place="Keys">
+    <Page title="Keys" section="Keys">
       <div role="search" aria-label="Keys" className={styles['search']}>
         <FilterField
           label="Key contains"
@@ -78,6 +78,6 @@ export function KeysScreen() {
         )}
       </ListEnd>
       {isAdding && <WriteKey onClose={() => setAdding(false)} />}
-    </ClusterPage>
+    </Page>
   );
 }

@@ -27,7 +27,7 @@ import styles from './Nodes.module.css';
 export function NodesScreen() {
   const { status, problem, isLive, workers } = useWorkers();
   return (
-    <ClusterPage title="Nodes" place="Nodes">
+    <ClusterPage place="Nodes">
       {status === undefined ? (
         <p className={page['empty']}>{problem?.detail ?? 'Waiting for the cluster…'}</p>
       ) : (

@@ -40,7 +40,7 @@ const OUTAGES_TOLD_MAX = 5;
 
 export function ScalingScreen() {
   return (
-    <ClusterPage title="Scaling" place="Scaling">
+    <ClusterPage place="Scaling">
       {useHasRole('owner') ? (
         <Loading />
       ) : (
