@@ -1,18 +1,13 @@
 /** A graph that can be looked at but not changed, with the inspector of its selected node. */
-import '@xyflow/react/dist/style.css';
 import type { DagDetail, FunctionDetail } from '@stormglass/contract';
-import { ReactFlowProvider } from '@xyflow/react';
 import { useLayoutEffect, useMemo } from 'react';
 import { useBackend } from '../../base/backend/backend.ts';
-import { layoutRequestOf } from '../../author/canvas/layout/request-layout.ts';
-import { tidyLayout } from '../../author/canvas/layout/tidy-layout.ts';
-import { notesAbove } from '../../author/canvas/note-geometry.ts';
-import { calleesOf } from '../../base/document/callees.ts';
-import { fromDagBody, lacksPlaces } from '../../base/document/document.ts';
 import { clearSelection, useSelectedNode } from '../../base/document/selection-store.ts';
 import { runStoreOf, useRun } from '../../base/backend/run-store.ts';
-import { PastCanvas } from './PastCanvas.tsx';
+import { RunPicture } from '../../base/picture/RunPicture.tsx';
+import type { ShownDag } from '../../base/picture/use-drawing.ts';
 import { PastNode } from './PastNode.tsx';
+import { RunGraph } from './RunGraph.tsx';
 import styles from './Run.module.css';
 
 export interface Program {
@@ -21,25 +16,8 @@ export interface Program {
   readonly subDags?: readonly DagDetail[] | undefined;
 }
 
-/** In a narrower window, a graph of more nodes is wrapped into rows, or its names could not be read. */
-const NARROW = { width: 760, nodes: 3 };
-/** The nodes' room on a narrow page: the window without the margins, and the canvas's height. */
-const narrowShape = () => ({ width: innerWidth - 82, height: 396 });
-
-function pictureOf({ dag, functions: ran, subDags = [] }: Program) {
-  const functions = new Map(ran.map((detail) => [detail.name, detail]));
-  const callees = calleesOf(functions, new Map(subDags.map((one) => [one.name, one])));
-  const document = fromDagBody(
-    dag ?? { nodes: ran.map(({ name }) => ({ id: name, function: name })) },
-  );
-  const isWrapped = innerWidth < NARROW.width && document.nodes.length > NARROW.nodes;
-  const picture = { functions, callees, document, isWrapped };
-  if (dag === undefined || !(isWrapped || lacksPlaces(dag))) return picture;
-  const request = layoutRequestOf(document, callees);
-  const places = new Map(tidyLayout(isWrapped ? { ...request, shape: narrowShape() } : request));
-  const notes = isWrapped ? { notes: notesAbove(document.notes ?? []) } : {};
-  return { ...picture, document: { ...document, places, ...notes } };
-}
+const graphOf = ({ dag, functions }: Program): ShownDag =>
+  dag ?? { nodes: functions.map(({ name }) => ({ id: name, function: name })), edges: [] };
 
 /** A card above the graph may have selected the node. */
 function reveal(inspector: HTMLElement | null): void {
@@ -56,31 +34,25 @@ interface ReadOnlyWorkspaceProps {
 
 export function ReadOnlyWorkspace({ name, program, dag, invocation }: ReadOnlyWorkspaceProps) {
   const backend = useBackend();
-  const picture = useMemo(() => pictureOf(program), [program]);
+  const graph = useMemo(() => graphOf(program), [program]);
   const isCut = useRun((run) => run.trace?.missing !== undefined);
   const selected = useSelectedNode();
-  const node = picture.document.nodes.find(({ id }) => id === selected);
-  const ran = node?.function === undefined ? undefined : picture.functions.get(node.function);
+  const node = graph.nodes.find(({ id }) => id === selected);
+  const ran = program.functions.find((one) => one.name === node?.function);
   useLayoutEffect(() => {
     clearSelection();
     runStoreOf(backend).show(dag, invocation);
     return clearSelection;
   }, [backend, dag, invocation]);
   return (
-    <div className={styles['graph']} data-cut={isCut} data-wrapped={picture.isWrapped}>
+    <div className={styles['graph']} data-cut={isCut}>
       <section className={styles['canvas']} aria-label={`Canvas of ${name}`} data-region>
-        <ReactFlowProvider key={invocation}>
-          <PastCanvas
-            document={picture.document}
-            callees={picture.callees}
-            hasDags={program.subDags !== undefined}
-          />
-        </ReactFlowProvider>
+        <RunPicture key={invocation}><RunGraph dag={graph} /></RunPicture>
       </section>
       {node !== undefined && (
         <section ref={reveal} className={styles['inspector']} aria-label="Inspector" data-region>
           <div>
-            <PastNode node={node.id} ran={ran} subDag={node.dag} edges={picture.document.edges} />
+            <PastNode node={node.id} ran={ran} subDag={node.dag} edges={graph.edges} />
           </div>
         </section>
       )}

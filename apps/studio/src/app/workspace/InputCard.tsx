@@ -2,7 +2,7 @@
 import { useNodes, ViewportPortal } from '@xyflow/react';
 import { ChevronDown } from 'lucide-react';
 import { inputCornerOf } from '../../author/canvas/input-geometry.ts';
-import { NODE_WIDTH, portMiddle } from '../../author/canvas/node-geometry.ts';
+import { NODE_WIDTH, portMiddle } from '../../base/graph/node-geometry.ts';
 import { savedNameOf } from '../../author/inputs/saved-name.ts';
 import { openPortsOf } from '../../author/triggers/open-ports.ts';
 import { changeQuery } from '../../base/address/use-address-query.ts';

@@ -12,6 +12,7 @@ import type { ListedRun } from '../../base/address/addresses.ts';
 import { getDocument, useDocument } from '../../base/document/document-store.ts';
 import { clearSelection, useSelectedNode } from '../../base/document/selection-store.ts';
 import { closeWorkbench } from '../../base/document/workbench-store.ts';
+import { RunPicture } from '../../base/picture/RunPicture.tsx';
 import { deferredModule } from '../../base/ui/deferred-module.ts';
 import { useInput } from '../../base/run/form/use-input.ts';
 import { awaitDoubleClick, useInspector } from './use-inspector.ts';
@@ -148,14 +149,14 @@ export function Workspace({ dag, otherRun }: WorkspaceProps) {
             onClickCapture={inspector.isOpen || hasWorkbench ? undefined : awaitDoubleClick}
           >
             <RoomForInput isHidden={isTriggersShown} />
-            <Canvas>
+            <RunPicture className={styles['picture']}><Canvas>
               {input && !isTriggersShown && <input.InputCard />}
               {isTriggersShown && (
                 <Region>
                   <TriggerPills dag={dag} />
                 </Region>
               )}
-            </Canvas>
+            </Canvas></RunPicture>
             <Region>
               <NodePopovers />
             </Region>

@@ -44,8 +44,8 @@ import styles from './Canvas.module.css';
 
 const useTools = deferredModule(() => import('./CanvasTools.tsx'));
 
-export const nodeTypes = { function: FunctionNode };
-export const edgeTypes = { function: FunctionEdge };
+const nodeTypes = { function: FunctionNode };
+const edgeTypes = { function: FunctionEdge };
 /** Below this many nodes an overview would only repeat the picture. */
 const MINIMAP_NODES_MIN = 16;
 
@@ -142,7 +142,7 @@ export function Canvas({ children }: { readonly children?: ReactNode }) {
           ariaLabelConfig={ariaLabels}
           aria-label="Canvas"
         >
-          <Background variant={BackgroundVariant.Dots} gap={24} size={1.5} color="var(--dots)" />
+          <Background variant={BackgroundVariant.Dots} gap={22} size={2} color="var(--dots)" />
           {hasMinimap && (
             <MiniMap
               pannable

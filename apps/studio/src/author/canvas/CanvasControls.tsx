@@ -16,7 +16,7 @@ function zoomBy(zoom: (options: { readonly duration: number }) => Promise<boolea
   void zoom({ duration: motionMs(120) });
 }
 
-export function CanvasControls({ isReadOnly = false }: { readonly isReadOnly?: boolean }) {
+export function CanvasControls() {
   const { zoomIn, zoomOut, zoomTo } = useReactFlow();
   const fit = useFit();
   const { zoom } = useViewport();
@@ -41,7 +41,7 @@ export function CanvasControls({ isReadOnly = false }: { readonly isReadOnly?: b
           title="Set to 100 %"
           onChoose={() => zoomBy((options) => zoomTo(1, options))}
         />
-        {!isReadOnly && (
+        
           <MenuCommand
             Icon={Workflow}
             title="Tidy up"
@@ -49,11 +49,10 @@ export function CanvasControls({ isReadOnly = false }: { readonly isReadOnly?: b
             testId="tidy"
             onChoose={() => void tidyAll()}
           />
-        )}
       </NativeMenu>
       <IconButton
         label="Fit everything in view"
-        shortcut={isReadOnly ? undefined : '1'}
+        shortcut="1"
         onPress={() => fit()}
       >
         <Maximize size={16} aria-hidden />

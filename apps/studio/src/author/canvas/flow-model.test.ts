@@ -4,7 +4,7 @@ import type { DagDocument } from '../../base/document/document.ts';
 import { AFTER_PORT, createFlowModel, type FlowInput } from './flow-model.ts';
 import { flowProblemsOf } from './flow-problems.ts';
 import { RESULT_PORT } from '../../base/document/outputs.ts';
-import { NODE_WIDTH, nodeHeight } from './node-geometry.ts';
+import { NODE_WIDTH, nodeHeight } from '../../base/graph/node-geometry.ts';
 
 const summary = (name: string, parameters: string[], optional: string[] = []): FunctionSummary => ({
   name,

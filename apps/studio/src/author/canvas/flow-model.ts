@@ -16,9 +16,9 @@ import { type DagDocument, edgeKey, type EdgeKey } from '../../base/document/doc
 import { outputId, outputsAmong, outputText, RESULT_PORT } from '../../base/document/outputs.ts';
 import { graphModelOf, type GraphNode } from '../../base/graph/graph-model.ts';
 import type { FlowProblems } from './flow-problems.ts';
-import { keepApart } from './keep-apart.ts';
+import { keepApart } from '../../base/graph/keep-apart.ts';
 import { type NodeFace, nodeFaceOf } from './node-face.ts';
-import { NODE_WIDTH, nodeHeight, portBox, TITLE_ROW } from './node-geometry.ts';
+import { NODE_WIDTH, nodeHeight, portBox, TITLE_ROW } from '../../base/graph/node-geometry.ts';
 
 /** The handle at a node's title, for the edges without a parameter. */
 export const AFTER_PORT = 'after:';

@@ -1,6 +1,6 @@
 /** Where the card *Input* stands. It has no place of its own in the DAG. Pure. */
 import type { NodePlace } from '@stormglass/core';
-import { NODE_WIDTH } from './node-geometry.ts';
+import { NODE_WIDTH } from '../../base/graph/node-geometry.ts';
 
 /** The height that a fitted view keeps free for the card. */
 export const INPUT_ROOM = 132;

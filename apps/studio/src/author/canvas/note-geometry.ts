@@ -1,6 +1,6 @@
 /** The room that notes take on the canvas. Pure. */
 import type { Note } from '@stormglass/core';
-import { GRID, NODE_WIDTH } from './node-geometry.ts';
+import { GRID, NODE_WIDTH } from '../../base/graph/node-geometry.ts';
 
 /** In the largest type, which a note has when zoomed out. */
 const LINE = { length: 18, height: 25 };

@@ -9,7 +9,7 @@ import {
 } from '../../base/document/document-store.ts';
 import { selectionStore } from '../../base/document/selection-store.ts';
 import { moveTo } from './gestures.ts';
-import { GRID } from './node-geometry.ts';
+import { GRID } from '../../base/graph/node-geometry.ts';
 
 /** Presses that follow one another within this time belong together. */
 const BURST_MS = 600;

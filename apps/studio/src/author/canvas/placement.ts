@@ -3,7 +3,7 @@
  */
 import type { NodePlace } from '@stormglass/core';
 import type { DagDocument } from '../../base/document/document.ts';
-import { GRID, NODE_WIDTH } from './node-geometry.ts';
+import { GRID, NODE_WIDTH } from '../../base/graph/node-geometry.ts';
 
 export const onGrid = ({ x, y }: NodePlace): NodePlace => ({
   x: Math.round(x / GRID) * GRID,

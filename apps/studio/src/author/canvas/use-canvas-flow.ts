@@ -22,7 +22,7 @@ import { takeDropEdge, useAimAtEdge } from './interactions/use-drop-edge.ts';
 type Places = ReadonlyMap<NodeId, NodePlace>;
 const NO_PLACES: Places = new Map();
 
-export function applySelection(changes: NodeChangeset<FlowNode>): void {
+function applySelection(changes: NodeChangeset<FlowNode>): void {
   const picked = changes.getByType('select');
   if (picked.length === 0) return;
   const { nodes, edges, selectedNode } = selectionStore.getState();

@@ -5,7 +5,7 @@
 import type { NodeId } from '@stormglass/core';
 import { useReactFlow } from '@xyflow/react';
 import { useEffect, useEffectEvent, useLayoutEffect } from 'react';
-import { NODE_WIDTH } from './node-geometry.ts';
+import { NODE_WIDTH } from '../../base/graph/node-geometry.ts';
 import { canvasElement, isViewFitted, keepFitted } from './viewport.ts';
 
 /** The lowest zoom at which nodes show all their details. */

@@ -11,7 +11,7 @@ import { useFunctions } from '../../base/document/function-store.ts';
 import type { FlowEdge, FlowNode } from './flow-model.ts';
 import { INPUT_ROOM, inputCornerOf } from './input-geometry.ts';
 import { clearRefusal } from './interaction-store.ts';
-import { NODE_WIDTH, nodeHeight } from './node-geometry.ts';
+import { NODE_WIDTH, nodeHeight } from '../../base/graph/node-geometry.ts';
 import { noteBoxOf } from './note-geometry.ts';
 import { clearPlace, nextPlace } from './placement.ts';
 

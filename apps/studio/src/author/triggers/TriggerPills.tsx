@@ -5,7 +5,7 @@ import { useNodes, ViewportPortal } from '@xyflow/react';
 import { useEffect } from 'react';
 import { changeQuery } from '../../base/address/use-address-query.ts';
 import { curveOf } from '../canvas/edges/wires.ts';
-import { HEADER_HEIGHT, portMiddle } from '../canvas/node-geometry.ts';
+import { HEADER_HEIGHT, portMiddle } from '../../base/graph/node-geometry.ts';
 import { keepRoomAtLeft, useFit } from '../canvas/viewport.ts';
 import { useDags } from '../../base/document/callee-store.ts';
 import { useDocument } from '../../base/document/document-store.ts';

@@ -1,6 +1,6 @@
 /** Two versions of a DAG in one picture, laid out anew: a new node may stand where a removed one stood. */
 import { useMemo } from 'react';
-import { tidyLayout } from '../canvas/layout/tidy-layout.ts';
+import { tidyLayout } from '../../base/graph/tidy-layout.ts';
 import { type Change, type DagChanges, edgeText } from '../../base/diff/dag-changes.ts';
 import { fitGraph, type NodeSize } from '../../base/graph/fit-graph.ts';
 import { graphModelOf, NODE_WIDTH } from '../../base/graph/graph-model.ts';

@@ -3,13 +3,13 @@
  * that one can follow each write to where they meet. The tooltip has all keys.
  */
 import type { NodeRun } from '@stormglass/contract';
-import { type NodePlace, versionText } from '@stormglass/core';
+import type { NodePlace } from '@stormglass/core';
 import { useViewportStore } from '@xyflow/react';
 import { leadingConflictOf, useRunConflicts } from '../../../base/backend/run-conflicts.ts';
 import { WireLabel } from '../../../base/graph/WireLabel.tsx';
 import { versionTextInRun } from '../../../base/run/marks/access-versions.ts';
+import { carriedBy, carriedText } from '../../../base/run/marks/carried-versions.ts';
 
-const KEYS_NAMED_MAX = 12;
 /** The zoom is rounded, so that a gesture does not draw every label on every frame. */
 const ZOOM_STEPS = 50;
 
@@ -21,24 +21,16 @@ interface EdgeVersionsProps {
 
 export function EdgeVersions({ trigger, start, end }: EdgeVersionsProps) {
   const key = useRunConflicts(({ conflicts }) => leadingConflictOf(conflicts)?.moment.key);
-  const carried = new Map([
-    ...Object.entries(trigger.readSet).map(([read, { version }]) => [read, version] as const),
-    ...Object.entries(trigger.dependencies),
-    ...Object.entries(trigger.writes ?? {}),
-  ]);
+  const carried = carriedBy(trigger);
   const timeline = useRunConflicts((state) => state.timeline);
   const version = key === undefined ? undefined : versionTextInRun(timeline, key, carried.get(key));
   const zoom = useViewportStore(({ transform }) =>
     version === undefined ? 1 : Math.min(1, Math.ceil(transform[2] * ZOOM_STEPS) / ZOOM_STEPS),
   );
   if (carried.size === 0) return null;
-  const lines = [...carried]
-    .slice(0, KEYS_NAMED_MAX)
-    .map(([name, one]) => `${name} ${versionText(one)}`);
-  const rest = carried.size > lines.length ? ['and more'] : [];
   return (
     <>
-      <title>{[`${trigger.from} tells ${trigger.to} of`, ...lines, ...rest].join('\n')}</title>
+      <title>{carriedText(trigger)}</title>
       {version !== undefined && (
         <WireLabel version={version} start={start} end={end} scale={1 / zoom} />
       )}

@@ -12,7 +12,7 @@ import { selectionStore } from '../../../base/document/selection-store.ts';
 import { runOfNode } from '../../../base/document/use-node-run.ts';
 import { useEarlierOfShown } from '../../../base/run/marks/use-shown-node.ts';
 import type { FlowEdge } from '../flow-model.ts';
-import { PORT_SIZE } from '../node-geometry.ts';
+import { PORT_SIZE } from '../../../base/graph/node-geometry.ts';
 import { useRun } from '../../../base/backend/run-store.ts';
 import { useInteraction } from '../interaction-store.ts';
 import { deferredModule } from '../../../base/ui/deferred-module.ts';

@@ -12,8 +12,7 @@ const SETTLE_MS = 80;
 
 const clearRoutes = (): void => routeStore.setState(new Map(), true);
 
-/** @param isReadOnly an edge that runs back then gets a route too, since nobody can move its nodes */
-export function useRoutes({ nodes, edges }: Flow, isDragging: boolean, isReadOnly: boolean): void {
+export function useRoutes({ nodes, edges }: Flow, isDragging: boolean): void {
   const last = useRef<{ readonly text: string; readonly asking: AbortController }>(undefined);
   useEffect(() => {
     if (isDragging) return undefined;
@@ -22,7 +21,7 @@ export function useRoutes({ nodes, edges }: Flow, isDragging: boolean, isReadOnl
       endWork();
       const boxes = nodes.map(boxOf);
       const wires = wiresOf(nodes, edges).filter(
-        (wire) => (isReadOnly && wire.end.x < wire.start.x) || passesABox(wire, boxes),
+        (wire) => passesABox(wire, boxes),
       );
       const text = JSON.stringify([boxes, wires]);
       if (text === last.current?.text) return;
@@ -39,7 +38,7 @@ export function useRoutes({ nodes, edges }: Flow, isDragging: boolean, isReadOnl
       clearTimeout(timer);
       endWork();
     };
-  }, [nodes, edges, isDragging, isReadOnly]);
+  }, [nodes, edges, isDragging]);
   useEffect(
     () => () => {
       last.current?.asking.abort();

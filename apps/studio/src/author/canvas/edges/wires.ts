@@ -5,7 +5,7 @@ import type { NodePlace } from '@stormglass/core';
 import { getBezierPath, Position, type Rect } from '@xyflow/react';
 import type { Route, Wire } from '../layout/route-wires.ts';
 import type { FlowEdge, FlowNode } from '../flow-model.ts';
-import { NODE_WIDTH, PORT_SIZE } from '../node-geometry.ts';
+import { NODE_WIDTH, PORT_SIZE } from '../../../base/graph/node-geometry.ts';
 
 export const boxOf = ({ position, measured }: FlowNode): Rect => ({
   ...position,

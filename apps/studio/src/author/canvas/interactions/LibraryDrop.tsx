@@ -10,7 +10,7 @@ import { type BlockId, BLOCKS, isForNode } from '../../library/blocks.ts';
 import { DRAG_TYPE, type LibraryEntry, libraryStore } from '../../library/library-store.ts';
 import { nodeElement } from '../focus-node.ts';
 import { useInteraction } from '../interaction-store.ts';
-import { HEADER_HEIGHT, NODE_WIDTH, portMiddle } from '../node-geometry.ts';
+import { HEADER_HEIGHT, NODE_WIDTH, portMiddle } from '../../../base/graph/node-geometry.ts';
 import { atSelectedOutput } from '../selected-output.ts';
 import { keepFitted, usePlaceInView, useReveal } from '../viewport.ts';
 import { nodeUnder } from './pointer-targets.ts';

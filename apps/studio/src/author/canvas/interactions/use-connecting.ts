@@ -7,7 +7,7 @@ import { type Backend, useBackend } from '../../../base/backend/backend.ts';
 import { getCallees } from '../../../base/document/callee-store.ts';
 import { edgeKey } from '../../../base/document/document.ts';
 import { type Refusal, refusalAtPort, refusalOf } from '../connection-rule.ts';
-import { NODE_WIDTH, portMiddle } from '../node-geometry.ts';
+import { NODE_WIDTH, portMiddle } from '../../../base/graph/node-geometry.ts';
 import {
   clearRefusal,
   interact,

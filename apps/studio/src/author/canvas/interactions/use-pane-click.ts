@@ -4,7 +4,7 @@
 import { useReactFlow } from '@xyflow/react';
 import { type MouseEvent, useMemo } from 'react';
 import { clearSelection } from '../../../base/document/selection-store.ts';
-import { HEADER_HEIGHT, NODE_WIDTH } from '../node-geometry.ts';
+import { HEADER_HEIGHT, NODE_WIDTH } from '../../../base/graph/node-geometry.ts';
 import { interact, stopInteraction } from '../interaction-store.ts';
 
 /** The list opens with its field under the pointer. */

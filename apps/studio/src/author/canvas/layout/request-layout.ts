@@ -8,9 +8,9 @@ import { outputsOf } from '../../../base/document/outputs.ts';
 import { edgesByPort, graphModelOf } from '../../../base/graph/graph-model.ts';
 import { beginWork } from '../../../base/ui/busy.ts';
 import { nodeFaceOf } from '../node-face.ts';
-import { nodeHeight } from '../node-geometry.ts';
+import { nodeHeight } from '../../../base/graph/node-geometry.ts';
 import type { Route, RouteRequest } from './route-wires.ts';
-import type { LayoutRequest } from './tidy-layout.ts';
+import type { LayoutRequest } from '../../../base/graph/tidy-layout.ts';
 
 /**
  * The room for nodes on the canvas, estimated while there is none yet. A layout is saved for all screens,

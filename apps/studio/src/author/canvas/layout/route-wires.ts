@@ -5,7 +5,7 @@
 import type { NodePlace } from '@stormglass/core';
 import type { Rect } from '@xyflow/react';
 import TinyQueue from 'tinyqueue';
-import { GRID } from '../node-geometry.ts';
+import { GRID } from '../../../base/graph/node-geometry.ts';
 
 /** An edge from the right side of one node to the left side of another. */
 export interface Wire {

@@ -1,8 +1,8 @@
 import type { DagEdge } from '@stormglass/core';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { GRID, NODE_WIDTH } from '../node-geometry.ts';
-import { tidyLayout } from './tidy-layout.ts';
+import { GRID, NODE_WIDTH } from '../../../base/graph/node-geometry.ts';
+import { tidyLayout } from '../../../base/graph/tidy-layout.ts';
 
 const nodes = (...ids: string[]) => ids.map((id) => ({ id, height: 76 }));
 const edge = (from: string, to: string): DagEdge => ({ from, to, parameter: `from_${from}` });

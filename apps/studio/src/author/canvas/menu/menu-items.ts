@@ -15,7 +15,7 @@ import { focusNode } from '../focus-node.ts';
 import { edgeWithKey, startNote } from '../gestures.ts';
 import { interact, showNote } from '../interaction-store.ts';
 import { nodesText } from '../interactions/use-clipboard.ts';
-import { HEADER_HEIGHT, NODE_WIDTH } from '../node-geometry.ts';
+import { HEADER_HEIGHT, NODE_WIDTH } from '../../../base/graph/node-geometry.ts';
 import { deleteNote } from '../notes/note-gestures.ts';
 
 export interface MenuItem {

@@ -18,10 +18,11 @@ import { useStore } from 'zustand';
 import { documentStore } from '../../../base/document/document-store.ts';
 import { openTab } from '../../../base/document/inspector-tab-store.ts';
 import { mockId, runFormStore } from '../../../base/document/run-form-store.ts';
+import { NodeIcon } from '../../../base/picture/NodeCard.tsx';
 import { deferredModule } from '../../../base/ui/deferred-module.ts';
 import type { FlowNode } from '../flow-model.ts';
 import { interact, useInteraction } from '../interaction-store.ts';
-import { NODE_WIDTH, nodeHeight } from '../node-geometry.ts';
+import { NODE_WIDTH, nodeHeight } from '../../../base/graph/node-geometry.ts';
 import { openSubDag } from '../sub-dag-navigation.ts';
 import { printAt } from '../viewport.ts';
 import { NodeName } from './NodeName.tsx';
@@ -69,7 +70,9 @@ function NodeTitle({ data }: Pick<FlowNode, 'data'>) {
       onDoubleClick={() => interact({ kind: 'renaming', node: id })}
     >
       <TitlePort node={id} after={data.after} />
-      {node.dag !== undefined && (
+      {node.dag === undefined ? (
+        <NodeIcon node={node} />
+      ) : (
         <button
           type="button"
           tabIndex={-1}

@@ -9,7 +9,7 @@ import { RESULT_PORT } from '../../../base/document/outputs.ts';
 import { selectionStore, selectOutput } from '../../../base/document/selection-store.ts';
 import { interact } from '../interaction-store.ts';
 import type { OutputModel } from '../node-face.ts';
-import { portMiddle } from '../node-geometry.ts';
+import { portMiddle } from '../../../base/graph/node-geometry.ts';
 import { editOutput } from '../selected-output.ts';
 import styles from './FunctionNode.module.css';
 

@@ -18,7 +18,7 @@ import {
 import { linkEdge } from '../link-edge.ts';
 import { documentForLink, grabEdgeEnd } from '../interactions/moved-link.ts';
 import { fixedTag, type PortModel } from '../node-face.ts';
-import { portMiddle, TITLE_ROW } from '../node-geometry.ts';
+import { portMiddle, TITLE_ROW } from '../../../base/graph/node-geometry.ts';
 import styles from './FunctionNode.module.css';
 
 type Fit = 'fits' | 'refused' | undefined;

@@ -4,7 +4,7 @@ import { useReactFlow, ViewportPortal } from '@xyflow/react';
 import { type KeyboardEvent, type PointerEvent, useEffect, useRef, useState } from 'react';
 import { clearSelection } from '../../../base/document/selection-store.ts';
 import { interact, stopInteraction, useInteraction } from '../interaction-store.ts';
-import { GRID } from '../node-geometry.ts';
+import { GRID } from '../../../base/graph/node-geometry.ts';
 import { onGrid } from '../placement.ts';
 import { keepFitted, useReveal } from '../viewport.ts';
 import { noteBoxOf } from '../note-geometry.ts';
@@ -118,30 +118,14 @@ function StickyNote({ note }: { readonly note: Note }) {
   );
 }
 
-interface StickyNotesProps {
-  readonly notes: readonly Note[];
-  readonly isReadOnly: boolean;
-}
-
-export function StickyNotes({ notes, isReadOnly }: StickyNotesProps) {
+export function StickyNotes({ notes }: { readonly notes: readonly Note[] }) {
   const written = useInteraction(({ interaction }) =>
     interaction.kind === 'writing-note' ? interaction.note : undefined,
   );
   return (
     <ViewportPortal>
       {notes.map((note) =>
-        isReadOnly ? (
-          <p
-            key={note.id}
-            className={styles['note']}
-            style={placed(note)}
-            data-testid="sticky-note"
-          >
-            {note.text}
-          </p>
-        ) : (
-          note.id !== written?.id && <StickyNote key={note.id} note={note} />
-        ),
+                  note.id !== written?.id && <StickyNote key={note.id} note={note} />,
       )}
       {written && <NoteField key={written.id} note={written} />}
     </ViewportPortal>

@@ -1,7 +1,7 @@
 /** The graph of a run of an experiment, with a place for every node. */
 import { type Experiment, handlerRunsOf } from '@stormglass/contract/lab';
 import { useMemo } from 'react';
-import { tidyLayout } from '../../../author/canvas/layout/tidy-layout.ts';
+import { tidyLayout } from '../../../base/graph/tidy-layout.ts';
 import { FULL_NODE } from '../../../inspect/step/graph/node-sizes.ts';
 import type { Graph } from '../../../inspect/step/graph/load-graph.ts';
 import { dagOfRun } from '../run-dag.ts';

@@ -1,7 +1,7 @@
 /**
  * The fixed measures of a function node: known before it is drawn, so nothing has to be measured.
  */
-import { NODE_WIDTH } from '../../base/graph/graph-model.ts';
+import { NODE_WIDTH } from './graph-model.ts';
 
 export { NODE_WIDTH };
 export const HEADER_HEIGHT = 40;

@@ -3,7 +3,7 @@
  * too long, and spreads the result over the room that is left. Pure.
  */
 import type { NodeId } from '@stormglass/core';
-import { GRID, NODE_WIDTH } from '../node-geometry.ts';
+import { GRID, NODE_WIDTH } from './node-geometry.ts';
 
 export interface Corner {
   readonly id: NodeId;

@@ -3,7 +3,7 @@
  */
 import { Graph, layout } from '@dagrejs/dagre';
 import type { DagEdge, NodeId, NodePlace } from '@stormglass/core';
-import { GRID, NODE_WIDTH } from '../node-geometry.ts';
+import { GRID, NODE_WIDTH } from './node-geometry.ts';
 import { type Corner, fitToShape, NODE_GAP, RANK_GAP, type Shape } from './fit-to-shape.ts';
 
 export interface LayoutRequest {

@@ -1,0 +1,73 @@
+/** The graph that a run ran, with each node's outcome and time. The failed or else the slowest node stands out. */
+import type { NodeRun } from '@stormglass/contract';
+import { type DagNode, isErrorEdge } from '@stormglass/core';
+import { useMemo } from 'react';
+import { useRun } from '../../base/backend/run-store.ts';
+import { clearSelection, selectNode, useSelectedNode } from '../../base/document/selection-store.ts';
+import { DagGraph } from '../../base/picture/DagGraph.tsx';
+import { slowestOf } from '../../base/picture/slowest.ts';
+import type { ShownDag } from '../../base/picture/use-drawing.ts';
+import { carriedText } from '../../base/run/marks/carried-versions.ts';
+import { ownOrEarlier } from '../../base/run/marks/committed-nodes.ts';
+import { NodeRunBody } from '../../base/run/marks/NodeRunBody.tsx';
+import { RunOverlays } from '../../base/run/marks/RunOverlays.tsx';
+import { StateMark } from '../../base/run/marks/StateMark.tsx';
+import { useEarlierOfShown } from '../../base/run/marks/use-shown-node.ts';
+import { takesEdge } from '../../base/text/flow-texts.ts';
+import { durationText } from '../../base/text/format-amount.ts';
+import { callWord } from '../../base/text/status-words.ts';
+
+const TONES: Partial<Record<NodeRun['status'], 'bad' | 'on' | 'off'>> = {
+  failed: 'bad',
+  running: 'on',
+  skipped: 'off',
+};
+
+export function RunGraph({ dag }: { readonly dag: ShownDag }) {
+  const own = useRun((run) => run.nodes);
+  const waitsAt = useRun(({ summary }) => summary?.waitsAt);
+  const earlier = useEarlierOfShown();
+  const selected = useSelectedNode();
+  const outgoing = useMemo(() => Map.groupBy(dag.edges, ({ from }) => from), [dag]);
+  const runOf = (id: string) => ownOrEarlier(own.get(id), earlier.get(id));
+  // A person's thinking is no latency.
+  const workUsOf = ({ id, wait }: DagNode) => (wait === undefined ? runOf(id)?.durationUs : undefined);
+  const slowest = slowestOf(dag.nodes, workUsOf);
+  const failed = dag.nodes.find(({ id }) => runOf(id)?.status === 'failed');
+  return (
+    <>
+      <DagGraph
+        dag={dag}
+        label="Canvas"
+        rowsHeight={56}
+        focus={failed?.id ?? waitsAt?.[0] ?? slowest?.id}
+        selected={selected}
+        onPress={(id) => selectNode(id)}
+        onPressBeside={clearSelection}
+        nodeLook={(node, { width }) => {
+          const [run, edges = []] = [runOf(node.id), outgoing.get(node.id)];
+          const isWaiting = waitsAt?.includes(node.id) === true;
+          const tone = isWaiting ? 'warn' : run && TONES[run.status];
+          return {
+            testId: `node-${node.id}`,
+            time: run?.durationUs !== undefined && durationText(run.durationUs),
+            tone: tone ?? (node === slowest ? 'warn' : undefined),
+            badge: node === slowest && <span data-part="slowest">slowest</span>,
+            mark: run && (
+              <span role="img" aria-label={callWord(run)} data-testid={`node-${node.id}-status`} data-status={isWaiting ? 'suspended' : run.status} style={{ display: 'flex' }}>
+                <StateMark status={isWaiting ? 'suspended' : run.status} size={12} />
+              </span>
+            ),
+            rows: <NodeRunBody node={node} edges={edges} isSink={edges.every(isErrorEdge)} width={width} print={13} />,
+          };
+        }}
+        wireLook={({ from, to }, index) => {
+          const trigger = runOf(from)?.triggers.find((one) => one.to === to);
+          const isTaken = trigger !== undefined && takesEdge(trigger, index);
+          return { isUntaken: own.size > 0 && !isTaken, title: isTaken ? carriedText(trigger) : undefined };
+        }}
+      />
+      <RunOverlays />
+    </>
+  );
+}

@@ -1,0 +1,120 @@
+/**
+ * The picture with three floors: functions over caches over the store. The top floor gets the room that it asks
+ * for, and the lower floors shrink for it.
+ */
+import { ChevronDown, ChevronUp } from 'lucide-react';
+import { createContext, Fragment, type ReactNode, useMemo, useState } from 'react';
+import { IconButton } from '../ui/Button.tsx';
+import { useBox } from '../ui/use-box.ts';
+import { type CacheCard, sharedCardsOf, type StoreTile } from './floors.ts';
+import { Cache, Tile } from './Floors.tsx';
+import styles from './Picture.module.css';
+
+interface TopFloorRoom {
+  /** The pixels at the top that the floor's title takes. */
+  readonly inset: number;
+  readonly askFor: (height: number) => void;
+}
+
+export const TopFloor = createContext<TopFloorRoom | undefined>(undefined);
+
+interface PictureProps {
+  /** Gives the picture its height. */
+  readonly className?: string | undefined;
+  readonly caches: readonly CacheCard[];
+  readonly store: readonly StoreTile[];
+  /** Stands after the first card of the caches. */
+  readonly between?: ReactNode;
+  /** Keeps the lower floors small, until the reader opens them. */
+  readonly floors?: 'strips' | undefined;
+  /** Names the top floor, and stands below that name. */
+  readonly title?: ReactNode;
+  readonly corner?: ReactNode;
+  /** Stands below the name of the store. */
+  readonly storeTitle?: ReactNode;
+  /** Stand in a floor that has no card. */
+  readonly noCaches?: string;
+  readonly noKeys?: string;
+  /** The top floor. */
+  readonly children: ReactNode;
+}
+
+/** The forms of the lower floors, with their height together and the keys in a cache's card. */
+const FORMS = { tall: { height: 332, rows: 3 }, short: { height: 208, rows: 1 }, strips: { height: 0, rows: 0 } };
+const NARROW = 640;
+/** The width that a card or a tile needs. */
+const CARD_WIDTH = 168;
+const TITLE_WIDTH = 160;
+
+export function Picture(props: PictureProps) {
+  const { className = '', caches, store, between, floors, title, corner, children } = props;
+  const [{ width, height }, ref] = useBox();
+  const [wanted, askFor] = useState(260);
+  const [isOpened, setOpened] = useState(false);
+  const inset = (title ?? corner) === undefined ? 20 : 60;
+  const room = useMemo(() => ({ inset, askFor }), [inset]);
+  const isNarrow = width < NARROW;
+  const fits = (form: keyof typeof FORMS) => height - FORMS[form].height >= wanted;
+  const fitting = fits('tall') && !isNarrow ? 'tall' : fits('short') ? 'short' : 'strips';
+  const isFolded = (floors ?? fitting) === 'strips';
+  const opened = height > 2 * FORMS.tall.height && !isNarrow ? 'tall' : 'short';
+  const form = isFolded ? (isOpened ? opened : 'strips') : fitting;
+  const places = Math.max(2, Math.floor((width - (isNarrow ? 0 : TITLE_WIDTH)) / CARD_WIDTH));
+  const cards = sharedCardsOf(caches, Math.min(4, places));
+  const tiles = store.slice(0, form === 'strips' ? places - (isNarrow ? 1 : 0) : isNarrow ? 1 : width < 960 ? 2 : 3);
+  return (
+    <div ref={ref} className={`${styles['picture']} ${className}`} data-floors={form} data-narrow={isNarrow || undefined} data-testid="picture">
+      <svg className={styles['trips']} data-layer="trips" aria-hidden />
+      <div className={styles['functions']}>
+        <TopFloor value={room}>{children}</TopFloor>
+        {title !== undefined && (
+          <p className={styles['floor']}>
+            <b>Functions</b> <span>{title}</span>
+          </p>
+        )}
+        {corner !== undefined && <div className={styles['corner']}>{corner}</div>}
+      </div>
+      <div className={styles['caches']} role="group" aria-label="Caches">
+        <p className={styles['floor']}>
+          <b>Caches</b> <span>One on each worker</span>
+        </p>
+        {cards.length === 0 ? (
+          <p className={styles['empty']}>{props.noCaches}</p>
+        ) : (
+          <ul>
+            {cards.map((card, at) => (
+              <Fragment key={card[0]?.worker}>
+                <Cache caches={card} rows={FORMS[form].rows} />
+                {at === 0 && Boolean(between) && <li className={styles['between']}>{between}</li>}
+              </Fragment>
+            ))}
+          </ul>
+        )}
+        {isFolded && caches.some(({ held = [] }) => held.length > 0) && (
+          <span className={styles['fold']}>
+            <IconButton label={isOpened ? 'Fold the caches and the store' : 'Open the caches and the store'} onPress={() => setOpened(!isOpened)}>
+              {isOpened ? <ChevronDown size={16} aria-hidden /> : <ChevronUp size={16} aria-hidden />}
+            </IconButton>
+          </span>
+        )}
+      </div>
+      <div className={styles['store']} role="group" aria-label="Store" data-deep>
+        <p className={styles['floor']}>
+          <b>Store</b> <span>{props.storeTitle ?? 'Keeps every key'}</span>
+        </p>
+        {tiles.length === 0 ? (
+          <p className={styles['empty']}>{props.noKeys}</p>
+        ) : (
+          <ul>
+            {tiles.map((tile) => (
+              <Tile key={tile.key} tile={tile} isStrip={form === 'strips'} />
+            ))}
+            {form === 'strips' && store.length > tiles.length && (
+              <li className={styles['more']}>{(store.length - tiles.length).toLocaleString('en')} more</li>
+            )}
+          </ul>
+        )}
+      </div>
+    </div>
+  );
+}

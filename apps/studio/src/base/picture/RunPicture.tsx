@@ -1,0 +1,34 @@
+/** The picture with the lower floors of the shown run, in Edit and on a run's page. */
+import { type ReactNode, useMemo } from 'react';
+import { shownStatus, useRun } from '../backend/run-store.ts';
+import { checkpointedNodes } from '../run/marks/committed-nodes.ts';
+import { Picture } from './Picture.tsx';
+import { floorsOfRun } from './run-floors.tsx';
+
+interface RunPictureProps {
+  readonly className?: string | undefined;
+  readonly children: ReactNode;
+}
+
+export function RunPicture({ className, children }: RunPictureProps) {
+  const nodes = useRun((run) => run.nodes);
+  const records = useRun((run) => run.records);
+  const hasRun = useRun(({ invocation }) => invocation !== undefined);
+  const isCommitted = useRun((run) => shownStatus(run) === 'succeeded' && run.outcome?.dryRun !== true);
+  const floors = useMemo(() => {
+    const saved = checkpointedNodes(records);
+    return floorsOfRun([...nodes.values()], ({ node }) => isCommitted || saved.has(node));
+  }, [nodes, records, isCommitted]);
+  const isTraced = records.length > 0;
+  return (
+    <Picture
+      className={className}
+      floors="strips"
+      {...floors}
+      noCaches={isTraced ? 'No key was read or written.' : `${hasRun ? 'A traced' : 'A'} run shows its reads here.`}
+      noKeys={isTraced ? 'Nothing went to the store.' : 'Misses and commits arrive here.'}
+    >
+      {children}
+    </Picture>
+  );
+}

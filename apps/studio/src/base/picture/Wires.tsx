@@ -1,0 +1,51 @@
+/** The lines of a shown DAG. A solid one always brings its value; a dashed one has a condition. */
+import { type DagEdge, isErrorEdge } from '@stormglass/core';
+import { labelOf } from './use-drawing.ts';
+import type { WirePath } from './wire-paths.ts';
+import styles from './DagGraph.module.css';
+
+export interface WireLook {
+  /** The line fades: no run has gone this way. */
+  readonly isUntaken?: boolean | undefined;
+  readonly title?: string | undefined;
+}
+
+interface WiresProps {
+  readonly wires: readonly WirePath[];
+  readonly hasLabels: boolean;
+  readonly wireLook: ((edge: DagEdge, index: number) => WireLook) | undefined;
+}
+
+export function Wires({ wires, hasLabels, wireLook }: WiresProps) {
+  const drawn = wires.map((wire) => {
+    const { edge, index } = wire;
+    const { isUntaken, title } = wireLook?.(edge, index) ?? {};
+    const kind = isErrorEdge(edge) ? 'error' : edge.when && 'when';
+    const rule = [edge.when, edge.required === true && 'required'].filter(Boolean).join(', ');
+    const state = { 'data-kind': kind, 'data-untaken': isUntaken === true || undefined };
+    return { ...wire, state, rule, title: [rule, title].filter(Boolean).join('\n') };
+  });
+  return (
+    <>
+      <svg className={styles['wires']} aria-hidden>
+        {drawn.map(({ edge, index, path, end, state, title }) => (
+          <g key={index} data-testid="wire" {...state}>
+            {title !== '' && <title>{title}</title>}
+            <path d={path} data-wire={`${edge.from} ${edge.to}`} data-index={index} />
+            {edge.when !== undefined && <polygon points={`${end.x},${end.y} ${end.x - 9},${end.y - 5} ${end.x - 9},${end.y + 5}`} />}
+          </g>
+        ))}
+      </svg>
+      <svg className={styles['runs']} data-layer="runs" aria-hidden />
+      {drawn.map(
+        ({ edge, index, middle, state, rule }) =>
+          hasLabels &&
+          rule !== '' && (
+            <span key={index} className={styles['label']} style={{ left: middle.x, top: middle.y }} title={rule} {...state}>
+              {labelOf(edge)}
+            </span>
+          ),
+      )}
+    </>
+  );
+}

@@ -1,0 +1,68 @@
+/** The lower floors for one run: what each cache did for it, and the keys that it wrote or read. */
+import { type NodeRun, outcomeCountsOf, type ReadRecord, type WriteRecord } from '@stormglass/contract';
+import { Fragment } from 'react';
+import { keyAddress, workerAddress } from '../address/addresses.ts';
+import { Mark } from '../run/marks/Mark.tsx';
+import type { MarkKind } from '../run/marks/mark-shapes.ts';
+import { countText } from '../text/format-amount.ts';
+import { shortValue } from '../text/short-value.ts';
+import type { CacheCard, StoreTile } from './floors.ts';
+
+type Access = ReadRecord | WriteRecord;
+
+/** A figure is printed large, and any other value small. */
+export const ShortValue = ({ preview }: { readonly preview: string }) => (
+  <span title={preview} data-long={preview.length > 8 || undefined}>
+    {shortValue(preview)}
+  </span>
+);
+
+const WORDS = [['hit', 'hit'], ['miss', 'miss', 'misses'], ['upstream', 'upstream', 'upstream'], ['write', 'write']] as const;
+
+function summaryOf(accesses: readonly Access[]) {
+  const reads = accesses.filter((one) => one.kind === 'cache.read');
+  const writes = accesses.filter((one) => one.kind === 'cache.write');
+  const counts = outcomeCountsOf([{ reads, writes }]);
+  return WORDS.filter(([kind]) => counts[kind] > 0).map(([kind, one, many]) => (
+    <Fragment key={kind}>
+      <Mark kind={kind} size={13} /> {countText(counts[kind], one, many)}{' '}
+    </Fragment>
+  ));
+}
+
+/** The last access to each key. Writes come first. */
+const lastOfKeys = (accesses: readonly Access[]): Access[] =>
+  [...Map.groupBy(accesses, ({ key }) => key).values()]
+    .flatMap((ofKey) => ofKey.findLast(({ kind }) => kind === 'cache.write') ?? ofKey.at(-1) ?? [])
+    .toSorted((a, b) => Number(b.kind === 'cache.write') - Number(a.kind === 'cache.write'));
+
+/** @param isCommitted whether the writes of a node are in the store, unless it has dropped them */
+export function floorsOfRun(nodes: readonly NodeRun[], isCommitted: (node: NodeRun) => boolean) {
+  const accesses = nodes.flatMap(({ reads, writes }) => [...reads, ...writes]).toSorted((a, b) => a.seq - b.seq);
+  const open = new Set<Access>(
+    nodes.flatMap((node) => (isCommitted(node) ? [...(node.uncommitted ?? [])] : node.writes)),
+  );
+  const markOf = (access: Access): MarkKind => {
+    if (access.kind === 'cache.read') return access.outcome;
+    return open.has(access) ? 'uncommitted' : 'write';
+  };
+  const rowOf = (access: Access) => ({
+    key: access.key,
+    mark: markOf(access),
+    value: access.preview !== undefined && <ShortValue preview={access.preview} />,
+  });
+  const caches = [...Map.groupBy(accesses, ({ worker }) => worker)].map(
+    ([worker, own]): CacheCard => ({
+      worker,
+      href: workerAddress(worker),
+      summary: summaryOf(own),
+      held: lastOfKeys(own).slice(0, 3).map(rowOf),
+    }),
+  );
+  const reached = accesses.filter((one) => ['write', 'miss'].includes(markOf(one)));
+  const store = lastOfKeys(reached).map((access): StoreTile => {
+    const { value, ...row } = rowOf(access);
+    return { ...row, href: keyAddress(row.key), values: [{ value }] };
+  });
+  return { caches, store };
+}

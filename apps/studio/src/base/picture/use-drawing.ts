@@ -1,0 +1,60 @@
+/** A DAG's nodes and notes with their places: its own, or tidy ones if a node has none. */
+import type { DagEdge, DagNode, NodePlace, Note } from '@stormglass/core';
+import { useEffect, useMemo, useState } from 'react';
+import { keepApart } from '../graph/keep-apart.ts';
+import { NODE_WIDTH, nodeHeight } from '../graph/node-geometry.ts';
+import type { tidyLayout } from '../graph/tidy-layout.ts';
+import { outputKindOf, shortExpression } from '../text/conditions.ts';
+import { type Drawing, LABEL_LENGTH_MAX } from './arrange.ts';
+
+export interface ShownDag {
+  readonly nodes: readonly DagNode[];
+  readonly edges: readonly DagEdge[];
+  readonly layout?: Readonly<Record<string, NodePlace>> | undefined;
+  readonly notes?: readonly Note[] | undefined;
+}
+
+/** The shapes that a tidy layout fills. Shown nodes are flatter than the editor's, so these are tall. */
+const SHAPES = { wide: { width: 720, height: 640 }, narrow: { width: 280, height: 640 } };
+
+export function labelOf(edge: DagEdge): string | undefined {
+  if (edge.when === undefined) return edge.required === true ? 'required' : undefined;
+  const text = outputKindOf(edge) === 'error' ? 'on error' : shortExpression(edge.when.trim());
+  return text.length > LABEL_LENGTH_MAX ? `${text.slice(0, LABEL_LENGTH_MAX - 1)}…` : text;
+}
+
+/** Without the layout's code: one node below the other. */
+const inColumn: typeof tidyLayout = ({ nodes }) =>
+  nodes.map(({ id, height }, at) => [id, { x: 0, y: at * height }]);
+
+/** `undefined` while the layout's code loads, which only a DAG without places needs. */
+export function useDrawing(dag: ShownDag, rowsHeight: number, isNarrow: boolean): Drawing | undefined {
+  const { nodes, edges, layout = {}, notes = [] } = dag;
+  const isPlaced = nodes.length === 1 || nodes.every(({ id }) => Object.hasOwn(layout, id));
+  const [tidy, setTidy] = useState<typeof tidyLayout>();
+  useEffect(() => {
+    if (isPlaced) return;
+    import('../graph/tidy-layout.ts').then(
+      (module) => setTidy(() => module.tidyLayout),
+      () => setTidy(() => inColumn),
+    );
+  }, [isPlaced]);
+  const shape = isPlaced ? undefined : SHAPES[isNarrow ? 'narrow' : 'wide'];
+  return useMemo(() => {
+    const sized = nodes.map(({ id }) => ({ id, height: nodeHeight(1) }));
+    const places = shape ? tidy?.({ nodes: sized, edges, shape }) : Object.entries(layout);
+    if (places === undefined) return undefined;
+    const byId = new Map(places);
+    const items = [
+      ...sized.map((node) => ({ ...node, x: 0, y: 0, ...byId.get(node.id) })),
+      ...notes.map(({ id, text, x, y }, at) => ({
+        ...{ id: `note ${id}`, text, height: 1 },
+        ...(shape ? { x: at * NODE_WIDTH, y: -nodeHeight(1) } : { x, y }),
+      })),
+    ];
+    const apart = keepApart(items);
+    const moved = items.map((item) => ({ ...item, ...apart.get(item.id) }));
+    return { items: moved, edges, rowsHeight, labelOf };
+    // eslint-disable-next-line react/exhaustive-deps -- the defaults of a DAG's parts are new in each render
+  }, [dag, rowsHeight, shape, tidy]);
+}
