@@ -47,7 +47,9 @@ export function ReadOnlyWorkspace({ name, program, dag, invocation }: ReadOnlyWo
   return (
     <div className={styles['graph']} data-cut={isCut}>
       <section className={styles['canvas']} aria-label={`Canvas of ${name}`} data-region>
-        <RunPicture key={invocation}><RunGraph dag={graph} /></RunPicture>
+        <RunPicture key={invocation}>
+          <RunGraph dag={graph} />
+        </RunPicture>
       </section>
       {node !== undefined && (
         <section ref={reveal} className={styles['inspector']} aria-label="Inspector" data-region>

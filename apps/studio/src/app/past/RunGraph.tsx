@@ -3,7 +3,11 @@ import type { NodeRun } from '@stormglass/contract';
 import { type DagNode, isErrorEdge } from '@stormglass/core';
 import { useMemo } from 'react';
 import { useRun } from '../../base/backend/run-store.ts';
-import { clearSelection, selectNode, useSelectedNode } from '../../base/document/selection-store.ts';
+import {
+  clearSelection,
+  selectNode,
+  useSelectedNode,
+} from '../../base/document/selection-store.ts';
 import { DagGraph } from '../../base/picture/DagGraph.tsx';
 import { slowestOf } from '../../base/picture/slowest.ts';
 import type { ShownDag } from '../../base/picture/use-drawing.ts';
@@ -31,7 +35,8 @@ export function RunGraph({ dag }: { readonly dag: ShownDag }) {
   const outgoing = useMemo(() => Map.groupBy(dag.edges, ({ from }) => from), [dag]);
   const runOf = (id: string) => ownOrEarlier(own.get(id), earlier.get(id));
   // A person's thinking is no latency.
-  const workUsOf = ({ id, wait }: DagNode) => (wait === undefined ? runOf(id)?.durationUs : undefined);
+  const workUsOf = ({ id, wait }: DagNode) =>
+    wait === undefined ? runOf(id)?.durationUs : undefined;
   const slowest = slowestOf(dag.nodes, workUsOf);
   const failed = dag.nodes.find(({ id }) => runOf(id)?.status === 'failed');
   return (
@@ -54,17 +59,34 @@ export function RunGraph({ dag }: { readonly dag: ShownDag }) {
             tone: tone ?? (node === slowest ? 'warn' : undefined),
             badge: node === slowest && <span data-part="slowest">slowest</span>,
             mark: run && (
-              <span role="img" aria-label={callWord(run)} data-testid={`node-${node.id}-status`} data-status={isWaiting ? 'suspended' : run.status} style={{ display: 'flex' }}>
+              <span
+                role="img"
+                aria-label={callWord(run)}
+                data-testid={`node-${node.id}-status`}
+                data-status={isWaiting ? 'suspended' : run.status}
+                style={{ display: 'flex' }}
+              >
                 <StateMark status={isWaiting ? 'suspended' : run.status} size={12} />
               </span>
             ),
-            rows: <NodeRunBody node={node} edges={edges} isSink={edges.every(isErrorEdge)} width={width} print={13} />,
+            rows: (
+              <NodeRunBody
+                node={node}
+                edges={edges}
+                isSink={edges.every(isErrorEdge)}
+                width={width}
+                print={13}
+              />
+            ),
           };
         }}
         wireLook={({ from, to }, index) => {
           const trigger = runOf(from)?.triggers.find((one) => one.to === to);
           const isTaken = trigger !== undefined && takesEdge(trigger, index);
-          return { isUntaken: own.size > 0 && !isTaken, title: isTaken ? carriedText(trigger) : undefined };
+          return {
+            isUntaken: own.size > 0 && !isTaken,
+            title: isTaken ? carriedText(trigger) : undefined,
+          };
         }}
       />
       <RunOverlays />

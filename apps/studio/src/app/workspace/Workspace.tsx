@@ -149,14 +149,16 @@ export function Workspace({ dag, otherRun }: WorkspaceProps) {
             onClickCapture={inspector.isOpen || hasWorkbench ? undefined : awaitDoubleClick}
           >
             <RoomForInput isHidden={isTriggersShown} />
-            <RunPicture className={styles['picture']}><Canvas>
-              {input && !isTriggersShown && <input.InputCard />}
-              {isTriggersShown && (
-                <Region>
-                  <TriggerPills dag={dag} />
-                </Region>
-              )}
-            </Canvas></RunPicture>
+            <RunPicture className={styles['picture']}>
+              <Canvas>
+                {input && !isTriggersShown && <input.InputCard />}
+                {isTriggersShown && (
+                  <Region>
+                    <TriggerPills dag={dag} />
+                  </Region>
+                )}
+              </Canvas>
+            </RunPicture>
             <Region>
               <NodePopovers />
             </Region>

@@ -41,20 +41,16 @@ export function CanvasControls() {
           title="Set to 100 %"
           onChoose={() => zoomBy((options) => zoomTo(1, options))}
         />
-        
-          <MenuCommand
-            Icon={Workflow}
-            title="Tidy up"
-            keys="l"
-            testId="tidy"
-            onChoose={() => void tidyAll()}
-          />
+
+        <MenuCommand
+          Icon={Workflow}
+          title="Tidy up"
+          keys="l"
+          testId="tidy"
+          onChoose={() => void tidyAll()}
+        />
       </NativeMenu>
-      <IconButton
-        label="Fit everything in view"
-        shortcut="1"
-        onPress={() => fit()}
-      >
+      <IconButton label="Fit everything in view" shortcut="1" onPress={() => fit()}>
         <Maximize size={16} aria-hidden />
       </IconButton>
     </Panel>

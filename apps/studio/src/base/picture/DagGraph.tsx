@@ -4,9 +4,24 @@
  */
 import '@xyflow/react/dist/style.css';
 import type { DagEdge, DagNode, NodeId } from '@stormglass/core';
-import { EdgeLabelRenderer, type Node, type NodeProps, ReactFlow, type Viewport } from '@xyflow/react';
+import {
+  EdgeLabelRenderer,
+  type Node,
+  type NodeProps,
+  ReactFlow,
+  type Viewport,
+} from '@xyflow/react';
 import { Maximize, Scan } from 'lucide-react';
-import { createContext, type FocusEvent, type KeyboardEvent, type ReactNode, use, useLayoutEffect, useMemo, useState } from 'react';
+import {
+  createContext,
+  type FocusEvent,
+  type KeyboardEvent,
+  type ReactNode,
+  use,
+  useLayoutEffect,
+  useMemo,
+  useState,
+} from 'react';
 import { useAddressQuery } from '../address/use-address-query.ts';
 import { IconButton } from '../ui/Button.tsx';
 import { type Box, useBox } from '../ui/use-box.ts';
@@ -24,7 +39,10 @@ interface DagGraphProps {
   readonly label: string;
   /** The pixels that a node's rows need. */
   readonly rowsHeight?: number;
-  readonly nodeLook?: (node: DagNode, size: { readonly form: NodeForm; readonly width: number }) => NodeLook;
+  readonly nodeLook?: (
+    node: DagNode,
+    size: { readonly form: NodeForm; readonly width: number },
+  ) => NodeLook;
   readonly wireLook?: (edge: DagEdge, index: number) => WireLook;
   /** The node that the view goes to, until the reader moves it. */
   readonly focus?: NodeId | undefined;
@@ -46,13 +64,25 @@ const ZOOM_MIN = 0.1;
 /** Where the graph stands on one axis: in the middle if it fits, else with `point` as near the middle as can be. */
 function offsetOf(start: number, room: number, length: number, point: number): number {
   const spare = room - length;
-  return Math.round(start + (spare >= 0 ? spare / 2 : Math.min(0, Math.max(spare, room / 2 - point))));
+  return Math.round(
+    start + (spare >= 0 ? spare / 2 : Math.min(0, Math.max(spare, room / 2 - point))),
+  );
 }
 
 type Room = Box & { readonly x: number; readonly y: number };
 
-function viewOf(arranged: Arrangement, room: Room, focus: string | undefined, zoom = arranged.zoom) {
-  const { x = 0, y = 0, width = 0, height = 0 } = arranged.boxes.find(({ id }) => id === focus) ?? arranged.boxes[0] ?? {};
+function viewOf(
+  arranged: Arrangement,
+  room: Room,
+  focus: string | undefined,
+  zoom = arranged.zoom,
+) {
+  const {
+    x = 0,
+    y = 0,
+    width = 0,
+    height = 0,
+  } = arranged.boxes.find(({ id }) => id === focus) ?? arranged.boxes[0] ?? {};
   return {
     x: offsetOf(room.x, room.width, arranged.width * zoom, (x + width / 2) * zoom),
     y: offsetOf(room.y, room.height, arranged.height * zoom, (y + height / 2) * zoom),
@@ -87,23 +117,36 @@ export function DagGraph(props: DagGraphProps) {
   const isPressable = onPress !== undefined;
   const nodes = useMemo(
     () =>
-      arranged?.boxes.map(
-        ({ id, x, y, width, height }): Node => ({
-          ...{ id, type: 'shown', position: { x, y }, width, height, measured: { width, height }, data: {} },
-          ...(byId.has(id) && { ariaRole: 'group', ariaLabel: id }),
-          domAttributes: {
-            tabIndex: isPressable && byId.has(id) ? 0 : undefined,
-            'aria-current': id === selected || undefined,
-          },
-        }),
-      ),
+      arranged?.boxes.map(({ id, x, y, width, height }): Node => ({
+        ...{
+          id,
+          type: 'shown',
+          position: { x, y },
+          width,
+          height,
+          measured: { width, height },
+          data: {},
+        },
+        ...(byId.has(id) && { ariaRole: 'group', ariaLabel: id }),
+        domAttributes: {
+          tabIndex: isPressable && byId.has(id) ? 0 : undefined,
+          'aria-current': id === selected || undefined,
+        },
+      })),
     [arranged, byId, isPressable, selected],
   );
   // The reader's own view holds until the nodes move, or another one is selected.
-  const [moved, setMoved] = useState<{ readonly view: Viewport; readonly of: unknown; readonly selected: unknown }>();
+  const [moved, setMoved] = useState<{
+    readonly view: Viewport;
+    readonly of: unknown;
+    readonly selected: unknown;
+  }>();
   const move = (view?: Viewport) => setMoved(view && { view, of: arranged, selected });
   const isMoved = moved !== undefined && moved.of === arranged;
-  const home = useMemo(() => arranged && viewOf(arranged, room, selected ?? focus), [arranged, room, selected, focus]);
+  const home = useMemo(
+    () => arranged && viewOf(arranged, room, selected ?? focus),
+    [arranged, room, selected, focus],
+  );
   const view = isMoved && moved.selected === selected ? moved.view : home;
   const overflows =
     arranged !== undefined &&
@@ -114,15 +157,25 @@ export function DagGraph(props: DagGraphProps) {
   const contentsOf = (id: string, width: number) => {
     const node = byId.get(id);
     const form = arranged?.form ?? 'full';
-    if (node !== undefined) return <NodeCard node={node} form={form} {...nodeLook?.(node, { form, width })} />;
+    if (node !== undefined)
+      return <NodeCard node={node} form={form} {...nodeLook?.(node, { form, width })} />;
     const note = drawing?.items.find((item) => item.id === id);
-    return <p className={styles['note']} data-testid="sticky-note">{note?.text}</p>;
+    return (
+      <p className={styles['note']} data-testid="sticky-note">
+        {note?.text}
+      </p>
+    );
   };
   const showFocused = ({ target, currentTarget }: FocusEvent) => {
     const node = nodeAround(target);
     if (node === null || arranged === undefined || !target.matches(':focus-visible')) return;
     const [inner, outer] = [node.getBoundingClientRect(), currentTarget.getBoundingClientRect()];
-    if (inner.left < outer.left || inner.right > outer.right || inner.top < outer.top || inner.bottom > outer.bottom)
+    if (
+      inner.left < outer.left ||
+      inner.right > outer.right ||
+      inner.top < outer.top ||
+      inner.bottom > outer.bottom
+    )
       move(viewOf(arranged, room, node.dataset['id']));
   };
   const pressByKey = (event: KeyboardEvent) => {
@@ -177,7 +230,11 @@ export function DagGraph(props: DagGraphProps) {
             aria-label={label}
           >
             <EdgeLabelRenderer>
-              <Wires wires={arranged.wires} hasLabels={hasRows(arranged.form)} wireLook={wireLook} />
+              <Wires
+                wires={arranged.wires}
+                hasLabels={hasRows(arranged.form)}
+                wireLook={wireLook}
+              />
             </EdgeLabelRenderer>
           </ReactFlow>
           {(overflows || view.zoom !== arranged.zoom) && (

@@ -5,8 +5,13 @@ import { Mark } from '../run/marks/Mark.tsx';
 import { type CacheCard, cardTitleOf, type HeldKey, type StoreTile } from './floors.ts';
 import styles from './Picture.module.css';
 
-const Named = ({ href, children }: { readonly href: string | undefined; readonly children: ReactNode }) =>
-  href === undefined ? children : <Link href={href}>{children}</Link>;
+const Named = ({
+  href,
+  children,
+}: {
+  readonly href: string | undefined;
+  readonly children: ReactNode;
+}) => (href === undefined ? children : <Link href={href}>{children}</Link>);
 
 function KeyName({ of: { key, label, mark } }: { readonly of: HeldKey }) {
   return (
@@ -26,7 +31,13 @@ const Value = ({ value, vector }: Pick<HeldKey, 'value' | 'vector'>) => (
   </span>
 );
 
-export function Cache({ caches, rows }: { readonly caches: readonly CacheCard[]; readonly rows: number }) {
+export function Cache({
+  caches,
+  rows,
+}: {
+  readonly caches: readonly CacheCard[];
+  readonly rows: number;
+}) {
   const [only, ...others] = caches;
   const isShared = others.length > 0;
   return (
@@ -41,13 +52,17 @@ export function Cache({ caches, rows }: { readonly caches: readonly CacheCard[];
           <Named href={isShared ? undefined : only?.href}>{cardTitleOf(caches)}</Named>
           {!isShared && only?.machine !== undefined && <small> on {only.machine}</small>}
         </b>
-        <small className={styles['summary']}>{isShared ? `${caches.length} workers` : only?.summary}</small>
+        <small className={styles['summary']}>
+          {isShared ? `${caches.length} workers` : only?.summary}
+        </small>
       </div>
       {isShared && rows > 0 && (
         <ul className={styles['workers']} tabIndex={0} aria-label={cardTitleOf(caches)}>
           {caches.map(({ worker, href, summary, held: [lead] = [] }) => (
             <li key={worker} className={styles['held']} data-key={lead?.key}>
-              <b><Named href={href}>{worker}</Named></b>
+              <b>
+                <Named href={href}>{worker}</Named>
+              </b>
               <small className={styles['summary']}>{summary}</small>
               {lead && <Value value={lead.value} />}
             </li>
@@ -56,7 +71,12 @@ export function Cache({ caches, rows }: { readonly caches: readonly CacheCard[];
       )}
       {!isShared &&
         only?.held?.slice(0, rows).map((held, at) => (
-          <div key={at} className={styles['held']} data-key={held.key} data-lead={at === 0 || undefined}>
+          <div
+            key={at}
+            className={styles['held']}
+            data-key={held.key}
+            data-lead={at === 0 || undefined}
+          >
             <KeyName of={held} />
             <Value value={held.value} vector={held.vector} />
           </div>

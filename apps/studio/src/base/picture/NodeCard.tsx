@@ -20,7 +20,12 @@ export interface NodeLook {
 }
 
 export function NodeIcon({ node }: { readonly node: DagNode }) {
-  const kinds = [[node.wait, Hourglass], [node.each, Copy], [node.repeat, Repeat], [node.dag, Workflow]] as const;
+  const kinds = [
+    [node.wait, Hourglass],
+    [node.each, Copy],
+    [node.repeat, Repeat],
+    [node.dag, Workflow],
+  ] as const;
   const [, Icon = Code] = kinds.find(([option]) => option !== undefined) ?? [];
   return (
     <span className={styles['icon']} data-icon>

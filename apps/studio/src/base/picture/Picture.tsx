@@ -40,7 +40,11 @@ interface PictureProps {
 }
 
 /** The forms of the lower floors, with their height together and the keys in a cache's card. */
-const FORMS = { tall: { height: 332, rows: 3 }, short: { height: 208, rows: 1 }, strips: { height: 0, rows: 0 } };
+const FORMS = {
+  tall: { height: 332, rows: 3 },
+  short: { height: 208, rows: 1 },
+  strips: { height: 0, rows: 0 },
+};
 const NARROW = 640;
 /** The width that a card or a tile needs. */
 const CARD_WIDTH = 168;
@@ -61,9 +65,18 @@ export function Picture(props: PictureProps) {
   const form = isFolded ? (isOpened ? opened : 'strips') : fitting;
   const places = Math.max(2, Math.floor((width - (isNarrow ? 0 : TITLE_WIDTH)) / CARD_WIDTH));
   const cards = sharedCardsOf(caches, Math.min(4, places));
-  const tiles = store.slice(0, form === 'strips' ? places - (isNarrow ? 1 : 0) : isNarrow ? 1 : width < 960 ? 2 : 3);
+  const tiles = store.slice(
+    0,
+    form === 'strips' ? places - (isNarrow ? 1 : 0) : isNarrow ? 1 : width < 960 ? 2 : 3,
+  );
   return (
-    <div ref={ref} className={`${styles['picture']} ${className}`} data-floors={form} data-narrow={isNarrow || undefined} data-testid="picture">
+    <div
+      ref={ref}
+      className={`${styles['picture']} ${className}`}
+      data-floors={form}
+      data-narrow={isNarrow || undefined}
+      data-testid="picture"
+    >
       <svg className={styles['trips']} data-layer="trips" aria-hidden />
       <div className={styles['functions']}>
         <TopFloor value={room}>{children}</TopFloor>
@@ -92,8 +105,15 @@ export function Picture(props: PictureProps) {
         )}
         {isFolded && caches.some(({ held = [] }) => held.length > 0) && (
           <span className={styles['fold']}>
-            <IconButton label={isOpened ? 'Fold the caches and the store' : 'Open the caches and the store'} onPress={() => setOpened(!isOpened)}>
-              {isOpened ? <ChevronDown size={16} aria-hidden /> : <ChevronUp size={16} aria-hidden />}
+            <IconButton
+              label={isOpened ? 'Fold the caches and the store' : 'Open the caches and the store'}
+              onPress={() => setOpened(!isOpened)}
+            >
+              {isOpened ? (
+                <ChevronDown size={16} aria-hidden />
+              ) : (
+                <ChevronUp size={16} aria-hidden />
+              )}
             </IconButton>
           </span>
         )}
@@ -110,7 +130,9 @@ export function Picture(props: PictureProps) {
               <Tile key={tile.key} tile={tile} isStrip={form === 'strips'} />
             ))}
             {form === 'strips' && store.length > tiles.length && (
-              <li className={styles['more']}>{(store.length - tiles.length).toLocaleString('en')} more</li>
+              <li className={styles['more']}>
+                {(store.length - tiles.length).toLocaleString('en')} more
+              </li>
             )}
           </ul>
         )}

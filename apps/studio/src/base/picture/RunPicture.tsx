@@ -14,7 +14,9 @@ export function RunPicture({ className, children }: RunPictureProps) {
   const nodes = useRun((run) => run.nodes);
   const records = useRun((run) => run.records);
   const hasRun = useRun(({ invocation }) => invocation !== undefined);
-  const isCommitted = useRun((run) => shownStatus(run) === 'succeeded' && run.outcome?.dryRun !== true);
+  const isCommitted = useRun(
+    (run) => shownStatus(run) === 'succeeded' && run.outcome?.isDryRun !== true,
+  );
   const floors = useMemo(() => {
     const saved = checkpointedNodes(records);
     return floorsOfRun([...nodes.values()], ({ node }) => isCommitted || saved.has(node));
@@ -25,7 +27,11 @@ export function RunPicture({ className, children }: RunPictureProps) {
       className={className}
       floors="strips"
       {...floors}
-      noCaches={isTraced ? 'No key was read or written.' : `${hasRun ? 'A traced' : 'A'} run shows its reads here.`}
+      noCaches={
+        isTraced
+          ? 'No key was read or written.'
+          : `${hasRun ? 'A traced' : 'A'} run shows its reads here.`
+      }
       noKeys={isTraced ? 'Nothing went to the store.' : 'Misses and commits arrive here.'}
     >
       {children}

@@ -32,7 +32,11 @@ export function Wires({ wires, hasLabels, wireLook }: WiresProps) {
           <g key={index} data-testid="wire" {...state}>
             {title !== '' && <title>{title}</title>}
             <path d={path} data-wire={`${edge.from} ${edge.to}`} data-index={index} />
-            {edge.when !== undefined && <polygon points={`${end.x},${end.y} ${end.x - 9},${end.y - 5} ${end.x - 9},${end.y + 5}`} />}
+            {edge.when !== undefined && (
+              <polygon
+                points={`${end.x},${end.y} ${end.x - 9},${end.y - 5} ${end.x - 9},${end.y + 5}`}
+              />
+            )}
           </g>
         ))}
       </svg>
@@ -41,7 +45,13 @@ export function Wires({ wires, hasLabels, wireLook }: WiresProps) {
         ({ edge, index, middle, state, rule }) =>
           hasLabels &&
           rule !== '' && (
-            <span key={index} className={styles['label']} style={{ left: middle.x, top: middle.y }} title={rule} {...state}>
+            <span
+              key={index}
+              className={styles['label']}
+              style={{ left: middle.x, top: middle.y }}
+              title={rule}
+              {...state}
+            >
               {labelOf(edge)}
             </span>
           ),

@@ -42,7 +42,10 @@ export interface Arrangement extends Box {
 export function textWidthOf(text: string, size: number): number {
   const count = (letters: RegExp) => text.match(letters)?.length ?? 0;
   const ems =
-    0.6 * text.length - 0.26 * count(/[fijlrtI .]/gu) + 0.3 * count(/[mwMW]/gu) + 0.1 * count(/[A-Z]/gu);
+    0.6 * text.length -
+    0.26 * count(/[fijlrtI .]/gu) +
+    0.3 * count(/[mwMW]/gu) +
+    0.1 * count(/[A-Z]/gu);
   return Math.ceil(ems * size);
 }
 
@@ -60,10 +63,54 @@ interface Measures {
 
 /** `NodeCard.module.css` has the same measures. Largest first. */
 const FORMS = [
-  ['full', { type: 16, beside: 116, widthMin: 180, widthMax: 260, head: 44, line: 18, gap: { width: 36, height: 18 } }],
-  ['compact', { type: 14, beside: 80, widthMin: 150, widthMax: 220, head: 32, line: 16, gap: { width: 22, height: 14 } }],
-  ['line', { type: 13, beside: 88, widthMin: 0, widthMax: 200, head: 32, line: 15, gap: { width: 20, height: 12 } }],
-  ['stack', { type: 12, beside: 16, widthMin: 76, widthMax: 124, head: 38, line: 14, gap: { width: 16, height: 10 } }],
+  [
+    'full',
+    {
+      type: 16,
+      beside: 116,
+      widthMin: 180,
+      widthMax: 260,
+      head: 44,
+      line: 18,
+      gap: { width: 36, height: 18 },
+    },
+  ],
+  [
+    'compact',
+    {
+      type: 14,
+      beside: 80,
+      widthMin: 150,
+      widthMax: 220,
+      head: 32,
+      line: 16,
+      gap: { width: 22, height: 14 },
+    },
+  ],
+  [
+    'line',
+    {
+      type: 13,
+      beside: 88,
+      widthMin: 0,
+      widthMax: 200,
+      head: 32,
+      line: 15,
+      gap: { width: 20, height: 12 },
+    },
+  ],
+  [
+    'stack',
+    {
+      type: 12,
+      beside: 16,
+      widthMin: 76,
+      widthMax: 124,
+      head: 38,
+      line: 14,
+      gap: { width: 16, height: 10 },
+    },
+  ],
 ] as const satisfies readonly (readonly [NodeForm, Measures])[];
 
 /** A longer name ends in an ellipsis. */
@@ -85,7 +132,10 @@ function linesOf(name: string, room: number, type: number): number {
 function sizeOf({ id, text }: Item, measures: Measures, rowsHeight: number): Box {
   if (text !== undefined) {
     const lines = text.split('\n').map(({ length }) => Math.ceil((length || 1) / NOTE.length));
-    return { width: NOTE.width, height: lines.reduce((sum, one) => sum + one * NOTE.line, NOTE.padding) };
+    return {
+      width: NOTE.width,
+      height: lines.reduce((sum, one) => sum + one * NOTE.line, NOTE.padding),
+    };
   }
   const { type, beside, widthMin, widthMax, head, line } = measures;
   const wanted = textWidthOf(id, type) + beside;
@@ -182,7 +232,9 @@ function arrangeAs(form: NodeForm, measures: Measures, drawing: Drawing, room: B
   const columns = ranksOf(
     xs,
     sizes.map(({ width }) => width),
-    (a, b) => lineLengths.get(`${items[a]?.id} ${items[b]?.id}`) ?? (sharesRow(a, b) ? gap.width : undefined),
+    (a, b) =>
+      lineLengths.get(`${items[a]?.id} ${items[b]?.id}`) ??
+      (sharesRow(a, b) ? gap.width : undefined),
   );
   const across = fill(columns, room.width, 1.2);
   const boxes = items.map(({ id }, at) => {
@@ -203,7 +255,9 @@ export const heightWithRows = (drawing: Drawing): number =>
  */
 export function arrange(drawing: Drawing, room: Box, zoomMax = 1): Arrangement {
   const tries = [
-    ...[1.6, 1.4, 1.2].filter((zoom) => zoom <= zoomMax).map((zoom) => [zoom, ...FORMS[0]] as const),
+    ...[1.6, 1.4, 1.2]
+      .filter((zoom) => zoom <= zoomMax)
+      .map((zoom) => [zoom, ...FORMS[0]] as const),
     ...FORMS.map((form) => [1, ...form] as const),
   ];
   let best: { readonly share: number; readonly arrangement: Arrangement } | undefined;

@@ -1,5 +1,10 @@
 /** The lower floors for one run: what each cache did for it, and the keys that it wrote or read. */
-import { type NodeRun, outcomeCountsOf, type ReadRecord, type WriteRecord } from '@stormglass/contract';
+import {
+  type NodeRun,
+  outcomeCountsOf,
+  type ReadRecord,
+  type WriteRecord,
+} from '@stormglass/contract';
 import { Fragment } from 'react';
 import { keyAddress, workerAddress } from '../address/addresses.ts';
 import { Mark } from '../run/marks/Mark.tsx';
@@ -17,7 +22,12 @@ export const ShortValue = ({ preview }: { readonly preview: string }) => (
   </span>
 );
 
-const WORDS = [['hit', 'hit'], ['miss', 'miss', 'misses'], ['upstream', 'upstream', 'upstream'], ['write', 'write']] as const;
+const WORDS = [
+  ['hit', 'hit'],
+  ['miss', 'miss', 'misses'],
+  ['upstream', 'upstream', 'upstream'],
+  ['write', 'write'],
+] as const;
 
 function summaryOf(accesses: readonly Access[]) {
   const reads = accesses.filter((one) => one.kind === 'cache.read');
@@ -38,9 +48,11 @@ const lastOfKeys = (accesses: readonly Access[]): Access[] =>
 
 /** @param isCommitted whether the writes of a node are in the store, unless it has dropped them */
 export function floorsOfRun(nodes: readonly NodeRun[], isCommitted: (node: NodeRun) => boolean) {
-  const accesses = nodes.flatMap(({ reads, writes }) => [...reads, ...writes]).toSorted((a, b) => a.seq - b.seq);
+  const accesses = nodes
+    .flatMap(({ reads, writes }) => [...reads, ...writes])
+    .toSorted((a, b) => a.seq - b.seq);
   const open = new Set<Access>(
-    nodes.flatMap((node) => (isCommitted(node) ? [...(node.uncommitted ?? [])] : node.writes)),
+    nodes.flatMap<Access>((node) => (isCommitted(node) ? [...(node.uncommitted ?? [])] : node.writes)),
   );
   const markOf = (access: Access): MarkKind => {
     if (access.kind === 'cache.read') return access.outcome;

@@ -28,7 +28,11 @@ const inColumn: typeof tidyLayout = ({ nodes }) =>
   nodes.map(({ id, height }, at) => [id, { x: 0, y: at * height }]);
 
 /** `undefined` while the layout's code loads, which only a DAG without places needs. */
-export function useDrawing(dag: ShownDag, rowsHeight: number, isNarrow: boolean): Drawing | undefined {
+export function useDrawing(
+  dag: ShownDag,
+  rowsHeight: number,
+  isNarrow: boolean,
+): Drawing | undefined {
   const { nodes, edges, layout = {}, notes = [] } = dag;
   const isPlaced = nodes.length === 1 || nodes.every(({ id }) => Object.hasOwn(layout, id));
   const [tidy, setTidy] = useState<typeof tidyLayout>();

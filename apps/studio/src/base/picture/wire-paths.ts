@@ -84,14 +84,22 @@ export function wirePathsOf(boxes: readonly Placed[], edges: readonly DagEdge[])
       return source && target ? { index, edge, source, target } : [];
     });
   type Wire = (typeof wires)[number];
-  const leaving = Map.groupBy(wires.toSorted((a, b) => a.target.y - b.target.y), ({ source }) => source);
-  const arriving = Map.groupBy(wires.toSorted((a, b) => a.source.y - b.source.y), ({ target }) => target);
+  const leaving = Map.groupBy(
+    wires.toSorted((a, b) => a.target.y - b.target.y),
+    ({ source }) => source,
+  );
+  const arriving = Map.groupBy(
+    wires.toSorted((a, b) => a.source.y - b.source.y),
+    ({ target }) => target,
+  );
   /** The lines without a condition meet in one point. Each other line has its own. */
   const portOf = (box: Placed, all: readonly Wire[] = [], wire: Wire): number => {
     const portName = (one: Wire) => (one.edge.when === undefined ? undefined : one);
     const ports = [...new Set(all.map(portName))];
     const pitch = Math.min(PORT_DISTANCE, (0.75 * box.height) / ports.length);
-    return box.y + box.height / 2 + (ports.indexOf(portName(wire)) - (ports.length - 1) / 2) * pitch;
+    return (
+      box.y + box.height / 2 + (ports.indexOf(portName(wire)) - (ports.length - 1) / 2) * pitch
+    );
   };
   return wires.map((wire) => {
     const { edge, index, source, target } = wire;

@@ -20,9 +20,7 @@ export function useRoutes({ nodes, edges }: Flow, isDragging: boolean): void {
     const timer = setTimeout(() => {
       endWork();
       const boxes = nodes.map(boxOf);
-      const wires = wiresOf(nodes, edges).filter(
-        (wire) => passesABox(wire, boxes),
-      );
+      const wires = wiresOf(nodes, edges).filter((wire) => passesABox(wire, boxes));
       const text = JSON.stringify([boxes, wires]);
       if (text === last.current?.text) return;
       last.current?.asking.abort();

@@ -124,9 +124,7 @@ export function StickyNotes({ notes }: { readonly notes: readonly Note[] }) {
   );
   return (
     <ViewportPortal>
-      {notes.map((note) =>
-                  note.id !== written?.id && <StickyNote key={note.id} note={note} />,
-      )}
+      {notes.map((note) => note.id !== written?.id && <StickyNote key={note.id} note={note} />)}
       {written && <NoteField key={written.id} note={written} />}
     </ViewportPortal>
   );
