@@ -44,7 +44,7 @@ const controlModules = [
 
 /** The views of a run, in the editor, in Step and in a past run. */
 const runModules = [
-  /\/(?:NodeRunBody|CanvasLayers|CancelButton|ConflictCaption|EdgeVersions)\.tsx$/u,
+  /\/(?:NodeRunBody|CanvasLayers|CancelButton|ConflictCaption)\.tsx$/u,
 ];
 
 const panelModules = [

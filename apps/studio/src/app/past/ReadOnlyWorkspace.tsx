@@ -13,7 +13,6 @@ import styles from './Run.module.css';
 export interface Program {
   readonly dag?: DagDetail | undefined;
   readonly functions: readonly FunctionDetail[];
-  readonly subDags?: readonly DagDetail[] | undefined;
 }
 
 const graphOf = ({ dag, functions }: Program): ShownDag =>

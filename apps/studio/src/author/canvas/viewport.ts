@@ -121,7 +121,7 @@ const printZoomOf = (zoom: number): number =>
 export const printAt = (zoom: number): number =>
   Math.max(
     13,
-    Math.ceil((zoom < FAR_ZOOM ? 11.5 : 11) / printZoomOf(Math.max(FARTHER_ZOOM, zoom))),
+    Math.ceil(12 / printZoomOf(Math.max(FARTHER_ZOOM, zoom))),
   );
 
 function setPrintZoom(element: HTMLElement | null, zoom: number): void {

@@ -23,6 +23,7 @@ import {
   useState,
 } from 'react';
 import { useAddressQuery } from '../address/use-address-query.ts';
+import { useBusy } from '../ui/busy.ts';
 import { IconButton } from '../ui/Button.tsx';
 import { type Box, useBox } from '../ui/use-box.ts';
 import { arrange, type Arrangement, hasRows, heightWithRows, type NodeForm } from './arrange.ts';
@@ -114,6 +115,7 @@ export function DagGraph(props: DagGraphProps) {
     return { ...arrangement, wires: wirePathsOf(arrangement.boxes, drawing.edges) };
   }, [drawing, room, isPresenting]);
   const byId = useMemo(() => new Map(dag.nodes.map((node) => [node.id, node])), [dag]);
+  useBusy(drawing === undefined);
   const isPressable = onPress !== undefined;
   const nodes = useMemo(
     () =>

@@ -39,7 +39,7 @@ export interface Arrangement extends Box {
 }
 
 /** An estimate in pixels, for Inter in half bold. */
-export function textWidthOf(text: string, size: number): number {
+function textWidthOf(text: string, size: number): number {
   const count = (letters: RegExp) => text.match(letters)?.length ?? 0;
   const ems =
     0.6 * text.length -
@@ -106,7 +106,7 @@ const FORMS = [
       beside: 16,
       widthMin: 76,
       widthMax: 124,
-      head: 38,
+      head: 42,
       line: 14,
       gap: { width: 16, height: 10 },
     },
@@ -114,7 +114,7 @@ const FORMS = [
 ] as const satisfies readonly (readonly [NodeForm, Measures])[];
 
 /** A longer name ends in an ellipsis. */
-export const NAME_LINES_MAX = 3;
+const NAME_LINES_MAX = 3;
 const NOTE = { width: 184, line: 17, length: 24, padding: 20 };
 export const LABEL_LENGTH_MAX = 18;
 
@@ -212,7 +212,11 @@ function fill(ranks: readonly Rank[], room: number, scaleMax: number) {
 function arrangeAs(form: NodeForm, measures: Measures, drawing: Drawing, room: Box) {
   const { items, edges, labelOf } = drawing;
   const { gap } = measures;
-  const sizes = items.map((item) => sizeOf(item, measures, hasRows(form) ? drawing.rowsHeight : 0));
+  const own = items.map((item) => sizeOf(item, measures, hasRows(form) ? drawing.rowsHeight : 0));
+  // The nodes of a column are equally wide.
+  const widest = new Map<number, number>();
+  for (const [at, { x }] of items.entries()) widest.set(x, Math.max(widest.get(x) ?? 0, own[at]?.width ?? 0));
+  const sizes = items.map(({ x }, at) => ({ width: widest.get(x) ?? 0, height: own[at]?.height ?? 0 }));
   const [xs, ys] = [items.map(({ x }) => x), items.map(({ y }) => y)];
   const apart = (values: readonly number[], a: number, b: number) =>
     Math.abs((values[a] ?? 0) - (values[b] ?? 0));

@@ -15,12 +15,26 @@ import type { CacheCard, StoreTile } from './floors.ts';
 
 type Access = ReadRecord | WriteRecord;
 
-/** A figure is printed large, and any other value small. */
-export const ShortValue = ({ preview }: { readonly preview: string }) => (
-  <span title={preview} data-long={preview.length > 8 || undefined}>
-    {shortValue(preview)}
-  </span>
-);
+/** Empty unless the preview is a whole object. */
+function fieldsOf(preview: string): readonly string[] {
+  try {
+    return preview.startsWith('{') ? Object.keys(JSON.parse(preview)) : [];
+  } catch {
+    return [];
+  }
+}
+
+/** A figure is printed large, and any other value small. A long object shows the names of its fields. */
+export function ShortValue({ preview }: { readonly preview: string }) {
+  const short = shortValue(preview);
+  const fields = short.endsWith('…') ? fieldsOf(preview) : [];
+  const text = fields.length > 0 ? shortValue(`{${fields.join(', ')}}`) : short;
+  return (
+    <span title={text === preview ? text : `${text}\n${preview}`} data-long={text.length > 8 || undefined}>
+      {text}
+    </span>
+  );
+}
 
 const WORDS = [
   ['hit', 'hit'],
@@ -56,12 +70,14 @@ export function floorsOfRun(nodes: readonly NodeRun[], isCommitted: (node: NodeR
   );
   const markOf = (access: Access): MarkKind => {
     if (access.kind === 'cache.read') return access.outcome;
-    return open.has(access) ? 'uncommitted' : 'write';
+    if (open.has(access)) return 'uncommitted';
+ return access.operation === 'merge' ? 'merge' : 'write';
   };
   const rowOf = (access: Access) => ({
     key: access.key,
     mark: markOf(access),
-    value: access.preview !== undefined && <ShortValue preview={access.preview} />,
+    // The preview of a merge is only its writer's share.
+    value: !('operation' in access && access.operation === 'merge') && access.preview !== undefined && <ShortValue preview={access.preview} />,
   });
   const caches = [...Map.groupBy(accesses, ({ worker }) => worker)].map(
     ([worker, own]): CacheCard => ({
@@ -71,7 +87,7 @@ export function floorsOfRun(nodes: readonly NodeRun[], isCommitted: (node: NodeR
       held: lastOfKeys(own).slice(0, 3).map(rowOf),
     }),
   );
-  const reached = accesses.filter((one) => ['write', 'miss'].includes(markOf(one)));
+  const reached = accesses.filter((one) => ['write', 'merge', 'miss'].includes(markOf(one)));
   const store = lastOfKeys(reached).map((access): StoreTile => {
     const { value, ...row } = rowOf(access);
     return { ...row, href: keyAddress(row.key), values: [{ value }] };

@@ -23,6 +23,13 @@ export function labelOf(edge: DagEdge): string | undefined {
   return text.length > LABEL_LENGTH_MAX ? `${text.slice(0, LABEL_LENGTH_MAX - 1)}…` : text;
 }
 
+/** More nodes are easier to read in straight rows than centred on their neighbours. */
+const LOOSE_NODES_MAX = 15;
+const ROW = nodeHeight(1) + 36;
+
+const inRow = ([id, { x, y }]: readonly [string, NodePlace]) =>
+  [id, { x, y: Math.round(y / ROW) * ROW }] as const;
+
 /** Without the layout's code: one node below the other. */
 const inColumn: typeof tidyLayout = ({ nodes }) =>
   nodes.map(({ id, height }, at) => [id, { x: 0, y: at * height }]);
@@ -48,7 +55,7 @@ export function useDrawing(
     const sized = nodes.map(({ id }) => ({ id, height: nodeHeight(1) }));
     const places = shape ? tidy?.({ nodes: sized, edges, shape }) : Object.entries(layout);
     if (places === undefined) return undefined;
-    const byId = new Map(places);
+    const byId = new Map(shape && nodes.length > LOOSE_NODES_MAX ? places.map(inRow) : places);
     const items = [
       ...sized.map((node) => ({ ...node, x: 0, y: 0, ...byId.get(node.id) })),
       ...notes.map(({ id, text, x, y }, at) => ({

@@ -12,16 +12,13 @@ import { selectionStore } from '../../../base/document/selection-store.ts';
 import { runOfNode } from '../../../base/document/use-node-run.ts';
 import { useEarlierOfShown } from '../../../base/run/marks/use-shown-node.ts';
 import type { FlowEdge } from '../flow-model.ts';
-import { PORT_SIZE } from '../../../base/graph/node-geometry.ts';
 import { useRun } from '../../../base/backend/run-store.ts';
 import { useInteraction } from '../interaction-store.ts';
-import { deferredModule } from '../../../base/ui/deferred-module.ts';
+import { carriedText } from '../../../base/run/marks/carried-versions.ts';
 import { takesEdge } from '../../../base/text/flow-texts.ts';
 import { routeStore } from './route-store.ts';
 import { lineOf } from './wires.ts';
 import styles from './FunctionEdge.module.css';
-
-const useVersions = deferredModule(() => import('./EdgeVersions.tsx'));
 
 const liesOn = (path: readonly string[], from: string, to: string): boolean => {
   const index = path.indexOf(from);
@@ -59,7 +56,6 @@ function FunctionEdgeView({
     ({ selectedNode }) => selectedNode === source || selectedNode === target,
   );
   const isTaken = trigger && takesEdge(trigger, data?.index ?? 0);
-  const versions = useVersions();
   const route = useStore(routeStore, (routes) => routes.get(id));
   const isDropTarget = useInteraction(({ dropEdge }) => dropEdge === id);
   const { path, from, to } = lineOf({ x: sourceX, y: sourceY }, { x: targetX, y: targetY }, route);
@@ -83,13 +79,7 @@ function FunctionEdgeView({
             required
           </text>
         )}
-        {isTaken === true && trigger && versions && (
-          <versions.EdgeVersions
-            trigger={trigger}
-            start={{ x: from.x - PORT_SIZE / 2, y: from.y }}
-            end={{ x: to.x + PORT_SIZE / 2, y: to.y }}
-          />
-        )}
+        {isTaken === true && trigger && <title>{carriedText(trigger)}</title>}
       </g>
       {selected && isAlone ? (
         <EdgeLabelRenderer>

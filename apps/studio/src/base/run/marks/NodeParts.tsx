@@ -23,7 +23,7 @@ import styles from './NodeParts.module.css';
 
 /** The monospaced characters of a value that fit into a node of this width, at a type size in pixels. */
 export const roomIn = (width: number, print = 13): number =>
-  Math.floor((width - 24 - 1.4 * print) / (0.605 * print));
+  Math.floor((width - 24 - 1.4 * print) / (0.62 * print));
 
 const NO_KINDS = new Map();
 const ownConflictOf: ConflictOf = (access) => conflictKindOf(NO_KINDS, access);

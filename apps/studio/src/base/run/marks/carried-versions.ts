@@ -6,7 +6,7 @@ type Trigger = NodeRun['triggers'][number];
 
 const KEYS_NAMED_MAX = 12;
 
-export const carriedBy = (trigger: Trigger): ReadonlyMap<string, VersionVector> =>
+const carriedBy = (trigger: Trigger): ReadonlyMap<string, VersionVector> =>
   new Map([
     ...Object.entries(trigger.readSet).map(([key, { version }]) => [key, version] as const),
     ...Object.entries(trigger.dependencies),
