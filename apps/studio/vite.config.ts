@@ -43,9 +43,7 @@ const controlModules = [
 ];
 
 /** The views of a run, in the editor, in Step and in a past run. */
-const runModules = [
-  /\/(?:NodeRunBody|CanvasLayers|CancelButton|ConflictCaption)\.tsx$/u,
-];
+const runModules = [/\/(?:NodeRunBody|CanvasLayers|CancelButton|ConflictCaption)\.tsx$/u];
 
 const panelModules = [
   /\/(?:CanvasTools|InputCard|Library|RenameField|RunHeadline|Saving)\.tsx$/u,

@@ -119,10 +119,7 @@ const printZoomOf = (zoom: number): number =>
 
 /** The size of a node's value in canvas pixels, as the style sheets compute it from `--zoom`. */
 export const printAt = (zoom: number): number =>
-  Math.max(
-    13,
-    Math.ceil(12 / printZoomOf(Math.max(FARTHER_ZOOM, zoom))),
-  );
+  Math.max(13, Math.ceil(12 / printZoomOf(Math.max(FARTHER_ZOOM, zoom))));
 
 function setPrintZoom(element: HTMLElement | null, zoom: number): void {
   const text = String(printZoomOf(zoom));

@@ -53,7 +53,8 @@ interface DagGraphProps {
 }
 
 const Contents = createContext<(id: string, width: number) => ReactNode>(() => null);
-const nodeTypes = { shown: ({ id, width = 0 }: NodeProps) => use(Contents)(id, width) };
+const ShownNode = ({ id, width = 0 }: NodeProps) => use(Contents)(id, width);
+const nodeTypes = { shown: ShownNode };
 const NO_EDGES: never[] = [];
 const PRO_OPTIONS = { hideAttribution: true };
 

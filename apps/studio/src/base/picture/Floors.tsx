@@ -92,7 +92,7 @@ export function Tile({ tile, isStrip }: { readonly tile: StoreTile; readonly isS
       className={styles['tile']}
       data-key={key}
       data-bad={isBad === true || undefined}
-      data-vectors={values.filter(({ vector }) => vector).length || undefined}
+      data-vectors={values.filter(({ vector }) => Boolean(vector)).length || undefined}
       data-testid={`stored-${key}`}
     >
       <div className={styles['heading']}>

@@ -215,8 +215,12 @@ function arrangeAs(form: NodeForm, measures: Measures, drawing: Drawing, room: B
   const own = items.map((item) => sizeOf(item, measures, hasRows(form) ? drawing.rowsHeight : 0));
   // The nodes of a column are equally wide.
   const widest = new Map<number, number>();
-  for (const [at, { x }] of items.entries()) widest.set(x, Math.max(widest.get(x) ?? 0, own[at]?.width ?? 0));
-  const sizes = items.map(({ x }, at) => ({ width: widest.get(x) ?? 0, height: own[at]?.height ?? 0 }));
+  for (const [at, { x }] of items.entries())
+    widest.set(x, Math.max(widest.get(x) ?? 0, own[at]?.width ?? 0));
+  const sizes = items.map(({ x }, at) => ({
+    width: widest.get(x) ?? 0,
+    height: own[at]?.height ?? 0,
+  }));
   const [xs, ys] = [items.map(({ x }) => x), items.map(({ y }) => y)];
   const apart = (values: readonly number[], a: number, b: number) =>
     Math.abs((values[a] ?? 0) - (values[b] ?? 0));

@@ -30,7 +30,10 @@ export function ShortValue({ preview }: { readonly preview: string }) {
   const fields = short.endsWith('…') ? fieldsOf(preview) : [];
   const text = fields.length > 0 ? shortValue(`{${fields.join(', ')}}`) : short;
   return (
-    <span title={text === preview ? text : `${text}\n${preview}`} data-long={text.length > 8 || undefined}>
+    <span
+      title={text === preview ? text : `${text}\n${preview}`}
+      data-long={text.length > 8 || undefined}
+    >
       {text}
     </span>
   );
@@ -66,18 +69,21 @@ export function floorsOfRun(nodes: readonly NodeRun[], isCommitted: (node: NodeR
     .flatMap(({ reads, writes }) => [...reads, ...writes])
     .toSorted((a, b) => a.seq - b.seq);
   const open = new Set<Access>(
-    nodes.flatMap<Access>((node) => (isCommitted(node) ? [...(node.uncommitted ?? [])] : node.writes)),
+    nodes.flatMap<Access>((node) =>
+      isCommitted(node) ? [...(node.uncommitted ?? [])] : node.writes,
+    ),
   );
   const markOf = (access: Access): MarkKind => {
     if (access.kind === 'cache.read') return access.outcome;
     if (open.has(access)) return 'uncommitted';
- return access.operation === 'merge' ? 'merge' : 'write';
+    return access.operation === 'merge' ? 'merge' : 'write';
   };
   const rowOf = (access: Access) => ({
     key: access.key,
     mark: markOf(access),
     // The preview of a merge is only its writer's share.
-    value: !('operation' in access && access.operation === 'merge') && access.preview !== undefined && <ShortValue preview={access.preview} />,
+    value: !('operation' in access && access.operation === 'merge') &&
+      access.preview !== undefined && <ShortValue preview={access.preview} />,
   });
   const caches = [...Map.groupBy(accesses, ({ worker }) => worker)].map(
     ([worker, own]): CacheCard => ({
