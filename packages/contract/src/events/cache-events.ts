@@ -4,7 +4,7 @@
 import * as z from 'zod';
 import { readRules } from '@stormglass/core';
 import { versionVector, versionVectors } from '../values/version-vector.ts';
-import { ofNode, segment } from './envelope.ts';
+import { line, ofNode, segment } from './envelope.ts';
 import { lattice } from './merge-facts.ts';
 import { readCandidate } from './read-candidate.ts';
 import { siblingPreview } from './value-preview.ts';
@@ -49,6 +49,7 @@ export const cacheRead = z.object({
   durationUs: z.number(),
   /** Invocations whose writes were read before they were durable. The reader commits after them. */
   commitsAfter: z.array(z.string()).optional(),
+  line,
 });
 
 export const cacheWrite = z.object({
@@ -69,6 +70,7 @@ export const cacheWrite = z.object({
   added: z.number().optional(),
   preview: z.string().optional(),
   bytes: z.number(),
+  line,
 });
 
 export const cacheUpdate = z.object({

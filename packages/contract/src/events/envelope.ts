@@ -23,6 +23,12 @@ export const ofNode = {
 };
 
 /**
+ * The line of a call of `cloud` or `fetch` in the function's source, from 1. Absent if it is unknown, as for a
+ * call in another file.
+ */
+export const line = z.number().optional();
+
+/**
  * The place of a record in the log: `seq` is dense and grows; `at` is microseconds since the
  * cluster started.
  */

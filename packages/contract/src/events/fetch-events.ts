@@ -3,7 +3,7 @@
  * other than an idempotency key.
  */
 import * as z from 'zod';
-import { ofNode } from './envelope.ts';
+import { line, ofNode } from './envelope.ts';
 
 export const fetchFinished = z.object({
   kind: z.literal('fetch.finished'),
@@ -27,4 +27,5 @@ export const fetchFinished = z.object({
   request: z.number().optional(),
   /** The value of an unsafe request's idempotency header, cut like `url`, or empty if it has none. */
   idempotencyKey: z.string().optional(),
+  line,
 });

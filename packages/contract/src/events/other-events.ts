@@ -3,7 +3,7 @@
  * cluster.
  */
 import * as z from 'zod';
-import { ofNode } from './envelope.ts';
+import { line, ofNode } from './envelope.ts';
 
 export const messageSent = z.object({
   kind: z.literal('message.sent'),
@@ -11,6 +11,7 @@ export const messageSent = z.object({
   from: z.string(),
   to: z.string(),
   bytes: z.number(),
+  line,
 });
 
 export const messageReceived = z.object({
@@ -33,6 +34,7 @@ export const keysListed = z.object({
   /** The first ten. */
   keys: z.array(z.string()),
   durationUs: z.number(),
+  line,
 });
 
 export const logLine = z.object({

@@ -36,7 +36,7 @@ const OF_NODE = 'invocation attempt node worker executor';
 const PIN = 'worker key version invocation attempt';
 const READ =
   `${OF_NODE} key outcome version siblings lattice etag preview rule required found held together ` +
-  'allSiblings validated arrival from bytes durationUs commitsAfter';
+  'allSiblings validated arrival from bytes durationUs commitsAfter line';
 
 /** The meaning of each letter. */
 export const lineEvents: Readonly<Record<string, LineEvent>> = {
@@ -59,7 +59,7 @@ export const lineEvents: Readonly<Record<string, LineEvent>> = {
     kind: 'cache.write',
     fields:
       `${OF_NODE} key version dependencies dependencyCount before operation ttlMs validated lattice ` +
-      'added preview bytes',
+      'added preview bytes line',
   },
   p: { kind: 'cache.pinned', fields: PIN },
   r: { kind: 'cache.released', fields: PIN },

@@ -47,6 +47,7 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  *     `invocation.finished` names the keys that were `watched`.
  *     A function may be Python.
  * 21: the release 1.1.0.
+ *     A read, a write, a list, a sent message and a request may have their `line`.
  */
 export const CONTRACT_VERSION = 21;
 

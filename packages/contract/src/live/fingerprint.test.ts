@@ -29,8 +29,8 @@ const fingerprints: Readonly<Record<number, string>> = {
   17: '619faffe',
   18: '7cac0277',
   19: '7be8f2bd',
-  20: '19d27894',
-  21: '19d27894',
+  20: '12b89deb',
+  21: '12b89deb',
 };
 
 /** FNV-1a over UTF-16 code units. */

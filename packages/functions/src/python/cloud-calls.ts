@@ -67,7 +67,7 @@ export function requestOf(
   const made: CloudRequest[] = [];
   connectHost({
     // The reply goes to Python as text, so the bridge's promise is of no use.
-    request: (_slot, asked, ...values) =>
+    request: (_slot, asked, _line, ...values) =>
       void made.push(parseRequest(operationOf(asked, whole !== undefined), values)),
     placeholder,
     log: () => false,

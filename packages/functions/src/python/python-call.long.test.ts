@@ -26,6 +26,30 @@ const evaluating = (head = ''): string =>
   `${head}\ndef main(code, cloud, given=None):\n    return eval(code, {**globals(), **locals()})\n`;
 
 describe.skipIf(isSkipped)('cloud', slow, () => {
+  test('a call has its line in the source, and none if it is in another file', async () => {
+    const other = `import urllib.request
+def read(cloud): cloud.get("c")
+def send(): urllib.request.urlopen("http://example.com/")`;
+    const source = `import other, urllib.request
+def helper(put): put("b", 1)
+def main(cloud):
+    cloud.get("a")
+    helper(cloud.put)
+    cloud.update("a", lambda old: 1)
+    other.read(cloud)
+    try: urllib.request.urlopen("http://example.com/")
+    except OSError: pass
+    try: other.send()
+    except OSError: pass`;
+    const outcome = { type: 'error', code: 'fetch-failed', message: 'No.' } as const;
+    using f = start(source, {
+      files: { 'other.py': other },
+      answer: ({ type }) => (type === 'fetch' ? { status: 'fetched', outcome } : undefined),
+    });
+    await f.result();
+    expect(f.requestLines).toEqual([4, 2, 6, 6, undefined, 8, undefined]);
+  });
+
   test('has each member of cloudMembers, with the signature of its Python column', async () => {
     using f = start(`import inspect
 def main(cloud):

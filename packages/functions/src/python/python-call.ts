@@ -70,6 +70,9 @@ function argumentsText(call: FunctionCall, frame: OutgoingFrame): string {
   return `{${named.join(',')}}`;
 }
 
+const lineOf = (sent: unknown): number | undefined =>
+  typeof sent === 'number' && Number.isSafeInteger(sent) && sent > 0 ? sent : undefined;
+
 export class PythonCall {
   readonly #options: PythonCallOptions;
   readonly #cloud: Cloud;
@@ -100,6 +103,7 @@ export class PythonCall {
   ): void {
     if (this.#hasEnded) return;
     if (type === 'ask') this.#onAsk(fields, changed);
+    else if (type === 'ask-at') this.#onAsk(fields.slice(1), changed, lineOf(fields[0]));
     else if (type === 'log') this.#onLog(fields[0], fields[1]);
     else if (type === 'close') this.#fetches?.close(Number(fields[0]));
     else if (type === 'returned' || type === 'threw') {
@@ -131,7 +135,11 @@ export class PythonCall {
     this.#logLines = logLine(this.#options, this.#logLines, level, shorten(line, TEXT_LENGTH_MAX));
   }
 
-  #onAsk([number, operation, ...given]: unknown[], changed: string | undefined): void {
+  #onAsk(
+    [number, operation, ...given]: unknown[],
+    changed: string | undefined,
+    line?: number,
+  ): void {
     const { listener, socket } = this.#options;
     const ticket = Number(number);
     const answer: Answer = (fieldsOf) => {
@@ -147,7 +155,7 @@ export class PythonCall {
       const [id, ...fields] = given;
       if (operation === 'response') fetches.read(Number(id), fields[0], answer);
       else {
-        fetches.send(Number(id), fields);
+        fetches.send(Number(id), fields, line);
         reply({ status: 'done' });
       }
       return;
@@ -155,7 +163,7 @@ export class PythonCall {
     let act: () => void;
     try {
       refuseRounded(changed);
-      act = this.#actionOf(String(operation), given, reply);
+      act = this.#actionOf(String(operation), given, reply, line);
     } catch (error) {
       const detail = inPythonWords(thrownOf(error).message);
       const type = 'value-too-large';
@@ -171,6 +179,7 @@ export class PythonCall {
     operation: string,
     given: readonly unknown[],
     reply: (reply: CloudReply) => void,
+    line: number | undefined,
   ): () => void {
     const { call, listener, placeholderOf, onSecret } = this.#options;
     const known = (value: unknown) => () => reply({ status: 'values', values: [json(value)] });
@@ -199,7 +208,7 @@ export class PythonCall {
     });
     return asked.type === 'known'
       ? known(asked.value ?? null)
-      : () => listener.request(asked, reply);
+      : () => listener.request(asked, reply, line);
   }
 
   #noteRefusal(ticket: number, failure: Failure): void {

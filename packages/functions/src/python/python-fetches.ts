@@ -74,13 +74,13 @@ export class PythonFetches {
   }
 
   /** @param fields the method, the URL, the headers and the body */
-  send(id: number, fields: readonly unknown[]): void {
+  send(id: number, fields: readonly unknown[], line?: number): void {
     if (this.#open.has(id) || this.#open.size >= OPEN_MAX) return;
     const fetch: Fetch = { isInBody: false };
     this.#open.set(id, fetch);
     const request = requestOf(fields);
     if (typeof request === 'string') this.#arrive(id, fetch, failed(request));
-    else this.#ask(id, fetch, { type: 'fetch', id, request, streams: true });
+    else this.#ask(id, fetch, { type: 'fetch', id, request, streams: true }, line);
   }
 
   /** Answers with the response, or with the next part of one that is streamed. */
@@ -120,12 +120,22 @@ export class PythonFetches {
     for (const id of this.#open.keys()) this.#forget(id);
   }
 
-  #ask(id: number, fetch: Fetch, request: Parameters<CallListener['request']>[0]): void {
-    this.#request(request, (reply) => {
-      if (this.#open.get(id) !== fetch) return;
-      const reason = reply.status === 'refused' ? reply.failure.detail : 'The request was aborted.';
-      this.#arrive(id, fetch, reply.status === 'fetched' ? reply.outcome : failed(reason));
-    });
+  #ask(
+    id: number,
+    fetch: Fetch,
+    request: Parameters<CallListener['request']>[0],
+    line?: number,
+  ): void {
+    this.#request(
+      request,
+      (reply) => {
+        if (this.#open.get(id) !== fetch) return;
+        const reason =
+          reply.status === 'refused' ? reply.failure.detail : 'The request was aborted.';
+        this.#arrive(id, fetch, reply.status === 'fetched' ? reply.outcome : failed(reason));
+      },
+      line,
+    );
   }
 
   #arrive(id: number, fetch: Fetch, outcome: FetchOutcome): void {

@@ -381,9 +381,9 @@ export class CallRunner {
         next: spec.next && ((value) => this.#handOver(run, call, value, deadlineUs)),
       },
       {
-        request: (request, reply) => {
+        request: (request, reply, line) => {
           if (onWait !== undefined && WAITING_REQUESTS.has(request.type)) onWait();
-          this.#onRequest(run, call, request, reply);
+          this.#onRequest(run, call, request, reply, line);
         },
         log: (level, text) => call.traceBudget?.log(level, text),
         finished: (outcome) => {
@@ -427,14 +427,20 @@ export class CallRunner {
     call: Call,
     request: CloudRequest,
     reply: (reply: CloudReply) => void,
+    line: number | undefined,
   ): void {
     let isAnswered = false;
     let isAwaited = false;
-    this.#cloud.onRequest(call, request, (answer) => {
-      isAnswered = true;
-      if (isAwaited) call.timer.end(waitOf(request));
-      if (call.onSettled === undefined) reply(answer);
-    });
+    this.#cloud.onRequest(
+      call,
+      request,
+      (answer) => {
+        isAnswered = true;
+        if (isAwaited) call.timer.end(waitOf(request));
+        if (call.onSettled === undefined) reply(answer);
+      },
+      line,
+    );
     run.hasWaited ||= !isAnswered && request.type !== 'sleep';
     // A callee brings its own times.
     isAwaited = !isAnswered && request.type !== 'invoke';

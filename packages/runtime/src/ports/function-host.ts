@@ -182,8 +182,13 @@ export type NextCall = Pick<FunctionCall, 'id' | 'arguments' | 'leftMs'>;
 export interface CallListener {
   /**
    * Handles a `cloud` request. `reply` is called once, synchronously or later, and never after `finished`.
+   * `line` is that of the call in the function's source; 0 or absent if it is unknown.
    */
-  readonly request: (request: CloudRequest, reply: (reply: CloudReply) => void) => void;
+  readonly request: (
+    request: CloudRequest,
+    reply: (reply: CloudReply) => void,
+    line?: number,
+  ) => void;
   readonly log: (level: 'debug' | 'info' | 'warn' | 'error', text: string) => void;
   /** Called exactly once, possibly before `start` returns. No code of the call runs afterwards. */
   readonly finished: (outcome: Outcome) => void;

@@ -40,6 +40,8 @@ const requester = {
   trace: z.boolean(),
   /** The invocation runs nothing but this call. */
   isOnlyCall: z.boolean().optional(),
+  /** For the event: the line of the call in the function's source. */
+  line: z.number().optional(),
 };
 
 /** Answered with `cache.get-result`, synchronously if the cache can serve every key. */

@@ -18,6 +18,7 @@ import {
   writeText,
 } from './host.ts';
 import { lattice } from './lattice.ts';
+import { noteCloud, takeLine } from './lines.ts';
 import { operandOf } from './operand.ts';
 import {
   Bytes,
@@ -99,7 +100,7 @@ function isWithPrevious(slot: number): boolean {
   return false;
 }
 
-function getAll(slot: number, keys: unknown[]): Promise<unknown[]> {
+function getAll(slot: number, line: number, keys: unknown[]): Promise<unknown[]> {
   if (keys.length > KEYS_PER_GET_MAX) {
     throw new TypeErrorConstructor(
       `cloud.get: these are ${toText(keys.length)} keys; at most ${toText(KEYS_PER_GET_MAX)} in one call.`,
@@ -111,10 +112,16 @@ function getAll(slot: number, keys: unknown[]): Promise<unknown[]> {
     checkKey('cloud.get', key);
     wanted[index] = key;
   }
-  return sendRequest(slot, isWithPrevious(slot) ? 'get-too' : 'get', wanted, readAll);
+  return sendRequest(slot, isWithPrevious(slot) ? 'get-too' : 'get', wanted, readAll, line);
 }
 
-function merge(slot: number, key: unknown, value: unknown, options: unknown): Promise<void> {
+function merge(
+  slot: number,
+  line: number,
+  key: unknown,
+  value: unknown,
+  options: unknown,
+): Promise<void> {
   checkKey('cloud.merge', key);
   if (typeof options === 'object' && options !== null && 'ttlMs' in options) {
     throw new TypeErrorConstructor(
@@ -133,12 +140,12 @@ function merge(slot: number, key: unknown, value: unknown, options: unknown): Pr
   values[1] = operand.kind;
   if (operand.texts.length > OPERAND_TEXTS_MAX) {
     values[2] = stringify(operand.texts);
-    return sendRequest(slot, 'merge-many', values, readNothing);
+    return sendRequest(slot, 'merge-many', values, readNothing, line);
   }
   for (let index = 0; index < operand.texts.length; index += 1) {
     values[index + 2] = operand.texts[index] ?? '';
   }
-  return sendRequest(slot, 'merge', values, readNothing);
+  return sendRequest(slot, 'merge', values, readNothing, line);
 }
 
 function receive(slot: number, options: unknown): Promise<Message | undefined> {
@@ -153,7 +160,7 @@ function receive(slot: number, options: unknown): Promise<Message | undefined> {
   return sendRequest(slot, 'recv', values, readMessage);
 }
 
-function send(slot: number, to: unknown, message: unknown): Promise<void> {
+function send(slot: number, line: number, to: unknown, message: unknown): Promise<void> {
   if (typeof to !== 'string' || to === '') {
     throw new TypeErrorConstructor('cloud.send: the first argument is the id of an invocation.');
   }
@@ -162,6 +169,7 @@ function send(slot: number, to: unknown, message: unknown): Promise<void> {
     'send',
     texts(to, encodeDefined('cloud.send', 'the message', message)),
     readNothing,
+    line,
   );
 }
 
@@ -232,7 +240,13 @@ function ttlOf(slot: number, call: string, options: unknown): number | undefined
   );
 }
 
-function put(slot: number, key: unknown, value: unknown, options: unknown): Promise<void> {
+function put(
+  slot: number,
+  line: number,
+  key: unknown,
+  value: unknown,
+  options: unknown,
+): Promise<void> {
   checkKey('cloud.put', key);
   const ttlMs = ttlOf(slot, 'cloud.put', options);
   const text = encodeDefined('cloud.put', 'the value', value);
@@ -241,12 +255,19 @@ function put(slot: number, key: unknown, value: unknown, options: unknown): Prom
     'put',
     ttlMs === undefined ? texts(key, text) : [key, text, ttlMs],
     readNothing,
+    line,
   );
 }
 
 type Change = Parameters<typeof callChange>[1];
 
-function update(slot: number, key: unknown, change: unknown, options: unknown): Promise<unknown> {
+function update(
+  slot: number,
+  line: number,
+  key: unknown,
+  change: unknown,
+  options: unknown,
+): Promise<unknown> {
   checkKey('cloud.update', key);
   if (typeof change !== 'function') {
     throw new TypeErrorConstructor(
@@ -256,16 +277,17 @@ function update(slot: number, key: unknown, change: unknown, options: unknown): 
   const ttlMs = ttlOf(slot, 'cloud.update', options);
   const bound = inAsyncContext(change as Change);
   return inTurn(slot, key, async () => {
-    const before = await sendRequest(slot, 'get-validated', texts(key), readOne);
+    const before = await sendRequest(slot, 'get-validated', texts(key), readOne, line);
     const after = await callChange(key, bound, before);
     const text = encodeDefined('cloud.update', 'the new value', after);
-    await sendRequest(slot, 'put-validated', [key, text, ttlMs], readNothing);
+    await sendRequest(slot, 'put-validated', [key, text, ttlMs], readNothing, line);
     return after;
   });
 }
 
 function putIfAbsent(
   slot: number,
+  line: number,
   key: unknown,
   value: unknown,
   options: unknown,
@@ -274,8 +296,9 @@ function putIfAbsent(
   const ttlMs = ttlOf(slot, 'cloud.putIfAbsent', options);
   const text = encodeDefined('cloud.putIfAbsent', 'the value', value);
   return inTurn(slot, key, async () => {
-    if ((await sendRequest(slot, 'get-validated', texts(key), readOne)) !== undefined) return false;
-    await sendRequest(slot, 'put-validated', [key, text, ttlMs], readNothing);
+    if ((await sendRequest(slot, 'get-validated', texts(key), readOne, line)) !== undefined)
+      return false;
+    await sendRequest(slot, 'put-validated', [key, text, ttlMs], readNothing, line);
     return true;
   });
 }
@@ -287,7 +310,12 @@ function checkBound(subject: string, text: unknown): asserts text is string {
   );
 }
 
-function listKeys(slot: number, prefix: unknown, options: unknown): Promise<unknown[]> {
+function listKeys(
+  slot: number,
+  line: number,
+  prefix: unknown,
+  options: unknown,
+): Promise<unknown[]> {
   checkBound('the prefix', prefix);
   const { after, limit } = optionsOf('cloud.list', options, 'after', 'limit');
   const start = after ?? '';
@@ -297,13 +325,13 @@ function listKeys(slot: number, prefix: unknown, options: unknown): Promise<unkn
       `cloud.list: limit is a whole number from 1 to ${toText(KEY_PAGE_SIZE_MAX)}.`,
     );
   }
-  return sendRequest(slot, 'list', [prefix, start, limit], readAll);
+  return sendRequest(slot, 'list', [prefix, start, limit], readAll, line);
 }
 
-function get(slot: number, keys: unknown): Promise<unknown> {
-  if (isArray(keys)) return getAll(slot, keys);
+function get(slot: number, line: number, keys: unknown): Promise<unknown> {
+  if (isArray(keys)) return getAll(slot, line, keys);
   checkKey('cloud.get', keys);
-  return sendRequest(slot, isWithPrevious(slot) ? 'get-too' : 'get', texts(keys), readOne);
+  return sendRequest(slot, isWithPrevious(slot) ? 'get-too' : 'get', texts(keys), readOne, line);
 }
 
 function sleep(slot: number, delayMs: unknown): Promise<void> {
@@ -482,15 +510,17 @@ export function makeCloud(
   id: string,
   firstRun?: string,
 ): Record<keyof typeof cloudMembers, unknown> {
-  return {
+  const cloud: Record<keyof typeof cloudMembers, unknown> = {
     id,
     invocation: invocationAt(id, firstRun),
     lattice,
     get: (keys: unknown, options?: unknown) => {
+      const line = takeLine(ownGet);
       warnOfOptions(slot, 'cloud.get', options);
-      return get(slot, keys);
+      return get(slot, line, keys);
     },
     siblings: (key: unknown, options?: unknown) => {
+      const line = takeLine(ownSiblings);
       checkKey('cloud.siblings', key);
       warnOfOptions(slot, 'cloud.siblings', options);
       return sendRequest(
@@ -498,20 +528,25 @@ export function makeCloud(
         isWithPrevious(slot) ? 'siblings-too' : 'siblings',
         texts(key),
         readAll,
+        line,
       );
     },
-    list: (prefix: unknown = '', options?: unknown) => listKeys(slot, prefix, options),
-    put: (key: unknown, value: unknown, options?: unknown) => put(slot, key, value, options),
+    list: (prefix: unknown = '', options?: unknown) =>
+      listKeys(slot, takeLine(ownList), prefix, options),
+    put: (key: unknown, value: unknown, options?: unknown) =>
+      put(slot, takeLine(ownPut), key, value, options),
     update: (key: unknown, change: unknown, options?: unknown) =>
-      update(slot, key, change, options),
+      update(slot, takeLine(ownUpdate), key, change, options),
     putIfAbsent: (key: unknown, value: unknown, options?: unknown) =>
-      putIfAbsent(slot, key, value, options),
+      putIfAbsent(slot, takeLine(ownPutIfAbsent), key, value, options),
     delete: (key: unknown, options?: unknown) => {
+      const line = takeLine(ownDelete);
       checkKey('cloud.delete', key);
       warnOfOptions(slot, 'cloud.delete', options);
-      return sendRequest(slot, 'delete', texts(key), readNothing);
+      return sendRequest(slot, 'delete', texts(key), readNothing, line);
     },
-    merge: (key: unknown, value: unknown, options?: unknown) => merge(slot, key, value, options),
+    merge: (key: unknown, value: unknown, options?: unknown) =>
+      merge(slot, takeLine(ownMerge), key, value, options),
     flush: (options?: unknown) => {
       warnOfOptions(slot, 'cloud.flush', options);
       return sendRequest(slot, 'flush', texts(), readNothing);
@@ -523,8 +558,9 @@ export function makeCloud(
     start: (name: unknown, values: unknown = {}, options?: unknown) =>
       startRun(slot, name, values, options),
     send: (to: unknown, message: unknown, options?: unknown) => {
+      const line = takeLine(ownSend);
       warnOfOptions(slot, 'cloud.send', options);
-      return send(slot, to, message);
+      return send(slot, line, to, message);
     },
     recv: (options: unknown) => receive(slot, options),
     sleep: (delayMs: unknown, options?: unknown) => {
@@ -545,4 +581,10 @@ export function makeCloud(
       writeLine(slot, 'info', values);
     },
   };
+  // User code may replace the members, so each method knows itself by these.
+  const { get: ownGet, siblings: ownSiblings, list: ownList, put: ownPut, send: ownSend } = cloud;
+  const { update: ownUpdate, putIfAbsent: ownPutIfAbsent, merge: ownMerge } = cloud;
+  const { delete: ownDelete } = cloud;
+  noteCloud(cloud);
+  return cloud;
 }

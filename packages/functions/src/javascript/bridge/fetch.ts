@@ -11,6 +11,7 @@ import { Request } from './fetch-request.ts';
 import { type Received, receivedContent, receivedResponse, Response } from './fetch-response.ts';
 import { finishBody, streamedBody } from './fetch-streams.ts';
 import { currentSlot, readNothing, sendRequest } from './host.ts';
+import { takeLine } from './lines.ts';
 
 let lastId = 0;
 
@@ -36,6 +37,7 @@ function requestOf(...input: ConstructorParameters<typeof Request>): Request {
 }
 
 function fetch(...input: ConstructorParameters<typeof Request>): Promise<Response> {
+  const line = takeLine(fetch);
   // Made here, so that its stack shows where the request was made.
   const failure = new TypeError('fetch failed');
   return new Promise((resolve, reject) => {
@@ -56,16 +58,23 @@ function fetch(...input: ConstructorParameters<typeof Request>): Promise<Respons
     const send = (content: Content | undefined): Promise<void> | undefined =>
       signal.aborted
         ? undefined
-        : sendRequest(slot, 'fetch', [id, ...textsOf(request, content)], (tag, texts) => {
-            const [first, second] = [texts[0] ?? '', texts[1] ?? ''];
-            const head = tag === 'response' ? (JSON.parse(first) as Received) : undefined;
-            if (head?.isStreamed !== true) signal.removeEventListener('abort', abort);
-            if (head === undefined) throw Object.assign(failure, { code: first, message: second });
-            const body = head.isStreamed
-              ? streamedBody({ slot, id, signal, giveUp })
-              : { content: receivedContent(head, second), isUsed: false };
-            resolve(receivedResponse(method, head, body));
-          });
+        : sendRequest(
+            slot,
+            'fetch',
+            [id, ...textsOf(request, content)],
+            (tag, texts) => {
+              const [first, second] = [texts[0] ?? '', texts[1] ?? ''];
+              const head = tag === 'response' ? (JSON.parse(first) as Received) : undefined;
+              if (head?.isStreamed !== true) signal.removeEventListener('abort', abort);
+              if (head === undefined)
+                throw Object.assign(failure, { code: first, message: second });
+              const body = head.isStreamed
+                ? streamedBody({ slot, id, signal, giveUp })
+                : { content: receivedContent(head, second), isUsed: false };
+              resolve(receivedResponse(method, head, body));
+            },
+            line,
+          );
     const state = stateOf(request);
     const content = state && take(state);
     (content instanceof Promise ? content.then(send) : send(content))?.catch(reject);

@@ -41,6 +41,8 @@ export interface HostCalls {
   readonly request: (
     slot: number,
     operation: Operation,
+    /** In the function's source; 0 if unknown. */
+    line: number,
     ...texts: readonly (number | string | undefined)[]
   ) => DirectReply;
   /** A secret's placeholder, or its value if it is readable; `undefined` for a name that no secret can have. */
@@ -68,12 +70,14 @@ function call<Name extends keyof HostCalls>(name: Name): HostCalls[Name] {
 function callHost(
   slot: number,
   operation: Operation,
+  line: number,
   texts: readonly (number | string | undefined)[],
 ): DirectReply {
   const values = list<unknown>();
   values[0] = slot;
   values[1] = operation;
-  for (let index = 0; index < texts.length; index += 1) values[index + 2] = texts[index];
+  values[2] = line;
+  for (let index = 0; index < texts.length; index += 1) values[index + 3] = texts[index];
   try {
     return apply(call('request'), undefined, values) as DirectReply;
   } catch {
@@ -130,8 +134,9 @@ export function sendRequest<Value>(
   operation: Operation,
   texts: readonly (number | string | undefined)[],
   read: Read<Value>,
+  line = 0,
 ): Promise<Value> {
-  const reply = callHost(slot, operation, texts);
+  const reply = callHost(slot, operation, line, texts);
   return new PromiseConstructor<Value>((resolve, reject) => {
     const callSite = typeof reply === 'number' ? new ErrorConstructor() : undefined;
     const answer = (tag: string, values: Texts): void => {

@@ -11,7 +11,10 @@ import {
   type Result,
   succeed,
 } from '@stormglass/core';
+import { decode } from '@jridgewell/sourcemap-codec';
 import { type OutputChunk, rolldown, type RolldownError } from 'rolldown';
+import { ownLineAt } from '../calls/author-places.ts';
+import { type CallSite, callSitesOf, mayHaveCallSites } from '../source/call-sites.ts';
 import { type AuthorPlace, mapToImports, reduceMap } from './author-map.ts';
 import { type BuildTask, type Bundled, importsOfPackage, unsupported } from './build-task.ts';
 import { INJECTED, KEPT_STRICT, ModuleGraph, OWN_PROCESS } from './module-graph.ts';
@@ -128,6 +131,17 @@ function placeOfImport({ plan }: BuildTask, name: string | undefined): AuthorPla
   return line === undefined ? undefined : [index, line - 1, column - 1];
 }
 
+/** Found here, since a worker has no time to parse a whole bundle. */
+function ownCallSites(
+  { plan }: BuildTask,
+  code: string,
+  mappings: string,
+): readonly CallSite[] | undefined {
+  if (!mayHaveCallSites(plan.modules[0]?.code ?? '')) return undefined;
+  const lines = decode(mappings);
+  return callSitesOf(code, ({ line, column }) => ownLineAt(lines, line, column));
+}
+
 function artifactOf(task: BuildTask, graph: ModuleGraph, chunk: OutputChunk): Result<Bundled> {
   const body = chunk.code
     .replaceAll(OWN_PROCESS, 'process')
@@ -154,6 +168,7 @@ function artifactOf(task: BuildTask, graph: ModuleGraph, chunk: OutputChunk): Re
     names: [],
     mappings: `;${mappings}`,
     x_stormglass_adapter: task.plan.adapter && ADAPTER_REVISION,
+    x_stormglass_calls: ownCallSites(task, code, `;${mappings}`),
     x_stormglass_imports: toImports === '' ? undefined : `;${toImports}`,
   });
   const warnings = packageWarnings(task, graph, chunk);

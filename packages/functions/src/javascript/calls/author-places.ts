@@ -48,6 +48,12 @@ function segmentAt(segments: SourceMapMappings[number], column: number) {
   return segments[low - 1];
 }
 
+/** For a place in an artifact's code, the line of the source itself; `undefined` for other files. */
+export function ownLineAt(lines: SourceMapMappings, line: number, column: number) {
+  const [, source, ownLine = 0] = segmentAt(lines[line - 1] ?? [], column) ?? [];
+  return source === 0 ? ownLine + 1 : undefined;
+}
+
 /**
  * Leaves out the frames of packages.
  *

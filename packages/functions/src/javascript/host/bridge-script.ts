@@ -5,6 +5,7 @@
 import { must } from '@stormglass/core';
 import type ivm from 'isolated-vm';
 import { loadBridge } from './bridge-source.ts';
+import { MARKER } from './marked-code.ts';
 
 /** The script's value. It runs a module and its imports, each at most once, and returns its exports. */
 export type LoadModule = (specifier: string) => unknown;
@@ -20,6 +21,7 @@ function sourceOf(specifiers: readonly string[]): string {
   }
   // Strict mode hides the bridge's functions from `caller` and from stack traces.
   return `'use strict';
+let ${MARKER};
 (function () {
 const modules = {${entries.join('\n')}};
 const loaded = { __proto__: null };

@@ -108,6 +108,7 @@ class ActiveCall extends PooledCall<Realm> {
    */
   request(
     operation: Operation,
+    line: number,
     values: readonly unknown[],
     ticket: number,
     later: (reply: CloudReply) => void,
@@ -115,12 +116,13 @@ class ActiveCall extends PooledCall<Realm> {
     this.requests += 1;
     let answer: CloudReply | undefined;
     let isWaiting = false;
-    this.listener.request(parseRequest(operation, values), (reply) => {
+    const onReply = (reply: CloudReply): void => {
       if (this.isOver) return;
       if (reply.status === 'refused') this.lastRefusal = reply.failure;
       if (isWaiting) later(reply);
       else answer = reply;
-    });
+    };
+    this.listener.request(parseRequest(operation, values), onReply, line);
     const known = answer;
     if (known !== undefined && !this.#isLong()) return known;
     isWaiting = true;
@@ -207,9 +209,9 @@ class IsolateRunner implements Runner {
     this.#watch = watch;
     this.#placeholderOf = placeholderOf;
     this.#hostCalls = {
-      request: (slot, operation, ...values) => {
+      request: (slot, operation, line, ...values) => {
         this.#entryLimit.enforce();
-        return this.#request(slot, operation, values);
+        return this.#request(slot, operation, line, values);
       },
       log: (slot, level, text) => {
         this.#entryLimit.enforce();
@@ -486,13 +488,18 @@ class IsolateRunner implements Runner {
     this.#host.interrupt(active, { status: 'failed', failure: explain(active.call.definition) });
   }
 
-  #request(slot: number, operation: Operation, values: readonly unknown[]): DirectReply {
+  #request(
+    slot: number,
+    operation: Operation,
+    line: number,
+    values: readonly unknown[],
+  ): DirectReply {
     const active = this.#host.calls.get(slot);
     if (!(active instanceof ActiveCall)) return ['refused', 'cancelled', 'This call has ended.'];
     this.#lastTicket += 1;
     const ticket = this.#lastTicket;
     try {
-      const known = active.request(operation, values, ticket, (reply) =>
+      const known = active.request(operation, line, values, ticket, (reply) =>
         gate.advance(() => this.#deliver(active, ticket, reply)),
       );
       return known === undefined ? ticket : directReply(this.#entering.reply(known));

@@ -10,6 +10,7 @@ import type { Leaf } from '../bridge/decode.ts';
 import type {
   connect,
   connectLeaves,
+  connectLines,
   connectList,
   deliver,
   drop,
@@ -38,6 +39,7 @@ import { fileNameOf } from '../calls/thrown-error.ts';
 import { CONSOLE, webModulesFor } from '../calls/web-globals.ts';
 import { compileBridge, type LoadModule } from './bridge-script.ts';
 import { LEAF_MARK } from './bytes-outline.ts';
+import { markedCodeOf } from './marked-code.ts';
 
 const ENTRIES = './entries.ts';
 const FORMS = './module-forms.ts';
@@ -50,6 +52,9 @@ const RESERVED_INSTANCES = 16;
 const OUTSIDE_HEAP_BYTES = 400 * 1024;
 /** Beyond this share of its heap an isolate takes no further instance. */
 const HEAP_SHARE_MAX = 0.5;
+
+const compiledNameOf = (definition: FunctionDefinition): string =>
+  definition.artifact ? ARTIFACT_FILE : fileNameOf(definition);
 
 /** The host's functions that the code in an isolate can call. */
 export interface SandboxCalls extends HostCalls {
@@ -131,8 +136,8 @@ export class IsolateSandbox implements Sandbox {
   get script(): ivm.Script {
     const { definition } = this;
     this.#script ??= this.#isolate.compileScriptSync(
-      `(function (${SCRIPT_PARAMETERS}) {\n${codeOf(definition)}\n})`,
-      { filename: definition.artifact ? ARTIFACT_FILE : fileNameOf(definition), lineOffset: -1 },
+      `(function (${SCRIPT_PARAMETERS}) {\n${markedCodeOf(definition).code}\n})`,
+      { filename: compiledNameOf(definition), lineOffset: -1 },
     );
     return this.#script;
   }
@@ -171,6 +176,7 @@ interface Entries {
     mark: string,
     take: SandboxCalls['leaf'],
   ) => ReturnType<typeof connectLeaves>;
+  readonly connectLines: typeof connectLines;
   readonly install: typeof install;
   readonly start: typeof start;
   readonly connectList: typeof connectList;
@@ -221,6 +227,9 @@ export class Realm implements Instance {
     // Functions cross as plain synchronous callbacks.
     entry('connect').applySync(undefined, [slot, request, log, settle, placeholder]);
     entry('connectLeaves').applySync(undefined, [LEAF_MARK, calls.leaf]);
+    const { insertions } = markedCodeOf(sandbox.definition);
+    if (insertions !== undefined)
+      entry('connectLines').applySync(undefined, [compiledNameOf(sandbox.definition), insertions]);
     this.#install = entry('install');
     this.#start = entry('start');
     this.#deliver = entry('deliver');
@@ -280,7 +289,8 @@ export class Realm implements Instance {
   #evaluateModule(timeoutMs: number): ivm.Reference<Parameters<typeof install>[0]> {
     const { definition } = this.sandbox;
     const filename = fileNameOf(definition);
-    const module = this.#own(this.#isolate.compileModuleSync(definition.javascript, { filename }));
+    const { code } = markedCodeOf(definition);
+    const module = this.#own(this.#isolate.compileModuleSync(code, { filename }));
     module.instantiateSync(this.#context, (specifier) => {
       throw new Error(`A function that imports ${specifier} must be built.`);
     });

@@ -29,7 +29,7 @@ let lastSlot = 0;
 let lastTicket = 0;
 
 const hostCalls: HostCalls = {
-  request: (slot, operation, ...values) =>
+  request: (slot, operation, _line, ...values) =>
     bySlot.has(slot)
       ? bySlot.get(slot)?.request(operation, values)
       : ['refused', 'cancelled', 'This call has ended.'],

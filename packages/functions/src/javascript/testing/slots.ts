@@ -40,7 +40,7 @@ export function openSlot(owner: SlotOwner): number {
   guardCryptography();
   connectHost({
     // On a server no code of a call runs after its end. Here that code waits for ever.
-    request: (slot, operation, ...values) =>
+    request: (slot, operation, _line, ...values) =>
       owners.has(slot) ? owners.get(slot)?.request(operation, values) : newTicket(),
     log: (slot, level, text) => owners.get(slot)?.log(level, text) ?? false,
     settle: (slot, tag, ...texts) => owners.get(slot)?.settle?.(tag, texts),

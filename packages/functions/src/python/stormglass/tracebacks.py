@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 import re
+import sys
 from collections.abc import Iterator
 from typing import TYPE_CHECKING, NamedTuple
 
@@ -24,6 +25,25 @@ class Sources(NamedTuple):
     # All other files lie below `root`, and their paths are told from `folder`.
     root: str
     folder: str
+
+
+def calling_line(sources: Sources, *, through_packages: bool) -> int:
+    """The line of the function's source from which this package was called; 0 if the call is in another file.
+
+    A request is always made by a library, so `through_packages` passes over those.
+    """
+    frame = sys._getframe(1)  # pyright: ignore[reportPrivateUsage]
+    while frame is not None:
+        file = frame.f_code.co_filename
+        if file == sources.main:
+            return frame.f_lineno
+        if frame.f_globals.get("__package__") != __package__:
+            # Beyond an event loop lies the line that started the loop, and not the one that started the task.
+            is_end = file.startswith(sources.root + os.sep) or frame.f_globals.get("__package__") == "asyncio"
+            if is_end or not through_packages:
+                return 0
+        frame = frame.f_back
+    return 0
 
 
 def _cause_of(error: BaseException) -> BaseException | None:

@@ -35,6 +35,8 @@ export interface Options {
 export class LoneInstance implements Disposable {
   readonly keys = new Map<string, string>();
   readonly requests: CloudRequest[] = [];
+  /** The line of each request in the function's source. */
+  readonly requestLines: (number | undefined)[] = [];
   readonly lines: string[] = [];
   /** The last call's verdict on the instance. */
   fate: 'keep' | 'discard' | undefined;
@@ -90,7 +92,8 @@ export class LoneInstance implements Disposable {
         call: { id: 'e1#run1.2.node', definition, arguments: texts, ...more },
         listener: {
           log: (level, text) => void this.lines.push(`${level} ${text}`),
-          request: (request, reply) => {
+          request: (request, reply, line) => {
+            this.requestLines.push(line);
             this.requests.push(request);
             const answer = this.#options.answer?.(request, reply) ?? this.#answer(request);
             if (answer !== 'later') reply(answer);

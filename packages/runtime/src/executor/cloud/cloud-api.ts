@@ -85,7 +85,9 @@ export const FLUSH_NOT_SERIALIZABLE: Failure = {
 type List = Extract<CloudRequest, { type: 'list' }>;
 type Replacement = Extract<CloudRequest, { type: 'put' | 'delete' }>;
 /** The fields of a get that say how the function asked. */
-type Asked = Pick<MessageOf<'cache.get'>, 'together' | 'allSiblings' | 'isValidated'>;
+type Asked = Pick<MessageOf<'cache.get'>, 'together' | 'allSiblings' | 'isValidated' | 'line'>;
+/** The line of a request in the function's source, for its events. */
+type Line = number | undefined;
 type Get = Extract<CloudRequest, { type: 'get' }>;
 type EffectRequest = Extract<CloudRequest, { type: CloudRequestType<{ hasEffect: true }> }>;
 type Writer = Pick<Call, 'local' | 'path' | 'session'>;
@@ -143,27 +145,33 @@ export class CloudApi {
     this.#pieces = new Pieces(options.ports.timers);
   }
 
-  onRequest(call: Call, request: CloudRequest, reply: Reply): void {
+  onRequest(call: Call, request: CloudRequest, reply: Reply, askedAt = 0): void {
+    // The last release would misread a run line that has this field.
+    const line = askedAt > 0 && this.#options.ports.isUpgrading?.() !== true ? askedAt : undefined;
     const { space, writeBudget } = call.local;
     const refused = writeBudget?.take(request);
     if (refused !== undefined) reply(doneOr(refused));
     else {
-      this.#accept(call, qualifyRequest(space, request), (answer) =>
-        reply(answer.status === 'refused' ? doneOr(localFailure(space, answer.failure)) : answer),
+      this.#accept(
+        call,
+        qualifyRequest(space, request),
+        (answer) =>
+          reply(answer.status === 'refused' ? doneOr(localFailure(space, answer.failure)) : answer),
+        line,
       );
     }
   }
 
-  #accept(call: Call, request: CloudRequest, reply: Reply): void {
+  #accept(call: Call, request: CloudRequest, reply: Reply, line?: Line): void {
     const { pipeline } = call;
-    if (pipeline === undefined) this.#serve(call, request, reply);
+    if (pipeline === undefined) this.#serve(call, request, reply, line);
     else if (request.type === 'put' || request.type === 'delete')
-      this.#enqueue(call, pipeline, request, reply);
+      this.#enqueue(call, pipeline, request, reply, line);
     else {
       pipeline.afterPuts(() => {
         // A flush must not commit half of what the function believes it has written.
         if (pipeline.failure === undefined || request.type !== 'flush')
-          this.#serve(call, request, reply);
+          this.#serve(call, request, reply, line);
         else reply(doneOr(pipeline.failure));
       });
     }
@@ -242,10 +250,17 @@ export class CloudApi {
     value: EncodedValue,
     then: (failure: Failure | undefined) => void,
   ): void {
-    this.#sendWrite(call, key, { type: 'put', value }, call.local.trace, ({ session, failure }) => {
-      call.session = session;
-      then(failure);
-    });
+    this.#sendWrite(
+      call,
+      key,
+      { type: 'put', value },
+      call.local.trace,
+      undefined,
+      ({ session, failure }) => {
+        call.session = session;
+        then(failure);
+      },
+    );
   }
 
   /** Like {@link storeResult}, for a sink that consists of nested calls. */
@@ -332,7 +347,13 @@ export class CloudApi {
     for (const cancels of this.#cancels.values()) for (const cancel of cancels) cancel();
   }
 
-  #enqueue(call: Call, pipeline: PutPipeline, request: Replacement, reply: Reply): void {
+  #enqueue(
+    call: Call,
+    pipeline: PutPipeline,
+    request: Replacement,
+    reply: Reply,
+    line: Line,
+  ): void {
     const { key } = request;
     const write = operationOf(request);
     const { ports, address } = this.#options;
@@ -342,7 +363,7 @@ export class CloudApi {
     const isLarge = write.type === 'put' && write.value.length > PIPELINED_LENGTH_MAX;
     const mustWait = mayBeRefused || pipeline.isFull || isLarge;
     pipeline.add((next) =>
-      this.#write(call, key, write, (answer) => {
+      this.#write(call, key, write, line, (answer) => {
         if (mustWait) reply(answer);
         next(!mustWait && answer.status === 'refused' ? answer.failure : undefined);
       }),
@@ -350,9 +371,9 @@ export class CloudApi {
     if (!mustWait) reply({ status: 'done' });
   }
 
-  #replace(call: Call, request: Replacement, reply: Reply): void {
+  #replace(call: Call, request: Replacement, reply: Reply, line: Line): void {
     const isAlone = call.writesWaiting === 0;
-    this.#write(call, request.key, operationOf(request), reply);
+    this.#write(call, request.key, operationOf(request), line, reply);
     // Puts that the function does not await one by one overlap anyway.
     if (!isAlone || call.writesWaiting === 0) return;
     call.waitedPuts += 1;
@@ -378,34 +399,38 @@ export class CloudApi {
     });
   }
 
-  #serve(call: Call, request: CloudRequest, reply: Reply): void {
+  #serve(call: Call, request: CloudRequest, reply: Reply, line: Line): void {
     if (hasEffect(request)) {
-      const effect = this.#prepareEffect(call, request, reply);
+      const effect = this.#prepareEffect(call, request, reply, line);
       if (effect !== undefined) this.#options.effects.whenAllowed(call, effect);
       return;
     }
     switch (request.type) {
       case 'get':
-        this.#read(call, request, reply, (found) =>
+        this.#read(call, request, line, reply, (found) =>
           this.#valuesFor(call.session, request.keys, found),
         );
         break;
       case 'siblings':
-        this.#read(call, { ...request, keys: [request.key], allSiblings: true }, reply, ([found]) =>
-          siblingValues(found),
+        this.#read(
+          call,
+          { ...request, keys: [request.key], allSiblings: true },
+          line,
+          reply,
+          ([found]) => siblingValues(found),
         );
         break;
       case 'list':
         if (levelTraits[call.session.level].validatesAll) reply(doneOr(LIST_NOT_SERIALIZABLE));
-        else if (call.keyOrder === undefined) this.#list(call, request, reply);
-        else call.keyOrder.flush(() => this.#list(call, request, reply));
+        else if (call.keyOrder === undefined) this.#list(call, request, reply, line);
+        else call.keyOrder.flush(() => this.#list(call, request, reply, line));
         break;
       case 'put':
       case 'delete':
-        this.#replace(call, request, reply);
+        this.#replace(call, request, reply, line);
         break;
       case 'merge':
-        this.#write(call, request.key, { type: 'merge', operand: request.operand }, reply);
+        this.#write(call, request.key, { type: 'merge', operand: request.operand }, line, reply);
         break;
       case 'invoke':
         (call.callings ??= this.#options.callingsOf(call)).invoke(request, reply);
@@ -422,7 +447,7 @@ export class CloudApi {
         this.#sleep(call, request.delayMs, reply);
         break;
       case 'fetch':
-        this.#options.outbound.fetch(call, request, reply);
+        this.#options.outbound.fetch(call, request, reply, line);
         break;
       case 'hmac':
         this.#options.outbound.hmac(call, request, (outcome) =>
@@ -466,7 +491,12 @@ export class CloudApi {
   }
 
   /** Returns the action that has to wait for the scheduler's permission, unless nothing is left to do. */
-  #prepareEffect(call: Call, request: EffectRequest, reply: Reply): (() => void) | undefined {
+  #prepareEffect(
+    call: Call,
+    request: EffectRequest,
+    reply: Reply,
+    line: Line,
+  ): (() => void) | undefined {
     switch (request.type) {
       case 'flush':
         // The scheduler carries it out, so it needs no permission.
@@ -474,7 +504,7 @@ export class CloudApi {
         else call.keyOrder.flush(() => this.#flush(call, reply));
         return undefined;
       case 'send':
-        return this.#options.messenger.accept(call, request, reply);
+        return this.#options.messenger.accept(call, request, reply, line);
       default:
         return request satisfies never;
     }
@@ -504,7 +534,7 @@ export class CloudApi {
     step();
   }
 
-  #list(call: Call, { prefix, after, limit }: List, reply: Reply): void {
+  #list(call: Call, { prefix, after, limit }: List, reply: Reply, line: Line): void {
     const { ports, lister } = this.#options;
     const listing = { prefix, after, limit, space: call.local.space, writes: call.session.writes };
     (call.lists ??= new StepQueue(this.#pieces)).add((next) => {
@@ -521,6 +551,7 @@ export class CloudApi {
             count: keys.length,
             keys: keys.slice(0, LISTED_KEYS_TRACED_MAX),
             durationUs: ports.clock.nowUs() - beganUs,
+            line,
           });
           reply({ status: 'values', values: keys.map((key) => JSON.stringify(key)) });
         } else reply(doneOr(listed.failure));
@@ -547,11 +578,12 @@ export class CloudApi {
       allSiblings,
       isValidated,
     }: Omit<Get, 'type'> & Pick<Asked, 'allSiblings'>,
+    line: Line,
     reply: Reply,
     valuesOf: ValuesOf,
   ): void {
     if (isWithPrevious !== true) call.readGroup += 1;
-    const asked = { together: call.readGroup, allSiblings, isValidated };
+    const asked = { together: call.readGroup, allSiblings, isValidated, line };
     if (call.keyOrder === undefined) this.#sendRead(call, keys, asked, reply, valuesOf);
     else call.keyOrder.read(keys, () => this.#sendRead(call, keys, asked, reply, valuesOf));
   }
@@ -559,7 +591,7 @@ export class CloudApi {
   #sendRead(
     call: Call,
     keys: readonly Key[],
-    { together, allSiblings, isValidated }: Asked,
+    { together, allSiblings, isValidated, line }: Asked,
     reply: Reply,
     valuesOf: ValuesOf,
   ): void {
@@ -575,6 +607,7 @@ export class CloudApi {
       session: base,
       trace,
       isOnlyCall: local.isOneCall,
+      line,
       together,
       ...(allSiblings === true && { allSiblings }),
       ...(isValidated === true && { isValidated }),
@@ -615,9 +648,10 @@ export class CloudApi {
     key: Key,
     write: WriteOperation,
     trace: boolean,
+    line: Line,
     then: (result: WriteResult) => void,
   ): void {
-    const message = this.#writeMessage(call, key, write, trace);
+    const message = this.#writeMessage(call, key, write, trace, line);
     this.#writes.send(this.#cache, message, awaited(call, then));
   }
 
@@ -626,6 +660,7 @@ export class CloudApi {
     key: Key,
     write: WriteOperation,
     trace: boolean,
+    line?: Line,
   ): MessageOf<'cache.write'> {
     return {
       type: 'cache.write',
@@ -636,12 +671,13 @@ export class CloudApi {
       session,
       trace,
       isOnlyCall: local.isOneCall,
+      line,
       key,
       write,
     };
   }
 
-  #write(call: Call, key: Key, write: WriteOperation, reply: Reply): void {
+  #write(call: Call, key: Key, write: WriteOperation, line: Line, reply: Reply): void {
     const trace = call.traceBudget?.take('cache.write') ?? false;
     this.#reportIfBulk(call, 1, write.type === 'put' ? write.value.length : 0);
     call.writesWaiting += 1;
@@ -649,7 +685,7 @@ export class CloudApi {
     call.keyOrder.write(key, (end) => {
       if (isOvertaken(call, key, write)) call.session = { ...call.session, putSideBySide: key };
       const base = call.session;
-      this.#sendWrite(call, key, write, trace, ({ session, failure }) => {
+      this.#sendWrite(call, key, write, trace, line, ({ session, failure }) => {
         call.writesWaiting -= 1;
         call.flushedWrites?.noteWritten(key);
         if (this.#joinSession(call, base, session))

@@ -114,6 +114,7 @@ export class Messenger {
     call: Call,
     mail: { readonly to: string; readonly message: EncodedValue },
     reply: (reply: CloudReply) => void,
+    line?: number,
   ): (() => void) | undefined {
     const place = parseCallAddress(mail.to);
     if (place === undefined) {
@@ -139,14 +140,14 @@ export class Messenger {
       sequence: channel.sent,
       reply,
     };
-    return () => this.#post(outgoing);
+    return () => this.#post(outgoing, line);
   }
 
-  #post(outgoing: Outgoing): void {
+  #post(outgoing: Outgoing, line: number | undefined): void {
     const { call, message } = outgoing;
     const to = outgoing.to.call;
     const request = this.#requests.nextNumber();
-    this.#emit('message.sent', call, { from: call.id, to, message });
+    this.#emit('message.sent', call, { from: call.id, to, message }, line);
     this.#requests.start(
       request,
       (tries) => this.#transmit(request, outgoing, tries),
@@ -239,6 +240,7 @@ export class Messenger {
     kind: 'message.sent' | 'message.received',
     call: Call,
     mail: { readonly from: string; readonly to: string; readonly message: EncodedValue },
+    line?: number,
   ): void {
     if (call.traceBudget?.take(kind) !== true) return;
     this.#ports.events.emit({
@@ -252,6 +254,7 @@ export class Messenger {
       from: mail.from,
       to: mail.to,
       bytes: mail.message.length,
+      ...(line !== undefined && { line }),
     });
   }
 }

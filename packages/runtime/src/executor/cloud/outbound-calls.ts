@@ -36,6 +36,7 @@ interface Fetch {
   readonly startedUs: number;
   readonly reply: (reply: CloudReply) => void;
   readonly streams: true | undefined;
+  readonly line: number | undefined;
   /** Set when the function has got the head of a response that streams. */
   body?: StreamedBody;
 }
@@ -111,9 +112,18 @@ export class OutboundCalls {
     call: Call,
     { id, request, streams }: Extract<CloudRequest, { type: 'fetch' }>,
     reply: Fetch['reply'],
+    line?: number,
   ): void {
     const number = this.#requests.nextNumber();
-    const fetch = { id, request, number, startedUs: this.#ports.clock.nowUs(), reply, streams };
+    const fetch = {
+      id,
+      request,
+      number,
+      startedUs: this.#ports.clock.nowUs(),
+      reply,
+      streams,
+      line,
+    };
     const { bodyBytes } = runLimitsOf(call.local.space);
     const refusal = refusalOf(request, bodyBytes);
     if (refusal !== undefined) {
@@ -306,7 +316,7 @@ export class OutboundCalls {
     });
   }
 
-  #emit(call: Call, { request, startedUs }: Fetch, ending: Ending): void {
+  #emit(call: Call, { request, startedUs, line }: Fetch, ending: Ending): void {
     const { events, clock } = this.#ports;
     if (call.traceBudget?.take('fetch.finished') !== true) return;
     const { space, invocation, attempt } = call.local;
@@ -324,6 +334,7 @@ export class OutboundCalls {
       ...(!isSafeRequest(request) && { idempotencyKey: previewOf(idempotencyKeyOf(request)) }),
       durationUs: clock.nowUs() - startedUs,
       ...ending,
+      line,
     });
   }
 }

@@ -62,8 +62,9 @@
  *    `restarts`.
  *    The server's own store has a mark for each dismissed run.
  * 14: a line of the history may be a run line, whose hits have numbers within their block.
+ * 15: a read or a write in a run line may have its `line`.
  */
-export const STORAGE_VERSION = 14;
+export const STORAGE_VERSION = 15;
 
 /** The oldest version whose data folders still open whole. */
 export const STORAGE_VERSION_MIN = 1;
