@@ -413,6 +413,12 @@ importers:
 
   apps/cli:
     devDependencies:
+      '@stormglass/contract':
+        specifier: workspace:*
+        version: link:../../packages/contract
+      '@stormglass/core':
+        specifier: workspace:*
+        version: link:../../packages/core
       '@stormglass/functions':
         specifier: workspace:*
         version: link:../../packages/functions

@@ -3,6 +3,9 @@
 import { text as textOf } from 'node:stream/consumers';
 import { refused, unreachable, wrongUsage } from './command-failure.mjs';
 
+/** The server keeps the stored fields that are newer than this. */
+export const CONTRACT_VERSION = 21;
+
 export const URL_DEFAULT = 'http://127.0.0.1:4600';
 
 const CONNECT_MS_MAX = 10_000;
@@ -136,7 +139,7 @@ export class Server {
     const headers = {
       accept: 'application/json',
       // The commands pass on values that they do not know, so the server may list everything.
-      'stormglass-contract': '21',
+      'stormglass-contract': String(CONTRACT_VERSION),
       ...(body !== undefined && { 'content-type': 'application/json' }),
       ...(this.#token !== undefined && { authorization: `Bearer ${this.#token}` }),
       ...more,

@@ -10,7 +10,7 @@ import {
   SETTINGS_FILE,
 } from './folder-layout.mjs';
 import { planRequirements } from './plan-requirements.mjs';
-import { readSettings } from './settings.mjs';
+import { readSettings, settingsOf } from './settings.mjs';
 
 /**
  * @typedef {import('./folder-reader.mjs').FolderReader} FolderReader
@@ -20,11 +20,7 @@ import { readSettings } from './settings.mjs';
  * @property {string} language
  * @property {number} timeoutMs
  * @property {number} memoryMb
- * @property {object} [objective]
- * @property {object} [onFailure]
- * @property {object[]} [limits]
  * @property {object} [env]
- * @property {string[]} [needs]
  * @property {string} [export]
  * @property {string} [form]
  * @property {Record<string, string>} [packages]
@@ -190,17 +186,7 @@ export function planFolder(reader, { functions, dags, triggers }, environment) {
   const ofPip = functions.filter(({ language }) => language === 'python');
   const requirements = planRequirements(reader, ofPip, entries);
   for (const [file, text] of requirements.files) files.set(file, text);
-  for (const {
-    name,
-    timeoutMs,
-    memoryMb,
-    objective,
-    env,
-    needs,
-    packages = {},
-    project = {},
-    ...how
-  } of functions) {
+  for (const { name, timeoutMs, memoryMb, env, packages = {}, project = {}, ...how } of functions) {
     const entry = entries.get(name) ?? '';
     const usualMemoryMb = how.language === 'python' ? DEFAULTS.pythonMemoryMb : DEFAULTS.memoryMb;
     const others =
@@ -216,14 +202,11 @@ export function planFolder(reader, { functions, dags, triggers }, environment) {
       main: functionAt(entry) === name ? undefined : entry,
       timeoutMs: timeoutMs === DEFAULTS.timeoutMs ? undefined : timeoutMs,
       memoryMb: memoryMb === usualMemoryMb ? undefined : memoryMb,
-      objective,
-      onFailure: how.onFailure,
-      limits: how.limits,
+      ...settingsOf(how),
       env:
         ownEnv.length === 0 && Object.keys(shared).length > 0
           ? undefined
           : env && sortedTable(ownEnv),
-      needs,
       export: how.export,
       form: how.form,
       packages: others.length === 0 ? undefined : sortedTable(others),

@@ -7,7 +7,7 @@ import { whyNoIntegrity } from './lock-files.mjs';
 import { USUAL_TARGET } from './markers.mjs';
 import { findPassedOver, mayDefine } from './passed-over.mjs';
 import { PythonFiles } from './python-files.mjs';
-import { environmentNamed, readSettings } from './settings.mjs';
+import { environmentNamed, readSettings, settingsOf } from './settings.mjs';
 import { isObject, placeAt, withFields, wrongFieldOf } from '../base/user-text.mjs';
 
 /**
@@ -156,16 +156,8 @@ export class FolderBundle {
    */
   #functionOf(name, entry, resolvers) {
     const reader = this.#reader;
-    const {
-      timeoutMs,
-      memoryMb,
-      objective,
-      onFailure,
-      limits,
-      needs,
-      export: exported,
-      form,
-    } = this.#settings.get(name) ?? {};
+    const own = this.#settings.get(name) ?? {};
+    const { timeoutMs, memoryMb, export: exported, form } = own;
     const source = reader.text(entry);
     if (source.trim() === '')
       throw unreadable('The file is empty.', { file: entry, line: 1, column: 1 });
@@ -184,16 +176,13 @@ export class FolderBundle {
       language: languageOf(entry),
       timeoutMs,
       memoryMb,
-      objective,
-      onFailure,
-      limits,
+      ...settingsOf(own),
       env:
         tableOf(
           this.#envsOf(name).flatMap((path) =>
             Object.entries(reader.objectAt(SETTINGS_FILE, path)),
           ),
-        ) ?? this.#settings.get(name)?.['env'],
-      needs,
+        ) ?? own['env'],
       export: exported,
       form,
       packages: tableOf(imports.ranges),

@@ -13,20 +13,23 @@ import { FolderReader } from './folder-reader.mjs';
  */
 
 const FIELDS = ['project', 'functions', 'env', 'environments', '$schema'];
+/** The settings that travel between this file and the server as they are. A test holds them to core's table. */
+export const SETTING_NAMES = ['objective', 'onFailure', 'limits', 'needs'];
 const FUNCTION_FIELDS = [
   'timeoutMs',
   'memoryMb',
-  'objective',
-  'onFailure',
-  'limits',
+  ...SETTING_NAMES,
   'env',
-  'needs',
   'packages',
   'main',
   'project',
   'export',
   'form',
 ];
+
+/** @param {Record<string, unknown>} fields of a function */
+export const settingsOf = (fields) =>
+  Object.fromEntries(SETTING_NAMES.map((name) => [name, fields[name]]));
 
 /**
  * @param {FolderReader} reader

@@ -2,8 +2,8 @@
  * The rows of a list or a status for a request that names no contract version (docs/events.md#versions).
  */
 import type { IncomingHttpHeaders } from 'node:http';
-import { CONTRACT_HEADER, type HttpTrigger, releasedValues } from '@stormglass/contract';
-import type { Dag, DagEdge, DagNode } from '@stormglass/core';
+import { CONTRACT_HEADER, releasedValues, withNewerFields } from '@stormglass/contract';
+import type { Dag } from '@stormglass/core';
 
 /** An operation that uses this file lists the header, which also puts it into `Vary`. */
 export const contractHeader = {
@@ -42,84 +42,12 @@ export const hasReadableShapes = (
   );
 };
 
-const REQUIRED_EDGES_CONTRACT = 20;
-
-const endsOf = ({ from, to, parameter }: DagEdge): string => JSON.stringify([from, to, parameter]);
-
-/**
- * An older client drops `required` from a DAG that it reads. When it saves that DAG, each edge keeps what the
- * stored one with the same ends says, preferring one with the same condition.
- */
-export function withStoredRequired(
-  headers: IncomingHttpHeaders,
-  edges: readonly DagEdge[],
-  stored: Graph | undefined,
-): DagEdge[] {
-  const isOlder = Number(headers[CONTRACT_HEADER]) < REQUIRED_EDGES_CONTRACT;
-  const byEnds = Map.groupBy(isOlder ? (stored?.edges ?? []) : [], endsOf);
-  const sent = Map.groupBy(isOlder ? edges : [], endsOf);
-  return edges.map((edge) => {
-    const alike = byEnds.get(endsOf(edge));
-    if (alike === undefined) return edge;
-    const isOnly = alike.length === 1 && sent.get(endsOf(edge))?.length === 1;
-    const required =
-      edge.required ?? alike.find(({ when }) => isOnly || when === edge.when)?.required;
-    return required === undefined ? edge : { ...edge, required };
-  });
-}
-
-const SETTINGS_CONTRACT = 20;
-
-type Settings = Pick<Dag, 'onFailure' | 'limits'>;
-
-/** An older client drops `onFailure` and `limits` from what it reads, so they stay when it saves. */
-export function withStoredSettings<Body extends Settings>(
+/** The body of a save, with the fields of the stored version that its client is too old to know. */
+export const withStoredFields = <Body extends object>(
   headers: IncomingHttpHeaders,
   body: Body,
-  stored: Settings | undefined,
-): Body {
-  const isOlder = Number(headers[CONTRACT_HEADER]) < SETTINGS_CONTRACT;
-  if (!isOlder) return body;
-  const { onFailure = stored?.onFailure, limits = stored?.limits } = body;
-  return { ...body, ...(onFailure && { onFailure }), ...(limits && { limits }) };
-}
-
-const WAIT_CORS_CONTRACT = 20;
-
-/** An older client drops the `cors` of a wait, so each wait keeps that of the stored one with its id. */
-export function withStoredCors(
-  headers: IncomingHttpHeaders,
-  nodes: readonly DagNode[],
-  stored: Graph | undefined,
-): DagNode[] {
-  const isOlder = Number(headers[CONTRACT_HEADER]) < WAIT_CORS_CONTRACT;
-  const byId = new Map(isOlder ? stored?.nodes?.map(({ id, wait }) => [id, wait?.cors]) : []);
-  return nodes.map((node) => {
-    const cors = byId.get(node.id);
-    return node.wait && cors ? { ...node, wait: { cors, ...node.wait } } : node;
-  });
-}
-
-const ENDPOINT_OPTIONS_CONTRACT = 20;
-
-type Endpoint = { readonly http?: Pick<HttpTrigger, 'rollbackOn5xx' | 'stream'> | undefined };
-
-/** An older client drops `rollbackOn5xx` and `stream` from what it reads, so they stay when it saves. */
-export function withStoredOptions<Body extends Endpoint>(
-  headers: IncomingHttpHeaders,
-  body: Body,
-  stored: Endpoint | undefined,
-): Body {
-  const isOlder = Number(headers[CONTRACT_HEADER]) < ENDPOINT_OPTIONS_CONTRACT;
-  if (!isOlder || body.http === undefined) return body;
-  const { rollbackOn5xx, stream } = { ...stored?.http, ...body.http };
-  const http = {
-    ...body.http,
-    ...(rollbackOn5xx !== undefined && { rollbackOn5xx }),
-    ...(stream !== undefined && { stream }),
-  };
-  return { ...body, http };
-}
+  stored: object | undefined,
+): Body => withNewerFields(Number(headers[CONTRACT_HEADER]), body, stored);
 
 const PYTHON_CONTRACT = 20;
 

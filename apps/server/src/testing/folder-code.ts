@@ -6,7 +6,7 @@ import { AssertionError } from 'node:assert';
 import { resolve } from 'node:path';
 import { bundleBody, type Problem } from '@stormglass/contract';
 import { BundleImporter, type FunctionDrafter } from '@stormglass/control';
-import { type FunctionDefinition, succeed } from '@stormglass/core';
+import { type FunctionDefinition, settingsOf, succeed } from '@stormglass/core';
 import { readPython } from '@stormglass/functions/python';
 import type { BuildPlan } from '@stormglass/functions/source';
 import { type Callee, type Entry, loadFunction, planInTest } from '@stormglass/functions/testing';
@@ -40,12 +40,8 @@ const withPythonPorts =
     const source = isHandler
       ? 'export const handler = (event, context) => {}'
       : 'export default () => {}';
-    const { timeoutMs, env, needs, objective, onFailure } = body;
-    const drafted = await draft(
-      name,
-      { source, timeoutMs, env, needs, objective, onFailure },
-      options,
-    );
+    const { timeoutMs, env } = body;
+    const drafted = await draft(name, { source, timeoutMs, env, ...settingsOf(body) }, options);
     return drafted.ok && !isHandler ? succeed({ ...drafted.value, parameters }) : drafted;
   };
 

@@ -4,9 +4,7 @@
 import * as z from 'zod';
 import { allLevels, type DagNode, isNoteName, NOTE_LENGTH_MAX, NOTES_MAX } from '@stormglass/core';
 import { dagEdge, dagEdgesBody, dagNode, dagNodesBody, runTimeoutMs } from './dag-parts.ts';
-import { onFailure, shownOnFailure } from './on-failure.ts';
-import { runLimits, shownLimits } from './run-limits.ts';
-import { objective, shownObjective } from './scaling.ts';
+import { dagSettings, shownDagSettings } from './settings.ts';
 
 function hasNotesWithinLimits(layout: object): boolean {
   const notes = Object.keys(layout).filter((name) => isNoteName(name));
@@ -21,9 +19,7 @@ export const dagBody = z.strictObject({
   edges: dagEdgesBody.default([]),
   consistency: z.enum(allLevels).optional(),
   timeoutMs: runTimeoutMs.optional(),
-  objective: objective.optional(),
-  onFailure: onFailure.optional(),
-  limits: runLimits.optional(),
+  ...dagSettings,
   layout: z
     .record(z.string(), z.strictObject({ x: z.number(), y: z.number() }))
     .refine(
@@ -52,9 +48,7 @@ export const dagDetail = z.object({
   sinks: z.array(z.string()),
   consistency: z.enum(allLevels).optional(),
   timeoutMs: z.number().optional(),
-  objective: shownObjective.optional(),
-  onFailure: shownOnFailure.optional(),
-  limits: shownLimits.optional(),
+  ...shownDagSettings,
   layout: z.record(z.string(), z.object({ x: z.number(), y: z.number() })).optional(),
 });
 export type DagDetail = z.infer<typeof dagDetail>;

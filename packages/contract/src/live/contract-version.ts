@@ -48,6 +48,7 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  *     A function may be Python.
  * 21: the release 1.1.0.
  *     A read, a write, a list, a sent message and a request may have their `line`.
+ *     A crash names the run that its worker was `endedFor`.
  */
 export const CONTRACT_VERSION = 21;
 

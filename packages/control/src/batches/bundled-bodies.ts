@@ -4,7 +4,7 @@
  */
 import { type Bundle, dagEdge, dagNode } from '@stormglass/contract';
 import type { Trigger } from '../tables/trigger-record.ts';
-import { compareTexts } from '@stormglass/core';
+import { compareTexts, sortedSettingsOf } from '@stormglass/core';
 import type { DagDraft, FunctionDraft } from '../catalog/drafts.ts';
 import { projectOf } from '../catalog/function-project.ts';
 import type { Triggers } from '../triggers/triggers.ts';
@@ -25,10 +25,7 @@ export function bundledFunction(definition: FunctionDraft): ItemOf<'functions'> 
     source,
     timeoutMs,
     memoryMb,
-    objective: definition.objective,
-    onFailure: definition.onFailure,
-    limits: definition.limits,
-    needs: definition.needs?.toSorted(),
+    ...sortedSettingsOf(definition),
     export: definition.export,
     // Another server does not know that this name has run with ports.
     form: definition.runsAs === 'ports' ? 'ports' : definition.form,
@@ -48,9 +45,7 @@ export function bundledDag(dag: DagDraft): ItemOf<'dags'> {
     edges: edges.map((edge) => dagEdge.parse(edge)),
     consistency,
     timeoutMs,
-    objective: dag.objective,
-    onFailure: dag.onFailure,
-    limits: dag.limits,
+    ...sortedSettingsOf(dag),
     layout: layout && sorted(layout),
   };
 }

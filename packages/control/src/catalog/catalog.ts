@@ -73,6 +73,7 @@ import { earlierDefinitionsOf } from './earlier-versions.ts';
 import { handlerInUse, kindOf, refusalOfOnFailure } from './handlers.ts';
 import { invokes, type Lookup, reachOf } from './invoked-names.ts';
 import { refusalOfLimits } from './limit-paths.ts';
+import { refusalOfNewFields } from '../service/upgrade.ts';
 
 const { prefix: RENAME_KEY, schema: renameIntent } = RECORDS.rename;
 const RENAME_BYTES_MIN = 64 * 1024;
@@ -286,9 +287,19 @@ export class Catalog {
     return refusalOfOnFailure(draft, this.lookup());
   }
 
-  /** The reason why the `onFailure` or the `limits` of this definition cannot be saved. */
+  /** The reason why a rolling upgrade has to end before this definition is saved or run. */
+  refusalOfNewFields(draft: DagDraft | FunctionDraft): Failure | undefined {
+    const refusal = refusalOfNewFields(this.#cluster, draft);
+    return refusal && { ...refusal, [kindOf(draft)]: draft.name };
+  }
+
+  /** The reason why a setting of this definition cannot be saved. */
   refusalOfSettings(draft: DagDraft | FunctionDraft): Failure | undefined {
-    return this.refusalOfOnFailure(draft) ?? refusalOfLimits(draft, this.lookup());
+    return (
+      this.refusalOfNewFields(draft) ??
+      this.refusalOfOnFailure(draft) ??
+      refusalOfLimits(draft, this.lookup())
+    );
   }
 
   /** The newest version of the target, if it has limits. Those of a draft do not count. */

@@ -12,6 +12,7 @@ import {
   type NodeId,
   type NodePlace,
   type OnFailure,
+  settingsOf,
   withCallee,
   withHandlerName,
 } from '@stormglass/core';
@@ -33,16 +34,8 @@ function layoutOf(
 }
 
 export function draftOf(name: string, body: z.output<typeof dagBody>): DagDraft {
-  const { layout, nodes, edges, consistency, timeoutMs, objective, onFailure, limits } = body;
-  const rest = {
-    nodes,
-    edges,
-    consistency,
-    timeoutMs,
-    ...(objective && { objective }),
-    ...(onFailure && { onFailure }),
-    ...(limits?.[0] && { limits }),
-  };
+  const { layout, nodes, edges, consistency, timeoutMs } = body;
+  const rest = { nodes, edges, consistency, timeoutMs, ...settingsOf(body) };
   return layout === undefined
     ? { name, ...rest }
     : { name, ...rest, layout: layoutOf(layout, body.nodes) };

@@ -6,11 +6,12 @@ import type { ControlPorts } from '../ports/ports.ts';
 import type { Definition } from '../protocol/program.ts';
 import { base64Of, sha256Of } from '../service/digests.ts';
 import {
-  hasOlderAdapter,
-  isAdapted,
   canonicalJson,
+  hasOlderAdapter,
   type InTurn,
+  isAdapted,
   oneAtATime,
+  settingsTextOf,
 } from '@stormglass/core';
 import type { DagDraft, FunctionDraft } from './drafts.ts';
 import { projectTextOf } from './function-project.ts';
@@ -39,18 +40,6 @@ const inAnyOrder = (items: Iterable<readonly unknown[]>): readonly string[] =>
 
 const inOneOrder = (table: object | undefined) => table && inAnyOrder(Object.entries(table));
 
-const objectiveOf = ({ objective }: DagDraft | FunctionDraft) => [
-  objective?.p95Ms,
-  objective?.p99Ms,
-  objective?.rate,
-];
-
-const handlerOf = ({ onFailure }: DagDraft | FunctionDraft) => [
-  onFailure?.function,
-  onFailure?.dag,
-  onFailure?.when,
-];
-
 const codeOf = (draft: FunctionDraft) => [
   draft.source,
   draft.language,
@@ -67,19 +56,9 @@ function contentOfFunction(draft: FunctionDraft): readonly unknown[] {
   const { source, language, files = {}, timeoutMs, memoryMb, packages, env } = draft;
   // A folder has `./a.js` as `a.js`, and deploying an export must change nothing.
   const texts = Object.entries(files).map(([path, text]) => [normalPathOf(path), text]);
-  const tables = [inAnyOrder(texts), inOneOrder(packages), inOneOrder(env), objectiveOf(draft)];
+  const tables = [inAnyOrder(texts), inOneOrder(packages), inOneOrder(env)];
   const entry = [draft.export, draft.form, projectTextOf(draft), hasOlderAdapter(draft)];
-  return [
-    source,
-    language,
-    timeoutMs,
-    memoryMb,
-    draft.needs?.toSorted(),
-    ...entry,
-    ...tables,
-    handlerOf(draft),
-    canonicalJson(draft.limits ?? []),
-  ];
+  return [source, language, timeoutMs, memoryMb, ...entry, ...tables, settingsTextOf(draft)];
 }
 
 /** Whether saving one in place of the other would change nothing. Names and versions do not count. */
@@ -102,9 +81,7 @@ function contentOfDag(dag: DagDraft): readonly unknown[] {
     inAnyOrder(Array.from(layout, ([node, { x, y }]) => [node, x, y])),
     consistency,
     timeoutMs,
-    objectiveOf(dag),
-    handlerOf(dag),
-    canonicalJson(dag.limits ?? []),
+    settingsTextOf(dag),
   ];
 }
 

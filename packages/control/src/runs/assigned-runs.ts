@@ -105,7 +105,8 @@ export class AssignedRuns {
     const earlier = isAhead
       ? { ...assignment.earlier, attempts, cause: failure.detail }
       : assignment.earlier;
-    const invoked = this.#client.invokeUnlocked({ ...assignment, earlier });
+    const { isRepeated: _isRepeated, isCancelled: _isCancelled, ...request } = assignment;
+    const invoked = this.#client.invokeUnlocked({ ...request, earlier });
     if (this.#running.get(id)?.isCancelled === true) this.#client.cancel(id);
     const answer = await invoked;
     this.#ended.delete(id);

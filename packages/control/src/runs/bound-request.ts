@@ -10,6 +10,7 @@ import {
   type InvocationRequest,
   isNoteId,
   type RequestIdentity,
+  runOptionsOf,
 } from '@stormglass/runtime';
 import type { ControlCluster } from '../ports/cluster.ts';
 import type { RunMasking } from '../ports/masking.ts';
@@ -182,29 +183,12 @@ export function requestOf(
   const isLost = isTokenBinding === true && signer.refusalOf(signed ?? '') !== undefined;
   const sessionToken = isLost ? undefined : signed;
   return {
+    ...runOptionsOf(request),
     invocation,
     identity,
     recordsOnlyWrites: request.usesUpKey && identity && true,
     target: nameOf(request.target),
-    arguments: request.arguments,
-    consistency: request.consistency,
     sessionToken: sessionToken === undefined ? undefined : signer.verify(sessionToken),
-    store: request.store,
-    timeoutMs: request.timeoutMs,
-    trace: request.trace,
-    traceparent: request.traceparent,
-    definitions: request.definitions,
-    isDryRun: request.isDryRun,
-    keepsResults: request.keepsResults,
-    depth: request.depth,
-    on5xx: request.on5xx,
-    stream: request.stream,
-    watch: request.watch,
-    given: request.given,
-    only: request.only,
-    isTokenBinding,
-    firstRun: request.firstRun,
-    sharesTurn: request.sharesTurn,
     secrets: masking.readable,
   };
 }

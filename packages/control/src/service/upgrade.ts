@@ -1,7 +1,7 @@
 /**
  * During a rolling upgrade, machines of the release before would misread what only this one knows.
  */
-import type { ClusterStatus } from '@stormglass/contract';
+import { type ClusterStatus, unreleasedFieldOf } from '@stormglass/contract';
 import type { Machines } from '../ports/machines.ts';
 import type { Failure } from '@stormglass/core';
 import { admitsLastRelease, type ClusterView, PROTOCOL_VERSION } from '@stormglass/runtime';
@@ -34,4 +34,13 @@ export function refusalDuringUpgrade(
     type: 'unavailable',
     detail: `${what} cannot be used until the cluster's upgrade has ended, ten minutes after its last older machine has left.`,
   };
+}
+
+/** The reason to refuse a function, a DAG or a trigger with a field that the last release would drop. */
+export function refusalOfNewFields(
+  cluster: Parameters<typeof isUpgrading>[0],
+  body: object,
+): Failure | undefined {
+  const field = isUpgrading(cluster) ? unreleasedFieldOf(body) : undefined;
+  return field === undefined ? undefined : refusalDuringUpgrade(cluster, `"${field}"`);
 }

@@ -32,6 +32,7 @@ import { parsePath, shapeOf } from './path-pattern.ts';
 import { fillPorts, type OpenPorts, openPortsOf, type PortValues } from './open-ports.ts';
 import { refusalOfStream } from './streamed-dags.ts';
 import { warningOf } from './trigger-warnings.ts';
+import { refusalOfNewFields } from '../service/upgrade.ts';
 
 interface TriggersDependencies {
   readonly cluster: ControlCluster;
@@ -228,7 +229,8 @@ export class Triggers {
     for (const body of bodies) {
       const checked = checkTrigger(body, targets);
       const failure = checked.ok
-        ? body.schedule && (await this.#schedules?.check(body.schedule))
+        ? (refusalOfNewFields(this.#deps.cluster, body) ??
+          (body.schedule && (await this.#schedules?.check(body.schedule))))
         : checked.failure;
       if (failure !== undefined) return { ...failure, trigger: body.name };
     }

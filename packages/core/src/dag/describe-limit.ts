@@ -1,7 +1,7 @@
 /**
  * A run limit in words.
  */
-import type { RunLimit } from './dag.ts';
+import type { RunLimit } from './settings.ts';
 
 const UNITS = [
   ['day', 86_400_000],

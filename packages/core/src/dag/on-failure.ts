@@ -5,10 +5,11 @@
 import type { Failure } from '../base/failure.ts';
 import type { EncodedValue, InvocationId } from '../base/ids.ts';
 import { conditionOf, parseCondition } from './condition.ts';
-import type { DagNode, OnFailure } from './dag.ts';
+import type { DagNode } from './dag.ts';
 import { evaluate } from './expression.ts';
 import type { SignatureOf } from './signature.ts';
 import { errorOfFailure } from './taken-edges.ts';
+import type { OnFailure } from './settings.ts';
 
 /** `args` has the value of `arguments`, which no parameter of an ES module can be called. */
 const PORTS = ['error', 'arguments', 'args', 'results', 'invocation'];

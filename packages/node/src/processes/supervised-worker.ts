@@ -6,6 +6,7 @@ import type { WorkerStatus } from '@stormglass/contract';
 import {
   type CallPlace,
   type ExecutorId,
+  type InvocationId,
   type Labels,
   type MachineId,
   parseCallAddress,
@@ -51,6 +52,12 @@ export interface Connection {
   isSuspect: boolean;
 }
 
+/** Why a worker's process has ended, as `cluster.changed` tells it. */
+export interface EndReason {
+  readonly detail: string;
+  readonly endedFor?: InvocationId;
+}
+
 export interface SupervisedWorker {
   readonly id: WorkerId;
   readonly executors: readonly ExecutorId[];
@@ -69,7 +76,7 @@ export interface SupervisedWorker {
   connection: Connection | undefined;
   stats: WorkerStats | undefined;
   /** The reason passed to `killWorker`, if any. */
-  killedBecause: string | undefined;
+  killedBecause: EndReason | undefined;
   /** Set while its process is replaced on purpose. Resolves when the next has joined, or none will. */
   renewal: PromiseWithResolvers<void> | undefined;
   /** How many incarnations in a row ended soon after their start. */

@@ -4,7 +4,6 @@
 import {
   assert,
   type Capsule,
-  type ConsistencyLevel,
   type EncodedValue,
   fail,
   type InvocationId,
@@ -32,64 +31,17 @@ import { SCHEDULER } from '../protocol/address.ts';
 import type { MessageOf } from '../protocol/role-message.ts';
 import type { Argument, ArgumentMap } from '../protocol/to-executor.ts';
 import type { Keyspace } from '../protocol/to-storage.ts';
-import type { BroughtDefinitions } from '../protocol/values/dag.ts';
-import type { GivenOutcomes } from '../protocol/values/given.ts';
 import type { RegistryChange } from '../protocol/values/registry-change.ts';
 import type {
   IdempotentResult,
   InvocationAnswer,
   RequestIdentity,
 } from '../protocol/values/request-identity.ts';
-import type { ReadableSecrets } from '../protocol/values/outbound.ts';
-import type { EarlierAttempts } from '../protocol/values/restart-reason.ts';
 import type { CacheQuery, ClusterCalls, KeyHolders } from './cluster-calls.ts';
 import type { KeyWrite, WrittenKey } from './key-writer.ts';
 import type { RegistryView } from './registry-copy.ts';
 import type { WatchListener } from './watched-keys.ts';
-
-export interface InvocationRequest {
-  readonly invocation: InvocationId;
-  readonly target: { readonly dag: string } | { readonly function: string };
-  readonly arguments: ArgumentMap;
-  /** Storage records the answer under this identity; see {@link IdempotencyLocks}. */
-  readonly identity?: RequestIdentity | undefined;
-  /** Leaves the answer of a run that writes nothing to {@link SpaceGateway.recordAnswer}. */
-  readonly recordsOnlyWrites?: boolean | undefined;
-  /** Set if the invocation is sent again after a fault of the platform. */
-  readonly earlier?: EarlierAttempts | undefined;
-  readonly consistency?: ConsistencyLevel | undefined;
-  readonly sessionToken?: string | undefined;
-  readonly store?: Key | undefined;
-  readonly timeoutMs?: number | undefined;
-  readonly trace: boolean;
-  readonly traceparent?: string | undefined;
-  readonly definitions?: BroughtDefinitions | undefined;
-  readonly isDryRun?: boolean | undefined;
-  readonly keepsResults?: boolean | undefined;
-  /** These five are as in `scheduler.invoke`. */
-  readonly program?: BroughtDefinitions | undefined;
-  readonly given?: GivenOutcomes | undefined;
-  readonly only?: readonly string[] | undefined;
-  readonly isTokenBinding?: boolean | undefined;
-  readonly firstRun?: InvocationId | undefined;
-  /**
-   * No caller waits for the run. The queue never refuses it, and its time-out does not count its wait there.
-   */
-  readonly isAccepted?: boolean | undefined;
-  /** As in `scheduler.invoke`. */
-  readonly hasResponses?: boolean | undefined;
-  /** As in `scheduler.invoke`. Only for a synchronous run. */
-  readonly sharesTurn?: boolean | undefined;
-  readonly secrets?: ReadableSecrets | undefined;
-  /** As in `scheduler.invoke`. */
-  readonly on5xx?: 'roll-back' | 'warn' | undefined;
-  /** Only for a synchronous run. Its chunks go to the listener of `OutboundRequests.listen`. */
-  readonly stream?: MessageOf<'scheduler.invoke'>['stream'];
-  /** The `depth` of the note that has led to the run. */
-  readonly depth?: number | undefined;
-  /** The id of the key trigger that has started the run. */
-  readonly watch?: string | undefined;
-}
+import type { InvocationRequest } from './invocation-request.ts';
 
 /** Keys that `clear` deletes together. Definitions go one by one, since all spaces share the registrar. */
 const CLEARED_AT_ONCE_MAX = 250;
@@ -141,38 +93,14 @@ export class SpaceGateway {
     const { identity, store } = invocation;
     const { request, from } = this.#calls.envelope();
     return this.#calls.invoke({
+      ...invocation,
       type: 'scheduler.invoke',
       request,
       from,
       space: this.#space,
-      invocation: invocation.invocation,
-      target: invocation.target,
       arguments: qualifyReferences(this.#space, invocation.arguments),
       identity: identity && this.#qualifyIdentity(identity),
-      recordsOnlyWrites: invocation.recordsOnlyWrites,
-      earlier: invocation.earlier,
-      hasResponses: invocation.hasResponses,
-      consistency: invocation.consistency,
-      sessionToken: invocation.sessionToken,
       store: store && this.#qualify(store),
-      timeoutMs: invocation.timeoutMs,
-      trace: invocation.trace,
-      traceparent: invocation.traceparent,
-      definitions: invocation.definitions,
-      isDryRun: invocation.isDryRun,
-      keepsResults: invocation.keepsResults,
-      program: invocation.program,
-      given: invocation.given,
-      only: invocation.only,
-      isTokenBinding: invocation.isTokenBinding,
-      firstRun: invocation.firstRun,
-      isAccepted: invocation.isAccepted,
-      sharesTurn: invocation.sharesTurn,
-      secrets: invocation.secrets,
-      depth: invocation.depth,
-      on5xx: invocation.on5xx,
-      stream: invocation.stream,
-      watch: invocation.watch,
     });
   }
 

@@ -8,6 +8,7 @@
  * 25: the last release.
  * 26: a start has no `others`, and `scheduler.results` is gone. Neither had left its machine.
  *     A get and a write may have a `line`, and so may their events in a run line.
+ *     A failure may name the `recipient` of an unanswered message.
  */
 export const PROTOCOL_VERSION = 26;
 

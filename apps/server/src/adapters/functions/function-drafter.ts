@@ -22,6 +22,7 @@ import {
   MAIN_SPACE,
   oneAtATime,
   type Result,
+  settingsOf,
   succeed,
 } from '@stormglass/core';
 import type { BuildPlan } from '@stormglass/functions/source';
@@ -171,12 +172,6 @@ export function makeFunctionDrafter(deps: Dependencies): FunctionDrafter {
   return async (name, body, options) => {
     const drafted = await draftOf(name, body, options);
     if (!drafted.ok) return fail({ ...drafted.failure, function: name });
-    const { objective, onFailure, limits } = body;
-    return succeed({
-      ...drafted.value,
-      ...(objective && { objective }),
-      ...(onFailure && { onFailure }),
-      ...(limits?.[0] && { limits }),
-    });
+    return succeed({ ...settingsOf(body), ...drafted.value });
   };
 }

@@ -114,7 +114,7 @@ export async function bindDraft(
     ]);
   if (refused !== undefined) return refused;
   const [unfit] = [...definitions.dags, ...functions].flatMap(
-    (one) => catalog.refusalOfOnFailure(one) ?? [],
+    (one) => catalog.refusalOfNewFields(one) ?? catalog.refusalOfOnFailure(one) ?? [],
   );
   if (unfit !== undefined) return refuseFailure(unfit);
   const draft = {

@@ -36,10 +36,7 @@ import {
   contractHeader,
   readableFunctions,
   readsPython,
-  withStoredCors,
-  withStoredSettings,
-  withStoredRequired,
-  withStoredOptions,
+  withStoredFields,
 } from '../../http/released-clients.ts';
 import type { ServerContext } from './server-context.ts';
 
@@ -172,13 +169,10 @@ function importRoute({ bundles, catalog, triggers }: ServerContext): Endpoint {
       const parsed = parseQuery(importQuery, rawQuery);
       if (!parsed.ok) return refuse(parsed.problem);
       const isDryRun = parsed.query.dryRun === 'true';
-      const restored = (dag: NonNullable<typeof sent.dag>) => ({
-        ...withStoredSettings(headers, dag, catalog.dags.named(dag.name)),
-        nodes: withStoredCors(headers, dag.nodes, catalog.dags.named(dag.name)),
-        edges: withStoredRequired(headers, dag.edges, catalog.dags.named(dag.name)),
-      });
+      const restored = (dag: NonNullable<typeof sent.dag>) =>
+        withStoredFields(headers, dag, catalog.dags.named(dag.name));
       const functions = sent.functions?.map((one) =>
-        withStoredSettings(headers, one, catalog.functions.named(one.name)),
+        withStoredFields(headers, one, catalog.functions.named(one.name)),
       );
       const body = {
         ...sent,
@@ -186,7 +180,7 @@ function importRoute({ bundles, catalog, triggers }: ServerContext): Endpoint {
         dag: sent.dag && restored(sent.dag),
         dags: sent.dags?.map(restored),
         triggers: sent.triggers?.map((one) =>
-          withStoredOptions(headers, one, triggers.get(one.name)),
+          withStoredFields(headers, one, triggers.get(one.name)),
         ),
       };
       const keepsPython =

@@ -24,13 +24,7 @@ import { jsonWithList, refuse, refuseFailure } from '../../http/answer.ts';
 import { bodyEndpoint, endpoint, type Endpoint } from '../../http/endpoint.ts';
 import { preconditionHeaders, tagged } from '../../http/preconditions.ts';
 import { problemFor } from '../../http/problem-document.ts';
-import {
-  contractHeader,
-  readableRows,
-  withStoredCors,
-  withStoredSettings,
-  withStoredRequired,
-} from '../../http/released-clients.ts';
+import { contractHeader, readableRows, withStoredFields } from '../../http/released-clients.ts';
 import type { ServerContext } from './server-context.ts';
 import { definitionRoutes, refuseWrite, targetOfPut, type Resource } from './definitions.ts';
 import { versionRoutes } from './versions.ts';
@@ -115,10 +109,8 @@ function putDag({ catalog }: ServerContext, resource: Resource<Dag>): Endpoint {
         function: (one) => catalog.functions.find(one)?.name ?? one,
         dag: (one) => (one === name ? one : (catalog.dags.find(one)?.name ?? one)),
       });
-      const edges = withStoredRequired(input.headers, body.edges, catalog.dags.named(name));
-      const withCors = withStoredCors(input.headers, nodes, catalog.dags.named(name));
-      const whole = withStoredSettings(input.headers, body, catalog.dags.named(name));
-      const draft = catalog.withCurrentHandler(draftOf(name, { ...whole, nodes: withCors, edges }));
+      const whole = withStoredFields(input.headers, { ...body, nodes }, catalog.dags.named(name));
+      const draft = catalog.withCurrentHandler(draftOf(name, whole));
       if (draft.nodes.length === 0) return refuseFailure(emptyDag);
       const refused = refuseDag(catalog.problemsOf(draft));
       if (refused !== undefined) return refused;

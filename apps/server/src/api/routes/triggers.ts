@@ -16,7 +16,7 @@ import {
   revalidationHeader,
   tagged,
 } from '../../http/preconditions.ts';
-import { contractHeader, readableRows, withStoredOptions } from '../../http/released-clients.ts';
+import { contractHeader, readableRows, withStoredFields } from '../../http/released-clients.ts';
 import type { ServerContext } from './server-context.ts';
 
 const tag = 'Triggers';
@@ -87,7 +87,7 @@ const putTrigger = (context: ServerContext): Endpoint =>
     ],
     handle: async (input, body) => {
       const name = input.param('name');
-      const whole = withStoredOptions(input.headers, body, context.triggers.get(name));
+      const whole = withStoredFields(input.headers, body, context.triggers.get(name));
       const named = { ...whole, name, arguments: argumentsIn(input.rawBody) };
       const saved = await context.triggers.put(named, preconditionOf(input));
       if (!saved.ok) return refuseWrite(context, input, saved.failure);

@@ -1,4 +1,5 @@
 /** Two versions of a DAG, or of a function, compared. */
+import { settingLinesOf } from '@stormglass/core';
 import type { DagDetail, FunctionDetail } from '@stormglass/contract';
 import { GraphDiff } from './GraphDiff.tsx';
 import { TextDiff } from '../../base/diff/TextDiff.tsx';
@@ -26,23 +27,17 @@ const settingsText = ({
   language,
   timeoutMs,
   memoryMb,
-  objective,
-  onFailure,
-  limits = [],
   packages = {},
   env = {},
-  needs = [],
   export: exported,
   form,
+  ...settings
 }: FunctionDetail): string =>
   [
     `language ${language}\ntime-out ${timeoutMs} ms\nmemory ${memoryMb} MB`,
-    ...(objective ? [`objective ${JSON.stringify(objective)}`] : []),
-    ...(onFailure ? [`on failure ${JSON.stringify(onFailure)}`] : []),
-    ...limits.map((limit) => `limit ${JSON.stringify(limit)}`),
+    ...settingLinesOf(settings),
     ...(exported ? [`export ${exported}`] : []),
     ...(form ? [`form ${form}`] : []),
-    ...needs.map((label) => `needs ${label}`),
     ...Object.entries(packages).map(([name, version]) => `package ${name} ${version}`),
     ...Object.entries(env).map(([name, value]) => `env ${name} ${JSON.stringify(value)}`),
   ].join('\n');

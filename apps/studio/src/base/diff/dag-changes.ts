@@ -9,6 +9,7 @@ import {
   type FunctionName,
   isNoteName,
   type NodeId,
+  settingLinesOf,
 } from '@stormglass/core';
 
 export type Change = 'same' | 'added' | 'removed' | 'changed';
@@ -84,13 +85,11 @@ export function dagChangesOf(
 
 /** One fact a line, sorted, so that a diff shows no change where only the order differs. */
 export function dagText(dag: DagDetail): string {
-  const { nodes, edges, consistency, timeoutMs, objective, onFailure, layout = {} } = dag;
+  const { nodes, edges, consistency, timeoutMs, layout = {} } = dag;
   return [
     consistency === undefined ? [] : [`level ${consistency}`],
     timeoutMs === undefined ? [] : [`time-out ${timeoutMs} ms`],
-    objective === undefined ? [] : [`objective ${JSON.stringify(objective)}`],
-    onFailure === undefined ? [] : [`on failure ${JSON.stringify(onFailure)}`],
-    (dag.limits ?? []).map((limit) => `limit ${JSON.stringify(limit)}`),
+    settingLinesOf(dag),
     nodes.flatMap((node) => [`node ${node.id} calls ${calleeText(node)}`, ...optionLines(node)]),
     edges.map((edge) => `edge ${edgeText(edge)}`),
     Object.entries(layout).map(

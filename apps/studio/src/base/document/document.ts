@@ -7,25 +7,24 @@ import {
   type DagEdge,
   type DagName,
   type DagNode,
+  type DagSettings,
   type NodeId,
   type NodePlace,
   type Note,
   noteEntry,
   notesIn,
+  settingsOf,
   sinksOf,
   sourcesOf,
 } from '@stormglass/core';
 import { edgesToSave, outputId, type WithOutputs } from './outputs.ts';
 
-export interface DagDocument extends WithOutputs {
+export interface DagDocument extends WithOutputs, DagSettings {
   /** Top left corner of every node, canvas pixels on the 8 px grid. */
   readonly places: ReadonlyMap<NodeId, NodePlace>;
   readonly notes?: readonly Note[] | undefined;
   readonly consistency?: ConsistencyLevel | undefined;
   readonly timeoutMs?: number | undefined;
-  readonly objective?: DagBody['objective'];
-  readonly onFailure?: DagBody['onFailure'];
-  readonly limits?: DagBody['limits'];
 }
 
 export const EMPTY_DOCUMENT: DagDocument = { nodes: [], edges: [], places: new Map() };
@@ -48,9 +47,7 @@ export function fromDagBody(body: DagBody | DagDetail): DagDocument {
     ...(notes.length > 0 && { notes }),
     consistency: body.consistency,
     timeoutMs: body.timeoutMs,
-    objective: body.objective,
-    onFailure: body.onFailure,
-    limits: body.limits,
+    ...settingsOf(body),
   };
 }
 
@@ -117,9 +114,7 @@ export function toDagBody(document: DagDocument): DagBody {
     layout: Object.fromEntries([...document.places, ...(document.notes ?? []).map(noteEntry)]),
     ...(document.consistency === undefined ? {} : { consistency: document.consistency }),
     ...(document.timeoutMs === undefined ? {} : { timeoutMs: document.timeoutMs }),
-    ...(document.objective && { objective: document.objective }),
-    ...(document.onFailure && { onFailure: document.onFailure }),
-    ...(document.limits && { limits: document.limits }),
+    ...settingsOf(document),
   };
 }
 
@@ -151,9 +146,7 @@ export function toDagDetail(document: DagDocument, name: DagName, version: numbe
     ...(body.layout === undefined ? {} : { layout: body.layout }),
     ...(body.consistency === undefined ? {} : { consistency: body.consistency }),
     ...(body.timeoutMs === undefined ? {} : { timeoutMs: body.timeoutMs }),
-    ...(body.objective && { objective: body.objective }),
-    ...(body.onFailure && { onFailure: body.onFailure }),
-    ...(body.limits && { limits: body.limits }),
+    ...settingsOf(body),
   };
 }
 

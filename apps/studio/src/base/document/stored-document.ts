@@ -2,7 +2,7 @@
  * A document in browser storage. The whole command log is stored, so that undo survives a reload.
  */
 import { dagBody } from '@stormglass/contract';
-import type { DagName } from '@stormglass/core';
+import { type DagName, settingsOf } from '@stormglass/core';
 import type { Command, Gesture } from './command.ts';
 import { type DagDocument, fromDagBody, sameDocument, toDagBody } from './document.ts';
 import { currentDocument, restoreHistory, type UndoHistory } from './undo-history.ts';
@@ -40,14 +40,12 @@ const commandChecks: {
   readonly [T in Command['type']]: (value: Readonly<Record<string, unknown>>) => boolean;
 } = {
   'add-node': ({ type: _type, place, ...node }) => isNode(node) && isPlace(place),
-  configure: ({ consistency, timeoutMs, objective, onFailure, limits }) =>
+  configure: ({ consistency, timeoutMs, ...rest }) =>
     dagBody.safeParse({
       nodes: [],
       consistency,
       timeoutMs: timeoutMs ?? undefined,
-      objective: objective ?? undefined,
-      onFailure: onFailure ?? undefined,
-      limits: limits ?? undefined,
+      ...settingsOf(rest),
     }).success,
   connect: ({ edge }) =>
     isRecord(edge) &&

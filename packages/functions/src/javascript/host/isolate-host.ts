@@ -49,6 +49,7 @@ import { isolateMemory, type MemoryLimit } from './isolate-memory.ts';
 import { IsolateSandbox, type Realm, type SandboxCalls } from './sandbox.ts';
 import type { EntryWatch } from './watched-entry.ts';
 import { callWebService } from './web-services.ts';
+import { Refusals } from '../calls/refusals.ts';
 
 /**
  * V8 flags are process-wide and apply to isolates created afterwards.
@@ -95,7 +96,7 @@ function threadCpuMs(): number {
 class ActiveCall extends PooledCall<Realm> {
   /** The tickets of unanswered requests. */
   readonly tickets = new Set<number>();
-  lastRefusal: Failure | undefined;
+  refusals: Refusals | undefined;
   /** CPU time of the call's entries. Measured only under a time slice in a limited space. */
   cpuMs = 0;
   logLines = 0;
@@ -118,7 +119,7 @@ class ActiveCall extends PooledCall<Realm> {
     let isWaiting = false;
     const onReply = (reply: CloudReply): void => {
       if (this.isOver) return;
-      if (reply.status === 'refused') this.lastRefusal = reply.failure;
+      if (reply.status === 'refused') (this.refusals ??= new Refusals()).add(reply.failure);
       if (isWaiting) later(reply);
       else answer = reply;
     };
@@ -418,7 +419,7 @@ class IsolateRunner implements Runner {
   }
 
   #fail(active: ActiveCall, error: unknown, spent: EntryTime): void {
-    const { call, lastRefusal } = active;
+    const { call, refusals } = active;
     const sandbox = active.instance?.sandbox;
     const isDisposed = sandbox?.isDisposed ?? false;
     const end = { ...spent, isDisposed, isStopped: this.#entryLimit.isExceeded };
@@ -448,10 +449,9 @@ class IsolateRunner implements Runner {
     }
     // An unhandled rejection fails the call, whether the function has returned or is still suspended.
     if (active.outcome === undefined) active.isInterrupted = true;
-    const isRefusal = lastRefusal !== undefined && lastRefusal.detail === failure.error?.message;
     this.#host.decide(active, {
       status: 'failed',
-      failure: isRefusal ? { ...failure, ...lastRefusal } : failure,
+      failure: { ...failure, ...refusals?.withDetail(failure.error?.message) },
     });
   }
 
@@ -512,7 +512,7 @@ class IsolateRunner implements Runner {
   #settle(slot: number, tag: string, texts: readonly (string | undefined)[]): void {
     const active = this.#host.calls.get(slot);
     if (!(active instanceof ActiveCall)) return;
-    const outcome = settledOutcome(active.call.definition, active.lastRefusal, tag, texts);
+    const outcome = settledOutcome(active.call.definition, active.refusals, tag, texts);
     if (outcome.status !== 'failed') this.#host.decide(active, outcome);
     else {
       const failure = this.#blame(active, outcome.failure);

@@ -1,7 +1,7 @@
 /**
  * One call in the page, and the bridge's connection to it. All calls of the thread share one bridge.
  */
-import { type Failure, NAME_PATTERN, unsignedPlaceholderOf } from '@stormglass/core';
+import { NAME_PATTERN, unsignedPlaceholderOf } from '@stormglass/core';
 import type { CallListener, CloudReply, FunctionCall, Outcome } from '@stormglass/runtime';
 import { type ConsoleState, newConsoleState, resumeConsole } from '../bridge/console.ts';
 import { deliver, install, start } from '../bridge/entries.ts';
@@ -23,6 +23,7 @@ import { logLine, takesLogLines } from '../calls/log-line.ts';
 import { settledOutcome } from '../calls/outcomes.ts';
 import type { LoadedFunction } from './compile-module.ts';
 import { announce } from './watch-user-code.ts';
+import { Refusals } from '../calls/refusals.ts';
 
 const bySlot = new Map<number, PageCall>();
 let lastSlot = 0;
@@ -55,7 +56,7 @@ export class PageCall {
   readonly #timers: TimersState;
   /** The tickets of unanswered requests. */
   readonly #tickets = new Set<number>();
-  #lastRefusal: Failure | undefined;
+  #refusals: Refusals | undefined;
   #logLines = 0;
   /** An exception that a role threw while handling a request. User code must not catch it. */
   #bug: { readonly error: unknown } | undefined;
@@ -111,7 +112,7 @@ export class PageCall {
     try {
       this.#listener.request(parseRequest(operation, values), (reply) => {
         if (this.isOver) return;
-        if (reply.status === 'refused') this.#lastRefusal = reply.failure;
+        if (reply.status === 'refused') (this.#refusals ??= new Refusals()).add(reply.failure);
         if (this.#tickets.has(ticket)) this.#enqueue(this, () => this.#deliver(ticket, reply));
         else answer = reply;
       });
@@ -135,7 +136,7 @@ export class PageCall {
   }
 
   settle(tag: string, texts: readonly (string | undefined)[]): void {
-    this.outcome = settledOutcome(this.call.definition, this.#lastRefusal, tag, texts);
+    this.outcome = settledOutcome(this.call.definition, this.#refusals, tag, texts);
   }
 
   fail(thrown: unknown): void {

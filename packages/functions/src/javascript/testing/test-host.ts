@@ -2,7 +2,7 @@
  * The `FunctionHost` of `testFolder`. It runs functions in the test's own process, so it bounds neither their
  * memory nor code that never awaits.
  */
-import { type Failure, type FunctionDefinition, secretNamedIn } from '@stormglass/core';
+import { type FunctionDefinition, secretNamedIn } from '@stormglass/core';
 import type {
   CallListener,
   CloudReply,
@@ -27,6 +27,7 @@ import type { Entry } from './folder-function.ts';
 import { divertGlobals } from './scoped-globals.ts';
 import { callScope, closeSlot, newTicket, openSlot } from './slots.ts';
 import { fetchRequestOf, responseOf, resultOf } from './web-messages.ts';
+import { Refusals } from '../calls/refusals.ts';
 
 // A test may replace the global ones.
 const { setTimeout, clearTimeout } = globalThis;
@@ -55,7 +56,7 @@ class TestCall {
   readonly #tickets = new Set<number>();
   readonly #stopTimers: () => void;
   #release: (() => void) | undefined;
-  #lastRefusal: Failure | undefined;
+  #refusals: Refusals | undefined;
   #logLines = 0;
   #isOver = false;
 
@@ -127,7 +128,7 @@ class TestCall {
     let answer: CloudReply | undefined;
     const take = (reply: CloudReply): void => {
       if (this.#isOver) return;
-      if (reply.status === 'refused') this.#lastRefusal = reply.failure;
+      if (reply.status === 'refused') (this.#refusals ??= new Refusals()).add(reply.failure);
       answer = reply;
       if (!this.#tickets.delete(ticket)) return;
       this.#noteWork();
@@ -169,7 +170,7 @@ class TestCall {
   };
 
   #settle(tag: string, texts: readonly (string | undefined)[]): void {
-    const outcome = settledOutcome(this.#call.definition, this.#lastRefusal, tag, texts);
+    const outcome = settledOutcome(this.#call.definition, this.#refusals, tag, texts);
     if (outcome.status !== 'failed' || outcome.failure.error === undefined) this.#finish(outcome);
     else {
       // The frames have the paths of the real files, which a server's stack does not know.

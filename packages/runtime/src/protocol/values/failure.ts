@@ -16,6 +16,7 @@ export const failure: z.ZodType<Failure> = z.object({
   key: z.string().optional(),
   limit: z.string().optional(),
   timedOutAfterMs: z.number().optional(),
+  recipient: z.string().optional(),
   differs: z.array(z.string()).optional(),
   trigger: z.string().optional(),
   package: z.string().optional(),
@@ -44,15 +45,13 @@ export const isPlatformFault = (one: Pick<Failure, 'type' | 'limit'> | undefined
   one !== undefined &&
   (faultsOfThePlatform.has(one.type) || (one.type === 'space-full' && one.limit === 'runs'));
 
-const UNANSWERED =
-  'did not answer: it cannot be reached, or its inbox is full. Whether it has this one is not known.';
-
 /** The refusal of a message that got no receipt. */
 export const unansweredMail = (to: string): Failure => ({
   type: 'unavailable',
-  detail: `The function at ${to} ${UNANSWERED}`,
+  detail: `The function at ${to} did not answer: it cannot be reached, or its inbox is full. Whether it has this one is not known.`,
+  recipient: to,
 });
 
-/** Functions see the type as `code`, so only the words tell this failure from those of storage. */
-export const isUnansweredMail = ({ type, detail }: Failure): boolean =>
-  type === 'unavailable' && detail.endsWith(UNANSWERED);
+/** Storage's failures have the same type. */
+export const isUnansweredMail = ({ type, recipient }: Failure): boolean =>
+  type === 'unavailable' && recipient !== undefined;

@@ -41,7 +41,7 @@ const failure: z.ZodType<Failure> = z.object({
   line: z.number().optional(),
   column: z.number().optional(),
   error: thrownError.optional(),
-} satisfies FieldsOf<Omit<Failure, 'timedOutAfterMs'>>);
+} satisfies FieldsOf<Omit<Failure, 'timedOutAfterMs' | 'recipient'>>);
 
 export const storedIdentity = z.object({ key: z.string(), digests: z.map(z.string(), z.string()) });
 

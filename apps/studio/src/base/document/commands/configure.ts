@@ -1,49 +1,30 @@
 /**
- * Setting the DAG's own level, time-out, objective, `onFailure` and limits.
+ * Setting the DAG's own level, time-out and settings.
  */
+import { type DagSettings, haveEqualSettings, settingNames, settingsOf } from '@stormglass/core';
 import type { DagDocument } from '../document.ts';
 
+type Changes = { readonly [Name in keyof DagSettings]?: DagSettings[Name] | null };
+
 /** A setting that is omitted keeps its value, and `null` removes it. */
-export interface Configure extends Pick<DagDocument, 'consistency'> {
+export interface Configure extends Pick<DagDocument, 'consistency'>, Changes {
   readonly type: 'configure';
   readonly timeoutMs?: number | null | undefined;
-  readonly objective?: DagDocument['objective'] | null;
-  readonly onFailure?: DagDocument['onFailure'] | null;
-  readonly limits?: DagDocument['limits'] | null;
 }
 
-const settingsText = ({
-  consistency,
-  timeoutMs,
-  objective,
-  onFailure,
-  limits,
-}: DagDocument): string =>
-  JSON.stringify([
-    consistency,
-    timeoutMs,
-    objective?.p95Ms,
-    objective?.p99Ms,
-    objective?.rate,
-    onFailure,
-    limits,
-  ]);
-
 export function configure(document: DagDocument, command: Configure): DagDocument {
-  const {
-    consistency = document.consistency,
-    timeoutMs = document.timeoutMs,
-    objective = document.objective,
-    onFailure = document.onFailure,
-    limits = document.limits,
-  } = command;
-  const next = {
+  const { consistency = document.consistency, timeoutMs = document.timeoutMs } = command;
+  const changed = settingNames.filter((name) => Reflect.get(command, name) !== undefined);
+  const next: DagDocument = {
     ...document,
     consistency,
     timeoutMs: timeoutMs ?? undefined,
-    objective: objective ?? undefined,
-    onFailure: onFailure ?? undefined,
-    limits: limits ?? undefined,
+    ...Object.fromEntries(changed.map((name) => [name, undefined])),
+    ...settingsOf(command),
   };
-  return settingsText(next) === settingsText(document) ? document : next;
+  const isSame =
+    consistency === document.consistency &&
+    next.timeoutMs === document.timeoutMs &&
+    haveEqualSettings(next, document);
+  return isSame ? document : next;
 }

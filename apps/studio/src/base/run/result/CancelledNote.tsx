@@ -4,8 +4,10 @@ import { useLive } from '../../backend/use-live.ts';
 
 export function CancelledNote({ invocation }: { readonly invocation: InvocationId }) {
   const crashes = useLive((live) => live.crashes);
-  // The event has no field for the invocation. Only the server's reason for ending the worker names it.
-  const ended = crashes.filter(({ detail }) => detail?.includes(` ${invocation} was over`));
+  // The event of a machine with an earlier release names the run only in its reason.
+  const ended = crashes.filter(({ endedFor, detail }) =>
+    endedFor === undefined ? detail?.endsWith(` ${invocation} was over`) : endedFor === invocation,
+  );
   return ended.map(({ seq, id }) => (
     <p key={seq} role="status">
       A function did not stop, so its worker {id} was ended. Any other runs there start again.

@@ -1,0 +1,14 @@
+// The command line imports no package, so these tests hold its copies to their originals.
+import { CONTRACT_VERSION } from '@stormglass/contract';
+import { settingNames } from '@stormglass/core';
+import { expect, test } from 'vitest';
+import { CONTRACT_VERSION as SENT_VERSION } from '../base/server.mjs';
+import { SETTING_NAMES } from './settings.mjs';
+
+test('the settings of stormglass.json are those of a function', () => {
+  expect(SETTING_NAMES).toEqual(settingNames);
+});
+
+test('the command line names the current contract, so a deploy can remove any setting', () => {
+  expect(SENT_VERSION).toBe(CONTRACT_VERSION);
+});

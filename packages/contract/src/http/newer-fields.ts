@@ -1,0 +1,82 @@
+/**
+ * The fields of functions, DAGs and triggers that older clients and older machines do not know
+ * (docs/events.md#versions).
+ */
+import { settingNames, settingTable } from '@stormglass/core';
+
+interface NewerField {
+  /** From the body to the field. A list on the way stands for each of its entries. */
+  readonly path: readonly string[];
+  /** The contract version that added it. */
+  readonly since: number;
+  /** The field beside it that it qualifies. It stays only while that one is unchanged. */
+  readonly qualifies?: string;
+}
+
+const newerFields: readonly NewerField[] = [
+  ...settingNames.map((name) => ({ path: [name], since: settingTable[name].since })),
+  { path: ['edges', 'required'], since: 20 },
+  { path: ['nodes', 'wait', 'cors'], since: 20 },
+  { path: ['http', 'rollbackOn5xx'], since: 20 },
+  { path: ['http', 'stream'], since: 20 },
+];
+
+/** The contract version of the release whose machines may be in a cluster during a rolling upgrade. */
+const LAST_RELEASE = 20;
+
+type Fields = Readonly<Record<string, unknown>>;
+
+const isFields = (value: unknown): value is Fields => typeof value === 'object' && value !== null;
+
+const entriesOf = (list: unknown): Fields[] => [list].flat().filter(isFields);
+
+/** A node has an id, and an edge has ends. */
+const identityOf = ({ id, from, to, parameter }: Fields): string =>
+  JSON.stringify([id, from, to, parameter]);
+
+/** The stored entry for each sent one. Of several edges with the same ends, that with the same condition. */
+function counterpartsOf(sent: Fields[], stored: Fields[]): (Fields | undefined)[] {
+  const [sentAlike, storedAlike] = [Map.groupBy(sent, identityOf), Map.groupBy(stored, identityOf)];
+  return sent.map((entry) => {
+    const alike = storedAlike.get(identityOf(entry)) ?? [];
+    const isOnly = alike.length === 1 && sentAlike.get(identityOf(entry))?.length === 1;
+    return alike.find(({ when }) => isOnly || when === entry['when']);
+  });
+}
+
+function withField<T>(sent: T, stored: unknown, field: NewerField): T {
+  const {
+    path: [name = '', ...below],
+    qualifies,
+  } = field;
+  if (!isFields(sent) || !isFields(stored) || stored[name] === undefined) return sent;
+  const [own, kept, inner] = [sent[name], stored[name], { ...field, path: below }];
+  if (below.length === 0) {
+    const isChanged = qualifies !== undefined && sent[qualifies] !== stored[qualifies];
+    return own !== undefined || isChanged ? sent : { ...sent, [name]: kept };
+  }
+  if (own === undefined) return sent;
+  if (!Array.isArray(own)) return { ...sent, [name]: withField(own, kept, inner) };
+  const entries = entriesOf(own);
+  const counterparts = counterpartsOf(entries, entriesOf(kept));
+  return { ...sent, [name]: entries.map((one, at) => withField(one, counterparts[at], inner)) };
+}
+
+/** A client drops the fields that it does not know from what it reads, so they stay when it saves. */
+export const withNewerFields = <Body extends object>(
+  clientVersion: number,
+  body: Body,
+  stored: object | undefined,
+): Body =>
+  newerFields
+    .filter(({ since }) => clientVersion < since)
+    .reduce((whole, field) => withField(whole, stored, field), body);
+
+const hasField = (value: unknown, [name, ...below]: NewerField['path']): boolean =>
+  name === undefined
+    ? value !== undefined
+    : entriesOf(value).some((entry) => hasField(entry[name], below));
+
+/** The name of a field of this body that a machine of the last release would drop. */
+export const unreleasedFieldOf = (body: object): string | undefined =>
+  newerFields.find(({ path, since }) => since > LAST_RELEASE && hasField(body, path))?.path.at(-1);

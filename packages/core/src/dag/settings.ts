@@ -1,0 +1,111 @@
+/**
+ * The settings of functions and DAGs, in one table. Code that copies, compares or shows a definition takes
+ * them from here, so that it cannot drop one.
+ */
+import type { DagName, FunctionName } from '../base/ids.ts';
+import { canonicalJson } from '../text/canonical-json.ts';
+import { compareTexts } from '../text/text-order.ts';
+
+/** A limit for one percentile of the latency. With a `rate`, in calls a second, it is an SLA. */
+export interface Objective {
+  readonly p95Ms?: number | undefined;
+  readonly p99Ms?: number | undefined;
+  readonly rate?: number | undefined;
+}
+
+/** The function or the DAG that starts when a run has failed or was cancelled. It names exactly one. */
+export interface OnFailure {
+  readonly function?: FunctionName | undefined;
+  readonly dag?: DagName | undefined;
+  /** A condition about `error`. If absent, every failure starts the handler. */
+  readonly when?: string | undefined;
+}
+
+/** An entry of `limits`. It has `concurrent`, or `runs` with `perMs`. */
+export interface RunLimit {
+  /** A dotted path into the arguments. Each value there has its own count. */
+  readonly key?: string | undefined;
+  readonly concurrent?: number | undefined;
+  readonly whileSuspended?: boolean | undefined;
+  readonly runs?: number | undefined;
+  readonly perMs?: number | undefined;
+}
+
+/** A function has these too. */
+export interface DagSettings {
+  readonly objective?: Objective | undefined;
+  readonly onFailure?: OnFailure | undefined;
+  readonly limits?: RunLimit[] | undefined;
+}
+
+export interface FunctionSettings extends DagSettings {
+  /** It runs only on a machine that has all these labels. Never empty. */
+  readonly needs?: readonly string[] | undefined;
+}
+
+export type SettingName = keyof FunctionSettings;
+
+interface Setting {
+  /** Begins the setting's line in a comparison of versions. A list has a line for each entry. */
+  readonly label: string;
+  /** The contract version that added it. An older client's save keeps the stored value. */
+  readonly since: number;
+  /** The order of the list's entries means nothing. */
+  readonly isUnordered?: true;
+}
+
+/** In the order of an export. */
+export const settingTable: Readonly<Record<SettingName, Setting>> = {
+  objective: { label: 'objective', since: 15 },
+  onFailure: { label: 'on failure', since: 20 },
+  limits: { label: 'limit', since: 20 },
+  needs: { label: 'needs', since: 15, isUnordered: true },
+};
+
+const isSettingName = (name: string): name is SettingName => Object.hasOwn(settingTable, name);
+
+export const settingNames: readonly SettingName[] = Object.keys(settingTable).filter(isSettingName);
+
+type AnySettings = { readonly [Name in SettingName]?: unknown };
+
+type Copy<Value> = Value extends readonly (infer Entry)[] ? Entry[] : Value;
+
+/** The settings that are set. `null` and an empty list count as not set. */
+export function settingsOf<T extends AnySettings>(definition: T | undefined) {
+  const settings: { [Name in keyof T & SettingName]?: Copy<NonNullable<T[Name]>> } = {};
+  for (const name of settingNames) {
+    const value: unknown = definition?.[name] ?? [];
+    if (!Array.isArray(value)) Object.assign(settings, { [name]: value });
+    else if (value.length > 0) Object.assign(settings, { [name]: value.slice() });
+  }
+  return settings;
+}
+
+/** Like {@link settingsOf}, with each unordered list sorted. */
+export function sortedSettingsOf<T extends AnySettings>(definition: T) {
+  const settings = settingsOf(definition);
+  for (const [name, value] of Object.entries(settings))
+    if (isSettingName(name) && settingTable[name].isUnordered && Array.isArray(value))
+      value.sort((a, b) => compareTexts(canonicalJson(a), canonicalJson(b)));
+  return settings;
+}
+
+/** Equal for equal settings. */
+export const settingsTextOf = (definition: AnySettings): string =>
+  canonicalJson(sortedSettingsOf(definition));
+
+export const haveEqualSettings = (a: AnySettings, b: AnySettings): boolean =>
+  settingsTextOf(a) === settingsTextOf(b);
+
+/** A line for each setting, or for each entry of its list, as in `limit {"concurrent":1}`. */
+export function settingLinesOf(definition: AnySettings): string[] {
+  const settings = settingsOf(definition);
+  return settingNames.flatMap((name) =>
+    [settings[name] ?? []]
+      .flat()
+      .map(
+        (one) =>
+          `${settingTable[name].label} ${typeof one === 'string' ? one : JSON.stringify(one)}`,
+      ),
+  );
+}

@@ -1,0 +1,47 @@
+/**
+ * An invocation as the server hands it to its gateway. `scheduler.invoke` describes the fields.
+ */
+import type { MessageOf } from '../protocol/role-message.ts';
+
+/** Its keys and its idempotency key are local to the space. */
+export type InvocationRequest = Readonly<
+  Omit<MessageOf<'scheduler.invoke'>, 'type' | 'request' | 'from' | 'space'>
+>;
+
+/** The fields that go from the caller to the scheduler as they are. All others are set on the way. */
+export type RunOptions = Omit<
+  InvocationRequest,
+  | 'invocation'
+  | 'target'
+  | 'identity'
+  | 'sessionToken'
+  | 'recordsOnlyWrites'
+  | 'secrets'
+  | 'program'
+  | 'isAccepted'
+  | 'earlier'
+  | 'hasResponses'
+>;
+
+/** The options of a request that has further fields. A new option does not compile until it is here. */
+export const runOptionsOf = (request: RunOptions): RunOptions =>
+  ({
+    arguments: request.arguments,
+    consistency: request.consistency,
+    store: request.store,
+    timeoutMs: request.timeoutMs,
+    trace: request.trace,
+    traceparent: request.traceparent,
+    definitions: request.definitions,
+    isDryRun: request.isDryRun,
+    keepsResults: request.keepsResults,
+    depth: request.depth,
+    on5xx: request.on5xx,
+    stream: request.stream,
+    watch: request.watch,
+    given: request.given,
+    only: request.only,
+    isTokenBinding: request.isTokenBinding,
+    firstRun: request.firstRun,
+    sharesTurn: request.sharesTurn,
+  }) satisfies Record<keyof RunOptions, unknown>;
