@@ -126,13 +126,10 @@ test('an idempotency key gives one effect and one answer through all machines at
     expect(answers.map(({ status, body }) => [status, body])).toEqual(
       all.map(() => [200, first?.body]),
     );
-    const kinds = async () =>
-      (await cluster.api(at).http.trace(first?.body.invocation ?? '')).map(({ kind }) => kind);
-    await expect
-      .poll(kinds)
-      .toEqual(
-        expect.arrayContaining(['invocation.started', 'storage.merged', 'invocation.finished']),
-      );
+    const events = await cluster.api(at).trace(first?.body.invocation ?? '');
+    expect(events.map(({ kind }) => kind)).toEqual(
+      expect.arrayContaining(['invocation.started', 'storage.merged', 'invocation.finished']),
+    );
   });
   expect(await valueOf(cluster.roaming(), 'once')).toBe(6);
 });

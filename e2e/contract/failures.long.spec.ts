@@ -3,7 +3,6 @@
  */
 import { connect, type Socket } from 'node:net';
 import { ApiDriver } from '../drivers/api-driver.ts';
-import type { StreamEvent } from '../drivers/raw-http.ts';
 import { expect, test } from '../fixtures/contract-fixture.ts';
 import { HANG_MS, isAlive, PATIENT, ServerProcess, waitUntil } from '../drivers/server-process.ts';
 
@@ -60,14 +59,7 @@ test('workers are killed, added and drained, and end with the server', async ({ 
     const args = { a: { key: 'count', waits: false }, b: { key: 'count', waits: true } };
     const invocation = await api.startDag('chain', args, { consistency: 'causal' });
 
-    let running: StreamEvent | undefined;
-    await waitUntil('b runs', HANG_MS, async () => {
-      running = (await api.trace(invocation)).find(
-        ({ kind, node }) => kind === 'function.started' && node === 'b',
-      );
-      return running !== undefined;
-    });
-    const worker = running?.worker ?? '';
+    const { worker } = await api.event(invocation, { kind: 'function.started', node: 'b' });
     const pid = (await api.cluster()).workers.find(({ id }) => id === worker)!.pid;
     const killed = await api.http.send('POST', `/api/v1/cluster/workers/${worker}/kill`);
     expect(killed.status).toBe(202);
@@ -162,6 +154,9 @@ test('workers are killed, added and drained, and end with the server', async ({ 
     await api.putFunction('busy', 'export default () => { for (;;) {} }', LIMITS);
     await withReadySpare(api);
     await api.startFunction('busy', {}, LIMITS);
+    await waitUntil('a worker computes', HANG_MS, async () =>
+      (await api.cluster()).workers.some(({ thread }) => thread !== 'free'),
+    );
     const reported = (await api.cluster()).workers.map(({ pid }) => pid);
     // The pool may have added a worker beside the busy one.
     expect(reported.length).toBeGreaterThanOrEqual(2);

@@ -32,13 +32,11 @@ export async function startPaused(api: ApiDriver, name: string, key: string) {
     { timeoutMs: 120_000 },
   );
   const id = await api.startFunction(name, { key }, { consistency: 'repeatable-read' });
-  const address = async () =>
-    (await api.trace(id)).findLast(({ kind }) => kind === 'log')?.['text'];
-  await expect.poll(address).toBeDefined();
+  const { text: address } = await api.event(id, { kind: 'log' });
   /** Wakes the paused invocation. Resolves to the waker's id when both have ended. */
   const resume = async () => {
-    const { body } = await api.http.invokeFunction(`${name}_wake`, { id: await address() });
-    await api.awaitInvocation(id);
+    const { body } = await api.http.invokeFunction(`${name}_wake`, { id: address });
+    await api.settled(id, body.invocation);
     return body.invocation;
   };
   return { id, resume };

@@ -18,6 +18,7 @@ test('runs are kept over crashes', async ({ ownServer }) => {
     await api.putDag('first', { ...oneNode('keep'), layout: { n: { x: 3, y: 4 } } });
     const x = 'line\nbreak \u001E \u2028 "key":"k" 🌧';
     const { invocation } = await api.invokeDag('first', { n: { x } });
+    await api.settled(invocation);
     const path = `invocations/${invocation}`;
     const [record, trace] = [await read(api, path), await read(api, `${path}/trace`)];
     expect(record).toMatchObject({
@@ -87,11 +88,13 @@ test('a trace has the crash that hit its run', async ({ ownServer }) => {
   const { id } = await startPaused(api, 'slow', 'k');
   const worker = (await api.trace(id)).find(({ kind }) => kind === 'function.started')?.worker;
   await api.http.send('POST', `/api/v1/cluster/workers/${worker}/kill`);
-  const outline = async () =>
-    (await api.trace(id)).filter(({ kind }) => /^(?:cluster|invocation)/u.test(kind));
-  await expect
-    .poll(outline)
-    .toMatchObject([{ attempt: 1 }, { change: 'worker-crashed', id: worker }, { attempt: 2 }]);
+  await api.event(id, { kind: 'invocation.started', attempt: 2 });
+  const outline = (await api.trace(id)).filter(({ kind }) => /^(?:cluster|invocation)/u.test(kind));
+  expect(outline).toMatchObject([
+    { attempt: 1 },
+    { change: 'worker-crashed', id: worker },
+    { attempt: 2 },
+  ]);
 });
 
 test('a full history forgets whole old runs, pinned ones last, and says so', async () => {
@@ -106,11 +109,12 @@ test('a full history forgets whole old runs, pinned ones last, and says so', asy
     const run = async () =>
       (await api.invokeFunction('size', { x: randomBytes(20_000).toString('base64') })).invocation;
     const pinned = await run();
+    await api.settled(pinned);
     await api.http.send('PATCH', `/api/v1/invocations/${pinned}`, { pinned: true });
     const trace = await read(api, `invocations/${pinned}/trace?with=keys`);
     const ids: string[] = [];
     while (ids.length < 100) ids.unshift(await run());
-    await api.trace(ids[0]!);
+    await api.settled(ids[0]!);
 
     const kept = await findRuns(api, { read: 'k' });
     expect(kept.length).toBeGreaterThan(5);

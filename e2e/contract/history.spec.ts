@@ -22,6 +22,7 @@ test('each filter finds its runs, page by page', async ({ api, unique }) => {
   const wait = await run('cleo', 'wait', { trace: 'off' });
   const failed = await run('dan', 'throw');
   const again = await run('eva', 'put');
+  await api.settled();
   const { startedAt, workers, durationMs } = await read(api, `invocations/${wait}`);
   const cases: [Record<string, string>, string[]][] = [
     [{}, [again, failed, wait, get, put]],

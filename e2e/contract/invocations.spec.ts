@@ -146,9 +146,7 @@ test('a running invocation is cancelled and changes nothing', async ({ api, uniq
     { timeoutMs: 60_000 },
   );
   const invocation = await api.startFunction(name, { key }, { timeoutMs: 60_000 });
-  await expect
-    .poll(async () => (await api.trace(invocation)).map(({ kind }) => kind))
-    .toContain('cache.write');
+  await api.event(invocation, { kind: 'cache.write' });
   const cancelled = await api.http.send<InvocationStatus>(
     'DELETE',
     `/api/v1/invocations/${invocation}`,

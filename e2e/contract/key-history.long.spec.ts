@@ -16,6 +16,7 @@ test('a read after a restart belongs to the version from before it', async ({ ow
   await ownServer.stop();
   await ownServer.start();
   const { invocation } = await api.invokeFunction('get');
+  await api.settled(invocation);
   expect((await read(api, 'keys/n/history')).versions).toMatchObject([
     { value: 2, invocation: writer, reads: [{ invocation, stale: false }] },
   ]);

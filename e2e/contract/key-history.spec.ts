@@ -19,6 +19,7 @@ test('a stale read is marked, and its trace has the writes before and beside it'
   const reader = await startPaused(api, unique('reader'), key);
   const latest = await write('new');
   await reader.resume();
+  await api.settled();
 
   const { versions, held } = await read(api, `keys/${key}/history`);
   expect(versions).toMatchObject([
@@ -77,6 +78,7 @@ test('siblings, untraced writes and deletes are versions', async ({ api, unique 
     (await api.invokeFunction(put, { key, value }, { consistency, session })).invocation;
   const [a, b] = [await write('a'), await write('b')];
   await api.http.send('DELETE', `/api/v1/keys/${key}`);
+  await api.settled();
   expect((await read(api, `keys/${key}/history`)).versions).toMatchObject([
     { siblings: 0 },
     {

@@ -24,6 +24,7 @@ const markedRuns = (api: ApiDriver, key: string) =>
   findRuns(api, { 'lost-update': 'true', wrote: key });
 
 async function expectCountOfValue(api: ApiDriver, key: string, total: number): Promise<number> {
+  await api.settled();
   const { value } = await read(api, `keys/${key}`);
   const { updates, writes } = await read(api, `keys/${key}/history?limit=200`);
   expect(updates, key).toEqual({ total, lost: total - (500 - value) });
@@ -95,6 +96,7 @@ test('a read by an earlier node counts, and a read on another branch does not', 
     await byFourCallers(20, () =>
       api.invokeDag(fork, { get: { key: blind }, put: { key: blind, stock: 1 } }, { consistency }),
     );
+    await api.settled();
     expect(await markedRuns(api, blind)).toEqual([]);
   }
 });
@@ -117,6 +119,7 @@ test('programs that lose no update are never marked', async ({ api, unique }) =>
       await byFourCallers(24, () =>
         api.invokeFunction(name, { key }, { consistency }).catch(() => undefined),
       );
+      await api.settled();
       expect(await findRuns(api, { function: name, wrote: key }), key).not.toEqual([]);
       expect(await findRuns(api, { function: name, 'lost-update': 'true' }), key).toEqual([]);
     }

@@ -160,6 +160,7 @@ test('the examples at every level give only released frames, traces and lists', 
     const { dag } = await api.installExample(example.id);
     for (const consistency of releasedValues.consistency) {
       last = (await api.invokeDag(dag, example.arguments, { consistency })).invocation;
+      await api.settled(last);
       const { body } = await api.http.get(`/api/v1/invocations/${last}/trace?with=keys`);
       expect(fits(contract16, TRACE, body), `the trace of ${dag}`).toBe(example.id !== 'order');
       if (!fits(contract11, TRACE, body)) refusedBy11.add(example.id);

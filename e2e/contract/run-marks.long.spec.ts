@@ -13,7 +13,7 @@ const NONE = { stale: [], siblings: [], 'lost-update': [] };
 
 /** The marks of the newest runs by id, once the history has their events. */
 async function marksOf(api: ApiDriver) {
-  await findRuns(api, { stale: 'true' });
+  await api.settled();
   const { invocations } = await read(api, 'invocations?with=marks&limit=200');
   return Object.fromEntries(invocations.map(({ invocation, marks }) => [invocation, marks]));
 }
@@ -60,11 +60,9 @@ test('each mark finds its runs, also after a restart of the server', async ({ ow
   const { id: restarted } = await startPaused(api, 'slow', 'k');
   const worker = (await api.trace(restarted)).find(({ kind }) => kind === 'cache.read')?.worker;
   await api.http.send('POST', `/api/v1/cluster/workers/${worker}/kill`);
-  await expect
-    .poll(async () => (await read(api, `invocations/${restarted}/trace`)).events)
-    .toContainEqual(expect.objectContaining({ kind: 'invocation.started', attempt: 2 }));
+  await api.event(restarted, { kind: 'invocation.started', attempt: 2 });
   await api.http.send('DELETE', `/api/v1/invocations/${restarted}`);
-  await api.awaitInvocation(restarted);
+  await api.settled();
 
   const check = async () => {
     const stale = [missedUntraced, missedFirst, missedWrite];

@@ -26,6 +26,7 @@ test('racing reads are stale in the list exactly if they are in the history of t
     ]);
   }
   await reader.resume();
+  await api.settled();
   const { versions } = await read(api, `keys/${key}/history?limit=200`);
   const stale = versions.flatMap(({ reads }) => reads).filter((one) => one.stale);
   const expected = new Set(stale.map(({ invocation }) => invocation));

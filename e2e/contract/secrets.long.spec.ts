@@ -12,6 +12,7 @@ import { buffer } from 'node:stream/consumers';
 import { DatabaseSync } from 'node:sqlite';
 import { zstdDecompressSync } from 'node:zlib';
 import { LONG_LEASE, TestCluster } from '../cluster/test-cluster.ts';
+import { ApiDriver } from '../drivers/api-driver.ts';
 import { TestEngine, withoutPostgres } from '../cluster/test-engine.ts';
 import { linesOf, startCommand, writeFiles } from '../drivers/command-process.ts';
 import { expect, test } from '../fixtures/contract-fixture.ts';
@@ -135,7 +136,8 @@ async function runShop({ url }: ServerProcess, { proxied }: Outside): Promise<st
   const { invocation } = await (await buy('&fail=1')).json();
   const accepted = (await run(`invoke tell {"given":"${HIDDEN.JWT}"} --async`)).trim();
   const read = async (path: string) => (await fetch(`${url}/api/v1/${path}`)).text();
-  await expect.poll(() => read(`invocations/${accepted}`)).toContain('"result":[true,');
+  await new ApiDriver(url).settled(invocation, accepted);
+  expect(await read(`invocations/${accepted}`)).toContain('"result":[true,');
   for (const logs of await Promise.all([
     run(`logs ${invocation} --json`),
     run('logs buy --json'),

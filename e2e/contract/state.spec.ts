@@ -168,9 +168,7 @@ for (const [consistency, siblings] of [
       ['a', 'b'].map((mine) => api.startFunction(name, { key, mine }, { consistency })),
     );
     for (const id of started) {
-      await expect
-        .poll(async () => (await api.trace(id)).map(({ kind }) => kind))
-        .toContain('cache.write');
+      await api.event(id, { kind: 'cache.write' });
     }
     await api.putKey(`${key}:gate`, true);
     const [a, b] = await Promise.all(started.map((id) => api.awaitInvocation(id)));
@@ -220,9 +218,7 @@ test('at repeatable-read a key that changes meanwhile does not change for the ru
   await api.putKey(key, 'first');
   const args = { a: { key }, b: { key }, c: { key } };
   const invocation = await api.startDag(dag, args, { consistency: 'repeatable-read' });
-  await expect
-    .poll(async () => (await api.trace(invocation)).map(({ kind }) => kind))
-    .toContain('cache.read');
+  await api.event(invocation, { kind: 'cache.read' });
   await api.putKey(key, 'second');
   const end = await api.awaitInvocation(invocation);
   expect(end).toMatchObject({ status: 'succeeded', result: ['first', 'first', 'first'] });

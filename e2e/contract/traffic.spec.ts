@@ -35,6 +35,7 @@ test('the figures are those of the callers, and stay in their space', async ({
   const draft = { functions: [{ name: 'take', source: 'export default (n) => -n' }] };
   const drafted = await sdk.unwrap(sdk.invokeDag(api.client, 'shop', { ...tried, draft }));
   expect(drafted.result).toBe(-9);
+  await api.settled();
   const { draftId } = await sdk.unwrap(sdk.getInvocation(api.client, drafted.invocation));
   expect(await sdk.unwrap(sdk.getDagTraffic(api.client, 'shop', { draft: draftId }))).toMatchObject(
     {
@@ -60,7 +61,8 @@ test('the figures are those of the callers, and stay in their space', async ({
     ],
   };
   const traffic = () => sdk.unwrap(sdk.getDagTraffic(api.client, 'shop'));
-  await expect.poll(traffic).toMatchObject(expected);
+  await api.settled();
+  expect(await traffic()).toMatchObject(expected);
   const [hottest] = (await traffic()).keys;
   expect(hottest?.caches.length).toBeGreaterThan(0);
   expect(hottest?.versions?.filter(({ stored }) => stored)).toMatchObject([

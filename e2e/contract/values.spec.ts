@@ -162,7 +162,7 @@ async function deleteDuringMerge(
     { kind, key, operand, gate, ...options },
     { consistency: 'single-key-causal', timeoutMs: 60_000 },
   );
-  await expect.poll(async () => (await api.trace(id)).map((event) => event.key)).toContain(gate);
+  await api.event(id, { key: gate });
   await api.http.send('DELETE', keyPath(key));
   await api.putKey(gate, true);
   return api.awaitInvocation(id);
@@ -210,7 +210,7 @@ test('reading and deleting a counter loses no concurrent merge', async ({ api, u
     { key, gate },
     { consistency: 'single-key-causal', timeoutMs: 60_000 },
   );
-  await expect.poll(async () => (await api.trace(id)).map((event) => event.key)).toContain(gate);
+  await api.event(id, { key: gate });
   await api.invokeFunction(key, { kind: 'counter', key, operand: 1 });
   await api.putKey(gate, true);
   expect((await api.awaitInvocation(id)).result).toBe(6);

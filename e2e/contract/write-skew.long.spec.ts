@@ -21,12 +21,10 @@ const bookingBy = (look: string) => `export default async (room, who, cloud) => 
 /** Resolves when the run has looked, to a function that lets it end. */
 async function startBooking(api: ApiDriver, name: string, room: string, who: string, consistency) {
   const id = await api.startFunction(name, { room, who }, { consistency });
-  const address = async () =>
-    (await api.trace(id)).findLast(({ kind }) => kind === 'log')?.['text'];
-  await expect.poll(address).toBeDefined();
+  const { text: address } = await api.event(id, { kind: 'log' });
   return async () => {
-    await api.http.invokeFunction(`${name}_wake`, { id: await address() });
-    await api.awaitInvocation(id);
+    await api.http.invokeFunction(`${name}_wake`, { id: address });
+    await api.settled(id);
     return id;
   };
 }
@@ -67,6 +65,6 @@ test('two bookings of one room are marked only if neither saw the other', async 
     expect(await findRuns(api, { function: name, 'write-skew': 'true' })).toEqual([ben, ann]);
     expect(await findRuns(api, { wrote: `${room}:ann`, 'write-skew': 'true' })).toEqual([ann]);
     const row = async () => (await read(api, 'traffic')).functions.find((one) => one.name === name);
-    await expect.poll(row).toMatchObject({ runs: 4, writeSkews: 2 });
+    expect(await row()).toMatchObject({ runs: 4, writeSkews: 2 });
   }
 });

@@ -11,27 +11,11 @@ import type {
   Method,
   Problem,
 } from '@stormglass/client';
-import type { VersionVector } from '@stormglass/contract';
 import type { FunctionOptions, InvokeOptions } from '../../tools/bench/harness/api-steps.ts';
+import { Barrier } from './barrier.ts';
+import type { StreamEvent } from './stream-event.ts';
 
-/** An event of any kind, loosely typed so that assertions need not narrow by `kind`. */
-export interface StreamEvent {
-  readonly seq: number;
-  readonly at: number;
-  readonly kind: string;
-  readonly invocation?: string;
-  readonly attempt?: number;
-  readonly node?: string;
-  readonly worker?: string;
-  readonly executor?: string;
-  readonly key?: string;
-  readonly from?: string;
-  readonly to?: string;
-  readonly outcome?: 'hit' | 'miss' | 'upstream';
-  readonly version?: VersionVector;
-  readonly before?: VersionVector;
-  readonly [field: string]: unknown;
-}
+export type { StreamEvent };
 
 export interface RawResponse<Body> {
   readonly status: number;
@@ -113,9 +97,9 @@ export class RawHttp {
     });
   }
 
-  async trace(id: string): Promise<readonly StreamEvent[]> {
-    return (await this.get<{ events: StreamEvent[] }>(`/api/v1/invocations/${id}/trace`)).body
-      .events;
+  /** {@link Barrier.trace} in `main`. */
+  trace(id: string): Promise<readonly StreamEvent[]> {
+    return new Barrier((path) => this.get(path)).trace(id);
   }
 
   putKey(key: string, value: unknown): Promise<RawResponse<KeyWritten>> {

@@ -63,10 +63,7 @@ function sessionTests(): void {
       const key = unique(consistency);
       const { invocation } = await api.invokeDag(dag, { n0: { key } }, { consistency });
       expect((await api.key(key)).value, consistency).toEqual({ $bytes: btoa('jpj') });
-      // The trace may arrive after the answer.
-      await expect
-        .poll(() => kindsByNode(api, invocation), { message: consistency, timeout: 30_000 })
-        .toEqual([TRACED, TRACED, TRACED]);
+      expect(await kindsByNode(api, invocation), consistency).toEqual([TRACED, TRACED, TRACED]);
       await Promise.all(
         [py, js, py].map((name) => api.invokeFunction(name, { key }, { consistency })),
       );

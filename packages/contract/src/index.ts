@@ -465,3 +465,4 @@ export {
   type WaitAnswer,
   type WaitConsequence,
 } from './http/waits.ts';
+export { missingEvents } from './http/missing-events.ts';

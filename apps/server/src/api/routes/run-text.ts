@@ -4,6 +4,7 @@
 import {
   draftIdOf,
   type EventKind,
+  missingEvents,
   type RunMarks,
   VALUE_PREVIEW_LENGTH_MAX,
 } from '@stormglass/contract';
@@ -106,14 +107,6 @@ export async function statusText(
   return [head.slice(0, -1), ...draft, ...input, ...output, ...results, '}'];
 }
 
-const UNTRACED = 'It ran with "trace": "off".';
-const NONE_LEFT = 'The server no longer has the events of this run.';
-const FIRST_GONE = 'The server no longer has the first events of this run.';
-const ON_THEIR_WAY = 'The last events are still on their way. Ask again in a moment.';
-const CUT_OFF = 'The server ended before it had written the last events of this run.';
-const LEFT_OUT =
-  'Some events were left out, because more happened at once than the server could write down.';
-
 export interface TraceFacts {
   /** The kinds of the available events, in order. */
   readonly kinds: readonly EventKind[];
@@ -127,17 +120,17 @@ export function missingOfTrace(
   { kinds, nodes, isOfThisStart }: TraceFacts,
 ): string | undefined {
   const { isTraced, status, attempts } = run;
-  if (!isTraced) return UNTRACED;
-  if (attempts === 0) return 'It ended before anything ran.';
+  if (!isTraced) return missingEvents.untraced;
+  if (attempts === 0) return missingEvents.nothingRan;
   if (kinds.length === 0)
     return status === 'running' || (status === 'suspended' && run.waits?.length === 0)
       ? undefined
-      : NONE_LEFT;
-  if (kinds[0] !== 'invocation.started') return FIRST_GONE;
+      : missingEvents.noneLeft;
+  if (kinds[0] !== 'invocation.started') return missingEvents.firstGone;
   if (hasRunEnded(run) && !kinds.includes('invocation.finished'))
-    return isOfThisStart ? ON_THEIR_WAY : CUT_OFF;
+    return isOfThisStart ? missingEvents.onTheirWay : missingEvents.cutOff;
   const ends = kinds.filter(
     (kind) => kind === 'function.finished' || kind === 'function.skipped',
   ).length;
-  return status === 'succeeded' && ends < nodes ? LEFT_OUT : undefined;
+  return status === 'succeeded' && ends < nodes ? missingEvents.leftOut : undefined;
 }
