@@ -6,17 +6,16 @@ import { AssertionError } from 'node:assert';
 import { resolve } from 'node:path';
 import { bundleBody, type Problem } from '@stormglass/contract';
 import { BundleImporter, type FunctionDrafter } from '@stormglass/control';
+import { type MemoryServer, NO_ENDPOINTS } from '@stormglass/control/memory';
 import { type FunctionDefinition, settingsOf, succeed } from '@stormglass/core';
 import { readPython } from '@stormglass/functions/python';
 import type { BuildPlan } from '@stormglass/functions/source';
 import { type Callee, type Entry, loadFunction, planInTest } from '@stormglass/functions/testing';
-import { NO_ENDPOINTS } from '@stormglass/simulator/control-ports';
 import { refused } from '../../../cli/src/base/command-failure.mjs';
 import { FolderReader } from '../../../cli/src/folder/folder-reader.mjs';
 import { FolderBundle } from '../../../cli/src/folder/read-folder.mjs';
 import { makeFunctionDrafter } from '../adapters/functions/function-drafter.ts';
 import { problemOf, schemaProblem } from '../http/problem-document.ts';
-import type { MemoryServer } from './memory-server.ts';
 
 export interface CodeOptions {
   readonly functions?: Readonly<Record<string, Callee>>;

@@ -2,6 +2,7 @@
  * Hands the requests of functions to a test's mock, with the values of secrets filled in as a server sends
  * them. Nothing reaches the network.
  */
+import type { TestClock } from '@stormglass/control/memory';
 import { replacePlaceholders, unsignedPlaceholderOf } from '@stormglass/core';
 import type { Secret } from '@stormglass/functions/testing';
 import { FetchError, hmacOf, substitute } from '@stormglass/outbound/offline';
@@ -11,7 +12,6 @@ import type {
   OutboundResponse,
   OutboundResult,
 } from '@stormglass/runtime';
-import type { TestClock } from './test-clock.ts';
 
 // A test may replace the global ones.
 const { setTimeout, clearTimeout } = globalThis;

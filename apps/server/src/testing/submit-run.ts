@@ -2,6 +2,7 @@
  * Submits a test's `run` or `retry` as the API submits a request.
  */
 import { isRecord, type RetryAnswer, type Submission } from '@stormglass/control';
+import type { MemoryServer } from '@stormglass/control/memory';
 import {
   type ConsistencyLevel,
   type Dag,
@@ -14,7 +15,6 @@ import {
 import { encode } from '@stormglass/functions/testing';
 import { bindGiven } from '../api/routes/bind-given.ts';
 import { bindDag, bindFunction } from '../api/routes/invoke.ts';
-import type { MemoryServer } from './memory-server.ts';
 
 export type Values = Readonly<Record<string, unknown>>;
 

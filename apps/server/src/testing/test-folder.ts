@@ -4,6 +4,7 @@
 import { fileURLToPath } from 'node:url';
 import type { RuntimeEvent } from '@stormglass/contract';
 import { hasWaitAt, type RunRecord, unknownWait } from '@stormglass/control';
+import { type MemoryServer, startMemoryServer, TestClock } from '@stormglass/control/memory';
 import { fail, type Result, valueOf } from '@stormglass/core';
 import {
   createTestHost,
@@ -14,14 +15,16 @@ import {
   unguarded,
   writeOf,
 } from '@stormglass/functions/testing';
+import { systemRandom } from '@stormglass/node/system-ports';
 import { connectOutbound } from '@stormglass/outbound/offline';
 import { alreadyResumed, type FetchService } from '@stormglass/runtime';
 import { statusText } from '../api/routes/run-text.ts';
 import { type CodeOptions, FolderCode } from './folder-code.ts';
-import { type MemoryServer, startMemoryServer } from './memory-server.ts';
 import { type MockFetch, mockOutbound, reportAssertion } from './mock-outbound.ts';
 import { type RunOptions, submitDag, submitRun, type Values } from './submit-run.ts';
-import { TestClock } from './test-clock.ts';
+
+// A test may replace the global one.
+const { setImmediate } = globalThis;
 
 interface TestFolderOptions extends CodeOptions {
   readonly keys?: Values;
@@ -228,7 +231,13 @@ async function start(folder: string, options: TestFolderOptions, clock: TestCloc
   const readable = new Map(
     [...secrets].flatMap(([name, { value, isReadable }]) => (isReadable ? [[name, value]] : [])),
   );
-  const server = await startMemoryServer({ clock, host, readable, onEvent });
+  const server = await startMemoryServer({
+    clock,
+    host,
+    random: systemRandom(),
+    readable,
+    onEvent,
+  });
   const connect = (service: FetchService): void =>
     server.cluster.client.outbound.connect({
       ...service,
@@ -263,6 +272,6 @@ export async function testFolder(
   const startMs = new Date(options.now ?? Date.now()).getTime();
   if (Number.isNaN(startMs))
     throw new TypeError('testFolder: now is a Date, or a time in ISO 8601.');
-  const clock = new TestClock(startMs);
+  const clock = new TestClock(startMs, setImmediate);
   return clock.settle(start(folder, options, clock));
 }

@@ -1,8 +1,11 @@
 /**
  * The app over a test cluster, with shorthands for requests.
  */
+import { setTimeout as delay } from 'node:timers/promises';
 import { Calls } from '@stormglass/control';
+import { type ManualClock, untilIdle } from '@stormglass/control/testkit';
 import { planFunction } from '@stormglass/functions/source';
+import { NOTE_PREFIX } from '@stormglass/runtime';
 import type { FastifyInstance, LightMyRequestResponse } from 'fastify';
 import { pino } from 'pino';
 import type { FunctionAnalyzer } from '../adapters/functions/function-analyzer.ts';
@@ -20,6 +23,13 @@ export interface TestApp extends AsyncDisposable {
     body?: unknown,
     headers?: Readonly<Record<string, string>>,
   ) => Promise<LightMyRequestResponse>;
+  /**
+   * Resolves when every run has ended, is suspended, held or paused, every note is delivered, and the log has
+   * the events. Call it between a request and a look at what follows from that.
+   */
+  readonly settled: () => Promise<void>;
+  /** Moves the app's `clock` on, and resolves as {@link settled} does. */
+  readonly advance: (ms: number) => Promise<void>;
   /** Registers increment, square, and the DAG `composition` of the two. */
   readonly registerComposition: () => Promise<void>;
   /** Listens on a free port and returns the URL. */
@@ -58,9 +68,26 @@ export const senderTo =
       ...(body === undefined ? {} : { payload: JSON.stringify(body) }),
     });
 
-export async function makeTestApp(
-  options: Partial<Omit<AppDependencies, 'cluster'>> & { readonly cluster?: TestCluster } = {},
-): Promise<TestApp> {
+async function untilSettled({ client, nodeStore, hub }: TestCluster): Promise<void> {
+  const isAtRest = async (): Promise<boolean> => {
+    await untilIdle();
+    return (await nodeStore.count(NOTE_PREFIX)) === 0 && client.unansweredInvocations === 0;
+  };
+  do {
+    // Isolates and sockets work outside this thread.
+    while (!(await isAtRest())) await delay(1);
+    await hub.whenLogged();
+  } while (!(await isAtRest()));
+}
+
+interface TestAppOptions extends Partial<Omit<AppDependencies, 'cluster'>> {
+  readonly cluster?: TestCluster;
+  /** The time of schedules, waits and the pauses of accepted runs. The roles keep the real one. */
+  readonly clock?: ManualClock;
+}
+
+export async function makeTestApp({ clock, ...given }: TestAppOptions = {}): Promise<TestApp> {
+  const options = { ...(clock && { nowMs: clock.nowMs, timers: clock }), ...given };
   const { cluster = await startTestCluster(), logger = TEST_SETTINGS.logger } = options;
   const ports = nodePorts(logger, options.nowMs);
   // An earlier app may still be open on this cluster, and a topic has only one handler.
@@ -79,6 +106,12 @@ export async function makeTestApp(
     app,
     cluster,
     send,
+    settled: () => untilSettled(cluster),
+    advance: async (ms) => {
+      if (clock === undefined) throw new Error('Give makeTestApp a clock.');
+      await clock.advance(ms);
+      await untilSettled(cluster);
+    },
     registerComposition: async () => {
       await put('/api/v1/functions/increment', { source: 'export default (x) => x + 1' });
       await put('/api/v1/functions/square', { source: 'export default (x) => x * x' });

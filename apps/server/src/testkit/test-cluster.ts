@@ -1,10 +1,10 @@
 /**
- * The real roles in one process, over memory stores. Only the worker processes are missing: a worker is its
- * cache and one executor on the server's own transport.
+ * The roles in memory as the HTTP server's `Cluster`: with isolates, the real clock, the log and signatures.
  */
 import type { WorkerStatus } from '@stormglass/contract';
 import { EventRouter, soleMachine } from '@stormglass/control';
-import { MAIN_SPACE, type WorkerId } from '@stormglass/core';
+import { type MemoryWorkers, startMemoryRoles } from '@stormglass/control/memory';
+import { MAIN_SPACE } from '@stormglass/core';
 import { createIsolateHost, decodeForIsolates } from '@stormglass/functions';
 import {
   monotonicNs,
@@ -15,17 +15,7 @@ import {
   systemClock,
   systemRandom,
 } from '@stormglass/node';
-import {
-  createServerRoles,
-  createWorkerRoles,
-  memoryStore,
-  type Ports,
-  type Role,
-  roleMessage,
-  SCHEDULER,
-  type Store,
-  type WorkerSetup,
-} from '@stormglass/runtime';
+import { memoryStore, type Ports, type Role, roleMessage, type Store } from '@stormglass/runtime';
 import { pino } from 'pino';
 import { onTestFinished } from 'vitest';
 import { type Cluster, WITHOUT_FOLDER } from '../adapters/cluster/cluster.ts';
@@ -43,8 +33,6 @@ import { warmUp } from '../adapters/worker/warm-up.ts';
 // As a real worker does. Otherwise a process's first call compiles the host within its own time limit, which
 // in a space is two seconds.
 await warmUp();
-
-const STORAGE = 's1';
 
 export interface TestCluster extends Cluster {
   readonly nodeStore: Store;
@@ -87,97 +75,43 @@ function distant(role: Role): Role {
   };
 }
 
-export function inProcessSupervisor(
-  { transport }: ServerHub,
-  ports: Ports,
-  client: Cluster['client'],
-  {
-    incarnation,
-    firstWorker,
-    placeholderKey,
-    ...setup
-  }: Pick<WorkerSetup, 'incarnation' | 'storages' | 'machine' | 'era'> & {
-    readonly firstWorker: number;
-    readonly placeholderKey: string;
-  },
-): Cluster['supervisor'] & { readonly renewWorkers: () => Promise<void> } {
-  const workers = new Map<WorkerId, ReturnType<typeof createWorkerRoles>>();
-  let lastNumber = firstWorker - 1;
-  const report = (worker: WorkerId, status: 'joined' | 'draining' | 'lost'): void =>
-    transport.send(SCHEDULER, {
-      type: 'scheduler.worker',
-      worker,
-      executors: [`${worker}/e1`],
-      status,
-    });
-  const supervisor: ReturnType<typeof inProcessSupervisor> = {
-    prepareRenewal: async () => undefined,
-    renewWorkers: async () => {
-      const ended = [...workers.keys()].filter((worker) => supervisor.killWorker(worker));
-      await Promise.all(ended.map(() => supervisor.addWorker()));
-    },
-    workers: () =>
-      Array.from(workers, ([id, { cache }]): WorkerStatus => ({
-        id,
-        pid: process.pid,
-        incarnation,
-        state: 'running',
-        jailed: false,
-        thread: 'free',
-        executors: [],
-        cache: cache.statistics(),
-      })),
-    spares: () => [],
-    failedStarts: () => undefined,
-    coldStarts: () => 0,
-    pythonBytes: () => 0,
-    refresh: async () => undefined,
-    addWorker: async () => {
-      lastNumber += 1;
-      const worker = `w${lastNumber}`;
-      const roles = createWorkerRoles({
-        worker,
-        incarnation,
-        family: await client.takeFamily(worker),
-        executors: [`${worker}/e1`],
-        ...setup,
-        ports,
-        decodeValue: decodeForIsolates,
-        createHost: () =>
-          createIsolateHost({
-            placeholderOf: signedPlaceholders(placeholderKey),
-            stoodStillUs: ports.stoodStillUs,
-          }),
-      });
-      workers.set(worker, roles);
-      for (const role of roles.all) transport.add(role);
-      report(worker, 'joined');
-      return worker;
-    },
-    drainWorker: (worker) => {
-      if (!workers.has(worker)) return false;
-      report(worker, 'draining');
-      return true;
-    },
-    killWorker: (worker) => {
-      const roles = workers.get(worker);
-      if (roles === undefined) return false;
-      workers.delete(worker);
-      for (const role of roles.all) {
-        transport.remove(role.address);
-        role.close();
-      }
-      report(worker, 'lost');
-      return true;
-    },
-  };
-  return supervisor;
-}
+/** The workers' functions run in isolates, as on a server. */
+export const inIsolates = ({ stoodStillUs }: Ports, placeholderKey: string) => ({
+  decodeValue: decodeForIsolates,
+  createHost: () =>
+    createIsolateHost({ placeholderOf: signedPlaceholders(placeholderKey), stoodStillUs }),
+});
+
+export const supervisorOf = (
+  workers: MemoryWorkers,
+  incarnation: number,
+): Cluster['supervisor'] => ({
+  prepareRenewal: async () => undefined,
+  workers: () =>
+    Array.from(workers.running, ([id, { cache }]): WorkerStatus => ({
+      id,
+      pid: process.pid,
+      incarnation,
+      state: 'running',
+      jailed: false,
+      thread: 'free',
+      executors: [],
+      cache: cache.statistics(),
+    })),
+  spares: () => [],
+  failedStarts: () => undefined,
+  coldStarts: () => 0,
+  pythonBytes: () => 0,
+  refresh: async () => undefined,
+  addWorker: workers.add,
+  drainWorker: workers.drain,
+  killWorker: workers.kill,
+});
 
 /** The cluster is closed when the current test ends. */
 export async function startTestCluster({
-  workers = 1,
-  firstWorker = 1,
+  workers,
+  firstWorker,
   eventCapacity,
   queueMs,
   isDistant = false,
@@ -213,34 +147,17 @@ export async function startTestCluster({
   const incarnation = await new Incarnations(ownStore).next('api');
   const eras = await Eras.load(ownStore, incarnation);
   await eras.begin(startedAtMs);
-  const roles = createServerRoles({
-    queueMs,
-    ports,
-    stores: new Map([[STORAGE, nodeStore]]),
+  const signer = await SessionTokenSigner.open(ownStore, eras);
+  const roles = await startMemoryRoles({
+    ...{ ports, transport, nodeStore, incarnation, queueMs, workers, firstWorker },
+    ...inIsolates(ports, signer.placeholderKey),
     codecOf: storedCodec,
-    incarnation,
+    wrap: isDistant ? distant : undefined,
     onStoreFailure: (_storage, cause) => {
       throw cause;
     },
-    renewWorkers: () => supervisor.renewWorkers(),
-    onDrained: (worker) => queueMicrotask(() => void supervisor.killWorker(worker)),
   });
-  const signer = await SessionTokenSigner.open(ownStore, eras);
-  const supervisor = inProcessSupervisor(hub, ports, roles.client, {
-    incarnation,
-    firstWorker,
-    storages: [STORAGE],
-    placeholderKey: signer.placeholderKey,
-  });
-  const all = isDistant ? roles.all.map(distant) : roles.all;
-  for (const role of all) transport.add(role);
-  await roles.start();
-  const joined = await Promise.all(Array.from({ length: workers }, () => supervisor.addWorker()));
-  const close = async (): Promise<void> => {
-    for (const role of all) transport.remove(role.address);
-    for (const { id } of supervisor.workers()) supervisor.killWorker(id);
-    for (const role of all) role.close();
-  };
+  const close = async (): Promise<void> => roles.close();
   atEnd(close);
   return {
     hub,
@@ -251,7 +168,7 @@ export async function startTestCluster({
     space: MAIN_SPACE,
     gateway: roles.client,
     startedAtMs,
-    supervisor,
+    supervisor: supervisorOf(roles.workers, incarnation),
     signer,
     eras,
     ownStore,
@@ -265,7 +182,7 @@ export async function startTestCluster({
     ...soleController({ router, whenLogged: () => hub.whenLogged() }),
     merges: { owner: 0, replica: 0 },
     refusedRequests: new RefusedRequests(),
-    whenWorkersJoined: async () => joined,
+    whenWorkersJoined: async () => undefined,
     close,
   };
 }

@@ -6,6 +6,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { EventRouter, type Machines, termStore } from '@stormglass/control';
+import { MemoryWorkers } from '@stormglass/control/memory';
 import { firstNumberOf, MAIN_SPACE } from '@stormglass/core';
 import {
   EngineClock,
@@ -34,7 +35,7 @@ import { Conditions } from '../data/conditions.ts';
 import { createLogWithImages } from '../adapters/cluster/cluster-image.ts';
 import { senderTo, TEST_SETTINGS, type TestApp } from './test-app.ts';
 import { testCalls } from './test-calls.ts';
-import { inProcessSupervisor } from './test-cluster.ts';
+import { inIsolates, supervisorOf } from './test-cluster.ts';
 import { RefusedRequests } from '../adapters/cluster/refused-requests.ts';
 
 const { logger } = TEST_SETTINGS;
@@ -78,7 +79,7 @@ async function joinCluster(engine: Engine) {
   const { transport, events } = hub;
   const ports = { clock, timers: nodeTimers, random: systemRandom(), transport, events };
   const merges = { owner: 0, replica: 0 };
-  const started: { supervisor?: ReturnType<typeof inProcessSupervisor> } = {};
+  const started: { workers?: MemoryWorkers } = {};
   const machine = createMachine({
     ...SETTINGS,
     onMerges: (role, writes) => {
@@ -91,7 +92,7 @@ async function joinCluster(engine: Engine) {
     address: `${HOST}:${links.port}`,
     onEngineTime: clock.follow,
     onController: term.resolve,
-    renewWorkers: async () => started.supervisor?.renewWorkers(),
+    renewWorkers: async () => started.workers?.renew(),
   });
   hub.relayWith(machine);
   const ready = await machine.start();
@@ -119,15 +120,16 @@ async function joinCluster(engine: Engine) {
     kill: nothing,
   };
   const founded = await readFounding(founding, machine.view().generation);
-  const supervisor = inProcessSupervisor(hub, ports, client, {
-    incarnation,
+  const workers = new MemoryWorkers({
+    ...{ ports, transport, client, incarnation },
+    ...inIsolates(ports, founded.signer.placeholderKey),
     firstWorker: firstNumberOf(id) + 1,
     storages: ring.nodes,
     machine: id,
     era: founding.era,
-    placeholderKey: founded.signer.placeholderKey,
   });
-  started.supervisor = supervisor;
+  started.workers = workers;
+  const supervisor = supervisorOf(workers, incarnation);
   const cluster: Cluster = {
     ...founded,
     ...{ client, ring, compactor, supervisor, machines, log, images },
@@ -147,7 +149,7 @@ async function joinCluster(engine: Engine) {
     close: async () => {
       await machine.leave();
       machine.close();
-      for (const worker of supervisor.workers()) supervisor.killWorker(worker.id);
+      workers.killAll();
       links.close();
     },
   };

@@ -1,10 +1,9 @@
 import type { Socket } from 'node:net';
-import { CausalKnowledge } from '@stormglass/runtime';
+import { CausalKnowledge, LinkTransport } from '@stormglass/runtime';
 import { describeTransportContract } from '@stormglass/runtime/testkit';
 import { afterEach, expect, test } from 'vitest';
 import { connectSockets } from '../testkit/connect-sockets.ts';
 import { FrameEncoder } from './framing.ts';
-import { LinkTransport } from './link-transport.ts';
 import { Link } from './link.ts';
 
 const disposals: (() => Promise<unknown>)[] = [];

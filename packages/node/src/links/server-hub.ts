@@ -15,16 +15,17 @@ import {
   Lane,
   type LinkFrame,
   type LinkFrameOf,
+  LinkTransport,
   PUSH_BACKLOG_BYTES_MAX,
   type RoleMessage,
   SentCauses,
   SERVER_SOURCE,
   type Source,
+  workerOfAddress,
 } from '@stormglass/runtime';
 import type { Log } from '../log.ts';
 import { inLaterTurn, turns } from '../turns.ts';
 import { BACKLOG_LENGTH_MAX, readEventLines } from './event-outbox.ts';
-import { LinkTransport, workerOfAddress } from './link-transport.ts';
 import type { Link } from './link.ts';
 
 /** Events are logged after this delay, so that replies go first. Viewers do not notice it. */

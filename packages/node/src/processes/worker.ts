@@ -10,17 +10,18 @@ import {
   type FunctionHost,
   type LinkFrame,
   type LinkFrameOf,
+  LinkTransport,
   PROTOCOL_VERSION,
   type Role,
   type RoleMessage,
   SCHEDULER,
+  workerOfAddress,
   type WorkerSetup,
   workerSource,
   type WorkerStats,
 } from '@stormglass/runtime';
 import { EngineClock } from '../engine-clock.ts';
 import { EventOutbox } from '../links/event-outbox.ts';
-import { LinkTransport, workerOfAddress } from '../links/link-transport.ts';
 import { PeerLinks } from '../links/peer-links.ts';
 import { failureOfRefused } from '../links/refused-message.ts';
 import { listenAt } from '../links/socket-directory.ts';

@@ -2,9 +2,9 @@
  * The promise of a 202: the invocation is durable, can be looked up from then on, succeeds, and takes effect
  * once and whole (ADR 31).
  */
+import { HISTORY_PREFIX } from '@stormglass/control/memory';
 import {
   type EffectsEntry,
-  HISTORY_PREFIX,
   type LookedUpEntry,
   type RequestedEntry,
 } from '../history/controller-entries.ts';

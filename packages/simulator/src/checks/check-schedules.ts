@@ -3,10 +3,10 @@
  * (docs/triggers.md#schedules).
  */
 import { isoTimeOf, parseTime } from '@stormglass/control';
+import { HISTORY_PREFIX } from '@stormglass/control/memory';
 import {
   type ControllerSavedEntry,
   type EffectsEntry,
-  HISTORY_PREFIX,
   type RequestedEntry,
   type ServiceCallEntry,
 } from '../history/controller-entries.ts';

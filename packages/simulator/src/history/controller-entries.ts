@@ -98,9 +98,6 @@ interface ClockSetEntry {
   readonly byMs: number;
 }
 
-/** The simulated history has one record for each run that has ended, under this and the run's id. */
-export const HISTORY_PREFIX = 'history/';
-
 /** The engine has taken a batch of the controller's store. */
 export interface ControllerSavedEntry {
   readonly kind: 'controller-saved';

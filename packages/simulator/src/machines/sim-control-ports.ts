@@ -1,14 +1,7 @@
 /**
  * The ports of `packages/control` on a simulated machine, but for its links and its history.
  */
-import type {
-  ControlCluster,
-  ControlPorts,
-  Endpoints,
-  RunMasking,
-  ValueCipher,
-} from '@stormglass/control';
-import { succeed } from '@stormglass/core';
+import type { ControlPorts } from '@stormglass/control';
 import { plainDataCodec, type Random } from '@stormglass/runtime';
 import type { EventQueue } from '../world/event-queue.ts';
 import { EXACT_CLOCK, simTimers, WallClock } from '../world/sim-clock.ts';
@@ -48,36 +41,3 @@ export function simControlPorts(
     onBug,
   };
 }
-
-const same = <T>(value: T): T => value;
-const nothing = (): undefined => undefined;
-
-export const NO_SIGNATURES: ControlCluster['signer'] = {
-  sign: same,
-  verify: same,
-  refusalOf: nothing,
-};
-
-export const NO_SECRETS: RunMasking = {
-  isReady: true,
-  whenReady: async () => undefined,
-  readable: undefined,
-  withPlaceholders: same,
-  beginRun: nothing,
-  endRun: nothing,
-  inArguments: (_id, args) => args,
-  inAnswer: same,
-  inJson: (_id, json) => json,
-  seal: same,
-  unseal: same,
-};
-
-export const NO_ENDPOINTS: Endpoints = {
-  open: async () => succeed(undefined),
-  reopen: async () => undefined,
-};
-
-export const NO_CIPHER: ValueCipher = {
-  encrypt: async (value) => succeed(new TextEncoder().encode(value)),
-  decrypt: async (bytes) => succeed(new TextDecoder().decode(bytes)),
-};

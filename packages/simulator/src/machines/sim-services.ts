@@ -14,6 +14,13 @@ import {
   type SpaceControl,
   termStore,
 } from '@stormglass/control';
+import {
+  MemoryHistory,
+  NO_CIPHER,
+  NO_ENDPOINTS,
+  NO_SECRETS,
+  NO_SIGNATURES,
+} from '@stormglass/control/memory';
 import { MAIN_SPACE } from '@stormglass/core';
 import {
   CONTROLLER,
@@ -23,8 +30,6 @@ import {
   type Store,
 } from '@stormglass/runtime';
 import type { SimLifetime } from '../world/sim-lifetime.ts';
-import { NO_CIPHER, NO_ENDPOINTS, NO_SECRETS, NO_SIGNATURES } from './sim-control-ports.ts';
-import { SimRunHistory } from './sim-history.ts';
 import { SimJointLog } from './sim-joint-log.ts';
 import type { SimLinksPort } from './sim-machine-links.ts';
 
@@ -85,7 +90,7 @@ export function machinesOf(options: MemberOptions): Machines {
 
 export class SimServices {
   readonly all: Services;
-  readonly history: SimRunHistory;
+  readonly history: MemoryHistory;
   readonly jointLog: SimJointLog | undefined;
   /** Whether the controller's services take requests. */
   isLeading = false;
@@ -104,7 +109,7 @@ export class SimServices {
       disk: NO_DISK,
       emit: nothing,
     };
-    const history = new SimRunHistory({
+    const history = new MemoryHistory({
       store: ownStore,
       timers: ports.timers,
       codec: ports.codecOf(String),

@@ -3,13 +3,9 @@
  * over a link. A message without a live recipient is dropped and counted.
  */
 import { assert, type WorkerId } from '@stormglass/core';
-import {
-  type Address,
-  parseAddress,
-  type Role,
-  type RoleMessage,
-  type Transport,
-} from '@stormglass/runtime';
+import type { Address, Role, Transport } from '../ports/transport.ts';
+import { parseAddress } from '../protocol/address.ts';
+import type { RoleMessage } from '../protocol/role-message.ts';
 
 /** Limit on nested deliveries. Deeper ones are queued, so a long chain cannot overflow the stack. */
 const DEPTH_MAX = 64;

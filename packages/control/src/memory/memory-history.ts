@@ -1,20 +1,16 @@
 /**
- * The history of runs in a simulated cluster. Like the server's, it shows a run at once, and saves it in the
- * controller's store a moment later. It keeps no events, and its lists know only the filter of the status.
+ * The history of runs in the simulator and in a server in memory. Like the real one, it shows a run at once, and
+ * saves it in the controller's store a moment later. It keeps no events, and its lists filter only by status.
  */
-import {
-  type ClosedRuns,
-  type HistoryPort,
-  parseRuns,
-  RECORD_SEPARATOR,
-  type RunFilter,
-  type RunQueries,
-  type RunRecord,
-  runText,
-} from '@stormglass/control';
 import { type InvocationId, oneAtATime } from '@stormglass/core';
 import { type Codec, ignoreRefusal, type Store, type Timers } from '@stormglass/runtime';
-import { HISTORY_PREFIX } from '../history/controller-entries.ts';
+import type { RunFilter } from '../ports/run-filter.ts';
+import type { HistoryPort, RunQueries } from '../ports/run-history.ts';
+import type { ClosedRuns } from '../protocol/closed-batches.ts';
+import { parseRuns, RECORD_SEPARATOR, type RunRecord, runText } from '../protocol/run-record.ts';
+
+/** This history has one record for each run that has ended, under this and the run's id. */
+export const HISTORY_PREFIX = 'history/';
 
 const BLOCK_DELAY_MS = 100;
 const NO_BOUNDS = {
@@ -22,7 +18,7 @@ const NO_BOUNDS = {
   ...{ minStartedMs: 0, maxStartedMs: 0, maxDurationUs: 0 },
 };
 
-export interface SimHistoryOptions {
+export interface MemoryHistoryOptions {
   readonly store: Store;
   readonly timers: Timers;
   readonly codec: Codec<string>;
@@ -30,22 +26,22 @@ export interface SimHistoryOptions {
   readonly onRecorded: (ids: readonly InvocationId[]) => void;
 }
 
-const notSimulated = (): never => {
-  throw new Error('The simulated history cannot answer this query');
+const notKept = (): never => {
+  throw new Error('The history in memory cannot answer this query');
 };
 
-export class SimRunHistory implements HistoryPort {
+export class MemoryHistory implements HistoryPort {
   isRecording = false;
   isFailing = false;
   lastOrdinal = 0;
   /** The records that were added one by one. */
   runsHandled = 0;
-  readonly #options: SimHistoryOptions;
+  readonly #options: MemoryHistoryOptions;
   readonly #runs = new Map<InvocationId, RunRecord>();
   readonly #block: RunRecord[] = [];
   readonly #inTurn = oneAtATime();
 
-  constructor(options: SimHistoryOptions) {
+  constructor(options: MemoryHistoryOptions) {
     this.#options = options;
   }
 
@@ -117,12 +113,12 @@ export class SimRunHistory implements HistoryPort {
       runs: [...this.#runs.values()].filter(this.matcherOf(filter)),
       reached: 0,
     }),
-    count: notSimulated,
-    failures: notSimulated,
-    latest: notSimulated,
-    programs: notSimulated,
-    marks: notSimulated,
-    pin: notSimulated,
+    count: notKept,
+    failures: notKept,
+    latest: notKept,
+    programs: notKept,
+    marks: notKept,
+    pin: notKept,
   };
 
   #write(): Promise<void> {

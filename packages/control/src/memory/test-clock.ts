@@ -2,11 +2,7 @@
  * The time of a server in memory. It stands still unless the test waits for something that needs it, and
  * never moves while a function or a mock is at work.
  */
-import type { TestTime } from '@stormglass/functions/testing';
 import type { Cancel, Timers } from '@stormglass/runtime';
-
-// A test may replace the global one.
-const { setImmediate } = globalThis;
 
 /**
  * A skip ends this long before the next due time. The services look at the clock at least every ten seconds,
@@ -37,9 +33,10 @@ interface Activity {
   readonly nextDueMs: () => Promise<number>;
 }
 
-export class TestClock implements TestTime, Timers {
+export class TestClock implements Timers {
   activity: Activity = { isBusy: () => false, nextDueMs: async () => Infinity };
   readonly #startMs: number;
+  readonly #setImmediate: (callback: () => void) => unknown;
   /** The latest first, so that the next is at the end. */
   readonly #timers: Timer[] = [];
   #steps: (() => void)[] = [];
@@ -50,8 +47,9 @@ export class TestClock implements TestTime, Timers {
   #onChange: (() => void) | undefined;
   #failure: { readonly error: unknown } | undefined;
 
-  constructor(startMs: number) {
+  constructor(startMs: number, setImmediate: (callback: () => void) => unknown) {
     this.#startMs = startMs;
+    this.#setImmediate = setImmediate;
   }
 
   readonly nowUs = (): number => this.#nowUs;
@@ -75,6 +73,7 @@ export class TestClock implements TestTime, Timers {
 
   readonly atTurnEnd = this.inLaterTurn;
 
+  /** Keeps the clock from moving, until the returned function is called. */
   readonly hold = (): (() => void) => {
     const hold = {};
     this.#holds.add(hold);
@@ -115,7 +114,7 @@ export class TestClock implements TestTime, Timers {
     try {
       while (this.#waiters.size > 0) {
         // Every promise that can settle does so before this.
-        await new Promise((resolve) => setImmediate(resolve));
+        await new Promise<void>((resolve) => void this.#setImmediate(resolve));
         if (this.#runDue() || this.#releaseWaiters() || (await this.#move())) continue;
         if (this.#waiters.size > 0)
           await new Promise<void>((resolve) => (this.#onChange = resolve));

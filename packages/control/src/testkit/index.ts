@@ -1,0 +1,2 @@
+export { ManualClock, untilIdle } from './manual-clock.ts';
+export { makeTestService } from './test-service.ts';
