@@ -23,7 +23,7 @@ interface Trace extends Pick<InvocationStatus, 'status' | 'waits'> {
   readonly missing?: string;
 }
 
-type Get = <Body>(path: string) => Promise<{ readonly status: number; readonly body: Body }>;
+type Get = (path: string) => Promise<{ readonly status: number; readonly body: unknown }>;
 
 /** Whether a run that has ended or is suspended has the event that says so. All its causes come before it. */
 function isLogged({ status, waits, events, missing }: Trace): boolean {
@@ -104,8 +104,8 @@ export class Barrier {
   }
 
   async #read<Body>(path: string): Promise<Body> {
-    const { status, body } = await this.#get<Body>(this.#path + path);
+    const { status, body } = await this.#get(this.#path + path);
     if (status !== 200) throw new Error(`GET ${this.#path}${path}: ${JSON.stringify(body)}`);
-    return body;
+    return body as Body;
   }
 }
