@@ -1,5 +1,5 @@
 /** The commands of docs/cli.md against a real server. Rules for folders are tested beside their code. */
-import { renameSync } from 'node:fs';
+import { renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import * as sdk from '@stormglass/client';
 import { ApiDriver } from '../drivers/api-driver.ts';
@@ -100,19 +100,12 @@ test('projects share a space, and runs are listed, retried and cancelled', async
   const start = async () => (await run('invoke', 'order')).stdout.trim();
   const [failed, waiting] = await Promise.all([start(), start()]);
   await run('resume', failed, 'ok');
-  writeFiles(shop, { 'functions/ship.js': 'export default () => "shipped"', 'trigger/t.json': {} });
+  writeFiles(shop, { 'functions/ship.js': 'export default () => "shipped"' });
   await expect
     .poll(() => json('runs', 'order', '--status', 'failed'))
     .toMatchObject([{ invocation: failed }]);
-  expect(
-    await Promise.all([
-      run('deploy', blog),
-      run('deploy', shop, '--prune'),
-      run('retry', failed, 'none'),
-    ]),
-  ).toMatchObject([
+  expect(await Promise.all([run('deploy', blog), run('retry', failed, 'none')])).toMatchObject([
     { code: 2, stderr: expect.stringContaining('--env live') },
-    { code: 2, stderr: expect.stringMatching(/^trigger: /u) },
     {
       code: 1,
       stdout: expect.stringContaining('no label'),
@@ -121,7 +114,12 @@ test('projects share a space, and runs are listed, retried and cancelled', async
   ]);
   expect((await run('deploy', shop)).stderr).toContain('dags/order: 1 waiting run');
   expect(await json('deploy', blog, '--env', 'live', '--prune')).toEqual([
-    { created: ['functions/post'], updated: [], unchanged: [] },
+    {
+      created: ['functions/post'],
+      updated: [],
+      unchanged: [],
+      spared: ['functions/ship', 'dags/order'].map((name) => ({ name, project: 'shop' })),
+    },
   ]);
   expect((await run('retry', '--all', '--dry-run')).stdout).toContain('1 run would be retried');
   expect(await json('cancel', '--all')).toMatchObject([
@@ -149,6 +147,44 @@ test('projects share a space, and runs are listed, retried and cancelled', async
     detail: expect.stringContaining('cleans up'),
   });
   expect(await json('cancel', cleanUp.invocation)).toMatchObject([{ outcome: 'cancelled' }]);
+});
+
+test('helpers do not stop a deploy, and a prune says what it protects and leaves', async ({
+  server,
+  api,
+  unique,
+}) => {
+  const space = unique('prune');
+  await sdk.unwrap(sdk.putSpace(api.client, space));
+  const folder = test.info().outputPath('shop');
+  const env = { STORMGLASS_URL: server.url, STORMGLASS_SPACE: space };
+  const prune = () => startCommand(['deploy', folder, '--prune'], env).ended;
+  const source = 'export default () => 1';
+  writeFiles(folder, {
+    'package.json': { name: 'shop' },
+    ...{ 'functions/one.js': source, 'functions/old.js': source, 'functions/kept.js': source },
+    'functions/one.py': 'def main(): return 2',
+    'functions/make_fixtures.py': 'print("fixtures")',
+    'functions/build.sh': 'true',
+    'triggers/yearly.json': { function: 'one', schedule: { cron: '@yearly' } },
+  });
+  expect(await prune()).toMatchObject({
+    code: 0,
+    stderr: expect.stringMatching(/build\.sh is not.*make_fixtures\.py is not.*one\.py is not/su),
+  });
+  renameSync(join(folder, 'triggers'), join(folder, 'trigger'));
+  expect(await prune()).toMatchObject({ code: 2, stderr: expect.stringMatching(/^trigger: /u) });
+  renameSync(join(folder, 'trigger'), join(folder, 'triggers'));
+  rmSync(join(folder, 'functions/old.js'));
+  expect(await prune()).toMatchObject({
+    code: 0,
+    stdout: expect.stringMatching(/deleted +functions\/old/u),
+  });
+  rmSync(join(folder, 'functions/kept.js'));
+  writeFiles(folder, { 'package.json': { name: 'store' } });
+  expect((await prune()).stderr).toContain(
+    'leaves what the project shop has deployed: functions/kept.',
+  );
 });
 
 test('deploy --watch and logs -f outlast mistakes and a restart', async ({ ownServer }) => {

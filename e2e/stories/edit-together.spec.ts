@@ -139,7 +139,10 @@ test('what is saved or deleted elsewhere is never lost unseen', async ({
     await studio.startEmpty();
     await studio.openFunction(saved.pair);
     await page.getByTestId('function-menu').click();
+    const caller = `${saved.pair}_caller`;
+    await api.putFunction(caller, `export default (cloud) => cloud.invoke('${saved.pair}')`);
     await page.getByRole('menuitem', { name: 'Delete the function…' }).click();
+    await expect(page.getByTestId('callers')).toContainText(`The function ${caller} calls`);
     await api.putFunction(saved.pair, returning('new'));
     await studio.answer('Delete function');
     await studio.expectSideBySide('new', PAIR_SOURCE);

@@ -29,6 +29,11 @@ const FLOW = {
   },
 };
 
+test('a Python helper among the functions is left out, as by a deploy', async () => {
+  const helper = { 'functions/make_fixtures.py': 'print("fixtures")' };
+  assert.equal((await call('export default () => 1', undefined, helper)).result, 1);
+});
+
 test('a failed segment commits nothing, and a retry repeats it with the same key', async () => {
   const keys = [];
   function check({ key }, cloud) {

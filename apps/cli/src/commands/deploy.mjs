@@ -16,6 +16,7 @@ import {
 import { LISTS, SETTINGS_FILE } from '../folder/folder-layout.mjs';
 import { FolderReader } from '../folder/folder-reader.mjs';
 import { USUAL_TARGET } from '../folder/markers.mjs';
+import { namesMeantBy } from '../folder/passed-over.mjs';
 import { endOnSignal, print, remark, report } from '../base/output.mjs';
 import { FolderBundle } from '../folder/read-folder.mjs';
 import { DRY_RUN, post, printOutcomes, remarksOn, tell } from './send-bundle.mjs';
@@ -58,40 +59,92 @@ function checkEnvironment({ server, options }, reader) {
 }
 
 /**
+ * @param {CommandCall} call
+ * @param {string} bundle JSON text
+ * @param {string | undefined} project
+ * @param {boolean} [isTrial] a dry run that the user has not asked for
+ */
+async function postDeploy(call, bundle, project, isTrial = false) {
+  const query = isTrial ? { dryRun: 'true' } : {};
+  const { prune } = call.options;
+  const choices = { onConflict: 'replace', enableTriggers: true, deploy: true, prune };
+  try {
+    return await post(call, '/bundles', withFields(bundle, { ...choices, project }), query);
+  } catch (error) {
+    if (!knowsNoProjects(error)) throw error;
+    if (prune && !isTrial)
+      await remark(
+        `${NO_PROJECTS}, so --prune also deletes what other projects have deployed. \`stormglass rollback\` takes a deploy back.`,
+      );
+    return post(call, '/bundles', withFields(bundle, choices), query);
+  }
+}
+
+/**
  * The server would take a definition that was passed over for one to delete.
  *
+ * @param {CommandCall} call
+ * @param {FolderReader} reader
  * @param {FolderBundle} bundle
  */
-function checkPrune({ missedDefinitions }) {
-  const [first, ...more] = missedDefinitions;
+async function checkPrune(call, reader, { missedDefinitions, text }) {
+  if (missedDefinitions.length === 0) return;
+  const { deleted = [] } = await postDeploy(call, text, projectOf(reader), true);
+  const [first, ...more] = missedDefinitions
+    .map((one) => ({ ...one, names: namesMeantBy(reader, one.file, deleted) }))
+    .filter(({ names }) => names.length > 0);
   if (first === undefined) return;
   const others =
     more.length === 0 ? '' : ` The same goes for ${more.map(({ file }) => file).join(', ')}.`;
   throw unreadable(
-    `This would be passed over: ${first.reason}.${others} --prune could delete what it defines, so nothing was deployed. Correct that, or move it away.`,
+    `This would be passed over: ${first.reason}.${others} --prune could delete what it defines (${first.names.join(', ')}), so nothing was deployed. Correct that, or move it away.`,
     { file: first.file },
   );
 }
 
 /**
+ * Whether the server has a Python function of this name, whose file is then no helper.
+ *
  * @param {CommandCall} call
- * @param {string} bundle JSON text
- * @param {string | undefined} project
+ * @param {string} name
  */
-async function postDeploy(call, bundle, project) {
-  const { prune } = call.options;
-  const choices = { onConflict: 'replace', enableTriggers: true, deploy: true, prune };
+async function hasInPython({ server }, name) {
   try {
-    return await post(call, '/bundles', withFields(bundle, { ...choices, project }));
+    /** @type {{ language: string }} */
+    const { language } = await server.get(`/functions/${encodeURIComponent(name)}`);
+    return language === 'python';
   } catch (error) {
-    if (!knowsNoProjects(error)) throw error;
-    if (prune)
-      await remark(
-        `${NO_PROJECTS}, so --prune also deletes what other projects have deployed. \`stormglass rollback\` takes a deploy back.`,
-      );
-    return post(call, '/bundles', withFields(bundle, choices));
+    if (failureOf(error).exitCode !== EXIT_CODES.refused) throw error;
+    return false;
   }
 }
+
+/**
+ * Deploys the bundle, without the Python files that turn out to be helpers.
+ *
+ * @param {CommandCall} call
+ * @param {FolderReader} reader
+ * @param {FolderBundle} bundle
+ * @returns {ReturnType<typeof post>}
+ */
+async function send(call, reader, bundle) {
+  try {
+    if (call.options.prune) await checkPrune(call, reader, bundle);
+    return await postDeploy(call, bundle.text, projectOf(reader));
+  } catch (error) {
+    const { exitCode, problem } = failureOf(error);
+    const { function: name = '' } = problem;
+    const mayGo = exitCode === EXIT_CODES.refused && bundle.mayBeHelper(name);
+    if (!mayGo || (await hasInPython(call, name)) || !bundle.leaveOut(problem)) throw error;
+    return send(call, reader, bundle);
+  }
+}
+
+/** @param {FolderBundle} bundle */
+const remarksOnFolder = ({ passedOver, remarks }) => [
+  ...passedOver.map(({ file, reason }) => `${file} is not deployed: ${reason}.`),
+  ...remarks,
+];
 
 /** @param {FolderBundle['unverified'][number]} unverified */
 function remarkOnUnverified({ packages, reason }) {
@@ -126,24 +179,20 @@ async function readBundle({ server, options }, reader) {
 async function deployOnce(call, reader, told) {
   const { options } = call;
   const bundle = await readBundle(call, reader);
-  const { passedOver, unverified } = bundle;
   checkEnvironment(call, reader);
-  if (options.prune) checkPrune(bundle);
-  const ofFolder = [
-    ...passedOver.map(({ file, reason }) => `${file} is not deployed: ${reason}.`),
-    ...bundle.remarks,
-  ];
+  for (const [name, failure] of bundle.unread) if (await hasInPython(call, name)) throw failure;
   /** @param {readonly string[]} sentences */
   const remarkNew = async (sentences) => {
     for (const sentence of sentences) if (told?.includes(sentence) !== true) await remark(sentence);
   };
-  const answer = await postDeploy(call, bundle.text, projectOf(reader)).catch(async (error) => {
+  const answer = await send(call, reader, bundle).catch(async (error) => {
     const { exitCode, problem } = failureOf(error);
     if (exitCode !== EXIT_CODES.refused) throw error;
     // A file that was passed over may be what the refusal misses.
-    if (!options.watch) await remarkNew(ofFolder);
+    if (!options.watch) await remarkNew(remarksOnFolder(bundle));
     throw new CommandFailure(exitCode, bundle.locate(problem));
   });
+  const { passedOver, unverified } = bundle;
   if (options.json) {
     const own = Object.entries({ passedOver, unverified, remarks: bundle.remarks }).filter(
       ([, list]) => list.length > 0,
@@ -153,7 +202,7 @@ async function deployOnce(call, reader, told) {
   }
   await printOutcomes(call, answer, told === undefined);
   const remarks = [
-    ...ofFolder,
+    ...remarksOnFolder(bundle),
     ...unverified.map(remarkOnUnverified),
     ...remarksOn(call, answer, (one) => bundle.pathOf(one.function, one.file)),
   ];

@@ -22,6 +22,7 @@ import { withFields } from '../base/user-text.mjs';
  * @property {{ dag: string, detail: string }[]} [dagWarnings]
  * @property {string} [project]
  * @property {{ name: string, project: string }[]} [takenOver]
+ * @property {{ name: string, project: string }[]} [spared]
  * @property {WaitingRuns[]} [waitingRuns]
  * @typedef {{ name: string, suspended: number, starts: number, unfitStarts: number }} WaitingRuns
  * @typedef {{ function: string, detail: string, file?: string, line?: number, column?: number }} Warning
@@ -67,6 +68,20 @@ function remarksOnWaiting({ name, suspended, starts, unfitStarts }) {
 }
 
 /**
+ * A folder whose package has got another name is another project, and its user may not know.
+ *
+ * @param {NonNullable<BundleImported['spared']>} spared
+ */
+const remarksOnSpared = (spared) =>
+  Array.from(new Set(spared.map(({ project }) => project)), (project) => {
+    const names = spared.flatMap((one) => (one.project === project ? one.name : []));
+    return (
+      `--prune leaves what the project ${project} has deployed: ${names.join(', ')}. ` +
+      `If that is a former name of this folder, prune once with "project": ${JSON.stringify(project)} in stormglass.json.`
+    );
+  });
+
+/**
  * The sentences about all that needs the user's attention.
  *
  * @param {import('./command-call.mjs').CommandCall} call
@@ -106,6 +121,7 @@ export function remarksOn({ server: { address, space }, options }, answer, pathO
       ({ name, project }) =>
         `${name} was of the project ${project}, and this deploy takes it over.`,
     ),
+    ...remarksOnSpared(answer.spared ?? []),
     ...(answer.waitingRuns ?? []).flatMap(remarksOnWaiting),
     ...breaks.map((name) => `The new parameters do not fit the DAG ${name}.`),
     ...missingSecrets.map(

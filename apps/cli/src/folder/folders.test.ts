@@ -13,6 +13,7 @@ import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { readCall } from '../commands/command-call.mjs';
 import { FolderReader } from './folder-reader.mjs';
+import { namesMeantBy } from './passed-over.mjs';
 import { planFolder } from './plan-folder.mjs';
 import { FolderBundle } from './read-folder.mjs';
 import { writeFolder } from './write-folder.mjs';
@@ -334,6 +335,48 @@ test('a prune is stopped by what may be a definition, and not by code that nothi
     'lib/unused.js': F,
   });
   expect(bundleIn(folder).missedDefinitions.map(({ file }) => file)).toEqual(missed);
+});
+
+test.each([
+  ['functions/build.sh', []],
+  ['functions/Page.tsx', ['functions/page']],
+  ['functions/pay/main.js', ['functions/pay']],
+  ['dags/old/pay.v2.yaml', ['dags/pay']],
+  ['trigger', ['triggers/t']],
+  ['stormglass.yaml', ['functions/page', 'functions/pay']],
+])('%s protects %j from a prune', (file, expected) => {
+  const reader = new FolderReader(folderWith({ 'trigger/t.json': '{}' }));
+  const deleted = ['functions/page', 'functions/pay', 'dags/pay', 'triggers/t'];
+  expect(namesMeantBy(reader, file, deleted)).toEqual(expected);
+});
+
+test('a Python file beside scripts is left out if it is no function, unless something names it', () => {
+  const folder = folderWith({
+    'functions/one.js': `export default (cloud) => cloud.invoke("called")`,
+    'functions/one.py': 'def main(): pass',
+    'functions/empty.py': '',
+    'functions/latin.py': Buffer.from('# caf\xe9', 'latin1'),
+    ...Object.fromEntries(
+      ['fixtures', 'called', 'node', 'set'].map((name) => [`functions/${name}.py`, 'print(1)']),
+    ),
+    'dags/d.json': '{"nodes": [{"id": "a", "function": "node"}]}',
+    'stormglass.json': '{"functions": {"set": {}}}',
+  });
+  const bundle = bundleIn(folder);
+  const refusal = { type: 'unsupported-signature', detail: 'There is no function.' };
+  expect(bundle.leaveOut({ ...refusal, type: 'syntax-error', function: 'fixtures' })).toBe(false);
+  const names = ['one', 'fixtures', 'called', 'node', 'set'];
+  expect(names.filter((name) => bundle.leaveOut({ ...refusal, function: name }))).toEqual([
+    'fixtures',
+  ]);
+  expect(bundle.passedOver).toEqual([
+    { file: 'functions/empty.py', reason: expect.stringContaining('is empty') },
+    { file: 'functions/fixtures.py', reason: expect.stringContaining('There is no function') },
+    { file: 'functions/latin.py', reason: expect.stringContaining('does not run as a function') },
+    { file: 'functions/one.py', reason: 'functions/one.js has its name' },
+  ]);
+  expect(planFolder(new FolderReader(folder), JSON.parse(bundle.text)).replaced).toEqual([]);
+  expect(() => bundleIn(folderWith({ 'functions/empty.py': '' }))).toThrow('is empty');
 });
 
 const WITH_ENVIRONMENTS = {

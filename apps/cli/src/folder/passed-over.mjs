@@ -72,6 +72,24 @@ export function mayDefine(reader, file, entries) {
 }
 
 /**
+ * Those of the server's names that a file would define if it were not passed over.
+ *
+ * @param {FolderReader} reader
+ * @param {string} file
+ * @param {readonly string[]} names such as `functions/charge`
+ */
+export function namesMeantBy(reader, file, names) {
+  const [top = '', ...below] = file.split('/');
+  // Settings may give any function its "main", and a folder may have any name of its list.
+  const list = below.length > 0 ? top : (listMeantBy(reader, top) ?? 'functions');
+  const stems = below.map((part) => part.replace(/\..*/u, '').toLowerCase());
+  return names.filter((path) => {
+    const [own, name = ''] = path.split('/');
+    return own === list && (below.length === 0 || stems.includes(name.toLowerCase()));
+  });
+}
+
+/**
  * @param {FolderReader} reader
  * @param {ReadonlySet<string>} used the paths that the deploy sends
  * @returns {{ file: string, reason: string }[]}

@@ -233,8 +233,11 @@ export function planFolder(reader, { functions, dags, triggers }, environment) {
   }
   for (const [list, items] of Object.entries({ dags, triggers }))
     for (const { name, ...body } of items) files.set(`${list}/${name}.json`, jsonFile(body));
-  const replaced = functions
-    .flatMap(({ name }) => entryPathsOf(name))
-    .filter((path) => !files.has(path) && reader.kindOf(path) === 'file');
+  const replaced = functions.flatMap(({ name }) => {
+    const present = entryPathsOf(name).filter((path) => reader.kindOf(path) === 'file');
+    // A Python file beside a script of its name is not that function's source.
+    const scripts = present.filter((path) => languageOf(path) !== 'python');
+    return (scripts.length > 0 ? scripts : present).filter((path) => !files.has(path));
+  });
   return { files, replaced };
 }

@@ -1,6 +1,6 @@
 // Makes a bundle of a folder, and finds the file and line that a refusal of that bundle means.
 import { posix } from 'node:path';
-import { unreadable } from '../base/command-failure.mjs';
+import { CommandFailure, unreadable } from '../base/command-failure.mjs';
 import { functionAt, languageOf, LISTS, SETTINGS_FILE } from './folder-layout.mjs';
 import { FunctionImports, resolversOf, tableOf } from './imports.mjs';
 import { whyNoIntegrity } from './lock-files.mjs';
@@ -16,8 +16,11 @@ import { isObject, placeAt, withFields, wrongFieldOf } from '../base/user-text.m
  * @typedef {import('./settings.mjs').FunctionSettings} Settings
  */
 
+/** @param {string} path */
+const isPython = (path) => languageOf(path) === 'python';
+
 /**
- * The path of each function's source, by name.
+ * The path of each function's source, by name. A script wins over a Python file of its name.
  *
  * @param {FolderReader} reader
  * @param {Settings} settings
@@ -29,8 +32,10 @@ function findEntries(reader, settings) {
     const name = functionAt(path);
     if (name === undefined || reader.kindOf(path) !== 'file') continue;
     if (settings.get(name)?.['main'] !== undefined) continue;
-    if (entries.has(name)) {
-      const detail = `${entries.get(name)} is the function ${name} too. Remove or rename one.`;
+    const rival = entries.get(name);
+    if (rival !== undefined && isPython(path) && !isPython(rival)) continue;
+    if (rival !== undefined && isPython(path) === isPython(rival)) {
+      const detail = `${rival} is the function ${name} too. Remove or rename one.`;
       throw unreadable(detail, { file: path });
     }
     entries.set(name, path);
@@ -66,12 +71,16 @@ export class FolderBundle {
   /** @type {Map<string, PythonFiles>} */
   #python = new Map();
   #target;
-  /** @type {Set<string>} The paths of the files that are sent. */
-  #used = new Set();
+  /** @type {Map<string, string>} The functions that are sent, as JSON text, by name. */
+  #functions = new Map();
+  /** @type {Map<string, string>} The texts of the DAGs and triggers, by path. */
+  #bodies = new Map();
+  /** @type {Map<string, string>} By path, why a Python file is no function. */
+  #helpers = new Map();
+  /** @type {Map<string, CommandFailure>} By name, the Python files that were left out as they were read. */
+  unread = new Map();
   /** @type {string[][]} The paths in stormglass.json of the variables of all functions; the last wins. */
   #sharedEnvs = [['env']];
-  /** @type {Record<string, string[]>} The items of each list, as JSON text. */
-  lists;
 
   /**
    * @param {FolderReader} reader
@@ -96,17 +105,75 @@ export class FolderBundle {
       ]);
     this.#entries = findEntries(reader, this.#settings);
     const resolvers = resolversOf(reader);
-    this.lists = {
-      functions: Array.from(this.#entries, ([name, entry]) =>
-        JSON.stringify(this.#functionOf(name, entry, resolvers)),
-      ),
-      dags: this.#bodiesIn('dags'),
-      triggers: this.#bodiesIn('triggers'),
+    for (const [name, entry] of this.#entries) {
+      try {
+        this.#functions.set(name, JSON.stringify(this.#functionOf(name, entry, resolvers)));
+      } catch (error) {
+        if (!(error instanceof CommandFailure) || !isPython(entry)) throw error;
+        this.unread.set(name, error);
+      }
+    }
+    this.#readBodiesIn('dags');
+    this.#readBodiesIn('triggers');
+    for (const [name, error] of this.unread)
+      if (!this.leaveOut({ ...error.problem, function: name })) throw error;
+  }
+
+  /** @returns {Record<string, string[]>} the items of each list, as JSON text */
+  get lists() {
+    /** @param {string} list */
+    const bodiesIn = (list) =>
+      [...this.#bodies].flatMap(([path, text]) => (path.startsWith(`${list}/`) ? text : []));
+    return {
+      functions: [...this.#functions.values()],
+      dags: bodiesIn('dags'),
+      triggers: bodiesIn('triggers'),
     };
   }
 
+  /**
+   * Whether a Python file may be a helper of a folder of scripts, such as one that makes fixtures. Only its
+   * place says that it is a function, and that place was free for such files before Python could run.
+   *
+   * @param {string} name
+   */
+  mayBeHelper(name) {
+    const paths = [...this.#entries.values()];
+    if (!isPython(this.#entries.get(name) ?? '') || paths.every(isPython)) return false;
+    const others = [...this.#functions].flatMap(([one, text]) => (one === name ? [] : text));
+    const texts = [...others, ...this.#bodies.values()];
+    const spellings = [`'${name}'`, `"${name}"`, `\\"${name}\\"`, `\`${name}\``];
+    return (
+      !this.#settings.has(name) &&
+      !texts.some((text) => spellings.some((one) => text.includes(one)))
+    );
+  }
+
+  /**
+   * Leaves out the file that a refusal is about, if that may be a helper. Returns whether it has.
+   *
+   * @param {Problem} problem
+   */
+  leaveOut({ type, function: name = '', dag, trigger, detail }) {
+    // A helper that has ever run has no syntax error.
+    if (type === 'syntax-error' || (dag ?? trigger) !== undefined || !this.mayBeHelper(name))
+      return false;
+    const said = detail.replace(/\.$/u, '');
+    this.#helpers.set(this.#entries.get(name) ?? '', `it does not run as a function (${said})`);
+    for (const table of [this.#entries, this.#functions, this.#python]) table.delete(name);
+    return true;
+  }
+
   get passedOver() {
-    return findPassedOver(this.#reader, this.#used);
+    const sent = [...this.#imports.values(), ...this.#python.values()].flatMap((one) =>
+      ['', ...one.files.keys()].map((file) => one.pathOf(file)),
+    );
+    return findPassedOver(this.#reader, new Set([...sent, ...this.#bodies.keys()])).map((one) => {
+      const { file } = one;
+      const rival = isPython(file) ? this.#entries.get(functionAt(file) ?? '') : undefined;
+      const reason = rival === undefined ? this.#helpers.get(file) : `${rival} has its name`;
+      return reason === undefined ? one : { file, reason };
+    });
   }
 
   /** Those of `passedOver` that may be meant as a function, a DAG or a trigger. */
@@ -145,7 +212,9 @@ export class FolderBundle {
 
   /** The bundle as JSON. */
   get text() {
-    const lists = LISTS.map((list) => `"${list}":[${this.lists[list]?.join(',')}]`);
+    const lists = Object.entries(this.lists).map(
+      ([list, items]) => `"${list}":[${items.join(',')}]`,
+    );
     return `{"stormglass":1,${lists.join(',')}}`;
   }
 
@@ -169,7 +238,6 @@ export class FolderBundle {
         : new FunctionImports(resolvers, entry, { packages, project });
     if (imports instanceof PythonFiles) this.#python.set(name, imports);
     else this.#imports.set(name, imports);
-    for (const file of ['', ...imports.files.keys()]) this.#used.add(imports.pathOf(file));
     return {
       name,
       source,
@@ -197,16 +265,16 @@ export class FolderBundle {
   }
 
   /** @param {string} list */
-  #bodiesIn(list) {
+  #readBodiesIn(list) {
     const reader = this.#reader;
-    return reader
-      .list(list)
-      .filter((path) => path.endsWith('.json') && reader.kindOf(path) === 'file')
-      .map((path) => {
-        reader.object(path);
-        this.#used.add(path);
-        return withFields(reader.text(path), { name: posix.basename(path, '.json') });
-      });
+    for (const path of reader.list(list)) {
+      if (!path.endsWith('.json') || reader.kindOf(path) !== 'file') continue;
+      reader.object(path);
+      this.#bodies.set(
+        path,
+        withFields(reader.text(path), { name: posix.basename(path, '.json') }),
+      );
+    }
   }
 
   /**

@@ -5,7 +5,12 @@ import { isIP } from 'node:net';
 import { totalmem } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { originOf } from '@stormglass/control';
-import { LABEL_PATTERN, type Labels, WORKERS_PER_MACHINE_MAX } from '@stormglass/core';
+import {
+  LABEL_PATTERN,
+  type Labels,
+  START_LIMITS,
+  WORKERS_PER_MACHINE_MAX,
+} from '@stormglass/core';
 import type { ProxySettings } from '@stormglass/outbound';
 import { QUEUE_MS_DEFAULT } from '@stormglass/runtime/limits';
 import * as z from 'zod';
@@ -133,6 +138,11 @@ const environment = z.object({
    */
   QUEUE_MS: z.coerce.number().int().min(1).max(QUEUE_MS_MAX).default(QUEUE_MS_DEFAULT),
   /**
+   * The runs that one cause may lead to, through `cloud.start` or key triggers, of a function, DAG or trigger
+   * that has led to them. Further ones fail. Default 100,000.
+   */
+  REPEATS_MAX: z.coerce.number().int().min(1).default(START_LIMITS.repeatsMax),
+  /**
    * How much the structured log on standard error says. Default `warn` on a terminal, else `info`.
    */
   LOG_LEVEL: z.enum(['fatal', 'error', 'warn', 'info', 'debug', 'trace', 'silent']).optional(),
@@ -246,6 +256,7 @@ export interface Config {
   readonly hotKeyWrites: number;
   readonly attemptTimeoutMs: number;
   readonly queueMs: number;
+  readonly repeatsMax: number;
   readonly logLevel: string | undefined;
   readonly hasPreviews: boolean;
   readonly arePackagesOffline: boolean;
@@ -385,6 +396,7 @@ export function readConfig(variables: NodeJS.ProcessEnv): ConfigResult {
     hotKeyWrites: values.HOT_KEY_WRITES ?? (engine === undefined ? 0 : HOT_KEY_WRITES_DEFAULT),
     attemptTimeoutMs: values.ATTEMPT_TIMEOUT_MS,
     queueMs: values.QUEUE_MS,
+    repeatsMax: values.REPEATS_MAX,
     logLevel: values.LOG_LEVEL,
     hasPreviews: values.PREVIEWS === 'on',
     arePackagesOffline: values.PACKAGES === 'offline',

@@ -15,7 +15,7 @@ import {
   ServiceList,
   type SpaceControl,
 } from '@stormglass/control';
-import { hasAllLabels, MAIN_SPACE } from '@stormglass/core';
+import { hasAllLabels, MAIN_SPACE, START_LIMITS } from '@stormglass/core';
 import {
   type HistorySettings,
   type HistoryThread,
@@ -66,6 +66,8 @@ export interface ServicesDependencies {
   readonly history: HistorySettings | undefined;
   readonly mirrorsHistory: boolean;
   readonly historyThread?: HistoryThread;
+  /** `REPEATS_MAX`. */
+  readonly repeatsMax?: number | undefined;
   readonly cipher: Cipher;
   readonly endpoints: EndpointsAccess;
   readonly metrics: Metrics;
@@ -146,7 +148,11 @@ export function manageServices(deps: ServicesDependencies): ManagedServices<Spac
     whenAble: () => Promise.all([cluster.whenWorkersJoined(), opened]),
     refusalBySla: isMain ? (target) => deps.scaling.admit(target) : undefined,
     refusalByLag: isMain ? (target) => deps.scaling.admitUnread(target) : undefined,
-    onLoop: (detail) => cluster.conditions.set('trigger-loop', detail),
+    loops: {
+      repeatsMax: deps.repeatsMax ?? START_LIMITS.repeatsMax,
+      repeatPauseMs: START_LIMITS.repeatPauseMs,
+      onLoop: (detail) => cluster.conditions.set('trigger-loop', detail),
+    },
     onSettled: (record) => metrics.countInvocation(record, isMain),
   });
   // Without a history, traces come from the log. Other machines do not know this one's credentials.

@@ -136,6 +136,8 @@ export interface AppDependencies {
   readonly workers?: number | undefined;
   /** `QUEUE_MS`. */
   readonly queueMs?: number | undefined;
+  /** `REPEATS_MAX`. */
+  readonly repeatsMax?: number | undefined;
   /** By default the system's. */
   readonly scalingClock?: ScalingClock | undefined;
   /** Given if the caller lets it count the events; see {@link countEvents}. */
@@ -199,6 +201,7 @@ function makeContext(
       loadBuilder,
       history,
       mirrorsHistory: dependencies.mirrorsHistory === true,
+      repeatsMax: dependencies.repeatsMax,
       ...(dependencies.historyThread && { historyThread: dependencies.historyThread }),
       endpoints,
       cipher,

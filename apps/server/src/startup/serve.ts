@@ -194,6 +194,7 @@ export function appSettingsOf(
     security: config,
     workers: config.workers,
     queueMs: config.queueMs,
+    repeatsMax: config.repeatsMax,
     secretsKey: config.secretsKey,
     proxies: config.proxies,
     telemetry: config.telemetry,

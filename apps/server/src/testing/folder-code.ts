@@ -7,7 +7,7 @@ import { resolve } from 'node:path';
 import { bundleBody, type Problem } from '@stormglass/contract';
 import { BundleImporter, type FunctionDrafter } from '@stormglass/control';
 import { type MemoryServer, NO_ENDPOINTS } from '@stormglass/control/memory';
-import { type FunctionDefinition, settingsOf, succeed } from '@stormglass/core';
+import { fail, type FunctionDefinition, settingsOf, succeed } from '@stormglass/core';
 import { readPython } from '@stormglass/functions/python';
 import type { BuildPlan } from '@stormglass/functions/source';
 import { type Callee, type Entry, loadFunction, planInTest } from '@stormglass/functions/testing';
@@ -33,7 +33,7 @@ const withPythonPorts =
   async (name, body, options) => {
     if (body.language !== 'python') return draft(name, body, options);
     const entry = readPython(body.source, body);
-    if (!entry.ok) return entry;
+    if (!entry.ok) return fail({ ...entry.failure, function: name });
     const { form, parameters } = entry.value;
     const isHandler = form !== 'ports' && form !== 'cloudburst';
     const source = isHandler
@@ -92,7 +92,10 @@ export class FolderCode {
     });
     const body = { ...parsed.data, functions, enableTriggers: triggers !== false };
     const taken = await importer.take(body, { isDryRun: false, mayInstall: false, isDeploy: true });
-    if (!taken.ok) throw this.#refusal(problemOf(taken.failure));
+    if (taken.ok) return;
+    const problem = problemOf(taken.failure);
+    if (!this.#bundle.leaveOut(problem)) throw this.#refusal(problem);
+    await this.saveIn(server);
   }
 
   readonly entryOf = (definition: FunctionDefinition): Promise<Entry> => {

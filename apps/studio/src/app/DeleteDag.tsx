@@ -6,6 +6,7 @@ import { useBackend } from '../base/backend/backend.ts';
 import { closeDocument } from '../base/document/document-store.ts';
 import { setLessonOf } from '../base/document/lesson-origin.ts';
 import { removeStored } from '../base/document/stored-document.ts';
+import { useCallers } from '../author/library/use-callers.tsx';
 import { GuardedDialog } from '../author/saving/GuardedDialog.tsx';
 import { dagText } from '../base/diff/dag-changes.ts';
 
@@ -19,7 +20,10 @@ interface DeleteDagProps {
 
 export function DeleteDag({ name, dag, onClose, onDeleted }: DeleteDagProps) {
   const backend = useBackend();
+  const callers = useCallers('dag', name);
   async function remove(seen: Seen) {
+    const objection = dag && (await callers.objection());
+    if (objection !== undefined) return objection;
     const response: ApiResult<undefined> =
       seen === undefined
         ? { ok: true, value: undefined }
@@ -49,6 +53,7 @@ export function DeleteDag({ name, dag, onClose, onDeleted }: DeleteDagProps) {
           ? 'It was never published: only this browser has it.'
           : 'The DAG is deleted from the server. Its functions, keys and saved versions stay, so you can restore it from the start page.'}
       </p>
+      {dag !== undefined && callers.warning}
     </GuardedDialog>
   );
 }

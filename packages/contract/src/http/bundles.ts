@@ -112,6 +112,8 @@ export const bundleImported = z.object({
   stale: names.optional(),
   /** The bundle's names that another project had deployed last. */
   takenOver: z.array(z.object({ name, project: z.string() })).optional(),
+  /** The names that the bundle lacks and `prune` has left, since another project has deployed them last. */
+  spared: z.array(z.object({ name, project: z.string() })).optional(),
   /** The settings that the limits of the space have lowered. */
   lowered: z
     .array(z.object({ name, setting: z.string(), from: z.number(), to: z.number() }))

@@ -34,6 +34,7 @@ import {
   historyOfDeploy,
   namesBeyond,
   planRollback,
+  sparedBy,
   takenOverBy,
 } from './deploys.ts';
 import { type Drafts, ImportPlan, pathsOf, unlessEmpty } from './import-plan.ts';
@@ -268,6 +269,7 @@ export class BundleImporter {
         body.prune === true
           ? undefined
           : unlessEmpty(pathsOf(namesBeyond(this.#deps, drafts, deployer))),
+      spared: body.prune === true ? sparedBy(this.#deps, drafts, deployer) : undefined,
       takenOver: takenOverBy(batch.answer, deployer),
       waitingRuns: await countWaitingRuns(this.#deps, batch),
       lowered: unlessEmpty(loweredIn(cluster.space, { functions: body.functions ?? [], dags })),

@@ -54,6 +54,18 @@ export function namesBeyond(
   };
 }
 
+/** The names of other projects that the space has and the drafts lack. */
+export const sparedBy = (
+  deps: BatchDependencies,
+  drafts: Drafts,
+  deployer: Deployer,
+): BundleImported['spared'] =>
+  unlessEmpty(
+    pathsOf(namesBeyond(deps, drafts, { ...deployer, projects: new Map() }))
+      .filter((name) => isOfAnother(deployer, name))
+      .map((name) => ({ name, project: deployer.projects.get(name) ?? '' })),
+  );
+
 /** The names of a deploy that another project has deployed last. */
 export const takenOverBy = (
   answer: BundleImported,

@@ -13,10 +13,9 @@ import {
   type FunctionDefinition,
   functionsCalledBy,
   isNoteName,
-  mistakesIn,
   type Result,
   succeed,
-  validateStoredDag,
+  validateDag,
   withSubDags,
 } from '@stormglass/core';
 import { emptyDag, NOUNS } from '../catalog/catalog.ts';
@@ -160,7 +159,7 @@ export class ImportPlan {
     if (onConflict === undefined && taken.length > 0) return fail(namesTaken(taken));
     const failure =
       this.#checkRemoved() ??
-      this.#checkInvoked() ??
+      (this.#drafts.isDeploy === true ? this.#checkInvoked() : undefined) ??
       (await this.#checkDags()) ??
       this.#checkSettings() ??
       (await this.#checkTriggers());
@@ -282,25 +281,31 @@ export class ImportPlan {
     return undefined;
   }
 
-  /** Finds a function that stays, and invokes a name that then leads to nothing. */
-  #checkInvoked(): Failure | undefined {
+  /** The functions that stay, and invoke a name that then leads to nothing. */
+  #lostCalls(): { caller: string; kind: 'function' | 'dag'; name: string }[] {
     const { removed } = this.#drafts;
-    if (removed === undefined) return undefined;
+    if (removed === undefined) return [];
     const { functions, dags } = removed;
     const staying = new Map<string, FunctionDraft>([
       ...this.#deps.catalog.functions.all().map((one) => [one.name, one] as const),
       ...this.#functions.drafts(),
     ]);
     for (const name of functions) staying.delete(name);
-    for (const name of [...functions, ...dags]) {
-      if (staying.has(name) || (this.#dagAfter(name) && !dags.includes(name))) continue;
-      const caller = staying.values().find((one) => invokes(one, name));
-      if (caller === undefined) continue;
+    return [...functions, ...dags].flatMap((name) => {
+      if (staying.has(name) || (this.#dagAfter(name) && !dags.includes(name))) return [];
       const kind = functions.includes(name) ? 'function' : 'dag';
-      const detail = `The ${NOUNS[kind]} ${name} would be deleted, but functions/${caller.name} calls it with cloud.invoke. Nothing has changed.`;
-      return { type: `${kind}-in-use`, detail, [kind]: name };
-    }
-    return undefined;
+      const callers = [...staying.values()].filter((one) => invokes(one, name));
+      return callers.map((one) => ({ caller: one.name, kind, name }) as const);
+    });
+  }
+
+  /** `prune` protects what is invoked. A rollback must always be possible, and only warns. */
+  #checkInvoked(): Failure | undefined {
+    const [lost] = this.#lostCalls();
+    if (lost === undefined) return undefined;
+    const { caller, kind, name } = lost;
+    const detail = `The ${NOUNS[kind]} ${name} would be deleted, but functions/${caller} calls it with cloud.invoke. Nothing has changed.`;
+    return { type: `${kind}-in-use`, detail, [kind]: name };
   }
 
   /** A DAG that is broken on the server already may come back as it is. */
@@ -321,11 +326,7 @@ export class ImportPlan {
       if (turns.isSliceOver()) await turns.nextTurn();
       const dag = [...this.#dags.copies].find(([, to]) => to === draft.name)?.[0] ?? draft.name;
       if (draft.nodes.length === 0) return { ...emptyDag, dag };
-      const stored = this.#deps.catalog.dags.named(draft.name);
-      const [problem] = [
-        ...validateStoredDag(draft, this.#functionAfter, this.#dagAfter),
-        ...(this.#drafts.isDeploy === true ? mistakesIn(draft, stored) : []),
-      ];
+      const [problem] = validateDag(draft, this.#functionAfter, this.#dagAfter);
       if (problem !== undefined) return { ...problem, detail: describeDagProblem(problem), dag };
     }
     return undefined;
@@ -416,6 +417,12 @@ export class ImportPlan {
       copies: copies.length > 0 ? Object.fromEntries(copies) : undefined,
       deleted: unlessEmpty(pathsOf(removed)),
       breaks: unlessEmpty(broken),
+      warnings: unlessEmpty(
+        this.#lostCalls().map(({ caller, kind, name }) => ({
+          function: caller,
+          detail: `It calls the ${NOUNS[kind]} ${name} with cloud.invoke, and that is deleted.`,
+        })),
+      ),
     };
   }
 }

@@ -71,7 +71,7 @@ import {
 import { type DagDraft, type FunctionDraft, withHandler, withLimitsOf } from './drafts.ts';
 import { earlierDefinitionsOf } from './earlier-versions.ts';
 import { handlerInUse, kindOf, refusalOfOnFailure } from './handlers.ts';
-import { invokes, type Lookup, reachOf } from './invoked-names.ts';
+import { type Lookup, reachOf } from './invoked-names.ts';
 import { refusalOfLimits } from './limit-paths.ts';
 import { refusalOfNewFields } from '../service/upgrade.ts';
 
@@ -449,7 +449,7 @@ export class Catalog {
 
   /**
    * Former names do not resolve here: deleting the old name after a rename must not delete the definition.
-   * @param isOfBatch the batch has checked handlers and callers as a whole, since two may name each other
+   * @param isOfBatch the batch has checked handlers as a whole, since two may name each other
    */
   remove(
     kind: DefinitionKind,
@@ -464,22 +464,9 @@ export class Catalog {
         current &&
         (this.conflictOf(kind, name, precondition) ??
           this.#removalGuard?.(kind, current) ??
-          handlerInUse(kind, name, others) ??
-          (isOfBatch ? undefined : this.#refusalByCallers(kind, current)));
+          handlerInUse(kind, name, others));
       return refusal === undefined ? this.of(kind).remove(name) : fail(refusal);
     });
-  }
-
-  #refusalByCallers(kind: DefinitionKind, callee: Definition): Failure | undefined {
-    const { name } = callee;
-    // The name goes on leading to the function or the DAG that stays.
-    if (this.of(kind === 'dag' ? 'function' : 'dag').named(name) !== undefined) return undefined;
-    // Of those that run each other, one must be the first to go.
-    const { functions: own } = reachOf(callee, this.lookup());
-    const caller = this.functions.all().find((one) => invokes(one, name) && !own.includes(one));
-    if (caller === undefined) return undefined;
-    const detail = `The function ${caller.name} calls ${name} with cloud.invoke. Change or delete ${caller.name} first.`;
-    return { type: `${kind}-in-use`, detail, [kind]: name };
   }
 
   /**

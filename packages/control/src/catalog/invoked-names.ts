@@ -41,10 +41,14 @@ function namesMentionedBy(definition: FunctionDraft): readonly string[] {
   return names;
 }
 
-/** Whether the function's code invokes the name. A comment must not keep anybody from deleting. */
+/** The names that the function's code invokes. A comment must not keep anybody from deleting. */
+export const namesInvokedBy = (caller: FunctionDraft): readonly string[] =>
+  namesMentionedBy(caller).length === 0
+    ? []
+    : namesIn(caller, caller.language === 'python' ? CALL_IN_PYTHON : CALL_IN_CODE);
+
 export const invokes = (caller: FunctionDraft, name: string): boolean =>
-  namesMentionedBy(caller).includes(name) &&
-  namesIn(caller, caller.language === 'python' ? CALL_IN_PYTHON : CALL_IN_CODE).includes(name);
+  namesMentionedBy(caller).includes(name) && namesInvokedBy(caller).includes(name);
 
 /** The definition, and all that it runs by its nodes or by `cloud.invoke`. It is the first of its list. */
 export function reachOf(root: Definition, find: Lookup): BroughtDefinitions {

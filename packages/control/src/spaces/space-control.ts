@@ -24,6 +24,7 @@ import type { Scope } from '../service/repeat.ts';
 import { type Service, ServiceList } from '../service/service.ts';
 import { boundsOf } from '../service/space-bounds.ts';
 import { ApiKeys } from '../triggers/api-keys.ts';
+import type { LoopSettings } from '../triggers/lineages.ts';
 import { NoteRuns } from '../triggers/note-runs.ts';
 import { bindPorts } from '../triggers/open-ports.ts';
 import { Schedules } from '../triggers/schedules.ts';
@@ -57,8 +58,8 @@ export interface SpaceControlDependencies extends Pick<
   readonly timers?: Scope['timers'] | undefined;
   readonly refusalBySla?: RefusalOf | undefined;
   readonly refusalByLag?: RefusalOf | undefined;
-  /** Sets the condition `trigger-loop`, or ends it. */
-  readonly onLoop?: (detail: string | undefined) => void;
+  /** By default, runs that multiply are not slowed. */
+  readonly loops?: LoopSettings;
   /** An invocation of this machine's service has ended. */
   readonly onSettled?: (record: InvocationRecord) => void;
 }
@@ -166,7 +167,7 @@ export function makeSpaceControl(deps: SpaceControlDependencies): SpaceControl {
     triggers,
     invocations,
     runs,
-    onLoop: deps.onLoop,
+    loops: deps.loops,
   });
   const stopSchedules = async (): Promise<void> => {
     scheduling.abort();

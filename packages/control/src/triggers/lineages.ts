@@ -1,7 +1,7 @@
 /**
- * Stops runs that multiply. A limit on depth alone would let a run that leads to three others grow to
- * millions, so the runs that repeat a trigger or a target of their own lineage are counted, for each first
- * cause.
+ * Slows runs that multiply, and at last stops them. A limit on depth alone would let a run that leads to three
+ * others grow to millions, so the runs that repeat a trigger or a target of their own lineage are counted, for
+ * each first cause. A job that divides itself looks the same as a loop, and so is only slowed at first.
  *
  * The counts are only in memory. A new controller counts anew, from the lineages that the queued runs have.
  */
@@ -13,7 +13,7 @@ import { type Scope, sleep } from '../service/repeat.ts';
 
 /** A run is needed here from its start until its notes are delivered, and the queue holds fewer. */
 const REMEMBERED_MAX = 50_000;
-/** The condition ends when no run has been stopped for this long, or at most twice as long. */
+/** The condition ends when no run has been slowed or stopped for this long, or at most twice as long. */
 const CONDITION_MS = 5 * 60_000;
 
 const ADVICE = 'Write outside the watched prefix, or start with an "at" a second or more ahead.';
@@ -25,36 +25,55 @@ const TOO_DEEP: Failure = {
     `one does not run. ${ADVICE}`,
 };
 
-interface Link {
+export interface LoopSettings {
+  /** The repeats of one cause beyond which they fail. */
+  readonly repeatsMax: number;
+  /** The time between the repeats that are slowed. */
+  readonly repeatPauseMs: number;
+  /** Sets the condition `trigger-loop`, or ends it. */
+  readonly onLoop: (detail: string | undefined) => void;
+}
+
+export interface Link {
   readonly lineage: Lineage;
   readonly failure?: Failure | undefined;
+  /** The earliest time of a run that is slowed, in milliseconds since 1970. */
+  readonly notBeforeMs?: number | undefined;
+}
+
+interface Repeats {
+  readonly count: number;
+  /** The time of the last one. */
+  readonly lastMs: number;
 }
 
 export class Lineages {
-  readonly #onLoop: (detail: string | undefined) => void;
+  readonly #settings: LoopSettings;
+  readonly #nowMs: () => number;
   readonly #links = new LRUCache<InvocationId, Link>({
     maxSize: REMEMBERED_MAX,
     sizeCalculation: () => 1,
   });
   /** By cause. */
-  readonly #repeats = new LRUCache<string, number>({
+  readonly #repeats = new LRUCache<string, Repeats>({
     maxSize: REMEMBERED_MAX,
     sizeCalculation: () => 1,
   });
-  #stopped = 0;
+  /** The runs that were slowed or stopped since the condition began. */
+  #hindered = 0;
 
-  /** @param onLoop sets the condition `trigger-loop`, or ends it */
-  constructor(onLoop: (detail: string | undefined) => void) {
-    this.#onLoop = onLoop;
+  constructor(settings: LoopSettings, nowMs: () => number) {
+    this.#settings = settings;
+    this.#nowMs = nowMs;
   }
 
-  /** Call for a run that an earlier controller has accepted. */
+  /** Call for a run that an earlier controller has accepted, or that has waited while others were linked. */
   restore(id: InvocationId, lineage: Lineage): void {
     this.#links.set(id, { lineage });
   }
 
   /**
-   * The lineage of the note's run, and the failure if it must not run. A note counts once.
+   * The lineage of the note's run, and whether it must wait or fail. A note counts once.
    * @param name the trigger or the target, as a sentence names it
    */
   linkOf(scope: Scope, note: StartNote | ChangeNote, name: string): Link {
@@ -68,31 +87,44 @@ export class Lineages {
     const cause = isChild ? parent.cause : note.kind === 'start' && depth === 1 ? by : id;
     const before = isChild ? parent.names : [];
     const isRepeat = before.includes(name);
-    const repeats = isRepeat ? (this.#repeats.get(cause) ?? 0) + 1 : 0;
-    if (isRepeat) this.#repeats.set(cause, repeats);
     const lineage = { cause, depth, names: isRepeat ? before : [...before, name] };
-    const failure = repeats > START_LIMITS.repeatsMax ? this.#stop(scope, name) : undefined;
-    const link = { lineage, failure: depth > START_LIMITS.depthMax ? TOO_DEEP : failure };
+    const link =
+      depth > START_LIMITS.depthMax
+        ? { lineage, failure: TOO_DEEP }
+        : { lineage, ...(isRepeat && this.#countRepeat(scope, cause, name)) };
     this.#links.set(id, link);
     return link;
   }
 
-  #stop(scope: Scope, name: string): Failure {
-    const finding = `Runs of ${name} lead to further runs of it, and one cause has led to ${START_LIMITS.repeatsMax} such runs.`;
-    this.#stopped += 1;
-    if (this.#stopped === 1) {
-      this.#onLoop(`${finding} The further ones fail with trigger-loop. ${ADVICE}`);
-      void this.#endWhenQuiet(scope);
-    }
-    return { type: 'trigger-loop', detail: `${finding} So this one does not run. ${ADVICE}` };
+  #countRepeat(scope: Scope, cause: string, name: string): Omit<Link, 'lineage'> {
+    const { repeatsMax, repeatPauseMs } = this.#settings;
+    const { promptRepeatsMax } = START_LIMITS;
+    const { count: before = 0, lastMs: beforeMs = 0 } = this.#repeats.get(cause) ?? {};
+    const count = before + 1;
+    const isSlowed = count > promptRepeatsMax && count <= repeatsMax;
+    const lastMs = isSlowed ? Math.max(this.#nowMs(), beforeMs + repeatPauseMs) : beforeMs;
+    this.#repeats.set(cause, { count, lastMs });
+    if (!isSlowed && count <= repeatsMax) return {};
+    const passed = isSlowed ? promptRepeatsMax : repeatsMax;
+    const finding = `Runs of ${name} lead to further runs of it, and one cause has led to ${passed} such runs.`;
+    const outcome = isSlowed
+      ? `The further ones are slowed, and beyond ${repeatsMax} they fail with trigger-loop.`
+      : 'The further ones fail with trigger-loop.';
+    this.#hindered += 1;
+    if (this.#hindered === 1 || count === passed + 1)
+      this.#settings.onLoop(`${finding} ${outcome} ${ADVICE}`);
+    if (this.#hindered === 1) void this.#endWhenQuiet(scope);
+    if (isSlowed) return { notBeforeMs: lastMs };
+    const detail = `${finding} So this one does not run. ${ADVICE} For a job of this size, raise REPEATS_MAX.`;
+    return { failure: { type: 'trigger-loop', detail } };
   }
 
   async #endWhenQuiet(scope: Scope): Promise<void> {
-    for (let seen = 0; seen !== this.#stopped && !scope.signal.aborted;) {
-      seen = this.#stopped;
+    for (let seen = 0; seen !== this.#hindered && !scope.signal.aborted;) {
+      seen = this.#hindered;
       await sleep(scope, CONDITION_MS);
     }
-    this.#stopped = 0;
-    this.#onLoop(undefined);
+    this.#hindered = 0;
+    this.#settings.onLoop(undefined);
   }
 }

@@ -12,6 +12,7 @@ import {
   must,
   oneAtATime,
   type Result,
+  START_LIMITS,
 } from '@stormglass/core';
 import {
   acceptedIdentity,
@@ -23,19 +24,25 @@ import {
 import type { Catalog } from '../catalog/catalog.ts';
 import { type InvocationTarget, makeProgram } from '../protocol/program.ts';
 import type { BoundRequest } from '../runs/bound-request.ts';
-import { repeat, type Scope } from '../service/repeat.ts';
+import { repeat, type Scope, sleep } from '../service/repeat.ts';
 import type { Trigger } from '../tables/trigger-record.ts';
 import { bindValues } from './open-ports.ts';
-import { Lineages } from './lineages.ts';
+import { Lineages, type Link, type LoopSettings } from './lineages.ts';
 import { Signals, type SignalsDependencies } from './signals.ts';
 import type { Triggers } from './triggers.ts';
 
 interface NoteRunsDependencies extends SignalsDependencies {
   readonly catalog: Catalog;
   readonly triggers: Triggers;
-  /** Sets the condition `trigger-loop`, or ends it. */
-  readonly onLoop?: ((detail: string | undefined) => void) | undefined;
+  readonly loops?: LoopSettings | undefined;
 }
+
+/** A test's clock stands still, so a run that was slowed would never begin. */
+const WITHOUT_PAUSES: LoopSettings = {
+  repeatsMax: START_LIMITS.repeatsMax,
+  repeatPauseMs: 0,
+  onLoop: () => undefined,
+};
 
 /** Takes a note that has done its work. */
 export type OnDone = (note: Note) => void;
@@ -73,7 +80,7 @@ export class NoteRuns {
 
   constructor(deps: NoteRunsDependencies) {
     this.#deps = deps;
-    this.#lineages = new Lineages((detail) => deps.onLoop?.(detail));
+    this.#lineages = new Lineages(deps.loops ?? WITHOUT_PAUSES, () => deps.cluster.ports.nowMs());
     this.#signals = new Signals(deps);
     this.#admitted = deps.cluster.space === MAIN_SPACE ? (work) => work() : oneAtATime();
   }
@@ -112,7 +119,7 @@ export class NoteRuns {
   }
 
   /**
-   * Resolves when each note has its run, or waits for an earlier run of its key. In `main` that may take as
+   * Resolves when each note has its run, is slowed, or waits for an earlier run of its key. In `main` that may take as
    * long as the queue is full.
    */
   async take(notes: readonly Note[], onDone: OnDone): Promise<void> {
@@ -129,7 +136,8 @@ export class NoteRuns {
         }
         const isKnown = known.has(note.id);
         if (note.kind === 'start') {
-          if (isKnown || (await this.#submit(scope, note))) onDone(note);
+          if (isKnown) onDone(note);
+          else await this.#takeStart(scope, note, onDone);
           return;
         }
         const submitted = this.#takeChange(scope, { note, isKnown, onDone });
@@ -137,6 +145,16 @@ export class NoteRuns {
         if (cluster.space === MAIN_SPACE) await submitted;
       }),
     );
+  }
+
+  /** Resolves when the start has its run, or is slowed: it must not hold back the notes behind it. */
+  #takeStart(scope: Scope, note: StartNote, onDone: OnDone): Promise<void> {
+    const { promise, resolve } = Promise.withResolvers<void>();
+    this.#submit(scope, note, resolve)
+      .then((isDone) => isDone && onDone(note))
+      .catch(this.#deps.cluster.ports.onBug)
+      .finally(resolve);
+    return promise;
   }
 
   /** A key's changes run one after another. Resolves when this one has its run, or waits for its turn. */
@@ -171,16 +189,27 @@ export class NoteRuns {
     if (invocations.scope.signal.aborted) return;
     // A note that has come twice has waited for its own run.
     const hasRun = isKnown || (hasWaited && (await invocations.known([note.id])).has(note.id));
-    if (!hasRun && !(await this.#submit(scope, note))) return;
+    if (!hasRun && !(await this.#submit(scope, note, onSubmitted))) return;
     onSubmitted();
     await invocations.whenSettled(note.id);
     if (!invocations.scope.signal.aborted) onDone(note);
   }
 
   /** Resolves with true once the note needs no further try, and with false if the scope ends first. */
-  async #submit(scope: Scope, note: StartNote | ChangeNote): Promise<boolean> {
+  async #submit(
+    scope: Scope,
+    note: StartNote | ChangeNote,
+    onSlowed: () => void,
+  ): Promise<boolean> {
+    const link = this.#lineages.linkOf(scope, note, this.#nameOf(note));
+    const pauseMs = (link.notBeforeMs ?? 0) - this.#deps.cluster.ports.nowMs();
+    if (pauseMs > 0) {
+      onSlowed();
+      await sleep(scope, pauseMs);
+      this.#lineages.restore(note.id, link.lineage);
+    }
     const attempt = async (): Promise<true | undefined> => {
-      const tried = this.#admitted(() => this.#try(scope, note)).catch(
+      const tried = this.#admitted(() => this.#try(scope, note, link)).catch(
         (error: unknown) => void failureOfRefusal(error),
       );
       this.#submitting.add(tried);
@@ -195,7 +224,7 @@ export class NoteRuns {
     return (await this.#lines.run(() => repeat(scope, attempt, pauseMsAfter), line)) === true;
   }
 
-  async #try(scope: Scope, note: StartNote | ChangeNote): Promise<true | undefined> {
+  async #try(scope: Scope, note: StartNote | ChangeNote, link: Link): Promise<true | undefined> {
     const { triggers, invocations } = this.#deps;
     if (scope.signal.aborted) return undefined;
     const { id, depth } = note;
@@ -205,9 +234,6 @@ export class NoteRuns {
       triggers.watches.trim(scope.signal);
       return true;
     }
-    const { trigger, target } = plan.origin;
-    const name = target.kind === 'dag' ? target.dag.name : target.name;
-    const link = this.#lineages.linkOf(scope, note, trigger ? `the trigger ${trigger}` : name);
     const origin = { ...plan.origin, note: { ...plan.origin.note, lineage: link.lineage } };
     const bound = link.failure === undefined ? plan.bound : fail(link.failure);
     // A request with `savedWith` has no caller, so no SLA refuses it.
@@ -235,11 +261,21 @@ export class NoteRuns {
     return true;
   }
 
+  #startedBy(name: string) {
+    const { functions, dags } = this.#deps.catalog;
+    return functions.named(name) ?? dags.named(name) ?? functions.find(name) ?? dags.find(name);
+  }
+
+  /** The note's trigger or target, as a lineage names it. */
+  #nameOf(note: StartNote | ChangeNote): string {
+    return note.kind === 'start'
+      ? (this.#startedBy(note.name)?.name ?? note.name)
+      : `the trigger ${this.#byId.get(note.trigger)?.name ?? note.trigger}`;
+  }
+
   #planOfStart({ name, values, by, consistency: starters, atMs }: StartNote): Plan {
     const { catalog, cluster } = this.#deps;
-    const { functions, dags } = catalog;
-    const found =
-      functions.named(name) ?? dags.named(name) ?? functions.find(name) ?? dags.find(name);
+    const found = this.#startedBy(name);
     const dag = found !== undefined && 'nodes' in found ? found : undefined;
     const target: InvocationTarget = dag
       ? { kind: 'dag', dag }

@@ -59,11 +59,22 @@ test.each([
 test.each([
   ['result.total > 500', { total: '900' }, 'the text "900" with the number 500'],
   ["!('1' <= result)", 2, 'the text "1" with the number 2'],
-  ['error.code >= 500', { code: 'BUSY' }, 'the text "BUSY" with the number 500'],
-  ['1 < result', 'x'.repeat(201), 'the number 1 with a text of 201 characters'],
+  ['result >= 500', ' 6e2 ', 'the text " 6e2 " with the number 500'],
+  ['result >= 500', '1,200.50', 'the text "1,200.50" with the number 500'],
+  ['1 < result', '1'.repeat(201), 'the number 1 with a text of 201 characters'],
 ])('%s cannot order a text and a number', (text, result, values) => {
   const detail = expect.stringContaining(`\`${text}\` compares ${values}.`);
   expect(valueOf(text, result)).toEqual({ type: 'invalid-condition', detail });
+});
+
+test.each([
+  ["result > 500 || result == 'unlimited'", 'unlimited', true],
+  ['result <= 500', 'unlimited', false],
+  ['500 > result', '', false],
+  ['result > 500', '2030-01-31', false],
+  ['error.code >= 500', { code: 'BUSY' }, false],
+])('%s is false for a text that spells no number: %j', (text, result, expected) => {
+  expect(valueOf(text, result)).toBe(expected);
 });
 
 test('a text means what it means in JavaScript, in each of its spellings', () => {

@@ -26,7 +26,7 @@ export type Condition =
       readonly source: string;
       /** It names neither result nor error, and counts as one about the result. */
       readonly isConstant: boolean;
-      /** Saving refuses it. Earlier releases did not, so a stored DAG may have it, and still runs. */
+      /** The condition runs, but probably not as meant. Saving a DAG warns of it. */
       readonly mistake: Fault | undefined;
     };
 

@@ -43,8 +43,13 @@ export const COMPARISONS: ReadonlyMap<string, (left: unknown, right: unknown) =>
   ],
 );
 
-const isTextAndNumber = (one: unknown, other: unknown): boolean =>
-  typeof one === 'string' && typeof other === 'number';
+/** As people type a number: `1,200.50`, `1 200` or `12,5`. */
+const TYPED_NUMBER = /^[+-]?(?:\d{1,3}(?:[\s,.'_]\d{3})+|\d+)(?:[.,]\d+)?$/u;
+
+function spellsNumber(text: string): boolean {
+  const trimmed = text.trim();
+  return trimmed !== '' && (Number.isFinite(Number(trimmed)) || TYPED_NUMBER.test(trimmed));
+}
 
 const memberOf = (holder: unknown, name: string): unknown =>
   holder === null || holder === undefined
@@ -67,13 +72,18 @@ function described(value: unknown): string {
 /**
  * A condition holds if this value is truthy.
  *
- * Fails with `invalid-condition` if it orders a text and a number. Forms, paths and queries give only text,
- * and `false` would send an order of "900" past the approval of those above 500.
+ * Fails with `invalid-condition` if it orders a number and a text that spells one. Forms, paths and queries give
+ * only text, and `false` would send an order of "900" past the approval of those above 500.
+ *
+ * @param isDoubtful the texts that fail so. For any other, the comparison is false
  */
 export function evaluate(
   { expression, source }: { readonly expression: Expression; readonly source: string },
   subject: ConditionSubject,
+  isDoubtful = spellsNumber,
 ): Result<unknown> {
+  const isTextAndNumber = (one: unknown, other: unknown): boolean =>
+    typeof one === 'string' && typeof other === 'number' && isDoubtful(one);
   let mismatch: string | undefined;
   const valueOf = (part: Expression): unknown => {
     switch (part.kind) {

@@ -93,11 +93,11 @@ export interface FailedRun {
   readonly results: Iterable<readonly [string, EncodedValue | undefined]>;
 }
 
-/** A condition that cannot be evaluated holds, since a clean-up must not be left out in silence. */
+/** A condition that orders any text and a number holds, since a clean-up must not be left out in silence. */
 function holds(when: string, error: unknown): boolean {
   const condition = conditionOf(when);
   if (condition.about === 'else') return true;
-  const value = evaluate(condition, { error });
+  const value = evaluate(condition, { error }, () => true);
   return !value.ok || Boolean(value.value);
 }
 

@@ -23,21 +23,10 @@ type Place = { readonly edge: number } | { readonly node: NodeId };
 type Field = 'when' | 'value' | 'while';
 
 /**
- * Every problem, in the order of nodes and edges, then cycles of edges, then mistakes in conditions.
- * Never throws, whatever the body holds. A body without a name cannot be found to contain itself.
- * A mistake that the stored DAG of its name has already is none, so that this one can be saved again.
+ * Every problem, in the order of nodes and edges, cycles of edges last. Never throws, whatever the body
+ * holds. A body without a name cannot be found to contain itself.
  */
-export const validateDag = (
-  body: Body,
-  functionOf: FunctionOf,
-  dagOf?: DagOf,
-): readonly DagProblem[] => [
-  ...validateStoredDag(body, functionOf, dagOf),
-  ...mistakesIn(body, body.name === undefined ? undefined : dagOf?.(body.name)),
-];
-
-/** Leaves out the mistakes in conditions that earlier releases have accepted, since such a DAG still runs. */
-export function validateStoredDag(
+export function validateDag(
   body: Body,
   functionOf: FunctionOf,
   dagOf: DagOf = NO_DAGS,
@@ -57,7 +46,10 @@ const conditionsIn = ({ nodes, edges }: DagShape): readonly (string | undefined)
   ...edges.flatMap(({ when, value }) => [when, value]),
 ];
 
-/** @param stored the conditions of this DAG are passed over */
+/**
+ * The conditions that run, but probably not as meant. They do not keep a DAG from being saved.
+ * @param stored the conditions of this DAG are passed over
+ */
 export function mistakesIn({ nodes, edges }: DagShape, stored?: DagShape): readonly DagProblem[] {
   const known = new Set(stored && conditionsIn(stored));
   const of = (place: Place, field: Field, text: string | undefined): readonly DagProblem[] => {

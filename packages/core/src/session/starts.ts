@@ -16,8 +16,12 @@ export const START_LIMITS = {
   lengthMax: 16 * MEGABYTE,
   /** The runs in a chain, each started by the one before. */
   depthMax: 16,
-  /** The runs of one first cause whose trigger or target is already in their lineage. */
-  repeatsMax: 1_000,
+  /** A repeat is a run whose trigger or target is already in its lineage. One first cause has so many at once. */
+  promptRepeatsMax: 1_000,
+  /** The time between its further repeats. */
+  repeatPauseMs: 5,
+  /** The default of `REPEATS_MAX`, beyond which they fail. */
+  repeatsMax: 100_000,
   /** An `at` that is this far ahead begins a new chain. */
   aheadMsMin: 1_000,
   aheadMsMax: 366 * 24 * 3_600_000,

@@ -27,7 +27,7 @@ import {
   hasWaits,
   isFlow,
   signaturesOf,
-  validateStoredDag,
+  validateDag,
   type WorkerId,
 } from '@stormglass/core';
 import {
@@ -200,7 +200,7 @@ const dagOf = ({ name, version = 1, nodes, edges, timeoutMs, onFailure }: LabDag
 
 function checkDag({ name, nodes, edges }: Dag, { functions, dags }: Definitions): void {
   demand(nodes.length > 0, `The DAG ${name} has no nodes.`);
-  const [problem] = validateStoredDag(
+  const [problem] = validateDag(
     { name, nodes, edges },
     (id) => functions.get(id),
     (id) => dags.get(id),

@@ -167,6 +167,8 @@ function converted(
   if (typeof value !== 'string') return succeed(value);
   const text = value.trim();
   if (kind === 'number') {
+    // A box that was left empty holds for no comparison.
+    if (text === '') return succeed(value);
     const isNumber = NUMBER.test(text) && Number.isFinite(Number(text));
     return isNumber ? succeed(Number(text)) : fail(unreadable(`${name} has to be a number.`));
   }
@@ -175,16 +177,37 @@ function converted(
   return as === 'json' ? succeed(value) : fail(unreadable(`${name} has to be true or false.`));
 }
 
+/** Whether a body without fields means what the conditions make of it, for which each field is missing. */
+function meansNoField(value: unknown, tested: readonly AskedValue[]): boolean {
+  const word = typeof value === 'string' ? value.trim() : JSON.stringify(value);
+  if (value === null || NO.test(word)) return true;
+  // A service leaves out its error when all is well.
+  const asksForError = tested.every(({ path }) => isNamedLike(COMPLAINT, path));
+  return asksForError && (YES.test(word) || PLAIN_YES.test(word));
+}
+
+/** A browser leaves out a box that is not ticked, so only a yes under nearly that name shows a slip. */
+const hasMisspelledYes = (form: object, field: string): boolean =>
+  Object.entries(form).some(([name, sent]) => {
+    const [one, other] = [name.toLowerCase(), field.toLowerCase()];
+    const isNear = one.startsWith(other) || other.startsWith(one);
+    return isNear && Math.abs(one.length - other.length) <= 2 && YES.test(String(sent));
+  });
+
 /** The refusal of a value that has no place for what the wait's conditions ask. */
 function misfitOf({ value, as }: Parsed, { asked, yesNo }: WaitAnswers): Failure | undefined {
-  const tested = asked.find(({ kind, path }) => kind !== 'any' && path.length > 0);
-  if (as === 'json' && (value === null || isRecord(value))) return undefined;
-  // A service leaves out its error when all is well.
-  const isNeeded = yesNo !== undefined && !isNamedLike(COMPLAINT, yesNo.path);
-  const isMissing = isNeeded && valueAt(value, yesNo.path) === undefined;
-  if (tested !== undefined && (!isRecord(value) || isMissing))
+  if (as === 'json' && isRecord(value)) return undefined;
+  const tested = asked.filter(({ kind, path }) => kind !== 'any' && path.length > 0);
+  const missed = tested.find(({ path }) =>
+    isRecord(value)
+      ? valueAt(value, path) === undefined &&
+        yesNo !== undefined &&
+        hasMisspelledYes(value, fieldOf(path))
+      : !meansNoField(value, tested),
+  );
+  if (missed !== undefined)
     return unreadable(
-      `The answer needs the field ${fieldOf(tested.path)}, in a form or a JSON object.`,
+      `The answer needs the field ${fieldOf(missed.path)}, in a form or a JSON object.`,
     );
   // Any object counts as a yes here.
   const [only, second] = as === 'form' && isRecord(value) ? Object.values(value) : [];

@@ -21,9 +21,8 @@ import {
   type Dag,
   type FunctionDefinition,
   handlerNodeOf,
-  mistakesIn,
   NAME_PATTERN,
-  validateStoredDag,
+  validateDag,
 } from '@stormglass/core';
 import type { BroughtDefinitions } from '@stormglass/runtime';
 import * as z from 'zod';
@@ -106,12 +105,7 @@ export async function bindDraft(
   const dag = sent.dag && broughtDag(context, name, sent.dag, functions);
   const definitions = { functions, dags: dag === undefined ? [] : [dag] };
   const find = catalog.lookup(definitions);
-  const refused =
-    dag &&
-    refuseDag([
-      ...validateStoredDag(dag, find.function, find.dag),
-      ...mistakesIn(dag, catalog.dags.named(name)),
-    ]);
+  const refused = dag && refuseDag(validateDag(dag, find.function, find.dag));
   if (refused !== undefined) return refused;
   const [unfit] = [...definitions.dags, ...functions].flatMap(
     (one) => catalog.refusalOfNewFields(one) ?? catalog.refusalOfOnFailure(one) ?? [],

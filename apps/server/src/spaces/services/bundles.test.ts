@@ -67,7 +67,7 @@ test("a DAG's bundle has its functions, their secrets and its last arguments", a
   expect((await space.get('dags/none/bundle')).type).toBe('dag-not-found');
 });
 
-test('a bundle has what its sources invoke, and a delete spares it', async () => {
+test('a bundle has what its sources invoke, and the list names what code invokes', async () => {
   await using space = await startWithOld();
   const first = code('first', `(cloud) => cloud.invoke("helper") // cloud.invoke('noted')`);
   const helper = code('helper', '(cloud, n) => n && cloud.invoke(`twin`)');
@@ -76,13 +76,10 @@ test('a bundle has what its sources invoke, and a delete spares it', async () =>
   await space.post({ functions, onConflict: 'replace' });
   const names = (await space.get('dags/chain/bundle')).functions.map(({ name }) => name);
   expect(names).toEqual(['first', 'helper', 'noted', 'second', 'twin']);
-  const remove = (name: string) => space.send('DELETE', `/api/v1/functions/${name}`);
-  expect((await remove('helper')).json()).toMatchObject({
-    type: 'function-in-use',
-    detail: expect.stringContaining('first'),
-  });
-  // One is named in a comment, and the other is invoked only by what it invokes.
-  for (const name of ['noted', 'twin']) expect((await remove(name)).statusCode).toBe(204);
+  expect((await space.get('functions')).functions).toContainEqual(
+    expect.objectContaining({ name: 'first', invokes: ['helper'] }),
+  );
+  expect((await space.send('DELETE', '/api/v1/functions/helper')).statusCode).toBe(204);
 });
 
 test('other content is refused without a choice, and a dry run changes nothing', async () => {

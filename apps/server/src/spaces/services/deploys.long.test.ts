@@ -29,6 +29,19 @@ function apiOf({ send }: TestApp) {
   };
 }
 
+test('a rollback deletes what another function invokes, and warns of it', async () => {
+  await using app = await makeTestApp();
+  const { deploy, rollBack } = apiOf(app);
+  await deploy({ functions: [giving('first', 1)] });
+  await deploy({ functions: [giving('first', 1), giving('helper', 1)] });
+  const caller = code('caller', 'export default (cloud) => cloud.invoke("helper")');
+  await deploy({ functions: [caller], deploy: false });
+  expect(await rollBack()).toMatchObject({
+    deleted: ['functions/helper'],
+    warnings: [{ function: 'caller', detail: expect.stringContaining('helper') }],
+  });
+});
+
 test(
   'a function that does not load is refused at its place, and nothing is saved',
   { timeout: 180_000 },

@@ -276,10 +276,13 @@ test('[EDGE2] [EDGE3] conditions see the code of an error, and cannot order a te
   expect(await runOf(items)).toMatchObject(mixed('a[0]/a', '900'));
   const repeat = { while: 'result > 500' };
   expect(await runOf({ ...step('a', '900'), repeat })).toMatchObject(mixed('a[0]', '900'));
-  const when = 'error.message > 500';
-  expect(await runOf({ function: 'fail', retry: { ...retry, when } })).toMatchObject(
-    mixed('a', 'Later.'),
-  );
+  const unlimited = [{ when: "result > 500 || result == 'unlimited'" }];
+  expect(await runOf(step('a', 'unlimited'), unlimited)).toMatchObject({ result: 'unlimited' });
+  const when = "error.message.length > '5'";
+  expect(await runOf({ function: 'fail', retry: { ...retry, when } })).toMatchObject({
+    type: 'invalid-condition',
+    node: 'a',
+  });
 
   const retriesWith = async (condition: string) => {
     const { invocation } = await runOf({ function: 'fail', retry: { ...retry, when: condition } });
@@ -298,24 +301,21 @@ test('[EDGE2] [EDGE3] conditions see the code of an error, and cannot order a te
     result: { name: 'too-many-rounds', code: 'BUSY', message },
   });
   expect(await runOf(rounds, [])).toMatchObject({ error: { cause: { name: 'Busy' } } });
-  expect(await runOf(rounds, [{ when: 'error.status == 429' }])).toMatchObject({
-    type: 'invalid-condition',
-    edge: 0,
-  });
-  // An earlier release has saved this one.
   const edges = [{ from: 'a', to: 'b', when: "error.status == 429 || error.name == 'Busy'" }];
   const nodes = [{ id: 'a', function: 'fail' }, step('b', 1)];
-  const dag = { name: 'stored', version: 0, nodes, edges };
-  await server.cluster.gateway.register({ type: 'put-dag', dag });
-  expect(await run('stored')).toMatchObject({ result: 1 });
   const detail = expect.stringContaining('No error has `status`');
-  expect(await call('PUT', 'dags/stored', { nodes, edges })).toMatchObject({ warning: detail });
+  expect(await call('PUT', 'dags/busy', { nodes, edges })).toMatchObject({ warning: detail });
+  expect(await run('busy')).toMatchObject({ result: 1 });
+  expect(await run('busy', { draft: { dag: { nodes, edges } } })).toMatchObject({ result: 1 });
   const exported = {
     stormglass: 1,
     dags: [{ name: 'moved', nodes, edges }],
     onConflict: 'replace',
   };
-  expect(await call('POST', 'bundles', { ...exported, deploy: true })).toMatchObject({ detail });
+  expect(await call('POST', 'bundles', { ...exported, deploy: true })).toMatchObject({
+    created: ['dags/moved'],
+    dagWarnings: [{ detail }],
+  });
   expect(await call('POST', 'bundles', exported)).toMatchObject({ dagWarnings: [{ detail }] });
   const escaped = [{ when: String.raw`result == 'caf\u00e9\n'` }];
   expect(await runOf(step('a', 'café\n'), escaped)).toMatchObject({ result: 'café\n' });

@@ -475,6 +475,13 @@ test('a link reads the answer that was meant, or refuses it and leaves the wait 
   const rows: [when: string, body: string, type: string, results: object][] = [
     ['result.ok', 'ok=false&late=True', FORM, { no: { ok: false, late: true } }],
     ['result.ok', 'ok=no', FORM, { no: { ok: false } }],
+    ['result.ok', 'note=later&gift=on', FORM, { no: { note: 'later', gift: 'on' } }],
+    ['result.ok', '', FORM, { no: null }],
+    ['result.ok', 'false', 'application/json', { no: false }],
+    ['result.ok', 'no', 'text/plain', { no: 'no' }],
+    ["result.size == 'large'", '', FORM, { no: null }],
+    ['result.count > 3', 'count=', FORM, { no: { count: '' } }],
+    ['result.error', 'OK', 'text/plain', { no: 'OK' }],
     ['result.ok', 'ok=yes', FORM, { yes: { ok: 'yes' } }],
     ['result.ok', 'ok=approved', FORM, { yes: { ok: 'approved' } }],
     ['result.error', 'error=declined', FORM, { yes: { error: 'declined' } }],
@@ -508,7 +515,7 @@ test('a link reads the answer that was meant, or refuses it and leaves the wait 
     'ok=false&ok=true',
     'okay=true',
     'true',
-    '',
+    'ja',
   ])
     expect([body, (await post(body)).status]).toEqual([body, 400]);
   expect(await post('ok=true', 'text/plain')).toMatchObject({ status: 400 });

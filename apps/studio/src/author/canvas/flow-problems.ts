@@ -1,7 +1,7 @@
 /**
  * The problems of a DAG's conditions and joins, by the node and the edge that have them. Pure.
  */
-import { describeDagProblem, mistakesIn, type NodeId, validateStoredDag } from '@stormglass/core';
+import { describeDagProblem, mistakesIn, type NodeId, validateDag } from '@stormglass/core';
 import { type DagDocument, edgeKey, type EdgeKey } from '../../base/document/document.ts';
 
 export interface FlowProblems {
@@ -14,12 +14,12 @@ type Shape = Pick<DagDocument, 'nodes' | 'edges'>;
 /**
  * Missing functions and parameters are left out: the node's own rows show those.
  *
- * @param published the server takes the conditions that this has, also those that it would now refuse
+ * @param published a doubtful condition that this has already is not marked
  */
 export function flowProblemsOf(document: Shape, published?: Shape): FlowProblems {
   const [nodes, edges] = [new Map<NodeId, string>(), new Map<EdgeKey, string>()];
   for (const problem of [
-    ...validateStoredDag(document, () => undefined),
+    ...validateDag(document, () => undefined),
     ...mistakesIn(document, published),
   ]) {
     if (problem.type === 'parameter-bound-twice') {

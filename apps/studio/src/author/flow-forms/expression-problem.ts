@@ -1,7 +1,7 @@
 /**
- * Asks core what the server would say to one typed condition or part. It takes those of the published DAG.
+ * The error or the warning that the server would give for one typed condition or part, unless it is published.
  */
-import { type DagEdge, type DagNode, mistakesIn, validateStoredDag } from '@stormglass/core';
+import { type DagEdge, type DagNode, mistakesIn, validateDag } from '@stormglass/core';
 import { documentStore } from '../../base/document/document-store.ts';
 import type { NodeOptions } from '../../base/document/document.ts';
 import type { Output } from '../../base/document/outputs.ts';
@@ -14,7 +14,7 @@ export interface ExpressionProblem {
 
 const problemsOf = (nodes: readonly DagNode[], edges: readonly DagEdge[]) =>
   [
-    ...validateStoredDag({ nodes, edges }, () => undefined),
+    ...validateDag({ nodes, edges }, () => undefined),
     ...mistakesIn({ nodes, edges }, documentStore.getState().saved?.document),
   ].filter((problem) => problem.type === 'invalid-condition');
 

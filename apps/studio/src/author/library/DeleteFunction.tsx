@@ -8,6 +8,7 @@ import { useBackend } from '../../base/backend/backend.ts';
 import { clearSelection, selectionStore } from '../../base/document/selection-store.ts';
 import { GuardedDialog } from '../saving/GuardedDialog.tsx';
 import { forgetFunction, useFunctions } from '../../base/document/function-store.ts';
+import { useCallers } from './use-callers.tsx';
 
 interface DeleteFunctionProps {
   readonly summary: FunctionSummary;
@@ -18,8 +19,11 @@ export function DeleteFunction({ summary, onClose }: DeleteFunctionProps) {
   const backend = useBackend();
   const { name } = summary;
   const detail = useFunctions((state) => state.details.get(name));
+  const callers = useCallers('function', name);
 
   async function remove(seen: Seen) {
+    const objection = await callers.objection();
+    if (objection !== undefined) return objection;
     const response = await deleteFunction(backend, name, ifUnchanged(seen)).then(orAbsent);
     if (!response.ok) return response;
     if (selectionStore.getState().openFunction === name) clearSelection();
@@ -44,6 +48,7 @@ export function DeleteFunction({ summary, onClose }: DeleteFunctionProps) {
         The function is deleted from the server. Its saved versions stay readable in this space, and
         you can restore it from the start page.
       </p>
+      {callers.warning}
     </GuardedDialog>
   );
 }

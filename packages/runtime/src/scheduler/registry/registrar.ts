@@ -24,7 +24,7 @@ import {
   type SpaceId,
   spaceOf,
   succeed,
-  validateStoredDag,
+  validateDag,
 } from '@stormglass/core';
 import { runLimitsOf } from '../../limits.ts';
 import { Requests } from '../../messaging/requests.ts';
@@ -420,7 +420,7 @@ export class Registrar {
     const isRename = input.version > 0 && input.id !== undefined;
     const [problem] = isRename
       ? []
-      : validateStoredDag(
+      : validateDag(
           input,
           (name) => registry.function(name),
           (name) => registry.dag(name),
