@@ -29,12 +29,11 @@ function callersAmong(functions: readonly FunctionSummary[], kind: Kind, name: s
 export function useCallers(kind: Kind, name: string) {
   const backend = useBackend();
   const { value, isAnswered } = useRequest(['callers', name], () => listFunctions(backend));
-  const callers = callersAmong(value?.functions ?? [], kind, name);
+  const callers = callersAmong(value ?? [], kind, name);
   /** The reason to ask again, for somebody who has confirmed before the warning was there. */
   async function objection(): Promise<string | undefined> {
     const listed = isAnswered ? undefined : await listFunctions(backend);
-    const isCalled =
-      listed?.ok === true && callersAmong(listed.value.functions, kind, name).length > 0;
+    const isCalled = listed?.ok === true && callersAmong(listed.value, kind, name).length > 0;
     return isCalled ? 'It is still called. Confirm again to delete it.' : undefined;
   }
   const warning = callers.length > 0 && (

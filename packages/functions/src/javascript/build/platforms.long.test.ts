@@ -81,6 +81,15 @@ test('a route of Next.js has a function for each method', async () => {
   expect(await call({ a: 1 })).toEqual([{ a: 1 }, 'function']);
 });
 
+test('the only function of a route answers at an endpoint for another method', async () => {
+  const { call } = await built(
+    'export const GET = async (request) => Response.json(await request.json())',
+  );
+  const posted = at('POST', '/shop/7', { body: '1' });
+  expect(await call({ ...posted, routeKey: 'POST /shop/{id}' })).toMatchObject(json(1));
+  expect(await call(posted)).toMatchObject({ statusCode: 405 });
+});
+
 test('next/server and next/headers work without the package', async () => {
   const { call, lines } = await built(`import { after, NextResponse } from 'next/server';
     import { cookies, headers } from 'next/headers';

@@ -55,6 +55,7 @@ test.each([
   ['google', 'const app = require("app"); exports.f = (req, res) => app(req, res)'],
   ['google', 'exports.f = (message, context) => Buffer.from(message.data, "base64")'],
   ['google', 'exports.f = (event, context) => [event.name, context.eventId, context.auth]'],
+  ['lambda', 'exports.handler = (event, context) => Buffer.from(event.data, "base64")'],
   ['lambda', 'exports.f = (event, context) => Buffer.from(event.awslogs.data, "base64")'],
   [
     'lambda',
@@ -169,12 +170,99 @@ test('[HOST30] `export` and `form` decide', () => {
   });
 });
 
+function doubtOf(source: string, more?: Partial<FunctionSource>): string | undefined {
+  const planned = plan(source, more);
+  const warnings = 'detail' in planned ? [] : (planned.definition.warnings ?? []);
+  return warnings.find(({ detail }) => detail.includes('"form"'))?.detail;
+}
+
+const TYPESCRIPT = { language: 'typescript' } as const;
+
 test.each([
-  'export default (request, context) => new Response(request.body)',
-  'export const GET = () => Response.json(1)',
-])('[HOST30] it gets a request, unless it has run with ports: %s', (source) => {
-  expect(formOf(source)).toBe('fetch');
-  expect(formOf(source, { saved: { form: 'ports', ports: [] } })).toBe('ports');
+  'export default (request) => new Response(request.body.name)',
+  'export default (request: Request) => new Response(request.body.name.toUpperCase())',
+  'export default (request) => Response.redirect(request.headers.referer ?? "/home", 303)',
+  'export default (request) => new Response(request.headers["user-agent"])',
+  'export default (request) => Response.json(request.body)',
+  'export default (req) => { const { name } = req.body; return new Response(name) }',
+  'export default (request, context) => new Response(request.body.name + context)',
+  'export default (request, event) => new Response(request.method + event.name)',
+  'export const GET = (request) => request.method',
+  'export const POST = (request) => Response.json(request.query)',
+  'export const onRequest = (context) => new Response(context.user)',
+  'export function onMessage(message, context) { return context.resource + context.user }',
+])('[HOST30] what reads its arguments as data has ports: %s', (source) => {
+  expect([formOf(source, TYPESCRIPT), doubtOf(source, TYPESCRIPT)]).toEqual(['ports', undefined]);
+});
+
+test.each([
+  ['fetch', 'export default (request) => new Response(request.method)'],
+  ['fetch', 'export const GET = (request) => new Response("hello")'],
+  ['fetch', 'export const GET = () => Response.json(1)'],
+  ['google', 'export function onMessage(message, context) { return [message, context.resource] }'],
+  ['google', 'export default (req, res) => Math.max(req, res)'],
+  ['openwhisk', 'function main() { return { statusCode: 200, body: "hello" } }'],
+] as const)(
+  '[HOST30] names do not choose the form %s, but a saved one stays: %s',
+  (form, source) => {
+    expect(formOf(source)).toBe('ports');
+    expect(doubtOf(source)).toMatch(new RegExp(`runs with ports.*"form": "${form}"`, 'u'));
+    const saved = { form, ports: ['event'] };
+    expect(formOf(source, { saved })).toBe(form);
+    expect(doubtOf(source, { saved })).toContain(`runs in the form ${form}`);
+    expect([formOf(source, { form }), doubtOf(source, { form })]).toEqual([form, undefined]);
+  },
+);
+
+test.each([
+  ['fetch', 'export default (request, context) => new Response(request.body)'],
+  ['fetch', 'export default (request) => new Response(request.body)'],
+  ['fetch', 'export default (request) => Response.redirect(request.url + "/in")'],
+  ['fetch', 'export default async (req) => new Response("hello")'],
+  ['fetch', 'export const onRequest = (context) => new Response(context.params.id)'],
+  ['google', 'exports.f = (message, context) => Buffer.from(message.data, "base64")'],
+  ['google', 'exports.f = (file, context) => [file.metageneration, context.eventId]'],
+  ['knative', 'module.exports = (context) => context.cloudevent.data'],
+])(
+  '[HOST30] what no endpoint could run with ports has the form %s, and a warning: %s',
+  (form, source) => {
+    expect(formOf(source)).toBe(form);
+    expect(doubtOf(source)).toContain(`runs in the form ${form}`);
+    expect(formOf(source, { saved: { form: 'ports', ports: [] } })).toBe('ports');
+  },
+);
+
+test.each([
+  ['fetch', 'export default (request) => Response.json(Object.fromEntries(request.headers))'],
+  ['fetch', 'export default (request) => Response.json([...request.headers.keys()])'],
+  [
+    'fetch',
+    'export default (request) => new Response(request.body.pipeThrough(new TransformStream()))',
+  ],
+  ['fetch', 'export default (request: Request) => new Response(request.method)'],
+  ['fetch', 'export default (request, context) => (context.waitUntil(1), new Response())'],
+  ['fetch', 'export default (request) => new Response(); export const config = { path: "/a" }'],
+  ['fetch', 'export const GET = (request, { params }) => Response.json(params)'],
+  ['fetch', 'export const GET = (request) => Response.json(request.nextUrl.searchParams.get("q"))'],
+  [
+    'fetch',
+    'import { NextResponse } from "next/server"; export const GET = () => NextResponse.json(1)',
+  ],
+  ['fetch', 'export const onRequest = ({ request }) => new Response(request.method)'],
+  ['google', 'export const f = (event, context) => context.eventId'],
+  ['google', 'export const f = (message, context) => context.resource, helper = (a) => a'],
+])('[HOST30] a sign chooses the form %s: %s', (form, source) => {
+  expect([formOf(source, TYPESCRIPT), doubtOf(source, TYPESCRIPT)]).toEqual([form, undefined]);
+});
+
+test("[HOST30] saving says which event format a header's spelling has led to", () => {
+  const source = 'export const handler = (event) => event.headers["X-Mine"]';
+  expect(doubtOf(source)).toMatch(/gets API Gateway's event format 1\.0.*"form": "lambda" for/u);
+  expect(doubtOf(source, { saved: { form: 'lambda', ports: [] } })).toMatch(
+    /gets API Gateway's event format 2\.0.*"form": "lambda-1\.0" for/u,
+  );
+  expect(doubtOf(source, { form: 'lambda' })).toBeUndefined();
+  expect(doubtOf(`${source} + event.httpMethod`)).toBeUndefined();
 });
 
 test.each([

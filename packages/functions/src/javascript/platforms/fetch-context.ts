@@ -81,8 +81,10 @@ export function adapt(own: unknown, settings: AdapterSettings): Handler {
       callers.get(method) ??
       callers.get(ANY) ??
       (method === 'HEAD' ? callers.get('GET') : undefined) ??
-      // Without a URL nobody has chosen the method.
-      (call.isAtUrl ? undefined : callers.values().next().value);
+      // Without a URL nobody has chosen the method. An endpoint for one method means the only function.
+      (!call.isAtUrl || (call.isAnyMethod !== true && callers.size === 1)
+        ? callers.values().next().value
+        : undefined);
     if (run === undefined) return answerWithout(method, callers);
     const context = contextOf(request, shared, call, settings);
     addNextMembers(Object.assign(request, { ip: call.sourceIp, geo: {} }));

@@ -23,6 +23,8 @@ export interface HandlerContext {
 
 export interface Call extends HandlerContext {
   readonly isAtUrl: boolean;
+  /** The endpoint takes every method. */
+  readonly isAnyMethod?: boolean;
   /** The parameters of the endpoint's path. */
   readonly params: Readonly<Record<string, string>>;
   /** The segments of the endpoint's own path, with parameters in braces. */
@@ -122,6 +124,7 @@ function callOf(event: unknown, { cloud, awsRequestId, functionName }: HandlerCo
   return {
     ...context,
     isAtUrl: true,
+    isAnyMethod: event.routeKey?.startsWith('ANY ') === true,
     params: event.pathParameters ?? {},
     ownSegments: own,
     restParam: /\{(\w+)\+\}$/u.exec(routeOf(event))?.[1],

@@ -22,14 +22,14 @@ import {
   parametersOf,
   refuse,
 } from './find-entry.ts';
+import { ofEventFormat, ofPlatformForm, ofPortsForm } from './form-warnings.ts';
 import { adaptedEntry, type AdapterSettings, type FoundEntry } from './found-entry.ts';
 import { ITSELF, ModuleExports, type Value } from './module-exports.ts';
 import type { OwnFunction } from './parameter-uses.ts';
-import { isFunctionNode, keyOf } from './parse-module.ts';
+import { isFunctionNode, keyOf, placeOf } from './parse-module.ts';
 import {
-  formOfFunction,
   formOfObject,
-  isBackground,
+  guessOf,
   makerOf,
   readsFormat1,
   ROUTE_NAME,
@@ -46,6 +46,7 @@ import {
   listeningAmong,
   routesAmong,
 } from './web-entry.ts';
+import { weighGuess } from './weigh-guess.ts';
 
 const AZURE_TRIGGERS =
   /^(?:http|get|post|put|patch|deleteRequest|timer|storageQueue|serviceBus\w+|event(?:Hub|Grid))$/u;
@@ -144,11 +145,43 @@ interface Search {
   /** The source, and the files that it imports. */
   readonly modules: readonly [SourceModule, ...SourceModule[]];
   readonly named: NamedEntry;
+  /** The source has no function with ports to prefer, so a likeness is enough. */
+  readonly isLenient?: boolean;
 }
 
 function shapeOfExport({ name, value }: ChosenExport, exports: ModuleExports): Shape | undefined {
   const own = ownOf(value, exports);
   return own && shapeOf(isWhole(name) ? 'default' : name, own, exports);
+}
+
+function weighedGuessOf(chosen: ChosenExport, shape: Shape | undefined, search: Search) {
+  const { exports, modules } = search;
+  const guess = shape && guessOf(shape);
+  if (shape === undefined || guess === undefined) return undefined;
+  const isWrapped = chosen.value && !isFunctionNode(exports.follow(chosen.value).node);
+  const evidence = weighGuess(guess, {
+    shape: { ...shape, isWrapped: isWrapped === true },
+    isHandler: isHandler(chosen, exports),
+    texts: modules.map(({ source }) => source),
+  });
+  return { ...guess, evidence };
+}
+
+function formOfFunction(chosen: ChosenExport, shape: Shape | undefined, search: Search) {
+  const guess = weighedGuessOf(chosen, shape, search);
+  const saved = search.named.saved?.form;
+  if (guess === undefined) return undefined;
+  const { form, likeness, evidence } = guess;
+  // A background function has a handler's signature, so it is no reason to change a saved handler.
+  if (
+    likeness === 'background' &&
+    saved?.startsWith('lambda') === true &&
+    isHandler(chosen, search.exports)
+  )
+    return undefined;
+  const isTaken =
+    evidence === 'sign' || evidence === 'both' || saved === form || search.isLenient === true;
+  return isTaken ? form : undefined;
 }
 
 /** `undefined` for the forms that need no adapter. */
@@ -158,13 +191,7 @@ function formOfExport(chosen: ChosenExport, search: Search): AdaptedForm | undef
   if (isExpressApp(value, exports)) return 'google';
   const shape = shapeOfExport(chosen, exports);
   const saved = named.saved?.form;
-  // A background function has a handler's signature, so it is no reason to change a saved handler.
-  const staysHandler =
-    saved?.startsWith('lambda') === true &&
-    shape !== undefined &&
-    isBackground(shape) &&
-    isHandler(chosen, exports);
-  const form = staysHandler ? undefined : shape && formOfFunction(shape);
+  const form = formOfFunction(chosen, shape, search);
   // A handler may call its event `req`, or be made of another platform's function by a library.
   const isMade = value !== undefined && !isFunctionNode(exports.follow(value).node);
   if (form !== undefined && !(/handler$/iu.test(name) && (isMade || form === 'fetch'))) return form;
@@ -249,6 +276,21 @@ function callsBackIn({ value }: ChosenExport, exports: ModuleExports): boolean {
   return own !== undefined && mustBeHandler(own.node);
 }
 
+/** The sentence about a form that the author has not named, and that the text leaves in doubt. */
+function doubtOf(chosen: ChosenExport, entry: FoundEntry, search: Search): string | undefined {
+  const { exports, modules } = search;
+  const shape = shapeOfExport(chosen, exports);
+  const form = entry.adapter?.form ?? (entry.isHandler ? 'lambda' : 'ports');
+  if (form.startsWith('lambda')) {
+    const isBySpelling = readsFormat1(shape, modules, false) && !readsFormat1(shape, modules, true);
+    return isBySpelling ? ofEventFormat(form === 'lambda-1.0') : undefined;
+  }
+  const guess = weighedGuessOf(chosen, shape, search);
+  if (guess?.likeness === undefined || search.isLenient === true) return undefined;
+  if (form === 'ports') return guess.evidence === 'data' ? undefined : ofPortsForm(guess.form);
+  return guess.evidence === 'sign' ? undefined : ofPlatformForm(guess.form);
+}
+
 function listeningEntry({ exports, modules, named }: Search): FoundEntry | undefined {
   const listening = listeningAmong(modules, exports.of(modules[0]), named);
   if (listening === undefined) return undefined;
@@ -278,19 +320,31 @@ export const findAnyEntry: EntryFinder = (module, files, named) => {
     !usual.ok && named.export === undefined && (named.form ?? 'fetch') === 'fetch';
   const [route] = mayBeRoutes ? routesAmong(all, exports) : [];
   if (route !== undefined) return adaptedExport('fetch', route, search);
-  const chosen = usual.ok
-    ? usual.value
-    : named.export === undefined
-      ? onlyOfPlatform(module, search)
-      : undefined;
+  const lenient = { ...search, isLenient: true };
+  const onlyIn = (one: Search) =>
+    named.export === undefined ? onlyOfPlatform(module, one) : undefined;
+  const evident = usual.ok ? usual.value : onlyIn(search);
+  const chosen = evident ?? onlyIn(lenient);
   if (chosen === undefined) {
     const app = [...all.values()].find((value) => LISTENS.test(makerOf(value, exports)));
     return app === undefined && !usual.ok ? usual : refuse(NO_SERVER, app);
   }
   if (chosen.value && named.form === undefined && LISTENS.test(makerOf(chosen.value, exports)))
     return refuse(NO_SERVER, chosen.value);
+  const taken = evident === undefined ? lenient : search;
   const plain = usual.ok ? plainEntry(chosen, search) : undefined;
-  if (plain !== undefined) return succeed(plain);
+  const found = plain === undefined ? entryInForm(chosen, taken) : succeed(plain);
+  const own = ownOf(chosen.value, exports);
+  if (!found.ok || own === undefined || named.form !== undefined) return found;
+  const detail = doubtOf(chosen, found.value, taken);
+  if (detail === undefined) return found;
+  const { file } = own.module;
+  const warning = { detail, ...(file !== undefined && { file }), ...placeOf(own.node) };
+  return succeed({ ...found.value, warning });
+};
+
+function entryInForm(chosen: ChosenExport, search: Search): Result<FoundEntry> {
+  const { exports, modules, named } = search;
   const form = named.form ?? formOfExport(chosen, search);
   const members =
     chosen.value && form === undefined ? membersOf(exports.follow(chosen.value)) : undefined;
@@ -302,6 +356,6 @@ export const findAnyEntry: EntryFinder = (module, files, named) => {
     );
   if (!isAdapted(form)) return entryOfExport(chosen, exports, form);
   // `module.exports = { fetch, scheduled }` is one object, as a default export is.
-  const whole = chosen.name === 'fetch' ? all.get(ITSELF) : undefined;
+  const whole = chosen.name === 'fetch' ? exports.of(modules[0]).get(ITSELF) : undefined;
   return adaptedExport(form, whole ? { ...chosen, name: ITSELF, value: whole } : chosen, search);
-};
+}

@@ -1,6 +1,7 @@
 /**
  * Tells from a function's text which platform it was written for. A function that can run with ports keeps
- * doing so: a rule asks for something that no port can bring, or for a platform's own signature.
+ * doing so: a rule asks for something that no port can bring, or for a platform's own signature. A rule that
+ * finds only a likeness says so, and `weigh-guess.ts` decides.
  */
 import type { AdaptedForm } from '@stormglass/core';
 import type { AnyNode } from 'acorn';
@@ -18,6 +19,8 @@ export interface Shape {
   readonly first: string;
   readonly second: string;
   readonly isFirstDestructured: boolean;
+  /** A parameter has no name, so the function cannot run with ports. */
+  readonly lacksPorts: boolean;
   /** The first has a default value other than `{}`. */
   readonly hasFirstDefault: boolean;
   /** The parameters as they are written, with their types. */
@@ -41,6 +44,7 @@ export function shapeOf(name: string, own: OwnFunction, exports: ModuleExports):
     first,
     second,
     isFirstDestructured: parameters[0]?.type === 'ObjectPattern',
+    lacksPorts: parameters.some(({ type }) => type !== 'Identifier'),
     hasFirstDefault:
       fallback !== undefined &&
       (fallback.type !== 'ObjectExpression' || fallback.properties.length > 0),
@@ -64,21 +68,25 @@ const OF_EXPRESS = new RegExp(
   'mu',
 );
 
-/** `res` is used as Express's, or is only handed to an app or a library. */
-const takesResponse = ({ first, second, ofFirst, ofSecond, text }: Shape): boolean =>
-  /^(?:res|resp|response|reply)$/u.test(second) &&
-  (OF_EXPRESS.test(ofSecond) ||
-    (first === 'req' &&
-      ofSecond === '' &&
-      !ofFirst.includes(VALUE_USE) &&
-      /[\w)]\(req, *res\b/u.test(text.slice(text.indexOf(')')))));
+const RESPONSE = /^(?:res|resp|response|reply)$/u;
+
+const takesResponse = ({ second, ofSecond }: Shape): boolean =>
+  RESPONSE.test(second) && OF_EXPRESS.test(ofSecond);
+
+/** `res` is only handed to an app or a library. */
+const handsOnResponse = ({ first, second, ofFirst, ofSecond, text }: Shape): boolean =>
+  first === 'req' &&
+  RESPONSE.test(second) &&
+  ofSecond === '' &&
+  !ofFirst.includes(VALUE_USE) &&
+  /[\w)]\(req, *res\b/u.test(text.slice(text.indexOf(')')));
 
 const OF_BACKGROUND_CONTEXT = /^(?:eventId|eventType|resource)\b/mu;
 const OF_BACKGROUND_DATA = /^(?:metageneration|timeCreated|oldValue|updateMask|eventDim)\b/mu;
 const DECODES_DATA = /\b(\w+)\.data\b[^;]{0,20},\s*.base64/u;
 
 /** Google's `(message, context)`. It is exported by name, since the platform asks for one. */
-export const isBackground = ({ titles, first, second, ofFirst, ofSecond, text }: Shape): boolean =>
+const isBackground = ({ titles, first, second, ofFirst, ofSecond, text }: Shape): boolean =>
   titles[0] !== 'default' &&
   second === 'context' &&
   (OF_BACKGROUND_CONTEXT.test(ofSecond) ||
@@ -88,9 +96,6 @@ export const isBackground = ({ titles, first, second, ofFirst, ofSecond, text }:
 /** Lambda's second argument is never a function. */
 const isLegacyBackground = ({ first, second, count, ofSecond }: Shape): boolean =>
   first === 'event' && second === 'callback' && count === 2 && /^\(\)$/mu.test(ofSecond);
-
-const isGoogle = (shape: Shape): boolean =>
-  takesResponse(shape) || isBackground(shape) || isLegacyBackground(shape);
 
 const isOpenFaas = (shape: Shape): boolean =>
   CONTEXT.test(shape.second)
@@ -117,11 +122,14 @@ const NOT_OF_KNATIVE =
 
 const isKnative = ({ titles, first, second, count, ofFirst }: Shape): boolean =>
   CONTEXT.test(first) &&
-  (/^(?:(?:log\.\w+|cloudEventResponse)\(\)|cloudevent)$/mu.test(ofFirst) ||
+  (/^(?:log\.\w+|cloudEventResponse)\(\)$/mu.test(ofFirst) ||
     (titles.includes('handle') &&
       count <= 2 &&
       /^(?:|body|data|(?:cloud)?event)$/iu.test(second) &&
       !NOT_OF_KNATIVE.test(ofFirst)));
+
+const readsCloudEvent = ({ first, ofFirst }: Shape): boolean =>
+  CONTEXT.test(first) && /^cloudevent$/mu.test(ofFirst);
 
 const isFetch = ({ titles, first, ofFirst, text }: Shape): boolean =>
   REQUEST.test(first) &&
@@ -163,8 +171,11 @@ function takesRequest(shape: Shape): boolean {
 const RETURNS_WEB_RESULT = /(?:\breturn|\bresolve\(|=>)[\s(]*\{\s*(?:statusCode|headers|body)\b/u;
 
 /** A page or an image that needs no parameter. `isBase64Encoded` and `cloud` show that it is no action. */
-const isFixedWebAction = ({ count, text }: Shape): boolean =>
-  count === 0 && RETURNS_WEB_RESULT.test(text) && !/\b(?:isBase64Encoded|cloud)\b/u.test(text);
+const isFixedWebAction = ({ titles, count, text }: Shape): boolean =>
+  titles[0] === 'main' &&
+  count === 0 &&
+  RETURNS_WEB_RESULT.test(text) &&
+  !/\b(?:isBase64Encoded|cloud)\b/u.test(text);
 
 /** An action always gets an object, so a default value is meant for a port. */
 const takesParameters = (shape: Shape): boolean =>
@@ -174,21 +185,33 @@ const takesParameters = (shape: Shape): boolean =>
       !shape.hasFirstDefault &&
       !/^(?:length|\w+\(\))$/mu.test(shape.ofFirst)));
 
-const isOpenWhisk = (shape: Shape): boolean =>
-  shape.titles[0] === 'main' && (takesParameters(shape) || isFixedWebAction(shape));
+const isOpenWhisk = (shape: Shape): boolean => shape.titles[0] === 'main' && takesParameters(shape);
 
-const RULES: readonly (readonly [AdaptedForm, (shape: Shape) => boolean])[] = [
-  ['google', isGoogle],
-  ['openfaas', isOpenFaas],
-  ['azure', isAzure],
-  ['knative', isKnative],
-  ['fetch', isFetch],
-  ['fetch', isRoute],
-  ['fetch', takesRequest],
-  ['openwhisk', isOpenWhisk],
+export type Likeness = 'handed-on' | 'background' | 'cloud-event' | 'web' | 'page';
+
+export interface Guess {
+  readonly form: AdaptedForm;
+  /** Set if a function with ports may look the same. */
+  readonly likeness?: Likeness;
+}
+
+const RULES: readonly (readonly [Guess, (shape: Shape) => boolean])[] = [
+  [{ form: 'google' }, takesResponse],
+  [{ form: 'google' }, isLegacyBackground],
+  [{ form: 'google', likeness: 'handed-on' }, handsOnResponse],
+  [{ form: 'google', likeness: 'background' }, isBackground],
+  [{ form: 'openfaas' }, isOpenFaas],
+  [{ form: 'azure' }, isAzure],
+  [{ form: 'knative' }, isKnative],
+  [{ form: 'knative', likeness: 'cloud-event' }, readsCloudEvent],
+  [{ form: 'fetch' }, isFetch],
+  [{ form: 'fetch', likeness: 'web' }, isRoute],
+  [{ form: 'fetch', likeness: 'web' }, takesRequest],
+  [{ form: 'openwhisk' }, isOpenWhisk],
+  [{ form: 'openwhisk', likeness: 'page' }, isFixedWebAction],
 ];
 
-export const formOfFunction = (shape: Shape): AdaptedForm | undefined =>
+export const guessOf = (shape: Shape): Guess | undefined =>
   RULES.find(([, fits]) => fits(shape))?.[0];
 
 /** The name with which an expression such as `new Hono().get(…)` begins. */

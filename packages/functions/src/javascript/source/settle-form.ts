@@ -12,7 +12,7 @@ const isMethodOfValues = (name: string): boolean =>
   [String, Array, Number, Uint8Array].some(({ prototype }) => name in prototype);
 
 /** Whether the function does something with a parameter that no port's value allows. */
-const needsPlatform = ({ ofFirst, ofSecond }: Shape): boolean =>
+export const needsPlatform = ({ ofFirst, ofSecond }: Shape): boolean =>
   `${ofFirst}\n${ofSecond}`.split('\n').some((use) => {
     const method = /(\w*)\(…?\)$/u.exec(use)?.[1];
     return use === 'cloud' || (method !== undefined && !isMethodOfValues(method));
