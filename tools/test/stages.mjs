@@ -218,6 +218,17 @@ export const stages = [
     folders: () => [...SERVER_SIDE, 'apps/studio'],
   },
   {
+    name: 'release',
+    heading: "The last release's own tests, against this server",
+    budgetS: { soak: 600 },
+    runsOnce: true,
+    kind: 'playwright',
+    project: 'soak',
+    needs: ['bubblewrap', 'postgres', 'python'],
+    has: (file) => file.startsWith('e2e/soak/release/'),
+    folders: () => SERVER_SIDE,
+  },
+  {
     name: 'soak',
     heading: 'The fuzzer, and random faults on real processes',
     budgetS: { soak: 240 },

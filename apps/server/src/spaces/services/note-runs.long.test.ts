@@ -111,7 +111,7 @@ test('a trigger that changes its own key ends with trigger-loop', async () => {
 test('a function that starts itself 40 times on two levels has 1,600 leaves', async () => {
   const { put, send } = await start();
   const source = `export default async (cloud, level) => {
-    if (level === 2) return cloud.increment('leaves');
+    if (level === 2) return cloud.merge('leaves', cloud.lattice.counter(1));
     for (let part = 0; part < 40; part += 1) await cloud.start('split', { level: level + 1 });
   }`;
   await put('functions/split', { source });

@@ -50,7 +50,7 @@ test.each([
   ['context has no exports', worker('ctx.exports.A.fetch()')],
   ['Nothing calls queue', 'export default { fetch() {}, queue() {} }'],
   ['context has no next', 'export default (request, context) => context.next()'],
-  ['no geo.city', 'export default (req, context) => new Response(context.geo.city)'],
+  ['no geo.city', 'export default (req, context) => context.json(context.geo.city)'],
   ['context has no auth', 'exports.handler = (event, context) => context.auth.uid'],
   [
     'no requestContext.authorizer',
@@ -78,7 +78,7 @@ test.each([
     'stream is empty',
     'export const config = { api: { bodyParser: false } }; export default (req, res) => res.end()',
   ],
-  ['has no auth', 'exports.a = (message, context) => [context.eventId, context.auth.uid]'],
+  ['has no auth', 'exports.a = (event, context) => [context.eventId, context.auth.uid]'],
   ['has no sendFile', 'exports.a = (req, res) => res.status(200) && res.sendFile("a")'],
   ['cannot import fs', 'exports.handler = () => require("fs").readFileSync("a")'],
   ["Cloudflare's own", worker('await import("cloudflare:sockets")')],

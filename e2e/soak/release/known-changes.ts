@@ -1,0 +1,14 @@
+/**
+ * The tests of the last release that this one fails on purpose. Each quotes the words with which
+ * docs/upgrading.md tells users of the change. Empty the list when `last-release.ts` names a newer release.
+ */
+export interface KnownChange {
+  readonly file: string;
+  /** The beginning of the test's title. */
+  readonly title: string;
+  /** What its failure shows. Any other failure of that test is a break. */
+  readonly failure: RegExp;
+  readonly documented: string;
+}
+
+export const KNOWN_CHANGES: readonly KnownChange[] = [];

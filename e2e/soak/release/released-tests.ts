@@ -1,0 +1,91 @@
+/**
+ * Runs the last release's tests from its own files, so with its client package and its command, against this
+ * checkout's server and test kit.
+ */
+import { execFile } from 'node:child_process';
+import { copyFile, readFile, rm } from 'node:fs/promises';
+import { join, relative } from 'node:path';
+import { stripVTControlCharacters } from 'node:util';
+import type { JSONReport, JSONReportSuite } from '@playwright/test/reporter';
+import { projectRoot, toolchainEnvironment } from '../../../tools/launch/toolchain.mjs';
+import { BUILT_KIT, ensureKitBuilt } from '../../../tools/launch/workspace.mjs';
+import { checkOutLastRelease } from '../../cluster/last-release.ts';
+
+export interface ReleasedResult {
+  readonly file: string;
+  readonly title: string;
+  readonly status: 'passed' | 'skipped' | 'failed';
+  /** The errors of a test that has failed. */
+  readonly message: string;
+}
+
+const SERVER = join(projectRoot, process.env['STORMGLASS_E2E_SERVER'] ?? 'apps/server/src/main.ts');
+
+/** With the variables of a worker, the inner Playwright would take itself for one. */
+const environment = (): NodeJS.ProcessEnv =>
+  Object.fromEntries(
+    Object.entries(toolchainEnvironment()).filter(
+      ([name]) => !/^(?:TEST_\w+_INDEX|PW_|PLAYWRIGHT_JSON|FORCE_COLOR)/u.test(name),
+    ),
+  );
+
+/** Resolves with the output, also if the program has failed. */
+const outputOf = (args: readonly string[], cwd: string, more: NodeJS.ProcessEnv): Promise<string> =>
+  new Promise((resolve) => {
+    const options = { cwd, env: { ...environment(), ...more }, maxBuffer: 2 ** 28 };
+    execFile(process.execPath, args, options, (_error, stdout, stderr) => resolve(stdout + stderr));
+  });
+
+export const checkOutWithThisKit = () =>
+  checkOutLastRelease(
+    ['--filter', '@stormglass/e2e...', '--filter', '@stormglass/server...'],
+    async (folder) => {
+      await ensureKitBuilt();
+      await copyFile(
+        join(projectRoot, BUILT_KIT),
+        join(folder, 'apps/cli/template/kit/testing.mjs'),
+      );
+    },
+  );
+
+const resultsIn = ({ specs, suites = [] }: JSONReportSuite): readonly ReleasedResult[] => [
+  ...specs.flatMap(({ file, title, tests }) =>
+    tests.map(({ status, results }): ReleasedResult => {
+      const errors = results.flatMap((result) => result.errors.map(({ message }) => message));
+      const message = stripVTControlCharacters(errors.join('\n'));
+      if (status === 'skipped') return { file, title, status, message };
+      return { file, title, status: status === 'expected' ? 'passed' : 'failed', message };
+    }),
+  ),
+  ...suites.flatMap(resultsIn),
+];
+
+/**
+ * Throws if the tests could not be loaded.
+ * @param files from the release's root
+ */
+export async function runContractTests(
+  folder: string,
+  files: readonly string[],
+): Promise<readonly ReleasedResult[]> {
+  const [cwd, reportFile] = [join(folder, 'e2e'), join(folder, 'report.json')];
+  await rm(reportFile, { force: true });
+  const command = ['node_modules/@playwright/test/cli.js', 'test', '--project=contract'];
+  const output = await outputOf([...command, '--reporter=json', ...files], cwd, {
+    PLAYWRIGHT_JSON_OUTPUT_FILE: reportFile,
+    STORMGLASS_E2E_SERVER: relative(folder, SERVER),
+  });
+  const text = await readFile(reportFile, 'utf8').catch((cause: unknown) => {
+    throw new Error(`The release's tests have left no report:\n${output}`, { cause });
+  });
+  const { suites, errors }: JSONReport = JSON.parse(text);
+  if (errors.length > 0) throw new Error(errors.map(({ message }) => message).join('\n'));
+  return suites.flatMap(resultsIn);
+}
+
+/** The report, in TAP, of a file for `node --test`. */
+export const runNodeTests = (
+  folder: string,
+  file: string,
+  env: NodeJS.ProcessEnv,
+): Promise<string> => outputOf(['--test', '--test-reporter=tap', file], folder, env);
