@@ -158,7 +158,8 @@ export class FolderBundle {
     // A helper that has ever run has no syntax error.
     if (type === 'syntax-error' || (dag ?? trigger) !== undefined || !this.mayBeHelper(name))
       return false;
-    const said = detail.replace(/\.$/u, '');
+    // The sentences after the first are about a deploy that fails.
+    const [said] = detail.split(/\.(?:\s|$)/u);
     this.#helpers.set(this.#entries.get(name) ?? '', `it does not run as a function (${said})`);
     for (const table of [this.#entries, this.#functions, this.#python]) table.delete(name);
     return true;

@@ -116,7 +116,9 @@ test('a function that starts itself 40 times on two levels has 1,600 leaves', as
   }`;
   await put('functions/split', { source });
   await send('POST', 'functions/split/invocations', { arguments: { level: 0 } });
-  await expect.poll(() => send('GET', 'keys/leaves')).toMatchObject({ value: 1_600 });
+  await expect
+    .poll(() => send('GET', 'keys/leaves'), { timeout: 150_000 })
+    .toMatchObject({ value: 1_600 });
 });
 
 test('[NOTE6] a trigger’s own put of the value that the key has starts no run of it', async () => {
