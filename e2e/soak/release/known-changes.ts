@@ -6,7 +6,7 @@ export interface KnownChange {
   readonly file: string;
   /** The beginning of the test's title. */
   readonly title: string;
-  /** What its failure shows. Any other failure of that test is a break. */
+  /** The message of its failure. Any other failure of that test is a break. */
   readonly failure: RegExp;
   readonly documented: string;
 }

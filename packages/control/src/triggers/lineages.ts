@@ -1,7 +1,7 @@
 /**
- * Slows runs that multiply, and at last stops them. A limit on depth alone would let a run that leads to three
- * others grow to millions, so the runs that repeat a trigger or a target of their own lineage are counted, for
- * each first cause. A job that divides itself looks the same as a loop, and so is only slowed at first.
+ * Slows runs that multiply, and at last stops them. A limit on depth alone would let a run that leads to
+ * three others grow to millions, so the runs that repeat a trigger or a target of their own lineage are
+ * counted, for each first cause. A job that divides itself looks like a loop, and so is only slowed at first.
  *
  * The counts are only in memory. A new controller counts anew, from the lineages that the queued runs have.
  */

@@ -119,8 +119,8 @@ export class NoteRuns {
   }
 
   /**
-   * Resolves when each note has its run, is slowed, or waits for an earlier run of its key. In `main` that may take as
-   * long as the queue is full.
+   * Resolves when each note has its run, is slowed, or waits for an earlier run of its key. In `main` that
+   * may take as long as the queue is full.
    */
   async take(notes: readonly Note[], onDone: OnDone): Promise<void> {
     const { cluster, invocations } = this.#deps;

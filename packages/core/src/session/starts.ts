@@ -16,7 +16,7 @@ export const START_LIMITS = {
   lengthMax: 16 * MEGABYTE,
   /** The runs in a chain, each started by the one before. */
   depthMax: 16,
-  /** A repeat is a run whose trigger or target is already in its lineage. One first cause has so many at once. */
+  /** The repeats of one first cause that are not slowed. A repeat's trigger or target is in its lineage. */
   promptRepeatsMax: 1_000,
   /** The time between its further repeats. */
   repeatPauseMs: 5,

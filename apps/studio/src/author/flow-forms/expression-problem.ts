@@ -1,5 +1,5 @@
 /**
- * The error or the warning that the server would give for one typed condition or part, unless it is published.
+ * The server's error or warning for one typed condition or part, unless that is published.
  */
 import { type DagEdge, type DagNode, mistakesIn, validateDag } from '@stormglass/core';
 import { documentStore } from '../../base/document/document-store.ts';

@@ -1,6 +1,6 @@
 /**
- * Weighs a guess that rests on a likeness. Names, and reads of members, fit a function with ports too, and such
- * functions were here first. Only what a port cannot bring decides against them.
+ * Weighs a guess that rests on a likeness. Names, and reads of members, fit a function with ports too, and
+ * such functions were here first. Only what a port cannot bring decides against them.
  */
 import type { Guess, Likeness, Shape } from './recognise-form.ts';
 import { VALUE_USE } from './parameter-uses.ts';
@@ -34,20 +34,29 @@ const READS_FIELDS = new RegExp(
     String.raw`|headers\.(?!(?:get\w*|has|set|append|delete|entries|keys|values|forEach)\b))`,
   'mu',
 );
-const TAKES_APART =
-  /(?:\}\s*=|JSON\.(?:stringify|parse)\(|Response\.json\(|Object\.(?:keys|entries)\(|\$\{|\+)\s*req(?:uest)?\.(?:body|headers)\s*(?:[,;)}?|\n]|$)/u;
-const NOT_OF_CONTEXT =
-  /^(?!(?:request|url|params|env|data|ip|geo|requestId|site|deploy|cookies|log|json|next|rewrite|waitUntil|passThroughOnException|props|cloud|locals|account|server|functionPath)\b|[A-Z])./mu;
+const TAKES_APART = new RegExp(
+  String.raw`(?:\}\s*=|JSON\.(?:stringify|parse)\(|Response\.json\(|Object\.(?:keys|entries)\(|\$\{|\+)` +
+    String.raw`\s*req(?:uest)?\.(?:body|headers)\s*(?:[,;)}?|\n]|$)`,
+  'u',
+);
+const NOT_OF_CONTEXT = new RegExp(
+  String.raw`^(?!(?:request|url|params|env|data|ip|geo|requestId|site|deploy|cookies|log|json|next|rewrite` +
+    String.raw`|waitUntil|passThroughOnException|props|cloud|locals|account|server|functionPath)\b|[A-Z]).`,
+  'mu',
+);
 /** No object that JSON makes can be iterated. */
-const ITERATES =
-  /(?:fromEntries\(|\[\s*\.\.\.|\bof\s)\s*req(?:uest)?\.headers\b(?!\.)|\bfor await\b[^)]*\breq(?:uest)?\.body\b/u;
+const ITERATES = new RegExp(
+  String.raw`(?:fromEntries\(|\[\s*\.\.\.|\bof\s)\s*req(?:uest)?\.headers\b(?!\.)` +
+    String.raw`|\bfor await\b[^)]*\breq(?:uest)?\.body\b`,
+  'u',
+);
 const OF_REQUEST = /^(?:url|signal|nextUrl|cookies|cf|geo|ip)\b/mu;
 const PASSES_ON =
   /(?:Response\(|\bbody:)\s*req(?:uest)?\.body\s*[,)}]|(?:\bfetch\(|\bnew Request\([^;]*)\brequest\s*[,)]/u;
 const OF_WEB_PLATFORM =
   /['"](?:next\/|@(?:netlify|vercel|cloudflare)\/)|\b(?:Netlify|Deno|Bun)\.env\b/u;
 const PLATFORM_SETTINGS =
-  /\bexport const (?:config\b[^;]*?\b(?:path|schedule|runtime)\s*:|(?:runtime|dynamic|revalidate|prerender)\s*=)/u;
+  /\bexport const (?:config\b[^;]*?\b(?:path|schedule|runtime)\s*:|(?:runtime|dynamic|revalidate)\s*=)/u;
 const MAY_RESPOND = /Response\b|\bfetch\(/u;
 
 function weighWeb(subject: Subject): Evidence {
