@@ -81,7 +81,7 @@ export function committedWriteOf(
   events: readonly EventRecord[],
 ): CommittedWrite {
   const { key, invocation, incoming, storage, before, replaces, after, etag, siblings } = merged;
-  const dropped = droppedWritesOf(events);
+  const dropped = droppedWritesOf([...events, merged]);
   const writes = events
     .filter((one) => one.kind === 'cache.write')
     .filter((one) => one.key === key && coversVersion(incoming, one.version) && !dropped.has(one));

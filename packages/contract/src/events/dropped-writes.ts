@@ -1,5 +1,6 @@
 /**
- * Finds the writes that failed calls have taken back. Whatever reads a trace must treat them as never made.
+ * Finds the writes that failed calls and `rollbackOn4xx` have taken back. Whatever reads a trace must treat them
+ * as never made.
  */
 import type { VersionVector } from '../values/version-vector.ts';
 import type { RuntimeEvent } from './runtime-event.ts';
@@ -34,6 +35,7 @@ export function droppedWritesOf<Event extends RuntimeEvent>(events: readonly Eve
   if (!events.some((one) => 'dropped' in one)) return dropped;
   /** The writes not yet judged, by attempt and by their path and each path above it. */
   const below = new Map<string, { readonly event: Event; readonly write: Write }[]>();
+  const rolledBack = new Set<string>();
   for (const event of events) {
     const known: RuntimeEvent = event;
     if (known.kind === 'cache.write') {
@@ -49,7 +51,26 @@ export function droppedWritesOf<Event extends RuntimeEvent>(events: readonly Eve
       for (const one of below.get(place) ?? [])
         if (dropsWrite(known, one.write)) dropped.add(one.event);
       below.delete(place);
-    }
+    } else if (known.kind === 'invocation.finished' && known.dropped === true)
+      rolledBack.add(known.invocation);
   }
+  if (rolledBack.size > 0)
+    for (const write of unmergedWritesOf(events, rolledBack)) dropped.add(write);
   return dropped;
+}
+
+function unmergedWritesOf<Event extends RuntimeEvent>(
+  events: readonly Event[],
+  runs: ReadonlySet<string | undefined>,
+): Event[] {
+  const known: readonly RuntimeEvent[] = events;
+  const merges = Map.groupBy(
+    known.filter((one) => one.kind === 'storage.merged'),
+    ({ invocation, key }) => `${invocation} ${key}`,
+  );
+  const isUnmerged = ({ invocation, key, version }: Write): boolean =>
+    runs.has(invocation) &&
+    merges.get(`${invocation} ${key}`)?.some(({ incoming }) => isCovered(version, incoming)) !==
+      true;
+  return events.filter((one: RuntimeEvent) => one.kind === 'cache.write' && isUnmerged(one));
 }

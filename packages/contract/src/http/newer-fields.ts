@@ -19,6 +19,8 @@ const newerFields: readonly NewerField[] = [
   { path: ['nodes', 'wait', 'cors'], since: 20 },
   { path: ['http', 'rollbackOn5xx'], since: 20 },
   { path: ['http', 'stream'], since: 20 },
+  { path: ['http', 'rollbackOn4xx'], since: 21 },
+  { path: ['http', 'async'], since: 21 },
 ];
 
 /** The contract version of the release whose machines may be in a cluster during a rolling upgrade. */

@@ -31,6 +31,10 @@ const httpTrigger = z.strictObject({
   keepBodies: z.boolean().optional(),
   /** With true, a run whose response has a status of 500 or above fails, and commits nothing. */
   rollbackOn5xx: z.boolean().optional(),
+  /** With true, a run whose response has a status of 400 to 499 succeeds, and commits nothing. */
+  rollbackOn4xx: z.boolean().optional(),
+  /** With true, the response is 202 as soon as the run is accepted. Never beside `stream`. */
+  async: z.boolean().optional(),
   /** With true, a generator's values and a `Response`'s stream are sent as they come (docs/streams.md). */
   stream: z.boolean().optional(),
 });
@@ -86,6 +90,8 @@ export const triggerDetail = z.object({
       idempotencyKey: z.string().optional(),
       keepBodies: z.boolean().optional(),
       rollbackOn5xx: z.boolean().optional(),
+      rollbackOn4xx: z.boolean().optional(),
+      async: z.boolean().optional(),
       stream: z.boolean().optional(),
     })
     .optional(),

@@ -189,10 +189,11 @@ class RunFold {
   }
 
   /** Ends every open node. The node that the error names has failed, even without an event of its own. */
-  #finish({ status, durationUs, error, watched, at }: RecordOf<'invocation.finished'>): void {
+  #finish(finished: RecordOf<'invocation.finished'>): void {
+    const { status, durationUs, error, watched, dropped, at } = finished;
     this.#summary &&= { ...this.#summary, status, durationUs, error, ...(watched && { watched }) };
     if (this.#summary?.waitsAt) this.#summary = { ...this.#summary, waitsAt: undefined };
-    if (status !== 'succeeded') this.#markUncommitted();
+    if (status !== 'succeeded' || dropped === true) this.#markUncommitted();
     for (const [node, known] of new Map<NodeId, NodeView | Draft>([
       ...Object.entries(this.#imaged),
       ...this.#drafts,

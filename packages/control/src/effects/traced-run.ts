@@ -75,9 +75,12 @@ export function newestAttemptsOf({ events }: TracedRun): (event: OfAttempt) => b
   return ({ segment = 1, attempt }) => attempt === (attempts.get(segment) ?? attempt);
 }
 
+export const isDrop = (event: TracedRun['events'][number]): boolean =>
+  event.kind === 'invocation.finished' && event.dropped === true;
+
 /** The segments up to this number have committed, by a checkpoint or by the run's success. */
 export function committedSegmentsOf({ run, events }: TracedRun): number {
-  if (run.status === 'succeeded') return Infinity;
+  if (run.status === 'succeeded' && !events.some(isDrop)) return Infinity;
   let committed = 0;
   for (const event of events) {
     if (event.kind === 'invocation.suspended') committed = Math.max(committed, event.segment ?? 1);

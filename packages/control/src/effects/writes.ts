@@ -12,7 +12,13 @@ import {
   type WriteRecord,
 } from '@stormglass/contract';
 import { hasRunFailed } from '../protocol/run-record.ts';
-import { attemptOf, committedSegmentsOf, newestAttemptsOf, type TracedRun } from './traced-run.ts';
+import {
+  attemptOf,
+  committedSegmentsOf,
+  isDrop,
+  newestAttemptsOf,
+  type TracedRun,
+} from './traced-run.ts';
 
 type Merge = RecordOf<'storage.merged'>;
 type Preview = WriteEffect['before'];
@@ -51,7 +57,9 @@ function replacedValuesOf({ events, others, before }: TracedRun): (merge: Merge)
 export function writesOf(traced: TracedRun): { committed: WriteEffect[]; dropped: WriteEffect[] } {
   const { run, events, timeOf } = traced;
   const { id: invocation, isDryRun = false } = run;
-  const takenBack = droppedWritesOf(events);
+  // The writes of a run that is rolled back are listed as those of a failed one.
+  const takenBack = droppedWritesOf(events.filter((event) => !isDrop(event)));
+  const isUncommitted = isDryRun || hasRunFailed(run) || events.some(isDrop);
   const writes = events.filter((event) => event.kind === 'cache.write');
   const writesByKey = Map.groupBy(writes, ({ key }) => key);
   const merges = events.filter((event) => event.kind === 'storage.merged');
@@ -114,8 +122,7 @@ export function writesOf(traced: TracedRun): { committed: WriteEffect[]; dropped
     );
     if (certain !== undefined && !mergesByKey.has(certain.key))
       committed.push({ ...effectOf(certain), before: undefined });
-    const discarded =
-      isDryRun || hasRunFailed(run) ? unmerged.filter(({ segment = 1 }) => segment > segments) : [];
+    const discarded = isUncommitted ? unmerged.filter(({ segment = 1 }) => segment > segments) : [];
     // The write of a failed try is no news once a later try of its call has made it again.
     const lastTries = new Map(current.map((write) => [write.node, write]));
     const last = discarded.at(-1) ?? [...lastTries.values()].findLast((one) => takenBack.has(one));

@@ -35,6 +35,7 @@ export const trialFields = {
   firstRun: z.string().optional(),
   depth: z.number().optional(),
   on5xx: z.enum(['roll-back', 'warn']).optional(),
+  on4xx: z.enum(['roll-back', 'warn']).optional(),
   watch: z.string().optional(),
 };
 

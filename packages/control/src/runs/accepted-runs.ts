@@ -150,7 +150,10 @@ export class AcceptedRuns {
   async accept(run: Run, entries: readonly StoreEntry[] = []): Promise<void> {
     const { saved, state } = run;
     const counted = Number(mayWait(run));
-    const isPinnedNow = mayWait(run) && state.status === 'queued';
+    const isPinnedNow =
+      mayWait(run) &&
+      state.status === 'queued' &&
+      this.#deps.catalog.mayWait(saved.target, saved.request?.definitions);
     this.#withWaits += counted;
     const isNew = !this.table.isBusy(saved.id);
     if (isNew) this.limits.expect(run);

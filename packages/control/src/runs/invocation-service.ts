@@ -402,7 +402,9 @@ export class InvocationService {
     const { startAtMs, arguments: args, given } = request;
     const saved = savedOf(this.#deps.masking, request, arrival, identity);
     const segment = { ...NEW_SEGMENT, values: { arguments: args, given } };
-    if (!mayWait) return { saved, program, firstBlock, state: { status: 'queued', segment } };
+    // What the history must not keep has to be known also after a restart, and only `waiting` has it.
+    if (!mayWait && unrecorded === undefined)
+      return { saved, program, firstBlock, state: { status: 'queued', segment } };
     const waiting = {
       ...{ segment: 1, segmentAtMs, firstBlock, kept, startAtMs },
       unrecorded: unrecorded && unrecordedToSave(unrecorded, args),

@@ -455,6 +455,7 @@ function passCheckpoint(
     isTokenBinding: true,
     // The caller has its 202, so the result is no response.
     on5xx: undefined,
+    on4xx: undefined,
   };
   const { given, kept } = atCheckpoint(progressOf(saved), checkpoint);
   const { parts, left } = spillResults(given, segment);

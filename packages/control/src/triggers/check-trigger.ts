@@ -42,7 +42,17 @@ const encoded = (parameters: unknown): object =>
     isReference(value) ? value : JSON.stringify(value),
   );
 
-function httpFailure({ path, cors, idempotencyKey }: HttpTrigger): Failure | undefined {
+function httpFailure({
+  path,
+  cors,
+  idempotencyKey,
+  async,
+  stream,
+}: HttpTrigger): Failure | undefined {
+  if (async === true && stream === true)
+    return invalid(
+      'http/async: an endpoint that answers 202 has no response to stream. Set either "async" or "stream"',
+    );
   const parsed = parsePath(path);
   if (!parsed.ok) return unexpected('http/path', parsed.expected, path);
   const origin = [cors?.origins ?? []].flat().find((one) => one !== '*' && !originOf(one));

@@ -94,11 +94,18 @@ export function headOfResponse(result: Members): ResponseHead | UnusableResponse
 export const mayDescribeResponse = (result: EncodedValue): boolean =>
   result.startsWith('{') && result.includes('"statusCode":');
 
-/** Completes "The response has …" if the caller gets a status of 500 or above for this result. */
-export function serverErrorOf(result: EncodedValue): string | undefined {
+/** A response with a status of 400 or above. An invalid one counts as 500. */
+export interface ErrorResponse {
+  readonly range: '4xx' | '5xx';
+  /** Completes "The response has …". */
+  readonly what: string;
+}
+
+export function errorResponseOf(result: EncodedValue): ErrorResponse | undefined {
   const value: unknown = mayDescribeResponse(result) ? JSON.parse(result) : undefined;
   if (!hasMembers(value) || !Object.hasOwn(value, 'statusCode')) return undefined;
   const head = headOfResponse(value);
-  if ('fault' in head) return head.fault;
-  return head.status >= 500 ? `the status ${head.status}` : undefined;
+  if ('fault' in head) return { range: '5xx', what: head.fault };
+  if (head.status < 400) return undefined;
+  return { range: head.status < 500 ? '4xx' : '5xx', what: `the status ${head.status}` };
 }

@@ -37,6 +37,7 @@ export const runOptionsOf = (request: RunOptions): RunOptions =>
     keepsResults: request.keepsResults,
     depth: request.depth,
     on5xx: request.on5xx,
+    on4xx: request.on4xx,
     stream: request.stream,
     watch: request.watch,
     given: request.given,

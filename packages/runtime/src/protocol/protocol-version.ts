@@ -9,6 +9,7 @@
  * 26: a start has no `others`, and `scheduler.results` is gone. Neither had left its machine.
  *     A get and a write may have a `line`, and so may their events in a run line.
  *     A failure may name the `recipient` of an unanswered message.
+ *     An invocation may say `on4xx`, and its start `rollsBack4xx`.
  */
 export const PROTOCOL_VERSION = 26;
 

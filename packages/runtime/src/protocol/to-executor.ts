@@ -86,6 +86,8 @@ const executorStart = z.object({
   firstRun: z.string().optional(),
   /** Holds for the DAG's only sink. */
   stream: streamMode.optional(),
+  /** Only beside `stream`: a response of 400 to 499 is rolled back, so it must not leave before the end. */
+  rollsBack4xx: z.literal(true).optional(),
   only: z.array(z.string()).readonly().optional(),
   /** Present, if only as an empty map, whenever the nodes have to report their `outcomes`. */
   given: givenOutcomes.optional(),

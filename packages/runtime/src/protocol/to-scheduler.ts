@@ -380,6 +380,8 @@ const schedulerInvoke = z.object({
   secrets: readableSecrets.optional(),
   /** Set if the result becomes the response of an HTTP endpoint: what a status of 500 or above does. */
   on5xx: z.enum(['roll-back', 'warn']).optional(),
+  /** Likewise for a status of 400 to 499, after which the run succeeds either way. */
+  on4xx: z.enum(['roll-back', 'warn']).optional(),
   stream: streamMode.optional(),
   /** The `depth` of the note that has led to the run. Such a run's session is fresh. */
   depth: z.number().optional(),

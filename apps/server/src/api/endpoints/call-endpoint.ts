@@ -36,6 +36,7 @@ import {
 import { paramsOf, type Route } from './route-table.ts';
 import { submitStreamed } from './submit-streamed.ts';
 import { type Watches, watchOf } from './watches.ts';
+import { responseRulesOf } from '../../http/response-rules.ts';
 
 export interface CallDependencies {
   readonly codec: BodyCodec;
@@ -173,10 +174,10 @@ export async function callEndpoint(
   };
   // A repeated request gets the first response even if it could not run itself.
   const bound = inTraceOf(headers['traceparent'], content.ok ? bind(content.value) : content);
-  const on5xx = route.http.rollbackOn5xx === true ? 'roll-back' : 'warn';
+  const isAsync = route.http.async === true;
   // After a failure or a refusal the sender may try again, and a forged request uses up no key.
   const request = bound.ok
-    ? succeed({ ...bound.value, usesUpKey: isSuccess, on5xx } as const)
+    ? succeed({ ...bound.value, usesUpKey: isSuccess, ...responseRulesOf(route.http) })
     : bound;
   const submitted = await address.use(async () => {
     const identity = await identityOf({ address, route, request: response.req, parts, content });
@@ -186,6 +187,8 @@ export async function callEndpoint(
       unrecorded: unrecordedOf(parts, headers, route),
     };
     if (!identity.ok) return identity;
+    if (isAsync)
+      return invocations.submit(request, identity.value, true, { unrecorded: options.unrecorded });
     const mayBeEarly = kind === 'function' && isAdapted(ports[0]?.eventOf?.runsAs);
     const made = await (route.http.stream === true || mayBeEarly
       ? submitStreamed({ address, route, response }, request, identity.value, options)
@@ -200,7 +203,8 @@ export async function callEndpoint(
   else if (submitted.value.status === 'accepted') {
     const { invocation, isReplayed = false } = submitted.value;
     respondAsAccepted(response, invocation, isReplayed);
-  } else {
+  } else if (isAsync) respondAsAccepted(response, submitted.value.answer.invocation, true);
+  else {
     const { answer, status } = submitted.value;
     const handler = kind === 'function' ? ports[0]?.eventOf : undefined;
     const nothing = handler !== undefined && answersNull(handler) ? 'null' : '';

@@ -49,11 +49,12 @@ function pathsAt({ services: { triggers }, parts }: Address): readonly Routes[] 
   });
 }
 
-/** The controller has the runs that wait, and counts limits. */
+/** The controller has the queue and the runs that wait, and counts limits. */
 function needsController(
   { services: { triggers, catalog } }: Address,
   route: Route | undefined,
 ): boolean {
+  if (route?.http.async === true) return true;
   const open = route && triggers.portsOf(route.trigger);
   return open?.ok === true && catalog.needsController(open.value.target);
 }

@@ -37,6 +37,7 @@ import {
   isNoteId,
   lengthOfGiven,
 } from '@stormglass/runtime';
+import { type ResponseRules, responseRulesOf } from '../../http/response-rules.ts';
 
 type Context = Pick<SpaceControl, 'catalog' | 'invocations' | 'runs' | 'triggers'> & {
   readonly cluster: ControlCluster;
@@ -49,7 +50,7 @@ export interface BoundGiven {
   readonly firstRun: string | undefined;
   /** Set if the new run joins that family. */
   readonly related: BoundRequest['related'];
-  readonly on5xx: BoundRequest['on5xx'];
+  readonly responseRules: ResponseRules | undefined;
   /** For a retry: the arguments of the nodes that do not run again. Its record shows them too. */
   readonly unused: ArgumentMap;
   /** Node → parameter → value, as `readBody` makes it. */
@@ -172,11 +173,10 @@ function argumentsOf(
   );
 }
 
-/** A retry treats a response of 500 as its endpoint does, also if the run has failed for another reason. */
-function on5xxOfRetry({ triggers }: Context, past: PastRun): BoundRequest['on5xx'] {
+/** A retry treats an error response as its endpoint does, also if the run has failed for another reason. */
+function rulesOfRetry({ triggers }: Context, past: PastRun): ResponseRules {
   const http = past.trigger === undefined ? undefined : triggers.get(past.trigger)?.http;
-  if (past.isRolledBack === true || http?.rollbackOn5xx === true) return 'roll-back';
-  return http && 'warn';
+  return { ...(http && responseRulesOf(http)), ...(past.isRolledBack && { on5xx: 'roll-back' }) };
 }
 
 interface GivenRequest {
@@ -225,7 +225,7 @@ export async function bindGiven(
     related: isInFamily
       ? { retryOf: retried?.id, firstRun, handles: retried?.related?.handles }
       : undefined,
-    on5xx: retried && on5xxOfRetry(context, retried),
+    responseRules: retried && rulesOfRetry(context, retried),
     unused: retried === undefined ? new Map() : unusedArgumentsOf(retried, dag, given),
     arguments: args.value,
     consistency,

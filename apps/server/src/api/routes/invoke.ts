@@ -313,7 +313,7 @@ export const bindDag: Bind = ({ catalog }, name, rawBody, options, brought, give
     only: given.only,
     firstRun: given.firstRun,
     related: given.related,
-    on5xx: given.on5xx,
+    ...given.responseRules,
     arguments: new Map([...given.unused, ...bound.value]),
   });
 };

@@ -170,12 +170,25 @@ export function CallerFields(props: FieldsProps) {
             type="checkbox"
             checked={form.stream === true}
             disabled={!mayChange}
-            onChange={({ target }) => change({ stream: target.checked || undefined })}
+            onChange={({ target }) =>
+              change({ stream: target.checked || undefined, async: undefined })
+            }
           />
           Stream it while the function runs
         </label>
+        <label className={styles['option']}>
+          <input
+            type="checkbox"
+            checked={form.async === true}
+            disabled={!mayChange}
+            onChange={({ target }) =>
+              change({ async: target.checked || undefined, stream: undefined })
+            }
+          />
+          Answer 202 at once, and queue the run
+        </label>
       </Row>
-      <Row title="Server errors">
+      <Row title="Error responses">
         <label className={styles['option']}>
           <input
             type="checkbox"
@@ -184,6 +197,15 @@ export function CallerFields(props: FieldsProps) {
             onChange={({ target }) => change({ rollbackOn5xx: target.checked || undefined })}
           />
           Roll back on a 5xx response
+        </label>
+        <label className={styles['option']}>
+          <input
+            type="checkbox"
+            checked={form.rollbackOn4xx === true}
+            disabled={!mayChange}
+            onChange={({ target }) => change({ rollbackOn4xx: target.checked })}
+          />
+          Roll back on a 4xx response
         </label>
       </Row>
     </>

@@ -21,6 +21,8 @@ export interface TriggerForm {
   /** No field changes it, and saving keeps it. */
   readonly keepBodies?: boolean | undefined;
   readonly rollbackOn5xx: boolean | undefined;
+  readonly rollbackOn4xx: boolean | undefined;
+  readonly async?: boolean | undefined;
   readonly stream?: boolean | undefined;
   readonly timing: 'cron' | 'every' | 'at';
   readonly cron: string;
@@ -60,6 +62,7 @@ export function newForm(
     timezone: new Intl.DateTimeFormat().resolvedOptions().timeZone,
     at: nextHour.toISOString().replace('.000', ''),
     rollbackOn5xx: true,
+    rollbackOn4xx: true,
     prefix: '',
     arguments: '',
     consistency: 'default',
@@ -85,6 +88,8 @@ export function formOf(trigger: TriggerDetail, now: Date): TriggerForm {
       idempotencyKey: http.idempotencyKey ?? '',
       keepBodies: http.keepBodies,
       rollbackOn5xx: http.rollbackOn5xx,
+      rollbackOn4xx: http.rollbackOn4xx,
+      async: http.async,
       stream: http.stream,
     }),
     ...(schedule && scheduleFields(schedule)),
@@ -105,6 +110,8 @@ function httpOf({
   idempotencyKey,
   keepBodies,
   rollbackOn5xx,
+  rollbackOn4xx,
+  async,
   stream,
 }: TriggerForm): TriggerBody['http'] {
   const listed = origins.split(/[\s,]+/u).filter((origin) => origin !== '');
@@ -116,6 +123,8 @@ function httpOf({
     idempotencyKey: unlessBlank(idempotencyKey),
     keepBodies,
     rollbackOn5xx,
+    rollbackOn4xx,
+    async,
     stream,
   };
 }

@@ -3,11 +3,11 @@
  */
 import {
   type EncodedValue,
+  errorResponseOf,
   type Failure,
   type FunctionDefinition,
   hasChanges,
   isValidating,
-  serverErrorOf,
   utf8BytesOf,
 } from '@stormglass/core';
 import { CHUNK_BYTES_MAX } from '../../limits.ts';
@@ -68,7 +68,7 @@ export class CallStream implements Streaming {
     else if (chunk.kind === 'open') {
       const { response } = chunk;
       // The scheduler judges a server error before the commit, and needs the whole response for that.
-      const isFit = response === undefined || serverErrorOf(response) === undefined;
+      const isFit = response === undefined || !this.#mayRollBack(response);
       const opens = mode !== 'early' && isFit && this.#format === undefined;
       if (opens)
         [this.#format, this.#head] = [response === undefined ? 'event' : 'bytes', response];
@@ -86,6 +86,11 @@ export class CallStream implements Streaming {
     if (this.bytes !== undefined) return `{"streamedBytes":${this.bytes}}`;
     if (this.#format !== 'event') return returned;
     return `{"streamedEvents":${returned?.startsWith('[') === true ? returned : '[]'}}`;
+  }
+
+  #mayRollBack(response: EncodedValue): boolean {
+    const range = errorResponseOf(response)?.range;
+    return range === '5xx' || (range === '4xx' && this.#call.local.start.rollsBack4xx === true);
   }
 
   #sendPart(chunk: Exclude<SentChunk, { kind: 'response' }>, reply: Reply): void {
@@ -110,7 +115,7 @@ export class CallStream implements Streaming {
     const needsEnd =
       isValidating(session) ||
       (updates ?? session.starts) !== undefined ||
-      serverErrorOf(chunk.response) !== undefined ||
+      this.#mayRollBack(chunk.response) ||
       mayUpdate(definition);
     const send = (): void => this.#send(chunk, () => answer(reply, true));
     if (needsEnd) answer(reply, false);

@@ -23,6 +23,7 @@ import {
   isUnrecorded,
   lostWithRequests,
 } from '../state/invocation.ts';
+import { dropsWrites } from './error-responses.ts';
 
 export interface AnswersOptions {
   readonly ports: Ports;
@@ -56,7 +57,7 @@ export class Answers {
   }
 
   /** The session stays as it came: reads would wait for ever for the dropped writes that a token named. */
-  ofDryRun(invocation: Invocation): InvocationAnswer {
+  ofUncommitted(invocation: Invocation): InvocationAnswer {
     const { id, attempt, level, request } = invocation;
     const token =
       request.sessionToken ??
@@ -103,6 +104,9 @@ export class Answers {
             : { type: failure.type, detail: failure.detail, node: failure.node },
         ...(failure && keptGiven(request.given)),
         ...(watched && { watched: [...watched] }),
+        ...(failure === undefined &&
+          answer.invocation === id &&
+          dropsWrites(invocation) && { dropped: true }),
       });
     }
     ports.transport.send(request.from, {

@@ -133,7 +133,11 @@ export class Dispatcher {
         keepsResults: request.keepsResults,
         isTokenBinding: request.isTokenBinding,
         ...(request.firstRun !== undefined && { firstRun: request.firstRun }),
-        ...(request.stream && sinksOf(plan.dag).length === 1 && { stream: request.stream }),
+        ...(request.stream &&
+          sinksOf(plan.dag).length === 1 && {
+            stream: request.stream,
+            ...(request.on4xx === 'roll-back' && { rollsBack4xx: true }),
+          }),
         only: request.only,
         given: request.given,
         ...(plan.dag.onFailure && { keepsOutcomes: true }),

@@ -91,7 +91,7 @@ import {
   platformFailureOf,
   timeoutDetail,
 } from './late-runs.ts';
-import { warnOfServerError } from './server-errors.ts';
+import { dropsWrites, warnOfCommit, warnOfDrop } from './error-responses.ts';
 import { OwnFaults } from './own-faults.ts';
 import { abandonedWarnings, sequenceWarning } from './repeat-warnings.ts';
 import { RequestGate, type RequestGateOptions } from './request-gate.ts';
@@ -665,8 +665,11 @@ export class Invocations {
     else if (invocation.request.isDryRun === true) {
       invocation.attempt.state = { status: 'committing', placement };
       this.queue.lineOf(invocation).onResult(invocation.attempt.time, false);
-      this.#commits.whenCommitted(invocation, session, () => this.#endDryRun(invocation, session));
-    } else {
+      this.#commits.whenCommitted(invocation, session, () =>
+        this.#endUncommitted(invocation, session),
+      );
+    } else if (dropsWrites(invocation)) this.#drop(invocation, placement, session);
+    else {
       const { attempt, request } = invocation;
       const line = this.queue.lineOf(invocation);
       const commits = hasChanges(session) || request.identity !== undefined;
@@ -915,7 +918,7 @@ export class Invocations {
     answer?: InvocationAnswer,
   ): void {
     const { number: attempt, state } = invocation.attempt;
-    warnOfServerError(this.#ports.events, invocation, session);
+    warnOfCommit(this.#ports.events, invocation, session);
     this.#placer.shares.onOutcome(invocation, undefined);
     this.#dispatcher.releaseShares(invocation);
     const notice = { caches: session.participants, committed, final: true, attempt };
@@ -941,9 +944,21 @@ export class Invocations {
     this.#close(invocation, earlier, true);
   }
 
-  /** The caches drop the writes, as those of a failed attempt. */
-  #endDryRun(invocation: Invocation, { participants }: Session): void {
-    const answer = this.#answers.ofDryRun(invocation);
+  /** A refusal may stem from a stale read, so it is validated like a failure. */
+  #drop(invocation: Owned, placement: Placement, session: Session): void {
+    invocation.attempt.state = { status: 'committing', placement };
+    this.queue.lineOf(invocation).onResult(invocation.attempt.time, false);
+    this.#commits.whenCommitted(invocation, session, () =>
+      this.#commits.whenValid(invocation, versionsToValidate(session), () => {
+        warnOfDrop(this.#ports.events, invocation);
+        this.#endUncommitted(invocation, session);
+      }),
+    );
+  }
+
+  /** The run succeeds, but the caches drop its writes, as those of a failed attempt. */
+  #endUncommitted(invocation: Invocation, { participants }: Session): void {
+    const answer = this.#answers.ofUncommitted(invocation);
     this.#placer.shares.onOutcome(invocation, undefined);
     this.#stop(invocation, participants);
     this.#answerUncommitted(invocation, answer);

@@ -14,7 +14,7 @@ import { reasonOf, type RestartReason } from '../../protocol/values/restart-reas
 import { refusalOfStarts } from '../commit/start-notes.ts';
 import type { Invocation } from '../state/invocation.ts';
 import { updatedAfterFlush } from './lost-validations.ts';
-import { rollbackOf } from './server-errors.ts';
+import { rollbackOf } from './error-responses.ts';
 
 type Verdict =
   | { readonly type: 'commit' }

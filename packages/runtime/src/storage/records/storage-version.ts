@@ -63,6 +63,7 @@
  *    The server's own store has a mark for each dismissed run.
  * 14: a line of the history may be a run line, whose hits have numbers within their block.
  * 15: a read or a write in a run line may have its `line`.
+ *    An endpoint may say `async` and `rollbackOn4xx`, and the request of its run `on4xx`.
  */
 export const STORAGE_VERSION = 15;
 

@@ -1,0 +1,129 @@
+// What an endpoint declares: that a refusal commits nothing, and that its runs queue.
+import { allLevels } from '@stormglass/core';
+import { expect, test, vi } from 'vitest';
+import { makeTestApp } from '../../testkit/test-app.ts';
+import { call, endpointsOf, postJson } from '../../testkit/test-endpoints.ts';
+
+const ORDER = `async (status, cloud) => {
+  if (status === 401) {
+    await cloud.put('refused', true);
+    await cloud.flush();
+  }
+  await cloud.update('mugs', (mugs = 5) => mugs - 1);
+  await cloud.start('ship', { status });
+  return { statusCode: status, body: 'mugs' };
+}`;
+
+async function startShop() {
+  const server = await makeTestApp();
+  const endpoints = endpointsOf(server.send);
+  await endpoints.put('/functions/ship', {
+    source: `export default (status = 0, cloud) => cloud.merge('parcels', cloud.lattice.counter(status))`,
+  });
+  const get = async (path: string) => (await server.send('GET', `/api/v1/${path}`)).json();
+  const warningsOf = async (id: string) =>
+    (await get(`invocations/${id}/trace`)).events.flatMap((one) =>
+      one.level === 'warn' ? one.text : [],
+    );
+  return { ...server, ...endpoints, get, warningsOf };
+}
+
+test.each(allLevels)(
+  'with rollbackOn4xx a refusal succeeds and commits nothing, at %s',
+  async (consistency) => {
+    await using shop = await startShop();
+    const base = await shop.serve('order', ORDER, { rollbackOn4xx: true }, { consistency });
+    const order = (status: number) =>
+      call(`${base}/order`, postJson({ status }, { 'idempotency-key': 'one' }));
+    for (const status of [400, 409, 499]) {
+      const answer = await order(status);
+      expect(answer).toMatchObject({ status, text: 'mugs' });
+      const id = answer.headers['x-invocation-id'];
+      expect(await shop.get(`invocations/${id}`)).toMatchObject({ status: 'succeeded' });
+      expect(await shop.get(`invocations/${id}/effects`)).toMatchObject({
+        committed: [],
+        dropped: [{ key: 'mugs' }],
+      });
+      expect(await shop.warningsOf(id)).toEqual([]);
+    }
+    expect((await order(201)).status).toBe(201);
+    expect((await shop.get('keys/mugs')).value).toBe(4);
+    await vi.waitFor(async () => expect((await shop.get('keys/parcels')).value).toBe(201));
+  },
+);
+
+test('a refusal keeps what the run has flushed, also where the response could stream', async () => {
+  await using shop = await startShop();
+  const base = await shop.serve('order', ORDER, { rollbackOn4xx: true });
+  const { headers } = await call(`${base}/order`, postJson({ status: 401 }));
+  expect(await shop.get(`invocations/${headers['x-invocation-id']}/effects`)).toMatchObject({
+    committed: [{ key: 'refused' }],
+    dropped: [{ key: 'mugs' }],
+  });
+  const streams = `async (cloud) => {
+    await cloud.put('mugs', 0);
+    return new Response(new Blob(['sold out']).stream(), { status: 409 });
+  }`;
+  await shop.serve('streams', streams, { rollbackOn4xx: true, stream: true });
+  expect(await call(`${base}/streams`)).toMatchObject({ status: 409, text: 'sold out' });
+  expect(await shop.get('keys/mugs')).toMatchObject({ type: 'key-not-found' });
+});
+
+test('without rollbackOn4xx a refusal commits, and the log warns unless the endpoint says false', async () => {
+  await using shop = await startShop();
+  const base = await shop.serve('silent', ORDER, { rollbackOn5xx: true });
+  await shop.serve('meant', ORDER, { rollbackOn4xx: false });
+  const warningsAt = async (path: string) =>
+    shop.warningsOf(
+      (await call(`${base}/${path}`, postJson({ status: 409 }))).headers['x-invocation-id'],
+    );
+  expect(await warningsAt('silent')).toEqual([expect.stringContaining('"rollbackOn4xx": true')]);
+  expect(await warningsAt('meant')).toEqual([]);
+  expect((await shop.get('keys/mugs')).value).toBe(3);
+});
+
+const SMS = `export default async (id, request, cloud) => {
+  await cloud.update('sent', (sent = []) => [...sent, id]);
+  console.log(request.headers.authorization);
+  return { statusCode: id === 'broken' ? 500 : 200 };
+}`;
+
+test('an endpoint with async queues what its limit would refuse, and runs each delivery once', async () => {
+  await using shop = await startShop();
+  await shop.put('/functions/sms', { source: SMS, limits: [{ concurrent: 1 }] });
+  const base = await shop.trigger('sms', {
+    async: true,
+    rollbackOn5xx: true,
+    idempotencyKey: 'request.body.id',
+  });
+  const deliver = (id?: string) =>
+    call(`${base}/sms`, postJson({ id }, { authorization: 'Bearer very-secret-token' }));
+  const ids = ['a', 'b', 'c', 'd', 'e', 'broken'];
+  const first = await Promise.all(ids.map(deliver));
+  expect(first.map(({ status }) => status)).toEqual(ids.map(() => 202));
+  const runs = first.map(({ json }) => json.invocation);
+  const ends = await Promise.all(runs.map((id) => shop.get(`invocations/${id}?wait=30000`)));
+  expect(ends.map(({ status, error }) => error?.type ?? status)).toEqual([
+    ...Array(5).fill('succeeded'),
+    'rolled-back',
+  ]);
+  expect(await Promise.all(ids.map(deliver))).toMatchObject(
+    first.map(({ json }) => ({ status: 202, json, headers: { 'idempotent-replayed': 'true' } })),
+  );
+  expect((await shop.get('keys/sent')).value.toSorted()).toEqual(ids.slice(0, 5));
+  const recorded = JSON.stringify([ends, await shop.get(`invocations/${runs[0]}/trace`)]);
+  expect(recorded).toContain('authorization');
+  expect(recorded).not.toContain('very-secret-token');
+  expect((await deliver()).json).toMatchObject({ type: 'missing-argument' });
+});
+
+test('async is refused beside stream, and an older client’s save keeps both declarations', async () => {
+  await using shop = await startShop();
+  await expect(shop.trigger('ship', { async: true, stream: true })).rejects.toThrow('either');
+  await shop.trigger('ship', { async: true, rollbackOn4xx: true });
+  const body = { function: 'ship', http: { method: 'POST', path: '/new' } };
+  const saved = await shop.send('PUT', '/api/v1/triggers/ship', body, {
+    'stormglass-contract': '20',
+  });
+  expect(saved.json().http).toMatchObject({ path: '/new', async: true, rollbackOn4xx: true });
+});

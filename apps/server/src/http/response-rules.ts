@@ -1,0 +1,13 @@
+/**
+ * What the status of an endpoint's response does to its run (docs/triggers.md#a-response-of-500).
+ */
+import type { HttpTrigger } from '@stormglass/contract';
+import type { BoundRequest } from '@stormglass/control';
+
+export type ResponseRules = Pick<BoundRequest, 'on5xx' | 'on4xx'>;
+
+/** Writes under a refusal may be meant, which an explicit `false` says. */
+export const responseRulesOf = ({ rollbackOn5xx, rollbackOn4xx }: HttpTrigger): ResponseRules => ({
+  on5xx: rollbackOn5xx === true ? 'roll-back' : 'warn',
+  ...(rollbackOn4xx !== false && { on4xx: rollbackOn4xx === true ? 'roll-back' : 'warn' }),
+});

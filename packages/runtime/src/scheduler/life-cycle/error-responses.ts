@@ -1,0 +1,72 @@
+/**
+ * Judges the run of an HTTP endpoint whose response has a status of 400 or above. Frameworks catch a throw
+ * and answer so, which leaves the writes of a half-done route in the session.
+ */
+import { errorResponseOf, type Failure, hasChanges, type Session } from '@stormglass/core';
+import type { EventSink } from '../../ports/event-sink.ts';
+import type { Invocation } from '../state/invocation.ts';
+
+/**
+ * The run's error response, if its request says `rule` of that status. The results of several sinks are always
+ * sent with 200, and a checkpoint with 202.
+ */
+function responseUnder(rule: 'roll-back' | 'warn', { request, attempt: { results } }: Invocation) {
+  if (request.on5xx !== rule && request.on4xx !== rule) return undefined;
+  if (results.checkpoint !== undefined) return undefined;
+  const values = results.values();
+  const [node, value] = (values.size === 1 ? values.entries().next().value : undefined) ?? [];
+  const error = value === undefined ? undefined : errorResponseOf(value);
+  if (error === undefined || request[`on${error.range}`] !== rule) return undefined;
+  const { range, what } = error;
+  return { node, range, sentence: `The response has ${what}`, field: `"rollbackOn${range}"` };
+}
+
+/** The failure of a finished attempt that must not commit. */
+export function rollbackOf(invocation: Invocation): Failure | undefined {
+  const found = invocation.request.on5xx === 'roll-back' && responseUnder('roll-back', invocation);
+  if (!found || found.range !== '5xx') return undefined;
+  const detail = `${found.sentence}, and the endpoint has ${found.field}. So the run's writes are dropped.`;
+  return { type: 'rolled-back', node: found.node, detail };
+}
+
+/** Whether a finished attempt succeeds without a commit. */
+export const dropsWrites = (invocation: Invocation): boolean =>
+  invocation.request.on4xx === 'roll-back' &&
+  responseUnder('roll-back', invocation)?.range === '4xx';
+
+function warn(
+  events: EventSink,
+  invocation: Invocation,
+  node: string | undefined,
+  text: string,
+): void {
+  const { id, request, attempt, workers } = invocation;
+  events.emit({
+    kind: 'log',
+    ...{ space: request.space, invocation: id, attempt: attempt.number },
+    ...{ node, worker: workers.at(-1) ?? '', level: 'warn', text },
+  });
+}
+
+/** Call when the session is committed. */
+export function warnOfCommit(events: EventSink, invocation: Invocation, session: Session): void {
+  const found =
+    invocation.request.trace && hasChanges(session) && responseUnder('warn', invocation);
+  if (!found) return;
+  const keep = found.range === '4xx' ? ' If they are meant to stay, set it to false.' : '';
+  const text =
+    `${found.sentence}, and the run's writes are committed all the same. ` +
+    `To drop them, set ${found.field}: true in the "http" of the trigger.${keep}`;
+  warn(events, invocation, found.node, text);
+}
+
+/** Call when the writes of a run that succeeds are dropped. Nothing else would tell of its requests. */
+export function warnOfDrop(events: EventSink, invocation: Invocation): void {
+  const hasSent = invocation.request.trace && invocation.senders !== undefined;
+  const found = hasSent && responseUnder('roll-back', invocation);
+  if (!found) return;
+  const text =
+    `${found.sentence}, so ${found.field} drops the run's writes. But the run has sent an unsafe request, ` +
+    'which stays sent. Refuse before the request, or keep its record with cloud.commit().';
+  warn(events, invocation, found.node, text);
+}
