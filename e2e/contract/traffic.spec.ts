@@ -118,3 +118,39 @@ test('requests that start no run are counted with their reason, and a failed run
     { type: 'missing-argument', status: 400, parameter: 'room', requests: 2 },
   ]);
 });
+
+test('a wait is no latency, and retried or dismissed failures are settled', async ({
+  server,
+  unique,
+}) => {
+  const api = await newSpace(server.url, unique('tickets'));
+  const { client } = api;
+  await api.putFunction('pay', 'export default () => { throw new Error("down") }');
+  await api.putDag('tickets', {
+    nodes: [
+      { id: 'approve', wait: { timeoutMs: 1_000 } },
+      { id: 'pay', function: 'pay' },
+    ],
+    edges: [{ from: 'approve', to: 'pay' }],
+  });
+  const ids = await Promise.all([1, 2, 3].map(() => api.startDag('tickets')));
+  const statusOf = (id: string) => sdk.unwrap(sdk.getInvocation(client, id));
+  for (const id of ids) await expect.poll(() => statusOf(id)).toMatchObject({ status: 'failed' });
+  const runs = await Promise.all(ids.map(statusOf));
+  const workMs = runs.map(({ durationMs = 0, waitedMs = 0 }) => durationMs - waitedMs);
+  expect(Math.max(...runs.map(({ waitedMs = 0 }) => waitedMs))).toBeGreaterThan(0);
+  const traffic = () => sdk.unwrap(sdk.getDagTraffic(client, 'tickets'));
+  await expect.poll(traffic).toMatchObject({ failed: 3, judged: 3 });
+  const { p95Ms = 0, nodes, settled } = await traffic();
+  expect(p95Ms / Math.max(...workMs)).toBeCloseTo(1, 1);
+  expect(nodes[0]?.p95Ms).toBeGreaterThan(
+    Math.min(...runs.map(({ waitedMs = 0 }) => waitedMs)) / 2,
+  );
+  expect(settled).toBeUndefined();
+
+  const [dismissed = '', retried = ''] = ids;
+  await sdk.unwrap(sdk.dismissInvocation(client, dismissed, true));
+  await sdk.unwrap(sdk.startDag(client, 'tickets', { rerun: { invocation: retried } }));
+  expect(await traffic()).toMatchObject({ settled: 2 });
+  expect((await sdk.unwrap(sdk.getTraffic(client))).dags).toMatchObject([{ settled: 2 }]);
+});

@@ -33,3 +33,9 @@ export async function expectAfter(page: Page, keys: string, sentence: string): P
   for (const key of keys.split(' ')) await page.keyboard.press(key);
   await expect(page.getByTestId('step-sentence')).toContainText(sentence);
 }
+
+/** On the Lab's start page. @param offer such as `Compare: Timeline` */
+export async function openLabExample(page: Page, offer: string): Promise<void> {
+  await button(page, 'More to break').click();
+  await page.getByRole('menuitem', { name: offer }).click();
+}

@@ -71,8 +71,18 @@ export class StudioDriver {
     await this.#canvasIsReady();
   }
 
+  async pressExample(id: string): Promise<void> {
+    const [all, card] = [
+      this.page.getByTestId('all-examples'),
+      this.page.getByTestId(`example-${id}`),
+    ];
+    await all.waitFor();
+    if ((await card.count()) === 0) await all.click();
+    await card.click();
+  }
+
   async openExample(id: string): Promise<void> {
-    await this.page.getByTestId(`example-${id}`).click();
+    await this.pressExample(id);
     await this.#canvasIsReady();
   }
 

@@ -21,6 +21,7 @@ test('an example misses the caches, and then hits', async ({ ownServer }) => {
   page.on('pageerror', (error) => errors.push(error));
   await page.setViewport({ width: 1440, height: 900 });
   await page.goto(ownServer.url);
+  await page.locator(byId('all-examples')).click();
   await page.locator(byId('example-weather')).click();
   await page.waitForSelector(`${byId('canvas')}[data-ready="true"]`);
   for (const outcome of ['miss', 'hit']) {

@@ -10,7 +10,7 @@ import { switchTo } from '../drivers/switch-to.ts';
 test('every screen in both themes', async ({ page, studio, api, unique }) => {
   test.slow();
   await studio.open();
-  await expect(page.getByTestId('example-weather')).toBeVisible();
+  await expect(page.getByTestId('example-timeline')).toBeVisible();
   await expectAccessibleInBothThemes(page, 'start screen');
 
   await studio.startEmpty();

@@ -1,6 +1,7 @@
 /**
  * A newcomer loses an update on the Lab's start page, compares levels, and passes an experiment on.
  */
+import { openLabExample } from '../drivers/play-driver.ts';
 import type { Page } from '@playwright/test';
 import { expectAccessible } from '../drivers/accessibility.ts';
 import { expectShown, recordTexts } from '../drivers/brief-texts.ts';
@@ -41,7 +42,7 @@ test('two levels are compared, and the comparison is passed on', async ({ contex
 
   await test.step('Timeline loses a post at one level, and restarts at another', async () => {
     await switchTo(page, '/lab');
-    await press(page, 'Compare: Timeline');
+    await openLabExample(page, 'Compare: Timeline');
     await expect(headline(page)).toHaveText('First difference: step 10, compare reads posts:ann');
     await expect(pane(page, 'Left').getByRole('deletion')).toHaveText(
       '+ ann-2-pictures-of-the-storm',
@@ -63,7 +64,7 @@ test('two levels are compared, and the comparison is passed on', async ({ contex
   await test.step('a link opens at the same step, and a large experiment travels as a file', async () => {
     await context.grantPermissions(['clipboard-read', 'clipboard-write']);
     await switchTo(page, '/lab');
-    await press(page, 'Compare: Missing question');
+    await openLabExample(page, 'Compare: Missing question');
     await expect(headline(page)).toHaveText('First difference: step 4, thread reads questions');
     await cell(page, 3).click();
     await press(page, 'Copy link');
@@ -79,7 +80,8 @@ test('two levels are compared, and the comparison is passed on', async ({ contex
 
     await other.goto(link.slice(0, -20));
     await expect(other.getByText('This link is cut off')).toBeVisible();
-    await press(other, 'Play: Weather', 'Copy link');
+    await openLabExample(other, 'Play: Weather');
+    await press(other, 'Copy link');
     const saving = other.waitForEvent('download');
     await other
       .getByRole('dialog', { name: 'KB. A link holds 8.' })

@@ -156,7 +156,7 @@ test('a stale read is found among 400 runs', async ({ api, page, studio }) => {
 
   await test.step('the shop loses updates, shows their vectors, and ends with a repair', async () => {
     await studio.open();
-    await page.getByTestId('example-shop').click();
+    await studio.pressExample('shop');
     await page.getByRole('button', { name: 'Start', exact: true }).click();
     const headline = page.getByTestId('live-headline');
     await expect(headline).toContainText(/\d+ updates of shop:stock:tea were lost at Causal/u);

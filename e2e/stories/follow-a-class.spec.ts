@@ -1,4 +1,5 @@
 /** A teacher invites a class and leads it through a lesson and a run, also over a bad network. */
+import { openLabExample } from '../drivers/play-driver.ts';
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import jsQR from 'jsqr';
@@ -296,7 +297,7 @@ test('a class sees a conflict whole, and follows into the Lab', async ({ eva, ne
   // The address bar leaves no chance to pause the lead.
   await eva.goto('/lab');
   await expect(pill(phone)).toHaveText('Eva is away', { timeout: 30_000 });
-  await button(eva, 'Compare: Timeline').click();
+  await openLabExample(eva, 'Compare: Timeline');
   await button(eva, 'Play').click();
   await button(eva, 'First step').click();
   await eva.keyboard.press('Shift+P');

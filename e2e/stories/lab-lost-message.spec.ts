@@ -1,6 +1,7 @@
 /**
  * A result is lost between two workers in the Lab, and the cluster recovers once time passes.
  */
+import { openLabExample } from '../drivers/play-driver.ts';
 import { deflateSync } from 'node:zlib';
 import { expect, test } from '../fixtures/studio-fixture.ts';
 
@@ -49,7 +50,7 @@ test('a dropped result makes the run start again', async ({ page }) => {
       page.locator(`li[data-line^="${line}"]`).getByRole('button').first().click();
     const lanes = page.getByTestId('replica-lane');
     await page.goto('/lab');
-    await page.getByRole('button', { name: 'Play: Likes' }).click();
+    await openLabExample(page, 'Play: Likes');
     for (const line of [
       'start ben',
       'ben.addLike@w2 merge',

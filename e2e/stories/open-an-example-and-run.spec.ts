@@ -2,7 +2,7 @@
  * Each example that comes with the server: opened from the start screen, run at once.
  */
 import { measureEditor } from '../drivers/calm-editor.ts';
-import { expect, test } from '../fixtures/studio-fixture.ts';
+import { expect, spaceTest, test } from '../fixtures/studio-fixture.ts';
 import { switchTo } from '../drivers/switch-to.ts';
 
 // React Aria looks up its own texts in the browser's language.
@@ -106,4 +106,19 @@ test('an example runs, and its runs can be watched and reloaded', async ({
     await studio.expectSucceeded('a', 'b');
     await studio.expectResult(25_300);
   });
+});
+
+spaceTest('one button runs the shop, which is then one’s own work', async ({ page, studio }) => {
+  await studio.open();
+  await expect(
+    page.getByRole('region', { name: 'Or open an example' }).getByRole('listitem'),
+  ).toHaveCount(3);
+  await page.getByRole('button', { name: 'Run this shop for real' }).click();
+  await expect(page).toHaveURL(/\/d\/shop\/live$/u);
+  await expect(page.getByRole('group', { name: 'Sent traffic' })).toContainText('4 callers');
+  await expect(page.getByTestId('live-headline')).toContainText('shop:stock:tea were lost');
+  await page.getByRole('button', { name: 'Stop' }).click();
+  await page.getByRole('button', { name: 'Stormglass menu' }).click();
+  await page.getByRole('link', { name: 'DAGs' }).click();
+  await expect(page.getByRole('heading', { level: 1 })).toContainText('shop lost');
 });

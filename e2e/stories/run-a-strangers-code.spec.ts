@@ -2,6 +2,7 @@
  * Code from a link stays inside the closed frame: in the studio, and in the static build on a web server
  * and on a disk. All attempts aim at servers that the story starts.
  */
+import { openLabExample } from '../drivers/play-driver.ts';
 import { execFile } from 'node:child_process';
 import { once } from 'node:events';
 import { readFile } from 'node:fs/promises';
@@ -175,7 +176,7 @@ test('the static build keeps linked code in its frame, and needs no network', as
     const start = pathToFileURL(join(folder, 'index.html')).href;
     await page.context().setOffline(true);
     await page.goto(start);
-    await page.getByRole('button', { name: /^Break it: Missing question/u }).click();
+    await openLabExample(page, 'Break it: Missing question');
     await expect(page.getByText(/^Broken in \d+ steps/u).first()).toBeVisible();
     await expect(page).toHaveURL(/#x=/u);
     const link = page.url();

@@ -117,7 +117,34 @@ test("a function that throws: the node, the words, the user's own line", async (
     await studio.answer('Retry anyway');
     await expect(part(page, 'Sent to other services')).toContainText('tried twice');
     await page.getByRole('link', { name: 'First run' }).click();
+    await expect(page.getByTestId('provenance')).toContainText('Failed, retried');
     await act(page, 'Open the retry');
     await expect(page.getByTestId('run-retry-of')).toBeVisible();
+  });
+
+  await test.step('a slow run names the slowest of its nodes, and draws it to scale', async () => {
+    const [nap, many] = [unique('nap'), unique('many')];
+    await api.putFunction(
+      nap,
+      'export default (ms) => ms && new Promise((wake) => setTimeout(wake, ms, ms))',
+    );
+    const ids = Array.from({ length: 30 }, (_, at) => `step${at}`);
+    await api.putDag(many, {
+      nodes: ids.map((id, at) => ({ id, function: nap, arguments: { ms: at === 25 ? 3_000 : 0 } })),
+      edges: ids.slice(1).map((to, at) => ({ from: `step${at}`, to })),
+    });
+    await switchToRun(page, many, (await api.invokeDag(many)).invocation);
+    await expect(headline(page)).toHaveText(/^Returned 0, but step25 took \d/u);
+    const row = part(page, 'Time').getByRole('row', { name: /step25/u });
+    await row.scrollIntoViewIfNeeded();
+    const title = await part(page, 'Time').getByRole('heading').innerText();
+    const [own = 0, all = 0] = (title.match(/\d+\.\d+/gu) ?? []).map(Number);
+    const track = row.getByRole('cell').last();
+    const boxes = [
+      await track.locator('[data-kind=call]').boundingBox(),
+      await track.boundingBox(),
+    ];
+    expect((boxes[0]?.width ?? 0) / (boxes[1]?.width ?? 0)).toBeCloseTo(own / all, 1);
+    await expectAccessible(page, 'the page of a slow run');
   });
 });

@@ -107,6 +107,7 @@ function withApiServices(
       history,
       whenReported,
       countSuspended: (dag, node) => parts.invocations.waits.countAt(dag, node),
+      countSettled: (failed) => runs.countSettled(failed),
       countHeld: (dag) => parts.invocations.accepted.dispatch.heldOf(dag),
     }),
     examples: makeExampleCatalog(

@@ -19,7 +19,7 @@ const loadEditor = async () => {
 const EditorScreen = lazy(loadEditor);
 
 const StartScreen = lazy(async () => {
-  const { StartScreen: component } = await import('./StartScreen.tsx');
+  const { StartScreen: component } = await import('./start/StartScreen.tsx');
   return { default: component };
 });
 

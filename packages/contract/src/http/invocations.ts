@@ -152,6 +152,10 @@ export const invocationStatus = z.object({
   /** ISO 8601. */
   startedAt: z.string(),
   durationMs: z.number().optional(),
+  /** For an accepted run, from its first checkpoint or its end on: the time until a scheduler got it. */
+  queuedMs: z.number().optional(),
+  /** The part of `durationMs` in which the run was suspended. */
+  waitedMs: z.number().optional(),
   attempts: z.number(),
   result: z.unknown().optional(),
   results: z.record(z.string(), z.unknown()).optional(),

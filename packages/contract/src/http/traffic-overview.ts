@@ -26,6 +26,8 @@ export type Refusals = z.infer<typeof refusals>;
 const trafficRow = z.object({
   name: z.string(),
   ...counts,
+  /** The failed runs that have been retried or dismissed since. Absent without any. */
+  settled: z.number().optional(),
   p95Ms: z.number().optional(),
   /** The runs whose events were counted. */
   judged: z.number(),

@@ -140,6 +140,9 @@ export const dagTraffic = z.object({
   seconds: z.number(),
   runs: z.number(),
   failed: z.number(),
+  /** The failed runs that have been retried or dismissed since. Absent without any. */
+  settled: z.number().optional(),
+  /** Without the time in which the runs were suspended. */
   p95Ms: z.number().optional(),
   /** The runs that wait for a limit now. Absent if there are none. */
   held: z.number().optional(),

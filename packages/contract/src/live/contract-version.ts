@@ -50,6 +50,7 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  *     A read, a write, a list, a sent message and a request may have their `line`.
  *     A crash names the run that its worker was `endedFor`.
  *     An endpoint may say `async` and `rollbackOn4xx`, and the end of its run that its writes are `dropped`.
+ *     `traffic` counts the failed runs that are `settled`.
  */
 export const CONTRACT_VERSION = 21;
 

@@ -200,6 +200,15 @@ export class RunDirectory {
     return { ...run, ...(retriedBy && { retriedBy }), ...(dismissal && { isDismissed: true }) };
   }
 
+  /** How many of these failed runs have been retried or dismissed; none while the store is out of reach. */
+  async countSettled(failed: readonly InvocationId[]): Promise<number> {
+    const [retried, dismissed] = await Promise.all([
+      this.#deps.invocations.accepted.store.retries.ids.all().catch(ignoreRefusal),
+      this.dismissals.ids.all().catch(ignoreRefusal),
+    ]);
+    return failed.filter((id) => retried?.has(id) === true || dismissed?.has(id) === true).length;
+  }
+
   async #withSettledRuns(filter: RunFilter): Promise<RunFilter> {
     const { retried, dismissed } = filter;
     if ((retried ?? dismissed) === undefined) return filter;

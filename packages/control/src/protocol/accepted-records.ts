@@ -136,6 +136,11 @@ export const acceptedInvocation = z.object({
     })
     .optional(),
   waiting: waitingState.optional(),
+  /**
+   * Of the segments that have ended: the time until a scheduler got the first, and, from the first checkpoint
+   * on, the time of all from their queue to their end.
+   */
+  times: z.object({ queuedMs: z.number().optional(), workedMs: z.number().optional() }).optional(),
   answer: storedAnswer.optional(),
   /** The next three are for the history; earlier releases omit them. `arguments` is saved with the answer. */
   program: z.string().optional(),

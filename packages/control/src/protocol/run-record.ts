@@ -42,6 +42,10 @@ export interface RunRecord {
   readonly startedAtMs: number;
   /** 0 until the run ends. */
   readonly durationUs: number;
+  /** Of an accepted run: the time until a scheduler got it. */
+  readonly queuedMs?: number | undefined;
+  /** The part of the duration in which the run was suspended. */
+  readonly waitedMs?: number | undefined;
   readonly attempts: number;
   readonly workers: readonly WorkerId[];
   readonly isTraced: boolean;
@@ -76,10 +80,15 @@ const UNIT = '\u001F';
 
 const RELATIONS = ['retryOf', 'firstRun', 'handles', 'handledBy'] as const;
 const FIRST_RELATION_WORD = 14;
+const QUEUED_WORD = FIRST_RELATION_WORD + RELATIONS.length;
 
-function originText({ trigger, startedBy, related }: RunRecord): string {
-  if (related !== undefined)
-    return ['', trigger, startedBy, ...RELATIONS.map((name) => related[name])].join(' ');
+/** The words that most runs do without. */
+function optionalText({ trigger, startedBy, related, queuedMs, waitedMs }: RunRecord): string {
+  const times = (queuedMs ?? waitedMs) === undefined ? [] : [queuedMs, waitedMs];
+  if (related !== undefined || times.length > 0)
+    return ['', trigger, startedBy, ...RELATIONS.map((name) => related?.[name]), ...times].join(
+      ' ',
+    );
   if (startedBy !== undefined) return ` ${trigger ?? ''} ${startedBy}`;
   return trigger === undefined ? '' : ` ${trigger}`;
 }
@@ -88,7 +97,7 @@ const headText = (run: RunRecord): string =>
   `${run.id} ${run.ordinal} ${run.consistency} ${run.status} ${run.startedAtMs} ${run.durationUs} ` +
   `${run.attempts} ${run.workers.join(',')} ${Number(run.isTraced)} ${run.firstBlock} ` +
   `${run.outputField}${run.onlySink === undefined ? '' : `:${run.onlySink}`} ` +
-  `${Number(run.isAccepted)}${originText(run)}` +
+  `${Number(run.isAccepted)}${optionalText(run)}` +
   `${UNIT}${run.program.text}${UNIT}`;
 
 export const hasRunEnded = ({ status }: Pick<RunRecord, 'status'>): boolean =>
@@ -154,7 +163,11 @@ export function parseRuns(text: string): readonly RunRecord[] {
       isAccepted: word(11) === '1',
       ...(word(12) !== '' && { trigger: word(12) }),
       ...(word(13) !== '' && { startedBy: word(13) }),
-      ...(words.length > FIRST_RELATION_WORD && { related: relatedIn(words) }),
+      ...(words.slice(FIRST_RELATION_WORD, QUEUED_WORD).some(Boolean) && {
+        related: relatedIn(words),
+      }),
+      ...(word(QUEUED_WORD) !== '' && { queuedMs: Number(word(QUEUED_WORD)) }),
+      ...(word(QUEUED_WORD + 1) !== '' && { waitedMs: Number(word(QUEUED_WORD + 1)) }),
       ...(dryRun === '1' && { isDryRun: true }),
       ...(sent !== undefined && { draft: { sent, details } }),
       program,

@@ -337,7 +337,8 @@ export class AcceptedRuns {
         const { answer, first, isUntold } = effect;
         const given = answer.failure && this.#givenForRetry(before, effect.checkpoint);
         if (isUntold) emit({ ...finishedEvent(segment, cluster.space, answer), ...given });
-        const started = { ...recordOf(masking, before), related: after.saved.related };
+        const { related, times } = after.saved;
+        const started = { ...recordOf(masking, before), related, times };
         const record = this.#records.end(started, answer, first !== undefined);
         this.#leaveSegment(before);
         if (waiting !== undefined) this.programs.sweepLater();

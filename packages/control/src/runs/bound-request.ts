@@ -141,6 +141,7 @@ export function recordOf(masking: RunMasking, run: Run): InvocationRecord {
     weight: 0,
     retry: segmentOf(run)?.retry,
     restarts: waiting?.restarts,
+    times: saved.times,
   };
 }
 

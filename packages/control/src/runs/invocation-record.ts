@@ -51,6 +51,7 @@ export interface InvocationRecord {
   readonly heldBy?: RunRecord['heldBy'];
   /** The attempts before its last checkpoint, without the first of each segment. */
   readonly restarts?: number | undefined;
+  readonly times?: AcceptedInvocation['times'];
 }
 
 /** Assigned when an invocation arrives. An accepted invocation keeps it over a restart. */
@@ -175,6 +176,14 @@ export function argumentsText({
   return `{${text}}`;
 }
 
+function timesOf(
+  { queuedMs = 0, workedMs = Infinity }: NonNullable<InvocationRecord['times']>,
+  durationUs: number,
+): Pick<RunRecord, 'queuedMs' | 'waitedMs'> {
+  const waitedMs = Math.floor(durationUs / 1_000 - workedMs);
+  return { ...(queuedMs > 0 && { queuedMs }), ...(waitedMs > 0 && { waitedMs }) };
+}
+
 export function runOf(record: InvocationRecord, isAccepted = false): RunRecord {
   const { answer } = record;
   const { outputField, output, onlySink } = answer === undefined ? NO_OUTPUT : outputOf(answer);
@@ -191,6 +200,7 @@ export function runOf(record: InvocationRecord, isAccepted = false): RunRecord {
     status: statusOf(record),
     startedAtMs: record.startedAtMs,
     durationUs: answer?.durationUs ?? 0,
+    ...(record.times && timesOf(record.times, answer?.durationUs ?? 0)),
     attempts: answer?.attempts ?? Math.max(1, record.retry?.attempts ?? 0) + (record.restarts ?? 0),
     workers: answer?.workers ?? [],
     isTraced: record.traced,

@@ -14,6 +14,8 @@ export interface Segment {
   readonly values?: Pick<InvocationRequest, 'arguments' | 'given'> | undefined;
   /** The machine that has the segment, or may have it. */
   readonly machine?: MachinePeer | undefined;
+  /** When it first left the queue, in milliseconds since 1970. */
+  readonly sentAtMs?: number | undefined;
   /** A machine has had it without answering, and may have committed it. */
   readonly isRepeated: boolean;
   readonly isCancelled: boolean;

@@ -38,6 +38,7 @@ import type { InvocationTarget, Program } from '../protocol/program.ts';
 import { failedAnswer } from './invocation-record.ts';
 import { hasLostTooOften, isGivenUp, givenUp, withFault } from './pauses.ts';
 import { lineOfRun, NEW_SEGMENT, type Run, type Segment, segmentOf } from './run.ts';
+import { timesAfter } from './run-times.ts';
 import { progressOf, withProgress, withState } from './waiting-record.ts';
 
 /** The definitions that a run with a wait keeps: a copy that its program's runs share, or its own draft. */
@@ -284,7 +285,7 @@ function dispatch(
     isHeld({ ...run, ...(binding && { program: binding.program }) });
   const state: Run['state'] = isStopped
     ? { status: 'held', segment }
-    : { status: 'running', segment: { ...segment, machine } };
+    : { status: 'running', segment: { sentAtMs: nowMs, ...segment, machine } };
   if (binding === undefined) return { run: { ...run, state } };
   const { target, program, firstBlock, pin, arguments: args } = binding;
   const request = run.saved.request && { ...run.saved.request, ...(args && { arguments: args }) };
@@ -400,10 +401,11 @@ function conclude(
     ? last.failure && now.handlerOf(run, last, checkpoint && answer)
     : undefined;
   const related = handler ? { ...saved.related, handledBy: handler.saved.id } : saved.related;
+  const times = timesAfter(saved, segment, now.nowMs, isLater);
   const ended: Step = {
     run: {
       ...run,
-      saved: { ...saved, request: undefined, waiting, related },
+      saved: { ...saved, request: undefined, waiting, related, times },
       state: { status: 'ended' },
     },
     effects: [
@@ -462,7 +464,8 @@ function passCheckpoint(
   const hasParts = saved.waiting.hasParts ?? (parts.size > 0 || undefined);
   const restarts = (saved.waiting.restarts ?? 0) + Math.max(0, answer.attempts - 1);
   const state = { segment, hasParts, startAtMs: undefined, ...(restarts > 0 && { restarts }) };
-  const after = withProgress(withState({ ...saved, request }, state), {
+  const times = timesAfter(saved, segmentOf(run), now.nowMs, true);
+  const after = withProgress(withState({ ...saved, request, times }, state), {
     given: left,
     kept,
   });

@@ -12,7 +12,7 @@ import { type Catalog, idOf, notFound, referenceTo } from '@stormglass/control';
 import { type Dag, fail, type Failure, type Result, succeed } from '@stormglass/core';
 import { failureOfRefusal } from '@stormglass/runtime';
 import type { RunHistory } from '../service/history.ts';
-import type { TrafficGraph } from '../traffic/traffic-figures.ts';
+import type { TrafficGraph, WithFailedRuns } from '../traffic/traffic-figures.ts';
 import { edgeName } from '../traffic/traffic-tally.ts';
 import { placesOfKeys } from './key-places.ts';
 import type { TrafficWatch } from './traffic-feed.ts';
@@ -33,6 +33,8 @@ interface TrafficDependencies {
   /** Resolves when the history has the record of every run answered so far. */
   readonly whenReported: () => Promise<void>;
   readonly countSuspended: (dagId: string, node: string) => Promise<number>;
+  /** How many of these failed runs have been retried or dismissed. */
+  readonly countSettled: (runs: readonly string[]) => Promise<number>;
   readonly countHeld: (dagId: string) => number;
 }
 
@@ -87,14 +89,23 @@ export class TrafficReader {
         triggers,
       });
       if (figures === undefined) return fail(NO_HISTORY);
+      const settled = (rows: TrafficOverview['dags']) =>
+        Promise.all(rows.map((row) => this.#withSettled(row)));
       return succeed({
         ...figures,
-        triggers: await this.#withRefusals(figures),
+        dags: await settled(figures.dags),
+        functions: await settled(figures.functions),
+        triggers: await settled(await this.#withRefusals(figures)),
         ...(silentMachines.length > 0 && { silentMachines }),
       });
     } catch (error) {
       return fail(failureOfRefusal(error));
     }
+  }
+
+  async #withSettled<Figures extends object>({ failedRuns, ...figures }: Figures & WithFailedRuns) {
+    const settled = failedRuns === undefined ? 0 : await this.#deps.countSettled(failedRuns);
+    return { ...figures, ...(settled > 0 && { settled }) };
   }
 
   async #withRefusals({ triggers, from }: TrafficOverview): Promise<TrafficOverview['triggers']> {
@@ -128,7 +139,7 @@ export class TrafficReader {
     const program = catalog.programOf({ kind: 'dag', dag }).text;
     const selected = { dag: idOf(dag), program, draft, newest };
     const query = { ...selected, last, seconds, nowMs, isRepeated: asker === 'watch' };
-    const figures = await reader.traffic(query, graphOf(dag));
+    const figures = await this.#withSettled(await reader.traffic(query, graphOf(dag)));
     const names = figures.keys.map(({ key }) => key);
     const { places, silent } = await placesOfKeys(this.#deps, workers, names);
     const held = this.#deps.countHeld(idOf(dag));

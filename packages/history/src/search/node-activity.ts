@@ -43,6 +43,8 @@ export interface RunActivity {
   /** For each put and each merge, the key as JSON text. */
   readonly puts: string[];
   readonly merges: string[];
+  /** By path: since when a wait is open, in microseconds since 1970, and how long it was. */
+  readonly waits: Map<string, { readonly sinceUs: number; durationUs?: number }>;
   /** The calls of `fetch`. */
   requests: number;
   /** The history has the run's last event. */
@@ -60,6 +62,8 @@ const KINDS: ReadonlySet<string> = new Set<EventKind>([
   'function.started',
   'function.triggered',
   'invocation.finished',
+  'invocation.resumed',
+  'invocation.suspended',
 ]);
 
 // Parsing would cost ten times as much. Inside a JSON string every quote is escaped, so these find fields.
@@ -102,6 +106,14 @@ function addTrigger({ edges, branches }: RunActivity, { text }: StoredEvent): vo
     branches.push({ from, to, index: Number(index) });
 }
 
+function addWaits({ waits }: RunActivity, { record, timeUs }: StoredEvent): void {
+  const event = record();
+  if (event.kind === 'invocation.suspended')
+    for (const { node } of event.waits) if (!waits.has(node)) waits.set(node, { sinceUs: timeUs });
+  const ended = event.kind === 'invocation.resumed' ? waits.get(event.node) : undefined;
+  if (ended !== undefined) ended.durationUs = Math.max(0, timeUs - ended.sinceUs);
+}
+
 function addEvent(activity: RunActivity, event: StoredEvent): void {
   const { kind, text } = event;
   if (kind === 'events.omitted') activity.isTruncated = true;
@@ -111,6 +123,10 @@ function addEvent(activity: RunActivity, event: StoredEvent): void {
   if (kind === 'cache.write' && text.includes(MERGE)) activity.merges.push(keyTextOf(event));
   if (kind === 'function.triggered') {
     addTrigger(activity, event);
+    return;
+  }
+  if (kind === 'invocation.suspended' || kind === 'invocation.resumed') {
+    addWaits(activity, event);
     return;
   }
   const path = NODE.exec(text)?.[1];
@@ -127,7 +143,8 @@ function addEvent(activity: RunActivity, event: StoredEvent): void {
   if (kind === 'events.omitted') node.calls += Number(OMITTED_CALLS.exec(text)?.[1] ?? 0);
   if (kind === 'cache.read') node.reads.push({ event, sinceMs: activity.run.startedAtMs });
   if (kind === 'function.finished') {
-    if (!isNestedPath(path)) node.durationsUs.push(Number(DURATION.exec(text)?.[1] ?? 0));
+    const durationUs = activity.waits.get(path)?.durationUs ?? DURATION.exec(text)?.[1] ?? 0;
+    if (!isNestedPath(path)) node.durationsUs.push(Number(durationUs));
     // The failure of a list is mostly that of an item, which is counted already.
     if (text.includes(FAILED) && (node.starts.get(path) !== false || node.errors === 0))
       node.errors += 1;
@@ -152,6 +169,7 @@ export function activitiesOf(
         branches: [],
         puts: [],
         merges: [],
+        waits: new Map(),
         requests: 0,
         hasEnd: false,
         isTruncated: false,

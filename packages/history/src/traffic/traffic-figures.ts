@@ -25,8 +25,22 @@ export interface TrafficGraph {
   }[];
 }
 
+/** The history does not know which failed runs have been settled, so it names them. Absent without any. */
+export interface WithFailedRuns {
+  readonly failedRuns?: readonly string[] | undefined;
+}
+
+/** Of one row or window. The newest are named. */
+const NAMED_RUNS_MAX = 5_000;
+
+/** @param parts oldest first */
+export function failedRunsOf(parts: readonly WithFailedRuns[]): WithFailedRuns {
+  const failedRuns = parts.flatMap((part) => part.failedRuns ?? []).slice(-NAMED_RUNS_MAX);
+  return failedRuns.length === 0 ? {} : { failedRuns };
+}
+
 /** The part of the answer that the history knows. */
-export interface TrafficFigures extends Omit<DagTraffic, 'dag' | 'keys'> {
+export interface TrafficFigures extends Omit<DagTraffic, 'dag' | 'keys'>, WithFailedRuns {
   readonly keys: readonly Omit<TrafficKey, 'store' | 'caches' | 'versions'>[];
 }
 
@@ -119,6 +133,7 @@ function recordFigures(seconds: readonly TrafficSecond[], { program, draft }: Tr
   return {
     runs,
     failed: sumOf(seconds, ({ failed }) => failed),
+    ...failedRunsOf(seconds),
     restarted: sumOf(seconds, ({ restarted }) => restarted),
     p95Ms: durations.p95Ms(),
     levels: allLevels

@@ -3,17 +3,25 @@
  * a sum and forgotten, so that half an hour of many DAGs takes little memory.
  */
 import { parseProgram, type Program } from '@stormglass/control';
-import { copyOfText } from '@stormglass/core';
+import { copyOfText, type InvocationId } from '@stormglass/core';
 import type { BlockStore } from '../store/block-store.ts';
 import { DurationHistogram } from './duration-histogram.ts';
-import { JUDGED_PER_SECOND_MAX, trafficIn, TrafficSecond } from './traffic-second.ts';
+import {
+  FAILED_RUNS_MAX,
+  JUDGED_PER_SECOND_MAX,
+  trafficIn,
+  TrafficSecond,
+} from './traffic-second.ts';
 import { TrafficTally } from './traffic-tally.ts';
 import { blocksClosedIn } from './traffic-window.ts';
 
 /** The keys that a sum keeps. Twice as many as are searched for lost updates. */
 const KEYS_MAX = 20;
 
-type Counts = Pick<TrafficSecond, 'runs' | 'failed' | 'traced' | 'judged' | 'durations' | 'tally'>;
+type Counts = Pick<
+  TrafficSecond,
+  'runs' | 'failed' | 'failedRuns' | 'traced' | 'judged' | 'durations' | 'tally'
+>;
 
 /** The runs of one program that one trigger started, or that none did. */
 export class TrafficSum {
@@ -21,6 +29,7 @@ export class TrafficSum {
   readonly trigger: string | undefined;
   runs = 0;
   failed = 0;
+  readonly failedRuns: InvocationId[] = [];
   traced = 0;
   judged = 0;
   /** The traced runs that `tally` stands for: those of the seconds with a judged run. */
@@ -35,9 +44,10 @@ export class TrafficSum {
     this.trigger = trigger === '' ? undefined : trigger;
   }
 
-  add({ runs, failed, traced, judged, durations, tally }: Counts): this {
+  add({ runs, failed, failedRuns, traced, judged, durations, tally }: Counts): this {
     this.runs += runs;
     this.failed += failed;
+    this.failedRuns.push(...failedRuns.slice(0, FAILED_RUNS_MAX - this.failedRuns.length));
     this.traced += traced;
     this.judged += judged;
     this.durations.addAll(durations);

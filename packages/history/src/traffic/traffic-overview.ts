@@ -9,7 +9,12 @@ import { DurationHistogram } from './duration-histogram.ts';
 import { CommitReader } from '../marks/key-commits.ts';
 import { updatesOfKey } from '../marks/key-updates.ts';
 import { searchDeadline } from '../store/stored-events.ts';
-import { KEYS_JUDGED_MAX, readFigures } from './traffic-figures.ts';
+import {
+  failedRunsOf,
+  KEYS_JUDGED_MAX,
+  readFigures,
+  type WithFailedRuns,
+} from './traffic-figures.ts';
 import { TrafficInterval, type TrafficSum } from './traffic-interval.ts';
 import { increase, largest, TrafficTally } from './traffic-tally.ts';
 import { REMEMBERED_MS } from './traffic-window.ts';
@@ -85,7 +90,7 @@ class Row {
     return largest(this.#tally.puts, KEYS_JUDGED_MAX);
   }
 
-  figures(name: string, intervals: number): TrafficRow {
+  figures(name: string, intervals: number): TrafficRow & WithFailedRuns {
     const { parts } = this;
     const durations = new DurationHistogram();
     for (const { sum } of parts) durations.addAll(sum.durations);
@@ -95,6 +100,7 @@ class Row {
       name,
       runs,
       failed: total(parts, ({ failed }) => failed),
+      ...failedRunsOf(parts.map(({ sum }) => sum).toReversed()),
       p95Ms: durations.p95Ms(),
       judged,
       untraced: runs - total(parts, ({ traced }) => traced),

@@ -4,7 +4,7 @@
  */
 import { crc32 } from 'node:zlib';
 import { isTrial } from '@stormglass/control';
-import { copyOfText } from '@stormglass/core';
+import { copyOfText, type InvocationId } from '@stormglass/core';
 import type { BlockStore, EndedRun } from '../store/block-store.ts';
 import { DurationHistogram } from './duration-histogram.ts';
 import { activitiesOf, type RunActivity } from '../search/node-activity.ts';
@@ -14,6 +14,8 @@ import { increase, TrafficTally } from './traffic-tally.ts';
 
 /** The most runs of one second whose events are read. */
 export const JUDGED_PER_SECOND_MAX = 200;
+/** The most failed runs that a second or an interval names. The others never count as settled. */
+export const FAILED_RUNS_MAX = 200;
 /** After this time the log has all changes that a read of the second can have missed. */
 const SETTLED_MS = 2 * LOGGED_LATE_MS;
 
@@ -39,6 +41,7 @@ export class TrafficSecond {
   readonly second: number;
   readonly runs: number;
   readonly failed: number;
+  readonly failedRuns: readonly InvocationId[];
   readonly restarted: number;
   readonly traced: number;
   /** When the earliest run began; `Infinity` without one. */
@@ -63,7 +66,8 @@ export class TrafficSecond {
   constructor(second: number, ended: readonly EndedRun[], sampleSize = JUDGED_PER_SECOND_MAX) {
     const traced = ended.filter(({ run }) => run.isTraced);
     for (const { run } of ended) {
-      this.durations.add(run.durationUs);
+      // A person's thinking is no latency.
+      this.durations.add(run.durationUs - (run.waitedMs ?? 0) * 1_000);
       increase(this.levels, run.consistency, 1);
       increase(this.programs, run.program.text, 1);
     }
@@ -71,7 +75,9 @@ export class TrafficSecond {
     this.restarted = ended.filter(({ run }) => run.attempts > 1).length;
     this.second = second;
     this.runs = ended.length;
-    this.failed = ended.filter(({ run }) => run.status === 'failed').length;
+    const failed = ended.filter(({ run }) => run.status === 'failed');
+    this.failed = failed.length;
+    this.failedRuns = failed.slice(0, FAILED_RUNS_MAX).map(({ run }) => copyOfText(run.id));
     this.traced = traced.length;
     this.p95Ms = this.durations.p95Ms();
     const sample = sampleOf(traced, sampleSize);

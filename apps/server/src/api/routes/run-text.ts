@@ -82,6 +82,8 @@ export async function statusText(
     ...(await sinceThen(catalog, run)),
     startedAt: new Date(run.startedAtMs).toISOString(),
     durationMs: hasEnded ? run.durationUs / 1_000 : undefined,
+    queuedMs: run.queuedMs,
+    waitedMs: run.waitedMs,
     attempts: run.attempts,
     workers: hasEnded ? run.workers : undefined,
     pinned: run.isPinned === true,

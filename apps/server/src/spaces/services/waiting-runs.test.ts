@@ -177,6 +177,18 @@ test('a segment carries only the newest results of a list, which has them all at
   expect([await count(), await cluster.ownStore.count('item-results/')]).toEqual([6, 0]);
 });
 
+test('a run tells its waits from its work, also after a restart', async () => {
+  const first = await start();
+  const id = await first.suspend();
+  await first.server.app.close();
+  const { resume, endOf } = await start(first.cluster, 3_600_000);
+  await resume(id, 'yes');
+  const { status, durationMs, waitedMs } = await endOf(id);
+  expect(status).toBe('succeeded');
+  expect(waitedMs).toBeGreaterThanOrEqual(3_599_999);
+  expect(waitedMs).toBeLessThan(durationMs);
+});
+
 test('a value that comes before its wait is kept', async () => {
   const { register, invoke, resume, endOf } = await start();
   await register('dags/d', {

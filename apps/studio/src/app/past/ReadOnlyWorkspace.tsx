@@ -8,6 +8,7 @@ import { RunPicture } from '../../base/picture/RunPicture.tsx';
 import type { ShownDag } from '../../base/picture/use-drawing.ts';
 import { PastNode } from './PastNode.tsx';
 import { RunGraph } from './RunGraph.tsx';
+import type { RunTime } from './time/run-time.ts';
 import styles from './Run.module.css';
 
 export interface Program {
@@ -29,9 +30,16 @@ interface ReadOnlyWorkspaceProps {
   /** The DAG's current name; absent for a single function. */
   readonly dag: string | undefined;
   readonly invocation: string | undefined;
+  readonly time?: RunTime | undefined;
 }
 
-export function ReadOnlyWorkspace({ name, program, dag, invocation }: ReadOnlyWorkspaceProps) {
+export function ReadOnlyWorkspace({
+  name,
+  program,
+  dag,
+  invocation,
+  time,
+}: ReadOnlyWorkspaceProps) {
   const backend = useBackend();
   const graph = useMemo(() => graphOf(program), [program]);
   const isCut = useRun((run) => run.trace?.missing !== undefined);
@@ -47,7 +55,7 @@ export function ReadOnlyWorkspace({ name, program, dag, invocation }: ReadOnlyWo
     <div className={styles['graph']} data-cut={isCut}>
       <section className={styles['canvas']} aria-label={`Canvas of ${name}`} data-region>
         <RunPicture key={invocation}>
-          <RunGraph dag={graph} />
+          <RunGraph dag={graph} time={time} />
         </RunPicture>
       </section>
       {node !== undefined && (

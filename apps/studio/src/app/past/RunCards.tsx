@@ -7,7 +7,7 @@ import { Link } from 'wouter';
 import { listedRunAddress } from '../../base/address/addresses.ts';
 import { nowOf, useBackend } from '../../base/backend/backend.ts';
 import { isOpen, useRun } from '../../base/backend/run-store.ts';
-import { Version } from '../../base/clock-glyph/Version.tsx';
+import { VectorChips } from '../../base/clock-glyph/VectorChips.tsx';
 import { RetryNotice } from '../../base/page/RetryNotice.tsx';
 import { KeyLink } from '../../base/run/marks/KeyLink.tsx';
 import { StateMark } from '../../base/run/marks/StateMark.tsx';
@@ -26,8 +26,6 @@ import type { RunPage } from './use-run-page.ts';
 import styles from './Run.module.css';
 
 const ROWS_AT_FIRST = 5;
-/** The characters of a version that fit into a row. */
-const VERSION_ROOM = 18;
 
 interface PartProps {
   readonly icon: LucideIcon;
@@ -103,7 +101,7 @@ function writeRow(write: WriteEffect, at: number, isDropped: boolean) {
       </span>
       {!isDropped && (
         <small>
-          <Version version={version} room={VERSION_ROOM} />
+          <VectorChips version={version} size="small" />
         </small>
       )}
     </li>
@@ -157,7 +155,7 @@ function Writes({
         <Part
           icon={X}
           title="Dropped"
-          note={`written ${writersOf(dropped) ?? 'here'}, never committed`}
+          note={`${writersOf(dropped) ?? 'written here'}, never committed`}
         >
           <Rows omitted={omitted.dropped}>
             {dropped.map((one, index) => writeRow(one, index, true))}

@@ -20,6 +20,7 @@ import { useEarlierOfShown } from '../../base/run/marks/use-shown-node.ts';
 import { takesEdge } from '../../base/text/flow-texts.ts';
 import { durationText } from '../../base/text/format-amount.ts';
 import { callWord } from '../../base/text/status-words.ts';
+import type { RunTime } from './time/run-time.ts';
 
 const TONES: Partial<Record<NodeRun['status'], 'bad' | 'on' | 'off'>> = {
   failed: 'bad',
@@ -27,16 +28,23 @@ const TONES: Partial<Record<NodeRun['status'], 'bad' | 'on' | 'off'>> = {
   skipped: 'off',
 };
 
-export function RunGraph({ dag }: { readonly dag: ShownDag }) {
+interface RunGraphProps {
+  readonly dag: ShownDag;
+  /** Gives a node the time of all its tries, and a wait its length. */
+  readonly time: RunTime | undefined;
+}
+
+export function RunGraph({ dag, time }: RunGraphProps) {
+  const times = new Map(time?.rows.map(({ id, durationUs }) => [id, durationUs]));
   const own = useRun((run) => run.nodes);
   const waitsAt = useRun(({ summary }) => summary?.waitsAt);
   const earlier = useEarlierOfShown();
   const selected = useSelectedNode();
   const outgoing = useMemo(() => Map.groupBy(dag.edges, ({ from }) => from), [dag]);
   const runOf = (id: string) => ownOrEarlier(own.get(id), earlier.get(id));
+  const timeOf = (id: string) => times.get(id) ?? runOf(id)?.durationUs;
   // A person's thinking is no latency.
-  const workUsOf = ({ id, wait }: DagNode) =>
-    wait === undefined ? runOf(id)?.durationUs : undefined;
+  const workUsOf = ({ id, wait }: DagNode) => (wait === undefined ? timeOf(id) : undefined);
   const slowest = slowestOf(dag.nodes, workUsOf);
   const failed = dag.nodes.find(({ id }) => runOf(id)?.status === 'failed');
   return (
@@ -52,10 +60,11 @@ export function RunGraph({ dag }: { readonly dag: ShownDag }) {
         nodeLook={(node, { width }) => {
           const [run, edges = []] = [runOf(node.id), outgoing.get(node.id)];
           const isWaiting = waitsAt?.includes(node.id) === true;
+          const durationUs = timeOf(node.id);
           const tone = isWaiting ? 'warn' : run && TONES[run.status];
           return {
             testId: `node-${node.id}`,
-            time: run?.durationUs !== undefined && durationText(run.durationUs),
+            time: durationUs !== undefined && durationText(durationUs),
             tone: tone ?? (node === slowest ? 'warn' : undefined),
             badge: node === slowest && <span data-part="slowest">slowest</span>,
             mark: run && (

@@ -22,7 +22,13 @@ import { durationText } from '../../base/text/format-amount.ts';
 import { levelWords } from '../../base/text/levels.ts';
 import { failureHeadline, runFailureOf } from '../../base/text/run-failure.ts';
 import { RUN_WORDS } from '../../base/text/run-headline.ts';
-import { anomaliesOf, behindText, inputText, shortId } from '../../base/text/run-texts.ts';
+import {
+  anomaliesOf,
+  behindText,
+  inputText,
+  shortId,
+  workText,
+} from '../../base/text/run-texts.ts';
 import { valueWithin } from '../../base/text/short-value.ts';
 import { streamedText } from '../../base/text/streamed-text.ts';
 import { timeText } from '../../base/text/time-text.ts';
@@ -38,12 +44,18 @@ import {
   writesSentence,
 } from './run-story.ts';
 import { RunChanges } from './RunChanges.tsx';
+import type { RunTime } from './time/run-time.ts';
+import { causeOf, SLOW_US } from './time/time-cause.ts';
 import type { RunPage } from './use-run-page.ts';
 import { withReadableArrays } from '../../base/text/array-text.ts';
 import styles from './Run.module.css';
 
 interface Props {
   readonly page: RunPage;
+}
+
+interface TimedProps extends Props {
+  readonly time: RunTime | undefined;
 }
 
 const HEADLINE_LENGTH_MAX = 60;
@@ -58,6 +70,11 @@ function watchedText(keys: readonly string[]): string {
   return rest > 0 ? `${shown} and ${rest} more` : shown;
 }
 
+function settlementOf({ retriedBy, dismissed }: InvocationStatus) {
+  if (retriedBy !== undefined) return 'retried';
+  return dismissed === true ? 'dismissed' : undefined;
+}
+
 function useRefusal({ record, program }: RunPage) {
   const nodes = useRun((run) => run.nodes);
   return record.status === 'succeeded' ? refusalOf(program.dag, nodes) : undefined;
@@ -67,14 +84,17 @@ function Facts({ page }: Props) {
   const backend = useBackend();
   const { changes } = useAddressQuery();
   const { record, program } = page;
-  const { invocation, status, trigger, durationMs, attempts, ranAs } = record;
+  const { invocation, status, trigger, waitedMs = 0, attempts, ranAs } = record;
   const behind = versionsBehind(page);
   const watched = useRun((run) => run.summary?.watched);
   const isMarked = anomaliesOf(page).length > 0;
-  const shape = useRefusal(page) === undefined ? status : 'cancelled';
+  const question = record.waits?.length === 1 ? record.waits[0]?.question : undefined;
+  const settlement = settlementOf(record);
+  const shape = useRefusal(page) === undefined && !settlement ? status : 'cancelled';
   const facts = [
     timeText(record.startedAt, nowOf(backend)),
-    durationMs !== undefined && durationText(Math.round(durationMs * 1_000)),
+    workText(record),
+    waitedMs > 0 && `waited ${durationText(waitedMs * 1_000)}`,
     levelWords(record.consistency),
     attempts > 1 && `${attempts} attempts`,
     record.isDraft === true
@@ -86,9 +106,13 @@ function Facts({ page }: Props) {
   ];
   return (
     <div className={styles['facts']}>
-      <span className={styles['tag']} data-tone={isMarked ? 'suspended' : status}>
+      <span
+        className={styles['tag']}
+        data-tone={isMarked ? 'suspended' : settlement ? undefined : status}
+      >
         {isMarked ? <Mark kind="lost" size={13} /> : <StateMark status={shape} size={13} />}{' '}
         {RUN_WORDS[status]}
+        {settlement && `, ${settlement}`}
       </span>
       <p>
         Run <code title={invocation}>{shortId(invocation)}</code> ·{' '}
@@ -106,6 +130,21 @@ function Facts({ page }: Props) {
         </p>
       )}
       <RelatedRuns run={record} />
+
+      {question !== undefined && (
+        <details className={styles['whole']}>
+          <summary>The whole question</summary>
+          <pre tabIndex={0}>{JSON.stringify(question, undefined, 2)}</pre>
+        </details>
+      )}
+      {inputText(record) !== '' && (
+        <details className={styles['whole']} data-testid="run-input">
+          <summary>The whole input</summary>
+          <pre tabIndex={0}>
+            {withReadableArrays(JSON.stringify(record.arguments, undefined, 2) ?? '')}
+          </pre>
+        </details>
+      )}
       {behind > 0 && (
         <Button
           variant="link"
@@ -145,7 +184,7 @@ function Returned({ run }: { readonly run: InvocationStatus }) {
   );
 }
 
-function Headline({ page }: Props) {
+function Headline({ page, time }: TimedProps) {
   const { record, marks } = page;
   const refusal = useRefusal(page);
   const nodes = useRun((run) => run.nodes);
@@ -159,7 +198,9 @@ function Headline({ page }: Props) {
     return (
       <>
         {node ?? 'The run'} failed:{' '}
-        <em>{words ?? (thrown === undefined ? detail : failureHeadline(failure))}</em>
+        <em data-tone={settlementOf(record)}>
+          {words ?? (thrown === undefined ? detail : failureHeadline(failure))}
+        </em>
       </>
     );
   }
@@ -172,7 +213,17 @@ function Headline({ page }: Props) {
     );
   }
   if (refusal !== undefined) return refusal.text;
-  if (status === 'succeeded') return <Returned run={record} />;
+  if (status === 'succeeded') {
+    const cause = time !== undefined && time.workUs >= SLOW_US ? causeOf(time) : undefined;
+    if (cause === undefined) return <Returned run={record} />;
+    // A long result has its card, and would push the cause out of view.
+    return (
+      <>
+        {isShortResult(record) ? <Returned run={record} /> : 'Done'}, but{' '}
+        <em data-tone="slow">{cause.text}</em>
+      </>
+    );
+  }
   if (status === 'suspended') {
     const [only, second] = waits;
     return (only && !second && promptOf(only)) || `The run ${waitingText(waits)}`;
@@ -240,12 +291,11 @@ function Summary({ page }: Props) {
   );
 }
 
-export function RunHead({ page }: Props) {
+export function RunHead({ page, time }: TimedProps) {
   const isLive = useStore(useBackend().connection, isCurrent);
   const { record, marks } = page;
   const { status, invocation, result } = record;
   const fields = fieldsOf(record);
-  const question = record.waits?.length === 1 ? record.waits[0]?.question : undefined;
   const isResult = status === 'succeeded' && isShortResult(record);
   const isMarked = anomaliesOf({ marks }).length > 0;
   const hasResult = (record.results ?? result) !== undefined;
@@ -259,12 +309,22 @@ export function RunHead({ page }: Props) {
         data-run={invocation}
       >
         <Facts page={page} />
-        <div className={styles['headline']} aria-live="polite">
-          <h2>
-            <Headline page={page} />
+        <div className={styles['headline']}>
+          <h2 aria-live="polite">
+            <Headline page={page} time={time} />
           </h2>
           {isResult && result !== undefined && (
             <CopyButton text={JSON.stringify(result)} label="Copy the result" />
+          )}
+          {fields.length > 0 && (
+            <dl className={styles['fields']}>
+              {fields.map(({ name, text }, at) => (
+                <div key={`${name} ${at}`}>
+                  <dt>{name}</dt>
+                  <dd>{text}</dd>
+                </div>
+              ))}
+            </dl>
           )}
         </div>
         {isOpen(status) && !isLive && <p>The connection is lost. This is the last known state.</p>}
@@ -276,30 +336,6 @@ export function RunHead({ page }: Props) {
         <Summary page={page} />
         <ConflictCaption />
       </div>
-      {fields.length > 0 && (
-        <dl className={styles['fields']}>
-          {fields.map(({ name, text }, at) => (
-            <div key={`${name} ${at}`}>
-              <dt>{name}</dt>
-              <dd>{text}</dd>
-            </div>
-          ))}
-        </dl>
-      )}
-      {question !== undefined && (
-        <details className={styles['whole']}>
-          <summary>The whole question</summary>
-          <pre tabIndex={0}>{JSON.stringify(question, undefined, 2)}</pre>
-        </details>
-      )}
-      {inputText(record) !== '' && (
-        <details className={styles['whole']} data-testid="run-input">
-          <summary>The whole input</summary>
-          <pre tabIndex={0}>
-            {withReadableArrays(JSON.stringify(record.arguments, undefined, 2) ?? '')}
-          </pre>
-        </details>
-      )}
     </section>
   );
 }

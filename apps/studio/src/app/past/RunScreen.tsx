@@ -22,8 +22,9 @@ import { PinButton } from '../../inspect/runs/PinButton.tsx';
 import { ReadOnlyWorkspace } from './ReadOnlyWorkspace.tsx';
 import { RunAction } from './RunAction.tsx';
 import { RunCards } from './RunCards.tsx';
-import { RunFoot } from './RunFoot.tsx';
 import { RunHead } from './RunHead.tsx';
+import { useRunTime } from './time/use-run-time.ts';
+import { TimeCard } from './TimeCard.tsx';
 import { type RunPage, useRunPage } from './use-run-page.ts';
 import styles from './Run.module.css';
 
@@ -66,6 +67,7 @@ function LoadedRun({ page, isAtStory }: { readonly page: RunPage; readonly isAtS
   const { record, program } = page;
   const { invocation, dag } = record;
   const subject = subjectOf(record);
+  const time = useRunTime(record, program.dag);
   usePageTitle(`${subject.name}, run ${shortId(invocation)}`);
   return (
     <SubjectScreen
@@ -81,8 +83,11 @@ function LoadedRun({ page, isAtStory }: { readonly page: RunPage; readonly isAtS
       }
     >
       <main className={styles['page']}>
-        <RunHead page={page} />
-        <RunAction page={page} isAtStory={isAtStory} />
+        <RunHead page={page} time={time} />
+        <div className={styles['side']}>
+          <RunAction page={page} isAtStory={isAtStory} />
+          <RunCards page={page} />
+        </div>
         <div className={styles['body']}>
           {isAtStory && (
             <section aria-label="Why" data-region>
@@ -91,14 +96,14 @@ function LoadedRun({ page, isAtStory }: { readonly page: RunPage; readonly isAtS
               </Region>
             </section>
           )}
-          <RunCards page={page} />
           <ReadOnlyWorkspace
             name={subject.name}
             program={program}
             dag={dag}
             invocation={invocation}
+            time={time}
           />
-          <RunFoot run={record} />
+          <TimeCard run={record} time={time} />
         </div>
       </main>
     </SubjectScreen>

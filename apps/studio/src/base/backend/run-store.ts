@@ -90,9 +90,12 @@ export function shownStatus({ summary, outcome, trace }: Known): RunStatus | und
 
 /**
  * Prefers the outcome's duration: in runs stored by earlier releases, the event's duration differs from it.
+ * Waits are left out.
  */
 export const shownDurationUs = ({ summary, outcome }: Omit<Known, 'trace'>): number | undefined =>
-  outcome?.durationMs === undefined ? summary?.durationUs : Math.round(outcome.durationMs * 1_000);
+  outcome?.durationMs === undefined
+    ? summary?.durationUs
+    : Math.round((outcome.durationMs - (outcome.waitedMs ?? 0)) * 1_000);
 
 export interface RunStoreDependencies extends Timers {
   readonly loadTrace: (id: InvocationId) => Promise<ApiResult<InvocationTrace>>;

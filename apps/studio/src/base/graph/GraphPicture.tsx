@@ -79,7 +79,7 @@ interface NodeBoxProps extends NodeLook {
   readonly size: NodeSize;
 }
 
-function NodeBox({ placed, size: { width, height, form }, isCurrent, ...look }: NodeBoxProps) {
+function NodeBox({ placed, size: { width, height }, isCurrent, ...look }: NodeBoxProps) {
   const { node, place } = placed;
   const note = look.note === node.id ? undefined : look.note;
   const element = useRef<HTMLLIElement>(null);
@@ -98,14 +98,12 @@ function NodeBox({ placed, size: { width, height, form }, isCurrent, ...look }: 
       data-node={node.id}
       data-testid={look.testId}
     >
-      {form !== 'sketch' && (
-        <div className={styles['head']}>
-          <p title={note === undefined ? node.id : `${node.id}: ${note}`}>
-            <b className="ellipsis">{node.id}</b> {note !== undefined && <small>{note}</small>}
-          </p>
-          {look.mark}
-        </div>
-      )}
+      <div className={styles['head']}>
+        <p title={note === undefined ? node.id : `${node.id}: ${note}`}>
+          <b className="ellipsis">{node.id}</b> {note !== undefined && <small>{note}</small>}
+        </p>
+        {look.mark}
+      </div>
       {look.rows}
     </li>
   );

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { fitGraph, fitSketch } from './fit-graph.ts';
+import { fitGraph } from './fit-graph.ts';
 import { graphModelOf } from './graph-model.ts';
 
 const SIZES = [
@@ -62,11 +62,4 @@ test('the wires of a join arrive in the order of their senders', () => {
     'high',
     'low',
   ]);
-});
-
-test.each([0, 1, 2, 40])('a sketch of %i nodes stays in its room', (count) => {
-  const model = chain(...Array.from({ length: count }, (_, at) => `n${at}`));
-  const sketch = fitSketch(model, { width: 72, height: 40 }, { width: 9, height: 8 });
-  expect([sketch.width, sketch.height, sketch.nodes.length]).toStrictEqual([72, 40, count]);
-  for (const { place } of sketch.nodes) expect(place.x >= 0 && place.x + 9 <= 72).toBe(true);
 });

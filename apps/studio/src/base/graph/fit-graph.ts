@@ -7,8 +7,8 @@ import type { Box } from '../ui/use-box.ts';
 import { type GraphNode, type Named, NODE_WIDTH } from './graph-model.ts';
 
 export interface NodeSize extends Box {
-  /** `full` has rows below the name, `compact` one row, `line` only the name, and `sketch` no text. */
-  readonly form: 'full' | 'compact' | 'line' | 'sketch';
+  /** `full` has rows below the name, `compact` one row, and `line` only the name. */
+  readonly form: 'full' | 'compact' | 'line';
 }
 
 /** A level stretch of a wire, which passes nodes. */
@@ -186,22 +186,4 @@ export function fitEnlarged<Node extends Named, Edge extends DagEdge>(
     if (fitted.width <= width && fitted.height <= height) return { ...fitted, zoom };
   }
   return fitGraph(model, room, sizes);
-}
-
-/** Neighbours in a sketch are at most this many nodes apart, so that a small graph is not stretched. */
-const SKETCH_PITCH: Box = { width: 1.6, height: 1.9 };
-
-/** A sketch never scrolls: its nodes move as close as they must. */
-export function fitSketch<Node extends Named, Edge extends DagEdge>(
-  model: readonly GraphNode<Node, Edge>[],
-  room: Box,
-  box: Box,
-): FittedGraph<Node, Edge> {
-  const { x: width, y: height } = closestOf(model);
-  const axes = fitAxes(model, room, { ...box, form: 'sketch' }, (side) => ({
-    margin: box.height / 2,
-    scaleMin: 0,
-    scaleMax: (box[side] * SKETCH_PITCH[side]) / Math.min({ width, height }[side], 2 * NODE_WIDTH),
-  }));
-  return placeAlong(model, axes);
 }

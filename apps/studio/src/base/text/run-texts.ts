@@ -1,7 +1,7 @@
 /** One-line texts about a run: its input, output and id. Pure. */
 import { argumentsLine, type InvocationStatus } from '@stormglass/contract';
 import type { InvocationId } from '@stormglass/core';
-import { countText } from './format-amount.ts';
+import { countText, durationText } from './format-amount.ts';
 import { failureHeadline, runFailureOf } from './run-failure.ts';
 
 const LINE_LENGTH_MAX = 300;
@@ -23,6 +23,10 @@ export function outputText(run: InvocationStatus): string {
 }
 
 /** Abbreviates a run's id to its end, where ids of the same moment differ. */
+/** A run's duration without its waits, which are no latency. `undefined` until it has ended. */
+export const workText = ({ durationMs, waitedMs = 0 }: InvocationStatus): string | undefined =>
+  durationMs === undefined ? undefined : durationText(Math.round((durationMs - waitedMs) * 1_000));
+
 export const shortId = (invocation: InvocationId): string =>
   invocation.length <= 10 ? invocation : `…${invocation.slice(-8)}`;
 

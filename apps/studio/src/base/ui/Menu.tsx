@@ -8,7 +8,12 @@ import styles from './Menu.module.css';
 
 interface MenuProps<T extends string> {
   readonly label: string;
-  readonly items: readonly { readonly id: T; readonly title: string; readonly icon?: ReactNode }[];
+  readonly items: readonly {
+    readonly id: T;
+    readonly title: string;
+    readonly hint?: string | undefined;
+    readonly icon?: ReactNode;
+  }[];
   /** The checked item, if the menu is a single choice. */
   readonly chosen?: T | undefined;
   readonly onChoose: (id: T) => void;
@@ -31,10 +36,12 @@ export function Menu<T extends string>({ label, items, chosen, onChoose, childre
             if (item !== undefined) onChoose(item.id);
           }}
         >
-          {items.map(({ id, title, icon }) => (
+          {items.map(({ id, title, hint, icon }) => (
             <MenuItem key={id} id={id} textValue={title} className={styles['item'] ?? ''}>
               {icon}
-              <span className={styles['title']}>{title}</span>
+              <span className={styles['title']}>
+                {title} {hint !== undefined && <small>{hint}</small>}
+              </span>
               {chosen === id ? <Check size={14} aria-hidden className={styles['check']} /> : null}
             </MenuItem>
           ))}

@@ -6,7 +6,7 @@ import { Link } from 'wouter';
 import { runsAddress } from '../../base/address/addresses.ts';
 import { countText } from '../../base/text/format-amount.ts';
 import { HEALTH_SPAN } from '../../base/text/time-text.ts';
-import { callsOf, marksOf, unmarkedText } from './health.ts';
+import { callsOf, marksOf, openFailuresOf, unmarkedText } from './health.ts';
 import styles from './Health.module.css';
 
 const [BARS, STEP, BAR, HEIGHT] = [30, 6, 4, 26];
@@ -18,7 +18,7 @@ const barsPath = (heights: readonly number[]): string =>
     )
     .join('');
 
-/** One bar for each minute, with the failed part in the colour of conflicts. */
+/** One bar for each minute, with the failed part in the colour of conflicts until all is settled. */
 export function RunBars({ row }: { readonly row: TrafficRow | undefined }) {
   if (row === undefined) return null;
   const all = Array.from(
@@ -40,7 +40,7 @@ export function RunBars({ row }: { readonly row: TrafficRow | undefined }) {
       <title>{label}</title>
       <path d={barsPath(all.map((count) => heightOf(count) || 1))} />
       <path
-        data-failed
+        data-failed={openFailuresOf(row) > 0 ? 'open' : 'settled'}
         d={barsPath(row.series.map(({ errors, failed }) => heightOf(errors ?? failed)))}
       />
     </svg>

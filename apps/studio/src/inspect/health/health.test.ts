@@ -29,8 +29,21 @@ test('a mark says when it is an estimate or a bound, and links only to runs that
     'about 30 stale reads',
   ]);
   expect(marksOf(row('f', { failed: 1, errors: 4 }))).toEqual([
-    { text: '4 failed', tone: 'danger' },
+    { text: '1 failed', tone: 'danger', filter: { status: 'failed' } },
+    { text: '3 failed calls', tone: 'warning' },
   ]);
+});
+
+test('a failure that was retried or dismissed raises no alarm', () => {
+  const tickets = row('tickets', { runs: 41, failed: 21, settled: 20 });
+  expect(marksOf(tickets)).toMatchObject([
+    { text: '1 failed', tone: 'danger', filter: { retried: false, dismissed: false } },
+    { text: '20 settled failures', tone: 'settled' },
+  ]);
+  expect(headline([tickets]).text).toMatch(/^has 1 failure to settle among 41 runs/u);
+  expect(headline([{ ...tickets, settled: 21 }])).toEqual({
+    text: '41 runs in the last 30 minutes, and every failure is settled',
+  });
 });
 
 test('a row without marks claims no more than was judged', () => {

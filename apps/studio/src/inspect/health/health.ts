@@ -7,15 +7,18 @@ import { HEALTH_SPAN } from '../../base/text/time-text.ts';
 
 export interface HealthMark {
   readonly text: string;
-  readonly tone: 'danger' | 'warning';
+  readonly tone: 'danger' | 'warning' | 'settled';
   /** Finds the marked runs. Absent if they are runs of other programs, or no runs at all. */
   readonly filter?: Query | undefined;
 }
 
 const isSampled = ({ runs, judged, untraced }: TrafficRow): boolean => judged < runs - untraced;
 
-/** A function's failures include its calls in DAGs. */
-const failuresOf = ({ errors, failed }: TrafficRow): number => errors ?? failed;
+/** The failed runs that nobody has retried or dismissed. */
+export const openFailuresOf = ({ failed, settled = 0 }: TrafficRow): number => failed - settled;
+
+/** A function's failed calls in DAGs. What became of their runs shows at those DAGs. */
+const failedCallsOf = ({ errors, failed }: TrafficRow): number => (errors ?? failed) - failed;
 
 export const callsOf = (row: TrafficRow | undefined): number => row?.calls ?? row?.runs ?? 0;
 
@@ -24,9 +27,6 @@ const aboutText = (isEstimate: boolean, text: string): string =>
 
 const lostText = ({ lostUpdates = 0, incomplete }: TrafficRow, noun: string): string =>
   `${incomplete === true ? 'at least ' : ''}${countText(lostUpdates, noun)}`;
-
-const areFailuresEstimated = (row: TrafficRow): boolean =>
-  row.estimated === true && failuresOf(row) > row.failed;
 
 const refusedOf = (row?: TrafficRow): number =>
   (row?.refused ?? []).reduce((sum, { requests }) => sum + requests, 0);
@@ -40,7 +40,7 @@ function refusedText(row: TrafficRow): string {
 /** The worst first. */
 export function marksOf(row: TrafficRow): readonly HealthMark[] {
   const { lostUpdates = 0, writeSkews = 0, repeatedRequests = 0, stale = 0, siblings = 0 } = row;
-  const failures = failuresOf(row);
+  const [failures, calls, settled] = [openFailuresOf(row), failedCallsOf(row), row.settled ?? 0];
   const marks: readonly (HealthMark | false)[] = [
     repeatedRequests > 0 && {
       text: `repeated requests in ${countText(repeatedRequests, 'run')}`,
@@ -58,9 +58,13 @@ export function marksOf(row: TrafficRow): readonly HealthMark[] {
       filter: { 'write-skew': true },
     },
     failures > 0 && {
-      text: aboutText(areFailuresEstimated(row), countText(failures, 'failed', 'failed')),
+      text: countText(failures, 'failed', 'failed'),
       tone: 'danger',
-      filter: failures === row.failed ? { status: 'failed' } : undefined,
+      filter: { status: 'failed', ...(settled > 0 && { retried: false, dismissed: false }) },
+    },
+    calls > 0 && {
+      text: aboutText(row.estimated === true, countText(calls, 'failed call')),
+      tone: 'warning',
     },
     refusedOf(row) > 0 && { text: refusedText(row), tone: 'warning' },
     stale > 0 && {
@@ -72,6 +76,11 @@ export function marksOf(row: TrafficRow): readonly HealthMark[] {
       text: aboutText(isSampled(row), countText(siblings, 'read of siblings', 'reads of siblings')),
       tone: 'warning',
       filter: { siblings: true },
+    },
+    settled > 0 && {
+      text: countText(settled, 'settled failure'),
+      tone: 'settled',
+      filter: { status: 'failed' },
     },
   ];
   return marks.filter((mark) => mark !== false);
@@ -88,7 +97,10 @@ export function unmarkedText(row: TrafficRow): string {
 
 const harmOf = (row?: TrafficRow): number =>
   row
-    ? (row.lostUpdates ?? 0) + (row.writeSkews ?? 0) + (row.repeatedRequests ?? 0) + failuresOf(row)
+    ? (row.lostUpdates ?? 0) +
+      (row.writeSkews ?? 0) +
+      (row.repeatedRequests ?? 0) +
+      openFailuresOf(row)
     : 0;
 const warningsOf = (row?: TrafficRow): number =>
   (row?.stale ?? 0) + (row?.siblings ?? 0) + refusedOf(row);
@@ -96,6 +108,7 @@ const warningsOf = (row?: TrafficRow): number =>
 /** Failures and anomalies first, then warnings, then whatever has run. Counts of runs move no row. */
 export const worstFirst = (a: TrafficRow | undefined, b: TrafficRow | undefined): number =>
   harmOf(b) - harmOf(a) ||
+  (b ? failedCallsOf(b) : 0) - (a ? failedCallsOf(a) : 0) ||
   Math.sign(warningsOf(b)) - Math.sign(warningsOf(a)) ||
   Math.sign(callsOf(b)) - Math.sign(callsOf(a));
 
@@ -110,9 +123,11 @@ function harmText(row: TrafficRow): string {
   const ofAll = `of ${countText(row.runs, 'run')}`;
   if (row.repeatedRequests !== undefined)
     return `repeated requests in ${row.repeatedRequests.toLocaleString('en')} ${ofAll}`;
-  return row.writeSkews === undefined
+  if (row.writeSkews !== undefined)
+    return `had write skew in ${row.writeSkews.toLocaleString('en')} ${ofAll}`;
+  return row.settled === undefined
     ? `failed ${row.failed.toLocaleString('en')} ${ofAll}`
-    : `had write skew in ${row.writeSkews.toLocaleString('en')} ${ofAll}`;
+    : `has ${countText(openFailuresOf(row), 'failure')} to settle among ${countText(row.runs, 'run')}`;
 }
 
 export function headlineOf({ dags, functions, triggers }: TrafficOverview): HealthHeadline {
@@ -129,7 +144,10 @@ export function headlineOf({ dags, functions, triggers }: TrafficOverview): Heal
   }
   const runs = rows.reduce((sum, { row }) => sum + row.runs, 0);
   const refused = triggers.reduce((sum, row) => sum + refusedOf(row), 0);
-  const ran = runs === 0 ? `No run ${span}` : `${countText(runs, 'run')} ${span}, and none failed`;
+  const verdict = rows.some(({ row }) => row.failed > 0)
+    ? 'every failure is settled'
+    : 'none failed';
+  const ran = runs === 0 ? `No run ${span}` : `${countText(runs, 'run')} ${span}, and ${verdict}`;
   const were = refused === 1 ? 'was' : 'were';
   return { text: refused === 0 ? ran : `${ran}. ${countText(refused, 'request')} ${were} refused` };
 }

@@ -123,13 +123,16 @@ const repeatsHeadline = (traffic: Counted, count: number): Headline => ({
 });
 
 function failuresHeadline(traffic: Counted): Headline {
-  const { runs, failed, nodes } = traffic;
+  const { runs, failed, settled = 0, nodes } = traffic;
   const node = mostOf(nodes, ({ errors }) => errors);
   const text = `${failed.toLocaleString('en')} of ${countText(runs, 'run')}${traffic.of === 'draft' ? WHOSE.draft : ''} failed`;
   const preposition = node?.errors === failed ? 'at' : 'with the most errors at';
   return {
-    tone: 'danger',
+    tone: settled < failed ? 'danger' : 'calm',
     figure: { text, href: runsOf(traffic, { status: 'failed' }) },
+    ...(settled > 0 && {
+      note: `Retried or dismissed since: ${settled < failed ? settled.toLocaleString('en') : 'all'} of them.`,
+    }),
     ...(node !== undefined && { subject: { preposition, name: node.id } }),
     ending: '.',
   };
@@ -182,13 +185,13 @@ export function headlineOf(traffic: Counted, about?: string): Headline {
 
 /** @param hasLevels the headline has not named them */
 export function totalsOf(traffic: Counted, hasLevels = true): readonly Figure[] {
-  const { runs, failed, p95Ms } = traffic;
+  const { runs, failed, settled, p95Ms } = traffic;
   if (runs === 0) return [];
   const failures =
     failed === 0
       ? { text: 'none failed' }
       : {
-          text: `${failed.toLocaleString('en')} failed`,
+          text: `${failed.toLocaleString('en')} failed${settled === undefined ? '' : ` (${settled.toLocaleString('en')} settled)`}`,
           href: runsOf(traffic, { status: 'failed' }),
         };
   const totals = [

@@ -12,7 +12,7 @@ import { statusWords } from '../../base/text/status-words.ts';
 import { RunAgain } from '../../base/run/again/RunAgain.tsx';
 import { PinButton } from './PinButton.tsx';
 import { UndoDismissal } from './UndoDismissal.tsx';
-import { anomaliesOf, inputText, outputText } from '../../base/text/run-texts.ts';
+import { anomaliesOf, inputText, outputText, workText } from '../../base/text/run-texts.ts';
 import { listedRunAddress } from '../../base/address/addresses.ts';
 import { dateTimeText } from '../../base/text/time-text.ts';
 import { waitingText } from '../../base/text/wait-texts.ts';
@@ -31,6 +31,7 @@ function RunRowView({ run }: { readonly run: InvocationStatus }) {
     waiting ?? outputText(run),
     levelWords(run.consistency),
   ];
+  const isSettled = run.retriedBy !== undefined || run.dismissed === true;
   return (
     <LinkedRow href={href}>
       <td>
@@ -54,7 +55,7 @@ function RunRowView({ run }: { readonly run: InvocationStatus }) {
       </td>
       <td>
         <span className={page['marked']}>
-          <RunState status={run.status} marks={run.marks} />
+          <RunState {...run} />
           {statusWords[run.status]}
         </span>
       </td>
@@ -70,13 +71,22 @@ function RunRowView({ run }: { readonly run: InvocationStatus }) {
         ) : run.error === undefined ? (
           <code>{output}</code>
         ) : (
-          <span className={styles['failure']}>{output}</span>
+          <span className={isSettled ? page['quiet'] : styles['failure']}>{output}</span>
         )}
       </td>
       <td title={level} className={page['quiet']}>
         {level}
       </td>
-      <td data-number>{run.durationMs !== undefined && durationText(run.durationMs * 1_000)}</td>
+      <td
+        data-number
+        title={
+          run.waitedMs === undefined
+            ? undefined
+            : `and ${durationText(run.waitedMs * 1_000)} in waits`
+        }
+      >
+        {workText(run)}
+      </td>
       <td>
         <span className={styles['actions']}>
           <Link href={listedRunAddress(run, { t: 'live' })}>Step</Link>

@@ -9,8 +9,7 @@ export const likes: ExampleDefinition = {
   id: 'likes',
   title: 'Likes',
   summary:
-    'A counter with replicas. Run it and choose Step: one takes the like, and gossip passes it on. ' +
-    'Two replicas by default; three with STORAGE_NODES=3 and a new DATA_DIR.',
+    'A counter with replicas. Run it and choose Step: one takes the like, and gossip passes it on.',
   dag: 'likes',
   arguments: { like: { photo: 'storm' } },
   functionFiles: ['add-like.js', 'count-likes.js'],

@@ -3,9 +3,8 @@ import type { InvocationStatus } from '@stormglass/contract';
 import { Link } from 'wouter';
 import { listedRunAddress } from '../../address/addresses.ts';
 import { nowOf, useBackend } from '../../backend/backend.ts';
-import { durationText } from '../../text/format-amount.ts';
 import { levelWords } from '../../text/levels.ts';
-import { inputText, outputText, shortId } from '../../text/run-texts.ts';
+import { inputText, outputText, shortId, workText } from '../../text/run-texts.ts';
 import { statusWords } from '../../text/status-words.ts';
 import { dateTimeText } from '../../text/time-text.ts';
 import { RunMarks } from '../marks/RunMarks.tsx';
@@ -34,7 +33,7 @@ export function RunRow({ run, code }: RunRowProps) {
           <span className={styles['first']}>
             <span className={styles['status']}>{statusWords[status]}</span>
             {code !== undefined && <b data-refused={code >= 400 || undefined}>{code}</b>}
-            {durationMs !== undefined && <span>{durationText(durationMs * 1_000)}</span>}
+            {durationMs !== undefined && <span>{workText(run)}</span>}
             {run.isDraft === true && <span>draft</span>}
             <span className={styles['age']}>{dateTimeText(startedAt, nowOf(backend))}</span>
           </span>

@@ -1,16 +1,16 @@
 /** A DAG's last run on the start page, with the marks that it has in every list. */
 import type { InvocationStatus, LatestInvocation } from '@stormglass/contract';
 import { useState } from 'react';
-import { nowOf, useBackend } from '../base/backend/backend.ts';
-import { useRequest } from '../base/backend/queries.ts';
-import { findMarkedRun } from '../base/backend/search-runs.ts';
-import { MarkWords } from '../base/page/MarkWords.tsx';
-import { RunState } from '../base/run/marks/RunState.tsx';
-import { markWordsOf } from '../base/text/mark-words.ts';
-import { statusWords } from '../base/text/status-words.ts';
-import { dateTimeText } from '../base/text/time-text.ts';
+import { nowOf, useBackend } from '../../base/backend/backend.ts';
+import { useRequest } from '../../base/backend/queries.ts';
+import { findMarkedRun } from '../../base/backend/search-runs.ts';
+import { MarkWords } from '../../base/page/MarkWords.tsx';
+import { RunState } from '../../base/run/marks/RunState.tsx';
+import { markWordsOf } from '../../base/text/mark-words.ts';
+import { statusWords } from '../../base/text/status-words.ts';
+import { dateTimeText } from '../../base/text/time-text.ts';
 import type { LastRun } from './use-last-runs.ts';
-import styles from '../inspect/health/Health.module.css';
+import styles from '../../inspect/health/Health.module.css';
 
 /** The events of a run that has just ended may still be on their way, and its marks with them. */
 const SETTLING_MS = 15_000;
@@ -33,7 +33,7 @@ function MarkedRun({ run }: { readonly run: LatestInvocation }) {
   return (
     <span className={styles['lastRun']}>
       <span className={styles['line']} title={statusWords[status]}>
-        <RunState status={status} marks={marked?.marks} />
+        <RunState {...marked} status={status} />
         <span className="visually-hidden">{statusWords[status]}</span>
         <time dateTime={startedAt}>{dateTimeText(startedAt, nowOf(backend))}</time>
       </span>

@@ -3,8 +3,8 @@ import { listLatestInvocations } from '@stormglass/client';
 import type { DagDetail, LatestInvocation } from '@stormglass/contract';
 import type { DagName } from '@stormglass/core';
 import { useEffect, useState } from 'react';
-import { type Backend, useBackend } from '../base/backend/backend.ts';
-import { throttle } from '../base/backend/throttle.ts';
+import { type Backend, useBackend } from '../../base/backend/backend.ts';
+import { throttle } from '../../base/backend/throttle.ts';
 
 const REFRESH_INTERVAL_MS = 1_000;
 /** The most DAGs that a request names. For more it asks for all, so that its address stays short. */
