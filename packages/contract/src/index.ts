@@ -305,6 +305,8 @@ export {
 export {
   dagTraffic,
   type DagTraffic,
+  type SampledEvent,
+  type SampledRun,
   draftIdOf,
   TRAFFIC_SECONDS_DEFAULT,
   TRAFFIC_SECONDS_MAX,

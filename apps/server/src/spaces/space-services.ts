@@ -16,6 +16,7 @@ import {
   type SpaceControl,
 } from '@stormglass/control';
 import { hasAllLabels, MAIN_SPACE, START_LIMITS } from '@stormglass/core';
+import { draftIdOf, problemOf } from '@stormglass/contract';
 import {
   type HistorySettings,
   type HistoryThread,
@@ -31,6 +32,7 @@ import type { Cluster } from '../adapters/cluster/cluster.ts';
 import { pythonVersionOf } from '../adapters/cluster/load-python.ts';
 import { type ExampleCatalog, makeExampleCatalog } from './examples/example-catalog.ts';
 import type { Metrics } from '../adapters/metrics/metrics.ts';
+import { callsNameOf } from '../adapters/cluster/refused-requests.ts';
 import { trafficSourcesOf } from '../adapters/cluster/traffic-sources.ts';
 import type { EndpointsAccess } from './endpoints-access.ts';
 import type { LoadBuilder } from '../adapters/functions/load-builder.ts';
@@ -153,6 +155,11 @@ export function manageServices(deps: ServicesDependencies): ManagedServices<Spac
       repeatsMax: deps.repeatsMax ?? START_LIMITS.repeatsMax,
       repeatPauseMs: START_LIMITS.repeatPauseMs,
       onLoop: (detail) => cluster.conditions.set('trigger-loop', detail),
+    },
+    onRefused: (dag, draft, failure) => {
+      const { type, status } = problemOf(failure);
+      const calls = callsNameOf(dag, draft && draftIdOf(draft));
+      cluster.refusedRequests.add(cluster.space, calls, { type, status }, nowMs());
     },
     onSettled: (record) => metrics.countInvocation(record, isMain),
   });

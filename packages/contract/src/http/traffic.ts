@@ -45,6 +45,8 @@ const trafficSecond = z.object({
   at: z.string(),
   runs: z.number(),
   failed: z.number(),
+  /** The calls that were refused in this second. Absent without any. */
+  refused: z.number().optional(),
   p95Ms: z.number().optional(),
   ...reads,
   /** Its marks may still change. */
@@ -135,6 +137,51 @@ const trafficKey = z.object({
 });
 export type TrafficKey = z.infer<typeof trafficKey>;
 
+/** The reads of the DAG's runs that one worker's cache served. */
+const trafficCache = z.object({
+  worker: z.string(),
+  /** Only on a cluster of several machines. */
+  machine: z.string().optional(),
+  ...reads,
+});
+
+const access = { seq: z.number(), node: z.string(), worker: z.string(), key: z.string() };
+
+/** Some fields of the event with this `seq` in the run's trace. A nested call counts as its top node. */
+const sampledEvent = z.discriminatedUnion('kind', [
+  z.object({
+    kind: z.literal('function.triggered'),
+    seq: z.number(),
+    from: z.string(),
+    to: z.string(),
+    edges: z.array(z.number()).optional(),
+  }),
+  z.object({ kind: z.literal('cache.read'), ...access, outcome: z.enum(['hit', 'miss', 'upstream']) }),
+  z.object({ kind: z.literal('cache.write'), ...access }),
+  z.object({
+    kind: z.literal('storage.merged'),
+    seq: z.number(),
+    key: z.string(),
+    /** The write is an update that is counted as lost. A later answer may add this. */
+    lost: z.boolean().optional(),
+  }),
+]);
+export type SampledEvent = z.infer<typeof sampledEvent>;
+
+const sampledRun = z.object({
+  invocation: z.string(),
+  /** In the order of the trace: the taken edges, and each node's first two reads and writes with their commits. */
+  events: z.array(sampledEvent),
+});
+export type SampledRun = z.infer<typeof sampledRun>;
+
+const sampledSecond = z.object({
+  at: z.string(),
+  /** The traced runs that ended in this second. At most two of them are sampled, by the hash of their id. */
+  traced: z.number(),
+  runs: z.array(sampledRun),
+});
+
 export const dagTraffic = z.object({
   dag: z.string(),
   seconds: z.number(),
@@ -144,6 +191,8 @@ export const dagTraffic = z.object({
   settled: z.number().optional(),
   /** Without the time in which the runs were suspended. */
   p95Ms: z.number().optional(),
+  /** The calls that were refused for lack of room or by a limit, and so left no run. Absent without any. */
+  refused: z.number().optional(),
   /** The runs that wait for a limit now. Absent if there are none. */
   held: z.number().optional(),
   /** When the earliest of the runs began (ISO 8601). */
@@ -170,6 +219,10 @@ export const dagTraffic = z.object({
   edges: z.array(trafficEdge),
   /** The ten most read keys, the most read first. For a draft, its ten most updated keys follow. */
   keys: z.array(trafficKey),
+  /** One entry for each worker. */
+  caches: z.array(trafficCache).optional(),
+  /** The three newest whole seconds, oldest first. */
+  sample: z.array(sampledSecond).optional(),
   /** Machines that have not reported, and workers that were too busy to report their versions. */
   silentMachines: z.array(z.string()).optional(),
   silentWorkers: z.array(z.string()).optional(),

@@ -51,6 +51,7 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  *     A crash names the run that its worker was `endedFor`.
  *     An endpoint may say `async` and `rollbackOn4xx`, and the end of its run that its writes are `dropped`.
  *     `traffic` counts the failed runs that are `settled`.
+ *     `traffic` has `refused` calls, the reads of its `caches`, and a `sample` of runs.
  */
 export const CONTRACT_VERSION = 21;
 

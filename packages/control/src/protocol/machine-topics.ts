@@ -31,11 +31,14 @@ export const machineTopics = {
     answer: z.array(z.string()),
     timeoutMs: STATUS_TIMEOUT_MS,
   }),
-  /** Answered with the requests that the machine's HTTP endpoints have refused since `fromMs`. */
+  /**
+   * Answered with the requests that the machine's HTTP endpoints have refused since `fromMs`. With `calls`,
+   * with the refused calls of that name, for each `second`.
+   */
   refused: topic({
     name: 'machine.refused',
-    request: z.object({ space: z.string(), fromMs: z.number() }),
-    answer: z.array(refusals.extend({ trigger: z.string() })),
+    request: z.object({ space: z.string(), fromMs: z.number(), calls: z.string().optional() }),
+    answer: z.array(refusals.extend({ trigger: z.string(), second: z.number().optional() })),
     timeoutMs: STATUS_TIMEOUT_MS,
   }),
   addWorker: topic({

@@ -23,6 +23,7 @@ import {
   type StoreEntry,
   StoreRefusal,
 } from '@stormglass/runtime';
+import { idOf } from '../catalog/definitions.ts';
 import type { WaitEnd } from '../protocol/accepted-records.ts';
 import { invocationId } from '../protocol/invocation-id.ts';
 import type { InvocationTarget, Limited } from '../protocol/program.ts';
@@ -68,6 +69,9 @@ interface SubmitOptions extends CallOptions {
 
 export type RefusalOf = (target: InvocationRequest['target']) => Failure | undefined;
 
+/** @param draft the JSON text of the draft that the call brought */
+export type OnRefused = (dagId: string, draft: string | undefined, failure: Failure) => void;
+
 interface ServiceDependencies extends AcceptedRunsDependencies {
   /** Set where every machine has this service: ordinals and the ids of synchronous runs name the machine. */
   readonly machine?: MachineId | undefined;
@@ -75,8 +79,11 @@ interface ServiceDependencies extends AcceptedRunsDependencies {
   readonly refusalBySla?: RefusalOf | undefined;
   /** The refusal of a call while the event loop lags. Only the calls of `main` can be so many. */
   readonly refusalByLag?: RefusalOf | undefined;
+  /** Told of each call of a DAG that found no room, or that a limit refused. */
+  readonly onRefused?: OnRefused | undefined;
 }
 
+const FOR_LACK_OF_ROOM = new Set<Failure['type']>(['overloaded', 'too-many-runs', 'space-full']);
 const QUEUE_FULL: Failure = {
   type: 'overloaded',
   detail: 'As many accepted invocations wait for their turn as there is room for. Try again later.',
@@ -153,7 +160,11 @@ export class InvocationService {
 
   /** Ask once for each synchronous call, before its body is read. */
   refusalOfUnread(target: InvocationRequest['target']): Failure | undefined {
-    return this.#deps.refusalByLag?.(target);
+    const failure = this.#deps.refusalByLag?.(target);
+    if (failure === undefined || !('dag' in target)) return failure;
+    const dag = this.#deps.catalog.dags.find(target.dag);
+    if (dag !== undefined) this.#deps.onRefused?.(idOf(dag), undefined, failure);
+    return failure;
   }
 
   /** @param isSynchronous the run stays on this machine, so its id may name it */
@@ -289,7 +300,7 @@ export class InvocationService {
       // A retry is saved also if its caller waits, so that a crash cannot lead to a second one.
       const isAccepted = isAsync || mayWait || bound.value.related?.retryOf !== undefined;
       const refusal = this.#refusalOf(bound.value, { isAccepted, mayWait }, options);
-      if (refusal !== undefined) return fail(refusal);
+      if (refusal !== undefined) return this.#counted(bound.value, options, fail(refusal));
       const request = changeArguments(bound.value, masking.withPlaceholders);
       const sealed = limited && mapArguments(request.arguments, masking.seal);
       // A run that is saved with something else has no caller who could try again, and so it waits.
@@ -297,15 +308,15 @@ export class InvocationService {
         sealed &&
         options.savedWith === undefined &&
         this.accepted.limits.refusalOf(limited.id, sealed, isAsync);
-      if (tooMany) return fail(tooMany);
+      if (tooMany) return this.#counted(request, options, fail(tooMany));
       const arrival = this.#records.arrive(id, request);
       if (!isAccepted) {
         holdsLock = false;
-        if (sealed !== undefined && limited !== undefined)
-          return await this.#callInPlace(limited, { id, arguments: sealed }, request, (one) =>
-            this.#calls.run(one, arrival, identity, options),
-          );
-        return await this.#calls.run(request, arrival, identity, options);
+        const call = (one: BoundRequest) => this.#calls.run(one, arrival, identity, options);
+        const submitted = await (sealed !== undefined && limited !== undefined
+          ? this.#callInPlace(limited, { id, arguments: sealed }, request, call)
+          : call(request));
+        return submitted.ok ? submitted : this.#counted(request, options, submitted);
       }
       // The identity keeps a restart from running the invocation a second time.
       const run = this.#newRun(
@@ -321,6 +332,17 @@ export class InvocationService {
     } finally {
       if (holdsLock && identity !== undefined) cluster.gateway.idempotency.release(identity.key);
     }
+  }
+
+  /** Reports a refused call. A request that is saved with something else has no caller, and is made again. */
+  #counted(
+    { target, draft, isDryRun }: BoundRequest,
+    { savedWith }: SubmitOptions,
+    refused: Result<Submission>,
+  ): Result<Submission> {
+    if (refused.ok || target.kind !== 'dag' || isDryRun === true || savedWith !== undefined) return refused;
+    if (FOR_LACK_OF_ROOM.has(refused.failure.type)) this.#deps.onRefused?.(idOf(target.dag), draft?.sent, refused.failure);
+    return refused;
   }
 
   #limitedOf({ target, isDryRun }: BoundRequest): Limited | undefined {

@@ -16,7 +16,7 @@ import type { HistoryPort } from '../ports/run-history.ts';
 import { FIND_PAST_RUN, START_HANDLER } from '../protocol/run-topics.ts';
 import { machineOfInvocation } from '../protocol/invocation-id.ts';
 import type { InvocationRecord } from '../runs/invocation-record.ts';
-import { InvocationService, type RefusalOf } from '../runs/invocation-service.ts';
+import { InvocationService, type OnRefused, type RefusalOf } from '../runs/invocation-service.ts';
 import { KeptResponses } from '../responses/kept-responses.ts';
 import { Retries } from '../directory/retries.ts';
 import { RunDirectory, type RunDirectoryDependencies } from '../directory/run-directory.ts';
@@ -60,6 +60,7 @@ export interface SpaceControlDependencies extends Pick<
   readonly refusalByLag?: RefusalOf | undefined;
   /** By default, runs that multiply are not slowed. */
   readonly loops?: LoopSettings;
+  readonly onRefused?: OnRefused | undefined;
   /** An invocation of this machine's service has ended. */
   readonly onSettled?: (record: InvocationRecord) => void;
 }
@@ -128,6 +129,7 @@ function makeRunServices(deps: SpaceControlDependencies, catalog: Catalog, signa
     onSegmentEnded: (segment) => responses.forget(segment),
     refusalBySla: deps.refusalBySla,
     refusalByLag: deps.refusalByLag,
+    onRefused: deps.onRefused,
     onSettled: (record, isAccepted) => {
       deps.onSettled?.(record);
       const { report } = placed;

@@ -130,8 +130,11 @@ export class TrafficReader {
 
   async #read(dag: Dag, watch: TrafficWatch, asker: Asker): Promise<Result<DagTraffic>> {
     const { seconds, draft, newest } = watch;
-    const { catalog, history } = this.#deps;
-    const { workers, silentMachines } = await this.#catchUp(asker);
+    const { catalog, cluster, history } = this.#deps;
+    const [{ workers, silentMachines }, refusedIn] = await Promise.all([
+      this.#catchUp(asker),
+      cluster.countRefusedCalls({ dag: idOf(dag), draft }, history.nowMs() - (seconds + 1) * 1_000),
+    ]);
     const reader = history.reader();
     if (reader === undefined) return fail(NO_HISTORY);
     const nowMs = history.nowMs();
@@ -141,16 +144,22 @@ export class TrafficReader {
     const query = { ...selected, last, seconds, nowMs, isRepeated: asker === 'watch' };
     const figures = await this.#withSettled(await reader.traffic(query, graphOf(dag)));
     const names = figures.keys.map(({ key }) => key);
-    const { places, silent } = await placesOfKeys(this.#deps, workers, names);
+    const { places, silent } = await placesOfKeys(this.#deps, workers.map(({ worker }) => worker), names);
     const held = this.#deps.countHeld(idOf(dag));
+    const series = figures.series.map((one, at) => {
+      const second = last - seconds + 1 + at;
+      const isSilent = this.#silentSeconds.has(second);
+      return { ...one, refused: refusedIn.get(second), ...(isSilent && { incomplete: true }) };
+    });
+    const refused = series.reduce((sum, one) => sum + (one.refused ?? 0), 0);
     return succeed({
       dag: dag.name,
       ...figures,
       ...(held > 0 && { held }),
       nodes: await Promise.all(figures.nodes.map((node) => this.#withSuspended(dag, node))),
-      series: figures.series.map((one, at) =>
-        this.#silentSeconds.has(last - seconds + 1 + at) ? { ...one, incomplete: true } : one,
-      ),
+      ...(refused > 0 && { refused }),
+      series,
+      caches: workers.map((one) => ({ ...figures.caches?.find(({ worker }) => worker === one.worker), ...one })),
       keys: figures.keys.map((key, at) => ({ ...key, caches: [], ...places[at] })),
       ...(silentMachines.length > 0 && { silentMachines }),
       ...(silent.length > 0 && { silentWorkers: [...silent] }),

@@ -9,9 +9,15 @@ export interface TrafficSources {
   readonly whenLogged: () => Promise<void>;
   /** The workers of the machines that answer in time, and the other machines. */
   readonly listWorkers: () => Promise<{
-    readonly workers: readonly WorkerId[];
+    /** A worker names its machine only among several. */
+    readonly workers: readonly { readonly worker: WorkerId; readonly machine?: MachineId }[];
     readonly silentMachines: MachineId[];
   }>;
   /** The requests that HTTP endpoints have refused since then, by the name of their trigger. */
   readonly listRefusals: (fromMs: number) => Promise<(trigger: string) => Refusals[]>;
+  /** The refused calls of a DAG or of one of its drafts, by the second since 1970. */
+  readonly countRefusedCalls: (
+    subject: { readonly dag: string; readonly draft?: string | undefined },
+    fromMs: number,
+  ) => Promise<ReadonlyMap<number, number>>;
 }

@@ -68,6 +68,7 @@ const KINDS: ReadonlySet<string> = new Set<EventKind>([
 
 // Parsing would cost ten times as much. Inside a JSON string every quote is escaped, so these find fields.
 const NODE = /"node":"([^"]*)"/u;
+const WORKER = /"worker":"([^"]*)"/u;
 const FUNCTION = /"function":"([^"]*)"/u;
 const EDGE = /"from":"([^"]*)","to":"([^"]*)"/u;
 const DURATION = /"durationUs":([\d.]+)/u;
@@ -188,6 +189,8 @@ export function activitiesOf(
 /** The starts that called a function, which that of a list, a loop or a sub-DAG does not. */
 export const callsOf = ({ nodes, starts }: RunActivity): readonly Start[] =>
   starts.filter(({ path }) => nodes.get(topNodeOf(path))?.starts.get(path) !== false);
+
+export const workerOf = ({ event }: RecordedRead): string => WORKER.exec(event.text)?.[1] ?? '';
 
 /** The kinds exclude each other. A read from another cache is a miss. */
 export type ReadKind = 'hit' | 'miss' | 'stale';

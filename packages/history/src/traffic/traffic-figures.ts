@@ -11,6 +11,8 @@ import type { UpdateFigures } from './traffic-updates.ts';
 import { RATE_SECONDS, type TrafficQuery, TrafficWindow } from './traffic-window.ts';
 
 const KEYS_LISTED_MAX = 10;
+/** A run stays in the sample for this long, so that a viewer learns of a later verdict on its update. */
+const SAMPLED_SECONDS = 3;
 /** Beside the listed keys, this many of the most updated ones are searched for lost updates. */
 export const KEYS_JUDGED_MAX = 10;
 
@@ -156,6 +158,23 @@ function hottestOf({ keys, puts }: TrafficTally): readonly (readonly [string, nu
     .slice(0, KEYS_LISTED_MAX);
 }
 
+function sampleOf(store: BlockStore, window: TrafficWindow, updates: Updates): DagTraffic['sample'] {
+  const sampled = window.recent.slice(0, SAMPLED_SECONDS).toReversed();
+  for (const second of window.seconds) if (!sampled.includes(second)) second.forgetShown();
+  return sampled.map((summary) => ({
+    at: new Date(summary.second * 1_000).toISOString(),
+    traced: summary.traced,
+    runs: summary.shownRuns(store).map(({ invocation, events }) => ({
+      invocation,
+      events: events.map((event) =>
+        event.kind === 'storage.merged' && updates.get(JSON.stringify(event.key))?.isLost(invocation)
+          ? { ...event, lost: true }
+          : event,
+      ),
+    })),
+  }));
+}
+
 /** Yields after each piece of work, so that the thread can append blocks in between. */
 export function* trafficFigures(
   store: BlockStore,
@@ -207,6 +226,8 @@ export function* trafficFigures(
         callsPerSecond: all && recent && rateOf(recent.edges.get(edgeName({ ...edge, index }))),
       })),
     })),
+    caches: Array.from(all?.caches ?? [], ([worker, reads]) => ({ worker, ...readFigures(reads) })),
+    sample: sampleOf(store, window, updates),
     keys: Array.from(listed, (keyText) => ({
       key: keyOf(keyText),
       reads: Math.round(all?.keys.get(keyText) ?? 0),

@@ -3,6 +3,7 @@
  * second. The records of all runs are counted, and the events of a sample.
  */
 import { crc32 } from 'node:zlib';
+import type { SampledRun } from '@stormglass/contract';
 import { isTrial } from '@stormglass/control';
 import { copyOfText, type InvocationId } from '@stormglass/core';
 import type { BlockStore, EndedRun } from '../store/block-store.ts';
@@ -10,12 +11,15 @@ import { DurationHistogram } from './duration-histogram.ts';
 import { activitiesOf, type RunActivity } from '../search/node-activity.ts';
 import { LOGGED_LATE_MS } from '../marks/stale-reads.ts';
 import { EVENTS_AWAITED_MS, type LocatedRun } from '../store/stored-events.ts';
+import { sampledRunsOf } from './sampled-runs.ts';
 import { increase, TrafficTally } from './traffic-tally.ts';
 
 /** The most runs of one second whose events are read. */
 export const JUDGED_PER_SECOND_MAX = 200;
 /** The most failed runs that a second or an interval names. The others never count as settled. */
 export const FAILED_RUNS_MAX = 200;
+/** The most runs of one second whose events a viewer gets. */
+const SHOWN_PER_SECOND_MAX = 2;
 /** After this time the log has all changes that a read of the second can have missed. */
 const SETTLED_MS = 2 * LOGGED_LATE_MS;
 
@@ -29,6 +33,11 @@ function sampleOf(runs: readonly EndedRun[], size: number): readonly EndedRun[] 
   const hashMax = hashes.toSorted()[size - 1] ?? 0;
   return runs.filter((_, at) => (hashes[at] ?? 0) <= hashMax);
 }
+
+const located = ({ block, run: { id, firstBlock, startedAtMs } }: EndedRun): LocatedRun => ({
+  block,
+  run: { id: copyOfText(id), firstBlock, startedAtMs },
+});
 
 /** The runs of these blocks that count as traffic. */
 export const trafficIn = (store: BlockStore, blocks: readonly number[]): readonly EndedRun[] =>
@@ -62,6 +71,8 @@ export class TrafficSecond {
   /** The judged runs, until their marks have settled. */
   #activities: readonly RunActivity[] = [];
   #judgedAtMs: number | undefined;
+  readonly #shown: readonly LocatedRun[];
+  #shownRuns: readonly SampledRun[] = [];
 
   constructor(second: number, ended: readonly EndedRun[], sampleSize = JUDGED_PER_SECOND_MAX) {
     const traced = ended.filter(({ run }) => run.isTraced);
@@ -84,10 +95,18 @@ export class TrafficSecond {
     this.#unstarted = new Set(
       sample.flatMap(({ run }) => (run.attempts === 0 ? copyOfText(run.id) : [])),
     );
-    this.#awaited = sample.map(({ block, run: { id, firstBlock, startedAtMs } }) => ({
-      block,
-      run: { id: copyOfText(id), firstBlock, startedAtMs },
-    }));
+    this.#awaited = sample.map(located);
+    this.#shown = sampleOf(sample, SHOWN_PER_SECOND_MAX).map(located);
+  }
+
+  /** The runs whose events a viewer gets. They are remembered until {@link forgetShown}. */
+  shownRuns(store: BlockStore): readonly SampledRun[] {
+    if (this.#shownRuns.length < this.#shown.length) this.#shownRuns = sampledRunsOf(store, this.#shown);
+    return this.#shownRuns;
+  }
+
+  forgetShown(): void {
+    this.#shownRuns = [];
   }
 
   /** Its tally no longer changes. */

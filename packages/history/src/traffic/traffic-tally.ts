@@ -4,7 +4,7 @@
 import { copyOfText } from '@stormglass/core';
 import type { BlockStore } from '../store/block-store.ts';
 import { DurationHistogram } from './duration-histogram.ts';
-import { callsOf, judgeReads, type ReadKind, type RunActivity } from '../search/node-activity.ts';
+import { callsOf, judgeReads, type ReadKind, type RunActivity, workerOf } from '../search/node-activity.ts';
 import { keyTextOf, SIBLINGS_FIELD } from '../store/stored-events.ts';
 
 /** The keys that the tally of one second keeps. A key that is never among them is not a hot one. */
@@ -60,6 +60,8 @@ export class TrafficTally {
   /** Merges by the key's JSON text. */
   merges = new Map<string, number>();
   readonly reads: ReadCounts = { hit: 0, miss: 0, stale: 0 };
+  /** Reads by the worker whose cache was asked. */
+  readonly caches = new Map<string, ReadCounts>();
   /** Calls and failed calls by the function's name. */
   readonly calls = new Map<string, number>();
   readonly errors = new Map<string, number>();
@@ -84,6 +86,7 @@ export class TrafficTally {
         const kind = kindOf(read);
         node.reads[kind] += 1;
         tally.reads[kind] += 1;
+        tally.#cache(workerOf(read))[kind] += 1;
         if (read.event.text.includes(SIBLINGS_FIELD)) tally.siblings += 1;
         increase(tally.keys, keyTextOf(read.event), 1);
       }
@@ -111,6 +114,8 @@ export class TrafficTally {
       node.durations.addAll(durations, weight);
       for (const kind of READ_KINDS) node.reads[kind] += reads[kind] * weight;
     }
+    for (const [worker, reads] of other.caches)
+      for (const kind of READ_KINDS) this.#cache(worker)[kind] += reads[kind] * weight;
     for (const [name, calls] of other.edges) increase(this.edges, name, calls * weight);
     for (const [keyText, reads] of other.keys) increase(this.keys, keyText, reads * weight);
     for (const [keyText, puts] of other.puts) increase(this.puts, keyText, puts * weight);
@@ -127,6 +132,14 @@ export class TrafficTally {
     this.keys = new Map(largest(this.keys, keysMax));
     this.puts = new Map(largest(this.puts, keysMax));
     this.merges = new Map(largest(this.merges, keysMax));
+  }
+
+  #cache(worker: string): ReadCounts {
+    const known = this.caches.get(worker);
+    if (known !== undefined) return known;
+    const reads = { hit: 0, miss: 0, stale: 0 };
+    this.caches.set(copyOfText(worker), reads);
+    return reads;
   }
 
   #node(id: string): NodeTally {

@@ -3,7 +3,7 @@
  * always against all writes of the key. This file chooses the seconds, so that a viewer costs little.
  */
 import { isUpdate } from '@stormglass/contract';
-import type { InvocationId, Key } from '@stormglass/core';
+import { copyOfText, type InvocationId, type Key } from '@stormglass/core';
 import type { Commit, CommitReader } from '../marks/key-commits.ts';
 import { type KeyUpdate, updatesOfKey } from '../marks/key-updates.ts';
 import type { TrafficSecond } from './traffic-second.ts';
@@ -17,6 +17,8 @@ const REJUDGED_SECONDS = 4;
 const CATCH_UP_SECONDS_MAX = 300;
 /** At least one in this many sampled seconds is judged. */
 const SKIPPED_SECONDS_MAX = 10;
+/** The runs that lost an update are remembered for this many seconds, for the sample. */
+const LOST_RUNS_SECONDS = 8;
 /** A run's start is recorded in whole milliseconds. */
 const OVERLAP_MS_MIN = 1;
 
@@ -37,6 +39,8 @@ export interface UpdateFigures {
   readonly lostUpdates: number;
   readonly lostByNode: ReadonlyMap<string | undefined, number>;
   readonly lostUpdateRun: InvocationId | undefined;
+  /** Whether the update of a run of the last few seconds is known to be lost. */
+  readonly isLost: (invocation: InvocationId) => boolean;
   readonly isIncomplete: boolean;
 }
 
@@ -85,6 +89,8 @@ export class UpdateCounts {
   readonly #key: Key;
   /** The judged seconds, since 1970. */
   readonly #seconds = new Map<number, SecondCounts>();
+  /** The runs whose update is lost, each with the second of its commit. */
+  readonly #lostRuns = new Map<InvocationId, number>();
 
   constructor(selected: SelectedRuns, key: Key) {
     this.#selected = selected;
@@ -141,6 +147,11 @@ export class UpdateCounts {
     const changes = changesBySecond(
       commits.filter((one) => this.#isCounted(one) && (isUpdate(one) || one.operation === 'merge')),
     );
+    for (const [invocation, second] of this.#lostRuns)
+      if (second >= from || second < last - LOST_RUNS_SECONDS) this.#lostRuns.delete(invocation);
+    for (const update of updates)
+      if (update.isLost && secondOf(update) >= last - LOST_RUNS_SECONDS)
+        this.#lostRuns.set(copyOfText(update.invocation), secondOf(update));
     const reached = updates[0] === undefined ? last : secondOf(updates[0]);
     for (let second = search.isCut ? reached + 1 : from; second <= last; second += 1)
       this.#seconds.set(
@@ -179,6 +190,7 @@ export class UpdateCounts {
       lostUpdates: Math.round(factor * sums.values().reduce((sum, lost) => sum + lost, 0)),
       lostByNode: new Map(Array.from(sums, ([node, lost]) => [node, Math.round(factor * lost)])),
       lostUpdateRun: counts.findLast(({ markedRun }) => markedRun !== undefined)?.markedRun,
+      isLost: (invocation) => this.#lostRuns.has(invocation),
       isIncomplete:
         counts.some(({ isIncomplete }) => isIncomplete) ||
         (!isEstimated && judgedRuns < runsIn(window)),

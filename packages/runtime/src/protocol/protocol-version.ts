@@ -10,6 +10,7 @@
  *     A get and a write may have a `line`, and so may their events in a run line.
  *     A failure may name the `recipient` of an unanswered message.
  *     An invocation may say `on4xx`, and its start `rollsBack4xx`.
+ *     `machine.refused` may ask for the calls of one DAG, by second.
  */
 export const PROTOCOL_VERSION = 26;
 

@@ -1,6 +1,6 @@
 /**
- * Counts the requests that this machine's HTTP endpoints refused before a run began. They are in memory only,
- * so that a stranger's requests cost no disk.
+ * Counts the requests that this machine refused before a run began: those of each HTTP endpoint, and the calls
+ * of each DAG. They are in memory only, so that a stranger's requests cost no disk.
  */
 import { type Refusals, TRAFFIC_SECONDS_MAX } from '@stormglass/contract';
 import type { SpaceId } from '@stormglass/core';
@@ -22,6 +22,9 @@ interface Counted {
 const nameOf = ({ type, status, parameter = '' }: RefusalReason): string =>
   `${type} ${status} ${parameter}`;
 
+/** The name under which the calls of a DAG or its draft are counted. No trigger has a space in its name. */
+export const callsNameOf = (dagId: string, draftId = ''): string => `${dagId} ${draftId}`;
+
 export class RefusedRequests {
   readonly #counted = new Map<string, Counted>();
   #prunedAt = 0;
@@ -42,6 +45,13 @@ export class RefusedRequests {
         if (second * 1_000 >= fromMs) requests += count;
       return requests === 0 ? [] : { trigger, ...reason, requests };
     });
+  }
+
+  bySecond(space: SpaceId, trigger: string, fromMs: number) {
+    return [...this.#counted.values()]
+      .filter((counted) => counted.space === space && counted.trigger === trigger)
+      .flatMap(({ reason, bySecond }) => Array.from(bySecond, ([second, requests]) => ({ trigger, ...reason, second, requests })))
+      .filter(({ second }) => (second + 1) * 1_000 > fromMs);
   }
 
   #prune(now: number): void {

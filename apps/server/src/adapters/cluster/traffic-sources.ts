@@ -1,7 +1,7 @@
 import type { TrafficSources } from '@stormglass/history';
 import type { Cluster } from './cluster.ts';
 import { askAllMachines, LIST_REFUSED, LIST_WORKERS } from './machine-calls.ts';
-import { refusalsOf } from './refused-requests.ts';
+import { callsNameOf, refusalsOf } from './refused-requests.ts';
 
 export const trafficSourcesOf = (cluster: Cluster): TrafficSources => ({
   gateway: cluster.gateway,
@@ -12,11 +12,24 @@ export const trafficSourcesOf = (cluster: Cluster): TrafficSources => ({
       .view()
       .machines.filter(({ id, state }) => state !== 'joining' && !answers.has(id))
       .map(({ id }) => id);
-    return { workers: [...answers.values()].flat(), silentMachines };
+    const isCluster = answers.size + silentMachines.length > 1;
+    const workers = [...answers].flatMap(([machine, own]) =>
+      own.map((worker) => ({ worker, ...(isCluster && { machine }) })),
+    );
+    return { workers, silentMachines };
   },
   async listRefusals(fromMs) {
     const answers = await askAllMachines(cluster, LIST_REFUSED, { space: cluster.space, fromMs });
     const all = [...answers.values()].flat();
     return (trigger) => refusalsOf(trigger, all);
+  },
+  async countRefusedCalls({ dag, draft }, fromMs) {
+    const request = { space: cluster.space, fromMs, calls: callsNameOf(dag, draft) };
+    const answers = await askAllMachines(cluster, LIST_REFUSED, request);
+    const counts = new Map<number, number>();
+    // An earlier release answers with its endpoints, which have no second.
+    for (const { second, requests } of [...answers.values()].flat())
+      if (second !== undefined) counts.set(second, (counts.get(second) ?? 0) + requests);
+    return counts;
   },
 });
