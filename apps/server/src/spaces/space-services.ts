@@ -14,6 +14,7 @@ import {
   type ManagedServices,
   ServiceList,
   type SpaceControl,
+  idOf,
 } from '@stormglass/control';
 import { hasAllLabels, MAIN_SPACE, START_LIMITS } from '@stormglass/core';
 import { draftIdOf, problemOf } from '@stormglass/contract';
@@ -156,9 +157,11 @@ export function manageServices(deps: ServicesDependencies): ManagedServices<Spac
       repeatPauseMs: START_LIMITS.repeatPauseMs,
       onLoop: (detail) => cluster.conditions.set('trigger-loop', detail),
     },
-    onRefused: (dag, draft, failure) => {
+    onRefused: (name, draft, failure): void => {
+      const dag = control.catalog.dags.find(name);
+      if (dag === undefined) return;
       const { type, status } = problemOf(failure);
-      const calls = callsNameOf(dag, draft && draftIdOf(draft));
+      const calls = callsNameOf(idOf(dag), draft && draftIdOf(draft));
       cluster.refusedRequests.add(cluster.space, calls, { type, status }, nowMs());
     },
     onSettled: (record) => metrics.countInvocation(record, isMain),

@@ -156,7 +156,11 @@ const sampledEvent = z.discriminatedUnion('kind', [
     to: z.string(),
     edges: z.array(z.number()).optional(),
   }),
-  z.object({ kind: z.literal('cache.read'), ...access, outcome: z.enum(['hit', 'miss', 'upstream']) }),
+  z.object({
+    kind: z.literal('cache.read'),
+    ...access,
+    outcome: z.enum(['hit', 'miss', 'upstream']),
+  }),
   z.object({ kind: z.literal('cache.write'), ...access }),
   z.object({
     kind: z.literal('storage.merged'),

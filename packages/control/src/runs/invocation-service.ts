@@ -23,7 +23,6 @@ import {
   type StoreEntry,
   StoreRefusal,
 } from '@stormglass/runtime';
-import { idOf } from '../catalog/definitions.ts';
 import type { WaitEnd } from '../protocol/accepted-records.ts';
 import { invocationId } from '../protocol/invocation-id.ts';
 import type { InvocationTarget, Limited } from '../protocol/program.ts';
@@ -70,7 +69,7 @@ interface SubmitOptions extends CallOptions {
 export type RefusalOf = (target: InvocationRequest['target']) => Failure | undefined;
 
 /** @param draft the JSON text of the draft that the call brought */
-export type OnRefused = (dagId: string, draft: string | undefined, failure: Failure) => void;
+export type OnRefused = (dag: string, draft: string | undefined, failure: Failure) => void;
 
 interface ServiceDependencies extends AcceptedRunsDependencies {
   /** Set where every machine has this service: ordinals and the ids of synchronous runs name the machine. */
@@ -161,9 +160,8 @@ export class InvocationService {
   /** Ask once for each synchronous call, before its body is read. */
   refusalOfUnread(target: InvocationRequest['target']): Failure | undefined {
     const failure = this.#deps.refusalByLag?.(target);
-    if (failure === undefined || !('dag' in target)) return failure;
-    const dag = this.#deps.catalog.dags.find(target.dag);
-    if (dag !== undefined) this.#deps.onRefused?.(idOf(dag), undefined, failure);
+    if (failure !== undefined && 'dag' in target)
+      this.#deps.onRefused?.(target.dag, undefined, failure);
     return failure;
   }
 
@@ -340,8 +338,10 @@ export class InvocationService {
     { savedWith }: SubmitOptions,
     refused: Result<Submission>,
   ): Result<Submission> {
-    if (refused.ok || target.kind !== 'dag' || isDryRun === true || savedWith !== undefined) return refused;
-    if (FOR_LACK_OF_ROOM.has(refused.failure.type)) this.#deps.onRefused?.(idOf(target.dag), draft?.sent, refused.failure);
+    if (refused.ok || target.kind !== 'dag' || isDryRun === true || savedWith !== undefined)
+      return refused;
+    if (FOR_LACK_OF_ROOM.has(refused.failure.type))
+      this.#deps.onRefused?.(target.dag.name, draft?.sent, refused.failure);
     return refused;
   }
 

@@ -144,7 +144,11 @@ export class TrafficReader {
     const query = { ...selected, last, seconds, nowMs, isRepeated: asker === 'watch' };
     const figures = await this.#withSettled(await reader.traffic(query, graphOf(dag)));
     const names = figures.keys.map(({ key }) => key);
-    const { places, silent } = await placesOfKeys(this.#deps, workers.map(({ worker }) => worker), names);
+    const { places, silent } = await placesOfKeys(
+      this.#deps,
+      workers.map(({ worker }) => worker),
+      names,
+    );
     const held = this.#deps.countHeld(idOf(dag));
     const series = figures.series.map((one, at) => {
       const second = last - seconds + 1 + at;
@@ -159,7 +163,10 @@ export class TrafficReader {
       nodes: await Promise.all(figures.nodes.map((node) => this.#withSuspended(dag, node))),
       ...(refused > 0 && { refused }),
       series,
-      caches: workers.map((one) => ({ ...figures.caches?.find(({ worker }) => worker === one.worker), ...one })),
+      caches: workers.map((one) => ({
+        ...figures.caches?.find(({ worker }) => worker === one.worker),
+        ...one,
+      })),
       keys: figures.keys.map((key, at) => ({ ...key, caches: [], ...places[at] })),
       ...(silentMachines.length > 0 && { silentMachines }),
       ...(silent.length > 0 && { silentWorkers: [...silent] }),

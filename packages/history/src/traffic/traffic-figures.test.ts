@@ -299,6 +299,42 @@ test('a busy second is sampled, and weighs as much as its runs', () => {
   expect(Math.abs((traffic.nodes[1]?.errors ?? 0) - 250)).toBeLessThan(75);
 });
 
+test('each cache has its own reads', () => {
+  const { caches } = new History().second([{}, {}, { outcome: 'miss' }]).traffic();
+  expect(caches).toEqual([{ worker: 'w1', hits: 2, misses: 1, stale: 0 }]);
+});
+
+test('the sample has the events of two runs of each of the newest seconds, and keeps to them', () => {
+  const history = new History().second(times(500)).second([{ puts: true, alsoReads: ['a', 'b'] }]);
+  const { sample = [] } = history.traffic();
+  expect(sample.map(({ traced, runs }) => [traced, runs.length])).toEqual([
+    [0, 0],
+    [500, 2],
+    [1, 1],
+  ]);
+  expect(sample[2]?.runs[0]?.events).toMatchObject([
+    { kind: 'cache.read', node: 'load', worker: 'w1', key: 'stock', outcome: 'hit' },
+    { kind: 'cache.read', key: 'a' },
+    { kind: 'function.triggered', from: 'load', to: 'save' },
+    { kind: 'cache.write', node: 'save', key: 'stock' },
+    { kind: 'storage.merged', key: 'stock' },
+  ]);
+  expect(history.second().traffic().sample?.slice(0, 2)).toEqual(sample.slice(1));
+});
+
+test('a sampled commit is lost once a later put has buried it', () => {
+  const history = new History().second([{ puts: true }]);
+  const lostRuns = () =>
+    history
+      .traffic()
+      .sample?.flatMap(({ runs }) => runs)
+      .filter(({ events }) => events.some((event) => 'lost' in event))
+      .map(({ invocation }) => invocation);
+  expect(lostRuns()).toEqual([]);
+  history.second([{ puts: true, reads: 1 }]);
+  expect(lostRuns()).toEqual(['r000001']);
+});
+
 test('sampling invents no lost update', () => {
   const traffic = new History().second(times(400, () => ({ puts: true }))).traffic(60, false);
   expect(traffic.judged).toBe(200);

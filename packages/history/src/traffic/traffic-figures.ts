@@ -158,7 +158,11 @@ function hottestOf({ keys, puts }: TrafficTally): readonly (readonly [string, nu
     .slice(0, KEYS_LISTED_MAX);
 }
 
-function sampleOf(store: BlockStore, window: TrafficWindow, updates: Updates): DagTraffic['sample'] {
+function sampleOf(
+  store: BlockStore,
+  window: TrafficWindow,
+  updates: Updates,
+): DagTraffic['sample'] {
   const sampled = window.recent.slice(0, SAMPLED_SECONDS).toReversed();
   for (const second of window.seconds) if (!sampled.includes(second)) second.forgetShown();
   return sampled.map((summary) => ({
@@ -167,7 +171,8 @@ function sampleOf(store: BlockStore, window: TrafficWindow, updates: Updates): D
     runs: summary.shownRuns(store).map(({ invocation, events }) => ({
       invocation,
       events: events.map((event) =>
-        event.kind === 'storage.merged' && updates.get(JSON.stringify(event.key))?.isLost(invocation)
+        event.kind === 'storage.merged' &&
+        updates.get(JSON.stringify(event.key))?.isLost(invocation)
           ? { ...event, lost: true }
           : event,
       ),

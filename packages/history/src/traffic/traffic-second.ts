@@ -101,7 +101,8 @@ export class TrafficSecond {
 
   /** The runs whose events a viewer gets. They are remembered until {@link forgetShown}. */
   shownRuns(store: BlockStore): readonly SampledRun[] {
-    if (this.#shownRuns.length < this.#shown.length) this.#shownRuns = sampledRunsOf(store, this.#shown);
+    if (this.#shownRuns.length < this.#shown.length)
+      this.#shownRuns = sampledRunsOf(store, this.#shown);
     return this.#shownRuns;
   }
 

@@ -4,7 +4,13 @@
 import { copyOfText } from '@stormglass/core';
 import type { BlockStore } from '../store/block-store.ts';
 import { DurationHistogram } from './duration-histogram.ts';
-import { callsOf, judgeReads, type ReadKind, type RunActivity, workerOf } from '../search/node-activity.ts';
+import {
+  callsOf,
+  judgeReads,
+  type ReadKind,
+  type RunActivity,
+  workerOf,
+} from '../search/node-activity.ts';
 import { keyTextOf, SIBLINGS_FIELD } from '../store/stored-events.ts';
 
 /** The keys that the tally of one second keeps. A key that is never among them is not a hot one. */

@@ -113,7 +113,9 @@ export const LIST_WORKERS = machineCall(machineTopics.workers, ({ supervisor }) 
 export const LIST_REFUSED = machineCall(
   machineTopics.refused,
   ({ refusedRequests }, { space, fromMs, calls }) =>
- calls === undefined ? refusedRequests.since(space, fromMs) : refusedRequests.bySecond(space, calls, fromMs),
+    calls === undefined
+      ? refusedRequests.since(space, fromMs)
+      : refusedRequests.bySecond(space, calls, fromMs),
 );
 
 export const ADD_WORKER = machineCall(machineTopics.addWorker, ({ supervisor }) =>

@@ -50,7 +50,9 @@ export class RefusedRequests {
   bySecond(space: SpaceId, trigger: string, fromMs: number) {
     return [...this.#counted.values()]
       .filter((counted) => counted.space === space && counted.trigger === trigger)
-      .flatMap(({ reason, bySecond }) => Array.from(bySecond, ([second, requests]) => ({ trigger, ...reason, second, requests })))
+      .flatMap(({ reason, bySecond }) =>
+        Array.from(bySecond, ([second, requests]) => ({ trigger, ...reason, second, requests })),
+      )
       .filter(({ second }) => (second + 1) * 1_000 > fromMs);
   }
 

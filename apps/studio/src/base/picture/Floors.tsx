@@ -40,6 +40,7 @@ export function Cache({
 }) {
   const [only, ...others] = caches;
   const isShared = others.length > 0;
+  const [noun, names] = cardTitleOf(caches).split(' of ');
   return (
     <li
       className={styles['cache']}
@@ -49,7 +50,7 @@ export function Cache({
     >
       <div className={styles['heading']}>
         <b>
-          <Named href={isShared ? undefined : only?.href}>{cardTitleOf(caches)}</Named>
+          <Named href={isShared ? undefined : only?.href}><span><span className={styles['noun']}>{noun} of </span>{names}</span></Named>
           {!isShared && only?.machine !== undefined && <small> on {only.machine}</small>}
         </b>
         <small className={styles['summary']}>

@@ -30,11 +30,12 @@ interface PictureProps {
   /** Names the top floor, and stands below that name. */
   readonly title?: ReactNode;
   readonly corner?: ReactNode;
-  /** Stands below the name of the store. */
+  /** Stand below the names of the lower floors. */
+  readonly cachesTitle?: ReactNode;
   readonly storeTitle?: ReactNode;
   /** Stand in a floor that has no card. */
   readonly noCaches?: string;
-  readonly noKeys?: string;
+  readonly noKeys?: string | undefined;
   /** The top floor. */
   readonly children: ReactNode;
 }
@@ -89,7 +90,7 @@ export function Picture(props: PictureProps) {
       </div>
       <div className={styles['caches']} role="group" aria-label="Caches">
         <p className={styles['floor']}>
-          <b>Caches</b> <span>One on each worker</span>
+          <b>Caches</b> <span>{props.cachesTitle ?? 'One on each worker'}</span>
         </p>
         {cards.length === 0 ? (
           <p className={styles['empty']}>{props.noCaches}</p>

@@ -68,11 +68,11 @@ const FORMS = [
     {
       type: 16,
       beside: 116,
-      widthMin: 180,
+      widthMin: 168,
       widthMax: 260,
       head: 44,
       line: 18,
-      gap: { width: 36, height: 18 },
+      gap: { width: 48, height: 16 },
     },
   ],
   [
@@ -228,7 +228,7 @@ function arrangeAs(form: NodeForm, measures: Measures, drawing: Drawing, room: B
   const rows = ranksOf(ys, heights, (a, b) =>
     apart(xs, a, b) < NODE_WIDTH || apart(ys, a, b) >= nodeHeight(1) ? gap.height : undefined,
   );
-  const down = fill(rows, room.height, 0.72);
+  const down = fill(rows, room.height, 0.56);
   const lineLengths = new Map<string, number>();
   for (const edge of edges) {
     const [pair, label] = [`${edge.from} ${edge.to}`, hasRows(form) ? labelOf(edge) : undefined];

@@ -1,13 +1,16 @@
 /** A figure that opens its runs, if it has any. */
-import type { ReactNode } from 'react';
+import { createContext, type ReactNode, use } from 'react';
 import { Link } from 'wouter';
 import type { Figure } from './figures.ts';
 import styles from './Live.module.css';
 
+/** False in a recording, whose runs this server does not have. */
+export const HasLinks = createContext(true);
+
 interface FigureLinkProps {
   readonly figure: Figure;
   /** The figure's subject and colour. */
-  readonly part?: string;
+  readonly part?: string | undefined;
   readonly title?: string;
   /** Replaces the figure's text. */
   readonly children?: ReactNode;
@@ -19,8 +22,10 @@ export function FigureLink({
   title,
   children = text,
 }: FigureLinkProps) {
-  return href === undefined ? (
-    <span data-part={part}>{children}</span>
+  return !use(HasLinks) || href === undefined ? (
+    <span data-part={part} title={title}>
+      {children}
+    </span>
   ) : (
     <Link href={href} className={styles['figure'] ?? ''} data-part={part} title={title}>
       {children}

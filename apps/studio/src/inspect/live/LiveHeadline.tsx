@@ -1,4 +1,4 @@
-/** The band at the top of the Live view. */
+/** The sentences at the top of the Live view. */
 import { Check } from 'lucide-react';
 import { Fragment, useState } from 'react';
 import { Link } from 'wouter';
@@ -9,7 +9,6 @@ import { FigureLink } from './FigureLink.tsx';
 import type { Counted } from './figures.ts';
 import { basisText, headlineOf, silenceText, totalsOf } from './headline.ts';
 import { type NewestLoss, newestLossOf, noneLostText } from './none-lost.ts';
-import styles from './Live.module.css';
 
 interface LiveHeadlineProps {
   readonly traffic: Counted;
@@ -37,37 +36,33 @@ export function LiveHeadline({ traffic, about, interruption }: LiveHeadlineProps
     held !== undefined && `${countText(held, 'run waits', 'runs wait')} for a limit.`,
     !mayChange && isAboutKey && tone === 'danger' && lostUpdateRemedy,
   ].filter(Boolean);
+  const [totals, basis] = [totalsOf(traffic, !isAboutKey), basisText(traffic)];
   const warning = interruption ?? silenceText(traffic);
   return (
     <>
-      <div className={styles['verdict']}>
-        <h2 data-tone={tone} data-testid="live-headline">
-          {tone === 'success' && <Check size="1em" aria-hidden />}
-          <FigureLink figure={figure} part="worst" />
-          {subject !== undefined && (
-            <>
-              {` ${subject.preposition} `}
-              <code>{subject.name}</code>
-            </>
-          )}
-          {ending === '.' ? ending : ` ${ending}`}{' '}
-          {why !== undefined && <Link href={why}>Why?</Link>}
-        </h2>
-        {notes.length > 0 && <p>{notes.join(' ')}</p>}
-      </div>
-      <div className={styles['totals']}>
-        <p data-testid="live-totals">
-          {totalsOf(traffic, !isAboutKey).map((total, at) => (
+      <h2 data-tone={tone} data-testid="live-headline">
+        {tone === 'success' && <Check size="1em" aria-hidden />}
+        <FigureLink figure={figure} part="worst" />
+        {subject !== undefined && (
+          <>
+            {` ${subject.preposition} `}
+            <code>{subject.name}</code>
+          </>
+        )}
+        {ending === '.' ? ending : ` ${ending}`} {why !== undefined && <Link href={why}>Why?</Link>}
+      </h2>
+      <p>
+        <span data-testid="live-totals">
+          {totals.map((total, at) => (
             <Fragment key={at}>
-              {at > 0 && ' · '}
-              <FigureLink figure={total} />
+              <FigureLink figure={total} part={total.part} />
+              {at < totals.length - 1 ? ', ' : '. '}
             </Fragment>
           ))}
-        </p>
-        <p data-testid="live-basis">
-          <mark role="status">{warning}</mark> {basisText(traffic)}
-        </p>
-      </div>
+        </span>
+        <span data-testid="live-basis">{basis && `${basis}.`}</span> {notes.join(' ')}{' '}
+        <mark role="status">{warning}</mark>
+      </p>
     </>
   );
 }

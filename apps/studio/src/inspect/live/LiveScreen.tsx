@@ -1,15 +1,14 @@
-/** The Live view: a steady picture of all runs of a DAG in the last minutes. */
-import { type ApiResult, getDag, isCurrent } from '@stormglass/client';
+/** The Live view: the picture of all runs of a DAG in the last minutes. */
+import { getDag, isCurrent } from '@stormglass/client';
 import type { DagDetail } from '@stormglass/contract';
-import { lazy, useEffect, useRef } from 'react';
+import { lazy, useEffect, useMemo, useRef, useState } from 'react';
 import { Link, Redirect } from 'wouter';
 import { useStore } from 'zustand';
-import { placeNodes } from '../../author/canvas/layout/place-nodes.ts';
 import { draftForRun } from '../../author/saving/editor-draft.ts';
 import { Questions } from '../../author/saving/Questions.tsx';
 import { liveAddress, runsAddress } from '../../base/address/addresses.ts';
 import { changeQuery, useAddressQuery } from '../../base/address/use-address-query.ts';
-import { type Backend, useBackend } from '../../base/backend/backend.ts';
+import { useBackend } from '../../base/backend/backend.ts';
 import { useRequest } from '../../base/backend/queries.ts';
 import { useMayChange } from '../../base/backend/use-rights.ts';
 import { useDocument, useOpenDocument } from '../../base/document/document-store.ts';
@@ -19,21 +18,20 @@ import { RetryNotice } from '../../base/page/RetryNotice.tsx';
 import { SubjectScreen } from '../../base/page/SubjectScreen.tsx';
 import { ToLab } from '../../base/page/SubjectTabs.tsx';
 import { LongLabel } from '../../base/page/TopBar.tsx';
-import { usePresenting } from '../../base/page/use-presenting.ts';
 import { DagLevel } from '../../base/run/form/DagLevel.tsx';
 import { SendTraffic } from '../../base/traffic/SendTraffic.tsx';
 import { useTraffic } from '../../base/traffic/traffic-store.ts';
-import { TrafficPanel } from '../../base/traffic/TrafficPanel.tsx';
+import { StartTraffic } from '../../base/traffic/StartTraffic.tsx';
 import { useCommandKeys } from '../../base/ui/commands.ts';
 import { Notice } from '../../base/ui/Notice.tsx';
 import { Select } from '../../base/ui/Select.tsx';
 import { Suspense } from '../../base/ui/Suspense.tsx';
 import { usePageTitle } from '../../base/ui/use-page-title.ts';
 import { spanText } from './figures.ts';
-import { HotKeys } from './HotKeys.tsx';
-import { FULL_NODE, LiveGraph, type PlacedDag } from './LiveGraph.tsx';
+import { KeyVersions } from './KeyVersions.tsx';
 import { LiveHeadline } from './LiveHeadline.tsx';
-import { SeriesCharts } from './SeriesCharts.tsx';
+import { TrafficPicture } from './TrafficPicture.tsx';
+import { Trends } from './Trends.tsx';
 import { keptOf } from './updates.ts';
 import { type LiveDraft, useDraft } from './use-draft.ts';
 import { type Figures, useFigures } from './use-figures.ts';
@@ -48,56 +46,69 @@ const SPANS = [60, 300, 1_800].map((seconds) => ({
   label: `Last ${spanText(seconds)}`,
 }));
 
-type LoadedDag = PlacedDag & { readonly detail: DagDetail };
-
-async function loadDag(backend: Backend, name: string): Promise<ApiResult<LoadedDag>> {
-  const dag = await getDag(backend, name);
-  if (!dag.ok) return dag;
-  const nodes = await placeNodes(dag.value, FULL_NODE.height);
-  return { ok: true, value: { detail: dag.value, nodes, edges: dag.value.edges } };
-}
-
-function NoTraffic({ dag }: { readonly dag: string }) {
+function NoTraffic({ dag, draft }: { readonly dag: string; readonly draft: LiveDraft }) {
+  const mayChange = useMayChange();
   return (
-    <section className={`${styles['empty']} ${styles['keys']}`} aria-label="No traffic" data-region>
-      <h2>{useMayChange() ? 'Send traffic' : 'Wait for a call'}, and watch the caches warm up</h2>
+    <section className={styles['panel']} aria-label="No traffic" data-region>
+      <h2>{mayChange ? 'Send traffic' : 'Wait for a call'}, and watch the caches warm up</h2>
       <p>
-        Each node then shows its calls, errors and cache hits, and the most read keys show their
-        newest versions and the caches that hold them. Calls from triggers and programs count too.
+        Runs then travel through the picture. A hit is a short trip to a cache, and a miss goes on
+        to the store. Calls from triggers and programs count too.
       </p>
+      {mayChange && draft.isDraft === (draft.checked !== undefined) && (
+        <StartTraffic dag={dag} draft={draft.checked?.draft} />
+      )}
       <Link href={runsAddress({ dag })}>Earlier runs</Link>
     </section>
   );
 }
 
-interface SideProps {
+interface PanelsProps {
   readonly dag: DagDetail;
   readonly draft: LiveDraft;
   readonly figures: Figures;
 }
 
-function Side({ dag, draft, figures }: SideProps) {
-  const { traffic, loss, trial } = figures;
-  const mayChange = useMayChange();
+/** The picture, and the panels beside it. Both follow one key: the chosen one, else the worst, else the hottest. */
+function Panels({ dag, draft, figures }: PanelsProps) {
+  const { traffic, loss, lostKey, trial } = figures;
   const refusal = useOpenDocument((open) => (draft.isDraft ? open.saveProblem : undefined));
-  const hasRepairs = draft.isOpen && (loss ?? trial) !== undefined;
+  const [chosen, choose] = useState<string>();
+  const shown = useMemo(() => ({ ...dag, notes: undefined }), [dag]);
+  const kept = traffic && keptOf(traffic, lostKey);
+  const keys = traffic?.keys ?? [];
+  const followed =
+    [chosen, kept?.key ?? lostKey].flatMap(
+      (name) => keys.find(({ key }) => key === name) ?? [],
+    )[0] ?? keys[0];
+  const isRepaired = traffic?.of === 'draft' && kept !== undefined && kept.doubt === undefined;
   return (
-    <div className={styles['side']} data-repairs={hasRepairs}>
-      {refusal !== undefined && (
-        <Notice tone="danger" data-testid="save-problem">
-          <strong>The draft is refused.</strong> {refusal.detail}
-        </Notice>
-      )}
-      <Suspense>{hasRepairs && <RepairPanel dag={dag} draft={draft} figures={figures} />}</Suspense>
-      {trial === undefined && traffic !== undefined && <SeriesCharts traffic={traffic} />}
-      {trial === undefined && mayChange && (
-        <div className={styles['send']} data-region>
-          {draft.isDraft === (draft.checked !== undefined) && (
-            <TrafficPanel dag={dag.name} draft={draft.checked?.draft} />
+    <>
+      <div className={styles['room']} data-region>
+        <TrafficPicture
+          dag={shown}
+          traffic={traffic}
+          followed={followed}
+          repaired={isRepaired ? loss?.node : undefined}
+        />
+      </div>
+      <div className={styles['side']}>
+        {refusal !== undefined && (
+          <Notice tone="danger" data-testid="save-problem">
+            <strong>The draft is refused.</strong> {refusal.detail}
+          </Notice>
+        )}
+        {traffic?.runs === 0 && trial === undefined && <NoTraffic dag={dag.name} draft={draft} />}
+        {traffic !== undefined && traffic.runs > 0 && (
+          <KeyVersions traffic={traffic} followed={followed} onFollow={choose} />
+        )}
+        <Suspense>
+          {draft.isOpen && (loss ?? trial) !== undefined && (
+            <RepairPanel dag={dag} draft={draft} figures={figures} />
           )}
-        </div>
-      )}
-    </div>
+        </Suspense>
+      </div>
+    </>
   );
 }
 
@@ -114,16 +125,20 @@ function LiveActions({
 }) {
   const backend = useBackend();
   const level = levelOf(useDocument());
+  const sent = useTraffic();
+  const isSending = sent?.dag === name && sent.status === 'sending';
   return (
     <>
       <ToLab dag={name} />
-      <SendTraffic
-        dag={name}
-        variant="plain"
-        checkDraft={draft.isDraft ? () => draftForRun(backend) : undefined}
-      >
-        <LongLabel>Send traffic</LongLabel>
-      </SendTraffic>
+      {!isSending && (
+        <SendTraffic
+          dag={name}
+          variant="plain"
+          checkDraft={draft.isDraft ? () => draftForRun(backend) : undefined}
+        >
+          <LongLabel>Send traffic</LongLabel>
+        </SendTraffic>
+      )}
       <Select
         label="Time shown"
         isLabelHidden
@@ -141,12 +156,11 @@ export function LiveScreen({ name }: { readonly name: string }) {
   const backend = useBackend();
   const chosen = useAddressQuery()['seconds'];
   const span = SPANS.find(({ id }) => id === chosen)?.id ?? '60';
-  const { value: dag, problem } = useRequest(['placed DAG', name], () => loadDag(backend, name));
-  const draft = useDraft(name, dag?.detail.name === name ? dag.detail.etag : undefined);
+  const { value: dag, problem } = useRequest(['live DAG', name], () => getDag(backend, name));
+  const draft = useDraft(name, dag?.name === name ? dag.etag : undefined);
   const figures = useFigures(name, Number(span), draft);
-  const { traffic, loss, lostKey, trial, problem: trafficProblem } = figures;
+  const { traffic, lostKey, trial, problem: trafficProblem } = figures;
   const isConnected = useStore(backend.connection, isCurrent);
-  const presenting = usePresenting();
   const main = useRef<HTMLElement>(null);
   const sent = useTraffic();
   const sentAtMs = sent?.status === 'sending' ? sent.startedAtMs : undefined;
@@ -166,13 +180,11 @@ export function LiveScreen({ name }: { readonly name: string }) {
       </Page>
     );
   }
-  if (dag !== undefined && dag.detail.name !== name)
-    return <Redirect replace to={liveAddress(dag.detail.name)} />;
+  if (dag !== undefined && dag.name !== name)
+    return <Redirect replace to={liveAddress(dag.name)} />;
   const interruption = isConnected
     ? trafficProblem?.detail
     : 'Not connected: these figures are old.';
-  const kept = traffic && keptOf(traffic, lostKey);
-  const isRepaired = traffic?.of === 'draft' && kept !== undefined && kept.doubt === undefined;
   return (
     <SubjectScreen
       subject={{ kind: 'dag', name }}
@@ -193,7 +205,7 @@ export function LiveScreen({ name }: { readonly name: string }) {
         />
       }
     >
-      <main ref={main} className={styles['main']}>
+      <main ref={main} className={styles['main']} data-trial={trial && true}>
         <div className={styles['headline']} data-region>
           {traffic === undefined ? (
             <p role="status">{trafficProblem?.detail ?? 'Counting runs…'}</p>
@@ -201,23 +213,8 @@ export function LiveScreen({ name }: { readonly name: string }) {
             <LiveHeadline traffic={traffic} about={lostKey} interruption={interruption} />
           )}
         </div>
-        {dag !== undefined && (
-          <div className={styles['panels']}>
-            <LiveGraph
-              dag={dag}
-              traffic={traffic}
-              repaired={isRepaired ? loss?.node : undefined}
-              isPresenting={presenting === true}
-            />
-            {traffic !== undefined &&
-              (traffic.runs > 0 ? (
-                <HotKeys traffic={traffic} about={kept?.key ?? lostKey} />
-              ) : (
-                <NoTraffic dag={name} />
-              ))}
-            <Side dag={dag.detail} draft={draft} figures={figures} />
-          </div>
-        )}
+        {traffic !== undefined && <Trends traffic={traffic} />}
+        {dag !== undefined && <Panels dag={dag} draft={draft} figures={figures} />}
       </main>
       <Questions />
     </SubjectScreen>

@@ -10,6 +10,8 @@ export interface Figure {
   readonly text: string;
   /** Absent if there are no such runs. */
   readonly href?: string | undefined;
+  /** Colours the figure. */
+  readonly part?: string;
 }
 
 /** Figures, and whose they are. Without `of`, those of all published runs. */

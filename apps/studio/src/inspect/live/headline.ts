@@ -1,6 +1,6 @@
 /** The top of the Live view: the worst thing in a sentence, the exact totals, and what was counted. Pure. */
 import type { DagTraffic } from '@stormglass/contract';
-import { whyAddress } from '../../base/address/addresses.ts';
+import { manualAddress, whyAddress } from '../../base/address/addresses.ts';
 import { countText } from '../../base/text/format-amount.ts';
 import {
   atLevelsText,
@@ -138,6 +138,20 @@ function failuresHeadline(traffic: Counted): Headline {
   };
 }
 
+const REFUSALS_ADDRESS = `${manualAddress('errors')}#overloaded`;
+
+function refusalsHeadline({ runs }: Counted, refused: number): Headline {
+  return {
+    tone: 'warning',
+    figure: {
+      text: `${refused.toLocaleString('en')} of ${countText(runs + refused, 'call')}`,
+      href: REFUSALS_ADDRESS,
+    },
+    ending: `${refused === 1 ? 'was' : 'were'} refused.`,
+    note: 'The server had no room, or a limit was reached. A refused call did nothing, and leaves no run.',
+  };
+}
+
 /**
  * Lost updates and repeated requests come before failures, because no caller is told of them.
  * @param about the key whose loss a draft or a new version may have repaired
@@ -149,8 +163,11 @@ export function headlineOf(traffic: Counted, about?: string): Headline {
   if (traffic.repeatedRequests !== undefined)
     return repeatsHeadline(traffic, traffic.repeatedRequests);
   if (failed > 0) return failuresHeadline(traffic);
-  if (runs === 0) return noRunsHeadline(traffic);
   const kept = keptOf(traffic, about);
+  // A verdict on a repair is what its reader waits for. The totals count the refused calls.
+  if (traffic.refused !== undefined && (traffic.of === undefined || kept === undefined))
+    return refusalsHeadline(traffic, traffic.refused);
+  if (runs === 0) return noRunsHeadline(traffic);
   const isVerdictDue = traffic.of !== undefined || kept?.doubt === 'behind';
   if (kept !== undefined && (kept.doubt === undefined || isVerdictDue))
     return keptHeadline(traffic, kept, about);
@@ -200,6 +217,15 @@ export function totalsOf(traffic: Counted, hasLevels = true): readonly Figure[] 
       href: runsOf(traffic),
     },
     failures,
+    ...(traffic.refused === undefined
+      ? []
+      : [
+          {
+            text: `${countText(traffic.refused, 'call')} refused`,
+            href: REFUSALS_ADDRESS,
+            part: 'refused',
+          },
+        ]),
   ];
   if (p95Ms === undefined) return totals;
   const href = runsOf(traffic, { minMs: slowestFromMs(p95Ms) });

@@ -1,16 +1,11 @@
-/** A hot key's newest versions, grouped by their order, and the caches that may hold them. Pure. */
-import {
-  compareVersions,
-  type DagTraffic,
-  type TrafficKey,
-  type TrafficVersion,
-} from '@stormglass/contract';
+/** A hot key's newest versions, grouped by their order and put into words. Pure. */
+import { compareVersions, type TrafficKey, type TrafficVersion } from '@stormglass/contract';
 import { LWW_WRITER } from '@stormglass/core';
+import { smallVectorsOf } from '../../base/clock-glyph/small-vectors.ts';
+import { shortValue } from '../../base/text/short-value.ts';
 
 export interface OrderedGroup {
-  readonly title: string;
-  readonly detail?: string;
-  readonly order?: 'concurrent' | 'ordered';
+  readonly order: 'concurrent' | 'ordered' | 'timed';
   readonly versions: readonly TrafficVersion[];
 }
 
@@ -29,59 +24,54 @@ const isTimestamp = ({ version }: TrafficVersion): boolean =>
 
 export function groupsOf(versions: readonly TrafficVersion[]): readonly OrderedGroup[] {
   const layers = layersOf(versions);
-  if (versions.length < 2) return [{ title: 'Newest', versions }];
-  if (versions.every(isTimestamp))
-    return [{ title: 'By timestamp', detail: 'The latest wins', versions: layers.flat() }];
-  const stretches: { isConcurrent: boolean; versions: TrafficVersion[] }[] = [];
+  if (versions.every(isTimestamp)) return [{ order: 'timed', versions: layers.flat() }];
+  const groups: { order: OrderedGroup['order']; versions: TrafficVersion[] }[] = [];
   for (const layer of layers) {
-    const last = stretches.at(-1);
-    if (layer.length === 1 && last?.isConcurrent === false) last.versions.push(...layer);
-    else stretches.push({ isConcurrent: layer.length > 1, versions: [...layer] });
+    const last = groups.at(-1);
+    if (layer.length === 1 && last?.order === 'ordered') last.versions.push(...layer);
+    else groups.push({ order: layer.length > 1 ? 'concurrent' : 'ordered', versions: [...layer] });
   }
-  return stretches.map(({ isConcurrent, versions: own }, at): OrderedGroup => {
-    if (isConcurrent) {
-      const detail = own.length === 2 ? 'Neither saw the other' : 'None saw the others';
-      return { title: 'Concurrent', detail, order: 'concurrent', versions: own };
-    }
-    const next = stretches[at + 1]?.versions;
-    if (own.length > 1 && next === undefined)
-      return {
-        title: 'In order',
-        detail: 'Each saw the one above',
-        order: 'ordered',
-        versions: own,
-      };
-    if (next === undefined) return { title: 'After', versions: own };
-    const isBeforeAll = own.every((one) => next.every((other) => isBefore(one, other)));
-    return { title: isBeforeAll ? 'Before' : 'Older', versions: own };
-  });
+  return groups;
 }
 
-/** How to read the order off the columns. */
-export function ruleOf(groups: readonly OrderedGroup[]): string | undefined {
-  if (groups.some(({ order }) => order === 'concurrent'))
-    return 'Concurrent rows are each ahead in some column, so none comes after another.';
-  if (groups.some(({ order }) => order === 'ordered'))
-    return 'No row is behind the one above in any column, so each comes after it.';
-  return groups.some(({ detail }) => detail !== undefined)
-    ? 'Timestamps order all writes, also those that did not see each other. The causal levels have vectors.'
-    : undefined;
+/** The small numbers of a key's versions, which the picture and the table share. */
+export const vectorsOf = ({ versions = [] }: TrafficKey) =>
+  smallVectorsOf(
+    versions.map(({ version, write }) => ({ version, writer: write?.worker })),
+    versions.flatMap(({ version, stored }) => (stored ? [version] : [])).slice(-2),
+  );
+
+/** The first part of the names, such as `shop:`, if several keys all have it. */
+export function prefixOf(keys: readonly Pick<TrafficKey, 'key'>[]): string {
+  const [prefix = ''] = /^[^:]+:/u.exec(keys[0]?.key ?? '') ?? [];
+  return keys.length > 1 && keys.every(({ key }) => key.startsWith(prefix) && key !== prefix)
+    ? prefix
+    : '';
 }
 
-const byName = new Intl.Collator('en', { numeric: true }).compare;
+const FIGURE_LENGTH_MAX = 8;
 
-/** The workers that cache any hot key, and those that did not say. */
-export function cachesOf({ keys, silentWorkers = [] }: DagTraffic, { caches }: TrafficKey) {
-  const holders = keys.flatMap((one) => one.caches.map(({ worker }) => worker));
-  return [...new Set([...holders, ...silentWorkers])].toSorted(byName).map((worker) => ({
-    worker,
-    isSilent: silentWorkers.includes(worker),
-    behind: caches.find((cache) => cache.worker === worker)?.behind ?? 0,
-  }));
+/** What the store's siblings say, if it has any. */
+export function siblingsText(stored: readonly TrafficVersion[]): string | undefined {
+  if (stored.length < 2) return undefined;
+  const shared = (previewOf: (one: TrafficVersion) => string | undefined) => {
+    const [only, ...others] = new Set(stored.map(previewOf));
+    return only !== undefined && others.length === 0 && only.length <= FIGURE_LENGTH_MAX
+      ? shortValue(only)
+      : undefined;
+  };
+  const [read, put] = [
+    shared(({ write }) => write?.read?.preview),
+    shared(({ preview }) => preview),
+  ];
+  if (read === undefined || put === undefined) return `${stored.length} concurrent values`;
+  return stored.length === 2
+    ? `Both read ${read}, and both put ${put}.`
+    : `${stored.length} runs read ${read}, and put ${put}.`;
 }
 
-/** The store's state, if none of the versions tells it. */
+/** The store's state, if it has no value to show. */
 export function storeText({ store, silentStore }: TrafficKey): string | undefined {
   if (store !== undefined) return undefined;
-  return silentStore === true ? 'The store did not answer.' : 'The store has no value of this key.';
+  return silentStore === true ? 'no answer' : 'no value';
 }

@@ -2,8 +2,8 @@ import type { DagTraffic, TrafficKey, TrafficVersion } from '@stormglass/contrac
 import { expect, test } from 'vitest';
 import { type Counted, rateText, shareText } from './figures.ts';
 import { basisText, headlineOf, silenceText, totalsOf } from './headline.ts';
-import { cachesOf, groupsOf, storeText } from './key-versions.ts';
-import { nodeFiguresOf, wireWidthsOf } from './node-figures.ts';
+import { groupsOf, prefixOf, siblingsText, storeText } from './key-versions.ts';
+import { callsAlong, nodeFiguresOf } from './node-figures.ts';
 import { newestLossOf, noneLostText } from './none-lost.ts';
 import { columnOf, costText } from './repair/repair-texts.ts';
 import { gapsOf, hitShareOf, linesOf, runsScaleOf } from './series-lines.ts';
@@ -223,13 +223,13 @@ test('versions are grouped by the order of their vectors', () => {
     groupsOf(
       vectors.map(([a, b]): TrafficVersion => ({ version: { a, b }, stored: false, caches: [] })),
     ).map(
-      ({ title, versions }) =>
-        `${title} ${versions.map(({ version }) => `${version['a']}${version['b']}`).join(' ')}`,
+      ({ order, versions }) =>
+        `${order} ${versions.map(({ version }) => `${version['a']}${version['b']}`).join(' ')}`,
     );
-  expect(groups([1, 0], [2, 0], [1, 1])).toEqual(['Before 10', 'Concurrent 20 11']);
-  expect(groups([1, 0], [1, 1], [2, 1])).toEqual(['In order 10 11 21']);
-  expect(groups([1, 0], [0, 1], [2, 1])).toEqual(['Concurrent 10 01', 'After 21']);
-  expect(groups([1, 0], [0, 1], [2, 0])).toEqual(['Older 10', 'Concurrent 01 20']);
+  expect(groups([1, 0], [2, 0], [1, 1])).toEqual(['ordered 10', 'concurrent 20 11']);
+  expect(groups([1, 0], [1, 1], [2, 1])).toEqual(['ordered 10 11 21']);
+  expect(groups([1, 0], [0, 1], [2, 1])).toEqual(['concurrent 10 01', 'ordered 21']);
+  expect(groups([1, 0], [0, 1], [2, 0])).toEqual(['ordered 10', 'concurrent 01 20']);
 });
 
 test('lost updates are a lower bound after an incomplete search, and open their runs and story', () => {
@@ -267,14 +267,14 @@ test("a node's figures each open that node's runs", () => {
   const nodes = [{ ...reserve, errors: 22, hits: 70, misses: 5, stale: 25 }];
   const figures = nodeFiguresOf(trafficWith({ nodes }), 'reserve');
   if (figures.status !== 'called') throw new Error(figures.text);
-  const { rate, errors, hits, rest, bar } = figures;
-  expect([rate, errors, hits, rest].map((one) => one?.text)).toEqual([
+  const { rate, errors, hits, stale, bar } = figures;
+  expect([rate, errors, hits, stale].map((one) => one?.text)).toEqual([
     '11',
     '22 errors',
     '70 % hits',
     '25 stale',
   ]);
-  expect([errors, ...bar].map(({ href }) => filtersOf(href))).toMatchObject(
+  expect([errors, ...bar].map((one) => filtersOf(one?.href))).toMatchObject(
     ['error', 'hit', 'miss', 'stale'].map((nodeHad) => ({ node: 'reserve', nodeHad })),
   );
 });
@@ -286,7 +286,7 @@ test('a sample claims neither exact counts nor the absence of errors', () => {
     rate: { text: '≈11' },
     errors: { text: 'about 1,200 errors' },
   });
-  expect(sampled(0)).toMatchObject({ errors: { text: 'no errors seen' } });
+  expect(sampled(0)).toMatchObject({ errors: undefined });
 });
 
 test('untraced runs are unknown, never zero', () => {
@@ -309,25 +309,38 @@ test('rates are short, and a share rounds neither to none nor to all', () => {
   ]);
 });
 
-test('an edge is wider the more calls it carries', () => {
-  const edges = [10, 5].map((callsPerSecond, at) => ({ from: 'a', to: `b${at}`, callsPerSecond }));
-  const widthOf = wireWidthsOf(trafficWith({ edges }));
-  expect(['b0', 'b1', 'idle'].map((to) => widthOf('a', to))).toEqual([7, 4.25, 1.5]);
+test('a branch has its own calls, and another edge those between its nodes', () => {
+  const branches = [{ index: 1, calls: 0 }];
+  const traffic = trafficWith({ edges: [{ from: 'a', to: 'b', calls: 7, branches }] });
+  expect([0, 1].map((at) => callsAlong(traffic, { from: 'a', to: 'b' }, at).calls)).toEqual([7, 0]);
 });
 
-test('each key has a column for every cache, also for a silent one', () => {
-  const caches = [
-    { worker: 'w10', ...held('old'), behind: 2 },
-    { worker: 'w2', ...held('new') },
-  ];
-  const stock = key('stock', { store: held('new'), caches });
-  const traffic = trafficWith({ keys: [stock, key('other')], silentWorkers: ['w3'] });
-  expect(cachesOf(traffic, stock)).toEqual([
-    { worker: 'w2', isSilent: false, behind: 0 },
-    { worker: 'w3', isSilent: true, behind: 0 },
-    { worker: 'w10', isSilent: false, behind: 2 },
+test('refused calls are in the headline and the totals, also without any run', () => {
+  expect(sentenceOf({ refused: 41 })).toBe('41 of 141 calls were refused.');
+  expect(sentenceOf({ runs: 0, refused: 1 })).toBe('1 of 1 call was refused.');
+  const totals = totalsOf(trafficWith({ failed: 1, refused: 41 })).map(({ text }) => text);
+  expect(totals).toEqual(['100 runs', '1 failed', '41 calls refused']);
+  expect(runsScaleOf([second(3, { refused: 41 })])).toBe(50);
+});
+
+const put = (preview: string, read: string): TrafficVersion => ({
+  ...{ version: {}, preview, write: { read: { preview: read } }, stored: true, caches: [] },
+});
+
+test('siblings are said to have read and put the same only if they did', () => {
+  expect(siblingsText([put('4', '5')])).toBeUndefined();
+  expect(siblingsText([put('4', '5'), put('4', '5')])).toBe('Both read 5, and both put 4.');
+  expect(siblingsText([put('4', '5'), put('4', '6')])).toBe('2 concurrent values');
+});
+
+test('a prefix is left out only if all keys have it, and none becomes empty', () => {
+  const lists = [['a:b:1', 'a:c'], ['a:1', 'b:1'], ['a:1', 'a:'], ['a:1']];
+  expect(lists.map((names) => prefixOf(names.map((name) => key(name))))).toEqual([
+    'a:',
+    '',
+    '',
+    '',
   ]);
-  expect(cachesOf(traffic, key('other'))).toHaveLength(3);
 });
 
 test('a silent machine is named and leaves a gap, and provisional seconds continue the line', () => {
@@ -341,6 +354,7 @@ test('a silent machine is named and leaves a gap, and provisional seconds contin
   expect(linesOf(series, hitShareOf)).toEqual({
     settled: 'M0 1L0 1M0.75 0.5L0.75 0.5',
     provisional: 'M0.75 0.5L1 0',
+    area: 'M0 1L0 1V1ZM0.75 1L0.75 0.5L1 0V1Z',
   });
   expect(gapsOf(series)).toEqual([{ from: 0.125, to: 0.625 }]);
   expect(runsScaleOf(series)).toBe(50);

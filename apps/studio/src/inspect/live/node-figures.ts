@@ -1,6 +1,7 @@
 /** The figures on one node of the Live view. Pure. */
 import type { Query } from '@stormglass/client';
 import type { DagTraffic, TrafficNode } from '@stormglass/contract';
+import type { DagEdge } from '@stormglass/core';
 import { runsAddress } from '../../base/address/addresses.ts';
 import {
   type Figure,
@@ -15,7 +16,7 @@ import {
 } from './figures.ts';
 
 /** A part of the bar of reads. */
-export interface ReadShare extends Figure {
+interface ReadShare extends Figure {
   readonly kind: 'hit' | 'miss' | 'stale';
   readonly count: number;
 }
@@ -25,12 +26,12 @@ export interface CalledNode {
   /** Calls a second, without the unit. */
   readonly rate: Figure;
   readonly p95: Figure | undefined;
-  readonly errors: Figure;
+  readonly errors: Figure | undefined;
   /** Without the kinds of read that did not occur. */
   readonly bar: readonly ReadShare[];
-  /** Below the bar: the hits, and the stale reads or else the misses. */
+  /** Below the bar: the hits and the stale reads. */
   readonly hits: Figure | undefined;
-  readonly rest: Omit<ReadShare, 'count'> | undefined;
+  readonly stale: Figure | undefined;
   readonly lost: (Figure & { readonly title: string }) | undefined;
 }
 
@@ -55,9 +56,8 @@ export function nodeFiguresOf(traffic: DagTraffic, id: string): NodeFigures {
   const node = traffic.nodes.find((one) => one.id === id);
   if (traffic.runs === 0) return { status: 'idle', text: 'no calls' };
   if (node?.calls === undefined) return { status: 'unknown', text: 'unknown' };
-  const isPartial = traffic.judged < traffic.runs;
-  const none = (what: string) => `no ${what}${isPartial ? ' seen' : ''}`;
-  if (node.calls === 0) return { status: 'idle', text: none('calls') };
+  if (node.calls === 0)
+    return { status: 'idle', text: traffic.judged < traffic.runs ? 'no calls seen' : 'no calls' };
   const runs = (filters?: Query) => runsOf(traffic, { node: id, ...filters });
   const { callsPerSecond = 0, errors = 0, p95Ms } = node;
   const { hits, misses, stale, all } = readsOf([node]);
@@ -72,9 +72,7 @@ export function nodeFiguresOf(traffic: DagTraffic, id: string): NodeFigures {
     share('miss', misses, 'miss', 'misses'),
     share('stale', stale, 'stale read'),
   ].filter(({ count }) => count > 0);
-  const rest = bar.findLast(({ kind }) => kind !== 'hit');
-  const amountText = (count: number) =>
-    isSampled(traffic) || count >= LONG_COUNT ? shareText(count, all) : String(count);
+  const staleText = isSampled(traffic) || stale >= LONG_COUNT ? shareText(stale, all) : stale;
   return {
     status: 'called',
     rate: { text: tracedRateText(traffic, callsPerSecond), href: runs() },
@@ -84,7 +82,7 @@ export function nodeFiguresOf(traffic: DagTraffic, id: string): NodeFigures {
         : { text: latencyText(p95Ms), href: runs({ nodeMinMs: slowestFromMs(p95Ms) }) },
     errors:
       errors === 0
-        ? { text: none('errors') }
+        ? undefined
         : { text: tracedCountText(traffic, errors, 'error'), href: runs({ nodeHad: 'error' }) },
     bar,
     hits:
@@ -94,11 +92,8 @@ export function nodeFiguresOf(traffic: DagTraffic, id: string): NodeFigures {
             text: `${shareText(hits, all)} hits`,
             href: hits === 0 ? undefined : runs({ nodeHad: 'hit' }),
           },
-    rest: rest && {
-      kind: rest.kind,
-      text: `${amountText(rest.count)} ${rest.kind === 'stale' ? 'stale' : 'missed'}`,
-      href: rest.href,
-    },
+    stale:
+      stale === 0 ? undefined : { text: `${staleText} stale`, href: runs({ nodeHad: 'stale' }) },
     lost: lostOf(traffic, node),
   };
 }
@@ -111,22 +106,10 @@ export function suspendedOf({ dag, nodes }: DagTraffic, id: string): Figure | un
   return { text: `${count.toLocaleString('en')} waiting`, href };
 }
 
-const WIRE_WIDTH = { idle: 1.5, busiest: 7 };
-
-/** The width of each edge in pixels, by its calls a second beside those of the busiest edge. */
-export function wireWidthsOf({
-  edges,
-}: DagTraffic): (from: string, to: string, index?: number) => number {
-  const rates = new Map(
-    edges.flatMap(({ from, to, callsPerSecond = 0, branches = [] }) => [
-      [`${from} ${to}`, callsPerSecond] as const,
-      ...branches.map((one) => [`${from} ${to} ${one.index}`, one.callsPerSecond ?? 0] as const),
-    ]),
-  );
-  const most = Math.max(Number.MIN_VALUE, ...rates.values());
-  const { idle, busiest } = WIRE_WIDTH;
-  return (from, to, index) => {
-    const rate = rates.get(`${from} ${to} ${index}`) ?? rates.get(`${from} ${to}`) ?? 0;
-    return idle + (busiest - idle) * (rate / most);
-  };
+/** The calls along an edge, which is named by its position in the DAG. */
+export function callsAlong({ edges }: DagTraffic, { from, to }: DagEdge, index: number) {
+  const pair = edges.find((edge) => edge.from === from && edge.to === to);
+  const { calls, callsPerSecond } =
+    pair?.branches?.find((one) => one.index === index) ?? pair ?? {};
+  return { calls, callsPerSecond };
 }

@@ -8,6 +8,8 @@ export interface Lines {
   /** SVG paths in a box of 1 by 1. A lone point is a line without length, which its caps make a dot. */
   readonly settled: string;
   readonly provisional: string;
+  /** The area below both. */
+  readonly area: string;
 }
 
 export const hitShareOf = (second: Second): number | undefined => {
@@ -38,7 +40,12 @@ export function linesOf(
       })
       .join('');
   };
-  return { settled: pathOf(false), provisional: pathOf(true) };
+  const area = points.map((point, index) => {
+    if (point === undefined) return '';
+    const start = points[index - 1] === undefined ? `M${point.split(' ')[0]} 1` : '';
+    return `${start}L${point}${points[index + 1] === undefined ? 'V1Z' : ''}`;
+  });
+  return { settled: pathOf(false), provisional: pathOf(true), area: area.join('') };
 }
 
 /** The stretches in which a machine was silent. */
@@ -55,7 +62,7 @@ export function gapsOf(series: readonly Second[]): readonly { from: number; to: 
 
 /** The top of the scale of runs: 1, 2 or 5 times a power of ten, so that it changes rarely. */
 export function runsScaleOf(series: readonly Second[]): number {
-  const most = Math.max(1, ...series.map(({ runs }) => runs));
+  const most = Math.max(1, ...series.map(({ runs, refused = 0 }) => Math.max(runs, refused)));
   const unit = 10 ** Math.floor(Math.log10(most));
   return unit * ([1, 2, 5].find((times) => times * unit >= most) ?? 10);
 }

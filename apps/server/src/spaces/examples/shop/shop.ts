@@ -4,6 +4,8 @@
 import { COLUMN, type ExampleDefinition } from '../example-definition.ts';
 
 const ROW = 184;
+/** The branches are staggered, so that each has a free way down to the caches. */
+const STEP = 208;
 /** `take-order.js` draws from as many. */
 const CUSTOMERS = 60;
 
@@ -52,10 +54,10 @@ export const shop: ExampleDefinition = {
     ],
     layout: {
       order: { x: 0, y: ROW },
-      customer: { x: 1.25 * COLUMN, y: 0 },
-      price: { x: 1.25 * COLUMN, y: ROW },
-      reserve: { x: 1.25 * COLUMN, y: 2 * ROW },
-      charge: { x: 2.5 * COLUMN, y: ROW },
+      customer: { x: COLUMN, y: 0 },
+      price: { x: COLUMN + STEP, y: ROW },
+      reserve: { x: COLUMN + 2 * STEP, y: 2 * ROW },
+      charge: { x: 2 * (COLUMN + STEP), y: ROW },
     },
   },
   keyFamilies: ['shop:'],

@@ -90,8 +90,8 @@ export const markShapes: Readonly<Record<MarkKind, MarkShape>> = {
     words: 'stale read',
   },
   lost: {
-    path: 'M6 2L10.4 10H1.6Z M0.9 3.4L11.1 8.2',
-    drawn: 'outlined',
+    path: 'M0 6A6 6 0 0 1 12 6A6 6 0 0 1 0 6Z M4.2 3.1L3.1 4.2L4.9 6L3.1 7.8L4.2 8.9L6 7.1L7.8 8.9L8.9 7.8L7.1 6L8.9 4.2L7.8 3.1L6 4.9Z',
+    drawn: 'filled',
     colour: 'var(--mark-conflict)',
     words: 'lost write',
   },

@@ -11,7 +11,7 @@ import { useDocument, useOpenDocument } from '../../../base/document/document-st
 import { levelOf } from '../../../base/document/document.ts';
 import { useLevelExceptions } from '../../../base/run/form/level-exceptions.ts';
 import { countText } from '../../../base/text/format-amount.ts';
-import { TrafficPanel } from '../../../base/traffic/TrafficPanel.tsx';
+import { StartTraffic } from '../../../base/traffic/StartTraffic.tsx';
 import { Button } from '../../../base/ui/Button.tsx';
 import { Notice } from '../../../base/ui/Notice.tsx';
 import { keptOf, worstLossOf } from '../updates.ts';
@@ -115,7 +115,7 @@ export function DraftTrial({ dag, draft, offer, figures }: DraftTrialProps) {
         )}
       </div>
       <div className={styles['trial']}>
-        {draft !== undefined && <TrafficPanel dag={dag} draft={draft} isBare isPrimary={!holds} />}
+        {draft !== undefined && <StartTraffic dag={dag} draft={draft} isPrimary={!holds} />}
       </div>
       <div className={styles['actions']}>
         <Button

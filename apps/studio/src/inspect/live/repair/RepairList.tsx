@@ -1,6 +1,6 @@
 /** The repairs of a lost update. Each opens as a draft, or at its line in the code. */
 import type { Repair } from '@stormglass/functions/repair';
-import { Code, Lock, Pencil } from 'lucide-react';
+import { ArrowRight, Code, Lock, Pencil } from 'lucide-react';
 import { Link } from 'wouter';
 import { codeAddress } from '../../../base/address/addresses.ts';
 import { REPAIR_TITLES } from '../../../base/text/repair-words.ts';
@@ -37,8 +37,8 @@ export function RepairList({ dag, offer, lostKey, onApplied }: RepairListProps) 
         <b>
           <RepairTitle kind={kind} />
         </b>
-        <small>{draft === undefined ? 'by hand' : 'see the diff'}</small>
         <span>{repairText(repair, place)}</span>
+        {draft !== undefined && <ArrowRight size={16} aria-hidden />}
       </>
     );
     const choose = () => {
@@ -62,13 +62,13 @@ export function RepairList({ dag, offer, lostKey, onApplied }: RepairListProps) 
         {place !== undefined && (
           <>
             <b>{node ?? place.function}</b>{' '}
-            {place.getLine === undefined ? 'puts' : 'gets and then puts'} <code>{lostKey}</code>:{' '}
-            <Link href={addressOf(place.getLine ?? place.putLine)}>{linesText(place)}</Link>.{' '}
+            <span title={lostKey}>
+              {place.getLine === undefined ? 'puts it' : 'gets, then puts'}
+            </span>
+            : <Link href={addressOf(place.getLine ?? place.putLine)}>{linesText(place)}</Link>.{' '}
           </>
         )}
-        {repairs.length === 0
-          ? 'Change the code by hand, so that cloud.update or cloud.merge writes the key.'
-          : 'A repair opens as a draft, which you can try first.'}
+        {repairs.length === 0 && 'Change the code by hand, so that cloud.update or cloud.merge writes the key.'}
       </p>
       <ul className={styles['repairs']}>
         {repairs.map((repair) => (

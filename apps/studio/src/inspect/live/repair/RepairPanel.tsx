@@ -36,6 +36,7 @@ export function RepairPanel({ dag, draft, figures }: RepairPanelProps) {
         <h2 ref={heading} tabIndex={-1}>
           {isListed ? 'Repair it' : title}
         </h2>
+        {trial === undefined && <small className={styles['quiet']}>as a draft, to try first</small>}
         {!isListed && <span className={live['draft']}>Draft</span>}
         {loss !== undefined && trial !== undefined && (
           <Button size="small" variant="plain" onPress={() => setChoosing(!isChoosing)}>

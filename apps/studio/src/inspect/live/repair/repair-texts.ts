@@ -20,13 +20,13 @@ export function repairText(
 ): string {
   const opens = `Opens ${place?.putLine === undefined ? 'the code' : `line ${place.putLine}`}, with an example.`;
   const failing = warnings.find(({ uses }) => uses === 'list' || uses === 'flush');
-  if (kind === 'merge') return `Needs a new key. ${opens}`;
+  if (kind === 'merge') return 'By hand, and with a new key';
   if (failing !== undefined)
     return `${warningText(failing)}${draft === undefined ? ` ${opens}` : ''}`;
-  if (kind === 'serializable') return 'Changes no code. Runs that write one key take turns.';
+  if (kind === 'serializable') return 'Changes no code';
   return draft === undefined
     ? `This code cannot be rewritten safely. ${opens}`
-    : 'Rewrites those lines. A run restarts if the key changed.';
+    : 'A run restarts if the key changed';
 }
 
 /** The effect of restarts on the draft's runs. */
