@@ -148,7 +148,7 @@ async function takeLive(browser: Browser, baseURL: string): Promise<void> {
   const page = await browser.newPage({ viewport: SIZE, baseURL });
   await page.goto('/');
   await page.getByTestId('example-shop').click();
-  await page.getByRole('button', { name: 'Start', exact: true }).click();
+  await page.getByTestId('start-traffic').click();
   await fillCharts(page);
   for (const colorScheme of schemes) {
     await page.emulateMedia({ colorScheme });

@@ -64,6 +64,9 @@ test('the figures are those of the callers, and stay in their space', async ({
   await api.settled();
   expect(await traffic()).toMatchObject(expected);
   const [hottest] = (await traffic()).keys;
+  const { caches = [] } = await traffic();
+  const reads = caches.map(({ hits = 0, misses = 0, stale = 0 }) => hits + misses + stale);
+  expect(reads.reduce((sum, count) => sum + count)).toBe(30);
   expect(hottest?.caches.length).toBeGreaterThan(0);
   expect(hottest?.versions?.filter(({ stored }) => stored)).toMatchObject([
     { preview: `${stock}`, write: { read: { preview: `${stock + 1}` } } },
@@ -96,6 +99,24 @@ test('the figures are those of the callers, and stay in their space', async ({
   } finally {
     stream.close();
   }
+});
+
+test('calls that a limit refuses are counted beside the runs, and only for their DAG', async ({
+  api,
+  unique,
+}) => {
+  const [name, other] = [unique('rare'), unique('other')];
+  await api.putFunction(name, 'export default () => 1');
+  const graph = { nodes: [{ id: 'a', function: name }], edges: [] };
+  await api.putDag(name, { ...graph, limits: [{ runs: 2, perMs: 3_600_000 }] });
+  await api.putDag(other, graph);
+  const statuses = [];
+  for (let calls = 0; calls < 5; calls += 1) statuses.push((await api.http.invokeDag(name)).status);
+  expect(statuses).toEqual([200, 200, 429, 429, 429]);
+  const traffic = await sdk.unwrap(sdk.getDagTraffic(api.client, name));
+  expect(traffic).toMatchObject({ runs: 2, failed: 0, refused: 3 });
+  expect(traffic.series.reduce((sum, { refused = 0 }) => sum + refused, 0)).toBe(3);
+  expect((await sdk.unwrap(sdk.getDagTraffic(api.client, other))).refused).toBeUndefined();
 });
 
 test('requests that start no run are counted with their reason, and a failed run is none of them', async ({

@@ -141,7 +141,7 @@ async function sendTraffic(studio: StudioDriver, onPicture: OnPicture): Promise<
     timeout: 30_000,
   });
   await onPicture('repaired');
-  await panel.getByRole('button', { name: label('Stop') }).click();
+  await page.getByRole('button', { name: label('Stop') }).click();
   await expect(page.getByRole('group', { name: 'Sent traffic' })).toBeHidden();
 }
 

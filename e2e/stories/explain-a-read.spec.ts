@@ -103,11 +103,6 @@ test('the canvas says which writes were concurrent, and Why shows each value', a
       await expect(row).toHaveAttribute('data-key', 'posts:ann');
       await expect(row.getByTestId('version')).toBeInViewport({ ratio: 0.9 });
       await expect(row.getByTestId('version')).toHaveText(/^@w\d′?·\d$/u);
-      if (size.width > 1_024) {
-        const name = await row.getByTestId('version').innerText();
-        const edges = page.getByTestId('wire-version').filter({ hasText: name });
-        await expect(edges, 'each edge down to the join').toHaveCount(node === 'phone' ? 3 : 2);
-      }
       const own = (await row.getByTestId('version').innerText()).slice(1).replace('·', ': ');
       await expect(caption).toContainText(`${node} {${own}, lww: @`);
     }

@@ -142,11 +142,11 @@ test('a stale read is found among 400 runs', async ({ api, page, studio }) => {
     const box = await node.boundingBox();
     for (const count of [1, 2, 99, 3]) await api.http.invokeDag('till', { sell: { count } });
     await expect(page.getByTestId('live-headline')).toHaveText('1 of 4 runs failed at sell.');
-    await expect(page.getByTestId('live-basis')).toHaveText('Every run is counted');
+    await expect(page.getByTestId('live-basis')).toHaveText('Every run is counted.');
     const price = page.getByTestId('live-key-price').getByTestId('version-row');
-    await expect(
-      price.filter({ hasText: /18/u }).getByRole('img', { name: 'holds it' }).nth(1),
-    ).toBeVisible();
+    await expect(price.last()).toContainText('18');
+    await expect(page.getByTestId('stored-price')).toContainText('18');
+    await expect(page.getByRole('group', { name: 'Caches' })).toContainText('18');
     expect(await node.boundingBox()).toEqual(box);
     await expectAccessible(page, 'Live');
     await expectLegible(page, 'Live');
@@ -157,7 +157,7 @@ test('a stale read is found among 400 runs', async ({ api, page, studio }) => {
   await test.step('the shop loses updates, shows their vectors, and ends with a repair', async () => {
     await studio.open();
     await studio.pressExample('shop');
-    await page.getByRole('button', { name: 'Start', exact: true }).click();
+    await page.getByTestId('start-traffic').click();
     const headline = page.getByTestId('live-headline');
     await expect(headline).toContainText(/\d+ updates of shop:stock:tea were lost at Causal/u);
     await expect(page.getByTestId('live-key-shop:stock:tea')).toContainText('Concurrent');
@@ -176,7 +176,7 @@ test('a stale read is found among 400 runs', async ({ api, page, studio }) => {
         `of shop:stock:tea was lost with the draft, at ${level}.`,
       );
       await expect(headline).toHaveAttribute('data-tone', 'success');
-      await panel.getByRole('button', { name: 'Stop' }).click();
+      await page.getByRole('button', { name: 'Stop' }).click();
       await expect(lost).toHaveText([/^[1-9]\d* of/u, /^0 of/u]);
       if (repair === 'update') await panel.getByRole('button', { name: 'Other repairs' }).click();
     }
@@ -189,9 +189,9 @@ test('a stale read is found among 400 runs', async ({ api, page, studio }) => {
     await page.goBack();
     await panel.getByRole('button', { name: 'Publish…' }).click();
     await studio.confirmPublish();
-    await page.getByRole('button', { name: 'Start', exact: true }).click();
+    await page.getByTestId('start-traffic').click();
     await expect(headline).toContainText(/^None of .* was lost at Serializable/u);
-    await page.getByRole('main').getByRole('button', { name: 'Stop' }).click();
+    await page.getByRole('button', { name: 'Stop' }).click();
   });
 
   await test.step('a lost update names the other run, and opens both in the Lab', async () => {

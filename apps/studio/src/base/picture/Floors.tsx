@@ -50,7 +50,12 @@ export function Cache({
     >
       <div className={styles['heading']}>
         <b>
-          <Named href={isShared ? undefined : only?.href}><span><span className={styles['noun']}>{noun} of </span>{names}</span></Named>
+          <Named href={isShared ? undefined : only?.href}>
+            <span>
+              <span className={styles['noun']}>{noun} of </span>
+              {names}
+            </span>
+          </Named>
           {!isShared && only?.machine !== undefined && <small> on {only.machine}</small>}
         </b>
         <small className={styles['summary']}>

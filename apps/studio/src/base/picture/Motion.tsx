@@ -56,7 +56,11 @@ export function Motion({ sample }: { readonly sample: Sample | undefined }) {
         label={isPaused ? 'Resume the motion' : 'Pause the motion'}
         onPress={() => pauseStore.setState({ isPaused: !isPaused })}
       >
-        {isPaused ? <Play size={15} aria-hidden /> : <Pause size={14} fill="currentColor" strokeWidth={0} aria-hidden />}
+        {isPaused ? (
+          <Play size={15} aria-hidden />
+        ) : (
+          <Pause size={14} fill="currentColor" strokeWidth={0} aria-hidden />
+        )}
       </IconButton>
     </div>
   );

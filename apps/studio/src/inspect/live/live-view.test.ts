@@ -105,8 +105,8 @@ test('the settled runs after the newest loss are counted, and a newer loss start
 });
 
 test('a store that does not answer is not said to lack the key', () => {
-  expect(storeText(key('a', { silentStore: true }))).toBe('The store did not answer.');
-  expect(storeText(key('b'))).toBe('The store has no value of this key.');
+  expect(storeText(key('a', { silentStore: true }))).toBe('no answer');
+  expect(storeText(key('b'))).toBe('no value');
 });
 
 test('the headline names each level of the runs that it counts', () => {

@@ -68,7 +68,8 @@ export function RepairList({ dag, offer, lostKey, onApplied }: RepairListProps) 
             : <Link href={addressOf(place.getLine ?? place.putLine)}>{linesText(place)}</Link>.{' '}
           </>
         )}
-        {repairs.length === 0 && 'Change the code by hand, so that cloud.update or cloud.merge writes the key.'}
+        {repairs.length === 0 &&
+          'Change the code by hand, so that cloud.update or cloud.merge writes the key.'}
       </p>
       <ul className={styles['repairs']}>
         {repairs.map((repair) => (
