@@ -20,7 +20,6 @@ const reserve = {
   p95Ms: 14,
   hits: 100,
 };
-const held = (etag: string) => ({ etag, version: { w1: 1 } });
 const key = (name: string, more: Partial<TrafficKey> = {}): TrafficKey => ({
   key: name,
   reads: 100,
