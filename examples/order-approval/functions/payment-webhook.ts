@@ -17,7 +17,11 @@ export default async function paymentWebhook(request: EndpointRequest<Report>, c
   if (before.payment !== undefined) return { statusCode: 204 };
   // Both take effect only together with the change above.
   if (before.status === 'open')
-    await cloud.resume(id, 'paid', isPaid ? { ok: true } : { message: 'The payment has failed.' });
+    await cloud.resume(
+      id,
+      'paid',
+      isPaid ? { ok: true } : { ok: false, note: 'The payment has failed.' },
+    );
   else if (isPaid) await cloud.start('refund', { id, payment });
   return { statusCode: 204 };
 }

@@ -83,6 +83,7 @@ test('a large order is charged only after its approval', async () => {
   const { shop, ledger, report } = await openShop();
   const run = await shop.run('order', LARGE);
   assert.deepEqual([run.waits[0].node, ledger.payments], ['approve', []]);
+  await assert.rejects(shop.resume(run, 'approve', { ok: 'rejected' }), /still open/u);
   await shop.resume(run, 'approve', { ok: true });
   await report();
   assert.equal((await shop.find(run)).result, 'Shipped for 505.00 EUR');

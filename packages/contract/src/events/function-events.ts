@@ -44,6 +44,8 @@ export const functionFinished = z.object({
     })
     .optional(),
   retry,
+  /** A wait has timed out, and takes its edges for that. */
+  timedOut: z.literal(true).optional(),
   /** The attempt has dropped the writes that were made at this path or below it, apart from `flushed`. */
   dropped: z.literal(true).optional(),
   /** With `dropped`: the versions that flushes have made durable. */

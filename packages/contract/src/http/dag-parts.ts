@@ -12,6 +12,8 @@ import {
   ORIGIN_PATTERN,
 } from '@stormglass/core';
 
+const declaredAnswer = z.union([z.literal('yes-no'), z.array(z.string())]);
+
 const nodeOptions = {
   arguments: z.record(z.string(), z.unknown()).optional(),
   timeoutMs: z.number().optional(),
@@ -43,6 +45,7 @@ export const dagNode: z.ZodType<DagNode, DagNode> = z.union([
   z.object({
     id: z.string(),
     wait: z.object({
+      answer: declaredAnswer.optional(),
       timeoutMs: z.number().optional(),
       prompt: z.string().optional(),
       cors: z.object({ origins: z.array(z.string()) }).optional(),
@@ -102,6 +105,26 @@ const origin = z
   .max(300)
   .regex(ORIGIN_PATTERN, 'expected an origin such as https://shop.example, or *');
 
+const { choicesMax, choiceLengthMax } = FLOW_LIMITS;
+
+/** A form sends a line break in another way, and a button shows no spaces at its ends. */
+const isChoice = (text: string): boolean =>
+  text.length <= choiceLengthMax && text.isWellFormed() && /^\S(?:[^\r\n]*\S)?$/u.test(text);
+
+const answerBody = z
+  .union([z.literal('yes-no'), z.array(z.string())], {
+    error: 'expected "yes-no", or a list of choices',
+  })
+  .refine(
+    (answer) =>
+      answer === 'yes-no' ||
+      (answer.length > 0 &&
+        answer.length <= choicesMax &&
+        new Set(answer).size === answer.length &&
+        answer.every(isChoice)),
+    `expected 1 to ${choicesMax} different choices, each one line of up to ${choiceLengthMax} characters without spaces at its ends`,
+  );
+
 const needsEach = (field: string) => ({ path: [field], error: 'expected only beside "each"' });
 
 /** A single object with checks, because a union could not say which field is wrong. */
@@ -112,6 +135,7 @@ const dagNodeBody = z
     dag: z.string().optional(),
     wait: z
       .strictObject({
+        answer: answerBody.optional(),
         timeoutMs: waitMs.optional(),
         prompt: z
           .string()

@@ -2,7 +2,7 @@
  * The fields of functions, DAGs and triggers that older clients and older machines do not know
  * (docs/events.md#versions).
  */
-import { settingNames, settingTable } from '@stormglass/core';
+import { isTimeoutEdge, settingNames, settingTable } from '@stormglass/core';
 
 interface NewerField {
   /** From the body to the field. A list on the way stands for each of its entries. */
@@ -21,6 +21,7 @@ const newerFields: readonly NewerField[] = [
   { path: ['http', 'stream'], since: 20 },
   { path: ['http', 'rollbackOn4xx'], since: 21 },
   { path: ['http', 'async'], since: 21 },
+  { path: ['nodes', 'wait', 'answer'], since: 21 },
 ];
 
 /** The contract version of the release whose machines may be in a cluster during a rolling upgrade. */
@@ -79,6 +80,11 @@ const hasField = (value: unknown, [name, ...below]: NewerField['path']): boolean
     ? value !== undefined
     : entriesOf(value).some((entry) => hasField(entry[name], below));
 
-/** The name of a field of this body that a machine of the last release would drop. */
-export const unreleasedFieldOf = (body: object): string | undefined =>
-  newerFields.find(({ path, since }) => since > LAST_RELEASE && hasField(body, path))?.path.at(-1);
+/** The name of a field or a condition in this body that a machine of the last release would misread. */
+export function unreleasedFieldOf(body: object): string | undefined {
+  const edges = 'edges' in body ? entriesOf(body.edges) : [];
+  if (edges.some(({ when }) => isTimeoutEdge({ when: String(when) }))) return 'timeout';
+  return newerFields
+    .find(({ path, since }) => since > LAST_RELEASE && hasField(body, path))
+    ?.path.at(-1);
+}

@@ -22,10 +22,13 @@ const waitAnswer = consequence.extend({
 export type WaitAnswer = z.infer<typeof waitAnswer>;
 
 const answerableWait = openWait.extend({
-  /** Empty unless one boolean or one text decides all conditions behind the wait. */
+  /** The declared ones. Without `answer`, empty unless one boolean or one text decides all conditions behind the wait. */
   answers: z.array(waitAnswer),
-  /** `answer` is the label of the one that a time-out counts as. */
-  onTimeout: consequence.extend({ answer: z.string().optional() }),
+  /**
+   * `answer` is the label of the one that a time-out counts as. `outcome` is `takes-edge` if the wait has an edge
+   * for it, `fails` if the wait then fails, and absent if its result is `null`.
+   */
+  onTimeout: consequence.extend({ answer: z.string().optional(), outcome: z.string().optional() }),
   /** As from `cloud.resumeUrl`. Only for a caller who may resume the run. */
   link: z.string().optional(),
 });

@@ -30,6 +30,7 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  *     A read may say `allSiblings`, and a merge names its `incomingEtag`.
  * 18: flows. `function.skipped` and `function.retried`; a trigger says `taken`, a call its `retry`,
  *     and a failed one that its writes are `dropped`.
+ *     A wait may declare its `answer`, an edge may be for its `timeout`, and its end then says `timedOut`.
  *     The level `serializable`; `commit.refused`; a read or write may say `validated`.
  *     Nested calls: `node` may be a path; a start may have `items` or `dag`; `events.omitted` counts `calls`.
  * 19: waits. `invocation.suspended` and `invocation.resumed`; events name their `segment`.

@@ -11,6 +11,7 @@ import {
   signaturesOf,
   subDagTraitsOf,
   subDagWarningsOf,
+  timeoutWarningsOf,
   withSubDags,
 } from '@stormglass/core';
 import type { ControlPorts } from '../ports/ports.ts';
@@ -56,6 +57,7 @@ export async function dagWarningsOf(
     const found = [
       ...mistakes.map((one) => ({ detail: describeDagProblem(one) })),
       ...(names.has(dag.name) ? edgeWarningsOf(dag, signatureOf) : []),
+      ...(names.has(dag.name) ? timeoutWarningsOf(dag, dagOf) : []),
       ...subDagWarningsOf(dag, (inner) => (isAsked(dag, inner) ? traits.get(inner) : undefined)),
     ];
     const more = found.length - WARNINGS_PER_DAG_MAX;

@@ -44,8 +44,10 @@ function pastOf({
   result,
   error,
   node,
+  timedOut,
 }: Extract<EventRecord, { kind: 'function.finished' }>): Given | undefined {
-  if (status === 'succeeded') return { status: 'returned', value: result };
+  if (status === 'succeeded')
+    return { status: 'returned', value: result, ...(timedOut && { isTimedOut: true }) };
   if (error === undefined || !isProblemType(error.type)) return undefined;
   const { type, name, message, code, stack = '' } = error;
   return {
@@ -72,7 +74,11 @@ export function pastRunOf(run: RunRecord, events: readonly EventRecord[]): PastR
   );
   const end = events.findLast((event) => event.kind === 'invocation.finished');
   const { status, consistency, arguments: args, program, related } = run;
-  const given = end && parseKeptGiven(end.given ?? '[]');
+  const kept = end && parseKeptGiven(end.given ?? '[]');
+  // A wait whose time-out has failed the run asks again.
+  const isCause = (path: string, one: Given): boolean =>
+    end?.error?.type === 'timeout' && end.error.node === path && 'isTimedOut' in one;
+  const given = kept && new Map([...kept].filter(([path, one]) => !isCause(path, one)));
   return {
     kind: program.kind,
     status,
@@ -117,7 +123,7 @@ export function givenOfRerun(
     if (!isInput && !isResult) given.set(id, SKIPPED);
     else if (outcome === undefined || outcome.status === 'waiting' || past.cut.includes(id))
       return fail(notKept(id, `the result of ${id}`));
-    else if (outcome.status === 'returned') given.set(id, mocked(outcome.value));
+    else if (outcome.status === 'returned') given.set(id, { ...outcome, ...MARKS });
     else {
       // A failure that none of the running nodes is there to handle must not fail the new run.
       const taken = takenEdges(edges, outcome);

@@ -8,8 +8,10 @@ import {
   type Failure,
   type InvocationId,
   isWaitPath,
+  refusalOfAnswer,
   type Result,
   succeed,
+  waitAnswersOf,
 } from '@stormglass/core';
 import {
   alreadyResumed,
@@ -22,7 +24,7 @@ import {
   withResume,
 } from '@stormglass/runtime';
 import type { RunPage } from '../ports/run-history.ts';
-import { isWaitingRun, type WaitEnd } from '../protocol/accepted-records.ts';
+import { isWaitingRun, type WaitEnd, type WaitingRun } from '../protocol/accepted-records.ts';
 import type { RunRecord } from '../protocol/run-record.ts';
 import { isoTimeOf } from '../service/calendar.ts';
 import type { AcceptedRuns, AcceptedRunsDependencies } from './accepted-runs.ts';
@@ -117,6 +119,10 @@ export class Waits {
       const definitions = await this.#definitionsOf(run);
       if (definitions === undefined || !hasWaitAt(definitions, node))
         return fail(unknownWait(node));
+      const misfit = refusalOfAnswer(waitAnswersOf(definitions.dags, node).wait?.answer, value);
+      // An answer that is too late is refused as that, whatever it says.
+      if (misfit !== undefined && this.#isOpen(run.saved, node))
+        return fail({ ...misfit, node, detail: `${misfit.detail} The wait is still open.` });
       const resume = { value: sealedValue(value, masking), ...source };
       const { refusal } = await take({ type: 'resumed', node, resume, request: identity });
       if (refusal === undefined) return succeed('resumed');
@@ -142,14 +148,18 @@ export class Waits {
   }
 
   #findWait(id: InvocationId, node: string): Promise<Partial<OpenWait> | undefined> {
-    const { masking, nowMs } = this.#deps;
+    const { masking } = this.#deps;
     return this.#runs.table.withRun(id, async (run) => {
       const saved = segmentOf(run)?.isCancelled === true ? undefined : run?.saved;
       if (saved === undefined || !isWaitingRun(saved)) return undefined;
-      if (!withResume(progressOf(saved), node, { value: '', by: 'link' }, nowMs()).ok)
-        return undefined;
+      if (!this.#isOpen(saved, node)) return undefined;
       return openWaitsOf(saved, masking, false).find((wait) => wait.node === node) ?? { node };
     });
+  }
+
+  /** Whether the wait takes a value now, which it also does before it has begun. */
+  #isOpen(run: WaitingRun, node: string): boolean {
+    return withResume(progressOf(run), node, { value: '', by: 'link' }, this.#deps.nowMs()).ok;
   }
 
   /** The DAG and sub-DAGs of the run or its retry, while that can be suspended and has not ended. */

@@ -20,6 +20,7 @@ interface Fault {
 
 export type Condition =
   | { readonly about: 'else' }
+  | { readonly about: 'timeout' }
   | {
       readonly about: 'result' | 'error';
       readonly expression: Expression;
@@ -217,6 +218,8 @@ class Parser {
   #path(first: Token): Expression {
     const root = first.source;
     if (root !== 'result' && root !== 'error') {
+      if (root === 'timeout')
+        this.#refuse('`timeout` stands alone, as the whole condition of an edge', first);
       this.#refuse(`\`${root}\` is not known here. Say result.${root}`, first);
     }
     if ((this.#root ?? root) !== root) {
@@ -255,7 +258,8 @@ class Parser {
 }
 
 function parse(text: string): ParsedCondition {
-  if (text.trim() === 'else') return { ok: true, condition: { about: 'else' } };
+  const word = text.trim();
+  if (word === 'else' || word === 'timeout') return { ok: true, condition: { about: word } };
   try {
     return { ok: true, condition: new Parser(text).condition() };
   } catch (error) {
@@ -293,3 +297,7 @@ export function isErrorEdge({ when }: Pick<DagEdge, 'when'>): boolean {
   const answer = when === undefined ? undefined : parseCondition(when);
   return answer?.ok === true && answer.condition.about === 'error';
 }
+
+/** Whether the edge is taken only when its wait times out. */
+export const isTimeoutEdge = ({ when }: Pick<DagEdge, 'when'>): boolean =>
+  when?.trim() === 'timeout';

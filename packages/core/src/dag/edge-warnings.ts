@@ -18,7 +18,7 @@ export interface NodeWarning {
 const NAMED_MAX = 5;
 const CONDITION_SHOWN_MAX = 60;
 
-function edgeText({ from, to, parameter, when }: DagEdge): string {
+export function edgeText({ from, to, parameter, when }: DagEdge): string {
   const ends = `${from} → ${to}${parameter === undefined ? '' : `.${parameter}`}`;
   const condition = when?.trim().replaceAll(/\s+/gu, ' ');
   return condition === undefined || condition.length > CONDITION_SHOWN_MAX

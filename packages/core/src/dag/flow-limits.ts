@@ -19,6 +19,8 @@ export const FLOW_LIMITS = {
   nestingMax: 16,
   /** A year, also a leap year. */
   waitMsMax: 366 * 24 * 3_600_000,
+  choicesMax: 50,
+  choiceLengthMax: 100,
   promptLengthMax: 2_000,
   /** Characters of the outcomes, questions and values that a suspended run keeps. */
   checkpointLengthMax: 16 * 1024 * 1024,

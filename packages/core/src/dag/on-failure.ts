@@ -96,7 +96,7 @@ export interface FailedRun {
 /** A condition that orders any text and a number holds, since a clean-up must not be left out in silence. */
 function holds(when: string, error: unknown): boolean {
   const condition = conditionOf(when);
-  if (condition.about === 'else') return true;
+  if (!('expression' in condition)) return true;
   const value = evaluate(condition, { error }, () => true);
   return !value.ok || Boolean(value.value);
 }

@@ -4,7 +4,7 @@
  */
 import type { NodeId } from '../base/ids.ts';
 import { conditionFormulas } from './condition-formulas.ts';
-import { isErrorEdge, parseCondition } from './condition.ts';
+import { isErrorEdge, isTimeoutEdge, parseCondition } from './condition.ts';
 import { type DagShape, topologicalOrder } from './dag-shape.ts';
 import type { DagEdge, DagNode } from './dag.ts';
 import { afterAlternatives } from './decide-node.ts';
@@ -17,10 +17,10 @@ import { hasDefault, type SignatureOf } from './signature.ts';
 const ROWS_PER_CHARACTER = 4;
 
 /** A condition that does not parse, as a draft may have it, is one about a member of its own. */
-function expressionOf(when: string): Expression | 'else' {
+function expressionOf(when: string): Expression | 'else' | 'timeout' {
   const parsed = parseCondition(when);
   if (!parsed.ok) return { kind: 'path', names: [when] };
-  return parsed.condition.about === 'else' ? 'else' : parsed.condition.expression;
+  return 'expression' in parsed.condition ? parsed.condition.expression : parsed.condition.about;
 }
 
 export class PossibleRuns {
@@ -127,9 +127,12 @@ export class PossibleRuns {
     const fails = isCaught === NEVER ? NEVER : formulas.all([runs, isCaught, formulas.variable()]);
     const succeeds = formulas.and(runs, formulas.not(fails));
     const otherwise = formulas.not(anyHolds(false));
+    const timesOut = outgoing.some(isTimeoutEdge) ? formulas.variable() : NEVER;
+    const isAnswered = formulas.and(succeeds, formulas.not(timesOut));
     for (const edge of outgoing) {
       const condition = edge.when === undefined ? ALWAYS : (holds.get(edge) ?? otherwise);
-      this.#taken.set(edge, formulas.and(isErrorEdge(edge) ? fails : succeeds, condition));
+      if (isTimeoutEdge(edge)) this.#taken.set(edge, formulas.and(succeeds, timesOut));
+      else this.#taken.set(edge, formulas.and(isErrorEdge(edge) ? fails : isAnswered, condition));
     }
     this.#ends.set(node, { runs, succeeds });
   }

@@ -23,7 +23,7 @@ export function isRetried(
 ): Result<boolean> {
   if (retry > maxRetries || failure.type === 'invalid-condition') return succeed(false);
   const condition = when === undefined ? undefined : conditionOf(when);
-  if (condition === undefined || condition.about === 'else') return succeed(true);
+  if (condition === undefined || !('expression' in condition)) return succeed(true);
   const holds = evaluate(condition, { error: errorOfFailure(failure) });
   return holds.ok ? succeed(Boolean(holds.value)) : holds;
 }

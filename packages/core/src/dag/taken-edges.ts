@@ -3,13 +3,17 @@
  */
 import { type Failure, type Result, succeed } from '../base/failure.ts';
 import type { EncodedValue } from '../base/ids.ts';
-import { conditionOf } from './condition.ts';
+import { conditionOf, isTimeoutEdge } from './condition.ts';
 import type { DagEdge } from './dag.ts';
 import { type ConditionSubject, evaluate, isTruthy } from './expression.ts';
 
 export type NodeOutcome =
-  /** `value` is absent when the function returned nothing. */
-  | { readonly status: 'returned'; readonly value: EncodedValue | undefined }
+  /** `value` is absent when the function returned nothing. Only a wait can be timed out. */
+  | {
+      readonly status: 'returned';
+      readonly value: EncodedValue | undefined;
+      readonly isTimedOut?: true | undefined;
+    }
   | { readonly status: 'failed'; readonly failure: Failure }
   | { readonly status: 'skipped' };
 
@@ -43,7 +47,7 @@ export function takenEdges<Edge extends DagEdge>(
       subject = isFailed ? { error: decoded } : { result: decoded };
     }
     const condition = conditionOf(text);
-    return condition.about === 'else' ? succeed(undefined) : evaluate(condition, subject);
+    return 'expression' in condition ? evaluate(condition, subject) : succeed(undefined);
   };
   // Thousands of edges may carry one large part.
   let texts: Map<unknown, EncodedValue | undefined> | undefined;
@@ -53,8 +57,9 @@ export function takenEdges<Edge extends DagEdge>(
     return texts.get(part);
   };
   const about = isFailed ? 'error' : 'result';
-  const held = new Set<Edge>();
-  for (const edge of outgoing) {
+  const held = new Set(!isFailed && outcome.isTimedOut ? outgoing.filter(isTimeoutEdge) : []);
+  const onlyHeld = isFailed || held.size > 0;
+  for (const edge of held.size > 0 ? [] : outgoing) {
     if (edge.when === undefined || conditionOf(edge.when).about !== about) continue;
     const holds = valueOf(edge.when);
     if (!holds.ok) return holds;
@@ -63,7 +68,7 @@ export function takenEdges<Edge extends DagEdge>(
   for (const edge of outgoing) {
     const { when, value, parameter } = edge;
     const isUsual = when === undefined || (held.size === 0 && conditionOf(when).about === 'else');
-    if (!held.has(edge) && (isFailed || !isUsual)) continue;
+    if (!held.has(edge) && (onlyHeld || !isUsual)) continue;
     if (parameter === undefined) taken.set(edge, undefined);
     else if (value === undefined) taken.set(edge, whole);
     else {

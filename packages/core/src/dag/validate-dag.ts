@@ -17,6 +17,7 @@ import {
   signaturesOf,
 } from './signature.ts';
 import { nestingCycle, nestingDepth } from './sub-dags.ts';
+import { waitProblems } from './wait-problems.ts';
 
 type Body = DagShape & { readonly name?: DagName | undefined };
 type Place = { readonly edge: number } | { readonly node: NodeId };
@@ -37,6 +38,7 @@ export function validateDag(
     ...nestingProblems(body, dags),
     ...nodeProblems(body, signatureOf),
     ...edgeProblems(body, signatureOf),
+    ...waitProblems(body, dags),
     ...findCycles(body).map((cycle): DagProblem => ({ type: 'dag-cycle', cycle })),
   ];
 }
@@ -54,7 +56,7 @@ export function mistakesIn({ nodes, edges }: DagShape, stored?: DagShape): reado
   const known = new Set(stored && conditionsIn(stored));
   const of = (place: Place, field: Field, text: string | undefined): readonly DagProblem[] => {
     const parsed = text === undefined || known.has(text) ? undefined : parseCondition(text);
-    if (parsed?.ok !== true || parsed.condition.about === 'else') return [];
+    if (parsed?.ok !== true || !('expression' in parsed.condition)) return [];
     const { mistake } = parsed.condition;
     return mistake === undefined
       ? []
@@ -111,7 +113,7 @@ function calleeProblems(node: DagNode, signatureOf: SignatureOf): readonly DagPr
     .map(([field, parameter]) => ({ type: 'unknown-parameter', node: node.id, parameter, field }));
 }
 
-/** @param about the outcome that is there when the text is evaluated; `any` also allows `else` */
+/** @param about the outcome that is there when the text is evaluated; `any` also allows `else` and `timeout` */
 function conditionProblems(
   place: Place,
   field: Field,
@@ -126,7 +128,8 @@ function conditionProblems(
   if (!parsed.ok) return refuse(parsed.reason, parsed.at);
   const { condition } = parsed;
   if (about === 'any') return [];
-  if (condition.about === 'else') return refuse('`else` stands only in "when" of an edge', 0);
+  if (!('expression' in condition))
+    return refuse(`\`${condition.about}\` stands only in "when" of an edge`, 0);
   if (about === 'either' || condition.isConstant || condition.about === about) return [];
   const reason = `Here is no \`${condition.about}\`, only \`${about}\``;
   return refuse(reason, text.indexOf(condition.about));

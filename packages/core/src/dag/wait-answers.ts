@@ -1,13 +1,14 @@
 /**
- * The answers that follow from the edges behind a wait: which parts of its result they look at, and as what.
- * A form offers those, and converts what is typed into it.
+ * The answers that a form offers for a wait. Unless the wait declares them, they follow from the edges behind
+ * it: which parts of its result those look at, and as what.
  */
-import { conditionOf } from './condition.ts';
+import { conditionOf, isTimeoutEdge } from './condition.ts';
 import { type DagShape, sinksOf } from './dag-shape.ts';
-import type { Dag, DagEdge, DagNode, Wait } from './dag.ts';
+import type { Dag, DagEdge, DagNode, Wait, DeclaredAnswer } from './dag.ts';
 import { evaluate } from './expression.ts';
 import { type Expression, isTruthy } from './expression.ts';
 import { nodeAtPath } from './waits.ts';
+import { answerFieldOf } from './declared-answer.ts';
 
 /** In rising order of precedence: a part that is tested and also compared with a text is a text. */
 const KINDS = ['any', 'boolean', 'number', 'text'] as const;
@@ -25,6 +26,7 @@ export interface AskedValue {
 }
 
 export interface WaitAnswers {
+  readonly declared?: DeclaredAnswer;
   /** No path begins with another. */
   readonly asked: readonly AskedValue[];
   /** Set if one boolean decides all conditions. `isTimeoutNo`: a time-out takes the edges of `false`. */
@@ -77,6 +79,9 @@ function usesIn(text: string, as: 'truth' | 'carried'): Use[] {
   return condition.about === 'result' ? usesOf(condition.expression, as) : [];
 }
 
+export const namesField = (when: string): boolean =>
+  usesIn(when, 'truth').some(({ path, kind }) => path.length > 0 || kind === 'carried');
+
 /** A part that is tested and also travels, such as a comment, is only tested for being there. */
 function askedOf(uses: readonly Use[]): AskedValue {
   const kinds = new Set(uses.map(({ kind }) => kind));
@@ -115,8 +120,21 @@ function answersOf(readers: readonly Reader[]): WaitAnswers {
   if (only?.kind !== 'boolean' || second !== undefined) return { asked };
   const { path } = only;
   const no = resultWith(path, false);
-  const isTimeoutNo = conditions.every((when) => holds(when, no) === holds(when, null));
+  const isTimeoutNo =
+    !readers.some(isTimeoutEdge) &&
+    conditions.every((when) => holds(when, no) === holds(when, null));
   return { asked, yesNo: { path, isTimeoutNo } };
+}
+
+function declaredAnswersOf(declared: DeclaredAnswer): WaitAnswers {
+  const path = [answerFieldOf(declared)];
+  return declared === 'yes-no'
+    ? {
+        declared,
+        asked: [{ path, kind: 'boolean', choices: [] }],
+        yesNo: { path, isTimeoutNo: false },
+      }
+    : { declared, asked: [{ path, kind: 'text', choices: declared }] };
 }
 
 function holds(when: string, result: unknown): boolean {
@@ -157,5 +175,6 @@ export function waitAnswersOf(
     dag = dags.find(({ name }) => name === node.dag);
   }
   const wait = levels.at(-1)?.[1].wait;
+  if (wait?.answer !== undefined) return { wait, answers: declaredAnswersOf(wait.answer) };
   return { wait, answers: answersOf(wait === undefined ? [] : readersOf(levels)) };
 }

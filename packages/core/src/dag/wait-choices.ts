@@ -2,13 +2,14 @@
  * The answers of a wait that fit on buttons, and the nodes that run after each.
  */
 import type { NodeId } from '../base/ids.ts';
-import { conditionOf } from './condition.ts';
+import { conditionOf, isTimeoutEdge } from './condition.ts';
 import { type DagShape, topologicalOrder } from './dag-shape.ts';
 import type { DagEdge } from './dag.ts';
 import { decideNode } from './decide-node.ts';
 import { type NodeOutcome, takenEdges } from './taken-edges.ts';
 import { type NamedDag, resultWith, type WaitAnswers, waitAnswersOf } from './wait-answers.ts';
 import { nodeAtPath } from './waits.ts';
+import { answerResultOf, unanswered } from './declared-answer.ts';
 
 interface Consequence {
   readonly runs: NodeId[];
@@ -23,7 +24,10 @@ interface Choice {
 
 interface WaitChoices {
   readonly answers: (Choice & Consequence)[];
-  readonly onTimeout: Consequence & { readonly answer: string | undefined };
+  readonly onTimeout: Consequence & {
+    readonly answer: string | undefined;
+    readonly outcome?: 'fails' | 'takes-edge';
+  };
   /** The label of the answer that a result gives. */
   readonly labelOf: (result: unknown) => string | undefined;
 }
@@ -72,7 +76,7 @@ const isOnError = ({ when }: DagEdge): boolean =>
 function consequenceOf(
   dag: DagShape,
   wait: NodeId,
-  result: unknown,
+  end: NodeOutcome,
   outcomeOf: (node: NodeId) => NodeOutcome | undefined,
 ): Consequence {
   const edgesFrom = Map.groupBy(dag.edges, ({ from }) => from);
@@ -82,15 +86,20 @@ function consequenceOf(
   const behind = new Set([wait]);
   for (const node of topologicalOrder(dag)) {
     const [incoming = [], outgoing = []] = [edgesTo.get(node), edgesFrom.get(node)];
-    const outcome: NodeOutcome | undefined =
-      node === wait ? { status: 'returned', value: JSON.stringify(result) } : outcomeOf(node);
+    const outcome: NodeOutcome | undefined = node === wait ? end : outcomeOf(node);
     if (outcome !== undefined) {
       decideEdges(taken, outgoing, outcome);
       continue;
     }
     const fate = fateOf(incoming, taken);
-    // A handler of failures is no consequence of an answer.
-    if (incoming.some((edge) => behind.has(edge.from) && !isOnError(edge))) {
+    // A handler of failures is no consequence of an answer, only of a time-out that fails the wait.
+    if (
+      incoming.some(
+        (edge) =>
+          behind.has(edge.from) &&
+          (!isOnError(edge) || (edge.from === wait && end.status === 'failed')),
+      )
+    ) {
       behind.add(node);
       consequence[fate].push(node);
     }
@@ -107,11 +116,13 @@ function consequenceOf(
  * decide its edges.
  * @param dags a validated DAG, followed by its sub-DAGs
  * @param outcomeAt by path, the outcome of a call that has ended
+ * @param question its JSON text
  */
 export function waitChoicesOf(
   dags: readonly NamedDag[],
   path: string,
   outcomeAt: (path: string) => NodeOutcome | undefined,
+  question?: string,
 ): WaitChoices {
   const { wait, answers } = waitAnswersOf(dags, path);
   const prefix = path.slice(0, path.lastIndexOf('/') + 1);
@@ -120,17 +131,34 @@ export function waitChoicesOf(
   const dag =
     prefix === '' ? top : dagOf(top && nodeAtPath(top, prefix.slice(0, -1), dagOf)?.node.dag);
   const id = path.slice(prefix.length);
-  const after = (result: unknown): Consequence =>
+  const after = (end: NodeOutcome): Consequence =>
     wait === undefined || dag?.nodes.some((node) => node.id === id) !== true
       ? { runs: [], mayRun: [], skips: [] }
-      : consequenceOf(dag, id, result, (node) => outcomeAt(prefix + node));
+      : consequenceOf(dag, id, end, (node) => outcomeAt(prefix + node));
   const { path: members, parts } = buttonsOf(answers);
+  const resultOf = (value: string | undefined): string =>
+    wait?.answer === undefined ? (value ?? 'null') : answerResultOf(value, question);
+  const hasEdge =
+    dag?.edges.some((edge) => edge.from === id.replace(/\[\d+\]$/u, '') && isTimeoutEdge(edge)) ===
+    true;
+  const fails = wait?.answer !== undefined && !hasEdge;
+  const timedOut: NodeOutcome = fails
+    ? { status: 'failed', failure: unanswered(path) }
+    : { status: 'returned', value: resultOf(undefined), isTimedOut: true };
   return {
     answers: Array.from(parts, ([part, label]) => {
       const value = resultWith(members, part);
-      return { label, value, ...after(value) };
+      return {
+        label,
+        value,
+        ...after({ status: 'returned', value: resultOf(JSON.stringify(value)) }),
+      };
     }),
-    onTimeout: { ...after(null), answer: answers.yesNo?.isTimeoutNo === true ? 'No' : undefined },
+    onTimeout: {
+      ...after(timedOut),
+      answer: answers.yesNo?.isTimeoutNo === true ? 'No' : undefined,
+      ...((fails || hasEdge) && { outcome: fails ? 'fails' : 'takes-edge' }),
+    },
     labelOf: (result) => parts.get(members.reduce(memberOf, result)),
   };
 }

@@ -2,7 +2,15 @@
  * The steps that can come next on a stage, and the one that the seed picks.
  */
 import { formatMove, type LabChoice, type Move, waitNameOf } from '@stormglass/contract/lab';
-import { type Key, PAUSE } from '@stormglass/core';
+import {
+  answerFieldOf,
+  answerValuesOf,
+  isTimeoutEdge,
+  type Key,
+  nodeAtPath,
+  PAUSE,
+  refusalOfAnswer,
+} from '@stormglass/core';
 import { seededRandom } from '@stormglass/simulator';
 import type { Calls } from './ancestors.ts';
 import { type GatedCall, isRead } from './gated-call.ts';
@@ -51,18 +59,39 @@ export const writeChoices = ({ writes }: Stage): LabChoice[] =>
 
 export const isPause = (path: string): boolean => path.endsWith(PAUSE);
 
-/** Resumes each of the chosen open waits with the experiment's value, or else with a time-out's `null`. */
+/** A wait's `answer`, and whether a time-out is more to it than the value `null`. A step's `null` then times it out. */
+export function waitOf({ program }: Pick<Stage, 'program'>, { plan }: Run, path: string) {
+  const dagOf = (name: string) => program.dags.get(name);
+  const { id, wait } = nodeAtPath(plan.dag, path, dagOf)?.node ?? {};
+  const outer =
+    path.includes('/') && nodeAtPath(plan.dag, path.slice(0, path.lastIndexOf('/')), dagOf);
+  const { edges = [] } = (outer ? dagOf(outer.node.dag ?? '') : plan.dag) ?? {};
+  const hasEdge = edges.some((edge) => edge.from === id && isTimeoutEdge(edge));
+  return { answer: wait?.answer, tellsTimeout: hasEdge || wait?.answer !== undefined };
+}
+
+/** The experiment's value, or else each declared answer and a time-out's `null`. */
+function resumeValuesOf(stage: Stage, run: Run, path: string): readonly unknown[] {
+  const { answer } = waitOf(stage, run, path);
+  const chosen = stage.program.resumes.get(waitNameOf(path));
+  const fits =
+    chosen === null || (chosen !== undefined && !refusalOfAnswer(answer, JSON.stringify(chosen)));
+  if (fits || answer === undefined) return [chosen ?? null];
+  return [...answerValuesOf(answer).map((one) => ({ [answerFieldOf(answer)]: one })), null];
+}
+
 export const resumeChoices = (
-  { runs, program }: Stage,
+  stage: Stage,
   isChosen: (path: string, run: Run) => boolean,
 ): LabChoice[] =>
-  runs.flatMap((run) =>
+  stage.runs.flatMap((run) =>
     run.segments.waits
       .filter(({ node }) => isChosen(node, run))
-      .map(({ node }) => {
-        const value = program.resumes.get(waitNameOf(node)) ?? null;
-        return choiceOf({ kind: 'resume', run: run.name, node, value });
-      }),
+      .flatMap(({ node }) =>
+        resumeValuesOf(stage, run, node).map((value) =>
+          choiceOf({ kind: 'resume', run: run.name, node, value }),
+        ),
+      ),
   );
 
 export const waitChoices = (stage: Stage): LabChoice[] =>

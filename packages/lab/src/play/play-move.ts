@@ -2,9 +2,16 @@
  * Plays one move on a stage, or says why it cannot happen.
  */
 import type { MessageMove, Move } from '@stormglass/contract/lab';
-import { type EncodedValue, isKey, isWaitPath, must, segmentOfId } from '@stormglass/core';
+import {
+  type EncodedValue,
+  isKey,
+  isWaitPath,
+  must,
+  refusalOfAnswer,
+  segmentOfId,
+} from '@stormglass/core';
 import { REQUEST_RETRY_MS } from '@stormglass/runtime';
-import { awaitsTimer } from './choices.ts';
+import { awaitsTimer, waitOf } from './choices.ts';
 import type { OutsideWrite } from './initial-data.ts';
 import { type MoveOutcome, PLAYED, skipped } from './move-outcome.ts';
 import { playNodeMove } from './play-node-move.ts';
@@ -140,7 +147,12 @@ function resumeWait(
     return `The run ${run.name} has no wait ${node}.`;
   if (run.status === 'planned') return `${node} cannot be resumed before the start of ${run.name}.`;
   if (run.hasEnded) return `${node} cannot be resumed: the run has ended.`;
-  return run.segments.resume(node, value, caller)?.detail;
+  const { answer, tellsTimeout } = waitOf(stage, run, node);
+  if (tellsTimeout && value === 'null' && caller === undefined)
+    return run.segments.resume(node, { value, by: 'timeout' })?.detail;
+  return (
+    refusalOfAnswer(answer, value) ?? run.segments.resume(node, { value, by: 'request', caller })
+  )?.detail;
 }
 
 async function writePlanned(stage: Stage, key: string): Promise<MoveOutcome> {

@@ -136,6 +136,43 @@ describe('rules and searches across a checkpoint', () => {
   });
 });
 
+describe('a wait that declares its answer', () => {
+  const asking = (whens: readonly string[]) =>
+    flow(
+      {
+        nodes: [
+          { id: 'approve', wait: { answer: ['go', 'stop'] } },
+          { id: 'book', function: 'book', arguments: { n: 0 } },
+        ],
+        edges: whens.map((when) => ({ from: 'approve', to: 'book', when })),
+      },
+      { data: [{ key: 'n', value: 0 }], workers: ['w1'] },
+    );
+
+  test('offers each answer and the time-out, and refuses any other value', async () => {
+    const { choices, steps } = await play(asking(['timeout']), [
+      'trigger main.approve>book',
+      'resume main.approve={"ok":true}',
+    ]);
+    expect(steps.at(-1)?.reason).toContain('"go" or "stop"');
+    expect(choices.map(({ line }) => line)).toEqual([
+      ...['{"choice":"go"}', '{"choice":"stop"}', 'null'].map(
+        (one) => `resume main.approve=${one}`,
+      ),
+      'wait',
+    ]);
+  });
+
+  test.each([
+    ["result.choice == 'stop'", 'broken'],
+    ['timeout', 'broken'],
+    ["result.choice == 'go' && result.choice == 'stop'", 'holds'],
+  ])('is searched with all of them: that nothing is booked behind %s %s', async (when, status) => {
+    const rule = { title: '', source: 'export default ({ keys }) => keys.n === 0' };
+    expect(conclusionOf(await searchExperiment({ ...asking([when]), rule }, code))).toBe(status);
+  });
+});
+
 const shop = (signal: string, rest: Partial<ExperimentInput> = {}, when?: string) =>
   experimentOf(
     {

@@ -2,13 +2,14 @@
  * Takes a run from one segment to the next by the controller's own steps, and emits its events.
  */
 import type { OpenWait } from '@stormglass/contract';
-import { type EncodedValue, type Failure, type InvocationId, segmentIdOf } from '@stormglass/core';
+import { type Failure, type InvocationId, segmentIdOf } from '@stormglass/core';
 import {
   atCheckpoint,
   dueMsOf,
   type EventSink,
   nextSegment,
   type Progress,
+  type Resume,
   waitsIn,
   withResume,
 } from '@stormglass/runtime';
@@ -74,12 +75,11 @@ export class Segments {
   }
 
   /** A value that comes before its wait is kept for it. */
-  resume(path: string, value: EncodedValue, caller?: InvocationId): Failure | undefined {
-    const resume = { value, by: 'request', caller } as const;
+  resume(path: string, resume: Resume): Failure | undefined {
     const resumed = withResume(this.#progress, path, resume, BEFORE_ALL_MS);
     if (!resumed.ok) return resumed.failure;
     this.#progress = resumed.value;
-    this.isSignalled ||= caller !== undefined;
+    this.isSignalled ||= resume.caller !== undefined;
     this.endWaits(BEFORE_ALL_MS);
     return undefined;
   }

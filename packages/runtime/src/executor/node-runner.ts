@@ -195,12 +195,12 @@ export class NodeRunner {
     const { local, node, timer } = ready;
     const drawn = local.nodeOf(node);
     const { retry, timeoutMs } = drawn;
-    const { isSink, hasErrorEdge } = local.outgoing(node);
+    const { isSink, hasErrorEdge, hasTimeoutEdge } = local.outgoing(node);
     const parameters = parametersOf(local.callees, drawn);
     const sources = argumentSources(parameters, fromEdges, local.argumentsOf(node));
     const store = isSink ? local.start.store : undefined;
     if (!isOneFunction(drawn) || local.start.given?.has(node) === true) {
-      const call = { node: drawn, sources, timer, store, mayDrop: hasErrorEdge };
+      const call = { node: drawn, sources, timer, store, mayDrop: hasErrorEdge, hasTimeoutEdge };
       this.#options.nested.run(local, call, first, (end) => this.#onEnd(ready, end));
       return;
     }

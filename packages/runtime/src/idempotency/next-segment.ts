@@ -10,10 +10,12 @@ import {
   FLOW_LIMITS,
   outerPathsOf,
   PAUSE,
+  refusalOfAnswer,
   type Result,
   succeed,
 } from '@stormglass/core';
 import {
+  endOfWait,
   type Given,
   type GivenOutcomes,
   lengthOfGiven,
@@ -94,9 +96,19 @@ export function atCheckpoint({ given, kept }: Progress, checkpoint: GivenOutcome
   );
   return {
     given: new Map([...mocks, ...checkpoint]),
-    kept: new Map([...kept].filter(([path]) => !isPast(checkpoint, path))),
+    kept: new Map(
+      [...kept].filter(
+        ([path, resume]) => !isPast(checkpoint, path) && fits(checkpoint.get(path), resume),
+      ),
+    ),
   };
 }
+
+/** A value that has come early was checked against an earlier version of its wait. */
+const fits = (wait: Given | undefined, { value, by }: Resume): boolean =>
+  wait?.status !== 'waiting' ||
+  by === 'timeout' ||
+  refusalOfAnswer(wait.answer, value) === undefined;
 
 const isMock = (one: Given): boolean => 'isMock' in one && one.isMock === true;
 
@@ -110,10 +122,13 @@ export function nextSegment(
 ): (Progress & { readonly resumed: ReadonlyMap<string, Resume> }) | undefined {
   const [given, kept] = [new Map(before.given), new Map(before.kept)];
   const resumed = new Map<string, Resume>();
-  for (const [path, { untilMs }] of waitsIn(before.given)) {
-    const resume = kept.get(path) ?? (untilMs <= nowMs ? TIMED_OUT : undefined);
+  for (const [path, wait] of waitsIn(before.given)) {
+    const resume = kept.get(path) ?? (wait.untilMs <= nowMs ? TIMED_OUT : undefined);
     if (resume === undefined) continue;
-    given.set(path, { status: 'returned', value: resume.value, isNew: true });
+    given.set(path, {
+      ...endOfWait(wait, resume.by === 'timeout' ? undefined : resume.value),
+      isNew: true,
+    });
     kept.delete(path);
     resumed.set(path, resume);
   }

@@ -11,6 +11,7 @@
  *     A failure may name the `recipient` of an unanswered message.
  *     An invocation may say `on4xx`, and its start `rollsBack4xx`.
  *     `machine.refused` may ask for the calls of one DAG, by second.
+ *     A wait may have an `answer`, and an outcome that is given may say `isTimedOut`.
  */
 export const PROTOCOL_VERSION = 26;
 

@@ -154,20 +154,31 @@ function fieldHtml({ path, kind, choices }: AskedValue, index: number): string {
   );
 }
 
-function formHtml({ asked, yesNo }: WaitAnswers): string {
+function buttonsHtml({ declared, yesNo }: WaitAnswers): string | undefined {
+  if (Array.isArray(declared))
+    return declared
+      .map(escapeHtml)
+      .map((one) => `<button name="choice" value="${one}" dir="auto">${one}</button>`)
+      .join('');
+  const name = `name="${escapeHtml(fieldOf(yesNo?.path ?? []))}"`;
+  return (
+    yesNo &&
+    `<button class="go" ${name} value="true">${icon('yes')}Yes</button>` +
+      `<button ${name} value="false">${icon('no')}No</button>`
+  );
+}
+
+function formHtml(answers: WaitAnswers): string {
+  const { asked, yesNo } = answers;
   const free = (...path: string[]): AskedValue => ({ path, kind: 'any', choices: [] });
   const hasNote = asked.some(({ path }) => (path[0] ?? NOTE_FIELD) === NOTE_FIELD);
   const others = [
     ...asked.filter(({ kind }) => kind === 'any'),
     ...(hasNote ? [] : [free(NOTE_FIELD)]),
   ];
-  const fields = yesNo === undefined ? (asked.length > 0 ? asked : [free()]) : others;
-  const name = `name="${escapeHtml(fieldOf(yesNo?.path ?? []))}"`;
-  const buttons =
-    yesNo === undefined
-      ? '<button class="go">Send</button>'
-      : `<button class="go" ${name} value="true">${icon('yes')}Yes</button>` +
-        `<button ${name} value="false">${icon('no')}No</button>`;
+  const own = buttonsHtml(answers);
+  const fields = own === undefined ? (asked.length > 0 ? asked : [free()]) : others;
+  const buttons = own ?? '<button class="go">Send</button>';
   const late =
     yesNo?.isTimeoutNo === true ? '<br>If nobody answers in time, that counts as No.' : '';
   return (

@@ -1,5 +1,5 @@
 /**
- * Reads the body of a `POST` to a wait's link as the value that its sender has meant (docs/waits.md#links).
+ * Reads the body of a `POST` to a wait's link as the value that its sender has meant (docs/waits.md).
  * A wait takes one value only, so a body whose meaning is in doubt is refused.
  */
 import { isRecord } from '@stormglass/control';
@@ -7,8 +7,10 @@ import {
   type AskedValue,
   fail,
   type Failure,
+  refusalOfAnswer,
   type Result,
   succeed,
+  type DeclaredAnswer,
   type WaitAnswers,
 } from '@stormglass/core';
 import type { BodyCodec } from '../../http/body-codec.ts';
@@ -217,12 +219,26 @@ function misfitOf({ value, as }: Parsed, { asked, yesNo }: WaitAnswers): Failure
     : undefined;
 }
 
+/** A form has only texts, so there `true` and `false` stand for the booleans. Nothing else is converted. */
+function declaredValueOf({ value: sent, as }: Parsed, answer: DeclaredAnswer): Result<unknown> {
+  const fromForm = ([name, text]: [string, unknown]) => {
+    if (name === 'ok' && (text === 'true' || text === 'false')) return [name, text === 'true'];
+    return [name, typeof text === 'string' ? withLineFeeds(text) : text];
+  };
+  const value: unknown =
+    as === 'form' && isRecord(sent) ? Object.fromEntries(Object.entries(sent).map(fromForm)) : sent;
+  const refusal = refusalOfAnswer(answer, JSON.stringify(value));
+  return refusal === undefined ? succeed(value) : fail(refusal);
+}
+
 export async function readAnswer(
   codec: BodyCodec,
   sent: SentAnswer,
   answers: WaitAnswers,
 ): Promise<Result<unknown>> {
   let parsed = await parse(codec, sent);
+  if (answers.declared !== undefined)
+    return parsed.ok ? declaredValueOf(parsed.value, answers.declared) : parsed;
   if (parsed.ok && parsed.value.as === 'form' && isRecord(parsed.value.value)) {
     const whole = memberOf(parsed.value.value, WHOLE_FIELD);
     if (whole === '') parsed = succeed({ value: null, as: 'text' });

@@ -76,7 +76,7 @@ async function show(visit: Visit, refusal?: Failure): Promise<void> {
     const page = questionPage({ prompt: wait?.prompt, ...open, answers }, nowMs(), refusal?.detail);
     respondWithPage(response, refusal ? problemTypes[refusal.type].status : 200, page);
   } else if (refusal === undefined)
-    respondWithJson(response, 200, invocation, { invocation, ...open });
+    respondWithJson(response, 200, invocation, { invocation, ...open, answer: wait?.answer });
   else refuseRequest(response, { ...refusal, detail: `${refusal.detail} The wait is still open.` });
 }
 
@@ -99,6 +99,8 @@ async function takeAnswer(visit: Visit): Promise<void> {
     : identity;
   if (resumed?.ok !== true) {
     const failure = resumed?.failure;
+    // A retry has changed the wait's answer since it was read here.
+    if (failure?.type === 'invalid-request') return refuseRequest(response, failure);
     return isFromPage && failure?.type === 'value-too-large'
       ? show(visit, { ...failure, detail: 'The answer is too long.' })
       : refuseAsEnded(visit, failure);

@@ -38,6 +38,7 @@ export const resumeRoute = (context: ServerContext, withRun: WithRun): Endpoint 
     summary: 'End a wait of a run with a value',
     description:
       '`node` is the path of the wait. A value that comes before its wait is kept. The first one counts. ' +
+      'A wait with an `answer` takes only that. ' +
       'With `Idempotency-Key` the same request, sent again within 24 hours, gets its 202 again.',
     headers: [idempotencyHeader],
     body: resumeBody,

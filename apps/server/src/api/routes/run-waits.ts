@@ -26,7 +26,8 @@ async function openWaitsOf(
   const outcomes = await invocations.waits.outcomesOf(id);
   const outcomeAt = (path: string) => {
     const given = outcomes.get(path);
-    if (given?.status === 'returned') return { status: given.status, value: given.value };
+    if (given?.status === 'returned')
+      return { status: given.status, value: given.value, isTimedOut: given.isTimedOut };
     return given?.status === 'waiting' ? undefined : given;
   };
   const space = spaces.findById(cluster.space)?.record;
@@ -34,7 +35,12 @@ async function openWaitsOf(
   const linkTo = resumeUrlsOf(cluster.signer, endpoints);
   const open: AnswerableWait[] = [];
   for (const wait of waits.slice(0, WAITS_MAX)) {
-    const { answers, onTimeout } = waitChoicesOf(dags, wait.node, outcomeAt);
+    const { answers, onTimeout } = waitChoicesOf(
+      dags,
+      wait.node,
+      outcomeAt,
+      JSON.stringify(wait.question),
+    );
     const link = mayResume ? (await linkTo(cluster.space, id, wait.node)).url : undefined;
     open.push({ ...wait, answers, onTimeout, link });
   }

@@ -69,6 +69,8 @@ export function heldSentence(
 
 export function timeoutSentence({ until, onTimeout }: AnswerableWait, now: Date): string {
   const start = `If nobody answers by ${timeText(until, now)}`;
+  if (onTimeout.outcome !== undefined)
+    return `${start}, it ${onTimeout.outcome === 'fails' ? 'fails' : 'times out'}. ${consequenceText(onTimeout)}`.trim();
   return onTimeout.answer === undefined
     ? `${start}, its result is null. ${consequenceText(onTimeout)}`
     : `${start}, that counts as ${onTimeout.answer}.`;

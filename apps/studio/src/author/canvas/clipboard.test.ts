@@ -52,9 +52,6 @@ test('copied nodes survive a round trip through text', () => {
     ...part,
     consistency: undefined,
     timeoutMs: undefined,
-    objective: undefined,
-    onFailure: undefined,
-    limits: undefined,
   });
 });
 

@@ -25,7 +25,9 @@ import { freeShift, onGrid } from './placement.ts';
 /** The node must not run without such an edge, unless it has an alternative. */
 const isGate = (document: DagDocument, edge: DagEdge): boolean =>
   edge.parameter === undefined ||
-  (edge.when !== 'else' && isAnswer(document, { ...edge, node: edge.from }));
+  (edge.when !== 'else' &&
+    edge.when !== 'timeout' &&
+    isAnswer(document, { ...edge, node: edge.from }));
 
 /** Connects an edge that no other one rivals. */
 const connectFirst = (document: DagDocument, edge: DagEdge): Command => ({

@@ -104,7 +104,11 @@ function approved(...edges: DagEdge[]) {
 
 test('a new approval has only ok and else, and its answer fills no port of the node it is dropped on', () => {
   const document = withApproval();
-  expect(outputsOf(document, 'approve')).toEqual([{ when: 'result.ok' }, { when: 'else' }]);
+  expect(outputsOf(document, 'approve')).toEqual([
+    { when: 'result.ok' },
+    { when: 'else' },
+    { when: 'timeout' },
+  ]);
   const callees = new Map([['f', { parameters: ['x'], optional: [] }]]);
   const from = { kind: 'result', node: 'approve', when: 'result.ok' } as const;
   expect(edgesToNode(document, callees, from, { node: 'c', isOnTitle: false })).toEqual([ok]);

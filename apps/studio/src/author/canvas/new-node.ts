@@ -1,13 +1,15 @@
-/** The commands that add a node. A wait with a prompt comes with the outputs `ok` and `else`. Pure. */
+/** The commands that add a node. A wait with a prompt comes with the outputs `ok`, `else` and `timeout`. Pure. */
 import { calleeOf, type NodeId, type NodePlace } from '@stormglass/core';
 import type { CalleeName } from '../../base/document/callees.ts';
 import type { Command } from '../../base/document/command.ts';
 import type { DagDocument } from '../../base/document/document.ts';
 import { unusedNodeId } from '../../base/document/unused-node-id.ts';
 
-export const APPROVAL = { wait: { timeoutMs: 3 * 24 * 3_600_000, prompt: 'May this go on?' } };
+export const APPROVAL = {
+  wait: { answer: 'yes-no' as const, timeoutMs: 3 * 24 * 3_600_000, prompt: 'May this go on?' },
+};
 
-const ANSWERS = ['result.ok', 'else'];
+const ANSWERS = ['result.ok', 'else', 'timeout'];
 
 export function newNode(
   document: DagDocument,

@@ -19,6 +19,7 @@ import { countError, countOf } from './port-form.ts';
 import { usePorts } from './use-ports.ts';
 import { waitMsOf, waitTimeError } from './wait-time.ts';
 import styles from './Forms.module.css';
+import { answerError, answerOf, answerText } from './answer-form.ts';
 
 interface NodeProps {
   readonly node: DagNode;
@@ -67,9 +68,18 @@ function WaitFields({ node, wait }: NodeProps & { readonly wait: Wait }) {
       />
       <KeptField
         node={node.id}
+        label="Answer"
+        placeholder="any value"
+        hint="yes-no gives result.ok. Choices such as approve, reject give result.choice."
+        value={answerText(wait.answer)}
+        check={answerError}
+        onKeep={(text) => set('answer', { answer: answerOf(text) })}
+      />
+      <KeptField
+        node={node.id}
         label="Time-out"
         placeholder="a year"
-        hint="Such as 30 s or 3 d. After it, or at the time in the port until, the result is null."
+        hint={`Such as 30 s or 3 d. After it, or at the time in the port until, the output timeout goes on. Without that, ${wait.answer === undefined ? 'the result is null' : 'the wait fails'}.`}
         value={timeText(wait.timeoutMs)}
         check={waitTimeError}
         onKeep={(text = '') => set('time-out', { timeoutMs: waitMsOf(text) })}

@@ -26,6 +26,7 @@ const KINDS: readonly (readonly [OutputKind, title: string, meaning: string])[] 
   ['always', 'Always', 'whenever it succeeds'],
   ['when', 'When', 'if this holds of its result'],
   ['else', 'Else', 'if it succeeds and none of its conditions holds'],
+  ['timeout', 'Time-out', 'if nobody answers in time. No other output goes on then'],
   ['error', 'On error', 'if it fails. The failed call leaves no writes'],
 ];
 
@@ -37,6 +38,7 @@ function withWhen(output: Output, when: string | undefined): Output {
 
 function Condition({ node, output }: OutputProps) {
   const kind = outputKindOf(output);
+  const isWait = useDocument().nodes.some(({ id, wait }) => id === node && wait !== undefined);
   const set = (when: string | undefined) => putOutput(node, output, withWhen(output, when));
   function choose(next: OutputKind) {
     if (next === kind) return;
@@ -52,7 +54,7 @@ function Condition({ node, output }: OutputProps) {
         selectedKeys={[kind]}
         className={styles['kinds'] ?? ''}
       >
-        {KINDS.map(([id, title]) => (
+        {KINDS.filter(([id]) => id !== 'timeout' || isWait).map(([id, title]) => (
           <ToggleButton key={id} id={id} onPress={() => choose(id)}>
             {title}
           </ToggleButton>

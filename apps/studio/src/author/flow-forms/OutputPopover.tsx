@@ -8,7 +8,7 @@ import {
   showNote,
   stopInteraction,
 } from '../canvas/interaction-store.ts';
-import { performGesture } from '../../base/document/document-store.ts';
+import { performGesture, useDocument } from '../../base/document/document-store.ts';
 import { type Output, outputText } from '../../base/document/outputs.ts';
 import { outputKindOf } from '../../base/text/conditions.ts';
 import { type Choice, Choices } from './Choices.tsx';
@@ -38,9 +38,16 @@ export function AddOutputPopover({ node }: { readonly node: NodeId }) {
   const type = (field: keyof Output) => () =>
     interact({ kind: 'editing-output', node, output: undefined, field });
   const add = (when: string) => () => keepOutput(node, undefined, { when });
+  const isWait = useDocument().nodes.some(({ id, wait }) => id === node && wait !== undefined);
+  const onTimeout = {
+    title: 'Time-out',
+    hint: 'Goes on if nobody answers in time',
+    choose: add('timeout'),
+  };
   const choices: readonly Choice[] = [
     { title: 'When', hint: 'Goes on if a condition holds of the result', choose: type('when') },
     { title: 'Else', hint: 'Goes on if no condition holds', choose: add('else') },
+    ...(isWait ? [onTimeout] : []),
     { title: 'On error', hint: 'Goes on if the call fails', choose: add('error') },
     { title: 'A part of it', hint: 'Carries only a part of the result', choose: type('value') },
   ];

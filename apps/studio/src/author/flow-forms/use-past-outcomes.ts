@@ -22,7 +22,9 @@ function subjectOf({ events }: InvocationTrace, ids: readonly NodeId[]): PastOut
   }
   if (end.result === undefined) return { result: undefined };
   const parsed = parseJsonText(end.result);
-  return parsed.ok ? { result: parsed.value } : 'too long to keep';
+  return parsed.ok
+    ? { result: parsed.value, ...(end.timedOut && { isTimedOut: true }) }
+    : 'too long to keep';
 }
 
 async function loadOutcomes(

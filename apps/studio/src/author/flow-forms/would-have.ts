@@ -10,11 +10,13 @@ import {
 import { type Output } from '../../base/document/outputs.ts';
 import { outputKindOf } from '../../base/text/conditions.ts';
 
+type Subject = ConditionSubject & { readonly isTimedOut?: boolean };
+
 export interface PastOutcome {
   readonly invocation: string;
   readonly startedAtMs: number;
   /** The reason in words, if the outcome is not known. */
-  readonly subject: ConditionSubject | string;
+  readonly subject: Subject | string;
 }
 
 export interface Verdict {
@@ -29,7 +31,7 @@ const valueText = (value: unknown): string =>
 
 function evaluated(text: string, subject: ConditionSubject): Result<unknown> | undefined {
   const parsed = parseCondition(text);
-  return parsed.ok && parsed.condition.about !== 'else'
+  return parsed.ok && 'expression' in parsed.condition
     ? evaluateCondition(parsed.condition, subject)
     : undefined;
 }
@@ -39,8 +41,10 @@ function valueOf(text: string, subject: ConditionSubject): unknown {
   return value?.ok === true ? value.value : undefined;
 }
 
-function isTaken(output: Output, siblings: readonly Output[], subject: ConditionSubject): boolean {
+function isTaken(output: Output, siblings: readonly Output[], subject: Subject): boolean {
   const kind = outputKindOf(output);
+  if (kind === 'timeout' || subject.isTimedOut === true)
+    return kind === 'timeout' && subject.isTimedOut === true;
   if ((kind === 'error') !== 'error' in subject) return false;
   if (kind !== 'else') return output.when === undefined || Boolean(valueOf(output.when, subject));
   return !siblings.some((other) => outputKindOf(other) === 'when' && isTaken(other, [], subject));

@@ -70,8 +70,8 @@ export const optionsOf = ({
 export function calleeFieldOf(node: DagNode) {
   if (node.function !== undefined) return { function: node.function };
   if (node.dag !== undefined) return { dag: node.dag };
-  const { timeoutMs, prompt, cors } = node.wait;
-  return { wait: withoutUndefined({ timeoutMs, prompt, cors }) };
+  const { answer, timeoutMs, prompt, cors } = node.wait;
+  return { wait: withoutUndefined({ answer, timeoutMs, prompt, cors }) };
 }
 
 /** A node with only the fields that are set, in one order, so that equal nodes have equal texts. */

@@ -1,13 +1,14 @@
 /** The kinds of an edge's condition, and its short text. Pure. */
-import { type DagEdge, isErrorEdge } from '@stormglass/core';
+import { type DagEdge, isErrorEdge, isTimeoutEdge } from '@stormglass/core';
 
 /** In the order in which a node shows them. */
-export const OUTPUT_KINDS = ['always', 'when', 'else', 'error'] as const;
+export const OUTPUT_KINDS = ['always', 'when', 'else', 'timeout', 'error'] as const;
 export type OutputKind = (typeof OUTPUT_KINDS)[number];
 
 export function outputKindOf(output: Pick<DagEdge, 'when'>): OutputKind {
   if (output.when === undefined) return 'always';
   if (output.when.trim() === 'else') return 'else';
+  if (isTimeoutEdge(output)) return 'timeout';
   return isErrorEdge(output) ? 'error' : 'when';
 }
 

@@ -170,7 +170,8 @@ const eventWords: { readonly [K in EventKind]: EventWords<RecordOf<K>> } = {
     ],
     // An arrow function without braces returns its body.
     code: () => /\breturn\b|(?<=\bexport default [^{;]*)=>(?!\s*\{)/gu,
-    sentence: ({ node, status, error }) => {
+    sentence: ({ node, status, error, timedOut }) => {
+      if (timedOut === true) return [`${node} ends without an answer`];
       if (status === 'failed')
         return [`${node} fails${error === undefined ? '' : `: ${messageText(error)}`}`];
       return [`${node} is ${status === 'succeeded' ? 'done' : 'cancelled'}`];

@@ -6,7 +6,11 @@ import type { GivenOutcomes } from '../../protocol/values/given.ts';
 
 export type CallOutcome =
   /** `value` is absent when the function returned nothing. */
-  | { readonly status: 'returned'; readonly value: EncodedValue | undefined }
+  | {
+      readonly status: 'returned';
+      readonly value: EncodedValue | undefined;
+      readonly isTimedOut?: true | undefined;
+    }
   /** The failure names the call's path and its function. */
   | { readonly status: 'failed'; readonly failure: Failure; readonly isCatchable: boolean }
   /** A wait inside the call is open. `inside` is the call's part of the checkpoint. */

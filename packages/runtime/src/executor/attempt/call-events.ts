@@ -40,7 +40,7 @@ export interface TracedCall extends Origin, Pick<Call, 'retry' | 'startedUs' | '
 }
 
 export type TracedOutcome =
-  | Exclude<Outcome, { status: 'cut-off' }>
+  | (Exclude<Outcome, { status: 'cut-off' }> & { readonly isTimedOut?: true | undefined })
   | { readonly status: 'cancelled' };
 
 export const originOf = ({ local, path, worker, executor }: Origin) => ({
@@ -112,7 +112,7 @@ function droppedFields({ lasting }: Session): Pick<FinishedEvent, 'dropped' | 'f
 const describeOutcome = (
   outcome: TracedOutcome,
   origin: Origin,
-): Pick<FinishedEvent, 'status' | 'result' | 'error'> => {
+): Pick<FinishedEvent, 'status' | 'result' | 'error' | 'timedOut'> => {
   switch (outcome.status) {
     case 'cancelled':
       return { status: 'cancelled' };
@@ -120,6 +120,7 @@ const describeOutcome = (
       return {
         status: 'succeeded',
         result: outcome.value === undefined ? undefined : preview(outcome.value, origin),
+        ...(outcome.isTimedOut && { timedOut: true }),
       };
     case 'failed': {
       const { type, detail, error } = outcome.failure;

@@ -12,11 +12,14 @@ export const pending = (inside: Iterable<readonly [string, Given]>): CallOutcome
 
 export const returned = (value: string | undefined): Given => ({ status: 'returned', value });
 
+const markOf = ({ isTimedOut }: { readonly isTimedOut?: true | undefined }) =>
+  isTimedOut && { isTimedOut };
+
 /** The outcome of a call that is given, and so is not made. A skipped node has none. */
 export function outcomeOfGiven(path: string, given: Given | undefined): CallOutcome | undefined {
   switch (given?.status) {
     case 'returned':
-      return { status: 'returned', value: given.value };
+      return { status: 'returned', value: given.value, ...markOf(given) };
     case 'failed':
       return { status: 'failed', failure: given.failure, isCatchable: true };
     case 'waiting':
@@ -37,6 +40,7 @@ export function recalled(all: GivenOutcomes | undefined, path: string): CallOutc
 
 /** @param isNeeded whether an edge or the result may still need the value */
 export function givenOf(outcome: NodeOutcome, isNeeded: boolean): Given {
-  if (outcome.status === 'returned') return returned(isNeeded ? outcome.value : undefined);
+  if (outcome.status === 'returned')
+    return { status: 'returned', value: isNeeded ? outcome.value : undefined, ...markOf(outcome) };
   return outcome.status === 'failed' ? { status: 'failed', failure: outcome.failure } : outcome;
 }

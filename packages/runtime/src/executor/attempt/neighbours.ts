@@ -4,6 +4,7 @@
 import {
   type DagEdge,
   isErrorEdge,
+  isTimeoutEdge,
   type NodeId,
   topNodeOf,
   topologicalOrder,
@@ -25,6 +26,7 @@ export interface Outgoing {
   /** Each edge takes the whole result to a parameter, without a condition. */
   readonly isPlain: boolean;
   readonly hasErrorEdge: boolean;
+  readonly hasTimeoutEdge: boolean;
   /** Only error edges leave the node, if any. */
   readonly isSink: boolean;
 }
@@ -42,6 +44,7 @@ const outgoingOf = (edges: readonly NumberedEdge[]): Outgoing => ({
     ({ parameter, when, value }) => parameter !== undefined && (when ?? value) === undefined,
   ),
   hasErrorEdge: edges.some((edge) => isErrorEdge(edge)),
+  hasTimeoutEdge: edges.some((edge) => isTimeoutEdge(edge)),
   isSink: edges.every((edge) => isErrorEdge(edge)),
 });
 

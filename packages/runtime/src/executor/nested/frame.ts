@@ -29,6 +29,8 @@ export interface Step {
   readonly sources: readonly ArgumentSource[];
   /** Whether the attempt may go on after a failure of the call. */
   readonly mayDrop: boolean;
+  /** For a wait, and for each of its rounds: an edge takes its time-out. */
+  readonly hasTimeoutEdge?: boolean | undefined;
   /** The key that the result is also written to. */
   readonly store?: Key | undefined;
   /** For an item whose list shares entries. */

@@ -62,7 +62,7 @@ import { OuterCall } from './outer-call.ts';
 import { runRounds } from './rounds.ts';
 import { SchedulerRequests } from './scheduler-requests.ts';
 import { SubDagRun } from './sub-dag-run.ts';
-import { openWait } from './wait.ts';
+import { judged, openWait } from './wait.ts';
 
 /** Calls that end at once begin the next on their stack. Beyond this depth it begins in a later turn. */
 const STACKED_CALLS_MAX = 16;
@@ -80,7 +80,7 @@ interface NestedRunnerOptions {
 }
 
 /** A node of the run's own DAG that makes nested calls. */
-interface OutermostCall extends Pick<Step, 'sources' | 'mayDrop'> {
+interface OutermostCall extends Pick<Step, 'sources' | 'mayDrop' | 'hasTimeoutEdge'> {
   readonly node: DagNode;
   readonly timer: CallTimer;
   /** The key that the result is also written to. */
@@ -111,9 +111,9 @@ export class NestedRunner {
   }
 
   run(local: LocalAttempt, call: OutermostCall, session: Session, then: Then): void {
-    const { node, timer, store, sources, mayDrop } = call;
+    const { node, timer, store, sources, mayDrop, hasTimeoutEdge } = call;
     const frame = this.#outermostFrame(local, timer, new CallTally(local.traceRoom));
-    const step = { frame, id: callIdOf(node.id), sources, mayDrop, store };
+    const step = { frame, id: callIdOf(node.id), sources, mayDrop, store, hasTimeoutEdge };
     if (!this.#give(node, step, session, then)) this.#runNode(node, step, session, then);
   }
 
@@ -200,7 +200,7 @@ export class NestedRunner {
     const given = step.frame.given?.get(step.id.path);
     const outcome = outcomeOfGiven(step.id.path, given);
     if (outcome === undefined) return false;
-    if (isNew(given)) this.#outerCall(node, step, session, then).give(outcome);
+    if (isNew(given)) this.#outerCall(node, step, session, then).give(judged(node, step, outcome));
     else then({ outcome, session });
     return true;
   }
@@ -295,7 +295,7 @@ export class NestedRunner {
     if (node.dag !== undefined)
       return this.#runSubDag(node, step, this.#outerCall(node, step, session, then));
     if (node.wait !== undefined)
-      return this.#runWait(node.wait, step, this.#outerCall(node, step, session, then));
+      return this.#runWait(node, step, this.#outerCall(node, step, session, then));
     const { frame, id, sources, mayDrop } = step;
     const timer = new CallTimer(this.#options.ports.clock, [], undefined);
     const definition = functionOf(frame.callees, node.function);
@@ -369,7 +369,7 @@ export class NestedRunner {
     return steps.abort;
   }
 
-  #runWait(wait: Wait, step: Step, outer: OuterCall): Abort {
+  #runWait(node: Extract<DagNode, { wait: Wait }>, step: Step, outer: OuterCall): Abort {
     const { frame, id } = step;
     const steps = new Steps();
     const portOf = (name: string): Parameter => ({ name, required: false });
@@ -377,7 +377,17 @@ export class NestedRunner {
       this.#withValueOf(step, portOf('until'), outer, asked, (until, session) => {
         const outcome = steps.isAborted
           ? STOPPED
-          : openWait(frame, id, wait, { question, until }, this.#options.ports.clock.wallMs());
+          : judged(
+              node,
+              step,
+              openWait(
+                frame,
+                id,
+                node.wait,
+                { question, until },
+                this.#options.ports.clock.wallMs(),
+              ),
+            );
         if (outcome.status !== 'pending') outer.start();
         outer.end({ outcome, session });
       }),

@@ -26,7 +26,7 @@ interface Round {
 
 /** @param wallMs tells the time at which a pause begins */
 export function runRounds(
-  { frame, id, sources: first }: Step,
+  { frame, id, sources: first, hasTimeoutEdge }: Step,
   repeat: Repeat,
   { runRound, wallMs }: { readonly runRound: RunStep; readonly wallMs: () => number },
   before: Session,
@@ -54,7 +54,7 @@ export function runRounds(
     }
     const sources =
       into === undefined || !carried ? first : withValue(first, into, textOf(carried));
-    const step = { frame, id: nestedCallId(id, `[${index}]`), sources, mayDrop };
+    const step = { frame, id: nestedCallId(id, `[${index}]`), sources, mayDrop, hasTimeoutEdge };
     const onEnd = (end: CallEnd): void => {
       const { outcome, session } = end;
       if (outcome.status === 'pending') {
@@ -63,7 +63,11 @@ export function runRounds(
         suspend(round, inside, session);
         return;
       }
-      if (outcome.status === 'stopped' || (outcome.status === 'failed' && !outcome.isCatchable)) {
+      const isLast =
+        outcome.status === 'returned'
+          ? outcome.isTimedOut === true
+          : outcome.status === 'failed' && !outcome.isCatchable;
+      if (outcome.status === 'stopped' || isLast) {
         then(end);
         return;
       }

@@ -175,7 +175,8 @@ export class SubDagRun {
     }
     const sources =
       decision.kind === 'run' ? argumentSources(parameters, decision.values, given) : [];
-    const step = { frame, id, sources, mayDrop: this.#outgoing(node.id).hasErrorEdge };
+    const { hasErrorEdge, hasTimeoutEdge } = this.#outgoing(node.id);
+    const step = { frame, id, sources, mayDrop: hasErrorEdge, hasTimeoutEdge };
     const steps = new Steps();
     this.#running.add(steps);
     steps.next(() =>

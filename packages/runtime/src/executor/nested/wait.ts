@@ -3,14 +3,17 @@
  */
 import {
   type CallId,
+  type DagNode,
   type EncodedValue,
   FLOW_LIMITS,
   msOfIsoTime,
+  unanswered,
   type Wait,
 } from '@stormglass/core';
 import type { CallOutcome } from '../attempt/call-end.ts';
 import { pending } from '../attempt/given-calls.ts';
-import { failedAt, type Frame } from './frame.ts';
+import { failedAt, type Frame, type Step } from './frame.ts';
+import { endOfWait } from '../../protocol/values/given.ts';
 
 interface WaitPorts {
   readonly question?: EncodedValue | undefined;
@@ -21,7 +24,7 @@ interface WaitPorts {
 export function openWait(
   { local }: Frame,
   id: CallId,
-  { timeoutMs, prompt }: Wait,
+  { timeoutMs, prompt, answer }: Wait,
   { question, until = 'null' }: WaitPorts,
   wallMs: number,
 ): CallOutcome {
@@ -31,9 +34,28 @@ export function openWait(
     const detail = `until of ${id.path} takes ${wanted}, but got ${until.slice(0, 40)}.`;
     return failedAt(id, { type: 'invalid-request', detail, parameter: 'until' });
   }
-  if (local.start.isDryRun === true) return { status: 'returned', value: 'null' };
+  if (local.start.isDryRun === true) return endOfWait({ answer, question }, undefined);
   // The default must not end a wait before the time that was asked for.
   const longestMs = timeoutMs ?? (askedMs === Infinity ? FLOW_LIMITS.waitMsMax : Infinity);
   const untilMs = Math.min(askedMs, Math.ceil(wallMs) + longestMs);
-  return pending([[id.path, { status: 'waiting', untilMs, prompt, question }]]);
+  return pending([
+    [id.path, { status: 'waiting', untilMs, prompt, question, ...(answer && { answer }) }],
+  ]);
+}
+
+/**
+ * Decides what a time-out is: the case of the wait's edge for it, or else a failure if the wait declares its
+ * answer, or else a result like any other. A retry may have another version of the wait, so this is decided
+ * where the edges are.
+ */
+export function judged(
+  { wait }: DagNode,
+  { id, hasTimeoutEdge }: Step,
+  outcome: CallOutcome,
+): CallOutcome {
+  if (outcome.status !== 'returned' || outcome.isTimedOut !== true || hasTimeoutEdge === true)
+    return outcome;
+  return wait?.answer === undefined
+    ? { status: 'returned', value: outcome.value }
+    : failedAt(id, unanswered(id.path));
 }

@@ -2,6 +2,7 @@
  * The outcomes that a segment begins with, by path: a call whose path is given is not made. A checkpoint is
  * the same map, with the outcomes that are still needed and the waits that are open.
  */
+import { answerResultOf } from '@stormglass/core';
 import * as z from 'zod';
 import { failure } from './failure.ts';
 
@@ -24,7 +25,12 @@ export const STATE = {
 
 const given = z.discriminatedUnion('status', [
   /** `value` is JSON text. It is also absent if no edge needs it any more. */
-  z.object({ status: z.literal('returned'), value: z.string().optional(), ...marks }),
+  z.object({
+    status: z.literal('returned'),
+    value: z.string().optional(),
+    isTimedOut: z.literal(true).optional(),
+    ...marks,
+  }),
   z.object({ status: z.literal('failed'), failure, ...marks }),
   z.object({ status: z.literal('skipped'), ...marks }),
   z.object({
@@ -32,6 +38,7 @@ const given = z.discriminatedUnion('status', [
     /** When the wait times out, in milliseconds since 1970. */
     untilMs: z.number(),
     prompt: z.string().optional(),
+    answer: z.union([z.literal('yes-no'), z.array(z.string())]).optional(),
     /** JSON text. */
     question: z.string().optional(),
   }),
@@ -74,3 +81,15 @@ export function lengthOfGiven(outcomes: GivenOutcomes): number {
 /** `undefined` if the text of `keptGiven` lacks the outcomes. */
 export const parseKeptGiven = (text: string): GivenOutcomes | undefined =>
   text === '' ? undefined : new Map(z.array(z.tuple([z.string(), given])).parse(JSON.parse(text)));
+
+/** The outcome of a wait that ends with this value, or else times out. */
+export function endOfWait(
+  { answer, question }: Pick<Waiting, 'answer' | 'question'>,
+  value: string | undefined,
+) {
+  return {
+    status: 'returned',
+    value: answer === undefined ? (value ?? 'null') : answerResultOf(value, question),
+    ...(value === undefined && { isTimedOut: true as const }),
+  } as const;
+}

@@ -50,13 +50,19 @@ const marks = { isNew: z.literal(true).optional(), isMock: z.literal(true).optio
 export const storedOutcomes: z.ZodType<GivenOutcomes> = z.map(
   z.string(),
   z.discriminatedUnion('status', [
-    z.object({ status: z.literal('returned'), value: z.string().optional(), ...marks }),
+    z.object({
+      status: z.literal('returned'),
+      value: z.string().optional(),
+      isTimedOut: z.literal(true).optional(),
+      ...marks,
+    }),
     z.object({ status: z.literal('failed'), failure, ...marks }),
     z.object({ status: z.literal('skipped'), ...marks }),
     z.object({
       status: z.literal('waiting'),
       untilMs: z.number(),
       prompt: z.string().optional(),
+      answer: z.union([z.literal('yes-no'), z.array(z.string())]).optional(),
       question: z.string().optional(),
     }),
   ]),

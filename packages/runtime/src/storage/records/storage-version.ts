@@ -64,6 +64,7 @@
  * 14: a line of the history may be a run line, whose hits have numbers within their block.
  * 15: a read or a write in a run line may have its `line`.
  *    An endpoint may say `async` and `rollbackOn4xx`, and the request of its run `on4xx`.
+ *    A wait may have an `answer`, also while it is open, and its outcome may say `isTimedOut`.
  *    An accepted run has its `times`, and its record in the history those of its queue and its waits.
  */
 export const STORAGE_VERSION = 15;

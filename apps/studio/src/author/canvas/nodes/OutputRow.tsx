@@ -29,7 +29,7 @@ export function OutputRow({ node, model, isConnected }: OutputRowProps) {
   function open(event: MouseEvent) {
     // React Flow would select the node in place of its output.
     event.stopPropagation();
-    if (kind === 'else' || output.when === 'error') selectOutput(node, id);
+    if (kind === 'else' || kind === 'timeout' || output.when === 'error') selectOutput(node, id);
     else editOutput(node, output);
   }
   return (

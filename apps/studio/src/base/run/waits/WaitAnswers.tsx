@@ -75,7 +75,7 @@ export function WaitAnswers(props: WaitAnswersProps) {
 
   function sendTyped() {
     if (isPause(wait)) return void send(null);
-    if (text.trim() === '') return setRefusal('Type its result first. A time-out gives null.');
+    if (text.trim() === '') return setRefusal('Type its result first.');
     try {
       return void send(JSON.parse(text));
     } catch {

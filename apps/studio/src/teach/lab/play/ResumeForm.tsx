@@ -45,7 +45,7 @@ export function ResumeForm({ run, wait, lines, resumes }: ResumeFormProps) {
           label={`Value for ${name}`}
           isLabelHidden
           isMono
-          hint="JSON or text. Search resumes with it too."
+          hint="JSON or text. Empty, it times out. Search resumes with it too."
           value={text}
           error={error}
           onChange={setText}

@@ -1,0 +1,146 @@
+/**
+ * The `answer` that a wait declares (docs/waits.md#answers): the values that resume it, the result that they
+ * give, and the conditions that can be asked of that result.
+ */
+import type { Failure } from '../base/failure.ts';
+import type { EncodedValue } from '../base/ids.ts';
+import type { DeclaredAnswer } from './dag.ts';
+import { listText } from './edge-warnings.ts';
+import type { Expression } from './expression.ts';
+
+const SHOWN_LENGTH_MAX = 40;
+
+export const answerFieldOf = (answer: DeclaredAnswer): 'ok' | 'choice' =>
+  answer === 'yes-no' ? 'ok' : 'choice';
+
+/** The values of the answer's field. */
+export const answerValuesOf = (answer: DeclaredAnswer): readonly unknown[] =>
+  answer === 'yes-no' ? [true, false] : answer;
+
+function shown(value: unknown): string {
+  const text = JSON.stringify(value) ?? 'undefined';
+  return text.length > SHOWN_LENGTH_MAX ? `${text.slice(0, SHOWN_LENGTH_MAX)}…` : text;
+}
+
+const valuesText = (answer: DeclaredAnswer): string =>
+  answerValuesOf(answer)
+    .map((one) => JSON.stringify(one))
+    .join(' or ');
+
+function misfitOf(answer: DeclaredAnswer, value: unknown): string | undefined {
+  if (typeof value !== 'object' || value === null || Array.isArray(value))
+    return `It is ${shown(value)}`;
+  const field = answerFieldOf(answer);
+  const fields = new Map<string, unknown>(Object.entries(value));
+  if (!fields.has(field)) return `It has no "${field}"`;
+  if (!answerValuesOf(answer).includes(fields.get(field)))
+    return `Its "${field}" is ${shown(fields.get(field))}`;
+  const others = [...fields.keys()].filter((name) => name !== field && name !== 'note');
+  if (others.length > 0) return `It also has ${listText(others.map(shown))}`;
+  return fields.has('note') && typeof fields.get('note') !== 'string'
+    ? 'Its "note" is no string'
+    : undefined;
+}
+
+/** Why this JSON text does not resume a wait with this `answer`. */
+export function refusalOfAnswer(
+  answer: DeclaredAnswer | undefined,
+  value: EncodedValue,
+): Failure | undefined {
+  const misfit = answer && misfitOf(answer, JSON.parse(value));
+  if (answer === undefined || misfit === undefined) return undefined;
+  const wanted = `{"${answerFieldOf(answer)}": ${valuesText(answer)}}, with an optional "note"`;
+  return { type: 'invalid-request', detail: `The answer has to be ${wanted}. ${misfit}.` };
+}
+
+/**
+ * The result of a wait with an `answer`.
+ * @param value an answer that fits; absent after a time-out
+ */
+export function answerResultOf(
+  value: EncodedValue | undefined,
+  question: EncodedValue | undefined,
+): EncodedValue {
+  const sent: unknown = JSON.parse(value ?? '{}');
+  const members = Object.entries(sent ?? {})
+    .filter(([name, member]) => name !== 'note' || member !== '')
+    .map(([name, member]) => `"${name}":${JSON.stringify(member)}`);
+  return `{${[...members, `"question":${question ?? 'null'}`].join()}}`;
+}
+
+/** The failure of a wait with an `answer` that times out, and has no edge for that. */
+export const unanswered = (node: string): Failure => ({
+  type: 'timeout',
+  node,
+  detail: `Nobody has answered ${node} in time, and it has no edge with "when": "timeout".`,
+});
+
+/** What a condition is asked of. */
+export interface AnswerSubject {
+  readonly answer: DeclaredAnswer;
+  /** It is a list with a result for each item. */
+  readonly isList: boolean;
+  /** The wait has timed out, so the result has only `question`. */
+  readonly isTimedOut: boolean;
+}
+
+/** The members below a single result; `undefined` if the path does not lead into one. */
+function membersOf(part: Expression, { isList }: AnswerSubject): readonly string[] | undefined {
+  if (part.kind !== 'path' || part.names[0] !== 'result') return undefined;
+  const members = part.names.slice(1);
+  if (!isList) return members;
+  const [first = 'length'] = members;
+  if (first === 'length') return undefined;
+  return /^\d+$/u.test(first) ? members.slice(1) : [`.${first}`];
+}
+
+function pathMisfit(members: readonly string[], subject: AnswerSubject, isTested: boolean) {
+  const field = answerFieldOf(subject.answer);
+  const [name, ...below] = members;
+  if (name === undefined)
+    return isTested
+      ? `The result of this wait is always an object. Say result.${field}`
+      : undefined;
+  if (name.startsWith('.')) return 'The result is a list, with an answer for each item';
+  const fields = subject.isTimedOut ? ['question'] : [field, 'note', 'question'];
+  const isText = name !== 'ok' && below.join() === 'length';
+  if (fields.includes(name) && (name === 'question' || below.length === 0 || isText))
+    return undefined;
+  const what = subject.isTimedOut ? 'After a time-out the result' : 'The result of this wait';
+  return `${what} has no \`${members.join('.')}\`, only ${listText(fields)}`;
+}
+
+function comparedMisfit(side: Expression, other: Expression, subject: AnswerSubject) {
+  const { answer } = subject;
+  const field = answerFieldOf(answer);
+  if (membersOf(side, subject)?.join() !== field || other.kind !== 'constant') return undefined;
+  return answerValuesOf(answer).includes(other.value)
+    ? undefined
+    : `\`${field}\` is ${valuesText(answer)}, and never ${shown(other.value)}`;
+}
+
+/**
+ * Why the expression asks for something that the answer cannot have. It has no full stop.
+ * @param isTested it decides something, and does not just travel
+ */
+export function misfitOfCondition(
+  part: Expression,
+  subject: AnswerSubject,
+  isTested: boolean,
+): string | undefined {
+  if (part.kind === 'constant') return undefined;
+  if (part.kind === 'not') return misfitOfCondition(part.operand, subject, true);
+  if (part.kind === 'path') {
+    const members = membersOf(part, subject);
+    return members && pathMisfit(members, subject, isTested);
+  }
+  const { left, right } = part;
+  const isComparison = part.kind === 'comparison';
+  return (
+    misfitOfCondition(left, subject, isTested || isComparison) ??
+    misfitOfCondition(right, subject, isTested || isComparison) ??
+    (isComparison
+      ? (comparedMisfit(left, right, subject) ?? comparedMisfit(right, left, subject))
+      : undefined)
+  );
+}

@@ -1,0 +1,106 @@
+/**
+ * What saving refuses or warns of in the conditions behind a wait (docs/waits.md#answers).
+ */
+import { isTimeoutEdge, parseCondition } from './condition.ts';
+import { type DagShape, sinksOf } from './dag-shape.ts';
+import type { DagEdge, DagNode, DagProblem } from './dag.ts';
+import { type AnswerSubject, misfitOfCondition } from './declared-answer.ts';
+import { edgeText, type NodeWarning } from './edge-warnings.ts';
+import { FLOW_LIMITS } from './flow-limits.ts';
+import type { DagOf } from './signature.ts';
+import { takenEdges } from './taken-edges.ts';
+import { namesField } from './wait-answers.ts';
+
+/** The wait whose result is that of one call of this node: the node itself, or the only sink of its sub-DAG. */
+function waitBehind(node: DagNode | undefined, dagOf: DagOf, depth = 0): DagNode['wait'] {
+  const inner =
+    node?.dag === undefined || depth > FLOW_LIMITS.nestingMax ? undefined : dagOf(node.dag);
+  if (inner?.nodes.some(({ wait, dag }) => (wait ?? dag) !== undefined) !== true) return node?.wait;
+  const [sink, second] = sinksOf(inner);
+  const only = second === undefined ? inner.nodes.find(({ id }) => id === sink) : undefined;
+  return only?.each === undefined ? waitBehind(only, dagOf, depth + 1) : undefined;
+}
+
+function waitsBehind({ nodes }: DagShape, dagOf: DagOf) {
+  const bySubDag = new Map<string, DagNode['wait']>();
+  for (const node of nodes)
+    if (node.dag !== undefined && !bySubDag.has(node.dag))
+      bySubDag.set(node.dag, waitBehind(node, dagOf));
+  return (node: DagNode) => (node.dag === undefined ? node.wait : bySubDag.get(node.dag));
+}
+
+function misfitIn(text: string | undefined, subject: AnswerSubject, isTested: boolean) {
+  const parsed = text === undefined ? undefined : parseCondition(text);
+  return parsed?.ok === true && parsed.condition.about === 'result'
+    ? misfitOfCondition(parsed.condition.expression, subject, isTested)
+    : undefined;
+}
+
+function timeoutMisfit({ id, wait, each }: DagNode): string | undefined {
+  const remedy = "For a call that fails by its time-out, say `error.type == 'timeout'`";
+  if (wait === undefined)
+    return `Only a wait has the edge \`timeout\`, and ${id} is none. ${remedy}`;
+  return each === undefined
+    ? undefined
+    : `${id} has a wait for each item, so it has no edge \`timeout\`. ${remedy}`;
+}
+
+export function waitProblems(dag: DagShape, dagOf: DagOf): readonly DagProblem[] {
+  const nodes = new Map(dag.nodes.map((node) => [node.id, node]));
+  const waitOf = waitsBehind(dag, dagOf);
+  const problems: DagProblem[] = [];
+  const add = (
+    place: { readonly edge: number } | { readonly node: string },
+    field: 'when' | 'value' | 'while',
+    reason: string | undefined,
+  ): void => {
+    if (reason !== undefined)
+      problems.push({ type: 'invalid-condition', ...place, field, reason, at: 0 });
+  };
+  for (const node of dag.nodes) {
+    const answer = waitOf(node)?.answer;
+    const subject = answer && { answer, isList: false, isTimedOut: false };
+    add({ node: node.id }, 'while', subject && misfitIn(node.repeat?.while, subject, true));
+  }
+  for (const [edge, fields] of dag.edges.entries()) {
+    const node = nodes.get(fields.from);
+    if (node === undefined) continue;
+    const isTimedOut = isTimeoutEdge(fields);
+    if (isTimedOut) add({ edge }, 'when', timeoutMisfit(node));
+    const answer = waitOf(node)?.answer;
+    // A failed item has its error in place of its result.
+    if (answer === undefined || node.continueOnError === true) continue;
+    const subject = { answer, isList: node.each !== undefined, isTimedOut };
+    add({ edge }, 'when', misfitIn(fields.when, subject, true));
+    add({ edge }, 'value', misfitIn(fields.value, subject, false));
+  }
+  return problems;
+}
+
+/**
+ * The waits without an `answer` whose time-out passes for one: its `null` takes an edge that asks about a field.
+ * @param dag is valid
+ */
+export function timeoutWarningsOf(dag: DagShape, dagOf: DagOf): readonly NodeWarning[] {
+  const edgesFrom = Map.groupBy(dag.edges, ({ from }) => from);
+  const waitOf = waitsBehind(dag, dagOf);
+  return dag.nodes.flatMap((node) => {
+    const wait = waitOf(node);
+    if (wait === undefined || wait.answer !== undefined) return [];
+    const value = node.each === undefined ? 'null' : '[null]';
+    const taken = takenEdges(edgesFrom.get(node.id) ?? [], {
+      status: 'returned',
+      value,
+      isTimedOut: true,
+    });
+    const asking: DagEdge[] = taken.ok ? [...taken.value.keys()] : [];
+    return asking
+      .filter(({ when }) => when !== undefined && namesField(when))
+      .map((edge) => ({
+        node: node.id,
+        detail:
+          `If nobody answers ${node.id}, its result is null, and the edge ${edgeText(edge)} is taken. ` +
+          'Declare the wait’s "answer", or give it an edge with "when": "timeout".',
+      }));
+  });
+}
