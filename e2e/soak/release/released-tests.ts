@@ -21,11 +21,11 @@ export interface ReleasedResult {
 
 const SERVER = join(projectRoot, process.env['STORMGLASS_E2E_SERVER'] ?? 'apps/server/src/main.ts');
 
-/** With the variables of a worker, the inner Playwright would take itself for one. */
+/** The inner Playwright would take itself for a worker, and `NODE_PATH` leads to this checkout's packages. */
 const environment = (): NodeJS.ProcessEnv =>
   Object.fromEntries(
     Object.entries(toolchainEnvironment()).filter(
-      ([name]) => !/^(?:TEST_\w+_INDEX|PW_|PLAYWRIGHT_JSON|FORCE_COLOR)/u.test(name),
+      ([name]) => !/^(?:TEST_\w+_INDEX|PW_|PLAYWRIGHT_JSON|FORCE_COLOR|NODE_PATH)/u.test(name),
     ),
   );
 
@@ -37,16 +37,10 @@ const outputOf = (args: readonly string[], cwd: string, more: NodeJS.ProcessEnv)
   });
 
 export const checkOutWithThisKit = () =>
-  checkOutLastRelease(
-    ['--filter', '@stormglass/e2e...', '--filter', '@stormglass/server...'],
-    async (folder) => {
-      await ensureKitBuilt();
-      await copyFile(
-        join(projectRoot, BUILT_KIT),
-        join(folder, 'apps/cli/template/kit/testing.mjs'),
-      );
-    },
-  );
+  checkOutLastRelease([], async (folder) => {
+    await ensureKitBuilt();
+    await copyFile(join(projectRoot, BUILT_KIT), join(folder, 'apps/cli/template/kit/testing.mjs'));
+  });
 
 const resultsIn = ({ specs, suites = [] }: JSONReportSuite): readonly ReleasedResult[] => [
   ...specs.flatMap(({ file, title, tests }) =>
@@ -79,7 +73,8 @@ export async function runContractTests(
     throw new Error(`The release's tests have left no report:\n${output}`, { cause });
   });
   const { suites, errors }: JSONReport = JSON.parse(text);
-  if (errors.length > 0) throw new Error(errors.map(({ message }) => message).join('\n'));
+  if (errors.length > 0)
+    throw new Error([...new Set(errors.map(({ message }) => message))].join('\n'));
   return suites.flatMap(resultsIn);
 }
 
