@@ -1,6 +1,7 @@
 /**
  * Rights, limits and the life of spaces, over HTTP.
  */
+import { untilIdle } from '@stormglass/control/testkit';
 import { StoreRefusal } from '@stormglass/runtime';
 import { pino } from 'pino';
 import { expect, test, vi } from 'vitest';
@@ -157,7 +158,8 @@ test('the queue of a space is bounded, and runs after a restart without a reques
 
   await using room = await makeTestClass(await startTestCluster({ restarts: before.cluster }));
   const { owner, cluster } = room;
-  await expect.poll(() => cluster.client.schedulerStatus()).toMatchObject({ completed: 17 });
+  await room.settled();
+  expect(await cluster.client.schedulerStatus()).toMatchObject({ completed: 17 });
   const location = String(answers[0]?.headers.location).replace('/api/v1', '');
   expect((await owner.send('GET', location)).json()).toMatchObject({
     status: 'succeeded',
@@ -204,7 +206,8 @@ test('a restart finishes a delete, and does not wait for it', async () => {
     .spyOn(before.cluster.nodeStore, 'save')
     .mockReturnValue(new Promise(() => undefined));
   void before.owner.send('DELETE', '/spaces/class').then(() => undefined);
-  await expect.poll(() => stuck).toHaveBeenCalled();
+  await untilIdle();
+  expect(stuck).toHaveBeenCalled();
   stuck.mockRestore();
   expect((await before.owner.send('GET', '/spaces/class')).json().keys).toBe(0);
   expect(await before.cluster.nodeStore.count('user@')).toBe(1);
@@ -216,7 +219,8 @@ test('a restart finishes a delete, and does not wait for it', async () => {
   );
   await using room = await makeTestClass(cluster);
   started.resolve();
-  await expect.poll(() => room.cluster.nodeStore.count('user@')).toBe(0);
+  await room.settled();
+  expect(await room.cluster.nodeStore.count('user@')).toBe(0);
 });
 
 test('a refused delete is logged and retried', async () => {
@@ -245,7 +249,8 @@ test('a save in main waits for only a few deletes while the class closes', async
     .spyOn(cluster.nodeStore, 'save')
     .mockImplementation((...write) => disk.promise.then(() => save(...write)));
   const closed = owner.send('DELETE', '/class').then(({ statusCode }) => statusCode);
-  await expect.poll(() => saves.mock.calls).toHaveLength(1);
+  await untilIdle();
+  expect(saves.mock.calls).toHaveLength(1);
   const changed = cluster.gateway.register({ type: 'delete-function', name: 'one' });
   disk.resolve();
   await changed;

@@ -46,7 +46,8 @@ test('a watch shows the committed states of every kind of value, also after a co
   const traceOf = async () =>
     (await server.send('GET', `/api/v1/invocations/${watch.headers['x-invocation-id']}/trace`))
       .body;
-  await expect.poll(traceOf).toContain('"watched":["k"]');
+  await server.settled();
+  expect(await traceOf()).toContain('"watched":["k"]');
   expect(await run("await cloud.put('k', 'never'); throw new Error('no')")).toBe(500);
   const many = Array.from({ length: 3_000 }, (_, n) => `e${1_000 + n}`);
   const steps: [string, unknown][] = [

@@ -35,11 +35,8 @@ async function start() {
       while (held.length === 0) await once(arrivals, 'request');
       return held.shift() as ServerResponse;
     },
-    ended: async ({ headers }: Pick<IncomingMessage, 'headers'>) => {
-      const run = () => get(`invocations/${String(headers['x-invocation-id'])}`);
-      await expect.poll(async () => (await run()).status).not.toBe('running');
-      return run();
-    },
+    ended: ({ headers }: Pick<IncomingMessage, 'headers'>) =>
+      get(`invocations/${String(headers['x-invocation-id'])}?wait=30000`),
   };
 }
 

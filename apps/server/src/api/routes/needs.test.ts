@@ -29,7 +29,8 @@ test('no-placement is not recorded for the idempotency key, and ends an accepted
   const refused = await invoke({ 'idempotency-key': 'k' });
   expect([refused.statusCode, refused.json()]).toMatchObject([503, { type: 'no-placement' }]);
   const { location = '' } = (await invoke({ prefer: 'respond-async' })).headers;
-  await expect.poll(async () => (await send('GET', location)).body).toContain('no-placement');
+  await server.settled();
+  expect((await send('GET', location)).body).toContain('no-placement');
   await send('PUT', PATH, { source });
   expect((await invoke({ 'idempotency-key': 'k' })).json()).toMatchObject({ result: 1 });
 });

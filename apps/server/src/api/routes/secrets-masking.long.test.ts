@@ -159,7 +159,6 @@ test('an accepted run gets a readable value after a restart, although the queue 
     cluster: await startTestCluster({ restarts: first.cluster }),
   });
   const path = `/api/v1/invocations/${accepted.json().invocation}`;
-  await expect
-    .poll(async () => (await second.send('GET', path)).json().result)
-    .toEqual([true, '[secret K]']);
+  await second.settled();
+  expect((await second.send('GET', path)).json().result).toEqual([true, '[secret K]']);
 });

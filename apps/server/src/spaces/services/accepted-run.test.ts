@@ -1,4 +1,5 @@
 // Accepted and scheduled runs under faults of the platform, on timers that the test ends.
+import { ManualClock, untilIdle } from '@stormglass/control/testkit';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { makeTestApp } from '../../testkit/test-app.ts';
 import { startTestCluster } from '../../testkit/test-cluster.ts';
@@ -9,24 +10,17 @@ const LATER = { prefer: 'respond-async' };
 
 async function start(definition: object = { source: COUNT_ONCE_OPEN }, restarts?) {
   const cluster = await startTestCluster({ restarts });
-  const clock = { nowMs: Date.UTC(2030, 0) };
-  const timers = new Map<() => void, number>();
-  const after = (delayMs: number, wake: () => void) => {
-    timers.set(wake, clock.nowMs + delayMs);
-    return () => void timers.delete(wake);
-  };
-  const server = await makeTestApp({ cluster, nowMs: () => clock.nowMs, timers: { after } });
+  const clock = new ManualClock();
+  const server = await makeTestApp({ cluster, clock });
   onTestFinished(() => server.app.close());
   const send = async (method, path: string, body?: unknown, headers?) =>
     (await server.send(method, `/api/v1/${path}`, body, headers)).json();
   if (restarts === undefined) await send('PUT', 'functions/f', definition);
-  const advance = async (ms: number) => {
-    clock.nowMs += ms;
-    for (const [wake, atMs] of [...timers]) if (atMs <= clock.nowMs && timers.delete(wake)) wake();
-    await new Promise((resolve) => void setImmediate(resolve));
-  };
   return {
-    ...{ cluster, clock, timers, send, advance },
+    ...{ cluster, clock, send },
+    // Not the app's, because the runs of these tests block.
+    advance: clock.advance,
+    settled: server.settled,
     invoke: (headers: object = LATER) => send('POST', 'functions/f/invocations', {}, headers),
     endOf: (id: string) => send('GET', `invocations/${id}?wait=30000`),
     open: () => send('PUT', 'keys/open', { value: true }),
@@ -61,7 +55,8 @@ test('a run with a caller gets the fault, unless a duplicate was answered with 2
   const { cluster, advance, invoke, endOf, open, count } = await start();
   const key = { 'idempotency-key': 'k' };
   const [alone, joined] = [invoke({}), invoke(key)];
-  await expect.poll(() => cluster.client.unansweredInvocations).toBe(2);
+  await untilIdle();
+  expect(cluster.client.unansweredInvocations).toBe(2);
   const { invocation: id } = await invoke({ ...key, ...LATER });
   await loseAllAttempts(cluster);
   expect(await alone).toMatchObject({ status: 503, type: 'unavailable' });
@@ -73,7 +68,7 @@ test('a run with a caller gets the fault, unless a duplicate was answered with 2
 });
 
 test('a cancellation ends the pause and the trace, also if it crosses the fault', async () => {
-  const { cluster, timers, send, advance, invoke, endOf, outlineOf } = await start();
+  const { cluster, clock, send, advance, invoke, endOf, outlineOf } = await start();
   await advance(0);
   const [paused, crossing] = [(await invoke()).invocation, (await invoke()).invocation];
   // The scheduler ignores the cancellation of a run whose answer is on its way.
@@ -85,7 +80,7 @@ test('a cancellation ends the pause and the trace, also if it crosses the fault'
     expect(await endOf(id)).toMatchObject({ status: 'cancelled', attempts: 6 });
     expect(await outlineOf(id)).toEqual([1, 2, 3, 4, 5, 6, 'cancelled']);
   }
-  expect(timers.size).toBe(0);
+  expect(clock.delaysMs).toEqual([]);
 });
 
 test("the function's own failure ends a run, also after a fault", async () => {
@@ -99,12 +94,12 @@ test("the function's own failure ends a run, also after a fault", async () => {
 
 test('pauses grow to five minutes, and end a run when they add up to a week, whatever the clock does', async () => {
   const definition = { source: 'export default () => 1', needs: ['gpu'] };
-  const { clock, timers, advance, invoke, endOf } = await start(definition);
+  const { clock, advance, invoke, endOf } = await start(definition);
   const { invocation: id } = await invoke();
   await advance(0);
   const pauses: number[] = [];
-  while (timers.size > 0) {
-    pauses.push(Math.min(...timers.values()) - clock.nowMs);
+  while (clock.delaysMs.length > 0) {
+    pauses.push(Math.min(...clock.delaysMs));
     await advance(30 * DAY_MS);
   }
   expect(pauses[0]).toBeLessThanOrEqual(500);
@@ -118,24 +113,30 @@ test('pauses grow to five minutes, and end a run when they add up to a week, wha
 });
 
 test('a due time that comes while the last run waits runs after that', async () => {
-  const { cluster, send, advance, open, count } = await start();
+  const { cluster, send, advance, settled, open, count } = await start();
   await send('PUT', 'triggers/t', { function: 'f', schedule: { everyMs: 60_000 } });
   await advance(60_000);
-  await expect.poll(() => cluster.client.unansweredInvocations).toBe(1);
+  expect(cluster.client.unansweredInvocations).toBe(1);
   await loseAllAttempts(cluster);
   await advance(60_000);
   await advance(1_000);
   await open();
-  await expect.poll(() => advance(1_000).then(count)).toBe(2);
+  for (const _run of [1, 2]) await settled().then(() => advance(1_000));
+  await settled();
+  expect(await count()).toBe(2);
   expect((await send('GET', 'invocations')).invocations).toHaveLength(2);
 });
 
 test('a run that has committed just before a week of downtime does not run again', async () => {
   const { cluster, invoke, open } = await start();
   const { invocation: id } = await invoke();
-  const save = vi.spyOn(cluster.ownStore, 'save').mockReturnValueOnce(new Promise(() => undefined));
+  const saving = Promise.withResolvers<void>();
+  vi.spyOn(cluster.ownStore, 'save').mockImplementationOnce(() => {
+    saving.resolve();
+    return new Promise(() => undefined);
+  });
   await open();
-  await vi.waitUntil(() => save.mock.calls.length > 0);
+  await saving.promise;
   const laterMs = performance.timeOrigin + 7 * DAY_MS;
   const origin = vi.spyOn(performance, 'timeOrigin', 'get').mockReturnValue(laterMs);
   onTestFinished(() => origin.mockRestore());

@@ -200,9 +200,10 @@ test('a prune spares what a function invokes, and a deploy counts the runs that 
   await json('POST', 'dags/order/invocations', {});
   for (const values of [{ who: 1 }, { who: 1, note: 1 }, { who: 'long'.repeat(1_000) }])
     await json('POST', 'functions/later/invocations', { arguments: { values } });
-  await expect
-    .poll(() => json('GET', 'invocations?status=suspended'))
-    .toMatchObject({ invocations: [{}, {}, {}, {}] });
+  await app.settled();
+  expect(await json('GET', 'invocations?status=suspended')).toMatchObject({
+    invocations: [{}, {}, {}, {}],
+  });
   expect(await deploy({ functions: [after, later], dags, prune: true })).toMatchObject({
     type: 'function-in-use',
     function: 'helper',

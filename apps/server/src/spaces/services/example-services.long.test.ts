@@ -48,7 +48,8 @@ test('the URL shortener escapes, counts every click, and forgets an expired link
       status: 302,
       headers: { location: 'https://example.org/?a=1&b=%27' },
     });
-  await expect.poll(async () => (await call(stats)).json).toMatchObject({ clicks: 20 });
+  await server.settled();
+  expect((await call(stats)).json).toMatchObject({ clicks: 20 });
   expect((await call(home, { headers: browser })).text).toMatch(/20 clicks<.*a=1&#38;b/su);
 
   const made = await call(
@@ -133,7 +134,7 @@ test("the shop's store agrees with the ledger of its payment service", async () 
     (await server.send('GET', `/api/v1/keys/${key}`)).json().value;
   const order = (basket: object) => call(`${home}/orders`, postJson({ card: 'valid', basket }));
   const idOf = ({ json }: { json?: unknown }) => (json as { invocation: string }).invocation;
-  const orderOf = (id: string) => expect.poll(() => valueOf(`orders/${id}`));
+  const orderOf = (id: string) => server.settled().then(() => valueOf(`orders/${id}`));
 
   const small = await Promise.all(Array.from({ length: 6 }, () => order({ tea: 1 })));
   expect(small.map(({ status }) => status).toSorted((a, b) => a - b)).toEqual([
@@ -146,12 +147,12 @@ test("the shop's store agrees with the ledger of its payment service", async () 
   const link = /approve at (\S+)/u.exec(await run('logs', refused))![1]!;
   expect((await call(link, postJson({ ok: false, message: 'Too much.' }))).status).toBe(202);
   await server.send('DELETE', `/api/v1/invocations/${cancelled}`);
-  await orderOf(refused).toMatchObject({ status: 'closed', reason: 'Too much.' });
-  await orderOf(cancelled).toMatchObject({ status: 'closed' });
+  expect(await orderOf(refused)).toMatchObject({ status: 'closed', reason: 'Too much.' });
+  expect(await orderOf(cancelled)).toMatchObject({ status: 'closed' });
   const sold = [approved, ...small.filter(({ status }) => status === 202).map(idOf)];
-  for (const id of sold) await orderOf(id).toMatchObject({ status: 'shipped' });
+  for (const id of sold) expect(await orderOf(id)).toMatchObject({ status: 'shipped' });
   await run('invoke', 'return-order', JSON.stringify({ id: approved }));
-  await orderOf(approved).toMatchObject({ status: 'returned', refund: 're_1' });
+  expect(await orderOf(approved)).toMatchObject({ status: 'returned', refund: 're_1' });
 
   const { payments, refunds } = await (await fetch(`http://${hosts[0]}`)).json();
   expect(payments.map(({ reference }) => reference).toSorted()).toEqual(sold.toSorted());

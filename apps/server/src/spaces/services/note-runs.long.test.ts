@@ -37,12 +37,17 @@ async function start(restarts?) {
   return {
     ...{ cluster, server, send, put, runsOf },
     invoke: (args: object) => send('POST', 'functions/starter/invocations', { arguments: args }),
+    /** For the time when a run blocks, and the server cannot settle. */
     untilStatuses: (trigger: string, statuses: readonly string[]) =>
       expect
         .poll(async () => (await runsOf(trigger)).map(({ status }) => status), {
           interval: 5,
         })
         .toEqual(statuses),
+    expectStatuses: async (trigger: string, statuses: readonly string[]) => {
+      await server.settled();
+      expect((await runsOf(trigger)).map(({ status }) => status)).toEqual(statuses);
+    },
   };
 }
 
@@ -79,14 +84,14 @@ test('changes during a key’s run become one further run, also over restarts', 
   await second.untilStatuses('t', ['running', 'succeeded']);
   // A stop ends the wait for the recovered run, which must not let the waiting change in.
   await second.server.app.close();
-  const { put, send, runsOf, untilStatuses } = await start(second.cluster);
+  const { put, send, runsOf, untilStatuses, expectStatuses } = await start(second.cluster);
   await put('keys/order:2', { value: 'another' });
   await untilStatuses('t', ['running', 'succeeded', 'succeeded']);
   for (const value of [1, 2, 3]) await put('keys/order:1', { value });
   await send('DELETE', 'keys/order:2');
   await untilStatuses('t', ['running', 'succeeded', 'succeeded', 'succeeded']);
   await put('keys/free', { value: true });
-  await untilStatuses('t', ['succeeded', 'succeeded', 'succeeded', 'succeeded', 'succeeded']);
+  await expectStatuses('t', ['succeeded', 'succeeded', 'succeeded', 'succeeded', 'succeeded']);
   expect((await runsOf('t')).map(({ result }) => result)).toEqual([
     { key: 'order:1', value: 'held' },
     { key: 'order:2', value: 'other' },
@@ -97,13 +102,13 @@ test('changes during a key’s run become one further run, also over restarts', 
 });
 
 test('a trigger that changes its own key ends with trigger-loop', async () => {
-  const { put, runsOf, untilStatuses } = await start();
+  const { put, runsOf, expectStatuses } = await start();
   const source = `export default (cloud, change) => cloud.put(change.key, change.value + 1)`;
   await put('functions/loop', { source });
   await put('triggers/t', { function: 'loop', key: { prefix: 'n' } });
   await put('keys/n', { value: 0 });
   const chain = Array.from({ length: START_LIMITS.depthMax }, () => 'succeeded');
-  await untilStatuses('t', [...chain, 'failed']);
+  await expectStatuses('t', [...chain, 'failed']);
   const [last, failed] = (await runsOf('t')).slice(-2);
   expect(failed).toMatchObject({ startedBy: last.invocation, error: { type: 'trigger-loop' } });
 });
@@ -122,19 +127,17 @@ test('a function that starts itself 40 times on two levels has 1,600 leaves', as
 });
 
 test('[NOTE6] a trigger’s own put of the value that the key has starts no run of it', async () => {
-  const { put, runsOf, untilStatuses } = await start();
+  const { put, runsOf, expectStatuses } = await start();
   const source = `export default (cloud, change) => cloud.put(change.key, change.value.toUpperCase())`;
   await put('functions/shout', { source });
   await put('triggers/t', { function: 'shout', key: { prefix: 'm' } });
   await put('keys/m', { value: 'hi' });
-  await untilStatuses('t', ['succeeded', 'succeeded']);
+  await expectStatuses('t', ['succeeded', 'succeeded']);
   await put('triggers/other', { function: 'mirror', key: { prefix: 'm' } });
   await put('keys/m', { value: 'HI' });
-  await expect.poll(async () => (await runsOf('t'))[2]?.status).toBe('succeeded');
+  await expectStatuses('t', ['succeeded', 'succeeded', 'succeeded']);
   const [, , { invocation: by }] = await runsOf('t');
-  await expect
-    .poll(async () => (await runsOf('other')).at(-1)?.result)
-    .toEqual({ key: 'm', value: 'HI', by });
+  expect((await runsOf('other')).at(-1)?.result).toEqual({ key: 'm', value: 'HI', by });
   expect((await runsOf('t')).map(({ startedBy }) => startedBy !== undefined)).toEqual([
     false,
     true,
@@ -143,7 +146,7 @@ test('[NOTE6] a trigger’s own put of the value that the key has starts no run 
 });
 
 test('a disabled trigger misses its changes, and a bundle carries the prefix', async () => {
-  const { put, send, runsOf, untilStatuses } = await start();
+  const { put, send, runsOf, expectStatuses } = await start();
   const body = { function: 'mirror', key: { prefix: 'a' } };
   const both = { ...body, schedule: { everyMs: 1_000 } };
   expect(await send('PUT', 'triggers/t', both)).toMatchObject({ type: 'invalid-request' });
@@ -155,12 +158,12 @@ test('a disabled trigger misses its changes, and a bundle carries the prefix', a
   expect(await send('POST', 'bundles', bundle)).not.toHaveProperty('detail');
   expect(await send('GET', 'triggers/t')).toMatchObject({ key: { prefix: 'b' }, enabled: true });
   for (const key of ['a2', 'b1']) await put(`keys/${key}`, { value: 1 });
-  await untilStatuses('t', ['succeeded']);
+  await expectStatuses('t', ['succeeded']);
   expect(await runsOf('t')).toMatchObject([{ result: { key: 'b1' } }]);
 });
 
 test('in a space, starts count as calls, and one that finds no room is a failed run', async () => {
-  const { owner } = await makeTestClass();
+  const { owner, settled } = await makeTestClass();
   await owner.send('PUT', '/spaces/team', {});
   await owner.send('PUT', '/spaces/team/functions/starter', { source: STARTING });
   await owner.send('PUT', '/spaces/team/functions/idle', { source: 'export default () => 1' });
@@ -175,8 +178,9 @@ test('in a space, starts count as calls, and one that finds no room is a failed 
     (await owner.json('GET', `/spaces/team/invocations?status=${status}&function=idle`))[
       'invocations'
     ];
-  await expect.poll(() => statuses('suspended')).toHaveLength(SPACE_LIMITS.suspendedRuns);
-  await expect
-    .poll(() => statuses('failed'))
-    .toMatchObject(Array.from({ length: 3 }, () => ({ error: { limit: 'suspended' } })));
+  await settled();
+  expect(await statuses('suspended')).toHaveLength(SPACE_LIMITS.suspendedRuns);
+  expect(await statuses('failed')).toMatchObject(
+    Array.from({ length: 3 }, () => ({ error: { limit: 'suspended' } })),
+  );
 });

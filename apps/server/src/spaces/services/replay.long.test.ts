@@ -130,9 +130,11 @@ test('[FETCH9] [FETCH10] a run that plain writes overtake is marked, and gives u
   await until(() => service.sent.length === 14);
   service.release();
   const run = async () => (await send('GET', `/api/v1/invocations/${waiting}`)).json();
-  await expect.poll(run).toMatchObject({ status: 'suspended', attempts: 2 });
+  await server.settled();
+  expect(await run()).toMatchObject({ status: 'suspended', attempts: 2 });
   await send('POST', `/api/v1/invocations/${waiting}/resume`, { node: 'pause' });
-  await expect.poll(run).toMatchObject({ status: 'succeeded', attempts: 2 });
+  await server.settled();
+  expect(await run()).toMatchObject({ status: 'succeeded', attempts: 2 });
 });
 
 test('[FETCH2, FETCH3] an accepted invocation keeps its responses over a restart, up to 1 MB', async () => {
@@ -146,7 +148,8 @@ test('[FETCH2, FETCH3] an accepted invocation keeps its responses over a restart
   await until(() => service.sent.length === 6);
   service.release();
   expect(await resultOf(second, id)).toEqual([1, 'fetch-failed', 5, 6]);
-  await expect.poll(() => second.cluster.ownStore.count('responses/')).toBe(0);
+  await second.settled();
+  expect(await second.cluster.ownStore.count('responses/')).toBe(0);
 });
 
 test('a run that paid before a restart is marked, though it sends nothing afterwards', async () => {

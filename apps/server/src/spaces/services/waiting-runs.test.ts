@@ -2,6 +2,7 @@
 import type { ServerResponse } from 'node:http';
 import { retryAsksFirst } from '@stormglass/contract';
 import { writesOf } from '@stormglass/control';
+import { ManualClock, untilIdle } from '@stormglass/control/testkit';
 import { SPACE_LIMITS } from '@stormglass/core';
 import { startMockService } from '@stormglass/outbound/testkit';
 import { expect, onTestFinished, test, vi } from 'vitest';
@@ -36,13 +37,8 @@ const ORDER = { arguments: { ask: { value: 'order' } } };
 async function start(restarts?, aheadMs = 0) {
   const cluster = await startTestCluster({ restarts });
   // The scheduler computes a wait's end on the real clock.
-  const nowMs = () => Date.now() + aheadMs;
-  const timers = new Map<() => void, number>();
-  const after = (delayMs: number, wake: () => void) => {
-    timers.set(wake, nowMs() + delayMs);
-    return () => void timers.delete(wake);
-  };
-  const server = await makeTestApp({ cluster, nowMs, timers: { after } });
+  const clock = new ManualClock(() => Date.now() + aheadMs);
+  const server = await makeTestApp({ cluster, clock });
   onTestFinished(() => server.app.close());
   const send = async (method, path: string, body?: unknown, headers?) => {
     const answer = await server.send(method, `/api/v1/${path}`, body, headers);
@@ -58,11 +54,8 @@ async function start(restarts?, aheadMs = 0) {
     send('POST', 'dags/d/invocations', body, headers);
   return {
     ...{ cluster, server, send, register, invoke },
-    advance: async (ms: number) => {
-      aheadMs += ms;
-      for (const [wake, atMs] of [...timers]) if (atMs <= nowMs() && timers.delete(wake)) wake();
-      await new Promise((resolve) => void setImmediate(resolve));
-    },
+    advance: server.advance,
+    settled: server.settled,
     suspend: async (): Promise<string> => (await invoke()).invocation,
     resume: (id: string, value?: unknown, node = 'ok') =>
       send('POST', `invocations/${id}/resume`, { node, value }),
@@ -138,7 +131,8 @@ test('a repeated resume gets its first answer, also after a restart, and a late 
   expect(await second.resume(overdue)).toMatchObject(timedOut);
   await second.advance(9 * DAY_MS);
   await second.endOf(await second.suspend());
-  await expect.poll(() => second.cluster.ownStore.count('wait-end/'), { interval: 1 }).toBe(1);
+  await second.settled();
+  expect(await second.cluster.ownStore.count('wait-end/')).toBe(1);
 });
 
 test('a segment carries only the newest results of a list, which has them all at its end', async () => {
@@ -166,7 +160,8 @@ test('a segment carries only the newest results of a list, which has them all at
   const { invocation: id } = await first.invoke({ arguments: { list: { n: items } } });
   for (const index of items.slice(1)) {
     await first.resume(id, null, `list[${index}]/ok`);
-    await expect.poll(() => first.statusOf(id), { interval: 1 }).toHaveProperty('waits');
+    await first.settled();
+    expect(await first.statusOf(id)).toHaveProperty('waits');
   }
   expect((await first.cluster.ownStore.load(`suspended/${id}`)).length).toBeLessThan(5_000);
   expect(await first.resume(id, null, 'list[2]/ok')).toMatchObject({ code: 409 });
@@ -256,7 +251,7 @@ test('a run keeps what its sources invoke by name, and a later run gets the newe
 
 test('a delayed start runs the newest version that takes its values, else the one that they fitted', async () => {
   const first = await start();
-  const { register, send } = first;
+  const { register, send, settled } = first;
   const code = (name: string, source: string) =>
     register(`functions/${name}`, { source: `export default ${source}` });
   const names = ['fits', 'renamed', 'added', 'optional', 'moved', 'deleted'];
@@ -273,9 +268,10 @@ test('a delayed start runs the newest version that takes its values, else the on
   const { result: ids } = await send('POST', 'functions/later/invocations', {
     arguments: { names: [...names, 'flow', 'gone'], at },
   });
-  await expect
-    .poll(() => send('GET', 'invocations?status=suspended'), { interval: 1 })
-    .toMatchObject({ invocations: ids.map(() => ({})) });
+  await settled();
+  expect(await send('GET', 'invocations?status=suspended')).toMatchObject({
+    invocations: ids.map(() => ({})),
+  });
   await code('helper', '(user) => `new ${user}`');
   await code('fits', '(who, more = "!") => `new ${who}${more}`');
   await code('renamed', '(user) => `new ${user}`');
@@ -310,14 +306,13 @@ test('a suspended run is cancelled, and keeps what it has committed', async () =
 });
 
 test('a start that is cancelled before its time runs nothing, also if its DAG waits', async () => {
-  const { register, send, endOf, count } = await start();
+  const { register, send, endOf, count, settled } = await start();
   const source = `export default (cloud, at) => cloud.start('d', { value: 1 }, { at })`;
   await register('functions/later', { source });
   const at = new Date(Date.now() + DAY_MS).toISOString();
   const { result: id } = await send('POST', 'functions/later/invocations', { arguments: { at } });
-  await expect
-    .poll(() => send('GET', 'invocations?status=suspended'), { interval: 1 })
-    .toMatchObject({ invocations: [{}] });
+  await settled();
+  expect(await send('GET', 'invocations?status=suspended')).toMatchObject({ invocations: [{}] });
   await send('DELETE', `invocations/${id}`);
   expect(await endOf(id)).toMatchObject({ status: 'cancelled' });
   expect(await count()).toBeUndefined();
@@ -334,24 +329,24 @@ const SIGNAL = `export default async (cloud, code) => {
 }`;
 
 /** @param send reaches the API of one space */
-async function signalling(send) {
+async function signalling(send, settled: () => Promise<void>) {
   await send('PUT', 'functions/signal', { source: SIGNAL });
   const signal = async (code: string, id = '', query = '') => {
     await send('PUT', 'keys/id', { value: id });
     return send('POST', `functions/signal/invocations${query}`, { arguments: { code } });
   };
   const warningsOf = async ({ invocation }) =>
-    (await send('GET', `invocations/${invocation}/trace`)).events
+    (await settled().then(() => send('GET', `invocations/${invocation}/trace`))).events
       .filter(({ kind, level }) => kind === 'log' && level === 'warn')
       .map(({ text }) => text);
-  const expectWarning = (sender, text: RegExp) =>
-    expect.poll(() => warningsOf(sender), { interval: 1 }).toEqual([expect.stringMatching(text)]);
+  const expectWarning = async (sender, text: RegExp) =>
+    expect(await warningsOf(sender)).toEqual([expect.stringMatching(text)]);
   return { signal, warningsOf, expectWarning };
 }
 
 test('[NOTE5] a function resumes and cancels runs only if it commits, and is warned of a miss', async () => {
-  const { send, suspend, endOf, count } = await start();
-  const { signal, warningsOf, expectWarning } = await signalling(send);
+  const { send, suspend, endOf, count, settled } = await start();
+  const { signal, warningsOf, expectWarning } = await signalling(send, settled);
   const [paid, stopped] = [await suspend(), await suspend()];
   expect(await signal('throws', paid)).toMatchObject({ type: 'function-failed' });
   expect(await signal('cancel', paid, '?dryRun=true')).toMatchObject({ code: 200 });
@@ -385,21 +380,20 @@ test('[NOTE5] a function resumes and cancels runs only if it commits, and is war
 });
 
 test('the token of a started run is signed with the time of its start', async () => {
-  const { cluster, register, send, endOf } = await start();
+  const { cluster, register, send, endOf, settled } = await start();
   const sign = vi.spyOn(cluster.signer, 'sign');
   await register('functions/now', {
     source: `export default (cloud) => cloud.start('count', { value: 1 })`,
   });
   const { result: id } = await send('POST', 'functions/now/invocations', {});
-  await expect
-    .poll(() => send('GET', 'invocations?function=count'), { interval: 1 })
-    .toMatchObject({ invocations: [{}] });
+  await settled();
+  expect(await send('GET', 'invocations?function=count')).toMatchObject({ invocations: [{}] });
   const { startedAt } = await endOf(id);
   expect(sign.mock.lastCall?.[1]).toBe(Date.parse(startedAt));
 });
 
 test('a sub-DAG that is retried behind its wait starts its runs anew', async () => {
-  const { register, invoke, resume, statusOf } = await start();
+  const { register, invoke, resume, statusOf, settled } = await start();
   await register('functions/now', {
     source: `export default (cloud) => cloud.start('count', { value: 1 })`,
   });
@@ -415,7 +409,8 @@ test('a sub-DAG that is retried behind its wait starts its runs anew', async () 
   const { invocation: id } = await invoke({});
   const [first] = (await statusOf(id)).waits;
   await resume(id, 1, 'in/ok');
-  await expect.poll(() => statusOf(id), { interval: 1 }).toHaveProperty('waits');
+  await settled();
+  expect(await statusOf(id)).toHaveProperty('waits');
   expect((await statusOf(id)).waits[0].question).not.toBe(first.question);
 });
 
@@ -427,9 +422,8 @@ test('each round of a loop with `waitMs` commits before its pause', async () => 
   await register('dags/d', { nodes: [{ id: 'poll', function: 'poll', repeat }], edges: [] });
   const { invocation: id } = await invoke({ arguments: { poll: { n: 0 } } });
   expect(await count()).toBe(1);
-  await expect
-    .poll(() => advance(2 * DAY_MS).then(() => statusOf(id)), { interval: 1 })
-    .toMatchObject({ status: 'succeeded', result: 3 });
+  for (const _round of [2, 3]) await advance(2 * DAY_MS);
+  expect(await statusOf(id)).toMatchObject({ status: 'succeeded', result: 3 });
   expect(await count()).toBe(3);
 });
 
@@ -609,7 +603,8 @@ test('a later segment outlasts a fault of the platform', async () => {
   await register('dags/d', shippingWith('slow'));
   const id = await suspend();
   await resume(id);
-  await expect.poll(() => cluster.client.unansweredInvocations, { interval: 1 }).toBe(1);
+  await untilIdle();
+  expect(cluster.client.unansweredInvocations).toBe(1);
   await loseAllAttempts(cluster);
   expect(await statusOf(id)).toMatchObject({ retry: { error: { type: 'unavailable' } } });
   await send('PUT', 'keys/open', { value: true });
@@ -689,7 +684,8 @@ test('older clients see no wait in a list', async () => {
 });
 
 test('a limited space has its own links and signals, and room for a number of suspended runs', async () => {
-  const { owner } = await makeTestClass();
+  const clock = new ManualClock(Date.now);
+  const { owner, settled, advance } = await makeTestClass(undefined, undefined, { clock });
   await owner.send('PUT', '/spaces/team', {});
   const sendIn = (prefix: string) => (method, path: string, body) =>
     owner.json(method, `${prefix}/${path}`, body);
@@ -707,10 +703,14 @@ test('a limited space has its own links and signals, and room for a number of su
     dag: 'd',
     schedule: { at: new Date().toISOString() },
   });
-  await expect
-    .poll(() => owner.json('GET', '/spaces/team/invocations?trigger=t'), { interval: 1 })
-    .toMatchObject({ invocations: [{ status: 'failed', error: { type: 'space-full' } }] });
-  const [main, team] = [await signalling(sendIn('')), await signalling(sendIn('/spaces/team'))];
+  await advance(1_000);
+  expect(await owner.json('GET', '/spaces/team/invocations?trigger=t')).toMatchObject({
+    invocations: [{ status: 'failed', error: { type: 'space-full' } }],
+  });
+  const [main, team] = [
+    await signalling(sendIn(''), settled),
+    await signalling(sendIn('/spaces/team'), settled),
+  ];
   await main.expectWarning(await main.signal('cancel', ids[0]), /no such run/u);
   await team.expectWarning(await team.signal('wrong', ids[0]), /has no wait/u);
   await team.signal('resume', ids[0]);
